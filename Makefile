@@ -39,8 +39,8 @@ try: setup-build
 
 check:
 	@scripts/setup check
-	@scripts/configure build-check $(STRICT) -Dquick=true -Doptimization=0 -Ddebug=false -Db_ndebug=false
-	@tools/check.py build-check --no-suite long --no-suite lint --no-suite counts --no-suite full
+	@$(MAKE) --no-print-directory configure
+	@tools/check.py build --suite quick
 
 # The prefix may differ from the one that the folder was configured with.
 install: configure
@@ -60,7 +60,7 @@ uninstall:
 	@rmdir "$(DESTDIR)$(prefix)/lib/cairn/bin" "$(DESTDIR)$(prefix)/lib/cairn" 2>/dev/null || true
 
 clean:
-	rm -rf build build-check build-sanitize build-race
+	rm -rf build build-sanitize build-race
 
 help:
 	@sed -n 's/^## \{0,1\}//p' Makefile

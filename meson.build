@@ -18,16 +18,9 @@ if get_option('b_sanitize').contains('undefined')
   add_project_arguments('-fno-sanitize-recover=all', language: 'c')
 endif
 
-# Code that runs per state or event is `hot`. The front ends, reports and driver are `cold`: they get -O1, which
-# compiles faster. In the quick build of `make check`, hot code gets -O1 and the rest -O0.
-quick = get_option('quick')
-hot = quick ? ['optimization=1'] : []
+# Code that does not run per state or event is `cold`: the front ends, reports, driver and tests. It gets -O1, which
+# compiles faster.
 cold = get_option('optimization') in ['2', '3'] ? ['optimization=1'] : []
-
-if quick
-  # At -O0, GCC warns about its own temporaries near setjmp. The release build keeps the warning.
-  add_project_arguments(cc.get_supported_arguments('-Wno-clobbered'), language: 'c')
-endif
 
 # libtcc of Debian has no pkg-config file.
 tcc = cc.find_library('tcc', has_headers: 'libtcc.h')

@@ -1,25 +1,24 @@
 # What .ci/run calls after `make check`, and more of the same. See docs/internals/testing.md.
 #
-#   make check-full     the tests on the release build, with large samples and the reference models
+#   make check-full     the other tests on the release build: larger samples, MPI and the reference models
 #   make style          clang-format, cppcheck, flake8 and mypy
-#   make lint           clang-tidy, with its analyzer, on the files affected by changes since the commit in .ci/tidy-base
+#   make lint           clang-tidy on the files affected by changes since the commit in .ci/tidy-base
 #   make lint-base      the same, then records HEAD there
-#   make sanitize       the tests under AddressSanitizer and UndefinedBehaviorSanitizer
+#   make sanitize       units, faults and other seeds under AddressSanitizer and UndefinedBehaviorSanitizer
 #   make race           the tests of threads under ThreadSanitizer
 #   make fuzz           every fuzz target for FUZZ_SECONDS over its corpus
 #   make check-all      what CI runs and what it leaves out: long tests, clang-tidy on every file, more fuzzing
 
 FUZZ_SECONDS ?= 30
+# The sanitizers run small models, so optimising would take longer than it saves.
 # Line numbers are all the debug information that a sanitizer's report uses.
 LINE_NUMBERS = -Ddebug=false -Dc_args=-g1
-SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
 
 .PHONY: check-full style lint lint-base sanitize race fuzz check-all configure-sanitize
 
-# `make check` has run the suite `structure`, which does not depend on the build.
 check-full: setup
 	@$(MAKE) --no-print-directory configure
-	@tools/check.py build --no-suite long --no-suite lint --no-suite structure
+	@tools/check.py build --suite full
 
 style: setup
 	@$(MAKE) --no-print-directory configure
@@ -36,14 +35,14 @@ lint-base: lint
 # clang, so that both compilers see the code every time. Fuzzing takes the same build.
 # Most tests start many short processes. Without -no-pie, each first relocates the sanitizers' tables.
 configure-sanitize build-sanitize/build.ninja: setup
-	@CC=clang scripts/configure build-sanitize --werror -Dfuzz=true -Doptimization=2 $(LINE_NUMBERS) -Db_ndebug=false \
+	@CC=clang scripts/configure build-sanitize --werror -Dfuzz=true -Doptimization=0 $(LINE_NUMBERS) -Db_ndebug=false \
 	  -Db_sanitize=address,undefined -Db_lundef=false -Dc_link_args=-no-pie
 
 sanitize: configure-sanitize
-	@$(SANITIZED_TESTS) --no-suite long --no-suite release
+	@tools/check.py build-sanitize --suite sanitize
 
 race: setup
-	@scripts/configure build-race -Doptimization=1 $(LINE_NUMBERS) -Db_sanitize=thread
+	@scripts/configure build-race -Doptimization=0 $(LINE_NUMBERS) -Db_sanitize=thread
 	@ninja -C build-race cairn
 	@tests/cli/races.py --cairn build-race/cairn --source .
 
@@ -51,9 +50,7 @@ fuzz: configure-sanitize
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)
 
 check-all: setup
-	@$(MAKE) --no-print-directory check configure configure-sanitize
-	@tools/check.py build
+	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz
+	@tools/check.py build --suite long
+	@tools/check.py build-sanitize --suite unit --no-suite sanitize
 	@tools/lint.py tidy-all
-	@$(SANITIZED_TESTS)
-	@$(MAKE) --no-print-directory race
-	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)

@@ -1,55 +1,68 @@
-# Suites: unit (one program per module), models, counts and cli (the whole program), structure (layers and sizes of the
-# source), lint (formatting, cppcheck, flake8, mypy).
-# A second suite limits where a test runs: `full` not in `make check`, `release` not under the sanitizers, `long` only
-# in `make check-all`. `counts` runs only on the release build. See docs/internals/testing.md.
-# The higher `priority`, the earlier a test begins: the longest come first, so that none is left over at the end.
-# Random tests divide their sample size by `few`: they take all of it on the release build, a quarter under the
-# sanitizers, which are three to ten times slower, and an eighth in `make check`.
-few = get_option('b_sanitize') == 'none' ? 1 : 4
-if quick
-  few = 8
-endif
-# Meson has the C library fill what is allocated: of libtcc a MiB for each model, most of which it never uses, a quarter of the
-# time of a small search. Those that search thousands of small models leave that to unit, models, cli and the sanitizers.
-unfilled = ['MALLOC_PERTURB_=0']
-# The automatic plan would otherwise depend on the machine's cores. Tests of threads ask for them.
-add_test_setup('default', env: ['CAIRN_CPUS=1'], is_default: true)
-subdir('unit')
-subdir('models')
-subdir('counts')
-subdir('cli')
-subdir('editor')
-subdir('library')
-subdir('fuzz')
-subdir('stores')
-subdir('truth')
-subdir('budget')
-subdir('promela')
-subdir('language')
-subdir('pnml')
-subdir('ltl')
-subdir('soundness')
-subdir('backward')
-subdir('effects')
-subdir('checkpoint')
-subdir('compat')
-subdir('faults')
-subdir('audit')
-subdir('docs')
-
+# Builds the test programs, and makes a test of each part of each row of suite.txt. Parts and tags become suites.
+fs = import('fs')
 root = meson.project_source_root()
 build = meson.project_build_root()
 tools = root / 'tools'
-foreach name, argument : {'floors': [root, build], 'cycles': build, 'map': root, 'lengths': root}
-  test(name, python, args: [tools / name + '.py', argument], suite: 'structure')
-  test(name + '-selftest', python, args: [tools / name + '.py', '--selftest'], suite: 'structure')
+# No result may depend on the machine's cores, its speed or an installed Spin.
+fixed = ['CAIRN_CPUS=1', 'CAIRN_CLOCK=work', 'CAIRN_SCALE=1', 'CAIRN_NO_SPIN=1', 'CAIRN_SOURCE=' + root]
+hang_seconds = 1200
+test_program = {'include_directories': include, 'dependencies': external, 'override_options': cold}
+front_end = [lang_lib, foreign_lib, native_lib, ir_lib, net_lib, ts_lib, base_lib]
+back_end = [search_lib, store_lib, ts_lib, base_lib]
+cli = ['--cairn', cairn, '--source', root]
+
+foreach folder : ['unit', 'fuzz', 'truth', 'promela', 'language', 'ltl', 'soundness', 'backward', 'audit']
+  subdir(folder)
 endforeach
-test('prefetch', python, args: files('tools/prefetch.py'), suite: 'structure')
-test('check-selftest', python, args: [tools / 'check.py', '--selftest'], suite: 'structure')
+
+parts = ['quick', 'full', 'sanitize', 'long']
+marks = {'full': '\n@large', 'long': '\n@huge'} # of cli/harness.py
+product = modules + (has_library ? [library, archive] + pages : [])
+foreach line : fs.read('suite.txt').split('\n')
+  if line == '' or line.startswith('#') or (line.contains('@library') and not has_library)
+    continue
+  endif
+  row = line.split('|')
+  seed = 1
+  foreach i : range(parts.length())
+    part = parts[i]
+    size = row[1].split()[i]
+    is_wanted = size != '-' and (xml.found() or 'xml' not in row[2].split())
+    # Meson has the C library fill what is allocated, which takes a quarter of the time of a tiny search.
+    env = fixed + (size == 'x' ? [] : ['MALLOC_PERTURB_=0'])
+    program = []
+    args = []
+    foreach word : row[3].replace('%n', size).replace('%s', seed.to_string()).split()
+      if program.length() == 0 and word.contains('=')
+        env += word
+      elif word.endswith('.py')
+        program += python
+        args += files(word)
+        if part in marks and row[3].contains('%p') and fs.read(word).contains('from harness')
+          is_wanted = is_wanted and fs.read(word).contains(marks[part])
+        endif
+      elif program.length() == 0
+        program += get_variable(word.substring(1))
+      elif word.startswith('@')
+        args += get_variable(word.substring(1))
+      else
+        args += word.startswith('./') ? root + word.substring(1) : word.replace('%p', part.replace('sanitize', 'quick'))
+      endif
+    endforeach
+    if is_wanted
+      test(row[0].strip(), program[0], args: args, env: env, suite: [part] + row[2].split(), timeout: hang_seconds,
+        depends: part in marks or row[2].contains('structure') ? product : [], priority: 1)
+      seed += size == 'x' ? 0 : size.to_int()
+    endif
+  endforeach
+endforeach
+
+foreach name : ['floors', 'cycles', 'map', 'lengths', 'check']
+  test(name + '-selftest', python, args: [tools / name + '.py', '--selftest'], suite: 'lint', timeout: hang_seconds)
+endforeach
 # clang-tidy can take minutes, so it is no test: `make lint` runs it.
-foreach name : ['format', 'cppcheck']
-  test(name, python, args: [tools / 'lint.py', name, root, build], suite: 'lint', timeout: 900, priority: 40)
+foreach name : ['cppcheck', 'format']
+  test(name, python, args: [tools / 'lint.py', name, root, build], suite: 'lint', timeout: hang_seconds)
 endforeach
-test('python', python, args: [tools / 'lint_python.py', root], suite: 'lint', timeout: 300)
-test('linters', python, args: files('tools/linters.py'), suite: 'lint', timeout: 300)
-test('mutants', python, args: [tools / 'mutants.py', '--check'], suite: 'structure', timeout: 300)
+test('python', python, args: [tools / 'lint_python.py', root], suite: 'lint', timeout: hang_seconds)
+test('linters', python, args: files('tools/linters.py'), suite: 'lint', timeout: hang_seconds)

@@ -4,31 +4,34 @@
     check.py BUILD_FOLDER [options of `meson test` …]
     check.py --selftest
 
-Builds first, unless --no-rebuild is given; a build that fails counts as one failure. A
+Meson first builds what the tests need, unless --no-rebuild is given; a build that fails counts as one failure. A
 test that reports how many cases it ran (cmocka's lines, or lines "N passed, N failed[, N
 skipped]", of which the last counts) counts as that many, any other as one. One that
 reports a failure, or that no case passed, has failed even with exit status 0; a test skips
-itself with status 77. The tests' lines that begin with SKIP are printed, then how long the
-build and the tests took, which tests took longest, and each test that failed with its lines
+itself with status 77. The tests' lines that begin with SKIP are printed, then
+which tests took longest, and each test that failed with its lines
 that name a failed case, or else the end of its output. The last line printed is
 
     N passed, N failed[, N skipped]
 
-and the exit status is 1 if anything failed or nothing passed.
+and the exit status is 1 if anything failed or nothing passed. With CAIRN_SKIPS=listed, as in
+CI, a skip fails unless tests/skips.txt permits it.
 """
 
 import contextlib
 import io
 import json
+import os
 import re
 import subprocess
 import sys
-import time
 from collections import Counter
 from pathlib import Path
 
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?(?:[,;].*)?\s*$", re.MULTILINE)
 SKIP = re.compile(r"^(?:SKIP|SKIPPED|skipped):? (.*)$", re.MULTILINE)
+SKIPPED_CASE = re.compile(r"^\[\s+SKIPPED\s+\] (\w+)$", re.MULTILINE)
+ROOT = Path(__file__).resolve().parent.parent
 SHOWN = 15  # tests that are named for taking longest
 QUOTED = 8  # last lines of a test that failed without naming a case
 NAMED = 30  # failed cases of a test
@@ -66,8 +69,16 @@ def cases(test):
 
 def skips(test):
     """What an entry of Meson's log says that it has skipped, and why."""
-    said = SKIP.findall(test.get("stdout") or "") or (["see the log"] if test["result"] == "SKIP" else [])
-    return [f"{test['name']}: {line}" for line in said]
+    said = SKIP.findall(output_of(test)) + sorted(set(SKIPPED_CASE.findall(output_of(test))))
+    said += ["see the log"] * (cases(test)["skipped"] > len(said))
+    return [f"{test['name'].rpartition(' / ')[2]}: {line}" for line in said]
+
+
+def unlisted(test: dict, listed: list[str], has_shared: bool) -> list[str]:
+    """The skips of a test that neither a pattern of the list nor the absence of the public models excuses."""
+    if not has_shared and "shared" in re.split("[:+]", test["name"].partition(" / ")[0]):
+        return []
+    return [line for line in skips(test) if not any(re.fullmatch(pattern, line) for pattern in listed)]
 
 
 def failure(test: dict) -> str:
@@ -79,10 +90,9 @@ def failure(test: dict) -> str:
     return "\n    | ".join([f"{test['name']} ({test['result']})", *(named or lines[-QUOTED:])])
 
 
-def where_time_went(building, testing, tests):
+def where_time_went(tests):
     slowest = sorted(tests, key=lambda test: -test["duration"])[:SHOWN]
-    return ("build %.0f s, tests %.0f s; longest: " % (building, testing)
-            + ", ".join("%s %.0f s" % (test["name"], test["duration"]) for test in slowest))
+    return "longest: " + ", ".join("%s %.0f s" % (test["name"].rpartition(" / ")[2], test["duration"]) for test in slowest)
 
 
 def finish(count, failures):
@@ -119,7 +129,11 @@ def selftest():
     many = "".join(f"FAIL {i}\n" for i in range(NAMED + 2))
     assert failure({"name": "a", "result": "FAIL", "stdout": many}).endswith(f"FAIL {NAMED - 1}\n    | FAILED: 2 more")
     took = [{"name": "a", "duration": 1.2}, {"name": "b", "duration": 7}]
-    assert where_time_went(60.4, 8.6, took) == "build 60 s, tests 9 s; longest: b 7 s, a 1 s"
+    assert where_time_went(took) == "longest: b 7 s, a 1 s"
+    for said, line in ("[  SKIPPED ] b", "a: b"), ("SKIP b", "a: b"), ("1 passed, 0 failed, 1 skipped", "a: see the log"):
+        own, public = ({"name": f"p:{suites} / a", "result": "OK", "stderr": said} for suites in ("full", "full+shared"))
+        assert unlisted(own, ["a: c"], False) == unlisted(public, [], True) == [line]
+        assert unlisted(own, [line], True) == unlisted(public, [], False) == []
     with contextlib.redirect_stdout(io.StringIO()):
         assert finish(Counter(passed=1, failed=1), []) == finish(Counter(skipped=1), []) == 1
         assert finish(Counter(passed=1), []) == 0
@@ -130,14 +144,11 @@ def main():
     if sys.argv[1:] == ["--selftest"]:
         return selftest()
     build = Path(sys.argv[1])
-    began = time.monotonic()
-    if "--no-rebuild" not in sys.argv and subprocess.run(["ninja", "-C", str(build)]).returncode != 0:
-        return finish(Counter(failed=1), ["the build"])
+    listed = [line for line in (ROOT / "tests/skips.txt").read_text().splitlines() if not line.startswith("#")]
+    has_shared = Path(os.environ.get("CAIRN_SHARED", ROOT.parent / "shared"), "reference").is_dir()
     log = build / "meson-logs" / "testlog.json"
     log.unlink(missing_ok=True)
-    built = time.monotonic()
-    run = subprocess.run(["meson", "test", "-C", str(build), "--no-rebuild", "--print-errorlogs"] + sys.argv[2:])
-    ended = time.monotonic()
+    run = subprocess.run(["meson", "test", "-C", str(build), "--print-errorlogs"] + sys.argv[2:])
     count, failures = Counter(), []
     tests = [json.loads(line) for line in log.read_text().splitlines()] if log.exists() else []
     for test in tests:
@@ -147,10 +158,13 @@ def main():
             failures.append(failure(test))
         for line in skips(test):
             print(f"skipped: {line}")
-    print(where_time_went(built - began, ended - built, tests))
+        for line in unlisted(test, listed, has_shared) if os.environ.get("CAIRN_SKIPS") == "listed" else []:
+            count["failed"] += 1
+            failures.append(f"a skip that tests/skips.txt does not list: {line}")
+    print(where_time_went(tests))
     if run.returncode != 0 and not count["failed"]:
         count["failed"] += 1
-        failures.append("meson test")
+        failures.append("meson test" if tests else "the build")
     return finish(count, failures)
 
 

@@ -173,7 +173,6 @@ class Tree:
         self.copy()
         shared = Path(os.environ.get("CAIRN_SHARED", ROOT.parent / "shared")).resolve()
         self.env = {**os.environ, "CAIRN_SHARED": str(shared), "PYTHONUNBUFFERED": "1",
-                    "CAIRN_CPUS": "1",  # as in Meson's test setup, which introspection does not show
                     "TMPDIR": str(folder / "tmp"), "XDG_CACHE_HOME": str(folder / "tmp" / "cache")}
         if not (folder / "shared").exists() and shared.is_dir():
             (folder / "shared").symlink_to(shared)  # where some tests look for it

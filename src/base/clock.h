@@ -21,6 +21,8 @@ double clock_real(void);
 bool clock_counts_work(void);
 /* Reports work that takes about this long. Safe in a signal handler. */
 void clock_spend(uint64_t nanoseconds);
+/* What to report for the steps between two ticks of a long event. */
+enum { CLOCK_TICK_NANOSECONDS = 1 << 18 };
 
 void clock_watch_signals(void);
 /* Has the effect of a first signal, however often it is called. Safe in a signal handler. */

@@ -38,7 +38,6 @@ foreach source : ir_sources
     ir_cold_sources += source
   endif
 endforeach
-ir_hot = static_library('ir_hot', ir_hot_sources, include_directories: include, c_args: traced, dependencies: external,
-  override_options: hot, build_by_default: false)
+ir_hot = static_library('ir_hot', ir_hot_sources, include_directories: include, c_args: traced, dependencies: external, build_by_default: false)
 ir_lib = static_library('ir', ir_cold_sources, objects: ir_hot.extract_all_objects(recursive: false),
   include_directories: include, c_args: traced, dependencies: external, override_options: cold)

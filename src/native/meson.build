@@ -9,7 +9,7 @@ embedded += custom_target('users_prologue_text', input: ['embed.py', 'compile/us
   command: [python, '@INPUT0@', 'users_prologue', '@INPUT1@', '@OUTPUT@', 'native/compile/users.h'])
 # These call predecessor functions and embedded C during the search.
 native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'untracked.c'), include_directories: include,
-  dependencies: external, override_options: hot, build_by_default: false)
+  dependencies: external, build_by_default: false)
 native_sources = [files('pan_names.c', 'fragments_text.c'), embedded]
 subdir('compile')
 subdir('emit')

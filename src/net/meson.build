@@ -3,4 +3,4 @@ net_lib = static_library('net',
     'decide/audit.c', 'decide/ctl.c', 'decide/distance.c', 'decide/equation.c', 'decide/facts.c', 'decide/goals.c',
     'decide/invariants.c', 'decide/local.c', 'decide/near.c', 'decide/samples.c', 'decide/simplify.c',
     'decide/slice.c', 'decide/smtlib.c', 'decide/solver.c', 'decide/walker.c', 'decide/workflow.c'),
-  include_directories: include, c_args: traced, dependencies: external, override_options: hot)
+  include_directories: include, c_args: traced, dependencies: external)

@@ -17,8 +17,8 @@ static const double PATIENCE_SECONDS = 2, PROGRESS_SECONDS = 0.1, LONG_SECONDS =
 static const double GRACE_SECONDS = 0.25;
 /* A search that begins after its deadline still gets this long, to write its checkpoint. */
 static const double MIN_SECONDS = 0.001;
-/* What the work clock is told of a unit of work, and of the steps between two ticks. */
-enum { WORK_NANOSECONDS = 100, TICK_NANOSECONDS = 1 << 18 };
+/* What the work clock is told of a unit of work. */
+enum { WORK_NANOSECONDS = 100 };
 
 double search_seconds_until(double deadline) {
   const double left = deadline - clock_now();
@@ -165,7 +165,7 @@ bool worker_must_stop(void *worker) {
  */
 int32_t worker_tick(void *worker) {
   struct worker *w = worker;
-  clock_spend(TICK_NANOSECONDS);
+  clock_spend(CLOCK_TICK_NANOSECONDS);
   worker_check_limits(w);
   if (++w->clock.ticks == w->search->options->pause.ticks && w->clock.ending == SEARCH_NO_LIMIT)
     search_limit(w->search, SEARCH_ABANDONED);
@@ -182,6 +182,6 @@ int32_t worker_is_overdue(void *worker) {
 }
 
 int32_t worker_tick_overdue(void *worker) {
-  clock_spend(TICK_NANOSECONDS);
+  clock_spend(CLOCK_TICK_NANOSECONDS);
   return worker_is_overdue(worker);
 }

@@ -4,4 +4,4 @@ foreach room : ['cycles', 'error', 'forget', 'frontier', 'measure', 'migration',
   subdir(room)
 endforeach
 search_lib = static_library('search', search_sources, include_directories: include, link_with: transport_lib,
-  dependencies: external, override_options: hot)
+  dependencies: external)

@@ -12,4 +12,4 @@ store_sources += files('full_forms.c', 'full_lifecycle.c')
 foreach room : ['back', 'bits', 'cleary', 'index', 'parts', 'arrays', 'values']
   subdir(room)
 endforeach
-store_lib = static_library('store', store_sources, include_directories: include, dependencies: external, override_options: hot)
+store_lib = static_library('store', store_sources, include_directories: include, dependencies: external)

@@ -10,4 +10,4 @@ ts_lib = static_library('ts', files(
   'product/claim_sccs.c', 'product/claim_steps.c', 'product/control.c', 'product/cycle_proviso.c',
   'product/invariant.c', 'product/loop_cuts.c', 'product/open.c',
   'product/product.c', 'product/shape.c',
-), include_directories: include, dependencies: external, override_options: hot)
+), include_directories: include, dependencies: external)

@@ -5,6 +5,7 @@
  */
 #include "ts/movers.h"
 
+#include "base/clock.h"
 #include "base/guard.h"
 
 enum { TRACE_WORDS = 65536, MAX_STEPS = 256, ROWS = 8, BATCHES_PER_POLL = 64 };
@@ -110,6 +111,7 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
 
 static int32_t must_stop(void *context) {
   (void)context;
+  clock_spend(CLOCK_TICK_NANOSECONDS);
   return guard_must_stop();
 }
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "cli"))
 import mpirun  # noqa: E402
-from harness import main  # noqa: E402
+from harness import large, main  # noqa: E402
 
 CLOCKS = "active [2] proctype Clock() { byte t; end: do :: t < 40 -> t++ od }\n"
 # B can see g at 1, unless A's two writes are taken for one step.
@@ -52,6 +52,7 @@ def is_caught(answer, said, reduction):
             and "warning: the audit has found a fault" in said and "Please report" in said)
 
 
+@large
 def check_each_fault_proves_without_the_audit_and_is_caught_by_it(t):
     for fault, model, reduction in CASES:
         t.file("m.pml", model)
@@ -64,6 +65,7 @@ def check_each_fault_proves_without_the_audit_and_is_caught_by_it(t):
             t.run("trail", "m.pml", "m.trail")
 
 
+@large
 def check_the_plan_names_the_failure(t):
     # The loop puts the error beyond the reach of the plain search.
     t.file("m.pml", (COPIED % "!=").replace("g = 7;", "byte k; for (k : 1 .. 40) { skip } g = 7;"))
@@ -81,6 +83,7 @@ def check_a_wrong_renaming_is_caught(t):
     assert is_caught(answer, said, "symmetry") and answer["audit"]["switched_off"] == "symmetry", said
 
 
+@large
 def check_wrong_independence_is_caught(t):
     t.file("m.pml", RACE)
     answer, said = check(t, "independence", "m.pml", "--reduce", "edge-lean", "--keep-going", status=1)
@@ -107,6 +110,7 @@ def check_a_formula_is_audited(t):
         assert is_caught(answer, said, "merge"), said
 
 
+@large
 def check_a_failure_reopens_what_was_verified(t):
     """The search for the first formula ends at once, and meets no wrong fact."""
     t.file("m.pml", RARE + "ltl first { g == 0 }\nltl second { <> [] (g < 3) }\n")
@@ -117,6 +121,7 @@ def check_a_failure_reopens_what_was_verified(t):
     assert answer["totals"]["searches"] >= trusting["totals"]["searches"] + 2, (answer["totals"], trusting["totals"])
 
 
+@large
 def check_a_checkpoint_keeps_the_samples(t):
     """The race is over long before the checkpoint, and too far from the initial state for a walk.
     It is no further, since two threads meet once per state of this chain, which is slow on a busy machine."""
@@ -137,6 +142,7 @@ def check_a_checkpoint_keeps_the_samples(t):
         assert is_caught(answer, said, "merge"), said
 
 
+@large
 def check_ranks_search_again(t):
     t.need("mpirun")
     module = Path(t.cairn).parents[2] / "cairn-mpi.so"

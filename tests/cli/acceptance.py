@@ -12,7 +12,7 @@ import itertools
 import random
 import sys
 
-from harness import main
+from harness import large, main
 
 ENGINES = ["ndfs", "scc", "owcty"]
 STATES = "qrst"
@@ -106,6 +106,7 @@ def random_property(r, kind):
     return text, accepts([(0, "q", 0)], edges, lambda node: node[1], is_true, STATES[:n])
 
 
+@large
 def check_kinds_of_property_processes(t):
     """Simplified, and with a variable or an assertion as they are written; of each kind as many that accept as that do not."""
     r = random.Random(7)
@@ -138,6 +139,7 @@ def check_property_that_asks_where_it_is(t):
             assert (answer["verdict"] == "violated") == violated, (kind, words, engine, answer)
 
 
+@large
 def check_kinds_of_other_processes(t):
     """What processes of the system accept is asked by --property acceptance: one of them is enough."""
     r = random.Random(11)

@@ -8,11 +8,12 @@ import re
 import sys
 from pathlib import Path
 
-from harness import main
+from harness import large, main
 
 PULSE = "byte x; active proctype p() { do :: x = 1; x = 2; x = 0 od }\n"
 
 
+@large
 def check_a_counterexample_ends_where_the_claim_fails(t):
     for text, more in [("ltl low { [] (x < 2) }", []), ("", ["--ltl", "[] (x < 2)"]),
                        ("", ["--ltl", "[] (x == 1 -> X x == 0)"]), ("", ["--ltl", "x < 2 W x == 7"]),

@@ -7,7 +7,7 @@
 import subprocess
 import sys
 
-from harness import main
+from harness import large, main
 
 RESPONSE = "[] (p -> <> x == 1)"
 
@@ -61,6 +61,7 @@ def check_files_say_whether_they_are_stutter_invariant(t):
         assert ("stutter-invariant" in read("<> (p && X p)", said).stdout) == said
 
 
+@large
 def check_never_claim_is_promela(t):
     claim = t.run("automaton", "--format", "never", "--negate", RESPONSE).stdout
     t.file("m.pml", "bool p; int x;\nactive proctype P() { do :: p = 1; x = 0 :: x = 1; p = 0 od }\n" + claim)
@@ -85,6 +86,7 @@ def check_an_operator_used_as_a_name(t):
             assert "is an operator" not in t.run("check", *words, status=2).stderr, words
 
 
+@large
 def check_messages(t):
     t.error("automaton", "p R q", says="formula:1:3: error: unexpected 'R': an operator is expected here")
     for formula in ["G p", "[] (p -> F q)"]:

@@ -13,7 +13,7 @@ import subprocess
 import sys
 import xml.etree.ElementTree
 
-from harness import ENDLESS, LOCKS, ROUND, main
+from harness import ENDLESS, LOCKS, ROUND, large, main
 from readiness import wait_until
 
 SUITE = "set\trepeat\t2\nmodel\tround\tm.dve\nrun\tfull\t--store full\nrun\ttree\t--store tree\n"
@@ -109,6 +109,7 @@ def check_bench_interrupted(t):
         assert keys == ["round/dfs"], keys
 
 
+@large
 def check_bench_failing_rows(t):
     t.file("m.dve", ROUND)
     t.file("s.tsv", "set\tseconds\t1\nmodel\tround\tm.dve\nmodel\tgone\tgone.dve\n"
@@ -148,6 +149,7 @@ def check_bench_refuses_what_does_not_go_together(t):
     assert set(rows) == {"round/good"}, rows
 
 
+@large
 def check_bench_mistakes_in_suites(t):
     t.file("m.dve", ROUND)
     base = "model\tround\tm.dve\nrun\tfull\t-\n"
@@ -207,6 +209,7 @@ def check_bench_grids(t):
     assert "| run " in t.run("bench", "s.tsv", "--show", "--table", "md", status=1).stdout
 
 
+@large
 def check_bench_charts(t):
     t.file("m.dve", ROUND)
     t.file("it's <&.dve", LOCKS)

@@ -5,7 +5,7 @@ import json
 import random
 import sys
 
-from harness import main
+from harness import large, main
 
 MODEL = """#define N 2
 #define U 7
@@ -76,6 +76,7 @@ def ask(t, *words):
     return json.loads(t.run("check", *words, "--json", "-", "--compiler", "tcc", status=None).stdout)
 
 
+@large
 def check_a_guard_protects_an_index(t):
     t.file("m.pml", FILLS)
     t.file("m.dve", """byte a[3], i;
@@ -99,6 +100,7 @@ def check_a_guard_protects_an_index(t):
                 assert t.run("trail", model, f"{model}.trail").stdout.startswith("violated"), (model, formula)
 
 
+@large
 def check_a_formula_reads_the_same_atoms_as_in_the_model(t):
     """Under `[] (... || true)` only a model error can violate the formula, so the order of errors plays no part."""
     chance = random.Random(1)

@@ -9,7 +9,7 @@ import signal
 import subprocess
 import sys
 
-from harness import main
+from harness import huge, large, main
 from nets import QUERY, arc, formula, net, place, transition
 
 SOME, ALWAYS = "<exists-path><finally>%s</finally></exists-path>", "<all-paths><globally>%s</globally></all-paths>"
@@ -76,6 +76,7 @@ def check_an_invariant_reads_only_its_places(t):
 ONCE = place("p", 1) + place("q") + place("c") + step("t", ["p"], ["q", "c"]) + step("u", ["q", "c"], ["q"])
 
 
+@large
 def check_the_state_equation_and_its_absence(t):
     t.file("m.pnml", net(cycles(40) + ONCE))
     t.file("f.xml", QUERY % formula("f", SOME % f"<conjunction>{at_least(1, 'p')}{at_least(1, 'q')}{at_least(1, 'c')}"
@@ -105,6 +106,7 @@ def boiler(melts_at, kind="normal"):
                arc("wreck", "mend", 2) + arc("mend", "coal", 5000) + arc("mend", "power", 3))
 
 
+@large
 def check_proofs_know_arcs_that_exceed_a_counter(t):
     t.file("f.xml", QUERY % (formula("wrecked", SOME % at_least(1, "wreck")) +
                              formula("melts", SOME % "<is-fireable><transition>melt</transition></is-fireable>")))
@@ -135,6 +137,7 @@ def ranked(text):
     return text.replace("<transition ", '<transition priority="2" ')
 
 
+@large
 def check_proofs_at_the_edge(t):
     """Each property fails only at the top of the ladder, and a slightly wrong proof would verify it."""
     ladder = place("r0", 1) + "".join(place(f"r{i + 1}") + step(f"up{i}", [f"r{i}"], [f"r{i + 1}"]) for i in range(8))
@@ -176,6 +179,7 @@ def check_keys_stay_without_a_search(t):
         assert "technique" in answer and answer["marking"] is None and answer["reduce"] is None
 
 
+@huge
 def check_long_formulas_fit_the_stack_of_a_thread(t):
     n = 30000
     t.file("m.pnml", net(cycles(8) + "".join(place(f"p{i}", 1) + transition(f"t{i}") + arc(f"p{i}", f"t{i}", 2)
@@ -243,6 +247,7 @@ def check_a_solver_that_fails_says_why(t):
         assert done.stderr.count("Z3 has failed") == 1 and says in done.stderr, done.stderr
 
 
+@large
 def check_the_audit_withdraws_false_proofs(t):
     """The audit's walks reach 5 tokens in `q`, but not 300,000, so that proof is accepted at first."""
     words = use_a_solver_that_says(t, "unsat")
@@ -259,6 +264,7 @@ def check_the_audit_withdraws_false_proofs(t):
     assert answers_of(result(t, "--queries", "f.xml", "--invariant", "q < 5", *words, status=1)) == ["TRUE"]
 
 
+@large
 def check_the_audit_withdraws_simplifications(t):
     """As above. The second formula is not decided by the false proof, but by the graph of what that leaves of it."""
     words = use_a_solver_that_says(t, "unsat")
@@ -327,6 +333,7 @@ def answers_of(answer):
     return [q["answer"] for q in answer["queries"]]
 
 
+@large
 def check_properties_beside_queries_are_reported(t):
     t.file("m.pnml", net(cycles(2) + place("p", 2) + place("q") + step("t", ["p"], ["q"])))
     t.file("ltl.xml", QUERY % formula("f", ALWAYS % f"<finally>{at_least(1, 'a0', 'b0')}</finally>"))
@@ -401,6 +408,7 @@ def check_answers_come_when_they_are_known(t):
     assert process.wait() == 3 and "OneSafe" not in rest and rest.count("CANNOT_COMPUTE") == 4, rest
 
 
+@large
 def check_soundness_of_wide_nets(t):
     t.file("m.pnml", workflow(40))
     answer = result(t, "--property", "sound")
@@ -513,6 +521,7 @@ def check_queries_on_sets_are_reported_without_a_search(t):
         assert answer["technique"] == "decision-diagrams"
 
 
+@large
 def check_queries_on_sets_are_reported_at_the_time_limit(t):
     """The markings are the permutations of 30 tokens."""
     n = 30

@@ -87,6 +87,7 @@ def first_row(t, text, *options):
     return t.check(model, "--max-states", "35000" if options else "150000", *options, status=3)["profile"]["rows"][0]
 
 
+@large
 def check_a_planted_cause_comes_first(t):
     for name, text in PLANTED:
         assert first_row(t, text)["name"] == name, name

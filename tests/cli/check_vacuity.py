@@ -5,7 +5,7 @@ import json
 import sys
 from xml.etree import ElementTree
 
-from harness import main
+from harness import large, main
 
 LAMP = """bool on, broken; byte a[2], i;
 active proctype P() { do :: on = !on :: i = (i + 1) % 3 od }
@@ -101,6 +101,7 @@ system async;"""
         assert any(f.startswith("the premise 'a == 1 || b == 1 && c == 1' is never") for f in found), found
 
 
+@large
 def check_large_models(t):
     """The product is small, or reduced, and the conditions hold only deep in the model or nowhere.
 

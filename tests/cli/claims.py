@@ -8,7 +8,7 @@ import json
 import random
 import sys
 
-from harness import LOCKS, LTL, ROUND, main
+from harness import LOCKS, LTL, ROUND, large, main
 
 COUNTS = """byte x;
 active proctype P() { do :: x < 3 -> x++ :: x == 3 -> x = 0 od }
@@ -275,6 +275,7 @@ def check_a_lasso_is_short(t):
         assert (error["length"], error["cycle_start"]) == (3, 1), (words, error)
 
 
+@large
 def check_a_lasso_far_away_is_shorter(t):
     """Too many states are nearer than the cycle, so only what is around the lasso is looked at: 39 events can be spared there."""
     t.file("m.dve", "int x, y; byte z;\nprocess X { state a; init a; trans a -> a { guard x < 400; effect x = x + 1; }; }\n"
@@ -314,6 +315,7 @@ def check_several_marks_need_fewer_states(t):
     t.error("trail", "m.pml", "bad.trail", says="no claim '<> (x == 30)' with several marks")
 
 
+@large
 def check_searches_for_cycles_are_resumed(t):
     """States move to another store before the file is written, or after it was read."""
     t.file("m.pml", "byte x, y; active proctype P() { do :: x < 9 -> x++ :: x == 9 -> x = 0 od }\n"
@@ -381,6 +383,7 @@ def check_a_formula_that_nothing_breaks_has_no_search(t):
         assert answer["error"]["kind"] == "assertion" and [c["verdict"] for c in answer["claims"]][-1] == "verified", answer
 
 
+@large
 def check_a_formula_asks_about_a_handshake(t):
     """A send counts as executable without asking for a partner, as no step is made, and is none that was reached."""
     sends = "chan c = [0] of { byte }; active proctype Q() { do :: c!1 od } "
@@ -395,6 +398,7 @@ def check_a_formula_asks_about_a_handshake(t):
     assert "c!1" in t.run("check", "--no-deadlock", "m.pml").stdout.partition("never possible in Q")[2]
 
 
+@large
 def check_owcty_looks_for_cycles_on_the_way(t):
     """A cycle near the beginning is found before all states are visited; where there is none, and to count all errors, all are."""
     t.file("m.dve", "int x; int y; byte z;\nprocess P { state a; init a; trans a -> a { guard x < 300; effect x = x + 1; }; }\n"
@@ -456,6 +460,7 @@ def check_never_claims(t):
     assert "it changes a variable of the system" in t.check("m.pml", status=3)["unchecked"][0]
 
 
+@large
 def check_never_claims_evaluate_only_what_they_reach(t):
     system = """byte a[2], n, m;
 active proctype P() { byte l; l++; l++; n = 1; l++; n = 2; l++; l++; m = 1 }
@@ -509,6 +514,7 @@ def check_never_claims_with_variables(t):
     assert t.check("--claim", "never_0", "m.pml", status=1)["error"]["kind"] == "model-error"
 
 
+@large
 def check_traces(t):
     """Every message that a trace is about has to fit it; of notrace the end must not be reached."""
     def answer(trace, status, *words):
@@ -533,6 +539,7 @@ def check_traces(t):
     assert t.check("--claim", "f", "m.pml", status=1)["error"]["kind"] == "claim-violated"
 
 
+@large
 def check_automata_of_other_tools_with_por(t):
     """Where the file is stutter-invariant, or says so and this cannot be found out, por leaves out events and no lasso."""
     steps = "byte x;\n%sactive proctype P() { do :: x < 3 -> x++ :: x == 3 -> x = %d od }\n"
@@ -557,6 +564,7 @@ def check_automata_of_other_tools_with_por(t):
             assert (less < plain) == fewer, (formula, engine, plain, less)
 
 
+@large
 def check_automata_of_other_tools(t):
     """A file in the Hanoi format is a claim; its propositions are expressions of the model's language."""
     t.file("m.dve", ROUND)
@@ -624,6 +632,7 @@ def around(condition, on_states):
     return f"HOA: v1\nStart: 0\nAP: 4 {atoms}\nAcceptance: 4 {condition}\n--BODY--\n" + "\n".join(states) + "\n--END--\n"
 
 
+@large
 def check_conditions_of_acceptance(t):
     """Inf and Fin in any combination: each search answers as the definition does."""
     for name, model in AROUND.items():
@@ -665,6 +674,7 @@ def check_property_processes(t):
     assert t.check("m.dve", status=1)["error"]["message"] == "property never does not hold"
 
 
+@large
 def check_properties_with_variables_and_assertions(t):
     """The property counts, modulo 5, how often x is 4; with sets of states instead of one it has a mark for each."""
     for accept, sums, verdict in [("accept r;", "3", "verified"), ("accept buchi r;", "7", "violated"),
@@ -700,6 +710,7 @@ def check_properties_with_variables_and_assertions(t):
     assert t.check("--property", "acceptance", "m.dve", status=1)["error"]["kind"] == "acceptance-cycle"
 
 
+@large
 def check_claims_ask_for_timeout(t):
     """It is true where no process can move but for what waits for timeout itself, also where all have ended; a sender without a
     receiver cannot move, nor can a process whose `provided` is false."""

@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from harness import CHATTER, DIVIDES, LOCKS, ROUND, main
+from harness import CHATTER, DIVIDES, LOCKS, ROUND, large, main
 
 import schema  # harness has put it on the path
 
@@ -42,6 +42,7 @@ def check_trail_elsewhere(t):
     assert t.files() == ["m.dve", "sub"]
 
 
+@large
 def check_damaged_trails(t):
     t.file("m.dve", LOCKS)
     t.run("check", "--invariant", "x < 2", "m.dve", status=1)
@@ -197,6 +198,7 @@ def check_before_in_interactive_runs(t):
     assert re.search(r"\d events? leads? here, from \d states?,", out), out
 
 
+@large
 def check_info(t):
     t.file("m.dve", CHATTER)
     text = t.run("info", "m.dve").stdout
@@ -236,6 +238,7 @@ system async;
 """
 
 
+@large
 def check_what_goes_backward(t):
     """y and z have three values each, what Q and R receive has the values of x and y."""
     t.file("m.dve", BACKWARD)
@@ -301,6 +304,7 @@ def check_merged_steps_go_backward(t):
     assert gone["merged"] and gone["states"]["stored"] < gone["states"]["visited"] == kept["states"]["stored"], gone
 
 
+@large
 def check_graph(t):
     t.file("m.dve", LOCKS)
     dot = t.run("graph", "m.dve").stdout

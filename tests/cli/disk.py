@@ -15,7 +15,6 @@ active [{N}] proctype P() {{ int pad[6] = 123456789 + _pid; end: do :: d_step {{
 
 
 def check(t, most, mib, *words, status):
-    t.skip_if_sanitized()
     (t.folder / "files").mkdir(exist_ok=True)
     answer = t.check(t.file("m.pml", MODEL), "-D", f"MOST={most}", "--plan", "none", "--compiler", "tcc", "--force",
                      "--memory", t.room(mib), "--disk-folder", "files", *words, status=status)
@@ -39,8 +38,8 @@ def check_a_trail_is_read_from_the_disk(t):
     t.run("trail", "m.pml", answer["trail"])
 
 
+@large
 def check_a_full_disk_is_inconclusive(t):
-    t.skip_if_sanitized()
     words = ["check", t.file("m.pml", MODEL), "-D", "MOST=99", "--store", "automaton", "--compiler", "tcc",
              "--memory", t.room(5), "--disk-folder", "."]
     assert "the files in . would exceed 2.0 MiB (--disk)" in t.run(*words, "--disk", "2M", status=3).stdout

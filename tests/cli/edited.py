@@ -9,7 +9,7 @@ import re
 import sys
 from pathlib import Path
 
-from harness import LOCKS, main
+from harness import LOCKS, large, main
 
 NOTE = "the run still leads to its error"
 
@@ -127,6 +127,7 @@ active proctype judge() { if :: other == 8 :: done == 2 -> assert(n == 2) fi }
 """
 
 
+@large
 def check_edits_of_statements_that_are_not_executed(t):
     edits = [("other == 9 -> skip", "other == 9 -> skip :: other == 7 -> n = 1 / n; t = n"),
              ("other == 8", "other == 8 -> assert(other == 3); n = 0"), (":: other == 8", ""),

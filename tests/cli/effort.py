@@ -9,7 +9,7 @@ import re
 import sys
 from pathlib import Path
 
-from harness import large, main
+from harness import huge, large, main
 
 INPUTS = Path(__file__).resolve().parent.parent / "faults" / "inputs"
 EXPLICIT = ["--engine", "explicit"]
@@ -122,6 +122,7 @@ def check_large_products_leave_a_small_model_its_first_stages(t):
     assert safety["stored"] == 3600 and big["stored"] > 5000 and (small["stage"], small["stored"]) == ("plain", 3600)
 
 
+@large
 def check_a_probe_continues(t):
     """It finds the error in the state in which one depth-first search does, and no state is searched twice."""
     t.file("m.pml", LATE)
@@ -133,6 +134,7 @@ def check_a_probe_continues(t):
     t.run("trail", "m.pml", "m.trail")
 
 
+@large
 def check_the_usual_order_has_a_head_start(t):
     t.file("m.pml", LATE.replace("< 60", "< 250").replace("== 120", "== 500"))
     answer = t.check("m.pml", status=1)
@@ -140,6 +142,7 @@ def check_the_usual_order_has_a_head_start(t):
     assert answer["totals"]["states"] < 2 * answer["states"]["stored"]
 
 
+@large
 def check_an_easy_property_does_not_starve(t):
     """Each waiting property has the whole head start, so the last is answered while the first still leads."""
     claims = "".join(f"ltl p{i} {{ [] (x > {i + 1} -> <> (x > {i})) }}\n" for i in range(12))
@@ -150,6 +153,7 @@ def check_an_easy_property_does_not_starve(t):
     assert "ltl easy does not hold" in done.stderr and "goes on for 12 more properties" in done.stderr, done.stderr
 
 
+@large
 def check_a_turn_continues(t):
     """The first claim has no end. The second is proved in slices of one search, which its probes cannot do."""
     t.file("m.pml", "int n; bit small; short x, y;\nactive proctype P() { if :: do :: n++ od\n"
@@ -162,9 +166,8 @@ def check_a_turn_continues(t):
     assert answer["claims"][1]["stage"] != "probe" and answer["totals"]["searches"] <= 12, answer["totals"]
 
 
-@large
+@huge
 def check_suspended_searches_give_their_memory_back(t):
-    t.skip_if_sanitized()
     t.file("m.pml", GRID + "active proctype Q() { byte unread; unread = 1; end: false }")
     for threads in "1", "2":
         words = ["m.pml", "-DN=1999", "--threads", threads, "--plan", "auto", "--store", "full"]
@@ -175,6 +178,7 @@ def check_suspended_searches_give_their_memory_back(t):
         assert totals(tight) == totals(t.check(*words, "--memory", "100M"))
 
 
+@large
 def check_the_plain_search_goes_on(t):
     plain = t.check(BURIED, "--plan", "none", status=1)
     for cpus in "1", "2":
@@ -185,7 +189,7 @@ def check_the_plain_search_goes_on(t):
         assert answer["totals"]["events"] < 8 * plain["events"]
 
 
-@large
+@huge
 def check_the_plain_search_goes_on_for_riders(t):
     t.file("m.pml", Path(BURIED).read_text().replace("assert(up < 5)", "skip") + "ltl low { [] (up < 5) }")
     safety, low = t.check("m.pml", "--plan", "auto", "--max-states", "1500000", "--memory", "2G", status=1)["claims"]
@@ -193,12 +197,14 @@ def check_the_plain_search_goes_on_for_riders(t):
     t.run("trail", "m.pml", "m.trail")
 
 
+@large
 def check_the_plain_search_has_a_small_share(t):
     t.file("m.pml", GRID + "active [12] proctype Q() { byte l; l = 1; end: l == 2 }")
     answer = t.check("m.pml", "-DN=999", *EXPLICIT, "--plan-after", "1000")
     assert answer["plan"]["stage"] == "reduced" and answer["totals"]["events"] < 1.2 * answer["events"]
 
 
+@large
 def check_slow_threads_are_given_up(t):
     scale(t)
     for words in [NARROW, *EXPLICIT], [CHAIN, "--claim", "settles"]:
@@ -226,6 +232,7 @@ def check_many_passes_over_wide_levels_are_given_up(t):
                                              "--engine", "explicit")
 
 
+@large
 def check_threads_that_were_asked_for_stay(t):
     scale(t)
     t.environment["CAIRN_CPUS"] = "4"
@@ -235,6 +242,7 @@ def check_threads_that_were_asked_for_stay(t):
     assert t.check(NARROW, "--resume", "c")["parallel"]["partitions"] == 2
 
 
+@large
 def check_threads_stay_on_wide_levels_and_return_to_them(t):
     scale(t)
     t.file("m.pml", FUNNEL)
@@ -249,6 +257,7 @@ def check_threads_stay_on_wide_levels_and_return_to_them(t):
     assert answer["parallel"]["partitions"] == 2 and answer["totals"]["searches"] == 3, answer["totals"]
 
 
+@large
 def check_threads_do_not_return_to_narrow_levels(t):
     scale(t)
     t.file("m.pml", "int n;\nactive proctype P() { end: do :: d_step { n < 94000 -> n++ } od }\n")
@@ -260,6 +269,7 @@ def check_threads_do_not_return_to_narrow_levels(t):
     assert totals(answers[0]) == totals(answers[1])
 
 
+@large
 def check_giving_up_threads_with_checkpoints(t):
     """One checkpoint holds the parallel search, and one the sequential search that has replaced it."""
     scale(t)
@@ -275,6 +285,7 @@ def check_giving_up_threads_with_checkpoints(t):
             assert "poor progress on 4" in plan_line(t, model[0], "--resume", name, "--memory", "1G")
 
 
+@large
 def check_very_many_paths_do_not_stall_a_round(t):
     """One state of the level has 2 ** 30 successors, and the one before it fails the assertion."""
     t.file("m.pml", "int x; byte s; active proctype B() { byte i; atomic { s == 0 -> s = 2 };\n"

@@ -10,7 +10,7 @@ import shutil
 import subprocess
 import sys
 
-from harness import large, main
+from harness import huge, large, main
 
 COMPILERS = ["tcc"] + (["cc"] if shutil.which("cc") else [])
 
@@ -50,6 +50,7 @@ WAYS = {
 }
 
 
+@large
 def check_each_crash_is_an_error_with_a_way(t):
     t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # a text that crashed gives nothing back
     t.environment.pop("MALLOC_PERTURB_", None)  # the C library then writes over the mark of memory that is free
@@ -113,6 +114,7 @@ def check_prints_go_to_standard_error(t):
         assert json.loads(done.stdout)["states"]["stored"] == 3 and "one 1\ntwo\nthree\n" in done.stderr, done.stderr
 
 
+@large
 def check_memory_that_is_not_tracked_is_found(t):
     """One text with a counter of C that steps read: it depends on the order, unless it is tracked."""
     text = """c_decl { static int calls; }
@@ -137,6 +139,7 @@ active proctype B() { byte t; do :: y < 3 -> y++ :: c_expr { n > 1 } -> c_code {
 """
 
 
+@large
 def check_unmatched_memory_belongs_to_the_first_visit(t):
     """Figures of dfs are those of Spin's verifier, whatever the store; each state is expanded with the bytes of one visit."""
     t.file("m.pml", UNMATCHED % "< 4")
@@ -161,6 +164,7 @@ active proctype P() { do :: c_code { n = 7; } :: c_expr { n == 0 } -> x = 2; bre
         t.check("m.pml", "--allow-c", "--order", order, "--invariant", "x < 2", status=1)
 
 
+@large
 def check_trails_of_unmatched_memory_replay(t):
     """The error depends on such bytes, so that another visit would not have it."""
     for text in UNMATCHED % "!= 1 || c_expr { n < 2 }", UNMATCHED % "!= 2 || c_expr { log[2] != 12 }", UNMATCHED % "< 3":
@@ -180,6 +184,7 @@ def check_a_variable_may_have_the_name_of_a_function(t):
         assert t.check("m.pml", "--allow-c", "--compiler", compiler)["verdict"] == "verified"
 
 
+@large
 def check_channels_that_only_the_command_line_names(t):
     """They have no place in the state then, but a number."""
     t.file("m.pml", """typedef T { byte a; chan q = [1] of { byte } };
@@ -192,6 +197,7 @@ active proctype P() { c!1; e[1]!3; t[1].q!4; c?x }
         t.check("m.pml", "--allow-c", "--compiler", compiler, "--invariant", right)
 
 
+@large
 def check_reductions_say_that_they_do_nothing(t):
     t.file("m.pml", "byte x;\nactive [2] proctype P() { byte k; k = 1; c_code { now.x = 1; } }")
     for text, says in ("por", "--reduce por has no effect"), ("merge", "--reduce merge has no effect"), ("por,edge-lean", "--reduce por has no effect"):
@@ -200,6 +206,7 @@ def check_reductions_say_that_they_do_nothing(t):
         assert t.run("check", "m.pml", "--allow-c", "--reduce", text).stderr == "", text
 
 
+@large
 def check_included_files_are_part_of_the_model(t):
     """A header of the user's may change: then so has the model of a trail."""
     t.file("outer.h", '#include "inner.h"\n')
@@ -232,11 +239,9 @@ def instructions(t, name):
     return int(re.search(r"Collected : (\d+)", run.stderr)[1])
 
 
-@large
+@huge
 def check_what_a_step_of_c_costs(t):
     """A model whose steps are short pieces of C beside the same in Promela: instructions, which no other process disturbs."""
-    if t.is_sanitized():
-        t.skip("valgrind cannot run a program with sanitizers")
     t.need("cc")
     t.need("valgrind")
     text = "active [3] proctype P() { byte k; do :: d_step { k < 25 -> %s } :: d_step { k == 25; %s } od }"

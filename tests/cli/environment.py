@@ -4,7 +4,7 @@
 import sys
 from pathlib import Path
 
-from harness import DIVIDES, main
+from harness import DIVIDES, large, main
 
 
 def broken_models(t):
@@ -15,6 +15,7 @@ def broken_models(t):
             ".c": frogs + "const char *name = __FILE__;\n"}
 
 
+@large
 def check_wrappers_in_cc(t):
     t.file("wrap", '#!/bin/sh\necho "$@" > called\nexec "$@"\n')
     (t.folder / "wrap").chmod(0o755)
@@ -33,6 +34,7 @@ def check_wrappers_in_cc(t):
     t.error("check", "m.dve", "--compiler", "cc", says="no-such-compiler")
 
 
+@large
 def check_unusual_file_names(t):
     (t.folder / "a*").mkdir()
     for name in ["it's \"quoted\"", "two\nlines\r1", "back\\", "a*/%s??'\té"]:

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from xml.etree import ElementTree
 
-from harness import main
+from harness import large, main
 
 COUNTER = """#ifndef N
 #define N 3
@@ -164,6 +164,7 @@ def check_failed_checks(t):
     t.run("test", status=3)
 
 
+@large
 def check_lines_name_no_files_or_programs(t):
     for words, says in [
             *((f"--{name} out", f"cannot ask for --{name}") for name in
@@ -184,6 +185,7 @@ def check_embedded_c_needs_permission(t):
     t.run("test", "--allow-c")
 
 
+@large
 def check_the_example_models(t):
     models = Path(t.source) / "models"
     if t.run("info", models / "order.pnml", status=None).returncode == 2:

@@ -141,6 +141,7 @@ def check_wraps_in_steps_that_are_left_out(t):
     assert "in step 168, not shown" in t.run("trail", "--variable", "n", "m.pml").stdout
 
 
+@large
 def check_wraps_agree_with_compiled_code(t):
     """In a model with one run, --warn truncation names the same statements, with the same first values."""
     total = 0
@@ -454,6 +455,7 @@ def check_the_page_shows_the_state_and_a_witness(t):
 MARKUP = "<img src=x onerror=\\\"document.title='run'\\\"><svg onload=x>&amp;]]><!--"
 
 
+@large
 def check_text_stays_text(t):
     name = "<b>&'\".pml"
     names = trail_of(t, f'byte x; init {{ printf("</script>{MARKUP} \uffff"); x--; assert(false) }}\n', name)

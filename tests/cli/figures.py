@@ -10,7 +10,7 @@ import signal
 import subprocess
 import sys
 
-from harness import DIVIDES, ENDLESS, LOCKS, ROUND, main, on_terminal
+from harness import DIVIDES, ENDLESS, LOCKS, ROUND, large, main, on_terminal
 from readiness import Progress, ignores, wait_until
 
 # Three counters: 13 * 11 * 7 states, cycles, and many ways to each.
@@ -35,6 +35,7 @@ CHAIN = "byte x;\nprocess P { state a; init a; trans a -> a { guard x < 50; effe
 # ---- figures ------------------------------------------------------------------------------
 
 
+@large
 def check_shares_are_parts(t):
     t.file("m.dve", GRID)
     for order, strategy, size in itertools.product(["bfs", "dfs", "alt:2,2", "bbfs:4", "random"],
@@ -70,6 +71,7 @@ def check_figures_of_threads(t):
         assert f"{p['critical_work']:,} of {p['work']:,} units" in said, said
 
 
+@large
 def check_figures_of_one_rank(t):
     """No event leaves the only partition. ranks.py has several."""
     t.file("m.dve", GRID)
@@ -97,6 +99,7 @@ def check_states_when_cut_short(t):
         assert int(after[1].replace(",", "")) == answer["states"]["reached"] >= answer["states"]["stored"], answer
 
 
+@large
 def check_visits_are_not_overrun(t):
     t.file("m.dve", GRID)
     for order, limit in itertools.product(["bfs", "dfs", "bbfs:2", "alt:1,1", "random"], [1, 7, 100, 999, 1000, 1001]):
@@ -189,14 +192,15 @@ def last_line(shown):
 def check_progress_says_what_is_left(t):
     t.file("m.dve", ENDLESS)
     for order in ["bfs", "dfs", "random"]:
-        line = last_line(on_terminal(t, "check", "--order", order, "--memory", "1G", "--time", "500", "--max-visits", "300000", "m.dve")[2])
+        line = last_line(on_terminal(t, "check", "--order", order, "--memory", "1G", "--time", "2", "m.dve")[2][:300].rpartition(b"\r")[0])
         assert re.search(r"[0-9.]+ [KMG]iB \([0-9]+ %\)", line), line
-        assert 497 <= int(re.search(r"([0-9]+) s left", line)[1]) <= 500, line
+        assert 1 <= int(re.search(r"([0-9]+) s left", line)[1]) <= 2, line
     line = last_line(on_terminal(t, "check", "--max-states", "400000", "--plan", "none", "m.dve")[2])
     stored, left = (int(n.replace(",", "")) for n in re.findall(r"([0-9,]+) states", line))
     assert " states left" in line and stored + left == 400000, line
 
 
+@large
 def check_progress_of_searches_that_forget(t):
     t.file("m.dve", counters(4, 30))
     for order in ["bfs", "alt:4,4"]:
@@ -206,6 +210,7 @@ def check_progress_of_searches_that_forget(t):
         assert re.search(r"[0-9]+\.[0-9] visits per state", line) and not re.search(r"\b0 open", line), line
 
 
+@large
 def check_gives_up_by_itself(t):
     t.file("m.dve", counters(4, 9))
     words = ["--forget", "cache:age,size=4000", "m.dve"]
@@ -227,6 +232,7 @@ def figures(answer):
     return [answer[key] for key in ("verdict", "guarantee", "error", "states", "events", "depth", "levels")]
 
 
+@large
 def check_each_default_is_the_one_documented(t):
     """Named or not, the same figures; with another value others, where they can be."""
     t.file("m.dve", GRID)

@@ -10,7 +10,7 @@ import os
 import subprocess
 import sys
 
-from harness import ENDLESS, LOCKS, ROUND, in_format, main
+from harness import ENDLESS, LOCKS, ROUND, in_format, large, main
 
 INCLUDES = '#include "part.inc"\nactive proctype P() { x = 1; assert(x == 0) }\n'
 PART = "byte x;\n"
@@ -137,6 +137,7 @@ def part_of_product(n, *lists):
             yield [word for _, words in way for word in words]
 
 
+@large
 def check_every_trail_replays(t):
     t.file("m.pml", DEFINED)
     n = 0
@@ -259,6 +260,7 @@ def check_included_texts_belong_to_the_model(t):
     assert "m.pml has changed" in t.run("trail", "m.pml", "m.trail").stderr
 
 
+@large
 def check_trails_of_every_method_replay(t):
     t.file("m.dve", "".join(f"byte n{i};\nprocess P{i} {{ state a; init a; trans a -> a {{ effect n{i} = (n{i} + 1) % 7; }}; }}\n"
                             for i in range(3)) + "system async;\n")

@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from harness import main
+from harness import large, main
 
 MODEL = """#include <cairn/model.h>
 %(before)s
@@ -116,6 +116,7 @@ def check_a_crash_in_a_later_initial_state(t):
         t.error("check", "m.c", "--compiler", "tcc", says="the function initial: of state 2: the model's C code")
 
 
+@large
 def check_words_have_their_limit_and_their_room(t):
     """Before and after the search, too: a way is shown with what there is without the model's words."""
     before = """#include <string.h>
@@ -144,6 +145,7 @@ def check_an_endless_loop_meets_the_limit(t):
     assert answer["verdict"] == "inconclusive", answer
 
 
+@large
 def check_no_error_comes_of_a_call_that_was_ended(t):
     """A condition that never returns, neither holds nor fails: the search ends without an answer."""
     before = """static int hold(const void *state) { if (*(const uint32_t *)state == 3) for (;;) ; return 1; }

@@ -108,8 +108,14 @@ class Skipped(Exception):
 
 
 def large(test):
-    """Marks a test that takes seconds. --quick, which `make check` passes, leaves it out."""
-    test.is_large = True
+    """Moves a test to `make check-full`: it takes over half a second, or needs a tool that `make check` lacks."""
+    test.part = "full"
+    return test
+
+
+def huge(test):
+    """Moves a test to `make check-all`: it takes many seconds, and a smaller one touches the same code."""
+    test.part = "long"
     return test
 
 
@@ -169,10 +175,6 @@ class Test:
 
     def skip(self, reason):
         raise Skipped(reason)
-
-    def skip_if_sanitized(self):
-        if self.is_sanitized():
-            self.skip("a sanitizer's own memory exceeds the budget")
 
     def need(self, program):
         """Skips the test unless the program is installed."""
@@ -260,7 +262,7 @@ def main(tests):
     options = argparse.ArgumentParser()
     options.add_argument("--cairn", required=True)
     options.add_argument("--source", required=True)
-    options.add_argument("--quick", action="store_true", help="leave out the large tests")
+    options.add_argument("--part", choices=["quick", "full", "long"], help="only the tests of this part")
     options.add_argument("names", nargs="*")
     options = options.parse_args()
     if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:  # begun in the background by a shell: the program would ignore it, too
@@ -269,7 +271,7 @@ def main(tests):
     for name, test in list(tests.items()):
         if not name.startswith("check_") or (options.names and name[6:] not in options.names):
             continue
-        if options.quick and hasattr(test, "is_large"):
+        if options.part not in (None, getattr(test, "part", "quick")):
             continue
         with tempfile.TemporaryDirectory() as folder:
             t = Test(os.path.abspath(options.cairn), options.source, Path(folder))
@@ -288,6 +290,6 @@ def main(tests):
                 skipped += 1
                 print(f"SKIP {name[6:]}: {reason}", flush=True)
     print(f"{passed} passed, {failed} failed, {skipped} skipped")
-    if skipped and not passed and not failed:
+    if (skipped or (options.names and options.part)) and not passed and not failed:
         return 77
     return failed > 0 or passed == 0

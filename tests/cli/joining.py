@@ -3,7 +3,7 @@
 
 import sys
 
-from harness import in_format, main
+from harness import in_format, large, main
 
 PATHS = "do :: i < 40 -> if :: %s :: skip fi; i++ :: else -> i = 0; break od"
 # The event with y == 1 comes after the 2^40 paths of the one with y == 2.
@@ -25,6 +25,7 @@ def replays(t, model, trail, has_paths):
     return t.run("trail", model, trail).stdout
 
 
+@large
 def check_a_counterexample_behind_many_paths_replays(t):
     for step in "skip", "count = 2 * count + 1":
         t.file("m.pml", DEEP % ("", step, "; assert(y == 2)"))
@@ -33,6 +34,7 @@ def check_a_counterexample_behind_many_paths_replays(t):
             assert "where y = 1" in replays(t, "m.pml", "m.trail", True)
 
 
+@large
 def check_a_lasso_behind_many_paths_replays(t):
     t.file("m.pml", DEEP % ("do ::", "skip", "od") + "ltl f { [] <> (y == 2) }")
     for words in [], ["--fairness", "weak"]:
@@ -55,6 +57,7 @@ def check_a_damaged_path_is_refused(t):
     t.error("trail", "m.pml", "bad.trail", says="expected 'path'")
 
 
+@large
 def check_few_paths_are_numbered_as_in_the_full_model(t):
     """Each reduction shortens the loop in its own way."""
     options = ":: y = 1; break :: y = 2; break :: y = 3; break :: y = 4; break"
@@ -68,6 +71,7 @@ def check_few_paths_are_numbered_as_in_the_full_model(t):
                 assert f"where y = {value}" in replays(t, "m.pml", "m.trail", False)
 
 
+@large
 def check_a_checkpoint_keeps_a_translated_trail(t):
     t.file("m.pml", DEEP % ("do ::", "skip", "od") + "byte n; active proctype Q() { do :: n++ od }\n"
            "ltl f { [] (y != 1) } ltl g { [] <> (n < 256) }")
@@ -120,6 +124,7 @@ def check_a_full_table_loses_nothing(t):
     assert joined["states"]["stored"] == 1 + 3 * 512 and joined["events"] < 5000, joined
 
 
+@large
 def check_many_outcomes_resume_in_any_search(t):
     t.file("m.pml", "byte i; short v;\ninit { atomic { skip; do :: i < 40 -> if :: i < 10 -> v = v | 1 << i :: skip "
            ":: skip fi; i++ :: else -> break od }; assert(v < 1024) }")

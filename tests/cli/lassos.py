@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 import browser
-from harness import large, in_format, main
+from harness import huge, in_format, large, main
 
 HUGE = "byte a, b, c, d; bit done, t, u; chan r = [0] of { bit };\nltl served { <> done }\n"
 COUNTERS = ":: a++ :: b++ :: c++ :: d++"
@@ -147,6 +147,7 @@ def check_a_lasso_says_who_never_moves(t):
     assert "weakly fair, but strongly unfair: --fairness strong excludes it" in done.stdout, done.stdout
 
 
+@large
 def check_describing_a_lasso_does_not_follow_a_counter(t):
     """With a rendezvous, every path through the sequence may involve another process."""
     text = """int n; bit done; %s
@@ -196,6 +197,7 @@ def check_a_proposition_without_a_value(t):
     assert t.check("m.pml", "--claim", "f", status=1)["counterexample"]["steps"][0]["propositions"] == [None]
 
 
+@large
 def check_the_page_shades_the_steps_that_repeat(t):
     browser.need(t)
     error = t.check(semaphore(t), "--claim", "nostarve", "--fairness", "weak", status=1)["error"]
@@ -249,7 +251,7 @@ def check_a_cycle_must_be_fair_to_processes_beyond_the_limit(t):
         assert t.files() == ["m.pml"]
 
 
-@large
+@huge
 def check_a_long_search_announces_its_lasso_before_shortening_it(t):
     """The cycle is in the last level. The wide states count as much work."""
     t.file("m.pml", """byte a, b, c; bit late; int pad[2000];

@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 
-from harness import ENDLESS, MIXED, ROUND, large, main
+from harness import ENDLESS, MIXED, ROUND, huge, large, main
 from readiness import HANG_SECONDS, Progress, catches, is_blocked, wait_until
 from threads import C_MODEL
 
@@ -23,6 +23,7 @@ def check_time_limit(t):
     assert said.startswith("inconclusive: ") and "no error so far" in said, said
 
 
+@large
 def check_the_real_clock_ends_both_engines(t):
     t.use_real_time()
     t.environment["CAIRN_CPUS"] = "2"
@@ -73,13 +74,14 @@ def check_interruption_within_an_event(t):
     assert process.returncode == 3 and out.startswith("inconclusive: "), out
 
 
+@large
 def check_time_limit_while_a_store_samples_states(t):
     """Each event takes billions of steps, so a sample of thousands of states would never be complete."""
     t.file("m.pml", """int n; active proctype p() { int x;
         do :: d_step { do :: x < 2000000000 -> x++ :: else -> break od; x = 0; n++ } od }""")
     for words in [["--store", "tree"], ["--store", "collapse"], ["--threads", "4"],
                   ["--threads", "2", "--store", "full", "--forget", "cache"]]:
-        _, answer = t.timed(0.1, "--compiler", "tcc", *words, "m.pml")
+        _, answer = t.timed(0.01, "--compiler", "tcc", *words, "m.pml")
         assert "time limit" in answer["limit"] and answer["states"]["visited"] == 0, (words, answer)
 
 
@@ -99,7 +101,7 @@ def check_time_limit_while_a_checkpoint_is_read(t):
     t.file("m.dve", ENDLESS)
     t.timed(0.01, "m.dve", "--store", "bitstate:3,64M", "--checkpoint", "c")
     os.truncate(t.folder / "c", 60 << 20)
-    t.error("check", "m.dve", "--resume", "c", says="damaged")
+    t.error("check", "m.dve", "--resume", "c", says="truncated")
     done = t.run("check", "m.dve", "--resume", "c", "--time", "0.01", status=3)
     assert "time limit" in done.stdout and "--resume c" in done.stderr, done
 
@@ -120,7 +122,7 @@ def check_time_limit_in_a_first_search_with_a_checkpoint(t):
     assert "saved" not in t.files()  # a search cannot be resumed from incomplete counters
 
 
-@large
+@huge
 def check_memory_limit(t):
     t.file("m.dve", MIXED)
     answer = t.check("--memory", t.room(15), "m.dve", status=3)
@@ -138,7 +140,6 @@ def check_memory_limit(t):
 @large
 def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
     """z is never 1, which no analysis sees: so each state waits for one that is not reached."""
-    t.skip_if_sanitized()
     t.file("m.dve", """int x, y, z; process P { state s; init s; trans
         s -> s { guard y == 0 && x < 20000; effect x = x + 1; }, s -> s { guard y < 100; effect y = y + 1; },
         s -> s { guard z == 1; effect z = 0; }, s -> s { guard x * y == 20011; effect z = 1; }; } system async;""")
@@ -149,7 +150,6 @@ def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
 @large
 def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
     """A grid fills the cache. The binary tree after it then fits only if its states are nodes and the cache makes way."""
-    t.skip_if_sanitized()
     t.file("m.dve", """int x, y; byte n, bit[19], ballast[100]; process P { state s; init s; trans
         s -> s { guard x < 999; effect x = x + 1; }, s -> s { guard y < 499; effect y = y + 1; },
         s -> s { guard x + y == 1498 && n < 18; effect ballast[n] = ballast[n] + 200, n = n + 1; },
@@ -163,7 +163,6 @@ def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
 @large
 def check_a_want_of_memory_comes_with_advice(t):
     """Whatever the store in use: what each exact store would take for the states found, and what else there is to try."""
-    t.skip_if_sanitized()
     t.file("m.dve", ENDLESS)
     for words, others in [(["--store", "full"], "--forget cache, more --memory, --store auto --allow-lossy, "),
                           (["--store", "tree", "--reduce", "edge-lean"], "--forget cache, more --memory, --store auto --allow-lossy, "),
@@ -210,9 +209,9 @@ def check_sizes_may_have_decimals(t):
     t.error("check", "--memory", "99999999.5T", "m.dve", says="more than any machine has")
 
 
+@large
 def check_the_budget_counts_the_program_itself(t):
     """The aim is the budget, from the least on that is accepted: what comes on top is a twentieth."""
-    t.skip_if_sanitized()
     t.file("m.dve", MIXED)
     t.file("e.dve", ENDLESS)
     assert "raised to" in t.run("info", "--memory", t.room(0.7), "m.dve").stderr
@@ -251,6 +250,7 @@ def endless_compiler(t):
     return bin
 
 
+@large
 def check_time_limit_while_compiling(t):
     t.use_real_time()
     endless_compiler(t)

@@ -7,9 +7,10 @@
 import itertools
 import sys
 
-from harness import ENDLESS, RISING, ROUND, main
+from harness import ENDLESS, RISING, ROUND, large, main
 
 
+@large
 def check_stores_that_may_miss(t):
     t.file("m.dve", ROUND)
     assert t.check("m.dve")["estimate"] is None
@@ -62,6 +63,7 @@ def check_stores_that_may_miss(t):
     assert "within it; not checked in this version: never claim never_0" in said, said
 
 
+@large
 def check_orders(t):
     t.file("m.dve", ROUND)
     orders = ["bbfs:1", "bbfs:7", "alt:1,1", "alt:0,3", "alt:2,0", "alt:18446744073709551615,1", "bbfs:99999999999999999999", "best:x", "best:-x", "random"]
@@ -79,6 +81,7 @@ def check_orders(t):
     t.error("check", "--order", "best:y", "m.dve", says="y")
 
 
+@large
 def check_forgetting(t):
     t.file("m.dve", ROUND)
     for order, forget in itertools.product(["bfs", "dfs", "bbfs:2", "alt:1,1", "best:x", "random"],
@@ -104,9 +107,9 @@ def check_forgetting(t):
     assert "limit on visits" in t.check("--max-visits", "1", "--memory", "1G", "big.dve", status=3)["limit"]
 
 
+@large
 def check_forgetting_for_memory(t):
     """More states than the budget has room for: the search forgets what it may, and says when nothing is left."""
-    t.skip_if_sanitized()
     t.file("m.dve", ENDLESS.replace("250", "50"))
     for size, order in itertools.product(["32M", "40M"], ["bfs", "bbfs:1000000"]):
         answer = t.check("--order", order, "--forget", "cache:random", "--store", "full", "--memory", size,
@@ -126,6 +129,7 @@ system async;
 """
 
 
+@large
 def check_reductions(t):
     """Trace normal forms end at a cycle, or go on and are partial; the others see everything."""
     t.file("m.dve", ROUND)
@@ -172,6 +176,7 @@ def check_reductions(t):
             assert (answer["states"]["stored"], answer["events"]) == (36, 35), answer
 
 
+@large
 def check_por_with_too_many_steps_for_rows(t):
     """Beyond 4,096 steps conflicts are found by items. Q must not go first for good while P can still write x."""
     steps = ["s%d -> s%d { %s }" % (i, i + 1, {3000: "effect x = 1;", 4000: "effect x = 2;"}.get(i, "")) for i in range(4200)]

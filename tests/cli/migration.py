@@ -6,7 +6,7 @@
 
 import sys
 
-from harness import MIXED, large, main
+from harness import MIXED, huge, large, main
 
 # 16 ** 5 states: 20 MiB in full, 3 MiB in tree, and almost nothing in automaton.
 GRID = "".join(f"process P{i} {{ int n; state a; init a; trans a -> a {{ guard n < 15; effect n = n + 1; }}; }}\n"
@@ -39,14 +39,14 @@ def check_reduction_is_as_strong_after_resuming(t):
         (t.folder / "saved").unlink()
 
 
+@large
 def check_tree_is_kept_while_it_fits(t):
-    t.skip_if_sanitized()
     answer = t.check(t.file("m.dve", GRID), "--memory", t.room(13))
     assert stores(answer) == ["tree"] and answer["states"]["stored"] == GRID_STATES, answer
 
 
+@large
 def check_automaton_follows_when_tree_runs_short(t):
-    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     t.check("m.dve", "--memory", t.room(4), "--store", "tree", status=3)
     for order in ["bfs", "dfs"]:
@@ -55,16 +55,15 @@ def check_automaton_follows_when_tree_runs_short(t):
         assert (answer["states"]["stored"], answer["events"]) == (GRID_STATES, GRID_EVENTS), (order, answer)
 
 
+@large
 def check_errors_are_found_after_two_migrations(t):
-    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     answer = t.check("m.dve", "--memory", t.room(4), "--plan", "none", "--property", "deadlock", status=1)
     assert stores(answer) == ["tree", "automaton"] and len(answer["counterexample"]["steps"]) == 75, answer
 
 
-@large
+@huge
 def check_nested_search_migrates_twice(t):
-    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     search = ["m.dve", "--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs"]
     answer, roomy = t.check(*search, "--memory", t.room(5)), t.check(*search, "--store", "full")
@@ -74,7 +73,6 @@ def check_nested_search_migrates_twice(t):
 
 @large
 def check_a_copy_that_does_not_fit_loses_nothing(t):
-    t.skip_if_sanitized()
     t.file("m.dve", MIXED)
     answer, in_tree = (t.check("m.dve", "--memory", t.room(15), "--disk", "0", "--store", store, status=3)
                        for store in ["auto", "tree"])
@@ -82,9 +80,8 @@ def check_a_copy_that_does_not_fit_loses_nothing(t):
     assert answer["states"]["stored"] > 0.9 * in_tree["states"]["stored"], (answer, in_tree)
 
 
-@large
+@huge
 def check_equal_runs_migrate_at_the_same_states(t):
-    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     search = ["m.dve", "--memory", t.room(6)]
     first = migrations(t.check(*search))

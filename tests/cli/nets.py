@@ -9,7 +9,7 @@ import os
 import subprocess
 import sys
 
-from harness import contradictions, large, main
+from harness import contradictions, huge, large, main
 
 SPACE = 'xmlns="http://www.pnml.org/version-2009/grammar/pnml"'
 KIND = "http://www.pnml.org/version-2009/grammar/symmetricnet"
@@ -88,10 +88,10 @@ def check_library_is_loaded_for_nets_only(t):
     t.error("check", "m.pnml", says="install libxml2")
 
 
+@large
 def check_library_is_counted(t):
     t.file("m.pml", "active proctype p() { skip }\n")
     t.file("m.pnml", COUNTER)
-    t.skip_if_sanitized()
     t.run("check", "m.pml", "--memory", t.room(1.3))
     t.error("check", "m.pnml", "--memory", t.room(1.3), status=3, says="memory budget was reached")
 
@@ -119,6 +119,7 @@ def check_place_transition_nets(t):
     assert count(t, net("")) == (1, 0, 1)
 
 
+@large
 def check_printed_nets(t):
     """Those of models/nets.py: the counts of table 6.1 of the ComBack paper, with its first step."""
     root = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -136,6 +137,7 @@ def printed(root, name, n):
     return subprocess.run([sys.executable, root + "/models/nets.py", name, str(n)], capture_output=True, text=True, check=True).stdout
 
 
+@large
 def check_states_that_are_not_reached_again(t):
     """The examples of Parashkevov and Yantchev: states as in their tables 1 and 2, the most stored at a time near to theirs.
     What stays in the end comes from states that cannot be reached."""
@@ -193,6 +195,7 @@ def check_a_pilot_of_a_net(t):
     assert plain["marking"] == whole["marking"] == cut["marking"] == {"most": 2, "most_in_place": 1}
 
 
+@large
 def check_automata_that_are_not_reached_again(t):
     """The same examples as automata in DVE that shake hands: no more are stored at a time than in the paper."""
     root = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -269,6 +272,7 @@ def check_more_tokens_than_there_is_room_for(t):
     assert answer["error"]["kind"] == "model-error" and answer["error"]["length"] == 1, answer["error"]
 
 
+@large
 def check_slots_of_every_size(t):
     # A unit of more than 256 places, counters of two and four bytes, and of one byte after them.
     seats = [f"s{i}" for i in range(300)]
@@ -457,7 +461,7 @@ def check_hostile_xml(t):
     assert "internal error" not in t.error("check", "m.pnml", says="not well-formed XML").stderr
 
 
-@large
+@huge
 def check_large_files_are_read(t):
     """bench/timing.py measures whether that takes linear time."""
     n = 24000
@@ -467,6 +471,7 @@ def check_large_files_are_read(t):
     assert len(json.loads(t.run("info", "m.pnml", "--json", "-").stdout)["variables"]) == n
 
 
+@large
 def check_bounds_of_places(t):
     # Two tokens of p are worth one of q: neither has a bound but by a sum with weights.
     t.file("m.pnml", net(place("p", 7) + place("q") + transition("t") + arc("p", "t", 2) + arc("t", "q") +

@@ -13,7 +13,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from harness import COMMANDS, is_sanitized, main
+from harness import COMMANDS, is_sanitized, large, main
 
 PHILOSOPHERS = """/* Each takes the fork on the left, then the one on the right. */
 #define N 3
@@ -72,6 +72,7 @@ def check_a_script_reads_the_answer(t):
     assert answer["error"]["values"] == "inside = 2"
 
 
+@large
 def check_help(t):
     assert t.run("help").stdout == t.run("--help").stdout
     for command in COMMANDS:
@@ -119,6 +120,7 @@ def check_completion_in_bash(t):
         assert set(done.stdout.split()) == wanted, (words, done.stdout, done.stderr)
 
 
+@large
 def check_completion_in_fish(t):
     script_of(t, "fish", "c.fish")
     environment = dict(os.environ, HOME=str(t.folder))
@@ -129,6 +131,7 @@ def check_completion_in_fish(t):
         assert wanted in re.split(r"[\s=]+", done.stdout), (words, done.stdout, done.stderr)
 
 
+@large
 def check_completion_in_zsh(t):
     script_of(t, "zsh", "_cairn")
     done = subprocess.run(["zsh", "-f", "-c", "fpath=($PWD $fpath); autoload -Uz compinit; compinit -u -D; "
@@ -143,6 +146,7 @@ def check_completion_in_zsh(t):
 # ---- installation -------------------------------------------------------------------------
 
 
+@large
 def check_installed_files(t):
     """What Meson installs is what `make uninstall` takes away, and the program runs from where it is."""
     build = Path(t.cairn).parent
@@ -172,6 +176,7 @@ def check_installed_files(t):
     assert '-Dprefix="/opt/cairn"' in orders and "ninja -C build product" in orders, orders
 
 
+@large
 def check_install_builds_what_there_is(t):
     """`make install` names targets that the build folder has, and no others than those of what is installed."""
     build = Path(t.cairn).parent
@@ -187,6 +192,7 @@ def check_install_builds_what_there_is(t):
     assert made == set(targets), (made, targets)
 
 
+@large
 def check_a_prefix_may_have_spaces(t):
     for prefix, absolute in ("/opt/my cairn/", "/opt/my cairn"), ("../my cairn", f"{Path(t.source).resolve().parent}/my cairn"):
         shown = subprocess.run(["make", "-n", "install", "uninstall", f"PREFIX={prefix}"], cwd=t.source, capture_output=True, text=True,
@@ -194,6 +200,7 @@ def check_a_prefix_may_have_spaces(t):
         assert {f"--prefix={absolute}", f"-Dprefix={absolute}", f"{absolute}/bin/cairn", f"{absolute}/lib/cairn"} <= set(shlex.split(shown)), shown
 
 
+@large
 def check_make_notices_new_libraries(t):
     """A folder is configured again, once, after an optional library has been installed or removed."""
     (t.folder / "bin").mkdir()
@@ -216,6 +223,7 @@ def check_make_notices_new_libraries(t):
             assert calls_of_meson() == ["configure --clearcache", "setup --reconfigure"] and calls_of_meson() == [], library
 
 
+@large
 def check_make_help_shows_six_targets(t):
     shown = subprocess.run(["make", "help"], cwd=t.source, capture_output=True, text=True, check=True).stdout
     assert re.findall(r"^make (\S*)", shown, re.MULTILINE) == ["", "try", "check", "install", "uninstall", "clean"], shown

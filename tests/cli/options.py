@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 
-from harness import COMMANDS, LOCKS, ROUND, on_terminal, main
+from harness import COMMANDS, LOCKS, ROUND, large, main, on_terminal
 
 
 def check_help_fits_a_screen(t):
@@ -61,6 +61,7 @@ def options_of(t, command):
         line[:30] for line in shown.splitlines()[1:] if line.startswith("  ")) + named)
 
 
+@large
 def check_manual_and_completion_know_every_option(t):
     manual = t.run("--man").stdout.replace("\\-", "-")
     completion = t.run("--completion", "bash").stdout

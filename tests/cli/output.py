@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from harness import ENDLESS, KEYS, LOCKS, ROUND, on_terminal, main
+from harness import ENDLESS, KEYS, LOCKS, ROUND, main, on_terminal
 
 
 def check_json_keys(t):

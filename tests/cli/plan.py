@@ -5,7 +5,7 @@ import json
 import signal
 import sys
 
-from harness import ENDLESS, ROUND, main
+from harness import ENDLESS, ROUND, large, main
 from readiness import wait_until
 
 # 2 ** N states without reduction, and a few with it.
@@ -50,6 +50,7 @@ def check_large_models_are_reduced(t):
     assert "dead, slice, symmetry) after 100,000 plain states" in t.run("check", "m.pml", "-D", "N=24").stdout
 
 
+@large
 def check_methods_counts_and_bounds_switch_it_off(t):
     t.file("m.pml", LOOSE + "ltl p { [] <> (g == 0) }")
     for words in (["--order", "dfs"], ["--store", "auto"], ["--reduce", "none"], ["--forget", "none"],
@@ -76,6 +77,7 @@ def check_dve_and_nets_need_a_property(t):
         t.run("trail", path, answer["trail"])
 
 
+@large
 def check_a_probe_finds_a_deep_error(t):
     t.file("m.pml", DEEP)
     answer = t.check("m.pml", "--plan-after", "50", "--memory", "500M", status=1)
@@ -120,6 +122,7 @@ def check_what_switches_a_reduction_off_is_named(t):
         assert f"because of {cause} (m.pml:{line})" in t.run("check", *words).stdout
 
 
+@large
 def check_an_analysis_that_gives_up_is_named(t):
     t.file("m.pml", LOOSE + "active proctype Q() { end: false; atomic { %s } }" % "; ".join(["g"] * 2100))
     assert t.check("m.pml", "--plan-after", "5")["plan"]["disabled"][0]["cause"].endswith("too long to analyse")
@@ -160,6 +163,7 @@ def check_more_processes_than_slots_in_every_stage(t):
         t.run("trail", "m.pml", "m.trail")
 
 
+@large
 def check_every_stage_resumes(t):
     t.file("m.pml", TIGHT + "ltl early { [] (a < 50) } ltl again { [] <> (a < 101) }")
     for after, limit in ("1000000", ["--time", "0.000001"]), ("2000", ["--max-visits", "5000"]):
@@ -213,6 +217,7 @@ def check_a_waiting_property_gets_probes(t):
     assert "the search goes on for 1 more property" in done.stderr
 
 
+@large
 def check_a_probe_finds_what_reduction_buries(t):
     t.file("m.pml", "byte g; active [3] proctype A() { int l; do :: l++ :: l < 0 od } active proctype C() { g < 200 }\n"
            "active proctype B() { do :: g < 30 -> g++ :: else -> break od; assert(g < 30) }")

@@ -6,7 +6,7 @@ import signal
 import sys
 from xml.etree import ElementTree
 
-from harness import DIVIDES, ROUND, main
+from harness import DIVIDES, ROUND, large, main
 
 # The safety search cannot finish.
 HUGE = "int n;\ninit { do :: n = (n + 1) % 2000000000 od }\n"
@@ -39,6 +39,7 @@ def check_a_violation_is_reported_while_another_search_goes_on(t):
         (t.folder / "m.trail").unlink()
 
 
+@large
 def check_a_turn_verifies_a_smaller_property(t):
     t.file("m.pml", HUGE + "ltl soon { <> (n == 2000) }")
     answer = t.check("m.pml", "--plan-after", "10", "--max-states", "200000", status=3)

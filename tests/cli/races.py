@@ -83,12 +83,12 @@ def check_swarm(t):
 
 def check_two_engines(t):
     """The sets answer in several steps, or are stopped; the last run leaves the winner to chance."""
-    t.file("m.pml", dials(5) + "ltl low { [] (d0 < 9) }\nltl often { [] <> (d1 == 1) }\n")
+    t.file("m.pml", dials(5) + "ltl low { [] (d0 < 9) }\nltl often { [] <> (d1 < 9) }\n")
     for cores, way, engine in [("2", "first", "symbolic"), ("2", "last", "explicit"), ("4", "last", "explicit"),
                                ("2", "", "")]:
         t.environment.update(CAIRN_CPUS=cores, CAIRN_SCALE="10000", CAIRN_SYMBOLIC=way)
-        answer = t.check("m.pml", "--force", status=1)
-        assert [claim["verdict"] for claim in answer["claims"]] == ["verified", "verified", "violated"], answer
+        answer = t.check("m.pml")
+        assert [claim["verdict"] for claim in answer["claims"]] == ["verified"] * 3, answer
         assert engine in answer["engine"], (way, answer)
 
 
@@ -99,7 +99,7 @@ def check_sets_answer_while_the_leader_runs(t):
 
 def check_a_limit_stops_both_engines(t):
     t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000")
-    assert "time limit" in t.timed(0.5, t.file("m.pml", SCRAMBLED))[1]["limit"]
+    assert "time limit" in t.timed(0.5, t.file("m.pml", SCRAMBLED + "ltl low { [] (a[0] < 251) }"))[1]["limit"]
 
 
 if __name__ == "__main__":

@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 
 import mpirun
-from harness import ENDLESS, MIXED, large, main
+from harness import ENDLESS, MIXED, main
 from mpirun import answer_of, check, finish, signal_rank, start
 from readiness import wait_until
 from sharing import LARGE, MANY, VERDICTS, trails_replay, verdicts
@@ -189,9 +189,7 @@ def check_other_ranks_keep_the_time_limit(t):
     assert "time limit" in answer["limit"], answer
 
 
-@large
 def check_memory(t):
-    t.skip_if_sanitized()
     words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]
     for first, second in [("1G", t.room(35)), (t.room(35), "1G")]:
         assert "memory" in answer_of(start(t, [1, *words, first], [1, *words, second]), 3)["limit"]

@@ -6,7 +6,7 @@ import shlex
 import signal
 import sys
 
-from harness import ENDLESS, main
+from harness import ENDLESS, large, main
 from readiness import wait_until
 
 MODEL = """#ifndef N
@@ -59,6 +59,7 @@ def wait_for(path, process):
     wait_until(process, path.exists)
 
 
+@large
 def check_settings_are_compared_by_effect(t):
     for number, (saved, same, different) in enumerate(CASES):
         file = f"saved-{number}"

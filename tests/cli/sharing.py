@@ -4,7 +4,7 @@
 import json
 import sys
 
-from harness import main
+from harness import large, main
 
 GRID = """byte a, b, c;
 active proctype A() { end: do :: a < 15 -> a++ :: b > 3 -> a = 0 od }
@@ -27,6 +27,7 @@ def trails_replay(t, model, answer):
             assert t.run("trail", model, claim["trail"]).stdout.startswith(f"violated: {claim['what']} does not hold")
 
 
+@large
 def check_one_search_answers_all(t):
     alone = t.check(t.file("m.pml", MANY), "--property", "safety", *LARGE)["states"]["stored"]
     for words in ([], ["--threads", "2"], ["--reduce", "auto"], ["--reduce", "auto", "--order", "dfs"],
@@ -38,6 +39,7 @@ def check_one_search_answers_all(t):
     assert "; 7 claims shared a search" in t.run("check", "m.pml", *LARGE, status=1).stdout
 
 
+@large
 def check_formulas_share_without_safety(t):
     answer = t.check(t.file("m.pml", MANY), "--property", "acceptance", *LARGE, status=1)
     assert verdicts(answer) == VERDICTS[1:] and all(claim["shared"] for claim in answer["claims"][1:]), answer
@@ -47,6 +49,7 @@ def check_formulas_share_without_safety(t):
     assert [claim["shared"] for claim in answer["claims"]] == [True, True, False], answer
 
 
+@large
 def check_small_models_and_named_methods_do_not_share(t):
     t.file("m.pml", MANY)
     small = ["--plan-after", "200000"]
@@ -57,6 +60,7 @@ def check_small_models_and_named_methods_do_not_share(t):
         assert words != small or [c["message"] for c in answer["claims"]] == [c["message"] for c in plain["claims"]]
 
 
+@large
 def check_only_invariants_ride(t):
     t.file("m.pml", GRID % "" + "ltl always { [] (a < 16) } ltl responds { [] (a > 20 -> <> (b == 0)) }")
     assert [claim["shared"] for claim in t.check("m.pml", *LARGE)["claims"]] == [False, True, False]
@@ -70,6 +74,7 @@ def check_a_claim_that_blocks_is_no_host(t):
         assert verdicts(answer) == ["verified", "violated"], words
 
 
+@large
 def check_reduction_keeps_what_the_formulas_read(t):
     """Nothing but the formulas depends on the order of these steps, and the DVE model needs no proviso for safety."""
     steps = "; ".join(f"{{0}} = {i}" for i in range(1, 9))
@@ -86,6 +91,7 @@ def check_reduction_keeps_what_the_formulas_read(t):
             trails_replay(t, model, answer)
 
 
+@large
 def check_separate_searches_win_where_they_reduce_more(t):
     """With all variables visible there are 10^12 states, and with one of them about a thousand."""
     t.file("m.pml", "".join(f"byte v{i};\nactive proctype P{i}() {{ {'; '.join([f'v{i}++'] * 9)} }}\n"
@@ -94,6 +100,7 @@ def check_separate_searches_win_where_they_reduce_more(t):
     t.check("m.pml", "--reduce", "auto", "--plan-after", "1", "--max-states", "20000")
 
 
+@large
 def check_errors_stay_with_their_properties(t):
     formulas = "ltl holds { [] (a < 16) } ltl fails { [] (a + b < 30) } ltl divides { [] ! (1 / (29 - a - c) > 1) }"
     t.file("m.pml", GRID % "" + formulas)
@@ -109,6 +116,7 @@ def check_errors_stay_with_their_properties(t):
     assert verdicts(answer)[:2] == ["violated", "inconclusive"] and answer["claims"][1]["error"] == "assertion", answer
 
 
+@large
 def check_a_checkpoint_keeps_the_riders(t):
     """With _last there is no partial order reduction, so the limit ends the search for all properties at once."""
     t.file("m.pml", MANY.replace("c < 15 ->", "c < 15 && _last < 3 ->"))
@@ -122,6 +130,7 @@ def check_a_checkpoint_keeps_the_riders(t):
             (t.folder / "c").unlink()
 
 
+@large
 def check_a_reduced_shared_search_resumes(t):
     """The first runs have no time at all, and must still continue the saved search. The others get ever more time."""
     t.file("m.pml", MANY)

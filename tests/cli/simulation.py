@@ -8,7 +8,7 @@ import json
 import re
 import sys
 
-from harness import DIVIDES, main
+from harness import DIVIDES, large, main
 
 WORD = """int word, half; init { byte i;
   atomic { half = 1;
@@ -45,6 +45,7 @@ def check_drawn_path_with_rendezvous_and_many_options(t):
     assert len(runs) > 1 and all(run.startswith("7 ") for run in runs), runs
 
 
+@large
 def check_endless_sequence_keeps_control(t):
     t.file("m.pml", BEATS)
     for said in [t.run("spin", "-T", "-B", "-u5000", "-n1", "m.pml").stdout,
@@ -57,6 +58,7 @@ def check_endless_sequence_keeps_control(t):
     t.run("spin", "-u3000", "m.pml")
 
 
+@large
 def check_run_ends_at_its_limit_or_first_error(t):
     for loop in ["do :: x++; assert(x < 100) od", "x++; skip; " * 6 + "assert(false)"]:
         said = t.run("spin", "-u10", t.file("m.pml", f"int x; active proctype A() {{ atomic {{ {loop} }} }}\n")).stdout

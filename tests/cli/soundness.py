@@ -2,7 +2,7 @@
 """A verdict covers what it says it covers: with reductions, beside formulas, and with endless atomic sequences."""
 import sys
 
-from harness import large, main
+from harness import huge, large, main
 
 ENGINES = ("ndfs", "scc", "owcty")
 SERVER = """chan c = [0] of { bit }; bit done;
@@ -118,7 +118,7 @@ def check_a_lossy_search_knows_no_unreached_statements(t):
     assert t.check("m.pml", "--store", "bitstate,1M", status=3)["unreached"] is None
 
 
-@large
+@huge
 def check_both_searches_of_a_formula_resume(t):
     t.file("m.pml", "short x; active proctype P() { do :: x < 9000 -> x++ :: else -> break od; assert(x == 0) }")
     words = ["m.pml", "--ltl", "<> (x == 2000)", "--cycles", "ndfs"]
@@ -130,6 +130,7 @@ def check_both_searches_of_a_formula_resume(t):
             assert [c["stored"] for c in t.check(*given, "--resume", states, status=1)["claims"]] == whole
 
 
+@large
 def check_c_pointers_reach_model_variables(t):
     for model in ("c_decl { int *p; } int x; init { c_code { p = &now.x; }; x = 2; c_code { *p += 5; };"
                   " assert(x OP 7) }",
@@ -151,6 +152,7 @@ def check_only_untracked_c_memory_is_warned_of(t):
             assert ("c_track" in said) == (not track), said
 
 
+@large
 def check_hidden_c_memory_is_fresh_in_each_search(t):
     """The values are the first ones of a new process with the GNU C library."""
     t.file("draw.h", "static int draw(void) { return rand(); }")

@@ -10,7 +10,7 @@ import shutil
 import subprocess
 import sys
 
-from harness import main
+from harness import large, main
 
 CUT = "Warning: Search not completed"
 FLIPS = "byte x; active proctype P() { do :: x = 1 - x od }\n"
@@ -74,6 +74,7 @@ def both_ways(t, formula, text):
     return printed + claim.stderr
 
 
+@large
 def check_formula_is_read_as_by_spin(t):
     assert "pan:1: assertion violated" in both_ways(t, "!([]p)", "#define p x==1\nbyte x = 2; init { x = 3 }\n")
     assert "errors: 0" in both_ways(t, "<> !p", "#define p x<2\nbyte x; init { x = 1 }\n")

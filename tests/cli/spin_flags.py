@@ -11,7 +11,7 @@ import re
 import subprocess
 import sys
 
-from harness import large, main
+from harness import huge, large, main
 
 TOO_DEEP = "error: max search depth too small"
 CUT = "Warning: Search not completed"
@@ -125,7 +125,7 @@ def check_depth_bounds_a_counter(t):
     assert TOO_DEEP in said and "errors: 46" in said and sum("trail" in name for name in t.files()) == 46, said[-900:]
 
 
-@large
+@huge
 def check_allowance_is_a_number_of_states(t):
     """-m10 allows 1,020,000 states."""
     assert "errors: 1" in verify(t, COUNT_TO % 1019000, "-m10")
@@ -162,7 +162,7 @@ def check_second_try_keeps_the_trails_of_the_bounded_search(t):
     assert [name for name in t.files() if "trail" in name] == ["m.pml.trail"]
 
 
-@large
+@huge
 def check_bound_in_other_searches(t):
     """One that cannot merge statements, a parallel one, and a swarm."""
     said = verify(t, COUNTER.replace("x++", "x++; assert(c_expr { now.x < 5 })"), "-e", "-m20")
@@ -174,12 +174,12 @@ def check_bound_in_other_searches(t):
 
 @large
 def check_search_without_m_is_not_replaced(t):
-    t.skip_if_sanitized()
     said = verify(t, COUNT_TO % 30000000, "-DMEMLIM=20")
     assert CUT in said and "out of memory" in said, said
     assert int(re.search(r"depth reached (\d+)", said).group(1)) > 10000, said
 
 
+@large
 def check_trails_within_the_allowance_are_all_written(t):
     said = verify(t, "short x; init { do :: x < 1200 -> x++ :: assert(false); break od }\n", "-e", "-m1000")
     assert "errors: 1201" in said and sum("trail" in name for name in t.files()) == 1201, said[-900:]
@@ -274,6 +274,7 @@ def check_compiler_line_reaches_embedded_c(t):
     assert "errors: 1" in verify(t, "init { assert(c_expr { VECTORSZ != 7 }) }\n", "-DVECTORSZ=7")
 
 
+@large
 def check_linked_file_replaces_the_c_library(t):
     t.need("cc")
     t.file("lib.c", "int rand(void) { return 4; }\nint getppid(void) { return -3; }\n")

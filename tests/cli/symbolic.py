@@ -113,6 +113,7 @@ def check_each_error_has_a_shortest_trail(t):
         compare_errors(t, kind, t.file(name, text), *words)
 
 
+@large
 def check_a_deep_error(t):
     t.file("m.pml", """byte a, b;
         active proctype P() { do :: d_step { a = (a + 1) % 100; b = b + (a == 0) }; assert(b < 25) od }
@@ -238,8 +239,8 @@ def check_an_interrupt(t):
     says_how_far_it_got(out, json.loads((t.folder / "a.json").read_text()))
 
 
+@large
 def check_a_small_budget(t):
-    t.skip_if_sanitized()
     t.file("m.pml", SCRAMBLED)
     for mib in 8, 20:
         out = t.run("check", "m.pml", *UNREDUCED, "--memory", t.room(mib), "--json", f"{mib}.json", status=3).stdout
@@ -268,6 +269,7 @@ def check_many_levels_fit_on_the_stack(t):
 
 # ---- the plan ----
 
+@large
 def check_the_plain_command_uses_sets(t):
     t.file("m.pml", dials(40))
     for cores in "1", "2":
@@ -279,6 +281,7 @@ def check_the_plain_command_uses_sets(t):
         assert re.search(r"^plan .*symbolic search", out, re.M), out
 
 
+@large
 def check_the_plain_command_finds_a_flaw_on_sets(t):
     """`once` fires once, and only after a meeting that no walk finds."""
     rings = [[f"p{i}_{k}" for k in range(6)] for i in range(14)]
@@ -294,12 +297,12 @@ def check_the_plain_command_finds_a_flaw_on_sets(t):
            "".join(f'<transition id="{s}"/>' for s in steps) +
            "".join(f'<arc id="a{i}" source="{a}" target="{b}"/>' for i, (a, b) in enumerate(arcs)) +
            "</page></net></pnml>")
-    t.skip_if_sanitized()
     answer = t.check("n.pnml", "--property", "live", "--ltl", "[] (used <= 1)", "--memory", "60M", status=1)
     assert sorted(verdicts(answer)) == ["verified", "violated"], answer["claims"]
     assert answer["engine"] == "symbolic" and "once is dead" in answer["error"]["message"], answer["error"]
 
 
+@large
 def check_the_plain_command_checks_fairness_on_sets(t):
     """The last dial always can turn. The one before it is enabled only now and then."""
     t.file("m.pml", dials(20) + "ltl last { [] <> (d19 == 1) }\nltl before { [] <> (d18 == 1) }\n")
@@ -315,8 +318,6 @@ def check_the_plain_command_checks_fairness_on_sets(t):
 @large
 def check_commands_that_count_or_bound_stay_explicit(t):
     """The plain command would leave this model to the sets."""
-    if t.is_sanitized():
-        t.skip("six explicit searches of 390,625 states take too long")
     t.file("m.pml", dials(8))
     assert t.check("m.pml")["engine"] == "symbolic"
     for words in (["--engine", "explicit"], ["--plan", "none"], ["--keep-going"], ["--order", "dfs"],
@@ -328,10 +329,8 @@ def check_commands_that_count_or_bound_stay_explicit(t):
 @large
 def check_a_checkpoint_keeps_what_the_sets_answered(t):
     """Only the sets can answer the first two properties, and nothing the last."""
-    if t.is_sanitized():
-        t.skip("waiting for the sets takes too long")
     t.file("m.pml", dials(40) + "ltl low { [] (d0 + d20 < 9) }\nnever counts { bit n; do :: n = 1 - n od }\n")
-    before = t.check("m.pml", "--checkpoint", "c", "--time", "8", status=3)
+    before = json.loads(t.run("check", "m.pml", "--checkpoint", "c", "--time", "8", "--json", "-", status=3).stdout)
     after = t.check("m.pml", "--resume", "c", "--time", "0.001", status=3)
     assert verdicts(after) == ["verified", "verified", "inconclusive"], verdicts(after)
     assert after["claims"][:2] == before["claims"][:2], (after["claims"], before["claims"])

@@ -7,7 +7,7 @@ import math
 import sys
 from pathlib import Path
 
-from harness import large, main
+from harness import huge, large, main
 
 NAMED = ["--reduce", "symmetry"]
 
@@ -92,6 +92,7 @@ def unreached(answer):
     return sorted((u["line"], u["column"]) for u in answer["unreached"])
 
 
+@large
 def check_each_orbit_is_stored_once(t):
     for row in rows(inputs(t) / "orbits.tsv"):
         n = int(row["N"])
@@ -100,6 +101,7 @@ def check_each_orbit_is_stored_once(t):
         assert answer["symmetry"]["order"] == (n if "ring" in row["model"] else math.factorial(n)), row
 
 
+@large
 def check_the_traps_stay_violated(t):
     for row in rows(inputs(t) / "traps" / "expected.tsv"):
         model, options = inputs(t) / "traps" / row["model"], row["options"].split()
@@ -244,6 +246,7 @@ def check_unreached_statements_of_copies(t):
     assert answer["symmetry"]["applied"] and answer["unreached_incomplete"]
 
 
+@large
 def check_all_methods_store_the_same_representatives(t):
     model = [inputs(t) / "b_queue_lock.pml", "-D", "N=5", *NAMED]
     for words in ([f"--store={store}"] for store in ("full", "tree", "collapse", "automaton", "comback",
@@ -355,9 +358,8 @@ active [3] proctype P() { int own;
         assert t.check(model, *NAMED, *words)["states"]["stored"] == stored, words
 
 
-@large
+@huge
 def check_a_lack_of_memory_is_an_obstacle(t):
-    t.skip_if_sanitized()
     model = t.file("m.pml", """typedef Row { byte c[30] }; Row seen[30]; byte o = 255;
 active [30] proctype P() { byte j; end: do :: atomic { o == 255 -> o = _pid };
   d_step { for (j : 0 .. 29) { seen[o].c[j] = 0; seen[j].c[o] = 0 }; j = 0 }; o = 255 od }""")
@@ -388,6 +390,7 @@ active [2] proctype P() { bit c[80];
     assert not dropped["applied"] and "would cost more than they save" in dropped["obstacle"]["cause"]
 
 
+@large
 def check_a_continued_probe_lifts_its_trail(t):
     model = t.file("m.pml", """short v[3], last;
 active [3] proctype P() { do :: d_step { v[_pid] < 5000 -> v[_pid]++; last = v[_pid] }; assert(last < 3000) od }""")

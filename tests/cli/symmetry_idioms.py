@@ -4,7 +4,7 @@
 import json
 import sys
 
-from harness import main
+from harness import large, main
 from symmetry import replays, unreached
 
 CHECKED = ["--check", "symmetry", "--reduce", "merge,symmetry"]
@@ -49,6 +49,7 @@ def broadcast(step, body, guard="skip"):
     return BROADCAST.replace("STEP", step).replace("BODY", body).replace("GUARD", guard)
 
 
+@large
 def check_a_broadcast_is_one_step(t):
     for step, body, guard in [("d_step", "c[i]!1", "skip"), ("d_step", "c[i]!who", "skip"),
                               ("d_step", "if :: i != who -> c[i]!got[i] :: else fi", "skip"),
@@ -103,6 +104,7 @@ def check_the_run_after_a_join_is_renamed_back(t):
     agrees(t, text + "ltl rests { <> [] (done[0] || done[1] || done[2]) }", 6, status=1)
 
 
+@large
 def check_other_counts_show_the_order(t):
     """Only the oldest worker can be the one that is left."""
     for k in range(3):
@@ -148,6 +150,7 @@ def check_removals_precede_a_timeout(t):
     assert agrees(t, text, 6, status=1)["error"]["length"] == 8
 
 
+@large
 def check_a_claim_waits_for_the_removals(t):
     text = "byte n, g; active proctype Watch() { do :: timeout -> g = 1 - g od } active [3] proctype P() { n++ }\n"
     for formula in "[] (g == 0)", "<> [] (g == 0)", "(n < 3) U (g == 1)", "[] (n == 3 -> <> (g == 2))":
@@ -200,6 +203,7 @@ def check_a_group_may_exchange_formulas(t):
     assert orders(t)[0] == 2
 
 
+@large
 def check_exchanged_formulas_keep_their_own_verdicts(t):
     """A representative has the owner in one place only. If only one process may enter, only its formula fails."""
     for only in 9, 0, 1, 2, 3:
@@ -232,6 +236,7 @@ def arbiter(choice, check="skip"):
     return ARBITER.replace("CHOICE", choice).replace("CHECK", check)
 
 
+@large
 def check_select_is_a_free_choice(t):
     for choice in ["select (j : 0 .. 3 - 1)", "atomic { select (j : 0 .. 3 - 1) }",
                    "j = 0; do :: j < 2 -> j++ :: break od"]:

@@ -7,7 +7,7 @@
 import subprocess
 import sys
 
-from harness import main
+from harness import large, main
 
 DVE = """byte x; // grüß
 process P { state a; init a; assert a: x < 3;
@@ -55,6 +55,7 @@ def save(t, files, form):
         (t.folder / name).write_bytes(form(text))
 
 
+@large
 def check_models_and_their_trails(t):
     """The trail of the clean files replays on every form, and the reverse."""
     cases = [({"m.dve": DVE}, []), ({"m.pml": PROMELA, "n.h": "#define N 3\n"}, []),

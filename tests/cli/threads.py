@@ -10,7 +10,7 @@ import signal
 import sys
 from pathlib import Path
 
-from harness import ENDLESS, MIXED, large, main
+from harness import ENDLESS, MIXED, huge, large, main
 from readiness import Progress, wait_until
 
 GRID = "".join(f"byte n{i};\nprocess P{i} {{ state a; init a; "
@@ -72,6 +72,7 @@ def partitions(answer):
 # ---- the same answers ---------------------------------------------------------------------
 
 
+@large
 def check_counts_in_each_language_and_store(t):
     stores = [["--store", s] for s in ["full", "tree", "collapse", "compact", "bitstate:8,4M", "bitline:8,4M"]]
     for model in models(t):
@@ -161,6 +162,7 @@ def check_resume_with_other_threads(t):
         assert answer["parallel"] is None and answer["states"]["stored"] == 1001, answer
 
 
+@large
 def check_resume_after_a_migration_for_lack_of_memory(t):
     """The sample by which tree cuts states must not depend on the memory that is free then."""
     t.file("m.dve", "byte pad[40];\n" + "".join(
@@ -238,7 +240,7 @@ def check_probes_find_cycles_on_the_fly(t):
     t.run("trail", "m.dve", "t")
 
 
-@large
+@huge
 def check_one_thread_after_memory_ran_out(t):
     t.file("m.dve", "byte pad[2000];\n" + MIXED.replace("effect x =", "effect pad[x & 1023] = y, x ="))
     t.environment["CAIRN_CPUS"] = "2"
@@ -248,6 +250,7 @@ def check_one_thread_after_memory_ran_out(t):
     assert 2 * auto["states"]["stored"] >= auto["totals"]["states"], auto
 
 
+@large
 def check_models_in_c(t):
     t.file("m.c", C_MODEL)
     t.environment["CAIRN_CPUS"] = "2"
@@ -281,7 +284,7 @@ def check_stacks_hold_the_longest_atomic_sequences(t):
             assert [run["stored"] for run in answer["estimate"]["runs"]] == [64] * 3, (pad, answer)
 
 
-@large
+@huge
 def check_stacks_hold_large_functions(t):
     """libtcc gives each of these divisions its own stack slots: more than half a MiB."""
     effects = ", ".join("y = " + " + ".join(["x / y"] * 100) + " + 1" for _ in range(600))
@@ -301,9 +304,9 @@ def check_c_models_have_the_stack_of_a_main_thread(t):
         assert (answer["states"]["stored"], partitions(answer), answer["parallel"]["threads"]) == (900, 4, 2), answer
 
 
+@large
 def check_stacks_reserve_what_they_are_charged(t):
     """Sixteen stacks of 8 MiB would not fit into this budget."""
-    t.skip_if_sanitized()
     t.file("m.dve", ENDLESS)
     process = t.start("check", "m.dve", "--store", "bitstate:3,1M", "--runs", "1000", "--threads", "16",
                       "--compiler", "tcc", "--memory", t.room(100))

@@ -341,6 +341,7 @@ def in_browser(t, page, word):
     return seen
 
 
+@large
 def check_the_page_is_stepped_through(t):
     names = trail_of(t, MESSAGES)
     t.run("trail", "--html", "p.html", *names)
@@ -364,6 +365,7 @@ def check_the_page_is_stepped_through(t):
     assert seen["typing"]["now"] == printed and seen["left"]["found"] == 0
 
 
+@large
 def check_the_page_of_a_long_run_is_small(t):
     names = trail_of(t, "/* a head */\n" * 70 + LONG)
     t.run("trail", "--html", "p.html", *names)

@@ -8,7 +8,7 @@ import json
 import random
 import sys
 
-from harness import CHATTER, DIVIDES, LOCKS, LTL, ROUND, main
+from harness import CHATTER, DIVIDES, LOCKS, LTL, ROUND, large, main
 
 
 def piece(i):
@@ -32,6 +32,7 @@ def large_and_small(pieces, dead):
             + "".join(piece(i) for i in range(pieces)) + "}\n")
 
 
+@large
 def check_large_process_is_searched_as_a_small_one(t):
     t.file("small.pml", large_and_small(3, 1))
     t.file("large.pml", large_and_small(3, 90))
@@ -215,6 +216,7 @@ def check_channels_in_terms_of_the_model(t):
     assert "c: [] -> [<1, 7>]" in t.run("sim", "--steps", "2", "d.dve").stdout
 
 
+@large
 def check_long_promela(t):
     """What is long is read in linear time, and gotos may lead to gotos as often as they like."""
     many = range(5000)
@@ -316,6 +318,7 @@ def check_long_counterexample(t):
     assert t.run("trail", "m.dve", "m.trail").stdout.count("a -> a") == 5000
 
 
+@large
 def check_cut_models(t):
     for length in range(len(LOCKS) - 1):
         t.file("m.dve", LOCKS[:length])
@@ -323,6 +326,7 @@ def check_cut_models(t):
         assert done.stderr.count("the text ends here") <= 1, done.stderr
 
 
+@large
 def check_any_bytes_as_a_model(t):
     chance = random.Random(2)
     models = [bytes(chance.randrange(256) for _ in range(chance.randrange(200))) for _ in range(60)]

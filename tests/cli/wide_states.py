@@ -41,6 +41,7 @@ def size(answer):
     return answer["memory"]["store_vectors"] / answer["states"]["stored"]
 
 
+@large
 def check_counts_in_all_orders_and_partitions(t):
     for text, is_smaller in [(GROWS, True), (MARKER, False)]:
         model = t.file("m.pml", text)
@@ -54,6 +55,7 @@ def check_counts_in_all_orders_and_partitions(t):
         assert (deep["states"]["stored"], deep["events"]) == (full["states"]["stored"], full["events"]), deep
 
 
+@large
 def check_errors_in_encoded_states(t):
     model = t.file("m.pml", GROWS)
     for words in [["--invariant", "!(late == -3 && a == 7)"], ["--ltl", "[] (late == -3 -> <> (late == 0))"]]:

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The language server on the public Promela models, as they are and while they are typed and damaged.
 
-EDITOR_SHARE=N takes every Nth model, and types and edits with that stride; --quick stands for 40.
+EDITOR_SHARE=N takes every Nth model, and types and edits with that stride.
 """
 
 import json
@@ -17,7 +17,7 @@ from clients import Editor, main
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from reference import SHARED  # noqa: E402
 
-STRIDE = int(os.environ.get("EDITOR_SHARE", 40 if "--quick" in sys.argv else 10))
+STRIDE = int(os.environ.get("EDITOR_SHARE", 10))
 SEVERITY = {"error": 1, "warning": 2, "note": 3}
 QUERIES = "hover", "definition", "references", "completion", "documentSymbol", "codeLens"
 # Comments, strings and directives, or else a name.

@@ -147,17 +147,6 @@ def ask(cairn, run):
         return subprocess.CompletedProcess(e.cmd, -1), None
 
 
-# A sanitizer takes memory of its own: of budgets of less than that many MiB such a program can say nothing.
-SANITIZED_LEAST = 32
-
-
-def too_small(cairn, rows):
-    """Rows with budgets that a program with a sanitizer cannot keep; none of another program."""
-    if not figures.is_sanitized(cairn):
-        return []
-    return [r for r in rows if any(int(m) < SANITIZED_LEAST for m in ROOM.findall(r.options))]
-
-
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default=os.path.join(ROOT, "build", "cairn"))
@@ -167,8 +156,6 @@ def main():
     cairn = os.path.abspath(args.cairn)
     rows = read_table(os.path.join(HERE, "effects.tsv"), args.words)
     every, failed, runs = rows, 0, {}
-    left_out = too_small(cairn, rows)
-    rows = [r for r in rows if r not in left_out]
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         os.environ["XDG_CACHE_HOME"] = cache  # no test reads or leaves anything in the user's
         os.environ.update(confined(cache))
@@ -195,7 +182,7 @@ def main():
         print("FAIL effects.tsv has no row for " + value)
     failed += len(missing)
     total = len(rows) + len(runs) + len(missing)
-    print("%d passed, %d failed, %d skipped" % (total - failed, failed, len(left_out)))
+    print("%d passed, %d failed" % (total - failed, failed))
     return 1 if failed or not rows else 0
 
 

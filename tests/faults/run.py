@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Commands on inputs that invite a wrong answer.
 
-    run.py CAIRN [--table FILE] [WORD...]
+    run.py CAIRN [--table FILE] [--part quick|full] [WORD...]
 
 Each row of the table (expected.tsv) is run by bash in a copy of inputs/, with tests/ in $TESTS. Its exit status must be
 one of `status`. Its output must match the regular expression `output`, or must not if that starts with "!". Words
-select the rows whose command contains one of them.
+select the rows whose command contains one of them. Slow rows have "full" in the column `part`.
 """
 import argparse
 import csv
@@ -43,6 +43,8 @@ def passes(row, cairn, stock):
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     pattern = row["output"] or ""
     matches = bool(re.search(pattern.removeprefix("!"), done.stdout)) != pattern.startswith("!")
+    # The audit repairs the verdict of a faulty reduction.
+    matches &= "the audit has found a fault" not in done.stdout
     if matches and str(done.returncode) in row["status"].split():
         return True
     print(f"FAILED {row['command']}: status {done.returncode}\n{done.stdout[-800:]}")
@@ -53,11 +55,15 @@ def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("cairn", type=Path)
     parser.add_argument("--table", default=HERE / "expected.tsv")
+    parser.add_argument("--part", choices=["quick", "full"])
     parser.add_argument("words", nargs="*", default=[""])
     args = parser.parse_intermixed_args()
     with open(args.table, encoding="utf-8") as table:
         rows = [row for row in csv.DictReader(table, delimiter="\t", quoting=csv.QUOTE_NONE)
                 if any(word in row["command"] for word in args.words)]
+    if rows and not (rows := [row for row in rows if args.part in (None, row.get("part") or "quick")]):
+        return 77
+    os.environ["CAIRN_CLOCK"] = "work"
     with tempfile.TemporaryDirectory() as stock:
         passed = sum(passes(row, args.cairn.resolve(), stock) for row in rows)
     print(f"{passed} passed, {len(rows) - passed} failed")

@@ -20,5 +20,5 @@ foreach t : fuzz_targets
   test('corpus ' + t[0],
     executable('replay_' + t[0], source, t.get(2, []), 'replay.c', include_directories: include,
       link_with: t[1], dependencies: external),
-    args: [meson.current_source_dir() / 'corpus' / t[0]], suite: 'fuzz', timeout: 120)
+    args: [meson.current_source_dir() / 'corpus' / t[0]], suite: ['sanitize', 'fuzz'], timeout: hang_seconds)
 endforeach

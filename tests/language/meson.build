@@ -2,5 +2,3 @@
 counters = executable('cairn-counters', 'counters.c', '../../src/cli/main.c', c_args: version_flag,
   include_directories: include, dependencies: external,
   link_with: program_parts)
-test('language', python, args: [files('counters.py'), '--cairn', counters, '--source', meson.project_source_root()],
-  suite: 'cli', timeout: 120)

@@ -287,14 +287,14 @@ def product(cairn, models, count):
 # ---- all models --------------------------------------------------------------------------
 
 
-def run_model(cairn, path):
+def run_model(cairn, path, with_cc):
     """(runs that passed, complaints)."""
     runs, flags = read_expectations(path)
     passed, wrong = 0, []
     name = os.path.basename(path)
     if not runs:
         wrong.append("%s: says nothing of what to expect" % name)
-    compilers = ["tcc"] + (["cc"] if "also cc" in flags and shutil.which("cc") else [])
+    compilers = ["tcc"] + (["cc"] if with_cc and "also cc" in flags and shutil.which("cc") else [])
     for options, words in runs:
         if "oracle no" not in flags and path.endswith(".dve"):
             wrong += ["%s: %s" % (name, c) for c in oracle_complaints(words, options, path)]
@@ -336,12 +336,12 @@ def told(results, which):
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--all", action="store_true")
-    parser.add_argument("--ways", type=int, default=0, help="of each model; 0: six, or three under the sanitizers")
+    parser.add_argument("--ways", type=int, default=6, help="of each model")
+    parser.add_argument("--cc-every", type=int, default=1, help="only each Nth model may use the system's compiler")
     parser.add_argument("cairn", nargs="?", default=os.environ.get("CAIRN", "build/cairn"))
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     cairn = os.path.abspath(args.cairn)
-    ways = args.ways or (3 if figures.is_sanitized(cairn) else 6)
     lacks = list(missing(cairn))
     for line in lacks:
         print("FAIL " + line)
@@ -349,8 +349,8 @@ def main():
                                                                  if f.endswith((".dve", ".pml", ".c")))
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(2) as pool:
         os.environ["XDG_CACHE_HOME"] = cache  # no test reads or leaves anything in the user's
-        results = told(pool.map(lambda m: run_model(cairn, m), models), 1)
-        jobs = list(product(cairn, models, None if args.all else ways))
+        results = told(pool.map(lambda m: run_model(cairn, m, models.index(m) % args.cc_every == 0), models), 1)
+        jobs = list(product(cairn, models, None if args.all else args.ways))
         more = told(pool.map(lambda job: run_product(cairn, job), jobs), 0)
     failed = len(lacks) + sum(len(lines) for _, lines in results) + sum(len(lines) for lines, _ in more) + give_ups(more)
     passed = sum(n for n, _ in results) + sum(not lines for lines, _ in more)

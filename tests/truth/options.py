@@ -49,7 +49,7 @@ LARGEST = 20000  # states of a model
 def shared_models(most):
     """(words, states) of reference models."""
     if not os.path.isdir(os.path.join(SHARED, "reference")):
-        print("no reference models at " + SHARED)
+        print("SKIP the reference models: there is no " + SHARED)
         return
     for r in read_table("beem-own.tsv"):
         if (r["states"] or "").isdigit() and int(r["states"]) <= most and r.get("status", "ok") == "ok":

@@ -53,24 +53,22 @@ unit_tests = [
   ['hash_table', [base_lib]],
   ['guard', [base_lib]],
   ['sink', [base_lib]],
+  ['record', back_end],
 ]
-slow_units = ['cycle_moves', 'farkas', 'ltl', 'move', 'search', 'store']
+# Units run under the sanitizers. Those that would take a minute there do so only in `make check-all`.
+slow_units = ['cleary', 'comback', 'cycle_moves', 'lossy', 'ltl', 'move', 'search', 'store']
+quick_units = ['schedule', 'step', 'symbolic']
+real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []
-  test(t[0], executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []),
-      include_directories: include, link_with: t[1], dependencies: [cmocka] + external),
-    suite: t[0] in slow_units ? ['unit', 'full'] : 'unit', timeout: 120, env: {'CAIRN_SOURCE': meson.project_source_root()})
+  test(t[0], executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []), link_with: t[1],
+      kwargs: test_program + {'dependencies': [cmocka] + external}),
+    suite: ['unit', t[0] in slow_units ? 'full' : 'sanitize'] + (t[0] in quick_units ? ['quick'] : [])
+      + (t[0] == 'dve' ? ['shared'] : []),
+    env: fixed + (t[0] in real_time_units ? ['CAIRN_CLOCK=real'] : []), timeout: hang_seconds, priority: 1)
 endforeach
 if not cmocka.found()
-  test('unit tests need cmocka', find_program('false'), suite: 'unit')
+  test('unit tests need cmocka', find_program('false'), suite: ['quick', 'full', 'sanitize'])
 endif
 
 # The language wing as a whole, under the self-check.
-compiled = executable('test_compiled', 'test_compiled.c', include_directories: include,
-  link_with: [lang_lib, foreign_lib, native_lib, ir_lib, ts_lib, base_lib], dependencies: external)
-source_root = meson.project_source_root()
-test('compiled models', compiled, suite: 'unit', timeout: 240,
-  args: [source_root / 'tests/models', source_root / 'tests/dve', '-c', source_root / 'models'])
-test('compiled models that share code', compiled, suite: 'unit', timeout: 240,
-  args: ['-f', source_root / 'tests/models', source_root / 'tests/effects', source_root / 'models'])
-test('compiled models of BEEM', compiled, suite: ['unit', 'full'], timeout: 240,
-  args: ['-n', (150 / few).to_string(), '-s', source_root])
+compiled = executable('test_compiled', 'test_compiled.c', link_with: front_end, kwargs: test_program)

@@ -12,6 +12,7 @@
 #include "../toy.h"
 
 #include "base/bits.h"
+#include "base/clock.h"
 #include "search/frontier/frontier.h"
 #include "search/search.h"
 
@@ -19,7 +20,6 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <cmocka.h>
 
@@ -47,9 +47,9 @@ static struct {
 static struct { uint32_t partial, moved, cut_in_move, errors, probable, relieved; } seen;
 
 static void rest(void) {
-  const struct timespec time = {.tv_sec = 3, .tv_nsec = 100000000};
   world.rests = false;
-  nanosleep(&time, NULL);
+  for (const double end = clock_now() + 3.1; clock_now() < end;)
+    ;
 }
 
 static int32_t watched_successors(const struct ts *ts, const uint8_t *state, uint32_t length,

@@ -113,7 +113,7 @@ static void fill_rows(struct search *s, struct ts_batch *rows) {
                                    .rows = after,
                                    .stride = rows->stride,
                                    .capacity = SAMPLE_BATCH,
-                                   .tick = worker_tick_overdue,
+                                   .tick = worker_is_overdue,
                                    .context = s->worker};
   void *slots = after + (SAMPLE_BATCH + SAMPLE_WALK) * rows->stride;
   sample.seen = (struct survey_seen){s->hash, slots, rows->capacity * SAMPLE_SLOTS};
