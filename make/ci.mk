@@ -10,7 +10,6 @@
 #   make check-all      what CI runs and what it leaves out: long tests, clang-tidy on every file, more fuzzing
 
 FUZZ_SECONDS ?= 30
-# The sanitizers run small models, so optimising would take longer than it saves.
 # Line numbers are all the debug information that a sanitizer's report uses.
 LINE_NUMBERS = -Ddebug=false -Dc_args=-g1
 
@@ -35,12 +34,13 @@ lint-base: lint
 # clang, so that both compilers see the code every time. Fuzzing takes the same build.
 # Most tests start many short processes. Without -no-pie, each first relocates the sanitizers' tables.
 configure-sanitize build-sanitize/build.ninja: setup
-	@CC=clang scripts/configure build-sanitize --werror -Dfuzz=true -Doptimization=0 $(LINE_NUMBERS) -Db_ndebug=false \
+	@CC=clang scripts/configure build-sanitize --werror -Dfuzz=true -Doptimization=1 $(LINE_NUMBERS) -Db_ndebug=false \
 	  -Db_sanitize=address,undefined -Db_lundef=false -Dc_link_args=-no-pie
 
 sanitize: configure-sanitize
 	@tools/check.py build-sanitize --suite sanitize
 
+# Its models are small, so optimising would take longer than it saves.
 race: setup
 	@scripts/configure build-race -Doptimization=0 $(LINE_NUMBERS) -Db_sanitize=thread
 	@ninja -C build-race cairn

@@ -5,8 +5,8 @@ A module is an object file of the build. It uses another one if it has an
 undefined symbol that the other defines; an entry of a constant table counts like
 a call, for it is a reference all the same. Includes do not show this (a
 declaration may be written anywhere), symbols do. A symbol that no other object of the build
-needs should not be one; tests count, and so does a mention in the text of another file, for
-debug builds need more.
+needs should not be one; a mention in the text of another file counts, for debug builds and
+tests, which may not have been built, need more.
 
     cycles.py BUILD_FOLDER     exit 1 and one line per cycle, with the symbols, or per symbol
     cycles.py --selftest       needs a C compiler (cc)
@@ -23,7 +23,7 @@ from digraph import cycles
 
 
 def objects(build):
-    """{module name: object file} for everything below src/ that is compiled, and the others: sources, object files."""
+    """{module name: object file} for everything below src/ that is compiled, and the sources: its own, and the others."""
     found, sources, others = {}, {}, []
     for entry in json.loads((build / "compile_commands.json").read_text()):
         file = (Path(entry["directory"]) / entry["file"]).resolve()
@@ -32,22 +32,21 @@ def objects(build):
             start = len(file.parts) - 1 - file.parts[::-1].index("src")
             name = "/".join(file.parts[start + 1:])
             sources.setdefault(name, file)
-            if found.setdefault(name, output) == output:
-                continue
-        if output.exists():
-            others.append(output)
+            found.setdefault(name, output)
+        elif file.exists():
+            others.append(file)
     return found, sources, others
 
 
 def lonely(files, sources, others):
     """(module, symbol) for what nobody else needs or mentions."""
-    found = symbols([*files.values(), *others])
+    found = symbols(files.values())
     tables = {name: found[path] for name, path in files.items()}
     needed = {symbol for _, undefined in found.values() for symbol in undefined}
     words = {name: set(re.findall(r"\w+", path.read_text())) for name, path in sources.items()}
     # The build may need one, to give it to code of others under another name.
     builds = {path.parent / "meson.build" for path in sources.values()}
-    words.update((str(path), set(re.findall(r"\w+", path.read_text()))) for path in builds if path.exists())
+    words.update((str(path), set(re.findall(r"\w+", path.read_text()))) for path in [*builds, *others] if path.exists())
     return [(name, symbol) for name, (defined, _) in sorted(tables.items()) for symbol in sorted(defined - needed)
             if symbol != "main" and not any(symbol in said for other, said in words.items() if other != name)]
 

@@ -21,7 +21,7 @@ double clock_real(void);
 bool clock_counts_work(void);
 /* Reports work that takes about this long. Safe in a signal handler. */
 void clock_spend(uint64_t nanoseconds);
-/* What to report for the steps between two ticks of a long event. */
+/* What to report for the steps between two polls of a long loop, such as an atomic sequence. */
 enum { CLOCK_TICK_NANOSECONDS = 1 << 18 };
 
 void clock_watch_signals(void);

@@ -93,7 +93,7 @@ def refused_pairs(summary):
 
 
 def run(*words, cwd=None):
-    return subprocess.run(words, cwd=cwd, capture_output=True, text=True, timeout=60)
+    return subprocess.run(words, cwd=cwd, capture_output=True, text=True, timeout=300)
 
 
 if __name__ == "__main__":

@@ -56,7 +56,7 @@ unit_tests = [
   ['record', back_end],
 ]
 # Units run under the sanitizers. Those that would take a minute there do so only in `make check-all`.
-slow_units = ['cleary', 'comback', 'cycle_moves', 'lossy', 'ltl', 'move', 'search', 'store']
+slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'move', 'search', 'store']
 quick_units = ['schedule', 'step', 'symbolic']
 real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []

@@ -17,6 +17,8 @@
 #include "lang/pnml/instances.h"
 #include "lang/pnml/joins.h"
 
+#include "base/clock.h"
+
 /* Links a plan to the place of its first atom, so that each newly active colour there is
  * matched with that atom. */
 struct watcher {
@@ -157,8 +159,10 @@ static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint
  * take long without allocating, so arena_poll() regularly jumps out if loading must stop. */
 static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                      uint64_t bound) {
-  if (++u->tries % 1024 == 0)
+  if (++u->tries % 1024 == 0) {
+    clock_spend(CLOCK_TICK_NANOSECONDS);
     arena_poll(u->net->arena);
+  }
   for (; at < plan->n; at++) {
     const struct joins_step *step = &plan->at[at];
     if (step->kind == JOINS_JOIN) {
