@@ -52,5 +52,5 @@ fuzz: configure-sanitize
 check-all: setup
 	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz
 	@tools/check.py build --suite long
-	@tools/check.py build-sanitize --suite unit --no-suite sanitize
+	@tools/check.py build-sanitize --suite unit --suite quick --no-suite sanitize --no-suite structure
 	@tools/lint.py tidy-all

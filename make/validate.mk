@@ -49,7 +49,7 @@ spin: all
 	@bench/deep_errors.py --cairn build/cairn
 
 # The stored answers are replaced only if all tests pass.
-spin-answers: test-programs
+spin-answers: setup test-programs
 	@rm -rf build/spin-answers && mkdir build/spin-answers
 	@CAIRN_RENEW_SPIN="$(CURDIR)/build/spin-answers" tools/check.py build --suite spin
 	@tests/spin_answers.py build/spin-answers

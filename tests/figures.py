@@ -200,6 +200,10 @@ def level_complaints(a):
         if widths or a["widest_level"] or a["states"]["stored"] or is_complete(a):
             yield "0 levels, but widths %s and %d states" % (widths, a["states"]["stored"])
         return
+    if widths is None:  # the limit came while a checkpoint was read
+        if a["limit"] is None:
+            yield "%d levels without widths" % a["levels"]
+        return
     if len(widths) != a["levels"] or max(widths) != a["widest_level"]:
         yield "%d levels, the widest %d, but %s" % (a["levels"], a["widest_level"], widths)
     found = a["states"]["stored"] + (a["states"]["forgotten"] or 0)

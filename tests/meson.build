@@ -29,7 +29,7 @@ foreach line : fs.read('suite.txt').split('\n')
     size = row[1].split()[i]
     is_wanted = size != '-' and (xml.found() or 'xml' not in row[2].split())
     # Meson has the C library fill what is allocated, which takes a quarter of the time of a tiny search.
-    env = fixed + (size == 'x' ? [] : ['MALLOC_PERTURB_=0'])
+    env = fixed + (part == 'quick' and size == 'x' ? [] : ['MALLOC_PERTURB_=0'])
     program = []
     args = []
     foreach word : row[3].replace('%n', size).replace('%s', seed.to_string()).split()
@@ -38,7 +38,7 @@ foreach line : fs.read('suite.txt').split('\n')
       elif word.endswith('.py')
         program += python
         args += files(word)
-        if part in marks and row[3].contains('%p') and fs.read(word).contains('from harness')
+        if part in marks and row[3].contains('%p') and fs.read(word).contains('main(globals())')
           is_wanted = is_wanted and fs.read(word).contains(marks[part])
         endif
       elif program.length() == 0
@@ -56,6 +56,10 @@ foreach line : fs.read('suite.txt').split('\n')
     endif
   endforeach
 endforeach
+
+if not xml.found()
+  test('nets', python, args: ['-c', 'print("SKIP libxml2 is missing"); exit(77)'], suite: parts)
+endif
 
 foreach name : ['floors', 'cycles', 'map', 'lengths', 'check']
   test(name + '-selftest', python, args: [tools / name + '.py', '--selftest'], suite: 'lint', timeout: hang_seconds)

@@ -3,7 +3,7 @@
 
     without_fixes.py [--folder FOLDER] [WORD...]
 
-The fixes are the mutants of tests/mutants/proofs.mutants, and the inputs are the commands in the comments above them.
+The fixes are the mutants of tests/mutants/proofs.mutants, and the inputs are the rows of tests/faults that they name.
 Each command is run with --no-audit, as it stands, and without its methods, which is the plain command. Fails if
 the plain command verifies more than a fifth of the inputs that the fixed program does not.
 """
@@ -19,25 +19,23 @@ sys.path.insert(0, str(ROOT / "tools"))
 from mutants import Tree, find, read_mutants  # noqa: E402
 
 MUTANTS = ROOT / "tests/mutants/proofs.mutants"
-COMMAND = re.compile(r"# cairn (check .*?)(?: \(in (\S+)\))?$")
+COMMAND = re.compile(r"^cairn (check [^\t|;&]*)\t", re.MULTILINE)
+TABLES = {"proofs": "proofs.tsv", "faults": "expected.tsv"}
 METHODS = re.compile(r" --(reduce|store|cycles|order) \S+")
 VERDICTS = {0: "verified", 1: "violated", 2: "refused", 3: "inconclusive"}
 
 
-def commands_by_mutant():
-    found, pending = {}, []
-    for line in MUTANTS.read_text(encoding="utf-8").splitlines():
-        if match := COMMAND.match(line):
-            pending.append((match[1], match[2] or "tests/faults/inputs"))
-        elif line.startswith("== "):
-            found[line[3:].strip()], pending = pending, []
-    return found
+def commands_of(mutant):
+    return [command.replace(" --no-audit", "") for test, *words in map(str.split, mutant.tests) if test in TABLES
+            for command in COMMAND.findall((ROOT / "tests/faults" / TABLES[test]).read_text(encoding="utf-8"))
+            if any(word in command for word in words)]
 
 
-def verdict(tree, command, folder):
+def verdict(tree, command):
+    command = command.replace("$TESTS", "../..")
     done = subprocess.run([tree.build / "cairn", *shlex.split(command), "--trail", "/dev/null", "--time", "30"],
-                          cwd=ROOT / folder, env=tree.env, capture_output=True, text=True, errors="replace",
-                          check=False)
+                          cwd=ROOT / "tests/faults/inputs", env=tree.env, capture_output=True, text=True,
+                          errors="replace", check=False)
     return VERDICTS.get(done.returncode, "crashed") + ("*" if "the audit has found" in done.stderr else "")
 
 
@@ -48,8 +46,8 @@ def run_without(tree, mutant, commands):
     try:
         path.write_text("\n".join(lines) + "\n", encoding="utf-8")
         assert tree.make(["cairn"]), f"{mutant.name}: does not compile"
-        return [[verdict(tree, words, folder) for words in (command + " --no-audit", command, METHODS.sub("", command))]
-                for command, folder in commands]
+        return [[verdict(tree, words) for words in (command + " --no-audit", command, METHODS.sub("", command))]
+                for command in commands]
     finally:
         path.write_bytes(kept)
 
@@ -59,15 +57,15 @@ def main():
     parser.add_argument("--folder", type=Path, default=ROOT / "build/mutants")
     parser.add_argument("words", nargs="*")
     args = parser.parse_args()
-    commands = commands_by_mutant()
     mutants = [m for m in read_mutants([MUTANTS])[0] if not args.words or any(word in m.name for word in args.words)]
     tree = Tree(args.folder.resolve(), "quick")
-    right = {m.name: [verdict(tree, *command) for command in commands[m.name]] for m in mutants}
+    commands = {m.name: commands_of(m) for m in mutants}
+    right = {m.name: [verdict(tree, command) for command in commands[m.name]] for m in mutants}
     broken = []
     print("input\tright\twithout the audit\twith it (*: it failed)\tplain command")
     for mutant in mutants:
-        for (command, _), truth, row in zip(commands[mutant.name], right[mutant.name],
-                                            run_without(tree, mutant, commands[mutant.name])):
+        for command, truth, row in zip(commands[mutant.name], right[mutant.name],
+                                       run_without(tree, mutant, commands[mutant.name])):
             print(command[6:], truth, *row, sep="\t", flush=True)
             broken += [row] if truth != "verified" else []
     counts = [sum(row[i].startswith("verified") for row in broken) for i in range(3)]

@@ -131,6 +131,7 @@ class Way:
         finally:
             process.kill()
         assert process.returncode in (0, 1, 3, -signal.SIGKILL), (process.args, process.returncode, said)
+        assert version(), (process.args, "no checkpoint")
         return process.returncode == -signal.SIGKILL
 
 
@@ -219,7 +220,7 @@ def damage(cairn, folder, random_):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--cairn", default=os.path.join(HERE, "../../build/cairn"))
-    parser.add_argument("--kills", type=int, default=1, help="searches that were killed, of each way")
+    parser.add_argument("--kills", type=int, default=1, help="disturbed searches of each way")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--ways", default="", help="only ways with this text")
     parser.add_argument("--few", action="store_true", help="only enough ways to use each method once")
@@ -246,7 +247,7 @@ def main():
             failed += 1
             print("FAIL " + sentence)
     print("%d searches were stopped and went on, with %d kills; %d failed" % (searches, killed, failed))
-    return 1 if failed or not searches else 0
+    return 1 if failed or not killed else 0
 
 
 if __name__ == "__main__":

@@ -112,30 +112,36 @@ def check_bench_interrupted(t):
 @large
 def check_bench_failing_rows(t):
     t.file("m.dve", ROUND)
-    t.file("s.tsv", "set\tseconds\t1\nmodel\tround\tm.dve\nmodel\tgone\tgone.dve\n"
-           "run\tgood\t-\nrun\twrong\t--store nothing\nmodel\tendless\te.dve\n"
+    t.file("s.tsv", "model\tround\tm.dve\nmodel\tgone\tgone.dve\n"
+           "run\tgood\t-\nrun\twrong\t--store nothing\n"
            "tool\tcrash\t-\tkill -SEGV $$\n"
            "tool\tstatus\t-\techo no luck >&2; exit 7\ntool\tunbuilt\techo bad >&2; false\ttrue\n"
-           "tool\tsleeps\t-\tsleep 50 & wait\ntool\tworks\techo 'n 1.5e+06 x' > f\tcat f\n"
+           "tool\tworks\techo 'n 1.5e+06 x' > f\tcat f\n"
            "figure\tstates.stored\tn ([0-9.e+]+)\tvalue - 1\n")
-    t.file("e.dve", ENDLESS)
-    done = t.run("bench", "s.tsv", "--table", "json", "--only", "round/*", "--only", "gone/good",
-                 "--only", "endless/good", status=1)
+    done = t.run("bench", "s.tsv", "--table", "json", "--only", "round/*", "--only", "gone/good", status=1)
     end = {row["model"] + "/" + row["run"]: row for row in json.loads(done.stdout)[0]["rows"]}
     assert end["round/good"]["end"] == "verified", end
     assert end["round/wrong"]["end"] == "FAILED: exited 2", end
     assert end["round/crash"]["end"] == "FAILED: signal 11", end
     assert end["round/status"]["end"] == "FAILED: exited 7", end
     assert end["round/unbuilt"]["end"] == "missing" and end["gone/good"]["end"] == "missing", end
-    assert end["round/sleeps"]["end"] == "time limit" and end["endless/good"]["end"] == "time limit"
     assert end["round/works"]["states"] == 1499999, end
     for text in ("failed: gone/good: its model cannot be read", "exit status 7: no luck",
-                 "its build line failed: bad", "round/crash: ended by signal 11",
-                 "round/sleeps: more than 1 seconds"):
+                 "its build line failed: bad", "round/crash: ended by signal 11"):
         assert text in done.stderr, (text, done.stderr)
+
+
+@large
+def check_bench_ends_rows_at_the_time_limit(t):
+    t.use_real_time()
+    t.file("e.dve", ENDLESS)
+    t.file("s.tsv", "set\tseconds\t1\nmodel\tendless\te.dve\nrun\tgood\t-\ntool\tsleeps\t-\tsleep 50 & wait\n")
+    done = t.run("bench", "s.tsv", "--table", "json", status=None)
+    assert [row["end"] for row in json.loads(done.stdout)[0]["rows"]] == ["time limit"] * 2, done
+    assert "endless/sleeps: more than 1 seconds" in done.stderr, done
     assert not subprocess.run(["pgrep", "-fx", "sleep 50"], capture_output=True, check=False).stdout
     timed = [json.loads(line) for line in (t.folder / "s.jsonl").read_text().splitlines()
-             if "endless" in line]
+             if "endless/good" in line]
     assert timed[0]["figures"]["verdict"] == "inconclusive", timed
 
 

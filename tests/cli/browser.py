@@ -67,7 +67,7 @@ class Browser:
         self.session = None
         try:
             self.do("Browser.close")
-            self.process.wait(timeout=10)
+            self.process.wait(timeout=SECONDS)
         except (OSError, TimeoutError, subprocess.TimeoutExpired):
             self.process.kill()
             self.process.wait()

@@ -9,7 +9,7 @@ import signal
 import subprocess
 import sys
 
-from harness import huge, large, main
+from harness import large, main
 from nets import QUERY, arc, formula, net, place, transition
 
 SOME, ALWAYS = "<exists-path><finally>%s</finally></exists-path>", "<all-paths><globally>%s</globally></all-paths>"
@@ -179,7 +179,7 @@ def check_keys_stay_without_a_search(t):
         assert "technique" in answer and answer["marking"] is None and answer["reduce"] is None
 
 
-@huge
+@large
 def check_long_formulas_fit_the_stack_of_a_thread(t):
     n = 30000
     t.file("m.pnml", net(cycles(8) + "".join(place(f"p{i}", 1) + transition(f"t{i}") + arc(f"p{i}", f"t{i}", 2)
@@ -224,7 +224,10 @@ def use_a_solver_that_says(t, answer):
 
 
 def check_the_time_limit_of_the_solver_ends_with_each_check(t):
+    """Only on the real clock do walks run beside the solver. The answer must not depend on which is faster."""
     t.use_real_time()
+    t.file("m.pnml", net(cycles(12) + ONCE))
+    assert result(t, "--invariant", "c <= q", "--plan-after", "1", "--time", "1000")["verdict"] == "verified"
     words = use_a_solver_that_says(t, "unsat")
     t.file("m.pnml", net(cycles(3)))
     t.file("f.xml", QUERY % (3 * formula("f", SOME % at_least(2, "a0"))))

@@ -42,7 +42,6 @@ def check_trail_elsewhere(t):
     assert t.files() == ["m.dve", "sub"]
 
 
-@large
 def check_damaged_trails(t):
     t.file("m.dve", LOCKS)
     t.run("check", "--invariant", "x < 2", "m.dve", status=1)

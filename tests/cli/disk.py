@@ -38,7 +38,6 @@ def check_a_trail_is_read_from_the_disk(t):
     t.run("trail", "m.pml", answer["trail"])
 
 
-@large
 def check_a_full_disk_is_inconclusive(t):
     words = ["check", t.file("m.pml", MODEL), "-D", "MOST=99", "--store", "automaton", "--compiler", "tcc",
              "--memory", t.room(5), "--disk-folder", "."]

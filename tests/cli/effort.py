@@ -207,7 +207,7 @@ def check_the_plain_search_has_a_small_share(t):
 @large
 def check_slow_threads_are_given_up(t):
     scale(t)
-    for words in [NARROW, *EXPLICIT], [CHAIN, "--claim", "settles"]:
+    for words in [NARROW, *EXPLICIT], [CHAIN, "--claim", "settles", *EXPLICIT]:
         t.environment["CAIRN_CPUS"] = "1"
         alone = t.check(*words, "--memory", "4G")
         for cpus in "4", "32":

@@ -265,6 +265,8 @@ def main(tests):
     options.add_argument("--part", choices=["quick", "full", "long"], help="only the tests of this part")
     options.add_argument("names", nargs="*")
     options = options.parse_args()
+    if unknown := [name for name in options.names if "check_" + name not in tests]:
+        sys.exit(f"no such test: {' '.join(unknown)}")
     if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:  # begun in the background by a shell: the program would ignore it, too
         signal.signal(signal.SIGINT, signal.default_int_handler)
     passed = failed = skipped = 0

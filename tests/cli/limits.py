@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 
-from harness import ENDLESS, MIXED, ROUND, huge, large, main
+from harness import ENDLESS, MIXED, ROUND, large, main
 from readiness import HANG_SECONDS, Progress, catches, is_blocked, wait_until
 from threads import C_MODEL
 
@@ -122,7 +122,7 @@ def check_time_limit_in_a_first_search_with_a_checkpoint(t):
     assert "saved" not in t.files()  # a search cannot be resumed from incomplete counters
 
 
-@huge
+@large
 def check_memory_limit(t):
     t.file("m.dve", MIXED)
     answer = t.check("--memory", t.room(15), "m.dve", status=3)
@@ -260,8 +260,6 @@ def check_time_limit_while_compiling(t):
     # These macros expand to 2 ** 60 empty pieces.
     macros = "#define M0\n" + "".join(f"#define M{i + 1} M{i} M{i}\n" for i in range(60))
     t.file("macros.c", macros + "M60\n" + C_MODEL)
-    # libtcc cannot free the block that it holds at the moment when it is interrupted.
-    t.environment["LSAN_OPTIONS"] = f"suppressions={t.file('leaks.txt', 'leak:^tcc_')}:print_suppressions=0"
     for words in [["m.dve"], ["m.dve", "--compiler", "cc"], ["m.pml", "--allow-c"], ["m.c", "-D", "FLAGS=0"],
                   ["macros.c", "-D", "FLAGS=0", "--compiler", "tcc"]]:
         done = t.run("check", *words, "--time", "2.5" if words == ["m.dve"] else "0.1", status=3)

@@ -10,7 +10,6 @@ import sys
 from harness import ENDLESS, RISING, ROUND, large, main
 
 
-@large
 def check_stores_that_may_miss(t):
     t.file("m.dve", ROUND)
     assert t.check("m.dve")["estimate"] is None
@@ -63,7 +62,6 @@ def check_stores_that_may_miss(t):
     assert "within it; not checked in this version: never claim never_0" in said, said
 
 
-@large
 def check_orders(t):
     t.file("m.dve", ROUND)
     orders = ["bbfs:1", "bbfs:7", "alt:1,1", "alt:0,3", "alt:2,0", "alt:18446744073709551615,1", "bbfs:99999999999999999999", "best:x", "best:-x", "random"]
@@ -81,7 +79,6 @@ def check_orders(t):
     t.error("check", "--order", "best:y", "m.dve", says="y")
 
 
-@large
 def check_forgetting(t):
     t.file("m.dve", ROUND)
     for order, forget in itertools.product(["bfs", "dfs", "bbfs:2", "alt:1,1", "best:x", "random"],
@@ -129,7 +126,6 @@ system async;
 """
 
 
-@large
 def check_reductions(t):
     """Trace normal forms end at a cycle, or go on and are partial; the others see everything."""
     t.file("m.dve", ROUND)

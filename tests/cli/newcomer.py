@@ -13,7 +13,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from harness import COMMANDS, is_sanitized, large, main
+from harness import COMMANDS, large, main
 
 PHILOSOPHERS = """/* Each takes the fork on the left, then the one on the right. */
 #define N 3
@@ -162,8 +162,6 @@ def check_installed_files(t):
     named = sorted(os.path.relpath(path, t.folder / "root") for path in re.findall(r'"([^"]+)"', away))
     if not (build / "cairn-mpi.so").exists():
         named.remove(f"{prefix}/lib/cairn/cairn-mpi.so")
-    if is_sanitized(t.cairn):  # there is no library then
-        named = [path for path in named if "/lib/" not in path or "/lib/cairn/" in path]
     manual = f"{prefix}/share/doc/cairn"
     assert {f"{manual}/docs/guide/tutorial.md", f"{manual}/models/lock.pml", f"{manual}/NOTICE"} <= set(there)
     assert named == sorted({manual if path.startswith(manual + "/") else path for path in there}), (named, there)
@@ -182,8 +180,6 @@ def check_install_builds_what_there_is(t):
     build = Path(t.cairn).parent
     if not (build / "build.ninja").exists() or shutil.which("ninja") is None:
         t.skip("this is no build folder of Meson")
-    if is_sanitized(t.cairn):
-        t.skip("builds with sanitizers have no library, and are not installed")
     shown = subprocess.run(["make", "-n", "install", f"PREFIX={t.folder}"], cwd=t.source, capture_output=True, text=True, check=True).stdout
     target = re.search(r"^ninja -C build (.*)$", shown, re.MULTILINE).group(1)
     targets = re.search(rf"^build {target}: phony[ |]+(.*)$", (build / "build.ninja").read_text(), re.MULTILINE).group(1).split()

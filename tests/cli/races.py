@@ -82,14 +82,13 @@ def check_swarm(t):
 
 
 def check_two_engines(t):
-    """The sets answer in several steps, or are stopped; the last run leaves the winner to chance."""
+    """The sets answer in several steps, or are stopped. They start at the same point either way."""
     t.file("m.pml", dials(5) + "ltl low { [] (d0 < 9) }\nltl often { [] <> (d1 < 9) }\n")
-    for cores, way, engine in [("2", "first", "symbolic"), ("2", "last", "explicit"), ("4", "last", "explicit"),
-                               ("2", "", "")]:
+    for cores, way, engine in [("2", "first", "symbolic"), ("2", "last", "explicit"), ("4", "last", "explicit")]:
         t.environment.update(CAIRN_CPUS=cores, CAIRN_SCALE="10000", CAIRN_SYMBOLIC=way)
         answer = t.check("m.pml")
         assert [claim["verdict"] for claim in answer["claims"]] == ["verified"] * 3, answer
-        assert engine in answer["engine"], (way, answer)
+        assert engine == answer["engine"], (way, answer)
 
 
 def check_sets_answer_while_the_leader_runs(t):

@@ -60,7 +60,6 @@ def check_small_models_and_named_methods_do_not_share(t):
         assert words != small or [c["message"] for c in answer["claims"]] == [c["message"] for c in plain["claims"]]
 
 
-@large
 def check_only_invariants_ride(t):
     t.file("m.pml", GRID % "" + "ltl always { [] (a < 16) } ltl responds { [] (a > 20 -> <> (b == 0)) }")
     assert [claim["shared"] for claim in t.check("m.pml", *LARGE)["claims"]] == [False, True, False]
@@ -74,7 +73,6 @@ def check_a_claim_that_blocks_is_no_host(t):
         assert verdicts(answer) == ["verified", "violated"], words
 
 
-@large
 def check_reduction_keeps_what_the_formulas_read(t):
     """Nothing but the formulas depends on the order of these steps, and the DVE model needs no proviso for safety."""
     steps = "; ".join(f"{{0}} = {i}" for i in range(1, 9))

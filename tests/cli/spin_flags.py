@@ -274,7 +274,6 @@ def check_compiler_line_reaches_embedded_c(t):
     assert "errors: 1" in verify(t, "init { assert(c_expr { VECTORSZ != 7 }) }\n", "-DVECTORSZ=7")
 
 
-@large
 def check_linked_file_replaces_the_c_library(t):
     t.need("cc")
     t.file("lib.c", "int rand(void) { return 4; }\nint getppid(void) { return -3; }\n")

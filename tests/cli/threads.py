@@ -169,7 +169,7 @@ def check_resume_after_a_migration_for_lack_of_memory(t):
         f"process P{i} {{ byte n; state a; init a; trans a -> a "
         f"{{ effect n = (n + 1) % 22, {', '.join(f'pad[{4 * k + i}] = n * 11' for k in range(10))}; }}; }}\n"
         for i in range(4)) + "system async;\n")
-    for threads in [] if t.is_sanitized() else ["1", "3"]:  # a sanitizer alone needs more memory
+    for threads in "1", "3":
         before = t.check("m.dve", "--threads", threads, "--memory", t.room(11), "--checkpoint", "c" + threads + ",0.01",
                          "--max-visits", "220000", "--compiler", "tcc", status=3)
         assert before["store_in_use"] == "tree", before["moves"]
@@ -284,7 +284,7 @@ def check_stacks_hold_the_longest_atomic_sequences(t):
             assert [run["stored"] for run in answer["estimate"]["runs"]] == [64] * 3, (pad, answer)
 
 
-@huge
+@large
 def check_stacks_hold_large_functions(t):
     """libtcc gives each of these divisions its own stack slots: more than half a MiB."""
     effects = ", ".join("y = " + " + ".join(["x / y"] * 100) + " + 1" for _ in range(600))

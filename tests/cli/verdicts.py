@@ -318,7 +318,6 @@ def check_long_counterexample(t):
     assert t.run("trail", "m.dve", "m.trail").stdout.count("a -> a") == 5000
 
 
-@large
 def check_cut_models(t):
     for length in range(len(LOCKS) - 1):
         t.file("m.dve", LOCKS[:length])
@@ -326,7 +325,6 @@ def check_cut_models(t):
         assert done.stderr.count("the text ends here") <= 1, done.stderr
 
 
-@large
 def check_any_bytes_as_a_model(t):
     chance = random.Random(2)
     models = [bytes(chance.randrange(256) for _ in range(chance.randrange(200))) for _ in range(60)]

@@ -150,7 +150,6 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--cairn", required=True)
     parser.add_argument("--library", type=lambda path: Path(path).resolve(), help="libcairn.so")
-    parser.add_argument("--no-pnml", action="store_true", help="for a build without libxml2")
     parser.add_argument("--no-mpi", action="store_true", help="all but */set/*, which need mpirun")
     parser.add_argument("--every", type=int, default=1, metavar="N", help="each Nth case of each release and kind")
     parser.add_argument("pattern", nargs="?", default="*", help="RELEASE/KIND/NAME, with wildcards")
@@ -160,8 +159,8 @@ def main():
         label = f"{golden.name}/{kind}/{name}"
         if not fnmatch.fnmatch(label, options.pattern) or (kind == "set" and options.no_mpi):
             continue
-        if (kind == "client" and not options.library) or (options.no_pnml and ".pnml" in f"{name} {case}"):
-            print(f"SKIPPED {label}: needs {'--library' if kind == 'client' else 'libxml2'}")
+        if kind == "client" and not options.library:
+            print(f"SKIPPED {label}: needs --library")
             skipped += 1
             continue
         if kind == "set" and not (shutil.which("mpirun") and Path(options.cairn).with_name("cairn-mpi.so").exists()):

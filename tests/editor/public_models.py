@@ -150,7 +150,7 @@ def check_typing_and_damage_neither_end_it_nor_make_it_grow(t):
             e.at(chance.choice(QUERIES), path, version.count("\n", 0, at) + 1, at - version.rfind("\n", 0, at) - 1)
         e.close(path)
         sizes.append(resident_kib(e))
-    assert t.is_sanitized() or sizes[-1] <= sizes[2] + 1024, sizes
+    assert sizes[-1] <= sizes[2] + 1024, sizes
     e.end()
 
 

@@ -19,7 +19,7 @@ from reference import SHARED, arguments, read_table  # noqa: E402
 
 def run(args, folder, *words):
     return subprocess.run([args.cairn, *words], cwd=folder, capture_output=True, text=True, errors="replace",
-                          timeout=3600, check=False)
+                          env=dict(os.environ, CAIRN_CLOCK="work"), timeout=3600, check=False)
 
 
 def verdicts(answer):
@@ -29,8 +29,7 @@ def verdicts(answer):
 
 def compare(args, row, seen):
     path = os.path.abspath(os.path.join(SHARED, "models", "promela", row["file"]))
-    words = ["check", path, *row["defines"].split(), "--memory", "4G", "--json", "-"]
-    words += ["--max-states", "20000000"] * (int(row["states"]) > 10 ** 6)
+    words = ["check", path, *row["defines"].split(), "--time", "200", "--memory", "4G", "--json", "-"]
     with tempfile.TemporaryDirectory() as folder:
         plain = run(args, folder, *words, "--plan", "none", "--trail", os.devnull)
         planned = run(args, folder, *words, "--plan-after", args.after)

@@ -57,7 +57,7 @@ unit_tests = [
 ]
 # Units run under the sanitizers. Those that would take a minute there do so only in `make check-all`.
 slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'move', 'search', 'store']
-quick_units = ['schedule', 'step', 'symbolic']
+quick_units = ['library', 'schedule', 'step', 'symbolic']
 real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []
   test(t[0], executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []), link_with: t[1],

@@ -59,6 +59,7 @@ bool replay_is_needed(const struct replay *r) {
 static int32_t spend_tick(void *context) {
   struct pass *p = context;
   p->ticks -= p->ticks > 0;
+  clock_spend(CLOCK_TICK_NANOSECONDS);
   if (clock_stop_requested() || clock_now() > p->deadline)
     p->ticks = 0;
   return p->ticks == 0;

@@ -168,7 +168,7 @@ static void visit(struct job *job) {
 
 static void update(struct job *job) {
   visit(job);
-  while (job->busy_cores > 0 && session_is_forced("first")) {
+  while (job->busy_cores > 0 && session_is_forced("first") && !session_is_forced("last")) {
     session_wait(job, job->symbolic);
     visit(job);
   }

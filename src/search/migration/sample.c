@@ -82,7 +82,8 @@ static void jump(const struct survey *s, uint64_t *random, uint8_t *row, struct 
   *edge = s->states->edge[i];
 }
 
-/* Fills the rest of the sample from a random walk of bounded length. */
+/* Fills the rest of the sample from a random walk of bounded length. The limits are checked
+ * after each step whose state may have been taken. */
 static void walk(struct survey *s) {
   uint8_t *here = s->fired.rows + SAMPLE_BATCH * s->fired.stride;
   uint8_t *next = here + s->fired.stride;
@@ -90,7 +91,7 @@ static void walk(struct survey *s) {
   uint64_t random = 0;
   uint32_t most = 2 * SAMPLE_EVERY * (s->limit - s->states->n), repeats = 0;
   jump(s, &random, here, &edge);
-  for (uint32_t i = 1; i <= most && survey_continues(s); i++) {
+  for (uint32_t i = 1; i <= most && (i % SAMPLE_EVERY != 1 || survey_continues(s)); i++) {
     bool ended = !random_step(s, &random, here, &edge, next);
     uint8_t *last = here;
     here = ended ? here : next;
