@@ -7,7 +7,7 @@
 #   make sanitize       units, faults and other seeds under AddressSanitizer and UndefinedBehaviorSanitizer
 #   make race           the tests of threads under ThreadSanitizer
 #   make fuzz           every fuzz target for FUZZ_SECONDS over its corpus
-#   make check-all      what CI runs and what it leaves out: long tests, clang-tidy on every file, more fuzzing
+#   make check-all      what CI runs and what it leaves out: long tests, the linters on every file, more fuzzing
 
 FUZZ_SECONDS ?= 30
 # Line numbers are all the debug information that a sanitizer's report uses.
@@ -28,6 +28,7 @@ lint: setup
 	@tools/lint.py tidy
 
 lint-base: lint
+	@tools/lint.py cppcheck
 	@test -z "$$(git status --porcelain)" || { echo "Commit your changes first." >&2; exit 1; }
 	@git rev-parse HEAD >.ci/tidy-base
 
@@ -53,4 +54,5 @@ check-all: setup
 	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz
 	@tools/check.py build --suite long
 	@tools/check.py build-sanitize --suite unit --suite quick --no-suite sanitize --no-suite structure
+	@tools/lint.py cppcheck-all
 	@tools/lint.py tidy-all

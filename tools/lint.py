@@ -1,18 +1,16 @@
 #!/usr/bin/env python3
 """lint.py - formatting and the static checkers, over all C files of the project.
 
-    lint.py format   [SOURCE_ROOT [BUILD_FOLDER]]     . and SOURCE_ROOT/build where not given
-    lint.py tidy     [SOURCE_ROOT [BUILD_FOLDER]]
-    lint.py tidy-all [SOURCE_ROOT [BUILD_FOLDER]]
-    lint.py cppcheck [SOURCE_ROOT [BUILD_FOLDER]]
+    lint.py format|tidy|tidy-all|cppcheck|cppcheck-all [SOURCE_ROOT [BUILD_FOLDER]]
 
+The folders are . and SOURCE_ROOT/build where not given.
 Exit 77 (skipped, in Meson's words) where the tool is not installed. clang-tidy is
 slow, so a file found clean is remembered in the user's cache folder by the hash of everything
 that its result depends on: the tool, its command, and the files that it includes.
 
-`tidy` checks the files affected by changes since the commit in .ci/tidy-base, and all files
+`tidy` and `cppcheck` check the files affected by changes since the commit in .ci/tidy-base, and all files
 if Git does not know that commit or the configuration changed. The slow analyzer runs only on
-the .c files that have changed themselves. `tidy-all` runs everything on all files.
+the .c files that have changed themselves. With `-all`, everything runs on all files.
 """
 
 import hashlib
@@ -50,14 +48,17 @@ CPPCHECK_LEAVES = ["arrayIndexThenCheck", "missingIncludeSystem", "uninitvar", "
                    "invalidPrintfArgType_uint", "invalidPrintfArgType_sint"]
 
 
-def check_cppcheck(root, build):
+def check_cppcheck(root, build, everything=False):
+    files = sorted((root / "src").rglob("*.c"))
+    files = files if everything else affected(root, files, Included(root))[0]
+    print(f"cppcheck: {len(files)} files to check", flush=True)
     cache = build / "cppcheck"
     cache.mkdir(exist_ok=True)
     command = ["cppcheck", "--quiet", "--std=c11", "--language=c", "--inline-suppr", "--error-exitcode=1",
                "--enable=warning,performance,portability", f"--cppcheck-build-dir={cache}",
                f"-j{JOBS}", "-D_GNU_SOURCE", "-I", "src"]
-    command += [f"--suppress={name}" for name in CPPCHECK_LEAVES] + ["src"]
-    return subprocess.run(command, cwd=root).returncode
+    command += [f"--suppress={name}" for name in CPPCHECK_LEAVES] + [str(file.relative_to(root)) for file in files]
+    return subprocess.run(command, cwd=root).returncode if files else 0
 
 
 INCLUDE = re.compile(rb'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
@@ -201,7 +202,8 @@ def check_tidy(root, build, everything=False):
 
 CHECKS = {"format": ("clang-format", check_format), "tidy": ("clang-tidy", check_tidy),
           "tidy-all": ("clang-tidy", lambda root, build: check_tidy(root, build, everything=True)),
-          "cppcheck": ("cppcheck", check_cppcheck)}
+          "cppcheck": ("cppcheck", check_cppcheck),
+          "cppcheck-all": ("cppcheck", lambda root, build: check_cppcheck(root, build, everything=True))}
 
 
 def main():

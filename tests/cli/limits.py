@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 
-from harness import ENDLESS, MIXED, ROUND, large, main
+from harness import ENDLESS, MIXED, ROUND, huge, large, main
 from readiness import HANG_SECONDS, Progress, catches, is_blocked, wait_until
 from threads import C_MODEL
 
@@ -122,7 +122,7 @@ def check_time_limit_in_a_first_search_with_a_checkpoint(t):
     assert "saved" not in t.files()  # a search cannot be resumed from incomplete counters
 
 
-@large
+@huge
 def check_memory_limit(t):
     t.file("m.dve", MIXED)
     answer = t.check("--memory", t.room(15), "m.dve", status=3)
