@@ -340,7 +340,7 @@ def main():
     parser.add_argument("--cc-every", type=int, default=1, help="only each Nth model may use the system's compiler")
     parser.add_argument("cairn", nargs="?", default=os.environ.get("CAIRN", "build/cairn"))
     parser.add_argument("models", nargs="*")
-    args = parser.parse_args()
+    args = parser.parse_intermixed_args()
     cairn = os.path.abspath(args.cairn)
     lacks = list(missing(cairn))
     for line in lacks:

@@ -7,7 +7,7 @@ Each model is searched plainly, once, and with each --reduce NAMES (por) in all 
 whether there are errors that are no deadlocks, and the statements that are never reached must be the
 same, and states at most as many. A counterexample must be found again (the program replays it). Models
 that are rejected, or too large, are named and left out. --most: also all reference models of at most that many
-states, and the small cases. --turns: one of WAYS for each model, in turn.
+states, and the small cases. --turns: of WAYS only the first two, and one of the others, which take turns.
 """
 import argparse
 import collections
@@ -45,7 +45,7 @@ def run(faults, cairn, words, *more):
         return None
     for complaint in figures.complaints(answer, done.returncode):
         faults.append(f"{words} {more}: {complaint}")
-    if "internal error" in done.stderr:
+    if "internal error" in done.stderr or "the audit has found a fault" in done.stderr:
         faults.append(f"{words} {more}: {done.stderr.strip()}")
     return answer
 
@@ -121,7 +121,7 @@ def main():
             print("left out:", words[0])
             continue
         tested += 1
-        for way in [WAYS[tested % len(WAYS)]] if args.turns else WAYS:
+        for way in [*WAYS[:2], WAYS[2 + tested % (len(WAYS) - 2)]] if args.turns else WAYS:
             searches += 1
             for reduce in args.reduce or ["por"]:
                 smaller[reduce] += compare(faults, args.cairn, words, plain, reduce, way)
