@@ -86,6 +86,7 @@ def run_pan(text, macros, flags, mend, most_steps):
             return "too large" if done.returncode == 99 else "no counts"
         depth, errors, states, transitions = map(int, found.groups())
         notes = [note for note, pattern in NOTES.items() if re.search(pattern, said)]
+        notes += sorted(set(re.findall(r"(?m)^value \d+$", said)))  # printed by the model, under -DPRINTF
         if depth >= int(re.search(r"-m(\d+)", flags)[1]) - 1:
             notes.append("too deep")
         if re.search(r"pan:\d+: acceptance cycle", said) and "\n-1:" not in "\n" + (folder / "m.pml.trail").read_text():

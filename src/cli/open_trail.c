@@ -171,9 +171,17 @@ static bool parse_model(struct open_trail *s, enum fit *fit) {
             source_make(l->arena, "--invariant", text, (uint32_t)strlen(text))))
       return true;
   }
-  *fit = l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l) ? FIT_SAME
-                                                                                : FIT_EDITED;
-  return true;
+  const bool is_same = l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l);
+  *fit = is_same || l->model->hash + 1 == s->file.model_hash ? FIT_SAME : FIT_EDITED;
+  if (!is_same || !loaded_is_revised(l))
+    return true;
+  const bool was_silent = l->is_silent;
+  l->how.unrevised |= IR_REVISION_2;
+  l->diag = quiet;
+  l->is_silent = true;
+  const bool fine = parse_model(s, fit);
+  l->is_silent = was_silent;
+  return fine;
 }
 
 /* True if the model's text, or a file read after it, was normalised when it was read. */
@@ -204,7 +212,7 @@ static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
   enum fit fit;
   /* A legacy trail also needs the earlier rules of the language. */
-  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
+  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY ? IR_REVISION_1 : 0;
   l->how.condition = s->file.invariant;
   l->how.n_conditions = s->file.n_invariants;
   if (!parse_model(s, &fit))
@@ -405,9 +413,15 @@ static const char *result_text(const struct open_trail *s) {
 
 static void print_note(const struct open_trail *s) {
   struct diag *diag = diag_open(s->loaded->arena);
-  diag_add(diag, DIAG_REMARK, (struct span){0},
-           "%s has changed since %s was written; the run %s", s->loaded->path, s->path,
-           result_text(s));
+  if (s->loaded->how.unrevised & IR_REVISION_2)
+    diag_add(diag, DIAG_REMARK, (struct span){0},
+             "%s is replayed under the rules of the version that wrote it, which have been "
+             "corrected for this model: run cairn check again",
+             s->path);
+  if (s->is_edited)
+    diag_add(diag, DIAG_REMARK, (struct span){0},
+             "%s has changed since %s was written; the run %s", s->loaded->path, s->path,
+             result_text(s));
   loaded_print_diag(s->loaded, diag);
 }
 
@@ -417,7 +431,7 @@ static bool confirm(struct open_trail *s) {
     return out_of_memory(s);
   arena_guard_fallback(s->loaded->arena, &on_exhausted);
   const bool holds = trail_holds(s);
-  if (holds && s->is_edited)
+  if (holds && (s->is_edited || (s->loaded->how.unrevised & IR_REVISION_2)))
     print_note(s);
   arena_guard_fallback(s->loaded->arena, NULL);
   return holds;

@@ -115,7 +115,8 @@ static bool load(struct driver *d) {
       return job_refuse(&d->job, why);
     if (d->checkpoint.resume != NULL) {
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
-      l->how.is_exact = l->how.unrevised = l->merging == TS_MERGE_LEGACY;
+      l->how.is_exact = l->merging == TS_MERGE_LEGACY;
+      l->how.unrevised = l->how.is_exact ? IR_REVISION_1 : 0;
     }
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;

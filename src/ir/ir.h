@@ -113,9 +113,26 @@ struct ir_model {
   struct ir_dead_labels dead_labels;
   struct ir_names unselected; /* claims in the text that were not loaded */
   uint32_t claim_start;       /* see ts_notes */
-  bool is_revised; /* revisions 0 and 1 of the language's rules differ for this model, so trails
-                    * and checkpoints record which one applies */
+  /* enum ir_revision: those that change this model, so that trails and checkpoints record
+   * whether they apply; and those that do not apply, for such a file */
+  unsigned revised, unrevised;
 };
+
+/* Corrections of Promela's meaning; docs/reference/compatibility.md lists the cases. */
+enum ir_revision { IR_REVISION_1 = 1, IR_REVISION_2 = 2 };
+
+/* True if a process changes its location before the effects of its edge, and not after. */
+static inline bool ir_moves_first(const struct ir_model *m) {
+  return !m->has_instances || (m->unrevised & IR_REVISION_2);
+}
+
+/* The number of the channel that an expression always denotes, without failing; or 0. */
+int32_t ir_fixed_channel(const struct ir_model *, const struct ir_expr *);
+
+/* True if an operation on a rendezvous channel is tried only when a message is offered. */
+static inline bool ir_awaits_offer(const struct ir_model *m, const struct ir_operation *o) {
+  return !o->is_send && (!o->keep || (m->unrevised & IR_REVISION_2));
+}
 
 /* Add an invariant or a measure from the command line; the source is its text. An invariant
  * changes the model's hash. A measure does not, because it leaves the model's meaning alone. */

@@ -19,12 +19,14 @@ struct ir_location {
   unsigned flags;
 };
 
-/* The effects of an edge run in order, after the process has changed its location.
+/* The effects of an edge run in order. With instances they follow its channel operation, and
+ * the process moves last. The sender of a rendezvous moves before the receive is evaluated.
  *
- * A rendezvous evaluates both guards, the sender's first, and then all sent values in the old
- * state. It assigns them to the receiver's targets in order. Then the receiver moves and runs
- * its effects, and finally the sender does. An operation on a buffered channel comes before the
- * move, or after the effects if it is `late`. A synchronous system ignores channel operations.
+ * Without instances, a process moves before its effects. A rendezvous then evaluates both
+ * guards, the sender's first, and then all sent values in the old state. It assigns them to the
+ * receiver's targets in order. Then the receiver moves and runs its effects, and finally the
+ * sender does. An operation on a buffered channel comes before the move, or after the effects
+ * if it is `late`. A synchronous system ignores channel operations.
  */
 enum ir_effect_kind {
   IR_ASSIGN,
@@ -89,6 +91,16 @@ struct ir_edge {
   uint32_t n_effects;
   const struct ir_effect *effect;
 };
+
+/* The operation of an edge, in the form of one on a channel value. */
+static inline struct ir_operation ir_edge_operation(const struct ir_edge *e) {
+  if (e->operation != NULL)
+    return *e->operation;
+  return (struct ir_operation){.span = e->span,
+                               .is_send = e->sync == IR_SEND,
+                               .n_values = e->n_values,
+                               .value = e->value};
+}
 
 /* A statement to which no control path leads, for reports. */
 struct ir_unreachable {

@@ -226,7 +226,8 @@ bool ir_same_sum(const struct ir_expr *, const struct ir_expr *);
  *
  * A receive needs the first message to equal its MATCH and CONST values; a `random` one (??)
  * takes the first message that does. The other fields are assigned in order, truncated to the
- * targets' types, except that DROP discards its field. With `keep`, the message stays.
+ * targets' types, except that DROP discards its field. Then the message is removed, unless
+ * `keep` is set.
  *
  * An invalid channel number is a model error. So is executing an operation with the wrong
  * number of values, whereas a test of executability (guard, POLL) ignores excess values.

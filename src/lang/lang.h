@@ -56,9 +56,7 @@ struct language_options {
   uint32_t token_bits; /* nets: width of counters without a proven bound; 0: the smallest */
   bool is_exact;       /* files are read as they are, without cleaning (base/source.h) */
   uint32_t widened;    /* nets: the width that Cairn chose after an overflow, or 0 */
-  /* use revision 0 of the language's rules, for a trail or checkpoint written under it; see
-   * ir_model.is_revised */
-  bool unrevised;
+  unsigned unrevised;  /* as in struct ir_model */
 };
 
 /* An expression of the command line that is evaluated in each state: an invariant or a

@@ -208,6 +208,10 @@ bool loaded_start(struct loaded *l, const struct options *o) {
 static bool read_source(struct loaded *l) {
   const struct given_model *given = l->o->model;
   const char *why = NULL;
+  if (l->how.unrevised & IR_REVISION_2) { /* the second reading, perhaps of standard input */
+    l->source = source_make(l->arena, l->source->name, l->source->text, l->source->length);
+    return true;
+  }
   if (given != NULL) {
     l->how.functions = given->functions;
     l->language = given->language;

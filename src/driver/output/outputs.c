@@ -130,7 +130,7 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
   struct trailfile trail = {
       .model = outcome->shape->name,
       .shape = outcome->shape,
-      .model_hash = l->ts->shape->model_hash,
+      .model_hash = loaded_hash(l) + loaded_is_revised(l),
       .claim = outcome->shape->product_of == NULL ? NULL : outcome->shape->product_of->name,
       .is_generalised =
           outcome->shape->product_of != NULL && outcome->shape->product_of->is_generalised,
@@ -140,7 +140,7 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
       .invariant = plan->invariant,
       .places = outcome->shape->process_slots,
       .merges = (l->reductions & REDUCE_MERGE) != 0,
-      .is_revised = l->model != NULL && l->model->is_revised,
+      .is_revised = l->model != NULL && (l->model->revised & IR_REVISION_1),
       .merging = l->merging,
       .merges_selects = l->model != NULL && l->model->merges_selects,
       .paths = outcome->paths};

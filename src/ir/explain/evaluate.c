@@ -35,9 +35,8 @@ static struct interpreter *open_reader(struct reader *r, const struct evaluation
   return &r->in;
 }
 
-/* A state does not show whether `timeout` is true. */
 static bool is_known(const struct reader *r) {
-  return !r->has_unknown && !r->in.has_read_timeout && !r->in.has_failed;
+  return !r->has_unknown && !r->in.has_guessed && !r->in.has_failed;
 }
 
 /* ---- processes ---- */
@@ -74,19 +73,13 @@ const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct 
   if (x == NULL)
     return NULL;
   step_value(open_reader(&r, e), x);
-  return r.has_unknown ? NULL : r.in.failing;
+  return r.has_unknown || r.in.has_guessed ? NULL : r.in.failing;
 }
 
 uint32_t evaluate_slot(const struct evaluation *e, const struct ir_expr *x) {
   struct reader r;
   const uint32_t slot = step_cell(open_reader(&r, e), x);
   return is_known(&r) ? slot : TS_NONE;
-}
-
-struct ir_value evaluate_at(const struct evaluation *e, uint32_t slot) {
-  if (slot == TS_NONE || (e->is_unknown != NULL && e->is_unknown[slot]))
-    return ir_unknown;
-  return value_known((int32_t)ts_value(&e->shape->slot[slot], e->state));
 }
 
 /* ---- channels ---- */

@@ -31,9 +31,6 @@ const struct ir_expr *evaluate_failing(const struct evaluation *, const struct i
  * not exist. */
 uint32_t evaluate_slot(const struct evaluation *, const struct ir_expr *);
 
-/* The value in a slot; unknown for TS_NONE. */
-struct ir_value evaluate_at(const struct evaluation *, uint32_t slot);
-
 /* The live instance that has this process number, or NULL. */
 const struct ir_instance *evaluate_instance(const struct evaluation *, uint32_t number);
 

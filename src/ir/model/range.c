@@ -326,3 +326,10 @@ static bool node_may_fail(const struct ir_expr *e, const void *unused) {
 bool ir_may_fail(const struct ir_expr *e) {
   return ir_any_subexpr(e, node_may_fail, NULL);
 }
+
+/* The users of a channel check `xr` and `xs` separately. */
+int32_t ir_fixed_channel(const struct ir_model *m, const struct ir_expr *e) {
+  const struct ir_range r = ir_range(e);
+  e = e->kind == IR_EXCLUSIVE ? e->a : e;
+  return r.low == r.high && (!ir_may_fail(e) || (m->unrevised & IR_REVISION_2)) ? r.low : 0;
+}

@@ -13,7 +13,7 @@ static void move(struct interpreter *in, const struct ir_move *m) {
   const int32_t change =
       is_committed(m->process, m->edge->to) - is_committed(m->process, m->edge->from);
   step_write(in, m->process->location_slot, (int32_t)m->edge->to + 1);
-  if (change != 0)
+  if (change != 0 && in->watcher == NULL)
     in->path->add(in->path, stepper_control_cell(&in->m->stepper), change);
   step_effects(in, m->edge->effect, m->edge->n_effects);
 }
@@ -27,19 +27,15 @@ static uint32_t compose(struct interpreter *in, const struct ir_edge *edge, int3
   return n;
 }
 
-static bool handshake(struct interpreter *in, uint32_t action) {
-  const struct ir_move *sender = in->m->actions->at[action].move, *receiver = sender + 1;
+static void handshake(struct interpreter *in, const struct ir_move *sender,
+                      const struct ir_move *receiver) {
   int32_t value[STEP_MAX_VALUES];
-  if (!stepper_equals(in->path, receiver->process->location_slot, receiver->edge->from + 1) ||
-      !step_holds(in, sender->edge->guard) || !step_holds(in, receiver->edge->guard))
-    return false;
-  in->path->execute(in->path, action, TS_NONE);
   const uint32_t n = compose(in, sender->edge, value);
+  step_tell_transfer(in, TS_NONE);
   for (uint32_t f = 0; f < n && f < sender->edge->n_values && f < receiver->edge->n_values; f++)
     step_store(in, receiver->edge->value[f], value[f]);
   move(in, receiver);
   move(in, sender);
-  return true;
 }
 
 static void communicate(struct interpreter *in, const struct ir_edge *edge) {
@@ -52,26 +48,37 @@ static void communicate(struct interpreter *in, const struct ir_edge *edge) {
   }
   for (uint32_t f = 0; f < edge->n_values; f++)
     value[f] = step_read(in, step_field_cell(q, f, 0));
+  step_tell_transfer(in, 0);
   step_dequeue(in, q, 0);
   for (uint32_t f = 0; f < edge->n_values; f++)
     step_store(in, edge->value[f], value[f]);
 }
 
-static bool step_alone(struct interpreter *in, uint32_t action) {
-  const struct ir_move *m = in->m->actions->at[action].move;
-  const struct ir_edge *edge = m->edge;
-  const struct ir_channel *c = edge->channel;
-  if (!step_holds(in, edge->guard) ||
-      (edge->sync == IR_SEND && step_is_at_least(in, c->count_slot, c->capacity)) ||
-      (edge->sync == IR_RECEIVE && !step_is_at_least(in, c->count_slot, 1)))
-    return false;
-  in->path->execute(in->path, action, TS_NONE);
-  if (edge->sync != IR_NO_SYNC && !edge->late)
-    communicate(in, edge);
+void step_take_action(struct interpreter *in, const struct ir_action *action) {
+  const struct ir_move *m = action->move;
+  const bool communicates = m->edge->sync != IR_NO_SYNC && !in->m->model->synchronous;
+  if (action->n_moves == 2) {
+    handshake(in, m, m + 1);
+    return;
+  }
+  if (communicates && !m->edge->late)
+    communicate(in, m->edge);
   move(in, m);
-  if (edge->sync != IR_NO_SYNC && edge->late)
-    communicate(in, edge);
-  return true;
+  if (communicates && m->edge->late)
+    communicate(in, m->edge);
+}
+
+static bool is_executable(struct interpreter *in, const struct ir_action *action) {
+  const struct ir_edge *edge = action->move->edge;
+  const struct ir_move *receiver = action->move + 1;
+  const struct ir_channel *c = edge->channel;
+  if (action->n_moves == 2)
+    return stepper_equals(in->path, receiver->process->location_slot,
+                          receiver->edge->from + 1) &&
+           step_holds(in, edge->guard) && step_holds(in, receiver->edge->guard);
+  return step_holds(in, edge->guard) &&
+         (edge->sync != IR_SEND || !step_is_at_least(in, c->count_slot, c->capacity)) &&
+         (edge->sync != IR_RECEIVE || step_is_at_least(in, c->count_slot, 1));
 }
 
 bool step_follow_process(struct interpreter *in) {
@@ -81,5 +88,9 @@ bool step_follow_process(struct interpreter *in) {
                                step_is_at_least(in, stepper_control_cell(&in->m->stepper), 1)))
     return false;
   const uint32_t action = first[0] + step_choose(in, first[1] - first[0]);
-  return (in->m->actions->at[action].n_moves == 2 ? handshake : step_alone)(in, action);
+  if (!is_executable(in, &in->m->actions->at[action]))
+    return false;
+  in->path->execute(in->path, action, TS_NONE);
+  step_take_action(in, &in->m->actions->at[action]);
+  return true;
 }

@@ -8,8 +8,11 @@ void step_store(struct interpreter *in, const struct ir_expr *target, int32_t va
   const struct ir_variable *v = (target->kind == IR_FOREIGN ? target->b : target)->variable;
   const uint32_t cell = step_cell(in, target);
   in->has_hidden_data |= v->is_hidden;
-  if (cell != TS_NONE)
-    step_write(in, cell, step_fit(value, v->type));
+  if (cell == TS_NONE)
+    return;
+  if (in->watcher != NULL)
+    in->watcher->store(in, target, cell, value);
+  step_write(in, cell, step_fit(value, v->type));
 }
 
 /* Executes `x = x + n` as an increment. False if the effect is none, or the sum would wrap. */
@@ -83,17 +86,17 @@ static void run(struct interpreter *in, const struct ir_effect *effect) {
     step_fail(in, NULL);
     return;
   }
+  if (in->watcher != NULL && !in->has_failed)
+    in->watcher->start(in, effect, p);
   if (model->slot[number].tag_slot != TS_NONE)
     step_write(in, model->slot[number].tag_slot, (int32_t)process->index + 1);
   step_write(in, model->live_slot, (int32_t)number + 1);
   if (model->uses_priority)
-    step_write(in, step_priority_cell(p), 1);
+    step_write(in, step_priority_cell(p), (uint8_t)priority);
   initialise(in, p, argument, n);
   in->self = p;
   step_effects(in, process->start, process->n_starts);
   in->self = parent;
-  if (model->uses_priority)
-    step_write(in, step_priority_cell(p), (uint8_t)priority);
   if (effect->target != NULL)
     step_store(in, effect->target, (int32_t)number);
 }
@@ -113,7 +116,7 @@ static void set_priority(struct interpreter *in, const struct ir_effect *effect)
 static void run_effect(struct interpreter *in, const struct ir_effect *effect) {
   switch (effect->kind) {
   case IR_ASSIGN:
-    if (!increment(in, effect))
+    if (in->watcher != NULL || !increment(in, effect))
       step_store(in, effect->target, step_value(in, effect->value));
     break;
   case IR_ASSERT:
@@ -138,7 +141,8 @@ static void run_effect(struct interpreter *in, const struct ir_effect *effect) {
 
 void step_effects(struct interpreter *in, const struct ir_effect *effect, uint32_t n) {
   for (uint32_t i = 0; i < n && !in->has_failed; i++)
-    run_effect(in, &effect[i]);
+    if (in->watcher == NULL || in->watcher->effect(in, &effect[i]))
+      run_effect(in, &effect[i]);
 }
 
 /* ---- messages ---- */
@@ -159,9 +163,10 @@ bool step_enqueue(struct interpreter *in, struct step_queue q, const int32_t *va
                   bool is_sorted) {
   const struct ir_channel *c = q.of->channel;
   const uint32_t n = (uint32_t)step_read(in, step_count_cell(q));
+  const uint32_t at = is_sorted && n < c->capacity ? sorted_position(in, q, value, n) : n;
+  step_tell_transfer(in, at);
   if (n == c->capacity)
     return false;
-  const uint32_t at = is_sorted ? sorted_position(in, q, value, n) : n;
   for (uint32_t f = 0; f < c->n_fields; f++) {
     for (uint32_t i = n; i > at; i--)
       step_write(in, step_field_cell(q, f, i), step_read(in, step_field_cell(q, f, i - 1)));
@@ -192,7 +197,7 @@ static bool fits(struct interpreter *in, const struct ir_trace_edge *edge, bool 
 
 void step_observe(struct interpreter *in, bool is_send, int32_t channel, const int32_t *value) {
   const struct ir_trace *t = in->m->model->trace;
-  if (t == NULL || (uint32_t)channel >= t->n_channels ||
+  if (t == NULL || in->watcher != NULL || (uint32_t)channel >= t->n_channels ||
       !(t->watched[channel] & (is_send ? IR_TRACE_SENDS : IR_TRACE_RECEIVES)))
     return;
   const uint32_t at = (uint32_t)step_read(in, t->location->first_slot);

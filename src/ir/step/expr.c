@@ -262,9 +262,10 @@ static int32_t process_value(struct interpreter *in, const struct ir_expr *x) {
   case IR_ACCEPTED:
     return is_any_at_label(in, x->kind);
   case IR_TIMEOUT:
-    in->has_read_timeout = true;
+  case IR_C_EXPR:
+    in->has_guessed = true;
     return in->timeout;
-  default: /* embedded C, `else` outside its edge, or DROP */
+  default: /* `else` outside its edge, or DROP */
     return step_fail(in, NULL);
   }
 }

@@ -70,13 +70,27 @@ struct step_model {
   bool (*is_stuck)(struct interpreter *);
 };
 
+/* Learns what a step is about to do, for reports. A watched step ignores a `trace` and the
+ * control cell, and its path needs only `read`, `is_at_least` and `write`. */
+struct step_watcher {
+  bool (*effect)(struct interpreter *, const struct ir_effect *); /* false: skip it */
+  void (*start)(struct interpreter *, const struct ir_effect *, const struct step_process *);
+  void (*store)(struct interpreter *, const struct ir_expr *target, uint32_t cell,
+                int32_t value);
+  /* The position in the buffer is its capacity for a lost message, and TS_NONE in a rendezvous.
+   */
+  void (*transfer)(struct interpreter *, uint32_t position);
+};
+
 struct interpreter {
   const struct step_model *m;
   struct stepper_path *path;
-  const struct step_process *self; /* NULL in a property */
+  const struct step_watcher *watcher; /* or NULL */
+  const struct step_process *self;    /* NULL in a property */
   bool has_failed;
   const struct ir_expr *failing; /* the innermost expression that has failed, or NULL */
-  bool timeout, has_read_timeout;
+  bool timeout;
+  bool has_guessed;     /* it has read `timeout` or embedded C, which the cells do not show */
   bool has_hidden_data; /* hidden variables may not be 0 */
   bool is_probing;      /* it only tests whether processes can move */
   uint64_t probed[4];   /* these processes, by number */
@@ -90,6 +104,11 @@ static inline int32_t step_fail(struct interpreter *in, const struct ir_expr *x)
   in->failing = in->has_failed ? in->failing : x;
   in->has_failed = true;
   return 0;
+}
+
+static inline void step_tell_transfer(struct interpreter *in, uint32_t position) {
+  if (in->watcher != NULL && !in->has_failed)
+    in->watcher->transfer(in, position);
 }
 
 static inline int32_t step_read(struct interpreter *in, uint32_t cell) {
@@ -219,5 +238,9 @@ bool step_is_stuck(struct interpreter *);
 
 bool step_follow_instance(struct interpreter *);
 bool step_follow_process(struct interpreter *);
+/* These execute one action that is known to be executable. With instances it is one of
+ * in->self, and the offer keeps the message of a rendezvous from its send to its receive. */
+void step_repeat_edge(struct interpreter *, uint32_t action, struct step_offer *);
+void step_take_action(struct interpreter *, const struct ir_action *);
 
 #endif

@@ -21,7 +21,7 @@ static bool probe(struct interpreter *in, const struct step_process *p, bool is_
   if (scan.k < scan.end && (!is_for_priority || step_holds(&other, p->process->provided)))
     while (scan.k < scan.end && !other.has_failed && !(is_ready && is_for_priority))
       is_ready |= step_scan_next(&other, &scan) != STEP_BLOCKED;
-  in->has_read_timeout |= other.has_read_timeout;
+  in->has_guessed |= other.has_guessed;
   if (other.has_failed && !is_for_priority)
     step_fail(in, NULL);
   return is_ready || other.has_failed;

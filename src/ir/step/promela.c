@@ -17,11 +17,20 @@ enum {
   MAX_DSTEP = 1 << 24
 };
 
-static void announce(struct interpreter *in, uint32_t k) {
-  in->path->execute(in->path, in->self->first_action + k, in->self->tables->edge[k].statement);
+/* ---- one step ---- */
+
+static const struct ir_edge *announce(struct interpreter *in, uint32_t k) {
+  if (in->watcher == NULL)
+    in->path->execute(in->path, in->self->first_action + k,
+                      in->self->tables->edge[k].statement);
+  return in->self->tables->edge[k].edge;
 }
 
-/* ---- one step ---- */
+/* Called before the operation and after the effects of an edge, and moves at one of these. */
+static void move(struct interpreter *in, const struct ir_edge *edge, bool is_first) {
+  if (is_first == ir_moves_first(in->m->model))
+    step_write(in, in->self->location, (int32_t)edge->to + 1);
+}
 
 static void deliver(struct interpreter *in, const struct ir_operation *o,
                     const int32_t *value) {
@@ -49,11 +58,12 @@ static void receive(struct interpreter *in, const struct ir_operation *o, struct
     value[f] = o->value[f]->kind == IR_DROP && in->m->model->trace == NULL
                    ? 0
                    : step_read(in, step_field_cell(q, f, position));
-  if (!o->keep) {
+  step_tell_transfer(in, position);
+  if (!o->keep)
     step_observe(in, false, number, value);
-    step_dequeue(in, q, position);
-  }
   deliver(in, o, value);
+  if (!o->keep)
+    step_dequeue(in, q, position);
 }
 
 static void remove_self(struct interpreter *in) {
@@ -73,25 +83,26 @@ static bool is_in_dstep(const struct interpreter *in, uint32_t location) {
 }
 
 static void finish(struct interpreter *in, const struct ir_edge *edge) {
-  if (edge->flags & IR_ENDS)
+  if (edge->flags & IR_ENDS) {
     remove_self(in);
-  else
+  } else {
     step_effects(in, edge->effect, edge->n_effects);
+    move(in, edge, false);
+  }
   if (in->m->model->uses_last && !is_in_dstep(in, edge->to))
     step_write(in, in->m->model->last_slot, (int32_t)in->self->number);
 }
 
 /* Executes an executable edge that is no rendezvous. */
 static const struct ir_edge *execute(struct interpreter *in, uint32_t k) {
-  const struct ir_edge *edge = in->self->tables->edge[k].edge;
+  const struct ir_edge *edge = announce(in, k);
   const struct ir_operation *o = edge->operation;
   int32_t number = 0;
-  announce(in, k);
   struct step_queue q = {0};
   if (o != NULL)
     q = step_queue(in, o->channel, &number);
   const uint32_t position = q.of == NULL || o->is_send ? 0 : step_find_message(in, o, q);
-  step_write(in, in->self->location, (int32_t)edge->to + 1);
+  move(in, edge, true);
   if (q.of != NULL && (o->n_values != q.of->channel->n_fields || position == TS_NONE))
     step_fail(in, NULL);
   else if (q.of != NULL && o->is_send)
@@ -100,6 +111,45 @@ static const struct ir_edge *execute(struct interpreter *in, uint32_t k) {
     receive(in, o, q, number, position);
   finish(in, edge);
   return edge;
+}
+
+/* The sender's part of a rendezvous. */
+static void hand_over(struct interpreter *in, uint32_t k) {
+  const struct ir_edge *edge = announce(in, k);
+  step_write(in, in->self->location, (int32_t)edge->to + 1);
+  step_effects(in, edge->effect, edge->n_effects);
+}
+
+/* The receiver's part. Returns its edge, or NULL. */
+static const struct ir_edge *take_over(struct interpreter *in, uint32_t k,
+                                       const struct step_offer *offer) {
+  const struct ir_edge *edge = announce(in, k);
+  if (edge->operation->n_values != offer->n_fields) {
+    step_fail(in, NULL);
+    return NULL;
+  }
+  step_tell_transfer(in, TS_NONE);
+  move(in, edge, true);
+  step_observe(in, true, offer->channel, offer->value);
+  step_observe(in, false, offer->channel, offer->value);
+  deliver(in, edge->operation, offer->value);
+  finish(in, edge);
+  return edge;
+}
+
+void step_repeat_edge(struct interpreter *in, uint32_t action, struct step_offer *offer) {
+  const uint32_t k = action - in->self->first_action;
+  const struct ir_edge *edge = in->self->tables->edge[k].edge;
+  const struct ir_operation *o = edge->operation;
+  const struct step_queue q = step_find_channel(in, o == NULL ? 0 : step_value(in, o->channel));
+  if (q.of == NULL || q.of->channel->capacity > 0) {
+    execute(in, k);
+  } else if (step_compose(in, edge, offer)) {
+    step_tell_transfer(in, TS_NONE);
+    hand_over(in, k);
+  } else {
+    take_over(in, k, offer);
+  }
 }
 
 /* Chooses a partner, who becomes in->self. Returns its edge, or NULL if it does not accept. */
@@ -117,22 +167,9 @@ static const struct ir_edge *handshake(struct interpreter *in, uint32_t k,
     return NULL;
   if (takers > 1)
     step_takers(in, p, edge, offer, step_choose(in, takers), &taken);
-  announce(in, k);
-  step_write(in, in->self->location, (int32_t)edge->to + 1);
-  step_effects(in, edge->effect, edge->n_effects);
+  hand_over(in, k);
   in->self = p;
-  announce(in, taken);
-  edge = p->tables->edge[taken].edge;
-  step_write(in, p->location, (int32_t)edge->to + 1);
-  if (edge->operation->n_values != offer->n_fields) {
-    step_fail(in, NULL);
-    return NULL;
-  }
-  step_observe(in, true, offer->channel, offer->value);
-  step_observe(in, false, offer->channel, offer->value);
-  deliver(in, edge->operation, offer->value);
-  finish(in, edge);
-  return edge;
+  return take_over(in, taken, offer);
 }
 
 /* ---- d_steps ---- */

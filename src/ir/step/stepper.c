@@ -29,11 +29,11 @@ static struct step_edge describe_edge(const struct step_model *s, const struct i
   struct step_edge e = {.edge = edge};
   if (o == NULL)
     return e;
-  const struct ir_range r = ir_range(o->channel);
-  if (r.low == r.high && r.low >= 1 && (uint32_t)r.low <= s->n_channels) {
-    e.channel = r.low;
-    has_rendezvous = s->channel[r.low - 1].channel->capacity == 0;
-    e.is_only_passive = has_rendezvous && !o->is_send;
+  const int32_t number = ir_fixed_channel(s->model, o->channel);
+  if (number >= 1 && (uint32_t)number <= s->n_channels) {
+    e.channel = number;
+    has_rendezvous = s->channel[number - 1].channel->capacity == 0;
+    e.is_only_passive = has_rendezvous && ir_awaits_offer(s->model, o);
   }
   e.is_passive = has_rendezvous && !o->is_send && !o->keep;
   return e;

@@ -20,16 +20,6 @@ uint32_t machine_channels(struct machine *m, const struct ir_edge *e, uint32_t *
   return number;
 }
 
-/* The operation of an edge, in the form of one on a channel value. */
-static struct ir_operation operation_of(const struct ir_edge *e) {
-  if (e->operation != NULL)
-    return *e->operation;
-  return (struct ir_operation){.span = e->span,
-                               .is_send = e->sync == IR_SEND,
-                               .n_values = e->n_values,
-                               .value = e->value};
-}
-
 static void send(struct machine *m, const struct ir_operation *o, struct step *s) {
   for (uint32_t i = 0; i < o->n_values; i++) {
     const uint32_t value = machine_evaluate(m, o->value[i]);
@@ -52,7 +42,7 @@ static void receive(struct machine *m, const struct ir_operation *o, const struc
 }
 
 static void operate(struct machine *m, const struct ir_edge *e, struct step *s) {
-  const struct ir_operation o = operation_of(e);
+  const struct ir_operation o = ir_edge_operation(e);
   s->flags |= (o.is_send ? STEP_SENDS : STEP_RECEIVES) | (o.sorted ? STEP_SORTED : 0u) |
               (o.random ? STEP_RANDOM : 0u) | (o.keep ? STEP_KEEPS : 0u) |
               (e->late ? STEP_LATE : 0u);
@@ -166,8 +156,11 @@ void machine_edge(struct machine *m, const struct ir_edge *e, struct step *s) {
     operate(m, e, s);
   if (s == NULL && e->operation != NULL)
     append(m, e->operation);
+  if (!ir_moves_first(m->network->model))
+    machine_effects(m, e->effect, e->n_effects);
   machine_write(m, m->self->location, term_const(m->terms, (int32_t)e->to));
-  machine_effects(m, e->effect, e->n_effects);
+  if (ir_moves_first(m->network->model))
+    machine_effects(m, e->effect, e->n_effects);
   if (operates && e->late)
     operate(m, e, s);
   for (uint32_t i = 0; s != NULL && i < e->n_effects; i++)
@@ -176,11 +169,11 @@ void machine_edge(struct machine *m, const struct ir_edge *e, struct step *s) {
 
 /* Promela tries a receive from a constant rendezvous channel only when a message is offered. */
 static bool is_passive(const struct network *n, const struct ir_operation *o) {
-  if (o == NULL || o->is_send)
+  if (o == NULL || !ir_awaits_offer(n->model, o))
     return false;
-  const struct ir_range number = ir_range(o->channel);
-  return number.low == number.high && number.low >= 1 &&
-         (uint32_t)number.low <= n->n_channels && n->channel[number.low - 1].count == TS_NONE;
+  const int32_t number = ir_fixed_channel(n->model, o->channel);
+  return number >= 1 && (uint32_t)number <= n->n_channels &&
+         n->channel[number - 1].count == TS_NONE;
 }
 
 /* Whether the guard of such a receive, or of a handshake in DVE, raises its error depends on

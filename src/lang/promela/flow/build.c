@@ -343,14 +343,14 @@ static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
 /* ---- declarations ---- */
 
 /* Adds a step for each declared variable. The exceptions are initialised when the process
- * starts: declarations at the beginning of the proctype (not of an inner block), channels, and
- * arrays with one value for all elements. */
+ * starts: declarations at the beginning of the proctype (not of an inner block), and channels.
+ */
 static void add_declarations(struct flow *f, struct flow_sequence *s,
                              const struct promela_stmt *stmt) {
   bool at_start = stmt->at_start && s == &f->body;
   for (uint32_t i = 0; !at_start && i < stmt->variables.n; i++) {
     struct promela_variable *v = stmt->variables.at[i];
-    if (v->channel != NULL || (v->is_array && v->initial != NULL))
+    if (v->channel != NULL || (f->fills_arrays_early && v->is_array && v->initial != NULL))
       continue;
     struct flow_node *node = new_node(f, FLOW_STEP, synthetic_declaration(f->arena, stmt, v));
     number(f, node);

@@ -100,6 +100,7 @@ struct flow {
   struct diag *diag;
   struct promela_model *model;
   struct promela_proctype *proctype;
+  bool fills_arrays_early; /* without IR_REVISION_2, `byte a[2] = e` is never a step */
   struct {
     struct flow_node **at;
     uint32_t n, capacity;

@@ -36,7 +36,7 @@ void lower_name_formulas(struct promela_lower *l) {
     do
       name = arena_printf(l->arena, "ltl_%u", next++);
     while (is_declared(m, name));
-    if (strcmp(name, f->name) != 0 && lower_revised(l)) {
+    if (strcmp(name, f->name) != 0 && lower_revised(l, IR_REVISION_1)) {
       f->alias = is_declared(m, f->name) ? NULL : f->name;
       f->name = name;
     }

@@ -359,7 +359,7 @@ static void mark_views(void *context, const struct ir_process *process,
     if (v->variable->owner != process || (member != NULL && !is_word(member, v->root)))
       continue;
     n->named[i] = true;
-    v->escapes |= may_escape(n->l, v, member) && lower_revised(n->l);
+    v->escapes |= may_escape(n->l, v, member) && lower_revised(n->l, IR_REVISION_1);
   }
 }
 

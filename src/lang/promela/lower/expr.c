@@ -1,6 +1,7 @@
 /* expr.c - lowers Promela expressions, and also receives, since a poll contains one. */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/lower/path.h"
+#include "lang/promela/parse/remark.h"
 
 #include <string.h>
 
@@ -27,15 +28,24 @@ static struct lower_path find_path(struct promela_lower *l, const struct promela
   return path;
 }
 
+/* A variable that is assigned gets the number of its channel only at run time. */
+static int32_t initial_value(struct promela_lower *l, const struct ir_variable *v, uint32_t i) {
+  for (uint32_t k = 0; !v->is_const && k < l->channels.n; k++)
+    if (l->channels.at[k]->handle == v && l->channels.at[k]->handle_element == i &&
+        lower_revised(l, IR_REVISION_2))
+      return (int32_t)k + 1;
+  return v->initial[i];
+}
+
 /* Folds a variable to its value if it is constant, or while initial values are evaluated. */
 static struct ir_expr *known_value(struct promela_lower *l, struct ir_expr *e) {
   const struct ir_variable *v = e->variable;
   if (!v->is_const && !l->initialising)
     return e;
   if (e->kind == IR_VARIABLE)
-    return lower_constant(l, v->initial[0], e->span);
+    return lower_constant(l, initial_value(l, v, 0), e->span);
   bool known = e->a->kind == IR_CONST && e->a->value >= 0 && (uint32_t)e->a->value < v->length;
-  return known ? lower_constant(l, v->initial[e->a->value], e->span) : e;
+  return known ? lower_constant(l, initial_value(l, v, (uint32_t)e->a->value), e->span) : e;
 }
 
 /* The result is never a constant. The parser admits a whole structure anywhere in a message or
@@ -230,6 +240,24 @@ static struct ir_expr *or_nullable(struct promela_lower *l, struct ir_expr *a,
   return lower_binary(l, IR_OR, a, b);
 }
 
+/* True if the expression may see process p, or any if that is NULL, within a step of p. */
+static bool is_within_step(const struct promela_lower *l, const struct ir_process *p) {
+  return l->in_creation || (l->process != NULL && (p == NULL || p == l->process));
+}
+
+/* A d_step is one step, during which its process is still where it began. Adds the inner
+ * locations of those that begin at `from` to the condition `any`. */
+static struct ir_expr *or_in_dsteps(struct promela_lower *l, const struct promela_expr *e,
+                                    const struct flow_node *from, struct ir_expr *any) {
+  const struct lower_frame *frame = &l->frame[e->proctype->index];
+  for (uint32_t k = 0; is_within_step(l, frame->process) && k < from->edges.n; k++)
+    for (uint32_t i = 0; i < frame->flow.n_locations; i++)
+      if (frame->flow.location[i]->dstep == from->edges.at[k].origin &&
+          lower_revised(l, IR_REVISION_2))
+        any = or_nullable(l, any, at_location(l, e, i));
+  return any;
+}
+
 /* The condition that the process is at this label, or at a block that begins with it. NULL if
  * it never is. `there` is where a process stops after following the jumps from the label. */
 static struct ir_expr *at_label(struct promela_lower *l, const struct promela_expr *e,
@@ -242,7 +270,7 @@ static struct ir_expr *at_label(struct promela_lower *l, const struct promela_ex
   struct ir_expr *any = NULL;
   for (uint32_t i = 0; i < flow->n_locations; i++)
     if (flow->location[i] == there || flow_begins_with(flow->location[i], node))
-      any = or_nullable(l, any, at_location(l, e, i));
+      any = or_in_dsteps(l, e, flow->location[i], or_nullable(l, any, at_location(l, e, i)));
   return any;
 }
 
@@ -255,9 +283,14 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
     if (strcmp(label->name, e->label->name) == 0)
       any = or_nullable(l, any, at_label(l, e, label));
   }
-  if (any == NULL)
-    lower_warn_of_dead_label(l, e);
-  return any == NULL ? lower_constant(l, 0, e->span) : any;
+  if (any != NULL)
+    return any;
+  lower_warn_of_dead_label(l, e);
+  struct ir_expr *never = lower_constant(l, 0, e->span);
+  struct ir_expr *number = e->a == NULL ? never : lower_expr(l, e->a);
+  return ir_may_fail(number) && lower_revised(l, IR_REVISION_2)
+             ? lower_binary(l, IR_AND, number, never)
+             : never;
 }
 
 static struct ir_expr *refuse(struct promela_lower *l, const struct promela_expr *e) {
@@ -335,6 +368,8 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
   case PROMELA_ENABLED:
     return with_operand(l, IR_ENABLED, e);
   case PROMELA_PC_VALUE:
+    promela_remark(l->model, l->diag, e->span, "Cairn and Spin number locations differently",
+                   "compare with a label instead: P[i]@label");
     return with_operand(l, IR_PC_VALUE, e);
   case PROMELA_GET_PRIORITY:
     return with_operand(l, IR_PRIORITY, e);
@@ -398,11 +433,26 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
   }
 }
 
+/* IR_REVISION_2 has the process move after its effects (ir_moves_first()), and gives it its
+ * priority before its initial values. */
+static struct ir_expr *revise(struct promela_lower *l, const struct promela_expr *e,
+                              struct ir_expr *x) {
+  const bool is_label = e->kind == PROMELA_REMOTE_LABEL;
+  if ((is_label || x->kind == IR_PC_VALUE || x->kind == IR_ENABLED) &&
+      (l->in_effect || l->in_creation) &&
+      is_within_step(l, is_label ? l->frame[e->proctype->index].process : NULL))
+    lower_revised(l, IR_REVISION_2);
+  if (x->kind == IR_PRIORITY && l->in_creation && !lower_revised(l, IR_REVISION_2) &&
+      (x->a == NULL || x->a->kind == IR_SELF))
+    return lower_constant(l, 1, e->span);
+  return x;
+}
+
 /* Inside an inline (l->call), an expression that was written outside this call is one of its
  * arguments. It is marked so that reports rebuild the text around it, since the source would
  * show the parameter's name. */
 struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
-  struct ir_expr *lowered = lower_kind(l, e);
+  struct ir_expr *lowered = revise(l, e, lower_kind(l, e));
   while (e->kind == PROMELA_FIELD && e->call == l->call)
     e = e->b;
   if (l->call != NULL && e->call != l->call)

@@ -65,19 +65,18 @@ struct promela_lower {
   bool has_c_macros;   /* embedded C defines macros */
   uint32_t n_resolved; /* C fragments whose variables are resolved */
   bool in_creation;    /* lowering the initialisers that run when a process is created */
+  bool in_effect;      /* lowering a statement other than a condition */
   bool initialising;   /* globals evaluate to their initial values */
   bool has_failed;
-  bool unrevised;                  /* see language_options */
-  bool lists_conditions;           /* likewise */
+  bool lists_conditions;           /* see language_options */
   bool has_claim;                  /* some search may run a claim */
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
 
-/* Called where revisions 0 and 1 of the rules differ for this model
- * (docs/reference/compatibility.md lists the cases). Returns whether revision 1 applies. */
-static inline bool lower_revised(struct promela_lower *l) {
-  l->ir.is_revised = true;
-  return !l->unrevised;
+/* Called where a revision may change the meaning of this model. Returns whether it applies. */
+static inline bool lower_revised(struct promela_lower *l, enum ir_revision revision) {
+  l->ir.revised |= revision;
+  return !(l->ir.unrevised & revision);
 }
 
 struct lower_exprs {
@@ -186,6 +185,9 @@ void lower_exclusive(struct promela_lower *, const struct lower_frame *);
 struct ir_operation *lower_send(struct promela_lower *, const struct promela_stmt *);
 /* An expression for whether the edge is executable; NULL if it always is. */
 struct ir_expr *lower_executable(struct promela_lower *, const struct ir_edge *edge);
+/* The condition that the edge is a rendezvous send, which fails in a d_step; NULL if it never
+ * is. */
+struct ir_expr *lower_sends_rendezvous(struct promela_lower *, const struct ir_edge *);
 /* An expression that is 1 if channel `a` is a rendezvous channel. */
 struct ir_expr *lower_is_rendezvous(struct promela_lower *, struct ir_expr *a);
 

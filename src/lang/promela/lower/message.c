@@ -40,6 +40,15 @@ struct ir_expr *lower_is_rendezvous(struct promela_lower *l, struct ir_expr *a) 
                       lower_binary(l, IR_EQ, channel_query(l, IR_FREE_SPACE, a), zero));
 }
 
+struct ir_expr *lower_sends_rendezvous(struct promela_lower *l, const struct ir_edge *edge) {
+  const struct ir_operation *o = edge->operation;
+  struct ir_expr *is = o != NULL && o->is_send ? lower_is_rendezvous(l, o->channel) : NULL;
+  return is == NULL || (is->kind == IR_CONST && is->value == 0) ||
+                 !lower_revised(l, IR_REVISION_2)
+             ? NULL
+             : is;
+}
+
 /* A send that may lose its message (ir.lossy) never blocks. */
 struct ir_expr *lower_executable(struct promela_lower *l, const struct ir_edge *edge) {
   if (edge->operation == NULL || (edge->operation->is_send && l->ir.lossy))
@@ -48,6 +57,8 @@ struct ir_expr *lower_executable(struct promela_lower *l, const struct ir_edge *
   if (edge->operation->is_send) {
     can = lower_binary(l, IR_GT, channel_query(l, IR_FREE_SPACE, edge->operation->channel),
                        lower_constant(l, 0, edge->span));
+    struct ir_expr *fails = lower_sends_rendezvous(l, edge);
+    can = fails == NULL ? can : lower_binary(l, IR_OR, can, fails);
   } else {
     can = lower_new(l, IR_POLL, edge->span);
     can->operation = edge->operation;

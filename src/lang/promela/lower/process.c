@@ -138,6 +138,20 @@ static void note_dstep(struct promela_lower *l, const struct promela_stmt *first
         NULL);
 }
 
+/* The first step of a d_step begins outside it, where a rendezvous send would be allowed. A
+ * poll without values raises its error. */
+static void forbid_rendezvous(struct promela_lower *l, struct ir_edge *edge) {
+  struct ir_expr *is = lower_sends_rendezvous(l, edge);
+  if (is == NULL)
+    return;
+  struct ir_operation *o = ARENA_NEW(l->arena, struct ir_operation);
+  *o = (struct ir_operation){
+      .span = edge->span, .channel = edge->operation->channel, .keep = true};
+  struct ir_expr *poll = lower_new(l, IR_POLL, edge->span);
+  poll->operation = o;
+  edge->guard = lower_binary(l, IR_OR, lower_unary(l, IR_NOT, is), poll);
+}
+
 /* Adds the edge of a d_step that has a single first step. If that is the else of an inner
  * selection, it is the only option and always executable, whatever the options outside the
  * d_step. */
@@ -148,6 +162,7 @@ static struct ir_edge *push_only_guard(struct process_builder *m, uint32_t from,
   struct ir_edge *edge = push_step(m, from, step);
   if (edge->guard != NULL && edge->guard->kind == IR_ELSE && flow_is_inner_option(dstep, step))
     edge->guard = NULL;
+  forbid_rendezvous(m->l, edge);
   return edge;
 }
 

@@ -93,10 +93,10 @@ static void assignment(struct promela_lower *l, struct lower_effects *list,
   const struct promela_expr *target = stmt->target;
   if (target->kind == PROMELA_PRIORITY)
     set_priority(l, list, stmt, lower_new(l, IR_SELF, target->span), lower_expr(l, stmt->a));
+  else if (stmt->a->kind == PROMELA_RUN)
+    run(l, list, stmt->a, target->kind == PROMELA_SCRATCH ? NULL : lower_target(l, target));
   else if (target->kind == PROMELA_SCRATCH)
     discard(l, list, stmt);
-  else if (stmt->a->kind == PROMELA_RUN)
-    run(l, list, stmt->a, lower_target(l, target));
   else if (target->type.base == PROMELA_STRUCT)
     assign_struct(l, list, stmt);
   else
@@ -106,9 +106,14 @@ static void assignment(struct promela_lower *l, struct lower_effects *list,
 static void increment(struct promela_lower *l, struct lower_effects *list,
                       const struct promela_stmt *stmt) {
   enum ir_expr_kind kind = stmt->kind == PROMELA_DECREMENT ? IR_SUB : IR_ADD;
-  struct ir_expr *one = lower_constant(l, 1, stmt->span);
-  assign(l, list, stmt->span, lower_target(l, stmt->target),
-         lower_binary(l, kind, lower_expr(l, stmt->target), one));
+  if (stmt->target->kind == PROMELA_SCRATCH)
+    return;
+  struct ir_expr *value =
+      lower_binary(l, kind, lower_expr(l, stmt->target), lower_constant(l, 1, stmt->span));
+  if (stmt->target->kind == PROMELA_PRIORITY)
+    set_priority(l, list, stmt, lower_new(l, IR_SELF, stmt->target->span), value);
+  else
+    assign(l, list, stmt->span, lower_target(l, stmt->target), value);
 }
 
 /* ---- declarations as steps ---- */
@@ -177,8 +182,15 @@ static void guard_peek(struct promela_lower *l, struct ir_edge *edge) {
   const struct ir_expr *is = o->keep ? lower_is_rendezvous(l, o->channel) : NULL;
   if (is == NULL || (is->kind == IR_CONST && is->value == 0))
     return;
+  if (ir_fixed_channel(&l->ir, o->channel) != 0)
+    lower_revised(l, IR_REVISION_2); /* see ir_awaits_offer() */
   edge->guard = lower_new(l, IR_POLL, o->span);
   edge->guard->operation = o;
+}
+
+static bool reads_channel(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  return e->kind == IR_LENGTH || e->kind == IR_POLL;
 }
 
 static void receive(struct promela_lower *l, const struct promela_stmt *stmt,
@@ -187,6 +199,9 @@ static void receive(struct promela_lower *l, const struct promela_stmt *stmt,
       lower_receive(l, stmt->span, stmt->a, &stmt->arguments, stmt->random, stmt->peek);
   lower_use(l, edge->operation->channel, IR_RECEIVES);
   guard_peek(l, edge);
+  for (uint32_t i = 0; i < edge->operation->n_values; i++)
+    if (ir_any_subexpr(edge->operation->value[i], reads_channel, NULL))
+      lower_revised(l, IR_REVISION_2); /* a target sees the message still in its channel */
 }
 
 static void lower_statement(struct promela_lower *l, const struct promela_stmt *stmt,
@@ -257,8 +272,10 @@ void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir
   if (node->kind == FLOW_END)
     edge->flags |= IR_ENDS;
   l->call = node->stmt->call;
+  l->in_effect = node->stmt->kind != PROMELA_EXPR || node->stmt->a->kind == PROMELA_RUN;
   if (node->kind == FLOW_STEP)
     lower_statement(l, node->stmt, edge, &list);
+  l->in_effect = false;
   l->call = NULL;
   edge->effect = list.at;
   edge->n_effects = list.n;

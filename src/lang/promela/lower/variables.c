@@ -280,16 +280,18 @@ void lower_globals(struct promela_lower *l) {
 /* ---- locals ---- */
 
 /* Marks the locals that are initialised when the process starts: those declared before the
- * first statement, arrays with one value for all elements, and structs. */
-static void mark_starting(const struct promela_proctype *p, bool *starts) {
-  for (uint32_t i = 0; i < p->variables.n; i++) {
-    const struct promela_variable *v = p->variables.at[i];
-    starts[i] = v->type.base == PROMELA_STRUCT || (v->is_array && v->initial != NULL);
-  }
+ * first statement, and structs. */
+static void mark_starting(struct promela_lower *l, const struct promela_proctype *p,
+                          bool *starts) {
   for (uint32_t i = 0; i < p->body.n; i++) {
     const struct promela_stmt *s = p->body.at[i];
     for (uint32_t j = 0; s->at_start && j < s->variables.n; j++)
       starts[s->variables.at[j]->index] = true;
+  }
+  for (uint32_t i = 0; i < p->variables.n; i++) {
+    const struct promela_variable *v = p->variables.at[i];
+    starts[i] = starts[i] || v->type.base == PROMELA_STRUCT ||
+                (v->is_array && v->initial != NULL && !lower_revised(l, IR_REVISION_2));
   }
 }
 
@@ -345,7 +347,7 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   struct lower_effects starts = {NULL, 0, 0};
   bool *at_start = ARENA_ARRAY(l->arena, list->n, bool);
   const char **names = local_names(l, list);
-  mark_starting(p, at_start);
+  mark_starting(l, p, at_start);
   frame->storage = ARENA_ARRAY(l->arena, list->n, struct lower_storage);
   l->in_creation = true;
   for (uint32_t i = 0; i < list->n; i++) {
@@ -379,7 +381,7 @@ const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *f
   bool *at_start = ARENA_ARRAY(l->arena, p->variables.n, bool);
   const char **names = local_names(l, &p->variables);
   const char *why = NULL;
-  mark_starting(p, at_start);
+  mark_starting(l, p, at_start);
   frame->storage = ARENA_ARRAY(l->arena, p->variables.n, struct lower_storage);
   l->initialising = true;
   for (uint32_t i = 0; i < p->variables.n && why == NULL; i++) {

@@ -19,6 +19,7 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
     promela_error(p, promela_position_of(e), "'_' has no value: it can only be written");
     return false;
   }
+  promela_note_expr(p, e);
   if (e->kind == PROMELA_POLL) {
     promela_warn_of_message(p, e->a, &e->arguments);
     return promela_check_value(p, e->a, false);
@@ -106,6 +107,10 @@ static bool check_message(struct promela_parser *p, const struct promela_stmt *s
                           bool in_trace) {
   if (stmt->a == NULL)
     return true;
+  if (stmt->a->variable == NULL) {
+    promela_error(p, promela_position_of(stmt->a), "a predefined variable is not a channel");
+    return false;
+  }
   const struct promela_channel *channel = stmt->a->variable->channel;
   if (stmt->a->type.base != PROMELA_CHAN && stmt->a->type.base != PROMELA_BYTE &&
       stmt->a->type.base != PROMELA_PID && stmt->a->type.base != PROMELA_SHORT &&

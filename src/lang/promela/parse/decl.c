@@ -81,6 +81,7 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
     return false;
   if (!promela_check_value(p, variable->initial, false))
     return false;
+  promela_note_initial(p, variable);
   int32_t value;
   if (d->where == PROMELA_DECL_FIELD && !promela_fold(variable->initial, &value)) {
     promela_error(p, promela_position_of(variable->initial),

@@ -25,6 +25,46 @@ static void note_bit_array(struct promela_parser *p, const struct promela_stmt *
                  NULL);
 }
 
+/* ---- values ---- */
+
+static void note_number(struct promela_parser *p, const struct promela_expr *e) {
+  if (e != NULL && e->kind == PROMELA_POLL && e->random)
+    promela_remark(p->model, p->diag, e->span,
+                   "this poll is 0 or 1; in Spin it is the position of the message", NULL);
+}
+
+void promela_note_expr(struct promela_parser *p, const struct promela_expr *e) {
+  if ((e->kind >= PROMELA_MUL && e->kind < PROMELA_AND) || e->kind == PROMELA_VARIABLE) {
+    note_number(p, e->a);
+    note_number(p, e->b);
+  }
+  if (e->kind == PROMELA_TIMEOUT && !p->is_command_line && promela_in_claim(p))
+    promela_remark(
+        p->model, p->diag, e->span,
+        "here timeout is true if no process can move; in Spin it also depends on the claim",
+        NULL);
+}
+
+/* Spin initialises the globals type by type, in this order. */
+static bool reads_later_type(const struct promela_expr *e, enum promela_base base) {
+  static const uint8_t rank[] = {
+      [PROMELA_UNSIGNED] = 0, [PROMELA_BIT] = 1,  [PROMELA_BYTE] = 2,
+      [PROMELA_PID] = 2,      [PROMELA_CHAN] = 3, [PROMELA_MTYPE] = 4,
+      [PROMELA_SHORT] = 5,    [PROMELA_INT] = 6,  [PROMELA_STRUCT] = 7};
+  return e != NULL && ((e->kind == PROMELA_VARIABLE && rank[e->type.base] > rank[base]) ||
+                       reads_later_type(e->a, base) || reads_later_type(e->b, base) ||
+                       reads_later_type(e->c, base));
+}
+
+void promela_note_initial(struct promela_parser *p, const struct promela_variable *v) {
+  note_number(p, v->initial);
+  if (v->owner == NULL && reads_later_type(v->initial, v->type.base))
+    promela_remark(p->model, p->diag, v->initial->span,
+                   "globals are initialised in the order of the text; Spin goes by their "
+                   "types, and reads 0 here",
+                   NULL);
+}
+
 /* ---- receives that change their own operands ---- */
 
 static bool mentions(const struct promela_expr *e, const struct promela_variable *v) {
@@ -54,9 +94,22 @@ static bool is_in_target_index(const struct promela_stmt *stmt,
   return false;
 }
 
+/* Whether it reads _last or the length of that channel. */
+static bool sees_transfer(const struct promela_expr *e, const struct promela_expr *channel) {
+  return e != NULL && (e->kind == PROMELA_LAST ||
+                       (e->kind == PROMELA_LEN && e->a->variable == channel->variable) ||
+                       sees_transfer(e->a, channel) || sees_transfer(e->b, channel) ||
+                       sees_transfer(e->c, channel));
+}
+
 static void note_receive(struct promela_parser *p, const struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < stmt->arguments.n; i++) {
     const struct promela_expr *target = stmt->arguments.at[i];
+    if (sees_transfer(target, stmt->a))
+      promela_remark(p->model, p->diag, target->span,
+                     "this reads the state before the step; Spin sees a rendezvous half done, "
+                     "and undoes a receive with other values",
+                     NULL);
     if (target->kind == PROMELA_VARIABLE && depends_on(stmt, target->variable))
       promela_remark(p->model, p->diag, stmt->span,
                      "this receive changes a variable that selects its channel or message; "
@@ -96,6 +149,11 @@ void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt
   case PROMELA_INCREMENT:
   case PROMELA_DECREMENT:
     note_bit_array(p, stmt);
+    note_number(p, stmt->a);
+    break;
+  case PROMELA_SEND:
+    for (uint32_t i = 0; i < stmt->arguments.n; i++)
+      note_number(p, stmt->arguments.at[i]);
     break;
   case PROMELA_RECEIVE:
     note_receive(p, stmt);
@@ -105,14 +163,18 @@ void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt
   }
 }
 
-/* Remarks on an array or struct that is declared after the first statement. Only a declaration
- * that may execute again matters: one in a loop or after a label. */
+/* Remarks on an array or struct that is declared after the first statement. Without an initial
+ * value, only a declaration that may execute again matters: one in a loop or after a label. */
 void promela_note_declaration(struct promela_parser *p, const struct promela_stmt *stmt) {
-  if (stmt->at_start || (p->loop == NULL && p->proctype->labels.n == 0))
-    return;
-  for (uint32_t i = 0; i < stmt->variables.n; i++) {
+  const bool may_repeat = p->loop != NULL || p->proctype->labels.n > 0;
+  for (uint32_t i = 0; i < stmt->variables.n && !stmt->at_start; i++) {
     const struct promela_variable *v = stmt->variables.at[i];
-    if (v->type.base == PROMELA_STRUCT || (v->is_array && v->initial == NULL))
+    if (v->length > 1 && v->initial != NULL)
+      promela_remark(p->model, p->diag, v->span,
+                     "every element gets this value; after the first statement, Spin gives it "
+                     "only to element 0",
+                     NULL);
+    else if (may_repeat && (v->type.base == PROMELA_STRUCT || v->length > 1))
       promela_remark(p->model, p->diag, v->span,
                      "the whole variable is reinitialised each time; Spin reinitialises only "
                      "the first element of an array, and no field of a struct",

@@ -385,8 +385,10 @@ void promela_warn_of_arguments(struct promela_parser *, const struct promela_exp
 
 /* ---- differs.c ---- */
 
-/* Report where Spin departs from its language reference in a statement, an option or a local
- * declaration that was just parsed. */
+/* Report where Spin departs from its language reference in a statement, an option, a local
+ * declaration, an operator or an initial value that was just parsed. */
+void promela_note_expr(struct promela_parser *, const struct promela_expr *);
+void promela_note_initial(struct promela_parser *, const struct promela_variable *);
 void promela_note_stmt(struct promela_parser *, const struct promela_stmt *);
 void promela_note_option(struct promela_parser *, const struct promela_sequence *);
 void promela_note_declaration(struct promela_parser *, const struct promela_stmt *);

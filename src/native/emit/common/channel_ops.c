@@ -1,8 +1,6 @@
 /* channel_ops.c - prints the effects of sends and receives on Promela channels.
  *
  * channels.c finds the channel and prints the condition; the code printed here writes `row`.
- * Received values are saved in temporaries before the message is removed, because the row is
- * changed in place.
  */
 #include "native/emit/emit.h"
 
@@ -175,9 +173,9 @@ static void receive(struct emit *e, const struct emit_context *in, const struct 
   trace_message(e, false, p->number, value, c->n_fields);
   if (emit_is_observed(e, o, p->number, false))
     emit_observe_message(e, in, false, p->number, value, c->n_fields);
+  assign(e, in, o, value, c, n);
   if (!o->keep)
     remove_message(e, p, at);
-  assign(e, in, o, value, c, n);
 }
 
 void emit_buffered_op(struct emit *e, const struct emit_context *in,

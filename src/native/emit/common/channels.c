@@ -61,16 +61,14 @@ static const struct ir_channel *by_number(const struct emit *e, int32_t number) 
 
 const struct ir_channel *emit_constant_channel(const struct emit *e, const struct ir_expr *x,
                                                struct emit_chan_ref *ref) {
-  struct ir_range r = ir_range(x);
-  if (r.low != r.high)
-    return NULL;
-  const struct ir_channel *c = by_number(e, r.low);
+  const int32_t number = ir_fixed_channel(e->model, x);
+  const struct ir_channel *c = number == 0 ? NULL : by_number(e, number);
   if (c) {
     ref->channel = c;
     snprintf(ref->at, sizeof ref->at, "%u", c->data_offset);
     snprintf(ref->component, sizeof ref->component, "%u", component_of(e, c));
-    snprintf(ref->number, sizeof ref->number, "%d", (int)r.low);
-    ref->value = (uint32_t)r.low;
+    snprintf(ref->number, sizeof ref->number, "%d", (int)number);
+    ref->value = (uint32_t)number;
   }
   return c;
 }

@@ -125,7 +125,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
                               limit != NULL ? limit : "too many processes");
   e->faults.at[fault].is_limit = limit != NULL;
   uint32_t label = e->labels++;
-  char number[24], arguments[24];
+  char number[24], priority[24] = "1";
   if (p->n_instances == 0) { /* this `run` is unreachable (ir/layout/process_slots.c) */
     emit_check(e, in, fault, "1");
     return;
@@ -135,13 +135,9 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_spill_operand(e, in, effect->argument[i], name, sizeof name);
     emit_line(e, "int32_t a%u_%u = %s;", label, i, name);
   }
-  if (effect->value && e->model->uses_priority) {
-    char name[24];
-    emit_spill_operand(e, in, effect->value, name, sizeof name);
-    emit_line(e, "int32_t p%u_ = %s;", label, name);
-  }
+  if (effect->value && e->model->uses_priority)
+    emit_spill_operand(e, in, effect->value, priority, sizeof priority);
   snprintf(number, sizeof number, "k%u", label);
-  snprintf(arguments, sizeof arguments, "f%u", label);
   emit_line(e, "uint32_t %s = LIVE(row);", number);
   if (e->shape->no_slot_fault > 0)
     emit_check(e, in, e->shape->no_slot_fault - 1, "%s >= SLOTS", number);
@@ -153,6 +149,8 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_check(e, in, fault, "own_channels(row, %s) + %uu > %uu", number, p->n_own_channels,
                IR_MAX_CHANNELS + 1);
   }
+  if (e->model->uses_priority)
+    emit_line(e, "row[slot_at[%s] + PRIORITY] = (uint8_t)%s;", number, priority);
   size_t from = e->expr.length;
   text_printf(&e->expr, "start_%u(run, row, slot_at[%s], %s", p->index, number, number);
   for (uint32_t i = 0; i < p->n_parameters; i++)
@@ -168,8 +166,6 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_check_fault(e, in, head);
   else
     emit_line(e, "(void)%s;", head);
-  if (effect->value && e->model->uses_priority)
-    emit_line(e, "row[slot_at[%s] + PRIORITY] = (uint8_t)p%u_;", number, label);
   emit_line(e, "changed |= BIT(FIRST_SLOT + %s);", number);
   emit_line(e, "length = slot_end[%s];", number);
   if (effect->target) {

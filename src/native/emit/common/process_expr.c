@@ -203,12 +203,15 @@ static void length(struct emit *e, const struct emit_context *in, const struct i
 }
 
 /* Polling a rendezvous channel (`keep`: the message would stay) is a model error. Merely
- * testing whether an operation on it is executable is not. */
+ * testing whether an operation on it is executable is not. A poll without values guards a send
+ * that begins a d_step. */
 static void poll_rendezvous(struct emit *e, const struct emit_context *in,
                             const struct ir_operation *o) {
   if (o->keep)
     emit_check(e, in,
-               emit_fault(e, o, EMIT_FAULT, o->span, "a rendezvous channel cannot be polled"),
+               emit_fault(e, o, EMIT_FAULT, o->span,
+                          o->n_values == 0 ? "rendezvous inside a d_step"
+                                           : "a rendezvous channel cannot be polled"),
                "1");
 }
 

@@ -51,7 +51,7 @@ static bool may_receive(const struct emit *e, const struct ir_edge *edge) {
 /* False for a receive from a known rendezvous channel, which only a sender can trigger. */
 static bool may_initiate(const struct emit *e, const struct ir_edge *edge) {
   struct emit_chan_ref ref;
-  if (!edge->operation || edge->operation->is_send)
+  if (!edge->operation || !ir_awaits_offer(e->model, edge->operation))
     return true;
   const struct ir_channel *c = emit_constant_channel(e, edge->operation->channel, &ref);
   return !c || c->capacity;

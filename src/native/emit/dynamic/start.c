@@ -83,7 +83,7 @@ static void start_channels(struct emit *e, const struct ir_process *p) {
 }
 
 /* Prints start_P(), which returns a fault or TS_NONE. It counts the process as live before it
- * evaluates the initialisers. */
+ * evaluates the initialisers. The caller has set its priority. */
 static void print_start(struct emit *e, struct ir_process *p) {
   e->temps = 0;
   emit_line(e,
@@ -102,8 +102,6 @@ static void print_start(struct emit *e, struct ir_process *p) {
     emit_line(e, "if (!slot_template[self]) row[at] = %u;", p->index + 1);
   if (e->model->live_varies)
     emit_line(e, "row[%u] = (uint8_t)(self + 1);", e->model->live_offset);
-  if (e->model->uses_priority)
-    emit_line(e, "row[at + PRIORITY] = 1;");
   if (p->initial) {
     char value[24];
     snprintf(value, sizeof value, "%u", p->initial);
@@ -205,13 +203,13 @@ void emit_initial_state(struct emit *e) {
   emit_line(e, "run->late_fault = TS_NONE;");
   for (uint32_t i = 0; i < m->n_active; i++) {
     const struct ir_process *p = m->active[i];
+    if (m->uses_priority)
+      emit_line(e, "row[slot_at[%u] + PRIORITY] = %u;", i, (unsigned)(p->priority & 255));
     text_printf(e->out, "  run->fault = start_%u(run, row, slot_at[%u], %u", p->index, i, i);
     for (uint32_t k = 0; k < p->n_parameters; k++)
       text_puts(e->out, ", 0");
     text_puts(e->out, ");\n");
     emit_line(e, "if (run->late_fault == TS_NONE) run->late_fault = run->fault;");
-    if (m->uses_priority)
-      emit_line(e, "row[slot_at[%u] + PRIORITY] = %u;", i, (unsigned)(p->priority & 255));
   }
   emit_line(e, "CLEAR(row);");
   if (m->live_varies)

@@ -102,12 +102,15 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
   if (edge->flags & IR_ENDS) {
     clear_frame(e, s->process);
   } else {
-    emit_move(e, &after, s->process, edge);
+    if (ir_moves_first(e->model))
+      emit_move(e, &after, s->process, edge);
     if (edge->operation && s->mode == EMIT_PASSIVE)
       emit_rv_receive(e, &after, edge->operation);
     else if (edge->operation)
       emit_buffered_op(e, &after, edge->operation, s->ref, s->found);
     emit_effects(e, &after, edge);
+    if (!ir_moves_first(e->model))
+      emit_move(e, &after, s->process, edge);
   }
   /* A d_step is a single move, so _last is not updated inside it. */
   bool is_inside = (s->process->location[edge->to].flags & IR_IN_DSTEP) != 0;
