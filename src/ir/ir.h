@@ -83,6 +83,8 @@ struct ir_model {
   /* Some accesses of initialisers, `xr` and `xs` are left out. That is wrong, but reproduces
    * the merged steps in older trails. */
   bool overlooks_accesses;
+  bool overlooks_stalls; /* likewise, for the next */
+  bool may_stall; /* ir_merge() declined: a process without an event may hold up lower ones */
   /* filled by ir_layout() if has_instances: */
   uint32_t n_slots;
   struct ir_slot *slot;

@@ -153,9 +153,10 @@ enum ts_step_flag {
   TS_STEP_ENDS = 4,    /* terminates its process */
   TS_STEP_CLOSES_CYCLE =
       8, /* in a product: every cycle of states has an event with such a step */
-  /* Never in a reduced set, for one of three reasons. It may be enabled together with
+  /* Never in a reduced set, for one of four reasons. It may be enabled together with
    * TS_STEP_TIMEOUT steps, as `g || timeout` is. Its rendezvous may lead to another one, and so
-   * move a process a second time. Or it starts or finishes a process under --reduce calls. */
+   * move a process a second time. It `meets_started`. Or it starts or finishes a process under
+   * --reduce calls. */
   TS_STEP_GLOBAL = 16,
   /* Under weak fairness: it may enable a process that a fair run starves, and so is never in a
    * reduced set. */
@@ -172,6 +173,7 @@ struct ts_step {
   bool sequence_goes_back;
   bool keeps_control; /* the event may go on with a step from `to` */
   bool never_blocks;  /* at `from`, the process is always enabled, and not only by a timeout */
+  bool meets_started; /* the event may have a rendezvous with a process that it starts */
   /* Bit sets of counters, numbered within the process. A cycle of states in which a step counts
    * also has a step of that process which resets the same counter, or starts it again. */
   uint16_t counts, resets;

@@ -227,6 +227,14 @@ def check_trails_show_dead_values(t):
         t.run("trail", "m.pml", "m.trail")
 
 
+def check_clearing_does_not_change_merging(t):
+    """A trail is replayed with merging alone. A reset of x at the end of the loop would keep that from being merged."""
+    t.file("m.pml", "active proctype P() { byte x; select (x : 1 .. 4 - 1); assert(false) }\n")
+    merged = [json.loads(t.run("check", "--reduce", reduce, "--no-audit", "--json", "-", "m.pml", status=1).stdout)
+              ["merged"] for reduce in ("merge", "merge,dead")]
+    assert merged[0] == merged[1] > 0, merged
+
+
 def check_dead_variables(t):
     # What is given to a process, and what it gives itself, is dead where it begins: no edge leads there that clears it.
     t.file("m.pml", "proctype P(byte p) { byte q = p; do :: p = 2; q = 3 :: true od }\ninit { run P(1) }\n")

@@ -163,6 +163,11 @@ TRAILS["merged-initialiser"] = "merged-initialiser.pml --reduce merge"
 TRAILS["merged-priority"] = "setup-priority.pml -D BAD --reduce merge"
 CHECKPOINTS["priority-auto"] = "setup-priority.pml --reduce auto"
 CHECKPOINTS["priority-planned"] = f"setup-priority.pml {PLANNED}"
+# The writers of format 24 reduced these unsoundly.
+CHECKPOINTS["overlooked-receiver"] = "started-receiver.pml --reduce auto --no-audit"
+CHECKPOINTS["overlooked-stall"] = "held-up.pml --reduce merge"
+CHECKPOINTS["stall-violated"] = "held-up.pml --reduce merge --ltl '[] !raised' --ltl '<> [] (begun < 2)'"
+TRAILS["merged-stall"] = "held-up.pml --reduce merge --invariant !raised"
 TRAILS["merged-xr"] = "merged-xr.pml --reduce merge"
 CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"
 

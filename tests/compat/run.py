@@ -41,6 +41,10 @@ RESTARTED_LATER = {
     "reductions with enabled(), pc_value() or _p": ["lost-location"],
     "partial order reduction with 'else' or 'unless' beside a send": ["lost-else"],
     "priorities in an option": ["lost-priority"]}
+# And for those up to 25, with "overlooked".
+RESTARTED_LAST = {
+    "partial order reduction with 'run' and a rendezvous in one step": ["overlooked-receiver"],
+    "statement merging with priorities": ["overlooked-stall", "stall-violated"]}
 NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}
 
 
@@ -65,7 +69,8 @@ def unpack(w, golden, name):
     for path in golden.glob(f"{name}.ckpt*.xz"):
         (w.folder / path.stem).write_bytes(lzma.decompress(path.read_bytes()))
     version = int.from_bytes((w.folder / f"{name}.ckpt").read_bytes()[8:12], sys.byteorder)
-    return [feature for last, table in [(17, RESTARTED), (23, RESTARTED_LATER)] for feature, names in table.items()
+    tables = [(17, RESTARTED), (23, RESTARTED_LATER), (25, RESTARTED_LAST)]
+    return [feature for last, table in tables for feature, names in table.items()
             if version <= last and any(fnmatch.fnmatch(name, n) for n in names)][:1]
 
 
@@ -79,6 +84,7 @@ def check_checkpoint(w, golden, name, case, _):
     features, given = unpack(w, golden, name), case["arguments"]
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
     is_missed = golden.name != "24eb4b1c" and ("lost" in name or ("missed" in name and golden.name != "d2d5d3e0"))
+    is_missed |= "overlooked" in name and bool(features)
     expected, reduce = case, REPEATED.get((golden.name, name))
     if reduce or (features and name != "planned" and not is_missed):  # there, a new command would share a search
         basic = given.replace("--reduce auto", "--reduce por,merge,dead")  # what `auto` meant to the writer

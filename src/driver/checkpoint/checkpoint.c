@@ -36,8 +36,8 @@ enum format {
   BASIC_SET = 19,      /* the last with only the basic reductions; 18 is its single-file form */
   ASYMMETRIC_SET = 21, /* the last without symmetry reduction; 20 is its single-file form */
   UNAUDITED_SET = 23,  /* the last without the audit; 22 is its single-file form */
-  FORMAT = 24,
-  SET_FORMAT = 25 /* FORMAT, written by several ranks */
+  FORMAT = 26,    /* laid out like 24, but free of the faults that unsound.c lists for that */
+  SET_FORMAT = 27 /* FORMAT, written by several ranks */
 };
 
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };

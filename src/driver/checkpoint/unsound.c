@@ -12,7 +12,7 @@
 #include <string.h>
 
 /* The last checkpoint formats whose writers had each group of faults. */
-enum { SEVERAL_FAULTS = 17, COMPUTED_CONSTANTS = 19, UNAUDITED = 23 };
+enum { SEVERAL_FAULTS = 17, COMPUTED_CONSTANTS = 19, UNAUDITED = 23, UNINTERPRETED = 25 };
 
 static bool has_provided(const struct ir_model *model) {
   for (uint32_t i = 0; i < model->n_processes; i++)
@@ -291,6 +291,16 @@ static const char *unaudited_feature(const struct loaded *l, bool uses_por) {
   return uses_accesses ? any_run_feature(l, uses_por) : NULL;
 }
 
+/* ---- the faults of the formats up to UNINTERPRETED ---- */
+
+static const char *uninterpreted_feature(const struct loaded *l, bool uses_por) {
+  const struct ts_control *c = l->ts->shape->control;
+  for (uint32_t i = 0; uses_por && c != NULL && i < c->n_steps; i++)
+    if (c->step[i].meets_started)
+      return "partial order reduction with 'run' and a rendezvous in one step";
+  return l->model->may_stall ? "statement merging with priorities" : NULL;
+}
+
 /* ---- the decision ---- */
 
 const char *unsound_feature(uint32_t format, const struct loaded *l, bool has_claim,
@@ -302,5 +312,7 @@ const char *unsound_feature(uint32_t format, const struct loaded *l, bool has_cl
     return feature;
   if (format <= COMPUTED_CONSTANTS && uses_por && any_guard(model, has_computed_constant))
     return "partial order reduction with a guard that computes with an index";
-  return format <= UNAUDITED ? unaudited_feature(l, uses_por) : NULL;
+  if (format <= UNAUDITED && (feature = unaudited_feature(l, uses_por)) != NULL)
+    return feature;
+  return format <= UNINTERPRETED ? uninterpreted_feature(l, uses_por) : NULL;
 }

@@ -293,7 +293,8 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
   for (uint32_t l = 0; l < g->process->n_locations; l++) {
     const bool enables = m->has_timeout || approaches[l];
     if (m->model->uses_priority &&
-        (approaches[l] || m->priorities.of[g->process->index].high > m->priorities.all.low))
+        (m->model->may_stall || approaches[l] ||
+         m->priorities.of[g->process->index].high > m->priorities.all.low))
       g->local[l] = false;
     if (loops[l] && rule != TS_MERGE_LEGACY)
       g->local[l] = false;
@@ -453,8 +454,10 @@ static bool open_merge(struct merge *m, struct ir_model *model,
   }
   find_users(m);
   m->facts->has_priorities = model->uses_priority;
-  if (model->uses_priority)
+  if (model->uses_priority) {
     m->priorities = priorities_bound(model);
+    model->may_stall = !model->overlooks_stalls && ir_may_stall(model, m->control);
+  }
   return true;
 }
 

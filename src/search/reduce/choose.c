@@ -54,6 +54,8 @@ static enum try_result try_local_steps(struct worker *w, const struct open *open
       result = TRY_REJECTED;
     }
     batch->n = from;
+    if (w->reducer.has_fixed_sets) /* whether a set fits or fails may depend on the claim */
+      break;
   }
   return result;
 }

@@ -43,7 +43,23 @@ def assign_somewhere(r, text):
     return text[:b] + optional(f"; {step}") + text[b:]
 
 
+def stalling(r):
+    """A higher process that may come to hold up the others without having an event, and they have local steps."""
+    stall = r.choice(["c!1", "c!1", "c?_", "atomic { g; c!1 }", "atomic { skip; do :: g :: !g -> break od }",
+                      "if :: c!1 :: timeout -> g = 0 fi", "if :: c!1 :: else fi"])
+    head, rise = r.choice([(" priority 2", "")] * 3 + [("", "_priority = 2; ")])
+    text = "chan c = [0] of { bit }; bit g, h;\n"
+    text += f"active proctype H(){head} {{ {rise}end: g; end1: {statement(stall)}; end2: false }}\n"
+    for k, shared in enumerate(["h = 1", r.choice(["g = h", "g = 1", "atomic { h; g = 1 }"])]):
+        local = r.choice(["x = 1", "skip", "if :: x = 1 :: x = 0 fi"]) if k == 0 else "end1: skip"
+        last = r.choice(["false"] * 4 + ["c?x", "g = 0"])
+        text += f"active proctype P{k}() {{ bit x; end: {statement(shared)}; {statement(local)}; end2: {last} }}\n"
+    return Model(text, ".pml")
+
+
 def ranked(seed):
+    if seed % 11 == 10:
+        return stalling(random.Random(f"stalls {seed}"))
     r, text = random.Random(f"priorities {seed}"), base(seed)
     style = r.choice(["setup", "setup", "one", "one", "some", "all"])
     heads = list(HEAD.finditer(text))

@@ -19,7 +19,7 @@ SUBJECTS = {
     "buffers": CHANNELS + "buffered! busy! channel-array! local-channel-variable- test- length- poll- sorted- "
                           "random- keep- assigned-array- lossy- trace- loop- else- atomic- unless-",
     "rendezvous": CHANNELS + "rendezvous! buffered- channel-array- run! run-anywhere- serving else atomic unless "
-                             "provided-",
+                             "provided- greeting",
     "exclusive": CHANNELS + "exclusive! buffered! rendezvous- channel-array test assigned-array- else! atomic- unless",
     "initialisers": "run! initialiser! remote pid array count- run-anywhere- run-value- label- parameter-",
     "restarts": "run! restart! parameter! choice! pid! array!",
@@ -168,6 +168,8 @@ class Promela(Statements):
         self.declared += [p] * (p.name != "init" and p.me != "$I")
         declarations = self.locals(p)
         body = self.starts() if p.name == "init" else self.body()
+        if p.is_run and self.is_greeted():
+            body = f"{statement(self.receive())}; {body}"
         self.inside = None
         if p.name == "init":
             return f"init {{ {declarations}{body} }}\n"
@@ -175,6 +177,10 @@ class Promela(Statements):
             return f"{head} {{ {declarations}{body} }}\n"
         body = self.near_copy(body) if self.r.has("near-copy") else body
         return f"${self.members} {head.replace(' P(', ' P$I(')} {{ {declarations}{body} }}\n"
+
+    def is_greeted(self):
+        """True if a process gets its first message from the atomic sequence that starts it."""
+        return "greeting" in self.r.odds and self.r.has("greeting")
 
     def starts(self):
         """The body of init."""
@@ -186,6 +192,8 @@ class Promela(Statements):
             is_numbered = r.random() < 0.7
             runs = [statement(self.run(p, str(k) * is_numbered)) for p in started for k in range(len(p.pids))]
             runs += [statement(self.run()) for _ in range(3 - len(runs)) if runs and r.has("many-channels")]
+        if runs and self.is_greeted():
+            runs[-1] = f"atomic {{ {runs[-1]}; {statement(self.send())} }}"
         if runs and not self.members and r.has("restart"):
             count = r.choice(started[-1].pids)
             again = self.repeated(lambda: self.run(None, "1" * is_numbered))

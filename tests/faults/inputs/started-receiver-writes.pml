@@ -1,0 +1,6 @@
+/* The receiver does not exist until the step that sends to it. */
+chan c = [0] of { bit };
+bit g;
+proctype R() { end: do :: c?g od }
+active proctype A() { end: !g; assert(g); end2: do :: false od }
+init { atomic { run R(); c!1 }; end: do :: false od }
