@@ -9,7 +9,7 @@
 
 enum {
   SET_COUNTERS = 1 << 12, /* sets of several actions share these, by their hashes */
-  ALL_EXPANSIONS = 2048,  /* about as many as the audit of a short search can test */
+  ALL_EXPANSIONS = 8192,  /* the audit tests as many in about a tenth of a second */
   MAX_BYTES = 4 << 20,    /* more samples could not be tested within the audit's time */
   BUDGET_PART = 128
 };

@@ -3,6 +3,7 @@
  * The linker puts these functions in place of the real ones. CAIRN_FAULT names the fault.
  */
 #include "driver/checkpoint/checkpoint.h"
+#include "driver/load/variants.h"
 #include "ir/ir.h"
 #include "ir/opt/dead.h"
 #include "search/symbolic/symbolic.h"
@@ -29,6 +30,10 @@ WRAP(void, ir_control, const struct ir_model *m, const struct ir_actions *action
      struct ts_shape *shape) {
   __real_ir_control(m, actions, shape);
   const struct ts_control *c = shape->control;
+  /* A step may be chosen without the receiver that it starts. */
+  for (uint32_t i = 0; c != NULL && i < c->n_steps && has_fault("started"); i++)
+    if (c->step[i].meets_started)
+      ((struct ts_step *)(uintptr_t)c->step)[i].flags = 0;
   if (c == NULL || !has_fault(m->wants_control ? "sets" : "merged"))
     return;
   struct ts_access *access = (struct ts_access *)(uintptr_t)c->access;
@@ -69,6 +74,17 @@ struct network;
 WRAP(void, network_check_handshakes, struct network *n) {
   if (!has_fault("renamings"))
     __real_network_check_handshakes(n);
+}
+
+/* Priorities never stop all processes. */
+WRAP(bool, ir_may_stall, const struct ir_model *m, const struct ts_control *c) {
+  return !has_fault("stalls") && __real_ir_may_stall(m, c);
+}
+
+/* The audit cannot compile the unreduced model. */
+WRAP(struct variant *, variants_take, struct variants *v, struct variant_key key,
+     const struct observed *assumed) {
+  return has_fault("unreduced") && key.is_brief ? NULL : __real_variants_take(v, key, assumed);
 }
 
 /* ---- wrong steppers ---- */

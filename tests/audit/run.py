@@ -170,6 +170,58 @@ def check_a_constant_may_come_from_a_variable_that_is_then_dead(t):
     check(t, "", "m.pml", "--reduce", "slice", "--check", "dead", status=0)
 
 
+def fault_input(t, name):
+    return Path(t.source, "tests/faults/inputs", name).read_text(encoding="utf-8")
+
+
+def check_a_stall_is_caught(t):
+    t.file("m.pml", fault_input(t, "held-up-at-a-local-step.pml"))
+    check(t, "stalls", "m.pml", *AUTO, "--no-audit", status=0)
+    answer, said = check(t, "stalls", "m.pml", *AUTO, status=1)
+    assert is_caught(answer, said, "merge") and "a run ends before" in said, said
+
+
+@large
+def check_the_plain_command_finds_a_distant_conflict(t):
+    """The limit ends the search that is repeated."""
+    t.file("m.pml", fault_input(t, "receiver-started-with-its-message.pml"))
+    answer, said = check(t, "started", "m.pml", "--engine", "explicit", "--max-states", "150000", status=None)
+    assert answer["verdict"] != "verified" and is_caught(answer, said, "por"), said
+
+
+def check_a_lost_deadlock_is_caught(t):
+    """The alarm takes more steps to its send than the test of a merged step follows."""
+    model = fault_input(t, "held-up-at-a-local-step.pml")
+    t.file("m.pml", model.replace("{ raised;", "{ byte k; raised; for (k : 1 .. 50) { skip };"))
+    answer, said = check(t, "stalls", "m.pml", *AUTO, status=1)
+    assert is_caught(answer, said, "merge") and "missed a deadlock" in said, said
+
+
+def check_nothing_is_verified_if_the_interpreter_disagrees(t):
+    """Only a sample leads to the late write."""
+    t.file("m.pml", "byte g;\nactive [2] proctype P() { g = 77 }\nltl low { [] (g != 5) }\n")
+    t.file("late.pml", "byte g; short n = 100;\ninit { do :: n < 9000 -> n++ :: else -> break od; g = 77 }\n")
+    for fault, *words in (("alarms", "m.pml"), ("steps", "m.pml", "--plan", "none"), ("writes", "m.pml", *AUTO),
+                          ("conditions", "m.pml", "--ltl", "<> (g == 77)"), ("writes", "late.pml")):
+        answer, said = check(t, fault, *words, status=3)
+        assert "interpreted" in answer["audit"]["failed"] in said and not answer["audit"]["passed"], said
+        assert all(claim["verdict"] == "inconclusive" for claim in answer["claims"]), answer["claims"]
+    check(t, "alarms", "m.pml", "--no-audit", status=0)
+    check(t, "alarms", "m.pml", "--invariant", "g == 0", status=1)
+
+
+def check_an_audit_that_could_not_run_has_not_passed(t):
+    t.file("m.pml", COPIED % "==")
+    assert not check(t, "unreduced", "m.pml", *AUTO, status=None)[0]["audit"]["passed"]
+    assert "\naudit       incomplete" in t.run("check", "m.pml", *AUTO, status=None).stdout
+
+
+def check_some_thousand_states_are_audited_whole(t):
+    t.file("m.pml", RARE.replace("g != 1", "g != 3").replace("9000", "3000"))
+    audit = check(t, "", "m.pml", *AUTO, status=0)[0]["audit"]
+    assert audit["passed"] and audit["whole"] and audit["sampled"] > 3000, audit
+
+
 def check_what_a_sound_search_reports(t):
     t.file("small.pml", COPIED % "==")
     answer, said = check(t, "", "small.pml", *AUTO, status=0)

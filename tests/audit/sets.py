@@ -58,7 +58,7 @@ def check_each_wrong_stepper_proves_without_the_audit_and_is_caught_by_it(t):
 
 def check_a_spurious_error_is_not_reported(t):
     t.environment["CAIRN_FAULT"] = "alarms"
-    answer, said = check(t, t.file("m.pml", CLOCK), *SETS, status=0)
+    answer, said = check(t, t.file("m.pml", CLOCK), *SETS, status=3)
     assert is_caught(answer, said) and answer["states"]["stored"] == 9, said
 
 

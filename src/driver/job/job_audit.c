@@ -4,6 +4,9 @@
  * A counterexample needs no audit, since it is replayed in the unreduced model. A fact belongs
  * to the model and not to one search, so its failure also reopens the tasks that were verified
  * with the same reduction.
+ *
+ * Any proof of a compiled model is also compared with the interpreter. If the two disagree, it
+ * is unknown which is right, and no task is verified.
  */
 #include "driver/job/job.h"
 
@@ -15,8 +18,11 @@
 enum {
   /* In nanoseconds of search_cost(). All tasks share the base, which a user does not notice. */
   BASE_COST = 15000000,
-  SEARCH_PART = 50,      /* of a search's cost on each thread */
-  MAX_COST = 2000000000, /* by then, all samples have had long walks */
+  PLAN_COST = 100000000,  /* the most that the plan adds, after searching for as long */
+  STEPPER_COST = 4000000, /* the base for the interpreter */
+  UNSAMPLED_PART = 8,     /* of that, if there are only walks */
+  SEARCH_PART = 50,       /* of a search's cost on each thread */
+  MAX_COST = 2000000000,  /* by then, all samples have had long walks */
   /* A unit of the audit's work costs this, and more for the bytes of a state, and for each fact
    * and atom that is looked up in it. */
   WORK_COST = 160,
@@ -45,6 +51,13 @@ bool job_distrusts(const struct job *job, const struct attempt *a) {
   return (job_assumptions(a) & job->distrusted) != 0;
 }
 
+static bool is_interpreted(const struct job *job, const struct attempt *a) {
+  const struct loaded *l = a->variant->loaded;
+  return !job->plan->o->value[OPTION_NO_AUDIT].given && l->model != NULL &&
+         l->ts->stepper != NULL && l->ts->stepper->obstacle == NULL;
+}
+
+/* Sampling would slow a long unreduced search, so only a first one does it. */
 bool job_audits(const struct job *job, const struct attempt *a) {
   const struct option_value *v = job->plan->o->value;
   const struct loaded *l = job->plan->loaded;
@@ -52,7 +65,8 @@ bool job_audits(const struct job *job, const struct attempt *a) {
     return false;
   if (v[OPTION_CHECK].given || v[OPTION_SELF_CHECK].given)
     return l->checked != 0 && a->task->claim == TS_NONE;
-  return job_assumptions(a) != 0;
+  return job_assumptions(a) != 0 ||
+         (a->stage == PLAN_FIRST && a->role == ATTEMPT_LEADING && is_interpreted(job, a));
 }
 
 /* ---- after a failure ---- */
@@ -62,17 +76,18 @@ static void reopen_tasks(struct job *job) {
   const uint32_t n = job->plan->queries.n > 0 ? 0 : job->plan->n_tasks;
   for (uint32_t i = 0; i < n; i++)
     if (job->task[i].is_done && job->task[i].attempt->result.error.kind == SEARCH_NO_ERROR &&
-        job_distrusts(job, job->task[i].attempt))
+        (job->audit.has_disagreement || job_distrusts(job, job->task[i].attempt)))
       job_reopen(job, i);
 }
 
 void job_note_failure(struct job *job, const char *complaint, const char *methods) {
   struct arena *arena = job->plan->loaded->arena;
   struct audit_summary *audit = &job->audit;
-  const bool is_first = audit->failure == NULL;
-  audit->switched_off = arena_printf(arena, "%s%s%s", is_first ? "" : audit->switched_off,
-                                     is_first ? "" : ", ", methods);
-  if (is_first)
+  const bool is_first = audit->switched_off == NULL;
+  if (methods != NULL)
+    audit->switched_off = arena_printf(arena, "%s%s%s", is_first ? "" : audit->switched_off,
+                                       is_first ? "" : ", ", methods);
+  if (audit->failure == NULL)
     audit->failure = arena_printf(arena, "%s", complaint);
   progress_end(&job->progress);
   audit_summary_warn(complaint, methods, job->plan->o->messages);
@@ -82,9 +97,11 @@ void job_distrust(struct job *job, const struct attempt *a, enum check_fact fact
                   const char *complaint) {
   const unsigned used = job_assumptions(a);
   const unsigned blamed = used & relying[fact] ? used & relying[fact] : used;
-  job->distrusted |= blamed;
+  const bool disagrees = fact == CHECK_MEANING;
+  job->audit.has_disagreement |= disagrees;
+  job->distrusted |= disagrees ? 0 : blamed;
   job->n_failures++;
-  job_note_failure(job, complaint, ts_reductions_text(blamed, " and ").at);
+  job_note_failure(job, complaint, disagrees ? NULL : ts_reductions_text(blamed, " and ").at);
   reopen_tasks(job);
 }
 
@@ -119,13 +136,13 @@ static void compare_executed(struct job *job, const struct attempt *a) {
 
 /* ---- the audit of one search ---- */
 
-static uint64_t credit_of(const struct job *job, const struct attempt *a) {
+static uint64_t credit_of(const struct job *job, const struct attempt *a, uint64_t base) {
   const struct ts_shape *shape = a->system.base->shape;
   const uint32_t threads =
       a->search.parallel.partitions > 0 ? a->search.parallel.partitions : 1;
   const uint64_t tasks = 1 + (uint64_t)__builtin_popcountll(a->riders.all);
   const uint64_t cost =
-      BASE_COST * tasks / job->plan->n_tasks +
+      base * tasks / job->plan->n_tasks +
       search_cost(shape, &a->result.stats, a->result.work) / SEARCH_PART / threads;
   const struct ts_shape *model = a->variant->loaded->ts->shape;
   const uint64_t facts =
@@ -145,6 +162,7 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
   const bool chooses = reduce->kind != NULL && (reduce->kind->traits & REDUCTION_CHOOSES);
   /* The symbolic engine samples the model, and no product. */
   const struct claim *claim = r->stats.sets.is_used ? NULL : a->system.base->shape->product_of;
+  const uint64_t planned = job->plan->is_automatic ? job->cost : 0;
   return (struct audit_task){
       .subject = {l->ts, claim, a->riders.claim,
                   a->riders.view != NULL ? SEARCH_MAX_OBSERVED : 0},
@@ -160,7 +178,10 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
       .is_error_free = a->system.base->shape->product_of == NULL &&
                        r->verdict == SEARCH_VERIFIED && !a->search.ignores_assertions,
       .reached = all_reached(a),
-      .credit = credit_of(job, a),
+      .is_deadlock_free = r->guarantee == SEARCH_EXACT &&
+                          (a->search.deadlock_is_error || r->stats.deadlocks == 0),
+      .credit = credit_of(job, a, BASE_COST + (planned < PLAN_COST ? planned : PLAN_COST)),
+      .stepper_credit = is_interpreted(job, a) ? credit_of(job, a, STEPPER_COST) : 0,
       .must_stop = must_stop,
       .context = job};
 }
@@ -199,7 +220,7 @@ static void audit_checked(struct job *job, struct attempt *a) {
     audit_run(&(struct audit_task){.subject.system = reduced->loaded->ts,
                                    .unreduced = full->loaded->ts,
                                    .samples = a->result.samples,
-                                   .credit = credit_of(job, a),
+                                   .credit = credit_of(job, a, BASE_COST),
                                    .must_stop = must_stop,
                                    .context = job},
               l->budget, &result);
@@ -217,14 +238,32 @@ static bool needs_audit(const struct attempt *a) {
           (a->search.keep_going || r->error.trail.initial == TS_NONE));
 }
 
+/* An unreduced search relies only on the compiled code. The symbolic engine has compared that.
+ */
+static void audit_plain(struct job *job, const struct attempt *a, struct audit_result *result) {
+  struct audit_task task = task_of(job, a);
+  task.unreduced = task.subject.system;
+  task.is_plain = true;
+  task.is_error_free = false;
+  task.reached = NULL;
+  task.credit = task.stepper_credit;
+  task.stepper_credit /= task.samples == NULL ? UNSAMPLED_PART : 1;
+  if (task.credit > 0 && !a->result.stats.sets.is_used)
+    audit_run(&task, a->variant->loaded->budget, result);
+}
+
 static void audit_search(struct job *job, const struct attempt *a) {
   struct audit_result result = {0};
   struct audit_summary *sum = &job->audit;
-  if (!a->result.stats.por.is_used && !changes_model(a->variant->loaded) &&
-      a->system.quotient == NULL && !task_of(job, a).skips_commuting)
+  const bool is_plain = !a->result.stats.por.is_used && !changes_model(a->variant->loaded) &&
+                        a->system.quotient == NULL && !task_of(job, a).skips_commuting;
+  if (is_plain)
+    audit_plain(job, a, &result);
+  if (is_plain ? result.failed == CHECK_NOTHING : !a->search.reduce.is_audited)
     return;
-  if (a->result.samples != NULL)
+  if (!is_plain && a->result.samples != NULL)
     run_audit(job, a, &result);
+  sum->missed += result.sampled == 0;
   sum->audits++;
   sum->partial += !result.is_whole;
   sum->sampled += result.sampled;
@@ -236,8 +275,10 @@ static void audit_search(struct job *job, const struct attempt *a) {
 bool job_audit(struct job *job, struct attempt *a) {
   if (job->plan->loaded->checked != 0 && a->result.samples != NULL)
     audit_checked(job, a);
-  else if (a->search.reduce.is_audited && needs_audit(a) && !job_distrusts(job, a))
+  else if (needs_audit(a) && !job_distrusts(job, a) && !job->audit.has_disagreement)
     audit_search(job, a);
+  if (job->audit.has_disagreement && a->result.verdict == SEARCH_VERIFIED)
+    a->result.internal_error = "the interpreter and the compiled model disagree";
   samples_close(a->result.samples, a->result.budget);
   a->result.samples = NULL;
   if (job->plan->loaded->checked == 0)

@@ -4,11 +4,13 @@
 #include "report/format/number.h"
 
 void audit_summary_warn(const char *complaint, const char *methods, FILE *out) {
-  fprintf(out,
-          "warning: the audit has found a fault in Cairn: %s\n"
-          "note: the search is repeated without %s, so the verdict does not rest on it. Please "
-          "report this message, the model, the command and the output of `cairn --version`\n",
-          complaint, methods);
+  fprintf(out, "warning: the audit has found a fault in Cairn: %s\nnote: ", complaint);
+  if (methods != NULL)
+    fprintf(out, "the search is repeated without %s, so the verdict does not rest on it. ",
+            methods);
+  fputs("Please report this message, the model, the command and the output of `cairn "
+        "--version`\n",
+        out);
   fflush(out);
 }
 
@@ -16,14 +18,20 @@ static bool is_empty(const struct audit_summary *s) {
   return s->audits == 0 && s->failure == NULL;
 }
 
+static bool has_passed(const struct audit_summary *s) {
+  return s->failure == NULL && s->missed == 0 && s->sampled + s->walked > 0;
+}
+
 void audit_summary_print(const struct audit_summary *s, FILE *out) {
   if (is_empty(s))
     return;
   fputs("audit       ", out);
-  if (s->failure != NULL)
+  if (s->has_disagreement)
+    fputs("failed, so nothing is verified; tested ", out);
+  else if (s->failure != NULL)
     fprintf(out, "failed, so %s went unused; tested ", s->switched_off);
   else
-    fputs(s->sampled + s->walked > 0 ? "passed in " : "could test ", out);
+    fputs(has_passed(s) ? "passed in " : "incomplete; could test ", out);
   fprintf(out, "%s%s %sstate%s", s->partial == 0 && s->sampled > 1 ? "all " : "",
           number_grouped(s->sampled).at, s->partial > 0 ? "sampled " : "",
           number_plural(s->sampled));
@@ -38,6 +46,7 @@ void audit_summary_write(const struct audit_summary *s, struct json *json) {
     return;
   }
   json_open_object(json, "audit", true);
+  json_put_bool(json, "passed", has_passed(s));
   json_put_bool(json, "whole", s->audits > 0 && s->partial == 0);
   json_put_unsigned(json, "sampled", s->sampled);
   json_put_unsigned(json, "walked", s->walked);

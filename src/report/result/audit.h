@@ -7,13 +7,16 @@
 struct audit_summary {
   uint64_t audits;  /* reduced searches and proofs that were audited; 0: there is no report */
   uint64_t partial; /* those of them of which only a sample was tested */
+  uint64_t missed;  /* those of which no state could be tested in full */
   uint64_t sampled; /* of their states, that were tested */
   uint64_t walked;  /* further states that were */
   const char *failure;      /* the first fact that did not hold, or NULL */
   const char *switched_off; /* because of failures, as a phrase such as "por and merge" */
+  bool has_disagreement; /* of the interpreter and the compiled model, so nothing is verified */
 };
 
-/* Warns that a fact has failed, and that the answer is sought again without these methods. */
+/* Warns that a fact has failed, and that the answer is sought again without these methods.
+ * NULL: no other method can be trusted either. */
 void audit_summary_warn(const char *complaint, const char *methods, FILE *);
 /* Prints the line `audit`, if there was one. */
 void audit_summary_print(const struct audit_summary *, FILE *);

@@ -28,7 +28,8 @@ enum {
   OLD_STEPS = 16,   /* in a row, through states that are tested already, end a walk */
   PAIRS = 1 << 15,  /* counters for the pairs of a local location and another action */
   PAIR_TESTS = 2,   /* of each */
-  WHOLE_FACTOR = 2, /* an audit that can become whole may take this multiple of its credit */
+  WHOLE_FACTOR = 2, /* an audit that can become whole may take this multiple of its credit, */
+  WHOLE_WORK = 256, /* and this much for each sample */
 };
 
 struct audit {
@@ -45,12 +46,14 @@ struct audit {
   struct por_check *sets;
   struct ts *renamings, *diamond, *assumptions;
   struct lockstep *lockstep;
+  struct check meaning; /* for real_sets.c; it borrows `successors` */
   /* The walk in the full model. */
   bool is_real; /* it began in an initial state, and not in one of the reduced model */
   struct list_poll poll;
   struct list successors, rows; /* `rows` has its first state and the current one */
   struct list chosen;           /* only its edges are used */
   struct fingerprints visited;
+  struct ts_range postponed; /* local actions that it takes only if nothing else is new */
   uint64_t random;
   uint8_t pair[PAIRS];
   uint8_t *executed; /* by statement */
@@ -111,10 +114,25 @@ static void test_verdict(struct audit *a, const uint8_t *state, uint32_t length)
   uint32_t fault = TS_NONE;
   if (ts_code(a->full)->violated(a->full, state, length, 0, &fault) < a->shape->n_properties)
     note_state(a, CHECK_RESULT, "the search has missed a violated invariant", TS_NONE, state);
+  if (a->task->is_deadlock_free && batch->n == 0 && !ts_is_valid_end(a->full, state, length))
+    note_state(a, CHECK_RESULT, "the search has missed a deadlock", TS_NONE, state);
   for (uint32_t i = 0; i < batch->n; i++)
     if (batch->edge[i].kind != TS_FINE)
       note_state(a, CHECK_RESULT, "the search has missed an error in",
                  batch->edge[i].event.action, state);
+}
+
+static int32_t is_stepper_spent(void *audit) {
+  const struct audit *a = audit;
+  return a->meaning.poll.work >= a->task->stepper_credit;
+}
+
+/* Compares a->successors with what the interpreter makes of the state. */
+static void test_meaning(struct audit *a, const uint8_t *state, uint32_t length) {
+  struct check *c = &a->meaning;
+  c->original = a->successors;
+  if (!is_stepper_spent(a) && !check_real_sets(c, state, length) && c->complaint[0] != '\0')
+    note_state(a, CHECK_MEANING, c->complaint, TS_NONE, state);
 }
 
 /* Fills a->successors. False if the test was stopped, or these mean nothing. */
@@ -139,6 +157,8 @@ static bool test_state(struct audit *a, const uint8_t *state, uint32_t length) {
     if (r.what != NULL)
       note_state(a, CHECK_CODE, r.what, r.action, state);
   }
+  if (a->task->samples == NULL)
+    test_meaning(a, state, length);
   if (a->task->is_error_free)
     test_verdict(a, state, length);
   return !a->meter.is_stopped;
@@ -156,14 +176,31 @@ static uint32_t choose_step(struct audit *a, bool *is_new) {
     if (edge->kind == TS_MODEL_ERROR)
       continue;
     any = i;
-    if (a->uses[edge->event.action] < least &&
+    const uint32_t action = edge->event.action;
+    const uint32_t uses =
+        action - a->postponed.first < a->postponed.n ? UINT32_MAX - 1 : a->uses[action];
+    if (uses < least &&
         !fingerprints_has(&a->visited, list_row(&a->successors, i), edge->length, 0)) {
       best = i;
-      least = a->uses[edge->event.action];
+      least = uses;
     }
   }
   *is_new = best != TS_NONE;
   return *is_new ? best : any;
+}
+
+/* Under priorities, local steps need not commute with the others (merge_dead.c). So a walk
+ * leaves a process at one, to see whether it is held up for good. The least used are preferred.
+ */
+static void postpone_local(struct audit *a, const uint8_t *state) {
+  for (uint32_t i = 0; a->facts->has_priorities && i < a->facts->local.n; i++) {
+    const struct ts_range local = facts_local_actions(a->shape, &a->facts->local.at[i], state);
+    if (local.n > 0 &&
+        (a->postponed.n == 0 || a->uses[local.first] < a->uses[a->postponed.first] / 2)) {
+      a->postponed = local;
+      a->uses[local.first]++;
+    }
+  }
 }
 
 /* Takes at most n steps from the state in the first of a->rows, until the work reaches `ends`.
@@ -171,6 +208,7 @@ static uint32_t choose_step(struct audit *a, bool *is_new) {
 static bool walk(struct audit *a, uint32_t length, uint32_t n, uint64_t ends) {
   uint8_t *state = a->rows.batch.rows + a->rows.batch.stride;
   bool is_new = false, fine = true;
+  a->postponed.n = 0;
   memcpy(state, a->rows.batch.rows, a->rows.batch.stride);
   for (uint32_t old = 0; fine && old < OLD_STEPS && a->meter.work < ends && !has_failed(a);) {
     if (is_new) {
@@ -180,6 +218,7 @@ static bool walk(struct audit *a, uint32_t length, uint32_t n, uint64_t ends) {
     } else {
       fine = expand(a, state, length);
     }
+    postpone_local(a, state);
     const uint32_t i = fine && n-- > 0 ? choose_step(a, &is_new) : TS_NONE;
     if (i == TS_NONE)
       break;
@@ -199,6 +238,10 @@ static bool explore(struct audit *a, uint32_t length) {
     ts_facts_begin(a->assumptions, &a->meter.batch);
   if (!test_state(a, a->rows.batch.rows, length))
     return false;
+  if (a->task->samples != NULL)
+    test_meaning(a, a->rows.batch.rows, length);
+  if (a->task->samples != NULL && a->task->is_plain)
+    return true;
   const uint64_t half = a->meter.work / 2 + a->share_ends / 2;
   bool fine = true;
   for (uint32_t i = 0; i < SHORT_WALKS && fine; i++)
@@ -297,24 +340,27 @@ static bool test_samples(struct audit *a) {
   const struct audit_task *t = a->task;
   const uint64_t began = a->meter.work < t->credit ? a->meter.work : t->credit;
   const bool are_all = samples_are_all(t->samples);
-  const uint64_t limit = t->credit * (are_all ? WHOLE_FACTOR : 1);
+  uint64_t limit = t->credit * (are_all ? WHOLE_FACTOR : 1);
   uint64_t weights = 0, served = 0, ranks = 0;
   struct sample s;
   bool are_tested = true;
   for (uint64_t cursor = 0; samples_next(t->samples, &cursor, &s);) {
     weights += weight_of(s.rank);
+    limit += are_all && !t->is_plain ? WHOLE_WORK : 0;
     ranks |= (uint64_t)(are_all || weight_of(s.rank) > 0) << s.rank;
   }
   for (; ranks != 0; ranks &= ranks - 1)
     for (uint64_t cursor = 0; samples_next(t->samples, &cursor, &s);) {
       if (s.rank != (uint32_t)__builtin_ctzll(ranks))
         continue;
-      if (a->meter.work > limit || has_failed(a) || t->must_stop(t->context))
+      if (a->meter.work > limit || has_failed(a) || t->must_stop(t->context) ||
+          (t->is_plain && is_stepper_spent(a)))
         return false;
       served += weight_of(s.rank);
       a->share_ends = began + (t->credit - began) * served / (weights + 1);
-      are_tested &= test_sample(a, &s);
-      a->result->sampled++;
+      const bool is_tested = test_sample(a, &s);
+      are_tested &= is_tested;
+      a->result->sampled += is_tested;
     }
   return are_tested;
 }
@@ -340,6 +386,15 @@ static bool open_checks(struct audit *a) {
   if (t->group != NULL)
     fine &= (a->renamings = symmetry_check_open(a->reduced, t->group, subject.claim, budget)) !=
             NULL;
+  if (a->full != NULL && t->stepper_credit > 0) {
+    a->meaning = (struct check){.inner = t->unreduced,
+                                .inner_code = ts_code(t->unreduced),
+                                .shape = t->unreduced->shape,
+                                .budget = budget,
+                                .poll = {.tick = is_stepper_spent, .context = a},
+                                .ignores_sets = true};
+    fine &= check_real_sets_open(&a->meaning);
+  }
   if (a->full == NULL || t->unreduced == t->subject.system)
     return fine;
   const struct lockstep_models models = {a->full, a->reduced, a->facts, test_local, a};
@@ -349,6 +404,8 @@ static bool open_checks(struct audit *a) {
 }
 
 static void close_checks(struct audit *a) {
+  if (a->meaning.real != NULL)
+    check_real_sets_close(&a->meaning);
   lockstep_close(a->lockstep);
   ts_facts_close(a->assumptions);
   symmetry_check_close(a->renamings);
@@ -377,7 +434,7 @@ void audit_run(const struct audit_task *t, struct budget *budget, struct audit_r
   if (open_checks(a)) {
     if (a->full != NULL)
       test_initial(a);
-    result->is_whole = test_samples(a) && samples_are_all(t->samples);
+    result->is_whole = t->samples != NULL && test_samples(a) && samples_are_all(t->samples);
     if (a->sets != NULL && t->is_complete) {
       por_check_proviso(a->sets, result->is_whole);
       note(a, CHECK_SETS, por_check_report(a->sets).complaint);

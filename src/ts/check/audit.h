@@ -17,22 +17,25 @@ struct audit_task {
   struct commutation_subject subject;
   const struct ts
       *unreduced; /* the same, if the model itself is not reduced; NULL: not at hand */
-  const struct ts_group *group; /* that renamed the states, or NULL */
-  const struct samples *samples;
-  bool has_sets;          /* the search chose reduced sets */
-  bool skips_commuting;   /* it relied on ts/independence.h */
-  bool is_fair;           /* only weakly fair cycles counted */
-  bool is_complete;       /* it has ended, so its proviso must hold */
-  bool errors_are_limits; /* as in struct meter */
-  bool is_error_free;     /* it says that no reachable state or event is an error */
-  const uint8_t *reached; /* by statement: it says that no others are executed; or NULL */
-  uint64_t credit;        /* the work to spend, as a meter counts it */
+  const struct ts_group *group;  /* that renamed the states, or NULL */
+  const struct samples *samples; /* NULL: only the walks from the initial states are made */
+  bool is_plain;                 /* the search was not reduced, so its samples need no walks */
+  bool has_sets;                 /* the search chose reduced sets */
+  bool skips_commuting;          /* it relied on ts/independence.h */
+  bool is_fair;                  /* only weakly fair cycles counted */
+  bool is_complete;              /* it has ended, so its proviso must hold */
+  bool errors_are_limits;        /* as in struct meter */
+  bool is_error_free;            /* it says that no reachable state or event is an error */
+  bool is_deadlock_free;         /* and that none is a deadlock */
+  const uint8_t *reached;  /* by statement: it says that no others are executed; or NULL */
+  uint64_t credit;         /* the work to spend, as a meter counts it */
+  uint64_t stepper_credit; /* further work, for comparing `unreduced` with its interpreter */
   bool (*must_stop)(void *context);
   void *context;
 };
 
 struct audit_result {
-  uint64_t sampled; /* states of the search that were tested */
+  uint64_t sampled; /* states of the search that were tested in full */
   uint64_t walked;  /* further states that were */
   bool is_whole;    /* every expansion of the search was tested */
   enum check_fact failed;

@@ -15,8 +15,9 @@ enum check_fact {
   CHECK_DATA, /* dead, sliced and constant */
   CHECK_REMOVALS,
   CHECK_RENAMINGS,
-  CHECK_CODE,  /* that the reduced model is what those facts allow */
-  CHECK_RESULT /* that it agrees with real runs */
+  CHECK_CODE,    /* that the reduced model is what those facts allow */
+  CHECK_MEANING, /* that the interpreter agrees with the compiled model */
+  CHECK_RESULT   /* that it agrees with real runs */
 };
 
 enum { CHECK_SENTENCE = 1200 /* bytes of a complaint */ };
@@ -65,6 +66,7 @@ struct check {
   struct list_poll poll;
   struct list original, other; /* successors of the state, and of an altered copy */
   struct real_sets *real;      /* NULL without a stepper */
+  bool ignores_sets;           /* real_sets.c compares only the behaviour */
   uint8_t *altered, *row;
   uint8_t *seen; /* CHECK_SEEN states */
   uint32_t seen_length[CHECK_SEEN], n_seen;
@@ -91,8 +93,8 @@ bool check_fill(struct check *, struct list *, const uint8_t *state, uint32_t le
  * state's successors must be in check->original. False after a complaint, or if memory ran
  * out. */
 bool check_reads(struct check *, const uint8_t *state, uint32_t length);
-/* Compares the state's successors, and the static sets, with the stepper's paths. Otherwise
- * like check_reads(). */
+/* Compares the state's successors and conditions, and the static sets, with the stepper's
+ * paths. Otherwise like check_reads(). */
 bool check_real_sets(struct check *, const uint8_t *state, uint32_t length);
 /* False if the budget is exhausted; it may then still be closed. */
 bool check_real_sets_open(struct check *);

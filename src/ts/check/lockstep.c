@@ -9,10 +9,7 @@
 
 #include "ts/check/checker.h"
 
-enum {
-  LIST = 8,
-  MAX_CHAIN = 1 << 12 /* states that are followed for one event; it then counts as covered */
-};
+enum { LIST = 8 };
 
 struct lockstep {
   struct lockstep_models m;
@@ -99,7 +96,7 @@ static bool is_covered_by(struct lockstep *l, const struct ts_local *q,
   uint8_t *state = l->rows.batch.rows + l->rows.batch.stride;
   stack->n = 0;
   bool fine = push(&l->stack, edge, row);
-  for (uint32_t n = 0; fine && stack->n > 0 && n < MAX_CHAIN; n++) {
+  while (fine && stack->n > 0) {
     const uint32_t length = stack->edge[--stack->n].length;
     memcpy(state, list_row(&l->stack, stack->n), stack->stride);
     const struct ts_range actions = facts_local_actions(l->shape, q, state);

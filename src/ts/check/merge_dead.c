@@ -13,7 +13,9 @@
 #include "ts/check/removal.h"
 #include "ts/forward.h"
 
-enum { LIST = 4, SEED = 7, TRACE_WORDS = 4096 };
+#include "base/bits.h"
+
+enum { LIST = 4, SEED = 7, TRACE_WORDS = 4096, HELD_STEPS = 64 };
 
 struct facts {
   struct forward forward;
@@ -60,9 +62,9 @@ static bool is_among(struct ts_range actions, const struct ts_edge *edge) {
   return edge->event.action - actions.first < actions.n;
 }
 
-static bool has_events(const struct facts *f, struct ts_range local) {
-  for (uint32_t i = 0; i < f->here.batch.n; i++)
-    if (is_among(local, &f->here.batch.edge[i]))
+static bool has_events(const struct list *list, struct ts_range local) {
+  for (uint32_t i = 0; i < list->batch.n; i++)
+    if (is_among(local, &list->batch.edge[i]))
       return true;
   return false;
 }
@@ -167,6 +169,28 @@ static void check_fair(struct facts *f, struct ts_range local, const uint8_t *st
   }
 }
 
+/* Event i of f->here has made a higher process hold up the local steps. Follows one run from
+ * there, which must not deadlock before they are enabled again. */
+static void check_held_up(struct facts *f, struct ts_range local, uint32_t i) {
+  uint32_t length = f->here.batch.edge[i].length;
+  ts_copy(f->shape, f->left, list_row(&f->here, i), length);
+  for (uint32_t n = 0; n < HELD_STEPS && fill(f, &f->then, f->left, length, NULL) &&
+                       !has_events(&f->then, local);
+       n++) {
+    if (f->then.batch.n == 0) {
+      if (!ts_is_valid_end(f->forward.inner, f->left, length))
+        complain(f, CHECK_MERGED, "a run ends before a step that would be merged:", local.first,
+                 f->left);
+      return;
+    }
+    const uint32_t k = (uint32_t)(bits_next_random(&f->random) >> 32) % f->then.batch.n;
+    if (f->then.batch.edge[k].kind == TS_MODEL_ERROR)
+      return;
+    length = f->then.batch.edge[k].length;
+    ts_copy(f->shape, f->left, list_row(&f->then, k), length);
+  }
+}
+
 /* Tests the local steps against every other event of the state, which f->here lists. */
 static void check_local(struct facts *f, struct ts_range local, const uint8_t *state,
                         uint32_t length) {
@@ -179,10 +203,12 @@ static void check_local(struct facts *f, struct ts_range local, const uint8_t *s
     if (is_among(local, edge) || edge->kind == TS_MODEL_ERROR ||
         !fill(f, &f->then, list_row(&f->here, i), edge->length, check_only(&f->only, local)))
       continue;
-    const bool is_held_up =
-        f->facts->has_priorities && (f->then.batch.n == 0 || !has_events(f, local));
-    if (is_held_up)
+    if (f->facts->has_priorities && !has_events(&f->here, local))
+      continue; /* the merged model stores this state too */
+    if (f->facts->has_priorities && f->then.batch.n == 0) {
+      check_held_up(f, local, i);
       continue;
+    }
     if (!same_events(f, local))
       complain(f, CHECK_MERGED, "a step that would be merged depends on", edge->event.action,
                state);

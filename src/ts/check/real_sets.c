@@ -1,7 +1,8 @@
 /* real_sets.c - compares a state's events with the paths of the model's stepper (ts/stepper.h).
  *
- * This is part of --self-check. The two must give the same successors. A path also shows what a
- * step really reads and writes, even where the values at hand hide it.
+ * This is part of --self-check and of the audit. The two must give the same successors, and
+ * agree on properties, atoms and valid ends. A path also shows what a step really reads and
+ * writes, even where the values at hand hide it.
  */
 #include "ts/check/checker.h"
 
@@ -9,10 +10,15 @@
 #include "ts/sets.h"
 
 enum { MAX_PATHS = 4096, MAX_CHOICES = 64 }; /* beyond them, a state is checked in part */
+enum { CELLS_PER_WORK = 16 };
 
 struct real_sets {
   struct recorder recorder;
   struct arena *arena;
+  struct list_poll *poll;
+  jmp_buf stopped;
+  const struct ts_condition **condition; /* the properties, the atoms and the valid end */
+  uint8_t *row;
   int32_t *cells, *after;
   uint8_t *is_found; /* by event: a path leads to its successor */
   uint32_t choice[MAX_CHOICES], limit[MAX_CHOICES], n_chosen, n_fixed;
@@ -32,9 +38,15 @@ static uint32_t choose(struct stepper_path *path, uint32_t n) {
   return r->choice[r->n_chosen++];
 }
 
+static void spend(struct real_sets *r, uint64_t work) {
+  if (list_poll_stops(r->poll, work))
+    longjmp(r->stopped, 1);
+}
+
 static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
   struct real_sets *r = (struct real_sets *)path;
   (void)statement;
+  spend(r, 1);
   r->action = r->action == TS_NONE ? action : r->action;
 }
 
@@ -53,7 +65,7 @@ static bool check_accesses(struct check *check) {
   const struct ts_shape *shape = check->shape;
   const struct ts_event event = {r->action, 0};
   char name[160];
-  for (uint32_t i = 0; i < r->recorder.n_touched; i++) {
+  for (uint32_t i = 0; i < r->recorder.n_touched && !check->ignores_sets; i++) {
     const uint32_t slot = r->recorder.touched[i];
     const struct recorder_access *a = &r->recorder.access[slot];
     if (slot == shape->n_slots || shape->slot[slot].bits == 0 ||
@@ -82,9 +94,10 @@ static bool find_successor(struct check *check) {
   }
   bool is_found = stepper_is_inner(stepper, r->after);
   r->is_partial |= is_found;
-  stepper_decode(stepper, r->after, check->row);
+  stepper_decode(stepper, r->after, r->row);
+  spend(r, (stepper_cells(stepper) + all->n) / CELLS_PER_WORK);
   for (uint32_t i = 0; i < all->n; i++)
-    if (memcmp(check->row, list_row(&check->original, i), check->stride) == 0)
+    if (memcmp(r->row, list_row(&check->original, i), all->stride) == 0)
       r->is_found[i] = is_found = true;
   return is_found || check_complain(check, &(struct ts_event){r->action, 0},
                                     "interpreted, it leads to a state that is no successor");
@@ -96,6 +109,7 @@ static bool follow_process(struct check *check, uint32_t process, bool timeout) 
   r->n_fixed = 0;
   do {
     recorder_clear(&r->recorder);
+    spend(r, 1);
     r->n_chosen = 0;
     r->action = TS_NONE;
     const enum stepper_end end = stepper->follow(stepper, process, timeout, &r->recorder.path);
@@ -110,12 +124,49 @@ static bool follow_process(struct check *check, uint32_t process, bool timeout) 
   return true;
 }
 
-static bool compare(struct check *check, const uint8_t *state) {
+static enum stepper_end evaluate(struct check *check, const struct ts_condition *c) {
+  const struct ts_stepper *stepper = check->inner->stepper;
+  if (c->kind == TS_LEAF)
+    return stepper->test(stepper, c, &check->real->recorder.path);
+  const enum stepper_end neutral = c->kind == TS_AND ? TS_PASSED : TS_BLOCKED;
+  enum stepper_end end = neutral;
+  for (const struct ts_condition *x = c->operand; x != NULL && end == neutral; x = x->next)
+    end = evaluate(check, x);
+  return c->kind != TS_NOT || end == TS_FAILED ? end
+         : end == TS_PASSED                    ? TS_BLOCKED
+                                               : TS_PASSED;
+}
+
+/* All properties hold in the state. */
+static bool compare_conditions(struct check *check, const uint8_t *state, uint32_t length) {
+  const struct ts_shape *shape = check->shape;
+  const struct ts_condition *const *c = check->real->condition;
+  recorder_clear(&check->real->recorder);
+  for (uint32_t i = 0; i < shape->n_properties; i++)
+    if (evaluate(check, *c++) != TS_PASSED)
+      return check_complain(check, NULL, "interpreted, '%s' fails", shape->property[i].text);
+  for (uint32_t i = 0; i < shape->n_atoms; i++) {
+    uint32_t fault = TS_NONE;
+    const bool holds =
+        check->inner_code->letter(check->inner, state, length, i, 1, &fault) != 0;
+    if (evaluate(check, *c++) != (fault != TS_NONE ? TS_FAILED
+                                  : holds          ? TS_PASSED
+                                                   : TS_BLOCKED))
+      return check_complain(check, NULL, "interpreted, '%s' has another value",
+                            shape->atom[i].text);
+  }
+  return check->real->has_moved || check->real->is_partial ||
+         (evaluate(check, *c) == TS_PASSED) == ts_is_valid_end(check->inner, state, length) ||
+         check_complain(check, NULL, "interpreted, other states are valid ends");
+}
+
+static bool compare(struct check *check, const uint8_t *state, uint32_t length) {
   struct real_sets *r = check->real;
   const struct ts_stepper *stepper = check->inner->stepper;
   const struct ts_batch *all = &check->original.batch;
   if (!stepper_encode(stepper, state, r->cells))
     return true;
+  spend(r, stepper_cells(stepper) / CELLS_PER_WORK);
   memset(r->is_found, 0, all->n);
   r->n_paths = 0;
   r->has_moved = r->is_partial = false;
@@ -128,7 +179,7 @@ static bool compare(struct check *check, const uint8_t *state) {
     if (!r->is_found[i])
       return check_complain(check, &all->edge[i].event,
                             "no interpreted step has its successor");
-  return true;
+  return r->condition == NULL || compare_conditions(check, state, length);
 }
 
 /* A path ends at its first fault, so states with an error are left out. */
@@ -142,7 +193,19 @@ bool check_real_sets(struct check *check, const uint8_t *state, uint32_t length)
   for (uint32_t i = 0; i < all->n; i++)
     if (all->edge[i].kind != TS_FINE)
       return true;
-  return compare(check, state);
+  if (setjmp(check->real->stopped) != 0)
+    return false;
+  return compare(check, state, length);
+}
+
+static void add_conditions(struct real_sets *r, const struct ts_stepper *stepper) {
+  const uint32_t properties = stepper->shape->n_properties, atoms = stepper->shape->n_atoms;
+  r->condition = ARENA_ARRAY(r->arena, properties + atoms + 1u, const struct ts_condition *);
+  for (uint32_t i = 0; i < properties; i++)
+    r->condition[i] = stepper->condition(stepper, TS_OF_PROPERTY, i, r->arena);
+  for (uint32_t i = 0; i < atoms; i++)
+    r->condition[properties + i] = stepper->condition(stepper, TS_OF_ATOM, i, r->arena);
+  r->condition[properties + atoms] = stepper->condition(stepper, TS_OF_VALID_END, 0, r->arena);
 }
 
 static void fill(struct real_sets *r, const struct ts_stepper *stepper) {
@@ -156,6 +219,9 @@ static void fill(struct real_sets *r, const struct ts_stepper *stepper) {
                                   .cells = r->cells,
                                   .is_variable = is_variable};
   recorder_open(&r->recorder, stepper, r->arena);
+  r->row = arena_alloc(r->arena, ts_stride(stepper->shape) + 8u);
+  if (stepper->holds == NULL) /* the conditions of a net have sums, and a test of their own */
+    add_conditions(r, stepper);
 }
 
 bool check_real_sets_open(struct check *check) {
@@ -170,6 +236,7 @@ bool check_real_sets_open(struct check *check) {
   arena_guard(check->real->arena, &out_of_memory);
   if (setjmp(out_of_memory) != 0)
     return false;
+  check->real->poll = &check->poll;
   fill(check->real, stepper);
   return true;
 }
