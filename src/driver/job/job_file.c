@@ -56,6 +56,7 @@ static const struct record_field job_fields[] = {
     FIELD("distrusted", distrusted), FIELD("audits", audit.audits),
     FIELD("partial", audit.partial), FIELD("sampled", audit.sampled),
     FIELD("walked", audit.walked),   FIELD("cost", cost),
+    FIELD("missed", audit.missed),
 };
 #undef FIELD
 
@@ -175,7 +176,9 @@ static bool take_result(struct job *job, struct sink *sink) {
     return false;
   bool is_dropped = has_other_group &&
                     (a->result.error.kind != SEARCH_NO_ERROR || !job->checkpoint->has_audit);
-  if (a->result.error.kind == SEARCH_NO_ERROR &&
+  const struct ir_model *model = a->variant->loaded->model;
+  const bool has_other_events = model != NULL && model->may_stall;
+  if ((a->result.error.kind == SEARCH_NO_ERROR || has_other_events) &&
       checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
                            a->result.stats.por.is_used))
     is_dropped = true;
