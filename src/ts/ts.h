@@ -139,7 +139,7 @@ struct ts_fault {
   bool is_limit;      /* a limit of Cairn, not a mistake in the model */
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
-  bool has_successor; /* a model error whose event has a successor, like a failed assertion */
+  bool has_successor; /* its event may have one without being a failed assertion */
   bool is_late;       /* numbered after the other faults, whose numbers older trails rely on */
 };
 

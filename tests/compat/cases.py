@@ -163,10 +163,12 @@ TRAILS["merged-initialiser"] = "merged-initialiser.pml --reduce merge"
 TRAILS["merged-priority"] = "setup-priority.pml -D BAD --reduce merge"
 CHECKPOINTS["priority-auto"] = "setup-priority.pml --reduce auto"
 CHECKPOINTS["priority-planned"] = f"setup-priority.pml {PLANNED}"
-# The writers of format 24 reduced these unsoundly.
+# The writers of format 24 misread these, or reduced them unsoundly.
 CHECKPOINTS["overlooked-receiver"] = "started-receiver.pml --reduce auto --no-audit"
 CHECKPOINTS["overlooked-stall"] = "held-up.pml --reduce merge"
 CHECKPOINTS["stall-violated"] = "held-up.pml --reduce merge --ltl '[] !raised' --ltl '<> [] (begun < 2)'"
+CHECKPOINTS.update({f"overlooked-meaning-{n}": f"revised.pml -D CASE={n}" for n in range(1, 8)})
+TRAILS.update({f"revised-{n}": f"revised.pml -D CASE={n} -D ALARM" for n in range(1, 8)})
 TRAILS["merged-stall"] = "held-up.pml --reduce merge --invariant !raised"
 TRAILS["merged-xr"] = "merged-xr.pml --reduce merge"
 CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"

@@ -43,6 +43,7 @@ RESTARTED_LATER = {
     "priorities in an option": ["lost-priority"]}
 # And for those up to 25, with "overlooked".
 RESTARTED_LAST = {
+    "its rules of Promela": ["overlooked-meaning-*"],
     "partial order reduction with 'run' and a rendezvous in one step": ["overlooked-receiver"],
     "statement merging with priorities": ["overlooked-stall", "stall-violated"]}
 NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}

@@ -4,7 +4,8 @@
     meaning.py [--cairn PROGRAM] [--every N] [--show] [TEXT…]
 
 Each must find an error, or else the same values, states and events. The reductions must keep the error and the values.
-A TEXT selects the models that have it in their name. Where Spin refuses a model, the others are still compared.
+TEXTs select the models that have them all in their name.
+Where Spin refuses a model, the others are still compared.
 """
 import argparse
 import collections
@@ -96,19 +97,19 @@ def main():
     parser.add_argument("--cairn", default="build/cairn", type=Path)
     parser.add_argument("--every", default=1, type=int, help="take only each Nth model")
     parser.add_argument("--show", action="store_true", help="print the models")
-    parser.add_argument("texts", nargs="*", default=[""])
+    parser.add_argument("texts", nargs="*")
     args = parser.parse_args()
     assert all(Path(__file__).with_name("differences").joinpath(row + ".pml").exists() for row in DIFFERENCES)
     tally = collections.Counter()
-    for name, text in meaning_models.models()[::args.every]:
-        if any(wanted in name for wanted in args.texts):
+    for name, text in meaning_models.models()[::1 if args.texts else args.every]:
+        if all(wanted in name for wanted in args.texts):
             result = compare(args.cairn.resolve(), name, text)
             tally["failed" if result.startswith("FAIL") else result] += 1
             if args.show or result.startswith("FAIL"):
                 print(text + "// " + result if args.show else result, flush=True)
     print("; ".join(f"{result}: {n}" for result, n in tally.most_common()))
     print(f"{tally.total() - tally['failed']} passed, {tally['failed']} failed")
-    return 1 if tally["failed"] or 2 * tally["as in Spin"] <= tally.total() else 0
+    return 1 if tally["failed"] or tally["as in Spin"] <= (0 if args.texts else 0.75 * tally.total()) else 0
 
 
 if __name__ == "__main__":

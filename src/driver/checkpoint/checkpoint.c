@@ -36,7 +36,8 @@ enum format {
   BASIC_SET = 19,      /* the last with only the basic reductions; 18 is its single-file form */
   ASYMMETRIC_SET = 21, /* the last without symmetry reduction; 20 is its single-file form */
   UNAUDITED_SET = 23,  /* the last without the audit; 22 is its single-file form */
-  FORMAT = 26,    /* laid out like 24, but free of the faults that unsound.c lists for that */
+  UNREVISED_SET = 25,  /* the last without IR_REVISION_2; 24 is its single-file form */
+  FORMAT = 26,
   SET_FORMAT = 27 /* FORMAT, written by several ranks */
 };
 
@@ -384,6 +385,21 @@ static void report_distrust(const struct checkpoint *c) {
             "note: the version that wrote %s could miss errors under %s; the affected searches "
             "start again\n",
             c->resume, c->distrusted);
+}
+
+/* The oldest format has only the hash of the product with a claim, which is not built yet. */
+bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
+  if (c->format > UNREVISED_SET || !loaded_is_revised(l))
+    return false;
+  if (c->has_job) {
+    sink_section(c->sink, "job");
+    sink_expect(c->sink, l->model->hash, "was written for another model");
+  }
+  sink_drop(c->sink);
+  c->is_resumed = true;
+  c->distrusted = sink_is_ok(c->sink) ? "its rules of Promela" : NULL;
+  report_distrust(c);
+  return true;
 }
 
 /* True if this version would choose other representatives than the saved search has stored. It

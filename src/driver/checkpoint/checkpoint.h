@@ -80,6 +80,9 @@ static inline bool checkpoint_is_pending(const struct checkpoint *c) {
  * restart. checkpoint_begin() prints a note about it. */
 bool checkpoint_distrusts(struct checkpoint *, const struct loaded *, const struct ts_shape *,
                           bool uses_por);
+/* True, after a note, if that version read the model differently, so that nothing in the file
+ * applies. The file is then closed, and the sink fails if it was written for another model. */
+bool checkpoint_drop_outdated(struct checkpoint *, const struct loaded *);
 /* Completes the options of a search that may be saved. If it is the search in the resumed file
  * and can be trusted, restores `extra` and sets checkpoint.resume in the options. Returns why
  * it cannot be resumed, or NULL. */

@@ -72,7 +72,13 @@ static void search_all_main(struct job *job) {
 static void resume(struct job *job) {
   uint32_t task;
   enum plan_stage stage;
-  if (job_file_take(job, &task, &stage)) {
+  if (checkpoint_drop_outdated(job->checkpoint, job->plan->loaded)) {
+    const struct sink *sink = job->checkpoint->sink;
+    const char *why =
+        sink_is_ok(sink) ? resume_compare(job->checkpoint, job->plan) : sink_why(sink);
+    if (why != NULL)
+      job_refuse(job, why);
+  } else if (job_file_take(job, &task, &stage)) {
     const uint32_t partitions = job->checkpoint->partitions;
     const bool fits = partitions == 0 || threads_are_allowed(job->plan, &job->plan->task[task]);
     const char *why =

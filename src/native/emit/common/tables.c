@@ -25,7 +25,8 @@ uint32_t emit_fault(struct emit *e, const void *key, enum emit_use use, struct s
   if (number == e->faults.n)
     *ARENA_PUSH(e->arena, &e->faults) =
         (struct ts_fault){.message = arena_text(e->arena, message, strlen(message)),
-                          .position = ir_position(span)};
+                          .position = ir_position(span),
+                          .has_successor = !(e->model->unrevised & IR_REVISION_2)};
   return number;
 }
 
