@@ -386,7 +386,7 @@ static bool open_checks(struct audit *a) {
   if (t->group != NULL)
     fine &= (a->renamings = symmetry_check_open(a->reduced, t->group, subject.claim, budget)) !=
             NULL;
-  if (a->full != NULL && t->stepper_credit > 0) {
+  if (t->unreduced != NULL && t->stepper_credit > 0) {
     a->meaning = (struct check){.inner = t->unreduced,
                                 .inner_code = ts_code(t->unreduced),
                                 .shape = t->unreduced->shape,
