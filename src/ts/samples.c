@@ -9,7 +9,7 @@
 
 enum {
   SET_COUNTERS = 1 << 12, /* sets of several actions share these, by their hashes */
-  ALL_EXPANSIONS = 8192,  /* the audit tests as many in about a tenth of a second */
+  ALL_EXPANSIONS = 4096,  /* the audit tests as many within a tenth of a second */
   MAX_BYTES = 4 << 20,    /* more samples could not be tested within the audit's time */
   BUDGET_PART = 128
 };
@@ -136,7 +136,8 @@ void samples_offer(struct samples *s, const uint8_t *state, uint32_t length,
 
 void samples_merge(struct samples *s, const struct samples *from) {
   const bool fits = from != NULL && reserve(s, from->used);
-  s->has_gaps |= !fits || from->has_gaps;
+  s->expansions += fits ? from->expansions : 0;
+  s->has_gaps |= !fits || from->has_gaps || s->expansions > ALL_EXPANSIONS;
   if (!fits || from->used == 0)
     return;
   memcpy(s->data + s->used, from->data, from->used);

@@ -18,7 +18,7 @@
 enum {
   /* In nanoseconds of search_cost(). All tasks share the base, which a user does not notice. */
   BASE_COST = 15000000,
-  PLAN_COST = 100000000,  /* the most that the plan adds, after searching for as long */
+  PLAN_COST = 25000000,   /* the most that the plan adds, after searching for as long */
   STEPPER_COST = 4000000, /* the base for the interpreter */
   UNSAMPLED_PART = 8,     /* of that, if there are only walks */
   SEARCH_PART = 50,       /* of a search's cost on each thread */
