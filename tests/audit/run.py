@@ -217,7 +217,7 @@ def check_an_audit_that_could_not_run_has_not_passed(t):
 
 
 def check_some_thousand_states_are_audited_whole(t):
-    t.file("m.pml", RARE.replace("g != 1", "g != 3").replace("9000", "3000"))
+    t.file("m.pml", RARE.replace("g != 1", "g != 3").replace("9000", "1900"))
     audit = check(t, "", "m.pml", *AUTO, status=0)[0]["audit"]
     assert audit["passed"] and audit["whole"] and audit["sampled"] > 3000, audit
 
