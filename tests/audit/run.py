@@ -183,9 +183,9 @@ def check_a_stall_is_caught(t):
 
 @large
 def check_the_plain_command_finds_a_distant_conflict(t):
-    """The limit ends the search that is repeated."""
+    """The limit, on the work clock, ends the search that is repeated."""
     t.file("m.pml", fault_input(t, "receiver-started-with-its-message.pml"))
-    answer, said = check(t, "started", "m.pml", "--engine", "explicit", "--max-states", "150000", status=None)
+    answer, said = check(t, "started", "m.pml", "--time", "1", status=None)
     assert answer["verdict"] != "verified" and is_caught(answer, said, "por"), said
 
 
@@ -217,7 +217,7 @@ def check_an_audit_that_could_not_run_has_not_passed(t):
 
 
 def check_some_thousand_states_are_audited_whole(t):
-    t.file("m.pml", RARE.replace("g != 1", "g != 3").replace("9000", "3000"))
+    t.file("m.pml", RARE.replace("g != 1", "g != 3").replace("9000", "1900"))
     audit = check(t, "", "m.pml", *AUTO, status=0)[0]["audit"]
     assert audit["passed"] and audit["whole"] and audit["sampled"] > 3000, audit
 
