@@ -121,6 +121,12 @@ static void on_crash(int number, siginfo_t *info, void *context) {
   }
 }
 
+int32_t guard_tick(void *unused) {
+  (void)unused;
+  clock_spend(CLOCK_TICK_NANOSECONDS);
+  return guard_must_stop();
+}
+
 bool guard_must_stop(void) {
   return mine.stop.must_stop == NULL ? clock_stop_requested()
                                      : mine.stop.must_stop(mine.stop.context);

@@ -40,6 +40,8 @@ void guard_close(void);
 struct guard_stop guard_stop_by(struct guard_stop);
 /* Evaluates the stop condition of this thread. */
 bool guard_must_stop(void);
+/* The same as the `tick` of a batch (ts/abi.h). */
+int32_t guard_tick(void *unused);
 
 /* Runs call(argument) and returns how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument);

@@ -77,6 +77,8 @@ static struct child_head head_of(const struct outcome *outcome) {
                             .resident = outcome->peak_resident,
                             .seconds = outcome->totals.search_seconds};
   head.stored = head.largest = head.searched ? outcome->result->stats.stored : 0;
+  head.states = head.stored == UINT64_MAX ? outcome_states(&outcome->result->stats)
+                                          : number_grouped(head.stored);
   for (uint32_t i = 0; i < outcome->n_claims; i++)
     if (outcome->claim[i].stored > head.largest)
       head.largest = outcome->claim[i].stored;

@@ -29,6 +29,7 @@ struct child_head {
   bool searched; /* the next members are valid */
   bool is_vacuous, is_reduced;
   uint64_t stored, largest; /* states of the search that decides, and of the largest one */
+  struct number states;     /* `stored` as text, also beyond 64 bits */
   uint64_t resident;
   double seconds;
   uint64_t length[CHILD_TEXTS];

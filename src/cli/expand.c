@@ -1,6 +1,8 @@
 /* expand.c - computes all successors of one state at once. See expand.h. */
 #include "cli/expand.h"
 
+#include "base/guard.h"
+
 #define EXPAND_INITIAL_ROWS 64u
 
 bool expand_open(struct expand *e, const struct ts *ts, struct budget *budget) {
@@ -39,8 +41,10 @@ bool expand_state(struct expand *e, const uint8_t *state, uint32_t length) {
   const struct ts_code *code = ts_code(e->ts);
   struct ts_event cursor = {0, 0};
   e->batch.n = 0;
-  while (code->successors(e->ts, state, length, &cursor, NULL, &e->batch) != 0)
-    if (!grow(e))
+  e->batch.tick = guard_tick;
+  for (int32_t left;
+       (left = code->successors(e->ts, state, length, &cursor, NULL, &e->batch)) != 0;)
+    if (left == 2 || guard_must_stop() || !grow(e))
       return false;
   return true;
 }

@@ -135,9 +135,10 @@ static bool put_initial(struct explore *e, uint32_t which, uint64_t *id) {
 /* Loads state `id` into e->row, and its successors into e->expand. */
 static bool expand_id(struct explore *e, uint64_t id, uint32_t *length) {
   *length = e->kind->get(e->work, id, e->row);
+  const bool is_expanded = expand_state(&e->expand, e->row, *length);
   if (clock_stop_requested())
     return loaded_fail(&e->loaded, 3, "interrupted");
-  return expand_state(&e->expand, e->row, *length) || out_of_memory(e);
+  return is_expanded || out_of_memory(e);
 }
 
 static bool shows_all(const struct explore *e) {

@@ -13,6 +13,7 @@
 #include "lang/lang.h"
 
 #include <ctype.h>
+#include <regex.h>
 #include <string.h>
 #include <strings.h>
 
@@ -60,18 +61,35 @@ static char *take_options(struct arena *arena, const char **at, const char *end,
                           const char *closer) {
   const char *begin = *at + strspn(*at, " \t");
   const char *closed = memmem(begin, (size_t)(end - begin), closer, strlen(closer));
-  for (*at = end = closed != NULL ? closed : end; end > begin && strchr(" \t\r", end[-1]);)
+  for (*at = end = closed != NULL ? closed : end; end > begin && strchr(" \t", end[-1]);)
     end--;
   return arena_text(arena, begin, (size_t)(end - begin));
 }
 
 /* True if the line after this line end goes on with an option. */
 static bool is_continued(const char *end) {
-  if (*end != '\n')
+  if (*end == '\0')
     return false;
+  end += strncmp(end, "\r\n", 2) == 0;
   end += 1 + strspn(end + 1, " \t*/");
   end += strncmp(end, "--", 2) == 0;
   return end[0] == '-' && isalpha((unsigned char)end[1]);
+}
+
+/* True if a line has a variant of the marker before a colon, or begins a comment with one that
+ * no prose follows. */
+static bool is_nearly_check(const char *line) {
+#define NEAR "c(airn|arin|iarn|air|arn)[-_:.[:blank:]]*(tests?|tset|tets|tes|tst)[[:blank:]]*"
+  static const char pattern[] = NEAR ":|cairn([-_ ]check)?:[[:blank:]]*--?[a-z]|"
+                                     "(^|[*#?!]|//|--)[[:blank:]]*" NEAR "([-=;*?]|expect|$)";
+#undef NEAR
+  regex_t near;
+  if ((strcasestr(line, "cair") == NULL && strcasestr(line, "test") == NULL) ||
+      regcomp(&near, pattern, REG_EXTENDED | REG_ICASE | REG_NOSUB) != 0)
+    return false;
+  const bool matches = regexec(&near, line, 0, NULL, 0) == 0;
+  regfree(&near);
+  return matches;
 }
 
 /* Splits at blanks outside single and double quotes. False if a quote is not closed. */
@@ -250,7 +268,12 @@ const char *listed_read(struct arena *arena, const struct options *command, cons
   const struct source *source = source_read(scratch, path, &why);
   for (uint32_t i = 0; source != NULL && i < source->n_lines; i++) {
     const char *line = source->text + source->line[i];
-    const char *end = line + strcspn(line, "\n"), *closer = NULL;
+    const char *end = line + strcspn(line, "\r\n"), *closer = NULL;
+    if (find_options(line, line, end, &closer) == NULL &&
+        is_nearly_check(arena_text(scratch, line, (size_t)(end - line))))
+      fprintf(stderr,
+              "%s: warning: this line is not run: a check begins its comment with '%s:'\n",
+              printable(arena_printf(scratch, "%s:%u", path, i + 1)), marker);
     for (const char *at = line; (at = find_options(line, at, end, &closer)) != NULL;) {
       const struct child check = {.label = printable(arena_printf(arena, "%s:%u", path, i + 1)),
                                   .words = take_options(arena, &at, end, closer)};

@@ -8,6 +8,7 @@
 
 #include "cli/listed.h"
 #include "cli/several_table.h"
+#include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "options/errors.h"
 
@@ -48,7 +49,7 @@ bool several_is_requested(const struct options *o) {
   bool has_several_sizes = false;
   uint32_t cursor = 0;
   for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;)
-    has_several_sizes |= strpbrk(text, ".,") != NULL;
+    has_several_sizes |= loaded_single_size(text) == 0;
   return has_several_models(o) || has_several_sizes ||
          (o->value[OPTION_VARY].given && single_option(o) == OPTIONS &&
           !o->value[OPTION_MPI].given && strcmp(o->operand[0], "-") != 0);

@@ -39,7 +39,9 @@ static void print_row(const struct several *s, uint32_t i, int width) {
     printf("%s%-12s%s", style_on(color, style[head->verdict]),
            outcome_verdict_name(head->verdict), style_off(color));
   if (head->searched)
-    printf("  %13s  %9s", number_grouped(varies ? head->largest : head->stored).at,
+    printf("  %13s  %9s",
+           (varies && head->largest > head->stored ? number_count(head->largest) : head->states)
+               .at,
            number_seconds(head->seconds).at);
   else
     printf("  %13s  %9s", "-", "-");

@@ -183,6 +183,7 @@ bool shown_print(const struct shown *run) {
                                 .shape = run->ts->shape,
                                 .result = &s->result,
                                 .search = &s->search,
+                                .evidence = GATE_REPLAYED,
                                 .trail_file = run->trail,
                                 .replayed = run->ts,
                                 .budget = l->budget};

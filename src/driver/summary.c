@@ -56,6 +56,12 @@ static void answer_all(struct summary *s, struct job *job) {
                                                  : limit_of(job, task);
     if (!task->is_done)
       attempt_judge(a);
+    if (job->n_disputes > 0 && a->result.error.kind == SEARCH_NO_ERROR &&
+        a->outcome.reason == NULL) {
+      a->outcome.reason =
+          "no error was confirmed, but the interpreter and the compiled model disagree";
+      outcome_judge(&a->outcome);
+    }
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
     if (attempt_has_witness(a) && a->outcome.trail_file != NULL)
       answer->witness_command = a->rerun.trail_command;

@@ -47,12 +47,20 @@ static bool read_atom(void *context, struct diag *diag, struct span span, uint32
   return true;
 }
 
+static bool selects(void *context, const char *name, size_t length) {
+  const struct ir_model *m = ((const struct atom_reader *)context)->atoms->arrows;
+  for (uint32_t i = 0; m != NULL && i < m->n_processes; i++)
+    if (strlen(m->process[i]->name) == length && memcmp(m->process[i]->name, name, length) == 0)
+      return true;
+  return false;
+}
+
 /* Parses a formula and makes the claim that accepts the runs that violate it. `is_requested`
  * says that it comes from the user, not from the model. */
 static bool formula_claim(struct arena *arena, struct diag *diag, const struct source *source,
                           const struct language_atoms *atoms, struct claim *claim) {
   struct atom_reader reading = {.arena = arena, .atoms = atoms};
-  const struct ltl_reader reader = {.atom = read_atom, .context = &reading};
+  const struct ltl_reader reader = {.atom = read_atom, .context = &reading, .selects = selects};
   const struct span all = {source, 0, source->length};
   const struct ltl_formula *f =
       ltl_parse(arena, diag, atoms->expanded != NULL ? atoms->expanded : source, &reader);
@@ -162,7 +170,7 @@ static void list_conditions(struct arena *arena, const struct language_options *
   for (uint32_t i = 0; i < options->n_conditions; i++) {
     const char *text = options->condition[i];
     struct atom_reader reading = {.arena = arena, .atoms = atoms};
-    const struct ltl_reader reader = {read_atom, &reading, atoms->is_flat};
+    const struct ltl_reader reader = {read_atom, &reading, atoms->is_flat, selects};
     if (!conditions_exist_in(arena, text))
       continue;
     const struct ltl_formula *f =
@@ -242,6 +250,7 @@ static bool add_claim(const struct language *language, struct ir_model *model,
   const struct language_atoms atoms = {
       .context = &asking,
       .add = add_condition,
+      .arrows = language->traits & LANGUAGE_ARROWS ? model : NULL,
       .expanded = is_formula ? formula_expand(language, model, source) : NULL};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
   if (!read_claims(model->arena, diag, source, &atoms, &claims, is_formula))
@@ -265,10 +274,11 @@ bool language_add_automaton(const struct language *language, struct ir_model *mo
 bool language_add_goals(const struct language *language, struct ir_model *model,
                         struct diag *diag, const struct language_options *options) {
   struct ir_context asking = {language, model};
-  const struct language_atoms atoms = {.context = &asking,
-                                       .add = add_condition,
-                                       .is_flat =
-                                           (language->traits & LANGUAGE_FLAT_LOGIC) != 0};
+  const struct language_atoms atoms = {
+      .context = &asking,
+      .add = add_condition,
+      .arrows = language->traits & LANGUAGE_ARROWS ? model : NULL,
+      .is_flat = (language->traits & LANGUAGE_FLAT_LOGIC) != 0};
   struct ir_claims *own = &model->claims;
   struct language_claims claims = {own->at, own->n, own->capacity, model->atoms.n, model->hash};
   if (!read_goals(model->arena, diag, options, &atoms, &claims))

@@ -89,7 +89,8 @@ enum language_traits {
   LANGUAGE_RUNS = 2,    /* yields a runnable ts: open */
   /* checking runs the author's code, so the user must name the file explicitly */
   LANGUAGE_IS_PROGRAM = 4,
-  LANGUAGE_FLAT_LOGIC = 8 /* `and` and `or` have equal precedence */
+  LANGUAGE_FLAT_LOGIC = 8, /* `and` and `or` have equal precedence */
+  LANGUAGE_ARROWS = 16     /* P->x is a variable of the process P */
 };
 
 struct language {
@@ -170,6 +171,7 @@ struct language_atoms {
   bool (*add)(void *context, struct diag *, const struct source *text, struct span);
   const struct source *expanded; /* to be parsed in place of the formula's text, or NULL */
   bool is_flat;                  /* the language has LANGUAGE_FLAT_LOGIC */
+  const struct ir_model *arrows; /* the model, if it has LANGUAGE_ARROWS; or NULL */
 };
 
 /* A list of claims. Their atoms are numbered consecutively, and `hash` accumulates their

@@ -8,7 +8,7 @@
 
 #include "report/format/number.h"
 #include "report/result/audit.h"
-#include "search/search.h"
+#include "search/gate.h"
 #include "ts/paths.h"
 #include "ts/profile.h"
 
@@ -148,6 +148,7 @@ struct outcome {
   const struct ts_shape *system; /* the model's own shape, if `shape` is a product's; or NULL */
   struct search_result *result;  /* NULL: no search took place */
   const struct search_options *search; /* that search's options, or NULL */
+  unsigned evidence; /* GATE_AUDITED and GATE_REPLAYED; the result shows the rest */
   enum outcome_verdict verdict;
   const char *reason; /* why there was no search, or why its result is in doubt; or NULL */
   /* --property was given without acceptance, so unchecked properties do not affect the
@@ -197,8 +198,9 @@ struct outcome {
   uint32_t runs_at_once; /* more than 1 in a swarm */
 };
 
-/* Sets the verdict from the result, the unchecked properties and `reason`. Except for queries,
- * it is never better than the search's own verdict. */
+/* What the gate makes of the result, `evidence` and `reason`. */
+enum search_verdict outcome_gate(const struct outcome *);
+/* Sets the verdict from that and the unchecked properties, or from the answers to queries. */
 void outcome_judge(struct outcome *);
 
 /* "verified" and so on. */

@@ -5,9 +5,6 @@
  */
 #include "ts/movers.h"
 
-#include "base/clock.h"
-#include "base/guard.h"
-
 enum { TRACE_WORDS = 65536, MAX_STEPS = 256, ROWS = 8, BATCHES_PER_POLL = 64 };
 
 struct movers {
@@ -16,6 +13,7 @@ struct movers {
   struct ts_trace trace;          /* `at` is NULL if events need no tracing */
   uint8_t *rows;                  /* ROWS for successors, and one for a traced event */
   int32_t (*tick)(void *context); /* as in ts_batch */
+  void *context;
 };
 
 bool movers_is_process(const struct ts_shape *shape, uint32_t component) {
@@ -90,11 +88,12 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
                            .rows = m->rows,
                            .stride = ts_stride(m->ts->shape),
                            .capacity = ROWS,
-                           .tick = m->tick};
+                           .tick = m->tick,
+                           .context = m->context};
   struct ts_event cursor = {0, 0};
   int32_t more = 1;
   for (uint32_t n = 1; more == 1; n++) {
-    if (n % BATCHES_PER_POLL == 0 && m->tick != NULL && m->tick(NULL))
+    if (n % BATCHES_PER_POLL == 0 && m->tick != NULL && m->tick(m->context))
       return false;
     batch.n = 0;
     more = ts_code(m->ts)->successors(m->ts, state, length, &cursor, NULL, &batch);
@@ -109,14 +108,9 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
   return more == 0;
 }
 
-static int32_t must_stop(void *context) {
-  (void)context;
-  clock_spend(CLOCK_TICK_NANOSECONDS);
-  return guard_must_stop();
-}
-
-void movers_allow_stop(struct movers *m) {
-  m->tick = must_stop;
+void movers_allow_stop(struct movers *m, int32_t (*tick)(void *), void *context) {
+  m->tick = tick;
+  m->context = context;
 }
 
 /* In a model made of statements, only a rendezvous passes control on within an event. */

@@ -17,8 +17,8 @@ struct movers;
 struct movers *movers_open(const struct ts *, struct budget *);
 void movers_close(struct movers *);
 
-/* Lets guard_must_stop() end movers_of_state() in a state that takes long. */
-void movers_allow_stop(struct movers *);
+/* Lets a tick, as in a batch, end movers_of_state() in a state that takes long. */
+void movers_allow_stop(struct movers *, int32_t (*tick)(void *), void *context);
 
 /* True if the component moves in some action and is not a claim. */
 bool movers_is_process(const struct ts_shape *, uint32_t component);

@@ -6,6 +6,7 @@
  */
 #include "ts/quotient.h"
 
+#include "base/guard.h"
 #include "ts/control.h"
 #include "ts/forward.h"
 #include "ts/list.h"
@@ -134,6 +135,7 @@ static bool has_symmetric_start(const struct ts *model, const struct ts_group *g
   struct list list;
   bool is_single = list_open(&list, model->shape, 2, budget);
   list.batch.reached = reached;
+  list.batch.tick = guard_tick;
   for (uint32_t i = 0; is_single && !symmetry_applies(group, state); i++) {
     struct ts_event cursor = {0, 0};
     list.batch.n = 0;

@@ -56,10 +56,12 @@ def check_each_wrong_stepper_proves_without_the_audit_and_is_caught_by_it(t):
         t.run("trail", "m.pml", answer["trail"])
 
 
-def check_a_spurious_error_is_not_reported(t):
+def check_a_spurious_error_leaves_nothing_verified(t):
     t.environment["CAIRN_FAULT"] = "alarms"
-    answer, said = check(t, t.file("m.pml", CLOCK), *SETS, status=0)
+    answer, said = check(t, t.file("m.pml", CLOCK), *SETS, status=3)
     assert is_caught(answer, said) and answer["states"]["stored"] == 9, said
+    answer, _ = check(t, t.file("m.pml", "bit g;\n" + CLOCK + "ltl low { [] !g }"), *SETS, status=3)
+    assert verdicts(answer) == ["inconclusive"] * 2 and "disagree" in answer["reason"], answer
 
 
 def verdicts(answer):

@@ -168,7 +168,7 @@ static void test_verdicts(void **state) {
   const struct ts_unchecked unchecked[] = {{TS_UNCHECKED_CLAIM, "ltl p"}};
   struct ts_shape shape = {.name = "m"};
   struct search_result result = {.verdict = SEARCH_VERIFIED, .guarantee = SEARCH_EXACT};
-  struct outcome run = {.shape = &shape, .result = &result};
+  struct outcome run = {.shape = &shape, .result = &result, .evidence = GATE_AUDITED};
   expect_verdict(&run, 0, "verified: no error in 0 states (exact)");
   shape.unchecked = unchecked;
   shape.n_unchecked = 1;
@@ -200,11 +200,59 @@ static void test_verdicts(void **state) {
   expect_verdict(&none, 2, "rejected: wrong");
 }
 
+static void test_gate(void **state) {
+  (void)state;
+  for (unsigned e = 0; e < 2 * GATE_DOUBTED; e++) {
+    const unsigned proof = GATE_COMPLETE | GATE_EXACT | GATE_AUDITED;
+    assert_int_equal(gate_verdict(e) == SEARCH_VERIFIED,
+                     e == proof || e == (proof | GATE_REPLAYED));
+    assert_int_equal(gate_verdict(e) == SEARCH_VIOLATED,
+                     (e & ~proof) == (GATE_ERROR | GATE_REPLAYED));
+  }
+}
+
+/* Every combination of the ways in which a result can differ from a proof. */
+static void test_evidence_of_results(void **state) {
+  enum {
+    UNFINISHED = 1,
+    CUT = 2,
+    LOSSY = 4,
+    UNAUDITED = 8,
+    ERROR = 16,
+    COUNTED = 32,
+    STUCK = 64,
+    REASON = 128,
+    BROKEN = 256,
+    REPLAYED = 512
+  };
+  (void)state;
+  for (unsigned e = 0; e < 2 * REPLAYED; e++) {
+    struct search_result result = {.verdict =
+                                       e & UNFINISHED ? SEARCH_INCONCLUSIVE : SEARCH_VERIFIED,
+                                   .limit = e & CUT ? SEARCH_TIME : SEARCH_NO_LIMIT,
+                                   .guarantee = e & LOSSY ? SEARCH_PROBABLE : SEARCH_EXACT,
+                                   .error.kind = e & ERROR ? SEARCH_ASSERTION : SEARCH_NO_ERROR,
+                                   .stats = {.errors = e & COUNTED, .deadlocks = e & STUCK},
+                                   .internal_error = e & BROKEN ? "broken" : NULL};
+    struct outcome run = {.result = &result,
+                          .search = &(struct search_options){.deadlock_is_error = true},
+                          .reason = e & REASON ? "doubt" : NULL,
+                          .evidence = (e & UNAUDITED ? 0u : GATE_AUDITED) |
+                                      (e & REPLAYED ? GATE_REPLAYED : 0u)};
+    outcome_judge(&run);
+    assert_int_equal(run.verdict == OUTCOME_VERIFIED, e == 0 || e == REPLAYED);
+    assert_int_equal(run.verdict == OUTCOME_VIOLATED, (e & (ERROR | COUNTED | STUCK)) &&
+                                                          (e & REPLAYED) &&
+                                                          !(e & (REASON | BROKEN)));
+  }
+}
+
 int main(void) {
   const struct CMUnitTest tests[] = {
       cmocka_unit_test(test_numbers),     cmocka_unit_test(test_json_strings),
       cmocka_unit_test(test_json_groups), cmocka_unit_test(test_outfile),
       cmocka_unit_test(test_trailfile),   cmocka_unit_test(test_verdicts),
+      cmocka_unit_test(test_gate),        cmocka_unit_test(test_evidence_of_results),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -94,7 +94,8 @@ json_t *recording_step_text(struct recording *r, uint32_t position) {
 json_t *recording_ending(const struct recording *r) {
   const struct search_options search = {.fairness = r->run->fairness};
   struct search_result result = {.verdict = SEARCH_VIOLATED, .error = *r->run->error};
-  struct outcome outcome = {.shape = r->shape, .result = &result, .search = &search};
+  struct outcome outcome = {
+      .shape = r->shape, .result = &result, .search = &search, .evidence = GATE_REPLAYED};
   if (result.error.kind == SEARCH_NO_ERROR || r->run->ending != NULL)
     return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
   outcome_judge(&outcome);

@@ -48,7 +48,8 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->outcome.is_partial = !plan_covers(claim, &a->search);
   a->outcome.shape = a->system.base->shape;
   a->outcome.system = l->ts->shape;
-  a->result = (struct search_result){.budget = l->budget};
+  a->result = (struct search_result){
+      .verdict = SEARCH_INCONCLUSIVE, .guarantee = SEARCH_PARTIAL, .budget = l->budget};
   set_options(a);
   a->numbered.plan = a->plan;
   a->numbered.loaded = l;
@@ -203,9 +204,39 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
 
 /* ---- after the search ---- */
 
+/* The user is to see the true events and values. An initial state of TS_NONE means that there
+ * is no trail. */
+static bool unreduce(struct attempt *a) {
+  struct outcome *outcome = &a->outcome;
+  struct replay *r = &a->replay;
+  if (a->is_unreduced || a->result.error.trail.initial == TS_NONE || !replay_is_needed(r))
+    return true;
+  const enum replay_status status = replay_translate(r, a->system.base, &a->result.error.trail);
+  if (status == REPLAY_FINE) {
+    system_close(&a->system);
+    a->system = r->system;
+    r->system = (struct system){0};
+    replay_swap(r, &a->result);
+    a->is_unreduced = true;
+    outcome->shape = a->system.base->shape;
+    outcome->system = r->variant->loaded->ts->shape;
+    outcome->paths = r->paths;
+    outcome->n_removals = r->lift.n_inserted;
+    return true;
+  }
+  a->result.error.trail.initial = TS_NONE;
+  if (status == REPLAY_NO_MEMORY)
+    return false;
+  outcome->reason = r->is_stopped
+                        ? "an error was found, but the run was stopped before it was replayed"
+                        : "the counterexample does not replay in the model without reductions";
+  a->is_spurious = !r->is_stopped;
+  return true;
+}
+
 /* outcome->reason says why the result does not prove what it seems to, and is NULL if it does.
  */
-void attempt_judge(struct attempt *a) {
+bool attempt_judge(struct attempt *a) {
   struct outcome *outcome = &a->outcome;
   struct plan *plan = a->plan;
   const struct loaded *l = a->variant->loaded;
@@ -230,6 +261,9 @@ void attempt_judge(struct attempt *a) {
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL)
     outcome->reason = plan_omission(plan);
   observers_report(&a->observers, a->task, l, outcome);
+  const bool has_error = a->result.verdict == SEARCH_VIOLATED && outcome->reason == NULL;
+  const bool has_memory = !has_error || unreduce(a);
+  outcome->evidence |= has_error && outcome->reason == NULL ? GATE_REPLAYED : 0u;
   if (!plan_answers_queries(plan, a->task)) {
     outcome_judge(outcome);
   } else { /* queries are judged after the last search */
@@ -237,35 +271,7 @@ void attempt_judge(struct attempt *a) {
                    !a->observers.flaws.has_found);
     outcome->verdict = outcome->reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
   }
-}
-
-/* The user is to see the true events and values. An initial state of TS_NONE means that there
- * is no trail. */
-bool attempt_unreduce(struct attempt *a) {
-  struct outcome *outcome = &a->outcome;
-  struct replay *r = &a->replay;
-  if (a->is_unreduced || !replay_is_needed(r))
-    return true;
-  const enum replay_status status = replay_translate(r, a->system.base, &a->result.error.trail);
-  if (status == REPLAY_FINE) {
-    system_close(&a->system);
-    a->system = r->system;
-    r->system = (struct system){0};
-    replay_swap(r, &a->result);
-    a->is_unreduced = true;
-    outcome->shape = a->system.base->shape;
-    outcome->system = r->variant->loaded->ts->shape;
-    outcome->paths = r->paths;
-    outcome->n_removals = r->lift.n_inserted;
-    return true;
-  }
-  a->result.error.trail.initial = TS_NONE;
-  if (status == REPLAY_NO_MEMORY)
-    return false;
-  outcome->reason = "the counterexample does not replay in the model without reductions";
-  outcome->verdict = OUTCOME_INCONCLUSIVE;
-  a->is_spurious = true;
-  return true;
+  return has_memory;
 }
 
 struct loaded *attempt_shown(const struct attempt *a) {
@@ -292,5 +298,7 @@ void attempt_close(struct attempt *a, struct variants *variants) {
   invariant_view_close(a->riders.view);
   system_close(&a->system);
   replay_close(&a->replay);
+  if (a->numbered.seen.budget != NULL)
+    fingerprints_clear(&a->numbered.seen);
   variants_release(variants, a->variant);
 }

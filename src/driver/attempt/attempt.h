@@ -66,12 +66,10 @@ bool attempt_search(struct attempt *, bool is_tentative);
 /* Collective, after a search on ranks: sets `failure` if a rank could not read its checkpoint.
  */
 void attempt_agree(struct attempt *, const struct search_result *);
-/* Derives the outcome from the result. */
-void attempt_judge(struct attempt *);
-/* Switches an attempt with a counterexample to the model without reductions. If the
- * counterexample does not replay there, the outcome becomes inconclusive. False if memory ran
- * out; the attempt then has no counterexample. */
-bool attempt_unreduce(struct attempt *);
+/* Derives the outcome from the result. An attempt with a counterexample is switched to the
+ * model without reductions, and is inconclusive if that does not replay there. False if memory
+ * ran out; the attempt then has no counterexample. */
+bool attempt_judge(struct attempt *);
 /* The model in which the counterexample is shown. */
 struct loaded *attempt_shown(const struct attempt *);
 /* True if the outcome is a violation, other than a goal that is not reachable. */

@@ -27,10 +27,8 @@ static bool merging_may_have_lost(const struct loaded *l, const struct search_op
           (search->fairness != SEARCH_UNFAIR && model->merges_unfairly));
 }
 
-/* True if the error may lie in a merged step that a never claim would not have followed. Such
- * claims block in order to exclude runs. */
-static bool merging_may_have_overrun(const struct loaded *l, const struct claim *claim,
-                                     const struct search_error *error) {
+bool judge_overruns_claim(const struct loaded *l, const struct claim *claim,
+                          const struct search_error *error) {
   return claim != NULL && claim->kind == CLAIM_NEVER && !claim_follows_all(claim) &&
          l->model != NULL && l->model->n_merged > 0 && error->in_last_event &&
          (error->kind == SEARCH_ASSERTION || error->kind == SEARCH_MODEL_ERROR);
@@ -38,7 +36,7 @@ static bool merging_may_have_overrun(const struct loaded *l, const struct claim 
 
 const char *judge_merging(const struct loaded *l, const struct claim *claim,
                           const struct search_options *search, const struct search_result *r) {
-  if (merging_may_have_overrun(l, claim, &r->error))
+  if (judge_overruns_claim(l, claim, &r->error))
     return "the claim may block before the failing step";
   if (!merging_may_have_lost(l, search, r))
     return NULL;

@@ -12,6 +12,10 @@ const char *judge_endless(const struct loaded *, const struct outcome *);
 /* Why the cycle found is no counterexample, or NULL. After a restart with more process slots,
  * the last processes may have no fairness goal. */
 const char *judge_fairness(const struct loaded *, const struct ts *, const struct outcome *);
+/* True if the error may lie in a merged step that a never claim would not have followed. Such
+ * claims block in order to exclude runs. */
+bool judge_overruns_claim(const struct loaded *, const struct claim *,
+                          const struct search_error *);
 /* Why the search has to be repeated without statement merging, or NULL. The claim is NULL
  * for safety. */
 const char *judge_merging(const struct loaded *, const struct claim *,

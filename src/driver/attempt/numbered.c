@@ -12,6 +12,7 @@
 
 #include "report/format/number.h"
 #include "report/trail/claim_end.h"
+#include "ts/memory.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -34,9 +35,21 @@ static void name_file(const struct numbered *n, long number, char path[static PA
   rerun_numbered(n->rerun, infix, number, path, PATH_MAX);
 }
 
+/* Errors of a claim that differ only in the step after the violation have the same trail. */
+static bool is_repeated(struct numbered *n, const struct trailfile *t) {
+  const struct search_trail *run = &t->error.trail;
+  if (t->error.kind != SEARCH_CLAIM || n->plan->mode.trail_stem != NULL ||
+      ts_trail_requests(n->ts) != NULL || t->paths.n > 0)
+    return false;
+  n->seen.budget = n->loaded->budget;
+  uint32_t *count = fingerprints_at(&n->seen, (const uint8_t *)run->event,
+                                    run->n_events * (uint32_t)sizeof *run->event, run->initial);
+  return count != NULL && (*count)++ > 0;
+}
+
 /* Writes a trail of `ts`, whose events may refer to paths. The search may still be running, so
  * a model with memory outside its states is not replayed. */
-static bool write_file(const struct numbered *n, const char *path, const struct ts *ts,
+static bool write_file(struct numbered *n, const char *path, const struct ts *ts,
                        const struct search_error *error, struct ts_paths paths,
                        char why[static TARGET_MESSAGE_SIZE]) {
   struct trailfile trail = outputs_trail(n->plan, n->loaded, n->rerun, n->outcome);
@@ -47,7 +60,9 @@ static bool write_file(const struct numbered *n, const char *path, const struct 
     ts = NULL;
   else
     claim_end_trim(ts, &trail.error, n->loaded->budget);
-  if (outputs_save_trail(path, &trail, ts, n->loaded->budget))
+  const bool repeats = is_repeated(n, &trail);
+  n->n_repeated += repeats;
+  if (repeats || outputs_save_trail(path, &trail, ts, n->loaded->budget))
     return true;
   snprintf(why, TARGET_MESSAGE_SIZE, "%.400s: %s", path, strerror(errno));
   return false;
@@ -55,7 +70,7 @@ static bool write_file(const struct numbered *n, const char *path, const struct 
 
 /* Writes the trail, as a run of the model without reductions. On failure, returns false with
  * the reason in `why`. */
-static bool save(const struct numbered *n, const char *path, const struct search_error *error,
+static bool save(struct numbered *n, const char *path, const struct search_error *error,
                  char why[static TARGET_MESSAGE_SIZE]) {
   const struct plan *plan = n->plan;
   const bool force = plan->mode.trail_stem != NULL || plan->o->value[OPTION_FORCE].given;
@@ -94,6 +109,8 @@ static bool save(const struct numbered *n, const char *path, const struct search
 void numbered_write(void *context, long number, const struct search_error *error) {
   struct numbered *n = context;
   char path[PATH_MAX], why[TARGET_MESSAGE_SIZE];
+  const long n_repeated = n->n_repeated;
+  number -= n_repeated;
   name_file(n, number, path);
   if (!save(n, path, error, why)) {
     if (n->lost++ > 0)
@@ -103,6 +120,8 @@ void numbered_write(void *context, long number, const struct search_error *error
     fputc('\n', n->plan->o->messages);
     return;
   }
+  if (n->n_repeated > n_repeated)
+    return;
   n->min = n->written == 0 || number < n->min ? number : n->min;
   n->max = n->written == 0 || number > n->max ? number : n->max;
   n->written++;

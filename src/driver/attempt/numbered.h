@@ -7,6 +7,7 @@
 #include "driver/plan/plan.h"
 
 #include "report/outcome.h"
+#include "ts/check/fingerprints.h"
 
 struct replay;
 
@@ -23,7 +24,9 @@ struct numbered {
   /* Set by numbered_attach() and later calls. */
   enum search_fairness fairness;
   uint64_t written, lost;
-  long min, max; /* range of the numbers written */
+  struct fingerprints seen; /* the trails to a claim's error; the caller clears it */
+  long n_repeated;          /* such trails that were left out, and take no number */
+  long min, max;            /* range of the numbers written */
 };
 
 /* Installs numbered_write() as the search's trail callback, if trails are wanted. */

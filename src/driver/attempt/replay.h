@@ -21,6 +21,7 @@ struct replay {
   struct search_trail trail;
   size_t trail_bytes;
   struct ts_paths paths; /* the events that are named by their steps; n is 0: none */
+  bool is_stopped;       /* by the time limit or a signal, so REPLAY_BROKEN means nothing */
   /* Private. */
   struct variant *full[2]; /* without and with joining; NULL until it is needed */
   struct claim automaton;

@@ -131,10 +131,10 @@ enum search_limit job_stop_reason(const struct job *job) {
 
 /* True if the implied safety search is unnecessary. It cannot change a violation or an
  * inconclusive result, and adds nothing to a search that finds every safety error. It always
- * runs if there are invariants, or facts to test with --check. */
+ * runs if there are invariants, facts to test with --check, or expectations that include it. */
 static bool is_redundant(const struct job *job, uint32_t implied) {
   const struct plan *plan = job->plan;
-  if (plan->n_invariants > 0 || plan->loaded->checked != 0)
+  if (plan->n_invariants > 0 || plan->loaded->checked != 0 || plan->expects_safety)
     return false;
   for (uint32_t i = 0; i < implied; i++) {
     const struct job_task *task = &job->task[i];

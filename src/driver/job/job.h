@@ -74,6 +74,7 @@ struct job {
   bool is_unmerged, is_unreduced; /* merging is ruled out; the reduced model did not compile */
   uint32_t distrusted;            /* enum ts_reduction: those that have failed an audit */
   uint32_t n_failures;            /* of audits */
+  uint32_t n_disputes; /* failures that no reduction explains; nothing is verified after one */
   struct audit_summary audit;
   uint8_t *executed;            /* by statement: some search has executed it */
   struct outcome_totals totals; /* of the searches that have ended */
@@ -206,11 +207,14 @@ void job_distrust(struct job *, const struct attempt *, enum check_fact, const c
 
 /* job_keep.c */
 
+/* Calls job_audit(), and records the evidence of an attempt that passes. */
+bool job_vouch(struct job *, struct attempt *);
+/* Reports that the symbolic engine and the compiled model disagree. Either may be wrong. */
+void job_dispute(struct job *, const char *complaint);
 /* Takes ownership of the active attempt, which has finished. A decisive one completes its task;
  * any other is kept only if it has done the most work and is no probe. */
 void job_keep(struct job *, struct attempt *, bool is_decisive);
-/* After the searches: replays the paths to the goals of --reachable, and writes their trails.
- */
+/* After the searches: writes the trails to the goals of --reachable. */
 void job_write_witnesses(struct job *);
 /* Prints the new violations, unless all tasks are done. */
 void job_announce(struct job *);

@@ -177,8 +177,11 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
     job_activate(job, a);
     return a;
   }
-  job_fail(job, request->task, refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? 3 : 2,
-           refusal == NULL ? LOADED_NO_MEMORY : refusal);
+  if (job_stop_reason(job) != SEARCH_NO_LIMIT)
+    job_fail(job, request->task, 3, search_limit_text(job_stop_reason(job)));
+  else
+    job_fail(job, request->task, refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? 3 : 2,
+             refusal == NULL ? LOADED_NO_MEMORY : refusal);
   job_drop(job, a);
   return NULL;
 }

@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "base/record.h"
+#include "report/trail/claim_end.h"
 
 #include <string.h>
 
@@ -56,6 +57,7 @@ static const struct record_field job_fields[] = {
     FIELD("distrusted", distrusted), FIELD("audits", audit.audits),
     FIELD("partial", audit.partial), FIELD("sampled", audit.sampled),
     FIELD("walked", audit.walked),   FIELD("cost", cost),
+    FIELD("disputes", n_disputes),
 };
 #undef FIELD
 
@@ -156,6 +158,16 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
   return request;
 }
 
+/* False if a saved trail does not lead to its error. That of a reduced model is tested when it
+ * is translated. */
+static bool replays(struct attempt *a) {
+  struct search_error error = a->result.error;
+  return error.kind == SEARCH_NO_ERROR || replay_is_needed(&a->replay) ||
+         (error.kind == SEARCH_CLAIM &&
+          claim_end_blame(a->system.base, &error, false, a->result.budget)) ||
+         search_adopt_trail(a->system.base, &(struct search_options){0}, &a->result);
+}
+
 /* Restores one complete search as the answer to its task. It is dropped instead if it found no
  * error and the version that wrote it could miss one, or if its trail leads through other
  * representatives. An unaudited proof with a group that is no longer found is dropped too. */
@@ -179,10 +191,11 @@ static bool take_result(struct job *job, struct sink *sink) {
       checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
                            a->result.stats.por.is_used))
     is_dropped = true;
-  if (is_dropped) {
+  if (is_dropped || !replays(a)) {
     job_drop(job, a);
     job->task[request.task].effort.pause = 0;
   } else {
+    a->outcome.evidence = GATE_AUDITED; /* before it was saved */
     job_keep(job, a, true);
   }
   return true;

@@ -8,6 +8,19 @@
 
 #include "report/trail/claim_end.h"
 
+bool job_vouch(struct job *job, struct attempt *a) {
+  const uint32_t n_failures = job->n_failures, distrusted = job->distrusted;
+  const bool stands = job_audit(job, a);
+  job->n_disputes += job->n_failures > n_failures && job->distrusted == distrusted;
+  a->outcome.evidence = stands && !job_distrusts(job, a) ? GATE_AUDITED : 0u;
+  return stands;
+}
+
+void job_dispute(struct job *job, const char *complaint) {
+  job->n_disputes++;
+  job_note_failure(job, complaint, "the symbolic engine");
+}
+
 /* A completed attempt that found the same error in the system (not in a claim), or NULL. */
 static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {
   const struct search_error *error = &a->result.error;
@@ -22,25 +35,23 @@ static const struct attempt *same_violation(const struct job *job, const struct 
   return NULL;
 }
 
-/* Replays the counterexample in the unreduced model and writes its trail. An error that another
- * task has found shares that task's file; violations after the job's first get names of their
- * own. False if memory ran out. */
-static bool publish(struct job *job, struct attempt *a) {
+/* Writes the trail. An error that another task has found shares that task's file; violations
+ * after the job's first get names of their own. */
+static void publish(struct job *job, struct attempt *a) {
   const struct plan *plan = job->plan;
   const char *suffix = plan->mode.test_suffix;
   const bool writes = suffix != NULL ? !expect_violation(plan, a->task)
                                      : job->writes_trail || plan->o->value[OPTION_TRAIL].given;
   const uint32_t number = (uint32_t)(a->task - plan->task) + 1;
+  if (!plan->o->is_for_spin && judge_is_of_system(a->outcome.system, &a->result.error))
+    claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
+  else
+    claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
   const struct attempt *same = same_violation(job, a);
   if (same != NULL)
     a->outcome.trail_file = same->outcome.trail_file;
-  const bool is_renamed = a->system.base->shape->renamings != NULL;
-  const bool is_shown = same == NULL && (job->violation == NULL || writes || is_renamed);
-  if (is_shown && !attempt_unreduce(a))
-    return false;
-  claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
-  if (!is_shown)
-    return true;
+  if (same != NULL || (job->violation != NULL && !writes))
+    return;
   a->rerun = *job->rerun;
   const struct claim *claim = a->outcome.shape->product_of;
   if (suffix != NULL)
@@ -50,33 +61,32 @@ static bool publish(struct job *job, struct attempt *a) {
                      : arena_printf(plan->loaded->arena, "%s.property-%u", suffix, number));
   else if (job->violation != NULL &&
            !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name, number))
-    return true;
-  if (writes && attempt_has_trail(a))
+    return;
+  if (writes)
     outputs_write_trail(plan, attempt_shown(a), a->system.base, &a->rerun, &a->outcome);
-  return true;
 }
 
-static void report_spurious(const struct job *job, const struct attempt *a) {
-  if (a->is_spurious)
-    fprintf(job->plan->o->messages, "internal error: %s\n", a->outcome.reason);
-}
-
-/* Replays the attempt's counterexample or witness. False if the task needs another search. */
+/* Judges the attempt. False if the task needs another search. A replay keeps the merged steps,
+ * so it cannot confirm an error in one that the claim might not follow. */
 static bool confirm(struct job *job, struct attempt *a) {
   const bool is_retried = a->search.reduce.is_audited && job_assumptions(a) != 0;
-  if (attempt_has_witness(a) && is_retried && !attempt_unreduce(a))
-    fputs("warning: too little memory is left to show a witness\n", job->plan->o->messages);
-  if (attempt_has_trail(a) && !publish(job, a)) {
+  if (judge_overruns_claim(a->variant->loaded, a->system.base->shape->product_of,
+                           &a->result.error))
+    return false;
+  if (!attempt_judge(a)) {
     if (a->role == ATTEMPT_NESTED || a->role == ATTEMPT_ANSWER) /* the task stays open */
       return false;
-    fputs("warning: too little memory is left to show the counterexample\n",
-          job->plan->o->messages);
+    fprintf(job->plan->o->messages, "warning: too little memory is left to show %s\n",
+            outcome_has_witness(&a->outcome) ? "a witness" : "the counterexample");
   }
   if (a->is_spurious && is_retried) {
     job_distrust(job, a, CHECK_CODE, a->outcome.reason);
     return false;
   }
-  report_spurious(job, a);
+  if (a->is_spurious)
+    fprintf(job->plan->o->messages, "internal error: %s\n", a->outcome.reason);
+  if (attempt_has_trail(a))
+    publish(job, a);
   return true;
 }
 
@@ -85,7 +95,6 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   is_decisive &= !task->is_done;
   if (is_decisive) {
     job_discard(job, (uint32_t)(task - job->task));
-    attempt_judge(a);
     is_decisive = confirm(job, a);
   }
   job_deactivate(job, a);
@@ -123,11 +132,8 @@ void job_write_witnesses(struct job *job) {
     number += claim != TS_NONE && plan->loaded->ts->shape->claim[claim].goal != NULL;
     if (!job->task[i].is_done || !attempt_has_witness(a))
       continue;
-    if (!attempt_unreduce(a))
-      fputs("warning: too little memory is left to show a witness\n", plan->o->messages);
-    report_spurious(job, a);
     a->rerun = *job->rerun;
-    if (!attempt_has_witness(a) || !(job->writes_trail || is_named) ||
+    if (!(job->writes_trail || is_named) ||
         (!takes_name &&
          !rerun_suffix(&a->rerun, arena_printf(plan->loaded->arena, ".reachable-%u", number))))
       continue;

@@ -160,7 +160,8 @@ static bool run_attempt(struct job *job, const struct job_request *request, stru
   }
   const uint64_t still = budget_left_nominal(r->budget);
   a->bytes = left > still ? left - still : 0;
-  job->totals.states += outcome_reached(&r->stats) - outcome_reached(&before);
+  if (job->totals.states < UINT64_MAX)
+    job->totals.states += outcome_reached(&r->stats) - outcome_reached(&before);
   job->totals.events += r->stats.events - before.events;
   job->totals.search_seconds += r->stats.seconds - before.seconds;
   *spent = (struct job_spent){r->work - work,
@@ -269,7 +270,7 @@ struct job_spent job_search(struct job *job, const struct job_request *original)
       return (struct job_spent){0};
     }
     enum restart reason = restart_reason(job, request, a, is_valid);
-    if (reason == RESTART_NONE && !job_audit(job, a))
+    if (reason == RESTART_NONE && !job_vouch(job, a))
       reason = RESTART_AUDIT;
     if (reason == RESTART_NONE) {
       conclude(job, request, a);

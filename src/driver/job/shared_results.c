@@ -21,6 +21,7 @@
 #include <string.h>
 
 enum { CONTINUATION_STATES = 10000 };
+static const double GRACE_SECONDS = 0.5; /* for that search, beyond the time limit */
 
 /* ---- riders that were not refuted ---- */
 
@@ -44,6 +45,7 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   a->observers.survey.max = carrier->observers.survey.max;
   a->search.order = carrier->search.order;
   a->search.limit = carrier->search.limit;
+  a->outcome.evidence = carrier->outcome.evidence;
   a->outcome.order = carrier->outcome.order;
   job->task[task].effort.is_shared = is_decisive && a->result.limit == SEARCH_NO_LIMIT;
   job_keep(job, a, is_decisive);
@@ -147,13 +149,18 @@ static void add_shared_stats(struct search_result *r, const struct search_stats 
 static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row) {
   struct budget *budget = a->plan->loaded->budget;
   struct search_result *r = &a->result;
-  const struct search_options options = {.order.kind = frontier_by_name("bfs"),
-                                         .store.kind = store_by_name("full"),
-                                         .limit.states = CONTINUATION_STATES,
-                                         .deadlock_is_error = a->search.deadlock_is_error,
-                                         .first_property = a->search.first_property,
-                                         .parents = true,
-                                         .seed = a->search.seed};
+  const struct search_options options = {
+      .order.kind = frontier_by_name("bfs"),
+      .store.kind = store_by_name("full"),
+      .limit.states = CONTINUATION_STATES,
+      .limit.seconds =
+          a->search.limit.seconds > 0 ? a->search.limit.seconds + GRACE_SECONDS : 0,
+      .progress = a->search.progress,
+      .context = a->search.context,
+      .deadlock_is_error = a->search.deadlock_is_error,
+      .first_property = a->search.first_property,
+      .parents = true,
+      .seed = a->search.seed};
   const uint32_t length = follow(a->system.base, w, row);
   struct ts *view =
       length == TS_NONE ? NULL : invariant_view_from(a->system.base, row, length, budget);
@@ -203,7 +210,7 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   const bool is_wrong = r->internal_error != NULL || (cycle.excluded_by != SEARCH_UNFAIR &&
                                                       cycle.excluded_by <= options.fairness);
   if (is_wrong)
-    job_note_failure(job, "the compiled model does not confirm a cycle", "the symbolic engine");
+    job_dispute(job, "the compiled model does not confirm a cycle");
   add_shared_stats(r, &w->stats);
   return is_checked && !is_wrong;
 }

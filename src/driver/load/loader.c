@@ -127,6 +127,18 @@ static enum native_compiler compiler_of(const struct options *o) {
   return compiler[o->value[OPTION_COMPILER].number];
 }
 
+size_t loaded_single_size(const char *text) {
+  const size_t length = strcspn(text, ".,"), name = strcspn(text, "=") + 1;
+  const char *at = text + length;
+  while (name < length && (*at == ',' || strncmp(at, "..", 2) == 0)) {
+    at += *at == ',' ? 1 : 2;
+    if (strncmp(at, text + name, length - name) != 0)
+      return 0;
+    at += length - name;
+  }
+  return *at == '\0' ? length : 0;
+}
+
 void loaded_read_options(struct loaded *l, const struct options *o) {
   const struct option_value *v = o->value;
   const char **define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
@@ -134,7 +146,9 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.n_fixed = 0;
   for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;
        l->how.n_fixed++)
-    define[l->how.n_defines++] = text;
+    define[l->how.n_defines++] = loaded_single_size(text) > 0
+                                     ? arena_text(l->arena, text, loaded_single_size(text))
+                                     : text;
   l->how.define = define;
   l->how.goal = texts(l, o, OPTION_REACHABLE, &l->how.n_goals);
   l->how.include = texts(l, o, OPTION_INCLUDE, &l->how.n_includes);

@@ -9,6 +9,8 @@ struct net_query;
 /* Call loaded_start(), loaded_parse() and loaded_compile() in this order. Each prints its
  * failure and returns false. loaded_close() must be called in any case. */
 bool loaded_start(struct loaded *, const struct options *);
+/* For a value of --vary with one size, such as N=7..7, the length of N=7; otherwise 0. */
+size_t loaded_single_size(const char *text);
 /* Fills `how` from the options. loaded_start() has already done so once. */
 void loaded_read_options(struct loaded *, const struct options *);
 bool loaded_parse(struct loaded *, const char *const *invariant, uint32_t n);

@@ -26,9 +26,10 @@ static inline void answers_collect(struct job *job) {
   answers_announce(job);
 }
 
-/* An attempt with a result that has no states and no error, to be handed to job_keep().
- * NULL if memory ran out. */
+/* An attempt with an inconclusive result that has no states. NULL if memory ran out. */
 struct attempt *answers_begin(struct job *, uint32_t task, const char *technique);
+/* Hands it to job_keep() as a proof for all markings, which audits.c has accepted. */
+void answers_prove(struct job *, struct attempt *);
 /* Makes a run the attempt's counterexample, for an invariant, a deadlock or a flaw. That is
  * shortened unless it is a flaw. False, and the attempt is dropped, if it does not replay. */
 bool answers_refute(struct job *, struct attempt *, struct search_error, struct net_run);

@@ -106,8 +106,8 @@ struct net_queries *queries_of_slice(const struct net_query *query,
 /* True if the search has found a run that its claim accepts. */
 static bool is_accepted(const struct outcome *outcome) {
   const enum search_error_kind kind = outcome->result->error.kind;
-  return (kind == SEARCH_CLAIM || kind == SEARCH_ACCEPTANCE) && outcome->reason == NULL &&
-         outcome->result->internal_error == NULL;
+  return (kind == SEARCH_CLAIM || kind == SEARCH_ACCEPTANCE) &&
+         outcome_gate(outcome) == SEARCH_VIOLATED;
 }
 
 /* `stats` holds the numbers of markings and edges, and the most tokens in a place and in a
@@ -116,8 +116,7 @@ void queries_record(struct net_queries *q, const struct plan_task *task,
                     const struct outcome *outcome, const struct net_queries *own,
                     bool is_live) {
   const struct search_result *r = outcome->result;
-  const bool complete = r->limit == SEARCH_NO_LIMIT && r->guarantee == SEARCH_EXACT &&
-                        r->error.kind == SEARCH_NO_ERROR && outcome->reason == NULL;
+  const bool complete = outcome_gate(outcome) == SEARCH_VERIFIED;
   const struct outcome_marking most =
       outcome->marking != NULL ? *outcome->marking : (struct outcome_marking){0};
   const uint64_t stats[NET_STATS] = {r->stats.stored, r->stats.events, most.most_in_place,

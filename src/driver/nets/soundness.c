@@ -88,14 +88,16 @@ static void conclude_by_dead(const struct reduced *r) {
     return;
   a->result.stats.stored = r->result.stats.stored;
   a->result.stats.events = r->result.stats.events;
-  if (dead.n > 0) {
-    const struct search_error error = {.kind = SEARCH_UNSOUND,
-                                       .index = TS_FLAWS * dead.group[0] + TS_NEVER_FIRES};
-    if (!answers_refute(r->job, a, error, (struct net_run){0}))
-      return;
-    a->outcome.result = &a->result;
-    flaws_name_dead(&dead, a->variant->loaded, &a->outcome);
+  if (dead.n == 0) {
+    answers_prove(r->job, a);
+    return;
   }
+  const struct search_error error = {.kind = SEARCH_UNSOUND,
+                                     .index = TS_FLAWS * dead.group[0] + TS_NEVER_FIRES};
+  if (!answers_refute(r->job, a, error, (struct net_run){0}))
+    return;
+  a->outcome.result = &a->result;
+  flaws_name_dead(&dead, a->variant->loaded, &a->outcome);
   job_keep(r->job, a, true);
 }
 

@@ -105,7 +105,7 @@ static struct outcome_expectation of_property(const struct outcome_claim *result
                                       .found = c->verdict};
 }
 
-/* Safety has no result of its own if the search for a formula has made that needless. */
+/* What the searches for formulas show of safety, if that has no task. */
 static enum outcome_verdict implied_safety(const struct outcome_claim *result, uint32_t n) {
   enum outcome_verdict verdict = OUTCOME_INCONCLUSIVE;
   for (uint32_t i = 0; i < n; i++)
@@ -125,9 +125,7 @@ static struct outcome_expectation of_name(const char *value, const struct outcom
   const size_t length = (size_t)(options_expected_verdict(value) - 1 - value);
   return (struct outcome_expectation){.name = arena_text(arena, value, length),
                                       .property = TS_NONE,
-                                      .found = names(value, OUTCOME_SAFETY_TITLE)
-                                                   ? implied_safety(result, n)
-                                                   : OUTCOME_INCONCLUSIVE};
+                                      .found = OUTCOME_INCONCLUSIVE};
 }
 
 /* Adds the properties that no value names. One whose search has ended at an error of the system
@@ -170,5 +168,11 @@ void expect_judge(const struct plan *p, const struct outcome_claim *result, uint
   }
   if (list.n > 0 && !has_overall)
     add_implied(&list, result, n, arena);
+  if (p->expects_safety && !has_overall && !p->task[p->n_tasks - 1].is_implied) {
+    const enum outcome_verdict found = implied_safety(result, n);
+    *ARENA_PUSH(arena, &list) =
+        (struct outcome_expectation){OUTCOME_SAFETY_TITLE, TS_NONE, .found = found,
+                                     .is_met = found == OUTCOME_VERIFIED, .is_implied = true};
+  }
   outcome->expectations = (struct outcome_expectations){list.at, list.n};
 }

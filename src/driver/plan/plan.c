@@ -288,13 +288,20 @@ static bool may_be_unsafe(const struct loaded *l) {
 
 /* True if the tasks so far, which are all for claims, may need a safety search after them.
  * Under the automatic plan, that depends on the stage in which they end. */
-static bool implies_safety(const struct plan *p) {
+static bool implies_safety(struct plan *p) {
   if (p->beside_queries != NULL)
     return false;
   if (p->loaded->checked != 0) /* --check tests reductions on the system alone */
     return true;
   if (p->n_invariants == 0 && !(p->o->value[OPTION_LTL].given && may_be_unsafe(p->loaded)))
     return false;
+  uint32_t cursor = 0;
+  for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
+    p->expects_safety |= options_expected_verdict(value) != value;
+  /* The tasks of a checkpoint do not depend on --expect. */
+  if (p->expects_safety && !p->o->value[OPTION_CHECKPOINT].given &&
+      !p->o->value[OPTION_RESUME].given)
+    return true;
   for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0 && !p->is_automatic; i++) {
     const struct search_options search = required(p, &p->task[i]);
     if (plan_covers(plan_claim_for(p, &p->task[i], p->loaded, search.engine), &search))

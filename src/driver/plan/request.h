@@ -48,7 +48,8 @@ struct plan {
   struct net_samples
       *samples; /* of the searches of a net; NULL: its shortcuts are not audited */
   bool distrusts_proofs, distrusts_slices; /* these have failed an audit */
-  bool omits_claims;                       /* the methods can only check safety */
+  bool expects_safety; /* --expect names properties, so the implied safety needs a verdict */
+  bool omits_claims;   /* the methods can only check safety */
 };
 
 /* True if the plan is automatic, and no option fixes how it searches. */

@@ -86,7 +86,8 @@ static void make_result(struct job *job, enum search_limit limit, struct search_
     report->complaint = "the explicit search leaves the set of states, or meets an error in it";
   job->audit.audits += tests;
   job->audit.partial += tests;
-  job->audit.sampled += tests ? report->audited + r->stats.stored : 0;
+  const bool has_run = r->limit != SEARCH_STEP_LIMIT && r->stats.stored > 1;
+  job->audit.sampled += tests ? report->audited + (has_run ? r->stats.stored : 0) : 0;
   for (uint32_t i = 0; i < r->n_statements && r->reached != NULL && r->endless != NULL; i++) {
     r->reached[i] = report->reached != NULL && report->reached[i];
     r->endless[i] |= report->endless != NULL && report->endless[i];
@@ -114,7 +115,7 @@ static bool keep_result(struct job *job, uint32_t task, const struct search_resu
   a->search.reduce.is_audited &= report->samples != NULL;
   a->result.samples = report->samples;
   report->samples = NULL;
-  const bool is_trusted = !is_copied || job_audit(job, a);
+  const bool is_trusted = !is_copied || job_vouch(job, a);
   if (is_copied && is_trusted)
     job_keep(job, a, true);
   else
@@ -226,7 +227,7 @@ bool results_take(struct job *job) {
     take_limit(job, limit);
   if (report->complaint != NULL) {
     job->sets.end = SYMBOLIC_DISAGREES;
-    job_note_failure(job, report->complaint, "the symbolic engine");
+    job_dispute(job, report->complaint);
   }
   goes_on |= report->end == SYMBOLIC_NEEDS_LAYOUT && widen_layout(job);
   goes_on |= report->end == SYMBOLIC_EXCEEDS_CELLS && drop_units(job);

@@ -280,7 +280,7 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
       r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
   for (uint32_t i = 1; i < options.n_questions && is_complete; i++)
     t->is_met[open[i].claim - t->model.ts->shape->claim] =
-        r->answer[i].verdict == SYMBOLIC_FAILS;
+        r->answer[i].verdict != SYMBOLIC_HOLDS;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
   symbolic_close(s);
   return is_complete;

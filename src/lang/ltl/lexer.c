@@ -89,7 +89,7 @@ static uint32_t skip_comment(const struct source *s, uint32_t from) {
   if (!line && s->text[from + 1] != '*')
     return from;
   for (uint32_t i = from + 2; i < s->length; i++) {
-    if (line && s->text[i] == '\n')
+    if (line && (s->text[i] == '\n' || s->text[i] == '\r'))
       return i + 1;
     if (!line && s->text[i] == '*' && i + 1 < s->length && s->text[i + 1] == '/')
       return i + 2;

@@ -39,11 +39,27 @@ static struct span span_of(const struct parser *p, uint32_t begin, uint32_t end)
   return (struct span){p->source, begin, end};
 }
 
+/* True if the reader selects members of the unqualified name that ends here. */
+static bool has_members(const struct parser *p, uint32_t end) {
+  const char *text = p->source->text;
+  uint32_t begin = end;
+  while (begin > 0 && (isalnum((unsigned char)text[begin - 1]) || text[begin - 1] == '_'))
+    begin--;
+  uint32_t before = begin;
+  while (before > 0 && isspace((unsigned char)text[before - 1]))
+    before--;
+  return p->reader != NULL && p->reader->selects != NULL &&
+         (before == 0 || text[before - 1] != '.') &&
+         p->reader->selects(p->reader->context, text + begin, end - begin);
+}
+
 /* Like ltl_token_at(). If there is no model whose names they could be, G and F before an
  * operand are operators, as in GF a. */
 static struct ltl_token token_at(const struct parser *p, uint32_t from) {
   const struct ltl_token t = ltl_token_at(p->source, from);
   const char *text = p->source->text + t.begin;
+  if (ltl_token_is(p->source, t, "->") && has_members(p, from))
+    return (struct ltl_token){LTL_T_JOIN, LTL_TRUE, t.begin, t.end};
   if (p->reader != NULL || t.kind != LTL_T_WORD || strspn(text, "GFX") != t.end - t.begin)
     return t;
   const enum ltl_token_kind next = ltl_token_at(p->source, t.end).kind;

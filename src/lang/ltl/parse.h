@@ -23,6 +23,8 @@ struct ltl_reader {
   bool (*atom)(void *context, struct diag *, struct span, uint32_t *number);
   void *context;
   bool is_flat; /* && and || have equal precedence, as in DVE */
+  /* True if "->" after this name selects a member, and is no implication. May be NULL. */
+  bool (*selects)(void *context, const char *name, size_t length);
 };
 
 /* Each mode includes the rules of the one before. */

@@ -43,6 +43,7 @@ struct run {
 //@
   uint32_t ticks, stopped;
   uint32_t iterations; /* the ticks that loops in d_steps account for */
+  uint32_t n_rows;     /* that were filled when the current d_step began */
   uint32_t differs;    /* an offset into a row, for same_on_path() */
   uint32_t length;  /* of the state being expanded */
   uint32_t any;     /* some step was executable */

@@ -17,13 +17,20 @@
  * those at powers of two), and each new one is compared with them.
  */
 
-/* Polls periodically during an event of many steps. True if a stop was requested. */
-#define TICK(run) ((++(run)->ticks & 4095) == 0 && ticked(run))
+/* Polls periodically during an event of many steps. True if the call is to end. */
+#define TICK(run, n) ((++(run)->ticks & 4095) == 0 && ticked(run, n))
 
-static NOINLINE int32_t ticked(struct run *run) {
+/* A caller that cannot stop the call, such as a replay, does not wait for an event that it has
+ * no row for. */
+static NOINLINE int32_t ticked(struct run *run, uint32_t n) {
   if (run->out->tick && run->out->tick(run->out->context))
     run->stopped = run->full = 1;
-  return (int32_t)run->stopped;
+  if (!run->out->tick && run->inside && n == run->capacity && !run->full) {
+    run->full = 1;
+    run->cursor->action = run->action;
+    run->cursor->choice = run->choice > run->from ? run->choice : run->from;
+  }
+  return run->full;
 }
 
 static void add_effort(const struct run *run) {
@@ -266,7 +273,7 @@ static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
   run->timeout = 0;
   if (run->trace && run->trace->draw && !run->muted)
     n = draw(run, n, before);
-  while (run->top && !run->full && !run->muted && !TICK(run))
+  while (run->top && !run->full && !run->muted && !TICK(run, n))
     n = go_on(run, n);
   if (run->late_fault != TS_NONE) {
     run->step = run->late_step;
@@ -339,13 +346,13 @@ static NOINLINE uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uin
 //@ CYCLES
 
 /* Detects a cycle inside a d_step with Brent's algorithm: the row is compared with a copy that
- * is renewed at each power of two. Also returns 1 if a stop was requested. */
+ * is renewed at each power of two. Also returns 1 if the call is to end. */
 static NOINLINE int32_t cycles(struct run *run, const uint8_t *row, uint32_t *count) {
   uint8_t *const kept = STACK(HELD + 1);
   if (*count && same_on_path(run, kept, row))
     return 1;
   run->iterations++;
-  if (TICK(run))
+  if (TICK(run, run->n_rows))
     return 1;
   ++*count;
   if ((*count & (*count - 1)) == 0)

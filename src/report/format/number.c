@@ -17,6 +17,10 @@ struct number number_grouped(uint64_t value) {
   return text;
 }
 
+struct number number_count(uint64_t value) {
+  return value < UINT64_MAX ? number_grouped(value) : (struct number){"at least 1.84e19"};
+}
+
 struct number number_bytes(uint64_t value) {
   static const char *const units[] = {"bytes", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
   struct number text;

@@ -188,7 +188,7 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
   }
   if (!run->ends_are_errors && deadlocks > 0 && !skips_end_states(run)) {
     begin_item(&list);
-    fprintf(out, "%s %s%s (%s)", number_grouped(deadlocks).at,
+    fprintf(out, "%s %s%s (%s)", number_count(deadlocks).at,
             run->system->has_end_states ? "invalid end state" : "deadlock",
             number_plural(deadlocks),
             run->system->has_end_states ? "without --no-deadlock" : "--property deadlock");

@@ -46,7 +46,7 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
 void outcome_print_totals(const struct outcome *run, FILE *out) {
   const struct outcome_totals *t = &run->totals;
   fprintf(out, "%-*s  %s state%s and %s event%s in %s search%s, %s\n", widest_property(run),
-          "total", number_grouped(t->states).at, number_plural(t->states),
+          "total", number_count(t->states).at, number_plural(t->states),
           number_grouped(t->events).at, number_plural(t->events),
           number_grouped(t->searches).at, t->searches == 1 ? "" : "es",
           number_seconds(t->seconds).at);

@@ -39,11 +39,10 @@ void sets_print(const struct outcome *run, FILE *out) {
   if (f->stored == UINT64_MAX && run->digits != NULL)
     print_digits(run->digits, out);
   else
-    fputs(number_grouped(f->stored).at, out);
+    fputs(outcome_states(f).at, out);
   fputc('\n', out);
   if (outcome_deadlocks(run, &deadlocks) && deadlocks > 0)
-    fprintf(out, "deadlocks   %s%s\n", deadlocks == UINT64_MAX ? "at least " : "",
-            number_grouped(deadlocks).at);
+    fprintf(out, "deadlocks   %s\n", number_count(deadlocks).at);
   fprintf(out, "diagram     %s node%s on %s level%s, from %s learned path%s; %s at most\n",
           number_grouped(f->sets.nodes).at, number_plural(f->sets.nodes),
           number_grouped(f->sets.levels).at, number_plural(f->sets.levels),

@@ -54,6 +54,23 @@ static void judge_answers(struct outcome *run) {
     run->reason = "not all formulas were answered";
 }
 
+enum search_verdict outcome_gate(const struct outcome *run) {
+  const struct search_result *r = run->result;
+  const bool is_stuck =
+      run->search != NULL && run->search->deadlock_is_error && r->stats.deadlocks > 0;
+  unsigned evidence = run->evidence;
+  if (r->verdict == SEARCH_VERIFIED && r->limit == SEARCH_NO_LIMIT)
+    evidence |= GATE_COMPLETE;
+  if (r->guarantee == SEARCH_EXACT)
+    evidence |= GATE_EXACT;
+  if (r->verdict == SEARCH_VIOLATED || r->error.kind != SEARCH_NO_ERROR ||
+      r->stats.errors > 0 || is_stuck)
+    evidence |= GATE_ERROR;
+  if (run->reason != NULL || r->internal_error != NULL)
+    evidence |= GATE_DOUBTED;
+  return gate_verdict(evidence);
+}
+
 /* Without a search, the input counts as rejected, unless the verdict is inconclusive already.
  */
 void outcome_judge(struct outcome *run) {
@@ -66,24 +83,17 @@ void outcome_judge(struct outcome *run) {
     judge_answers(run);
     return;
   }
-  switch (run->result->verdict) {
-  case SEARCH_VIOLATED:
+  const enum search_verdict verdict = outcome_gate(run);
+  run->verdict = OUTCOME_INCONCLUSIVE;
+  if (verdict == SEARCH_VIOLATED)
     run->verdict = outcome_has_witness(run) ? OUTCOME_VERIFIED : OUTCOME_VIOLATED;
-    break;
-  case SEARCH_VERIFIED:
-    run->verdict = run->result->guarantee != SEARCH_EXACT || unchecked_matters(run)
-                       ? OUTCOME_INCONCLUSIVE
-                   : goal_of(run) != NULL ? OUTCOME_VIOLATED
-                                          : OUTCOME_VERIFIED;
-    break;
-  case SEARCH_INCONCLUSIVE:
-    run->verdict = OUTCOME_INCONCLUSIVE;
-    break;
-  }
-  if (run->result->internal_error != NULL && run->reason == NULL)
+  else if (verdict == SEARCH_VERIFIED && !unchecked_matters(run))
+    run->verdict = goal_of(run) != NULL ? OUTCOME_VIOLATED : OUTCOME_VERIFIED;
+  else if (run->reason == NULL)
     run->reason = run->result->internal_error;
-  if (run->reason != NULL)
-    run->verdict = OUTCOME_INCONCLUSIVE;
+  if (verdict != run->result->verdict && run->result->guarantee == SEARCH_EXACT &&
+      run->reason == NULL)
+    run->reason = "the evidence does not support the result: this is a fault in Cairn";
 }
 
 static int status_of(enum outcome_verdict verdict) {

@@ -5,25 +5,40 @@
 
 struct trimming {
   const struct ts *ts;
-  uint32_t before_last; /* the number of events without the last */
-  bool fails_there;
+  uint32_t from, to, found; /* numbers of events */
 };
 
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct trimming *t = context;
-  (void)edge;
-  if (n == t->before_last)
-    t->fails_there = ts_product_fails_next(t->ts, state, length);
-  return n < t->before_last;
+  if (n >= t->from && (edge == NULL || edge->kind != TS_MODEL_ERROR) &&
+      ts_product_fails_next(t->ts, state, length))
+    t->found = n;
+  return n < t->to && t->found == TS_NONE;
+}
+
+/* Ends the trail in the first of these states that violates the claim. False if none does. */
+static bool cut(struct trimming t, struct search_error *error, struct budget *budget) {
+  const struct claim *claim = t.ts->shape->product_of;
+  if (claim != NULL && claim->goal == NULL && claim->is_error != NULL &&
+      error->trail.initial != TS_NONE)
+    search_replay(t.ts, &error->trail, budget, replay_step, &t);
+  if (t.found == TS_NONE)
+    return false;
+  *error =
+      (struct search_error){SEARCH_CLAIM, t.ts->shape->n_properties - 1, .trail = error->trail};
+  error->trail.n_events = t.found;
+  return true;
 }
 
 void claim_end_trim(const struct ts *ts, struct search_error *error, struct budget *budget) {
-  const struct claim *claim = ts->shape->product_of;
-  if (claim == NULL || claim->goal != NULL || error->kind != SEARCH_CLAIM ||
-      error->in_last_event || error->trail.initial == TS_NONE || error->trail.n_events == 0)
-    return;
-  struct trimming t = {ts, error->trail.n_events - 1, false};
-  search_replay(ts, &error->trail, budget, replay_step, &t);
-  error->trail.n_events -= t.fails_there;
+  const uint32_t n = error->trail.n_events;
+  if (error->kind == SEARCH_CLAIM && !error->in_last_event && n > 0)
+    cut((struct trimming){ts, n - 1, n - 1, TS_NONE}, error, budget);
+}
+
+bool claim_end_blame(const struct ts *ts, struct search_error *error, bool may_be_merged,
+                     struct budget *budget) {
+  const uint32_t last = error->trail.n_events - (error->in_last_event && !may_be_merged);
+  return cut((struct trimming){ts, 0, last, TS_NONE}, error, budget);
 }

@@ -11,5 +11,9 @@
 /* Removes that step from a trail of `ts`. Any other trail stays as it is, also one that has
  * been trimmed. */
 void claim_end_trim(const struct ts *ts, struct search_error *, struct budget *);
+/* If the claim is violated on the way to an error, or in the state that has it, makes that the
+ * error and returns true. If the last event `may_be_merged`, the state after it counts too. */
+bool claim_end_blame(const struct ts *ts, struct search_error *, bool may_be_merged,
+                     struct budget *);
 
 #endif

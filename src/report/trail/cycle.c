@@ -6,6 +6,7 @@
 #include "ts/movers.h"
 
 #include "base/bits.h"
+#include "base/guard.h"
 
 #include <string.h>
 
@@ -138,7 +139,7 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
   cycle->constant = bits_lowest(propositions_count(ts));
   f.movers = movers_open(ts, budget);
   if (f.movers != NULL)
-    movers_allow_stop(f.movers);
+    movers_allow_stop(f.movers, guard_tick, NULL);
   const bool ok =
       f.movers != NULL && search_replay(ts, trail, budget, replay_step, &f) && !f.is_stopped;
   movers_close(f.movers);

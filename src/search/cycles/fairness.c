@@ -85,7 +85,8 @@ uint64_t fair_movers(struct fair *f, const uint8_t *row, uint32_t length,
 static uint64_t disabled_in(struct fair *f, uint64_t i, const uint8_t *row, uint32_t length) {
   if (f->cached != i) {
     struct process_set set = {f->bit, 0};
-    movers_of_state(f->movers, row, length, add_process, &set);
+    if (!movers_of_state(f->movers, row, length, add_process, &set))
+      set.goals = all_processes(f); /* the search has stopped, and must accept no cycle */
     f->cached = i;
     f->cached_enabled = set.goals;
   }
@@ -327,6 +328,7 @@ struct fair *fair_open(struct worker *w, enum search_fairness kind) {
     fair_close(f);
     return NULL;
   }
+  movers_allow_stop(f->movers, worker_tick, w);
   for (uint32_t c = 0; c < shape->n_components; c++) {
     const bool has_goal =
         movers_is_process(shape, c) && f->n_marks + f->n_processes < FAIR_GOALS;

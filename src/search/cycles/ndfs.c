@@ -111,6 +111,8 @@ static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_e
   struct rows *rows = &d->rows;
   uint32_t length;
   const uint8_t *row = stack_state(&d->red, &length);
+  rows->batch.tick = worker_tick;
+  rows->batch.context = w;
   rows->batch.n = 0;
   const int32_t left =
       ts_code(d->ts)->successors(d->ts, row, length, &cursor, NULL, &rows->batch);

@@ -29,6 +29,8 @@ bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *cont
   const struct ts_code *code = ts_code(s->ts);
   const uint32_t length = s->store_kind->get(w->store, r->ref(r->context, i), r->row);
   struct ts_event cursor = {0, 0};
+  r->rows.batch.tick = worker_tick;
+  r->rows.batch.context = w;
   for (int32_t left = 1; left == 1;) {
     r->rows.batch.n = 0;
     left = code->successors(s->ts, r->row, length, &cursor, NULL, &r->rows.batch);

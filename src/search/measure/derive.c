@@ -20,6 +20,7 @@
  */
 #include "search/measure/derive.h"
 
+#include "base/guard.h"
 #include "ts/list.h"
 #include "ts/survey.h"
 
@@ -36,6 +37,7 @@ struct range {
 struct sampler {
   const struct ts *ts;
   struct list list;
+  struct list_poll poll;
   struct hash *hash;
   struct survey_seen seen; /* at most one state per recorded edge, and the initial ones */
   uint8_t *row;
@@ -136,9 +138,11 @@ static uint32_t take(struct sampler *p, uint32_t at) {
 
 /* Follows random new successors from the state in p->row until there is none. The `fresh` ones
  * lie in the pool from index `from` on; if it has overflowed, any of its states is taken. False
- * if memory ran out. */
+ * if memory or time ran out. */
 static bool dive(struct sampler *p, uint32_t length) {
   const struct ts_code *code = ts_code(p->ts);
+  p->poll.tick = guard_tick;
+  p->list.poll = &p->poll;
   while (p->n < p->capacity) {
     if (!list_fill(&p->list, p->ts, code, p->row, length, NULL))
       return false;

@@ -11,6 +11,7 @@
 #include "search/symbolic/witness.h"
 
 #include "base/array.h"
+#include "search/gate.h"
 
 #include <math.h>
 
@@ -51,14 +52,20 @@ static bool exceeds_cells(const struct ts *ts) {
   return ts->stepper->flag != NULL;
 }
 
-/* If a reached state violates the question, its answer is `a` with the path. */
+/* If a reached state violates the question, its answer is `a` with the path. It holds only if
+ * this look finds none, and `evidence` says that the set proves that. */
 static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
-                          struct symbolic_answer a) {
+                          struct symbolic_answer a, unsigned evidence) {
   struct witness w = {.space = s, .question = &r->options->question[question]};
   if (r->answer[question].verdict != SYMBOLIC_OPEN || r->report.end != SYMBOLIC_RUNNING)
     return DD_FINE;
   const enum dd_status status = witness_find(&w);
-  if (status == DD_FINE && w.is_violated && w.is_confirmed && !w.needs_layout) {
+  const enum search_verdict verdict = gate_verdict(
+      evidence | (w.is_violated ? GATE_ERROR : 0u) | (w.is_confirmed ? GATE_REPLAYED : 0u) |
+      (status != DD_FINE || w.needs_layout ? GATE_DOUBTED : 0u));
+  if (verdict == SEARCH_VERIFIED)
+    answer(r, question, (struct symbolic_answer){.verdict = SYMBOLIC_HOLDS});
+  if (verdict == SEARCH_VIOLATED) {
     r->path_capacity[question] = w.capacity;
     r->error_lap = question == 0 && w.has_error ? r->lap : r->error_lap;
     a.verdict = SYMBOLIC_FAILS;
@@ -70,13 +77,21 @@ static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
   array_free(r->budget, BUDGET_STORE, w.event, w.capacity * sizeof *w.event);
   if (status != DD_FINE || !w.is_violated)
     return status;
-  r->report.end = w.needs_layout         ? SYMBOLIC_NEEDS_LAYOUT
-                  : w.meets_limit        ? SYMBOLIC_POOR
-                  : exceeds_cells(r->ts) ? SYMBOLIC_EXCEEDS_CELLS
-                                         : SYMBOLIC_DISAGREES;
+  r->report.end = w.needs_layout                                  ? SYMBOLIC_NEEDS_LAYOUT
+                  : w.meets_limit || s->learner.may_have_given_up ? SYMBOLIC_POOR
+                  : exceeds_cells(r->ts)                          ? SYMBOLIC_EXCEEDS_CELLS
+                                                                  : SYMBOLIC_DISAGREES;
   if (r->report.end == SYMBOLIC_DISAGREES)
     r->report.complaint = "the compiled model does not confirm an error";
   return DD_FINE;
+}
+
+static enum dd_status ask_all(struct race *r, struct space *s, unsigned evidence) {
+  enum dd_status status = DD_FINE;
+  for (uint32_t i = 0; i < r->options->n_questions && status == DD_FINE; i++)
+    if (r->options->question[i].kind < SYMBOLIC_CLAIM)
+      status = ask(r, s, i, (struct symbolic_answer){0}, r->error_lap == 0 ? evidence : 0);
+  return status;
 }
 
 /* Deadlocks are known only now. They do not concern the claims. */
@@ -86,25 +101,21 @@ static enum dd_status conclude(struct race *r, struct space *s) {
     status = symbolic_audit(s, &r->report);
   if (r->report.complaint != NULL)
     r->report.end = SYMBOLIC_DISAGREES;
-  if (status == DD_FINE && s->n_deadlocks > 0)
-    status = ask(r, s, 0, (struct symbolic_answer){0});
-  if (status != DD_FINE || r->report.end == SYMBOLIC_DISAGREES)
+  if (status != DD_FINE || r->report.end != SYMBOLIC_RUNNING || r->error_lap != 0)
     return status;
-  r->report.reached = r->error_lap == 0 ? s->learner.reached : NULL;
+  status = ask_all(r, s, GATE_PROOF);
+  if (status != DD_FINE || r->error_lap != 0 ||
+      (r->report.end != SYMBOLIC_RUNNING && r->report.end != SYMBOLIC_ANSWERED))
+    return status;
+  r->report.reached = s->learner.reached;
   r->report.endless = s->oracle.batch.endless;
-  for (uint32_t i = 0; i < r->options->n_questions && r->error_lap == 0; i++)
-    if (r->options->question[i].kind < SYMBOLIC_CLAIM)
-      answer(r, i, (struct symbolic_answer){.verdict = SYMBOLIC_HOLDS});
-  r->allowance = r->error_lap == 0 ? FIRST_ALLOWANCE + s->d.work / 2 : 0;
+  r->allowance = FIRST_ALLOWANCE + s->d.work / 2;
   return DD_FINE;
 }
 
 enum dd_status agenda_examine(struct race *r, struct space *s) {
-  enum dd_status status = DD_FINE;
   s->learner.has_new_fault = false;
-  for (uint32_t i = 0; i < r->options->n_questions && status == DD_FINE; i++)
-    if (r->options->question[i].kind < SYMBOLIC_CLAIM)
-      status = ask(r, s, i, (struct symbolic_answer){0});
+  enum dd_status status = ask_all(r, s, 0);
   if (status == DD_FINE && r->report.end == SYMBOLIC_RUNNING && space_is_complete(s))
     status = conclude(r, s);
   if (status == DD_FINE && r->report.end == SYMBOLIC_RUNNING && r->error_lap != 0 &&
@@ -159,7 +170,7 @@ enum dd_status agenda_continue(struct race *r) {
       atomic_load(&r->is_withdrawn[r->turn]) ? DD_FINE : late_answer(s, question, r->arena, &a);
   r->postponed_at = UINT64_MAX;
   if (status == DD_FINE && s->failing != DD_EMPTY)
-    status = ask(r, s, r->turn, a);
+    status = ask(r, s, r->turn, a, 0);
   if (s->graph.complaint != NULL) {
     r->report.complaint = s->graph.complaint;
     r->report.end = SYMBOLIC_DISAGREES;

@@ -28,7 +28,7 @@ struct audit {
   struct space *space;
   struct symbolic_report *report;
   int32_t *successor, *next; /* the latter is drawn from the former */
-  uint64_t random, cells_left, n_events;
+  uint64_t random, cells_left, n_events, n_tried;
 };
 
 static void draw(struct space *s, uint64_t *random) {
@@ -59,13 +59,14 @@ static void test_state(struct audit *a) {
   struct oracle *o = &s->oracle;
   struct symbolic_report *r = a->report;
   a->n_events = 0;
+  a->n_tried++;
   const struct oracle_findings found = oracle_examine(o, test_successor, a);
-  r->audited++;
-  if (r->samples != NULL)
+  r->audited += !found.meets_limit;
+  if (r->samples != NULL && !found.meets_limit)
     samples_offer(r->samples, o->row, o->length, &o->batch, 0, false);
   if (found.has_fault || found.needs_layout || found.violates)
     r->complaint = "a state of the set has an error that was not found";
-  if (found.is_deadlock != set_contains(&s->d, s->deadlocks, s->state))
+  if (!found.meets_limit && found.is_deadlock != set_contains(&s->d, s->deadlocks, s->state))
     r->complaint = "the deadlocks of the set are not those of the model";
   for (uint32_t i = 0; i < s->options->n_questions; i++)
     if (s->options->question[i].kind == SYMBOLIC_INVARIANT &&
@@ -80,7 +81,7 @@ static void run(void *audit) {
   struct symbolic_report *r = a->report;
   a->successor = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
   a->next = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
-  while (spend(a) && r->complaint == NULL && r->audited / 8 <= s->count.states) {
+  while (spend(a) && r->complaint == NULL && a->n_tried / 8 <= s->count.states) {
     draw(s, &a->random);
     a->n_events = 1;
     for (uint32_t i = 0; i < WALK && a->n_events > 0 && r->complaint == NULL &&

@@ -20,10 +20,9 @@ static void check_claim(struct late *l) {
   pairs_explore(&p);
   const bool has_error = !pairs_are_empty(&p, p.failing);
   dd *goal = has_error ? p.failing : p.claim->has_cycles ? cycles_find(&p) : NULL;
-  if (goal == NULL)
-    return;
-  l->answer = (struct symbolic_answer){SYMBOLIC_FAILS, .is_of_product = true};
-  if (!l->question->omits_path)
+  l->answer = (struct symbolic_answer){goal == NULL ? SYMBOLIC_HOLDS : SYMBOLIC_FAILS,
+                                       .is_of_product = true};
+  if (goal != NULL && !l->question->omits_path)
     l->answer.path = lasso_make(&p, goal, !has_error);
 }
 
@@ -40,16 +39,17 @@ static void check_conditions(struct late *l) {
     if (a->n_failed == capacity)
       a->failed = arena_grow(g->arena, a->failed, a->n_failed, &capacity, sizeof *a->failed);
     a->failed[a->n_failed++] = i;
-    a->verdict = SYMBOLIC_FAILS;
     if (!l->question->omits_path)
       l->space->failing = graph_minus(g, g->stored, holds);
   }
+  a->verdict = a->n_failed == 0 ? SYMBOLIC_HOLDS : SYMBOLIC_FAILS;
 }
 
 static void measure(void *late) {
   struct late *l = late;
   struct space *s = l->space;
   struct count count = {0};
+  l->answer.verdict = SYMBOLIC_HOLDS;
   if (l->question->kind == SYMBOLIC_MAXIMUM) {
     l->answer.maximum =
         sums_maximum(&s->learner, s->graph.stored, l->question->condition->subject);
@@ -85,7 +85,7 @@ static void *copy(struct arena *arena, const void *from, size_t bytes) {
 
 enum dd_status late_answer(struct space *s, const struct symbolic_question *question,
                            struct arena *arena, struct symbolic_answer *a) {
-  struct late l = {s, question, {.verdict = SYMBOLIC_HOLDS}};
+  struct late l = {s, question, {.verdict = SYMBOLIC_DECLINED}};
   s->failing = DD_EMPTY;
   const enum dd_status status = dd_run(&s->d, answer, &l);
   s->graph.kept = NULL;

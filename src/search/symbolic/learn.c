@@ -9,6 +9,7 @@
 #include "search/symbolic/sets.h"
 
 #include "base/bits.h"
+#include "base/clock.h"
 
 #include <stdlib.h>
 
@@ -172,6 +173,8 @@ static void select_group(struct learner *l, uint32_t group) {
 
 /* ---- one path ---- */
 
+enum { TICK_STEPS = 1 << 12, LONG_STEPS = 1 << 24 };
+
 static int32_t sample(struct recorder *r, uint32_t cell, int64_t bound) {
   struct learner *l = (struct learner *)r;
   struct learning *own = l->own;
@@ -231,6 +234,8 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
     add_label(l, l->stepper->is_static ? action : a->mover[i].component);
   if (statement != TS_NONE)
     l->reached[statement] = 1;
+  if (++l->n_steps % TICK_STEPS == 0)
+    clock_spend(CLOCK_TICK_NANOSECONDS);
   enable(l);
   dd_spend(l->d, 1);
 }
@@ -249,7 +254,11 @@ static int follow(struct learner *l, bool is_new) {
   if (own->leaf != NULL)
     return (int)l->stepper->test(l->stepper, own->leaf, &l->recorder.path);
   const struct group *g = &own->group.at[own->current];
-  return (int)l->stepper->follow(l->stepper, g->process, g->timeout, &l->recorder.path);
+  l->n_steps = 0;
+  const enum stepper_end end =
+      l->stepper->follow(l->stepper, g->process, g->timeout, &l->recorder.path);
+  l->may_have_given_up |= end == TS_FAILED && l->n_steps >= LONG_STEPS;
+  return (int)end;
 }
 
 /* True if the batch has had a path with the same reads. A wrong answer costs only time. */

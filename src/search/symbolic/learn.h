@@ -46,7 +46,9 @@ struct learner {
   uint32_t *level;  /* by cell */
   uint8_t *reached; /* by statement: some path executes it */
   uint64_t n_paths;
-  bool has_new_fault; /* LEARNED_FAULTY has grown by a reachable state */
+  bool has_new_fault;     /* LEARNED_FAULTY has grown by a reachable state */
+  bool may_have_given_up; /* a very long path has failed, perhaps at a limit of the stepper */
+  uint64_t n_steps;       /* of the latest path */
   /* Private. */
   struct learning *own;
 };

@@ -1,6 +1,7 @@
 /* oracle.c - see oracle.h. */
 #include "search/symbolic/oracle.h"
 
+#include "base/clock.h"
 #include "ts/movers.h"
 
 #include <string.h>
@@ -9,6 +10,7 @@
 enum { BATCH_BYTES = 1 << 16, MIN_ROWS = 8 };
 
 static int32_t tick(void *diagrams) {
+  clock_spend(CLOCK_TICK_NANOSECONDS);
   return atomic_load(((const struct diagrams *)diagrams)->stop);
 }
 

@@ -131,7 +131,9 @@ dd questions_unsafe(struct questions *q, dd set, const struct claim *claim) {
   struct truth atom[64] = {{DD_EMPTY, DD_EMPTY}};
   dd blocked = set = questions_stored(q, set);
   questions_atoms(q, set, claim, atom);
-  dd unsafe = questions_undefined(d, claim, claim->initial, atom);
+  /* In the condition of a test for vacuity, an undefined atom counts as false. */
+  dd unsafe =
+      claim->condition != NULL ? DD_EMPTY : questions_undefined(d, claim, claim->initial, atom);
   for (const struct claim_edge *e = claim->edge + claim->first[claim->initial];
        e < claim->edge + claim->first[claim->initial + 1]; e++) {
     const dd enabled = questions_enabling(d, set, e, atom);

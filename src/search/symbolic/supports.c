@@ -40,6 +40,7 @@ struct walker {
   } action_of; /* by support */
   struct pair_map known;
   uint64_t random, work, last_news;
+  jmp_buf out_of_work; /* one path may have billions of steps */
 };
 
 static int ascending(const void *a, const void *b) {
@@ -71,7 +72,8 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
   struct walker *w = (struct walker *)path;
   (void)statement;
   w->action = w->action == TS_NONE ? action : w->action;
-  w->work++;
+  if (++w->work > 2 * (uint64_t)MAX_WORK)
+    longjmp(w->out_of_work, 1);
 }
 
 static bool take_step(struct walker *w, bool timeout) {
@@ -114,6 +116,11 @@ static void walk(struct walker *w, const atomic_bool *stop) {
       left -= has_moved;
     }
   }
+}
+
+static void walk_within_work(struct walker *w, const atomic_bool *stop) {
+  if (setjmp(w->out_of_work) == 0)
+    walk(w, stop);
 }
 
 /* An action that reads a group of slots, as under priorities, says nothing about the order. */
@@ -164,7 +171,7 @@ void supports_find(struct supports *s, const atomic_bool *stop, struct arena *ar
   if (s->stepper->is_static)
     take_static(&w);
   else
-    walk(&w, stop);
+    walk_within_work(&w, stop);
   for (uint32_t i = 0; i < w.action_of.n; i++)
     s->at[i].weight = (int64_t)ceil(WEIGHT / sqrt(w.n_supports[w.action_of.at[i]]));
 }

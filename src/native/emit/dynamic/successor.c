@@ -161,8 +161,10 @@ static void change_held(struct emit *e, const struct emit_context *in,
   emit_line(e, "run->changed = changed;");
   emit_line(e, "run->grown = length;");
   emit_line(e, "run->broken = broken;");
-  if (dstep)
-    emit_line(e, "const uint32_t how = inner_%u(run, row, at, act, self);", s->process->index);
+  if (!dstep)
+    return;
+  emit_line(e, "run->n_rows = n;");
+  emit_line(e, "const uint32_t how = inner_%u(run, row, at, act, self);", s->process->index);
 }
 
 /* What sequence.inc must check in the state after the step: whether it closes a loop
