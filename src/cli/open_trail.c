@@ -175,12 +175,16 @@ static bool parse_model(struct open_trail *s, enum fit *fit) {
   *fit = is_same || l->model->hash + 1 == s->file.model_hash ? FIT_SAME : FIT_EDITED;
   if (!is_same || !loaded_is_revised(l))
     return true;
+  const uint64_t hash = l->model->hash;
   const bool was_silent = l->is_silent;
   l->how.unrevised |= IR_REVISION_2;
   l->diag = quiet;
   l->is_silent = true;
   const bool fine = parse_model(s, fit);
   l->is_silent = was_silent;
+  if (fine) /* the second hash would cover the included files twice */
+    l->model->hash = hash;
+  *fit = FIT_SAME;
   return fine;
 }
 

@@ -34,7 +34,7 @@ DIFFERENCES = {
     "channel-of-no-process": ("^q as received", "no such channel"),
     "number-of-processes-and-claim": ("^_nr_pr as claim", "does not count the claim"),
     "timeout-in-a-claim": ("^timeout as claim", "also depends on the claim"),
-    "receive-sees-itself": (r"^_last as rendezvous match|len\(c\)\].*size [02]", "rendezvous half done"),
+    "receive-sees-itself": (r"^_last as rendezvous match|len\(c\)\]", "rendezvous half done"),
     "location-numbers": (r"pc_value\(0\)", "number locations differently"),
     "array-filled-later": (r"x\[2\] = 3", "only to element 0"),
     "random-poll-as-number": (r"^v = c\?\?\[1\].*size 2", "position of the message"),

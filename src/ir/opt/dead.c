@@ -141,7 +141,7 @@ static void read_operation(const struct dead *d, uint64_t *set, const struct ir_
 static void read_all(const struct dead *d, uint64_t *set, const struct ir_expr *e) {
   if (e == NULL)
     return;
-  if (bit_of(d, e) > 0)
+  if (bit_of(d, e) > 0 && d->read[e->variable->variable])
     bits_set(set, bit_of(d, e) - 1);
   if (ir_polled(e) != NULL)
     read_operation(d, set, ir_polled(e));
@@ -159,7 +159,8 @@ static void read_target(const struct dead *d, uint64_t *set, const struct ir_exp
     read_all(d, set, e->b->a);
 }
 
-/* A poll counts as reading even its targets, which is a safe over-approximation. */
+/* A poll counts as reading even its targets, which is a safe over-approximation. Those that
+ * nothing else reads stay dead, as they are for other processes. */
 static void read_operation(const struct dead *d, uint64_t *set, const struct ir_operation *o) {
   read_all(d, set, o->channel);
   for (uint32_t i = 0; i < o->n_values; i++)

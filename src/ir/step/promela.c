@@ -59,11 +59,11 @@ static void receive(struct interpreter *in, const struct ir_operation *o, struct
                    ? 0
                    : step_read(in, step_field_cell(q, f, position));
   step_tell_transfer(in, position);
-  if (!o->keep)
+  if (!o->keep) {
     step_observe(in, false, number, value);
-  deliver(in, o, value);
-  if (!o->keep)
     step_dequeue(in, q, position);
+  }
+  deliver(in, o, value);
 }
 
 static void remove_self(struct interpreter *in) {

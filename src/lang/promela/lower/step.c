@@ -188,20 +188,12 @@ static void guard_peek(struct promela_lower *l, struct ir_edge *edge) {
   edge->guard->operation = o;
 }
 
-static bool reads_channel(const struct ir_expr *e, const void *unused) {
-  (void)unused;
-  return e->kind == IR_LENGTH || e->kind == IR_POLL;
-}
-
 static void receive(struct promela_lower *l, const struct promela_stmt *stmt,
                     struct ir_edge *edge) {
   edge->operation =
       lower_receive(l, stmt->span, stmt->a, &stmt->arguments, stmt->random, stmt->peek);
   lower_use(l, edge->operation->channel, IR_RECEIVES);
   guard_peek(l, edge);
-  for (uint32_t i = 0; i < edge->operation->n_values; i++)
-    if (ir_any_subexpr(edge->operation->value[i], reads_channel, NULL))
-      lower_revised(l, IR_REVISION_2); /* a target sees the message still in its channel */
 }
 
 static void lower_statement(struct promela_lower *l, const struct promela_stmt *stmt,

@@ -94,10 +94,11 @@ static bool is_in_target_index(const struct promela_stmt *stmt,
   return false;
 }
 
-/* Whether it reads _last or the length of that channel. */
+/* Whether it reads _last or the contents of that channel. */
 static bool sees_transfer(const struct promela_expr *e, const struct promela_expr *channel) {
   return e != NULL && (e->kind == PROMELA_LAST ||
-                       (e->kind == PROMELA_LEN && e->a->variable == channel->variable) ||
+                       ((e->kind == PROMELA_LEN || e->kind == PROMELA_POLL) &&
+                        e->a->variable == channel->variable) ||
                        sees_transfer(e->a, channel) || sees_transfer(e->b, channel) ||
                        sees_transfer(e->c, channel));
 }
@@ -107,8 +108,8 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
     const struct promela_expr *target = stmt->arguments.at[i];
     if (sees_transfer(target, stmt->a))
       promela_remark(p->model, p->diag, target->span,
-                     "this reads the state before the step; Spin sees a rendezvous half done, "
-                     "and undoes a receive with other values",
+                     "this reads what the receive itself changes; Spin sees a rendezvous half "
+                     "done, and a buffer as its C compiler chooses",
                      NULL);
     if (target->kind == PROMELA_VARIABLE && depends_on(stmt, target->variable))
       promela_remark(p->model, p->diag, stmt->span,
