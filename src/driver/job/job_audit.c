@@ -206,6 +206,7 @@ static void run_audit(struct job *job, const struct attempt *a, struct audit_res
   struct variant *full = changes_model(l) ? take_variant(job, a, 0) : NULL;
   task.unreduced = full != NULL ? full->loaded->ts : changes_model(l) ? NULL : l->ts;
   audit_run(&task, l->budget, result);
+  job->audit.missed += task.unreduced == NULL;
   variants_release(&job->variants, full);
 }
 

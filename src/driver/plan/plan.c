@@ -293,11 +293,16 @@ static bool implies_safety(struct plan *p) {
     return false;
   if (p->loaded->checked != 0) /* --check tests reductions on the system alone */
     return true;
-  if (p->n_invariants == 0 && !(p->o->value[OPTION_LTL].given && may_be_unsafe(p->loaded)))
+  if (p->n_invariants == 0 && !may_be_unsafe(p->loaded))
     return false;
+  const bool is_asked = p->n_invariants > 0 || p->o->value[OPTION_LTL].given;
+  bool counts = is_asked; /* unlike a never claim, a formula excludes no run from the check */
+  for (uint32_t i = 0; i < p->n_tasks; i++)
+    counts |= p->task[i].claim != TS_NONE &&
+              p->loaded->ts->shape->claim[p->task[i].claim].kind == CLAIM_LTL;
   uint32_t cursor = 0;
   for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
-    p->expects_safety |= options_expected_verdict(value) != value;
+    p->expects_safety |= counts && options_expected_verdict(value) != value;
   /* The tasks of a checkpoint do not depend on --expect. */
   if (p->expects_safety && !p->o->value[OPTION_CHECKPOINT].given &&
       !p->o->value[OPTION_RESUME].given)
@@ -307,7 +312,7 @@ static bool implies_safety(struct plan *p) {
     if (plan_covers(plan_claim_for(p, &p->task[i], p->loaded, search.engine), &search))
       return false;
   }
-  return true;
+  return is_asked;
 }
 
 /* Lists the tasks: safety (claim TS_NONE) if requested, single queries, the chosen claims, then

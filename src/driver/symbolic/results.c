@@ -87,6 +87,7 @@ static void make_result(struct job *job, enum search_limit limit, struct search_
   job->audit.audits += tests;
   job->audit.partial += tests;
   const bool has_run = r->limit != SEARCH_STEP_LIMIT && r->stats.stored > 1;
+  job->audit.missed += tests && report->audited == 0 && !has_run;
   job->audit.sampled += tests ? report->audited + (has_run ? r->stats.stored : 0) : 0;
   for (uint32_t i = 0; i < r->n_statements && r->reached != NULL && r->endless != NULL; i++) {
     r->reached[i] = report->reached != NULL && report->reached[i];

@@ -47,7 +47,7 @@ static void initialise(struct interpreter *in, const struct step_process *p,
                              : i < process->n_parameters ? NULL
                                                          : v->initial;
     for (uint32_t k = 0; initial != NULL && !v->is_const && k < v->length; k++)
-      if (initial[k] != 0)
+      if (initial[k] != 0 || (in->watcher != NULL && i < n_arguments))
         step_write(in, v->first_slot + p->shift + k, step_fit(initial[k], v->type));
   }
   const uint32_t first = p->tables->n_channels == 0 ? 0 : step_first_channel(in, p->number);

@@ -97,7 +97,10 @@ static struct flow_node *build_group(struct flow *f, const struct promela_stmt *
   enum flow_kind kind = stmt->kind == PROMELA_D_STEP ? FLOW_DSTEP : FLOW_GROUP;
   struct flow_node *node = new_node(f, kind, stmt);
   push_part(f, &node->parts, build_sequence(f, stmt->body));
-  node->flags = node->parts.at[0]->first->flags;
+  const struct flow_node *first = node->parts.at[0]->first;
+  while (first->kind == FLOW_UNLESS)
+    first = first->parts.at[0]->first;
+  node->flags = first->flags;
   if (stmt->kind != PROMELA_BLOCK) {
     flow_mark_atomic(node->parts.at[0], kind == FLOW_DSTEP ? node : NULL);
     flow_end_atomic(node->parts.at[0]);
@@ -141,6 +144,11 @@ static struct flow_node *build_unless(struct flow *f, const struct promela_stmt 
                                   : build_sequence(f, inside_braces(given[i]));
     if (is_single(given[i]))
       single[i] = build_parts(f, made[i], given[i]->at[0]);
+    if (single[i] != NULL && made[i]->first != NULL)
+      promela_remark(
+          f->model, f->diag, given[i]->at[0]->span,
+          "the first assignment of this loop is part of the unless; Spin puts it in front",
+          "put braces around the loop");
   }
   for (uint32_t i = 2; i-- > 0;) {
     if (single[i] != NULL && is_atomic_with_label(given[i]))
@@ -286,7 +294,7 @@ static void set_loop_labels(struct flow *f, const struct promela_stmt *stmt,
   if (f->model->as_spin)
     return;
   for (uint32_t i = 0; i < stmt->labels.n; i++)
-    if (stmt->labels.at[i]->is_used)
+    if (stmt->labels.at[i]->is_used || label_flags(stmt->labels.at[i]) != 0)
       promela_remark(f->model, f->diag, stmt->labels.at[i]->span,
                      "this label is in front of the whole loop, with its first assignment; a "
                      "goto in Spin jumps after that",
@@ -301,6 +309,11 @@ static void set_loop_labels(struct flow *f, const struct promela_stmt *stmt,
 static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
                                    const struct promela_stmt *stmt) {
   struct synthetic_for parts = synthetic_for(f->arena, f->proctype, stmt);
+  if (stmt->kind == PROMELA_FOR_IN && stmt->a->kind == PROMELA_FIELD && parts.receive == NULL)
+    promela_remark(
+        f->model, f->diag, stmt->a->span,
+        "this loop has the length of the field; Spin takes that of the variable around it",
+        NULL);
   add_statement(f, s, parts.start);
   set_loop_labels(f, stmt, s->last);
   struct flow_sequence *iteration = ARENA_NEW(f->arena, struct flow_sequence);

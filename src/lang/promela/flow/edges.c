@@ -122,6 +122,9 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
  * interrupts a d_step once it has begun. */
 static void add_escapes(struct flow *f, struct flow_node *node) {
   struct flow_edges own = node->edges;
+  if (node->dstep != NULL && node->kind == FLOW_UNLESS)
+    diag_warning(f->diag, node->stmt->span,
+                 "nothing interrupts a d_step, so the escape of this unless is never taken");
   if (node->dstep != NULL)
     return;
   struct flow_edges list = {NULL, 0, 0};

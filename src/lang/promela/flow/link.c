@@ -14,7 +14,8 @@ struct flow_node *flow_labelled(const struct flow *f, const struct promela_label
 
 bool flow_begins_with(const struct flow_node *group, const struct flow_node *node) {
   const struct flow_node *at = group;
-  while (at != node && (at->kind == FLOW_GROUP || at->kind == FLOW_DSTEP))
+  while (at != node &&
+         (at->kind == FLOW_GROUP || at->kind == FLOW_DSTEP || at->kind == FLOW_UNLESS))
     at = at->parts.at[0]->first;
   return at == node;
 }

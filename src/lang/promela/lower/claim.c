@@ -1,4 +1,4 @@
-/* claim.c - turns Promela's never claims into automata, and selects among a model's claims.
+/* claim.c - turns Promela's never claims into automata.
  *
  * A never claim already is an automaton: its control locations are the states, and its steps
  * are edges that test the system's state. The semantics are Spin's. The claim moves first, and
@@ -13,10 +13,6 @@
  * stops, and a transient one, inside an atomic sequence, that is left at once.
  */
 #include "lang/promela/lower/lower.h"
-
-#include "lang/lang.h"
-
-#include <string.h>
 
 enum { MAX_STEPS = 64, MAX_EDGES = 1000 }; /* per atomic sequence; per state */
 
@@ -107,10 +103,10 @@ static void push_reading(struct claim_builder *c, struct claim_cube when,
       (struct claim_reading){c->from, when, literal.positive | literal.negative};
 }
 
-static void expand(struct claim_builder *c, const struct flow_node *node,
-                   const struct claim_path *r);
+static void go_on(struct claim_builder *, const struct flow_node *, const struct claim_path *);
 
-/* Continues after the step of `origin`: ends the edge, or follows the atomic sequence. */
+/* Continues after the step of `origin`: ends the edge, or follows the atomic sequence. An error
+ * ends it too, since the rest of the sequence may block. */
 static void after_step(struct claim_builder *c, const struct flow_node *origin,
                        const struct claim_path *r) {
   const struct flow_node *dstep = origin->dstep, *to = origin->to;
@@ -118,7 +114,8 @@ static void after_step(struct claim_builder *c, const struct flow_node *origin,
     return;
   const bool keeps =
       to->dstep != NULL || ((dstep != NULL ? dstep : origin)->status & FLOW_ATOMIC) != 0;
-  if (!keeps || to->kind == FLOW_END) {
+  const bool is_error = r->fault != 0 || (to->dstep == NULL && (to->flags & IR_VALID_END));
+  if (!keeps || to->kind == FLOW_END || (is_error && lower_revised(c->l, IR_REVISION_2))) {
     push_edges(c, r, to->location);
   } else if (c->is_stepwise) {
     push_edges(c, r, c->frame->flow.n_locations + to->location);
@@ -127,15 +124,16 @@ static void after_step(struct claim_builder *c, const struct flow_node *origin,
   } else {
     struct claim_path next = *r;
     next.steps++;
-    expand(c, to, &next);
+    go_on(c, to, &next);
   }
 }
 
-/* Records the failure of an assertion, and returns 1 + its index. */
+/* Records the failure of a statement, and returns 1 + its index. */
 static uint32_t fault_of(struct claim_builder *c, const struct promela_stmt *stmt) {
   struct ts_fault *fault = ARENA_PUSH(c->l->arena, &c->faults);
   *fault = (struct ts_fault){.message = arena_printf(c->l->arena, "'%s' fails in %s",
-                                                     stmt->code, c->frame->proctype->name),
+                                                     stmt->code != NULL ? stmt->code : "d_step",
+                                                     c->frame->proctype->name),
                              .position = ir_position(stmt->span)};
   return c->faults.n;
 }
@@ -201,7 +199,8 @@ static bool earlier_blocked(struct claim_builder *c, const struct flow_edges *li
   for (uint32_t i = 0; i < list->n && i < before; i++) {
     const uint32_t escape = list->at[i].escape;
     const bool counts = !only_escapes || (escape != 0 && escape != list->at[before].escape);
-    if (counts && !is_else(list->at[i].origin) && !conjoin_blocked(c, list->at[i].origin, cube))
+    if (counts && (!is_else(list->at[i].origin) || !(c->l->ir.unrevised & IR_REVISION_2)) &&
+        !conjoin_blocked(c, list->at[i].origin, cube))
       return false;
   }
   return true;
@@ -268,6 +267,21 @@ static void take_step(struct claim_builder *c, const struct flow_node *origin,
   }
 }
 
+/* An else, also one that begins a d_step, depends on the edges before it, as in a process. */
+static bool has_turn(struct claim_builder *c, const struct flow_node *node, uint32_t i,
+                     struct claim_cube *cube) {
+  const struct flow_edges *list = &node->edges;
+  const struct flow_node *origin = list->at[i].origin;
+  if (is_else(origin))
+    return earlier_blocked(c, list,
+                           i + 1 == list->n || lower_revised(c->l, IR_REVISION_2) ? i : list->n,
+                           false, cube);
+  const bool begins_with_else = origin->kind == FLOW_DSTEP &&
+                                is_else(flow_start(origin->parts.at[0])) &&
+                                lower_revised(c->l, IR_REVISION_2);
+  return earlier_blocked(c, list, i, node->dstep == NULL && !begins_with_else, cube);
+}
+
 /* Follows every edge from a location. Inside a d_step, only the first executable one is
  * taken. */
 static void expand(struct claim_builder *c, const struct flow_node *node,
@@ -279,10 +293,7 @@ static void expand(struct claim_builder *c, const struct flow_node *node,
     struct claim_cube guard, others = {0, 0};
     if (origin->kind == FLOW_END || !guard_of(c, origin, &guard))
       continue;
-    if (is_else(origin) ? !earlier_blocked(c, list, list->n, false, &others)
-                        : !earlier_blocked(c, list, i, node->dstep == NULL, &others))
-      continue;
-    if (!conjoin(&here.cube, others))
+    if (!has_turn(c, node, i, &others) || !conjoin(&here.cube, others))
       continue;
     push_reading(c, here.cube, guard);
     if (!conjoin(&here.cube, guard))
@@ -292,6 +303,20 @@ static void expand(struct claim_builder *c, const struct flow_node *node,
     else
       take_step(c, origin, &here);
   }
+}
+
+/* Likewise within a sequence. A d_step that blocks there is a fault. */
+static void go_on(struct claim_builder *c, const struct flow_node *node,
+                  const struct claim_path *r) {
+  struct claim_path stuck = *r;
+  expand(c, node, r);
+  for (uint32_t i = 0; node->dstep != NULL && i < node->edges.n; i++)
+    if (!conjoin_blocked(c, node->edges.at[i].origin, &stuck.cube))
+      return;
+  if (node->dstep == NULL || !lower_revised(c->l, IR_REVISION_2))
+    return;
+  stuck.fault = fault_of(c, node->stmt);
+  push_edges(c, &stuck, node->location);
 }
 
 /* ---- a never claim ---- */
@@ -309,7 +334,7 @@ static void make_edges(struct claim_builder *c, struct claim *claim) {
     c->from = s;
     is_error[s] = s < stops && (node->kind == FLOW_END || (node->flags & IR_VALID_END) != 0);
     claim->has_cycles |= (node->flags & IR_ACCEPTING) != 0;
-    expand(c, node, &(struct claim_path){0});
+    (s < stops ? expand : go_on)(c, node, &(struct claim_path){0});
   }
   first[n] = c->edges.n;
   claim->n_states = n;
@@ -343,10 +368,8 @@ static bool changes_anything(const struct flow *f) {
   return false;
 }
 
-/* Builds the automaton of a never claim. Returns why it cannot be run ("" if an error has been
- * reported), or NULL. */
-static const char *make_never(struct promela_lower *l, struct lower_frame *frame,
-                              struct claim *claim) {
+const char *lower_never(struct promela_lower *l, struct lower_frame *frame,
+                        struct claim *claim) {
   struct claim_builder c = {.l = l, .frame = frame, .first = l->ir.atoms.n};
   bool too_many = false;
   *claim = (struct claim){.kind = CLAIM_NEVER,
@@ -374,100 +397,4 @@ static const char *make_never(struct promela_lower *l, struct lower_frame *frame
   claim->reading = c.readings.at;
   claim->n_readings = c.readings.n;
   return c.why;
-}
-
-/* ---- selection ---- */
-
-/* Whether the options select this claim or formula. By default all are selected. */
-static bool is_chosen(const struct language_options *o, const char *name) {
-  for (uint32_t i = 0; i < o->n_claims; i++)
-    if (strcmp(o->claim[i], name) == 0)
-      return true;
-  return o->n_claims == 0;
-}
-
-/* Like is_chosen(), for a name or its alias, and records a claim that is not selected. */
-static bool select_claim(struct promela_lower *l, const struct language_options *o,
-                         const char *name, const char *alias) {
-  const bool taken = is_chosen(o, name) || (alias != NULL && is_chosen(o, alias));
-  if (!taken)
-    *ARENA_PUSH(l->arena, &l->ir.unselected) = name;
-  return taken;
-}
-
-/* Adds the claim to the model or, if `why` is set, to the properties reported as unchecked. */
-static void add(struct promela_lower *l, const struct claim *claim, const char *why) {
-  struct ir_dead_labels *dead = &l->ir.dead_labels;
-  if (why == NULL) {
-    *ARENA_PUSH(l->arena, &l->ir.claims) = *claim;
-    return;
-  }
-  l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-      TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s)", claim->description, why)};
-  while (dead->n > 0 && dead->at[dead->n - 1].claim == l->ir.claims.n)
-    dead->n--;
-}
-
-/* Makes each state that accepts every continuation an error state, so that the violation is
- * found without a cycle search. An edge "waits" if it is a self-loop on every letter. */
-static void fail_early(struct arena *arena, struct claim *claim) {
-  uint8_t *is_error = ARENA_ARRAY(arena, claim->n_states, uint8_t);
-  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
-    if (claim->edge[i].marks != 0 && claim_edge_waits(&claim->edge[i])) {
-      is_error[claim->edge[i].from] = 1;
-      claim->is_error = is_error;
-    }
-}
-
-/* The claim NAME+spin exists only if it is asked for by name. It follows the runs that Spin's
- * claim follows, which matters for assertions and accept labels, and where cycles are not
- * searched for. So constant conditions are kept as atoms, as in Spin, unless the claim is then
- * too large, and it also accepts at the accept labels of processes. */
-static void add_as_spin(struct promela_lower *l, const struct language_options *o,
-                        const struct promela_formula *formula) {
-  const char *name = arena_printf(l->arena, "%s" CLAIM_AS_SPIN, formula->name), *why = NULL;
-  struct claim claim;
-  if (o->n_claims == 0 || !is_chosen(o, name))
-    return;
-  const bool fits = lower_formula(l, formula, true, &claim, &why) ||
-                    lower_formula(l, formula, false, &claim, &why);
-  claim.name = name;
-  claim.alias = NULL;
-  claim.generalised = NULL;
-  if (fits && claim.is_error == NULL)
-    fail_early(l->arena, &claim);
-  if (fits)
-    why = lower_has_accept_labels(l) ? lower_join_accept_labels(l, &claim) : NULL;
-  if (why != NULL)
-    claim.description = arena_printf(l->arena, "ltl %s", name);
-  add(l, &claim, why);
-}
-
-/* On request, also adds the claims that find acceptance and non-progress cycles. */
-void lower_claims(struct promela_lower *l, const struct language_options *o) {
-  const struct promela_model *model = l->model;
-  struct claim claim;
-  const char *why;
-  lower_name_formulas(l);
-  l->in_claim = true;
-  for (uint32_t i = 0; i < model->formulas.n; i++) {
-    const struct promela_formula *formula = model->formulas.at[i];
-    if (select_claim(l, o, formula->name, formula->alias)) {
-      const bool fits = lower_formula(l, formula, false, &claim, &why);
-      lower_split_formula(l, formula, &claim);
-      add(l, &claim, fits ? NULL : why);
-    }
-    add_as_spin(l, o, formula);
-  }
-  for (uint32_t i = 0; i < model->proctypes.n; i++)
-    if (model->proctypes.at[i]->kind == PROMELA_NEVER &&
-        select_claim(l, o, model->proctypes.at[i]->name, NULL)) {
-      why = make_never(l, &l->frame[i], &claim);
-      add(l, &claim, why);
-    }
-  l->in_claim = false;
-  if (o->acceptance && lower_has_accept_labels(l))
-    ir_add_acceptance(&l->ir, "a label 'accept'", (struct span){0}, lower_accepted(l));
-  if (o->progress)
-    lower_progress_claim(l);
 }

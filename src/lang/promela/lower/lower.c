@@ -123,7 +123,7 @@ static bool check_channels(struct promela_lower *l) {
 
 /* Allocates the list of unchecked properties, and enters each D_proctype whose determinism is
  * not checked. A formula can need two entries: for its claim, and for the variant NAME+spin
- * (claim.c). */
+ * (claim_selection.c). */
 static void lower_unchecked(struct promela_lower *l) {
   const struct promela_model *model = l->model;
   l->ir.unchecked =

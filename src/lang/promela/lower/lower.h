@@ -232,8 +232,11 @@ void lower_process(struct promela_lower *, struct lower_frame *);
 /* Lowers the trace or notrace, unless the claim "none" is selected. */
 void lower_trace(struct promela_lower *, const struct language_options *);
 
-/* ---- formula.c, claim.c ---- */
+/* ---- formula.c, claim.c, claim_selection.c ---- */
 
+/* Builds the automaton of a never claim. Returns why it cannot be run ("" if an error has been
+ * reported), or NULL. */
+const char *lower_never(struct promela_lower *, struct lower_frame *, struct claim *);
 /* Lowers the selected formulas and never claims. Those that cannot be run are listed as
  * unchecked. */
 void lower_claims(struct promela_lower *, const struct language_options *);

@@ -120,6 +120,11 @@ static void push_handshakes(struct process_builder *m, uint32_t from,
     struct ir_expr *is = lower_is_rendezvous(m->l, edge.operation->channel);
     if (is->kind == IR_CONST && is->value == 0)
       continue;
+    if (i > 0)
+      promela_remark(m->l->model, m->l->diag, edge.span,
+                     "a rendezvous may take this option of the d_step though an earlier one is "
+                     "executable; Spin takes the first",
+                     NULL);
     struct ir_edge *pushed = push_step(m, from, guards->at[i].origin);
     pushed->guard = is->kind == IR_CONST ? NULL : is;
     pushed->escape = escape;

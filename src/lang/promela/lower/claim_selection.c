@@ -1,0 +1,100 @@
+/* claim_selection.c - adds the claims that the options select to the model. */
+#include "lang/promela/lower/lower.h"
+
+#include "lang/lang.h"
+
+#include <string.h>
+
+/* Whether the options select this claim or formula. By default all are selected. */
+static bool is_chosen(const struct language_options *o, const char *name) {
+  for (uint32_t i = 0; i < o->n_claims; i++)
+    if (strcmp(o->claim[i], name) == 0)
+      return true;
+  return o->n_claims == 0;
+}
+
+/* Like is_chosen(), for a name or its alias, and records a claim that is not selected. */
+static bool select_claim(struct promela_lower *l, const struct language_options *o,
+                         const char *name, const char *alias) {
+  const bool taken = is_chosen(o, name) || (alias != NULL && is_chosen(o, alias));
+  if (!taken)
+    *ARENA_PUSH(l->arena, &l->ir.unselected) = name;
+  return taken;
+}
+
+/* Adds the claim to the model or, if `why` is set, to the properties reported as unchecked. */
+static void add(struct promela_lower *l, const struct claim *claim, const char *why) {
+  struct ir_dead_labels *dead = &l->ir.dead_labels;
+  if (why == NULL) {
+    *ARENA_PUSH(l->arena, &l->ir.claims) = *claim;
+    return;
+  }
+  l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
+      TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s)", claim->description, why)};
+  while (dead->n > 0 && dead->at[dead->n - 1].claim == l->ir.claims.n)
+    dead->n--;
+}
+
+/* Makes each state that accepts every continuation an error state, so that the violation is
+ * found without a cycle search. An edge "waits" if it is a self-loop on every letter. */
+static void fail_early(struct arena *arena, struct claim *claim) {
+  uint8_t *is_error = ARENA_ARRAY(arena, claim->n_states, uint8_t);
+  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
+    if (claim->edge[i].marks != 0 && claim_edge_waits(&claim->edge[i])) {
+      is_error[claim->edge[i].from] = 1;
+      claim->is_error = is_error;
+    }
+}
+
+/* The claim NAME+spin exists only if it is asked for by name. It follows the runs that Spin's
+ * claim follows, which matters for assertions and accept labels, and where cycles are not
+ * searched for. So constant conditions are kept as atoms, as in Spin, unless the claim is then
+ * too large, and it also accepts at the accept labels of processes. */
+static void add_as_spin(struct promela_lower *l, const struct language_options *o,
+                        const struct promela_formula *formula) {
+  const char *name = arena_printf(l->arena, "%s" CLAIM_AS_SPIN, formula->name), *why = NULL;
+  struct claim claim;
+  if (o->n_claims == 0 || !is_chosen(o, name))
+    return;
+  const bool fits = lower_formula(l, formula, true, &claim, &why) ||
+                    lower_formula(l, formula, false, &claim, &why);
+  claim.name = name;
+  claim.alias = NULL;
+  claim.generalised = NULL;
+  if (fits && claim.is_error == NULL)
+    fail_early(l->arena, &claim);
+  if (fits)
+    why = lower_has_accept_labels(l) ? lower_join_accept_labels(l, &claim) : NULL;
+  if (why != NULL)
+    claim.description = arena_printf(l->arena, "ltl %s", name);
+  add(l, &claim, why);
+}
+
+/* On request, also adds the claims that find acceptance and non-progress cycles. */
+void lower_claims(struct promela_lower *l, const struct language_options *o) {
+  const struct promela_model *model = l->model;
+  struct claim claim;
+  const char *why;
+  lower_name_formulas(l);
+  l->in_claim = true;
+  for (uint32_t i = 0; i < model->formulas.n; i++) {
+    const struct promela_formula *formula = model->formulas.at[i];
+    if (select_claim(l, o, formula->name, formula->alias)) {
+      const bool fits = lower_formula(l, formula, false, &claim, &why);
+      lower_split_formula(l, formula, &claim);
+      add(l, &claim, fits ? NULL : why);
+    }
+    add_as_spin(l, o, formula);
+  }
+  for (uint32_t i = 0; i < model->proctypes.n; i++)
+    if (model->proctypes.at[i]->kind == PROMELA_NEVER &&
+        select_claim(l, o, model->proctypes.at[i]->name, NULL)) {
+      why = lower_never(l, &l->frame[i], &claim);
+      add(l, &claim, why);
+    }
+  l->in_claim = false;
+  if (o->acceptance && lower_has_accept_labels(l))
+    ir_add_acceptance(&l->ir, "a label 'accept'", (struct span){0}, lower_accepted(l));
+  if (o->progress)
+    lower_progress_claim(l);
+}
