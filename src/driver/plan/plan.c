@@ -299,7 +299,7 @@ static bool implies_safety(struct plan *p) {
   bool counts = is_asked; /* unlike a never claim, a formula excludes no run from the check */
   for (uint32_t i = 0; i < p->n_tasks; i++)
     counts |= p->task[i].claim != TS_NONE &&
-              p->loaded->ts->shape->claim[p->task[i].claim].kind == CLAIM_LTL;
+              p->loaded->ts->shape->claim[p->task[i].claim].kind == CLAIM_FORMULA;
   uint32_t cursor = 0;
   for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
     p->expects_safety |= counts && options_expected_verdict(value) != value;

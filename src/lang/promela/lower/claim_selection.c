@@ -75,6 +75,7 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   const struct promela_model *model = l->model;
   struct claim claim;
   const char *why;
+  bool reads_labels = o->acceptance;
   lower_name_formulas(l);
   l->in_claim = true;
   for (uint32_t i = 0; i < model->formulas.n; i++) {
@@ -89,10 +90,13 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     if (model->proctypes.at[i]->kind == PROMELA_NEVER &&
         select_claim(l, o, model->proctypes.at[i]->name, NULL)) {
+      reads_labels = true;
       why = lower_never(l, &l->frame[i], &claim);
       add(l, &claim, why);
     }
   l->in_claim = false;
+  if (reads_labels)
+    lower_warn_of_inner_labels(l);
   if (o->acceptance && lower_has_accept_labels(l))
     ir_add_acceptance(&l->ir, "a label 'accept'", (struct span){0}, lower_accepted(l));
   if (o->progress)

@@ -358,6 +358,15 @@ static void mark_views(void *context, const struct ir_process *process,
     struct ir_view *v = c->views.at[i];
     if (v->variable->owner != process || (member != NULL && !is_word(member, v->root)))
       continue;
+    for (uint32_t k = 0; n->fragment != NULL && process != NULL && member != NULL &&
+                         !n->named[i] && k < process->n_variables;
+         k++)
+      if (strncmp(process->variable[k]->name, v->root, strlen(v->root)) == 0 &&
+          process->variable[k]->name[strlen(v->root)] == ':') {
+        diag_warning(n->l->diag, n->fragment->span,
+                     "several locals are named '%s', and C sees only the first", v->root);
+        break;
+      }
     n->named[i] = true;
     v->escapes |= may_escape(n->l, v, member) && lower_revised(n->l, IR_REVISION_1);
   }

@@ -10,6 +10,25 @@ bool lower_has_accept_labels(const struct promela_lower *l) {
   return false;
 }
 
+/* Labels are tested only in stored states. Spin does see one on the last statement. */
+void lower_warn_of_inner_labels(struct promela_lower *l) {
+  bool is_unchecked = false;
+  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++)
+    for (uint32_t k = 0; f->process != NULL && k < f->process->n_edges; k++) {
+      const struct flow_node *to = f->flow.location[f->process->edge[k].to];
+      if (!(f->process->edge[k].flags & IR_KEEPS_CONTROL) || !(to->flags & IR_ACCEPTING))
+        continue;
+      diag_warning(
+          l->diag, to->stmt->span,
+          "an accept label within an atomic sequence counts only if the process stops there");
+      is_unchecked |= to->dstep == NULL && (to->status & FLOW_LAST);
+    }
+  if (is_unchecked)
+    l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
+        TS_UNCHECKED_CLAIM,
+        "an accept label at the end of an atomic sequence (move it behind the sequence)"};
+}
+
 struct ir_expr *lower_accepted(struct promela_lower *l) {
   return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }

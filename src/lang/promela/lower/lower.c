@@ -123,11 +123,11 @@ static bool check_channels(struct promela_lower *l) {
 
 /* Allocates the list of unchecked properties, and enters each D_proctype whose determinism is
  * not checked. A formula can need two entries: for its claim, and for the variant NAME+spin
- * (claim_selection.c). */
+ * (claim_selection.c). One more is for accept labels. */
 static void lower_unchecked(struct promela_lower *l) {
   const struct promela_model *model = l->model;
-  l->ir.unchecked =
-      ARENA_ARRAY(l->arena, 2 * model->formulas.n + model->proctypes.n, struct ts_unchecked);
+  l->ir.unchecked = ARENA_ARRAY(l->arena, 2 * model->formulas.n + model->proctypes.n + 1,
+                                struct ts_unchecked);
   for (uint32_t i = 0; i < model->proctypes.n; i++) {
     const struct promela_proctype *p = model->proctypes.at[i];
     if (is_system(p) && p->deterministic && !l->frame[i].process->is_deterministic)

@@ -260,6 +260,8 @@ bool lower_atom_of(struct promela_lower *, const char *text, struct ir_expr *, u
 /* ---- labels.c ---- */
 
 bool lower_has_accept_labels(const struct promela_lower *);
+/* For a model whose accept labels are checked: reports those that an event passes. */
+void lower_warn_of_inner_labels(struct promela_lower *);
 /* The condition that some process is at an accept label. */
 struct ir_expr *lower_accepted(struct promela_lower *);
 /* Makes the claim that lower_formula() made last accept at accept labels too, as a never claim

@@ -266,12 +266,12 @@ static void declare_global_state(struct promela_lower *l) {
 }
 
 /* Whether the variable is the first of its name. C sees only that one, since variables of inner
- * blocks have no distinct names there. */
+ * blocks have no distinct names there. Nor does it see the counter of a loop over a channel. */
 static bool is_first(const struct promela_variables *list, uint32_t index) {
   for (uint32_t i = 0; i < index; i++)
     if (strcmp(list->at[i]->name, list->at[index]->name) == 0)
       return false;
-  return true;
+  return strcmp(list->at[index]->name, "for") != 0;
 }
 
 /* Declares the struct of the locals of proctype number N, with Pname as a pointer to it, and

@@ -173,6 +173,10 @@ static struct ir_variable *new_variable(struct promela_lower *l, struct owner *o
   x->name = name;
   x->span = v->span;
   x->type = type_of(l, &v->type);
+  /* The counter of a loop over a channel variable, which may denote any channel. */
+  if (x->type == &byte_type && l->model->has_long_channel && strcmp(v->name, "for") == 0 &&
+      lower_revised(l, IR_REVISION_2))
+    x->type = &int_type;
   x->owner = o->process;
   x->is_hidden = o->is_hidden;
   x->is_const = o->is_const;

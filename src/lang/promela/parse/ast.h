@@ -247,6 +247,7 @@ struct promela_model {
     uint32_t n, capacity;
   } c_globals;
   /* Features that need special support in the search. */
+  bool has_long_channel; /* the length of some channel does not fit a byte */
   bool uses_enabled, uses_pc_value, uses_last, uses_np, uses_priority, uses_c_code,
       uses_provided, uses_unless;
   struct span priority_use, last_use, status_use; /* as in struct ir_model */

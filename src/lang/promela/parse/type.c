@@ -146,6 +146,7 @@ struct promela_channel *promela_parse_channel(struct promela_parser *p) {
     return NULL;
   }
   channel->capacity = (uint32_t)capacity;
+  p->model->has_long_channel |= capacity > UINT8_MAX;
   if (!promela_expect(p, PROMELA_T_OF, "after the capacity of the channel") ||
       !promela_expect(p, PROMELA_T_LBRACE, "before the types of the messages"))
     return NULL;
