@@ -1,5 +1,5 @@
 // options: --keep-going
-// expect: violated states=27 events=36 errors=4
+// expect: violated states=27 events=48 errors=14
 // also: cc
 // What is in a rendezvous channel cannot be asked: a poll of it and a look into it are model
 // errors; what else is possible at the place goes on.
