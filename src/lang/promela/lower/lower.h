@@ -283,7 +283,7 @@ void lower_features(struct promela_lower *);
 
 /* ---- preemption.c ---- */
 
-/* Remarks on the first atomic sequence that a priority may interrupt. */
+/* Remarks on the first atomic sequence that a priority may interrupt, and on rendezvous. */
 void lower_note_preemption(struct promela_lower *);
 
 #endif

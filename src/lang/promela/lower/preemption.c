@@ -17,6 +17,12 @@ static const struct ir_edge *first_gap(const struct ir_process *p) {
 }
 
 void lower_note_preemption(struct promela_lower *l) {
+  if (l->ir.uses_priority && l->has_rendezvous)
+    promela_remark(
+        l->model, l->diag, l->ir.priority_use,
+        "a rendezvous send holds back all processes of lower priority, even without a partner, "
+        "and may so block its own receiver; Spin's verifier refuses priorities with rendezvous",
+        NULL);
   const struct ir_model *m = &l->ir;
   if (!m->uses_priority || l->model->no_remarks || priorities_only_order_setup(m))
     return;
