@@ -355,14 +355,21 @@ static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
 
 /* ---- declarations ---- */
 
+bool flow_is_filled_once(const struct promela_proctype *p, const struct promela_variable *v) {
+  return v->length > 1 && v->initial != NULL && v->initial->kind == PROMELA_CONST &&
+         p->labels.n == 0;
+}
+
 /* Adds a step for each declared variable. The exceptions are initialised when the process
- * starts: declarations at the beginning of the proctype (not of an inner block), and channels.
- */
+ * starts: declarations at the beginning of the proctype (not of an inner block), channels, and
+ * arrays that are filled once. */
 static void add_declarations(struct flow *f, struct flow_sequence *s,
                              const struct promela_stmt *stmt) {
   bool at_start = stmt->at_start && s == &f->body;
   for (uint32_t i = 0; !at_start && i < stmt->variables.n; i++) {
     struct promela_variable *v = stmt->variables.at[i];
+    if (s == &f->body && flow_is_filled_once(f->proctype, v))
+      continue;
     if (v->channel != NULL || (f->fills_arrays_early && v->is_array && v->initial != NULL))
       continue;
     struct flow_node *node = new_node(f, FLOW_STEP, synthetic_declaration(f->arena, stmt, v));

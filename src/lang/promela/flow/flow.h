@@ -126,6 +126,10 @@ struct flow {
 /* Builds the automaton of the flow's proctype. Returns false after reporting an error. */
 bool flow_make(struct flow *);
 
+/* For a declaration outside all blocks: whether it fills an array with a literal, and no jump
+ * can repeat or skip it. That needs no step. */
+bool flow_is_filled_once(const struct promela_proctype *, const struct promela_variable *);
+
 /* The node that carries the label, or NULL. */
 struct flow_node *flow_labelled(const struct flow *, const struct promela_label *);
 

@@ -284,13 +284,14 @@ void lower_globals(struct promela_lower *l) {
 /* ---- locals ---- */
 
 /* Marks the locals that are initialised when the process starts: those declared before the
- * first statement, and structs. */
+ * first statement, arrays that are filled once, and structs. */
 static void mark_starting(struct promela_lower *l, const struct promela_proctype *p,
                           bool *starts) {
   for (uint32_t i = 0; i < p->body.n; i++) {
     const struct promela_stmt *s = p->body.at[i];
-    for (uint32_t j = 0; s->at_start && j < s->variables.n; j++)
-      starts[s->variables.at[j]->index] = true;
+    for (uint32_t j = 0; s->kind == PROMELA_DECLARE && j < s->variables.n; j++)
+      starts[s->variables.at[j]->index] =
+          s->at_start || flow_is_filled_once(p, s->variables.at[j]);
   }
   for (uint32_t i = 0; i < p->variables.n; i++) {
     const struct promela_variable *v = p->variables.at[i];
