@@ -27,7 +27,7 @@ WAYS = {"interpreter": ("--engine symbolic --reduce none --no-audit", 3), "reduc
 
 # The rows of "Where Spin differs": the models that may differ for that reason, and what the user must then be told.
 DIFFERENCES = {
-    "hidden-carried": (r"^fixed\[i\] as (target|increment|received)", "note: .*hidden"),
+    "hidden-carried": (r"^fixed\[i\] as (target|increment|received)", "is kept in the state"),
     "initial-value-of-another-type": ("as global initialiser|copy of a field", "Spin goes by their types"),
     "initial-value-from-the-state": ("as global initialiser", "must be known at compile time"),
     "receive-into-predefined": (r"^_\w+ as received", "a receive takes variables"),
