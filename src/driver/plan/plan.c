@@ -296,16 +296,17 @@ static bool implies_safety(struct plan *p) {
   if (p->n_invariants == 0 && !may_be_unsafe(p->loaded))
     return false;
   const bool is_asked = p->n_invariants > 0 || p->o->value[OPTION_LTL].given;
+  /* The tasks of a checkpoint do not depend on --expect. */
+  const bool is_saved =
+      p->o->value[OPTION_CHECKPOINT].given || p->o->value[OPTION_RESUME].given;
   bool counts = is_asked; /* unlike a never claim, a formula excludes no run from the check */
-  for (uint32_t i = 0; i < p->n_tasks; i++)
+  for (uint32_t i = 0; i < p->n_tasks && !is_saved; i++)
     counts |= p->task[i].claim != TS_NONE &&
               p->loaded->ts->shape->claim[p->task[i].claim].kind == CLAIM_FORMULA;
   uint32_t cursor = 0;
   for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
     p->expects_safety |= counts && options_expected_verdict(value) != value;
-  /* The tasks of a checkpoint do not depend on --expect. */
-  if (p->expects_safety && !p->o->value[OPTION_CHECKPOINT].given &&
-      !p->o->value[OPTION_RESUME].given)
+  if (p->expects_safety && !is_saved)
     return true;
   for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0 && !p->is_automatic; i++) {
     const struct search_options search = required(p, &p->task[i]);
