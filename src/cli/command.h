@@ -10,18 +10,19 @@ int command_check(const struct options *);
  * parsed. Prints no message. */
 void command_check_refused(const struct options *);
 /* `check` with --mpi, in rank 0. The command line may be invalid. */
-struct launched;
-int command_check_launched(const struct launched *);
+struct mpi_launch;
+int command_check_launched(const struct mpi_launch *);
 int command_test(const struct options *);
 int command_sim(const struct options *);
 int command_trail(const struct options *);
 /* Like command_trail(), but `show` displays the confirmed run. If it returns false, it must
  * have reported the failure through the loader. */
-struct shown;
-int command_trail_with(const struct options *, bool (*show)(const struct shown *),
+struct display;
+int command_trail_with(const struct options *, bool (*show)(const struct display *),
                        void *context);
 /* Likewise for a random run of `cairn sim`, which is not printed. */
-int command_sim_with(const struct options *, bool (*show)(const struct shown *), void *context);
+int command_sim_with(const struct options *, bool (*show)(const struct display *),
+                     void *context);
 int command_lsp(const struct options *);
 int command_dap(const struct options *);
 int command_info(const struct options *);

@@ -7,7 +7,7 @@
  * Edges are not kept, so each pass computes successors again.
  */
 #include "cli/command.h"
-#include "cli/expand.h"
+#include "cli/common/expand.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "driver/single_claim.h"

@@ -1,9 +1,9 @@
 /* main.c - the entry point: sets up the process, runs the command and decides the exit
  * status. */
-#include "cli/combinations.h"
+#include "cli/check/mpi_launch.h"
 #include "cli/command.h"
-#include "cli/help.h"
-#include "cli/launched.h"
+#include "cli/help/combinations.h"
+#include "cli/help/help.h"
 #include "options/spin_words.h"
 
 #include "base/terminal.h"
@@ -146,8 +146,8 @@ int main(int argc, char **argv) {
   options.messages = stderr;
   if (options.command == COMMAND_CHECK && options.value[OPTION_MPI].given &&
       !options.wants_help) {
-    struct launched launched;
-    launched_begin(&launched, &options);
+    struct mpi_launch launched;
+    mpi_launch_begin(&launched, &options);
     launched_exit(&launched, finish(command_check_launched(&launched)));
   } else if (!ok) {
     fprintf(stderr, "error: %s\n", options.problem);
@@ -164,7 +164,7 @@ int main(int argc, char **argv) {
     status = finish(0);
   } else {
     if (options.command == COMMAND_CHECK)
-      launched_warn(&options);
+      mpi_launch_warn(&options);
     status = finish(run_command(&options));
   }
   free(buffer);

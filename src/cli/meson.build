@@ -1,14 +1,20 @@
 # All but main(), which the top builds, so that the program is build/cairn.
 cli_lib = static_library('cli', files(
-  'automaton.c', 'bench.c', 'by_hand.c', 'check.c', 'child.c', 'combinations.c', 'completion.c', 'expand.c',
-  'folder.c', 'graph.c', 'help.c', 'info.c', 'launched.c', 'manual.c', 'set_names.c', 'several.c', 'shown.c', 'sim.c',
-  'sim_run.c', 'sim_shown.c', 'trail.c', 'renamings.c', 'undone.c', 'written.c', 'sizes.c', 'open_trail.c',
-  'open_trail_validate.c', 'follow.c', 'follow_print.c', 'listed.c', 'several_table.c', 'spin/listing.c',
-  'sim_events.c', 'sim_from.c',
-  'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/lsp.c', 'editor/navigation.c',
-  'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c', 'editor/workspace.c',
-  'spin/flags.c', 'spin/formula.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/spin.c', 'spin/state.c',
-  'spin/automata.c', 'spin/linked.c', 'spin/log.c', 'spin/c_names.c', 'spin/search.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
+  'automaton.c', 'bench.c', 'graph.c',
+  'check/batch.c', 'check/batch_table.c', 'check/check.c', 'check/child.c', 'check/folder.c', 'check/mpi_launch.c',
+  'check/sizes.c', 'check/test_comments.c',
+  'common/expand.c', 'common/option_file.c',
+  'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/lsp.c',
+  'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
+  'editor/workspace.c',
+  'help/combinations.c', 'help/completion.c', 'help/help.c', 'help/manual.c',
+  'info/backward_info.c', 'info/info.c', 'info/set_names.c', 'info/symmetry_info.c',
+  'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
+  'spin/automata.c', 'spin/c_names.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c', 'spin/listing.c',
+  'spin/log.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/search.c', 'spin/spin.c',
+  'spin/state.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
+  'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',
+  'trail/validate.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)
 
 # Not in bin, where it would shadow Spin: users put this directory on their PATH.

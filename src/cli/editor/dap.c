@@ -279,7 +279,7 @@ static void serve(struct adapter *a) {
 
 /* ---- launching ---- */
 
-static bool debug(const struct shown *run) {
+static bool debug(const struct display *run) {
   struct adapter *a = run->context;
   struct recording recording;
   const bool ok = recording_open(&recording, run);

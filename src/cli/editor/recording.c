@@ -31,7 +31,7 @@ static bool keep(void *recording, uint32_t n, const struct ts_edge *edge, const 
   return true;
 }
 
-bool recording_open(struct recording *r, const struct shown *run) {
+bool recording_open(struct recording *r, const struct display *run) {
   const struct search_trail *trail = &run->error->trail;
   struct budget *budget = run->loaded->budget;
   *r = (struct recording){.run = run,

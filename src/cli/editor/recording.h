@@ -3,7 +3,7 @@
 #ifndef CAIRN_CLI_EDITOR_RECORDING_H
 #define CAIRN_CLI_EDITOR_RECORDING_H
 
-#include "cli/shown.h"
+#include "cli/trail/display.h"
 
 #include "report/trail/steps.h"
 
@@ -12,7 +12,7 @@
 enum { RECORDING_EXPRESSIONS = 8 }; /* that stay compiled */
 
 struct recording {
-  const struct shown *run;
+  const struct display *run;
   const struct ts_shape *shape;
   uint32_t n_steps;
   uint32_t cycle_start; /* a position, or TS_NONE */
@@ -30,7 +30,7 @@ struct recording {
 };
 
 /* Replays the run. False after a message. Close it in any case. */
-bool recording_open(struct recording *, const struct shown *);
+bool recording_open(struct recording *, const struct display *);
 void recording_close(struct recording *);
 
 static inline const uint8_t *recording_state(const struct recording *r, uint32_t position) {

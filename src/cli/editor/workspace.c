@@ -1,8 +1,8 @@
 /* workspace.c - the open documents, and how a model is read from them. See workspace.h. */
 #include "cli/editor/workspace.h"
 
+#include "cli/check/batch.h"
 #include "cli/editor/places.h"
-#include "cli/several.h"
 
 #include "base/clock.h"
 #include "base/phase.h"
@@ -220,7 +220,7 @@ bool workspace_command(const struct workspace *w, const struct document *d, stru
     return false;
   o->operand[0] = d->path;
   o->messages = stderr;
-  if (o->wants_help || o->value[OPTION_MPI].given || several_is_requested(o))
+  if (o->wants_help || o->value[OPTION_MPI].given || batch_is_requested(o))
     return options_fail(o, "the editor checks one model, in one size and without MPI");
   give_texts(w, d, arena, c);
   return true;

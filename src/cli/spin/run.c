@@ -7,8 +7,8 @@
 #include "cli/spin/state.h"
 
 #include "cli/command.h"
-#include "cli/shown.h"
-#include "cli/sim_events.h"
+#include "cli/sim/events.h"
+#include "cli/trail/display.h"
 #include "options/errors.h"
 
 #include "base/bits.h"
@@ -246,7 +246,7 @@ static void add_chart(struct spin *s, struct spin_words *words) {
 /* ---- replay ---- */
 
 /* Prints a trail that `cairn trail` has confirmed, then its error and the final state. */
-static bool show_trail(const struct shown *shown) {
+static bool show_trail(const struct display *shown) {
   const struct search_error *error = shown->error;
   struct run r = {.s = shown->context, .trail = &error->trail};
   struct budget *budget = shown->loaded->budget;

@@ -1,0 +1,336 @@
+/* batch.c - `cairn test`, and `cairn check` with several models or several sizes of one: a
+ * table, and one exit status.
+ *
+ * They are checked one after the other, each in a child process (child.h), and the reports are
+ * assembled from the replies.
+ */
+#include "cli/check/batch.h"
+
+#include "cli/check/batch_table.h"
+#include "cli/check/test_comments.h"
+#include "driver/load/loader.h"
+#include "driver/output/target.h"
+#include "options/errors.h"
+
+#include "base/clock.h"
+#include "base/source.h"
+#include "report/format/json.h"
+#include "report/format/outfile.h"
+#include "report/result/junit.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+static const char how_to_list[] = "add a comment such as /* cairn test: --expect verified */";
+
+static bool is_folder(const char *path) {
+  struct stat info;
+  return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
+}
+
+static bool has_several_models(const struct options *o) {
+  return o->n_operands > 1 || (o->n_operands == 1 && is_folder(o->operand[0]));
+}
+
+/* An option that needs a single check, or OPTIONS. Sizes end at a violation, so they can share
+ * the file of --trail. */
+static enum option single_option(const struct options *o) {
+  static const enum option single[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
+                                       OPTION_QUERIES, OPTION_ALL_TRAILS};
+  for (uint32_t i = !has_several_models(o); i < sizeof single / sizeof *single; i++)
+    if (o->value[single[i]].given)
+      return single[i];
+  return OPTIONS;
+}
+
+/* A single size has a table too, unless that rules out the model or an option. */
+bool batch_is_requested(const struct options *o) {
+  bool has_several_sizes = false;
+  uint32_t cursor = 0;
+  for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;)
+    has_several_sizes |= loaded_single_size(text) == 0;
+  return has_several_models(o) || has_several_sizes ||
+         (o->value[OPTION_VARY].given && single_option(o) == OPTIONS &&
+          !o->value[OPTION_MPI].given && strcmp(o->operand[0], "-") != 0);
+}
+
+/* ---- the combined report ---- */
+
+/* Rejected takes precedence over violated, and that over inconclusive. */
+static enum outcome_verdict verdict_of_all(const struct batch *s) {
+  static const enum outcome_verdict order[] = {OUTCOME_REJECTED, OUTCOME_VIOLATED,
+                                               OUTCOME_INCONCLUSIVE};
+  for (uint32_t k = 0; k < sizeof order / sizeof *order; k++)
+    for (uint32_t i = 0; i < s->n; i++)
+      if (s->reply[i].head.verdict == order[k])
+        return order[k];
+  return s->n < s->n_all ? OUTCOME_INCONCLUSIVE : OUTCOME_VERIFIED;
+}
+
+/* Likewise for the statuses. */
+static int status_of_all(const struct batch *s) {
+  static const int order[] = {2, 1, 3};
+  for (uint32_t k = 0; k < sizeof order / sizeof *order; k++)
+    for (uint32_t i = 0; i < s->n; i++)
+      if (s->reply[i].head.status == order[k])
+        return order[k];
+  return s->n < s->n_all ? 3 : 0;
+}
+
+/* Writes the member "checks", with a comma. It has an entry for each element of "models". */
+static void write_checks(const struct batch *s, FILE *out) {
+  struct json json;
+  fputs("  \"checks\": ", out);
+  json_begin(&json, out);
+  json_open_array(&json, NULL, true);
+  for (uint32_t i = 0; i < s->n; i++) {
+    if (s->reply[i].text[CHILD_JSON][0] == '\0')
+      continue;
+    json_open_object(&json, NULL, true);
+    json_put_string(&json, "position", s->reply[i].label);
+    json_put_string(&json, "options", s->reply[i].words);
+    json_put_bool(&json, "passed", s->reply[i].head.status == 0);
+    json_close_object(&json);
+  }
+  json_close_array(&json);
+  fputs(",\n", out);
+}
+
+static void write_objects(const struct batch *s, FILE *out) {
+  fprintf(out, "{\n  \"format\": 1,\n  \"cairn\": \"%s\",\n  \"verdict\": \"%s\",\n",
+          CAIRN_VERSION, outcome_verdict_name(verdict_of_all(s)));
+  if (s->sizes.n > 0)
+    sizes_write(&s->sizes, s->reply, s->n, out);
+  if (batch_is_test(s))
+    write_checks(s, out);
+  fprintf(out, "  \"not_checked\": %u,\n  \"models\": [\n", s->n_all - s->n);
+  const char *comma = "";
+  for (uint32_t i = 0; i < s->n; i++)
+    if (s->reply[i].text[CHILD_JSON][0] != '\0') {
+      fprintf(out, "%s%s", comma, s->reply[i].text[CHILD_JSON]);
+      comma = ",\n";
+    }
+  fputs("  ]\n}\n", out);
+}
+
+/* A model without a reply appears as an error. Sizes after the last that ran do not appear. */
+static void write_suites(const struct batch *s, FILE *out) {
+  junit_begin(out);
+  for (uint32_t i = 0; i < (s->sizes.n > 0 && s->n > 0 ? s->n : s->n_all); i++) {
+    const struct outcome lost = {.model = s->reply[i].title,
+                                 .verdict = OUTCOME_INCONCLUSIVE,
+                                 .reason = i < s->n ? s->reply[i].text[CHILD_SENTENCE]
+                                                    : "not checked"};
+    if (i < s->n && s->reply[i].text[CHILD_JUNIT][0] != '\0')
+      fputs(s->reply[i].text[CHILD_JUNIT], out);
+    else
+      junit_write_suite(&lost, out);
+  }
+  junit_end(out);
+}
+
+static const struct report {
+  enum option option;
+  const struct outfile_kind *kind;
+  void (*write)(const struct batch *, FILE *);
+} reports[] = {{OPTION_JSON, &outfile_json, write_objects},
+               {OPTION_JUNIT, &outfile_junit, write_suites}};
+enum { N_REPORTS = sizeof reports / sizeof *reports };
+
+/* Opens a report's file, if it was requested; refuses to overwrite a model. Returns 0, or the
+ * exit status. */
+static int open_report(const struct batch *s, const struct report *report,
+                       struct outfile *out) {
+  const char *path = s->o->value[report->option].text;
+  const char *name = options_entry(report->option)->name;
+  char why[TARGET_MESSAGE_SIZE];
+  const struct target target = {report->option, path, report->kind,
+                                s->o->value[OPTION_FORCE].given};
+  if (path == NULL)
+    return 0;
+  for (uint32_t i = 0; i < s->paths.n; i++)
+    if (source_same_file(path, s->paths.at[i]))
+      return fail_with(2, "--%s names the model %s itself", name, path);
+  if (target_refused(&target, NULL, why))
+    return fail_with(2, "%s", why);
+  return outfile_open(out, path) ? 0 : fail_with(2, "--%s %s: %s", name, path, strerror(errno));
+}
+
+static int write_reports(struct batch *s, struct outfile *out) {
+  int status = status_of_all(s);
+  if (!options_to_stdout(s->o, OPTION_JSON))
+    batch_print_table(s);
+  for (uint32_t i = 0; i < N_REPORTS; i++) {
+    if (out[i].file == NULL)
+      continue;
+    reports[i].write(s, out[i].file);
+    if (out[i].file == stdout || outfile_commit(&out[i]))
+      continue;
+    fail_with(2, "--%s %s: %s", options_entry(reports[i].option)->name,
+              s->o->value[reports[i].option].text, strerror(errno));
+    status = status == 0 ? 3 : status;
+  }
+  return status;
+}
+
+/* Lists the checks of `cairn test`. Returns 0, or the exit status. */
+static int list_tests(struct batch *s) {
+  struct children all = {0};
+  for (uint32_t i = 0; i < s->paths.n; i++) {
+    const char *path = s->paths.at[i];
+    const uint32_t before = all.n;
+    const char *why = test_comments_read(s->arena, s->o, path, &all);
+    if (why != NULL)
+      return fail_with(2, "%s: %s", path, why);
+    s->n_unlisted += all.n == before;
+    for (uint32_t k = 0; all.n == before && k < s->o->n_operands; k++)
+      if (options_operand(s->o, k) == path)
+        return fail_with(2, "%s lists no check: %s", path, how_to_list);
+  }
+  s->reply = all.at;
+  s->n_all = all.n;
+  return all.n > 0 ? 0 : fail_with(2, "none of these models lists a check: %s", how_to_list);
+}
+
+/* Lists the checks of `cairn check`, each with its own options. */
+static void list_checks(struct batch *s) {
+  s->n_all = s->sizes.n > 0 ? s->sizes.n : s->paths.n;
+  s->reply = ARENA_ARRAY(s->arena, s->n_all, struct child);
+  for (uint32_t i = 0; i < s->n_all; i++) {
+    struct options *own = ARENA_NEW(s->arena, struct options);
+    *own = *s->o;
+    own->n_operands = 1;
+    own->operand[0] = s->paths.at[s->sizes.n > 0 ? 0 : i];
+    s->reply[i] = (struct child){.o = own, .title = own->operand[0], .label = own->operand[0]};
+    if (s->sizes.n > 0) {
+      sizes_apply(&s->sizes, i, own);
+      s->reply[i].label = sizes_label(&s->sizes, i);
+      s->reply[i].title = arena_printf(s->arena, "%s %s", own->operand[0], s->reply[i].label);
+    }
+  }
+}
+
+/* Makes the next check. The checks of one model usually have the same warnings, which are shown
+ * once. False if no process could be started. */
+static bool check_next(struct batch *s) {
+  struct child *reply = &s->reply[s->n];
+  if (s->o->value[OPTION_STATS].given)
+    printf("%s%s:\n", s->n > 0 ? "\n" : "", reply->title);
+  if (!child_run(reply, s->arena))
+    return false;
+  const bool repeats_models = s->sizes.n > 0 || batch_is_test(s);
+  if (!repeats_models || s->n == 0 ||
+      strcmp(reply->o->operand[0], reply[-1].o->operand[0]) != 0 ||
+      strcmp(reply->text[CHILD_MESSAGES], reply[-1].text[CHILD_MESSAGES]) != 0)
+    child_show_messages(reply);
+  s->n++;
+  if (repeats_models && !s->o->value[OPTION_STATS].given &&
+      !options_to_stdout(s->o, OPTION_JSON))
+    batch_print_rows(s); /* the next check may take much longer */
+  return true;
+}
+
+/* Sizes end at the first that is not verified, or not as expected. */
+static bool goes_on(const struct batch *s) {
+  const struct option_value *v = s->o->value;
+  if (s->n == s->n_all || clock_stop_requested())
+    return false;
+  if (s->n == 0)
+    return true;
+  const struct child_head *last = &s->reply[s->n - 1].head;
+  if (s->sizes.n > 0 &&
+      (v[OPTION_EXPECT].given ? last->status != 0 : last->verdict != OUTCOME_VERIFIED))
+    return false;
+  return !v[OPTION_FAIL_FAST].given ||
+         (batch_is_test(s) ? last->status == 0 : last->status != 1);
+}
+
+static int check_all(struct batch *s) {
+  struct outfile out[N_REPORTS] = {{0}};
+  int status = 0;
+  if (batch_is_test(s))
+    status = list_tests(s);
+  else
+    list_checks(s);
+  for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
+    status = open_report(s, &reports[i], &out[i]);
+  clock_watch_signals();
+  while (status == 0 && goes_on(s))
+    if (!check_next(s))
+      status = fail_with(3, "no process could be started: %s", strerror(errno));
+  if (status == 0)
+    return write_reports(s, out);
+  for (uint32_t i = 0; i < N_REPORTS; i++)
+    if (out[i].file != NULL)
+      outfile_abandon(&out[i]);
+  return status;
+}
+
+/* Collects the files named, and the models in the directories named. Returns 0, or the exit
+ * status. */
+static int find_models(struct batch *s) {
+  for (uint32_t i = 0; i < s->o->n_operands || i == 0; i++) {
+    const char *path = s->o->n_operands == 0 ? "." : options_operand(s->o, i);
+    const uint32_t before = s->paths.n;
+    if (strcmp(path, "-") == 0)
+      return fail_with(2, "standard input cannot be %s: name a file",
+                       batch_is_test(s)       ? "tested"
+                       : s->o->n_operands > 1 ? "one of several models"
+                                              : "read for each size");
+    if (!is_folder(path))
+      *ARENA_PUSH(s->arena, &s->paths) = path;
+    else if (!folder_models(s->arena, path, &s->paths))
+      return fail_with(2, "%s: %s", path, strerror(errno));
+    else if (s->paths.n == before)
+      return fail_with(
+          2, "%s: this directory has no models: expected files ending in .pml, .dve or .pnml",
+          path);
+  }
+  for (uint32_t i = 0; s->o->n_operands == 0 && i < s->paths.n; i++)
+    s->paths.at[i] += strlen("./");
+  return 0;
+}
+
+/* Reads the sizes, and refuses options that need a single check. Returns 0, or the exit status.
+ * With several models, a single size applies to each. */
+static int check_options(struct batch *s) {
+  const char *why = sizes_read(&s->sizes, s->o, s->arena);
+  const enum option single = single_option(s->o);
+  if (why != NULL)
+    return fail_with(2, "%s", why);
+  if (has_several_models(s->o) && s->sizes.n > 1)
+    return fail_with(2, "--vary applies to a single model: name one file, or give one value");
+  s->sizes.n = has_several_models(s->o) ? 0 : s->sizes.n;
+  if (single == OPTIONS)
+    return 0;
+  return fail_with(2,
+                   s->sizes.n > 0
+                       ? "--%s applies to a single size: leave it out, or give --vary one value"
+                       : "--%s applies to a single model: leave it out, or check this "
+                         "model alone",
+                   options_entry(single)->name);
+}
+
+int batch_check(const struct options *o) {
+  struct budget *budget = budget_open(0);
+  struct batch s = {.o = o, .arena = budget == NULL ? NULL : arena_open(budget, BUDGET_OTHER)};
+  jmp_buf on_exhausted;
+  int status = 3;
+  if (s.arena != NULL && setjmp(on_exhausted) == 0) {
+    arena_guard(s.arena, &on_exhausted);
+    status = check_options(&s);
+    if (status == 0)
+      status = find_models(&s);
+    if (status == 0)
+      status = check_all(&s);
+  } else {
+    status = fail_with(3, "out of memory"); /* replaces any status set before the jump */
+  }
+  if (s.arena != NULL) {
+    arena_guard(s.arena, NULL);
+    arena_close(s.arena);
+  }
+  budget_close(budget);
+  return status;
+}

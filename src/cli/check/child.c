@@ -1,0 +1,228 @@
+/* child.c - runs a verification in a child process, which sends its result through a pipe. See
+ * child.h. */
+#include "cli/check/child.h"
+
+#include "driver/driver.h"
+#include "driver/load/loader.h"
+
+#include "base/clock.h"
+#include "report/result/expected.h"
+#include "report/result/junit.h"
+#include "report/result/plan.h"
+#include "report/result/profile.h"
+#include "report/result/vacuous.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/* Passes a request to stop on. A second SIGINT or SIGTERM would kill a child that has had the
+ * first one from the terminal. */
+enum { STOP_SIGNAL = SIGUSR1, POLL_MILLISECONDS = 100 };
+
+/* ---- in the child ---- */
+
+static void on_stop(int number) {
+  (void)number;
+  clock_request_stop();
+}
+
+/* Makes this process obey STOP_SIGNAL, and end with its parent. */
+static void follow_parent(pid_t parent) {
+  const struct sigaction action = {.sa_handler = on_stop, .sa_flags = SA_RESTART};
+  sigaction(STOP_SIGNAL, &action, NULL);
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (getppid() != parent)
+    _exit(1);
+}
+
+struct texts {
+  char *at[CHILD_TEXTS];
+  size_t size[CHILD_TEXTS];
+  FILE *file[CHILD_TEXTS];
+};
+
+static bool texts_open(struct texts *texts) {
+  for (uint32_t i = 0; i < CHILD_TEXTS; i++)
+    if ((texts->file[i] = open_memstream(&texts->at[i], &texts->size[i])) == NULL)
+      return false;
+  return true;
+}
+
+static void send_reply(int to, struct child_head *head, struct texts *texts) {
+  FILE *out = fdopen(to, "w");
+  for (uint32_t i = 0; i < CHILD_TEXTS; i++) {
+    fclose(texts->file[i]);
+    head->length[i] = texts->size[i];
+  }
+  if (out == NULL)
+    return;
+  fwrite(head, sizeof *head, 1, out);
+  for (uint32_t i = 0; i < CHILD_TEXTS; i++)
+    fwrite(texts->at[i], 1, texts->size[i], out);
+  fclose(out);
+}
+
+static struct child_head head_of(const struct outcome *outcome) {
+  struct child_head head = {.verdict = outcome->verdict,
+                            .status = outcome_status(outcome),
+                            .searched = outcome->result != NULL,
+                            .is_vacuous = outcome->vacuity.n > 0,
+                            .is_reduced =
+                                outcome->plan != NULL && outcome->plan->reductions != 0,
+                            .resident = outcome->peak_resident,
+                            .seconds = outcome->totals.search_seconds};
+  head.stored = head.largest = head.searched ? outcome->result->stats.stored : 0;
+  head.states = head.stored == UINT64_MAX ? outcome_states(&outcome->result->stats)
+                                          : number_grouped(head.stored);
+  for (uint32_t i = 0; i < outcome->n_claims; i++)
+    if (outcome->claim[i].stored > head.largest)
+      head.largest = outcome->claim[i].stored;
+  return head;
+}
+
+/* Checks the model and sends the reply to `to`. */
+static void check_one(const struct child *c, int to) {
+  struct options o = *c->o;
+  struct texts texts = {0};
+  if (!texts_open(&texts))
+    return;
+  o.messages = texts.file[CHILD_MESSAGES];
+  o.value[OPTION_JSON] = o.value[OPTION_JUNIT] = (struct option_value){0};
+  const struct driver_request request = {.options = &o,
+                                         .client.terminal =
+                                             isatty(STDERR_FILENO) ? stderr : NULL,
+                                         .writes_trail = c->test_suffix == NULL,
+                                         .mode.test_suffix = c->test_suffix};
+  clock_watch_signals();
+  struct driver *d = driver_run(&request);
+  if (d == NULL)
+    return;
+  struct outcome outcome = *driver_result(d)->outcome;
+  struct child_head head = head_of(&outcome);
+  outcome_print_sentence(&outcome, texts.file[CHILD_SENTENCE]);
+  expected_print_unmet(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_UNMET]);
+  if (o.problem[0] != '\0')
+    fprintf(o.messages, "%s: error: %s\n", c->label, o.problem);
+  if (outcome.trail_file != NULL)
+    fputs(driver_result(d)->trail_command, texts.file[CHILD_TRAIL_COMMAND]);
+  for (uint32_t i = 0; i < outcome.n_claims; i++)
+    if (outcome.claim[i].witness_command != NULL)
+      fprintf(texts.file[CHILD_WITNESSES], "    %s\n", outcome.claim[i].witness_command);
+  if (o.value[OPTION_QUIET].given)
+    vacuous_print(&outcome, "warning: ", false, o.messages);
+  vacuous_print(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_REMARKS]);
+  profile_print(&outcome, texts.file[CHILD_PROFILE]);
+  profile_print_advice(&outcome, texts.file[CHILD_PROFILE]);
+  driver_print_json(d, texts.file[CHILD_JSON]);
+  outcome.model = c->title;
+  junit_write_suite(&outcome, texts.file[CHILD_JUNIT]);
+  if (o.value[OPTION_STATS].given)
+    driver_print(d, stdout);
+  fflush(stdout);
+  send_reply(to, &head, &texts);
+  driver_close(d);
+}
+
+/* ---- replies ---- */
+
+static void await_reply(pid_t child, int from) {
+  struct pollfd reply = {.fd = from, .events = POLLIN};
+  while (!clock_stop_requested())
+    if (poll(&reply, 1, POLL_MILLISECONDS) > 0)
+      return;
+  kill(child, STOP_SIGNAL);
+}
+
+static bool read_all(int from, void *to, uint64_t bytes) {
+  for (char *at = to; bytes > 0;) {
+    const ssize_t n = read(from, at, bytes);
+    if (n == 0 || (n < 0 && errno != EINTR))
+      return false;
+    if (n > 0) {
+      at += n;
+      bytes -= (uint64_t)n;
+    }
+  }
+  return true;
+}
+
+static bool receive(struct arena *arena, int from, struct child *reply) {
+  if (!read_all(from, &reply->head, sizeof reply->head))
+    return false;
+  for (uint32_t i = 0; i < CHILD_TEXTS; i++) {
+    char *text = arena_alloc(arena, reply->head.length[i] + 1);
+    if (!read_all(from, text, reply->head.length[i]))
+      return false;
+    text[reply->head.length[i]] = '\0';
+    reply->text[i] = text;
+  }
+  return true;
+}
+
+/* Fills in the reply of a child that ended without sending one. */
+static void set_missing_reply(struct arena *arena, struct child *reply, int status) {
+  reply->head = (struct child_head){.verdict = OUTCOME_INCONCLUSIVE, .status = 3};
+  for (uint32_t i = 0; i < CHILD_TEXTS; i++)
+    reply->text[i] = "";
+  reply->text[CHILD_SENTENCE] =
+      WIFSIGNALED(status)
+          ? arena_printf(arena, "the check was killed by signal %d: check this model alone",
+                         WTERMSIG(status))
+          : "the check ended unexpectedly: check this model alone";
+}
+
+/* The child's title goes before the messages that lack a position. */
+void child_show_messages(const struct child *reply) {
+  static const char *const kind[] = {"error: ", "warning: ", "note: "};
+  for (const char *line = reply->text[CHILD_MESSAGES]; *line != '\0';) {
+    const size_t n = strcspn(line, "\n");
+    for (uint32_t i = 0; i < sizeof kind / sizeof *kind; i++)
+      if (strncmp(line, kind[i], strlen(kind[i])) == 0 &&
+          strncmp(line + strlen(kind[i]), reply->title, strlen(reply->title)) != 0)
+        fprintf(stderr, "%s: ", reply->title);
+    fprintf(stderr, "%.*s\n", (int)n, line);
+    line += n + (line[n] == '\n');
+  }
+}
+
+/* STOP_SIGNAL is blocked until the child has its handler. */
+static pid_t start_child(void) {
+  const pid_t parent = getpid();
+  sigset_t stop, before;
+  sigemptyset(&stop);
+  sigaddset(&stop, STOP_SIGNAL);
+  sigprocmask(SIG_BLOCK, &stop, &before);
+  const pid_t child = fork();
+  if (child == 0)
+    follow_parent(parent);
+  sigprocmask(child == 0 ? SIG_UNBLOCK : SIG_SETMASK, child == 0 ? &stop : &before, NULL);
+  return child;
+}
+
+bool child_run(struct child *c, struct arena *arena) {
+  int ends[2], status = 0;
+  if (pipe(ends) != 0)
+    return false;
+  fflush(NULL);
+  const pid_t child = start_child();
+  if (child == 0) {
+    close(ends[0]);
+    check_one(c, ends[1]);
+    _exit(0);
+  }
+  close(ends[1]);
+  if (child > 0)
+    await_reply(child, ends[0]);
+  const bool received = child > 0 && receive(arena, ends[0], c);
+  close(ends[0]);
+  while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR)
+    ;
+  if (child > 0 && !received)
+    set_missing_reply(arena, c, status);
+  return child > 0;
+}

@@ -1,0 +1,59 @@
+/* child.h - one verification in a child process, so that it has the whole memory budget, and
+ * neither an invalid model nor a crash stops the others. */
+#ifndef CAIRN_CLI_CHECK_CHILD_H
+#define CAIRN_CLI_CHECK_CHILD_H
+
+#include "options/options.h"
+
+#include "base/arena.h"
+#include "report/outcome.h"
+
+/* The texts that follow the header of a child's reply, in this order. CHILD_REMARKS are the
+ * reasons why a pass is vacuous, and CHILD_PROFILE is the profile with the advice. */
+enum child_text {
+  CHILD_SENTENCE,
+  CHILD_UNMET, /* expectations */
+  CHILD_TRAIL_COMMAND,
+  CHILD_WITNESSES, /* the commands that show them */
+  CHILD_REMARKS,
+  CHILD_PROFILE,
+  CHILD_MESSAGES,
+  CHILD_JSON,
+  CHILD_JUNIT,
+  CHILD_TEXTS
+};
+
+struct child_head {
+  enum outcome_verdict verdict;
+  int status;    /* with which the check alone would exit */
+  bool searched; /* the next members are valid */
+  bool is_vacuous, is_reduced;
+  uint64_t stored, largest; /* states of the search that decides, and of the largest one */
+  struct number states;     /* `stored` as text, also beyond 64 bits */
+  uint64_t resident;
+  double seconds;
+  uint64_t length[CHILD_TEXTS];
+};
+
+struct child {
+  const struct options *o; /* with the model as its only operand */
+  const char *title;       /* for messages and in JUnit */
+  const char *label;       /* in the first column of the table */
+  /* Only for `cairn test`: the options as the model lists them, the command that repeats the
+   * check or NULL, and as in struct driver_mode. */
+  const char *words, *command, *test_suffix;
+  struct child_head head;
+  const char *text[CHILD_TEXTS]; /* in the arena */
+};
+
+struct children {
+  struct child *at;
+  uint32_t n, capacity;
+};
+
+/* Checks the model, and fills in `head` and `text`. With --stats, the whole report is printed.
+ * A request to stop is passed on. False if no process could be started. */
+bool child_run(struct child *, struct arena *);
+void child_show_messages(const struct child *);
+
+#endif

@@ -1,0 +1,200 @@
+/* display.c - displays a counterexample from a trail file: step by step, as a message sequence
+ * chart, as JSON or as an HTML page.
+ *
+ * The printers are those of `cairn check`, and take an outcome, so one is made up for the run.
+ */
+#include "cli/trail/display.h"
+
+#include "cli/common/option_file.h"
+
+#include "report/result/page.h"
+#include "report/trail/sequence.h"
+#include "report/trail/sequence_pen.h"
+#include "report/trail/steps.h"
+#include "report/trail/why.h"
+
+#include <stdlib.h>
+
+struct printer {
+  const struct display *run;
+  const struct options *o;
+  struct outcome outcome;
+  struct search_options search;
+  struct search_result result;
+  struct why why;
+  const struct filter *filter; /* or NULL */
+};
+
+/* Of a run without an error. */
+static const char *origin_of(const struct printer *s) {
+  return loaded_net(s->run->loaded) != NULL ? "saved as the witness of a query"
+                                            : "saved by putrail()";
+}
+
+static void print_heading(const struct printer *s) {
+  const uint32_t n = s->run->error->trail.n_events;
+  if (s->run->error->kind == SEARCH_NO_ERROR)
+    printf("a run of %u step%s, %s\n", n, n == 1 ? "" : "s", origin_of(s));
+  else
+    outcome_print_verdict(&s->outcome, stdout, loaded_color(s->o, stdout));
+  fputc('\n', stdout);
+}
+
+/* A step function for search_replay() that shows only what the model prints. */
+static bool replay_quietly(void *context, uint32_t n, const struct ts_edge *edge,
+                           const uint8_t *state, uint32_t length) {
+  struct steps *steps = context;
+  (void)n;
+  if (edge != NULL)
+    steps_output(steps, edge->event, steps->previous, steps->previous_length);
+  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
+    ts_copy(steps->ts->shape, steps->previous, state, length);
+    steps->previous_length = length;
+  }
+  return !ferror(steps->out);
+}
+
+static bool print_steps(struct printer *s) {
+  struct budget *budget = s->run->loaded->budget;
+  const struct search_trail *trail = &s->run->error->trail;
+  struct steps steps;
+  if (!steps_open(&steps, s->run->ts, stdout, budget))
+    return loaded_fail(s->run->loaded, 3, "the memory budget was reached");
+  steps.color = loaded_color(s->o, stdout);
+  steps.full = s->o->value[OPTION_FULL].given;
+  steps.filter = s->filter;
+  steps.n_events = trail->n_events;
+  steps.n_cycle = trail->n_cycle;
+  steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
+  const bool quiet = s->o->value[OPTION_QUIET].given;
+  if (!quiet)
+    print_heading(s);
+  search_replay(s->run->ts, trail, budget, quiet ? replay_quietly : steps_replay, &steps);
+  if (!quiet)
+    why_print(s->outcome.why, &steps);
+  steps_close(&steps, budget);
+  return true;
+}
+
+static bool print_chart(struct printer *s) {
+  print_heading(s);
+  struct sequence_pen pen = sequence_text(stdout);
+  pen.filter = s->filter;
+  page_mark_ending(&s->outcome, s->run->loaded->arena, &pen);
+  sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget,
+                s->run->loaded->arena, &pen);
+  return true;
+}
+
+static void write_json(void *context, FILE *out) {
+  struct printer *s = context;
+  outcome_write_run_json(&s->outcome, out);
+}
+
+static void write_page(void *context, FILE *out) {
+  struct printer *s = context;
+  const struct page page = {&s->outcome, s->run->loaded->source, s->filter};
+  page_write(&page, s->run->loaded->arena, out);
+}
+
+/* The chart's title is like "model.pml: assertion: x < 3 (model.pml:7) after 4 steps". */
+static void write_svg(void *context, FILE *out) {
+  struct printer *s = context;
+  char *sentence = NULL;
+  size_t size = 0;
+  FILE *to = open_memstream(&sentence, &size);
+  if (to == NULL)
+    return;
+  outcome_print_sentence(&s->outcome, to);
+  const bool ok = fclose(to) == 0;
+  struct arena *arena = s->run->loaded->arena;
+  const char *title =
+      arena_printf(arena, "%s: %s", s->run->loaded->path, ok ? sentence : "a counterexample");
+  free(sentence);
+  struct sequence_pen pen = sequence_svg(out, title);
+  pen.filter = s->filter;
+  page_mark_ending(&s->outcome, arena, &pen);
+  sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget, arena, &pen);
+}
+
+/* Sets s->filter if an option asks for one. False after a message. */
+static bool read_filter(struct printer *s) {
+  static const enum option option[] = {
+      [FILTER_PROCESS] = OPTION_PROCESS, [FILTER_VARIABLE] = OPTION_VARIABLE};
+  struct loaded *l = s->run->loaded;
+  const struct option_value *v = s->o->value;
+  struct filter *filter = ARENA_NEW(l->arena, struct filter);
+  const char *given = v[OPTION_MESSAGES].given ? options_entry(OPTION_MESSAGES)->name : NULL;
+  filter->only_messages = given != NULL;
+  for (enum filter_kind kind = 0; kind < FILTER_KINDS; kind++) {
+    const char **name = ARENA_ARRAY(l->arena, s->o->n_given + 1, const char *);
+    uint32_t cursor = 0, n = 0;
+    while ((name[n] = options_next(s->o, option[kind], &cursor)) != NULL)
+      n++;
+    filter->names[kind].at = name;
+    filter->names[kind].n = n;
+    given = n > 0 ? options_entry(option[kind])->name : given;
+  }
+  if (given == NULL)
+    return true;
+  const bool has_picture = v[OPTION_HTML].given || v[OPTION_SVG].given;
+  if (!has_picture && v[OPTION_QUIET].given)
+    return loaded_fail(
+        l, 2, "--%s has no effect with --quiet: only the model's own output is shown", given);
+  if (!has_picture && options_to_stdout(s->o, OPTION_JSON))
+    return loaded_fail(l, 2, "--%s has no effect with --json -: it always has the whole run",
+                       given);
+  const char *refusal = filter_refusal(filter, s->run->ts->shape, l->arena);
+  s->filter = filter;
+  return refusal == NULL || loaded_fail(l, 2, "%s", refusal);
+}
+
+static bool print_all(struct printer *s) {
+  const bool json = s->o->value[OPTION_JSON].given, page = s->o->value[OPTION_HTML].given;
+  const bool svg = s->o->value[OPTION_SVG].given;
+  bool ok = true;
+  if (s->run->error->kind == SEARCH_NO_ERROR && (json || page || svg))
+    return loaded_fail(s->run->loaded, 2,
+                       "%s was %s and has no error to report: leave out "
+                       "--json, --html and --svg",
+                       s->run->trail, origin_of(s));
+  if (s->o->value[OPTION_SEQUENCE].given)
+    ok = print_chart(s);
+  else if (s->o->value[OPTION_QUIET].given ||
+           (!page && !svg && !options_to_stdout(s->o, OPTION_JSON)))
+    ok = print_steps(s);
+  if (ok && svg)
+    ok = write_option_file(s->run->loaded, OPTION_SVG, &outfile_chart, write_svg, s);
+  if (ok && json)
+    ok = write_option_file(s->run->loaded, OPTION_JSON, &outfile_json, write_json, s);
+  if (ok && page)
+    ok = write_option_file(s->run->loaded, OPTION_HTML, &outfile_html, write_page, s);
+  return ok;
+}
+
+bool display_print(const struct display *run) {
+  struct loaded *l = run->loaded;
+  struct printer *s = ARENA_NEW(l->arena, struct printer);
+  jmp_buf on_exhausted;
+  *s = (struct printer){.run = run, .o = l->o, .search.fairness = run->fairness};
+  s->result = (struct search_result){.verdict = SEARCH_VIOLATED, .error = *run->error};
+  s->outcome = (struct outcome){.version = CAIRN_VERSION,
+                                .model = l->path,
+                                .shape = run->ts->shape,
+                                .result = &s->result,
+                                .search = &s->search,
+                                .evidence = GATE_REPLAYED,
+                                .trail_file = run->trail,
+                                .replayed = run->ts,
+                                .budget = l->budget};
+  outcome_judge(&s->outcome);
+  if (setjmp(on_exhausted) != 0)
+    return loaded_exhausted(l);
+  arena_guard(l->arena, &on_exhausted);
+  if (run->error->kind != SEARCH_NO_ERROR &&
+      why_find(run->ts, run->error, l->budget, l->arena, &s->why))
+    s->outcome.why = &s->why;
+  const bool ok = read_filter(s) && print_all(s);
+  arena_guard(l->arena, NULL);
+  return ok;
+}

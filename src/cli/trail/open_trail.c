@@ -1,0 +1,467 @@
+/* open_trail.c - reads a trail file, loads the model as its search did, and confirms the run.
+ *
+ * The file is trusted only as far as the model confirms it: every event must be enabled, and
+ * the recorded error must occur at the end. That holds for any true counterexample, so a hash
+ * that differs only causes a note, unless the file name or the error's text differs too.
+ * Comments, layout and the texts of prints leave the numbers of actions and faults as they
+ * were, so trails of every format survive such edits. After other edits, the run is sought by
+ * the names of its statements (follow.h), if the trail has them.
+ *
+ * Actions are numbered by the compilation, so the model is compiled as it was then, with the
+ * same statement merging and number of process slots.
+ */
+#include "cli/trail/open_trail.h"
+
+#include "cli/trail/follow_print.h"
+#include "driver/load/old_trail.h"
+#include "driver/output/rerun.h"
+
+#include "base/clock.h"
+#include "report/trail/cause.h"
+#include "ts/product/product.h"
+#include "ts/product/shape.h"
+
+#include <string.h>
+#include <unistd.h>
+
+/* If no trail was named, looks for the one that `cairn check` writes, then for that of `cairn
+ * spin`. */
+static bool find_file(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  if (s->path != NULL)
+    return true;
+  const char *own = rerun_default_name(l, "");
+  const char *spin_name = arena_printf(l->arena, "%s.trail", source_base_name(l->path));
+  s->path = access(own, F_OK) == 0 ? own : spin_name;
+  return access(s->path, F_OK) == 0 ||
+         loaded_fail(l, 2,
+                     "FILE is missing, and there is no %s in this directory: name the trail, "
+                     "or run cairn check first",
+                     own);
+}
+
+static bool read_file(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  const char *path = s->path, *why = NULL;
+  const struct source *source = source_read(l->arena, path, &why);
+  if (source == NULL)
+    return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", path, why);
+  struct diag *diag = diag_open(l->arena);
+  if (trailfile_read(l->arena, diag, source, &s->file))
+    return true;
+  loaded_print_diag(l, diag);
+  l->status = 2;
+  return false;
+}
+
+static bool out_of_memory(struct open_trail *s) {
+  return loaded_fail(s->loaded, 3, "the memory budget was reached");
+}
+
+static bool is_given(const struct options *o, const char *word) {
+  for (uint32_t i = 0; i < o->n_given; i++) {
+    const char *name = options_entry(o->given[i].option)->name;
+    if (strncmp(word, name, strlen(name)) == 0 &&
+        (word[strlen(name)] == '=' || word[strlen(name)] == '\0'))
+      return true;
+  }
+  return false;
+}
+
+static bool is_model_option(const char *word) {
+  size_t length = strcspn(word, "=");
+  for (uint32_t i = 0; i < OPTIONS; i++) {
+    const struct option_entry *e = options_entry((enum option)i);
+    if (strlen(e->name) == length && memcmp(e->name, word, length) == 0)
+      return (e->commands & OPTIONS_MODEL) != 0;
+  }
+  return false;
+}
+
+/* Adds the trail's options to the command line, except those that the user gave. */
+static bool take_options(struct open_trail *s) {
+  const struct options *o = s->loaded->o;
+  struct arena *arena = s->loaded->arena;
+  s->merged = *o;
+  s->merged.given =
+      ARENA_ARRAY(arena, o->n_given + (size_t)s->file.n_options + 1, struct option_given);
+  memcpy(s->merged.given, o->given, o->n_given * sizeof *o->given);
+  for (uint32_t i = 0; i < s->file.n_options; i++) {
+    const char *word = s->file.option[i];
+    if (!is_model_option(word) ||
+        (!is_given(o, word) && !options_add(&s->merged, arena_printf(arena, "--%s", word))))
+      return loaded_fail(s->loaded, 2, "%s: this version has no option '%.60s' for a model",
+                         s->path, word);
+  }
+  loaded_read_options(s->loaded, &s->merged);
+  const char *claim = s->file.claim == NULL ? "" : s->file.claim;
+  s->loaded->how.acceptance = s->file.acceptance || strcmp(claim, "acceptance") == 0;
+  s->loaded->how.progress = s->file.progress || strcmp(claim, "progress") == 0;
+  return true;
+}
+
+static bool is_recorded(const struct open_trail *s, const struct option_given *given) {
+  const char *name = options_entry(given->option)->name;
+  const size_t length = strlen(name);
+  for (uint32_t i = 0; i < s->file.n_options; i++) {
+    const char *word = s->file.option[i];
+    if (strncmp(word, name, length) == 0 &&
+        (word[length] == '\0' || (word[length] == '=' && given->text != NULL &&
+                                  strcmp(word + length + 1, given->text) == 0)))
+      return true;
+  }
+  return false;
+}
+
+/* The name of a model option that the user gave although the search did not have it, or NULL.
+ * Format 1 records no options. A path may be spelled differently. */
+static const char *foreign_option(const struct open_trail *s) {
+  const struct options *o = s->loaded->o;
+  for (uint32_t i = 0; i < o->n_given && s->file.format > 1; i++)
+    if ((options_entry(o->given[i].option)->commands & OPTIONS_MODEL) &&
+        o->given[i].option != OPTION_INCLUDE && o->given[i].option != OPTION_CLAIM_FILE &&
+        !is_recorded(s, &o->given[i]))
+      return options_entry(o->given[i].option)->name;
+  return NULL;
+}
+
+/* Refuses a trail whose hash differs. `why` says where it fails, or is NULL. */
+static bool fail_wrong_model(struct open_trail *s, const char *why) {
+  struct loaded *l = s->loaded;
+  const char *own = foreign_option(s), *remedy = "";
+  if (s->file.format == 1)
+    remedy = "; a trail of format 1 also needs the -D, --send-full and --end-queues options of "
+             "its search";
+  else if (own != NULL)
+    remedy = arena_printf(l->arena,
+                          "; or leave out --%s, since the trail records its own options", own);
+  return loaded_fail(l, 2,
+                     "%s is not a trail of %s: it belongs to another model, or to another "
+                     "version of '%s'%s%s%s%s",
+                     s->path, l->path, s->file.model, why == NULL ? "" : " (",
+                     why == NULL ? "" : why, why == NULL ? "" : ")", remedy);
+}
+
+/* How a model relates to the trail. FIT_NONE: the trail's invariants do not parse in it. */
+enum fit { FIT_NONE, FIT_EDITED, FIT_SAME };
+
+/* Parses the model, and compares its hash with the trail's. An invariant that does not parse
+ * means that the trail belongs to another model, so it is not reported as an error. With
+ * formulas or automata, however, the invariants are parsed with the model, as in the search,
+ * because the hash covers them first. `places` is the trail's number of process slots, and
+ * old_trail_matches() compares the hash of formats 1 and 2. */
+static bool parse_model(struct open_trail *s, enum fit *fit) {
+  struct loaded *l = s->loaded;
+  l->process_slots = s->file.places;
+  const bool has_claims = l->how.n_formulas + l->how.n_claims + l->how.n_goals > 0;
+  const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
+  *fit = FIT_NONE;
+  if (!loaded_parse(l, s->file.invariant, n_read))
+    return false;
+  if (!loaded_is_compiled(l)) {
+    if (loaded_reopen(l, s->file.invariant, s->file.n_invariants))
+      *fit = loaded_hash(l) == s->file.model_hash ? FIT_SAME : FIT_EDITED;
+    return true;
+  }
+  struct diag *quiet = diag_open(l->arena);
+  for (uint32_t i = n_read; i < s->file.n_invariants; i++) {
+    const char *text = s->file.invariant[i];
+    if (!language_add_invariant(
+            l->language, l->model, quiet,
+            source_make(l->arena, "--invariant", text, (uint32_t)strlen(text))))
+      return true;
+  }
+  const bool is_same = l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l);
+  *fit = is_same || l->model->hash + 1 == s->file.model_hash ? FIT_SAME : FIT_EDITED;
+  if (!is_same || !loaded_is_revised(l))
+    return true;
+  const uint64_t hash = l->model->hash;
+  const bool was_silent = l->is_silent;
+  l->how.unrevised |= IR_REVISION_2;
+  l->diag = quiet;
+  l->is_silent = true;
+  const bool fine = parse_model(s, fit);
+  l->is_silent = was_silent;
+  if (fine) /* the second hash would cover the included files twice */
+    l->model->hash = hash;
+  *fit = FIT_SAME;
+  return fine;
+}
+
+/* True if the model's text, or a file read after it, was normalised when it was read. */
+static bool was_cleaned(const struct loaded *l) {
+  const struct source *source = *arena_sources(l->arena);
+  while (source != NULL && source != l->source && !source->was_cleaned)
+    source = source->earlier;
+  return source != NULL && source->was_cleaned;
+}
+
+/* Earlier releases hashed a file's bytes with their original line ends. If the unnormalised
+ * text has the trail's hash, it replaces the model. */
+static bool take_exact_text(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  const struct loaded clean = *l;
+  enum fit fit;
+  l->diag = diag_open(l->arena);
+  l->how.is_exact = l->is_silent = true;
+  const bool is_same = parse_model(s, &fit) && fit == FIT_SAME;
+  l->is_silent = false;
+  if (!is_same)
+    *l = clean;
+  return is_same;
+}
+
+/* Loads the model as the trail's search did. */
+static bool load_model(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  enum fit fit;
+  /* A legacy trail also needs the earlier rules of the language. */
+  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY ? IR_REVISION_1 : 0;
+  l->how.condition = s->file.invariant;
+  l->how.n_conditions = s->file.n_invariants;
+  if (!parse_model(s, &fit))
+    return false;
+  if (fit != FIT_SAME && was_cleaned(l) && take_exact_text(s))
+    fit = FIT_SAME;
+  s->is_edited = fit == FIT_EDITED;
+  const bool is_renamed =
+      strcmp(source_base_name(l->path), source_base_name(s->file.model)) != 0;
+  if (fit == FIT_NONE || (s->is_edited && (is_renamed || foreign_option(s) != NULL)))
+    return fail_wrong_model(s, NULL);
+  if (!loaded_is_compiled(l))
+    return true;
+  /* Formats 1 and 2 number the actions of a layout with all process slots. */
+  l->process_slots = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
+  l->reductions = s->file.merges ? REDUCE_MERGE : 0;
+  /* REDUCE_JOIN joins the paths through an atomic sequence where they meet. The trail's own
+   * events do not depend on this, but a report may list all events of a state. */
+  l->reductions |= s->file.paths.n > 0 ? REDUCE_JOIN : 0u;
+  l->merging = s->file.merging;
+  l->keeps_selects = !s->file.merges_selects;
+  return loaded_compile(l, s->loaded->o, false);
+}
+
+/* The claim that the trail names, after `skip` others that fit; or NULL. A formula may have the
+ * name that an unnamed never claim is given. */
+static const struct claim *find_claim(const struct open_trail *s, uint32_t skip) {
+  const struct ts_shape *shape = s->loaded->ts->shape;
+  for (uint32_t i = 0; s->file.claim != NULL && i < shape->n_claims; i++)
+    if (strcmp(shape->claim[i].name, s->file.claim) == 0 &&
+        (!s->file.is_generalised || shape->claim[i].generalised != NULL) && skip-- == 0)
+      return &shape->claim[i];
+  return NULL;
+}
+
+/* Builds the product with the trail's claim, if it has one. A trail from a reduced model may
+ * name an atomic event by its statements (a path), because its number in the full model is too
+ * large to reach; paths_open() wraps the model so that it fires these. */
+static bool open_product(struct open_trail *s) {
+  const char *why = NULL;
+  s->ts = s->loaded->ts;
+  if (s->file.paths.n > 0)
+    s->ts = s->guided = paths_open(s->ts, &s->file.paths, s->loaded->budget);
+  if (s->ts == NULL)
+    return out_of_memory(s);
+  if (s->file.claim == NULL)
+    return true;
+  const struct claim *claim = find_claim(s, s->n_claims_tried);
+  if (claim == NULL)
+    return loaded_fail(s->loaded, 2, "%s: the model has no claim '%.60s'%s", s->path,
+                       s->file.claim, s->file.is_generalised ? " with several marks" : "");
+  s->claim = s->file.is_generalised ? claim_generalised(claim) : *claim;
+  s->ts = s->product = ts_product_open(s->ts, &s->claim, s->loaded->budget, &why);
+  return s->product != NULL || loaded_fail(s->loaded, 3, "%s: %s", s->path, why);
+}
+
+/* ---- confirmation ---- */
+
+/* Events depend on the layout of the processes and on what is merged. Chooses the analysis of
+ * an earlier release for another try: one that overlooks priorities or some accesses, and for
+ * format 1 those with larger bounds. False if none is left. */
+static bool loosen_bound(struct open_trail *s) {
+  struct ir_model *m = s->loaded->model;
+  if (m != NULL && m->may_stall && !m->overlooks_stalls) {
+    m->overlooks_stalls = true;
+    return true;
+  }
+  if (m != NULL && m->uses_priority && s->file.merges && !m->keeps_priorities) {
+    m->keeps_priorities = true;
+    return true;
+  }
+  if (m != NULL && m->uses_priority && !s->loaded->is_basic) {
+    s->loaded->is_basic = true;
+    return true;
+  }
+  if (m != NULL && s->file.merges && !m->overlooks_accesses) {
+    m->overlooks_accesses = true;
+    return true;
+  }
+  if (s->file.format != 1 || m == NULL || !m->has_instances ||
+      m->live_bound == IR_LIVE_UNBOUNDED)
+    return false;
+  m->live_bound++;
+  return true;
+}
+
+struct adoption {
+  struct open_trail *s;
+  const char *why; /* the first run with all statements was refused; or NULL */
+};
+
+static bool adopt(void *context, const struct search_trail *run, const struct ts_edge *last) {
+  struct adoption *a = context;
+  const char *why = open_trail_adopt(a->s, run, last);
+  a->why = a->why == NULL ? why : a->why;
+  return why == NULL;
+}
+
+/* True if the model, with one of the claims of the trail's name, has a run with the trail's
+ * statements and error. */
+static bool follow_claims(struct open_trail *s, struct adoption *a) {
+  const struct trailfile recorded = s->file;
+  s->n_claims_tried = 0;
+  do {
+    open_trail_close(s);
+    if (!open_product(s))
+      arena_fail(s->loaded->arena); /* it has been opened before, so memory is short */
+    const struct follow_request own = {s->ts, &recorded, 1, adopt, a};
+    if (follow_trail(&own, s->loaded->arena).is_accepted)
+      return true;
+  } while (find_claim(s, ++s->n_claims_tried) != NULL);
+  return false;
+}
+
+/* Refuses the trail. A claim may block a run that the model allows, so the model alone decides
+ * how far the run gets. */
+static bool fail_edited(struct open_trail *s, const char *why) {
+  struct loaded *l = s->loaded;
+  const struct follow_request request = {
+      l->ts, &s->file, s->product == NULL ? 1 : product_max_edges(&s->claim), NULL, NULL};
+  struct follow_result part = follow_trail(&request, l->arena);
+  part.run.n_cycle = 0;
+  if (part.wanted != NULL)
+    why =
+        arena_printf(l->arena, "step %u cannot be taken in this model", part.run.n_events + 1);
+  else if (why == NULL)
+    why = s->file.error.trail.n_cycle > 0
+              ? "the run is no longer a cycle that violates the property"
+              : "the run does not end in the error that the trail records";
+  if (s->shows_part)
+    follow_print(l, &part, why);
+  return loaded_fail(
+      l, 2,
+      "%s is not a trail of %s since the model has changed: %s; run cairn check to "
+      "look for other counterexamples",
+      s->path, l->path, why);
+}
+
+/* Seeks the run by its statements. An edit may let more of them be merged than the run allows,
+ * so it is also sought without merging. False after a message. */
+static bool follow_names(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  struct adoption adoption = {s, NULL};
+  s->file.paths.n = 0;
+  if (follow_claims(s, &adoption))
+    return true;
+  if (l->model != NULL && (l->reductions & REDUCE_MERGE)) {
+    open_trail_close(s);
+    l->reductions &= ~(unsigned)REDUCE_MERGE;
+    if (!loaded_recompile(l, l->o, false))
+      return false;
+    if (follow_claims(s, &adoption))
+      return true;
+  }
+  return fail_edited(s, adoption.why);
+}
+
+/* Validates the trail, if need be by the names of its statements, with another claim of the
+ * same name, or with the layouts of earlier releases. False after a message. */
+static bool trail_holds(struct open_trail *s) {
+  const struct search_error recorded = s->file.error;
+  const char *why = open_trail_validate(s);
+  if (why == NULL)
+    return true;
+  if (s->is_edited && s->file.statements.first != NULL &&
+      recorded.trail.initial < s->ts->shape->n_initial) {
+    s->file.error = recorded;
+    return follow_names(s);
+  }
+  for (;;) {
+    const bool has_namesake = find_claim(s, s->n_claims_tried + 1) != NULL;
+    if (!has_namesake && !loosen_bound(s))
+      break;
+    s->n_claims_tried = has_namesake ? s->n_claims_tried + 1 : 0;
+    open_trail_close(s);
+    if ((!has_namesake && !loaded_recompile(s->loaded, s->loaded->o, false)) ||
+        !open_product(s))
+      return false;
+    if (open_trail_validate(s) == NULL)
+      return true;
+  }
+  if (s->is_edited)
+    return fail_wrong_model(s, why);
+  return loaded_fail(
+      s->loaded, 2, "%s: %s%s", s->path, why,
+      s->file.format < 3
+          ? "; the version that wrote it may have misread the model: run cairn check again"
+          : "");
+}
+
+/* What is known of the run in an edited model. */
+static const char *result_text(const struct open_trail *s) {
+  char text[CAUSE_TEXT];
+  if (s->file.error.kind == SEARCH_NO_ERROR)
+    return "still replays";
+  if (open_trail_is_witness(s))
+    return "still reaches its goal";
+  if (s->file.cause == NULL && cause_text(s->ts->shape, &s->file.error, text))
+    return "still leads to an error of the same kind, but the trail does not say which it was";
+  return "still leads to its error";
+}
+
+static void print_note(const struct open_trail *s) {
+  struct diag *diag = diag_open(s->loaded->arena);
+  if (s->loaded->how.unrevised & IR_REVISION_2)
+    diag_add(diag, DIAG_REMARK, (struct span){0},
+             "%s is replayed under the rules of the version that wrote it, which have been "
+             "corrected for this model: run cairn check again",
+             s->path);
+  if (s->is_edited)
+    diag_add(diag, DIAG_REMARK, (struct span){0},
+             "%s has changed since %s was written; the run %s", s->loaded->path, s->path,
+             result_text(s));
+  loaded_print_diag(s->loaded, diag);
+}
+
+static bool confirm(struct open_trail *s) {
+  jmp_buf on_exhausted;
+  if (setjmp(on_exhausted) != 0)
+    return out_of_memory(s);
+  arena_guard_fallback(s->loaded->arena, &on_exhausted);
+  const bool holds = trail_holds(s);
+  if (holds && (s->is_edited || (s->loaded->how.unrevised & IR_REVISION_2)))
+    print_note(s);
+  arena_guard_fallback(s->loaded->arena, NULL);
+  return holds;
+}
+
+static bool open_all(struct open_trail *s) {
+  return find_file(s) && read_file(s) && take_options(s) && load_model(s) && open_product(s) &&
+         confirm(s);
+}
+
+bool open_trail(struct open_trail *s, struct loaded *loaded, const char *path) {
+  *s = (struct open_trail){.loaded = loaded, .path = path};
+  return open_all(s);
+}
+
+bool open_trail_or_show(struct open_trail *s, struct loaded *loaded, const char *path) {
+  *s = (struct open_trail){.loaded = loaded, .path = path, .shows_part = true};
+  return open_all(s);
+}
+
+void open_trail_close(struct open_trail *s) {
+  ts_product_close(s->product);
+  paths_close(s->guided);
+  s->product = s->guided = NULL;
+}

@@ -1,0 +1,25 @@
+/* trail.c - `cairn trail`: replays a counterexample from a file. */
+#include "cli/command.h"
+#include "cli/trail/display.h"
+#include "cli/trail/open_trail.h"
+
+int command_trail_with(const struct options *o, bool (*show)(const struct display *),
+                       void *context) {
+  struct loaded loaded;
+  struct open_trail trail = {0};
+  const bool is_text = show == shown_print && !o->value[OPTION_QUIET].given &&
+                       !o->is_for_spin && !options_to_stdout(o, OPTION_JSON) &&
+                       !options_to_stdout(o, OPTION_SVG) && !options_to_stdout(o, OPTION_HTML);
+  const bool ok = loaded_start(&loaded, o) &&
+                  (is_text ? open_trail_or_show : open_trail)(
+                      &trail, &loaded, o->n_operands > 1 ? o->operand[1] : NULL) &&
+                  show(&(struct display){&loaded, trail.ts, &trail.file.error, trail.path,
+                                         trail.file.fairness, .context = context});
+  open_trail_close(&trail);
+  loaded_close(&loaded);
+  return ok ? 0 : loaded.status;
+}
+
+int command_trail(const struct options *o) {
+  return command_trail_with(o, shown_print, NULL);
+}
