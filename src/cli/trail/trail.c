@@ -7,7 +7,7 @@ int command_trail_with(const struct options *o, bool (*show)(const struct displa
                        void *context) {
   struct loaded loaded;
   struct open_trail trail = {0};
-  const bool is_text = show == shown_print && !o->value[OPTION_QUIET].given &&
+  const bool is_text = show == display_print && !o->value[OPTION_QUIET].given &&
                        !o->is_for_spin && !options_to_stdout(o, OPTION_JSON) &&
                        !options_to_stdout(o, OPTION_SVG) && !options_to_stdout(o, OPTION_HTML);
   const bool ok = loaded_start(&loaded, o) &&
@@ -21,5 +21,5 @@ int command_trail_with(const struct options *o, bool (*show)(const struct displa
 }
 
 int command_trail(const struct options *o) {
-  return command_trail_with(o, shown_print, NULL);
+  return command_trail_with(o, display_print, NULL);
 }
