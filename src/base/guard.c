@@ -67,6 +67,7 @@ static _Thread_local struct {
   struct guard *lasting;            /* the innermost guard at the last poll */
   unsigned entered, entered_before; /* calls begun: now, and at the last poll */
   struct guard_stop stop;
+  double overdue_at; /* or 0 */
   struct guard_thread *thread;
   unsigned round;
 } mine __attribute__((tls_model("initial-exec")));
@@ -125,6 +126,18 @@ int32_t guard_tick(void *unused) {
   (void)unused;
   clock_spend(CLOCK_TICK_NANOSECONDS);
   return guard_must_stop();
+}
+
+int32_t guard_tick_overdue(void *unused) {
+  if (!guard_tick(unused))
+    mine.overdue_at = 0;
+  else if (mine.overdue_at == 0)
+    mine.overdue_at = clock_now() + 1;
+  return guard_is_overdue();
+}
+
+bool guard_is_overdue(void) {
+  return mine.overdue_at > 0 && clock_now() >= mine.overdue_at;
 }
 
 bool guard_must_stop(void) {
@@ -297,6 +310,7 @@ void guard_close(void) {
 struct guard_stop guard_stop_by(struct guard_stop stop) {
   const struct guard_stop before = mine.stop;
   mine.stop = stop;
+  mine.overdue_at = 0;
   return before;
 }
 

@@ -42,6 +42,10 @@ struct guard_stop guard_stop_by(struct guard_stop);
 bool guard_must_stop(void);
 /* The same as the `tick` of a batch (ts/abi.h). */
 int32_t guard_tick(void *unused);
+/* For replays, which should get to their end after a limit: a tick that asks to stop only once
+ * the condition has held for a second. guard_is_overdue() says whether it has asked. */
+int32_t guard_tick_overdue(void *unused);
+bool guard_is_overdue(void);
 
 /* Runs call(argument) and returns how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument);

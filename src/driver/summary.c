@@ -56,7 +56,7 @@ static void answer_all(struct summary *s, struct job *job) {
                                                  : limit_of(job, task);
     if (!task->is_done)
       attempt_judge(a);
-    if (job->n_disputes > 0 && a->result.error.kind == SEARCH_NO_ERROR &&
+    if (job->audit.has_disagreement && a->result.error.kind == SEARCH_NO_ERROR &&
         a->outcome.reason == NULL) {
       a->outcome.reason =
           "no error was confirmed, but the interpreter and the compiled model disagree";

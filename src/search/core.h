@@ -368,7 +368,6 @@ uint64_t path_from_parents(struct search *, uint64_t number, struct ts_event *);
 
 /* error/trail.c */
 
-extern const char search_no_replay[]; /* for search_result.internal_error */
 /* Allocates worker.walk early, while memory is available. False if the budget is exhausted. */
 bool worker_open_walk(struct worker *);
 void worker_close_walk(struct worker *);

@@ -190,4 +190,7 @@ enum search_error_kind search_flaw_error(uint32_t index);
 enum search_error_kind search_fault_error(const struct ts_shape *, const struct ts_edge *);
 const char *search_limit_text(enum search_limit); /* "the memory budget was reached" … */
 
+/* Two values of search_result.internal_error. */
+extern const char search_no_replay[], search_replay_stopped[];
+
 #endif

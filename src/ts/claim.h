@@ -130,6 +130,16 @@ static inline bool claim_edge_waits(const struct claim_edge *e) {
   return false;
 }
 
+/* True if every run that reaches this state violates the claim: it is an error state, or a
+ * formula accepts from there whatever it reads. */
+static inline bool claim_is_doomed(const struct claim *c, uint32_t state) {
+  for (uint32_t i = c->first[state]; c->kind == CLAIM_FORMULA && i < c->first[state + 1]; i++)
+    if (claim_edge_waits(&c->edge[i]) && !c->ignores_finite_runs &&
+        (uint32_t)__builtin_popcountll(c->edge[i].marks) == c->n_marks)
+      return true;
+  return c->is_error != NULL && c->is_error[state];
+}
+
 /* True if the claim can wait in its initial state whatever the system does. Its product then
  * contains every reachable state of the system. */
 static inline bool claim_follows_all(const struct claim *claim) {

@@ -6,6 +6,8 @@
  */
 #include "ts/ts.h"
 
+#include "base/guard.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -86,17 +88,23 @@ bool ts_is_valid_end(const struct ts *ts, const uint8_t *state, uint32_t length)
   return code->ends != NULL && code->ends(ts, state, length) != 0;
 }
 
+static bool fire(const struct ts *ts, const uint8_t *state, uint32_t length,
+                 struct ts_event event, struct ts_batch *one) {
+  struct ts_event cursor = event;
+  one->stride = ts_stride(ts->shape);
+  one->capacity = 1;
+  return ts_code(ts)->successors(ts, state, length, &cursor, NULL, one) != 2 && one->n == 1 &&
+         one->edge->event.action == event.action && one->edge->event.choice == event.choice;
+}
+
 bool ts_fire_traced(const struct ts *ts, const uint8_t *state, uint32_t length,
                     struct ts_event event, struct ts_edge *edge, uint8_t *row,
                     struct ts_trace *trace) {
-  struct ts_batch one = {
-      .edge = edge, .rows = row, .stride = ts_stride(ts->shape), .capacity = 1, .trace = trace};
-  struct ts_event cursor = event;
-  ts_code(ts)->successors(ts, state, length, &cursor, NULL, &one);
-  return one.n == 1 && edge->event.action == event.action && edge->event.choice == event.choice;
+  return fire(ts, state, length, event,
+              &(struct ts_batch){edge, row, .trace = trace, .tick = guard_tick_overdue});
 }
 
 bool ts_fire(const struct ts *ts, const uint8_t *state, uint32_t length, struct ts_event event,
              struct ts_edge *edge, uint8_t *row) {
-  return ts_fire_traced(ts, state, length, event, edge, row, NULL);
+  return fire(ts, state, length, event, &(struct ts_batch){edge, .rows = row});
 }

@@ -371,7 +371,8 @@ bool ts_is_valid_end(const struct ts *, const uint8_t *state, uint32_t length);
  * event is not enabled in the state. */
 bool ts_fire(const struct ts *, const uint8_t *state, uint32_t length, struct ts_event,
              struct ts_edge *edge, uint8_t *row);
-/* Like ts_fire(), and records the event's inner steps in the trace, unless that is NULL. */
+/* Like ts_fire(), for replays: records the event's inner steps in the trace, unless that is
+ * NULL, and fails if guard_tick_overdue() ends a long event. */
 bool ts_fire_traced(const struct ts *, const uint8_t *state, uint32_t length, struct ts_event,
                     struct ts_edge *edge, uint8_t *row, struct ts_trace *);
 

@@ -77,14 +77,15 @@ WRAP(void, network_check_handshakes, struct network *n) {
 }
 
 /* Priorities never stop all processes. */
-WRAP(bool, ir_may_stall, const struct ir_model *m, const struct ts_control *c) {
+struct priorities;
+WRAP(bool, ir_may_stall, const struct priorities *m, const struct ts_control *c) {
   return !has_fault("stalls") && __real_ir_may_stall(m, c);
 }
 
 /* The audit cannot compile the unreduced model. */
-WRAP(struct variant *, variants_take, struct variants *v, struct variant_key key,
-     const struct observed *assumed) {
-  return has_fault("unreduced") && key.is_brief ? NULL : __real_variants_take(v, key, assumed);
+WRAP(struct variant *, variants_take_brief, struct variants *v, unsigned reductions,
+     uint32_t layout_size) {
+  return has_fault("unreduced") ? NULL : __real_variants_take_brief(v, reductions, layout_size);
 }
 
 /* ---- wrong steppers ---- */

@@ -3,10 +3,12 @@
 
 #include "driver/attempt/judge.h"
 #include "driver/attempt/swarm.h"
+#include "driver/attempt/unmerged.h"
 #include "driver/nets/queries.h"
 #include "driver/plan/threads.h"
 
 #include "base/clock.h"
+#include "base/guard.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
 #include "ts/product/invariant.h"
@@ -209,9 +211,15 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
 static bool unreduce(struct attempt *a) {
   struct outcome *outcome = &a->outcome;
   struct replay *r = &a->replay;
-  if (a->is_unreduced || a->result.error.trail.initial == TS_NONE || !replay_is_needed(r))
+  const struct search_trail *found = &a->result.error.trail;
+  if (a->is_unreduced || found->initial == TS_NONE)
     return true;
-  const enum replay_status status = replay_translate(r, a->system.base, &a->result.error.trail);
+  enum replay_status status = replay_is_needed(r) ? replay_translate(r, a->system.base, found)
+                                                  : unmerged_replay(r, a->system.base, found);
+  if (status == REPLAY_FINE && !replay_is_needed(r))
+    return true;
+  if (status == REPLAY_FINE)
+    status = unmerged_replay(r, r->system.base, &r->trail);
   if (status == REPLAY_FINE) {
     system_close(&a->system);
     a->system = r->system;
@@ -225,13 +233,14 @@ static bool unreduce(struct attempt *a) {
     return true;
   }
   a->result.error.trail.initial = TS_NONE;
-  if (status == REPLAY_NO_MEMORY)
-    return false;
-  outcome->reason = r->is_stopped
-                        ? "an error was found, but the run was stopped before it was replayed"
-                        : "the counterexample does not replay in the model without reductions";
-  a->is_spurious = !r->is_stopped;
-  return true;
+  const bool is_stopped = guard_is_overdue();
+  a->is_spurious = status == REPLAY_BROKEN && !is_stopped;
+  outcome->reason =
+      is_stopped ? search_replay_stopped
+      : a->is_spurious
+          ? "the counterexample does not replay in the model without reductions"
+          : "an error was found, but too little memory is left to replay it: raise --memory";
+  return is_stopped || a->is_spurious;
 }
 
 /* outcome->reason says why the result does not prove what it seems to, and is NULL if it does.

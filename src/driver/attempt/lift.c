@@ -11,6 +11,7 @@
 #include "driver/attempt/lift.h"
 
 #include "base/array.h"
+#include "base/guard.h"
 #include "ts/list.h"
 #include "ts/product/claim_steps.h"
 #include "ts/product/product.h"
@@ -109,7 +110,7 @@ static bool find_event(struct walk *w, const struct ts_edge *stored, struct ts_e
     batch->n = 0;
     status =
         ts_code(w->ts)->successors(w->ts, row_of(w, REAL), w->length, &cursor, NULL, batch);
-    for (uint32_t i = 0; i < batch->n && best < 3; i++) {
+    for (uint32_t i = 0; status != 2 && i < batch->n && best < 3; i++) {
       const uint32_t fit = fit_of(w, stored, &batch->edge[i], list_row(&w->successors, i));
       *event = fit > best ? batch->edge[i].event : *event;
       best = fit > best ? fit : best;
@@ -176,10 +177,11 @@ static enum lift_status follow(struct walk *w, const struct ts_event *event, uin
     struct ts_event real = event[i];
     struct ts_edge stored, edge;
     if (w->has_failed ||
-        !ts_fire(w->ts, row_of(w, STORED), w->length, event[i], &stored,
-                 row_of(w, NEXT_STORED)) ||
+        !ts_fire_traced(w->ts, row_of(w, STORED), w->length, event[i], &stored,
+                        row_of(w, NEXT_STORED), NULL) ||
         (is_renamed(w) && !find_event(w, &stored, &real)) ||
-        !ts_fire(w->ts, row_of(w, REAL), w->length, real, &edge, row_of(w, SCRATCH)))
+        !ts_fire_traced(w->ts, row_of(w, REAL), w->length, real, &edge, row_of(w, SCRATCH),
+                        NULL))
       return LIFT_BROKEN;
     w->has_failed = edge.kind == TS_MODEL_ERROR;
     if (real.action == w->model->shape->n_actions && !w->has_failed && w->n_stutters++ == 0)
@@ -302,6 +304,7 @@ enum lift_status lift_trail(struct lift *l, const struct search_trail *found) {
   l->scale = is_product ? product_max_edges(l->ts->shape->product_of) : 1;
   bool fine = list_open(&w.states, l->ts->shape, N_STATES, l->budget);
   fine &= list_open(&w.successors, l->ts->shape, ROWS, l->budget);
+  w.successors.batch.tick = guard_tick_overdue;
   const enum lift_status status = fine ? walk_trail(&w, found) : LIFT_NO_MEMORY;
   list_free(&w.states);
   list_free(&w.successors);

@@ -66,13 +66,6 @@ static int32_t spend_tick(void *context) {
   return p->ticks == 0;
 }
 
-/* A d_step may take far more steps with the data that the search has sliced away. */
-static int32_t poll_when_spent(void *context) {
-  struct pass *p = context;
-  p->ticks -= p->ticks > 0;
-  return p->r->is_stopped = p->ticks == 0 && guard_tick(NULL);
-}
-
 /* Begins at the trail's initial state. False if memory ran out. */
 static bool open_pass(struct pass *p, struct replay *r, const struct ts *ts) {
   const struct claim *claim = ts->shape->product_of;
@@ -90,37 +83,19 @@ static bool open_pass(struct pass *p, struct replay *r, const struct ts *ts) {
   return true;
 }
 
-/* True if the model has no event in a state of `ts`. That takes long to learn if an atomic
- * sequence never ends, and ts_fire() could not be stopped. */
-static bool has_ended(struct replay *r, const struct ts *ts, const uint8_t *state,
-                      uint32_t length) {
-  const struct ts *model = ts->shape->product_of == NULL ? ts : ts_product_model(ts);
-  const uint8_t *own = ts == model ? state : ts_product_system(state);
+static bool has_ended(const struct ts *model, const uint8_t *state, uint32_t length) {
   uint64_t row[TS_MAX_BYTES / 8];
   struct ts_edge edge;
-  struct ts_batch batch = {&edge,
-                           (uint8_t *)row,
-                           ts_stride(model->shape),
-                           .capacity = 1,
-                           .tick = poll_when_spent,
-                           .context = &(struct pass){.r = r, .ticks = TICKS}};
-  return ts_code(model)->successors(model, own, length - (uint32_t)(own - state),
-                                    &(struct ts_event){0, 0}, NULL, &batch) == 0 &&
+  struct ts_batch batch = {&edge, (uint8_t *)row, ts_stride(model->shape), .capacity = 1,
+                           .tick = guard_tick_overdue};
+  return ts_code(model)->successors(model, state, length, &(struct ts_event){0, 0}, NULL,
+                                    &batch) == 0 &&
          batch.n == 0;
-}
-
-/* False if the replay is stopped. A stutter step is tried first, for the sake of that. */
-static bool may_fire(struct replay *r, const struct ts *ts, const uint8_t *state,
-                     uint32_t length, struct ts_event event) {
-  if (ts->shape->product_of != NULL && event.action >= ts_product_model(ts)->shape->n_actions)
-    has_ended(r, ts, state, length);
-  return !r->is_stopped;
 }
 
 static bool advance(struct pass *p, struct ts_event event) {
   struct ts_batch *batch = &p->list.batch;
-  if (!may_fire(p->r, p->ts, p->state, p->length, event) ||
-      !ts_fire(p->ts, p->state, p->length, event, batch->edge, batch->rows))
+  if (!ts_fire_traced(p->ts, p->state, p->length, event, batch->edge, batch->rows, NULL))
     return false;
   memcpy(p->state, batch->rows, batch->stride);
   p->length = batch->edge->length;
@@ -166,10 +141,12 @@ static enum replay_status read_paths(struct pass *p, struct inside *in,
     const struct ts_event searched = *event;
     if (event->action < p->model->shape->n_actions) {
       const uint64_t choice = paths_choice(r->paths.n) * p->scale + event->choice % p->scale;
-      if (choice > UINT32_MAX || !inside_read(in, p->ts, p->state, p->length, searched) ||
-          (in->n_steps > 1 && !add_path(r, in)))
+      const bool is_read = inside_read(in, p->ts, p->state, p->length, searched);
+      const bool has_path = is_read && in->n_steps > 1;
+      if (choice > UINT32_MAX || (!is_read && event->choice >= p->scale) ||
+          (has_path && !add_path(r, in)))
         return REPLAY_NO_MEMORY;
-      event->choice = in->n_steps > 1 ? (uint32_t)choice : event->choice;
+      event->choice = has_path ? (uint32_t)choice : event->choice;
     }
     if (!advance(p, searched))
       return REPLAY_BROKEN;
@@ -248,7 +225,7 @@ static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *
   const uint8_t *state = p->ts == p->model ? p->state : ts_product_system(p->state);
   const uint32_t length = p->length - (uint32_t)(state - p->state);
   struct ts_batch batch = limited_batch(p);
-  batch.tick = is_alone ? poll_when_spent : batch.tick;
+  batch.tick = is_alone ? guard_tick_overdue : batch.tick;
   path->choice = 0;
   while (paths_fire(model, state, length, &p->r->paths, path, is_alone, &batch)) {
     path->choice = batch.edge->event.choice;
@@ -350,8 +327,6 @@ static enum replay_status locate_paths(struct replay *r, const struct claim *sea
 enum { FAILS = 1, VIOLATES = 2, IS_STUCK = 4, REPLAYS = 8, LACKS_MEMORY = 16 };
 
 struct ending {
-  struct replay *r;
-  const struct search_trail *trail;
   const struct ts *ts;
   uint32_t last_event, last_state; /* removals may lie between them */
   unsigned errors;
@@ -366,22 +341,21 @@ static bool note_ending(void *ending, uint32_t n, const struct ts_edge *edge,
   if (n == e->last_event && edge != NULL && edge->kind != TS_FINE)
     e->errors |= FAILS;
   if (n < e->last_state)
-    return (edge != NULL && edge->kind == TS_MODEL_ERROR) ||
-           may_fire(e->r, e->ts, state, length, e->trail->event[n]);
+    return true;
   e->errors |= REPLAYS;
   if (edge != NULL && edge->kind == TS_MODEL_ERROR)
     return true;
   if (ts_code(e->ts)->violated(e->ts, state, length, 0, &fault) < e->ts->shape->n_properties)
     e->errors |= VIOLATES;
   if (e->errors == REPLAYS && e->ts->shape->product_of == NULL &&
-      !ts_is_valid_end(e->ts, state, length) && has_ended(e->r, e->ts, state, length))
+      !ts_is_valid_end(e->ts, state, length) && has_ended(e->ts, state, length))
     e->errors |= IS_STUCK;
   return true;
 }
 
 static unsigned ending_of(struct replay *r, const struct ts *ts,
                           const struct search_trail *trail, uint32_t last_event) {
-  struct ending e = {r, trail, ts, last_event, trail->n_events, 0, false};
+  struct ending e = {ts, last_event, trail->n_events, 0, false};
   if (search_replay(ts, trail, budget_of(r), note_ending, &e))
     return e.errors;
   return e.has_begun ? 0 : LACKS_MEMORY;
@@ -392,16 +366,14 @@ static unsigned ending_of(struct replay *r, const struct ts *ts,
 static enum replay_status try_replay(struct replay *r, const struct ts *ts,
                                      const struct search_trail *found) {
   if (r->trail.n_cycle > 0)
-    return ending_of(r, r->system.base, &r->trail, 0) != 0 &&
-                   search_trail_cycles(r->system.base, &r->trail, budget_of(r))
-               ? REPLAY_FINE
-               : REPLAY_BROKEN;
+    return search_trail_cycles(r->system.base, &r->trail, budget_of(r)) ? REPLAY_FINE
+                                                                        : REPLAY_BROKEN;
   const unsigned wanted = REPLAYS | ending_of(r, ts, found, found->n_events);
   const unsigned met =
       ending_of(r, r->system.base, &r->trail, found->n_events + r->lift.n_inserted);
-  return (wanted | met) & LACKS_MEMORY      ? REPLAY_NO_MEMORY
-         : (wanted & ~met) || r->is_stopped ? REPLAY_BROKEN
-                                            : REPLAY_FINE;
+  return (wanted | met) & LACKS_MEMORY           ? REPLAY_NO_MEMORY
+         : (wanted & ~met) || guard_is_overdue() ? REPLAY_BROKEN
+                                                 : REPLAY_FINE;
 }
 
 static enum replay_status translate(struct replay *r, const struct ts *ts,

@@ -21,7 +21,6 @@ struct replay {
   struct search_trail trail;
   size_t trail_bytes;
   struct ts_paths paths; /* the events that are named by their steps; n is 0: none */
-  bool is_stopped;       /* by the time limit or a signal, so REPLAY_BROKEN means nothing */
   /* Private. */
   struct variant *full[2]; /* without and with joining; NULL until it is needed */
   struct claim automaton;
@@ -32,6 +31,7 @@ struct replay {
   struct ts_edge last;       /* of the searched trail */
 };
 
+/* A failure means nothing if guard_is_overdue(). */
 enum replay_status { REPLAY_FINE, REPLAY_NO_MEMORY, REPLAY_BROKEN };
 
 /* True if the searched variant's events or values may differ from those of the full model. */

@@ -74,7 +74,7 @@ struct job {
   bool is_unmerged, is_unreduced; /* merging is ruled out; the reduced model did not compile */
   uint32_t distrusted;            /* enum ts_reduction: those that have failed an audit */
   uint32_t n_failures;            /* of audits */
-  uint32_t n_disputes; /* failures that no reduction explains; nothing is verified after one */
+
   struct audit_summary audit;
   uint8_t *executed;            /* by statement: some search has executed it */
   struct outcome_totals totals; /* of the searches that have ended */

@@ -186,16 +186,6 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
       .context = job};
 }
 
-/* The searched model with other reductions; NULL if it does not compile. */
-static struct variant *take_variant(struct job *job, const struct attempt *a,
-                                    unsigned reductions) {
-  struct variant_key key = job->variants.first.key;
-  if (key.reductions != reductions || key.layout_size != a->variant->key.layout_size)
-    key = (struct variant_key){
-        .reductions = reductions, .layout_size = a->variant->key.layout_size, .is_brief = 1};
-  return variants_take(&job->variants, key, NULL);
-}
-
 static bool changes_model(const struct loaded *l) {
   return l->model != NULL && (l->model->applied != 0 || l->ts->shape->facts != NULL);
 }
@@ -203,7 +193,9 @@ static bool changes_model(const struct loaded *l) {
 static void run_audit(struct job *job, const struct attempt *a, struct audit_result *result) {
   struct audit_task task = task_of(job, a);
   const struct loaded *l = a->variant->loaded;
-  struct variant *full = changes_model(l) ? take_variant(job, a, 0) : NULL;
+  struct variant *full =
+      changes_model(l) ? variants_take_brief(&job->variants, 0, a->variant->key.layout_size)
+                       : NULL;
   task.unreduced = full != NULL ? full->loaded->ts : changes_model(l) ? NULL : l->ts;
   audit_run(&task, l->budget, result);
   job->audit.missed += task.unreduced == NULL;
@@ -214,8 +206,9 @@ static void run_audit(struct job *job, const struct attempt *a, struct audit_res
  * remains is to compare the model to which it is applied. */
 static void audit_checked(struct job *job, struct attempt *a) {
   const struct loaded *l = a->variant->loaded;
-  struct variant *full = take_variant(job, a, 0);
-  struct variant *reduced = take_variant(job, a, l->reductions | l->checked);
+  struct variant *full = variants_take_brief(&job->variants, 0, a->variant->key.layout_size);
+  struct variant *reduced = variants_take_brief(&job->variants, l->reductions | l->checked,
+                                                a->variant->key.layout_size);
   struct audit_result result = {0};
   if (full != NULL && reduced != NULL)
     audit_run(&(struct audit_task){.subject.system = reduced->loaded->ts,

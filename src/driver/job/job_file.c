@@ -57,7 +57,7 @@ static const struct record_field job_fields[] = {
     FIELD("distrusted", distrusted), FIELD("audits", audit.audits),
     FIELD("partial", audit.partial), FIELD("sampled", audit.sampled),
     FIELD("walked", audit.walked),   FIELD("cost", cost),
-    FIELD("missed", audit.missed),   FIELD("disputes", n_disputes),
+    FIELD("missed", audit.missed),   FIELD("disputes", audit.has_disagreement),
 };
 #undef FIELD
 
@@ -65,16 +65,20 @@ static void serialize_key(struct variant_key *key, struct sink *sink) {
   record_serialize(RECORD(key_fields, 12), key, sink);
 }
 
+static uint32_t count_saved(const struct plan *plan) {
+  return plan->n_tasks - plan->task[plan->n_tasks - 1].is_unsaved;
+}
+
 static void serialize_effort(struct job *job, struct sink *sink) {
   sink_section(sink, "job");
   sink_expect(sink, loaded_hash(job->plan->loaded), other_model);
-  sink_expect(sink, job->plan->n_tasks, other_model);
+  sink_expect(sink, count_saved(job->plan), other_model);
   record_serialize(RECORD(totals_fields, 40), &job->totals, sink);
   sink_pass(sink, &job->is_unmerged, sizeof job->is_unmerged);
   sink_pass(sink, &job->is_unreduced, sizeof job->is_unreduced);
   if (!sink_is_reading(sink) || job->checkpoint->has_audit)
     record_serialize(RECORD(job_fields, 0), job, sink);
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+  for (uint32_t i = 0; i < count_saved(job->plan); i++)
     record_serialize(RECORD(effort_fields, 48), &job->task[i].effort, sink);
 }
 
@@ -131,7 +135,7 @@ void job_file_put(void *context, struct sink *sink) {
   job->distrusted = distrusted;
   job->is_unmerged = is_unmerged;
   for (uint32_t rank = 0; rank < job->n_done; rank++)
-    for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    for (uint32_t i = 0; i < count_saved(job->plan); i++) {
       struct attempt *a = job->task[i].attempt;
       if (!job->task[i].is_done || job->task[i].rank != rank || a->result.store == NULL ||
           a->result.limit != SEARCH_NO_LIMIT || a->result.internal_error != NULL ||
@@ -151,7 +155,7 @@ void job_file_put(void *context, struct sink *sink) {
 
 static struct job_request take_search(const struct job *job, struct sink *sink) {
   struct job_request request = {.role = ATTEMPT_RESTORED};
-  request.task = (uint32_t)sink_take_count(sink, job->plan->n_tasks - 1);
+  request.task = (uint32_t)sink_take_count(sink, count_saved(job->plan) - 1);
   request.stage = (enum plan_stage)sink_take_count(sink, PLAN_PROBE);
   if (job->checkpoint->has_partitions)
     request.partitions = (uint32_t)sink_take_count(sink, SEARCH_MAX_PARTITIONS);

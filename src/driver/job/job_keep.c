@@ -9,16 +9,13 @@
 #include "report/trail/claim_end.h"
 
 bool job_vouch(struct job *job, struct attempt *a) {
-  const uint32_t n_failures = job->n_failures, distrusted = job->distrusted;
   const bool stands = job_audit(job, a);
-  job->n_disputes += job->n_failures > n_failures && job->distrusted == distrusted;
   a->outcome.evidence = stands && !job_distrusts(job, a) ? GATE_AUDITED : 0u;
   return stands;
 }
 
 void job_dispute(struct job *job, const char *complaint) {
-  job->n_disputes++;
-  job->audit.has_disagreement = true;
+  job->audit.has_disagreement = job->plan->distrusts_sets = true;
   job_note_failure(job, complaint, "the symbolic engine");
 }
 
@@ -74,12 +71,8 @@ static bool confirm(struct job *job, struct attempt *a) {
   if (judge_overruns_claim(a->variant->loaded, a->system.base->shape->product_of,
                            &a->result.error))
     return false;
-  if (!attempt_judge(a)) {
-    if (a->role == ATTEMPT_NESTED || a->role == ATTEMPT_ANSWER) /* the task stays open */
-      return false;
-    fprintf(job->plan->o->messages, "warning: too little memory is left to show %s\n",
-            outcome_has_witness(&a->outcome) ? "a witness" : "the counterexample");
-  }
+  if (!attempt_judge(a) && (a->role == ATTEMPT_NESTED || a->role == ATTEMPT_ANSWER))
+    return false;
   if (a->is_spurious && is_retried) {
     job_distrust(job, a, CHECK_CODE, a->outcome.reason);
     return false;

@@ -113,10 +113,10 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   search->pause.suspended = request->slot == NULL ? NULL : &a->suspended;
   if (job->deadline > 0)
     search->limit.seconds = search_seconds_until(end);
-  if (a->role == ATTEMPT_NESTED) {
+  if (a->role == ATTEMPT_NESTED || a->task->is_unsaved)
     search->checkpoint = (struct search_checkpoint_options){0};
+  if (a->role == ATTEMPT_NESTED)
     return true;
-  }
   const bool was_pending = checkpoint_is_pending(job->checkpoint);
   const struct claim *claim = plan_claim(job->plan, a->task);
   progress_start(&job->progress, claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description,
@@ -125,8 +125,9 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_marking;
   job->checkpoint->extra[1] =
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_place;
-  const char *why =
-      checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape, search);
+  const char *why = a->task->is_unsaved ? NULL
+                                        : checkpoint_begin(job->checkpoint, a->variant->loaded,
+                                                           a->system.ts->shape, search);
   if (was_pending && search->checkpoint.resume == NULL)
     job->task[request->task].effort.pause = 0;
   return why == NULL || job_refuse(job, why);

@@ -97,7 +97,8 @@ static uint32_t follow(const struct ts *ts, struct sharing_witness *w, uint8_t *
       k = waiting_edge(ts, row, length);
       trail->event[i].choice = trail->event[i].choice * product_max_edges(claim) + k;
     }
-    if (k == TS_NONE || !ts_fire(ts, row, length, trail->event[i], &edge, row + stride) ||
+    if (k == TS_NONE ||
+        !ts_fire_traced(ts, row, length, trail->event[i], &edge, row + stride, NULL) ||
         edge.kind != TS_FINE)
       return TS_NONE;
     memcpy(row, row + stride, stride);
@@ -207,8 +208,9 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
       prepend(r, &w->trail) && search_adopt_trail(product, &options, r) &&
       (options.fairness == SEARCH_UNFAIR ||
        cycle_analyse(product, &r->error.trail, l->budget, l->arena, &cycle));
-  const bool is_wrong = r->internal_error != NULL || (cycle.excluded_by != SEARCH_UNFAIR &&
-                                                      cycle.excluded_by <= options.fairness);
+  const bool is_wrong =
+      r->internal_error == search_no_replay ||
+      (cycle.excluded_by != SEARCH_UNFAIR && cycle.excluded_by <= options.fairness);
   if (is_wrong)
     job_dispute(job, "the compiled model does not confirm a cycle");
   add_shared_stats(r, &w->stats);

@@ -111,3 +111,12 @@ void variants_close(struct variants *v) {
   profile_close(v->first.profile);
   v->first.profile = NULL;
 }
+
+struct variant *variants_take_brief(struct variants *v, unsigned reductions,
+                                    uint32_t layout_size) {
+  struct variant_key key = v->first.key;
+  if (key.reductions != reductions || key.layout_size != layout_size)
+    key = (struct variant_key){
+        .reductions = reductions, .layout_size = layout_size, .is_brief = 1};
+  return variants_take(v, key, NULL);
+}

@@ -49,5 +49,8 @@ void variants_release(struct variants *, struct variant *);
 /* Declares that no further search will use the variant. It is closed once it has no users. */
 void variants_retire(struct variants *, struct variant *);
 void variants_close(struct variants *);
+/* Like variants_take(), for a variant that fires few events. */
+struct variant *variants_take_brief(struct variants *, unsigned reductions,
+                                    uint32_t layout_size);
 
 #endif

@@ -143,13 +143,27 @@ const char *queries_technique(enum net_technique technique) {
   return name[technique];
 }
 
-struct outcome_answer queries_answer(struct net_query *query) {
+/* A search has passed the gate in queries_record(), or has met a marking that decides the
+ * query, as a walk has. The other techniques cover all markings, and count unless an audit has
+ * failed. */
+static unsigned evidence_of(const struct plan *p, const struct net_query *query) {
+  const bool is_distrusted =
+      query->technique == NET_BY_SETS
+          ? p->distrusts_sets
+          : net_technique_is_proof(query->technique) && p->distrusts_proofs;
+  if (query->answer == NET_UNKNOWN)
+    return 0;
+  return GATE_COMPLETE | GATE_EXACT | (is_distrusted ? 0u : GATE_AUDITED);
+}
+
+struct outcome_answer queries_answer(const struct plan *p, struct net_query *query) {
   struct outcome_answer a = {.id = query->id,
                              .is_statistic = query->kind == NET_STATISTIC,
                              .is_printed = query->is_printed,
                              .trail_file = query->trail_file};
-  if (query->answer == NET_UNKNOWN) {
-    a.reason = query->why;
+  if (gate_verdict(evidence_of(p, query)) != SEARCH_VERIFIED) {
+    a.reason = query->answer == NET_UNKNOWN ? query->why : "its technique has failed an audit";
+    a.is_printed = false;
     return a;
   }
   a.technique = queries_technique(query->technique);
@@ -172,7 +186,7 @@ void queries_report(const struct plan *p, struct outcome *outcome) {
     why = arena_printf(p->loaded->arena, "%s: %s", why, text);
   struct outcome_answer *answer = p->answer;
   for (uint32_t i = 0; i < q->n; i++) {
-    answer[i] = queries_answer(&q->query[i]);
+    answer[i] = queries_answer(p, &q->query[i]);
     if (answer[i].answer == NULL && answer[i].reason == NULL)
       answer[i].reason = why;
   }

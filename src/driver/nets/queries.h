@@ -27,7 +27,7 @@ void queries_record(struct net_queries *, const struct plan_task *, const struct
                     const struct net_queries *own, bool is_live);
 /* As in the JSON. */
 const char *queries_technique(enum net_technique);
-struct outcome_answer queries_answer(struct net_query *);
+struct outcome_answer queries_answer(const struct plan *, struct net_query *);
 /* Stores all answers in the outcome. Needs no memory if that has no result. */
 void queries_report(const struct plan *, struct outcome *);
 

@@ -105,18 +105,6 @@ static struct outcome_expectation of_property(const struct outcome_claim *result
                                       .found = c->verdict};
 }
 
-/* What the searches for formulas show of safety, if that has no task. */
-static enum outcome_verdict implied_safety(const struct outcome_claim *result, uint32_t n) {
-  enum outcome_verdict verdict = OUTCOME_INCONCLUSIVE;
-  for (uint32_t i = 0; i < n; i++)
-    if (result[i].is_undecided)
-      return OUTCOME_VIOLATED;
-    else if (result[i].covers && result[i].verdict == OUTCOME_VERIFIED &&
-             result[i].witness_command == NULL && !result[i].has_trail)
-      verdict = OUTCOME_VERIFIED;
-  return verdict;
-}
-
 static struct outcome_expectation of_name(const char *value, const struct outcome_claim *result,
                                           uint32_t n, struct arena *arena) {
   for (uint32_t i = 0; i < n; i++)
@@ -168,11 +156,5 @@ void expect_judge(const struct plan *p, const struct outcome_claim *result, uint
   }
   if (list.n > 0 && !has_overall)
     add_implied(&list, result, n, arena);
-  if (p->expects_safety && !has_overall && !p->task[p->n_tasks - 1].is_implied) {
-    const enum outcome_verdict found = implied_safety(result, n);
-    *ARENA_PUSH(arena, &list) =
-        (struct outcome_expectation){OUTCOME_SAFETY_TITLE, TS_NONE, .found = found,
-                                     .is_met = found == OUTCOME_VERIFIED, .is_implied = true};
-  }
   outcome->expectations = (struct outcome_expectations){list.at, list.n};
 }

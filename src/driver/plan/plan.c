@@ -296,18 +296,13 @@ static bool implies_safety(struct plan *p) {
   if (p->n_invariants == 0 && !may_be_unsafe(p->loaded))
     return false;
   const bool is_asked = p->n_invariants > 0 || p->o->value[OPTION_LTL].given;
-  /* The tasks of a checkpoint do not depend on --expect. */
-  const bool is_saved =
-      p->o->value[OPTION_CHECKPOINT].given || p->o->value[OPTION_RESUME].given;
   bool counts = is_asked; /* unlike a never claim, a formula excludes no run from the check */
-  for (uint32_t i = 0; i < p->n_tasks && !is_saved; i++)
+  for (uint32_t i = 0; i < p->n_tasks; i++)
     counts |= p->task[i].claim != TS_NONE &&
               p->loaded->ts->shape->claim[p->task[i].claim].kind == CLAIM_FORMULA;
   uint32_t cursor = 0;
   for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
     p->expects_safety |= counts && options_expected_verdict(value) != value;
-  if (p->expects_safety && !is_saved)
-    return true;
   for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0 && !p->is_automatic; i++) {
     const struct search_options search = required(p, &p->task[i]);
     if (plan_covers(plan_claim_for(p, &p->task[i], p->loaded, search.engine), &search))
@@ -328,6 +323,7 @@ static const char *choose_tasks(struct plan *p) {
   const bool states = requests_safety(p, n);
   p->task = task;
   p->n_tasks = 0;
+  p->expects_safety = false;
   if (states)
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE};
   tasks_add_queries(p);
@@ -355,8 +351,10 @@ static const char *choose_tasks(struct plan *p) {
   }
   if (why == NULL && plan_may_reduce_net(p) && !p->o->value[OPTION_NO_AUDIT].given)
     p->samples = net_samples_open(loaded_net(p->loaded)->net, loaded_net(p->loaded)->layout);
-  if (why == NULL && !states && implies_safety(p))
-    task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .is_implied = true};
+  const bool is_implied = why == NULL && !states && implies_safety(p);
+  if (is_implied || p->expects_safety)
+    task[p->n_tasks++] =
+        (struct plan_task){.claim = TS_NONE, .is_implied = true, .is_unsaved = !is_implied};
   return why;
 }
 

@@ -14,6 +14,7 @@ struct outcome_answer;
 struct plan_task {
   uint32_t claim;  /* index into the shape's claims; TS_NONE: safety */
   bool is_implied; /* the safety search added to a formula or an invariant; the last task */
+  bool is_unsaved; /* implied by --expect alone, on which a checkpoint must not depend */
   struct net_query *query;   /* the one that it searches a slice of the net for; or NULL */
   struct net_query *formula; /* the LTL query that its claim is for; or NULL */
 };
@@ -47,7 +48,7 @@ struct plan {
   const struct plan_task *beside_queries; /* checks --invariant and --property; or NULL */
   struct net_samples
       *samples; /* of the searches of a net; NULL: its shortcuts are not audited */
-  bool distrusts_proofs, distrusts_slices; /* these have failed an audit */
+  bool distrusts_proofs, distrusts_slices, distrusts_sets; /* these have failed an audit */
   bool expects_safety; /* --expect names properties, so the implied safety needs a verdict */
   bool omits_claims;   /* the methods can only check safety */
 };

@@ -55,6 +55,7 @@ static double share_of(const struct job *job, uint32_t task) {
 static void search_all_main(struct job *job) {
   const uint32_t last = job->plan->n_tasks - 1;
   if (job->plan->task[last].is_implied && job_is_pending(job, last) &&
+      !(job->plan->task[last].is_unsaved && job->checkpoint->write != NULL) &&
       sharing_choose(job, last, PLAN_MAIN) != 0)
     search_main(job, last, 0);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)

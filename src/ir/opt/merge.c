@@ -456,7 +456,7 @@ static bool open_merge(struct merge *m, struct ir_model *model,
   m->facts->has_priorities = model->uses_priority;
   if (model->uses_priority) {
     m->priorities = priorities_bound(model);
-    model->may_stall = !model->overlooks_stalls && ir_may_stall(model, m->control);
+    model->may_stall = !model->overlooks_stalls && ir_may_stall(&m->priorities, m->control);
   }
   return true;
 }

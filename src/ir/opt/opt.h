@@ -43,7 +43,8 @@ void ir_clear_dead(struct ir_model *, struct ts_shape *);
 void ir_dead_facts(struct ir_model *, struct ts_shape *);
 
 /* True if a process may hold up those of lower priority and yet have no event (stall.c). */
-bool ir_may_stall(const struct ir_model *, const struct ts_control *);
+struct priorities;
+bool ir_may_stall(const struct priorities *, const struct ts_control *);
 
 /* Statement merging (merge.c): sets IR_KEEPS_CONTROL on the edges after which the next step can
  * run at once, and counts them in model->n_merged. Call after ir_layout() and ir_actions().

@@ -8,11 +8,10 @@
 
 #include "ts/control.h"
 
-bool ir_may_stall(const struct ir_model *m, const struct ts_control *c) {
-  const struct priorities b = priorities_bound(m);
+bool ir_may_stall(const struct priorities *b, const struct ts_control *c) {
   bool stalls = false;
   for (uint32_t s = 0; s < c->n_steps; s++)
-    if (b.of[c->process[c->step[s].process].tag - 1].high > b.all.low)
+    if (b->of[c->process[c->step[s].process].tag - 1].high > b->all.low)
       for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
         stalls |= (c->access[i].kinds & TS_RV_SEND) != 0;
   return stalls;

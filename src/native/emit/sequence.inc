@@ -20,12 +20,12 @@
 /* Polls periodically during an event of many steps. True if the call is to end. */
 #define TICK(run, n) ((++(run)->ticks & 4095) == 0 && ticked(run, n))
 
-/* A caller that cannot stop the call, such as a replay, does not wait for an event that it has
- * no row for. */
+/* A replay, or a caller that cannot stop the call, does not wait for an event that it has no
+ * row for. */
 static NOINLINE int32_t ticked(struct run *run, uint32_t n) {
   if (run->out->tick && run->out->tick(run->out->context))
     run->stopped = run->full = 1;
-  if (!run->out->tick && run->inside && n == run->capacity && !run->full) {
+  if ((!run->out->tick || run->capacity == 1) && run->inside && n == run->capacity && !run->full) {
     run->full = 1;
     run->cursor->action = run->action;
     run->cursor->choice = run->choice > run->from ? run->choice : run->from;

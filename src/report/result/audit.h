@@ -12,7 +12,8 @@ struct audit_summary {
   uint64_t walked;  /* further states that were */
   const char *failure;      /* the first fact that did not hold, or NULL */
   const char *switched_off; /* because of failures, as a phrase such as "por and merge" */
-  bool has_disagreement; /* of the interpreter and the compiled model, so nothing is verified */
+  uint32_t
+      has_disagreement; /* of the interpreter and the compiled model; nothing is verified */
 };
 
 /* Warns that a fact has failed, and that the answer is sought again without these methods.

@@ -40,17 +40,19 @@ static bool unchecked_matters(const struct outcome *run) {
 /* With queries, the verdict depends on whether all were answered, not on the errors that their
  * searches found. The properties that are named beside them have their result in `claim`. */
 static void judge_answers(struct outcome *run) {
-  run->verdict = run->n_claims > 0 ? run->claim->verdict : OUTCOME_VERIFIED;
-  if (run->verdict == OUTCOME_VIOLATED)
+  uint32_t n = 0;
+  run->verdict = OUTCOME_VIOLATED;
+  if (run->n_claims > 0 && run->claim->verdict == OUTCOME_VIOLATED)
     return;
-  if (run->verdict == OUTCOME_INCONCLUSIVE && run->reason == NULL)
+  if (run->n_claims > 0 && run->claim->verdict != OUTCOME_VERIFIED && run->reason == NULL)
     run->reason = run->claim->sentence;
   for (uint32_t i = 0; i < run->n_answers; i++)
-    if (run->answer[i].answer == NULL)
-      run->verdict = OUTCOME_INCONCLUSIVE;
-  if (run->reason != NULL)
-    run->verdict = OUTCOME_INCONCLUSIVE;
-  else if (run->verdict == OUTCOME_INCONCLUSIVE)
+    n += run->answer[i].answer != NULL;
+  const unsigned evidence =
+      (n == run->n_answers ? GATE_PROOF : 0u) | (run->reason != NULL ? GATE_DOUBTED : 0u);
+  run->verdict =
+      gate_verdict(evidence) == SEARCH_VERIFIED ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
+  if (n < run->n_answers && run->reason == NULL)
     run->reason = "not all formulas were answered";
 }
 

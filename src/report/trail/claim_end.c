@@ -20,8 +20,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
 /* Ends the trail in the first of these states that violates the claim. False if none does. */
 static bool cut(struct trimming t, struct search_error *error, struct budget *budget) {
   const struct claim *claim = t.ts->shape->product_of;
-  if (claim != NULL && claim->goal == NULL && claim->is_error != NULL &&
-      error->trail.initial != TS_NONE)
+  if (claim != NULL && claim->goal == NULL && error->trail.initial != TS_NONE)
     search_replay(t.ts, &error->trail, budget, replay_step, &t);
   if (t.found == TS_NONE)
     return false;

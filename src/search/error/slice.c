@@ -50,7 +50,7 @@ static uint32_t end_without(struct slice *d, uint32_t omitted) {
   for (uint32_t i = omitted + 1; i < d->trail->n_events; i++) {
     struct ts_edge edge;
     d->fired++;
-    if (!ts_fire(w->search->ts, row, length, d->trail->event[i], &edge, next))
+    if (!ts_fire_traced(w->search->ts, row, length, d->trail->event[i], &edge, next, NULL))
       return 0;
     if (edge.kind != TS_FINE)
       return in_event && worker_is_error_edge(w, &edge) ? i + 1 : 0;

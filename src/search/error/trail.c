@@ -7,12 +7,16 @@
 #include "search/core.h"
 #include "search/error/walk.h"
 
+#include "base/guard.h"
 #include "ts/memory.h"
 
 #include <string.h>
 
 const char search_no_replay[] = "the counterexample that was found does not replay: this is a "
                                 "fault of the model's code or of the search";
+
+const char search_replay_stopped[] =
+    "an error was found, but the run was stopped before it was replayed";
 
 const uint8_t *worker_walk_initial(struct worker *w, uint32_t which, uint32_t *length) {
   uint8_t *row = walk_row(&w->walk, WALK_PARENT);
@@ -43,10 +47,10 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
   else if (note != 0)
     skip = worker_choose_again(w, parent, *length, note);
   nth /= w->reducer.uses_por ? POR_NOTE_MAX + 1 : 1;
-  for (bool more = true; more;) {
+  for (int32_t status = 1; status == 1;) {
     walk->n = 0;
-    more = ts_code(ts)->successors(ts, parent, *length, &cursor, skip, walk) != 0;
-    for (uint32_t i = 0; i < walk->n; i++) {
+    status = ts_code(ts)->successors(ts, parent, *length, &cursor, skip, walk);
+    for (uint32_t i = 0; status != 2 && i < walk->n; i++) {
       const struct ts_edge *edge = &walk->edge[i];
       if (edge->kind == TS_MODEL_ERROR || nth-- > 0)
         continue;
@@ -167,6 +171,7 @@ void search_confirm_trail(struct search *s) {
   bool found = true;
   if (result->error.kind == SEARCH_NO_ERROR)
     return;
+  s->worker->walk.tick = guard_tick_overdue;
   ts_memory_request(s->ts, TS_MEMORY_RESET);
   if (result->error.trail.initial == TS_NONE && s->path_source.kind != PATH_NONE &&
       s->path_source.is_durable)
@@ -181,7 +186,8 @@ void search_confirm_trail(struct search *s) {
                                   &confirmation) ||
                      !confirmation.holds)
     result->internal_error =
-        ts_memory_has_changed(s->ts)
+        guard_is_overdue() ? search_replay_stopped
+        : ts_memory_has_changed(s->ts)
             ? "an error was found, but it does not replay with fresh C memory: add the C "
               "variables that steps depend on to the state with c_track"
             : search_no_replay;

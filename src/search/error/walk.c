@@ -49,7 +49,7 @@ bool walk_replay(const struct ts *ts, const struct search_trail *trail, struct t
   for (uint32_t i = 0; i < trail->n_events; i++) {
     struct ts_edge edge;
     ts_memory_request(ts, TS_MEMORY_MARK);
-    if (!ts_fire(ts, row, length, trail->event[i], &edge, next))
+    if (!ts_fire_traced(ts, row, length, trail->event[i], &edge, next, NULL))
       return false;
     if (!step(context, i + 1, &edge, next, edge.length))
       return true;

@@ -5,6 +5,8 @@
  */
 #include "search/parallel/team.h"
 
+#include "base/guard.h"
+
 #include <string.h>
 
 /* Collective: the parent link of a state. Only the owner fills it in, and transport_merge()
@@ -43,9 +45,11 @@ bool trace_follow(struct team *t, struct route *path) {
   struct worker *w = &t->partition[0]->worker;
   uint32_t length = 0;
   const uint8_t *row = worker_walk_initial(w, path->event[0].choice, &length);
+  w->walk.tick = guard_tick_overdue;
   for (uint64_t i = 1; i < path->n; i++)
     if (!worker_follow(w, row, &length, TS_NONE, path->event[i].choice, &path->event[i])) {
-      t->whole.result->internal_error = search_no_replay;
+      t->whole.result->internal_error =
+          guard_is_overdue() ? search_replay_stopped : search_no_replay;
       return false;
     }
   return true;

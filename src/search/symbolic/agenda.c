@@ -177,8 +177,11 @@ enum dd_status agenda_continue(struct race *r) {
   }
   if (status == DD_STOPPED || r->report.end != SYMBOLIC_RUNNING)
     return status == DD_STOPPED ? status : DD_FINE;
+  const unsigned evidence =
+      (r->report.reached != NULL ? GATE_PROOF : 0u) | (status != DD_FINE ? GATE_DOUBTED : 0u);
+  if (gate_verdict(evidence) != SEARCH_VERIFIED)
+    a = (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED};
   if (status != DD_POSTPONED || is_last_try)
-    answer(r, r->turn,
-           status == DD_FINE ? a : (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
+    answer(r, r->turn, a);
   return DD_FINE;
 }

@@ -100,7 +100,7 @@ static void make_pair(const struct stutter_check *c, uint64_t *seed, struct word
 /* Excludes claims with several acceptance sets, and those that take several edges in one step
  * (through transient states). */
 static bool is_testable(const struct claim *c) {
-  return c->n_states <= MAX_STATES && c->n_marks == 1 && c->first_transient == 0;
+  return c->n_states <= MAX_STATES && c->n_marks <= 1 && c->first_transient == 0;
 }
 
 /* The converse is not required, since a closure may accept more. */

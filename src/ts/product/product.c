@@ -357,16 +357,13 @@ uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
 
 bool ts_product_fails_next(const struct ts *ts, const uint8_t *state, uint32_t length) {
   const struct product *p = product_of(ts);
-  const uint8_t *is_error = p->automaton->is_error;
   const uint32_t at = ts_product_state(state);
   bool fails = false;
-  if (is_error == NULL)
-    return false;
   if (p->vars != NULL) {
     struct product_paths paths;
     find_paths(p, state, length, &paths);
     for (uint32_t i = 0; i < paths.n; i++)
-      fails |= is_error[paths.at[i].to] && paths.at[i].fault == 0;
+      fails |= claim_is_doomed(p->automaton, paths.at[i].to) && paths.at[i].fault == 0;
     return fails;
   }
   uint16_t edge[PRODUCT_EDGES];
@@ -375,7 +372,8 @@ bool ts_product_fails_next(const struct ts *ts, const uint8_t *state, uint32_t l
                                           length - PRODUCT_BYTES, &fault);
   const uint32_t n = fault == TS_NONE ? enabled_edges(p, at, letter, edge) : 0;
   for (uint32_t i = 0; i < n; i++)
-    fails |= is_error[edge_of(p, at, edge[i])->to] && edge_of(p, at, edge[i])->fault == 0;
+    fails |= claim_is_doomed(p->automaton, edge_of(p, at, edge[i])->to) &&
+             edge_of(p, at, edge[i])->fault == 0;
   return fails;
 }
 

@@ -183,7 +183,10 @@ static void make_notes(struct arena *arena, struct ts_shape *p, const struct ts_
 /* Appends the claim's faults, and a property for its error states. */
 static void make_errors(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
                         const struct claim *a) {
-  if (a->is_error != NULL) {
+  bool has_property = a->is_error != NULL;
+  for (uint32_t i = 0; i < a->n_states; i++)
+    has_property |= claim_is_doomed(a, i);
+  if (has_property) {
     struct ts_property *property = ARENA_ARRAY(arena, s->n_properties + 1u, struct ts_property);
     for (uint32_t i = 0; i < s->n_properties; i++)
       property[i] = s->property[i];

@@ -1,5 +1,6 @@
 /* decl.c - parses Promela's declarations of variables, and typedefs. */
 #include "lang/promela/parse/parser.h"
+#include "lang/promela/parse/remark.h"
 
 #include "ir/ir.h"
 
@@ -146,6 +147,9 @@ static bool parse_width(struct promela_parser *p, struct promela_variable *varia
     return false;
   }
   variable->type.bits = (uint8_t)width;
+  if (variable->visibility == PROMELA_HIDDEN)
+    promela_remark(p->model, p->diag, variable->span,
+                   "this variable keeps its width; Spin ignores that of a hidden one", NULL);
   return true;
 }
 

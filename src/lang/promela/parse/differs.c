@@ -14,15 +14,22 @@ static bool fits_in_bit(const struct promela_expr *e) {
   return promela_fold(e, &value) ? value == 0 || value == 1 : e->type.base == PROMELA_BIT;
 }
 
-static void note_bit_array(struct promela_parser *p, const struct promela_stmt *stmt) {
-  const struct promela_expr *target = stmt->target;
-  if (target == NULL || target->variable == NULL || !target->variable->is_array ||
-      target->type.base != PROMELA_BIT || (stmt->a != NULL && fits_in_bit(stmt->a)))
-    return;
-  promela_remark(p->model, p->diag, stmt->span,
-                 "an element of an array of bits is one bit: the value is cut; Spin keeps it "
-                 "whole",
-                 NULL);
+/* `value` is NULL if it is unknown. */
+static void note_bit_array(struct promela_parser *p, const struct promela_variable *v,
+                           const struct promela_expr *value, struct span span) {
+  if (v != NULL && v->is_array && v->type.base == PROMELA_BIT &&
+      (value == NULL || !fits_in_bit(value)))
+    promela_remark(
+        p->model, p->diag, span,
+        "an element of an array of bits is one bit: the value is cut; Spin keeps it whole",
+        NULL);
+}
+
+/* True if field i of the channel is declared wider than a bit. */
+static bool is_wide_field(const struct promela_expr *channel, uint32_t i) {
+  const struct promela_channel *c =
+      channel->variable == NULL ? NULL : channel->variable->channel;
+  return c != NULL && i < c->fields.n && c->fields.at[i].base != PROMELA_BIT;
 }
 
 /* ---- values ---- */
@@ -58,6 +65,7 @@ static bool reads_later_type(const struct promela_expr *e, enum promela_base bas
 
 void promela_note_initial(struct promela_parser *p, const struct promela_variable *v) {
   note_number(p, v->initial);
+  note_bit_array(p, v, v->initial, v->span);
   if (v->owner == NULL && reads_later_type(v->initial, v->type.base))
     promela_remark(p->model, p->diag, v->initial->span,
                    "globals are initialised in the order of the text; Spin goes by their "
@@ -106,6 +114,8 @@ static bool sees_transfer(const struct promela_expr *e, const struct promela_exp
 static void note_receive(struct promela_parser *p, const struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < stmt->arguments.n; i++) {
     const struct promela_expr *target = stmt->arguments.at[i];
+    if (is_wide_field(stmt->a, i))
+      note_bit_array(p, target->variable, NULL, target->span);
     if (sees_transfer(target, stmt->a))
       promela_remark(p->model, p->diag, target->span,
                      "this reads what the receive itself changes; Spin sees a rendezvous half "
@@ -149,7 +159,8 @@ void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt
   case PROMELA_ASSIGN:
   case PROMELA_INCREMENT:
   case PROMELA_DECREMENT:
-    note_bit_array(p, stmt);
+    note_bit_array(p, stmt->target == NULL ? NULL : stmt->target->variable, stmt->a,
+                   stmt->span);
     note_number(p, stmt->a);
     break;
   case PROMELA_SEND:

@@ -1,0 +1,139 @@
+/* unmerged.c - see unmerged.h. */
+#include "driver/attempt/unmerged.h"
+
+#include "base/guard.h"
+#include "report/trail/inside.h"
+#include "ts/list.h"
+#include "ts/product/product.h"
+#include "ts/product/shape.h"
+
+#include <string.h>
+
+enum { SUCCESSOR, CURRENT, SOURCE, ROWS }; /* only SOURCE is a state of `ts` */
+
+struct walk {
+  const struct ts *ts, *full;
+  const struct ts_shape *model; /* in `ts` */
+  struct inside inside;
+  struct list rows;
+  uint32_t prefix, source_length; /* bytes before the model's state, and with them */
+  enum replay_status status;
+};
+
+static uint8_t *row_of(const struct walk *w, uint32_t which) {
+  return w->rows.batch.rows + which * w->rows.batch.stride;
+}
+
+/* Whether the last event of the full model has the fault. Merging renumbers the faults. */
+static bool has_fault(const struct walk *w, const struct ts_edge *merged) {
+  const struct ts_edge *edge = w->rows.batch.edge;
+  if (edge->kind == TS_FINE)
+    return false;
+  const struct ts_fault *a = &w->full->shape->fault[edge->fault],
+                        *b = &w->ts->shape->fault[merged->fault];
+  return a->position.line == b->position.line && strcmp(a->message, b->message) == 0;
+}
+
+/* Fires the event of the full model with which the path begins, and cuts the path to that. */
+static bool fire_first(struct walk *w, uint32_t length, const struct ts_paths *paths,
+                       struct ts_path *path, const struct ts_edge *merged) {
+  struct ts_guide guide = {paths->action + path->first, path->n, true, 0, TS_NONE};
+  struct ts_batch *batch = &w->rows.batch;
+  ts_fire_traced(w->full, row_of(w, CURRENT), length, (struct ts_event){guide.action[0], 0},
+                 batch->edge, batch->rows, &(struct ts_trace){.guide = &guide});
+  const bool fails = guide.taken == path->n && merged->kind == TS_MODEL_ERROR;
+  path->n = guide.taken;
+  while (path->n > 0 &&
+         paths_fire(w->full, row_of(w, CURRENT), length, paths, path, true, batch)) {
+    if (fails ? has_fault(w, merged) : batch->edge->kind != TS_MODEL_ERROR)
+      return true;
+    path->choice = batch->edge->event.choice + 1;
+  }
+  return false;
+}
+
+static uint64_t letter_of(const struct walk *w, const uint8_t *state, uint32_t length) {
+  const struct claim *c = w->ts->shape->product_of;
+  uint32_t fault = TS_NONE;
+  return c == NULL || c->n_atoms == 0
+             ? 0
+             : ts_code(w->full)->letter(w->full, state, length, c->first_atom, c->n_atoms,
+                                        &fault);
+}
+
+/* True if the steps lead to the same fault of the model, or else to the same state. */
+static bool has_run(struct walk *w, const struct ts_paths *paths, const struct ts_edge *merged,
+                    const uint8_t *target) {
+  const struct ts_edge *edge = w->rows.batch.edge;
+  const bool fails = merged->kind != TS_FINE && merged->fault < w->model->n_faults;
+  uint32_t length = w->source_length - w->prefix;
+  ts_copy(w->full->shape, row_of(w, CURRENT), row_of(w, SOURCE) + w->prefix, length);
+  for (struct ts_path path = {0}; path.first < w->inside.n_steps; path.first += path.n) {
+    path = (struct ts_path){path.first, w->inside.n_steps - path.first, 0};
+    if (!fire_first(w, length, paths, &path, merged))
+      return false;
+    if (fails && has_fault(w, merged))
+      return true;
+    if (path.first > 0 && letter_of(w, row_of(w, CURRENT), length) !=
+                              letter_of(w, row_of(w, SUCCESSOR), edge->length))
+      return false;
+    length = edge->length;
+    memcpy(row_of(w, CURRENT), row_of(w, SUCCESSOR), w->rows.batch.stride);
+  }
+  return !fails && length + w->prefix == merged->length &&
+         memcmp(row_of(w, CURRENT), target + w->prefix, length) == 0;
+}
+
+static enum replay_status compare(struct walk *w, const struct ts_edge *edge,
+                                  const uint8_t *target) {
+  struct inside *in = &w->inside;
+  if (!inside_read(in, w->ts, row_of(w, SOURCE), w->source_length, edge->event) ||
+      in->n_steps < 2)
+    return REPLAY_FINE;
+  const size_t bytes = in->n_steps * sizeof(uint32_t);
+  const struct ts_paths paths = {.action = budget_alloc(in->budget, BUDGET_OTHER, bytes)};
+  if (paths.action == NULL)
+    return REPLAY_NO_MEMORY;
+  for (uint32_t i = 0; i < in->n_steps; i++)
+    paths.action[i] = inside_action(in, i);
+  const bool is_run = has_run(w, &paths, edge, target);
+  budget_free(in->budget, BUDGET_OTHER, paths.action, bytes);
+  return is_run ? REPLAY_FINE : REPLAY_BROKEN;
+}
+
+/* The model does not move in a stutter step, or at a model error of the claim. */
+static bool visit(void *walk, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
+                  uint32_t length) {
+  struct walk *w = walk;
+  if (n > 0 && edge->event.action < w->model->n_actions &&
+      (edge->kind != TS_MODEL_ERROR || edge->fault < w->model->n_faults))
+    w->status = compare(w, edge, state);
+  memcpy(row_of(w, SOURCE), state, w->rows.batch.stride);
+  w->source_length = length;
+  return w->status == REPLAY_FINE;
+}
+
+enum replay_status unmerged_replay(const struct replay *r, const struct ts *ts,
+                                   const struct search_trail *trail) {
+  const struct loaded *l = r->searched->loaded;
+  if (l->model == NULL || l->model->n_merged == 0 || loaded_runs_c(l))
+    return REPLAY_FINE;
+  const bool ignored = r->variants->ignores_deadline;
+  r->variants->ignores_deadline = true;
+  struct variant *full = variants_take_brief(r->variants, 0, r->searched->key.layout_size);
+  r->variants->ignores_deadline = ignored;
+  if (full == NULL)
+    return REPLAY_NO_MEMORY;
+  struct walk w = {ts, full->loaded->ts,
+                   (ts->shape->product_of == NULL ? ts : ts_product_model(ts))->shape,
+                   .prefix = ts->shape->product_of == NULL ? 0 : PRODUCT_BYTES};
+  const bool is_open =
+      list_open(&w.rows, ts->shape, ROWS, l->budget) && inside_open(&w.inside, ts, l->budget);
+  w.rows.batch.tick = guard_tick_overdue;
+  if (!is_open || !search_replay(ts, trail, l->budget, visit, &w))
+    w.status = REPLAY_NO_MEMORY;
+  inside_close(&w.inside);
+  list_free(&w.rows);
+  variants_release(r->variants, full);
+  return w.status;
+}
