@@ -55,7 +55,7 @@ ORDER = {
 }
 # Folders that only these files may use from outside.
 PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/attempt/judge.c",
-                             "driver/nets/soundness.c"}}
+                             "driver/nets/soundness.c", "search/error/around.c", "search/error/shorten.c"}}
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 

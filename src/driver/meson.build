@@ -2,6 +2,7 @@ driver_lib = static_library('driver', files(
   'driver.c', 'single_claim.c', 'summary.c', 'trial.c',
   'attempt/attempt.c', 'attempt/judge.c', 'attempt/lift.c', 'attempt/numbered.c', 'attempt/replay.c', 'attempt/swarm.c',
   'attempt/system.c', 'attempt/unmerged.c',
+  'attempt/continuation.c', 'job/job_shorten.c',
   'checkpoint/checkpoint.c', 'checkpoint/checkpoint_set.c', 'checkpoint/resume.c', 'checkpoint/unsound.c',
   'cluster/cluster.c', 'cluster/follow.c',
   'job/job.c', 'job/job_audit.c', 'job/job_begin.c', 'job/job_file.c', 'job/job_keep.c', 'job/job_search.c',

@@ -184,7 +184,6 @@ static void report_plan(struct summary *s, const struct job *job) {
     add_obstacle(
         report, list,
         &(struct plan_obstacle){.reductions = job->distrusted, .cause = "a failed audit"});
-  const struct search_result *r = &s->shown->result;
   const struct job_effort *effort = &job->task[a->task - plan->task].effort;
   const bool had_first = a->stage != PLAN_FIRST && effort->first > 0;
   report_engine(report, job, a, s->shown);
@@ -197,12 +196,7 @@ static void report_plan(struct summary *s, const struct job *job) {
                          : effort->first_states > 0 ? effort->first_states
                                                     : small;
   report->has_trail = attempt_has_trail(s->shown);
-  report->is_shortest =
-      report->has_trail && r->error.trail.n_cycle == 0 &&
-      (r->stats.sets.is_used
-           ? r->stats.sets.is_shortest
-           : (s->shown->search.order.kind->traits & FRONTIER_SHORTEST) != 0) &&
-      !r->stats.por.is_used && s->shown->n_merged == 0 && s->shown->replay.lift.n_removals == 0;
+  report->is_shortest = job_has_shortest(s->shown);
 }
 
 /* True if --reduce auto would add a reduction to the search. */

@@ -190,6 +190,9 @@ enum search_error_kind search_flaw_error(uint32_t index);
 enum search_error_kind search_fault_error(const struct ts_shape *, const struct ts_edge *);
 const char *search_limit_text(enum search_limit); /* "the memory budget was reached" … */
 
+/* The cost that shortening a trail is worth, after searches of this cost. */
+uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events);
+
 /* Two values of search_result.internal_error. */
 extern const char search_no_replay[], search_replay_stopped[];
 

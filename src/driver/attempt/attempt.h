@@ -47,7 +47,8 @@ struct attempt {
   /* The system and the result's trail are those of the replay, which holds the trail as it was
    * found. */
   bool is_unreduced;
-  bool is_spurious; /* the trail does not replay */
+  bool is_announced; /* its error, before the trail was shortened */
+  bool is_spurious;  /* the trail does not replay */
   struct rerun rerun;
   /* What the search and the outcome point to. */
   struct observers observers;

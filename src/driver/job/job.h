@@ -225,4 +225,11 @@ void job_announce(struct job *);
  * then says whether the request was refused. */
 struct job_spent job_search(struct job *, const struct job_request *);
 
+/* ---- job_shorten.c ---- */
+
+/* Tries to shorten the trail of a judged attempt, under the automatic plan. */
+void job_shorten(struct job *, struct attempt *);
+/* True if the attempt has a trail, and no shorter one leads to its error. */
+bool job_has_shortest(const struct attempt *);
+
 #endif

@@ -52,8 +52,10 @@ static bool show_progress(void *context, const struct search_stats *stats) {
 static void announce_error(void *context, const struct ts_shape *shape, uint32_t n_events) {
   struct job *job = context;
   const struct options *o = job->plan->o;
-  if (o->value[OPTION_QUIET].given || o->is_for_spin || job->plan->queries.n > 0)
+  if (o->value[OPTION_QUIET].given || o->is_for_spin || job->plan->queries.n > 0 ||
+      job->active->is_announced)
     return;
+  job->active->is_announced = true;
   progress_end(&job->progress);
   fprintf(o->messages, "note: %s is violated; shortening a counterexample of %s steps\n",
           shape->product_of == NULL ? "a property" : shape->product_of->description,

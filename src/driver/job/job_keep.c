@@ -79,6 +79,8 @@ static bool confirm(struct job *job, struct attempt *a) {
   }
   if (a->is_spurious)
     fprintf(job->plan->o->messages, "internal error: %s\n", a->outcome.reason);
+  if (attempt_has_trail(a) || attempt_has_witness(a))
+    job_shorten(job, a);
   if (attempt_has_trail(a))
     publish(job, a);
   return true;

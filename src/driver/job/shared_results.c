@@ -10,18 +10,11 @@
  */
 #include "driver/job/shared_results.h"
 
+#include "driver/attempt/continuation.h"
 #include "driver/job/sharing.h"
 
 #include "report/trail/cycle.h"
-#include "search/frontier/frontier.h"
-#include "ts/product/invariant.h"
-#include "ts/product/product.h"
-#include "ts/product/shape.h"
-
-#include <string.h>
-
-enum { CONTINUATION_STATES = 10000 };
-static const double GRACE_SECONDS = 0.5; /* for that search, beyond the time limit */
+#include "ts/claim.h"
 
 /* ---- riders that were not refuted ---- */
 
@@ -69,61 +62,6 @@ void shared_results_copy(struct job *job, const struct attempt *a, bool is_decis
 
 /* ---- refuted riders ---- */
 
-/* The edge on which the claim waits in a state of the product, or TS_NONE. The claim of an
- * invariant must have no choice. */
-static uint32_t waiting_edge(const struct ts *product, const uint8_t *row, uint32_t length) {
-  const struct claim *claim = product->shape->product_of;
-  const struct ts *model = ts_product_model(product);
-  const uint8_t *own = ts_product_system(row);
-  const uint32_t first = claim->first[claim->initial];
-  for (uint32_t i = first; i < claim->first[claim->initial + 1]; i++)
-    if (claim_edge_waits(&claim->edge[i]) && !invariant_is(model->shape, claim))
-      return i - first;
-  return invariant_wait(model, claim, own, length - (uint32_t)(own - row));
-}
-
-/* Follows the witness. In a product, it renumbers the events of the model: a choice there also
- * encodes k, the claim's edge that waits. `row` has space for two states, and gets the last
- * one. Returns its length, or TS_NONE if the claim does not wait all the way, or an event has a
- * fault. */
-static uint32_t follow(const struct ts *ts, struct sharing_witness *w, uint8_t *row) {
-  const struct claim *claim = ts->shape->product_of;
-  struct search_trail *trail = &w->trail;
-  const size_t stride = ts_stride(ts->shape);
-  uint32_t length = ts_code(ts)->initial(ts, trail->initial, row), k = 0;
-  for (uint32_t i = 0; i < trail->n_events; i++) {
-    struct ts_edge edge;
-    if (claim != NULL && !w->is_of_product) {
-      k = waiting_edge(ts, row, length);
-      trail->event[i].choice = trail->event[i].choice * product_max_edges(claim) + k;
-    }
-    if (k == TS_NONE ||
-        !ts_fire_traced(ts, row, length, trail->event[i], &edge, row + stride, NULL) ||
-        edge.kind != TS_FINE)
-      return TS_NONE;
-    memcpy(row, row + stride, stride);
-    length = edge.length;
-  }
-  return length;
-}
-
-/* Puts the witness in front of the result's trail. False if memory ran out. */
-static bool prepend(struct search_result *r, const struct search_trail *stem) {
-  struct search_trail *trail = &r->error.trail;
-  const size_t n = (size_t)stem->n_events + trail->n_events;
-  const size_t bytes = (n + 1) * sizeof *trail->event;
-  struct ts_event *event = n >= TS_NONE ? NULL : budget_alloc(r->budget, BUDGET_OTHER, bytes);
-  if (event == NULL)
-    return false;
-  memcpy(event, stem->event, stem->n_events * sizeof *event);
-  if (trail->n_events > 0)
-    memcpy(event + stem->n_events, trail->event, trail->n_events * sizeof *event);
-  budget_free(r->budget, BUDGET_OTHER, trail->event, r->trail_bytes);
-  *trail = (struct search_trail){stem->initial, (uint32_t)n, stem->n_cycle, event};
-  r->trail_bytes = bytes;
-  return true;
-}
-
 /* Makes the statistics those of the shared search, plus the continuation from its last state.
  * Both have stored that state, hence the - 1. */
 static void add_shared_stats(struct search_result *r, const struct search_stats *shared) {
@@ -145,42 +83,17 @@ static void add_shared_stats(struct search_result *r, const struct search_stats 
   all->level.known = false;
 }
 
-/* Searches on from the end of the witness, in a view of the product that starts there. True if
- * the attempt then has a confirmed counterexample. */
-static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row) {
-  struct budget *budget = a->plan->loaded->budget;
+/* True if the attempt then has a confirmed counterexample. */
+static bool complete(struct attempt *a, struct sharing_witness *w) {
   struct search_result *r = &a->result;
-  const struct search_options options = {
-      .order.kind = frontier_by_name("bfs"),
-      .store.kind = store_by_name("full"),
-      .limit.states = CONTINUATION_STATES,
-      .limit.seconds =
-          a->search.limit.seconds > 0 ? a->search.limit.seconds + GRACE_SECONDS : 0,
-      .progress = a->search.progress,
-      .context = a->search.context,
-      .deadlock_is_error = a->search.deadlock_is_error,
-      .first_property = a->search.first_property,
-      .parents = true,
-      .seed = a->search.seed};
-  const uint32_t length = follow(a->system.base, w, row);
-  struct ts *view =
-      length == TS_NONE ? NULL : invariant_view_from(a->system.base, row, length, budget);
-  if (view == NULL)
-    return false;
-  search_run_once(view, &options, budget, r);
   a->has_result = true;
-  invariant_view_close(view);
-  if (r->verdict != SEARCH_VIOLATED || r->limit != SEARCH_NO_LIMIT ||
-      r->error.trail.initial == TS_NONE || !prepend(r, &w->trail))
+  if (!continuation_search(a, &w->trail, w->is_of_product, r))
     return false;
   search_result_trim(r);
   add_shared_stats(r, &w->stats);
   r->store = a->search.store.kind;
-  struct search_options finishing = options;
-  finishing.shortens = w->shortens;
-  finishing.earlier_cost = a->search.earlier_cost;
-  finishing.limit.seconds = a->search.limit.seconds;
-  return search_adopt_trail(a->system.base, &finishing, r);
+  a->search.shortens = w->shortens;
+  return continuation_adopt(a, r, w->shortens);
 }
 
 /* True if the lasso replays, is accepted and is fair. */
@@ -188,13 +101,6 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   const struct loaded *l = a->variant->loaded;
   const struct ts *product = a->system.base;
   struct search_result *r = &a->result;
-  const struct search_options options = {.order.kind = frontier_by_name("bfs"),
-                                         .store.kind = store_by_name("full"),
-                                         .limit.seconds = a->search.limit.seconds,
-                                         .first_property = a->search.first_property,
-                                         .fairness = a->search.fairness,
-                                         .earlier_cost = a->search.earlier_cost,
-                                         .shortens = true};
   a->has_result = true;
   r->verdict = SEARCH_VIOLATED;
   r->guarantee = SEARCH_EXACT;
@@ -205,12 +111,12 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
                                    .index = TS_NONE};
   struct cycle cycle = {.excluded_by = SEARCH_UNFAIR};
   const bool is_checked =
-      prepend(r, &w->trail) && search_adopt_trail(product, &options, r) &&
-      (options.fairness == SEARCH_UNFAIR ||
+      continuation_prepend(r, &w->trail) && continuation_adopt(a, r, true) &&
+      (a->search.fairness == SEARCH_UNFAIR ||
        cycle_analyse(product, &r->error.trail, l->budget, l->arena, &cycle));
   const bool is_wrong =
       r->internal_error == search_no_replay ||
-      (cycle.excluded_by != SEARCH_UNFAIR && cycle.excluded_by <= options.fairness);
+      (cycle.excluded_by != SEARCH_UNFAIR && cycle.excluded_by <= a->search.fairness);
   if (is_wrong)
     job_dispute(job, "the compiled model does not confirm a cycle");
   add_shared_stats(r, &w->stats);
@@ -224,14 +130,8 @@ static void confirm(struct job *job, uint32_t task) {
   struct attempt *a = job_begin(job, &request, &w->key);
   if (a == NULL)
     return;
-  struct budget *budget = job->plan->loaded->budget;
-  const size_t bytes = 2 * (size_t)ts_stride(a->system.base->shape);
-  uint8_t *row = budget_alloc(budget, BUDGET_OTHER, bytes);
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  const bool is_found =
-      row != NULL && (w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w, row));
-  budget_free(budget, BUDGET_OTHER, row, row == NULL ? 0 : bytes);
-  if (!is_found) {
+  if (!(w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w))) {
     job_drop(job, a);
     return;
   }

@@ -14,6 +14,7 @@
 #include "driver/job/sharing.h"
 
 #include "base/bits.h"
+#include "search/frontier/frontier.h"
 #include "ts/control.h"
 #include "ts/product/invariant.h"
 #include "ts/product/product.h"
@@ -137,7 +138,7 @@ static void keep_witness(struct job_task *task, const struct attempt *a,
     return;
   w->key = a->variant->key;
   w->stage = a->stage;
-  w->shortens = a->search.shortens;
+  w->shortens = a->search.shortens || !(a->search.order.kind->traits & FRONTIER_SHORTEST);
   w->stats = *stats;
   for (uint32_t i = 0; i < trail->n_events; i++)
     w->event[i].choice /= scale;

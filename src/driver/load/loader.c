@@ -139,6 +139,29 @@ size_t loaded_single_size(const char *text) {
   return *at == '\0' ? length : 0;
 }
 
+bool loaded_is_manual(const struct options *o) {
+  static const enum option manual[] = {
+      OPTION_ORDER,      OPTION_STORE,        OPTION_REDUCE,     OPTION_FORGET,
+      OPTION_CYCLES,     OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
+      OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_STATS,
+      OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_CHECK,
+      OPTION_SELF_CHECK, OPTION_MAX_ERRORS,   OPTION_ALL_TRAILS};
+  return o->value[OPTION_PLAN].given
+             ? o->value[OPTION_PLAN].number != OPTIONS_PLAN_AUTO
+             : options_any_given(o, manual, sizeof manual / sizeof *manual);
+}
+
+/* Claims that --property leaves unchecked would only hinder the reductions. They stay where the
+ * states must be those of a checkpoint, of Spin, or of an unreduced search. */
+static bool may_skip_claims(const struct options *o) {
+  static const enum option keeps[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_SPIN};
+  const struct option_value *v = o->value;
+  return o->command == COMMAND_CHECK && !o->is_for_spin && v[OPTION_PROPERTY].given &&
+         !(v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) &&
+         !options_any_given(o, keeps, sizeof keeps / sizeof *keeps) &&
+         (v[OPTION_REDUCE].given || !loaded_is_manual(o));
+}
+
 void loaded_read_options(struct loaded *l, const struct options *o) {
   const struct option_value *v = o->value;
   const char **define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
@@ -156,6 +179,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.link = texts(l, o, OPTION_LINK, &l->how.n_links);
   l->how.ignores_xr_xs = v[OPTION_NO_XR_XS].given;
   l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
+  l->how.skips_claims = may_skip_claims(o);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
   l->how.acceptance = (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0;
   l->how.progress = (v[OPTION_PROPERTY].number & OPTIONS_PROGRESS) != 0;

@@ -20,22 +20,16 @@
 
 #include <string.h>
 
-/* Unless --plan decides, no `manual` option may be given, and models other than Promela need an
+/* Unless --plan decides, no option may choose a method, and models other than Promela need an
  * explicit property. */
 bool stages_apply(const struct options *o, const struct loaded *l) {
-  static const enum option manual[] = {
-      OPTION_ORDER,      OPTION_STORE,        OPTION_REDUCE,     OPTION_FORGET,
-      OPTION_CYCLES,     OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
-      OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_STATS,
-      OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_CHECK,
-      OPTION_SELF_CHECK, OPTION_MAX_ERRORS,   OPTION_ALL_TRAILS};
   static const enum option property[] = {OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
                                          OPTION_CLAIM,    OPTION_REACHABLE, OPTION_QUERIES};
   if (ts_trail_requests(l->ts) != NULL) /* each stage would write these trails again */
     return false;
   if (o->value[OPTION_PLAN].given)
     return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  if (options_any_given(o, manual, sizeof manual / sizeof *manual))
+  if (loaded_is_manual(o))
     return false;
   if ((methods_need_components(o) || o->value[OPTION_QUERIES].given) &&
       (o->value[OPTION_MPI].given || o->value[OPTION_CHECKPOINT].given))

@@ -81,8 +81,7 @@ uint64_t fair_movers(struct fair *f, const uint8_t *row, uint32_t length,
   return set.goals;
 }
 
-/* The processes that are disabled in the region's state i, as goal bits. */
-static uint64_t disabled_in(struct fair *f, uint64_t i, const uint8_t *row, uint32_t length) {
+uint64_t fair_disabled(struct fair *f, uint64_t i, const uint8_t *row, uint32_t length) {
   if (f->cached != i) {
     struct process_set set = {f->bit, 0};
     if (!movers_of_state(f->movers, row, length, add_process, &set))
@@ -101,7 +100,7 @@ static uint64_t goals_of(void *context, uint64_t i, const uint8_t *row, uint32_t
   const struct ts *ts = f->worker->search->ts;
   return ts_code(ts)->marks(ts, row, length, edge->event) |
          fair_movers(f, row, length, edge->event) |
-         (f->kind == SEARCH_WEAK ? disabled_in(f, i, row, length) : 0);
+         (f->kind == SEARCH_WEAK ? fair_disabled(f, i, row, length) : 0);
 }
 
 /* ---- weak ---- */
@@ -315,20 +314,21 @@ void fair_close(struct fair *f) {
   budget_free(budget, BUDGET_OTHER, f, sizeof *f);
 }
 
-struct fair *fair_open(struct worker *w, enum search_fairness kind) {
+struct fair *fair_open(struct worker *w, enum search_fairness kind, int32_t (*tick)(void *)) {
   struct budget *budget = w->search->budget;
   const struct ts_shape *shape = w->search->shape;
   struct fair *f = budget_alloc(budget, BUDGET_OTHER, sizeof *f);
   if (f == NULL)
     return NULL;
-  *f = (struct fair){.worker = w, .kind = kind, .n_marks = shape->n_marks};
+  *f = (struct fair){
+      .worker = w, .kind = kind, .n_marks = shape->n_marks, .cached = REGION_NONE};
   f->bit = budget_alloc(budget, BUDGET_OTHER, shape->n_components + (size_t)1);
   f->movers = movers_open(w->search->ts, budget);
   if (f->bit == NULL || f->movers == NULL) {
     fair_close(f);
     return NULL;
   }
-  movers_allow_stop(f->movers, worker_tick, w);
+  movers_allow_stop(f->movers, tick, w);
   for (uint32_t c = 0; c < shape->n_components; c++) {
     const bool has_goal =
         movers_is_process(shape, c) && f->n_marks + f->n_processes < FAIR_GOALS;

@@ -20,13 +20,15 @@ uint32_t fair_processes(const struct ts_shape *);
 
 /* NULL if memory ran out. Processes beyond FAIR_GOALS get no goal and are not treated
  * fairly. */
-struct fair *fair_open(struct worker *, enum search_fairness);
+struct fair *fair_open(struct worker *, enum search_fairness, int32_t (*tick)(void *worker));
 void fair_close(struct fair *);
 
 /* The set of all goals. */
 uint64_t fair_goals(const struct fair *);
 /* The goals of the processes that move in an event. */
 uint64_t fair_movers(struct fair *, const uint8_t *row, uint32_t length, struct ts_event);
+/* Those of the processes that are disabled in a state, which is cached under the number i. */
+uint64_t fair_disabled(struct fair *, uint64_t i, const uint8_t *row, uint32_t length);
 /* Returns `goals` plus the process goals met by the region's states [from, to) and by their
  * events within the region. Returns early when it has all goals or the region is stopped. */
 uint64_t fair_collect(struct fair *, struct region *, uint64_t from, uint64_t to,

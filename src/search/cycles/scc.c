@@ -366,7 +366,7 @@ static bool open_scc(struct worker *w) {
     return false;
   if (s->options->fairness == SEARCH_UNFAIR)
     return true;
-  d->fair = fair_open(w, s->options->fairness);
+  d->fair = fair_open(w, s->options->fairness, worker_tick);
   if (d->fair == NULL)
     return false;
   d->goals = fair_goals(d->fair);

@@ -2,12 +2,15 @@
  * See around.h. */
 #include "search/error/around.h"
 
+#include "search/cycles/fairness.h"
 #include "search/fire.h"
 
 #include "base/array.h"
+#include "base/bits.h"
 
 enum {
   RESERVE_PER_STATE = 120, /* bytes per known state that are left free for nearest.c */
+  FAIR_FACTOR = 3, /* of the cost, since the movers of an event are found by firing it again */
   MAX_ARCS = 8000000
 };
 
@@ -29,6 +32,7 @@ void around_close(struct around *a) {
   budget_free(s->budget, BUDGET_OTHER, a->row, ts_stride(s->shape));
   array_free(s->budget, BUDGET_OTHER, a->first, a->firsts_capacity * sizeof *a->first);
   array_free(s->budget, BUDGET_OTHER, a->arc, a->arcs_capacity * sizeof *a->arc);
+  array_free(s->budget, BUDGET_OTHER, a->goals, a->goals_capacity * sizeof *a->goals);
   if (a->work != NULL)
     a->kind->end(a->work);
   if (a->store != NULL)
@@ -60,6 +64,28 @@ uint32_t around_find(struct around *a, const uint8_t *state, uint32_t length) {
 
 /* ---- expansion ---- */
 
+/* Records the goals of the next arc. False if memory ran out. */
+static bool add_goals(struct around *a, uint32_t length, struct ts_event event,
+                      uint64_t marks) {
+  const struct search *s = a->worker->search;
+  if (a->n_arcs == a->goals_capacity) {
+    struct around_goals *more =
+        array_grow(s->budget, BUDGET_OTHER, a->goals, &a->goals_capacity, sizeof *more);
+    if (more == NULL)
+      return false;
+    a->goals = more;
+  }
+  struct around_goals *g = &a->goals[a->n_arcs];
+  *g = (struct around_goals){marks, bits_lowest(s->shape->n_marks)};
+  if (a->fair != NULL) {
+    const uint64_t disabled = fair_disabled(a->fair, a->fired, a->row, length);
+    g->met |= fair_movers(a->fair, a->row, length, event) |
+              (s->options->fairness == SEARCH_WEAK ? disabled : 0);
+    g->due = fair_goals(a->fair) & ~disabled;
+  }
+  return true;
+}
+
 /* Stores the successors of the state in a->row and records their arcs. False if memory ran
  * out. */
 static bool add_rows(struct around *a, uint32_t length) {
@@ -78,10 +104,12 @@ static bool add_rows(struct around *a, uint32_t length) {
         return false;
       a->arc = more;
     }
-    const bool marked =
-        s->shape->n_marks > 0 && (ts_code(s->ts)->marks(s->ts, a->row, length, event) & 1) != 0;
+    const uint64_t marks =
+        s->shape->n_marks > 0 ? ts_code(s->ts)->marks(s->ts, a->row, length, event) : 0;
+    if (a->has_goals && !add_goals(a, length, event, marks))
+      return false;
     a->arc[a->n_arcs++] =
-        (struct around_arc){(uint32_t)rows->ref[i] | (marked ? AROUND_MARKED : 0), event};
+        (struct around_arc){(uint32_t)rows->ref[i] | (marks & 1 ? AROUND_MARKED : 0), event};
   }
   return put == n;
 }
@@ -97,7 +125,7 @@ static bool fire(struct around *a) {
   batch->context = a->worker;
   for (int32_t left = 1; left == 1;) {
     batch->n = 0;
-    left = ts_code(s->ts)->successors(s->ts, a->row, length, &cursor, NULL, batch);
+    left = ts_code(s->ts)->successors(s->ts, a->row, length, &cursor, a->skip, batch);
     if (left == 2 || !add_rows(a, length))
       return false;
   }
@@ -105,7 +133,8 @@ static bool fire(struct around *a) {
 }
 
 uint64_t around_cost(const struct around *a) {
-  return search_cost(a->worker->search->shape, &a->stats, a->fired + a->n_arcs);
+  return search_cost(a->worker->search->shape, &a->stats, a->fired + a->n_arcs) *
+         (a->fair != NULL ? FAIR_FACTOR : 1);
 }
 
 /* True if another state may be expanded: the size limits hold, enough memory is left for

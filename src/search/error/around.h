@@ -16,7 +16,19 @@ struct around_arc {
   struct ts_event event;
 };
 
+/* Of an arc, as in cycles/fairness.h: those that it meets, and those that a cycle through it
+ * must. */
+struct around_goals {
+  uint64_t met, due;
+};
+
 struct around {
+  /* The caller may set these after around_open(). */
+  const uint64_t *skip; /* the actions to leave out */
+  bool has_goals;
+  struct fair *fair; /* or NULL, if the goals are only the marks */
+  /* The graph. */
+  struct around_goals *goals; /* [arc] */
   struct worker *worker;
   const struct store_kind *kind;
   struct store *store;
@@ -27,7 +39,7 @@ struct around {
   uint64_t fired;  /* states expanded, whose arcs are known */
   uint64_t *first; /* [state]: its first arc; entry `fired` ends the last list */
   struct around_arc *arc;
-  uint64_t n_arcs, firsts_capacity, arcs_capacity;
+  uint64_t n_arcs, firsts_capacity, arcs_capacity, goals_capacity;
   uint64_t level_end;        /* the first state of the next level */
   uint32_t level;            /* distance of the next state to expand from the added ones */
   struct search_stats stats; /* only `inner` is counted */

@@ -12,6 +12,9 @@
  * best lasso. The total effort is linear in the number of arcs. If that suffices, the result is
  * the shortest lasso.
  *
+ * With goals, the shortest cycle is NP-hard. A *tour* from each state, nearest first, takes the
+ * shortest path to an event that meets a goal that is due, and at last the shortest path back.
+ *
  * lasso->most is the length to beat, and falls with each improvement.
  */
 #include "search/error/nearest.h"
@@ -44,13 +47,14 @@ struct nearest {
   uint32_t *order; /* states, nearest first */
   uint64_t reached;
   uint64_t *part;    /* [state]: its component, from 0 */
-  bool *accepts;     /* [component]: it has an accepting event inside */
+  uint64_t *met;     /* [component]: the goals of the events inside; bit 0 is the first mark */
   struct step *step; /* [vertex] */
   uint32_t *queue;   /* of vertices */
   uint32_t *on_path; /* [state]: the stamp of the last search with the state on its path */
   uint32_t stamp;
   uint64_t effort; /* arc visits that remain */
   struct nearest_lasso *lasso;
+  struct ts_event *tour; /* scratch for a cycle */
   bool found;
 };
 
@@ -252,6 +256,59 @@ static void try_cycle_through(struct nearest *d, uint32_t start) {
   }
 }
 
+/* ---- tours ---- */
+
+/* The nearest arc in the component that meets a wanted goal or, if none is wanted, leads to
+ * `start`. Sets *from, where the search begins, to its source. AROUND_NONE if there is none. */
+static uint32_t find_leg(struct nearest *d, uint32_t *from, uint64_t wanted, uint32_t start) {
+  const struct around *a = d->around;
+  uint32_t n = 0;
+  d->step[*from].stamp = ++d->stamp;
+  d->queue[n++] = *from;
+  for (uint32_t k = 0; k < n && d->effort > 0; k++) {
+    const uint32_t at = *from = d->queue[k];
+    for (uint64_t i = around_first(a, at); i < around_first(a, at + UINT64_C(1)); i++) {
+      const uint32_t to = around_to(a, i);
+      d->effort -= d->effort > 0;
+      if (d->part[to] != d->part[start])
+        continue;
+      if (wanted != 0 ? (a->goals[i].met & wanted) != 0 : to == start)
+        return (uint32_t)i;
+      if (d->step[to].stamp != d->stamp) {
+        d->step[to] = (struct step){d->stamp, at, (uint32_t)i};
+        d->queue[n++] = to;
+      }
+    }
+  }
+  return AROUND_NONE;
+}
+
+static void try_tour_from(struct nearest *d, uint32_t start) {
+  const struct around *a = d->around;
+  const uint32_t stem = d->node[start].depth;
+  uint64_t met = 0, due = 1;
+  uint32_t n = 0;
+  for (uint32_t at = start; at != start || (due & ~met) != 0;) {
+    const uint32_t first = at, before = n++;
+    uint32_t last = at, arc = find_leg(d, &last, due & ~met, start);
+    for (uint32_t i = last; i != first; i = d->step[i].from)
+      n++;
+    if (arc == AROUND_NONE || stem + n >= d->lasso->most)
+      return;
+    at = around_to(a, arc);
+    for (uint32_t i = n; i-- > before; arc = d->step[last].arc, last = d->step[last].from) {
+      d->tour[i] = a->arc[arc].event;
+      met |= a->goals[arc].met;
+      due |= a->goals[arc].due;
+    }
+  }
+  write_path(d, start);
+  memcpy(d->lasso->event + stem, d->tour, n * sizeof *d->tour);
+  d->lasso->n = d->lasso->most = stem + n;
+  d->lasso->n_cycle = n;
+  d->found = true;
+}
+
 /* ---- components ---- */
 
 static uint64_t first_of(const void *around, uint64_t state) {
@@ -285,32 +342,43 @@ static void find_accepting(struct nearest *d) {
   const struct around *a = d->around;
   for (uint64_t u = 0; u < a->fired; u++)
     for (uint64_t i = a->first[u]; i < a->first[u + 1]; i++)
-      if (is_accepting(d, u, i))
-        d->accepts[d->part[u]] = true;
+      if (d->part[around_to(a, i)] == d->part[u])
+        d->met[d->part[u]] |= a->has_goals ? a->goals[i].met : is_accepting(d, u, i);
+}
+
+static bool may_start_cycle(const struct nearest *d, uint32_t state) {
+  const struct around *a = d->around;
+  const uint64_t met = d->met[d->part[state]];
+  return (met & 1) && d->node[state].depth + 1 < d->lasso->most &&
+         (!a->has_goals || (a->goals[around_first(a, state)].due & ~met) == 0);
 }
 
 bool nearest_lasso(const struct around *a, struct nearest_lasso *lasso) {
   struct nearest d;
+  const size_t tour_bytes = lasso->most * sizeof *d.tour;
   bool fine = open_paths(&d, a, lasso);
   if (fine) {
+    d.tour = budget_alloc(d.budget, BUDGET_OTHER, tour_bytes);
     d.part = alloc_per_state(&d, sizeof *d.part);
-    d.accepts = alloc_per_state(&d, sizeof *d.accepts);
+    d.met = alloc_per_state(&d, sizeof *d.met);
     d.step = alloc_per_state(&d, 2 * sizeof *d.step);
     d.queue = alloc_per_state(&d, 2 * sizeof *d.queue);
     d.on_path = alloc_per_state(&d, sizeof *d.on_path);
-    fine = d.part != NULL && d.accepts != NULL && d.step != NULL && d.queue != NULL &&
-           d.on_path != NULL && cut(&d);
+    fine = d.part != NULL && d.met != NULL && d.step != NULL && d.queue != NULL &&
+           d.on_path != NULL && d.tour != NULL && cut(&d);
   }
   if (fine) {
     d.effort = BASE_EFFORT + EFFORT_PER_ARC * a->n_arcs;
     find_accepting(&d);
-    try_accepting_arcs(&d);
+    if (!a->has_goals)
+      try_accepting_arcs(&d);
     for (uint64_t k = 0; k < d.reached && d.effort > 0; k++)
-      if (d.accepts[d.part[d.order[k]]])
-        try_cycle_through(&d, d.order[k]);
+      if (may_start_cycle(&d, d.order[k]))
+        (a->has_goals ? try_tour_from : try_cycle_through)(&d, d.order[k]);
   }
+  budget_free(d.budget, BUDGET_OTHER, d.tour, tour_bytes);
   release(&d, d.part, sizeof *d.part);
-  release(&d, d.accepts, sizeof *d.accepts);
+  release(&d, d.met, sizeof *d.met);
   release(&d, d.step, 2 * sizeof *d.step);
   release(&d, d.queue, 2 * sizeof *d.queue);
   release(&d, d.on_path, sizeof *d.on_path);

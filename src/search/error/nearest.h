@@ -10,8 +10,8 @@ struct nearest_lasso {
   uint32_t n, n_cycle, most;
 };
 
-/* Finds a lasso from state 0 whose cycle has the first mark. False if there is none of fewer
- * than `most` events, or memory ran out. */
+/* Finds a lasso from state 0 whose cycle has the first mark, or meets its goals. False if there
+ * is none of fewer than `most` events, or memory ran out. */
 bool nearest_lasso(const struct around *, struct nearest_lasso *);
 
 /* Finds a shortest path from state 0 to any of n states, and sets *which to its index. Entries

@@ -2,19 +2,22 @@
  *
  * Depth-first search finds long paths, and its first cycle is seldom the nearest. So the
  * product is explored again (around.h), breadth-first from the initial state. If that is cut
- * short, it is also explored from all states of the lasso. With one mark, the
- * shortest lasso in that graph (nearest.h) replaces the original. With several marks or
- * fairness, the cycle stays, and the shortest path to one of its states becomes the stem.
+ * short, it is also explored from all states of the lasso. A short lasso in that graph
+ * (nearest.h) replaces the original. With several marks or fairness that search is greedy, so
+ * the original cycle also gets the shortest stem.
  *
  * A larger graph has shorter lassos, and a shorter lasso bounds the depth that is worth
  * exploring. The graph is therefore searched repeatedly while it grows.
  *
- * A trail without a cycle is replaced by the shortest path to the same error in its
- * neighbourhood. Then the steps that the error does not need are removed (slice.c).
+ * A trail without a cycle loses the steps that the error does not need (slice.c), and is
+ * replaced by the shortest path to the same error in its neighbourhood. Every other round
+ * explores that with the trail's own actions alone, and so gets further.
  */
+#include "search/cycles/fairness.h"
 #include "search/error/nearest.h"
 #include "search/error/walk.h"
 
+#include "base/bits.h"
 #include "base/guard.h"
 
 #include "ts/memory.h"
@@ -22,18 +25,17 @@
 #include <string.h>
 
 enum {
-  /* Exploring may have this part of the searches' cost. An event takes it somewhat longer,
+  /* Shortening may have this part of the searches' cost. An event takes it about twice as long,
    * since it keeps and searches the graph. */
-  COST_PART = 8,
+  COST_PART = 10,
   MIN_COST = 20000000,      /* which a user does not notice, */
   NOTICED_COST = 100000000, /* and which one does */
   /* A long trail is useless as it is. It may have this much for each event, up to a limit. */
-  EVENT_COST = 30000,
-  MAX_EVENTS = 10000,
+  EVENT_COST = 4000000,
+  MAX_EVENTS = 150,
   FIRST_SEARCH = 500, /* states expanded before the first search for a lasso, */
   GROWTH = 8,         /* and the factor from one search to the next */
-  MAX_ROUNDS = 4,     /* of shortening a path; another round follows only if */
-  MIN_GAIN = 8,       /* the last one removed more than 1/MIN_GAIN of the events */
+  ROUND_PART = 4,     /* of the cost that is left, for a round of shortening a path */
   MAX_ENDS = 4096     /* error states that are compared */
 };
 
@@ -41,9 +43,9 @@ struct shorten {
   struct search *search;
   struct search_trail *trail;
   struct around around;
-  uint64_t cost_left;
-  bool plain;             /* one mark and no fairness: any cycle with the mark will do */
-  struct ts_event *event; /* scratch for another trail */
+  uint64_t searched, cost_left; /* the cost so far, and that for shortening */
+  bool plain;                   /* one mark and no fairness: any cycle with the mark will do */
+  struct ts_event *event;       /* scratch for another trail */
   /* Unless `plain`, state[i] is where the cycle's event i is fired, and the first state is
    * repeated at the end. For a trail without a cycle, these are the error states. */
   uint32_t *state;
@@ -58,9 +60,21 @@ static bool open_around(struct shorten *d, uint32_t part) {
   return around_open(&d->around, d->search->worker, d->cost_left / part);
 }
 
-static void close_around(struct shorten *d) {
-  const uint64_t cost = around_cost(&d->around);
+uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events) {
+  const uint64_t needed =
+      MIN_COST + (uint64_t)EVENT_COST * (n_events < MAX_EVENTS ? n_events : MAX_EVENTS);
+  return searched / COST_PART > needed ? searched / COST_PART : needed;
+}
+
+/* What is left also shrinks with the trail. */
+static void spend(struct shorten *d, uint64_t cost) {
+  const uint64_t most = search_shortening_cost(d->searched, d->trail->n_events);
   d->cost_left -= cost < d->cost_left ? cost : d->cost_left;
+  d->cost_left = d->cost_left < most ? d->cost_left : most;
+}
+
+static void close_around(struct shorten *d) {
+  spend(d, around_cost(&d->around));
   around_close(&d->around);
 }
 
@@ -127,28 +141,36 @@ static void improve_stem(struct shorten *d) {
   memcpy(trail->event, lasso.event, trail->n_events * sizeof *lasso.event);
 }
 
-/* The distance beyond which states cannot shorten the lasso. */
-static uint32_t levels(const struct shorten *d) {
-  return d->plain ? d->trail->n_events : stem_length(d);
-}
-
 /* Explores the product from the states that `add` supplies: the initial one, or all of the
  * lasso. True if every useful state was explored. */
 static bool explore_and_improve(struct shorten *d, walk_step *add) {
   struct around *a = &d->around;
   bool is_done = false;
-  if (open_around(d, add == add_initial ? 2 : 1) && replay(d, add) && a->n > 0)
+  const struct ts_shape *shape = d->search->shape;
+  const enum search_fairness fairness = d->search->options->fairness;
+  const bool is_open = open_around(d, add == add_initial ? 2 : 1);
+  if (fairness != SEARCH_UNFAIR && shape->n_marks + fair_processes(shape) <= FAIR_GOALS)
+    a->fair = fair_open(a->worker, fairness, worker_tick_overdue);
+  a->has_goals = !d->plain && (fairness == SEARCH_UNFAIR || a->fair != NULL);
+  if (is_open && replay(d, add) && a->n > 0)
     for (uint64_t most = FIRST_SEARCH; !a->stopped && !is_done; most *= GROWTH) {
-      around_explore(a, most, levels(d));
-      (d->plain ? improve_lasso : improve_stem)(d);
-      is_done = around_is_done(a, levels(d));
+      around_explore(a, most, d->trail->n_events);
+      if (d->plain || a->has_goals)
+        improve_lasso(d);
+      if (!d->plain)
+        improve_stem(d);
+      is_done = around_is_done(a, d->trail->n_events);
+      const uint64_t worth = search_shortening_cost(d->searched, d->trail->n_events) / 2;
+      a->max_cost = worth < a->max_cost ? worth : a->max_cost;
     }
+  if (a->fair != NULL)
+    fair_close(a->fair);
   close_around(d);
   return is_done;
 }
 
 static void shorten_lasso(struct shorten *d) {
-  const size_t states = (d->trail->n_cycle + UINT64_C(1)) * sizeof *d->state;
+  const size_t states = (d->trail->n_events + UINT64_C(1)) * sizeof *d->state;
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
   if (d->state != NULL && !explore_and_improve(d, add_initial))
     (void)explore_and_improve(d, add_state);
@@ -187,14 +209,15 @@ static bool add_path_state(void *context, uint32_t n, const struct ts_edge *edge
 
 /* Explores around the trail, and replaces it by the shortest path to a state with the same
  * error. `failing` is 1 if the error is in an event, which is then appended. */
-static void improve_path(struct shorten *d) {
+static void improve_path(struct shorten *d, const uint64_t *skip) {
   struct around *a = &d->around;
   struct search_trail *trail = d->trail;
   const uint32_t failing = d->search->result->error.in_last_event;
   struct nearest_lasso path = {.event = d->event, .most = trail->n_events - failing};
   struct ts_event last = {0, 0};
   uint32_t n = 0, which;
-  if (open_around(d, 3) && replay(d, add_path_state) && !a->stopped) {
+  if (open_around(d, ROUND_PART) && replay(d, add_path_state) && !a->stopped) {
+    a->skip = skip;
     around_explore(a, UINT64_MAX, trail->n_events);
     for (uint64_t i = 0; i < a->n && n < MAX_ENDS && !worker_is_overdue(a->worker); i++)
       if (has_error(d, i, &last))
@@ -209,17 +232,32 @@ static void improve_path(struct shorten *d) {
   close_around(d);
 }
 
+static void slice(struct shorten *d) {
+  const struct search_stats *stats = &d->search->result->stats;
+  const uint64_t work = stats->events + stats->visited + 1;
+  const uint64_t unit = 1 + 2 * search_cost(d->search->shape, stats, work) / work;
+  spend(d, unit * search_slice_trail(d->search, d->event, d->cost_left / ROUND_PART / unit));
+}
+
 static void shorten_path(struct shorten *d) {
+  const struct search_trail *trail = d->trail;
   const size_t states = MAX_ENDS * sizeof *d->state;
+  const size_t actions = BITS_WORDS(d->search->shape->n_actions) * sizeof(uint64_t);
+  uint64_t *skip = budget_alloc(d->search->budget, BUDGET_OTHER, actions);
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
-  for (uint32_t i = 0; d->state != NULL && i < MAX_ROUNDS && d->trail->n_events > 1; i++) {
-    const uint32_t before = d->trail->n_events;
-    improve_path(d);
-    search_slice_trail(d->search);
-    if (before - d->trail->n_events <= before / MIN_GAIN)
-      break;
+  for (uint32_t before = UINT32_MAX; d->state != NULL && skip != NULL && trail->n_events > 1 &&
+                                     trail->n_events < before &&
+                                     d->cost_left >= MIN_COST / 2;) {
+    slice(d);
+    before = trail->n_events;
+    memset(skip, 0xFF, actions);
+    for (uint32_t i = 0; i < trail->n_events; i++)
+      bits_clear(skip, trail->event[i].action);
+    improve_path(d, skip);
+    improve_path(d, NULL);
   }
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
+  budget_free(d->search->budget, BUDGET_OTHER, skip, actions);
 }
 
 /* A long-running call of the model's code is aborted, since shortening is optional. */
@@ -236,16 +274,14 @@ void search_shorten_trail(struct search *s) {
       ts_memory_has_changed(s->ts))
     return;
   const struct search_stats *stats = &s->result->stats;
-  const uint64_t earned = (s->options->earlier_cost +
-                           search_cost(s->shape, stats, stats->events + stats->visited)) /
-                          COST_PART;
-  const uint64_t needed =
-      MIN_COST +
-      (uint64_t)EVENT_COST * (trail->n_events < MAX_EVENTS ? trail->n_events : MAX_EVENTS);
-  if (earned >= NOTICED_COST && s->options->found != NULL)
+  const uint64_t searched =
+      s->options->earlier_cost + search_cost(s->shape, stats, stats->events + stats->visited);
+  const uint64_t cost = search_shortening_cost(searched, trail->n_events);
+  if (cost >= NOTICED_COST && searched >= MIN_COST && s->options->found != NULL)
     s->options->found(s->options->context, s->shape, trail->n_events);
   struct shorten d = {.search = s,
-                      .cost_left = earned > needed ? earned : needed,
+                      .searched = searched,
+                      .cost_left = cost,
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
   const size_t events = trail->n_events * sizeof *d.event;

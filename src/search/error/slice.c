@@ -1,20 +1,18 @@
 /* slice.c - removes the steps that an error does not need from its trail.
  *
- * A reduced or depth-first search runs processes that have no part in the error. From the last
- * event to the first, each is left out and the rest is fired again. If that still ends in the
- * same error, it is the new trail. The effort is bounded, so early events of a long trail stay.
- *
- * MAX_FIRED bounds the events that are fired in all.
+ * A reduced or depth-first search runs processes that have no part in the error. From the end
+ * to the start, a block of events is left out and the rest is fired again, without those that
+ * are no longer enabled. If that still leads to the same error, it is the new trail. The blocks
+ * halve from pass to pass, as in delta debugging (Zeller and Hildebrandt 2002).
  */
 #include "search/core.h"
 #include "search/error/walk.h"
 
+#include "base/guard.h"
+
 #include <string.h>
 
-enum {
-  MAX_FIRED = 200000,
-  MAX_BYTES = 16 << 20 /* for the states of the trail */
-};
+enum { MAX_BYTES = 16 << 20 }; /* for the states of the trail; earlier events stay */
 
 struct slice {
   struct worker *worker;
@@ -23,7 +21,8 @@ struct slice {
   uint8_t *rows;    /* these states */
   uint32_t *length; /* and their lengths */
   size_t stride;
-  uint64_t fired;
+  struct ts_event *rest; /* the events that a trial has fired */
+  uint64_t left;         /* events that may still be fired */
 };
 
 /* The callback of the replay: saves the state after n events, so that each trial can start in
@@ -39,57 +38,59 @@ static bool keep_state(void *context, uint32_t n, const struct ts_edge *edge,
   return true;
 }
 
-/* Replays the trail without the event `omitted`. Returns the index after the event at which the
- * error occurs, or 0 if it does not. */
-static uint32_t end_without(struct slice *d, uint32_t omitted) {
+/* Replays the trail without the events [from, to). Returns the number of events in d->rest that
+ * lead to the error, or 0 if they do not. */
+static uint32_t try_without(struct slice *d, uint32_t from, uint32_t to) {
   struct worker *w = d->worker;
   const bool in_event = w->search->result->error.in_last_event;
   uint8_t *row = walk_row(&w->walk, WALK_PARENT), *next = walk_row(&w->walk, WALK_CHILD);
-  uint32_t length = d->length[omitted - d->first];
-  memcpy(row, d->rows + (omitted - d->first) * d->stride, d->stride);
-  for (uint32_t i = omitted + 1; i < d->trail->n_events; i++) {
+  uint32_t length = d->length[from - d->first], n = 0;
+  memcpy(row, d->rows + (from - d->first) * d->stride, d->stride);
+  for (uint32_t i = to; i < d->trail->n_events && d->left > 0 && !guard_is_overdue(); i++) {
     struct ts_edge edge;
-    d->fired++;
+    d->left--;
     if (!ts_fire_traced(w->search->ts, row, length, d->trail->event[i], &edge, next, NULL))
-      return 0;
+      continue;
+    d->rest[n++] = edge.event;
     if (edge.kind != TS_FINE)
-      return in_event && worker_is_error_edge(w, &edge) ? i + 1 : 0;
+      return in_event && worker_is_error_edge(w, &edge) ? n : 0;
     uint8_t *const old = row;
     row = next;
     next = old;
     length = edge.length;
     if (!in_event && worker_is_error_state(w, row, length))
-      return i + 1;
+      return n;
   }
   return 0;
 }
 
-static void remove_events(struct slice *d) {
+static void remove_blocks(struct slice *d, uint32_t size) {
   struct search_trail *trail = d->trail;
-  for (uint32_t i = trail->n_events - 1; i-- > d->first;) {
-    if (d->fired >= MAX_FIRED || worker_is_overdue(d->worker))
-      return;
-    const uint32_t end = end_without(d, i);
-    if (end == 0)
-      continue;
-    memmove(trail->event + i, trail->event + i + 1, (end - i - 1) * sizeof *trail->event);
-    trail->n_events = end - 1;
+  if (!walk_replay(d->worker->search->ts, trail, &d->worker->walk, keep_state, d))
+    return;
+  for (uint32_t to = trail->n_events - 1, from; to > d->first && d->left > 0; to = from) {
+    from = to - d->first > size ? to - size : d->first;
+    d->left = worker_is_overdue(d->worker) ? 0 : d->left;
+    const uint32_t n = try_without(d, from, to);
+    memcpy(trail->event + from, d->rest, n * sizeof *d->rest);
+    trail->n_events = n > 0 ? from + n : trail->n_events;
   }
 }
 
-void search_slice_trail(struct search *s) {
-  struct slice d = {
-      .worker = s->worker, .trail = &s->result->error.trail, .stride = s->worker->walk.stride};
+uint64_t search_slice_trail(struct search *s, struct ts_event *scratch, uint64_t max_fired) {
+  struct slice d = {s->worker, &s->result->error.trail, .stride = s->worker->walk.stride,
+                    .rest = scratch, .left = max_fired};
   const size_t n =
       d.trail->n_events < MAX_BYTES / d.stride ? d.trail->n_events : MAX_BYTES / d.stride;
   if (n < 2)
-    return;
+    return 0;
   d.first = d.trail->n_events - (uint32_t)n;
   d.rows = budget_alloc(s->budget, BUDGET_OTHER, n * d.stride);
   d.length = budget_alloc(s->budget, BUDGET_OTHER, n * sizeof *d.length);
-  if (d.rows != NULL && d.length != NULL &&
-      walk_replay(s->ts, d.trail, &s->worker->walk, keep_state, &d))
-    remove_events(&d);
+  for (size_t size = n / 2; d.rows != NULL && d.length != NULL && size > 0 && d.left > 0;
+       size /= 2)
+    remove_blocks(&d, (uint32_t)size);
   budget_free(s->budget, BUDGET_OTHER, d.rows, n * d.stride);
   budget_free(s->budget, BUDGET_OTHER, d.length, n * sizeof *d.length);
+  return max_fired - d.left;
 }

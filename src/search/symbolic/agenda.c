@@ -124,6 +124,15 @@ enum dd_status agenda_examine(struct race *r, struct space *s) {
   return status;
 }
 
+enum dd_status agenda_widen(struct race *r, struct space *s) {
+  const enum dd_status status =
+      ask(r, s, r->options->n_questions - 1, (struct symbolic_answer){0}, 0);
+  s->count.log2 = (double)s->route.n_rings - 2 * log2((double)s->d.work + 1);
+  if (status == DD_FINE && s->route.n_rings == 0 && r->report.end == SYMBOLIC_RUNNING)
+    r->report.end = SYMBOLIC_POOR;
+  return status;
+}
+
 /* ---- late questions ---- */
 
 static void poll_question(void *race) {

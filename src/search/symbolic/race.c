@@ -17,6 +17,7 @@
 
 enum {
   FIRST_LAP = 1 << 19,
+  FIRST_RING_LAP = 1 << 16, /* of a breadth-first race, which has about a second */
   STEP_WORK = 1 << 19,
   COUNT_FACTOR = 32, /* work between two counts, per node that the last one met */
   /* A level with more values than this is a wide counter, on which each new value costs a copy
@@ -49,6 +50,10 @@ static uint32_t count_racers(const struct race *r) {
   return n;
 }
 
+static uint64_t first_lap(const struct race *r) {
+  return r->options->is_breadth_first ? FIRST_RING_LAP : FIRST_LAP;
+}
+
 static void begin_laps(struct race *r) {
   for (enum order_kind k = 0; k < ORDER_KINDS; k++) {
     drop(r, &r->racer[k]);
@@ -56,7 +61,7 @@ static void begin_laps(struct race *r) {
         (struct racer){.has_lost = r->options->order != 0 && r->options->order != k + 1};
   }
   r->orders = (struct orders){&r->supports, &r->stop, r->arena, NULL};
-  r->lap = FIRST_LAP;
+  r->lap = first_lap(r);
 }
 
 /* ---- racers ---- */
@@ -111,6 +116,11 @@ static void keep_count(struct race *r, struct space *s, uint32_t order) {
 static enum dd_status advance(struct race *r, struct racer *racer) {
   struct space *s = racer->space;
   const uint32_t order = (uint32_t)(racer - r->racer);
+  if (r->options->is_breadth_first) {
+    const enum dd_status widened = agenda_widen(r, s);
+    racer->counted = s->d.work;
+    return widened;
+  }
   enum dd_status status =
       space_continue(s, s->d.work + STEP_WORK < r->lap ? s->d.work + STEP_WORK : r->lap);
   const bool has_news = space_is_complete(s) || s->learner.has_new_fault;
@@ -145,11 +155,12 @@ static struct racer *extreme(struct race *r, bool is_best) {
 }
 
 static enum dd_status end_lap(struct race *r, struct space *best) {
-  const uint32_t lap = (uint32_t)__builtin_ctzll(r->lap / FIRST_LAP);
+  const uint32_t lap = (uint32_t)__builtin_ctzll(r->lap / first_lap(r));
   const uint32_t last = sizeof survivors / sizeof *survivors - 1;
   while (count_racers(r) > survivors[lap < last ? lap : last])
     drop(r, extreme(r, false));
-  const enum dd_status status = agenda_examine(r, best);
+  const enum dd_status status =
+      r->options->is_breadth_first ? DD_FINE : agenda_examine(r, best);
   if (r->options->is_tentative && r->lap >= JUDGED_LAP && r->report.end == SYMBOLIC_RUNNING &&
       best->count.log2 < log2(STATES_PER_NODE * (double)best->d.made))
     r->report.end = SYMBOLIC_POOR;

@@ -67,11 +67,13 @@ static void walk_back(void *route) {
   }
 }
 
-enum dd_status route_by_rings(struct route *p, uint64_t work) {
+enum dd_status route_by_rings(struct route *p, uint64_t work, bool keeps_rings) {
   struct diagrams *d = diagrams_of(p);
   p->until = d->work + work;
   p->is_found = false;
   enum dd_status status = dd_run(d, widen, p);
+  if (keeps_rings && status == DD_FINE && !p->is_found && p->ring[p->n_rings - 2] != DD_EMPTY)
+    return status;
   if (p->is_found)
     status = dd_run(d, walk_back, p);
   else if (status == DD_NO_MEMORY || status == DD_TOO_WIDE)

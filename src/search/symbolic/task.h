@@ -34,8 +34,9 @@ struct symbolic_options {
   bool errors_are_limits; /* model errors are overflows of a net's counters, which may widen */
   bool is_tentative;      /* it gives up if it makes poor progress */
   bool is_audited;
-  bool collects_always; /* for tests: garbage is collected at every chance */
-  bool skips_rings;     /* for tests: paths are always retraced (route.h) */
+  bool is_breadth_first; /* it only looks for a short path that violates the last question */
+  bool collects_always;  /* for tests: garbage is collected at every chance */
+  bool skips_rings;      /* for tests: paths are always retraced (route.h) */
   uint64_t max_bytes;
   uint32_t order;          /* 1 + the only variable order to try; 0: they race */
   size_t stack_bytes;      /* that the model's code needs */

@@ -56,6 +56,10 @@ static void take_state(void *witness, const int32_t *state) {
   struct oracle *o = &w->space->oracle;
   if (!oracle_load(o, state))
     return;
+  if (w->later == NULL) {
+    w->later = ARENA_ARRAY(w->space->d.arena, w->space->d.n_levels, int32_t);
+    w->successor = ARENA_ARRAY(w->space->d.arena, w->space->d.n_levels, int32_t);
+  }
   w->has_event = !w->has_later;
   const struct oracle_findings found = oracle_examine(o, leads_on, w);
   const bool is_violation =
@@ -87,23 +91,27 @@ static void look(void *witness) {
     return;
   w->needs_layout = is_safety(w) && oracle_load(&s->oracle, s->state) &&
                     oracle_examine(&s->oracle, NULL, NULL).needs_layout;
-  w->later = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
-  w->successor = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
 }
 
 enum dd_status witness_find(struct witness *w) {
   struct space *s = w->space;
   struct route *p = &s->route;
-  enum dd_status status = dd_run(&s->d, look, w);
+  const bool looks = !s->options->is_breadth_first;
+  enum dd_status status = looks ? dd_run(&s->d, look, w) : DD_FINE;
   w->is_confirmed = w->question->omits_path;
-  if (status != DD_FINE || !w->is_violated || w->needs_layout || w->is_confirmed)
+  if (status != DD_FINE || (looks && !w->is_violated) || w->needs_layout || w->is_confirmed)
     return status;
   p->wanted = in_ring;
   p->visit = take_state;
   p->context = w;
-  status = route_by_rings(p, s->options->skips_rings ? 0 : s->d.work + RING_WORK);
+  status = route_by_rings(p,
+                          !looks                    ? 1
+                          : s->options->skips_rings ? 0
+                                                    : s->d.work + RING_WORK,
+                          !looks);
+  w->is_violated |= p->is_found;
   w->is_shortest = p->is_found && !s->count.omits_inner;
-  if (status == DD_FINE && !p->is_found && !w->has_later) {
+  if (looks && status == DD_FINE && !p->is_found && !w->has_later) {
     memcpy(p->state, s->state, s->d.n_levels * sizeof *p->state);
     status = route_retrace(p);
   }

@@ -20,6 +20,7 @@ struct witness {
   bool has_later, has_event;
 };
 
+/* A breadth-first race has no reached set: each call then tests one more ring. */
 enum dd_status witness_find(struct witness *);
 
 #endif

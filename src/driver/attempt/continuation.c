@@ -1,0 +1,106 @@
+/* continuation.c - see continuation.h. */
+#include "driver/attempt/continuation.h"
+
+#include "search/frontier/frontier.h"
+#include "ts/product/invariant.h"
+#include "ts/product/product.h"
+#include "ts/product/shape.h"
+
+#include <string.h>
+
+enum { CONTINUATION_STATES = 10000 };
+static const double GRACE_SECONDS = 0.5; /* for that search, beyond the time limit */
+
+/* The edge on which the claim waits in a state of the product, or TS_NONE. The claim of an
+ * invariant must have no choice. */
+static uint32_t waiting_edge(const struct ts *product, const uint8_t *row, uint32_t length) {
+  const struct claim *claim = product->shape->product_of;
+  const struct ts *model = ts_product_model(product);
+  const uint8_t *own = ts_product_system(row);
+  const uint32_t first = claim->first[claim->initial];
+  for (uint32_t i = first; i < claim->first[claim->initial + 1]; i++)
+    if (claim_edge_waits(&claim->edge[i]) && !invariant_is(model->shape, claim))
+      return i - first;
+  return invariant_wait(model, claim, own, length - (uint32_t)(own - row));
+}
+
+/* Follows the witness. In a product, it renumbers the events of the model: a choice there also
+ * encodes k, the claim's edge that waits. `row` has space for two states, and gets the last
+ * one. Returns its length, or TS_NONE if the claim does not wait all the way, or an event has a
+ * fault. */
+static uint32_t follow(const struct ts *ts, struct search_trail *trail, bool is_of_product,
+                       uint8_t *row) {
+  const struct claim *claim = ts->shape->product_of;
+  const size_t stride = ts_stride(ts->shape);
+  uint32_t length = ts_code(ts)->initial(ts, trail->initial, row), k = 0;
+  for (uint32_t i = 0; i < trail->n_events; i++) {
+    struct ts_edge edge;
+    if (claim != NULL && !is_of_product) {
+      k = waiting_edge(ts, row, length);
+      trail->event[i].choice = trail->event[i].choice * product_max_edges(claim) + k;
+    }
+    if (k == TS_NONE ||
+        !ts_fire_traced(ts, row, length, trail->event[i], &edge, row + stride, NULL) ||
+        edge.kind != TS_FINE)
+      return TS_NONE;
+    memcpy(row, row + stride, stride);
+    length = edge.length;
+  }
+  return length;
+}
+
+bool continuation_prepend(struct search_result *r, const struct search_trail *stem) {
+  struct search_trail *trail = &r->error.trail;
+  const size_t n = (size_t)stem->n_events + trail->n_events;
+  const size_t bytes = (n + 1) * sizeof *trail->event;
+  struct ts_event *event = n >= TS_NONE ? NULL : budget_alloc(r->budget, BUDGET_OTHER, bytes);
+  if (event == NULL)
+    return false;
+  memcpy(event, stem->event, stem->n_events * sizeof *event);
+  if (trail->n_events > 0)
+    memcpy(event + stem->n_events, trail->event, trail->n_events * sizeof *event);
+  budget_free(r->budget, BUDGET_OTHER, trail->event, r->trail_bytes);
+  *trail = (struct search_trail){stem->initial, (uint32_t)n, stem->n_cycle, event};
+  r->trail_bytes = bytes;
+  return true;
+}
+
+bool continuation_search(const struct attempt *a, struct search_trail *witness,
+                         bool is_of_product, struct search_result *r) {
+  struct budget *budget = a->plan->loaded->budget;
+  const struct search_options options = {
+      .order.kind = frontier_by_name("bfs"),
+      .store.kind = store_by_name("full"),
+      .limit.states = CONTINUATION_STATES,
+      .limit.seconds =
+          a->search.limit.seconds > 0 ? a->search.limit.seconds + GRACE_SECONDS : 0,
+      .progress = a->search.progress,
+      .context = a->search.context,
+      .deadlock_is_error = a->search.deadlock_is_error,
+      .first_property = a->search.first_property,
+      .parents = true,
+      .seed = a->search.seed};
+  const size_t bytes = 2 * (size_t)ts_stride(a->system.base->shape);
+  uint8_t *row = budget_alloc(budget, BUDGET_OTHER, bytes);
+  const uint32_t length =
+      row == NULL ? TS_NONE : follow(a->system.base, witness, is_of_product, row);
+  struct ts *view =
+      length == TS_NONE ? NULL : invariant_view_from(a->system.base, row, length, budget);
+  if (view != NULL)
+    search_run_once(view, &options, budget, r);
+  invariant_view_close(view);
+  budget_free(budget, BUDGET_OTHER, row, bytes);
+  return r->verdict == SEARCH_VIOLATED && r->limit == SEARCH_NO_LIMIT &&
+         r->error.trail.initial != TS_NONE && continuation_prepend(r, witness);
+}
+
+bool continuation_adopt(const struct attempt *a, struct search_result *r, bool shortens) {
+  const struct search_options options = {.limit.seconds = a->search.limit.seconds,
+                                         .fairness = a->search.fairness,
+                                         .earlier_cost = a->search.earlier_cost,
+                                         .progress = a->search.progress,
+                                         .found = a->search.found,
+                                         .context = a->search.context,
+                                         .shortens = shortens};
+  return search_adopt_trail(a->system.base, &options, r);
+}

@@ -1,0 +1,124 @@
+/* job_shorten.c - shortens a counterexample once it is a run of the unreduced model. See job.h.
+ *
+ * A search shortens its trail within its own variant (search/error/shorten.c). That finds no
+ * path far from the trail, for which the symbolic engine searches breadth-first here. Under
+ * symmetry it can hardly leave a step out, since the later ones would be those of other
+ * processes.
+ */
+#include "driver/job/job.h"
+
+#include "driver/attempt/continuation.h"
+#include "driver/attempt/judge.h"
+#include "driver/symbolic/session.h"
+
+#include "base/clock.h"
+#include "search/frontier/frontier.h"
+#include "ts/product/invariant.h"
+
+#include <string.h>
+
+enum {
+  SHORT_TRAIL = 16, /* events, which are read sooner than the engine has started */
+  SETS_FACTOR = 3   /* of search_shortening_cost(), which counts half of the time */
+};
+
+bool job_has_shortest(const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  return attempt_has_trail(a) && !a->search.shortens && a->outcome.technique == NULL &&
+         r->error.trail.n_cycle == 0 && !r->stats.por.is_used && a->n_merged == 0 &&
+         !(a->variant->key.reductions & REDUCE_CALLS) && a->replay.lift.n_removals == 0 &&
+         (r->stats.sets.is_used
+              ? r->stats.sets.is_shortest
+              : (a->search.order.kind->traits & FRONTIER_SHORTEST) &&
+                    a->search.forget.kind == NULL && r->guarantee == SEARCH_EXACT);
+}
+
+/* Takes over the error of another result, if its trail replays and is shorter. It may be
+ * another error, but not one of another property. */
+static void take_error(struct attempt *a, struct search_result *r, bool shortens) {
+  struct search_error *error = &a->result.error;
+  struct ts_event *own = error->trail.event;
+  if (!continuation_adopt(a, r, shortens) || r->error.trail.n_events >= error->trail.n_events ||
+      judge_is_of_system(a->outcome.system, &r->error) !=
+          judge_is_of_system(a->outcome.system, error))
+    return;
+  *error = r->error;
+  error->trail.event = memcpy(own, r->error.trail.event, r->error.trail.n_events * sizeof *own);
+  a->outcome.n_removals = 0;
+}
+
+static void shorten_again(struct attempt *a) {
+  struct search_result r = {
+      .budget = a->result.budget, .error = a->result.error, .stats = a->result.stats};
+  r.error.trail = (struct search_trail){0};
+  if (continuation_prepend(&r, &a->result.error.trail))
+    take_error(a, &r, true);
+  budget_free(r.budget, BUDGET_OTHER, r.error.trail.event, r.trail_bytes);
+}
+
+static void take_path(struct attempt *a, const struct variant *v, struct search_trail path) {
+  struct search_result r = {.budget = a->result.budget};
+  struct replay replay = {a->replay.variants, v, .claim = TS_NONE};
+  if (replay_translate(&replay, v->loaded->ts, &path) == REPLAY_FINE && replay.paths.n == 0 &&
+      continuation_search(a, &replay.trail, false, &r))
+    take_error(a, &r, false);
+  search_result_free(&r);
+  replay_close(&replay);
+}
+
+/* One ring can take far more work than is left, so the clock limits the search too. */
+static void search_sets(struct job *job, struct attempt *a, const struct variant *v) {
+  const struct loaded *l = v->loaded;
+  const uint32_t last = a->task->claim != TS_NONE;
+  const struct symbolic_question question[] = {
+      {.kind = SYMBOLIC_SAFETY},
+      {SYMBOLIC_INVARIANT, .claim = last == 0 ? NULL : &l->ts->shape->claim[a->task->claim]}};
+  struct symbolic_options options = session_options(job, l);
+  options.question = question;
+  options.n_questions = last + 1;
+  options.is_for_claims = last > 0;
+  options.is_breadth_first = true;
+  options.deadlock_is_error = a->search.deadlock_is_error;
+  struct symbolic *s = symbolic_open(l->ts, &options, l->budget);
+  if (s == NULL)
+    return;
+  const uint64_t cost = SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR,
+                                                             a->result.error.trail.n_events);
+  const double end = clock_now() + 1.5e-9 * (double)cost;
+  a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
+  symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
+  while (!symbolic_wait(s, 0.05))
+    if (clock_now() > end || job_stop_reason(job) != SEARCH_NO_LIMIT)
+      symbolic_stop(s);
+  const struct symbolic_answer *answer = &symbolic_report(s)->answer[last];
+  if (answer->verdict == SYMBOLIC_FAILS &&
+      answer->path.n_events < a->result.error.trail.n_events)
+    take_path(a, v, answer->path);
+  symbolic_close(s);
+}
+
+static bool suits_sets(const struct job *job, const struct attempt *a) {
+  const struct claim *claim = plan_claim(job->plan, a->task);
+  const struct search_result *r = &a->result;
+  return r->error.trail.n_events > SHORT_TRAIL && r->error.trail.n_cycle == 0 &&
+         !r->stats.sets.is_used && a->search.shortens && stages_may_use_sets(job->plan) &&
+         loaded_is_compiled(job->plan->loaded) &&
+         (claim == NULL || (!claim->has_cycles && invariant_is(a->outcome.system, claim)));
+}
+
+void job_shorten(struct job *job, struct attempt *a) {
+  if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0 ||
+      job_stop_reason(job) != SEARCH_NO_LIMIT)
+    return;
+  a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
+  if (a->replay.lift.group != NULL && (a->search.shortens || a->result.error.trail.n_cycle > 0))
+    shorten_again(a);
+  struct variant *v =
+      !suits_sets(job, a)
+          ? NULL
+          : variants_take_brief(&job->variants, a->variant->key.reductions & SESSION_REDUCTIONS,
+                                a->variant->key.layout_size);
+  if (v != NULL && v->loaded->ts->stepper->obstacle == NULL)
+    search_sets(job, a, v);
+  variants_release(&job->variants, v);
+}
