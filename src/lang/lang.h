@@ -28,7 +28,7 @@ struct language_options {
   const char *const *link;       /* files and compiler arguments for embedded C */
   uint32_t n_includes, n_claim_files, n_links;
   bool ignores_xr_xs;
-  bool skips_claims; /* the formulas and never claims of Promela, unless they are named below */
+  bool skips_claims; /* Promela may take no names below as "none", if it has no trace to lose */
   /* names of the claims and formulas to check; "none": none; NULL: all */
   const char *const *claim;
   uint32_t n_claims;

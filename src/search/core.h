@@ -404,7 +404,7 @@ void search_shorten_trail(struct search *);
 
 /* error/slice.c */
 
-/* Removes events that the error does not depend on from a trail without a cycle. The scratch
+/* Removes events that the error does not depend on from a trail. The scratch
  * must hold as many events. Returns the number that it has fired. */
 uint64_t search_slice_trail(struct search *, struct ts_event *scratch, uint64_t max_fired);
 

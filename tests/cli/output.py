@@ -186,7 +186,7 @@ active proctype P() { accept: do :: x == 0 -> x = 1; ok() :: x == 1 -> progress:
                                                     "2 assertions and model errors in states that no claim reaches (--property safety), "
                                                     "invalid end states (without --claim), q (--claim q), " + labels]
     assert lines_of(t, "--property", "safety", "m.pml") == [
-        "2 assertions, invalid end states, model errors", "ltl p (--claim p), ltl q (--claim q), " + labels], lines_of(t, "--property", "safety", "m.pml")
+        "2 assertions, invalid end states, model errors", "p (--claim p), q (--claim q), " + labels], lines_of(t, "--property", "safety", "m.pml")
     assert lines_of(t, "--property", "progress,safety", "m.pml")[1].endswith("labels 'accept' (--property acceptance)")
     t.error("check", "--claim", "nosuch", "m.pml", says="the model has no claim 'nosuch': it has p, q")
     t.error("check", "--claim", "nosuch", "r.dve", says="the model has no claim 'nosuch', nor any other")

@@ -28,7 +28,10 @@ def check_a_violation_is_reported_while_another_search_goes_on(t):
     for bound, words in (4000, []), (4000, ["--plan-after", "10"]), (4000, ["--order", "bfs", "--plan-after", "10"]):
         t.file("m.pml", HUGE + "ltl low { [] (n < %d) }" % bound)
         process = t.start("check", "m.pml", "--memory", "1G", *words)
-        assert process.stderr.readline() == b"note: violated: ltl low does not hold after 4,000 steps\n"
+        line = process.stderr.readline()
+        if line.startswith(b"note: ltl low is violated; shortening"):
+            line = process.stderr.readline()
+        assert line == b"note: violated: ltl low does not hold after 4,000 steps\n"
         assert b"written to m.trail; the search goes on for 1 more property" in process.stderr.readline()
         process.send_signal(signal.SIGSTOP)  # so the trail is replayed before the end, however long that takes
         assert process.poll() is None

@@ -1,7 +1,6 @@
 /* unsound.c - recognises models in which older versions could miss errors. See unsound.h.
  *
  * Continuing such a search from a checkpoint would give a false proof, so it starts again.
- * docs/reference/compatibility.md lists the constructs concerned.
  */
 #include "driver/checkpoint/unsound.h"
 

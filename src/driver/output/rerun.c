@@ -135,6 +135,8 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
       option[r->n_trail_options++] =
           text == NULL ? e->name : arena_printf(r->loaded->arena, "%s=%s", e->name, text);
   }
+  if (l->how.n_claims == 0 && l->model != NULL && l->model->unselected.n > 0)
+    option[r->n_trail_options++] = "claim=none"; /* by how.skips_claims */
   r->trail_option = option;
   r->trail_command = command_of(r);
   r->model_is_piped = strcmp(r->loaded->path, "-") == 0 && *stdin_redirection(r) == '\0';

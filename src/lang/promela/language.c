@@ -28,12 +28,29 @@ static uint64_t hash_options(const struct language_options *o, uint64_t hash) {
   return XXH3_64bits_withSeed(flags, sizeof flags, hash);
 }
 
+static bool has_kind(const struct promela_model *tree, enum promela_process_kind kind) {
+  for (uint32_t i = 0; i < tree->proctypes.n; i++)
+    if (tree->proctypes.at[i]->kind == kind)
+      return true;
+  return false;
+}
+
 static struct ir_model *parse(struct arena *arena, struct diag *diag,
                               const struct source *source,
                               const struct language_options *options) {
   static const struct language_options none = {0};
   const struct language_options *o = options == NULL ? &none : options;
   struct promela_model *tree = promela_read(arena, diag, source, o);
+  if (tree != NULL && o->skips_claims && o->n_claims == 0 &&
+      (tree->formulas.n > 0 || has_kind(tree, PROMELA_NEVER)) &&
+      !has_kind(tree, PROMELA_TRACE) && !has_kind(tree, PROMELA_NOTRACE)) {
+    static const char *const name = "none";
+    struct language_options *without = ARENA_NEW(arena, struct language_options);
+    *without = *o;
+    without->claim = &name;
+    without->n_claims = 1;
+    o = without;
+  }
   struct ir_model *model = tree == NULL ? NULL : lower_model(diag, tree, o);
   if (model != NULL)
     model->hash = hash_options(o, XXH3_64bits(source->text, source->length));

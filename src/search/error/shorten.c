@@ -1,17 +1,13 @@
 /* shorten.c - shortens a counterexample, with bounded effort.
  *
- * Depth-first search finds long paths, and its first cycle is seldom the nearest. So the
- * product is explored again (around.h), breadth-first from the initial state. If that is cut
- * short, it is also explored from all states of the lasso. A short lasso in that graph
- * (nearest.h) replaces the original. With several marks or fairness that search is greedy, so
- * the original cycle also gets the shortest stem.
+ * In rounds, the trail loses the steps that the error does not need (slice.c), and is replaced
+ * by the shortest one to the same error in its neighbourhood (around.h, nearest.h). That is
+ * explored with the trail's own actions alone, which gets further, and then with all.
  *
- * A larger graph has shorter lassos, and a shorter lasso bounds the depth that is worth
- * exploring. The graph is therefore searched repeatedly while it grows.
- *
- * A trail without a cycle loses the steps that the error does not need (slice.c), and is
- * replaced by the shortest path to the same error in its neighbourhood. Every other round
- * explores that with the trail's own actions alone, and so gets further.
+ * The first cycle of a depth-first search is seldom the nearest, so for a lasso the product is
+ * first explored from the initial state. A shorter lasso bounds the depth that is worth
+ * exploring, so the graph is searched repeatedly while it grows. With several marks or fairness
+ * that search is greedy, and the cycle at hand also gets the shortest stem.
  */
 #include "search/cycles/fairness.h"
 #include "search/error/nearest.h"
@@ -35,7 +31,7 @@ enum {
   MAX_EVENTS = 150,
   FIRST_SEARCH = 500, /* states expanded before the first search for a lasso, */
   GROWTH = 8,         /* and the factor from one search to the next */
-  ROUND_PART = 4,     /* of the cost that is left, for a round of shortening a path */
+  ROUND_PART = 4,     /* of the cost that is left, for a round */
   MAX_ENDS = 4096     /* error states that are compared */
 };
 
@@ -143,12 +139,13 @@ static void improve_stem(struct shorten *d) {
 
 /* Explores the product from the states that `add` supplies: the initial one, or all of the
  * lasso. True if every useful state was explored. */
-static bool explore_and_improve(struct shorten *d, walk_step *add) {
+static bool explore_and_improve(struct shorten *d, walk_step *add, const uint64_t *skip) {
   struct around *a = &d->around;
   bool is_done = false;
   const struct ts_shape *shape = d->search->shape;
   const enum search_fairness fairness = d->search->options->fairness;
-  const bool is_open = open_around(d, add == add_initial ? 2 : 1);
+  const bool is_open = open_around(d, add == add_initial ? 2 : ROUND_PART);
+  a->skip = skip;
   if (fairness != SEARCH_UNFAIR && shape->n_marks + fair_processes(shape) <= FAIR_GOALS)
     a->fair = fair_open(a->worker, fairness, worker_tick_overdue);
   a->has_goals = !d->plain && (fairness == SEARCH_UNFAIR || a->fair != NULL);
@@ -167,14 +164,6 @@ static bool explore_and_improve(struct shorten *d, walk_step *add) {
     fair_close(a->fair);
   close_around(d);
   return is_done;
-}
-
-static void shorten_lasso(struct shorten *d) {
-  const size_t states = (d->trail->n_events + UINT64_C(1)) * sizeof *d->state;
-  d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
-  if (d->state != NULL && !explore_and_improve(d, add_initial))
-    (void)explore_and_improve(d, add_state);
-  budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
 }
 
 /* ---- paths ---- */
@@ -232,6 +221,8 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
   close_around(d);
 }
 
+/* ---- rounds ---- */
+
 static void slice(struct shorten *d) {
   const struct search_stats *stats = &d->search->result->stats;
   const uint64_t work = stats->events + stats->visited + 1;
@@ -239,22 +230,30 @@ static void slice(struct shorten *d) {
   spend(d, unit * search_slice_trail(d->search, d->event, d->cost_left / ROUND_PART / unit));
 }
 
-static void shorten_path(struct shorten *d) {
+static void improve(struct shorten *d, const uint64_t *skip) {
+  if (d->trail->n_cycle > 0)
+    explore_and_improve(d, add_state, skip);
+  else
+    improve_path(d, skip);
+}
+
+static void shorten(struct shorten *d) {
   const struct search_trail *trail = d->trail;
-  const size_t states = MAX_ENDS * sizeof *d->state;
+  const size_t states = (MAX_ENDS + (size_t)trail->n_events) * sizeof *d->state;
   const size_t actions = BITS_WORDS(d->search->shape->n_actions) * sizeof(uint64_t);
   uint64_t *skip = budget_alloc(d->search->budget, BUDGET_OTHER, actions);
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
-  for (uint32_t before = UINT32_MAX; d->state != NULL && skip != NULL && trail->n_events > 1 &&
-                                     trail->n_events < before &&
-                                     d->cost_left >= MIN_COST / 2;) {
+  const bool is_done = d->state == NULL || skip == NULL || trail->n_events == 1 ||
+                       (trail->n_cycle > 0 && explore_and_improve(d, add_initial, NULL));
+  for (uint32_t before = UINT32_MAX;
+       !is_done && trail->n_events < before && d->cost_left >= MIN_COST / 4;) {
     slice(d);
     before = trail->n_events;
     memset(skip, 0xFF, actions);
     for (uint32_t i = 0; i < trail->n_events; i++)
       bits_clear(skip, trail->event[i].action);
-    improve_path(d, skip);
-    improve_path(d, NULL);
+    improve(d, skip);
+    improve(d, NULL);
   }
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
   budget_free(d->search->budget, BUDGET_OTHER, skip, actions);
@@ -288,7 +287,7 @@ void search_shorten_trail(struct search *s) {
   const struct guard_stop outer = guard_stop_by((struct guard_stop){always_stop, NULL});
   d.event = budget_alloc(s->budget, BUDGET_OTHER, events);
   if (d.event != NULL)
-    (trail->n_cycle > 0 ? shorten_lasso : shorten_path)(&d);
+    shorten(&d);
   budget_free(s->budget, BUDGET_OTHER, d.event, events);
   guard_stop_by(outer);
 }

@@ -3,11 +3,13 @@
  * A reduced or depth-first search runs processes that have no part in the error. From the end
  * to the start, a block of events is left out and the rest is fired again, without those that
  * are no longer enabled. If that still leads to the same error, it is the new trail. The blocks
- * halve from pass to pass, as in delta debugging (Zeller and Hildebrandt 2002).
+ * halve from pass to pass, as in delta debugging (Zeller and Hildebrandt 2002). Of a lasso,
+ * only the stem is sliced.
  */
 #include "search/core.h"
 #include "search/error/walk.h"
 
+#include "base/bits.h"
 #include "base/guard.h"
 
 #include <string.h>
@@ -17,9 +19,10 @@ enum { MAX_BYTES = 16 << 20 }; /* for the states of the trail; earlier events st
 struct slice {
   struct worker *worker;
   struct search_trail *trail;
-  uint32_t first;   /* the states before the events from this one on are kept */
-  uint8_t *rows;    /* these states */
-  uint32_t *length; /* and their lengths */
+  uint32_t first;             /* the states before the events from this one on are kept */
+  uint8_t *rows;              /* these states */
+  uint32_t *length;           /* and their lengths */
+  const uint8_t *cycle_start; /* among them */
   size_t stride;
   struct ts_event *rest; /* the events that a trial has fired */
   uint64_t left;         /* events that may still be fired */
@@ -38,6 +41,31 @@ static bool keep_state(void *context, uint32_t n, const struct ts_edge *edge,
   return true;
 }
 
+/* Where the events end that may be left out. */
+static uint32_t end_of_stem(const struct search_trail *trail) {
+  return trail->n_events - (trail->n_cycle > 0 ? trail->n_cycle : 1);
+}
+
+/* Whether the lasso's cycle is an accepting one from this state too. Overwrites both rows. */
+static bool closes_from(struct slice *d, uint8_t *row, uint8_t *next, uint32_t length) {
+  const struct ts *ts = d->worker->search->ts;
+  const uint8_t *start = memcpy(walk_row(&d->worker->walk, 0), row, d->stride);
+  uint64_t missing = bits_lowest(ts->shape->n_marks);
+  struct ts_edge edge = {.length = length};
+  if (d->worker->search->options->fairness != SEARCH_UNFAIR) /* elsewhere it may be unfair */
+    return memcmp(row, d->cycle_start, d->stride) == 0;
+  for (uint32_t i = end_of_stem(d->trail); i < d->trail->n_events; i++) {
+    const uint32_t before = edge.length;
+    d->left -= d->left > 0;
+    if (!ts_fire_traced(ts, row, before, d->trail->event[i], &edge, next, NULL) ||
+        edge.kind != TS_FINE)
+      return false;
+    missing &= ~ts_code(ts)->marks(ts, row, before, edge.event);
+    memcpy(row, next, d->stride);
+  }
+  return missing == 0 && edge.length == length && memcmp(row, start, length) == 0;
+}
+
 /* Replays the trail without the events [from, to). Returns the number of events in d->rest that
  * lead to the error, or 0 if they do not. */
 static uint32_t try_without(struct slice *d, uint32_t from, uint32_t to) {
@@ -46,7 +74,8 @@ static uint32_t try_without(struct slice *d, uint32_t from, uint32_t to) {
   uint8_t *row = walk_row(&w->walk, WALK_PARENT), *next = walk_row(&w->walk, WALK_CHILD);
   uint32_t length = d->length[from - d->first], n = 0;
   memcpy(row, d->rows + (from - d->first) * d->stride, d->stride);
-  for (uint32_t i = to; i < d->trail->n_events && d->left > 0 && !guard_is_overdue(); i++) {
+  const uint32_t n_cycle = d->trail->n_cycle, end = d->trail->n_events - n_cycle;
+  for (uint32_t i = to; i < end && d->left > 0 && !guard_is_overdue(); i++) {
     struct ts_edge edge;
     d->left--;
     if (!ts_fire_traced(w->search->ts, row, length, d->trail->event[i], &edge, next, NULL))
@@ -58,17 +87,22 @@ static uint32_t try_without(struct slice *d, uint32_t from, uint32_t to) {
     row = next;
     next = old;
     length = edge.length;
-    if (!in_event && worker_is_error_state(w, row, length))
+    if (!in_event && n_cycle == 0 && worker_is_error_state(w, row, length))
       return n;
   }
-  return 0;
+  if (n_cycle == 0 || !closes_from(d, row, next, length))
+    return 0;
+  memcpy(d->rest + n, d->trail->event + end, n_cycle * sizeof *d->rest);
+  return n + n_cycle;
 }
 
 static void remove_blocks(struct slice *d, uint32_t size) {
   struct search_trail *trail = d->trail;
-  if (!walk_replay(d->worker->search->ts, trail, &d->worker->walk, keep_state, d))
+  if (end_of_stem(trail) <= d->first ||
+      !walk_replay(d->worker->search->ts, trail, &d->worker->walk, keep_state, d))
     return;
-  for (uint32_t to = trail->n_events - 1, from; to > d->first && d->left > 0; to = from) {
+  d->cycle_start = d->rows + (end_of_stem(trail) - d->first) * d->stride;
+  for (uint32_t to = end_of_stem(trail), from; to > d->first && d->left > 0; to = from) {
     from = to - d->first > size ? to - size : d->first;
     d->left = worker_is_overdue(d->worker) ? 0 : d->left;
     const uint32_t n = try_without(d, from, to);

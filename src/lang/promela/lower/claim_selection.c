@@ -10,7 +10,7 @@ static bool is_chosen(const struct language_options *o, const char *name) {
   for (uint32_t i = 0; i < o->n_claims; i++)
     if (strcmp(o->claim[i], name) == 0)
       return true;
-  return o->n_claims == 0 && !o->skips_claims;
+  return o->n_claims == 0;
 }
 
 /* Like is_chosen(), for a name or its alias, and records a claim that is not selected. */
