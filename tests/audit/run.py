@@ -210,6 +210,13 @@ def check_nothing_is_verified_if_the_interpreter_disagrees(t):
     check(t, "alarms", "m.pml", "--invariant", "g == 0", status=1)
 
 
+def check_a_counterexample_that_needs_wrong_merging_is_withdrawn(t):
+    t.file("m.pml", "byte x; init { skip; x = 1; x = 2 } ltl f { <> (x == 1) }")
+    for reductions in "merge", "auto":
+        answer, said = check(t, "merged", "m.pml", "--claim", "f", "--reduce", reductions, status=0)
+        assert is_caught(answer, said, "merge") and "does not replay" in said
+
+
 def check_an_audit_that_could_not_run_has_not_passed(t):
     t.file("m.pml", COPIED % "==")
     assert not check(t, "unreduced", "m.pml", *AUTO, status=None)[0]["audit"]["passed"]
