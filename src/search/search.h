@@ -97,9 +97,6 @@ struct search_estimate {
 #define SEARCH_MAX_ESTIMATES 8u
 
 struct search_result;
-/* The estimated bytes per state in a store, or 0 if there is no estimate. */
-double search_estimated(const struct search_result *, const struct store_kind *);
-
 struct search_result {
   enum search_verdict verdict;
   enum search_guarantee guarantee;

@@ -162,15 +162,11 @@ def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
 
 @large
 def check_a_want_of_memory_comes_with_advice(t):
-    """Whatever the store in use: what each exact store would take for the states found, and what else there is to try."""
+    """Whatever the store in use: what each exact store would take for the states found, and advice that gets further."""
     t.file("m.dve", ENDLESS)
-    for words, others in [(["--store", "full"], "--forget cache, more --memory, --store auto --allow-lossy, "),
-                          (["--store", "tree", "--reduce", "edge-lean"], "--forget cache, more --memory, --store auto --allow-lossy, "),
-                          (["--store", "collapse"], "--forget cache --store tree, more --memory, "),
-                          (["--store", "compact"], "--forget cache --store tree, more --memory\n"),
-                          (["--forget", "cache"], "more --memory\n"),
-                          (["--order", "dfs", "--store", "full"], "--forget cache, more --memory, "),
-                          (["--ltl", "[]<>P0.n<250", "--store", "full"], "more --memory\n"), ([], "--forget cache, ")]:
+    for words in [["--store", "full"], ["--store", "tree", "--reduce", "edge-lean"], ["--store", "collapse"],
+                  ["--store", "compact"], ["--forget", "cache"], ["--order", "dfs", "--store", "full"],
+                  ["--ltl", "[]<>P0.n<250", "--store", "full"], []]:
         done = t.run("check", "--memory", t.room(4), "--disk", "0", *words, "--json", "a.json", "m.dve", status=3)
         answer = json.loads((t.folder / "a.json").read_text())
         estimates = {e["store"]: e for e in answer["store_estimates"]}
@@ -183,17 +179,17 @@ def check_a_want_of_memory_comes_with_advice(t):
                    for e in estimates.values()), (words, estimates, found)
         advice = done.stdout[done.stdout.index("advice  "):]
         advice = re.sub(r"P\d\.n has taken at least .*; bound it\n +or ", "", advice, count=1)
-        assert advice.endswith("\n") and (" try " + others in advice or " or " + others in advice), (words, advice)
-        used = answer["store_in_use"]
-        smaller = [s for s, e in estimates.items() if e["bytes_per_state"] < estimates[used]["bytes_per_state"] and
-                   s not in ("compact", *(["collapse", "automaton", "comback"] if "--forget" in words else []))]
+        assert "more --memory\n" in advice and "--forget" not in advice and "lossy" not in advice, (words, advice)
         assert advice.startswith("advice      try --reduce auto;") == ("--reduce" not in words), (words, advice)
-        assert bool(re.search(r" (try|or) --store \w+ \(", advice)) == bool(smaller), (words, advice)
-        at = [advice.index(s + " (") for s in smaller]
-        assert at == sorted(at), (words, advice)
+        assert "--store auto" in advice or words != ["--store", "full"], advice
+        for store in re.findall(r"--store (\w+)", advice):
+            other = [store if word == answer["store"] else word for word in words or ["--store", store]]
+            said = t.run("check", "--memory", t.room(4), "--disk", "0", *other, "--max-states", str(found + 1),
+                         "m.dve", status=3).stdout
+            assert "a larger --max-states" in said, (other, said)
     for words in [["--cycles", "scc"], ["--cycles", "owcty", "--order", "bfs"]]:  # nothing that would be refused
         said = t.run("check", "--memory", t.room(7), "--ltl", "[]<>P0.n<250", "--store", "full", *words, "m.dve", status=3).stdout
-        for store in re.findall(r"(\w+) \((?:about )?[0-9.]+", said[said.index("advice  "):]):
+        for store in re.findall(r"--store (\w+)", said[said.index("advice  "):]):
             t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *words, "--max-states", "10", "m.dve", status=3)
         assert "automaton" not in said[said.index("advice  "):], said
     said = t.run("check", "--memory", t.room(35), "--max-states", "100", "m.dve", status=3).stdout

@@ -1,5 +1,4 @@
 /* advice.c - what to try after a search has ended at a limit, the most promising first. */
-#include "report/format/number.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
@@ -10,49 +9,31 @@
 
 #include <string.h>
 
-/* True if `kind` is exact and may be combined with the search's other options. */
-static bool is_usable_store(const struct outcome *run, const struct store_kind *kind) {
+/* A store is advised only if it surely takes at most this part of the memory, and if the time
+ * limit lets it be this many times slower. */
+enum { STORE_PART = 2, STORE_SLOWDOWN = 20 };
+
+static bool allows(const struct outcome *run, struct search_store_options store) {
   struct search_options other = *run->search;
-  other.store = (struct search_store_options){.kind = kind};
-  return (kind->has & STORE_EXACT) && search_refusal(&other) == NULL;
+  other.store = store;
+  return (store.kind->has & STORE_EXACT) && search_refusal(&other) == NULL;
 }
 
-/* Values below 1 get two decimals. */
-static void print_bytes(double bytes, FILE *out) {
-  fprintf(out, bytes < 1 ? "%.2f" : "%.1f", bytes);
-}
-
-/* Prints "NAME (about N bytes per state, N MiB for these)", or ranges if the estimate is
- * imprecise. */
-static void print_store(const struct outcome *run, const struct search_estimate *e, FILE *out) {
-  const double states = (double)outcome_reached(&run->result->stats);
-  const uint64_t least = (uint64_t)(e->low * states), most = (uint64_t)(e->high * states);
-  const bool is_precise = e->high <= OUTCOME_PRECISE * e->low;
-  fprintf(out, "%s (%s", e->kind->name, is_precise ? "about " : "");
-  print_bytes(is_precise ? e->bytes : e->low, out);
-  if (!is_precise) {
-    fputs(" to ", out);
-    print_bytes(e->high, out);
-  }
-  fprintf(out, " bytes per state, %s%s%s for these)",
-          number_bytes(is_precise ? (uint64_t)(e->bytes * states) : least).at,
-          is_precise ? "" : " to ", is_precise ? "" : number_bytes(most).at);
-}
-
-/* Says what the estimates are based on: all states reached, or only the first ones. */
-static void print_estimate_basis(const struct search_result *r, FILE *out) {
-  uint64_t all = 0, least = UINT64_MAX;
-  for (uint32_t i = 0; i < r->n_estimates; i++) {
-    const uint64_t states = r->estimate[i].states;
-    all = states > all ? states : all;
-    least = states < least ? states : least;
-  }
-  if (least == outcome_reached(&r->stats))
-    fputs(",\n            as the same search with these took", out);
-  else
-    fprintf(out, ",\n            as estimated from the first %s%s%s states",
-            number_grouped(least).at, all > least ? " to " : "",
-            all > least ? number_grouped(all).at : "");
+/* Compares the upper estimates with what the search really took, which may have encoded its
+ * states. With another store, open states may be whole vectors. NULL if none is better. */
+static const struct store_kind *smaller_store(const struct outcome *run) {
+  const struct search_result *r = run->result;
+  const struct search_stats *f = &r->stats;
+  const double seconds = run->search->limit.seconds;
+  const bool spills = run->search->disk.folder != NULL && f->level.known;
+  const double open = spills ? 0 : (double)f->peak.open * ts_stride(run->shape);
+  if (f->forgetting.is_used || (seconds > 0 && seconds < STORE_SLOWDOWN * f->seconds))
+    return NULL;
+  for (const struct search_estimate *e = r->estimate; e < r->estimate + r->n_estimates; e++)
+    if (e->kind != r->store && allows(run, (struct search_store_options){.kind = e->kind}) &&
+        STORE_PART * (e->high * (double)f->stored + open) <= (double)f->memory.store.bytes)
+      return e->kind;
+  return NULL;
 }
 
 /* The advice being printed, and what was printed last. */
@@ -78,65 +59,27 @@ static void add_option(struct advice *a, bool applies, const char *text) {
   fputs(text, a->out);
 }
 
-static uint32_t count_smaller_stores(const struct outcome *run) {
-  const struct search_result *r = run->result;
-  uint32_t smaller = 0;
-  for (uint32_t i = 0; i < r->n_estimates; i++)
-    smaller += is_usable_store(run, r->estimate[i].kind) &&
-               r->estimate[i].bytes < search_estimated(r, r->store);
-  return smaller;
-}
-
-/* Prints `head` and the estimates for the usable stores: all of them, or only those smaller
- * than the store in use. False if there are none. */
-static bool print_stores(const struct outcome *run, bool only_smaller, const char *head,
-                         FILE *out) {
-  const struct search_result *r = run->result;
-  const double now = search_estimated(r, r->store);
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < r->n_estimates; i++) {
-    const struct search_estimate *e = &r->estimate[i];
-    if (!is_usable_store(run, e->kind) || (only_smaller && e->bytes >= now))
-      continue;
-    fputs(n++ > 0 ? ",\n            " : head, out);
-    print_store(run, e, out);
-  }
-  if (n > 0 && now > 0 && (only_smaller || !is_usable_store(run, r->store)))
-    fprintf(out, ";\n            %s takes about %.1f here", r->store->name, now);
-  if (n > 0)
-    print_estimate_basis(r, out);
-  return n > 0;
-}
-
 /* True if the model was searched together with a claim that needs cycle detection. */
 static bool is_cycle_search(const struct outcome *run) {
   return run->shape->product_of != NULL && run->shape->product_of->has_cycles;
 }
 
-/* Options that keep the result exact come first. None is suggested that would be refused. */
+/* Only what gets further is advised. State caching and lossy stores often do not, since they
+ * keep the open states in memory. */
 static void advise_on_memory(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
-  const bool exact = (r->store->has & STORE_EXACT) != 0;
-  const bool is_auto = strcmp(run->store, "auto") == 0;
-  const bool keeps_all = !r->stats.forgetting.is_used && !is_cycle_search(run);
-  if (count_smaller_stores(run) > 0) {
-    begin_option(a, true);
-    print_stores(run, true, "--store ", a->out);
+  const struct search_options *o = run->search;
+  const struct store_kind *smaller = o->store.allow_lossy ? NULL : smaller_store(run);
+  const bool could_migrate = !o->store.migrates && r->store == store_kinds[0] &&
+                             o->forget.kind == NULL && rules_can_migrate(o->order.kind) &&
+                             r->stats.memory.store.bytes > r->stats.memory.open;
+  if (could_migrate || smaller != NULL) {
+    begin_option(a, false);
+    fprintf(a->out, "--store %s%s", could_migrate ? "auto" : smaller->name,
+            run->plan != NULL ? " --plan auto" : "");
   }
-  add_option(a, exact && !is_auto && !is_cycle_search(run) && r->n_estimates == 0,
-             "--store auto");
-  add_option(a, keeps_all,
-             is_auto || rules_can_forget(r->store) ? "--forget cache"
-                                                   : "--forget cache --store tree");
-  add_option(a, r->parallel.partitions > 1 && r->parallel.ranks == 0, "fewer --threads");
-  add_option(a, r->parallel.ranks > 0, "more ranks");
+  add_option(a, r->parallel.ranks > 0, "more hosts");
   add_option(a, true, "more --memory");
-  add_option(a, exact && keeps_all && !run->search->store.allow_lossy,
-             is_auto ? "--allow-lossy, which may miss states"
-                     : "--store auto --allow-lossy, which may miss states");
-  if (run->plan != NULL && run->plan->reductions != 0 && (keeps_all || r->n_estimates > 0))
-    fputs(";\n            with --store or --forget, add --plan auto to keep the reductions",
-          a->out);
 }
 
 /* The suggestions are ordered by their effect in docs/benchmarks/methods.md. */
@@ -167,15 +110,15 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   const bool has_options = limit != SEARCH_NO_LIMIT && limit != SEARCH_INTERRUPTED &&
                            limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT &&
                            (run->verdict == OUTCOME_INCONCLUSIVE || run->counted_all);
-  if (has_options && needs_memory && count_smaller_stores(run) == 0 &&
-      print_stores(run, false, "estimates   ", out))
-    fputc('\n', out);
   struct advice a = {out, profile_print_advice(run, out) ? AFTER_PROFILE : NOTHING};
   if (!has_options)
     return;
   if (run->result->stats.sets.is_used) {
     add_option(&a, limit != SEARCH_TOO_WIDE, needs_memory ? "more --memory" : "more --time");
-    add_option(&a, true, "--engine explicit");
+    add_option(&a,
+               !needs_memory || run->result->stats.stored < run->result->stats.sets.bytes /
+                                                                (ts_stride(run->shape) + 16),
+               "--engine explicit");
     fputc('\n', out);
     return;
   }

@@ -78,6 +78,14 @@ static bool try_store(struct estimate *e, const struct store_kind *kind, struct 
   return ok && curve_seen(curve) > 0;
 }
 
+/* The estimated bytes per state in a store, or 0 if there is no estimate. */
+static double search_estimated(const struct search_result *r, const struct store_kind *kind) {
+  for (uint32_t i = 0; i < r->n_estimates; i++)
+    if (r->estimate[i].kind == kind)
+      return r->estimate[i].bytes;
+  return 0;
+}
+
 static void insert_estimate(struct search_result *result, struct search_estimate e) {
   uint32_t at = result->n_estimates++;
   for (; at > 0 && result->estimate[at - 1].bytes > e.bytes; at--)
@@ -159,13 +167,6 @@ uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint
   if (put && w->found >= curve_next(curve))
     curve_measure(curve, s->store_kind, s->store);
   return to;
-}
-
-double search_estimated(const struct search_result *r, const struct store_kind *kind) {
-  for (uint32_t i = 0; i < r->n_estimates; i++)
-    if (r->estimate[i].kind == kind)
-      return r->estimate[i].bytes;
-  return 0;
 }
 
 bool search_allows_store(const struct search *s, const struct store_kind *kind) {
