@@ -150,6 +150,11 @@ static void begin_part(struct terminal_fold *fold, const char *text, size_t n) {
 
 static ssize_t fold_write(void *cookie, const char *text, size_t n) {
   struct terminal_fold *fold = cookie;
+  const size_t erase = strlen(TERMINAL_ERASE);
+  const bool is_status = n >= erase && memcmp(text, TERMINAL_ERASE, erase) == 0;
+  if (fold->has_status && !is_status)
+    fold->is_begun = !put(fold, TERMINAL_ERASE, erase);
+  fold->has_status = is_status && n > erase;
   for (size_t i = 0; i < n;) {
     const char *newline = memchr(text + i, '\n', n - i);
     const size_t length = newline == NULL ? n - i : (size_t)(newline - text) - i;

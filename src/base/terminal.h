@@ -18,11 +18,15 @@ uint32_t terminal_columns(FILE *);
 /* True if the stream goes to a terminal. Works for the same streams. */
 bool terminal_is(FILE *);
 
+/* Begins a status line, which a stream from terminal_fold() erases before any other text. */
+#define TERMINAL_ERASE "\r\033[K"
+
 struct terminal_fold {
   int to;
   uint32_t columns;
   bool after_colon; /* the previous line ended in a colon */
   bool is_begun;    /* part of this line has already been written */
+  bool has_status;  /* that part is a status line */
 };
 
 /* Returns a stream to the same file that wraps lines at `columns`, or NULL if memory ran out.

@@ -38,8 +38,9 @@ static void fit_terminal(const struct options *o) {
   FILE *folded = out > 0 && is_for_people(o) ? terminal_fold(&fold[0], stdout, out) : NULL;
   if (folded != NULL)
     stdout = folded;
-  folded = err > 0 && !o->value[OPTION_DIAGNOSTICS].given ? terminal_fold(&fold[1], stderr, err)
-                                                          : NULL;
+  const bool wraps = err > 0 && !o->value[OPTION_DIAGNOSTICS].given;
+  folded =
+      terminal_is(stderr) ? terminal_fold(&fold[1], stderr, wraps ? err : UINT32_MAX) : NULL;
   if (folded != NULL)
     stderr = folded;
 }

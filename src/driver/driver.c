@@ -15,11 +15,13 @@
 
 #include "base/clock.h"
 #include "base/guard.h"
+#include "base/terminal.h"
 #include "report/result/expected.h"
 #include "report/trail/why.h"
 #include "search/frontier/frontier.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 struct driver {
   struct loaded loaded;
@@ -208,11 +210,18 @@ static void finish(struct driver *d) {
   print_warnings(&d->job.variants, shown->variant->loaded, d->outcome);
   if (d->summary.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
     fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
-  for (uint32_t i = 0; i < d->plan.n_tasks; i++)
-    if (d->job.task[i].attempt != NULL)
-      numbered_report(&d->job.task[i].attempt->numbered);
+  for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
+    struct attempt *a = d->job.task[i].attempt;
+    if (a == NULL)
+      continue;
+    numbered_report(&a->numbered);
+    if (attempt_has_trail(a) && a->outcome.trail_file != NULL &&
+        (a == shown || d->result.trail_command == NULL)) {
+      d->result.trail_command = a->rerun.trail_command;
+      d->result.with_trail = &a->outcome;
+    }
+  }
   if (attempt_has_trail(shown)) {
-    d->result.trail_command = shown->rerun.trail_command;
     explain_error(d, shown);
     d->outcome->replayed = shown->system.base;
     d->outcome->budget = d->loaded.budget;
@@ -240,12 +249,17 @@ static void record_out_of_memory(struct driver *d) {
     queries_report(&d->plan, d->outcome);
 }
 
+/* The progress line must not overwrite a model that is being typed. */
 static void run(struct driver *d) {
+  const bool is_typed = strcmp(d->outcome->model, "-") == 0 && terminal_is(stdin);
+  progress_open(&d->job.progress, is_typed ? NULL : d->job.client.terminal, d->job.began,
+                d->job.deadline);
   if (setjmp(d->out_of_memory) != 0) {
     record_out_of_memory(d);
   } else if (load(d) && compare_ranks(d) && runner_run(&d->job)) {
     finish(d);
   }
+  progress_close(&d->job.progress);
   if (d->loaded.arena != NULL)
     arena_guard_fallback(d->loaded.arena, NULL);
   d->outcome->diag = d->loaded.diag;

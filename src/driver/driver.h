@@ -32,7 +32,9 @@ struct driver_result {
   const struct outcome_claim *property; /* safety, then the claims; none if no search ran */
   uint32_t n_properties;
   const struct outcome *outcome; /* the overall verdict, and the search that decides it */
-  const char *trail_command;     /* replays outcome->trail_file */
+  /* A violation whose trail was written: `outcome`, unless a test expects that. Or NULL. */
+  const struct outcome *with_trail;
+  const char *trail_command; /* replays that trail; or NULL */
 };
 
 struct driver;

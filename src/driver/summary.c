@@ -95,17 +95,22 @@ static bool is_cut(const struct attempt *a) {
          limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT;
 }
 
-/* The profile is that of the largest search, or of the largest that ended at a limit. */
-static struct outcome_profile choose_profile(const struct job *job) {
-  struct outcome_profile p = {.is_requested = job->plan->o->value[OPTION_PROFILE].given};
-  const struct attempt *best = NULL;
+/* The largest search, or the largest that ended at a limit; or NULL. */
+static struct attempt *choose_largest(const struct job *job) {
+  struct attempt *best = NULL;
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    const struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
+    struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
     if (a != NULL && a->variant->profile != NULL &&
         (best == NULL ||
          (is_cut(a) != is_cut(best) ? is_cut(a) : a->result.work > best->result.work)))
       best = a;
   }
+  return best;
+}
+
+static struct outcome_profile choose_profile(const struct job *job) {
+  struct outcome_profile p = {.is_requested = job->plan->o->value[OPTION_PROFILE].given};
+  const struct attempt *best = choose_largest(job);
   p.is_cut = best != NULL && is_cut(best);
   if (best == NULL || !(p.is_cut || p.is_requested))
     return p;
@@ -137,15 +142,15 @@ static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
 
 /* What the symbolic engine has covered matters only if no engine has decided. */
 static void report_engine(struct plan_report *report, const struct job *job,
-                          const struct attempt *a, const struct attempt *shown) {
+                          const struct attempt *a) {
   report->is_symbolic = a->result.stats.sets.is_used;
   if (job->sets.has_begun && job->sets.stats.stored > 1 && job->sets.end != SYMBOLIC_ANSWERED &&
-      shown->outcome.verdict == OUTCOME_INCONCLUSIVE)
+      a->outcome.verdict == OUTCOME_INCONCLUSIVE)
     report->covered =
         arena_printf(job->plan->loaded->arena, "%s", outcome_states(&job->sets.stats).at);
 }
 
-/* The report describes the search that found the violation, or else the largest search. Tasks
+/* The report describes the search whose statistics are shown. Tasks
  * that fit into a first search contribute no obstacles. If the key asks for `control` and the
  * shape has no such facts, their analysis gave up. */
 static void report_plan(struct summary *s, const struct job *job) {
@@ -161,16 +166,10 @@ static void report_plan(struct summary *s, const struct job *job) {
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
     const struct job_task *task = &job->task[i];
     const struct attempt *b = task->attempt;
-    report->probes += task->effort.probes;
-    if (task->effort.slow_threads > 0)
-      report->slow_threads = (uint32_t)task->effort.slow_threads;
     report->n_shared += task->effort.is_shared != 0;
     if (b == NULL ||
         (task->effort.first == 0 && b->stage != PLAN_PROBE && b->result.stats.stored <= small))
       continue;
-    if (job->violation == NULL && b->result.work > a->result.work &&
-        b->result.stats.sets.is_used == a->result.stats.sets.is_used)
-      a = b;
     if (b->result.stats.sets.is_used)
       continue;
     if (task->reductions.obstacle.reductions != 0 && !b->drops_fairness && !b->uses_closure)
@@ -186,8 +185,10 @@ static void report_plan(struct summary *s, const struct job *job) {
         &(struct plan_obstacle){.reductions = job->distrusted, .cause = "a failed audit"});
   const struct job_effort *effort = &job->task[a->task - plan->task].effort;
   const bool had_first = a->stage != PLAN_FIRST && effort->first > 0;
-  report_engine(report, job, a, s->shown);
+  report_engine(report, job, a);
   report->obstacle = list;
+  report->probes = effort->probes;
+  report->slow_threads = (uint32_t)effort->slow_threads;
   report->stage = a->stage;
   report->reductions = reductions_of(a);
   report->symmetry = a->outcome.symmetry;
@@ -197,6 +198,18 @@ static void report_plan(struct summary *s, const struct job *job) {
                                                     : small;
   report->has_trail = attempt_has_trail(s->shown);
   report->is_shortest = job_has_shortest(s->shown);
+}
+
+static const struct outcome *find_unfinished(const struct job *job) {
+  struct attempt *a = choose_largest(job);
+  if (a == NULL || !is_cut(a) || job->violation == NULL || job->has_failed_fast ||
+      job->plan->queries.n > 0)
+    return NULL;
+  struct summary *s = ARENA_NEW(job->plan->loaded->arena, struct summary);
+  s->shown = a;
+  report_plan(s, job);
+  a->outcome.plan = &s->plan;
+  return &a->outcome;
 }
 
 /* True if --reduce auto would add a reduction to the search. */
@@ -231,6 +244,7 @@ void summary_make(struct summary *s, struct job *job) {
   if (plan->is_automatic) {
     report_plan(s, job);
     outcome->plan = &s->plan;
+    outcome->unfinished = find_unfinished(job);
   }
   if (plan->queries.n > 0) {
     outcome->n_claims = plan->beside_queries != NULL; /* the first task or the second */

@@ -27,10 +27,7 @@ enum outcome_verdict {
 
 /* If a lossy store omits a new state with a higher probability than this, the coverage estimate
  * is reported as rough. */
-#define OUTCOME_ROUGH   0.05
-/* An estimate is shown as one number, not a range, if its upper bound is at most this multiple
- * of its lower bound. */
-#define OUTCOME_PRECISE 1.25
+#define OUTCOME_ROUGH 0.05
 
 /* One of several searches with different hash functions (--runs). */
 struct outcome_run {
@@ -181,7 +178,10 @@ struct outcome {
   struct budget *budget;   /* for the replay */
   const struct diag *diag; /* diagnostics about the model, or NULL */
   const struct why *why;   /* explanation of the counterexample, or NULL */
-  const char *trail_file;  /* where the counterexample was written, or NULL */
+  /* If the plan has gone on after this result until a limit: the largest search that ended
+   * there, whose statistics the text shows. Else NULL. */
+  const struct outcome *unfinished;
+  const char *trail_file;                /* where the counterexample was written, or NULL */
   const struct outcome_marking *marking; /* NULL unless the model is a net */
   const struct outcome_answer *answer;   /* [n_answers], if queries replace the verdict */
   uint32_t n_answers;

@@ -200,6 +200,34 @@ def check_progress_says_what_is_left(t):
     assert " states left" in line and stored + left == 400000, line
 
 
+def check_progress_covers_the_whole_command(t):
+    model = f"{t.source}/tests/faults/inputs/stirred-registers.pml"
+    shown = on_terminal(t, "check", model, "--time", "2", "--plan-after", "1000")[2].decode()
+    left = re.findall(r"(\d+) s left, 0/4 decided", shown)
+    assert left == sorted(left, reverse=True) and set(left) == {"2", "1", "0"}, shown
+    assert "safety: " in shown and "ltl q: " in shown, shown
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SYMBOLIC="last", CAIRN_SCALE="100")
+    model = f"{t.source}/tests/faults/inputs/dials-through-spin-line.pml"
+    shown = on_terminal(t, "check", model, "--time", "2")[2].decode()
+    assert re.search(r"safety: [\d,]+ states[^\r]*, sets: \d", shown), shown
+
+
+def check_progress_of_threads_has_open_states(t):
+    model = f"{t.source}/tests/faults/inputs/many-small-levels.pml"
+    shown = on_terminal(t, "check", model, "--time", "1", "--threads", "2", "--plan", "none")[2]
+    assert 0 < shown.count(b" states, ") == len(re.findall(rb" states, [1-9][\d,]* open", shown)), shown
+
+
+def check_progress_goes_on_without_a_search_and_yields_to_messages(t):
+    t.use_real_time()
+    with Progress() as progress:
+        process = t.start("check", "-", stdin=subprocess.PIPE, stderr=progress.theirs)
+        wait_until(process, lambda: progress.line() or progress.shown.count(b"preparing") > 1)
+        process.communicate(b"init { x }", timeout=120)
+        progress.line()
+    assert b"error" in progress.shown and not re.search(rb"preparing[^\r]", progress.shown), progress.shown
+
+
 @large
 def check_progress_of_searches_that_forget(t):
     t.file("m.dve", counters(4, 30))

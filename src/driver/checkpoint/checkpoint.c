@@ -15,7 +15,6 @@
 #include "base/record.h"
 #include "base/source.h"
 #include "base/staged.h"
-#include "base/terminal.h"
 #include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
 #include "ts/symmetry.h"
@@ -155,8 +154,6 @@ static void report_failure(struct checkpoint *c, const char *why) {
   if (strcmp(c->failure, why) == 0)
     return;
   snprintf(c->failure, sizeof c->failure, "%s", why);
-  if (terminal_is(out))
-    fputc('\n', out); /* ends the progress line */
   if (*why == '\0')
     fprintf(out, "note: the checkpoint %s is being written again\n", c->write);
   else

@@ -179,6 +179,22 @@ uint32_t job_count_open(const struct job *job) {
   return n;
 }
 
+void job_show_progress(struct job *job, struct symbolic *engine) {
+  const struct plan *plan = job->plan;
+  if (job->client.terminal == NULL)
+    return;
+  struct progress_job all = {0, plan->queries.n, budget_limit(plan->loaded->budget)};
+  for (uint32_t i = 0; i < plan->queries.n; i++)
+    all.decided += plan->queries.query[i].answer != NET_UNKNOWN;
+  for (uint32_t i = 0; i < plan->n_tasks && plan->queries.n == 0; i++) {
+    const struct job_task *task = &job->task[i];
+    all.properties += task->is_done || job_is_open(job, i);
+    all.decided += task->is_done && task->attempt->outcome.verdict != OUTCOME_INCONCLUSIVE;
+  }
+  const struct search_stats sets = engine != NULL ? symbolic_progress(engine) : job->sets.stats;
+  progress_show(&job->progress, all, engine != NULL ? &sets : NULL);
+}
+
 bool job_reduces(const struct job *job, uint32_t task) {
   const struct stages_reductions *r = &job->task[task].reductions;
   return !job->is_unreduced && (r->of_model != 0 || r->kind != NULL);

@@ -129,6 +129,9 @@ void job_close(struct job *);
  * SEARCH_NO_LIMIT. Safe in a signal handler. */
 enum search_limit job_stop_reason(const struct job *);
 
+/* Renews the progress line. `engine` is the symbolic one that is at work, or NULL. */
+void job_show_progress(struct job *, struct symbolic *engine);
+
 /* True if a search for the task is still needed. */
 bool job_is_open(const struct job *, uint32_t task);
 /* True if it is open, the job goes on, and no search for it has failed to begin. */
@@ -212,7 +215,7 @@ bool job_vouch(struct job *, struct attempt *);
 /* Reports that the symbolic engine and the compiled model disagree. Either may be wrong. */
 void job_dispute(struct job *, const char *complaint);
 /* Takes ownership of the active attempt, which has finished. A decisive one completes its task;
- * any other is kept only if it has done the most work and is no probe. */
+ * any other is kept only if it is no probe, and is the main search or got furthest. */
 void job_keep(struct job *, struct attempt *, bool is_decisive);
 /* After the searches: writes the trails to the goals of --reachable. */
 void job_write_witnesses(struct job *);

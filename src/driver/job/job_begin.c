@@ -38,12 +38,18 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
   return key;
 }
 
+/* The line shows the leader and the turns of other tasks, but no probes. */
 static bool show_progress(void *context, const struct search_stats *stats) {
   struct job *job = context;
-  if (job->active != NULL && job->active->role == ATTEMPT_LEADING) {
+  const struct attempt *a = job->active;
+  if (a != NULL && a->role == ATTEMPT_LEADING)
     job->shown = *stats;
-    progress_show(&job->progress, stats);
+  if (a != NULL && (a->role == ATTEMPT_LEADING || a->stage == PLAN_MAIN)) {
+    const struct claim *claim = plan_claim(job->plan, a->task);
+    progress_search(&job->progress, claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description,
+                    stats, &a->search.limit);
   }
+  job_show_progress(job, job->symbolic);
   if (job->client.progress != NULL && !job->client_stops)
     job->client_stops = !job->client.progress(job->client.context, &job->shown);
   return !job->client_stops && !clock_stop_requested();

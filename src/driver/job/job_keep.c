@@ -86,6 +86,15 @@ static bool confirm(struct job *job, struct attempt *a) {
   return true;
 }
 
+/* The main search is reported even if a plain one, whose events are cheaper, has done more
+ * work. */
+static bool supersedes(const struct attempt *a, const struct attempt *kept) {
+  if (a->stage != kept->stage && a->plan->queries.n == 0 && a->result.work > 0 &&
+      kept->result.work > 0)
+    return a->stage == PLAN_MAIN;
+  return a->result.work > kept->result.work;
+}
+
 void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   struct job_task *task = &job->task[a->task - job->plan->task];
   is_decisive &= !task->is_done;
@@ -94,9 +103,8 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
     is_decisive = confirm(job, a);
   }
   job_deactivate(job, a);
-  const bool is_further =
-      a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR &&
-      (task->attempt == NULL || a->result.work > task->attempt->result.work);
+  const bool is_further = a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR &&
+                          (task->attempt == NULL || supersedes(a, task->attempt));
   if (!is_decisive && (task->is_done || !is_further)) {
     job_drop(job, a);
     return;
@@ -115,6 +123,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   }
   if (job->violation != NULL && job->violation != a)
     search_result_trim(&a->result);
+  job_show_progress(job, job->symbolic);
 }
 
 /* The first witness takes the name that --trail gives, unless a counterexample has. */

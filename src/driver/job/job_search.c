@@ -118,9 +118,6 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   if (a->role == ATTEMPT_NESTED)
     return true;
   const bool was_pending = checkpoint_is_pending(job->checkpoint);
-  const struct claim *claim = plan_claim(job->plan, a->task);
-  progress_start(&job->progress, claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description,
-                 &search->limit);
   job->checkpoint->extra[0] =
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_marking;
   job->checkpoint->extra[1] =
@@ -248,6 +245,8 @@ struct job_spent job_search(struct job *job, const struct job_request *original)
   const struct job_request *request = &chosen;
   const bool leads = request->role == ATTEMPT_LEADING;
   for (;;) {
+    if (leads)
+      progress_search(&job->progress, "", &(struct search_stats){0}, &job->plan->search.limit);
     const struct variant_key key = job_variant_key(job, request->task, request->stage);
     chosen.partitions = partitions_of(job, request);
     if (leads && chosen.partitions > 0)

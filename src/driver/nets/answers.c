@@ -138,6 +138,7 @@ void answers_announce(struct job *job) {
   if (q->n == 0)
     return;
   take_results(job);
+  job_show_progress(job, job->symbolic);
   if (job->answers == NULL || clock_now() - job->began < JOB_WAIT_SECONDS)
     return;
   for (uint32_t i = 0; i < q->n; i++)

@@ -25,8 +25,10 @@ struct reduced {
   struct search_result result;
 };
 
-static bool goes_on(void *job, const struct search_stats *stats) {
-  progress_show(&((struct job *)job)->progress, stats);
+static bool goes_on(void *context, const struct search_stats *stats) {
+  struct job *job = context;
+  progress_search(&job->progress, "the reduced net", stats, &(struct search_limit_options){0});
+  job_show_progress(job, job->symbolic);
   return job_stop_reason(job) == SEARCH_NO_LIMIT;
 }
 
@@ -54,7 +56,6 @@ static bool search(struct reduced *r, uint64_t max_states) {
   flaws_attach(&r->flaws, &l, &options);
   r->result.budget = l.budget;
   arena_at_close(r->arena, free_result, &r->result);
-  progress_start(&r->job->progress, "the reduced net", &options.limit);
   search_run_once(&r->model->ts, &options, l.budget, &r->result);
   return r->result.limit == SEARCH_NO_LIMIT && r->result.internal_error == NULL;
 }

@@ -148,6 +148,22 @@ static void print_witnesses(const struct outcome *outcome, FILE *out) {
               outcome->claim[i].witness_command);
 }
 
+static void print_stats(const struct outcome *whole, bool all, FILE *out) {
+  struct outcome run = *whole;
+  if (whole->unfinished != NULL && !all) {
+    run = *whole->unfinished;
+    run.peak_resident = whole->peak_resident;
+    run.memory_limit = whole->memory_limit;
+    run.checkpoints = whole->checkpoints;
+    run.totals = whole->totals;
+    run.audit = whole->audit;
+    run.profile = whole->profile;
+    const struct claim *claim = run.shape->product_of;
+    fprintf(out, "unfinished  %s\n", claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description);
+  }
+  outcome_print_stats(&run, all, out);
+}
+
 /* The verdict comes first. It is repeated as the last line after long output or a long search.
  * The reasons why it is vacuous stand next to it, or with --quiet among the messages. */
 void print_report(const struct loaded *l, const struct outcome *outcome,
@@ -170,7 +186,7 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
     fputs("(no counterexample: --no-parents)\n", out);
   }
   fputc('\n', out);
-  outcome_print_stats(outcome, all, out);
+  print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
   outcome_print_answer_notes(outcome, out);
   repeats_verdict |= outcome_print_unreached(outcome, out);

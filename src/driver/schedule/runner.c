@@ -103,7 +103,6 @@ bool runner_run(struct job *job) {
   job_open(job);
   job->checkpoint->put_job = job_file_put;
   job->checkpoint->job = job;
-  progress_begin(&job->progress, job->client.terminal, budget_limit(job->plan->loaded->budget));
   if (job->checkpoint->resume != NULL)
     resume(job);
   schedule_open(job);

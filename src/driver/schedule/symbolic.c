@@ -63,10 +63,7 @@ static void work_for(struct job *job, uint64_t work) {
 }
 
 static void work_to_end(struct job *job) {
-  const struct search_limit_options limit = {
-      .seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0};
   const double began = clock_now();
-  progress_start(&job->progress, "sets", &limit);
   work_for(job, UINT64_MAX);
   job->totals.search_seconds += clock_now() - began;
   progress_end(&job->progress);

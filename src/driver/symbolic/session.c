@@ -200,10 +200,9 @@ void session_close(struct job *job) {
 
 void session_wait(struct job *job, struct symbolic *s) {
   while (!symbolic_wait(s, PROGRESS_SECONDS)) {
-    const struct search_stats stats = symbolic_progress(s);
-    progress_show(&job->progress, &stats);
+    job_show_progress(job, s);
     if (job->leader == NULL && s == job->symbolic)
-      job->shown = stats;
+      job->shown = symbolic_progress(s);
     if (job->client.progress != NULL && !job->client_stops)
       job->client_stops = !job->client.progress(job->client.context, &job->shown);
     if (job_stop_reason(job) != SEARCH_NO_LIMIT)

@@ -99,7 +99,8 @@ static bool merge_block(void *tests, const void *block) {
 
 static bool may_continue(void *tests, const struct search_stats *stats) {
   struct job *job = ((struct tests *)tests)->job;
-  progress_show(&job->progress, stats);
+  progress_search(&job->progress, "vacuity", stats, &(struct search_limit_options){0});
+  job_show_progress(job, NULL);
   if (job->client.progress != NULL && !job->client_stops)
     job->client_stops = !job->client.progress(job->client.context, &job->shown);
   return job_stop_reason(job) == SEARCH_NO_LIMIT;
@@ -136,9 +137,7 @@ static bool search(struct tests *t, struct search_options options) {
   options.visit = visit;
   options.context = options.visitor = t;
   options.summary = &summary;
-  progress_start(&t->job->progress, "vacuity", &options.limit);
   search_run_once(t->view != NULL ? t->view : t->system.ts, &options, t->model.budget, &result);
-  progress_end(&t->job->progress);
   const bool is_complete = result.verdict == SEARCH_VERIFIED;
   const uint64_t cost = search_cost(t->system.ts->shape, &result.stats, result.work);
   t->cost_left -= cost < t->cost_left ? cost : t->cost_left;
@@ -270,12 +269,10 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
     return false;
   const struct symbolic_report *r = symbolic_report(s);
   const uint64_t work = t->cost_left / SYMBOLIC_WORK_COST * SETS_FACTOR;
-  progress_start(&job->progress, "vacuity", &(const struct search_limit_options){0});
   while (r->end == SYMBOLIC_RUNNING && r->work < work) {
     symbolic_start(s, work - r->work, true);
     session_wait(job, s);
   }
-  progress_end(&job->progress);
   const bool is_complete =
       r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
   for (uint32_t i = 1; i < options.n_questions && is_complete; i++)

@@ -1,15 +1,20 @@
-/* progress.c - the progress line of a long search. See progress.h. */
+/* progress.c - the progress line of a verification. See progress.h. */
 #include "report/result/progress.h"
 
 #include "report/outcome.h"
 
+#include "base/clock.h"
 #include "base/terminal.h"
+#include "base/thread.h"
 
 #include <ctype.h>
 #include <stdarg.h>
+#include <stdio_ext.h>
 #include <string.h>
+#include <time.h>
 
-/* Seconds before the first line, so that short searches show none. */
+/* Seconds before the first line, so that short searches show none, and between two of the
+ * thread. */
 #define PROGRESS_DELAY     0.3
 #define PROGRESS_WIDTH     79 /* if that of the terminal is unknown */
 #define PROGRESS_MAX_WIDTH 139
@@ -17,20 +22,6 @@
 /* Seconds between two comparisons of the open states, which vary within a level. */
 #define PROGRESS_TREND 1.0
 #define PROGRESS_NAME  20 /* bytes of a property's name */
-
-void progress_begin(struct progress *progress, FILE *out, uint64_t memory) {
-  *progress = (struct progress){.out = out, .memory = memory};
-}
-
-void progress_start(struct progress *progress, const char *property,
-                    const struct search_limit_options *limit) {
-  *progress = (struct progress){.out = progress->out,
-                                .shown = progress->shown,
-                                .memory = progress->memory,
-                                .limit = limit,
-                                .property = property,
-                                .trend = ""};
-}
 
 static void update_trend(struct progress *progress, const struct search_stats *f) {
   const uint64_t before = progress->trend_open;
@@ -48,13 +39,30 @@ static void update_trend(struct progress *progress, const struct search_stats *f
 
 /* A moving average, since the recent rate is more useful than the overall one. */
 static void update_rate(struct progress *progress, const struct search_stats *f) {
-  double elapsed = f->seconds - progress->last_time;
-  if (elapsed <= 0)
+  double elapsed = f->seconds - progress->stats.seconds;
+  if (elapsed < PROGRESS_TREND / 20)
     return;
-  double rate = (double)(f->events - progress->last_events) / elapsed;
+  double rate = (double)(f->events - progress->stats.events) / elapsed;
   progress->rate = progress->rate > 0 ? 0.7 * progress->rate + 0.3 * rate : rate;
-  progress->last_time = f->seconds;
-  progress->last_events = f->events;
+}
+
+void progress_search(struct progress *p, const char *property, const struct search_stats *f,
+                     const struct search_limit_options *limit) {
+  if (p->out == NULL)
+    return;
+  flockfile(p->out);
+  if (property != p->property || f->events < p->stats.events) {
+    p->stats = (struct search_stats){0};
+    p->rate = p->trend_time = 0;
+    p->trend = "";
+  }
+  update_rate(p, f);
+  update_trend(p, f);
+  p->property = property;
+  p->stats = *f;
+  p->limit = *limit;
+  p->reported = clock_now();
+  funlockfile(p->out);
 }
 
 /* The line being built. Parts are added in order of importance, and dropped if too long. */
@@ -85,16 +93,6 @@ static void add_remaining(struct line *line, const char *what, uint64_t limit, u
     add(line, "%s %s left", number_grouped(limit > used ? limit - used : 0).at, what);
 }
 
-/* Adds what remains of each limit. */
-static void add_limits(struct line *line, const struct search_limit_options *limit,
-                       const struct search_stats *f) {
-  if (limit->seconds > 0)
-    add(line, "%.0f s left", limit->seconds > f->seconds ? limit->seconds - f->seconds : 0);
-  add_remaining(line, "states", limit->states, f->stored);
-  add_remaining(line, "visits", limit->visits, f->visited);
-  add_remaining(line, "levels", f->level.known ? limit->depth : 0, f->depth);
-}
-
 /* The name on one line, cut between two characters if it is long. */
 static struct number short_name(const char *name) {
   struct number cut = {""};
@@ -109,43 +107,117 @@ static struct number short_name(const char *name) {
   return cut;
 }
 
-void progress_show(struct progress *progress, const struct search_stats *f) {
-  if (progress->out == NULL || f->seconds < PROGRESS_DELAY)
+static void add_running(struct line *line, const struct progress *p) {
+  const struct search_stats *f = &p->stats;
+  if (f->forgetting.states > 0 && f->forgetting.reached > 0)
+    add(line, "%.1f visits per state", (double)f->visited / (double)f->forgetting.reached);
+  if (f->open > 0) /* none is during the passes of a search for cycles */
+    add(line, "%s open%s", number_grouped(f->open).at, p->trend);
+  add_remaining(line, "states", p->limit.states, f->stored);
+  add_remaining(line, "visits", p->limit.visits, f->visited);
+  add_remaining(line, "levels", f->level.known ? p->limit.depth : 0, f->depth);
+}
+
+static void compose(struct line *line, const struct progress *p, double now) {
+  const struct search_stats *f = &p->stats;
+  const bool runs = f->stored > 0 && now - p->reported < PROGRESS_TREND;
+  const uint64_t resident = budget_peak_resident();
+  if (p->deadline > 0)
+    add(line, "%.0f s left", p->deadline > now ? p->deadline - now : 0);
+  else
+    add(line, "%.0f s", now - p->began);
+  if (p->job.properties > 1)
+    add(line, "%u/%u decided", p->job.decided, p->job.properties);
+  if (f->stored > 0)
+    add(line, "%s: %s states%s", short_name(p->property).at, number_grouped(f->stored).at,
+        runs ? "" : " (paused)");
+  else if (!p->sets.sets.is_used)
+    add(line, "preparing");
+  if (p->sets.sets.is_used)
+    add(line, "sets: %s%s", outcome_states(&p->sets).at, f->stored > 0 ? "" : " states");
+  if (runs)
+    add_running(line, p);
+  if (p->job.memory > 0)
+    add(line, "%s (%.0f %%)", number_bytes(resident).at,
+        100 * (double)resident / (double)p->job.memory);
+  if (runs) {
+    add(line, "%s %s", f->level.known ? "level" : "depth",
+        number_grouped(f->level.known ? f->level.n : f->depth).at);
+    add(line, "%s events/s", number_short(p->rate).at);
+  }
+  if (p->sets.sets.is_used)
+    add(line, "%s nodes", number_grouped(p->sets.sets.nodes).at);
+}
+
+/* The caller holds the lock. Nothing is drawn into a message that is partly written. */
+static void draw(struct progress *p, double pause) {
+  const double now = clock_now();
+  if (now - p->began < PROGRESS_DELAY || now - p->drawn < pause || __fpending(p->out) > 0)
     return;
-  if (!f->sets.is_used)
-    update_rate(progress, f);
-  const uint32_t columns = terminal_columns(progress->out);
+  const uint32_t columns = terminal_columns(p->out);
   struct line line = {.max_length = columns == 0                    ? PROGRESS_WIDTH
                                     : columns <= PROGRESS_MAX_WIDTH ? columns - 1
                                                                     : PROGRESS_MAX_WIDTH};
-  update_trend(progress, f);
-  add(&line, "%s: %s states", short_name(progress->property).at,
-      (f->sets.is_used ? outcome_states(f) : number_grouped(f->stored)).at);
-  if (f->sets.is_used)
-    add(&line, "%s nodes", number_grouped(f->sets.nodes).at);
-  else
-    add(&line, "%s open%s", number_grouped(f->open).at, progress->trend);
-  if (f->forgetting.states > 0 && f->forgetting.reached > 0)
-    add(&line, "%.1f visits per state", (double)f->visited / (double)f->forgetting.reached);
-  add_limits(&line, progress->limit, f);
-  add(&line, "%s (%.0f %%)", number_bytes(f->memory.resident).at,
-      100 * (double)f->memory.resident / (double)progress->memory);
-  add(&line, "%.0f s", f->seconds);
-  if (!f->sets.is_used) {
-    add(&line, "%s %s", f->level.known ? "level" : "depth",
-        number_grouped(f->level.known ? f->level.n : f->depth).at);
-    add(&line, "%s events/s", number_short(progress->rate).at);
-  }
+  compose(&line, p, now);
   /* One write of at most a line's width, so that it never wraps or tears. */
-  fprintf(progress->out, "\r\033[K%s", line.text);
-  fflush(progress->out);
-  progress->shown = true;
+  fprintf(p->out, TERMINAL_ERASE "%s", line.text);
+  fflush(p->out);
+  p->shown = true;
+  p->drawn = now;
 }
 
-void progress_end(struct progress *progress) {
-  if (!progress->shown)
+void progress_show(struct progress *p, struct progress_job job,
+                   const struct search_stats *sets) {
+  if (p->out == NULL)
     return;
-  fputs("\r\033[K", progress->out);
-  fflush(progress->out);
-  progress->shown = false;
+  flockfile(p->out);
+  p->job = job;
+  p->sets = sets != NULL ? *sets : (struct search_stats){0};
+  draw(p, PROGRESS_DELAY / 4);
+  funlockfile(p->out);
+}
+
+void progress_end(struct progress *p) {
+  if (p->out == NULL)
+    return;
+  flockfile(p->out);
+  fputs(p->shown ? TERMINAL_ERASE : "", p->out);
+  fflush(p->out);
+  p->shown = false;
+  p->drawn = clock_now();
+  funlockfile(p->out);
+}
+
+/* It never waits for the lock, which embedded C keeps if it is stopped within a printf. */
+static void *renew(void *progress) {
+  enum { SECOND = 1000000000 };
+  struct progress *p = progress;
+  for (struct timespec at; clock_gettime(CLOCK_REALTIME, &at) == 0;) {
+    const long next = at.tv_nsec + SECOND / 5;
+    if (sem_timedwait(&p->closed,
+                      &(struct timespec){at.tv_sec + next / SECOND, next % SECOND}) == 0)
+      break;
+    if (ftrylockfile(p->out) == 0) {
+      draw(p, PROGRESS_DELAY);
+      funlockfile(p->out);
+    }
+  }
+  return NULL;
+}
+
+/* A thread that read the work clock would advance it. */
+void progress_open(struct progress *p, FILE *out, double began, double deadline) {
+  *p = (struct progress){.out = out, .began = began, .deadline = deadline};
+  p->has_thread = out != NULL && !clock_counts_work() && sem_init(&p->closed, 0, 0) == 0 &&
+                  thread_start(&p->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, renew, p);
+}
+
+void progress_close(struct progress *p) {
+  if (p->has_thread) {
+    sem_post(&p->closed);
+    pthread_join(p->thread, NULL);
+    sem_destroy(&p->closed);
+  }
+  progress_end(p);
+  *p = (struct progress){0};
 }

@@ -1,34 +1,50 @@
-/* progress.h - the progress line of a long search.
+/* progress.h - the progress line of a verification.
  *
  * It appears on standard error shortly after the start, and only on a terminal. It is erased at
- * the end, so none of it reaches a pipe or a file.
+ * the end, so none of it reaches a pipe or a file. Searches report their figures to it, and a
+ * thread renews it while none does.
  */
 #ifndef CAIRN_REPORT_PROGRESS_H
 #define CAIRN_REPORT_PROGRESS_H
 
 #include "search/search.h"
 
+#include <pthread.h>
+#include <semaphore.h>
 #include <stdio.h>
 
-struct progress {
-  FILE *out; /* NULL: nothing is shown */
-  bool shown;
-  double last_time;
-  uint64_t last_events;
-  double rate;                              /* events per second, smoothed */
-  const struct search_limit_options *limit; /* to show how far away the limits are */
-  const char *property;                     /* whose search is under way */
-  double trend_time;   /* when the number of open states was last compared, */
-  uint64_t trend_open; /* that number, */
-  const char *trend;   /* and how it had changed; "" at first */
-  uint64_t memory;     /* the budget, bytes */
+struct progress_job {
+  uint32_t decided, properties;
+  uint64_t memory; /* the budget, bytes */
 };
 
-void progress_begin(struct progress *, FILE *out, uint64_t memory);
-/* Announces the next search. The arguments must stay valid while it runs. */
-void progress_start(struct progress *, const char *property,
-                    const struct search_limit_options *);
-void progress_show(struct progress *, const struct search_stats *);
+/* The lock of `out` guards the other members. */
+struct progress {
+  FILE *out;              /* NULL: nothing is shown */
+  double began, deadline; /* deadline 0: there is none */
+  double drawn, reported; /* when the line last changed, and when `stats` did */
+  bool shown, has_thread;
+  pthread_t thread;
+  sem_t closed;
+  struct progress_job job;
+  struct search_stats stats, sets;   /* of an explicit search, and of the symbolic engine */
+  struct search_limit_options limit; /* of that search */
+  const char *property;              /* likewise; or NULL */
+  double rate;                       /* events per second, smoothed */
+  double trend_time;                 /* when the number of open states was last compared, */
+  uint64_t trend_open;               /* that number, */
+  const char *trend;                 /* and how it had changed; "" at first */
+};
+
+/* `out` may be NULL. The struct must not move until it is closed. */
+void progress_open(struct progress *, FILE *out, double began, double deadline);
+void progress_close(struct progress *);
+/* Records the figures of an explicit search. The name must last until progress_close(). */
+void progress_search(struct progress *, const char *property, const struct search_stats *,
+                     const struct search_limit_options *);
+/* Draws the line. `sets` is NULL unless the symbolic engine is at work. */
+void progress_show(struct progress *, struct progress_job, const struct search_stats *sets);
+/* Erases the line for a moment, before other output. */
 void progress_end(struct progress *);
 
 /* Where the progress of a verification is reported. */

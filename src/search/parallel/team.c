@@ -177,6 +177,8 @@ static void housekeeping(struct team *t) {
   struct status *own = &t->status[t->transport.first];
   const bool is_time = w->clock.work >= w->clock.next || t->at.stats.rounds % 64 == 0;
   if (is_time) {
+    /* A round may have expanded a whole level, whose successors have yet to arrive. */
+    w->stats.open = larger(w->stats.open, t->sum.expanded);
     worker_check_limits(w);
     await_memory(t);
   }
