@@ -56,6 +56,10 @@ ORDER = {
 # Folders that only these files may use from outside.
 PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/attempt/judge.c",
                              "driver/nets/soundness.c", "search/error/around.c", "search/error/shorten.c"}}
+# Only this file starts child processes.
+STARTER = "base/process.c"
+STARTS = re.compile(r"(?<![\w.>])(v?fork|_Fork|forkpty|clone3?|daemon|posix_spawnp?|popen|system|f?exec[lv]p?e?)\s*\(")
+NO_CODE = re.compile(r"""/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'""", re.DOTALL)
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
@@ -115,6 +119,9 @@ def violations(source):
     found = [f"src/{file.relative_to(source)} belongs in a subfolder: {', '.join(order)}"
              for folder, order in ORDER.items() for file in sorted((source / folder).rglob("*.c"))
              if group(source, file.relative_to(source), folder) not in order]
+    found += [f"src/{file.relative_to(source)} calls {name}(): only {STARTER} starts processes"
+              for file in sorted(source.rglob("*.[ch]")) if file != source / STARTER
+              for name in STARTS.findall(NO_CODE.sub("", file.read_text(errors="replace")))]
     graph = {}
     for file, target in includes(source):
         own, other = file.parts[0], target.parts[0]
@@ -162,6 +169,8 @@ def selftest():
                  "search/reduce/por/a.c": '#include "search/reduce/reduce.h"\n'}) == []
     assert "subfolder" in tree({"ir/a.c": ""})[0] and "subfolder" in tree({"ir/misc/a.c": ""})[0]
     assert "private" in tree({"search/cycles/a.h": "", "search/b.c": '#include "search/cycles/a.h"\n'})[0]
+    assert "calls fork()" in tree({"cli/a.c": "int a = fork();"})[0]
+    assert tree({STARTER: "fork();", "cli/a.c": 'process_fork("fork()"); /* fork() */'}) == []
     print("floors.py: selftest passed")
 
 

@@ -10,13 +10,12 @@
 #include "bench/launch.h"
 
 #include "base/clock.h"
+#include "base/process.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -45,66 +44,19 @@ bool launch_stop_requested(void) {
          sigismember(&waiting, SIGHUP);
 }
 
-static void redirect(int fd, const char *path, int flags) {
-  int file = open(path, flags | O_CLOEXEC, 0666);
-  if (file < 0 || dup2(file, fd) < 0)
-    _exit(127);
-}
-
-/* Sets up the child and executes the program. If that fails, writes errno to `report`. */
-static void exec_child(const struct launch *l, pid_t parent, int report) {
-  sigset_t none;
-  setpgid(0, 0);
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (getppid() != parent)
-    _exit(127);
-  redirect(STDIN_FILENO, "/dev/null", O_RDONLY);
-  redirect(STDOUT_FILENO, l->out, O_WRONLY | O_CREAT | O_TRUNC);
-  redirect(STDERR_FILENO, l->err, O_WRONLY | O_CREAT | O_TRUNC);
-  signal(SIGPIPE, SIG_DFL);
-  signal(SIGXFSZ, SIG_DFL);
-  sigemptyset(&none);
-  sigprocmask(SIG_SETMASK, &none, NULL);
-  struct rlimit core = {0, 0}, space = {l->memory, l->memory};
-  setrlimit(RLIMIT_CORE, &core);
-  if (l->memory > 0)
-    setrlimit(RLIMIT_AS, &space);
-  for (char *const *e = l->environment; e != NULL && *e != NULL; e += 2)
-    setenv(e[0], e[1], 1);
-  if (chdir(l->folder) == 0)
-    execvp(l->argv[0], l->argv);
-  int error = errno;
-  (void)!write(report, &error, sizeof error);
-  _exit(127);
-}
-
-/* Starts the child and returns its pid, or -1 with errno set. A failure of exec is detected
- * too, through a close-on-exec pipe. */
+/* Returns the child's pid, or -1 with errno set. */
 static pid_t start(const struct launch *l) {
-  int report[2], error = 0;
-  if (pipe2(report, O_CLOEXEC) != 0)
-    return -1;
-  pid_t parent = getpid(), pid = fork();
-  if (pid == 0)
-    exec_child(l, parent, report[1]);
-  error = pid < 0 ? errno : 0;
-  close(report[1]);
-  if (pid > 0) {
-    setpgid(pid, pid);
-    while (read(report[0], &error, sizeof error) < 0 && errno == EINTR)
-      ;
-  }
-  close(report[0]);
-  if (pid > 0 && error != 0)
-    waitpid(pid, NULL, 0);
-  errno = error;
-  return error == 0 ? pid : -1;
-}
-
-static bool has_ended(pid_t pid) {
-  siginfo_t info = {0};
-  return waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) == 0 &&
-         info.si_pid == pid;
+  const int flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC;
+  const int out = open(l->out, flags, 0666), err = out < 0 ? -1 : open(l->err, flags, 0666);
+  const struct process_program program = {l->argv,           l->environment,
+                                          l->folder,         {-1, out, err},
+                                          .has_group = true, .memory_bytes = l->memory};
+  const pid_t pid = err < 0 ? -1 : process_start(&program);
+  if (out >= 0)
+    close(out);
+  if (err >= 0)
+    close(err);
+  return pid;
 }
 
 /* Sleeps for 0.1 s or until a child ends. True if a stop signal is pending. */
@@ -121,7 +73,7 @@ static bool wait_briefly(void) {
 static enum launch_end watch(const struct launch *l, pid_t pid, double begin) {
   enum launch_end end = LAUNCH_EXITED;
   double terminated_at = 0;
-  while (!has_ended(pid)) {
+  while (!process_has_ended(pid)) {
     bool stop = wait_briefly();
     double now = clock_real();
     if (stop) {
@@ -147,7 +99,6 @@ static double seconds_of(struct timeval t) {
 struct launch_result launch_run(const struct launch *l) {
   struct launch_result result = {0};
   struct rusage used = {0};
-  int status = 0;
   double begin = clock_real();
   pid_t pid = start(l);
   if (pid < 0)
@@ -155,8 +106,7 @@ struct launch_result launch_run(const struct launch *l) {
   result.end = watch(l, pid, begin);
   result.wall = clock_real() - begin;
   kill(-pid, SIGKILL); /* kills leftovers; safe, since the unreaped pid cannot be reused */
-  while (wait4(pid, &status, 0, &used) < 0 && errno == EINTR)
-    ;
+  const int status = process_wait(pid, &used);
   result.cpu = seconds_of(used.ru_utime) + seconds_of(used.ru_stime);
   result.peak = (uint64_t)used.ru_maxrss * 1024;
   if (result.end == LAUNCH_EXITED && WIFSIGNALED(status))

@@ -7,11 +7,11 @@
 
 struct launch {
   char *const *argv;
-  char *const *environment; /* NAME, VALUE, NAME, VALUE, …, NULL: added to the inherited ones */
-  const char *folder;       /* its working directory */
-  const char *out, *err;    /* files for its standard output and error */
-  double seconds;           /* wall-clock limit; 0: none */
-  uint64_t memory;          /* address space limit in bytes; 0: none */
+  char *const *environment;             /* NULL: the inherited one */
+  const char *folder;                   /* its working directory */
+  const char *out, *err;                /* files for its standard output and error */
+  double seconds;                       /* wall-clock limit; 0: none */
+  uint64_t memory;                      /* address space limit in bytes; 0: none */
   void (*tick)(void *, double seconds); /* called several times per second, or NULL */
   void *data;
 };

@@ -104,12 +104,27 @@ static void make_paths(const struct worker *w, const struct plan_row *row, struc
   mkdir(p->folder, 0700);
 }
 
+/* Ours, and then the row's names and values. A shell takes the last value of a name. */
+static char **environment_of(struct arena *arena, const struct plan_row *row) {
+  struct {
+    char **at;
+    uint32_t n, capacity;
+  } all = {0};
+  for (char **e = environ; *e != NULL; e++)
+    *ARENA_PUSH(arena, &all) = *e;
+  for (char *const *e = row->environment; e != NULL && *e != NULL; e += 2)
+    *ARENA_PUSH(arena, &all) = arena_printf(arena, "%s=%s", e[0], e[1]);
+  *ARENA_PUSH(arena, &all) = NULL;
+  return all.at;
+}
+
 static struct launch_result launch_shell(struct worker *w, const struct plan_row *row,
                                          const struct paths *p, const char *line,
                                          double seconds, uint64_t memory) {
   char *argv[] = {"/bin/sh", "-c", arena_text(w->arena, line, strlen(line)), NULL};
-  struct launch launch = {argv,    row->environment, p->folder,     p->out, p->err,
-                          seconds, memory,           show_progress, w};
+  char **environment = environment_of(w->arena, row);
+  struct launch launch = {argv,    environment, p->folder,     p->out, p->err,
+                          seconds, memory,      show_progress, w};
   return launch_run(&launch);
 }
 

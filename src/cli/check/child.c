@@ -6,6 +6,7 @@
 #include "driver/load/loader.h"
 
 #include "base/clock.h"
+#include "base/process.h"
 #include "report/result/expected.h"
 #include "report/result/junit.h"
 #include "report/result/plan.h"
@@ -16,7 +17,6 @@
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -29,15 +29,6 @@ enum { STOP_SIGNAL = SIGUSR1, POLL_MILLISECONDS = 100 };
 static void on_stop(int number) {
   (void)number;
   clock_request_stop();
-}
-
-/* Makes this process obey STOP_SIGNAL, and end with its parent. */
-static void follow_parent(pid_t parent) {
-  const struct sigaction action = {.sa_handler = on_stop, .sa_flags = SA_RESTART};
-  sigaction(STOP_SIGNAL, &action, NULL);
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (getppid() != parent)
-    _exit(1);
 }
 
 struct texts {
@@ -104,11 +95,13 @@ static void check_one(const struct child *c, int to) {
     return;
   struct outcome outcome = *driver_result(d)->outcome;
   struct child_head head = head_of(&outcome);
-  outcome_print_sentence(&outcome, texts.file[CHILD_SENTENCE]);
+  const struct outcome *with_trail = driver_result(d)->with_trail;
+  outcome_print_sentence(with_trail != NULL ? with_trail : &outcome,
+                         texts.file[CHILD_SENTENCE]);
   expected_print_unmet(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_UNMET]);
   if (o.problem[0] != '\0')
     fprintf(o.messages, "%s: error: %s\n", c->label, o.problem);
-  if (outcome.trail_file != NULL)
+  if (driver_result(d)->trail_command != NULL)
     fputs(driver_result(d)->trail_command, texts.file[CHILD_TRAIL_COMMAND]);
   for (uint32_t i = 0; i < outcome.n_claims; i++)
     if (outcome.claim[i].witness_command != NULL)
@@ -192,20 +185,20 @@ void child_show_messages(const struct child *reply) {
 
 /* STOP_SIGNAL is blocked until the child has its handler. */
 static pid_t start_child(void) {
-  const pid_t parent = getpid();
+  const struct sigaction action = {.sa_handler = on_stop, .sa_flags = SA_RESTART};
   sigset_t stop, before;
   sigemptyset(&stop);
   sigaddset(&stop, STOP_SIGNAL);
   sigprocmask(SIG_BLOCK, &stop, &before);
-  const pid_t child = fork();
+  const pid_t child = process_fork();
   if (child == 0)
-    follow_parent(parent);
+    sigaction(STOP_SIGNAL, &action, NULL);
   sigprocmask(child == 0 ? SIG_UNBLOCK : SIG_SETMASK, child == 0 ? &stop : &before, NULL);
   return child;
 }
 
 bool child_run(struct child *c, struct arena *arena) {
-  int ends[2], status = 0;
+  int ends[2];
   if (pipe(ends) != 0)
     return false;
   fflush(NULL);
@@ -220,8 +213,7 @@ bool child_run(struct child *c, struct arena *arena) {
     await_reply(child, ends[0]);
   const bool received = child > 0 && receive(arena, ends[0], c);
   close(ends[0]);
-  while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR)
-    ;
+  const int status = child > 0 ? process_wait(child, NULL) : 0;
   if (child > 0 && !received)
     set_missing_reply(arena, c, status);
   return child > 0;

@@ -10,14 +10,13 @@
 #include "driver/driver.h"
 
 #include "base/clock.h"
+#include "base/process.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 static const double PROGRESS_SECONDS = 0.5;
@@ -105,7 +104,6 @@ static json_t *verify(const struct workspace *w, const struct document *d, const
 static _Noreturn void be_child(struct workspace *w, const struct document *d, const char *claim,
                                int to) {
   struct reporter reporter = {.rpc = {.in = -1, .out = to}, .last = clock_now()};
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
   close(w->rpc.in);
   close(w->rpc.out);
   clock_watch_signals();
@@ -171,7 +169,7 @@ void checks_start(struct checks *c, json_t *id, const json_t *params) {
   }
   read_again(w);
   d = workspace_root(w, d);
-  const pid_t child = fork();
+  const pid_t child = process_fork();
   if (child == 0)
     be_child(w, d, json_string_value(json_array_get(arguments, 1)), ends[1]);
   close(ends[1]);
@@ -216,8 +214,7 @@ static void show_report(struct checks *c) {
 
 static void finish(struct checks *c) {
   struct workspace *w = c->workspace;
-  while (waitpid(c->child, NULL, 0) < 0 && errno == EINTR)
-    ;
+  process_wait(c->child, NULL);
   report_progress(c, json_pack("{ss}", "kind", "end"));
   if (c->report != NULL)
     show_report(c);

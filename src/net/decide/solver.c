@@ -6,6 +6,8 @@
  */
 #include "net/decide/solver.h"
 
+#include "base/process.h"
+
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -15,7 +17,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -69,10 +70,9 @@ static void leave(void) {
   _exit(1);
 }
 
-static void detach(pid_t parent) {
+static void detach(void) {
   const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (getppid() != parent || nowhere < 0 || atexit(leave) != 0)
+  if (nowhere < 0 || atexit(leave) != 0)
     leave();
   dup2(nowhere, STDOUT_FILENO);
   dup2(nowhere, STDERR_FILENO);
@@ -105,7 +105,7 @@ bool solver_open(struct solver *s, size_t shared_bytes) {
 
 void solver_start(struct solver *s, uint64_t memory,
                   void (*work)(struct solver_session *, void *context), void *context) {
-  const pid_t parent = getpid(), child = fork();
+  const pid_t child = process_fork();
   s->child = child > 0 ? child : 0;
   if (child < 0)
     snprintf(s->failure, FAILURE_BYTES, "its process did not start: %s", strerror(errno));
@@ -113,7 +113,7 @@ void solver_start(struct solver *s, uint64_t memory,
     return;
   struct solver_session session = {.failure = s->failure};
   char megabytes[24];
-  detach(parent);
+  detach();
   if (!load(&session))
     _exit(MISSING);
   snprintf(megabytes, sizeof megabytes, "%" PRIu64, memory >> 20);
@@ -128,11 +128,10 @@ void solver_start(struct solver *s, uint64_t memory,
 
 /* A child that solver_stop() has killed has not failed. */
 static bool reap(struct solver *s, bool is_killed) {
-  int status = 0;
-  const pid_t ended = waitpid(s->child, &status, is_killed ? 0 : WNOHANG);
-  if (ended == 0 || (ended < 0 && errno == EINTR))
+  if (!is_killed && !process_has_ended(s->child))
     return false;
-  s->is_missing |= ended > 0 && WIFEXITED(status) && WEXITSTATUS(status) == MISSING;
+  const int status = process_wait(s->child, NULL);
+  s->is_missing |= WIFEXITED(status) && WEXITSTATUS(status) == MISSING;
   s->child = 0;
   if (is_killed || s->failure[0] != '\0')
     return true;
@@ -155,7 +154,7 @@ bool solver_is_done(struct solver *s, bool waits) {
 void solver_stop(struct solver *s) {
   if (!solver_is_done(s, false))
     kill(s->child, SIGKILL);
-  while (s->child != 0)
+  if (s->child != 0)
     reap(s, true);
 }
 

@@ -6,15 +6,13 @@
  */
 #include "report/format/chart.h"
 
-#include <errno.h>
-#include <math.h>
-#include <signal.h>
-#include <spawn.h>
-#include <string.h>
-#include <sys/wait.h>
-#include <unistd.h>
+#include "base/process.h"
 
-extern char **environ;
+#include <errno.h>
+#include <fcntl.h>
+#include <math.h>
+#include <string.h>
+#include <unistd.h>
 
 static void put_quoted(FILE *to, const char *text) {
   fputc('\'', to);
@@ -136,39 +134,15 @@ static void put_program(const struct chart_plot *plot, uint32_t n, bool relative
   fputs("unset multiplot\n", to);
 }
 
-/* Starts gnuplot with `input` as its standard input and `unused` closed. Returns its pid, or -1
- * with errno set. */
-static pid_t start_gnuplot(int input, int unused, FILE *out) {
-  char name[] = "gnuplot";
-  char *argv[] = {name, NULL};
-  posix_spawn_file_actions_t actions;
-  posix_spawnattr_t attributes;
-  sigset_t none, usual;
-  pid_t pid;
-  sigemptyset(&none);
-  sigemptyset(&usual);
-  sigaddset(&usual, SIGPIPE);
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, fileno(out), STDOUT_FILENO);
-  posix_spawn_file_actions_addclose(&actions, unused);
-  posix_spawnattr_init(&attributes);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  posix_spawnattr_setsigmask(&attributes, &none);
-  posix_spawnattr_setsigdefault(&attributes, &usual);
-  int error = posix_spawnp(&pid, name, &actions, &attributes, argv, environ);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
-  errno = error;
-  return error == 0 ? pid : -1;
-}
-
 enum chart_status chart_write(const struct chart_plot *plot, uint32_t n, bool relative,
                               FILE *out) {
-  int end[2], status = -1;
-  if (fflush(out) != 0 || pipe(end) != 0)
+  char name[] = "gnuplot";
+  char *argv[] = {name, NULL};
+  int end[2];
+  if (fflush(out) != 0 || pipe2(end, O_CLOEXEC) != 0)
     return CHART_FAILED;
-  pid_t pid = start_gnuplot(end[0], end[1], out);
+  pid_t pid = process_start(
+      &(struct process_program){argv, .stream = {end[0], fileno(out), STDERR_FILENO}});
   bool missing = pid < 0 && errno == ENOENT;
   close(end[0]);
   FILE *to = fdopen(end[1], "w");
@@ -181,8 +155,5 @@ enum chart_status chart_write(const struct chart_plot *plot, uint32_t n, bool re
   }
   if (pid < 0)
     return missing ? CHART_NO_GNUPLOT : CHART_FAILED;
-  while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
-    ;
-  return to != NULL && WIFEXITED(status) && WEXITSTATUS(status) == 0 ? CHART_DONE
-                                                                     : CHART_FAILED;
+  return process_wait(pid, NULL) == 0 && to != NULL ? CHART_DONE : CHART_FAILED;
 }
