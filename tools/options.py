@@ -16,8 +16,8 @@ from dataclasses import dataclass
 
 HEAD = """# Options
 
-These are all options of Cairn's [commands](commands.md). `cairn spin` takes [Spin's flags](../guide/spin.md) instead.
-`tools/options.py` generates this page from `cairn --man` and `cairn --help`."""
+These are the options of the [commands](commands.md); `cairn spin` takes [Spin's](../guide/spin.md).
+`tools/options.py` generates this page."""
 
 SHARED = "Several commands"
 WIDTH = 120

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #define IN_EDITOR    (1u << COMMAND_LSP | 1u << COMMAND_DAP)
+#define IN_LSP       (1u << COMMAND_LSP)
 #define IN_NONE      (1u << COMMAND_NONE)
 #define IN_CHECK     (1u << COMMAND_CHECK)
 #define IN_TEST      (1u << COMMAND_TEST)

@@ -244,7 +244,7 @@ def check_run_leaves_a_pan(t):
     t.file(name, "spoilt")
     assert errors(shell(t, "./pan").stdout) == ["assertion violated (x == 1)"]
     assert errors(shell(t, "./pan -A").stdout) == ["invalid end state"]
-    assert "x = 2" in shell(t, "./pan -r").stdout
+    assert " x:\t2\n" in shell(t, "./pan -r").stdout
     assert "not available" in shell(t, "./pan -X -l").stdout
     (t.folder / "pan").unlink()
     (t.folder / "pan").mkdir()
@@ -270,7 +270,7 @@ def check_compiler_line_reaches_embedded_c(t):
                     "init { c_code { now.x = VALUE; }; end: assert(x != 47) }\n")
     t.run("spin", "-a", "m.pml")
     done = shell(t, "cc -fPIE -pie -DLIMIT=21 -DFACTOR=2 -o pan pan.c lib.c && ./pan && ./pan -r")
-    assert "errors: 1" in done.stdout and "x = 47" in done.stdout, done.stdout + done.stderr
+    assert "errors: 1" in done.stdout and " x:\t47\n" in done.stdout, done.stdout + done.stderr
     assert "errors: 1" in verify(t, "init { assert(c_expr { VECTORSZ != 7 }) }\n", "-DVECTORSZ=7")
 
 

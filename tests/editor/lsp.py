@@ -194,6 +194,40 @@ def check_an_included_file_is_read_as_part_of_its_model(t):
     e.end()
 
 
+def check_the_model_of_an_included_file_is_found_on_disk(t):
+    for folder in "lib", "models":
+        (t.folder / folder).mkdir()
+    part, model = "inline f() { x++ }\nproctype P() { f() }\n", 'byte x;\n#include "../lib/all.h"\ninit { run P() }\n'
+    t.file("lib/part.h", part)
+    t.file("lib/a.pml", "init { nothing } // part.h\n")
+    t.file("lib/all.h", '#include "part.h"\n')
+    t.file("models/m.pml", model)
+    e = Editor(t)
+    assert e.open("lib/part.h", part) == e.shown("lib/a.pml") == e.shown("lib/all.h") == []
+    assert lines(e.at("definition", "lib/part.h", 1, 13)) == [("m.pml", 1)]
+    assert "'y'" in e.change("lib/part.h", part.replace("x", "y"))[0][2]
+    assert e.change("lib/part.h", part) == e.open("models/m.pml", model) == []
+    e.close("models/m.pml")
+    assert e.shown("lib/part.h") == [] and e.check("lib/part.h") == "verified"
+    (t.folder / "models/m.pml").unlink()
+    e.tell("workspace/didChangeWatchedFiles")
+    assert "'x'" in e.shown("lib/part.h")[0][2]
+    e.close("lib/part.h")
+    assert e.shown("lib/part.h") == []
+    e.end()
+
+
+def check_kinds_are_those_that_the_client_knows(t):
+    kinds = {"valueSet": list(range(1, 26))}
+    modern = {"documentSymbol": {"symbolKind": kinds}, "completion": {"completionItemKind": kinds}}
+    for capabilities in {}, modern:
+        e = Editor(t, {"textDocument": capabilities})
+        e.open("m.pml", "#define N 1\nmtype = { a }; typedef T { bit b }\ninit { l: skip }\n")
+        for method in modern:
+            assert any(s["kind"] > 18 for s in e.at(method, "m.pml", 3, 6)) == bool(capabilities), method
+        e.end()
+
+
 def check_settings(t):
     e = Editor(t, defines=["N=2"])
     assert e.open("m.pml", "byte a[N];\ninit { skip }\n") == []

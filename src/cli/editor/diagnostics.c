@@ -2,6 +2,7 @@
  * diagnostics.h. Nothing is compiled. */
 #include "cli/editor/diagnostics.h"
 
+#include "cli/editor/includers.h"
 #include "cli/editor/places.h"
 
 #include <string.h>
@@ -116,7 +117,8 @@ static void parse(void *reading, struct arena *arena) {
   command.options.messages = nowhere != NULL ? nowhere : stderr;
   if (loaded_start(l, &command.options)) {
     const char *const *invariant = loaded_invariants(l, l->o, &n);
-    note_includes(r, loaded_parse(l, invariant, n));
+    r->document->fails = !loaded_parse(l, invariant, n);
+    note_includes(r, !r->document->fails);
     diag_each(l->diag, add_item, r);
     r->hash = hash_texts(r);
   }
@@ -164,9 +166,7 @@ static void send_list(struct workspace *w, const char *uri, json_t *list) {
 void editor_publish(struct workspace *w) {
   json_t *all = json_object(), *list;
   const char *uri;
-  for (struct document *d = w->documents; d != NULL; d = d->next)
-    if (d->is_stale)
-      refresh(w, d);
+  includers_update(w, refresh);
   for (struct document *d = w->documents; d != NULL; d = d->next) {
     array_at(all, json_string_value(d->uri));
     if (workspace_root(w, d) == d)

@@ -8,7 +8,9 @@
 #include "cli/editor/diagnostics.h"
 #include "cli/editor/navigation.h"
 
+#include <errno.h>
 #include <poll.h>
+#include <signal.h>
 #include <string.h>
 
 struct server {
@@ -145,16 +147,22 @@ static void receive(struct server *s) {
   }
 }
 
+static bool exists(pid_t process) {
+  return process > 0 && (kill(process, 0) == 0 || errno != ESRCH);
+}
+
+/* A client that cannot be seen at the start, as from a container, is not watched. */
 int command_lsp(const struct options *o) {
   struct server s = {.checks.workspace = &s.workspace};
-  (void)o;
+  const pid_t client = (pid_t)o->value[OPTION_CLIENT].number;
+  const int patience = exists(client) ? 1000 : -1; /* milliseconds */
   if (!rpc_open_standard(&s.workspace.rpc))
     return 3;
-  while (!s.has_ended) {
+  while (!s.has_ended && (patience < 0 || exists(client))) {
     struct pollfd input[2] = {
         {.fd = s.workspace.rpc.in, .events = POLLIN},
         {.fd = s.checks.child != 0 ? s.checks.from.in : -1, .events = POLLIN}};
-    if (poll(input, 2, s.has_changes ? 0 : -1) == 0)
+    if (poll(input, 2, s.has_changes ? 0 : patience) == 0)
       publish(&s);
     if (input[1].revents != 0)
       checks_receive(&s.checks);

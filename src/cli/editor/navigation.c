@@ -7,15 +7,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The protocol's SymbolKind and CompletionItemKind. */
+/* The protocol's SymbolKind and CompletionItemKind, each with a substitute from the kinds 1 to
+ * 18, which are all that a client without a valueSet knows. */
 static const struct {
-  int outline, completion;
-} numbers[] = {
-    [SYMBOL_VARIABLE] = {13, 6}, [SYMBOL_FIELD] = {8, 5},      [SYMBOL_CONSTANT] = {22, 20},
-    [SYMBOL_LABEL] = {20, 18},   [SYMBOL_PARAMETER] = {13, 6}, [SYMBOL_TYPE] = {23, 22},
-    [SYMBOL_PROCESS] = {5, 7},   [SYMBOL_INLINE] = {12, 3},    [SYMBOL_MACRO] = {14, 21},
-    [SYMBOL_CLAIM] = {7, 10}};
+  int outline[2], completion[2];
+} numbers[] = {[SYMBOL_VARIABLE] = {{13, 13}, {6, 6}},   [SYMBOL_FIELD] = {{8, 8}, {5, 5}},
+               [SYMBOL_CONSTANT] = {{22, 14}, {20, 12}}, [SYMBOL_LABEL] = {{20, 14}, {18, 18}},
+               [SYMBOL_PARAMETER] = {{13, 13}, {6, 6}},  [SYMBOL_TYPE] = {{23, 5}, {22, 7}},
+               [SYMBOL_PROCESS] = {{5, 5}, {7, 7}},      [SYMBOL_INLINE] = {{12, 12}, {3, 3}},
+               [SYMBOL_MACRO] = {{14, 14}, {21, 12}},    [SYMBOL_CLAIM] = {{7, 7}, {10, 10}}};
 enum { COMPLETION_KEYWORD = 14 };
+
+static bool lacks(const struct query *q, const char *capability) {
+  return rpc_get(rpc_get(q->workspace->client, "capabilities.textDocument"), capability) ==
+         NULL;
+}
 
 /* A macro of the settings has no file. */
 static void add_location(struct query *q, struct span span) {
@@ -92,15 +98,15 @@ static const struct symbol *parent_of(const struct symbol *s) {
 }
 
 static json_t *outline_entry(const struct query *q, const struct symbol *s, bool is_nested) {
+  const int kind = numbers[s->kind].outline[lacks(q, "documentSymbol.symbolKind.valueSet")];
   if (is_nested)
     return json_pack("{so so si so so s[]}", "name", rpc_text("%s", s->name), "detail",
-                     rpc_text("%s", s->declaration), "kind", numbers[s->kind].outline, "range",
+                     rpc_text("%s", s->declaration), "kind", kind, "range",
                      places_range(s->extent), "selectionRange", places_range(s->span),
                      "children");
-  return json_pack("{so si s{sO so} ss*}", "name", rpc_text("%s", s->name), "kind",
-                   numbers[s->kind].outline, "location", "uri", q->document->uri, "range",
-                   places_range(s->extent), "containerName",
-                   s->owner == NULL ? NULL : s->owner->name);
+  return json_pack("{so si s{sO so} ss*}", "name", rpc_text("%s", s->name), "kind", kind,
+                   "location", "uri", q->document->uri, "range", places_range(s->extent),
+                   "containerName", s->owner == NULL ? NULL : s->owner->name);
 }
 
 static int by_position(const void *a, const void *b) {
@@ -191,10 +197,12 @@ void navigation_completion(struct query *q) {
     return;
   for (uint32_t i = 0; i < q->symbols.declared.n; i++) {
     const struct symbol *s = q->symbols.declared.at[i];
+    const int kind =
+        numbers[s->kind].completion[lacks(q, "completion.completionItemKind.valueSet")];
     if (is_offered(q, c, s))
-      json_array_append_new(q->result, json_pack("{so si so}", "label", rpc_text("%s", s->name),
-                                                 "kind", numbers[s->kind].completion, "detail",
-                                                 rpc_text("%s", s->declaration)));
+      json_array_append_new(q->result,
+                            json_pack("{so si so}", "label", rpc_text("%s", s->name), "kind",
+                                      kind, "detail", rpc_text("%s", s->declaration)));
   }
   for (uint32_t i = 0; i < q->symbols.keywords.n && c.selector == 0 && !c.wants_label; i++)
     json_array_append_new(q->result, json_pack("{ss si}", "label", q->symbols.keywords.at[i],

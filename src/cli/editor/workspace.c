@@ -46,20 +46,20 @@ struct document *workspace_find(const struct workspace *w, const char *uri) {
   return d;
 }
 
-static bool includes(const struct document *d, const struct document *part) {
+bool workspace_includes(const struct document *d, const struct document *part) {
   return d != part && json_object_get(d->includes, json_string_value(part->uri)) != NULL;
 }
 
 static bool is_included(const struct workspace *w, const struct document *part) {
   const struct document *d = w->documents;
-  while (d != NULL && !includes(d, part))
+  while (d != NULL && !workspace_includes(d, part))
     d = d->next;
   return d != NULL;
 }
 
 struct document *workspace_root(const struct workspace *w, struct document *part) {
   for (struct document *d = w->documents; d != NULL; d = d->next)
-    if (includes(d, part) && !is_included(w, d))
+    if (workspace_includes(d, part) && !is_included(w, d))
       return d;
   return part;
 }
@@ -72,8 +72,10 @@ json_t *workspace_uri(const struct workspace *w, const char *path) {
 }
 
 void workspace_touch(struct workspace *w) {
-  for (struct document *d = w->documents; d != NULL; d = d->next)
+  for (struct document *d = w->documents; d != NULL; d = d->next) {
     d->is_stale = true;
+    d->is_sought = false;
+  }
 }
 
 static void set_text(struct workspace *w, struct document *changed, json_t *text,
@@ -83,7 +85,7 @@ static void set_text(struct workspace *w, struct document *changed, json_t *text
   changed->text = json_incref(text);
   changed->version = json_incref(version);
   for (struct document *d = w->documents; d != NULL; d = d->next)
-    d->is_stale |= d == changed || includes(d, changed);
+    d->is_stale |= d == changed || workspace_includes(d, changed);
 }
 
 static void free_document(struct document *d) {
@@ -95,15 +97,18 @@ static void free_document(struct document *d) {
   free(d);
 }
 
-void workspace_close(struct workspace *w, const json_t *params) {
-  struct document *d = workspace_find(w, rpc_string(params, "textDocument.uri", NULL));
+void workspace_remove(struct workspace *w, struct document *d) {
   struct document **link = &w->documents;
-  if (d == NULL)
-    return;
   while (*link != d)
     link = &(*link)->next;
   *link = d->next;
   free_document(d);
+}
+
+void workspace_close(struct workspace *w, const json_t *params) {
+  struct document *d = workspace_find(w, rpc_string(params, "textDocument.uri", NULL));
+  if (d != NULL)
+    workspace_remove(w, d);
   workspace_touch(w);
 }
 
@@ -115,18 +120,21 @@ static const struct language *language_of(const char *path, const char *id) {
              : language_of_file("model.pml");
 }
 
-void workspace_open(struct workspace *w, const json_t *params) {
-  const json_t *item = rpc_get(params, "textDocument");
+struct document *workspace_add(struct workspace *w, const json_t *item) {
   const char *uri = rpc_string(item, "uri", NULL);
   if (uri == NULL || !json_is_string(rpc_get(item, "text")))
-    return;
-  workspace_close(w, params);
+    return NULL;
   struct document *d = malloc(sizeof *d);
   char *path = places_path(uri);
   if (d == NULL || path == NULL) {
     free(d);
     free(path);
-    return;
+    return NULL;
+  }
+  for (struct document *old = w->documents, *next; old != NULL; old = next) {
+    next = old->next;
+    if (strcmp(old->path, path) == 0)
+      workspace_remove(w, old);
   }
   *d = (struct document){.next = w->documents,
                          .path = path,
@@ -138,7 +146,11 @@ void workspace_open(struct workspace *w, const json_t *params) {
                          .diagnostics = json_object(),
                          .findings = json_object(),
                          .violations = json_array()};
-  w->documents = d;
+  return w->documents = d;
+}
+
+void workspace_open(struct workspace *w, const json_t *params) {
+  workspace_add(w, rpc_get(params, "textDocument"));
   workspace_touch(w);
 }
 

@@ -1,6 +1,6 @@
 /* workspace.h - the documents that the editor has open, and the settings.
  *
- * A document that another open one includes is read as a part of that, its *root*. Nothing of a
+ * A document that another one includes is read as a part of that, its *root*. Nothing of a
  * parsed model is kept: each request reads the texts again, within limits of time and memory.
  */
 #ifndef CAIRN_CLI_EDITOR_WORKSPACE_H
@@ -21,6 +21,9 @@ struct document {
   json_t *violations;  /* of that: objects of "uri", "range" and "trail" */
   uint64_t hash;       /* of the settings and of all texts that it was read from */
   bool is_stale;       /* it has changed since `diagnostics` were made */
+  bool fails;          /* it cannot be read alone */
+  bool is_sought;      /* its includers have been looked for since files last changed */
+  bool is_on_disk;     /* the editor has not opened it (includers.h) */
 };
 
 struct workspace {
@@ -53,6 +56,10 @@ enum { /* the protocol's error codes */
 void workspace_open(struct workspace *, const json_t *params);
 void workspace_change(struct workspace *, const json_t *params);
 void workspace_close(struct workspace *, const json_t *params);
+/* Adds a document that is described as in didOpen; NULL on failure. */
+struct document *workspace_add(struct workspace *, const json_t *item);
+void workspace_remove(struct workspace *, struct document *);
+bool workspace_includes(const struct document *, const struct document *part);
 /* Takes the object with "defines" and "arguments". */
 void workspace_configure(struct workspace *, const json_t *settings);
 /* Makes all documents stale, since files on disk may have changed. */

@@ -1,7 +1,7 @@
 /* help.c - help texts and the manual page (in troff), all printed from options.def.
  *
  * A command's short help fits a screen of 24 lines and 80 columns. The long help lists all
- * options and the methods that they take.
+ * options, those of `check` in groups, and the values that they take.
  */
 #include "cli/help/help.h"
 #include "options/method_names.h"
@@ -28,15 +28,15 @@ static bool takes(enum command command, uint32_t option) {
 }
 
 /* Prints "  -o, --output FILE", padded to the column of the descriptions. An argument that does
- * not fit becomes "WHAT". */
-static void help_left(const struct option_entry *e, FILE *out) {
+ * not fit becomes "WHAT", and the result false. */
+static bool help_left(const struct option_entry *e, FILE *out) {
   int n = e->letter != '\0' ? fprintf(out, "  -%c, --%s", e->letter, e->name)
                             : fprintf(out, "  --%s", e->name);
-  if (e->kind != OPTION_FLAG) {
-    bool fits = n + 1 + (int)strlen(e->argument) < HELP_COLUMN;
+  const bool fits = n + 1 + (int)strlen(e->argument) < HELP_COLUMN;
+  if (e->kind != OPTION_FLAG)
     n += fprintf(out, " %s", fits ? e->argument : "WHAT");
-  }
   fprintf(out, "%*s", n < HELP_COLUMN ? HELP_COLUMN - n : 1, "");
+  return fits;
 }
 
 /* True if the command has more options than fit; rare ones are then listed by name only. */
@@ -61,22 +61,6 @@ static void help_rare(enum command command, FILE *out) {
   fputc('\n', out);
 }
 
-static void help_options(enum command command, bool all, FILE *out) {
-  const bool crowded = !all && is_crowded(command);
-  for (uint32_t i = 0; i < OPTIONS; i++) {
-    const struct option_entry *e = options_entry((enum option)i);
-    if (!takes(command, i) || (crowded && (e->commands & OPTIONS_RARE)))
-      continue;
-    help_left(e, out);
-    if (e->fallback[0] != '\0')
-      fprintf(out, "%s [%s]\n", e->help, e->fallback);
-    else
-      fprintf(out, "%s\n", e->help);
-  }
-  if (crowded)
-    help_rare(command, out);
-}
-
 /* Prints wrapped text from *column on. Further lines are indented by `left`. */
 static void help_wrapped(const char *text, int left, int *column, FILE *out) {
   const int width = width_for(out);
@@ -88,6 +72,61 @@ static void help_wrapped(const char *text, int left, int *column, FILE *out) {
     }
     *column += fprintf(out, "%s%.*s", *column > left ? " " : "", n, text);
     text += n + (text[n] == ' ');
+  }
+}
+
+static void help_option(const struct option_entry *e, bool all, FILE *out) {
+  const bool fits = help_left(e, out);
+  fprintf(out, e->fallback[0] != '\0' ? "%s [%s]\n" : "%s%s\n", e->help, e->fallback);
+  if (fits || !all)
+    return;
+  char values[HELP_NAMES];
+  snprintf(values, sizeof values, "WHAT: %s", e->argument);
+  for (char *bar = values; (bar = strchr(bar, '|')) != NULL;)
+    *bar = ' ';
+  int column = fprintf(out, "%*s", HELP_COLUMN, "");
+  help_wrapped(values, HELP_COLUMN, &column, out);
+  fputc('\n', out);
+}
+
+/* The rare options of `check`. The last group has those that no other names. */
+static const struct {
+  const char *title, *names;
+} groups[] = {
+    {"Properties",
+     " claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous "},
+    {"Output", " trail all-trails junit stats profile warn diagnostics force color help "},
+    {"Limits and long runs",
+     " threads mpi disk disk-folder checkpoint resume max-states max-depth max-visits "},
+    {"Promela", " include no-xr-xs send-full end-queues allow-c link spin "},
+    {"Petri nets", " queries shortcuts token-bits underlying-net "},
+    {"Testing Cairn itself", " plan-after move-after check no-audit self-check "},
+    {"Search methods", ""}};
+enum { GROUPS = sizeof groups / sizeof *groups };
+
+static uint32_t group_of(const struct option_entry *e) {
+  char word[HELP_NAMES];
+  uint32_t g = 0;
+  snprintf(word, sizeof word, " %s ", e->name);
+  while (g + 1 < GROUPS && strstr(groups[g].names, word) == NULL)
+    g++;
+  return g;
+}
+
+static void help_options(enum command command, bool all, FILE *out) {
+  const bool crowded = all ? command == COMMAND_CHECK : is_crowded(command);
+  for (enum option i = 0; i < OPTIONS; i++)
+    if (takes(command, i) && !(crowded && (options_entry(i)->commands & OPTIONS_RARE)))
+      help_option(options_entry(i), all, out);
+  if (crowded && !all)
+    help_rare(command, out);
+  for (uint32_t g = 0; g < GROUPS && crowded && all; g++) {
+    fprintf(out, "\n%s\n", groups[g].title);
+    for (enum option i = 0; i < OPTIONS; i++) {
+      const struct option_entry *e = options_entry(i);
+      if (takes(command, i) && (e->commands & OPTIONS_RARE) && group_of(e) == g)
+        help_option(e, all, out);
+    }
   }
 }
 

@@ -5,6 +5,7 @@
  */
 #include "cli/spin/spin.h"
 #include "cli/spin/state.h"
+#include "cli/spin/verify.h"
 
 #include "cli/command.h"
 #include "cli/sim/events.h"
@@ -31,6 +32,7 @@ struct run {
   uint32_t created, columns;         /* processes created, and those in the heading of -c */
   const struct ts_action *action;    /* whose messages and output are being shown */
   bool is_read;                      /* steps.inside holds the event that is shown next */
+  bool is_pan;                       /* the format is that of pan -r */
 };
 
 /* ---- steps ---- */
@@ -96,6 +98,12 @@ static void print_note(void *context, const struct inside_note *note) {
     print_in_column(r, note, queue, p.pid);
   } else if (shows(r, sends ? SPIN_SENDS : SPIN_RECEIVES)) {
     spin_print_mover(r->step, &p, m->position);
+    if (spin_has(r->s, SPIN_FRONT_END) && spin_has(r->s, SPIN_STATEMENTS)) {
+      printf(" (state -)\t[values: %u%c", queue, sends ? '!' : '?');
+      print_fields(note->text);
+      puts("]");
+      return;
+    }
     fputs(!sends ? " Recv " : is_rendezvous(r, queue) ? " Sent " : " Send ", stdout);
     print_fields(note->text);
     printf("\t%s queue %u (%s)\n", sends ? "->" : "<-", queue,
@@ -110,19 +118,21 @@ static void print_statements(const struct run *r, uint32_t action) {
     if (!spin_process_of(steps_mover(r->ts->shape, m), &p) ||
         p.pid != spin_number(r->s, SPIN_PROCESS, p.pid))
       continue;
-    if (m->text == NULL || *m->text == '\0') {
+    const bool ends = m->text == NULL || *m->text == '\0';
+    if (ends && !r->is_pan) {
       printf("%3llu:\tproc %2u (%.*s:1) terminates\n", (unsigned long long)r->step, p.pid,
              p.length, p.type);
       continue;
     }
-    spin_print_mover(r->step, &p, m->position);
-    printf(" (state %u)\t[%s]\n", action + 1, m->text);
+    printf("%3llu:\t", (unsigned long long)r->step);
+    spin_print_process(&p, r->is_pan ? "" : ":1", m->position);
+    printf(" (state %u)\t[%s]\n", action + 1, ends ? "-end-" : m->text);
   }
 }
 
 static void print_failure(const struct run *r, struct ts_position position, const char *text,
                           bool is_assertion) {
-  if (spin_has(r->s, SPIN_ONLY_PRINTF))
+  if (r->is_pan)
     return;
   fputs("spin: ", stdout);
   fail_print_clean(stdout, position.file == NULL ? r->s->model : position.file);
@@ -178,7 +188,7 @@ static void enter(struct run *r, const uint8_t *before, const uint8_t *state, ui
     r->created++;
     if (spin_has(r->s, SPIN_COLUMNS))
       printf("proc %u = %.*s\n", p.pid, p.length, p.type);
-    else if (shows(r, SPIN_STATEMENTS) && before != NULL)
+    else if (shows(r, SPIN_STATEMENTS) && before != NULL && !r->is_pan)
       printf("Starting %.*s with pid %u\n", p.length, p.type, p.pid);
     else if (shows(r, SPIN_STATEMENTS) && r->trail == NULL)
       printf("  0:\tproc  - (:root:) creates proc %2u (%.*s)\n", p.pid, p.length, p.type);
@@ -203,9 +213,9 @@ static bool show_step(void *context, uint32_t n, const struct ts_edge *edge,
     enter(r, edge == NULL ? NULL : r->steps.previous, state, length);
   if (r->trail != NULL && r->trail->n_cycle > 0 &&
       n == r->trail->n_events - r->trail->n_cycle && !spin_has(r->s, SPIN_ONLY_PRINTF))
-    puts("  <<<<<START OF CYCLE>>>>>");
-  if (spin_has(r->s, SPIN_FLUSH))
-    fflush(stdout);
+    printf("%s<<<<<START OF CYCLE>>>>>\n", r->is_pan ? "" : "  ");
+  if (spin_has(r->s, SPIN_FRONT_END) && shows(r, SPIN_STATEMENTS) && edge != NULL)
+    fputc('\n', stdout);
   return r->step < r->max_steps && !ferror(stdout);
 }
 
@@ -218,14 +228,14 @@ static bool begin(struct run *r, const struct ts *ts, struct loaded *l) {
 }
 
 static void print_end(const struct run *r) {
-  if (spin_has(r->s, SPIN_ONLY_PRINTF))
-    return;
   if (r->step >= r->max_steps)
     printf("-------------\ndepth-limit (-u%llu steps) reached\n",
            (unsigned long long)r->max_steps);
   else if (r->trail != NULL)
     printf("spin: trail ends after %llu steps\n", (unsigned long long)r->step);
-  if (spin_has(r->s, SPIN_NO_FINAL))
+  if (r->is_pan)
+    spin_print_pan_final(r->ts->shape, r->steps.previous, r->step);
+  if (r->is_pan || spin_has(r->s, SPIN_NO_FINAL))
     return;
   if (spin_has(r->s, SPIN_COLUMNS))
     puts("-------------\nfinal state:\n-------------");
@@ -249,6 +259,7 @@ static void add_chart(struct spin *s, struct spin_words *words) {
 static bool show_trail(const struct display *shown) {
   const struct search_error *error = shown->error;
   struct run r = {.s = shown->context, .trail = &error->trail};
+  r.is_pan = spin_has(r.s, SPIN_PAN) || spin_has(r.s, SPIN_ONLY_PRINTF);
   struct budget *budget = shown->loaded->budget;
   const bool fine = begin(&r, shown->ts, shown->loaded) &&
                     search_replay(r.ts, r.trail, budget, show_step, &r);
@@ -262,6 +273,11 @@ static bool show_trail(const struct display *shown) {
   if (fine && r.step < r.max_steps && !error->in_last_event &&
       error->kind == SEARCH_MODEL_ERROR)
     state_fails(&r);
+  if (fine && r.is_pan &&
+      (error->in_last_event || error->kind == SEARCH_CLAIM ||
+       error->kind == SEARCH_MODEL_ERROR))
+    printf("pan:1: %s (at depth %llu)\n", spin_error_text(r.s->arena, r.ts->shape, error),
+           (unsigned long long)r.step);
   if (fine)
     print_end(&r);
   steps_close(&r.steps, budget);
@@ -336,6 +352,10 @@ static bool choose_event(struct run *r, struct sim_events *events, uint32_t hold
     drawn_limit(events->drawn, left);
   if (!sim_events_list(events, r->steps.previous, r->steps.previous_length, holder, random))
     return false;
+  if (batch->n > 0 && spin_has(r->s, SPIN_INTERACTIVE)) {
+    *i = spin_ask(&r->steps, r->ts, batch);
+    return true;
+  }
   while (batch->n > 0) {
     *i = (uint32_t)(bits_next_random(random) % batch->n);
     r->is_read = read_event(r, batch->edge[*i].event);
@@ -363,7 +383,7 @@ static bool walk(struct run *r, struct sim_events *events, uint64_t random, bool
     uint32_t i = 0;
     if (!choose_event(r, events, holder, &random, &i))
       return false;
-    if (expand->batch.n == 0)
+    if (expand->batch.n == 0 || i == TS_NONE)
       break;
     const struct ts_edge *edge = &expand->batch.edge[i];
     holder = sim_events_holder(events, i);
@@ -402,10 +422,11 @@ static int simulate(struct spin *s, const struct options *o, uint64_t seed, bool
   return *fine && !has_failed ? 0 : SPIN_FAILED;
 }
 
-/* -i and -M are left to `cairn sim`. As in Spin, claims play no part. */
+/* -M, and -i without -X, are left to `cairn sim`. As in Spin, claims play no part. */
 int spin_simulate(struct spin *s) {
   struct spin_words words = spin_command(s, "sim");
-  const bool is_interactive = spin_has(s, SPIN_INTERACTIVE), draws = spin_has(s, SPIN_CHART);
+  const bool is_interactive = spin_has(s, SPIN_INTERACTIVE) && !spin_has(s, SPIN_FRONT_END);
+  const bool draws = spin_has(s, SPIN_CHART);
   spin_add(s, &words, "--claim=none");
   add_chart(s, &words);
   if (is_interactive)

@@ -41,7 +41,9 @@ static int print_claim(struct spin *s) {
 
 static int dispatch(struct spin *s) {
   const bool is_pan = spin_has(s, SPIN_PAN) || spin_has(s, SPIN_RUN);
-  if (spin_has(s, SPIN_ONE_STREAM)) {
+  if (is_pan || spin_has(s, SPIN_FRONT_END))
+    s->set[SPIN_NO_INDENT] = "";
+  if (spin_has(s, SPIN_ONE_STREAM) || spin_has(s, SPIN_FRONT_END)) {
     setvbuf(stdout, NULL, _IOLBF, 0);
     dup2(STDOUT_FILENO, STDERR_FILENO);
   }

@@ -63,7 +63,7 @@ enum spin_setting {
   SPIN_NO_PRINTF,
   SPIN_ONLY_PRINTF,
   SPIN_PROCESS,
-  SPIN_FLUSH,
+  SPIN_FRONT_END,
   SPIN_VERBOSE,
   SPIN_STEPS,
   SPIN_SKIP,
@@ -248,6 +248,15 @@ bool spin_take_files(struct spin *);
 /* verify.c */
 
 int spin_verify(struct spin *);
+
+/* choice.c */
+
+struct steps;
+struct ts;
+struct ts_batch;
+
+/* spin -X -i: asks which event to take, unless there is only one. TS_NONE: the user quits. */
+uint32_t spin_ask(struct steps *, const struct ts *, const struct ts_batch *);
 
 /* run.c */
 

@@ -27,11 +27,17 @@ bool spin_is_alive(const struct ts_shape *shape, uint32_t i, const uint8_t *stat
          ts_slot_exists(shape, v->first_slot, state);
 }
 
-void spin_print_mover(uint64_t step, const struct spin_process *p,
-                      struct ts_position position) {
-  printf("%3llu:\tproc %2u (%.*s:1) ", (unsigned long long)step, p->pid, p->length, p->type);
+void spin_print_process(const struct spin_process *p, const char *priority,
+                        struct ts_position position) {
+  printf("proc %2u (%.*s%s) ", p->pid, p->length, p->type, priority);
   fail_print_clean(stdout, position.file == NULL ? "-" : position.file);
   printf(":%u", position.line);
+}
+
+void spin_print_mover(uint64_t step, const struct spin_process *p,
+                      struct ts_position position) {
+  printf("%3llu:\t", (unsigned long long)step);
+  spin_print_process(p, ":1", position);
 }
 
 uint32_t spin_channel_number(const struct ts_shape *shape, const char *name,
@@ -74,6 +80,33 @@ static void print_value(const struct ts_shape *shape, const uint8_t *state,
   }
 }
 
+/* pan writes an mtype as its number, and messages as " [a,1,], [b,2,],". */
+static void print_pan_value(const struct ts_shape *shape, const uint8_t *state, uint32_t slot,
+                            const struct value *value) {
+  const char *name = spin_channel_name(value->name),
+             *type = shape->variable[shape->slot[slot].variable].type;
+  const long long number = ts_value(&shape->slot[slot], state);
+  if (!value->is_channel) {
+    type = strncmp(type, "bool", 4) == 0 ? "bit" : strncmp(type, "pid", 3) == 0 ? "byte" : type;
+    printf("\t%-5.*s  %s:\t%lld\n", (int)strcspn(type, " :["), type, name, number);
+    return;
+  }
+  const bool has_tuples = strchr(value->text, '<') != NULL;
+  uint32_t n = !value->is_zero && !has_tuples;
+  for (const char *c = value->text; *c != '\0'; c++)
+    n += *c == (has_tuples ? '<' : ',');
+  printf("\tchan %s (=%u):\tlen %u:\t", name, spin_channel_number(shape, value->name, state),
+         n);
+  for (const char *c = value->text; *c != '\0' && !value->is_zero; c++)
+    if (*c == ',' && (!has_tuples || c[-1] == '>'))
+      fputs(",], [", stdout);
+    else if (c == value->text || c[1] == '\0')
+      fputs(c == value->text ? " [" : ",],", stdout);
+    else if (strchr("<> ", *c) == NULL)
+      fputc(*c, stdout);
+  fputc('\n', stdout);
+}
+
 /* Variables without a source position are Cairn's own, such as the number of processes, and are
  * skipped. So is a variable whose value is the channel of the same name (is_own_channel). */
 void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
@@ -89,30 +122,48 @@ void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
         (which.process != NULL &&
          strncmp(value.name, which.process, strlen(which.process)) != 0))
       continue;
-    if (which.before == NULL || value_differs(shape, &value, i, which.before, state))
+    if (which.as_pan)
+      print_pan_value(shape, state, i, &value);
+    else if (which.before == NULL || value_differs(shape, &value, i, which.before, state))
       print_value(shape, state, &value);
   }
 }
 
-/* The source position of a statement that leaves the location, or else that of the process. */
-static struct ts_position position_of(const struct ts_shape *shape, const struct ts_variable *v,
-                                      const char *location) {
+struct location {
+  uint32_t number;
+  bool may_end;
+  /* of a statement that leaves it, or else of the process */
+  struct ts_position position;
+  const char *text;
+};
+
+static struct location location_of(const struct ts_shape *shape, const struct ts_variable *v,
+                                   const uint8_t *state) {
+  const uint32_t at = (uint32_t)ts_value(&shape->slot[v->first_slot], state);
+  const char *name = at < v->n_values && v->values[at] != NULL ? v->values[at] : "";
+  const bool may_end = strcmp(name, "-end-") == 0 || strncmp(name, "end", 3) == 0;
   for (uint32_t a = 0; a < shape->n_actions; a++)
     for (uint32_t i = 0; i < shape->action[a].n_movers; i++) {
       const struct ts_mover *m = &shape->action[a].mover[i];
-      if (m->from != NULL && strcmp(m->from, location) == 0 &&
+      if (m->from != NULL && strcmp(m->from, name) == 0 &&
           strcmp(steps_mover(shape, m), v->name) == 0)
-        return m->position;
+        return (struct location){at + 1, may_end, m->position,
+                                 m->text == NULL || *m->text == '\0' ? name : m->text};
     }
-  return v->position;
+  return (struct location){at + 1, may_end, v->position, name};
+}
+
+static uint32_t count_alive(const struct ts_shape *shape, const uint8_t *state) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < shape->n_variables; i++)
+    n += spin_is_alive(shape, i, state);
+  return n;
 }
 
 /* The highest pid comes first. */
 void spin_print_final(const struct ts_shape *shape, const uint8_t *state, uint64_t step,
                       bool locals) {
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < shape->n_variables; i++)
-    n += spin_is_alive(shape, i, state);
+  const uint32_t n = count_alive(shape, state);
   if (n == 0)
     return;
   printf("#processes: %u\n", n);
@@ -122,11 +173,32 @@ void spin_print_final(const struct ts_shape *shape, const uint8_t *state, uint64
     struct spin_process p;
     if (!spin_is_alive(shape, i, state) || !spin_process_of(v->name, &p))
       continue;
-    const uint32_t at = (uint32_t)ts_value(&shape->slot[v->first_slot], state);
-    const char *location = at < v->n_values && v->values[at] != NULL ? v->values[at] : "";
-    const bool may_end = strcmp(location, "-end-") == 0 || strncmp(location, "end", 3) == 0;
-    spin_print_mover(step, &p, position_of(shape, v, location));
-    printf(" (state %u)%s\n", at + 1, may_end ? " <valid end state>" : "");
+    const struct location at = location_of(shape, v, state);
+    spin_print_mover(step, &p, at.position);
+    printf(" (state %u)%s\n", at.number, at.may_end ? " <valid end state>" : "");
     spin_print_values(shape, state, (struct spin_values){.locals = locals, .process = v->name});
   }
+}
+
+void spin_print_pan_final(const struct ts_shape *shape, const uint8_t *state, uint64_t step) {
+  struct spin_process p;
+  printf("#processes %u:\n", count_alive(shape, state));
+  for (uint32_t i = 0; i < shape->n_variables; i++)
+    if (spin_is_alive(shape, i, state) && spin_process_of(shape->variable[i].name, &p)) {
+      const struct location at = location_of(shape, &shape->variable[i], state);
+      printf("%3llu:\tproc %u (%.*s)  ", (unsigned long long)step, p.pid, p.length, p.type);
+      fail_print_clean(stdout, at.position.file == NULL ? "-" : at.position.file);
+      printf(":%u (state %2u)%s\n\t\t%s\n", at.position.line, at.number,
+             at.may_end ? "" : " (invalid end state)", at.text);
+    }
+  puts("global vars:");
+  spin_print_values(shape, state, (struct spin_values){.globals = true, .as_pan = true});
+  for (uint32_t i = 0; i < shape->n_variables; i++)
+    if (spin_is_alive(shape, i, state) && spin_process_of(shape->variable[i].name, &p)) {
+      printf("local vars proc %u (%.*s):\n", p.pid, p.length, p.type);
+      spin_print_values(shape, state,
+                        (struct spin_values){.locals = true,
+                                             .as_pan = true,
+                                             .process = shape->variable[i].name});
+    }
 }

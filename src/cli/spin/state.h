@@ -15,6 +15,8 @@ struct spin_process {
 bool spin_process_of(const char *name, struct spin_process *);
 /* True if variable `i` is the location of a process that exists in the state. */
 bool spin_is_alive(const struct ts_shape *, uint32_t i, const uint8_t *state);
+/* Prints "proc  1 (P:1) file:3", where ":1" is the priority. */
+void spin_print_process(const struct spin_process *, const char *priority, struct ts_position);
 /* Prints "  7:\tproc  1 (P:1) file:3". */
 void spin_print_mover(uint64_t step, const struct spin_process *, struct ts_position);
 /* The number of the channel of this name in the state; 0: there is none. */
@@ -24,6 +26,7 @@ const char *spin_channel_name(const char *name);
 
 struct spin_values { /* which to print */
   bool globals, locals;
+  bool as_pan;
   const char *process;   /* only this process's locals; NULL: those of all */
   const uint8_t *before; /* only what differs from this state; NULL: all */
 };
@@ -32,5 +35,7 @@ void spin_print_values(const struct ts_shape *, const uint8_t *state, struct spi
 /* Prints the globals and the processes at the end of a run. */
 void spin_print_final(const struct ts_shape *, const uint8_t *state, uint64_t step,
                       bool locals);
+/* The same with all locals, as pan -r does. */
+void spin_print_pan_final(const struct ts_shape *, const uint8_t *state, uint64_t step);
 
 #endif

@@ -42,7 +42,7 @@ const struct spin_flag spin_own_flags[] = {
     {"-T", FORM_LETTER, SPIN_NO_INDENT, ""},
     {"-B", FORM_LETTER, SPIN_NO_FINAL, ""},
     {"-b", FORM_LETTER, SPIN_NO_PRINTF, ""},
-    {"-X", FORM_LETTER, SPIN_FLUSH, ""},
+    {"-X", FORM_LETTER, SPIN_FRONT_END, ""},
     {"-h", FORM_LETTER, SPIN_SHOW_SEED, ""},
     {"-v", FORM_LETTER, SPIN_VERBOSE, ""},
     {"-q", FORM_NUMBER, SPIN_HIDDEN_QUEUE, ""},

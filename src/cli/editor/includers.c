@@ -1,0 +1,115 @@
+/* includers.c - see includers.h.
+ *
+ * The search covers the file's folder and the two above it, each with its subfolders. Only a
+ * text that mentions the file's name is parsed.
+ */
+#include "cli/editor/includers.h"
+
+#include "cli/editor/places.h"
+
+#include <dirent.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+enum { FOLDERS = 3, MAX_ENTRIES = 4000, MAX_BYTES = 1 << 20 };
+
+struct hunt {
+  struct workspace *workspace;
+  const struct document *part;
+  includers_parse *parse;
+  uint32_t entries;
+};
+
+/* Empty unless it is a regular file of moderate size. */
+static json_t *text_of(const char *path) {
+  struct stat info;
+  const bool fits = stat(path, &info) == 0 && S_ISREG(info.st_mode) && info.st_size < MAX_BYTES;
+  FILE *file = fits ? fopen(path, "re") : NULL;
+  char *text = file == NULL ? NULL : malloc(MAX_BYTES);
+  json_t *result = text == NULL ? json_string("")
+                                : json_stringn_nocheck(text, fread(text, 1, MAX_BYTES, file));
+  free(text);
+  if (file != NULL)
+    fclose(file);
+  return result;
+}
+
+static bool try_file(const struct hunt *h, const char *path) {
+  struct workspace *w = h->workspace;
+  json_t *item = json_pack("{so so}", "uri", workspace_uri(w, path), "text", text_of(path));
+  const bool may_include =
+      workspace_find(w, rpc_string(item, "uri", NULL)) == NULL &&
+      strstr(rpc_string(item, "text", ""), source_base_name(h->part->path)) != NULL;
+  struct document *d = may_include ? workspace_add(w, item) : NULL;
+  json_decref(item);
+  if (d == NULL)
+    return false;
+  d->is_on_disk = true;
+  h->parse(w, d);
+  if (workspace_includes(d, h->part))
+    return true;
+  workspace_remove(w, d);
+  return false;
+}
+
+static bool try_folder(struct hunt *h, const char *folder, uint32_t depth) {
+  struct dirent **entry = NULL;
+  bool found = false;
+  for (int i = 0, n = scandir(folder, &entry, NULL, alphasort); i < n; free(entry[i++])) {
+    char path[PATH_MAX];
+    const char *name = entry[i]->d_name;
+    if (!found && *name != '.' && h->entries++ < MAX_ENTRIES &&
+        snprintf(path, sizeof path, "%s/%s", folder, name) < PATH_MAX)
+      found = depth > 0
+                  ? try_folder(h, path, depth - 1)
+                  : fnmatch("*.@(pml|pm|pr|prom|promela|h|inc)", name, FNM_EXTMATCH) == 0 &&
+                        try_file(h, path);
+  }
+  free(entry);
+  return found;
+}
+
+static bool find(struct hunt h) {
+  char folder[PATH_MAX], *slash;
+  snprintf(folder, sizeof folder, "%s", h.part->path);
+  for (uint32_t i = 0; i < FOLDERS && *folder == '/' && (slash = strrchr(folder, '/')); i++) {
+    *slash = '\0';
+    if (try_folder(&h, folder, 0) || try_folder(&h, folder, 1))
+      return true;
+  }
+  return false;
+}
+
+static bool is_needed(const struct workspace *w, const struct document *model) {
+  const struct document *d = w->documents;
+  while (d != NULL && (d->is_on_disk || !d->fails || !workspace_includes(model, d)))
+    d = d->next;
+  return d != NULL;
+}
+
+/* An includer may itself be a part. It is added at the head, where the last loop starts again.
+ */
+void includers_update(struct workspace *w, includers_parse *parse) {
+  for (struct document *d = w->documents; d != NULL; d = d->next)
+    if (d->is_stale && d->is_on_disk) {
+      json_decref(d->text);
+      d->text = text_of(d->path);
+      json_object_clear(d->includes);
+    }
+  for (struct document *d = w->documents; d != NULL; d = d->next)
+    if (d->is_stale)
+      parse(w, d);
+  for (struct document *d = w->documents, *next; d != NULL; d = next) {
+    next = d->next;
+    if (d->is_on_disk && !is_needed(w, d))
+      workspace_remove(w, d);
+  }
+  for (struct document *d = w->documents; d != NULL;) {
+    const bool seeks = d->fails && !d->is_sought && workspace_root(w, d) == d;
+    d->is_sought = d->fails && (d->is_sought || seeks);
+    d = seeks && find((struct hunt){w, d, parse, 0}) ? w->documents : d->next;
+  }
+}
