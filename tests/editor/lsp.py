@@ -217,6 +217,14 @@ def check_the_model_of_an_included_file_is_found_on_disk(t):
     e.end()
 
 
+def check_a_library_needs_no_process(t):
+    t.file("lib.pml", "byte x;\n")
+    t.file("m.pml", '#include "lib.pml"\ninit { x++ }\n')
+    e = Editor(t)
+    assert e.open("lib.pml", "byte x;\n") == []
+    e.end()
+
+
 def check_kinds_are_those_that_the_client_knows(t):
     kinds = {"valueSet": list(range(1, 26))}
     modern = {"documentSymbol": {"symbolKind": kinds}, "completion": {"completionItemKind": kinds}}

@@ -12,6 +12,8 @@
 /* A store is advised only if it surely takes at most this part of the memory, and if the time
  * limit lets it be this many times slower. */
 enum { STORE_PART = 2, STORE_SLOWDOWN = 20 };
+/* A store that ends below this part of the budget may have had no room to migrate. */
+enum { MIGRATION_PART = 4 };
 
 static bool allows(const struct outcome *run, struct search_store_options store) {
   struct search_options other = *run->search;
@@ -20,18 +22,19 @@ static bool allows(const struct outcome *run, struct search_store_options store)
 }
 
 /* Compares the upper estimates with what the search really took, which may have encoded its
- * states. With another store, open states may be whole vectors. NULL if none is better. */
+ * states. If a store cannot return states, the open ones are kept whole. NULL if none is
+ * better. */
 static const struct store_kind *smaller_store(const struct outcome *run) {
   const struct search_result *r = run->result;
   const struct search_stats *f = &r->stats;
   const double seconds = run->search->limit.seconds;
-  const bool spills = run->search->disk.folder != NULL && f->level.known;
-  const double open = spills ? 0 : (double)f->peak.open * ts_stride(run->shape);
+  const double open = (double)f->peak.open * ts_stride(run->shape);
   if (f->forgetting.is_used || (seconds > 0 && seconds < STORE_SLOWDOWN * f->seconds))
     return NULL;
   for (const struct search_estimate *e = r->estimate; e < r->estimate + r->n_estimates; e++)
     if (e->kind != r->store && allows(run, (struct search_store_options){.kind = e->kind}) &&
-        STORE_PART * (e->high * (double)f->stored + open) <= (double)f->memory.store.bytes)
+        STORE_PART * e->high * (double)f->stored + (e->kind->has & STORE_GETS ? 0 : open) <=
+            (double)f->memory.store.bytes)
       return e->kind;
   return NULL;
 }
@@ -72,7 +75,7 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
   const struct store_kind *smaller = o->store.allow_lossy ? NULL : smaller_store(run);
   const bool could_migrate = !o->store.migrates && r->store == store_kinds[0] &&
                              o->forget.kind == NULL && rules_can_migrate(o->order.kind) &&
-                             r->stats.memory.store.bytes > r->stats.memory.open;
+                             r->stats.memory.store.bytes > run->memory_limit / MIGRATION_PART;
   if (could_migrate || smaller != NULL) {
     begin_option(a, false);
     fprintf(a->out, "--store %s%s", could_migrate ? "auto" : smaller->name,
