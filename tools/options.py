@@ -16,7 +16,7 @@ from dataclasses import dataclass
 
 HEAD = """# Options
 
-These are the options of the [commands](commands.md); `cairn spin` takes [Spin's](../guide/spin.md).
+The options of the [commands](commands.md) follow; `cairn spin` takes [Spin's](../guide/spin.md).
 `tools/options.py` generates this page."""
 
 SHARED = "Several commands"
