@@ -258,8 +258,8 @@ def check_options(checked, page, text):
                              stdout=subprocess.PIPE, text=True, timeout=120).stdout
     if text != printed:
         checked.fail(page, "tools/options.py build/cairn", "prints another page: replace the file with its output")
-    table = re.findall(r'(?m)^OPTION\(\w+,\s+"([a-z-]+)"', (checked.root / "src/options/options.def").read_text())
-    entries = re.findall(r"(?m)^- `(?:-\w, )?--([a-z-]+)", text)
+    table = re.findall(r'(?m)^OPTION\(\w+,\s+"([A-Za-z-]+)"', (checked.root / "src/options/options.def").read_text())
+    entries = re.findall(r"(?m)^- `(?:-\w, )?--([A-Za-z-]+)", text)
     for name in sorted({*table, *entries}):
         if table.count(name) != entries.count(name):
             checked.fail(page, f"--{name}", f"{entries.count(name)} entries for {table.count(name)} in options.def")
