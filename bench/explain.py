@@ -107,19 +107,20 @@ def rows(name, title, texts):
 
 HEAD = """# Reading counterexamples
 
-Each step of a counterexample gives the process, the source line, the statement and the variables that changed.
-Statements of an `inline` show their actual arguments. The end explains the error, where the last state and step suffice:
+A step gives the process, line, statement and changes. Statements show an `inline`'s arguments; a macro is expanded
+only if it reaches beyond the statement. `n (line 43)` is a redeclared local. A long atomic step shows its messages, output
+and twelve statements, choices and writes first; `cairn trail --full` shows all.
 
 | Error | Explanation |
 | --- | --- |
-| assertion, invariant or model error | the values of the variables, the index or the operands |
+| assertion, invariant or model error | the `inline` calls around it, the values, and the step that last wrote each variable |
 | deadlock or invalid end state | what each process waits for; in a net, the transitions that lack the fewest places |
 | [lasso](../methods/liveness.md#counterexamples) | which processes never move, what the blocked ones wait for, and whether fairness excludes the run |
 
-A trail [still replays](../reference/commands.md#edited-models) after you edit statements that it does not execute. After a
-fix, `cairn trail` shows the run up to the step that has become impossible, and why.
+A trail [survives edits](../reference/commands.md#edited-models) to statements that it does not execute. After a
+fix, `cairn trail` shows which step has become impossible, and why.
 
-If the blocked processes of an invalid end state only wait at the heads of their loops, a hint suggests an `end` label.
+If blocked processes only wait at their loops' heads, a hint suggests an `end` label.
 
 ## Values that wrap around
 
@@ -129,17 +130,16 @@ In Promela and DVE, every view points out a value that did not fit its variable,
     next wraps around: 256 becomes 0, as its range is 0 to 255 (ticket.pml:4)
 
 This includes an `int` whose outermost sums, products and left shifts overflow. A step lists up to 16 different wraps, and
-counts repetitions. If steps are left out or filtered, the first wrap among them follows the last step. `cairn check`
-searches 250,000 statements of the steps that it leaves out, and names the steps beyond that; `cairn trail` searches all.
+counts repetitions. The first wrap in hidden steps follows the last step. `cairn check`
+searches 250,000 statements of those, and names the remaining steps; `cairn trail` searches all.
 
 Nothing is said about complements such as `m = ~b`, about values that depend on embedded C, `timeout`, `enabled()`,
 `pc_value()` or priorities, or about a never claim's own variables.
 
 ## Showing part of a run
 
-These options of [`cairn trail`](../reference/commands.md#trail) apply to the text and the charts, and set the filters
-with which the page opens. A step must pass each kind of filter that is given, unless it fails an assertion or has a
-model error.
+These options of [`cairn trail`](../reference/commands.md#trail) filter the text, the charts and, initially, the page.
+A step without an error must pass each kind of filter.
 
 | Option | Shows |
 | --- | --- |
@@ -151,9 +151,9 @@ A variable's name may omit indices, fields and its process: `x` selects `P[0]:x`
 
 ## Charts
 
-`--chart` prints a message sequence chart, and `--svg` draws it. Processes stand in the order of the model, and a message that does not fit is repeated
-in full on the next line. A rendezvous is a horizontal arrow. A buffered message has
-a number and a line from its send to its receipt, so lines cross where messages do. In text, a crossing is a `+`:
+`--chart` prints a message sequence chart, and `--svg` draws it. Processes stand in the model's order; a long message is repeated
+in full below. A rendezvous is a horizontal arrow. A buffered message has a number and a line from send to receipt.
+Lines cross at a `+`:
 
 ```text
       Client[0]                          Server[1]
@@ -167,14 +167,14 @@ a number and a line from its send to its receipt, so lines cross where messages 
 ```
 
 A message without a receipt is marked as lost (`--send-full lose`), as never received or, in a lasso, as received when
-the cycle repeats. The text has room for six lines side by side, or fewer in a narrow terminal; further messages are
-linked by their numbers alone. The last row names the error, after `XX` in text.
+the cycle repeats. The text fits up to six lines side by side; further messages have only
+numbers. The last row names the error, after `XX` in text.
 
 ![A message sequence chart of models/stop-and-wait.pml](chart.svg)
 
 ## The page
 
-`--html` writes a page that needs no network. It opens at the error, and has the steps, the chart and the filters.
+`--html` writes a self-contained page with the steps, chart and filters. It opens at the error, and links to the last writes.
 The arrow keys (or `j` and `k`), `Home` and `End` select a step; `c` switches to the chart and back; `/` searches, and
 `Enter` finds the next match.
 
@@ -184,14 +184,14 @@ The arrow keys (or `j` and `k`), `Home` and `End` select a step; `c` switches to
 
 ## Five errors in three tools
 
-`bench/explain.py` generates this page. It compares the reports of Cairn, Spin {spin} and Rumur {rumur}.
-For Spin that is the error from `spin -run -i` and the run from `spin -t -p -g -l`. Rumur checks a Murphi version, which
-has fewer steps because one rule can replace several statements.
+`bench/explain.py` generates this page, comparing Cairn, Spin {spin} and Rumur {rumur}.
+Spin's report is from `spin -run -i` and `spin -t -p -g -l`. Rumur checks a Murphi version, where
+one rule can replace several statements.
 
 {models}
 
 The table gives the first nonempty line that names the failure, and the first that shows its cause: the offending value,
-or what a process waits for. A dash means that you must work it out from the state. Fewer lines are not always better,
+or what a process waits for. A dash means that only the state tells. Fewer lines are not always better,
 since a whole state can reveal the unexpected.
 
 | Model | Tool | Steps | Lines | Failure | Cause |

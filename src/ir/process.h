@@ -80,11 +80,13 @@ struct ir_edge {
   bool late;                            /* buffered: the operation follows the effects (DVE) */
   const struct ir_operation *operation; /* on a channel value, or NULL; excludes `sync` */
   unsigned flags;                       /* enum ir_edge_flag */
-  bool is_check;         /* an assertion that is meant to be executed, unlike assert(false) */
-  bool has_arguments;    /* `shown` is the span's text with an inline's arguments */
-  const char *shown;     /* the statement's text if the span covers more, or NULL */
-  struct span call_site; /* for a statement of an inline: the call */
-  const void *call;      /* identifies that call, for reports */
+  bool is_check;      /* an assertion that is meant to be executed, unlike assert(false) */
+  bool has_arguments; /* `shown` is the span's text with an inline's arguments */
+  uint8_t role;       /* this and the next: as in struct ts_mover */
+  uint16_t n_entered;
+  const char *shown;          /* the statement's text if that is not the span's, or NULL */
+  const char *key;            /* as in struct ts_mover */
+  const struct ts_call *call; /* likewise */
   /* 0, or the number of an escape sequence (`unless`). A location's edges are tried in order.
    * An executable edge with a number disables the later ones that have a different number */
   uint32_t escape;
@@ -104,8 +106,8 @@ static inline struct ir_operation ir_edge_operation(const struct ir_edge *e) {
 
 /* A statement to which no control path leads, for reports. */
 struct ir_unreachable {
-  struct span span, call_site; /* as in ir_edge */
-  const void *call;
+  struct span span;
+  const struct ts_call *call;
   bool is_end, is_check;
 };
 

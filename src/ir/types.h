@@ -25,6 +25,7 @@ struct ir_type {
 struct ir_variable {
   const char *name;
   struct span span;
+  const struct ts_call *call; /* whose body declares it, or NULL */
   const struct ir_type *type;
   uint32_t length; /* elements; 1 for a scalar */
   bool is_array;
@@ -178,6 +179,7 @@ struct ir_fragment;
 struct ir_expr {
   enum ir_expr_kind kind : 16;
   bool is_argument : 1; /* of an inline, so the spans of enclosing expressions do not show it */
+  bool is_in_macro : 1; /* so its span may be that of a whole call */
   bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/constants.c) */
   union {
     int32_t value;
@@ -268,9 +270,9 @@ static inline uint32_t ir_type_bits(const struct ir_type *type) {
 /* Truncates a value to 0 to 32 bits, and extends the sign if is_signed. */
 int32_t ir_truncate(int32_t value, uint32_t bits, bool is_signed);
 
-/* True if it contains an argument of an inline, for which its source text shows the parameter.
- */
-bool ir_expr_has_argument(const struct ir_expr *);
+/* For explanations: the source text, cut to `width`, unless that would show the parameter of an
+ * inline or the call of a macro. The text is then rebuilt. */
+const char *ir_expr_shown(struct arena *, const struct ir_expr *, uint32_t width);
 /* An expression in the notation of C, for messages. Arena-owned. */
 const char *ir_expr_text(struct arena *, const struct ir_expr *);
 

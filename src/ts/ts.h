@@ -49,6 +49,15 @@ struct ts_position { /* a position in the source text; `file` is NULL if there i
   uint32_t line, column;
 };
 
+/* One call of an inline. */
+struct ts_call {
+  const char *text; /* "take(wanted)" */
+  struct ts_position position;
+  const struct ts_call *outer; /* the call whose body contains this one, or NULL */
+  uint32_t n_parameters;
+  const char **parameter, **argument;
+};
+
 struct ts_variable { /* a variable, array, control location or channel part */
   const char *name;  /* qualified: "P_0.j" for a local, "P_0" for a location */
   uint32_t component;
@@ -66,6 +75,7 @@ struct ts_variable { /* a variable, array, control location or channel part */
   uint32_t n_values;
   const char *type; /* as the language names it */
   struct ts_position position;
+  const struct ts_call *call; /* whose body declares it, or NULL */
   /* Processes that exist at different times may share a part of the state vector. The variable
    * exists only while slot `exists_slot` has a value from exists_min to exists_max. If
    * exists_max is 0, it always exists. */
@@ -90,11 +100,21 @@ struct ts_component { /* the globals, a process or a buffered channel */
   uint32_t offset, bytes;
 };
 
-struct ts_mover {        /* one process's part of an action */
-  uint32_t component;    /* the process that moves, or TS_NONE */
-  const char *name;      /* of the process; NULL: use the component's name */
-  const char *from, *to; /* control locations, or NULL */
-  const char *text;      /* the statement on one line */
+enum ts_mover_role {
+  TS_STATEMENT,
+  TS_BOOKKEEPING, /* the counting of a loop, or the entry into a d_step */
+  TS_IMPLICIT     /* no statement of the text: it only ends an atomic sequence */
+};
+
+struct ts_mover {             /* one process's part of an action */
+  uint32_t component;         /* the process that moves, or TS_NONE */
+  uint8_t role;               /* enum ts_mover_role */
+  uint16_t n_entered;         /* how many of the calls around it begin with it */
+  const char *name;           /* of the process; NULL: use the component's name */
+  const char *from, *to;      /* control locations, or NULL */
+  const char *text;           /* the statement on one line */
+  const char *key;            /* stands for it in trail files; NULL: `text` does */
+  const struct ts_call *call; /* the innermost one around it, or NULL */
   struct ts_position position;
 };
 

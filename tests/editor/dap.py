@@ -31,6 +31,20 @@ active proctype P() {
 }
 ltl back { [] <> (x == 0) }
 """
+INLINES = """byte stock = 3, wanted = 2;
+inline check(least) {
+  byte n = least;
+  assert(stock >= n)
+}
+inline take(amount) {
+  check(amount + 1);
+  stock = stock - amount
+}
+active proctype Shop() {
+  take(1);
+  take(wanted)
+}
+"""
 
 
 def checked(t, text, name="m.pml", *more):
@@ -60,6 +74,33 @@ def check_breakpoints_in_both_directions(t):
     assert [b["verified"] for b in d.breakpoints] == [False, True, True]
     assert [d.go("continue")[0::2] for _ in range(2)] == [("breakpoint", 11), ("exception", 13)]
     assert [d.go("reverseContinue")[0::2] for _ in range(3)] == [("breakpoint", 11), ("breakpoint", 10), ("entry", 6)]
+    d.end()
+
+
+def check_inlines_are_frames(t):
+    d = checked(t, INLINES)
+    assert d.launch([11, 12], model="m.pml") == ("breakpoint", "check(1 + 1)", 3)
+    assert d.go("stepOut", threadId=1) == ("step", "take(1)", 8)
+    assert d.go("continue") == ("breakpoint", "check(wanted + 1)", 3)
+    assert d.go("continue") == ("exception", "check(wanted + 1)", 4)
+    assert "stock was last written in step 3" in d.output()
+    assert d.scope("Parameters") == {"least": "3"} and d.scope("Locals") == {"n (line 3)": "3"}
+    assert d.value("n") == "3" and d.value("least + n") == "6"
+    assert [frame["line"] for frame in d.ask("stackTrace", threadId=1)["stackFrames"]] == [4, 7, 12]
+    (d.frame,) = d.ask("stackTrace", threadId=1, startFrame=1, levels=1)["stackFrames"]
+    assert d.value("amount") == "2" and "undeclared" in d.value("least")
+    d.end()
+
+
+def check_uris_and_the_reason_for_a_failed_launch(t):
+    t.run("check", t.file("a b.pml", INLINES), "--quiet", status=1)
+    d, uri = Debugger(t, pathFormat="uri"), (t.folder / "a b.pml").resolve().as_uri()
+    for trail in ("absent.trail", "{absent}.trail"):
+        error = d.respond("launch", model="a b.pml", trail=trail)["body"]["error"]
+        assert error["showUser"] and trail in error["format"].format(**error["variables"]), error
+    d.ask("launch", model="a b.pml")
+    d.ask("setBreakpoints", source={"path": uri}, breakpoints=[{"line": 8}])
+    assert d.go("configurationDone") == ("breakpoint", "take(1)", 8) and d.frame["source"]["path"] == uri
     d.end()
 
 

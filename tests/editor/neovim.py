@@ -36,6 +36,9 @@ await("the lens", function() return #vim.lsp.codelens.get(vim.fn.bufnr()) > 0 en
 vim.lsp.codelens.run()
 await("the verdict", function() return #vim.diagnostic.get(0) > 0 end)
 note_diagnostics("checked")
+vim.cmd("split other.pml")
+await("the other file", function() return #vim.diagnostic.get(0) > 0 end)
+seen.servers = #(vim.lsp.get_clients or vim.lsp.get_active_clients)()
 vim.fn.writefile({ vim.fn.json_encode(seen) }, "seen.json")
 """
 
@@ -45,6 +48,7 @@ def check_from_a_typing_mistake_to_a_verdict(t):
     t.file("init.lua", re.search(r"```lua\n(.*?)```", Path(t.source, "docs/guide/editors.md").read_text(), re.S)[1])
     t.file("session.lua", SESSION)
     t.file("un modèle.pml", MODEL)
+    t.file("other.pml", MODEL)
     environment = dict(
         t.environment,
         PATH=os.path.dirname(t.cairn) + os.pathsep + os.environ["PATH"],
@@ -62,6 +66,7 @@ def check_from_a_typing_mistake_to_a_verdict(t):
     )
     assert (t.folder / "seen.json").exists(), done.stderr
     seen = json.loads((t.folder / "seen.json").read_text())
+    assert seen["servers"] == 1, seen
     assert seen["typo"] == [
         [3, len("  /* é😀 */ ".encode()), "undeclared name 'cuont'\nhint: did you mean 'count'?"]
     ], seen

@@ -6,6 +6,7 @@
  * debuggee never runs for long, and it stays at its end for the user to step back.
  */
 #include "cli/command.h"
+#include "cli/editor/places.h"
 #include "cli/editor/rpc.h"
 #include "cli/editor/view.h"
 
@@ -41,11 +42,17 @@ static void print(struct adapter *a, json_t *text) {
 
 /* With `why`, the request has failed. */
 static void respond(struct adapter *a, const json_t *request, json_t *body, json_t *why) {
+  if (why != NULL) /* braces in a format name its variables */
+    body = json_pack("{s{si ss s{sO} sb}}", "error", "id", 1, "format",
+                     strchr(json_string_value(why), '{') != NULL ? "{why}"
+                                                                 : json_string_value(why),
+                     "variables", "why", why, "showUser",
+                     strcmp(rpc_string(request, "command", ""), "launch") == 0);
   rpc_send(&a->rpc,
            json_pack("{sI ss sI sb ss so* so*}", "seq", ++a->n_sent, "type", "response",
                      "request_seq", rpc_integer(request, "seq", 0), "success", why == NULL,
                      "command", rpc_string(request, "command", ""), "message", why, "body",
-                     why != NULL ? json_object() : body));
+                     body));
 }
 
 static json_t *take_messages(struct adapter *a) {
@@ -54,15 +61,24 @@ static json_t *take_messages(struct adapter *a) {
 
 /* ---- breakpoints ---- */
 
-/* Marks the actions with a statement at a line of a file. False if there is none. */
+static bool is_line(struct ts_position at, const char *path, json_int_t line) {
+  return at.file != NULL && at.line == line && source_same_file(at.file, path);
+}
+
+/* Marks the actions that begin a statement or a call at a line of a file. False if there is
+ * none. */
 static bool mark_line(const struct adapter *a, const char *path, json_int_t line,
                       bool *is_marked) {
   const struct ts_shape *shape = a->view.recording->shape;
   bool any = false;
   for (uint32_t i = 0; i < shape->n_actions; i++)
     for (uint32_t k = 0; k < shape->action[i].n_movers; k++) {
-      const struct ts_position *at = &shape->action[i].mover[k].position;
-      if (at->file != NULL && at->line == line && source_same_file(at->file, path))
+      const struct ts_mover *m = &shape->action[i].mover[k];
+      const struct ts_call *call = m->call;
+      bool is_here = m->role != TS_IMPLICIT && is_line(m->position, path, line);
+      for (uint32_t n = 0; n < m->n_entered && call != NULL; n++, call = call->outer)
+        is_here |= is_line(call->position, path, line);
+      if (is_here)
         any = is_marked[i] = true;
     }
   return any;
@@ -74,6 +90,8 @@ static bool *new_marks(const struct adapter *a) {
 
 static json_t *set_breakpoints(struct adapter *a, const json_t *arguments) {
   const char *path = rpc_string(arguments, "source.path", "");
+  char *decoded = a->view.has_uris ? places_path(path) : NULL;
+  path = decoded != NULL ? decoded : path;
   const json_t *wanted = rpc_get(arguments, "breakpoints");
   json_t *lines = json_array(), *set = json_array();
   bool *is_marked = new_marks(a);
@@ -85,7 +103,8 @@ static json_t *set_breakpoints(struct adapter *a, const json_t *arguments) {
                           json_pack("{sb sI ss*}", "verified", exists, "line", given, "message",
                                     exists ? NULL : "no statement begins on this line"));
   }
-  json_object_set_new(a->breakpoints, path, lines);
+  json_object_set_new_nocheck(a->breakpoints, path, lines);
+  free(decoded);
   return json_pack("{so}", "breakpoints", set);
 }
 
@@ -103,12 +122,10 @@ static const bool *marked_actions(const struct adapter *a) {
 
 /* True if the step from this position executes a marked action. */
 static bool is_at_breakpoint(struct recording *r, const bool *is_marked, uint32_t position) {
-  uint32_t action[STEPS_INNER];
-  const uint32_t n = is_marked != NULL && position < r->n_steps
-                         ? recording_actions(r, position + 1, action)
-                         : 0;
-  for (uint32_t i = 0; i < n; i++)
-    if (action[i] < r->shape->n_actions && is_marked[action[i]])
+  const struct details *d =
+      is_marked != NULL && position < r->n_steps ? recording_details(r, position + 1) : NULL;
+  for (uint32_t i = 0; d != NULL && i < d->n_steps; i++)
+    if (d->action[i] < r->shape->n_actions && is_marked[d->action[i]])
       return true;
   return false;
 }
@@ -140,8 +157,12 @@ static void stop_at(struct adapter *a, uint32_t position, const char *reason) {
                  : has_failed                 ? json_string("the last step has failed")
                                               : NULL;
   print_steps(a, a->view.position, position);
-  if (is_end && (position != a->view.position || position == 0))
-    print(a, rpc_text("%s\n", json_string_value(text)));
+  if (is_end && (position != a->view.position || position == 0)) {
+    json_t *cause = recording_cause(r, a->view.arena);
+    print(a, rpc_text("%s%s\n", cause == NULL ? "" : json_string_value(cause),
+                      json_string_value(text)));
+    json_decref(cause);
+  }
   view_move(&a->view, position);
   send_event(a, "stopped",
              json_pack("{ss sO* so* sI sb}", "reason", has_failed ? "exception" : reason,
@@ -150,15 +171,16 @@ static void stop_at(struct adapter *a, uint32_t position, const char *reason) {
 }
 
 /* Goes on to a breakpoint, a failed step, the start of the cycle or an end of the run; with a
- * thread, also to its next step. `direction` is 1 or -1. */
+ * thread, also to its next step outside its current call. `direction` is 1 or -1. */
 static void run_on(struct adapter *a, uint32_t from, int direction, json_int_t thread) {
   struct recording *r = a->view.recording;
   const bool *is_marked = marked_actions(a);
   const uint32_t end = direction > 0 ? r->n_steps : 0;
+  const struct ts_call *call = view_call(&a->view, thread);
   uint32_t at = from;
   while (at != end && at != r->cycle_start && r->edge[at].kind == TS_FINE &&
          !is_at_breakpoint(r, is_marked, at) &&
-         !(thread > 0 && view_moves(&a->view, thread, at + 1)))
+         !(thread > 0 && view_moves(&a->view, thread, at + 1, call)))
     at += (uint32_t)direction;
   stop_at(a, at,
           is_at_breakpoint(r, is_marked, at) ? "breakpoint"
@@ -205,9 +227,9 @@ static json_t *look(struct adapter *a, const char *command, const json_t *argume
   if (strcmp(command, "threads") == 0)
     return view_threads(v);
   if (strcmp(command, "stackTrace") == 0)
-    return view_stack(v, rpc_integer(arguments, "startFrame", 0) > 0
-                             ? 0
-                             : rpc_integer(arguments, "threadId", 0));
+    return view_stack(v, rpc_integer(arguments, "threadId", 0),
+                      rpc_integer(arguments, "startFrame", 0),
+                      rpc_integer(arguments, "levels", 0));
   if (strcmp(command, "scopes") == 0)
     return view_scopes(v, rpc_integer(arguments, "frameId", 0));
   if (strcmp(command, "variables") == 0)
@@ -239,6 +261,7 @@ static void serve_run(struct adapter *a, const json_t *request, const char *comm
 static void initialize(struct adapter *a, const json_t *request) {
   a->view.first_line = !json_is_false(rpc_get(request, "arguments.linesStartAt1"));
   a->view.first_column = !json_is_false(rpc_get(request, "arguments.columnsStartAt1"));
+  a->view.has_uris = strcmp(rpc_string(request, "arguments.pathFormat", ""), "uri") == 0;
   respond(a, request,
           json_pack("{sb sb sb}", "supportsConfigurationDoneRequest", 1, "supportsStepBack", 1,
                     "supportsEvaluateForHovers", 1),

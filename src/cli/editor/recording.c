@@ -6,6 +6,7 @@
 
 #include "cli/editor/rpc.h"
 
+#include "report/trail/why.h"
 #include "ts/product/product.h"
 
 #include <stdlib.h>
@@ -78,10 +79,12 @@ const struct ts_mover *recording_mover(const struct recording *r, uint32_t posit
              : NULL;
 }
 
-uint32_t recording_actions(struct recording *r, uint32_t position,
-                           uint32_t action[STEPS_INNER]) {
-  return steps_inner(r->run->ts, r->steps.inside, recording_state(r, position - 1),
-                     r->edge[position - 1].length, r->edge[position].event, action);
+const struct details *recording_details(struct recording *r, uint32_t position) {
+  const uint8_t *before = recording_state(r, position - 1);
+  if (r->steps.details->before != before)
+    details_read(r->steps.details, r->steps.inside, before, r->edge[position - 1].length,
+                 r->edge[position].event);
+  return r->steps.details;
 }
 
 json_t *recording_step_text(struct recording *r, uint32_t position) {
@@ -100,6 +103,14 @@ json_t *recording_ending(const struct recording *r) {
     return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
   outcome_judge(&outcome);
   outcome_print_sentence(&outcome, r->steps.out);
+  return rpc_take_text(r->steps.out, &r->text);
+}
+
+json_t *recording_cause(struct recording *r, struct arena *arena) {
+  struct why why;
+  if (r->cycle_start == TS_NONE &&
+      why_find(r->run->ts, r->run->error, r->run->loaded->budget, arena, &why) && !why.is_stuck)
+    why_print(&why, &r->steps);
   return rpc_take_text(r->steps.out, &r->text);
 }
 

@@ -39,13 +39,15 @@ static inline const uint8_t *recording_state(const struct recording *r, uint32_t
 
 /* The first process that moves in the step to a position from 1 on; NULL if none does. */
 const struct ts_mover *recording_mover(const struct recording *, uint32_t position);
-/* The actions of the statements in that step, and their number. */
-uint32_t recording_actions(struct recording *, uint32_t position, uint32_t action[STEPS_INNER]);
+/* The statements of that step, until the next call for another one. */
+const struct details *recording_details(struct recording *, uint32_t position);
 
 /* The caller owns these texts: the step to a position, as `cairn trail` prints it; and how the
  * run ends. */
 json_t *recording_step_text(struct recording *, uint32_t position);
 json_t *recording_ending(const struct recording *);
+/* The values behind the error, and the steps that wrote them. */
+json_t *recording_cause(struct recording *, struct arena *);
 
 /* The value of an expression over globals and remote references, or else why it has none. */
 bool recording_evaluate(struct recording *, uint32_t position, const char *expression,

@@ -1,6 +1,7 @@
 /* view.c - threads, frames and variables at a position of a run. See view.h. */
 #include "cli/editor/view.h"
 
+#include "cli/editor/places.h"
 #include "cli/editor/rpc.h"
 
 #include "report/trail/value.h"
@@ -9,9 +10,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The id of a frame is its thread's, plus THREADS for each frame above it. */
+enum { THREADS = 1 << 17 };
+
 /* A reference to variables is SCOPES * frame + scope. */
 enum scope {
   SCOPE_CHANGED,
+  SCOPE_PARAMETERS,
   SCOPE_LOCALS,
   SCOPE_GLOBALS,
   SCOPE_CHANNELS,
@@ -58,14 +63,14 @@ static const struct ts_waiter *process_named(const struct view *v, const char *n
 }
 
 static const char *name_of(const struct view *v, json_int_t thread) {
-  return json_string_value(json_array_get(v->names, (size_t)(thread - 1)));
+  return json_string_value(json_array_get(v->names, (size_t)(thread % THREADS - 1)));
 }
 
 /* The first statement of a process in the step to a position, or NULL. */
 static const struct ts_mover *part_of(struct recording *r, const char *process,
                                       uint32_t position) {
-  uint32_t action[STEPS_INNER];
-  const uint32_t n = process == NULL ? 0 : recording_actions(r, position, action);
+  const struct details *d = recording_details(r, position);
+  const uint32_t *action = d->action, n = process == NULL ? 0 : d->n_steps;
   for (uint32_t i = 0; i < n && action[i] < r->shape->n_actions; i++)
     for (uint32_t k = 0; k < r->shape->action[action[i]].n_movers; k++)
       if (strcmp(steps_mover(r->shape, &r->shape->action[action[i]].mover[k]), process) == 0)
@@ -73,8 +78,16 @@ static const struct ts_mover *part_of(struct recording *r, const char *process,
   return NULL;
 }
 
-bool view_moves(const struct view *v, json_int_t thread, uint32_t position) {
-  return part_of(v->recording, name_of(v, thread), position) != NULL;
+static bool is_within(const struct ts_call *call, const struct ts_call *outer) {
+  while (call != NULL && call != outer)
+    call = call->outer;
+  return call == outer;
+}
+
+bool view_moves(const struct view *v, json_int_t thread, uint32_t position,
+                const struct ts_call *outside) {
+  const struct ts_mover *m = part_of(v->recording, name_of(v, thread), position);
+  return m != NULL && (outside == NULL || !is_within(m->call, outside));
 }
 
 /* The mover of the next step, or at the end that of a last step that fails; or NULL. */
@@ -82,7 +95,11 @@ static const struct ts_mover *focused_mover(const struct view *v) {
   const struct recording *r = v->recording;
   if (v->position < r->n_steps)
     return recording_mover(r, v->position + 1);
-  return r->edge[v->position].kind != TS_FINE ? recording_mover(r, v->position) : NULL;
+  if (r->edge[v->position].kind == TS_FINE)
+    return NULL;
+  const struct ts_mover *culprit =
+      details_culprit(recording_details(v->recording, v->position), &r->edge[v->position]);
+  return culprit != NULL ? culprit : recording_mover(r, v->position);
 }
 
 json_int_t view_focus(struct view *v) {
@@ -105,55 +122,92 @@ json_t *view_threads(struct view *v) {
   return json_pack("{so}", "threads", threads);
 }
 
-static struct ts_position position_of(struct view *v, const struct ts_waiter *p) {
+struct frame {
+  const char *process; /* NULL if there is no such frame */
+  struct ts_position at;
+  const struct ts_call *call; /* NULL in the body of the process */
+};
+
+static struct frame top_frame(struct view *v, const struct ts_waiter *p) {
   const struct recording *r = v->recording;
   const struct ts_mover *mover = focused_mover(v);
-  const struct ts_edge *last = &r->edge[v->position];
-  if (mover != NULL)
+  const uint32_t fault = v->position == r->n_steps ? r->edge[v->position].fault : TS_NONE;
+  if (mover != NULL && strcmp(steps_mover(r->shape, mover), p->process) != 0)
     mover = part_of(v->recording, p->process, v->position + (v->position < r->n_steps));
+  else if (mover != NULL && mover->call == NULL && fault < r->shape->n_faults &&
+           r->shape->fault[fault].position.file != NULL)
+    return (struct frame){p->process, r->shape->fault[fault].position, NULL};
   if (mover == NULL)
-    return p->position;
-  const bool has_failed = v->position == r->n_steps && last->fault < r->shape->n_faults &&
-                          r->shape->fault[last->fault].position.file != NULL;
-  return has_failed ? r->shape->fault[last->fault].position : mover->position;
+    return (struct frame){p->process, p->position, p->n_blocked > 0 ? p->blocked->call : NULL};
+  return (struct frame){p->process, mover->position, mover->call};
 }
 
-static json_t *source_of(const char *file) {
+static struct frame caller_of(struct frame f) {
+  return f.call == NULL ? (struct frame){0}
+                        : (struct frame){f.process, f.call->position, f.call->outer};
+}
+
+static struct frame frame_of(struct view *v, json_int_t id) {
+  const struct ts_waiter *p = process_named(v, name_of(v, id));
+  struct frame f = p == NULL ? (struct frame){0} : top_frame(v, p);
+  for (; id >= THREADS && f.process != NULL; id -= THREADS)
+    f = caller_of(f);
+  return f;
+}
+
+const struct ts_call *view_call(struct view *v, json_int_t thread) {
+  return frame_of(v, thread).call;
+}
+
+static json_t *source_of(const struct view *v, const char *file) {
   char *real = file == NULL ? NULL : realpath(file, NULL);
-  json_t *source = real == NULL
-                       ? NULL
-                       : json_pack("{so so}", "name", rpc_text("%s", source_base_name(file)),
-                                   "path", rpc_text("%s", *file == '/' ? file : real));
+  json_t *source =
+      real == NULL
+          ? NULL
+          : json_pack("{so so}", "name", rpc_text("%s", source_base_name(file)), "path",
+                      v->has_uris ? places_uri(*file == '/' ? file : real)
+                                  : rpc_text("%s", *file == '/' ? file : real));
   free(real);
   return source;
 }
 
-json_t *view_stack(struct view *v, json_int_t thread) {
+json_t *view_stack(struct view *v, json_int_t thread, json_int_t first, json_int_t levels) {
   const struct recording *r = v->recording;
-  const struct ts_waiter *p = process_named(v, name_of(v, thread));
-  if (p == NULL)
-    return json_pack("{s[] si}", "stackFrames", "totalFrames", 0);
-  const struct ts_position at = position_of(v, p);
-  json_t *source = source_of(at.file);
   const char *cycle = v->position == r->cycle_start  ? ", where the cycle begins"
                       : v->position > r->cycle_start ? ", in the cycle"
                                                      : "";
-  return json_pack(
-      "{s[{sI so so* sI sI}] si}", "stackFrames", "id", thread, "name",
-      rpc_text("%s after step %u of %u%s", p->process, v->position, r->n_steps, cycle),
-      "source", source, "line", source == NULL ? 0 : at.line - 1 + v->first_line, "column",
-      source == NULL ? 0 : v->first_column, "totalFrames", 1);
+  json_t *frames = json_array();
+  json_int_t n = 0;
+  for (struct frame f = frame_of(v, thread); f.process != NULL; f = caller_of(f), n++) {
+    if (n < first || (levels > 0 && json_array_size(frames) == (size_t)levels))
+      continue;
+    json_t *source = source_of(v, f.at.file);
+    json_t *name = f.call != NULL ? rpc_text("%s", f.call->text)
+                                  : rpc_text("%s after step %u of %u%s", f.process, v->position,
+                                             r->n_steps, cycle);
+    json_array_append_new(frames, json_pack("{sI so so* sI sI}", "id", thread + n * THREADS,
+                                            "name", name, "source", source, "line",
+                                            source == NULL ? 0 : f.at.line - 1 + v->first_line,
+                                            "column", source == NULL ? 0 : v->first_column));
+  }
+  return json_pack("{so sI}", "stackFrames", frames, "totalFrames", n);
 }
 
 /* ---- variables ---- */
 
 json_t *view_scopes(struct view *v, json_int_t frame) {
-  static const char *const name[] = {"Changed by the last step", "Locals", "Globals",
-                                     "Channels", "Propositions"};
+  static const char *const name[] = {"Changed by the last step",
+                                     "Parameters",
+                                     "Locals",
+                                     "Globals",
+                                     "Channels",
+                                     "Propositions"};
   const struct recording *r = v->recording;
   json_t *scopes = json_array();
+  const struct ts_call *call = frame_of(v, frame).call;
   for (int i = 0; i < SCOPES; i++)
-    if ((i != SCOPE_CHANNELS || ts_notes(r->shape)->n_channels > 0) &&
+    if ((i != SCOPE_PARAMETERS || (call != NULL && call->n_parameters > 0)) &&
+        (i != SCOPE_CHANNELS || ts_notes(r->shape)->n_channels > 0) &&
         (i != SCOPE_PROPOSITIONS || propositions_count(r->run->ts) > 0))
       json_array_append_new(scopes,
                             json_pack("{ss sI sb}", "name", name[i], "variablesReference",
@@ -181,7 +235,7 @@ static bool read_value(const struct view *v, uint32_t position, struct value_cur
                        struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
   return value_read_at(shape, at, recording_state(v->recording, position), out) &&
-         !out->is_own_channel &&
+         !out->is_own_channel && !out->is_internal &&
          !(shape->variable[shape->slot[at.slot].variable].is_location &&
            process_named(v, out->name) != NULL);
 }
@@ -194,9 +248,11 @@ static void add_variable(json_t *list, const char *name, json_t *value) {
 static void add_change(const struct view *v, struct value_cursor at, const struct value *now,
                        json_t *list) {
   struct value old;
+  char label[VALUE_NAME];
   if (v->position > 0 && read_value(v, v->position - 1, at, &old) &&
       strcmp(old.text, now->text) != 0)
-    add_variable(list, now->name, rpc_text("%s -> %s", old.text, now->text));
+    add_variable(list, value_label(v->recording->shape, now->name, label),
+                 rpc_text("%s -> %s", old.text, now->text));
 }
 
 static void add_propositions(const struct view *v, json_t *list) {
@@ -213,7 +269,7 @@ static void add_propositions(const struct view *v, json_t *list) {
 /* The reasons are only valid in a deadlock. */
 static void add_waits(const struct view *v, const struct ts_waiter *p, json_t *list) {
   const enum search_error_kind kind = v->recording->run->error->kind;
-  if (v->position < v->recording->n_steps ||
+  if (v->position < v->recording->n_steps || p->has_ended ||
       (kind != SEARCH_DEADLOCK && kind != SEARCH_INVALID_END))
     return;
   for (uint32_t i = 0; i < p->n_blocked; i++)
@@ -221,9 +277,26 @@ static void add_waits(const struct view *v, const struct ts_waiter *p, json_t *l
       add_variable(list, "(waits for)", rpc_text("%s", p->blocked[i].reason));
 }
 
+static void add_parameters(struct view *v, json_int_t frame, json_t *list) {
+  const struct ts_call *call = frame_of(v, frame).call;
+  for (uint32_t i = 0; call != NULL && i < call->n_parameters; i++) {
+    json_t *text;
+    view_evaluate(v, frame, call->parameter[i], &text);
+    add_variable(list, call->parameter[i], text);
+  }
+}
+
+/* False for the locals of other calls. */
+static bool is_visible(const struct view *v, uint32_t slot, const struct frame *f) {
+  const struct ts_shape *shape = v->recording->shape;
+  return is_within(f->call, shape->variable[shape->slot[slot].variable].call);
+}
+
 json_t *view_variables(struct view *v, json_int_t reference) {
   const enum scope scope = (enum scope)((reference & INT64_MAX) % SCOPES);
-  const char *process = name_of(v, reference / SCOPES);
+  const struct frame frame = frame_of(v, reference / SCOPES);
+  const char *process = frame.process;
+  char label[VALUE_NAME];
   json_t *list = json_array();
   struct value value;
   for (struct value_cursor i = {0}; i.slot < v->recording->shape->n_slots;
@@ -233,14 +306,18 @@ json_t *view_variables(struct view *v, json_int_t reference) {
     const char *local = local_name(value.name, process);
     if (scope == SCOPE_CHANGED)
       add_change(v, i, &value, list);
-    else if (scope == SCOPE_LOCALS ? local != NULL
+    else if (scope == SCOPE_LOCALS ? local != NULL && is_visible(v, i.slot, &frame)
              : value.is_channel    ? scope == SCOPE_CHANNELS
                                    : scope == SCOPE_GLOBALS && !is_local(v, value.name))
-      add_variable(list, scope == SCOPE_LOCALS ? local : value.name,
-                   rpc_text("%s", value.text));
+      add_variable(
+          list,
+          value_label(v->recording->shape, scope == SCOPE_LOCALS ? local : value.name, label),
+          rpc_text("%s", value.text));
   }
   if (scope == SCOPE_LOCALS && process_named(v, process) != NULL)
     add_waits(v, process_named(v, process), list);
+  if (scope == SCOPE_PARAMETERS)
+    add_parameters(v, reference / SCOPES, list);
   if (scope == SCOPE_PROPOSITIONS)
     add_propositions(v, list);
   return json_pack("{so}", "variables", list);
@@ -255,23 +332,37 @@ static size_t word_length(const char *at) {
   return n;
 }
 
-/* Finds a local of the process that begins with this word. Returns how many declarations have
- * that name, up to 2: those of inner blocks are listed as NAME:LINE. */
-static uint32_t find_local(const struct view *v, const char *process, const char *word,
+/* Finds the local of this name that the frame sees, preferring that of the innermost call.
+ * Returns how many declarations are equally near, up to 2. Those that repeat a name are listed
+ * as NAME:LINE. */
+static uint32_t find_local(const struct view *v, const struct frame *f, const char *word,
                            struct value *out) {
+  const struct ts_shape *shape = v->recording->shape;
+  const struct ts_call *nearest = NULL;
   const size_t n = word_length(word);
   uint32_t found = 0;
   struct value value;
-  for (struct value_cursor i = {0}; i.slot < v->recording->shape->n_slots && found < 2;
-       value_advance(v->recording->shape, &i)) {
+  for (struct value_cursor i = {0}; i.slot < shape->n_slots; value_advance(shape, &i)) {
+    const struct ts_call *call = shape->variable[shape->slot[i.slot].variable].call;
     const char *local =
-        read_value(v, v->position, i, &value) ? local_name(value.name, process) : NULL;
-    if (local == NULL || word_length(local) != n || memcmp(local, word, n) != 0)
+        read_value(v, v->position, i, &value) ? local_name(value.name, f->process) : NULL;
+    if (local == NULL || word_length(local) != n || memcmp(local, word, n) != 0 ||
+        !is_visible(v, i.slot, f) || !is_within(call, nearest))
       continue;
-    found = local[n] == ':' ? 2 : 1;
+    const bool is_repeated = local[n] == ':';
+    found =
+        is_repeated && ((found > 0 && call == nearest) || strpbrk(local, "[.") != NULL) ? 2 : 1;
+    nearest = call;
     *out = value;
   }
   return found;
+}
+
+static const char *argument_for(const struct ts_call *call, const char *word, size_t n) {
+  for (uint32_t i = 0; call != NULL && i < call->n_parameters; i++)
+    if (strlen(call->parameter[i]) == n && memcmp(call->parameter[i], word, n) == 0)
+      return call->argument[i];
+  return NULL;
 }
 
 /* True if the word at `at` is a field, or follows the name of a process. */
@@ -291,20 +382,37 @@ static bool is_selected(const struct view *v, const char *begin, const char *at)
   return false;
 }
 
+/* The expression with the arguments of the call, which replace its parameters as text. */
+static const char *with_arguments(const struct view *v, const struct ts_call *call,
+                                  const char *text, char **buffer) {
+  size_t size = 0;
+  FILE *out = open_memstream(buffer, &size);
+  for (const char *at = text; out != NULL && *at != '\0';) {
+    const size_t n = word_length(at) > 0 ? word_length(at) : 1;
+    const char *argument = is_selected(v, text, at) ? NULL : argument_for(call, at, n);
+    fwrite(argument != NULL ? argument : at, 1, argument != NULL ? strlen(argument) : n, out);
+    at += n;
+  }
+  return out != NULL && fclose(out) == 0 ? *buffer : text;
+}
+
 /* Writes the expression with its locals qualified, and with the number for `_pid`. No
- * expression can refer to `init`, so in one its scalars are replaced by their values. False if
- * a name is ambiguous. */
-static bool qualify(const struct view *v, const char *process, const char *text, FILE *out) {
+ * expression can refer to `init` or to a repeated name, so these scalars are replaced by their
+ * values. False if a name is ambiguous. */
+static bool qualify(const struct view *v, const struct frame *f, const char *text, FILE *out) {
+  const char *process = f->process;
   const char *pid = process == NULL ? NULL : strrchr(process, '[');
   struct value local;
   for (const char *at = text; *at != '\0';) {
     const size_t n = word_length(at);
     const uint32_t found =
-        n > 0 && !is_selected(v, text, at) ? find_local(v, process, at, &local) : 0;
+        n > 0 && !is_selected(v, text, at) ? find_local(v, f, at, &local) : 0;
     const char *own = found > 0 ? local_name(local.name, process) : NULL;
     if (found > 1)
       return false;
-    if (own != NULL && *process == ':' && own[n] == '\0')
+    if (own != NULL && own[n] == ':')
+      fprintf(out, "(%s)", local.text);
+    else if (own != NULL && *process == ':' && own[n] == '\0')
       fprintf(out, text[n] == '\0' ? "%s" : "(%s)", text[n] == '\0' ? local.name : local.text);
     else if (own != NULL)
       fprintf(out, "%.*s", (int)(own + n - local.name), local.name);
@@ -341,13 +449,15 @@ static json_t *value_named(const struct view *v, const char *name) {
 }
 
 bool view_evaluate(struct view *v, json_int_t frame, const char *expression, json_t **text) {
-  char *qualified = NULL;
+  const struct frame f = frame_of(v, frame);
+  char *qualified = NULL, *expanded = NULL;
   size_t size = 0;
   FILE *out = open_memstream(&qualified, &size);
   *text = NULL;
   if (out == NULL)
     return false;
-  const bool is_clear = qualify(v, name_of(v, frame), expression, out);
+  const bool is_clear = qualify(v, &f, with_arguments(v, f.call, expression, &expanded), out);
+  free(expanded);
   fclose(out);
   *text = is_clear ? value_named(v, qualified)
                    : json_string("several blocks declare this name; see the locals");

@@ -1,7 +1,8 @@
 /* view.h - one position of a run, in the terms of the Debug Adapter Protocol.
  *
- * Each process is a thread with one frame, at the statement that it executes next. A frame has
- * the id of its thread. The caller owns the bodies of responses that the functions return.
+ * Each process is a thread, at the statement that it executes next. It has a frame for each
+ * call of an inline around that, and one of its own. The caller owns the bodies of responses
+ * that the functions return.
  */
 #ifndef CAIRN_CLI_EDITOR_VIEW_H
 #define CAIRN_CLI_EDITOR_VIEW_H
@@ -14,6 +15,7 @@ struct view {
   struct recording *recording;
   uint32_t position;
   json_int_t first_line, first_column; /* 0 or 1, as the client counts */
+  bool has_uris;                       /* the client writes paths as URIs */
   json_t *names;                       /* of all threads so far; an id is 1 + an index */
   struct arena *arena;                 /* for this position; NULL before the first */
   struct ts_waiters processes;
@@ -24,14 +26,18 @@ void view_close(struct view *);
 
 /* The thread that moves next; at the end, the one that is to blame. */
 json_int_t view_focus(struct view *);
-/* True if this thread moves in the step to a position. */
-bool view_moves(const struct view *, json_int_t thread, uint32_t position);
+/* The innermost call in which the thread is, or NULL. */
+const struct ts_call *view_call(struct view *, json_int_t thread);
+/* True if this thread moves in the step to a position, and starts outside the call, if any. */
+bool view_moves(const struct view *, json_int_t thread, uint32_t position,
+                const struct ts_call *outside);
 
 json_t *view_threads(struct view *);
-json_t *view_stack(struct view *, json_int_t thread);
+json_t *view_stack(struct view *, json_int_t thread, json_int_t first, json_int_t levels);
 json_t *view_scopes(struct view *, json_int_t frame);
 json_t *view_variables(struct view *, json_int_t reference);
-/* As recording_evaluate(), but the frame's locals need no qualifier. */
+/* As recording_evaluate(), but the frame's locals need no qualifier, and its parameters stand
+ * for their arguments. */
 bool view_evaluate(struct view *, json_int_t frame, const char *expression, json_t **text);
 
 #endif

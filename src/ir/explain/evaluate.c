@@ -12,11 +12,26 @@ struct reader {
   bool has_unknown;
 };
 
+static void note_read(const struct evaluation *e, uint32_t slot) {
+  const struct ts_variable *v = &e->shape->variable[e->shape->slot[slot].variable];
+  if (v->channel != 0)
+    slot = ts_notes(e->shape)->channel[v->channel - 1].count;
+  else if (v->is_location || v->position.file == NULL)
+    return;
+  for (uint32_t i = 0; i < e->reads->n; i++)
+    if (e->reads->slot[i] == slot)
+      return;
+  if (e->reads->n < TS_MAX_READS)
+    e->reads->slot[e->reads->n++] = slot;
+}
+
 static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
   struct reader *r = (struct reader *)path;
   if (cell >= r->e->shape->n_slots)
     return 0;
   r->has_unknown |= r->e->is_unknown != NULL && r->e->is_unknown[cell];
+  if (r->e->reads != NULL && !r->has_unknown)
+    note_read(r->e, cell);
   return stepper_cell(r->e->shape, cell, r->e->state);
 }
 

@@ -7,7 +7,7 @@
 
 #include "ir/ir.h"
 
-#include "ts/ts.h"
+#include "ts/describe/explain.h"
 
 /* The context of an evaluation: a state, and the process that evaluates. */
 struct evaluation {
@@ -18,6 +18,7 @@ struct evaluation {
   const bool *is_unknown;             /* by slot: the state does not hold its value; or NULL */
   const struct ir_instance *instance; /* the evaluating instance; NULL if there is none */
   uint32_t self;                      /* its process number */
+  struct ts_reads *reads;             /* collects the variables that are read; or NULL */
 };
 
 /* The result is unknown if evaluation is a model error, or needs more than the state. */

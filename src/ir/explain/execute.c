@@ -51,10 +51,18 @@ static bool is_at_least(struct stepper_path *path, uint32_t cell, int64_t bound)
   return read_cell(path, cell) >= bound;
 }
 
+static void tell(const struct machine *m, enum ts_deed deed, uint32_t slot) {
+  const struct ts_observer *observer = m->request->observer;
+  if (observer != NULL && m->request->steps != NULL)
+    observer->deed(observer->context, m->step, deed, slot);
+}
+
 static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) {
   struct machine *m = (struct machine *)path;
   const struct ts_slot *s = &m->e.shape->slot[cell];
   const bool is_biased = value != 0 && m->e.shape->variable[s->variable].is_location;
+  if (is_data(m, cell, true))
+    tell(m, stepper_cell(m->e.shape, cell, m->state) == value ? TS_REWRITES : TS_CHANGES, cell);
   ts_write(m->state + s->offset, s->bytes, (uint32_t)(value - is_biased));
   m->is_unknown[cell] = m->in.has_guessed && is_data(m, cell, true);
 }
@@ -137,7 +145,7 @@ static void report_wrap(const struct machine *m, const struct ts_channel *c, uin
   const struct ts_observer *observer = m->request->observer;
   const struct ir_range range = ir_type_range(type);
   char name[200];
-  if (observer == NULL || truncated(value, type) == value)
+  if (observer == NULL || observer->wrap == NULL || truncated(value, type) == value)
     return;
   if (c == NULL)
     ts_slot_name(m->e.shape, where, name, sizeof name);
@@ -190,7 +198,7 @@ static void watch_transfer(struct interpreter *in, uint32_t position) {
   m->effect = NULL;
   m->channel =
       in->has_guessed || c == NULL || (o.is_send && o.n_values != c->n_fields) ? NULL : c;
-  if (observer != NULL)
+  if (observer != NULL && observer->transfer != NULL)
     observer->transfer(observer->context, m->step, &transfer,
                        m->channel == NULL ? NULL : m->offer.value);
 }
@@ -238,6 +246,11 @@ static void run_check(struct machine *m, const struct ir_move *move,
     m->has_stopped = r->check(r->context, &m->e, move, effect);
 }
 
+static bool is_known_as(const struct machine *m, const struct ir_expr *x, bool truth) {
+  const struct ir_value value = evaluate(&m->e, x);
+  return value.known && (value.value != 0) == truth;
+}
+
 /* The event goes on after a failed assertion or print, where the interpreter would stop. */
 static bool watch_effect(struct interpreter *in, const struct ir_effect *effect) {
   struct machine *m = machine_of(in);
@@ -245,6 +258,10 @@ static bool watch_effect(struct interpreter *in, const struct ir_effect *effect)
   m->effect = effect;
   in->has_guessed = false;
   m->has_stopped |= effect->n_arguments > STEP_MAX_VALUES;
+  if (effect->kind == IR_ASSERT && is_known_as(m, effect->value, false))
+    tell(m, TS_FAILS, TS_NONE);
+  if (effect->kind == IR_C_CODE || effect->kind == IR_RUN)
+    tell(m, TS_CHANGES, TS_NONE);
   if (effect->kind == IR_C_CODE)
     forget(m, false);
   return !m->has_stopped && effect->kind != IR_C_CODE && effect->kind != IR_ASSERT &&
@@ -252,6 +269,22 @@ static bool watch_effect(struct interpreter *in, const struct ir_effect *effect)
 }
 
 /* ---- steps ---- */
+
+/* True if another edge without a message is executable. The edges of a location are adjacent.
+ */
+static bool has_alternative(const struct machine *m, const struct ir_move *move) {
+  const struct ir_process *p = move->process;
+  const struct ir_edge *e = move->edge;
+  if (!m->e.model->has_instances || (p->location[e->from].flags & IR_IN_DSTEP))
+    return false;
+  while (e > p->edge && e[-1].from == e->from)
+    e--;
+  for (; e < p->edge + p->n_edges && e->from == move->edge->from; e++)
+    if (e != move->edge && e->operation == NULL &&
+        (e->guard == NULL || (e->guard->kind != IR_ELSE && is_known_as(m, e->guard, true))))
+      return true;
+  return false;
+}
 
 /* Only the last step can have a guard that fails: by a model error, or in a d_step that blocks.
  */
@@ -265,10 +298,16 @@ static void check_move(struct machine *m, const struct ir_move *move) {
   m->has_stopped |=
       (edge->sync != IR_NO_SYNC ? edge->channel->n_fields : ir_edge_operation(edge).n_values) >
       STEP_MAX_VALUES;
+  if (!m->has_stopped && has_alternative(m, move))
+    tell(m, TS_CHOOSES, TS_NONE);
+  else if (edge->guard != NULL && edge->guard->kind != IR_ELSE)
+    tell(m, TS_TESTS, TS_NONE);
   if (!m->has_stopped && m->step + 1 == m->request->steps->n && edge->guard != NULL) {
     const struct ir_value guard = evaluate(&m->e, edge->guard);
     m->has_stopped =
         guard.known ? guard.value == 0 : evaluate_failing(&m->e, edge->guard) != NULL;
+    if (m->has_stopped)
+      tell(m, TS_FAILS, TS_NONE);
   }
 }
 
@@ -284,10 +323,12 @@ static void run_action(struct machine *m, uint32_t action) {
     step_repeat_edge(&m->in, action, &m->offer);
   else
     step_take_action(&m->in, m->action);
-  if (m->in.has_failed && m->in.has_guessed)
+  if (m->in.has_failed && m->in.has_guessed) {
     forget(m, true);
-  else
-    m->has_stopped |= m->in.has_failed;
+  } else if (m->in.has_failed) {
+    m->has_stopped = true;
+    tell(m, TS_FAILS, TS_NONE);
+  }
 }
 
 /* An initial process has its values already, so its initialisers give the same ones again.

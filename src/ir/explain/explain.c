@@ -1,8 +1,8 @@
 /* explain.c - implements ts/describe/explain.h for the IR: what each process waits for in a
  * state, and the values behind a violation.
  *
- * Each edge that leaves a process's location is tested in order: its guard, the `provided`
- * clause, and then its termination or channel operation. The first test that fails is reported
+ * Each edge that leaves a process's location is tested in order: the `provided` clause, its
+ * guard, and then its termination or channel operation. The first test that fails is reported
  * as the reason why the statement is blocked.
  */
 #include "ir/explain/channel_wait.h"
@@ -78,6 +78,11 @@ static const char *preempted(const struct waiting *w) {
 static const char *waits_for(const struct waiting *w, const struct ir_edge *edge) {
   const struct ir_expr *provided = w->process->provided;
   struct ir_value value = {1, true};
+  if (provided != NULL) {
+    value = evaluate(&w->e, provided);
+    if (value.known && value.value == 0)
+      return arena_printf(w->arena, "provided %s", reason_condition(w->arena, &w->e, provided));
+  }
   if (edge->guard != NULL) {
     const char *failure = reason_failure(w->arena, &w->e, edge->guard);
     if (failure != NULL)
@@ -85,11 +90,6 @@ static const char *waits_for(const struct waiting *w, const struct ir_edge *edge
     value = evaluate(&w->e, edge->guard);
     if (!value.known || value.value == 0)
       return reason_condition(w->arena, &w->e, edge->guard);
-  }
-  if (provided != NULL) {
-    value = evaluate(&w->e, provided);
-    if (value.known && value.value == 0)
-      return arena_printf(w->arena, "provided %s", reason_condition(w->arena, &w->e, provided));
   }
   if (edge->flags & IR_ENDS)
     return younger(w);
@@ -109,6 +109,7 @@ static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked)
 static void add_edge(struct waiting *w, const struct ir_edge *edge) {
   struct ts_blocked blocked = {.statement = ir_edge_text(w->arena, w->e.model, edge),
                                .position = ir_position(edge->span),
+                               .call = edge->call,
                                .reason = waits_for(w, edge)};
   if (*blocked.reason == '\0')
     blocked.reason = preempted(w);
@@ -161,6 +162,7 @@ static void add_process(struct arena *arena, const struct evaluation *e,
   for (uint32_t i = 0; i < p->n_edges; i++)
     if (p->edge[i].from == at) {
       add_edge(&w, ir_original_edge(p, i));
+      out->has_ended = (p->edge[i].flags & IR_ENDS) != 0;
       out->only_receives &= p->edge[i].operation != NULL && !p->edge[i].operation->is_send;
     }
   out->n_blocked = w.blocked.n;
@@ -191,15 +193,30 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
   }
 }
 
+/* For expressions that belong to no process. */
+static struct evaluation evaluation_of(const struct ts_explain *x, const uint8_t *state) {
+  const struct explain_model *m = x->model;
+  return (struct evaluation){.model = m->model,
+                             .shape = x->shape,
+                             .stepper = m->stepper,
+                             .state = state,
+                             .self = TS_NONE};
+}
+
+static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
+                  const uint8_t *state, struct arena *arena, struct ts_reads *out) {
+  struct evaluation e = evaluation_of(x, state);
+  e.reads = out;
+  if (i < (is_property ? e.model->n_properties : e.model->atoms.n))
+    reason_values(arena, &e,
+                  (is_property ? e.model->property : e.model->atoms.at)[i].condition);
+}
+
 /* The values behind the violation of state property i, or NULL. */
 static const char *property(const struct ts_explain *x, uint32_t i, const uint8_t *state,
                             struct arena *arena) {
   const struct ir_model *m = ((const struct explain_model *)x->model)->model;
-  const struct evaluation e = {.model = m,
-                               .shape = x->shape,
-                               .stepper = ((const struct explain_model *)x->model)->stepper,
-                               .state = state,
-                               .self = TS_NONE};
+  const struct evaluation e = evaluation_of(x, state);
   if (i >= m->n_properties)
     return NULL;
   const char *failure = reason_failure(arena, &e, m->property[i].condition);
@@ -289,6 +306,7 @@ void ir_explain(const struct ir_model *m, const struct ir_actions *actions,
                                  .shape = shape,
                                  .waiters = waiters,
                                  .property = property,
+                                 .reads = reads,
                                  .fault = failing_values,
                                  .event = event};
   struct ts_notes *notes = ir_notes(m, shape);

@@ -13,6 +13,7 @@ struct replay {
   struct evaluation e;
   struct ts_position fault;
   const char *why;
+  struct ts_reads reads;            /* of the latest statement or effect */
   const struct ir_process *process; /* of the latest statement */
 };
 
@@ -81,6 +82,8 @@ static bool check(void *context, const struct evaluation *e, const struct ir_mov
                   const struct ir_effect *effect) {
   struct replay *r = context;
   r->e = *e;
+  r->e.reads = &r->reads;
+  r->reads.n = 0;
   r->process = move != NULL ? move->process : r->process;
   r->why = effect != NULL ? effect_failure(r, effect) : move_failure(r, move);
   return r->why != NULL;
@@ -113,8 +116,18 @@ static const char *next_failure(struct replay *r) {
 const char *failing_values(const struct ts_explain *explain, const uint8_t *before,
                            const struct ts_event_prefix *part, struct arena *arena) {
   struct replay r = {.arena = arena, .fault = part->position};
-  const struct execute_request request = {
-      .explain = explain, .before = before, .steps = part, .check = check, .context = &r};
+  const struct execute_request request = {.explain = explain,
+                                          .before = before,
+                                          .steps = part,
+                                          .observer = part->observer,
+                                          .check = check,
+                                          .context = &r};
   execute(&request, arena_alloc(arena, execute_bytes(explain->shape)));
-  return r.why != NULL ? r.why : next_failure(&r);
+  if (r.why == NULL) {
+    r.reads.n = 0;
+    r.why = next_failure(&r);
+  }
+  if (r.why != NULL && part->reads != NULL)
+    *part->reads = r.reads;
+  return r.why;
 }

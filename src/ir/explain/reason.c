@@ -11,11 +11,8 @@
 #define REASON_WIDTH 160u /* bytes of the text of one condition */
 #define REASON_MAX   8u   /* values that are listed */
 
-/* Quoted from the source if possible, but rebuilt if it contains an inline's argument. */
 const char *reason_text(struct arena *arena, const struct ir_expr *x) {
-  return x->span.source != NULL && x->kind != IR_AT && !ir_expr_has_argument(x)
-             ? source_squeeze(arena, x->span, REASON_WIDTH)
-             : ir_expr_text(arena, x);
+  return ir_expr_shown(arena, x, REASON_WIDTH);
 }
 
 /* ---- values ---- */

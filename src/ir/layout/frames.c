@@ -92,6 +92,7 @@ static void place_variable(struct frames *f, struct ir_variable *v) {
   if (v->element != NULL)
     x->element = arena_printf(f->arena, "%s%s", f->prefix, v->element);
   x->extent = v->extent;
+  x->call = v->call;
   if (v->is_hidden) /* it keeps its bytes, which are always zero */
     for (uint32_t i = 0; i < v->length; i++)
       f->slots.at[f->slots.n - 1 - i].bits = 0;

@@ -5,6 +5,7 @@
 #include "ir/ir.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define TEXT_MAX 2000
 
@@ -13,6 +14,7 @@ struct writer {
   char *at;
   uint32_t n, capacity;
   bool is_inlined; /* replaces source text: unqualified locals, symbolic constants */
+  bool is_shown;   /* for ir_expr_shown(); other texts may identify errors in trail files */
 };
 
 struct operator_text {
@@ -36,7 +38,66 @@ static void put(struct writer *w, const char *text) {
 
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer);
 
+static bool has_argument(const struct ir_expr *e) {
+  return e != NULL && (e->is_argument || has_argument(e->a) || has_argument(e->b) ||
+                       has_argument(ir_third(e)));
+}
+
+/* True if its span would not show it. A constant may keep the name of its macro. */
+static bool is_misquoted(const struct ir_expr *e) {
+  if (e == NULL)
+    return false;
+  const bool is_term = e->kind != IR_CONST && (e->kind <= IR_COUNT || e->kind > IR_COND);
+  return e->is_argument || (e->is_in_macro && is_term) || is_misquoted(e->a) ||
+         is_misquoted(e->b) || is_misquoted(ir_third(e)) ||
+         (e->kind == IR_POLL && is_misquoted(e->operation->channel));
+}
+
+/* Prints index k of n, which `flat` combines in row-major order. */
+static void put_index(struct writer *w, const struct ir_expr *flat, const uint32_t *extent,
+                      uint32_t k, uint32_t n) {
+  struct ir_expr part = *flat;
+  const bool is_last = k + 1 == n;
+  if (n > 1 && flat->kind == IR_CONST)
+    part.value =
+        is_last ? flat->value % (int32_t)extent[k] : flat->value / (int32_t)extent[n - 1];
+  else if (n > 1 && flat->kind == IR_ADD && is_last)
+    part = *flat->b;
+  else if (n > 1 && flat->kind == IR_ADD)
+    part = flat->a->kind == IR_MUL
+               ? *flat->a->a
+               : (struct ir_expr){.kind = IR_CONST,
+                                  .value = flat->a->value / (int32_t)extent[n - 1]};
+  if (is_last)
+    put_expr(w, &part, -1);
+  else
+    put_index(w, &part, extent, k, n - 1);
+}
+
+/* Prints "a[i].b[j]", without the ":LINE" that tells locals of one name apart. */
+static void put_declared(struct writer *w, const struct ir_expr *e) {
+  const struct ir_variable *v = e->variable;
+  const char *name = e->kind != IR_ELEMENT ? v->name
+                     : v->element != NULL  ? v->element
+                                           : arena_printf(w->arena, "%s[]", v->name);
+  uint32_t n = 0, k = 0;
+  for (const char *at = name; *at != '\0'; at++)
+    n += *at == '[';
+  for (const char *at = name; *at != '\0'; at++) {
+    if (*at == ':')
+      at += strspn(at + 1, "0123456789");
+    else
+      put(w, (char[]){*at, '\0'});
+    if (*at == '[' && at[1] == ']')
+      put_index(w, e->a, v->extent, k++, n);
+  }
+}
+
 static void put_variable(struct writer *w, const struct ir_expr *e) {
+  if (w->is_shown) {
+    put_declared(w, e);
+    return;
+  }
   if (e->variable->owner && !w->is_inlined) {
     put(w, e->variable->owner->name);
     put(w, ".");
@@ -113,6 +174,38 @@ static void put_call(struct writer *w, const char *name, const struct ir_expr *a
   put(w, ")");
 }
 
+/* Rebuilds a Promela-only kind. False if only its source text can show it. */
+static bool put_promela(struct writer *w, const struct ir_expr *e) {
+  if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE) {
+    put_expr(w, e->a, -1);
+  } else if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE || e->kind == IR_MATCH) {
+    put_call(w, e->kind == IR_LENGTH ? "len" : e->kind == IR_MATCH ? "eval" : "room", e->a);
+  } else if (e->kind == IR_SELF || e->kind == IR_LIVE || e->kind == IR_LAST) {
+    put(w, e->kind == IR_SELF ? "_pid" : e->kind == IR_LIVE ? "_nr_pr" : "_last");
+  } else if (e->kind == IR_POLL) {
+    put_expr(w, e->operation->channel, -1);
+    put(w, e->operation->random ? "??[" : "?[");
+    for (uint32_t i = 0; i < e->operation->n_values; i++) {
+      put(w, i > 0 ? ", " : "");
+      put_expr(w, e->operation->value[i], -1);
+    }
+    put(w, "]");
+  } else if (e->kind == IR_FOREIGN || e->kind == IR_LOCATED) {
+    put(w, e->process->name);
+    if (e->a != NULL)
+      put(w, arena_printf(w->arena, "[%s]", ir_expr_shown(w->arena, e->a, TEXT_MAX)));
+    if (e->kind == IR_LOCATED) {
+      put(w, arena_printf(w->arena, "@%s", e->process->location[e->location].name));
+    } else {
+      put(w, ":");
+      put_expr(w, e->b, -1);
+    }
+  } else {
+    return false;
+  }
+  return true;
+}
+
 /* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. 11
  * is the precedence of unary operators. */
 static void put_special(struct writer *w, const struct ir_expr *e) {
@@ -140,7 +233,8 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;
   if (e->kind > IR_COND) {
-    put_special(w, e);
+    if (!w->is_shown || !is_misquoted(e) || !put_promela(w, e))
+      put_special(w, e);
     return;
   }
   if (e->kind <= IR_COUNT) {
@@ -153,16 +247,22 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   put(w, brackets ? ")" : "");
 }
 
-bool ir_expr_has_argument(const struct ir_expr *e) {
-  return e != NULL && (e->is_argument || ir_expr_has_argument(e->a) ||
-                       ir_expr_has_argument(e->b) || ir_expr_has_argument(ir_third(e)));
-}
-
-const char *ir_expr_text(struct arena *arena, const struct ir_expr *e) {
-  struct writer w = {.arena = arena, .is_inlined = ir_expr_has_argument(e)};
+static const char *text_of(struct writer w, const struct ir_expr *e) {
+  struct arena *arena = w.arena;
   put_expr(&w, e, -1);
   if (w.n >= TEXT_MAX)
     return arena_printf(arena, "%.*s…", (int)w.n, w.at);
   *ARENA_PUSH(arena, &w) = 0;
   return w.at;
+}
+
+const char *ir_expr_text(struct arena *arena, const struct ir_expr *e) {
+  return text_of((struct writer){.arena = arena, .is_inlined = has_argument(e)}, e);
+}
+
+const char *ir_expr_shown(struct arena *arena, const struct ir_expr *e, uint32_t width) {
+  if (is_misquoted(e))
+    return text_of((struct writer){.arena = arena, .is_inlined = true, .is_shown = true}, e);
+  return e->span.source != NULL && e->kind != IR_AT ? source_squeeze(arena, e->span, width)
+                                                    : ir_expr_text(arena, e);
 }

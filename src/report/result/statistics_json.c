@@ -56,6 +56,7 @@ static void write_error(struct json *json, const struct outcome *run) {
 static void write_reasons(struct json *json, const struct outcome *run) {
   json_put_string(json, "fairness", cycle_fairness_name(outcome_any_fairness(run)));
   why_write_json(run->why, json);
+  writers_write_json(run->why == NULL ? NULL : &run->why->writers, json);
   cycle_write_json(run->why == NULL ? NULL : &run->why->cycle, json);
 }
 

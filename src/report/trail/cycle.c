@@ -94,7 +94,8 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   for (uint32_t c = 0; c < shape->n_components; c++) {
     if (!movers_is_process(shape, c))
       continue;
-    const struct cycle_idler idler = {instance_name(shape, c, f->state), f->process[c].enabled};
+    const struct cycle_idler idler = {instance_name(shape, c, f->state), f->process[c].enabled,
+                                      false};
     cycle->n_moving += f->process[c].moves;
     if (f->process[c].moves || idler.name == NULL)
       continue;
@@ -104,23 +105,22 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   }
 }
 
-static bool is_blocked(const struct cycle *cycle, const char *name) {
-  for (uint32_t i = 0; i < cycle->n_idle; i++)
-    if (cycle->idle[i].enabled == 0 && strcmp(cycle->idle[i].name, name) == 0)
-      return true;
-  return false;
-}
-
 /* Finds what the blocked idlers wait for. The last state of the cycle is also its first. */
-static void explain_blocked(const struct analysis *f, struct arena *arena) {
+static void explain_blocked(const struct analysis *f, struct cycle_idler *idle,
+                            struct arena *arena) {
   struct cycle *cycle = f->cycle;
   struct ts_waiters all = {0};
   if (cycle->n_idle > 0)
     ts_explain_waiters(f->ts, f->state, arena, &all);
   struct ts_waiter *blocked = ARENA_ARRAY(arena, all.n, struct ts_waiter);
   for (uint32_t i = 0; i < all.n; i++)
-    if (is_blocked(cycle, all.at[i].process))
-      blocked[cycle->blocked.n++] = all.at[i];
+    for (uint32_t k = 0; k < cycle->n_idle; k++) {
+      if (idle[k].enabled > 0 || strcmp(idle[k].name, all.at[i].process) != 0)
+        continue;
+      idle[k].has_ended = all.at[i].has_ended;
+      if (!idle[k].has_ended)
+        blocked[cycle->blocked.n++] = all.at[i];
+    }
   cycle->blocked.at = blocked;
 }
 
@@ -149,7 +149,7 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
   cycle->idle = idle;
   cycle->start = f.cycle_start;
   list_idlers(&f, idle);
-  explain_blocked(&f, arena);
+  explain_blocked(&f, idle, arena);
   return true;
 }
 
@@ -161,9 +161,12 @@ const char *cycle_fairness_name(enum search_fairness fairness) {
 
 static void print_idler(const struct cycle *cycle, const struct cycle_idler *idler,
                         const struct steps *steps) {
-  fprintf(steps->out, "%*s%s%s%s never moves", steps->number_width + 4, "",
-          style_on(steps->color, STYLE_NAME), idler->name, style_off(steps->color));
-  if (idler->enabled == 0)
+  fprintf(steps->out, "%*s%s%s%s %s", steps->number_width + 4, "",
+          style_on(steps->color, STYLE_NAME), idler->name, style_off(steps->color),
+          idler->has_ended ? "has ended" : "never moves");
+  if (idler->has_ended)
+    fputc('\n', steps->out);
+  else if (idler->enabled == 0)
     fputs(", and cannot: it is blocked in every state\n", steps->out);
   else if (idler->enabled == cycle->length)
     fputs(", although it could in every state\n", steps->out);
@@ -205,6 +208,7 @@ void cycle_write_json(const struct cycle *cycle, struct json *json) {
     json_open_object(json, NULL, true);
     json_put_string(json, "process", cycle->idle[i].name);
     json_put_unsigned(json, "enabled", cycle->idle[i].enabled);
+    json_put_bool(json, "ended", cycle->idle[i].has_ended);
     json_close_object(json);
   }
   json_close_array(json);

@@ -11,6 +11,7 @@
 struct cycle_idler {
   const char *name;
   uint32_t enabled; /* the number of the cycle's states in which it is enabled */
+  bool has_ended;
 };
 
 struct cycle {

@@ -7,9 +7,12 @@
 
 #include <string.h>
 
-/* The two arrays share one block: the actions, then the transfers. */
+/* An abridged event has this many statements, besides those that send, receive or print. */
+enum { DETAILS_STATEMENTS = 12 };
+
+/* The arrays by inner step share one block. */
 static size_t bytes_for(uint32_t capacity) {
-  return capacity * (sizeof(uint32_t) + sizeof(struct ts_transfer));
+  return capacity * (sizeof(uint32_t) + sizeof(struct ts_transfer) + 1);
 }
 
 static bool reserve(struct details *d, uint32_t capacity) {
@@ -22,15 +25,18 @@ static bool reserve(struct details *d, uint32_t capacity) {
     budget_free(d->budget, BUDGET_OTHER, d->action, bytes_for(d->capacity));
   d->action = block;
   d->transfer = (void *)(block + capacity);
+  d->rank = (uint8_t *)(d->transfer + capacity);
   d->capacity = capacity;
   return true;
 }
 
 struct details *details_open(const struct ts *ts, struct budget *budget) {
-  struct details *d = budget_alloc(budget, BUDGET_OTHER, sizeof *d);
+  const size_t bytes = sizeof(struct details) + ts->shape->n_slots * sizeof(uint32_t);
+  struct details *d = budget_alloc(budget, BUDGET_OTHER, bytes);
   if (d == NULL)
     return NULL;
-  *d = (struct details){.ts = ts, .budget = budget};
+  *d = (struct details){
+      .ts = ts, .budget = budget, .bytes = bytes, .changer = (uint32_t *)(d + 1)};
   if (reserve(d, STEPS_INNER))
     return d;
   details_close(d);
@@ -42,7 +48,7 @@ void details_close(struct details *d) {
     return;
   if (d->action != NULL)
     budget_free(d->budget, BUDGET_OTHER, d->action, bytes_for(d->capacity));
-  budget_free(d->budget, BUDGET_OTHER, d, sizeof *d);
+  budget_free(d->budget, BUDGET_OTHER, d, d->bytes);
 }
 
 /* ---- the observer ---- */
@@ -63,6 +69,8 @@ static void note_wrap(void *context, const struct ts_wrap *wrap) {
   struct details_wrap *w = &d->wrap[d->n_wraps++];
   *w = (struct details_wrap){.first = *wrap, .count = 1};
   snprintf(w->target, sizeof w->target, "%s", wrap->target);
+  if (value_label(d->ts->shape, w->target, w->label) != w->label)
+    memcpy(w->label, w->target, sizeof w->label);
 }
 
 static void note_transfer(void *context, uint32_t step, const struct ts_transfer *transfer,
@@ -83,14 +91,43 @@ static void note_transfer(void *context, uint32_t step, const struct ts_transfer
   }
 }
 
+static void raise_rank(struct details *d, uint32_t step, enum details_rank rank) {
+  const struct ts_action *action = &d->ts->shape->action[d->action[step]];
+  if (rank > d->rank[step] && (action->n_movers == 0 || action->mover->role == TS_STATEMENT))
+    d->rank[step] = (uint8_t)rank;
+}
+
+/* Only the name of a local has a colon. Slot 0 of a product is the claim's. */
+static bool is_local(const struct ts_shape *shape, uint32_t slot) {
+  return strchr(shape->variable[shape->slot[slot + (shape->product_of != NULL)].variable].name,
+                ':') != NULL;
+}
+
+static void note_deed(void *context, uint32_t step, enum ts_deed deed, uint32_t slot) {
+  struct details *d = context;
+  if (deed == TS_FAILS) {
+    d->failed = step < d->failed ? step : d->failed;
+  } else if (deed != TS_CHANGES) {
+    raise_rank(d, step, deed == TS_CHOOSES ? DETAILS_CHOICE : DETAILS_TEST);
+  } else if (slot == TS_NONE) {
+    raise_rank(d, step, DETAILS_FINAL_GLOBAL);
+  } else {
+    raise_rank(d, step, is_local(d->ts->shape, slot) ? DETAILS_LOCAL : DETAILS_GLOBAL);
+    d->changer[slot] = step + 1;
+  }
+}
+
 static void observe(struct details *d, const uint8_t *before,
                     const struct ts_event_prefix *steps) {
-  const struct ts_observer observer = {note_wrap, note_transfer, d};
+  const struct ts_observer observer = {note_wrap, note_transfer, note_deed, d};
   d->before = before;
   d->has_messages = false;
   d->n_wraps = 0;
   d->n_unlisted = 0;
   memset(d->transfer, 0, d->n_steps * sizeof *d->transfer);
+  memset(d->rank, DETAILS_DULL, d->n_steps);
+  memset(d->changer, 0, d->ts->shape->n_slots * sizeof *d->changer);
+  d->failed = TS_NONE;
   ts_explain_event(d->ts, before, steps, &observer, d->budget);
 }
 
@@ -115,6 +152,96 @@ bool details_skim(struct details *d, struct inside *inside, const uint8_t *befor
 void details_read_initial(struct details *d, const uint8_t *state) {
   d->n_steps = d->n_listed = 0;
   observe(d, state, NULL);
+}
+
+/* ---- abridging ---- */
+
+static void set_flag(void *context, const struct inside_note *note) {
+  (void)note;
+  *(bool *)context = true;
+}
+
+struct selection {
+  uint32_t n, action[DETAILS_STATEMENTS];
+};
+
+static void select_rank(struct details *d, struct selection *s, int rank, bool may_repeat) {
+  for (uint32_t i = 0; i < d->n_steps && s->n < DETAILS_STATEMENTS; i++) {
+    bool is_wanted = d->rank[i] == rank;
+    for (uint32_t k = 0; is_wanted && !may_repeat && k < s->n; k++)
+      is_wanted = s->action[k] != d->action[i];
+    if (is_wanted) {
+      s->action[s->n++] = d->action[i];
+      d->rank[i] = DETAILS_SHOWN;
+    }
+  }
+}
+
+/* Different statements come before repetitions of one. */
+static void select_steps(struct details *d, const struct inside *inside) {
+  const struct ts_shape *shape = d->ts->shape;
+  struct selection s = {0};
+  for (uint32_t i = 0, n = 0; i < d->n_steps && i < inside->n_steps && n < STEPS_INNER; i++) {
+    bool has_notes = false;
+    inside_each(inside, shape, i, set_flag, &has_notes);
+    d->rank[i] = has_notes ? DETAILS_SHOWN : d->rank[i];
+    n += has_notes;
+  }
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    if (d->changer[i] > 0)
+      raise_rank(d, d->changer[i] - 1,
+                 is_local(shape, i) ? DETAILS_FINAL_LOCAL : DETAILS_FINAL_GLOBAL);
+  for (int pass = 0; pass < 2; pass++)
+    for (int rank = DETAILS_CHOICE; rank >= DETAILS_FINAL_LOCAL; rank--)
+      select_rank(d, &s, rank, pass > 0);
+  for (int rank = DETAILS_GLOBAL; rank > DETAILS_DULL; rank--)
+    select_rank(d, &s, rank, false);
+}
+
+/* The first statement is always shown, and so is one that fails. The moves of a synchronous
+ * step are not abridged. */
+uint32_t details_abridge(struct details *d, const struct inside *inside, bool shows_all) {
+  const bool is_long = !shows_all && inside != NULL && d->n_steps > DETAILS_STATEMENTS + 1;
+  uint32_t n_left_out = 0;
+  if (is_long)
+    select_steps(d, inside);
+  for (uint32_t i = 0; i < d->n_steps; i++) {
+    const bool is_written = !steps_is_implicit(d->ts->shape, d->action[i]);
+    if (i == 0 || i == d->failed || (is_written && !is_long))
+      d->rank[i] = DETAILS_SHOWN;
+    n_left_out += is_written && d->rank[i] != DETAILS_SHOWN;
+  }
+  return n_left_out;
+}
+
+/* ---- faults ---- */
+
+/* A fault in an argument has its position in a call. */
+static bool is_at_line(const struct ts_mover *m, uint32_t line) {
+  const struct ts_call *call = m->call;
+  while (call != NULL && call->position.line != line)
+    call = call->outer;
+  return call != NULL || m->position.line == line;
+}
+
+/* A statement inside a sequence whose condition fails is not among the steps, but follows them.
+ */
+const struct ts_mover *details_culprit(const struct details *d, const struct ts_edge *edge) {
+  const struct ts_shape *shape = d->ts->shape;
+  if (edge->kind == TS_FINE || edge->fault >= shape->n_faults ||
+      ts_notes(shape)->n_statements == 0 || d->n_steps == 0)
+    return NULL;
+  const uint32_t line = shape->fault[edge->fault].position.line;
+  const struct ts_mover *last =
+      shape->action[d->action[d->failed != TS_NONE ? d->failed : d->n_steps - 1]].mover;
+  if (last == NULL || d->failed != TS_NONE)
+    return last;
+  for (const struct ts_action *a = shape->action;
+       edge->kind == TS_MODEL_ERROR && a < shape->action + shape->n_actions; a++)
+    if (a->n_movers > 0 && a->mover->name == last->name && a->mover->from == last->to &&
+        is_at_line(a->mover, line))
+      return a->mover;
+  return is_at_line(last, line) ? last : NULL;
 }
 
 /* ---- output ---- */
@@ -144,7 +271,7 @@ void details_wrap_text(const struct details_wrap *wrap, char text[DETAILS_TEXT])
     snprintf(position, sizeof position, " (%.300s:%u)", w->position.file, w->position.line);
   snprintf(text, DETAILS_TEXT,
            "%s%s wraps around%s: %lld becomes %lld, as its range is %lld to %lld%s", field,
-           wrap->target, again, (long long)w->value, (long long)w->stored, (long long)w->low,
+           wrap->label, again, (long long)w->value, (long long)w->stored, (long long)w->low,
            (long long)w->high, position);
 }
 

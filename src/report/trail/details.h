@@ -15,19 +15,36 @@
 #define DETAILS_SKIMMED 250000u
 
 struct details_wrap {
-  char target[VALUE_NAME];
+  char target[VALUE_NAME], label[VALUE_NAME];
   struct ts_wrap first; /* its `target` is not valid */
   uint32_t count;       /* how often this statement wrapped this target in the event */
+};
+
+/* How much an inner step tells the reader. A change is final if no later step changes that
+ * slot. */
+enum details_rank {
+  DETAILS_DULL,
+  DETAILS_TEST,
+  DETAILS_LOCAL,
+  DETAILS_GLOBAL,
+  DETAILS_FINAL_LOCAL,
+  DETAILS_FINAL_GLOBAL,
+  DETAILS_CHOICE,
+  DETAILS_SHOWN
 };
 
 struct details {
   const struct ts *ts;
   struct budget *budget;
+  size_t bytes; /* of this struct, and of `changer` after it */
   const uint8_t *before;
   uint32_t n_steps, n_listed; /* the inner steps; reports list at most STEPS_INNER */
   uint32_t capacity;
   uint32_t *action;             /* by inner step */
   struct ts_transfer *transfer; /* likewise */
+  uint8_t *rank;                /* likewise: enum details_rank */
+  uint32_t *changer;            /* by slot: 1 + the last inner step that changed it, or 0 */
+  uint32_t failed;              /* the first inner step that is known to fail, or TS_NONE */
   bool has_messages;
   char message[VALUE_TEXT]; /* the values of the last one, for models that do not trace them */
   uint32_t n_wraps;
@@ -49,6 +66,13 @@ bool details_skim(struct details *, struct inside *, const uint8_t *before, uint
                   struct ts_event);
 /* Examines the initialisers that gave the initial state its values. */
 void details_read_initial(struct details *, const uint8_t *state);
+
+/* Gives the inner steps that a reader should see the rank DETAILS_SHOWN. Returns how many
+ * statements that leaves out. */
+uint32_t details_abridge(struct details *, const struct inside *, bool shows_all);
+
+/* The statement that raised the event's fault; NULL if there is none, or it is unknown. */
+const struct ts_mover *details_culprit(const struct details *, const struct ts_edge *);
 
 /* The name of the channel that inner step i uses, or NULL. */
 const char *details_channel(const struct details *, uint32_t i);

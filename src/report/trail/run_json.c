@@ -29,7 +29,7 @@ struct writer {
 static bool read_value(const struct writer *w, struct value_cursor at, const uint8_t *state,
                        struct value *value) {
   return w->form == RUN_JSON_PAGE
-             ? value_read_at(w->ts->shape, at, state, value)
+             ? value_read_at(w->ts->shape, at, state, value) && !value->is_internal
              : at.place == 0 && value_read(w->ts->shape, at.slot, state, value);
 }
 
@@ -94,6 +94,10 @@ static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inne
   json_put_string(json, "from", m->from);
   json_put_string(json, "to", m->to);
   json_put_string(json, "statement", steps_statement(w->ts->shape, m));
+  if (w->form == RUN_JSON_PAGE) {
+    json_put_bool(json, "shown", w->details->rank[inner] == DETAILS_SHOWN);
+    steps_write_calls(json, m->call);
+  }
   json_open_array(json, "messages", true);
   if (is_first && w->inside != NULL && inner < w->inside->n_steps)
     inside_each(w->inside, w->ts->shape, inner, write_note, json);
@@ -101,13 +105,21 @@ static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inne
   json_close_object(json);
 }
 
+/* The page also gets the later statements that the text shows, and no implicit ones. */
 static void write_moves(struct writer *w) {
   const struct ts_shape *shape = w->ts->shape;
-  const uint32_t *action = w->details->action, n = w->details->n_listed;
+  const struct details *d = w->details;
+  const bool is_page = w->form == RUN_JSON_PAGE;
+  if (is_page)
+    json_put_unsigned(w->json, "left_out", details_abridge(w->details, w->inside, false));
   json_open_array(w->json, "moves", false);
-  for (uint32_t i = 0; i < n; i++)
-    for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++)
-      write_move(w, &shape->action[action[i]].mover[m], i, m == 0);
+  for (uint32_t i = 0; i < d->n_steps; i++) {
+    const bool is_listed =
+        d->rank[i] == DETAILS_SHOWN ||
+        (i < d->n_listed && !(is_page && steps_is_implicit(shape, d->action[i])));
+    for (uint32_t m = 0; is_listed && m < shape->action[d->action[i]].n_movers; m++)
+      write_move(w, &shape->action[d->action[i]].mover[m], i, m == 0);
+  }
   json_close_array(w->json);
 }
 
@@ -115,6 +127,8 @@ static void write_fault(struct writer *w, const struct ts_edge *edge) {
   const struct ts_shape *shape = w->ts->shape;
   const bool is_ok = edge->kind == TS_FINE || edge->fault >= shape->n_faults;
   json_put_string(w->json, "fault", is_ok ? NULL : shape->fault[edge->fault].message);
+  const struct ts_mover *culprit = details_culprit(w->details, edge);
+  steps_write_calls(w->json, culprit == NULL ? NULL : culprit->call);
 }
 
 /* Writes the values of the claim's propositions, if a claim runs with the model. */

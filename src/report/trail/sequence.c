@@ -229,7 +229,8 @@ static void add_action(struct sequence *s, uint32_t i) {
     op.text = arena_text(s->arena, d->message, strlen(d->message));
   if (op.text != NULL && op.transfer.channel != TS_NONE)
     add_operation(s, &op);
-  else if (i < d->n_listed || (s->has_fault && i + 1 == d->n_steps))
+  else if (d->rank[i] == DETAILS_SHOWN ||
+           (s->has_fault && d->failed == TS_NONE && i + 1 == d->n_steps))
     add_row(s, SEQUENCE_LOCAL, op.column, steps_statement(s->ts->shape, action->mover));
 }
 
@@ -245,6 +246,7 @@ static void add_event(struct sequence *s, const struct ts_edge *edge, const uint
       add_row(s, SEQUENCE_LOCAL, column, arena_text(s->arena, text, strlen(text)));
     return;
   }
+  details_abridge(s->details, s->inside, false);
   for (uint32_t i = 0; i < s->details->n_steps; i++)
     add_action(s, i);
 }

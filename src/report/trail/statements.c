@@ -18,7 +18,8 @@ const char *statements_name(struct arena *arena, const struct ts_shape *shape,
     char text[600];
     steps_mover_text(shape, &a->mover[m], text, sizeof text);
     name = arena_printf(arena, "%s%s%s: %s", name, m > 0 ? " | " : "",
-                        steps_mover(shape, &a->mover[m]), text);
+                        steps_mover(shape, &a->mover[m]),
+                        a->mover[m].key != NULL ? a->mover[m].key : text);
   }
   return name;
 }

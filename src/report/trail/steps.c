@@ -10,9 +10,6 @@
 
 #include <string.h>
 
-/* A long atomic sequence is shown by this many first and last statements. */
-#define STEPS_HEAD          8u
-#define STEPS_TAIL          4u
 /* Buffer size for a source position. */
 #define STEPS_POSITION_SIZE 300
 /* Longer positions and process names do not widen their columns. */
@@ -52,6 +49,11 @@ static void list_add(struct list *list, const char *name, const char *text) {
   }
   fprintf(out, "%s%s%s%s", style_on(color, STYLE_NAME), name, style_off(color), text);
   list->column += width;
+}
+
+static void list_value(struct list *list, const struct value *value, const char *text) {
+  char label[VALUE_NAME];
+  list_add(list, value_label(list->steps->ts->shape, value->name, label), text);
 }
 
 static void list_end(struct list *list) {
@@ -107,6 +109,7 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
     const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
     struct value value;
     if (!value_read_at(shape, at, state, &value) || value.is_own_channel ||
+        (value.is_internal && !full && !is_selection) ||
         !filter_selects(steps->filter, FILTER_VARIABLE, value.name))
       continue;
     if (!full && !is_selection && (!v->is_location || v->is_unit) && value.is_zero) {
@@ -116,7 +119,7 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
     }
     char text[VALUE_TEXT + 8];
     snprintf(text, sizeof text, " = %s", value.text);
-    list_add(&list, value.name, text);
+    list_value(&list, &value, text);
   }
   if (zero || empty)
     list_add(&list, "",
@@ -235,7 +238,7 @@ static void print_changes(const struct steps *steps, const uint8_t *before,
        value_advance(shape, &at)) {
     struct value old, new;
     char text[2 * VALUE_TEXT + 16];
-    if (!value_read_at(shape, at, after, &new) ||
+    if (!value_read_at(shape, at, after, &new) || (new.is_internal && steps->filter == NULL) ||
         !value_differs(shape, &new, at.slot, before, after) ||
         is_mover_location(shape, at.slot, action, n) ||
         !filter_selects(steps->filter, FILTER_VARIABLE, new.name))
@@ -243,10 +246,12 @@ static void print_changes(const struct steps *steps, const uint8_t *before,
     bool was_there = value_read_at(shape, at, before, &old);
     if (new.is_own_channel && (!was_there || old.is_zero))
       continue;
+    if (!was_there && shape->variable[shape->slot[at.slot].variable].is_location)
+      continue;
     if (!was_there)
       snprintf(old.text, sizeof old.text, new.is_channel ? "[]" : "0");
     snprintf(text, sizeof text, ": %s -> %s", old.text, new.text);
-    list_add(&list, new.name, text);
+    list_value(&list, &new, text);
   }
   list_end(&list);
 }
@@ -261,26 +266,13 @@ static void print_fault(const struct steps *steps, const struct ts_edge *edge) {
   if (fault->position.file != NULL)
     fprintf(steps->out, " (%s:%u)", fault->position.file, fault->position.line);
   fputc('\n', steps->out);
+  const struct ts_mover *culprit = details_culprit(steps->details, edge);
+  if (culprit != NULL)
+    steps_print_calls(culprit->call, indent_of(steps), steps->out);
 }
 
 static void print_custom_event(const struct steps *steps, uint64_t number, const char *text) {
   fprintf(steps->out, "%*llu  %s\n", steps->number_width, (unsigned long long)number, text);
-}
-
-static void set_flag(void *context, const struct inside_note *note) {
-  (void)note;
-  *(bool *)context = true;
-}
-
-/* True for the middle statements of a long atomic sequence, unless they send, receive or
- * print. */
-static bool is_left_out(const struct steps *steps, uint32_t i, uint32_t n) {
-  bool has_notes = false;
-  if (steps->full || n <= STEPS_HEAD + STEPS_TAIL + 1 || i < STEPS_HEAD || i + STEPS_TAIL >= n)
-    return false;
-  if (steps->inside != NULL && i < steps->inside->n_steps)
-    inside_each(steps->inside, steps->ts->shape, i, set_flag, &has_notes);
-  return !has_notes;
 }
 
 static void print_movers(const struct steps *steps, uint64_t number, const uint32_t *action,
@@ -290,14 +282,10 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
   char text[24];
   snprintf(text, sizeof text, "%llu", (unsigned long long)number);
   const char *label = text;
-  for (uint32_t i = 0, left_out = 0; i < n; i++) {
-    if (is_left_out(steps, i, n)) {
-      left_out++;
+  const uint32_t n_left_out = details_abridge(steps->details, steps->inside, steps->full);
+  for (uint32_t i = 0; i < n; i++) {
+    if (steps->details->rank[i] != DETAILS_SHOWN)
       continue;
-    }
-    if (left_out > 0)
-      fprintf(steps->out, "%*s… %u statements left out …\n", indent_of(steps), "", left_out);
-    left_out = 0;
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++) {
       print_mover(steps, label, &shape->action[action[i]].mover[m], last);
       last = &shape->action[action[i]].mover[m];
@@ -308,6 +296,9 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
   }
   if (*label != '\0')
     fprintf(steps->out, "%*s\n", steps->number_width, label);
+  if (n_left_out > 0)
+    fprintf(steps->out, "%*s… %s statement%s left out; cairn trail --full shows all\n",
+            indent_of(steps), "", number_grouped(n_left_out).at, n_left_out == 1 ? "" : "s");
 }
 
 /* Prints the wraps in steps->details. */
@@ -328,7 +319,7 @@ static void print_wraps(const struct steps *steps) {
 static void print_step(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
                        const uint8_t *after) {
   const uint8_t *before = steps->details->before;
-  const uint32_t *action = steps->details->action, n = steps->details->n_listed;
+  const uint32_t *action = steps->details->action, n = steps->details->n_steps;
   char text[VALUE_TEXT];
   if (wording_event(steps->ts->shape, edge->event, before, text, sizeof text))
     print_custom_event(steps, number, text);

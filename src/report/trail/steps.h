@@ -21,7 +21,7 @@
 struct steps {
   const struct ts *ts;
   FILE *out;
-  bool full; /* whole states instead of changes */
+  bool full; /* whole states instead of changes, and all statements */
   bool color;
   int columns; /* the line width, from steps_columns() */
   int process_width, position_width, number_width;

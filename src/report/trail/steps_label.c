@@ -41,6 +41,23 @@ void steps_write_position(struct json *json, const struct ts_position *position)
     json_put_unsigned(json, "line", position->line);
 }
 
+void steps_print_calls(const struct ts_call *call, int indent, FILE *out) {
+  for (; call != NULL; call = call->outer)
+    fprintf(out, "%*sin %s, called at %s:%u\n", indent, "", call->text, call->position.file,
+            call->position.line);
+}
+
+void steps_write_calls(struct json *json, const struct ts_call *call) {
+  json_open_array(json, "calls", true);
+  for (; call != NULL; call = call->outer) {
+    json_open_object(json, NULL, true);
+    json_put_string(json, "call", call->text);
+    steps_write_position(json, &call->position);
+    json_close_object(json);
+  }
+  json_close_array(json);
+}
+
 const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
   const char *text = m->text == NULL ? "" : m->text;
   return *text == '\0' && has_statements(shape) ? "the process ends" : text;
@@ -85,6 +102,10 @@ uint32_t steps_inner(const struct ts *ts, struct inside *inside, const uint8_t *
   return n < STEPS_INNER ? n : STEPS_INNER;
 }
 
+bool steps_is_implicit(const struct ts_shape *shape, uint32_t action) {
+  return shape->action[action].n_movers > 0 && shape->action[action].mover->role == TS_IMPLICIT;
+}
+
 /* Appends the movers of one action, separated by bars. With `statements`, locations appear only
  * for a mover that has no statement. */
 static void label_action(const struct ts_shape *shape, const struct ts_action *action,
@@ -121,7 +142,8 @@ void steps_label(const struct ts *ts, const struct steps_label_options *how,
       i = n - TAIL;
       snprintf(text + used, size - used, " | ... %u more ...", n - HEAD - TAIL);
     }
-    label_action(shape, &shape->action[action[i]], how->statements, text, size);
+    if (i == 0 || !steps_is_implicit(shape, action[i]))
+      label_action(shape, &shape->action[action[i]], how->statements, text, size);
   }
   for (char *c = text; *c != '\0'; c++)
     if ((unsigned char)*c < 32 || *c == 127)

@@ -28,10 +28,17 @@ int steps_position_text(const struct ts_shape *, const struct ts_mover *, char *
 /* Writes the keys "file" and "line". */
 void steps_write_position(struct json *, const struct ts_position *);
 
+/* Gives the chain of calls, innermost first: as lines, or as the array "calls". */
+void steps_print_calls(const struct ts_call *, int indent, FILE *);
+void steps_write_calls(struct json *, const struct ts_call *);
+
 /* Stores the actions of the steps inside an event, at most STEPS_INNER, and returns their
  * number. An event without inner steps gives its own action. `inside` may be NULL. */
 uint32_t steps_inner(const struct ts *, struct inside *, const uint8_t *before, uint32_t length,
                      struct ts_event, uint32_t *action);
+
+/* True if the action is no statement of the text. */
+bool steps_is_implicit(const struct ts_shape *, uint32_t action);
 
 struct steps_label_options {
   struct inside *inside; /* finds the steps inside an event, or NULL */

@@ -90,8 +90,24 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
   if (!wording_value(shape, slot, state, out->text, sizeof out->text))
     value_number(shape, &field, ts_value(s, state), state, out->text, sizeof out->text);
   out->is_zero = ts_value(s, state) == 0;
+  const char *counter = strstr(v->name, "]:for");
+  out->is_internal =
+      ts_notes(shape)->n_statements > 0 && !v->is_location &&
+      (v->position.file == NULL ? strncmp(v->name, "process", 7) == 0
+                                : counter != NULL && (counter[5] == '\0' || counter[5] == ':'));
   out->is_own_channel = v->is_channel && strcmp(out->name, out->text) == 0;
   return true;
+}
+
+const char *value_label(const struct ts_shape *shape, const char *name,
+                        char label[VALUE_NAME]) {
+  const char *colon = ts_notes(shape)->n_statements > 0 ? strrchr(name, ':') : NULL;
+  const int n = colon == NULL ? 0 : (int)strspn(colon + 1, "0123456789");
+  if (n == 0)
+    return name;
+  snprintf(label, VALUE_NAME, "%.*s%s (line %.*s)", (int)(colon - name), name, colon + 1 + n, n,
+           colon + 1);
+  return label;
 }
 
 void value_advance(const struct ts_shape *shape, struct value_cursor *at) {

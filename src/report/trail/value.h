@@ -17,6 +17,7 @@ struct value {
   bool is_zero;        /* 0, or a channel without messages */
   bool is_own_channel; /* a variable whose value is the channel of the same name */
   bool is_channel;
+  bool is_internal; /* the number of processes, the type of one, or the counter of a loop */
   uint32_t place;   /* 1 + the index of the place in its slot, or 0 */
   uint32_t n_slots; /* slots covered, starting at the one that was read */
 };
@@ -34,6 +35,10 @@ void value_advance(const struct ts_shape *, struct value_cursor *);
 /* Like value_read(), but gives the tokens of a place instead of its whole slot. */
 bool value_read_at(const struct ts_shape *, struct value_cursor, const uint8_t *state,
                    struct value *);
+
+/* A name as people see it: "P[0]:n (line 43)" for the "P[0]:n:43" of an inner block. The result
+ * is `name` or `label`. */
+const char *value_label(const struct ts_shape *, const char *name, char label[VALUE_NAME]);
 
 /* True if any slot of the value differs between the two states. */
 bool value_differs(const struct ts_shape *, const struct value *, uint32_t slot,

@@ -66,7 +66,7 @@ static struct widths measure(const struct ts_waiters *waiters) {
   char text[WAITERS_TEXT];
   for (uint32_t i = 0; i < waiters->n; i++) {
     const struct ts_waiter *w = &waiters->at[i];
-    position_text(&w->position, label_of(w), text, sizeof text);
+    position_text(&w->position, w->has_ended ? NULL : label_of(w), text, sizeof text);
     widen(&widths.process, w->process);
     widen(&widths.position, text);
   }
@@ -103,7 +103,7 @@ static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
   for (uint32_t i = 0; i < lines; i++) {
     char position[WAITERS_TEXT], text[WAITERS_TEXT + 40] = "", need[WAITERS_TEXT] = "";
     const struct ts_position *at = i == 0 ? &w->position : &w->blocked[i].position;
-    position_text(at, i == 0 ? label_of(w) : NULL, position, sizeof position);
+    position_text(at, i == 0 && !w->has_ended ? label_of(w) : NULL, position, sizeof position);
     if (w->n_blocked > 0)
       need_text(&w->blocked[i], need, sizeof need);
     snprintf(text, sizeof text, "%s%s%s", i == 0 && w->is_at_end ? "at a valid end" : "",
@@ -112,7 +112,13 @@ static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
             style_on(steps->color, STYLE_NAME), widths->process, i == 0 ? w->process : "",
             style_off(steps->color), style_on(steps->color, STYLE_DIM), widths->position,
             position, style_off(steps->color));
-    print_wrapped(steps, *text == '\0' ? "has no statement left" : text, column);
+    print_wrapped(steps,
+                  w->has_ended    ? "has ended"
+                  : *text == '\0' ? "has no statement left"
+                                  : text,
+                  column);
+    if (i < w->n_blocked && (i + 1 == lines || w->blocked[i + 1].call != w->blocked[i].call))
+      steps_print_calls(w->blocked[i].call, indent + widths->process + 2, steps->out);
   }
   if (w->n_more > 0)
     fprintf(steps->out, "%*sand %u more\n", column, "", w->n_more);
@@ -143,12 +149,14 @@ void waiters_write_json(const struct ts_waiters *waiters, struct json *json, con
     write_position(json, &w->position);
     json_put_string(json, "label", label_of(w));
     json_put_bool(json, "valid_end", w->is_at_end);
+    json_put_bool(json, "ended", w->has_ended);
     json_open_array(json, "waits", false);
     for (uint32_t k = 0; k < w->n_blocked; k++) {
       json_open_object(json, NULL, true);
       json_put_string(json, "statement", w->blocked[k].statement);
       write_position(json, &w->blocked[k].position);
       json_put_string(json, "needs", w->blocked[k].reason);
+      steps_write_calls(json, w->blocked[k].call);
       json_close_object(json);
     }
     json_close_array(json);

@@ -17,6 +17,8 @@ struct analysis {
   uint8_t *before, *last; /* the state before it, and the last state */
   uint32_t before_length, last_length;
   struct inside *inside;
+  struct details *details;
+  struct ts_reads reads;
 };
 
 /* The callback for search_replay(): keeps the last event and the states around it. */
@@ -40,11 +42,11 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
  * steps. */
 static const char *fault_values(struct analysis *f, uint32_t index) {
   const struct ts_shape *shape = f->ts->shape;
-  uint32_t *action = ARENA_ARRAY(f->arena, STEPS_INNER, uint32_t);
   if (index >= shape->n_faults || f->n == 0)
     return NULL;
-  struct ts_event_prefix part = {.action = action, .position = shape->fault[index].position};
-  part.n = steps_inner(f->ts, f->inside, f->before, f->before_length, f->edge.event, action);
+  details_read(f->details, f->inside, f->before, f->before_length, f->edge.event);
+  const struct ts_event_prefix part = {f->details->action, f->details->n_steps,
+                                       shape->fault[index].position, .reads = &f->reads};
   return ts_explain_fault(f->ts, f->before, &part, f->arena);
 }
 
@@ -61,6 +63,21 @@ static uint32_t undefined_property(const struct analysis *f) {
   return TS_NONE;
 }
 
+static void explain_values(struct analysis *f, const struct search_error *error,
+                           struct why *why) {
+  struct writers_request request = {&error->trail, f->details, f->inside,
+                                    &f->reads,     f->last,    NULL};
+  if (error->in_last_event) {
+    why->values = fault_values(f, error->index);
+    request.fault = why->values == NULL ? NULL : &f->ts->shape->fault[error->index];
+  } else {
+    const uint32_t i = error->kind == SEARCH_MODEL_ERROR ? undefined_property(f) : error->index;
+    why->values = ts_explain_property(f->ts, i, f->last, f->arena);
+    ts_explain_reads(f->ts, i, f->last, f->arena, &f->reads);
+  }
+  why->writers = writers_find(&request, f->arena);
+}
+
 static void explain_error(struct analysis *f, const struct search_error *error,
                           struct why *why) {
   switch (error->kind) {
@@ -72,16 +89,25 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   case SEARCH_ASSERTION:
   case SEARCH_INVARIANT:
   case SEARCH_MODEL_ERROR:
-    if (error->in_last_event)
-      why->values = fault_values(f, error->index);
-    else
-      why->values = ts_explain_property(
-          f->ts, error->kind == SEARCH_MODEL_ERROR ? undefined_property(f) : error->index,
-          f->last, f->arena);
+  case SEARCH_CLAIM:
+    explain_values(f, error, why);
     break;
   default:
     break;
   }
+}
+
+struct scratch {
+  struct inside inside;
+  struct details *details;
+};
+
+/* Also called when the arena closes, in case that it has jumped to its guard. */
+static void close_scratch(void *context) {
+  struct scratch *s = context;
+  inside_close(&s->inside);
+  details_close(s->details);
+  s->details = NULL;
 }
 
 /* There is no explanation for the errors of Petri nets from SEARCH_UNBOUNDED on, or if no trail
@@ -101,13 +127,15 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
       !search_replay(ts, &error->trail, budget, replay_step, &f) ||
       f.n != error->trail.n_events)
     return false;
-  struct inside inside;
-  if (ts_notes(ts->shape)->n_statements > 0 && inside_open(&inside, ts, budget))
-    f.inside = &inside;
-  explain_error(&f, error, why);
-  if (f.inside != NULL)
-    inside_close(f.inside);
-  return why->is_stuck || why->values != NULL;
+  struct scratch *s = ARENA_NEW(arena, struct scratch);
+  arena_at_close(arena, close_scratch, s);
+  if (ts_notes(ts->shape)->n_statements > 0 && inside_open(&s->inside, ts, budget))
+    f.inside = &s->inside;
+  f.details = s->details = details_open(ts, budget);
+  if (f.details != NULL)
+    explain_error(&f, error, why);
+  close_scratch(s);
+  return why->is_stuck || why->values != NULL || why->writers.n > 0;
 }
 
 /* ---- text ---- */
@@ -142,6 +170,8 @@ void why_print(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   if (why != NULL && why->values != NULL)
     fprintf(steps->out, "%*swhere %s\n", steps->number_width + 4, "", why->values);
+  if (why != NULL)
+    writers_print(&why->writers, steps);
   steps_print_hidden(steps);
   if (why == NULL)
     return;

@@ -9,7 +9,7 @@
 #define CAIRN_REPORT_WHY_H
 
 #include "report/trail/cycle.h"
-#include "report/trail/steps.h"
+#include "report/trail/writers.h"
 
 #include "search/search.h"
 #include "ts/describe/explain.h"
@@ -18,6 +18,7 @@ struct why {
   bool is_stuck;             /* the error is a deadlock or an invalid end state */
   struct ts_waiters waiters; /* if so, what each process waits for */
   const char *values;        /* the values that caused a failure, or NULL */
+  struct writers writers;    /* of those values */
   struct cycle cycle;
 };
 

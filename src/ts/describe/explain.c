@@ -29,6 +29,19 @@ const char *ts_explain_property(const struct ts *ts, uint32_t property, const ui
   return e->property(e, property, system_state(ts, state), arena);
 }
 
+void ts_explain_reads(const struct ts *ts, uint32_t property, const uint8_t *state,
+                      struct arena *arena, struct ts_reads *reads) {
+  const struct ts_explain *e = explain_of(ts);
+  const struct claim *claim = ts->shape->product_of;
+  if (e == NULL || e->reads == NULL)
+    return;
+  if (property < e->shape->n_properties)
+    e->reads(e, true, property, system_state(ts, state), arena, reads);
+  else
+    for (uint32_t i = 0; claim != NULL && i < claim->n_atoms; i++)
+      e->reads(e, false, claim->first_atom + i, system_state(ts, state), arena, reads);
+}
+
 const char *ts_explain_fault(const struct ts *ts, const uint8_t *before,
                              const struct ts_event_prefix *prefix, struct arena *arena) {
   const struct ts_explain *e = explain_of(ts);

@@ -17,6 +17,7 @@ struct ts_blocked {
   const char *statement; /* on one line; "" if it is not worth showing */
   const char *reason;    /* "fork[right] == 0, is 1"; "" if unknown */
   struct ts_position position;
+  const struct ts_call *call;
 };
 
 /* A blocked process, or a whole net. */
@@ -25,6 +26,7 @@ struct ts_waiter {
   const char *at;              /* its label or control location, or NULL */
   struct ts_position position; /* of its next statement */
   bool is_at_end;              /* it is at a valid end state */
+  bool has_ended;              /* it only waits to be removed */
   bool is_at_loop;             /* it is at the head of its outermost loop */
   bool only_receives;          /* all its statements there are receives */
   uint32_t n_blocked, n_more;  /* statements listed, and statements omitted */
@@ -40,7 +42,9 @@ struct ts_waiters {
 struct ts_event_prefix {
   const uint32_t *action;
   uint32_t n;
-  struct ts_position position; /* of the fault */
+  struct ts_position position;        /* of the fault */
+  struct ts_reads *reads;             /* receives what the failing statement reads; or NULL */
+  const struct ts_observer *observer; /* learns what happens before the fault; or NULL */
 };
 
 /* A value that did not fit where it was stored or sent. */
@@ -67,13 +71,31 @@ struct ts_transfer {
   uint32_t position; /* of the message in the buffer, 0 for the front; TS_NONE if unknown */
 };
 
+/* What else a step may do. */
+enum ts_deed {
+  TS_TESTS,    /* a condition other than else */
+  TS_CHOOSES,  /* another statement was executable too */
+  TS_REWRITES, /* a slot gets the value that it has */
+  TS_CHANGES,  /* a slot; with TS_NONE, it starts a process or runs C code */
+  TS_FAILS
+};
+
 /* Callbacks for what happens inside an event. `step` counts its inner steps from 0. `value` has
- * the fields of the message, or is NULL if they are unknown. */
+ * the fields of the message, or is NULL if they are unknown. `wrap` and `transfer` may be NULL.
+ */
 struct ts_observer {
   void (*wrap)(void *context, const struct ts_wrap *);
   void (*transfer)(void *context, uint32_t step, const struct ts_transfer *,
                    const int32_t *value);
+  void (*deed)(void *context, uint32_t step, enum ts_deed, uint32_t slot);
   void *context;
+};
+
+/* The variables that a failed condition reads, as slots of the model without a claim. A channel
+ * is given by the slot of its length. */
+enum { TS_MAX_READS = 32 };
+struct ts_reads {
+  uint32_t n, slot[TS_MAX_READS];
 };
 
 /* The functions that a front end provides in ts_notes.explain. Any of them may be NULL. */
@@ -85,6 +107,9 @@ struct ts_explain {
   /* Returns the values that a property reads, as "x = 3, y = 0", or NULL. */
   const char *(*property)(const struct ts_explain *, uint32_t property, const uint8_t *state,
                           struct arena *);
+  /* Adds what property i reads, or else proposition i. */
+  void (*reads)(const struct ts_explain *, bool is_property, uint32_t i, const uint8_t *state,
+                struct arena *, struct ts_reads *);
   const char *(*fault)(const struct ts_explain *, const uint8_t *before,
                        const struct ts_event_prefix *, struct arena *);
   bool (*event)(const struct ts_explain *, const uint8_t *before,
@@ -99,6 +124,9 @@ void ts_explain_waiters(const struct ts *, const uint8_t *state, struct arena *,
                         struct ts_waiters *);
 const char *ts_explain_property(const struct ts *, uint32_t property, const uint8_t *state,
                                 struct arena *);
+/* Adds what a property reads. That which a product adds reads the claim's propositions. */
+void ts_explain_reads(const struct ts *, uint32_t property, const uint8_t *state,
+                      struct arena *, struct ts_reads *);
 /* The values with which the last of the statements failed. `before` is the state before the
  * event. */
 const char *ts_explain_fault(const struct ts *, const uint8_t *before,

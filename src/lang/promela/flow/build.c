@@ -88,6 +88,14 @@ static void append(struct flow *f, struct flow_sequence *s, struct flow_node *no
   s->last = node;
 }
 
+/* Marks the nodes with which the body of an inline can begin. */
+static void mark_entry(const struct flow_sequence *s) {
+  struct flow_node *node = flow_start(s);
+  node->n_entered++;
+  for (uint32_t i = 0; i < node->parts.n; i++)
+    mark_entry(node->parts.at[i]);
+}
+
 /* ---- atomic ---- */
 
 /* Builds an atomic sequence, d_step or plain block. It inherits the label flags of its first
@@ -101,6 +109,8 @@ static struct flow_node *build_group(struct flow *f, const struct promela_stmt *
   while (first->kind == FLOW_UNLESS)
     first = first->parts.at[0]->first;
   node->flags = first->flags;
+  if (stmt->inlined != NULL)
+    mark_entry(node->parts.at[0]);
   if (stmt->kind != PROMELA_BLOCK) {
     flow_mark_atomic(node->parts.at[0], kind == FLOW_DSTEP ? node : NULL);
     flow_end_atomic(node->parts.at[0]);
@@ -156,6 +166,8 @@ static struct flow_node *build_unless(struct flow *f, const struct promela_stmt 
     else if (single[i] != NULL)
       add(f, made[i], single[i]);
     made[i]->extent = made[i]->last;
+    if (given[i]->at[0]->inlined != NULL)
+      mark_entry(made[i]);
   }
   push_part(f, &node->parts, made[0]);
   push_part(f, &node->parts, made[1]);

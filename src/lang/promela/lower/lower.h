@@ -48,6 +48,7 @@ struct promela_lower {
   bool *used;          /* by index of a global: a process reads or writes it */
   bool in_claim;       /* a claim or formula is being scanned or lowered */
   const struct ir_process *process; /* the process being lowered, or NULL */
+  const char *last_key;             /* of an edge */
   const struct promela_call *call;  /* the inline that the current step is in, or NULL */
   struct lower_channels channels;
   uint32_t *symbol_base; /* by mtype set: its offset in the symbol table */
@@ -193,8 +194,9 @@ struct ir_expr *lower_is_rendezvous(struct promela_lower *, struct ir_expr *a);
 
 /* ---- step.c ---- */
 
-/* The span of the outermost inline call around the statement; empty if there is none. */
-struct span lower_call_site(const struct promela_stmt *);
+static inline const struct ts_call *lower_shown_call(const struct promela_call *call) {
+  return call == NULL ? NULL : call->shown;
+}
 /* Fills in the guard, channel operation, effects and position of the node's edge. */
 void lower_step(struct promela_lower *, const struct flow_node *, struct ir_edge *);
 

@@ -192,9 +192,7 @@ static void push_dstep(struct process_builder *m, uint32_t from, const struct fl
                                   : lower_binary(m->l, IR_OR, any, can);
   }
   struct ir_edge *edge = ARENA_PUSH(m->l->arena, &m->edges);
-  edge->span = origin->stmt->span;
-  edge->call = origin->stmt->call;
-  edge->call_site = lower_call_site(origin->stmt);
+  lower_step(m->l, origin, edge);
   edge->from = from;
   edge->to = inside->location;
   edge->guard = any;
@@ -275,8 +273,7 @@ static void lower_unreachable(struct process_builder *m) {
       continue;
     struct ir_unreachable *dead = ARENA_PUSH(m->l->arena, &list);
     dead->span = node->stmt->span;
-    dead->call = node->stmt->call;
-    dead->call_site = lower_call_site(node->stmt);
+    dead->call = lower_shown_call(node->stmt->call);
     dead->is_end = node->kind == FLOW_END;
     dead->is_check = !dead->is_end && node->stmt->kind == PROMELA_ASSERT &&
                      node->stmt->a->kind != PROMELA_CONST;

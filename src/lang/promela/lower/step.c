@@ -3,6 +3,8 @@
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
+#include "ts/ts.h"
+
 #include <string.h>
 
 static struct ir_effect *new_effect(struct promela_lower *l, struct lower_effects *list,
@@ -243,24 +245,48 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
   }
 }
 
-struct span lower_call_site(const struct promela_stmt *stmt) {
-  const struct promela_call *call = stmt->call;
-  while (call != NULL && call->outer != NULL)
-    call = call->outer;
-  if (call == NULL)
-    return (struct span){0};
-  return call->span;
+static enum ts_mover_role role_of(const struct flow_node *node) {
+  const struct promela_stmt *stmt = node->stmt;
+  if (node->kind == FLOW_JOIN || node->kind == FLOW_EXIT)
+    return TS_IMPLICIT;
+  if (stmt->kind == PROMELA_BREAK && stmt->is_counting)
+    return stmt->loop->kind == PROMELA_SELECT ? TS_STATEMENT : TS_IMPLICIT;
+  return stmt->is_counting || node->kind == FLOW_DSTEP ? TS_BOOKKEEPING : TS_STATEMENT;
+}
+
+/* The texts are copied, since the tree is freed before the model. The statements of one macro
+ * call share their key. */
+static void describe(struct promela_lower *l, const struct flow_node *node,
+                     struct ir_edge *edge) {
+  const struct promela_stmt *stmt = node->stmt;
+  edge->span = stmt->span;
+  edge->role = (uint8_t)role_of(node);
+  edge->n_entered = node->n_entered;
+  edge->has_arguments = stmt->has_arguments;
+  edge->call = lower_shown_call(stmt->call);
+  if (edge->role == TS_IMPLICIT)
+    edge->shown = "the atomic sequence ends";
+  else if (node->kind == FLOW_DSTEP)
+    edge->shown = "d_step";
+  else if (stmt->display.shown != NULL)
+    edge->shown = arena_printf(l->arena, "%s", stmt->display.shown);
+  else
+    return;
+  const char *key =
+      stmt->display.key != NULL
+          ? stmt->display.key
+          : source_squeeze(l->model->tree, promela_key_span(stmt), PROMELA_TEXT_WIDTH);
+  if (strcmp(key, edge->shown) == 0)
+    return;
+  if (l->last_key == NULL || strcmp(key, l->last_key) != 0)
+    l->last_key = arena_printf(l->arena, "%s", key);
+  edge->key = l->last_key;
 }
 
 /* Only a FLOW_STEP has a statement to execute, and FLOW_END terminates the process. */
 void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir_edge *edge) {
   struct lower_effects list = {NULL, 0, 0};
-  edge->span = node->stmt->span;
-  if (node->stmt->display != NULL) /* copied: the tree is freed before the model */
-    edge->shown = arena_text(l->arena, node->stmt->display, strlen(node->stmt->display));
-  edge->has_arguments = node->stmt->has_arguments;
-  edge->call = node->stmt->call;
-  edge->call_site = lower_call_site(node->stmt);
+  describe(l, node, edge);
   if (node->kind == FLOW_END)
     edge->flags |= IR_ENDS;
   l->call = node->stmt->call;

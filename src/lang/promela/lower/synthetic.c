@@ -1,9 +1,6 @@
 /* synthetic.c - statements that the source text does not contain. See synthetic.h. */
 #include "lang/promela/lower/synthetic.h"
 
-/* The maximum width of an expression in a display text. */
-#define SYNTHETIC_WIDTH 60u
-
 /* A statement with the source position and text of `like`, which may be NULL. */
 static struct promela_stmt *new_stmt(struct arena *arena, enum promela_stmt_kind kind,
                                      const struct promela_stmt *like) {
@@ -12,6 +9,8 @@ static struct promela_stmt *new_stmt(struct arena *arena, enum promela_stmt_kind
   if (like != NULL) {
     s->span = like->span;
     s->call = like->call;
+    s->whole = like->whole;
+    s->display.shown = like->display.shown;
     s->code = like->code;
   }
   return s;
@@ -56,6 +55,7 @@ struct promela_stmt *synthetic_break(struct arena *arena, const struct promela_s
     struct promela_stmt *kept;
   } same = {.given = loop};
   s->loop = same.kept;
+  s->is_counting = true;
   return s;
 }
 
@@ -67,24 +67,42 @@ static struct promela_stmt *assignment(struct arena *arena, const struct promela
   return s;
 }
 
-static const char *text_of(struct arena *arena, const char *display, struct span span) {
-  return display != NULL ? display : source_squeeze(arena, span, SYNTHETIC_WIDTH);
+static struct promela_text text_of(struct arena *arena, const struct promela_stmt *stmt) {
+  const char *source = source_squeeze(arena, promela_key_span(stmt), PROMELA_PART_WIDTH);
+  const struct promela_text own = stmt->display;
+  return (struct promela_text){own.shown != NULL ? own.shown : source,
+                               own.key != NULL ? own.key : source};
+}
+
+static const struct promela_text nothing = {"", ""};
+
+static struct promela_text joined(struct arena *arena, struct promela_text a,
+                                  const char *between, struct promela_text b) {
+  return (struct promela_text){arena_printf(arena, "%s%s%s", a.shown, between, b.shown),
+                               arena_printf(arena, "%s%s%s", a.key, between, b.key)};
+}
+
+static struct promela_text numeral(struct arena *arena, int32_t value) {
+  const char *text = arena_printf(arena, "%d", (int)value);
+  return (struct promela_text){text, text};
 }
 
 struct promela_stmt *synthetic_choice(struct arena *arena, const struct promela_stmt *select,
                                       int32_t value) {
   struct promela_stmt *s =
       assignment(arena, select, select->target, constant(arena, select->span, value));
-  s->display =
-      arena_printf(arena, "%s: %s = %d", text_of(arena, select->display, select->span),
-                   text_of(arena, select->head->target, select->target->span), (int)value);
+  s->display = joined(arena, text_of(arena, select), ": ",
+                      joined(arena, select->head->target, " = ", numeral(arena, value)));
   return s;
 }
 
 struct promela_stmt *synthetic_declaration(struct arena *arena, const struct promela_stmt *like,
                                            struct promela_variable *v) {
   struct promela_stmt *s = new_stmt(arena, PROMELA_DECLARE, like);
-  s->span = v->span;
+  s->span = s->whole = v->span;
+  s->display.shown = text_of(arena, like).shown;
+  if (like->variables.n > 1)
+    s->display.shown = arena_printf(arena, "%s: %s", s->display.shown, v->name);
   *ARENA_PUSH(arena, &s->variables) = v;
   return s;
 }
@@ -126,31 +144,28 @@ static struct promela_stmt *message(struct arena *arena, enum promela_stmt_kind 
  * source. */
 static void show_messages(struct arena *arena, const struct promela_stmt *stmt,
                           struct synthetic_for *parts) {
-  const char *target = text_of(arena, stmt->head->target, stmt->target->span);
-  const char *channel = text_of(arena, stmt->head->a, stmt->a->span),
-             *head = text_of(arena, stmt->display, stmt->span);
-  parts->start->display = arena_printf(arena, "%s: begins", head);
-  parts->condition->display = arena_printf(arena, "%s: another message", head);
-  parts->receive->display = arena_printf(arena, "%s?%s", channel, target);
-  parts->resend->display = arena_printf(arena, "%s!%s", channel, target);
-  parts->increment->display = arena_printf(arena, "%s: the message is done", head);
-  parts->otherwise->display = arena_printf(arena, "%s: no other message", head);
+  const struct promela_text head = text_of(arena, stmt);
+  parts->start->display = joined(arena, head, ": begins", nothing);
+  parts->condition->display = joined(arena, head, ": another message", nothing);
+  parts->receive->display = joined(arena, stmt->head->a, "?", stmt->head->target);
+  parts->resend->display = joined(arena, stmt->head->a, "!", stmt->head->target);
+  parts->increment->display = joined(arena, head, ": the message is done", nothing);
+  parts->otherwise->display = joined(arena, head, ": no other message", nothing);
 }
 
 /* Display texts for the other loops: the statements of the equivalent do loop. */
 static void show_parts(struct arena *arena, const struct promela_stmt *stmt,
                        struct synthetic_for *parts) {
   const bool is_select = stmt->kind == PROMELA_SELECT, is_in = stmt->kind == PROMELA_FOR_IN;
-  const char *target = text_of(arena, stmt->head->target, stmt->target->span);
-  const char *first = is_in ? "0" : text_of(arena, stmt->head->a, stmt->a->span);
-  const char *last = is_in ? arena_printf(arena, "%d", (int)stmt->a->variable->length - 1)
-                           : text_of(arena, stmt->head->b, stmt->b->span);
-  parts->start->display = arena_printf(arena, "%s = %s", target, first);
-  parts->condition->display =
-      arena_printf(arena, "%s %s %s", target, is_select ? "<" : "<=", last);
-  parts->increment->display = arena_printf(arena, "%s++", target);
+  const struct promela_text target = stmt->head->target;
+  const struct promela_text last =
+      is_in ? numeral(arena, (int32_t)stmt->a->variable->length - 1) : stmt->head->b;
+  parts->start->display =
+      joined(arena, target, " = ", is_in ? numeral(arena, 0) : stmt->head->a);
+  parts->condition->display = joined(arena, target, is_select ? " < " : " <= ", last);
+  parts->increment->display = joined(arena, target, "++", nothing);
   if (parts->otherwise != NULL)
-    parts->otherwise->display = arena_printf(arena, "%s > %s", target, last);
+    parts->otherwise->display = joined(arena, target, " > ", last);
 }
 
 /* The statements of `target = a; do :: target <= b -> body; target++ :: else -> break od`. A
@@ -179,6 +194,7 @@ struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype 
   parts.condition->a = compare(arena, test, target, b);
   parts.increment = new_stmt(arena, PROMELA_INCREMENT, stmt);
   parts.increment->target = target;
+  parts.start->is_counting = parts.condition->is_counting = parts.increment->is_counting = true;
   if (stmt->kind != PROMELA_SELECT)
     parts.otherwise = new_stmt(arena, PROMELA_ELSE, stmt);
   if (parts.receive != NULL)

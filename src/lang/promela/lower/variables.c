@@ -188,6 +188,7 @@ static struct ir_variable *new_variable(struct promela_lower *l, struct owner *o
 struct nest {
   const char *name, *element; /* r.in.a and r[].in.a[], with "[]" for each index */
   const uint32_t *extent;     /* the length of each "[]" */
+  const struct ts_call *call; /* that declares the outermost variable */
   uint32_t n_extents;
   uint32_t copies;   /* the product of the enclosing arrays' lengths */
   bool at_start;     /* initialised at the start, not by a step */
@@ -226,6 +227,7 @@ static void make_storage(struct promela_lower *l, struct owner *o,
                          struct lower_storage *storage, const struct promela_variable *v,
                          struct nest nest) {
   storage->declared = v;
+  nest.call = nest.call != NULL ? nest.call : lower_shown_call(v->call);
   if (v->is_array)
     nest = nest_array(l, v, nest);
   if (v->type.base == PROMELA_STRUCT) {
@@ -239,6 +241,7 @@ static void make_storage(struct promela_lower *l, struct owner *o,
   const uint32_t copies = nest.copies;
   struct ir_variable *x = new_variable(l, o, v, nest.name);
   storage->variable = x;
+  x->call = nest.call;
   x->length = copies * v->length;
   x->is_array = nest.n_extents > 0;
   x->element = x->is_array ? nest.element : NULL;

@@ -6,8 +6,9 @@
  * all statements; each kind uses only some of the fields.
  *
  * Positions. `span` is always text that the user wrote. For code from a macro it is the
- * outermost macro call. For code from an inline it lies in the inline's definition, and `call`
- * identifies the call. An inline's argument keeps the span where it was written.
+ * outermost macro call, unless it lies within one argument. For code from an inline it lies in
+ * the inline's definition, and `call` identifies the call. An inline's argument keeps the span
+ * where it was written.
  *
  * Limits. Sequences and parentheses nest at most PROMELA_MAX_DEPTH deep, and the `height` of an
  * expression is at most 4 * PROMELA_MAX_DEPTH, so passes may recurse.
@@ -19,6 +20,9 @@
 #include "lang/promela/parse/ast_expr.h"
 
 #define PROMELA_MAX_DEPTH 500u
+
+/* Bytes in the text of a statement, and in the key of a part of one. */
+enum { PROMELA_TEXT_WIDTH = 160, PROMELA_PART_WIDTH = 60 };
 
 struct promela_sequence;
 struct promela_stmt;
@@ -103,9 +107,14 @@ struct promela_label_list {
   uint32_t n, capacity;
 };
 
-/* The display texts of the parts of a for or select head; see promela_stmt.display. */
+/* What reports show, and what stands for it in trail files (shown.c). NULL: the span's text. */
+struct promela_text {
+  const char *shown, *key;
+};
+
+/* The parts of a for or select head. */
 struct promela_loop_head {
-  const char *target, *a, *b;
+  struct promela_text target, a, b;
 };
 
 struct promela_stmt {
@@ -116,13 +125,15 @@ struct promela_stmt {
   /* one line, with macros and inline arguments expanded; only the head of a compound statement
    * ("if", "for (i : 1 .. N)") */
   const char *code;
-  const char *display; /* text for trails if it differs from the span's, or NULL */
+  struct promela_text display;
+  struct span whole;                    /* `span`, widened to a macro call around it */
   const struct promela_loop_head *head; /* FOR, FOR_IN, SELECT */
   struct promela_label_list labels;     /* its labels, in order */
 
   bool sorted, random, peek; /* SEND, RECEIVE */
   bool has_literal_bounds;   /* SELECT: both bounds are literals, outside inlines */
   bool has_arguments; /* `display` is the span's text with inline arguments substituted */
+  bool is_counting;   /* made up for the head of a loop */
   bool at_start;      /* DECLARE: precedes all statements of the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
   struct promela_expr *target, *a, *b;
@@ -137,6 +148,11 @@ struct promela_stmt {
   struct promela_stmt *loop;
   const char *text, *precondition;
 };
+
+/* The text that is the statement's key, unless it has one in `display`. */
+static inline struct span promela_key_span(const struct promela_stmt *stmt) {
+  return stmt->whole.source != NULL ? stmt->whole : stmt->span;
+}
 
 /* A label. The prefixes "end", "accept" and "progress" set the corresponding flags. */
 struct promela_label {

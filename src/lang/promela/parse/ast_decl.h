@@ -23,18 +23,14 @@ struct promela_variables {
   uint32_t n, capacity;
 };
 
-struct promela_argument {
-  const char *parameter, *text;
-};
-
 /* One call of an inline. */
 struct promela_call {
   const char *name; /* of the inline */
   struct span span; /* the name and arguments at the call site */
   struct span definition;
-  const struct promela_call *outer;        /* the enclosing call, or NULL */
-  const struct promela_argument *argument; /* freed with the model's `tree` arena */
-  uint32_t n_arguments;
+  const struct promela_call *outer; /* the enclosing call, or NULL */
+  const struct ts_call *shown;      /* for reports */
+  const char **key; /* of each argument (shown.c); freed with the model's `tree` arena */
 };
 
 /* ---- types ---- */

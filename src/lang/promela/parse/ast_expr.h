@@ -114,6 +114,7 @@ struct promela_expr {
   uint32_t height;    /* of the tree; 1 for a leaf */
   bool random;        /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
   bool parenthesised; /* written in parentheses */
+  bool is_in_macro;   /* its name or last token is from the body or an argument of a macro */
   int32_t value;
   const struct promela_symbol *symbol;
   struct promela_variable *variable;

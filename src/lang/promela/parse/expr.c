@@ -57,6 +57,10 @@ struct promela_expr *promela_new_expr(struct promela_parser *p, enum promela_exp
   struct promela_expr *e = ARENA_NEW(p->tree, struct promela_expr);
   e->kind = kind;
   e->span = promela_span_from(p, begin);
+  if (p->log.n > 0) {
+    const struct promela_token *last = &p->log.at[p->log.n - 1];
+    e->is_in_macro = last->use.source != NULL || last->position.spelled.source != NULL;
+  }
   e->call = begin.call;
   e->height = 1;
   e->type = (struct promela_type){.base = PROMELA_INT, .bits = 32, .is_signed = true};

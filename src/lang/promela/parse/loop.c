@@ -22,13 +22,13 @@ static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
   uint32_t begin = p->log.n;
   const bool is_literal = at_literal(p, PROMELA_T_DOTS) && p->token.position.call == NULL;
   stmt->a = promela_parse_expr(p);
-  head->a = promela_display_part(p, begin);
+  head->a = promela_show_part(p, begin, stmt->a);
   if (stmt->a == NULL || !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range"))
     return false;
   stmt->has_literal_bounds = is_literal && at_literal(p, PROMELA_T_RPAREN);
   begin = p->log.n;
   stmt->b = promela_parse_expr(p);
-  head->b = promela_display_part(p, begin);
+  head->b = promela_show_part(p, begin, stmt->b);
   return stmt->b != NULL && promela_check_value(p, stmt->a, false) &&
          promela_check_value(p, stmt->b, false);
 }
@@ -133,7 +133,7 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
   uint32_t begin = p->log.n;
   stmt->head = head;
   stmt->target = promela_parse_lvalue(p, stmt->kind == PROMELA_FOR);
-  head->target = promela_display_part(p, begin);
+  head->target = promela_show_part(p, begin, stmt->target);
   if (stmt->target == NULL)
     return false;
   if (stmt->kind == PROMELA_FOR && promela_at(p, PROMELA_T_NAME) &&
@@ -142,7 +142,7 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
     promela_advance(p);
     begin = p->log.n;
     stmt->a = promela_parse_lvalue(p, true);
-    head->a = promela_display_part(p, begin);
+    head->a = promela_show_part(p, begin, stmt->a);
     if (stmt->a == NULL)
       return false;
     if (stmt->a->variable == NULL)
@@ -160,6 +160,18 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
          (stmt->kind != PROMELA_FOR_IN || check_collection(p, stmt));
 }
 
+/* In an inline, a range such as 0 .. n - 1 is meant to be empty in some calls. */
+static void warn_of_empty_range(struct promela_parser *p, const struct promela_stmt *stmt) {
+  int32_t first, last;
+  if (stmt->kind != PROMELA_FOR || !promela_fold(stmt->a, &first) ||
+      !promela_fold(stmt->b, &last) || first <= last ||
+      (first - 1 == last && stmt->has_arguments))
+    return;
+  diag_warning(p->diag, stmt->span, "this loop never runs: the range from %d to %d is empty",
+               first, last);
+  diag_hint(p->diag, "'for' only counts up; to count down, write a 'do' loop");
+}
+
 /* for: for ( head ) [;] { sequence } */
 bool promela_parse_for(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_FOR;
@@ -168,6 +180,7 @@ bool promela_parse_for(struct promela_parser *p, struct promela_stmt *stmt) {
     return false;
   }
   promela_end_stmt(p, stmt);
+  warn_of_empty_range(p, stmt);
   while (promela_at(p, PROMELA_T_SEMICOLON) || promela_at(p, PROMELA_T_ARROW))
     promela_advance(p);
   struct promela_stmt *outer = p->loop;

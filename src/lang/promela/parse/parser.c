@@ -144,21 +144,19 @@ void promela_recover_unit(struct promela_parser *p) {
 struct promela_stmt *promela_new_stmt(struct promela_parser *p, enum promela_stmt_kind kind) {
   struct promela_stmt *stmt = ARENA_NEW(p->tree, struct promela_stmt);
   stmt->kind = kind;
-  const struct promela_position *position =
-      p->token.replaces != NULL ? p->token.replaces : &p->token.position;
-  stmt->span = position == &p->token.position && p->token.use.source != NULL ? p->token.use
-                                                                             : position->span;
-  stmt->call = position->call;
+  const struct promela_token *t = &p->token;
+  stmt->span = t->replaces != NULL     ? t->replaces->span
+               : t->use.source != NULL ? t->use
+                                       : t->position.span;
+  stmt->call = t->replaces != NULL ? t->replaces->call : t->position.call;
   stmt->code = "";
   return stmt;
 }
 
-/* The span extends to p->last_in_text. `display` is set only if the statement contains
- * arguments of an inline. */
+/* The span extends to p->last_in_text. */
 void promela_end_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
   if (p->last_in_text.source == stmt->span.source && p->last_in_text.end > stmt->span.end)
     stmt->span.end = p->last_in_text.end;
   stmt->code = promela_join(p->tree, p->log.at, p->log.n, false);
-  stmt->display = promela_display(p, stmt);
-  stmt->has_arguments = stmt->display != NULL;
+  promela_show_stmt(p, stmt);
 }

@@ -58,7 +58,7 @@ struct promela_frame {
   struct promela_tokens *arguments;
   struct promela_expr *target; /* in `x = f(…)`: what `return` assigns to */
   const struct promela_call *call;
-  const struct promela_position *replaces; /* for an argument: the parameter it replaces */
+  const struct promela_parameter *replaces; /* for an argument: the parameter it replaces */
   /* the first token inherits the parameter's spacing */
   bool is_first, first_newline, first_space;
 };
@@ -114,6 +114,7 @@ struct promela_parser {
   struct span last_span;      /* of the last consumed token */
   struct span
       last_in_text; /* like last_span, but widened to a macro call, or an inline's parameter */
+  struct span last_place, before_log; /* of the last written token, and of that before `log` */
   enum promela_token_kind consumed;
   struct promela_tokens log;     /* tokens consumed since the statement began */
   struct promela_tokens display; /* scratch space of shown.c */
@@ -224,10 +225,11 @@ const char *promela_logged_text(const struct promela_parser *, uint32_t begin);
 void promela_note_arguments(struct promela_parser *, struct promela_call *,
                             const struct promela_tokens *parameters,
                             const struct promela_tokens *arguments);
-/* The text of a statement, or of the logged tokens from `begin` on, with inline arguments
- * substituted. NULL if it contains none, so that the source text can be shown. */
-const char *promela_display(struct promela_parser *, const struct promela_stmt *);
-const char *promela_display_part(struct promela_parser *, uint32_t begin);
+/* Sets the texts of the statement that the log holds, and narrows its span to its tokens. */
+void promela_show_stmt(struct promela_parser *, struct promela_stmt *);
+/* The texts of the expression, or NULL, that the log holds from `begin` on. */
+struct promela_text promela_show_part(struct promela_parser *, uint32_t begin,
+                                      const struct promela_expr *);
 static inline struct promela_position promela_position_of(const struct promela_expr *e) {
   return (struct promela_position){.span = e->span, .call = e->call};
 }

@@ -131,6 +131,7 @@ static bool parse_c_code(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->text = promela_raw_block(p, &stmt->precondition);
   p->model->uses_c_code = true;
   stmt->code = "c_code { … }";
+  stmt->display.shown = "c_code";
   return stmt->text != NULL;
 }
 

@@ -7,6 +7,8 @@
  */
 #include "lang/promela/parse/parser.h"
 
+#include "ts/ts.h"
+
 #include <string.h>
 
 void promela_stream_start(struct promela_parser *p) {
@@ -93,13 +95,13 @@ static struct promela_token read_token(struct promela_parser *p) {
     /* The argument gets its own frame, without parameters: its names are the caller's, even if
      * spelled like a parameter. Its first token inherits the white space before the
      * parameter. */
-    struct promela_position *position = ARENA_NEW(p->arena, struct promela_position);
-    *position = token.position;
-    if (token.use.source != NULL)
-      position->span = token.use;
+    struct promela_parameter *parameter = ARENA_NEW(p->arena, struct promela_parameter);
+    *parameter = (struct promela_parameter){
+        token.position.span, token.use.source != NULL ? token.use : token.position.span,
+        top->call, top->call->shown->argument[argument - top->arguments]};
     struct promela_frame *frame = ARENA_PUSH(p->arena, &p->frames);
     *frame = (struct promela_frame){.at = argument->at,
-                                    .replaces = position,
+                                    .replaces = parameter,
                                     .end = argument->at + argument->n,
                                     .first_newline = token.newline,
                                     .first_space = token.space,
@@ -274,6 +276,10 @@ void promela_advance(struct promela_parser *p) {
                       : p->token.use.source != NULL ? p->token.use
                                                     : p->token.position.span;
     p->consumed = p->token.kind;
+    if (p->log.n == 0)
+      p->before_log = p->last_place;
+    if (!p->token.implied)
+      p->last_place = promela_place(&p->token);
     if (p->observe != NULL)
       p->observe(p);
     *ARENA_PUSH(p->arena, &p->log) = p->token;

@@ -144,6 +144,13 @@ struct promela_position {
   const struct promela_call *call;
 };
 
+/* One occurrence of a parameter in the body of an inline. */
+struct promela_parameter {
+  struct span own, span; /* `span` is widened to a macro call around it */
+  const struct promela_call *call;
+  const char *argument;
+};
+
 struct promela_token {
   enum promela_token_kind kind;
   uint32_t length;
@@ -151,14 +158,19 @@ struct promela_token {
   struct promela_position position;
   /* in a macro argument: the whole macro call, if in the same file; else empty */
   struct span use;
-  /* In an argument of an inline: the position of the parameter that it replaces. */
-  const struct promela_position *replaces;
+  /* In an argument of an inline: the parameter that it replaces. */
+  const struct promela_parameter *replaces;
   bool space, newline; /* preceded by white space; by a line end */
   bool on_later_line;  /* like `newline`, but counts line ends in comments and splices too */
   bool no_expand;      /* a macro name that must not be expanded again */
   bool joins_line;     /* a line end before it implies no semicolon */
   bool implied;        /* an inserted semicolon */
 };
+
+/* Where a token stands in the body that is being read. */
+static inline struct span promela_place(const struct promela_token *token) {
+  return token->replaces != NULL ? token->replaces->own : token->position.span;
+}
 
 struct promela_tokens {
   struct promela_token *at;

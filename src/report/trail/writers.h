@@ -1,0 +1,39 @@
+/* writers.h - the steps that last wrote the variables of a failed condition. */
+#ifndef CAIRN_REPORT_TRAIL_WRITERS_H
+#define CAIRN_REPORT_TRAIL_WRITERS_H
+
+#include "report/trail/steps.h"
+
+#include "search/search.h"
+
+struct last_write {
+  char name[VALUE_NAME];
+  uint32_t slot;
+  uint32_t step;                /* 0: it has its initial value */
+  const struct ts_mover *mover; /* NULL if the statement is unknown */
+};
+
+struct writers {
+  const struct ts_shape *shape;
+  uint32_t n;
+  struct last_write *at;
+  bool only_changes; /* the run is too long to find the writes that change nothing */
+};
+
+struct writers_request {
+  const struct search_trail *trail;
+  struct details *details; /* scratch space, like `inside`, which may be NULL */
+  struct inside *inside;
+  const struct ts_reads *reads;
+  const uint8_t *last;          /* the last state */
+  const struct ts_fault *fault; /* that the last event raises, or NULL */
+};
+
+/* Replays the run. The result lives in the arena, and is empty if the budget is exhausted. */
+struct writers writers_find(const struct writers_request *, struct arena *);
+
+void writers_print(const struct writers *, const struct steps *);
+/* Writes the array "writers". The list may be NULL. */
+void writers_write_json(const struct writers *, struct json *);
+
+#endif
