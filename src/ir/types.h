@@ -270,9 +270,11 @@ static inline uint32_t ir_type_bits(const struct ir_type *type) {
 /* Truncates a value to 0 to 32 bits, and extends the sign if is_signed. */
 int32_t ir_truncate(int32_t value, uint32_t bits, bool is_signed);
 
+struct ir_model;
 /* For explanations: the source text, cut to `width`, unless that would show the parameter of an
  * inline or the call of a macro. The text is then rebuilt. */
-const char *ir_expr_shown(struct arena *, const struct ir_expr *, uint32_t width);
+const char *ir_expr_shown(struct arena *, const struct ir_model *, const struct ir_expr *,
+                          uint32_t width);
 /* An expression in the notation of C, for messages. Arena-owned. */
 const char *ir_expr_text(struct arena *, const struct ir_expr *);
 

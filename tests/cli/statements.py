@@ -90,7 +90,9 @@ def check_an_error_names_its_calls(t):
         out = shown(t, CALLS.replace("CONDITION", condition))
         has(out, "in check(wanted), called at m.pml:4\n in take(wanted), called at m.pml:9\n")
         assert "n:2" not in out, out
-    has(shown(t, CALLS.replace("CONDITION", "n < 2")), "in take(wanted), called at m.pml:9\n")
+    out = shown(t, CALLS.replace("CONDITION", "n < 2"))
+    has(out, "in take(wanted), called at m.pml:9\n", "Shop[0]:n (line 2) = 2")
+    assert "n (line 2) = 1" not in out, out
 
 
 def check_a_long_step_shows_what_it_did(t):
@@ -98,6 +100,10 @@ def check_a_long_step_shows_what_it_did(t):
     has(out, " age[i]--\n", "c ! 150\n", " mode < 6\n", " mode = 2\n", " assert(mode != 2)\n", "where mode = 2")
     assert out.count("i++") <= 1 and "else" not in out, out
     assert t.run("trail", "m.pml", "--full").stdout.count("i++") == 200
+
+
+def check_a_long_step_joins_its_output(t):
+    has(shown(t, 'init { byte i; d_step { for (i : 0 .. 9) { printf("%d", i) } }; false }'), " > 0123456789\n")
 
 
 def writers(t, text, *more):
@@ -117,8 +123,8 @@ def check_last_writes(t):
 
 
 def check_an_ended_process_is_not_blocked(t):
-    model = "bit x; active proctype A() { x = 1 } active proctype B() { x; %s }"
-    for rest in ("false", "accept: do :: x = !x od"):
+    model = "bit x; active proctype A() { x = 1 } active proctype B() { x; %s"
+    for rest in ("false }", "do :: x = !x od } ltl f { <>[] x }"):
         out = shown(t, model % rest)
         assert re.search(r"A\[0\] .*has ended", out) and "blocked" not in out, out
 

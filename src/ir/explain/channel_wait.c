@@ -66,8 +66,9 @@ static const char *matched_values(struct arena *arena, const struct evaluation *
     const struct ir_value value =
         x->kind == IR_MATCH ? evaluate(e, x->a) : (struct ir_value){0, false};
     if (value.known && x->a->kind != IR_CONST)
-      text = arena_printf(arena, "%s%s%s = %s", text, *text == '\0' ? " (" : ", ",
-                          reason_text(arena, x->a), reason_value(arena, e, x->a, value.value));
+      text =
+          arena_printf(arena, "%s%s%s = %s", text, *text == '\0' ? " (" : ", ",
+                       reason_text(arena, e, x->a), reason_value(arena, e, x->a, value.value));
   }
   return *text == '\0' ? "" : arena_printf(arena, "%s)", text);
 }
@@ -167,9 +168,10 @@ const char *channel_wait(struct arena *arena, const struct evaluation *e,
                          const struct ir_edge *edge, const char *preempted) {
   const struct channel_op op = channel_op_of(e, edge);
   if (op.channel == TS_NONE)
-    return edge->operation == NULL ? ""
-                                   : arena_printf(arena, "a channel: %s is none",
-                                                  reason_text(arena, edge->operation->channel));
+    return edge->operation == NULL
+               ? ""
+               : arena_printf(arena, "a channel: %s is none",
+                              reason_text(arena, e, edge->operation->channel));
   const struct ts_channel *c = &ts_notes(e->shape)->channel[op.channel];
   if (e->model->synchronous)
     return "";

@@ -11,8 +11,9 @@
 #define REASON_WIDTH 160u /* bytes of the text of one condition */
 #define REASON_MAX   8u   /* values that are listed */
 
-const char *reason_text(struct arena *arena, const struct ir_expr *x) {
-  return ir_expr_shown(arena, x, REASON_WIDTH);
+const char *reason_text(struct arena *arena, const struct evaluation *e,
+                        const struct ir_expr *x) {
+  return ir_expr_shown(arena, e->model, x, REASON_WIDTH);
 }
 
 /* ---- values ---- */
@@ -76,7 +77,7 @@ static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
   if (!value.known || v->n == REASON_MAX)
     return;
-  const char *name = reason_text(v->arena, x);
+  const char *name = reason_text(v->arena, v->e, x);
   for (uint32_t i = 0; i < v->n; i++)
     if (strcmp(v->name[i], name) == 0)
       return;
@@ -136,8 +137,8 @@ static const char *compared(struct arena *arena, const struct evaluation *e,
   const struct ir_expr *side = is_constant(x->b) ? x->a : x->b;
   const struct ir_value value = evaluate(e, side);
   if (!value.known)
-    return reason_text(arena, x);
-  return arena_printf(arena, "%s, is %s%s", reason_text(arena, x),
+    return reason_text(arena, e, x);
+  return arena_printf(arena, "%s, is %s%s", reason_text(arena, e, x),
                       reason_value(arena, e, side, value.value), parts(arena, e, side));
 }
 
@@ -146,7 +147,7 @@ static const char *explain_conjunct(struct arena *arena, const struct evaluation
   if (is_comparison(x) && is_constant(x->a) != is_constant(x->b))
     return compared(arena, e, x);
   if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT)
-    return arena_printf(arena, "%s, is 0%s", reason_text(arena, x), parts(arena, e, x));
+    return arena_printf(arena, "%s, is 0%s", reason_text(arena, e, x), parts(arena, e, x));
   if (x->kind == IR_ELSE)
     return "that no other statement here can be executed";
   if (x->kind == IR_TIMEOUT || x->kind == IR_STUCK)
@@ -154,8 +155,8 @@ static const char *explain_conjunct(struct arena *arena, const struct evaluation
   const char *values = reason_values(arena, e, x);
   const bool plain = x->kind == IR_AT || x->kind == IR_LOCATED || x->kind == IR_POLL;
   if (plain || *values == '\0')
-    return reason_text(arena, x);
-  return arena_printf(arena, "%s, with %s", reason_text(arena, x), values);
+    return reason_text(arena, e, x);
+  return arena_printf(arena, "%s, with %s", reason_text(arena, e, x), values);
 }
 
 /* Explains the conjuncts that are false or unknown. An unknown one after a false one is left
@@ -181,7 +182,7 @@ const char *reason_number(struct arena *arena, const struct evaluation *e,
   const struct ir_value value = evaluate(e, x);
   if (!value.known)
     return NULL;
-  return arena_printf(arena, "%s is %d%s", reason_text(arena, x), (int)value.value,
+  return arena_printf(arena, "%s is %d%s", reason_text(arena, e, x), (int)value.value,
                       is_constant(x) ? "" : parts(arena, e, x));
 }
 
@@ -195,7 +196,7 @@ static const char *no_process(struct arena *arena, const struct evaluation *e,
       number < 0 ? NULL : evaluate_instance(e, (uint32_t)number);
   const char *values = is_constant(x->a) ? "" : parts(arena, e, x->a);
   if (is_named(x->a))
-    values = arena_printf(arena, " (%s = %d)", reason_text(arena, x->a), (int)number);
+    values = arena_printf(arena, " (%s = %d)", reason_text(arena, e, x->a), (int)number);
   if (instance == NULL)
     return arena_printf(arena, "there is no process %d%s", (int)number, values);
   return arena_printf(arena, "process %d%s is %s", (int)number, values,
@@ -223,8 +224,8 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
     const char *value = number_of(arena, e, index);
     return is_constant(index)
                ? arena_printf(arena, "the index is %s", value)
-               : arena_printf(arena, "the index %s is %s%s", reason_text(arena, index), value,
-                              parts(arena, e, index));
+               : arena_printf(arena, "the index %s is %s%s", reason_text(arena, e, index),
+                              value, parts(arena, e, index));
   }
   if (is_constant(failing->a) && is_constant(failing->b))
     return NULL; /* the source text already shows the values */
@@ -232,6 +233,6 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
                      : failing->kind == IR_MOD ? "%"
                      : failing->kind == IR_SHL ? "<<"
                                                : ">>";
-  return arena_printf(arena, "%s is %s %s %s", reason_text(arena, failing),
+  return arena_printf(arena, "%s is %s %s %s", reason_text(arena, e, failing),
                       number_of(arena, e, failing->a), sign, number_of(arena, e, failing->b));
 }

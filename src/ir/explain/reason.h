@@ -17,7 +17,7 @@ const char *reason_value(struct arena *, const struct evaluation *, const struct
                          int32_t value);
 
 /* The text of an expression as the user wrote it, on one line. */
-const char *reason_text(struct arena *, const struct ir_expr *);
+const char *reason_text(struct arena *, const struct evaluation *, const struct ir_expr *);
 
 /* Describes the value: "x + 10 is 260 (x = 250)". NULL if it is unknown. */
 const char *reason_number(struct arena *, const struct evaluation *, const struct ir_expr *);

@@ -14,7 +14,8 @@ struct writer {
   char *at;
   uint32_t n, capacity;
   bool is_inlined; /* replaces source text: unqualified locals, symbolic constants */
-  bool is_shown;   /* for ir_expr_shown(); other texts may identify errors in trail files */
+  const struct ir_model
+      *model; /* for ir_expr_shown(); other texts may identify errors in trail files */
 };
 
 struct operator_text {
@@ -48,9 +49,10 @@ static bool is_misquoted(const struct ir_expr *e) {
   if (e == NULL)
     return false;
   const bool is_term = e->kind != IR_CONST && (e->kind <= IR_COUNT || e->kind > IR_COND);
-  return e->is_argument || (e->is_in_macro && is_term) || is_misquoted(e->a) ||
-         is_misquoted(e->b) || is_misquoted(ir_third(e)) ||
-         (e->kind == IR_POLL && is_misquoted(e->operation->channel));
+  const struct ir_expr *a = e->kind == IR_POLL ? e->operation->channel : e->a;
+  const bool is_count = e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE;
+  return e->is_argument || (e->is_in_macro && is_term) || (is_count && a->is_in_macro) ||
+         is_misquoted(a) || is_misquoted(e->b) || is_misquoted(ir_third(e));
 }
 
 /* Prints index k of n, which `flat` combines in row-major order. */
@@ -94,7 +96,7 @@ static void put_declared(struct writer *w, const struct ir_expr *e) {
 }
 
 static void put_variable(struct writer *w, const struct ir_expr *e) {
-  if (w->is_shown) {
+  if (w->model != NULL) {
     put_declared(w, e);
     return;
   }
@@ -174,16 +176,30 @@ static void put_call(struct writer *w, const char *name, const struct ir_expr *a
   put(w, ")");
 }
 
+/* A global channel variable that is never assigned has become the channel's number. */
+static void put_channel(struct writer *w, const struct ir_expr *e) {
+  if (e->kind == IR_EXCLUSIVE)
+    e = e->a;
+  if (e->kind == IR_CONST && e->value > 0 && (uint32_t)e->value <= w->model->n_channels)
+    put(w, w->model->channel[e->value - 1]->name);
+  else
+    put_expr(w, e, -1);
+}
+
 /* Rebuilds a Promela-only kind. False if only its source text can show it. */
 static bool put_promela(struct writer *w, const struct ir_expr *e) {
   if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE) {
     put_expr(w, e->a, -1);
-  } else if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE || e->kind == IR_MATCH) {
-    put_call(w, e->kind == IR_LENGTH ? "len" : e->kind == IR_MATCH ? "eval" : "room", e->a);
+  } else if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE) {
+    put(w, e->kind == IR_LENGTH ? "len(" : "room(");
+    put_channel(w, e->a);
+    put(w, ")");
+  } else if (e->kind == IR_MATCH) {
+    put_call(w, "eval", e->a);
   } else if (e->kind == IR_SELF || e->kind == IR_LIVE || e->kind == IR_LAST) {
     put(w, e->kind == IR_SELF ? "_pid" : e->kind == IR_LIVE ? "_nr_pr" : "_last");
   } else if (e->kind == IR_POLL) {
-    put_expr(w, e->operation->channel, -1);
+    put_channel(w, e->operation->channel);
     put(w, e->operation->random ? "??[" : "?[");
     for (uint32_t i = 0; i < e->operation->n_values; i++) {
       put(w, i > 0 ? ", " : "");
@@ -193,7 +209,7 @@ static bool put_promela(struct writer *w, const struct ir_expr *e) {
   } else if (e->kind == IR_FOREIGN || e->kind == IR_LOCATED) {
     put(w, e->process->name);
     if (e->a != NULL)
-      put(w, arena_printf(w->arena, "[%s]", ir_expr_shown(w->arena, e->a, TEXT_MAX)));
+      put(w, arena_printf(w->arena, "[%s]", ir_expr_shown(w->arena, w->model, e->a, TEXT_MAX)));
     if (e->kind == IR_LOCATED) {
       put(w, arena_printf(w->arena, "@%s", e->process->location[e->location].name));
     } else {
@@ -233,7 +249,7 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;
   if (e->kind > IR_COND) {
-    if (!w->is_shown || !is_misquoted(e) || !put_promela(w, e))
+    if (w->model == NULL || !is_misquoted(e) || !put_promela(w, e))
       put_special(w, e);
     return;
   }
@@ -260,9 +276,10 @@ const char *ir_expr_text(struct arena *arena, const struct ir_expr *e) {
   return text_of((struct writer){.arena = arena, .is_inlined = has_argument(e)}, e);
 }
 
-const char *ir_expr_shown(struct arena *arena, const struct ir_expr *e, uint32_t width) {
+const char *ir_expr_shown(struct arena *arena, const struct ir_model *m,
+                          const struct ir_expr *e, uint32_t width) {
   if (is_misquoted(e))
-    return text_of((struct writer){.arena = arena, .is_inlined = true, .is_shown = true}, e);
+    return text_of((struct writer){.arena = arena, .is_inlined = true, .model = m}, e);
   return e->span.source != NULL && e->kind != IR_AT ? source_squeeze(arena, e->span, width)
                                                     : ir_expr_text(arena, e);
 }

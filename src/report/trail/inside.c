@@ -222,6 +222,7 @@ void inside_each(const struct inside *in, const struct ts_shape *shape, uint32_t
 struct printer {
   FILE *out;
   int indent;
+  bool is_open, has_printed;
 };
 
 /* Each line of a print gets its own prefix and indentation. */
@@ -242,6 +243,25 @@ static void print_note(void *context, const struct inside_note *note) {
 
 void inside_print(const struct inside *in, const struct ts_shape *shape, uint32_t i, int indent,
                   FILE *out) {
-  struct printer p = {out, indent};
+  struct printer p = {.out = out, .indent = indent};
   inside_each(in, shape, i, print_note, &p);
+}
+
+static void continue_output(void *context, const struct inside_note *note) {
+  struct printer *p = context;
+  for (const char *at = note->text; note->kind == INSIDE_PRINT && *at != '\0'; at++) {
+    if (!p->is_open)
+      fprintf(p->out, "%*s> ", p->indent, "");
+    fputc(*at, p->out);
+    p->is_open = *at != '\n';
+    p->has_printed = true;
+  }
+}
+
+bool inside_print_output(const struct inside *in, const struct ts_shape *shape, uint32_t i,
+                         int indent, FILE *out, bool *is_open) {
+  struct printer p = {out, indent, *is_open, false};
+  inside_each(in, shape, i, continue_output, &p);
+  *is_open = p.is_open;
+  return p.has_printed;
 }

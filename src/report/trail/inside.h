@@ -49,6 +49,11 @@ struct inside_note {
 void inside_each(const struct inside *, const struct ts_shape *, uint32_t i,
                  void (*visit)(void *context, const struct inside_note *), void *context);
 
+/* Prints what step i prints, continuing the line that *is_open says has no end yet. False if it
+ * prints nothing. */
+bool inside_print_output(const struct inside *, const struct ts_shape *, uint32_t i, int indent,
+                         FILE *, bool *is_open);
+
 /* Prints the messages and prints of step i, each on an indented line. */
 void inside_print(const struct inside *, const struct ts_shape *, uint32_t i, int indent,
                   FILE *);

@@ -97,13 +97,25 @@ static void print_custom_state(const struct steps *steps, const uint8_t *before,
   }
 }
 
+/* True for a local of a call in which its process is known not to be. */
+static bool is_out_of_scope(const struct ts_waiters *all, const struct ts_variable *v) {
+  if (all == NULL || v->call == NULL)
+    return false;
+  for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
+    for (uint32_t i = 0; i < w->n_blocked; i++)
+      for (const struct ts_call *call = w->blocked[i].call; call != NULL; call = call->outer)
+        if (call == v->call && strncmp(v->name, w->process, strlen(w->process)) == 0)
+          return false;
+  return true;
+}
+
 void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   const struct ts_shape *shape = steps->ts->shape;
   const bool is_selection =
       steps->filter != NULL && steps->filter->names[FILTER_VARIABLE].n > 0;
   print_custom_state(steps, NULL, state);
   struct list list = {.steps = steps, .indent = indent_of(steps)};
-  bool zero = false, empty = false;
+  bool zero = false, empty = false, stale = false;
   for (struct value_cursor at = {first_shown(shape), 0}; at.slot < shape->n_slots;
        value_advance(shape, &at)) {
     const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
@@ -117,10 +129,16 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
       empty |= value.is_channel;
       continue;
     }
+    if (!is_selection && is_out_of_scope(steps->waiters, v)) {
+      stale = true;
+      continue;
+    }
     char text[VALUE_TEXT + 8];
     snprintf(text, sizeof text, " = %s", value.text);
     list_value(&list, &value, text);
   }
+  if (stale)
+    list_add(&list, "", "locals of finished inlines not shown");
   if (zero || empty)
     list_add(&list, "",
              zero && empty ? "all others 0 or []"
@@ -275,6 +293,7 @@ static void print_custom_event(const struct steps *steps, uint64_t number, const
   fprintf(steps->out, "%*llu  %s\n", steps->number_width, (unsigned long long)number, text);
 }
 
+/* In an abridged step, the output of a print statement stands for it. */
 static void print_movers(const struct steps *steps, uint64_t number, const uint32_t *action,
                          uint32_t n) {
   const struct ts_shape *shape = steps->ts->shape;
@@ -282,10 +301,15 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
   char text[24];
   snprintf(text, sizeof text, "%llu", (unsigned long long)number);
   const char *label = text;
+  bool is_open = false;
   const uint32_t n_left_out = details_abridge(steps->details, steps->inside, steps->full);
   for (uint32_t i = 0; i < n; i++) {
-    if (steps->details->rank[i] != DETAILS_SHOWN)
+    if (steps->details->rank[i] != DETAILS_SHOWN ||
+        (n_left_out > 0 && i > 0 && i < steps->inside->n_steps &&
+         inside_print_output(steps->inside, shape, i, indent_of(steps), steps->out, &is_open)))
       continue;
+    fputs(is_open ? "\n" : "", steps->out);
+    is_open = false;
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++) {
       print_mover(steps, label, &shape->action[action[i]].mover[m], last);
       last = &shape->action[action[i]].mover[m];
@@ -294,6 +318,7 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
     if (steps->inside != NULL && i < steps->inside->n_steps)
       inside_print(steps->inside, shape, i, indent_of(steps), steps->out);
   }
+  fputs(is_open ? "\n" : "", steps->out);
   if (*label != '\0')
     fprintf(steps->out, "%*s\n", steps->number_width, label);
   if (n_left_out > 0)

@@ -19,8 +19,8 @@ static const char *label_of(const struct ts_waiter *w) {
   return w->at == NULL || strncmp(w->at, "line ", 5) == 0 ? NULL : w->at;
 }
 
-/* True if the statement need not be printed: it is empty, or contains the condition that the
- * explanation quotes. */
+/* True if the statement need not be printed: it is empty, is not to blame, or contains the
+ * condition that the explanation quotes. */
 static bool is_redundant(const struct ts_blocked *need) {
   const char *end = strstr(need->reason, ", is ");
   if (end == NULL)
@@ -28,7 +28,8 @@ static bool is_redundant(const struct ts_blocked *need) {
   const size_t n = end == NULL ? strlen(need->reason) : (size_t)(end - need->reason);
   char condition[WAITERS_TEXT];
   snprintf(condition, sizeof condition, "%.*s", (int)n, need->reason);
-  return *need->statement == '\0' || (n > 0 && strstr(need->statement, condition) != NULL);
+  return *need->statement == '\0' || strncmp(need->reason, "provided ", 9) == 0 ||
+         (n > 0 && strstr(need->statement, condition) != NULL);
 }
 
 static void need_text(const struct ts_blocked *need, char *text, size_t size) {

@@ -180,7 +180,9 @@ void why_print(const struct why *why, const struct steps *steps) {
     return;
   fprintf(steps->out, "\n%*s%snobody can move%s in this state:\n", indent, "",
           style_on(steps->color, STYLE_BAD), style_off(steps->color));
-  steps_state(steps, steps->previous, false);
+  struct steps last = *steps;
+  last.waiters = &why->waiters;
+  steps_state(&last, steps->previous, false);
   if (why->waiters.n > 0)
     fputc('\n', steps->out);
   waiters_print(&why->waiters, steps);
