@@ -88,7 +88,7 @@ def check_the_search_for_wraps_is_bounded(t):
     t.file("m.pml", "short n, i; init { do :: n < 200 -> d_step { for (i : 1 .. 1000) { skip }; n++ }\n"
                     ":: else -> assert(n == 0) od }\n")
     shown = t.run("check", "m.pml", status=1).stdout
-    assert re.search(r"where n = 200\n +steps \d+ to \d+ were not searched for wraps", shown), shown
+    assert re.search(r"where n = 200\n +n was .* step 400 .*\n +steps \d+ to \d+ were not searched for wraps", shown), shown
 
 
 @large
@@ -263,7 +263,8 @@ def check_filters(t):
 
 def check_the_values_follow_the_error(t):
     names = trail_of(t, "byte x; init { x--; assert(x == 0) }\n")
-    assert "(m.pml:1)\n        where x = 255\n      1 of 2 steps shown\n" in t.run("trail", "--messages", *names).stdout
+    assert ("(m.pml:1)\n        where x = 255\n        x was last written in step 1 by :init:[0]: x-- (m.pml:1)\n"
+            "      1 of 2 steps shown\n") in t.run("trail", "--messages", *names).stdout
 
 
 def check_wrong_filters(t):

@@ -131,7 +131,7 @@ ready:
 """)
     shown = t.run("trail", *names).stdout
     assert re.search(r"(?m)^ +1  :init:\[0\]  +m\.pml:2 +run child\(3\)\n +child\[1\] starts, ", shown), shown
-    assert re.search(r"(?m)^ +3  child\[1\] +m\.pml:1 +the process ends\n +child\[1\] is gone, ", shown), shown
+    assert re.search(r"(?m)^ +3  child\[1\] +m\.pml:1 +the process ends\n +child\[1\] is gone$", shown), shown
     assert re.search(r"(?m)^ +4  :init:\[0\]  +m\.pml:4 \(ready\)  _nr_pr == 1$", shown), shown
     assert "assertion: false (m.pml:5)" in shown and "line 1 ->" not in shown, shown
 
@@ -290,12 +290,12 @@ active proctype p() {{ atomic {{ n = 7; n = 8;
 """)
     shown = t.run("trail", *names).stdout
     assert re.search(r"(?m)^ +1  p\[0\]  m\.pml:2  n = 7\n {18,}n = 8\n {8,}m\.pml:3  n = 9\n", shown), shown
-    assert "n = 8\n" + " " * 8 + "… 19 statements left out …\n" in shown and "n = 28\n" in shown, shown
-    assert "n = 9\n" not in shown.split("  2  p[0]")[1] and "n = 9\n" in t.run("trail", "--full", *names).stdout
+    assert "assert(false)\n" + " " * 8 + "… 18 statements left out;" in shown and "n = 30\n" in shown, shown
+    assert "n = 12\n" not in shown and "n = 12\n" in t.run("trail", "--full", *names).stdout
     names = trail_of(t, f"""byte n; active proctype p() {{ atomic {{ {body.replace("n = 15", 'n = 15; printf("here")')}; assert(false) }} }}
 """)
     shown = t.run("trail", *names).stdout
-    assert '\n' + " " * 8 + "> here\n" in shown and "… 7 statements left out" in shown, shown
+    assert '\n' + " " * 8 + "> here\n" in shown and "… 18 statements left out" in shown, shown
 
 
 # ---- the page ------------------------------------------------------------------------------
@@ -358,6 +358,7 @@ def check_the_page_is_stepped_through(t):
         assert set(seen[name]["changed"]) == {c["name"] for c in run["steps"][at - 1]["changes"] if c["to"] is not None}, name
         assert seen[name]["lines"] == sorted({str(m["line"]) for m in run["steps"][at - 1]["moves"]}), name
     shown = {name: value for name, value in run["final"].items() if value not in ("0", "[]")}
+    assert shown.pop("processes") and "processes" not in seen["end"]["state"]
     assert shown.items() <= seen["end"]["state"].items(), (shown, seen["end"]["state"])
     assert "middle[1]" in seen["end"]["stuck"] and "a message in c" in seen["end"]["stuck"] and not seen["two"]["stuck"]
     printed = next(s["step"] for s in run["steps"] if any(x["kind"] == "print" for m in s["moves"] for x in m["messages"]))
