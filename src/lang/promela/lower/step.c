@@ -3,8 +3,6 @@
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
-#include "ts/ts.h"
-
 #include <string.h>
 
 static struct ir_effect *new_effect(struct promela_lower *l, struct lower_effects *list,

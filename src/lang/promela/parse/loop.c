@@ -160,18 +160,6 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
          (stmt->kind != PROMELA_FOR_IN || check_collection(p, stmt));
 }
 
-/* In an inline, a range such as 0 .. n - 1 is meant to be empty in some calls. */
-static void warn_of_empty_range(struct promela_parser *p, const struct promela_stmt *stmt) {
-  int32_t first, last;
-  if (stmt->kind != PROMELA_FOR || !promela_fold(stmt->a, &first) ||
-      !promela_fold(stmt->b, &last) || first <= last ||
-      (first - 1 == last && stmt->has_arguments))
-    return;
-  diag_warning(p->diag, stmt->span, "this loop never runs: the range from %d to %d is empty",
-               first, last);
-  diag_hint(p->diag, "'for' only counts up; to count down, write a 'do' loop");
-}
-
 /* for: for ( head ) [;] { sequence } */
 bool promela_parse_for(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_FOR;
@@ -180,7 +168,7 @@ bool promela_parse_for(struct promela_parser *p, struct promela_stmt *stmt) {
     return false;
   }
   promela_end_stmt(p, stmt);
-  warn_of_empty_range(p, stmt);
+  promela_warn_of_empty_range(p, stmt);
   while (promela_at(p, PROMELA_T_SEMICOLON) || promela_at(p, PROMELA_T_ARROW))
     promela_advance(p);
   struct promela_stmt *outer = p->loop;

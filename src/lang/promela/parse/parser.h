@@ -368,6 +368,8 @@ void promela_check_model(struct promela_parser *);
 
 /* ---- suspect.c ---- */
 
+/* Warns of a `for` over constants that never runs. */
+void promela_warn_of_empty_range(struct promela_parser *, const struct promela_stmt *);
 /* Warns if `outer`, which the declaration of `local` shadows, is a global. */
 void promela_warn_of_hiding(struct promela_parser *, const struct promela_variable *local,
                             const struct promela_variable *outer);

@@ -10,7 +10,6 @@
 #include "lang/promela/parse/parser.h"
 
 #include "ir/ir.h"
-#include "ts/ts.h"
 
 #include <ctype.h>
 #include <stdio.h>

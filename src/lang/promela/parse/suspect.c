@@ -30,6 +30,20 @@ static bool is_new(struct promela_parser *p, struct span declaration, uint32_t f
   return true;
 }
 
+/* ---- loops ---- */
+
+/* In an inline, a range such as 0 .. n - 1 is meant to be empty in some calls. */
+void promela_warn_of_empty_range(struct promela_parser *p, const struct promela_stmt *stmt) {
+  int32_t first, last;
+  if (stmt->kind != PROMELA_FOR || !promela_fold(stmt->a, &first) ||
+      !promela_fold(stmt->b, &last) || first <= last ||
+      (first - 1 == last && stmt->has_arguments) || !is_new(p, stmt->span, UINT32_MAX))
+    return;
+  diag_warning(p->diag, stmt->span, "this loop never runs: the range from %d to %d is empty",
+               first, last);
+  diag_hint(p->diag, "'for' only counts up; to count down, write a 'do' loop");
+}
+
 /* ---- hidden globals ---- */
 
 void promela_warn_of_hiding(struct promela_parser *p, const struct promela_variable *local,

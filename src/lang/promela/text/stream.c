@@ -7,7 +7,7 @@
  */
 #include "lang/promela/parse/parser.h"
 
-#include "ts/ts.h"
+#include "ir/ir.h"
 
 #include <string.h>
 
