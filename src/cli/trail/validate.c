@@ -96,7 +96,8 @@ static bool fairness_holds(struct open_trail *s) {
   struct cycle cycle;
   if (s->file.fairness == SEARCH_UNFAIR || s->file.error.trail.n_cycle == 0)
     return true;
-  if (!cycle_analyse(s->ts, &s->file.error.trail, s->loaded->budget, s->loaded->arena, &cycle))
+  if (!cycle_analyse(s->ts, &s->file.error.trail, s->loaded->budget, s->loaded->arena, false,
+                     &cycle))
     arena_fail(s->loaded->arena); /* the run replays, so memory is short */
   return cycle.excluded_by == SEARCH_UNFAIR ||
          (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);

@@ -91,7 +91,7 @@ const char *judge_fairness(const struct loaded *l, const struct ts *ts,
   struct cycle cycle;
   if (fairness == SEARCH_UNFAIR || trail->n_cycle == 0 || fair_processes(ts->shape) <= max)
     return NULL;
-  if (cycle_analyse(ts, trail, l->budget, l->arena, &cycle) &&
+  if (cycle_analyse(ts, trail, l->budget, l->arena, false, &cycle) &&
       cycle.excluded_by != SEARCH_WEAK && cycle.excluded_by != fairness)
     return NULL;
   return arena_printf(l->arena,

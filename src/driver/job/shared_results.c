@@ -113,7 +113,7 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   const bool is_checked =
       continuation_prepend(r, &w->trail) && continuation_adopt(a, r, true) &&
       (a->search.fairness == SEARCH_UNFAIR ||
-       cycle_analyse(product, &r->error.trail, l->budget, l->arena, &cycle));
+       cycle_analyse(product, &r->error.trail, l->budget, l->arena, false, &cycle));
   const bool is_wrong =
       r->internal_error == search_no_replay ||
       (cycle.excluded_by != SEARCH_UNFAIR && cycle.excluded_by <= a->search.fairness);

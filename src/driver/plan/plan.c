@@ -296,10 +296,12 @@ static bool implies_safety(struct plan *p) {
   if (p->n_invariants == 0 && !may_be_unsafe(p->loaded))
     return false;
   const bool is_asked = p->n_invariants > 0 || p->o->value[OPTION_LTL].given;
-  bool counts = is_asked; /* unlike a never claim, a formula excludes no run from the check */
-  for (uint32_t i = 0; i < p->n_tasks; i++)
-    counts |= p->task[i].claim != TS_NONE &&
-              p->loaded->ts->shape->claim[p->task[i].claim].kind == CLAIM_FORMULA;
+  bool counts = is_asked; /* a never claim that can block excludes runs from the check */
+  for (uint32_t i = 0; i < p->n_tasks; i++) {
+    const struct claim *c = plan_claim(p, &p->task[i]);
+    counts |= c != NULL &&
+              (c->kind == CLAIM_FORMULA || (c->kind == CLAIM_NEVER && claim_follows_all(c)));
+  }
   uint32_t cursor = 0;
   for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
     p->expects_safety |= counts && options_expected_verdict(value) != value;

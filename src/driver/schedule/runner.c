@@ -105,6 +105,11 @@ bool runner_run(struct job *job) {
   job->checkpoint->job = job;
   if (job->checkpoint->resume != NULL)
     resume(job);
+  if (job->checkpoint->write != NULL && job->plan->task[job->plan->n_tasks - 1].is_unsaved &&
+      !job->plan->o->value[OPTION_QUIET].given)
+    fputs("note: --expect adds a search for assertions, which is not checkpointed; "
+          "--property safety makes it one that is\n",
+          job->plan->o->messages);
   schedule_open(job);
   for (uint32_t failures = UINT32_MAX; failures != job->n_failures;) {
     failures = job->n_failures; /* a failed audit may reopen tasks */

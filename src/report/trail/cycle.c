@@ -26,8 +26,19 @@ struct analysis {
   uint32_t cycle_start, step;
   uint8_t *state; /* before the step */
   uint32_t length;
+  uint64_t ticks; /* that are left */
   bool is_stopped;
 };
+
+/* An idle process may count for minutes in an atomic sequence, in data that the search left
+ * out. */
+enum { DESCRIPTION_TICKS = 1024 };
+
+static int32_t spend_tick(void *context) {
+  struct analysis *f = context;
+  f->ticks -= f->ticks > 0;
+  return f->ticks == 0 || guard_tick(NULL);
+}
 
 static void note_move(void *context, uint32_t component) {
   const struct analysis *f = context;
@@ -125,7 +136,7 @@ static void explain_blocked(const struct analysis *f, struct cycle_idler *idle,
 }
 
 bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
-                   struct arena *arena, struct cycle *cycle) {
+                   struct arena *arena, bool may_give_up, struct cycle *cycle) {
   const uint32_t n = ts->shape->n_components;
   *cycle = (struct cycle){0};
   if (trail->n_cycle == 0)
@@ -133,13 +144,14 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
   struct cycle_idler *idle = ARENA_ARRAY(arena, n, struct cycle_idler);
   struct analysis f = {.ts = ts,
                        .cycle = cycle,
+                       .ticks = may_give_up ? DESCRIPTION_TICKS : UINT64_MAX,
                        .process = ARENA_ARRAY(arena, n, struct process),
                        .cycle_start = trail->n_events - trail->n_cycle,
                        .state = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
   cycle->constant = bits_lowest(propositions_count(ts));
   f.movers = movers_open(ts, budget);
   if (f.movers != NULL)
-    movers_allow_stop(f.movers, guard_tick, NULL);
+    movers_allow_stop(f.movers, spend_tick, &f);
   const bool ok =
       f.movers != NULL && search_replay(ts, trail, budget, replay_step, &f) && !f.is_stopped;
   movers_close(f.movers);

@@ -31,7 +31,7 @@ struct cycle {
  * guard if memory runs out. False if the trail has no cycle, cannot be replayed within the
  * budget, or takes long and a stop is requested. */
 bool cycle_analyse(const struct ts *, const struct search_trail *, struct budget *,
-                   struct arena *, struct cycle *);
+                   struct arena *, bool may_give_up, struct cycle *);
 
 /* Prints the analysis, which follows the last step of the counterexample. */
 void cycle_print(const struct cycle *, const struct steps *);

@@ -120,7 +120,7 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (error->kind >= SEARCH_UNBOUNDED)
     return false;
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
-    return cycle_analyse(ts, &error->trail, budget, arena, &why->cycle);
+    return cycle_analyse(ts, &error->trail, budget, arena, true, &why->cycle);
   f.before = arena_alloc(arena, stride);
   f.last = arena_alloc(arena, stride);
   if (error->kind == SEARCH_NO_ERROR || error->trail.initial == TS_NONE ||
