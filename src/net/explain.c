@@ -16,18 +16,12 @@
 #define EXPLAIN_TRANSITIONS 12u /* transitions that are listed */
 #define EXPLAIN_PLACES      4u  /* places listed for each */
 
-struct explainer {
-  const struct net *net;
-  const struct net_layout *layout;
-  const struct net_term *const *holds; /* by property */
-  const uint32_t *transition;          /* by action */
-};
-
 struct blocked {
   uint32_t transition, places; /* how many places have too few tokens, or too many */
 };
 
-static uint32_t count_blocking(const struct explainer *m, uint32_t t, const uint8_t *state) {
+static uint32_t count_blocking(const struct net_explainer *m, uint32_t t,
+                               const uint8_t *state) {
   const struct net_arcs *in = &m->net->in;
   uint32_t n = 0;
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++)
@@ -61,8 +55,8 @@ static const char *limit_text(const struct net *net, uint32_t t, const struct ne
 }
 
 /* Describes the places that disable transition t. */
-static const char *blocking_text(const struct explainer *m, uint32_t t, const uint8_t *state,
-                                 struct arena *arena) {
+static const char *blocking_text(const struct net_explainer *m, uint32_t t,
+                                 const uint8_t *state, struct arena *arena) {
   const struct net_arcs *in = &m->net->in;
   const char *text = "";
   uint32_t n = 0, more = 0;
@@ -96,7 +90,7 @@ static const char *blocking_text(const struct explainer *m, uint32_t t, const ui
  * transitions that are nearest to being enabled. */
 static void waiters(const struct ts_explain *x, const uint8_t *state, struct arena *arena,
                     struct ts_waiters *out) {
-  const struct explainer *m = x->model;
+  const struct net_explainer *m = x->model;
   const struct net *net = m->net;
   if (net->n_transitions == 0)
     return;
@@ -126,7 +120,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
 /* ---- conditions ---- */
 
 struct tokens {
-  const struct explainer *model;
+  const struct net_explainer *model;
   const uint8_t *state;
   struct arena *arena;
   const char *text;
@@ -165,12 +159,41 @@ static void add_tokens(struct tokens *t, const struct net_term *term) {
 /* The token counts that show why invariant i fails in this marking, or NULL. */
 static const char *property(const struct ts_explain *x, uint32_t i, const uint8_t *state,
                             struct arena *arena) {
-  const struct explainer *m = x->model;
+  const struct net_explainer *m = x->model;
   struct tokens t = {m, state, arena, "", 0};
   if (i >= x->shape->n_properties)
     return NULL;
-  add_tokens(&t, m->holds[i]);
+  add_tokens(&t, m->property[i].holds);
   return t.n == 0 ? NULL : t.text;
+}
+
+static void add_read(const struct net_layout *layout, uint32_t place, struct ts_reads *out) {
+  const struct net_encoding at = layout->encoding[place];
+  ts_reads_add(out, at.slot, layout->slot[at.slot].is_unit ? at.value : 0);
+}
+
+static void add_reads(const struct net_explainer *m, const struct net_term *term,
+                      struct ts_reads *out) {
+  if (term == NULL)
+    return;
+  for (uint32_t i = 0; term->kind == NET_TOKENS && i < term->n; i++)
+    add_read(m->layout, term->item[i], out);
+  for (uint32_t i = 0; term->kind == NET_FIREABLE && i < 2 * term->n; i++) {
+    const struct net_arcs *arcs = i % 2 == 0 ? &m->net->in : &m->net->inhibitor;
+    const uint32_t t = term->item[i / 2];
+    for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++)
+      add_read(m->layout, arcs->at[k].place, out);
+  }
+  add_reads(m, term->a, out);
+  add_reads(m, term->b, out);
+}
+
+static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
+                  const uint8_t *state, struct arena *arena, struct ts_reads *out) {
+  const struct net_explainer *m = x->model;
+  (void)state;
+  (void)arena;
+  add_reads(m, is_property ? m->property[i].holds : (*m->atom)[i].holds, out);
 }
 
 /* ---- overflows and flaws ---- */
@@ -179,7 +202,7 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
  * up to the fault, the last of which overflowed. */
 static const char *fault(const struct ts_explain *x, const uint8_t *before,
                          const struct ts_event_prefix *part, struct arena *arena) {
-  const struct explainer *m = x->model;
+  const struct net_explainer *m = x->model;
   const uint32_t t = m->transition[part->action[part->n - 1]];
   const struct net_arcs *out = &m->net->out;
   for (uint32_t i = out->start[t]; i < out->start[t + 1]; i++) {
@@ -201,7 +224,7 @@ static const char *fault(const struct ts_explain *x, const uint8_t *before,
 /* An error index is TS_FLAWS times the place or declared transition concerned, plus the kind of
  * flaw. */
 static void flaw(const struct ts_explain *x, uint32_t index, char *text, size_t size) {
-  const struct net *net = ((const struct explainer *)x->model)->net;
+  const struct net *net = ((const struct net_explainer *)x->model)->net;
   const uint32_t node = index / TS_FLAWS;
   switch (index % TS_FLAWS) {
   case TS_UNBOUNDED:
@@ -221,17 +244,14 @@ static void flaw(const struct ts_explain *x, uint32_t index, char *text, size_t 
   }
 }
 
-const struct ts_explain *net_explain(const struct net *net, const struct net_layout *layout,
-                                     const struct ts_shape *shape,
-                                     const struct net_term *const *holds,
-                                     const uint32_t *transition) {
-  struct ts_explain *explain = ARENA_NEW(net->arena, struct ts_explain);
-  struct explainer *m = ARENA_NEW(net->arena, struct explainer);
-  *m = (struct explainer){net, layout, holds, transition};
+const struct ts_explain *net_explain(const struct net_explainer *m,
+                                     const struct ts_shape *shape) {
+  struct ts_explain *explain = ARENA_NEW(m->net->arena, struct ts_explain);
   *explain = (struct ts_explain){.model = m,
                                  .shape = shape,
                                  .waiters = waiters,
                                  .property = property,
+                                 .reads = reads,
                                  .fault = fault,
                                  .flaw = flaw};
   return explain;

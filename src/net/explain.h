@@ -5,12 +5,16 @@
 #include "net/layout.h"
 #include "net/marking.h"
 
-/* Builds the callbacks of ts/describe/explain.h in the net's arena. `holds` has the term of
- * each property, and `transition` the transition of each action. */
-const struct ts_explain *net_explain(const struct net *, const struct net_layout *,
-                                     const struct ts_shape *,
-                                     const struct net_term *const *holds,
-                                     const uint32_t *transition);
+struct net_explainer {
+  const struct net *net;
+  const struct net_layout *layout;
+  const struct net_property *property;
+  const struct net_atom *const *atom; /* the array is replaced when claims are added */
+  const uint32_t *transition;         /* by action */
+};
+
+/* Builds the callbacks of ts/describe/explain.h in the net's arena. */
+const struct ts_explain *net_explain(const struct net_explainer *, const struct ts_shape *);
 
 /* The value of ts_notes.label. */
 const char *const *net_labels(const struct net *, const uint32_t *transition,

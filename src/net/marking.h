@@ -56,6 +56,11 @@ struct net_property { /* must hold in every marking */
   const struct net_term *holds;
 };
 
+struct net_atom { /* an atomic proposition of a claim */
+  const char *text;
+  const struct net_term *holds;
+};
+
 struct net_term *net_term_make(struct arena *, enum net_term_kind, const struct net_term *a,
                                const struct net_term *b);
 

@@ -391,14 +391,12 @@ static void make_shape(struct shape_builder *s, const struct net_options *option
       net_control(s->net, s->layout, s->fire, options->property, options->n_properties);
 }
 
-static void add_explanations(struct shape_builder *s, const struct net_options *options) {
-  struct arena *arena = s->net->arena;
-  struct ts_notes *notes = ARENA_NEW(arena, struct ts_notes);
-  const struct net_term **holds =
-      ARENA_ARRAY(arena, options->n_properties + (size_t)1, const struct net_term *);
-  for (uint32_t i = 0; i < options->n_properties; i++)
-    holds[i] = options->property[i].holds;
-  notes->explain = net_explain(s->net, s->layout, s->shape, holds, s->fire->transition);
+static void add_explanations(struct shape_builder *s, const struct net_model *model) {
+  struct ts_notes *notes = ARENA_NEW(s->net->arena, struct ts_notes);
+  struct net_explainer *m = ARENA_NEW(s->net->arena, struct net_explainer);
+  *m = (struct net_explainer){s->net, s->layout, model->property, &model->atom,
+                              s->fire->transition};
+  notes->explain = net_explain(m, s->shape);
   notes->label = net_labels(s->net, s->fire->transition, s->fire->n_actions);
   s->shape->notes = notes;
 }
@@ -424,7 +422,7 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   model->n_properties = options->n_properties;
   model->shape = s.shape;
   model->counter_bits = bits;
-  add_explanations(&s, options);
+  add_explanations(&s, model);
   model->ts.shape = s.shape;
   model->ts.self = model;
   model->ts.stepper = net_stepper(model, true);

@@ -13,11 +13,6 @@ struct net_measure { /* an integer expression that is evaluated in each marking 
   const struct net_term *value;
 };
 
-struct net_atom { /* an atomic proposition of a claim */
-  const char *text;
-  const struct net_term *holds;
-};
-
 struct net_options {
   bool backward;         /* predecessors are needed, too */
   uint32_t counter_bits; /* of places without a proven bound: 8, 16 or 32; 0: 8 */

@@ -102,8 +102,8 @@ struct ts_component { /* the globals, a process or a buffered channel */
 
 enum ts_mover_role {
   TS_STATEMENT,
-  TS_BOOKKEEPING, /* the counting of a loop, or the entry into a d_step */
-  TS_IMPLICIT     /* no statement of the text: it only ends an atomic sequence */
+  TS_BOOKKEEPING, /* the counting of a loop */
+  TS_IMPLICIT     /* no statement of the text: it enters a d_step or ends an atomic sequence */
 };
 
 struct ts_mover {             /* one process's part of an action */

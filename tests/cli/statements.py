@@ -4,6 +4,7 @@
 import json
 import re
 import sys
+from pathlib import Path
 
 import browser
 from harness import large, main
@@ -102,6 +103,24 @@ def check_a_long_step_shows_what_it_did(t):
     assert t.run("trail", "m.pml", "--full").stdout.count("i++") == 200
 
 
+def check_a_long_step_leads_to_its_failure(t):
+    model = "byte x, y, a[30]; init { byte i; atomic { for (i : 0 .. 29) { %s }; y = 1; y = 0 }; false }"
+    out = shown(t, model % "x++; assert(x < 3)")
+    assert out.count("… x++\n") == 3 and "y = " not in out and "i = 0" not in out, out
+    out = shown(t, model % "a[i] = 1")
+    assert out.count("a[i] = 1") <= 4 and "… y = 1\n" in out, out
+
+
+def check_keywords_and_labels_are_not_statements(t):
+    out = shown(t, "byte x; init { d_step { if :: x++ :: else fi }; { x++; done: }; assert(!x) }")
+    assert "d_step" not in out and " done\n" not in out, out
+    assert "done" not in shown(t, "byte x; init { atomic { x++; done: }; assert(!x) }")
+
+
+def check_the_profile_names_inner_locals(t):
+    has(shown(t, CALLS.replace("CONDITION", "n < 2"), "--profile").split("\nprofile")[1], "n (line 2)")
+
+
 def check_a_long_step_joins_its_output(t):
     has(shown(t, 'init { byte i; d_step { for (i : 0 .. 9) { printf("%d", i) } }; false }'), " > 0123456789\n")
 
@@ -120,6 +139,28 @@ def check_last_writes(t):
     assert writers(t, model % "z++" + "ltl f { [] (x + y + z < 4) }") == [*before, ("z", 4, "z++")]
     again = "proctype Q(byte v) { assert(v) } init { run Q(1); _nr_pr == 1; run Q(0) }"
     assert writers(t, again) == [("Q[1]:v", 5, "run Q(0)")]
+    assert writers(t, "proctype Q() { byte v; assert(v) } init { run Q() }") == [("Q[1]:v", 0, None)]
+    claim = "never { do :: assert(x + y + z < 4) od }"
+    assert writers(t, model % "z++; z = 0" + claim) == [*before, ("z", 4, "z++")]
+
+
+def check_last_writes_beside_c(t):
+    model = "byte x, y, z; init { x = 1; c_code { now.y = 1; };"
+    model += " atomic { z = 1; c_code { now.z = 2; } }; assert(x + y < z) }"
+    found = json.loads(shown(t, model, "--json", "-", "--allow-c"))["writers"]
+    assert [(w["statement"], w["only_changes"]) for w in found] == [("x = 1", True), ("c_code", True), (None, False)]
+
+
+def check_last_writes_in_a_net(t):
+    net = t.file("n.pnml", (Path(__file__).parents[2] / "models/order.pnml").read_text())
+    out = t.run("check", net, "--invariant", "received + unbilled + unpacked > 0", status=1).stdout
+    has(out, "received was last written in step 1 by net: accept")
+
+
+def check_many_last_writes(t):
+    total = " + ".join("(" + " + ".join(f"a[{20 * i + k}]" for k in range(20)) + ")" for i in range(13))
+    out = shown(t, "bit a[260]; init { byte i; for (i : 40 .. 59) { a[i] = 1 }; assert(%s == 0) }" % total)
+    has(out, "a[59] was last", "… and 8 more", "a[3] and 232 more have their initial values", "only the first 256")
 
 
 def check_an_ended_process_is_not_blocked(t):

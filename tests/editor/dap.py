@@ -92,6 +92,16 @@ def check_inlines_are_frames(t):
     d.end()
 
 
+def check_values_are_those_at_the_failure(t):
+    model = "byte x, a[3]; inline f(v) { %s }\n"
+    model += "proctype P() { byte i; %s { for (i : 1 .. 5) { x++; f(x) } } } init { run P() }"
+    for parts in (("assert(v < 3)", "atomic"), ("a[v] = 1", "d_step"), ("a[v] == 0", "atomic")):
+        d = checked(t, model % parts)
+        d.launch([], model="m.pml")
+        assert d.scope("Parameters") == {"v": "3"} and d.value("v + i") == "6", parts
+        d.end()
+
+
 def check_uris_and_the_reason_for_a_failed_launch(t):
     t.run("check", t.file("a b.pml", INLINES), "--quiet", status=1)
     d, uri = Debugger(t, pathFormat="uri"), (t.folder / "a b.pml").resolve().as_uri()

@@ -13,7 +13,7 @@
 #include <string.h>
 
 static size_t states_bytes(const struct recording *r) {
-  return (r->n_steps + (size_t)1) * r->stride;
+  return (r->n_steps + (size_t)2) * r->stride;
 }
 
 static size_t edges_bytes(const struct recording *r) {
@@ -32,6 +32,25 @@ static bool keep(void *recording, uint32_t n, const struct ts_edge *edge, const 
   return true;
 }
 
+static bool keep_failure(struct recording *r) {
+  const struct ts_edge *edge = &r->edge[r->n_steps];
+  uint8_t *state = r->states + (r->n_steps + (size_t)1) * r->stride;
+  const bool is_claim = edge->kind != TS_FINE && details_blames_claim(r->shape, edge->fault);
+  memcpy(state, recording_state(r, r->n_steps - is_claim), r->stride);
+  if (edge->kind == TS_FINE || is_claim || r->steps.inside == NULL)
+    return true;
+  const struct details *d = recording_details(r, r->n_steps);
+  if (d->is_obscure || (d->failed == TS_NONE && edge->kind != TS_MODEL_ERROR)) {
+    r->caveat = edge->kind == TS_MODEL_ERROR ? " before the step" : " after the step";
+    return true;
+  }
+  memcpy(state, d->before, r->stride);
+  const struct ts_event_prefix prefix = {
+      d->action, d->failed != TS_NONE ? d->failed : d->n_steps,
+      .after = state + (r->shape->product_of != NULL ? ts_product_system(state) - state : 0)};
+  return ts_explain_event(d->ts, d->before, &prefix, NULL, d->budget);
+}
+
 bool recording_open(struct recording *r, const struct display *run) {
   const struct search_trail *trail = &run->error->trail;
   struct budget *budget = run->loaded->budget;
@@ -45,7 +64,8 @@ bool recording_open(struct recording *r, const struct display *run) {
   r->edge = budget_alloc(budget, BUDGET_OTHER, edges_bytes(r));
   FILE *out = open_memstream(&r->text, &r->size);
   return (out != NULL && steps_open(&r->steps, run->ts, out, budget) && r->states != NULL &&
-          r->edge != NULL && search_replay(run->ts, trail, budget, keep, r)) ||
+          r->edge != NULL && search_replay(run->ts, trail, budget, keep, r) &&
+          keep_failure(r)) ||
          loaded_fail(run->loaded, 3, "the states of the run do not fit into the memory budget");
 }
 
@@ -173,7 +193,7 @@ static const struct ts *model_for(struct recording *r, const char *text, json_t 
 bool recording_evaluate(struct recording *r, uint32_t position, const char *expression,
                         json_t **text) {
   const struct ts *ts = model_for(r, expression, text);
-  const uint8_t *whole = recording_state(r, position);
+  const uint8_t *whole = recording_values(r, position);
   const uint8_t *state = r->shape->product_of != NULL ? ts_product_system(whole) : whole;
   const uint32_t length = r->edge[position].length - (uint32_t)(state - whole);
   uint32_t fault = TS_NONE;

@@ -16,8 +16,9 @@ struct recording {
   const struct ts_shape *shape;
   uint32_t n_steps;
   uint32_t cycle_start; /* a position, or TS_NONE */
+  const char *caveat;   /* if the values at the failure are unknown: which are shown */
   size_t stride;
-  uint8_t *states;      /* by position */
+  uint8_t *states;      /* by position, and then the last one for recording_values() */
   struct ts_edge *edge; /* that leads to a position, with the length of its state */
   struct steps steps;   /* prints into `text` */
   char *text;
@@ -35,6 +36,11 @@ void recording_close(struct recording *);
 
 static inline const uint8_t *recording_state(const struct recording *r, uint32_t position) {
   return r->states + position * r->stride;
+}
+
+/* Likewise, but a last step that fails is executed only up to there. */
+static inline const uint8_t *recording_values(const struct recording *r, uint32_t position) {
+  return recording_state(r, position + (position == r->n_steps));
 }
 
 /* The first process that moves in the step to a position from 1 on; NULL if none does. */

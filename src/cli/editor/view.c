@@ -203,6 +203,7 @@ json_t *view_scopes(struct view *v, json_int_t frame) {
                                      "Channels",
                                      "Propositions"};
   const struct recording *r = v->recording;
+  const char *caveat = v->position == r->n_steps && r->caveat != NULL ? r->caveat : "";
   json_t *scopes = json_array();
   const struct ts_call *call = frame_of(v, frame).call;
   for (int i = 0; i < SCOPES; i++)
@@ -210,7 +211,8 @@ json_t *view_scopes(struct view *v, json_int_t frame) {
         (i != SCOPE_CHANNELS || ts_notes(r->shape)->n_channels > 0) &&
         (i != SCOPE_PROPOSITIONS || propositions_count(r->run->ts) > 0))
       json_array_append_new(scopes,
-                            json_pack("{ss sI sb}", "name", name[i], "variablesReference",
+                            json_pack("{ss+ sI sb}", "name", name[i],
+                                      i == SCOPE_CHANGED ? "" : caveat, "variablesReference",
                                       SCOPES * (frame & INT32_MAX) + i, "expensive", 0));
   return json_pack("{so}", "scopes", scopes);
 }
@@ -234,7 +236,7 @@ static bool is_local(const struct view *v, const char *name) {
 static bool read_value(const struct view *v, uint32_t position, struct value_cursor at,
                        struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
-  return value_read_at(shape, at, recording_state(v->recording, position), out) &&
+  return value_read_at(shape, at, recording_values(v->recording, position), out) &&
          !out->is_own_channel && !out->is_internal &&
          !(shape->variable[shape->slot[at.slot].variable].is_location &&
            process_named(v, out->name) != NULL);
@@ -257,7 +259,7 @@ static void add_change(const struct view *v, struct value_cursor at, const struc
 
 static void add_propositions(const struct view *v, json_t *list) {
   const struct recording *r = v->recording;
-  const struct propositions p = propositions_read(r->run->ts, recording_state(r, v->position),
+  const struct propositions p = propositions_read(r->run->ts, recording_values(r, v->position),
                                                   r->edge[v->position].length);
   for (uint32_t i = 0; i < propositions_count(r->run->ts); i++)
     add_variable(list, propositions_text(r->run->ts, i),

@@ -15,14 +15,9 @@ struct reader {
 static void note_read(const struct evaluation *e, uint32_t slot) {
   const struct ts_variable *v = &e->shape->variable[e->shape->slot[slot].variable];
   if (v->channel != 0)
-    slot = ts_notes(e->shape)->channel[v->channel - 1].count;
-  else if (v->is_location || v->position.file == NULL)
-    return;
-  for (uint32_t i = 0; i < e->reads->n; i++)
-    if (e->reads->slot[i] == slot)
-      return;
-  if (e->reads->n < TS_MAX_READS)
-    e->reads->slot[e->reads->n++] = slot;
+    ts_reads_add(e->reads, ts_notes(e->shape)->channel[v->channel - 1].count, 0);
+  else if (!v->is_location && v->position.file != NULL)
+    ts_reads_add(e->reads, slot, 0);
 }
 
 static int32_t read_cell(struct stepper_path *path, uint32_t cell) {

@@ -26,6 +26,7 @@ struct machine {
   const struct ts_channel *channel; /* of the latest message, or NULL if that is unknown */
   struct step_offer offer;
   bool has_stopped;
+  bool is_obscure; /* the targets of this action are guesses */
 };
 
 /* ---- the state ---- */
@@ -36,7 +37,15 @@ static bool is_data(const struct machine *m, uint32_t slot, bool with_channels) 
   return v->channel != 0 ? with_channels : !v->is_location && v->position.file != NULL;
 }
 
+static void tell(const struct machine *m, enum ts_deed deed, uint32_t slot) {
+  const struct ts_observer *observer = m->request->observer;
+  if (observer != NULL && m->request->steps != NULL)
+    observer->deed(observer->context, m->step, deed, slot);
+}
+
 static void forget(struct machine *m, bool with_channels) {
+  tell(m, TS_OBSCURES, TS_NONE);
+  m->is_obscure = true;
   for (uint32_t i = 0; i < m->e.shape->n_slots; i++)
     m->is_unknown[i] |= is_data(m, i, with_channels);
 }
@@ -51,17 +60,11 @@ static bool is_at_least(struct stepper_path *path, uint32_t cell, int64_t bound)
   return read_cell(path, cell) >= bound;
 }
 
-static void tell(const struct machine *m, enum ts_deed deed, uint32_t slot) {
-  const struct ts_observer *observer = m->request->observer;
-  if (observer != NULL && m->request->steps != NULL)
-    observer->deed(observer->context, m->step, deed, slot);
-}
-
 static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) {
   struct machine *m = (struct machine *)path;
   const struct ts_slot *s = &m->e.shape->slot[cell];
   const bool is_biased = value != 0 && m->e.shape->variable[s->variable].is_location;
-  if (is_data(m, cell, true))
+  if (is_data(m, cell, true) && !m->is_obscure)
     tell(m, stepper_cell(m->e.shape, cell, m->state) == value ? TS_REWRITES : TS_CHANGES, cell);
   ts_write(m->state + s->offset, s->bytes, (uint32_t)(value - is_biased));
   m->is_unknown[cell] = m->in.has_guessed && is_data(m, cell, true);
@@ -260,7 +263,7 @@ static bool watch_effect(struct interpreter *in, const struct ir_effect *effect)
   m->has_stopped |= effect->n_arguments > STEP_MAX_VALUES;
   if (effect->kind == IR_ASSERT && is_known_as(m, effect->value, false))
     tell(m, TS_FAILS, TS_NONE);
-  if (effect->kind == IR_C_CODE || effect->kind == IR_RUN)
+  if (effect->kind == IR_RUN)
     tell(m, TS_CHANGES, TS_NONE);
   if (effect->kind == IR_C_CODE)
     forget(m, false);
@@ -318,7 +321,7 @@ static void run_action(struct machine *m, uint32_t action) {
     check_move(m, &m->action->move[k]);
   if (m->has_stopped || m->action->n_moves == 0)
     return;
-  m->in.has_guessed = m->in.has_failed = false;
+  m->in.has_guessed = m->in.has_failed = m->is_obscure = false;
   if (m->e.model->has_instances)
     step_repeat_edge(&m->in, action, &m->offer);
   else
@@ -374,4 +377,6 @@ void execute(const struct execute_request *request, void *scratch) {
       memcpy(m.state, request->before, ts_stride(shape));
     run_action(&m, steps->action[m.step]);
   }
+  if (steps != NULL && steps->after != NULL)
+    memcpy(steps->after, m.state, ts_stride(shape));
 }

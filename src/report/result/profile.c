@@ -7,12 +7,13 @@
 
 #include "report/format/number.h"
 #include "report/trail/steps_label.h"
+#include "report/trail/value.h"
 
 #include "base/utf8.h"
 
 #include <string.h>
 
-enum { FIRST_ROWS = 5, MANY_VALUES = 100, MANY_STATES = 100000, NAME_SIZE = 200 };
+enum { FIRST_ROWS = 5, MANY_VALUES = 100, MANY_STATES = 100000, NAME_SIZE = VALUE_NAME };
 
 struct name {
   char at[NAME_SIZE];
@@ -35,6 +36,11 @@ static struct name name_of(const struct profile_row *row) {
     }
   }
   return name;
+}
+
+static struct name label_of(const struct outcome *run, const struct profile_row *row) {
+  struct name name = name_of(row), label;
+  return value_label(run->shape, name.at, label.at) == name.at ? name : label;
 }
 
 static enum profile_trend trend_of(const struct outcome *run, const struct profile_row *row) {
@@ -107,7 +113,7 @@ void profile_print(const struct outcome *run, FILE *out) {
   if (n == 0)
     return;
   for (uint32_t i = 0; i < n; i++) {
-    names = wider(names, name_of(&t->row[i]).at);
+    names = wider(names, label_of(run, &t->row[i]).at);
     places = wider(places, place_of(&t->row[i]).at);
     counts = wider(counts, values_of(&t->row[i]).at);
   }
@@ -116,7 +122,7 @@ void profile_print(const struct outcome *run, FILE *out) {
           is_sample ? "a sample of " : "", is_sample ? number_grouped(t->samples).at : "all",
           n < t->n ? "; --profile lists all" : "");
   for (uint32_t i = 0; i < n; i++) {
-    const struct name name = name_of(&t->row[i]), place = place_of(&t->row[i]);
+    const struct name name = label_of(run, &t->row[i]), place = place_of(&t->row[i]);
     fprintf(out, "            %s%*s  %s%*s  %*s", name.at, names - utf8_width(name.at), "",
             place.at, places - utf8_width(place.at), "",
             counts - utf8_width(values_of(&t->row[i]).at), "");
@@ -139,7 +145,7 @@ bool profile_print_advice(const struct outcome *run, FILE *out) {
           out);
     return t->states >= MANY_STATES;
   }
-  fprintf(out, "advice      %s has %s %s%s ", name_of(row).at,
+  fprintf(out, "advice      %s has %s %s%s ", label_of(run, row).at,
           row->kind == PROFILE_VARIABLE ? "taken" : "had",
           t->samples < t->states ? "at least " : "", values_of(row).at);
   if (row->kind == PROFILE_CHANNEL) {

@@ -2,10 +2,9 @@
 #include "report/result/sets.h"
 
 #include "report/format/number.h"
+#include "report/trail/value.h"
 
 #include <string.h>
-
-enum { NAME_SIZE = 200 };
 
 static void print_digits(const char *digits, FILE *out) {
   for (size_t left = strlen(digits); left > 0; left--)
@@ -13,20 +12,21 @@ static void print_digits(const char *digits, FILE *out) {
 }
 
 /* A level from a checkpoint may name no slot. */
-static bool name_widest(const struct outcome *run, uint32_t i, char name[NAME_SIZE]) {
+static bool name_widest(const struct outcome *run, uint32_t i, char name[VALUE_NAME]) {
   const struct search_wide *widest = run->result->stats.sets.widest;
   if (i == SEARCH_WIDEST || widest[i].nodes == 0 || widest[i].slot >= run->system->n_slots)
     return false;
-  ts_slot_name(run->system, widest[i].slot, name, NAME_SIZE);
+  ts_slot_name(run->system, widest[i].slot, name, VALUE_NAME);
   return true;
 }
 
 static void print_widest(const struct outcome *run, FILE *out) {
   const struct search_wide *widest = run->result->stats.sets.widest;
-  char name[NAME_SIZE];
+  char name[VALUE_NAME], label[VALUE_NAME];
   for (uint32_t i = 0; name_widest(run, i, name); i++) {
-    fprintf(out, "%s%s (%s node%s)", i == 0 ? "widest      " : ", ", name,
-            number_grouped(widest[i].nodes).at, number_plural(widest[i].nodes));
+    fprintf(out, "%s%s (%s node%s)", i == 0 ? "widest      " : ", ",
+            value_label(run->system, name, label), number_grouped(widest[i].nodes).at,
+            number_plural(widest[i].nodes));
   }
   if (widest->nodes > 0)
     fputc('\n', out);
@@ -54,7 +54,7 @@ void sets_print(const struct outcome *run, FILE *out) {
 
 void sets_write(const struct outcome *run, struct json *json) {
   const struct search_sets *sets = run->result == NULL ? NULL : &run->result->stats.sets;
-  char name[NAME_SIZE];
+  char name[VALUE_NAME];
   json_put_string(json, "engine",
                   sets == NULL    ? NULL
                   : sets->is_used ? "symbolic"

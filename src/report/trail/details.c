@@ -5,10 +5,12 @@
  */
 #include "report/trail/details.h"
 
+#include "ts/product/product.h"
+
 #include <string.h>
 
 /* An abridged event has this many statements, besides those that send, receive or print. */
-enum { DETAILS_STATEMENTS = 12 };
+enum { DETAILS_STATEMENTS = 12, DETAILS_REPEATS = 3 };
 
 /* The arrays by inner step share one block. */
 static size_t bytes_for(uint32_t capacity) {
@@ -105,9 +107,12 @@ static bool is_local(const struct ts_shape *shape, uint32_t slot) {
 
 static void note_deed(void *context, uint32_t step, enum ts_deed deed, uint32_t slot) {
   struct details *d = context;
+  if (d->failed != TS_NONE)
+    return;
+  d->is_obscure |= deed == TS_OBSCURES;
   if (deed == TS_FAILS) {
-    d->failed = step < d->failed ? step : d->failed;
-  } else if (deed != TS_CHANGES) {
+    d->failed = step;
+  } else if (deed != TS_CHANGES && deed != TS_OBSCURES) {
     raise_rank(d, step, deed == TS_CHOOSES ? DETAILS_CHOICE : DETAILS_TEST);
   } else if (slot == TS_NONE) {
     raise_rank(d, step, DETAILS_FINAL_GLOBAL);
@@ -121,7 +126,7 @@ static void observe(struct details *d, const uint8_t *before,
                     const struct ts_event_prefix *steps) {
   const struct ts_observer observer = {note_wrap, note_transfer, note_deed, d};
   d->before = before;
-  d->has_messages = false;
+  d->has_messages = d->is_obscure = false;
   d->n_wraps = 0;
   d->n_unlisted = 0;
   memset(d->transfer, 0, d->n_steps * sizeof *d->transfer);
@@ -165,19 +170,19 @@ struct selection {
   uint32_t n, action[DETAILS_STATEMENTS];
 };
 
-static void select_rank(struct details *d, struct selection *s, int rank, bool may_repeat) {
+static void select_rank(struct details *d, struct selection *s, int rank, uint32_t repeats) {
   for (uint32_t i = 0; i < d->n_steps && s->n < DETAILS_STATEMENTS; i++) {
-    bool is_wanted = d->rank[i] == rank;
-    for (uint32_t k = 0; is_wanted && !may_repeat && k < s->n; k++)
-      is_wanted = s->action[k] != d->action[i];
-    if (is_wanted) {
+    uint32_t n = 0;
+    for (uint32_t k = 0; d->rank[i] == rank && k < s->n; k++)
+      n += s->action[k] == d->action[i];
+    if (d->rank[i] == rank && n < repeats) {
       s->action[s->n++] = d->action[i];
       d->rank[i] = DETAILS_SHOWN;
     }
   }
 }
 
-/* Different statements come before repetitions of one. */
+/* Different statements come before repetitions of one. Those after a failure have no rank. */
 static void select_steps(struct details *d, const struct inside *inside) {
   const struct ts_shape *shape = d->ts->shape;
   struct selection s = {0};
@@ -191,23 +196,36 @@ static void select_steps(struct details *d, const struct inside *inside) {
     if (d->changer[i] > 0)
       raise_rank(d, d->changer[i] - 1,
                  is_local(shape, i) ? DETAILS_FINAL_LOCAL : DETAILS_FINAL_GLOBAL);
-  for (int pass = 0; pass < 2; pass++)
-    for (int rank = DETAILS_CHOICE; rank >= DETAILS_FINAL_LOCAL; rank--)
-      select_rank(d, &s, rank, pass > 0);
-  for (int rank = DETAILS_GLOBAL; rank > DETAILS_DULL; rank--)
-    select_rank(d, &s, rank, false);
+  for (uint32_t repeats = 1; repeats <= DETAILS_REPEATS; repeats++)
+    for (int rank = DETAILS_CHOICE; rank >= DETAILS_GLOBAL; rank--)
+      select_rank(d, &s, rank, repeats);
+  select_rank(d, &s, DETAILS_CHOICE, DETAILS_STATEMENTS);
+  select_rank(d, &s, DETAILS_LOCAL, 1);
+  select_rank(d, &s, DETAILS_TEST, 1);
+}
+
+/* The first inner step that has the plainest role. */
+static uint32_t first_statement(const struct details *d) {
+  const struct ts_action *action = d->ts->shape->action;
+  uint32_t first = 0;
+  for (uint32_t i = 0; i < d->n_steps && i <= d->failed && action[d->action[i]].n_movers > 0;
+       i++)
+    if (action[d->action[i]].mover->role < action[d->action[first]].mover->role)
+      first = i;
+  return first;
 }
 
 /* The first statement is always shown, and so is one that fails. The moves of a synchronous
  * step are not abridged. */
 uint32_t details_abridge(struct details *d, const struct inside *inside, bool shows_all) {
   const bool is_long = !shows_all && inside != NULL && d->n_steps > DETAILS_STATEMENTS + 1;
+  const uint32_t first = first_statement(d);
   uint32_t n_left_out = 0;
   if (is_long)
     select_steps(d, inside);
   for (uint32_t i = 0; i < d->n_steps; i++) {
     const bool is_written = !steps_is_implicit(d->ts->shape, d->action[i]);
-    if (i == 0 || i == d->failed || (is_written && !is_long))
+    if (i == first || i == d->failed || (is_written && !is_long))
       d->rank[i] = DETAILS_SHOWN;
     n_left_out += is_written && d->rank[i] != DETAILS_SHOWN;
   }
@@ -215,6 +233,10 @@ uint32_t details_abridge(struct details *d, const struct inside *inside, bool sh
 }
 
 /* ---- faults ---- */
+
+bool details_blames_claim(const struct ts_shape *shape, uint32_t fault) {
+  return shape->product_of != NULL && fault >= shape->n_faults - shape->product_of->n_faults;
+}
 
 /* A fault in an argument has its position in a call. */
 static bool is_at_line(const struct ts_mover *m, uint32_t line) {

@@ -45,6 +45,7 @@ struct details {
   uint8_t *rank;                /* likewise: enum details_rank */
   uint32_t *changer;            /* by slot: 1 + the last inner step that changed it, or 0 */
   uint32_t failed;              /* the first inner step that is known to fail, or TS_NONE */
+  bool is_obscure;              /* the values at that step are not all known */
   bool has_messages;
   char message[VALUE_TEXT]; /* the values of the last one, for models that do not trace them */
   uint32_t n_wraps;
@@ -71,6 +72,8 @@ void details_read_initial(struct details *, const uint8_t *state);
  * statements that leaves out. */
 uint32_t details_abridge(struct details *, const struct inside *, bool shows_all);
 
+/* True if the claim raised the fault. It reads the state before the event. */
+bool details_blames_claim(const struct ts_shape *, uint32_t fault);
 /* The statement that raised the event's fault; NULL if there is none, or it is unknown. */
 const struct ts_mover *details_culprit(const struct details *, const struct ts_edge *);
 

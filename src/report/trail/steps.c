@@ -149,10 +149,6 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
 
 /* ---- steps ---- */
 
-static int name_width(const struct ts_shape *shape, const struct ts_mover *m) {
-  return (int)strlen(steps_mover(shape, m));
-}
-
 bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budget *budget) {
   const struct ts_shape *shape = ts->shape;
   *steps =
@@ -161,7 +157,7 @@ bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budg
     for (uint32_t m = 0; m < shape->action[a].n_movers; m++) {
       const struct ts_mover *mover = &shape->action[a].mover[m];
       char position[STEPS_POSITION_SIZE];
-      int name = name_width(shape, mover);
+      int name = (int)strlen(steps_mover(shape, mover));
       int where = steps_position_text(shape, mover, position, sizeof position);
       if (name > steps->process_width && name <= STEPS_MAX_NAME)
         steps->process_width = name;
@@ -198,7 +194,7 @@ void steps_close(struct steps *steps, struct budget *budget) {
 /* Prints one mover's line. The process and position are omitted if they repeat those of `last`,
  * which is NULL on the first line of a step. */
 static void print_mover(const struct steps *steps, const char *number, const struct ts_mover *m,
-                        const struct ts_mover *last) {
+                        const struct ts_mover *last, bool follows_gap) {
   const struct ts_shape *shape = steps->ts->shape;
   char position[STEPS_POSITION_SIZE], before[STEPS_POSITION_SIZE] = "", text[600];
   const char *name = steps_mover(shape, m);
@@ -210,9 +206,9 @@ static void print_mover(const struct steps *steps, const char *number, const str
     if (strcmp(position, before) == 0)
       position[0] = '\0';
   }
-  fprintf(steps->out, "%*s  %-*s  %s%-*s%s  %s\n", steps->number_width, number,
+  fprintf(steps->out, "%*s  %-*s  %s%-*s%s  %s%s\n", steps->number_width, number,
           steps->process_width, name, style_on(steps->color, STYLE_DIM), steps->position_width,
-          position, style_off(steps->color), text);
+          position, style_off(steps->color), follows_gap ? "… " : "", text);
 }
 
 /* True if the slot is the location of one of the movers. */
@@ -301,21 +297,27 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
   char text[24];
   snprintf(text, sizeof text, "%llu", (unsigned long long)number);
   const char *label = text;
-  bool is_open = false;
+  bool is_open = false, follows_gap = false;
   const uint32_t n_left_out = details_abridge(steps->details, steps->inside, steps->full);
   for (uint32_t i = 0; i < n; i++) {
-    if (steps->details->rank[i] != DETAILS_SHOWN ||
-        (n_left_out > 0 && i > 0 && i < steps->inside->n_steps &&
+    const bool joins = n_left_out > 0 && i < steps->inside->n_steps;
+    const bool is_hidden = steps->details->rank[i] != DETAILS_SHOWN;
+    follows_gap |= is_hidden && !steps_is_implicit(shape, action[i]);
+    if (is_hidden ||
+        (joins && last != NULL &&
          inside_print_output(steps->inside, shape, i, indent_of(steps), steps->out, &is_open)))
       continue;
     fputs(is_open ? "\n" : "", steps->out);
     is_open = false;
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++) {
-      print_mover(steps, label, &shape->action[action[i]].mover[m], last);
+      print_mover(steps, label, &shape->action[action[i]].mover[m], last, follows_gap);
+      follows_gap = false;
       last = &shape->action[action[i]].mover[m];
       label = "";
     }
-    if (steps->inside != NULL && i < steps->inside->n_steps)
+    if (steps->inside != NULL && i < steps->inside->n_steps &&
+        !(joins &&
+          inside_print_output(steps->inside, shape, i, indent_of(steps), steps->out, &is_open)))
       inside_print(steps->inside, shape, i, indent_of(steps), steps->out);
   }
   fputs(is_open ? "\n" : "", steps->out);

@@ -74,9 +74,7 @@ const char *steps_fault_kind(const struct ts_fault *fault, const struct ts_edge 
 void steps_mover_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
                       size_t size) {
   const char *statement = steps_statement(shape, m);
-  if (has_statements(shape))
-    snprintf(text, size, "%s", statement);
-  else if (m->from != NULL && m->to != NULL)
+  if (!has_statements(shape) && m->from != NULL && m->to != NULL)
     snprintf(text, size, "%s -> %s%s%s", m->from, m->to, *statement == '\0' ? "" : "  ",
              statement);
   else
@@ -142,7 +140,7 @@ void steps_label(const struct ts *ts, const struct steps_label_options *how,
       i = n - TAIL;
       snprintf(text + used, size - used, " | ... %u more ...", n - HEAD - TAIL);
     }
-    if (i == 0 || !steps_is_implicit(shape, action[i]))
+    if ((i + 1 == n && *text == '\0') || !steps_is_implicit(shape, action[i]))
       label_action(shape, &shape->action[action[i]], how->statements, text, size);
   }
   for (char *c = text; *c != '\0'; c++)

@@ -65,9 +65,12 @@ static uint32_t undefined_property(const struct analysis *f) {
 
 static void explain_values(struct analysis *f, const struct search_error *error,
                            struct why *why) {
-  struct writers_request request = {&error->trail, f->details, f->inside,
-                                    &f->reads,     f->last,    NULL};
-  if (error->in_last_event) {
+  struct writers_request request = {&error->trail, f->details, f->inside, &f->reads,
+                                    .last = f->last};
+  if (error->in_last_event && details_blames_claim(f->ts->shape, error->index)) {
+    request.is_claim = true;
+    ts_explain_reads(f->ts, TS_NONE, f->before, f->arena, &f->reads);
+  } else if (error->in_last_event) {
     why->values = fault_values(f, error->index);
     request.fault = why->values == NULL ? NULL : &f->ts->shape->fault[error->index];
   } else {

@@ -8,6 +8,8 @@
 
 #include <string.h>
 
+enum { WRITERS_LINES = 12, WRITERS_NAMES = 4 }; /* at most, in the text */
+
 struct finder {
   const struct writers_request *request;
   const struct ts *ts;
@@ -18,32 +20,40 @@ struct finder {
   uint32_t length;
 };
 
-static const struct ts_channel *channel_of(const struct ts_shape *shape, uint32_t slot) {
-  const uint32_t channel = shape->variable[shape->slot[slot].variable].channel;
-  return channel == 0 ? NULL : &ts_notes(shape)->channel[channel - 1];
+/* In a rendezvous that is one action, either mover may have written. */
+static void set_writer(const struct finder *f, struct last_write *w, uint32_t inner) {
+  const struct ts_action *action = &f->ts->shape->action[f->request->details->action[inner]];
+  w->step = f->step;
+  w->mover = action->n_movers == 1 ? action->mover : NULL;
+  w->only_changes = w->is_new = false;
 }
 
-/* In a rendezvous that is one action, either mover may have written. */
-static void note_deed(void *context, uint32_t step, enum ts_deed deed, uint32_t slot) {
+static void note_deed(void *context, uint32_t inner, enum ts_deed deed, uint32_t slot) {
   const struct finder *f = context;
-  const struct ts_shape *shape = f->ts->shape;
-  const struct ts_action *action = &shape->action[f->request->details->action[step]];
-  (void)deed;
-  for (struct last_write *w = f->list.at; slot != TS_NONE && w < f->list.at + f->list.n; w++)
-    if (w->slot == slot + (shape->product_of != NULL) && w->step <= f->step) {
-      w->step = f->step;
-      w->mover = action->n_movers == 1 ? action->mover : NULL;
-    }
+  for (struct last_write *w = f->list.at; w < f->list.at + f->list.n; w++)
+    if (deed == TS_OBSCURES && w->step < f->step)
+      w->only_changes = true;
+    else if (deed == TS_OBSCURES && w->step == f->step && f->request->details->n_steps > 1)
+      w->mover = NULL;
+    else if (w->step <= f->step &&
+             (deed == TS_OBSCURES ||
+              (slot != TS_NONE && w->at.slot == slot + (f->ts->shape->product_of != NULL))))
+      set_writer(f, w, inner);
 }
 
 static void note_changes(const struct finder *f, const uint8_t *state) {
   const struct ts_shape *shape = f->ts->shape;
-  for (struct last_write *w = f->list.at; w < f->list.at + f->list.n; w++)
-    if (ts_slot_exists(shape, w->slot, state) &&
-        (!ts_slot_exists(shape, w->slot, f->previous) ||
-         ts_value(&shape->slot[w->slot], f->previous) !=
-             ts_value(&shape->slot[w->slot], state)))
+  for (struct last_write *w = f->list.at; w < f->list.at + f->list.n; w++) {
+    const struct ts_slot *s = &shape->slot[w->at.slot];
+    const int64_t old = ts_value(s, f->previous), new = ts_value(s, state);
+    const bool is_new = !ts_slot_exists(shape, w->at.slot, f->previous);
+    const bool is_other =
+        shape->variable[s->variable].is_unit && old != w->at.place && new != w->at.place;
+    if (ts_slot_exists(shape, w->at.slot, state) && (is_new || (old != new && !is_other))) {
       w->step = f->step;
+      w->is_new = is_new;
+    }
+  }
 }
 
 static void note_writes(struct finder *f, struct ts_event event) {
@@ -56,9 +66,13 @@ static void note_writes(struct finder *f, struct ts_event event) {
   if (is_change) {
     details_read(d, f->request->inside, f->previous, f->length, event);
   } else if (!is_later || !details_skim(d, f->request->inside, f->previous, f->length, event)) {
-    f->list.only_changes |= is_later;
+    for (uint32_t i = 0; i < f->list.n; i++)
+      f->list.at[i].only_changes |= f->list.at[i].step < f->step;
     return;
   }
+  for (uint32_t i = 0; ts_notes(f->ts->shape)->explain->event == NULL && i < f->list.n; i++)
+    if (f->list.at[i].step == f->step) /* the transition of a net */
+      set_writer(f, &f->list.at[i], 0);
   ts_explain_event(f->ts, f->previous,
                    &(struct ts_event_prefix){.action = d->action, .n = d->n_steps},
                    &(struct ts_observer){.deed = note_deed, .context = f}, d->budget);
@@ -69,7 +83,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
   struct finder *f = context;
   const struct writers_request *r = f->request;
   f->step = n;
-  if (edge != NULL && r->fault != NULL && n == r->trail->n_events) {
+  if (edge != NULL && (r->fault != NULL || r->is_claim) && n == r->trail->n_events) {
     if (f->is_second)
       details_read(r->details, r->inside, f->previous, f->length, edge->event);
     return true;
@@ -86,18 +100,26 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
 struct writers writers_find(const struct writers_request *r, struct arena *arena) {
   const struct details *d = r->details;
   const struct ts_shape *shape = d->ts->shape;
-  struct finder f = {r, d->ts, .list.shape = shape,
+  struct finder f = {r,
+                     d->ts,
+                     .list.shape = shape,
+                     .list.has_more = r->reads->has_more,
+                     .list.is_claim = r->is_claim,
                      .list.at = ARENA_ARRAY(arena, r->reads->n, struct last_write),
                      .previous = arena_alloc(arena, ts_stride(shape) + 8u)};
   for (uint32_t i = 0; i < r->reads->n; i++) {
     struct last_write *w = &f.list.at[f.list.n];
     struct value value;
-    w->slot = r->reads->slot[i] + (shape->product_of != NULL);
-    if (channel_of(shape, w->slot) != NULL)
-      snprintf(w->name, sizeof w->name, "%s", channel_of(shape, w->slot)->name);
+    w->at = (struct value_cursor){r->reads->slot[i] + (shape->product_of != NULL),
+                                  r->reads->place[i]};
+    const struct ts_variable *v = &shape->variable[shape->slot[w->at.slot].variable];
+    if (v->is_unit || v->channel != 0)
+      snprintf(w->name, sizeof w->name, "%s",
+               v->is_unit ? v->values[w->at.place]
+                          : ts_notes(shape)->channel[v->channel - 1].name);
     else
-      ts_slot_name(shape, w->slot, w->name, sizeof w->name);
-    f.list.n += !(value_read(shape, w->slot, r->last, &value) && value.is_own_channel);
+      ts_slot_name(shape, w->at.slot, w->name, sizeof w->name);
+    f.list.n += !(value_read_at(shape, w->at, r->last, &value) && value.is_own_channel);
   }
   f.is_second = f.list.n > 0 && search_replay(f.ts, r->trail, d->budget, replay_step, &f);
   if (!f.is_second || !search_replay(f.ts, r->trail, d->budget, replay_step, &f))
@@ -108,28 +130,53 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
                      &(struct ts_event_prefix){d->action, d->n_steps, r->fault->position,
                                                .observer = &observer},
                      arena);
+  for (struct last_write *w = f.list.at; w < f.list.at + f.list.n; w++)
+    w->step = w->is_new ? 0 : w->step;
   return f.list;
 }
 
+static void print_unwritten(const struct writers *list, int indent, FILE *out) {
+  char label[VALUE_NAME];
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < list->n; i++)
+    if (list->at[i].step == 0 && n++ < WRITERS_NAMES)
+      fprintf(out, "%*s%s", n == 1 ? indent : 0, n == 1 ? "" : ", ",
+              value_label(list->shape, list->at[i].name, label));
+  if (n > WRITERS_NAMES)
+    fprintf(out, " and %u more", n - WRITERS_NAMES);
+  if (n > 0)
+    fputs(n == 1 ? " has its initial value\n" : " have their initial values\n", out);
+}
+
 void writers_print(const struct writers *list, const struct steps *steps) {
-  const struct ts_shape *shape = steps->ts->shape;
+  const struct ts_shape *shape = list->shape;
+  const int indent = steps->number_width + 4;
+  uint32_t n_earlier = 0;
+  if (list->is_claim)
+    fprintf(steps->out, "%*sthe claim reads the state before this step:\n", indent, "");
   for (uint32_t i = 0; i < list->n; i++) {
     const struct last_write *w = &list->at[i];
     char label[VALUE_NAME];
-    fprintf(steps->out, "%*s%s ", steps->number_width + 4, "",
-            value_label(shape, w->name, label));
-    if (w->step == 0)
-      fputs("has its initial value", steps->out);
-    else
-      fprintf(steps->out, "was %swritten in step %u", list->only_changes ? "" : "last ",
-              w->step);
+    uint32_t n_later = 0;
+    for (uint32_t k = 0; k < list->n; k++)
+      n_later += list->at[k].step + (k < i) > w->step;
+    n_earlier += w->step > 0 && n_later >= WRITERS_LINES;
+    if (w->step == 0 || n_later >= WRITERS_LINES)
+      continue;
+    fprintf(steps->out, "%*s%s was %swritten in step %u", indent, "",
+            value_label(shape, w->name, label), w->only_changes ? "" : "last ", w->step);
     if (w->mover != NULL && w->mover->position.file != NULL)
       fprintf(steps->out, " by %s: %s (%s:%u)", steps_mover(shape, w->mover),
               steps_statement(shape, w->mover), w->mover->position.file,
               w->mover->position.line);
-    fputs(list->only_changes && w->step > 0 ? ", and has not changed since\n" : "\n",
-          steps->out);
+    fputs(w->only_changes ? ", and has not changed since\n" : "\n", steps->out);
   }
+  if (n_earlier > 0)
+    fprintf(steps->out, "%*s… and %u more; --json lists them\n", indent, "", n_earlier);
+  print_unwritten(list, indent, steps->out);
+  if (list->has_more)
+    fprintf(steps->out, "%*sonly the first %d variables were traced\n", indent, "",
+            TS_MAX_READS);
 }
 
 void writers_write_json(const struct writers *list, struct json *json) {
@@ -139,6 +186,7 @@ void writers_write_json(const struct writers *list, struct json *json) {
     json_open_object(json, NULL, true);
     json_put_string(json, "name", list->at[i].name);
     json_put_unsigned(json, "step", list->at[i].step);
+    json_put_bool(json, "only_changes", list->at[i].only_changes);
     json_put_string(json, "process", m == NULL ? NULL : steps_mover(list->shape, m));
     json_put_string(json, "statement", m == NULL ? NULL : steps_statement(list->shape, m));
     steps_write_position(json, m == NULL ? &(struct ts_position){0} : &m->position);

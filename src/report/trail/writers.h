@@ -8,16 +8,18 @@
 
 struct last_write {
   char name[VALUE_NAME];
-  uint32_t slot;
+  struct value_cursor at;
   uint32_t step;                /* 0: it has its initial value */
   const struct ts_mover *mover; /* NULL if the statement is unknown */
+  bool only_changes;            /* later steps may have written the same value */
+  bool is_new;                  /* the step only starts its process */
 };
 
 struct writers {
   const struct ts_shape *shape;
   uint32_t n;
   struct last_write *at;
-  bool only_changes; /* the run is too long to find the writes that change nothing */
+  bool has_more, is_claim; /* as in the request */
 };
 
 struct writers_request {
@@ -27,6 +29,7 @@ struct writers_request {
   const struct ts_reads *reads;
   const uint8_t *last;          /* the last state */
   const struct ts_fault *fault; /* that the last event raises, or NULL */
+  bool is_claim;                /* the claim raises it, before the model moves */
 };
 
 /* Replays the run. The result lives in the arena, and is empty if the budget is exhausted. */

@@ -29,6 +29,17 @@ const char *ts_explain_property(const struct ts *ts, uint32_t property, const ui
   return e->property(e, property, system_state(ts, state), arena);
 }
 
+void ts_reads_add(struct ts_reads *reads, uint32_t slot, uint32_t place) {
+  for (uint32_t i = 0; i < reads->n; i++)
+    if (reads->slot[i] == slot && reads->place[i] == place)
+      return;
+  reads->has_more = reads->n == TS_MAX_READS;
+  if (!reads->has_more) {
+    reads->slot[reads->n] = slot;
+    reads->place[reads->n++] = place;
+  }
+}
+
 void ts_explain_reads(const struct ts *ts, uint32_t property, const uint8_t *state,
                       struct arena *arena, struct ts_reads *reads) {
   const struct ts_explain *e = explain_of(ts);

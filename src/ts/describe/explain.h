@@ -45,6 +45,7 @@ struct ts_event_prefix {
   struct ts_position position;        /* of the fault */
   struct ts_reads *reads;             /* receives what the failing statement reads; or NULL */
   const struct ts_observer *observer; /* learns what happens before the fault; or NULL */
+  uint8_t *after; /* receives the state that they reach, without a claim; or NULL */
 };
 
 /* A value that did not fit where it was stored or sent. */
@@ -76,7 +77,8 @@ enum ts_deed {
   TS_TESTS,    /* a condition other than else */
   TS_CHOOSES,  /* another statement was executable too */
   TS_REWRITES, /* a slot gets the value that it has */
-  TS_CHANGES,  /* a slot; with TS_NONE, it starts a process or runs C code */
+  TS_CHANGES,  /* a slot; with TS_NONE, it starts a process */
+  TS_OBSCURES, /* it may write any slot, as C code does */
   TS_FAILS
 };
 
@@ -93,10 +95,14 @@ struct ts_observer {
 
 /* The variables that a failed condition reads, as slots of the model without a claim. A channel
  * is given by the slot of its length. */
-enum { TS_MAX_READS = 32 };
+enum { TS_MAX_READS = 256 };
 struct ts_reads {
   uint32_t n, slot[TS_MAX_READS];
+  uint32_t place[TS_MAX_READS]; /* within the unit of a net; else 0 */
+  bool has_more;
 };
+
+void ts_reads_add(struct ts_reads *, uint32_t slot, uint32_t place);
 
 /* The functions that a front end provides in ts_notes.explain. Any of them may be NULL. */
 struct ts_explain {

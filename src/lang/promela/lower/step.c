@@ -245,11 +245,12 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
 
 static enum ts_mover_role role_of(const struct flow_node *node) {
   const struct promela_stmt *stmt = node->stmt;
-  if (node->kind == FLOW_JOIN || node->kind == FLOW_EXIT)
+  if (node->kind == FLOW_JOIN || node->kind == FLOW_EXIT || node->kind == FLOW_DSTEP ||
+      stmt->is_implied)
     return TS_IMPLICIT;
   if (stmt->kind == PROMELA_BREAK && stmt->is_counting)
     return stmt->loop->kind == PROMELA_SELECT ? TS_STATEMENT : TS_IMPLICIT;
-  return stmt->is_counting || node->kind == FLOW_DSTEP ? TS_BOOKKEEPING : TS_STATEMENT;
+  return stmt->is_counting ? TS_BOOKKEEPING : TS_STATEMENT;
 }
 
 /* The texts are copied, since the tree is freed before the model. The statements of one macro
@@ -263,9 +264,9 @@ static void describe(struct promela_lower *l, const struct flow_node *node,
   edge->has_arguments = stmt->has_arguments;
   edge->call = lower_shown_call(stmt->call);
   if (edge->role == TS_IMPLICIT)
-    edge->shown = "the atomic sequence ends";
-  else if (node->kind == FLOW_DSTEP)
-    edge->shown = "d_step";
+    edge->shown = node->kind == FLOW_DSTEP ? "d_step"
+                  : stmt->is_implied       ? "the process passes the label"
+                                           : "the atomic sequence ends";
   else if (stmt->display.shown != NULL)
     edge->shown = arena_printf(l->arena, "%s", stmt->display.shown);
   else

@@ -134,6 +134,7 @@ struct promela_stmt {
   bool has_literal_bounds;   /* SELECT: both bounds are literals, outside inlines */
   bool has_arguments; /* `display` is the span's text with inline arguments substituted */
   bool is_counting;   /* made up for the head of a loop */
+  bool is_implied;    /* made up for a label without a statement */
   bool at_start;      /* DECLARE: precedes all statements of the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
   struct promela_expr *target, *a, *b;

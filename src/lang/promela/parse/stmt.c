@@ -221,6 +221,7 @@ static void make_skip(struct promela_parser *p, struct promela_stmt *stmt,
   stmt->span = position.span;
   stmt->call = position.call;
   stmt->code = "skip";
+  stmt->is_implied = true;
 }
 
 /* Parses a statement with its labels. */
