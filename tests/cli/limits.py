@@ -180,7 +180,7 @@ def check_a_want_of_memory_comes_with_advice(t):
         advice = done.stdout[done.stdout.index("advice  "):]
         advice = re.sub(r"P\d\.n has taken at least .*; bound it\n +or ", "", advice, count=1)
         assert "more --memory\n" in advice and "--forget" not in advice and "lossy" not in advice, (words, advice)
-        assert advice.startswith("advice      try --reduce auto;") == ("--reduce" not in words), (words, advice)
+        assert "--reduce" not in advice, (words, advice)
         assert "--store auto" in advice or words != ["--store", "full"], advice
         for store in re.findall(r"--store (\w+)", advice):
             other = [store if word == answer["store"] else word for word in words or ["--store", store]]

@@ -246,6 +246,7 @@ def check_a_small_budget(t):
         out = t.run("check", "m.pml", *UNREDUCED, "--memory", t.room(mib), "--json", f"{mib}.json", status=3).stdout
         answer = json.loads((t.folder / f"{mib}.json").read_text())
         says_how_far_it_got(out, answer)
+        assert "try more --memory\n" in out, out
         assert "memory" in answer["limit"] and answer["memory"]["peak_resident"] <= answer["memory"]["budget"], answer
 
 

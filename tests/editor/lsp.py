@@ -217,6 +217,30 @@ def check_the_model_of_an_included_file_is_found_on_disk(t):
     e.end()
 
 
+def check_the_outermost_includer_without_errors_is_the_model(t):
+    part = "proctype P() { x++ }\n"
+    t.file("part.h", part)
+    t.file("a.h", '#include "part.h"\n')
+    t.file("b.h", 'byte x;\n#include "part.h"\n')
+    t.file("m.pml", '#include "b.h"\ninit { run P(); assert(x == 0) }\n')
+    e = Editor(t)
+    assert e.open("part.h", part) == [] and e.check("part.h") == "violated"
+    e.end()
+
+
+def check_an_inactive_include_causes_no_errors(t):
+    model = 'byte x;\ninit { x++ }\n#ifdef F\nltl f {\n#include "f.pml"\n}\n#endif\n'
+    t.file("m.pml", model)
+    t.file("f.pml", "[] y\n")
+    e = Editor(t)
+    (note,) = e.open("f.pml", "[] y\n")
+    assert note[1] != ERROR and "not reached" in note[2], note
+    assert e.open("m.pml", model) == [] and e.shown("f.pml") == [note]
+    e.change("m.pml", "#define F\n" + model)
+    assert "'y'" in e.shown("f.pml")[0][2]
+    e.end()
+
+
 def check_a_library_needs_no_process(t):
     t.file("lib.pml", "byte x;\n")
     t.file("m.pml", '#include "lib.pml"\ninit { x++ }\n')

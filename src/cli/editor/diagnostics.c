@@ -169,7 +169,12 @@ void editor_publish(struct workspace *w) {
   includers_update(w, refresh);
   for (struct document *d = w->documents; d != NULL; d = d->next) {
     array_at(all, json_string_value(d->uri));
-    if (workspace_root(w, d) == d)
+    if (workspace_root(w, d) == d && d->fails && d->is_skipped)
+      editor_add_diagnostic(all, json_incref(d->uri), places_line(NULL, 1, 1),
+                            EDITOR_INFORMATION,
+                            json_string("errors are not shown: the #include of this file is "
+                                        "not reached with these defines"));
+    else if (workspace_root(w, d) == d)
       gather(all, d->diagnostics);
     gather(all, d->findings);
   }

@@ -14,12 +14,15 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { FOLDERS = 3, MAX_ENTRIES = 4000, MAX_BYTES = 1 << 20 };
+enum { FOLDERS = 3, MAX_ENTRIES = 4000, MAX_PARSES = 64, MAX_BYTES = 1 << 20 };
 
 struct hunt {
   struct workspace *workspace;
-  const struct document *part;
+  struct document *part;
   includers_parse *parse;
+  uint32_t *parses;
+  bool takes_failing;
+  const struct document *inner; /* the part, or a file that includes it */
   uint32_t entries;
 };
 
@@ -28,28 +31,51 @@ static json_t *text_of(const char *path) {
   struct stat info;
   const bool fits = stat(path, &info) == 0 && S_ISREG(info.st_mode) && info.st_size < MAX_BYTES;
   FILE *file = fits ? fopen(path, "re") : NULL;
-  char *text = file == NULL ? NULL : malloc(MAX_BYTES);
-  json_t *result = text == NULL ? json_string("")
-                                : json_stringn_nocheck(text, fread(text, 1, MAX_BYTES, file));
+  char *text = file == NULL ? NULL : malloc((size_t)info.st_size + 1);
+  json_t *result = text == NULL
+                       ? json_string("")
+                       : json_stringn_nocheck(text, fread(text, 1, (size_t)info.st_size, file));
   free(text);
   if (file != NULL)
     fclose(file);
   return result;
 }
 
+/* True if the text of the file `path` has an #include of the part, active or not. */
+static bool has_directive(const char *text, const char *path, const struct document *part) {
+  char line[256], name[256], named[PATH_MAX];
+  struct stat a, b;
+  for (const char *c = text; c != NULL; c = strchr(c + 1, '\n')) {
+    snprintf(line, sizeof line, "%.255s", c);
+    if (sscanf(line, " # include \"%255[^\"]", name) == 1 &&
+        snprintf(named, sizeof named, "%.*s%s",
+                 *name == '/' ? 0 : (int)(source_base_name(path) - path), path,
+                 name) < PATH_MAX &&
+        stat(named, &a) == 0 && stat(part->path, &b) == 0 && a.st_dev == b.st_dev &&
+        a.st_ino == b.st_ino)
+      return true;
+  }
+  return false;
+}
+
+static bool find(struct hunt, const struct document *inner);
+
 static bool try_file(const struct hunt *h, const char *path) {
   struct workspace *w = h->workspace;
   json_t *item = json_pack("{so so}", "uri", workspace_uri(w, path), "text", text_of(path));
-  const bool may_include =
-      workspace_find(w, rpc_string(item, "uri", NULL)) == NULL &&
-      strstr(rpc_string(item, "text", ""), source_base_name(h->part->path)) != NULL;
-  struct document *d = may_include ? workspace_add(w, item) : NULL;
+  const char *text = rpc_string(item, "text", "");
+  const struct document *known = workspace_find(w, rpc_string(item, "uri", NULL));
+  const bool mentions = strstr(text, source_base_name(h->inner->path)) != NULL;
+  if (mentions && known != h->part && (known == NULL || !workspace_includes(known, h->part)))
+    h->part->is_skipped |= has_directive(text, path, h->part);
+  struct document *d =
+      mentions && known == NULL && (*h->parses)++ < MAX_PARSES ? workspace_add(w, item) : NULL;
   json_decref(item);
   if (d == NULL)
     return false;
   d->is_on_disk = true;
   h->parse(w, d);
-  if (workspace_includes(d, h->part))
+  if (workspace_includes(d, h->part) && (find(*h, d) || !d->fails || h->takes_failing))
     return true;
   workspace_remove(w, d);
   return false;
@@ -72,15 +98,29 @@ static bool try_folder(struct hunt *h, const char *folder, uint32_t depth) {
   return found;
 }
 
-static bool find(struct hunt h) {
+static bool find(struct hunt h, const struct document *inner) {
+  h.inner = inner;
+  h.entries = 0;
   char folder[PATH_MAX], *slash;
-  snprintf(folder, sizeof folder, "%s", h.part->path);
+  snprintf(folder, sizeof folder, "%s", inner->path);
   for (uint32_t i = 0; i < FOLDERS && *folder == '/' && (slash = strrchr(folder, '/')); i++) {
     *slash = '\0';
     if (try_folder(&h, folder, 0) || try_folder(&h, folder, 1))
       return true;
   }
   return false;
+}
+
+/* Adds the outermost includer, if possible one without errors. */
+static bool seek(struct workspace *w, struct document *d, includers_parse *parse) {
+  uint32_t parses = 0;
+  d->is_skipped = false;
+  const bool found =
+      find((struct hunt){w, d, parse, &parses, .takes_failing = false}, d) ||
+      (parses > 0 &&
+       find((struct hunt){w, d, parse, &(uint32_t){0}, .takes_failing = true}, d));
+  d->is_skipped &= !found;
+  return found;
 }
 
 static bool is_needed(const struct workspace *w, const struct document *model) {
@@ -110,6 +150,6 @@ void includers_update(struct workspace *w, includers_parse *parse) {
   for (struct document *d = w->documents; d != NULL;) {
     const bool seeks = d->fails && !d->is_sought && workspace_root(w, d) == d;
     d->is_sought = d->fails && (d->is_sought || seeks);
-    d = seeks && find((struct hunt){w, d, parse, 0}) ? w->documents : d->next;
+    d = seeks && seek(w, d, parse) ? w->documents : d->next;
   }
 }

@@ -23,6 +23,7 @@ struct document {
   bool is_stale;       /* it has changed since `diagnostics` were made */
   bool fails;          /* it cannot be read alone */
   bool is_sought;      /* its includers have been looked for since files last changed */
+  bool is_skipped;     /* that search has only found an #include of it that is not reached */
   bool is_on_disk;     /* the editor has not opened it (includers.h) */
 };
 

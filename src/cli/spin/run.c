@@ -13,9 +13,11 @@
 #include "options/errors.h"
 
 #include "base/bits.h"
+#include "report/trail/details.h"
 #include "report/trail/steps.h"
 #include "ts/drawn.h"
 #include "ts/memory.h"
+#include "ts/product/product.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -33,6 +35,7 @@ struct run {
   const struct ts_action *action;    /* whose messages and output are being shown */
   bool is_read;                      /* steps.inside holds the event that is shown next */
   bool is_pan;                       /* the format is that of pan -r */
+  bool stops_inside;                 /* the last event is shown only up to its failure */
 };
 
 /* ---- steps ---- */
@@ -146,12 +149,13 @@ static bool read_event(struct run *r, struct ts_event event) {
                                                 r->steps.previous_length, event);
 }
 
-/* Prints the statements of an event, and its fault if it has one. */
-static void show_event(struct run *r, const struct ts_edge *edge) {
+/* Prints the statements of an event up to number `last`, and its fault if it has one. */
+static void show_event(struct run *r, const struct ts_edge *edge, uint32_t last) {
   const struct ts_shape *shape = r->ts->shape;
   struct inside *inside = r->steps.inside;
   const bool is_known = r->is_read || read_event(r, edge->event);
-  for (uint32_t i = 0; i < (is_known ? inside->n_steps : 1) && r->step < r->max_steps; i++) {
+  for (uint32_t i = 0;
+       i < (is_known ? inside->n_steps : 1) && i <= last && r->step < r->max_steps; i++) {
     const uint32_t action = is_known ? inside_action(inside, i) : edge->event.action;
     r->action = &shape->action[action];
     r->step++;
@@ -203,12 +207,34 @@ static void enter(struct run *r, const uint8_t *before, const uint8_t *state, ui
   r->steps.previous_length = length;
 }
 
+/* pan stops at the statement that fails, even within an atomic sequence. */
+static void show_until_failure(struct run *r, const struct ts_edge *edge,
+                               const uint8_t *after) {
+  struct details *d = r->steps.details;
+  uint8_t *state = arena_alloc(r->s->arena, ts_stride(r->ts->shape));
+  const size_t claim =
+      r->ts->shape->product_of == NULL ? 0 : (size_t)(ts_product_system(state) - state);
+  const bool ends = edge->kind != TS_MODEL_ERROR;
+  memcpy(state, ends ? after : r->steps.previous,
+         ends ? edge->length : r->steps.previous_length);
+  details_read(d, r->steps.inside, r->steps.previous, r->steps.previous_length, edge->event);
+  if (d->failed != TS_NONE && !d->is_obscure)
+    ts_explain_event(r->ts, r->steps.previous,
+                   &(struct ts_event_prefix){d->action, d->failed, .after = state + claim}, NULL, d->budget);
+  show_event(r, edge, d->failed);
+  memcpy(r->steps.previous, state, ts_stride(r->ts->shape));
+}
+
 /* A step function for search_replay(). */
 static bool show_step(void *context, uint32_t n, const struct ts_edge *edge,
                       const uint8_t *state, uint32_t length) {
   struct run *r = context;
+  if (edge != NULL && r->stops_inside && r->trail != NULL && n == r->trail->n_events) {
+    show_until_failure(r, edge, state);
+    return true;
+  }
   if (edge != NULL)
-    show_event(r, edge);
+    show_event(r, edge, TS_NONE);
   if (edge == NULL || edge->kind != TS_MODEL_ERROR)
     enter(r, edge == NULL ? NULL : r->steps.previous, state, length);
   if (r->trail != NULL && r->trail->n_cycle > 0 &&
@@ -260,6 +286,7 @@ static bool show_trail(const struct display *shown) {
   const struct search_error *error = shown->error;
   struct run r = {.s = shown->context, .trail = &error->trail};
   r.is_pan = spin_has(r.s, SPIN_PAN) || spin_has(r.s, SPIN_ONLY_PRINTF);
+  r.stops_inside = r.is_pan && error->in_last_event;
   struct budget *budget = shown->loaded->budget;
   const bool fine = begin(&r, shown->ts, shown->loaded) &&
                     search_replay(r.ts, r.trail, budget, show_step, &r);

@@ -107,6 +107,14 @@ static void print_pan_value(const struct ts_shape *shape, const uint8_t *state, 
   fputc('\n', stdout);
 }
 
+/* "P[0]:n:43[1]", of an inner block, becomes "P[0]:n[1]". */
+static void drop_line(char *name) {
+  char *colon = strrchr(name, ':');
+  const size_t n = colon == NULL ? 0 : strspn(colon + 1, "0123456789");
+  if (n > 0)
+    memmove(colon, colon + 1 + n, strlen(colon + n));
+}
+
 /* Variables without a source position are Cairn's own, such as the number of processes, and are
  * skipped. So is a variable whose value is the channel of the same name (is_own_channel). */
 void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
@@ -117,6 +125,8 @@ void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
     if (v->is_location || !value_read(shape, i, state, &value) || value.is_own_channel ||
         (v->position.file == NULL && !value.is_channel))
       continue;
+    if (!value.is_channel) /* which is looked up by its name */
+      drop_line(value.name);
     const bool is_local = spin_channel_name(value.name) != value.name;
     if (!(is_local ? which.locals : which.globals) ||
         (which.process != NULL &&

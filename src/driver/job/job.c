@@ -183,7 +183,8 @@ void job_show_progress(struct job *job, struct symbolic *engine) {
   const struct plan *plan = job->plan;
   if (job->client.terminal == NULL)
     return;
-  struct progress_job all = {0, plan->queries.n, budget_limit(plan->loaded->budget)};
+  struct progress_job all = {0, plan->queries.n, budget_limit(plan->loaded->budget),
+                             job->totals.states};
   for (uint32_t i = 0; i < plan->queries.n; i++)
     all.decided += plan->queries.query[i].answer != NET_UNKNOWN;
   for (uint32_t i = 0; i < plan->n_tasks && plan->queries.n == 0; i++) {

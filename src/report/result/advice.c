@@ -105,7 +105,7 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
 }
 
 /* What the profile shows comes first, and then reduction, which often saves orders of
- * magnitude, of both time and memory. */
+ * magnitude. It needs memory itself and may save none, as may the other engine. */
 void outcome_print_advice(const struct outcome *run, FILE *out) {
   const enum search_limit limit = run->result->limit;
   const bool sized = run->forget != NULL && strstr(run->forget, "size=") != NULL;
@@ -118,14 +118,12 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
     return;
   if (run->result->stats.sets.is_used) {
     add_option(&a, limit != SEARCH_TOO_WIDE, needs_memory ? "more --memory" : "more --time");
-    add_option(&a,
-               !needs_memory || run->result->stats.stored < run->result->stats.sets.bytes /
-                                                                (ts_stride(run->shape) + 16),
-               "--engine explicit");
+    add_option(&a, !needs_memory, "--engine explicit");
     fputc('\n', out);
     return;
   }
-  if (run->could_reduce && limit != SEARCH_MAX_DEPTH && limit != SEARCH_REVISITS) {
+  if (run->could_reduce && !needs_memory && limit != SEARCH_MAX_DEPTH &&
+      limit != SEARCH_REVISITS) {
     begin_option(&a, true);
     fputs("--reduce auto", out);
   }

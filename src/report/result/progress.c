@@ -58,6 +58,8 @@ void progress_search(struct progress *p, const char *property, const struct sear
   }
   update_rate(p, f);
   update_trend(p, f);
+  if (f->stored == 0 && property != NULL) /* a named preparation is shown at once */
+    p->drawn = 0;
   p->property = property;
   p->stats = *f;
   p->limit = *limit;
@@ -132,7 +134,11 @@ static void compose(struct line *line, const struct progress *p, double now) {
     add(line, "%s: %s states%s", short_name(p->property).at, number_grouped(f->stored).at,
         runs ? "" : " (paused)");
   else if (!p->sets.sets.is_used)
-    add(line, "preparing");
+    add(line, "preparing%s%s", p->property ? " " : "",
+        p->property ? short_name(p->property).at : "");
+  if (f->stored == 0 && !p->sets.sets.is_used && p->job.states > 0 &&
+      p->job.states < UINT64_MAX)
+    add(line, "%s states so far", number_grouped(p->job.states).at);
   if (p->sets.sets.is_used)
     add(line, "sets: %s%s", outcome_states(&p->sets).at, f->stored > 0 ? "" : " states");
   if (runs)
@@ -207,7 +213,7 @@ static void *renew(void *progress) {
 
 /* A thread that read the work clock would advance it. */
 void progress_open(struct progress *p, FILE *out, double began, double deadline) {
-  *p = (struct progress){.out = out, .began = began, .deadline = deadline};
+  *p = (struct progress){.out = out, .began = began, .deadline = deadline, .trend = ""};
   p->has_thread = out != NULL && !clock_counts_work() && sem_init(&p->closed, 0, 0) == 0 &&
                   thread_start(&p->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, renew, p);
 }

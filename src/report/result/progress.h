@@ -16,6 +16,7 @@
 struct progress_job {
   uint32_t decided, properties;
   uint64_t memory; /* the budget, bytes */
+  uint64_t states; /* of the searches that have ended or are suspended */
 };
 
 /* The lock of `out` guards the other members. */
@@ -39,7 +40,8 @@ struct progress {
 /* `out` may be NULL. The struct must not move until it is closed. */
 void progress_open(struct progress *, FILE *out, double began, double deadline);
 void progress_close(struct progress *);
-/* Records the figures of an explicit search. The name must last until progress_close(). */
+/* Records the figures of an explicit search. The name must last until progress_close().
+ * Without states, it says what is being prepared, or is NULL. */
 void progress_search(struct progress *, const char *property, const struct search_stats *,
                      const struct search_limit_options *);
 /* Draws the line. `sets` is NULL unless the symbolic engine is at work. */
