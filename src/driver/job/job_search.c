@@ -246,9 +246,8 @@ struct job_spent job_search(struct job *job, const struct job_request *original)
   const bool leads = request->role == ATTEMPT_LEADING;
   for (;;) {
     if (leads) {
-      const bool reduces = request->stage == PLAN_MAIN && job_reduces(job, request->task);
-      progress_search(&job->progress, reduces ? "reductions" : NULL, &(struct search_stats){0},
-                      &job->plan->search.limit);
+      progress_search(&job->progress, request->stage == PLAN_MAIN ? "the main search" : NULL,
+                      &(struct search_stats){0}, &job->plan->search.limit);
       job_show_progress(job, job->symbolic);
     }
     const struct variant_key key = job_variant_key(job, request->task, request->stage);
