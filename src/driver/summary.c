@@ -150,7 +150,7 @@ static void report_engine(struct plan_report *report, const struct job *job,
         arena_printf(job->plan->loaded->arena, "%s", outcome_states(&job->sets.stats).at);
 }
 
-/* The report describes the search whose statistics are shown. Tasks
+/* The report describes the search whose statistics are shown, or for queries the largest. Tasks
  * that fit into a first search contribute no obstacles. If the key asks for `control` and the
  * shape has no such facts, their analysis gave up. */
 static void report_plan(struct summary *s, const struct job *job) {
@@ -170,6 +170,9 @@ static void report_plan(struct summary *s, const struct job *job) {
     if (b == NULL ||
         (task->effort.first == 0 && b->stage != PLAN_PROBE && b->result.stats.stored <= small))
       continue;
+    if (plan->queries.n > 0 && job->violation == NULL && b->result.work > a->result.work &&
+        b->result.stats.sets.is_used == a->result.stats.sets.is_used)
+      a = b;
     if (b->result.stats.sets.is_used)
       continue;
     if (task->reductions.obstacle.reductions != 0 && !b->drops_fairness && !b->uses_closure)

@@ -29,7 +29,8 @@ def trails_replay(t, model, answer):
 
 @large
 def check_one_search_answers_all(t):
-    alone = t.check(t.file("m.pml", MANY), "--property", "safety", *LARGE)["states"]["stored"]
+    visible = ["--invariant", FORMULAS[-1]]  # as the formulas make the variables
+    alone = t.check(t.file("m.pml", MANY), "--property", "safety", *visible, *LARGE)["states"]["stored"]
     for words in ([], ["--threads", "2"], ["--reduce", "auto"], ["--reduce", "auto", "--order", "dfs"],
                   ["--time", "100"]):
         answer = t.check("m.pml", *LARGE, *words, status=1)

@@ -24,6 +24,7 @@ QUERIES = "hover", "definition", "references", "completion", "documentSymbol", "
 TOKEN = re.compile(
     r'/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\n])*"|\'\\?.\'|^[ \t]*#(?:\\\n|[^\n])*|\b([A-Za-z_]\w*)', re.S | re.M
 )
+INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.M)
 
 
 def models(t):
@@ -40,6 +41,7 @@ def models(t):
 
 def check_diagnostics_equal_those_of_the_command(t):
     e, compared = Editor(t), 0
+    parts = {(path.parent / name).resolve() for path, text in models(t) for name in INCLUDE.findall(text)}
     for path, text in models(t)[::STRIDE]:
         t.run(
             "check", path, "--plan", "none", "--max-states", "1", "--trail", "t.trail", "--json", "r.json", status=None
@@ -53,6 +55,11 @@ def check_diagnostics_equal_those_of_the_command(t):
             for d in shown
             for line in d["message"].split("\n") + [r["message"] for r in d.get("relatedInformation", [])]
         ]
+        if path in parts and any(d["severity"] == "error" for d in expected):  # read through its includer
+            assert not any(d["severity"] == SEVERITY["error"] for d in shown), (path, said)
+            e.close(path)
+            e.settle()
+            continue
         assert sorted(re.sub("^(hint|note): ", "", line) for line in said) == sorted(d["message"] for d in expected), (
             path,
             said,

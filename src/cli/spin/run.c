@@ -220,7 +220,8 @@ static void show_until_failure(struct run *r, const struct ts_edge *edge,
   details_read(d, r->steps.inside, r->steps.previous, r->steps.previous_length, edge->event);
   if (d->failed != TS_NONE && !d->is_obscure)
     ts_explain_event(r->ts, r->steps.previous,
-                   &(struct ts_event_prefix){d->action, d->failed, .after = state + claim}, NULL, d->budget);
+                     &(struct ts_event_prefix){d->action, d->failed, .after = state + claim},
+                     NULL, d->budget);
   show_event(r, edge, d->failed);
   memcpy(r->steps.previous, state, ts_stride(r->ts->shape));
 }
