@@ -29,7 +29,7 @@ def trails_replay(t, model, answer):
 
 @large
 def check_one_search_answers_all(t):
-    visible = ["--invariant", FORMULAS[-1]]  # as the formulas make the variables
+    visible = ["--invariant", FORMULAS[0]]  # rules out symmetry, as the formulas do
     alone = t.check(t.file("m.pml", MANY), "--property", "safety", *visible, *LARGE)["states"]["stored"]
     for words in ([], ["--threads", "2"], ["--reduce", "auto"], ["--reduce", "auto", "--order", "dfs"],
                   ["--time", "100"]):

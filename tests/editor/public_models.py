@@ -56,7 +56,8 @@ def check_diagnostics_equal_those_of_the_command(t):
             for line in d["message"].split("\n") + [r["message"] for r in d.get("relatedInformation", [])]
         ]
         if path in parts and any(d["severity"] == "error" for d in expected):  # read through its includer
-            assert not any(d["severity"] == SEVERITY["error"] for d in shown), (path, said)
+            errors = [d["message"] for d in shown if d["severity"] == SEVERITY["error"]]
+            assert all(message.startswith("#error") for message in errors), (path, said)  # that asks for a -D
             e.close(path)
             e.settle()
             continue

@@ -1,7 +1,8 @@
 /* includers.c - see includers.h.
  *
- * The search covers the file's folder and the two above it, each with its subfolders. Only a
- * text that mentions the file's name is parsed.
+ * The search covers the file's folder and the two above it, each with its subfolders, and one
+ * level deeper for the includer of an includer. Only a text that mentions the file's name is
+ * parsed.
  */
 #include "cli/editor/includers.h"
 
@@ -105,7 +106,8 @@ static bool find(struct hunt h, const struct document *inner) {
   snprintf(folder, sizeof folder, "%s", inner->path);
   for (uint32_t i = 0; i < FOLDERS && *folder == '/' && (slash = strrchr(folder, '/')); i++) {
     *slash = '\0';
-    if (try_folder(&h, folder, 0) || try_folder(&h, folder, 1))
+    if (try_folder(&h, folder, 0) || try_folder(&h, folder, 1) ||
+        (inner != h.part && try_folder(&h, folder, 2)))
       return true;
   }
   return false;

@@ -19,7 +19,7 @@
 
 enum {
   SHORT_TRAIL = 16, /* events, which are read sooner than the engine has started */
-  SETS_FACTOR = 3   /* of search_shortening_cost(), which counts half of the time */
+  SETS_FACTOR = 4   /* of search_shortening_cost(), whose unit is a lower bound on the time */
 };
 
 bool job_has_shortest(const struct attempt *a) {
@@ -84,7 +84,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
     return;
   const uint64_t cost = SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR,
                                                              a->result.error.trail.n_events);
-  const double end = clock_now() + 1.5e-9 * (double)cost;
+  const double end = clock_now() + 0.5 + 1e-9 * (double)cost;
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
   while (!symbolic_wait(s, 0.05))

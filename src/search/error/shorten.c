@@ -27,8 +27,8 @@ enum {
   MIN_COST = 20000000,      /* which a user does not notice, */
   NOTICED_COST = 100000000, /* and which one does */
   /* A long trail is useless as it is. It may have this much for each event, up to a limit. */
-  EVENT_COST = 4000000,
-  MAX_EVENTS = 150,
+  EVENT_COST = 3000000,
+  MAX_EVENTS = 80,
   FIRST_SEARCH = 500, /* states expanded before the first search for a lasso, */
   GROWTH = 8,         /* and the factor from one search to the next */
   ROUND_PART = 4,     /* of the cost that is left, for a round */
@@ -189,6 +189,15 @@ static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) 
   return false;
 }
 
+/* Firing the events of all states that were left open would cost more than the exploration. */
+static bool is_candidate(const struct shorten *d, uint64_t state) {
+  const struct search_error *error = &d->search->result->error;
+  const struct around *a = &d->around;
+  if (error->kind == SEARCH_DEADLOCK || error->kind == SEARCH_INVALID_END)
+    return state < a->fired && a->first[state] == a->first[state + 1];
+  return state < a->fired || !error->in_last_event;
+}
+
 /* The last event may have no successor. */
 static bool add_path_state(void *context, uint32_t n, const struct ts_edge *edge,
                            const uint8_t *state, uint32_t length) {
@@ -206,10 +215,11 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
   struct ts_event last = {0, 0};
   uint32_t n = 0, which;
   if (open_around(d, ROUND_PART) && replay(d, add_path_state) && !a->stopped) {
+    const uint64_t on_trail = a->n;
     a->skip = skip;
-    around_explore(a, UINT64_MAX, trail->n_events);
+    around_explore(a, UINT64_MAX, trail->n_events + 1);
     for (uint64_t i = 0; i < a->n && n < MAX_ENDS && !worker_is_overdue(a->worker); i++)
-      if (has_error(d, i, &last))
+      if ((i < on_trail || is_candidate(d, i)) && has_error(d, i, &last))
         d->state[n++] = (uint32_t)i;
   }
   if (n > 0 && nearest_stem(a, d->state, n, &path, &which) &&
@@ -217,6 +227,8 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
     path.event[path.n] = last;
     trail->n_events = path.n + failing;
     memcpy(trail->event, path.event, trail->n_events * sizeof *path.event);
+    if (skip == NULL && a->fired == a->n && n < MAX_ENDS) /* none is shorter */
+      d->cost_left = 0;
   }
   close_around(d);
 }
