@@ -24,7 +24,8 @@ SHARED = ROOT.parent / "shared"
 def check(cairn: str, model: str, *options: str) -> tuple[int, str]:
     """The steps of the counterexample (0 if there is none), and the plan."""
     with tempfile.TemporaryDirectory() as folder:
-        text = subprocess.run([cairn, "check", *f"{SHARED}/models/promela/{model}".split(), "--claim", "none", *options],
+        words = f"{SHARED}/models/promela/{model}".split()
+        text = subprocess.run([cairn, "check", *words, "--claim", "none", *options],
                               cwd=folder, capture_output=True, text=True, errors="replace", check=False).stdout
     steps = re.search(r"^violated: .* after ([\d,]+) steps", text, re.M)
     plan = re.search(r"^plan +([^;\n]*)", text, re.M)
@@ -57,7 +58,7 @@ def main() -> None:
         print(f"{model[-44:]:44} {steps:6} {known[key] or '':>6} {seconds:5.1f} s  {plan[:70]}", flush=True)
     if args.known:
         args.known.write_text(json.dumps(known))
-    print(f"{len(ratios)} models beyond the plain search: mean {statistics.mean(ratios):.2f}, at most {max(ratios):.2f}")
+    print(f"{len(ratios)} large models: mean {statistics.mean(ratios):.2f}, at most {max(ratios):.2f}")
 
 
 if __name__ == "__main__":

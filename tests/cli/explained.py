@@ -88,7 +88,8 @@ def check_the_search_for_wraps_is_bounded(t):
     t.file("m.pml", "short n, i; init { do :: n < 200 -> d_step { for (i : 1 .. 1000) { skip }; n++ }\n"
                     ":: else -> assert(n == 0) od }\n")
     shown = t.run("check", "m.pml", status=1).stdout
-    assert re.search(r"where n = 200\n +n was .* step 400 .*\n +steps \d+ to \d+ were not searched for wraps", shown), shown
+    assert re.search(r"where n = 200\n +n was .* step 400 .*\n +steps \d+ to \d+ were not searched for wraps",
+                     shown), shown
 
 
 @large

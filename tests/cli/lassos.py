@@ -139,7 +139,8 @@ def check_a_lasso_says_who_never_moves(t):
     cycle = t.check("m.pml", "--claim", "served", status=1)["cycle"]
     assert [w["process"] for w in cycle.pop("blocked")] == ["Blocked[0]"] and cycle == {
         "length": 2, "excluded_by": "weak",
-        "idle": [{"process": "Blocked[0]", "enabled": 0, "ended": False}, {"process": "Ready[1]", "enabled": 2, "ended": False},
+        "idle": [{"process": "Blocked[0]", "enabled": 0, "ended": False},
+                 {"process": "Ready[1]", "enabled": 2, "ended": False},
                  {"process": "Often[2]", "enabled": 1, "ended": False}]}
     done = t.run("check", "m.pml", "--claim", "served", "--fairness", "strong", status=1)
     assert "Often[2] never moves, and cannot" in done.stdout and "excludes" not in done.stdout, done.stdout
@@ -167,7 +168,8 @@ def check_idle_processes_are_those_that_exist(t):
     assert [p["process"] for p in idle] == [":init:[0]", "A[1]"], idle
     t.file("m.dve", "process P { state a; init a; trans a -> a {}; }\n"
            "process Q { state a, b; init a; trans a -> b {}; }\nsystem async;\n")
-    assert t.check("m.dve", "--ltl", "<> Q.b", status=1)["cycle"]["idle"] == [{"process": "Q", "enabled": 1, "ended": False}]
+    assert t.check("m.dve", "--ltl", "<> Q.b", status=1)["cycle"]["idle"] == [
+        {"process": "Q", "enabled": 1, "ended": False}]
 
 
 def check_propositions_replace_the_state_of_the_claim(t):

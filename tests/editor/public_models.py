@@ -42,7 +42,7 @@ def models(t):
 def check_diagnostics_equal_those_of_the_command(t):
     e, compared = Editor(t), 0
     parts = {(path.parent / name).resolve() for path, text in models(t) for name in INCLUDE.findall(text)}
-    for path, text in models(t)[::STRIDE]:
+    for path, text in models(t)[::STRIDE] + [m for m in models(t) if m[0] not in parts][1::STRIDE // 2 + 1]:
         t.run(
             "check", path, "--plan", "none", "--max-states", "1", "--trail", "t.trail", "--json", "r.json", status=None
         )

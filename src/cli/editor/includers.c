@@ -122,6 +122,7 @@ static bool seek(struct workspace *w, struct document *d, includers_parse *parse
       (parses > 0 &&
        find((struct hunt){w, d, parse, &(uint32_t){0}, .takes_failing = true}, d));
   d->is_skipped &= !found;
+  d->has_no_includer = !found && !d->is_skipped;
   return found;
 }
 
@@ -150,7 +151,8 @@ void includers_update(struct workspace *w, includers_parse *parse) {
       workspace_remove(w, d);
   }
   for (struct document *d = w->documents; d != NULL;) {
-    const bool seeks = d->fails && !d->is_sought && workspace_root(w, d) == d;
+    const bool seeks =
+        d->fails && !d->is_sought && !d->has_no_includer && workspace_root(w, d) == d;
     d->is_sought = d->fails && (d->is_sought || seeks);
     d = seeks && seek(w, d, parse) ? w->documents : d->next;
   }

@@ -143,13 +143,16 @@ static struct frame top_frame(struct view *v, const struct ts_waiter *p) {
 }
 
 static struct frame caller_of(struct frame f) {
-  return f.call == NULL ? (struct frame){0}
-                        : (struct frame){f.process, f.call->position, f.call->outer};
+  if (f.call == NULL)
+    return (struct frame){0};
+  return (struct frame){f.process, f.call->position, f.call->outer};
 }
 
 static struct frame frame_of(struct view *v, json_int_t id) {
   const struct ts_waiter *p = process_named(v, name_of(v, id));
-  struct frame f = p == NULL ? (struct frame){0} : top_frame(v, p);
+  if (p == NULL)
+    return (struct frame){0};
+  struct frame f = top_frame(v, p);
   for (; id >= THREADS && f.process != NULL; id -= THREADS)
     f = caller_of(f);
   return f;

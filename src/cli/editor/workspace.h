@@ -15,16 +15,17 @@ struct document {
   char *path;
   json_t *uri, *text, *version;
   const struct language *language;
-  json_t *includes;    /* the URIs of the files that it reads, as keys */
-  json_t *diagnostics; /* of its text: arrays by URI */
-  json_t *findings;    /* of the last check: likewise */
-  json_t *violations;  /* of that: objects of "uri", "range" and "trail" */
-  uint64_t hash;       /* of the settings and of all texts that it was read from */
-  bool is_stale;       /* it has changed since `diagnostics` were made */
-  bool fails;          /* it cannot be read alone */
-  bool is_sought;      /* its includers have been looked for since files last changed */
-  bool is_skipped;     /* that search has only found an #include of it that is not reached */
-  bool is_on_disk;     /* the editor has not opened it (includers.h) */
+  json_t *includes;     /* the URIs of the files that it reads, as keys */
+  json_t *diagnostics;  /* of its text: arrays by URI */
+  json_t *findings;     /* of the last check: likewise */
+  json_t *violations;   /* of that: objects of "uri", "range" and "trail" */
+  uint64_t hash;        /* of the settings and of all texts that it was read from */
+  bool is_stale;        /* it has changed since `diagnostics` were made */
+  bool fails;           /* it cannot be read alone */
+  bool has_no_includer; /* on disk, so no later typing mistake repeats the search */
+  bool is_sought;       /* its includers have been looked for since files last changed */
+  bool is_skipped;      /* that search has only found an #include of it that is not reached */
+  bool is_on_disk;      /* the editor has not opened it (includers.h) */
 };
 
 struct workspace {
