@@ -298,9 +298,10 @@ static bool implies_safety(struct plan *p) {
   const bool is_asked = p->n_invariants > 0 || p->o->value[OPTION_LTL].given;
   bool counts = is_asked; /* a never claim that can block excludes runs from the check */
   for (uint32_t i = 0; i < p->n_tasks; i++) {
-    const struct claim *c = plan_claim(p, &p->task[i]);
-    counts |= c != NULL &&
-              (c->kind == CLAIM_FORMULA || (c->kind == CLAIM_NEVER && claim_follows_all(c)));
+    if (p->task[i].claim == TS_NONE)
+      continue;
+    const struct claim *c = &p->loaded->ts->shape->claim[p->task[i].claim];
+    counts |= c->kind == CLAIM_FORMULA || (c->kind == CLAIM_NEVER && claim_follows_all(c));
   }
   uint32_t cursor = 0;
   for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)

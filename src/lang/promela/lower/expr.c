@@ -453,9 +453,9 @@ static struct ir_expr *revise(struct promela_lower *l, const struct promela_expr
  * show the parameter's name. */
 struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *lowered = revise(l, e, lower_kind(l, e));
-  for (const struct promela_expr *part = e; part != NULL;
-       part = part->kind == PROMELA_FIELD ? part->b : NULL)
-    lowered->is_in_macro |= part->is_in_macro;
+  lowered->is_in_macro |= e->is_in_macro;
+  for (const struct promela_expr *part = e; part->kind == PROMELA_FIELD; part = part->b)
+    lowered->is_in_macro |= part->b->is_in_macro;
   while (e->kind == PROMELA_FIELD && e->call == l->call)
     e = e->b;
   if (l->call != NULL && e->call != l->call)

@@ -87,7 +87,7 @@ static struct promela_token read_token(struct promela_parser *p) {
       continue;
     }
     struct promela_tokens *argument = argument_of(top, &token);
-    if (argument == NULL) {
+    if (argument == NULL || top->call == NULL) {
       if (token.kind == PROMELA_T_NAME)
         token.kind = promela_keyword(token.text, token.length);
       return token;
