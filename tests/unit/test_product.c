@@ -346,13 +346,16 @@ static void try_properties(const struct system *s, const struct table *c,
   uint32_t fault = 7;
   state[0] = (uint8_t)claim;
   put_state(state + 8, system);
-  const bool has = c->automaton.is_error != NULL;
+  bool has = c->automaton.is_error != NULL;
+  const bool fails = has && c->is_error[claim];
+  for (uint32_t i = 0; i < c->automaton.n_states; i++)
+    has |= claim_is_doomed(&c->automaton, i); /* only to name the error of a bad prefix */
   assert_int_equal(product->shape->n_properties, PROPERTIES + has);
   for (uint32_t from = 0; from <= PROPERTIES; from++) {
     uint32_t want = from;
     while (want < PROPERTIES && s->holds[want][system])
       want++;
-    if (want == PROPERTIES && !(has && c->is_error[claim]))
+    if (want == PROPERTIES && !fails)
       want = PROPERTIES + has;
     assert_int_equal(ts_code(product)->violated(product, state, 12, from, &fault), want);
     assert_int_equal(fault, TS_NONE);
