@@ -246,7 +246,7 @@ static void record_out_of_memory(struct driver *d) {
   d->outcome->reason = "the memory budget was reached";
   d->outcome->verdict = OUTCOME_INCONCLUSIVE;
   if (d->plan.answer != NULL)
-    queries_report(&d->plan, d->outcome);
+    queries_report(&d->plan, &d->job.audit, d->outcome);
 }
 
 /* The progress line must not overwrite a model that is being typed. */

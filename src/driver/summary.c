@@ -144,8 +144,8 @@ static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
 static void report_engine(struct plan_report *report, const struct job *job,
                           const struct attempt *a) {
   report->is_symbolic = a->result.stats.sets.is_used;
-  if (job->sets.has_begun && job->sets.stats.stored > 1 && job->sets.end != SYMBOLIC_ANSWERED &&
-      a->outcome.verdict == OUTCOME_INCONCLUSIVE)
+  if (!options_are_symbolic(job->plan->o) && job->sets.stats.stored > 1 &&
+      job->sets.state != SETS_ANSWERED && a->outcome.verdict == OUTCOME_INCONCLUSIVE)
     report->covered =
         arena_printf(job->plan->loaded->arena, "%s", outcome_states(&job->sets.stats).at);
 }
@@ -232,7 +232,7 @@ void summary_make(struct summary *s, struct job *job) {
   if (s->shown == NULL || plan->queries.n == 0)
     record_unsearched(job, outcome);
   if (s->shown == NULL && plan->answer != NULL)
-    queries_report(plan, outcome);
+    queries_report(plan, &job->audit, outcome);
   if (s->shown == NULL)
     return;
   outcome->checkpoints = (struct outcome_checkpoints){c->written, c->bytes, c->seconds};
@@ -253,7 +253,7 @@ void summary_make(struct summary *s, struct job *job) {
     outcome->n_claims = plan->beside_queries != NULL; /* the first task or the second */
     outcome->claim =
         s->answer + (plan->beside_queries == plan->task + 1 && is_reported(job, 0));
-    queries_report(plan, outcome);
+    queries_report(plan, &job->audit, outcome);
     outcome_judge(outcome);
   } else if (s->n_answers > 1 || plan->task[0].claim != TS_NONE) {
     outcome->claim = s->answer;

@@ -40,13 +40,13 @@ static void join(const struct activity_slice *s) {
 
 static const struct activity fake = {shares, .run = run}, joined = {shares, run, .join = join};
 const struct activity_row activities[] = {
-    {&fake, HALF, ACTIVITY_ROUND, .weight = 0.5},
-    {&fake, HEAD, ACTIVITY_ROUND, .pace = 4, .head = 400},
-    {&fake, SAVER, ACTIVITY_OPENING | ACTIVITY_ROUND, .weight = 1},
-    {&fake, GREEDY, ACTIVITY_ROUND, .weight = 1},
-    {&fake, ONCE, ACTIVITY_ROUND | ACTIVITY_CLOSING, .weight = 1},
-    {&fake, OVERTIME, ACTIVITY_OVERTIME, .weight = 0},
-    {&joined, CLOSING, ACTIVITY_CLOSING, .weight = 2},
+    {6, &fake, HALF, ACTIVITY_ROUND, .weight = 0.5},
+    {5, &fake, HEAD, ACTIVITY_ROUND, .pace = 4, .head = 400},
+    {4, &fake, SAVER, ACTIVITY_OPENING | ACTIVITY_ROUND, .weight = 1},
+    {3, &fake, GREEDY, ACTIVITY_ROUND, .weight = 1},
+    {2, &fake, ONCE, ACTIVITY_ROUND | ACTIVITY_CLOSING, .weight = 1},
+    {1, &fake, OVERTIME, ACTIVITY_OVERTIME, .weight = 0},
+    {0, &joined, CLOSING, ACTIVITY_CLOSING, .weight = 2},
     {.activity = NULL}};
 
 #pragma GCC diagnostic ignored "-Wunused-parameter"

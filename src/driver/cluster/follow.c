@@ -5,6 +5,7 @@
  */
 #include "driver/cluster/follow.h"
 
+#include "driver/job/job_file.h"
 #include "driver/job/sharing.h"
 
 #include "base/clock.h"
@@ -48,11 +49,8 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
     fail_as_blank(job, failure);
   } else if (!sharing_attach(job, a, command->riders, command->watched)) {
     cluster_fail(failure, 3, LOADED_NO_MEMORY);
-  } else if (a->task->is_unsaved) {
-    a->search.checkpoint = (struct search_checkpoint_options){0};
   } else {
-    const char *why =
-        checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape, &a->search);
+    const char *why = job_file_begin(job, a);
     if (why != NULL)
       cluster_fail(failure, 2, why);
   }

@@ -13,8 +13,13 @@
 /* A result is announced early only if the user has had to wait this long for the others. */
 #define JOB_WAIT_SECONDS 0.5
 
-/* One for each row of the table of activities. The number is part of the checkpoint format. */
-enum { JOB_ACCOUNTS = 16 };
+enum job_account {
+#define ACCOUNT(constant, name) JOB_##constant,
+#include "driver/job/accounts.def"
+#undef ACCOUNT
+  JOB_SPARE_ACCOUNT, /* old checkpoints have 16 */
+  JOB_ACCOUNTS
+};
 
 /* The effort spent on a task so far. Saved in checkpoints (job_file.c). */
 struct job_effort {
@@ -24,7 +29,7 @@ struct job_effort {
   uint64_t probes;       /* slices that its probes have had */
   uint64_t pause;        /* the work of its main search at the next round */
   uint64_t credited;     /* the cost of that search at the last round */
-  uint64_t earned[JOB_ACCOUNTS], spent[JOB_ACCOUNTS]; /* costs, by activity */
+  uint64_t earned[JOB_ACCOUNTS], spent[JOB_ACCOUNTS]; /* costs, by account */
   uint64_t patience;     /* of its parallel search (search/options.h); 0: it never gives up */
   uint64_t slow_threads; /* the threads that it has given up as too slow; else 0 */
   uint64_t has_cycle;    /* 1: a search that admits more runs has found an error (restart.c) */
@@ -44,13 +49,29 @@ struct job_task {
   struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
   size_t witness_bytes;
   const char *failure;                     /* why a search could not begin, or NULL */
-  struct attempt *suspended[JOB_ACCOUNTS]; /* by activity; or NULL */
+  struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
 };
 
-struct job_sets {     /* what the symbolic engine has done */
-  bool has_begun;     /* beside a leader */
-  bool ignores_units; /* those that a net declares have proved false */
-  enum symbolic_end end;
+/* The symbolic engine's place in the schedule. Only schedule/symbolic.c changes it.
+ *
+ *   UNTRIED --> PAUSED <--> BESIDE      it has a session in these two states
+ *                ^  |         |
+ *                |  +---------+--> ANSWERED, GIVEN_UP
+ *                |  v
+ *               YIELDED                 it starts again after the last leader
+ */
+enum job_sets_state {
+  SETS_UNTRIED,
+  SETS_PAUSED,  /* it works only while the scheduler waits for it */
+  SETS_BESIDE,  /* it has a core of its own */
+  SETS_YIELDED, /* for lack of memory */
+  SETS_ANSWERED,
+  SETS_GIVEN_UP
+};
+
+struct job_sets { /* what the symbolic engine has done */
+  enum job_sets_state state;
+  bool ignores_units;   /* those that a net declares have proved false */
   uint32_t layout_size; /* that it needs, as in struct job */
   struct search_stats stats;
   const char *digits; /* of its states, or NULL */

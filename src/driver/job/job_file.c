@@ -37,10 +37,16 @@ static const struct record_field effort_fields[] = {
     FIELD("is_shared", is_shared, RECORD_ADDED),
     FIELD("first_cost", first_cost, RECORD_ADDED),
     FIELD("credited", credited, RECORD_ADDED),
-    FIELD("earned", earned, RECORD_ADDED),
-    FIELD("spent", spent, RECORD_ADDED),
     FIELD("patience", patience, RECORD_ADDED),
     FIELD("slow_threads", slow_threads, RECORD_ADDED),
+#define ACCOUNT(constant, name)                                                                \
+  FIELD("earned." name, earned[JOB_##constant], RECORD_ADDED),                                 \
+      FIELD("spent." name, spent[JOB_##constant], RECORD_ADDED),
+#include "driver/job/accounts.def"
+#undef ACCOUNT
+    /* These two are only read, from files that do not name their accounts. */
+    {"earned", offsetof(struct job_effort, earned), 16 * sizeof(uint64_t), RECORD_ADDED},
+    {"spent", offsetof(struct job_effort, spent), 16 * sizeof(uint64_t), RECORD_ADDED},
 };
 #undef FIELD
 
@@ -69,6 +75,18 @@ static uint32_t count_saved(const struct plan *plan) {
   return plan->n_tasks - plan->task[plan->n_tasks - 1].is_unsaved;
 }
 
+bool job_file_omits_last(const struct job *job) {
+  return job->checkpoint->write != NULL && count_saved(job->plan) < job->plan->n_tasks;
+}
+
+const char *job_file_begin(struct job *job, struct attempt *a) {
+  if (a->role != ATTEMPT_NESTED && !a->task->is_unsaved)
+    return checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape,
+                            &a->search);
+  a->search.checkpoint = (struct search_checkpoint_options){0};
+  return NULL;
+}
+
 static void serialize_effort(struct job *job, struct sink *sink) {
   sink_section(sink, "job");
   sink_expect(sink, loaded_hash(job->plan->loaded), other_model);
@@ -78,8 +96,10 @@ static void serialize_effort(struct job *job, struct sink *sink) {
   sink_pass(sink, &job->is_unreduced, sizeof job->is_unreduced);
   if (!sink_is_reading(sink) || job->checkpoint->has_audit)
     record_serialize(RECORD(job_fields, 0), job, sink);
+  struct record effort = *RECORD(effort_fields, 48);
+  effort.n -= sink_is_reading(sink) ? 0 : 2;
   for (uint32_t i = 0; i < count_saved(job->plan); i++)
-    record_serialize(RECORD(effort_fields, 48), &job->task[i].effort, sink);
+    record_serialize(&effort, &job->task[i].effort, sink);
 }
 
 static void serialize_digits(struct attempt *a, struct sink *sink) {

@@ -9,5 +9,9 @@ void job_file_put(void *job, struct sink *);
 /* Restores the job from the resumed checkpoint, and returns the task and stage of the saved
  * search. False after a refusal, or if memory ran out. */
 bool job_file_take(struct job *, uint32_t *task, enum plan_stage *stage);
+/* True if checkpoints are written, but without the last task. */
+bool job_file_omits_last(const struct job *);
+/* As checkpoint_begin(), or switches checkpoints off for an attempt that is not saved. */
+const char *job_file_begin(struct job *, struct attempt *);
 
 #endif

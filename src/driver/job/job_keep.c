@@ -15,7 +15,7 @@ bool job_vouch(struct job *job, struct attempt *a) {
 }
 
 void job_dispute(struct job *job, const char *complaint) {
-  job->audit.has_disagreement = job->plan->distrusts_sets = true;
+  job->audit.has_disagreement = true;
   job_note_failure(job, complaint, "the symbolic engine");
 }
 

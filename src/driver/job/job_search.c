@@ -2,6 +2,7 @@
  * (restart.h). See job.h. */
 #include "driver/job/job.h"
 
+#include "driver/job/job_file.h"
 #include "driver/job/restart.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
@@ -113,18 +114,14 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   search->pause.suspended = request->slot == NULL ? NULL : &a->suspended;
   if (job->deadline > 0)
     search->limit.seconds = search_seconds_until(end);
-  if (a->role == ATTEMPT_NESTED || a->task->is_unsaved)
-    search->checkpoint = (struct search_checkpoint_options){0};
   if (a->role == ATTEMPT_NESTED)
-    return true;
+    return job_file_begin(job, a) == NULL;
   const bool was_pending = checkpoint_is_pending(job->checkpoint);
   job->checkpoint->extra[0] =
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_marking;
   job->checkpoint->extra[1] =
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_place;
-  const char *why = a->task->is_unsaved ? NULL
-                                        : checkpoint_begin(job->checkpoint, a->variant->loaded,
-                                                           a->system.ts->shape, search);
+  const char *why = job_file_begin(job, a);
   if (was_pending && search->checkpoint.resume == NULL)
     job->task[request->task].effort.pause = 0;
   return why == NULL || job_refuse(job, why);

@@ -13,7 +13,6 @@
 
 #include "base/clock.h"
 #include "search/frontier/frontier.h"
-#include "ts/product/invariant.h"
 
 #include <string.h>
 
@@ -87,9 +86,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   const double end = clock_now() + 0.5 + 1e-9 * (double)cost;
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
-  while (!symbolic_wait(s, 0.05))
-    if (clock_now() > end || job_stop_reason(job) != SEARCH_NO_LIMIT)
-      symbolic_stop(s);
+  session_wait(job, s, end);
   const struct symbolic_answer *answer = &symbolic_report(s)->answer[last];
   if (answer->verdict == SYMBOLIC_FAILS &&
       answer->path.n_events < a->result.error.trail.n_events)
@@ -103,7 +100,7 @@ static bool suits_sets(const struct job *job, const struct attempt *a) {
   return r->error.trail.n_events > SHORT_TRAIL && r->error.trail.n_cycle == 0 &&
          !r->stats.sets.is_used && a->search.shortens && stages_may_use_sets(job->plan) &&
          loaded_is_compiled(job->plan->loaded) &&
-         (claim == NULL || (!claim->has_cycles && invariant_is(a->outcome.system, claim)));
+         (claim == NULL || session_is_invariant(a->outcome.system, claim));
 }
 
 void job_shorten(struct job *job, struct attempt *a) {

@@ -143,7 +143,7 @@ void answers_announce(struct job *job) {
     return;
   for (uint32_t i = 0; i < q->n; i++)
     if (q->query[i].answer != NET_UNKNOWN && !q->query[i].is_printed) {
-      const struct outcome_answer answer = queries_answer(job->plan, &q->query[i]);
+      const struct outcome_answer answer = queries_answer(job->plan, &job->audit, &q->query[i]);
       progress_end(&job->progress);
       outcome_print_answer(&answer, job->answers);
       fflush(job->answers);

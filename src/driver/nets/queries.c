@@ -146,22 +146,24 @@ const char *queries_technique(enum net_technique technique) {
 /* A search has passed the gate in queries_record(), or has met a marking that decides the
  * query, as a walk has. The other techniques cover all markings, and count unless an audit has
  * failed. */
-static unsigned evidence_of(const struct plan *p, const struct net_query *query) {
+static unsigned evidence_of(const struct plan *p, const struct audit_summary *audit,
+                            const struct net_query *query) {
   const bool is_distrusted =
       query->technique == NET_BY_SETS
-          ? p->distrusts_sets
+          ? audit->has_disagreement
           : net_technique_is_proof(query->technique) && p->distrusts_proofs;
   if (query->answer == NET_UNKNOWN)
     return 0;
   return GATE_COMPLETE | GATE_EXACT | (is_distrusted ? 0u : GATE_AUDITED);
 }
 
-struct outcome_answer queries_answer(const struct plan *p, struct net_query *query) {
+struct outcome_answer queries_answer(const struct plan *p, const struct audit_summary *audit,
+                                     struct net_query *query) {
   struct outcome_answer a = {.id = query->id,
                              .is_statistic = query->kind == NET_STATISTIC,
                              .is_printed = query->is_printed,
                              .trail_file = query->trail_file};
-  if (gate_verdict(evidence_of(p, query)) != SEARCH_VERIFIED) {
+  if (gate_verdict(evidence_of(p, audit, query)) != SEARCH_VERIFIED) {
     a.reason = query->answer == NET_UNKNOWN ? query->why : "its technique has failed an audit";
     a.is_printed = false;
     return a;
@@ -175,7 +177,8 @@ struct outcome_answer queries_answer(const struct plan *p, struct net_query *que
 }
 
 /* Of a net's errors, only an overflow or an unbounded place keeps a search from markings. */
-void queries_report(const struct plan *p, struct outcome *outcome) {
+void queries_report(const struct plan *p, const struct audit_summary *audit,
+                    struct outcome *outcome) {
   const struct net_queries *q = &p->queries;
   const struct search_result *r = outcome->result;
   const enum search_error_kind error = r == NULL ? SEARCH_NO_ERROR : r->error.kind;
@@ -186,7 +189,7 @@ void queries_report(const struct plan *p, struct outcome *outcome) {
     why = arena_printf(p->loaded->arena, "%s: %s", why, text);
   struct outcome_answer *answer = p->answer;
   for (uint32_t i = 0; i < q->n; i++) {
-    answer[i] = queries_answer(p, &q->query[i]);
+    answer[i] = queries_answer(p, audit, &q->query[i]);
     if (answer[i].answer == NULL && answer[i].reason == NULL)
       answer[i].reason = why;
   }

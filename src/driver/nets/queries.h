@@ -6,6 +6,7 @@
 
 #include "net/query.h"
 #include "report/outcome.h"
+#include "report/result/audit.h"
 
 /* Reads the formulas that the options name, once the net is parsed. False after an error. */
 bool queries_load(struct plan *);
@@ -27,8 +28,9 @@ void queries_record(struct net_queries *, const struct plan_task *, const struct
                     const struct net_queries *own, bool is_live);
 /* As in the JSON. */
 const char *queries_technique(enum net_technique);
-struct outcome_answer queries_answer(const struct plan *, struct net_query *);
+struct outcome_answer queries_answer(const struct plan *, const struct audit_summary *,
+                                     struct net_query *);
 /* Stores all answers in the outcome. Needs no memory if that has no result. */
-void queries_report(const struct plan *, struct outcome *);
+void queries_report(const struct plan *, const struct audit_summary *, struct outcome *);
 
 #endif

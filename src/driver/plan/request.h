@@ -48,7 +48,7 @@ struct plan {
   const struct plan_task *beside_queries; /* checks --invariant and --property; or NULL */
   struct net_samples
       *samples; /* of the searches of a net; NULL: its shortcuts are not audited */
-  bool distrusts_proofs, distrusts_slices, distrusts_sets; /* these have failed an audit */
+  bool distrusts_proofs, distrusts_slices; /* these have failed an audit */
   bool expects_safety; /* --expect names properties, so the implied safety needs a verdict */
   bool omits_claims;   /* the methods can only check safety */
 };

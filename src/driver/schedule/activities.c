@@ -5,44 +5,41 @@
 
 enum { FROM_START = ACTIVITY_OPENING | ACTIVITY_ROUND };
 
-/* Checkpoints name a row by its position, but only to keep its account. `head` keeps a head
- * start to a fraction of a second where events are expensive. */
+/* `head` keeps a head start to a fraction of a second where events are expensive. */
 const struct activity_row activities[] = {
     /* Either engine may be the better by far, so they get equal time. */
-    {&activity_symbolic, 0, FROM_START, .weight = 1},
+    {JOB_SYMBOLIC, &activity_symbolic, 0, FROM_START, .weight = 1},
 
     /* It meets shallow errors soon or never, so most of its time comes first. */
-    {&activity_plain, 0, FROM_START, .weight = 1.0 / 40, .pace = 0.2, .head = 6e7},
+    {JOB_PLAIN, &activity_plain, 0, FROM_START, .weight = 1.0 / 40, .pace = 0.2, .head = 6e7},
 
     /* Walks and the solver answer most queries about a large net, but only some verdicts. The
      * solver has a core of its own, and starts afresh each time. */
-    {.activity = &activity_answers},
-    {&activity_solver, SHORTCUTS_OF_QUERIES, ACTIVITY_ROUND, .weight = 12},
-    {&activity_walks, SHORTCUTS_OF_QUERIES, FROM_START, .weight = 2},
-    {&activity_solver, SHORTCUTS_OF_VERDICT, ACTIVITY_ROUND, .weight = 6.0 / 8},
-    {&activity_walks, SHORTCUTS_OF_VERDICT, FROM_START, .weight = 1.0 / 8},
+    {JOB_ANSWERS, .activity = &activity_answers},
+    {JOB_QUERY_SOLVER, &activity_solver, SHORTCUTS_OF_QUERIES, ACTIVITY_ROUND, .weight = 12},
+    {JOB_QUERY_WALKS, &activity_walks, SHORTCUTS_OF_QUERIES, FROM_START, .weight = 2},
+    {JOB_VERDICT_SOLVER, &activity_solver, SHORTCUTS_OF_VERDICT, ACTIVITY_ROUND,
+     .weight = 6.0 / 8},
+    {JOB_VERDICT_WALKS, &activity_walks, SHORTCUTS_OF_VERDICT, FROM_START, .weight = 1.0 / 8},
 
     /* Together, probes add a tenth to a search that finds no error. Spin takes the first order,
      * and what it finds in a moment must not take twenty times as long here. The random probe
      * alone is not reduced, and so reaches deep errors that reduction buries. */
-    {&activity_probe, SEARCH_AS_FIRED, ACTIVITY_ROUND, .weight = 1.0 / 20, .pace = 32,
-     .head = 2.5e8},
-    {&activity_probe, SEARCH_REVERSED, ACTIVITY_ROUND, .weight = 1.0 / 40},
-    {&activity_probe, SEARCH_SHUFFLED, ACTIVITY_ROUND, .weight = 1.0 / 40},
+    {JOB_PROBE, &activity_probe, SEARCH_AS_FIRED, ACTIVITY_ROUND, .weight = 1.0 / 20,
+     .pace = 32, .head = 2.5e8},
+    {JOB_REVERSED_PROBE, &activity_probe, SEARCH_REVERSED, ACTIVITY_ROUND, .weight = 1.0 / 40},
+    {JOB_RANDOM_PROBE, &activity_probe, SEARCH_SHUFFLED, ACTIVITY_ROUND, .weight = 1.0 / 40},
 
     /* What a turn has not completed is searched again when its task leads. */
-    {&activity_turn, 0, ACTIVITY_ROUND, .weight = 1.0 / 3},
-    {&activity_turn, 0, ACTIVITY_OVERTIME, .weight = 0},
+    {JOB_TURNS, &activity_turn, 0, ACTIVITY_ROUND, .weight = 1.0 / 3},
+    {JOB_OVERTIME, &activity_turn, 0, ACTIVITY_OVERTIME, .weight = 0},
 
     /* A warning may take as long again as the verdict. */
-    {&activity_vacuity, 0, ACTIVITY_CLOSING, .weight = 1},
+    {JOB_VACUITY, &activity_vacuity, 0, ACTIVITY_CLOSING, .weight = 1},
 
     /* Walks and the solver again, for the CTL and LTL queries about a net, and their
        conditions. */
-    {&activity_solver, SHORTCUTS_OF_FORMULAS, ACTIVITY_ROUND, .weight = 6},
-    {&activity_walks, SHORTCUTS_OF_FORMULAS, FROM_START, .weight = 2},
+    {JOB_FORMULA_SOLVER, &activity_solver, SHORTCUTS_OF_FORMULAS, ACTIVITY_ROUND, .weight = 6},
+    {JOB_FORMULA_WALKS, &activity_walks, SHORTCUTS_OF_FORMULAS, FROM_START, .weight = 2},
 
     {.activity = NULL}};
-
-_Static_assert(sizeof activities / sizeof *activities - 1 <= JOB_ACCOUNTS,
-               "each row needs an account");

@@ -2,7 +2,8 @@
  *
  * An activity works on a task beside the main searches, in slices whose size is a cost
  * (search_cost()). To add one, export a `struct activity`, declare it below, and give it a row
- * in activities.c. It hands a result to job_keep(), or lets job_search() do so.
+ * in activities.c and an account in job/accounts.def. It hands a result to job_keep(), or lets
+ * job_search() do so.
  */
 #ifndef CAIRN_DRIVER_SCHEDULE_ACTIVITY_H
 #define CAIRN_DRIVER_SCHEDULE_ACTIVITY_H
@@ -40,12 +41,15 @@ struct activity {
   void (*join)(const struct activity_slice *);
   void (*update)(struct job *); /* after each leading search, and in each of its pauses */
   void (*finish)(struct job *); /* after the last of them */
+  /* True while it works for all tasks between its slices, and so needs update(). */
+  bool (*is_under_way)(const struct job *);
 };
 
 /* A row earns the cost of the task's first search, and its shares of that of the leaders. It
  * may spend `weight` times as much. A head start is more than that: `pace` times what it has
  * earned from leaders, up to `head`. */
 struct activity_row {
+  enum job_account account; /* no two rows have the same */
   const struct activity *activity;
   int argument;
   unsigned phases; /* enum activity_phase */

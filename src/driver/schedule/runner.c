@@ -55,8 +55,7 @@ static double share_of(const struct job *job, uint32_t task) {
 static void search_all_main(struct job *job) {
   const uint32_t last = job->plan->n_tasks - 1;
   if (job->plan->task[last].is_implied && job_is_pending(job, last) &&
-      !(job->plan->task[last].is_unsaved && job->checkpoint->write != NULL) &&
-      sharing_choose(job, last, PLAN_MAIN) != 0)
+      !job_file_omits_last(job) && sharing_choose(job, last, PLAN_MAIN) != 0)
     search_main(job, last, 0);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (job_is_pending(job, i))
@@ -105,8 +104,7 @@ bool runner_run(struct job *job) {
   job->checkpoint->job = job;
   if (job->checkpoint->resume != NULL)
     resume(job);
-  if (job->checkpoint->write != NULL && job->plan->task[job->plan->n_tasks - 1].is_unsaved &&
-      !job->plan->o->value[OPTION_QUIET].given)
+  if (job_file_omits_last(job) && !job->plan->o->value[OPTION_QUIET].given)
     fputs("note: --expect adds a search for assertions, which is not checkpointed; "
           "--property safety makes it one that is\n",
           job->plan->o->messages);

@@ -46,10 +46,10 @@ static uint64_t credit(struct job *job, uint32_t task, uint32_t i, uint64_t earn
                        double max_head) {
   const struct activity_row *row = &activities[i];
   struct job_effort *effort = &job->task[task].effort;
-  const double all = (double)(effort->earned[i] += earned);
+  const double all = (double)(effort->earned[row->account] += earned);
   const double head = smaller((double)scale_threshold((uint64_t)row->head), max_head);
   const double left = row->weight * ((double)effort->first_cost + all) +
-                      smaller(row->pace * all, head) - (double)effort->spent[i];
+                      smaller(row->pace * all, head) - (double)effort->spent[row->account];
   return left > 0 ? (uint64_t)smaller(left, 0x1p62) : 0;
 }
 
@@ -62,7 +62,7 @@ static bool may_serve(const struct job *job, enum activity_phase phase) {
 static struct activity_slice slice_of(struct job *job, uint32_t task, uint32_t i,
                                       enum activity_phase phase) {
   return (struct activity_slice){job, task, phase, activities[i].argument,
-                                 .slot = &job->task[task].suspended[i]};
+                                 .slot = &job->task[task].suspended[activities[i].account]};
 }
 
 static void update(struct job *job) {
@@ -75,7 +75,7 @@ static void serve_row(struct job *job, uint32_t task, uint32_t i, const struct r
   const enum activity_phase phase = r->phase;
   const struct activity *activity = activities[i].activity;
   struct activity_slice slice = slice_of(job, task, i, phase);
-  uint64_t *spent = &job->task[task].effort.spent[i];
+  uint64_t *spent = &job->task[task].effort.spent[activities[i].account];
   const uint32_t shares = *spent == ACTIVITY_ENDED ? 0 : activity->shares(&slice);
   if (shares == 0)
     return;
@@ -145,10 +145,12 @@ static void hold_round(struct pauses *p, const struct search_stats *stats, uint6
   p->wants_threads = job_is_open(job, p->task) && restart_wants_threads(job, stats, work);
 }
 
-/* The symbolic engine works for all tasks, and is not looked after in overtime. While it runs,
- * it keeps half of the time that overtime would have. */
+/* An activity that is under way is not updated in overtime, so it keeps half of that time. */
 static bool is_overtime(const struct pauses *p) {
-  const double delay = p->job->symbolic != NULL ? (p->job->deadline - p->overtime) / 2 : 0;
+  double delay = 0;
+  for (const struct activity_row *row = activities; row->activity != NULL; row++)
+    if (row->activity->is_under_way != NULL && row->activity->is_under_way(p->job))
+      delay = (p->job->deadline - p->overtime) / 2;
   return p->overtime > 0 && clock_now() >= p->overtime + delay;
 }
 

@@ -2,7 +2,7 @@
  *
  * With --engine symbolic it runs first, and to its end. Under the plan it starts once the
  * leader has proved the model large. It then keeps a core until it has answered or given up, or
- * runs in the leader's pauses if there is only one.
+ * runs in the leader's pauses if there is only one. job/job.h has the diagram of its states.
  */
 #include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
@@ -29,37 +29,52 @@ static bool has_own_core(const struct job *job) {
   return job->plan->threads.n > 1;
 }
 
-static void take_results(struct job *job, bool is_tentative) {
-  if (results_take(job) && job_stop_reason(job) == SEARCH_NO_LIMIT)
-    session_open(job, is_tentative);
+/* ---- changes of state ---- */
+
+static void enter(struct job *job, enum job_sets_state state) {
+  job->sets.state = state;
+  job->busy_cores = state == SETS_BESIDE;
+}
+
+static bool is_under_way(const struct job *job) {
+  return job->sets.state == SETS_PAUSED || job->sets.state == SETS_BESIDE;
+}
+
+static void begin(struct job *job) {
+  enter(job, SETS_GIVEN_UP);
+  if (session_is_needed(job))
+    enter(job, session_open(job) ? SETS_PAUSED : SETS_YIELDED);
+}
+
+static void take_answers(struct job *job) {
+  const enum job_sets_state next = results_take(job);
+  enter(job, next == SETS_UNTRIED ? SETS_GIVEN_UP : next);
+  if (next == SETS_UNTRIED && job_stop_reason(job) == SEARCH_NO_LIMIT)
+    begin(job);
   job_announce(job);
 }
 
-static void give_up(struct job *job) {
+/* Enters this state, unless the engine has just ended by itself. */
+static void stop(struct job *job, enum job_sets_state state) {
   symbolic_stop(job->symbolic);
-  job->busy_cores = 0;
-  if (results_take(job))
-    job->sets.end = SYMBOLIC_STOPPED;
+  const bool was_running = symbolic_report(job->symbolic)->end == SYMBOLIC_STOPPED;
+  const enum job_sets_state next = results_take(job);
+  enter(job, was_running || next == SETS_UNTRIED ? state : next);
 }
 
 /* Waits while the engine does about this much work, and takes its answers. */
 static void work_for(struct job *job, uint64_t work) {
-  if (job->symbolic == NULL)
-    return;
-  const bool is_tentative = job->session->options.is_tentative;
-  const uint64_t end = work / 2 * SYMBOLIC_WORK_COST + job->cost;
-  for (bool is_first = true;
-       job->symbolic != NULL && (work == UINT64_MAX || is_first || job->cost < end);
-       is_first = false) {
-    if (!session_is_needed(job)) {
-      give_up(job);
-      return;
-    }
+  const uint64_t end = work == UINT64_MAX ? work : work / 2 * SYMBOLIC_WORK_COST + job->cost;
+  while (is_under_way(job) && session_is_needed(job)) {
     session_inform(job);
     symbolic_start(job->symbolic, work, true);
-    session_wait(job, job->symbolic);
-    take_results(job, is_tentative);
+    session_wait(job, job->symbolic, 0);
+    take_answers(job);
+    if (job->cost >= end)
+      return;
   }
+  if (is_under_way(job))
+    stop(job, SETS_GIVEN_UP);
 }
 
 static void work_to_end(struct job *job) {
@@ -100,17 +115,16 @@ static uint64_t run(const struct activity_slice *s) {
   struct job *job = s->job;
   const uint64_t before = job->cost;
   if (s->phase == ACTIVITY_OPENING) {
-    session_open(job, false);
+    begin(job);
     work_to_end(job);
     note_open_tasks(job);
     return ACTIVITY_ENDED;
   }
   const uint64_t start = scale_threshold(has_own_core(job) ? SPARE_START_COST : START_COST);
-  if (job->sets.has_begun ? job->symbolic == NULL || has_own_core(job) : s->cost < start)
+  if (job->sets.state == SETS_UNTRIED && s->cost >= start)
+    begin(job);
+  else if (job->sets.state != SETS_PAUSED)
     return 0;
-  if (!job->sets.has_begun)
-    session_open(job, true);
-  job->sets.has_begun = true;
   if (!has_own_core(job))
     work_for(job, s->cost / SYMBOLIC_WORK_COST);
   else if (session_is_forced("first") || session_is_forced("last"))
@@ -125,17 +139,14 @@ static void share_memory(struct job *job) {
   const struct search_stats stats = symbolic_progress(job->symbolic);
   if (stats.sets.log2 >= log2((double)job->shown.stored + 1) + LEAD_BITS)
     work_for(job, PATIENCE * stats.sets.work);
-  if (job->symbolic == NULL)
-    return;
-  give_up(job);
-  if (job->sets.end == SYMBOLIC_STOPPED)
-    job->sets.end = SYMBOLIC_NO_MEMORY;
+  if (is_under_way(job))
+    stop(job, SETS_YIELDED);
 }
 
 /* Walks and the solver keep the leader of a net's queries waiting for seconds. */
 static bool starts_early(const struct job *job) {
   const struct plan *plan = job->plan;
-  if (job->sets.has_begun || plan->queries.n == 0 || !has_own_core(job))
+  if (job->sets.state != SETS_UNTRIED || plan->queries.n == 0 || !has_own_core(job))
     return false;
   for (uint32_t i = 0; i < plan->n_tasks; i++)
     if (job->task[i].effort.first > 0)
@@ -145,28 +156,27 @@ static bool starts_early(const struct job *job) {
 
 /* Takes the answers of an engine that has its own core, and lets it go on. */
 static void visit(struct job *job) {
-  if (starts_early(job)) {
-    job->sets.has_begun = true;
-    session_open(job, true);
-  }
-  if (job->symbolic != NULL && has_own_core(job) && job->busy_cores > 0 &&
-      !session_is_forced("last") && symbolic_wait(job->symbolic, 0))
-    take_results(job, true);
-  if (job->symbolic != NULL && !session_is_needed(job) && job->leader != NULL)
-    give_up(job);
-  if (job->symbolic != NULL)
+  if (starts_early(job))
+    begin(job);
+  if (job->sets.state == SETS_BESIDE && !session_is_forced("last") &&
+      symbolic_wait(job->symbolic, 0))
+    take_answers(job);
+  if (is_under_way(job) && !session_is_needed(job) && job->leader != NULL)
+    stop(job, SETS_GIVEN_UP);
+  if (is_under_way(job))
     share_memory(job);
-  job->busy_cores = job->symbolic != NULL && has_own_core(job);
-  if (job->busy_cores == 0)
+  if (!is_under_way(job) || !has_own_core(job))
     return;
+  enter(job, SETS_BESIDE);
   session_inform(job);
   symbolic_start(job->symbolic, UINT64_MAX, false);
 }
 
 static void update(struct job *job) {
   visit(job);
-  while (job->busy_cores > 0 && session_is_forced("first") && !session_is_forced("last")) {
-    session_wait(job, job->symbolic);
+  while (job->sets.state == SETS_BESIDE && session_is_forced("first") &&
+         !session_is_forced("last")) {
+    session_wait(job, job->symbolic, 0);
     visit(job);
   }
 }
@@ -174,15 +184,20 @@ static void update(struct job *job) {
 /* A task whose search has run out of memory gets the engine with all of it. */
 static void finish(struct job *job) {
   const bool may_go_on = job_stop_reason(job) == SEARCH_NO_LIMIT && !job_is_refused(job) &&
-                         job->ended_by == SEARCH_NO_LIMIT && job->sets.has_begun &&
-                         session_is_needed(job);
+                         job->ended_by == SEARCH_NO_LIMIT && job->sets.state != SETS_UNTRIED &&
+                         !options_are_symbolic(job->plan->o) && session_is_needed(job);
   if (may_go_on)
     work_to_end(job);
-  if (may_go_on && job->sets.end == SYMBOLIC_NO_MEMORY && session_open(job, true))
+  if (may_go_on && job->sets.state == SETS_YIELDED) {
+    begin(job);
     work_to_end(job);
-  if (job->symbolic != NULL)
-    give_up(job);
+  }
+  if (is_under_way(job))
+    stop(job, SETS_GIVEN_UP);
 }
 
-const struct activity activity_symbolic = {
-    .shares = shares, .run = run, .update = update, .finish = finish};
+const struct activity activity_symbolic = {.shares = shares,
+                                           .run = run,
+                                           .update = update,
+                                           .finish = finish,
+                                           .is_under_way = is_under_way};

@@ -175,7 +175,6 @@ static void add_costs(struct job *job, const struct symbolic_report *report) {
   job->cost += (report->work - s->work) * SYMBOLIC_WORK_COST;
   s->work = report->work;
   job->sets.stats = report->stats;
-  job->sets.end = report->end;
   job->sets.digits = report->digits == NULL
                          ? NULL
                          : arena_printf(job->plan->loaded->arena, "%s", report->digits);
@@ -210,30 +209,34 @@ static enum search_limit limit_of(const struct job *job, enum symbolic_end end) 
                                     : SEARCH_NO_LIMIT;
 }
 
-bool results_take(struct job *job) {
+enum job_sets_state results_take(struct job *job) {
   struct session *s = job->session;
   const struct symbolic_report *report = symbolic_report(job->symbolic);
   const enum search_limit limit = limit_of(job, report->end);
   add_costs(job, report);
-  for (uint32_t i = 0; i < s->options.n_questions; i++)
+  while (s->n_taken < report->n_answered) {
+    const uint32_t i = report->queue[s->n_taken++];
     if (report->answer[i].verdict == SYMBOLIC_FAILS && report->answer[i].n_failed == 0 &&
         !s->question[i].omits_path) {
       take_violation(job, s->purpose[i].task, &report->answer[i]);
       s->purpose[i].task = TS_NONE;
     }
+  }
   bool goes_on = !take_complete(job);
   if (report->end == SYMBOLIC_RUNNING && !goes_on && report->complaint == NULL)
-    return false;
+    return SETS_PAUSED;
   if (limit != SEARCH_NO_LIMIT && !s->options.is_tentative)
     take_limit(job, limit);
-  if (report->complaint != NULL) {
-    job->sets.end = SYMBOLIC_DISAGREES;
+  if (report->complaint != NULL)
     job_dispute(job, report->complaint);
-  }
+  const enum symbolic_end end = report->complaint != NULL ? SYMBOLIC_DISAGREES : report->end;
   goes_on |= report->end == SYMBOLIC_NEEDS_LAYOUT && widen_layout(job);
   goes_on |= report->end == SYMBOLIC_EXCEEDS_CELLS && drop_units(job);
   const uint64_t states = report->stats.stored, left = UINT64_MAX - job->totals.states;
   job->totals.states += states < left ? states : left;
   session_close(job);
-  return goes_on;
+  return goes_on                     ? SETS_UNTRIED
+         : end == SYMBOLIC_NO_MEMORY ? SETS_YIELDED
+         : end == SYMBOLIC_ANSWERED  ? SETS_ANSWERED
+                                     : SETS_GIVEN_UP;
 }

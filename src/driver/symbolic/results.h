@@ -5,8 +5,8 @@
 #include "driver/symbolic/session.h"
 
 /* Completes the tasks that the paused engine has answered, and closes the session if it has
- * ended. Unless that is tentative, a limit then makes its other tasks inconclusive. True if a
- * new session should follow. */
-bool results_take(struct job *);
+ * ended. Unless that is tentative, a limit then makes its other tasks inconclusive. Returns the
+ * engine's next state, which is SETS_UNTRIED if a new session should follow. */
+enum job_sets_state results_take(struct job *);
 
 #endif

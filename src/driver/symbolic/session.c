@@ -5,6 +5,7 @@
 #include "driver/plan/threads.h"
 #include "driver/symbolic/net_questions.h"
 
+#include "base/clock.h"
 #include "ts/product/invariant.h"
 #include "ts/stepper.h"
 
@@ -22,7 +23,7 @@ static bool has_variables(const struct ts_shape *shape, const struct claim *clai
 }
 
 /* A claim with cycles could be violated by an atomic sequence that never ends. */
-static bool is_invariant(const struct ts_shape *shape, const struct claim *claim) {
+bool session_is_invariant(const struct ts_shape *shape, const struct claim *claim) {
   return !claim->has_cycles && invariant_is(shape, claim);
 }
 
@@ -36,7 +37,7 @@ bool session_may_answer(const struct job *job, uint32_t task) {
                              !t->attempt->result.stats.sets.is_used;
   return (job_is_open(job, task) || lacked_memory) && ts->stepper != NULL &&
          &plan->task[task] != plan->beside_queries && plan->task[task].query == NULL &&
-         (claim == NULL || is_invariant(ts->shape, claim) ||
+         (claim == NULL || session_is_invariant(ts->shape, claim) ||
           (claim->goal == NULL && !has_variables(ts->shape, claim)));
 }
 
@@ -115,7 +116,7 @@ static void add_claim(struct job *job, struct session *s, uint32_t task) {
   const struct plan_task *t = &plan->task[task];
   struct net_query *query = t->formula;
   struct symbolic_question q = {SYMBOLIC_INVARIANT, .claim = &l->ts->shape->claim[t->claim]};
-  if (query != NULL || !is_invariant(l->ts->shape, q.claim))
+  if (query != NULL || !session_is_invariant(l->ts->shape, q.claim))
     q = (struct symbolic_question){SYMBOLIC_CLAIM,
                                    plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
                                    .omits_path = query != NULL};
@@ -150,13 +151,11 @@ static void add_questions(struct job *job, struct session *s) {
     }
 }
 
-bool session_open(struct job *job, bool is_tentative) {
+bool session_open(struct job *job) {
   const struct plan *plan = job->plan;
-  if (!session_is_needed(job))
-    return false;
+  const bool is_tentative = !options_are_symbolic(plan->o);
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
   struct variant *v = s->variant = variants_take(&job->variants, key_of(job), NULL);
-  job->sets.end = SYMBOLIC_NO_MEMORY;
   if (v == NULL)
     return false;
   const struct loaded *l = v->loaded;
@@ -181,7 +180,6 @@ bool session_open(struct job *job, bool is_tentative) {
     return false;
   }
   job->session = s;
-  job->sets.end = SYMBOLIC_RUNNING;
   job->totals.searches++;
   return true;
 }
@@ -198,14 +196,14 @@ void session_close(struct job *job) {
   budget_trim();
 }
 
-void session_wait(struct job *job, struct symbolic *s) {
+void session_wait(struct job *job, struct symbolic *s, double deadline) {
   while (!symbolic_wait(s, PROGRESS_SECONDS)) {
     job_show_progress(job, s);
     if (job->leader == NULL && s == job->symbolic)
       job->shown = symbolic_progress(s);
     if (job->client.progress != NULL && !job->client_stops)
       job->client_stops = !job->client.progress(job->client.context, &job->shown);
-    if (job_stop_reason(job) != SEARCH_NO_LIMIT)
+    if (job_stop_reason(job) != SEARCH_NO_LIMIT || (deadline > 0 && clock_now() > deadline))
       symbolic_stop(s);
   }
 }

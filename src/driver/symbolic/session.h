@@ -7,6 +7,8 @@
 /* The reductions that keep their meaning for sets of states. */
 enum { SESSION_REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN };
 
+/* True if the claim is asked as SYMBOLIC_INVARIANT. */
+bool session_is_invariant(const struct ts_shape *, const struct claim *);
 /* True if the engine can answer the task, and that is open or has run out of memory. */
 bool session_may_answer(const struct job *, uint32_t task);
 /* True if it can answer some task, or some query that the searches have left open. */
@@ -17,15 +19,15 @@ void session_inform(struct job *);
 bool session_reopens(struct job *, uint32_t task);
 /* As job_begin(), for an attempt with an empty result. */
 struct attempt *session_begin(struct job *, uint32_t task);
-/* Sets job->session and job->symbolic, which has yet to be started. False if there is nothing
- * to answer, or after a failure. */
-bool session_open(struct job *, bool is_tentative);
+/* Sets job->session and job->symbolic, which has yet to be started. False after a failure. */
+bool session_open(struct job *);
 /* Stops the engine, and frees its memory. */
 void session_close(struct job *);
 /* The options that all runs of the engine share. */
 struct symbolic_options session_options(const struct job *, const struct loaded *);
-/* Waits until the engine pauses, shows its progress, and stops it when the job must stop. */
-void session_wait(struct job *, struct symbolic *);
+/* Waits until the engine pauses, shows its progress, and stops it when the job must stop,
+ * or at the deadline unless that is 0. */
+void session_wait(struct job *, struct symbolic *, double deadline);
 
 /* True if CAIRN_SYMBOLIC has this word, by which a test forces a path that otherwise depends on
  * the model's size or on timing. docs/internals/testing.md lists the words. */

@@ -271,7 +271,7 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
   const uint64_t work = t->cost_left / SYMBOLIC_WORK_COST * SETS_FACTOR;
   while (r->end == SYMBOLIC_RUNNING && r->work < work) {
     symbolic_start(s, work - r->work, true);
-    session_wait(job, s);
+    session_wait(job, s, 0);
   }
   const bool is_complete =
       r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;

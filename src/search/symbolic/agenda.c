@@ -28,6 +28,7 @@ static void answer(struct race *r, uint32_t question, struct symbolic_answer a) 
   if (r->answer[question].verdict != SYMBOLIC_OPEN)
     return;
   r->answer[question] = a;
+  r->report.queue[r->report.n_answered] = question;
   const uint32_t unasked = r->options->is_for_claims && r->answer->verdict == SYMBOLIC_OPEN;
   if (++r->report.n_answered + unasked >= r->options->n_questions)
     r->report.end = SYMBOLIC_ANSWERED;

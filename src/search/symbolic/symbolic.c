@@ -14,20 +14,25 @@ enum { STACK_PER_LEVEL = 2048 };
 /* If it has an answer and does not pause as soon as this, it does so before the next visit. */
 static const double NEWS_SECONDS = 0.01;
 
+/* Of the thread. An awaited one pauses at its next answer, any at its limit of work or its end.
+ *
+ *   ABSENT --start--> RUNNING --wait--> AWAITED --> PAUSED --start--> RUNNING
+ *
+ * symbolic_stop() leads from each to ABSENT. */
+enum phase { ABSENT, PAUSED, RUNNING, AWAITED };
+
 struct symbolic {
   struct race race;
   struct budget *whole;
   size_t stack_bytes, bytes;
   uint64_t peak_bytes;
   pthread_t thread;
-  bool has_thread;
   double resumed;
   int32_t *cells;       /* for symbolic_contains(), which must not disturb a paused step */
   pthread_mutex_t lock; /* of the rest */
   pthread_cond_t has_changed;
-  bool is_running, is_awaited, has_news;
-  bool is_pause_seen; /* by symbolic_wait(), so that the caller has had its answers */
-  uint32_t n_seen;    /* answers, when it last started */
+  enum phase phase;
+  uint32_t n_queued, n_seen; /* answers; those that symbolic_wait() has reported */
   uint64_t until;
   struct search_stats progress;
 };
@@ -46,11 +51,12 @@ static void check_in(void *symbolic) {
   pthread_mutex_lock(&s->lock);
   const bool has_ended = r->end != SYMBOLIC_RUNNING;
   s->progress = r->stats;
-  s->has_news = r->n_answered != s->n_seen;
-  s->is_running = !has_ended && r->work < s->until && !(s->has_news && s->is_awaited);
-  if (!s->is_running)
+  s->n_queued = r->n_answered;
+  if (has_ended || r->work >= s->until || (s->n_queued > s->n_seen && s->phase == AWAITED)) {
+    s->phase = PAUSED;
     pthread_cond_broadcast(&s->has_changed);
-  while (!s->is_running && !has_ended && !atomic_load(&s->race.stop))
+  }
+  while (s->phase == PAUSED && !has_ended && !atomic_load(&s->race.stop))
     pthread_cond_wait(&s->has_changed, &s->lock);
   pthread_mutex_unlock(&s->lock);
   s->resumed = clock_now();
@@ -78,20 +84,13 @@ void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
   struct symbolic_report *r = &s->race.report;
   set_limit(s, work);
   pthread_mutex_lock(&s->lock);
-  const bool starts =
-      !s->is_running && r->end == SYMBOLIC_RUNNING && (!s->has_thread || s->is_pause_seen);
-  if (starts) {
-    s->n_seen = r->n_answered;
-    s->is_running = true;
-    s->is_pause_seen = s->has_news = false;
-    s->is_awaited = is_awaited;
-    pthread_cond_broadcast(&s->has_changed);
-  }
-  if (starts && !s->has_thread) {
-    s->is_running = s->has_thread =
-        thread_start(&s->thread, s->stack_bytes, THREAD_NO_SIGNALS, run, s);
-    if (!s->has_thread)
+  if (s->phase <= PAUSED && r->end == SYMBOLIC_RUNNING && s->n_seen == s->n_queued) {
+    if (s->phase == PAUSED ||
+        thread_start(&s->thread, s->stack_bytes, THREAD_NO_SIGNALS, run, s))
+      s->phase = is_awaited ? AWAITED : RUNNING;
+    else
       r->end = SYMBOLIC_NO_MEMORY;
+    pthread_cond_broadcast(&s->has_changed);
   }
   pthread_mutex_unlock(&s->lock);
 }
@@ -99,14 +98,17 @@ void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
 bool symbolic_wait(struct symbolic *s, double seconds) {
   struct timespec end;
   pthread_mutex_lock(&s->lock);
-  seconds = seconds == 0 && s->has_news && !s->is_awaited ? NEWS_SECONDS : seconds;
-  s->is_awaited |= seconds > 0;
+  if (s->phase == RUNNING && (seconds > 0 || s->n_queued > s->n_seen)) {
+    s->phase = AWAITED;
+    seconds = seconds > 0 ? seconds : NEWS_SECONDS;
+  }
   clock_gettime(CLOCK_REALTIME, &end);
   const int64_t nanoseconds = end.tv_nsec + (int64_t)(seconds * 1e9);
   end = (struct timespec){end.tv_sec + nanoseconds / 1000000000, nanoseconds % 1000000000};
-  if (s->is_running && seconds > 0)
+  if (s->phase == AWAITED && seconds > 0)
     pthread_cond_timedwait(&s->has_changed, &s->lock, &end);
-  const bool has_paused = s->is_pause_seen = !s->is_running;
+  const bool has_paused = s->phase <= PAUSED;
+  s->n_seen = has_paused ? s->n_queued : s->n_seen;
   pthread_mutex_unlock(&s->lock);
   return has_paused;
 }
@@ -117,12 +119,13 @@ void symbolic_withdraw(struct symbolic *s, uint32_t question) {
 
 void symbolic_stop(struct symbolic *s) {
   pthread_mutex_lock(&s->lock);
+  const bool has_thread = s->phase != ABSENT;
   atomic_store(&s->race.stop, true);
   pthread_cond_broadcast(&s->has_changed);
   pthread_mutex_unlock(&s->lock);
-  if (s->has_thread)
+  if (has_thread)
     pthread_join(s->thread, NULL);
-  s->has_thread = s->is_running = false;
+  s->phase = ABSENT;
   if (s->race.report.end == SYMBOLIC_RUNNING)
     s->race.report.end = SYMBOLIC_STOPPED;
 }
@@ -149,10 +152,10 @@ bool symbolic_contains(struct symbolic *s, const uint8_t *row) {
 struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_options *options,
                                struct budget *budget) {
   const size_t n = options->n_questions, cells = stepper_cells(ts->stepper);
-  const size_t bytes =
-      sizeof(struct symbolic) +
-      n * (sizeof(struct symbolic_answer) + sizeof(uint64_t) + sizeof(atomic_bool)) +
-      2 * cells * sizeof(int32_t);
+  const size_t bytes = sizeof(struct symbolic) +
+                       n * (sizeof(struct symbolic_answer) + sizeof(uint64_t) +
+                            sizeof(uint32_t) + sizeof(atomic_bool)) +
+                       2 * cells * sizeof(int32_t);
   const size_t stack = THREAD_STACK_SMALL + options->stack_bytes +
                        (cells < DD_MAX ? cells : DD_MAX) * STACK_PER_LEVEL;
   struct symbolic *s = budget_alloc(budget, BUDGET_OTHER, bytes);
@@ -168,7 +171,8 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
   struct race *r = &s->race;
   r->path_capacity = (uint64_t *)(s + 1);
   r->report.answer = r->answer = (struct symbolic_answer *)(r->path_capacity + n);
-  s->cells = (int32_t *)(r->answer + n);
+  r->report.queue = (uint32_t *)(r->answer + n);
+  s->cells = (int32_t *)(r->report.queue + n);
   r->is_withdrawn = (atomic_bool *)(s->cells + 2 * cells);
   r->budget = budget_share(budget, options->max_bytes);
   s->stack_bytes = r->budget != NULL && budget_claim(budget, BUDGET_OTHER, stack) ? stack : 0;

@@ -21,7 +21,7 @@ struct symbolic *symbolic_open(const struct ts *, const struct symbolic_options 
 void symbolic_close(struct symbolic *);
 
 /* Lets it run until it has ended or has done about this much more work, and, if it is awaited,
- * until it has a new answer. It stays in a pause that symbolic_wait() has not reported. */
+ * until it has a new answer. It stays paused until symbolic_wait() has reported its answers. */
 void symbolic_start(struct symbolic *, uint64_t work, bool is_awaited);
 /* True if it is not running, or no longer after at most these seconds. It is awaited from now
  * on, unless they are 0 and it has no new answer. */

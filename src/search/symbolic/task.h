@@ -74,9 +74,9 @@ struct symbolic_answer {
 struct symbolic_report {
   enum symbolic_end end;
   const struct symbolic_answer *answer; /* by question */
-  uint32_t n_answered;
-  struct search_stats stats; /* of the states that are known to be reachable */
-  const char *digits;        /* their number; or NULL */
+  uint32_t *queue, n_answered;          /* the questions, in the order of their answers */
+  struct search_stats stats;            /* of the states that are known to be reachable */
+  const char *digits;                   /* their number; or NULL */
   const uint8_t
       *reached; /* by statement, once all states are known and have no error; or NULL */
   const uint8_t *endless; /* likewise, as far as the audit has seen */

@@ -36,12 +36,12 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
 }
 
 /* Makes each state that accepts every continuation an error state, so that the violation is
- * found without a cycle search. An edge "waits" if it is a self-loop on every letter. */
+ * found without a cycle search. */
 static void fail_early(struct arena *arena, struct claim *claim) {
   uint8_t *is_error = ARENA_ARRAY(arena, claim->n_states, uint8_t);
-  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
-    if (claim->edge[i].marks != 0 && claim_edge_waits(&claim->edge[i])) {
-      is_error[claim->edge[i].from] = 1;
+  for (uint32_t i = 0; i < claim->n_states; i++)
+    if (claim_is_doomed(claim, i)) {
+      is_error[i] = 1;
       claim->is_error = is_error;
     }
 }
