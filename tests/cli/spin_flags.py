@@ -12,6 +12,7 @@ import subprocess
 import sys
 
 from harness import huge, large, main
+from symbolic import dials
 
 TOO_DEEP = "error: max search depth too small"
 CUT = "Warning: Search not completed"
@@ -306,6 +307,26 @@ def check_what_a_run_shows(t):
     assert said == t.run("spin", "-s", "-q1", "-h", f"-n{seed}", "m.pml", status=1).stdout
     t.run("spin", "-run", "m.pml")
     assert set(re.findall(r"proc +(\d).*\t\[", shell(t, "./pan -r -P1").stdout)) == {"1"}
+
+
+@large
+def check_long_searches_get_the_symbolic_engine(t):
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="10000", CAIRN_SYMBOLIC="first")
+    model, mark = dials(4), "symbolic engine:"
+    for flags in [], ["-m100000"], ["-E"]:
+        said = verify(t, model, *flags)
+        assert mark in said and "errors: 0" in said and "unreached in" in said and CUT not in said, said
+    for flag in "-c0", "-e", "-m100", "-b", "-A", "-i", "-DNOREDUCE", "-DCOLLAPSE", "-DT_RAND":
+        assert mark not in verify(t, model, flag), flag
+    full = "d0 + d1 + d2 + d3 == 16"
+    for more, error in [(f"init {{ {full} -> assert(false) }}", "assertion violated"),
+                        (f"ltl {{ [] !({full}) }}", "assertion violated"),
+                        (f"never {{ do :: {full} -> break :: else od }}", "end state in claim"),
+                        (f"ltl {{ <> [] !({full}) }}", "acceptance cycle")]:
+        said = verify(t, model + more)
+        assert mark in said and "errors: 1" in said and errors(said)[0].startswith(error), said
+        assert "trail ends after" in t.run("spin", "-t", "m.pml").stdout
+    assert "errors: 0" in verify(t, model + more, "-DSAFETY")
 
 
 if __name__ == "__main__":

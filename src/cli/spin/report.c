@@ -165,6 +165,9 @@ static void print_stats(const struct spin *s, const struct spin_result *result) 
   printf("%9llu states, stored\n%9llu states, matched\n%9llu transitions (= stored+matched)\n",
          (unsigned long long)f->stored, (unsigned long long)f->matched,
          (unsigned long long)f->stored + f->matched);
+  if (f->sets.is_used)
+    puts("\nsymbolic engine: states were kept in sets, so transitions and depth were not "
+         "measured");
   if (symmetry_is_applied(outcome->symmetry))
     puts("\nsymmetry: each stored state stands for all that differ only in the ids of "
          "processes");

@@ -100,6 +100,15 @@ static void add_limits(const struct round *r, struct spin_words *words) {
     spin_add(s, words, "--max-depth=%llu", (unsigned long long)r->depth);
 }
 
+/* The symbolic engine knows no depth, and can ignore neither assertions nor cycles. The plan
+ * itself does without it for a count of errors, an order or a store. */
+static bool needs_explicit(const struct round *r) {
+  const struct spin *s = r->s;
+  return spin_has(s, SPIN_NO_REDUCE) || spin_has(s, SPIN_NO_ASSERTIONS) ||
+         spin_has(s, SPIN_DEPTH_IS_ERROR) || r->search->ignores_cycles ||
+         (r->allowance > 0 && r->depth < PAN_DEPTH);
+}
+
 /* Errors and trails are numbered by one thread, and only one can follow an order of
  * successors. */
 static void add_methods(const struct round *r, struct spin_words *words) {
@@ -108,6 +117,8 @@ static void add_methods(const struct round *r, struct spin_words *words) {
                              r->siblings != SEARCH_AS_FIRED || r->is_bounded;
   if (!numbers_trails(r))
     spin_add(s, words, "--plan=auto");
+  if (needs_explicit(r))
+    spin_add(s, words, "--engine=explicit");
   if (r->merges)
     spin_add(s, words, "--reduce=merge");
   if (order_of(r) != NULL)

@@ -193,6 +193,9 @@ static bool choose_cycles(struct verification *v) {
   v->search.progress = spin_has(s, SPIN_PROGRESS);
   v->search.acceptance = !spin_has(s, SPIN_NP) && (spin_has(s, SPIN_ACCEPTANCE) || is_implied);
   v->search.skips_ends = v->search.acceptance && v->any_accepts;
+  v->search.ignores_cycles = !v->search.acceptance && !v->search.progress &&
+                             (v->claim_has_cycles || spin_has(s, SPIN_NP) ||
+                              (v->search.claim != NULL && v->has_accept_labels));
   const char *why = contradiction(s, &v->search);
   if (why != NULL)
     return !fail_with(SPIN_FAILED, "%s", why);

@@ -39,7 +39,6 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
           options_any_given(o, property, sizeof property / sizeof *property));
 }
 
-/* Spin's command line promises pan's counts. */
 bool stages_may_use_sets(const struct plan *p) {
   static const enum option prevents[] = {OPTION_STORE,      OPTION_FORGET,    OPTION_MOVE_AFTER,
                                          OPTION_MAX_STATES, OPTION_MAX_DEPTH, OPTION_MAX_VISITS,
@@ -47,8 +46,7 @@ bool stages_may_use_sets(const struct plan *p) {
   const struct ts_stepper *stepper = p->loaded->ts->stepper;
   return p->o->value[OPTION_ENGINE].number == OPTIONS_ENGINE_AUTO && plan_chooses_methods(p) &&
          !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
-         !p->o->is_for_spin && !options_warn_truncation(p->o) && stepper != NULL &&
-         stepper->obstacle == NULL;
+         !options_warn_truncation(p->o) && stepper != NULL && stepper->obstacle == NULL;
 }
 
 /* ---- reductions ---- */
