@@ -18,6 +18,7 @@
 
 enum {
   SHORT_TRAIL = 16, /* events, which are read sooner than the engine has started */
+  NEAR_TRAIL = 20,  /* a longer one gets no more time: the engine finds a near error or none */
   SETS_FACTOR = 4   /* of search_shortening_cost(), whose unit is a lower bound on the time */
 };
 
@@ -81,9 +82,9 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   struct symbolic *s = symbolic_open(l->ts, &options, l->budget);
   if (s == NULL)
     return;
-  const uint64_t cost = SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR,
-                                                             a->result.error.trail.n_events);
-  const double end = clock_now() + 0.5 + 1e-9 * (double)cost;
+  const uint64_t cost =
+      SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR, NEAR_TRAIL);
+  const double end = clock_now() + 0.75 + 1e-9 * (double)cost;
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
   session_wait(job, s, end);

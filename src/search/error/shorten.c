@@ -28,10 +28,11 @@ enum {
   NOTICED_COST = 100000000, /* and which one does */
   /* A long trail is useless as it is. It may have this much for each event, up to a limit. */
   EVENT_COST = 3000000,
-  MAX_EVENTS = 80,
+  MAX_EVENTS = 40,
   FIRST_SEARCH = 500, /* states expanded before the first search for a lasso, */
   GROWTH = 8,         /* and the factor from one search to the next */
   ROUND_PART = 4,     /* of the cost that is left, for a round */
+  GAIN_PART = 10,     /* of the trail, which a round must remove to earn another */
   MAX_ENDS = 4096     /* error states that are compared */
 };
 
@@ -239,7 +240,7 @@ static void slice(struct shorten *d) {
   const struct search_stats *stats = &d->search->result->stats;
   const uint64_t work = stats->events + stats->visited + 1;
   const uint64_t unit = 1 + 2 * search_cost(d->search->shape, stats, work) / work;
-  spend(d, unit * search_slice_trail(d->search, d->event, d->cost_left / ROUND_PART / unit));
+  spend(d, unit * search_slice_trail(d->search, d->event, d->cost_left / 2 / unit));
 }
 
 static void improve(struct shorten *d, const uint64_t *skip) {
@@ -257,8 +258,9 @@ static void shorten(struct shorten *d) {
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
   const bool is_done = d->state == NULL || skip == NULL || trail->n_events == 1 ||
                        (trail->n_cycle > 0 && explore_and_improve(d, add_initial, NULL));
-  for (uint32_t before = UINT32_MAX;
-       !is_done && trail->n_events < before && d->cost_left >= MIN_COST / 4;) {
+  for (uint32_t before = UINT32_MAX; !is_done &&
+                                     trail->n_events < before - before / GAIN_PART &&
+                                     d->cost_left >= MIN_COST / 4;) {
     slice(d);
     before = trail->n_events;
     memset(skip, 0xFF, actions);
