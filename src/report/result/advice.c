@@ -15,10 +15,13 @@ enum { STORE_PART = 2, STORE_SLOWDOWN = 20 };
 /* A store that ends below this part of the budget may have had no room to migrate. */
 enum { MIGRATION_PART = 4 };
 
+/* Beside a store that cannot return states, a cycle search may need more memory than it saves.
+ */
 static bool allows(const struct outcome *run, struct search_store_options store) {
   struct search_options other = *run->search;
   other.store = store;
-  return (store.kind->has & STORE_EXACT) && search_refusal(&other) == NULL;
+  return (store.kind->has & STORE_EXACT) && search_refusal(&other) == NULL &&
+         (other.engine == NULL || (store.kind->has & STORE_GETS));
 }
 
 /* Compares the upper estimates with what the search really took, which may have encoded its
