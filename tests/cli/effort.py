@@ -124,11 +124,11 @@ def check_large_products_leave_a_small_model_its_first_stages(t):
 
 @large
 def check_a_probe_continues(t):
-    """It finds the error in the state in which one depth-first search does, and no state is searched twice."""
+    """It finds the error in the state in which one depth-first search does, and never starts again."""
     t.file("m.pml", LATE)
     words = ["m.pml", "--plan-after", "100", "--memory", "1G"]
     answer, direct = t.check(*words, status=1), t.check("m.pml", "--order", "dfs", "--reduce", "auto", status=1)
-    assert answer["plan"]["stage"] == "probe" and answer["plan"]["probes"] > 20 and answer["totals"]["searches"] <= 5
+    assert answer["plan"]["stage"] == "probe" and answer["plan"]["probes"] > 20 and answer["totals"]["searches"] <= 6
     assert counts(answer) == counts(direct)
     assert totals(answer) == totals(t.check(*words, status=1))
     t.run("trail", "m.pml", "m.trail")
@@ -294,6 +294,20 @@ def check_very_many_paths_do_not_stall_a_round(t):
     for threads in "1", "2", "3", "8":
         answer = t.check("m.pml", "--plan", "none", "--threads", threads, status=1)
         assert answer["error"]["length"] == 2 and answer["events"] < 20000, answer["events"]
+
+
+@large
+def check_short_probes_revise_early_choices(t):
+    """One of eight first choices leads to the error. A depth-first search never returns from the others."""
+    t.file("m.pml", """byte way, n; int x;
+        active proctype P() {
+          select(way : 1 .. 8);
+          do :: d_step { x = x * 2; n++ } :: d_step { x = x * 2 + 1; n++ }
+             :: assert(way != 5 || n != 40 || x == 1) od
+        }""")
+    for seed in "1234":
+        answer = t.check("m.pml", *EXPLICIT, "--plan-after", "20000", "--seed", seed, "--time", "2", status=1)
+        assert answer["plan"]["stage"] == "probe" and answer["totals"]["states"] < 1000000, answer["totals"]
 
 
 if __name__ == "__main__":

@@ -17,7 +17,6 @@ enum job_account {
 #define ACCOUNT(constant, name) JOB_##constant,
 #include "driver/job/accounts.def"
 #undef ACCOUNT
-  JOB_SPARE_ACCOUNT, /* old checkpoints have 16 */
   JOB_ACCOUNTS
 };
 
@@ -27,6 +26,7 @@ struct job_effort {
   uint64_t first_cost;   /* of that search */
   uint64_t first_states; /* of that search, if it ended below its limit; else 0 */
   uint64_t probes;       /* slices that its probes have had */
+  uint64_t short_probes; /* that have begun */
   uint64_t pause;        /* the work of its main search at the next round */
   uint64_t credited;     /* the cost of that search at the last round */
   uint64_t earned[JOB_ACCOUNTS], spent[JOB_ACCOUNTS]; /* costs, by account */
@@ -129,6 +129,7 @@ struct job_request {
   struct search_pause_options pause;
   uint32_t partitions;           /* for job_begin(); job_search() chooses them */
   enum search_siblings siblings; /* of a probe */
+  bool is_short;                 /* likewise */
   /* Where the search is kept if its pause callback ends it; or NULL. In a pause, one that is
    * kept there continues. */
   struct attempt **slot;

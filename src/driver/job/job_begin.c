@@ -155,7 +155,10 @@ static void choose_methods(struct job *job, const struct job_request *request,
   /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure;
   if (a->stage == PLAN_PROBE)
-    stages_make_probe(search, request->siblings, task->effort.probes);
+    stages_make_probe(search, request->siblings,
+                      request->is_short ? task->effort.short_probes << 16
+                                        : task->effort.probes);
+  search->store.encodes &= !request->is_short;
   search->reduce.is_audited = job_audits(job, a);
 }
 

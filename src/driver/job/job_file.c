@@ -39,6 +39,7 @@ static const struct record_field effort_fields[] = {
     FIELD("credited", credited, RECORD_ADDED),
     FIELD("patience", patience, RECORD_ADDED),
     FIELD("slow_threads", slow_threads, RECORD_ADDED),
+    FIELD("short_probes", short_probes, RECORD_ADDED),
 #define ACCOUNT(constant, name)                                                                \
   FIELD("earned." name, earned[JOB_##constant], RECORD_ADDED),                                 \
       FIELD("spent." name, spent[JOB_##constant], RECORD_ADDED),

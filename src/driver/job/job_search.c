@@ -147,7 +147,9 @@ static bool run_attempt(struct job *job, const struct job_request *request, stru
   const struct ts_shape *shape = a->system.ts->shape;
   const uint64_t work = r->work, cost = search_cost(shape, &before, work);
   const uint64_t left = budget_left_nominal(r->budget) + a->bytes;
-  job->totals.searches += a->suspended == NULL;
+  job->totals.searches += /* the short probes of a task count as one */
+      request->is_short ? job->task[request->task].effort.short_probes == 1
+                        : a->suspended == NULL;
   const bool is_valid = widen_search(a, request->is_tentative, job->deadline);
   if (r->error.kind != SEARCH_NO_ERROR) {
     search_discard(a->suspended);

@@ -22,13 +22,15 @@ const struct activity_row activities[] = {
      .weight = 6.0 / 8},
     {JOB_VERDICT_WALKS, &activity_walks, SHORTCUTS_OF_VERDICT, FROM_START, .weight = 1.0 / 8},
 
-    /* Together, probes add a tenth to a search that finds no error. Spin takes the first order,
-     * and what it finds in a moment must not take twenty times as long here. The random probe
-     * alone is not reduced, and so reaches deep errors that reduction buries. */
+    /* Together, probes add an eighth to a search that finds no error. Spin takes the first
+     * order, and what it finds in a moment must not take twenty times as long here. Random
+     * probes are not reduced, and so reach deep errors that reduction buries. */
     {JOB_PROBE, &activity_probe, SEARCH_AS_FIRED, ACTIVITY_ROUND, .weight = 1.0 / 20,
      .pace = 32, .head = 2.5e8},
     {JOB_REVERSED_PROBE, &activity_probe, SEARCH_REVERSED, ACTIVITY_ROUND, .weight = 1.0 / 40},
     {JOB_RANDOM_PROBE, &activity_probe, SEARCH_SHUFFLED, ACTIVITY_ROUND, .weight = 1.0 / 40},
+    {JOB_SHORT_PROBES, &activity_short_probes, SEARCH_SHUFFLED,
+     ACTIVITY_ROUND | ACTIVITY_OVERTIME, .weight = 1.0 / 40, .pace = 0.5, .head = 3e7},
 
     /* What a turn has not completed is searched again when its task leads. */
     {JOB_TURNS, &activity_turn, 0, ACTIVITY_ROUND, .weight = 1.0 / 3},

@@ -59,7 +59,8 @@ struct activity_row {
 /* In the order in which they are served. The last row has no activity. */
 extern const struct activity_row activities[];
 
-extern const struct activity activity_plain, activity_probe, activity_turn, activity_vacuity;
+extern const struct activity activity_plain, activity_probe, activity_short_probes,
+    activity_turn, activity_vacuity;
 extern const struct activity activity_symbolic, activity_answers, activity_solver,
     activity_walks;
 

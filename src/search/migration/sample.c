@@ -26,6 +26,7 @@ enum {
   SAMPLE_SLOTS = 4,       /* slots of the hash set per state */
   SAMPLE_WALK = 2,        /* rows for the walk: a state and its successor */
   SAMPLE_EVERY = 4,       /* one in this many states of the walk is taken */
+  SAMPLE_COST = 40000000, /* of the work within its events, at which it ends */
   SAMPLE_MAX_REPEATS = 16 /* the walk restarts after more duplicates in a row */
 };
 
@@ -90,6 +91,8 @@ static void walk(struct survey *s) {
   struct ts_edge edge;
   uint64_t random = 0;
   uint32_t most = 2 * SAMPLE_EVERY * (s->limit - s->states->n), repeats = 0;
+  struct search_stats stats = {0};
+  s->fired.effort = &stats.inner;
   jump(s, &random, here, &edge);
   for (uint32_t i = 1; i <= most && (i % SAMPLE_EVERY != 1 || survey_continues(s)); i++) {
     bool ended = !random_step(s, &random, here, &edge, next);
@@ -102,7 +105,10 @@ static void walk(struct survey *s) {
       jump(s, &random, here, &edge);
       repeats = 0;
     }
+    if (search_cost(s->ts->shape, &stats, 0) > SAMPLE_COST)
+      break;
   }
+  s->fired.effort = NULL;
 }
 
 /* The block that open_rows() allocated holds the edges, the sampled states, SAMPLE_BATCH rows
