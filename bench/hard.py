@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
-"""The plain command on large real models, on one and two cores, beside `spin -run -O2`.
+"""The plain command on large real models, beside `spin -run -O2` and an earlier Cairn.
 
-    bench/hard.py [--cairn PROGRAM] [--seconds N] [--engine NAME] [--only TOOL] [--tsv FILE] [MODEL...]
+    bench/hard.py [--cairn PROGRAM] [--before PROGRAM] [--seconds N] [--only TOOL] [--rows SET] [--tsv FILE] [MODEL...]
 
-The models are the rows of $CAIRN_SHARED/reference/hard.tsv, and ten more that take seconds. Every command has a time
-limit and an empty compiler cache, and is timed by the wall clock, so the machine should be idle. Cairn's rate is the
-events of all its searches over the whole command; pan's is its transitions over its search alone. Cairn's bytes per
-state include the hash index, and pan's do not. A verdict that contradicts a known one, or another tool's, fails the
-benchmark.
+The checks are the rows of hard.tsv and large.tsv in $CAIRN_SHARED/reference. Other sets are `symbolic`, the safety of
+the models in symbolic.tsv, and `more`, ten that take seconds. The tools are `two` (Cairn on two cores), `one`, `before`
+and `pan`. Every command has limits on time and memory and an empty compiler cache, and is timed by the wall clock, so
+the machine should be idle. Memory is the peak of Cairn's own process, and the figure that pan reports.
+
+Spin checks one property in a run: the row's claim, or else safety. Its result is marked if Cairn has checked more. A
+verdict that contradicts a known one, or another tool's, fails the benchmark.
 """
 import argparse
 import json
@@ -16,14 +18,12 @@ import re
 import shlex
 import statistics
 import sys
-from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
 import commands
 import public
 
-TOOLS = ("one", "two", "pan")
 SAFETY, NO_ENDS = "--claim none", "--claim none --no-deadlock"
 MORE_MODELS = {
     "beem/at.4.pm": SAFETY, "beem/cambridge.6.pm": NO_ENDS, "beem/driving_phils.3.pm": NO_ENDS,
@@ -31,121 +31,198 @@ MORE_MODELS = {
     "case-studies/Tests/peterson5": SAFETY, "case-studies/fluke/src/test/basic/interposer.pr": SAFETY,
     "case-studies/plc/plc.prm": SAFETY, "field/llafuente-db/ltl.sgc.prm": SAFETY}
 # This model has an invalid end state, in Spin too. Its published verdict can only be about the other errors.
-MORE_OPTIONS = {"hard/awkernel-preemptive/preemptive.pml": " --no-deadlock"}
-# Below this time, a command's rate and bytes say little about its search.
-LARGE_SECONDS = 1.0
+MORE_OPTIONS = {"promela/hard/awkernel-preemptive/preemptive.pml": " --no-deadlock"}
+VERDICTS = {"verified", "violated"}
+SLOW_SECONDS, SOON_SECONDS = 2, 20
+# What pan may lack, the flag that gives it, its first value, and its last.
+PAN_LIMITS = [("depth too small", "-m", 2000000, 32000000), ("VECTORSZ", "-DVECTORSZ=", 4096, 65536),
+              ("too many processes -- current", "-DNFAIR=", 4, 64)]
+
+
+class Check(NamedTuple):
+    file: str
+    options: str
+    known: str = ""  # a verdict
+
+    def __str__(self) -> str:
+        return "/".join(Path(self.file).parts[-2:]) + (f" `{self.options}`" if self.options else "")
 
 
 class Result(NamedTuple):
     verdict: str
     seconds: float
-    states: int
-    rate: float  # events a second
-    size: float  # bytes per stored state
-    engine: str = "explicit"
-    resident: int = 0  # bytes at most
+    megabytes: int = 0
+    states: int = 0
+    engine: str = ""
+    properties: int = 1
+
+    def is_decided(self) -> bool:
+        return self.verdict in VERDICTS
 
 
-def run_cairn(args: argparse.Namespace, model: Path, options: list[str], cores: int) -> Result:
-    cpus = ",".join(map(str, sorted(os.sched_getaffinity(0))[:cores]))
-    command = ["taskset", "-c", cpus, str(Path(args.cairn).resolve()), "check", *options, "--time", str(args.seconds),
+Results = dict[str, Result]  # by tool
+
+
+def read_checks(name: str) -> list[Check]:
+    if name == "more":
+        return [Check("promela/" + file, options) for file, options in MORE_MODELS.items()]
+    checks = [Check(row["file"], "--property safety") if name == "symbolic" else
+              Check("promela/" + row["file"], row["options"], re.split("[:,]", row["known"])[0])
+              for row in public.table(name + ".tsv")]
+    return [check._replace(options=check.options + MORE_OPTIONS.get(check.file, "")) for check in checks]
+
+
+def run_cairn(args: argparse.Namespace, model: Path, options: str, tool: str) -> Result:
+    cpus = ",".join(map(str, sorted(os.sched_getaffinity(0))[:1 if tool == "one" else args.cores]))
+    command = ["taskset", "-c", cpus, str((args.before if tool == "before" else args.cairn).resolve()), "check",
+               *shlex.split(options), "--time", str(args.seconds), "--memory", f"{args.memory}M",
+               *(["--engine", args.engine] if args.engine else []),
                *([] if model.suffix in (".dve", ".pnml") else ["-I", str(model.parent)]), "--quiet", "--json", "-"]
-    seconds, status, output = commands.timed(command, model, 2 * args.seconds + 60)
-    if status not in (0, 1, 3):
-        sys.exit(f"{model}: status {status}\n{output}")
-    answer = json.JSONDecoder().raw_decode(output, output.index('{\n  "format"'))[0]
-    states = int(answer["states"].get("digits") or answer["states"]["stored"] or 0)
-    return Result(answer["verdict"], seconds, states, answer["totals"]["events"] / seconds,
-                  answer["memory"]["bytes_per_state"] or 0, answer.get("engine") or "",
-                  answer["memory"]["peak_resident"])
+    seconds, status, output = commands.timed(command, model, args.seconds + 30)
+    start = output.find('{\n  "format"')
+    if status not in (0, 1, 3) or start < 0:
+        print(f"{model}: status {status}\n{output[:1000]}", file=sys.stderr)
+        return Result("failed", seconds)
+    answer = json.JSONDecoder().raw_decode(output, start)[0]
+    return Result(answer["verdict"], seconds, round((answer["memory"]["peak_resident"] or 0) / 1e6),
+                  int(answer["states"].get("digits") or answer["states"]["stored"] or 0), answer.get("engine") or "",
+                  len(answer.get("claims") or [None]))
 
 
-def run_spin(args: argparse.Namespace, model: Path, options: list[str]) -> Result:
-    """Spin checks safety alone, which is the first of Cairn's searches too."""
-    command = ["spin", f"-E-I{model.parent}", *(option for option in options if option.startswith("-D")), "-run", "-O2",
-               "-DNOCLAIM", "-DSAFETY", "-DVECTORSZ=4096", "-m2000000", "-n",
-               *(["-E"] if "--no-deadlock" in options else [])]
-    seconds, _, output = commands.timed(command, model, args.seconds)
+def run_spin(args: argparse.Namespace, model: Path, options: str) -> Result:
+    """A run that has ended for lack of depth or the like is repeated with more, and only the last one counts."""
+    claim = re.search(r"--claim (?!none\b)(\S+)", options)
+    command = ["spin", f"-E-I{model.parent}", *("-D" + macro for macro in re.findall(r"-D ?(\S+)", options)),
+               "-run", "-O2", f"-DMEMLIM={args.memory}", "-n",
+               *(["-a", "-ltl", claim[1]] if claim else ["-DNOCLAIM", "-DSAFETY"]),
+               *["-f"] * ("--fairness weak" in options), *["-E"] * ("--no-deadlock" in options)]
+    limits = {flag: first for _, flag, first, _ in PAN_LIMITS}
+    while True:
+        seconds, status, output = commands.timed(command + [f"{f}{n}" for f, n in limits.items()], model, args.seconds)
+        verdict = {0: "verified", 1: "violated", None: "inconclusive"}[commands.spin_status(output)]
+        lacking = [(flag, last) for text, flag, _, last in PAN_LIMITS
+                   if text in output and (flag != "-m" or verdict != "violated")]
+        is_full = re.search("out of memory|MEMLIM bound", output)
+        if not lacking or status is None or is_full or any(limits[flag] >= last for flag, last in lacking):
+            break
+        limits.update({flag: 4 * limits[flag] for flag, _ in lacking})
 
-    def figure(pattern: str) -> float:
-        found = re.search(pattern.replace("#", r"([0-9.e+]+)"), output)
+    def figure(text: str) -> float:
+        found = re.search(r"([0-9.e+]+)\s+" + text, output)
         return 0 if found is None else float(found[1])
 
-    verdict = {0: "verified", 1: "violated", None: "inconclusive"}[commands.spin_status(output)]
-    states, search = figure("# states, stored"), figure("elapsed time # seconds")
-    return Result(verdict, seconds, int(states), figure("# transitions") / search if search > 0 else 0,
-                  figure(r"#\s+actual memory usage for states") * 2**20 / max(states, 1))
+    verdict = ("out of time" if status is None else "out of memory" if is_full else "inconclusive" if lacking else
+               verdict if "errors:" in output else "refused")
+    return Result(verdict, seconds, round(figure("total actual memory") * 2**20 / 1e6), int(figure("states, stored")))
 
 
-def speed_up(results: dict[str, Result]) -> float:
-    """Of two cores over one: by the time to the verdict, or else by the rate."""
-    one, two = results["one"], results["two"]
-    return two.rate / one.rate if "inconclusive" in (one.verdict, two.verdict) else one.seconds / two.seconds
+def is_partial(check: Check, results: Results) -> bool:
+    """True if Spin has checked only safety, and Cairn claims too."""
+    return "--claim" not in check.options and any(result.properties > 1 for result in results.values())
 
 
-def summarise(measured: dict[str, dict[str, Result]]) -> None:
-    def line(title: str, tools: tuple[str, ...], ratio: Callable[[dict[str, Result]], float]) -> None:
-        ratios = {name: ratio(results) for name, results in measured.items()
-                  if all(tool in results and results[tool].rate > 0 for tool in tools)
-                  and results[tools[0]].seconds >= LARGE_SECONDS}
-        if ratios:
-            low, high = min(ratios, key=ratios.__getitem__), max(ratios, key=ratios.__getitem__)
-            print(f"{title}: {statistics.geometric_mean(ratios.values()):.2f} in the mean of {len(ratios)}, "
-                  f"from {ratios[low]:.2f} ({low}) to {ratios[high]:.2f} ({high})")
+def print_table(measured: dict[Check, Results]) -> None:
+    def figures(r: Result) -> str:
+        return f"{r.seconds:.1f} | {r.megabytes or ''}"
 
-    line("two cores over one", ("one", "two"), speed_up)
-    line("events a second on one core over pan's", ("one", "pan"), lambda r: r["one"].rate / r["pan"].rate)
-    line("bytes per state over pan's", ("two", "pan"), lambda r: r["two"].size / r["pan"].size)
-    for tool in TOOLS:
-        verdicts = [results[tool].verdict for results in measured.values() if tool in results]
-        if verdicts:
-            print(f"{tool}: {sum(verdict != 'inconclusive' for verdict in verdicts)} of {len(verdicts)} decided")
-    for name, results in measured.items():
-        if "two" in results and "pan" in results and results["pan"].verdict != "inconclusive" and (
-                results["two"].verdict == "inconclusive" or results["two"].seconds > results["pan"].seconds):
-            print(f"slower than Spin: {name}")
+    print("\n| Check | Cairn | Engine | Seconds | MB | Spin | Seconds | MB |")
+    print("| --- | --- | --- | ---: | ---: | --- | ---: | ---: |")
+    for check, results in measured.items():
+        own, pan = results.get("two") or results.get("one"), results.get("pan")
+        left = f"{own.verdict} | {own.engine * own.is_decided()} | {figures(own)}" if own else "| | |"
+        right = f"{pan.verdict}{' (safety)' * is_partial(check, results)} | {figures(pan)}" if pan else "| |"
+        print(f"| {check} | {left} | {right} |")
+    print()
 
 
-def main() -> int:
+def compare(measured: dict[Check, Results], tool: str, limit: float) -> None:
+    """An undecided run counts with the time limit."""
+    times = {check: [r.seconds if r.is_decided() else limit for r in (results["two"], results[tool])]
+             for check, results in measured.items() if "two" in results and tool in results
+             and (results["two"].is_decided() or results[tool].is_decided())}
+    if ratios := [own / other for own, other in times.values() if other > SLOW_SECONDS]:
+        print(f"time over that of {tool}: {statistics.geometric_mean(ratios):.2f} in the geometric mean of the "
+              f"{len(ratios)} checks that take it over {SLOW_SECONDS} s and that either decides")
+    for check, (own, other) in times.items():
+        if tool == "pan" and own > other:
+            print(f"Spin is sooner{' on safety alone' * is_partial(check, measured[check])}: {check}, "
+                  f"{other:.1f} s against {own:.1f}")
+        elif own > 1.25 * other:
+            print(f"over a quarter slower than {tool}: {check}, {own:.1f} s against {other:.1f}")
+
+
+def summarise(measured: dict[Check, Results], tools: list[str], limit: float) -> None:
+    for tool in tools:
+        for language in sorted({check.file.partition("/")[0] for check in measured}):
+            runs = [rs[tool] for check, rs in measured.items() if tool in rs and check.file.startswith(language)]
+            times = [r.seconds for r in runs if r.is_decided()]
+            print(f"{tool}, {language}: {len(times)} of {len(runs)} decided, "
+                  f"{sum(time <= SOON_SECONDS for time in times)} within {SOON_SECONDS} s")
+        if tool != "two":
+            compare(measured, tool, limit)
+
+
+def is_wrong(check: Check, results: Results) -> bool:
+    verdicts = {r.verdict for tool, r in results.items()
+                if (tool, r.verdict) not in [("before", "failed")] + [("pan", "verified")] * is_partial(check, results)}
+    return "failed" in verdicts or VERDICTS <= verdicts | {check.known}
+
+
+def megabytes(size: str) -> int:
+    found = re.fullmatch(r"([0-9.]+)([KMGT]?)(?:I?B)?", size.upper())
+    if found is None:
+        raise ValueError(size)
+    return int(float(found[1]) * (1 << 10 * " KMGT".index(found[2]))) >> 20
+
+
+def parse_arguments(seconds: int, memory: str) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--cairn", default="build/cairn")
-    parser.add_argument("--seconds", type=int, default=60, help="limit for one command")
-    parser.add_argument("--only", choices=TOOLS, action="append", help="run only this; may be repeated")
+    parser.add_argument("--cairn", type=Path, default="build/cairn")
+    parser.add_argument("--before", type=Path, help="another Cairn to compare with")
+    parser.add_argument("--seconds", type=int, default=seconds, help="limit for one command")
+    parser.add_argument("--memory", type=megabytes, default=memory, help="likewise (default %(default)s)")
+    parser.add_argument("--cores", type=int, default=2, help="of `two` and `before`")
+    parser.add_argument("--only", choices=["one", "two", "pan"], action="append", help="may be repeated")
+    parser.add_argument("--rows", choices=["hard", "large", "symbolic", "more"], action="append", help="likewise")
     parser.add_argument("--engine", help="keep Cairn to this engine")
-    parser.add_argument("--tsv", type=Path)
-    parser.add_argument("models", nargs="*")
-    args = parser.parse_args()
-    rows = public.table("hard.tsv") + [{"file": f, "options": o, "known": ""} for f, o in MORE_MODELS.items()]
-    rows = [row for row in rows if any(name in row["file"] for name in args.models or [""])]
-    tools = args.only or TOOLS
-    if not rows:
+    parser.add_argument("--tsv", type=Path, help="gets a line after each run")
+    parser.add_argument("models", nargs="*", help="parts of file names")
+    return parser.parse_args()
+
+
+def main(sets: list[str], tools: list[str], seconds: int, memory: str) -> int:
+    """The arguments are defaults."""
+    args = parse_arguments(seconds, memory)
+    tools = (args.only or tools) + ["before"] * bool(args.before)
+    checks = [check for name in args.rows or sets + ["more"] * (bool(args.models) and "hard" in sets)
+              for check in read_checks(name) if any(word in check.file for word in args.models or [""])]
+    if not checks:
         sys.exit("no model has such a name")
-    if "two" in tools and len(os.sched_getaffinity(0)) < 2:
-        sys.exit("error: this needs two cores; choose the other runs with --only")
+    if "two" in tools and len(os.sched_getaffinity(0)) < args.cores:
+        sys.exit(f"error: this needs {args.cores} cores; choose fewer with --cores")
     if "pan" in tools:
         public.require_spin()
-    lines, contradictions = ["model\ttool\tverdict\tseconds\tstates\tevents_per_second\tbytes_per_state"], []
-    measured: dict[str, dict[str, Result]] = {}
-    print(lines[0])
-    for row in rows:
-        model = Path(public.promela(row["file"])).resolve()
-        options = shlex.split(row["options"] + MORE_OPTIONS.get(row["file"], ""))
-        options += ["--engine", args.engine] if args.engine else []
-        results = measured[row["file"]] = {}
-        for tool in tools:
-            r = results[tool] = (run_spin(args, model, options) if tool == "pan"
-                                 else run_cairn(args, model, options, 1 + TOOLS.index(tool)))
-            lines.append(f"{row['file']}\t{tool}\t{r.verdict}\t{r.seconds:.1f}\t{r.states}\t{r.rate:.0f}\t{r.size:.0f}")
-            print(lines[-1], flush=True)
-        if {"verified", "violated"} <= {row["known"].partition(":")[0], *(r.verdict for r in results.values())}:
-            contradictions.append(f"{row['file']}: the verdicts contradict each other, or the known one")
-    if args.tsv is not None:
-        args.tsv.write_text("\n".join(lines) + "\n")
-    summarise(measured)
-    for contradiction in contradictions:
-        print(contradiction)
-    return 1 if contradictions else 0
+    measured: dict[Check, Results] = {check: {} for check in checks}
+    with open(args.tsv or os.devnull, "w", encoding="utf-8") as tsv:
+        def write(*cells: object) -> None:
+            for file in (sys.stdout, tsv):
+                print(*cells, sep="\t", file=file, flush=True)
+
+        write("model", "options", "tool", *Result._fields)
+        for check, results in measured.items():
+            public.require(f"models/{check.file}")
+            model = (public.SHARED / "models" / check.file).resolve()
+            for tool in (tool for tool in tools if tool != "pan" or check.file.startswith("promela")):
+                r = results[tool] = (run_spin(args, model, check.options) if tool == "pan"
+                                     else run_cairn(args, model, check.options, tool))
+                write(check.file, check.options, tool, *r._replace(seconds=round(r.seconds, 2)))
+    print_table(measured)
+    summarise(measured, tools, args.seconds)
+    wrong = [check for check, results in measured.items() if is_wrong(check, results)]
+    for check in wrong:
+        print(f"{check}: Cairn has failed, or the verdicts contradict each other or the known one")
+    return 1 if wrong else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(["hard", "large"], ["two", "pan"], 60, "4G"))
