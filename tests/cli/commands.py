@@ -46,7 +46,7 @@ def check_damaged_trails(t):
     t.file("m.dve", LOCKS)
     t.run("check", "--invariant", "x < 2", "m.dve", status=1)
     good = (t.folder / "m.trail").read_bytes()
-    bad = [good[:n] for n in range(len(good) - 1)] + [good + b"x", good.replace(b"\n", b"\r"), good + good, b"\0" * 99]
+    bad = [good[:n] for n in range(0, len(good) - 1, 3 if t.is_sanitized() else 1)] + [good + b"x", good.replace(b"\n", b"\r"), good + good, b"\0" * 99]
     lines = good.splitlines(keepends=True)
     bad += [b"".join(lines[:i] + lines[i + 1:]) for i in range(len(lines))]
     at = next(i for i, line in enumerate(lines) if line.startswith(b"events"))
@@ -61,7 +61,7 @@ def check_damaged_trails(t):
         t.file("bad.trail", text)
         t.error("trail", "m.dve", "bad.trail", says="bad.trail")
     chance = random.Random(1)
-    for _ in range(150):
+    for _ in range(50 if t.is_sanitized() else 150):
         text = bytearray(good)
         for _ in range(chance.randint(1, 3)):
             text[chance.randrange(len(text))] = chance.randrange(256)

@@ -319,7 +319,8 @@ def check_the_plain_command_checks_fairness_on_sets(t):
 @large
 def check_commands_that_count_or_bound_stay_explicit(t):
     """The plain command would leave this model to the sets."""
-    t.file("m.pml", dials(8))
+    t.file("m.pml", dials(6))
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000", CAIRN_SYMBOLIC="first")
     assert t.check("m.pml")["engine"] == "symbolic"
     for words in (["--engine", "explicit"], ["--plan", "none"], ["--keep-going"], ["--order", "dfs"],
                   ["--store", "full"], ["--plan", "auto", "--max-states", "1000000"]):

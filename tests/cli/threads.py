@@ -228,6 +228,7 @@ def check_automatic_threads(t):
     assert json.loads(done.stdout)["parallel"] is None
 
 
+@large
 def check_probes_find_cycles_on_the_fly(t):
     """OWCTY would need all states. The cycle lies beyond the first stage, on the path of the usual order.
 

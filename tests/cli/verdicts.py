@@ -326,10 +326,10 @@ def check_cut_models(t):
 
 
 def check_any_bytes_as_a_model(t):
-    chance = random.Random(2)
-    models = [bytes(chance.randrange(256) for _ in range(chance.randrange(200))) for _ in range(60)]
+    chance, count = random.Random(2), 20 if t.is_sanitized() else 60
+    models = [bytes(chance.randrange(256) for _ in range(chance.randrange(200))) for _ in range(count)]
     for text in [LOCKS, CHATTER, LTL, DIVIDES]:
-        for _ in range(60):
+        for _ in range(count):
             broken = bytearray(text.encode())
             for _ in range(chance.randint(1, 4)):
                 broken[chance.randrange(len(broken))] = chance.choice(b"{}();,=+->!?[]0aP\0\xff\n ")

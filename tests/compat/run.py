@@ -8,6 +8,7 @@ import lzma
 import re
 import shutil
 import sys
+import zlib
 from pathlib import Path
 
 from cases import DECIDED
@@ -81,7 +82,7 @@ def resume(w, name, arguments):
     return json.loads((w.folder / "result.json").read_text()), done.stderr
 
 
-def check_checkpoint(w, golden, name, case, _):
+def check_checkpoint(w, golden, name, case, options):
     features, given = unpack(w, golden, name), case["arguments"]
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
     is_missed = golden.name != "24eb4b1c" and ("lost" in name or ("missed" in name and golden.name != "d2d5d3e0"))
@@ -96,7 +97,8 @@ def check_checkpoint(w, golden, name, case, _):
             complete = w.json(f"check {given} --keep-going")["claims"]
             fresh["claims"] = [b if a["verdict"] == "verified" else a for a, b in zip(fresh["claims"], complete)]
         expected = {"result": summary(fresh), "claims": claims(fresh)}
-    for arguments in sorted({given, bare}):
+    is_bare = zlib.crc32(f"{golden.name}/{name}".encode()) % 2
+    for arguments in [bare if is_bare else given] if options.turns else sorted({given, bare}):
         answer, said = resume(w, name, arguments + one_engine(given))
         same(re.findall(r"could miss errors under (.*); the affected searches start again", said), features)
         same("again without statement merging" in said, bool(reduce))
@@ -138,7 +140,8 @@ def check_bench(w, golden, suite, table, _):
     same(w.run(f"bench {suite} --show --table tsv").stdout, table)
 
 
-def check_client(w, golden, name, case, library):
+def check_client(w, golden, name, case, options):
+    library = options.library
     same(w.client(golden, name, case["arguments"], library), case["output"])
     for function in re.findall(r"^CAIRN_EXPORT .*?(cairn_\w+)\(", (golden / "include/cairn/cairn.h").read_text(), re.M):
         assert re.search(rf" T {function}\b", w.execute("nm", "-D", library).stdout), f"{function} is not exported"
@@ -159,6 +162,7 @@ def main():
     parser.add_argument("--library", type=lambda path: Path(path).resolve(), help="libcairn.so")
     parser.add_argument("--no-mpi", action="store_true", help="all but */set/*, which need mpirun")
     parser.add_argument("--every", type=int, default=1, metavar="N", help="each Nth case of each release and kind")
+    parser.add_argument("--turns", action="store_true", help="resume with or without the options, not both")
     parser.add_argument("pattern", nargs="?", default="*", help="RELEASE/KIND/NAME, with wildcards")
     options = parser.parse_args()
     passed = failed = skipped = 0
@@ -176,7 +180,7 @@ def main():
             continue
         try:
             with workspace(options.cairn) as w:
-                CHECKS[kind](w, golden, name, case, options.library)
+                CHECKS[kind](w, golden, name, case, options)
             passed += 1
         except (AssertionError, ValueError) as problem:
             failed += 1

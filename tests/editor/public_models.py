@@ -148,12 +148,14 @@ def damaged(text, chance):
 def check_typing_and_damage_neither_end_it_nor_make_it_grow(t):
     chance, e, sizes = random.Random(1), Editor(t), []
     small = [(path, text) for path, text in models(t) if 300 < len(text) < 4000 and "#" in text]
+    parts = {Path(name).name for _, text in models(t) for name in INCLUDE.findall(text)}
     for path, text in chance.sample(small, 20):
         e.open(path, "")
         versions = [(text[:n], n) for n in range(0, len(text), STRIDE)]
         for _ in range(400 // STRIDE):
             versions.append(damaged(text if chance.random() < 0.3 else versions[-1][0], chance))
-        for version, at in versions:
+        # Each keystroke in an included file parses its includer too, which may be large.
+        for version, at in versions[::1 + STRIDE // 6 if path.name in parts else 1]:
             e.change(path, version)
             e.at(chance.choice(QUERIES), path, version.count("\n", 0, at) + 1, at - version.rfind("\n", 0, at) - 1)
         e.close(path)

@@ -8,6 +8,7 @@ whether there are errors that are no deadlocks, and the statements that are neve
 same, and states at most as many. A counterexample must be found again (the program replays it). Models
 that are rejected, or too large, are named and left out. --most: also all reference models of at most that many
 states, and the small cases. --turns: of WAYS only the first two, and one of the others, which take turns.
+All reductions but the first then get one of these three.
 """
 import argparse
 import collections
@@ -112,7 +113,7 @@ def main():
     if args.most is not None and not os.path.isdir(reference.SHARED):
         print("SKIP: no reference models at", reference.SHARED)
         return 77
-    faults, tested, passed, searches, smaller = Faults(), 0, 0, 0, collections.Counter()
+    faults, tested, passed, searches, smaller = Faults(), 0, 0, collections.Counter(), collections.Counter()
     models = chosen(args)
     for words in models:
         words, before = [*words, *options_of(words[0]), "--property", "safety"], len(faults)
@@ -121,14 +122,16 @@ def main():
             print("left out:", words[0])
             continue
         tested += 1
-        for way in [*WAYS[:2], WAYS[2 + tested % (len(WAYS) - 2)]] if args.turns else WAYS:
-            searches += 1
-            for reduce in args.reduce or ["por"]:
+        for turn, way in enumerate([*WAYS[:2], WAYS[2 + tested % (len(WAYS) - 2)]] if args.turns else WAYS):
+            for i, reduce in enumerate(args.reduce or ["por"]):
+                if args.turns and i > 0 and (i + turn + tested // 3) % 3 > 0:
+                    continue
+                searches[reduce] += 1
                 smaller[reduce] += compare(faults, args.cairn, words, plain, reduce, way)
         passed += len(faults) == before
     for reduce, n in smaller.items():
-        print(f"{reduce}: {n} of {searches} searches with fewer states")
-        if tested >= 20 and 10 * n < searches:
+        print(f"{reduce}: {n} of {searches[reduce]} searches with fewer states")
+        if tested >= 20 and 10 * n < searches[reduce]:
             faults.append(f"{reduce}: hardly any search had fewer states")
     return sample.conclude(passed, len(faults), len(models) - tested, share=0.85)
 
