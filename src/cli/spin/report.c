@@ -162,12 +162,16 @@ static void print_stats(const struct spin *s, const struct spin_result *result) 
          outcome->shape->max_bytes, (unsigned long long)f->depth,
          (unsigned long long)f->errors +
              (result->is_too_deep && spin_has(s, SPIN_DEPTH_IS_ERROR)));
-  printf("%9llu states, stored\n%9llu states, matched\n%9llu transitions (= stored+matched)\n",
-         (unsigned long long)f->stored, (unsigned long long)f->matched,
-         (unsigned long long)f->stored + f->matched);
+  if (f->sets.is_used && outcome->digits != NULL)
+    printf("%9s states, stored\n%9d states, matched\n%9s transitions (= stored+matched)\n",
+           outcome->digits, 0, outcome->digits);
+  else
+    printf(
+        "%9llu states, stored\n%9llu states, matched\n%9llu transitions (= stored+matched)\n",
+        (unsigned long long)f->stored, (unsigned long long)f->matched,
+        (unsigned long long)f->stored + f->matched);
   if (f->sets.is_used)
-    puts("\nsymbolic engine: states were kept in sets, so transitions and depth were not "
-         "measured");
+    puts("\nsymbolic engine: transitions and depth were not measured");
   if (symmetry_is_applied(outcome->symmetry))
     puts("\nsymmetry: each stored state stands for all that differ only in the ids of "
          "processes");
