@@ -85,6 +85,7 @@ static const struct record_field sequential[] = {
     FIELD("sets.is_shortest", sets.is_shortest, RECORD_ADDED),
     FIELD("sets.log2", sets.log2, RECORD_ADDED),
     FIELD("sets.order", sets.order, RECORD_ADDED),
+    FIELD("sets.reorderings", sets.reorderings, RECORD_ADDED),
     FIELD("sets.levels", sets.levels, RECORD_ADDED),
     FIELD("sets.nodes", sets.nodes, RECORD_ADDED),
     FIELD("sets.made", sets.made, RECORD_ADDED),

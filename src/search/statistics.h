@@ -83,7 +83,7 @@ struct search_sets {
   bool is_used;
   bool is_shortest; /* the counterexample */
   double log2;      /* of the states */
-  uint32_t order, levels;
+  uint32_t order, reorderings, levels;
   uint64_t nodes, made; /* of the set of states; in all, under this order */
   uint64_t paths;       /* that were learned */
   uint64_t collections, bytes, work;

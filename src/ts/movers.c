@@ -26,7 +26,7 @@ bool movers_is_process(const struct ts_shape *shape, uint32_t component) {
   return false;
 }
 
-static void visit_action(const struct movers *m, uint32_t action, movers_visit *visit,
+void movers_of_action(const struct movers *m, uint32_t action, movers_visit *visit,
                          void *context) {
   const struct ts_action *a = &m->ts->shape->action[action];
   for (uint32_t i = 0; i < a->n_movers; i++)
@@ -59,7 +59,7 @@ static void visit_traced(struct movers *m, const uint8_t *state, uint32_t length
   } while (m->trace.n > m->trace.capacity && grow_trace(m));
   for (uint32_t at = m->trace.last; at != TS_NONE && at + 3 < m->trace.capacity;
        at = m->trace.at[at + 2])
-    visit_action(m, m->trace.at[at + 3], visit, context);
+    movers_of_action(m, m->trace.at[at + 3], visit, context);
 }
 
 static bool lists_steps(const struct ts *ts) {
@@ -69,14 +69,14 @@ static bool lists_steps(const struct ts *ts) {
 void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
                      struct ts_event event, movers_visit *visit, void *context) {
   const struct ts_code *code = ts_code(m->ts);
-  visit_action(m, event.action, visit, context);
+  movers_of_action(m, event.action, visit, context);
   if (m->trace.at != NULL) {
     visit_traced(m, state, length, event, visit, context);
   } else if (lists_steps(m->ts)) {
     uint32_t action[MAX_STEPS];
     const uint32_t n = code->steps(m->ts, state, length, event, action, MAX_STEPS);
     for (uint32_t i = 0; i < n && i < MAX_STEPS; i++)
-      visit_action(m, action[i], visit, context);
+      movers_of_action(m, action[i], visit, context);
   }
 }
 

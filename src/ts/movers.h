@@ -29,6 +29,8 @@ typedef void movers_visit(void *context, uint32_t component);
 /* Visits the movers of an event that is enabled in the state. */
 void movers_of_event(struct movers *, const uint8_t *state, uint32_t length, struct ts_event,
                      movers_visit *, void *context);
+/* Likewise for a single step. */
+void movers_of_action(const struct movers *, uint32_t action, movers_visit *, void *context);
 /* Visits the movers of all events of the state. False if that was cut short. */
 bool movers_of_state(struct movers *, const uint8_t *state, uint32_t length, movers_visit *,
                      void *context);

@@ -9,11 +9,22 @@
 
 #include "base/bits.h"
 
+#include <string.h>
+
 struct guided {
   struct forward forward;
   const struct ts_paths *paths;
   struct budget *budget;
 };
+
+struct ts_paths paths_copy(struct ts_paths p, struct arena *arena) {
+  if (p.n == 0)
+    return (struct ts_paths){0};
+  const size_t steps = (size_t)p.at[p.n - 1].first + p.at[p.n - 1].n;
+  p.at = memcpy(ARENA_ARRAY(arena, p.n, struct ts_path), p.at, p.n * sizeof *p.at);
+  p.action = memcpy(ARENA_ARRAY(arena, steps, uint32_t), p.action, steps * sizeof *p.action);
+  return p;
+}
 
 bool paths_fire(const struct ts *ts, const uint8_t *state, uint32_t length,
                 const struct ts_paths *paths, const struct ts_path *path, bool is_alone,

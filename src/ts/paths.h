@@ -9,7 +9,7 @@
 
 #include "ts/ts.h"
 
-#include "base/budget.h"
+#include "base/arena.h"
 
 struct ts_path {
   uint32_t first, n; /* its steps in ts_paths.action; n > 0 */
@@ -21,6 +21,9 @@ struct ts_paths {
   uint32_t *action;
   uint32_t n;
 };
+
+/* The steps of the last path must be the last. */
+struct ts_paths paths_copy(struct ts_paths, struct arena *);
 
 /* Fires the first event with the steps of `path`, from choice path->choice on, into the next
  * row of the batch, which must be free. `is_alone` is as in struct ts_guide. False if there is

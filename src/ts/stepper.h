@@ -13,6 +13,15 @@
 
 #include "base/arena.h"
 
+enum { STEPPER_PIECES = 4 };
+
+/* A function of a cell, which is constant on each of n ranges. The first begins at 0. */
+struct stepper_term {
+  uint32_t cell, n;
+  int32_t high[STEPPER_PIECES];
+  int8_t value[STEPPER_PIECES];
+};
+
 /* Any callback may leave the stepper by a long jump. A path sees its own writes. */
 struct stepper_path {
   int32_t (*read)(struct stepper_path *, uint32_t cell);
@@ -24,6 +33,8 @@ struct stepper_path {
   uint32_t (*choose)(struct stepper_path *, uint32_t n);
   /* A step is executable. `statement` is an index into ts_notes.statement, or TS_NONE. */
   void (*execute)(struct stepper_path *, uint32_t action, uint32_t statement);
+  /* NULL, or the sum of n terms. The stepper has made sure that each cell is in their ranges. */
+  int32_t (*total)(struct stepper_path *, const struct stepper_term *, uint32_t n);
 };
 
 enum stepper_end {
@@ -34,7 +45,7 @@ enum stepper_end {
 
 enum { TS_ANY_VALUE = -1 };
 
-struct ts_summand { /* the weight times the cell, or once if the cell has this value */
+struct ts_summand { /* the weight times the cell, or once if the cell has this value > 0 */
   uint32_t cell;
   int32_t value, weight;
 };
@@ -82,7 +93,7 @@ struct ts_stepper {
   /* By slot, or NULL. Flags that are thought to exclude each other share the cell of one of
    * them, and the others' cells are 0. A path that would set two fails, without a fault. */
   const struct ts_flag *flag;
-  /* Long atomic sequences are followed in parts. Between them, the control cell is not 0, and
+  /* Long atomic sequences are followed in parts. Between them, the control cell is 1 plus the process that goes on, and
    * the cells are an *inner state*, which no search stores. */
   bool has_inner_states;
   bool has_timeout; /* if no path executes a step, all are followed again with `timeout` */

@@ -214,9 +214,10 @@ static bool unreduce(struct attempt *a) {
   const struct search_trail *found = &a->result.error.trail;
   if (a->is_unreduced || found->initial == TS_NONE)
     return true;
-  enum replay_status status = replay_is_needed(r) ? replay_translate(r, a->system.base, found)
+  const bool translates = replay_is_needed(r) || a->system.guided != NULL;
+  enum replay_status status = translates ? replay_translate(r, a->system.base, found)
                                                   : unmerged_replay(r, a->system.base, found);
-  if (status == REPLAY_FINE && !replay_is_needed(r))
+  if (status == REPLAY_FINE && !translates)
     return true;
   if (status == REPLAY_FINE)
     status = unmerged_replay(r, r->system.base, &r->trail);

@@ -89,7 +89,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
   session_wait(job, s, end);
   const struct symbolic_answer *answer = &symbolic_report(s)->answer[last];
-  if (answer->verdict == SYMBOLIC_FAILS &&
+  if (answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0 &&
       answer->path.n_events < a->result.error.trail.n_events)
     take_path(a, v, answer->path);
   symbolic_close(s);

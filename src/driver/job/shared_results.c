@@ -111,7 +111,7 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
                                    .index = TS_NONE};
   struct cycle cycle = {.excluded_by = SEARCH_UNFAIR};
   const bool is_checked =
-      continuation_prepend(r, &w->trail) && continuation_adopt(a, r, true) &&
+      continuation_prepend(r, &w->trail) && continuation_adopt(a, r, w->paths.n == 0) &&
       (a->search.fairness == SEARCH_UNFAIR ||
        cycle_analyse(product, &r->error.trail, l->budget, l->arena, false, &cycle));
   const bool is_wrong =
@@ -123,6 +123,18 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   return is_checked && !is_wrong;
 }
 
+/* Makes the attempt's system one that follows the paths. False if memory ran out. */
+static bool follow_paths(struct attempt *a, struct ts_paths paths) {
+  const struct loaded *l = a->variant->loaded;
+  const struct claim *claim = a->system.base->shape->product_of;
+  a->outcome.paths = paths;
+  system_close(&a->system);
+  if (system_open_paths(&a->system, l, claim, &a->outcome.paths) != NULL)
+    return false;
+  a->outcome.shape = a->system.base->shape;
+  return true;
+}
+
 static void confirm(struct job *job, uint32_t task) {
   struct sharing_witness *w = job->task[task].witness;
   const struct job_request request = {
@@ -131,7 +143,7 @@ static void confirm(struct job *job, uint32_t task) {
   if (a == NULL)
     return;
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  if (!(w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w))) {
+  if ((w->paths.n > 0 && !follow_paths(a, w->paths)) || !(w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w))) {
     job_drop(job, a);
     return;
   }

@@ -17,15 +17,20 @@ static uint32_t flaw_at(const struct job *job, const struct net *net, uint32_t p
              : TS_NOT_REVERSIBLE;
 }
 
+static struct net_run run_of(const struct job *job, const struct symbolic_answer *answer) {
+  const struct loaded *l = job->session->variant->loaded;
+  uint32_t *run = ARENA_ARRAY(l->arena, answer->path.n_events + 1u, uint32_t);
+  for (uint32_t i = 0; i < answer->path.n_events; i++)
+    run[i] = loaded_net(l)->fire->transition[answer->path.event[i].action];
+  return (struct net_run){run, answer->path.n_events};
+}
+
 static void take_flaw(struct job *job, uint32_t task, const struct symbolic_answer *answer,
                       bool is_dead) {
   const struct variant *v = job->session->variant;
   const struct net_model *m = loaded_net(v->loaded);
   const uint32_t flaw = is_dead ? TS_FLAWS * answer->failed[0] + TS_NEVER_FIRES
                                 : flaw_at(job, m->net, answer->failed[0]);
-  uint32_t *run = ARENA_ARRAY(v->loaded->arena, answer->path.n_events + 1u, uint32_t);
-  for (uint32_t i = 0; i < answer->path.n_events; i++)
-    run[i] = m->fire->transition[answer->path.event[i].action];
   struct attempt *a = session_begin(job, task);
   if (a == NULL)
     return;
@@ -33,7 +38,7 @@ static void take_flaw(struct job *job, uint32_t task, const struct symbolic_answ
   a->result.stats = job->sets.stats;
   a->observers.flaws.terminal.model = NULL;
   if (!answers_refute(job, a, (struct search_error){search_flaw_error(flaw), .index = flaw},
-                      (struct net_run){run, answer->path.n_events}))
+                      run_of(job, answer)))
     return;
   a->outcome.result = &a->result;
   flaws_name_dead(&(struct terminal_unseen){answer->failed, answer->n_failed}, v->loaded,
@@ -56,6 +61,8 @@ static void take_query(struct job *job, const struct session_purpose *p,
                      : (answer->verdict == SYMBOLIC_HOLDS) != p->is_negated ? NET_TRUE
                                                                             : NET_FALSE,
                      NET_BY_SETS);
+  if (queries_lacks_witness(job->plan, p->query))
+    answers_witness(job, run_of(job, answer));
 }
 
 /* A transition that never fires is reported only if the net can always complete. */
@@ -67,7 +74,7 @@ void nets_take_answers(struct job *job) {
     const bool has_failed = answer[i].verdict == SYMBOLIC_FAILS,
                is_dead = s->question[i].lists_all;
     if (p->query != NULL && p->query->answer == NET_UNKNOWN && !p->query->is_withdrawn &&
-        (answer[i].verdict == SYMBOLIC_HOLDS || (has_failed && s->question[i].omits_path)))
+        (answer[i].verdict == SYMBOLIC_HOLDS || has_failed))
       take_query(job, p, &answer[i]);
     else if (p->query == NULL && has_failed && answer[i].n_failed > 0 &&
              (!is_dead || answer[i - 1].verdict == SYMBOLIC_HOLDS) &&

@@ -80,7 +80,7 @@ static struct ts_condition *of_query(struct net_conditions c, const struct net_q
   struct ts_condition *list = NULL;
   switch (query->kind) {
   case NET_POSSIBLE:
-    return initially(c, possibly(c, net_condition(c, query->term)));
+    return stepper_join(c.arena, TS_NOT, net_condition(c, query->term));
   case NET_ALWAYS:
     return net_condition(c, query->term);
   case NET_BOUND:
@@ -117,10 +117,10 @@ void nets_add_queries(struct job *job, struct session *s) {
     if (!nets_may_answer(job, query))
       continue;
     const struct symbolic_question question = {
-        kind_of(query), .condition = of_query(conditions_of(s), q, i), .omits_path = true};
+        kind_of(query), .condition = of_query(conditions_of(s), q, i), .omits_path = query->kind > NET_ALWAYS || !job->plan->o->value[OPTION_TRAIL].given};
     if (question.condition != NULL || query->kind != NET_BOUND)
       session_add(s, question,
-                  (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE,
+                  (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE || query->kind == NET_POSSIBLE,
                                            net_technique_is_proof(query->proof), query->ctl});
   }
 }

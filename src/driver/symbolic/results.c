@@ -31,7 +31,8 @@ static void take_violation(struct job *job, uint32_t task,
     return;
   w->key = job->session->variant->key;
   w->stage = PLAN_MAIN;
-  w->shortens = !answer->is_shortest;
+  w->paths = paths_copy(answer->paths, job->plan->loaded->arena);
+  w->shortens = !answer->is_shortest && w->paths.n == 0;
   w->is_of_product = answer->is_of_product;
   w->stats = stats;
   shared_results_confirm(job);

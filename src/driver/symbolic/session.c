@@ -104,6 +104,8 @@ bool session_is_forced(const char *word) {
 struct symbolic_options session_options(const struct job *job, const struct loaded *l) {
   const uint64_t left = budget_left(job->plan->loaded->budget);
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),
+                                   .reorders_always = session_is_forced("reorder"),
+                                   .guides_always = session_is_forced("guide"),
                                    .skips_rings = session_is_forced("retrace"),
                                    .max_bytes = left - left / RESERVE_PART,
                                    .stack_bytes = threads_stack_bytes(l)};

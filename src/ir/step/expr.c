@@ -309,6 +309,9 @@ int32_t step_value(struct interpreter *in, const struct ir_expr *x) {
   case IR_MATCH:
   case IR_EXCLUSIVE:
     return step_value(in, x->a);
+  case IR_ADD:
+  case IR_SUB:
+    return step_is_long_sum(in, x) ? step_long_sum(in, x) : apply(in, x);
   case IR_POLL:
     return poll(in, x);
   default:

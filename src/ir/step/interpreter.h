@@ -92,6 +92,7 @@ struct interpreter {
   bool timeout;
   bool has_guessed;     /* it has read `timeout` or embedded C, which the cells do not show */
   bool has_hidden_data; /* hidden variables may not be 0 */
+  bool is_summing; /* within step_long_sum(), whose stack is too large to nest */
   bool is_probing;      /* it only tests whether processes can move */
   uint64_t probed[4];   /* these processes, by number */
   /* While a rendezvous is offered, its sender counts as being at its target. */
@@ -182,6 +183,12 @@ uint32_t step_find_message(struct interpreter *, const struct ir_operation *,
                            struct step_queue);
 /* Whether an operation on a buffer is executable. */
 bool step_is_ready(struct interpreter *, const struct ir_operation *, struct step_queue);
+
+/* sums.c */
+
+/* True if the path should get the expression as a total (ts/stepper.h). */
+bool step_is_long_sum(const struct interpreter *, const struct ir_expr *);
+int32_t step_long_sum(struct interpreter *, const struct ir_expr *);
 
 /* effects.c */
 

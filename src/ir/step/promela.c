@@ -11,7 +11,7 @@
 enum {
   /* A path ends in an inner state after this many choices, whose combinations are all learned
    * separately, or this many steps, which may be a loop that never ends. */
-  MAX_CHOICES = 10,
+  MAX_CHOICES = 2,
   MAX_STEPS = 4096,
   /* A d_step of more steps counts as a fault, which the compiled code must confirm. */
   MAX_DSTEP = 1 << 24

@@ -69,6 +69,8 @@ void sets_write(const struct outcome *run, struct json *json) {
   json_put_unsigned(json, "levels", sets->levels);
   json_put_unsigned(json, "paths", sets->paths);
   json_put_unsigned(json, "collections", sets->collections);
+  json_put_unsigned(json, "reorderings", sets->reorderings);
+  json_put_unsigned(json, "work", sets->work);
   json_put_unsigned(json, "bytes", sets->bytes);
   json_open_array(json, "widest", true);
   for (uint32_t i = 0; name_widest(run, i, name); i++) {

@@ -7,6 +7,7 @@
 #include "search/symbolic/agenda.h"
 
 #include "search/symbolic/audit.h"
+#include "search/symbolic/guide.h"
 #include "search/symbolic/late.h"
 #include "search/symbolic/witness.h"
 
@@ -72,6 +73,7 @@ static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
     a.verdict = SYMBOLIC_FAILS;
     a.path = (struct search_trail){0, (uint32_t)w.n_events, 0, w.event};
     a.is_shortest = w.is_shortest;
+    guide_hand_over(&s->oracle, &a, 1, r->arena);
     answer(r, question, a);
     return DD_FINE;
   }
@@ -128,7 +130,6 @@ enum dd_status agenda_examine(struct race *r, struct space *s) {
 enum dd_status agenda_widen(struct race *r, struct space *s) {
   const enum dd_status status =
       ask(r, s, r->options->n_questions - 1, (struct symbolic_answer){0}, 0);
-  s->count.log2 = (double)s->route.n_rings - 2 * log2((double)s->d.work + 1);
   if (status == DD_FINE && s->route.n_rings == 0 && r->report.end == SYMBOLIC_RUNNING)
     r->report.end = SYMBOLIC_POOR;
   return status;
@@ -138,7 +139,7 @@ enum dd_status agenda_widen(struct race *r, struct space *s) {
 
 static void poll_question(void *race) {
   struct race *r = race;
-  r->report.work = r->closed_work + r->best->d.work;
+  race_count_work(r);
   r->check_in(r->context);
   if (r->best->d.work >= r->postponed_at)
     dd_leave(&r->best->d, DD_POSTPONED);
@@ -174,7 +175,6 @@ enum dd_status agenda_continue(struct race *r) {
   const bool is_last_try = !takes_turns || (double)r->allowance >= limit;
   struct symbolic_answer a = {.verdict = SYMBOLIC_DECLINED};
   s->d.poll = poll_question;
-  s->d.poller = r;
   r->postponed_at = s->d.work + (is_last_try ? (uint64_t)limit : r->allowance);
   enum dd_status status =
       atomic_load(&r->is_withdrawn[r->turn]) ? DD_FINE : late_answer(s, question, r->arena, &a);

@@ -9,7 +9,7 @@ void agenda_fail_all(struct race *, struct symbolic_answer);
 /* Tests the open questions in the states that a space has counted last. If those are all, and
  * late questions are left, it sets `allowance`. */
 enum dd_status agenda_examine(struct race *, struct space *);
-/* For a breadth-first race: tests the space's next ring, and scores it by its rings. */
+/* For a breadth-first race: tests the space's next ring. */
 enum dd_status agenda_widen(struct race *, struct space *);
 /* Works on one late question, in the best space. */
 enum dd_status agenda_continue(struct race *);

@@ -31,11 +31,6 @@ struct audit {
   uint64_t random, cells_left, n_events, n_tried;
 };
 
-static void draw(struct space *s, uint64_t *random) {
-  for (dd set = s->reached; set > DD_FULL;)
-    set = set_draw(&s->d, set, random, s->state);
-}
-
 static bool spend(struct audit *a) {
   const uint64_t cells = oracle_cost(&a->space->oracle);
   a->cells_left -= cells < a->cells_left ? cells : a->cells_left;
@@ -60,7 +55,7 @@ static void test_state(struct audit *a) {
   struct symbolic_report *r = a->report;
   a->n_events = 0;
   a->n_tried++;
-  const struct oracle_findings found = oracle_examine(o, test_successor, a);
+  const struct oracle_findings found = oracle_examine(o, ORACLE_BOUNDED, test_successor, a);
   r->audited += !found.meets_limit;
   if (r->samples != NULL && !found.meets_limit)
     samples_offer(r->samples, o->row, o->length, &o->batch, 0, false);
@@ -82,7 +77,7 @@ static void run(void *audit) {
   a->successor = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
   a->next = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
   while (spend(a) && r->complaint == NULL && a->n_tried / 8 <= s->count.states) {
-    draw(s, &a->random);
+    set_draw(&s->d, s->reached, &a->random, s->state);
     a->n_events = 1;
     for (uint32_t i = 0; i < WALK && a->n_events > 0 && r->complaint == NULL &&
                          oracle_load(&s->oracle, s->state);
@@ -108,7 +103,7 @@ void symbolic_sample(struct space *s) {
   const uint64_t states = s->count.states < UINT64_MAX / 4 ? s->count.states : UINT64_MAX / 4;
   uint64_t random = 0;
   for (uint64_t i = 0; i < n && s->reached != DD_EMPTY; i++) {
-    draw(s, &random);
+    set_draw(&s->d, s->reached, &random, s->state);
     if (oracle_load(&s->oracle, s->state))
       profile_add(s->options->profile, s->oracle.row, 1 + states / n);
   }

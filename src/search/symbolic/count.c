@@ -21,12 +21,12 @@ static bool add_paths(struct diagrams *d, const struct count *c, mp_limb_t *path
   for (dd node = dd_next_marked(d, 0); node != 0;
        node = dd_next_marked(d, node), sum += limbs) {
     const struct dd_edge *edge = dd_edges(d, node);
+    const bool is_control = c->omits_inner && dd_level(d, DD_SET, node) + 1 == d->n_levels;
     for (uint32_t i = 0; i < dd_width(d, DD_SET, node); i++)
-      if (edge[i].child == DD_FULL)
-        sum[0] += !c->omits_inner || edge[i].value == 0;
-      else if (mpn_add_n(sum, sum, paths + dd_rank(d, edge[i].child) * limbs, limbs) != 0)
+      if (edge[i].child == DD_FULL ? mpn_add_1(sum, sum, limbs, !is_control || edge[i].value == 0)
+          : mpn_add_n(sum, sum, paths + dd_rank(d, edge[i].child) * limbs, limbs))
         return false;
-    d->work++;
+    d->work += 1 + dd_width(d, DD_SET, node) / DD_EDGES_PER_WORK;
     if (atomic_load_explicit(d->stop, memory_order_relaxed))
       return false;
   }
@@ -60,6 +60,7 @@ bool count_states(struct diagrams *d, dd set, struct count *c) {
     mp_limb_t *paths = array_resize(d->budget, BUDGET_OTHER, NULL, 0, bytes);
     if (paths == NULL)
       return false;
+    paths[0] = set == DD_FULL;
     is_done = add_paths(d, c, paths, limbs);
     is_kept =
         is_done && keep_result(d->budget, paths + (nodes - (nodes > 0)) * limbs, limbs, c);
@@ -77,17 +78,18 @@ bool count_states(struct diagrams *d, dd set, struct count *c) {
 /* A diagram that is no set, but has a path for each event: beside its edges, a node has one to
  * its own part that enables each label whose relation begins on its level. */
 static dd with_events(const struct learner *l, const uint32_t *first, const uint32_t *label,
-                      dd set) {
+uint32_t level, dd set) {
   struct diagrams *d = l->d;
   dd result = DD_EMPTY;
-  if (set == DD_FULL || dd_recall(d, set, 0, DD_EVENTS, &result))
+  if (level == d->n_levels || dd_recall(d, set, level, DD_EVENTS, &result))
     return result;
-  const uint32_t level = dd_level(d, DD_SET, set), base = d->top;
-  for (uint32_t i = 0; i < dd_width(d, DD_SET, set); i++)
-    dd_push_edge(d, 0, with_events(l, first, label, dd_edges(d, set)[i].child));
+  const uint32_t base = d->top;
+  struct edges e;
+  for (edges_open(&e, d, set, level); e.at < e.end; e.at++)
+    dd_push_edge(d, 0, with_events(l, first, label, level + 1, e.at->child));
   for (uint32_t i = first[level]; i < first[level + 1]; i++)
     dd_push_edge(d, 0, set_within(d, set, learned(l, learned_label(l, label[i], false)), 0));
-  return dd_remember(d, set, 0, DD_EVENTS, dd_pop_set(d, level, base));
+  return dd_remember(d, set, level, DD_EVENTS, dd_pop_set(d, level, base));
 }
 
 static uint32_t top_level(const struct learner *l, uint32_t label) {
@@ -103,7 +105,7 @@ bool count_events(const struct learner *l, dd set, struct count *c) {
   adjacency_sum(first, l->d->n_levels);
   for (uint32_t i = 0; i < l->n_labels; i++)
     label[adjacency_place(first, top_level(l, i))] = i;
-  return count_states(l->d, with_events(l, first, label, set), c);
+  return count_states(l->d, with_events(l, first, label, 0, set), c);
 }
 
 void count_free(struct budget *budget, struct count *c) {

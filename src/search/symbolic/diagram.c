@@ -24,6 +24,9 @@ enum {
   POLL_WORK = 1 << 14
 };
 
+#include <stdlib.h> //TMP
+unsigned long K[26]; //TMP
+__attribute__((constructor)) static void kk(void) { for (char *e = getenv("K"); e && *e;) { unsigned long *k = &K[*e - 'a']; *k = strtoul(e + 1, &e, 10); } } //TMP
 struct dd_slot {
   uint32_t hash;
   dd node;
@@ -64,16 +67,6 @@ void *dd_reserve(struct diagrams *d, void *array, uint64_t *capacity, uint64_t n
 
 /* ---- nodes ---- */
 
-static uint32_t hash_of(uint32_t head, const uint32_t *word, uint32_t n) {
-  uint64_t hash = head;
-  uint32_t i = 0;
-  for (; i + 1 < n; i += 2) {
-    hash = (hash ^ (word[i] | (uint64_t)word[i + 1] << 32)) * UINT64_C(0x9E3779B97F4A7C15);
-    hash ^= hash >> 32;
-  }
-  return (uint32_t)((hash ^ (i < n ? word[i] : 0)) * UINT64_C(0xD6E8FEB86659FD93) >> 32);
-}
-
 static uint32_t size_of(const struct dd_heap *h, dd node) {
   return DD_HEAD + (h->word[node] & DD_MAX) * h->edge_words;
 }
@@ -83,7 +76,7 @@ static void fill_table(struct diagrams *d, struct dd_heap *h) {
   h->n_nodes = 0;
   for (dd node = DD_FIRST; node < h->used; node += size_of(h, node)) {
     const uint32_t hash =
-        hash_of(h->word[node], h->word + node + DD_HEAD, size_of(h, node) - DD_HEAD);
+        dd_hash(h->word[node], h->word + node + DD_HEAD, size_of(h, node) - DD_HEAD);
     uint32_t i = hash & (h->n_slots - 1);
     while (h->table[i].node != DD_EMPTY)
       i = (i + 1) & (h->n_slots - 1);
@@ -104,13 +97,6 @@ static uint32_t count_ranges(const struct dd_arc *arc, uint32_t n) {
   return i;
 }
 
-static bool are_equal(const uint32_t *a, const uint32_t *b, uint32_t n) {
-  uint32_t i = 0;
-  while (i < n && a[i] == b[i])
-    i++;
-  return i == n;
-}
-
 dd dd_node(struct diagrams *d, enum dd_kind kind, uint32_t level, const void *edges,
            uint32_t n) {
   struct dd_heap *h = &d->heap[kind];
@@ -119,12 +105,12 @@ dd dd_node(struct diagrams *d, enum dd_kind kind, uint32_t level, const void *ed
   if (n > (kind == DD_SET ? d->max_edges : DD_MAX))
     dd_leave(d, DD_TOO_WIDE);
   const uint32_t head = level << 16 | n, words = n * h->edge_words;
-  const uint32_t hash = hash_of(head, edges, words);
+  const uint32_t hash = dd_hash(head, edges, words);
   uint32_t i = hash & (h->n_slots - 1);
   d->work += 1 + n / 8;
   for (; h->table[i].node != DD_EMPTY; i = (i + 1) & (h->n_slots - 1))
     if (h->table[i].hash == hash && h->word[h->table[i].node] == head &&
-        are_equal(h->word + h->table[i].node + DD_HEAD, edges, words))
+        dd_are_equal(h->word + h->table[i].node + DD_HEAD, edges, words))
       return h->table[i].node;
   if (h->capacity - h->used < DD_HEAD + words || is_crowded(h, UINT32_MAX)) {
     d->full = h;
@@ -229,7 +215,7 @@ static void slide(struct diagrams *d, enum dd_kind kind) {
     memmove(h->word + to, h->word + node, size * sizeof *h->word);
     for (uint32_t k = to + DD_HEAD + h->edge_words - 1; k < to + size; k += h->edge_words)
       h->word[k] = rank_of(h, h->word[k]);
-    if (kind == DD_SET)
+    if (kind == DD_SET && closure < DD_TAG)
       h->word[to + 1] = is_marked(h, closure) ? rank_of(h, closure) : 0;
     to += size;
     node = next_marked(h, node + size);
@@ -404,9 +390,10 @@ bool dd_open(struct diagrams *d) {
         !resize(d, &h->marks, 0, count_entries(FIRST_WORDS), sizeof *h->marks) ||
         !resize(d, &h->table, 0, FIRST_SLOTS, sizeof *h->table))
       return false;
-    h->word[DD_FULL] = d->n_levels << 16;
+    h->word[DD_EMPTY] = h->word[DD_FULL] = d->n_levels << 16;
   }
-  *dd_closure(d, DD_FULL) = DD_FULL;
+  dd_note_closed(d, DD_FULL, d->n_levels);
+  d->stamp = DD_LEVEL_KEYS;
   d->cache_mask = FIRST_SLOTS - 1;
   d->stack_size = FIRST_WORDS;
   d->arena = arena_open(d->budget, BUDGET_STORE);

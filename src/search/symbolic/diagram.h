@@ -1,8 +1,9 @@
 /* diagram.h - decision diagrams: their nodes, their memory, and the cache of operations.
  *
- * Levels are numbered from 0 at the top. A *set* has a node on every level of every path, with
- * an edge for each value. A *relation* may skip levels, which it leaves unchanged; each of its
- * *arcs* accepts a range of values, and sets a new one or adds to it. Arcs may overlap.
+ * Levels are numbered from 0 at the top. A node of a *set* has an edge for each value, and is
+ * omitted if its only value is 0. So a set may begin above its first node, and does not know
+ * where. A *relation* leaves the levels that it skips unchanged; each of its *arcs* accepts a
+ * range of values, and sets a new one or adds to it. Arcs may overlap.
  *
  * Nodes are numbered by their position in a heap, and come after their children. They move only
  * between two calls of a step (dd_run()), so a step may hold pointers to them. If an operation
@@ -16,12 +17,14 @@
 #include <stdatomic.h>
 
 typedef uint32_t dd;
+extern unsigned long K[26]; //TMP
 
 enum {
   DD_EMPTY = 0,
   DD_FULL = 1, /* below the last level; as a relation, the identity */
   DD_FIRST = 16,
   DD_MAX = 0xFFFF, /* levels of a diagram, and edges of a node */
+  DD_EDGES_PER_WORK = 4,
   DD_HEAD = 2      /* words of a node before its edges */
 };
 
@@ -44,11 +47,11 @@ enum dd_status {
   DD_TOO_WIDE,  /* a node would have more than max_edges */
   DD_STOPPED,   /* afterwards the diagrams may only be closed, or read unless is_moving */
   DD_CANCELLED, /* by the step */
-  DD_POSTPONED  /* by the callback `poll` */
+  DD_POSTPONED  /* for having used up its work; it may be called again */
 };
 
-/* A node's first word has its level and its number of edges. The second is the closure of a set
- * (saturate.h), or 0 if that is not known; of a relation, the number of arcs with a range. */
+/* A node's first word has its level and its number of edges. The second is for dd_closure(); in
+ * a relation, it is the number of arcs with a range. */
 struct dd_heap {
   uint32_t *word;
   uint32_t used, capacity, edge_words;
@@ -65,6 +68,9 @@ struct dd_cached {
 /* No node has this bit, which tells apart the operations whose keys are all in use. */
 #define DD_TAG UINT32_C(0x80000000)
 
+/* With DD_TAG, these first numbers are third keys that name a level and a direction. */
+enum { DD_LEVEL_KEYS = 2 * (DD_MAX + 1) };
+
 /* The third key of the cache, unless that is a node or has DD_TAG. */
 enum dd_operation {
   DD_UNION = 2,
@@ -76,7 +82,7 @@ enum dd_operation {
   DD_NO_PREDECESSOR,
   DD_ACCEPTED,
   DD_EVENTS,
-  DD_REACH /* plus an enum direction */
+  DD_CLOSURE
 };
 
 struct diagrams {
@@ -140,6 +146,23 @@ void *dd_reserve(struct diagrams *, void *array, uint64_t *capacity, uint64_t n,
 
 /* ---- nodes ---- */
 
+static inline uint32_t dd_hash(uint32_t head, const uint32_t *word, uint32_t n) {
+  uint64_t hash = head;
+  uint32_t i = 0;
+  for (; i + 1 < n; i += 2) {
+    hash = (hash ^ (word[i] | (uint64_t)word[i + 1] << 32)) * UINT64_C(0x9E3779B97F4A7C15);
+    hash ^= hash >> 32;
+  }
+  return (uint32_t)((hash ^ (i < n ? word[i] : 0)) * UINT64_C(0xD6E8FEB86659FD93) >> 32);
+}
+
+static inline bool dd_are_equal(const uint32_t *a, const uint32_t *b, uint32_t n) {
+  uint32_t i = 0;
+  while (i < n && a[i] == b[i])
+    i++;
+  return i == n;
+}
+
 /* Appends words to the stack. */
 static inline void *dd_push(struct diagrams *d, uint32_t words) {
   if (d->stack_size - d->top < words) {
@@ -158,11 +181,15 @@ static inline void dd_push_edge(struct diagrams *d, int32_t value, dd child) {
 /* The node with these n edges or arcs; DD_EMPTY if there are none. */
 dd dd_node(struct diagrams *, enum dd_kind, uint32_t level, const void *edges, uint32_t n);
 
+static inline dd dd_set(struct diagrams *d, uint32_t level, const struct dd_edge *edge, uint32_t n) {
+  return n == 1 && edge->value == 0 ? edge->child : dd_node(d, DD_SET, level, edge, n);
+}
+
 /* Likewise for those on the stack from word `base` on, which it removes. */
 static inline dd dd_pop_set(struct diagrams *d, uint32_t level, uint32_t base) {
   const uint32_t n = (d->top - base) / 2;
   d->top = base;
-  return dd_node(d, DD_SET, level, d->stack + base, n);
+  return dd_set(d, level, (const struct dd_edge *)(d->stack + base), n);
 }
 
 static inline uint32_t dd_width(const struct diagrams *d, enum dd_kind kind, dd node) {
@@ -177,8 +204,34 @@ static inline const struct dd_edge *dd_edges(const struct diagrams *d, dd set) {
   return (const struct dd_edge *)(d->heap[DD_SET].word + set + DD_HEAD);
 }
 
-static inline dd *dd_closure(struct diagrams *d, dd set) {
+/* The edges of a set that is not empty, on a level that it may skip. */
+struct edges {
+  const struct dd_edge *at, *end;
+  struct dd_edge skipping;
+};
+
+static inline uint32_t edges_open(struct edges *e, const struct diagrams *d, dd set, uint32_t level) {
+  const bool skips = dd_level(d, DD_SET, set) != level;
+  const uint32_t n = skips ? 1 : dd_width(d, DD_SET, set);
+  e->skipping = (struct dd_edge){0, set};
+  e->at = skips ? &e->skipping : dd_edges(d, set);
+  e->end = e->at + n;
+  return n;
+}
+
+/* 0, the closure of the set on its node's level (saturate.h), or DD_TAG plus the highest level
+ * on which the set is known to be closed itself. */
+static inline uint32_t *dd_closure(struct diagrams *d, dd set) {
   return &d->heap[DD_SET].word[set + 1];
+}
+
+static inline bool dd_is_closed(struct diagrams *d, dd set, uint32_t level) {
+  return (*dd_closure(d, set) ^ DD_TAG) <= level;
+}
+
+static inline void dd_note_closed(struct diagrams *d, dd set, uint32_t level) {
+  if (!dd_is_closed(d, set, level))
+    *dd_closure(d, set) = DD_TAG | level;
 }
 
 /* Marks the nodes of a set, and returns their number. Until the next step, dd_next_marked()

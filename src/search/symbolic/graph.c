@@ -91,8 +91,7 @@ static bool draw_sample(struct graph *g, dd set) {
   if (!g->is_audited || set == DD_EMPTY ||
       g->audited_cells > BASE_CELLS + g->d->work / WORK_PART)
     return false;
-  while (set != DD_FULL)
-    set = set_draw(g->d, set, &g->random, g->state);
+  set_draw(g->d, set, &g->random, g->state);
   g->audited_cells += oracle_cost(g->oracle);
   return oracle_load(g->oracle, g->state);
 }
@@ -129,7 +128,8 @@ static void audit_edges(const struct call *c, dd source, dd given) {
   const bool is_forward = c->direction == FORWARD;
   for (uint32_t i = 0; i < SAMPLES && draw_sample(g, is_forward ? source : c->within); i++) {
     struct sample s = {c, .target = is_forward ? c->within : source};
-    oracle_examine(g->oracle, test_event, &s);
+    if (oracle_examine(g->oracle, ORACLE_BOUNDED, test_event, &s).is_partial)
+      continue;
     require(g,
             is_forward ? !s.leaves_result
                        : set_contains(g->d, c->result, g->state) ==
@@ -161,7 +161,7 @@ static dd by_path(struct graph *g, enum direction direction, dd set, dd within,
 
 /* The inner states that such a path leads to, and then any others. */
 static dd through_inner(struct graph *g, enum direction direction, dd set, uint32_t mover) {
-  return reach_within(g->questions->learner, direction,
+  return reach_within(g->questions->learner, direction, 0,
                       by_path(g, direction, set, g->inner, mover), g->inner);
 }
 
@@ -184,13 +184,24 @@ dd graph_step(struct graph *g, enum direction direction, dd set, dd within, uint
   return c.result;
 }
 
+static void find_inner(void *call) {
+  struct call *c = call;
+  c->result = through_inner(c->graph, BACKWARD, c->set, TS_NONE);
+}
+
+dd graph_inner_before(struct graph *g, dd set) {
+  struct call c = {g, .set = set};
+  dd_call(g->d, find_inner, &c);
+  return c.result;
+}
+
 static void reach(void *call) {
   struct call *c = call;
   struct graph *g = c->graph;
   const dd within = set_union(g->d, set_union(g->d, c->within, c->set), g->inner);
   dd closed = DD_EMPTY;
   for (dd set = c->set; set != closed;) {
-    closed = reach_within(g->questions->learner, c->direction, set, within);
+    closed = reach_within(g->questions->learner, c->direction, 0, set, within);
     set = set_union(g->d, closed,
                     by_timeout(g, c->direction, closed, within, LEARNED_TIMEOUT_MOVES));
   }

@@ -6,6 +6,8 @@
  */
 #include "search/symbolic/lasso.h"
 
+#include "search/symbolic/guide.h"
+
 #include "ts/product/shape.h"
 
 #include "base/bits.h"
@@ -25,6 +27,7 @@ struct walk {
   bool *has_moved, *was_enabled, *was_disabled;
   /* The step that is being sought. */
   const dd *target;
+  dd way; /* the states and inner states that it may reach */
   struct demand demand;
   const struct claim_edge *taken;
   bool has_events;
@@ -41,6 +44,12 @@ static _Noreturn void complain(const struct walk *w) {
 
 /* ---- steps ---- */
 
+static bool may_take(const struct walk *w, uint32_t edge) {
+  const struct pairs *p = w->pairs;
+  const struct claim_edge *e = &p->claim->edge[edge];
+  return (w->demand.marks & ~e->marks) == 0 && e->fault == 0 && set_contains(p->graph->d, p->enabling[edge], w->state);
+}
+
 /* Takes the event, which leads to w->next, if some edge of the claim suits. */
 static void try_event(struct walk *w, struct ts_event event, bool moves) {
   const struct pairs *p = w->pairs;
@@ -48,9 +57,7 @@ static void try_event(struct walk *w, struct ts_event event, bool moves) {
   const uint32_t first = claim->first[w->at];
   for (uint32_t i = first; i < claim->first[w->at + 1]; i++) {
     const struct claim_edge *e = &claim->edge[i];
-    if ((w->demand.marks & ~e->marks) != 0 || e->fault != 0 ||
-        !set_contains(p->graph->d, w->target[e->to], w->next) ||
-        !set_contains(p->graph->d, p->enabling[i], w->state))
+    if (!set_contains(p->graph->d, w->target[e->to], w->next) || !may_take(w, i))
       continue;
     const bool *movers =
         moves && p->n_movers > 0 ? oracle_movers(p->graph->oracle, event) : NULL;
@@ -73,6 +80,23 @@ static bool visit_event(void *walk, const struct ts_edge *edge, const uint8_t *r
   return w->taken == NULL;
 }
 
+static bool is_on_way(void *walk, const int32_t *state, uint32_t n) {
+  const struct walk *w = walk;
+  (void)n;
+  return set_contains(w->pairs->graph->d, w->way, state);
+}
+
+static void seek_event(struct walk *w) {
+  struct graph *g = w->pairs->graph;
+  const struct claim *claim = w->pairs->claim;
+  dd ends = DD_EMPTY;
+  for (uint32_t i = claim->first[w->at]; i < claim->first[w->at + 1]; i++)
+    if (may_take(w, i))
+      ends = graph_union(g, ends, w->target[claim->edge[i].to]);
+  w->way = graph_union(g, ends, graph_inner_before(g, ends));
+  guide_seek(g->oracle, is_on_way, visit_event, w);
+}
+
 static void note_state(struct walk *w) {
   const struct pairs *p = w->pairs;
   for (uint32_t i = 0; i < p->n_movers; i++)
@@ -89,7 +113,8 @@ static void step_into(struct walk *w, const dd *target, struct demand demand) {
   w->has_events = false;
   memcpy(w->next, w->state, bytes);
   oracle_load(g->oracle, w->state);
-  oracle_examine(g->oracle, visit_event, w);
+  if (oracle_examine(g->oracle, ORACLE_BOUNDED, visit_event, w).is_partial)
+    seek_event(w);
   if (!w->has_events)
     try_event(w, (struct ts_event){g->oracle->ts->shape->n_actions, 0}, false);
   if (w->taken == NULL)
@@ -199,8 +224,7 @@ struct search_trail lasso_make(struct pairs *p, dd *goal, bool has_cycle) {
                    .has_moved = ARENA_ARRAY(g->arena, 3 * (size_t)p->n_movers + 1, bool)};
   w.was_enabled = w.has_moved + p->n_movers;
   w.was_disabled = w.was_enabled + p->n_movers;
-  for (dd set = *g->initial; set != DD_FULL;)
-    set = set_draw(g->d, set, &g->random, w.state);
+  set_draw(g->d, *g->initial, &g->random, w.state);
   walk_to(&w, goal, p->reached);
   dd *start = pairs_copy(p, NULL), *scratch = pairs_copy(p, NULL);
   uint32_t stem = w.event.n;

@@ -3,8 +3,11 @@
 
 #include "search/symbolic/branching.h"
 #include "search/symbolic/cycles.h"
+#include "search/symbolic/guide.h"
 #include "search/symbolic/lasso.h"
 #include "search/symbolic/sums.h"
+
+#include "ts/product/shape.h"
 
 #include <string.h>
 
@@ -92,6 +95,8 @@ enum dd_status late_answer(struct space *s, const struct symbolic_question *ques
   if (status == DD_FINE) {
     *a = l.answer;
     a->path.event = copy(arena, a->path.event, a->path.n_events * sizeof *a->path.event);
+    if (a->is_of_product)
+      guide_hand_over(&s->oracle, a, product_max_edges(question->claim), arena);
     a->failed = copy(arena, a->failed, a->n_failed * sizeof *a->failed);
     a->digits = a->digits == NULL ? NULL : copy(arena, a->digits, strlen(a->digits) + 1);
   }

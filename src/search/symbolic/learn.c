@@ -7,6 +7,7 @@
 #include "search/symbolic/learn.h"
 
 #include "search/symbolic/sets.h"
+#include "search/symbolic/totals.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
@@ -56,9 +57,11 @@ struct learning {
   uint32_t current, list;          /* its group, and the index into `first` */
   uint32_t level, top_read, escape, n_chosen;
   bool is_new, is_enabled; /* only a new path adds to the relations */
+  struct totals totals;
   jmp_buf abandon;
   /* Its state is drawn from the top down, as far as it is read. */
   dd rest;
+  uint32_t rest_level;
   int32_t *state;
   uint64_t random, batch;
   uint64_t *seen; /* hashes of the paths of this batch */
@@ -91,8 +94,16 @@ static uint32_t make_cube(struct learner *l, bool has_writes) {
   return n;
 }
 
+static void add_cube(struct learner *l, uint32_t relation, uint32_t n) {
+  const struct learning *own = l->own;
+  if (own->totals.n == 0)
+    relations_add(l->d, &l->relations, relation, own->literal, n);
+  else
+    l->relations.at[relation] = relation_union(l->d, learned(l, relation), totals_cube(&own->totals, l->d, own->literal, n));
+}
+
 static void add_reads(struct learner *l, uint32_t relation) {
-  relations_add(l->d, &l->relations, relation, l->own->literal, make_cube(l, false));
+  add_cube(l, relation, make_cube(l, false));
 }
 
 static void check_constants(struct learner *l) {
@@ -116,14 +127,12 @@ static void add_move(struct learner *l, bool timeout, uint32_t level) {
   const uint32_t n = make_cube(l, true);
   for (uint32_t i = 0; i < n; i++)
     changes |= literal[i].sets || literal[i].by != 0;
-  relations_add(l->d, &l->relations,
-                timeout   ? LEARNED_TIMEOUT_MOVES
+  add_cube(l, timeout   ? LEARNED_TIMEOUT_MOVES
                 : changes ? LEARNED_MOVES + (literal->child < level ? literal->child : level)
                           : LEARNED_LOOPS,
-                literal, n);
+ n);
   for (uint32_t i = 0; i < l->own->label.n; i++)
-    relations_add(l->d, &l->relations, learned_label(l, l->own->label.at[i], timeout), literal,
-                  n);
+    add_cube(l, learned_label(l, l->own->label.at[i], timeout), n);
 }
 
 /* ---- groups and stages ---- */
@@ -185,8 +194,8 @@ static int32_t sample(struct recorder *r, uint32_t cell, int64_t bound) {
     longjmp(own->abandon, 1);
   }
   own->top_read = level < own->top_read ? level : own->top_read;
-  while (dd_level(l->d, DD_SET, own->rest) <= level)
-    own->rest = set_draw(l->d, own->rest, &own->random, own->state);
+  while (own->rest_level <= level)
+    own->rest = set_draw_value(l->d, own->rest_level++, own->rest, &own->random, own->state);
   return own->state[level];
 }
 
@@ -204,9 +213,7 @@ static uint32_t choose(struct stepper_path *path, uint32_t n) {
     return own->choice.at[position];
   const uint32_t length = is_unrecorded(l) ? make_cube(l, false) : TS_NONE;
   for (uint32_t option = 1; option < n && length != TS_NONE; option++)
-    relations_add(l->d, &l->relations,
-                  stage_relation(l, child_group(l, position, option), own->list), own->literal,
-                  length);
+    add_cube(l, stage_relation(l, child_group(l, position, option), own->list), length);
   return 0;
 }
 
@@ -240,6 +247,11 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
   dd_spend(l->d, 1);
 }
 
+static int32_t total(struct stepper_path *path, const struct stepper_term *term, uint32_t n) {
+  struct learner *l = (struct learner *)path;
+  return totals_add(&l->own->totals, l->d, &l->recorder, l->level, term, n);
+}
+
 /* Returns an enum stepper_end, or ESCAPED. */
 static int follow(struct learner *l, bool is_new) {
   struct learning *own = l->own;
@@ -247,7 +259,8 @@ static int follow(struct learner *l, bool is_new) {
   recorder_clear(&l->recorder);
   own->is_new = is_new;
   own->is_enabled = false;
-  own->n_chosen = own->label.n = 0;
+  own->n_chosen = own->label.n = own->totals.n = 0;
+  own->totals.hash = 0;
   own->top_read = TS_NONE;
   if (setjmp(own->abandon) != 0)
     return ESCAPED;
@@ -264,7 +277,7 @@ static int follow(struct learner *l, bool is_new) {
 /* True if the batch has had a path with the same reads. A wrong answer costs only time. */
 static bool is_seen(struct learner *l) {
   const struct recorder *r = &l->recorder;
-  uint64_t hash = l->own->batch;
+  uint64_t hash = l->own->batch + l->own->totals.hash;
   for (uint32_t i = 0; i < r->n_touched; i++) {
     const struct recorder_access *a = &r->access[r->touched[i]];
     hash ^= (uint64_t)(uint32_t)a->low << 32 | (uint32_t)a->high;
@@ -304,6 +317,7 @@ static void cover(struct learner *l, dd set, uint32_t followed) {
     own->batch = bits_next_random(&own->random);
     for (uint32_t found = 0, missed = 0; missed < 2 * found + 1 && found < MAX_BATCH;) {
       own->rest = set;
+      own->rest_level = own->level;
       const int end = follow(l, found == 0);
       if (is_seen(l) && found > 0) {
         missed++;
@@ -311,26 +325,28 @@ static void cover(struct learner *l, dd set, uint32_t followed) {
       }
       record(l, found++ == 0 ? end : follow(l, true));
       add_reads(l, followed);
+      if (l->d->work >= l->until)
+        dd_leave(l->d, DD_POSTPONED);
     }
     relations_update(l->d, &l->relations);
     set = set_without(l->d, set, learned(l, followed));
   }
 }
 
-static void learn_list(struct learner *l, dd set, uint32_t list) {
+void learn_level(struct learner *l, uint32_t level, dd set) {
   struct learning *own = l->own;
   relations_update(l->d, &l->relations);
-  own->list = list;
-  own->level = dd_level(l->d, DD_SET, set);
+  own->list = level;
+  own->level = level < l->d->n_levels ? level : 0;
   for (bool is_first = true; is_first || own->has_grown; is_first = false) {
     own->has_grown = false;
-    for (uint32_t i = own->first[list]; i != TS_NONE; i = own->stage.at[i].next) {
+    for (uint32_t i = own->first[level]; i != TS_NONE; i = own->stage.at[i].next) {
       const struct stage s = own->stage.at[i];
       own->stage.at[i].has_grown = false;
       l->d->work++;
       const dd open =
           is_first || s.has_grown
-              ? set_within_once(l->d, set, learned(l, s.to_follow), learned(l, s.to_follow + 1))
+              ? set_within_once(l->d, own->level, set, learned(l, s.to_follow), learned(l, s.to_follow + 1))
               : DD_EMPTY;
       if (open == DD_EMPTY)
         continue;
@@ -341,26 +357,22 @@ static void learn_list(struct learner *l, dd set, uint32_t list) {
   }
 }
 
-void learn_level(struct learner *l, dd set) {
-  learn_list(l, set, dd_level(l->d, DD_SET, set));
-}
-
-void learn_all(struct learner *l, dd set) {
+void learn_all(struct learner *l, uint32_t level, dd set) {
+  struct edges e;
   dd unused;
-  if (set <= DD_FULL || *dd_closure(l->d, set) == set ||
-      dd_recall(l->d, set, 0, DD_LEARNED, &unused))
+  if (dd_is_closed(l->d, set, level) || dd_recall(l->d, set, level, DD_LEARNED, &unused))
     return;
-  for (uint32_t i = 0; i < dd_width(l->d, DD_SET, set); i++)
-    learn_all(l, dd_edges(l->d, set)[i].child);
-  learn_level(l, set);
-  dd_remember(l->d, set, 0, DD_LEARNED, 0);
+  for (edges_open(&e, l->d, set, level); e.at < e.end; e.at++)
+    learn_all(l, level + 1, e.at->child);
+  learn_level(l, level, set);
+  dd_remember(l->d, set, level, DD_LEARNED, 0);
 }
 
 dd learn_timeouts(struct learner *l, dd set, dd *stuck) {
   *stuck =
       l->stepper->has_timeout ? set_without(l->d, set, learned(l, LEARNED_ENABLED)) : DD_EMPTY;
   if (*stuck != DD_EMPTY)
-    learn_list(l, *stuck, l->d->n_levels);
+    learn_level(l, l->d->n_levels, *stuck);
   return set_image(l->d, *stuck, learned(l, LEARNED_TIMEOUT_MOVES));
 }
 
@@ -459,7 +471,7 @@ void learner_open(struct learner *l) {
     has_level[l->cell[i]] = true;
     own->first[i] = own->first[i + 1] = TS_NONE;
   }
-  l->recorder = (struct recorder){.path = {.choose = choose, .execute = execute},
+  l->recorder = (struct recorder){.path = {.choose = choose, .execute = execute, .total = total},
                                   .cells = l->initial,
                                   .is_variable = has_level};
   recorder_open(&l->recorder, l->stepper, arena);
@@ -471,4 +483,5 @@ void learner_open(struct learner *l) {
     for (int timeout = 0; timeout < (l->stepper->has_timeout ? 2 : 1); timeout++)
       add_process(l, i, timeout);
   l->has_new_fault = false;
+  l->until = UINT64_MAX;
 }

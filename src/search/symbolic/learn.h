@@ -49,6 +49,7 @@ struct learner {
   bool has_new_fault;     /* LEARNED_FAULTY has grown by a reachable state */
   bool may_have_given_up; /* a very long path has failed, perhaps at a limit of the stepper */
   uint64_t n_steps;       /* of the latest path */
+  uint64_t until; /* the work at which learning postpones the step; the user may lower it */
   /* Private. */
   struct learning *own;
 };
@@ -58,9 +59,9 @@ struct learner {
 void learner_open(struct learner *);
 /* Learns the paths of a set that read its top level and none above. Its children must have been
  * learned. */
-void learn_level(struct learner *, dd set);
+void learn_level(struct learner *, uint32_t level, dd set);
 /* Learns a set with all its descendants. */
-void learn_all(struct learner *, dd set);
+void learn_all(struct learner *, uint32_t level, dd set);
 /* The successors by `timeout` of a learned set, and the states that have them. */
 dd learn_timeouts(struct learner *, dd set, dd *stuck);
 /* The states of the set in which the leaf is true, and those in which it is a model error. */

@@ -8,6 +8,7 @@
 
 /* A batch has more rows than a state usually has events, since resuming repeats some work. */
 enum { BATCH_BYTES = 1 << 16, MIN_ROWS = 8 };
+enum { MAX_LISTED = 1024 }; /* only atomic sequences give a state exponentially many events */
 
 static int32_t tick(void *diagrams) {
   clock_spend(CLOCK_TICK_NANOSECONDS);
@@ -19,6 +20,7 @@ void oracle_open(struct oracle *o, const struct ts *ts, const struct learner *l)
   const uint32_t stride = ts_stride(ts->shape), rows = MIN_ROWS + BATCH_BYTES / (stride + 64);
   o->ts = ts;
   o->learner = l;
+  o->max_listed = l->stepper->has_inner_states ? MAX_LISTED : UINT32_MAX;
   o->row = arena_alloc(arena, stride + 8u);
   o->cells = ARENA_ARRAY(arena, stepper_cells(l->stepper), int32_t);
   o->batch = (struct ts_batch){
@@ -66,7 +68,7 @@ static void note_fault(const struct oracle *o, const struct ts_edge *edge,
     found->has_fault = true;
 }
 
-struct oracle_findings oracle_examine(struct oracle *o, oracle_visit *visit, void *context) {
+struct oracle_findings oracle_examine(struct oracle *o, enum oracle_extent extent, oracle_visit *visit, void *context) {
   const struct ts_code *code = ts_code(o->ts);
   struct ts_event cursor = {0, 0};
   uint32_t fault;
@@ -75,17 +77,23 @@ struct oracle_findings oracle_examine(struct oracle *o, oracle_visit *visit, voi
                                       !o->ignores_properties &&
                                       code->violated(o->ts, o->row, o->length, 0, &fault) <
                                           o->ts->shape->n_properties};
+  uint64_t listed = 0;
   for (bool more = true; more;) {
     o->batch.n = 0;
     more = code->successors(o->ts, o->row, o->length, &cursor, NULL, &o->batch) == 1;
+    o->learner->d->work += cursor.choice; /* resuming passes over these again */
     dd_poll(o->learner->d);
     found.is_deadlock &= o->batch.n == 0;
-    for (uint32_t i = 0; i < o->batch.n; i++)
+    for (uint32_t i = 0; i < o->batch.n; i++) {
+      found.is_partial = listed++ >= o->max_listed && (extent == ORACLE_BOUNDED || found.has_fault || found.needs_layout);
+      if (found.is_partial)
+        return found;
       if (o->batch.edge[i].kind != TS_FINE)
         note_fault(o, &o->batch.edge[i], &found);
       else if (visit != NULL &&
                !visit(context, &o->batch.edge[i], o->batch.rows + i * o->batch.stride))
         return found;
+    }
   }
   found.is_deadlock = found.is_deadlock && !ts_is_valid_end(o->ts, o->row, o->length);
   return found;
@@ -111,6 +119,10 @@ const bool *oracle_movers(struct oracle *o, struct ts_event event) {
   if (o->movers == NULL && (o->movers = movers_open(o->ts, d->budget)) == NULL)
     dd_leave(d, DD_NO_MEMORY);
   memset(o->moves, 0, n * sizeof *o->moves);
-  movers_of_event(o->movers, o->row, o->length, event, note_mover, o->moves);
+  const struct ts_path *path = event.action & ORACLE_GUIDED ? &o->path.at[event.choice] : NULL;
+  if (path == NULL)
+    movers_of_event(o->movers, o->row, o->length, event, note_mover, o->moves);
+  for (uint32_t i = 0; path != NULL && i < path->n; i++)
+    movers_of_action(o->movers, o->step.at[path->first + i], note_mover, o->moves);
   return o->moves;
 }

@@ -5,6 +5,11 @@
 
 #include "search/symbolic/learn.h"
 
+#include "ts/paths.h"
+
+/* In the action of an event: its choice is the index of a path that guide.h has found. */
+#define ORACLE_GUIDED UINT32_C(0x80000000)
+
 struct oracle {
   const struct ts *ts;
   const struct learner *learner;
@@ -15,13 +20,25 @@ struct oracle {
   int32_t *cells;
   struct movers *movers;
   bool *moves; /* by component */
+  uint32_t max_listed; /* events of a state, unless a fault is sought */
+  struct {
+    struct ts_path *at;
+    uint32_t n, capacity;
+  } path;
+  struct {
+    uint32_t *at;
+    uint32_t n, capacity;
+  } step; /* of these */
 };
+
+enum oracle_extent { ORACLE_BOUNDED, ORACLE_UNTIL_FAULT };
 
 /* What the events of a state have shown. */
 struct oracle_findings {
   bool has_fault, needs_layout; /* the latter: a fault that a larger layout would avoid */
   bool meets_limit;             /* of the compiled code */
   bool is_deadlock, violates;   /* the latter: some property */
+  bool is_partial; /* the state has more events than were listed */
 };
 
 /* Called with each event that has a successor and no fault. False ends the enumeration. */
@@ -34,7 +51,7 @@ bool oracle_load(struct oracle *, const int32_t *state);
 /* The values of a row by level. False if it differs in a cell that has none. */
 bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);
 /* `visit` may be NULL. */
-struct oracle_findings oracle_examine(struct oracle *, oracle_visit *, void *context);
+struct oracle_findings oracle_examine(struct oracle *, enum oracle_extent, oracle_visit *, void *context);
 /* By component: it moves in this event of the current state. */
 const bool *oracle_movers(struct oracle *, struct ts_event);
 /* What one state or event costs, in cells. */

@@ -1,47 +1,37 @@
 /* race.c - see race.h.
  *
- * The racers run one after the other until each has done the work of the lap, which then
- * doubles. Those that have found the fewest states drop out. All decisions rest on counts, so a
- * race repeats exactly.
+ * Each *lap* of a racer doubles its work. The *leader* has found the most states. Another racer
+ * runs a lap once the leader's would end at a multiple of its own, its *handicap*, which
+ * depends on how it did in its last lap. So the first order is alone for a while, and none is
+ * given up while memory lasts. All decisions rest on counts, so a race repeats exactly.
  */
 #include "search/symbolic/race.h"
 
 #include "search/symbolic/agenda.h"
 #include "search/symbolic/audit.h"
+#include "search/symbolic/racer.h"
 
 #include "base/array.h"
 #include "ts/samples.h"
 
 #include <math.h>
-#include <string.h>
+#include <stdio.h> //TMP
+#include <stdlib.h> //TMP
+#include <time.h> //TMP
 
 enum {
-  FIRST_LAP = 1 << 19,
-  FIRST_RING_LAP = 1 << 16, /* of a breadth-first race, which has about a second */
-  STEP_WORK = 1 << 19,
-  COUNT_FACTOR = 32, /* work between two counts, per node that the last one met */
-  /* A level with more values than this is a wide counter, on which each new value costs a copy
-   * of all others. An explicit search does better. */
-  TENTATIVE_EDGES = 4096,
-  /* From this lap on, a tentative race ends unless it has found this many states for each node
-   * that it has made. Below that, hardly any model finishes. */
-  JUDGED_LAP = FIRST_LAP << 3,
-  STATES_PER_NODE = 3
+  FIRST_LAP = 1 << 18,
+  /* The handicap after as many states as the best rival had in that lap. It is multiplied by the
+   * square of their ratio. */
+  HANDICAP = 24,
+  MAX_HANDICAP = 64,
+  RING_PART = 4, /* of the first two, in a breadth-first race, which has about a second */
+  FORCED_PART = 256, /* of the laps, when tests force reordering */
+  /* From this lap on, a tentative race ends if its leader takes more work for each state.
+   * Hardly any such model finishes. */
+  JUDGED_LAP = 1 << 23,
+  WORK_PER_STATE = 16
 };
-
-/* The racers that remain after each lap. */
-static const uint32_t survivors[] = {4, 4, 2, 2, 1};
-
-static void drop(struct race *r, struct racer *racer) {
-  racer->has_lost = true;
-  if (racer->space == NULL)
-    return;
-  r->best = r->best == racer->space ? NULL : r->best;
-  r->closed_work += racer->space->d.work;
-  space_close(racer->space);
-  budget_free(r->budget, BUDGET_STORE, racer->space, sizeof *racer->space);
-  racer->space = NULL;
-}
 
 static uint32_t count_racers(const struct race *r) {
   uint32_t n = 0;
@@ -50,127 +40,97 @@ static uint32_t count_racers(const struct race *r) {
   return n;
 }
 
-static uint64_t first_lap(const struct race *r) {
-  return r->options->is_breadth_first ? FIRST_RING_LAP : FIRST_LAP;
-}
-
 static void begin_laps(struct race *r) {
   for (enum order_kind k = 0; k < ORDER_KINDS; k++) {
-    drop(r, &r->racer[k]);
-    r->racer[k] =
-        (struct racer){.has_lost = r->options->order != 0 && r->options->order != k + 1};
+    racer_drop(r, &r->racer[k]);
+    r->racer[k] = (struct racer){.has_lost = r->options->order != 0 && r->options->order != k + 1};
   }
   r->orders = (struct orders){&r->supports, &r->stop, r->arena, NULL};
-  r->lap = first_lap(r);
+  r->lap = FIRST_LAP;
 }
 
-/* ---- racers ---- */
+/* ---- whose turn it is ---- */
 
-static bool repeats_order(const struct race *r, const uint32_t *cell, uint32_t n) {
-  for (enum order_kind k = 0; k < ORDER_KINDS; k++)
-    if (r->racer[k].space != NULL &&
-        memcmp(r->racer[k].space->learner.cell, cell, n * sizeof *cell) == 0)
-      return true;
-  return false;
+/* The work at the end of its current lap. */
+static uint64_t lap_of(const struct race *r, const struct racer *x) {
+  const uint64_t part = r->options->is_breadth_first ? RING_PART : r->options->reorders_always ? FORCED_PART : 1;
+  return FIRST_LAP / part << x->n_laps;
 }
 
-static enum dd_status enter(struct race *r, struct racer *racer) {
-  uint32_t n;
-  const uint32_t *cell = order_make(&r->orders, (enum order_kind)(racer - r->racer), &n);
-  racer->has_lost = repeats_order(r, cell, n);
-  if (n > DD_MAX || racer->has_lost)
-    return n > DD_MAX ? DD_TOO_WIDE : DD_FINE;
-  struct space *s = racer->space = budget_alloc(r->budget, BUDGET_STORE, sizeof *s);
-  if (s == NULL)
-    return DD_NO_MEMORY;
-  *s = (struct space){.ts = r->ts,
-                      .options = r->options,
-                      .d = {.budget = r->budget,
-                            .n_levels = n,
-                            .max_edges = r->options->is_tentative ? TENTATIVE_EDGES : DD_MAX,
-                            .stop = &r->stop,
-                            .collects_always = r->options->collects_always},
-                      .learner = {.stepper = r->ts->stepper,
-                                  .initial = r->supports.initial,
-                                  .cell = cell,
-                                  .is_variable = r->supports.is_variable}};
-  return space_open(s);
+static double score_of(const struct racer *x) {
+  return x->n_laps == 0 ? -INFINITY : x->score[x->n_laps - 1];
 }
 
-/* The report keeps the largest count, which outlives its racer. */
-static void keep_count(struct race *r, struct space *s, uint32_t order) {
-  if (s->count.log2 < r->count.log2 && !space_is_complete(s))
-    return;
-  r->best = s;
-  space_describe(s, &r->report.stats);
-  r->report.stats.sets.order = order;
-  r->count.log2 = s->count.log2;
-  if (s->count.digits == NULL)
-    return;
-  count_free(r->budget, &r->count);
-  r->report.digits = r->count.digits = s->count.digits;
-  r->count.bytes = s->count.bytes;
-  s->count.digits = NULL;
-}
-
-static enum dd_status advance(struct race *r, struct racer *racer) {
-  struct space *s = racer->space;
-  const uint32_t order = (uint32_t)(racer - r->racer);
-  if (r->options->is_breadth_first) {
-    const enum dd_status widened = agenda_widen(r, s);
-    racer->counted = s->d.work;
-    return widened;
-  }
-  enum dd_status status =
-      space_continue(s, s->d.work + STEP_WORK < r->lap ? s->d.work + STEP_WORK : r->lap);
-  const bool has_news = space_is_complete(s) || s->learner.has_new_fault;
-  if (status != DD_FINE ||
-      (!has_news && s->d.work < r->lap &&
-       s->d.work - racer->counted < COUNT_FACTOR * (uint64_t)s->count.nodes + s->d.work / 64))
-    return status;
-  status = space_count(s);
-  if (status != DD_FINE)
-    return status;
-  racer->counted = s->d.work;
-  keep_count(r, s, order);
-  if (has_news)
-    status = agenda_examine(r, s);
-  if (status == DD_FINE && space_is_complete(s))
-    keep_count(r, s, order);
-  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS && r->allowance > 0; x++)
-    if (x != racer)
-      drop(r, x);
-  s->d.max_edges = r->allowance > 0 ? DD_MAX : s->d.max_edges;
-  return status;
-}
-
-/* The racer that has found the fewest states, or the most. */
+/* The leader, or the last of those that have a space. */
 static struct racer *extreme(struct race *r, bool is_best) {
   struct racer *found = NULL;
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    if (x->space != NULL &&
-        (found == NULL || (x->space->count.log2 > found->space->count.log2) == is_best))
+    if (x->space != NULL && (found == NULL || (score_of(x) > score_of(found)) == is_best))
       found = x;
   return found;
 }
 
-static enum dd_status end_lap(struct race *r, struct space *best) {
-  const uint32_t lap = (uint32_t)__builtin_ctzll(r->lap / first_lap(r));
-  const uint32_t last = sizeof survivors / sizeof *survivors - 1;
-  while (count_racers(r) > survivors[lap < last ? lap : last])
-    drop(r, extreme(r, false));
-  const enum dd_status status =
-      r->options->is_breadth_first ? DD_FINE : agenda_examine(r, best);
-  if (r->options->is_tentative && r->lap >= JUDGED_LAP && r->report.end == SYMBOLIC_RUNNING &&
-      best->count.log2 < log2(STATES_PER_NODE * (double)best->d.made))
+static double handicap_of(const struct race *r, const struct racer *x) {
+  const double even = r->options->is_breadth_first ? HANDICAP / (double)RING_PART : HANDICAP;
+  double best = -INFINITY;
+  if (x->n_laps == 0)
+    return even;
+  for (const struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
+    if (y != x && !y->has_lost)
+      best = fmax(best, y->n_laps < x->n_laps ? score_of(y) : y->score[x->n_laps - 1]);
+  return fmin(MAX_HANDICAP, even * exp2(2 * (best - score_of(x))));
+}
+
+static struct racer *next_racer(struct race *r) {
+  struct racer *leader = extreme(r, true), *next = leader;
+  double soonest = leader == NULL ? INFINITY : (double)lap_of(r, leader);
+  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++) {
+    const double due = (double)lap_of(r, x) * handicap_of(r, x);
+    if (x != leader && !x->has_lost && due < soonest) {
+      soonest = due;
+      next = x;
+    }
+  }
+  return next;
+}
+
+/* ---- one turn ---- */
+
+/* A ring cannot be cut short, so its score is corrected for the work beyond the lap. */
+static enum dd_status widen(struct race *r, struct racer *x) {
+  const enum dd_status status = agenda_widen(r, x->space);
+  for (x->counted = x->space->d.work; x->counted >= lap_of(r, x); x->n_laps++)
+    x->score[x->n_laps] = (double)x->space->route.n_rings / 2 - log2((double)x->counted / (double)lap_of(r, x));
+  return status;
+}
+
+static enum dd_status advance(struct race *r, struct racer *racer) {
+  struct space *s = racer->space;
+  const uint64_t lap = lap_of(r, racer);
+  enum dd_status status = racer_advance(r, racer, lap);
+  if (status != DD_FINE)
+    return status;
+  while (racer->counted >= lap_of(r, racer))
+    racer->score[racer->n_laps++] = s->count.log2;
+  const bool has_led = racer->counted >= lap && racer == extreme(r, true);
+  r->lap = lap > r->lap ? lap : r->lap;
+  if (has_led || space_is_complete(s) || s->learner.has_new_fault)
+    status = agenda_examine(r, s);
+  if (status == DD_FINE && space_is_complete(s))
+    racer_report(r, racer);
+  else if (has_led && r->options->is_tentative && lap >= JUDGED_LAP && r->report.end == SYMBOLIC_RUNNING && s->count.states < lap / WORK_PER_STATE)
     r->report.end = SYMBOLIC_POOR;
-  r->lap *= 2;
+  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS && r->allowance > 0; x++)
+    if (x != racer)
+      racer_drop(r, x);
+  s->d.max_edges = r->allowance > 0 ? DD_MAX : s->d.max_edges;
   return status;
 }
 
 /* A racer that fails leaves its memory to the others. A new variable restarts them all. */
 static void take_status(struct race *r, struct racer *racer, enum dd_status status) {
   if (status == DD_CANCELLED) {
+    supports_mark_written(&r->supports, r->arena);
     begin_laps(r);
   } else if (status == DD_STOPPED) {
     r->report.end = SYMBOLIC_STOPPED;
@@ -179,11 +139,11 @@ static void take_status(struct race *r, struct racer *racer, enum dd_status stat
   } else if (status == DD_TOO_WIDE || count_racers(r) == 1) {
     r->report.end = status == DD_TOO_WIDE ? SYMBOLIC_TOO_WIDE : SYMBOLIC_NO_MEMORY;
     if (status == DD_TOO_WIDE && racer->space != NULL && space_count(racer->space) == DD_FINE)
-      keep_count(r, racer->space, (uint32_t)(racer - r->racer));
+      racer_report(r, racer);
   } else {
     struct racer *worst =
         racer->space == NULL || racer->counted == 0 ? racer : extreme(r, false);
-    drop(r, worst);
+    racer_drop(r, worst);
   }
 }
 
@@ -194,6 +154,7 @@ static void prepare(struct race *r) {
   int32_t *initial = ARENA_ARRAY(r->arena, stepper_cells(ts->stepper), int32_t);
   const uint32_t length = ts_code(ts)->initial(ts, 0, row);
   uint32_t fault;
+  if (K['o'-'a']) *(uint32_t *)(uintptr_t)&r->options->order = (uint32_t)K['o'-'a']; //TMP
   r->report.stats.sets.is_used = true;
   r->report.stats.stored = r->report.stats.peak.stored = 1;
   if (!r->options->ignores_properties &&
@@ -209,18 +170,12 @@ static void prepare(struct race *r) {
 }
 
 static void step(struct race *r) {
-  struct racer *racer = r->racer;
-  while (racer < r->racer + ORDER_KINDS &&
-         (racer->has_lost || (racer->space != NULL && racer->counted >= r->lap)))
-    racer++;
-  const bool is_lap_over = racer == r->racer + ORDER_KINDS;
-  racer = is_lap_over ? extreme(r, true) : racer;
-  const enum dd_status status = r->allowance > 0       ? agenda_continue(r)
-                                : is_lap_over          ? end_lap(r, racer->space)
-                                : racer->space == NULL ? enter(r, racer)
-                                                       : advance(r, racer);
+  struct racer *racer = next_racer(r);
+  const enum dd_status status = r->allowance > 0 ? agenda_continue(r) : racer->space == NULL ? racer_enter(r, racer) : r->options->is_breadth_first ? widen(r, racer) : advance(r, racer);
   if (status != DD_FINE)
     take_status(r, racer, status);
+  if (count_racers(r) == 0)
+    r->report.end = r->report.end == SYMBOLIC_RUNNING ? SYMBOLIC_NO_MEMORY : r->report.end;
 }
 
 void race_step(struct race *r) {
@@ -232,21 +187,21 @@ void race_step(struct race *r) {
     r->report.end = SYMBOLIC_STOPPED;
   else
     (r->lap == 0 ? prepare : step)(r);
-  r->report.work = r->closed_work;
-  for (enum order_kind k = 0; k < ORDER_KINDS; k++)
-    r->report.work += r->racer[k].space == NULL ? 0 : r->racer[k].space->d.work;
+  race_count_work(r);
+  if (K['w'-'a'] && r->report.work > K['w'-'a'] * 1000000ull && !r->report.end) r->report.end = SYMBOLIC_TOO_WIDE; //TMP
+  if (r->report.end && getenv("K")) { struct timespec t; clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t); fprintf(stderr, "# end %d o%u work %.1f cpu %.2f\n", r->report.end, r->report.stats.sets.order + 1, (double)r->report.work / 1e6, (double)t.tv_sec + (double)t.tv_nsec / 1e9); } //TMP
   if (r->report.end != SYMBOLIC_RUNNING && r->report.end != SYMBOLIC_STOPPED &&
       r->best != NULL && r->options->profile != NULL)
     symbolic_sample(r->best);
   for (enum order_kind k = 0; k < ORDER_KINDS && r->report.end == SYMBOLIC_NO_MEMORY; k++)
-    drop(r, &r->racer[k]);
+    racer_drop(r, &r->racer[k]);
   r->report.reached = r->best == NULL ? NULL : r->report.reached;
   r->report.endless = r->best == NULL ? NULL : r->report.endless;
 }
 
 void race_close(struct race *r) {
   for (enum order_kind k = 0; k < ORDER_KINDS; k++)
-    drop(r, &r->racer[k]);
+    racer_drop(r, &r->racer[k]);
   for (uint32_t i = 0; i < r->options->n_questions; i++)
     if (r->path_capacity[i] > 0)
       array_free(r->budget, BUDGET_STORE, r->answer[i].path.event,

@@ -12,7 +12,7 @@ struct node {
   enum direction direction;
   const struct dd_edge *within;
   struct part *part;
-  uint32_t n, time;
+  uint32_t level, n, time;
   struct arcs moves;
 };
 
@@ -36,7 +36,7 @@ static void fire(struct node *node, uint32_t i) {
         d, old, set_step(d, node->direction, source->child, within, node->moves.at[k].child));
     if (united == old)
       continue;
-    node->part[at].child = reach_within(node->learner, node->direction, united, within);
+    node->part[at].child = reach_within(node->learner, node->direction, node->level + 1, united, within);
     node->part[at].grown = ++node->time;
   }
 }
@@ -52,21 +52,26 @@ static void fire_all(struct node *node) {
   }
 }
 
-dd reach_within(const struct learner *l, enum direction direction, dd set, dd within) {
+dd reach_within(const struct learner *l, enum direction direction, uint32_t level, dd set, dd within) {
   struct diagrams *d = l->d;
   dd result = set;
-  if (set == DD_EMPTY || set == within ||
-      dd_recall(d, set, within, DD_REACH + direction, &result))
+  if (set == DD_EMPTY || set == within)
     return result;
-  const uint32_t level = dd_level(d, DD_SET, set), base = d->top;
-  struct node node = {l, direction, dd_edges(d, within), .n = dd_width(d, DD_SET, within),
-                      .time = 1};
-  const struct dd_edge *x = dd_edges(d, set), *end = x + dd_width(d, DD_SET, set);
+  while (level < dd_level(d, DD_SET, within) && learned(l, LEARNED_MOVES + level) == DD_EMPTY)
+    level++;
+  const uint32_t key = DD_TAG | (2 * level + direction), base = d->top;
+  if (dd_recall(d, set, within, key, &result))
+    return result;
+  struct edges own, all;
+  edges_open(&own, d, set, level);
+  const uint32_t n = edges_open(&all, d, within, level);
+  struct node node = {l, direction, all.at, .level = level, .n = n, .time = 1};
+  const struct dd_edge *x = own.at, *end = own.end;
   node.part = dd_push(d, node.n * (uint32_t)(sizeof *node.part / sizeof *d->stack));
   for (uint32_t i = 0; i < node.n; i++)
     node.part[i] =
         x < end && x->value == node.within[i].value
-            ? (struct part){reach_within(l, direction, x++->child, node.within[i].child), 1, 0}
+            ? (struct part){reach_within(l, direction, level + 1, x++->child, node.within[i].child), 1, 0}
             : (struct part){DD_EMPTY, 0, 0};
   arcs_open(&node.moves, d, learned(l, LEARNED_MOVES + level), level);
   if (node.moves.n > 0)
@@ -76,6 +81,6 @@ dd reach_within(const struct learner *l, enum direction direction, dd set, dd wi
     dd_push_edge(d, node.within[i].value, node.part[i].child);
   result = dd_pop_set(d, level, edges);
   d->top = base;
-  dd_remember(d, result, within, DD_REACH + direction, result);
-  return dd_remember(d, set, within, DD_REACH + direction, result);
+  dd_remember(d, result, within, key, result);
+  return dd_remember(d, set, within, key, result);
 }

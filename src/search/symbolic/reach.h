@@ -11,6 +11,6 @@
 
 /* Within a step, and without `timeout`. The set must be a part of `within`, and all reachable
  * states must have been learned. */
-dd reach_within(const struct learner *, enum direction, dd set, dd within);
+dd reach_within(const struct learner *, enum direction, uint32_t level, dd set, dd within);
 
 #endif

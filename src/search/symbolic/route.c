@@ -12,10 +12,9 @@ static struct diagrams *diagrams_of(const struct route *p) {
 }
 
 /* Moves to a predecessor in `set`, which may begin below the top. */
-static bool find_earlier(struct route *p, dd set, dd relation) {
+static bool find_earlier(struct route *p, uint32_t level, dd set, dd relation) {
   struct diagrams *d = diagrams_of(p);
-  const uint32_t level = dd_level(d, DD_SET, set);
-  if (!set_find_predecessor(d, set, relation, p->state, p->earlier, ++d->stamp))
+  if (!set_find_predecessor(d, level, set, relation, p->state, p->earlier, ++d->stamp))
     return false;
   memcpy(p->state + level, p->earlier + level, (d->n_levels - level) * sizeof *p->state);
   return true;
@@ -37,12 +36,11 @@ static void widen(void *route) {
     add_ring(p, p->seen = p->initial);
   while (l->d->work < p->until && p->ring[p->n_rings - 2] != DD_EMPTY) {
     dd *ring = &p->ring[p->n_rings - 2];
-    learn_all(l, ring[0]);
+    learn_all(l, 0, ring[0]);
     const dd by_timeout = learn_timeouts(l, ring[0], &ring[1]);
     dd found = p->wanted(p->context, ring[0], ring[1]);
     if (found != DD_EMPTY) {
-      for (uint64_t random = 0; found != DD_FULL;)
-        found = set_draw(l->d, found, &random, p->state);
+      set_draw(l->d, found, &(uint64_t){0}, p->state);
       p->is_found = true;
       return;
     }
@@ -60,8 +58,8 @@ static void walk_back(void *route) {
   struct route *p = route;
   p->visit(p->context, p->state);
   for (uint64_t i = p->n_rings - 2; i > 0 && p->is_found; i -= 2) {
-    p->is_found = find_earlier(p, p->ring[i - 2], p->moves) ||
-                  find_earlier(p, p->ring[i - 1], learned(p->learner, LEARNED_TIMEOUT_MOVES));
+    p->is_found = find_earlier(p, 0, p->ring[i - 2], p->moves) ||
+                  find_earlier(p, 0, p->ring[i - 1], learned(p->learner, LEARNED_TIMEOUT_MOVES));
     if (p->is_found)
       p->visit(p->context, p->state);
   }
@@ -98,10 +96,9 @@ static void visit_state(void *route) {
 static void undo_growth(void *route) {
   struct route *p = route;
   const struct growth *g = &p->again.log[p->position];
-  const uint32_t level = dd_level(diagrams_of(p), DD_SET, g->before);
-  p->is_found = find_earlier(p, g->source, g->relation);
-  if (dd_level(diagrams_of(p), DD_SET, g->source) == level)
-    p->state[level - 1] = g->source_value;
+  p->is_found = find_earlier(p, g->source_level, g->source, g->relation);
+  if (g->source_level > 0)
+    p->state[g->source_level - 1] = g->source_value;
   if (p->is_found)
     p->visit(p->context, p->state);
 }
@@ -114,7 +111,7 @@ static uint64_t find_growth(const struct route *p, uint32_t level, uint64_t firs
     const struct growth *g = &p->again.log[i];
     if (g->value != p->state[level])
       continue;
-    if (!set_contains(diagrams_of(p), g->after, p->state))
+    if (!set_contains_from(diagrams_of(p), level + 1, g->after, p->state))
       break;
     found = i;
     if (g->is_first)
@@ -123,7 +120,7 @@ static uint64_t find_growth(const struct route *p, uint32_t level, uint64_t firs
   return found;
 }
 
-static enum dd_status retrace_from(struct route *, dd start);
+static enum dd_status retrace_from(struct route *, uint32_t base, dd start);
 
 /* Leads the state back to the start of a frame, whose log is the last. */
 static enum dd_status unwind(struct route *p, uint32_t level) {
@@ -133,7 +130,7 @@ static enum dd_status unwind(struct route *p, uint32_t level) {
     const uint64_t i = find_growth(p, level, first, p->again.n_log);
     p->is_found = i < p->again.n_log;
     if (p->is_found)
-      status = retrace_from(p, p->again.log[i].before);
+      status = retrace_from(p, level + 1, p->again.log[i].before);
     is_done = !p->is_found || status != DD_FINE || p->again.log[i].source == DD_EMPTY;
     p->position = i;
     if (!is_done)
@@ -145,13 +142,13 @@ static enum dd_status unwind(struct route *p, uint32_t level) {
 }
 
 /* Leads the state, which is in the closure of `start`, back into that set. */
-static enum dd_status retrace_from(struct route *p, dd start) {
+static enum dd_status retrace_from(struct route *p, uint32_t base, dd start) {
   struct saturation *again = &p->again;
-  if (set_contains(diagrams_of(p), start, p->state))
+  if (set_contains_from(diagrams_of(p), base, start, p->state))
     return DD_FINE;
-  saturation_begin(again, start);
+  saturation_begin(again, base, start);
   enum dd_status status = dd_run(diagrams_of(p), saturate_again, p);
-  const uint32_t base = again->base, depth = again->depth;
+  const uint32_t depth = again->depth;
   p->is_found = again->has_goal;
   again->depth = 0;
   for (uint32_t level = base + depth; level-- > base && p->is_found && status == DD_FINE;)
@@ -163,7 +160,7 @@ enum dd_status route_retrace(struct route *p) {
   p->is_found = true;
   enum dd_status status = dd_run(diagrams_of(p), visit_state, p);
   if (status == DD_FINE)
-    status = retrace_from(p, p->initial);
+    status = retrace_from(p, 0, p->initial);
   p->again.n_log = 0;
   p->again.stuck = p->again.result = DD_EMPTY;
   return status;

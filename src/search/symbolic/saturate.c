@@ -12,6 +12,8 @@
 
 #include <string.h>
 
+enum { TURNS_PER_WORK = 8 }; /* of the main loop */
+
 enum phase {
   MERGING, /* takes in the edges of `added` */
   LOOPING, /* fires the moves that keep the value of edge `at`, until its child is stable */
@@ -73,9 +75,34 @@ static bool note_growth(struct saturation *s, struct growth g) {
   const bool is_on_path = g.value == s->goal[top_level(s)];
   s->log = dd_reserve(d, s->log, &s->log_capacity, s->n_log + 1, sizeof *s->log);
   s->log[s->n_log++] = g;
-  s->has_goal = is_on_path && set_contains(d, g.after, s->goal);
+  s->has_goal = is_on_path && set_contains_from(d, top_level(s) + 1, g.after, s->goal);
   return is_on_path;
 }
+
+/* ---- known closures: above the level of a node, they are in the cache ---- */
+
+static dd own_closure(struct diagrams *d, dd set) {
+  return *dd_closure(d, set) < DD_TAG ? *dd_closure(d, set) : set;
+}
+
+/* DD_EMPTY if it is not known. */
+static dd recall_closure(struct diagrams *d, uint32_t level, dd set) {
+  dd closure = own_closure(d, set);
+  return closure == DD_EMPTY || dd_level(d, DD_SET, set) == level || dd_is_closed(d, closure, level) ||
+                 dd_recall(d, closure, level, DD_CLOSURE, &closure) ? closure : DD_EMPTY;
+}
+
+static void remember_closure(struct diagrams *d, uint32_t level, dd set, dd closure) {
+  dd_note_closed(d, closure, level);
+  if (own_closure(d, set) == closure)
+    return;
+  if (dd_level(d, DD_SET, set) == level)
+    *dd_closure(d, set) = closure;
+  else
+    dd_remember(d, own_closure(d, set), level, DD_CLOSURE, closure);
+}
+
+/* ---- the phases ---- */
 
 /* Adds states to the child of g.value, and begins to close it. */
 static void extend(struct saturation *s, struct frame *f, dd states, struct growth g) {
@@ -88,7 +115,7 @@ static void extend(struct saturation *s, struct frame *f, dd states, struct grow
     return;
   if (g.is_first)
     insert_edge(d, f, i, g.value);
-  const dd closure = *dd_closure(d, g.before);
+  const dd closure = recall_closure(d, top_level(s) + 1, g.before);
   f->edge[i].child = g.after = closure != DD_EMPTY ? closure : g.before;
   f->child = i;
   make_pending(f, i);
@@ -111,14 +138,15 @@ static void select_edge(struct frame *f) {
 
 static void merge(struct saturation *s, struct frame *f, uint32_t level) {
   struct learner *l = s->learner;
-  if (f->next == dd_width(l->d, DD_SET, f->added)) {
+  struct edges added;
+  if (f->next == edges_open(&added, l->d, f->added, level)) {
     f->added = DD_EMPTY;
     f->moves = f->is_timeout ? f->moves : learned(l, LEARNED_MOVES + level);
     f->at = 0;
     select_edge(f);
     return;
   }
-  const struct dd_edge edge = dd_edges(l->d, f->added)[f->next];
+  const struct dd_edge edge = added.at[f->next];
   extend(s, f, edge.child,
          (struct growth){.value = edge.value,
                          .source = f->is_timeout ? s->stuck : DD_EMPTY,
@@ -141,7 +169,7 @@ static void fire(struct saturation *s, struct frame *f, uint32_t level) {
            (struct growth){.value = arc_target(arc, from.value),
                            .source = from.child,
                            .relation = arc->child,
-                           .source_value = from.value});
+                           .source_value = from.value, .source_level = level + 1});
     f->next = i + 1;
   } else if (f->phase == LOOPING && !f->is_pending[f->at]) {
     f->phase = LEAVING;
@@ -152,8 +180,7 @@ static void fire(struct saturation *s, struct frame *f, uint32_t level) {
 }
 
 static void finish(struct saturation *s, const struct frame *f, dd closure) {
-  struct diagrams *d = s->learner->d;
-  *dd_closure(d, f->start) = *dd_closure(d, closure) = closure;
+  remember_closure(s->learner->d, top_level(s), f->start, closure);
   s->n_log = f->first_log;
   if (--s->depth == 0) {
     s->result = closure;
@@ -167,10 +194,10 @@ static void finish(struct saturation *s, const struct frame *f, dd closure) {
 
 static void learn(struct saturation *s, struct frame *f, uint32_t level) {
   struct learner *l = s->learner;
-  const dd set = dd_node(l->d, DD_SET, level, f->edge, f->n);
-  const bool is_closed = *dd_closure(l->d, set) == set;
+  const dd set = dd_set(l->d, level, f->edge, f->n);
+  const bool is_closed = dd_is_closed(l->d, set, level);
   if (!is_closed)
-    learn_level(l, set);
+    learn_level(l, level, set);
   if (!is_closed && f->moves != learned(l, LEARNED_MOVES + level)) {
     f->moves = learned(l, LEARNED_MOVES + level);
     for (uint32_t i = 0; i < f->n; i++)
@@ -202,7 +229,7 @@ void saturation_continue(struct saturation *s, uint64_t work) {
       learn(s, f, level);
     else
       fire(s, f, level);
-    dd_spend(l->d, f->phase == LEARNING);
+    dd_spend(l->d, ++s->turns % TURNS_PER_WORK == 0);
     dd_commit(l->d);
   }
 }
@@ -221,8 +248,8 @@ dd saturation_reached(struct saturation *s) {
   return set;
 }
 
-void saturation_begin(struct saturation *s, dd start) {
-  s->base = dd_level(s->learner->d, DD_SET, start);
+void saturation_begin(struct saturation *s, uint32_t level, dd start) {
+  s->base = level;
   s->depth = 0;
   s->has_goal = false;
   push(s, start, s->goal != NULL);

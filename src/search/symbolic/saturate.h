@@ -18,6 +18,7 @@ struct growth {
    * `timeout`, a set of level 0. DD_EMPTY: they are from the frame's start. */
   dd source, relation;
   int32_t source_value;
+  uint32_t source_level;
   bool is_first; /* for this value */
 };
 
@@ -28,6 +29,7 @@ struct saturation {
   struct growth *log;
   uint64_t n_log, log_capacity;
   uint32_t base, depth; /* the level of the first frame, and the number of frames */
+  uint32_t turns;
   bool has_goal;
   dd result; /* once the depth is 0 */
   dd stuck;  /* reached states in which no step is executable without `timeout` */
@@ -42,7 +44,7 @@ void saturation_continue(struct saturation *, uint64_t work);
 /* The states reached so far from a set of level 0. */
 dd saturation_reached(struct saturation *);
 
-void saturation_begin(struct saturation *, dd start);
+void saturation_begin(struct saturation *, uint32_t level, dd start);
 /* Where the log of the frame on this level begins. */
 uint64_t saturation_log_start(const struct saturation *, uint32_t level);
 void saturation_roots(struct saturation *);

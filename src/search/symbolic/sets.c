@@ -7,21 +7,35 @@
 
 #include <stdlib.h>
 
-static const struct dd_edge *end_of(const struct diagrams *d, dd set) {
-  return dd_edges(d, set) + dd_width(d, DD_SET, set);
+/* The higher of a level and that of a node. */
+static uint32_t higher(const struct diagrams *d, uint32_t level, enum dd_kind kind, dd node) {
+  const uint32_t own = dd_level(d, kind, node);
+  return own < level ? own : level;
+}
+
+static uint32_t top_of(const struct diagrams *d, dd set, enum dd_kind kind, dd other) {
+  return higher(d, dd_level(d, DD_SET, set), kind, other);
+}
+
+/* Opens the edges, and counts the work of going through them. */
+static inline void visit(struct edges *e, struct diagrams *d, dd set, uint32_t level) {
+  d->work += edges_open(e, d, set, level) / DD_EDGES_PER_WORK;
 }
 
 /* Pops a set. If `is_same`, its edges are those of `set`, which saves the look-up. */
-static dd pop_like(struct diagrams *d, dd set, bool is_same, uint32_t base) {
+static dd pop_like(struct diagrams *d, uint32_t level, dd set, bool is_same, uint32_t base) {
   if (!is_same)
-    return dd_pop_set(d, dd_level(d, DD_SET, set), base);
+    return dd_pop_set(d, level, base);
   d->top = base;
   return set;
 }
 
 static dd merge(struct diagrams *d, dd a, dd b) {
-  const struct dd_edge *x = dd_edges(d, a), *x_end = end_of(d, a);
-  const struct dd_edge *y = dd_edges(d, b), *y_end = end_of(d, b);
+  const uint32_t level = top_of(d, a, DD_SET, b);
+  struct edges of_a, of_b;
+  visit(&of_a, d, a, level);
+  visit(&of_b, d, b, level);
+  const struct dd_edge *x = of_a.at, *x_end = of_a.end, *y = of_b.at, *y_end = of_b.end;
   const uint32_t base = d->top;
   struct dd_edge *const first = dd_push(d, 2 * (uint32_t)((x_end - x) + (y_end - y)));
   struct dd_edge *out = first;
@@ -43,7 +57,7 @@ static dd merge(struct diagrams *d, dd a, dd b) {
     }
   }
   d->top = base + 2 * (uint32_t)(out - first);
-  return pop_like(d, is_a ? a : b, is_a || is_b, base);
+  return pop_like(d, level, is_a ? a : b, is_a || is_b, base);
 }
 
 /* The union of closed sets is closed. */
@@ -53,8 +67,10 @@ dd set_union(struct diagrams *d, dd a, dd b) {
   if (low == DD_EMPTY || low == high || dd_recall(d, low, high, DD_UNION, &result))
     return result;
   result = merge(d, low, high);
-  if (*dd_closure(d, low) == low && *dd_closure(d, high) == high)
-    *dd_closure(d, result) = result;
+  const uint32_t of_a = *dd_closure(d, a), of_b = *dd_closure(d, b);
+  const uint32_t level = (of_a > of_b ? of_a : of_b) ^ DD_TAG;
+  if ((of_a & of_b & DD_TAG) && level <= dd_level(d, DD_SET, result))
+    dd_note_closed(d, result, level);
   return dd_remember(d, low, high, DD_UNION, result);
 }
 
@@ -62,10 +78,13 @@ dd set_minus(struct diagrams *d, dd a, dd b) {
   dd result = a == b ? DD_EMPTY : a;
   if (a == b || a == DD_EMPTY || b == DD_EMPTY || dd_recall(d, a, b, DD_MINUS, &result))
     return result;
-  const struct dd_edge *y = dd_edges(d, b), *y_end = end_of(d, b);
-  const uint32_t base = d->top;
+  const uint32_t level = top_of(d, a, DD_SET, b), base = d->top;
+  struct edges of_a, of_b;
+  visit(&of_a, d, a, level);
+  visit(&of_b, d, b, level);
+  const struct dd_edge *y = of_b.at, *y_end = of_b.end;
   bool is_same = true;
-  for (const struct dd_edge *x = dd_edges(d, a), *end = end_of(d, a); x < end; x++) {
+  for (const struct dd_edge *x = of_a.at; x < of_a.end; x++) {
     while (y < y_end && y->value < x->value)
       y++;
     const dd child =
@@ -73,7 +92,7 @@ dd set_minus(struct diagrams *d, dd a, dd b) {
     is_same &= child == x->child;
     dd_push_edge(d, x->value, child);
   }
-  return dd_remember(d, a, b, DD_MINUS, pop_like(d, a, is_same, base));
+  return dd_remember(d, a, b, DD_MINUS, pop_like(d, level, a, is_same, base));
 }
 
 /* ---- with relations ---- */
@@ -91,16 +110,18 @@ dd set_without(struct diagrams *d, dd set, dd relation) {
   if (set == DD_EMPTY || relation <= DD_FULL ||
       dd_recall(d, set, relation, DD_WITHOUT, &result))
     return result;
-  const uint32_t base = d->top;
-  struct arcs arcs;
+  const uint32_t level = top_of(d, set, DD_RELATION, relation), base = d->top;
   bool is_same = true;
-  arcs_open(&arcs, d, relation, dd_level(d, DD_SET, set));
-  for (const struct dd_edge *x = dd_edges(d, set), *end = end_of(d, set); x < end; x++) {
+  struct arcs arcs;
+  arcs_open(&arcs, d, relation, level);
+  struct edges e;
+  visit(&e, d, set, level);
+  for (const struct dd_edge *x = e.at; x < e.end; x++) {
     const dd child = without_arcs(d, x->child, &arcs, x->value, 0);
     is_same &= child == x->child;
     dd_push_edge(d, x->value, child);
   }
-  return dd_remember(d, set, relation, DD_WITHOUT, pop_like(d, set, is_same, base));
+  return dd_remember(d, set, relation, DD_WITHOUT, pop_like(d, level, set, is_same, base));
 }
 
 /* The arcs for a value are united first, so that each child is visited once. */
@@ -109,10 +130,12 @@ dd set_accepted(struct diagrams *d, dd set, dd relation) {
   if (set == DD_EMPTY || relation <= DD_FULL ||
       dd_recall(d, set, relation, DD_ACCEPTED, &result))
     return result;
-  const uint32_t level = dd_level(d, DD_SET, set), base = d->top;
+  const uint32_t level = top_of(d, set, DD_RELATION, relation), base = d->top;
   struct arcs arcs;
   arcs_open(&arcs, d, relation, level);
-  for (const struct dd_edge *x = dd_edges(d, set), *end = end_of(d, set); x < end; x++) {
+  struct edges e;
+  visit(&e, d, set, level);
+  for (const struct dd_edge *x = e.at; x < e.end; x++) {
     dd rest = DD_EMPTY;
     for (uint32_t i = 0; rest != DD_FULL && (i = arcs_find(&arcs, x->value, i)) < arcs.n; i++)
       rest = arcs.at[i].child == DD_FULL ? DD_FULL : relation_union(d, rest, arcs.at[i].child);
@@ -123,12 +146,14 @@ dd set_accepted(struct diagrams *d, dd set, dd relation) {
 
 /* The first arc of `out` takes part in the recursion, so that what it removes is never built.
  */
-dd set_within_once(struct diagrams *d, dd set, dd in, dd out) {
-  const uint32_t level = dd_level(d, DD_SET, set), base = d->top;
+dd set_within_once(struct diagrams *d, uint32_t level, dd set, dd in, dd out) {
+  const uint32_t base = d->top;
   struct arcs ins, outs;
   arcs_open(&ins, d, in, level);
   arcs_open(&outs, d, out, level);
-  for (const struct dd_edge *x = dd_edges(d, set), *end = end_of(d, set); x < end; x++) {
+  struct edges e;
+  visit(&e, d, set, level);
+  for (const struct dd_edge *x = e.at; x < e.end; x++) {
     uint32_t i = arcs_find(&ins, x->value, 0);
     if (i == ins.n)
       continue;
@@ -150,7 +175,8 @@ dd set_within(struct diagrams *d, dd set, dd in, dd out) {
   if (set == DD_EMPTY || in == DD_EMPTY || out == DD_FULL || in == out ||
       dd_recall(d, set, out, in, &result))
     return result;
-  return dd_remember(d, set, out, in, set_within_once(d, set, in, out));
+  const uint32_t level = higher(d, top_of(d, set, DD_RELATION, in), DD_RELATION, out);
+  return dd_remember(d, set, out, in, set_within_once(d, level, set, in, out));
 }
 
 /* Adds an edge to the sorted ones on the stack from word `base` on. */
@@ -172,20 +198,25 @@ dd set_image(struct diagrams *d, dd set, dd relation) {
   dd result = relation == DD_FULL ? set : DD_EMPTY;
   if (set == DD_EMPTY || relation <= DD_FULL || dd_recall(d, set, relation, DD_IMAGE, &result))
     return result;
-  const uint32_t level = dd_level(d, DD_SET, set), base = d->top;
-  const struct dd_edge *x = dd_edges(d, set), *end = end_of(d, set);
+  const uint32_t level = top_of(d, set, DD_RELATION, relation), base = d->top;
+  struct edges e;
+  visit(&e, d, set, level);
+  const struct dd_edge *x = e.at, *end = e.end;
   struct arcs arcs;
   arcs_open(&arcs, d, relation, level);
-  if (arcs.at == &arcs.skipping)
-    for (; x < end; x++)
-      dd_push_edge(d, x->value, set_image(d, x->child, relation));
+  bool is_same = arcs.at == &arcs.skipping;
+  for (; x < end && arcs.at == &arcs.skipping; x++) {
+    const dd child = set_image(d, x->child, relation);
+    is_same &= child == x->child;
+    dd_push_edge(d, x->value, child);
+  }
   for (; x < end; x++)
     for (uint32_t i = 0; (i = arcs_find(&arcs, x->value, i)) < arcs.n; i++) {
       const dd child = set_image(d, x->child, arcs.at[i].child);
       if (child != DD_EMPTY)
         insert(d, base, arc_target(&arcs.at[i], x->value), child);
     }
-  return dd_remember(d, set, relation, DD_IMAGE, dd_pop_set(d, level, base));
+  return dd_remember(d, set, relation, DD_IMAGE, pop_like(d, level, set, is_same, base));
 }
 
 /* The states of `from` that have a successor in `to`, or the reverse. */
@@ -196,11 +227,14 @@ static dd related(struct diagrams *d, enum direction direction, dd from, dd to, 
   if (result != DD_EMPTY || from == DD_EMPTY || to == DD_EMPTY || relation == DD_EMPTY ||
       dd_recall(d, a, b, relation, &result))
     return result;
-  const uint32_t level = dd_level(d, DD_SET, from), base = d->top, n = dd_width(d, DD_SET, to);
-  const struct dd_edge *y = dd_edges(d, to);
+  const uint32_t level = higher(d, top_of(d, from, DD_SET, to), DD_RELATION, relation);
+  struct edges e, targets;
+  visit(&e, d, from, level);
+  const uint32_t base = d->top, n = edges_open(&targets, d, to, level);
+  const struct dd_edge *y = targets.at;
   struct arcs arcs;
   arcs_open(&arcs, d, relation, level);
-  for (const struct dd_edge *x = dd_edges(d, from), *end = end_of(d, from); x < end; x++)
+  for (const struct dd_edge *x = e.at; x < e.end; x++)
     for (uint32_t i = 0; (i = arcs_find(&arcs, x->value, i)) < arcs.n; i++) {
       const int32_t value = arc_target(&arcs.at[i], x->value);
       const uint32_t k = edges_find(y, n, value);
@@ -227,44 +261,53 @@ dd set_intersection(struct diagrams *d, dd a, dd b) {
 dd set_of_state(struct diagrams *d, const int32_t *state) {
   dd set = DD_FULL;
   for (uint32_t level = d->n_levels; level-- > 0;)
-    set = dd_node(d, DD_SET, level, &(struct dd_edge){state[level], set}, 1);
+    set = dd_set(d, level, &(struct dd_edge){state[level], set}, 1);
   return set;
 }
 
-bool set_contains(const struct diagrams *d, dd set, const int32_t *state) {
-  while (set > DD_FULL) {
-    const struct dd_edge *edge = dd_edges(d, set);
-    const uint32_t n = dd_width(d, DD_SET, set);
-    const int32_t value = state[dd_level(d, DD_SET, set)];
-    const uint32_t i = edges_find(edge, n, value);
-    set = i < n && edge[i].value == value ? edge[i].child : DD_EMPTY;
+bool set_contains_from(const struct diagrams *d, uint32_t level, dd set, const int32_t *state) {
+  for (; level < d->n_levels && set != DD_EMPTY; level++) {
+    struct edges e;
+    const uint32_t n = edges_open(&e, d, set, level), i = edges_find(e.at, n, state[level]);
+    set = i < n && e.at[i].value == state[level] ? e.at[i].child : DD_EMPTY;
   }
   return set == DD_FULL;
 }
 
-dd set_draw(const struct diagrams *d, dd set, uint64_t *random, int32_t *state) {
-  const uint64_t n = dd_width(d, DD_SET, set);
-  const struct dd_edge *edge =
-      dd_edges(d, set) + (n == 1 ? 0 : (bits_next_random(random) >> 32) * n >> 32);
-  state[dd_level(d, DD_SET, set)] = edge->value;
-  return edge->child;
+dd set_draw_value(const struct diagrams *d, uint32_t level, dd set, uint64_t *random, int32_t *state) {
+  struct edges e;
+  const uint64_t n = edges_open(&e, d, set, level);
+  const struct dd_edge edge = e.at[n == 1 ? 0 : (bits_next_random(random) >> 32) * n >> 32];
+  state[level] = edge.value;
+  return edge.child;
+}
+
+void set_draw(const struct diagrams *d, dd set, uint64_t *random, int32_t *state) {
+  for (uint32_t level = 0; level < d->n_levels; level++)
+    set = set_draw_value(d, level, set, random, state);
 }
 
 /* The cache remembers the failures, with the stamp as their result. */
-bool set_find_predecessor(struct diagrams *d, dd set, dd relation, const int32_t *to,
+bool set_find_predecessor(struct diagrams *d, uint32_t level, dd set, dd relation, const int32_t *to,
                           int32_t *from, uint32_t stamp) {
   dd failed;
-  if (set <= DD_FULL || relation == DD_EMPTY)
-    return set == DD_FULL && relation == DD_FULL;
+  if (set == DD_EMPTY || relation == DD_EMPTY)
+    return false;
+  for (; level < top_of(d, set, DD_RELATION, relation); from[level++] = 0)
+    if (to[level] != 0)
+      return false;
+  if (level == d->n_levels)
+    return true;
   if (dd_recall(d, set, relation, DD_NO_PREDECESSOR, &failed) && failed == stamp)
     return false;
-  const uint32_t level = dd_level(d, DD_SET, set);
   struct arcs arcs;
   arcs_open(&arcs, d, relation, level);
-  for (const struct dd_edge *x = dd_edges(d, set), *end = end_of(d, set); x < end; x++)
+  struct edges e;
+  visit(&e, d, set, level);
+  for (const struct dd_edge *x = e.at; x < e.end; x++)
     for (uint32_t i = 0; (i = arcs_find(&arcs, x->value, i)) < arcs.n; i++)
       if (arc_target(&arcs.at[i], x->value) == to[level] &&
-          set_find_predecessor(d, x->child, arcs.at[i].child, to, from, stamp)) {
+          set_find_predecessor(d, level + 1, x->child, arcs.at[i].child, to, from, stamp)) {
         from[level] = x->value;
         return true;
       }

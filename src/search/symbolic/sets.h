@@ -22,7 +22,7 @@ dd set_accepted(struct diagrams *, dd set, dd relation);
 /* Those that `in` accepts and `out` does not. */
 dd set_within(struct diagrams *, dd set, dd in, dd out);
 /* The same for a node that is unlikely to come again, which is kept out of the cache. */
-dd set_within_once(struct diagrams *, dd set, dd in, dd out);
+dd set_within_once(struct diagrams *, uint32_t level, dd set, dd in, dd out);
 dd set_image(struct diagrams *, dd set, dd relation);
 /* The states of `within` that are predecessors or successors of the set. */
 dd set_step(struct diagrams *, enum direction, dd set, dd within, dd relation);
@@ -41,12 +41,17 @@ static inline uint32_t edges_find(const struct dd_edge *edge, uint32_t n, int32_
 }
 
 dd set_of_state(struct diagrams *, const int32_t *state);
-bool set_contains(const struct diagrams *, dd set, const int32_t *state);
+bool set_contains_from(const struct diagrams *, uint32_t level, dd set, const int32_t *state);
+static inline bool set_contains(const struct diagrams *d, dd set, const int32_t *state) {
+  return set_contains_from(d, 0, set, state);
+}
 /* Sets a random value for the top level of a set that is not empty, and returns its child. */
-dd set_draw(const struct diagrams *, dd set, uint64_t *random, int32_t *state);
+dd set_draw_value(const struct diagrams *, uint32_t level, dd set, uint64_t *random, int32_t *state);
+/* Likewise for all levels. */
+void set_draw(const struct diagrams *, dd set, uint64_t *random, int32_t *state);
 /* Finds a state of the set from which the relation leads to `to`. Each search needs a new
  * `stamp`. False if there is none. */
-bool set_find_predecessor(struct diagrams *, dd set, dd relation, const int32_t *to,
+bool set_find_predecessor(struct diagrams *, uint32_t level, dd set, dd relation, const int32_t *to,
                           int32_t *from, uint32_t stamp);
 
 #endif

@@ -20,6 +20,8 @@ static void open_parts(void *space) {
   saturation_open(&s->saturation, &s->learner);
   route_open(&s->route);
   oracle_open(&s->oracle, s->ts, &s->learner);
+  if (s->options->guides_always && s->learner.stepper->has_inner_states)
+    s->oracle.max_listed = 1;
   s->oracle.errors_are_limits = s->options->errors_are_limits;
   s->oracle.ignores_properties = s->questions.ignores_properties =
       s->options->ignores_properties;
@@ -38,7 +40,8 @@ static void begin(void *space) {
     s->state[level] = s->learner.initial[s->learner.cell[level]];
   relations_update(&s->d, &s->learner.relations);
   s->route.initial = set_of_state(&s->d, s->state);
-  saturation_begin(&s->saturation, s->route.initial);
+  saturation_begin(&s->saturation, 0, s->start == NULL ? s->route.initial : layers_build(s->start, &s->d));
+  s->start = NULL;
 }
 
 static uint32_t count_labels(const struct space *s) {
@@ -74,13 +77,15 @@ void space_close(struct space *s) {
 
 static void saturate(void *space) {
   struct space *s = space;
-  saturation_continue(&s->saturation, s->until);
+  saturation_continue(&s->saturation, s->learner.until);
 }
 
 enum dd_status space_continue(struct space *s, uint64_t work) {
-  s->until = work;
+  s->learner.until = work;
   s->reached = DD_EMPTY;
-  return dd_run(&s->d, saturate, s);
+  const enum dd_status status = dd_run(&s->d, saturate, s);
+  s->learner.until = UINT64_MAX;
+  return status == DD_POSTPONED ? DD_FINE : status;
 }
 
 /* The final count is part of the result. */

@@ -4,6 +4,7 @@
 
 #include "search/symbolic/count.h"
 #include "search/symbolic/graph.h"
+#include "search/symbolic/layers.h"
 #include "search/symbolic/route.h"
 #include "search/symbolic/task.h"
 
@@ -13,6 +14,7 @@ struct space {
   const struct symbolic_options *options;
   struct diagrams d;
   struct learner learner;
+  struct layers *start; /* reachable states, with the initial one, to begin with; or NULL */
   /* Set by space_open() and later calls. */
   struct saturation saturation;
   struct questions questions;
@@ -22,7 +24,7 @@ struct space {
   dd failing;            /* the states that violate one of these */
   dd reached, deadlocks; /* as of the last space_count() and space_conclude() */
   struct count count;    /* of `reached` */
-  uint64_t n_deadlocks, until;
+  uint64_t n_deadlocks;
   int32_t *state; /* scratch */
 };
 

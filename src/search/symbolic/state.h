@@ -1,9 +1,22 @@
-/* state.h - what the race (race.h) and its agenda (agenda.h) share. */
+/* state.h - what the race (race.h), its racers and its agenda (agenda.h) share. */
 #ifndef CAIRN_SEARCH_SYMBOLIC_STATE_H
 #define CAIRN_SEARCH_SYMBOLIC_STATE_H
 
 #include "search/symbolic/order.h"
 #include "search/symbolic/space.h"
+
+struct racer {
+  struct space *space; /* NULL before it begins, and once it has lost */
+  const uint32_t *first_order;
+  bool has_lost;
+  uint64_t counted; /* its work at the last count of this space; or 0 */
+  uint32_t n_laps, n_reorderings;
+  double score[64]; /* by lap: the logarithm of its states */
+  struct {
+    uint64_t work, nodes, failures;
+    double log2;
+  } sifted; /* after the last time */
+};
 
 struct race {
   /* Set by the caller, with report.answer. */
@@ -14,7 +27,7 @@ struct race {
   struct symbolic_answer *answer;
   uint64_t *path_capacity;   /* by question */
   atomic_bool *is_withdrawn; /* likewise */
-  /* Called often during a late question, with the report up to date. It may take long. */
+  /* Called often, with the report up to date. It may take long. */
   void (*check_in)(void *context);
   void *context;
   /* Set by race_step(). */
@@ -22,13 +35,9 @@ struct race {
   struct arena *arena;
   struct supports supports;
   struct orders orders;
-  struct racer {
-    struct space *space; /* NULL before it begins, and once it has lost */
-    bool has_lost;
-    uint64_t counted; /* its work at its last count */
-  } racer[ORDER_KINDS];
+  struct racer racer[ORDER_KINDS];
   struct space *best;
-  uint64_t lap;          /* the work of each racer at which they are next compared */
+  uint64_t lap;          /* the longest so far, in work */
   uint64_t closed_work;  /* of the racers that have lost */
   uint64_t error_lap;    /* in which an error of the model was found; else 0 */
   struct count count;    /* the largest so far */
@@ -36,5 +45,11 @@ struct race {
   uint64_t postponed_at; /* the work at which the current turn ends */
   uint32_t turn;         /* its question */
 };
+
+static inline void race_count_work(struct race *r) {
+  r->report.work = r->closed_work;
+  for (enum order_kind k = 0; k < ORDER_KINDS; k++)
+    r->report.work += r->racer[k].space == NULL ? 0 : r->racer[k].space->d.work;
+}
 
 #endif

@@ -31,6 +31,7 @@ struct walker {
   struct supports *supports;
   struct arena *arena;
   int32_t *cells;
+  bool *is_used; /* by cell: a step has left a value other than 0 */
   uint32_t action; /* the first of the path */
   uint32_t *list;
   uint32_t *n_supports; /* by action */
@@ -88,6 +89,7 @@ static bool take_step(struct walker *w, bool timeout) {
   for (uint32_t i = 0; i < r->n_touched && has_moved; i++) {
     const uint32_t cell = r->touched[i];
     w->cells[cell] = recorder_result(&r->access[cell], w->cells[cell]);
+    w->is_used[cell] |= w->cells[cell] != 0;
     w->supports->is_variable[cell] |= w->cells[cell] != w->supports->initial[cell];
     if (w->supports->is_variable[cell] && cell != stepper_control_cell(stepper))
       w->list[n++] = cell;
@@ -144,7 +146,7 @@ static void take_static(struct walker *w) {
 }
 
 /* A hidden variable has no bits. Groups are shared by many actions, and are marked once. */
-static void mark_written(struct supports *s, struct arena *arena) {
+void supports_mark_written(struct supports *s, struct arena *arena) {
   const struct ts_shape *shape = s->stepper->shape;
   bool *is_named = ARENA_ARRAY(arena, shape->n_slots + (size_t)shape->n_groups + 1, bool);
   for (uint32_t i = 0; i < shape->writes.start[shape->n_actions]; i++)
@@ -155,7 +157,27 @@ static void mark_written(struct supports *s, struct arena *arena) {
       memset(is_named + shape->group[i].first, true, shape->group[i].n);
   for (uint32_t i = 0; i < shape->n_slots; i++)
     s->is_variable[stepper_flag(s->stepper, i).cell] |= is_named[i] && shape->slot[i].bits > 0;
-  s->is_variable[stepper_control_cell(s->stepper)] = s->stepper->control != NULL;
+  s->is_variable[stepper_control_cell(s->stepper)] |= s->stepper->control != NULL;
+}
+
+/* Guesses that a process never exists if no walk has created it. */
+static void omit_absent(const struct walker *w) {
+  struct supports *s = w->supports;
+  for (uint32_t p = 0; s->stepper->own != NULL && p < s->stepper->n_processes; p++) {
+    const struct ts_range own = s->stepper->own[p];
+    uint32_t c = own.first;
+    while (c < own.first + own.n && !w->is_used[c] && s->initial[c] == 0)
+      c++;
+    if (c == own.first + own.n)
+      memset(s->is_variable + own.first, false, own.n);
+  }
+  for (struct support *e = s->at; e < s->at + s->n; e++) {
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < e->n; i++)
+      if (s->is_variable[e->cell[i]])
+        e->cell[n++] = e->cell[i];
+    e->n = n;
+  }
 }
 
 void supports_find(struct supports *s, const atomic_bool *stop, struct arena *arena) {
@@ -163,15 +185,17 @@ void supports_find(struct supports *s, const atomic_bool *stop, struct arena *ar
   struct walker w = {.supports = s,
                      .arena = arena,
                      .cells = ARENA_ARRAY(arena, n_cells, int32_t),
-                     .list = ARENA_ARRAY(arena, n_cells, uint32_t),
+.is_used = ARENA_ARRAY(arena, n_cells, bool),
+ .list = ARENA_ARRAY(arena, n_cells, uint32_t),
                      .n_supports =
                          ARENA_ARRAY(arena, s->stepper->shape->n_actions + 1u, uint32_t)};
   s->is_variable = ARENA_ARRAY(arena, n_cells, bool);
-  mark_written(s, arena);
+  supports_mark_written(s, arena);
   if (s->stepper->is_static)
     take_static(&w);
   else
     walk_within_work(&w, stop);
+  omit_absent(&w);
   for (uint32_t i = 0; i < w.action_of.n; i++)
     s->at[i].weight = (int64_t)ceil(WEIGHT / sqrt(w.n_supports[w.action_of.at[i]]));
 }

@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 
 struct support {
-  const uint32_t *cell; /* ascending, without the control cell */
+  uint32_t *cell; /* ascending, without the control cell */
   uint32_t n, process;
   int64_t weight;
 };
@@ -23,5 +23,7 @@ struct supports {
 
 /* Fills all but the first two members, from the static sets and from random walks. */
 void supports_find(struct supports *, const atomic_bool *stop, struct arena *);
+/* After a wrong guess: all cells that the static sets write may change. */
+void supports_mark_written(struct supports *, struct arena *);
 
 #endif

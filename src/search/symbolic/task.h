@@ -5,6 +5,7 @@
 #include "search/search.h"
 
 #include "ts/claim.h"
+#include "ts/paths.h"
 #include "ts/stepper.h"
 
 struct symbolic_question {
@@ -36,7 +37,9 @@ struct symbolic_options {
   bool is_audited;
   bool is_breadth_first; /* it only looks for a short path that violates the last question */
   bool collects_always;  /* for tests: garbage is collected at every chance */
+  bool reorders_always; /* for tests: so is the variable order changed */
   bool skips_rings;      /* for tests: paths are always retraced (route.h) */
+  bool guides_always; /* for tests: a state of two events has too many to list (guide.h) */
   uint64_t max_bytes;
   uint32_t order;          /* 1 + the only variable order to try; 0: they race */
   size_t stack_bytes;      /* that the model's code needs */
@@ -65,6 +68,7 @@ struct symbolic_answer {
   /* To a state that has an error, in which the claim does not wait, or in which a condition is
    * false. A path of the product leads to an error of the claim, or is a lasso. */
   struct search_trail path;
+  struct ts_paths paths; /* if there are any, its events are those of paths_open() */
   bool is_shortest, is_of_product;
   uint32_t *failed, n_failed; /* the positions of conditions */
   int64_t maximum;

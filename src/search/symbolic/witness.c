@@ -5,6 +5,7 @@
  */
 #include "search/symbolic/witness.h"
 
+#include "search/symbolic/guide.h"
 #include "search/symbolic/sets.h"
 
 #include "ts/product/invariant.h"
@@ -43,7 +44,7 @@ static bool leads_on(void *witness, const struct ts_edge *edge, const uint8_t *r
   struct witness *w = witness;
   struct space *s = w->space;
   if (!w->has_event && oracle_read(&s->oracle, row, w->successor) &&
-      memcmp(w->successor, w->later, s->d.n_levels * sizeof *w->later) == 0) {
+      memcmp(w->successor, w->later.at, s->d.n_levels * sizeof *w->successor) == 0) {
     w->event = dd_reserve(&s->d, w->event, &w->capacity, w->n_events + 1, sizeof *w->event);
     w->event[w->n_events++] = edge->event;
     w->has_event = true;
@@ -51,17 +52,26 @@ static bool leads_on(void *witness, const struct ts_edge *edge, const uint8_t *r
   return true;
 }
 
-static void take_state(void *witness, const int32_t *state) {
-  struct witness *w = witness;
+static bool seeks_on(void *witness, const struct ts_edge *edge, const uint8_t *row) {
+  return leads_on(witness, edge, row) && !((const struct witness *)witness)->has_event;
+}
+
+static bool is_on_way(void *witness, const int32_t *state, uint32_t n) {
+  const struct witness *w = witness;
+  const size_t levels = w->space->d.n_levels;
+  return memcmp(state, w->later.at + w->later.n - n * levels, levels * sizeof *state) == 0;
+}
+
+static void take_stored(struct witness *w, const int32_t *state) {
   struct oracle *o = &w->space->oracle;
-  if (!oracle_load(o, state))
-    return;
-  if (w->later == NULL) {
-    w->later = ARENA_ARRAY(w->space->d.arena, w->space->d.n_levels, int32_t);
+  const bool is_last = w->has_event = w->successor == NULL;
+  if (is_last)
     w->successor = ARENA_ARRAY(w->space->d.arena, w->space->d.n_levels, int32_t);
-  }
-  w->has_event = !w->has_later;
-  const struct oracle_findings found = oracle_examine(o, leads_on, w);
+  struct oracle_findings found = oracle_examine(o, ORACLE_BOUNDED, leads_on, w);
+  if (found.is_partial && is_last && is_safety(w) && !found.violates)
+    found = oracle_examine(o, ORACLE_UNTIL_FAULT, NULL, NULL);
+  else if (found.is_partial && !w->has_event)
+    guide_seek(o, is_on_way, seeks_on, w);
   const bool is_violation =
       found.violates ||
       (is_safety(w) ? found.has_fault || (found.is_deadlock && has_deadlocks(w))
@@ -72,8 +82,15 @@ static void take_state(void *witness, const int32_t *state) {
   w->meets_limit |= found.meets_limit;
   w->is_confirmed = is_violation || (w->is_confirmed && w->has_event);
   w->n_events = is_violation ? 0 : w->n_events;
-  w->has_later = true;
-  memcpy(w->later, state, w->space->d.n_levels * sizeof *state);
+  w->later.n = 0;
+}
+
+static void take_state(void *witness, const int32_t *state) {
+  struct witness *w = witness;
+  if (oracle_load(&w->space->oracle, state))
+    take_stored(w, state);
+  for (uint32_t i = 0; i < w->space->d.n_levels; i++)
+    *ARENA_PUSH(w->space->d.arena, &w->later) = state[i];
 }
 
 /* Draws a violation into s->state. If it only needs a larger layout, no path is needed. */
@@ -85,12 +102,11 @@ static void look(void *witness) {
   if (!w->has_error && has_deadlocks(w))
     found = s->deadlocks;
   w->is_violated = found != DD_EMPTY;
-  for (uint64_t random = 0; found > DD_FULL;)
-    found = set_draw(&s->d, found, &random, s->state);
   if (!w->is_violated)
     return;
+  set_draw(&s->d, found, &(uint64_t){0}, s->state);
   w->needs_layout = is_safety(w) && oracle_load(&s->oracle, s->state) &&
-                    oracle_examine(&s->oracle, NULL, NULL).needs_layout;
+                    oracle_examine(&s->oracle, ORACLE_BOUNDED, NULL, NULL).needs_layout;
 }
 
 enum dd_status witness_find(struct witness *w) {
@@ -111,7 +127,7 @@ enum dd_status witness_find(struct witness *w) {
                           !looks);
   w->is_violated |= p->is_found;
   w->is_shortest = p->is_found && !s->count.omits_inner;
-  if (looks && status == DD_FINE && !p->is_found && !w->has_later) {
+  if (looks && status == DD_FINE && !p->is_found && w->successor == NULL) {
     memcpy(p->state, s->state, s->d.n_levels * sizeof *p->state);
     status = route_retrace(p);
   }

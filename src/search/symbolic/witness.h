@@ -16,8 +16,12 @@ struct witness {
   struct ts_event *event;
   uint64_t n_events, capacity;
   /* Private. */
-  int32_t *later, *successor; /* the stored state that was visited last; scratch */
-  bool has_later, has_event;
+  struct {
+    int32_t *at;
+    uint32_t n, capacity;
+  } later; /* the stored state that was visited last, and the inner ones since */
+  int32_t *successor; /* scratch */
+  bool has_event;
 };
 
 /* A breadth-first race has no reached set: each call then tests one more ring. */

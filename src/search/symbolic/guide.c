@@ -1,0 +1,115 @@
+/* guide.c - see guide.h. */
+#include "search/symbolic/guide.h"
+
+struct choice {
+  uint32_t taken, n;
+};
+
+struct guide {
+  struct recorder recorder;
+  struct oracle *oracle;
+  struct arena *arena;
+  guide_test *test;
+  void *context;
+  int32_t *cells, *state; /* where the path begins; by level, where it ends */
+  struct {
+    struct choice *at;
+    uint32_t n, capacity;
+  } choice;
+  uint32_t n_chosen, n_paths;
+};
+
+static uint32_t choose(struct stepper_path *path, uint32_t n) {
+  struct guide *g = (struct guide *)path;
+  if (g->n_chosen == g->choice.n)
+    *ARENA_PUSH(g->arena, &g->choice) = (struct choice){0, n};
+  return g->choice.at[g->n_chosen++].taken;
+}
+
+static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
+  struct oracle *o = ((struct guide *)path)->oracle;
+  (void)statement;
+  if (action != TS_NONE)
+    *ARENA_PUSH(o->learner->d->arena, &o->step) = action;
+  dd_spend(o->learner->d, 1);
+}
+
+static bool accept_path(struct guide *g) {
+  const struct learner *l = g->oracle->learner;
+  for (uint32_t i = 0; i < l->d->n_levels; i++)
+    g->state[i] = recorder_result(&g->recorder.access[l->cell[i]], g->cells[l->cell[i]]);
+  if (!g->test(g->context, g->state, g->n_paths + 1))
+    return false;
+  for (uint32_t i = 0; i < l->d->n_levels; i++)
+    g->cells[l->cell[i]] = g->state[i];
+  g->n_paths++;
+  return true;
+}
+
+/* Takes the first path of the process that passes the test. */
+static bool advance(struct guide *g, uint32_t process, bool timeout) {
+  const struct ts_stepper *stepper = g->oracle->learner->stepper;
+  const uint32_t n_steps = g->oracle->step.n;
+  g->choice.n = 0;
+  do {
+    recorder_clear(&g->recorder);
+    g->n_chosen = 0;
+    if (stepper->follow(stepper, process, timeout, &g->recorder.path) == TS_PASSED && accept_path(g))
+      return true;
+    g->oracle->step.n = n_steps;
+    while (g->choice.n > 0 && ++g->choice.at[g->choice.n - 1].taken == g->choice.at[g->choice.n - 1].n)
+      g->choice.n--;
+  } while (g->choice.n > 0);
+  return false;
+}
+
+static struct ts_paths paths_of(const struct oracle *o) {
+  return (struct ts_paths){o->path.at, o->step.at, o->path.n};
+}
+
+/* Fills in the oracle's last path, and fires it. */
+static bool fire(struct guide *g, uint32_t process, bool timeout) {
+  struct oracle *o = g->oracle;
+  const struct ts_stepper *stepper = o->learner->stepper;
+  struct ts_path *path = &o->path.at[o->path.n - 1];
+  stepper_encode(stepper, o->row, g->cells);
+  g->n_paths = o->batch.n = 0;
+  o->step.n = path->first;
+  bool has_moved = advance(g, process, timeout);
+  while (has_moved && stepper_is_inner(stepper, g->cells))
+    has_moved = advance(g, (uint32_t)g->cells[stepper_control_cell(stepper)] - 1, false);
+  path->n = o->step.n - path->first;
+  const struct ts_paths paths = paths_of(o);
+  if (!has_moved || !paths_fire(o->ts, o->row, o->length, &paths, path, true, &o->batch))
+    return false;
+  o->batch.edge->event = (struct ts_event){ORACLE_GUIDED | o->step.at[path->first], o->path.n - 1};
+  return o->batch.edge->kind == TS_FINE;
+}
+
+void guide_seek(struct oracle *o, guide_test *test, oracle_visit *visit, void *context) {
+  struct diagrams *d = o->learner->d;
+  const struct ts_stepper *stepper = o->learner->stepper;
+  struct guide g = {.oracle = o, .arena = arena_open_nested(d->arena), .test = test, .context = context};
+  g.cells = ARENA_ARRAY(g.arena, stepper_cells(stepper), int32_t);
+  g.state = ARENA_ARRAY(g.arena, d->n_levels, int32_t);
+  g.recorder = (struct recorder){.path = {.choose = choose, .execute = execute}, .cells = g.cells, .is_variable = o->learner->recorder.is_variable};
+  recorder_open(&g.recorder, stepper, g.arena);
+  *ARENA_PUSH(d->arena, &o->path) = (struct ts_path){.first = o->step.n};
+  bool is_taken = false;
+  for (uint32_t i = 0, n = stepper->n_processes; i < n << stepper->has_timeout && !is_taken; i++)
+    is_taken = fire(&g, i % n, i >= n) && !visit(context, o->batch.edge, o->batch.rows);
+  arena_close(g.arena);
+  o->path.n -= !is_taken;
+  if (!is_taken)
+    oracle_examine(o, ORACLE_UNTIL_FAULT, visit, context);
+}
+
+void guide_hand_over(struct oracle *o, struct symbolic_answer *a, uint32_t scale, struct arena *arena) {
+  a->paths = paths_copy(paths_of(o), arena);
+  for (uint32_t i = 0; i < a->path.n_events && a->paths.n > 0; i++) {
+    struct ts_event *e = &a->path.event[i];
+    e->choice += (e->choice / scale + (e->action >= ORACLE_GUIDED)) * scale;
+    e->action &= ~ORACLE_GUIDED;
+  }
+  o->path.n = o->step.n = 0;
+}
