@@ -78,6 +78,10 @@ struct ir_model {
   /* ir_layout() assumes that priorities never interrupt an atomic sequence. That is wrong, but
    * reproduces the action numbers in older trails and checkpoints. */
   bool ignores_preemption;
+  /* Large templates keep the process slots that they cannot reach, as in older trails and
+   * checkpoints. */
+  bool keeps_slots;
+  bool has_narrowed; /* ir_layout() took some away */
   /* Priorities rule out reductions, as they did for older trails and checkpoints. */
   bool keeps_priorities;
   /* Some accesses of initialisers, `xr` and `xs` are left out. That is wrong, but reproduces

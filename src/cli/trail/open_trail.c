@@ -280,6 +280,10 @@ static bool open_product(struct open_trail *s) {
  * format 1 those with larger bounds. False if none is left. */
 static bool loosen_bound(struct open_trail *s) {
   struct ir_model *m = s->loaded->model;
+  if (m != NULL && m->has_narrowed) {
+    s->loaded->keeps_slots = true;
+    return true;
+  }
   if (m != NULL && m->may_stall && !m->overlooks_stalls) {
     m->overlooks_stalls = true;
     return true;

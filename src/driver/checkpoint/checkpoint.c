@@ -49,6 +49,7 @@ static const struct record_field stage_fields[] = {
     FIELD("is_automatic", is_automatic, 8),
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
+    FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -111,13 +112,14 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   sink_section(sink, "checkpoint");
   l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
   c->stage = (struct checkpoint_stage){
-      .merging = TS_MERGE_LEGACY, .is_basic = true, .reduces_less = true};
+      .merging = TS_MERGE_LEGACY, .is_basic = true, .reduces_less = true, .keeps_slots = true};
   c->has_job = c->format > OLDEST;
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
   l->is_basic = c->stage.is_basic != 0;
   l->keeps_selects = l->keeps_priorities = c->stage.reduces_less != 0;
+  l->keeps_slots = c->stage.keeps_slots != 0;
   c->symmetry.is_lacking = true;
   c->has_groups = c->format > ASYMMETRIC_SET;
   c->has_audit = c->format > UNAUDITED_SET;

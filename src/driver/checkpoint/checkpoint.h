@@ -20,6 +20,7 @@ struct checkpoint_stage {
   uint64_t is_automatic; /* 0, or a CHECKPOINT_PLAN constant */
   uint64_t is_basic;     /* as in struct loaded */
   uint64_t reduces_less; /* keeps_selects and keeps_priorities there */
+  uint64_t keeps_slots;  /* as there */
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */

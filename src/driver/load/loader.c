@@ -426,6 +426,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   l->model->is_distributed = l->o->value[OPTION_MPI].given;
   l->model->merging = l->merging;
   l->model->keeps_selects = l->keeps_selects;
+  l->model->keeps_slots = l->keeps_slots;
   l->model->checked = l->checked;
   l->native = native_open(l->model, &options, l->budget, &failure);
   const bool was_cut = phase_end();

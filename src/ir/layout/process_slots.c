@@ -7,7 +7,8 @@
  *
  * If one process runs all others before any can end, the k-th `run` fills a known slot.
  * Otherwise any template that is ever run may occupy any slot above the last initial process
- * that cannot end.
+ * that cannot end. A slot is as large as its largest template, so large ones are then removed
+ * from the slots that a closer analysis rules out.
  *
  * If the bound (max_slots) is large, only some slots are laid out at first. The search restarts
  * with more when a `run` finds no free slot.
@@ -16,6 +17,9 @@
 
 #define SLOTS_FEW   40u /* up to this many beyond the initial processes are all laid out */
 #define SLOTS_FIRST 8u  /* otherwise this many at first */
+#define LARGE_BYTES 64u /* a large template has this much data, */
+#define LARGE_RATIO 4u /* and this many times that of another */
+#define MIN_SAVING 1024u /* bytes in all slots that justify renumbering the actions */
 
 struct census {
   struct ir_model *model;
@@ -138,6 +142,104 @@ static void assign_anywhere(const struct census *l) {
   }
 }
 
+/* ---- large templates ---- */
+
+static uint64_t data_bytes(const struct ir_model *m, const struct ir_process *p) {
+  uint64_t bytes = 0;
+  for (uint32_t i = 0; i < p->n_variables; i++)
+    if (!p->variable[i]->is_const)
+      bytes += (uint64_t)p->variable[i]->length * ir_type_bytes(p->variable[i]->type);
+  for (uint32_t i = 0; i < m->n_channels; i++)
+    for (uint32_t k = 0; m->channel[i]->owner == p && k < m->channel[i]->n_fields; k++)
+      bytes += (uint64_t)m->channel[i]->capacity * ir_type_bytes(m->channel[i]->field[k]);
+  return bytes;
+}
+
+/* Bounds the descendants of one instance. Beyond its children, they count as unbounded. */
+static uint32_t count_descendants(const struct census *l, uint32_t p) {
+  uint32_t n = 0;
+  for (uint32_t q = 0; q < l->model->n_processes; q++)
+    if (l->spawns[p]->max_instances[q] > 0)
+      n = bounded_add(n, l->spawns[q]->any ? IR_MAX_LIVE : l->spawns[p]->max_instances[q]);
+  return n;
+}
+
+/* Marks the slots into which initial process `runner` may run the goal. A `run` fills the slot
+ * after the live processes, whose number is between `low` and `high`. False if unknown. */
+static bool mark_slots(const struct census *l, uint32_t runner,
+                       const struct spawn_globals *globals, bool *fits) {
+  const struct ir_model *m = l->model;
+  const struct spawns *f = spawn_analyse(m, m->active[runner], globals);
+  uint32_t low = runner + 1, high = m->n_active;
+  for (uint32_t i = 0; i < m->n_active; i++)
+    high += i == runner ? 0 : count_descendants(l, m->active[i]->index);
+  for (uint32_t k = 0; k < f->max_runs && !f->gave_up; k++) {
+    for (uint32_t i = low; i <= high && i < IR_MAX_LIVE; i++)
+      fits[i] |= f->run[k].may_be[globals->goal->index];
+    bool may_end = false;
+    for (uint32_t q = 0; f->interleaved && q < m->n_processes; q++)
+      if (f->run[k].may_be[q]) {
+        may_end |= m->process[q]->can_end;
+        high += count_descendants(l, q);
+      }
+    low += !may_end;
+    high++;
+  }
+  return !f->gave_up;
+}
+
+/* Marks the slots that the goal may occupy. False unless only initial processes run it. */
+static bool find_slots(const struct census *l, const struct spawn_globals *globals, bool *fits) {
+  const struct ir_model *m = l->model;
+  const uint32_t goal = globals->goal->index;
+  for (uint32_t p = 0; p < m->n_processes; p++)
+    if (l->run[p] && l->spawns[p]->max_instances[goal] > 0)
+      return false;
+  for (uint32_t i = 0; i < m->n_active; i++) {
+    fits[i] |= m->active[i] == globals->goal;
+    if (l->spawns[m->active[i]->index]->max_instances[goal] > 0 &&
+        !mark_slots(l, i, globals, fits))
+      return false;
+  }
+  return true;
+}
+
+/* Leaves the slot at least one instance. */
+static void remove_instance(struct ir_model *m, struct ir_slot *s, struct ir_process *p) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < s->n_instances; i++)
+    if (s->instance[i].process != p || s->n_instances == 1)
+      s->instance[n++] = s->instance[i];
+  m->has_narrowed |= n < s->n_instances;
+  p->n_instances -= s->n_instances - n;
+  s->n_instances = n;
+}
+
+static void narrow_large_templates(const struct census *l) {
+  struct ir_model *m = l->model;
+  struct spawn_globals *globals = NULL;
+  uint64_t least = UINT32_MAX;
+  for (uint32_t q = 0; q < m->n_processes; q++)
+    if (l->run[q] && data_bytes(m, m->process[q]) < least)
+      least = data_bytes(m, m->process[q]);
+  for (uint32_t q = 0; q < m->n_processes; q++) {
+    const uint64_t bytes = data_bytes(m, m->process[q]);
+    if (!l->run[q] || bytes < LARGE_BYTES || bytes < LARGE_RATIO * least ||
+        bytes * m->max_slots < MIN_SAVING)
+      continue;
+    bool fits[IR_MAX_LIVE] = {false};
+    globals = globals != NULL ? globals : spawn_globals(m, true);
+    globals->goal = m->process[q];
+    if (!find_slots(l, globals, fits))
+      continue;
+    for (uint32_t i = 0; i < m->n_slots; i++)
+      if (!fits[i])
+        remove_instance(m, &m->slot[i], m->process[q]);
+  }
+}
+
+/* ---- the pass ---- */
+
 /* The number of process slots to lay out at first. A small bound is often reached, and costs
  * little. Under a large one, most models use few slots, yet every row would have the size of
  * the longest state. */
@@ -188,6 +290,9 @@ void ir_assign_slots(struct ir_model *m) {
     assign_in_order(&l, runner);
   else
     assign_anywhere(&l);
+  m->has_narrowed = false;
+  if (!m->keeps_slots && !m->ignores_preemption && m->live_bound == IR_LIVE_TIGHT)
+    narrow_large_templates(&l);
   m->live_varies = false;
   for (uint32_t p = 0; p < n; p++)
     m->live_varies |= l.instances[p] && (m->process[p]->can_end || l.run[p]);

@@ -63,7 +63,7 @@ static uint32_t longest(const struct control_graph *c, const struct ir_edge *con
   return best[c->scc[c->process->initial]];
 }
 
-static void bounds(const struct ir_model *m, struct control_graph *c) {
+static void bounds(const struct ir_model *m, struct control_graph *c, const struct ir_process *goal) {
   uint32_t n;
   const struct ir_edge **edge = in_order(m, c, &n);
   uint32_t *best = ARENA_ARRAY(m->arena, c->n_sccs, uint32_t);
@@ -72,7 +72,7 @@ static void bounds(const struct ir_model *m, struct control_graph *c) {
   bool any = false;
   for (uint32_t i = 0; i < n; i++) {
     uint32_t from = c->scc[edge[i]->from];
-    c->runs[from] |= runs_on(edge[i], NULL) > 0 || c->runs[c->scc[edge[i]->to]];
+    c->runs[from] |= runs_on(edge[i], goal) > 0 || c->runs[c->scc[edge[i]->to]];
     c->can_end |= (edge[i]->flags & IR_ENDS) != 0;
     any |= c->runs[from];
   }
@@ -80,12 +80,12 @@ static void bounds(const struct ir_model *m, struct control_graph *c) {
     c->max_runs[q] = longest(c, edge, n, m->process[q], best);
 }
 
-struct control_graph *control_graph_of(const struct ir_model *m, const struct ir_process *p) {
+struct control_graph *control_graph_of(const struct ir_model *m, const struct ir_process *p, const struct ir_process *goal) {
   struct control_graph *c = ARENA_NEW(m->arena, struct control_graph);
   c->process = p;
   c->edge = ir_edges_in_order(m->arena, p);
   c->first = ir_edges_first(m->arena, p);
   find_sccs(m, c);
-  bounds(m, c);
+  bounds(m, c, goal);
   return c;
 }

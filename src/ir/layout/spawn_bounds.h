@@ -13,14 +13,14 @@ struct control_graph {
    * numbers */
   uint32_t *scc;
   uint32_t n_sccs;
-  bool *runs;   /* by component: a `run` is reachable from it */
+  bool *runs;   /* by component: a `run` of the goal is reachable from it */
   bool can_end; /* an IR_ENDS edge is reachable */
   /* by template: how many of its instances one process may run; IR_MAX_LIVE if the `run` is on
    * a cycle */
   uint32_t *max_runs;
 };
 
-/* The result is in the model's arena. */
-struct control_graph *control_graph_of(const struct ir_model *, const struct ir_process *);
+/* The result is in the model's arena. A NULL `goal` stands for any template. */
+struct control_graph *control_graph_of(const struct ir_model *, const struct ir_process *, const struct ir_process *goal);
 
 #endif

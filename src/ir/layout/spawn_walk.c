@@ -415,7 +415,7 @@ static void bound_runs(struct spawns *f, const struct ir_model *m) {
 struct spawns *spawn_analyse(const struct ir_model *m, const struct ir_process *p,
                              const struct spawn_globals *globals) {
   struct spawns *f = ARENA_NEW(m->arena, struct spawns);
-  f->control = control_graph_of(m, p);
+  f->control = control_graph_of(m, p, globals->goal);
   f->max_instances = ARENA_ARRAY(m->arena, m->n_processes, uint32_t);
   f->any = f->control->runs[f->control->scc[p->initial]];
   if (!f->any)

@@ -16,9 +16,10 @@ struct spawn_global {
 struct spawn_globals {
   struct spawn_global *at;
   uint32_t n, capacity;
-  /* The walk also rules out `else`, and knows the globals that are never written. The layout
-   * must not do so, since it decides the action numbers in trails. */
+  /* The walk also rules out `else`, and knows the globals that are never written. The bound on
+   * processes must not do so, since it decides the action numbers in trails. */
   bool is_precise;
+  const struct ir_process *goal; /* unless NULL, paths end with their last `run` of this */
 };
 
 /* Finds the trackable globals of a model (globals.c). */

@@ -4,69 +4,72 @@
  * not written itself. The analysis starts at every location where an event may begin, and
  * follows edges for as long as the variable is *stale*, that is, holds the value of an earlier
  * event. A read on such a path means that the value is carried. Array elements are analysed
- * separately.
+ * separately, but 64 at a time: a set of elements is a word.
  *
  * When in doubt, a value counts as carried. An update such as `v = v + 1` is not a read: it
  * reveals nothing, and leaves the variable stale.
  */
 #include "ir/ir.h"
 
+#include "base/bits.h"
+
 #define HIDDEN_MAX_ELEMENTS 1024u /* longer arrays count as carried */
 
-/* The element that is being analysed; a scalar has only element 0. */
+/* The elements that are being analysed, from `first` on; a scalar has only element 0. */
 struct query {
-  const struct ir_model *model;
   const struct ir_variable *variable;
-  int32_t element;
+  uint32_t first;
 };
 
-/* True if the expression certainly denotes the queried element. */
-static bool is_element(const struct query *q, const struct ir_expr *e) {
+static uint64_t all_elements(const struct query *q) {
+  return bits_lowest(q->variable->length - q->first);
+}
+
+/* The elements that the expression certainly denotes. */
+static uint64_t denoted(const struct query *q, const struct ir_expr *e) {
   if (e == NULL || e->variable != q->variable)
-    return false;
-  return e->kind == IR_VARIABLE ||
-         (e->kind == IR_ELEMENT && e->a->kind == IR_CONST && e->a->value == q->element);
+    return 0;
+  if (e->kind != IR_ELEMENT || e->a->kind != IR_CONST)
+    return e->kind == IR_VARIABLE ? all_elements(q) : 0;
+  const uint32_t bit = (uint32_t)e->a->value - q->first;
+  return bit < 64 ? UINT64_C(1) << bit & all_elements(q) : 0;
 }
 
-static bool may_be_element(const struct query *q, const struct ir_expr *e) {
-  return is_element(q, e) ||
-         (e->kind == IR_ELEMENT && e->variable == q->variable && e->a->kind != IR_CONST);
-}
+/* ---- the elements that may be read ---- */
 
-/* ---- reads ---- */
+static uint64_t operation_reads(const struct query *q, const struct ir_operation *o);
 
-static bool operation_reads(const struct query *q, const struct ir_operation *o);
-
-static bool node_reads(const struct ir_expr *e, const void *query) {
-  return may_be_element(query, e) || operation_reads(query, ir_polled(e));
-}
-
-static bool reads(const struct query *q, const struct ir_expr *e) {
-  return ir_any_subexpr(e, node_reads, q);
+static uint64_t reads(const struct query *q, const struct ir_expr *e) {
+  if (e == NULL)
+    return 0;
+  if (e->kind == IR_ELEMENT && e->variable == q->variable && e->a->kind != IR_CONST)
+    return all_elements(q);
+  return denoted(q, e) | operation_reads(q, ir_polled(e)) | reads(q, e->a) | reads(q, e->b) |
+         reads(q, ir_third(e));
 }
 
 /* An assignment target reads only its indices. */
-static bool target_reads(const struct query *q, const struct ir_expr *e) {
-  return e != NULL && (reads(q, e->a) || (e->kind == IR_FOREIGN && reads(q, e->b)));
+static uint64_t target_reads(const struct query *q, const struct ir_expr *e) {
+  return e == NULL ? 0 : reads(q, e->a) | (e->kind == IR_FOREIGN ? reads(q, e->b) : 0);
 }
 
 static bool is_target(const struct ir_expr *e) {
   return e->kind == IR_VARIABLE || e->kind == IR_ELEMENT || e->kind == IR_FOREIGN;
 }
 
-static bool operation_reads(const struct query *q, const struct ir_operation *o) {
-  bool any = o != NULL && reads(q, o->channel);
-  for (uint32_t i = 0; o != NULL && i < o->n_values && !any; i++)
-    any = !o->is_send && is_target(o->value[i]) ? target_reads(q, o->value[i])
-                                                : reads(q, o->value[i]);
+static uint64_t operation_reads(const struct query *q, const struct ir_operation *o) {
+  uint64_t any = o == NULL ? 0 : reads(q, o->channel);
+  for (uint32_t i = 0; o != NULL && i < o->n_values; i++)
+    any |= !o->is_send && is_target(o->value[i]) ? target_reads(q, o->value[i])
+                                                 : reads(q, o->value[i]);
   return any;
 }
 
-/* True if the effects that initialise a new process of this type read the element. */
-static bool start_reads(const struct query *q, const struct ir_process *p) {
-  bool any = false;
-  for (uint32_t i = 0; i < p->n_starts && !any; i++)
-    any = reads(q, p->start[i].value) || target_reads(q, p->start[i].target);
+/* The reads of the effects that initialise a new process of this type. */
+static uint64_t start_reads(const struct query *q, const struct ir_process *p) {
+  uint64_t any = 0;
+  for (uint32_t i = 0; i < p->n_starts; i++)
+    any |= reads(q, p->start[i].value) | target_reads(q, p->start[i].target);
   return any;
 }
 
@@ -84,56 +87,41 @@ static bool never_fails(const struct ir_expr *e) {
   return !ir_any_subexpr(e, node_may_fail, NULL);
 }
 
-/* An assignment to the queried element that cannot fail is an update, not a read. */
-static bool effect_reads(const struct query *q, const struct ir_effect *f) {
-  if (f->kind == IR_ASSIGN && is_element(q, f->target) && never_fails(f->value))
-    return false;
-  bool any = reads(q, f->value) || target_reads(q, f->target);
-  for (uint32_t i = 0; i < f->n_arguments && !any; i++)
-    any = reads(q, f->argument[i]);
-  return any || (f->kind == IR_RUN && start_reads(q, f->process));
+/* An assignment that cannot fail is an update of its target, not a read. */
+static uint64_t effect_reads(const struct query *q, const struct ir_effect *f) {
+  uint64_t any = reads(q, f->value) | target_reads(q, f->target);
+  if (any != 0 && f->kind == IR_ASSIGN && never_fails(f->value))
+    any &= ~denoted(q, f->target);
+  for (uint32_t i = 0; i < f->n_arguments; i++)
+    any |= reads(q, f->argument[i]);
+  return any | (f->kind == IR_RUN ? start_reads(q, f->process) : 0);
 }
 
 /* ---- steps ---- */
 
-/* The value stays stale, is overwritten, or is read while it is stale. */
-enum outcome { STALE, WRITTEN, READ };
-
-/* What an edge does with a stale value. DVE's channel operations (e->sync) are not analysed,
- * and count as reads. */
-static enum outcome step(const struct query *q, const struct ir_edge *e) {
-  if (e->sync != IR_NO_SYNC || reads(q, e->guard))
-    return READ;
-  bool written = false;
-  if (e->operation != NULL) {
-    const struct ir_operation *o = e->operation;
-    if (operation_reads(q, o))
-      return READ;
-    for (uint32_t i = 0; i < o->n_values && !o->is_send; i++)
-      written |= is_element(q, o->value[i]);
-  }
-  for (uint32_t i = 0; i < e->n_effects && !written; i++) {
+/* True if the edge reads a stale element. Otherwise removes those that it overwrites. DVE's
+ * channel operations (e->sync) are not analysed, and count as reads. */
+static bool reads_stale(const struct query *q, const struct ir_edge *e, uint64_t *stale) {
+  const struct ir_operation *o = e->operation;
+  if (e->sync != IR_NO_SYNC || ((reads(q, e->guard) | operation_reads(q, o)) & *stale))
+    return true;
+  for (uint32_t i = 0; o != NULL && i < o->n_values && !o->is_send; i++)
+    *stale &= ~denoted(q, o->value[i]);
+  for (uint32_t i = 0; i < e->n_effects; i++) {
     const struct ir_effect *f = &e->effect[i];
-    if (effect_reads(q, f))
-      return READ;
-    written = is_element(q, f->target) && !reads(q, f->value);
+    if (effect_reads(q, f) & *stale)
+      return true;
+    if (denoted(q, f->target) != 0)
+      *stale &= ~denoted(q, f->target) | reads(q, f->value);
   }
-  return written ? WRITTEN : STALE;
+  return false;
 }
 
-/* True if a process that has control may lose it at this location. */
-static bool may_wait(const struct ir_model *m, const struct ir_process *p, uint32_t location) {
-  if ((p->location[location].flags & IR_IN_DSTEP) != 0)
-    return false;
-  if (p->provided != NULL || m->uses_priority)
-    return true;
-  for (uint32_t i = 0; i < p->n_edges; i++) {
-    const struct ir_edge *e = &p->edge[i];
-    if (e->from == location && e->operation == NULL && (e->flags & IR_ENDS) == 0 &&
-        (e->guard == NULL || e->guard->kind == IR_ELSE))
-      return false;
-  }
-  return true;
+/* True if a process that has control keeps it at the source of this edge. */
+static bool prevents_waiting(const struct ir_model *m, const struct ir_process *p,
+                             const struct ir_edge *e) {
+  return p->provided == NULL && !m->uses_priority && e->operation == NULL &&
+         (e->flags & IR_ENDS) == 0 && (e->guard == NULL || e->guard->kind == IR_ELSE);
 }
 
 /* True if the process may lose control after the edge. A rendezvous sender always does. A
@@ -151,32 +139,36 @@ static bool releases_control(const struct ir_model *m, const struct ir_edge *e) 
 
 /* ---- processes ---- */
 
-/* Marks the locations where an event may begin. */
-static void mark_event_starts(const struct ir_model *m, const struct ir_process *p,
-                              bool *stale) {
-  stale[p->initial] = true;
+/* By location: all elements if an event may begin there, else none. */
+static uint64_t *event_starts(struct arena *arena, const struct ir_model *m,
+                              const struct ir_process *p) {
+  uint64_t *stale = ARENA_ARRAY(arena, p->n_locations + (size_t)1, uint64_t);
   for (uint32_t i = 0; i < p->n_edges; i++)
-    if (releases_control(m, &p->edge[i]) || may_wait(m, p, p->edge[i].to))
-      stale[p->edge[i].to] = true;
+    if ((p->location[p->edge[i].to].flags & IR_IN_DSTEP) == 0)
+      stale[p->edge[i].to] = UINT64_MAX;
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    if (prevents_waiting(m, p, &p->edge[i]))
+      stale[p->edge[i].from] = 0;
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    if (releases_control(m, &p->edge[i]))
+      stale[p->edge[i].to] = UINT64_MAX;
+  stale[p->initial] = UINT64_MAX;
+  return stale;
 }
 
-/* True if the process may read the element while it is stale. */
-static bool process_carries(const struct query *q, const struct ir_process *p) {
-  if (reads(q, p->provided) || start_reads(q, p))
+/* True if the process may read an element while it is stale. */
+static bool process_carries(const struct query *q, const struct ir_process *p, uint64_t *stale) {
+  if ((reads(q, p->provided) | start_reads(q, p)) != 0)
     return true;
-  bool *stale = ARENA_ARRAY(q->model->arena, p->n_locations + (size_t)1, bool);
-  mark_event_starts(q->model, p, stale);
   for (bool changed = true; changed;) {
     changed = false;
     for (uint32_t i = 0; i < p->n_edges; i++) {
       const struct ir_edge *e = &p->edge[i];
-      if (!stale[e->from])
-        continue;
-      const enum outcome o = step(q, e);
-      if (o == READ)
+      uint64_t after = stale[e->from] & all_elements(q);
+      if (after != 0 && reads_stale(q, e, &after))
         return true;
-      changed |= o == STALE && !stale[e->to];
-      stale[e->to] |= o == STALE;
+      changed |= (after & ~stale[e->to]) != 0;
+      stale[e->to] |= after;
     }
   }
   return false;
@@ -184,8 +176,8 @@ static bool process_carries(const struct query *q, const struct ir_process *p) {
 
 bool ir_is_read(const struct ir_expr *e, const struct ir_variable *v) {
   bool any = false;
-  for (uint32_t k = 0; k < v->length && !any; k++)
-    any = reads(&(struct query){NULL, v, (int32_t)k}, e);
+  for (uint32_t k = 0; k < v->length && !any; k += 64)
+    any = reads(&(struct query){v, k}, e) != 0;
   return any;
 }
 
@@ -200,9 +192,12 @@ bool ir_is_carried(const struct ir_model *m, const struct ir_variable *v) {
   for (uint32_t i = 0; i < m->atoms.n; i++)
     if (ir_is_read(m->atoms.at[i].condition, v))
       return true;
-  for (uint32_t k = 0; k < v->length; k++)
-    for (uint32_t i = 0; i < m->n_processes; i++)
-      if (process_carries(&(struct query){m, v, (int32_t)k}, m->process[i]))
-        return true;
-  return false;
+  struct arena *scratch = arena_open_nested(m->arena);
+  bool any = false;
+  for (uint32_t k = 0; k < v->length; k += 64)
+    for (uint32_t i = 0; i < m->n_processes && !any; i++)
+      any = process_carries(&(struct query){v, k}, m->process[i],
+                            event_starts(scratch, m, m->process[i]));
+  arena_close(scratch);
+  return any;
 }

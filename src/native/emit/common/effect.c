@@ -126,7 +126,9 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   e->faults.at[fault].is_limit = limit != NULL;
   uint32_t label = e->labels++;
   char number[24], priority[24] = "1";
-  if (p->n_instances == 0) { /* this `run` is unreachable (ir/layout/process_slots.c) */
+  if (p->n_instances == 0) { /* this `run` needs a further slot, or is unreachable */
+    if (e->shape->no_slot_fault > 0)
+      emit_check(e, in, e->shape->no_slot_fault - 1, "LIVE(row) >= SLOTS");
     emit_check(e, in, fault, "1");
     return;
   }
