@@ -20,14 +20,13 @@ enum {
   MAX_STRIDE = 8192,   /* bounds the tables, which every search allocates */
   FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
   SPARE_FIELDS = 64,
-  NO_FIELD = UINT16_MAX
+  LISTED = 8 /* field numbers that are copied at once */
 };
 
 struct field {
   uint64_t mask;      /* over word `word` of the row */
   uint16_t word, out; /* `out`: its word in the encoding */
-  uint16_t next;      /* another field of the same word, or NO_FIELD */
-  uint8_t shift, end; /* it has the bits [shift, end) of `out` */
+  uint8_t shift; /* its first bit there */
 };
 
 /* The state that was handled last, in both forms. */
@@ -48,7 +47,11 @@ struct codec {
   uint64_t *declared;     /* the bits of the slots */
   uint64_t *covered;      /* the bits of the fields */
   uint64_t *ones, *zeros; /* adjacent: the bits that were 1, and 0, in some observed state */
-  uint16_t *first_field;
+  uint64_t *tops; /* over the encoding: the last bit of each field */
+  uint64_t *difference; /* of the row that is being encoded, where it has one */
+  /* The fields of word i are by_word[first_field[i]] up to by_word[first_field[i + 1]]. */
+  uint16_t *first_field, *by_word;
+  uint16_t *pending; /* the fields of the words with a difference */
   struct field *field;
   struct pack_moves *moves; /* by field */
   uint16_t *field_at;       /* by bit of the encoding */
@@ -69,13 +72,13 @@ bool codec_is_useful(const struct ts_shape *shape) {
 
 /* Allocates all tables in one block. An encoding is never longer than a row. */
 struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
-  enum { TABLES = 9 };
+  enum { TABLES = 11 };
   const uint32_t declared = declared_bits(shape);
   const uint32_t bits = declared < 8 * CODEC_MAX_BYTES ? declared : 8 * CODEC_MAX_BYTES;
   const size_t n = ts_stride(shape) / 8 + 1, fields = FIELDS_PER_WORD * n + SPARE_FIELDS;
   const size_t size = sizeof(struct codec) + n * TABLES * sizeof(uint64_t) +
                       fields * (sizeof(struct field) + sizeof(struct pack_moves)) +
-                      (n + bits) * sizeof(uint16_t);
+                      (n + 1 + bits + 2 * (fields + LISTED)) * sizeof(uint16_t);
   struct codec *c = budget_alloc(budget, BUDGET_MODEL, size);
   if (c == NULL)
     return NULL;
@@ -93,11 +96,14 @@ struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
                       .zeros = table + 4 * n,
                       .encoder = {table + 5 * n, table + 6 * n},
                       .decoder = {table + 7 * n, table + 8 * n},
-                      .field = (struct field *)(table + TABLES * n)};
+                      .tops = table + 9 * n,
+.difference = table + 10 * n,
+.field = (struct field *)(table + TABLES * n)};
   c->moves = (struct pack_moves *)(c->field + fields);
   c->first_field = (uint16_t *)(c->moves + fields);
-  c->field_at = c->first_field + n;
-  memset(c->first_field, 0xFF, n * sizeof *c->first_field);
+  c->by_word = c->first_field + n + 1;
+  c->pending = c->by_word + fields + LISTED;
+  c->field_at = c->pending + fields + LISTED;
   for (uint32_t i = 0; i < shape->n_slots; i++)
     c->declared[shape->slot[i].offset / 8] |= pack_slot_mask(&shape->slot[i]);
   return c;
@@ -161,13 +167,16 @@ static bool append(struct codec *c, uint32_t word, uint64_t bits) {
     c->field[c->n_fields] = (struct field){.mask = bits ^ rest,
                                            .word = (uint16_t)word,
                                            .out = (uint16_t)(c->bits / 64),
-                                           .next = c->first_field[word],
-                                           .shift = (uint8_t)(c->bits % 64),
-                                           .end = (uint8_t)(c->bits % 64 + n)};
+.shift = (uint8_t)(c->bits % 64)};
+    bits_set(c->tops, c->bits + n - 1);
     for (uint32_t i = 0; i < n; i++)
       c->field_at[c->bits + i] = (uint16_t)c->n_fields;
     c->moves[c->n_fields] = pack_moves_for(bits ^ rest);
-    c->first_field[word] = (uint16_t)c->n_fields++;
+    const uint32_t at = c->first_field[word + 1];
+    memmove(c->by_word + at + 1, c->by_word + at, (c->n_fields - at) * sizeof *c->by_word);
+    c->by_word[at] = (uint16_t)c->n_fields++;
+    for (uint32_t i = word; i <= c->words; i++)
+      c->first_field[i + 1]++;
     c->covered[word] |= bits ^ rest;
     c->bits += n;
     bits = rest;
@@ -212,33 +221,44 @@ static inline uint64_t word_of(struct codec_state state, uint32_t i) {
              : 0;
 }
 
-/* Sets word i of the last encoded row, and updates its encoding. Returns the changed bits that
- * are not covered. */
-PACK_INLINE uint64_t change(struct codec *c, uint32_t i, uint64_t word,
-                            pack_extract_fn *extract) {
+/* Sets word i of the last encoded row, and appends its fields to the *n pending ones. A loop
+ * over them would end unpredictably. Returns the changed bits that are not covered. */
+PACK_INLINE uint64_t change(const struct codec *restrict c, size_t i, uint64_t word, size_t *n) {
   const uint64_t difference = word ^ c->encoder.row[i];
+  const size_t first = c->first_field[i], count = c->first_field[i + 1] - first;
   c->encoder.row[i] = word;
-  for (uint32_t k = c->first_field[i]; k != NO_FIELD; k = c->field[k].next) {
-    const struct field *f = &c->field[k];
-    c->encoder.encoding[f->out] ^= extract(f->mask, &c->moves[k], difference) << f->shift;
-  }
+  c->difference[i] = difference;
+  size_t k = 0;
+  do
+    memcpy(c->pending + *n + k, c->by_word + first + k, LISTED * sizeof *c->pending);
+  while (__builtin_expect((k += LISTED) < count, 0));
+  *n += count;
   return difference & ~c->covered[i];
 }
 
-PACK_INLINE bool encode_changes(struct codec *c, const uint8_t *row, uint32_t length,
+PACK_INLINE bool encode_changes(struct codec *restrict c, const uint8_t *row, uint32_t length,
                                 uint8_t *encoded, pack_extract_fn *extract,
                                 pack_differences_fn *differences) {
   const uint32_t words = c->words;
-  uint64_t lacking = length == c->encoder.row[words] ? 0 : change(c, words, length, extract);
+  size_t n = 0;
+  uint64_t lacking = length == c->encoder.row[words] ? 0 : change(c, words, length, &n);
   for (uint32_t from = 0; from < words; from += 64) {
     uint64_t left = differences(row + 8 * from, (const uint8_t *)(c->encoder.row + from),
                                 words - from < 64 ? words - from : 64);
     for (; left != 0; left &= left - 1) {
-      const uint32_t i = from + (uint32_t)__builtin_ctzll(left);
-      lacking |= change(c, i, pack_load(row + 8 * i), extract);
+      const size_t i = from + (uint32_t)__builtin_ctzll(left);
+      lacking |= change(c, i, pack_load(row + 8 * i), &n);
     }
   }
-  memcpy(encoded, c->encoder.encoding, codec_bytes(c));
+  for (size_t k = 0; k < n; k++) {
+    const struct field *f = &c->field[c->pending[k]];
+    c->encoder.encoding[f->out] ^=
+        extract(f->mask, &c->moves[c->pending[k]], c->difference[f->word]) << f->shift;
+  }
+  for (size_t i = 0, bytes = codec_bytes(c); 8 * i < bytes; i++) {
+    pack_store(encoded + 8 * i, c->encoder.encoding[i]);
+    __asm__ volatile(""); /* a wider load would wait for the stores above */
+  }
   if (lacking != 0)
     restart(c, &c->encoder);
   return lacking == 0;
@@ -249,11 +269,13 @@ PACK_INLINE uint32_t decode_changes(struct codec *c, struct codec_state state, u
   struct latest *d = &c->decoder;
   for (uint32_t i = 0; 64 * i < c->bits; i++) {
     const uint64_t word = word_of(state, i);
-    for (uint64_t left = word ^ d->encoding[i]; left != 0;) {
+    const uint64_t difference = word ^ d->encoding[i], tops = c->tops[i];
+    /* The sum carries any difference within a field to its last bit. */
+    for (uint64_t left = (((difference & ~tops) + ~tops) | difference) & tops; left != 0;
+         left &= left - 1) {
       const uint32_t k = c->field_at[64 * i + (uint32_t)__builtin_ctzll(left)];
       const struct field *f = &c->field[k];
-      d->row[f->word] ^= deposit(f->mask, &c->moves[k], left >> f->shift);
-      left &= ~bits_lowest(f->end);
+      d->row[f->word] ^= deposit(f->mask, &c->moves[k], difference >> f->shift);
     }
     d->encoding[i] = word;
   }

@@ -130,18 +130,30 @@ PACK_BMI2 static inline __m256i pack_load_four(const void *at) {
   return _mm256_loadu_si256((const __m256i *)at);
 }
 
-/* The last four words may overlap the ones before them. */
+PACK_BMI2 static inline __m256i pack_equal_four(const uint8_t *a, const uint8_t *b, size_t i) {
+  return _mm256_cmpeq_epi64(pack_load_four(a + 8 * i), pack_load_four(b + 8 * i));
+}
+
+/* A bitmap of the differences in the four words from i on, and then in those from k on. */
+PACK_BMI2 static inline uint64_t pack_differ_eight(const uint8_t *a, const uint8_t *b, size_t i,
+                                                   size_t k) {
+  const __m256i both = _mm256_packs_epi32(pack_equal_four(a, b, i), pack_equal_four(a, b, k));
+  const __m256i ordered = _mm256_permute4x64_epi64(both, 0xD8);
+  return (uint32_t)_mm256_movemask_ps(_mm256_castsi256_ps(ordered)) ^ 255;
+}
+
+/* The last words may overlap the ones before them. */
 PACK_BMI2 static inline uint64_t pack_differences_native(const uint8_t *a, const uint8_t *b,
                                                          uint32_t n) {
-  uint64_t bitmap = 0;
   if (n < 4)
     return pack_differences_portable(a, b, n);
-  for (uint32_t next = 0; next < n; next += 4) {
-    const uint32_t i = next < n - 4 ? next : n - 4;
-    const __m256i x = pack_load_four(a + 8 * i), y = pack_load_four(b + 8 * i);
-    const __m256d same = _mm256_castsi256_pd(_mm256_cmpeq_epi64(x, y));
-    bitmap |= (uint64_t)((uint32_t)_mm256_movemask_pd(same) ^ 15) << i;
+  if (n < 8) {
+    const uint64_t ends = pack_differ_eight(a, b, 0, n - 4);
+    return (ends & 15) | ends >> 4 << (n - 4);
   }
+  uint64_t bitmap = pack_differ_eight(a, b, n - 8, n - 4) << (n - 8);
+  for (size_t i = 0; i < n - 8; i += 8)
+    bitmap |= pack_differ_eight(a, b, i, i + 4) << i;
   return bitmap;
 }
 #else

@@ -392,6 +392,15 @@ uint64_t loaded_hash(const struct loaded *l) {
   return l->model != NULL ? l->model->hash : l->ts->shape->model_hash;
 }
 
+/* The automatic plan leaves a model without reductions after its first search, which is over
+ * before the system's compiler could help. */
+static double cc_delay_of(const struct loaded *l, const struct options *o) {
+  const bool is_first = l->model->has_instances && !l->wants_control &&
+                        !(l->reductions & REDUCE_DEAD) && !loaded_is_manual(o) &&
+                        !ir_excludes(l->model, REDUCE_DEAD);
+  return is_first ? 3 : 0.2;
+}
+
 /* Under --compiler auto, the system's compiler starts after cc_delay seconds. `is_basic`
  * reproduces the layout of older trails and checkpoints. */
 bool loaded_compile(struct loaded *l, const struct options *o, bool report_truncation) {
@@ -399,7 +408,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
     return true;
   double begin = clock_now();
   struct native_options options = {.compiler = l->is_brief ? NATIVE_TCC : compiler_of(o),
-                                   .cc_delay = 0.2,
+                                   .cc_delay = cc_delay_of(l, o),
                                    .process_slots = l->process_slots,
                                    .report_truncation = report_truncation};
   struct native_failure failure;

@@ -23,6 +23,7 @@ void *memset(void *, int, __SIZE_TYPE__);
 #define I32(at, i) (*(int32_t *)((at) + (i)))
 #define ROW(n)     (run->rows + (n) * run->stride)
 #define NOINLINE   __attribute__((noinline))
+#define OPTIONAL   __attribute__((unused))
 
 /* tcc does not inline memcpy(), so a few words are faster to copy by assignments (COPY_WORDS).
  * gcc turns a long copy of known length into one string instruction, which at 350 bytes takes

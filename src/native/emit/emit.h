@@ -103,6 +103,7 @@ struct emit {
   bool has_committed;    /* some location of the model is committed */
   uint32_t failed_start; /* see struct native_options */
   bool by_offset;        /* refer to variables by numeric offset instead of by name */
+  bool is_folding; /* the current function has shared cases (shared_cases.h) */
 
   struct text body, tables, expr, scratch;
   struct text *out; /* where lines are printed; usually &body */
@@ -179,6 +180,8 @@ void emit_variable_name(struct text *, const struct ir_variable *);
 void emit_location_name(struct text *, const struct ir_process *);
 void emit_channel_name(struct text *, const struct ir_channel *, uint32_t field);
 void emit_count_name(struct text *, const struct ir_channel *);
+/* Appends a variable's name, or its offset if steps on different variables may share code. */
+void emit_variable_ref(const struct emit *, struct text *, const struct ir_variable *);
 /* Prints a comment with the edge's source line, process and locations. */
 void emit_edge_comment(struct emit *, const char *role, const struct ir_process *,
                        const struct ir_edge *);
@@ -330,6 +333,8 @@ uint32_t emit_used_values(const struct ir_operation *, const struct ir_channel *
  * emit_executable(). */
 void emit_buffered_op(struct emit *, const struct emit_context *, const struct ir_operation *,
                       const struct emit_chan_ref *, const char *at);
+/* Prints the functions that this code calls, for each kind of channel. */
+void emit_channel_functions(struct emit *);
 /* The parts of a rendezvous: storing the sent values in run->value, listing the sender's dead
  * variables in run->zero, and assigning the values in the receiver. */
 void emit_rv_send(struct emit *, const struct emit_context *, const struct ir_operation *,

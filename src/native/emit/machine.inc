@@ -73,6 +73,14 @@ struct run {
    * (`grown`) and model error. */
   uint64_t changed;
   uint32_t broken, grown, fault;
+  /* The step that enter() has begun: its row, or 0 if it is not needed; whether it opened the
+   * sequence; whether the row is in the batch instead. */
+  uint8_t *row;
+  uint32_t is_outer, is_quick;
+  /* `owns`: `row` is the topmost held state, which a step may overwrite. `replaced`: the result
+   * of such a step has taken its place on the stack. */
+  uint32_t owns, replaced;
+  uint64_t in_place; /* steps that needed no copy */
   /* The rendezvous being offered. */
   int32_t channel;
   uint32_t fields, partner, sender, sender_at, sender_bytes, sender_to;
@@ -103,8 +111,7 @@ struct run {
 
 #define BIT(component) (1ull << ((component) < 63 ? (component) : 63))
 
-/* Whether to report an enabled plain step. These are macros because libtcc does not inline.
- * WANTED stands in every step, so each further test in it would slow the system compiler. */
+/* Whether to report an enabled plain step. These are macros because libtcc does not inline. */
 #define PASSES(n, a) ((n) < run->sieve && !(run->skip[(a) >> 6] >> ((a) & 63) & 1))
 #define WANTED(n, a) ((n) < run->limit || sifted(run, (n), (a)))
 
@@ -119,6 +126,17 @@ static void note_endless(struct run *run, const uint8_t *s, uint32_t number);
 static int32_t joins_earlier(struct run *run, const struct held *h, const uint8_t *s);
 //@ PROBES
 static int32_t can_move(struct run *run, const uint8_t *s, int32_t number);
+//@
+
+//@ RUNS
+/* Ends the execution in place, and brings the topmost held state up to date. */
+static void disown(struct run *run) {
+  struct held *const h = &run->held[run->top - 1];
+  h->changed = run->changed;
+  h->fault = run->broken;
+  h->length = run->length = run->grown;
+  run->owns = 0;
+}
 //@
 
 /* ---- reporting ---- */
@@ -206,6 +224,10 @@ static NOINLINE int32_t arrives(struct run *run, uint32_t n) {
 static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
   run->any = 1;
   if (run->inside) {
+//@ RUNS
+    if (run->owns)
+      disown(run);
+//@
     if (run->trace && !run->muted && n < run->capacity)
       tell_step(run, action);
     return arrives(run, n);
@@ -238,6 +260,18 @@ static NOINLINE int32_t sifted(struct run *run, uint32_t n, uint32_t action) {
     return 1;
   run->any = 1;
   return 0;
+}
+
+/* Begins a plain step: makes row n a copy of s, and records its event. Returns the row, or 0 if
+ * the event is not wanted. */
+static OPTIONAL uint8_t *new_row(struct run *run, const uint8_t *s, uint32_t n, uint32_t action,
+                                 uint64_t changed) {
+  if (!WANTED(n, action))
+    return 0;
+  uint8_t *const row = ROW(n);
+  ADD_ROW(action, changed, LENGTH_NOW);
+  COPY(row, s);
+  return row;
 }
 
 //@ FAILED RUNS CONDITIONS

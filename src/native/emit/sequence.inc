@@ -12,6 +12,9 @@
  * The generated functions expand a held state just like a stored one. While a sequence is open
  * (`inside`), arrives() decides what is reported, and end() then assigns action and choice.
  *
+ * Most held states have one successor. So a step overwrites the state, unless an earlier step
+ * was executable in it or a later one may be, and its process continues at once.
+ *
  * A sequence may loop. The generator marks the steps that can close a cycle. States after such
  * steps stay on the stack while their successors are explored (the first 16 on a path, then
  * those at powers of two), and each new one is compared with them.
@@ -37,7 +40,7 @@ static void add_effort(const struct run *run) {
   struct ts_effort *const effort = run->out->effort;
   if (effort) {
     effort->steps += run->ticks - run->iterations;
-    effort->iterations += run->iterations;
+    effort->iterations += run->iterations + run->in_place;
   }
 }
 
@@ -126,6 +129,8 @@ static int32_t screen(struct run *run, struct held *h, const uint8_t *s) {
  * must then call end(). */
 static NOINLINE int32_t begin(struct run *run, uint32_t action) {
   if (run->inside) {
+    if (run->owns)
+      disown(run);
     if (run->trace && !run->muted)
       tell_step(run, action);
     return 0;
@@ -157,12 +162,6 @@ static NOINLINE int32_t begin(struct run *run, uint32_t action) {
   if (run->trace && !run->muted)
     tell_step(run, action);
   return 1;
-}
-
-/* Records that a step is executable. Returns whether its successors are needed. */
-static int32_t passes(struct run *run) {
-  run->any = 1;
-  return !run->muted && !run->full;
 }
 
 /* Ends a path in a state that will be stored. */
@@ -197,7 +196,17 @@ static uint32_t go_on(struct run *run, uint32_t n) {
   run->base = run->step = h->step;
   run->loops = h->loops;
   run->any = 0;
+  run->owns = fate == EXPAND && !run->trace && below < HELD;
+  run->replaced = 0;
+  run->row = s;
+  run->changed = h->changed;
+  run->broken = h->fault;
+  run->grown = h->length;
   n = move(run, s, n, h->self);
+  if (run->replaced)
+    return n;
+  if (run->owns)
+    disown(run);
   run->step = h->step;
   if (run->any)
     inherit(run, h->changed, h->fault, below, before, n);
@@ -205,7 +214,7 @@ static uint32_t go_on(struct run *run, uint32_t n) {
     n = arrive(run, n, s, h->changed, h->length, h->fault);
   if (fate == EXPAND) {
     run->top--;
-    if (run->top == below) { /* the usual case: one successor takes the state's place */
+    if (run->top == below) { /* one successor takes the state's place */
       COPY(s, s + STRIDE);
       *h = h[1];
     } else if (run->top > below) {
@@ -298,29 +307,11 @@ static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
   return n;
 }
 
-//@ INNER
-
-/* Reports a model error in a d_step. `quick`: it was executed without opening a sequence. */
-static NOINLINE uint32_t fails(struct run *run, uint32_t n, uint32_t action, int32_t quick,
-                               uint32_t fault) {
-  return quick ? failed(run, n, action, fault) : stop(run, n, fault);
-}
-
-/* Opens a sequence for a d_step that was executed without one, and copies its row there. */
-static NOINLINE int32_t hold(struct run *run, uint32_t action, const uint8_t *row) {
-  const int32_t outer = begin(run, action);
-  run->any = 1;
-  COPY(STACK(run->top), row);
-  return outer;
-}
-
-//@ RUNS
-
 /* Continues after a step whose result is in STACK(run->top). `how` is 0 if the process gives up
  * control, 1 if it keeps control, and 2 if the step raised a model error. `checks` are
  * those that the state needs. */
-static NOINLINE uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uint32_t how,
-                                 uint32_t checks) {
+static uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uint32_t how,
+                        uint32_t checks) {
   struct held *const h = &run->held[run->top];
   if (how == 2)
     return stop(run, n, run->fault);
@@ -340,6 +331,87 @@ static NOINLINE uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uin
   h->movers = run->movers | (run->channel ? BIT(self) : 0);
 //@ RUNS
   run->top++;
+  return n;
+}
+
+/* ---- the two ends of a step that is not plain ---- */
+
+#define START_ROW(to)         \
+  do {                        \
+    uint8_t *const row = to;  \
+    run->row = row;           \
+    run->changed = 0;         \
+    run->broken = TS_NONE;    \
+    run->grown = LENGTH_NOW;  \
+    COPY(row, s);             \
+  } while (0)
+
+/* Records that a step is executable. If its successors are needed, run->row becomes a copy of
+ * s, and the caller must change it and call leave(). `fault` is raised if the stack is full. */
+static NOINLINE OPTIONAL uint32_t enter(struct run *run, const uint8_t *s, uint32_t n,
+                                        uint32_t action, uint32_t fault) {
+  run->row = 0;
+  if (n < run->sieve && !PASSES(n, action)) {
+    run->any = 1;
+    return n;
+  }
+  run->is_outer = begin(run, action);
+  run->any = 1;
+  if (run->muted || run->full)
+    return run->is_outer ? end(run, n, n) : n;
+  if (run->top >= HELD)
+    return stop(run, n, fault);
+  START_ROW(STACK(run->top));
+  return n;
+}
+
+/* Completes a step, and explores the sequence if the step opened it. */
+static NOINLINE uint32_t leave(struct run *run, uint32_t n, uint32_t self, uint32_t how,
+                               uint32_t checks) {
+  const uint32_t before = n;
+  run->changed |= BIT(FIRST_SLOT + self);
+  if (run->owns) {
+    run->owns = run->is_outer = 0;
+    run->replaced = 1;
+    run->top--;
+  }
+//@ INNER
+  if (run->is_quick) {
+    run->is_quick = 0;
+    if (how == 2)
+      return failed(run, n, run->action, run->fault);
+    if (how == 0) {
+      CLEAR(run->row);
+      ADD_ROW(run->action, run->changed, run->grown);
+      if (run->broken != TS_NONE)
+        broke(run, n, run->broken);
+      return n;
+    }
+    run->any = run->is_outer = begin(run, run->action);
+    COPY(run->stack, run->row);
+  }
+//@ RUNS
+  n = proceed(run, n, self, how, checks);
+  return run->is_outer ? end(run, n, before) : n;
+}
+
+/* Completes a step that has raised a model error. */
+static NOINLINE OPTIONAL uint32_t abandon(struct run *run, uint32_t n, uint32_t fault) {
+  run->fault = fault;
+  return leave(run, n, 0, 2, 0);
+}
+
+//@ INNER
+
+/* Like enter(), for a d_step. Usually no sequence is open, the event is wanted, and the d_step
+ * ends in a stored state. Its row is then built in the batch. */
+static OPTIONAL uint32_t enter_dstep(struct run *run, const uint8_t *s, uint32_t n,
+                                     uint32_t action, uint32_t fault) {
+  if (n >= run->limit && !PASSES(n, action))
+    return enter(run, s, n, action, fault);
+  run->is_quick = 1;
+  run->action = action;
+  START_ROW(ROW(n));
   return n;
 }
 

@@ -9,6 +9,72 @@
 #include <stdio.h>
 #include <string.h>
 
+#define FEW_MESSAGES 16u /* in a longer channel, memmove() is faster than a loop */
+
+/* ---- the functions of a kind of channel ---- */
+
+/* Prints tell_K(), which logs a message to run->trace: the kind of record, its length, the
+ * channel and the values. run->muted is set during steps whose events are not reported. */
+static void print_tell(struct emit *e, uint32_t kind) {
+  const uint32_t n = e->kind[kind]->n_fields;
+  text_printf(e->out, "\nstatic NOINLINE OPTIONAL void tell_%u(struct run *run, uint32_t kind, "
+              "int32_t number", kind);
+  for (uint32_t i = 0; i < n; i++)
+    text_printf(e->out, ", int32_t v%u", i);
+  emit_line(e, ") {\n  if (run->muted) return;\n  word(run->trace, kind);");
+  emit_line(e, "  word(run->trace, %u);\n  word(run->trace, (uint32_t)number);", n + 1);
+  for (uint32_t i = 0; i < n; i++)
+    emit_line(e, "  word(run->trace, (uint32_t)v%u);", i);
+  emit_line(e, "}");
+}
+
+/* Moves n messages by one position: from index m to m + 1 if `up`, otherwise from m + 1 to
+ * m. */
+static void shift(struct emit *e, const struct emit_chan_ref *p, const char *m, const char *n,
+                  bool up) {
+  const struct ir_channel *c = p->channel;
+  for (uint32_t f = 0; f < c->n_fields; f++) {
+    uint32_t bytes = ir_type_bytes(c->field[f]);
+    emit_line(e,
+              "memmove(row + %s + %u + %u * (uint32_t)(%s%s), row + %s + %u + %u * "
+              "(uint32_t)(%s%s), (uint32_t)(%s) * %u);",
+              p->at, emit_chan_column(c, f), bytes, m, up ? " + 1" : "", p->at,
+              emit_chan_column(c, f), bytes, m, up ? "" : " + 1", n, bytes);
+  }
+}
+
+/* Prints remove_K(), which removes message m from the channel at `row`. The freed cells are
+ * zeroed, so that equal queues have equal bytes. */
+static void print_remove(struct emit *e, uint32_t kind) {
+  const struct ir_channel *c = e->kind[kind];
+  const struct emit_chan_ref ref = {.channel = c, .at = "0"};
+  char to[160], from[160];
+  emit_line(e, "\nstatic OPTIONAL void remove_%u(uint8_t *row, int32_t m) {", kind);
+  e->depth++;
+  emit_line(e, "const int32_t last = --%s;", emit_chan_count(to, sizeof to, &ref, "row"));
+  if (c->capacity > FEW_MESSAGES) {
+    shift(e, &ref, "m", "last - m", false);
+  } else {
+    emit_line(e, "for (; m < last; m++) {");
+    for (uint32_t f = 0; f < c->n_fields; f++)
+      emit_line(e, "  %s = %s;", emit_chan_cell(to, sizeof to, &ref, "row", f, "m"),
+                emit_chan_cell(from, sizeof from, &ref, "row", f, "m + 1"));
+    emit_line(e, "}");
+  }
+  for (uint32_t f = 0; f < c->n_fields; f++)
+    emit_line(e, "%s = 0;", emit_chan_cell(to, sizeof to, &ref, "row", f, "last"));
+  e->depth--;
+  emit_line(e, "}");
+}
+
+void emit_channel_functions(struct emit *e) {
+  for (uint32_t k = 0; k < e->n_kinds; k++)
+    if (e->kind[k]->capacity > 0) {
+      print_tell(e, k);
+      print_remove(e, k);
+    }
+}
+
 /* ---- operations ---- */
 
 /* Prints the check that a message has as many values as the channel has fields. */
@@ -47,33 +113,14 @@ static const char **sent_values(struct emit *e, const struct emit_context *in,
   return value;
 }
 
-/* Prints code that logs the message to run->trace, which is set when a step is replayed for
- * display: the kind of record, its length, the channel and the values. run->muted is set while
- * steps are executed whose events are not reported. */
-static void trace_message(struct emit *e, bool sent, const char *number, const char **value,
-                          uint32_t n) {
-  emit_line(e, "if (run->trace && !run->muted) {");
-  emit_line(e, "  word(run->trace, %s);", sent ? "TS_TRACE_SEND" : "TS_TRACE_RECEIVE");
-  emit_line(e, "  word(run->trace, %u);", n + 1);
-  emit_line(e, "  word(run->trace, (uint32_t)%s);", number);
-  for (uint32_t i = 0; i < n; i++)
-    emit_line(e, "  word(run->trace, (uint32_t)%s);", value[i]);
-  emit_line(e, "}");
-}
-
-/* Moves n messages by one position: from index m to m + 1 if `up`, otherwise from m + 1 to
- * m. */
-static void shift(struct emit *e, const struct emit_chan_ref *p, const char *m, const char *n,
-                  bool up) {
-  const struct ir_channel *c = p->channel;
-  for (uint32_t f = 0; f < c->n_fields; f++) {
-    uint32_t bytes = ir_type_bytes(c->field[f]);
-    emit_line(e,
-              "memmove(row + %s + %u + %u * (uint32_t)(%s%s), row + %s + %u + %u * "
-              "(uint32_t)(%s%s), (uint32_t)(%s) * %u);",
-              p->at, emit_chan_column(c, f), bytes, m, up ? " + 1" : "", p->at,
-              emit_chan_column(c, f), bytes, m, up ? "" : " + 1", n, bytes);
-  }
+static void trace_message(struct emit *e, bool sent, const struct emit_chan_ref *p,
+                          const char **value) {
+  const size_t from = e->expr.length;
+  text_printf(&e->expr, "tell_%u(run, %s, %s", e->kind_number[p->channel->index],
+              sent ? "TS_TRACE_SEND" : "TS_TRACE_RECEIVE", p->number);
+  for (uint32_t i = 0; i < p->channel->n_fields; i++)
+    text_printf(&e->expr, ", %s", value[i]);
+  emit_statement(e, "if (run->trace) ", from, ");");
 }
 
 /* For a sorted send, sets the variable `m` to the index of the first greater message. As in
@@ -103,7 +150,7 @@ static void send(struct emit *e, const struct emit_context *in, const struct ir_
   uint32_t label = e->labels++;
   snprintf(number, sizeof number, "cL%u", label);
   snprintf(m, sizeof m, "%sL%u", o->sorted ? "m" : "c", label);
-  trace_message(e, true, p->number, value, c->n_fields);
+  trace_message(e, true, p, value);
   emit_line(e, "int32_t %s = %s;", number, emit_chan_count(text, sizeof text, p, "row"));
   if (e->model->lossy) {
     emit_line(e, "if (%s < %u) {", number, c->capacity);
@@ -126,26 +173,6 @@ static void send(struct emit *e, const struct emit_context *in, const struct ir_
     e->depth--;
     emit_line(e, "}");
   }
-}
-
-/* Prints the removal of message `at`. The freed cells are zeroed, so that equal queues have
- * equal bytes. */
-static void remove_message(struct emit *e, const struct emit_chan_ref *p, const char *at) {
-  const struct ir_channel *c = p->channel;
-  char text[160], number[24], n[64];
-  snprintf(number, sizeof number, "cL%u", e->labels++);
-  emit_line(e, "int32_t %s = %s - 1;", number, emit_chan_count(text, sizeof text, p, "row"));
-  if (c->capacity > 1) {
-    if (strcmp(at, "0") == 0)
-      snprintf(n, sizeof n, "%s", number);
-    else
-      snprintf(n, sizeof n, "%s - %s", number, at);
-    shift(e, p, at, n, false);
-  }
-  for (uint32_t f = 0; f < c->n_fields; f++)
-    emit_line(e, "%s = 0;",
-              emit_chan_cell(text, sizeof text, p, "row", f, c->capacity == 1 ? "0" : number));
-  emit_line(e, "%s = %s;", emit_chan_count(text, sizeof text, p, "row"), number);
 }
 
 /* Assigns the received values, which are in temporaries, to the receive's variables. */
@@ -172,11 +199,11 @@ static void receive(struct emit *e, const struct emit_context *in, const struct 
     emit_line(e, "int32_t %s = %s;", value[i],
               emit_chan_cell(text, sizeof text, p, "row", i, at));
   }
-  trace_message(e, false, p->number, value, c->n_fields);
+  trace_message(e, false, p, value);
   if (emit_is_observed(e, o, p->number, false))
     emit_observe_message(e, in, false, p->number, value, c->n_fields);
   if (!o->keep)
-    remove_message(e, p, at);
+    emit_line(e, "remove_%u(row + %s, %s);", e->kind_number[c->index], p->at, at);
   assign(e, in, o, value, c, n);
 }
 
@@ -219,7 +246,7 @@ void emit_rv_resets(struct emit *e, const struct ir_edge *edge) {
     struct text *t = &e->scratch;
     if (t->at)
       t->length = 0;
-    emit_variable_name(t, v);
+    emit_variable_ref(e, t, v);
     if (!t->failed)
       emit_line(e, "run->zero[%u].at = %s%s, run->zero[%u].bytes = %u;", n,
                 v->owner && e->has_frames ? "at + " : "", t->at, n,

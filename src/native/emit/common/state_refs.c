@@ -10,7 +10,7 @@ void emit_variable_offset(struct emit *e, const struct emit_context *in,
   }
   if (v->owner && e->has_frames)
     text_printf(&e->expr, "%s + ", in->frame);
-  emit_variable_name(&e->expr, v);
+  emit_variable_ref(e, &e->expr, v);
 }
 
 void emit_location_test(struct emit *e, const struct emit_context *in,

@@ -123,6 +123,13 @@ void emit_variable_name(struct text *t, const struct ir_variable *v) {
   }
 }
 
+void emit_variable_ref(const struct emit *e, struct text *t, const struct ir_variable *v) {
+  if (e->is_folding)
+    text_printf(t, "%u", v->offset);
+  else
+    emit_variable_name(t, v);
+}
+
 void emit_location_name(struct text *t, const struct ir_process *p) {
   text_printf(t, "p%u", p->index);
 }

@@ -84,7 +84,7 @@ static void store_cell(struct emit *e, const struct emit_context *in,
   emit_cell(t, in->work, bytes, v->type->is_signed);
   if (v->owner && e->has_frames)
     text_printf(t, "%s + ", frame);
-  emit_variable_name(t, v);
+  emit_variable_ref(e, t, v);
   if (index < e->expr.length && !e->expr.failed) {
     text_printf(t, bytes > 1 ? " + %u * " : " + ", bytes);
     text_add(t, e->expr.at + index, e->expr.length - index);

@@ -21,6 +21,7 @@ void emit_instances(struct emit *e) {
   }
   e->joins = ((m->applied | m->checked) & REDUCE_JOIN) && m->embedded == NULL;
   e->hands_over = e->joins && emit_may_hand_over(m);
+  emit_channel_functions(e);
   emit_starts(e);
   emit_trace(e);
   for (uint32_t p = 0; p < m->n_processes; p++)

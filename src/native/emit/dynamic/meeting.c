@@ -19,6 +19,7 @@
 #include <string.h>
 
 enum { MAX_COMPARED = 16 }; /* a location with more edges counts as a choice */
+enum { MAX_OPERANDS = 256 };
 
 /* ---- choices ---- */
 
@@ -29,33 +30,70 @@ static unsigned outcomes_of(enum ir_expr_kind kind) {
   return kind >= IR_LT && kind <= IR_NE ? outcomes[kind - IR_LT] : 0;
 }
 
-static bool is_negation(const struct ir_expr *a, const struct ir_expr *b) {
-  return a->kind == IR_NOT && ir_same_sum(a->a, b);
+typedef bool same_fn(const struct ir_expr *, const struct ir_expr *);
+
+/* True if both are the same expression of variables, constants and operators. */
+static bool is_same_value(const struct ir_expr *a, const struct ir_expr *b) {
+  if (a == NULL || b == NULL || a->kind != b->kind)
+    return a == b;
+  if (a->kind == IR_ELEMENT)
+    return a->variable == b->variable && is_same_value(a->a, b->a);
+  if (a->kind < IR_NOT || a->kind >= IR_COND)
+    return ir_same_sum(a, b);
+  return is_same_value(a->a, b->a) && is_same_value(a->b, b->b);
 }
 
 /* True if the two guards (NULL: true) never hold together. */
-static bool are_exclusive(const struct ir_expr *a, const struct ir_expr *b) {
+static bool are_exclusive(const struct ir_expr *a, const struct ir_expr *b, same_fn *same) {
   if ((a != NULL && a->kind == IR_ELSE) || (b != NULL && b->kind == IR_ELSE))
     return true;
   if (a == NULL || b == NULL)
     return false;
-  if (is_negation(a, b) || is_negation(b, a))
+  if ((a->kind == IR_NOT && same(a->a, b)) || (b->kind == IR_NOT && same(b->a, a)))
     return true;
-  if (outcomes_of(a->kind) == 0 || outcomes_of(b->kind) == 0 || !ir_same_sum(a->a, b->a))
+  if (outcomes_of(a->kind) == 0 || outcomes_of(b->kind) == 0 || !same(a->a, b->a))
     return false;
-  if (ir_same_sum(a->b, b->b))
+  if (same(a->b, b->b))
     return (outcomes_of(a->kind) & outcomes_of(b->kind)) == 0;
   return a->kind == IR_EQ && b->kind == IR_EQ && a->b->kind == IR_CONST &&
          b->b->kind == IR_CONST;
 }
 
-/* True if two of a location's n edges may be executable in one state. */
+/* True if two of a location's n edges may be executable in one state. A finer comparison
+ * would change where paths are joined, and so the numbers of the events in checkpoints. */
 static bool may_branch(const struct ir_edge *const *edge, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
     for (uint32_t k = 0; k < i; k++)
-      if (n > MAX_COMPARED || !are_exclusive(edge[i]->guard, edge[k]->guard))
+      if (n > MAX_COMPARED || !are_exclusive(edge[i]->guard, edge[k]->guard, ir_same_sum))
         return true;
   return false;
+}
+
+/* Like are_exclusive(), but also looks into conjunctions and disjunctions, for at most *work
+ * pairs of operands. An `else` speaks only of the edges before it. */
+static bool contradict(const struct ir_expr *a, const struct ir_expr *b, uint32_t *work) {
+  if (a == NULL || b == NULL || a->kind == IR_ELSE || b->kind == IR_ELSE || *work == 0)
+    return false;
+  --*work;
+  if (a->kind == IR_OR)
+    return contradict(a->a, b, work) && contradict(a->b, b, work);
+  if (a->kind == IR_AND)
+    return contradict(a->a, b, work) || contradict(a->b, b, work);
+  if (b->kind == IR_OR || b->kind == IR_AND)
+    return contradict(b, a, work);
+  return are_exclusive(a, b, is_same_value);
+}
+
+bool emit_excludes_rest(const struct ir_edge *const *edge, uint32_t n) {
+  for (uint32_t i = 1; i < n; i++) {
+    const struct ir_expr *guard = edge[i]->guard;
+    uint32_t work = MAX_OPERANDS;
+    if (guard == NULL || n > MAX_COMPARED ||
+        (guard->kind != IR_ELSE &&
+         (!contradict(edge[0]->guard, guard, &work) || ir_may_fail(guard))))
+      return false;
+  }
+  return true;
 }
 
 static bool has_rendezvous(const struct ir_model *m) {

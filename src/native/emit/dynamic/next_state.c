@@ -201,6 +201,7 @@ static void print_sequence_space(struct emit *e) {
   emit_line(e, "struct held held[HELD + 1];");
   emit_line(e, "uint64_t stack[(HELD + 2) * (STRIDE / 8)];");
   emit_line(e, "run.held = held;");
+  emit_line(e, "run.in_place = run.owns = run.is_quick = 0;");
   emit_line(e, "run.stack = (uint8_t *)stack;");
   emit_line(e, "run.checks = out->trace && out->trace->guide && out->trace->guide->is_alone ? "
                "CHECK_PATH : 0;");
@@ -340,7 +341,7 @@ static void print_can_move(struct emit *e) {
   emit_line(e, "  probe.asked[number >> 5] |= 1u << (number & 31);");
   emit_line(e, "  probe.inside = probe.muted = 1;");
   emit_line(e, "  probe.probe = kind;");
-  emit_line(e, "  probe.limit = probe.sieve = probe.any = 0;");
+  emit_line(e, "  probe.limit = probe.sieve = probe.any = probe.owns = 0;");
   emit_line(e, "  probe.probe_fault = TS_NONE;");
   emit_line(e, "  move(&probe, s, 0, (uint32_t)number);");
   emit_line(e, "  run->fault = probe.probe_fault;");

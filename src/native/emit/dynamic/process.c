@@ -200,6 +200,8 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
                           .mode = mode,
                           .has_else = has_else,
                           .has_escapes = has_escapes,
+                          .is_final = mode == EMIT_ACTIVE && e->model->embedded == NULL &&
+                                      emit_excludes_rest(sorted + k, end - k),
                           .is_deterministic = is_deterministic,
                           .checks_provided = f->checks_provided,
                           .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_PASSIVE,
@@ -216,6 +218,7 @@ static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode)
   const struct ir_edge **sorted = f->sorted;
   const char *name = mode == EMIT_PASSIVE ? "take" : "process";
   function_head(e, p, name, "const uint8_t *const s, uint32_t n");
+  const size_t begin = e->out->length;
   process_guard(e, f, mode);
   f->fold = emit_fold_open(e, p, name);
   location_switch(e, f->fold, p, "s");
@@ -230,6 +233,13 @@ static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode)
   emit_line(e, "default:\n    break;");
   emit_line(e, "}");
   emit_line(e, "return n;");
+  if (emit_declare(e, begin, "goto moved", "again:;")) {
+    emit_line(e, "moved:");
+    emit_line(e, "if (!run->owns) return leave(run, n, self, 1, 0);");
+    emit_line(e, "run->in_place++;");
+    emit_line(e, "goto again;");
+  }
+  emit_declare(e, begin, "row", "uint8_t *row;");
   e->depth = 0;
   emit_line(e, "}");
 }
@@ -241,11 +251,11 @@ static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode)
 static void inner_row(struct emit *e, const struct emit_context *in,
                       const struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
-  char mask[48];
   uint32_t to = s->process->location[edge->to].flags;
   e->helpers |= EMIT_INNER;
-  emit_line(e, "if (run->trace && !run->muted) tell_inner(run, act + %uu);", s->number);
-  emit_line(e, "changed |= %s;", emit_mask_text(e, edge, mask));
+  emit_line(e, "if (tells) tell_inner(run, act + %uu);", s->number);
+  if (emit_changes_globals(e, edge))
+    emit_line(e, "changed |= 1;");
   if (s->ref)
     emit_line(e, "changed |= BIT(%s);", s->ref->component);
   emit_begin_event(e);
@@ -385,6 +395,7 @@ static void dstep_function(struct emit *e, struct steps *f) {
   emit_line(e, "return how;");
   emit_declare(e, begin, "s", "const uint8_t *const s = row;");
   emit_declare(e, begin, "tried", "const uint32_t tried = 0;");
+  emit_declare(e, begin, "tells", "const int32_t tells = run->trace && !run->muted;");
   emit_declare(e, begin, "count", "uint32_t count = 0;");
   e->depth = 0;
   emit_line(e, "}");

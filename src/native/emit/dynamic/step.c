@@ -91,7 +91,6 @@ static bool find_listeners(struct emit *e, const struct emit_chan_ref *ref) {
  * A rendezvous is explored like an atomic sequence: begin() is true if it opens one, which
  * end() must then finish. */
 static void offer(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
-  char mask[48];
   const struct ir_process *p = s->process;
   e->helpers |= EMIT_RUNS | EMIT_HANDSHAKES;
   emit_line(e, "{");
@@ -113,7 +112,7 @@ static void offer(struct emit *e, const struct emit_context *in, const struct em
   emit_rv_resets(e, s->edge);
   e->helpers |= EMIT_VALUES;
   emit_line(e, "if (run->trace && !run->muted) tell_values(run, TS_TRACE_SEND);");
-  emit_line(e, "n = handshake(run, s, n, self, %s, %s);", emit_mask_text(e, s->edge, mask),
+  emit_line(e, "n = handshake(run, s, n, self, %s, %s);", emit_mask_text(e, s->edge),
             has_mask ? "who" : "~0ull");
   emit_line(e, "if (run->partner) run->reached[%u] = 1;",
             e->statement[p->index] + (uint32_t)(s->edge - p->edge));

@@ -18,6 +18,7 @@ struct emit_step { /* the edge being printed */
   /* The edge may close a cycle of unstored states. */
   bool cycle;
   bool joins;            /* other paths through its sequence may lead to the same state */
+  bool is_final; /* if it is executable, the later edges of its location have no event */
   bool is_deterministic; /* D_proctype: no other edge here may be executable too */
   bool checks_provided;  /* `denied` is the model error of the `provided` clause, or TS_NONE */
   uint32_t label;
@@ -33,15 +34,19 @@ bool *emit_cycles(struct emit *, const struct ir_process *, const struct ir_edge
 /* meeting.c: a flag for each location: whether paths through a sequence are joined there. NULL
  * if there is no such location. */
 const bool *emit_meetings(const struct ir_model *, const struct ir_process *, bool hands_over);
+/* True if the other n - 1 edges need not be tried once edge[0] is executable. */
+bool emit_excludes_rest(const struct ir_edge *const *edge, uint32_t n);
 
 /* determinism.c: if `is_deterministic` is set, these print the check that no earlier edge was
  * executable. The first goes before a step, and the second after a rendezvous offer. */
 void emit_sole_step(struct emit *, const struct emit_context *, const struct emit_step *);
 void emit_sole_offer(struct emit *, const struct emit_step *);
 
-/* successor.c: writes to `out`, as C text, the mask of the components that an edge is
- * statically known to change. Returns `out`. */
-const char *emit_mask_text(const struct emit *, const struct ir_edge *, char out[48]);
+/* successor.c: the C text for the mask of the components that an edge is
+ * statically known to change. */
+const char *emit_mask_text(const struct emit *, const struct ir_edge *);
+/* True if that mask includes the globals. */
+bool emit_changes_globals(const struct emit *, const struct ir_edge *);
 /* Prints all changes that the edge makes to `row`. */
 void emit_change_row(struct emit *, const struct emit_context *, const struct emit_step *);
 /* Prints the code that runs once the step is known to be executable. It builds the successor,

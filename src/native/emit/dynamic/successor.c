@@ -3,8 +3,8 @@
  * A *plain* step leads to a stored state. A step that keeps control or enters a d_step is
  * executed on a stack of rows, and sequence.inc continues from there.
  *
- * In the generated code, WANTED() tests that the caller wants the action and has space for it,
- * and ADD_ROW() appends the row.
+ * The system compiler's time grows with the code of each step, so all that steps have in common
+ * is in functions: new_row() for a plain step, and enter() and leave() for the others.
  */
 #include "native/emit/dynamic/step.h"
 
@@ -40,7 +40,9 @@ static void c_code_mask(const struct emit *e, const struct ir_fragment *fragment
     *globals |= e->model->embedded->c_states.at[i].address != NULL;
 }
 
-const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, char out[48]) {
+enum { CHANGES_GLOBALS = 1, CHANGES_OWN = 2 };
+
+static unsigned changes_of(const struct emit *e, const struct ir_edge *edge) {
   bool globals = e->model->uses_last, own = edge->from != edge->to;
   if (edge->flags & IR_ENDS || has_effect(edge, IR_RUN))
     globals |= e->model->live_varies;
@@ -53,12 +55,17 @@ const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, cha
   if (edge->operation && !edge->operation->is_send)
     for (uint32_t i = 0; i < edge->operation->n_values; i++)
       target_mask(edge->operation->value[i], &globals, &own);
-  const char *mine = own ? "BIT(FIRST_SLOT + self)" : "";
-  snprintf(out, 48, "%s%s%s", mine, own && globals ? " | " : "",
-           globals ? "1"
-           : own   ? ""
-                   : "0");
-  return out;
+  return (globals ? CHANGES_GLOBALS : 0u) | (own ? CHANGES_OWN : 0u);
+}
+
+const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge) {
+  static const char *const text[] = {"0", "1", "BIT(FIRST_SLOT + self)",
+                                     "BIT(FIRST_SLOT + self) | 1"};
+  return text[changes_of(e, edge)];
+}
+
+bool emit_changes_globals(const struct emit *e, const struct ir_edge *edge) {
+  return (changes_of(e, edge) & CHANGES_GLOBALS) != 0;
 }
 
 /* ---- escapes from checks that fail ---- */
@@ -71,12 +78,14 @@ static void escape_row(struct emit_context *in, const struct emit_step *s) {
   emit_escape(in, EMIT_FAILED, head, tail);
 }
 
-/* The escape inside an atomic sequence or d_step, which jumps to the end of long_step()'s
- * code. */
-static void escape_run(struct emit_context *in, const struct emit_step *s, const char *head) {
+/* Likewise, for a step that is not plain. */
+static void escape_run(struct emit_context *in, const struct emit_step *s) {
   char tail[48];
-  snprintf(tail, sizeof tail, "); goto endL%u;", s->label);
-  emit_escape(in, 0, head, tail);
+  snprintf(tail, sizeof tail, "); goto afterL%u;", s->label);
+  if (s->is_final)
+    emit_escape(in, 0, "return abandon(run, n, ", ");");
+  else
+    emit_escape(in, 0, "n = abandon(run, n, ", tail);
 }
 
 /* ---- the row ---- */
@@ -118,35 +127,32 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
     emit_line(e, "row[%u] = (uint8_t)self;", e->model->last_offset);
 }
 
-/* True if the step may raise a fault that has a successor, such as a failed assertion. */
-static bool may_fault(const struct emit *e, const struct ir_edge *edge) {
-  return has_effect(edge, IR_ASSERT) || has_effect(edge, IR_PRINT) ||
-         (e->model->trace != NULL && edge->operation != NULL);
-}
-
-static void open_row(struct emit *e, const struct emit_step *s) {
-  char mask[48];
+/* Prints the changes of a step. Returns the position for the variables that they use. */
+static size_t change_row(struct emit *e, const struct emit_context *in,
+                         const struct emit_step *s) {
+  const size_t begin = e->out->length;
   emit_begin_event(e);
-  bool breaks = may_fault(e, s->edge) || emit_is_held(s->process, s->edge);
-  emit_line(e, "uint32_t length = LENGTH_NOW%s;", breaks ? ", broken = TS_NONE" : "");
-  emit_line(e, "uint64_t changed = %s;", emit_mask_text(e, s->edge, mask));
   if (s->ref && s->mode == EMIT_ACTIVE)
     emit_line(e, "changed |= BIT(%s);", s->ref->component);
+  emit_change_row(e, in, s);
+  return begin;
 }
 
 static void plain_step(struct emit *e, const struct emit_context *in,
                        const struct emit_step *s) {
-  emit_line(e, "if (WANTED(n, act + %uu)) {", s->number);
+  emit_line(e, "if ((row = new_row(run, s, n, act + %uu, %s))) {", s->number,
+            emit_mask_text(e, s->edge));
   e->depth++;
-  emit_line(e, "uint8_t *const row = ROW(n);");
-  open_row(e, s);
-  emit_line(e, "COPY(row, s);");
   struct emit_context row = *in;
   escape_row(&row, s);
-  emit_change_row(e, &row, s);
+  const size_t begin = change_row(e, &row, s);
+  if (emit_declare(e, begin, "changed", "uint64_t changed = 0;"))
+    emit_line(e, "run->edges[n].changed |= changed;");
+  if (emit_declare(e, begin, "length", "uint32_t length = LENGTH_NOW;"))
+    emit_line(e, "run->edges[n].length = length;");
   emit_line(e, "CLEAR(row);");
-  emit_line(e, "ADD_ROW(act + %uu, changed, length);", s->number);
-  if (may_fault(e, s->edge)) {
+  emit_line(e, "n++;");
+  if (emit_declare(e, begin, "broken", "uint32_t broken = TS_NONE;")) {
     e->helpers |= EMIT_BROKE;
     emit_line(e, "if (broken != TS_NONE) broke(run, n, broken);");
   }
@@ -154,20 +160,23 @@ static void plain_step(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
-/* Prints the changes of a step that is not plain, and then the rest of its d_step. `how`
- * becomes 0 if that ends in a stored state, 1 if the process keeps control, and 2 after a model
- * error. */
+/* Prints the changes of a step that is not plain, and adds their results to `run`. */
 static void change_held(struct emit *e, const struct emit_context *in,
-                        const struct emit_step *s, bool dstep) {
-  emit_line(e, "COPY(row, s);");
-  emit_change_row(e, in, s);
-  emit_line(e, "run->changed = changed;");
-  emit_line(e, "run->grown = length;");
-  emit_line(e, "run->broken = broken;");
-  if (!dstep)
-    return;
-  emit_line(e, "run->n_rows = n;");
-  emit_line(e, "const uint32_t how = inner_%u(run, row, at, act, self);", s->process->index);
+                        const struct emit_step *s) {
+  const bool escaped = e->escaped;
+  struct emit_context row = *in;
+  escape_run(&row, s);
+  const size_t begin = change_row(e, &row, s);
+  if (s->is_final) /* its checks need no label */
+    e->escaped = escaped;
+  if (emit_declare(e, begin, "changed", "uint64_t changed = 0;"))
+    emit_line(e, "run->changed |= changed;");
+  if (emit_declare(e, begin, "length", "uint32_t length = run->grown;"))
+    emit_line(e, "run->grown = length;");
+  if (emit_declare(e, begin, "broken", "uint32_t broken = run->broken;"))
+    emit_line(e, "run->broken = broken;");
+  if (emit_changes_globals(e, s->edge))
+    emit_line(e, "run->changed |= 1;");
 }
 
 /* What sequence.inc must check in the state after the step: whether it closes a loop
@@ -178,50 +187,21 @@ static uint32_t checks_of(struct emit *e, const struct emit_step *s) {
   return (s->cycle ? 1u : 0u) | (s->joins ? 2u : 0u);
 }
 
-/* Prints a step after which the process keeps control. begin() is true if the step opens the
- * sequence, passes() is true if its successors are needed, and proceed() explores the rest of
- * it. `fault` is raised if the stack is full. */
-static void held_step(struct emit *e, const struct emit_context *in, const struct emit_step *s,
-                      uint32_t fault) {
-  emit_line(e, "const int32_t outer = begin(run, act + %uu);", s->number);
-  emit_line(e, "if (passes(run)) {");
-  e->depth++;
-  emit_line(e, "uint8_t *const row = STACK(run->top);");
-  open_row(e, s);
-  struct emit_context row = *in;
-  escape_run(&row, s, "n = stop(run, n, ");
-  emit_check(e, &row, fault, "run->top >= HELD");
-  change_held(e, &row, s, false);
-  emit_line(e, "n = proceed(run, n, self, 1, %u);", checks_of(e, s));
-}
-
-/* Prints a step that enters a d_step. Usually no sequence is open, the event is wanted, and the
- * d_step ends in a stored state. The `quick` path then builds the row in the batch. */
-static void dstep(struct emit *e, const struct emit_context *in, const struct emit_step *s,
-                  uint32_t fault) {
-  char head[64];
-  e->helpers |= EMIT_INNER;
-  emit_line(e, "const int32_t quick = n < run->limit || PASSES(n, act + %uu);", s->number);
-  emit_line(e, "int32_t outer = quick ? 0 : begin(run, act + %uu);", s->number);
-  emit_line(e, "if (quick || passes(run)) {");
-  e->depth++;
-  emit_line(e, "uint8_t *const row = quick ? ROW(n) : STACK(run->top);");
-  open_row(e, s);
-  snprintf(head, sizeof head, "n = fails(run, n, act + %uu, quick, ", s->number);
-  struct emit_context row = *in;
-  escape_run(&row, s, head);
-  emit_check(e, &row, fault, "!quick && run->top >= HELD");
-  change_held(e, &row, s, true);
-  emit_line(e, "if (quick && how == 0) {");
-  emit_line(e, "  CLEAR(row);");
-  emit_line(e, "  ADD_ROW(act + %uu, run->changed, run->grown);", s->number);
-  emit_line(e, "  if (run->broken != TS_NONE) broke(run, n, run->broken);");
-  emit_line(e, "} else if (quick && how == 2) {");
-  emit_line(e, "  n = failed(run, n, act + %uu, run->fault);", s->number);
-  emit_line(e, "} else {");
-  emit_line(e, "  if (quick) outer = hold(run, act + %uu, row);", s->number);
-  emit_line(e, "  n = proceed(run, n, self, how, %u);", checks_of(e, s));
-  emit_line(e, "}");
+/* Prints the rest of the step's d_step, if any, and its end. At the label `moved`, the process
+ * continues if the step was executed in place. */
+static void leave_step(struct emit *e, const struct emit_step *s, bool is_dstep) {
+  const uint32_t checks = checks_of(e, s);
+  const char *result = s->is_final ? "return" : "n =";
+  if (is_dstep) {
+    e->helpers |= EMIT_INNER;
+    emit_line(e, "run->n_rows = n;");
+    emit_line(e, "%s leave(run, n, self, inner_%u(run, row, at, act, self), %u);", result,
+              s->process->index, checks);
+  } else if (s->is_final && checks == 0) {
+    emit_line(e, "goto moved;");
+  } else {
+    emit_line(e, "%s leave(run, n, self, 1, %u);", result, checks);
+  }
 }
 
 /* Prints a step that keeps control or enters a d_step. */
@@ -235,21 +215,17 @@ static void long_step(struct emit *e, const struct emit_context *in,
   uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span, message);
   e->faults.at[fault].is_limit = true;
   e->helpers |= EMIT_RUNS;
-  bool escaped = e->escaped; /* the checks below jump to their own label */
-  emit_line(e, "{");
+  const bool is_dstep = (s->process->location[edge->to].flags & IR_IN_DSTEP) != 0;
+  emit_line(e, "%sn = enter%s(run, s, n, act + %uu, %uu);", s->is_final ? "if (!run->owns) " : "",
+            is_dstep ? "_dstep" : "", s->number, fault);
+  emit_line(e, "if ((row = run->row)) {");
   e->depth++;
-  emit_line(e, "const uint32_t before = n;");
-  if (s->process->location[edge->to].flags & IR_IN_DSTEP)
-    dstep(e, in, s, fault);
-  else
-    held_step(e, in, s, fault);
+  change_held(e, in, s);
+  leave_step(e, s, is_dstep);
   e->depth--;
   emit_line(e, "}");
-  emit_line(e, "endL%u:", s->label);
-  emit_line(e, "if (outer) n = end(run, n, before);");
-  e->depth--;
-  emit_line(e, "}");
-  e->escaped = escaped;
+  if (s->is_final)
+    emit_line(e, "return n;");
 }
 
 void emit_step_body(struct emit *e, const struct emit_context *in, const struct emit_step *s) {

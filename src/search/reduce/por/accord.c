@@ -292,10 +292,29 @@ static uint64_t *row_of(const struct relations *r, const struct step_matrix *row
   return rows->at + (size_t)i * r->words;
 }
 
+/* The work that make_rows() certainly charges for the steps. It is far cheaper to compute than
+ * rows that would be dropped. */
+static uint64_t least_work(const struct relations *r, const struct accessors *t) {
+  static const unsigned enables[] = TS_ACCESS_ENABLES;
+  const struct ts_control *c = r->control;
+  uint64_t work = 0;
+  for (uint32_t k = 0; k < c->n_steps; k++)
+    for (uint32_t i = c->first_access[k]; i < c->first_access[k + 1]; i++) {
+      const uint32_t item = c->access[i].item;
+      uint64_t passes = ts_access_lookup(c->access[i].guard, enables) != 0 ? 2 : 0;
+      if (!is_private(c, t, item, c->step[k].process))
+        passes += 1 + index_keys_rows(&r->step_keys[k]);
+      work += passes * (1 + t->first[item + 1] - t->first[item]);
+    }
+  return work;
+}
+
 /* Fills the matrices of conflicts and enablers for every step and guard, until the work limit
  * is reached. */
 static void make_rows(struct relations *r, const struct accessors *t) {
   const struct ts_control *c = r->control;
+  if (r->work + least_work(r, t) > RELATIONS_MAX_WORK)
+    r->work = RELATIONS_MAX_WORK + 1;
   for (uint32_t k = 0; k < c->n_steps && r->work <= RELATIONS_MAX_WORK; k++) {
     const struct index_keys *keys = &r->step_keys[k];
     find_enablers(r, t, row_of(r, &r->enablers, k), row_of(r, &r->mismatch_enablers, k), k);

@@ -54,15 +54,32 @@ static uint32_t byte_of(const struct process_view *p, uint32_t slot) {
   return s != NULL && s->bytes == 1 && !s->is_signed ? s->offset : TS_NONE;
 }
 
+static void aim_reader(const struct process_view *p, struct location_reader *f, uint32_t i) {
+  const struct ts_process *it = &p->control->process[i];
+  const struct ts_slot *at =
+      it->location_slot == TS_NONE ? NULL : &p->shape->slot[it->location_slot];
+  f->process = i;
+  f->first = it->first;
+  f->number = it->number;
+  f->tag = it->tag;
+  f->live = byte_of(p, it->live_slot);
+  f->tag_at = byte_of(p, it->tag_slot);
+  f->is_plain = at != NULL && at->bytes <= 2 && !at->is_signed &&
+                (f->tag_at == TS_NONE) == (it->tag_slot == TS_NONE) &&
+                (f->live == TS_NONE) == (it->live_slot == TS_NONE);
+  f->offset = f->is_plain ? at->offset : 0;
+  f->is_long = f->is_plain && at->bytes == 2;
+}
+
 static void make_readers(struct process_view *p) {
   for (uint32_t i = 0; i < p->control->n_processes; i++) {
     const struct ts_process *it = &p->control->process[i];
-    struct location_reader *f = &p->reader[i];
-    *f = (struct location_reader){.first = it->first, .number = it->number};
-    f->offset = byte_of(p, it->location_slot);
-    f->live = byte_of(p, it->live_slot);
-    f->is_plain = f->offset != TS_NONE && it->tag_slot == TS_NONE &&
-                  (f->live == TS_NONE) == (it->live_slot == TS_NONE);
+    if (i == 0 || it->tag_slot == TS_NONE || it->tag_slot != it[-1].tag_slot) {
+      p->reader[p->n_readers].begin = i;
+      aim_reader(p, &p->reader[p->n_readers++], i);
+    }
+    p->reader[p->n_readers - 1].end = i + 1;
+    p->location[i] = TS_NONE;
   }
 }
 
@@ -136,21 +153,35 @@ static bool is_live(const struct process_view *p, const struct ts_process *it,
          (it->tag_slot == TS_NONE || value_of(p, it->tag_slot, row) == it->tag);
 }
 
-/* The location of process `i`, or TS_NONE if it is not live. */
-static uint32_t read_location_slowly(const struct process_view *p, uint32_t i,
-                                     const uint8_t *row) {
-  const struct ts_process *it = &p->control->process[i];
-  if (!is_live(p, it, row))
-    return TS_NONE;
-  return it->first + (it->location_slot == TS_NONE ? 0 : value_of(p, it->location_slot, row));
+/* Aims the reader at its live process, and returns that one's location, or TS_NONE. */
+static uint32_t find_location(struct process_view *p, struct location_reader *f,
+                              const uint8_t *row) {
+  for (uint32_t i = f->begin; i < f->end; i++) {
+    const struct ts_process *it = &p->control->process[i];
+    if (!is_live(p, it, row))
+      continue;
+    if (i != f->process) {
+      p->location[f->process] = TS_NONE;
+      p->process[f->process] = (struct view_process){0, 0};
+      aim_reader(p, f, i);
+    }
+    return it->first + (it->location_slot == TS_NONE ? 0 : value_of(p, it->location_slot, row));
+  }
+  return TS_NONE;
 }
 
-static inline uint32_t read_location(const struct process_view *p, uint32_t i,
+/* The same, but fast if the live process is that of the previous state. */
+static inline uint32_t read_location(struct process_view *p, struct location_reader *f,
                                      const uint8_t *row) {
-  const struct location_reader *f = &p->reader[i];
-  if (!f->is_plain)
-    return read_location_slowly(p, i, row);
-  return f->live != TS_NONE && row[f->live] <= f->number ? TS_NONE : f->first + row[f->offset];
+  if (f->live != TS_NONE && row[f->live] <= f->number)
+    return TS_NONE;
+  if (!f->is_plain || (f->tag_at != TS_NONE && row[f->tag_at] != f->tag))
+    return find_location(p, f, row);
+  if (!f->is_long)
+    return f->first + row[f->offset];
+  uint16_t location;
+  memcpy(&location, row + f->offset, sizeof location);
+  return f->first + location;
 }
 
 /* Marks the location of process `i` as occupied, and gives it the next process bit if one is
@@ -171,8 +202,8 @@ static void read_narrow(struct process_view *p, const uint8_t *row) {
   uint32_t *location = p->location, *local = p->local;
   struct view_process *process = p->process;
   uint64_t all = 0;
-  for (uint32_t i = p->control->n_processes; i-- > 0;) {
-    uint32_t at = read_location(p, i, row);
+  for (uint32_t k = p->n_readers; k-- > 0;) {
+    const uint32_t at = read_location(p, &p->reader[k], row), i = p->reader[k].process;
     location[i] = at;
     process[i].count = 0;
     process[i].steps = 0;
@@ -189,8 +220,8 @@ static void read_narrow(struct process_view *p, const uint8_t *row) {
 static void read_wide(struct process_view *p, const uint8_t *row) {
   memset(p->occupied, 0, p->conflict->words * sizeof *p->occupied);
   p->n_live = p->n_local = 0;
-  for (uint32_t i = p->control->n_processes; i-- > 0;) {
-    uint32_t at = read_location(p, i, row);
+  for (uint32_t k = p->n_readers; k-- > 0;) {
+    const uint32_t at = read_location(p, &p->reader[k], row), i = p->reader[k].process;
     p->location[i] = at;
     p->process[i] = (struct view_process){0, 0};
     if (at == TS_NONE)

@@ -18,11 +18,15 @@
 
 enum { PROCESS_BITS = 64 }; /* the last one is reserved for visibility */
 
-/* How to read a process's location quickly. */
+/* Reads one of several processes that differ in their tag, so that at most one is live. */
 struct location_reader {
-  bool is_plain;          /* single bytes suffice, and the other members apply */
-  uint32_t offset, first; /* the location is `first` plus the byte at `offset` */
-  uint32_t live, number;  /* live if the byte at `live` exceeds `number`; TS_NONE: always */
+  uint32_t begin, end; /* these processes */
+  uint32_t process;    /* the one that was live last, to which the other members apply */
+  bool is_plain;       /* they suffice */
+  bool is_long;        /* the location has two bytes */
+  uint32_t offset, first; /* the location is `first` plus the number at `offset` */
+  uint32_t live, number;  /* live if the byte at `live` exceeds `number`, */
+  uint32_t tag_at, tag;   /* and that at `tag_at` is `tag`; TS_NONE: no condition */
 };
 
 struct view_step { /* one step of an action */
@@ -43,6 +47,7 @@ struct process_view {
   struct budget *budget;
   bool *is_local; /* by location: all its steps are local (local_steps.h) */
   struct location_reader *reader;
+  uint32_t n_readers;
   struct view_step *step; /* parallel to the lists of steps by action in ts_control */
   size_t n_steps;
   bool is_static; /* no process ever moves, as with the transitions of a net */
