@@ -33,14 +33,15 @@ struct joins {
   uint64_t row[JOINED][STRIDE / 8];
 };
 
+/* The multiplications do not wait for each other. */
 static uint32_t hash_held(const uint8_t *s) {
   uint64_t hash = 0;
   uint32_t i;
   for (i = 0; i < STRIDE; i += 8) {
-    hash = (hash ^ *(const uint64_t *)(s + i)) * 0x9E3779B97F4A7C15ull;
-    hash ^= hash >> 32;
+    const uint64_t mixed = *(const uint64_t *)(s + i) * 0x9E3779B97F4A7C15ull;
+    hash = (hash << 5 | hash >> 59) + (mixed ^ mixed >> 32);
   }
-  return (uint32_t)(hash * 0x9E3779B97F4A7C15ull >> 32);
+  return (uint32_t)((hash ^ hash >> 29) * 0x9E3779B97F4A7C15ull >> 32);
 }
 
 static void link_joined(struct joins *t, uint32_t i) {

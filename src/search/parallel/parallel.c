@@ -125,24 +125,6 @@ static bool open_tables(struct team *t) {
   return true;
 }
 
-/* Chooses how the `tree` store splits states. All partitions use the same split, which is
- * chosen while there is still memory for a good sample. */
-static bool choose_halves(struct team *t) {
-  const struct store_kind *pairs = store_by_name("tree");
-  struct store *store;
-  struct store_work *work;
-  if (!search_open_halves(&t->whole))
-    return false;
-  if (t->whole.halves == NULL)
-    return true;
-  if (!search_open_store(&t->worker, pairs, &(struct store_config){0}, &store, &work))
-    return false;
-  pairs->end(work);
-  pairs->close(store);
-  t->whole.halves->is_fixed = true;
-  return true;
-}
-
 /* Opening a partition with a reduction can take long, so a limit aborts the opening. If a
  * checkpoint is wanted, two partitions are opened regardless. */
 static bool is_abandoned(struct team *t, uint32_t opened) {
@@ -195,7 +177,7 @@ static bool open_in_waves(struct team *t) {
  * search is resumed. */
 static bool open_partitions(struct team *t) {
   struct sink *resume = t->whole.options->checkpoint.resume;
-  if (!(resume != NULL ? serialize_whole(t, resume) : choose_halves(t)) ||
+  if (!(resume != NULL ? serialize_whole(t, resume) : team_open_halves(t)) ||
       !transport_make_boxes(&t->transport, t->at.box_bytes))
     return false;
   const uint64_t left = memory_left(&t->whole);

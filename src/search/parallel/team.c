@@ -171,6 +171,48 @@ static void await_memory(struct team *t) {
   search_await_memory(&t->whole, budget_used(budget, BUDGET_STORE) + budget_limit(budget) / 16);
 }
 
+/* Chooses how the `tree` store splits states, for all partitions that do not use it yet. */
+static bool choose_halves(struct team *t) {
+  const struct store_kind *pairs = store_by_name("tree");
+  struct store *store;
+  struct store_work *work;
+  if (!search_open_store(&t->worker, pairs, &(struct store_config){0}, &store, &work))
+    return false;
+  pairs->end(work);
+  pairs->close(store);
+  t->whole.halves->is_fixed = true;
+  for (uint32_t i = 0; i < t->transport.n_local; i++)
+    if (t->partition[i] != NULL && t->partition[i]->result.n_migrations == 0)
+      memcpy(t->partition[i]->search.halves, t->whole.halves,
+             store_halves_bytes(t->whole.shape));
+  return true;
+}
+
+/* The split needs a sample, which is slow before the system compiler has finished, and most
+ * searches never migrate. In a large budget it therefore waits until the stores have taken a
+ * part that still leaves the memory for a good sample. */
+enum { HALVES_BUDGET = 512 << 20, HALVES_PART = 8 };
+
+bool team_open_halves(struct team *t) {
+  const struct search_options *o = t->whole.options;
+  const bool may_wait = !(t->whole.store_kind->has & STORE_PAIRS) &&
+                        o->store.migrate_after == 0 && o->checkpoint.write == NULL &&
+                        t->transport.ranks == NULL &&
+                        budget_limit(t->whole.budget) >= HALVES_BUDGET;
+  return search_open_halves(&t->whole) &&
+         (t->whole.halves == NULL || may_wait || choose_halves(t));
+}
+
+/* If this comes too late or fails, each partition chooses its own split. */
+static void choose_halves_if_due(struct team *t) {
+  struct search *s = &t->whole;
+  if (s->halves == NULL || s->halves->is_fixed ||
+      budget_used(s->budget, BUDGET_STORE) < budget_limit(s->budget) / HALVES_PART)
+    return;
+  (void)choose_halves(t);
+  s->halves->is_fixed = true;
+}
+
 /* Polls the limits, runs pauses, and flags statistics and checkpoints that are due. */
 static void housekeeping(struct team *t) {
   struct worker *w = &t->worker;
@@ -181,6 +223,7 @@ static void housekeeping(struct team *t) {
     w->stats.open = larger(w->stats.open, t->sum.expanded);
     worker_check_limits(w);
     await_memory(t);
+    choose_halves_if_due(t);
   }
   if (is_time || w->clock.work >= w->clock.due)
     worker_pause(w);

@@ -233,6 +233,9 @@ void partition_save(struct partition *, struct sink *);
 
 /* round.c */
 
+/* Prepares the split of states for the `tree` store. False if memory ran out. */
+bool team_open_halves(struct team *);
+
 /* A round of the breadth-first search, and its two halves. */
 void round_search(struct partition *);
 void round_store(struct partition *);
