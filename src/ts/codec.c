@@ -26,7 +26,7 @@ enum {
 struct field {
   uint64_t mask;      /* over word `word` of the row */
   uint16_t word, out; /* `out`: its word in the encoding */
-  uint8_t shift; /* its first bit there */
+  uint8_t shift;      /* its first bit there */
 };
 
 /* The state that was handled last, in both forms. */
@@ -47,8 +47,8 @@ struct codec {
   uint64_t *declared;     /* the bits of the slots */
   uint64_t *covered;      /* the bits of the fields */
   uint64_t *ones, *zeros; /* adjacent: the bits that were 1, and 0, in some observed state */
-  uint64_t *tops; /* over the encoding: the last bit of each field */
-  uint64_t *difference; /* of the row that is being encoded, where it has one */
+  uint64_t *tops;         /* over the encoding: the last bit of each field */
+  uint64_t *difference;   /* of the row that is being encoded, where it has one */
   /* The fields of word i are by_word[first_field[i]] up to by_word[first_field[i + 1]]. */
   uint16_t *first_field, *by_word;
   uint16_t *pending; /* the fields of the words with a difference */
@@ -97,8 +97,8 @@ struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
                       .encoder = {table + 5 * n, table + 6 * n},
                       .decoder = {table + 7 * n, table + 8 * n},
                       .tops = table + 9 * n,
-.difference = table + 10 * n,
-.field = (struct field *)(table + TABLES * n)};
+                      .difference = table + 10 * n,
+                      .field = (struct field *)(table + TABLES * n)};
   c->moves = (struct pack_moves *)(c->field + fields);
   c->first_field = (uint16_t *)(c->moves + fields);
   c->by_word = c->first_field + n + 1;
@@ -167,7 +167,7 @@ static bool append(struct codec *c, uint32_t word, uint64_t bits) {
     c->field[c->n_fields] = (struct field){.mask = bits ^ rest,
                                            .word = (uint16_t)word,
                                            .out = (uint16_t)(c->bits / 64),
-.shift = (uint8_t)(c->bits % 64)};
+                                           .shift = (uint8_t)(c->bits % 64)};
     bits_set(c->tops, c->bits + n - 1);
     for (uint32_t i = 0; i < n; i++)
       c->field_at[c->bits + i] = (uint16_t)c->n_fields;
@@ -223,7 +223,8 @@ static inline uint64_t word_of(struct codec_state state, uint32_t i) {
 
 /* Sets word i of the last encoded row, and appends its fields to the *n pending ones. A loop
  * over them would end unpredictably. Returns the changed bits that are not covered. */
-PACK_INLINE uint64_t change(const struct codec *restrict c, size_t i, uint64_t word, size_t *n) {
+PACK_INLINE uint64_t change(const struct codec *restrict c, size_t i, uint64_t word,
+                            size_t *n) {
   const uint64_t difference = word ^ c->encoder.row[i];
   const size_t first = c->first_field[i], count = c->first_field[i + 1] - first;
   c->encoder.row[i] = word;

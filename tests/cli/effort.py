@@ -85,8 +85,23 @@ def check_long_sequences_end_the_first_stage(t):
     scale(t)
     t.file("m.pml", COSTLY)
     t.environment["CAIRN_CPUS"] = "2"
-    assert is_cut_short(t, *costly("atomic", 600, 100, 660))
+    assert is_cut_short(t, *costly("atomic", 600, 200, 660))
     assert is_cut_short(t, *costly("d_step", 1, 1000, 2200))
+
+
+def check_steps_without_a_choice_copy_no_state(t):
+    scale(t)
+    steps = "if :: pad[1] == 0 && n > 3 -> unread++ :: pad[1] == 1 || n <= 3 :: else fi;" * 50
+    t.file("m.pml", "byte pad[4000], unread; short n;"
+           f"active proctype P() {{ pad[2] = 1; end: do :: atomic {{ n < 600 -> {steps} n++ }} od }}")
+    assert not is_cut_short(t, "m.pml")
+
+
+def check_similar_statements_share_their_code(t):
+    names = [f"v{i}" for i in range(100)]
+    steps = "".join(f"atomic {{ if :: {v} > 1 -> c!{v},1 :: else -> c?{v},_ fi }};" for v in names)
+    t.file("m.pml", f"chan c = [2] of {{ byte, int }}; active proctype P() {{ byte {', '.join(names)}; {steps} }}")
+    assert t.run("info", "m.pml", "--code").stdout.count("run->reached[") < 12
 
 
 def check_wide_states_end_the_first_stage(t):

@@ -116,6 +116,8 @@ CHECKPOINTS["joined"] = "paths.pml --reduce auto --property safety"
 TRAILS["paths"] = "paths.pml --reduce auto --claim low"
 TRAILS["paths-weak"] = "paths.pml --reduce auto --ltl '<> [] (y == 2)' --fairness weak"
 CHECKPOINTS["xs-unreduced"] = "xs-and-else-of-receiver.pml --plan none --order dfs --keep-going"
+TRAILS["large-process"] = "large-process-slots.pml -D CASE=1 -D PID=5"
+CHECKPOINTS["large-process"] = "large-process-slots.pml -D CASE=1 -D PID=0"
 
 # Both causes of a failed access to an array of channels are one fault, and those of claims follow it.
 for name, words in [("missing", "-D CASE=1"), ("index", "-D CASE=2"), ("claim", "-D CASE=3 --claim never_0")]:

@@ -276,8 +276,8 @@ static bool open_product(struct open_trail *s) {
 /* ---- confirmation ---- */
 
 /* Events depend on the layout of the processes and on what is merged. Chooses the analysis of
- * an earlier release for another try: one that overlooks priorities or some accesses, and for
- * format 1 those with larger bounds. False if none is left. */
+ * an earlier release for another try: one with wider slots, one that overlooks priorities or
+ * some accesses, and for format 1 those with larger bounds. False if none is left. */
 static bool loosen_bound(struct open_trail *s) {
   struct ir_model *m = s->loaded->model;
   if (m != NULL && m->has_narrowed) {

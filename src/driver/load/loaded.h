@@ -29,7 +29,7 @@ struct loaded {
   unsigned reductions; /* of the model (enum ts_reduction), set before loaded_compile() */
   enum ts_merging merging;
   bool keeps_selects; /* as in struct ir_model */
-  bool keeps_slots; /* likewise */
+  bool keeps_slots;   /* likewise */
   /* The search continues a checkpoint of a format up to 19, so it must not add to that
    * version's automatic reductions: por without fairness or never claims, merge and dead. */
   bool is_basic;

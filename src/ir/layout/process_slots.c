@@ -15,11 +15,11 @@
  */
 #include "ir/layout/spawn_walk.h"
 
-#define SLOTS_FEW   40u /* up to this many beyond the initial processes are all laid out */
-#define SLOTS_FIRST 8u  /* otherwise this many at first */
-#define LARGE_BYTES 64u /* a large template has this much data, */
-#define LARGE_RATIO 4u /* and this many times that of another */
-#define MIN_SAVING 1024u /* bytes in all slots that justify renumbering the actions */
+#define SLOTS_FEW   40u   /* up to this many beyond the initial processes are all laid out */
+#define SLOTS_FIRST 8u    /* otherwise this many at first */
+#define LARGE_BYTES 64u   /* a large template has this much data, */
+#define LARGE_RATIO 4u    /* and this many times that of another */
+#define MIN_SAVING  1024u /* bytes in all slots that justify renumbering the actions */
 
 struct census {
   struct ir_model *model;
@@ -189,7 +189,8 @@ static bool mark_slots(const struct census *l, uint32_t runner,
 }
 
 /* Marks the slots that the goal may occupy. False unless only initial processes run it. */
-static bool find_slots(const struct census *l, const struct spawn_globals *globals, bool *fits) {
+static bool find_slots(const struct census *l, const struct spawn_globals *globals,
+                       bool *fits) {
   const struct ir_model *m = l->model;
   const uint32_t goal = globals->goal->index;
   for (uint32_t p = 0; p < m->n_processes; p++)

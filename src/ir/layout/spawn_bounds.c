@@ -63,7 +63,8 @@ static uint32_t longest(const struct control_graph *c, const struct ir_edge *con
   return best[c->scc[c->process->initial]];
 }
 
-static void bounds(const struct ir_model *m, struct control_graph *c, const struct ir_process *goal) {
+static void bounds(const struct ir_model *m, struct control_graph *c,
+                   const struct ir_process *goal) {
   uint32_t n;
   const struct ir_edge **edge = in_order(m, c, &n);
   uint32_t *best = ARENA_ARRAY(m->arena, c->n_sccs, uint32_t);
@@ -80,7 +81,8 @@ static void bounds(const struct ir_model *m, struct control_graph *c, const stru
     c->max_runs[q] = longest(c, edge, n, m->process[q], best);
 }
 
-struct control_graph *control_graph_of(const struct ir_model *m, const struct ir_process *p, const struct ir_process *goal) {
+struct control_graph *control_graph_of(const struct ir_model *m, const struct ir_process *p,
+                                       const struct ir_process *goal) {
   struct control_graph *c = ARENA_NEW(m->arena, struct control_graph);
   c->process = p;
   c->edge = ir_edges_in_order(m->arena, p);

@@ -21,6 +21,7 @@ struct control_graph {
 };
 
 /* The result is in the model's arena. A NULL `goal` stands for any template. */
-struct control_graph *control_graph_of(const struct ir_model *, const struct ir_process *, const struct ir_process *goal);
+struct control_graph *control_graph_of(const struct ir_model *, const struct ir_process *,
+                                       const struct ir_process *goal);
 
 #endif

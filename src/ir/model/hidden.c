@@ -157,7 +157,8 @@ static uint64_t *event_starts(struct arena *arena, const struct ir_model *m,
 }
 
 /* True if the process may read an element while it is stale. */
-static bool process_carries(const struct query *q, const struct ir_process *p, uint64_t *stale) {
+static bool process_carries(const struct query *q, const struct ir_process *p,
+                            uint64_t *stale) {
   if ((reads(q, p->provided) | start_reads(q, p)) != 0)
     return true;
   for (bool changed = true; changed;) {

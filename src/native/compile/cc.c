@@ -49,9 +49,9 @@ struct cc {
   char path[CC_PATH];
 };
 
-/* Measured on generated code: gcc -O1 takes 3 us and 200 bytes of memory per byte of text, and
- * clang somewhat more. Both start at 30 to 60 MB. The limits leave a margin for slow machines
- * and other compilers. */
+/* Measured on generated code: gcc -O1 takes 3 to 10 us and 200 bytes of memory per byte of
+ * text, and clang somewhat more. Both start at 30 to 60 MB. The limits leave a margin for slow
+ * machines and other compilers. */
 struct cc_limits cc_limits_for(size_t text_bytes) {
   uint64_t kilobytes = text_bytes / 1024 + 1;
   uint64_t cpu = 30 + kilobytes / 16;

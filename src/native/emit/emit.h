@@ -103,7 +103,7 @@ struct emit {
   bool has_committed;    /* some location of the model is committed */
   uint32_t failed_start; /* see struct native_options */
   bool by_offset;        /* refer to variables by numeric offset instead of by name */
-  bool is_folding; /* the current function has shared cases (shared_cases.h) */
+  bool is_folding;       /* the current function has shared cases (shared_cases.h) */
 
   struct text body, tables, expr, scratch;
   struct text *out; /* where lines are printed; usually &body */

@@ -17,8 +17,10 @@
  * channel and the values. run->muted is set during steps whose events are not reported. */
 static void print_tell(struct emit *e, uint32_t kind) {
   const uint32_t n = e->kind[kind]->n_fields;
-  text_printf(e->out, "\nstatic NOINLINE OPTIONAL void tell_%u(struct run *run, uint32_t kind, "
-              "int32_t number", kind);
+  text_printf(e->out,
+              "\nstatic NOINLINE OPTIONAL void tell_%u(struct run *run, uint32_t kind, "
+              "int32_t number",
+              kind);
   for (uint32_t i = 0; i < n; i++)
     text_printf(e->out, ", int32_t v%u", i);
   emit_line(e, ") {\n  if (run->muted) return;\n  word(run->trace, kind);");

@@ -1,11 +1,11 @@
 /* shared_cases.c - lets locations share a case if their code differs only in numbers.
  *
  * Macros and inlines yield processes with many locations whose steps differ only in
- * the numbers of actions, targets, faults and variables. The code of each location is removed from the
- * output as soon as it is printed, and is split into a pattern and a list of numbers. Locations
- * with the same pattern become one case, which reads the numbers that differ from a row of a
- * table. This makes the text and its machine code up to ten times smaller. It costs a few
- * instructions per step, so small models are left alone.
+ * the numbers of actions, targets, faults and variables. The code of each location is removed
+ * from the output as soon as it is printed, and is split into a pattern and a list of numbers.
+ * Locations with the same pattern become one case, which reads the numbers that differ from a
+ * row of a table. This makes the text and its machine code up to ten times smaller. It costs a
+ * few instructions per step, so small models are left alone.
  *
  * A numeric literal can be replaced by an array element of the same type unless C requires a
  * constant, and the code of a step has no case labels or array sizes. Generated labels must
@@ -19,9 +19,9 @@
 #include <string.h>
 #include <xxhash.h>
 
-#define FOLD_EDGES  48u /* templates with fewer edges are not folded, */
-#define FOLD_MODEL 300u /* nor are models with fewer statements */
-#define FOLD_WINDOW 64u   /* how many earlier columns are searched for an equal one */
+#define FOLD_EDGES  48u  /* templates with fewer edges are not folded, */
+#define FOLD_MODEL  300u /* nor are models with fewer statements */
+#define FOLD_WINDOW 64u  /* how many earlier columns are searched for an equal one */
 
 /* Bytes in a pattern that stand for a number, or precede the relative number of a label. */
 enum { MARK_SIGNED = 1, MARK_UNSIGNED, MARK_LABEL };
@@ -60,7 +60,8 @@ struct emit_fold {
 };
 
 struct emit_fold *emit_fold_open(struct emit *e, const struct ir_process *p, const char *name) {
-  if ((p->n_edges < FOLD_EDGES || ts_notes(e->shape)->n_statements < FOLD_MODEL) && !e->fold_all)
+  if ((p->n_edges < FOLD_EDGES || ts_notes(e->shape)->n_statements < FOLD_MODEL) &&
+      !e->fold_all)
     return NULL;
   struct arena *arena = arena_open_nested(e->arena);
   struct emit_fold *f = ARENA_NEW(arena, struct emit_fold);

@@ -3,6 +3,8 @@
  * An atomic sequence of a Promela model with n choices has up to 2^n paths, but often few
  * distinct states. --reduce join expands each of them once.
  *
+ * The comparison of guards also decides which steps may run in place, and must not err there.
+ *
  * Only where paths can meet does the generated code look for a state that it has expanded
  * before (join.inc), so sequences without a choice do not pay for it. The result decides speed
  * alone: a missing location means that a state is expanded twice, and a needless one costs a

@@ -216,8 +216,8 @@ static void long_step(struct emit *e, const struct emit_context *in,
   e->faults.at[fault].is_limit = true;
   e->helpers |= EMIT_RUNS;
   const bool is_dstep = (s->process->location[edge->to].flags & IR_IN_DSTEP) != 0;
-  emit_line(e, "%sn = enter%s(run, s, n, act + %uu, %uu);", s->is_final ? "if (!run->owns) " : "",
-            is_dstep ? "_dstep" : "", s->number, fault);
+  emit_line(e, "%sn = enter%s(run, s, n, act + %uu, %uu);",
+            s->is_final ? "if (!run->owns) " : "", is_dstep ? "_dstep" : "", s->number, fault);
   emit_line(e, "if ((row = run->row)) {");
   e->depth++;
   change_held(e, in, s);

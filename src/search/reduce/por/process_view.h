@@ -20,10 +20,10 @@ enum { PROCESS_BITS = 64 }; /* the last one is reserved for visibility */
 
 /* Reads one of several processes that differ in their tag, so that at most one is live. */
 struct location_reader {
-  uint32_t begin, end; /* these processes */
-  uint32_t process;    /* the one that was live last, to which the other members apply */
-  bool is_plain;       /* they suffice */
-  bool is_long;        /* the location has two bytes */
+  uint32_t begin, end;    /* these processes */
+  uint32_t process;       /* the one that was live last, to which the other members apply */
+  bool is_plain;          /* they suffice */
+  bool is_long;           /* the location has two bytes */
   uint32_t offset, first; /* the location is `first` plus the number at `offset` */
   uint32_t live, number;  /* live if the byte at `live` exceeds `number`, */
   uint32_t tag_at, tag;   /* and that at `tag_at` is `tag`; TS_NONE: no condition */
