@@ -79,7 +79,7 @@ static bool contradict(const struct ir_expr *a, const struct ir_expr *b, uint32_
   --*work;
   if (a->kind == IR_OR)
     return contradict(a->a, b, work) && contradict(a->b, b, work);
-  if (a->kind == IR_AND)
+  if (a->kind == IR_AND && b->kind != IR_OR)
     return contradict(a->a, b, work) || contradict(a->b, b, work);
   if (b->kind == IR_OR || b->kind == IR_AND)
     return contradict(b, a, work);
