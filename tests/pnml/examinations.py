@@ -17,6 +17,7 @@ from special_nets import Net, holds
 from techniques import NAMED, Checker, Formulas, Heavy, Wide, Workflow, draw, tag
 
 SETS = ["--engine", "symbolic"]
+FORCED = "," + os.environ.get("CAIRN_SYMBOLIC", "")
 
 
 def declare_units(rng, net, graph, is_honest):
@@ -76,7 +77,7 @@ def main():
         os.chdir(folder)
         for turn in range(args.seed, args.seed + args.count):
             rng = random.Random(turn)
-            os.environ["CAIRN_SYMBOLIC"] = ("", "collect", "", "collect,retrace")[turn % 4]
+            os.environ["CAIRN_SYMBOLIC"] = ("", "collect", "reorder", "collect,retrace,reorder")[turn % 4] + FORCED
             try:
                 name = ("live", "reversible")[turn % 2]  # random nets seldom are
                 net, graph = (draw(rng, Net, lambda n, g: holds(n, g, name)) if turn % 5 == 0 else

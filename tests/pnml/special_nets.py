@@ -116,7 +116,7 @@ def distance(graph, start, is_goal):
 def compare_sets(cairn, net, graph, stress):
     def run(*words):
         return subprocess.run([cairn, *words], capture_output=True, text=True, timeout=120, check=False,
-                              env={**os.environ, "CAIRN_SYMBOLIC": stress})
+                              env={**os.environ, "CAIRN_SYMBOLIC": stress + "," + os.environ.get("CAIRN_SYMBOLIC", "")})
 
     def check(*words):
         done = run("check", "m.pnml", "--engine", "symbolic", "--plan", "none", "--force", "--json", "-", *words)
@@ -158,7 +158,7 @@ def main():
             way = WAYS[compared % len(WAYS)]
             try:
                 if args.symbolic:
-                    way = [("", "collect", "collect,retrace")[compared % 3]]
+                    way = [("reorder", "collect", "collect,retrace,reorder")[compared % 3]]
                     held += compare_sets(args.cairn, net, graph, way[0])
                 else:
                     held += compare(args.cairn, net, graph, way, ("sound", "live", "reversible")[compared % 3])

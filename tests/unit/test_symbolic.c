@@ -151,11 +151,31 @@ static void operations(void *unused) {
   assert_set(set_image(d, a, all), step(FORWARD, ALL, x));
   assert_set(set_step(d, FORWARD, a, b, all), step(FORWARD, ALL, x) & y);
   assert_set(set_step(d, BACKWARD, b, a, all), step(BACKWARD, ALL, y) & x);
+  assert_set(set_unrelated(d, a, b, all), x & ~step(BACKWARD, ALL, y));
   int32_t from[CELLS];
   const uint64_t sources = x & step(BACKWARD, ALL, BIT(start));
-  assert_int_equal(set_find_predecessor(d, a, all, space.learner.initial, from, ++d->stamp),
+  assert_int_equal(set_find_predecessor(d, 0, a, all, space.learner.initial, from, ++d->stamp),
                    sources != 0);
   assert_true(sources == 0 || (sources & plain(set_of_state(d, from))));
+}
+
+/* The layers outlive a step that is repeated. */
+static void swap_levels(void *layers) {
+  struct layers *s = layers;
+  const uint64_t set = (atom[0] & atom[1]) | BIT(start);
+  uint64_t swapped = 0;
+  for (uint32_t i = 0; i < STATES; i++)
+    swapped |= (set >> i & 1) << ((i & 48) | (i & 3) << 2 | (i >> 2 & 3));
+  layers_free(s, d->budget);
+  assert_true(layers_copy(s, d, diagram(set, 0), space.learner.cell, 1, UINT64_MAX));
+  assert_false(layers_swap(s, d, &s->at[0], &s->at[1], d->work));
+  assert_set(layers_build(s, d), set);
+  layer_assign(d, &s->at[CELLS], &s->at[0]);
+  layer_assign(d, &s->at[0], &s->at[1]);
+  assert_true(layers_swap(s, d, &s->at[CELLS], &s->at[0], UINT64_MAX));
+  layer_assign(d, &s->at[1], &s->at[CELLS]);
+  assert_set(layers_build(s, d), swapped);
+  layers_free(s, d->budget);
 }
 
 /* A random formula of CTL, and the states in which it holds. */
@@ -276,6 +296,7 @@ static void random_systems(void **state) {
     assert_int_equal(space_open(&space), DD_FINE);
     space.graph.arena = d->arena;
     assert_int_equal(dd_run(d, operations, NULL), DD_FINE);
+    assert_int_equal(dd_run(d, swap_levels, &(struct layers){0}), DD_FINE);
     saturate();
     assert_int_equal(dd_run(d, branching, &space.graph), DD_FINE);
     assert_int_equal(dd_run(d, cycles, &space.graph), DD_FINE);

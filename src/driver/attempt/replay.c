@@ -142,7 +142,7 @@ static enum replay_status read_paths(struct pass *p, struct inside *in,
     if (event->action < p->model->shape->n_actions) {
       const uint64_t choice = paths_choice(r->paths.n) * p->scale + event->choice % p->scale;
       const bool is_read = inside_read(in, p->ts, p->state, p->length, searched);
-      const bool has_path = is_read && in->n_steps > 1;
+      const bool has_path = is_read && (in->n_steps > 1 || event->choice >= p->scale);
       if (choice > UINT32_MAX || (!is_read && event->choice >= p->scale) ||
           (has_path && !add_path(r, in)))
         return REPLAY_NO_MEMORY;

@@ -12,6 +12,7 @@
 #include "driver/schedule/activity.h"
 #include "driver/schedule/bounded.h"
 #include "driver/schedule/waiting.h"
+#include "driver/symbolic/session.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
@@ -54,7 +55,7 @@ static uint64_t credit(struct job *job, uint32_t task, uint32_t i, uint64_t earn
 }
 
 static bool may_serve(const struct job *job, enum activity_phase phase) {
-  return !job_is_refused(job) &&
+  return !job_is_refused(job) && !(phase == ACTIVITY_ROUND && session_has_answers(job)) &&
          (job->leader != NULL ? job_stop_reason(job) == SEARCH_NO_LIMIT
                               : phase == ACTIVITY_CLOSING || job->ended_by == SEARCH_NO_LIMIT);
 }

@@ -65,7 +65,8 @@ struct step_model {
   uint32_t n_channels, n_hidden;
   int32_t max_priority;
   bool has_committed;
-  /* Expressions may ask about steps, which in turn evaluate expressions. */
+  /* Expressions may ask about steps and sums, which in turn evaluate expressions. */
+  int32_t (*value)(struct interpreter *, const struct ir_expr *);
   bool (*is_enabled)(struct interpreter *, const struct step_process *);
   bool (*is_stuck)(struct interpreter *);
 };

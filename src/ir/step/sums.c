@@ -47,7 +47,7 @@ static bool tabulate(struct interpreter *in, const struct ir_expr *x, int32_t si
   for (t->n = 0; t->n < STEPPER_PIECES && p.high < INT32_MAX; t->n++) {
     p.value = p.high + 1;
     p.high = INT32_MAX;
-    const int32_t value = step_value(&trial, x);
+    const int32_t value = in->m->value(&trial, x);
     if (trial.has_failed || p.reads_others || p.cell == TS_NONE || value < -MAX_WEIGHT || value > MAX_WEIGHT)
       break;
     t->cell = p.cell;
@@ -73,7 +73,7 @@ static void collect(struct interpreter *in, const struct ir_expr *x, int32_t sig
   } else if (t->n < MAX_TERMS && may_probe(x) && tabulate(in, x, sign, &t->at[t->n])) {
     t->n++;
   } else {
-    t->rest += (uint32_t)sign * (uint32_t)step_value(in, x);
+    t->rest += (uint32_t)sign * (uint32_t)in->m->value(in, x);
   }
 }
 

@@ -247,6 +247,33 @@ static dd related(struct diagrams *d, enum direction direction, dd from, dd to, 
   return dd_remember(d, a, b, relation, dd_pop_set(d, level, base));
 }
 
+/* Each arc needs to try only the states that the earlier ones have left. */
+dd set_unrelated(struct diagrams *d, dd from, dd to, dd relation) {
+  dd result = from;
+  if (relation == DD_FULL)
+    return set_minus(d, from, to);
+  if (from == DD_EMPTY || to == DD_EMPTY || relation == DD_EMPTY || dd_recall(d, from | DD_TAG, to | DD_TAG, relation, &result))
+    return result;
+  const uint32_t level = higher(d, top_of(d, from, DD_SET, to), DD_RELATION, relation);
+  struct edges e, targets;
+  struct arcs arcs;
+  const uint32_t base = d->top, n = edges_open(&targets, d, to, level);
+  bool is_same = true;
+  arcs_open(&arcs, d, relation, level);
+  for (visit(&e, d, from, level); e.at < e.end; e.at++) {
+    dd left = e.at->child;
+    for (uint32_t i = 0; left != DD_EMPTY && (i = arcs_find(&arcs, e.at->value, i)) < arcs.n; i++) {
+      const int32_t value = arc_target(&arcs.at[i], e.at->value);
+      const uint32_t k = edges_find(targets.at, n, value);
+      if (k < n && targets.at[k].value == value)
+        left = set_unrelated(d, left, targets.at[k].child, arcs.at[i].child);
+    }
+    is_same &= left == e.at->child;
+    dd_push_edge(d, e.at->value, left);
+  }
+  return dd_remember(d, from | DD_TAG, to | DD_TAG, relation, pop_like(d, level, from, is_same, base));
+}
+
 dd set_step(struct diagrams *d, enum direction direction, dd set, dd within, dd relation) {
   return direction == FORWARD ? related(d, FORWARD, set, within, relation)
                               : related(d, BACKWARD, within, set, relation);

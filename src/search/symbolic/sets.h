@@ -26,6 +26,8 @@ dd set_within_once(struct diagrams *, uint32_t level, dd set, dd in, dd out);
 dd set_image(struct diagrams *, dd set, dd relation);
 /* The states of `within` that are predecessors or successors of the set. */
 dd set_step(struct diagrams *, enum direction, dd set, dd within, dd relation);
+/* The states of `from` that have no successor in `to`. This is faster if they are few. */
+dd set_unrelated(struct diagrams *, dd from, dd to, dd relation);
 
 /* The position of the first of n sorted edges whose value is not smaller. */
 static inline uint32_t edges_find(const struct dd_edge *edge, uint32_t n, int32_t value) {

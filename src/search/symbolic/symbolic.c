@@ -113,6 +113,13 @@ bool symbolic_wait(struct symbolic *s, double seconds) {
   return has_paused;
 }
 
+bool symbolic_has_answers(struct symbolic *s) {
+  pthread_mutex_lock(&s->lock);
+  const bool has_answers = s->n_queued > s->n_seen;
+  pthread_mutex_unlock(&s->lock);
+  return has_answers;
+}
+
 void symbolic_withdraw(struct symbolic *s, uint32_t question) {
   atomic_store(&s->race.is_withdrawn[question], true);
 }

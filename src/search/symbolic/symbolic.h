@@ -26,6 +26,8 @@ void symbolic_start(struct symbolic *, uint64_t work, bool is_awaited);
 /* True if it is not running, or no longer after at most these seconds. It is awaited from now
  * on, unless they are 0 and it has no new answer. */
 bool symbolic_wait(struct symbolic *, double seconds);
+/* True if it has some that symbolic_wait() has not reported. */
+bool symbolic_has_answers(struct symbolic *);
 /* Saves the work on a late question. */
 void symbolic_withdraw(struct symbolic *, uint32_t question);
 /* Ends it for good, and waits for that. */

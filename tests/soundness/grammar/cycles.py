@@ -4,7 +4,7 @@
     cycles.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--keep-going] [--no-shrink]
 
 Half of the models are small loops whose verdicts often depend on fairness; the others come from the grammars of run.py.
-Verdicts must agree, and lassos must replay and be fair. Every other model has garbage collected at every chance.
+Verdicts must agree, and lassos must replay and be fair. Switches of CAIRN_SYMBOLIC take turns.
 Under one kind of fairness, each also goes through the plain command, as in engines.py.
 """
 import random
@@ -93,7 +93,7 @@ class Cycles(engines.Engines):
 
 def test(args, seed):
     notes, verdicts = set(), []
-    kind = type("Stressed", (Cycles,), {"stress": "collect" * (seed // 8 % 2)})
+    kind = type("Stressed", (Cycles,), {"stress": "collect," * (seed // 8 % 2) + "reorder,guide" * (seed % 3 == 0)})
     model = loops(seed) if seed % 2 else derived(seed)
     with tempfile.TemporaryDirectory() as folder:
         searches = kind(args.cairn, folder, model, notes)

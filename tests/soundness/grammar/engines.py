@@ -4,7 +4,7 @@
     engines.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--keep-going] [--no-shrink]
 
 Verdicts must agree and trails must replay. Without an error, so must the unreached statements, and without reductions
-the counts. In turn, garbage is collected at every chance, and paths are retraced instead of found by rings.
+the counts. The switches of STRESS take turns, and the caller's CAIRN_SYMBOLIC adds to them.
 Each model also goes through the plain command with scaled thresholds: on two cores with either engine first,
 and on one.
 """
@@ -20,8 +20,8 @@ from model import Model
 from searches import Failure, Searches, Unusable
 
 FAMILIES = ["promela", "collisions", "dve", "promela", "replicated-promela", "collisions", "replicated-dve", "promela"]
-STRESS = ["", "collect", "retrace", "collect,retrace", ""]
-MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02,
+STRESS = ["", "collect,reorder", "retrace,reorder,guide", "collect,retrace", "reorder,guide"]
+MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02, "reordered": 0.3,
               "either engine first": 0.4, "sets on one core": 0.1}
 # First searches of one, three and ten states.
 SCALES = [100000, 100000, 40000, 10000]
@@ -31,12 +31,15 @@ class Engines(Searches):
     stress, plan = "", {}
 
     def environment(self):
-        return {**os.environ, "CAIRN_SYMBOLIC": self.stress, **self.plan}
+        values = {**os.environ, "CAIRN_SYMBOLIC": self.stress, **self.plan}
+        values["CAIRN_SYMBOLIC"] += "," + os.environ.get("CAIRN_SYMBOLIC", "")
+        return values
 
     def symbolic(self, options, safety, engine=("--engine", "symbolic")):
         self.writes_trails = True
         answer = self.reduced([*engine, "--force", *options], safety=safety)
         self.writes_trails = False
+        self.notes |= {"reordered"} if answer["sets"] and answer["sets"]["reorderings"] else set()
         for claim in answer["claims"]:
             if claim["trail"] and (done := self.run(self.model, "trail", [claim["trail"]])).returncode != 0:
                 raise Failure("a trail that does not replay", options, done.stderr)
