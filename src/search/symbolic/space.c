@@ -77,11 +77,12 @@ void space_close(struct space *s) {
 
 static void saturate(void *space) {
   struct space *s = space;
-  saturation_continue(&s->saturation, s->learner.until);
+  saturation_continue(&s->saturation, s->until);
 }
 
 enum dd_status space_continue(struct space *s, uint64_t work) {
-  s->learner.until = work;
+  s->until = work;
+  s->learner.until = work + work / 4; /* since it then tests the whole node again */
   s->reached = DD_EMPTY;
   const enum dd_status status = dd_run(&s->d, saturate, s);
   s->learner.until = UINT64_MAX;

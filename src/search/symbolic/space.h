@@ -24,7 +24,7 @@ struct space {
   dd failing;            /* the states that violate one of these */
   dd reached, deadlocks; /* as of the last space_count() and space_conclude() */
   struct count count;    /* of `reached` */
-  uint64_t n_deadlocks;
+  uint64_t n_deadlocks, until;
   int32_t *state; /* scratch */
 };
 
