@@ -22,13 +22,14 @@ enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC };
 
 struct native_options {
   enum native_compiler compiler;
-  double cc_delay;        /* under auto: the least seconds of use before cc starts */
-  bool report_truncation; /* generated code records truncated values */
-  const char *cache;      /* directory; NULL: the XDG default; "": no cache */
-  uint32_t process_slots; /* 0: the layout chooses the number */
-  struct undo *undo;      /* predecessor rules to compile, or NULL; set by native_open() */
-  uint32_t failed_start;  /* 1 + the fault in the initial values, or 0; set by native_open() */
-  bool fold_all; /* for tests: use emit/common/shared_cases.c even in small processes */
+  double cc_delay;             /* under auto: the least seconds of use before cc starts */
+  const atomic_bool *holds_cc; /* nor does it while this is true; or NULL */
+  bool report_truncation;      /* generated code records truncated values */
+  const char *cache;           /* directory; NULL: the XDG default; "": no cache */
+  uint32_t process_slots;      /* 0: the layout chooses the number */
+  struct undo *undo;           /* predecessor rules to compile, or NULL; set by native_open() */
+  uint32_t failed_start; /* 1 + the fault in the initial values, or 0; set by native_open() */
+  bool fold_all;         /* for tests: use emit/common/shared_cases.c even in small processes */
 };
 
 struct native_stats {

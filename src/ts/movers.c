@@ -27,7 +27,7 @@ bool movers_is_process(const struct ts_shape *shape, uint32_t component) {
 }
 
 void movers_of_action(const struct movers *m, uint32_t action, movers_visit *visit,
-                         void *context) {
+                      void *context) {
   const struct ts_action *a = &m->ts->shape->action[action];
   for (uint32_t i = 0; i < a->n_movers; i++)
     if (a->mover[i].component != TS_NONE)

@@ -33,7 +33,8 @@ struct stepper_path {
   uint32_t (*choose)(struct stepper_path *, uint32_t n);
   /* A step is executable. `statement` is an index into ts_notes.statement, or TS_NONE. */
   void (*execute)(struct stepper_path *, uint32_t action, uint32_t statement);
-  /* NULL, or the sum of n terms. The stepper has made sure that each cell is in their ranges. */
+  /* NULL, or the sum of n terms. The stepper has made sure that each cell is in their ranges.
+   */
   int32_t (*total)(struct stepper_path *, const struct stepper_term *, uint32_t n);
 };
 
@@ -93,8 +94,8 @@ struct ts_stepper {
   /* By slot, or NULL. Flags that are thought to exclude each other share the cell of one of
    * them, and the others' cells are 0. A path that would set two fails, without a fault. */
   const struct ts_flag *flag;
-  /* Long atomic sequences are followed in parts. Between them, the control cell is 1 plus the process that goes on, and
-   * the cells are an *inner state*, which no search stores. */
+  /* Long atomic sequences are followed in parts. Between them, the control cell is 1 plus the
+   * process that goes on, and the cells are an *inner state*, which no search stores. */
   bool has_inner_states;
   bool has_timeout; /* if no path executes a step, all are followed again with `timeout` */
   /* The paths of a process are few, only compare cells, and execute no statement of the notes,

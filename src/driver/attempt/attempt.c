@@ -216,7 +216,7 @@ static bool unreduce(struct attempt *a) {
     return true;
   const bool translates = replay_is_needed(r) || a->system.guided != NULL;
   enum replay_status status = translates ? replay_translate(r, a->system.base, found)
-                                                  : unmerged_replay(r, a->system.base, found);
+                                         : unmerged_replay(r, a->system.base, found);
   if (status == REPLAY_FINE && !translates)
     return true;
   if (status == REPLAY_FINE)

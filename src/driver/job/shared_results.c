@@ -143,7 +143,8 @@ static void confirm(struct job *job, uint32_t task) {
   if (a == NULL)
     return;
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  if ((w->paths.n > 0 && !follow_paths(a, w->paths)) || !(w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w))) {
+  if ((w->paths.n > 0 && !follow_paths(a, w->paths)) ||
+      !(w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w))) {
     job_drop(job, a);
     return;
   }

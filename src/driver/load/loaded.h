@@ -23,6 +23,7 @@ struct loaded {
   const char *measure[16];     /* expressions to evaluate in states, */
   uint32_t n_measures;         /* set before loaded_parse() */
   struct ir_model *model;      /* NULL if the language builds its own transition system */
+  atomic_bool *holds_cc;       /* as in struct native_options; all variants share it */
   struct native *native;       /* NULL until loaded_compile() */
   struct ts *ts;
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */

@@ -237,6 +237,7 @@ bool loaded_start(struct loaded *l, const struct options *o) {
   if (o->n_files > 0)
     register_files(l);
   l->diag = diag_open(l->arena);
+  l->holds_cc = ARENA_NEW(l->arena, atomic_bool);
   loaded_read_options(l, o);
   arena_guard(l->arena, NULL);
   return true;
@@ -409,6 +410,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   double begin = clock_now();
   struct native_options options = {.compiler = l->is_brief ? NATIVE_TCC : compiler_of(o),
                                    .cc_delay = cc_delay_of(l, o),
+                                   .holds_cc = l->holds_cc,
                                    .process_slots = l->process_slots,
                                    .report_truncation = report_truncation};
   struct native_failure failure;

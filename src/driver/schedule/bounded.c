@@ -37,8 +37,9 @@ static bool is_within(void *context, const struct search_stats *stats, uint64_t 
     *due = sooner(*due, work + COST_WORK);
   const uint64_t cost =
       search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
-  return *due > work && !(a->role == ATTEMPT_NESTED && b->cost > 0 && session_has_answers(job)) && (b->cost == 0 || cost < b->cost) &&
-         (!b->spares_memory || job_may_suspend(job));
+  return *due > work &&
+         !(a->role == ATTEMPT_NESTED && b->cost > 0 && session_has_answers(job)) &&
+         (b->cost == 0 || cost < b->cost) && (!b->spares_memory || job_may_suspend(job));
 }
 
 struct job_spent bounded_search(struct job *job, struct job_request request, struct bounds b) {

@@ -50,7 +50,6 @@ static struct bounds first_bounds(const struct job *job, uint32_t task) {
   const double part = (double)b.states / (double)all;
   b.states = tasks_first_states(job->plan, &job->plan->task[task], b.states);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
-  b.ticks = b.cost > 0 && job_reduces(job, task) ? bounded_ticks(b.cost) : 0;
   return b;
 }
 

@@ -16,17 +16,32 @@ enum {
   /* Before the explicit searches have had this cost, they are likely to end before the engine
    * has compiled its variant and chosen an order. A spare core is worth an earlier start. */
   START_COST = 60000000,
-  SPARE_START_COST = 18000000,
+  SPARE_START_COST = 9000000,
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
    * if the sets have LEAD_BITS more bits than it has states, for at most PATIENCE times their
    * work so far. */
   SHORT_PART = 3,
   LEAD_BITS = 3,
-  PATIENCE = 4
+  PATIENCE = 4,
+  /* On two cores, the system's compiler would take a third of the engine's time. It waits for
+   * the first amount of work, and for the second if the sets have that lead. */
+  EARLY_WORK = 1 << 21,
+  LEADING_WORK = 1 << 25
 };
 
 static bool has_own_core(const struct job *job) {
   return job->plan->threads.n > 1;
+}
+
+static bool has_lead(const struct job *job, const struct search_sets *sets) {
+  return sets->log2 >= log2((double)job->shown.stored + 1) + LEAD_BITS;
+}
+
+static bool holds_compiler(const struct job *job) {
+  if (job->sets.state != SETS_BESIDE || job->plan->threads.n > 2)
+    return false;
+  const struct search_sets sets = symbolic_progress(job->symbolic).sets;
+  return sets.work < (has_lead(job, &sets) ? LEADING_WORK : EARLY_WORK);
 }
 
 /* ---- changes of state ---- */
@@ -34,6 +49,8 @@ static bool has_own_core(const struct job *job) {
 static void enter(struct job *job, enum job_sets_state state) {
   job->sets.state = state;
   job->busy_cores = state == SETS_BESIDE;
+  if (job->plan->loaded->holds_cc != NULL)
+    atomic_store(job->plan->loaded->holds_cc, holds_compiler(job));
 }
 
 static bool is_under_way(const struct job *job) {
@@ -127,8 +144,8 @@ static uint64_t run(const struct activity_slice *s) {
     return 0;
   if (!has_own_core(job))
     work_for(job, s->cost / SYMBOLIC_WORK_COST);
-  else if (session_is_forced("first") || session_is_forced("last"))
-    update(job); /* before another activity of this round can answer */
+  else
+    update(job); /* before the other activities of this round */
   return job->cost - before;
 }
 
@@ -137,21 +154,28 @@ static void share_memory(struct job *job) {
   if (job->leader == NULL || budget_left(budget) >= budget_limit(budget) / SHORT_PART)
     return;
   const struct search_stats stats = symbolic_progress(job->symbolic);
-  if (stats.sets.log2 >= log2((double)job->shown.stored + 1) + LEAD_BITS)
+  if (has_lead(job, &stats.sets))
     work_for(job, PATIENCE * stats.sets.work);
   if (is_under_way(job))
     stop(job, SETS_YIELDED);
 }
 
-/* Walks and the solver keep the leader of a net's queries waiting for seconds. */
+/* It need not wait until the leader is prepared. For a net's queries, one first search is
+ * enough, since walks and the solver take seconds. */
 static bool starts_early(const struct job *job) {
   const struct plan *plan = job->plan;
-  if (job->sets.state != SETS_UNTRIED || plan->queries.n == 0 || !has_own_core(job))
+  uint64_t cost = 0;
+  if (job->sets.state != SETS_UNTRIED || !has_own_core(job))
     return false;
-  for (uint32_t i = 0; i < plan->n_tasks; i++)
-    if (job->task[i].effort.first > 0)
+  for (uint32_t i = 0; i < plan->n_tasks; i++) {
+    const struct job_effort *effort = &job->task[i].effort;
+    if (plan->queries.n > 0 && effort->first > 0)
       return stages_may_use_sets(plan);
-  return false;
+    if (plan->queries.n == 0 && job_is_pending(job, i) && effort->first == 0)
+      return false;
+    cost += job_is_pending(job, i) ? effort->first_cost : 0;
+  }
+  return cost >= scale_threshold(SPARE_START_COST) && stages_may_use_sets(plan);
 }
 
 /* Takes the answers of an engine that has its own core, and lets it go on. */

@@ -117,11 +117,13 @@ void nets_add_queries(struct job *job, struct session *s) {
     if (!nets_may_answer(job, query))
       continue;
     const struct symbolic_question question = {
-        kind_of(query), .condition = of_query(conditions_of(s), q, i), .omits_path = query->kind > NET_ALWAYS || !job->plan->o->value[OPTION_TRAIL].given};
+        kind_of(query), .condition = of_query(conditions_of(s), q, i),
+        .omits_path = query->kind > NET_ALWAYS || !job->plan->o->value[OPTION_TRAIL].given};
     if (question.condition != NULL || query->kind != NET_BOUND)
       session_add(s, question,
-                  (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE || query->kind == NET_POSSIBLE,
-                                           net_technique_is_proof(query->proof), query->ctl});
+                  (struct session_purpose){
+                      TS_NONE, query, query->kind == NET_STABLE || query->kind == NET_POSSIBLE,
+                      net_technique_is_proof(query->proof), query->ctl});
   }
 }
 

@@ -102,7 +102,8 @@ bool session_is_forced(const char *word) {
 }
 
 bool session_has_answers(const struct job *job) {
-  return job->sets.state == SETS_BESIDE && symbolic_has_answers(job->symbolic) && !session_is_forced("last");
+  return job->sets.state == SETS_BESIDE && symbolic_has_answers(job->symbolic) &&
+         !session_is_forced("last");
 }
 
 struct symbolic_options session_options(const struct job *job, const struct loaded *l) {

@@ -93,7 +93,7 @@ struct interpreter {
   bool timeout;
   bool has_guessed;     /* it has read `timeout` or embedded C, which the cells do not show */
   bool has_hidden_data; /* hidden variables may not be 0 */
-  bool is_summing; /* within step_long_sum(), whose stack is too large to nest */
+  bool is_summing;      /* within step_long_sum(), whose stack is too large to nest */
   bool is_probing;      /* it only tests whether processes can move */
   uint64_t probed[4];   /* these processes, by number */
   /* While a rendezvous is offered, its sender counts as being at its target. */

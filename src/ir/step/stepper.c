@@ -286,7 +286,8 @@ const struct ts_stepper *ir_stepper(const struct ir_model *m, const struct ir_ac
   *s = (struct step_model){.model = m,
                            .actions = actions,
                            .has_committed = ir_has_committed(m),
-                           .value = step_value, .is_enabled = step_is_enabled,
+                           .value = step_value,
+                           .is_enabled = step_is_enabled,
                            .is_stuck = step_is_stuck};
   s->stepper =
       (struct ts_stepper){.shape = shape,

@@ -35,12 +35,15 @@ static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
 
 /* Other kinds rely on the cells being a state of the model. */
 static bool may_probe(const struct ir_expr *x) {
-  return x == NULL || ((x->kind <= IR_COND || x->kind == IR_CHECKED || x->kind == IR_LOCATED || x->kind == IR_LENGTH || x->kind == IR_FOREIGN || x->kind == IR_SELF) &&
-                       may_probe(x->a) && may_probe(x->b) && (x->kind != IR_COND || may_probe(x->c)));
+  return x == NULL ||
+         ((x->kind <= IR_COND || x->kind == IR_CHECKED || x->kind == IR_LOCATED ||
+           x->kind == IR_LENGTH || x->kind == IR_FOREIGN || x->kind == IR_SELF) &&
+          may_probe(x->a) && may_probe(x->b) && (x->kind != IR_COND || may_probe(x->c)));
 }
 
 /* False unless the table has the term's value on the interpreter's path. */
-static bool tabulate(struct interpreter *in, const struct ir_expr *x, int32_t sign, struct stepper_term *t) {
+static bool tabulate(struct interpreter *in, const struct ir_expr *x, int32_t sign,
+                     struct stepper_term *t) {
   struct probe p = {{.read = read_cell, .is_at_least = is_at_least}, TS_NONE, .high = -1};
   struct interpreter trial = *in;
   trial.path = &p.path;
@@ -48,13 +51,15 @@ static bool tabulate(struct interpreter *in, const struct ir_expr *x, int32_t si
     p.value = p.high + 1;
     p.high = INT32_MAX;
     const int32_t value = in->m->value(&trial, x);
-    if (trial.has_failed || p.reads_others || p.cell == TS_NONE || value < -MAX_WEIGHT || value > MAX_WEIGHT)
+    if (trial.has_failed || p.reads_others || p.cell == TS_NONE || value < -MAX_WEIGHT ||
+        value > MAX_WEIGHT)
       break;
     t->cell = p.cell;
     t->high[t->n] = p.high;
     t->value[t->n] = (int8_t)(sign * value);
   }
-  return t->n > 1 && step_is_at_least(in, t->cell, 0) && !step_is_at_least(in, t->cell, t->high[t->n - 1] + (int64_t)1);
+  return t->n > 1 && step_is_at_least(in, t->cell, 0) &&
+         !step_is_at_least(in, t->cell, t->high[t->n - 1] + (int64_t)1);
 }
 
 struct terms {
@@ -66,7 +71,8 @@ static bool is_sum(const struct ir_expr *x) {
   return x->kind == IR_ADD || x->kind == IR_SUB;
 }
 
-static void collect(struct interpreter *in, const struct ir_expr *x, int32_t sign, struct terms *t) {
+static void collect(struct interpreter *in, const struct ir_expr *x, int32_t sign,
+                    struct terms *t) {
   if (is_sum(x)) {
     collect(in, x->a, sign, t);
     collect(in, x->b, x->kind == IR_SUB ? -sign : sign, t);

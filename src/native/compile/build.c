@@ -195,6 +195,9 @@ static bool await_use(struct build *build) {
     if (atomic_exchange_explicit(&build->is_used, false, memory_order_relaxed))
       used += USE_POLL_SECONDS;
   }
+  while (build->options.holds_cc != NULL && atomic_load(build->options.holds_cc))
+    if (wait_or_cancel(build, USE_POLL_SECONDS))
+      return false;
   return !wait_or_cancel(build, 0);
 }
 

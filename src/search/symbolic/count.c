@@ -23,8 +23,9 @@ static bool add_paths(struct diagrams *d, const struct count *c, mp_limb_t *path
     const struct dd_edge *edge = dd_edges(d, node);
     const bool is_control = c->omits_inner && dd_level(d, DD_SET, node) + 1 == d->n_levels;
     for (uint32_t i = 0; i < dd_width(d, DD_SET, node); i++)
-      if (edge[i].child == DD_FULL ? mpn_add_1(sum, sum, limbs, !is_control || edge[i].value == 0)
-          : mpn_add_n(sum, sum, paths + dd_rank(d, edge[i].child) * limbs, limbs))
+      if (edge[i].child == DD_FULL
+              ? mpn_add_1(sum, sum, limbs, !is_control || edge[i].value == 0)
+              : mpn_add_n(sum, sum, paths + dd_rank(d, edge[i].child) * limbs, limbs))
         return false;
     d->work += 1 + dd_width(d, DD_SET, node) / DD_EDGES_PER_WORK;
     if (atomic_load_explicit(d->stop, memory_order_relaxed))
@@ -78,7 +79,7 @@ bool count_states(struct diagrams *d, dd set, struct count *c) {
 /* A diagram that is no set, but has a path for each event: beside its edges, a node has one to
  * its own part that enables each label whose relation begins on its level. */
 static dd with_events(const struct learner *l, const uint32_t *first, const uint32_t *label,
-uint32_t level, dd set) {
+                      uint32_t level, dd set) {
   struct diagrams *d = l->d;
   dd result = DD_EMPTY;
   if (level == d->n_levels || dd_recall(d, set, level, DD_EVENTS, &result))

@@ -24,9 +24,6 @@ enum {
   POLL_WORK = 1 << 14
 };
 
-#include <stdlib.h> //TMP
-unsigned long K[26]; //TMP
-__attribute__((constructor)) static void kk(void) { for (char *e = getenv("K"); e && *e;) { unsigned long *k = &K[*e - 'a']; *k = strtoul(e + 1, &e, 10); } } //TMP
 struct dd_slot {
   uint32_t hash;
   dd node;

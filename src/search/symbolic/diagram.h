@@ -17,7 +17,6 @@
 #include <stdatomic.h>
 
 typedef uint32_t dd;
-extern unsigned long K[26]; //TMP
 
 enum {
   DD_EMPTY = 0,
@@ -25,7 +24,7 @@ enum {
   DD_FIRST = 16,
   DD_MAX = 0xFFFF, /* levels of a diagram, and edges of a node */
   DD_EDGES_PER_WORK = 4,
-  DD_HEAD = 2      /* words of a node before its edges */
+  DD_HEAD = 2 /* words of a node before its edges */
 };
 
 struct dd_edge { /* sorted by value */
@@ -181,7 +180,8 @@ static inline void dd_push_edge(struct diagrams *d, int32_t value, dd child) {
 /* The node with these n edges or arcs; DD_EMPTY if there are none. */
 dd dd_node(struct diagrams *, enum dd_kind, uint32_t level, const void *edges, uint32_t n);
 
-static inline dd dd_set(struct diagrams *d, uint32_t level, const struct dd_edge *edge, uint32_t n) {
+static inline dd dd_set(struct diagrams *d, uint32_t level, const struct dd_edge *edge,
+                        uint32_t n) {
   return n == 1 && edge->value == 0 ? edge->child : dd_node(d, DD_SET, level, edge, n);
 }
 
@@ -210,7 +210,8 @@ struct edges {
   struct dd_edge skipping;
 };
 
-static inline uint32_t edges_open(struct edges *e, const struct diagrams *d, dd set, uint32_t level) {
+static inline uint32_t edges_open(struct edges *e, const struct diagrams *d, dd set,
+                                  uint32_t level) {
   const bool skips = dd_level(d, DD_SET, set) != level;
   const uint32_t n = skips ? 1 : dd_width(d, DD_SET, set);
   e->skipping = (struct dd_edge){0, set};

@@ -154,7 +154,10 @@ static dd by_path(struct graph *g, enum direction direction, dd set, dd within,
   const struct learner *l = g->questions->learner;
   const dd moves = mover == TS_NONE ? g->moves : learned(l, learned_label(l, mover, false));
   const bool trims = direction == BACKWARD && set_minus(g->d, within, set) == DD_EMPTY;
-  return set_union(g->d, trims ? set_minus(g->d, within, set_unrelated(g->d, within, set, moves)) : set_step(g->d, direction, set, within, moves),
+  return set_union(
+      g->d,
+      trims ? set_minus(g->d, within, set_unrelated(g->d, within, set, moves))
+            : set_step(g->d, direction, set, within, moves),
       by_timeout(g, direction, set, within,
                  mover == TS_NONE ? LEARNED_TIMEOUT_MOVES : learned_label(l, mover, true)));
 }

@@ -54,10 +54,12 @@ static bool advance(struct guide *g, uint32_t process, bool timeout) {
   do {
     recorder_clear(&g->recorder);
     g->n_chosen = 0;
-    if (stepper->follow(stepper, process, timeout, &g->recorder.path) == TS_PASSED && accept_path(g))
+    if (stepper->follow(stepper, process, timeout, &g->recorder.path) == TS_PASSED &&
+        accept_path(g))
       return true;
     g->oracle->step.n = n_steps;
-    while (g->choice.n > 0 && ++g->choice.at[g->choice.n - 1].taken == g->choice.at[g->choice.n - 1].n)
+    while (g->choice.n > 0 &&
+           ++g->choice.at[g->choice.n - 1].taken == g->choice.at[g->choice.n - 1].n)
       g->choice.n--;
   } while (g->choice.n > 0);
   return false;
@@ -82,21 +84,26 @@ static bool fire(struct guide *g, uint32_t process, bool timeout) {
   const struct ts_paths paths = paths_of(o);
   if (!has_moved || !paths_fire(o->ts, o->row, o->length, &paths, path, true, &o->batch))
     return false;
-  o->batch.edge->event = (struct ts_event){ORACLE_GUIDED | o->step.at[path->first], o->path.n - 1};
+  o->batch.edge->event =
+      (struct ts_event){ORACLE_GUIDED | o->step.at[path->first], o->path.n - 1};
   return o->batch.edge->kind == TS_FINE;
 }
 
 void guide_seek(struct oracle *o, guide_test *test, oracle_visit *visit, void *context) {
   struct diagrams *d = o->learner->d;
   const struct ts_stepper *stepper = o->learner->stepper;
-  struct guide g = {.oracle = o, .arena = arena_open_nested(d->arena), .test = test, .context = context};
+  struct guide g = {
+      .oracle = o, .arena = arena_open_nested(d->arena), .test = test, .context = context};
   g.cells = ARENA_ARRAY(g.arena, stepper_cells(stepper), int32_t);
   g.state = ARENA_ARRAY(g.arena, d->n_levels, int32_t);
-  g.recorder = (struct recorder){.path = {.choose = choose, .execute = execute}, .cells = g.cells, .is_variable = o->learner->recorder.is_variable};
+  g.recorder = (struct recorder){.path = {.choose = choose, .execute = execute},
+                                 .cells = g.cells,
+                                 .is_variable = o->learner->recorder.is_variable};
   recorder_open(&g.recorder, stepper, g.arena);
   *ARENA_PUSH(d->arena, &o->path) = (struct ts_path){.first = o->step.n};
   bool is_taken = false;
-  for (uint32_t i = 0, n = stepper->n_processes; i < n << stepper->has_timeout && !is_taken; i++)
+  for (uint32_t i = 0, n = stepper->n_processes; i < n << stepper->has_timeout && !is_taken;
+       i++)
     is_taken = fire(&g, i % n, i >= n) && !visit(context, o->batch.edge, o->batch.rows);
   arena_close(g.arena);
   o->path.n -= !is_taken;
@@ -104,7 +111,8 @@ void guide_seek(struct oracle *o, guide_test *test, oracle_visit *visit, void *c
     oracle_examine(o, ORACLE_UNTIL_FAULT, visit, context);
 }
 
-void guide_hand_over(struct oracle *o, struct symbolic_answer *a, uint32_t scale, struct arena *arena) {
+void guide_hand_over(struct oracle *o, struct symbolic_answer *a, uint32_t scale,
+                     struct arena *arena) {
   a->paths = paths_copy(paths_of(o), arena);
   for (uint32_t i = 0; i < a->path.n_events && a->paths.n > 0; i++) {
     struct ts_event *e = &a->path.event[i];

@@ -47,7 +47,8 @@ static _Noreturn void complain(const struct walk *w) {
 static bool may_take(const struct walk *w, uint32_t edge) {
   const struct pairs *p = w->pairs;
   const struct claim_edge *e = &p->claim->edge[edge];
-  return (w->demand.marks & ~e->marks) == 0 && e->fault == 0 && set_contains(p->graph->d, p->enabling[edge], w->state);
+  return (w->demand.marks & ~e->marks) == 0 && e->fault == 0 &&
+         set_contains(p->graph->d, p->enabling[edge], w->state);
 }
 
 /* Takes the event, which leads to w->next, if some edge of the claim suits. */

@@ -19,7 +19,8 @@ static uint32_t count_edges(const struct layer *l) {
   return l->first.at[l->n];
 }
 
-static void clear(struct diagrams *d, struct layer *l, uint32_t cell, uint64_t nodes, uint64_t edges) {
+static void clear(struct diagrams *d, struct layer *l, uint32_t cell, uint64_t nodes,
+                  uint64_t edges) {
   if (edges > MAX_EDGES)
     dd_leave(d, DD_NO_MEMORY);
   reserve_words(d, &l->first, nodes + 1)[0] = 0;
@@ -47,7 +48,8 @@ void layer_assign(struct diagrams *d, struct layer *to, const struct layer *from
 
 /* Copies the n sets in the level's list, and returns the number of their children, which are
  * then in the other list. The table has, by rank, where a child may be in that. */
-static uint32_t copy_level(struct layers *s, struct diagrams *d, uint32_t level, uint32_t cell, uint32_t n) {
+static uint32_t copy_level(struct layers *s, struct diagrams *d, uint32_t level, uint32_t cell,
+                           uint32_t n) {
   const dd *set = s->list[level % 2].at;
   struct layer *l = &s->at[level];
   struct edges e;
@@ -61,7 +63,7 @@ static uint32_t copy_level(struct layers *s, struct diagrams *d, uint32_t level,
     for (const struct dd_edge *x = e.at; x < e.end; x++) {
       uint32_t *at = &s->table.at[x->child == DD_FULL ? 0 : 1 + dd_rank(d, x->child)];
       if (*at >= n_children || child[*at] != x->child)
-        child[*at = n_children++] = x->child;
+        child[ *at = n_children++] = x->child;
       *out++ = (struct dd_edge){x->value, *at};
     }
     append(l, width);
@@ -70,7 +72,8 @@ static uint32_t copy_level(struct layers *s, struct diagrams *d, uint32_t level,
   return n_children;
 }
 
-bool layers_copy(struct layers *s, struct diagrams *d, dd set, const uint32_t *cell, uint32_t spares, uint64_t until) {
+bool layers_copy(struct layers *s, struct diagrams *d, dd set, const uint32_t *cell,
+                 uint32_t spares, uint64_t until) {
   s->at = dd_reserve(d, s->at, &s->capacity, d->n_levels + spares, sizeof *s->at);
   reserve_words(d, &s->table, dd_mark(d, set) + (uint64_t)1);
   reserve_words(d, &s->list[0], 1)[0] = set;
@@ -126,16 +129,18 @@ static inline uint32_t find_or_append(struct layers *s, uint32_t bits, uint32_t 
   const uint32_t *first = l->first.at, *word = (const uint32_t *)(l->edge + count_edges(l));
   uint32_t i = dd_hash(n, word, 2 * n) >> (32 - bits);
   for (uint32_t k; (k = s->table.at[i]) != 0; i = (i + 1) & ((1u << bits) - 1))
-    if (first[k] - first[k - 1] == n && dd_are_equal((const uint32_t *)(l->edge + first[k - 1]), word, 2 * n))
+    if (first[k] - first[k - 1] == n &&
+        dd_are_equal((const uint32_t *)(l->edge + first[k - 1]), word, 2 * n))
       return k - 1;
   append(l, n);
   s->table.at[i] = l->n;
   return l->n - 1;
 }
 
-/* Merges the sorted edges of a node's n children, which gives an upper edge and a lower node for
- * each value. Returns its steps. */
-static uint64_t swap_node(struct layers *s, uint32_t bits, const struct dd_edge *edge, uint32_t n, const struct layer *below) {
+/* Merges the sorted edges of a node's n children, which gives an upper edge and a lower node
+ * for each value. Returns its steps. */
+static uint64_t swap_node(struct layers *s, uint32_t bits, const struct dd_edge *edge,
+                          uint32_t n, const struct layer *below) {
   struct dd_edge *upper = s->upper.edge + count_edges(&s->upper);
   const struct dd_edge *grandchild = below->edge;
   uint32_t *at = s->list[0].at, *end = at + n, n_upper = 0;
@@ -163,8 +168,10 @@ static uint64_t swap_node(struct layers *s, uint32_t bits, const struct dd_edge 
 }
 
 /* The same for the usual node, which has one child. */
-static uint64_t swap_edge(struct layers *s, uint32_t bits, struct dd_edge edge, const struct layer *below) {
-  const uint32_t first = below->first.at[edge.child], n = below->first.at[edge.child + 1] - first;
+static uint64_t swap_edge(struct layers *s, uint32_t bits, struct dd_edge edge,
+                          const struct layer *below) {
+  const uint32_t first = below->first.at[edge.child],
+                 n = below->first.at[edge.child + 1] - first;
   struct dd_edge *upper = s->upper.edge + count_edges(&s->upper);
   for (const struct dd_edge *x = below->edge + first, *end = x + n; x < end; x++) {
     s->lower.edge[count_edges(&s->lower)] = (struct dd_edge){edge.value, x->child};
@@ -180,7 +187,8 @@ static void exchange(struct layer *a, struct layer *b) {
   *b = was;
 }
 
-bool layers_swap(struct layers *s, struct diagrams *d, struct layer *above, struct layer *below, uint64_t until) {
+bool layers_swap(struct layers *s, struct diagrams *d, struct layer *above, struct layer *below,
+                 uint64_t until) {
   const uint32_t *first = above->first.at;
   uint64_t paths = 0, steps = STEPS_PER_WORK;
   for (const struct dd_edge *x = above->edge; x < above->edge + count_edges(above); x++)
@@ -195,7 +203,9 @@ bool layers_swap(struct layers *s, struct diagrams *d, struct layer *above, stru
   for (uint32_t i = 0; i < above->n; i++, steps %= STEPS_PER_WORK) {
     if (d->work >= until)
       return false;
-    steps += first[i + 1] - first[i] == 1 ? swap_edge(s, bits, above->edge[first[i]], below) : swap_node(s, bits, above->edge + first[i], first[i + 1] - first[i], below);
+    steps += first[i + 1] - first[i] == 1
+                 ? swap_edge(s, bits, above->edge[first[i]], below)
+                 : swap_node(s, bits, above->edge + first[i], first[i + 1] - first[i], below);
     dd_spend(d, steps / STEPS_PER_WORK);
   }
   exchange(above, &s->lower);

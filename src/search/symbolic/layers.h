@@ -33,14 +33,16 @@ struct layers {
 };
 
 /* `cell` is by level. False if the work has reached `until` first. */
-bool layers_copy(struct layers *, struct diagrams *, dd set, const uint32_t *cell, uint32_t spares, uint64_t until);
+bool layers_copy(struct layers *, struct diagrams *, dd set, const uint32_t *cell,
+                 uint32_t spares, uint64_t until);
 /* Makes the set in diagrams that have the order of the layers. */
 dd layers_build(struct layers *, struct diagrams *);
 void layers_free(struct layers *, struct budget *);
 
 void layer_assign(struct diagrams *, struct layer *to, const struct layer *from);
-/* Moves `above` under its neighbour `below`. Each keeps its cell. False, with both unchanged, if
- * the work has reached `until` first. */
-bool layers_swap(struct layers *, struct diagrams *, struct layer *above, struct layer *below, uint64_t until);
+/* Moves `above` under its neighbour `below`. Each keeps its cell. False, with both unchanged,
+ * if the work has reached `until` first. */
+bool layers_swap(struct layers *, struct diagrams *, struct layer *above, struct layer *below,
+                 uint64_t until);
 
 #endif

@@ -99,7 +99,8 @@ static void add_cube(struct learner *l, uint32_t relation, uint32_t n) {
   if (own->totals.n == 0)
     relations_add(l->d, &l->relations, relation, own->literal, n);
   else
-    l->relations.at[relation] = relation_union(l->d, learned(l, relation), totals_cube(&own->totals, l->d, own->literal, n));
+    l->relations.at[relation] = relation_union(
+        l->d, learned(l, relation), totals_cube(&own->totals, l->d, own->literal, n));
 }
 
 static void add_reads(struct learner *l, uint32_t relation) {
@@ -127,10 +128,11 @@ static void add_move(struct learner *l, bool timeout, uint32_t level) {
   const uint32_t n = make_cube(l, true);
   for (uint32_t i = 0; i < n; i++)
     changes |= literal[i].sets || literal[i].by != 0;
-  add_cube(l, timeout   ? LEARNED_TIMEOUT_MOVES
-                : changes ? LEARNED_MOVES + (literal->child < level ? literal->child : level)
-                          : LEARNED_LOOPS,
- n);
+  add_cube(l,
+           timeout   ? LEARNED_TIMEOUT_MOVES
+           : changes ? LEARNED_MOVES + (literal->child < level ? literal->child : level)
+                     : LEARNED_LOOPS,
+           n);
   for (uint32_t i = 0; i < l->own->label.n; i++)
     add_cube(l, learned_label(l, l->own->label.at[i], timeout), n);
 }
@@ -344,10 +346,10 @@ void learn_level(struct learner *l, uint32_t level, dd set) {
       const struct stage s = own->stage.at[i];
       own->stage.at[i].has_grown = false;
       l->d->work++;
-      const dd open =
-          is_first || s.has_grown
-              ? set_within_once(l->d, own->level, set, learned(l, s.to_follow), learned(l, s.to_follow + 1))
-              : DD_EMPTY;
+      const dd open = is_first || s.has_grown
+                          ? set_within_once(l->d, own->level, set, learned(l, s.to_follow),
+                                            learned(l, s.to_follow + 1))
+                          : DD_EMPTY;
       if (open == DD_EMPTY)
         continue;
       select_group(l, s.group);
@@ -471,9 +473,10 @@ void learner_open(struct learner *l) {
     has_level[l->cell[i]] = true;
     own->first[i] = own->first[i + 1] = TS_NONE;
   }
-  l->recorder = (struct recorder){.path = {.choose = choose, .execute = execute, .total = total},
-                                  .cells = l->initial,
-                                  .is_variable = has_level};
+  l->recorder =
+      (struct recorder){.path = {.choose = choose, .execute = execute, .total = total},
+                        .cells = l->initial,
+                        .is_variable = has_level};
   recorder_open(&l->recorder, l->stepper, arena);
   relations_append(l->d, &l->relations, learned_label(l, l->n_labels, false));
   const uint32_t control = l->level[stepper_control_cell(l->stepper)];

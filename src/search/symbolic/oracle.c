@@ -68,7 +68,8 @@ static void note_fault(const struct oracle *o, const struct ts_edge *edge,
     found->has_fault = true;
 }
 
-struct oracle_findings oracle_examine(struct oracle *o, enum oracle_extent extent, oracle_visit *visit, void *context) {
+struct oracle_findings oracle_examine(struct oracle *o, enum oracle_extent extent,
+                                      oracle_visit *visit, void *context) {
   const struct ts_code *code = ts_code(o->ts);
   struct ts_event cursor = {0, 0};
   uint32_t fault;
@@ -85,7 +86,8 @@ struct oracle_findings oracle_examine(struct oracle *o, enum oracle_extent exten
     dd_poll(o->learner->d);
     found.is_deadlock &= o->batch.n == 0;
     for (uint32_t i = 0; i < o->batch.n; i++) {
-      found.is_partial = listed++ >= o->max_listed && (extent == ORACLE_BOUNDED || found.has_fault || found.needs_layout);
+      found.is_partial = listed++ >= o->max_listed &&
+                         (extent == ORACLE_BOUNDED || found.has_fault || found.needs_layout);
       if (found.is_partial)
         return found;
       if (o->batch.edge[i].kind != TS_FINE)

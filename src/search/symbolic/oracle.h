@@ -19,7 +19,7 @@ struct oracle {
   struct ts_batch batch; /* some of its events */
   int32_t *cells;
   struct movers *movers;
-  bool *moves; /* by component */
+  bool *moves;         /* by component */
   uint32_t max_listed; /* events of a state, unless a fault is sought */
   struct {
     struct ts_path *at;
@@ -38,7 +38,7 @@ struct oracle_findings {
   bool has_fault, needs_layout; /* the latter: a fault that a larger layout would avoid */
   bool meets_limit;             /* of the compiled code */
   bool is_deadlock, violates;   /* the latter: some property */
-  bool is_partial; /* the state has more events than were listed */
+  bool is_partial;              /* the state has more events than were listed */
 };
 
 /* Called with each event that has a successor and no fault. False ends the enumeration. */
@@ -51,7 +51,8 @@ bool oracle_load(struct oracle *, const int32_t *state);
 /* The values of a row by level. False if it differs in a cell that has none. */
 bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);
 /* `visit` may be NULL. */
-struct oracle_findings oracle_examine(struct oracle *, enum oracle_extent, oracle_visit *, void *context);
+struct oracle_findings oracle_examine(struct oracle *, enum oracle_extent, oracle_visit *,
+                                      void *context);
 /* By component: it moves in this event of the current state. */
 const bool *oracle_movers(struct oracle *, struct ts_event);
 /* What one state or event costs, in cells. */

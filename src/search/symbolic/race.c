@@ -15,17 +15,14 @@
 #include "ts/samples.h"
 
 #include <math.h>
-#include <stdio.h> //TMP
-#include <stdlib.h> //TMP
-#include <time.h> //TMP
 
 enum {
   FIRST_LAP = 1 << 18,
-  /* The handicap after as many states as the best rival had in that lap. It is multiplied by the
-   * square of their ratio. */
+  /* The handicap after as many states as the best rival had in that lap. It is multiplied by
+   * the square of their ratio. */
   HANDICAP = 24,
   MAX_HANDICAP = 64,
-  RING_PART = 4, /* of the first two, in a breadth-first race, which has about a second */
+  RING_PART = 4,     /* of the first two, in a breadth-first race, which has about a second */
   FORCED_PART = 256, /* of the laps, when tests force reordering */
   /* From this lap on, a tentative race ends if its leader takes more work for each state.
    * Hardly any such model finishes. */
@@ -43,7 +40,8 @@ static uint32_t count_racers(const struct race *r) {
 static void begin_laps(struct race *r) {
   for (enum order_kind k = 0; k < ORDER_KINDS; k++) {
     racer_drop(r, &r->racer[k]);
-    r->racer[k] = (struct racer){.has_lost = r->options->order != 0 && r->options->order != k + 1};
+    r->racer[k] =
+        (struct racer){.has_lost = r->options->order != 0 && r->options->order != k + 1};
   }
   r->orders = (struct orders){&r->supports, &r->stop, r->arena, NULL};
   r->lap = FIRST_LAP;
@@ -53,7 +51,9 @@ static void begin_laps(struct race *r) {
 
 /* The work at the end of its current lap. */
 static uint64_t lap_of(const struct race *r, const struct racer *x) {
-  const uint64_t part = r->options->is_breadth_first ? RING_PART : r->options->reorders_always ? FORCED_PART : 1;
+  const uint64_t part = r->options->is_breadth_first  ? RING_PART
+                        : r->options->reorders_always ? FORCED_PART
+                                                      : 1;
   return FIRST_LAP / part << x->n_laps;
 }
 
@@ -100,7 +100,8 @@ static struct racer *next_racer(struct race *r) {
 static enum dd_status widen(struct race *r, struct racer *x) {
   const enum dd_status status = agenda_widen(r, x->space);
   for (x->counted = x->space->d.work; x->counted >= lap_of(r, x); x->n_laps++)
-    x->score[x->n_laps] = (double)x->space->route.n_rings / 2 - log2((double)x->counted / (double)lap_of(r, x));
+    x->score[x->n_laps] =
+        (double)x->space->route.n_rings / 2 - log2((double)x->counted / (double)lap_of(r, x));
   return status;
 }
 
@@ -118,7 +119,8 @@ static enum dd_status advance(struct race *r, struct racer *racer) {
     status = agenda_examine(r, s);
   if (status == DD_FINE && space_is_complete(s))
     racer_report(r, racer);
-  else if (has_led && r->options->is_tentative && lap >= JUDGED_LAP && r->report.end == SYMBOLIC_RUNNING && s->count.states < lap / WORK_PER_STATE)
+  else if (has_led && r->options->is_tentative && lap >= JUDGED_LAP &&
+           r->report.end == SYMBOLIC_RUNNING && s->count.states < lap / WORK_PER_STATE)
     r->report.end = SYMBOLIC_POOR;
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS && r->allowance > 0; x++)
     if (x != racer)
@@ -154,7 +156,6 @@ static void prepare(struct race *r) {
   int32_t *initial = ARENA_ARRAY(r->arena, stepper_cells(ts->stepper), int32_t);
   const uint32_t length = ts_code(ts)->initial(ts, 0, row);
   uint32_t fault;
-  if (K['o'-'a']) *(uint32_t *)(uintptr_t)&r->options->order = (uint32_t)K['o'-'a']; //TMP
   r->report.stats.sets.is_used = true;
   r->report.stats.stored = r->report.stats.peak.stored = 1;
   if (!r->options->ignores_properties &&
@@ -171,7 +172,10 @@ static void prepare(struct race *r) {
 
 static void step(struct race *r) {
   struct racer *racer = next_racer(r);
-  const enum dd_status status = r->allowance > 0 ? agenda_continue(r) : racer->space == NULL ? racer_enter(r, racer) : r->options->is_breadth_first ? widen(r, racer) : advance(r, racer);
+  const enum dd_status status = r->allowance > 0               ? agenda_continue(r)
+                                : racer->space == NULL         ? racer_enter(r, racer)
+                                : r->options->is_breadth_first ? widen(r, racer)
+                                                               : advance(r, racer);
   if (status != DD_FINE)
     take_status(r, racer, status);
   if (count_racers(r) == 0)
@@ -188,8 +192,6 @@ void race_step(struct race *r) {
   else
     (r->lap == 0 ? prepare : step)(r);
   race_count_work(r);
-  if (K['w'-'a'] && r->report.work > K['w'-'a'] * 1000000ull && !r->report.end) r->report.end = SYMBOLIC_TOO_WIDE; //TMP
-  if (r->report.end && getenv("K")) { struct timespec t; clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t); fprintf(stderr, "# end %d o%u work %.1f cpu %.2f\n", r->report.end, r->report.stats.sets.order + 1, (double)r->report.work / 1e6, (double)t.tv_sec + (double)t.tv_nsec / 1e9); } //TMP
   if (r->report.end != SYMBOLIC_RUNNING && r->report.end != SYMBOLIC_STOPPED &&
       r->best != NULL && r->options->profile != NULL)
     symbolic_sample(r->best);

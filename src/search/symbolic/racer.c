@@ -4,8 +4,6 @@
 #include "search/symbolic/sift.h"
 
 #include <string.h>
-#include <stdio.h> //TMP
-#define Q(c, v) (K[c - 'a'] ? K[c - 'a'] : v) //TMP
 
 enum {
   STEP_WORK = 1 << 17,
@@ -13,15 +11,17 @@ enum {
   /* A level with more values than this is a wide counter, on which each new value costs a copy
    * of all others. An explicit search does better. */
   TENTATIVE_EDGES = 4096,
-  /* After the first time, the set is sifted when its nodes or the work have grown by these factors. */
+  /* After the first time, the set is sifted when its nodes or the work have grown by these
+     factors. */
   FIRST_SIFTING = 1 << 18,
   NODES_GROWTH = 2,
   WORK_GROWTH = 4,
-  /* Sifting gets this part of the work since the last time, divided by 1 plus the times in a row that it has failed. */
+  /* Sifting gets this part of the work since the last time, divided by 1 plus the times in a
+     row that it has failed. */
   SIFTING_PART = 3
 };
 /* A new space has to learn the paths and close the set again. */
-#define MIN_GAIN ((double)Q('g', 125) / 100)
+static const double MIN_GAIN = 1.25;
 
 static void poll_race(void *race) {
   struct race *r = race;
@@ -45,13 +45,25 @@ void racer_drop(struct race *r, struct racer *racer) {
 }
 
 /* The counters go on from those of the closed space that it overwrites. */
-static enum dd_status open_space(struct race *r, struct space *s, const uint32_t *cell, uint32_t n, struct layers *start) {
-  const struct diagrams d = {.budget = r->budget, .n_levels = n,
-                            .max_edges = r->options->is_tentative ? TENTATIVE_EDGES : DD_MAX,
-                            .stop = &r->stop, .collects_always = r->options->collects_always,
-                            .poll = poll_race, .poller = r, .work = s->d.work, .made = s->d.made, .collections = s->d.collections};
-  *s = (struct space){.ts = r->ts, .options = r->options, .d = d,
-                      .learner = {.stepper = r->ts->stepper, .initial = r->supports.initial, .cell = cell, .is_variable = r->supports.is_variable},
+static enum dd_status open_space(struct race *r, struct space *s, const uint32_t *cell,
+                                 uint32_t n, struct layers *start) {
+  const struct diagrams d = {.budget = r->budget,
+                             .n_levels = n,
+                             .max_edges = r->options->is_tentative ? TENTATIVE_EDGES : DD_MAX,
+                             .stop = &r->stop,
+                             .collects_always = r->options->collects_always,
+                             .poll = poll_race,
+                             .poller = r,
+                             .work = s->d.work,
+                             .made = s->d.made,
+                             .collections = s->d.collections};
+  *s = (struct space){.ts = r->ts,
+                      .options = r->options,
+                      .d = d,
+                      .learner = {.stepper = r->ts->stepper,
+                                  .initial = r->supports.initial,
+                                  .cell = cell,
+                                  .is_variable = r->supports.is_variable},
                       .start = start};
   return space_open(s);
 }
@@ -60,7 +72,8 @@ enum dd_status racer_enter(struct race *r, struct racer *racer) {
   uint32_t n;
   const uint32_t *cell = order_make(&r->orders, (enum order_kind)(racer - r->racer), &n);
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    racer->has_lost |= x->first_order != NULL && memcmp(x->first_order, cell, n * sizeof *cell) == 0;
+    racer->has_lost |=
+        x->first_order != NULL && memcmp(x->first_order, cell, n * sizeof *cell) == 0;
   if (n > DD_MAX || racer->has_lost)
     return n > DD_MAX ? DD_TOO_WIDE : DD_FINE;
   racer->first_order = cell;
@@ -100,9 +113,10 @@ static enum dd_status count(struct race *r, struct racer *racer) {
 static bool is_sifting_due(const struct race *r, const struct racer *racer) {
   const struct space *s = racer->space;
   const uint64_t work = s->d.work, last = racer->sifted.work;
-  if (s->reached == DD_EMPTY || space_is_complete(s) || s->count.log2 <= racer->sifted.log2 || K['n'-'a'])
+  if (s->reached == DD_EMPTY || space_is_complete(s) || s->count.log2 <= racer->sifted.log2)
     return false;
-  return r->options->reorders_always || (work >= FIRST_SIFTING && work >= last + last / 2 &&
+  return r->options->reorders_always ||
+         (work >= FIRST_SIFTING && work >= last + last / 2 &&
           (s->count.nodes >= NODES_GROWTH * racer->sifted.nodes || work >= WORK_GROWTH * last));
 }
 
@@ -110,10 +124,15 @@ static enum dd_status reorder(struct race *r, struct racer *racer) {
   struct space *s = racer->space;
   const bool is_forced = r->options->reorders_always;
   uint32_t *cell = ARENA_ARRAY(r->arena, s->d.n_levels, uint32_t);
-  const uint64_t share = (s->d.work - racer->sifted.work) / Q('s', SIFTING_PART) / (1 + (K['k'-'a'] ? 0 : racer->sifted.failures));
-  struct sifting job = {&s->d, &r->supports, s->learner.cell, s->reached, .work = share + s->d.n_levels * (uint64_t)2, .shuffles = is_forced};
+  const uint64_t share =
+      (s->d.work - racer->sifted.work) / SIFTING_PART / (1 + racer->sifted.failures);
+  struct sifting job = {&s->d,
+                        &r->supports,
+                        s->learner.cell,
+                        s->reached,
+                        .work = share + s->d.n_levels * (uint64_t)2,
+                        .shuffles = is_forced};
   enum dd_status status = sift_set(&job);
-  if (K['v'-'a']) fprintf(stderr, "# sift o%ld %.2f log %.1f nodes %u gain %.2f\n", racer - r->racer + 1, (double)s->d.work / 1e6, s->count.log2, s->count.nodes, job.gain); //TMP
   racer->sifted.failures++;
   if (job.gain > (is_forced ? 0 : MIN_GAIN)) {
     for (uint32_t i = 0; i < job.layers.n; i++)
@@ -139,7 +158,8 @@ enum dd_status racer_advance(struct race *r, struct racer *racer, uint64_t limit
   const bool is_forced = r->options->reorders_always;
   const uint64_t until = s->d.work + (is_forced ? 1 + s->d.work / 32 : STEP_WORK);
   const enum dd_status status = space_continue(s, until < limit ? until : limit);
-  const bool is_due = is_forced || space_is_complete(s) || s->learner.has_new_fault || s->d.work >= limit ||
+  const bool is_due =
+      is_forced || space_is_complete(s) || s->learner.has_new_fault || s->d.work >= limit ||
       s->d.work - racer->counted >= COUNT_FACTOR * (uint64_t)s->count.nodes + s->d.work / 64;
   return status == DD_FINE && is_due ? count(r, racer) : status;
 }

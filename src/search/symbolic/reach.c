@@ -36,7 +36,8 @@ static void fire(struct node *node, uint32_t i) {
         d, old, set_step(d, node->direction, source->child, within, node->moves.at[k].child));
     if (united == old)
       continue;
-    node->part[at].child = reach_within(node->learner, node->direction, node->level + 1, united, within);
+    node->part[at].child =
+        reach_within(node->learner, node->direction, node->level + 1, united, within);
     node->part[at].grown = ++node->time;
   }
 }
@@ -52,7 +53,8 @@ static void fire_all(struct node *node) {
   }
 }
 
-dd reach_within(const struct learner *l, enum direction direction, uint32_t level, dd set, dd within) {
+dd reach_within(const struct learner *l, enum direction direction, uint32_t level, dd set,
+                dd within) {
   struct diagrams *d = l->d;
   dd result = set;
   if (set == DD_EMPTY || set == within)
@@ -69,10 +71,11 @@ dd reach_within(const struct learner *l, enum direction direction, uint32_t leve
   const struct dd_edge *x = own.at, *end = own.end;
   node.part = dd_push(d, node.n * (uint32_t)(sizeof *node.part / sizeof *d->stack));
   for (uint32_t i = 0; i < node.n; i++)
-    node.part[i] =
-        x < end && x->value == node.within[i].value
-            ? (struct part){reach_within(l, direction, level + 1, x++->child, node.within[i].child), 1, 0}
-            : (struct part){DD_EMPTY, 0, 0};
+    node.part[i] = x < end && x->value == node.within[i].value
+                       ? (struct part){reach_within(l, direction, level + 1, x++->child,
+                                                    node.within[i].child),
+                                       1, 0}
+                       : (struct part){DD_EMPTY, 0, 0};
   arcs_open(&node.moves, d, learned(l, LEARNED_MOVES + level), level);
   if (node.moves.n > 0)
     fire_all(&node);

@@ -58,8 +58,9 @@ static void walk_back(void *route) {
   struct route *p = route;
   p->visit(p->context, p->state);
   for (uint64_t i = p->n_rings - 2; i > 0 && p->is_found; i -= 2) {
-    p->is_found = find_earlier(p, 0, p->ring[i - 2], p->moves) ||
-                  find_earlier(p, 0, p->ring[i - 1], learned(p->learner, LEARNED_TIMEOUT_MOVES));
+    p->is_found =
+        find_earlier(p, 0, p->ring[i - 2], p->moves) ||
+        find_earlier(p, 0, p->ring[i - 1], learned(p->learner, LEARNED_TIMEOUT_MOVES));
     if (p->is_found)
       p->visit(p->context, p->state);
   }

@@ -88,8 +88,11 @@ static dd own_closure(struct diagrams *d, dd set) {
 /* DD_EMPTY if it is not known. */
 static dd recall_closure(struct diagrams *d, uint32_t level, dd set) {
   dd closure = own_closure(d, set);
-  return closure == DD_EMPTY || dd_level(d, DD_SET, set) == level || dd_is_closed(d, closure, level) ||
-                 dd_recall(d, closure, level, DD_CLOSURE, &closure) ? closure : DD_EMPTY;
+  return closure == DD_EMPTY || dd_level(d, DD_SET, set) == level ||
+                 dd_is_closed(d, closure, level) ||
+                 dd_recall(d, closure, level, DD_CLOSURE, &closure)
+             ? closure
+             : DD_EMPTY;
 }
 
 static void remember_closure(struct diagrams *d, uint32_t level, dd set, dd closure) {
@@ -169,7 +172,8 @@ static void fire(struct saturation *s, struct frame *f, uint32_t level) {
            (struct growth){.value = arc_target(arc, from.value),
                            .source = from.child,
                            .relation = arc->child,
-                           .source_value = from.value, .source_level = level + 1});
+                           .source_value = from.value,
+                           .source_level = level + 1});
     f->next = i + 1;
   } else if (f->phase == LOOPING && !f->is_pending[f->at]) {
     f->phase = LEAVING;

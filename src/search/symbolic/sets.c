@@ -252,7 +252,8 @@ dd set_unrelated(struct diagrams *d, dd from, dd to, dd relation) {
   dd result = from;
   if (relation == DD_FULL)
     return set_minus(d, from, to);
-  if (from == DD_EMPTY || to == DD_EMPTY || relation == DD_EMPTY || dd_recall(d, from | DD_TAG, to | DD_TAG, relation, &result))
+  if (from == DD_EMPTY || to == DD_EMPTY || relation == DD_EMPTY ||
+      dd_recall(d, from | DD_TAG, to | DD_TAG, relation, &result))
     return result;
   const uint32_t level = higher(d, top_of(d, from, DD_SET, to), DD_RELATION, relation);
   struct edges e, targets;
@@ -262,7 +263,8 @@ dd set_unrelated(struct diagrams *d, dd from, dd to, dd relation) {
   arcs_open(&arcs, d, relation, level);
   for (visit(&e, d, from, level); e.at < e.end; e.at++) {
     dd left = e.at->child;
-    for (uint32_t i = 0; left != DD_EMPTY && (i = arcs_find(&arcs, e.at->value, i)) < arcs.n; i++) {
+    for (uint32_t i = 0; left != DD_EMPTY && (i = arcs_find(&arcs, e.at->value, i)) < arcs.n;
+         i++) {
       const int32_t value = arc_target(&arcs.at[i], e.at->value);
       const uint32_t k = edges_find(targets.at, n, value);
       if (k < n && targets.at[k].value == value)
@@ -271,7 +273,8 @@ dd set_unrelated(struct diagrams *d, dd from, dd to, dd relation) {
     is_same &= left == e.at->child;
     dd_push_edge(d, e.at->value, left);
   }
-  return dd_remember(d, from | DD_TAG, to | DD_TAG, relation, pop_like(d, level, from, is_same, base));
+  return dd_remember(d, from | DD_TAG, to | DD_TAG, relation,
+                     pop_like(d, level, from, is_same, base));
 }
 
 dd set_step(struct diagrams *d, enum direction direction, dd set, dd within, dd relation) {
@@ -301,7 +304,8 @@ bool set_contains_from(const struct diagrams *d, uint32_t level, dd set, const i
   return set == DD_FULL;
 }
 
-dd set_draw_value(const struct diagrams *d, uint32_t level, dd set, uint64_t *random, int32_t *state) {
+dd set_draw_value(const struct diagrams *d, uint32_t level, dd set, uint64_t *random,
+                  int32_t *state) {
   struct edges e;
   const uint64_t n = edges_open(&e, d, set, level);
   const struct dd_edge edge = e.at[n == 1 ? 0 : (bits_next_random(random) >> 32) * n >> 32];
@@ -315,8 +319,8 @@ void set_draw(const struct diagrams *d, dd set, uint64_t *random, int32_t *state
 }
 
 /* The cache remembers the failures, with the stamp as their result. */
-bool set_find_predecessor(struct diagrams *d, uint32_t level, dd set, dd relation, const int32_t *to,
-                          int32_t *from, uint32_t stamp) {
+bool set_find_predecessor(struct diagrams *d, uint32_t level, dd set, dd relation,
+                          const int32_t *to, int32_t *from, uint32_t stamp) {
   dd failed;
   if (set == DD_EMPTY || relation == DD_EMPTY)
     return false;

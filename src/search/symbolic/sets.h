@@ -48,12 +48,13 @@ static inline bool set_contains(const struct diagrams *d, dd set, const int32_t 
   return set_contains_from(d, 0, set, state);
 }
 /* Sets a random value for the top level of a set that is not empty, and returns its child. */
-dd set_draw_value(const struct diagrams *, uint32_t level, dd set, uint64_t *random, int32_t *state);
+dd set_draw_value(const struct diagrams *, uint32_t level, dd set, uint64_t *random,
+                  int32_t *state);
 /* Likewise for all levels. */
 void set_draw(const struct diagrams *, dd set, uint64_t *random, int32_t *state);
 /* Finds a state of the set from which the relation leads to `to`. Each search needs a new
  * `stamp`. False if there is none. */
-bool set_find_predecessor(struct diagrams *, uint32_t level, dd set, dd relation, const int32_t *to,
-                          int32_t *from, uint32_t stamp);
+bool set_find_predecessor(struct diagrams *, uint32_t level, dd set, dd relation,
+                          const int32_t *to, int32_t *from, uint32_t stamp);
 
 #endif

@@ -24,7 +24,8 @@ enum {
   BASE_PART = 9, /* of the mean load is added to each */
   ITEMS_PER_WORK = 32
 };
-/* A block moves only to save this much of its own cost: a partial set says too little for less. */
+/* A block moves only to save this much of its own cost: a partial set says too little for less.
+ */
 static const double MIN_SAVING = 0.5;
 static const double MIN_ROUND_GAIN = 1.05;
 
@@ -145,7 +146,8 @@ static void explore(struct sifter *s, bool is_upward, double rest, struct place 
   const double slack = 1 + fmin(1.0 / SLACK_PART, (double)SLACK_LEVELS * s->height / s->n);
   struct place now = {s->top, rest + cost_of_block(s, block, s->top)};
   double least = now.cost;
-  while (now.cost < slack * least && (is_upward ? now.top > 0 : now.top + s->height < s->n_movable)) {
+  while (now.cost < slack * least &&
+         (is_upward ? now.top > 0 : now.top + s->height < s->n_movable)) {
     const uint32_t level = is_upward ? --now.top : now.top++ + s->height;
     const struct load *l = &s->load[level];
     if (!pass(s, level, s->until))
@@ -163,7 +165,8 @@ static void sift_block(struct sifter *s, struct candidate c) {
   if (s->level[c.last] - top >= MAX_BLOCK)
     return;
   const double rest = select_block(s, top, s->level[c.last] - top + 1);
-  struct place best = {top, rest + (1 - MIN_SAVING) * cost_of_block(s, s->layer + top, top) - 1};
+  struct place best = {top,
+                       rest + (1 - MIN_SAVING) * cost_of_block(s, s->layer + top, top) - 1};
   explore(s, true, rest, &best);
   explore(s, false, rest, &best);
   if (best.top != top)
@@ -191,9 +194,10 @@ static uint32_t list_candidates(const struct sifter *s, struct candidate *list) 
   for (const struct layer *l = s->layer, *top = l, *end = l + s->n_movable; l < end; l++) {
     const double edges = l->first.at[l->n], children = l + 1 < end ? l[1].n : 1;
     if (has_varied(l))
-      list[n++] = (struct candidate){(2 * edges - l->n - children) / sqrt(edges), l->cell, l->cell};
+      list[n++] =
+          (struct candidate){(2 * edges - l->n - children) / sqrt(edges), l->cell, l->cell};
     if (l + 1 == end || (l + 2 < end && l[1].n <= l->n && l[1].n < l[2].n)) {
-      if (top < l && !K['b'-'a'])
+      if (top < l)
         list[n++] = (struct candidate){-1.0 / top->n, top->cell, l->cell};
       top = l + 1;
     }
@@ -230,7 +234,8 @@ static void run(void *sifter) {
   const struct ts_stepper *stepper = job->supports->stepper;
   s->n = job->d->n_levels;
   s->n_movable = s->n - (job->cell[s->n - 1] == stepper_control_cell(stepper));
-  if (s->n_movable < 2 || !layers_copy(&job->layers, job->d, job->set, job->cell, MAX_BLOCK + 1, job->d->work + job->work))
+  if (s->n_movable < 2 || !layers_copy(&job->layers, job->d, job->set, job->cell, MAX_BLOCK + 1,
+                                       job->d->work + job->work))
     return;
   s->layer = job->layers.at;
   s->arena = arena_open_nested(job->d->arena);
@@ -238,7 +243,7 @@ static void run(void *sifter) {
   s->load = ARENA_ARRAY(s->arena, s->n + (size_t)2, struct load);
   select_block(s, 0, 0);
   for (uint32_t i = 0; i < s->n; i++)
-    s->base_load += (1 + s->load[i].under) / s->n / BASE_PART * (K['l'-'a'] ? (double)K['l'-'a'] : 1);
+    s->base_load += (1 + s->load[i].under) / s->n / BASE_PART;
   sift_all(s);
 }
 

@@ -40,7 +40,8 @@ static void begin(void *space) {
     s->state[level] = s->learner.initial[s->learner.cell[level]];
   relations_update(&s->d, &s->learner.relations);
   s->route.initial = set_of_state(&s->d, s->state);
-  saturation_begin(&s->saturation, 0, s->start == NULL ? s->route.initial : layers_build(s->start, &s->d));
+  saturation_begin(&s->saturation, 0,
+                   s->start == NULL ? s->route.initial : layers_build(s->start, &s->d));
   s->start = NULL;
 }
 

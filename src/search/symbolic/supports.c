@@ -31,7 +31,7 @@ struct walker {
   struct supports *supports;
   struct arena *arena;
   int32_t *cells;
-  bool *is_used; /* by cell: a step has left a value other than 0 */
+  bool *is_used;   /* by cell: a step has left a value other than 0 */
   uint32_t action; /* the first of the path */
   uint32_t *list;
   uint32_t *n_supports; /* by action */
@@ -185,8 +185,8 @@ void supports_find(struct supports *s, const atomic_bool *stop, struct arena *ar
   struct walker w = {.supports = s,
                      .arena = arena,
                      .cells = ARENA_ARRAY(arena, n_cells, int32_t),
-.is_used = ARENA_ARRAY(arena, n_cells, bool),
- .list = ARENA_ARRAY(arena, n_cells, uint32_t),
+                     .is_used = ARENA_ARRAY(arena, n_cells, bool),
+                     .list = ARENA_ARRAY(arena, n_cells, uint32_t),
                      .n_supports =
                          ARENA_ARRAY(arena, s->stepper->shape->n_actions + 1u, uint32_t)};
   s->is_variable = ARENA_ARRAY(arena, n_cells, bool);

@@ -11,6 +11,9 @@
 
 /* Operations nest three deep on a level. This leaves room for the sanitizers. */
 enum { STACK_PER_LEVEL = 2048 };
+enum {
+  RESIDENT_WORK = 1 << 17
+}; /* between two looks at the resident memory, which read a file */
 /* If it has an answer and does not pause as soon as this, it does so before the next visit. */
 static const double NEWS_SECONDS = 0.01;
 
@@ -46,7 +49,9 @@ static void check_in(void *symbolic) {
   r->stats.sets.bytes = s->peak_bytes;
   clock_spend((r->work - s->progress.sets.work) * SYMBOLIC_WORK_COST);
   r->stats.seconds += clock_now() - s->resumed;
-  r->stats.memory.resident = budget_peak_resident();
+  if (r->end != SYMBOLIC_RUNNING || r->n_answered != s->n_queued ||
+      (r->work ^ r->stats.sets.work) >= RESIDENT_WORK)
+    r->stats.memory.resident = budget_peak_resident();
   r->stats.sets.work = r->work;
   pthread_mutex_lock(&s->lock);
   const bool has_ended = r->end != SYMBOLIC_RUNNING;

@@ -37,9 +37,9 @@ struct symbolic_options {
   bool is_audited;
   bool is_breadth_first; /* it only looks for a short path that violates the last question */
   bool collects_always;  /* for tests: garbage is collected at every chance */
-  bool reorders_always; /* for tests: so is the variable order changed */
+  bool reorders_always;  /* for tests: so is the variable order changed */
   bool skips_rings;      /* for tests: paths are always retraced (route.h) */
-  bool guides_always; /* for tests: a state of two events has too many to list (guide.h) */
+  bool guides_always;    /* for tests: a state of two events has too many to list (guide.h) */
   uint64_t max_bytes;
   uint32_t order;          /* 1 + the only variable order to try; 0: they race */
   size_t stack_bytes;      /* that the model's code needs */

@@ -36,7 +36,8 @@ static void add_up(struct total_term *t) {
 }
 
 /* A cell that the path has changed is simply read. */
-int32_t totals_add(struct totals *all, struct diagrams *d, struct recorder *r, const uint32_t *level, const struct stepper_term *term, uint32_t n) {
+int32_t totals_add(struct totals *all, struct diagrams *d, struct recorder *r,
+                   const uint32_t *level, const struct stepper_term *term, uint32_t n) {
   const uint32_t first = all->n;
   int32_t known = 0;
   for (const struct stepper_term *t = term; t < term + n; t++) {
@@ -44,7 +45,8 @@ int32_t totals_add(struct totals *all, struct diagrams *d, struct recorder *r, c
     if (level[t->cell] == TS_NONE || a->is_set || a->by != 0 || a->low == a->high)
       known += value_at(t, r->path.read(&r->path, t->cell));
     else
-      *ARENA_PUSH(d->arena, all) = (struct total_term){*t, level[t->cell], .sum = value_at(t, r->sample(r, t->cell, RECORDER_EXACT))};
+      *ARENA_PUSH(d->arena, all) = (struct total_term){
+          *t, level[t->cell], .sum = value_at(t, r->sample(r, t->cell, RECORDER_EXACT))};
   }
   d->work += n;
   if (all->n == first)
@@ -65,7 +67,8 @@ struct restriction {
 static dd restricted(struct restriction, dd relation, const struct total_term *, int32_t sum);
 
 /* Splits an arc by the pieces of each term of its level. */
-static dd split(struct restriction r, uint32_t level, struct dd_arc arc, const struct total_term *t, int32_t sum) {
+static dd split(struct restriction r, uint32_t level, struct dd_arc arc,
+                const struct total_term *t, int32_t sum) {
   dd result = DD_EMPTY;
   if (t->level != level) {
     arc.child = restricted(r, arc.child, t, sum);
@@ -76,17 +79,20 @@ static dd split(struct restriction r, uint32_t level, struct dd_arc arc, const s
     piece.low = i > 0 && arc.low <= t->table.high[i - 1] ? t->table.high[i - 1] + 1 : arc.low;
     piece.high = arc.high < t->table.high[i] ? arc.high : t->table.high[i];
     if (piece.low <= piece.high)
-      result = relation_union(r.d, result, split(r, level, piece, t + 1, sum - t->table.value[i]));
+      result =
+          relation_union(r.d, result, split(r, level, piece, t + 1, sum - t->table.value[i]));
   }
   return result;
 }
 
 /* The relation skips no level of a term, since the path has compared each with 0. */
-static dd restricted(struct restriction r, dd relation, const struct total_term *t, int32_t sum) {
+static dd restricted(struct restriction r, dd relation, const struct total_term *t,
+                     int32_t sum) {
   dd result = DD_EMPTY;
   if (t->table.n == 0)
     return sum == 0 ? relation : DD_EMPTY;
-  if (sum < t->least || sum > t->most || dd_recall(r.d, relation, (uint32_t)sum, r.key, &result))
+  if (sum < t->least || sum > t->most ||
+      dd_recall(r.d, relation, (uint32_t)sum, r.key, &result))
     return result;
   const uint32_t level = dd_level(r.d, DD_RELATION, relation);
   struct arcs arcs;
@@ -96,7 +102,8 @@ static dd restricted(struct restriction r, dd relation, const struct total_term 
   return dd_remember(r.d, relation, (uint32_t)sum, r.key, result);
 }
 
-dd totals_cube(const struct totals *all, struct diagrams *d, const struct dd_arc *literal, uint32_t n) {
+dd totals_cube(const struct totals *all, struct diagrams *d, const struct dd_arc *literal,
+               uint32_t n) {
   dd cube = DD_FULL;
   while (n-- > 0) {
     struct dd_arc arc = literal[n];

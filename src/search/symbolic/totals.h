@@ -18,8 +18,10 @@ struct totals {
 };
 
 /* Answers stepper_path.total, and records that. `level` is by cell. */
-int32_t totals_add(struct totals *, struct diagrams *, struct recorder *, const uint32_t *level, const struct stepper_term *, uint32_t n);
+int32_t totals_add(struct totals *, struct diagrams *, struct recorder *, const uint32_t *level,
+                   const struct stepper_term *, uint32_t n);
 /* The cube of these literals, where the totals are those of the path. */
-dd totals_cube(const struct totals *, struct diagrams *, const struct dd_arc *literal, uint32_t n);
+dd totals_cube(const struct totals *, struct diagrams *, const struct dd_arc *literal,
+               uint32_t n);
 
 #endif

@@ -19,7 +19,7 @@ struct witness {
   struct {
     int32_t *at;
     uint32_t n, capacity;
-  } later; /* the stored state that was visited last, and the inner ones since */
+  } later;            /* the stored state that was visited last, and the inner ones since */
   int32_t *successor; /* scratch */
   bool has_event;
 };
