@@ -24,10 +24,12 @@ enum {
   MAX_HANDICAP = 64,
   RING_PART = 4,     /* of the first two, in a breadth-first race, which has about a second */
   FORCED_PART = 256, /* of the laps, when tests force reordering */
-  /* From this lap on, a tentative race ends if its leader takes more work for each state.
-   * Hardly any such model finishes. */
+  /* After this lap, a leader is poor if it takes more work for each state. The others then get
+   * a lower handicap. If none overtakes it, a tentative race ends: hardly any such one
+   * finishes. */
   JUDGED_LAP = 1 << 23,
-  WORK_PER_STATE = 16
+  WORK_PER_STATE = 16,
+  POOR_HANDICAP = 12
 };
 
 static uint32_t count_racers(const struct race *r) {
@@ -78,14 +80,20 @@ static double handicap_of(const struct race *r, const struct racer *x) {
   for (const struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
     if (y != x && !y->has_lost)
       best = fmax(best, y->n_laps < x->n_laps ? score_of(y) : y->score[x->n_laps - 1]);
-  return fmin(MAX_HANDICAP, even * exp2(2 * (best - score_of(x))));
+  return even * exp2(2 * (best - score_of(x)));
+}
+
+static bool is_poor(const struct race *r, const struct racer *x) {
+  const uint64_t last_lap = lap_of(r, x) / 2;
+  return last_lap >= JUDGED_LAP && score_of(x) < log2((double)last_lap / WORK_PER_STATE);
 }
 
 static struct racer *next_racer(struct race *r) {
   struct racer *leader = extreme(r, true), *next = leader;
+  const double most = leader != NULL && is_poor(r, leader) ? POOR_HANDICAP : MAX_HANDICAP;
   double soonest = leader == NULL ? INFINITY : (double)lap_of(r, leader);
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++) {
-    const double due = (double)lap_of(r, x) * handicap_of(r, x);
+    const double due = (double)lap_of(r, x) * fmin(most, handicap_of(r, x));
     if (x != leader && !x->has_lost && due < soonest) {
       soonest = due;
       next = x;
@@ -119,9 +127,6 @@ static enum dd_status advance(struct race *r, struct racer *racer) {
     status = agenda_examine(r, s);
   if (status == DD_FINE && space_is_complete(s))
     racer_report(r, racer);
-  else if (has_led && r->options->is_tentative && lap >= JUDGED_LAP &&
-           r->report.end == SYMBOLIC_RUNNING && s->count.states < lap / WORK_PER_STATE)
-    r->report.end = SYMBOLIC_POOR;
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS && r->allowance > 0; x++)
     if (x != racer)
       racer_drop(r, x);
@@ -172,6 +177,11 @@ static void prepare(struct race *r) {
 
 static void step(struct race *r) {
   struct racer *racer = next_racer(r);
+  if (r->options->is_tentative && r->allowance == 0 && racer == extreme(r, true) &&
+      is_poor(r, racer)) {
+    r->report.end = SYMBOLIC_POOR;
+    return;
+  }
   const enum dd_status status = r->allowance > 0               ? agenda_continue(r)
                                 : racer->space == NULL         ? racer_enter(r, racer)
                                 : r->options->is_breadth_first ? widen(r, racer)
