@@ -13,7 +13,7 @@
 
 #include "base/arena.h"
 
-enum { STEPPER_PIECES = 4 };
+enum { STEPPER_PIECES = 8 };
 
 /* A function of a cell, which is constant on each of n ranges. The first begins at 0. */
 struct stepper_term {
@@ -36,6 +36,7 @@ struct stepper_path {
   /* NULL, or the sum of n terms. The stepper has made sure that each cell is in their ranges.
    */
   int32_t (*total)(struct stepper_path *, const struct stepper_term *, uint32_t n);
+  bool *failed_assertion; /* if not NULL, that is noted here, and the path goes on */
 };
 
 enum stepper_end {

@@ -26,6 +26,18 @@ def check_a_counterexample_does_not_list_all_events(t):
         assert t.run("trail", COINS, "c.trail").stdout.startswith("violated: ")
 
 
+def check_a_fault_in_one_of_many_events(t):
+    toss = "for (i : 0 .. 14) { if :: coin[%s] = 0 :: coin[%s] = 1 fi }"
+    first, rest = toss % ("i", "i"), toss % ("15 + i", "15 + i")
+    for kind, body in [("assertion", f"{first}; {rest} }}; {{ assert(!({FAR}))"),
+                       ("assertion", f"{first}; d_step {{ assert(!({FAR})); i = 0 }}; {rest}"),
+                       ("model-error", f"{first}; {rest}; coin[30 * ({FAR})] = 1; i = 0")]:
+        t.file("m.pml", f"bit coin[30];\nactive proctype P() {{ byte i; atomic {{ {body} }} }}")
+        answer = t.check("m.pml", *SETS, "--time", "5", status=1)
+        assert answer["error"]["kind"] == kind and answer["sets"]["work"] < 1e6, (body, answer["sets"])
+        assert t.run("trail", "m.pml", "m.trail").stdout.startswith("violated: ")
+
+
 @large
 def check_a_sum_in_a_formula(t):
     answer = t.check(str(INPUTS / "sum-of-flags-on-sets.pml"), *SETS)

@@ -27,24 +27,24 @@ static uint32_t waiting_edge(const struct ts *product, const uint8_t *row, uint3
 /* Follows the witness. In a product, it renumbers the events of the model: a choice there also
  * encodes k, the claim's edge that waits. `row` has space for two states, and gets the last
  * one. Returns its length, or TS_NONE if the claim does not wait all the way, or an event has a
- * fault. */
+ * fault. If the last one has, it is moved from the trail into *edge. */
 static uint32_t follow(const struct ts *ts, struct search_trail *trail, bool is_of_product,
-                       uint8_t *row) {
+                       uint8_t *row, struct ts_edge *edge) {
   const struct claim *claim = ts->shape->product_of;
   const size_t stride = ts_stride(ts->shape);
   uint32_t length = ts_code(ts)->initial(ts, trail->initial, row), k = 0;
   for (uint32_t i = 0; i < trail->n_events; i++) {
-    struct ts_edge edge;
     if (claim != NULL && !is_of_product) {
       k = waiting_edge(ts, row, length);
       trail->event[i].choice = trail->event[i].choice * product_max_edges(claim) + k;
     }
     if (k == TS_NONE ||
-        !ts_fire_traced(ts, row, length, trail->event[i], &edge, row + stride, NULL) ||
-        edge.kind != TS_FINE)
+        !ts_fire_traced(ts, row, length, trail->event[i], edge, row + stride, NULL))
       return TS_NONE;
+    if (edge->kind != TS_FINE)
+      return i == --trail->n_events ? length : TS_NONE;
     memcpy(row, row + stride, stride);
-    length = edge.length;
+    length = edge->length;
   }
   return length;
 }
@@ -82,10 +82,21 @@ bool continuation_search(const struct attempt *a, struct search_trail *witness,
       .seed = a->search.seed};
   const size_t bytes = 2 * (size_t)ts_stride(a->system.base->shape);
   uint8_t *row = budget_alloc(budget, BUDGET_OTHER, bytes);
+  const struct ts *ts = a->system.base;
+  struct ts_edge last = {.kind = TS_FINE};
   const uint32_t length =
-      row == NULL ? TS_NONE : follow(a->system.base, witness, is_of_product, row);
+      row == NULL ? TS_NONE : follow(ts, witness, is_of_product, row, &last);
+  const bool has_error = length != TS_NONE && last.kind != TS_FINE &&
+                         a->system.product == NULL && a->system.guided != NULL;
   struct ts *view =
-      length == TS_NONE ? NULL : invariant_view_from(a->system.base, row, length, budget);
+      length == TS_NONE || has_error ? NULL : invariant_view_from(ts, row, length, budget);
+  if (has_error) {
+    witness->n_events++;
+    r->verdict = SEARCH_VIOLATED;
+    r->guarantee = SEARCH_EXACT;
+    r->error = (struct search_error){search_fault_error(ts->shape, &last), last.fault,
+                                     .in_last_event = true};
+  }
   if (view != NULL)
     search_run_once(view, &options, budget, r);
   invariant_view_close(view);

@@ -120,7 +120,9 @@ static void run_effect(struct interpreter *in, const struct ir_effect *effect) {
       step_store(in, effect->target, step_value(in, effect->value));
     break;
   case IR_ASSERT:
-    if (!step_holds(in, effect->value))
+    if (in->path->failed_assertion != NULL)
+      *in->path->failed_assertion |= !step_holds(in, effect->value);
+    else if (!step_holds(in, effect->value))
       step_fail(in, NULL);
     break;
   case IR_PRINT:

@@ -6,9 +6,9 @@
 #include "ir/step/interpreter.h"
 
 enum {
-  MIN_TERMS = 6,   /* fewer have few combinations */
-  MAX_TERMS = 256, /* of one call; they are kept on the stack */
-  MAX_WEIGHT = 64  /* the cost of a total grows with the partial sums that it can have */
+  MIN_TERMS = 6,        /* fewer have few combinations */
+  MAX_TERMS = 256,      /* of one call; they are kept on the stack */
+  MAX_WEIGHT = INT8_MAX /* the cost of a total grows with the partial sums that it can have */
 };
 
 struct probe {

@@ -333,6 +333,15 @@ static void grow_cache(struct diagrams *d) {
     *dd_entry(d, d->cache[i].a, d->cache[i].b, d->cache[i].c) = d->cache[i];
 }
 
+uint32_t dd_stamp(struct diagrams *d, uint32_t n) {
+  if (d->stamp + n >= DD_TAG) {
+    memset(d->cache, 0, (d->cache_mask + (size_t)1) * sizeof *d->cache);
+    d->stamp = DD_LEVEL_KEYS;
+  }
+  d->stamp += n;
+  return d->stamp - n + 1;
+}
+
 void dd_poll(struct diagrams *d) {
   d->next_poll = d->work + POLL_WORK;
   if (d->poll != NULL)

@@ -244,6 +244,9 @@ uint32_t dd_rank(const struct diagrams *, dd);
 
 /* ---- the cache ---- */
 
+/* The first of n numbers below DD_TAG that no entry uses yet. */
+uint32_t dd_stamp(struct diagrams *, uint32_t n);
+
 static inline struct dd_cached *dd_entry(const struct diagrams *d, uint32_t a, uint32_t b,
                                          uint32_t c) {
   const uint64_t hash =

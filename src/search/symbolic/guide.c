@@ -1,6 +1,8 @@
 /* guide.c - see guide.h. */
 #include "search/symbolic/guide.h"
 
+enum { MAX_AFTER_FAULT = 256 }; /* paths, since the sequence may never end */
+
 struct choice {
   uint32_t taken, n;
 };
@@ -16,7 +18,8 @@ struct guide {
     struct choice *at;
     uint32_t n, capacity;
   } choice;
-  uint32_t n_chosen, n_paths;
+  uint32_t n_chosen, n_paths, n_before_fault;
+  bool failed_assertion;
 };
 
 static uint32_t choose(struct stepper_path *path, uint32_t n) {
@@ -34,11 +37,15 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
   dd_spend(o->learner->d, 1);
 }
 
-static bool accept_path(struct guide *g) {
+static bool accept_path(struct guide *g, enum stepper_end end) {
   const struct learner *l = g->oracle->learner;
+  const bool has_fault = end == TS_FAILED || g->failed_assertion;
+  if (end == TS_BLOCKED ||
+      (g->n_paths <= g->n_before_fault && has_fault != (g->n_paths == g->n_before_fault)))
+    return false;
   for (uint32_t i = 0; i < l->d->n_levels; i++)
     g->state[i] = recorder_result(&g->recorder.access[l->cell[i]], g->cells[l->cell[i]]);
-  if (!g->test(g->context, g->state, g->n_paths + 1))
+  if (g->n_paths < g->n_before_fault && !g->test(g->context, g->state, g->n_paths + 1))
     return false;
   for (uint32_t i = 0; i < l->d->n_levels; i++)
     g->cells[l->cell[i]] = g->state[i];
@@ -54,8 +61,8 @@ static bool advance(struct guide *g, uint32_t process, bool timeout) {
   do {
     recorder_clear(&g->recorder);
     g->n_chosen = 0;
-    if (stepper->follow(stepper, process, timeout, &g->recorder.path) == TS_PASSED &&
-        accept_path(g))
+    g->failed_assertion = false;
+    if (accept_path(g, stepper->follow(stepper, process, timeout, &g->recorder.path)))
       return true;
     g->oracle->step.n = n_steps;
     while (g->choice.n > 0 &&
@@ -79,26 +86,33 @@ static bool fire(struct guide *g, uint32_t process, bool timeout) {
   o->step.n = path->first;
   bool has_moved = advance(g, process, timeout);
   while (has_moved && stepper_is_inner(stepper, g->cells))
-    has_moved = advance(g, (uint32_t)g->cells[stepper_control_cell(stepper)] - 1, false);
+    has_moved = g->n_paths < g->n_before_fault + (uint64_t)MAX_AFTER_FAULT &&
+                advance(g, (uint32_t)g->cells[stepper_control_cell(stepper)] - 1, false);
   path->n = o->step.n - path->first;
   const struct ts_paths paths = paths_of(o);
-  if (!has_moved || !paths_fire(o->ts, o->row, o->length, &paths, path, true, &o->batch))
+  if (!has_moved || path->n == 0 ||
+      !paths_fire(o->ts, o->row, o->length, &paths, path, true, &o->batch))
     return false;
   o->batch.edge->event =
       (struct ts_event){ORACLE_GUIDED | o->step.at[path->first], o->path.n - 1};
-  return o->batch.edge->kind == TS_FINE;
+  return (o->batch.edge->kind == TS_FINE) == (g->n_before_fault == TS_NONE);
 }
 
-void guide_seek(struct oracle *o, guide_test *test, oracle_visit *visit, void *context) {
+bool guide_seek(struct oracle *o, guide_test *test, uint32_t n_before_fault,
+                oracle_visit *visit, void *context) {
   struct diagrams *d = o->learner->d;
   const struct ts_stepper *stepper = o->learner->stepper;
-  struct guide g = {
-      .oracle = o, .arena = arena_open_nested(d->arena), .test = test, .context = context};
+  struct guide g = {.oracle = o,
+                    .arena = arena_open_nested(d->arena),
+                    .test = test,
+                    .context = context,
+                    .n_before_fault = n_before_fault};
   g.cells = ARENA_ARRAY(g.arena, stepper_cells(stepper), int32_t);
   g.state = ARENA_ARRAY(g.arena, d->n_levels, int32_t);
-  g.recorder = (struct recorder){.path = {.choose = choose, .execute = execute},
-                                 .cells = g.cells,
-                                 .is_variable = o->learner->recorder.is_variable};
+  g.recorder = (struct recorder){
+      .path = {.choose = choose, .execute = execute, .failed_assertion = &g.failed_assertion},
+      .cells = g.cells,
+      .is_variable = o->learner->recorder.is_variable};
   recorder_open(&g.recorder, stepper, g.arena);
   *ARENA_PUSH(d->arena, &o->path) = (struct ts_path){.first = o->step.n};
   bool is_taken = false;
@@ -107,8 +121,7 @@ void guide_seek(struct oracle *o, guide_test *test, oracle_visit *visit, void *c
     is_taken = fire(&g, i % n, i >= n) && !visit(context, o->batch.edge, o->batch.rows);
   arena_close(g.arena);
   o->path.n -= !is_taken;
-  if (!is_taken)
-    oracle_examine(o, ORACLE_UNTIL_FAULT, visit, context);
+  return is_taken;
 }
 
 void guide_hand_over(struct oracle *o, struct symbolic_answer *a, uint32_t scale,

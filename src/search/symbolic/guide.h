@@ -13,8 +13,10 @@
 typedef bool guide_test(void *context, const int32_t *state, uint32_t n);
 
 /* Within a step: visits such events of the oracle's state, one for each process at most, until
- * one is taken. If none is, it visits all events. */
-void guide_seek(struct oracle *, guide_test *, oracle_visit *, void *context);
+ * one is taken; false if none is. They have a fault in the path that follows `n_before_fault`
+ * tested ones, or none if that is TS_NONE. */
+bool guide_seek(struct oracle *, guide_test *, uint32_t n_before_fault, oracle_visit *,
+                void *context);
 /* Gives the answer the paths of the events that were taken, and numbers its events to suit. A
  * choice of the model counts `scale` in them. */
 void guide_hand_over(struct oracle *, struct symbolic_answer *, uint32_t scale, struct arena *);

@@ -95,7 +95,8 @@ static void seek_event(struct walk *w) {
     if (may_take(w, i))
       ends = graph_union(g, ends, w->target[claim->edge[i].to]);
   w->way = graph_union(g, ends, graph_inner_before(g, ends));
-  guide_seek(g->oracle, is_on_way, visit_event, w);
+  if (!guide_seek(g->oracle, is_on_way, TS_NONE, visit_event, w))
+    oracle_examine(g->oracle, ORACLE_UNTIL_FAULT, visit_event, w);
 }
 
 static void note_state(struct walk *w) {

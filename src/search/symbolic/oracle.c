@@ -57,7 +57,7 @@ bool oracle_read(struct oracle *o, const uint8_t *row, int32_t *state) {
   return true;
 }
 
-static void note_fault(const struct oracle *o, const struct ts_edge *edge,
+void oracle_note_fault(const struct oracle *o, const struct ts_edge *edge,
                        struct oracle_findings *found) {
   const struct ts_shape *shape = o->ts->shape;
   if (edge->fault + 1 == shape->no_slot_fault || o->errors_are_limits)
@@ -91,7 +91,7 @@ struct oracle_findings oracle_examine(struct oracle *o, enum oracle_extent exten
       if (found.is_partial)
         return found;
       if (o->batch.edge[i].kind != TS_FINE)
-        note_fault(o, &o->batch.edge[i], &found);
+        oracle_note_fault(o, &o->batch.edge[i], &found);
       else if (visit != NULL &&
                !visit(context, &o->batch.edge[i], o->batch.rows + i * o->batch.stride))
         return found;

@@ -14,7 +14,7 @@ static struct diagrams *diagrams_of(const struct route *p) {
 /* Moves to a predecessor in `set`, which may begin below the top. */
 static bool find_earlier(struct route *p, uint32_t level, dd set, dd relation) {
   struct diagrams *d = diagrams_of(p);
-  if (!set_find_predecessor(d, level, set, relation, p->state, p->earlier, ++d->stamp))
+  if (!set_find_predecessor(d, level, set, relation, p->state, p->earlier, dd_stamp(d, 1)))
     return false;
   memcpy(p->state + level, p->earlier + level, (d->n_levels - level) * sizeof *p->state);
   return true;

@@ -36,8 +36,8 @@ static int32_t narrow(const struct weights *w, int64_t value) {
 /* The summands are kept on the stack. */
 static struct weights weights_of(struct learner *l, const struct ts_sum *sum) {
   struct ts_summand *at = dd_push(l->d, sum->n * (uint32_t)(sizeof *at / sizeof *l->d->stack));
-  struct weights w = {l->d, at, 0, DD_TAG | (l->d->stamp + 1), sum->constant, sum->is_largest};
-  l->d->stamp += OPERATIONS;
+  struct weights w = {l->d,           at, 0, DD_TAG | dd_stamp(l->d, OPERATIONS), sum->constant,
+                      sum->is_largest};
   for (const struct ts_summand *s = sum->at; s != NULL && s < sum->at + sum->n; s++)
     if (l->level[s->cell] == TS_NONE)
       w.constant = combine(&w, w.constant, narrow(&w, term_of(s, l->initial[s->cell])));

@@ -68,7 +68,8 @@ struct symbolic_answer {
   /* To a state that has an error, in which the claim does not wait, or in which a condition is
    * false. A path of the product leads to an error of the claim, or is a lasso. */
   struct search_trail path;
-  struct ts_paths paths; /* if there are any, its events are those of paths_open() */
+  struct ts_paths paths; /* if there are any, its events are those of paths_open(), and the last
+                            may have the error */
   bool is_shortest, is_of_product;
   uint32_t *failed, n_failed; /* the positions of conditions */
   int64_t maximum;

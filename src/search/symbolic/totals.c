@@ -112,6 +112,6 @@ dd totals_cube(const struct totals *all, struct diagrams *d, const struct dd_arc
   }
   for (const struct total_term *t = all->at; t < all->at + all->n; t++)
     if (t == all->at || t[-1].table.n == 0)
-      cube = restricted((struct restriction){d, DD_TAG | ++d->stamp}, cube, t, t->sum);
+      cube = restricted((struct restriction){d, DD_TAG | dd_stamp(d, 1)}, cube, t, t->sum);
   return cube;
 }

@@ -40,15 +40,19 @@ static dd in_ring(void *witness, dd ring, dd stuck) {
   return violations(witness, ring, stuck, true);
 }
 
+static void add_event(struct witness *w, struct ts_event event) {
+  w->event =
+      dd_reserve(&w->space->d, w->event, &w->capacity, w->n_events + 1, sizeof *w->event);
+  w->event[w->n_events++] = event;
+  w->has_event = true;
+}
+
 static bool leads_on(void *witness, const struct ts_edge *edge, const uint8_t *row) {
   struct witness *w = witness;
   struct space *s = w->space;
   if (!w->has_event && oracle_read(&s->oracle, row, w->successor) &&
-      memcmp(w->successor, w->later.at, s->d.n_levels * sizeof *w->successor) == 0) {
-    w->event = dd_reserve(&s->d, w->event, &w->capacity, w->n_events + 1, sizeof *w->event);
-    w->event[w->n_events++] = edge->event;
-    w->has_event = true;
-  }
+      memcmp(w->successor, w->later.at, s->d.n_levels * sizeof *w->successor) == 0)
+    add_event(w, edge->event);
   return true;
 }
 
@@ -62,16 +66,31 @@ static bool is_on_way(void *witness, const int32_t *state, uint32_t n) {
   return memcmp(state, w->later.at + w->later.n - n * levels, levels * sizeof *state) == 0;
 }
 
+static bool take_faulty(void *witness, const struct ts_edge *edge, const uint8_t *row) {
+  (void)row;
+  add_event(witness, edge->event);
+  return false;
+}
+
+/* The event becomes the path's last, since no explicit search would get to it. */
+static void seek_fault(struct witness *w, struct oracle_findings *found) {
+  struct oracle *o = &w->space->oracle;
+  if (guide_seek(o, is_on_way, w->later.n / w->space->d.n_levels, take_faulty, w))
+    oracle_note_fault(o, o->batch.edge, found);
+  else
+    *found = oracle_examine(o, ORACLE_UNTIL_FAULT, NULL, NULL);
+}
+
 static void take_stored(struct witness *w, const int32_t *state) {
   struct oracle *o = &w->space->oracle;
   const bool is_last = w->has_event = w->successor == NULL;
   if (is_last)
     w->successor = ARENA_ARRAY(w->space->d.arena, w->space->d.n_levels, int32_t);
   struct oracle_findings found = oracle_examine(o, ORACLE_BOUNDED, leads_on, w);
-  if (found.is_partial && is_last && is_safety(w) && !found.violates)
-    found = oracle_examine(o, ORACLE_UNTIL_FAULT, NULL, NULL);
-  else if (found.is_partial && !w->has_event)
-    guide_seek(o, is_on_way, seeks_on, w);
+  if (found.is_partial && is_last && is_safety(w) && !found.violates && !found.has_fault)
+    seek_fault(w, &found);
+  else if (found.is_partial && !w->has_event && !guide_seek(o, is_on_way, TS_NONE, seeks_on, w))
+    oracle_examine(o, ORACLE_UNTIL_FAULT, seeks_on, w);
   const bool is_violation =
       found.violates ||
       (is_safety(w) ? found.has_fault || (found.is_deadlock && has_deadlocks(w))
@@ -81,7 +100,7 @@ static void take_stored(struct witness *w, const int32_t *state) {
   w->needs_layout |= found.needs_layout && is_safety(w);
   w->meets_limit |= found.meets_limit;
   w->is_confirmed = is_violation || (w->is_confirmed && w->has_event);
-  w->n_events = is_violation ? 0 : w->n_events;
+  w->n_events = is_violation && !is_last ? 0 : w->n_events;
   w->later.n = 0;
 }
 
