@@ -10,7 +10,6 @@
 #include "driver/schedule/activity.h"
 #include "driver/schedule/schedule.h"
 #include "driver/schedule/waiting.h"
-#include "driver/symbolic/session.h"
 
 #include <stdarg.h>
 
@@ -63,7 +62,6 @@ STUB(uint32_t job_count_open(const struct job *j), scene.tasks)
 STUB(bool job_is_open(const struct job *j, uint32_t task), true)
 STUB(bool job_allows_nesting(const struct job *j), true)
 STUB(bool job_distrusts(const struct job *j, const struct attempt *a), false)
-STUB(bool session_has_answers(const struct job *j), false)
 STUB(uint32_t job_helped_shares(const struct job *j, uint32_t task), 0)
 STUB(uint64_t job_watch_memory(struct job *j), 10)
 STUB(bool waiting_needs_leader(const struct job *j), true)

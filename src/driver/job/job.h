@@ -59,7 +59,8 @@ struct job_task {
  *                |  +---------+--> ANSWERED, GIVEN_UP
  *                |  v
  *               YIELDED                 it starts again after the last leader
- */
+ *
+ * If no session opens, it goes straight to YIELDED, or to GIVEN_UP if none is needed. */
 enum job_sets_state {
   SETS_UNTRIED,
   SETS_PAUSED,  /* it works only while the scheduler waits for it */

@@ -43,6 +43,8 @@ struct activity {
   void (*finish)(struct job *); /* after the last of them */
   /* True while it works for all tasks between its slices, and so needs update(). */
   bool (*is_under_way)(const struct job *);
+  /* True if some wait for update(). That ends the round; the other slices are offered again. */
+  bool (*has_answers)(const struct job *);
 };
 
 /* A row earns the cost of the task's first search, and its shares of that of the leaders. It

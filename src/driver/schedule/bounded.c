@@ -2,7 +2,7 @@
  * so equal runs stop at the same state. */
 #include "driver/schedule/bounded.h"
 
-#include "driver/symbolic/session.h"
+#include "driver/schedule/activity.h"
 
 /* The work between two looks at the cost, each of which takes about as long as one event. */
 enum { COST_WORK = 64 };
@@ -38,7 +38,7 @@ static bool is_within(void *context, const struct search_stats *stats, uint64_t 
   const uint64_t cost =
       search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
   return *due > work &&
-         !(a->role == ATTEMPT_NESTED && b->cost > 0 && session_has_answers(job)) &&
+         !(a->role == ATTEMPT_NESTED && b->cost > 0 && activity_symbolic.has_answers(job)) &&
          (b->cost == 0 || cost < b->cost) && (!b->spares_memory || job_may_suspend(job));
 }
 

@@ -12,7 +12,6 @@
 #include "driver/schedule/activity.h"
 #include "driver/schedule/bounded.h"
 #include "driver/schedule/waiting.h"
-#include "driver/symbolic/session.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
@@ -55,7 +54,11 @@ static uint64_t credit(struct job *job, uint32_t task, uint32_t i, uint64_t earn
 }
 
 static bool may_serve(const struct job *job, enum activity_phase phase) {
-  return !job_is_refused(job) && !(phase == ACTIVITY_ROUND && session_has_answers(job)) &&
+  for (const struct activity_row *row = activities; row->activity != NULL; row++)
+    if (phase == ACTIVITY_ROUND && row->activity->has_answers != NULL &&
+        row->activity->has_answers(job))
+      return false;
+  return !job_is_refused(job) &&
          (job->leader != NULL ? job_stop_reason(job) == SEARCH_NO_LIMIT
                               : phase == ACTIVITY_CLOSING || job->ended_by == SEARCH_NO_LIMIT);
 }

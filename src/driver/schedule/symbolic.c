@@ -178,6 +178,11 @@ static bool starts_early(const struct job *job) {
   return cost >= scale_threshold(SPARE_START_COST) && stages_may_use_sets(plan);
 }
 
+static bool has_answers(const struct job *job) {
+  return job->sets.state == SETS_BESIDE && symbolic_has_answers(job->symbolic) &&
+         !session_is_forced("last");
+}
+
 /* Takes the answers of an engine that has its own core, and lets it go on. */
 static void visit(struct job *job) {
   if (starts_early(job))
@@ -224,4 +229,5 @@ const struct activity activity_symbolic = {.shares = shares,
                                            .run = run,
                                            .update = update,
                                            .finish = finish,
-                                           .is_under_way = is_under_way};
+                                           .is_under_way = is_under_way,
+                                           .has_answers = has_answers};

@@ -29,8 +29,6 @@ struct symbolic_options session_options(const struct job *, const struct loaded 
  * or at the deadline unless that is 0. */
 void session_wait(struct job *, struct symbolic *, double deadline);
 
-/* True if the engine runs beside the leader, whose pause should end so that they are taken. */
-bool session_has_answers(const struct job *);
 /* True if CAIRN_SYMBOLIC has this word, by which a test forces a path that otherwise depends on
  * the model's size or on timing. docs/internals/testing.md lists the words. */
 bool session_is_forced(const char *word);

@@ -90,8 +90,10 @@ static bool fire(struct guide *g, uint32_t process, bool timeout) {
                 advance(g, (uint32_t)g->cells[stepper_control_cell(stepper)] - 1, false);
   path->n = o->step.n - path->first;
   const struct ts_paths paths = paths_of(o);
+  struct ts_batch batch = o->batch;
+  batch.endless = NULL; /* a path that blocks within its sequence would count as that */
   if (!has_moved || path->n == 0 ||
-      !paths_fire(o->ts, o->row, o->length, &paths, path, true, &o->batch))
+      !paths_fire(o->ts, o->row, o->length, &paths, path, true, &batch))
     return false;
   o->batch.edge->event =
       (struct ts_event){ORACLE_GUIDED | o->step.at[path->first], o->path.n - 1};
