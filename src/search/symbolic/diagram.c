@@ -323,7 +323,8 @@ static bool make_space(struct diagrams *d, struct dd_heap *h) {
 /* The cache doubles once each entry has been replaced, but stays in proportion to the nodes. */
 static void grow_cache(struct diagrams *d) {
   const uint64_t n = d->cache_mask + (uint64_t)1, bytes = n * sizeof *d->cache;
-  if (d->misses < 2 * n || n >= 2 * (uint64_t)d->heap[DD_SET].n_slots ||
+  if (d->misses < 2 * n ||
+      (n / 2 >= d->heap[DD_SET].n_slots && n / 2 >= d->heap[DD_RELATION].n_slots) ||
       2 * bytes > budget_limit(d->budget) / CACHE_PART || 4 * bytes > budget_left(d->budget) ||
       !resize(d, &d->cache, n, 2 * n, sizeof *d->cache))
     return;
