@@ -17,6 +17,7 @@ enum {
    * has compiled its variant and chosen an order. A spare core is worth an earlier start. */
   START_COST = 60000000,
   SPARE_START_COST = 9000000,
+  MIN_SLICE = 1 << 16, /* of work, which is worth a change of threads */
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
    * if the sets have LEAD_BITS more bits than it has states, for at most PATIENCE times their
    * work so far. */
@@ -143,7 +144,7 @@ static uint64_t run(const struct activity_slice *s) {
   else if (job->sets.state != SETS_PAUSED)
     return 0;
   if (!has_own_core(job))
-    work_for(job, s->cost / SYMBOLIC_WORK_COST);
+    work_for(job, MIN_SLICE + s->cost / SYMBOLIC_WORK_COST);
   else
     update(job); /* before the other activities of this round */
   return job->cost - before;

@@ -26,13 +26,14 @@ static bool allows(const struct outcome *run, struct search_store_options store)
 
 /* Compares the upper estimates with what the search really took, which may have encoded its
  * states. If a store cannot return states, the open ones are kept whole. NULL if none is
- * better. */
+ * better, or the open states take most of the memory. */
 static const struct store_kind *smaller_store(const struct outcome *run) {
   const struct search_result *r = run->result;
   const struct search_stats *f = &r->stats;
   const double seconds = run->search->limit.seconds;
   const double open = (double)f->peak.open * ts_stride(run->shape);
-  if (f->forgetting.is_used || (seconds > 0 && seconds < STORE_SLOWDOWN * f->seconds))
+  if (f->forgetting.is_used || f->memory.open > STORE_PART * f->memory.store.bytes ||
+      (seconds > 0 && seconds < STORE_SLOWDOWN * f->seconds))
     return NULL;
   for (const struct search_estimate *e = r->estimate; e < r->estimate + r->n_estimates; e++)
     if (e->kind != r->store && allows(run, (struct search_store_options){.kind = e->kind}) &&

@@ -29,7 +29,8 @@ enum {
    * finishes. */
   JUDGED_LAP = 1 << 23,
   WORK_PER_STATE = 16,
-  POOR_HANDICAP = 12
+  POOR_HANDICAP = 12,
+  STALLED_WORK = 128 /* per state, as on a wide counter: the others then run their first laps */
 };
 
 static uint32_t count_racers(const struct race *r) {
@@ -83,17 +84,24 @@ static double handicap_of(const struct race *r, const struct racer *x) {
   return even * exp2(2 * (best - score_of(x)));
 }
 
+static double work_per_state(const struct race *r, const struct racer *x) {
+  return x == NULL || x->n_laps == 0 || r->options->is_breadth_first
+             ? 0
+             : (double)lap_of(r, x) / 2 / exp2(score_of(x));
+}
+
 static bool is_poor(const struct race *r, const struct racer *x) {
-  const uint64_t last_lap = lap_of(r, x) / 2;
-  return last_lap >= JUDGED_LAP && score_of(x) < log2((double)last_lap / WORK_PER_STATE);
+  return x != NULL && lap_of(r, x) > JUDGED_LAP && work_per_state(r, x) > WORK_PER_STATE;
 }
 
 static struct racer *next_racer(struct race *r) {
   struct racer *leader = extreme(r, true), *next = leader;
-  const double most = leader != NULL && is_poor(r, leader) ? POOR_HANDICAP : MAX_HANDICAP;
+  const double most = is_poor(r, leader) ? POOR_HANDICAP : MAX_HANDICAP;
   double soonest = leader == NULL ? INFINITY : (double)lap_of(r, leader);
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++) {
-    const double due = (double)lap_of(r, x) * fmin(most, handicap_of(r, x));
+    const double due = x->n_laps == 0 && work_per_state(r, leader) > STALLED_WORK
+                           ? 0
+                           : (double)lap_of(r, x) * fmin(most, handicap_of(r, x));
     if (x != leader && !x->has_lost && due < soonest) {
       soonest = due;
       next = x;

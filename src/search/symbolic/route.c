@@ -40,7 +40,8 @@ static void widen(void *route) {
     const dd by_timeout = learn_timeouts(l, ring[0], &ring[1]);
     dd found = p->wanted(p->context, ring[0], ring[1]);
     if (found != DD_EMPTY) {
-      set_draw(l->d, found, &(uint64_t){0}, p->state);
+      uint64_t random = 0;
+      set_draw(l->d, found, &random, p->state);
       p->is_found = true;
       return;
     }

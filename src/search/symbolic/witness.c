@@ -123,7 +123,8 @@ static void look(void *witness) {
   w->is_violated = found != DD_EMPTY;
   if (!w->is_violated)
     return;
-  set_draw(&s->d, found, &(uint64_t){0}, s->state);
+  uint64_t random = 0;
+  set_draw(&s->d, found, &random, s->state);
   w->needs_layout = is_safety(w) && oracle_load(&s->oracle, s->state) &&
                     oracle_examine(&s->oracle, ORACLE_BOUNDED, NULL, NULL).needs_layout;
 }
