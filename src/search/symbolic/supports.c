@@ -171,7 +171,8 @@ static void omit_absent(const struct walker *w) {
     if (c == own.first + own.n)
       memset(s->is_variable + own.first, false, own.n);
   }
-  for (struct support *e = s->at; e < s->at + s->n; e++) {
+  for (uint32_t k = 0; k < s->n; k++) {
+    struct support *e = &s->at[k];
     uint32_t n = 0;
     for (uint32_t i = 0; i < e->n; i++)
       if (s->is_variable[e->cell[i]])
