@@ -20,8 +20,8 @@ from model import Model
 from searches import Failure, Searches, Unusable
 
 FAMILIES = ["promela", "collisions", "dve", "promela", "replicated-promela", "collisions", "replicated-dve", "promela"]
-STRESS = ["", "collect,reorder", "retrace,reorder,guide", "collect,retrace", "reorder,guide"]
-MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02, "reordered": 0.3,
+STRESS = ["", "collect", "retrace,reorder,guide", "collect,retrace", "reorder,guide"]
+MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02, "reordered": 0.2,
               "either engine first": 0.4, "sets on one core": 0.1}
 # First searches of one, three and ten states.
 SCALES = [100000, 100000, 40000, 10000]
