@@ -22,16 +22,21 @@ endif
 # compiles faster.
 cold = get_option('optimization') in ['2', '3'] ? ['optimization=1'] : []
 
-# libtcc of Debian has no pkg-config file.
-tcc = cc.find_library('tcc', has_headers: 'libtcc.h')
+is_macos = host_machine.system() == 'darwin'
+
+# libtcc of Debian has no pkg-config file. It needs memory that is writable and executable, which macOS on Arm refuses.
+tcc = cc.find_library('tcc', has_headers: 'libtcc.h', required: get_option('tcc').disable_auto_if(is_macos))
 xxhash = dependency('libxxhash')
 gmp = dependency('gmp')
 jansson = dependency('jansson', version: '>=2.14')
 threads = dependency('threads')
 dl = cc.find_library('dl', required: false)
 math = cc.find_library('m', required: false)
+rt = cc.find_library('rt', required: false) # timers, before glibc 2.34
+iconv = dependency('iconv')
 xml = dependency('libxml-2.0', required: false)
-external = [tcc, xxhash, gmp, jansson, threads, dl, math]
+c_library = [threads, dl, math, rt, iconv]
+external = [tcc, xxhash, gmp, jansson] + c_library
 
 include = include_directories('src', 'include')
 # Meson's own. The first python3 of PATH may be a script that looks for one, for half a second each time.
@@ -68,8 +73,8 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
 mpi = dependency('mpi', language: 'c', required: get_option('mpi'), include_type: 'system')
 modules = []
 if mpi.found()
-  modules += shared_module('cairn-mpi', 'src/transport/mpi.c', name_prefix: '', include_directories: include,
-    dependencies: mpi, install: true, install_dir: 'lib/cairn')
+  modules += shared_module('cairn-mpi', 'src/transport/mpi.c', name_prefix: '', name_suffix: 'so',
+    include_directories: include, dependencies: mpi, install: true, install_dir: 'lib/cairn')
 endif
 
 install_data('README.md', 'LICENSE', 'NOTICE', install_dir: get_option('datadir') / 'doc/cairn')
