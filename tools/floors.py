@@ -11,6 +11,9 @@ of the floor share; cycles.py sees to it that they do not call back through it.
 Some folders order their subfolders as well (ORDER). These share one header, so that includes
 do not show all uses; with a build folder, the same rules are applied to its symbols.
 
+Only base/system may use what Linux and macOS do not share: other headers than HEADERS, and the
+names and paths of PARTICULAR.
+
     floors.py [SOURCE_ROOT [BUILD_FOLDER]]    exit 1 and one line per violation
     floors.py --selftest
 """
@@ -56,10 +59,21 @@ ORDER = {
 # Folders that only these files may use from outside.
 PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/attempt/judge.c",
                              "driver/nets/soundness.c", "search/error/around.c", "search/error/shorten.c"}}
-# Only this file starts child processes.
+SYSTEM = "base/system"
+# Only this file starts child processes, through SYSTEM.
 STARTER = "base/process.c"
-STARTS = re.compile(r"(?<![\w.>])(v?fork|_Fork|forkpty|clone3?|daemon|posix_spawnp?|popen|system|f?exec[lv]p?e?)\s*\(")
+STARTS = re.compile(r"(?<![\w.>])(v?fork|_Fork|forkpty|clone3?|daemon|posix_spawnp?|popen|"
+                    r"system(?:_fork|_spawn|_execute)?|f?exec[lv]p?e?)\s*\(")
 NO_CODE = re.compile(r"""/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'""", re.DOTALL)
+HEADERS = set("""assert ctype dirent dlfcn errno fcntl float fnmatch ftw iconv inttypes libgen limits locale math poll
+    pthread regex setjmp signal stdarg stdatomic stdbool stddef stdint stdio stdlib string strings termios time unistd
+    sys/file sys/ioctl sys/mman sys/resource sys/select sys/stat sys/statvfs sys/types sys/utsname sys/wait
+    emmintrin immintrin cairn/cairn cairn/model gmp jansson libtcc libxml/parser libxml/parserInternals mpi
+    xxhash""".split())
+PARTICULAR = re.compile(r"""(?<=")/(?:proc|sys)/|\b(?:__(?:linux|APPLE|MACH|GLIBC|EMSCRIPTEN)__|O_TMPFILE|O_PATH|
+    MADV_\w+|MAP_NORESERVE|MAP_POPULATE|SI_TIMER)\b|\b(?:qsort(?:_r)?|mremap|memfd_create|pipe2|dup3|(?:posix_)?fallocate|
+    gettid|syscall|fopencookie|funopen|memrchr|mempcpy|strchrnul|dlinfo|ppoll|sigtimedwait|timer_create|clock_nanosleep|
+    pthread_(?:barrier_\w+|spin_\w+|condattr_setclock|\w+_np))(?=\()""", re.VERBOSE)
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
@@ -115,13 +129,22 @@ def symbol_violations(source: Path, build: Path) -> list[str]:
     return found
 
 
+def system_violations(file: Path, text: str) -> list[str]:
+    if file.is_relative_to(SYSTEM):
+        return []
+    text = NO_CODE.sub(lambda found: "" if found[0].startswith("/") else found[0], text)
+    names = [f"<{name}.h>" for name in re.findall(r"(?m)^\s*#\s*include\s*<(.*)\.h>", text) if name not in HEADERS]
+    found = [f"src/{file} uses {name}: that belongs in {SYSTEM}" for name in names + PARTICULAR.findall(text)]
+    return found + [f"src/{file} calls {name}(): only {STARTER} starts processes"
+                    for name in STARTS.findall(NO_CODE.sub("", text)) if str(file) != STARTER]
+
+
 def violations(source):
     found = [f"src/{file.relative_to(source)} belongs in a subfolder: {', '.join(order)}"
              for folder, order in ORDER.items() for file in sorted((source / folder).rglob("*.c"))
              if group(source, file.relative_to(source), folder) not in order]
-    found += [f"src/{file.relative_to(source)} calls {name}(): only {STARTER} starts processes"
-              for file in sorted(source.rglob("*.[ch]")) if file != source / STARTER
-              for name in STARTS.findall(NO_CODE.sub("", file.read_text(errors="replace")))]
+    for file in sorted(source.rglob("*.[ch]")):
+        found += system_violations(file.relative_to(source), file.read_text(errors="replace"))
     graph = {}
     for file, target in includes(source):
         own, other = file.parts[0], target.parts[0]
@@ -171,6 +194,9 @@ def selftest():
     assert "private" in tree({"search/cycles/a.h": "", "search/b.c": '#include "search/cycles/a.h"\n'})[0]
     assert "calls fork()" in tree({"cli/a.c": "int a = fork();"})[0]
     assert tree({STARTER: "fork();", "cli/a.c": 'process_fork("fork()"); /* fork() */'}) == []
+    for text in "#include <sys/prctl.h>", "#ifdef __APPLE__", 'open("/proc/self/exe");', "pipe2(a, 0);", "qsort(a);":
+        assert "belongs in" in tree({"cli/a.c": text})[0], text
+        assert tree({SYSTEM + "/a.c": text, "cli/a.c": f"/* {text} */"}) == [], text
     print("floors.py: selftest passed")
 
 

@@ -3,14 +3,11 @@
  * The counters are plain atomics: one sum that is compared with the limit, and one per purpose
  * for the report. A request is charged before the memory is allocated and refunded if the
  * kernel refuses, so the limit is never exceeded, even briefly by two threads at once.
- *
- * Large regions are moved by their page tables (mremap) instead of by copying. The kernel moves
- * a huge page whole only if the old and the new address are both multiples of its size; hence
- * the aligned reservation as the target.
  */
 #include "base/budget.h"
 
 #include "base/machine.h"
+#include "base/system/system.h"
 
 #include <assert.h>
 #include <pthread.h>
@@ -18,9 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
 #include <unistd.h>
 
 /* The free memory that is assumed if the kernel reports none. */
@@ -75,18 +69,12 @@ void budget_close(struct budget *budget) {
   free(budget);
 }
 
-static void trim(void) {
-#ifdef __GLIBC__
-  malloc_trim(0);
-#endif
-}
-
 /* If another allocator replaces glibc's, as under a sanitizer, the first call initialises
  * glibc's. That is not thread-safe, so the other threads wait for it. */
 void budget_trim(void) {
   static pthread_once_t first = PTHREAD_ONCE_INIT;
-  pthread_once(&first, trim);
-  trim();
+  pthread_once(&first, system_trim_heap);
+  system_trim_heap();
 }
 
 uint64_t budget_limit(const struct budget *budget) {
@@ -231,83 +219,15 @@ static size_t pages(const struct budget *budget, size_t bytes) {
   return bytes > SIZE_MAX / 2 ? 0 : ((bytes == 0 ? 1 : bytes) + rest) & ~rest;
 }
 
-/* Address space of `bytes` at a multiple of BUDGET_HUGE. */
-static char *reserve_aligned(size_t bytes, int protection) {
-  char *at = mmap(NULL, bytes + BUDGET_HUGE, protection,
-                  MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (at == MAP_FAILED)
-    return NULL;
-  const size_t before = (size_t)(-(uintptr_t)at & (BUDGET_HUGE - 1));
-  if (before > 0)
-    munmap(at, before);
-  munmap(at + before + bytes, BUDGET_HUGE - before);
-  return at + before;
-}
-
 void *budget_map(struct budget *budget, enum budget_purpose purpose, size_t bytes, bool huge) {
   const size_t size = pages(budget, bytes);
   if (size == 0 || !budget_claim(budget, purpose, size))
     return NULL;
-  char *at;
-  if (huge && size >= BUDGET_HUGE) {
-    at = reserve_aligned(size, PROT_READ | PROT_WRITE);
-    if (at != NULL)
-      madvise(at, size, MADV_HUGEPAGE); /* only an optimisation, so failure is ignored */
-  } else {
-    at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE,
-              -1, 0);
-    at = at == MAP_FAILED ? NULL : at;
-  }
+  void *at = system_map(size, huge);
   if (at == NULL)
     budget_return(budget, purpose, size);
   return at;
 }
-
-#ifdef __SANITIZE_THREAD__
-/* ThreadSanitizer does not see mremap, and would blame a region for the accesses of whichever
- * thread had its addresses before. */
-static char *grow_region(char *old, size_t old_size, size_t size, bool huge) {
-  (void)huge;
-  char *at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  if (at == MAP_FAILED)
-    return NULL;
-  memcpy(at, old, old_size);
-  munmap(old, old_size);
-  return at;
-}
-#else
-static bool is_aligned(const void *at) {
-  return ((uintptr_t)at & (BUDGET_HUGE - 1)) == 0;
-}
-
-/* Moves a region to an aligned address and grows it. On failure returns NULL and leaves it
- * unchanged. */
-static char *move_aligned(char *old, size_t old_size, size_t size) {
-  char *target = reserve_aligned(size, PROT_NONE);
-  if (target == NULL)
-    return NULL;
-  char *at = mremap(old, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, target);
-  if (at != MAP_FAILED)
-    return at;
-  munmap(target, size);
-  return NULL;
-}
-
-static char *grow_region(char *old, size_t old_size, size_t size, bool huge) {
-  if (!huge || size < BUDGET_HUGE) {
-    char *at = mremap(old, old_size, size, MREMAP_MAYMOVE);
-    return at == MAP_FAILED ? NULL : at;
-  }
-  char *at = MAP_FAILED;
-  if (is_aligned(old))
-    at = mremap(old, old_size, size, 0);
-  if (at == MAP_FAILED)
-    at = move_aligned(old, old_size, size);
-  if (at != NULL)
-    madvise(at, size, MADV_HUGEPAGE);
-  return at;
-}
-#endif
 
 void *budget_remap(struct budget *budget, enum budget_purpose purpose, void *old,
                    size_t old_bytes, size_t bytes, bool huge) {
@@ -329,7 +249,7 @@ void *budget_remap(struct budget *budget, enum budget_purpose purpose, void *old
   }
   if (!budget_claim(budget, purpose, size - old_size))
     return NULL;
-  char *at = grow_region(old, old_size, size, huge);
+  char *at = system_grow(old, old_size, size, huge);
   if (at == NULL)
     budget_return(budget, purpose, size - old_size);
   return at;

@@ -1,6 +1,8 @@
 /* disk.c - see disk.h. */
 #include "base/disk.h"
 
+#include "base/system/system.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -73,8 +75,7 @@ void disk_read(const struct disk_file *f, uint64_t offset, void *to, size_t byte
 /* Where a file cannot have holes, its bytes go on counting. */
 void disk_discard(struct disk_file *f, uint64_t offset) {
   const uint64_t bytes = offset / DISCARD_BYTES * DISCARD_BYTES - f->discarded;
-  if (bytes == 0 || fallocate(f->fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
-                              (off_t)f->discarded, (off_t)bytes) != 0)
+  if (bytes == 0 || !system_punch_hole(f->fd, f->discarded, bytes))
     return;
   f->discarded += bytes;
   f->disk->used -= bytes;

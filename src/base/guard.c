@@ -4,9 +4,9 @@
  * one. The handlers are process-wide and installed once. A crash outside any guard is forwarded
  * to the previous handler.
  *
- * The signal mask is not saved, since that takes a system call; instead the handlers leave
- * their own signal unblocked. They run on an alternate stack, because the crash may be a stack
- * overflow.
+ * The signal mask is saved only where the system needs it, since that takes a system call. So
+ * the handlers leave their own signal unblocked. They run on an alternate stack, because the
+ * crash may be a stack overflow.
  *
  * Each thread has a timer that interrupts only that thread. Its signal is one that is ignored
  * by default, because it may still be pending after the handlers are removed.
@@ -14,6 +14,7 @@
 #include "base/guard.h"
 
 #include "base/clock.h"
+#include "base/system/system.h"
 
 #include <pthread.h>
 #include <setjmp.h>
@@ -21,12 +22,6 @@
 #include <stdatomic.h>
 #include <stddef.h>
 #include <stdlib.h>
-#include <time.h>
-#include <unistd.h>
-
-#ifndef sigev_notify_thread_id
-#define sigev_notify_thread_id _sigev_un._tid
-#endif
 
 #define GUARD_STACK ((size_t)64 << 10)
 enum { GUARD_POLL = SIGURG, POLL_MS = 500 };
@@ -42,15 +37,16 @@ struct guard {
 struct guard_thread {
   struct guard_thread *next, *previous;
   void *stack; /* for handlers; NULL if the thread already had one */
-  timer_t timer;
-  bool has_timer;
+  struct system_timer timer;
 };
 
-static const int guard_signal[GUARD_CRASHES] = {[GUARD_SEGV] = SIGSEGV,
-                                                [GUARD_BUS] = SIGBUS,
-                                                [GUARD_FPE] = SIGFPE,
-                                                [GUARD_ILL] = SIGILL,
-                                                [GUARD_ABORT] = SIGABRT};
+/* A compiler's trap raises SIGILL on x86-64 and SIGTRAP on Arm. */
+static const struct {
+  int number;
+  enum guard_crash crash;
+} caught[] = {{SIGSEGV, GUARD_SEGV}, {SIGBUS, GUARD_BUS},  {SIGFPE, GUARD_FPE},
+              {SIGILL, GUARD_ILL},   {SIGTRAP, GUARD_ILL}, {SIGABRT, GUARD_ABORT}};
+enum { CAUGHT = sizeof caught / sizeof *caught };
 
 const char *const guard_message[GUARD_CRASHES] = {
     [GUARD_SEGV] = "the model's C code reads or writes where it has no memory, or is out of "
@@ -79,7 +75,7 @@ static unsigned opened;
  * timers last for one round. */
 static atomic_uint round_now;
 static struct guard_thread *threads;
-static struct sigaction former[GUARD_CRASHES], former_poll;
+static struct sigaction former[CAUGHT], former_poll;
 static pthread_key_t thread_key;
 static bool has_key;
 
@@ -103,23 +99,21 @@ static bool forward_signal(const struct sigaction *to, int number, siginfo_t *in
   return true;
 }
 
-/* Takes the default action. A faulting instruction runs again after the handler returns; a
- * signal that was sent must be raised again. */
-static void end_with(int number, const siginfo_t *info) {
-  signal(number, SIG_DFL);
-  if (info->si_code <= 0)
-    raise(number);
-}
-
 static void on_crash(int number, siginfo_t *info, void *context) {
-  for (uint32_t i = GUARD_SEGV; i < GUARD_CRASHES; i++) {
-    if (guard_signal[i] != number)
+  for (uint32_t i = 0; i < CAUGHT; i++) {
+    if (caught[i].number != number)
       continue;
     if (mine.innermost != NULL)
-      leave_with((enum guard_crash)i);
-    if (!forward_signal(&former[i], number, info, context))
-      end_with(number, info);
+      leave_with(caught[i].crash);
+    if (!forward_signal(&former[i], number, info, context)) {
+      signal(number, SIG_DFL);
+      raise(number);
+    }
   }
+}
+
+void guard_fail_division(void) {
+  raise(SIGFPE);
 }
 
 int32_t guard_tick(void *unused) {
@@ -148,7 +142,7 @@ bool guard_must_stop(void) {
 /* A call that has been running since the last poll may never end, so it is ended if a stop is
  * requested. */
 static void on_poll(int number, siginfo_t *info, void *context) {
-  if (info->si_code != SI_TIMER) {
+  if (!system_timer_sent(mine.thread != NULL ? &mine.thread->timer : NULL, info)) {
     forward_signal(&former_poll, number, info, context);
     return;
   }
@@ -166,22 +160,14 @@ static void on_poll(int number, siginfo_t *info, void *context) {
 /* ---- threads ---- */
 
 static void start_timer(struct guard_thread *t) {
-  struct sigevent event = {.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = GUARD_POLL};
-  const clockid_t clock = clock_counts_work() ? CLOCK_THREAD_CPUTIME_ID : CLOCK_MONOTONIC;
-  const long ms = clock_counts_work() ? WORK_POLL_MS : POLL_MS;
-  const struct timespec every = {ms / 1000, ms % 1000 * 1000000L};
-  const struct itimerspec times = {every, every};
-  event.sigev_notify_thread_id = gettid();
-  if (t->has_timer || timer_create(clock, &event, &t->timer) != 0)
-    return;
-  t->has_timer = true;
-  timer_settime(t->timer, 0, &times, NULL);
+  const bool counts_cpu = clock_counts_work();
+  if (!t->timer.is_running)
+    system_timer_start(&t->timer, GUARD_POLL, counts_cpu ? WORK_POLL_MS : POLL_MS, counts_cpu);
 }
 
 static void end_timer(struct guard_thread *t) {
-  if (t->has_timer)
-    timer_delete(t->timer);
-  t->has_timer = false;
+  if (t->timer.is_running)
+    system_timer_end(&t->timer);
 }
 
 static void make_stack(struct guard_thread *t) {
@@ -199,7 +185,7 @@ static void drop_stack(struct guard_thread *t) {
   if (t->stack == NULL || sigaltstack(NULL, &stack) != 0)
     return;
   if (stack.ss_sp == t->stack)
-    sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+    sigaltstack(&(stack_t){.ss_flags = SS_DISABLE, .ss_size = GUARD_STACK}, NULL);
   free(t->stack);
 }
 
@@ -212,9 +198,9 @@ static void drop_thread(struct guard_thread *t) {
     threads = t->next;
   if (t->next != NULL)
     t->next->previous = t->previous;
+  mine.thread = NULL;
   drop_stack(t);
   free(t);
-  mine.thread = NULL;
   mine.round = 0;
 }
 
@@ -273,16 +259,16 @@ static void restore_handler(int number, handler *by, const struct sigaction *bef
 static void open_first(void) {
   has_key = has_key || pthread_key_create(&thread_key, on_thread_end) == 0;
   atomic_fetch_add(&round_now, 1);
-  for (uint32_t i = GUARD_SEGV; i < GUARD_CRASHES; i++)
-    install_handler(guard_signal[i], on_crash, 0, &former[i]);
+  for (uint32_t i = 0; i < CAUGHT; i++)
+    install_handler(caught[i].number, on_crash, 0, &former[i]);
   install_handler(GUARD_POLL, on_poll, SA_RESTART, &former_poll);
 }
 
 static void close_last(void) {
   for (struct guard_thread *t = threads; t != NULL; t = t->next)
     end_timer(t);
-  for (uint32_t i = GUARD_SEGV; i < GUARD_CRASHES; i++)
-    restore_handler(guard_signal[i], on_crash, &former[i]);
+  for (uint32_t i = 0; i < CAUGHT; i++)
+    restore_handler(caught[i].number, on_crash, &former[i]);
   restore_handler(GUARD_POLL, on_poll, &former_poll);
   if (mine.thread == NULL)
     return;
@@ -321,7 +307,7 @@ enum guard_crash guard_call(void (*call)(void *), void *argument) {
   if (mine.round != atomic_load_explicit(&round_now, memory_order_relaxed))
     begin_round();
   mine.entered++;
-  if (sigsetjmp(guard.at, 0) == 0) {
+  if (sigsetjmp(guard.at, SYSTEM_JUMP_SAVES_MASK) == 0) {
     mine.innermost = &guard;
     call(argument);
   }

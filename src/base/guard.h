@@ -49,5 +49,7 @@ bool guard_is_overdue(void);
 
 /* Runs call(argument) and returns how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument);
+/* Ends that call as a division by zero does on x86-64. */
+void guard_fail_division(void);
 
 #endif

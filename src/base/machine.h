@@ -1,6 +1,7 @@
 /* machine.h - finds how much memory and how many CPUs this process may use.
  *
- * The answers come from parsing small kernel files, so tests can supply a fake tree of them.
+ * The implementations are in base/system/. Linux's parses small kernel files, so tests can
+ * supply a fake tree of them.
  */
 #ifndef CAIRN_BASE_MACHINE_H
 #define CAIRN_BASE_MACHINE_H

@@ -1,26 +1,22 @@
-/* process.c - starts child processes. See process.h.
- *
- * A program is started by vfork(). A search may hold most of the machine's memory by then, and
- * copying its page tables would stall it for long, or fail. posix_spawn() cannot set limits.
- */
+/* process.c - starts child processes. See process.h. */
 #include "base/process.h"
+
+#include "base/system/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 enum { NOT_STARTED = 127 };
 
-static void follow(pid_t parent) {
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (getppid() != parent)
-    _exit(NOT_STARTED);
-}
+struct start {
+  const struct process_program *program;
+  int report; /* gets errno if the program cannot be executed */
+};
 
-static void lower_limit(unsigned what, uint64_t value) {
+static void lower_limit(uint8_t what, uint64_t value) {
   struct rlimit now;
   if (value == 0 || getrlimit(what, &now) != 0)
     return;
@@ -34,10 +30,11 @@ static bool redirect(int from, int to) {
   return (from == to ? fcntl(to, F_SETFD, 0) : dup2(from, to)) >= 0;
 }
 
-/* Runs in the child, which shares the parent's memory, and so makes only system calls. */
-static _Noreturn void execute(const struct process_program *p, pid_t parent, int report) {
+/* Runs in the child, which may share the parent's memory, and so makes only system calls. */
+static void execute(void *context) {
+  const struct start *start = context;
+  const struct process_program *p = start->program;
   sigset_t none;
-  follow(parent);
   if (p->has_group)
     setpgid(0, 0);
   lower_limit(RLIMIT_CPU, p->cpu_seconds);
@@ -50,24 +47,22 @@ static _Noreturn void execute(const struct process_program *p, pid_t parent, int
   if (redirect(p->stream[0], 0) && redirect(p->stream[1], 1) && redirect(p->stream[2], 2) &&
       (p->folder == NULL || chdir(p->folder) == 0) &&
       sigprocmask(SIG_SETMASK, &none, NULL) == 0)
-    execvpe(p->argument[0], p->argument, p->environment != NULL ? p->environment : environ);
-  (void)!write(report, &errno, sizeof errno);
+    system_execute(p->argument, p->environment);
+  (void)!write(start->report, &errno, sizeof errno);
   _exit(NOT_STARTED);
 }
 
 /* Signals are blocked meanwhile, so that none of our handlers runs in the child. The pipe is
  * not waited for, since a child of another thread may hold it open. */
 pid_t process_start(const struct process_program *p) {
-  const pid_t parent = getpid();
   int report[2];
   sigset_t all, before;
-  if (pipe2(report, O_CLOEXEC | O_NONBLOCK) != 0)
+  if (system_pipe(report) != 0)
     return -1;
+  fcntl(report[0], F_SETFL, O_NONBLOCK);
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
-  const pid_t child = vfork(); // NOLINT(clang-analyzer-security.insecureAPI.vfork)
-  if (child == 0)
-    execute(p, parent, report[1]); // NOLINT(clang-analyzer-unix.Vfork)
+  const pid_t child = system_spawn(execute, &(struct start){p, report[1]});
   int error = child < 0 ? errno : 0;
   if (child > 0 && read(report[0], &error, sizeof error) > 0)
     process_wait(child, NULL);
@@ -79,10 +74,7 @@ pid_t process_start(const struct process_program *p) {
 }
 
 pid_t process_fork(void) {
-  const pid_t parent = getpid(), child = fork();
-  if (child == 0)
-    follow(parent);
-  return child;
+  return system_fork();
 }
 
 bool process_has_ended(pid_t child) {

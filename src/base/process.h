@@ -1,6 +1,7 @@
 /* process.h - starts child processes. No other module does (tools/floors.py).
  *
- * Every child is killed when the thread that started it ends.
+ * On Linux, every child is killed when the thread that started it ends. Elsewhere a forked
+ * child ends with its parent, but a program does not.
  */
 #ifndef CAIRN_BASE_PROCESS_H
 #define CAIRN_BASE_PROCESS_H

@@ -1,12 +1,13 @@
 /* staged.c - a file that replaces its target atomically. See staged.h.
  *
- * Where the file system allows it, the file has no name while it is written (O_TMPFILE), so a
+ * Where the file system allows it, the file has no name while it is written, so a
  * killed process leaves nothing behind. It gets an unused name next to the target just before
  * the rename, or from the start on other file systems.
  */
 #include "base/staged.h"
 
 #include "base/source.h"
+#include "base/system/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -19,8 +20,6 @@
 
 enum { MAX_LINKS = 40, MAX_NAMES = 1000 };
 
-static const char descriptors[] = "/proc/self/fd";
-
 /* The path of `name` in the folder of `path`; NULL if memory ran out. */
 static char *sibling(const char *path, const char *name) {
   char *result;
@@ -29,19 +28,24 @@ static char *sibling(const char *path, const char *name) {
              : result;
 }
 
-static int open_folder(const char *path, int flags) {
+static int open_to_read(const char *path) {
+  return open(path, O_RDONLY | O_CLOEXEC);
+}
+
+static int open_folder(const char *path, int (*opener)(const char *)) {
   char *folder = sibling(path, ".");
-  const int file = folder == NULL ? -1 : open(folder, flags | O_CLOEXEC, 0666);
+  const int file = folder == NULL ? -1 : opener(folder);
   free(folder);
   return file;
 }
 
-/* Whether the path names a file descriptor of this process, that is, lies in /proc/self/fd. */
+/* Whether the path names a file descriptor of this process. */
 static bool is_descriptor(const char *path) {
   char *folder = sibling(path, ".");
   struct stat a, b;
-  const bool same = folder != NULL && stat(folder, &a) == 0 && stat(descriptors, &b) == 0 &&
-                    a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+  const bool same = folder != NULL && stat(folder, &a) == 0 &&
+                    stat(system_descriptors, &b) == 0 && a.st_dev == b.st_dev &&
+                    a.st_ino == b.st_ino;
   free(folder);
   return same;
 }
@@ -77,7 +81,7 @@ static bool take_name(struct staged *s, const char *name) {
     return s->file >= 0;
   }
   char self[40];
-  snprintf(self, sizeof self, "%s/%d", descriptors, s->file);
+  snprintf(self, sizeof self, "%s/%d", system_descriptors, s->file);
   return linkat(AT_FDCWD, self, AT_FDCWD, name, AT_SYMLINK_FOLLOW) == 0;
 }
 
@@ -115,8 +119,7 @@ bool staged_open(struct staged *s, const char *path) {
   s->target = staged_resolve(path);
   if (s->target == NULL)
     return false;
-  if (access(descriptors, X_OK) == 0)
-    s->file = open_folder(s->target, O_TMPFILE | O_WRONLY);
+  s->file = open_folder(s->target, system_unnamed_file);
   if (s->file < 0 && !take_unused_name(s)) {
     staged_drop(s);
     return false;
@@ -134,7 +137,7 @@ bool staged_commit(struct staged *s, bool durable) {
     free(s->temporary);
     s->temporary = NULL;
   }
-  const int folder = done && durable ? open_folder(s->target, O_RDONLY) : -1;
+  const int folder = done && durable ? open_folder(s->target, open_to_read) : -1;
   if (folder >= 0) {
     (void)fsync(folder);
     close(folder);

@@ -1,6 +1,6 @@
 /* terminal.c - wraps output to the width of the terminal. See terminal.h.
  *
- * A filter stream (fopencookie) sits between the program and the file, so that no printf has to
+ * A filter stream sits between the program and the file, so that no printf has to
  * know about widths. It is line-buffered, so it normally receives whole lines.
  */
 #include "base/terminal.h"
@@ -142,10 +142,11 @@ static bool put_line(struct terminal_fold *fold, const char *text, size_t n) {
 /* Records a partial line. After a carriage return with no visible text behind it, the line
  * counts as not yet begun. */
 static void begin_part(struct terminal_fold *fold, const char *text, size_t n) {
-  const char *back = memrchr(text, '\r', n);
-  const size_t from = back == NULL ? 0 : (size_t)(back - text) + 1;
+  size_t from = n;
+  while (from > 0 && text[from - 1] != '\r')
+    from--;
   const bool shows = width_of(text + from, n - from) > 0;
-  fold->is_begun = back == NULL ? fold->is_begun || shows : shows;
+  fold->is_begun = from == 0 ? fold->is_begun || shows : shows;
 }
 
 static ssize_t fold_write(void *cookie, const char *text, size_t n) {
@@ -170,12 +171,8 @@ static ssize_t fold_write(void *cookie, const char *text, size_t n) {
   return (ssize_t)n;
 }
 
-FILE *terminal_fold(struct terminal_fold *fold, FILE *stream, uint32_t columns) {
-  static const cookie_io_functions_t functions = {.write = fold_write};
-  *fold = (struct terminal_fold){.to = file_of(stream), .columns = columns};
+void terminal_fold(struct terminal_fold *fold, FILE *stream, uint32_t columns) {
+  *fold = (struct terminal_fold){{fold_write}, .to = file_of(stream), .columns = columns};
   fflush(stream);
-  FILE *folded = fopencookie(fold, "w", functions);
-  if (folded != NULL)
-    setvbuf(folded, NULL, _IOLBF, 1u << 16);
-  return folded;
+  system_filter_stream(stream, &fold->filter);
 }

@@ -6,6 +6,8 @@
 #ifndef CAIRN_BASE_TERMINAL_H
 #define CAIRN_BASE_TERMINAL_H
 
+#include "base/system/system.h"
+
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -22,6 +24,7 @@ bool terminal_is(FILE *);
 #define TERMINAL_ERASE "\r\033[K"
 
 struct terminal_fold {
+  struct system_filter filter; /* must be first */
   int to;
   uint32_t columns;
   bool after_colon; /* the previous line ended in a colon */
@@ -29,11 +32,11 @@ struct terminal_fold {
   bool has_status;  /* that part is a status line */
 };
 
-/* Returns a stream to the same file that wraps lines at `columns`, or NULL if memory ran out.
+/* Replaces stdout or stderr by a stream that wraps lines at `columns`, if the C library can.
  * It stays open until the program exits, so the struct must last as long. Continuation lines
  * align with the text after a leading label, or else are indented by four columns. Never broken
  * are a line that follows one ending in a colon (it is meant to be copied), a line that was
  * partly flushed, and overlong words. */
-FILE *terminal_fold(struct terminal_fold *, FILE *, uint32_t columns);
+void terminal_fold(struct terminal_fold *, FILE *, uint32_t columns);
 
 #endif

@@ -1,4 +1,4 @@
-/* thread.h - starts a thread with a stack of a chosen size. */
+/* thread.h - starts a thread with a stack of a chosen size, and lets threads wait. */
 #ifndef CAIRN_BASE_THREAD_H
 #define CAIRN_BASE_THREAD_H
 
@@ -18,5 +18,22 @@ enum thread_signals {
 /* The caller charges `stack_bytes` to its budget. False if the system refuses the thread. */
 bool thread_start(pthread_t *, size_t stack_bytes, enum thread_signals, void *(*run)(void *),
                   void *argument);
+
+/* The time for pthread_cond_timedwait() that is `seconds` from now. */
+struct timespec thread_deadline(double seconds);
+
+/* A flag that is set once and can be waited for. macOS has no unnamed semaphores. */
+struct thread_latch {
+  pthread_mutex_t lock;
+  pthread_cond_t changed;
+  bool is_set;
+};
+#define THREAD_LATCH                                                                           \
+  { PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER, false }
+
+void thread_latch_set(struct thread_latch *);
+/* False if it is not set within `seconds`. */
+bool thread_latch_wait(struct thread_latch *, double seconds);
+void thread_latch_free(struct thread_latch *);
 
 #endif

@@ -1,6 +1,8 @@
 /* formula.c - a recursive descent parser that evaluates as it reads. See formula.h. */
 #include "bench/formula.h"
 
+#include "base/system/sort.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -95,7 +97,7 @@ static int compare_numbers(const void *a, const void *b) {
 enum reader_function { READER_MIN, READER_MAX, READER_MEDIAN, READER_BASE, READER_NONE };
 
 static double aggregate(enum reader_function function, double *value, uint32_t n) {
-  qsort(value, n, sizeof *value, compare_numbers);
+  sort_items(value, n, sizeof *value, compare_numbers);
   switch (function) {
   case READER_MIN:
     return value[0];

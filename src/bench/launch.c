@@ -11,11 +11,13 @@
 
 #include "base/clock.h"
 #include "base/process.h"
+#include "base/system/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <sys/select.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -31,8 +33,14 @@ static void blocked_signals(sigset_t *set) {
   sigaddset(set, SIGCHLD);
 }
 
+/* Only a signal with a handler interrupts wait_briefly(). */
+static void on_child(int number) {
+  (void)number;
+}
+
 void launch_block_signals(void) {
   sigset_t set;
+  sigaction(SIGCHLD, &(struct sigaction){.sa_handler = on_child}, NULL);
   blocked_signals(&set);
   sigprocmask(SIG_BLOCK, &set, NULL);
 }
@@ -61,11 +69,10 @@ static pid_t start(const struct launch *l) {
 
 /* Sleeps for 0.1 s or until a child ends. True if a stop signal is pending. */
 static bool wait_briefly(void) {
-  sigset_t child;
-  sigemptyset(&child);
-  sigaddset(&child, SIGCHLD);
-  struct timespec moment = {0, 100000000};
-  sigtimedwait(&child, NULL, &moment);
+  sigset_t others;
+  sigprocmask(SIG_BLOCK, NULL, &others);
+  sigdelset(&others, SIGCHLD);
+  pselect(0, NULL, NULL, NULL, &(struct timespec){0, 100000000}, &others);
   return launch_stop_requested();
 }
 
@@ -108,7 +115,7 @@ struct launch_result launch_run(const struct launch *l) {
   kill(-pid, SIGKILL); /* kills leftovers; safe, since the unreaped pid cannot be reused */
   const int status = process_wait(pid, &used);
   result.cpu = seconds_of(used.ru_utime) + seconds_of(used.ru_stime);
-  result.peak = (uint64_t)used.ru_maxrss * 1024;
+  result.peak = (uint64_t)used.ru_maxrss * SYSTEM_MAXRSS_UNIT;
   if (result.end == LAUNCH_EXITED && WIFSIGNALED(status))
     result.end = LAUNCH_SIGNALLED;
   result.status = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);

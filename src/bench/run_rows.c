@@ -11,6 +11,8 @@
 #include "bench/run_output.h"
 #include "driver/methods/methods.h"
 
+#include "base/system/system.h"
+
 #include <errno.h>
 #include <ftw.h>
 #include <signal.h>
@@ -19,7 +21,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define BENCH_PROGRAM "/proc/self/exe"
+extern char **environ;
+
 #define BENCH_MESSAGE 8192u /* bytes of a failed run's messages that are kept */
 #define BENCH_LINE    300u  /* and of the last line of any other's */
 
@@ -322,11 +325,7 @@ static bool make_folder(struct worker *w) {
 
 /* Finds and hashes the running executable, which is the one to be measured. */
 static bool find_program(struct worker *w) {
-  ssize_t n = readlink(BENCH_PROGRAM, w->program, sizeof w->program - 1);
-  if (n <= 0)
-    return false;
-  w->program[n] = '\0';
-  return fingerprint_file(BENCH_PROGRAM, &w->program_hash);
+  return system_own_path(w->program) && fingerprint_file(w->program, &w->program_hash);
 }
 
 static void take_fingerprints(struct worker *w) {
@@ -356,8 +355,8 @@ static enum bench_status begin(struct worker *w) {
   w->done = results_read(w->arena, path, false);
   enum bench_status end = BENCH_STOPPED;
   if (w->done == NULL || !find_program(w)) {
-    fprintf(stderr, "error: %s cannot be read: %s\n", w->done == NULL ? path : BENCH_PROGRAM,
-            strerror(errno));
+    fprintf(stderr, "error: %s cannot be read: %s\n",
+            w->done == NULL ? path : "the program's own file", strerror(errno));
   } else if (make_folder(w)) {
     take_fingerprints(w);
     end = run_all(w);

@@ -6,18 +6,17 @@
 #include "cli/help/help.h"
 #include "options/spin_words.h"
 
+#include "base/system/system.h"
 #include "base/terminal.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <malloc.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#ifdef __GLIBC__
 /* True if standard output is text for people, not a format for programs. */
 static bool is_for_people(const struct options *o) {
   static const enum option files[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
@@ -35,22 +34,12 @@ static bool is_for_people(const struct options *o) {
 static void fit_terminal(const struct options *o) {
   static struct terminal_fold fold[2]; /* must last until the final flush of the streams */
   const uint32_t out = terminal_columns(stdout), err = terminal_columns(stderr);
-  FILE *folded = out > 0 && is_for_people(o) ? terminal_fold(&fold[0], stdout, out) : NULL;
-  if (folded != NULL)
-    stdout = folded;
   const bool wraps = err > 0 && !o->value[OPTION_DIAGNOSTICS].given;
-  folded =
-      terminal_is(stderr) ? terminal_fold(&fold[1], stderr, wraps ? err : UINT32_MAX) : NULL;
-  if (folded != NULL)
-    stderr = folded;
+  if (out > 0 && is_for_people(o))
+    terminal_fold(&fold[0], stdout, out);
+  if (terminal_is(stderr))
+    terminal_fold(&fold[1], stderr, wraps ? err : UINT32_MAX);
 }
-#else
-/* Only glibc lets a program replace its standard streams; elsewhere the terminal wraps lines.
- */
-static void fit_terminal(const struct options *o) {
-  (void)o;
-}
-#endif
 
 static int run_command(const struct options *o) {
   switch (o->command) {
@@ -106,16 +95,6 @@ static void reserve_standard_fds(void) {
       return;
 }
 
-/* Makes malloc() always map large blocks, so that they grow without copying and return to the
- * system when freed. By default it raises the threshold to the largest block freed and keeps
- * that memory: a model's tokens would still cost memory during compilation, and so would an old
- * store during a migration. */
-static void map_large_blocks(void) {
-#ifdef M_MMAP_THRESHOLD
-  mallopt(M_MMAP_THRESHOLD, 32 << 10);
-#endif
-}
-
 /* Rewrites "cairn help" to "cairn --help", and "cairn help check" to "cairn check --help". True
  * if it did, which selects the long help. */
 static bool rewrite_help(int argc, char **argv) {
@@ -131,7 +110,8 @@ static bool rewrite_help(int argc, char **argv) {
 int main(int argc, char **argv) {
   struct options options;
   reserve_standard_fds();
-  map_large_blocks();
+  system_tune_heap();
+  system_set_name(argc > 0 ? argv[0] : "");
   signal(SIGPIPE, SIG_IGN);
   signal(SIGXFSZ, SIG_IGN); /* exceeding the file size limit makes the write fail instead */
   struct option_given *buffer = calloc((size_t)argc + 1, sizeof *buffer);

@@ -11,7 +11,7 @@
  */
 #include "lang/claim_alphabet.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 enum { MAX_NODES = 1024, MAX_DEPTH = 200, MAX_VARIABLES = 12 };
 
@@ -177,7 +177,7 @@ bool claim_alphabet(struct arena *arena, const struct ir_property *atom, uint32_
   uint64_t *letter = ARENA_ARRAY(arena, n_valuations, uint64_t);
   for (uint32_t v = 0; v < n_valuations; v++)
     letter[v] = is_split ? evaluate(&g, literal, n, v) & ~subset_of(failing, v >> n_own) : v;
-  qsort(letter, n_valuations, sizeof *letter, compare_letters);
+  sort_items(letter, n_valuations, sizeof *letter, compare_letters);
   for (uint32_t v = 0; v < n_valuations; v++)
     if (v == 0 || letter[v] != letter[n_letters - 1])
       letter[n_letters++] = letter[v];

@@ -75,6 +75,30 @@ static void pieces_close(void *context) {
   users_free(&p->code, p->budget);
 }
 
+/* The text may define a name of pan's headers, such as `link` or `time`, so after an error it
+ * is compiled without them. If that fails too, the later of the two errors is the user's. */
+static bool build(struct arena *arena, struct unit unit, enum native_compiler compiler,
+                  struct pieces *p, struct reason *why) {
+  uint32_t line, other_line;
+  if (users_build(&p->code, &unit, compiler, p->budget, why))
+    return true;
+  users_sentence(arena, why, &line);
+  if (line == 0)
+    return false;
+  const char *first = arena_text(arena, why->text.at, why->text.length);
+  reason_free(why);
+  reason_init(why, p->budget);
+  unit.text += strlen(pieces_pan_headers);
+  if (users_build(&p->code, &unit, compiler, p->budget, why))
+    return true;
+  users_sentence(arena, why, &other_line);
+  if (other_line > 0 && other_line <= line) {
+    why->text.length = 0;
+    text_puts(&why->text, first);
+  }
+  return false;
+}
+
 static bool compile(const struct ir_model *model, const struct native_options *options,
                     struct pieces *p, struct reason *why) {
   const struct ir_embedded *c = model->embedded;
@@ -97,8 +121,7 @@ static bool compile(const struct ir_model *model, const struct native_options *o
                               .folder = {directory},
                               .argument = c->arguments.at,
                               .n_arguments = c->arguments.n};
-    done = users_build(&p->code, &unit, c->needs_cc ? NATIVE_CC : options->compiler, p->budget,
-                       why);
+    done = build(model->arena, unit, c->needs_cc ? NATIVE_CC : options->compiler, p, why);
   }
   text_free(&text);
   return done;

@@ -43,5 +43,8 @@ struct pieces_table {
 #define PIECES_VERSION 3u
 /* Prints the translation unit for the embedded C (fragments_text.c). */
 void pieces_text(const struct ir_model *, struct text *);
+/* Its first lines, which may be left out: the headers of Spin's verifier that it does not need.
+ */
+extern const char pieces_pan_headers[];
 
 #endif

@@ -11,6 +11,12 @@
 
 #include "ir/embedded.h"
 
+const char pieces_pan_headers[] =
+    "#include <stdio.h>\n"
+    "#include <assert.h>\n#undef assert\n#include <fcntl.h>\n#include <signal.h>\n"
+    "#include <stdarg.h>\n#include <sys/stat.h>\n#include <sys/times.h>\n"
+    "#include <sys/types.h>\n#include <time.h>\n#include <unistd.h>\n";
+
 /* Thread-local variables become static ones, which untracked.c restores. */
 static const char head[] = "#include <ctype.h>\n"
                            "#include <errno.h>\n"
@@ -302,6 +308,7 @@ static void put_regions(struct text *t, const struct ir_model *m) {
 
 void pieces_text(const struct ir_model *model, struct text *t) {
   const struct ir_embedded *c = model->embedded;
+  text_puts(t, pieces_pan_headers);
   text_puts(t, "#define CAIRN_RESTORES_HEAP\n");
   if (c->names_random && !c->defines_random)
     text_puts(t, "#define CAIRN_RESTORES_RANDOM\n");

@@ -12,8 +12,9 @@
 
 #include "ir/embedded.h"
 
+#include "base/system/object.h"
+
 #include <dlfcn.h>
-#include <link.h>
 #include <string.h>
 
 enum {
@@ -74,38 +75,6 @@ static void remove_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
 /* Adds a range to the watched memory, or with add == 0 excludes it. */
 void untracked_region(void *untracked, const void *at, size_t bytes, int add) {
   (add ? add_region : remove_region)(untracked, (uintptr_t)at, (uintptr_t)at + bytes);
-}
-
-struct object {
-  uintptr_t symbol; /* an address inside it */
-  struct dl_phdr_info info;
-};
-
-static int find_object(struct dl_phdr_info *info, size_t size, void *context) {
-  struct object *object = context;
-  (void)size;
-  for (uint32_t i = 0; i < info->dlpi_phnum; i++) {
-    const ElfW(Phdr) *h = &info->dlpi_phdr[i];
-    if (h->p_type == PT_LOAD && object->symbol - (info->dlpi_addr + h->p_vaddr) < h->p_memsz) {
-      object->info = *info;
-      return 1;
-    }
-  }
-  return 0;
-}
-
-/* Adds the writable segments of a shared object, except what is read-only after relocation. */
-static void add_segments(struct untracked *u, const void *symbol) {
-  struct object object = {.symbol = (uintptr_t)symbol};
-  dl_iterate_phdr(find_object, &object);
-  for (uint32_t i = 0; i < object.info.dlpi_phnum; i++) {
-    const ElfW(Phdr) *h = &object.info.dlpi_phdr[i];
-    const uintptr_t begin = object.info.dlpi_addr + h->p_vaddr;
-    if (h->p_type == PT_LOAD && (h->p_flags & PF_W))
-      add_region(u, begin, begin + h->p_memsz);
-    else if (h->p_type == PT_GNU_RELRO)
-      remove_region(u, begin, begin + h->p_memsz);
-  }
 }
 
 /* Cuts the regions into chunks and saves their current contents as the initial ones. */
@@ -225,7 +194,7 @@ struct untracked *untracked_open(const struct ir_model *model, const struct user
   for (uint32_t i = 0; i < n; i++)
     u->credit[i] = EAGER_BYTES;
   if (code->cc.symbol != NULL)
-    add_segments(u, code->cc.symbol);
+    object_variables(code->cc.symbol, untracked_region, u);
   else
     untracked_region(u, code->tcc.memory, code->tcc.bytes, 1);
   return u;

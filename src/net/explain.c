@@ -9,8 +9,9 @@
 
 #include "ts/describe/explain.h"
 
+#include "base/system/sort.h"
+
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define EXPLAIN_TRANSITIONS 12u /* transitions that are listed */
@@ -97,7 +98,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
   struct blocked *blocked = ARENA_ARRAY(arena, net->n_transitions, struct blocked);
   for (uint32_t t = 0; t < net->n_transitions; t++)
     blocked[t] = (struct blocked){t, count_blocking(m, t, state)};
-  qsort(blocked, net->n_transitions, sizeof *blocked, by_blocking_places);
+  sort_items(blocked, net->n_transitions, sizeof *blocked, by_blocking_places);
   const uint32_t n =
       net->n_transitions < EXPLAIN_TRANSITIONS ? net->n_transitions : EXPLAIN_TRANSITIONS;
   struct ts_blocked *need = ARENA_ARRAY(arena, n, struct ts_blocked);

@@ -8,7 +8,8 @@
 #include "net/conserve.h"
 #include "net/farkas.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 struct layout_builder {
@@ -33,7 +34,7 @@ static int ascending(const void *left, const void *right) {
 static void make_unit(struct layout_builder *l, const uint32_t *place, uint32_t n) {
   uint32_t *sorted = ARENA_ARRAY(l->net->arena, n, uint32_t);
   memcpy(sorted, place, n * sizeof *sorted);
-  qsort(sorted, n, sizeof *sorted, ascending);
+  sort_items(sorted, n, sizeof *sorted, ascending);
   struct net_slot *slot = &l->slot[l->n];
   *slot = (struct net_slot){.bytes = n <= 256 ? 1 : 2,
                             .is_unit = true,

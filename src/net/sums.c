@@ -10,8 +10,7 @@
 #include "net/farkas.h"
 
 #include "base/bits.h"
-
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 enum { SUMS_MAX = 32, SUMS_TERMS = 512 };
 
@@ -82,7 +81,7 @@ static void add_sum(struct net_sums *sums, const struct net *net, const struct f
   sum->n_actions = kept;
   if (kept == 0)
     return;
-  qsort(sum->action, kept, sizeof *sum->action, largest_first);
+  sort_items(sum->action, kept, sizeof *sum->action, largest_first);
   sums->n_terms += sum->n_places;
   sums->n++;
 }

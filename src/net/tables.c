@@ -9,7 +9,8 @@
  */
 #include "net/fire.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 /* A transition's condition on one slot (low <= value <= max) and its effect on it. */
@@ -161,7 +162,7 @@ static int by_selectivity(const void *left, const void *right, void *context) {
 
 static void sort_accesses(struct tables *t) {
   if (t->access.n > 1)
-    qsort_r(t->access.at, t->access.n, sizeof *t->access.at, by_selectivity, t);
+    sort_with(t->access.at, t->access.n, sizeof *t->access.at, by_selectivity, t);
 }
 
 static int by_key(const void *left, const void *right) {
@@ -192,7 +193,7 @@ static void order_actions(struct tables *t) {
     order->key = (uint64_t)(first->slot + 1) << 32 | (is_unit ? first->low : 1);
   }
   if (f->n_actions > 1)
-    qsort(t->order, f->n_actions, sizeof *t->order, by_key);
+    sort_items(t->order, f->n_actions, sizeof *t->order, by_key);
 }
 
 /* ---- actions ---- */
@@ -364,7 +365,7 @@ static void rank_actions(struct fire *f) {
   struct fire_ranked *ranked = ARENA_ARRAY(f->net->arena, f->n_actions, struct fire_ranked);
   for (uint32_t i = 0; i < f->n_actions; i++)
     ranked[i] = (struct fire_ranked){i, f->net->transition[f->transition[i]].priority};
-  qsort(ranked, f->n_actions, sizeof *ranked, by_priority);
+  sort_items(ranked, f->n_actions, sizeof *ranked, by_priority);
   f->ranked = ranked;
 }
 

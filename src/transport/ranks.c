@@ -1,6 +1,8 @@
 /* ranks.c - finds and loads the MPI module, so that the program itself needs no MPI. */
 #include "transport/ranks.h"
 
+#include "base/system/system.h"
+
 #include <dlfcn.h>
 #include <limits.h>
 #include <stdio.h>
@@ -12,7 +14,7 @@ static const char *const module_paths[] = {"cairn-mpi.so", "../lib/cairn/cairn-m
 
 static bool find_module(char *path, size_t size) {
   char program[PATH_MAX] = "";
-  if (readlink("/proc/self/exe", program, sizeof program - 1) <= 0)
+  if (!system_own_path(program))
     return false;
   const char *slash = strrchr(program, '/');
   for (size_t i = 0; slash != NULL && i < sizeof module_paths / sizeof *module_paths; i++) {

@@ -15,9 +15,9 @@
 #include "ts/sets.h"
 
 #include "base/bits.h"
+#include "base/system/sort.h"
 
 #include <pthread.h>
-#include <stdlib.h>
 #include <string.h>
 #include <xxhash.h>
 
@@ -118,7 +118,7 @@ static void list_parts(struct profile *p) {
         (c == NULL || c->count == v->first_slot))
       p->part[p->n_parts++] = (struct part){v, c, 0};
   }
-  qsort(p->part, p->n_parts, sizeof *p->part, compare_parts);
+  sort_items(p->part, p->n_parts, sizeof *p->part, compare_parts);
 }
 
 static struct profile_row row_of(const struct part *part) {
@@ -433,6 +433,6 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
     if (row.values > 1)
       p->ranked[n++] = row;
   }
-  qsort(p->ranked, n, sizeof *p->ranked, compare_rows);
+  sort_items(p->ranked, n, sizeof *p->ranked, compare_rows);
   return (struct profile_table){p->ranked, n, p->samples, p->states};
 }

@@ -10,7 +10,10 @@
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/source.h"
+#include "base/system/sort.h"
+#include "base/system/system.h"
 #include "base/text.h"
+#include "base/thread.h"
 
 #include <pthread.h>
 #include <sched.h>
@@ -212,8 +215,14 @@ static void remove_tree(const char *root) {
   assert_int_equal(system(command), 0);
 }
 
+static void need_linux_layer(void) {
+  if (strcmp(system_descriptors, "/proc/self/fd") != 0)
+    skip();
+}
+
 static void test_machine(void **state) {
   (void)state;
+  need_linux_layer();
   char root[] = "/tmp/cairn-machine-XXXXXX";
   assert_non_null(mkdtemp(root));
   put_file(root, "/proc/meminfo", "MemTotal: 9000 kB\nMemAvailable:   8000 kB\n");
@@ -227,6 +236,8 @@ static void test_machine(void **state) {
   put_file(root, "/sys/fs/cgroup/a/memory.current", "300000\n");
   assert_int_equal(machine_free_memory(root), 600000);
   put_file(root, "/sys/fs/cgroup/a/memory.stat", "anon 1\ninactive_file 100000\n");
+  assert_int_equal(machine_free_memory(root), 700000);
+  put_file(root, "/sys/fs/cgroup/a/memory.stat", "inactive_file 1000\nactive_file 99000\n");
   assert_int_equal(machine_free_memory(root), 700000);
   /* memory.high counts at every level, with or without memory.max. */
   put_file(root, "/sys/fs/cgroup/a/memory.high", "max\n");
@@ -242,6 +253,9 @@ static void test_machine(void **state) {
   put_file(root, "/sys/fs/cgroup/memory/memory.limit_in_bytes", "500000\n");
   put_file(root, "/sys/fs/cgroup/memory/memory.usage_in_bytes", "600000\n");
   assert_int_equal(machine_free_memory(root), 0);
+  put_file(root, "/sys/fs/cgroup/memory/memory.stat",
+           "active_file 7\ntotal_inactive_file 50000\ntotal_active_file 450000\n");
+  assert_int_equal(machine_free_memory(root), 400000);
   put_file(root, "/proc/self/cgroup", "garbage\n:\n7:memory\n0::\n");
   assert_int_equal(machine_free_memory(root), 8000 * 1024);
   remove_tree(root);
@@ -252,6 +266,7 @@ static void test_machine(void **state) {
  * CPU. */
 static void test_machine_cpus(void **state) {
   (void)state;
+  need_linux_layer();
   char root[] = "/tmp/cairn-machine-XXXXXX";
   assert_non_null(mkdtemp(root));
   const uint32_t all = machine_cpus(root), two = all < 2 ? all : 2;
@@ -280,6 +295,7 @@ static void test_machine_cpus(void **state) {
   assert_int_equal(machine_cpus(root), all);
   remove_tree(root);
 
+#ifdef __linux__
   cpu_set_t before, one;
   if (sched_getaffinity(0, sizeof before, &before) != 0)
     return;
@@ -288,6 +304,7 @@ static void test_machine_cpus(void **state) {
   assert_int_equal(sched_setaffinity(0, sizeof one, &one), 0);
   assert_int_equal(machine_cpus(root), 1);
   assert_int_equal(sched_setaffinity(0, sizeof before, &before), 0);
+#endif
 }
 
 static void test_arena(void **state) {
@@ -684,6 +701,9 @@ static void test_clock(void **state) {
   assert_true(clock_now() >= before);
   assert_false(clock_stop_requested());
   clock_watch_signals();
+  raise(SIGXCPU);
+  assert_true(clock_stop_requested());
+  raise(SIGXCPU); /* the kernel repeats it */
   raise(SIGTERM);
   raise(SIGTERM); /* as timeout(1) does */
   assert_true(clock_stop_requested());
@@ -695,6 +715,26 @@ static void test_clock(void **state) {
   int status = 0;
   assert_int_equal(waitpid(child, &status, 0), child);
   assert_true(WIFSIGNALED(status) && WTERMSIG(status) == SIGINT);
+}
+
+static int by_upper_half(const void *a, const void *b) {
+  return (*(const int *)a >> 16) - (*(const int *)b >> 16);
+}
+
+static void test_sort_is_stable(void **state) {
+  (void)state;
+  enum { MOST = 300 };
+  int item[MOST], given[MOST];
+  uint32_t seed = 1;
+  for (uint32_t n = 0; n < MOST; n++) {
+    for (uint32_t i = 0; i < n; i++) {
+      seed = seed * 69069 + 1;
+      item[i] = given[i] = (int)((seed >> 16) % (2 + n % 50) << 16 | i);
+    }
+    sort_items(item, n, sizeof *item, by_upper_half);
+    for (uint32_t i = 0; i < n; i++)
+      assert_true(item[i] == given[item[i] & 0xFFFF] && (i == 0 || item[i - 1] < item[i]));
+  }
 }
 
 static void test_bits(void **state) {
@@ -742,7 +782,7 @@ static void test_array_grows(void **state) {
 }
 
 static void *trim_together(void *barrier) {
-  pthread_barrier_wait(barrier);
+  thread_latch_wait(barrier, 1000);
   budget_trim();
   return NULL;
 }
@@ -757,12 +797,12 @@ static void test_budget_trim(void **state) {
     assert_true(child >= 0);
     if (child == 0) {
       pthread_t thread[TRIMMERS];
-      pthread_barrier_t barrier;
+      struct thread_latch barrier = THREAD_LATCH;
       signal(SIGSEGV, SIG_DFL);
-      pthread_barrier_init(&barrier, NULL, TRIMMERS);
       for (int k = 0; k < TRIMMERS; k++)
         if (pthread_create(&thread[k], NULL, trim_together, &barrier) != 0)
           _exit(1);
+      thread_latch_set(&barrier);
       for (int k = 0; k < TRIMMERS; k++)
         pthread_join(thread[k], NULL);
       _exit(0);
@@ -788,7 +828,7 @@ int main(void) {
       TEST(test_diag_excerpt),  TEST(test_diag_long_line),
       TEST(test_diag_messages), TEST(test_diag_long_message),
       TEST(test_diag_closest),  TEST(test_clock),
-      TEST(test_bits),
+      TEST(test_bits),          TEST(test_sort_is_stable),
   };
   return cmocka_run_group_tests_name("base", tests, NULL, NULL);
 }

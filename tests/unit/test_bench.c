@@ -212,7 +212,7 @@ static void test_formula_mistakes(void **state) {
     memset(deep, *mark, 100000);
     deep[100000] = '\0';
     assert_non_null(formula_check(deep, &at));
-    assert_in_range(at, 1, 1000);
+    assert_true(at >= 1 && at <= 1000);
   }
   free(deep);
 }

@@ -51,7 +51,7 @@ static bool encode_in_both(struct codec **codec, struct kept *k, uint32_t *exten
     k->bytes = codec_encode(codec[0], k->row, k->length, k->encoded);
     assert_int_equal(codec_encode(codec[1], k->row, k->length, other), k->bytes);
   }
-  assert_in_range(k->bytes, 1, codec_max_bytes(codec[0]));
+  assert_true(k->bytes >= 1 && k->bytes <= codec_max_bytes(codec[0]));
   assert_memory_equal(k->encoded, other, k->bytes);
   memset(k->encoded + k->bytes, 0xFF, 8); /* what follows must not matter */
   return true;

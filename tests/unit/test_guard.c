@@ -32,6 +32,11 @@ static void divide(void *unused) {
   raise(SIGFPE);
 }
 
+static void trap(void *unused) {
+  (void)unused;
+  raise(SIGTRAP);
+}
+
 /* Deeper than any stack; the compiler is not to see that nothing comes of it. */
 static unsigned dig(volatile unsigned *at) {
   volatile unsigned room[256] = {*at};
@@ -70,6 +75,7 @@ static void test_crashes(void **state) {
   assert_int_equal(guard_call(do_nothing, &n), GUARD_OK);
   assert_int_equal(guard_call(give_up, NULL), GUARD_ABORT);
   assert_int_equal(guard_call(divide, NULL), GUARD_FPE);
+  assert_int_equal(guard_call(trap, NULL), GUARD_ILL);
   assert_int_equal(guard_call(dig_deep, &depth), GUARD_SEGV);
   assert_int_equal(guard_call(dig_deep, &depth), GUARD_SEGV);
   assert_int_equal(guard_call(do_nothing, &n), GUARD_OK);

@@ -65,7 +65,7 @@ static void keeps_together_what_varies_together(void **state) {
     assert_int_equal(is_front(&w, i), is_front(&w, PAIRS + i));
     front += is_front(&w, i);
   }
-  assert_in_range(front, PAIRS / 2 - 1, PAIRS / 2 + 1);
+  assert_true(front >= PAIRS / 2 - 1 && front <= PAIRS / 2 + 1);
   world_close(&w);
 }
 

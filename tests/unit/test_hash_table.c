@@ -56,7 +56,7 @@ static void survives_lack_of_memory(void **state) {
     assert_true(hash_table_reserve(budget, &t));
     hash_table_insert(&t, hash_of(i), i);
   }
-  assert_in_range(failures, 2, 11);
+  assert_true(failures >= 2 && failures <= 11);
   assert_holds(&t, N);
   hash_table_free(budget, &t);
   assert_holds(&t, 0);

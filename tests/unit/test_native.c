@@ -8,15 +8,13 @@
 #include "native/compile/build.h"
 #include "native/compile/cache.h"
 #include "native/compile/cc.h"
+#include "native/emit/emit.h"
 
 #include "base/clock.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/audit.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
 #include <pthread.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -26,20 +24,18 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#endif
 
 #include <cmocka.h>
-
-__asm__(".pushsection .rodata\n"
-        "abi_text: .incbin \"ts/abi.h\"\n"
-        ".byte 0\n"
-        ".popsection\n");
-extern const char abi_text[];
 
 #define BY_TCC 1u
 #define BY_CC  2u
@@ -184,7 +180,7 @@ static void start(const struct world *world, struct trial *trial, const char *en
   *trial = (struct trial){0};
   reason_init(&trial->why, world->budget);
   text_init(&source, world->budget, BUDGET_CODE);
-  text_printf(&source, "#define CAIRN_GENERATED\n%s%s%s", abi_text, model_text, end);
+  text_printf(&source, "#define CAIRN_GENERATED\n%s%s%s", emit_abi_text, model_text, end);
   trial->build = build_open(&trial->ts, &source, &options, NULL, world->budget, &trial->why);
 }
 
@@ -281,6 +277,7 @@ static void test_tcc_without_memory(void **state) {
   }
 }
 
+#ifdef __linux__
 /* Puts a filter on this process's system calls. */
 static bool forbid(struct sock_filter *filter, size_t n) {
   struct sock_fprog program = {.len = (unsigned short)n, .filter = filter};
@@ -299,6 +296,19 @@ static bool forbid_execution(void) {
       BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
   return forbid(filter, sizeof filter / sizeof filter[0]);
 }
+
+static bool forbid_memfd(void) {
+  struct sock_filter filter[] = {
+      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_memfd_create, 0, 1),
+      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES),
+      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
+  return forbid(filter, sizeof filter / sizeof filter[0]);
+}
+#else
+#define forbid_execution() false
+#define forbid_memfd()     false
+#endif
 
 /* Runs `body` in a child; its result, or 99 if it ended in another way. */
 static int in_child(int (*body)(struct world *), struct world *world) {
@@ -351,12 +361,7 @@ static void test_cc_and_cache(void **state) {
 }
 
 static int child_without_memfd(struct world *world) {
-  struct sock_filter filter[] = {
-      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_memfd_create, 0, 1),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
-  if (!forbid(filter, sizeof filter / sizeof filter[0]))
+  if (!forbid_memfd())
     return 77;
   struct trial trial;
   start(world, &trial, good_end, NATIVE_CC, 0, "");

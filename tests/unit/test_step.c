@@ -94,7 +94,7 @@ static uint64_t ends_of(const struct ts_stepper *s, const int32_t *cells, uint32
     while (w.depth > 0 && ++w.choice[w.depth - 1] == w.options[w.depth - 1])
       w.choice[--w.depth] = 0;
   }
-  assert_in_range(cells[r], 0, 62);
+  assert_true(cells[r] >= 0 && cells[r] <= 62);
   return ends != 0 ? ends : R(cells[r]);
 }
 

@@ -7,9 +7,10 @@
 
 #include "lang/lang.h"
 
+#include "base/system/sort.h"
+
 #include <dirent.h>
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -36,7 +37,7 @@ static bool read_names(struct arena *arena, const char *folder, struct several_p
   closedir(open);
   errno = failure;
   if (names->n > 0)
-    qsort(names->at, names->n, sizeof *names->at, by_name);
+    sort_items(names->at, names->n, sizeof *names->at, by_name);
   return failure == 0;
 }
 

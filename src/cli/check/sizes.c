@@ -8,6 +8,8 @@
 
 #include "report/format/number.h"
 
+#include "base/system/sort.h"
+
 #include <ctype.h>
 #include <errno.h>
 #include <math.h>
@@ -52,7 +54,7 @@ static const char *read_values(struct arena *arena, const char *text, struct siz
   } while (*text++ == ',');
   if (text[-1] != '\0')
     return syntax;
-  qsort(m->at, m->n, sizeof *m->at, compare_values);
+  sort_items(m->at, m->n, sizeof *m->at, compare_values);
   uint32_t n = 1;
   for (uint32_t i = 1; i < m->n; i++)
     if (m->at[i] != m->at[n - 1])
@@ -113,7 +115,7 @@ const char *sizes_read(struct sizes *s, const struct options *o, struct arena *a
   for (; s->n < n; s->n++)
     for (uint32_t i = 0, rest = s->n; i < s->n_macros; rest /= s->macro[i++].n)
       s->size[s->n].rank[i] = rest % s->macro[i].n;
-  qsort(s->size, n, sizeof *s->size, compare_sizes);
+  sort_items(s->size, n, sizeof *s->size, compare_sizes);
   return NULL;
 }
 

@@ -11,6 +11,7 @@
 
 #include "base/clock.h"
 #include "base/process.h"
+#include "base/system/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -161,7 +162,7 @@ void checks_start(struct checks *c, json_t *id, const json_t *params) {
                      "the only command is " CHECKS_COMMAND ", with the URI of an open model");
     return;
   }
-  if (c->child != 0 || pipe2(ends, O_CLOEXEC) != 0) {
+  if (c->child != 0 || system_pipe(ends) != 0) {
     workspace_refuse(w, id, WORKSPACE_FAILED,
                      c->child != 0 ? "a check is running: wait for it, or cancel it"
                                    : strerror(errno));

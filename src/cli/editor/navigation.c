@@ -3,8 +3,9 @@
 
 #include "cli/editor/places.h"
 
+#include "base/system/sort.h"
+
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* The protocol's SymbolKind and CompletionItemKind, each with a substitute from the kinds 1 to
@@ -122,7 +123,8 @@ void navigation_outline(struct query *q) {
   const struct symbol *open = NULL;
   json_t *children = NULL;
   if (q->symbols.declared.n > 0)
-    qsort(q->symbols.declared.at, q->symbols.declared.n, sizeof(struct symbol *), by_position);
+    sort_items(q->symbols.declared.at, q->symbols.declared.n, sizeof(struct symbol *),
+               by_position);
   for (uint32_t i = 0; i < q->symbols.declared.n; i++) {
     const struct symbol *s = q->symbols.declared.at[i];
     if (s->kind == SYMBOL_PARAMETER || !span_same_file(s->span, q->cursor))

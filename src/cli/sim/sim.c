@@ -9,10 +9,12 @@
 
 #include "base/array.h"
 #include "base/bits.h"
+#include "base/clock.h"
 #include "ts/product/product.h"
 
-#include <sys/random.h>
 #include <time.h>
+#include <unistd.h>
+#include <xxhash.h>
 
 /* Generated seeds are below this, so that they are easy to type. */
 #define SIM_SEEDS 1000000u
@@ -40,10 +42,9 @@ static bool run_random(struct sim *s) {
 /* ---- the command ---- */
 
 static uint64_t draw_seed(void) {
-  uint64_t drawn = 0;
-  if (getrandom(&drawn, sizeof drawn, GRND_NONBLOCK) != sizeof drawn)
-    drawn = (uint64_t)time(NULL);
-  return drawn % SIM_SEEDS;
+  const uint64_t moment[] = {(uint64_t)time(NULL), (uint64_t)(clock_real() * 1e9),
+                             (uint64_t)getpid()};
+  return XXH3_64bits(moment, sizeof moment) % SIM_SEEDS;
 }
 
 /* Decides what is printed. Nothing else may go to standard output if a file does (is_silent),

@@ -9,8 +9,9 @@
 
 #include "driver/load/loaded.h"
 
+#include "base/system/sort.h"
+
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -86,7 +87,7 @@ struct spin_words spin_c_names(struct spin *s, const struct loaded *l) {
   }
   uint32_t n = 0;
   if (scan.names.n > 0)
-    qsort((void *)scan.names.at, scan.names.n, sizeof *scan.names.at, compare_names);
+    sort_items((void *)scan.names.at, scan.names.n, sizeof *scan.names.at, compare_names);
   for (uint32_t i = 0; i < scan.names.n; i++)
     if (n == 0 || strcmp(scan.names.at[n - 1], scan.names.at[i]) != 0)
       scan.names.at[n++] = scan.names.at[i];

@@ -5,77 +5,37 @@
  * It passes "-linked DESCRIPTOR,NAME=OFFSET,...": its own file, and where in it the names of
  * the embedded C are (pan_c.c). Cairn loads that file as a library, and the embedded C is
  * linked against the resulting addresses.
- *
- * The dynamic loader refuses a position-independent executable by one flag, so a copy without
- * that flag is loaded.
  */
 #include "cli/spin/spin.h"
 
 #include "options/errors.h"
 
+#include "base/system/object.h"
+#include "native/compile/load.h"
+
 #include <dlfcn.h>
 #include <limits.h>
-#include <link.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-typedef ElfW(Ehdr) elf_header;
-typedef ElfW(Phdr) elf_segment;
-typedef ElfW(Dyn) elf_dynamic;
-
-static void clear_flag_in(char *entries, size_t bytes) {
-  elf_dynamic entry;
-  for (size_t at = 0; at + sizeof entry <= bytes; at += sizeof entry) {
-    memcpy(&entry, entries + at, sizeof entry);
-    if (entry.d_tag == DT_FLAGS_1)
-      entry.d_un.d_val &= ~(size_t)DF_1_PIE;
-    memcpy(entries + at, &entry, sizeof entry);
-  }
-}
-
-/* False if the image cannot be a library: its addresses are fixed, it is linked statically, or
- * its code expects its thread-local variables at the place that is the main program's. */
-static bool make_library(char *image, size_t size, bool *is_dynamic) {
-  elf_header header;
-  elf_segment segment;
-  bool has_tls = false;
-  if (size < sizeof header)
-    return false;
-  memcpy(&header, image, sizeof header);
-  if (memcmp(header.e_ident, ELFMAG, SELFMAG) != 0 || header.e_phoff > size ||
-      header.e_phnum > (size - header.e_phoff) / sizeof segment)
-    return false;
-  for (size_t i = 0; i < header.e_phnum; i++) {
-    memcpy(&segment, image + header.e_phoff + i * sizeof segment, sizeof segment);
-    *is_dynamic |= segment.p_type == PT_INTERP;
-    has_tls |= segment.p_type == PT_TLS;
-    if (segment.p_type == PT_DYNAMIC && segment.p_offset <= size &&
-        segment.p_filesz <= size - segment.p_offset)
-      clear_flag_in(image + segment.p_offset, segment.p_filesz);
-  }
-  return *is_dynamic && !has_tls && header.e_type == ET_DYN;
-}
 
 /* The address at which the file is loaded, or 0. It stays loaded, and the copy stays open,
  * since the loader knows a library by its path. */
 static uintptr_t load(struct arena *arena, int file, bool *is_dynamic) {
   struct stat info;
-  struct link_map *map = NULL;
+  int copy;
   if (fstat(file, &info) != 0 || !S_ISREG(info.st_mode) || info.st_size >= INT_MAX)
     return 0;
   const size_t size = (size_t)info.st_size;
   char *image = arena_alloc(arena, size + 1);
-  if (pread(file, image, size, 0) != info.st_size || !make_library(image, size, is_dynamic))
+  if (pread(file, image, size, 0) != info.st_size ||
+      !object_make_library(image, size, is_dynamic))
     return 0;
-  const int copy = memfd_create("pan", MFD_CLOEXEC);
-  void *library = copy < 0 || write(copy, image, size) != info.st_size
-                      ? NULL
-                      : dlopen(arena_printf(arena, "/proc/self/fd/%d", copy), RTLD_NOW);
-  return library != NULL && dlinfo(library, RTLD_DI_LINKMAP, (void *)&map) == 0 ? map->l_addr
-                                                                                : 0;
+  const struct text object = {
+      .at = image, .length = size, .budget = arena_budget(arena), .purpose = BUDGET_CODE};
+  void *library = load_library(&object, &copy);
+  return library != NULL ? object_base(library) : 0;
 }
 
 /* True if -link names a file, which then may define the same names. */

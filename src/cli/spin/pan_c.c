@@ -20,6 +20,9 @@
 
 #include "report/format/outfile.h"
 
+#include "base/system/object.h"
+#include "base/system/system.h"
+
 #include <errno.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -48,7 +51,7 @@ static const char tail[] =
     "    const size_t offset = (size_t)cairn_symbol[i].address - (size_t)cairn_start;\n"
     "    if (offset >= (size_t)cairn_end - (size_t)cairn_start)\n"
     "      continue;\n"
-    "    if (self == NULL && (self = fopen(\"/proc/self/exe\", \"r\")) == NULL)\n"
+    "    if (self == NULL && (self = fopen(\"" OBJECT_ELF_SELF "\", \"r\")) == NULL)\n"
     "      break;\n"
     "    if (n == 0)\n"
     "      n = (size_t)sprintf(cairn_list, \"%d\", fileno(self));\n"
@@ -192,7 +195,7 @@ static void put_text(FILE *out, const char *before, const char *text, const char
 /* The path of Cairn, or "". */
 static const char *own_path(struct spin *s) {
   char *path = arena_alloc(s->arena, PATH_MAX);
-  return readlink("/proc/self/exe", path, PATH_MAX - 1) < 0 ? "" : path;
+  return system_own_path(path) ? path : "";
 }
 
 static void put_program(FILE *out, struct spin *s, const struct loaded *l) {

@@ -5,6 +5,7 @@
 #include "options/settings.h"
 
 #include "base/source.h"
+#include "base/system/system.h"
 
 #include <string.h>
 #include <xxhash.h>
@@ -54,8 +55,8 @@ bool cluster_agree(struct ranks *ranks, struct cluster_failure *failure) {
 
 static uint64_t hash_program(void) {
   uint64_t hash = XXH3_64bits(CAIRN_VERSION, sizeof CAIRN_VERSION);
-  char block[1 << 14];
-  FILE *file = fopen("/proc/self/exe", "rbe");
+  char block[1 << 14], path[PATH_MAX];
+  FILE *file = system_own_path(path) ? fopen(path, "rbe") : NULL;
   if (file == NULL)
     return hash;
   for (size_t n = sizeof block; n == sizeof block;) {

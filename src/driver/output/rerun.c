@@ -9,6 +9,7 @@
 #include "options/shell_quote.h"
 
 #include "base/staged.h"
+#include "base/system/system.h"
 #include "report/trail/trailfile.h"
 
 #include <ctype.h>
@@ -52,12 +53,8 @@ static const char *stdin_redirection(const struct rerun *r) {
   char path[PATH_MAX], folder[PATH_MAX];
   struct stat info;
   if (strcmp(r->loaded->path, "-") != 0 || fstat(STDIN_FILENO, &info) != 0 ||
-      !S_ISREG(info.st_mode))
+      !S_ISREG(info.st_mode) || !system_path_of(STDIN_FILENO, path))
     return "";
-  const ssize_t n = readlink("/proc/self/fd/0", path, sizeof path - 1);
-  if (n <= 0)
-    return "";
-  path[n] = '\0';
   const char *name = path;
   if (getcwd(folder, sizeof folder) != NULL && strncmp(path, folder, strlen(folder)) == 0 &&
       path[strlen(folder)] == '/')

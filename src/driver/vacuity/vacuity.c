@@ -11,7 +11,8 @@
 #include "lang/conditions.h"
 #include "ts/product/claim_steps.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 struct findings {
@@ -119,7 +120,7 @@ static void find_assertions(struct findings *f, uint32_t task) {
   for (uint32_t i = 0; i < notes->n_statements; i++)
     if (is_assertion(&notes->statement[i]))
       list[n++] = (struct assertion){&notes->statement[i], a->result.reached[i] != 0};
-  qsort(list, n, sizeof *list, by_position);
+  sort_items(list, n, sizeof *list, by_position);
   for (uint32_t i = 0, k; i < n; i = k) {
     bool is_executed = false, is_check = false;
     for (k = i; k < n && by_position(&list[i], &list[k]) == 0; k++) {

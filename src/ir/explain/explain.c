@@ -12,7 +12,8 @@
 
 #include "ts/describe/explain.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 /* The most statements listed for one process. */
@@ -267,7 +268,7 @@ static void add_asserts(const struct ir_model *m, const struct ir_process *p,
 static uint32_t count_distinct(struct spans *spans) {
   uint32_t n = 0;
   if (spans->n > 0)
-    qsort(spans->at, spans->n, sizeof *spans->at, by_position);
+    sort_items(spans->at, spans->n, sizeof *spans->at, by_position);
   for (uint32_t i = 0; i < spans->n; i++)
     n += i == 0 || by_position(&spans->at[i - 1], &spans->at[i]) != 0;
   return n;

@@ -6,7 +6,8 @@
  */
 #include "ir/symmetry/graph.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 enum { MAX_GUESSES = 24, FEW_ARCS = 12 };
@@ -28,7 +29,7 @@ static int compare_arcs(const void *a, const void *b) {
 
 static void sort_arcs(struct arc *arc, uint32_t n) {
   if (n > FEW_ARCS) {
-    qsort(arc, n, sizeof *arc, compare_arcs);
+    sort_items(arc, n, sizeof *arc, compare_arcs);
     return;
   }
   for (uint32_t i = 1; i < n; i++)

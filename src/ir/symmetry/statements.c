@@ -13,7 +13,7 @@
  */
 #include "ir/symmetry/group.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 struct relation {
   struct encoding *encoding;
@@ -181,7 +181,7 @@ static bool is_ambiguous(const struct relation *r) {
         use[use_of(r, s, i)] = (struct use){group_root(r->use_parent, use_of(r, s, i)),
                                             statement_of(r, s, s.step->executes.at[i].key)};
     }
-  qsort(use, r->n_uses, sizeof *use, compare_uses);
+  sort_items(use, r->n_uses, sizeof *use, compare_uses);
   for (uint32_t i = 0; i < r->n_uses; i++)
     if (i == 0 || compare_uses(&use[i - 1], &use[i]) != 0)
       set[use[i].orbit] += graph_mix(use[i].statement, 1);

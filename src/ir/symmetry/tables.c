@@ -5,7 +5,7 @@
  */
 #include "ir/symmetry/group.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 /* One renaming under construction. */
 struct table {
@@ -203,7 +203,7 @@ static int compare_copies(const void *a, const void *b) {
 static void join_copies(struct table *t) {
   uint32_t n = 0;
   if (t->copy.n > 1)
-    qsort(t->copy.at, t->copy.n, sizeof *t->copy.at, compare_copies);
+    sort_items(t->copy.at, t->copy.n, sizeof *t->copy.at, compare_copies);
   for (uint32_t i = 0; i < t->copy.n; i++) {
     const struct ts_copy next = t->copy.at[i];
     struct ts_copy *last = &t->copy.at[n == 0 ? 0 : n - 1];

@@ -1,7 +1,8 @@
 /* term.c - the store of terms, and the terms that depend on at most one cell. See term.h. */
 #include "ir/symmetry/term.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 enum {
@@ -25,7 +26,7 @@ static int compare_ids(const void *a, const void *b) {
 
 void term_sort(struct terms *t, uint32_t mark) {
   if (t->stack.n - mark > 1)
-    qsort(t->stack.at + mark, t->stack.n - mark, sizeof *t->stack.at, compare_ids);
+    sort_items(t->stack.at + mark, t->stack.n - mark, sizeof *t->stack.at, compare_ids);
 }
 
 /* ---- the store ---- */

@@ -12,6 +12,8 @@
 #include "foreign/foreign.h"
 #include "lang/c/unused.h"
 
+#include "base/system/object.h"
+
 #include <string.h>
 #include <xxhash.h>
 
@@ -29,7 +31,7 @@ struct c_reader {
 
 /* Only a shared object is recognised by its contents. C text needs its extension. */
 static bool c_recognises(const struct source *source) {
-  return source->length > 4 && memcmp(source->text, "\177ELF", 4) == 0;
+  return source->length > 4 && object_has_magic(source->text);
 }
 
 static void add_hash(struct c_reader *r, const struct source *source) {

@@ -6,7 +6,7 @@
  */
 #include "lang/dve/lower.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 /* An assignment to a global variable on a rendezvous edge. */
 struct record {
@@ -103,7 +103,7 @@ void dve_check_handshakes(struct dve_lower *l) {
     for (uint32_t e = 0; e < model->process[p]->n_edges; e++)
       collect_edge(l, p, &model->process[p]->edge[e], &records);
   if (records.n > 0)
-    qsort(records.at, records.n, sizeof *records.at, compare_records);
+    sort_items(records.at, records.n, sizeof *records.at, compare_records);
   for (uint32_t begin = 0, end; begin < records.n; begin = end) {
     const struct record *sender, *receiver;
     for (end = begin + 1; end < records.n; end++)

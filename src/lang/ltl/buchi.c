@@ -1,7 +1,8 @@
 /* buchi.c - constructs Büchi automata and normalises their edges. See buchi.h. */
 #include "lang/ltl/buchi.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 static int by_ends(const void *a, const void *b) {
@@ -66,7 +67,7 @@ struct buchi *buchi_make(const struct buchi *like, uint32_t n_states, uint32_t i
   b->n_states = n_states;
   b->initial = initial;
   if (!is_sorted(edges))
-    qsort(edges->at, edges->n, sizeof *edges->at, by_ends);
+    sort_items(edges->at, edges->n, sizeof *edges->at, by_ends);
   b->n_edges = merge_parallel(b->arena, edges->at, edges->n);
   b->n_edges = prefer_marks(b->arena, edges->at, b->n_edges);
   b->edge = edges->at;

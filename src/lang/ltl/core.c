@@ -4,8 +4,8 @@
 
 #include "base/bits.h"
 #include "base/hash_table.h"
+#include "base/system/sort.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 struct list {
@@ -153,7 +153,7 @@ const struct core *core_many(struct core_set *set, enum core_op op, uint32_t n,
     if (!flatten(set, op, operand[i], &list))
       return core_constant(set, op == CORE_OR);
   if (list.n > 1)
-    qsort(list.at, list.n, sizeof *list.at, by_id);
+    sort_items(list.at, list.n, sizeof *list.at, by_id);
   uint32_t kept = 0;
   for (uint32_t i = 0; i < list.n; i++)
     if (kept == 0 || list.at[kept - 1] != list.at[i])

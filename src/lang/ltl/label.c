@@ -6,7 +6,8 @@
  */
 #include "lang/ltl/label.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 static const struct label_cube any = {0, 0};
@@ -99,7 +100,7 @@ static struct label minimise(struct arena *arena, struct label l) {
       at[i] = c;
   }
   if (n > 1)
-    qsort(at, n, sizeof *at, by_bits);
+    sort_items(at, n, sizeof *at, by_bits);
   return (struct label){at, n};
 }
 

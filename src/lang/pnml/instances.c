@@ -10,8 +10,9 @@
 #include "lang/pnml/names.h"
 #include "lang/pnml/special.h"
 
+#include "base/system/sort.h"
+
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* The maximum number of unfolded places, and of transitions. */
@@ -66,7 +67,7 @@ static int by_colour(const void *left, const void *right) {
 static void merge(struct instances *b, uint32_t from) {
   struct instances_arc *arc = b->arc.at;
   if (b->arc.n > from + 1)
-    qsort(arc + from, b->arc.n - from, sizeof *arc, by_colour);
+    sort_items(arc + from, b->arc.n - from, sizeof *arc, by_colour);
   uint32_t n = from;
   for (uint32_t i = from; i < b->arc.n;) {
     struct instances_arc sum = arc[i];
@@ -247,7 +248,7 @@ static bool make_places(struct instances *b, struct colours *c, struct net *net,
   for (uint32_t i = 0; i < c->all.n; i++)
     order[i] = i;
   if (c->all.n > 1)
-    qsort_r(order, c->all.n, sizeof *order, by_place, c);
+    sort_with(order, c->all.n, sizeof *order, by_place, c);
   net->n_places = c->all.n;
   net->places_by_id = !by_name;
   net->place = ARENA_ARRAY(arena, c->all.n, struct net_place);
@@ -296,7 +297,7 @@ static bool make_arcs(struct instances *b, struct net *net, bool out, const uint
       arcs->at[n + k] = (struct net_arc){number[arc[k].colour], (uint32_t)arc[k].weight};
     }
     if (degree > 1)
-      qsort(arcs->at + n, degree, sizeof *arcs->at, by_number);
+      sort_items(arcs->at + n, degree, sizeof *arcs->at, by_number);
     n += degree;
     arcs->start[i + 1] = n;
   }
@@ -372,7 +373,7 @@ struct net *instances_net(struct instances *b, struct colours *c) {
   uint32_t *number = ARENA_ARRAY(arena, c->all.n, uint32_t);
   bool fine = make_places(b, c, net, number);
   if (b->instance.n > 1)
-    qsort_r(b->instance.at, b->instance.n, sizeof *b->instance.at, by_transition, b);
+    sort_with(b->instance.at, b->instance.n, sizeof *b->instance.at, by_transition, b);
   make_transitions(b, net);
   fine = make_arcs(b, net, false, number) && fine;
   fine = make_arcs(b, net, true, number) && fine;

@@ -8,7 +8,7 @@
  */
 #include "lang/pnml/special.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 struct link { /* all arcs between a transition and a place */
   uint32_t place, takes, puts, reads;
@@ -71,7 +71,7 @@ static void gather(struct arc_builder *a, uint32_t t,
       link->inhibitor = arc->weight;
   }
   if (a->link.n > 1)
-    qsort(a->link.at, a->link.n, sizeof *a->link.at, by_place);
+    sort_items(a->link.at, a->link.n, sizeof *a->link.at, by_place);
 }
 
 static void add_arc(struct arc_builder *a, struct rows *rows, uint32_t place, uint32_t weight) {

@@ -2,21 +2,22 @@
 #include "lang/pnml/xml_library.h"
 
 #include "base/machine.h"
+#include "base/system/object.h"
 
 #include <dlfcn.h>
 
 /* libxml2 2.14 changed its binary interface and its soname. */
 #if LIBXML_VERSION >= 21400
-#define XML_LIBRARY_NAME "libxml2.so.16"
+#define XML_LIBRARY_VERSION ".16"
 #else
-#define XML_LIBRARY_NAME "libxml2.so.2"
+#define XML_LIBRARY_VERSION ".2"
 #endif
 
 /* `library` is a struct of function pointers in the order of XML_LIBRARY_FUNCTIONS. The handle
  * is never closed: the C++ library that libxml2 may load cannot be unloaded anyway. */
 const char *xml_library_load(struct xml_library *library, struct arena *arena) {
   const uint64_t before = machine_own_memory();
-  void *handle = dlopen(XML_LIBRARY_NAME, RTLD_NOW | RTLD_LOCAL);
+  void *handle = object_open_library("libxml2", XML_LIBRARY_VERSION, RTLD_NOW | RTLD_LOCAL);
   if (handle == NULL)
     return dlerror();
   const uint64_t after = machine_own_memory();

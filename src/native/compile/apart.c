@@ -1,35 +1,33 @@
 /* apart.c - the thread of an uninterruptible call. See apart.h.
  *
- * The thread posts `begun` after the long call and waits for `released`, which the caller posts
+ * The thread sets `begun` after the long call and waits for `released`, which the caller sets
  * as its last access to the job. So the thread is always the one to free it.
  */
 #include "native/compile/apart.h"
 
 #include "base/phase.h"
 
-#include <semaphore.h>
 #include <stdlib.h>
-#include <time.h>
 
-enum { POLL_NS = 20000000, SECOND_NS = 1000000000 };
+#define POLL_SECONDS 0.02
 
 struct job {
   struct apart_calls calls;
   void *context;
-  sem_t begun, released;
+  struct thread_latch begun, released;
 };
 
 static void close_job(struct job *job) {
-  sem_destroy(&job->begun);
-  sem_destroy(&job->released);
+  thread_latch_free(&job->begun);
+  thread_latch_free(&job->released);
   free(job);
 }
 
 static void *work(void *argument) {
   struct job *job = argument;
   job->calls.begin(job->context);
-  sem_post(&job->begun);
-  while (sem_wait(&job->released) != 0)
+  thread_latch_set(&job->begun);
+  while (!thread_latch_wait(&job->released, 1))
     continue;
   job->calls.end(job->context);
   close_job(job);
@@ -41,22 +39,11 @@ static struct job *start(const struct apart_calls *calls, void *context, pthread
   struct job *job = malloc(sizeof *job);
   if (job == NULL)
     return NULL;
-  *job = (struct job){.calls = *calls, .context = context};
-  sem_init(&job->begun, 0, 0);
-  sem_init(&job->released, 0, 0);
+  *job = (struct job){*calls, context, THREAD_LATCH, THREAD_LATCH};
   if (thread_start(thread, APART_STACK, THREAD_NO_SIGNALS, work, job))
     return job;
   close_job(job);
   return NULL;
-}
-
-/* Waits up to POLL_NS. True if the long call has returned. */
-static bool poll_job(struct job *job) {
-  struct timespec until;
-  clock_gettime(CLOCK_REALTIME, &until);
-  until.tv_sec += (until.tv_nsec + POLL_NS) / SECOND_NS;
-  until.tv_nsec = (until.tv_nsec + POLL_NS) % SECOND_NS;
-  return sem_timedwait(&job->begun, &until) == 0;
 }
 
 bool apart_run(const struct apart_calls *calls, void *context) {
@@ -70,10 +57,10 @@ bool apart_run(const struct apart_calls *calls, void *context) {
   }
   bool done = false;
   while (!done && !phase_must_end())
-    done = poll_job(job);
+    done = thread_latch_wait(&job->begun, POLL_SECONDS);
   if (done)
     calls->use(context);
-  sem_post(&job->released);
+  thread_latch_set(&job->released);
   if (done)
     pthread_join(thread, NULL);
   else

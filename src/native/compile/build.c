@@ -66,15 +66,7 @@ static struct unit unit_of(const struct build *build) {
  * the time for preparing the model. */
 static bool wait_or_cancel(void *context, double seconds) {
   struct build *build = context;
-  struct timespec until;
-  clock_gettime(CLOCK_MONOTONIC, &until);
-  double whole = (double)(time_t)seconds;
-  until.tv_sec += (time_t)whole;
-  until.tv_nsec += (long)((seconds - whole) * 1e9);
-  if (until.tv_nsec >= 1000000000) {
-    until.tv_nsec -= 1000000000;
-    until.tv_sec++;
-  }
+  const struct timespec until = thread_deadline(seconds);
   pthread_mutex_lock(&build->mutex);
   int woken = 0;
   while (!build->cancel && woken == 0)
@@ -280,11 +272,7 @@ static bool open_compiler(struct build *build, struct reason *why) {
 }
 
 static void init_lock(struct build *build) {
-  pthread_condattr_t monotonic;
-  pthread_condattr_init(&monotonic);
-  pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
-  pthread_cond_init(&build->wake, &monotonic);
-  pthread_condattr_destroy(&monotonic);
+  pthread_cond_init(&build->wake, NULL);
   pthread_mutex_init(&build->mutex, NULL);
 }
 

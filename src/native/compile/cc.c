@@ -17,6 +17,8 @@
 #include "native/compile/file.h"
 #include "native/compile/run.h"
 
+#include "base/system/object.h"
+
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -39,6 +41,16 @@ static const char *const cc_flags[] = {
     "-fno-math-errno", "-pipe",   "-w",    "-x",      "c"};
 #define CC_FLAGS      (sizeof cc_flags / sizeof cc_flags[0])
 #define CC_SHORT_TEXT ((size_t)128 << 10) /* bytes; longer ones are optimised less */
+
+/* User code computes the same on every processor. The sanitizer's checks of divisions call
+ * users.inc. -Wp hides them from the compiler's driver, which would link a library for them. */
+static const char *const cc_user_flags[] = {"-fsigned-char",
+                                            "-ffp-contract=off",
+                                            "-Wp,-fsanitize=integer-divide-by-zero",
+                                            "-Wp,-fsanitize=signed-integer-overflow",
+                                            "-Wp,-fsanitize-recover=integer-divide-by-zero",
+                                            "-Wp,-fsanitize-recover=signed-integer-overflow"};
+#define CC_USER_FLAGS (sizeof cc_user_flags / sizeof cc_user_flags[0])
 
 struct cc {
   struct budget *budget;
@@ -195,7 +207,7 @@ struct cc_job {
   const char *folder;
   char source[4200], object[4200], messages[4200], temporary[4200];
   /* 14 leaves room for the other words of prepare() and a final NULL. */
-  const char *argument[CC_MAX_WORDS + CC_FLAGS + UNIT_MAX_ARGUMENTS + 14];
+  const char *argument[CC_MAX_WORDS + CC_FLAGS + CC_USER_FLAGS + UNIT_MAX_ARGUMENTS + 14];
   char *environment[CC_MAX_ENVIRONMENT + 3];
 };
 
@@ -217,10 +229,9 @@ static void prepare(struct cc_job *job, const char *folder, const struct unit *u
   for (uint32_t i = 0; i < CC_FLAGS; i++)
     job->argument[n++] = cc_flags[i];
   job->argument[n++] = strlen(unit->text) <= CC_SHORT_TEXT ? "-O2" : "-O1";
-  if (!unit->is_user_code)
-    job->argument[n++] = "-nostdlib";
-  else /* a user's variable takes precedence over a library function of the same name */
-    job->argument[n++] = "-Wl,-Bsymbolic";
+  job->argument[n++] = object_link_flag(unit->is_user_code);
+  for (uint32_t i = 0; i < CC_USER_FLAGS && unit->is_user_code; i++)
+    job->argument[n++] = cc_user_flags[i];
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++) {
     job->argument[n++] = "-I";
     job->argument[n++] = unit->folder[i];

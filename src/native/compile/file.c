@@ -12,7 +12,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 static bool write_all(int fd, const char *bytes, size_t n) {
@@ -37,8 +36,8 @@ bool file_write(int fd, const void *bytes, size_t n) {
   bool was_pending = sigismember(&pending, SIGXFSZ) == 1;
   bool done = write_all(fd, bytes, n);
   int error = errno;
-  if (!done && !was_pending)
-    sigtimedwait(&limit, NULL, &(struct timespec){0});
+  if (!done && !was_pending && sigpending(&pending) == 0 && sigismember(&pending, SIGXFSZ) == 1)
+    sigwait(&limit, &(int){0});
   pthread_sigmask(SIG_SETMASK, &before, NULL);
   errno = error;
   return done;

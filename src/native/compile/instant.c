@@ -10,6 +10,9 @@
 #include "native/compile/instant.h"
 
 #include "native/compile/apart.h"
+#include "native/compile/division.h"
+
+#include "base/guard.h"
 
 #include <libtcc.h>
 #include <pthread.h>
@@ -81,11 +84,30 @@ static bool can_map(size_t bytes) {
   return at != MAP_FAILED && munmap(at, bytes) == 0;
 }
 
+static bool compile_text(TCCState *tcc, const struct unit *unit) {
+  if (!DIVISION_IS_SILENT || !unit->is_user_code)
+    return tcc_compile_string(tcc, unit->text) == 0;
+  return tcc_add_symbol(tcc, "cairn_divided", (const void *)guard_fail_division) == 0 &&
+         tcc_compile_string(tcc, DIVISION_BEFORE) == 0 &&
+         tcc_compile_string(tcc, unit->text) == 0 &&
+         tcc_compile_string(tcc, DIVISION_AFTER) == 0;
+}
+
+static bool check_divisions(TCCState *tcc, const struct unit *unit, struct reason *why) {
+  if (!DIVISION_IS_SILENT || !unit->is_user_code ||
+      division_check_all(tcc_get_symbol(tcc, "cairn_code"), tcc_get_symbol(tcc, "cairn_stubs"),
+                         tcc_get_symbol(tcc, "cairn_fail")))
+    return true;
+  text_puts(&why->text, "libtcc cannot check its divisions: use --compiler cc");
+  return false;
+}
+
 /* Compiles the text. Generated code gets only memcpy(), memmove() and memset() from outside. */
 static bool compile(TCCState *tcc, struct job *job) {
   const struct unit *unit = &job->unit;
   tcc_set_error_func(tcc, job, note_message);
-  tcc_set_options(tcc, unit->is_user_code ? "-w" : "-nostdlib -nostdinc " INSTANT_WARNINGS);
+  tcc_set_options(tcc, unit->is_user_code ? "-w -fsigned-char"
+                                          : "-nostdlib -nostdinc " INSTANT_WARNINGS);
   tcc_set_output_type(tcc, TCC_OUTPUT_MEMORY);
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++)
     tcc_add_include_path(tcc, unit->folder[i]);
@@ -97,7 +119,7 @@ static bool compile(TCCState *tcc, struct job *job) {
   if (tcc_compile_string(tcc, "char cairn_first_variable = 1;") != 0)
     return false;
 #endif
-  return tcc_compile_string(tcc, unit->text) == 0 && job->messages[0] == '\0';
+  return compile_text(tcc, unit) && job->messages[0] == '\0';
 }
 
 #ifdef TCC_RELOCATE_AUTO
@@ -149,8 +171,9 @@ static void compile_job(void *context) {
 
 static void link_job(void *context) {
   struct job *job = context;
-  *job->done =
-      job->is_compiled && relocate(job->tcc, &job->unit, job->budget, job->out, job->why);
+  *job->done = job->is_compiled &&
+               relocate(job->tcc, &job->unit, job->budget, job->out, job->why) &&
+               check_divisions(job->tcc, &job->unit, job->why);
   if (*job->done) {
     job->out->symbol = tcc_get_symbol(job->tcc, job->unit.symbol);
     *job->done = job->out->symbol != NULL;

@@ -1,32 +1,32 @@
 /* load.c - loads a shared object from bytes in memory.
  *
  * The bytes that are loaded must be those that cache.c checked. A file on disk could change in
- * between, but a sealed anonymous file cannot. It is loaded by its name under /proc/self/fd.
+ * between, but a sealed anonymous file cannot. It is loaded by the name of its descriptor.
  * The dynamic loader treats two objects with the same name as one, so the descriptor stays open
  * while the code is loaded, which keeps the name unique.
  *
- * If anonymous files may not be executed, a file in a private directory is loaded instead and
+ * Without anonymous files that may be executed, a file in a private directory is loaded and
  * removed at once.
  */
 #include "native/compile/load.h"
 
 #include "native/compile/file.h"
 
+#include "base/guard.h"
+#include "base/system/system.h"
+
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <stdio.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
-#define LOAD_SEALS (F_SEAL_SEAL | F_SEAL_SHRINK | F_SEAL_GROW | F_SEAL_WRITE)
-
 static void *open_sealed(const struct text *object, int *fd) {
-  *fd = memfd_create("cairn-model", MFD_CLOEXEC | MFD_ALLOW_SEALING);
+  *fd = system_memory_file();
   if (*fd < 0)
     return NULL;
   char name[64];
-  snprintf(name, sizeof name, "/proc/self/fd/%d", *fd);
-  if (file_write(*fd, object->at, object->length) && fcntl(*fd, F_ADD_SEALS, LOAD_SEALS) == 0) {
+  snprintf(name, sizeof name, "%s/%d", system_descriptors, *fd);
+  if (file_write(*fd, object->at, object->length) && system_seal(*fd)) {
     void *handle = dlopen(name, RTLD_NOW | RTLD_LOCAL);
     if (handle != NULL)
       return handle;
@@ -56,6 +56,11 @@ static void *open_private(const struct text *object) {
   return handle;
 }
 
+void *load_library(const struct text *object, int *fd) {
+  void *handle = open_sealed(object, fd);
+  return handle != NULL ? handle : open_private(object);
+}
+
 bool load_object(const struct text *object, const struct unit *unit, struct budget *budget,
                  struct load_code *out, struct reason *why) {
   /* Budget for the anonymous file and for the loader's copy of it. */
@@ -65,14 +70,15 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
     reason_limit(why, "the memory budget has no room for the compiled model");
     return false;
   }
-  out->handle = open_sealed(object, &out->fd);
-  if (out->handle == NULL)
-    out->handle = open_private(object);
+  out->handle = load_library(object, &out->fd);
   if (out->handle == NULL) {
     const char *message = dlerror();
     text_printf(&why->text, "the compiled model cannot be loaded: %.200s",
                 message != NULL ? message : "no private file can be made");
   } else {
+    void (**divided)(void) = dlsym(out->handle, "cairn_divided"); /* see users.inc */
+    if (divided != NULL)
+      *divided = guard_fail_division;
     out->symbol = dlsym(out->handle, unit->symbol);
     if (out->symbol != NULL && unit_accepts_version(unit, out->symbol))
       return true;

@@ -17,6 +17,9 @@ struct load_code {
 /* Nothing is loaded. */
 #define LOAD_NONE ((struct load_code){.fd = -1})
 
+/* As dlopen(). *fd is -1, or must stay open while the object is loaded. */
+void *load_library(const struct text *object, int *fd);
+
 /* Loads the object, looks up the unit's symbol and checks its version. On failure, returns
  * false and appends a sentence to *why. */
 bool load_object(const struct text *object, const struct unit *, struct budget *,

@@ -5,9 +5,24 @@
  * would detect some of these errors too, but it aborts while holding a lock that is then never
  * released.
  */
-#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
+#ifdef __linux__
+#include <malloc.h>
+#endif
+
+/* The handlers of the checks that cc.c asks for. Only a division fails; other results wrap.
+ * load.c sets the pointer. */
+#ifndef __TINYC__
+void (*cairn_divided)(void) = abort;
+#pragma GCC visibility push(hidden)
+void __ubsan_handle_divrem_overflow(void *_At, void *_A, void *_B) { cairn_divided(); }
+void __ubsan_handle_add_overflow(void *_At, void *_A, void *_B) {}
+void __ubsan_handle_sub_overflow(void *_At, void *_A, void *_B) {}
+void __ubsan_handle_mul_overflow(void *_At, void *_A, void *_B) {}
+void __ubsan_handle_negate_overflow(void *_At, void *_A) {}
+#pragma GCC visibility pop
+#endif
 
 /* The header of a block. It starts with space for what the C library writes into free memory.
  * The mark is volatile because a compiler may otherwise drop a store just before free(). */

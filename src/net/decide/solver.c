@@ -7,6 +7,7 @@
 #include "net/decide/solver.h"
 
 #include "base/process.h"
+#include "base/system/object.h"
 
 #include <dlfcn.h>
 #include <errno.h>
@@ -51,10 +52,12 @@ static bool load(struct solver_session *s) {
   static const char *const name[] = {"Z3_global_param_set", "Z3_mk_config", "Z3_mk_context",
                                      "Z3_set_error_handler", "Z3_eval_smtlib2_string"};
   const char *given = getenv("CAIRN_Z3");
-  void *handle = dlopen(given != NULL ? given : "libz3.so.4", RTLD_LAZY | RTLD_LOCAL);
+  void *handle = given != NULL ? dlopen(given, RTLD_LAZY | RTLD_LOCAL)
+                               : object_open_library("libz3", ".4", RTLD_LAZY | RTLD_LOCAL);
   if (handle == NULL)
     record(s->failure, dlerror());
-  if (handle == NULL && (given != NULL || (handle = dlopen("libz3.so", RTLD_LAZY)) == NULL))
+  if (handle == NULL &&
+      (given != NULL || (handle = object_open_library("libz3", "", RTLD_LAZY)) == NULL))
     return false;
   s->failure[0] = '\0';
   for (size_t i = 0; i < sizeof name / sizeof *name; i++)

@@ -7,6 +7,7 @@
 #include "report/format/chart.h"
 
 #include "base/process.h"
+#include "base/system/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -139,7 +140,7 @@ enum chart_status chart_write(const struct chart_plot *plot, uint32_t n, bool re
   char name[] = "gnuplot";
   char *argv[] = {name, NULL};
   int end[2];
-  if (fflush(out) != 0 || pipe2(end, O_CLOEXEC) != 0)
+  if (fflush(out) != 0 || system_pipe(end) != 0)
     return CHART_FAILED;
   pid_t pid = process_start(
       &(struct process_program){argv, .stream = {end[0], fileno(out), STDERR_FILENO}});

@@ -4,14 +4,12 @@
 #include "report/outcome.h"
 
 #include "base/clock.h"
+#include "base/system/system.h"
 #include "base/terminal.h"
-#include "base/thread.h"
 
 #include <ctype.h>
 #include <stdarg.h>
-#include <stdio_ext.h>
 #include <string.h>
-#include <time.h>
 
 /* Seconds before the first line, so that short searches show none, and between two of the
  * thread. */
@@ -158,7 +156,7 @@ static void compose(struct line *line, const struct progress *p, double now) {
 /* The caller holds the lock. Nothing is drawn into a message that is partly written. */
 static void draw(struct progress *p, double pause) {
   const double now = clock_now();
-  if (now - p->began < PROGRESS_DELAY || now - p->drawn < pause || __fpending(p->out) > 0)
+  if (now - p->began < PROGRESS_DELAY || now - p->drawn < pause || system_is_pending(p->out))
     return;
   const uint32_t columns = terminal_columns(p->out);
   struct line line = {.max_length = columns == 0                    ? PROGRESS_WIDTH
@@ -196,13 +194,8 @@ void progress_end(struct progress *p) {
 
 /* It never waits for the lock, which embedded C keeps if it is stopped within a printf. */
 static void *renew(void *progress) {
-  enum { SECOND = 1000000000 };
   struct progress *p = progress;
-  for (struct timespec at; clock_gettime(CLOCK_REALTIME, &at) == 0;) {
-    const long next = at.tv_nsec + SECOND / 5;
-    if (sem_timedwait(&p->closed,
-                      &(struct timespec){at.tv_sec + next / SECOND, next % SECOND}) == 0)
-      break;
+  while (!thread_latch_wait(&p->closed, 0.2)) {
     if (ftrylockfile(p->out) == 0) {
       draw(p, PROGRESS_DELAY);
       funlockfile(p->out);
@@ -213,16 +206,17 @@ static void *renew(void *progress) {
 
 /* A thread that read the work clock would advance it. */
 void progress_open(struct progress *p, FILE *out, double began, double deadline) {
-  *p = (struct progress){.out = out, .began = began, .deadline = deadline, .trend = ""};
-  p->has_thread = out != NULL && !clock_counts_work() && sem_init(&p->closed, 0, 0) == 0 &&
+  *p = (struct progress){
+      .out = out, .began = began, .deadline = deadline, .trend = "", .closed = THREAD_LATCH};
+  p->has_thread = out != NULL && !clock_counts_work() &&
                   thread_start(&p->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, renew, p);
 }
 
 void progress_close(struct progress *p) {
   if (p->has_thread) {
-    sem_post(&p->closed);
+    thread_latch_set(&p->closed);
     pthread_join(p->thread, NULL);
-    sem_destroy(&p->closed);
+    thread_latch_free(&p->closed);
   }
   progress_end(p);
   *p = (struct progress){0};

@@ -9,8 +9,8 @@
 
 #include "search/search.h"
 
-#include <pthread.h>
-#include <semaphore.h>
+#include "base/thread.h"
+
 #include <stdio.h>
 
 struct progress_job {
@@ -26,7 +26,7 @@ struct progress {
   double drawn, reported; /* when the line last changed, and when `stats` did */
   bool shown, has_thread;
   pthread_t thread;
-  sem_t closed;
+  struct thread_latch closed;
   struct progress_job job;
   struct search_stats stats, sets;   /* of an explicit search, and of the symbolic engine */
   struct search_limit_options limit; /* of that search */

@@ -9,7 +9,8 @@
  */
 #include "report/result/unreached.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 struct item {
@@ -109,7 +110,7 @@ bool unreached_each(const struct outcome *run, enum unreached_kind kind,
     if (!s->is_trivial && s->position.file != NULL)
       w.item[n++] = (struct item){s, i};
   }
-  qsort(w.item, n, sizeof *w.item, compare);
+  sort_items(w.item, n, sizeof *w.item, compare);
   for (uint32_t i = 0, k; i < n; i = k) {
     bool executed = false, arrived = false;
     for (k = i; k < n && compare(&w.item[k], &w.item[i]) == 0; k++) {

@@ -14,7 +14,8 @@
 #include "report/trail/sequence_pen.h"
 #include "ts/describe/wording.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 struct message {
@@ -391,7 +392,7 @@ static void sort_columns(struct sequence *s) {
   const char **name = ARENA_ARRAY(s->arena, n + 1u, const char *);
   for (uint32_t i = 0; i < n; i++)
     rank[i] = (struct rank){key_of(s->ts->shape, s->names.at[i]), i};
-  qsort(rank, n, sizeof *rank, by_key);
+  sort_items(rank, n, sizeof *rank, by_key);
   for (uint32_t i = 0; i < n; i++) {
     column[rank[i].column] = i;
     name[i] = s->names.at[rank[i].column];

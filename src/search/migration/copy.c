@@ -9,7 +9,7 @@
  */
 #include "search/core.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 enum {
   COPY_PASSES = 64,
@@ -41,7 +41,7 @@ static void choose_ranges(const struct search *s, uint64_t last[COPY_PASSES]) {
   uint32_t n = 0;
   for (uint32_t listed = 1; listed > 0 && n < COPY_SAMPLE; n += listed)
     listed = s->store_kind->list(s->worker->store, &cursor, sample + n);
-  qsort(sample, n, sizeof *sample, compare_refs);
+  sort_items(sample, n, sizeof *sample, compare_refs);
   for (uint32_t i = 0; i + 1 < COPY_PASSES; i++)
     last[i] = sample[(i + 1) * n / COPY_PASSES];
   last[COPY_PASSES - 1] = UINT64_MAX;

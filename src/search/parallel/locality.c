@@ -12,8 +12,9 @@
 
 #include "ts/survey.h"
 
+#include "base/system/sort.h"
+
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -89,7 +90,7 @@ static uint32_t take_half(struct choice *c, bool is_front) {
     t->mask[i] = is_front ? t->whole.halves->front[i] : ~t->whole.halves->front[i];
   for (uint32_t i = 0; i < c->sample.n; i++)
     c->key[i] = wire_key(t, c->sample.rows + i * c->sample.stride);
-  qsort(c->key, c->sample.n, sizeof *c->key, compare);
+  sort_items(c->key, c->sample.n, sizeof *c->key, compare);
   for (uint32_t i = 0; i < c->sample.n; i++)
     n += i == 0 || c->key[i] != c->key[i - 1];
   return n;

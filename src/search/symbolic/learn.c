@@ -11,8 +11,7 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
-
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 enum {
   /* Subtracting cubes costs more than following a path, so sampling goes on while most paths
@@ -90,7 +89,7 @@ static uint32_t make_cube(struct learner *l, bool has_writes) {
     if (arc.child != TS_NONE && (recorder_has_read(a) || arc.sets || arc.by != 0))
       literal[n++] = arc;
   }
-  qsort(literal, n, sizeof *literal, by_level);
+  sort_items(literal, n, sizeof *literal, by_level);
   return n;
 }
 

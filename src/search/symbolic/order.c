@@ -7,8 +7,8 @@
 #include "search/symbolic/order.h"
 
 #include "base/adjacency.h"
+#include "base/system/sort.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -138,7 +138,7 @@ static uint32_t *by_force(struct graph *g) {
       }
       key[cell[i]] = sum / (weight + 1e-9);
     }
-    qsort_r(cell, g->n, sizeof *cell, by_key, key);
+    sort_with(cell, g->n, sizeof *cell, by_key, key);
     const int64_t span = total_span(g, cell);
     if (span < least)
       memcpy(best, cell, g->n * sizeof *cell);
@@ -338,7 +338,7 @@ static void lower_shared(const struct orders *o, uint32_t *cell, uint32_t n) {
     }
     key[cell[i]] = i + (users > 2 && 2 * users > n_active ? n : 0);
   }
-  qsort_r(cell, n, sizeof *cell, by_key, key);
+  sort_with(cell, n, sizeof *cell, by_key, key);
   arena_close(g.arena);
 }
 

@@ -2,8 +2,7 @@
 #include "search/symbolic/relations.h"
 
 #include "base/array.h"
-
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 enum { ARC_WORDS = sizeof(struct dd_arc) / sizeof(uint32_t) };
 
@@ -101,7 +100,7 @@ void relations_update(struct diagrams *d, struct relations *r) {
   if (r->n_cubes == 0)
     return;
   const struct cube *end = r->cube + r->n_cubes;
-  qsort_r(r->cube, r->n_cubes, sizeof *r->cube, by_literals, r);
+  sort_with(r->cube, r->n_cubes, sizeof *r->cube, by_literals, r);
   for (const struct cube *cube = r->cube, *next = cube; cube < end; cube = next) {
     while (next < end && next->target == cube->target)
       next++;

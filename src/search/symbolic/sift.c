@@ -9,9 +9,9 @@
 #include "search/symbolic/sift.h"
 
 #include "base/bits.h"
+#include "base/system/sort.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -202,7 +202,7 @@ static uint32_t list_candidates(const struct sifter *s, struct candidate *list) 
       top = l + 1;
     }
   }
-  qsort(list, n, sizeof *list, by_promise);
+  sort_items(list, n, sizeof *list, by_promise);
   return n;
 }
 

@@ -1,7 +1,7 @@
 /* sums.c - see sums.h. */
 #include "search/symbolic/sums.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 enum operation { LARGEST, NEGATED_SMALLEST, AT_MOST, OPERATIONS };
 
@@ -43,7 +43,7 @@ static struct weights weights_of(struct learner *l, const struct ts_sum *sum) {
       w.constant = combine(&w, w.constant, narrow(&w, term_of(s, l->initial[s->cell])));
     else
       at[w.n++] = (struct ts_summand){l->level[s->cell], s->value, s->weight};
-  qsort(at, w.n, sizeof *at, compare);
+  sort_items(at, w.n, sizeof *at, compare);
   return w;
 }
 

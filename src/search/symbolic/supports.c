@@ -7,11 +7,11 @@
 
 #include "base/bits.h"
 #include "base/pair_map.h"
+#include "base/system/sort.h"
 #include "ts/recorder.h"
 #include "ts/sets.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -58,7 +58,7 @@ static void add_support(struct walker *w, uint32_t process, uint32_t n) {
     return;
   pair_map_add(w->arena, &w->known, w->action, hash, 0);
   uint32_t *cell = memcpy(ARENA_ARRAY(w->arena, n, uint32_t), w->list, n * sizeof *cell);
-  qsort(cell, n, sizeof *cell, ascending);
+  sort_items(cell, n, sizeof *cell, ascending);
   *ARENA_PUSH(w->arena, w->supports) = (struct support){cell, n, process, 0};
   *ARENA_PUSH(w->arena, &w->action_of) = w->action;
   w->n_supports[w->action]++;

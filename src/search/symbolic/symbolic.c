@@ -101,15 +101,12 @@ void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
 }
 
 bool symbolic_wait(struct symbolic *s, double seconds) {
-  struct timespec end;
   pthread_mutex_lock(&s->lock);
   if (s->phase == RUNNING && (seconds > 0 || s->n_queued > s->n_seen)) {
     s->phase = AWAITED;
     seconds = seconds > 0 ? seconds : NEWS_SECONDS;
   }
-  clock_gettime(CLOCK_REALTIME, &end);
-  const int64_t nanoseconds = end.tv_nsec + (int64_t)(seconds * 1e9);
-  end = (struct timespec){end.tv_sec + nanoseconds / 1000000000, nanoseconds % 1000000000};
+  const struct timespec end = thread_deadline(seconds);
   if (s->phase == AWAITED && seconds > 0)
     pthread_cond_timedwait(&s->has_changed, &s->lock, &end);
   const bool has_paused = s->phase <= PAUSED;

@@ -2,8 +2,7 @@
 #include "search/symbolic/totals.h"
 
 #include "base/bits.h"
-
-#include <stdlib.h>
+#include "base/system/sort.h"
 
 /* Those of one total are sorted by level, and end with one that has no pieces. */
 struct total_term {
@@ -51,7 +50,7 @@ int32_t totals_add(struct totals *all, struct diagrams *d, struct recorder *r,
   d->work += n;
   if (all->n == first)
     return known;
-  qsort(all->at + first, all->n - first, sizeof *all->at, by_level);
+  sort_items(all->at + first, all->n - first, sizeof *all->at, by_level);
   *ARENA_PUSH(d->arena, all) = (struct total_term){.level = TS_NONE};
   for (uint32_t i = all->n - 1; i-- > first;)
     add_up(&all->at[i]);

@@ -18,8 +18,9 @@
  */
 #include "store/parts/arrange.h"
 
+#include "base/system/sort.h"
+
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { ARRANGE_ROWS = 512, ARRANGE_SLOTS = 2 * ARRANGE_ROWS };
@@ -112,9 +113,9 @@ static void choose_units(struct arrange *a, uint32_t max, struct ranked *ranked)
   for (uint32_t u = 0; u < a->vary->n_units; u++)
     if (a->vary->unit[u].varies)
       ranked[n++] = rank_unit(a, u, NULL);
-  qsort(ranked, n, sizeof *ranked, by_entropy);
+  sort_items(ranked, n, sizeof *ranked, by_entropy);
   a->n = n < max ? n : max;
-  qsort(ranked, a->n, sizeof *ranked, by_unit);
+  sort_items(ranked, a->n, sizeof *ranked, by_unit);
   a->ranked = ranked;
 }
 

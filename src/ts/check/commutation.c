@@ -11,8 +11,8 @@
 
 #include "base/array.h"
 #include "base/bits.h"
+#include "base/system/sort.h"
 
-#include <stdlib.h>
 #include <xxhash.h>
 
 enum { LIST_CAPACITY = 4 };
@@ -168,7 +168,7 @@ static bool find_paths(struct commutation *c) {
     }
   }
   if (c->n_paths > 1)
-    qsort(c->path, c->n_paths, sizeof *c->path, compare_paths);
+    sort_items(c->path, c->n_paths, sizeof *c->path, compare_paths);
   return true;
 }
 

@@ -5,7 +5,8 @@
  */
 #include "lang/promela/lower/lower.h"
 
-#include <stdlib.h>
+#include "base/system/sort.h"
+
 #include <string.h>
 
 static const struct ir_type bit_type = {.name = "bit", .bits = 1, .is_signed = false},
@@ -317,7 +318,7 @@ static const char **local_names(struct promela_lower *l, const struct promela_va
   struct promela_variable **sorted = ARENA_ARRAY(l->arena, list->n, struct promela_variable *);
   for (uint32_t i = 0; i < list->n; i++)
     sorted[i] = list->at[i];
-  qsort((void *)sorted, list->n, sizeof *sorted, compare_names);
+  sort_items((void *)sorted, list->n, sizeof *sorted, compare_names);
   for (uint32_t i = 0; i < list->n; i++) {
     const struct promela_variable *v = sorted[i];
     name[v->index] = i > 0 && strcmp(sorted[i - 1]->name, v->name) == 0

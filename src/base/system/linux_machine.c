@@ -1,7 +1,7 @@
-/* machine.c - how much memory and how many CPUs this process may use.
+/* linux_machine.c - memory and CPUs on Linux. See base/machine.h.
  *
- * A control group's usage includes file pages that the kernel drops under memory pressure; the
- * inactive ones are subtracted, as the kernel does for MemAvailable. Groups are nested and each
+ * A control group's usage includes file pages that the kernel drops under memory pressure. They
+ * are subtracted, active or not, as for MemAvailable. Groups are nested and each
  * level may have a limit, so every level up to the root is read. A missing file means no limit,
  * since a container often sees only some of them.
  */
@@ -18,7 +18,8 @@
 #include <unistd.h>
 
 struct group_files { /* the files that describe a resource in one version of control groups */
-  const char *mount, *limit, *usage, *inactive;
+  const char *mount, *limit, *usage;
+  const char *cache[2]; /* keys of memory.stat */
   const char *throttle; /* a second limit, above which the group is slowed down; or NULL */
   const char *period;   /* of a CPU quota; NULL: it follows the quota in the same file */
 };
@@ -63,15 +64,16 @@ static bool group_number(const char *folder, const char *name, const char *key,
 }
 
 static uint64_t group_level_free(const char *folder, const struct group_files *files) {
-  uint64_t limit = UINT64_MAX, throttle = UINT64_MAX, usage = 0, inactive = 0;
+  uint64_t limit = UINT64_MAX, throttle = UINT64_MAX, usage = 0, cache[2] = {0};
   group_number(folder, files->limit, "", &limit);
   if (files->throttle != NULL)
     group_number(folder, files->throttle, "", &throttle);
   limit = smaller(limit, throttle);
   if (limit == UINT64_MAX || !group_number(folder, files->usage, "", &usage))
     return UINT64_MAX;
-  group_number(folder, "memory.stat", files->inactive, &inactive);
-  return left(limit, left(usage, inactive));
+  for (int i = 0; i < 2; i++)
+    group_number(folder, "memory.stat", files->cache[i], &cache[i]);
+  return left(limit, left(usage, cache[0] + cache[1]));
 }
 
 /* The CPU quota of one group, rounded up: a quota of 1.5 CPUs keeps two threads busy. No limit
@@ -90,17 +92,18 @@ static uint64_t group_level_cpus(const char *folder, const struct group_files *f
   return period == 0 ? UINT64_MAX : (quota - 1) / period + 1;
 }
 
-static const struct resource group_memory = {"memory",
-                                             {.mount = "/sys/fs/cgroup/memory",
-                                              .limit = "memory.limit_in_bytes",
-                                              .usage = "memory.usage_in_bytes",
-                                              .inactive = "total_inactive_file"},
-                                             {.mount = "/sys/fs/cgroup",
-                                              .limit = "memory.max",
-                                              .usage = "memory.current",
-                                              .inactive = "inactive_file",
-                                              .throttle = "memory.high"},
-                                             group_level_free};
+static const struct resource group_memory = {
+    "memory",
+    {.mount = "/sys/fs/cgroup/memory",
+     .limit = "memory.limit_in_bytes",
+     .usage = "memory.usage_in_bytes",
+     .cache = {"total_inactive_file", "total_active_file"}},
+    {.mount = "/sys/fs/cgroup",
+     .limit = "memory.max",
+     .usage = "memory.current",
+     .cache = {"inactive_file", "active_file"},
+     .throttle = "memory.high"},
+    group_level_free};
 static const struct resource group_cpus = {
     "cpu",
     {.mount = "/sys/fs/cgroup/cpu", .limit = "cpu.cfs_quota_us", .period = "cpu.cfs_period_us"},
@@ -216,15 +219,6 @@ uint64_t machine_total_memory(const char *root) {
     return UINT64_MAX;
   read_number(path, "SwapTotal:", &swap);
   return (memory + swap) * 1024;
-}
-
-/* Linker symbols for the start and end of the program (or of the library that contains this
- * file), including its constants and variables. */
-extern char __ehdr_start[] __attribute__((visibility("hidden")));
-extern char _end[] __attribute__((visibility("hidden")));
-
-uint64_t machine_program_bytes(void) {
-  return (uintptr_t)_end - (uintptr_t)__ehdr_start;
 }
 
 /* Code, constants and variables are paged in on demand and then stay, so the pages not yet used

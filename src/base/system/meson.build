@@ -1,0 +1,12 @@
+system_layer = get_option('system')
+if system_layer == 'auto'
+  system_layer = host_machine.system() == 'linux' ? 'linux' : 'posix'
+endif
+system_sources = files('libc.c', is_macos ? 'macho.c' : 'elf.c', system_layer + '.c', system_layer + '_machine.c')
+is_stable = system_layer == 'linux' and cc.has_header('gnu/libc-version.h')
+system_sources += files(is_stable ? 'glibc_sort.c' : 'posix_sort.c')
+
+# macOS has another name for st_mtim. Its setjmp() makes system calls, and its longjmp() sets the signal mask.
+if is_macos
+  add_project_arguments('-Dst_mtim=st_mtimespec', '-Dsetjmp=_setjmp', '-Dlongjmp=_longjmp', language: 'c')
+endif

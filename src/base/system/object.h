@@ -1,0 +1,32 @@
+/* object.h - what depends on the format of shared objects: elf.c or macho.c. */
+#ifndef CAIRN_BASE_SYSTEM_OBJECT_H
+#define CAIRN_BASE_SYSTEM_OBJECT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* For the text of pan.c: where a program in ELF opens its own file. */
+#define OBJECT_ELF_SELF "/proc/self/exe"
+
+/* Whether a file that begins with these four bytes is in this format. */
+bool object_has_magic(const char *bytes);
+
+/* The compiler's flag for linking a model. Generated code needs no library. In user code, a
+ * variable takes precedence over a library function of the same name. */
+const char *object_link_flag(bool is_user_code);
+
+/* dlopen() for an installed library, such as "libz3". `version` is "" or a suffix like ".4". */
+void *object_open_library(const char *name, const char *version, int mode);
+
+/* Reports the variables of the loaded object that contains `symbol`, as regions to add and to
+ * remove again. */
+typedef void object_region(void *context, const void *at, size_t bytes, int add);
+void object_variables(const void *symbol, object_region *, void *context);
+
+/* Changes the image of an executable so that dlopen() accepts it; false if that is impossible.
+ * Sets *is_dynamic if it uses shared libraries. object_base() is then its address, or 0. */
+bool object_make_library(char *image, size_t size, bool *is_dynamic);
+uintptr_t object_base(void *handle);
+
+#endif
