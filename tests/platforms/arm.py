@@ -66,7 +66,7 @@ def main():
     configure(steps, FOLDER, "linux", {"c": [GCC, f"--sysroot={TARGET}"], "ar": GCC + "-ar",
                                        "exe_wrapper": ["qemu-aarch64", "-L", str(TARGET)]},
               TARGET / "usr/lib/aarch64-linux-gnu", [])
-    steps.require("ninja -C build-arm -k 0 cairn")
+    steps.require("ninja --quiet -C build-arm -k 0 cairn")
     arm = emulated("emulated")
     for command in COMMANDS:
         here, there = result(ROOT / "build/cairn", command), result(arm, command)
