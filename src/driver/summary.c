@@ -240,9 +240,7 @@ void summary_make(struct summary *s, struct job *job) {
   outcome->could_reduce = could_reduce(job, s->shown);
   if (s->shown->variant->loaded->native != NULL) {
     native_stats(s->shown->variant->loaded->native, &s->native);
-    const bool by_cc =
-        s->native.swapped || plan->o->value[OPTION_COMPILER].number == OPTIONS_CC;
-    outcome->compiler = by_cc ? "cc" : "tcc";
+    outcome->compiler = s->native.swapped ? "cc" : s->native.is_interpreted ? "none" : "tcc";
   }
   if (plan->is_automatic) {
     report_plan(s, job);

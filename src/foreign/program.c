@@ -43,9 +43,28 @@ static bool write_header(const char *folder) {
 
 /* ---- compiling ---- */
 
+/* Appends the user's text, with cairn/model.h in place of each line that includes it. */
+static void paste_header(struct text *text, const struct program_request *request) {
+  const char *const end = request->text + request->length;
+  uint32_t number = 1;
+  for (const char *line = request->text, *next; line < end; line = next) {
+    char head[80];
+    int matched = 0;
+    next = memchr(line, '\n', (size_t)(end - line));
+    next = next == NULL ? end : next + 1;
+    snprintf(head, sizeof head, "%.*s", (int)(next - line), line);
+    if (sscanf(head, " # include %*1[<\"]cairn/model.h%*1[>\"]%n", &matched) == 0 && matched > 0) {
+      text_puts(text, foreign_header_text);
+      users_put_line(text, request->path, number);
+    }
+    text_add(text, line + matched, (size_t)(next - line - matched));
+    number++;
+  }
+}
+
 /* Prepends the defines and the prologue, which sends the code's output to standard error, turns
  * exit() into abort() and checks heap blocks. The text keeps its line numbers and file name. */
-static void write_text(struct text *text, const struct program_request *request) {
+static void write_text(struct text *text, const struct program_request *request, bool has_header) {
   text_puts(text, users_prologue);
   for (uint32_t i = 0; i < request->n_defines; i++) {
     const char *define = request->define[i], *value = strchr(define, '=');
@@ -53,7 +72,10 @@ static void write_text(struct text *text, const struct program_request *request)
     text_printf(text, "#define %.*s %s\n", name, define, value == NULL ? "1" : value + 1);
   }
   users_put_line(text, request->path, 1);
-  text_add(text, request->text, request->length);
+  if (has_header)
+    text_add(text, request->text, request->length);
+  else
+    paste_header(text, request);
   text_puts(text, "\n");
 }
 
@@ -62,12 +84,11 @@ static bool compile_text(struct program *program, struct arena *arena,
   struct text text, folder;
   text_init(&text, program->budget, BUDGET_CODE);
   text_init(&folder, program->budget, BUDGET_CODE);
-  write_text(&text, request);
+  const bool has_folder = file_make_folder(&folder);
+  write_text(&text, request, has_folder && write_header(folder.at));
   bool done = false;
   if (text.failed) {
     reason_limit(why, "the memory budget has no room for the text");
-  } else if (!file_make_folder(&folder)) {
-    reason_limit(why, "no temporary folder can be made for the compiler");
   } else {
     const char *model_folder = dirname(arena_text(arena, request->path, strlen(request->path)));
     const struct unit unit = {.text = text.at,
@@ -76,13 +97,11 @@ static bool compile_text(struct program *program, struct arena *arena,
                               .oldest = request->oldest,
                               .flags = request->flags,
                               .is_user_code = true,
-                              .folder = {folder.at, model_folder}};
-    if (write_header(folder.at))
-      done = users_build(&program->code, &unit, request->compiler, program->budget, why);
-    else
-      reason_limit(why, "no temporary file can be made for the compiler");
-    file_remove_folder(folder.at);
+                              .folder = {has_folder ? folder.at : model_folder, model_folder}};
+    done = users_build(&program->code, &unit, request->compiler, program->budget, why);
   }
+  if (has_folder)
+    file_remove_folder(folder.at);
   text_free(&folder);
   text_free(&text);
   return done;

@@ -18,7 +18,7 @@ ir_sources = [
   'opt/calls.c', 'opt/clear.c', 'opt/constants.c', 'opt/dead.c', 'opt/merge.c',
   'opt/relevance.c', 'opt/slice.c', 'opt/stall.c', 'opt/unreduce.c',
   'step/dve.c', 'step/effects.c', 'step/expr.c', 'step/options.c', 'step/processes.c', 'step/promela.c', 'step/stepper.c',
-  'step/sums.c',
+  'step/log.c', 'step/sums.c',
   'symmetry/arithmetic.c', 'symmetry/edges.c', 'symmetry/encoding.c', 'symmetry/encoding_properties.c',
   'symmetry/gate.c', 'symmetry/graph.c',
   'symmetry/group.c', 'symmetry/keys.c', 'symmetry/logic.c', 'symmetry/machine.c', 'symmetry/network.c',

@@ -7,11 +7,14 @@ foreach text : [['abi', '../ts/abi.h'], ['common', 'emit/common.inc'], ['plain',
 endforeach
 embedded += custom_target('users_prologue_text', input: ['embed.py', 'compile/users.inc'], output: 'users_prologue_text.c',
   command: [python, '@INPUT0@', 'users_prologue', '@INPUT1@', '@OUTPUT@', 'native/compile/users.h'])
-# These call predecessor functions and embedded C during the search.
-native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'untracked.c'), include_directories: include,
+# These run during the search. The interpreter reserves megabytes of stack in each call, and uses little of it.
+native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'untracked.c', 'interpret/fixed.c',
+  'interpret/instances.c', 'interpret/interpret.c', 'interpret/view.c'), include_directories: include,
+  c_args: cc.get_supported_arguments('-fno-stack-clash-protection', '-fno-stack-check', '-fno-strict-aliasing'),
   dependencies: external, build_by_default: false)
 native_sources = [files('pan_names.c', 'fragments_text.c'), embedded]
 subdir('compile')
 subdir('emit')
 native_lib = static_library('native', native_sources, objects: native_hot.extract_all_objects(recursive: false),
+  c_args: tcc.found() ? [] : ['-DCAIRN_WITHOUT_TCC'],
   include_directories: include, dependencies: external, override_options: cold)

@@ -8,6 +8,7 @@
 #include "native/compile/build.h"
 #include "native/compile/reason.h"
 #include "native/fragments.h"
+#include "native/interpret/interpret.h"
 
 #include "base/clock.h"
 #include "ir/backward/predecessors.h"
@@ -21,6 +22,8 @@
 
 /* `emit` is the time in seconds that printing the C text took. */
 struct native {
+  struct interpreted interpreted; /* must be first: ts.self points to both */
+  struct undo *undo;
   const char *no_predecessors; /* why predecessors cannot be computed, or NULL */
   struct budget *budget;
   struct ts ts;
@@ -43,10 +46,14 @@ static struct native_failure keep_reason(struct arena *arena, struct reason *rea
 /* ---- predecessors ---- */
 
 /* The undo_ functions (ir/backward) compute predecessors, partly by interpreting the IR and
- * partly with compiled code. ts->self holds their data. */
+ * partly with compiled code. */
+static struct undo *undo_of(const struct ts *ts) {
+  return ((const struct native *)ts->self)->undo;
+}
+
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event *cursor, struct ts_batch *out) {
-  return undo_predecessors(ts->self, ts, state, length, cursor, out);
+  return undo_predecessors(undo_of(ts), ts, state, length, cursor, out);
 }
 
 /* The compiled code also reads unused process slots, so a short state is padded with zeros. */
@@ -66,23 +73,23 @@ static uint32_t n_compiled(const struct ts *ts, const uint8_t *state, uint32_t l
 static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length) {
   const uint32_t compiled = n_compiled(ts, state, length);
   const uint32_t rest =
-      compiled == TS_NONE ? TS_NONE : undo_count_interpreted(ts->self, ts, state, length);
+      compiled == TS_NONE ? TS_NONE : undo_count_interpreted(undo_of(ts), ts, state, length);
   return rest == TS_NONE ? TS_NONE : compiled + rest;
 }
 
 static int32_t all_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                 struct ts_event *cursor, struct ts_batch *out) {
-  return undo_all_predecessors(ts->self, ts, state, length, cursor, out);
+  return undo_all_predecessors(undo_of(ts), ts, state, length, cursor, out);
 }
 
 static int32_t n_sources(const struct ts *ts, const uint8_t *state, uint32_t length,
                          int32_t all, uint64_t *states, uint64_t *events) {
-  return undo_n_sources(ts->self, ts, state, length, all != 0, states, events);
+  return undo_n_sources(undo_of(ts), ts, state, length, all != 0, states, events);
 }
 
 static uint32_t undo(const struct ts *ts, const uint8_t *state, uint32_t length,
                      struct ts_event event, uint8_t *row) {
-  return undo_event(ts->self, ts, state, length, event, row);
+  return undo_event(undo_of(ts), ts, state, length, event, row);
 }
 
 static const struct ts_code backward = {.predecessors = predecessors,
@@ -93,18 +100,38 @@ static const struct ts_code backward = {.predecessors = predecessors,
 
 /* ---- opening and closing ---- */
 
+static void open_code(struct native *native, struct text *source,
+                      const struct native_options *options, struct reason *why) {
+  const struct ts_code interpreter = interpret_code(&native->interpreted, options->report_truncation);
+  const struct build_parts parts = {&interpreter, native->interpreted.m->obstacle,
+                                    native->undo == NULL ? NULL : &backward};
+  struct native_stats stats;
+  if (native->undo != NULL)
+    undo_index_interpreted(native->undo);
+  native->build = build_open(&native->ts, source, options, &parts, native->budget, why);
+  if (native->build != NULL && native->undo != NULL) {
+    build_stats(native->build, &stats);
+    if (stats.is_interpreted)
+      undo_interpret_all(native->undo);
+  }
+}
+
 /* Prints and compiles the code of a model that is laid out. NULL on failure. */
-static struct native *open_shape(struct ir_model *model, const struct ir_actions *actions,
-                                 struct ts_shape *shape, const struct native_options *options,
+static struct native *open_shape(struct ir_model *model, const struct ts_stepper *stepper,
+                                 struct ts_shape *shape, struct native_options *options,
                                  struct budget *budget, struct reason *why) {
   struct native *native = budget_alloc(budget, BUDGET_CODE, sizeof *native);
   if (native == NULL)
     return NULL;
   native->budget = budget;
+  native->undo = options->undo;
+  native->interpreted.m = (const struct step_model *)stepper;
+  native->interpreted.failed_start = options->failed_start;
+  options->numbering = &native->interpreted.numbering;
   double begin = clock_now();
   struct text source;
   text_init(&source, budget, BUDGET_CODE);
-  if (native_emit(model, actions, shape, options, &source)) {
+  if (native_emit(model, native->interpreted.m->actions, shape, options, &source)) {
     native->emit = clock_now() - begin;
     native->ts.shape = shape;
     if (model->embedded != NULL)
@@ -112,11 +139,8 @@ static struct native *open_shape(struct ir_model *model, const struct ir_actions
     native->ts.fragments = model->embedded != NULL ? pieces_entry(model) : NULL;
     native->ts.memory = model->embedded != NULL ? pieces_memory(model) : NULL;
     native->ts.is_serial = model->embedded != NULL;
-    native->ts.self = options->undo;
-    if (options->undo != NULL)
-      undo_index_interpreted(options->undo);
-    native->build = build_open(&native->ts, &source, options,
-                               options->undo == NULL ? NULL : &backward, budget, why);
+    native->ts.self = native;
+    open_code(native, &source, options, why);
   }
   text_free(&source);
   if (native->build != NULL)
@@ -246,7 +270,7 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
       model->wants_backward ? undo_prepare(model, actions, shape, &no_predecessors) : NULL;
   struct reason reason;
   reason_init(&reason, budget);
-  struct native *native = open_shape(model, actions, shape, &all, budget, &reason);
+  struct native *native = open_shape(model, stepper, shape, &all, budget, &reason);
   if (native != NULL && !wrap_unmatched(model, native)) {
     native_close(native);
     native = NULL;

@@ -4,7 +4,8 @@
  * ts. This takes milliseconds and needs no installed compiler. Under `auto`, a thread waits
  * until that code has been in use for a while, and then runs the system compiler on the same
  * text, with bounded time and memory. The faster code replaces the old code while the search
- * runs. It is cached under a hash of the text, the flags and the compiler.
+ * runs. It is cached under a hash of the text, the flags and the compiler. Where libtcc cannot
+ * run, the interpreter (native/interpret) takes its place.
  */
 #ifndef CAIRN_NATIVE_NATIVE_H
 #define CAIRN_NATIVE_NATIVE_H
@@ -14,7 +15,7 @@
 #include "ir/ir.h"
 #include "ts/ts.h"
 
-enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC };
+enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC, NATIVE_NONE };
 
 /* If this is passed as `which` to initial() of a model with instances, the result is not the
  * length but the model error raised by the initial values, or TS_NONE. */
@@ -22,12 +23,14 @@ enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC };
 
 struct native_options {
   enum native_compiler compiler;
+  bool is_brief; /* no long search will use it, and any way to run it is better than none */
   double cc_delay;             /* under auto: the least seconds of use before cc starts */
   const atomic_bool *holds_cc; /* nor does it while this is true; or NULL */
   bool report_truncation;      /* generated code records truncated values */
   const char *cache;           /* directory; NULL: the XDG default; "": no cache */
   uint32_t process_slots;      /* 0: the layout chooses the number */
   struct undo *undo;           /* predecessor rules to compile, or NULL; set by native_open() */
+  struct numbering *numbering; /* receives that of the text, or NULL; likewise */
   uint32_t failed_start; /* 1 + the fault in the initial values, or 0; set by native_open() */
   bool fold_all;         /* for tests: use emit/common/shared_cases.c even in small processes */
 };
@@ -35,6 +38,7 @@ struct native_options {
 struct native_stats {
   double emit, tcc, cc; /* seconds per phase; 0 if it did not run */
   bool cc_from_cache;
+  bool is_interpreted; /* until that is swapped */
   bool swapped;       /* cc's code is in use */
   const char *remark; /* one line for the user ("no system compiler found; …"), or NULL */
 };
@@ -47,8 +51,8 @@ struct native_failure {
 };
 
 /* Compiles a model, which must outlive the result. Its arena is used only during this call.
- * Returns NULL and fills *failure if the model is too large, a limit was hit, executable memory
- * is forbidden, or NATIVE_CC was chosen and fails. */
+ * Returns NULL and fills *failure if the model is too large, a limit was hit, or
+ * the chosen compiler fails; under NATIVE_AUTO, if all do. */
 struct native *native_open(struct ir_model *, const struct native_options *, struct budget *,
                            struct native_failure *failure);
 /* Cancels background compilation, once no long search will use the model any more. */
@@ -80,7 +84,7 @@ bool native_may_join(const struct ir_model *);
 
 /* Only appends the C text, for `cairn info --code` and tests, and records in the shape the
  * faults, prints and truncations that it refers to. Options that do not affect the text are
- * ignored. False if memory or time ran out. */
+ * ignored. False if memory or time ran out; with a numbering, only if that is incomplete. */
 bool native_emit(const struct ir_model *, const struct ir_actions *, struct ts_shape *,
                  const struct native_options *, struct text *out);
 

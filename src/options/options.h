@@ -49,7 +49,7 @@ enum options_diagnostics {
   OPTIONS_DIAGNOSTICS_GCC,
   OPTIONS_DIAGNOSTICS_JSON
 };
-enum options_compiler { OPTIONS_TCC, OPTIONS_CC, OPTIONS_AUTO };
+enum options_compiler { OPTIONS_TCC, OPTIONS_CC, OPTIONS_AUTO, OPTIONS_NO_COMPILER };
 enum options_send_full { OPTIONS_BLOCK, OPTIONS_LOSE };
 enum options_end_queues { OPTIONS_ANY, OPTIONS_EMPTY };
 enum options_warn {

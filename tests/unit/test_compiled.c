@@ -1,6 +1,6 @@
 /* test_compiled.c - the language wing from text to code, under the self-check.
  *
- *   test_compiled [-n STATES] [-c] [-f] [-s ROOT] MODEL-OR-FOLDER…
+ *   test_compiled [-n STATES] [-c] [-f] [-i] [-s ROOT] MODEL-OR-FOLDER…
  *
  * Each model is compiled by libtcc and visited breadth-first, up to that many
  * states, through ts_check(): facts that its code does not bear out are found.
@@ -9,6 +9,8 @@
  * locations share what they can, by libtcc without -c. -s adds the BEEM models
  * of the folder CAIRN_SHARED, or else of ROOT/../shared. Texts that are no model
  * are passed over: other tests are about those. Exit 77, skipped, without models.
+ * With -i, the interpreter has to give the same successors, traces, random paths, atoms and end
+ * states, both without reductions and with them.
  */
 #include "lang/lang.h"
 #include "native/native.h"
@@ -23,6 +25,7 @@
 struct visit { /* states seen, in order; a table of their numbers + 1 */
   struct budget *budget;
   const struct ts_shape *shape;
+  const struct ts *unchecked;
   size_t stride;
   uint32_t n, most, mask;
   uint8_t *states;
@@ -32,7 +35,7 @@ struct visit { /* states seen, in order; a table of their numbers + 1 */
 
 static struct how {
   uint32_t most;
-  bool with_cc, folded;
+  bool with_cc, folded, interpreted;
 } how = {.most = 500};
 
 static struct totals { uint32_t models, passed_over, failed; } totals;
@@ -89,7 +92,7 @@ static const char *compare(const struct list *a, const struct list *b) {
         one->kind != other->kind || (one->kind != TS_FINE && one->fault != other->fault))
       return "the compilers disagree on an event";
     if (one->kind != TS_MODEL_ERROR &&
-        (one->length != other->length || one->changed != other->changed ||
+        (one->length != other->length || (one->changed != other->changed && !how.interpreted) ||
          memcmp(list_row(a, i), list_row(b, i), a->batch.stride) != 0))
       return "the compilers disagree on a successor";
   }
@@ -100,6 +103,69 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
                          uint32_t *fault) {
   *fault = TS_NONE;
   return ts_code(ts)->violated(ts, state, length, 0, fault);
+}
+
+static void mix(uint64_t *sum, const void *bytes, size_t n) {
+  for (size_t i = 0; i < n; i++)
+    *sum = (*sum ^ ((const uint8_t *)bytes)[i]) * UINT64_C(0x100000001B3);
+}
+
+/* Mixes in the steps of an event, from the last one back, each with its messages and prints. */
+static void mix_path(uint64_t *sum, const struct ts_trace *t, uint32_t step) {
+  for (; step != TS_NONE && t->n <= t->capacity; step = t->at[step + 2]) {
+    uint32_t end = step + 4;
+    while (end < t->n && t->at[end] != TS_TRACE_STEP)
+      end += 2 + t->at[end + 1];
+    mix(sum, t->at + step + 3, (end - step - 3) * sizeof *t->at);
+  }
+}
+
+enum { ROWS = 64, WORDS = 1 << 16 };
+
+/* A checksum of all that one call of successors() reports. */
+static uint64_t sum_call(const struct ts *ts, const uint8_t *state, uint32_t length,
+                         struct ts_event cursor, const struct ts_draw *draw) {
+  static uint32_t words[WORDS];
+  static uint64_t rows[ROWS * (TS_MAX_BYTES / 8)];
+  const size_t statements = ts_notes(ts->shape)->n_statements, cuts = ts->shape->n_truncations;
+  uint64_t *notes = calloc(cuts + statements + 1, sizeof *notes), sum = 1;
+  struct ts_edge edge[ROWS];
+  struct ts_trace trace = {words, 0, WORDS, TS_NONE, NULL, draw};
+  struct ts_batch out = {edge, (uint8_t *)rows, ts_stride(ts->shape), 0, draw != NULL ? ROWS : 1, notes,
+                         (uint8_t *)(notes + cuts), (uint8_t *)(notes + cuts) + statements, .trace = &trace};
+  const bool is_first = cursor.action == 0 && cursor.choice == 0;
+  if (ts_code(ts)->successors(ts, state, length, &cursor, NULL, &out) != 0)
+    mix(&sum, &cursor, sizeof cursor);
+  mix(&sum, rows, out.n * out.stride);
+  for (uint32_t i = 0; i < out.n && trace.n > 0; i++)
+    mix_path(&sum, &trace, draw != NULL ? edge[i].source : trace.last);
+  if (is_first && notes != NULL) /* how much is done before a cursor is left open */
+    mix(&sum, notes, cuts * sizeof *notes + 2 * statements);
+  free(notes);
+  return sum;
+}
+
+static uint64_t sum_conditions(const struct ts *ts, const uint8_t *state, uint32_t length) {
+  uint64_t sum = ts_is_valid_end(ts, state, length);
+  for (uint32_t i = 0, fault = 0; i < ts->shape->n_atoms; i++) {
+    sum += ts_code(ts)->letter(ts, state, length, i, 1, &fault);
+    mix(&sum, &fault, sizeof fault);
+  }
+  return sum;
+}
+
+static const char *compare_details(const struct ts *a, const struct ts *b, const uint8_t *state,
+                                   uint32_t length, const struct ts_batch *all) {
+  const struct ts_draw draw = {all->n, 20};
+  const struct ts_event first = {0, 0};
+  if (sum_conditions(a, state, length) != sum_conditions(b, state, length))
+    return "the interpreter disagrees on an atom or an end state";
+  for (uint32_t i = 0; i < all->n; i += 1 + i / 8)
+    if (sum_call(a, state, length, all->edge[i].event, NULL) != sum_call(b, state, length, all->edge[i].event, NULL))
+      return "the interpreter disagrees on a trace";
+  if (sum_call(a, state, length, first, &draw) != sum_call(b, state, length, first, &draw))
+    return "the interpreter disagrees on random paths, or on what they execute or truncate";
+  return NULL;
 }
 
 /* Expands one state by `ts`, and by `other` if there is one. */
@@ -114,6 +180,8 @@ static const char *expand(struct visit *visit, const struct ts *ts, const struct
     if (!list_fill(second, other, ts_code(other), state, length, NULL))
       return "out of memory";
     const char *difference = compare(list, second);
+    if (difference == NULL && how.interpreted)
+      difference = compare_details(visit->unchecked, other, state, length, &list->batch);
     if (difference != NULL)
       return difference;
     if (property != violated(other, state, length, &other_fault) || fault != other_fault)
@@ -137,6 +205,10 @@ static const char *walk(struct visit *visit, const struct ts *ts, const struct t
       memset(list.batch.rows, 0, visit->stride);
       uint32_t length = ts_code(ts)->initial(ts, i, list.batch.rows);
       add(visit, list.batch.rows, length);
+      memset(second.batch.rows, 0, visit->stride);
+      if (other != NULL && (ts_code(other)->initial(other, i, second.batch.rows) != length ||
+                            memcmp(list.batch.rows, second.batch.rows, visit->stride) != 0))
+        wrong = "the compilers disagree on an initial state";
     }
     for (uint32_t i = 0; i < visit->n && wrong == NULL; i++)
       wrong = expand(visit, ts, other, &list, &second, i);
@@ -153,8 +225,10 @@ static bool check(const char *path, struct native *native, struct native *other,
   struct ts *ts = ts_check_open(inner, budget);
   struct visit visit;
   const char *wrong = "out of memory";
-  if (open_visit(&visit, budget, inner->shape, most) && ts != NULL)
+  if (open_visit(&visit, budget, inner->shape, most) && ts != NULL) {
+    visit.unchecked = inner;
     wrong = walk(&visit, ts, other != NULL ? native_ts(other) : NULL);
+  }
   struct native_stats figures, later = {0};
   native_stats(native, &figures);
   if (other != NULL)
@@ -186,6 +260,30 @@ static bool compile_and_check(const char *path, struct ir_model *model, struct b
   return good;
 }
 
+/* The interpreter is opened last, since it needs the IR as that call leaves it. */
+static bool interpret_and_check(const char *path, struct ir_model *model, struct budget *budget, unsigned reductions) {
+  struct native_failure failure;
+  struct native_options options = {.compiler = NATIVE_TCC, .cache = "", .report_truncation = reductions == 0};
+  struct native_stats stats = {0};
+  model->reductions = reductions;
+  struct native *compiled = native_open(model, &options, budget, &failure);
+  if (compiled != NULL)
+    native_stats(compiled, &stats);
+  if (stats.is_interpreted) { /* there is no libtcc */
+    native_close(compiled);
+    options.compiler = NATIVE_CC;
+    compiled = native_open(model, &options, budget, &failure);
+  }
+  options.compiler = NATIVE_NONE;
+  struct native *interpreted = compiled == NULL ? NULL : native_open(model, &options, budget, &failure);
+  if (interpreted == NULL)
+    printf("FAIL %s: %s\n", path, failure.why);
+  const bool good = interpreted != NULL && check(path, interpreted, compiled, budget, how.most);
+  native_close(interpreted);
+  native_close(compiled);
+  return good;
+}
+
 static void run_file(const char *path) {
   struct budget *budget = budget_open(0);
   struct arena *arena = arena_open(budget, BUDGET_MODEL);
@@ -197,6 +295,12 @@ static void run_file(const char *path) {
       source != NULL && language != NULL ? language->parse(arena, diag, source, NULL) : NULL;
   if (model == NULL) {
     totals.passed_over++;
+  } else if (how.interpreted) {
+    const unsigned all = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS;
+    if (language->finish != NULL)
+      language->finish(model);
+    totals.models++;
+    totals.failed += !interpret_and_check(path, model, budget, 0) || !interpret_and_check(path, model, budget, all);
   } else {
     totals.models++;
     totals.failed += !compile_and_check(path, model, budget);
@@ -242,6 +346,8 @@ int main(int argc, char **argv) {
       how.with_cc = true;
     else if (strcmp(argv[i], "-f") == 0)
       how.folded = true;
+    else if (strcmp(argv[i], "-i") == 0)
+      how.interpreted = true;
     else if (strcmp(argv[i], "-n") == 0 && i + 1 < argc)
       how.most = (uint32_t)strtoul(argv[++i], NULL, 10);
     else if (strcmp(argv[i], "-s") == 0 && i + 1 < argc)

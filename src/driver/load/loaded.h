@@ -44,7 +44,7 @@ struct loaded {
   uint32_t process_slots;     /* set before loaded_compile(); 0: automatic */
   double parse_seconds, compile_seconds;
   bool ignores_deadline; /* neither --time nor a signal cuts the compilation short */
-  bool is_brief;         /* only an audit runs it, so libtcc suffices */
+  bool is_brief;         /* as in struct native_options */
   bool is_silent;        /* failures are not printed */
   int status;            /* after a failure: the exit status */
   const char *why;       /* and the message */

@@ -81,8 +81,7 @@ void session_inform(struct job *job) {
   }
 }
 
-/* The variant has the reductions that all its tasks allow without admitting more runs. Only
- * libtcc compiles it. */
+/* The variant has the reductions that all its tasks allow without admitting more runs. */
 static struct variant_key key_of(const struct job *job) {
   const struct variant_key first = job->variants.first.key;
   struct variant_key key = {.reductions = SESSION_REDUCTIONS, .layout_size = job->layout_size};

@@ -33,6 +33,8 @@ bool undo_n_sources(const struct undo *, const struct ts *, const uint8_t *state
                     uint32_t length, bool all, uint64_t *states, uint64_t *events);
 /* Call after filling in undo.compiled: indexes the actions that are left to the interpreter. */
 void undo_index_interpreted(struct undo *);
+/* Leaves all actions to it after all. Allocates nothing. */
+void undo_interpret_all(struct undo *);
 /* The number of actions whose predecessors compiled code counts. */
 uint32_t undo_n_compiled(const struct undo *);
 /* Writes to `row` the state from which the event leads to `state`, and returns its length.

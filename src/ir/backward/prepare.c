@@ -109,6 +109,14 @@ void undo_index_interpreted(struct undo *u) {
   u->has_rest = u->rest_start[u->first[u->model->n_processes]] > 0;
 }
 
+void undo_interpret_all(struct undo *u) {
+  for (uint32_t i = 0; i < u->actions->n; i++)
+    u->compiled[i] = false;
+  u->rest = u->order;
+  u->rest_start = u->start;
+  u->has_rest = true;
+}
+
 uint32_t undo_n_compiled(const struct undo *u) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < u->actions->n; i++)

@@ -13,7 +13,7 @@ static void move(struct interpreter *in, const struct ir_move *m) {
   const int32_t change =
       is_committed(m->process, m->edge->to) - is_committed(m->process, m->edge->from);
   step_write(in, m->process->location_slot, (int32_t)m->edge->to + 1);
-  if (change != 0 && in->watcher == NULL)
+  if (change != 0 && in->watcher == NULL && in->log == NULL)
     in->path->add(in->path, stepper_control_cell(&in->m->stepper), change);
   step_effects(in, m->edge->effect, m->edge->n_effects);
 }
@@ -22,7 +22,7 @@ static uint32_t compose(struct interpreter *in, const struct ir_edge *edge, int3
   const uint32_t n = edge->channel->n_fields;
   for (uint32_t f = 0; f < n; f++)
     value[f] = f < edge->n_values
-                   ? step_fit(step_value(in, edge->value[f]), edge->channel->field[f])
+                   ? step_truncate(in, edge->value[f], step_value(in, edge->value[f]), edge->channel->field[f])
                    : 0;
   return n;
 }
@@ -68,7 +68,7 @@ void step_take_action(struct interpreter *in, const struct ir_action *action) {
     communicate(in, m->edge);
 }
 
-static bool is_executable(struct interpreter *in, const struct ir_action *action) {
+bool step_is_executable(struct interpreter *in, const struct ir_action *action) {
   const struct ir_edge *edge = action->move->edge;
   const struct ir_move *receiver = action->move + 1;
   const struct ir_channel *c = edge->channel;
@@ -88,7 +88,7 @@ bool step_follow_process(struct interpreter *in) {
                                step_is_at_least(in, stepper_control_cell(&in->m->stepper), 1)))
     return false;
   const uint32_t action = first[0] + step_choose(in, first[1] - first[0]);
-  if (!is_executable(in, &in->m->actions->at[action]))
+  if (!step_is_executable(in, &in->m->actions->at[action]))
     return false;
   in->path->execute(in->path, action, TS_NONE);
   step_take_action(in, &in->m->actions->at[action]);

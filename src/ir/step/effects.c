@@ -5,14 +5,16 @@
 /* ---- variables ---- */
 
 void step_store(struct interpreter *in, const struct ir_expr *target, int32_t value) {
-  const struct ir_variable *v = (target->kind == IR_FOREIGN ? target->b : target)->variable;
+  const struct ir_expr *reference = target->kind == IR_FOREIGN ? target->b : target;
+  const struct ir_variable *v = reference->variable;
+  const int32_t fitted = step_truncate(in, reference, value, v->type);
   const uint32_t cell = step_cell(in, target);
   in->has_hidden_data |= v->is_hidden;
   if (cell == TS_NONE)
     return;
   if (in->watcher != NULL)
     in->watcher->store(in, target, cell, value);
-  step_write(in, cell, step_fit(value, v->type));
+  step_write(in, cell, fitted);
 }
 
 /* Executes `x = x + n` as an increment. False if the effect is none, or the sum would wrap. */
@@ -48,11 +50,9 @@ static void initialise(struct interpreter *in, const struct step_process *p,
                                                          : v->initial;
     for (uint32_t k = 0; initial != NULL && !v->is_const && k < v->length; k++)
       if (initial[k] != 0 || (in->watcher != NULL && i < n_arguments))
-        step_write(in, v->first_slot + p->shift + k, step_fit(initial[k], v->type));
+        step_write(in, v->first_slot + p->shift + k, step_truncate(in, v, initial[k], v->type));
   }
   const uint32_t first = p->tables->n_channels == 0 ? 0 : step_first_channel(in, p->number);
-  if (first + p->tables->n_channels > IR_MAX_CHANNELS + 1)
-    step_fail(in, NULL);
   for (uint32_t i = 0; i < p->tables->n_channels; i++) {
     const struct ir_channel *c = p->tables->channel[i].channel;
     if (c->handle != NULL && !c->handle->is_const && c->handle->length > 0)
@@ -61,42 +61,46 @@ static void initialise(struct interpreter *in, const struct step_process *p,
   }
 }
 
-static const struct step_process *find_instance(const struct step_model *m, uint32_t number,
-                                                const struct ir_process *process) {
-  for (uint32_t i = number < m->model->n_slots ? m->in_slot[number] : TS_NONE;
-       i != TS_NONE && i < m->in_slot[number + 1]; i++)
-    if (m->process[i].process == process)
-      return &m->process[i];
-  return NULL;
+void step_start(struct interpreter *in, const struct step_process *p, const int32_t *argument,
+                uint32_t n_arguments, int32_t priority) {
+  const struct ir_model *model = in->m->model;
+  const struct step_process *parent = in->self;
+  if (model->slot[p->number].tag_slot != TS_NONE)
+    step_write(in, model->slot[p->number].tag_slot, (int32_t)p->process->index + 1);
+  if (model->live_varies)
+    step_write(in, model->live_slot, (int32_t)p->number + 1);
+  if (model->uses_priority)
+    step_write(in, step_priority_cell(p), (uint8_t)priority);
+  initialise(in, p, argument, n_arguments);
+  in->self = p;
+  step_effects(in, p->process->start, p->process->n_starts);
+  in->self = parent;
 }
 
+/* The lack of a process slot is a fault of the model as a whole. */
 static void run(struct interpreter *in, const struct ir_effect *effect) {
   const struct ir_model *model = in->m->model;
   const struct ir_process *process = effect->process;
-  const struct step_process *parent = in->self;
+  const bool may_exist = process->n_instances > 0;
   int32_t argument[STEP_MAX_VALUES];
   uint32_t n = 0;
-  for (; n < effect->n_arguments && n < process->n_parameters; n++)
+  for (; may_exist && n < effect->n_arguments && n < process->n_parameters; n++)
     argument[n] = step_value(in, effect->argument[n]);
   const int32_t priority =
-      effect->value != NULL && model->uses_priority ? step_value(in, effect->value) : 1;
+      may_exist && effect->value != NULL && model->uses_priority ? step_value(in, effect->value) : 1;
   const uint32_t number = step_live(in);
-  const struct step_process *p = find_instance(in->m, number, process);
+  const struct step_process *p = step_instance(in->m, number, process);
   if (p == NULL || !model->live_varies) {
-    step_fail(in, NULL);
+    const bool lacks_slot = number >= model->n_slots && model->n_slots < model->max_slots;
+    step_raise(in, lacks_slot ? (const void *)model : effect, STEP_FAULT);
     return;
   }
   if (in->watcher != NULL && !in->has_failed)
     in->watcher->start(in, effect, p);
-  if (model->slot[number].tag_slot != TS_NONE)
-    step_write(in, model->slot[number].tag_slot, (int32_t)process->index + 1);
-  step_write(in, model->live_slot, (int32_t)number + 1);
-  if (model->uses_priority)
-    step_write(in, step_priority_cell(p), (uint8_t)priority);
-  initialise(in, p, argument, n);
-  in->self = p;
-  step_effects(in, process->start, process->n_starts);
-  in->self = parent;
+  if (p->tables->n_channels > 0 &&
+      step_first_channel(in, number) + p->tables->n_channels > IR_MAX_CHANNELS + 1)
+    step_raise(in, &effect->process, STEP_FAULT);
+  step_start(in, p, argument, n, priority);
   if (effect->target != NULL)
     step_store(in, effect->target, (int32_t)number);
 }
@@ -106,29 +110,54 @@ static void set_priority(struct interpreter *in, const struct ir_effect *effect)
   const int32_t priority = step_value(in, effect->value);
   const struct step_process *p = step_process(in, number);
   if (p != NULL && (priority < 1 || priority > UINT8_MAX))
-    step_fail(in, NULL);
+    step_raise(in, effect, STEP_FAULT);
   else if (p != NULL)
     step_write(in, step_priority_cell(p), priority);
 }
 
 /* ---- effects ---- */
 
+/* A model error in an argument leaves that unknown, and the step goes on. */
+static void log_print(struct interpreter *in, const struct ir_effect *effect) {
+  uint32_t unknown = 0;
+  if (in->log->trace != NULL) {
+    step_log_word(in, TS_TRACE_PRINT);
+    step_log_word(in, effect->n_arguments + 2);
+    step_log_word(in, pair_map_find(in->log->numbers, (uintptr_t)effect, STEP_PRINT));
+  }
+  for (uint32_t i = 0; i < effect->n_arguments; i++) {
+    int32_t value = step_value(in, effect->argument[i]);
+    if (in->has_failed) {
+      unknown |= 1u << (i < 31 ? i : 31);
+      in->log->broken = in->log->broken == TS_NONE ? in->fault : in->log->broken;
+      in->has_failed = false;
+      value = 0;
+    }
+    step_log_word(in, (uint32_t)value);
+  }
+  step_log_word(in, unknown);
+}
+
+static void discard(struct interpreter *in, const struct ir_effect *effect) {
+  in->is_discarding = true;
+  for (uint32_t i = 0; i < effect->n_arguments; i++)
+    if (in->log != NULL || ir_may_fail(effect->argument[i]))
+      step_value(in, effect->argument[i]);
+  in->is_discarding = false;
+}
+
 static void run_effect(struct interpreter *in, const struct ir_effect *effect) {
   switch (effect->kind) {
   case IR_ASSIGN:
-    if (in->watcher != NULL || !increment(in, effect))
+    if (in->watcher != NULL || in->log != NULL || !increment(in, effect))
       step_store(in, effect->target, step_value(in, effect->value));
     break;
   case IR_ASSERT:
-    if (in->path->failed_assertion != NULL)
-      *in->path->failed_assertion |= !step_holds(in, effect->value);
-    else if (!step_holds(in, effect->value))
-      step_fail(in, NULL);
+    if (!step_holds(in, effect->value))
+      step_break(in, effect);
     break;
   case IR_PRINT:
-    for (uint32_t i = 0; i < effect->n_arguments; i++)
-      if (ir_may_fail(effect->argument[i]))
-        step_value(in, effect->argument[i]);
+    (in->log != NULL && effect->text != NULL ? log_print : discard)(in, effect);
     break;
   case IR_RUN:
     run(in, effect);
@@ -205,11 +234,12 @@ void step_observe(struct interpreter *in, bool is_send, int32_t channel, const i
   const uint32_t at = (uint32_t)step_read(in, t->location->first_slot);
   uint32_t found = 0, to = t->end;
   for (uint32_t i = 0; i < t->n_edges; i++)
-    if (t->edge[i].from == at && fits(in, &t->edge[i], is_send, channel, value)) {
+    if (t->edge[i].from == at && fits(in, &t->edge[i], is_send, channel, value) && found++ == 0)
       to = t->edge[i].to;
-      found++;
-    }
-  if (t->negated ? found > 1 || (found == 1 && to == t->end) : found != 1)
-    step_fail(in, NULL);
-  step_write(in, t->location->first_slot, (int32_t)to);
+  if (t->negated ? found > 0 && to == t->end : found == 0)
+    step_break(in, t);
+  else if (found > 1)
+    step_raise(in, t, STEP_CONFLICT);
+  if (t->negated || found > 0)
+    step_write(in, t->location->first_slot, (int32_t)to);
 }

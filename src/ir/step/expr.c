@@ -83,16 +83,20 @@ void step_check_exclusive(struct interpreter *in, const struct ir_expr *x) {
       continue;
     const struct step_process *p = step_process(in, c->number);
     if (p != NULL && p->process == c->claim->process && claimed_channel(in, c, p) == number)
-      step_fail(in, NULL);
+      step_raise(in, c, STEP_FAULT);
   }
 }
 
+/* Before the second revision, a channel that is always the same raised no error. */
 struct step_queue step_queue(struct interpreter *in, const struct ir_expr *x, int32_t *number) {
   step_check_exclusive(in, x);
-  *number = step_value(in, x);
+  const struct ir_model *model = in->m->model;
+  *number = model->unrevised & IR_REVISION_2 ? ir_fixed_channel(model, x) : 0;
+  if (*number < 1 || (uint32_t)*number > in->m->n_channels)
+    *number = step_value(in, x);
   struct step_queue q = step_find_channel(in, *number);
   if (q.of == NULL || in->has_failed) {
-    step_fail(in, NULL);
+    step_raise(in, x, STEP_FAULT);
     q.of = NULL;
   }
   return q;
@@ -108,8 +112,8 @@ static struct step_queue queue_for(struct interpreter *in, const struct ir_expr 
   return q;
 }
 
-void step_check_matches(struct interpreter *in, const struct ir_operation *o) {
-  for (uint32_t f = 0; o->random && f < o->n_values; f++)
+void step_check_matches(struct interpreter *in, const struct ir_operation *o, uint32_t n) {
+  for (uint32_t f = 0; o->random && f < o->n_values && f < n; f++)
     if (o->value[f]->kind == IR_MATCH && ir_may_fail(o->value[f]))
       step_value(in, o->value[f]);
 }
@@ -128,7 +132,7 @@ uint32_t step_find_message(struct interpreter *in, const struct ir_operation *o,
   const uint32_t n = o->random ? q.of->channel->capacity : 1;
   for (uint32_t i = 0; i < n && step_is_at_least(in, step_count_cell(q), i + 1); i++) {
     if (i == 0)
-      step_check_matches(in, o);
+      step_check_matches(in, o, q.of->channel->n_fields);
     if (matches(in, o, q, i))
       return i;
   }
@@ -146,8 +150,8 @@ static int32_t poll(struct interpreter *in, const struct ir_expr *x) {
   const struct ir_operation *o = x->operation;
   const struct step_queue q = queue_for(in, o->channel, x);
   if (q.of == NULL || q.of->channel->capacity == 0)
-    return o->keep ? step_fail(in, NULL) : 0;
-  step_check_matches(in, o);
+    return o->keep ? step_raise(in, o, STEP_FAULT) : 0;
+  step_check_matches(in, o, q.of->channel->n_fields);
   return step_is_ready(in, o, q);
 }
 
@@ -199,8 +203,8 @@ static bool compare(struct interpreter *in, const struct ir_expr *x) {
 }
 
 bool step_holds(struct interpreter *in, const struct ir_expr *x) {
-  if (x == NULL)
-    return true;
+  if (x == NULL || in->log != NULL)
+    return x == NULL || step_value(in, x) != 0;
   const struct operand a = operand_of(in, x);
   return reaches(in, a, 1) || !reaches(in, a, 0);
 }
@@ -315,7 +319,7 @@ int32_t step_value(struct interpreter *in, const struct ir_expr *x) {
   case IR_POLL:
     return poll(in, x);
   default:
-    return x->kind >= IR_LT && x->kind <= IR_NE ? compare(in, x)
+    return x->kind >= IR_LT && x->kind <= IR_NE && in->log == NULL ? compare(in, x)
            : x->kind < IR_COND                  ? apply(in, x)
                                                 : process_value(in, x);
   }

@@ -1,14 +1,16 @@
-/* interpreter.h - the interpreter of the IR behind the stepper (ts/stepper.h) and the
- * explanations of reports.
+/* interpreter.h - the interpreter of the IR behind the stepper (ts/stepper.h), the
+ * explanations of reports, and models that are not compiled (native/interpret).
  *
  * It has the semantics of the compiled code, up to the first fault: what follows one is
- * unspecified. It prefers comparisons and increments to reads, because they cover more states.
+ * unspecified. Unless it has a log, it prefers comparisons and increments to reads, because
+ * they cover more states.
  */
 #ifndef CAIRN_IR_STEP_INTERPRETER_H
 #define CAIRN_IR_STEP_INTERPRETER_H
 
 #include "ir/ir.h"
 
+#include "base/pair_map.h"
 #include "ts/stepper.h"
 
 enum { STEP_MAX_VALUES = 512 }; /* of a message or a `run`; they are kept on the stack */
@@ -65,6 +67,7 @@ struct step_model {
   uint32_t n_channels, n_hidden;
   int32_t max_priority;
   bool has_committed;
+  const char *obstacle; /* why the model cannot be interpreted, after "because"; or NULL */
   /* Expressions may ask about steps and sums, which in turn evaluate expressions. */
   int32_t (*value)(struct interpreter *, const struct ir_expr *);
   bool (*is_enabled)(struct interpreter *, const struct step_process *);
@@ -83,11 +86,27 @@ struct step_watcher {
   void (*transfer)(struct interpreter *, uint32_t position);
 };
 
+/* What a construct of the IR may have a number for. STEP_CONFLICT is its second fault. */
+enum step_use { STEP_FAULT, STEP_CONFLICT, STEP_TRUNCATION, STEP_PRINT, STEP_TABLE };
+
+/* What a step in a single state reports to ts_code.successors. With a log, a step goes on after
+ * a fault that has a successor, and its path needs no `add`, `choose` or `total`. */
+struct step_log {
+  const struct pair_map *numbers; /* by the address of a construct, and enum step_use */
+  uint32_t first_late;            /* the faults of discarded values count from here */
+  uint32_t broken;                /* the first fault with a successor, or TS_NONE */
+  uint64_t *truncated;            /* this and the next: as in struct ts_batch */
+  struct ts_trace *trace;
+};
+
 struct interpreter {
   const struct step_model *m;
   struct stepper_path *path;
   const struct step_watcher *watcher; /* or NULL */
   const struct step_process *self;    /* NULL in a property */
+  struct step_log *log; /* or NULL */
+  uint32_t fault; /* with a log: the number of the fault, if it has failed */
+  bool is_discarding;
   bool has_failed;
   const struct ir_expr *failing; /* the innermost expression that has failed, or NULL */
   bool timeout;
@@ -100,13 +119,6 @@ struct interpreter {
   const struct step_process *sender;
   uint32_t sender_at;
 };
-
-/* Records a fault, unless there was one. Returns 0. */
-static inline int32_t step_fail(struct interpreter *in, const struct ir_expr *x) {
-  in->failing = in->has_failed ? in->failing : x;
-  in->has_failed = true;
-  return 0;
-}
 
 static inline void step_tell_transfer(struct interpreter *in, uint32_t position) {
   if (in->watcher != NULL && !in->has_failed)
@@ -149,6 +161,22 @@ static inline bool step_is_match(const struct ir_expr *x) {
   return x->kind == IR_MATCH || x->kind == IR_CONST;
 }
 
+/* log.c */
+
+/* Records a fault of a construct, unless there was one. Returns 0. */
+int32_t step_raise(struct interpreter *, const void *construct, enum step_use);
+/* Likewise for an expression, or NULL. */
+int32_t step_fail(struct interpreter *, const struct ir_expr *);
+/* Likewise for a fault that has a successor. */
+void step_break(struct interpreter *, const void *construct);
+/* As step_fit(), and logs a value that does not fit. */
+int32_t step_truncate(struct interpreter *, const void *construct, int32_t value,
+                      const struct ir_type *);
+/* These append to the log's trace, if there is one and the step has not failed. */
+void step_log_word(struct interpreter *, uint32_t);
+void step_log_message(struct interpreter *, enum ts_trace_kind, int32_t channel,
+                      const int32_t *value, uint32_t n);
+
 /* processes.c */
 
 uint32_t step_live(struct interpreter *);
@@ -156,6 +184,9 @@ uint32_t step_live(struct interpreter *);
 const struct step_process *step_process(struct interpreter *, int64_t number);
 /* The live instance of a template that has the lowest number, or NULL. */
 const struct step_process *step_first_of(struct interpreter *, const struct ir_process *);
+/* The template in this process slot, live or not; NULL if it cannot be there. */
+const struct step_process *step_instance(const struct step_model *, uint32_t number,
+                                         const struct ir_process *);
 /* The location of a live process. */
 uint32_t step_location(struct interpreter *, const struct step_process *);
 bool step_is_at(struct interpreter *, const struct step_process *, uint32_t location);
@@ -177,8 +208,8 @@ uint32_t step_cell(struct interpreter *, const struct ir_expr *);
 void step_check_exclusive(struct interpreter *, const struct ir_expr *channel);
 /* The channel of an operation, after that check. Fails if there is none. */
 struct step_queue step_queue(struct interpreter *, const struct ir_expr *, int32_t *number);
-/* Raises the errors of the values that a random receive matches. */
-void step_check_matches(struct interpreter *, const struct ir_operation *);
+/* Raises the errors of the values that a random receive matches in the first n fields. */
+void step_check_matches(struct interpreter *, const struct ir_operation *, uint32_t n);
 /* The position of the message that a receive takes from a buffer, or TS_NONE. */
 uint32_t step_find_message(struct interpreter *, const struct ir_operation *,
                            struct step_queue);
@@ -195,6 +226,9 @@ int32_t step_long_sum(struct interpreter *, const struct ir_expr *);
 
 void step_store(struct interpreter *, const struct ir_expr *target, int32_t value);
 void step_effects(struct interpreter *, const struct ir_effect *, uint32_t n);
+/* Creates a process, all of whose elders are live. */
+void step_start(struct interpreter *, const struct step_process *, const int32_t *argument,
+                uint32_t n_arguments, int32_t priority);
 /* Adds a message, whose values need not be truncated. False if the buffer is full. */
 bool step_enqueue(struct interpreter *, struct step_queue, const int32_t *value,
                   bool is_sorted);
@@ -223,14 +257,20 @@ struct step_scan {
   unsigned flags; /* enum step_location_flag */
 };
 
+/* True if a live process of a higher priority than in->self can move. */
+bool step_is_preempted(struct interpreter *);
 /* True unless `provided` or a priority holds in->self back at this location. */
 bool step_may_move(struct interpreter *, uint32_t location);
 struct step_scan step_scan_begin(const struct interpreter *, uint32_t location);
+/* The conditions of one edge, apart from escapes and partners. */
+enum step_readiness step_test_edge(struct interpreter *, const struct step_scan *, const struct ir_edge *);
 enum step_readiness step_scan_next(struct interpreter *, struct step_scan *);
 /* Likewise for edge k, after those earlier ones on which it depends. */
 enum step_readiness step_scan_to(struct interpreter *, struct step_scan *, uint32_t k);
 /* Evaluates the message of an edge. False unless that is a rendezvous send. */
 bool step_compose(struct interpreter *, const struct ir_edge *, struct step_offer *);
+/* Whether a receive on the offer's channel matches its message. */
+bool step_accepts(struct interpreter *, const struct ir_operation *, const struct step_offer *);
 /* Counts the other processes that may receive from the channel, and finds number `which`. */
 uint32_t step_listeners(const struct interpreter *, int32_t channel, uint32_t which,
                         const struct step_process **);
@@ -250,5 +290,15 @@ bool step_follow_process(struct interpreter *);
  * in->self, and the offer keeps the message of a rendezvous from its send to its receive. */
 void step_repeat_edge(struct interpreter *, uint32_t action, struct step_offer *);
 void step_take_action(struct interpreter *, const struct ir_action *);
+
+/* Their parts. These execute edge k of in->self: one that is no rendezvous, the send of one, and
+ * its receive. They return the edge, or after a fault possibly NULL. */
+const struct ir_edge *step_execute(struct interpreter *, uint32_t k);
+void step_hand_over(struct interpreter *, uint32_t k);
+const struct ir_edge *step_take_over(struct interpreter *, uint32_t k, const struct step_offer *);
+/* The first executable edge at a location inside a d_step. Fails if there is none. */
+uint32_t step_next_inside(struct interpreter *, uint32_t location);
+/* Whether a DVE action is executable, given that its first process is at its source. */
+bool step_is_executable(struct interpreter *, const struct ir_action *);
 
 #endif

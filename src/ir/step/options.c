@@ -15,6 +15,7 @@ static bool probe(struct interpreter *in, const struct step_process *p, bool is_
   struct interpreter other = *in;
   other.self = p;
   other.is_probing = true;
+  other.is_discarding = false;
   bits_set(other.probed, p->number);
   struct step_scan scan = step_scan_begin(&other, step_location(in, p));
   bool is_ready = false;
@@ -22,8 +23,10 @@ static bool probe(struct interpreter *in, const struct step_process *p, bool is_
     while (scan.k < scan.end && !other.has_failed && !(is_ready && is_for_priority))
       is_ready |= step_scan_next(&other, &scan) != STEP_BLOCKED;
   in->has_guessed |= other.has_guessed;
-  if (other.has_failed && !is_for_priority)
+  if (other.has_failed && !is_for_priority) {
     step_fail(in, NULL);
+    in->fault = other.fault;
+  }
   return is_ready || other.has_failed;
 }
 
@@ -31,8 +34,8 @@ bool step_is_enabled(struct interpreter *in, const struct step_process *p) {
   return probe(in, p, false);
 }
 
-/* True if a live process of a higher priority can move. Known priorities are not read. */
-static bool is_preempted(struct interpreter *in) {
+/* Known priorities are not read. */
+bool step_is_preempted(struct interpreter *in) {
   const struct step_model *m = in->m;
   const struct ir_range own = in->self->tables->priority;
   if (!m->model->uses_priority || own.low >= m->max_priority)
@@ -54,16 +57,16 @@ static bool is_preempted(struct interpreter *in) {
 bool step_may_move(struct interpreter *in, uint32_t location) {
   const struct step_scan scan = step_scan_begin(in, location);
   return scan.k < scan.end && step_holds(in, in->self->process->provided) && !in->has_failed &&
-         !is_preempted(in);
+         !step_is_preempted(in);
 }
 
 /* ---- rendezvous ---- */
 
 static void compose(struct interpreter *in, const struct ir_operation *o,
                     const struct ir_channel *c, struct step_offer *offer) {
-  offer->n_fields = o->n_values == c->n_fields ? c->n_fields : (uint32_t)step_fail(in, NULL);
+  offer->n_fields = o->n_values == c->n_fields ? c->n_fields : (uint32_t)step_raise(in, o, STEP_FAULT);
   for (uint32_t f = 0; f < offer->n_fields; f++)
-    offer->value[f] = step_fit(step_value(in, o->value[f]), c->field[f]);
+    offer->value[f] = step_truncate(in, o->value[f], step_value(in, o->value[f]), c->field[f]);
 }
 
 bool step_compose(struct interpreter *in, const struct ir_edge *edge,
@@ -115,9 +118,9 @@ static uint32_t listening_at(struct interpreter *in, int32_t channel) {
   return TS_NONE;
 }
 
-static bool accepts(struct interpreter *in, const struct ir_operation *o,
+bool step_accepts(struct interpreter *in, const struct ir_operation *o,
                     const struct step_offer *offer) {
-  step_check_matches(in, o);
+  step_check_matches(in, o, o->n_values);
   for (uint32_t f = 0; f < o->n_values && f < offer->n_fields; f++)
     if (step_is_match(o->value[f]) && step_value(in, o->value[f]) != offer->value[f])
       return false;
@@ -134,7 +137,7 @@ static uint32_t find_takers(struct interpreter *in, const struct step_offer *off
       (!step_holds(&clause, in->self->process->provided) && !clause.has_failed))
     return 0;
   struct step_scan scan = step_scan_begin(in, at);
-  for (uint32_t k = is_preempted(in) ? scan.end : scan.k; k < scan.end; k++) {
+  for (uint32_t k = step_is_preempted(in) ? scan.end : scan.k; k < scan.end; k++) {
     const struct step_edge *e = &in->self->tables->edge[k];
     const struct ir_operation *o = e->edge->operation;
     if (e->is_passive && scan.escape != 0 && scan.escape != e->edge->escape)
@@ -144,7 +147,7 @@ static uint32_t find_takers(struct interpreter *in, const struct step_offer *off
       continue;
     if (clause.has_failed)
       step_fail(in, NULL);
-    if (!accepts(in, o, offer))
+    if (!step_accepts(in, o, offer))
       continue;
     scan.escape = e->edge->escape;
     if (scan.n_ready++ == which)
@@ -191,7 +194,7 @@ static bool is_else(const struct ir_edge *edge) {
   return edge->guard != NULL && edge->guard->kind == IR_ELSE;
 }
 
-static enum step_readiness test_edge(struct interpreter *in, const struct step_scan *scan,
+enum step_readiness step_test_edge(struct interpreter *in, const struct step_scan *scan,
                                      const struct ir_edge *edge) {
   const struct ir_model *model = in->m->model;
   const struct ir_operation *o = edge->operation;
@@ -224,7 +227,7 @@ enum step_readiness step_scan_next(struct interpreter *in, struct step_scan *sca
     scan->k = scan->end;
     return STEP_BLOCKED;
   }
-  const enum step_readiness found = test_edge(in, scan, e->edge);
+  const enum step_readiness found = step_test_edge(in, scan, e->edge);
   if (found == STEP_BLOCKED || in->has_failed)
     return STEP_BLOCKED;
   if (found == STEP_OFFERS) {
@@ -236,7 +239,7 @@ enum step_readiness step_scan_next(struct interpreter *in, struct step_scan *sca
   }
   scan->escape = e->edge->escape;
   if (scan->n_ready++ > 0 && (scan->flags & STEP_IS_DETERMINISTIC))
-    step_fail(in, NULL);
+    step_raise(in, &e->edge->from, STEP_FAULT);
   return STEP_READY;
 }
 

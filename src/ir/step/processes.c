@@ -33,6 +33,15 @@ const struct step_process *step_first_of(struct interpreter *in,
   return NULL;
 }
 
+const struct step_process *step_instance(const struct step_model *m, uint32_t number,
+                                                const struct ir_process *process) {
+  for (uint32_t i = number < m->model->n_slots ? m->in_slot[number] : TS_NONE;
+       i != TS_NONE && i < m->in_slot[number + 1]; i++)
+    if (m->process[i].process == process)
+      return &m->process[i];
+  return NULL;
+}
+
 uint32_t step_location(struct interpreter *in, const struct step_process *p) {
   return p == in->sender ? in->sender_at : (uint32_t)step_read(in, p->location) - 1;
 }

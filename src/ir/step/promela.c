@@ -41,24 +41,25 @@ static void deliver(struct interpreter *in, const struct ir_operation *o,
 
 static void send(struct interpreter *in, const struct ir_operation *o, struct step_queue q,
                  int32_t number) {
-  int32_t value[STEP_MAX_VALUES];
-  for (uint32_t f = 0; f < o->n_values; f++)
-    value[f] = step_value(in, o->value[f]);
-  if (!step_enqueue(in, q, value, o->sorted))
-    return;
-  for (uint32_t f = 0; f < o->n_values; f++)
-    value[f] = step_fit(value[f], q.of->channel->field[f]);
-  step_observe(in, true, number, value);
+  int32_t whole[STEP_MAX_VALUES], value[STEP_MAX_VALUES];
+  for (uint32_t f = 0; f < o->n_values; f++) {
+    whole[f] = step_value(in, o->value[f]);
+    value[f] = step_truncate(in, o->value[f], whole[f], q.of->channel->field[f]);
+  }
+  step_log_message(in, TS_TRACE_SEND, number, value, o->n_values);
+  if (step_enqueue(in, q, whole, o->sorted))
+    step_observe(in, true, number, value);
 }
 
 static void receive(struct interpreter *in, const struct ir_operation *o, struct step_queue q,
                     int32_t number, uint32_t position) {
   int32_t value[STEP_MAX_VALUES];
   for (uint32_t f = 0; f < o->n_values; f++)
-    value[f] = o->value[f]->kind == IR_DROP && in->m->model->trace == NULL
+    value[f] = o->value[f]->kind == IR_DROP && in->m->model->trace == NULL && in->log == NULL
                    ? 0
                    : step_read(in, step_field_cell(q, f, position));
   step_tell_transfer(in, position);
+  step_log_message(in, TS_TRACE_RECEIVE, number, value, o->n_values);
   if (!o->keep) {
     step_observe(in, false, number, value);
     step_dequeue(in, q, position);
@@ -93,8 +94,7 @@ static void finish(struct interpreter *in, const struct ir_edge *edge) {
     step_write(in, in->m->model->last_slot, (int32_t)in->self->number);
 }
 
-/* Executes an executable edge that is no rendezvous. */
-static const struct ir_edge *execute(struct interpreter *in, uint32_t k) {
+const struct ir_edge *step_execute(struct interpreter *in, uint32_t k) {
   const struct ir_edge *edge = announce(in, k);
   const struct ir_operation *o = edge->operation;
   int32_t number = 0;
@@ -104,7 +104,7 @@ static const struct ir_edge *execute(struct interpreter *in, uint32_t k) {
   const uint32_t position = q.of == NULL || o->is_send ? 0 : step_find_message(in, o, q);
   move(in, edge, true);
   if (q.of != NULL && (o->n_values != q.of->channel->n_fields || position == TS_NONE))
-    step_fail(in, NULL);
+    step_raise(in, o, STEP_FAULT);
   else if (q.of != NULL && o->is_send)
     send(in, o, q, number);
   else if (q.of != NULL)
@@ -113,21 +113,20 @@ static const struct ir_edge *execute(struct interpreter *in, uint32_t k) {
   return edge;
 }
 
-/* The sender's part of a rendezvous. */
-static void hand_over(struct interpreter *in, uint32_t k) {
+void step_hand_over(struct interpreter *in, uint32_t k) {
   const struct ir_edge *edge = announce(in, k);
   step_write(in, in->self->location, (int32_t)edge->to + 1);
   step_effects(in, edge->effect, edge->n_effects);
 }
 
-/* The receiver's part. Returns its edge, or NULL. */
-static const struct ir_edge *take_over(struct interpreter *in, uint32_t k,
+const struct ir_edge *step_take_over(struct interpreter *in, uint32_t k,
                                        const struct step_offer *offer) {
   const struct ir_edge *edge = announce(in, k);
   if (edge->operation->n_values != offer->n_fields) {
-    step_fail(in, NULL);
+    step_raise(in, edge->operation, STEP_FAULT);
     return NULL;
   }
+  step_log_message(in, TS_TRACE_RECEIVE, offer->channel, offer->value, offer->n_fields);
   step_tell_transfer(in, TS_NONE);
   move(in, edge, true);
   step_observe(in, true, offer->channel, offer->value);
@@ -143,12 +142,12 @@ void step_repeat_edge(struct interpreter *in, uint32_t action, struct step_offer
   const struct ir_operation *o = edge->operation;
   const struct step_queue q = step_find_channel(in, o == NULL ? 0 : step_value(in, o->channel));
   if (q.of == NULL || q.of->channel->capacity > 0) {
-    execute(in, k);
+    step_execute(in, k);
   } else if (step_compose(in, edge, offer)) {
     step_tell_transfer(in, TS_NONE);
-    hand_over(in, k);
+    step_hand_over(in, k);
   } else {
-    take_over(in, k, offer);
+    step_take_over(in, k, offer);
   }
 }
 
@@ -167,9 +166,9 @@ static const struct ir_edge *handshake(struct interpreter *in, uint32_t k,
     return NULL;
   if (takers > 1)
     step_takers(in, p, edge, offer, step_choose(in, takers), &taken);
-  hand_over(in, k);
+  step_hand_over(in, k);
   in->self = p;
-  return take_over(in, taken, offer);
+  return step_take_over(in, taken, offer);
 }
 
 /* ---- d_steps ---- */
@@ -184,7 +183,15 @@ static bool is_ready_inside(struct interpreter *in, const struct ir_edge *edge) 
   const struct step_queue q = step_queue(in, o->channel, &number);
   if (q.of != NULL && q.of->channel->capacity > 0)
     return step_is_ready(in, o, q);
-  return o->is_send && step_fail(in, NULL);
+  return o->is_send && step_raise(in, edge, STEP_FAULT);
+}
+
+uint32_t step_next_inside(struct interpreter *in, uint32_t location) {
+  const struct step_template *t = in->self->tables;
+  for (uint32_t k = t->first[location]; k < t->first[location + 1]; k++)
+    if (is_ready_inside(in, t->edge[k].edge))
+      return k;
+  return (uint32_t)step_raise(in, &in->self->process->location[location], STEP_FAULT);
 }
 
 /* Executes edge k and the rest of its d_step. Returns the last edge, or NULL. */
@@ -192,17 +199,14 @@ static const struct ir_edge *take(struct interpreter *in, uint32_t k) {
   struct step_offer offer;
   const struct ir_edge *edge = step_compose(in, in->self->tables->edge[k].edge, &offer)
                                    ? handshake(in, k, &offer)
-                                   : execute(in, k);
-  const struct step_template *t = in->self->tables;
+                                   : step_execute(in, k);
   for (uint32_t steps = 0;
        edge != NULL && !in->has_failed && is_in_dstep(in, edge->to) && !(edge->flags & IR_ENDS);
        steps++) {
-    const uint32_t end = t->first[edge->to + 1];
-    for (k = t->first[edge->to]; k < end && !is_ready_inside(in, t->edge[k].edge);)
-      k++;
-    if (k == end || steps == MAX_DSTEP)
+    k = step_next_inside(in, edge->to);
+    if (steps == MAX_DSTEP)
       step_fail(in, NULL);
-    edge = in->has_failed ? NULL : execute(in, k);
+    edge = in->has_failed ? NULL : step_execute(in, k);
   }
   return in->has_failed ? NULL : edge;
 }

@@ -93,7 +93,7 @@ static struct step_template *make_templates(struct step_model *s) {
     if (m->has_instances && p->n_instances > 0) {
       add_edges(s, p, statement, &t[i]);
       t[i].channel = list_channels(m, p, &t[i].n_channels);
-    } else if (!m->has_instances && !p->is_property && !m->synchronous) {
+    } else if (!m->has_instances && !p->is_property) {
       add_actions(s, p, &t[i]);
     }
     statement += p->n_edges;
@@ -169,7 +169,6 @@ static const char *find_obstacle(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_processes; i++)
     values = m->process[i]->n_parameters > values ? m->process[i]->n_parameters : values;
   return m->embedded != NULL        ? "it has C code"
-         : m->synchronous           ? "it is synchronous"
          : values > STEP_MAX_VALUES ? "a message or a proctype has more than 512 values"
                                     : NULL;
 }
@@ -286,12 +285,12 @@ const struct ts_stepper *ir_stepper(const struct ir_model *m, const struct ir_ac
   *s = (struct step_model){.model = m,
                            .actions = actions,
                            .has_committed = ir_has_committed(m),
-                           .value = step_value,
+                           .obstacle = find_obstacle(m), .value = step_value,
                            .is_enabled = step_is_enabled,
                            .is_stuck = step_is_stuck};
   s->stepper =
       (struct ts_stepper){.shape = shape,
-                          .obstacle = find_obstacle(m),
+                          .obstacle = m->synchronous ? "it is synchronous" : s->obstacle,
                           .has_inner_states = m->has_instances,
                           .has_timeout = ir_model_uses(m, IR_TIMEOUT),
                           .follow = follow,

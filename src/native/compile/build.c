@@ -1,6 +1,6 @@
 /* build.c - chooses between the compilers, and replaces the code. See build.h.
  *
- * Under `auto`, cached code is used at once. Otherwise libtcc's code is used, and a thread
+ * Under `auto`, cached code is used at once. Otherwise the *first code* is libtcc's, or failing that the interpreter, and a thread
  * waits until searches have used that code long enough for the system compiler to pay off, runs
  * it, and publishes the result. Publishing is a release store that pairs with the acquire load
  * in ts_code(), so a thread that sees the pointer also sees the code. The old code stays mapped
@@ -25,8 +25,11 @@
 /* The thread needs little stack: it waits for the compiler, copies files and loads code. */
 #define BUILD_STACK ((size_t)256 << 10)
 
-/* The period at which the thread looks whether libtcc's code is in use. */
+/* The period at which the thread looks whether the first code is in use. */
 static const double USE_POLL_SECONDS = 0.025;
+
+/* Time in the interpreter counts this many times, since it is slower than libtcc's code. */
+static const double INTERPRETER_WEIGHT = 4;
 
 /* A compiler's table of functions, with this file's additions. */
 struct build_code {
@@ -45,8 +48,9 @@ struct build {
   struct instant_code tcc;
   struct load_code cc;
   const struct ts_code *backward; /* predecessor functions to add, or NULL */
-  struct build_code with_tcc, with_cc;
-  atomic_bool is_used;           /* libtcc's code was called since the thread last looked */
+  struct ts_code first;
+  struct build_code with_first, with_cc;
+  atomic_bool is_used;           /* the first code was called since the thread last looked */
   struct reason note, late_note; /* texts for stats.remark: from opening, and from the thread */
   bool has_thread;
   pthread_t thread;
@@ -92,14 +96,13 @@ static void publish_remark(struct build *build, const struct text *sentence) {
   pthread_mutex_unlock(&build->mutex);
 }
 
-/* Stands in for libtcc's successors(), and notes the call. */
+/* Stands in for the first successors(), and notes the call. */
 static int32_t note_use(const struct ts *ts, const uint8_t *state, uint32_t length,
                         struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
   struct build *build = ((const struct build_code *)(const void *)ts_code(ts))->build;
-  const struct ts_code *code = build->tcc.symbol;
   if (!atomic_load_explicit(&build->is_used, memory_order_relaxed))
     atomic_store_explicit(&build->is_used, true, memory_order_relaxed);
-  return code->successors(ts, state, length, cursor, skip, out);
+  return build->first.successors(ts, state, length, cursor, skip, out);
 }
 
 /* Sets ts->code to a copy of `code` in *with, plus the predecessor functions of native.c. */
@@ -112,7 +115,7 @@ static void set_code(struct build *build, const struct ts_code *code, struct bui
     with->code.n_sources = build->backward->n_sources;
     with->code.undo = build->backward->undo;
   }
-  if (with == &build->with_tcc && build->compiler != NULL)
+  if (with == &build->with_first && build->compiler != NULL)
     with->code.successors = note_use;
   atomic_store_explicit(&build->ts->code, &with->code, memory_order_release);
 }
@@ -183,7 +186,7 @@ static bool has_spare_memory(const struct build *build) {
   return used < limit && limit - used >= 2 * cc_limits_for(build->source.length).memory_bytes;
 }
 
-/* Waits until libtcc's code has been in use for cc_delay seconds, and for half the time that
+/* Waits until the first code has been in use for cc_delay seconds, and for half the time that
  * the compiler would take from the CPUs. A version of the model that no search uses for long is
  * thus never compiled. False if the wait was cancelled. */
 static bool await_use(struct build *build) {
@@ -193,9 +196,9 @@ static bool await_use(struct build *build) {
     if (wait_or_cancel(build, USE_POLL_SECONDS))
       return false;
     if (atomic_exchange_explicit(&build->is_used, false, memory_order_relaxed))
-      used += USE_POLL_SECONDS;
+      used += USE_POLL_SECONDS * (build->stats.is_interpreted ? INTERPRETER_WEIGHT : 1);
   }
-  while (build->options.holds_cc != NULL && atomic_load(build->options.holds_cc))
+  while (!build->stats.is_interpreted && build->options.holds_cc != NULL && atomic_load(build->options.holds_cc))
     if (wait_or_cancel(build, USE_POLL_SECONDS))
       return false;
   return !wait_or_cancel(build, 0);
@@ -213,8 +216,8 @@ static void *compile_later(void *context) {
     reason_limit(&why,
                  "the system compiler was not started, to leave its memory to the search");
   if ((!has_memory || !use_cc(build, &why)) && !wait_or_cancel(build, 0)) {
-    text_printf(&build->late_note.text, "%s; the search went on with code compiled in memory",
-                why.text.at);
+    text_printf(&build->late_note.text, "%s; the search went on with %s",
+                why.text.at, build->stats.is_interpreted ? "the interpreter" : "code compiled in memory");
     publish_remark(build, &build->late_note.text);
   }
   reason_free(&why);
@@ -233,50 +236,80 @@ static void start_thread(struct build *build) {
 
 /* ---- opening ---- */
 
+static bool has_source(const struct build *build, struct reason *why) {
+  if (build->source.failed)
+    reason_limit(why, "the memory budget has no room for the code of the model");
+  return !build->source.failed;
+}
+
 static bool open_tcc(struct build *build, struct reason *why) {
   const struct unit unit = unit_of(build);
   double begin = clock_real();
-  if (!instant_build(&unit, build->budget, &build->tcc, why))
+  if (!has_source(build, why) || !instant_build(&unit, build->budget, &build->tcc, why))
     return false;
   build->stats.tcc = clock_real() - begin;
-  set_code(build, build->tcc.symbol, &build->with_tcc);
+  build->first = *(const struct ts_code *)build->tcc.symbol;
+  set_code(build, &build->first, &build->with_first);
   return true;
 }
 
 static bool open_cc(struct build *build, struct reason *why) {
-  if (!prepare_cc(build, why))
+  if (!has_source(build, why) || (build->compiler == NULL && !prepare_cc(build, why)))
     return false;
   publish_remark(build, &build->note.text);
   return use_cached(build) || use_cc(build, why);
 }
 
-static bool open_auto(struct build *build, struct reason *why) {
-  bool has_compiler = prepare_cc(build, &build->note);
-  if (!has_compiler)
-    text_puts(&build->note.text, "; long searches run somewhat slower without one");
-  publish_remark(build, &build->note.text);
-  if (has_compiler && use_cached(build))
-    return true;
-  if (!open_tcc(build, why))
+static bool open_interpreter(struct build *build, const struct build_parts *parts,
+                             struct reason *why) {
+  if (parts->obstacle != NULL) {
+    text_printf(&why->text, "the model needs a compiler, because %s", parts->obstacle);
     return false;
-  if (has_compiler)
-    start_thread(build);
+  }
+  build->stats.is_interpreted = true;
+  build->first = *parts->interpreter;
+  set_code(build, &build->first, &build->with_first);
   return true;
 }
 
-static bool open_compiler(struct build *build, struct reason *why) {
-  if (build->source.failed) {
-    reason_limit(why, "the memory budget has no room for the code of the model");
+/* Called after a compiler has failed. Compiled predecessors cannot replace interpreted ones
+ * during a search, so for them the system compiler is tried at once. */
+static bool fall_back(struct build *build, const struct build_parts *parts, struct reason *why) {
+  if (phase_must_end())
     return false;
+  if (parts->obstacle != NULL || build->backward != NULL) {
+    text_puts(&why->text, "; ");
+    if (open_cc(build, why))
+      return true;
   }
-  switch (build->options.compiler) {
-  case NATIVE_TCC:
-    return open_tcc(build, why);
-  case NATIVE_CC:
+  text_puts(&why->text, "; ");
+  return open_interpreter(build, parts, why);
+}
+
+static bool open_auto(struct build *build, const struct build_parts *parts, struct reason *why) {
+  const bool has_compiler = has_source(build, &build->note) && prepare_cc(build, &build->note);
+  const bool is_open =
+      (has_compiler && use_cached(build)) || open_tcc(build, why) || fall_back(build, parts, why);
+  const bool is_interpreted = build->stats.is_interpreted;
+  const bool is_final = is_interpreted && build->backward != NULL;
+  if (!has_compiler)
+    text_puts(&build->note.text, is_interpreted ? "; the model was interpreted, which is much slower"
+                                                : "; long searches run somewhat slower without one");
+  publish_remark(build, &build->note.text);
+  if (is_open && has_compiler && !build->stats.swapped && !is_final)
+    start_thread(build);
+  return is_open;
+}
+
+static bool open_compiler(struct build *build, const struct build_parts *parts, struct reason *why) {
+  const enum native_compiler compiler = build->options.compiler;
+  if (compiler == NATIVE_NONE)
+    return open_interpreter(build, parts, why);
+  if (build->options.is_brief)
+    return (compiler == NATIVE_CC && open_cc(build, why)) || open_tcc(build, why) || fall_back(build, parts, why);
+  if (compiler == NATIVE_CC)
     return open_cc(build, why);
-  default:
-    return open_auto(build, why);
-  }
+  return compiler == NATIVE_TCC && instant_exists() ? open_tcc(build, why) : open_auto(build, parts, why);
 }
 
 static void init_lock(struct build *build) {
@@ -289,7 +322,7 @@ static void init_lock(struct build *build) {
 }
 
 struct build *build_open(struct ts *ts, struct text *source,
-                         const struct native_options *options, const struct ts_code *backward,
+                         const struct native_options *options, const struct build_parts *parts,
                          struct budget *budget, struct reason *why) {
   struct build *build = budget_alloc(budget, BUDGET_CODE, sizeof *build);
   if (build == NULL) {
@@ -298,16 +331,19 @@ struct build *build_open(struct ts *ts, struct text *source,
     return NULL;
   }
   *build = (struct build){
-      .ts = ts, .options = *options, .budget = budget, .source = *source, .backward = backward};
+      .ts = ts, .options = *options, .budget = budget, .source = *source, .backward = parts->backward};
   text_init(source, budget, BUDGET_CODE);
   build->cc = LOAD_NONE;
   reason_init(&build->note, budget);
   reason_init(&build->late_note, budget);
   init_lock(build);
-  if (open_compiler(build, why))
-    return build;
-  build_close(build);
-  return NULL;
+  if (!open_compiler(build, parts, why)) {
+    build_close(build);
+    return NULL;
+  }
+  if (!build->has_thread)
+    text_free(&build->source);
+  return build;
 }
 
 void build_cancel(struct build *build) {

@@ -1,4 +1,4 @@
-/* build.h - compiles generated code at once with libtcc, and later with the system compiler. */
+/* build.h - chooses between libtcc, the system compiler and the interpreter. */
 #ifndef CAIRN_NATIVE_COMPILE_BUILD_H
 #define CAIRN_NATIVE_COMPILE_BUILD_H
 
@@ -7,12 +7,17 @@
 
 struct build;
 
+struct build_parts {
+  const struct ts_code *interpreter; /* is copied */
+  const char *obstacle;              /* as in struct step_model */
+  const struct ts_code *backward;    /* predecessor functions to add to the code, or NULL */
+};
+
 /* Compiles `source` as the options say and sets ts->code. Under `auto`, a thread may set it
- * again later. If `backward` is not NULL, its predecessor functions are added to the code.
- * Always takes ownership of the source's bytes. On failure, returns NULL and appends a sentence
+ * again later. Always takes ownership of the source's bytes. On failure, returns NULL and appends a sentence
  * to *why. */
 struct build *build_open(struct ts *, struct text *source, const struct native_options *,
-                         const struct ts_code *backward, struct budget *, struct reason *why);
+                         const struct build_parts *, struct budget *, struct reason *why);
 /* Cancels a pending or running background compilation, and waits for its thread. The current
  * code stays in use. */
 void build_cancel(struct build *);

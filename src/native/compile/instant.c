@@ -11,6 +11,25 @@
 
 #include "native/compile/apart.h"
 
+#ifdef CAIRN_WITHOUT_TCC
+bool instant_exists(void) {
+  return false;
+}
+
+bool instant_build(const struct unit *unit, struct budget *budget, struct instant_code *out,
+                   struct reason *why) {
+  (void)unit;
+  instant_free(out, budget);
+  text_puts(&why->text, "this build of Cairn has no built-in compiler");
+  return false;
+}
+
+void instant_free(struct instant_code *code, struct budget *budget) {
+  (void)budget;
+  *code = (struct instant_code){0};
+}
+#else
+
 #include <libtcc.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -215,7 +234,7 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
   *out = (struct instant_code){0};
   if (!executable_memory_allowed()) {
     text_puts(&why->text,
-              "this system forbids executable memory, which compiled models need "
+              "this system forbids executable memory, which the built-in compiler needs "
               "(a security policy such as SELinux's execmem); the compiler 'cc' may work");
     return false;
   }
@@ -252,3 +271,8 @@ void instant_free(struct instant_code *code, struct budget *budget) {
   }
   *code = (struct instant_code){0};
 }
+
+bool instant_exists(void) {
+  return true;
+}
+#endif

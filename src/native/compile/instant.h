@@ -19,6 +19,8 @@ struct instant_code {
   size_t claimed;
 };
 
+/* False if Cairn was built without libtcc. */
+bool instant_exists(void);
 /* Compiles a unit. On failure, returns false and appends a sentence to *why. A warning counts
  * as a failure, except in user code. */
 bool instant_build(const struct unit *, struct budget *, struct instant_code *,

@@ -84,20 +84,22 @@ static bool by_libtcc(struct users_code *code, const struct unit *unit, struct b
   return false;
 }
 
+/* If libtcc fails too after a limit, that limit is the reason: it knows less C. */
 bool users_build(struct users_code *code, const struct unit *unit,
                  enum native_compiler compiler, struct budget *budget, struct reason *why) {
-  struct reason missing;
-  reason_init(&missing, budget);
-  struct cc *cc = compiler == NATIVE_TCC ? NULL : cc_find(budget, &missing);
-  bool done = false;
-  if (cc != NULL)
-    done = by_cc(code, cc, unit, budget, why);
-  else if (compiler == NATIVE_CC)
-    text_puts(&why->text, missing.text.at);
-  else
-    done = by_libtcc(code, unit, budget, why);
+  if (compiler == NATIVE_NONE) {
+    text_puts(&why->text, "C code needs a compiler: leave out --compiler none");
+    return false;
+  }
+  const bool may_use_tcc = compiler != NATIVE_CC && instant_exists();
+  struct reason ignored;
+  reason_init(&ignored, budget);
+  struct cc *cc = compiler == NATIVE_TCC && may_use_tcc ? NULL : cc_find(budget, may_use_tcc ? &ignored : why);
+  bool done = cc != NULL && by_cc(code, cc, unit, budget, why);
+  if (!done && may_use_tcc && (cc == NULL || (why->is_limit && !stop(NULL, 0))))
+    done = by_libtcc(code, unit, budget, cc == NULL ? why : &ignored);
   cc_close(cc);
-  reason_free(&missing);
+  reason_free(&ignored);
   return done;
 }
 

@@ -334,9 +334,10 @@ static bool emit_guarded(struct emit *e, struct undo *undo) {
   }
   open_lists(e);
   if (m->has_instances && m->n_slots < m->max_slots)
-    e->shape->no_slot_fault = 1 + emit_fault(e, m, EMIT_FAULT, (struct span){NULL, 0, 0},
+    e->shape->no_slot_fault = 1 + emit_fault(e, m, STEP_FAULT, (struct span){NULL, 0, 0},
                                              "more processes live than there are places for");
   emit_body(e, undo);
+  e->numbering.first_late = e->faults.n;
   if (e->late_faults.n > 0)
     text_printf(&e->tables, "#define LATE_FAULTS %uu\n", e->faults.n);
   for (uint32_t i = 0; i < e->late_faults.n; i++) {
@@ -371,8 +372,10 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
   bool good = emit_guarded(&e, options->undo);
   for (size_t i = 0; i < sizeof own / sizeof *own; i++)
     good = good && !own[i]->failed;
-  if (good)
+  if (good && options->compiler != NATIVE_NONE)
     print_all(&e, out);
+  if (options->numbering != NULL)
+    *options->numbering = e.numbering;
   for (size_t i = 0; i < sizeof own / sizeof *own; i++)
     text_free(own[i]);
   shape->fault = e.faults.at;
@@ -384,5 +387,5 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
   }
   shape->truncation = e.truncations.at;
   shape->n_truncations = e.truncations.n;
-  return good && !out->failed;
+  return good && (!out->failed || options->numbering != NULL);
 }

@@ -29,15 +29,13 @@
 #ifndef CAIRN_NATIVE_EMIT_EMIT_H
 #define CAIRN_NATIVE_EMIT_EMIT_H
 
-#include "base/pair_map.h"
+#include "native/emit/numbering.h"
+
 #include "base/text.h"
 #include "ir/ir.h"
 #include "ts/ts.h"
 
 struct undo;
-
-/* EMIT_CONFLICT serves as a second fault for the same key. */
-enum emit_use { EMIT_FAULT, EMIT_CONFLICT, EMIT_TRUNCATION, EMIT_TABLE };
 
 /* The helpers that the printed code uses. Most are named after a section of an .inc file. */
 enum emit_helper {
@@ -140,7 +138,7 @@ struct emit {
 
   uint32_t *head, *tail, *next; /* lists of handshakes by the receiver's location */
 
-  struct pair_map numbers; /* by construct and enum emit_use */
+  struct numbering numbering;
   struct emit_faults {
     struct ts_fault *at;
     uint32_t n, capacity;
@@ -188,8 +186,10 @@ void emit_edge_comment(struct emit *, const char *role, const struct ir_process 
 
 /* ---- tables.c ---- */
 
+/* The number of a construct, whose address is the key, for this use. A new one gets `next`. */
+uint32_t emit_number(struct emit *, const void *key, enum step_use, uint32_t next);
 /* These return the number of a fault or truncation, and register it if its key is new. */
-uint32_t emit_fault(struct emit *, const void *key, enum emit_use, struct span,
+uint32_t emit_fault(struct emit *, const void *key, enum step_use, struct span,
                     const char *message);
 uint32_t emit_truncation(struct emit *, const void *key, struct span);
 /* The number of the table for a constant array. Prints the table on first use. */
@@ -383,6 +383,8 @@ void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
 /* How many states inside an atomic sequence can be held at once. */
 uint32_t emit_held_rows(const struct emit *);
+/* How many the table of join.inc has room for. */
+uint32_t emit_joined_rows(const struct emit *);
 /* Prints the macros that machine.inc and the files after it need. */
 void emit_machine_head(struct emit *, struct text *);
 

@@ -14,8 +14,8 @@
  * entry made above it, which tells it from a later state at the same height. Without such a
  * state, no other path is left to reach this one, and it is not recorded.
  *
- * The generator defines JOINED, the capacity of the table, which is a power of two, and
- * JOINS_NOW.
+ * The generator defines JOINED, the capacity of the table, which is a power of two,
+ * JOINS_NOW and MAY_RELAY.
  */
 struct joined {
 //@ MOVERS
@@ -28,13 +28,13 @@ struct joined {
 
 struct joins {
   uint32_t mask; /* the number of buckets in use, minus 1 */
-  uint16_t bucket[JOINED];
-  struct joined entry[JOINED];
-  uint64_t row[JOINED][STRIDE / 8];
+  uint16_t *bucket; /* each of these has JOINED elements */
+  struct joined *entry;
+  uint8_t *rows;
 };
 
 /* The multiplications do not wait for each other. */
-static uint32_t hash_held(const uint8_t *s) {
+static uint32_t hash_held(const struct run *run, const uint8_t *s) {
   uint64_t hash = 0;
   uint32_t i;
   for (i = 0; i < STRIDE; i += 8) {
@@ -68,7 +68,7 @@ static void reserve_joined(struct run *run) {
     link_joined(t, i);
 }
 
-static int32_t same_rows(const uint8_t *a, const uint8_t *b) {
+static int32_t same_rows(const struct run *run, const uint8_t *a, const uint8_t *b) {
   uint32_t i;
   for (i = 0; i < STRIDE; i += 8)
     if (*(const uint64_t *)(a + i) != *(const uint64_t *)(b + i))
@@ -77,8 +77,9 @@ static int32_t same_rows(const uint8_t *a, const uint8_t *b) {
 }
 
 /* 1 + the entry for the held state h, or 0. */
-static uint32_t find_joined(const struct joins *t, const struct held *h, const uint8_t *s,
+static uint32_t find_joined(const struct run *run, const struct held *h, const uint8_t *s,
                             uint32_t hash) {
+  const struct joins *const t = run->joins;
   uint32_t i;
   for (i = t->bucket[hash & t->mask]; i > 0; i = t->entry[i - 1].next) {
     const struct joined *const j = &t->entry[i - 1];
@@ -87,7 +88,7 @@ static uint32_t find_joined(const struct joins *t, const struct held *h, const u
       continue;
 //@ JOINS
     if (j->hash == hash && j->self == h->self && j->fault == h->fault &&
-        same_rows((const uint8_t *)t->row[i - 1], s))
+        same_rows(run, t->rows + (uint64_t)(i - 1) * STRIDE, s))
       break;
   }
   return i;
@@ -110,8 +111,8 @@ static NOINLINE int32_t joins_earlier(struct run *run, const struct held *h, con
   if (h->movers >> 63) /* bit 63 stands for several processes */
     return 0;
 //@ JOINS
-  hash = hash_held(s);
-  i = run->n_joined > 0 ? find_joined(t, h, s, hash) : 0;
+  hash = hash_held(run, s);
+  i = run->n_joined > 0 ? find_joined(run, h, s, hash) : 0;
   if (i > 0) {
     const struct held *const waiting = &run->held[t->entry[i - 1].below];
     if (waiting < h && !waiting->expanded && waiting->mark > 0 && waiting->mark <= i)
@@ -134,7 +135,7 @@ static NOINLINE int32_t joins_earlier(struct run *run, const struct held *h, con
 //@ MOVERS
   j->movers = h->movers;
 //@ JOINS
-  COPY((uint8_t *)t->row[i], s);
+  COPY(t->rows + (uint64_t)i * STRIDE, s);
   link_joined(t, i);
   if (run->held[below].mark == 0)
     run->held[below].mark = (uint16_t)(i + 1);

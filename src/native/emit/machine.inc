@@ -6,6 +6,7 @@
  * The generator defines STRIDE, COPY, HELD (rows of the stack), FIELDS (the most values in a
  * message), STATEMENTS, LIVE(row) (the number of processes), and the functions that are only
  * declared here. Sections are included only if needed; see common/runtime_text.c.
+ * native/interpret/instances.c includes all sections, with macros that may use `run`.
  */
 //@ RUNS
 struct held { /* an unstored state inside a sequence */

@@ -92,7 +92,7 @@ static int32_t repeats(struct run *run, const struct held *h, const uint8_t *s) 
 static void never_ends(struct run *run, const struct held *h, const uint8_t *s) {
   note_endless(run, s, h->self);
 //@ RELAYS
-  run->stops_joining = 1;
+  run->stops_joining = MAY_RELAY;
 //@ RUNS
   if (run->late_fault == TS_NONE) {
     run->late_fault = h->fault;

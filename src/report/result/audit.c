@@ -23,6 +23,9 @@ static bool has_passed(const struct audit_summary *s) {
 }
 
 void audit_summary_print(const struct audit_summary *s, FILE *out) {
+  static const char alone[] = "only the interpreter ran, with no compiled model to compare";
+  if (is_empty(s) && s->lacks_compiled)
+    fprintf(out, "audit       %s\n", alone);
   if (is_empty(s))
     return;
   fputs("audit       ", out);
@@ -37,10 +40,13 @@ void audit_summary_print(const struct audit_summary *s, FILE *out) {
           number_plural(s->sampled));
   if (s->walked > 0)
     fprintf(out, " and %s more on walks", number_grouped(s->walked).at);
+  if (s->lacks_compiled)
+    fprintf(out, ";\n            %s", alone);
   fputc('\n', out);
 }
 
 void audit_summary_write(const struct audit_summary *s, struct json *json) {
+  json_put_bool(json, "interpreter_only", s->lacks_compiled);
   if (is_empty(s)) {
     json_put_null(json, "audit");
     return;

@@ -14,6 +14,7 @@ struct audit_summary {
   const char *switched_off; /* because of failures, as a phrase such as "por and merge" */
   uint32_t
       has_disagreement; /* of the interpreter and the compiled model; nothing is verified */
+  bool lacks_compiled; /* a proof had no compiled model to compare the interpreter with */
 };
 
 /* Warns that a fact has failed, and that the answer is sought again without these methods.
@@ -21,7 +22,7 @@ struct audit_summary {
 void audit_summary_warn(const char *complaint, const char *methods, FILE *);
 /* Prints the line `audit`, if there was one. */
 void audit_summary_print(const struct audit_summary *, FILE *);
-/* Writes the key "audit". */
+/* Writes the keys "interpreter_only" and "audit". */
 void audit_summary_write(const struct audit_summary *, struct json *);
 
 #endif

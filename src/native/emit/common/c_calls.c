@@ -31,7 +31,7 @@ static uint32_t faults_of(struct emit *e, const struct ir_fragment *fragment) {
       snprintf(message, sizeof message, "the precondition of %s is false: %.150s",
                fragment->is_expression ? "c_expr" : "c_code",
                fragment->precondition == NULL ? "" : fragment->precondition);
-    const uint32_t fault = emit_fault(e, key + code, EMIT_FAULT, fragment->span, message);
+    const uint32_t fault = emit_fault(e, key + code, STEP_FAULT, fragment->span, message);
     first = code == 1 ? fault : first;
   }
   return first;

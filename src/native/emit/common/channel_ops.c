@@ -84,7 +84,7 @@ static void check_fields(struct emit *e, const struct emit_context *in,
                          const struct ir_operation *o, const char *condition) {
   const char *message = o->is_send ? "a message with another number of fields than its channel"
                                    : "a receive of another number of fields than its channel";
-  emit_check(e, in, emit_fault(e, o, EMIT_FAULT, o->span, message), "%s", condition);
+  emit_check(e, in, emit_fault(e, o, STEP_FAULT, o->span, message), "%s", condition);
 }
 
 static const char *text_since(struct emit *e, size_t from) {

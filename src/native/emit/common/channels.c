@@ -96,7 +96,7 @@ static uint32_t lookup_fault(struct emit *e, const struct ir_expr *x) {
       snprintf(message, sizeof message, "%sindex of '%.80s' out of range (0 to %lld)",
                is_certain ? "" : "no such channel, or ", v->name, (long long)v->length - 1);
   }
-  return emit_fault(e, x, EMIT_FAULT, x->span, message);
+  return emit_fault(e, x, STEP_FAULT, x->span, message);
 }
 
 bool emit_search_channel(struct emit *e, const struct emit_context *in, const struct ir_expr *x,

@@ -13,7 +13,7 @@ static void assertion(struct emit *e, const struct emit_context *in,
   char message[240], tail[64];
   snprintf(message, sizeof message, "%.200s",
            effect->text ? effect->text : ir_expr_text(e->arena, effect->value));
-  uint32_t fault = emit_fault(e, effect, EMIT_FAULT, effect->span, message);
+  uint32_t fault = emit_fault(e, effect, STEP_FAULT, effect->span, message);
   e->faults.at[fault].is_assertion = true;
   size_t from = e->expr.length;
   emit_truth(e, in, effect->value, false);
@@ -56,7 +56,7 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
  * that cannot fail are evaluated only for the trace. */
 static void print(struct emit *e, const struct emit_context *in,
                   const struct ir_effect *effect) {
-  const uint32_t number = e->prints.n, label = e->labels++;
+  const uint32_t number = emit_number(e, effect, STEP_PRINT, e->prints.n), label = e->labels++;
   const char **value = ARENA_ARRAY(e->arena, effect->n_arguments + (size_t)1, const char *);
   *ARENA_PUSH(e->arena, &e->prints) =
       (struct ts_print){effect->text, ir_position(effect->span)};
@@ -107,7 +107,7 @@ static void set_priority(struct emit *e, const struct emit_context *in,
   if (r.low < 1 || r.high > 255)
     emit_check(
         e, in,
-        emit_fault(e, effect, EMIT_FAULT, effect->span, "priority out of range (1 to 255)"),
+        emit_fault(e, effect, STEP_FAULT, effect->span, "priority out of range (1 to 255)"),
         "template_of(row, %s) && (uint32_t)(%s - 1) > 254u", number, value);
   emit_line(e, "if (template_of(row, %s)) {", number);
   emit_line(e, "  row[slot_at[%s] + PRIORITY] = (uint8_t)%s;", number, value);
@@ -121,7 +121,7 @@ static void set_priority(struct emit *e, const struct emit_context *in,
 static void run(struct emit *e, const struct emit_context *in, const struct ir_effect *effect) {
   const struct ir_process *p = effect->process;
   const char *limit = e->model->slots_limit;
-  uint32_t fault = emit_fault(e, effect, EMIT_FAULT, effect->span,
+  uint32_t fault = emit_fault(e, effect, STEP_FAULT, effect->span,
                               limit != NULL ? limit : "too many processes");
   e->faults.at[fault].is_limit = limit != NULL;
   uint32_t label = e->labels++;
@@ -146,7 +146,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   e->helpers |= EMIT_CREATES;
   emit_check(e, in, fault, "!slot_fits(%s, %uu)", number, p->index + 1);
   if (p->n_own_channels) { /* channel numbers must fit in one byte */
-    fault = emit_fault(e, &effect->process, EMIT_FAULT, effect->span,
+    fault = emit_fault(e, &effect->process, STEP_FAULT, effect->span,
                        "too many channels: at most 255 can exist");
     emit_check(e, in, fault, "own_channels(row, %s) + %uu > %uu", number, p->n_own_channels,
                IR_MAX_CHANNELS + 1);

@@ -49,17 +49,21 @@ uint32_t emit_held_rows(const struct emit *e) {
   return rows > FRAME_STACK_MAX ? FRAME_STACK_MAX : (uint32_t)rows;
 }
 
-/* Prints the macros for join.inc, which implements --reduce join: a table of JOINED states
- * keeps an atomic sequence from expanding one twice. An entry takes at most 32 bytes besides
- * its row. --check join compares both ways, so its code joins paths only when the caller
- * asks. */
-static void print_joins(const struct emit *e, struct text *out) {
+/* An entry takes at most 32 bytes besides its row. */
+uint32_t emit_joined_rows(const struct emit *e) {
   uint32_t n = FRAME_JOINED_MAX;
   while (n > FRAME_JOINED_MIN &&
          n * (ts_stride(e->shape) + UINT64_C(32)) > 2 * FRAME_STACK_BYTES)
     n /= 2;
-  text_printf(out, "#define JOINED %uu\n#define JOINS_NOW %s\n", n,
-              e->model->applied & REDUCE_JOIN ? "1" : "run->out->joins");
+  return n;
+}
+
+/* Prints the macros for join.inc, which implements --reduce join. --check join compares both
+ * ways, so its code joins paths only when the caller asks. */
+static void print_joins(const struct emit *e, struct text *out) {
+  text_printf(out, "#define JOINED %uu\n#define JOINS_NOW %s\n#define MAY_RELAY %d\n",
+              e->numbering.joined, e->model->applied & REDUCE_JOIN ? "1" : "run->out->joins",
+              e->numbering.may_relay);
 }
 
 /* Prints the macros for machine.inc. FIELDS bounds the fields of a message, and ZEROES the dead

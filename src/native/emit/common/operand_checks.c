@@ -13,7 +13,7 @@ static const char *spilled(const struct emit *e, size_t from) {
 
 static void check_fault(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         const char *message, const char *condition) {
-  emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "%s", condition);
+  emit_check(e, in, emit_fault(e, x, STEP_FAULT, x->span, message), "%s", condition);
 }
 
 bool emit_check_index(struct emit *e, const struct emit_context *in, const struct ir_expr *x,

@@ -23,7 +23,7 @@ static void check_range(struct emit *e, const struct emit_context *in,
   }
   snprintf(message, sizeof message, "index out of range (0 to %d)", (int)x->value - 1);
   emit_spill_operand(e, in, x->a, name, sizeof name);
-  emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "(uint32_t)%s >= %uu", name,
+  emit_check(e, in, emit_fault(e, x, STEP_FAULT, x->span, message), "(uint32_t)%s >= %uu", name,
              (unsigned)x->value);
   text_puts(&e->expr, name);
 }
@@ -50,7 +50,7 @@ static void live_number(struct emit *e, const struct emit_context *in, const str
   process_number(e, in, x, number, 24);
   snprintf(message, sizeof message, "no live process of type '%.60s' has this number",
            x->process->name);
-  uint32_t fault = emit_fault(e, x, EMIT_FAULT, x->span, message);
+  uint32_t fault = emit_fault(e, x, STEP_FAULT, x->span, message);
   emit_check(e, in, fault, "template_of(%s, %s) != %uu", in->now, number,
              x->process->index + 1);
 }
@@ -131,7 +131,7 @@ static void check_claimant(struct emit *e, const struct emit_context *in,
            "it, and %.40s does",
            receives ? "xr" : "xs", claim->name, claim->process->name, claimant->number,
            receives ? "receive from" : "send to", x->exclusion->process->name);
-  uint32_t fault = emit_fault(e, claimant, EMIT_FAULT, x->span, message);
+  uint32_t fault = emit_fault(e, claimant, STEP_FAULT, x->span, message);
   e->faults.at[fault].is_exclusive = true;
   emit_line(e, "if (self != %u && template_of(%s, %u) == %uu) {", claimant->number, in->now,
             claimant->number, claim->process->index + 1);
@@ -209,7 +209,7 @@ static void poll_rendezvous(struct emit *e, const struct emit_context *in,
                             const struct ir_operation *o) {
   if (o->keep)
     emit_check(e, in,
-               emit_fault(e, o, EMIT_FAULT, o->span,
+               emit_fault(e, o, STEP_FAULT, o->span,
                           o->n_values == 0 ? "rendezvous inside a d_step"
                                            : "a rendezvous channel cannot be polled"),
                "1");

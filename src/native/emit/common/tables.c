@@ -8,20 +8,17 @@
 
 #include <string.h>
 
-/* The number of (key, use). If the pair is new, it gets the number `next`. The key is the
- * address of a construct of the model, and `use` tells several numbers of one construct
- * apart. */
-static uint32_t number_of(struct emit *e, const void *key, enum emit_use use, uint32_t next) {
-  const uint32_t known = pair_map_find(&e->numbers, (uintptr_t)key, use);
+uint32_t emit_number(struct emit *e, const void *key, enum step_use use, uint32_t next) {
+  const uint32_t known = pair_map_find(&e->numbering.numbers, (uintptr_t)key, use);
   if (known != PAIR_MAP_NONE)
     return known;
-  pair_map_add(e->arena, &e->numbers, (uintptr_t)key, use, next);
+  pair_map_add(e->arena, &e->numbering.numbers, (uintptr_t)key, use, next);
   return next;
 }
 
-uint32_t emit_fault(struct emit *e, const void *key, enum emit_use use, struct span span,
+uint32_t emit_fault(struct emit *e, const void *key, enum step_use use, struct span span,
                     const char *message) {
-  uint32_t number = number_of(e, key, use, e->faults.n);
+  uint32_t number = emit_number(e, key, use, e->faults.n);
   if (number == e->faults.n)
     *ARENA_PUSH(e->arena, &e->faults) =
         (struct ts_fault){.message = arena_text(e->arena, message, strlen(message)),
@@ -31,7 +28,7 @@ uint32_t emit_fault(struct emit *e, const void *key, enum emit_use use, struct s
 }
 
 uint32_t emit_truncation(struct emit *e, const void *key, struct span span) {
-  uint32_t number = number_of(e, key, EMIT_TRUNCATION, e->truncations.n);
+  uint32_t number = emit_number(e, key, STEP_TRUNCATION, e->truncations.n);
   if (number == e->truncations.n)
     *ARENA_PUSH(e->arena, &e->truncations) = ir_position(span);
   return number;
@@ -47,7 +44,7 @@ static const char *table_type(const struct ir_variable *v) {
 }
 
 uint32_t emit_table(struct emit *e, const struct ir_variable *v) {
-  uint32_t number = number_of(e, v, EMIT_TABLE, e->n_tables);
+  uint32_t number = emit_number(e, v, STEP_TABLE, e->n_tables);
   if (number != e->n_tables)
     return number;
   e->n_tables++;

@@ -103,7 +103,7 @@ static void check_conflict(struct emit *e, const struct emit_context *in,
   char mark[160];
   snprintf(mark, sizeof mark, "mark[%u + %u * (%s)]", v->offset, ir_type_bytes(v->type),
            index < e->expr.length ? e->expr.at + index : "0");
-  uint32_t fault = emit_fault(e, target, EMIT_CONFLICT, target->span,
+  uint32_t fault = emit_fault(e, target, STEP_CONFLICT, target->span,
                               "two processes of one common step assign the same variable");
   emit_check(e, in, fault, "%s != 0 && %s != %u", mark, mark, in->mover);
   emit_line(e, "%s = %u;", mark, in->mover);

@@ -8,7 +8,7 @@
 #include "native/emit/dynamic/step.h"
 
 static uint32_t fault_of(struct emit *e, const struct emit_step *s) {
-  return emit_fault(e, &s->edge->from, EMIT_FAULT, s->edge->span,
+  return emit_fault(e, &s->edge->from, STEP_FAULT, s->edge->span,
                     arena_printf(e->arena,
                                  "non-determinism in D_proctype %s: this statement and an "
                                  "earlier option are both executable",

@@ -6,6 +6,7 @@ static void number_statements(struct emit *e) {
   e->statement = ARENA_ARRAY(e->arena, m->n_processes + (size_t)1, uint32_t);
   for (uint32_t p = 0; p < m->n_processes; p++)
     e->statement[p + 1] = e->statement[p] + m->process[p]->n_edges;
+  e->numbering.step = ARENA_ARRAY(e->arena, e->statement[m->n_processes] + (size_t)1, struct numbering_step);
 }
 
 /* is_highest(), the priority test, is only declared here. */
@@ -43,6 +44,9 @@ void emit_needed(struct emit *e) {
     e->helpers |= EMIT_WATCHED;
   if ((e->helpers & EMIT_HANDSHAKES) && (e->helpers & EMIT_JOINS))
     e->helpers |= EMIT_MOVERS | (emit_may_relay(e->model) ? EMIT_RELAYS : 0u);
+  e->numbering.held = e->helpers & EMIT_RUNS ? emit_held_rows(e) : 0;
+  e->numbering.joined = e->helpers & EMIT_JOINS ? emit_joined_rows(e) : 0;
+  e->numbering.may_relay = (e->helpers & EMIT_RELAYS) != 0;
   emit_next_state_helpers(e);
   emit_frame_functions(e);
   if (e->helpers & EMIT_CHANNELS)

@@ -26,9 +26,7 @@ struct steps { /* the template whose functions are being printed */
   const struct ir_process *process;
   /* the edges, by source location */
   const struct ir_edge **sorted;
-  /* by edge: it may close a loop inside an atomic sequence or d_step */
-  const bool *cycle;
-  const bool *meets;      /* by location: --reduce join merges paths there; or NULL */
+  struct numbering_step *step; /* by edge */
   struct emit_fold *fold; /* for the current function, or NULL */
   bool checks_provided;   /* the code has `denied`; see provided() */
 };
@@ -194,18 +192,18 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
   for (uint32_t k = i; k < end; k++) {
     if (mode == EMIT_PASSIVE ? !may_receive(e, sorted[k]) : !may_initiate(e, sorted[k]))
       continue;
+    const struct numbering_step *step = &f->step[sorted[k] - p->edge];
     struct emit_step s = {.process = p,
                           .edge = sorted[k],
                           .number = k,
                           .mode = mode,
                           .has_else = has_else,
                           .has_escapes = has_escapes,
-                          .is_final = mode == EMIT_ACTIVE && e->model->embedded == NULL &&
-                                      emit_excludes_rest(sorted + k, end - k),
+                          .is_final = mode == EMIT_ACTIVE && step->is_final,
                           .is_deterministic = is_deterministic,
                           .checks_provided = f->checks_provided,
-                          .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_PASSIVE,
-                          .joins = f->meets != NULL && f->meets[sorted[k]->to]};
+                          .cycle = step->cycle || mode == EMIT_PASSIVE,
+                          .joins = step->joins};
     emit_edge_block(e, &s);
   }
   emit_line(e, "break;");
@@ -262,7 +260,7 @@ static void inner_row(struct emit *e, const struct emit_context *in,
   emit_change_row(e, in, s);
   if (s->cycle && (to & IR_IN_DSTEP)) {
     uint32_t fault =
-        emit_fault(e, edge, EMIT_CONFLICT, edge->span, "this d_step never comes to an end");
+        emit_fault(e, edge, STEP_CONFLICT, edge->span, "this d_step never comes to an end");
     e->helpers |= EMIT_CYCLES | EMIT_RUNS;
     emit_check(e, in, fault, "cycles(run, row, &count)");
   }
@@ -302,7 +300,7 @@ static void inner_operation(struct emit *e, const struct emit_context *in,
     } else if (o->is_send) {
       emit_check(
           e, in,
-          emit_fault(e, s->edge, EMIT_FAULT, s->edge->span, "rendezvous inside a d_step"), "1");
+          emit_fault(e, s->edge, STEP_FAULT, s->edge->span, "rendezvous inside a d_step"), "1");
     }
     e->depth--;
     emit_line(e, "}");
@@ -347,7 +345,7 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t location, uint3
   const struct ir_edge **sorted = f->sorted;
   const struct ir_location *at = &p->location[location];
   uint32_t fault =
-      emit_fault(e, at, EMIT_FAULT, at->span.source || i == end ? at->span : sorted[i]->span,
+      emit_fault(e, at, STEP_FAULT, at->span.source || i == end ? at->span : sorted[i]->span,
                  "blocked inside a d_step");
   struct case_head head = open_case(e, f->fold, location);
   for (uint32_t k = i; k < end; k++) {
@@ -355,7 +353,7 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t location, uint3
                           .edge = sorted[k],
                           .number = k,
                           .mode = EMIT_ACTIVE,
-                          .cycle = f->cycle[sorted[k] - p->edge]};
+                          .cycle = f->step[sorted[k] - p->edge].cycle};
     inner_edge(e, &s);
   }
   emit_line(e, "run->fault = %uu;", fault);
@@ -403,11 +401,20 @@ static void dstep_function(struct emit *e, struct steps *f) {
 
 void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
-  struct steps steps = {.process = p, .sorted = sorted, .cycle = emit_cycles(e, p, sorted)};
-  steps.meets = e->joins ? emit_meetings(e->model, p, e->hands_over) : NULL;
+  struct steps steps = {.process = p, .sorted = sorted, .step = e->numbering.step + e->statement[p->index]};
+  const uint32_t *first = ir_edges_first(e->arena, p);
+  const bool *cycle = emit_cycles(e, p, sorted);
+  const bool *meets = e->joins ? emit_meetings(e->model, p, e->hands_over) : NULL;
   bool receives = false;
-  for (uint32_t i = 0; i < p->n_edges; i++)
-    receives |= may_receive(e, &p->edge[i]);
+  for (uint32_t k = 0; k < p->n_edges; k++) {
+    const struct ir_edge *edge = sorted[k];
+    receives |= may_receive(e, edge);
+    steps.step[edge - p->edge] = (struct numbering_step){
+        .cycle = cycle[edge - p->edge],
+        .joins = meets != NULL && meets[edge->to],
+        .is_final = e->model->embedded == NULL &&
+                    emit_excludes_rest(sorted + k, first[edge->from + 1] - k)};
+  }
   if (has_dstep(p))
     dstep_function(e, &steps);
   if (receives) {

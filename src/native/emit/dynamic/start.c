@@ -48,16 +48,14 @@ static void start_variable(struct emit *e, const struct ir_variable *v) {
 
 /* Prints the assignment of argument a<i> to its parameter, truncated to the parameter's
  * type. */
-static void start_parameter(struct emit *e, const struct emit_context *in, struct ir_process *p,
-                            uint32_t i) {
-  struct ir_expr *target = ARENA_NEW(e->arena, struct ir_expr);
-  *target = (struct ir_expr){
-      .kind = IR_VARIABLE, .span = p->variable[i]->span, .variable = p->variable[i]};
-  char value[24];
-  snprintf(value, sizeof value, "a%u", i);
-  if (!p->variable[i]->is_const && p->variable[i]->length)
-    emit_store(e, in, target,
-               &(struct emit_value){value, {INT32_MIN, INT32_MAX}, target->span});
+static void start_parameter(struct emit *e, const struct ir_variable *v, uint32_t i) {
+  const size_t from = e->expr.length;
+  if (v->is_const || !v->length)
+    return;
+  text_printf(&e->expr, "a%u", i);
+  emit_fit(e, from, ir_type_range(NULL), v->type, v, v->span);
+  store_bytes(e, ir_type_bytes(v->type), v->offset, e->expr.failed ? "0" : e->expr.at + from);
+  emit_drop(e, from);
 }
 
 /* Sets the variable (`handle`) of each local channel of a new process to the channel's
@@ -84,7 +82,7 @@ static void start_channels(struct emit *e, const struct ir_process *p) {
 
 /* Prints start_P(), which returns a fault or TS_NONE. It counts the process as live before it
  * evaluates the initialisers. The caller has set its priority. */
-static void print_start(struct emit *e, struct ir_process *p) {
+static void print_start(struct emit *e, const struct ir_process *p) {
   e->temps = 0;
   emit_line(e,
             "\nstatic uint32_t start_%u(struct run *const run, uint8_t *const row, const "
@@ -110,7 +108,7 @@ static void print_start(struct emit *e, struct ir_process *p) {
   for (uint32_t i = p->n_parameters; i < p->n_variables; i++)
     start_variable(e, p->variable[i]);
   for (uint32_t i = 0; i < p->n_parameters; i++)
-    start_parameter(e, &in, p, i);
+    start_parameter(e, p->variable[i], i);
   start_channels(e, p);
   emit_effect_list(e, &in, p->start, p->n_starts);
   emit_line(e, "return TS_NONE;");

@@ -212,7 +212,7 @@ static void long_step(struct emit *e, const struct emit_context *in,
   snprintf(message, sizeof message,
            "the open choices of an atomic sequence exceed the limit of %u states",
            emit_held_rows(e));
-  uint32_t fault = emit_fault(e, edge, EMIT_CONFLICT, edge->span, message);
+  uint32_t fault = emit_fault(e, edge, STEP_CONFLICT, edge->span, message);
   e->faults.at[fault].is_limit = true;
   e->helpers |= EMIT_RUNS;
   const bool is_dstep = (s->process->location[edge->to].flags & IR_IN_DSTEP) != 0;
