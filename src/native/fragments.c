@@ -121,7 +121,8 @@ static bool compile(const struct ir_model *model, const struct native_options *o
                               .folder = {directory},
                               .argument = c->arguments.at,
                               .n_arguments = c->arguments.n};
-    done = build(model->arena, unit, c->needs_cc ? NATIVE_CC : options->compiler, p, why);
+    const bool takes_cc = c->needs_cc && options->compiler == NATIVE_AUTO;
+    done = build(model->arena, unit, takes_cc ? NATIVE_CC : options->compiler, p, why);
   }
   text_free(&text);
   return done;
