@@ -1,4 +1,5 @@
 # Meson does the work (see meson.build). `make help` prints the lines below that begin with two #.
+# This file and those in make/ keep to GNU Make 3.81 and the tools of BSD, which macOS has.
 #
 ## make            build the program (build/cairn), the library and the man page
 ## make try        install what is missing, build the program, and check the README's example
@@ -11,14 +12,18 @@
 ##   make/ci.mk        the full test suite, linters, sanitizers and fuzzing
 ##   make/validate.mk  long comparisons with Spin and with published results
 ##   make/bench.mk     benchmarks
-##   make/package.mk   the Debian package, and a test of installing
+##   make/package.mk   the archive, the Debian package, and tests of installing and of other platforms
 ##   make/editors.mk   the extension for VS Code
 
 PREFIX ?= /usr/local
-# The absolute path. Make's own abspath would split it at spaces.
-prefix := $(shell realpath -ms -- "$(PREFIX)")
-# Warnings are errors in CI, but not for a user, whose compiler may know new ones.
-STRICT = $(if $(CI),--werror)
+# conda-forge's tools would take PREFIX for the place of their own files.
+unexport PREFIX
+# The absolute path. Spaces are hidden from abspath, which would split it there.
+empty :=
+space := $(empty) $(empty)
+prefix := $(subst <space>,$(space),$(abspath $(subst $(space),<space>,$(PREFIX))))
+# .ci/run makes warnings errors. A user's compiler may know new ones.
+STRICT = $(if $(CAIRN_WERROR),--werror)
 
 .PHONY: all try check install uninstall clean help configure setup setup-build
 
@@ -50,7 +55,8 @@ install: configure
 	@echo "installed to $(DESTDIR)$(prefix)"
 
 # What is installed, below PREFIX.
-INSTALLED = bin/cairn include/cairn/cairn.h include/cairn/model.h lib/libcairn.so lib/libcairn.so.1 lib/libcairn.a \
+SHARED_SUFFIXES = $(if $(filter Darwin,$(shell uname -s)),dylib 1.dylib,so so.1)
+INSTALLED = bin/cairn include/cairn/cairn.h include/cairn/model.h $(addprefix lib/libcairn.,$(SHARED_SUFFIXES)) lib/libcairn.a \
   lib/cairn/cairn-mpi.so lib/cairn/bin/spin lib/pkgconfig/cairn.pc share/man/man1/cairn.1 share/bash-completion/completions/cairn.bash \
   share/zsh/site-functions/_cairn share/fish/vendor_completions.d/cairn.fish
 

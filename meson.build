@@ -69,6 +69,24 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
   link_with: program_parts,
   dependencies: external, install: true)
 
+# The program of `make dist`: the same objects, with static libraries. Linking the layers would add the shared ones.
+static_libraries = []
+foreach name, shared : {'xxhash': xxhash, 'gmp': gmp, 'jansson': jansson}
+  found = cc.find_library(name, static: true, required: false,
+    dirs: '/' / shared.get_variable(pkgconfig: 'libdir', default_value: 'usr/lib'))
+  static_libraries += found.found() ? [found] : []
+endforeach
+standalone = []
+if static_libraries.length() == 3
+  objects = []
+  foreach part : [cairn] + program_parts
+    objects += part.extract_all_objects(recursive: true)
+  endforeach
+  standalone += executable('cairn-standalone', objects: objects, dependencies: [tcc] + static_libraries + c_library,
+    build_by_default: false)
+endif
+alias_target('standalone', [cairn] + standalone)
+
 # --mpi loads this module, so the program itself needs no MPI.
 mpi = dependency('mpi', language: 'c', required: get_option('mpi'), include_type: 'system')
 modules = []

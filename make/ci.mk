@@ -7,7 +7,7 @@
 #   make sanitize       units, faults and other seeds under AddressSanitizer and UndefinedBehaviorSanitizer
 #   make race           the tests of threads under ThreadSanitizer
 #   make fuzz           every fuzz target for FUZZ_SECONDS over its corpus
-#   make check-all      what CI runs and what it leaves out: long tests, the linters on every file, more fuzzing
+#   make check-all      what CI runs and what it leaves out: long tests, the linters on every file, more fuzzing, platforms
 
 FUZZ_SECONDS ?= 30
 # Line numbers are all the debug information that a sanitizer's report uses.
@@ -56,3 +56,4 @@ check-all: setup
 	@tools/check.py build-sanitize --suite unit --suite quick --no-suite sanitize --no-suite structure
 	@tools/lint.py cppcheck-all
 	@tools/lint.py tidy-all
+	@$(MAKE) --no-print-directory platforms

@@ -28,6 +28,7 @@ test-programs: configure
 
 # The tests skip what needs the public models. A target that is asked for by name fails instead: at once, or after its
 # random part if it has one that needs none.
+CORES = $$(nproc 2>/dev/null || sysctl -n hw.ncpu)
 PUBLIC_MODELS = bench/public.py models reference
 public-models:
 	@$(PUBLIC_MODELS)
@@ -106,16 +107,16 @@ audit: public-models all
 	@tests/audit/without_fixes.py
 
 grammar: all
-	@CAIRN_CPUS=1 tests/soundness/grammar/run.py --cairn build/cairn --count 100000 --jobs $$(nproc)
-	@CAIRN_CPUS=1 tests/soundness/grammar/priorities.py --cairn build/cairn --count 10000 --jobs $$(nproc)
+	@CAIRN_CPUS=1 tests/soundness/grammar/run.py --cairn build/cairn --count 100000 --jobs $(CORES)
+	@CAIRN_CPUS=1 tests/soundness/grammar/priorities.py --cairn build/cairn --count 10000 --jobs $(CORES)
 
 grammar-coverage: all
 	@CAIRN_CPUS=1 tests/soundness/grammar/coverage.py --count 3000
 
 IN_FILES = CAIRN_CPUS=1 tests/soundness/grammar/engines_files.py --cairn build/cairn
 symbolic: all
-	@CAIRN_CPUS=1 tests/soundness/grammar/engines.py --cairn build/cairn --count 20000 --jobs $$(nproc)
-	@CAIRN_CPUS=1 tests/soundness/grammar/cycles.py --cairn build/cairn --count 12000 --jobs $$(nproc)
+	@CAIRN_CPUS=1 tests/soundness/grammar/engines.py --cairn build/cairn --count 20000 --jobs $(CORES)
+	@CAIRN_CPUS=1 tests/soundness/grammar/cycles.py --cairn build/cairn --count 12000 --jobs $(CORES)
 	@tests/pnml/special_nets.py --cairn build/cairn --symbolic --count 5000
 	@tests/pnml/examinations.py --cairn build/cairn --count 5000
 	@$(PUBLIC_MODELS)
@@ -125,7 +126,7 @@ symbolic: all
 	@tests/ltl/beem.py --cairn build/cairn --engine symbolic
 
 por: public-models all
-	@tests/soundness/por_conditions.py --cairn build/cairn --shared --jobs $$(nproc)
+	@tests/soundness/por_conditions.py --cairn build/cairn --shared --jobs $(CORES)
 
 models: all
 	@tests/models/run.py --all build/cairn

@@ -10,6 +10,9 @@ test_program = {'include_directories': include, 'dependencies': external, 'overr
 front_end = [lang_lib, foreign_lib, native_lib, ir_lib, net_lib, ts_lib, base_lib]
 back_end = [search_lib, store_lib, ts_lib, base_lib]
 cli = ['--cairn', cairn, '--source', root]
+# These programs replace functions with the option --wrap, which Apple's linker lacks.
+can_wrap = not is_macos
+wrapping = ['@faulty', '@formulas', '@soundness']
 
 foreach folder : ['unit', 'fuzz', 'truth', 'promela', 'language', 'ltl', 'soundness', 'backward', 'audit']
   subdir(folder)
@@ -33,6 +36,7 @@ foreach line : fs.read('suite.txt').split('\n')
     program = []
     args = []
     foreach word : row[3].replace('%n', size).replace('%s', seed.to_string()).split()
+      is_wanted = is_wanted and (can_wrap or word not in wrapping)
       if program.length() == 0 and word.contains('=')
         env += word
       elif word.endswith('.py')
@@ -49,14 +53,19 @@ foreach line : fs.read('suite.txt').split('\n')
         args += word.startswith('./') ? root + word.substring(1) : word.replace('%p', part.replace('sanitize', 'quick'))
       endif
     endforeach
+    needs = part in marks or row[2].contains('structure') ? product : []
+    needs += part == 'full' and has_library ? standalone : []
     if is_wanted
       test(row[0].strip(), program[0], args: args, env: env, suite: [part] + row[2].split(), timeout: hang_seconds,
-        depends: part in marks or row[2].contains('structure') ? product : [], priority: 1)
+        depends: needs, priority: 1)
       seed += size == 'x' ? 0 : size.to_int()
     endif
   endforeach
 endforeach
 
+if not can_wrap
+  test('wrapped', python, args: ['-c', 'print("SKIP the linker lacks --wrap"); exit(77)'], suite: parts)
+endif
 if not xml.found()
   test('nets', python, args: ['-c', 'print("SKIP libxml2 is missing"); exit(77)'], suite: parts)
 endif

@@ -4,4 +4,4 @@ foreach name : ['ir_control', 'ir_access', 'dead_begin', 'dead_read_starts', 'ir
   wraps += '-Wl,--wrap=' + name
 endforeach
 faulty = executable('faulty', 'faulty.c', objects: cairn.extract_all_objects(recursive: false), include_directories: include,
-  link_args: wraps, link_with: program_parts, dependencies: external)
+  link_args: wraps, link_with: program_parts, dependencies: external, build_by_default: can_wrap)

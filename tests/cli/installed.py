@@ -13,7 +13,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "docs"))
-from run import blocks, plain  # noqa: E402
+from run import blocks, is_alike, lines_of  # noqa: E402
 
 NOBODY = 65534
 # The arguments of `cairn check`, the exit status and a part of the output.
@@ -62,7 +62,8 @@ def follow_tutorial(user: User, page: Path) -> None:
                 continue
             commands += 1
             status, shown = user.shell(line.removeprefix("$ "))
-            holds = status in (0, 1) and (not line.startswith("$ ") or plain(shown) == plain(printed))
+            is_same = all(map(is_alike, lines_of(shown), lines_of(printed)))
+            holds = status in (0, 1) and (not line.startswith("$ ") or is_same)
             user.report(f"{user.name}: the tutorial's {line}", holds, shown)
     user.report(f"{user.name}: the tutorial has commands", commands >= 10, str(commands))
 

@@ -201,6 +201,7 @@ def check_make_notices_new_libraries(t):
     """A folder is configured again, once, after an optional library has been installed or removed."""
     (t.folder / "bin").mkdir()
     for name, text in [("pkg-config", 'test -e "$2" && echo 1.0'), ("mpicc", "test -e mpi"), ("ninja", "exit 0"),
+                       ("cc", "test -e libtcc"),
                        ("meson", 'mkdir -p build; touch build/build.ninja; echo "$1 $2" >> said')]:
         (t.folder / "bin" / name).write_text(f"#!/bin/sh\n{text}\n")
         (t.folder / "bin" / name).chmod(0o755)
@@ -214,7 +215,7 @@ def check_make_notices_new_libraries(t):
 
     assert calls_of_meson() == ["setup build"] and calls_of_meson() == []
     for change in (Path.touch, Path.unlink):
-        for library in ("mpi", "libxml-2.0", "cmocka"):
+        for library in ("mpi", "libxml-2.0", "cmocka", "libtcc"):
             change(t.folder / library)
             assert calls_of_meson() == ["configure --clearcache", "setup --reconfigure"] and calls_of_meson() == [], library
 
