@@ -2,10 +2,11 @@
 """Compiles every C file for macOS on Arm without warnings, and links the program. Nothing is run.
 
 zig has a current Clang, Apple's headers and the names in libSystem. The other libraries, cmocka 2 among them, are
-represented by their headers for Linux and by stubs.
+represented by their headers for Linux and by stubs. Only a recent Meson knows zig's linker.
 """
 
 import json
+import os
 import subprocess
 import sys
 
@@ -32,10 +33,10 @@ def make_stubs():
 
 def main():
     need("micromamba")
-    steps = Steps(["sh", "-ec"], cwd=ROOT)
+    steps = Steps(["sh", "-ec"], cwd=ROOT, env=dict(os.environ, PATH=f"{TOOLS}/bin:{os.environ['PATH']}"))
     if not (TOOLS / "bin/zig").exists():
         steps.require('micromamba create -y -p "$PWD/build-macos/tools" -c conda-forge '
-                      "zig xxhash gmp jansson libxml2-devel libiconv 'cmocka>=2'")
+                      "zig meson xxhash gmp jansson libxml2-devel libiconv 'cmocka>=2'")
     make_stubs()
     configure(steps, FOLDER, "darwin", {"c": CC, "ar": [ZIG, "ar"]}, STUBS,
               [f"-isystem{TOOLS}/include", f"-isystem{TOOLS}/include/libxml2"])
