@@ -38,7 +38,7 @@ def main():
         steps.require('micromamba create -y -p "$PWD/build-macos/tools" -c conda-forge '
                       "zig meson xxhash gmp jansson libxml2-devel libiconv 'cmocka>=2'")
     make_stubs()
-    configure(steps, FOLDER, "darwin", {"c": CC, "ar": [ZIG, "ar"]}, STUBS,
+    configure(steps, FOLDER, "darwin", {"c": CC, "ar": [ZIG, "ar"], "exe_wrapper": "true"}, STUBS,
               [f"-isystem{TOOLS}/include", f"-isystem{TOOLS}/include/libxml2"])
     files = {entry["file"]: entry["output"] for entry in json.loads((FOLDER / "compile_commands.json").read_text())}
     built = subprocess.run(["ninja", "--quiet", "-k", "0", "cairn", *files.values()], cwd=FOLDER)
