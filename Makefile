@@ -16,7 +16,7 @@
 ##   make/editors.mk   the extension for VS Code
 
 PREFIX ?= /usr/local
-# conda-forge's tools would take PREFIX for the place of their own files.
+# conda-forge's pkg-config would look for libraries in PREFIX, not in its environment.
 unexport PREFIX
 # The absolute path. Spaces are hidden from abspath, which would split it there.
 empty :=

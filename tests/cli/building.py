@@ -27,7 +27,7 @@ class System:
             (self.folder / "bin" / name).symlink_to(shutil.which(name))
         usual = {"cc": f"! grep -qE '{lacks}'", "pkg-config": f"! echo $2 | grep -qE '{lacks}'", "id": "echo 1000",
                  "uname": "echo Linux", "meson": 'mkdir -p build; echo "$* PREFIX=${PREFIX-unset}"', "ninja": "",
-                 "python3": "", "tcc": ""}
+                 "ar": "", "python3": "", "tcc": ""}
         for name, text in {**usual, **stubs}.items():
             stub = self.folder / "bin" / name.replace("_", "-")
             stub.write_text(f"#!/bin/sh\n{text}\n")
@@ -64,7 +64,7 @@ def check_make_try_names_the_command(t):
                            ({"apk": "", "id": "echo 0"}, "apk add gmp-dev jansson-dev\n"),
                            ({"uname": "echo Darwin"}, "brew install gmp jansson\n"),
                            ({"apt_get": ""}, "sudo apt-get install libgmp-dev libjansson-dev\nOr, without root:"),
-                           ({"conda": ""}, "conda create -n cairn -c conda-forge c-compiler make "),
+                           ({"conda": ""}, "conda create -n cairn -c conda-forge c-compiler "),
                            ({}, "micromamba activate cairn\n")]:
         shown = System(t, "gmp|jansson", **stubs).run("make try", 2)
         assert "missing: GMP, Jansson.\n" in shown and f"\n  {command}" in shown, shown
