@@ -136,8 +136,8 @@ const char *users_sentence(struct arena *arena, const struct reason *why, uint32
     return arena_printf(arena, "%s (without a system compiler, install the package tcc)", text);
   if (strstr(text, "stdio.h") != NULL)
     return arena_printf(arena,
-                        "%s (the headers of the C library are needed; Debian has them in the "
-                        "package libc6-dev)",
+                        "%s (C code needs a compiler and the headers of the C library; on "
+                        "Debian, install gcc and libc6-dev)",
                         text);
   if (error == NULL)
     return arena_text(arena, text, strlen(text));
