@@ -14,8 +14,8 @@ from pathlib import Path
 from steps import WITH_COMPILER, WITHOUT_COMPILER, Steps, clone, fenced, need, printed
 
 NOBODY = 65534
-BASE_TOOLS = """awk basename bash cat chmod cp cut dirname env find grep head id ln ls make micromamba mkdir mktemp mv
-    readlink rm rmdir sed sh shellcheck sort tr uname""".split()
+BASE_TOOLS = """awk basename bash cat chmod cp cut dirname echo env false find grep head id ln ls make micromamba mkdir
+    mktemp mv printf readlink rm rmdir sed sh shellcheck sort test tr true uname""".split()
 
 
 def new_user(home: Path) -> Steps:
