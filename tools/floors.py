@@ -71,9 +71,9 @@ HEADERS = set("""assert ctype dirent dlfcn errno fcntl float fnmatch ftw iconv i
     emmintrin immintrin cairn/cairn cairn/model gmp jansson libtcc libxml/parser libxml/parserInternals mpi
     xxhash""".split())
 PARTICULAR = re.compile(r"""(?<=")/(?:proc|sys)/|\b(?:__(?:linux|APPLE|MACH|GLIBC|EMSCRIPTEN)__|O_TMPFILE|O_PATH|
-    MADV_\w+|MAP_NORESERVE|MAP_POPULATE|SI_TIMER)\b|\b(?:qsort(?:_r)?|mremap|memfd_create|pipe2|dup3|(?:posix_)?fallocate|
-    gettid|syscall|fopencookie|funopen|memrchr|mempcpy|strchrnul|dlinfo|ppoll|sigtimedwait|timer_create|clock_nanosleep|
-    pthread_(?:barrier_\w+|spin_\w+|condattr_setclock|\w+_np))(?=\()""", re.VERBOSE)
+    MADV_\w+|MAP_NORESERVE|MAP_POPULATE|SI_TIMER|FNM_EXTMATCH)\b|\b(?:qsort(?:_r)?|mremap|memfd_create|pipe2|dup3|
+    (?:posix_)?fallocate|gettid|syscall|fopencookie|funopen|memrchr|mempcpy|strchrnul|dlinfo|ppoll|sigtimedwait|
+    timer_create|clock_nanosleep|pthread_(?:barrier_\w+|spin_\w+|condattr_setclock|\w+_np))(?=\()""", re.VERBOSE)
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 

@@ -121,7 +121,7 @@ static bool read_input(struct arena *arena, struct input *in, const char **why) 
     *why = refusal_reason(&status);
   if (*why != NULL)
     return false;
-  in->device = status.st_dev;
+  in->device = (uint64_t)status.st_dev;
   in->inode = status.st_ino;
   in->is_regular = S_ISREG(status.st_mode);
   /* One byte more than the file, so that its end is seen without growing. */
@@ -260,7 +260,8 @@ bool source_was_read(struct arena *arena, const char *path) {
   if (stat(path, &status) != 0 || !S_ISREG(status.st_mode))
     return false;
   const struct source *source = *arena_sources(arena);
-  while (source != NULL && (source->device != status.st_dev || source->inode != status.st_ino))
+  while (source != NULL &&
+         (source->device != (uint64_t)status.st_dev || source->inode != status.st_ino))
     source = source->earlier;
   return source != NULL;
 }

@@ -21,6 +21,7 @@ HOLDING += ["volatile int a = -47, b = -1; assert(a / b == 47 && a % 5 == -2 && 
             "volatile long long a = INT_MIN, b = -1, c = 1LL << 32; assert(a / b > 0 && a / c == 0);",
             "volatile int a = INT_MAX, b = INT_MIN; assert(a + 1 == b && b - 1 == a && -b == b && a * 2 == -2);",
             "volatile char c = 200; assert(c == -56 && CHAR_MIN == -128 && (char)255 < 0 && '\\377' < 0);",
+            r"""assert('\x80' == -128 && L'\xFF' == 255 && '\177' == 127 && sizeof "'\xFF'" == 4);""",
             "volatile double a = 0.1, b = 10, c = -1; assert(a * b + c == 0 && b / (c + 1) > 1e300);"]
 
 

@@ -40,7 +40,7 @@ def unpack(steps):
 def emulated(name, *options):
     script = FOLDER / name
     command = shlex.join(["qemu-aarch64", *options, "-L", str(TARGET), str(FOLDER / "cairn")])
-    script.write_text(f'#!/bin/sh\nCC={GCC} exec {command} "$@"\n')
+    script.write_text(f'#!/bin/sh\nCC="{GCC} --sysroot={TARGET}" exec {command} "$@"\n')
     script.chmod(0o755)
     return script
 

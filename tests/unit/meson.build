@@ -60,6 +60,10 @@ slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'mov
 quick_units = ['library', 'schedule', 'step', 'symbolic']
 real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []
+  if t[0] == 'emit' and not tcc.found()
+    test(t[0], python, args: ['-c', 'print("SKIP libtcc is missing"); exit(77)'], suite: ['unit', 'sanitize'])
+    continue
+  endif
   test(t[0], executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []), link_with: t[1],
       kwargs: test_program + {'dependencies': [cmocka] + external}),
     suite: ['unit', t[0] in slow_units ? 'full' : 'sanitize'] + (t[0] in quick_units ? ['quick'] : [])

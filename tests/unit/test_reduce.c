@@ -290,8 +290,8 @@ static uint32_t times_to_stop(uint32_t good, uint64_t often, uint32_t lost) {
 static void test_worth(void **state) {
   (void)state;
   assert_int_equal(times_to_stop(0, 1, 16), 1);
-  const uint64_t stops = times_to_stop(1, 1, 16);
-  assert_true(stops >= 3 && stops <= 10); /* notes of before count, but not for ever */
+  const uint64_t times = times_to_stop(1, 1, 16);
+  assert_true(times >= 3 && times <= 10); /* notes of before count, but not for ever */
   assert_int_equal(times_to_stop(20, 25, 4), 1);
   assert_true(times_to_stop(20, 25, 48) > 1); /* little is left out, and cuts off much */
   assert_true(stops_by_walks(64, 500));

@@ -10,3 +10,7 @@ system_sources += files(is_stable ? 'glibc_sort.c' : 'posix_sort.c')
 if is_macos
   add_project_arguments('-Dst_mtim=st_mtimespec', '-Dsetjmp=_setjmp', '-Dlongjmp=_longjmp', language: 'c')
 endif
+# Enumerations name plain numbers here. A recent Clang's -Wconversion objects to using them with a double.
+if cc.get_id() != 'gcc'
+  add_project_arguments(cc.get_supported_arguments('-Wno-enum-float-conversion'), language: 'c')
+endif

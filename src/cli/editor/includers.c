@@ -9,7 +9,6 @@
 #include "cli/editor/places.h"
 
 #include <dirent.h>
-#include <fnmatch.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -82,6 +81,15 @@ static bool try_file(const struct hunt *h, const char *path) {
   return false;
 }
 
+static bool may_be_promela(const char *name) {
+  static const char *const known[] = {".pml", ".pm", ".pr", ".prom", ".promela", ".h", ".inc"};
+  const char *extension = strrchr(name, '.');
+  for (size_t i = 0; extension != NULL && i < sizeof known / sizeof *known; i++)
+    if (strcmp(extension, known[i]) == 0)
+      return true;
+  return false;
+}
+
 static bool try_folder(struct hunt *h, const char *folder, uint32_t depth) {
   struct dirent **entry = NULL;
   bool found = false;
@@ -90,10 +98,8 @@ static bool try_folder(struct hunt *h, const char *folder, uint32_t depth) {
     const char *name = entry[i]->d_name;
     if (!found && *name != '.' && h->entries++ < MAX_ENTRIES &&
         snprintf(path, sizeof path, "%s/%s", folder, name) < PATH_MAX)
-      found = depth > 0
-                  ? try_folder(h, path, depth - 1)
-                  : fnmatch("*.@(pml|pm|pr|prom|promela|h|inc)", name, FNM_EXTMATCH) == 0 &&
-                        try_file(h, path);
+      found = depth > 0 ? try_folder(h, path, depth - 1)
+                        : may_be_promela(name) && try_file(h, path);
   }
   free(entry);
   return found;

@@ -10,7 +10,7 @@
 #include "native/compile/instant.h"
 
 #include "native/compile/apart.h"
-#include "native/compile/division.h"
+#include "native/compile/arm.h"
 
 #include "base/guard.h"
 
@@ -50,7 +50,7 @@ static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
 #define INSTANT_TEXT_FACTOR 6
 
 /* Longer generated texts are compiled in a thread that can be abandoned (apart.h). */
-#define INSTANT_LONG_TEXT ((size_t)4 << 20)
+#define INSTANT_LONG_TEXT   ((size_t)4 << 20)
 
 /* The generated code is known to be free of warnings only under libtcc 0.9.27. A warning that a
  * later version adds must not make a correct model fail. */
@@ -104,18 +104,24 @@ static bool can_map(size_t bytes) {
 }
 
 static bool compile_text(TCCState *tcc, const struct unit *unit) {
-  if (!DIVISION_IS_SILENT || !unit->is_user_code)
+  if (!ARM_IS_HOST || !unit->is_user_code)
     return tcc_compile_string(tcc, unit->text) == 0;
-  return tcc_add_symbol(tcc, "cairn_divided", (const void *)guard_fail_division) == 0 &&
-         tcc_compile_string(tcc, DIVISION_BEFORE) == 0 &&
-         tcc_compile_string(tcc, unit->text) == 0 &&
-         tcc_compile_string(tcc, DIVISION_AFTER) == 0;
+  char *text = strdup(unit->text);
+  if (text == NULL)
+    return false;
+  arm_sign_constants(text);
+  const bool done =
+      tcc_add_symbol(tcc, "cairn_divided", (const void *)guard_fail_division) == 0 &&
+      tcc_compile_string(tcc, ARM_BEFORE) == 0 && tcc_compile_string(tcc, text) == 0 &&
+      tcc_compile_string(tcc, ARM_AFTER) == 0;
+  free(text);
+  return done;
 }
 
 static bool check_divisions(TCCState *tcc, const struct unit *unit, struct reason *why) {
-  if (!DIVISION_IS_SILENT || !unit->is_user_code ||
-      division_check_all(tcc_get_symbol(tcc, "cairn_code"), tcc_get_symbol(tcc, "cairn_stubs"),
-                         tcc_get_symbol(tcc, "cairn_fail")))
+  if (!ARM_IS_HOST || !unit->is_user_code ||
+      arm_check_divisions(tcc_get_symbol(tcc, "cairn_code"), tcc_get_symbol(tcc, "cairn_stubs"),
+                          tcc_get_symbol(tcc, "cairn_fail")))
     return true;
   text_puts(&why->text, "libtcc cannot check its divisions: use --compiler cc");
   return false;

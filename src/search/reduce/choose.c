@@ -246,7 +246,7 @@ bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_ev
     cost_model_tried(&w->reducer.cost_model, POR_LOCAL, work + COST_LOCAL);
     rejected = result == TRY_REJECTED;
   }
-  w->reducer.outcome = POR_REDUCED + POR_LOCAL;
+  w->reducer.outcome = POR_REDUCED + (uint32_t)POR_LOCAL;
   if (result != TRY_ACCEPTED) {
     result = fire_and_reduce(w, open, from, cursor, &more, &note);
     rejected |= result == TRY_REJECTED;

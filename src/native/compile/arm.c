@@ -1,12 +1,15 @@
-/* division.c - see division.h.
+/* arm.c - see arm.h.
  *
  * Arm's division returns a value for a divisor of 0 and for INT_MIN / -1, and libtcc has no
  * option to test for them. So each such instruction is replaced by a call of a stub that does.
  * Equal instructions share a stub. This relies on libtcc's code holding no data, and keeping
  * nothing in the flags or in the link register x30, except the quotient for a remainder.
  */
-#include "native/compile/division.h"
+#include "native/compile/arm.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -28,7 +31,7 @@ static void write_stub(uint32_t *at, uint32_t divide, uint32_t then, const uint3
   at[8] = 0xD65F03C0; /* ret */
 }
 
-bool division_check_all(uint32_t *code, uint32_t *stubs, const uint32_t *fail) {
+bool arm_check_divisions(uint32_t *code, uint32_t *stubs, const uint32_t *fail) {
   const uintptr_t page = (uintptr_t)code & -(uintptr_t)sysconf(_SC_PAGESIZE);
   if (code == NULL || stubs <= code || fail <= stubs || fail - code >= 1 << 25 ||
       mprotect((void *)page, (uintptr_t)fail - page, PROT_READ | PROT_WRITE | PROT_EXEC) != 0)
@@ -51,4 +54,30 @@ bool division_check_all(uint32_t *code, uint32_t *stubs, const uint32_t *fail) {
   }
   __builtin___clear_cache((char *)code, (char *)unused);
   return true;
+}
+
+/* The end of the comment, string or constant that begins here, or else of this character. */
+static char *skip(char *at) {
+  char *end = at + 1;
+  if (at[0] == '/' && (at[1] == '*' || at[1] == '/')) {
+    end = strstr(at + 2, at[1] == '*' ? "*/" : "\n");
+    return end != NULL ? end + 1 + (*end == '*') : at + strlen(at);
+  }
+  if (*at != '"' && *at != '\'')
+    return end;
+  while (*end != '\0' && *end != '\n' && *end != *at)
+    end += *end == '\\' && end[1] != '\0' ? 2 : 1;
+  return end + (*end == *at);
+}
+
+void arm_sign_constants(char *text) {
+  for (char *at = text, *end; *at != '\0'; at = skip(at)) {
+    if (at[0] != '\'' || at[1] != '\\' || (at > text && at[-1] == 'L'))
+      continue;
+    const long value = at[2] == 'x' ? strtol(at + 3, &end, 16) : strtol(at + 2, &end, 8);
+    if (*end == '\'' && value >= 128 && value < 256) {
+      snprintf(at, (size_t)(end - at) + 1, "(%*ld", (int)(end - at) - 1, value - 256);
+      *end = ')';
+    }
+  }
 }
