@@ -53,7 +53,8 @@ static void paste_header(struct text *text, const struct program_request *reques
     next = memchr(line, '\n', (size_t)(end - line));
     next = next == NULL ? end : next + 1;
     snprintf(head, sizeof head, "%.*s", (int)(next - line), line);
-    if (sscanf(head, " # include %*1[<\"]cairn/model.h%*1[>\"]%n", &matched) == 0 && matched > 0) {
+    if (sscanf(head, " # include %*1[<\"]cairn/model.h%*1[>\"]%n", &matched) == 0 &&
+        matched > 0) {
       text_puts(text, foreign_header_text);
       users_put_line(text, request->path, number);
     }
@@ -64,7 +65,8 @@ static void paste_header(struct text *text, const struct program_request *reques
 
 /* Prepends the defines and the prologue, which sends the code's output to standard error, turns
  * exit() into abort() and checks heap blocks. The text keeps its line numbers and file name. */
-static void write_text(struct text *text, const struct program_request *request, bool has_header) {
+static void write_text(struct text *text, const struct program_request *request,
+                       bool has_header) {
   text_puts(text, users_prologue);
   for (uint32_t i = 0; i < request->n_defines; i++) {
     const char *define = request->define[i], *value = strchr(define, '=');

@@ -97,8 +97,10 @@ static bool compile(const struct ir_model *model, const struct native_options *o
                               .folder = {directory},
                               .argument = c->arguments.at,
                               .n_arguments = c->arguments.n};
-    done = users_build(&p->code, &unit, c->needs_cc && options->compiler == NATIVE_AUTO ? NATIVE_CC : options->compiler, p->budget,
-                       why);
+    done = users_build(&p->code, &unit,
+                       c->needs_cc && options->compiler == NATIVE_AUTO ? NATIVE_CC
+                                                                       : options->compiler,
+                       p->budget, why);
   }
   text_free(&text);
   return done;

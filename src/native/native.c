@@ -102,7 +102,8 @@ static const struct ts_code backward = {.predecessors = predecessors,
 
 static void open_code(struct native *native, struct text *source,
                       const struct native_options *options, struct reason *why) {
-  const struct ts_code interpreter = interpret_code(&native->interpreted, options->report_truncation);
+  const struct ts_code interpreter =
+      interpret_code(&native->interpreted, options->report_truncation);
   const struct build_parts parts = {&interpreter, native->interpreted.m->obstacle,
                                     native->undo == NULL ? NULL : &backward};
   struct native_stats stats;

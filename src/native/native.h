@@ -24,6 +24,7 @@ enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC, NATIVE_NONE };
 struct native_options {
   enum native_compiler compiler;
   bool is_brief; /* no long search will use it, and any way to run it is better than none */
+  bool is_self_checked;        /* by ts/check/self_check.h */
   double cc_delay;             /* under auto: the least seconds of use before cc starts */
   const atomic_bool *holds_cc; /* nor does it while this is true; or NULL */
   bool report_truncation;      /* generated code records truncated values */
@@ -39,8 +40,8 @@ struct native_stats {
   double emit, tcc, cc; /* seconds per phase; 0 if it did not run */
   bool cc_from_cache;
   bool is_interpreted; /* until that is swapped */
-  bool swapped;       /* cc's code is in use */
-  const char *remark; /* one line for the user ("no system compiler found; …"), or NULL */
+  bool swapped;        /* cc's code is in use */
+  const char *remark;  /* one line for the user ("no system compiler found; …"), or NULL */
 };
 
 struct native;

@@ -131,8 +131,15 @@ static uint64_t sum_call(const struct ts *ts, const uint8_t *state, uint32_t len
   uint64_t *notes = calloc(cuts + statements + 1, sizeof *notes), sum = 1;
   struct ts_edge edge[ROWS];
   struct ts_trace trace = {words, 0, WORDS, TS_NONE, NULL, draw};
-  struct ts_batch out = {edge, (uint8_t *)rows, ts_stride(ts->shape), 0, draw != NULL ? ROWS : 1, notes,
-                         (uint8_t *)(notes + cuts), (uint8_t *)(notes + cuts) + statements, .trace = &trace};
+  struct ts_batch out = {edge,
+                         (uint8_t *)rows,
+                         ts_stride(ts->shape),
+                         0,
+                         draw != NULL ? ROWS : 1,
+                         notes,
+                         (uint8_t *)(notes + cuts),
+                         (uint8_t *)(notes + cuts) + statements,
+                         .trace = &trace};
   const bool is_first = cursor.action == 0 && cursor.choice == 0;
   if (ts_code(ts)->successors(ts, state, length, &cursor, NULL, &out) != 0)
     mix(&sum, &cursor, sizeof cursor);
@@ -161,7 +168,8 @@ static const char *compare_details(const struct ts *a, const struct ts *b, const
   if (sum_conditions(a, state, length) != sum_conditions(b, state, length))
     return "the interpreter disagrees on an atom or an end state";
   for (uint32_t i = 0; i < all->n; i += 1 + i / 8)
-    if (sum_call(a, state, length, all->edge[i].event, NULL) != sum_call(b, state, length, all->edge[i].event, NULL))
+    if (sum_call(a, state, length, all->edge[i].event, NULL) !=
+        sum_call(b, state, length, all->edge[i].event, NULL))
       return "the interpreter disagrees on a trace";
   if (sum_call(a, state, length, first, &draw) != sum_call(b, state, length, first, &draw))
     return "the interpreter disagrees on random paths, or on what they execute or truncate";
@@ -261,9 +269,11 @@ static bool compile_and_check(const char *path, struct ir_model *model, struct b
 }
 
 /* The interpreter is opened last, since it needs the IR as that call leaves it. */
-static bool interpret_and_check(const char *path, struct ir_model *model, struct budget *budget, unsigned reductions) {
+static bool interpret_and_check(const char *path, struct ir_model *model, struct budget *budget,
+                                unsigned reductions) {
   struct native_failure failure;
-  struct native_options options = {.compiler = NATIVE_TCC, .cache = "", .report_truncation = reductions == 0};
+  struct native_options options = {
+      .compiler = NATIVE_TCC, .cache = "", .report_truncation = reductions == 0};
   struct native_stats stats = {0};
   model->reductions = reductions;
   struct native *compiled = native_open(model, &options, budget, &failure);
@@ -275,7 +285,8 @@ static bool interpret_and_check(const char *path, struct ir_model *model, struct
     compiled = native_open(model, &options, budget, &failure);
   }
   options.compiler = NATIVE_NONE;
-  struct native *interpreted = compiled == NULL ? NULL : native_open(model, &options, budget, &failure);
+  struct native *interpreted =
+      compiled == NULL ? NULL : native_open(model, &options, budget, &failure);
   if (interpreted == NULL)
     printf("FAIL %s: %s\n", path, failure.why);
   const bool good = interpreted != NULL && check(path, interpreted, compiled, budget, how.most);
@@ -300,7 +311,8 @@ static void run_file(const char *path) {
     if (language->finish != NULL)
       language->finish(model);
     totals.models++;
-    totals.failed += !interpret_and_check(path, model, budget, 0) || !interpret_and_check(path, model, budget, all);
+    totals.failed += !interpret_and_check(path, model, budget, 0) ||
+                     !interpret_and_check(path, model, budget, all);
   } else {
     totals.models++;
     totals.failed += !compile_and_check(path, model, budget);

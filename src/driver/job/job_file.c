@@ -61,10 +61,15 @@ static const struct record_field key_fields[] = {
 
 #define FIELD(...) RECORD_FIELD(struct job, __VA_ARGS__, RECORD_ADDED)
 static const struct record_field job_fields[] = {
-    FIELD("distrusted", distrusted), FIELD("audits", audit.audits),
-    FIELD("partial", audit.partial), FIELD("sampled", audit.sampled),
-    FIELD("walked", audit.walked),   FIELD("cost", cost),
-    FIELD("missed", audit.missed),   FIELD("disputes", audit.has_disagreement),
+    FIELD("distrusted", distrusted),
+    FIELD("audits", audit.audits),
+    FIELD("partial", audit.partial),
+    FIELD("sampled", audit.sampled),
+    FIELD("walked", audit.walked),
+    FIELD("cost", cost),
+    FIELD("missed", audit.missed),
+    FIELD("disputes", audit.has_disagreement),
+    FIELD("interpreted", audit.lacks_compiled),
 };
 #undef FIELD
 

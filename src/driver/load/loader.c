@@ -122,8 +122,10 @@ static const char **texts(struct loaded *l, const struct options *o, enum option
 }
 
 static enum native_compiler compiler_of(const struct options *o) {
-  static const enum native_compiler compiler[] = {
-      [OPTIONS_TCC] = NATIVE_TCC, [OPTIONS_CC] = NATIVE_CC, [OPTIONS_AUTO] = NATIVE_AUTO, [OPTIONS_NO_COMPILER] = NATIVE_NONE};
+  static const enum native_compiler compiler[] = {[OPTIONS_TCC] = NATIVE_TCC,
+                                                  [OPTIONS_CC] = NATIVE_CC,
+                                                  [OPTIONS_AUTO] = NATIVE_AUTO,
+                                                  [OPTIONS_NO_COMPILER] = NATIVE_NONE};
   return compiler[o->value[OPTION_COMPILER].number];
 }
 
@@ -408,7 +410,9 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   if (!loaded_is_compiled(l))
     return true;
   double begin = clock_now();
-  struct native_options options = {.compiler = compiler_of(o), .is_brief = l->is_brief,
+  struct native_options options = {.compiler = compiler_of(o),
+                                   .is_brief = l->is_brief,
+                                   .is_self_checked = o->value[OPTION_SELF_CHECK].given,
                                    .cc_delay = cc_delay_of(l, o),
                                    .holds_cc = l->holds_cc,
                                    .process_slots = l->process_slots,

@@ -104,7 +104,7 @@ static uint64_t sequence_bytes(uint64_t stride) {
 }
 
 enum { JOIN_BYTES = (2 << 20) + 64 }; /* bounds the table of native/emit/join.inc */
-enum { INTERPRETER_BYTES = 1 << 20 }; /* for the deepest expression, or probes of all processes */
+enum { INTERPRETER_BYTES = 1 << 20 }; /* for the deepest expression */
 
 /* The built-in compiler, libtcc, gives each temporary its own stack slot, which is far smaller
  * than the expression nodes that it stems from. There is no known bound for the user's C code
@@ -117,6 +117,8 @@ size_t threads_stack_bytes(const struct loaded *l) {
     return THREAD_STACK_MAIN;
   struct native_stats native;
   native_stats(l->native, &native);
+  if (native.is_interpreted && l->model->status_use.source != NULL) /* enabled() recurses */
+    return THREAD_STACK_MAIN;
   bytes += native.is_interpreted ? INTERPRETER_BYTES : 0;
   bytes += budget_used(l->budget, BUDGET_MODEL) / 8;
   if (l->model->has_instances)

@@ -22,7 +22,8 @@ static uint32_t compose(struct interpreter *in, const struct ir_edge *edge, int3
   const uint32_t n = edge->channel->n_fields;
   for (uint32_t f = 0; f < n; f++)
     value[f] = f < edge->n_values
-                   ? step_truncate(in, edge->value[f], step_value(in, edge->value[f]), edge->channel->field[f])
+                   ? step_truncate(in, edge->value[f], step_value(in, edge->value[f]),
+                                   edge->channel->field[f])
                    : 0;
   return n;
 }

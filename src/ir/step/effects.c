@@ -86,8 +86,9 @@ static void run(struct interpreter *in, const struct ir_effect *effect) {
   uint32_t n = 0;
   for (; may_exist && n < effect->n_arguments && n < process->n_parameters; n++)
     argument[n] = step_value(in, effect->argument[n]);
-  const int32_t priority =
-      may_exist && effect->value != NULL && model->uses_priority ? step_value(in, effect->value) : 1;
+  const int32_t priority = may_exist && effect->value != NULL && model->uses_priority
+                               ? step_value(in, effect->value)
+                               : 1;
   const uint32_t number = step_live(in);
   const struct step_process *p = step_instance(in->m, number, process);
   if (p == NULL || !model->live_varies) {

@@ -320,7 +320,7 @@ int32_t step_value(struct interpreter *in, const struct ir_expr *x) {
     return poll(in, x);
   default:
     return x->kind >= IR_LT && x->kind <= IR_NE && in->log == NULL ? compare(in, x)
-           : x->kind < IR_COND                  ? apply(in, x)
-                                                : process_value(in, x);
+           : x->kind < IR_COND                                     ? apply(in, x)
+                                                                   : process_value(in, x);
   }
 }

@@ -104,7 +104,7 @@ struct interpreter {
   struct stepper_path *path;
   const struct step_watcher *watcher; /* or NULL */
   const struct step_process *self;    /* NULL in a property */
-  struct step_log *log; /* or NULL */
+  struct step_log *log;               /* or NULL */
   uint32_t fault; /* with a log: the number of the fault, if it has failed */
   bool is_discarding;
   bool has_failed;
@@ -263,7 +263,8 @@ bool step_is_preempted(struct interpreter *);
 bool step_may_move(struct interpreter *, uint32_t location);
 struct step_scan step_scan_begin(const struct interpreter *, uint32_t location);
 /* The conditions of one edge, apart from escapes and partners. */
-enum step_readiness step_test_edge(struct interpreter *, const struct step_scan *, const struct ir_edge *);
+enum step_readiness step_test_edge(struct interpreter *, const struct step_scan *,
+                                   const struct ir_edge *);
 enum step_readiness step_scan_next(struct interpreter *, struct step_scan *);
 /* Likewise for edge k, after those earlier ones on which it depends. */
 enum step_readiness step_scan_to(struct interpreter *, struct step_scan *, uint32_t k);
@@ -291,11 +292,12 @@ bool step_follow_process(struct interpreter *);
 void step_repeat_edge(struct interpreter *, uint32_t action, struct step_offer *);
 void step_take_action(struct interpreter *, const struct ir_action *);
 
-/* Their parts. These execute edge k of in->self: one that is no rendezvous, the send of one, and
- * its receive. They return the edge, or after a fault possibly NULL. */
+/* Their parts. These execute edge k of in->self: one that is no rendezvous, the send of one,
+ * and its receive. They return the edge, or after a fault possibly NULL. */
 const struct ir_edge *step_execute(struct interpreter *, uint32_t k);
 void step_hand_over(struct interpreter *, uint32_t k);
-const struct ir_edge *step_take_over(struct interpreter *, uint32_t k, const struct step_offer *);
+const struct ir_edge *step_take_over(struct interpreter *, uint32_t k,
+                                     const struct step_offer *);
 /* The first executable edge at a location inside a d_step. Fails if there is none. */
 uint32_t step_next_inside(struct interpreter *, uint32_t location);
 /* Whether a DVE action is executable, given that its first process is at its source. */

@@ -64,7 +64,8 @@ bool step_may_move(struct interpreter *in, uint32_t location) {
 
 static void compose(struct interpreter *in, const struct ir_operation *o,
                     const struct ir_channel *c, struct step_offer *offer) {
-  offer->n_fields = o->n_values == c->n_fields ? c->n_fields : (uint32_t)step_raise(in, o, STEP_FAULT);
+  offer->n_fields =
+      o->n_values == c->n_fields ? c->n_fields : (uint32_t)step_raise(in, o, STEP_FAULT);
   for (uint32_t f = 0; f < offer->n_fields; f++)
     offer->value[f] = step_truncate(in, o->value[f], step_value(in, o->value[f]), c->field[f]);
 }
@@ -119,7 +120,7 @@ static uint32_t listening_at(struct interpreter *in, int32_t channel) {
 }
 
 bool step_accepts(struct interpreter *in, const struct ir_operation *o,
-                    const struct step_offer *offer) {
+                  const struct step_offer *offer) {
   step_check_matches(in, o, o->n_values);
   for (uint32_t f = 0; f < o->n_values && f < offer->n_fields; f++)
     if (step_is_match(o->value[f]) && step_value(in, o->value[f]) != offer->value[f])
@@ -195,7 +196,7 @@ static bool is_else(const struct ir_edge *edge) {
 }
 
 enum step_readiness step_test_edge(struct interpreter *in, const struct step_scan *scan,
-                                     const struct ir_edge *edge) {
+                                   const struct ir_edge *edge) {
   const struct ir_model *model = in->m->model;
   const struct ir_operation *o = edge->operation;
   const uint32_t number = in->self->number;

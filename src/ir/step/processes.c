@@ -34,7 +34,7 @@ const struct step_process *step_first_of(struct interpreter *in,
 }
 
 const struct step_process *step_instance(const struct step_model *m, uint32_t number,
-                                                const struct ir_process *process) {
+                                         const struct ir_process *process) {
   for (uint32_t i = number < m->model->n_slots ? m->in_slot[number] : TS_NONE;
        i != TS_NONE && i < m->in_slot[number + 1]; i++)
     if (m->process[i].process == process)

@@ -120,7 +120,7 @@ void step_hand_over(struct interpreter *in, uint32_t k) {
 }
 
 const struct ir_edge *step_take_over(struct interpreter *in, uint32_t k,
-                                       const struct step_offer *offer) {
+                                     const struct step_offer *offer) {
   const struct ir_edge *edge = announce(in, k);
   if (edge->operation->n_values != offer->n_fields) {
     step_raise(in, edge->operation, STEP_FAULT);

@@ -2,6 +2,10 @@
 #include "ir/step/interpreter.h"
 
 #include "ir/model/priorities.h"
+#include "ir/model/visit.h"
+
+/* Of operators around enabled(), through all processes. It fits the stack of a main thread. */
+enum { MAX_NESTING = 20000 };
 
 /* ---- tables ---- */
 
@@ -162,6 +166,29 @@ static void add_hidden(struct step_model *s) {
   s->hidden = hidden;
 }
 
+/* The level of the deepest enabled() in an expression, from 1; or 0. */
+static uint32_t level_of_enabled(const struct ir_expr *x) {
+  if (x == NULL)
+    return 0;
+  const uint32_t a = level_of_enabled(x->a), b = level_of_enabled(x->b),
+                 c = level_of_enabled(ir_third(x));
+  const uint32_t deepest = a > b && a > c ? a : b > c ? b : c;
+  return deepest + (deepest > 0 || x->kind == IR_ENABLED);
+}
+
+static void note_level(void *context, struct ir_expr *x) {
+  uint32_t *deepest = context;
+  const uint32_t level = level_of_enabled(x);
+  *deepest = level > *deepest ? level : *deepest;
+}
+
+static bool nests_too_deeply(const struct ir_model *m) {
+  uint32_t level = 0;
+  for (uint32_t i = 0; m->status_use.source != NULL && i < m->n_processes; i++)
+    ir_visit_process(m->process[i], &(struct ir_visitor){note_level, &level});
+  return level * m->n_slots > MAX_NESTING;
+}
+
 static const char *find_obstacle(const struct ir_model *m) {
   uint32_t values = 0;
   for (uint32_t i = 0; i < m->n_channels; i++)
@@ -170,6 +197,7 @@ static const char *find_obstacle(const struct ir_model *m) {
     values = m->process[i]->n_parameters > values ? m->process[i]->n_parameters : values;
   return m->embedded != NULL        ? "it has C code"
          : values > STEP_MAX_VALUES ? "a message or a proctype has more than 512 values"
+         : nests_too_deeply(m)      ? "its calls of enabled() may nest too deeply"
                                     : NULL;
 }
 
@@ -285,7 +313,8 @@ const struct ts_stepper *ir_stepper(const struct ir_model *m, const struct ir_ac
   *s = (struct step_model){.model = m,
                            .actions = actions,
                            .has_committed = ir_has_committed(m),
-                           .obstacle = find_obstacle(m), .value = step_value,
+                           .obstacle = find_obstacle(m),
+                           .value = step_value,
                            .is_enabled = step_is_enabled,
                            .is_stuck = step_is_stuck};
   s->stepper =

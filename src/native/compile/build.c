@@ -1,10 +1,11 @@
 /* build.c - chooses between the compilers, and replaces the code. See build.h.
  *
- * Under `auto`, cached code is used at once. Otherwise the *first code* is libtcc's, or failing that the interpreter, and a thread
- * waits until searches have used that code long enough for the system compiler to pay off, runs
- * it, and publishes the result. Publishing is a release store that pairs with the acquire load
- * in ts_code(), so a thread that sees the pointer also sees the code. The old code stays mapped
- * until the end, since a worker may still be executing it.
+ * Under `auto`, cached code is used at once. Otherwise the *first code* is libtcc's, or failing
+ * that the interpreter, and a thread waits until searches have used that code long enough for
+ * the system compiler to pay off, runs it, and publishes the result. Publishing is a release
+ * store that pairs with the acquire load in ts_code(), so a thread that sees the pointer also
+ * sees the code. The old code stays mapped until the end, since a worker may still be executing
+ * it.
  *
  * The mutex protects `stats` and `cancel`, which the thread shares with its owner.
  */
@@ -20,6 +21,7 @@
 #include "base/phase.h"
 #include "base/thread.h"
 
+#include <string.h>
 #include <time.h>
 
 /* The thread needs little stack: it waits for the compiler, copies files and loads code. */
@@ -198,7 +200,8 @@ static bool await_use(struct build *build) {
     if (atomic_exchange_explicit(&build->is_used, false, memory_order_relaxed))
       used += USE_POLL_SECONDS * (build->stats.is_interpreted ? INTERPRETER_WEIGHT : 1);
   }
-  while (!build->stats.is_interpreted && build->options.holds_cc != NULL && atomic_load(build->options.holds_cc))
+  while (!build->stats.is_interpreted && build->options.holds_cc != NULL &&
+         atomic_load(build->options.holds_cc))
     if (wait_or_cancel(build, USE_POLL_SECONDS))
       return false;
   return !wait_or_cancel(build, 0);
@@ -216,8 +219,8 @@ static void *compile_later(void *context) {
     reason_limit(&why,
                  "the system compiler was not started, to leave its memory to the search");
   if ((!has_memory || !use_cc(build, &why)) && !wait_or_cancel(build, 0)) {
-    text_printf(&build->late_note.text, "%s; the search went on with %s",
-                why.text.at, build->stats.is_interpreted ? "the interpreter" : "code compiled in memory");
+    text_printf(&build->late_note.text, "%s; the search went on with %s", why.text.at,
+                build->stats.is_interpreted ? "the interpreter" : "code compiled in memory");
     publish_remark(build, &build->late_note.text);
   }
   reason_free(&why);
@@ -272,12 +275,18 @@ static bool open_interpreter(struct build *build, const struct build_parts *part
   return true;
 }
 
-/* Called after a compiler has failed. Compiled predecessors cannot replace interpreted ones
- * during a search, so for them the system compiler is tried at once. */
-static bool fall_back(struct build *build, const struct build_parts *parts, struct reason *why) {
+/* Compiled code cannot take over interpreted predecessors, and the self-check would notice the
+ * other masks of changed components. */
+static bool may_replace_interpreter(const struct build *build) {
+  return build->backward == NULL && !build->options.is_self_checked;
+}
+
+/* Called after libtcc has failed. */
+static bool fall_back(struct build *build, const struct build_parts *parts,
+                      struct reason *why) {
   if (phase_must_end())
     return false;
-  if (parts->obstacle != NULL || build->backward != NULL) {
+  if (parts->obstacle != NULL || !may_replace_interpreter(build)) {
     text_puts(&why->text, "; ");
     if (open_cc(build, why))
       return true;
@@ -286,30 +295,40 @@ static bool fall_back(struct build *build, const struct build_parts *parts, stru
   return open_interpreter(build, parts, why);
 }
 
-static bool open_auto(struct build *build, const struct build_parts *parts, struct reason *why) {
+static bool open_auto(struct build *build, const struct build_parts *parts,
+                      struct reason *why) {
   const bool has_compiler = has_source(build, &build->note) && prepare_cc(build, &build->note);
-  const bool is_open =
-      (has_compiler && use_cached(build)) || open_tcc(build, why) || fall_back(build, parts, why);
+  const bool is_open = (has_compiler && use_cached(build)) || open_tcc(build, why) ||
+                       fall_back(build, parts, why);
   const bool is_interpreted = build->stats.is_interpreted;
-  const bool is_final = is_interpreted && build->backward != NULL;
+  const bool is_final = is_interpreted && !may_replace_interpreter(build);
+  const bool is_surprise = is_interpreted && why->text.length > 0 &&
+                           (is_final || strstr(why->text.at, "internal error") != NULL);
+  if (has_compiler && is_surprise)
+    text_printf(&build->note.text, "%s%sthe model was interpreted",
+                build->note.text.length > 0 ? "; " : "", why->text.at);
   if (!has_compiler)
-    text_puts(&build->note.text, is_interpreted ? "; the model was interpreted, which is much slower"
-                                                : "; long searches run somewhat slower without one");
+    text_puts(&build->note.text, is_interpreted
+                                     ? "; the model was interpreted, which is much slower"
+                                     : "; long searches run somewhat slower without one");
   publish_remark(build, &build->note.text);
   if (is_open && has_compiler && !build->stats.swapped && !is_final)
     start_thread(build);
   return is_open;
 }
 
-static bool open_compiler(struct build *build, const struct build_parts *parts, struct reason *why) {
+static bool open_compiler(struct build *build, const struct build_parts *parts,
+                          struct reason *why) {
   const enum native_compiler compiler = build->options.compiler;
   if (compiler == NATIVE_NONE)
     return open_interpreter(build, parts, why);
   if (build->options.is_brief)
-    return (compiler == NATIVE_CC && open_cc(build, why)) || open_tcc(build, why) || fall_back(build, parts, why);
+    return (compiler == NATIVE_CC && open_cc(build, why)) || open_tcc(build, why) ||
+           fall_back(build, parts, why);
   if (compiler == NATIVE_CC)
     return open_cc(build, why);
-  return compiler == NATIVE_TCC && instant_exists() ? open_tcc(build, why) : open_auto(build, parts, why);
+  return compiler == NATIVE_TCC && instant_exists() ? open_tcc(build, why)
+                                                    : open_auto(build, parts, why);
 }
 
 static void init_lock(struct build *build) {
@@ -330,8 +349,11 @@ struct build *build_open(struct ts *ts, struct text *source,
     reason_limit(why, "the memory budget is exhausted");
     return NULL;
   }
-  *build = (struct build){
-      .ts = ts, .options = *options, .budget = budget, .source = *source, .backward = parts->backward};
+  *build = (struct build){.ts = ts,
+                          .options = *options,
+                          .budget = budget,
+                          .source = *source,
+                          .backward = parts->backward};
   text_init(source, budget, BUDGET_CODE);
   build->cc = LOAD_NONE;
   reason_init(&build->note, budget);

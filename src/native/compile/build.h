@@ -14,8 +14,8 @@ struct build_parts {
 };
 
 /* Compiles `source` as the options say and sets ts->code. Under `auto`, a thread may set it
- * again later. Always takes ownership of the source's bytes. On failure, returns NULL and appends a sentence
- * to *why. */
+ * again later. Always takes ownership of the source's bytes. On failure, returns NULL and
+ * appends a sentence to *why. */
 struct build *build_open(struct ts *, struct text *source, const struct native_options *,
                          const struct build_parts *, struct budget *, struct reason *why);
 /* Cancels a pending or running background compilation, and waits for its thread. The current

@@ -47,7 +47,7 @@ static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
 #define INSTANT_TEXT_FACTOR 6
 
 /* Longer generated texts are compiled in a thread that can be abandoned (apart.h). */
-#define INSTANT_LONG_TEXT ((size_t)4 << 20)
+#define INSTANT_LONG_TEXT   ((size_t)4 << 20)
 
 /* The generated code is known to be free of warnings only under libtcc 0.9.27. A warning that a
  * later version adds must not make a correct model fail. */

@@ -84,7 +84,7 @@ static bool by_libtcc(struct users_code *code, const struct unit *unit, struct b
   return false;
 }
 
-/* If libtcc fails too after a limit, that limit is the reason: it knows less C. */
+/* If both fail, the system compiler gives the reason, since libtcc knows less C. */
 bool users_build(struct users_code *code, const struct unit *unit,
                  enum native_compiler compiler, struct budget *budget, struct reason *why) {
   if (compiler == NATIVE_NONE) {
@@ -94,9 +94,12 @@ bool users_build(struct users_code *code, const struct unit *unit,
   const bool may_use_tcc = compiler != NATIVE_CC && instant_exists();
   struct reason ignored;
   reason_init(&ignored, budget);
-  struct cc *cc = compiler == NATIVE_TCC && may_use_tcc ? NULL : cc_find(budget, may_use_tcc ? &ignored : why);
+  struct cc *cc = compiler == NATIVE_TCC && may_use_tcc
+                      ? NULL
+                      : cc_find(budget, may_use_tcc ? &ignored : why);
   bool done = cc != NULL && by_cc(code, cc, unit, budget, why);
-  if (!done && may_use_tcc && (cc == NULL || (why->is_limit && !stop(NULL, 0))))
+  const bool is_rejected = why->text.length > 0 && strstr(why->text.at, " error: ") != NULL;
+  if (!done && may_use_tcc && (cc == NULL || (!is_rejected && !stop(NULL, 0))))
     done = by_libtcc(code, unit, budget, cc == NULL ? why : &ignored);
   cc_close(cc);
   reason_free(&ignored);

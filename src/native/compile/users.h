@@ -14,8 +14,9 @@ struct users_code {
 /* The text that precedes all user code (users.inc). */
 extern const char users_prologue[];
 
-/* Compiles user code, once and for all. NATIVE_AUTO uses the system compiler if there is one and it has room,
- * and otherwise libtcc. On failure, returns false and appends a sentence to *why. */
+/* Compiles user code, once and for all. NATIVE_AUTO uses the system compiler if there is one
+ * and it can run, and otherwise libtcc. On failure, returns false and appends a sentence to
+ * *why. */
 bool users_build(struct users_code *, const struct unit *, enum native_compiler,
                  struct budget *, struct reason *why);
 void users_free(struct users_code *, struct budget *);

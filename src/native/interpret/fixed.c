@@ -6,12 +6,14 @@
 
 #include <string.h>
 
-static uint8_t *next_row(const struct ts *ts, const struct ts_batch *out, const uint8_t *state) {
+static uint8_t *next_row(const struct ts *ts, const struct ts_batch *out,
+                         const uint8_t *state) {
   return memcpy(out->rows + out->n * out->stride, state, ts_stride(ts->shape));
 }
 
 /* Appends the event whose successor the view has built in the next row, or its model error. */
-static void add_event(struct ts_batch *out, struct ts_event event, const struct view *v, uint32_t fault) {
+static void add_event(struct ts_batch *out, struct ts_event event, const struct view *v,
+                      uint32_t fault) {
   struct ts_edge *edge = &out->edge[out->n];
   const bool is_fine = fault == TS_NONE;
   if (!is_fine)
@@ -32,7 +34,8 @@ static bool is_committed(struct interpreter *in, const struct step_process *p) {
 }
 
 int32_t interpret_interleaved(const struct ts *ts, const uint8_t *state, uint32_t length,
-                              struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
+                              struct ts_event *cursor, const uint64_t *skip,
+                              struct ts_batch *out) {
   struct view v;
   (void)length;
   view_open(&v, ts->self, state);
@@ -70,7 +73,8 @@ int32_t interpret_interleaved(const struct ts *ts, const uint8_t *state, uint32_
 /* ---- synchronous systems ---- */
 
 /* Counts the enabled edges of process i, and finds the action of number `which`. */
-static uint32_t count_enabled(struct interpreter *in, uint32_t i, uint32_t which, uint32_t *action) {
+static uint32_t count_enabled(struct interpreter *in, uint32_t i, uint32_t which,
+                              uint32_t *action) {
   const struct step_process *p = &in->m->process[i];
   const uint32_t *first = &p->tables->first[step_location(in, p)];
   uint32_t n = 0;
@@ -93,8 +97,8 @@ static uint32_t count_combinations(struct interpreter *in) {
   return in->has_failed ? 1 : (uint32_t)total;
 }
 
-/* The action of process i in an event. *rest counts the combinations of the processes from i on,
- * and then those of the later ones. */
+/* The action of process i in an event. *rest counts the combinations of the processes from i
+ * on, and then those of the later ones. */
 static uint32_t pick(struct interpreter *in, uint32_t i, uint32_t choice, uint32_t *rest) {
   uint32_t action = 0;
   const uint32_t n = count_enabled(in, i, 0, &action);
@@ -106,7 +110,7 @@ static uint32_t pick(struct interpreter *in, uint32_t i, uint32_t choice, uint32
 }
 
 struct common_step {
-  struct view own;    /* on the copy of the state that one process sees; must be first */
+  struct view own; /* on the copy of the state that one process sees; must be first */
   struct view result;
   uint32_t mover, *writer; /* a process, from 1; by cell, the one that has assigned it, or 0 */
 };
@@ -116,7 +120,8 @@ static bool any_effect(struct interpreter *in, const struct ir_effect *effect) {
   return true;
 }
 
-static void share_store(struct interpreter *in, const struct ir_expr *target, uint32_t cell, int32_t value) {
+static void share_store(struct interpreter *in, const struct ir_expr *target, uint32_t cell,
+                        int32_t value) {
   struct common_step *c = (struct common_step *)in->path;
   if (target->variable->owner == NULL && c->writer[cell] != 0 && c->writer[cell] != c->mover)
     step_raise(in, target, STEP_CONFLICT);
@@ -125,7 +130,8 @@ static void share_store(struct interpreter *in, const struct ir_expr *target, ui
 }
 
 /* Executes one edge of each process. Returns the model error, or TS_NONE. */
-static uint32_t combine(struct common_step *c, struct view *before, uint32_t choice, uint32_t total) {
+static uint32_t combine(struct common_step *c, struct view *before, uint32_t choice,
+                        uint32_t total) {
   const struct step_model *m = before->in.m;
   memset(c->writer, 0, m->stepper.shape->n_slots * sizeof *c->writer);
   for (uint32_t i = 0; i < m->stepper.n_processes && !c->own.in.has_failed; i++) {
@@ -139,7 +145,8 @@ static uint32_t combine(struct common_step *c, struct view *before, uint32_t cho
 }
 
 int32_t interpret_synchronous(const struct ts *ts, const uint8_t *state, uint32_t length,
-                              struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
+                              struct ts_event *cursor, const uint64_t *skip,
+                              struct ts_batch *out) {
   static const struct step_watcher sharing = {.effect = any_effect, .store = share_store};
   const uint32_t action = ts->shape->n_actions - 1;
   struct common_step c = {.writer = __builtin_alloca(ts->shape->n_slots * sizeof *c.writer)};

@@ -2,7 +2,8 @@
  *
  * This file includes the run-time support of compiled models, which explores sequences, joins
  * their paths and numbers the events. It supplies what native/emit/dynamic prints for each
- * model, and must make the same calls. As there, functions take and return the number n of rows.
+ * model, and must make the same calls. As there, functions take and return the number n of
+ * rows.
  */
 #include "native/interpret/view.h"
 
@@ -137,10 +138,13 @@ static uint32_t finish_dstep(struct run *run, struct view *v, const struct ir_ed
       tell_inner(run, p->first_action + k);
     edge = step_execute(&v->in, k);
     if (!v->in.has_failed && enters_dstep(p, edge) &&
-        code_of(run)->numbering.step[p->tables->edge[k].statement].cycle && cycles(run, v->row, &count))
+        code_of(run)->numbering.step[p->tables->edge[k].statement].cycle &&
+        cycles(run, v->row, &count))
       step_raise(&v->in, edge, STEP_CONFLICT);
   }
-  return v->in.has_failed ? FAILS : edge->flags & IR_KEEPS_CONTROL ? KEEPS_CONTROL : GIVES_UP_CONTROL;
+  return v->in.has_failed                 ? FAILS
+         : edge->flags & IR_KEEPS_CONTROL ? KEEPS_CONTROL
+                                          : GIVES_UP_CONTROL;
 }
 
 /* A step that keeps control or enters a d_step. */
@@ -149,7 +153,8 @@ static uint32_t long_step(struct visit *t, uint32_t n) {
   const struct ir_edge *edge = edge_of(t)->edge;
   const struct numbering_step step = code_of(run)->numbering.step[edge_of(t)->statement];
   const bool is_final = step.is_final && !t->is_passive, is_dstep = enters_dstep(t->self, edge);
-  const uint32_t checks = (step.cycle || t->is_passive ? CHECK_CYCLE : 0u) | (step.joins ? CHECK_JOIN : 0u);
+  const uint32_t checks =
+      (step.cycle || t->is_passive ? CHECK_CYCLE : 0u) | (step.joins ? CHECK_JOIN : 0u);
   const uint32_t overflow = run->top >= HELD ? fault_of(run, edge, STEP_CONFLICT) : TS_NONE;
   t->next = is_final ? DONE : NEXT_EDGE;
   if (!is_final || !run->owns)
@@ -199,7 +204,8 @@ static uint32_t offer(struct visit *t, struct view *v, uint32_t n) {
   if (!step_compose(&v->in, e->edge, &message) || v->in.has_failed)
     return take(t, v, n);
   const bool is_outer = begin(run, action_of(t)) != 0;
-  step_log_message(&aim(run, t->self, t->state)->in, TS_TRACE_SEND, message.channel, message.value, message.n_fields);
+  step_log_message(&aim(run, t->self, t->state)->in, TS_TRACE_SEND, message.channel,
+                   message.value, message.n_fields);
   call->offer = &message;
   call->sender = t->self;
   call->send = t->scan.k;
@@ -221,7 +227,9 @@ static uint32_t offer(struct visit *t, struct view *v, uint32_t n) {
 static uint32_t try_active(struct visit *t, uint32_t n) {
   struct view *v = aim(t->run, t->self, t->state);
   const enum step_readiness found = step_test_edge(&v->in, &t->scan, edge_of(t)->edge);
-  return found == STEP_READY || v->in.has_failed ? take(t, v, n) : found == STEP_OFFERS ? offer(t, v, n) : n;
+  return found == STEP_READY || v->in.has_failed ? take(t, v, n)
+         : found == STEP_OFFERS                  ? offer(t, v, n)
+                                                 : n;
 }
 
 /* `denied` is the model error of the `provided` clause, or TS_NONE. */
@@ -230,8 +238,10 @@ static uint32_t try_passive(struct visit *t, uint32_t denied, uint32_t n) {
   const struct step_edge *e = edge_of(t);
   const struct ir_operation *o = e->edge->operation;
   struct view *v = aim(t->run, t->self, t->state);
-  const bool listens = step_holds(&v->in, e->edge->guard) &&
-      (e->channel != 0 ? e->channel : step_value(&v->in, o->channel)) == message->channel && !v->in.has_failed;
+  const bool listens =
+      step_holds(&v->in, e->edge->guard) &&
+      (e->channel != 0 ? e->channel : step_value(&v->in, o->channel)) == message->channel &&
+      !v->in.has_failed;
   if (listens && denied != TS_NONE) {
     t->next = DONE;
     return receiver_failed(t->run, n, action_of(t), denied);
@@ -245,7 +255,8 @@ static uint32_t visit_location(struct visit *t, uint32_t n) {
   t->scan = step_scan_begin(&v->in, step_location(&v->in, t->self));
   while (t->is_passive && t->scan.k < t->scan.end && !edge_of(t)->is_passive)
     t->scan.k++;
-  if (t->scan.k == t->scan.end || (!step_holds(&v->in, t->self->process->provided) && !v->in.has_failed))
+  if (t->scan.k == t->scan.end ||
+      (!step_holds(&v->in, t->self->process->provided) && !v->in.has_failed))
     return n;
   const uint32_t denied = view_take_fault(v);
   if (denied != TS_NONE && !t->is_passive)
@@ -266,7 +277,8 @@ static uint32_t visit_location(struct visit *t, uint32_t n) {
 /* ---- what the run-time support calls ---- */
 
 /* The process with this number, which must be live. */
-static const struct step_process *process_in(const struct run *run, const uint8_t *s, uint32_t number) {
+static const struct step_process *process_in(const struct run *run, const uint8_t *s,
+                                             uint32_t number) {
   const struct step_model *m = code_of(run)->m;
   const struct ir_slot *slot = &m->model->slot[number];
   const struct step_process *p = &m->process[m->in_slot[number]];
@@ -318,7 +330,8 @@ static bool is_removed_first(struct run *run, const uint8_t *s) {
 static uint32_t move_all(struct run *run, const uint8_t *s, uint32_t n) {
   for (uint32_t i = LIVE(s); i-- > 0;) {
     const struct step_process *p = process_in(run, s, i);
-    if (p->first_action + p->process->n_edges > run->first || code_of(run)->m->stepper.has_timeout)
+    if (p->first_action + p->process->n_edges > run->first ||
+        code_of(run)->m->stepper.has_timeout)
       n = move(run, s, n, i);
   }
   return n;
@@ -373,7 +386,8 @@ static void open_call(struct call *call, const struct ts *ts, const uint8_t *sta
 }
 
 int32_t interpret_instances(const struct ts *ts, const uint8_t *state, uint32_t length,
-                            struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
+                            struct ts_event *cursor, const uint64_t *skip,
+                            struct ts_batch *out) {
   struct call call;
   (void)length;
   open_call(&call, ts, state, cursor, skip, out);
@@ -395,7 +409,8 @@ int32_t interpret_ends(const struct ts *ts, const uint8_t *state, uint32_t lengt
     look(&call.run, state);
   const struct ts_stepper *stepper = &call.code->m->stepper;
   view_turn(&call.view, state);
-  for (struct ts_condition leaf = {0}; !call.run.any && leaf.index <= stepper->n_processes; leaf.index++)
+  for (struct ts_condition leaf = {0}; !call.run.any && leaf.index <= stepper->n_processes;
+       leaf.index++)
     if (stepper->test(stepper, &leaf, &call.view.path) != TS_PASSED)
       return 0;
   return 1;

@@ -1,14 +1,17 @@
-/* interpret.c - the initial state and the properties of an interpreted model. See interpret.h. */
+/* interpret.c - the initial state and the properties of an interpreted model. See interpret.h.
+ */
 #include "native/interpret/interpret.h"
 
 #include "native/native.h"
 
 /* ---- the initial state ---- */
 
-static void set_variables(struct interpreter *in, struct ir_variable *const *variable, uint32_t n) {
+static void set_variables(struct interpreter *in, struct ir_variable *const *variable,
+                          uint32_t n) {
   for (uint32_t i = 0; i < n; i++) {
     const struct ir_variable *v = variable[i];
-    for (uint32_t k = 0; v->initial != NULL && !v->is_const && !v->is_hidden && k < v->length; k++)
+    for (uint32_t k = 0; v->initial != NULL && !v->is_const && !v->is_hidden && k < v->length;
+         k++)
       step_write(in, v->first_slot + k, v->initial[k]);
   }
 }
@@ -106,7 +109,8 @@ static uint32_t change(const struct ts *ts, uint8_t *state, uint32_t length, uin
   return view_take_fault(&v);
 }
 
-static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length, uint32_t which) {
+static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length,
+                       uint32_t which) {
   struct view v;
   (void)length;
   view_open(&v, ts->self, state);
@@ -124,7 +128,8 @@ struct ts_code interpret_code(const struct interpreted *code, bool report_trunca
                           .violated = violated,
                           .steps = m->synchronous ? interpret_steps : NULL,
                           .ends = m->has_instances ? interpret_ends : NULL,
-                          .initial_cuts = m->has_instances && report_truncation ? initial_cuts : NULL,
+                          .initial_cuts =
+                              m->has_instances && report_truncation ? initial_cuts : NULL,
                           .measure = m->n_measures > 0 ? measure : NULL,
                           .letter = m->atoms.n > 0 ? letter : NULL,
                           .change = m->changes.n > 0 ? change : NULL};

@@ -27,7 +27,8 @@ static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
       return 0;
   }
   const bool is_byte = slot->bytes == 1 && !slot->is_signed;
-  return (is_byte ? v->row[slot->offset] : (int32_t)ts_value(slot, v->row)) + variable->is_location;
+  return (is_byte ? v->row[slot->offset] : (int32_t)ts_value(slot, v->row)) +
+         variable->is_location;
 }
 
 static bool is_at_least(struct stepper_path *path, uint32_t cell, int64_t bound) {
@@ -38,7 +39,8 @@ static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) 
   struct view *v = (struct view *)path;
   const struct ts_slot *slot = &v->slot[cell];
   const struct ts_variable *variable = &v->variable[slot->variable];
-  ts_write(v->row + slot->offset, slot->bytes, (uint32_t)(value - (variable->is_location && value > 0)));
+  ts_write(v->row + slot->offset, slot->bytes,
+           (uint32_t)(value - (variable->is_location && value > 0)));
   v->changed |= UINT64_C(1) << (variable->component < 63 ? variable->component : 63);
   if (cell == v->in.m->model->live_slot)
     v->length = length_of(v->in.m, v->row);
@@ -60,8 +62,10 @@ void view_turn(struct view *v, const uint8_t *row) {
 }
 
 void view_open(struct view *v, const struct interpreted *code, const uint8_t *row) {
-  static const struct view blank = {
-      .path = {.read = read_cell, .is_at_least = is_at_least, .write = write_cell, .execute = execute}};
+  static const struct view blank = {.path = {.read = read_cell,
+                                             .is_at_least = is_at_least,
+                                             .write = write_cell,
+                                             .execute = execute}};
   *v = blank;
   v->in.m = code->m;
   v->in.path = &v->path;

@@ -13,8 +13,8 @@ struct audit_summary {
   const char *failure;      /* the first fact that did not hold, or NULL */
   const char *switched_off; /* because of failures, as a phrase such as "por and merge" */
   uint32_t
-      has_disagreement; /* of the interpreter and the compiled model; nothing is verified */
-  bool lacks_compiled; /* a proof had no compiled model to compare the interpreter with */
+      has_disagreement;    /* of the interpreter and the compiled model; nothing is verified */
+  uint32_t lacks_compiled; /* a proof had no compiled model to compare the interpreter with */
 };
 
 /* Warns that a fact has failed, and that the answer is sought again without these methods.

@@ -115,6 +115,18 @@ static void set_priority(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
+/* Assigns the number of a new process. The target's index may read that process's variables. */
+static void store_number(struct emit *e, const struct emit_context *in,
+                         const struct ir_effect *effect, const char *number) {
+  const struct ir_process *p = effect->process;
+  char value[40];
+  for (uint32_t i = 0; i < p->n_variables; i++)
+    if (!p->variable[i]->is_const && p->variable[i]->length > 0)
+      emit_mark_written(e, p->variable[i]->first_slot);
+  snprintf(value, sizeof value, "(int32_t)%s", number);
+  emit_store(e, in, effect->target, &(struct emit_value){value, {0, 255}, effect->span});
+}
+
 /* Evaluates the arguments, and then creates the process in the next free slot. If the state was
  * laid out for too few processes, it raises fault no_slot_fault - 1, which asks for a larger
  * layout. effect->value is the priority, and effect->target receives the process number. */
@@ -170,11 +182,8 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_line(e, "(void)%s;", head);
   emit_line(e, "changed |= BIT(FIRST_SLOT + %s);", number);
   emit_line(e, "length = slot_end[%s];", number);
-  if (effect->target) {
-    char value[40];
-    snprintf(value, sizeof value, "(int32_t)%s", number);
-    emit_store(e, in, effect->target, &(struct emit_value){value, {0, 255}, effect->span});
-  }
+  if (effect->target)
+    store_number(e, in, effect, number);
 }
 
 static void effect_of(struct emit *e, const struct emit_context *in,

@@ -6,7 +6,8 @@ static void number_statements(struct emit *e) {
   e->statement = ARENA_ARRAY(e->arena, m->n_processes + (size_t)1, uint32_t);
   for (uint32_t p = 0; p < m->n_processes; p++)
     e->statement[p + 1] = e->statement[p] + m->process[p]->n_edges;
-  e->numbering.step = ARENA_ARRAY(e->arena, e->statement[m->n_processes] + (size_t)1, struct numbering_step);
+  e->numbering.step =
+      ARENA_ARRAY(e->arena, e->statement[m->n_processes] + (size_t)1, struct numbering_step);
 }
 
 /* is_highest(), the priority test, is only declared here. */

@@ -210,7 +210,8 @@ static void print_sequence_space(struct emit *e) {
     emit_line(e, "uint16_t buckets[JOINED];");
     emit_line(e, "struct joined entries[JOINED];");
     emit_line(e, "uint64_t joined[JOINED * (STRIDE / 8)];");
-    emit_line(e, "joins.bucket = buckets, joins.entry = entries, joins.rows = (uint8_t *)joined;");
+    emit_line(e,
+              "joins.bucket = buckets, joins.entry = entries, joins.rows = (uint8_t *)joined;");
     emit_line(e, "run.joins = &joins;");
   }
 }

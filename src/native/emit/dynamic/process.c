@@ -27,8 +27,8 @@ struct steps { /* the template whose functions are being printed */
   /* the edges, by source location */
   const struct ir_edge **sorted;
   struct numbering_step *step; /* by edge */
-  struct emit_fold *fold; /* for the current function, or NULL */
-  bool checks_provided;   /* the code has `denied`; see provided() */
+  struct emit_fold *fold;      /* for the current function, or NULL */
+  bool checks_provided;        /* the code has `denied`; see provided() */
 };
 
 /* True if the edge may be the receive of a handshake; one with `keep` leaves the message, and
@@ -401,7 +401,8 @@ static void dstep_function(struct emit *e, struct steps *f) {
 
 void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
-  struct steps steps = {.process = p, .sorted = sorted, .step = e->numbering.step + e->statement[p->index]};
+  struct steps steps = {
+      .process = p, .sorted = sorted, .step = e->numbering.step + e->statement[p->index]};
   const uint32_t *first = ir_edges_first(e->arena, p);
   const bool *cycle = emit_cycles(e, p, sorted);
   const bool *meets = e->joins ? emit_meetings(e->model, p, e->hands_over) : NULL;

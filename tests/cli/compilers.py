@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+"""The three ways to run a model, and the fallbacks between them."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+from harness import HANG_SECONDS, large, main
+
+DIALS = """byte d[3];
+active [3] proctype P() { do :: atomic { skip; if :: d[_pid]++ :: skip fi; d[_pid] = d[_pid] % 12 } od }"""
+EMBEDDED = "byte x; init { c_code { now.x = 1; }; assert(x == 1) }"
+
+
+def shipped(t, name):
+    return str(Path(t.source, "models", name))
+
+
+def need_libtcc(t):
+    if t.check(t.file("empty.pml", "init { skip }"), "--compiler", "tcc")["compiler"] != "tcc":
+        t.skip("this build has no libtcc")
+
+
+def hardened(t, *words, status=0):
+    """Checks a model where memory cannot become executable."""
+    script = Path(t.source, "tests/faults/inputs/deny-writable-code.py")
+    done = subprocess.run([sys.executable, script, t.cairn, "check", "--json", "-", *words], cwd=t.folder,
+                          env=t.environment, capture_output=True, text=True, timeout=HANG_SECONDS)
+    if done.returncode == 77 or sys.platform != "linux":
+        t.skip("this kernel cannot forbid writable code")
+    assert done.returncode == status, done.stderr
+    return json.loads(done.stdout), done.stderr
+
+
+def check_the_audit_says_that_nothing_was_compiled(t):
+    t.file("m.pml", DIALS)
+    for way in [], ["--reduce", "auto"], ["--engine", "symbolic"]:
+        assert "no compiled model to compare" in t.run("check", "m.pml", "--compiler", "none", *way).stdout, way
+        answer = t.check("m.pml", "--compiler", "none", *way)
+        assert answer["interpreter_only"] and answer["compiler"] == "none", way
+    assert not t.check("m.pml", "--compiler", "cc")["interpreter_only"]
+
+
+def check_what_needs_a_compiler_says_so(t):
+    t.file("wide.pml", "chan c = [1] of {%s}; init { skip }" % ", ".join(["bit"] * 513))
+    t.file("deep.pml", "byte z; active [250] proctype P() { end: enabled(_pid + 1) %s }" % (" + z" * 90))
+    for model in "wide.pml", "deep.pml", t.file("c.pml", EMBEDDED), shipped(t, "frogs.c"):
+        t.error("check", model, "--allow-c", "--compiler", "none", says="needs a compiler")
+
+
+@large
+def check_checkpoints_pass_between_the_ways(t):
+    t.file("m.pml", DIALS)
+    for way in ["--order", "dfs"], ["--reduce", "auto"]:
+        whole = t.check("m.pml", *way)
+        for first, second in ("none", "cc"), ("cc", "none"):
+            t.check("m.pml", *way, "--compiler", first, "--max-states", "100", "--checkpoint", "c", status=3)
+            rest = t.check("m.pml", *way, "--compiler", second, "--resume", "c")
+            assert (rest["states"], rest["events"]) == (whole["states"], whole["events"]), (way, first)
+            (t.folder / "c").unlink()
+
+
+def check_predecessors_are_interpreted(t):
+    for model in shipped(t, "peterson.dve"), t.file("m.pml", DIALS):
+        words = [model, "--property", "safety", "--forget", "pseudo-root"]
+        assert t.check(*words, "--compiler", "none")["states"] == t.check(*words)["states"]
+
+
+def check_threads_have_stack_for_the_deepest_expression(t):
+    t.file("m.pml", "byte x; active [2] proctype P() { do :: x = %s + 1 od }" % " + ".join(["x"] * 989))
+    answer = t.check("m.pml", "--compiler", "none", "--plan", "none", "--threads", "2")
+    assert answer["states"]["stored"] == 256
+
+
+@large
+def check_without_writable_code(t):
+    t.file("m.pml", DIALS)
+    assert hardened(t, t.file("c.pml", EMBEDDED), "--allow-c")[0]["compiler"] == "cc"
+    assert hardened(t, "m.pml", "--forget", "pseudo-root")[0]["compiler"] == "cc"
+    t.environment["TMPDIR"] = t.environment["XDG_CACHE_HOME"] = "/dev/null/missing"
+    assert hardened(t, "m.pml", "--forget", "pseudo-root")[0]["compiler"] == "none"
+    t.environment["CC"] = "no-such-compiler"
+    answer, messages = hardened(t, "m.pml")
+    assert answer["compiler"] == "none" and "was interpreted" in messages
+
+
+def check_c_without_a_temporary_folder(t):
+    need_libtcc(t)
+    frogs = t.check(shipped(t, "frogs.c"), status=1)
+    t.environment["TMPDIR"] = "/dev/null/missing"
+    assert t.check(shipped(t, "frogs.c"), status=1)["states"] == frogs["states"]
+    t.check(t.file("c.pml", EMBEDDED), "--allow-c")
+
+
+@large
+def check_without_memory_for_libtcc(t):
+    """Each channel has another layout, so the code of a send is far larger than its IR."""
+    need_libtcc(t)
+    channels = "".join(f"chan c{i} = [{i}] of {{byte}};" for i in range(1, 30))
+    t.file("m.pml", channels + "chan c; init { if :: c = c1 :: c = c2 fi; %s }" % ("c!1; c?_; " * 100))
+    whole, short = (t.check("m.pml", "--plan", "none", "--memory", t.room(mib)) for mib in (200, 12))
+    assert (whole["compiler"], short["compiler"]) == ("tcc", "none")
+    assert whole["states"] == short["states"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
