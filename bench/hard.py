@@ -144,7 +144,7 @@ def compare(measured: dict[Check, Results], tool: str, limit: float) -> None:
         print(f"time over that of {tool}: {statistics.geometric_mean(ratios):.2f} in the geometric mean of the "
               f"{len(ratios)} checks that take it over {SLOW_SECONDS} s and that either decides")
     for check, (own, other) in times.items():
-        if tool == "pan" and own > other:
+        if tool == "pan" and own > other and measured[check][tool].is_decided():
             print(f"Spin is sooner{' on safety alone' * is_partial(check, measured[check])}: {check}, "
                   f"{other:.1f} s against {own:.1f}")
         elif own > 1.25 * other:
