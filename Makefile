@@ -66,7 +66,7 @@ uninstall:
 	@rmdir "$(DESTDIR)$(prefix)/lib/cairn/bin" "$(DESTDIR)$(prefix)/lib/cairn" 2>/dev/null || true
 
 clean:
-	rm -rf build build-sanitize build-race
+	rm -rf build build-sanitize build-race build-arm build-macos build-posix
 
 help:
 	@sed -n 's/^## \{0,1\}//p' Makefile
