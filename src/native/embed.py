@@ -9,5 +9,5 @@ with open(source, "rb") as f:
 with open(target, "w", encoding="ascii") as f:
     f.write('#include "%s"\n\nconst char %s[] = {\n' % (header, name))
     for i in range(0, len(data), 16):
-        f.write("  " + ", ".join(str(b if b < 128 else b - 256) for b in data[i:i + 16]) + ",\n")
+        f.write("  " + ", ".join(str(b) if b < 128 else f"(char){b}" for b in data[i:i + 16]) + ",\n")
     f.write("};\n")

@@ -326,6 +326,7 @@ static void open_lists(struct emit *e) {
  * faults are those of values that are evaluated and then discarded. They are numbered after all
  * others, whose numbers older trails rely on. */
 static bool emit_guarded(struct emit *e, struct undo *undo) {
+  static const struct span nowhere;
   const struct ir_model *m = e->model;
   jmp_buf at, *outer = arena_guard(e->arena, &at);
   if (setjmp(at) != 0) {
@@ -334,7 +335,7 @@ static bool emit_guarded(struct emit *e, struct undo *undo) {
   }
   open_lists(e);
   if (m->has_instances && m->n_slots < m->max_slots)
-    e->shape->no_slot_fault = 1 + emit_fault(e, m, STEP_FAULT, (struct span){NULL, 0, 0},
+    e->shape->no_slot_fault = 1 + emit_fault(e, m, STEP_FAULT, nowhere,
                                              "more processes live than there are places for");
   emit_body(e, undo);
   e->numbering.first_late = e->faults.n;
