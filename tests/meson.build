@@ -5,6 +5,7 @@ build = meson.project_build_root()
 tools = root / 'tools'
 # No result may depend on the machine's cores, its speed or an installed Spin.
 fixed = ['CAIRN_CPUS=1', 'CAIRN_CLOCK=work', 'CAIRN_SCALE=1', 'CAIRN_NO_SPIN=1', 'CAIRN_SOURCE=' + root]
+fixed += 'CAIRN_LAYER=' + system_layer
 hang_seconds = 1200
 test_program = {'include_directories': include, 'dependencies': external, 'override_options': cold}
 front_end = [lang_lib, foreign_lib, native_lib, ir_lib, net_lib, ts_lib, base_lib]

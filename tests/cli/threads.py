@@ -222,6 +222,9 @@ def check_automatic_threads(t):
     assert partitions(t.check("m.dve", *PLANNED, "--ltl", HOLDS)) == 4
     fair = ["m.dve", *PLANNED, "--ltl", HOLDS, "--fairness", "weak", "--threads", "2"]
     assert partitions(t.check(*fair)) == 0 and "one thread because of --fairness" in t.run("check", *fair).stderr
+    if os.environ.get("CAIRN_LAYER") == "posix":
+        t.skipped_parts.append("in part: POSIX has no CPU affinity")
+        return
     del t.environment["CAIRN_CPUS"]
     done = t.run("check", "m.dve", "--threads", "auto", "--json", "-",
                  preexec_fn=lambda: os.sched_setaffinity(0, [min(os.sched_getaffinity(0))]))

@@ -71,6 +71,9 @@ def main():
     for command in COMMANDS:
         here, there = result(ROOT / "build/cairn", command), result(arm, command)
         steps.expect(command, here == there and here[0] in (0, 1), f"{here}\n{there}")
+    large_pages = emulated("emulated-16k", "-p", "16384")
+    for command in COMMANDS[::3]:
+        steps.expect(f"{command}, with pages of 16 KiB", result(large_pages, command) == result(arm, command))
     steps.run("tests/cli/hosts.py --cairn build-arm/emulated --source . libtcc system_compiler", "2 passed")
     return steps.finish()
 

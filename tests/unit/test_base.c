@@ -35,6 +35,10 @@ struct world {
   uint64_t start; /* bytes in use before the test */
 };
 
+static bool has_linux_layer(void) {
+  return strcmp(system_descriptors, "/proc/self/fd") == 0;
+}
+
 static int set_up(void **state) {
   struct world *world = calloc(1, sizeof *world);
   world->budget = budget_open(0);
@@ -145,7 +149,7 @@ static void grow(struct budget *budget, bool huge, bool blocked) {
     at = budget_remap(budget, BUDGET_STORE, at, bytes, more, huge);
     assert_non_null(at);
     assert_int_equal(budget_used(budget, BUDGET_STORE), (more + 4095) / 4096 * 4096);
-    if (huge && more >= BUDGET_HUGE)
+    if (huge && more >= BUDGET_HUGE && has_linux_layer())
       assert_int_equal((uintptr_t)at % BUDGET_HUGE, 0);
     for (size_t j = 0; j < more; j += j < bytes ? 1 : 97)
       if (at[j] != (j < bytes ? 7 : 0))
@@ -216,7 +220,7 @@ static void remove_tree(const char *root) {
 }
 
 static void need_linux_layer(void) {
-  if (strcmp(system_descriptors, "/proc/self/fd") != 0)
+  if (!has_linux_layer())
     skip();
 }
 
