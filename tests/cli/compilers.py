@@ -51,11 +51,11 @@ def check_what_needs_a_compiler_says_so(t):
 
 @large
 def check_checkpoints_pass_between_the_ways(t):
-    t.file("m.pml", DIALS)
+    t.file("m.pml", DIALS.replace("12", "36") + "active proctype Q() { assert(d[0] + 2 * d[1] + 3 * d[2] < 999) }")
     for way in ["--order", "dfs"], ["--reduce", "auto"]:
         whole = t.check("m.pml", *way)
         for first, second in ("none", "cc"), ("cc", "none"):
-            t.check("m.pml", *way, "--compiler", first, "--max-states", "100", "--checkpoint", "c", status=3)
+            t.check("m.pml", *way, "--compiler", first, "--time", "0.05", "--checkpoint", "c", status=3)
             rest = t.check("m.pml", *way, "--compiler", second, "--resume", "c")
             assert (rest["states"], rest["events"]) == (whole["states"], whole["events"]), (way, first)
             (t.folder / "c").unlink()
