@@ -106,6 +106,7 @@ enum { EXPAND, EXPAND_AND_KEEP, DROP };
  * test for cycles. If it stops inside the sequence, it stands for one that never ends. */
 static int32_t screen(struct run *run, struct held *h, const uint8_t *s) {
   if (h->checks & CHECK_PATH) {
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): only a guide asks for this check */
     const struct ts_guide *const guide = run->trace->guide;
     if (h->step == guide->tip && guide->taken == guide->n)
       never_ends(run, h, s);

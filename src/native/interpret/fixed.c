@@ -102,7 +102,7 @@ static uint32_t count_combinations(struct interpreter *in) {
 static uint32_t pick(struct interpreter *in, uint32_t i, uint32_t choice, uint32_t *rest) {
   uint32_t action = 0;
   const uint32_t n = count_enabled(in, i, 0, &action);
-  if (n > 1) {
+  if (n > 1 && *rest >= n) {
     *rest /= n;
     count_enabled(in, i, choice / *rest % n, &action);
   }
