@@ -40,7 +40,8 @@ def main():
     make_stubs()
     configure(steps, FOLDER, "darwin", {"c": CC, "ar": [ZIG, "ar"], "exe_wrapper": "true"}, STUBS,
               [f"-isystem{TOOLS}/include", f"-isystem{TOOLS}/include/libxml2"])
-    steps.require("ninja -C build-macos build.ninja")
+    # --werror adds an option that zig's linker lacks.
+    steps.require("cd build-macos; ninja build.ninja; sed -i 's/-Wl,--fatal-warnings//' build.ninja")
     files = {entry["file"]: entry["output"] for entry in json.loads((FOLDER / "compile_commands.json").read_text())}
     built = subprocess.run(["ninja", "--quiet", "-k", "0", "cairn", *files.values()], cwd=FOLDER)
     steps.expect(f"{len(files)} files compile, and the program links", built.returncode == 0)
