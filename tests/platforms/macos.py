@@ -25,7 +25,8 @@ def make_stubs():
     (STUBS / "pkgconfig").mkdir(parents=True, exist_ok=True)
     for package, name in LIBRARIES.items():
         listed = subprocess.check_output(["nm", "-DP", "--defined-only", TOOLS / f"lib/lib{name}.so"], text=True)
-        symbols = {line.split()[0].split("@")[0] for line in listed.splitlines() if line.split()[1] == "T"}
+        symbols = {line.split()[0].split("@")[0].removeprefix("lib")  # Apple's iconv has no prefix
+                   for line in listed.splitlines() if line.split()[1] == "T"}
         (STUBS / "stub.c").write_text("".join(f"void {symbol}(void) {{}}\n" for symbol in sorted(symbols)))
         subprocess.run([*CC, "-shared", "stub.c", "-o", f"lib{name}.dylib"], cwd=STUBS, check=True)
         (STUBS / f"pkgconfig/{package}.pc").write_text(f"Name: {name}\nDescription:\nVersion: 99\nLibs: -l{name}\n")
