@@ -181,7 +181,8 @@ static void start(const struct world *world, struct trial *trial, const char *en
   reason_init(&trial->why, world->budget);
   text_init(&source, world->budget, BUDGET_CODE);
   text_printf(&source, "#define CAIRN_GENERATED\n%s%s%s", emit_abi_text, model_text, end);
-  trial->build = build_open(&trial->ts, &source, &options, NULL, world->budget, &trial->why);
+  static const struct build_parts parts = {.obstacle = "it is only C text"};
+  trial->build = build_open(&trial->ts, &source, &options, &parts, world->budget, &trial->why);
 }
 
 static void finish(struct trial *trial) {
@@ -325,6 +326,10 @@ static int child_without_execution(struct world *world) {
     return 77;
   struct trial trial;
   start(world, &trial, good_end, NATIVE_AUTO, 0, "");
+  if (has_cc() && (trial.build == NULL || who(&trial) != BY_CC))
+    return 2;
+  finish(&trial);
+  start(world, &trial, good_end, NATIVE_TCC, 0, "");
   return trial.build == NULL && strstr(trial.why.text.at, "forbids executable memory") ? 0 : 1;
 }
 
