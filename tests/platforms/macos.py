@@ -25,7 +25,8 @@ def make_stubs():
     (STUBS / "pkgconfig").mkdir(parents=True, exist_ok=True)
     for package, name in LIBRARIES.items():
         listed = subprocess.check_output(["nm", "-DP", "--defined-only", TOOLS / f"lib/lib{name}.so"], text=True)
-        symbols = {line.split()[0].split("@")[0] for line in listed.splitlines() if line.split()[1] == "T"}
+        symbols = {line.split()[0].split("@")[0].removeprefix("lib")  # Apple's iconv has no prefix
+                   for line in listed.splitlines() if line.split()[1] == "T"}
         (STUBS / "stub.c").write_text("".join(f"void {symbol}(void) {{}}\n" for symbol in sorted(symbols)))
         subprocess.run([*CC, "-shared", "stub.c", "-o", f"lib{name}.dylib"], cwd=STUBS, check=True)
         (STUBS / f"pkgconfig/{package}.pc").write_text(f"Name: {name}\nDescription:\nVersion: 99\nLibs: -l{name}\n")
@@ -40,7 +41,8 @@ def main():
     make_stubs()
     configure(steps, FOLDER, "darwin", {"c": CC, "ar": [ZIG, "ar"], "exe_wrapper": "true"}, STUBS,
               [f"-isystem{TOOLS}/include", f"-isystem{TOOLS}/include/libxml2"])
-    steps.require("ninja -C build-macos build.ninja")
+    # --werror adds an option that zig's linker lacks.
+    steps.require("cd build-macos; ninja build.ninja; sed -i 's/-Wl,--fatal-warnings//' build.ninja")
     files = {entry["file"]: entry["output"] for entry in json.loads((FOLDER / "compile_commands.json").read_text())}
     built = subprocess.run(["ninja", "--quiet", "-k", "0", "cairn", *files.values()], cwd=FOLDER)
     steps.expect(f"{len(files)} files compile, and the program links", built.returncode == 0)
