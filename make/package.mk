@@ -25,7 +25,7 @@ walk:
 	@scripts/setup walk
 	@tests/cli/fresh_clone.py
 
-# A check that lacks a tool says so, and ends with status 77.
+# A check that lacks a tool says so, and ends with status 77. The target then fails: leave it out of PLATFORMS.
 platforms:
 	@scripts/setup platforms
 	@$(MAKE) --no-print-directory all
@@ -36,4 +36,4 @@ platforms:
 	    77) skipped=$$((skipped + 1)) ;; \
 	    *) failed=$$((failed + 1)); echo "failed: $$name" ;; \
 	  esac; \
-	done; echo "$$passed passed, $$failed failed, $$skipped skipped"; test $$failed -eq 0 && test $$passed -gt 0
+	done; echo "$$passed passed, $$failed failed, $$skipped skipped"; test $$((failed + skipped)) -eq 0

@@ -91,6 +91,8 @@ def check_c_without_a_temporary_folder(t):
     t.environment["TMPDIR"] = "/dev/null/missing"
     assert t.check(shipped(t, "frogs.c"), status=1)["states"] == frogs["states"]
     t.check(t.file("c.pml", EMBEDDED), "--allow-c")
+    t.environment["CC"] = "cc -DMEANS_SOMETHING"
+    t.error("check", "c.pml", "--allow-c", status=3, says="temporary folder")
 
 
 @large

@@ -43,6 +43,9 @@ def passes(row, cairn, stock):
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     pattern = row["output"] or ""
     matches = bool(re.search(pattern.removeprefix("!"), done.stdout)) != pattern.startswith("!")
+    if done.returncode == 77 and "deny-" in row["command"]:
+        print("SKIPPED: this kernel cannot forbid writable code")
+        return None
     # The audit repairs the verdict of a faulty reduction.
     matches &= "the audit has found a fault" not in done.stdout
     if matches and str(done.returncode) in row["status"].split():
@@ -65,9 +68,9 @@ def main():
         return 77
     os.environ["CAIRN_CLOCK"] = "work"
     with tempfile.TemporaryDirectory() as stock:
-        passed = sum(passes(row, args.cairn.resolve(), stock) for row in rows)
-    print(f"{passed} passed, {len(rows) - passed} failed")
-    return 0 if 0 < passed == len(rows) else 1
+        results = [passes(row, args.cairn.resolve(), stock) for row in rows]
+    print(f"{results.count(True)} passed, {results.count(False)} failed")
+    return 0 if True in results and False not in results else 1
 
 
 if __name__ == "__main__":

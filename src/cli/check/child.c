@@ -65,6 +65,7 @@ static struct child_head head_of(const struct outcome *outcome) {
                             .is_vacuous = outcome->vacuity.n > 0,
                             .is_reduced =
                                 outcome->plan != NULL && outcome->plan->reductions != 0,
+                            .was_stopped = clock_stop_requested(),
                             .resident = outcome->peak_resident,
                             .seconds = outcome->totals.search_seconds};
   head.stored = head.largest = head.searched ? outcome->result->stats.stored : 0;
@@ -216,5 +217,7 @@ bool child_run(struct child *c, struct arena *arena) {
   const int status = child > 0 ? process_wait(child, NULL) : 0;
   if (child > 0 && !received)
     set_missing_reply(arena, c, status);
+  if (received && c->head.was_stopped)
+    clock_request_stop();
   return child > 0;
 }

@@ -24,6 +24,7 @@ enum child_text {
 };
 
 struct child_head {
+  bool was_stopped; /* by a signal, which may have reached only the child, as SIGXCPU does */
   enum outcome_verdict verdict;
   int status;    /* with which the check alone would exit */
   bool searched; /* the next members are valid */

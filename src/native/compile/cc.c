@@ -189,6 +189,10 @@ void cc_close(struct cc *cc) {
   budget_free(cc->budget, BUDGET_CODE, cc, sizeof *cc);
 }
 
+bool cc_has_options(const struct cc *cc) {
+  return cc->n_words > cc->n_command;
+}
+
 const struct text *cc_identity(const struct cc *cc) {
   return &cc->identity;
 }

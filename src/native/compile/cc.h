@@ -27,6 +27,9 @@ struct cc; /* a compiler that was found */
 struct cc *cc_find(struct budget *, struct reason *why);
 void cc_close(struct cc *);
 
+/* True if $CC has words after the compiler. */
+bool cc_has_options(const struct cc *);
+
 /* Everything besides the source that determines the output: the compiler's path, size and
  * modification time, its options, and the machine type. */
 const struct text *cc_identity(const struct cc *);

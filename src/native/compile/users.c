@@ -84,6 +84,14 @@ static bool by_libtcc(struct users_code *code, const struct unit *unit, struct b
   return false;
 }
 
+/* Whether libtcc may stand in after this failure. It would not get the user's options, which
+ * can change what the text means. */
+static bool may_replace(const struct cc *cc, const struct unit *unit,
+                        const struct reason *why) {
+  const bool is_rejected = why->text.length > 0 && strstr(why->text.at, " error: ") != NULL;
+  return !is_rejected && !cc_has_options(cc) && unit->n_arguments == 0 && !stop(NULL, 0);
+}
+
 /* If both fail, the system compiler gives the reason, since libtcc knows less C. */
 bool users_build(struct users_code *code, const struct unit *unit,
                  enum native_compiler compiler, struct budget *budget, struct reason *why) {
@@ -98,8 +106,7 @@ bool users_build(struct users_code *code, const struct unit *unit,
                       ? NULL
                       : cc_find(budget, may_use_tcc ? &ignored : why);
   bool done = cc != NULL && by_cc(code, cc, unit, budget, why);
-  const bool is_rejected = why->text.length > 0 && strstr(why->text.at, " error: ") != NULL;
-  if (!done && may_use_tcc && (cc == NULL || (!is_rejected && !stop(NULL, 0))))
+  if (!done && may_use_tcc && (cc == NULL || may_replace(cc, unit, why)))
     done = by_libtcc(code, unit, budget, cc == NULL ? why : &ignored);
   cc_close(cc);
   reason_free(&ignored);
