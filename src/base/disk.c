@@ -37,6 +37,11 @@ static bool open_file(struct disk_file *f) {
   return true;
 }
 
+/* macOS refuses to transfer more than INT_MAX bytes in one call. */
+static size_t portion(size_t bytes) {
+  return bytes < 1 << 30 ? bytes : 1 << 30;
+}
+
 bool disk_append(struct disk_file *f, const void *from, size_t bytes) {
   struct disk *d = f->disk;
   if (d->error != 0 || (!f->is_open && !open_file(f)))
@@ -47,8 +52,8 @@ bool disk_append(struct disk_file *f, const void *from, size_t bytes) {
   if (getrlimit(RLIMIT_FSIZE, &most) == 0 && f->size + bytes > most.rlim_cur)
     return fail(d, EFBIG);
   for (size_t done = 0; done < bytes;) {
-    const ssize_t n =
-        pwrite(f->fd, (const char *)from + done, bytes - done, (off_t)(f->size + done));
+    const ssize_t n = pwrite(f->fd, (const char *)from + done, portion(bytes - done),
+                             (off_t)(f->size + done));
     if (n == 0 || (n < 0 && errno != EINTR))
       return fail(d, n == 0 ? ENOSPC : errno);
     done += n > 0 ? (size_t)n : 0;
@@ -61,7 +66,8 @@ bool disk_append(struct disk_file *f, const void *from, size_t bytes) {
 
 void disk_read(const struct disk_file *f, uint64_t offset, void *to, size_t bytes) {
   for (size_t done = 0; done < bytes;) {
-    const ssize_t n = pread(f->fd, (char *)to + done, bytes - done, (off_t)(offset + done));
+    const ssize_t n =
+        pread(f->fd, (char *)to + done, portion(bytes - done), (off_t)(offset + done));
     if (n == 0 || (n < 0 && errno != EINTR)) {
       fail(f->disk, n == 0 ? EIO : errno);
       f->disk->has_lost_data = true;

@@ -44,8 +44,9 @@ struct guard_thread {
 static const struct {
   int number;
   enum guard_crash crash;
-} caught[] = {{SIGSEGV, GUARD_SEGV}, {SIGBUS, GUARD_BUS},  {SIGFPE, GUARD_FPE},
-              {SIGILL, GUARD_ILL},   {SIGTRAP, GUARD_ILL}, {SIGABRT, GUARD_ABORT}};
+} caught[] = {{SIGSEGV, GUARD_SEGV}, {SIGBUS, SYSTEM_BUS_IS_SEGV ? GUARD_SEGV : GUARD_BUS},
+              {SIGFPE, GUARD_FPE},   {SIGILL, GUARD_ILL},
+              {SIGTRAP, GUARD_ILL},  {SIGABRT, GUARD_ABORT}};
 enum { CAUGHT = sizeof caught / sizeof *caught };
 
 const char *const guard_message[GUARD_CRASHES] = {
@@ -90,12 +91,12 @@ static void leave_with(enum guard_crash crash) {
 /* Calls the previous handler of the signal. False if there was none. */
 static bool forward_signal(const struct sigaction *to, int number, siginfo_t *info,
                            void *context) {
+  if (to->sa_handler == SIG_DFL || to->sa_handler == SIG_IGN)
+    return false;
   if (to->sa_flags & SA_SIGINFO)
     to->sa_sigaction(number, info, context);
-  else if (to->sa_handler != SIG_DFL && to->sa_handler != SIG_IGN)
-    to->sa_handler(number);
   else
-    return false;
+    to->sa_handler(number);
   return true;
 }
 
@@ -300,6 +301,16 @@ struct guard_stop guard_stop_by(struct guard_stop stop) {
   return before;
 }
 
+/* The jump has given all threads the mask of this one, which may block the requests to stop. */
+static void unblock_stops(void) {
+  static const int number[] = {SIGINT, SIGTERM, SIGHUP, SIGXCPU};
+  sigset_t stops;
+  sigemptyset(&stops);
+  for (size_t i = 0; i < sizeof number / sizeof *number; i++)
+    sigaddset(&stops, number[i]);
+  sigprocmask(SIG_UNBLOCK, &stops, NULL);
+}
+
 enum guard_crash guard_call(void (*call)(void *), void *argument) {
   struct guard guard; /* no initialiser, to avoid clearing 200 bytes of saved registers */
   guard.outer = mine.innermost;
@@ -310,6 +321,8 @@ enum guard_crash guard_call(void (*call)(void *), void *argument) {
   if (sigsetjmp(guard.at, SYSTEM_JUMP_SAVES_MASK) == 0) {
     mine.innermost = &guard;
     call(argument);
+  } else if (SYSTEM_JUMP_SAVES_MASK) {
+    unblock_stops();
   }
   mine.innermost = guard.outer;
   return guard.crash;

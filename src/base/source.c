@@ -7,11 +7,11 @@
 
 #include "base/clean.h"
 #include "base/clock.h"
+#include "base/system/system.h"
 #include "base/utf8.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -76,9 +76,8 @@ static const char interrupted[] = "reading it was interrupted";
 /* A terminal or a pipe may block indefinitely. Polling with a short timeout ensures that a stop
  * request is noticed even if it arrives just before the wait. False if a stop was requested. */
 static bool wait_for_input(int file) {
-  struct pollfd input = {.fd = file, .events = POLLIN};
   while (!clock_stop_requested())
-    if (poll(&input, 1, 100) > 0)
+    if (system_await_input(file, 100))
       return true;
   return false;
 }

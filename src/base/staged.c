@@ -130,7 +130,7 @@ bool staged_open(struct staged *s, const char *path) {
 }
 
 bool staged_commit(struct staged *s, bool durable) {
-  const bool done = (!durable || fsync(s->file) == 0) &&
+  const bool done = (!durable || system_sync(s->file) == 0) &&
                     (s->temporary != NULL || take_unused_name(s)) &&
                     rename(s->temporary, s->target) == 0;
   if (done) {

@@ -12,6 +12,7 @@
 #include "base/budget.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -98,6 +99,14 @@ void *system_grow(void *old, size_t old_size, size_t size, bool huge) {
 /* ---- files ---- */
 
 const char system_descriptors[] = "/proc/self/fd";
+
+int system_sync(int file) {
+  return fsync(file);
+}
+
+bool system_await_input(int file, int ms) {
+  return poll(&(struct pollfd){.fd = file, .events = POLLIN}, 1, ms) > 0;
+}
 
 int system_unnamed_file(const char *folder) {
   return access(system_descriptors, X_OK) == 0

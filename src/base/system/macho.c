@@ -18,9 +18,9 @@ const char *object_link_flag(bool is_user_code) {
   return is_user_code ? "-Wl,-undefined,dynamic_lookup" : "-lSystem";
 }
 
-/* The loader does not search Homebrew's folders. */
+/* The loader would search the working directory, and not Homebrew's folders. */
 void *object_open_library(const char *name, const char *version, int mode) {
-  static const char *const folder[] = {"", "/opt/homebrew/lib/", "/usr/local/lib/"};
+  static const char *const folder[] = {"/usr/lib/", "/opt/homebrew/lib/", "/usr/local/lib/"};
   void *handle = NULL;
   for (size_t i = 0; i < sizeof folder / sizeof *folder && handle == NULL; i++) {
     char path[100];

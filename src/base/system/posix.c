@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/select.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -44,6 +45,25 @@ void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
 /* ---- files ---- */
 
 const char system_descriptors[] = "/dev/fd";
+
+int system_sync(int file) {
+#ifdef F_FULLFSYNC
+  if (fcntl(file, F_FULLFSYNC) == 0)
+    return 0;
+#endif
+  return fsync(file);
+}
+
+/* On macOS, poll() knows neither devices nor the end of a named pipe. */
+bool system_await_input(int file, int ms) {
+  fd_set files;
+  if (file >= FD_SETSIZE)
+    return true;
+  FD_ZERO(&files);
+  FD_SET(file, &files);
+  const int n = select(file + 1, &files, NULL, NULL, &(struct timeval){.tv_usec = ms * 1000});
+  return n > 0 || (n < 0 && errno != EINTR);
+}
 
 int system_unnamed_file(const char *folder) {
   (void)folder;

@@ -16,11 +16,11 @@
 #include <sys/types.h>
 
 /* On macOS, abort() blocks all signals, and only a jump that restores the mask takes the thread
- * off its alternate stack. */
+ * off its alternate stack. Access to protected memory raises SIGBUS there. */
 #ifdef __APPLE__
-enum { SYSTEM_MAXRSS_UNIT = 1, SYSTEM_JUMP_SAVES_MASK = 1 };
+enum { SYSTEM_MAXRSS_UNIT = 1, SYSTEM_JUMP_SAVES_MASK = 1, SYSTEM_BUS_IS_SEGV = 1 };
 #else
-enum { SYSTEM_MAXRSS_UNIT = 1024, SYSTEM_JUMP_SAVES_MASK = 0 };
+enum { SYSTEM_MAXRSS_UNIT = 1024, SYSTEM_JUMP_SAVES_MASK = 0, SYSTEM_BUS_IS_SEGV = 0 };
 #endif
 
 /* ---- memory ---- */
@@ -34,6 +34,11 @@ void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge);
 
 /* The folder in which the descriptors of this process are named by their numbers. */
 extern const char system_descriptors[];
+
+/* As fsync(), and also flushes the drive's cache. */
+int system_sync(int file);
+/* Waits less than a second until read() would not block. False if it still would. */
+bool system_await_input(int file, int ms);
 
 /* These fail, with -1 or false, where the system has no such thing. */
 int system_unnamed_file(const char *folder); /* for writing; linkat() can name it */
