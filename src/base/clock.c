@@ -6,6 +6,8 @@
  */
 #include "base/clock.h"
 
+#include "base/system/system.h"
+
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -48,7 +50,7 @@ double clock_now(void) {
 
 double clock_real(void) {
   struct timespec now;
-  clock_gettime(CLOCK_MONOTONIC, &now);
+  clock_gettime(SYSTEM_CLOCK, &now);
   return (double)now.tv_sec + 1e-9 * (double)now.tv_nsec;
 }
 

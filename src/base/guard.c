@@ -205,7 +205,12 @@ static void drop_thread(struct guard_thread *t) {
   mine.round = 0;
 }
 
+/* On macOS, `mine` may be freed by now, and a handler must not allocate it again. */
 static void on_thread_end(void *thread) {
+  sigset_t polls;
+  sigemptyset(&polls);
+  sigaddset(&polls, GUARD_POLL);
+  pthread_sigmask(SIG_BLOCK, &polls, NULL);
   pthread_mutex_lock(&lock);
   drop_thread(thread);
   pthread_mutex_unlock(&lock);

@@ -11,7 +11,6 @@
 #include "foreign/header.h"
 
 #include <fcntl.h>
-#include <libgen.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -92,7 +91,7 @@ static bool compile_text(struct program *program, struct arena *arena,
   if (text.failed) {
     reason_limit(why, "the memory budget has no room for the text");
   } else {
-    const char *model_folder = dirname(arena_text(arena, request->path, strlen(request->path)));
+    const char *model_folder = users_folder(arena, request->path);
     const struct unit unit = {.text = text.at,
                               .symbol = request->symbol,
                               .abi = request->abi,

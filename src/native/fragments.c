@@ -16,7 +16,6 @@
 #include "base/guard.h"
 #include "ir/embedded.h"
 
-#include <libgen.h>
 #include <string.h>
 
 /* The loaded C code of a model. In names, a "piece" is a fragment. */
@@ -113,7 +112,7 @@ static bool compile(const struct ir_model *model, const struct native_options *o
   } else if (c->needs_cc && options->compiler == NATIVE_TCC) {
     text_puts(&why->text, "--link needs the system's compiler: leave out --compiler tcc");
   } else {
-    const char *directory = dirname(arena_text(model->arena, model->name, strlen(model->name)));
+    const char *directory = users_folder(model->arena, model->name);
     const struct unit unit = {.text = text.at,
                               .symbol = "cairn_pieces",
                               .abi = PIECES_VERSION,

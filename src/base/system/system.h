@@ -19,8 +19,10 @@
  * off its alternate stack. Access to protected memory raises SIGBUS there. */
 #ifdef __APPLE__
 enum { SYSTEM_MAXRSS_UNIT = 1, SYSTEM_JUMP_SAVES_MASK = 1, SYSTEM_BUS_IS_SEGV = 1 };
+#define SYSTEM_CLOCK CLOCK_UPTIME_RAW /* stands still while the machine sleeps */
 #else
 enum { SYSTEM_MAXRSS_UNIT = 1024, SYSTEM_JUMP_SAVES_MASK = 0, SYSTEM_BUS_IS_SEGV = 0 };
+#define SYSTEM_CLOCK CLOCK_MONOTONIC
 #endif
 
 /* ---- memory ---- */

@@ -26,6 +26,13 @@ void users_put_line(struct text *text, const char *path, uint32_t line) {
   text_puts(text, "\"\n");
 }
 
+const char *users_folder(struct arena *arena, const char *path) {
+  const char *slash = strrchr(path, '/');
+  return slash == NULL   ? "."
+         : slash == path ? "/"
+                         : arena_text(arena, path, (size_t)(slash - path));
+}
+
 /* ---- compiling ---- */
 
 static bool stop(void *context, double seconds) {

@@ -26,6 +26,9 @@ const void *users_symbol(const struct users_code *);
  * error, this is the compiler's message and *line is its line number. Otherwise *line is 0. */
 const char *users_sentence(struct arena *, const struct reason *, uint32_t *line);
 
+/* The folder of a file. Unlike dirname(), this is safe in threads on every system. */
+const char *users_folder(struct arena *, const char *path);
+
 /* Prints a #line directive. */
 void users_put_line(struct text *, const char *path, uint32_t line);
 
