@@ -6,7 +6,6 @@
 
 import json
 import os
-import pty
 import random
 import signal
 import subprocess
@@ -14,7 +13,7 @@ import sys
 import xml.etree.ElementTree
 
 from harness import ENDLESS, LOCKS, ROUND, large, main
-from readiness import wait_until
+from readiness import Progress, wait_until
 
 SUITE = "set\trepeat\t2\nmodel\tround\tm.dve\nrun\tfull\t--store full\nrun\ttree\t--store tree\n"
 
@@ -249,12 +248,10 @@ def check_bench_progress_on_a_terminal_only(t):
     t.file("m.dve", ROUND)
     t.file("s.tsv", SUITE)
     assert t.run("bench", "s.tsv").stderr == ""
-    reader, writer = pty.openpty()
-    subprocess.run([t.cairn, "bench", "s.tsv", "--fresh"], cwd=t.folder, stdout=subprocess.PIPE,
-                   stderr=writer, check=True)
-    os.close(writer)
-    assert b"[1/4] round/full, run 1 of 2" in os.read(reader, 100000)
-    os.close(reader)
+    with Progress() as progress:
+        subprocess.run([t.cairn, "bench", "s.tsv", "--fresh"], cwd=t.folder, stdout=subprocess.PIPE,
+                       stderr=progress.theirs, check=True)
+        assert b"[1/4] round/full, run 1 of 2" in progress.everything()
 
 
 if __name__ == "__main__":

@@ -230,8 +230,8 @@ def check_progress_goes_on_without_a_search_and_yields_to_messages(t):
         process = t.start("check", "-", stdin=subprocess.PIPE, stderr=progress.theirs)
         wait_until(process, lambda: progress.line() or progress.shown.count(b"preparing") > 1)
         process.communicate(b"init { x }", timeout=120)
-        progress.line()
-    assert b"error" in progress.shown and not re.search(rb"preparing[^\r]", progress.shown), progress.shown
+        shown = progress.everything()
+    assert b"error" in shown and not re.search(rb"preparing[^\r]", shown), shown
 
 
 @large

@@ -1,5 +1,6 @@
 """Waits until a child process has reached a state, so that a signal meets it there on any machine."""
 
+import contextlib
 import os
 import pty
 import re
@@ -50,7 +51,18 @@ class Progress:
 
     def __exit__(self, *_):
         os.close(self.ours)
+        if self.theirs is not None:
+            os.close(self.theirs)
+
+    def everything(self):
+        """All that a child that has exited wrote. The kernel passes it on in parts, and later than the exit."""
         os.close(self.theirs)
+        self.theirs = None
+        os.set_blocking(self.ours, True)
+        with contextlib.suppress(OSError):  # EIO, once it is empty
+            while more := os.read(self.ours, 65536):
+                self.shown += more
+        return self.shown
 
     def line(self):
         """The last complete progress line so far, or an empty string."""
