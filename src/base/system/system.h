@@ -1,7 +1,7 @@
 /* system.h - the calls that differ between operating systems.
  *
  * Code outside this folder uses only what Linux and macOS have in common (tools/floors.py).
- * meson.build chooses the files that implement this header, object.h, sort.h and
+ * meson.build chooses the files that implement this header, big.h, object.h, sort.h and
  * base/machine.h.
  */
 #ifndef CAIRN_BASE_SYSTEM_H
@@ -25,10 +25,21 @@ enum { SYSTEM_MAXRSS_UNIT = 1024, SYSTEM_JUMP_SAVES_MASK = 0, SYSTEM_BUS_IS_SEGV
 #define SYSTEM_CLOCK CLOCK_MONOTONIC
 #endif
 
+/* In WebAssembly there are no threads, processes or compilers. The hint goes with an error
+ * about something that needs them. */
+#ifdef __EMSCRIPTEN__
+enum { SYSTEM_IS_BROWSER = 1 };
+#else
+enum { SYSTEM_IS_BROWSER = 0 };
+#endif
+#define SYSTEM_BROWSER_HINT "install Cairn on your computer, and run it there"
+
 /* ---- memory ---- */
 
-/* Zeroed pages, to be freed with munmap(); or NULL. `huge` asks for huge pages. */
+/* Zeroed pages, or NULL. `huge` asks for huge pages. */
 void *system_map(size_t bytes, bool huge);
+/* Frees those after the first `kept` bytes, which may be 0. */
+void system_unmap(void *at, size_t bytes, size_t kept);
 /* Enlarges them, without holding the contents twice. NULL, changing nothing, on failure. */
 void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge);
 

@@ -18,6 +18,8 @@ enum {
   START_COST = 60000000,
   SPARE_START_COST = 9000000,
   MIN_SLICE = 1 << 16, /* of work, which is worth a change of threads */
+  /* An inline engine competes with the interpreter, which takes this many times its cost. */
+  INLINE_PACE = 4,
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
    * if the sets have LEAD_BITS more bits than it has states, for at most PATIENCE times their
    * work so far. */
@@ -31,7 +33,7 @@ enum {
 };
 
 static bool has_own_core(const struct job *job) {
-  return job->plan->threads.n > 1;
+  return job->plan->threads.n > 1 && !session_is_inline();
 }
 
 static bool has_lead(const struct job *job, const struct search_sets *sets) {
@@ -139,15 +141,16 @@ static uint64_t run(const struct activity_slice *s) {
     return ACTIVITY_ENDED;
   }
   const uint64_t start = scale_threshold(has_own_core(job) ? SPARE_START_COST : START_COST);
-  if (job->sets.state == SETS_UNTRIED && s->cost >= start)
+  const uint64_t pace = session_is_inline() ? INLINE_PACE : 1;
+  if (job->sets.state == SETS_UNTRIED && s->cost >= start / pace)
     begin(job);
   else if (job->sets.state != SETS_PAUSED)
     return 0;
   if (!has_own_core(job))
-    work_for(job, MIN_SLICE + s->cost / SYMBOLIC_WORK_COST);
+    work_for(job, MIN_SLICE + s->cost / SYMBOLIC_WORK_COST * pace);
   else
     update(job); /* before the other activities of this round */
-  return job->cost - before;
+  return (job->cost - before) / pace;
 }
 
 static void share_memory(struct job *job) {
@@ -189,7 +192,7 @@ static void visit(struct job *job) {
   if (starts_early(job))
     begin(job);
   if (job->sets.state == SETS_BESIDE && !session_is_forced("last") &&
-      symbolic_wait(job->symbolic, 0))
+      symbolic_has_paused(job->symbolic))
     take_answers(job);
   if (is_under_way(job) && !session_is_needed(job) && job->leader != NULL)
     stop(job, SETS_GIVEN_UP);

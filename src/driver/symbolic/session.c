@@ -6,6 +6,7 @@
 #include "driver/symbolic/net_questions.h"
 
 #include "base/clock.h"
+#include "base/system/system.h"
 #include "ts/product/invariant.h"
 #include "ts/stepper.h"
 
@@ -100,12 +101,17 @@ bool session_is_forced(const char *word) {
   return words != NULL && strstr(words, word) != NULL;
 }
 
+bool session_is_inline(void) {
+  return SYSTEM_IS_BROWSER || session_is_forced("inline");
+}
+
 struct symbolic_options session_options(const struct job *job, const struct loaded *l) {
   const uint64_t left = budget_left(job->plan->loaded->budget);
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),
                                    .reorders_always = session_is_forced("reorder"),
                                    .guides_always = session_is_forced("guide"),
                                    .skips_rings = session_is_forced("retrace"),
+                                   .is_inline = session_is_inline(),
                                    .max_bytes = left - left / RESERVE_PART,
                                    .stack_bytes = threads_stack_bytes(l)};
 }
@@ -197,14 +203,24 @@ void session_close(struct job *job) {
   budget_trim();
 }
 
+struct waiting {
+  struct job *job;
+  struct symbolic *symbolic;
+  double deadline;
+};
+
+static bool goes_on(void *waiting) {
+  const struct waiting *w = waiting;
+  struct job *job = w->job;
+  job_show_progress(job, w->symbolic);
+  if (job->leader == NULL && w->symbolic == job->symbolic)
+    job->shown = symbolic_progress(w->symbolic);
+  if (job->client.progress != NULL && !job->client_stops)
+    job->client_stops = !job->client.progress(job->client.context, &job->shown);
+  return job_stop_reason(job) == SEARCH_NO_LIMIT &&
+         (w->deadline == 0 || clock_now() <= w->deadline);
+}
+
 void session_wait(struct job *job, struct symbolic *s, double deadline) {
-  while (!symbolic_wait(s, PROGRESS_SECONDS)) {
-    job_show_progress(job, s);
-    if (job->leader == NULL && s == job->symbolic)
-      job->shown = symbolic_progress(s);
-    if (job->client.progress != NULL && !job->client_stops)
-      job->client_stops = !job->client.progress(job->client.context, &job->shown);
-    if (job_stop_reason(job) != SEARCH_NO_LIMIT || (deadline > 0 && clock_now() > deadline))
-      symbolic_stop(s);
-  }
+  symbolic_wait(s, PROGRESS_SECONDS, goes_on, &(struct waiting){job, s, deadline});
 }

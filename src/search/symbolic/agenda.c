@@ -166,7 +166,8 @@ static bool pass_turn(struct race *r) {
 
 enum dd_status agenda_continue(struct race *r) {
   struct space *s = r->best;
-  const bool takes_turns = pass_turn(r);
+  /* An inline engine can yield to the explicit search only between turns. */
+  const bool takes_turns = pass_turn(r) || (r->options->is_inline && r->options->is_tentative);
   const struct symbolic_question *question = &r->options->question[r->turn];
   const double limit =
       fmin(0x1p62, r->options->is_tentative

@@ -1,4 +1,4 @@
-/* symbolic.c - runs the race (race.h) on its thread. See symbolic.h. */
+/* symbolic.c - runs the race (race.h) on its thread, or inline. See symbolic.h. */
 #include "search/symbolic/symbolic.h"
 
 #include "search/symbolic/race.h"
@@ -21,7 +21,8 @@ static const double NEWS_SECONDS = 0.01;
  *
  *   ABSENT --start--> RUNNING --wait--> AWAITED --> PAUSED --start--> RUNNING
  *
- * symbolic_stop() leads from each to ABSENT. */
+ * symbolic_stop() leads from each to ABSENT. An inline engine has no stack of its own to pause
+ * on, so it first completes its race_step(). */
 enum phase { ABSENT, PAUSED, RUNNING, AWAITED };
 
 struct symbolic {
@@ -35,10 +36,24 @@ struct symbolic {
   pthread_mutex_t lock; /* of the rest */
   pthread_cond_t has_changed;
   enum phase phase;
-  uint32_t n_queued, n_seen; /* answers; those that symbolic_wait() has reported */
+  uint32_t n_queued, n_seen; /* answers; those that have been reported */
   uint64_t until;
   struct search_stats progress;
+  struct waiter {
+    bool (*goes_on)(void *);
+    void *context;
+    double seconds, called;
+  } waiter; /* of an inline engine */
 };
+
+static void call_waiter(struct symbolic *s) {
+  struct waiter *w = &s->waiter;
+  if (clock_real() - w->called < w->seconds)
+    return;
+  if (!w->goes_on(w->context))
+    atomic_store(&s->race.stop, true);
+  w->called = clock_real();
+}
 
 /* Publishes the progress, and blocks for as long as the engine is to pause. */
 static void check_in(void *symbolic) {
@@ -61,9 +76,12 @@ static void check_in(void *symbolic) {
     s->phase = PAUSED;
     pthread_cond_broadcast(&s->has_changed);
   }
-  while (s->phase == PAUSED && !has_ended && !atomic_load(&s->race.stop))
+  const bool is_inline = s->race.options->is_inline;
+  while (s->phase == PAUSED && !is_inline && !has_ended && !atomic_load(&s->race.stop))
     pthread_cond_wait(&s->has_changed, &s->lock);
   pthread_mutex_unlock(&s->lock);
+  if (is_inline)
+    call_waiter(s);
   s->resumed = clock_now();
 }
 
@@ -74,6 +92,7 @@ static void *run(void *symbolic) {
     race_step(&s->race);
     goes_on = s->race.report.end == SYMBOLIC_RUNNING;
     check_in(s);
+    goes_on &= !s->race.options->is_inline || s->phase != PAUSED;
   }
   return NULL;
 }
@@ -90,7 +109,7 @@ void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
   set_limit(s, work);
   pthread_mutex_lock(&s->lock);
   if (s->phase <= PAUSED && r->end == SYMBOLIC_RUNNING && s->n_seen == s->n_queued) {
-    if (s->phase == PAUSED ||
+    if (s->phase == PAUSED || s->race.options->is_inline ||
         thread_start(&s->thread, s->stack_bytes, THREAD_NO_SIGNALS, run, s))
       s->phase = is_awaited ? AWAITED : RUNNING;
     else
@@ -100,7 +119,8 @@ void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
   pthread_mutex_unlock(&s->lock);
 }
 
-bool symbolic_wait(struct symbolic *s, double seconds) {
+/* True if it is not running, or no longer after at most these seconds. */
+static bool wait_for(struct symbolic *s, double seconds) {
   pthread_mutex_lock(&s->lock);
   if (s->phase == RUNNING && (seconds > 0 || s->n_queued > s->n_seen)) {
     s->phase = AWAITED;
@@ -113,6 +133,23 @@ bool symbolic_wait(struct symbolic *s, double seconds) {
   s->n_seen = has_paused ? s->n_queued : s->n_seen;
   pthread_mutex_unlock(&s->lock);
   return has_paused;
+}
+
+void symbolic_wait(struct symbolic *s, double seconds, bool (*goes_on)(void *), void *context) {
+  if (s->race.options->is_inline && s->phase > PAUSED) {
+    s->waiter = (struct waiter){goes_on, context, seconds, s->waiter.called};
+    s->phase = AWAITED;
+    run(s);
+    if (atomic_load(&s->race.stop))
+      symbolic_stop(s);
+  }
+  while (!wait_for(s, seconds))
+    if (!goes_on(context))
+      symbolic_stop(s);
+}
+
+bool symbolic_has_paused(struct symbolic *s) {
+  return wait_for(s, 0);
 }
 
 bool symbolic_has_answers(struct symbolic *s) {
@@ -128,7 +165,7 @@ void symbolic_withdraw(struct symbolic *s, uint32_t question) {
 
 void symbolic_stop(struct symbolic *s) {
   pthread_mutex_lock(&s->lock);
-  const bool has_thread = s->phase != ABSENT;
+  const bool has_thread = s->phase != ABSENT && !s->race.options->is_inline;
   atomic_store(&s->race.stop, true);
   pthread_cond_broadcast(&s->has_changed);
   pthread_mutex_unlock(&s->lock);

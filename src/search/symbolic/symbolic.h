@@ -1,8 +1,9 @@
 /* symbolic.h - the symbolic engine: answers questions (task.h) on sets of states.
  *
- * It needs a stepper (ts/stepper.h), and runs on a thread of its own, whose stack suits the
- * depth of its diagrams. It does not name errors: it gives a lasso, or the path to a state from
- * which a small explicit search finds one. See docs/internals/symbolic.md.
+ * It needs a stepper (ts/stepper.h), and, unless it is inline, runs on a thread of its own,
+ * whose stack suits the depth of its diagrams. It does not name errors: it gives a lasso, or
+ * the path to a state from which a small explicit search finds one. See
+ * docs/internals/symbolic.md.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_SYMBOLIC_H
 #define CAIRN_SEARCH_SYMBOLIC_SYMBOLIC_H
@@ -21,12 +22,14 @@ struct symbolic *symbolic_open(const struct ts *, const struct symbolic_options 
 void symbolic_close(struct symbolic *);
 
 /* Lets it run until it has ended or has done about this much more work, and, if it is awaited,
- * until it has a new answer. It stays paused until symbolic_wait() has reported its answers. */
+ * until it has a new answer. It stays paused until one of the next two has reported its
+ * answers. */
 void symbolic_start(struct symbolic *, uint64_t work, bool is_awaited);
-/* True if it is not running, or no longer after at most these seconds. It is awaited from now
- * on, unless they are 0 and it has no new answer. */
-bool symbolic_wait(struct symbolic *, double seconds);
-/* True if it has some that symbolic_wait() has not reported. */
+/* Waits until it is not running. `goes_on` is called at this interval, and false stops it. */
+void symbolic_wait(struct symbolic *, double seconds, bool (*goes_on)(void *), void *context);
+/* True if it is not running. If it has a new answer, it is awaited from now on. */
+bool symbolic_has_paused(struct symbolic *);
+/* True if it has some that these have not reported. */
 bool symbolic_has_answers(struct symbolic *);
 /* Saves the work on a late question. */
 void symbolic_withdraw(struct symbolic *, uint32_t question);

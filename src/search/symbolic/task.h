@@ -40,6 +40,7 @@ struct symbolic_options {
   bool reorders_always;  /* for tests: so is the variable order changed */
   bool skips_rings;      /* for tests: paths are always retraced (route.h) */
   bool guides_always;    /* for tests: a state of two events has too many to list (guide.h) */
+  bool is_inline;        /* it has no thread, and works within symbolic_wait() */
   uint64_t max_bytes;
   uint32_t order;          /* 1 + the only variable order to try; 0: they race */
   size_t stack_bytes;      /* that the model's code needs */

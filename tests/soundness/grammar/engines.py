@@ -65,7 +65,7 @@ class Engines(Searches):
 
     def compare_plans(self, scale, common, safety):
         plain, winners = self.plain(*common, safety=safety), []
-        for way, cores in ("first", "2"), ("last", "2"), ("alone", "1"):
+        for way, cores in ("first", "2"), ("last", "2"), ("inline" if "collect" in self.stress else "alone", "1"):
             self.plan = {"CAIRN_SCALE": str(scale), "CAIRN_CPUS": cores, "CAIRN_SYMBOLIC": f"{self.stress},{way}"}
             try:
                 answer = self.symbolic(common, safety, engine=())
