@@ -8,6 +8,7 @@ import json
 import re
 import sys
 
+import browser
 from harness import DIVIDES, large, main
 
 WORD = """int word, half; init { byte i;
@@ -65,6 +66,25 @@ def check_run_ends_at_its_limit_or_first_error(t):
         assert "violated" not in said and "x = 5\n" in said and "-u10 steps" in said, said
     t.file("m.pml", "int x; active proctype A() { atomic { do :: x++; assert(x != 3) od } }\n")
     assert "x = 3\n" in t.run("spin", "-u500", "m.pml", status=1).stdout
+
+
+def check_page_has_the_run_and_its_ending(t):
+    t.file("m.pml", STEPS)
+    page = t.run("sim", "m.pml", "--seed", "4", "--html", "-", status=1).stdout
+    data = json.loads(re.search(r'id="data">(.*?)</script>', page, re.S)[1])
+    run = json.loads(t.run("sim", "m.pml", "--seed", "4", "--json", "-", status=1).stdout)["run"]
+    assert page.startswith("<!DOCTYPE html>") and data["has_error"] and "step 3: assertion" in data["ending"], data
+    assert [step["changes"] for step in data["run"]["counterexample"]["steps"]] == [s["changes"] for s in run["steps"]]
+
+
+@large
+def check_page_shows_who_waits(t):
+    browser.need(t)
+    t.file("m.pml", "byte x; active proctype A() { x = 1; x == 2 }\n")
+    t.run("sim", "m.pml", "--seed", "4", "--html", "p.html", status=1)
+    with browser.Browser(t.folder / "p.html") as b:
+        text = b.value("document.body.innerText")
+    assert "a simulation: " in text and "deadlock" in text and "m.pml, 1 steps" in text and "needs x == 2" in text, text
 
 
 def check_stdin_as_parameter_or_field_is_no_input(t):

@@ -1,5 +1,5 @@
-/* output.c - writes a finished run of `cairn sim` as a message sequence chart or as JSON, by
- * replaying its trail. */
+/* output.c - writes a finished run of `cairn sim` as a message sequence chart, a page or JSON,
+ * by replaying its trail. */
 #include "cli/sim/sim.h"
 
 #include "cli/common/option_file.h"
@@ -65,7 +65,7 @@ static void write_svg(void *context, FILE *out) {
   draw(s, &pen);
 }
 
-static bool hand_over(struct sim *s) {
+static bool hand_over(struct sim *s, bool (*show)(const struct display *)) {
   static const char *const end[] = {[SIM_LIMIT] = "the limit of --steps was reached",
                                     [SIM_VALID_END] = "the run ends properly",
                                     [SIM_DEADLOCK] = "deadlock: no event is enabled",
@@ -79,17 +79,19 @@ static bool hand_over(struct sim *s) {
                           ? ""
                           : arena_printf(s->loaded.arena, "step %llu: %s; ",
                                          (unsigned long long)s->error_step, s->error);
-  return s->show(&(struct display){
+  const char *seed = s->is_interactive ? ""
+                                       : arena_printf(s->loaded.arena, " (--seed %llu)",
+                                                      (unsigned long long)s->seed);
+  return show(&(struct display){
       &s->loaded, s->ts, &run, .context = s->context, .has_error = s->has_error,
-      .ending = arena_printf(s->loaded.arena, "%s%s (--seed %llu)", error, end[s->end],
-                             (unsigned long long)s->seed)});
+      .ending = arena_printf(s->loaded.arena, "%s%s%s", error, end[s->end], seed)});
 }
 
 bool sim_show(struct sim *s) {
   const struct option_value *v = s->o->value;
   jmp_buf on_exhausted;
   if (s->show != NULL)
-    return hand_over(s);
+    return hand_over(s, s->show);
   if (setjmp(on_exhausted) != 0)
     return loaded_exhausted(&s->loaded);
   arena_guard(s->loaded.arena, &on_exhausted);
@@ -100,7 +102,8 @@ bool sim_show(struct sim *s) {
   const bool ok = (!v[OPTION_SVG].given ||
                    write_option_file(&s->loaded, OPTION_SVG, &outfile_chart, write_svg, s)) &&
                   (!v[OPTION_JSON].given ||
-                   write_option_file(&s->loaded, OPTION_JSON, &outfile_json, write_json, s));
+                   write_option_file(&s->loaded, OPTION_JSON, &outfile_json, write_json, s)) &&
+                  (!v[OPTION_HTML].given || hand_over(s, display_print));
   arena_guard(s->loaded.arena, NULL);
   return ok;
 }

@@ -51,9 +51,9 @@ static uint64_t draw_seed(void) {
  * and the steps are recorded if a chart or JSON needs them afterwards. */
 static void prepare(struct sim *s) {
   const struct option_value *v = s->o->value;
-  const bool charts = v[OPTION_SEQUENCE].given || v[OPTION_SVG].given;
+  const bool charts = v[OPTION_SEQUENCE].given || v[OPTION_SVG].given || v[OPTION_HTML].given;
   s->is_silent = options_to_stdout(s->o, OPTION_JSON) || options_to_stdout(s->o, OPTION_SVG) ||
-                 s->show != NULL;
+                 options_to_stdout(s->o, OPTION_HTML) || s->show != NULL;
   s->is_interactive = v[OPTION_INTERACTIVE].given && s->show == NULL;
   s->is_quiet = v[OPTION_QUIET].given;
   s->shows_steps = s->is_interactive || (!s->is_silent && !s->is_quiet && !charts);

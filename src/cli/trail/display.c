@@ -93,7 +93,8 @@ static void write_json(void *context, FILE *out) {
 
 static void write_page(void *context, FILE *out) {
   struct printer *s = context;
-  const struct page page = {&s->outcome, s->run->loaded->source, s->filter};
+  const struct page page = {&s->outcome, s->run->loaded->source, s->filter, s->run->ending,
+                            s->run->has_error};
   page_write(&page, s->run->loaded->arena, out);
 }
 
@@ -194,7 +195,9 @@ bool display_print(const struct display *run) {
   if (run->error->kind != SEARCH_NO_ERROR &&
       why_find(run->ts, run->error, l->budget, l->arena, &s->why))
     s->outcome.why = &s->why;
-  const bool ok = read_filter(s) && print_all(s);
+  const bool ok = run->ending != NULL
+                      ? write_option_file(l, OPTION_HTML, &outfile_html, write_page, s)
+                      : read_filter(s) && print_all(s);
   arena_guard(l->arena, NULL);
   return ok;
 }

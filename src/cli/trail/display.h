@@ -19,7 +19,7 @@ struct display {
   bool has_error;     /* the simulation has met one */
 };
 
-/* False after a failure, which has been printed. */
+/* Of a simulation, it only writes the page. False after a failure, which has been printed. */
 bool display_print(const struct display *);
 
 #endif

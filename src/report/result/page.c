@@ -58,6 +58,8 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   outcome_write_run(run, &json, "run");
   filter_write_json(page->filter, run->replayed->shape, &json);
   json_put_bool(&json, "witness", outcome_has_witness(run));
+  json_put_string(&json, "ending", page->ending);
+  json_put_bool(&json, "has_error", page->has_error);
   struct sequence_pen pen = sequence_json(&json);
   page_mark_ending(run, arena, &pen);
   sequence_draw(run->replayed, &run->result->error.trail, run->budget, arena, &pen);

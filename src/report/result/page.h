@@ -1,4 +1,4 @@
-/* page.h - a counterexample as an HTML page.
+/* page.h - a counterexample or a simulation as an HTML page.
  *
  * The template, page.html, is compiled into the program. The page is self-contained: it holds
  * the run and the model's source as JSON, and the user steps through it with keys or the mouse.
@@ -17,9 +17,11 @@
 extern const char page_text[]; /* page.html */
 
 struct page {
-  const struct outcome *outcome; /* with a counterexample */
+  const struct outcome *outcome; /* with a run */
   const struct source *source;   /* or NULL */
   const struct filter *filter;   /* the one with which the page opens, or NULL */
+  const char *ending;            /* of a simulation, in words; else NULL */
+  bool has_error;                /* the simulation has met one */
 };
 
 /* The arena jumps to its guard if memory runs out. */
