@@ -23,18 +23,20 @@ endif
 cold = get_option('optimization') in ['2', '3'] ? ['optimization=1'] : []
 
 is_macos = host_machine.system() == 'darwin'
+is_browser = host_machine.system() == 'emscripten'
 
 # libtcc of Debian has no pkg-config file. It needs memory that is writable and executable, which macOS on Arm refuses.
 tcc = cc.find_library('tcc', has_headers: 'libtcc.h', required: get_option('tcc').disable_auto_if(is_macos))
-xxhash = dependency('libxxhash')
-gmp = dependency('gmp')
-jansson = dependency('jansson', version: '>=2.14')
-threads = dependency('threads')
-dl = cc.find_library('dl', required: false)
-math = cc.find_library('m', required: false)
-rt = cc.find_library('rt', required: false) # timers, before glibc 2.34
-iconv = dependency('iconv')
-xml = dependency('libxml-2.0', required: false)
+none = dependency('', required: false)
+xxhash = is_browser ? none : dependency('libxxhash')
+gmp = is_browser ? none : dependency('gmp')
+jansson = is_browser ? none : dependency('jansson', version: '>=2.14')
+threads = is_browser ? none : dependency('threads')
+dl = is_browser ? none : cc.find_library('dl', required: false)
+math = is_browser ? none : cc.find_library('m', required: false)
+rt = is_browser ? none : cc.find_library('rt', required: false) # timers, before glibc 2.34
+iconv = is_browser ? none : dependency('iconv')
+xml = is_browser ? none : dependency('libxml-2.0', required: false)
 c_library = [threads, dl, math, rt, iconv]
 external = [tcc, xxhash, gmp, jansson] + c_library
 
@@ -58,10 +60,14 @@ subdir('src/lang')
 subdir('src/report')
 subdir('src/options')
 subdir('src/driver')
-subdir('src/bench')
 subdir('src/cli')
 driver_parts = [driver_lib, options_lib, report_lib, lang_lib, foreign_lib, native_lib, net_lib, ir_lib,
   search_lib, store_lib, ts_lib, transport_lib, base_lib]
+if is_browser
+  subdir('web')
+  subdir_done()
+endif
+subdir('src/bench')
 program_parts = [cli_lib, bench_lib] + driver_parts
 
 # Here and not in a folder, so that it is build/cairn.

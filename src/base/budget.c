@@ -14,7 +14,6 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 /* The free memory that is assumed if the kernel reports none. */
@@ -242,7 +241,7 @@ void *budget_remap(struct budget *budget, enum budget_purpose purpose, void *old
     if (bytes < old_bytes)
       memset((char *)old + bytes, 0, (old_bytes < size ? old_bytes : size) - bytes);
     if (size < old_size) {
-      munmap((char *)old + size, old_size - size);
+      system_unmap(old, old_size, size);
       budget_return(budget, purpose, old_size - size);
     }
     return old;
@@ -259,6 +258,6 @@ void budget_unmap(struct budget *budget, enum budget_purpose purpose, void *at, 
   if (at == NULL)
     return;
   const size_t size = pages(budget, bytes);
-  munmap(at, size);
+  system_unmap(at, size, 0);
   budget_return(budget, purpose, size);
 }

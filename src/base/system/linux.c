@@ -50,6 +50,10 @@ void *system_map(size_t size, bool huge) {
   return at;
 }
 
+void system_unmap(void *at, size_t bytes, size_t kept) {
+  munmap((char *)at + kept, bytes - kept);
+}
+
 #ifdef __SANITIZE_THREAD__
 /* ThreadSanitizer does not see mremap, and would blame a region for the accesses of whichever
  * thread had its addresses before. */

@@ -2,7 +2,12 @@ system_layer = get_option('system')
 if system_layer == 'auto'
   system_layer = host_machine.system() == 'linux' ? 'linux' : 'posix'
 endif
-system_sources = files('libc.c', is_macos ? 'macho.c' : 'elf.c', system_layer + '.c', system_layer + '_machine.c')
+system_sources = files('libc.c', system_layer + '.c')
+if is_browser
+  system_sources += files('wasm.c')
+else
+  system_sources += files(is_macos ? 'macho.c' : 'elf.c', system_layer + '_machine.c', 'gmp_big.c')
+endif
 is_stable = system_layer == 'linux' and cc.has_header('gnu/libc-version.h')
 system_sources += files(is_stable ? 'glibc_sort.c' : 'posix_sort.c')
 

@@ -1,4 +1,5 @@
-/* posix.c - system.h in plain POSIX, with macOS's calls for two paths.
+/* posix.c - system.h's files, processes and timers in plain POSIX, with macOS's calls for two
+ * paths.
  *
  * Threads stand in for Linux's timers and for its signal at a parent's death. If none can be
  * started, everything else still works.
@@ -11,7 +12,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/select.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -21,26 +21,6 @@
 #endif
 
 extern char **environ;
-
-/* ---- memory ---- */
-
-void *system_map(size_t bytes, bool huge) {
-  (void)huge;
-  void *at = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  return at == MAP_FAILED ? NULL : at;
-}
-
-/* New pages take no memory until they are written, and old ones are freed once copied. */
-void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
-  enum { STEP = 1 << 20 };
-  char *at = system_map(bytes, huge);
-  for (size_t done = 0; at != NULL && done < old_bytes; done += STEP) {
-    const size_t n = old_bytes - done < STEP ? old_bytes - done : STEP;
-    memcpy(at + done, (char *)old + done, n);
-    munmap((char *)old + done, n);
-  }
-  return at;
-}
 
 /* ---- files ---- */
 
@@ -207,7 +187,8 @@ void system_timer_start(struct system_timer *timer, int number, long ms, bool co
     return;
   *t = (struct ticker){timer,    number,         (double)ms / 1000,    counts_cpu,
                        getpid(), pthread_self(), .ended = THREAD_LATCH};
-  timer->is_running = thread_start(&t->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, tick, t);
+  timer->is_running = !SYSTEM_IS_BROWSER &&
+                      thread_start(&t->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, tick, t);
   if (!timer->is_running)
     free(t);
 }

@@ -1,4 +1,4 @@
-/* posix_machine.c - memory and CPUs without Linux's files. See base/machine.h.
+/* posix_machine.c - memory and CPUs in plain POSIX. See system.h and base/machine.h.
  *
  * POSIX cannot tell how much memory is in use, so that is estimated, except on macOS.
  */
@@ -6,11 +6,39 @@
 
 #include "base/system/system.h"
 
+#include <string.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 #ifdef __APPLE__
 #include <mach/mach.h>
 #endif
+
+/* ---- memory ---- */
+
+void *system_map(size_t bytes, bool huge) {
+  (void)huge;
+  void *at = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  return at == MAP_FAILED ? NULL : at;
+}
+
+void system_unmap(void *at, size_t bytes, size_t kept) {
+  munmap((char *)at + kept, bytes - kept);
+}
+
+/* New pages take no memory until they are written, and old ones are freed once copied. */
+void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
+  enum { STEP = 1 << 20 };
+  char *at = system_map(bytes, huge);
+  for (size_t done = 0; at != NULL && done < old_bytes; done += STEP) {
+    const size_t n = old_bytes - done < STEP ? old_bytes - done : STEP;
+    memcpy(at + done, (char *)old + done, n);
+    munmap((char *)old + done, n);
+  }
+  return at;
+}
+
+/* ---- the machine ---- */
 
 /* The memory assumed for the libraries and the stack, and the address space. */
 enum { OTHER_BYTES = 3 << 20, OTHER_ADDRESSES = 16 << 20 };

@@ -14,6 +14,7 @@
 
 #include "base/clock.h"
 #include "base/source.h"
+#include "base/system/system.h"
 #include "report/format/json.h"
 #include "report/format/outfile.h"
 #include "report/result/junit.h"
@@ -313,6 +314,9 @@ static int check_options(struct batch *s) {
 }
 
 int batch_check(const struct options *o) {
+  if (SYSTEM_IS_BROWSER)
+    return fail_with(
+        2, "the browser checks one model at one size; for more, " SYSTEM_BROWSER_HINT);
   struct budget *budget = budget_open(0);
   struct batch s = {.o = o, .arena = budget == NULL ? NULL : arena_open(budget, BUDGET_OTHER)};
   jmp_buf on_exhausted;

@@ -3,6 +3,7 @@
 #include "driver/job/job.h"
 
 #include "base/clock.h"
+#include "base/system/system.h"
 #include "report/format/number.h"
 #include "search/rules_traits.h"
 #include "ts/product/product.h"
@@ -93,12 +94,12 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
   a->outcome.reduce = "auto";
 }
 
-/* /tmp is often kept in memory. */
+/* /tmp is often kept in memory, and so are all files in the browser. */
 static struct disk disk_of(const struct options *o) {
   const struct option_value *size = &o->value[OPTION_DISK],
                             *named = &o->value[OPTION_DISK_FOLDER];
   const char *folder = named->given ? named->text : getenv("TMPDIR");
-  if (o->is_for_spin || (size->given && size->number == 0) ||
+  if (SYSTEM_IS_BROWSER || o->is_for_spin || (size->given && size->number == 0) ||
       o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given)
     return (struct disk){0};
   return (struct disk){.folder = folder == NULL || *folder == '\0' ? "/var/tmp" : folder,

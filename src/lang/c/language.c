@@ -13,6 +13,7 @@
 #include "lang/c/unused.h"
 
 #include "base/system/object.h"
+#include "base/system/system.h"
 
 #include <string.h>
 #include <xxhash.h>
@@ -90,6 +91,11 @@ static struct ts *c_open(struct arena *arena, struct diag *diag, const struct so
   static const struct language_options defaults;
   struct c_reader r = {
       .arena = arena, .diag = diag, .options = options == NULL ? &defaults : options};
+  if (SYSTEM_IS_BROWSER) {
+    diag_error(diag, (struct span){source, 0, 0},
+               "the browser cannot run C: " SYSTEM_BROWSER_HINT);
+    return NULL;
+  }
   add_hash(&r, source);
   for (uint32_t i = 0; i < r.options->n_defines; i++)
     r.claims.hash =

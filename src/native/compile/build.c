@@ -19,6 +19,7 @@
 #include "base/clock.h"
 #include "base/machine.h"
 #include "base/phase.h"
+#include "base/system/system.h"
 #include "base/thread.h"
 
 #include <string.h>
@@ -312,7 +313,7 @@ static bool open_auto(struct build *build, const struct build_parts *parts,
 static bool open_compiler(struct build *build, const struct build_parts *parts,
                           struct reason *why) {
   const enum native_compiler compiler = build->options.compiler;
-  if (compiler == NATIVE_NONE)
+  if (compiler == NATIVE_NONE || SYSTEM_IS_BROWSER)
     return open_interpreter(build, parts, why);
   if (build->options.is_brief)
     return (compiler == NATIVE_CC && open_cc(build, why)) || open_tcc(build, why) ||

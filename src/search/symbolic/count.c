@@ -1,7 +1,6 @@
 /* count.c - counts the paths of a diagram, from the children up. See count.h.
  *
- * The numbers of all nodes have the same length and lie in one array of the budget, which GMP's
- * own integers would not.
+ * The numbers of all nodes have the same length and lie in one array of the budget.
  */
 #include "search/symbolic/count.h"
 
@@ -9,23 +8,23 @@
 
 #include "base/adjacency.h"
 #include "base/array.h"
+#include "base/system/big.h"
 
-#include <gmp.h>
 #include <math.h>
 #include <string.h>
 
-/* False if a number needs more limbs. The last node is the root. */
-static bool add_paths(struct diagrams *d, const struct count *c, mp_limb_t *paths,
-                      mp_size_t limbs) {
-  mp_limb_t *sum = paths;
+/* False if a number needs more words. The last node is the root. */
+static bool add_paths(struct diagrams *d, const struct count *c, big_word *paths,
+                      size_t words) {
+  big_word *sum = paths;
   for (dd node = dd_next_marked(d, 0); node != 0;
-       node = dd_next_marked(d, node), sum += limbs) {
+       node = dd_next_marked(d, node), sum += words) {
     const struct dd_edge *edge = dd_edges(d, node);
     const bool is_control = c->omits_inner && dd_level(d, DD_SET, node) + 1 == d->n_levels;
     for (uint32_t i = 0; i < dd_width(d, DD_SET, node); i++)
       if (edge[i].child == DD_FULL
-              ? mpn_add_1(sum, sum, limbs, !is_control || edge[i].value == 0)
-              : mpn_add_n(sum, sum, paths + dd_rank(d, edge[i].child) * limbs, limbs))
+              ? !big_add(sum, words, &(big_word){!is_control || edge[i].value == 0}, 1)
+              : !big_add(sum, words, paths + dd_rank(d, edge[i].child) * words, words))
         return false;
     d->work += 1 + dd_width(d, DD_SET, node) / DD_EDGES_PER_WORK;
     if (atomic_load_explicit(d->stop, memory_order_relaxed))
@@ -34,37 +33,37 @@ static bool add_paths(struct diagrams *d, const struct count *c, mp_limb_t *path
   return true;
 }
 
-static bool keep_result(struct budget *budget, const mp_limb_t *paths, mp_size_t limbs,
+static bool keep_result(struct budget *budget, const big_word *paths, size_t words,
                         struct count *c) {
-  mpz_t n;
-  long exponent;
-  mpz_roinit_n(n, paths, limbs);
-  const size_t bytes = mpz_sizeinbase(n, 10) + 2;
-  char *digits = budget_alloc(budget, BUDGET_OTHER, bytes);
+  while (words > 1 && paths[words - 1] == 0)
+    words--;
+  char *digits = budget_alloc(budget, BUDGET_OTHER, big_digit_bytes(words));
   if (digits == NULL)
     return false;
   count_free(budget, c);
-  c->digits = mpz_get_str(digits, 10, n);
-  c->bytes = bytes;
-  c->states = mpz_fits_ulong_p(n) ? mpz_get_ui(n) : UINT64_MAX;
-  const double fraction = mpz_get_d_2exp(&exponent, n);
-  c->log2 = fraction == 0 ? 0 : log2(fraction) + (double)exponent;
+  big_digits(paths, words, digits);
+  c->digits = digits;
+  c->bytes = big_digit_bytes(words);
+  c->states = words == 1 ? paths[0] : UINT64_MAX;
+  const double top =
+      (double)paths[words - 1] + (words > 1 ? 0x1p-64 * (double)paths[words - 2] : 0);
+  c->log2 = top == 0 ? 0 : log2(top) + 64 * (double)(words - 1);
   return true;
 }
 
 bool count_states(struct diagrams *d, dd set, struct count *c) {
   const uint32_t nodes = dd_mark(d, set);
   bool is_done = false, is_kept = false;
-  for (mp_size_t limbs = 1 + (mp_size_t)(c->log2 / GMP_NUMB_BITS); !is_done; limbs *= 2) {
-    const uint64_t bytes = (nodes + (uint64_t)1) * (uint64_t)limbs * sizeof(mp_limb_t);
+  for (size_t words = 1 + (size_t)(c->log2 / 64); !is_done; words *= 2) {
+    const uint64_t bytes = (nodes + (uint64_t)1) * words * sizeof(big_word);
     dd_poll(d);
-    mp_limb_t *paths = array_resize(d->budget, BUDGET_OTHER, NULL, 0, bytes);
+    big_word *paths = array_resize(d->budget, BUDGET_OTHER, NULL, 0, bytes);
     if (paths == NULL)
       return false;
     paths[0] = set == DD_FULL;
-    is_done = add_paths(d, c, paths, limbs);
+    is_done = add_paths(d, c, paths, words);
     is_kept =
-        is_done && keep_result(d->budget, paths + (nodes - (nodes > 0)) * limbs, limbs, c);
+        is_done && keep_result(d->budget, paths + (nodes - (nodes > 0)) * words, words, c);
     array_free(d->budget, BUDGET_OTHER, paths, bytes);
   }
   c->nodes = is_kept ? nodes : c->nodes;

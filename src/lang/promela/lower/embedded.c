@@ -16,6 +16,8 @@
 
 #include "lang/lang.h"
 
+#include "base/system/system.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -236,9 +238,14 @@ static bool refuse_calls(struct promela_lower *l, const char *text, struct span 
 
 /* Whether embedded C is allowed and no error has occurred. Reports a missing --allow-c once. */
 static bool may_run(struct promela_lower *l, struct span span) {
-  if (l->allows_c || l->has_failed)
+  if ((l->allows_c && !SYSTEM_IS_BROWSER) || l->has_failed)
     return !l->has_failed;
   l->has_failed = true;
+  if (SYSTEM_IS_BROWSER) {
+    diag_error(l->diag, span, "embedded C cannot run in the browser");
+    diag_hint(l->diag, SYSTEM_BROWSER_HINT " with --allow-c");
+    return false;
+  }
   diag_error(l->diag, span, "embedded C is run only with --allow-c");
   diag_hint(l->diag, "it is a program that runs with your rights on this machine: give "
                      "--allow-c if you trust the model");

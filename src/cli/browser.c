@@ -1,0 +1,54 @@
+/* browser.c - what the program in WebAssembly has in place of some commands, and for web/. */
+#include "cli/command.h"
+#include "options/errors.h"
+
+#include "base/system/system.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static int refuse(const struct options *o) {
+  return fail_with(2, "the browser has no 'cairn %s': " SYSTEM_BROWSER_HINT,
+                   options_command(o->command)->name);
+}
+
+int command_bench(const struct options *o) {
+  return refuse(o);
+}
+
+int command_dap(const struct options *o) {
+  return refuse(o);
+}
+
+int command_lsp(const struct options *o) {
+  return refuse(o);
+}
+
+int command_spin(const struct options *o) {
+  return refuse(o);
+}
+
+/* The page has one field for the options of all commands. Given the words of a command line of
+ * `check`, one to a line, this prints likewise those options that another command takes too.
+ * Mistakes are left for `check` to report. */
+void browser_print_options(const char *command, char *lines);
+void browser_print_options(const char *command, char *lines) {
+  const size_t most = strlen(lines) + 1;
+  char **word = calloc(most, sizeof *word);
+  struct option_given *buffer = calloc(most, sizeof *buffer);
+  struct options o = {0};
+  enum command other = COMMANDS - 1;
+  int n = 0;
+  while (other > COMMAND_NONE && strcmp(options_command(other)->name, command) != 0)
+    other--;
+  while (word != NULL && buffer != NULL && lines != NULL)
+    word[n++] = strsep(&lines, "\n");
+  if (n > 0)
+    options_read(&o, n, word, buffer);
+  for (const struct option_given *g = o.given; g < o.given + o.n_given; g++)
+    if (options_entry(g->option)->commands >> other & 1)
+      printf("--%s\n%s%s", options_entry(g->option)->name, g->text == NULL ? "" : g->text,
+             g->text == NULL ? "" : "\n");
+  free(buffer);
+  free(word);
+}
