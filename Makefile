@@ -14,6 +14,7 @@
 ##   make/bench.mk     benchmarks
 ##   make/package.mk   the archive, the Debian package, and tests of installing and of other platforms
 ##   make/editors.mk   the extension for VS Code
+##   make/web.mk       Cairn in the browser
 
 PREFIX ?= /usr/local
 # conda-forge's pkg-config would look for libraries in PREFIX, not in its environment.
@@ -66,7 +67,7 @@ uninstall:
 	@rmdir "$(DESTDIR)$(prefix)/lib/cairn/bin" "$(DESTDIR)$(prefix)/lib/cairn" 2>/dev/null || true
 
 clean:
-	rm -rf build build-sanitize build-race build-arm build-macos build-posix
+	rm -rf build build-sanitize build-race build-arm build-macos build-posix build-web
 
 help:
 	@sed -n 's/^## \{0,1\}//p' Makefile
@@ -80,4 +81,4 @@ setup-build:
 setup:
 	@scripts/setup
 
-include make/ci.mk make/validate.mk make/bench.mk make/package.mk make/editors.mk
+include make/ci.mk make/validate.mk make/bench.mk make/package.mk make/editors.mk make/web.mk

@@ -51,7 +51,7 @@ fuzz: configure-sanitize
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)
 
 check-all: setup
-	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz
+	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz check-web-all
 	@tools/check.py build --suite long
 	@tools/check.py build-sanitize --suite unit --suite quick --no-suite sanitize --no-suite structure
 	@tools/lint.py cppcheck-all

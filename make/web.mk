@@ -1,0 +1,21 @@
+# Cairn in the browser. Only these targets need Emscripten. See docs/guide/browser.md.
+#
+#   make web            the page, as static files in build-web/site
+#   make check-web      that, its linter and type checker, and its tests under Node.js and in Chromium
+#   make check-web-all  the same with more models, every example, and all of the 32-bit memory
+
+.PHONY: web check-web check-web-all
+
+web/node_modules: web/package-lock.json
+	@command -v npm >/dev/null || { echo "make web needs Node.js 20 and npm; please install them." >&2; exit 1; }
+	@cd web && npm ci --no-audit --no-fund && touch node_modules
+
+web: setup-build web/node_modules
+	@scripts/web
+	@cd web && npm run -s build
+	@echo "serve it with: python3 -m http.server --bind localhost --directory build-web/site"
+
+check-web check-web-all: setup web
+	@$(MAKE) --no-print-directory all
+	@scripts/web --lint
+	@cd web && npm run -s lint && $(if $(filter check-web-all,$@),CAIRN_WEB_ALL=1) npm run -s test

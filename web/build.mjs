@@ -1,0 +1,64 @@
+// Bundles the page, with the output of scripts/web, into build-web/site. Also bundles program.ts for the tests.
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
+import { build } from "esbuild";
+
+const BUILT = "../build-web", SITE = `${BUILT}/site`;
+const STARVATION = { options: "-D FIXED", property: "ltl", formula: "[] (user[0]@waits -> <> user[0]@works)" };
+const TUTORIAL = [
+  ["lock.pml", "A lock with a race", {}],
+  ["lock.pml", "The repaired lock", { options: "-D FIXED" }],
+  ["lock.pml", "Can a user starve?", STARVATION],
+  ["queue-lock.pml", "A queue lock of any size", { options: "-D USERS=3" }],
+];
+const NEW = [
+  { title: "A new model in Promela", name: "model.pml", text: "active proctype P() {\n  skip\n}\n" },
+  { title: "A new model in DVE", name: "model.dve", text: "process P {\n  state a, b;\n  init a;\n  trans a -> b {};\n}\n\nsystem async;\n" },
+];
+
+const read = path => readFileSync(path, "utf8");
+
+/** A model's title is the start of its first comment, and its property is the one that it tests. */
+function examples() {
+  const tutorial = TUTORIAL.map(([name, title, settings]) =>
+    ({ group: "Tutorial", title: `${name}: ${title}`, name, text: read(`../models/${name}`), settings }));
+  const others = readdirSync("../models").filter(name => /\.(pml|dve)$/.test(name) && !tutorial.some(t => t.name === name))
+    .map(name => ({ name, text: read(`../models/${name}`) })).filter(({ text }) => !text.includes("c_code"))
+    .map(({ name, text }) => ({
+      group: name.endsWith(".dve") ? "Examples in DVE" : "Examples in Promela",
+      title: `${name}: ${/^\/[/*] (.*?)(?:[:,.]| \(| with |$)/m.exec(text)[1]}`, name, text,
+      settings: { property: /cairn test: (--property \S+)/.exec(text)?.[1] ?? "" },
+    }));
+  const inOrder = others.sort((a, b) => b.group.localeCompare(a.group) || a.name.localeCompare(b.name));
+  return [...tutorial, ...NEW.map(model => ({ ...model, group: "New", settings: {} })), ...inOrder];
+}
+
+/** Those of the packages in the bundle, and of the C code that scripts/web has collected. */
+function licences(inputs) {
+  const packages = new Set(inputs.flatMap(path => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
+  const own = folder => `${folder}/${readdirSync(folder).find(name => /^licen[cs]e/i.test(name))}`;
+  return [
+    ["Cairn", "../LICENSE"],
+    ...readdirSync(`${BUILT}/licences`).map(name => [name, `${BUILT}/licences/${name}`]),
+    ...[...packages].sort().map(folder => [folder.replace("node_modules/", ""), own(folder)]),
+  ].map(([name, path]) => `==== ${name} ====\n\n${read(path)}\n`).join("");
+}
+
+const common = { bundle: true, minify: true, target: "es2022", alias: { built: `${BUILT}/web` }, logLevel: "warning" };
+rmSync(SITE, { recursive: true, force: true });
+await build({ ...common, entryPoints: ["src/program.ts"], format: "esm", outfile: `${BUILT}/program.mjs` });
+const worker = await build({ ...common, entryPoints: ["src/worker.ts"], write: false, define: { "import.meta.url": '""' } });
+// The names have hashes, so that a browser never combines files of two versions.
+const { metafile } = await build({
+  ...common, entryPoints: ["src/main.ts", "src/style.css"], outdir: SITE, entryNames: "[name]-[hash]", metafile: true,
+  loader: { ".wasm": "file" },
+  define: { WORKER_TEXT: JSON.stringify(worker.outputFiles[0].text), EXAMPLES: JSON.stringify(examples()) },
+});
+
+// A frame inherits the page's security policy, which must therefore name the script of the trail page.
+const trailScript = /<script>(.*)<\/script>/s.exec(read("../src/report/result/page.html"))[1];
+const output = ending => basename(Object.keys(metafile.outputs).find(path => path.endsWith(ending)));
+writeFileSync(`${SITE}/index.html`, read("src/index.html").replace("@SCRIPT@", output(".js")).replace("@STYLE@", output(".css"))
+  .replace("@TRAIL_SCRIPT@", `sha256-${createHash("sha256").update(trailScript).digest("base64")}`));
+writeFileSync(`${SITE}/licences.txt`, licences(Object.keys(metafile.inputs)));

@@ -1,0 +1,38 @@
+// What build.mjs supplies.
+
+/** The text of worker.ts, bundled. */
+declare const WORKER_TEXT: string;
+declare const EXAMPLES: { group: string; title: string; name: string; text: string; settings: object }[];
+
+declare module "built/cairn.wasm" {
+  const address: string;
+  export default address;
+}
+
+/** Emscripten's loader, with the exports that meson.build lists. */
+declare module "built/cairn.mjs" {
+  export interface Instance {
+    callMain(words: string[]): number;
+    ccall(name: string, result: null, types: string[], values: string[]): void;
+    ENV: Record<string, string>;
+    TTY: { stream_ops: { write(stream: unknown, memory: Int8Array, offset: number, length: number): number } };
+    FS: {
+      mkdirTree(path: string): void;
+      chdir(path: string): void;
+      readdir(path: string): string[];
+      readFile(path: string): Uint8Array<ArrayBuffer>;
+      writeFile(path: string, contents: string | Uint8Array): void;
+      stat(path: string): { mode: number };
+      isFile(mode: number): boolean;
+    };
+  }
+  export default function load(options: {
+    thisProgram: string;
+    instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void): void;
+    locateFile(name: string): string;
+    preRun(instance: Instance): void;
+    stdin(): null;
+    stdout(byte: number): void;
+    printErr(line: string): void;
+  }): Promise<Instance>;
+}
