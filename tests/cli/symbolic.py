@@ -125,6 +125,21 @@ def check_a_deep_error(t):
         assert t.run("trail", "m.pml", "m.trail").stdout.startswith("violated: assertion")
 
 
+@large
+def check_an_inline_engine_yields_while_it_retraces(t):
+    """The sets meet the assertion millions of steps deep, and a probe breaks the formula much sooner."""
+    t.file("m.pml", """byte b[8], c, d, e, g;
+        active [8] proctype Q() { do :: b[_pid] = (b[_pid] + 1 + 2 * _pid) % 251 od }
+        active proctype P() {
+          do :: c < 50 -> c++ :: c == 50 && d < 50 -> c = 0; d++ :: c == 50 && d == 50 && e < 50 -> c = 0; d = 0; e++
+             :: c == 50 && d == 50 && e == 50 && g < 50 -> c = 0; d = 0; e = 0; g++ :: else -> break od;
+          assert(b[0] + b[1] + b[2] + b[3] + b[4] + b[5] + b[6] + b[7] > 3000) }
+        ltl live { [] (e == 8 -> [] (e == 8)) }""")
+    t.environment["CAIRN_SYMBOLIC"] = "inline"
+    out = t.run("check", "m.pml", "--fail-fast", "--time", "40", status=1).stdout
+    assert out.startswith("violated: ltl live") and re.search(r"^plan .*probe", out, re.M), out[-2000:]
+
+
 def check_formulas_and_vacuity(t):
     t.file("m.pml", CYCLE + """ltl low { [] (x <= 5) }
         ltl wrong { [] (x < 4) }

@@ -116,6 +116,7 @@ bool big_add(big_word *sum, size_t n, const big_word *term, size_t m) {
 }
 
 /* clang-format off */
+/* cppcheck-suppress unknownMacro */
 EM_JS(void, print_decimal, (const big_word *word, size_t n, char *digits), {
   const words = new BigUint64Array(HEAPU8.buffer, Number(word), Number(n));
   const text = words.reduceRight((high, low) => high << 64n | low, 0n) + "\0";

@@ -13,6 +13,7 @@
 #include "base/disk.h"
 #include "base/machine.h"
 #include "base/phase.h"
+#include "base/system/system.h"
 #include "base/terminal.h"
 #include "lang/pnml/dialects.h"
 #include "net/decide/slice.h"
@@ -84,7 +85,7 @@ static bool check_memory(struct loaded *l, uint64_t wanted) {
   if (wanted > all)
     return loaded_fail(l, 2, "--memory is %s, but this machine has %s", number_bytes(wanted).at,
                        number_bytes(all).at);
-  if (wanted > available)
+  if (wanted > available && !SYSTEM_IS_BROWSER) /* which does not tell */
     fprintf(l->o->messages, "warning: --memory is %s, but only %s are free\n",
             number_bytes(wanted).at, number_bytes(available).at);
   return true;

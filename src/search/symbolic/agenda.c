@@ -100,8 +100,9 @@ static enum dd_status ask_all(struct race *r, struct space *s, unsigned evidence
 /* Deadlocks are known only now. They do not concern the claims. */
 static enum dd_status conclude(struct race *r, struct space *s) {
   enum dd_status status = space_conclude(s);
-  if (status == DD_FINE && r->options->is_audited && r->error_lap == 0)
+  if (status == DD_FINE && r->options->is_audited && r->error_lap == 0 && !s->is_audited)
     status = symbolic_audit(s, &r->report);
+  s->is_audited = status == DD_FINE && r->error_lap == 0;
   if (r->report.complaint != NULL)
     r->report.end = SYMBOLIC_DISAGREES;
   if (status != DD_FINE || r->report.end != SYMBOLIC_RUNNING || r->error_lap != 0)
@@ -124,6 +125,7 @@ enum dd_status agenda_examine(struct race *r, struct space *s) {
   if (status == DD_FINE && r->report.end == SYMBOLIC_RUNNING && r->error_lap != 0 &&
       (space_is_complete(s) || r->lap >= ERROR_LAPS * r->error_lap))
     agenda_fail_all(r, r->answer[0]);
+  s->learner.has_new_fault |= status == DD_POSTPONED; /* so it is examined again */
   return status;
 }
 
@@ -166,8 +168,7 @@ static bool pass_turn(struct race *r) {
 
 enum dd_status agenda_continue(struct race *r) {
   struct space *s = r->best;
-  /* An inline engine can yield to the explicit search only between turns. */
-  const bool takes_turns = pass_turn(r) || (r->options->is_inline && r->options->is_tentative);
+  const bool takes_turns = pass_turn(r) || symbolic_must_yield(r->options);
   const struct symbolic_question *question = &r->options->question[r->turn];
   const double limit =
       fmin(0x1p62, r->options->is_tentative

@@ -194,7 +194,7 @@ static void step(struct race *r) {
                                 : racer->space == NULL         ? racer_enter(r, racer)
                                 : r->options->is_breadth_first ? widen(r, racer)
                                                                : advance(r, racer);
-  if (status != DD_FINE)
+  if (status != DD_FINE && status != DD_POSTPONED)
     take_status(r, racer, status);
   if (count_racers(r) == 0)
     r->report.end = r->report.end == SYMBOLIC_RUNNING ? SYMBOLIC_NO_MEMORY : r->report.end;

@@ -11,6 +11,7 @@ enum {
   /* A level with more values than this is a wide counter, on which each new value costs a copy
    * of all others. An explicit search does better. */
   TENTATIVE_EDGES = 4096,
+  INLINE_LEVELS = 1500, /* the stack of a worker in Chromium holds about 2,500 */
   /* After the first time, the set is sifted when its nodes or the work have grown by these
      factors. */
   FIRST_SIFTING = 1 << 18,
@@ -74,8 +75,9 @@ enum dd_status racer_enter(struct race *r, struct racer *racer) {
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
     racer->has_lost |=
         x->first_order != NULL && memcmp(x->first_order, cell, n * sizeof *cell) == 0;
-  if (n > DD_MAX || racer->has_lost)
-    return n > DD_MAX ? DD_TOO_WIDE : DD_FINE;
+  const uint32_t most = r->options->is_inline ? INLINE_LEVELS : DD_MAX;
+  if (n > most || racer->has_lost)
+    return n > most ? DD_TOO_WIDE : DD_FINE;
   racer->first_order = cell;
   racer->space = budget_alloc(r->budget, BUDGET_STORE, sizeof *racer->space);
   return racer->space == NULL ? DD_NO_MEMORY : open_space(r, racer->space, cell, n, NULL);

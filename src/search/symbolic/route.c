@@ -86,7 +86,8 @@ enum dd_status route_by_rings(struct route *p, uint64_t work, bool keeps_rings) 
 /* ---- retracing ---- */
 
 static void saturate_again(void *route) {
-  saturation_continue(&((struct route *)route)->again, UINT64_MAX);
+  struct route *p = route;
+  saturation_continue(&p->again, p->until);
 }
 
 static void visit_state(void *route) {
@@ -153,16 +154,20 @@ static enum dd_status retrace_from(struct route *p, uint32_t base, dd start) {
   const uint32_t depth = again->depth;
   p->is_found = again->has_goal;
   again->depth = 0;
+  if (status == DD_FINE && diagrams_of(p)->work >= p->until)
+    return DD_POSTPONED;
   for (uint32_t level = base + depth; level-- > base && p->is_found && status == DD_FINE;)
     status = unwind(p, level);
   return status;
 }
 
-enum dd_status route_retrace(struct route *p) {
+enum dd_status route_retrace(struct route *p, uint64_t until) {
+  p->until = until;
   p->is_found = true;
   enum dd_status status = dd_run(diagrams_of(p), visit_state, p);
   if (status == DD_FINE)
     status = retrace_from(p, 0, p->initial);
+  p->is_found &= status != DD_POSTPONED;
   p->again.n_log = 0;
   p->again.stuck = p->again.result = DD_EMPTY;
   return status;

@@ -32,8 +32,9 @@ void route_open(struct route *);
 /* Sets is_found, unless that takes more than this work or the memory that is left. If the work
  * ran out, `keeps_rings` lets the next call continue; otherwise n_rings is 0. */
 enum dd_status route_by_rings(struct route *, uint64_t work, bool keeps_rings);
-/* The path to `state`, which must be reachable. Sets is_found unless it is not. */
-enum dd_status route_retrace(struct route *);
+/* The path to `state`, which must be reachable. Sets is_found unless it is not. It is
+ * postponed, and must begin again, once the diagrams have done this much work in all. */
+enum dd_status route_retrace(struct route *, uint64_t until);
 void route_roots(struct route *);
 void route_close(struct route *);
 

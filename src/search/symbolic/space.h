@@ -25,6 +25,7 @@ struct space {
   dd reached, deadlocks; /* as of the last space_count() and space_conclude() */
   struct count count;    /* of `reached` */
   uint64_t n_deadlocks, until;
+  bool is_audited;
   int32_t *state; /* scratch */
 };
 

@@ -47,6 +47,12 @@ struct symbolic_options {
   struct profile *profile; /* gets random states at the end; or NULL */
 };
 
+/* An inline engine can yield to the explicit search only between the steps of its race, so
+ * those must be bounded. */
+static inline bool symbolic_must_yield(const struct symbolic_options *o) {
+  return o->is_inline && o->is_tentative;
+}
+
 enum symbolic_end {
   SYMBOLIC_RUNNING,
   SYMBOLIC_ANSWERED,

@@ -149,7 +149,7 @@ enum dd_status witness_find(struct witness *w) {
   w->is_shortest = p->is_found && !s->count.omits_inner;
   if (looks && status == DD_FINE && !p->is_found && w->successor == NULL) {
     memcpy(p->state, s->state, s->d.n_levels * sizeof *p->state);
-    status = route_retrace(p);
+    status = route_retrace(p, symbolic_must_yield(s->options) ? 2 * s->d.work : UINT64_MAX);
   }
   w->is_confirmed &= p->is_found;
   for (uint64_t i = 0; i < w->n_events / 2; i++) {

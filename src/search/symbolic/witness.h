@@ -24,7 +24,8 @@ struct witness {
   bool has_event;
 };
 
-/* A breadth-first race has no reached set: each call then tests one more ring. */
+/* A breadth-first race has no reached set: each call then tests one more ring. If the engine
+ * must yield, a long path is postponed; the next call has more work for it. */
 enum dd_status witness_find(struct witness *);
 
 #endif
