@@ -19,7 +19,7 @@ const NEW = [
 
 const read = path => readFileSync(path, "utf8");
 
-/** A model's title is the start of its first comment, and its property is the one that it tests. */
+/** A model's title is the start of its first comment, and it starts with the --property of its tests, if they name one. */
 function examples() {
   const tutorial = TUTORIAL.map(([name, title, settings]) =>
     ({ group: "Tutorial", title: `${name}: ${title}`, name, text: read(`../models/${name}`), settings }));

@@ -30,25 +30,27 @@ int command_spin(const struct options *o) {
 
 /* The page has one field for the options of all commands. Given the words of a command line of
  * `check`, one to a line, this prints likewise those options that another command takes too.
- * Mistakes are left for `check` to report. */
-void browser_print_options(const char *command, char *lines);
-void browser_print_options(const char *command, char *lines) {
+ * Returns an exit status. */
+int browser_print_options(const char *command, char *lines);
+int browser_print_options(const char *command, char *lines) {
   const size_t most = strlen(lines) + 1;
   char **word = calloc(most, sizeof *word);
   struct option_given *buffer = calloc(most, sizeof *buffer);
-  struct options o = {0};
+  struct options o;
   enum command other = COMMANDS - 1;
   int n = 0;
   while (other > COMMAND_NONE && strcmp(options_command(other)->name, command) != 0)
     other--;
   while (word != NULL && buffer != NULL && lines != NULL)
     word[n++] = strsep(&lines, "\n");
-  if (n > 0)
-    options_read(&o, n, word, buffer);
-  for (const struct option_given *g = o.given; g < o.given + o.n_given; g++)
-    if (options_entry(g->option)->commands >> other & 1)
-      printf("--%s\n%s%s", options_entry(g->option)->name, g->text == NULL ? "" : g->text,
-             g->text == NULL ? "" : "\n");
+  const bool is_read = n > 0 && options_read(&o, n, word, buffer);
+  for (uint32_t i = 0; is_read && i < o.n_given; i++) {
+    const struct option_entry *entry = options_entry(o.given[i].option);
+    if ((entry->commands >> other & 1) && o.given[i].option != OPTION_HELP)
+      printf(entry->kind == OPTION_FLAG ? "--%s\n" : "--%s\n%s\n", entry->name,
+             o.given[i].text);
+  }
   free(buffer);
   free(word);
+  return is_read ? 0 : fail_with(2, "%s", n > 0 ? o.problem : "out of memory");
 }

@@ -52,7 +52,7 @@ def check_the_manual_names_the_listed_packages(t):
 
 
 def check_every_library_of_the_build_is_listed(t):
-    used = set(re.findall(r"\bdependency\('(.*?)'", Path(t.source, "meson.build").read_text()))
+    used = set(re.findall(r"\bdependency\('([^']+)'", Path(t.source, "meson.build").read_text()))
     listed = re.findall(r"(?m)^(?:build|optional) .*\| library (\S+)",
                         Path(t.source, "scripts/packages.txt").read_text())
     assert used - {"threads", "iconv", "mpi"} == set(listed), (used, listed)

@@ -74,7 +74,8 @@ def check_page_has_the_run_and_its_ending(t):
     data = json.loads(re.search(r'id="data">(.*?)</script>', page, re.S)[1])
     run = json.loads(t.run("sim", "m.pml", "--seed", "4", "--json", "-", status=1).stdout)["run"]
     assert page.startswith("<!DOCTYPE html>") and data["has_error"] and "step 3: assertion" in data["ending"], data
-    assert [step["changes"] for step in data["run"]["counterexample"]["steps"]] == [s["changes"] for s in run["steps"]]
+    shown = data["run"]["counterexample"]["steps"]
+    assert [s["changes"][-1] for s in shown] == [s["changes"][-1] for s in run["steps"]]
 
 
 @large

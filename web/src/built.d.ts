@@ -13,7 +13,7 @@ declare module "built/cairn.wasm" {
 declare module "built/cairn.mjs" {
   export interface Instance {
     callMain(words: string[]): number;
-    ccall(name: string, result: null, types: string[], values: string[]): void;
+    ccall(name: string, result: "number", types: string[], values: string[]): number;
     ENV: Record<string, string>;
     TTY: { stream_ops: { write(stream: unknown, memory: Int8Array, offset: number, length: number): number } };
     FS: {

@@ -24,7 +24,9 @@ export interface Report {
   verdict: Verdict;
   trail: string | null;
   claims: { name: string | null; what: string; verdict: Verdict; message: string; trail: string | null }[];
-  vacuity: { complete: boolean; findings: (Place & { claim: string | null; message: string })[] } | null;
+  not_covered: string[] | null;
+  deadlocks: number | null;
+  vacuity: { findings: (Place & { claim: string | null; message: string })[] } | null;
   unreached: Statement[] | null;
   never_possible: Statement[] | null;
   unreached_incomplete: boolean | null;
@@ -68,8 +70,10 @@ function optionWords({ property, formula, fairness, options }: Settings): string
   }
 }
 
+/** Without any that a command might write, since only new files come back. */
 function filesOf(project: Project): Files {
-  return new Map(project.files.map(({ name, text }) => [name, text]));
+  const isOutput = (name: string) => name.endsWith(".trail") || name === JSON_FILE || name === PAGE_FILE;
+  return new Map(project.files.filter(({ name }) => !isOutput(name)).map(({ name, text }) => [name, text]));
 }
 
 async function cairn(words: string[], output: string[], files: Files, signal: AbortSignal,
@@ -79,11 +83,16 @@ async function cairn(words: string[], output: string[], files: Files, signal: Ab
   return { ...await run({ words: all, files }, signal, showProgress), words, files };
 }
 
-/** The command, the model, and those options of the check that this command takes too. */
-async function wordsFor(command: string, model: string, options: string[], signal: AbortSignal): Promise<string[]> {
-  if (options.length === 0) return [command, model];
-  const { output } = await run({ words: ["check", ...options], files: new Map(), optionsOf: command }, signal);
-  return [command, model, ...output.split("\n").slice(0, -1)];
+/** Runs a command on the model, with those options of the check that it takes too, and with those that `more` adds. */
+async function withOptions(command: string, project: Project, options: string[], output: string[], signal: AbortSignal,
+  more: (words: string[]) => string[] = () => []): Promise<Ended> {
+  const words = [command, project.files[0].name], files = filesOf(project);
+  if (options.length > 0) {
+    const taken = await run({ words: ["check", project.files[0].name, ...options], files: new Map(), optionsOf: command }, signal);
+    if (taken.status !== 0) return { ...taken, words: [...words, ...options], files };
+    words.push(...taken.output.split("\n").slice(0, -1));
+  }
+  return cairn([...words, ...more(words)], output, files, signal);
 }
 
 export function check(project: Project, signal: AbortSignal, showProgress: (line: string) => void): Promise<Ended> {
@@ -91,15 +100,15 @@ export function check(project: Project, signal: AbortSignal, showProgress: (line
   return cairn(words, ["--json", JSON_FILE], filesOf(project), signal, showProgress);
 }
 
-export async function replay(ended: Ended, trail: string, signal: AbortSignal): Promise<Ended> {
-  const files = new Map([...ended.files, [trail, ended.made.get(trail) ?? ""]]);
+export function replay(ended: Ended, trail: string, bytes: Uint8Array<ArrayBuffer>, signal: AbortSignal): Promise<Ended> {
+  const files = new Map([...ended.files, [trail, bytes]]);
   return cairn(["trail", ended.words[1] ?? "", trail], ["--html", PAGE_FILE], files, signal);
 }
 
-export async function simulate(project: Project, steps: string, signal: AbortSignal): Promise<Ended> {
-  const files = filesOf(project), words = await wordsFor("sim", project.files[0].name, optionWords(project.settings), signal);
-  const seed = words.includes("--seed") ? [] : ["--seed", String(Math.floor(Math.random() * 1e6))];
-  return cairn([...words, "--steps", steps, ...seed], ["--html", PAGE_FILE], files, signal);
+export function simulate(project: Project, steps: string, signal: AbortSignal): Promise<Ended> {
+  const seed = ["--seed", String(Math.floor(Math.random() * 1e6))];
+  return withOptions("sim", project, optionWords(project.settings), ["--html", PAGE_FILE], signal,
+    words => ["--steps", steps, ...words.includes("--seed") ? [] : seed]);
 }
 
 /** Reads the model without searching it. `claims` is undefined if that fails. */
@@ -108,8 +117,7 @@ export async function read(project: Project, signal: AbortSignal): Promise<Ended
   try {
     options = split(project.settings.options);
   } catch { /* they are still being typed */ }
-  const files = filesOf(project), words = await wordsFor("info", project.files[0].name, options, signal);
-  const ended = await cairn(words, ["--json", JSON_FILE], files, signal);
+  const ended = await withOptions("info", project, options, ["--json", JSON_FILE], signal);
   const info = JSON.parse(textOf(ended, JSON_FILE) ?? "null") as { claim_symmetry: { name: string }[] } | null;
   return { ...ended, claims: info?.claim_symmetry.map(claim => claim.name) };
 }

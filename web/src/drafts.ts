@@ -5,6 +5,8 @@
 import { type Project, toProject } from "./project";
 
 const DRAFT = "cairn draft ", SESSION = "cairn session";
+/** The key of the project that came with the tab's last link. */
+export const LINK = "cairn link";
 
 export interface Draft {
   key: string;
@@ -17,8 +19,10 @@ export interface Session {
   project: Project;
   key?: string;
   time?: number;
-  /** Its title, until it is edited. */
+  /** Its title, or LINK, until it is edited. */
   example?: string;
+  /** The browser has refused to store its last edit. */
+  isUnkept?: boolean;
 }
 
 /** Even naming a storage throws if the user has forbidden it. */
@@ -46,33 +50,44 @@ export function listDrafts(): Draft[] {
   }).sort((a, b) => b.time - a.time);
 }
 
+/** Another tab may have gone on with the draft. */
 export function lastSession(): Session | undefined {
-  return read(() => sessionStorage, SESSION) ?? listDrafts()[0];
+  const own = read(() => sessionStorage, SESSION), drafts = listDrafts();
+  return own?.isUnkept ? own : drafts.find(({ key }) => !own || key === own.key) ?? own;
 }
 
-export function keepSession(session: Session): void {
+export function lastLink(): Session | undefined {
+  return read(() => sessionStorage, LINK);
+}
+
+export function keepSession(session: Session, key = SESSION): void {
   try {
-    sessionStorage.setItem(SESSION, JSON.stringify(session));
+    sessionStorage.setItem(key, JSON.stringify(session));
   } catch {
     // An older session must not hide the draft. If there is no storage at all, keepDraft() says so.
-    if (read(() => sessionStorage, SESSION)) sessionStorage.removeItem(SESSION);
+    if (read(() => sessionStorage, key)) sessionStorage.removeItem(key);
   }
 }
 
-/** A draft that another tab has changed meanwhile is left alone, and this one gets a new key. False on failure. */
-export function keepDraft(session: Session): boolean {
-  const isOwn = session.key !== undefined && read(() => localStorage, session.key)?.time === session.time;
-  const key = isOwn && session.key ? session.key : DRAFT + Math.random().toString(36).slice(2);
+/** False if another tab has changed or deleted its draft. */
+function isOwn({ key, time }: Session): boolean {
+  return key !== undefined && read(() => localStorage, key)?.time === time;
+}
+
+/** Another tab's version is left alone, and this one gets a new key. */
+export function keepDraft(session: Session): void {
+  const key = isOwn(session) && session.key ? session.key : DRAFT + Math.random().toString(36).slice(2);
   const time = Math.max(Date.now(), (session.time ?? 0) + 1);
   try {
     localStorage.setItem(key, JSON.stringify({ time, project: session.project }));
+    Object.assign(session, { key, time, example: undefined, isUnkept: false });
   } catch {
-    return false;
+    session.isUnkept = true;
   }
-  Object.assign(session, { key, time, example: undefined });
-  return true;
 }
 
-export function deleteDraft(key: string): void {
-  localStorage.removeItem(key);
+/** Likewise leaves another tab's version alone. */
+export function deleteDraft(session: Session): void {
+  if (session.key !== undefined && isOwn(session)) localStorage.removeItem(session.key);
+  session.isUnkept = false;
 }

@@ -9,7 +9,7 @@ import { classHighlighter } from "@lezer/highlight";
 import type { Diagnostic, Place } from "./commands";
 import { button, byId, element } from "./dom";
 import { languageOf } from "./highlight";
-import { isModelName, type Project, type TextFile } from "./project";
+import type { Project, TextFile } from "./project";
 
 /** More would bury the first, which is the one to mend. */
 const MAX_LISTED = 50;
@@ -28,7 +28,7 @@ export class Editor {
   private shown?: TextFile;
   private diagnostics: Diagnostic[] = [];
 
-  constructor(private readonly onEdit: () => void, private readonly onModelChosen: (file: TextFile) => void) {}
+  constructor(private readonly onEdit: () => void, private readonly toolsFor: (file: TextFile) => HTMLElement[]) {}
 
   /** Edits change these files in place. */
   open(files: Project["files"], shown = files[0]): void {
@@ -65,9 +65,8 @@ export class Editor {
       this.show(other);
       this.view.focus();
     }, other === this.files[0] ? "model" : ""), { ariaPressed: String(other === file) }));
-    if (file !== this.files[0] && isModelName(file.name))
-      tabs.push(Object.assign(button("Make this the model", () => this.onModelChosen(file), "link"), { ariaPressed: "false" }));
     byId("tabs", HTMLElement).replaceChildren(...tabs);
+    byId("file-tools", HTMLElement).replaceChildren(...this.toolsFor(file));
   }
 
   private fileAt({ file }: Place): TextFile | undefined {
@@ -88,7 +87,7 @@ export class Editor {
   }
 
   list(diagnostics: Diagnostic[]): HTMLElement[] {
-    const items = diagnostics.slice(0, MAX_LISTED).map(d => element("li", {}, d.severity !== "hint" && this.link(d), " ",
+    const items = diagnostics.slice(0, MAX_LISTED).map(d => element("li", {}, d.severity !== "hint" && (this.link(d) ?? d.file), " ",
       element("b", { className: d.severity }, `${d.severity}: `), d.message));
     const rest = diagnostics.length - items.length;
     return rest > 0 ? [...items, element("li", {}, `and ${rest} more`)] : items;

@@ -20,16 +20,16 @@ function decode(bytes: Uint8Array): string {
   }
 }
 
-/** Also gives the names of those that were left out, because they are no text or have no usable name. */
+/** Also gives the names of those that were left out, because they are no source or have no name of their own. */
 export async function readFiles(chosen: File[]): Promise<{ files: TextFile[]; leftOut: string[] }> {
   const wanted = chosen.map(file => ({ file, name: file.webkitRelativePath.replace(/^[^/]*\//, "") || file.name }))
     .filter(({ file, name }) => !file.webkitRelativePath || !NO_SOURCE.test(name));
   if (wanted.length > MAX_FILES || wanted.reduce((sum, { file }) => sum + file.size, 0) > MAX_BYTES)
     throw new Refusal(`The page opens at most ${MAX_FILES} files and ${MAX_BYTES / 1e6} MB. Choose only the model and what it includes.`);
-  const files = [], leftOut = [];
+  const files: TextFile[] = [], leftOut = [];
   for (const { file, name } of wanted.sort((a, b) => a.name.localeCompare(b.name))) {
     const text = decode(new Uint8Array(await file.arrayBuffer()));
-    if (text.includes("\0") || !isFileName(name)) leftOut.push(name);
+    if (text.includes("\0") || name.endsWith(".trail") || !isFileName(name) || files.some(f => f.name === name)) leftOut.push(name);
     else files.push({ name, text });
   }
   return { files, leftOut };

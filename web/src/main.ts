@@ -1,12 +1,12 @@
 // Connects the parts of the page. See docs/internals/systems.md.
 import { check, diagnosticsOf, read, simulate } from "./commands";
 import { button, byId, copy, element } from "./dom";
-import { deleteDraft, keepDraft, keepSession, lastSession, type Session } from "./drafts";
+import { deleteDraft, keepDraft, keepSession, lastSession, LINK, type Session } from "./drafts";
 import { Editor } from "./editor";
 import { modelFirst, readFiles, save } from "./files";
 import { fromFragment, isLink, toFragment } from "./link";
 import { sessionOf, showMenu, watchMenu } from "./menu";
-import { MAX_FILES, NO_SETTINGS, type Project, Refusal, type TextFile } from "./project";
+import { isFileName, isModelName, MAX_FILES, NO_SETTINGS, type Project, Refusal, type TextFile } from "./project";
 import { Results } from "./results";
 import { STOPPED } from "./runner";
 import { showProperties, showSettings, watchSettings } from "./settings";
@@ -14,9 +14,8 @@ import { showProperties, showSettings, watchSettings } from "./settings";
 /** The model is read this long after the last key, and for at most that long. */
 const READ_DELAY_MS = 250, READ_LIMIT_MS = 10_000;
 
-const editor = new Editor(() => changed(true), chooseModel), results = new Results(editor);
+const editor = new Editor(() => changed(true), fileTools), results = new Results(editor);
 let session = lastSession() ?? firstExample();
-let isKept = true; // false while the browser refuses to store an edit
 let checked: string | undefined; // the project of the result that is shown or awaited, as JSON
 let reading = new AbortController(), running: AbortController | undefined;
 
@@ -58,12 +57,12 @@ function readSoon(delay: number): void {
   }, delay);
 }
 
-/** Settings alone make no draft of an example. */
+/** A choice in a menu makes no draft of an example. */
 function changed(hasNewText: boolean): void {
   const before = session.key;
-  if (hasNewText || before !== undefined) isKept = keepDraft(session);
+  if (hasNewText || before !== undefined) keepDraft(session);
   keepSession(session);
-  byId("unkept", HTMLElement).hidden = isKept;
+  byId("unkept", HTMLElement).hidden = !session.isUnkept;
   if (session.key !== before) showMenu(session);
   results.markStale(checked !== undefined && checked !== JSON.stringify(session.project));
   readSoon(READ_DELAY_MS);
@@ -71,11 +70,9 @@ function changed(hasNewText: boolean): void {
 
 /** False if the user prefers to stay with a text that is stored nowhere. */
 function open(next: Session): boolean {
-  const isLeft = isKept || next === session || confirm("The browser could not store your changes. Leave them?");
-  if (isLeft && next !== session) {
-    session = next;
-    isKept = byId("unkept", HTMLElement).hidden = true;
-  }
+  const isLeft = !session.isUnkept || next === session || confirm("The browser could not store your changes. Leave them?");
+  if (isLeft) session = next;
+  byId("unkept", HTMLElement).hidden = !session.isUnkept;
   showMenu(session);
   if (!isLeft) return false;
   running?.abort();
@@ -90,10 +87,30 @@ function open(next: Session): boolean {
   return true;
 }
 
-function chooseModel(file: TextFile): void {
-  session.project.files = [file, ...session.project.files.filter(other => other !== file)];
-  editor.open(session.project.files);
-  changed(false);
+function setFiles(files: Project["files"], shown?: TextFile): void {
+  session.project.files = files;
+  editor.open(files, shown);
+  changed(true);
+  showMenu(session);
+  byId("add", HTMLElement).focus();
+}
+
+function rename(file: TextFile): void {
+  const { files } = session.project, name = prompt("The file's name, with its folder if an #include has one:", file.name)?.trim();
+  if (name === undefined || name === file.name) return;
+  const renamed = { ...file, name };
+  if (!isFileName(name) || files.some(other => other.name === name)) notify("That name is taken, or is no name of a file.");
+  else setFiles(files.map(other => other === file ? renamed : other) as Project["files"], renamed);
+}
+
+function fileTools(file: TextFile): HTMLElement[] {
+  const [model, ...included] = session.project.files, others = included.filter(other => other !== file);
+  const tools = [button("Rename", () => rename(file), "link")];
+  if (file === model) return tools;
+  if (isModelName(file.name)) tools.unshift(button("Make it the model", () => setFiles([file, model, ...others]), "link"));
+  return [...tools, button("Remove", () => {
+    if (confirm(`Remove ${file.name} from this draft?`)) setFiles([model, ...others]);
+  }, "link")];
 }
 
 /** Added files go into a new draft if they replace others. */
@@ -108,7 +125,7 @@ async function openFiles(chosen: File[], areAdded: boolean): Promise<void> {
   }
   const onlyAdds = areAdded && all?.length === old.files.length + files.length;
   if (all && open({ ...onlyAdds && session, project: { files: all, settings: areAdded ? old.settings : NO_SETTINGS } })) changed(true);
-  if (leftOut.length > 0) notify(`Left out, as no text or for its name: ${leftOut.join(", ")}.`);
+  if (leftOut.length > 0) notify(`Left out, as no source file or for its name: ${leftOut.join(", ")}.`);
   else if (!all) notify("There is no model among these files.");
 }
 
@@ -117,8 +134,11 @@ async function openLink(): Promise<void> {
   const fragment = location.hash;
   if (!isLink(fragment)) return;
   history.replaceState(null, "", location.pathname + location.search);
-  if (open({ project: await fromFragment(fragment) }))
-    notify("This model came with the link. Press Check to check it. Your own drafts are still in the menu.");
+  const linked = { project: await fromFragment(fragment), example: LINK };
+  const options = linked.project.settings.options.replace(/\s+/g, " ").trim();
+  keepSession(linked, LINK);
+  if (open(linked))
+    notify(`This model came with the link${options && `, with the options ${options}`}. Press Check to check it. Your own drafts are still in the menu.`);
 }
 
 async function share(): Promise<void> {
@@ -157,7 +177,10 @@ async function start(isCheck: boolean): Promise<void> {
     if (!(error instanceof Refusal)) throw error;
     results.showRefusal(error.message);
   } finally {
-    if (running === own) showBusy(false);
+    if (running === own) {
+      running = undefined;
+      showBusy(false);
+    }
   }
 }
 
@@ -183,8 +206,7 @@ onClick("simulate", () => attempt(start(false)));
 onClick("stop", () => running?.abort());
 onClick("delete", () => {
   if (session.key === undefined || !confirm(`Delete this draft of ${session.project.files[0].name}?`)) return;
-  deleteDraft(session.key);
-  isKept = true;
+  deleteDraft(session);
   open(firstExample());
   byId("models", HTMLElement).focus();
 });
@@ -193,19 +215,27 @@ byId("settings", HTMLFormElement).onsubmit = event => {
   attempt(start(true));
 };
 watchMenu(() => session, open);
-watchSettings(settings => {
+watchSettings((settings, isTyped) => {
   session.project.settings = settings;
-  changed(false);
+  changed(isTyped);
 });
 
+/** False if the key means nothing here. */
+function takeKey({ key, ctrlKey, metaKey, altKey, shiftKey }: Partial<KeyboardEvent>): boolean {
+  const isCommand = (ctrlKey === true || metaKey === true) && !altKey;
+  if (isCommand && key === "Enter") attempt(start(!shiftKey));
+  else if (isCommand && key === "s") save(session.project);
+  else if (key === "Escape" && running) running.abort();
+  else return false;
+  return true;
+}
+
 addEventListener("keydown", event => {
-  const isCommand = (event.ctrlKey || event.metaKey) && !event.altKey;
-  if (event.defaultPrevented) return;
-  if (isCommand && event.key === "Enter") attempt(start(!event.shiftKey));
-  else if (isCommand && event.key === "s") save(session.project);
-  else if (event.key === "Escape" && running) running.abort();
-  else return;
-  event.preventDefault();
+  if (takeKey(event)) event.preventDefault();
+}, true);
+// The trail page passes on the keys that are not its own.
+addEventListener("message", ({ source, data }: MessageEvent<Partial<KeyboardEvent>>) => {
+  if (source !== null && source === document.querySelector("iframe")?.contentWindow) takeKey(data);
 });
 // Before the editor, which would paste the file's text.
 for (const kind of ["dragover", "drop"] as const)
@@ -216,7 +246,7 @@ for (const kind of ["dragover", "drop"] as const)
     if (kind === "drop") attempt(openFiles([...event.dataTransfer.files], false));
   }, true);
 addEventListener("beforeunload", event => {
-  if (!isKept) event.preventDefault();
+  if (session.isUnkept) event.preventDefault();
 });
 addEventListener("hashchange", () => attempt(openLink()));
 

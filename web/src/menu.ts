@@ -1,6 +1,6 @@
 // The menu of models: the user's drafts, the tutorial's models, the examples and new ones.
 import { byId, element } from "./dom";
-import { listDrafts, type Session } from "./drafts";
+import { lastLink, LINK, listDrafts, type Session } from "./drafts";
 import { NO_SETTINGS } from "./project";
 
 const menu = byId("models", HTMLSelectElement);
@@ -8,7 +8,7 @@ const menu = byId("models", HTMLSelectElement);
 /** Undefined if a draft has been deleted meanwhile. */
 export function sessionOf(choice: string): Session | undefined {
   const example = EXAMPLES.find(({ title }) => title === choice);
-  if (!example) return listDrafts().find(({ key }) => key === choice);
+  if (!example) return choice === LINK ? lastLink() : listDrafts().find(({ key }) => key === choice);
   const { name, text, settings } = example;
   return { project: { files: [{ name, text }], settings: { ...NO_SETTINGS, ...settings } }, example: choice };
 }
@@ -18,7 +18,9 @@ export function showMenu(session: Session): void {
   const add = (group: string, value: string, text: string) =>
     groups.set(group, [...groups.get(group) ?? [], element("option", { value }, text)]);
   const drafts = listDrafts(), chosen = drafts.find(({ key }) => key === session.key)?.key ?? session.example ?? "";
+  const linked = lastLink() ?? (chosen === LINK ? session : undefined);
   if (chosen === "") add("Not among your drafts", "", session.project.files[0].name);
+  if (linked) add("From a link", LINK, `${linked.project.files[0].name}, from a link`);
   for (const { key, time, project } of drafts)
     add("Your drafts", key, `${project.files[0].name}, ${new Date(time).toLocaleString([], { dateStyle: "medium", timeStyle: "short" })}`);
   for (const { group, title } of EXAMPLES) add(group, title, title);

@@ -47,8 +47,7 @@ function start(cairn: Instance, { words, files, optionsOf }: Command): number {
     cairn.FS.writeFile(name, contents);
   }
   if (optionsOf === undefined) return cairn.callMain([...words]);
-  cairn.ccall("browser_print_options", null, ["string", "string"], [optionsOf, ["cairn", ...words].join("\n")]);
-  return 0;
+  return cairn.ccall("browser_print_options", "number", ["string", "string"], [optionsOf, ["cairn", ...words].join("\n")]);
 }
 
 export async function runProgram(module: WebAssembly.Module, command: Command, tell: (news: News) => void): Promise<Result> {

@@ -6,6 +6,8 @@ import type { Editor } from "./editor";
 import { download } from "./files";
 import { STOPPED } from "./runner";
 
+/** A page of this many characters has a few thousand steps. A much longer one can freeze the tab. */
+const LARGE_PAGE = 1_500_000;
 const MARKS = { verified: "✓", violated: "✗", inconclusive: "?", rejected: "!", simulated: "↝" };
 
 function section(title: string, open: boolean, ...children: (Node | false)[]): HTMLElement {
@@ -16,6 +18,16 @@ function commandLine({ words }: Ended): HTMLElement {
   const text = join(["cairn", ...words]);
   const copier = button("Copy", () => void copy(text).then(isDone => copier.textContent = isDone ? "Copied" : "Select it to copy"), "link");
   return element("p", { className: "command" }, "In a terminal: ", element("code", {}, text), " ", copier);
+}
+
+/** What a verdict does not say. */
+function gapsOf({ verdict, not_covered, deadlocks }: Report): string[] {
+  const partly = not_covered?.filter(what => what !== "deadlocks") ?? [], gaps = [];
+  if (not_covered?.includes("deadlocks")) gaps.push("Deadlocks were not checked.");
+  if (partly.length > 0) gaps.push(`Checked only in the states that the claim reaches: ${partly.join(", ")}.`);
+  if (verdict === "verified" && deadlocks)
+    gaps.push(`The model has ${deadlocks === 1 ? "a deadlock" : "deadlocks"}, which this check does not count as an error.`);
+  return gaps;
 }
 
 export class Results {
@@ -40,7 +52,7 @@ export class Results {
     this.enlarge(false);
     this.markStale(false);
     this.report.replaceChildren();
-    this.run.querySelector("iframe")?.remove();
+    this.showRun("");
     this.run.hidden = true;
     this.headline(undefined, "");
     byId("welcome", HTMLElement).hidden = isBusy;
@@ -73,8 +85,10 @@ export class Results {
       if (diagnosticsOf(ended).some(d => d.message.startsWith("violated: ")))
         this.headline("violated", `violated, as noted below; the rest is undecided, because ${ended.failure}${sofar}`);
       else this.headline("inconclusive", `inconclusive: ${ended.failure}${sofar}`);
-    } else if (!report || report.verdict === "rejected") this.headline("rejected", "not checked");
-    else this.headline(report.verdict, ended.output.split("\n")[0] ?? "");
+    } else if (report && report.verdict !== "rejected") {
+      this.headline(report.verdict, ended.output.split("\n")[0] ?? "");
+      this.report.append(...gapsOf(report).map(text => element("p", { className: "warning" }, text)));
+    } else if (ended.status !== 0) this.headline("rejected", "not checked");
     this.showMessages(ended);
     if (report) this.showFindings(ended, report);
     const listed = report?.claims.map(claim => claim.trail) ?? [], others = trails.filter(name => !listed.includes(name));
@@ -87,10 +101,11 @@ export class Results {
     if (first !== undefined) void this.showTrail(ended, first);
   }
 
-  private showFindings(ended: Ended, { claims, vacuity, unreached, never_possible, unreached_incomplete }: Report): void {
+  private showFindings(ended: Ended, report: Report): void {
+    const { claims, vacuity, not_covered, unreached, never_possible, unreached_incomplete } = report;
     const findings = vacuity?.findings ?? [];
     const rows = claims.map(({ name, what, verdict, message, trail }) => element("tr", {},
-      element("th", { scope: "row" }, name === null ? "safety" : what),
+      element("th", { scope: "row" }, name !== null ? what : not_covered?.includes("deadlocks") ? "safety, without deadlocks" : "safety"),
       element("td", { className: verdict }, verdict, findings.some(f => f.claim === name) && element("span", { className: "warning" }, ", vacuously")),
       element("td", {}, message, " ", trail !== null && this.trailButton(ended, trail, "Show the run"))));
     if (rows.length > 1) this.report.append(element("table", { ariaLabel: "Properties" }, ...rows));
@@ -116,11 +131,17 @@ export class Results {
   private async showTrail(check: Ended, trail: string): Promise<void> {
     this.replaying.abort();
     const { signal } = this.replaying = new AbortController();
-    const ended = await replay(check, trail, signal), page = pageOf(ended);
+    const bytes = check.made.get(trail);
+    if (!bytes) {
+      this.showRun("The run cannot be shown, because its trail is outside the model's folder.");
+      return;
+    }
+    const saver = button(`Save ${trail}`, () => download(trail, bytes), "link");
+    this.showRun("Replaying the run…", saver);
+    const ended = await replay(check, trail, bytes, signal), page = pageOf(ended);
     if (signal.aborted) return;
-    const saver = button(`Save ${trail}`, () => download(trail, check.made.get(trail) ?? ""), "link");
     if (page !== undefined) this.showPage(page, saver);
-    else this.report.append(element("p", {}, `The run cannot be shown: ${ended.failure ?? diagnosticsOf(ended).at(-1)?.message ?? ""}. `, saver));
+    else this.showRun(`The run cannot be shown: ${ended.failure ?? diagnosticsOf(ended).at(-1)?.message ?? ""}`, saver);
   }
 
   showSimulation(ended: Ended): void {
@@ -142,9 +163,14 @@ export class Results {
     frame.onload = () => {
       if (document.activeElement?.closest("#actions, #report")) frame.focus();
     };
+    const show = () => this.showRun(frame, ...tools);
+    if (page.length < LARGE_PAGE) show();
+    else this.showRun(element("p", {}, "This run is very long, and may slow the browser down. ", button("Show it anyway", show, "link")), ...tools);
+  }
+
+  private showRun(content: HTMLElement | string, ...tools: HTMLElement[]): void {
     byId("run-tools", HTMLElement).replaceChildren(...tools);
-    this.run.querySelector("iframe")?.remove();
-    this.run.append(frame);
+    byId("run-content", HTMLElement).replaceChildren(typeof content === "string" ? element("p", {}, content) : content);
     this.run.hidden = false;
   }
 }

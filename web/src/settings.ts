@@ -24,19 +24,25 @@ export function showProperties({ files, settings }: Project, claims: string[]): 
   if ([...fields.property.options].map(option => option.value).join() !== [...choices.keys()].join())
     fields.property.replaceChildren(...[...choices].map(([value, text]) => element("option", { value }, text)));
   fields.property.value = settings.property;
-  byId("formula-field", HTMLElement).hidden = settings.property !== "ltl";
+}
+
+function fitFields(): void {
+  byId("formula-field", HTMLElement).hidden = fields.property.value !== "ltl";
+  fields.options.parentElement?.classList.toggle("long", fields.options.value.length > 15);
 }
 
 export function showSettings(project: Project): void {
   showProperties(project, []);
   for (const key of ["formula", "fairness", "options"] as const) fields[key].value = project.settings[key];
+  fitFields();
 }
 
-export function watchSettings(onChange: (settings: Settings) => void): void {
+export function watchSettings(onChange: (settings: Settings, isTyped: boolean) => void): void {
   const { property, formula, fairness, options } = fields;
   for (const field of Object.values(fields))
     field.oninput = () => {
-      byId("formula-field", HTMLElement).hidden = property.value !== "ltl";
-      onChange({ property: property.value, formula: formula.value, fairness: fairness.value, options: options.value });
+      fitFields();
+      onChange({ property: property.value, formula: formula.value, fairness: fairness.value, options: options.value },
+        field instanceof HTMLInputElement);
     };
 }

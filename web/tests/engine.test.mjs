@@ -112,12 +112,13 @@ test("sizes beyond 32 bits are limits", async () => {
     assert.match((await check("m.pml", small, option, "4294967297")).output, /^verified: no error in 256 states/);
 });
 
-test("a model that is too deep for the stack gets the right verdict or none", async () => {
-  const cells = Array.from({ length: 60 }, (_, i) => `byte a${i}[250];`).join(" ");
-  const writes = Array.from({ length: 60 }, (_, i) => `for (i : 0 .. 249) { a${i}[i] = 1 }`).join("; ");
-  const { status, failure, output } = await check("m.pml",
-    `${cells} active proctype P() { byte i; d_step { ${writes}; skip }; assert(a59[249] == 0) }`, "--engine", "symbolic");
-  assert(status === 1 && output.startsWith("violated: assertion") || status === null && /deeper stack/.test(failure), failure ?? output);
+test("a model with too many levels for the stack is left to the explicit search", async () => {
+  const wide = "byte a[8000], x, y; active proctype P() { short i; d_step { for (i : 0 .. 7999) { a[i] = 1 }; skip };" +
+    "do :: x++ :: y = (y + x) % 50 :: assert(a[x * 31] + y > 0) od }";
+  const { status, failure, output } = await check("m.pml", wide, "--plan-after", "100");
+  assert(status === 0 && output.startsWith("verified: no error in 12,801 states"), failure ?? output);
+  const alone = await check("m.pml", wide, "--engine", "symbolic");
+  assert([0, 3].includes(alone.status), alone.failure ?? alone.output);
 });
 
 test("what needs the installed program says so", async () => {
@@ -130,7 +131,10 @@ test("what needs the installed program says so", async () => {
 });
 
 test("other commands get their share of the options", async () => {
-  const share = async optionsOf => (await wasm(["check", "-DN=2", "--fairness", "weak", "--spin", "--ltl=[] a", "--nonsense"], new Map(), {}, optionsOf)).output;
-  assert.equal(await share("info"), "--define\nN=2\n--spin\n");
-  assert.equal(await share("sim"), "--define\nN=2\n--spin\n--ltl\n[] a\n");
+  const share = (command, ...more) =>
+    wasm(["check", "m.pml", "-DN=2", "--fairness", "weak", "--spin", "--ltl=[] a", ...more], new Map(), {}, command);
+  assert.equal((await share("info")).output, "--define\nN=2\n--spin\n");
+  assert.equal((await share("sim")).output, "--define\nN=2\n--spin\n--ltl\n[] a\n");
+  const { status, messages } = await share("sim", "--defin", "X");
+  assert(status === 2 && messages.includes("did you mean '--define'"), messages);
 });

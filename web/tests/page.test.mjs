@@ -149,6 +149,23 @@ scene("a verdict for each property, and a simulation, on a small dark screen", a
   assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth && document.documentElement.scrollHeight <= innerHeight));
 }, { colorScheme: "dark", viewport: { width: 1024, height: 600 } });
 
+scene("a verdict names what it leaves out, and a very long run waits to be asked for", async page => {
+  await write(page, "byte x; active proctype P() { x = 1; assert(x == 1); x == 2 }");
+  await page.getByLabel("Property").selectOption("ltl");
+  await page.locator("#formula").fill("<> (x == 1)");
+  await checks(page, /^verified/);
+  await sees(page, "#report > p", "Deadlocks were not checked");
+  await sees(page, "#report th", "safety, without deadlocks");
+  await page.getByLabel("Property").selectOption("");
+  await write(page, "int i; init { do :: i < 3000 -> i++ :: else -> break od; assert(false) }");
+  await checks(page, /^violated/);
+  await sees(page, "#run", "Show it anyway");
+  assert.equal(page.frames().length, 1);
+  await page.getByLabel("Options").fill("--defin X");
+  await page.getByRole("button", { name: "Simulate" }).click();
+  await sees(page, "#report", "did you mean '--define'");
+});
+
 scene("each example can be checked", async page => {
   const titles = await page.locator("#models option").allTextContents();
   assert(titles.length > 20);
@@ -198,14 +215,13 @@ scene("the text survives a reload, a crash of the worker and another tab", async
   assert.equal(await textOf(page), ENDLESS);
   assert.equal(await page.getByLabel("Options").inputValue(), "--seed 1");
   await page.evaluate(() => {
-    const Real = Worker;
-    window.Worker = function () {
-      window.Worker = Real;
-      return new Real(URL.createObjectURL(new Blob(["throw new Error('on purpose')"])));
-    };
-    document.getElementById("check").click();
+    const Real = window.RealWorker = Worker;
+    window.Worker = function () { return new Real(URL.createObjectURL(new Blob(["throw new Error('on purpose')"]))); };
   });
-  await sees(page, "body", /the checker has failed .*on purpose/);
+  await checks(page, /^inconclusive: the checker has failed .*on purpose/);
+  await page.getByRole("button", { name: "Simulate" }).click();
+  await sees(page, "#verdict", /^.the checker has failed/);
+  await page.evaluate(() => { window.Worker = window.RealWorker; });
   assert.equal(await textOf(page), ENDLESS);
 
   const other = await context.newPage();
@@ -245,7 +261,9 @@ scene("a link starts no check, replaces no draft, and its markup stays text", as
   await write(student, "init { printf(\"edited\") }");
   await student.reload();
   assert.match(await textOf(student), /edited/);
-  await student.getByLabel("Model", { exact: true }).selectOption({ index: 1 });
+  await student.getByLabel("Model", { exact: true }).selectOption({ index: 0 });
+  assert.equal(await textOf(student), text);
+  await student.getByLabel("Model", { exact: true }).selectOption({ index: 2 });
   assert.match(await textOf(student), /mine/);
 
   const noise = randomBytes(60_000).toString("base64");
@@ -278,9 +296,16 @@ scene("a model with included files opens, checks and saves", async page => {
   const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
   await choose(page, "Open files…", [file("m.pml", "#include \"n.h\"\ninit { assert(N) }\n")]);
   await sees(page, "#messages", "n.h");
-  await choose(page, "Add included files…", [file("n.h", "#define N 0\n")]);
-  await sees(page, "#tabs", "n.h");
+  await choose(page, "Add files…", [file("N.h", "#define N 0\n"), file("m.trail", "cairn trail 7")]);
+  await sees(page, "#notice", "m.trail");
+  await page.locator("#tabs").getByRole("button", { name: "N.h" }).click();
+  page.once("dialog", dialog => dialog.accept("n.h"));
+  await page.getByRole("button", { name: "Rename" }).click();
   await checks(page, /^violated/);
+  await sees(frameOf(page), "#steps", "assert");
+  page.once("dialog", dialog => dialog.accept());
+  await page.getByRole("button", { name: "Remove" }).click();
+  await sees(page, "#messages", "n.h");
   for (const name of ["bounded-stack.pml", "order.pnml"]) {
     await choose(page, "Open files…", [join(ROOT, "models", name)]);
     await sees(page, "#tabs", name);
@@ -301,4 +326,6 @@ scene("the keyboard reaches every control, and leaves the editor", async page =>
   }
   for (const id of ["open", "save", "share", "property", "fairness", "options", "check", "simulate", "textbox", "SUMMARY", "enlarge"])
     assert(reached.includes(id), `${id} in ${reached}`);
+  await frameOf(page).locator("#steps").press("ControlOrMeta+Shift+Enter");
+  await sees(page, "#verdict", "random run");
 });
