@@ -15,7 +15,10 @@ web: setup-build web/node_modules
 	@cd web && npm run -s build
 	@echo "serve it with: python3 -m http.server --bind localhost --directory build-web/site"
 
-check-web check-web-all: setup web
+check-web: setup web
 	@$(MAKE) --no-print-directory all
 	@scripts/web --lint
-	@cd web && npm run -s lint && $(if $(filter check-web-all,$@),CAIRN_WEB_ALL=1) npm run -s test
+	@cd web && npm run -s lint && npm run -s test
+
+check-web-all:
+	@CAIRN_WEB_ALL=1 $(MAKE) --no-print-directory check-web

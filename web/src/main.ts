@@ -138,7 +138,7 @@ async function openLink(): Promise<void> {
   const options = linked.project.settings.options.replace(/\s+/g, " ").trim();
   keepSession(linked, LINK);
   if (open(linked))
-    notify(`This model came with the link${options && `, with the options ${options}`}. Press Check to check it. Your own drafts are still in the menu.`);
+    notify(`This model came with the link${options && `, with the options ${options}`}. Your own drafts are still in the menu.`);
 }
 
 async function share(): Promise<void> {
