@@ -326,6 +326,8 @@ scene("the keyboard reaches every control, and leaves the editor", async page =>
   }
   for (const id of ["open", "save", "share", "property", "fairness", "options", "check", "simulate", "textbox", "SUMMARY", "enlarge"])
     assert(reached.includes(id), `${id} in ${reached}`);
-  await frameOf(page).locator("#steps").press("ControlOrMeta+Shift+Enter");
+  // This key removes the frame, in which Playwright's own key press would then wait forever.
+  await frameOf(page).locator("#steps").evaluate(steps => void setTimeout(() =>
+    steps.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", ctrlKey: true, shiftKey: true, bubbles: true })), 200));
   await sees(page, "#verdict", "random run");
 });
