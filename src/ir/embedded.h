@@ -26,6 +26,7 @@ struct ir_view {
   uint32_t number; /* index in ir_embedded.views */
   uint32_t first, n;
   bool is_array;      /* the member is an array of n */
+  bool is_field;      /* of a struct of the model */
   bool is_opaque;     /* declared by C; n is its whole length, once that is known */
   bool always_copied; /* even if not named, since the user's functions may use it */
   bool escapes;       /* C may keep a pointer to it: copied for every fragment and instance */
@@ -55,7 +56,11 @@ struct ir_fragment {
 };
 
 /* Names of Spin's verifier that Cairn provides. */
-enum ir_pan_names { IR_PUTRAIL = 1 /* and Nr_Trails */, IR_UERROR = 2 /* and Uerror */ };
+enum ir_pan_names {
+  IR_PUTRAIL = 1 /* and Nr_Trails */,
+  IR_UERROR = 2 /* and Uerror */,
+  IR_THREADS = 4 /* spin_join and spin_mutex_… */
+};
 
 struct ir_embedded {
   struct {
@@ -77,13 +82,15 @@ struct ir_embedded {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } starts; /* statements that run once, before everything else */
+  } starts,   /* statements that run once, before everything else */
+      copies; /* C variables beside `now` that are set for each fragment */
   struct {
     const char **at;
     uint32_t n, capacity;
   } arguments;        /* for the system's compiler */
   bool needs_cc;      /* some arguments name code to link */
   unsigned uses, own; /* enum ir_pan_names: those to be provided; those that the text defines */
+  bool has_this;      /* `_this` must point to the locals of the executing process */
   bool has_memory;    /* the text may have static variables or allocate memory */
   bool names_random;  /* it names a random number function of the C library */
   bool defines_random;                   /* it has its own definition of one */

@@ -125,7 +125,13 @@ struct ir_model {
 };
 
 /* Corrections of Promela's meaning; docs/reference/compatibility.md lists the cases. */
-enum ir_revision { IR_REVISION_1 = 1, IR_REVISION_2 = 2 };
+enum ir_revision {
+  IR_REVISION_1 = 1,
+  IR_REVISION_2 = 2,
+  IR_REVISION_3 = 4,
+  /* A trail adds half the mask of those that apply to its hash of the model. */
+  IR_LATER_REVISIONS = IR_REVISION_2 | IR_REVISION_3
+};
 
 /* True if a process changes its location before the effects of its edge, and not after. */
 static inline bool ir_moves_first(const struct ir_model *m) {

@@ -39,7 +39,10 @@ struct ir_trace {
   struct ir_variable *location;   /* the global that holds its location */
   bool negated, has_accept_label; /* accept labels have no effect */
   uint32_t end;                   /* the final location, which has no edges */
-  uint32_t n_edges;
+  /* By location: where it is in the text, if a run must not come to rest there; else without a
+   * source. A run in which all processes have ended is not tested. NULL: no run is. */
+  const struct span *unfinished;
+  uint32_t n_locations, n_edges;
   const struct ir_trace_edge *edge; /* sorted by `from` */
   uint32_t n_channels;              /* length of `watched` */
   const uint8_t *watched;           /* by channel number: IR_TRACE_RECEIVES, IR_TRACE_SENDS */

@@ -231,6 +231,10 @@ static void put_fragment(struct text *t, const struct ir_embedded *c,
     text_printf(t, "  now._nr_pr += cairn_row[cairn_at[%u]];\n", c->views.n + c->c_states.n);
   if (fragment->process != NULL)
     text_printf(t, "  cairn_p%u._pid = (uchar)cairn_self;\n", fragment->process->index);
+  if (c->has_this && fragment->process != NULL)
+    text_printf(t, "  _this = (uchar *)&cairn_p%u;\n", fragment->process->index);
+  else if (c->has_this) /* as in a claim, _pid is 0 */
+    text_puts(t, "  _this = (uchar *)\"\";\n");
   put_members(t, c, fragment, true);
   if (fragment->precondition != NULL)
     text_printf(t, "  if (!cairn_allows_%u()) return 0;\n", fragment->number);
@@ -295,6 +299,9 @@ static void put_regions(struct text *t, const struct ir_model *m) {
                "    cairn_f(cairn_c, cairn_b, sizeof *cairn_b + cairn_b->size, 1);\n");
   for (size_t i = 0; i < sizeof own / sizeof *own; i++)
     text_printf(t, "  cairn_f(cairn_c, &%s, sizeof %s, 0);\n", own[i], own[i]);
+  for (uint32_t i = 0; i < m->embedded->copies.n; i++)
+    text_printf(t, "  cairn_f(cairn_c, &%s, sizeof %s, 0);\n", m->embedded->copies.at[i],
+                m->embedded->copies.at[i]);
   if (m->embedded->uses & IR_PUTRAIL)
     text_puts(t, "  cairn_f(cairn_c, &Nr_Trails, sizeof Nr_Trails, 0);\n");
   for (uint32_t i = 0; i < m->n_processes; i++)

@@ -35,6 +35,13 @@ void pan_names_define(unsigned uses, struct text *t) {
                  "           text != 0 && *text != 0 ? text : \"uerror() was called\");\n"
                  "  abort();\n}\n"
                  "void Uerror(char *text) { uerror(text); }\n");
+  if (uses & IR_THREADS) /* a mutex is an int, and a thread the number of its process */
+    text_puts(t, "#define spin_join(thread, result) (now._nr_pr <= (thread))\n"
+                 "#define spin_mutex_free(m) (*(int *)(m) == 0)\n"
+                 "#define spin_mutex_lock(m) (*(int *)(m) = 1)\n"
+                 "#define spin_mutex_unlock(m) (*(int *)(m) = 0)\n"
+                 "#define spin_mutex_destroy spin_mutex_unlock\n"
+                 "#define spin_mutex_init(m, kind) (assert(!(kind)), spin_mutex_unlock(m))\n");
 }
 
 /* Without a uerror() message, gives the standard one for abort(). The result is one line. */
@@ -58,22 +65,52 @@ static bool is_named(const char *complaint, const char *name) {
 }
 
 const char *pan_names_explain(struct arena *arena, const char *complaint) {
-  static const char *const internal[] = {
-      "depth",     "trpt",        "maxdepth",  "mreached",  "nstates",  "nlinks",
-      "truncs",    "errors",      "vsize",     "wrapup",    "pan_exit", "q_len",
-      "q_full",    "q_zero",      "qptr",      "pptr",      "qsend",    "qrecv",
-      "addproc",   "delproc",     "this",      "_this",     "emalloc",  "spin_malloc",
-      "spin_free", "spin_assert", "readtrail", "TrailFile", "procname", "src_all",
-      "boq",       "verbose",     "upto",      "c_globals", "c_locals"};
+  static const char *const internal[] = {"depth",
+                                         "trpt",
+                                         "maxdepth",
+                                         "mreached",
+                                         "nstates",
+                                         "nlinks",
+                                         "truncs",
+                                         "errors",
+                                         "vsize",
+                                         "wrapup",
+                                         "pan_exit",
+                                         "q_len",
+                                         "q_full",
+                                         "q_zero",
+                                         "qptr",
+                                         "pptr",
+                                         "qsend",
+                                         "qrecv",
+                                         "addproc",
+                                         "delproc",
+                                         "this",
+                                         "spin_cond_wait",
+                                         "spin_cond_signal",
+                                         "emalloc",
+                                         "spin_malloc",
+                                         "spin_free",
+                                         "spin_assert",
+                                         "readtrail",
+                                         "TrailFile",
+                                         "procname",
+                                         "src_all",
+                                         "boq",
+                                         "verbose",
+                                         "upto",
+                                         "c_globals",
+                                         "c_locals"};
   if (strstr(complaint, "undeclared") == NULL && strstr(complaint, "undefined") == NULL &&
       strstr(complaint, "implicit") == NULL)
     return complaint;
   for (size_t i = 0; i < sizeof internal / sizeof *internal; i++)
     if (is_named(complaint, internal[i]))
-      return arena_printf(arena,
-                          "'%s' is an internal of Spin's verifier pan; of those, Cairn "
-                          "provides only putrail, Nr_Trails, uerror and Uerror",
-                          internal[i]);
+      return arena_printf(
+          arena,
+          "'%s' is an internal of Spin's verifier pan; of those, Cairn "
+          "provides only putrail, Nr_Trails, uerror, Uerror, _this, spin_join and spin_mutex_*",
+          internal[i]);
   if (strstr(complaint, "undefined symbol") == NULL)
     return complaint;
   return arena_printf(

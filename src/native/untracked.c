@@ -34,6 +34,7 @@ struct chunk {
   size_t bytes;
   const uint8_t *initial;
   uint8_t *marked; /* contents at the last TS_MEMORY_MARK; NULL: equal to `initial` */
+  uint8_t *aside;  /* likewise at TS_MEMORY_SET_ASIDE */
 };
 
 struct untracked {
@@ -84,7 +85,7 @@ void untracked_snapshot(struct untracked *u) {
     const struct region r = u->regions.at[i];
     for (uintptr_t at = r.begin; at < r.end; at += CHUNK_BYTES) {
       struct chunk c = {(uint8_t *)at, r.end - at < CHUNK_BYTES ? r.end - at : CHUNK_BYTES,
-                        zeros, NULL};
+                        zeros, NULL, NULL};
       if (memcmp(c.at, zeros, c.bytes) != 0)
         c.initial = memcpy(arena_alloc(arena, c.bytes), c.at, c.bytes);
       *ARENA_PUSH(arena, &u->chunks) = c;
@@ -169,6 +170,16 @@ static bool mark(struct untracked *u) {
   return true;
 }
 
+static void swap_aside(struct untracked *u) {
+  for (uint32_t i = 0; i < u->chunks.n; i++) {
+    struct chunk *c = &u->chunks.at[i];
+    uint8_t *marked = c->marked;
+    c->marked = c->aside;
+    c->aside = marked;
+  }
+  restore(u);
+}
+
 static void request(struct ts_memory *memory, enum ts_memory_request what) {
   struct untracked *u = (struct untracked *)(void *)memory;
   compare(u);
@@ -179,6 +190,16 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
     u->has_mark = mark(u);
   } else if (what == TS_MEMORY_REWIND && u->has_mark) {
     restore(u);
+  } else if (what == TS_MEMORY_SET_ASIDE) {
+    memory->is_aside = mark(u);
+    if (memory->is_aside)
+      swap_aside(u);
+    forget_mark(u);
+  } else if (what == TS_MEMORY_TAKE_BACK && memory->is_aside) {
+    forget_mark(u);
+    swap_aside(u);
+    forget_mark(u);
+    memory->is_aside = false;
   }
 }
 

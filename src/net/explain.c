@@ -115,7 +115,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
                             .n_blocked = n,
                             .n_more = net->n_transitions - n,
                             .blocked = need};
-  *out = (struct ts_waiters){1, all};
+  *out = (struct ts_waiters){.n = 1, .at = all};
 }
 
 /* ---- conditions ---- */

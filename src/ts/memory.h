@@ -8,10 +8,12 @@
 #include "ts/ts.h"
 
 enum ts_memory_request {
-  TS_MEMORY_RESET,  /* restore the initial contents and forget the mark */
-  TS_MEMORY_MARK,   /* remember the current contents */
-  TS_MEMORY_REWIND, /* restore the marked contents, if any, to fire an event a second time */
-  TS_MEMORY_COMPARE /* update `has_changed` */
+  TS_MEMORY_RESET,     /* restore the initial contents and forget the mark */
+  TS_MEMORY_MARK,      /* remember the current contents */
+  TS_MEMORY_REWIND,    /* restore the marked contents, if any, to fire an event a second time */
+  TS_MEMORY_COMPARE,   /* update `has_changed` */
+  TS_MEMORY_SET_ASIDE, /* save the contents of a search that pauses for another, and reset */
+  TS_MEMORY_TAKE_BACK  /* restore those */
 };
 
 #define TS_MAX_REQUESTS 64u
@@ -27,6 +29,7 @@ struct ts_trail_requests {
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
   bool has_changed;                   /* at some time since the model was loaded */
+  bool is_aside;                      /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
   const char *variable;               /* the first one seen to change; NULL: unknown */
   struct ts_position position;        /* of the code that changed it; file NULL: unknown */
   struct ts_trail_requests *requests; /* NULL: the code makes none */

@@ -35,7 +35,7 @@ void view_move(struct view *v, uint32_t position) {
   v->position = position;
   ts_explain_waiters(r->run->ts, recording_state(r, position), v->arena, &v->processes);
   if (v->processes.n == 0 || *v->processes.at->process == '\0')
-    v->processes = (struct ts_waiters){1, &whole_run};
+    v->processes = (struct ts_waiters){.n = 1, .at = &whole_run};
 }
 
 void view_close(struct view *v) {

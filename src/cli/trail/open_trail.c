@@ -171,13 +171,15 @@ static bool parse_model(struct open_trail *s, enum fit *fit) {
             source_make(l->arena, "--invariant", text, (uint32_t)strlen(text))))
       return true;
   }
-  const bool is_same = l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l);
-  *fit = is_same || l->model->hash + 1 == s->file.model_hash ? FIT_SAME : FIT_EDITED;
-  if (!is_same || !loaded_is_revised(l))
+  const uint64_t added =
+      old_trail_matches(&s->file, l) ? 0 : s->file.model_hash - l->model->hash;
+  *fit = added <= IR_LATER_REVISIONS / 2 ? FIT_SAME : FIT_EDITED;
+  const unsigned lacking = IR_LATER_REVISIONS & ~(2 * (unsigned)added);
+  if (*fit != FIT_SAME || (loaded_revisions(l) & lacking) == 0)
     return true;
   const uint64_t hash = l->model->hash;
   const bool was_silent = l->is_silent;
-  l->how.unrevised |= IR_REVISION_2;
+  l->how.unrevised |= lacking;
   l->diag = quiet;
   l->is_silent = true;
   const bool fine = parse_model(s, fit);
@@ -425,7 +427,7 @@ static const char *result_text(const struct open_trail *s) {
 
 static void print_note(const struct open_trail *s) {
   struct diag *diag = diag_open(s->loaded->arena);
-  if (s->loaded->how.unrevised & IR_REVISION_2)
+  if (s->loaded->how.unrevised & IR_LATER_REVISIONS)
     diag_add(diag, DIAG_REMARK, (struct span){0},
              "%s is replayed under the rules of the version that wrote it, which have been "
              "corrected for this model: run cairn check again",
@@ -443,7 +445,7 @@ static bool confirm(struct open_trail *s) {
     return out_of_memory(s);
   arena_guard_fallback(s->loaded->arena, &on_exhausted);
   const bool holds = trail_holds(s);
-  if (holds && (s->is_edited || (s->loaded->how.unrevised & IR_REVISION_2)))
+  if (holds && (s->is_edited || (s->loaded->how.unrevised & IR_LATER_REVISIONS)))
     print_note(s);
   arena_guard_fallback(s->loaded->arena, NULL);
   return holds;

@@ -50,6 +50,7 @@ static const struct record_field stage_fields[] = {
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
+    FIELD("revisions", revisions, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -111,12 +112,17 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  c->stage = (struct checkpoint_stage){
-      .merging = TS_MERGE_LEGACY, .is_basic = true, .reduces_less = true, .keeps_slots = true};
+  c->stage =
+      (struct checkpoint_stage){.merging = TS_MERGE_LEGACY,
+                                .is_basic = true,
+                                .reduces_less = true,
+                                .keeps_slots = true,
+                                .revisions = c->format > UNREVISED_SET ? IR_REVISION_2 : 0};
   c->has_job = c->format > OLDEST;
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
+  c->known_revisions = (unsigned)c->stage.revisions;
   l->is_basic = c->stage.is_basic != 0;
   l->keeps_selects = l->keeps_priorities = c->stage.reduces_less != 0;
   l->keeps_slots = c->stage.keeps_slots != 0;
@@ -388,7 +394,7 @@ static void report_distrust(const struct checkpoint *c) {
 
 /* The oldest format has only the hash of the product with a claim, which is not built yet. */
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
-  if (c->format > UNREVISED_SET || !loaded_is_revised(l))
+  if ((loaded_revisions(l) & ~c->known_revisions) == 0)
     return false;
   if (c->has_job) {
     sink_section(c->sink, "job");

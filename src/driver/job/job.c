@@ -6,6 +6,7 @@
 #include "driver/plan/threads.h"
 
 #include "base/clock.h"
+#include "ts/memory.h"
 
 /* Chooses each task's partitions and, under the automatic plan, its reductions. */
 void job_open(struct job *job) {
@@ -208,10 +209,10 @@ bool job_allows_restart(const struct job *job) {
 }
 
 /* Nesting is impossible with methods that take all available memory or share state between
- * searches, and if the model keeps data outside the state vector (`memory`, `stateful`). */
+ * searches, and if the model keeps a table of its own (`stateful`) or writes trails itself. */
 bool job_allows_nesting(const struct job *job) {
   const struct search_options *search = &job->plan->search;
   const struct ts *ts = job->plan->loaded->ts;
   return job_allows_restart(job) && search->forget.kind == NULL && !search->store.kind->sized &&
-         search->order.measure == NULL && ts->memory == NULL && ts->stateful == NULL;
+         search->order.measure == NULL && ts_trail_requests(ts) == NULL && ts->stateful == NULL;
 }

@@ -11,6 +11,7 @@
 
 #include "base/clock.h"
 #include "search/parallel/pace.h"
+#include "ts/memory.h"
 
 #include <string.h>
 
@@ -73,7 +74,8 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
 }
 
 /* Takes the search that the request continues; NULL if it begins afresh. A suspended search is
- * useless once its task needs another variant, or has riders that it does not test. */
+ * useless once its task needs another variant, or has riders that it does not test. It has
+ * also lost what it wrote to the untracked memory of embedded C. */
 static struct attempt *take_suspended(struct job *job, const struct job_request *request,
                                       const struct variant_key *key) {
   struct attempt *a = request->slot == NULL ? NULL : *request->slot;
@@ -81,7 +83,8 @@ static struct attempt *take_suspended(struct job *job, const struct job_request 
     return NULL;
   *request->slot = NULL;
   if (request->role == ATTEMPT_NESTED && memcmp(&a->variant->key, key, sizeof *key) == 0 &&
-      (riders_of(job, request) & ~a->riders.observer.watched) == 0) {
+      (riders_of(job, request) & ~a->riders.observer.watched) == 0 &&
+      !ts_memory_has_changed(a->system.ts)) {
     a->role = ATTEMPT_NESTED;
     job_activate(job, a);
     return a;

@@ -69,9 +69,9 @@ static inline bool loaded_keeps_basic(const struct loaded *l) {
   return l->is_basic || (options_keep_going(l->o) && l->named == 0);
 }
 
-/* True if IR_REVISION_2 has changed the model. Its trails then hold its hash plus 1. */
-static inline bool loaded_is_revised(const struct loaded *l) {
-  return l->model != NULL && (l->model->revised & ~l->model->unrevised & IR_REVISION_2);
+/* The revisions from 2 on that have changed the model. */
+static inline unsigned loaded_revisions(const struct loaded *l) {
+  return l->model == NULL ? 0 : l->model->revised & ~l->model->unrevised & IR_LATER_REVISIONS;
 }
 
 #endif

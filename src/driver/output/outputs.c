@@ -130,7 +130,7 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
   struct trailfile trail = {
       .model = outcome->shape->name,
       .shape = outcome->shape,
-      .model_hash = loaded_hash(l) + loaded_is_revised(l),
+      .model_hash = loaded_hash(l) + loaded_revisions(l) / 2,
       .claim = outcome->shape->product_of == NULL ? NULL : outcome->shape->product_of->name,
       .is_generalised =
           outcome->shape->product_of != NULL && outcome->shape->product_of->is_generalised,

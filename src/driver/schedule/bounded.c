@@ -4,6 +4,8 @@
 
 #include "driver/schedule/activity.h"
 
+#include "ts/memory.h"
+
 /* The work between two looks at the cost, each of which takes about as long as one event. */
 enum { COST_WORK = 64 };
 
@@ -52,7 +54,13 @@ struct job_spent bounded_search(struct job *job, struct job_request request, str
 
 struct job_spent bounded_nest(struct job *job, struct job_request request, struct bounds b) {
   request.role = ATTEMPT_NESTED;
+  const struct ts *paused =
+      job->leader != NULL ? job->leader->system.ts : job->plan->loaded->ts;
+  ts_memory_request(paused, TS_MEMORY_SET_ASIDE);
+  if (paused->memory != NULL && !paused->memory->is_aside)
+    return (struct job_spent){0};
   const struct job_spent spent = bounded_search(job, request, b);
+  ts_memory_request(paused, TS_MEMORY_TAKE_BACK);
   job_announce(job);
   budget_trim();
   return spent;

@@ -183,6 +183,11 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
                          .stepper = ((const struct explain_model *)x->model)->stepper,
                          .state = state};
   out->at = list;
+  out->unfinished = (struct ts_position){0};
+  if (m->trace != NULL && m->trace->unfinished != NULL) {
+    const struct ir_expr at = {.kind = IR_VARIABLE, .variable = m->trace->location};
+    out->unfinished = ir_position(m->trace->unfinished[evaluate(&e, &at).value]);
+  }
   for (uint32_t i = 0; i < max; i++) {
     e.instance = m->has_instances ? evaluate_instance(&e, i) : NULL;
     e.self = i;

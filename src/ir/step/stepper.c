@@ -269,6 +269,13 @@ static bool are_empty(struct interpreter *in, const struct step_channel *channel
   return true;
 }
 
+static bool is_trace_finished(struct interpreter *in) {
+  const struct ir_trace *t = in->m->model->trace;
+  return t == NULL || t->unfinished == NULL ||
+         t->unfinished[step_read(in, t->location->first_slot)].source == NULL;
+}
+
+/* Process 0 ends last, so it answers for the trace. */
 static bool may_stay(struct interpreter *in, const struct step_process *p) {
   if (!step_is_at_least(in, p->location, 1))
     return true;
@@ -276,7 +283,8 @@ static bool may_stay(struct interpreter *in, const struct step_process *p) {
   bool is_end = (p->process->location[at].flags & IR_VALID_END) != 0;
   for (uint32_t k = p->tables->first[at]; k < p->tables->first[at + 1]; k++)
     is_end |= (p->tables->edge[k].edge->flags & IR_ENDS) != 0;
-  return is_end && are_empty(in, p->tables->channel, p->tables->n_channels, p->shift);
+  return is_end && are_empty(in, p->tables->channel, p->tables->n_channels, p->shift) &&
+         (p->number > 0 || is_trace_finished(in));
 }
 
 static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_condition *leaf,

@@ -189,6 +189,11 @@ void why_print(const struct why *why, const struct steps *steps) {
   if (why->waiters.n > 0)
     fputc('\n', steps->out);
   waiters_print(&why->waiters, steps);
+  const struct ts_position *trace = &why->waiters.unfinished;
+  if (trace->file != NULL)
+    fprintf(steps->out,
+            "%*sthe trace is unfinished: it waits at %s:%u, which has no end label\n", indent,
+            "", trace->file, trace->line);
   hint_at_end_label(&why->waiters, steps);
 }
 

@@ -36,6 +36,7 @@ struct ts_waiter {
 struct ts_waiters {
   uint32_t n;
   const struct ts_waiter *at;
+  struct ts_position unfinished; /* where a trace assertion must not stop; else no file */
 };
 
 /* The statements that an event executed up to a fault, as actions. */

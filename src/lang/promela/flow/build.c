@@ -98,17 +98,13 @@ static void mark_entry(const struct flow_sequence *s) {
 
 /* ---- atomic ---- */
 
-/* Builds an atomic sequence, d_step or plain block. It inherits the label flags of its first
- * statement. In the first two, every step is marked as keeping control (flow_mark_atomic()),
- * and then the last one as releasing it (flow_end_atomic()). */
+/* Builds an atomic sequence, d_step or plain block. In the first two, every step is marked as
+ * keeping control (flow_mark_atomic()), and then the last one as releasing it
+ * (flow_end_atomic()). */
 static struct flow_node *build_group(struct flow *f, const struct promela_stmt *stmt) {
   enum flow_kind kind = stmt->kind == PROMELA_D_STEP ? FLOW_DSTEP : FLOW_GROUP;
   struct flow_node *node = new_node(f, kind, stmt);
   push_part(f, &node->parts, build_sequence(f, stmt->body));
-  const struct flow_node *first = node->parts.at[0]->first;
-  while (first->kind == FLOW_UNLESS)
-    first = first->parts.at[0]->first;
-  node->flags = first->flags;
   if (stmt->inlined != NULL)
     mark_entry(node->parts.at[0]);
   if (stmt->kind != PROMELA_BLOCK) {
@@ -377,8 +373,7 @@ bool flow_is_filled_once(const struct promela_proctype *p, const struct promela_
  * arrays that are filled once. */
 static void add_declarations(struct flow *f, struct flow_sequence *s,
                              const struct promela_stmt *stmt) {
-  bool at_start = stmt->at_start && s == &f->body;
-  for (uint32_t i = 0; !at_start && i < stmt->variables.n; i++) {
+  for (uint32_t i = 0; !stmt->at_start && i < stmt->variables.n; i++) {
     struct promela_variable *v = stmt->variables.at[i];
     if (s == &f->body && flow_is_filled_once(f->proctype, v))
       continue;

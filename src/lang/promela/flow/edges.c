@@ -1,46 +1,19 @@
 /* edges.c - collects the edges of each location, and numbers the reachable locations.
  *
  * A choice has the edges of its options in source order, including those of nested choices and
- * blocks. The edges of the escapes that apply to them come first, starting with the outermost
- * escape.
+ * blocks, but an else comes last. The edges of the escapes that apply to them come first,
+ * starting with the outermost escape.
  */
 #include "lang/promela/flow/flow.h"
 
-#include "ir/ir.h"
+#include "lang/promela/parse/remark.h"
 
-static bool is_choice(const struct flow_node *node) {
-  return node->kind == FLOW_CHOICE || node->kind == FLOW_GROUP;
-}
+#include <string.h>
 
 /* An option that can never be taken: it begins with the constant 0, and no escape applies to
  * it. */
 static bool is_dead(const struct flow_node *choice, const struct flow_node *option) {
   return choice->kind == FLOW_CHOICE && flow_is_constant(option, 0) && option->escapes.n == 0;
-}
-
-/* ---- labels ---- */
-
-/* A nested choice or block that begins an option is bypassed, so it passes its label flags on
- * to its options. */
-static void mark_options(struct flow_node *choice, bool is_inner) {
-  for (uint32_t i = 0; i < choice->parts.n; i++) {
-    struct flow_node *option = flow_start(choice->parts.at[i]);
-    if (is_inner)
-      option->flags |= choice->flags;
-    if (is_choice(option))
-      mark_options(option, true);
-  }
-}
-
-/* The first step of an option is no location, so it passes its label flags on to its target. */
-static void mark_targets(struct flow_node *choice) {
-  for (uint32_t i = 0; i < choice->parts.n; i++) {
-    struct flow_node *option = flow_start(choice->parts.at[i]);
-    if (is_choice(option))
-      mark_targets(option);
-    else if (option->to != NULL)
-      option->to->flags |= option->flags;
-  }
 }
 
 /* ---- edges ---- */
@@ -57,15 +30,39 @@ static void add_options(struct flow *f, struct flow_edges *list,
     const struct flow_node *option = flow_start(choice->parts.at[i]);
     if (is_dead(choice, option))
       continue;
-    if (is_choice(option))
+    if (flow_is_choice(option))
       add_options(f, list, option);
     else if (option->kind != FLOW_UNLESS)
       push_edge(f, list, option);
   }
 }
 
+/* Whether the step is an else, or a d_step that begins with one. */
+static bool is_else(const struct flow_node *node) {
+  while (node->kind == FLOW_DSTEP || node->kind == FLOW_GROUP)
+    node = flow_start(node->parts.at[0]);
+  return node->kind == FLOW_STEP && node->stmt->kind == PROMELA_ELSE;
+}
+
+/* An else depends only on the edges before it, so it goes behind the other n edges. Spin does
+ * that only within the selection of which it is itself an option (move_else() in build.c). */
+static void move_else_last(struct flow *f, struct flow_edge *edge, uint32_t n) {
+  for (uint32_t i = n; i-- > 0;) {
+    const struct flow_edge e = edge[i];
+    if (!is_else(e.origin))
+      continue;
+    n--;
+    if (i < n && !promela_departs(f->model, f->diag, e.origin->stmt->span,
+                                  "this else waits until no other option here is executable; "
+                                  "Spin overlooks some of them"))
+      return;
+    memmove(&edge[i], &edge[i + 1], (n - i) * sizeof e);
+    edge[n] = e;
+  }
+}
+
 static void find_edges(struct flow *f, struct flow_node *node) {
-  if (is_choice(node))
+  if (flow_is_choice(node))
     add_options(f, &node->edges, node);
   else if (node->kind != FLOW_UNLESS)
     push_edge(f, &node->edges, node);
@@ -82,7 +79,7 @@ static bool has_option(const struct flow_node *choice, const struct flow_node *s
   for (uint32_t i = 0; i < choice->parts.n; i++) {
     const struct flow_node *option = flow_start(choice->parts.at[i]);
     if ((option == step && choice->kind == FLOW_CHOICE) ||
-        (is_choice(option) && has_option(option, step)))
+        (flow_is_choice(option) && has_option(option, step)))
       return true;
   }
   return false;
@@ -91,7 +88,7 @@ static bool has_option(const struct flow_node *choice, const struct flow_node *s
 /* An else inside the d_step ignores the options outside it. */
 bool flow_is_inner_option(const struct flow_node *dstep, const struct flow_node *step) {
   const struct flow_node *first = flow_start(dstep->parts.at[0]);
-  return is_choice(first) && has_option(first, step);
+  return flow_is_choice(first) && has_option(first, step);
 }
 
 /* ---- escapes ---- */
@@ -107,6 +104,7 @@ static bool has_edge(const struct flow_edges *list, const struct flow_node *orig
  * number in an edge tells the escapes apart, since each has priority over the edges after its
  * own. */
 static void add_escape(struct flow *f, struct flow_edges *list, const struct flow_node *start) {
+  const uint32_t before = list->n;
   for (uint32_t i = 0; i < start->edges.n; i++) {
     const struct flow_node *origin = start->edges.at[i].origin;
     if (has_edge(list, origin))
@@ -116,6 +114,7 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
       list->at[j] = list->at[j - 1];
     list->at[0] = (struct flow_edge){origin, start->number};
   }
+  move_else_last(f, list->at, list->n - before);
 }
 
 /* Puts the first steps of all escapes that can interrupt the node before its own edges. Nothing
@@ -175,21 +174,13 @@ static void number_locations(struct flow *f) {
   }
 }
 
-/* Propagates label flags, collects edges and escapes, and finds the reachable locations
- * breadth-first, with f->location as the queue. */
+/* Collects edges and escapes, and finds the reachable locations breadth-first, with f->location
+ * as the queue. */
 static void add_all_edges(struct flow *f) {
-  for (uint32_t i = 0; i < f->nodes.n; i++)
-    if (is_choice(f->nodes.at[i]))
-      mark_options(f->nodes.at[i], false);
-  for (uint32_t i = 0; i < f->nodes.n; i++)
-    if (is_choice(f->nodes.at[i]))
-      mark_targets(f->nodes.at[i]);
-  for (uint32_t i = 0; i < f->nodes.n; i++)
-    find_edges(f, f->nodes.at[i]);
   for (uint32_t i = 0; i < f->nodes.n; i++) {
-    const struct flow_node *node = f->nodes.at[i];
-    if (node->kind == FLOW_JOIN && (node->flags & IR_VALID_END) != 0 && node->to != NULL)
-      node->to->flags |= IR_VALID_END;
+    struct flow_node *node = f->nodes.at[i];
+    find_edges(f, node);
+    move_else_last(f, node->edges.at, node->edges.n);
   }
   for (uint32_t i = 0; i < f->nodes.n; i++)
     add_escapes(f, f->nodes.at[i]);
@@ -205,5 +196,6 @@ bool flow_make(struct flow *f) {
   if (!flow_link(f))
     return false;
   add_all_edges(f);
+  flow_mark_labels(f);
   return true;
 }

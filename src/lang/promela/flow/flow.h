@@ -1,9 +1,9 @@
 /* flow.h - the control-flow automaton of one proctype.
  *
- * build.c turns statements into nodes, link.c finds the target of each step, and edges.c
- * collects the edges of each location. A location is a control state at which a process can
- * stop, and an escape is the right-hand side of an unless. The automaton matches that of Spin's
- * verifier state by state, because a model's state count depends on it;
+ * build.c turns statements into nodes, link.c finds the target of each step, edges.c collects
+ * the edges of each location, and labels.c its labels. A location is a control state at which a
+ * process can stop, and an escape is the right-hand side of an unless. The automaton matches
+ * that of Spin's verifier state by state, because a model's state count depends on it;
  * docs/reference/promela.md explains the consequences for a model's author.
  *
  *   kind    represents                        is a step
@@ -68,6 +68,7 @@ struct flow_node {
   uint32_t number;                 /* from 1, in parsing order */
   unsigned status;                 /* enum flow_status */
   unsigned flags;                  /* enum ir_location_flag, from labels */
+  unsigned spin_flags;             /* the same by Spin's rules (labels.c) */
   const struct promela_stmt *stmt; /* the statement that it was built from */
   const char *name;                /* its label, or NULL */
   struct flow_node *next;
@@ -134,9 +135,9 @@ bool flow_is_filled_once(const struct promela_proctype *, const struct promela_v
 /* The node that carries the label, or NULL. */
 struct flow_node *flow_labelled(const struct flow *, const struct promela_label *);
 
-/* Whether the first node is the second, or a block that begins with it, possibly nested. A
- * process at the first is then at the second too. */
-bool flow_begins_with(const struct flow_node *, const struct flow_node *);
+/* Whether a process at the location is at the label. Reports a remark where Spin differs. */
+bool flow_is_at(const struct flow *, const struct flow_node *location,
+                const struct promela_label *);
 
 /* Follows gotos, joins and loop exits from the node to the location where a process stops. If
  * `status`, that of the arriving step, has FLOW_ATOMIC, the path does not leave the atomic
@@ -154,6 +155,13 @@ bool flow_is_inner_option(const struct flow_node *, const struct flow_node *step
 
 void flow_build(struct flow *);
 bool flow_link(struct flow *);
+/* Completes the flags of the locations. */
+void flow_mark_labels(struct flow *);
+
+/* Whether the node has the edges of its parts, and no step of its own. */
+static inline bool flow_is_choice(const struct flow_node *node) {
+  return node->kind == FLOW_CHOICE || node->kind == FLOW_GROUP;
+}
 
 /* The node that a sequence begins with, skipping JOIN and UNLESS nodes. */
 struct flow_node *flow_start(const struct flow_sequence *);

@@ -12,14 +12,6 @@ struct flow_node *flow_labelled(const struct flow *f, const struct promela_label
   return label->flow == 0 ? NULL : f->labels.at[label->flow - 1].node;
 }
 
-bool flow_begins_with(const struct flow_node *group, const struct flow_node *node) {
-  const struct flow_node *at = group;
-  while (at != node &&
-         (at->kind == FLOW_GROUP || at->kind == FLOW_DSTEP || at->kind == FLOW_UNLESS))
-    at = at->parts.at[0]->first;
-  return at == node;
-}
-
 /* The target of a goto, or for a break the EXIT node after its loop. */
 static struct flow_node *target_of(const struct flow *f, const struct flow_node *node) {
   if (node->stmt->kind == PROMELA_GOTO)

@@ -125,7 +125,7 @@ static void note_consumed(struct promela_parser *p) {
   struct index_token token = {t->kind, NULL, NULL, t->position.span, t->position.spelled};
   if (t->kind == PROMELA_T_NAME) {
     token.name = promela_intern(p, t->text, t->length);
-    const struct promela_binding *b = token.name->binding;
+    const struct promela_binding *b = promela_binding_at(token.name, t->position.call);
     token.variable = b != NULL && !b->is_placeholder ? b->variable : NULL;
     if (token.spelled.source != NULL)
       hash_table_add(x->arena, &x->in_macros, index_hash_span(token.span), x->consumed.n);

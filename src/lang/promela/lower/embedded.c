@@ -1,12 +1,12 @@
 /* embedded.c - finds out which variables and features the embedded C of a Promela model uses.
  *
  * As in Spin, C text sees the globals as members of `now`, and the locals of the executing
- * process as members of *Pname. The text is not parsed; only the identifiers after `now.` and
- * `Pname->` are examined. Text that uses `now` or `Pname` in any other way, or includes a
- * user's file, may access all of their members. Variables mentioned outside processes, where
- * functions are defined, count as used by every fragment (c_code or c_expr). So does each
- * variable whose address some fragment may take, since any other may then reach it through a
- * pointer.
+ * process as members of *Pname or of *(Pn *)_this; a hidden global is a variable of C. The text
+ * is not parsed; only its identifiers are examined. Text that uses `now` or `Pname` in any
+ * other way, or includes a user's file, may access all of their members. Variables mentioned
+ * outside processes, where functions are defined, count as used by every fragment (c_code or
+ * c_expr). So does each variable whose address some fragment may take, since any other may then
+ * reach it through a pointer.
  *
  * C code works on a copy of the variables that it accesses, so each fragment needs a list of
  * them. A first scan marks the globals that C may assign, before IR variables are created; a
@@ -15,65 +15,13 @@
 #include "lang/promela/lower/embedded.h"
 
 #include "lang/lang.h"
+#include "lang/promela/parse/remark.h"
 
 #include "base/system/system.h"
 
-#include <ctype.h>
 #include <string.h>
 
 enum { MAX_INCLUDE_DEPTH = 40 }; /* depth of nested includes */
-
-/* ---- identifiers ---- */
-
-static bool is_letter(char c) {
-  return isalnum((unsigned char)c) || c == '_';
-}
-
-/* Skips a comment, string or character literal. Returns `at` if none begins there. */
-static const char *skip_literal(const char *at) {
-  if (at[0] == '/' && at[1] == '/')
-    return at + strcspn(at, "\n");
-  if (at[0] == '/' && at[1] == '*') {
-    const char *end = strstr(at + 2, "*/");
-    return end == NULL ? at + strlen(at) : end + 2;
-  }
-  if (*at != '"' && *at != '\'')
-    return at;
-  const char quote = *at++;
-  while (*at != '\0' && *at != quote)
-    at += at[0] == '\\' && at[1] != '\0' ? 2 : 1;
-  return *at == quote ? at + 1 : at;
-}
-
-/* Advances to the next identifier or number outside comments and literals. */
-bool embedded_next_word(struct embedded_word *w) {
-  const char *at = w->at + w->length;
-  w->before = '\0';
-  w->after_ampersand = false;
-  while (*at != '\0') {
-    const char *end = skip_literal(at);
-    if (end != at) {
-      at = end;
-    } else if (!is_letter(*at)) {
-      if (*at != '(' && !isspace((unsigned char)*at))
-        w->after_ampersand = *at == '&' && !(w->after_ampersand && at[-1] == '&');
-      w->before = isspace((unsigned char)*at) ? w->before : *at;
-      at++;
-    } else {
-      for (end = at; is_letter(*end);)
-        end++;
-      w->at = at;
-      w->length = (size_t)(end - at);
-      w->next = end + strspn(end, " \t\r\n");
-      return true;
-    }
-  }
-  return false;
-}
-
-static bool is_word(const struct embedded_word *w, const char *name) {
-  return strlen(name) == w->length && memcmp(w->at, name, w->length) == 0;
-}
 
 /* Finds the member name after `w` and `link` ("." or "->"). Returns false if there is none. */
 static bool member_after(const struct embedded_word *w, const char *link,
@@ -102,6 +50,7 @@ const char *embedded_frame_name(const struct lower_frame *f) {
 struct visitor {
   void (*visit)(void *context, const struct ir_process *, const struct embedded_word *member);
   void *context;
+  const struct ir_fragment *fragment; /* whose text it is; NULL: any process may run it */
 };
 static void visit_member(const struct visitor *n, const struct embedded_word *w,
                          const char *link, const struct ir_process *process) {
@@ -111,18 +60,33 @@ static void visit_member(const struct visitor *n, const struct embedded_word *w,
   n->visit(n->context, process, is_one ? &member : NULL);
 }
 
-/* Calls the visitor for each use of `now` or Pname in the text. A quoted #include counts as a
+/* `_this` stands in a cast, whose parenthesis closes before the arrow. */
+static void visit_this(const struct promela_lower *l, struct embedded_word w,
+                       const struct visitor *n) {
+  if (*w.next == ')')
+    w.next += 1 + strspn(w.next + 1, " \t\r\n");
+  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++)
+    if (f->process != NULL && (n->fragment == NULL || n->fragment->process == f->process))
+      visit_member(n, &w, "->", f->process);
+}
+
+/* Calls the visitor for each use of a variable in the text. A quoted #include counts as a
  * use of all globals (i == 0) and of all locals of every proctype. */
 static void scan(const struct promela_lower *l, const char *text, const struct visitor *n) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
     if (w.before == '.')
       continue;
-    if (is_word(&w, "now"))
+    if (embedded_is_word(&w, "now"))
       visit_member(n, &w, ".", NULL);
-    else if (w.before == '#' && is_word(&w, "include") && *w.next == '"')
+    else if (embedded_is_word(&w, "_this"))
+      visit_this(l, w, n);
+    else if (w.before == '#' && embedded_is_word(&w, "include") && *w.next == '"')
       for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
         n->visit(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
+    for (uint32_t i = 0; i < l->model->globals.n; i++)
+      if (l->is_in_c[i] && embedded_is_word(&w, l->model->globals.at[i]->name))
+        n->visit(n->context, NULL, &w);
     for (uint32_t i = 0; w.at[0] == 'P' && i < l->model->proctypes.n; i++)
       if (l->frame[i].process != NULL && is_frame(&w, &l->frame[i]))
         visit_member(n, &w, "->", l->frame[i].process);
@@ -137,7 +101,7 @@ static void note_global(void *context, const struct ir_process *process,
   struct promela_lower *l = context;
   for (uint32_t i = 0; process == NULL && i < l->model->globals.n; i++) {
     const struct promela_variable *v = l->model->globals.at[i];
-    if (member == NULL || is_word(member, v->name))
+    if (member == NULL || embedded_is_word(member, v->name))
       l->assigned[i] = l->used[i] = true;
   }
 }
@@ -160,10 +124,15 @@ static void note_random(struct ir_embedded *c, const char *text) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w))
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-      if (is_word(&w, names[i]) && w.before != '.') {
+      if (embedded_is_word(&w, names[i]) && w.before != '.') {
         c->names_random = c->has_memory = true;
         c->defines_random |= is_definition(&w);
       }
+}
+
+static bool is_thread_function(const struct embedded_word *w) {
+  return embedded_is_word(w, "spin_join") ||
+         strncmp(w->at, "spin_mutex_", strlen("spin_mutex_")) == 0;
 }
 
 /* Records which of the pan functions that Cairn provides are used (the mask `uses`), and which
@@ -171,8 +140,10 @@ static void note_random(struct ir_embedded *c, const char *text) {
 static void note_pan(struct ir_embedded *c, const char *text) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
-    const unsigned name = is_word(&w, "putrail") || is_word(&w, "Nr_Trails") ? IR_PUTRAIL
-                          : is_word(&w, "uerror") || is_word(&w, "Uerror")   ? IR_UERROR
+    const unsigned name =
+        embedded_is_word(&w, "putrail") || embedded_is_word(&w, "Nr_Trails") ? IR_PUTRAIL
+        : embedded_is_word(&w, "uerror") || embedded_is_word(&w, "Uerror")   ? IR_UERROR
+        : is_thread_function(&w)                                             ? IR_THREADS
                                                                              : 0;
     if (name == 0 || w.before == '.')
       continue;
@@ -192,7 +163,7 @@ static void read_included(struct promela_lower *l, const char *text, const char 
   const char *why, *slash = strrchr(beside, '/');
   const int folder = slash == NULL ? 0 : (int)(slash - beside + 1);
   while (depth < MAX_INCLUDE_DEPTH && embedded_next_word(&w)) {
-    if (w.before != '#' || !is_word(&w, "include") || *w.next != '"')
+    if (w.before != '#' || !embedded_is_word(&w, "include") || *w.next != '"')
       continue;
     const char *name = w.next + 1;
     const int length = (int)strcspn(name, "\"\n");
@@ -206,6 +177,7 @@ static void read_included(struct promela_lower *l, const char *text, const char 
     if (file == NULL)
       continue;
     const char *included = arena_text(l->arena, file->text, file->length);
+    *ARENA_PUSH(l->arena, &l->c_texts) = included;
     note_random(l->ir.embedded, included);
     note_pan(l->ir.embedded, included);
     read_included(l, included, path, depth + 1);
@@ -226,7 +198,8 @@ static bool refuse_calls(struct promela_lower *l, const char *text, struct span 
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w))
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++)
-      if (is_word(&w, refused[i]) && *w.next == '(' && w.before != '.' && w.before != '>') {
+      if (embedded_is_word(&w, refused[i]) && *w.next == '(' && w.before != '.' &&
+          w.before != '>') {
         diag_error(l->diag, span,
                    "embedded C may not call %s: it runs inside of the search, without threads, "
                    "processes or signals of its own",
@@ -260,22 +233,32 @@ static void note_features(struct promela_lower *l, const char *text) {
   struct embedded_word w = {.at = text};
   l->ir.embedded->has_memory |= l->model->c_globals.n > 0;
   while (embedded_next_word(&w)) {
-    l->has_c_macros |= w.before == '#' && is_word(&w, "define");
+    l->has_c_macros |= w.before == '#' && embedded_is_word(&w, "define");
     for (size_t i = 0; i < sizeof storage / sizeof *storage; i++)
-      l->ir.embedded->has_memory |= is_word(&w, storage[i]);
+      l->ir.embedded->has_memory |= embedded_is_word(&w, storage[i]);
   }
 }
 
 void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
-  const struct visitor names = {note_global, l};
+  const struct visitor names = {note_global, l, NULL};
   if (text == NULL || !may_run(l, span))
     return;
   l->has_failed |= refuse_calls(l, text, span);
+  *ARENA_PUSH(l->arena, &l->c_texts) = arena_printf(l->arena, "%s", text);
   note_features(l, text);
   note_random(l->ir.embedded, text);
   note_pan(l->ir.embedded, text);
   read_included(l, text, l->model->source->name, 0);
   scan(l, text, &names);
+}
+
+void lower_note_c_hidden(struct promela_lower *l) {
+  for (uint32_t i = 0; i < l->model->globals.n; i++) {
+    const struct promela_variable *v = l->model->globals.at[i];
+    if (v->visibility == PROMELA_HIDDEN && !embedded_is_keyword(v->name) &&
+        embedded_mentions(l, v->name, false) && promela_revised(l->model))
+      l->is_in_c[i] = l->assigned[i] = l->used[i] = true;
+  }
 }
 
 /* Linked files are no part of the model's hash, since a trail does not name them. */
@@ -339,14 +322,12 @@ struct view_marker {
 };
 
 /* Whether this mention of a view may yield its address. Arrays decay to pointers, a c_state
- * member may be or contain one, and a C macro may hide the &. v->path is the member's C
- * expression, so a second dot, as in now.s.a, means a field of a struct. */
+ * member may be or contain one, and a C macro may hide the &. */
 static bool may_escape(const struct promela_lower *l, const struct ir_view *v,
                        const struct embedded_word *member) {
   if (member == NULL || member->after_ampersand || v->is_opaque || l->has_c_macros)
     return true;
-  const bool is_field = strchr(v->path, '.') != strrchr(v->path, '.');
-  return v->is_array && (is_field || *member->next != '[');
+  return v->is_array && (v->is_field || *member->next != '[');
 }
 
 /* A visitor that marks the mentioned views in `named`, and records which of them escape.
@@ -359,11 +340,12 @@ static void mark_views(void *context, const struct ir_process *process,
     diag_error(n->l->diag, n->fragment->span,
                "P%s is only known in steps of the process type %s", process->name,
                process->name);
-  if (process == NULL && member != NULL && is_word(member, "_nr_pr") && n->fragment != NULL)
+  if (process == NULL && member != NULL && embedded_is_word(member, "_nr_pr") &&
+      n->fragment != NULL)
     n->l->ir.embedded->claim_count = lower_claim_count(n->l, n->fragment->span);
   for (uint32_t i = 0; i < c->views.n; i++) {
     struct ir_view *v = c->views.at[i];
-    if (v->variable->owner != process || (member != NULL && !is_word(member, v->root)))
+    if (v->variable->owner != process || (member != NULL && !embedded_is_word(member, v->root)))
       continue;
     for (uint32_t k = 0; n->fragment != NULL && process != NULL && member != NULL &&
                          !n->named[i] && k < process->n_variables;
@@ -371,7 +353,7 @@ static void mark_views(void *context, const struct ir_process *process,
       if (strncmp(process->variable[k]->name, v->root, strlen(v->root)) == 0 &&
           process->variable[k]->name[strlen(v->root)] == ':') {
         diag_warning(n->l->diag, n->fragment->span,
-                     "several locals are named '%s', and C sees only the first", v->root);
+                     "several locals are named '%s', and C sees only one of them", v->root);
         break;
       }
     n->named[i] = true;
@@ -385,7 +367,7 @@ static void resolve_fragment(struct promela_lower *l, struct ir_fragment *fragme
   const struct ir_embedded *c = l->ir.embedded;
   bool *named = ARENA_ARRAY(l->arena, c->views.n, bool);
   struct view_marker marker = {l, fragment, named};
-  const struct visitor names = {mark_views, &marker};
+  const struct visitor names = {mark_views, &marker, fragment};
   struct ir_view **view = ARENA_ARRAY(l->arena, c->views.n, struct ir_view *);
   fragment->n_views = 0;
   scan(l, fragment->text, &names);
@@ -424,7 +406,7 @@ void embedded_mark_global_uses(struct promela_lower *l) {
   struct ir_embedded *c = l->ir.embedded;
   bool *named = ARENA_ARRAY(l->arena, c->views.n, bool);
   struct view_marker marker = {l, NULL, named};
-  const struct visitor names = {mark_views, &marker};
+  const struct visitor names = {mark_views, &marker, NULL};
   for (uint32_t i = 0; i < l->model->c_globals.n; i++)
     for (uint32_t k = 0; k < 3; k++)
       if (l->model->c_globals.at[i].text[k] != NULL)

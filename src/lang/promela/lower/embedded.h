@@ -1,4 +1,5 @@
-/* embedded.h - embedded C: what embedded.c and members.c share. Read lower.h first. */
+/* embedded.h - embedded C: what c_words.c, embedded.c and members.c share. Read lower.h first.
+ */
 #ifndef CAIRN_LANG_PROMELA_LOWER_EMBEDDED_H
 #define CAIRN_LANG_PROMELA_LOWER_EMBEDDED_H
 
@@ -14,6 +15,12 @@ struct embedded_word {
   bool after_ampersand; /* a single & precedes it, apart from opening parentheses */
 };
 bool embedded_next_word(struct embedded_word *); /* false at the end of the text */
+bool embedded_is_word(const struct embedded_word *, const char *name);
+/* Whether the model's C text has this identifier, where it may name a member, or else a
+ * variable. */
+bool embedded_mentions(const struct promela_lower *, const char *name, bool as_member);
+/* Whether C reserves this name, which Promela does not. */
+bool embedded_is_keyword(const char *name);
 
 /* The NAME in PNAME, by which C text refers to a proctype's locals. */
 const char *embedded_frame_name(const struct lower_frame *);

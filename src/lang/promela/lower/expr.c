@@ -232,59 +232,50 @@ static struct ir_expr *at_location(struct promela_lower *l, const struct promela
   return result;
 }
 
-/* a || b, where NULL stands for false. */
-static struct ir_expr *or_nullable(struct promela_lower *l, struct ir_expr *a,
-                                   struct ir_expr *b) {
-  if (a == NULL || b == NULL)
-    return a == NULL ? b : a;
-  return lower_binary(l, IR_OR, a, b);
-}
-
 /* True if the expression may see process p, or any if that is NULL, within a step of p. */
 static bool is_within_step(const struct promela_lower *l, const struct ir_process *p) {
   return l->in_creation || (l->process != NULL && (p == NULL || p == l->process));
 }
 
-/* A d_step is one step, during which its process is still where it began. Adds the inner
- * locations of those that begin at `from` to the condition `any`. */
-static struct ir_expr *or_in_dsteps(struct promela_lower *l, const struct promela_expr *e,
-                                    const struct flow_node *from, struct ir_expr *any) {
+/* Adds the conditions that the process is at this location. A d_step is one step, during which
+ * its process is still where it began, so its inner locations count too. */
+static void add_location(struct promela_lower *l, const struct promela_expr *e,
+                         const struct flow_node *from, struct lower_exprs *any) {
   const struct lower_frame *frame = &l->frame[e->proctype->index];
+  *ARENA_PUSH(l->arena, any) = at_location(l, e, from->location);
   for (uint32_t k = 0; is_within_step(l, frame->process) && k < from->edges.n; k++)
     for (uint32_t i = 0; i < frame->flow.n_locations; i++)
       if (frame->flow.location[i]->dstep == from->edges.at[k].origin &&
           lower_revised(l, IR_REVISION_2))
-        any = or_nullable(l, any, at_location(l, e, i));
-  return any;
+        *ARENA_PUSH(l->arena, any) = at_location(l, e, i);
 }
 
-/* The condition that the process is at this label, or at a block that begins with it. NULL if
- * it never is. `there` is where a process stops after following the jumps from the label. */
-static struct ir_expr *at_label(struct promela_lower *l, const struct promela_expr *e,
-                                const struct promela_label *label) {
-  struct flow *flow = &l->frame[e->proctype->index].flow;
-  struct flow_node *node = flow_labelled(flow, label);
-  if (node == NULL)
-    return NULL;
-  const struct flow_node *there = flow_skip_jumps(flow, node, 0);
-  struct ir_expr *any = NULL;
-  for (uint32_t i = 0; i < flow->n_locations; i++)
-    if (flow->location[i] == there || flow_begins_with(flow->location[i], node))
-      any = or_in_dsteps(l, e, flow->location[i], or_nullable(l, any, at_location(l, e, i)));
-  return any;
+/* Whether P@label means this label, which has its name. It means each of the proctype's own
+ * labels, or else that of each call of an inline. In Spin it means the first label. */
+static bool means_label(struct promela_lower *l, const struct promela_expr *e,
+                        const struct promela_label *label) {
+  if (label == e->label)
+    return true;
+  const bool is_alike = (label->call == NULL) == (e->label->call == NULL);
+  if (is_alike)
+    promela_remark(l->model, l->diag, e->span,
+                   "this label has several places; Spin and --spin take only the first", NULL);
+  return (is_alike && !l->model->as_spin) || !promela_revised(l->model);
 }
 
-/* P[pid]@label. Several blocks or inline calls may have a label of that name, and each
- * counts. */
 static struct ir_expr *remote_label(struct promela_lower *l, const struct promela_expr *e) {
-  struct ir_expr *any = NULL;
-  for (uint32_t i = 0; i < e->proctype->labels.n; i++) {
-    const struct promela_label *label = e->proctype->labels.at[i];
-    if (strcmp(label->name, e->label->name) == 0)
-      any = or_nullable(l, any, at_label(l, e, label));
+  const struct flow *flow = &l->frame[e->proctype->index].flow;
+  struct lower_exprs any = {NULL, 0, 0};
+  for (uint32_t k = 0; k < e->proctype->labels.n; k++) {
+    const struct promela_label *label = e->proctype->labels.at[k];
+    if (strcmp(label->name, e->label->name) != 0 || !means_label(l, e, label))
+      continue;
+    for (uint32_t i = 0; i < flow->n_locations; i++)
+      if (flow_is_at(flow, flow->location[i], label))
+        add_location(l, e, flow->location[i], &any);
   }
-  if (any != NULL)
-    return any;
+  if (any.n > 0)
+    return lower_any(l, any.at, any.n);
   lower_warn_of_dead_label(l, e);
   struct ir_expr *never = lower_constant(l, 0, e->span);
   struct ir_expr *number = e->a == NULL ? never : lower_expr(l, e->a);

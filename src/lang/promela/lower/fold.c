@@ -88,3 +88,14 @@ void lower_use(struct promela_lower *l, struct ir_expr *channel, unsigned use) {
   *ARENA_PUSH(l->arena, &l->ir.exclusives.use) =
       (struct ir_exclusive_use){channel, *channel, l->process, use};
 }
+
+/* Up to this many operands form a chain, like those that the parser reads. */
+enum { MAX_CHAIN = 256 };
+
+struct ir_expr *lower_any(struct promela_lower *l, struct ir_expr *const *e, uint32_t n) {
+  if (n == 1)
+    return e[0];
+  const uint32_t n_left = n <= MAX_CHAIN ? n - 1 : n / 2;
+  struct ir_expr *left = lower_any(l, e, n_left);
+  return lower_binary(l, IR_OR, left, lower_any(l, e + n_left, n - n_left));
+}

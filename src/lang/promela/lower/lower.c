@@ -154,6 +154,7 @@ static bool has_claim(const struct promela_model *model, const struct language_o
 }
 
 void lower_features(struct promela_lower *l) {
+  l->ir.revised |= l->model->revised;
   l->ir.uses_priority = l->model->uses_priority;
   l->ir.uses_last = l->model->uses_last;
   l->ir.priority_use = l->model->priority_use;
@@ -185,6 +186,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->model = model;
   l->assigned = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->used_by_claim = ARENA_ARRAY(l->arena, model->globals.n, bool);
+  l->is_in_c = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
   l->ir.unrevised = options->unrevised;
@@ -214,6 +216,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   lower_hidden(l);
   lower_note_preemption(l);
   lower_resolve_c(l);
+  l->ir.revised |= model->revised;
   if (diag_errors(diag) > errors)
     return NULL;
   return &l->ir;

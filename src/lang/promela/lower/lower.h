@@ -45,6 +45,7 @@ struct promela_lower {
   struct lower_frame *frame;    /* by index of the proctype */
   bool *assigned;               /* by index of a global: it is assigned somewhere */
   bool *used_by_claim; /* by index of a global: a claim, trace or formula mentions it */
+  bool *is_in_c;       /* by index of a global: it is hidden, and embedded C names it */
   bool *used;          /* by index of a global: a process reads or writes it */
   bool in_claim;       /* a claim or formula is being scanned or lowered */
   const struct ir_process *process; /* the process being lowered, or NULL */
@@ -61,9 +62,13 @@ struct promela_lower {
   struct {
     const struct promela_expr **at;
     uint32_t n, capacity;
-  } bad_pids;          /* remote references already warned of for a pid or label */
-  bool allows_c;       /* embedded C may run */
-  bool has_c_macros;   /* embedded C defines macros */
+  } bad_pids;        /* remote references already warned of for a pid or label */
+  bool allows_c;     /* embedded C may run */
+  bool has_c_macros; /* embedded C defines macros */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } c_texts;           /* all of it, and the files that it includes in quotes */
   uint32_t n_resolved; /* C fragments whose variables are resolved */
   bool in_creation;    /* lowering the initialisers that run when a process is created */
   bool in_effect;      /* lowering a statement other than a condition */
@@ -121,6 +126,8 @@ struct ir_expr *lower_new(struct promela_lower *, enum ir_expr_kind, struct span
 struct ir_expr *lower_unary(struct promela_lower *, enum ir_expr_kind, struct ir_expr *);
 struct ir_expr *lower_binary(struct promela_lower *, enum ir_expr_kind, struct ir_expr *a,
                              struct ir_expr *b);
+/* The disjunction of n > 0 conditions, in their order. Its height is logarithmic. */
+struct ir_expr *lower_any(struct promela_lower *, struct ir_expr *const *, uint32_t n);
 
 /* Records a use of a channel (a set of enum ir_use), for checking xr and xs. */
 void lower_use(struct promela_lower *, struct ir_expr *channel, unsigned use);
@@ -209,6 +216,8 @@ void lower_note_c_globals(struct promela_lower *);
 /* Records which globals the C text may assign and which features it uses. Reports an error if
  * it may not run. `text` may be NULL. */
 void lower_note_c(struct promela_lower *, const char *text, struct span);
+/* After that, finds the hidden globals that the text names. */
+void lower_note_c_hidden(struct promela_lower *);
 /* Generates the C declarations of the globals and locals, and IR variables for c_state and
  * c_track. Requires the model's variables. */
 void lower_embedded(struct promela_lower *);

@@ -9,6 +9,7 @@
  * C code works on copies: the views say which IR elements to copy to which members and back.
  */
 #include "lang/promela/lower/embedded.h"
+#include "lang/promela/parse/locals.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -36,23 +37,42 @@ static const char *without_backslashes(struct arena *arena, const char *text) {
   return copy;
 }
 
-static void declare_member(struct promela_lower *l, const struct promela_variable *v) {
+/* The name of a member or struct in the generated text. Unless the model's C text uses it as a
+ * member, that is an alias, which put_alias() defines as the name if that is no macro or
+ * keyword. */
+static const char *c_name(struct promela_lower *l, const char *name) {
+  return !embedded_is_keyword(name) && embedded_mentions(l, name, true)
+             ? name
+             : arena_printf(l->arena, "cairn_of_%s", name);
+}
+
+static const char *put_alias(struct promela_lower *l, const char *name) {
+  const char *alias = c_name(l, name);
+  if (alias != name && !embedded_is_keyword(name))
+    put_generated(
+        l, arena_printf(l->arena, "#ifndef %s\n#define %s %s\n#endif\n", name, alias, name));
+  return alias;
+}
+
+/* A hidden global is no member, so it has its own name and is no bit field. */
+static void declare(struct promela_lower *l, const struct promela_variable *v, bool is_member) {
   const struct promela_type *t = &v->type;
   const char *type = "uchar";
   char bits[16] = "", length[24] = "";
   if (v->is_array)
     snprintf(length, sizeof length, "[%u]", v->length);
   if (t->base == PROMELA_STRUCT)
-    type = arena_printf(l->arena, "struct %s", t->structure->name);
+    type = arena_printf(l->arena, "struct %s", c_name(l, t->structure->name));
   else if (t->base == PROMELA_SHORT)
     type = "short";
   else if (t->base == PROMELA_INT)
     type = "int";
   else if (t->base == PROMELA_UNSIGNED || (t->base == PROMELA_BIT && !v->is_array))
     type = "unsigned";
-  if (!v->is_array && strcmp(type, "unsigned") == 0)
+  if (is_member && !v->is_array && strcmp(type, "unsigned") == 0)
     snprintf(bits, sizeof bits, " : %u", t->base == PROMELA_BIT ? 1 : (unsigned)t->bits);
-  put_generated(l, arena_printf(l->arena, "  %s %s%s%s;\n", type, v->name, length, bits));
+  const char *name = is_member ? put_alias(l, v->name) : v->name;
+  put(l, arena_printf(l->arena, "  %s %s%s%s;", type, name, length, bits), v->span);
 }
 
 /* ---- views ---- */
@@ -61,6 +81,7 @@ static void declare_member(struct promela_lower *l, const struct promela_variabl
 struct member_path {
   const char *path, *root;
   uint32_t outer_index; /* its flattened index in the enclosing arrays of structs */
+  bool is_field;
 };
 
 /* Adds the view that ties a member of n elements to its part of the IR variable x. */
@@ -72,6 +93,7 @@ static void add_view(struct promela_lower *l, struct ir_variable *x, struct memb
                            .first = at.outer_index * n,
                            .n = n,
                            .is_array = is_array,
+                           .is_field = at.is_field,
                            .path = at.path,
                            .root = at.root};
   *ARENA_PUSH(l->arena, &l->ir.embedded->views) = view;
@@ -102,11 +124,11 @@ static void add_views(struct promela_lower *l, const struct lower_storage *stora
   const struct promela_variables *fields = &v->type.structure->fields;
   for (uint32_t i = 0; i < v->length; i++)
     for (uint32_t k = 0; k < fields->n; k++) {
-      const char *path =
-          v->is_array ? arena_printf(l->arena, "%s[%u].%s", at.path, i, fields->at[k]->name)
-                      : arena_printf(l->arena, "%s.%s", at.path, fields->at[k]->name);
+      const char *field = c_name(l, fields->at[k]->name);
+      const char *path = v->is_array ? arena_printf(l->arena, "%s[%u].%s", at.path, i, field)
+                                     : arena_printf(l->arena, "%s.%s", at.path, field);
       add_views(l, &storage->field[k],
-                (struct member_path){path, at.root, at.outer_index * v->length + i});
+                (struct member_path){path, at.root, at.outer_index * v->length + i, true});
     }
 }
 
@@ -181,7 +203,7 @@ static void add_c_state_member(struct promela_lower *l, const struct promela_c_g
   const char *base =
       process == NULL ? "now" : arena_printf(l->arena, "cairn_p%u", process->index);
   const char *path = arena_printf(l->arena, "%s.%s", base, name);
-  add_view(l, x, (struct member_path){path, name, 0}, 1, false);
+  add_view(l, x, (struct member_path){.path = path, .root = name}, 1, false);
   const struct ir_embedded *c = l->ir.embedded;
   c->views.at[c->views.n - 1]->is_opaque = true;
 }
@@ -249,9 +271,9 @@ static void declare_state(struct promela_lower *l, const struct ir_process *proc
 static void declare_structs(struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->structs.n; i++) {
     const struct promela_struct *s = l->model->structs.at[i];
-    put_generated(l, arena_printf(l->arena, "struct %s {\n", s->name));
+    put_generated(l, arena_printf(l->arena, "struct %s {\n", put_alias(l, s->name)));
     for (uint32_t k = 0; k < s->fields.n; k++)
-      declare_member(l, s->fields.at[k]);
+      declare(l, s->fields.at[k], true);
     put_generated(l, "};\n");
   }
 }
@@ -260,18 +282,16 @@ static void declare_global_state(struct promela_lower *l) {
   put_generated(l, "typedef struct State {\n  uchar _nr_pr;\n");
   for (uint32_t i = 0; i < l->model->globals.n; i++)
     if (l->model->globals.at[i]->visibility != PROMELA_HIDDEN)
-      declare_member(l, l->model->globals.at[i]);
+      declare(l, l->model->globals.at[i], true);
   declare_state(l, NULL);
   put_generated(l, "} State;\nstatic State now;\n");
 }
 
-/* Whether the variable is the first of its name. C sees only that one, since variables of inner
- * blocks have no distinct names there. Nor does it see the counter of a loop over a channel. */
-static bool is_first(const struct promela_variables *list, uint32_t index) {
-  for (uint32_t i = 0; i < index; i++)
-    if (strcmp(list->at[i]->name, list->at[index]->name) == 0)
-      return false;
-  return strcmp(list->at[index]->name, "for") != 0;
+/* Of the variables with one name, C sees that which P:x means. Nor does it see the counter of
+ * a loop over a channel. */
+static bool is_visible(struct promela_lower *l, const struct promela_proctype *p,
+                       const struct promela_variable *v) {
+  return strcmp(v->name, "for") != 0 && promela_local_named(l->model, p, v->name) == v;
 }
 
 /* Declares the struct of the locals of proctype number N, with Pname as a pointer to it, and
@@ -280,20 +300,51 @@ static bool is_first(const struct promela_variables *list, uint32_t index) {
 static void declare_frame(struct promela_lower *l, const struct lower_frame *f) {
   const struct promela_variables *list = &f->proctype->variables;
   const uint32_t number = f->process->index;
-  put_generated(l, "static struct {\n  uchar _pid;\n");
+  put_generated(
+      l, arena_printf(l->arena, "static struct cairn_locals_%u {\n  uchar _pid;\n", number));
   for (uint32_t i = 0; i < list->n; i++)
-    if (is_first(list, i))
-      declare_member(l, list->at[i]);
+    if (is_visible(l, f->proctype, list->at[i]))
+      declare(l, list->at[i], true);
   declare_state(l, f->process);
   put_generated(l, arena_printf(l->arena, "} CAIRN_FRAMES_%u;\n#define P%s (&cairn_p%u)\n",
                                 number, embedded_frame_name(f), number));
   for (uint32_t i = 0; i < list->n; i++) {
     const char *name = list->at[i]->name;
-    if (is_first(list, i))
-      add_views(
-          l, &f->storage[i],
-          (struct member_path){arena_printf(l->arena, "cairn_p%u.%s", number, name), name, 0});
+    if (is_visible(l, f->proctype, list->at[i]))
+      add_views(l, &f->storage[i],
+                (struct member_path){
+                    .path = arena_printf(l->arena, "cairn_p%u.%s", number, c_name(l, name)),
+                    .root = name});
   }
+}
+
+/* Declares `_this`, and the types that it is cast to. Spin numbers these as the text orders its
+ * proctypes, claims included. */
+static void declare_this(struct promela_lower *l) {
+  put_generated(l, "static uchar *_this;\n");
+  *ARENA_PUSH(l->arena, &l->ir.embedded->copies) = "_this";
+  l->ir.embedded->has_this = true;
+  for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
+    const struct ir_process *p = l->frame[i].process;
+    put_generated(
+        l, p != NULL
+               ? arena_printf(l->arena, "typedef struct cairn_locals_%u P%u;\n", p->index, i)
+               : arena_printf(l->arena, "typedef struct { uchar _pid; } P%u;\n", i));
+  }
+}
+
+/* A hidden global that C names is a variable beside `now`. */
+static void add_global(struct promela_lower *l, const struct promela_variable *v) {
+  const char *path = v->name;
+  if (l->is_in_c[v->index]) {
+    declare(l, v, false);
+    *ARENA_PUSH(l->arena, &l->ir.embedded->copies) = v->name;
+  } else if (v->visibility == PROMELA_HIDDEN) {
+    return;
+  } else {
+    path = arena_printf(l->arena, "now.%s", c_name(l, v->name));
+  }
+  add_views(l, &l->global[v->index], (struct member_path){.path = path, .root = v->name});
 }
 
 /* Declares each Hidden c_state as a plain C global. */
@@ -322,16 +373,14 @@ void lower_embedded(struct promela_lower *l) {
   }
   put_c_globals(l, PROMELA_C_DECL);
   declare_structs(l);
-  for (uint32_t i = 0; i < l->model->globals.n; i++) {
-    const char *name = l->model->globals.at[i]->name;
-    if (l->model->globals.at[i]->visibility != PROMELA_HIDDEN)
-      add_views(l, &l->global[i],
-                (struct member_path){arena_printf(l->arena, "now.%s", name), name, 0});
-  }
+  for (uint32_t i = 0; i < l->model->globals.n; i++)
+    add_global(l, l->model->globals.at[i]);
   declare_global_state(l);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     if (l->frame[i].process != NULL)
       declare_frame(l, &l->frame[i]);
+  if (embedded_mentions(l, "_this", false))
+    declare_this(l);
   put_hidden(l);
   put_c_globals(l, PROMELA_C_GLOBAL_CODE);
   embedded_mark_global_uses(l);

@@ -171,8 +171,25 @@ static struct ir_edge *push_only_guard(struct process_builder *m, uint32_t from,
   return edge;
 }
 
-/* Adds the edges that enter a d_step. `any` is the condition that one of its first steps is
- * executable, or NULL if one always is. `escape` is as in struct flow_edge. */
+/* The condition that one of a d_step's first steps is executable; NULL if one always is. */
+static struct ir_expr *any_executable(struct promela_lower *l, const struct flow_edges *guards,
+                                      struct span span) {
+  struct lower_exprs any = {NULL, 0, 0};
+  for (uint32_t i = 0; i < guards->n; i++) {
+    struct ir_edge one = {0};
+    lower_step(l, guards->at[i].origin, &one);
+    const bool is_else = one.guard != NULL && one.guard->kind == IR_ELSE;
+    struct ir_expr *can = is_else ? NULL : lower_executable(l, &one);
+    if (can == NULL)
+      return NULL;
+    if (any.n == 1 && any.at[0]->kind == IR_CONST)
+      any.n = 0;
+    *ARENA_PUSH(l->model->tree, &any) = can;
+  }
+  return any.n == 0 ? lower_constant(l, 0, span) : lower_any(l, any.at, any.n);
+}
+
+/* Adds the edges that enter a d_step. `escape` is as in struct flow_edge. */
 static void push_dstep(struct process_builder *m, uint32_t from, const struct flow_node *origin,
                        uint32_t escape) {
   struct flow_node *inside;
@@ -181,16 +198,7 @@ static void push_dstep(struct process_builder *m, uint32_t from, const struct fl
     push_only_guard(m, from, origin, guards->at[0].origin)->escape = escape;
     return;
   }
-  struct ir_expr *any = lower_constant(m->l, 0, origin->stmt->span);
-  for (uint32_t i = 0; any != NULL && i < guards->n; i++) {
-    struct ir_edge one = {.from = from};
-    lower_step(m->l, guards->at[i].origin, &one);
-    bool is_else = one.guard != NULL && one.guard->kind == IR_ELSE;
-    struct ir_expr *can = is_else ? NULL : lower_executable(m->l, &one);
-    any = can == NULL             ? NULL
-          : any->kind == IR_CONST ? can
-                                  : lower_binary(m->l, IR_OR, any, can);
-  }
+  struct ir_expr *any = any_executable(m->l, guards, origin->stmt->span);
   struct ir_edge *edge = ARENA_PUSH(m->l->arena, &m->edges);
   lower_step(m->l, origin, edge);
   edge->from = from;

@@ -118,4 +118,5 @@ void lower_scan(struct promela_lower *l, const struct language_options *options)
   for (uint32_t i = 0; i < l->model->formulas.n; i++)
     scan_expr(l, l->model->formulas.at[i]->formula);
   l->in_claim = false;
+  lower_note_c_hidden(l);
 }

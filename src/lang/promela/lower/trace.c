@@ -8,6 +8,7 @@
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/remark.h"
 
 #include <string.h>
 
@@ -127,6 +128,28 @@ static struct ir_variable *add_location_variable(struct promela_lower *l, const 
   return v;
 }
 
+/* See `unfinished` in struct ir_trace. Spin asks the same of a notrace, and nothing of either
+ * if it tests the channels. */
+static const struct span *find_unfinished(struct promela_lower *l, const struct flow *f) {
+  const bool negated = f->proctype->kind == PROMELA_NOTRACE;
+  struct span *span = ARENA_ARRAY(l->arena, f->n_locations + (size_t)1, struct span);
+  bool any = false;
+  for (uint32_t i = 0; i < f->n_locations; i++)
+    if (!(f->location[i]->flags & IR_VALID_END)) {
+      span[i] = f->location[i]->stmt->span;
+      any = true;
+    }
+  const bool in_spin = !l->ir.end_needs_empty;
+  if (any && in_spin == negated)
+    promela_remark(l->model, l->diag, f->proctype->span,
+                   negated ? "a run may stop in the middle of a notrace; in Spin that is an "
+                             "invalid end state"
+                           : "a run must not stop in the middle of a trace; pan -q allows that",
+                   "--spin does the same as Spin");
+  const bool applies = l->model->as_spin ? in_spin : !negated;
+  return any && applies && promela_revised(l->model) ? span : NULL;
+}
+
 /* Builds the trace automaton. Returns why it cannot be run ("" if an error has been reported),
  * or NULL. */
 static const char *make_trace(struct promela_lower *l, struct lower_frame *frame) {
@@ -156,6 +179,8 @@ static const char *make_trace(struct promela_lower *l, struct lower_frame *frame
       .location = add_location_variable(l, f, negated ? "notrace" : "trace", end),
       .negated = negated,
       .end = end,
+      .unfinished = find_unfinished(l, f),
+      .n_locations = f->n_locations + 1,
       .n_edges = t.edges.n,
       .edge = t.edges.at,
       .n_channels = t.n_channels,

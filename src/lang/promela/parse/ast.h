@@ -44,7 +44,7 @@ struct promela_stmt;
  *  IF            options               one whose first statement is executable
  *  DO            options               the same, repeated until a BREAK
  *  ATOMIC        body
- *  D_STEP        body
+ *  D_STEP        body, loop            loop: the one around it, or NULL
  *  BLOCK         body                  braces, or the body of an inline (then `inlined`)
  *  UNLESS        body, escape          at each statement of body, escape's first one goes
  *                                      first. Labels before it are those of body's statement
@@ -165,9 +165,14 @@ struct promela_label {
   struct promela_stmt *d_step; /* the outermost enclosing d_step, or NULL */
   uint32_t block;              /* numbered like promela_variable.block */
   bool is_end, is_accept, is_progress;
-  bool is_used;  /* by a goto or a remote reference */
-  uint32_t flow; /* 1 + its index in flow.labels; 0: not entered */
+  bool opens_option; /* also within a block that opens it */
+  bool is_used;      /* by a goto or a remote reference */
+  uint32_t flow;     /* 1 + its index in flow.labels; 0: not entered */
 };
+
+static inline bool promela_is_special(const struct promela_label *label) {
+  return label->is_end || label->is_accept || label->is_progress;
+}
 
 /* ---- proctypes and the model ---- */
 
@@ -229,6 +234,7 @@ struct promela_model {
   const struct source *macros; /* their definitions at the end of the text, or NULL */
   const char *preprocessed;    /* the text, if the options ask for it */
   bool as_spin;                /* follow Spin where it departs from its language reference */
+  unsigned revised, unrevised; /* as in struct ir_model */
   bool no_remarks;             /* do not report these differences */
   struct {
     struct promela_remark *at;

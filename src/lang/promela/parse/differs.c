@@ -141,13 +141,19 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
 void promela_note_option(struct promela_parser *p, const struct promela_sequence *option) {
   while (option != NULL && option->n > 0) {
     const struct promela_stmt *first = option->at[0];
-    for (uint32_t i = 0; i < first->labels.n; i++)
-      promela_remark(p->model, p->diag, first->labels.at[i]->span,
-                     "while this option can be chosen control is at the selection: only a goto "
-                     "leads to this label, and Spin reports it as placed incorrectly",
-                     "put it in front of the selection to be at it there");
+    for (uint32_t i = 0; i < first->labels.n; i++) {
+      first->labels.at[i]->opens_option = true;
+      promela_remark(
+          p->model, p->diag, first->labels.at[i]->span,
+          promela_is_special(first->labels.at[i])
+              ? "while this option can be chosen control is at the selection; Spin "
+                "applies this label to the statement after the first, as --spin does"
+              : "while this option can be chosen control is at the selection: only a "
+                "goto leads to this label, and Spin reports it as placed incorrectly",
+          "put it in front of the selection to be at it there");
+    }
     const bool is_block = first->kind == PROMELA_BLOCK || first->kind == PROMELA_ATOMIC ||
-                          first->kind == PROMELA_D_STEP;
+                          first->kind == PROMELA_D_STEP || first->kind == PROMELA_UNLESS;
     option = is_block ? first->body : NULL;
   }
 }
@@ -178,7 +184,8 @@ void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt
 /* Remarks on an array or struct that is declared after the first statement. Without an initial
  * value, only a declaration that may execute again matters: one in a loop or after a label. */
 void promela_note_declaration(struct promela_parser *p, const struct promela_stmt *stmt) {
-  const bool may_repeat = p->loop != NULL || p->proctype->labels.n > 0;
+  const bool may_repeat =
+      p->has_labels || p->loop != NULL || (p->d_step != NULL && p->d_step->loop != NULL);
   for (uint32_t i = 0; i < stmt->variables.n && !stmt->at_start; i++) {
     const struct promela_variable *v = stmt->variables.at[i];
     if (v->length > 1 && v->initial != NULL)

@@ -27,7 +27,7 @@ static struct promela_proctype *new_proctype(struct promela_parser *p,
 
 static void enter_proctype(struct promela_parser *p, struct promela_proctype *proctype) {
   p->proctype = proctype;
-  p->has_statements = false;
+  p->has_statements = p->has_labels = false;
   p->loop = p->d_step = NULL;
   promela_open_scope(p);
 }

@@ -71,6 +71,23 @@ static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool w
   return true;
 }
 
+/* As in Spin, an argument replaces its parameter after a dot too, even if that is the name of a
+ * field. The current token names the field of `e`. */
+static void warn_of_replaced_field(struct promela_parser *p, const struct promela_expr *e) {
+  if (p->token.replaces == NULL)
+    return;
+  const struct span at = p->token.replaces->own;
+  const struct promela_variable *written =
+      promela_field_named(e->b->type.structure,
+                          arena_text(p->arena, at.source->text + at.begin, at.end - at.begin));
+  if (written != NULL && written != e->variable)
+    promela_warn_of_ambiguity(
+        p, at,
+        arena_printf(p->arena, "'%s' is both a field and a parameter of this inline",
+                     written->name),
+        (struct promela_namesakes){.meant = e->variable->span, .other = written->span});
+}
+
 /* lvalue: NAME [ [ expr ] ] {. NAME [ [ expr ] ]} */
 static struct promela_expr *parse_variable(struct promela_parser *p, struct promela_name *name,
                                            bool whole) {
@@ -109,6 +126,7 @@ static struct promela_expr *parse_variable(struct promela_parser *p, struct prom
                     field);
       return NULL;
     }
+    warn_of_replaced_field(p, e);
     promela_advance(p);
     if (!parse_index(p, e, whole))
       return NULL;

@@ -5,8 +5,12 @@
  * scope, and the parameters have one around the body. A declaration shadows outer ones from
  * there on. The name of a constant, type, proctype or inline cannot be redeclared, because
  * parsing depends on these meanings.
+ *
+ * An argument of an inline is read where its parameter stands, but names the variables of the
+ * place of the call. Its tokens tell that place by their `call`.
  */
 #include "lang/promela/parse/parser.h"
+#include "lang/promela/parse/remark.h"
 
 #include <string.h>
 #include <xxhash.h>
@@ -199,14 +203,63 @@ static void hint_for_unknown(struct promela_parser *p, const struct promela_name
     promela_hint(p, "%s", promela_foreign_hint("function"));
 }
 
+/* Whether text in the call `at` (NULL: in no inline) lies within `call`. */
+static bool is_within(const struct promela_call *at, const struct promela_call *call) {
+  while (at != NULL && at != call)
+    at = at->outer;
+  return at == call;
+}
+
+const struct promela_binding *promela_binding_at(const struct promela_name *name,
+                                                 const struct promela_call *call) {
+  for (const struct promela_binding *b = name->binding; b != NULL; b = b->shadowed)
+    if (b->is_placeholder || is_within(call, b->variable->call))
+      return b;
+  return name->binding;
+}
+
+void promela_warn_of_ambiguity(struct promela_parser *p, struct span use, const char *text,
+                               struct promela_namesakes two) {
+  if (!promela_is_new_remark(p->model, use, text))
+    return;
+  diag_warning(p->diag, use, "%s", text);
+  diag_hint(p->diag, "rename one of them");
+  diag_add(p->diag, DIAG_NOTE, two.meant, "it means this one");
+  diag_add(p->diag, DIAG_NOTE, two.other,
+           two.is_both ? "and this one too" : "and not this one");
+}
+
+/* The variable that a declared name means at this position. */
+static struct promela_variable *visible_variable(struct promela_parser *p,
+                                                 const struct promela_name *name,
+                                                 struct promela_position position) {
+  const struct promela_binding *b = promela_binding_at(name, position.call);
+  const struct promela_call *owner = b->variable->call;
+  if (b->is_placeholder)
+    p->panic = true;
+  else if (b != name->binding)
+    promela_warn_of_ambiguity(
+        p, position.span,
+        arena_printf(p->arena, "the inline that gets this argument has its own '%s'",
+                     name->text),
+        (struct promela_namesakes){.meant = b->variable->span,
+                                   .other = name->binding->variable->span});
+  else if (b->shadowed != NULL && owner != NULL && owner != position.call &&
+           !b->shadowed->is_placeholder)
+    promela_warn_of_ambiguity(p, position.span,
+                              arena_printf(p->arena,
+                                           "'%s' is also a variable of the calling inline '%s'",
+                                           name->text, owner->name),
+                              (struct promela_namesakes){.meant = b->variable->span,
+                                                         .other = b->shadowed->variable->span});
+  return (b == name->binding || promela_revised(p->model) ? b : name->binding)->variable;
+}
+
 struct promela_variable *promela_find_variable(struct promela_parser *p,
                                                struct promela_name *name,
                                                struct promela_position position) {
-  if (name->binding != NULL) {
-    if (name->binding->is_placeholder)
-      p->panic = true;
-    return name->binding->variable;
-  }
+  if (name->binding != NULL)
+    return visible_variable(p, name, position);
   const char *meaning = other_meaning(name);
   const bool reported =
       meaning != NULL

@@ -140,6 +140,7 @@ struct promela_parser {
   struct promela_proctype *proctype;
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
   bool has_statements;                /* a statement has been parsed in this proctype */
+  bool has_labels;                    /* likewise a label */
   bool in_formula, in_assertion;
   bool is_command_line; /* the text is a command-line condition */
   bool allow_struct;    /* a whole struct is allowed: in messages and arguments */
@@ -259,6 +260,18 @@ struct promela_name *promela_new_name(struct promela_parser *, const char *what,
  * uses get its placeholder and enter panic mode silently. */
 struct promela_variable *promela_find_variable(struct promela_parser *, struct promela_name *,
                                                struct promela_position);
+/* The binding that the name has for text in this call of an inline, or NULL. It skips those of
+ * the inlines to which that text was passed, unless there is no other. */
+const struct promela_binding *promela_binding_at(const struct promela_name *,
+                                                 const struct promela_call *);
+/* Two declarations that a name fits. */
+struct promela_namesakes {
+  struct span meant, other;
+  bool is_both; /* it means the other one too */
+};
+/* Warns of them, once for each `use`. */
+void promela_warn_of_ambiguity(struct promela_parser *, struct span use, const char *text,
+                               struct promela_namesakes);
 /* Binds the name to a placeholder, which suppresses further errors about it. */
 void promela_bind_placeholder(struct promela_parser *, struct promela_name *);
 struct promela_variable *promela_field_named(const struct promela_struct *, const char *name);

@@ -14,4 +14,13 @@
 void promela_remark(struct promela_model *, struct diag *, struct span, const char *text,
                     const char *hint);
 
+/* True only the first time for this position and text, so that a warning in an inline is not
+ * repeated for each call. */
+bool promela_is_new_remark(struct promela_model *, struct span, const char *text);
+
+/* Called where IR_REVISION_3 changes the meaning of this model. Returns whether it applies. */
+bool promela_revised(struct promela_model *);
+/* The same where the earlier meaning is Spin's: false under --spin, and else with a remark. */
+bool promela_departs(struct promela_model *, struct diag *, struct span, const char *text);
+
 #endif

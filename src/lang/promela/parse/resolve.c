@@ -3,9 +3,12 @@
  *
  * A label belongs to its block and, inside an inline, to the call, so an inline with a label
  * may be called twice. A goto searches its own call first, starting with the enclosing blocks,
- * then the enclosing calls, then the whole proctype.
+ * then the enclosing calls, then the whole proctype. A remote reference prefers what the
+ * proctype itself declares to what its inlines do.
  */
+#include "lang/promela/parse/locals.h"
 #include "lang/promela/parse/parser.h"
+#include "lang/promela/parse/remark.h"
 
 #include <string.h>
 
@@ -88,17 +91,36 @@ static struct promela_label *label_for(const struct promela_jump *jump,
   return last_label(jump->name, owner, call);
 }
 
-static struct promela_label *find_label(const struct promela_jump *jump,
-                                        const struct promela_proctype *owner) {
+/* The first label of the proctype with this name, other than `skipped`; or NULL. With
+ * `only_own`, those of inlines do not count. */
+static struct promela_label *first_label(const struct promela_name *name,
+                                         const struct promela_proctype *owner, bool only_own,
+                                         const struct promela_label *skipped) {
+  for (uint32_t i = 0; i < name->labels.n; i++) {
+    struct promela_label *label = name->labels.at[i];
+    if (label->owner == owner && label != skipped && !(only_own && label->call != NULL))
+      return label;
+  }
+  return NULL;
+}
+
+static struct promela_label *find_label(struct promela_parser *p,
+                                        const struct promela_jump *jump) {
   const struct promela_call *call = jump->position.call;
-  struct promela_label *label = label_for(jump, owner, call);
+  struct promela_label *label = label_for(jump, p->proctype, call);
   while (label == NULL && call != NULL) {
     call = call->outer;
-    label = label_for(jump, owner, call);
+    label = label_for(jump, p->proctype, call);
   }
-  for (uint32_t i = 0; i < jump->name->labels.n && label == NULL; i++)
-    if (jump->name->labels.at[i]->owner == owner)
-      label = jump->name->labels.at[i];
+  if (label != NULL)
+    return label;
+  label = first_label(jump->name, p->proctype, false, NULL);
+  const struct promela_label *other = first_label(jump->name, p->proctype, false, label);
+  if (other != NULL && other->call != label->call)
+    promela_warn_of_ambiguity(
+        p, jump->position.span,
+        arena_printf(p->arena, "two calls of inlines have a label '%s'", label->name),
+        (struct promela_namesakes){.meant = label->call->span, .other = other->call->span});
   return label;
 }
 
@@ -123,11 +145,9 @@ static void report_unknown(struct promela_parser *p, const struct promela_jump *
 /* Whether the statement has an end, accept or progress label. Such a label makes even a goto a
  * control location. */
 static bool has_special_label(const struct promela_stmt *stmt) {
-  for (uint32_t i = 0; i < stmt->labels.n; i++) {
-    const struct promela_label *l = stmt->labels.at[i];
-    if (l->is_end || l->is_accept || l->is_progress)
+  for (uint32_t i = 0; i < stmt->labels.n; i++)
+    if (promela_is_special(stmt->labels.at[i]))
       return true;
-  }
   return false;
 }
 
@@ -154,7 +174,7 @@ static void check_cycle(struct promela_parser *p, const struct promela_jump *jum
 void promela_resolve_jumps(struct promela_parser *p) {
   for (uint32_t i = 0; i < p->jumps.n; i++) {
     const struct promela_jump *jump = &p->jumps.at[i];
-    struct promela_label *label = find_label(jump, p->proctype);
+    struct promela_label *label = find_label(p, jump);
     if (label == NULL) {
       report_unknown(p, jump);
       continue;
@@ -212,20 +232,60 @@ static void resolve_run(struct promela_parser *p, const struct promela_fixup *fi
     diag_add(p->diag, DIAG_NOTE, proctype->span, "declared here");
 }
 
+/* Sets the label of P@label to the first that it means. */
+static void resolve_label(struct promela_parser *p, const struct promela_fixup *fixup) {
+  struct promela_expr *e = fixup->expr;
+  const struct promela_name *name = fixup->name;
+  struct promela_label *own = first_label(name, e->proctype, true, NULL);
+  e->label =
+      own != NULL && !p->model->as_spin ? own : first_label(name, e->proctype, false, NULL);
+  if (e->label == NULL) {
+    promela_soft_error(p, fixup->position, "proctype '%s' has no label '%s'", e->proctype->name,
+                       name->text);
+    return;
+  }
+  const struct promela_label *other = NULL;
+  for (uint32_t i = 0; i < name->labels.n; i++) {
+    struct promela_label *label = name->labels.at[i];
+    if (label->owner != e->proctype)
+      continue;
+    label->is_used = true;
+    if (label->call != e->label->call && label->span.begin != e->label->span.begin)
+      other = label;
+  }
+  if (other == NULL)
+    return;
+  const bool is_each = own == NULL && !p->model->as_spin;
+  promela_warn_of_ambiguity(
+      p, fixup->position.span,
+      own != NULL ? arena_printf(p->arena, "both '%s' and an inline have a label '%s'",
+                                 e->proctype->name, name->text)
+                  : arena_printf(p->arena, "several inlines have a label '%s'", name->text),
+      (struct promela_namesakes){e->label->span, other->span, is_each});
+}
+
+static struct promela_variable *remote_variable(struct promela_parser *p,
+                                                const struct promela_fixup *fixup) {
+  const struct promela_proctype *owner = fixup->expr->proctype;
+  struct promela_variable *meant = promela_local_named(p->model, owner, fixup->name->text);
+  for (uint32_t i = 0; meant != NULL && i < owner->variables.n; i++) {
+    const struct promela_variable *other = owner->variables.at[i];
+    if (other != meant && strcmp(other->name, meant->name) == 0)
+      promela_warn_of_ambiguity(
+          p, fixup->position.span,
+          arena_printf(p->arena, "'%s' has several variables '%s'", owner->name, meant->name),
+          (struct promela_namesakes){.meant = meant->span, .other = other->span});
+  }
+  return meant;
+}
+
 /* Resolves P[i]@label or P[i]:x, where e->a is i and e->b is x with its index in e->b->a.
  * P[i]:_p is Spin's name for pc_value(i). */
 static void resolve_remote(struct promela_parser *p, const struct promela_fixup *fixup) {
   struct promela_expr *e = fixup->expr;
   const struct promela_proctype *proctype = e->proctype;
   if (e->kind == PROMELA_REMOTE_LABEL) {
-    for (uint32_t i = 0; i < proctype->labels.n; i++)
-      if (strcmp(proctype->labels.at[i]->name, fixup->name->text) == 0) {
-        e->label = proctype->labels.at[i];
-        e->label->is_used = true;
-      }
-    if (e->label == NULL)
-      promela_soft_error(p, fixup->position, "proctype '%s' has no label '%s'", proctype->name,
-                         fixup->name->text);
+    resolve_label(p, fixup);
     return;
   }
   if (strcmp(fixup->name->text, "_p") == 0 && e->a != NULL && e->b->a == NULL) {
@@ -240,10 +300,7 @@ static void resolve_remote(struct promela_parser *p, const struct promela_fixup 
     e->type = (struct promela_type){.base = PROMELA_BYTE, .bits = 8};
     return;
   }
-  for (uint32_t i = 0; i < proctype->variables.n && e->b->variable == NULL; i++)
-    if (strcmp(proctype->variables.at[i]->name, fixup->name->text) == 0)
-      e->b->variable = proctype->variables.at[i];
-  const struct promela_variable *variable = e->b->variable;
+  const struct promela_variable *variable = e->b->variable = remote_variable(p, fixup);
   if (variable == NULL) {
     promela_soft_error(p, fixup->position, "proctype '%s' has no variable '%s'", proctype->name,
                        fixup->name->text);

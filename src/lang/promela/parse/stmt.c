@@ -122,6 +122,7 @@ static bool parse_d_step(struct promela_parser *p, struct promela_stmt *stmt) {
   struct promela_stmt *loop = p->loop;
   stmt->kind = PROMELA_D_STEP;
   stmt->code = "d_step";
+  stmt->loop = loop;
   if (outer == NULL) {
     p->d_step = stmt;
     p->loop = NULL;
@@ -196,6 +197,7 @@ static bool parse_labels(struct promela_parser *p, struct pending_labels *labels
     if (name == NULL)
       return false;
     promela_advance(p);
+    p->has_labels = true;
     ARENA_PUSH(p->arena, labels);
     labels->at[labels->n - 1].name = name;
     labels->at[labels->n - 1].position = position;
@@ -302,7 +304,7 @@ static struct promela_stmt *parse_exclusive(struct promela_parser *p) {
  * starts, and needs no step. */
 static struct promela_stmt *parse_declare(struct promela_parser *p) {
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_DECLARE);
-  stmt->at_start = !p->has_statements;
+  stmt->at_start = !p->has_statements && p->depth == 0;
   if (!promela_parse_declaration(p, PROMELA_DECL_LOCAL, NULL, &stmt->variables))
     return NULL;
   promela_note_declaration(p, stmt);

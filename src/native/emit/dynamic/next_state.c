@@ -44,6 +44,18 @@ static void print_empty(struct emit *e, const struct ir_channel *c) {
   }
 }
 
+static void print_unfinished(struct emit *e, const struct ir_trace *t) {
+  const struct ir_expr at = {.kind = IR_VARIABLE, .span = t->span, .variable = t->location};
+  const struct emit_context in = emit_context("s", "s");
+  text_puts(&e->tables, "static const uint8_t unfinished[] = {");
+  for (uint32_t i = 0; i < t->n_locations; i++)
+    text_puts(&e->tables, t->unfinished[i].source != NULL ? "1," : "0,");
+  text_puts(&e->tables, "};\n");
+  const size_t from = e->expr.length;
+  emit_operand(e, &in, &at);
+  emit_statement(e, "if (LIVE(s) && unfinished[", from, "]) return 0;");
+}
+
 /* Prints ends(). A state with an executable step but no successor, because an atomic sequence
  * never ends, is not a deadlock; that needs the helpers for sequences (EMIT_RUNS). */
 static void print_ends(struct emit *e) {
@@ -63,6 +75,8 @@ static void print_ends(struct emit *e) {
     emit_line(e, "look(%ss, length, &cursor, 0, &none, &any);", if_embedded(e, "ts, "));
     emit_line(e, "if (any) return 1;");
   }
+  if (m->trace != NULL && m->trace->unfinished != NULL)
+    print_unfinished(e, m->trace);
   for (uint32_t c = 0; m->end_needs_empty && c < m->n_channels; c++)
     if (m->channel[c]->capacity && !m->channel[c]->owner)
       print_empty(e, m->channel[c]);
