@@ -1,8 +1,8 @@
 /* edges.c - collects the edges of each location, and numbers the reachable locations.
  *
  * A choice has the edges of its options in source order, including those of nested choices and
- * blocks, but an else comes last. The edges of the escapes that apply to them come first,
- * starting with the outermost escape.
+ * blocks, but an else comes last in its choice. The edges of the escapes that apply to them
+ * come first, starting with the outermost escape.
  */
 #include "lang/promela/flow/flow.h"
 
@@ -23,42 +23,54 @@ static void push_edge(struct flow *f, struct flow_edges *list, const struct flow
   e->origin = origin;
 }
 
-/* Appends the first step of each option, descending into nested choices and blocks. */
-static void add_options(struct flow *f, struct flow_edges *list,
-                        const struct flow_node *choice) {
-  for (uint32_t i = 0; i < choice->parts.n; i++) {
-    const struct flow_node *option = flow_start(choice->parts.at[i]);
-    if (is_dead(choice, option))
-      continue;
-    if (flow_is_choice(option))
-      add_options(f, list, option);
-    else if (option->kind != FLOW_UNLESS)
-      push_edge(f, list, option);
-  }
-}
-
-/* Whether the step is an else, or a d_step that begins with one. */
+/* Whether the node is an else, or a block that begins with one. */
 static bool is_else(const struct flow_node *node) {
   while (node->kind == FLOW_DSTEP || node->kind == FLOW_GROUP)
     node = flow_start(node->parts.at[0]);
   return node->kind == FLOW_STEP && node->stmt->kind == PROMELA_ELSE;
 }
 
-/* An else depends only on the edges before it, so it goes behind the other n edges. Spin does
- * that only within the selection of which it is itself an option (move_else() in build.c). */
-static void move_else_last(struct flow *f, struct flow_edge *edge, uint32_t n) {
-  for (uint32_t i = n; i-- > 0;) {
-    const struct flow_edge e = edge[i];
-    if (!is_else(e.origin))
+/* An else depends only on the edges before it. This moves that at `from` to the end of the
+ * first n, which Spin does only for a bare else among the options (move_else() in build.c). */
+static void move_else(struct flow *f, struct flow_edge *edge, uint32_t from, uint32_t n) {
+  const struct flow_edge e = edge[from];
+  if (from + 1 == n || !promela_departs(f->model, f->diag, e.origin->stmt->span,
+                                        "this else waits until no other option is executable; "
+                                        "Spin overlooks some of them"))
+    return;
+  memmove(&edge[from], &edge[from + 1], (n - from - 1) * sizeof e);
+  edge[n - 1] = e;
+}
+
+/* Appends the first step of each option, descending into nested choices and blocks. */
+static void add_options(struct flow *f, struct flow_edges *list,
+                        const struct flow_node *choice) {
+  uint32_t own_else = UINT32_MAX;
+  for (uint32_t i = 0; i < choice->parts.n; i++) {
+    const struct flow_node *option = flow_start(choice->parts.at[i]);
+    if (is_dead(choice, option))
       continue;
-    n--;
-    if (i < n && !promela_departs(f->model, f->diag, e.origin->stmt->span,
-                                  "this else waits until no other option here is executable; "
-                                  "Spin overlooks some of them"))
-      return;
-    memmove(&edge[i], &edge[i + 1], (n - i) * sizeof e);
-    edge[n] = e;
+    if (own_else == UINT32_MAX && is_else(option))
+      own_else = list->n;
+    if (flow_is_choice(option))
+      add_options(f, list, option);
+    else if (option->kind != FLOW_UNLESS)
+      push_edge(f, list, option);
   }
+  if (own_else != UINT32_MAX)
+    move_else(f, list->at, own_else, list->n);
+}
+
+/* The else of a selection that opens an option stays before the later options of the outer one.
+ * Models rely on that, although the language reference has it wait for these too. */
+static void note_inner_else(struct flow *f, const struct flow_node *node) {
+  for (uint32_t i = 0; i + 1 < node->edges.n && node->dstep == NULL; i++)
+    if (is_else(node->edges.at[i].origin) && !f->model->as_spin)
+      promela_remark(
+          f->model, f->diag, node->edges.at[i].origin->stmt->span,
+          "as in Spin, this else waits for the earlier options of the outer selection, "
+          "but not for the later ones",
+          "a statement in front of the inner selection keeps the two apart");
 }
 
 static void find_edges(struct flow *f, struct flow_node *node) {
@@ -114,7 +126,9 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
       list->at[j] = list->at[j - 1];
     list->at[0] = (struct flow_edge){origin, start->number};
   }
-  move_else_last(f, list->at, list->n - before);
+  for (uint32_t i = list->n - before; i-- > 0;)
+    if (is_else(list->at[i].origin))
+      move_else(f, list->at, i, list->n - before);
 }
 
 /* Puts the first steps of all escapes that can interrupt the node before its own edges. Nothing
@@ -180,7 +194,7 @@ static void add_all_edges(struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++) {
     struct flow_node *node = f->nodes.at[i];
     find_edges(f, node);
-    move_else_last(f, node->edges.at, node->edges.n);
+    note_inner_else(f, node);
   }
   for (uint32_t i = 0; i < f->nodes.n; i++)
     add_escapes(f, f->nodes.at[i]);

@@ -139,6 +139,9 @@ struct flow_node *flow_labelled(const struct flow *, const struct promela_label 
 bool flow_is_at(const struct flow *, const struct flow_node *location,
                 const struct promela_label *);
 
+/* Reports a remark if the label is on a block to whose first statement a process can return. */
+void flow_note_entry_label(const struct flow *, const struct promela_label *);
+
 /* Follows gotos, joins and loop exits from the node to the location where a process stops. If
  * `status`, that of the arriving step, has FLOW_ATOMIC, the path does not leave the atomic
  * sequence. Reports a cycle of jumps as an error. */

@@ -1,37 +1,28 @@
 /* labels.c - decides at which locations a process is at a label.
  *
  * A label marks the location before its statement. The boundary of a block is no step, so a
- * process in front of a block is also at the labels of its first statement. For plain braces
- * and inlines the converse holds too: in `L: { do … od }`, the loop's head is at L. The first
+ * process in front of a block is also at the labels of its first statement. The converse does
+ * not hold: a process passes the label of `L: { do … od }` once, like that of a call. The first
  * statement of an option is a location only if a goto or its own loop leads there.
  *
  * Spin keeps a block apart from the loop that it begins with, and moves the end, accept and
- * progress labels of an option's first statement to the next one. `spin_flags` holds the
- * result.
+ * progress labels of an option's first statement to the next one; see `spin_flags`.
  */
 #include "lang/promela/flow/flow.h"
 
 #include "ir/ir.h"
 #include "lang/promela/parse/remark.h"
 
-static const char loop_remark[] = "a block and the statement that it begins with are at the "
-                                  "same labels; in Spin they are not";
+static const char loop_remark[] = "a process in front of this block is at the label of its "
+                                  "first loop; in Spin it is only after a round";
 
 static bool is_block(const struct flow_node *node) {
   return node->kind == FLOW_GROUP || node->kind == FLOW_DSTEP;
 }
 
-/* The GROUP around a labelled unless stands for the braces or the atomic of its body. */
-static bool is_plain_block(const struct flow_node *node) {
-  const struct promela_stmt *stmt = node->stmt;
-  return node->kind == FLOW_GROUP &&
-         (stmt->kind == PROMELA_UNLESS ? stmt->body->at[0] : stmt)->kind == PROMELA_BLOCK;
-}
-
-/* Whether `outer` is `node`, or begins with it within blocks that `enters` accepts. */
-static bool begins_with(const struct flow_node *outer, const struct flow_node *node,
-                        bool (*enters)(const struct flow_node *)) {
-  while (outer != node && enters(outer))
+/* Whether `outer` is `node`, or a block that begins with it, possibly nested. */
+static bool begins_with(const struct flow_node *outer, const struct flow_node *node) {
+  while (outer != node && is_block(outer))
     outer = flow_start(outer->parts.at[0]);
   return outer == node;
 }
@@ -39,26 +30,25 @@ static bool begins_with(const struct flow_node *outer, const struct flow_node *n
 bool flow_is_at(const struct flow *f, const struct flow_node *location,
                 const struct promela_label *label) {
   const struct flow_node *node = flow_labelled(f, label);
-  if (node == NULL)
+  if (node == NULL || !begins_with(location, node))
     return false;
-  const bool is_before = begins_with(location, node, is_block);
-  if (is_before && (location == node || !node->is_loop))
-    return true;
-  return (is_before || begins_with(node, location, is_plain_block)) &&
-         promela_departs(f->model, f->diag, label->span, loop_remark);
+  return location == node || !node->is_loop ||
+         promela_departs(f->model, f->diag, location->stmt->span, loop_remark);
+}
+
+void flow_note_entry_label(const struct flow *f, const struct promela_label *label) {
+  const struct flow_node *node = flow_labelled(f, label);
+  while (node != NULL && node->kind == FLOW_GROUP && node->stmt->kind != PROMELA_ATOMIC) {
+    node = flow_start(node->parts.at[0]);
+    if (node->location != FLOW_UNREACHABLE)
+      promela_remark(f->model, f->diag, label->span,
+                     "as in Spin, this label marks only the entry of the block, and not the "
+                     "return to its first statement",
+                     "to mark both, put the label inside the braces");
+  }
 }
 
 /* ---- end, accept and progress ---- */
-
-/* Inner nodes are numbered first, so the first pass goes outwards and the second inwards. */
-static void share_flags(const struct flow *f) {
-  for (uint32_t i = 0; i < f->nodes.n; i++)
-    if (is_block(f->nodes.at[i]))
-      f->nodes.at[i]->flags |= flow_start(f->nodes.at[i]->parts.at[0])->flags;
-  for (uint32_t i = f->nodes.n; i-- > 0;)
-    if (is_plain_block(f->nodes.at[i]))
-      flow_start(f->nodes.at[i]->parts.at[0])->flags |= f->nodes.at[i]->flags;
-}
 
 /* Passes the flags of a choice's first steps on to their targets. */
 static void mark_targets(const struct flow_node *choice) {
@@ -114,10 +104,10 @@ static bool is_refused_by_spin(const struct flow *f) {
   return false;
 }
 
-static void warn_of_idle_label(const struct flow *f, const struct flow_label *l) {
+/* `l` is an end, accept or progress label. */
+static void warn_if_idle(const struct flow *f, const struct flow_label *l) {
   for (uint32_t i = 0; i < f->n_locations; i++)
-    if (begins_with(f->location[i], l->node, is_block) ||
-        begins_with(l->node, f->location[i], is_plain_block))
+    if (begins_with(f->location[i], l->node))
       return;
   if (!promela_is_new_remark(f->model, l->label->span, "idle"))
     return;
@@ -127,21 +117,36 @@ static void warn_of_idle_label(const struct flow *f, const struct flow_label *l)
   diag_hint(f->diag, "put it before the 'if' or 'do', or after the option's first statement");
 }
 
-void flow_mark_labels(struct flow *f) {
+/* Whether the flags that Spin gives apply, because of --spin or a trail of an earlier version.
+ */
+static bool follows_spin(const struct flow *f) {
   const bool is_refused = is_refused_by_spin(f);
-  bool follows_spin = f->model->as_spin && !is_refused;
-  find_spin_flags(f);
-  share_flags(f);
-  for (uint32_t i = 0; i < f->n_locations && !follows_spin; i++) {
+  bool follows = f->model->as_spin && !is_refused;
+  for (uint32_t i = 0; i < f->n_locations && !follows; i++) {
     const struct flow_node *at = f->location[i];
-    if (at->flags != at->spin_flags && at->dstep == NULL)
-      follows_spin = !promela_revised(f->model);
-    if ((at->flags & ~at->spin_flags) != 0 && at->dstep == NULL && !is_refused)
+    if (at->flags == at->spin_flags || at->dstep != NULL)
+      continue;
+    if ((at->flags & ~at->spin_flags) != 0 && !is_refused)
       (void)promela_departs(f->model, f->diag, at->stmt->span, loop_remark);
+    follows = !promela_revised(f->model);
   }
-  for (uint32_t i = 0; i < f->nodes.n && follows_spin; i++)
+  return follows;
+}
+
+void flow_mark_labels(struct flow *f) {
+  find_spin_flags(f);
+  for (uint32_t i = 0; i < f->nodes.n; i++) /* inner nodes are numbered first */
+    if (is_block(f->nodes.at[i]))
+      f->nodes.at[i]->flags |= flow_start(f->nodes.at[i]->parts.at[0])->flags;
+  const bool is_as_spin = follows_spin(f);
+  for (uint32_t i = 0; i < f->nodes.n && is_as_spin; i++)
     f->nodes.at[i]->flags = f->nodes.at[i]->spin_flags;
-  for (uint32_t i = 0; i < f->labels.n && !follows_spin; i++)
-    if (f->labels.at[i].label->opens_option && promela_is_special(f->labels.at[i].label))
-      warn_of_idle_label(f, &f->labels.at[i]);
+  for (uint32_t i = 0; i < f->labels.n; i++) {
+    const struct flow_label *l = &f->labels.at[i];
+    if (!promela_is_special(l->label))
+      continue;
+    flow_note_entry_label(f, l->label);
+    if (l->label->opens_option && !is_as_spin)
+      warn_if_idle(f, l);
+  }
 }

@@ -270,6 +270,7 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
     const struct promela_label *label = e->proctype->labels.at[k];
     if (strcmp(label->name, e->label->name) != 0 || !means_label(l, e, label))
       continue;
+    flow_note_entry_label(flow, label);
     for (uint32_t i = 0; i < flow->n_locations; i++)
       if (flow_is_at(flow, flow->location[i], label))
         add_location(l, e, flow->location[i], &any);
