@@ -232,6 +232,44 @@ def check_a_compiler_that_crashes_is_no_crash(t):
         t.error("check", "m.pml", "--allow-c", "--compiler", compiler, says="m.pml")
 
 
+def check_hidden_globals_are_variables_of_c(t):
+    t.file("m.pml", """typedef Pair { byte a[2] };
+hidden int n = 4; hidden Pair pairs[2]; hidden unsigned few : 2;
+c_code { static void add(int k) { n += k; } }
+active proctype P() {
+  n++; pairs[1].a[1] = 9;
+  c_code { add(pairs[1].a[1]); few = 7; };
+  c_expr { n == 14 };
+  assert(n == 14 && few == 3)
+}""")
+    for compiler in COMPILERS:
+        done = t.run("check", "m.pml", "--allow-c", "--compiler", compiler)
+        assert "verified: no error in 7 states" in done.stdout and "warning" not in done.stderr, done.stderr
+
+
+def check_names_that_c_reserves(t):
+    t.file("m.pml", """typedef union { byte signed, errno };
+union struct; byte EOF, unix, isspace;
+active proctype P() { bit case, stdin; struct.signed = 1; c_code { now.isspace = 2; memcpy(&now, &now, 0); PP->stdin = 1; };
+  assert(isspace == 2 && struct.signed == 1 && stdin) }""")
+    for compiler in COMPILERS:
+        assert t.check("m.pml", "--allow-c", "--compiler", compiler)["verdict"] == "verified"
+    t.file("m.pml", "bit x;\nbyte EOF;\nactive proctype P() {\nc_code { now.EOF = 1; } }")
+    t.error("check", "m.pml", "--allow-c", says="m.pml:2")
+
+
+@large
+def check_probes_leave_untracked_memory_to_its_search(t):
+    """The counter follows the main search alone, which fires each of its 3 * 30 * 31 * 31 steps of C once."""
+    t.file("m.pml", """c_decl { static int fired; }
+byte done;
+active [3] proctype P() { byte i; end: do :: d_step { i < 30; i++; c_code { fired++; } } od }
+active proctype Q() { timeout; c_code { fprintf(stderr, "fired %d\\n", fired); } }""")
+    done = t.run("check", "m.pml", "--allow-c", "--plan", "auto", "--plan-after", "100", "--json", "-")
+    assert json.loads(done.stdout)["plan"]["probes"] > 0
+    assert re.findall(r"fired (\d+)", done.stderr)[-1] == str(3 * 30 * 31 * 31), done.stderr
+
+
 def instructions(t, name):
     """Of a whole search, the compilers' own processes aside."""
     run = subprocess.run(["valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null", t.cairn, "check", name, "--allow-c", "--compiler", "cc",

@@ -4,7 +4,9 @@
     random_traces.py [--cairn PROGRAM] [--count N] [--first SEED] [--keep FOLDER]
 
 Some processes send and receive on a buffered channel, one with two fields, a rendezvous channel and an array of channels; a trace or
-notrace is about some of them. Compared are, over all states: stored states, transitions, and whether there is an error. Where a
+notrace is about some of them. Compared are, over all states: stored states, transitions, and whether there is an error.
+In half of the models every process may rest anywhere, so that only the trace can make an end state invalid; in the
+others end states are not checked. Where a
 message fits two events of the trace Spin ends, and so does Cairn, by a model error. Spin has a rendezvous send count for the trace
 even where nobody takes the message: models in which it alone reports an error, of a trace about such sends, are left out.
 """
@@ -58,10 +60,13 @@ def statement(r, process):
     return message(r, process)
 
 
-def proctype(r, i):
-    body = ";\n    ".join(statement(r, i % 2 == 0) for _ in range(r.randrange(1, 4)))
-    body = "do :: %s od" % body if r.random() < 0.6 else body
-    return "active proctype P%d() { byte x; mtype m;\n    %s\n}\n" % (i, body)
+def proctype(r, i, may_rest):
+    steps = [statement(r, i % 2 == 0) for _ in range(r.randrange(1, 4))]
+    is_loop = r.random() < 0.6
+    if may_rest:
+        steps[1:] = [f"end{k}: {step}" for k, step in enumerate(steps[1:])]
+    body = ("do :: %s od" if is_loop else "%s") % ";\n    ".join(steps)
+    return "active proctype P%d() { byte x; mtype m;\n    %s%s\n}\n" % (i, "end: " * may_rest, body)
 
 
 def event(r):
@@ -77,7 +82,7 @@ def trace(r):
     n = r.randrange(1, 4)
     out = [r.choice(["trace {", "trace {", "notrace {"])]
     for i in range(n):
-        out.append("S%d: if" % i)
+        out.append("%sS%d: if" % ("end%d: " % i * (r.random() < 0.4), i))
         for _ in range(r.randrange(1, 6)):
             out.append("  :: %s -> %s" % (event(r), r.choice(["goto S%d" % r.randrange(n)] * 4 + ["goto out"])))
         out.append("  fi;")
@@ -85,20 +90,20 @@ def trace(r):
 
 
 def ask_spin(text):
-    found = search("traces", text, "-DNOFAIR", "-E -c0 -m200000")
+    found = search("traces", text, "-DNOFAIR", "-E " * ("end: " not in text) + "-c0 -m200000")
     if isinstance(found, str):
         return "several" if found == "ambiguous trace" else None, found
     return (found.states, found.transitions - 1, found.errors > 0), ""
 
 
 def ask_cairn(cairn, folder, *words):
-    p = run([cairn, "check", "m.pml", "--property", "safety", "--no-deadlock", "--warn", "no-spin", "--keep-going", "--trail", os.devnull,
+    p = run([cairn, "check", "m.pml", "--property", "safety", "--spin", "--warn", "no-spin", "--keep-going", "--trail", os.devnull,
              "--json", "-", *words], folder)
     if p.returncode not in (0, 1) or "{" not in p.stdout:
         return None, "cairn: exit status %d: %s%s" % (p.returncode, p.stderr.strip()[:400], p.stdout[:200])
     j = json.loads(p.stdout[p.stdout.index("{"):])
     kind = (j.get("error") or {}).get("kind")
-    if kind not in (None, "claim-violated", "model-error"):
+    if kind not in (None, "claim-violated", "model-error", "invalid-end-state"):
         return None, "cairn: the error is %s" % kind
     return (j["states"]["stored"], j["events"], j["errors"] > 0, kind), ""
 
@@ -107,7 +112,8 @@ def compare(cairn, folder, text):
     want, why = ask_spin(text)
     if want is None:
         return "left out", why
-    got, why = ask_cairn(cairn, folder, "--self-check")
+    ends = [] if "end: " in text else ["--no-deadlock"]
+    got, why = ask_cairn(cairn, folder, "--self-check", *ends)
     if got is None:
         return "differs", why
     offers = "d!" in text[text.index("trace {"):]
@@ -115,7 +121,7 @@ def compare(cairn, folder, text):
         return "left out", ""
     if want == "several":  # the first error that Cairn shows may be another
         return ("several", "") if got[2] else ("differs", "%s, but Spin has two events for one message" % (got,))
-    reduced, why = ask_cairn(cairn, folder, "--reduce", "por")
+    reduced, why = ask_cairn(cairn, folder, "--reduce", "por", *ends)
     if reduced is None or reduced[2] != got[2]:
         return "differs", "with por: %s" % (why or str(reduced))
     if got[:3] == want:
@@ -135,7 +141,7 @@ def main():
     count = {"same": 0, "several": 0, "differs": 0, "left out": 0}
     for seed in range(args.first, args.first + args.count):
         r = random.Random(seed)
-        text = HEAD % r.choice([1, 2]) + "".join(proctype(r, i) for i in range(r.randrange(2, 4))) + trace(r)
+        text = HEAD % r.choice([1, 2]) + "".join(proctype(r, i, seed % 2) for i in range(r.randrange(2, 4))) + trace(r)
         with tempfile.TemporaryDirectory() as folder:
             path = os.path.join(folder, "m.pml")
             with open(path, "w", encoding="ascii") as f:

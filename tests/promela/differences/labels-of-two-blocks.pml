@@ -1,5 +1,7 @@
 // rule: Labels of one name in several blocks: P@L holds at each.
 // cairn: verified 9 8
+// cairn --spin: violated invalid-end-state 5 4
+// note: only the first
 // spin: 5 5 1
 chan c = [0] of { bit };
 byte x;

@@ -132,6 +132,9 @@ bool flow_make(struct flow *);
  * can repeat or skip it. That needs no step. */
 bool flow_is_filled_once(const struct promela_proctype *, const struct promela_variable *);
 
+/* The node that a sequence begins with, skipping JOIN and UNLESS nodes. */
+struct flow_node *flow_start(const struct flow_sequence *);
+
 /* The node that carries the label, or NULL. */
 struct flow_node *flow_labelled(const struct flow *, const struct promela_label *);
 
@@ -165,9 +168,6 @@ void flow_mark_labels(struct flow *);
 static inline bool flow_is_choice(const struct flow_node *node) {
   return node->kind == FLOW_CHOICE || node->kind == FLOW_GROUP;
 }
-
-/* The node that a sequence begins with, skipping JOIN and UNLESS nodes. */
-struct flow_node *flow_start(const struct flow_sequence *);
 
 /* Whether the node is an expression statement with this constant value (1 for skip). */
 bool flow_is_constant(const struct flow_node *, int32_t value);

@@ -21,6 +21,8 @@ void lower_warn_of_inner_labels(struct promela_lower *l) {
       diag_warning(
           l->diag, to->stmt->span,
           "an accept label within an atomic sequence counts only if the process stops there");
+      while (to->kind == FLOW_GROUP)
+        to = flow_start(to->parts.at[0]);
       is_unchecked |= to->dstep == NULL && (to->status & FLOW_LAST);
     }
   if (is_unchecked)

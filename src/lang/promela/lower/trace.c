@@ -204,6 +204,9 @@ void lower_trace(struct promela_lower *l, const struct language_options *o) {
     if (kind != PROMELA_TRACE && kind != PROMELA_NOTRACE)
       continue;
     const char *why = make_trace(l, &l->frame[i]);
+    if (why == NULL && o->acceptance && l->ir.trace->has_accept_label)
+      l->ir.unchecked[l->ir.n_unchecked++] =
+          (struct ts_unchecked){TS_UNCHECKED_CLAIM, "an accept label in a trace"};
     if (why != NULL)
       l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
           TS_UNCHECKED_TRACE,
