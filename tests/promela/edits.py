@@ -206,7 +206,8 @@ class Editor:
 
     def edit(self):
         """Renaming comes last, because the other edits take equal names for the same thing."""
-        some = self.r.choices([self.wrap, self.extract, self.reorder, self.label], [3, 3, 2, 1], k=self.r.randint(2, 12))
+        edits = [self.wrap, self.extract, self.reorder, self.label]
+        some = self.r.choices(edits, [3, 3, 2, 1], k=self.r.randint(2, 12))
         return [edit.__name__ for edit in some + [self.rename] * self.r.choice([0, 6, 12]) if edit()]
 
 
@@ -218,7 +219,7 @@ def verdicts(cairn, text, properties):
         Path(folder, "m.pml").write_text(text, "latin-1")
         for asked in ["--property safety --no-deadlock", "--property safety", *properties]:
             done = subprocess.run([cairn, "check", "m.pml", *asked.split(), "--plan", "none", "--compiler", "none",
-                                   "--no-audit", "--max-states", str(MOST_STATES), "--trail", os.devnull, "--json", "-"],
+                                   "--no-audit", "--max-states", str(MOST_STATES), "--trail", os.devnull, "--json=-"],
                                   cwd=folder, capture_output=True, text=True, errors="replace", timeout=300)
             report = json.loads(done.stdout[done.stdout.index("{"):])
             if done.returncode == 2:

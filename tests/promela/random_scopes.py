@@ -57,7 +57,8 @@ class Model:
     def statement(self, names, depth):
         kind = self.r.choice(["guard", "effect", "effect"] + ["if", "do", "do", "atomic", "call", "call"] * (depth > 0)
                              + ["unless"] * (depth > 0 and self.has_escapes) + ["goto"] * bool(self.labels))
-        label = self.name(self.r.choice(self.prefixes)) if self.chance(0.8 if kind == "do" else 0.3) and kind != "goto" else None
+        has_label = self.chance(0.8 if kind == "do" else 0.3) and kind != "goto"
+        label = self.name(self.r.choice(self.prefixes)) if has_label else None
         if kind in ("if", "do"):
             text = self.selection(names, depth, kind == "do")
         elif kind == "atomic":
