@@ -419,6 +419,9 @@ void search_replace_trail(struct search *);
 bool worker_is_error_state(struct worker *, const uint8_t *row, uint32_t length);
 /* Whether an edge shows the recorded error, which must be an error of an event. */
 bool worker_is_error_edge(const struct worker *, const struct ts_edge *);
+/* Whether the edge, or a property in the state, is an error at which the search would stop. */
+bool search_ends_run(const struct search *, const struct ts_edge *);
+bool search_stops_in(const struct search *, const uint8_t *row, uint32_t length);
 /* Builds the trail of the first error if necessary, and checks it by replaying it. */
 void search_confirm_trail(struct search *);
 

@@ -158,15 +158,33 @@ bool search_open_notes(struct search_result *result, const struct ts_shape *shap
   return true;
 }
 
-static void serialize_notes(struct search_result *result, struct sink *sink) {
-  sink_expect(sink, result->truncated_bytes, "is of another model");
-  sink_expect(sink, result->n_statements, "is of another model");
+static void serialize_note_data(struct search_result *result, struct sink *sink) {
   if (result->truncated != NULL)
     sink_pass(sink, result->truncated, result->truncated_bytes);
   if (result->reached != NULL) {
     sink_pass(sink, result->reached, result->n_statements);
     sink_pass(sink, result->endless, result->n_statements);
   }
+}
+
+static void serialize_notes(struct search_result *result, struct sink *sink) {
+  sink_expect(sink, result->truncated_bytes, "is of another model");
+  sink_expect(sink, result->n_statements, "is of another model");
+  serialize_note_data(result, sink);
+}
+
+/* A result that no search has made, such as a symbolic lasso, has no notes. */
+static bool serialize_optional_notes(struct search_result *result, const struct ts_shape *shape,
+                                     struct sink *sink) {
+  uint64_t bytes = result->truncated_bytes, n = result->n_statements;
+  sink_pass_number(sink, &bytes);
+  sink_pass_number(sink, &n);
+  if (sink_is_reading(sink) && (bytes > 0 || n > 0) && !search_open_notes(result, shape))
+    return false;
+  if (bytes != result->truncated_bytes || n != result->n_statements)
+    sink_refuse(sink, "is of another model");
+  serialize_note_data(result, sink);
+  return true;
 }
 
 /* The counters, the time used and the first error. A file without field names is of an older
@@ -264,17 +282,15 @@ bool search_result_serialize(struct search_result *result, const struct ts_shape
                              struct sink *sink) {
   sink_section(sink, "result");
   search_stats_serialize(&result->stats, sink);
-  if (sink_is_reading(sink)) {
+  if (sink_is_reading(sink))
     result->error.trail.initial = TS_NONE;
-    if (!search_open_notes(result, shape))
-      return false;
-  }
   sink_pass(sink, &result->verdict, sizeof result->verdict);
   sink_pass(sink, &result->guarantee, sizeof result->guarantee);
   sink_pass(sink, &result->work, sizeof result->work);
   serialize_store_kind(&result->store, sink);
   search_serialize_migrations(result, sink);
-  serialize_notes(result, sink);
+  if (!serialize_optional_notes(result, shape, sink))
+    return false;
   serialize_error_kind(&result->error, sink);
   return serialize_widths(result, sink) && serialize_trail(result, sink);
 }

@@ -118,6 +118,7 @@ struct search_result {
   long next_trail;       /* number of the next trail for trails.write */
   uint32_t limit_fault;  /* with SEARCH_STEP_LIMIT: the fault that names it */
   bool has_failed_event; /* some event was an error without a successor */
+  bool is_replayed;      /* the trail was replayed, and shows the error */
   bool is_slow;          /* abandoned because of search_parallel_options.patience */
   bool migration_failed; /* the last migration lost states and ended the search */
   /* the store that there was too little memory to migrate to; or NULL */
@@ -181,6 +182,8 @@ const char *search_strategy_name(enum por_strategy);      /* "alone" … */
 const char *search_error_name(enum search_error_kind); /* as in the JSON: "model-error" … */
 /* The kind of error for a state that violates the property. */
 enum search_error_kind search_property_error(const struct ts_property *);
+/* The kind of error for a cycle that the claim, which may be NULL, accepts. */
+enum search_error_kind search_cycle_error(const struct claim *);
 /* The kind of error for the flaw with this index. */
 enum search_error_kind search_flaw_error(uint32_t index);
 /* The kind of error for an event with a fault. */

@@ -5,7 +5,13 @@
  */
 #include "ts/movers.h"
 
-enum { TRACE_WORDS = 65536, MAX_STEPS = 256, ROWS = 8, BATCHES_PER_POLL = 64 };
+enum {
+  TRACE_WORDS = 65536,
+  MAX_STEPS = 256,
+  ROWS = 8,
+  BATCHES_PER_POLL = 64,
+  CHOICES_PER_POLL = 512
+};
 
 struct movers {
   const struct ts *ts;
@@ -66,11 +72,16 @@ static bool lists_steps(const struct ts *ts) {
   return ts_code(ts)->steps != NULL && ts_notes(ts->shape)->n_statements == 0;
 }
 
+static bool needs_trace(const struct movers *m, uint32_t action) {
+  const struct ts_action *a = &m->ts->shape->action[action];
+  return m->trace.at != NULL && (a->n_movers != 1 || a->mover->may_meet);
+}
+
 void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
                      struct ts_event event, movers_visit *visit, void *context) {
   const struct ts_code *code = ts_code(m->ts);
   movers_of_action(m, event.action, visit, context);
-  if (m->trace.at != NULL) {
+  if (needs_trace(m, event.action)) {
     visit_traced(m, state, length, event, visit, context);
   } else if (lists_steps(m->ts)) {
     uint32_t action[MAX_STEPS];
@@ -78,6 +89,14 @@ void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
     for (uint32_t i = 0; i < n && i < MAX_STEPS; i++)
       movers_of_action(m, action[i], visit, context);
   }
+}
+
+/* Tracing an event passes over the earlier ones of its action, which counts as work too. */
+static bool may_trace(const struct movers *m, struct ts_event event) {
+  for (uint32_t k = event.choice / CHOICES_PER_POLL; k > 0 && m->tick != NULL; k--)
+    if (m->tick(m->context))
+      return false;
+  return true;
 }
 
 /* An action may have billions of outcomes. If it alone says who moves, the first will do. */
@@ -97,10 +116,13 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
       return false;
     batch.n = 0;
     more = ts_code(m->ts)->successors(m->ts, state, length, &cursor, NULL, &batch);
-    for (uint32_t i = 0; more != 2 && i < batch.n; i++)
-      movers_of_event(m, state, length, batch.edge[i].event, visit, context);
-    if (more == 1 && m->trace.at == NULL && !lists_steps(m->ts) && batch.n > 0 &&
-        batch.edge[batch.n - 1].event.action == cursor.action) {
+    for (uint32_t i = 0; more != 2 && i < batch.n; i++) {
+      if (needs_trace(m, edge[i].event.action) && !may_trace(m, edge[i].event))
+        return false;
+      movers_of_event(m, state, length, edge[i].event, visit, context);
+    }
+    if (more == 1 && batch.n > 0 && batch.edge[batch.n - 1].event.action == cursor.action &&
+        !needs_trace(m, cursor.action) && !lists_steps(m->ts)) {
       cursor = (struct ts_event){cursor.action + 1, 0};
       more = cursor.action < m->ts->shape->n_actions;
     }

@@ -109,6 +109,7 @@ enum ts_mover_role {
 struct ts_mover {             /* one process's part of an action */
   uint32_t component;         /* the process that moves, or TS_NONE */
   uint8_t role;               /* enum ts_mover_role */
+  bool may_meet;              /* an event that begins with it may have a rendezvous */
   uint16_t n_entered;         /* how many of the calls around it begin with it */
   const char *name;           /* of the process; NULL: use the component's name */
   const char *from, *to;      /* control locations, or NULL */

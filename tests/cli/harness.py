@@ -157,6 +157,8 @@ class Test:
     def end(self):
         for process in self.started:
             with process:
+                if process.poll() is None and os.getpgid(process.pid) == process.pid:
+                    os.killpg(process.pid, signal.SIGKILL)
                 process.kill()
 
     def error(self, *words, status=2, says=""):
@@ -258,6 +260,13 @@ def on_wide_terminal(t, columns, *words):
     return [line.rsplit("\r", 1)[-1] for line in text.rstrip("\n").split("\n")]
 
 
+def restore_signals():
+    """Keeps children from inheriting a signal that nohup, or a shell's background job, ignores."""
+    for number in (signal.SIGINT, signal.SIGHUP, signal.SIGTERM, signal.SIGXCPU):
+        if signal.getsignal(number) == signal.SIG_IGN:
+            signal.signal(number, lambda *_: None)  # a handler, unlike SIG_IGN, ends at exec
+
+
 def main(tests):
     options = argparse.ArgumentParser()
     options.add_argument("--cairn", required=True)
@@ -267,8 +276,7 @@ def main(tests):
     options = options.parse_args()
     if unknown := [name for name in options.names if "check_" + name not in tests]:
         sys.exit(f"no such test: {' '.join(unknown)}")
-    if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:  # begun in the background by a shell: the program would ignore it, too
-        signal.signal(signal.SIGINT, signal.default_int_handler)
+    restore_signals()
     passed = failed = skipped = 0
     for name, test in list(tests.items()):
         if not name.startswith("check_") or (options.names and name[6:] not in options.names):

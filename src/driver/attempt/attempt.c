@@ -65,6 +65,18 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   return *refusal == NULL;
 }
 
+bool attempt_follow_paths(struct attempt *a, struct ts_paths paths) {
+  const struct claim *claim = a->system.base->shape->product_of;
+  if (paths.n == 0)
+    return true;
+  a->outcome.paths = a->paths = paths;
+  system_close(&a->system);
+  if (system_open_paths(&a->system, a->variant->loaded, claim, &a->paths) != NULL)
+    return false;
+  a->outcome.shape = a->system.base->shape;
+  return true;
+}
+
 /* ---- the search ---- */
 
 /* True if `a` should be reported instead of the earlier result `b`. The first error wins;
@@ -214,6 +226,7 @@ static bool unreduce(struct attempt *a) {
   const struct search_trail *found = &a->result.error.trail;
   if (a->is_unreduced || found->initial == TS_NONE)
     return true;
+  r->found = &a->result.error;
   const bool translates = replay_is_needed(r) || a->system.guided != NULL;
   enum replay_status status = translates ? replay_translate(r, a->system.base, found)
                                          : unmerged_replay(r, a->system.base, found);
@@ -271,9 +284,12 @@ bool attempt_judge(struct attempt *a) {
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL)
     outcome->reason = plan_omission(plan);
   observers_report(&a->observers, a->task, l, outcome);
+  if (outcome->reason == NULL && a->result.error.kind >= SEARCH_UNBOUNDED)
+    outcome->reason = flaws_replay(l, &a->result);
   const bool has_error = a->result.verdict == SEARCH_VIOLATED && outcome->reason == NULL;
   const bool has_memory = !has_error || unreduce(a);
-  outcome->evidence |= has_error && outcome->reason == NULL ? GATE_REPLAYED : 0u;
+  if (has_error && (a->result.is_replayed || a->result.error.trail.initial == TS_NONE))
+    outcome->evidence |= GATE_REPLAYED;
   if (!plan_answers_queries(plan, a->task)) {
     outcome_judge(outcome);
   } else { /* queries are judged after the last search */

@@ -43,6 +43,7 @@ struct attempt {
   uint64_t bytes;                     /* that this takes */
   struct cluster_failure failure;     /* of any rank; the result is then invalid */
   /* Set after a violation. */
+  struct ts_paths paths; /* that the events of the trail name, as it was found */
   struct replay replay;
   /* The system and the result's trail are those of the replay, which holds the trail as it was
    * found. */
@@ -60,6 +61,9 @@ struct attempt {
 /* Opens the transition system and completes the search options. On failure, returns false and
  * sets *refusal to the reason, or to NULL if memory ran out. */
 bool attempt_open(struct attempt *, const char **refusal);
+/* Makes the system one that follows these paths, if there are any. They must outlive the
+ * attempt. False if memory ran out. */
+bool attempt_follow_paths(struct attempt *, struct ts_paths);
 /* Runs the search, or all those of --runs. A tentative search, which the caller may abandon,
  * makes no estimates if memory runs out. False if the result is invalid because the model must
  * be recompiled, as when the state has too few process slots. */

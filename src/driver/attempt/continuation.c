@@ -62,6 +62,7 @@ bool continuation_prepend(struct search_result *r, const struct search_trail *st
   budget_free(r->budget, BUDGET_OTHER, trail->event, r->trail_bytes);
   *trail = (struct search_trail){stem->initial, (uint32_t)n, stem->n_cycle, event};
   r->trail_bytes = bytes;
+  r->is_replayed = false;
   return true;
 }
 
@@ -112,6 +113,9 @@ bool continuation_adopt(const struct attempt *a, struct search_result *r, bool s
                                          .progress = a->search.progress,
                                          .found = a->search.found,
                                          .context = a->search.context,
+                                         .first_property = a->search.first_property,
+                                         .ignores_assertions = a->search.ignores_assertions,
+                                         .keep_going = a->search.keep_going,
                                          .shortens = shortens};
   return search_adopt_trail(a->system.base, &options, r);
 }

@@ -82,22 +82,25 @@ const char *judge_endless(const struct loaded *l, const struct outcome *outcome)
 
 /* The search tracks FAIR_GOALS goals, one for each acceptance mark and process, so it may have
  * ignored the last processes. Fairness to fewer processes admits more runs, so only a cycle
- * needs to be rechecked. */
+ * needs to be rechecked. If none was ignored, that may give up. */
 const char *judge_fairness(const struct loaded *l, const struct ts *ts,
                            const struct outcome *outcome) {
   const struct search_trail *trail = &outcome->result->error.trail;
   const enum search_fairness fairness = outcome->search->fairness;
   const uint32_t max = FAIR_GOALS - ts->shape->n_marks;
   struct cycle cycle;
-  if (fairness == SEARCH_UNFAIR || trail->n_cycle == 0 || fair_processes(ts->shape) <= max)
+  if (fairness == SEARCH_UNFAIR || trail->n_cycle == 0 || ts->shape->n_marks == 0)
     return NULL;
-  if (cycle_analyse(ts, trail, l->budget, l->arena, false, &cycle) &&
-      cycle.excluded_by != SEARCH_WEAK && cycle.excluded_by != fairness)
+  const bool has_all = fair_processes(ts->shape) <= max;
+  if (cycle_analyse(ts, trail, l->budget, l->arena, has_all, &cycle)
+          ? cycle.excluded_by != SEARCH_WEAK && cycle.excluded_by != fairness
+          : has_all)
     return NULL;
-  return arena_printf(l->arena,
-                      "--fairness covers the first %u processes, and the cycle that was found "
-                      "is unfair to a later one",
-                      max);
+  return has_all ? "the cycle that was found is unfair: this is a fault in Cairn"
+                 : arena_printf(l->arena,
+                                "--fairness covers the first %u processes, and the cycle that "
+                                "was found is unfair to a later one",
+                                max);
 }
 
 /* A product numbers the claim's faults and property after those of the system. */

@@ -83,16 +83,6 @@ static bool open_pass(struct pass *p, struct replay *r, const struct ts *ts) {
   return true;
 }
 
-static bool has_ended(const struct ts *model, const uint8_t *state, uint32_t length) {
-  uint64_t row[TS_MAX_BYTES / 8];
-  struct ts_edge edge;
-  struct ts_batch batch = {&edge, (uint8_t *)row, ts_stride(model->shape), .capacity = 1,
-                           .tick = guard_tick_overdue};
-  return ts_code(model)->successors(model, state, length, &(struct ts_event){0, 0}, NULL,
-                                    &batch) == 0 &&
-         batch.n == 0;
-}
-
 static bool advance(struct pass *p, struct ts_event event) {
   struct ts_batch *batch = &p->list.batch;
   if (!ts_fire_traced(p->ts, p->state, p->length, event, batch->edge, batch->rows, NULL))
@@ -323,57 +313,20 @@ static enum replay_status locate_paths(struct replay *r, const struct claim *sea
   return found ? REPLAY_FINE : REPLAY_BROKEN;
 }
 
-/* What is wrong at the end of a run. */
-enum { FAILS = 1, VIOLATES = 2, IS_STUCK = 4, REPLAYS = 8, LACKS_MEMORY = 16 };
-
-struct ending {
-  const struct ts *ts;
-  uint32_t last_event, last_state; /* removals may lie between them */
-  unsigned errors;
-  bool has_begun;
-};
-
-static bool note_ending(void *ending, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct ending *e = ending;
-  uint32_t fault = TS_NONE;
-  e->has_begun = true;
-  if (n == e->last_event && edge != NULL && edge->kind != TS_FINE)
-    e->errors |= FAILS;
-  if (n < e->last_state)
-    return true;
-  e->errors |= REPLAYS;
-  if (edge != NULL && edge->kind == TS_MODEL_ERROR)
-    return true;
-  if (ts_code(e->ts)->violated(e->ts, state, length, 0, &fault) < e->ts->shape->n_properties)
-    e->errors |= VIOLATES;
-  if (e->errors == REPLAYS && e->ts->shape->product_of == NULL &&
-      !ts_is_valid_end(e->ts, state, length) && has_ended(e->ts, state, length))
-    e->errors |= IS_STUCK;
-  return true;
-}
-
-static unsigned ending_of(struct replay *r, const struct ts *ts,
-                          const struct search_trail *trail, uint32_t last_event) {
-  struct ending e = {ts, last_event, trail->n_events, 0, false};
-  if (search_replay(ts, trail, budget_of(r), note_ending, &e))
-    return e.errors;
-  return e.has_begun ? 0 : LACKS_MEMORY;
-}
-
-/* Whether the translated trail replays, and closes its cycle or ends in the errors of the one
- * that was found in `ts`. */
-static enum replay_status try_replay(struct replay *r, const struct ts *ts,
-                                     const struct search_trail *found) {
+/* Whether the translated trail closes its cycle, or ends in the error that was found. A
+ * numbered trail may pass other errors. */
+static enum replay_status try_replay(struct replay *r) {
   if (r->trail.n_cycle > 0)
     return search_trail_cycles(r->system.base, &r->trail, budget_of(r)) ? REPLAY_FINE
                                                                         : REPLAY_BROKEN;
-  const unsigned wanted = REPLAYS | ending_of(r, ts, found, found->n_events);
-  const unsigned met =
-      ending_of(r, r->system.base, &r->trail, found->n_events + r->lift.n_inserted);
-  return (wanted | met) & LACKS_MEMORY           ? REPLAY_NO_MEMORY
-         : (wanted & ~met) || guard_is_overdue() ? REPLAY_BROKEN
-                                                 : REPLAY_FINE;
+  if (r->found == NULL || r->found->kind == SEARCH_NO_ERROR)
+    return REPLAY_FINE;
+  struct search_result result = {.error = lift_error(&r->lift, r->found),
+                                 .budget = budget_of(r)};
+  result.error.trail = r->trail;
+  if (search_adopt_trail(r->system.base, &(struct search_options){.keep_going = true}, &result))
+    return REPLAY_FINE;
+  return result.internal_error == NULL ? REPLAY_NO_MEMORY : REPLAY_BROKEN;
 }
 
 static enum replay_status translate(struct replay *r, const struct ts *ts,
@@ -385,7 +338,7 @@ static enum replay_status translate(struct replay *r, const struct ts *ts,
   status = locate_paths(r, ts->shape->product_of, false);
   if (status == REPLAY_BROKEN)
     status = locate_paths(r, ts->shape->product_of, true);
-  return status == REPLAY_FINE ? try_replay(r, ts, found) : status;
+  return status == REPLAY_FINE ? try_replay(r) : status;
 }
 
 static enum replay_status translate_run(struct replay *r, const struct ts *ts,

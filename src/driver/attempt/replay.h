@@ -14,7 +14,7 @@ struct replay {
   struct variants *variants;
   const struct variant *searched;
   uint32_t claim;                   /* index into the shape's claims; TS_NONE: safety */
-  const struct search_error *found; /* as in struct lift */
+  const struct search_error *found; /* the error that the trail must show, or NULL */
   /* The result of replay_translate(). */
   struct variant *variant; /* one of `full` */
   struct system system;    /* in which the trail replays; the caller may take it over */

@@ -36,6 +36,10 @@ struct job_effort {
   uint64_t riders;       /* of its latest leading search (riders.h) */
   uint64_t is_alone;     /* 1: it neither rides nor has riders any more */
   uint64_t is_shared;    /* 1: it was answered as a rider */
+  uint64_t is_unaudited; /* 1: it was answered under --no-audit */
+  /* Only in a checkpoint: the paths that follow its result, and 1 + the index of the technique
+   * that has refuted it, or 0. */
+  uint64_t paths, technique;
 };
 
 struct job_task {
@@ -224,6 +228,9 @@ unsigned job_assumptions(const struct attempt *);
 bool job_distrusts(const struct job *, const struct attempt *);
 /* True if the attempt is to keep samples for an audit. */
 bool job_audits(const struct job *, const struct attempt *);
+/* The work that an audit can do at this cost, for a search of the model or of its product. */
+uint64_t job_audit_credit(const struct ts_shape *searched, const struct ts_shape *model,
+                          uint64_t cost);
 /* Audits an attempt that has just searched. False if it must be repeated. */
 bool job_audit(struct job *, struct attempt *);
 /* Warns that a fact has failed and these methods go unused, and puts that into the report. */

@@ -136,6 +136,14 @@ static void compare_executed(struct job *job, const struct attempt *a) {
 
 /* ---- the audit of one search ---- */
 
+uint64_t job_audit_credit(const struct ts_shape *searched, const struct ts_shape *model,
+                          uint64_t cost) {
+  const uint64_t facts =
+      model->n_atoms + (model->facts == NULL ? 0 : facts_count(model->facts));
+  return (cost < MAX_COST ? cost : MAX_COST) /
+         (WORK_COST + ts_stride(searched) / BYTES_PER_COST + FACT_COST * facts);
+}
+
 static uint64_t credit_of(const struct job *job, const struct attempt *a, uint64_t base) {
   const struct ts_shape *shape = a->system.base->shape;
   const uint32_t threads =
@@ -144,11 +152,7 @@ static uint64_t credit_of(const struct job *job, const struct attempt *a, uint64
   const uint64_t cost =
       base * tasks / job->plan->n_tasks +
       search_cost(shape, &a->result.stats, a->result.work) / SEARCH_PART / threads;
-  const struct ts_shape *model = a->variant->loaded->ts->shape;
-  const uint64_t facts =
-      model->n_atoms + (model->facts == NULL ? 0 : facts_count(model->facts));
-  return (cost < MAX_COST ? cost : MAX_COST) /
-         (WORK_COST + ts_stride(shape) / BYTES_PER_COST + FACT_COST * facts);
+  return job_audit_credit(shape, a->variant->loaded->ts->shape, cost);
 }
 
 static bool must_stop(void *job) {
@@ -253,9 +257,11 @@ static void audit_search(struct job *job, const struct attempt *a) {
                         a->system.quotient == NULL && !task_of(job, a).skips_commuting;
   if (is_plain)
     audit_plain(job, a, &result);
+  sum->missed += !is_plain && loaded_runs_c(job->plan->loaded) &&
+                 !job->plan->o->value[OPTION_NO_AUDIT].given;
   if (is_plain ? result.failed == CHECK_NOTHING : !a->search.reduce.is_audited)
     return;
-  if (!is_plain && a->result.samples != NULL)
+  if (!is_plain && (a->result.samples != NULL || a->role == ATTEMPT_RESTORED))
     run_audit(job, a, &result);
   sum->missed += result.sampled == 0;
   sum->audits++;

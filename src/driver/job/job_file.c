@@ -8,6 +8,8 @@
  */
 #include "driver/job/job_file.h"
 
+#include "driver/attempt/continuation.h"
+
 #include "base/clock.h"
 #include "base/record.h"
 #include "report/trail/claim_end.h"
@@ -15,6 +17,9 @@
 #include <string.h>
 
 static const char other_model[] = "was written for another model";
+/* Those that refute a net without a search. Files hold their positions. */
+static const char *const techniques[] = {NULL, "random-walk", "reduction-rules"};
+enum { TECHNIQUES = sizeof techniques / sizeof *techniques };
 
 /* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct outcome_totals, __VA_ARGS__)
@@ -40,6 +45,9 @@ static const struct record_field effort_fields[] = {
     FIELD("patience", patience, RECORD_ADDED),
     FIELD("slow_threads", slow_threads, RECORD_ADDED),
     FIELD("short_probes", short_probes, RECORD_ADDED),
+    FIELD("is_unaudited", is_unaudited, RECORD_ADDED),
+    FIELD("paths", paths, RECORD_ADDED),
+    FIELD("technique", technique, RECORD_ADDED),
 #define ACCOUNT(constant, name)                                                                \
   FIELD("earned." name, earned[JOB_##constant], RECORD_ADDED),                                 \
       FIELD("spent." name, spent[JOB_##constant], RECORD_ADDED),
@@ -134,6 +142,27 @@ static bool serialize_result(struct attempt *a, struct sink *sink) {
   return fine;
 }
 
+/* The steps of the n paths follow each other. */
+static void serialize_paths(struct ts_paths *p, uint64_t n, struct arena *arena,
+                            struct sink *sink) {
+  enum { MAX_STEPS = 1 << 28 };
+  const bool reads = sink_is_reading(sink);
+  uint64_t steps = 0;
+  if (n == 0 || n > MAX_STEPS)
+    return;
+  if (reads)
+    *p = (struct ts_paths){ARENA_ARRAY(arena, n, struct ts_path), .n = (uint32_t)n};
+  for (struct ts_path *path = p->at; path < p->at + n; steps += path++->n) {
+    uint64_t more = path->n - 1;
+    sink_pass_count(sink, &more, MAX_STEPS - steps);
+    sink_pass(sink, &path->choice, sizeof path->choice);
+    *path = (struct ts_path){(uint32_t)steps, (uint32_t)more + 1, path->choice};
+  }
+  if (reads)
+    p->action = ARENA_ARRAY(arena, steps, uint32_t);
+  sink_pass(sink, p->action, steps * sizeof *p->action);
+}
+
 static uint64_t group_of(const struct attempt *a) {
   return checkpoint_group(a->variant->loaded->ts->shape,
                           a->is_unreduced ? a->outcome.symmetry : a->system.symmetry);
@@ -146,6 +175,26 @@ static void put_search(const struct job *job, const struct attempt *a, struct si
   sink_put_number(sink, a->search.parallel.partitions);
 }
 
+/* A proof of a net without a search is made again, since its audit goes on as long as the job.
+ */
+static bool is_saved(const struct job_task *task) {
+  const struct attempt *a = task->attempt;
+  if (!task->is_done || a->result.store == NULL || a->result.limit != SEARCH_NO_LIMIT ||
+      a->result.internal_error != NULL || a->result.error.kind == SEARCH_UNBOUNDED)
+    return false;
+  return a->result.error.kind == SEARCH_NO_ERROR
+             ? a->outcome.technique == NULL
+             : attempt_has_trail(a) || attempt_has_witness(a);
+}
+
+static void describe_result(struct job_task *task) {
+  const char *technique = task->is_done ? task->attempt->outcome.technique : NULL;
+  task->effort.paths = task->is_done ? task->attempt->paths.n : 0;
+  task->effort.technique = 0;
+  for (uint32_t i = 1; i < TECHNIQUES && technique != NULL; i++)
+    task->effort.technique = strcmp(technique, techniques[i]) == 0 ? i : task->effort.technique;
+}
+
 /* Writes the effort, each complete search preceded by 1, then 0 and the leader. */
 void job_file_put(void *context, struct sink *sink) {
   struct job *job = context;
@@ -156,6 +205,8 @@ void job_file_put(void *context, struct sink *sink) {
   job->totals.seconds += clock_now() - job->began;
   job->is_unmerged &= !(job->leader->variant->key.reductions & REDUCE_MERGE);
   job->distrusted &= ~job_assumptions(job->leader);
+  for (uint32_t i = 0; i < count_saved(job->plan); i++)
+    describe_result(&job->task[i]);
   serialize_effort(job, sink);
   job->totals.seconds = before;
   job->distrusted = distrusted;
@@ -163,17 +214,14 @@ void job_file_put(void *context, struct sink *sink) {
   for (uint32_t rank = 0; rank < job->n_done; rank++)
     for (uint32_t i = 0; i < count_saved(job->plan); i++) {
       struct attempt *a = job->task[i].attempt;
-      if (!job->task[i].is_done || job->task[i].rank != rank || a->result.store == NULL ||
-          a->result.limit != SEARCH_NO_LIMIT || a->result.internal_error != NULL ||
-          a->result.error.kind == SEARCH_UNBOUNDED ||
-          (a->result.error.kind != SEARCH_NO_ERROR && !attempt_has_trail(a) &&
-           !attempt_has_witness(a)))
+      if (!is_saved(&job->task[i]) || job->task[i].rank != rank)
         continue;
       sink_put_number(sink, true);
       put_search(job, a, sink);
       serialize_key(&a->variant->key, sink);
       sink_put_number(sink, group_of(a));
       serialize_result(a, sink);
+      serialize_paths(&a->paths, a->paths.n, NULL, sink);
     }
   sink_put_number(sink, false);
   put_search(job, job->leader, sink);
@@ -188,47 +236,90 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
   return request;
 }
 
-/* False if a saved trail does not lead to its error. That of a reduced model is tested when it
- * is translated. */
-static bool replays(struct attempt *a) {
-  struct search_error error = a->result.error;
-  return error.kind == SEARCH_NO_ERROR || replay_is_needed(&a->replay) ||
-         (error.kind == SEARCH_CLAIM &&
-          claim_end_blame(a->system.base, &error, false, a->result.budget)) ||
-         search_adopt_trail(a->system.base, &(struct search_options){0}, &a->result);
+static struct attempt *begin_restored(struct job *job, const struct job_request *request,
+                                      const struct variant_key *key) {
+  job->variants.ignores_deadline = true;
+  struct attempt *a = job_begin(job, request, key);
+  job->variants.ignores_deadline = false;
+  return a;
 }
 
-/* Restores one complete search as the answer to its task. It is dropped instead if it found no
- * error and the version that wrote it could miss one, or if its trail leads through other
- * representatives. An unaudited proof with a group that is no longer found is dropped too. */
-static bool take_result(struct job *job, struct sink *sink) {
+/* Only the result shows that the symbolic engine has made it, with the claim itself and no
+ * partial order reduction. Moves it to an attempt like that; NULL on failure. */
+static struct attempt *move_to_sets(struct job *job, struct job_request request,
+                                    struct attempt *a) {
+  request.is_symbolic = true;
+  job_deactivate(job, a);
+  struct attempt *b = begin_restored(job, &request, &a->variant->key);
+  if (b != NULL) {
+    b->result = a->result;
+    b->has_result = true;
+    b->outcome.digits = a->outcome.digits;
+    a->has_result = false;
+  }
+  job_drop(job, a);
+  return b;
+}
+
+/* False if the version that wrote the result could have got it wrong, or if its trail leads
+ * through other representatives. An unaudited proof with a group that is no longer found does
+ * not count either, nor does a result for a net that does not say how it was made. */
+static bool is_trusted(struct job *job, const struct attempt *a, uint64_t group) {
+  const struct search_result *r = &a->result;
+  const struct ir_model *model = a->variant->loaded->model;
+  const bool is_proof = r->error.kind == SEARCH_NO_ERROR;
+  if ((is_proof || (model != NULL && model->may_stall)) &&
+      checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
+                           r->stats.por.is_used))
+    return false;
+  if (job->checkpoint->has_groups && group != group_of(a) &&
+      !(is_proof && job->checkpoint->has_audit))
+    return false;
+  return r->work > 0 || r->stats.sets.is_used || a->outcome.technique != NULL ||
+         loaded_net(a->variant->loaded) == NULL;
+}
+
+/* A trail must lead to its error; that of a claim may have been trimmed. A proof is audited
+ * now, unless that was done before. */
+static bool is_confirmed(struct job *job, struct attempt *a, bool has_audits) {
+  struct search_result *r = &a->result;
+  struct search_error error = r->error;
+  if (error.kind != SEARCH_NO_ERROR) {
+    r->is_replayed =
+        error.kind == SEARCH_CLAIM && claim_end_blame(a->system.base, &error, false, r->budget);
+    return r->is_replayed || (continuation_adopt(a, r, false) && r->is_replayed);
+  }
+  if (!has_audits || job->task[a->task - job->plan->task].effort.is_unaudited)
+    return job_vouch(job, a);
+  a->outcome.evidence = GATE_AUDITED;
+  return !job_distrusts(job, a);
+}
+
+/* Restores one complete search as the answer to its task, or leaves that to a new search. */
+static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
   const struct job_request request = take_search(job, sink);
+  struct job_effort *effort = &job->task[request.task].effort;
   struct variant_key key = {0};
+  struct ts_paths paths = {0};
   serialize_key(&key, sink);
-  job->variants.ignores_deadline = true;
-  struct attempt *a = sink_is_ok(sink) ? job_begin(job, &request, &key) : NULL;
-  job->variants.ignores_deadline = false;
+  struct attempt *a = sink_is_ok(sink) ? begin_restored(job, &request, &key) : NULL;
   if (a == NULL)
     return false;
   a->has_result = true;
-  const bool has_other_group =
-      job->checkpoint->has_groups && sink_take_number(sink) != group_of(a);
+  const uint64_t group = job->checkpoint->has_groups ? sink_take_number(sink) : 0;
   if (!serialize_result(a, sink))
     return false;
-  bool is_dropped = has_other_group &&
-                    (a->result.error.kind != SEARCH_NO_ERROR || !job->checkpoint->has_audit);
-  const struct ir_model *model = a->variant->loaded->model;
-  const bool has_other_events = model != NULL && model->may_stall;
-  if ((a->result.error.kind == SEARCH_NO_ERROR || has_other_events) &&
-      checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
-                           a->result.stats.por.is_used))
-    is_dropped = true;
-  if (is_dropped || !replays(a)) {
-    job_drop(job, a);
-    job->task[request.task].effort.pause = 0;
-  } else {
-    a->outcome.evidence = GATE_AUDITED; /* before it was saved */
+  serialize_paths(&paths, effort->paths, job->plan->loaded->arena, sink);
+  if (!sink_is_ok(sink) ||
+      (a->result.stats.sets.is_used && (a = move_to_sets(job, request, a)) == NULL))
+    return false;
+  a->outcome.technique = techniques[effort->technique % TECHNIQUES];
+  if (is_trusted(job, a, group) && attempt_follow_paths(a, paths) &&
+      is_confirmed(job, a, has_audits)) {
     job_keep(job, a, true);
+  } else {
+    job_drop(job, a);
+    effort->pause = 0;
   }
   return true;
 }
@@ -243,8 +334,9 @@ bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
     if (job->distrusted != 0)
       job_note_failure(job, "a fact failed before the checkpoint was written",
                        ts_reductions_text(job->distrusted, " and ").at);
+    const bool has_audits = job->audit.audits > 0;
     while (fine && sink_take_count(sink, true) != 0)
-      fine = take_result(job, sink);
+      fine = take_result(job, sink, has_audits);
     if (fine)
       request = take_search(job, sink);
   }

@@ -10,6 +10,8 @@
 
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
+  job->task[a->task - job->plan->task].effort.is_unaudited =
+      job->plan->o->value[OPTION_NO_AUDIT].given;
   a->outcome.evidence = stands && !job_distrusts(job, a) ? GATE_AUDITED : 0u;
   return stands;
 }

@@ -14,7 +14,6 @@
 #include "driver/job/sharing.h"
 
 #include "report/trail/cycle.h"
-#include "ts/claim.h"
 
 /* ---- riders that were not refuted ---- */
 
@@ -40,6 +39,7 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   a->search.limit = carrier->search.limit;
   a->outcome.evidence = carrier->outcome.evidence;
   a->outcome.order = carrier->outcome.order;
+  job->task[task].effort.is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
   job->task[task].effort.is_shared = is_decisive && a->result.limit == SEARCH_NO_LIMIT;
   job_keep(job, a, is_decisive);
 }
@@ -105,14 +105,12 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   r->verdict = SEARCH_VIOLATED;
   r->guarantee = SEARCH_EXACT;
   r->store = a->search.store.kind;
-  r->error = (struct search_error){product->shape->product_of->kind == CLAIM_PROGRESS
-                                       ? SEARCH_NONPROGRESS
-                                       : SEARCH_ACCEPTANCE,
-                                   .index = TS_NONE};
+  r->error =
+      (struct search_error){search_cycle_error(product->shape->product_of), .index = TS_NONE};
   struct cycle cycle = {.excluded_by = SEARCH_UNFAIR};
   const bool is_checked =
       continuation_prepend(r, &w->trail) && continuation_adopt(a, r, w->paths.n == 0) &&
-      (a->search.fairness == SEARCH_UNFAIR ||
+      (a->search.fairness == SEARCH_UNFAIR || r->error.trail.n_cycle == 0 ||
        cycle_analyse(product, &r->error.trail, l->budget, l->arena, false, &cycle));
   const bool is_wrong =
       r->internal_error == search_no_replay ||
@@ -123,18 +121,6 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   return is_checked && !is_wrong;
 }
 
-/* Makes the attempt's system one that follows the paths. False if memory ran out. */
-static bool follow_paths(struct attempt *a, struct ts_paths paths) {
-  const struct loaded *l = a->variant->loaded;
-  const struct claim *claim = a->system.base->shape->product_of;
-  a->outcome.paths = paths;
-  system_close(&a->system);
-  if (system_open_paths(&a->system, l, claim, &a->outcome.paths) != NULL)
-    return false;
-  a->outcome.shape = a->system.base->shape;
-  return true;
-}
-
 static void confirm(struct job *job, uint32_t task) {
   struct sharing_witness *w = job->task[task].witness;
   const struct job_request request = {
@@ -143,7 +129,7 @@ static void confirm(struct job *job, uint32_t task) {
   if (a == NULL)
     return;
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  if ((w->paths.n > 0 && !follow_paths(a, w->paths)) ||
+  if (!attempt_follow_paths(a, w->paths) ||
       !(w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w))) {
     job_drop(job, a);
     return;

@@ -168,10 +168,10 @@ struct attempt *answers_begin(struct job *job, uint32_t task, const char *techni
   return a;
 }
 
-void answers_prove(struct job *job, struct attempt *a) {
+void answers_prove(struct job *job, struct attempt *a, bool is_audited) {
   a->result.verdict = SEARCH_VERIFIED;
   a->result.guarantee = SEARCH_EXACT;
-  a->outcome.evidence = GATE_AUDITED;
+  a->outcome.evidence = is_audited ? GATE_AUDITED : 0u;
   job_keep(job, a, true);
 }
 
@@ -240,7 +240,7 @@ static void finish(struct job *job) {
   for (uint32_t i = 0; i < q->n; i++)
     if (q->query[i].answer == NET_UNKNOWN)
       a->result.limit = a->result.ended_by = job->ended_by;
-  answers_prove(job, a);
+  answers_prove(job, a, true); /* each answer passes the gate in queries_answer() */
 }
 
 const struct activity activity_answers = {.update = update, .finish = finish};

@@ -28,8 +28,8 @@ static inline void answers_collect(struct job *job) {
 
 /* An attempt with an inconclusive result that has no states. NULL if memory ran out. */
 struct attempt *answers_begin(struct job *, uint32_t task, const char *technique);
-/* Hands it to job_keep() as a proof for all markings, which audits.c has accepted. */
-void answers_prove(struct job *, struct attempt *);
+/* Hands it to job_keep() as a proof for all markings. It counts if audits.c has accepted it. */
+void answers_prove(struct job *, struct attempt *, bool is_audited);
 /* Makes a run the attempt's counterexample, for an invariant, a deadlock or a flaw. That is
  * shortened unless it is a flaw. False, and the attempt is dropped, if it does not replay. */
 bool answers_refute(struct job *, struct attempt *, struct search_error, struct net_run);

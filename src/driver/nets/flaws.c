@@ -4,11 +4,20 @@
  */
 #include "driver/nets/flaws.h"
 
+#include "base/guard.h"
+#include "base/system/system.h"
+#include "net/conditions.h"
 #include "net/final.h"
 #include "net/pump.h"
 #include "search/frontier/frontier.h"
+#include "search/symbolic/symbolic.h"
 
 #include <string.h>
+
+/* The markings after a trail that a check looks at, and those that `cairn trail` does before it
+ * tries sets. */
+enum { NEAR_MARKINGS = 256, FIRST_MARKINGS = 1 << 14 };
+static const double POLL_SECONDS = 0.05;
 
 bool flaws_accept_net(struct loaded *l) {
   const struct net *net = loaded_net(l) == NULL ? NULL : loaded_net(l)->net;
@@ -147,39 +156,129 @@ static bool is_consistent(void *future, const struct search_visited *visited) {
   return !net_group_enabled(&f->model, f->index / TS_FLAWS, visited->state);
 }
 
-/* Searches all markings reachable from `last`. True if none refutes the flaw. */
-static bool flaw_persists(const struct loaded *l, uint32_t index, const uint8_t *last) {
+enum finding { UNKNOWN, REFUTED, CONFIRMED, OVERFLOWS, LACKS_MEMORY };
+
+static void open_future(struct future *f, const struct loaded *l, uint32_t index,
+                        const uint8_t *last) {
   uint8_t *initial = arena_alloc(l->arena, ts_stride(l->ts->shape) + 8u);
-  struct future f = {*loaded_net(l), last, initial, index};
-  const struct search_options options = {.order.kind = frontier_kinds[0],
-                                         .store.kind = store_kinds[0],
-                                         .keep_going = true, /* past violated invariants */
-                                         .visit = is_consistent,
-                                         .visitor = &f};
-  struct search_result result;
+  *f = (struct future){*loaded_net(l), last, initial, index};
   ts_code(l->ts)->initial(l->ts, 0, initial);
-  f.model.code.initial = start_later;
-  f.model.ts.self = &f;
-  atomic_init(&f.model.ts.code, &f.model.code);
-  search_run_once(&f.model.ts, &options, l->budget, &result);
-  const bool holds = result.limit == SEARCH_NO_LIMIT && !result.has_failed_event,
-             is_spent = result.limit == SEARCH_MEMORY;
-  search_result_free(&result);
-  if (is_spent)
-    arena_fail(l->arena);
-  return holds;
+  f->model.code.initial = start_later;
+  f->model.ts.self = f;
+  atomic_init(&f->model.ts.code, &f->model.code);
 }
 
-bool flaws_confirm(const struct loaded *l, const struct search_error *error,
-                   const uint8_t *last) {
+/* Looks for a marking that refutes the flaw, among this many or, for 0, among all. */
+static enum finding search_markings(struct future *f, struct budget *budget, uint64_t most) {
+  const struct search_options options = {.order.kind = frontier_kinds[0],
+                                         .store.kind = store_kinds[0],
+                                         .limit.states = most,
+                                         .keep_going = true, /* past violated invariants */
+                                         .visit = is_consistent,
+                                         .visitor = f};
+  struct search_result r;
+  search_run_once(&f->model.ts, &options, budget, &r);
+  search_result_free(&r);
+  return r.limit == SEARCH_ANSWERED   ? REFUTED
+         : r.limit == SEARCH_MEMORY   ? LACKS_MEMORY
+         : r.limit != SEARCH_NO_LIMIT ? UNKNOWN
+         : r.has_failed_event         ? OVERFLOWS
+                                      : CONFIRMED;
+}
+
+static bool goes_on(void *unused) {
+  return !guard_tick(unused);
+}
+
+/* Asks the symbolic engine instead. */
+static enum finding search_sets(struct future *f, const struct loaded *l, bool is_tentative) {
+  const struct ts_stepper *stepper = l->ts->stepper;
+  const struct net_conditions c = {loaded_net(l), l->arena};
+  struct symbolic_question question[] = {{SYMBOLIC_SAFETY, .omits_path = true},
+                                         {SYMBOLIC_STATES, .omits_path = true}};
+  if (f->index != TS_NOT_REVERSIBLE) {
+    question[1].kind = SYMBOLIC_CONDITIONS;
+    question[1].condition = stepper_join(l->arena, TS_NOT,
+                                         f->index == TS_NO_COMPLETION
+                                             ? net_condition_final(c)
+                                             : net_condition_enabled(c, f->index / TS_FLAWS));
+  }
+  const struct symbolic_options options = {question,
+                                           2,
+                                           .ignores_properties = true,
+                                           .is_for_claims = true,
+                                           .errors_are_limits = true,
+                                           .is_tentative = is_tentative,
+                                           .is_inline = SYSTEM_IS_BROWSER,
+                                           .max_bytes = budget_left(l->budget)};
+  int32_t *cells = ARENA_ARRAY(l->arena, stepper_cells(stepper), int32_t);
+  struct symbolic *s = stepper->obstacle == NULL && stepper_encode(stepper, f->start, cells)
+                           ? symbolic_open(&f->model.ts, &options, l->budget)
+                           : NULL;
+  if (s == NULL)
+    return UNKNOWN;
+  const struct symbolic_report *r = symbolic_report(s);
+  while (r->end == SYMBOLIC_RUNNING) {
+    symbolic_start(s, UINT64_MAX, true);
+    symbolic_wait(s, POLL_SECONDS, goes_on, NULL);
+  }
+  enum finding found = r->answer[1].verdict == SYMBOLIC_FAILS ? REFUTED : UNKNOWN;
+  if (r->answer[1].verdict == SYMBOLIC_HOLDS && r->reached != NULL)
+    found =
+        f->index == TS_NOT_REVERSIBLE && symbolic_contains(s, f->initial) ? REFUTED : CONFIRMED;
+  symbolic_close(s);
+  return found;
+}
+
+/* True if no marking that is reachable after the trail refutes the flaw. Either engine may have
+ * found it, so they take turns. */
+static bool flaw_persists(struct future *f, const struct loaded *l) {
+  enum finding found = search_markings(f, l->budget, FIRST_MARKINGS);
+  if (found == UNKNOWN || found == LACKS_MEMORY)
+    found = search_sets(f, l, true);
+  if (found == UNKNOWN)
+    found = search_markings(f, l->budget, 0);
+  if (found == LACKS_MEMORY && (found = search_sets(f, l, false)) == UNKNOWN)
+    arena_fail(l->arena);
+  return found == CONFIRMED;
+}
+
+static bool confirm(const struct loaded *l, const struct search_error *error,
+                    const uint8_t *last, bool is_brief) {
   const uint32_t flaw = error->index % TS_FLAWS, node = error->index / TS_FLAWS;
+  struct future f;
   if (loaded_net(l) == NULL || error->in_last_event ||
       search_flaw_error(error->index) != error->kind)
     return false;
   if (flaw == TS_UNBOUNDED)
     return is_pump(l, error, last);
   const bool has_node = flaw == TS_NEVER_FIRES || flaw == TS_NOT_LIVE;
-  return node < (has_node ? loaded_net(l)->net->n_transition_groups : 1) &&
-         error->trail.n_cycle == 0 && (flaw != TS_NEVER_FIRES || error->trail.n_events == 0) &&
-         flaw_persists(l, error->index, last);
+  if (node >= (has_node ? loaded_net(l)->net->n_transition_groups : 1) ||
+      error->trail.n_cycle > 0 || (flaw == TS_NEVER_FIRES && error->trail.n_events > 0))
+    return false;
+  open_future(&f, l, error->index, last);
+  return is_brief ? search_markings(&f, l->budget, NEAR_MARKINGS) != REFUTED
+                  : flaw_persists(&f, l);
+}
+
+bool flaws_confirm(const struct loaded *l, const struct search_error *error,
+                   const uint8_t *last) {
+  return confirm(l, error, last, false);
+}
+
+static bool keep_last(void *row, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
+                      uint32_t length) {
+  (void)n;
+  if (edge == NULL || edge->kind == TS_FINE)
+    memcpy(row, state, length);
+  return true;
+}
+
+const char *flaws_replay(const struct loaded *l, struct search_result *r) {
+  uint8_t *last = arena_alloc(l->arena, ts_stride(l->ts->shape) + 8u);
+  if (r->error.trail.initial == TS_NONE)
+    return NULL;
+  r->is_replayed = search_replay(l->ts, &r->error.trail, l->budget, keep_last, last) &&
+                   confirm(l, &r->error, last, true);
+  return r->is_replayed ? NULL : "an error was found, but its replay does not confirm it";
 }

@@ -30,5 +30,8 @@ void flaws_name_dead(const struct terminal_unseen *, const struct loaded *, stru
 /* True if the model really has this error. Its trail must replay and end in the state
  * `last`. */
 bool flaws_confirm(const struct loaded *, const struct search_error *, const uint8_t *last);
+/* Replays the trail of a flaw, and tests that in the first markings after it. Returns why that
+ * has failed, or NULL. */
+const char *flaws_replay(const struct loaded *, struct search_result *);
 
 #endif

@@ -97,7 +97,7 @@ static void conclude_proofs(struct shortcuts *s) {
   struct attempt *a = answers_begin(s->job, s->task, queries_technique(technique));
   s->is_proved = a != NULL;
   if (a != NULL)
-    answers_prove(s->job, a);
+    answers_prove(s->job, a, !s->job->plan->distrusts_proofs);
 }
 
 /* ---- walks ---- */

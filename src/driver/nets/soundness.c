@@ -90,7 +90,7 @@ static void conclude_by_dead(const struct reduced *r) {
   a->result.stats.stored = r->result.stats.stored;
   a->result.stats.events = r->result.stats.events;
   if (dead.n == 0) {
-    answers_prove(r->job, a);
+    answers_prove(r->job, a, r->result.verdict == SEARCH_VERIFIED);
     return;
   }
   const struct search_error error = {.kind = SEARCH_UNSOUND,

@@ -7,7 +7,8 @@
  *
  * That treats the claims as the riders of a shared search (sharing.h), and is sound for the
  * same reason: their atoms are visible, and the symmetry group preserves each claim. Only a
- * complete search without an error shows that a condition is never true.
+ * complete search without an error shows that a condition is never true. That is a proof, so it
+ * is audited and passes the gate.
  */
 #include "driver/vacuity/conditions.h"
 
@@ -18,6 +19,7 @@
 #include "driver/symbolic/session.h"
 
 #include "search/frontier/frontier.h"
+#include "ts/check/audit.h"
 #include "ts/product/claim_steps.h"
 #include "ts/product/invariant.h"
 
@@ -30,12 +32,13 @@ enum {
   MIN_STATES = 400000,
   MIN_COST = 1000000000, /* a second or two, which any job can spare */
   SETS_FACTOR = 2,       /* times the cost, since sets prove nothing until they are complete */
-  COST_WORK = 1024       /* between two looks at the cost */
+  AUDIT_COST = 15000000,
+  COST_WORK = 1024 /* between two looks at the cost */
 };
 
 struct tests {
   struct job *job;
-  struct loaded model;
+  struct loaded model, unreduced; /* the second only during an audit */
   struct system system;
   struct ts *view;
   uint32_t n;
@@ -106,6 +109,75 @@ static bool may_continue(void *tests, const struct search_stats *stats) {
   return job_stop_reason(job) == SEARCH_NO_LIMIT;
 }
 
+/* ---- the audit ---- */
+
+/* Loads the model with the conditions as its claims. */
+static bool load_copy(const struct job *job, struct loaded *copy, unsigned reductions,
+                      bool wants_control) {
+  const struct plan *plan = job->plan;
+  struct loaded original = *plan->loaded;
+  original.how.lists_conditions = original.shares_searches = true;
+  original.how.backward = original.how.lists_predecessors = false;
+  original.how.condition = plan->invariant;
+  original.how.n_conditions = plan->n_invariants;
+  original.merges_unless_counted = false;
+  original.checked = 0;
+  original.reductions = reductions;
+  original.wants_control = wants_control;
+  const uint32_t of_sets = job->sets.layout_size;
+  const uint32_t layout_size = of_sets > job->layout_size ? of_sets : job->layout_size;
+  if (layout_size != job->variants.first.key.layout_size)
+    original.process_slots = layout_size;
+  return loaded_copy(copy, &original, false) && loaded_compile(copy, original.o, false);
+}
+
+static void close_copy(const struct job *job, struct loaded *copy) {
+  if (copy->arena != NULL && copy->arena != job->plan->loaded->arena)
+    loaded_close_copy(copy);
+  copy->arena = NULL;
+}
+
+static bool is_audited(const struct tests *t) {
+  return !t->job->plan->o->value[OPTION_NO_AUDIT].given;
+}
+
+static bool must_stop(void *job) {
+  return job_stop_reason(job) != SEARCH_NO_LIMIT;
+}
+
+/* Tests the reductions of a complete search in its samples, and returns its evidence. */
+static unsigned audit(struct tests *t, const struct samples *samples, bool has_sets) {
+  const struct ts_shape *shape = t->model.ts->shape;
+  const bool is_changed = t->model.reductions != 0;
+  if (!is_audited(t) || !(is_changed || has_sets) || memchr(t->is_met, 0, t->n) == NULL)
+    return GATE_AUDITED;
+  if (is_changed && !load_copy(t->job, &t->unreduced, 0, false))
+    return 0;
+  const struct claim **open =
+      ARENA_ARRAY(t->job->plan->loaded->arena, t->n, const struct claim *);
+  for (uint32_t i = 0; i < t->n; i++)
+    open[i] = t->is_met[i] ? NULL : &shape->claim[i];
+  struct audit_result result;
+  audit_run(&(struct audit_task){.subject = {t->model.ts, NULL, open, t->n},
+                                 .unreduced = is_changed ? t->unreduced.ts : t->model.ts,
+                                 .group = t->system.base->shape->renamings,
+                                 .samples = samples,
+                                 .has_sets = has_sets,
+                                 .is_complete = true,
+                                 .errors_are_limits = loaded_net(&t->model) != NULL,
+                                 .credit = job_audit_credit(shape, shape, AUDIT_COST),
+                                 .must_stop = must_stop,
+                                 .context = t->job},
+            t->model.budget, &result);
+  close_copy(t->job, &t->unreduced);
+  if (result.failed == CHECK_NOTHING)
+    return GATE_AUDITED;
+  progress_end(&t->job->progress);
+  audit_summary_warn(result.complaint, NULL, t->job->plan->o->messages);
+  t->cost_left = 0;
+  return 0;
+}
+
 /* ---- searches ---- */
 
 static bool has_time(const struct tests *t) {
@@ -133,45 +205,33 @@ static bool search(struct tests *t, struct search_options options) {
   options.pause = (struct search_pause_options){
       .call = is_affordable, .context = t, .ticks = bounded_ticks(t->cost_left)};
   options.as_found = true;
+  options.reduce.is_audited =
+      is_audited(t) && (t->model.reductions != 0 || options.reduce.kind != NULL);
   options.progress = may_continue;
   options.visit = visit;
   options.context = options.visitor = t;
   options.summary = &summary;
   search_run_once(t->view != NULL ? t->view : t->system.ts, &options, t->model.budget, &result);
-  const bool is_complete = result.verdict == SEARCH_VERIFIED;
   const uint64_t cost = search_cost(t->system.ts->shape, &result.stats, result.work);
   t->cost_left -= cost < t->cost_left ? cost : t->cost_left;
+  const unsigned evidence =
+      result.verdict != SEARCH_VERIFIED
+          ? 0
+          : GATE_COMPLETE | GATE_EXACT | audit(t, result.samples, result.stats.por.is_used);
   search_result_free(&result);
-  return is_complete || !has_open(t);
+  return gate_verdict(evidence) == SEARCH_VERIFIED || !has_open(t);
 }
 
-/* Loads the model with the conditions as its claims. */
 static bool load(struct tests *t, unsigned reductions, bool wants_control) {
-  const struct plan *plan = t->job->plan;
-  struct loaded original = *plan->loaded;
-  original.how.lists_conditions = original.shares_searches = true;
-  original.how.backward = original.how.lists_predecessors = false;
-  original.how.condition = plan->invariant;
-  original.how.n_conditions = plan->n_invariants;
-  original.merges_unless_counted = false;
-  original.checked = 0;
-  original.reductions = reductions;
-  original.wants_control = wants_control;
-  const uint32_t of_sets = t->job->sets.layout_size;
-  const uint32_t layout_size = of_sets > t->job->layout_size ? of_sets : t->job->layout_size;
-  if (layout_size != t->job->variants.first.key.layout_size)
-    original.process_slots = layout_size;
-  return loaded_copy(&t->model, &original, false) &&
-         loaded_compile(&t->model, original.o, false) &&
+  return load_copy(t->job, &t->model, reductions, wants_control) &&
          system_open(&t->system, &t->model, NULL) == NULL;
 }
 
 static void unload(struct tests *t) {
   invariant_view_close(t->view);
   system_close(&t->system);
-  if (t->model.arena != NULL && t->model.arena != t->job->plan->loaded->arena)
-    loaded_close_copy(&t->model);
-  t->model.arena = NULL;
+  close_copy(t->job, &t->model);
+  close_copy(t->job, &t->unreduced);
   t->view = NULL;
 }
 
@@ -258,6 +318,7 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
     return false;
   struct symbolic_options options = session_options(job, &t->model);
   options.question = open;
+  options.is_audited = is_audited(t);
   options.is_for_claims = open[options.n_questions++].omits_path = true;
   options.order = job->sets.stats.sets.is_used ? job->sets.stats.sets.order + 1 : 0;
   for (uint32_t i = 0; i < t->n; i++)
@@ -273,11 +334,12 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
     symbolic_start(s, work - r->work, true);
     session_wait(job, s, 0);
   }
-  const bool is_complete =
-      r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
+  bool is_complete = r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
   for (uint32_t i = 1; i < options.n_questions && is_complete; i++)
     t->is_met[open[i].claim - t->model.ts->shape->claim] =
         r->answer[i].verdict != SYMBOLIC_HOLDS;
+  is_complete = is_complete && gate_verdict(GATE_COMPLETE | GATE_EXACT |
+                                            audit(t, r->samples, false)) == SEARCH_VERIFIED;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
   symbolic_close(s);
   return is_complete;
@@ -311,7 +373,7 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
 bool conditions_test(struct job *job, uint64_t cost, const struct conditions_client *client) {
   const struct loaded *l = job->plan->loaded;
   if (loaded_runs_c(l) || ts_notes(l->ts->shape)->claim_start != 0 ||
-      job_stop_reason(job) != SEARCH_NO_LIMIT)
+      job_stop_reason(job) != SEARCH_NO_LIMIT || job->audit.has_disagreement)
     return false;
   struct tests *t = ARENA_NEW(l->arena, struct tests);
   volatile bool is_complete = false;

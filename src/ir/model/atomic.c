@@ -128,6 +128,16 @@ static bool *may_reach_rendezvous(const struct ir_model *m, const struct ir_proc
   return propagate_backward(m->arena, p, meets);
 }
 
+const bool *atomic_may_meet(const struct ir_model *m, const struct ir_process *p) {
+  const bool *meets = may_reach_rendezvous(m, p);
+  bool *by_edge = ARENA_ARRAY(m->arena, p->n_edges, bool);
+  for (uint32_t k = 0; k < p->n_edges; k++) {
+    const struct ir_edge *e = &p->edge[k];
+    by_edge[k] = may_be_rendezvous(m, e) || (atomic_continues(p, e) && meets[e->to]);
+  }
+  return by_edge;
+}
+
 /* Under fairness, merge.c must not merge a step from such a location, since it may enable the
  * partner. */
 const bool *atomic_may_end_at_rendezvous(const struct ir_model *m, const struct ir_process *p) {

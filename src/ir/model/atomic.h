@@ -28,6 +28,9 @@ const bool *atomic_may_loop(const struct ir_model *, const struct ir_process *);
  * to receivers that keep it forever. */
 const bool **atomic_may_never_end(const struct ir_model *);
 
+/* By edge: true if a sequence that begins with it may take part in a rendezvous. */
+const bool *atomic_may_meet(const struct ir_model *, const struct ir_process *);
+
 /* True where a sequence may end at a location from which a rendezvous is possible. */
 const bool *atomic_may_end_at_rendezvous(const struct ir_model *, const struct ir_process *);
 

@@ -7,6 +7,9 @@
 
 #include "base/array.h"
 #include "base/bits.h"
+#include "base/clock.h"
+
+#include <string.h>
 
 enum {
   RESERVE_PER_STATE = 120, /* bytes per known state that are left free for nearest.c */
@@ -114,19 +117,57 @@ static bool add_rows(struct around *a, uint32_t length) {
   return put == n;
 }
 
+static bool is_spent(struct around *a) {
+  return around_cost(a) / 2 >= a->max_cost ||
+         a->ticks * CLOCK_TICK_NANOSECONDS / 2 >= a->max_cost;
+}
+
+static int32_t spend_tick(void *around) {
+  struct around *a = around;
+  a->ticks++;
+  return worker_tick_overdue(a->worker) || is_spent(a);
+}
+
+int32_t around_list(struct around *a, uint32_t length, struct ts_event *cursor,
+                    const uint64_t *skip) {
+  const struct ts *ts = a->worker->search->ts;
+  struct ts_batch *batch = &a->rows.batch;
+  batch->n = 0;
+  batch->effort = &a->stats.inner;
+  batch->tick = spend_tick;
+  batch->context = a;
+  if ((cursor->action | cursor->choice) != 0 && (is_spent(a) || worker_is_overdue(a->worker)))
+    return 2;
+  return ts_code(ts)->successors(ts, a->row, length, cursor, skip, batch);
+}
+
+/* Removes the rows of events at which a run ends. */
+static void drop_faults(struct around *a) {
+  struct ts_batch *batch = &a->rows.batch;
+  uint32_t kept = 0;
+  for (uint32_t i = 0; i < batch->n; i++) {
+    if (search_ends_run(a->worker->search, &batch->edge[i]))
+      continue;
+    if (kept < i) {
+      batch->edge[kept] = batch->edge[i];
+      memcpy(batch->rows + kept * batch->stride, batch->rows + i * batch->stride,
+             batch->stride);
+    }
+    kept++;
+  }
+  batch->n = kept;
+}
+
 /* Fires all events of the next state to expand, whose number is a->fired. */
 static bool fire(struct around *a) {
-  const struct search *s = a->worker->search;
-  struct ts_batch *batch = &a->rows.batch;
   struct ts_event cursor = {0, 0};
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
-  batch->effort = &a->stats.inner;
-  batch->tick = worker_tick_overdue;
-  batch->context = a->worker;
-  for (int32_t left = 1; left == 1;) {
-    batch->n = 0;
-    left = ts_code(s->ts)->successors(s->ts, a->row, length, &cursor, a->skip, batch);
-    if (left == 2 || !add_rows(a, length))
+  for (int32_t left = !search_stops_in(a->worker->search, a->row, length); left == 1;) {
+    left = around_list(a, length, &cursor, a->skip);
+    if (left == 2)
+      return false;
+    drop_faults(a);
+    if (!add_rows(a, length))
       return false;
   }
   return true;

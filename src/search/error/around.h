@@ -1,7 +1,7 @@
 /* around.h - the neighbourhood of a counterexample, explored again as an explicit graph.
  *
  * Shortening searches this graph. It has its own exact store, which numbers states in order of
- * discovery, so it does not depend on the store of the search.
+ * discovery, so it does not depend on the store of the search. No arc leads on from an error.
  */
 #ifndef CAIRN_SEARCH_ERROR_AROUND_H
 #define CAIRN_SEARCH_ERROR_AROUND_H
@@ -43,6 +43,7 @@ struct around {
   uint64_t level_end;        /* the first state of the next level */
   uint32_t level;            /* distance of the next state to expand from the added ones */
   struct search_stats stats; /* only `inner` is counted */
+  uint64_t ticks;            /* within the model's calls */
   uint64_t max_cost;         /* after which no state is expanded */
   bool stopped; /* out of memory, a call of the model took too long, or the user interrupted */
 };
@@ -59,6 +60,10 @@ uint32_t around_find(struct around *, const uint8_t *state, uint32_t length);
 /* Continues the breadth-first expansion from the added states, until `fired` states are
  * expanded, or all others are at least `levels` - 1 events away. */
 void around_explore(struct around *, uint64_t fired, uint32_t levels);
+/* Lists further events of a state in a->rows, and returns as successors() does. It stops after
+ * twice a->max_cost, since one state can have millions. */
+int32_t around_list(struct around *, uint32_t length, struct ts_event *cursor,
+                    const uint64_t *skip);
 /* Of the exploration so far, as by search_cost(). */
 uint64_t around_cost(const struct around *);
 /* True if all states nearer than that have been expanded. */

@@ -90,6 +90,11 @@ bool worker_trail_cycles(struct worker *w, const struct search_trail *trail) {
   return cycles_in(w->search->ts, trail, &w->walk, false);
 }
 
+enum search_error_kind search_cycle_error(const struct claim *claim) {
+  return claim != NULL && claim->kind == CLAIM_PROGRESS ? SEARCH_NONPROGRESS
+                                                        : SEARCH_ACCEPTANCE;
+}
+
 bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t n,
                        uint64_t n_cycle) {
   struct search *s = w->search;
@@ -107,9 +112,7 @@ bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t 
     return true;
   if (!worker_count_error(w))
     return true;
-  const bool progress =
-      s->shape->product_of != NULL && s->shape->product_of->kind == CLAIM_PROGRESS;
-  const enum search_error_kind kind = progress ? SEARCH_NONPROGRESS : SEARCH_ACCEPTANCE;
+  const enum search_error_kind kind = search_cycle_error(s->shape->product_of);
   search_emit_lasso(s, &(struct search_error){.kind = kind, .index = TS_NONE, .trail = trail});
   if (error->kind != SEARCH_NO_ERROR)
     return true;

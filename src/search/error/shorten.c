@@ -33,6 +33,7 @@ enum {
   GROWTH = 8,         /* and the factor from one search to the next */
   ROUND_PART = 4,     /* of the cost that is left, for a round */
   GAIN_PART = 10,     /* of the trail, which a round must remove to earn another */
+  POLL_EVENTS = 4096, /* of a replay, between two looks at the clock */
   MAX_ENDS = 4096     /* error states that are compared */
 };
 
@@ -92,6 +93,7 @@ static bool add_state(void *context, uint32_t n, const struct ts_edge *edge,
                       const uint8_t *state, uint32_t length) {
   struct shorten *d = context;
   (void)add_initial(context, n, edge, state, length);
+  d->around.stopped |= n % POLL_EVENTS == 0 && worker_is_overdue(d->search->worker);
   return !d->around.stopped;
 }
 
@@ -173,14 +175,12 @@ static bool explore_and_improve(struct shorten *d, walk_step *add, const uint64_
 static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) {
   struct around *a = &d->around;
   struct ts_batch *batch = &a->rows.batch;
-  const struct ts *ts = d->search->ts;
   const uint32_t length = a->kind->get(a->work, state, a->row);
   struct ts_event cursor = {0, 0};
   if (!d->search->result->error.in_last_event)
     return worker_is_error_state(a->worker, a->row, length);
   for (int32_t left = 1; left == 1;) {
-    batch->n = 0;
-    left = ts_code(ts)->successors(ts, a->row, length, &cursor, NULL, batch);
+    left = around_list(a, length, &cursor, NULL);
     for (uint32_t i = 0; left != 2 && i < batch->n; i++)
       if (worker_is_error_edge(a->worker, &batch->edge[i])) {
         *last = batch->edge[i].event;
@@ -219,6 +219,7 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
     const uint64_t on_trail = a->n;
     a->skip = skip;
     around_explore(a, UINT64_MAX, trail->n_events + 1);
+    a->max_cost += around_cost(a); /* for the events that are listed again */
     for (uint64_t i = 0; i < a->n && n < MAX_ENDS && !worker_is_overdue(a->worker); i++)
       if ((i < on_trail || is_candidate(d, i)) && has_error(d, i, &last))
         d->state[n++] = (uint32_t)i;
@@ -258,9 +259,9 @@ static void shorten(struct shorten *d) {
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
   const bool is_done = d->state == NULL || skip == NULL || trail->n_events == 1 ||
                        (trail->n_cycle > 0 && explore_and_improve(d, add_initial, NULL));
-  for (uint32_t before = UINT32_MAX; !is_done &&
-                                     trail->n_events < before - before / GAIN_PART &&
-                                     d->cost_left >= MIN_COST / 4;) {
+  for (uint32_t before = UINT32_MAX;
+       !is_done && trail->n_events < before - before / GAIN_PART &&
+       d->cost_left >= MIN_COST / 4 && !worker_is_overdue(d->search->worker);) {
     slice(d);
     before = trail->n_events;
     memset(skip, 0xFF, actions);

@@ -62,6 +62,8 @@ static bool closes_from(struct slice *d, uint8_t *row, uint8_t *next, uint32_t l
       return false;
     missing &= ~ts_code(ts)->marks(ts, row, before, edge.event);
     memcpy(row, next, d->stride);
+    if (search_stops_in(d->worker->search, row, edge.length))
+      return false;
   }
   return missing == 0 && edge.length == length && memcmp(row, start, length) == 0;
 }
@@ -89,6 +91,8 @@ static uint32_t try_without(struct slice *d, uint32_t from, uint32_t to) {
     length = edge.length;
     if (!in_event && n_cycle == 0 && worker_is_error_state(w, row, length))
       return n;
+    if (search_stops_in(w->search, row, length))
+      return 0;
   }
   if (n_cycle == 0 || !closes_from(d, row, next, length))
     return 0;
@@ -101,6 +105,7 @@ static void remove_blocks(struct slice *d, uint32_t size) {
   if (end_of_stem(trail) <= d->first ||
       !walk_replay(d->worker->search->ts, trail, &d->worker->walk, keep_state, d))
     return;
+  d->left -= d->left < trail->n_events ? d->left : trail->n_events;
   d->cycle_start = d->rows + (end_of_stem(trail) - d->first) * d->stride;
   for (uint32_t to = end_of_stem(trail), from; to > d->first && d->left > 0; to = from) {
     from = to - d->first > size ? to - size : d->first;
@@ -121,7 +126,8 @@ uint64_t search_slice_trail(struct search *s, struct ts_event *scratch, uint64_t
   d.first = d.trail->n_events - (uint32_t)n;
   d.rows = budget_alloc(s->budget, BUDGET_OTHER, n * d.stride);
   d.length = budget_alloc(s->budget, BUDGET_OTHER, n * sizeof *d.length);
-  for (size_t size = n / 2; d.rows != NULL && d.length != NULL && size > 0 && d.left > 0;
+  for (size_t size = n / 2; d.rows != NULL && d.length != NULL && size > 0 && d.left > 0 &&
+                            !worker_is_overdue(d.worker);
        size /= 2)
     remove_blocks(&d, (uint32_t)size);
   budget_free(s->budget, BUDGET_OTHER, d.rows, n * d.stride);

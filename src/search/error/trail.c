@@ -144,24 +144,56 @@ bool worker_is_error_state(struct worker *w, const uint8_t *row, uint32_t length
   return false;
 }
 
+bool search_ends_run(const struct search *s, const struct ts_edge *edge) {
+  return edge->kind != TS_FINE && !(s->options->ignores_assertions &&
+                                    search_fault_error(s->shape, edge) == SEARCH_ASSERTION);
+}
+
+bool search_stops_in(const struct search *s, const uint8_t *row, uint32_t length) {
+  const uint32_t n = s->shape->n_properties;
+  uint32_t fault = TS_NONE;
+  return s->options->first_property < n &&
+         ts_code(s->ts)->violated(s->ts, row, length, s->options->first_property, &fault) < n;
+}
+
 struct confirmation {
-  struct worker *worker;
+  struct search *search;
   bool holds;
 };
 
-/* The callback of the replay: after the last event, checks that the error is there. */
+/* The callback of the replay: after the last event, checks that the error is there. A run ends
+ * at its first failed assertion, which then becomes the error. A lasso may pass one that the
+ * search had not reached. */
 static bool confirm_step(void *context, uint32_t n, const struct ts_edge *edge,
                          const uint8_t *state, uint32_t length) {
-  struct confirmation *confirmation = context;
-  const struct search_error *error = &confirmation->worker->search->result->error;
-  if (n < error->trail.n_events)
-    return true;
-  if (!error->in_last_event)
-    confirmation->holds = (edge == NULL || edge->kind != TS_MODEL_ERROR) &&
-                          worker_is_error_state(confirmation->worker, state, length);
-  else if (edge != NULL)
-    confirmation->holds = worker_is_error_edge(confirmation->worker, edge);
-  return true;
+  struct confirmation *c = context;
+  struct search *s = c->search;
+  struct search_error *error = &s->result->error;
+  const bool is_last = n == error->trail.n_events && error->trail.n_cycle == 0;
+  if (!is_last && edge != NULL && edge->kind == TS_ASSERTION && !s->options->keep_going &&
+      search_ends_run(s, edge)) {
+    *error = (struct search_error){search_fault_error(s->shape, edge),
+                                   edge->fault,
+                                   true,
+                                   {error->trail.initial, n, 0, error->trail.event}};
+    c->holds = true;
+  } else if (is_last && error->in_last_event) {
+    c->holds = edge != NULL && worker_is_error_edge(s->worker, edge);
+  } else if (is_last) {
+    c->holds = (edge == NULL || edge->kind != TS_MODEL_ERROR) &&
+               worker_is_error_state(s->worker, state, length);
+  }
+  return !c->holds;
+}
+
+static bool shows_error(struct search *s) {
+  const struct search_error *error = &s->result->error;
+  const struct claim *claim = s->shape->product_of;
+  struct confirmation c = {s, false};
+  if (!walk_replay(s->ts, &error->trail, &s->worker->walk, confirm_step, &c))
+    return false;
+  return c.holds || (error->trail.n_cycle > 0 && error->kind == search_cycle_error(claim) &&
+                     worker_trail_cycles(s->worker, &error->trail));
 }
 
 /* A trail that does not end in the error is recorded as an internal error, so that no violation
@@ -178,13 +210,8 @@ void search_confirm_trail(struct search *s) {
     found = make_trail(s);
   if (found && result->error.trail.initial == TS_NONE)
     return;
-  struct confirmation confirmation = {.worker = s->worker};
-  const bool is_lasso = result->error.trail.n_cycle > 0;
-  if (is_lasso ? !worker_trail_cycles(s->worker, &result->error.trail)
-               : !found ||
-                     !walk_replay(s->ts, &result->error.trail, &s->worker->walk, confirm_step,
-                                  &confirmation) ||
-                     !confirmation.holds)
+  result->is_replayed = found && shows_error(s);
+  if (!result->is_replayed)
     result->internal_error =
         guard_is_overdue() ? search_replay_stopped
         : ts_memory_has_changed(s->ts)

@@ -19,6 +19,8 @@
 
 #include "base/bits.h"
 
+#include <string.h>
+
 struct action_record {
   uint32_t woken_by; /* 1 + a chosen action that enabled its process by it; 0: none has */
   bool is_unstable;  /* an event of other processes has disabled it */
@@ -31,12 +33,17 @@ struct fair_check {
   struct movers *movers;
   struct list before, after; /* the events of the state, and of one successor */
   struct action_record *action;
+  uint64_t *enabled, *moved; /* the processes of all events of the state, and of one */
   uint64_t stamp;
   struct commutation_fault *fault;
 };
 
 static size_t action_bytes(const struct ts *ts) {
   return (ts->shape->n_actions + (size_t)1) * sizeof(struct action_record);
+}
+
+static size_t set_bytes(const struct ts *ts) {
+  return BITS_WORDS(ts->shape->n_components + 1) * sizeof(uint64_t);
 }
 
 struct fair_check *fair_check_open(const struct ts *ts, struct list_poll *poll,
@@ -46,7 +53,10 @@ struct fair_check *fair_check_open(const struct ts *ts, struct list_poll *poll,
     return NULL;
   *c = (struct fair_check){.ts = ts, .budget = budget, .movers = movers_open(ts, budget)};
   c->action = budget_alloc(budget, BUDGET_OTHER, action_bytes(ts));
-  if (c->movers == NULL || c->action == NULL || !list_open(&c->before, ts->shape, 4, budget) ||
+  c->enabled = budget_alloc(budget, BUDGET_OTHER, set_bytes(ts));
+  c->moved = budget_alloc(budget, BUDGET_OTHER, set_bytes(ts));
+  if (c->movers == NULL || c->action == NULL || c->enabled == NULL || c->moved == NULL ||
+      !list_open(&c->before, ts->shape, 4, budget) ||
       !list_open(&c->after, ts->shape, 4, budget)) {
     fair_check_close(c);
     return NULL;
@@ -62,24 +72,37 @@ void fair_check_close(struct fair_check *c) {
   list_free(&c->after);
   movers_close(c->movers);
   budget_free(c->budget, BUDGET_OTHER, c->action, action_bytes(c->ts));
+  budget_free(c->budget, BUDGET_OTHER, c->enabled, set_bytes(c->ts));
+  budget_free(c->budget, BUDGET_OTHER, c->moved, set_bytes(c->ts));
   budget_free(c->budget, BUDGET_OTHER, c, sizeof *c);
 }
 
-/* ---- processes, as bits by component; fairness covers no more than fit ---- */
+/* ---- sets of processes, as bitmaps by component ---- */
 
-static void add_mover(void *context, uint32_t component) {
-  *(uint64_t *)context |= component < 64 ? UINT64_C(1) << component : 0;
+/* Compares the movers of one event with a set. */
+struct overlap {
+  const uint64_t *set;
+  uint32_t first; /* mover, or TS_NONE */
+  bool is_several, has_member, has_other;
+};
+
+static void add_mover(void *set, uint32_t component) {
+  bits_set(set, component);
 }
 
-static uint64_t movers_of(const struct fair_check *c, const uint8_t *state, uint32_t length,
-                          const struct ts_edge *edge) {
-  uint64_t set = 0;
-  movers_of_event(c->movers, state, length, edge->event, add_mover, &set);
-  return set;
+static void compare_mover(void *overlap, uint32_t component) {
+  struct overlap *o = overlap;
+  o->first = o->first == TS_NONE ? component : o->first;
+  o->is_several |= component != o->first;
+  o->has_member |= bits_test(o->set, component);
+  o->has_other |= !bits_test(o->set, component);
 }
 
-static bool is_single(uint64_t set) {
-  return (set & (set - 1)) == 0;
+static struct overlap overlap_of(const struct fair_check *c, const uint8_t *state,
+                                 uint32_t length, struct ts_event event, const uint64_t *set) {
+  struct overlap o = {.set = set, .first = TS_NONE};
+  movers_of_event(c->movers, state, length, event, compare_mover, &o);
+  return o;
 }
 
 /* ---- records ---- */
@@ -114,14 +137,15 @@ static void record_woken(struct fair_check *c, uint32_t chosen, uint32_t action)
 }
 
 /* Records the processes that event i of the state, a chosen one, enables. */
-static void find_woken(struct fair_check *c, uint32_t i, uint64_t enabled) {
+static void find_woken(struct fair_check *c, uint32_t i) {
   const struct ts_edge *chosen = &c->before.batch.edge[i];
   for (uint32_t k = 0; k < c->after.batch.n; k++) {
     const struct ts_edge *e = &c->after.batch.edge[k];
-    const uint64_t movers = movers_of(c, list_row(&c->before, i), chosen->length, e);
-    if ((movers & ~enabled) != 0 && is_single(movers))
+    const struct overlap movers =
+        overlap_of(c, list_row(&c->before, i), chosen->length, e->event, c->enabled);
+    if (movers.has_other && !movers.is_several)
       record_woken(c, chosen->event.action, e->event.action);
-    else if ((movers & ~enabled) != 0)
+    else if (movers.has_other)
       complain(c, chosen->event.action, e->event.action);
   }
 }
@@ -129,7 +153,8 @@ static void find_woken(struct fair_check *c, uint32_t i, uint64_t enabled) {
 /* Records the actions of other processes that event i of the state disables. */
 static void find_unstable(struct fair_check *c, const uint8_t *state, uint32_t length,
                           uint32_t i) {
-  const uint64_t moved = movers_of(c, state, length, &c->before.batch.edge[i]);
+  memset(c->moved, 0, set_bytes(c->ts));
+  movers_of_event(c->movers, state, length, c->before.batch.edge[i].event, add_mover, c->moved);
   c->stamp++;
   for (uint32_t k = 0; k < c->after.batch.n; k++)
     c->action[c->after.batch.edge[k].event.action].stamp = c->stamp;
@@ -139,8 +164,8 @@ static void find_unstable(struct fair_check *c, const uint8_t *state, uint32_t l
     if (c->action[a].stamp == c->stamp || c->action[a].is_unstable || e->kind != TS_FINE ||
         (step_of(c, a)->flags & TS_STEP_TIMEOUT))
       continue;
-    const uint64_t movers = movers_of(c, state, length, e);
-    c->action[a].is_unstable = movers != 0 && (movers & moved) == 0;
+    const struct overlap movers = overlap_of(c, state, length, e->event, c->moved);
+    c->action[a].is_unstable = movers.has_other && !movers.has_member;
     judge(c, a);
   }
 }
@@ -148,12 +173,13 @@ static void find_unstable(struct fair_check *c, const uint8_t *state, uint32_t l
 bool fair_check_state(struct fair_check *c, const uint8_t *state, uint32_t length,
                       const uint64_t *set, struct commutation_fault *fault) {
   const struct ts_code *code = ts_code(c->ts);
-  uint64_t enabled = 0;
+  memset(c->enabled, 0, set_bytes(c->ts));
   c->fault = fault;
   if (!list_fill(&c->before, c->ts, code, state, length, NULL))
     return false;
   for (uint32_t i = 0; i < c->before.batch.n; i++)
-    enabled |= movers_of(c, state, length, &c->before.batch.edge[i]);
+    movers_of_event(c->movers, state, length, c->before.batch.edge[i].event, add_mover,
+                    c->enabled);
   for (uint32_t i = 0; i < c->before.batch.n; i++) {
     const struct ts_edge *e = &c->before.batch.edge[i];
     if (e->kind != TS_FINE)
@@ -162,7 +188,7 @@ bool fair_check_state(struct fair_check *c, const uint8_t *state, uint32_t lengt
       return false;
     find_unstable(c, state, length, i);
     if (set != NULL && bits_test(set, e->event.action))
-      find_woken(c, i, enabled);
+      find_woken(c, i);
   }
   return true;
 }
