@@ -422,7 +422,7 @@ bool worker_is_error_edge(const struct worker *, const struct ts_edge *);
 /* Whether the edge, or a property in the state, is an error at which the search would stop. */
 bool search_ends_run(const struct search *, const struct ts_edge *);
 bool search_stops_in(const struct search *, const uint8_t *row, uint32_t length);
-/* Builds the trail of the first error if necessary, and checks it by replaying it. */
+/* Builds the trail of the first error if necessary, and replays it unless that was done. */
 void search_confirm_trail(struct search *);
 
 /* migration/move.c */

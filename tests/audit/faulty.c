@@ -88,6 +88,14 @@ WRAP(struct variant *, variants_take_brief, struct variants *v, unsigned reducti
   return has_fault("unreduced") ? NULL : __real_variants_take_brief(v, reductions, layout_size);
 }
 
+/* A saved trail has lost its last event. */
+WRAP(bool, search_result_serialize, struct search_result *r, const struct ts_shape *shape,
+     struct sink *sink) {
+  const bool fine = __real_search_result_serialize(r, shape, sink);
+  r->error.trail.n_events -= has_fault("restored") && r->error.trail.n_events > 0;
+  return fine;
+}
+
 /* ---- wrong steppers ---- */
 
 static struct ts_stepper sound_stepper;

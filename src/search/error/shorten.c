@@ -33,6 +33,7 @@ enum {
   GROWTH = 8,         /* and the factor from one search to the next */
   ROUND_PART = 4,     /* of the cost that is left, for a round */
   GAIN_PART = 10,     /* of the trail, which a round must remove to earn another */
+  REPLAY_FACTOR = 2,  /* of the cost of an event that is replayed and looked up on its own */
   POLL_EVENTS = 4096, /* of a replay, between two looks at the clock */
   MAX_ENDS = 4096     /* error states that are compared */
 };
@@ -42,6 +43,7 @@ struct shorten {
   struct search_trail *trail;
   struct around around;
   uint64_t searched, cost_left; /* the cost so far, and that for shortening */
+  uint64_t n_replayed;          /* events of the trail that have yet to be charged */
   bool plain;                   /* one mark and no fairness: any cycle with the mark will do */
   struct ts_event *event;       /* scratch for another trail */
   /* Unless `plain`, state[i] is where the cycle's event i is fired, and the first state is
@@ -71,8 +73,15 @@ static void spend(struct shorten *d, uint64_t cost) {
   d->cost_left = d->cost_left < most ? d->cost_left : most;
 }
 
+static uint64_t event_cost(const struct shorten *d) {
+  const struct search_stats *stats = &d->search->result->stats;
+  const uint64_t work = stats->events + stats->visited + 1;
+  return 1 + 2 * search_cost(d->search->shape, stats, work) / work;
+}
+
 static void close_around(struct shorten *d) {
-  spend(d, around_cost(&d->around));
+  spend(d, around_cost(&d->around) + event_cost(d) * d->n_replayed);
+  d->n_replayed = 0;
   around_close(&d->around);
 }
 
@@ -108,6 +117,7 @@ static bool find_state(void *context, uint32_t n, const struct ts_edge *edge,
 }
 
 static bool replay(struct shorten *d, walk_step *step) {
+  d->n_replayed += step == add_initial ? 0 : REPLAY_FACTOR * (uint64_t)d->trail->n_events;
   return walk_replay(d->search->ts, d->trail, &d->search->worker->walk, step, d);
 }
 
@@ -238,9 +248,7 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
 /* ---- rounds ---- */
 
 static void slice(struct shorten *d) {
-  const struct search_stats *stats = &d->search->result->stats;
-  const uint64_t work = stats->events + stats->visited + 1;
-  const uint64_t unit = 1 + 2 * search_cost(d->search->shape, stats, work) / work;
+  const uint64_t unit = event_cost(d);
   spend(d, unit * search_slice_trail(d->search, d->event, d->cost_left / 2 / unit));
 }
 
@@ -268,7 +276,8 @@ static void shorten(struct shorten *d) {
     for (uint32_t i = 0; i < trail->n_events; i++)
       bits_clear(skip, trail->event[i].action);
     improve(d, skip);
-    improve(d, NULL);
+    if (!worker_is_overdue(d->search->worker))
+      improve(d, NULL);
   }
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
   budget_free(d->search->budget, BUDGET_OTHER, skip, actions);
@@ -303,6 +312,7 @@ void search_shorten_trail(struct search *s) {
   d.event = budget_alloc(s->budget, BUDGET_OTHER, events);
   if (d.event != NULL)
     shorten(&d);
+  s->result->is_replayed &= trail->n_events * sizeof *d.event == events;
   budget_free(s->budget, BUDGET_OTHER, d.event, events);
   guard_stop_by(outer);
 }

@@ -201,7 +201,7 @@ static bool shows_error(struct search *s) {
 void search_confirm_trail(struct search *s) {
   struct search_result *result = s->result;
   bool found = true;
-  if (result->error.kind == SEARCH_NO_ERROR)
+  if (result->error.kind == SEARCH_NO_ERROR || result->is_replayed)
     return;
   s->worker->walk.tick = guard_tick_overdue;
   ts_memory_request(s->ts, TS_MEMORY_RESET);
