@@ -6,6 +6,7 @@
 #include "driver/load/variants.h"
 #include "ir/ir.h"
 #include "ir/opt/dead.h"
+#include "search/error/walk.h"
 #include "search/symbolic/symbolic.h"
 #include "ts/control.h"
 #include "ts/stepper.h"
@@ -86,6 +87,12 @@ WRAP(bool, ir_may_stall, const struct priorities *m, const struct ts_control *c)
 WRAP(struct variant *, variants_take_brief, struct variants *v, unsigned reductions,
      uint32_t layout_size) {
   return has_fault("unreduced") ? NULL : __real_variants_take_brief(v, reductions, layout_size);
+}
+
+/* Under fairness, any step may be in a reduced set. */
+WRAP(bool, fair_steps_mark, const struct ts_control *c, struct ts_step *step,
+     struct budget *budget) {
+  return has_fault("fairness") || __real_fair_steps_mark(c, step, budget);
 }
 
 /* A saved trail has lost its last event. */
@@ -170,6 +177,14 @@ WRAP(void, symbolic_close, struct symbolic *s) {
   __real_symbolic_close(s);
   if (refusing != NULL && budget_fail_once(refusing, 0))
     fputs("a refusal was pending\n", stderr);
+}
+
+/* CAIRN_REPLAYS has each replay reported. */
+WRAP(bool, walk_replay, const struct ts *ts, const struct search_trail *trail,
+     struct ts_batch *walk, walk_step *step, void *context) {
+  if (getenv("CAIRN_REPLAYS") != NULL)
+    fputs("a trail is replayed\n", stderr);
+  return __real_walk_replay(ts, trail, walk, step, context);
 }
 
 /* CAIRN_SAVE_AFTER has a checkpoint written when a worker has made that many visits.

@@ -220,7 +220,10 @@ def check_a_counterexample_that_needs_wrong_merging_is_withdrawn(t):
 def check_an_audit_that_could_not_run_has_not_passed(t):
     t.file("m.pml", COPIED % "==")
     assert not check(t, "unreduced", "m.pml", *AUTO, status=None)[0]["audit"]["passed"]
-    assert "\naudit       incomplete" in t.run("check", "m.pml", *AUTO, status=None).stdout
+    text = t.run("check", "m.pml", *AUTO, status=None).stdout
+    assert "\naudit       incomplete" in text and "; the audit could not run" in text.splitlines()[0], text
+    t.environment["CAIRN_FAULT"] = ""
+    assert "could not run" not in t.run("check", "m.pml", *AUTO).stdout
 
 
 def check_some_thousand_states_are_audited_whole(t):
@@ -238,6 +241,54 @@ def check_what_a_sound_search_reports(t):
     answer, _ = check(t, "", t.file("large.pml", RARE.replace("g != 1", "g != 3")), *AUTO, status=0)
     assert not answer["audit"]["whole"] and 0 < answer["audit"]["sampled"] < answer["states"]["visited"]
     assert check(t, "", "small.pml", status=0)[0]["audit"] is None  # the first stage does not reduce
+
+
+def fault_input(t, name):
+    return Path(t.source, "tests/faults/inputs", name).read_text()
+
+
+def check_fairness_is_tested_beyond_64_components(t):
+    for channels in (1, 70):
+        t.file("m.pml", f"chan unused[{channels}] = [1] of {{ bit }};\n" + fault_input(t, "fair-guard-enabled-early.pml"))
+        words = ["m.pml", "--claim", "served", "--fairness", "weak", "--reduce", "por"]
+        check(t, "fairness", *words, "--no-audit", status=0)
+        answer, said = check(t, "fairness", *words, status=1)
+        assert is_caught(answer, said, "por") and "weakly fair run" in said, said
+
+
+def check_vacuity_is_audited(t):
+    t.file("m.pml", RACE.replace("assert(g != 1)", "seen = g").replace("byte g;", "byte g, seen;"))
+    t.environment["CAIRN_SCALE"] = "100000"
+    words = ["m.pml", "--reduce", "merge", "--ltl", "[] (seen == 1 -> seen < 2)", "--fail-vacuous"]
+    assert check(t, "merged", *words, "--no-audit", status=1)[0]["vacuity"]["findings"]
+    assert not check(t, "merged", *words, status=0)[0]["vacuity"]["findings"]
+
+
+BUSY = "never counting { int k; do :: g != 7 -> k++ od }\n"
+
+
+def check_a_restored_trail_must_show_its_error(t):
+    t.file("m.pml", "byte g;\nactive proctype P() { do :: g = 1 :: break od; g = 7; g = 3; false }\n" + BUSY)
+    check(t, "", "m.pml", "--time", "0.05", "--checkpoint", "run.ck", status=1)
+    check(t, "restored", "m.pml", "--time", "0.3", "--resume", "run.ck", status=None)
+    t.run("trail", "m.pml", "m.trail")
+
+
+def check_a_restored_proof_is_audited(t):
+    t.file("m.pml", "byte h = 5, g;\nactive proctype P() { byte x = h; h = 7; g = 7; assert(x != 5) }\n"
+           "active proctype Q() { end: do :: g == 0 od }\n" + BUSY)
+    words = ["m.pml", "--reduce", "dead", "--time", "0.05"]
+    saved, _ = check(t, "initial", *words, "--no-audit", "--checkpoint", "run.ck", status=3)
+    assert saved["claims"][0]["verdict"] == "verified", saved["claims"]
+    answer, said = check(t, "initial", *words, "--resume", "run.ck", status=None)
+    assert is_caught(answer, said, "dead") and answer["claims"][0]["verdict"] != "verified", said
+
+
+@large
+def check_a_long_trail_is_replayed_only_a_few_times(t):
+    t.file("m.pml", fault_input(t, "long-climb-then-shortening.pml"))
+    t.environment["CAIRN_REPLAYS"] = "1"
+    assert 0 < check(t, "", "m.pml", status=1)[1].count("a trail is replayed") <= 8
 
 
 if __name__ == "__main__":

@@ -265,5 +265,29 @@ def check_a_long_search_announces_its_lasso_before_shortening_it(t):
     assert t.run(*words, "--quiet", status=1).stderr == ""
 
 
+def fault_input(t, name):
+    return Path(t.source, "tests/faults/inputs", name).resolve().read_text()
+
+
+def check_shortening_stops_within_a_wide_state(t):
+    t.file("m.pml", fault_input(t, "shortening-meets-wide-choice.pml"))
+    answer = t.check("m.pml", "--property", "progress", status=1)
+    assert answer["totals"]["seconds"] < 0.5, answer["totals"]  # of the work clock
+
+
+def check_an_idle_process_with_many_outcomes_is_described(t):
+    model = fault_input(t, "lasso-beside-many-paths-and-rendezvous.pml")
+    for text in (model, model.replace("true\n  }", "true\n  };\n  hand!0")):
+        t.file("m.pml", text)
+        t.run("check", "m.pml", "--claim", "gets_logged", "--engine", "symbolic", "--force", status=1)
+        assert "Sampler[2] never moves, although it could in every state" in t.run("trail", "m.pml", "m.trail").stdout
+
+
+def check_shortening_avoids_other_errors(t):
+    t.file("m.pml", fault_input(t, "shortened-lasso-passes-failed-assertion.pml"))
+    assert t.check("m.pml", "--property", "acceptance", status=1)["error"]["kind"] == "acceptance-cycle"
+    assert "assertion: !ready" not in t.run("trail", "m.pml", "m.trail").stdout
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -122,5 +122,63 @@ def check_a_failed_write_is_reported_during_the_search(t):
     assert "is being written again" in process.stderr.readline()
 
 
+# Dials turn until one combination lets Last go on. The never claim keeps the check from ending.
+DIALS = """byte dial[N], tone; bit ticket[3]; bool frozen;
+active [N] proctype Turner() {
+end: do :: d_step { !frozen && (dial[_pid] < 3 || dial[(_pid + 1) %% N] != 1) -> dial[_pid] = (dial[_pid] + 1) %% 4 } od
+}
+active proctype Last() { end: d_step { %s -> frozen = true }; %s }
+%s
+never counting { int k; do :: !frozen -> k++ :: dial[0] > 3 -> break od }
+"""
+DRAW = "atomic { skip; " + "".join(f"if :: ticket[{i}] = 0 :: ticket[{i}] = 1 fi; " for i in range(3)) + "}; "
+# What Last does, the formula, further options, and the error.
+ANSWERS = [
+    ("tone = 1; assert(tone != 1)", "", [], "assertion"),
+    (DRAW + "!(ticket[0] && ticket[2])", "", [], "invalid-end-state"),
+    ("tone = 4 / tone", "", [], "model-error"),
+    ("tone = 1", "ltl p { [] (tone == 0) }", [], "claim-violated"),
+    ("tone = 2; tone = 3", "ltl p { [] (tone == 2 -> X (tone != 3)) }", [], "claim-violated"),
+    (DRAW + "skip", "ltl p { [] <> !(frozen && ticket[1]) }", [], "acceptance-cycle"),
+    ("skip", "ltl p { [] <> !frozen }", ["--fairness", "weak"], "acceptance-cycle"),
+    ("tone = 1", "ltl p { [] (tone == 1 -> [] frozen) }", [], None)]
+
+
+def resume_after_each_answer(t, dials, words, seconds, answers=ANSWERS):
+    t.environment["CAIRN_SCALE"] = "200"
+    combination = " && ".join(f"dial[{i}] == {(3, 2, 2)[i % 3]}" for i in range(dials))
+    for last, formula, more, error in answers:
+        t.file("m.pml", f"#define N {dials}\n" + DIALS % (combination, last, formula))
+        (t.folder / "run.ck").unlink(missing_ok=True)
+        status = 1 if error else 3
+        saved = t.check("m.pml", *words, *more, "--force", "--time", seconds, "--checkpoint", "run.ck", status=status)
+        done = t.run("check", "m.pml", "--resume", "run.ck", "--time", "0.01", "--force", "--json", "-", status=status)
+        resumed, name = json.loads(done.stdout), "p" if formula else None
+        first, again = (next(c for c in a["claims"] if c["name"] == name) for a in (saved, resumed))
+        assert first["verdict"] == again["verdict"] == ("violated" if error else "verified"), (last, first, again)
+        assert first["stored"] == again["stored"] and "fault in Cairn" not in done.stderr, (last, first, again)
+        if error:
+            assert resumed["error"]["kind"] == error, resumed["error"]
+            assert resumed["engine"] == ("explicit" if "explicit" in words else "symbolic"), last
+            shown = json.loads(t.run("trail", "m.pml", "m.trail", "--json", "-").stdout)
+            assert shown["error"]["kind"] == error, shown
+
+
+@large
+def check_a_checkpoint_follows_each_explicit_answer(t):
+    resume_after_each_answer(t, 2, ["--engine", "explicit"], "0.08")
+
+
+@large
+def check_a_checkpoint_follows_each_symbolic_answer(t):
+    resume_after_each_answer(t, 9, [], "0.3")
+
+
+@large
+def check_a_checkpoint_keeps_the_paths_of_a_trail(t):
+    t.environment["CAIRN_SYMBOLIC"] = "guide"
+    resume_after_each_answer(t, 9, [], "0.8", [a for a in ANSWERS if a[0].startswith(DRAW)])
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -114,6 +114,17 @@ def check_checkpoint(w, golden, name, case, options):
         same(answer["verdict"], "violated" if is_missed else case["result"]["verdict"])
 
 
+def check_answer(w, golden, name, case, _):
+    """A checkpoint of a check that never ends, written after the symbolic engine had refuted a property."""
+    unpack(w, golden, name)
+    done = w.run(f"check {case['model']} --resume {name}.ckpt --time {case['time']} --json -")
+    assert done.returncode in case["status"] and "fault in Cairn" not in done.stderr, done.stderr
+    assert "replay" not in done.stdout, json.loads(done.stdout)["reason"]
+    if done.returncode == 1:
+        same(json.loads(done.stdout)["error"]["kind"], case["error"])
+        same(w.run(f"trail {case['model']}").returncode, 0)
+
+
 def is_blank(key, found):
     """True if the key, or an object or array around it, is present and has no contents."""
     paths = [key[:end.start()] for end in re.finditer(r"[.:[]|$", key) if end.start() > 0]
@@ -153,7 +164,8 @@ def check_model(w, golden, name, expected, _):
 
 
 CHECKS = {"trail": check_trail, "checkpoint": check_checkpoint, "set": check_checkpoint, "json": check_json,
-          "command": check_command, "bench": check_bench, "client": check_client, "model": check_model}
+          "command": check_command, "bench": check_bench, "client": check_client, "model": check_model,
+          "answer": check_answer}
 
 
 def main():
