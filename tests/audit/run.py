@@ -243,13 +243,10 @@ def check_what_a_sound_search_reports(t):
     assert check(t, "", "small.pml", status=0)[0]["audit"] is None  # the first stage does not reduce
 
 
-def fault_input(t, name):
-    return Path(t.source, "tests/faults/inputs", name).read_text()
-
-
 def check_fairness_is_tested_beyond_64_components(t):
     for channels in (1, 70):
-        t.file("m.pml", f"chan unused[{channels}] = [1] of {{ bit }};\n" + fault_input(t, "fair-guard-enabled-early.pml"))
+        model = Path(t.source, "tests/faults/inputs/fair-guard-enabled-early.pml").read_text()
+        t.file("m.pml", f"chan unused[{channels}] = [1] of {{ bit }};\n" + model)
         words = ["m.pml", "--claim", "served", "--fairness", "weak", "--reduce", "por"]
         check(t, "fairness", *words, "--no-audit", status=0)
         answer, said = check(t, "fairness", *words, status=1)
@@ -286,7 +283,7 @@ def check_a_restored_proof_is_audited(t):
 
 @large
 def check_a_long_trail_is_replayed_only_a_few_times(t):
-    t.file("m.pml", fault_input(t, "long-climb-then-shortening.pml"))
+    shutil.copy(Path(t.source, "tests/faults/inputs/long-climb-then-shortening.pml"), t.folder / "m.pml")
     t.environment["CAIRN_REPLAYS"] = "1"
     assert 0 < check(t, "", "m.pml", status=1)[1].count("a trail is replayed") <= 8
 
