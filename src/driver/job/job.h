@@ -37,9 +37,7 @@ struct job_effort {
   uint64_t is_alone;     /* 1: it neither rides nor has riders any more */
   uint64_t is_shared;    /* 1: it was answered as a rider */
   uint64_t is_unaudited; /* 1: it was answered under --no-audit */
-  /* Only in a checkpoint: the paths that follow its result, and 1 + the index of the technique
-   * that has refuted it, or 0. */
-  uint64_t paths, technique;
+  uint64_t paths;        /* only in a checkpoint: those that follow its result */
 };
 
 struct job_task {

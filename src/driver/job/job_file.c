@@ -17,9 +17,6 @@
 #include <string.h>
 
 static const char other_model[] = "was written for another model";
-/* Those that refute a net without a search. Files hold their positions. */
-static const char *const techniques[] = {NULL, "random-walk", "reduction-rules"};
-enum { TECHNIQUES = sizeof techniques / sizeof *techniques };
 
 /* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct outcome_totals, __VA_ARGS__)
@@ -47,7 +44,6 @@ static const struct record_field effort_fields[] = {
     FIELD("short_probes", short_probes, RECORD_ADDED),
     FIELD("is_unaudited", is_unaudited, RECORD_ADDED),
     FIELD("paths", paths, RECORD_ADDED),
-    FIELD("technique", technique, RECORD_ADDED),
 #define ACCOUNT(constant, name)                                                                \
   FIELD("earned." name, earned[JOB_##constant], RECORD_ADDED),                                 \
       FIELD("spent." name, spent[JOB_##constant], RECORD_ADDED),
@@ -175,24 +171,12 @@ static void put_search(const struct job *job, const struct attempt *a, struct si
   sink_put_number(sink, a->search.parallel.partitions);
 }
 
-/* A proof of a net without a search is made again, since its audit goes on as long as the job.
- */
 static bool is_saved(const struct job_task *task) {
   const struct attempt *a = task->attempt;
-  if (!task->is_done || a->result.store == NULL || a->result.limit != SEARCH_NO_LIMIT ||
-      a->result.internal_error != NULL || a->result.error.kind == SEARCH_UNBOUNDED)
-    return false;
-  return a->result.error.kind == SEARCH_NO_ERROR
-             ? a->outcome.technique == NULL
-             : attempt_has_trail(a) || attempt_has_witness(a);
-}
-
-static void describe_result(struct job_task *task) {
-  const char *technique = task->is_done ? task->attempt->outcome.technique : NULL;
-  task->effort.paths = task->is_done ? task->attempt->paths.n : 0;
-  task->effort.technique = 0;
-  for (uint32_t i = 1; i < TECHNIQUES && technique != NULL; i++)
-    task->effort.technique = strcmp(technique, techniques[i]) == 0 ? i : task->effort.technique;
+  return task->is_done && a->result.store != NULL && a->result.limit == SEARCH_NO_LIMIT &&
+         a->result.internal_error == NULL && a->result.error.kind != SEARCH_UNBOUNDED &&
+         (a->result.error.kind == SEARCH_NO_ERROR || attempt_has_trail(a) ||
+          attempt_has_witness(a));
 }
 
 /* Writes the effort, each complete search preceded by 1, then 0 and the leader. */
@@ -206,7 +190,7 @@ void job_file_put(void *context, struct sink *sink) {
   job->is_unmerged &= !(job->leader->variant->key.reductions & REDUCE_MERGE);
   job->distrusted &= ~job_assumptions(job->leader);
   for (uint32_t i = 0; i < count_saved(job->plan); i++)
-    describe_result(&job->task[i]);
+    job->task[i].effort.paths = job->task[i].is_done ? job->task[i].attempt->paths.n : 0;
   serialize_effort(job, sink);
   job->totals.seconds = before;
   job->distrusted = distrusted;
@@ -262,8 +246,8 @@ static struct attempt *move_to_sets(struct job *job, struct job_request request,
 }
 
 /* False if the version that wrote the result could have got it wrong, or if its trail leads
- * through other representatives. An unaudited proof with a group that is no longer found does
- * not count either, nor does a result for a net that does not say how it was made. */
+ * through other representatives, or for an unaudited proof with a group that is no longer
+ * found. */
 static bool is_trusted(struct job *job, const struct attempt *a, uint64_t group) {
   const struct search_result *r = &a->result;
   const struct ir_model *model = a->variant->loaded->model;
@@ -272,11 +256,8 @@ static bool is_trusted(struct job *job, const struct attempt *a, uint64_t group)
       checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
                            r->stats.por.is_used))
     return false;
-  if (job->checkpoint->has_groups && group != group_of(a) &&
-      !(is_proof && job->checkpoint->has_audit))
-    return false;
-  return r->work > 0 || r->stats.sets.is_used || a->outcome.technique != NULL ||
-         loaded_net(a->variant->loaded) == NULL;
+  return !job->checkpoint->has_groups || group == group_of(a) ||
+         (is_proof && job->checkpoint->has_audit);
 }
 
 /* A trail must lead to its error; that of a claim may have been trimmed. A proof is audited
@@ -313,7 +294,6 @@ static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
   if (!sink_is_ok(sink) ||
       (a->result.stats.sets.is_used && (a = move_to_sets(job, request, a)) == NULL))
     return false;
-  a->outcome.technique = techniques[effort->technique % TECHNIQUES];
   if (is_trusted(job, a, group) && attempt_follow_paths(a, paths) &&
       is_confirmed(job, a, has_audits)) {
     job_keep(job, a, true);
