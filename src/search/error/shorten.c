@@ -33,6 +33,8 @@ enum {
   GROWTH = 8,         /* and the factor from one search to the next */
   ROUND_PART = 4,     /* of the cost that is left, for a round */
   GAIN_PART = 10,     /* of the trail, which a round must remove to earn another */
+  REPLAY_FACTOR = 2,  /* of the cost of an event that is replayed and looked up on its own */
+  POLL_EVENTS = 4096, /* of a replay, between two looks at the clock */
   MAX_ENDS = 4096     /* error states that are compared */
 };
 
@@ -41,6 +43,7 @@ struct shorten {
   struct search_trail *trail;
   struct around around;
   uint64_t searched, cost_left; /* the cost so far, and that for shortening */
+  uint64_t n_replayed;          /* events of the trail that have yet to be charged */
   bool plain;                   /* one mark and no fairness: any cycle with the mark will do */
   struct ts_event *event;       /* scratch for another trail */
   /* Unless `plain`, state[i] is where the cycle's event i is fired, and the first state is
@@ -70,8 +73,15 @@ static void spend(struct shorten *d, uint64_t cost) {
   d->cost_left = d->cost_left < most ? d->cost_left : most;
 }
 
+static uint64_t event_cost(const struct shorten *d) {
+  const struct search_stats *stats = &d->search->result->stats;
+  const uint64_t work = stats->events + stats->visited + 1;
+  return 1 + 2 * search_cost(d->search->shape, stats, work) / work;
+}
+
 static void close_around(struct shorten *d) {
-  spend(d, around_cost(&d->around));
+  spend(d, around_cost(&d->around) + event_cost(d) * d->n_replayed);
+  d->n_replayed = 0;
   around_close(&d->around);
 }
 
@@ -92,6 +102,7 @@ static bool add_state(void *context, uint32_t n, const struct ts_edge *edge,
                       const uint8_t *state, uint32_t length) {
   struct shorten *d = context;
   (void)add_initial(context, n, edge, state, length);
+  d->around.stopped |= n % POLL_EVENTS == 0 && worker_is_overdue(d->search->worker);
   return !d->around.stopped;
 }
 
@@ -106,6 +117,7 @@ static bool find_state(void *context, uint32_t n, const struct ts_edge *edge,
 }
 
 static bool replay(struct shorten *d, walk_step *step) {
+  d->n_replayed += step == add_initial ? 0 : REPLAY_FACTOR * (uint64_t)d->trail->n_events;
   return walk_replay(d->search->ts, d->trail, &d->search->worker->walk, step, d);
 }
 
@@ -173,14 +185,12 @@ static bool explore_and_improve(struct shorten *d, walk_step *add, const uint64_
 static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) {
   struct around *a = &d->around;
   struct ts_batch *batch = &a->rows.batch;
-  const struct ts *ts = d->search->ts;
   const uint32_t length = a->kind->get(a->work, state, a->row);
   struct ts_event cursor = {0, 0};
   if (!d->search->result->error.in_last_event)
     return worker_is_error_state(a->worker, a->row, length);
   for (int32_t left = 1; left == 1;) {
-    batch->n = 0;
-    left = ts_code(ts)->successors(ts, a->row, length, &cursor, NULL, batch);
+    left = around_list(a, length, &cursor, NULL);
     for (uint32_t i = 0; left != 2 && i < batch->n; i++)
       if (worker_is_error_edge(a->worker, &batch->edge[i])) {
         *last = batch->edge[i].event;
@@ -219,6 +229,7 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
     const uint64_t on_trail = a->n;
     a->skip = skip;
     around_explore(a, UINT64_MAX, trail->n_events + 1);
+    a->max_cost += around_cost(a); /* for the events that are listed again */
     for (uint64_t i = 0; i < a->n && n < MAX_ENDS && !worker_is_overdue(a->worker); i++)
       if ((i < on_trail || is_candidate(d, i)) && has_error(d, i, &last))
         d->state[n++] = (uint32_t)i;
@@ -237,9 +248,7 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
 /* ---- rounds ---- */
 
 static void slice(struct shorten *d) {
-  const struct search_stats *stats = &d->search->result->stats;
-  const uint64_t work = stats->events + stats->visited + 1;
-  const uint64_t unit = 1 + 2 * search_cost(d->search->shape, stats, work) / work;
+  const uint64_t unit = event_cost(d);
   spend(d, unit * search_slice_trail(d->search, d->event, d->cost_left / 2 / unit));
 }
 
@@ -258,16 +267,17 @@ static void shorten(struct shorten *d) {
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
   const bool is_done = d->state == NULL || skip == NULL || trail->n_events == 1 ||
                        (trail->n_cycle > 0 && explore_and_improve(d, add_initial, NULL));
-  for (uint32_t before = UINT32_MAX; !is_done &&
-                                     trail->n_events < before - before / GAIN_PART &&
-                                     d->cost_left >= MIN_COST / 4;) {
+  for (uint32_t before = UINT32_MAX;
+       !is_done && trail->n_events < before - before / GAIN_PART &&
+       d->cost_left >= MIN_COST / 4 && !worker_is_overdue(d->search->worker);) {
     slice(d);
     before = trail->n_events;
     memset(skip, 0xFF, actions);
     for (uint32_t i = 0; i < trail->n_events; i++)
       bits_clear(skip, trail->event[i].action);
     improve(d, skip);
-    improve(d, NULL);
+    if (!worker_is_overdue(d->search->worker))
+      improve(d, NULL);
   }
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
   budget_free(d->search->budget, BUDGET_OTHER, skip, actions);
@@ -302,6 +312,7 @@ void search_shorten_trail(struct search *s) {
   d.event = budget_alloc(s->budget, BUDGET_OTHER, events);
   if (d.event != NULL)
     shorten(&d);
+  s->result->is_replayed &= trail->n_events * sizeof *d.event == events;
   budget_free(s->budget, BUDGET_OTHER, d.event, events);
   guard_stop_by(outer);
 }
