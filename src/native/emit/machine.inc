@@ -156,6 +156,10 @@ static NOINLINE void tell_step(struct run *run, uint32_t action) {
   word(trace, 2);
   word(trace, run->base);
   word(trace, action);
+  if (guide && run->base == TS_NONE && guide->action[0] == action) {
+    guide->tip = TS_NONE; /* a send that found no partner is tried again under `timeout` */
+    guide->taken = 0;
+  }
   if (guide && run->base == guide->tip && guide->taken < guide->n &&
       guide->action[guide->taken] == action) {
     guide->tip = run->step;
