@@ -140,9 +140,8 @@ static bool load(struct driver *d) {
       d->checkpoint.resume != NULL && d->checkpoint.stage.is_automatic == CHECKPOINT_PLAN_BFS;
   const uint64_t plan = d->plan.keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
   d->checkpoint.stage =
-      (struct checkpoint_stage){l->merging,     d->plan.is_automatic ? plan : 0,
-                                l->is_basic,    l->keeps_selects,
-                                l->keeps_slots, IR_LATER_REVISIONS};
+      (struct checkpoint_stage){l->merging, d->plan.is_automatic ? plan : 0, l->is_basic,
+                                l->keeps_selects, l->keeps_slots};
   threads_choose(&d->plan);
   const char *why = plan_choose(&d->plan);
   if (!d->plan.o->value[OPTION_ORDER].given)

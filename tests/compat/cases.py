@@ -171,6 +171,9 @@ CHECKPOINTS["overlooked-stall"] = "held-up.pml --reduce merge"
 CHECKPOINTS["stall-violated"] = "held-up.pml --reduce merge --ltl '[] !raised' --ltl '<> [] (begun < 2)'"
 CHECKPOINTS.update({f"overlooked-meaning-{n}": f"revised.pml -D CASE={n}" for n in range(1, 8)})
 TRAILS.update({f"revised-{n}": f"revised.pml -D CASE={n} -D ALARM" for n in range(1, 8)})
+CHECKPOINTS.update({f"overlooked-scope-{n}": f"scoped.pml -D CASE={n}" for n in (1, 2, 4, 5)})
+TRAILS.update({f"scoped-{n}": f"scoped.pml -D CASE={n} -D ALARM" for n in (1, 2, 3, 4, 6)})
+TRAILS["both-revisions"] = "scoped.pml -D CASE=6 --invariant 'P[0]:late[1] == 0'"
 TRAILS["merged-stall"] = "held-up.pml --reduce merge --invariant !raised"
 TRAILS["merged-xr"] = "merged-xr.pml --reduce merge"
 CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"

@@ -36,8 +36,9 @@ enum format {
   ASYMMETRIC_SET = 21, /* the last without symmetry reduction; 20 is its single-file form */
   UNAUDITED_SET = 23,  /* the last without the audit; 22 is its single-file form */
   UNREVISED_SET = 25,  /* the last without IR_REVISION_2; 24 is its single-file form */
-  FORMAT = 26,
-  SET_FORMAT = 27 /* FORMAT, written by several ranks */
+  UNSCOPED_SET = 27, /* the last without IR_REVISION_3 and paths; 26 is its single-file form */
+  FORMAT = 28,
+  SET_FORMAT = 29 /* FORMAT, written by several ranks */
 };
 
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
@@ -50,7 +51,6 @@ static const struct record_field stage_fields[] = {
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
-    FIELD("revisions", revisions, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -112,17 +112,12 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  c->stage =
-      (struct checkpoint_stage){.merging = TS_MERGE_LEGACY,
-                                .is_basic = true,
-                                .reduces_less = true,
-                                .keeps_slots = true,
-                                .revisions = c->format > UNREVISED_SET ? IR_REVISION_2 : 0};
+  c->stage = (struct checkpoint_stage){
+      .merging = TS_MERGE_LEGACY, .is_basic = true, .reduces_less = true, .keeps_slots = true};
   c->has_job = c->format > OLDEST;
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
-  c->known_revisions = (unsigned)c->stage.revisions;
   l->is_basic = c->stage.is_basic != 0;
   l->keeps_selects = l->keeps_priorities = c->stage.reduces_less != 0;
   l->keeps_slots = c->stage.keeps_slots != 0;
@@ -394,7 +389,9 @@ static void report_distrust(const struct checkpoint *c) {
 
 /* The oldest format has only the hash of the product with a claim, which is not built yet. */
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
-  if ((loaded_revisions(l) & ~c->known_revisions) == 0)
+  const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
+                           (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u);
+  if ((loaded_revisions(l) & lacking) == 0)
     return false;
   if (c->has_job) {
     sink_section(c->sink, "job");

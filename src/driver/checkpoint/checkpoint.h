@@ -21,7 +21,6 @@ struct checkpoint_stage {
   uint64_t is_basic;     /* as in struct loaded */
   uint64_t reduces_less; /* keeps_selects and keeps_priorities there */
   uint64_t keeps_slots;  /* as there */
-  uint64_t revisions;    /* the IR_LATER_REVISIONS that the writer knows */
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
@@ -39,7 +38,6 @@ struct checkpoint {
   const char *write, *resume; /* paths, or NULL */
   uint32_t format;            /* of the file that is resumed */
   const char *distrusted;     /* the feature that forces a saved search to restart, or NULL */
-  unsigned known_revisions;   /* `revisions` of its stage */
   bool is_resumed;            /* later searches of the command start afresh */
   bool has_job;               /* the resumed file has the section of put_job() */
   bool has_partitions;        /* it records each search's number of partitions */
