@@ -108,7 +108,8 @@ class Editor:
         inside = sequence[begin:end]
         # Braces end the scope of a declaration, and make a step of a jump that follows them.
         scoped = [s for s in walk(inside) if self.is_declaration(s)]
-        outside = Counter(words_of(unit.body)) - Counter(words_of(inside))
+        outside = Counter(w for s in self.expanded(unit.body) for w in s.words)
+        outside -= Counter(w for s in self.expanded(inside) for w in s.words)
         is_late = any(not self.is_declaration(s) for s in sequence[:begin])
         if scoped and (not is_late or any(outside[n] or n in self.remote for n in self.declared(scoped))
                        or any("," in s.words or s.words[0] in ("xr", "xs", "chan") for s in scoped)):

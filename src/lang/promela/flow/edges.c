@@ -131,6 +131,22 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
       move_else(f, list->at, i, list->n - before);
 }
 
+/* Warns if the escape of one option gets priority over others, to which it does not belong. */
+static void warn_of_shared_escape(struct flow *f, const struct flow_edges *own) {
+  for (uint32_t i = 1; i < own->n; i++) {
+    const struct flow_sequences *a = &own->at[i - 1].origin->escapes,
+                                *b = &own->at[i].origin->escapes;
+    const struct flow_sequences *more = a->n > b->n ? a : b;
+    if (more->n == 0 || (a->n == b->n && a->at[0] == b->at[0]) ||
+        !promela_is_new_remark(f->model, more->at[0]->first->stmt->span, "shared"))
+      continue;
+    diag_warning(f->diag, more->at[0]->first->stmt->span,
+                 "this unless opens an option, so its escape also has priority over the other "
+                 "options, and over the escapes of earlier ones");
+    diag_hint(f->diag, "put a statement in front of the unless");
+  }
+}
+
 /* Puts the first steps of all escapes that can interrupt the node before its own edges. Nothing
  * interrupts a d_step once it has begun. */
 static void add_escapes(struct flow *f, struct flow_node *node) {
@@ -140,6 +156,7 @@ static void add_escapes(struct flow *f, struct flow_node *node) {
                  "nothing interrupts a d_step, so the escape of this unless is never taken");
   if (node->dstep != NULL)
     return;
+  warn_of_shared_escape(f, &own);
   struct flow_edges list = {NULL, 0, 0};
   for (uint32_t i = 0; i < own.n; i++)
     *ARENA_PUSH(f->arena, &list) = own.at[i];

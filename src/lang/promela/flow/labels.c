@@ -111,10 +111,11 @@ static void warn_if_idle(const struct flow *f, const struct flow_label *l) {
       return;
   if (!promela_is_new_remark(f->model, l->label->span, "idle"))
     return;
-  diag_warning(f->diag, l->label->span,
-               "the label '%s' has no effect: it opens an option, so no process stops at it",
-               l->label->name);
-  diag_hint(f->diag, "put it before the 'if' or 'do', or after the option's first statement");
+  diag_warning(
+      f->diag, l->label->span,
+      "the label '%s' has no effect: it opens an option or escape, so no process stops at it",
+      l->label->name);
+  diag_hint(f->diag, "put it in front of the whole statement, or after the first step");
 }
 
 /* Whether the flags that Spin gives apply, because of --spin or a trail of an earlier version.

@@ -67,6 +67,35 @@ bool embedded_mentions(const struct promela_lower *l, const char *name, bool as_
   return false;
 }
 
+bool embedded_declares(const struct promela_lower *l, const char *name) {
+  for (uint32_t i = 0; i < l->c_texts.n; i++) {
+    struct embedded_word w = {.at = l->c_texts.at[i]};
+    for (struct embedded_word last = w; embedded_next_word(&w); last = w) {
+      const bool follows_type = last.next == w.at && !embedded_is_word(&last, "return") &&
+                                !embedded_is_word(&last, "else") &&
+                                !embedded_is_word(&last, "do") &&
+                                !embedded_is_word(&last, "sizeof");
+      if (embedded_is_word(&w, name) && (follows_type || *w.next == '('))
+        return true;
+    }
+  }
+  return false;
+}
+
+bool embedded_is_replaced(const struct promela_lower *l, const struct embedded_word *word) {
+  for (uint32_t i = 0; i < l->c_texts.n; i++) {
+    struct embedded_word w = {.at = l->c_texts.at[i]};
+    const char *end = w.at; /* of the name and parameters of the last macro */
+    while (embedded_next_word(&w)) {
+      if (w.before == '#' && embedded_is_word(&w, "define") && embedded_next_word(&w))
+        end = w.at[w.length] == '(' ? w.at + strcspn(w.at, ")") : w.at + w.length;
+      if (w.at < end && w.length == word->length && memcmp(w.at, word->at, w.length) == 0)
+        return true;
+    }
+  }
+  return *word->next == '#';
+}
+
 bool embedded_is_keyword(const char *name) {
   static const char *const keywords[] = {
       "asm",      "auto",   "case",   "char",     "const",  "continue", "default",

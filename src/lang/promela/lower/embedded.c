@@ -19,6 +19,7 @@
 
 #include "base/system/system.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum { MAX_INCLUDE_DEPTH = 40 }; /* depth of nested includes */
@@ -52,35 +53,47 @@ struct visitor {
   void *context;
   const struct ir_fragment *fragment; /* whose text it is; NULL: any process may run it */
 };
-static void visit_member(const struct visitor *n, const struct embedded_word *w,
-                         const char *link, const struct ir_process *process) {
+static void visit_member(const struct promela_lower *l, const struct visitor *n,
+                         const struct embedded_word *w, const char *link,
+                         const struct ir_process *process) {
   struct embedded_word member;
-  const bool is_one = member_after(w, link, &member);
+  const bool is_one =
+      member_after(w, link, &member) &&
+      !(l->has_c_macros && embedded_is_replaced(l, &member) && promela_revised(l->model));
   member.after_ampersand = w->after_ampersand;
   n->visit(n->context, process, is_one ? &member : NULL);
 }
 
-/* `_this` stands in a cast, whose parenthesis closes before the arrow. */
+/* `_this` stands in a cast to `type`, whose parenthesis closes before the arrow. */
 static void visit_this(const struct promela_lower *l, struct embedded_word w,
-                       const struct visitor *n) {
+                       const struct embedded_word *type, const struct visitor *n) {
   if (*w.next == ')')
     w.next += 1 + strspn(w.next + 1, " \t\r\n");
+  struct embedded_word member;
+  char *end = NULL;
+  const unsigned long k = type->at[0] == 'P' ? strtoul(type->at + 1, &end, 10) : 0;
+  if (n->fragment != NULL && end == type->at + type->length && type->length > 1 &&
+      k < l->model->proctypes.n && l->frame[k].process != n->fragment->process &&
+      !(member_after(&w, "->", &member) && embedded_is_word(&member, "_pid")))
+    diag_error(l->diag, n->fragment->span,
+               "P%lu is the type of '%s'; in another process it has only _pid", k,
+               l->frame[k].proctype->name);
   for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++)
     if (f->process != NULL && (n->fragment == NULL || n->fragment->process == f->process))
-      visit_member(n, &w, "->", f->process);
+      visit_member(l, n, &w, "->", f->process);
 }
 
 /* Calls the visitor for each use of a variable in the text. A quoted #include counts as a
  * use of all globals (i == 0) and of all locals of every proctype. */
 static void scan(const struct promela_lower *l, const char *text, const struct visitor *n) {
   struct embedded_word w = {.at = text};
-  while (embedded_next_word(&w)) {
+  for (struct embedded_word last = w; embedded_next_word(&w); last = w) {
     if (w.before == '.')
       continue;
     if (embedded_is_word(&w, "now"))
-      visit_member(n, &w, ".", NULL);
+      visit_member(l, n, &w, ".", NULL);
     else if (embedded_is_word(&w, "_this"))
-      visit_this(l, w, n);
+      visit_this(l, w, &last, n);
     else if (w.before == '#' && embedded_is_word(&w, "include") && *w.next == '"')
       for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
         n->visit(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
@@ -89,7 +102,7 @@ static void scan(const struct promela_lower *l, const char *text, const struct v
         n->visit(n->context, NULL, &w);
     for (uint32_t i = 0; w.at[0] == 'P' && i < l->model->proctypes.n; i++)
       if (l->frame[i].process != NULL && is_frame(&w, &l->frame[i]))
-        visit_member(n, &w, "->", l->frame[i].process);
+        visit_member(l, n, &w, "->", l->frame[i].process);
   }
 }
 
@@ -255,8 +268,13 @@ void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
 void lower_note_c_hidden(struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->globals.n; i++) {
     const struct promela_variable *v = l->model->globals.at[i];
-    if (v->visibility == PROMELA_HIDDEN && !embedded_is_keyword(v->name) &&
-        embedded_mentions(l, v->name, false) && promela_revised(l->model))
+    if (v->visibility != PROMELA_HIDDEN || embedded_is_keyword(v->name) ||
+        !embedded_mentions(l, v->name, false))
+      continue;
+    if (embedded_declares(l, v->name))
+      diag_warning(l->diag, v->span,
+                   "embedded C has its own '%s', and so does not see this variable", v->name);
+    else if (promela_revised(l->model))
       l->is_in_c[i] = l->assigned[i] = l->used[i] = true;
   }
 }

@@ -19,6 +19,10 @@ bool embedded_is_word(const struct embedded_word *, const char *name);
 /* Whether the model's C text has this identifier, where it may name a member, or else a
  * variable. */
 bool embedded_mentions(const struct promela_lower *, const char *name, bool as_member);
+/* Whether that text seems to declare or call something of this name. */
+bool embedded_declares(const struct promela_lower *, const char *name);
+/* Whether the word may stand for another: it is a macro of C, a parameter of one, or pasted. */
+bool embedded_is_replaced(const struct promela_lower *, const struct embedded_word *);
 /* Whether C reserves this name, which Promela does not. */
 bool embedded_is_keyword(const char *name);
 

@@ -150,6 +150,14 @@ static const struct span *find_unfinished(struct promela_lower *l, const struct 
   return any && applies && promela_revised(l->model) ? span : NULL;
 }
 
+/* That would be a step, and so take any message. */
+static bool is_jump_in_block(const struct flow_node *location) {
+  const struct flow_node *first = location;
+  while (first->kind == FLOW_GROUP)
+    first = flow_start(first->parts.at[0]);
+  return first != location && first->kind == FLOW_GOTO;
+}
+
 /* Builds the trace automaton. Returns why it cannot be run ("" if an error has been reported),
  * or NULL. */
 static const char *make_trace(struct promela_lower *l, struct lower_frame *frame) {
@@ -166,6 +174,8 @@ static const char *make_trace(struct promela_lower *l, struct lower_frame *frame
   for (uint32_t i = 0; i < f->n_locations && t.why == NULL; i++) {
     if (f->location[i]->kind == FLOW_END)
       end = i;
+    if (is_jump_in_block(f->location[i]) && promela_revised(l->model))
+      t.why = "a block or inline in it begins with a jump";
     for (uint32_t k = 0; k < f->location[i]->edges.n; k++)
       add_edge(&t, i, f->location[i]->edges.at[k].origin);
   }

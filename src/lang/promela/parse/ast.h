@@ -164,8 +164,9 @@ struct promela_label {
   struct promela_stmt *stmt;   /* the labelled statement */
   struct promela_stmt *d_step; /* the outermost enclosing d_step, or NULL */
   uint32_t block;              /* numbered like promela_variable.block */
+  uint32_t home;               /* the block that has it in Spin; see promela_home() */
   bool is_end, is_accept, is_progress;
-  bool opens_option; /* also within a block that opens it */
+  bool opens_option; /* or an escape; also within a block */
   bool is_used;      /* by a goto or a remote reference */
   uint32_t flow;     /* 1 + its index in flow.labels; 0: not entered */
 };

@@ -49,6 +49,9 @@ struct promela_name {
   struct promela_inline *inline_def;
   struct promela_binding *binding;
   struct promela_label_list labels; /* of all proctypes */
+  /* The block of the last promela_home() for this name, and its proctype. */
+  uint32_t home;
+  const struct promela_proctype *home_owner;
 };
 
 /* A source of tokens: the model, the body of an inline, or an argument of an inline. */
@@ -69,7 +72,7 @@ struct promela_jump {
   struct promela_name *name;
   struct promela_position position;
   const uint32_t *block; /* the enclosing blocks, innermost first */
-  uint32_t n_blocks;
+  uint32_t n_blocks, home;
 };
 
 /* A run or remote reference to be resolved at the end of the text. */
@@ -368,6 +371,9 @@ void promela_parse_formulas(struct promela_parser *);
 
 /* ---- resolve.c, check.c ---- */
 
+/* Called as a label's name is read, in a goto or before a statement. Spin gives the name to the
+ * open block that has mentioned it, or else to the innermost one. Returns that block. */
+uint32_t promela_home(struct promela_parser *, struct promela_name *);
 struct promela_label *promela_declare_label(struct promela_parser *, struct promela_name *,
                                             struct promela_position, struct promela_stmt *);
 void promela_resolve_jumps(struct promela_parser *);

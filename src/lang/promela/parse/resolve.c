@@ -91,20 +91,19 @@ static struct promela_label *label_for(const struct promela_jump *jump,
   return last_label(jump->name, owner, call);
 }
 
-/* The first label of the proctype with this name, other than `skipped`; or NULL. With
+/* The first label of the proctype with this name, or NULL. With
  * `only_own`, those of inlines do not count. */
 static struct promela_label *first_label(const struct promela_name *name,
-                                         const struct promela_proctype *owner, bool only_own,
-                                         const struct promela_label *skipped) {
+                                         const struct promela_proctype *owner, bool only_own) {
   for (uint32_t i = 0; i < name->labels.n; i++) {
     struct promela_label *label = name->labels.at[i];
-    if (label->owner == owner && label != skipped && !(only_own && label->call != NULL))
+    if (label->owner == owner && !(only_own && label->call != NULL))
       return label;
   }
   return NULL;
 }
 
-static struct promela_label *find_label(struct promela_parser *p,
+static struct promela_label *find_label(const struct promela_parser *p,
                                         const struct promela_jump *jump) {
   const struct promela_call *call = jump->position.call;
   struct promela_label *label = label_for(jump, p->proctype, call);
@@ -112,16 +111,51 @@ static struct promela_label *find_label(struct promela_parser *p,
     call = call->outer;
     label = label_for(jump, p->proctype, call);
   }
-  if (label != NULL)
+  return label != NULL ? label : first_label(jump->name, p->proctype, false);
+}
+
+uint32_t promela_home(struct promela_parser *p, struct promela_name *name) {
+  for (uint32_t i = 1; i < p->scopes.n && name->home_owner == p->proctype; i++)
+    if (p->scopes.at[i].block == name->home)
+      return name->home;
+  name->home_owner = p->proctype;
+  return name->home = p->scopes.at[p->scopes.n - 1].block;
+}
+
+/* Spin takes the last label with the goto's home, or else the first whose home encloses the
+ * goto, or else the last. */
+static struct promela_label *label_in_spin(const struct promela_jump *jump,
+                                           const struct promela_proctype *owner) {
+  struct promela_label *found = NULL;
+  for (uint32_t i = jump->name->labels.n; i-- > 0;) {
+    struct promela_label *label = jump->name->labels.at[i];
+    if (label->owner != owner)
+      continue;
+    if (label->home == jump->home)
+      return label;
+    for (uint32_t k = 0; k < jump->n_blocks; k++)
+      found = found == NULL || label->home == jump->block[k] ? label : found;
+  }
+  return found;
+}
+
+/* The target of a goto, for which the manual gives `label`. */
+static struct promela_label *choose_label(struct promela_parser *p,
+                                          const struct promela_jump *jump,
+                                          struct promela_label *label) {
+  struct promela_label *other = label_in_spin(jump, p->proctype);
+  if (other == label || other->d_step != jump->d_step)
     return label;
-  label = first_label(jump->name, p->proctype, false, NULL);
-  const struct promela_label *other = first_label(jump->name, p->proctype, false, label);
-  if (other != NULL && other->call != label->call)
-    promela_warn_of_ambiguity(
-        p, jump->position.span,
-        arena_printf(p->arena, "two calls of inlines have a label '%s'", label->name),
-        (struct promela_namesakes){.meant = label->call->span, .other = other->call->span});
-  return label;
+  promela_remark(p->model, p->diag, jump->position.span,
+                 "Spin and --spin take another label of this name, or that of another call",
+                 NULL);
+  const bool follows = p->model->as_spin && promela_revised(p->model);
+  promela_warn_of_ambiguity(
+      p, jump->position.span,
+      arena_printf(p->arena, "this process has several labels '%s'", label->name),
+      (struct promela_namesakes){.meant = (follows ? other : label)->span,
+                                 .other = (follows ? label : other)->span});
+  return follows ? other : label;
 }
 
 static void report_unknown(struct promela_parser *p, const struct promela_jump *jump) {
@@ -179,6 +213,7 @@ void promela_resolve_jumps(struct promela_parser *p) {
       report_unknown(p, jump);
       continue;
     }
+    label = choose_label(p, jump, label);
     label->is_used = true;
     jump->stmt->label = label;
     const struct promela_stmt *d_step = label->d_step;
@@ -236,9 +271,8 @@ static void resolve_run(struct promela_parser *p, const struct promela_fixup *fi
 static void resolve_label(struct promela_parser *p, const struct promela_fixup *fixup) {
   struct promela_expr *e = fixup->expr;
   const struct promela_name *name = fixup->name;
-  struct promela_label *own = first_label(name, e->proctype, true, NULL);
-  e->label =
-      own != NULL && !p->model->as_spin ? own : first_label(name, e->proctype, false, NULL);
+  struct promela_label *own = first_label(name, e->proctype, true);
+  e->label = own != NULL && !p->model->as_spin ? own : first_label(name, e->proctype, false);
   if (e->label == NULL) {
     promela_soft_error(p, fixup->position, "proctype '%s' has no label '%s'", e->proctype->name,
                        name->text);

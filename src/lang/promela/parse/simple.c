@@ -24,7 +24,7 @@ static bool parse_goto(struct promela_parser *p, struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < n; i++)
     block[i] = p->scopes.at[n - 1 - i].block;
   *ARENA_PUSH(p->arena, &p->jumps) =
-      (struct promela_jump){stmt, p->d_step, name, position, block, n};
+      (struct promela_jump){stmt, p->d_step, name, position, block, n, promela_home(p, name)};
   return true;
 }
 

@@ -185,6 +185,7 @@ struct pending_labels {
   struct {
     struct promela_name *name;
     struct promela_position position;
+    uint32_t home;
   } * at;
   uint32_t n, capacity;
 };
@@ -201,6 +202,7 @@ static bool parse_labels(struct promela_parser *p, struct pending_labels *labels
     ARENA_PUSH(p->arena, labels);
     labels->at[labels->n - 1].name = name;
     labels->at[labels->n - 1].position = position;
+    labels->at[labels->n - 1].home = promela_home(p, name);
     if (promela_at_declaration(p) || promela_at(p, PROMELA_T_XR) ||
         promela_at(p, PROMELA_T_XS)) {
       promela_soft_error(p, position,
@@ -247,8 +249,10 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   for (uint32_t i = 0; ok && i < labels.n; i++) {
     struct promela_label *label =
         promela_declare_label(p, labels.at[i].name, labels.at[i].position, stmt);
-    if (label != NULL)
-      *ARENA_PUSH(p->arena, &stmt->labels) = label;
+    if (label == NULL)
+      continue;
+    label->home = labels.at[i].home;
+    *ARENA_PUSH(p->arena, &stmt->labels) = label;
   }
   return ok ? stmt : NULL;
 }
@@ -267,6 +271,10 @@ static struct promela_stmt *parse_escape(struct promela_parser *p, struct promel
   struct promela_stmt *escape = parse_stmt(p);
   if (escape == NULL)
     return NULL;
+  const struct promela_stmt *first =
+      escape->body != NULL && escape->body->n > 0 ? escape->body->at[0] : escape;
+  for (uint32_t i = 0; i < first->labels.n; i++)
+    first->labels.at[i]->opens_option = true;
   stmt->code = "unless";
   stmt->span = position.span;
   struct promela_sequence *body = ARENA_NEW(p->tree, struct promela_sequence);
