@@ -1,5 +1,5 @@
 // rule: A goto takes the label of its own process or call.
-// cairn: verified 8 7
+// cairn: verified 9 8
 // cairn --spin: violated assertion 6 5
 // note: take another label
 // spin: 6 6 1
