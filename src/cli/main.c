@@ -8,6 +8,7 @@
 
 #include "base/system/system.h"
 #include "base/terminal.h"
+#include "report/format/outfile.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -69,16 +70,9 @@ static int run_command(const struct options *o) {
  * failure, but a full disk is. A nonzero status is kept: a violation stands even if it cannot
  * be printed. */
 static int finish(int status) {
-  bool failed = fflush(stdout) != 0;
-  if (!failed && !ferror(stdout))
+  const int error = outfile_flush(stdout);
+  if (error == 0)
     return status;
-  int error = failed ? errno : EIO;
-  /* An earlier write failed and its errno is lost. The output is damaged anyway, so write once
-   * more to learn the cause. */
-  if (!failed) {
-    clearerr(stdout);
-    error = fputc('\n', stdout) == EOF || fflush(stdout) != 0 ? errno : EIO;
-  }
   struct pollfd output = {.fd = STDOUT_FILENO, .events = POLLOUT};
   if (error == EPIPE || (poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0))
     return status;

@@ -86,8 +86,6 @@ static void write_checks(const struct batch *s, FILE *out) {
   json_begin(&json, out);
   json_open_array(&json, NULL, true);
   for (uint32_t i = 0; i < s->n; i++) {
-    if (s->reply[i].text[CHILD_JSON][0] == '\0')
-      continue;
     json_open_object(&json, NULL, true);
     json_put_string(&json, "position", s->reply[i].label);
     json_put_string(&json, "options", s->reply[i].words);
@@ -106,12 +104,8 @@ static void write_objects(const struct batch *s, FILE *out) {
   if (batch_is_test(s))
     write_checks(s, out);
   fprintf(out, "  \"not_checked\": %u,\n  \"models\": [\n", s->n_all - s->n);
-  const char *comma = "";
   for (uint32_t i = 0; i < s->n; i++)
-    if (s->reply[i].text[CHILD_JSON][0] != '\0') {
-      fprintf(out, "%s%s", comma, s->reply[i].text[CHILD_JSON]);
-      comma = ",\n";
-    }
+    fprintf(out, "%s%s", i > 0 ? ",\n" : "", s->reply[i].text[CHILD_JSON]);
   fputs("  ]\n}\n", out);
 }
 
@@ -214,11 +208,11 @@ static void list_checks(struct batch *s) {
 
 /* Makes the next check. The checks of one model usually have the same warnings, which are shown
  * once. False if no process could be started. */
-static bool check_next(struct batch *s) {
+static bool check_next(struct batch *s, struct arena *replies) {
   struct child *reply = &s->reply[s->n];
   if (s->o->value[OPTION_STATS].given)
     printf("%s%s:\n", s->n > 0 ? "\n" : "", reply->title);
-  if (!child_run(reply, s->arena))
+  if (!child_run(reply, replies))
     return false;
   const bool repeats_models = s->sizes.n > 0 || batch_is_test(s);
   if (!repeats_models || s->n == 0 ||
@@ -249,6 +243,7 @@ static bool goes_on(const struct batch *s) {
 
 static int check_all(struct batch *s) {
   struct outfile out[N_REPORTS] = {{0}};
+  struct arena *replies = arena_open_nested(s->arena);
   int status = 0;
   if (batch_is_test(s))
     status = list_tests(s);
@@ -258,7 +253,7 @@ static int check_all(struct batch *s) {
     status = open_report(s, &reports[i], &out[i]);
   clock_watch_signals();
   while (status == 0 && goes_on(s))
-    if (!check_next(s))
+    if (!check_next(s, replies))
       status = fail_with(3, "no process could be started: %s", strerror(errno));
   if (status == 0)
     return write_reports(s, out);

@@ -16,6 +16,7 @@
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -112,7 +113,8 @@ static void check_one(const struct child *c, int to) {
   vacuous_print(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_REMARKS]);
   profile_print(&outcome, texts.file[CHILD_PROFILE]);
   profile_print_advice(&outcome, texts.file[CHILD_PROFILE]);
-  driver_print_json(d, texts.file[CHILD_JSON]);
+  if (c->o->value[OPTION_JSON].given)
+    driver_print_json(d, texts.file[CHILD_JSON]);
   outcome.model = c->title;
   junit_write_suite(&outcome, texts.file[CHILD_JUNIT]);
   if (o.value[OPTION_STATS].given)
@@ -168,6 +170,19 @@ static void set_missing_reply(struct arena *arena, struct child *reply, int stat
           ? arena_printf(arena, "the check was killed by signal %d: check this model alone",
                          WTERMSIG(status))
           : "the check ended unexpectedly: check this model alone";
+  const struct outcome lost = {.version = CAIRN_VERSION,
+                               .model = reply->o->operand[0],
+                               .verdict = OUTCOME_INCONCLUSIVE,
+                               .reason = reply->text[CHILD_SENTENCE]};
+  char *json = NULL;
+  size_t size = 0;
+  FILE *out = open_memstream(&json, &size);
+  if (out == NULL)
+    arena_fail(arena);
+  outcome_write_json(&lost, out);
+  fclose(out);
+  reply->text[CHILD_JSON] = arena_text(arena, json, size);
+  free(json);
 }
 
 /* The child's title goes before the messages that lack a position. */
@@ -198,7 +213,7 @@ static pid_t start_child(void) {
   return child;
 }
 
-bool child_run(struct child *c, struct arena *arena) {
+bool child_run(struct child *c, struct arena *replies) {
   int ends[2];
   if (pipe(ends) != 0)
     return false;
@@ -206,17 +221,19 @@ bool child_run(struct child *c, struct arena *arena) {
   const pid_t child = start_child();
   if (child == 0) {
     close(ends[0]);
+    arena_close(replies);
+    budget_trim();
     check_one(c, ends[1]);
     _exit(0);
   }
   close(ends[1]);
   if (child > 0)
     await_reply(child, ends[0]);
-  const bool received = child > 0 && receive(arena, ends[0], c);
+  const bool received = child > 0 && receive(replies, ends[0], c);
   close(ends[0]);
   const int status = child > 0 ? process_wait(child, NULL) : 0;
   if (child > 0 && !received)
-    set_missing_reply(arena, c, status);
+    set_missing_reply(replies, c, status);
   if (received && c->head.was_stopped)
     clock_request_stop();
   return child > 0;

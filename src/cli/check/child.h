@@ -44,7 +44,7 @@ struct child {
    * check or NULL, and as in struct driver_mode. */
   const char *words, *command, *test_suffix;
   struct child_head head;
-  const char *text[CHILD_TEXTS]; /* in the arena */
+  const char *text[CHILD_TEXTS]; /* CHILD_JSON is valid only with --json */
 };
 
 struct children {
@@ -53,8 +53,9 @@ struct children {
 };
 
 /* Checks the model, and fills in `head` and `text`. With --stats, the whole report is printed.
- * A request to stop is passed on. False if no process could be started. */
-bool child_run(struct child *, struct arena *);
+ * A request to stop is passed on. False if no process could be started. The child closes its
+ * copy of `replies`, so that earlier texts do not count against its budget. */
+bool child_run(struct child *, struct arena *replies);
 void child_show_messages(const struct child *);
 
 #endif

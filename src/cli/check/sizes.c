@@ -266,13 +266,9 @@ void sizes_print_estimate(const struct sizes *s, const struct child *child, uint
 
 void sizes_write(const struct sizes *s, const struct child *child, uint32_t n, FILE *out) {
   struct estimate e;
-  const char *comma = "";
   fputs("  \"sizes\": [", out);
   for (uint32_t i = 0; i < n; i++)
-    if (child[i].text[CHILD_JSON][0] != '\0') {
-      fprintf(out, "%s\"%s\"", comma, sizes_label(s, i));
-      comma = ", ";
-    }
+    fprintf(out, "%s\"%s\"", i > 0 ? ", " : "", sizes_label(s, i));
   fputs("],\n  \"next\": ", out);
   if (estimate(s, child, n, &e))
     fprintf(out, "{\"size\": \"%s\", \"states\": %.0f, \"seconds\": %.3f, \"memory\": %.0f},\n",

@@ -10,6 +10,8 @@
 #include "driver/load/loader.h"
 #include "options/errors.h"
 
+#include "base/graphviz.h"
+
 #include <string.h>
 
 struct transition {
@@ -43,8 +45,7 @@ static void begin_automaton(const struct printer *p, bool is_claim, const char *
 
 static void print_dot(const struct transition *t) {
   printf("\tS%u -> S%u  [style=%s,label=\"", t->from, t->to, t->is_global ? "bold" : "solid");
-  for (const char *c = t->text; *c != '\0'; c++)
-    printf(*c == '"' || *c == '\\' ? "\\%c" : "%c", *c);
+  graphviz_print(stdout, t->text);
   puts("\"];");
   if (t->labels & (IR_ACCEPTING | IR_PROGRESS | IR_VALID_END))
     printf("  S%u [color=%s,shape=box];\n", t->from,

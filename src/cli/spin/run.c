@@ -260,13 +260,15 @@ static void print_end(const struct run *r) {
            (unsigned long long)r->max_steps);
   else if (r->trail != NULL)
     printf("spin: trail ends after %llu steps\n", (unsigned long long)r->step);
+  struct ts_waiters all;
+  ts_explain_waiters(r->ts, r->steps.previous, r->s->arena, &all);
   if (r->is_pan)
-    spin_print_pan_final(r->ts->shape, r->steps.previous, r->step);
+    spin_print_pan_final(r->ts->shape, r->steps.previous, r->step, all);
   if (r->is_pan || spin_has(r->s, SPIN_NO_FINAL))
     return;
   if (spin_has(r->s, SPIN_COLUMNS))
     puts("-------------\nfinal state:\n-------------");
-  spin_print_final(r->ts->shape, r->steps.previous, r->step, spin_has(r->s, SPIN_LOCALS));
+  spin_print_final(r->ts->shape, r->steps.previous, r->step, all, spin_has(r->s, SPIN_LOCALS));
   printf("%u process%s created\n", r->created, r->created == 1 && r->trail == NULL ? "" : "es");
 }
 

@@ -53,58 +53,47 @@ const char *spin_channel_name(const char *name) {
   return local == NULL ? name : local + 2;
 }
 
-/* "[<a, 1>, <b, 2>]" becomes "[a,1][b,2]". */
-static void print_messages(const char *text) {
-  bool is_inside = false;
-  for (const char *c = text; *c != '\0' && strcmp(text, "[]") != 0; c++)
-    if (*c == '<' || *c == '>')
-      is_inside = *c == '<';
-    else if (*c == ',' && !is_inside)
-      fputs("][", stdout);
-    else if (*c != ' ')
-      fputc(*c, stdout);
+/* Prints all messages of the channel that begins at this slot: "[a,1][b,2]", or for pan
+ * " [a,1,], [b,2,],". */
+static void print_messages(const struct ts_shape *shape, const uint8_t *state, uint32_t slot,
+                           bool as_pan) {
+  const struct ts_channel *c =
+      &ts_notes(shape)->channel[shape->variable[shape->slot[slot].variable].channel - 1];
+  const uint32_t n = (uint32_t)ts_value(&shape->slot[c->count], state);
+  const uint32_t number = spin_channel_number(shape, c->name, state);
+  if (as_pan)
+    printf("\tchan %s (=%u):\tlen %u:\t", spin_channel_name(c->name), number, n);
+  else
+    printf("\t\tqueue %u (%s): ", number, spin_channel_name(c->name));
+  for (uint32_t i = 0; i < n; i++) {
+    fputs(as_pan ? " [" : "[", stdout);
+    for (uint32_t f = 0; f < c->n_fields; f++) {
+      char text[VALUE_TEXT];
+      value_number(shape, &c->field[f], ts_value(&shape->slot[c->cells[f] + i], state), state,
+                   text, sizeof text);
+      printf("%s%s", f > 0 ? "," : "", text);
+    }
+    fputs(as_pan ? ",]," : "]", stdout);
+  }
+  fputc('\n', stdout);
 }
 
-static void print_value(const struct ts_shape *shape, const uint8_t *state,
-                        const struct value *value) {
+static void print_value(const struct value *value) {
   const char *name = spin_channel_name(value->name);
   struct spin_process p;
-  if (value->is_channel) {
-    printf("\t\tqueue %u (%s): ", spin_channel_number(shape, value->name, state), name);
-    print_messages(value->text);
-    fputc('\n', stdout);
-  } else if (name != value->name && spin_process_of(value->name, &p)) {
+  if (name != value->name && spin_process_of(value->name, &p))
     printf("\t\t%.*s(%u):%s = %s\n", p.length, p.type, p.pid, name, value->text);
-  } else {
+  else
     printf("\t\t%s = %s\n", name, value->text);
-  }
 }
 
-/* pan writes an mtype as its number, and messages as " [a,1,], [b,2,],". */
+/* pan writes an mtype as its number. */
 static void print_pan_value(const struct ts_shape *shape, const uint8_t *state, uint32_t slot,
                             const struct value *value) {
-  const char *name = spin_channel_name(value->name),
-             *type = shape->variable[shape->slot[slot].variable].type;
-  const long long number = ts_value(&shape->slot[slot], state);
-  if (!value->is_channel) {
-    type = strncmp(type, "bool", 4) == 0 ? "bit" : strncmp(type, "pid", 3) == 0 ? "byte" : type;
-    printf("\t%-5.*s  %s:\t%lld\n", (int)strcspn(type, " :["), type, name, number);
-    return;
-  }
-  const bool has_tuples = strchr(value->text, '<') != NULL;
-  uint32_t n = !value->is_zero && !has_tuples;
-  for (const char *c = value->text; *c != '\0'; c++)
-    n += *c == (has_tuples ? '<' : ',');
-  printf("\tchan %s (=%u):\tlen %u:\t", name, spin_channel_number(shape, value->name, state),
-         n);
-  for (const char *c = value->text; *c != '\0' && !value->is_zero; c++)
-    if (*c == ',' && (!has_tuples || c[-1] == '>'))
-      fputs(",], [", stdout);
-    else if (c == value->text || c[1] == '\0')
-      fputs(c == value->text ? " [" : ",],", stdout);
-    else if (strchr("<> ", *c) == NULL)
-      fputc(*c, stdout);
-  fputc('\n', stdout);
+  const char *type = shape->variable[shape->slot[slot].variable].type;
+  type = strncmp(type, "bool", 4) == 0 ? "bit" : strncmp(type, "pid", 3) == 0 ? "byte" : type;
+  printf("\t%-5.*s  %s:\t%lld\n", (int)strcspn(type, " :["), type,
+         spin_channel_name(value->name), (long long)ts_value(&shape->slot[slot], state));
 }
 
 /* "P[0]:n:43[1]", of an inner block, becomes "P[0]:n[1]". */
@@ -119,23 +108,31 @@ static void drop_line(char *name) {
  * skipped. So is a variable whose value is the channel of the same name (is_own_channel). */
 void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
                        struct spin_values which) {
-  for (uint32_t i = 0; i < shape->n_slots && (which.globals || which.locals); i++) {
+  for (struct value_cursor at = {0, 0};
+       (which.globals || which.locals) &&
+       (which.before == NULL ? at.slot < shape->n_slots
+                             : value_find_change(shape, &at, which.before, state));
+       at.slot++) {
+    const uint32_t i = at.slot;
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
     struct value value;
     if (v->is_location || !value_read(shape, i, state, &value) || value.is_own_channel ||
         (v->position.file == NULL && !value.is_channel))
       continue;
-    if (!value.is_channel) /* which is looked up by its name */
-      drop_line(value.name);
+    drop_line(value.name);
     const bool is_local = spin_channel_name(value.name) != value.name;
     if (!(is_local ? which.locals : which.globals) ||
         (which.process != NULL &&
          strncmp(value.name, which.process, strlen(which.process)) != 0))
       continue;
-    if (which.as_pan)
+    if (which.before != NULL && !value_differs(shape, &value, i, which.before, state))
+      continue;
+    if (value.is_channel)
+      print_messages(shape, state, i, which.as_pan);
+    else if (which.as_pan)
       print_pan_value(shape, state, i, &value);
-    else if (which.before == NULL || value_differs(shape, &value, i, which.before, state))
-      print_value(shape, state, &value);
+    else
+      print_value(&value);
   }
 }
 
@@ -148,10 +145,13 @@ struct location {
 };
 
 static struct location location_of(const struct ts_shape *shape, const struct ts_variable *v,
-                                   const uint8_t *state) {
+                                   const uint8_t *state, struct ts_waiters all) {
   const uint32_t at = (uint32_t)ts_value(&shape->slot[v->first_slot], state);
   const char *name = at < v->n_values && v->values[at] != NULL ? v->values[at] : "";
-  const bool may_end = strcmp(name, "-end-") == 0 || strncmp(name, "end", 3) == 0;
+  bool may_end = false;
+  for (uint32_t i = 0; i < all.n; i++)
+    may_end |=
+        strcmp(all.at[i].process, v->name) == 0 && (all.at[i].is_at_end || all.at[i].has_ended);
   for (uint32_t a = 0; a < shape->n_actions; a++)
     for (uint32_t i = 0; i < shape->action[a].n_movers; i++) {
       const struct ts_mover *m = &shape->action[a].mover[i];
@@ -172,7 +172,7 @@ static uint32_t count_alive(const struct ts_shape *shape, const uint8_t *state) 
 
 /* The highest pid comes first. */
 void spin_print_final(const struct ts_shape *shape, const uint8_t *state, uint64_t step,
-                      bool locals) {
+                      struct ts_waiters all, bool locals) {
   const uint32_t n = count_alive(shape, state);
   if (n == 0)
     return;
@@ -183,19 +183,20 @@ void spin_print_final(const struct ts_shape *shape, const uint8_t *state, uint64
     struct spin_process p;
     if (!spin_is_alive(shape, i, state) || !spin_process_of(v->name, &p))
       continue;
-    const struct location at = location_of(shape, v, state);
+    const struct location at = location_of(shape, v, state, all);
     spin_print_mover(step, &p, at.position);
     printf(" (state %u)%s\n", at.number, at.may_end ? " <valid end state>" : "");
     spin_print_values(shape, state, (struct spin_values){.locals = locals, .process = v->name});
   }
 }
 
-void spin_print_pan_final(const struct ts_shape *shape, const uint8_t *state, uint64_t step) {
+void spin_print_pan_final(const struct ts_shape *shape, const uint8_t *state, uint64_t step,
+                          struct ts_waiters all) {
   struct spin_process p;
   printf("#processes %u:\n", count_alive(shape, state));
   for (uint32_t i = 0; i < shape->n_variables; i++)
     if (spin_is_alive(shape, i, state) && spin_process_of(shape->variable[i].name, &p)) {
-      const struct location at = location_of(shape, &shape->variable[i], state);
+      const struct location at = location_of(shape, &shape->variable[i], state, all);
       printf("%3llu:\tproc %u (%.*s)  ", (unsigned long long)step, p.pid, p.length, p.type);
       fail_print_clean(stdout, at.position.file == NULL ? "-" : at.position.file);
       printf(":%u (state %2u)%s\n\t\t%s\n", at.position.line, at.number,

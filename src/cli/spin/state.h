@@ -2,7 +2,7 @@
 #ifndef CAIRN_CLI_SPIN_STATE_H
 #define CAIRN_CLI_SPIN_STATE_H
 
-#include "ts/ts.h"
+#include "ts/describe/explain.h"
 
 struct spin_process {
   const char *type; /* the first `length` bytes */
@@ -32,10 +32,12 @@ struct spin_values { /* which to print */
 };
 
 void spin_print_values(const struct ts_shape *, const uint8_t *state, struct spin_values);
-/* Prints the globals and the processes at the end of a run. */
+/* Prints the globals and the processes at the end of a run. The waiters are those of the state.
+ */
 void spin_print_final(const struct ts_shape *, const uint8_t *state, uint64_t step,
-                      bool locals);
+                      struct ts_waiters, bool locals);
 /* The same with all locals, as pan -r does. */
-void spin_print_pan_final(const struct ts_shape *, const uint8_t *state, uint64_t step);
+void spin_print_pan_final(const struct ts_shape *, const uint8_t *state, uint64_t step,
+                          struct ts_waiters);
 
 #endif

@@ -166,6 +166,7 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
   return (struct audit_task){
       .subject = {l->ts, claim, a->riders.claim,
                   a->riders.view != NULL ? SEARCH_MAX_OBSERVED : 0},
+      .n_riders = SEARCH_MAX_OBSERVED,
       .group = a->system.base->shape->renamings,
       .samples = r->samples,
       .has_sets = r->stats.por.is_used && reduce->secondary == NULL,

@@ -19,7 +19,10 @@ enum {
   /* In a large model the remaining tasks share this part of a first search, so that many
    * properties do not take a second each, */
   LARGE_PART = 8,
-  LARGE_STATES = 1000 /* and each gets this many states more, for its trivial errors */
+  LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
+  /* The first search for soundness examines about this many places or transitions in all. The
+   * reduction rules come next, and need no time for each marking. */
+  SOUND_ITEMS = 1 << 25
 };
 
 /* ---- the first search ---- */
@@ -38,6 +41,16 @@ static bool is_known_large(const struct job *job) {
   return is_large;
 }
 
+static uint64_t limit_for_soundness(const struct plan *p, uint32_t task, uint64_t states) {
+  const struct option_value *v = p->o->value;
+  if (!(v[OPTION_PROPERTY].number & OPTIONS_SOUND) ||
+      !(tasks_shortcuts(p, &p->task[task]) & SHORTCUTS_OF_VERDICT))
+    return states;
+  const struct ts_shape *shape = p->loaded->ts->shape;
+  const uint64_t most = 1 + SOUND_ITEMS / ((uint64_t)ts_stride(shape) + shape->n_actions);
+  return most < states ? most : states;
+}
+
 static struct bounds first_bounds(const struct job *job, uint32_t task) {
   const uint64_t all = bounded_first_states(job);
   struct bounds b = {.states = all};
@@ -49,6 +62,7 @@ static struct bounds first_bounds(const struct job *job, uint32_t task) {
     b.states = each + (all - each) / LARGE_PART / job->plan->n_tasks;
   const double part = (double)b.states / (double)all;
   b.states = tasks_first_states(job->plan, &job->plan->task[task], b.states);
+  b.states = limit_for_soundness(job->plan, task, b.states);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
   return b;
 }

@@ -2,6 +2,8 @@
  * format.h. */
 #include "lang/ltl/format.h"
 
+#include "base/graphviz.h"
+
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -110,11 +112,7 @@ static void print_quoted(FILE *out, const struct format_automaton *a, struct lab
     return;
   print_label(memory, a, l, false);
   fclose(memory);
-  for (size_t i = 0; i < length; i++) {
-    if (text[i] == '"' || text[i] == '\\')
-      fputc('\\', out);
-    fputc(text[i], out);
-  }
+  graphviz_print(out, text);
   free(text);
 }
 

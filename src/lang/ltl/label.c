@@ -6,6 +6,7 @@
  */
 #include "lang/ltl/label.h"
 
+#include "base/bits.h"
 #include "base/system/sort.h"
 
 #include <string.h>
@@ -28,18 +29,28 @@ bool label_meet(struct label a, struct label b) {
   return false;
 }
 
-/* True if every letter of c is in l. The recursion depth is at most the number of atoms. */
+/* True if every letter of c is in l. An atom that the cubes require with only one value needs
+ * no split: the other value is the harder case. Otherwise the cube is split on an atom of the
+ * cube that needs the fewest. The recursion depth is at most the number of atoms. */
 static bool covered(struct label_cube c, struct label l) {
-  uint64_t open = 0; /* atoms that a cube of l fixes and c does not */
+  struct label_cube open = any; /* the literals that cubes of l have and c does not */
+  uint64_t fewest = 0;
   for (uint32_t i = 0; i < l.n; i++) {
-    if (label_cube_within(c, l.at[i]))
+    if (!label_cubes_meet(c, l.at[i]))
+      continue;
+    const uint64_t yes = l.at[i].yes & ~c.yes, no = l.at[i].no & ~c.no;
+    if ((yes | no) == 0)
       return true;
-    if (open == 0 && label_cubes_meet(c, l.at[i]))
-      open = (l.at[i].yes | l.at[i].no) & ~(c.yes | c.no);
+    open = (struct label_cube){open.yes | yes, open.no | no};
+    if (fewest == 0 || bits_count(yes | no) < bits_count(fewest))
+      fewest = yes | no;
   }
-  if (open == 0)
+  if ((open.yes & open.no) == 0)
     return false;
-  const uint64_t bit = open & -open;
+  if (open.yes != open.no)
+    return covered(
+        (struct label_cube){c.yes | (open.no & ~open.yes), c.no | (open.yes & ~open.no)}, l);
+  const uint64_t bit = fewest & -fewest;
   return covered((struct label_cube){c.yes | bit, c.no}, l) &&
          covered((struct label_cube){c.yes, c.no | bit}, l);
 }

@@ -23,9 +23,11 @@
 
 #include <string.h>
 
+#define SIMULATION_POLL 256u /* edges that are matched between two looks at the clock */
+
 struct relation {
   const struct buchi *b;
-  uint32_t words;
+  uint32_t words, work;
   /* a bit matrix with rows of `words` words: row s has the states that simulate s */
   uint64_t *simulators;
   const struct components
@@ -59,42 +61,60 @@ static bool edge_matched(const struct relation *r, const struct buchi_edge *e, u
   return label_within(e->label, (struct label){all, n});
 }
 
-static bool state_matched(const struct relation *r, uint32_t s, uint32_t t) {
+static bool state_matched(struct relation *r, uint32_t s, uint32_t t) {
   const struct buchi *b = r->b;
-  for (uint32_t i = b->first[s]; i < b->first[s + 1]; i++)
+  for (uint32_t i = b->first[s]; i < b->first[s + 1]; i++) {
+    if (++r->work % SIMULATION_POLL == 0)
+      arena_poll(b->arena);
     if (!edge_matched(r, &b->edge[i], t))
       return false;
+  }
   return true;
 }
 
-static bool leads_to_one_of(const struct buchi *b, uint32_t s, const bool *set) {
-  for (uint32_t i = b->first[s]; i < b->first[s + 1]; i++)
-    if (set[b->edge[i].to])
-      return true;
-  return false;
+/* Examines the pairs of s that are due, and removes those that fail. That makes the pairs of
+ * their predecessors due. Both arguments are bit matrices like r->simulators. */
+static bool refine_row(struct relation *r, uint32_t s, const uint64_t *predecessors,
+                       uint64_t *due) {
+  const size_t words = r->words;
+  uint64_t *own = due + s * words, *simulators = r->simulators + s * words;
+  uint64_t affected[BITS_WORDS(SIMULATION_STATES)] = {0};
+  bool has_changed = false;
+  for (uint32_t t = 0; t < r->b->n_states; t++) {
+    if ((own[t / 64] & simulators[t / 64]) == 0)
+      t |= 63;
+    else if (t != s && bits_test(own, t) && bits_test(simulators, t) &&
+             !state_matched(r, s, t)) {
+      bits_clear(simulators, t);
+      has_changed = true;
+      for (uint32_t w = 0; w < words; w++) {
+        affected[w] |= predecessors[t * words + w];
+        own[w] |= bits_test(predecessors + s * words, s) ? affected[w] : 0;
+      }
+    }
+  }
+  memset(own, 0, words * sizeof *own);
+  for (uint32_t w = 0; has_changed && w < words; w++)
+    for (uint64_t rest = predecessors[s * words + w]; rest != 0; rest &= rest - 1)
+      for (uint32_t k = 0; k < words; k++)
+        due[(64 * w + (uint32_t)__builtin_ctzll(rest)) * words + k] |= affected[k];
+  return has_changed;
 }
 
-/* Computes the greatest fixed point. State s is examined again only after one of its successors
- * has lost a simulating state. Row s begins at bit s * words * 64 of the matrix. */
+/* Computes the greatest fixed point. A pair is examined again only after a pair of its
+ * successors has been removed. */
 static void refine(struct relation *r) {
-  const uint32_t n = r->b->n_states;
-  bool *changed = ARENA_ARRAY(r->b->arena, n, bool); /* since the last round */
-  bool *changing = ARENA_ARRAY(r->b->arena, n, bool);
-  memset(changed, true, n);
+  const struct buchi *b = r->b;
+  const size_t size = (size_t)r->words * b->n_states;
+  uint64_t *predecessors = ARENA_ARRAY(b->arena, size, uint64_t);
+  uint64_t *due = ARENA_ARRAY(b->arena, size, uint64_t);
+  memset(due, 0xff, size * sizeof *due);
+  for (uint32_t i = 0; i < b->n_edges; i++)
+    bits_set(predecessors + (size_t)b->edge[i].to * r->words, b->edge[i].from);
   for (bool any = true; any;) {
     any = false;
-    memset(changing, false, n);
-    for (uint32_t s = 0; s < n; s++) {
-      if (!leads_to_one_of(r->b, s, changed) && !leads_to_one_of(r->b, s, changing))
-        continue;
-      arena_poll(r->b->arena);
-      for (uint32_t t = 0; t < n; t++)
-        if (s != t && is_simulated_by(r, s, t) && !state_matched(r, s, t)) {
-          bits_clear(r->simulators, (size_t)s * r->words * 64 + t);
-          any = changing[s] = true;
-        }
-    }
-    memcpy(changed, changing, n);
+    for (uint32_t s = 0; s < b->n_states; s++)
+      any |= refine_row(r, s, predecessors, due);
   }
 }
 

@@ -27,6 +27,9 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
   return false;
 }
 
+void instant_retire(void) {
+}
+
 void instant_free(struct instant_code *code, struct budget *budget) {
   (void)budget;
   *code = (struct instant_code){0};
@@ -35,6 +38,7 @@ void instant_free(struct instant_code *code, struct budget *budget) {
 
 #include <libtcc.h>
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -43,6 +47,7 @@ void instant_free(struct instant_code *code, struct budget *budget) {
 
 /* libtcc keeps its state in global variables. */
 static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
+static atomic_bool is_retired;
 
 /* The memory that libtcc needs while compiling. The measured use is half a MiB, plus four bytes
  * per byte of text. */
@@ -186,12 +191,16 @@ static bool relocate(TCCState *tcc, const struct unit *unit, struct budget *budg
 }
 #endif
 
-/* Locks the mutex; end_job() unlocks it. */
+/* Locks the mutex; end_job() unlocks it. After an error, libtcc keeps the labels of the
+ * unfinished function in a global list, and the next compilation would follow it into freed
+ * memory. */
 static void compile_job(void *context) {
   struct job *job = context;
   pthread_mutex_lock(&instant_mutex);
-  job->tcc = tcc_new();
+  job->tcc = instant_exists() ? tcc_new() : NULL;
   job->is_compiled = job->tcc != NULL && compile(job->tcc, job);
+  if (job->tcc != NULL && !job->is_compiled && strstr(job->unit.text, "goto") != NULL)
+    instant_retire();
 }
 
 static void link_job(void *context) {
@@ -261,6 +270,10 @@ static bool build(const struct unit *unit, struct budget *budget, struct instant
 bool instant_build(const struct unit *unit, struct budget *budget, struct instant_code *out,
                    struct reason *why) {
   *out = (struct instant_code){0};
+  if (!instant_exists()) {
+    text_puts(&why->text, "the built-in compiler has failed before");
+    return false;
+  }
   if (!executable_memory_allowed()) {
     text_puts(&why->text,
               "this system forbids executable memory, which the built-in compiler needs "
@@ -302,6 +315,10 @@ void instant_free(struct instant_code *code, struct budget *budget) {
 }
 
 bool instant_exists(void) {
-  return true;
+  return !atomic_load(&is_retired);
+}
+
+void instant_retire(void) {
+  atomic_store(&is_retired, true);
 }
 #endif

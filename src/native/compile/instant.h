@@ -19,8 +19,10 @@ struct instant_code {
   size_t claimed;
 };
 
-/* False if Cairn was built without libtcc. */
+/* False if Cairn was built without libtcc, or that is retired. */
 bool instant_exists(void);
+/* Ends the use of libtcc in this process, after a failure that may have damaged its state. */
+void instant_retire(void);
 /* Compiles a unit. On failure, returns false and appends a sentence to *why. A warning counts
  * as a failure, except in user code. */
 bool instant_build(const struct unit *, struct budget *, struct instant_code *,

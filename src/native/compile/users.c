@@ -79,6 +79,7 @@ static bool by_libtcc(struct users_code *code, const struct unit *unit, struct b
   guard_close();
   if (crash == GUARD_OK)
     return b.done;
+  instant_retire();
   if (crash == GUARD_STOPPED) {
     phase_cut();
     reason_limit(why, "the compilation was stopped");

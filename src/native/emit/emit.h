@@ -91,6 +91,9 @@ struct emit_context {
 
 #define EMIT_OWN_FRAME "at"
 
+/* The most values of the model that one call passes singly. libtcc holds 256 operands. */
+#define EMIT_MAX_ARGUMENTS 120u
+
 struct emit {
   const struct ir_model *model;
   const struct ir_actions *actions;
@@ -273,6 +276,10 @@ void emit_c_code(struct emit *, const struct emit_context *, const struct ir_eff
 /* ---- effect.c ---- */
 
 void emit_effects(struct emit *, const struct emit_context *, const struct ir_edge *);
+/* Prints the arguments of start_P(): the temporaries a<label>_<i> for the first `n_given`
+ * parameters, and 0 for the others. Those from EMIT_MAX_ARGUMENTS on form one array. */
+void emit_start_arguments(struct text *, const struct ir_process *, uint32_t label,
+                          uint32_t n_given);
 void emit_effect_list(struct emit *, const struct emit_context *, const struct ir_effect *,
                       uint32_t n);
 

@@ -71,10 +71,19 @@ bool outfile_open(struct outfile *out, const char *path) {
   return open_stream(out, descriptor);
 }
 
+/* If an earlier write failed, its errno is lost. The output is damaged anyway, so one more
+ * write finds the cause. */
+int outfile_flush(FILE *file) {
+  if (fflush(file) != 0)
+    return errno;
+  if (!ferror(file))
+    return 0;
+  return fputc('\n', file) == EOF || fflush(file) != 0 ? errno : EIO;
+}
+
 bool outfile_commit(struct outfile *out) {
-  errno = 0;
-  bool ok = fflush(out->file) == 0 && !ferror(out->file);
-  int error = errno;
+  int error = outfile_flush(out->file);
+  bool ok = error == 0;
   if (out->file != stdout && fclose(out->file) != 0 && ok) {
     ok = false;
     error = errno;
@@ -85,7 +94,7 @@ bool outfile_commit(struct outfile *out) {
   }
   staged_drop(&out->staged);
   out->file = NULL;
-  errno = error != 0 ? error : EIO;
+  errno = error;
   return ok;
 }
 

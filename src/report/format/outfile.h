@@ -31,6 +31,8 @@ bool outfile_holds_other(const char *path, const struct outfile_kind *);
 
 /* False, with errno set, if the file cannot be created. */
 bool outfile_open(struct outfile *, const char *path);
+/* Flushes any stream. Returns 0, or the error number if something could not be written. */
+int outfile_flush(FILE *);
 /* Closes the file and gives it its name. False, with errno set and the temporary file removed,
  * if anything since outfile_open() could not be written. */
 bool outfile_commit(struct outfile *);

@@ -6,6 +6,7 @@
  */
 #include "report/graph/graph.h"
 
+#include "base/graphviz.h"
 #include "base/utf8.h"
 #include "report/trail/steps.h"
 #include "report/trail/value.h"
@@ -13,17 +14,9 @@
 
 #include <string.h>
 
-static void print_escaped(FILE *out, const char *text) {
-  for (const char *c = text; *c != '\0'; c++) {
-    if (*c == '"' || *c == '\\')
-      fputc('\\', out);
-    fputc((unsigned char)*c < 32 || *c == 127 ? '?' : *c, out);
-  }
-}
-
 static void dot_begin(const struct graph *g) {
   fputs("digraph \"", g->out);
-  print_escaped(g->out, g->ts->shape->name);
+  graphviz_print(g->out, g->ts->shape->name);
   fputs("\" {\n  graph [nodesep=0.15, ranksep=0.35];\n  node [shape=box, style=rounded, "
         "fontname=\"sans-serif\", fontsize=10];\n"
         "  edge [fontname=\"sans-serif\", fontsize=9];\n",
@@ -55,7 +48,7 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
   if (wording_state(shape, state, text, sizeof text))
     for (char *line; (line = strsep(&next, "\n")) != NULL && next != NULL;) {
       fputs("\\n", g->out);
-      print_escaped(g->out, line);
+      graphviz_print(g->out, line);
     }
   for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
@@ -64,9 +57,9 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
         ((!v->is_location || v->is_unit) && value.is_zero))
       continue;
     fputs("\\n", g->out);
-    print_escaped(g->out, value.name);
+    graphviz_print(g->out, value.name);
     fputs(" = ", g->out);
-    print_escaped(g->out, value.text);
+    graphviz_print(g->out, value.text);
   }
   const bool violates = violates_property(g->ts, state, length),
              is_truncated = kind == GRAPH_TRUNCATED;
@@ -106,7 +99,7 @@ static void print_label(FILE *out, const char *label) {
     n += strcspn(label + n, " ");
     char line[DOT_LABEL + 8];
     snprintf(line, sizeof line, "%.*s", (int)n, label);
-    print_escaped(out, line);
+    graphviz_print(out, line);
     label += n;
     label += strspn(label, " ");
     if (*label != '\0')

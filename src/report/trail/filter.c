@@ -175,8 +175,8 @@ static bool has_change(const struct filter *f, const struct details *d, const ui
   for (uint32_t i = 0; i < d->n_wraps; i++)
     if (filter_selects(f, FILTER_VARIABLE, d->wrap[i].target))
       return true;
-  for (struct value_cursor at = {shape->product_of != NULL, 0}; at.slot < shape->n_slots;
-       value_advance(shape, &at)) {
+  for (struct value_cursor at = {shape->product_of != NULL, 0};
+       value_find_change(shape, &at, d->before, after); value_advance(shape, &at)) {
     struct value value;
     if (value_read_at(shape, at, after, &value) && !value.is_own_channel &&
         value_differs(shape, &value, at.slot, d->before, after) &&

@@ -56,7 +56,8 @@ static void write_changes(struct writer *w, const uint8_t *after) {
   const struct ts_shape *shape = w->ts->shape;
   struct json *json = w->json;
   json_open_array(json, "changes", true);
-  for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
+  for (struct value_cursor at = {0, 0}; value_find_change(shape, &at, w->previous, after);
+       value_advance(shape, &at)) {
     struct value old, new;
     const bool is_now = read_value(w, at, after, &new);
     const bool was = read_value(w, at, w->previous, &old);

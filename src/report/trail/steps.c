@@ -248,8 +248,8 @@ static void print_changes(const struct steps *steps, const uint8_t *before,
   struct list list = {.steps = steps, .indent = indent_of(steps)};
   print_custom_state(steps, before, after);
   list_process_changes(&list, before, after);
-  for (struct value_cursor at = {first_shown(shape), 0}; at.slot < shape->n_slots;
-       value_advance(shape, &at)) {
+  for (struct value_cursor at = {first_shown(shape), 0};
+       value_find_change(shape, &at, before, after); value_advance(shape, &at)) {
     struct value old, new;
     char text[2 * VALUE_TEXT + 16];
     if (!value_read_at(shape, at, after, &new) || (new.is_internal && steps->filter == NULL) ||

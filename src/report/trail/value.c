@@ -116,6 +116,38 @@ void value_advance(const struct ts_shape *shape, struct value_cursor *at) {
     *at = (struct value_cursor){at->slot + 1, 0};
 }
 
+/* For slots of one variable or channel, whose offsets ascend. */
+static bool are_unchanged(const struct ts_shape *shape, uint32_t first, uint32_t n,
+                          const uint8_t *before, const uint8_t *after) {
+  const struct ts_slot *last = &shape->slot[first + n - 1];
+  const uint32_t from = shape->slot[first].offset;
+  const bool exists = ts_slot_exists(shape, first, after);
+  return exists == ts_slot_exists(shape, first, before) &&
+         (!exists ||
+          memcmp(before + from, after + from, last->offset + last->bytes - from) == 0);
+}
+
+/* An array is halved until a part is unchanged, or a single element is left. */
+bool value_find_change(const struct ts_shape *shape, struct value_cursor *at,
+                       const uint8_t *before, const uint8_t *after) {
+  while (at->slot < shape->n_slots) {
+    const struct ts_slot *s = &shape->slot[at->slot];
+    const struct ts_variable *v = &shape->variable[s->variable];
+    const struct ts_channel *c =
+        v->channel > 0 ? &ts_notes(shape)->channel[v->channel - 1] : NULL;
+    uint32_t n =
+        c != NULL ? c->first + c->n_slots - at->slot : v->first_slot + v->n_slots - at->slot;
+    for (; !are_unchanged(shape, at->slot, n, before, after); n /= 2) {
+      if (c != NULL && at->slot != c->first)
+        break;
+      if (c != NULL || n == 1)
+        return true;
+    }
+    *at = (struct value_cursor){at->slot + n, 0};
+  }
+  return false;
+}
+
 bool value_read_at(const struct ts_shape *shape, struct value_cursor at, const uint8_t *state,
                    struct value *out) {
   const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];

@@ -32,6 +32,10 @@ struct value_cursor {
 };
 
 void value_advance(const struct ts_shape *, struct value_cursor *);
+/* Moves the cursor on to the first value that may differ between the states, or exist in only
+ * one of them. False if there is none. It formats nothing. */
+bool value_find_change(const struct ts_shape *, struct value_cursor *, const uint8_t *before,
+                       const uint8_t *after);
 /* Like value_read(), but gives the tokens of a place instead of its whole slot. */
 bool value_read_at(const struct ts_shape *, struct value_cursor, const uint8_t *state,
                    struct value *);

@@ -392,7 +392,10 @@ static bool open_checks(struct audit *a) {
                                 .shape = t->unreduced->shape,
                                 .budget = budget,
                                 .poll = {.tick = is_stepper_spent, .context = a},
-                                .ignores_sets = true};
+                                .ignores_sets = true,
+                                .claim = subject.claim,
+                                .riders = subject.riders,
+                                .n_riders = t->n_riders};
     fine &= check_real_sets_open(&a->meaning);
   }
   if (a->full == NULL || t->unreduced == t->subject.system)

@@ -15,6 +15,7 @@
 struct audit_task {
   /* The reduced model, without a quotient or a product, and the claims of its search. */
   struct commutation_subject subject;
+  uint32_t n_riders; /* in subject.riders, even if the reduction need not respect them */
   const struct ts
       *unreduced; /* the same, if the model itself is not reduced; NULL: not at hand */
   const struct ts_group *group;  /* that renamed the states, or NULL */

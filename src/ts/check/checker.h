@@ -67,6 +67,9 @@ struct check {
   struct list original, other; /* successors of the state, and of an altered copy */
   struct real_sets *real;      /* NULL without a stepper */
   bool ignores_sets;           /* real_sets.c compares only the behaviour */
+  /* With a claim, real_sets.c compares only its atoms and those of the riders. */
+  const struct claim *claim, *const *riders;
+  uint32_t n_riders;
   uint8_t *altered, *row;
   uint8_t *seen; /* CHECK_SEEN states */
   uint32_t seen_length[CHECK_SEEN], n_seen;

@@ -6,6 +6,7 @@
  */
 #include "ts/check/checker.h"
 
+#include "ts/claim.h"
 #include "ts/recorder.h"
 #include "ts/sets.h"
 
@@ -18,6 +19,9 @@ struct real_sets {
   struct list_poll *poll;
   jmp_buf stopped;
   const struct ts_condition **condition; /* the properties, the atoms and the valid end */
+  struct {
+    uint32_t *at, n, capacity;
+  } atoms; /* those that are compared */
   uint8_t *row;
   int32_t *cells, *after;
   uint8_t *is_found; /* by event: a path leads to its successor */
@@ -145,7 +149,8 @@ static bool compare_conditions(struct check *check, const uint8_t *state, uint32
   for (uint32_t i = 0; i < shape->n_properties; i++)
     if (evaluate(check, *c++) != TS_PASSED)
       return check_complain(check, NULL, "interpreted, '%s' fails", shape->property[i].text);
-  for (uint32_t i = 0; i < shape->n_atoms; i++) {
+  for (uint32_t k = 0; k < check->real->atoms.n; k++) {
+    const uint32_t i = check->real->atoms.at[k];
     uint32_t fault = TS_NONE;
     const bool holds =
         check->inner_code->letter(check->inner, state, length, i, 1, &fault) != 0;
@@ -198,13 +203,31 @@ bool check_real_sets(struct check *check, const uint8_t *state, uint32_t length)
   return compare(check, state, length);
 }
 
+static void add_atoms(struct real_sets *r, uint32_t first, uint32_t n) {
+  for (uint32_t i = first; i < first + n; i++)
+    *ARENA_PUSH(r->arena, &r->atoms) = i;
+}
+
+/* Each claim has an audit, so comparing all atoms in each would take quadratic time. */
+static void choose_atoms(struct real_sets *r, const struct check *check) {
+  if (check->claim == NULL) {
+    add_atoms(r, 0, check->inner->stepper->shape->n_atoms);
+    return;
+  }
+  add_atoms(r, check->claim->first_atom, check->claim->n_atoms);
+  for (uint32_t i = 0; i < check->n_riders; i++)
+    if (check->riders[i] != NULL)
+      add_atoms(r, check->riders[i]->first_atom, check->riders[i]->n_atoms);
+}
+
 static void add_conditions(struct real_sets *r, const struct ts_stepper *stepper) {
-  const uint32_t properties = stepper->shape->n_properties, atoms = stepper->shape->n_atoms;
+  const uint32_t properties = stepper->shape->n_properties, atoms = r->atoms.n;
   r->condition = ARENA_ARRAY(r->arena, properties + atoms + 1u, const struct ts_condition *);
   for (uint32_t i = 0; i < properties; i++)
     r->condition[i] = stepper->condition(stepper, TS_OF_PROPERTY, i, r->arena);
   for (uint32_t i = 0; i < atoms; i++)
-    r->condition[properties + i] = stepper->condition(stepper, TS_OF_ATOM, i, r->arena);
+    r->condition[properties + i] =
+        stepper->condition(stepper, TS_OF_ATOM, r->atoms.at[i], r->arena);
   r->condition[properties + atoms] = stepper->condition(stepper, TS_OF_VALID_END, 0, r->arena);
 }
 
@@ -237,6 +260,7 @@ bool check_real_sets_open(struct check *check) {
   if (setjmp(out_of_memory) != 0)
     return false;
   check->real->poll = &check->poll;
+  choose_atoms(check->real, check);
   fill(check->real, stepper);
   return true;
 }

@@ -14,18 +14,19 @@
 /* ---- the functions of a kind of channel ---- */
 
 /* Prints tell_K(), which logs a message to run->trace: the kind of record, its length, the
- * channel and the values. run->muted is set during steps whose events are not reported. */
+ * channel and the first values; the caller logs the rest. run->muted is set during steps whose
+ * events are not reported. */
 static void print_tell(struct emit *e, uint32_t kind) {
   const uint32_t n = e->kind[kind]->n_fields;
   text_printf(e->out,
               "\nstatic NOINLINE OPTIONAL void tell_%u(struct run *run, uint32_t kind, "
               "int32_t number",
               kind);
-  for (uint32_t i = 0; i < n; i++)
+  for (uint32_t i = 0; i < n && i < EMIT_MAX_ARGUMENTS; i++)
     text_printf(e->out, ", int32_t v%u", i);
   emit_line(e, ") {\n  if (run->muted) return;\n  word(run->trace, kind);");
   emit_line(e, "  word(run->trace, %u);\n  word(run->trace, (uint32_t)number);", n + 1);
-  for (uint32_t i = 0; i < n; i++)
+  for (uint32_t i = 0; i < n && i < EMIT_MAX_ARGUMENTS; i++)
     emit_line(e, "  word(run->trace, (uint32_t)v%u);", i);
   emit_line(e, "}");
 }
@@ -120,9 +121,15 @@ static void trace_message(struct emit *e, bool sent, const struct emit_chan_ref 
   const size_t from = e->expr.length;
   text_printf(&e->expr, "tell_%u(run, %s, %s", e->kind_number[p->channel->index],
               sent ? "TS_TRACE_SEND" : "TS_TRACE_RECEIVE", p->number);
-  for (uint32_t i = 0; i < p->channel->n_fields; i++)
+  for (uint32_t i = 0; i < p->channel->n_fields && i < EMIT_MAX_ARGUMENTS; i++)
     text_printf(&e->expr, ", %s", value[i]);
   emit_statement(e, "if (run->trace) ", from, ");");
+  if (p->channel->n_fields <= EMIT_MAX_ARGUMENTS)
+    return;
+  emit_line(e, "if (run->trace && !run->muted) {");
+  for (uint32_t i = EMIT_MAX_ARGUMENTS; i < p->channel->n_fields; i++)
+    emit_line(e, "  word(run->trace, (uint32_t)%s);", value[i]);
+  emit_line(e, "}");
 }
 
 /* For a sorted send, sets the variable `m` to the index of the first greater message. As in

@@ -127,6 +127,19 @@ static void store_number(struct emit *e, const struct emit_context *in,
   emit_store(e, in, effect->target, &(struct emit_value){value, {0, 255}, effect->span});
 }
 
+void emit_start_arguments(struct text *out, const struct ir_process *p, uint32_t label,
+                          uint32_t n_given) {
+  for (uint32_t i = 0; i < p->n_parameters; i++) {
+    text_puts(out, i == EMIT_MAX_ARGUMENTS ? ", (const int32_t[]){" : ", ");
+    if (i < n_given)
+      text_printf(out, "a%u_%u", label, i);
+    else
+      text_puts(out, "0");
+  }
+  if (p->n_parameters > EMIT_MAX_ARGUMENTS)
+    text_puts(out, "}");
+}
+
 /* Evaluates the arguments, and then creates the process in the next free slot. If the state was
  * laid out for too few processes, it raises fault no_slot_fault - 1, which asks for a larger
  * layout. effect->value is the priority, and effect->target receives the process number. */
@@ -167,11 +180,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_line(e, "row[slot_at[%s] + PRIORITY] = (uint8_t)%s;", number, priority);
   size_t from = e->expr.length;
   text_printf(&e->expr, "start_%u(run, row, slot_at[%s], %s", p->index, number, number);
-  for (uint32_t i = 0; i < p->n_parameters; i++)
-    if (i < effect->n_arguments)
-      text_printf(&e->expr, ", a%u_%u", label, i);
-    else
-      text_puts(&e->expr, ", 0");
+  emit_start_arguments(&e->expr, p, label, effect->n_arguments);
   char head[80];
   snprintf(head, sizeof head, "uint32_t x%u = ", label);
   emit_statement(e, head, from, ");");

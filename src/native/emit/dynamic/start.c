@@ -46,13 +46,16 @@ static void start_variable(struct emit *e, const struct ir_variable *v) {
   }
 }
 
-/* Prints the assignment of argument a<i> to its parameter, truncated to the parameter's
+/* Prints the assignment of argument i to its parameter, truncated to the parameter's
  * type. */
 static void start_parameter(struct emit *e, const struct ir_variable *v, uint32_t i) {
   const size_t from = e->expr.length;
   if (v->is_const || !v->length)
     return;
-  text_printf(&e->expr, "a%u", i);
+  if (i < EMIT_MAX_ARGUMENTS)
+    text_printf(&e->expr, "a%u", i);
+  else
+    text_printf(&e->expr, "more[%u]", i - EMIT_MAX_ARGUMENTS);
   emit_fit(e, from, ir_type_range(NULL), v->type, v, v->span);
   store_bytes(e, ir_type_bytes(v->type), v->offset, e->expr.failed ? "0" : e->expr.at + from);
   emit_drop(e, from);
@@ -88,8 +91,10 @@ static void print_start(struct emit *e, const struct ir_process *p) {
             "\nstatic uint32_t start_%u(struct run *const run, uint8_t *const row, const "
             "uint32_t at,\n                      const uint32_t self",
             p->index);
-  for (uint32_t i = 0; i < p->n_parameters; i++)
+  for (uint32_t i = 0; i < p->n_parameters && i < EMIT_MAX_ARGUMENTS; i++)
     emit_line(e, "    , const int32_t a%u", i);
+  if (p->n_parameters > EMIT_MAX_ARGUMENTS)
+    emit_line(e, "    , const int32_t *const more");
   emit_line(e, ") {");
   e->depth = 1;
   size_t begin = e->out->length;
@@ -204,8 +209,7 @@ void emit_initial_state(struct emit *e) {
     if (m->uses_priority)
       emit_line(e, "row[slot_at[%u] + PRIORITY] = %u;", i, (unsigned)(p->priority & 255));
     text_printf(e->out, "  run->fault = start_%u(run, row, slot_at[%u], %u", p->index, i, i);
-    for (uint32_t k = 0; k < p->n_parameters; k++)
-      text_puts(e->out, ", 0");
+    emit_start_arguments(e->out, p, 0, 0);
     text_puts(e->out, ");\n");
     emit_line(e, "if (run->late_fault == TS_NONE) run->late_fault = run->fault;");
   }
