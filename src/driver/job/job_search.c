@@ -215,6 +215,15 @@ static bool ends_job(const struct job_request *request, enum search_limit limit)
   return limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0);
 }
 
+/* A tiny search ends before it reads the clock, so thousands of them would overrun a limit.
+ * With a checkpoint, only a search can end the job. */
+static void end_if_overdue(struct job *job) {
+  enum { FEW_TASKS = 64 }; /* that take no noticeable time */
+  if (job->ended_by == SEARCH_NO_LIMIT && job->checkpoint->write == NULL &&
+      job_count_open(job) > FEW_TASKS)
+    job->ended_by = job_stop_reason(job);
+}
+
 /* Hands the last attempt of a search to the job, or suspends it. */
 static void conclude(struct job *job, const struct job_request *request, struct attempt *a) {
   if (a->role == ATTEMPT_LEADING && ends_job(request, a->result.ended_by))
@@ -236,6 +245,8 @@ static void conclude(struct job *job, const struct job_request *request, struct 
       job_discard_all(job);
   }
   shared_results_confirm(job);
+  if (request->role == ATTEMPT_LEADING)
+    end_if_overdue(job);
 }
 
 /* Returns what the last attempt has spent. */

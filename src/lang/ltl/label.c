@@ -6,7 +6,6 @@
  */
 #include "lang/ltl/label.h"
 
-#include "base/bits.h"
 #include "base/system/sort.h"
 
 #include <string.h>
@@ -29,28 +28,31 @@ bool label_meet(struct label a, struct label b) {
   return false;
 }
 
-/* True if every letter of c is in l. An atom that the cubes require with only one value needs
- * no split: the other value is the harder case. Otherwise the cube is split on an atom of the
- * cube that needs the fewest. The recursion depth is at most the number of atoms. */
+/* True if every letter of c is in l. Two kinds of literals need no split, because the letters
+ * without them are the harder case: those that alone complete a cube, and those whose negation
+ * no cube has. The recursion depth is at most the number of atoms. */
 static bool covered(struct label_cube c, struct label l) {
-  struct label_cube open = any; /* the literals that cubes of l have and c does not */
-  uint64_t fewest = 0;
+  struct label_cube open = any, alone = any; /* literals that cubes of l have and c does not */
+  uint64_t first = 0;
+  for (uint32_t i = 0; i < l.n; i++)
+    if (label_cube_within(c, l.at[i]))
+      return true;
   for (uint32_t i = 0; i < l.n; i++) {
     if (!label_cubes_meet(c, l.at[i]))
       continue;
-    const uint64_t yes = l.at[i].yes & ~c.yes, no = l.at[i].no & ~c.no;
-    if ((yes | no) == 0)
-      return true;
+    const uint64_t yes = l.at[i].yes & ~c.yes, no = l.at[i].no & ~c.no, atoms = yes | no;
     open = (struct label_cube){open.yes | yes, open.no | no};
-    if (fewest == 0 || bits_count(yes | no) < bits_count(fewest))
-      fewest = yes | no;
+    if ((atoms & (atoms - 1)) == 0)
+      alone = (struct label_cube){alone.yes | yes, alone.no | no};
+    first = first == 0 ? atoms : first;
   }
-  if ((open.yes & open.no) == 0)
-    return false;
-  if (open.yes != open.no)
-    return covered(
-        (struct label_cube){c.yes | (open.no & ~open.yes), c.no | (open.yes & ~open.no)}, l);
-  const uint64_t bit = fewest & -fewest;
+  if ((open.yes & open.no) == 0 || (alone.yes & alone.no) != 0)
+    return (alone.yes & alone.no) != 0;
+  const struct label_cube harder = {c.yes | alone.no | (open.no & ~open.yes),
+                                    c.no | alone.yes | (open.yes & ~open.no)};
+  if (!label_cube_within(c, harder))
+    return covered(harder, l);
+  const uint64_t bit = first & -first;
   return covered((struct label_cube){c.yes | bit, c.no}, l) &&
          covered((struct label_cube){c.yes, c.no | bit}, l);
 }

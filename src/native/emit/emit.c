@@ -143,10 +143,16 @@ static void emit_violated(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* Prints holds(), which evaluates one atom. An atom that raises a model error is false. */
-static void emit_atoms(struct emit *e) {
-  emit_line(e, "\nstatic int32_t holds(const struct ts *ts, const uint8_t *s, uint32_t length, "
-               "uint32_t which,\n                     uint32_t *fault) {");
+/* Atoms in one function. The time of an optimising compiler grows with the square of that. */
+enum { ATOMS_TOGETHER = 256 };
+
+/* Prints a function that evaluates one of the atoms from `first` on. An atom that raises a
+ * model error is false. */
+static void emit_atoms(struct emit *e, const char *name, uint32_t first) {
+  emit_line(e,
+            "\nstatic int32_t %s(const struct ts *ts, const uint8_t *s, uint32_t length, "
+            "uint32_t which,\n                     uint32_t *fault) {",
+            name);
   e->depth = 1;
   if (e->has_frames) {
     emit_line(e, "struct run nothing, *const run = &nothing;");
@@ -154,7 +160,7 @@ static void emit_atoms(struct emit *e) {
     emit_init_fragments(e, "run->");
   }
   emit_line(e, "switch (which) {");
-  for (uint32_t i = 0; i < e->model->atoms.n; i++) {
+  for (uint32_t i = first; i < e->model->atoms.n && i < first + ATOMS_TOGETHER; i++) {
     struct emit_context in = emit_context("s", "s");
     emit_escape(&in, 0, "*fault = ", "; return 0;");
     emit_line(e, "case %u: {", i);
@@ -173,15 +179,29 @@ static void emit_atoms(struct emit *e) {
 }
 
 static void emit_letter(struct emit *e) {
-  emit_atoms(e);
+  const uint32_t n = e->model->atoms.n;
+  if (n <= ATOMS_TOGETHER) {
+    emit_atoms(e, "holds", 0);
+  } else {
+    for (uint32_t i = 0; i < n; i += ATOMS_TOGETHER)
+      emit_atoms(e, arena_printf(e->arena, "holds_%u", i), i);
+    emit_line(e,
+              "\nstatic int32_t (*const holds[])(const struct ts *, const uint8_t *, uint32_t, "
+              "uint32_t, uint32_t *) = {");
+    for (uint32_t i = 0; i < n; i += ATOMS_TOGETHER)
+      emit_line(e, "  holds_%u,", i);
+    emit_line(e, "};");
+  }
   emit_line(e,
             "\nstatic uint64_t letter(const struct ts *ts, const uint8_t *s, uint32_t length, "
             "uint32_t first,\n                       uint32_t n, uint32_t *fault) {\n"
             "  uint64_t found = 0;\n"
             "  *fault = TS_NONE;\n"
             "  for (uint32_t i = 0; i < n; i++)\n"
-            "    found |= (uint64_t)holds(ts, s, length, first + i, fault) << i;\n"
-            "  return found;\n}");
+            "    found |= (uint64_t)holds%s(ts, s, length, first + i, fault) << i;\n"
+            "  return found;\n}",
+            n <= ATOMS_TOGETHER ? ""
+                                : arena_printf(e->arena, "[(first + i) / %d]", ATOMS_TOGETHER));
 }
 
 /* Prints ts_code.change. Changes work in place, so the old state `s` is the row itself. */
