@@ -172,12 +172,8 @@ uint32_t job_helped_shares(const struct job *job, uint32_t task) {
   return shares;
 }
 
-/* Except in a net, only the implied task, which is the last, may be neither done nor open. */
 uint32_t job_count_open(const struct job *job) {
-  const uint32_t all = job->plan->n_tasks;
   uint32_t n = 0;
-  if (all > 0 && loaded_net(job->plan->loaded) == NULL)
-    return all - job->n_done - (!job->task[all - 1].is_done && !job_is_open(job, all - 1));
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     n += job_is_open(job, i);
   return n;

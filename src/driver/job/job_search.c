@@ -219,7 +219,8 @@ static bool ends_job(const struct job_request *request, enum search_limit limit)
  * With a checkpoint, only a search can end the job. */
 static void end_if_overdue(struct job *job) {
   enum { FEW_TASKS = 64 }; /* that take no noticeable time */
-  if (job->ended_by == SEARCH_NO_LIMIT && job->checkpoint->write == NULL &&
+  if (job->plan->n_tasks > FEW_TASKS && job->ended_by == SEARCH_NO_LIMIT &&
+      job->checkpoint->write == NULL && job_stop_reason(job) != SEARCH_NO_LIMIT &&
       job_count_open(job) > FEW_TASKS)
     job->ended_by = job_stop_reason(job);
 }

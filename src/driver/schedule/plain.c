@@ -98,11 +98,19 @@ bool plain_search_first(struct job *job, uint32_t task, struct attempt **slot) {
   return !spent.has_ended;
 }
 
+/* The open tasks are mostly the last ones. */
+static bool is_another_open(const struct job *job, uint32_t task) {
+  for (uint32_t i = job->plan->n_tasks; i-- > 0;)
+    if (i != task && job_is_open(job, i))
+      return true;
+  return false;
+}
+
 /* A single task needs a first search only if something else follows it. */
 static bool needs_first(const struct job *job, uint32_t task) {
   const struct job_task *own = &job->task[task];
   return job_allows_restart(job) && job_is_pending(job, task) && own->effort.first == 0 &&
-         (job_count_open(job) > 1 || job_reduces(job, task) ||
+         (is_another_open(job, task) || job_reduces(job, task) ||
           tasks_shortcuts(job->plan, &job->plan->task[task]) != 0 ||
           (job->plan->is_automatic && own->partitions > 0));
 }

@@ -83,7 +83,8 @@ static void serve_row(struct job *job, uint32_t task, uint32_t i, const struct r
   const uint32_t shares = *spent == ACTIVITY_ENDED ? 0 : activity->shares(&slice);
   if (shares == 0)
     return;
-  slice.cost = credit(job, task, i, r->cost / activity_all_shares(job) * shares, r->max_head);
+  const uint64_t earned = r->cost == 0 ? 0 : r->cost / activity_all_shares(job) * shares;
+  slice.cost = credit(job, task, i, earned, r->max_head);
   if (phase == ACTIVITY_ROUND && slice.cost <= *spent / SLICE_PART)
     return;
   const uint64_t cost = activity->run(&slice);

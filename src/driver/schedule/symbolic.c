@@ -171,7 +171,7 @@ static bool starts_early(const struct job *job) {
   uint64_t cost = 0;
   if (job->sets.state != SETS_UNTRIED || !has_own_core(job))
     return false;
-  for (uint32_t i = 0; i < plan->n_tasks; i++) {
+  for (uint32_t i = plan->n_tasks; i-- > 0;) { /* the last is the likeliest to decide */
     const struct job_effort *effort = &job->task[i].effort;
     if (plan->queries.n > 0 && effort->first > 0)
       return stages_may_use_sets(plan);
