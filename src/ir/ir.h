@@ -212,6 +212,8 @@ struct ts_position ir_position(struct span);
 struct ir_cell {
   uint32_t offset, slot;
 };
+/* Sets `column`; part of the layout. */
+void ir_arrange_columns(struct arena *, struct ir_channel *);
 struct ir_cell ir_channel_cell(const struct ir_channel *, uint32_t message, uint32_t field);
 
 /* ---- actions ---- */

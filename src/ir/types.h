@@ -63,6 +63,7 @@ struct ir_channel {
   uint32_t count_offset; /* number of messages, one or two bytes */
   uint32_t count_slot, count_bytes;
   uint32_t data_offset, data_slot; /* message m, field f: see ir_channel_cell() */
+  const struct ir_cell *column;    /* by field: what the columns before it take */
 };
 
 /* ---- expressions ---- */

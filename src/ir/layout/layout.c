@@ -291,6 +291,8 @@ struct ts_shape *ir_layout(struct ir_model *m, const char **why) {
   struct layout l = {.model = m, .arena = m->arena};
   uint64_t slots, variables, components;
   bool fits;
+  for (uint32_t i = 0; i < m->n_channels; i++)
+    ir_arrange_columns(m->arena, m->channel[i]);
   if (m->has_instances) {
     struct ir_frames frames = {0};
     fits = ir_frames(m, &frames);

@@ -281,7 +281,10 @@ static bool read_edge(struct reader *r, struct state *s) {
     if (r->hoa->n_atoms > IMPLICIT_ATOMS || s->n_implicit >> r->hoa->n_atoms != 0)
       return hoa_text_error_at(
           &r->text, token,
-          "this edge has no label, and the state has more edges than the alphabet has letters");
+          r->hoa->n_atoms > IMPLICIT_ATOMS
+              ? "this edge has no label, which needs at most 16 atomic propositions"
+              : "this edge has no label, and the state has more edges than the alphabet has "
+                "letters");
     e.label = implicit_label(r, s->n_implicit++);
   }
   if (s->n_explicit > 0 && s->n_implicit > 0)

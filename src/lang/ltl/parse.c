@@ -110,7 +110,7 @@ static struct ltl_node *make_operator(struct parser *p, enum ltl_op op,
   struct ltl_node *node = ltl_node_make(p->arena, op, a, b, span_of(p, begin, p->end));
   if (node->height <= LTL_HEIGHT)
     return node;
-  diag_error(p->diag, node->span, "this formula nests more than %u operators", LTL_HEIGHT);
+  diag_error(p->diag, node->span, "this formula nests more than %u operators", LTL_NESTING);
   return NULL;
 }
 
@@ -422,9 +422,9 @@ static struct ltl_node *parse_by_token(struct parser *p) {
 }
 
 static struct ltl_node *parse_operand(struct parser *p) {
-  if (p->depth == LTL_HEIGHT) {
+  if (p->depth > LTL_HEIGHT) { /* the atom may have parentheses */
     diag_error(p->diag, span_of(p, p->token.begin, p->token.end),
-               "this formula nests more than %u operators", LTL_HEIGHT);
+               "this formula nests more than %u operators", LTL_NESTING);
     return NULL;
   }
   p->depth++;

@@ -59,10 +59,11 @@ struct ltl_node {
 /* The maximum number of atoms: automaton labels have one bit for each. */
 #define LTL_ATOMS 64u
 
-/* The maximum height of a tree, so that passes can recurse safely. */
-#define LTL_HEIGHT 1000u
+/* The most nested operators, and so the maximum height of a tree. Passes can recurse safely. */
+#define LTL_NESTING 1000u
+#define LTL_HEIGHT  (LTL_NESTING + 1)
 /* The maximum length of a formula. The parser rescans a group once per level of nesting. */
-#define LTL_BYTES  65536u
+#define LTL_BYTES   65536u
 
 struct ltl_formula {
   const struct ltl_node *root;

@@ -10,8 +10,9 @@
  * the inline's definition, and `call` identifies the call. An inline's argument keeps the span
  * where it was written.
  *
- * Limits. Sequences and parentheses nest at most PROMELA_MAX_DEPTH deep, and the `height` of an
- * expression is at most 4 * PROMELA_MAX_DEPTH, so passes may recurse.
+ * Limits. Sequences and parentheses nest about PROMELA_MAX_DEPTH deep, and twice that in a
+ * formula. The `height` of an expression is at most about 4 * PROMELA_MAX_DEPTH, so passes may
+ * recurse.
  */
 #ifndef CAIRN_LANG_PROMELA_PARSE_AST_H
 #define CAIRN_LANG_PROMELA_PARSE_AST_H

@@ -140,7 +140,7 @@ static bool set_height(struct promela_parser *p, struct promela_expr *e) {
   if (e->b != NULL && e->b->height > height)
     height = e->b->height;
   e->height = height + 1;
-  if (e->height <= 2 * PROMELA_MAX_DEPTH)
+  if (height <= 2 * PROMELA_MAX_DEPTH)
     return true;
   promela_error(p, promela_position_of(e), "this expression has too many operators");
   return promela_stop(p);

@@ -67,10 +67,12 @@ bool promela_stop(struct promela_parser *p) {
   return false;
 }
 
-/* The limit protects the stack; beyond it, parsing is abandoned. */
+/* The limit protects the stack; beyond it, parsing is abandoned. The innermost statement and
+ * its expression do not count, nor do a formula and the parentheses of a proposition. */
 bool promela_nest(struct promela_parser *p) {
-  if (++p->depth <= PROMELA_MAX_DEPTH)
+  const uint32_t most = p->in_formula ? 2 * PROMELA_MAX_DEPTH : PROMELA_MAX_DEPTH;
+  if (++p->depth <= most + 2)
     return true;
-  promela_error(p, p->token.position, "this is nested more than %u deep", PROMELA_MAX_DEPTH);
+  promela_error(p, p->token.position, "this is nested more than %u deep", most);
   return promela_stop(p);
 }

@@ -105,7 +105,7 @@ static struct value apply_unary(enum promela_token_kind kind, struct value a) {
 static struct value read_unary(struct reader *r, bool evaluated) {
   if (r->at == r->end)
     return fail(r, "expected a value in this condition");
-  if (++r->depth > MAX_DEPTH)
+  if (r->depth++ > MAX_DEPTH)
     return fail(r, "this condition is nested too deep");
   const enum promela_token_kind kind = r->at->kind;
   struct value value = signed_value(0);
@@ -249,20 +249,20 @@ static struct value read_binary(struct reader *r, int precedence, bool evaluated
 
 /* conditional: binary [? conditional : conditional] */
 static struct value read_conditional(struct reader *r, bool evaluated) {
-  if (++r->depth > MAX_DEPTH)
-    return fail(r, "this condition is nested too deep");
   struct value value = read_binary(r, 1, evaluated);
   if (is_at(r, PROMELA_T_RECEIVE)) {
     const bool holds = value.number != 0;
     r->at++;
+    if (r->depth++ > MAX_DEPTH)
+      return fail(r, "this condition is nested too deep");
     const struct value yes = read_conditional(r, evaluated && holds);
     if (!is_at(r, PROMELA_T_COLON))
       return fail(r, "expected ':' in this condition");
     r->at++;
     const struct value no = read_conditional(r, evaluated && !holds);
     value = (struct value){holds ? yes.number : no.number, yes.is_unsigned || no.is_unsigned};
+    r->depth--;
   }
-  r->depth--;
   return value;
 }
 

@@ -170,7 +170,7 @@ static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *ma
     return false;
   if (pp->depth > PROMELA_MAX_NESTING || pp->contexts.n > 50 * PROMELA_MAX_NESTING) {
     promela_pp_fail(pp, use->position.span, "macros are nested more than %u deep",
-                    PROMELA_MAX_NESTING);
+                    (pp->depth > PROMELA_MAX_NESTING ? 1 : 50) * PROMELA_MAX_NESTING);
     return false;
   }
   struct promela_arguments arguments = {0};

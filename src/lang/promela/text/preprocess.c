@@ -172,7 +172,7 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
     struct promela_token token = promela_pp_next(pp);
     if (pp->failed)
       break;
-    if (out->n >= PROMELA_MAX_TOKENS)
+    if (out->n >= PROMELA_MAX_TOKENS && token.kind != PROMELA_T_END)
       return promela_pp_fail(pp, token.position.span, "the model has more than %u tokens",
                              PROMELA_MAX_TOKENS);
     if (options.reads_input && declares_input(out, &token))
