@@ -52,6 +52,8 @@ static bool is_subsumed(const struct alternating *a, const struct alternating_mo
 static bool add(const struct alternating *a, struct alternating_moves *moves,
                 struct alternating_move move) {
   uint32_t kept = 0;
+  if (moves->n > ALTERNATING_MANY)
+    arena_poll(a->arena);
   for (uint32_t i = 0; i < moves->n; i++)
     if (is_subsumed(a, &move, &moves->at[i]))
       return true;
@@ -65,14 +67,31 @@ static bool add(const struct alternating *a, struct alternating_moves *moves,
   return true;
 }
 
+/* The first of the moves that adds nothing to a conjunction with m, or their number. */
+static uint32_t find_neutral(const struct alternating *a, const struct alternating_moves *moves,
+                             const struct alternating_move *m) {
+  uint32_t i = 0;
+  while (i < moves->n && !(label_cube_within(m->cube, moves->at[i].cube) &&
+                           (moves->at[i].fulfilled & ~m->fulfilled) == 0 &&
+                           alternating_subset(a, moves->at[i].target, m->target)))
+    i++;
+  return i;
+}
+
+/* If a move of y is itself one of the conjunctions, it subsumes its others, unless they fulfil
+ * more. Nested formulas have mostly such moves. */
 bool alternating_product(const struct alternating *a, const struct alternating_moves *x,
                          const struct alternating_moves *y, struct alternating_moves *out) {
+  uint32_t *neutral = ARENA_ARRAY(a->arena, y->n, uint32_t);
+  for (uint32_t k = 0; k < y->n; k++)
+    neutral[k] = find_neutral(a, x, &y->at[k]);
   *out = (struct alternating_moves){0};
   for (uint32_t i = 0; i < x->n; i++)
     for (uint32_t k = 0; k < y->n; k++) {
       const struct alternating_move *m = &x->at[i];
       const struct alternating_move *n = &y->at[k];
-      if (!label_cubes_meet(m->cube, n->cube))
+      if (!label_cubes_meet(m->cube, n->cube) ||
+          (neutral[k] < x->n && neutral[k] != i && (m->fulfilled & ~n->fulfilled) == 0))
         continue;
       const struct alternating_move both = {
           .cube = {m->cube.yes | n->cube.yes, m->cube.no | n->cube.no},

@@ -41,6 +41,8 @@ struct alternating {
 /* Limits on marks and on the moves of one state. A formula that exceeds them is rejected. */
 #define ALTERNATING_MARKS 64u
 #define ALTERNATING_MOVES 8192u
+/* With more moves than this, a pass over them is worth a look at the clock. */
+#define ALTERNATING_MANY  512u
 
 /* Returns NULL with a reason in *why if the automaton would be too large. */
 struct alternating *alternating_of(struct core_set *, const struct core *, const char **why);

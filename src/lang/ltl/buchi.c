@@ -28,15 +28,38 @@ static bool same_ends(const struct buchi_edge *x, const struct buchi_edge *y) {
   return x->from == y->from && x->to == y->to;
 }
 
-/* Merges sorted edges with the same ends and marks. Returns the new number of edges. */
+static bool are_parallel(const struct buchi_edge *x, const struct buchi_edge *y) {
+  return same_ends(x, y) && x->marks == y->marks;
+}
+
+/* The cubes of edge *i and of the parallel ones after it. Moves *i to the last of them. */
+static struct label gather(struct arena *arena, const struct buchi_edge *edge, uint32_t n,
+                           uint32_t *i) {
+  struct {
+    struct label_cube *at;
+    uint32_t n, capacity;
+  } all = {0};
+  for (;; ++*i) {
+    for (uint32_t k = 0; k < edge[*i].label.n; k++)
+      *ARENA_PUSH(arena, &all) = edge[*i].label.at[k];
+    if (*i + 1 == n || !are_parallel(&edge[*i], &edge[*i + 1]))
+      return (struct label){all.at, all.n};
+  }
+}
+
+/* Merges sorted edges with the same ends and marks. Returns the new number of edges. Each union
+ * is minimised in quadratic time, so a large label takes the remaining edges at once. */
 static uint32_t merge_parallel(struct arena *arena, struct buchi_edge *edge, uint32_t n) {
+  enum { LARGE_LABEL = 256 };
   uint32_t kept = 0;
   for (uint32_t i = 0; i < n; i++) {
     struct buchi_edge *last = kept > 0 ? &edge[kept - 1] : NULL;
-    if (last != NULL && same_ends(last, &edge[i]) && last->marks == edge[i].marks)
-      last->label = label_or(arena, last->label, edge[i].label);
-    else
+    if (last == NULL || !are_parallel(last, &edge[i]))
       edge[kept++] = edge[i];
+    else
+      last->label =
+          label_or(arena, last->label,
+                   last->label.n > LARGE_LABEL ? gather(arena, edge, n, &i) : edge[i].label);
   }
   return kept;
 }

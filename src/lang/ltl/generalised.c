@@ -177,6 +177,8 @@ static void drop_subsumed(const struct alternating *a, struct alternating_moves 
   for (uint32_t i = 0; i < moves->n; i++) {
     const struct alternating_move *x = &moves->at[i];
     bool needed = true;
+    if (moves->n > ALTERNATING_MANY)
+      arena_poll(a->arena);
     for (uint32_t k = 0; k < moves->n && needed; k++) {
       const struct alternating_move *y = &moves->at[k];
       const bool within = label_cube_within(x->cube, y->cube) &&

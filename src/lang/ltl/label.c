@@ -97,6 +97,8 @@ static struct label minimise(struct arena *arena, struct label l) {
   struct label_cube *at = ARENA_ARRAY(arena, l.n + 1u, struct label_cube);
   uint32_t n = 0;
   for (uint32_t i = 0; i < l.n; i++) {
+    if (l.n > LABEL_CUBES)
+      arena_poll(arena);
     const struct label_cube c = widen(l.at[i], l);
     uint32_t k = 0;
     while (k < n && !label_cube_within(c, at[k]))
