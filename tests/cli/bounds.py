@@ -14,10 +14,11 @@ import limit_models as m
 from harness import huge, large, main
 
 # `row` begins a row of the page. Beyond `n`, the check has this status and says this, or nothing changes if that is
-# None. With `sets` False, the symbolic engine leaves the input to the explicit one.
-Limit = namedtuple("Limit", "row make n status says is_slow sets", defaults=(False, True))
+# None.
+Limit = namedtuple("Limit", "row make n status says is_slow", defaults=[False])
 TOO_DEEP, NO_SETS = "nested more than 500 deep", "the explicit engine checks it"
 FIELDS = "fields of a message, and parameters of a proctype"
+WIDE = (m.message_fields, m.structure_fields, m.parameters)  # the interpreter and the symbolic engine take 512
 
 LIMITS = [
     Limit("bytes in a state vector", m.state_bytes, 65536, 2, "longer than 65536 bytes", True),
@@ -35,8 +36,8 @@ LIMITS = [
     Limit("names in an `mtype`", m.mtype_names, 255, 2, "at most 255 symbolic names"),
     Limit("array elements", m.array_elements, 65535, 2, "1 to 65535 elements", True),
     Limit("array elements", m.channel_capacity, 65531, 2, "longer than 65536 bytes", True),
-    Limit("fields in a receive", m.message_fields, 1000, 2, "at most 1000 fields", sets=False),
-    Limit("fields in a receive", m.structure_fields, 1000, 0, None, True, False),
+    Limit("fields in a receive", m.message_fields, 1000, 2, "at most 1000 fields"),
+    Limit("fields in a receive", m.structure_fields, 1000, 0, None, True),
     Limit(FIELDS, m.message_fields, 512, 0, None),
     Limit(FIELDS, m.structure_fields, 512, 0, None),
     Limit(FIELDS, m.parameters, 512, 0, None),
@@ -83,8 +84,6 @@ LIMITS = [
 SYMBOLIC_LIMITS = [
     Limit("levels of a diagram", m.levels, 65535, 3, "limit of 65,535", True),
     Limit("values of a level", m.values_of_a_level, 65535, 3, "limit of 65,535", True),
-    Limit(FIELDS, m.message_fields, 512, 0, NO_SETS),
-    Limit(FIELDS, m.parameters, 512, 0, NO_SETS),
     Limit("tokens in a place", m.place_tokens, 2 ** 31 - 1, 0, NO_SETS),
     Limit("steps of one `d_step`", m.d_step_steps, 2 ** 24 + 1, 0, NO_SETS, True),
 ]
@@ -114,13 +113,12 @@ def try_limit(t, limit, compiler, engine):
         status, says = (0, None) if n == limit.n else (limit.status, limit.says)
         if engine == "symbolic" and limit.row == "states that an atomic":  # its stepper holds none
             status, says = 0, None
-        if compiler == "none" and status != 2 and n > 512 and limit.make in (m.message_fields, m.structure_fields,
-                                                                             m.parameters):
+        if limit.make in WIDE and n > 512 and status != 2 and (compiler == "none" or engine == "symbolic"):
             status, says = 2, "has more than 512 values"
         where = f"{limit.make.__name__}({n}) with {compiler}, {engine}: status {done.returncode}: {done.stderr[:300]}"
         assert done.returncode == status and (says or "") in done.stdout + done.stderr, where
         assert "internal error" not in done.stderr and "the audit has found" not in done.stderr, where
-        if n == limit.n and status == 0 and engine == "symbolic" and limit.sets:
+        if n == limit.n and status == 0 and engine == "symbolic":
             assert json.loads(done.stdout)["engine"] == "symbolic", where
 
 

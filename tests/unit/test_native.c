@@ -340,6 +340,25 @@ static void test_executable_memory_forbidden(void **state) {
   assert_int_equal(result, 0);
 }
 
+/* The labels of the failed function stay in libtcc's global list. */
+static int child_after_tcc_failed(struct world *world) {
+  struct trial trial;
+  start(world, &trial, "int f(void) { again: goto again; return nonsense; }", NATIVE_TCC, 0,
+        "");
+  const bool was_refused = trial.build == NULL;
+  finish(&trial);
+  start(world, &trial, good_end, NATIVE_TCC, 0, "");
+  const bool is_replaced = trial.build != NULL && who(&trial) == BY_CC;
+  finish(&trial);
+  return !was_refused || !is_replaced;
+}
+
+static void test_another_compiler_follows_a_failure_of_tcc(void **state) {
+  if (!has_cc())
+    skip();
+  assert_int_equal(in_child(child_after_tcc_failed, *state), 0);
+}
+
 /* ---- the system compiler -------------------------------------------------------------- */
 
 static void test_cc_and_cache(void **state) {
@@ -891,6 +910,7 @@ int main(void) {
       TEST(test_tcc_refuses),
       TEST(test_tcc_without_memory),
       TEST(test_executable_memory_forbidden),
+      TEST(test_another_compiler_follows_a_failure_of_tcc),
       TEST(test_cc_and_cache),
       TEST(test_no_anonymous_files),
       TEST(test_cc_two_models),

@@ -1,0 +1,107 @@
+#!/usr/bin/env python3
+"""Work outside the search must not grow faster than its input, and a limit or a signal must end it.
+
+Work is counted in instructions, which no other process disturbs, or by the work clock.
+"""
+
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+from harness import huge, large, main, schema
+from limit_models import WHEEL, each
+from readiness import HANG_SECONDS
+
+
+def instructions(t, *words, status=0):
+    """Of Cairn itself."""
+    t.need("valgrind")
+    done = subprocess.run(["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null",
+                           t.cairn, *words], cwd=t.folder, env=t.environment, capture_output=True, text=True,
+                          timeout=HANG_SECONDS, check=False)
+    assert done.returncode == status, done.stderr[-1000:]
+    return int(re.search(r"I +refs: +([\d,]+)", done.stderr)[1].replace(",", ""))
+
+
+def invariants(t, n):
+    return t.file("m.pml", WHEEL + each(n, "ltl f@ { [] (x != 10 + @) }\n"))
+
+
+def chain_of_tasks(t, n):
+    tasks = "".join(f'<place id="p{i + 1}"/><transition id="t{i}"/><arc source="p{i}" target="t{i}"/>'
+                    f'<arc source="t{i}" target="p{i + 1}"/>\n' for i in range(n))
+    return t.file("m.pnml", '<pnml><net id="n"><place id="p0"><initialMarking><text>1</text></initialMarking></place>'
+                  f"{tasks}</net></pnml>\n")
+
+
+@huge
+def check_a_step_of_a_trail_costs_what_it_changes(t):
+    """Formatting a slot takes over 500 instructions, and copying the state about one."""
+    def cost(length, *options):
+        t.file("m.pml", f"byte table[{length}], i; active proctype P() {{\n"
+               "do :: i < 250 -> table[i % 2] = i; i++ :: else -> break od; assert(table[0] == 1) }\n")
+        t.run("check", "m.pml", "--plan", "none", status=1)
+        return instructions(t, "trail", "m.pml", "--compiler", "none", *options)
+    for options in ([], ["--json", "-"]):
+        per_slot_and_step = (cost(2002, *options) - cost(2, *options)) / 2000 / 750
+        assert per_slot_and_step < 50, (options, per_slot_and_step)
+
+
+@huge
+def check_formulas_cost_the_same_however_many_there_are(t):
+    few, many = (instructions(t, "check", invariants(t, n), "--quiet", "--compiler", "tcc") / n for n in (100, 400))
+    assert many < 1.3 * few, (few, many)
+
+
+@large
+def check_a_time_limit_ends_many_tiny_searches(t):
+    whole = t.check(invariants(t, 300))["totals"]["seconds"]
+    answer = t.check("m.pml", "--time", f"{whole / 2:.3f}", status=3)
+    assert answer["totals"]["searches"] < 250 and answer["totals"]["seconds"] < 0.6 * whole, answer["totals"]
+
+
+@large
+def check_the_rules_decide_a_long_workflow_before_its_markings_are_searched(t):
+    """A marking takes a byte for each place, so the search alone is quadratic."""
+    answer = json.loads(t.run("check", chain_of_tasks(t, 8000), "--property", "sound", "--json", "-").stdout)
+    assert answer["verdict"] == "verified" and answer["states"]["stored"] == 2, answer["states"]
+    assert answer["totals"]["states"] < 2500, answer["totals"]
+
+
+@large
+def check_the_translation_of_a_chain_is_not_cubic(t):
+    short, long = (instructions(t, "automaton", "X " * n + "p") for n in (50, 100))
+    assert long < 5 * short, (short, long)
+
+
+@huge
+def check_wide_and_deep_formulas_are_translated_promptly(t):
+    """Each is exponential, or nearly, if labels are split or moves multiplied without a shortcut."""
+    assert instructions(t, "automaton", "--degeneralise", each(24, "[] <> p@", " && ")) < 5e8
+    assert instructions(t, "automaton", "!(" + each(7, "p@ U (") + "q" + ")" * 8) < 1e9
+
+
+@large
+def check_a_killed_check_is_in_the_json(t):
+    """The second model is a pipe, so its check waits until it is killed."""
+    os.mkfifo(t.folder / "waits.pml")
+    process = t.start("check", t.file("m.pml", WHEEL), "waits.pml", "--json", "-")
+    with open(t.folder / "waits.pml", "w", encoding="utf-8"):
+        children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
+        if not children.exists():
+            t.skip("this system does not list the children of a process")
+        os.kill(int(children.read_text()), signal.SIGKILL)
+    answer = json.loads(process.communicate(timeout=HANG_SECONDS)[0])
+    assert process.returncode == 3 and answer["not_checked"] == 0
+    assert [(m["model"], m["verdict"]) for m in answer["models"]] == [("m.pml", "verified"),
+                                                                      ("waits.pml", "inconclusive")]
+    assert "killed by signal 9" in answer["models"][1]["reason"]
+    assert not schema.complaints(answer, "several")
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
