@@ -210,6 +210,7 @@ static void list_checks(struct batch *s) {
  * once. False if no process could be started. */
 static bool check_next(struct batch *s, struct arena *replies) {
   struct child *reply = &s->reply[s->n];
+  reply->wants_json = s->o->value[OPTION_JSON].given;
   if (s->o->value[OPTION_STATS].given)
     printf("%s%s:\n", s->n > 0 ? "\n" : "", reply->title);
   if (!child_run(reply, replies))

@@ -113,7 +113,7 @@ static void check_one(const struct child *c, int to) {
   vacuous_print(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_REMARKS]);
   profile_print(&outcome, texts.file[CHILD_PROFILE]);
   profile_print_advice(&outcome, texts.file[CHILD_PROFILE]);
-  if (c->o->value[OPTION_JSON].given)
+  if (c->wants_json)
     driver_print_json(d, texts.file[CHILD_JSON]);
   outcome.model = c->title;
   junit_write_suite(&outcome, texts.file[CHILD_JUNIT]);

@@ -43,8 +43,9 @@ struct child {
   /* Only for `cairn test`: the options as the model lists them, the command that repeats the
    * check or NULL, and as in struct driver_mode. */
   const char *words, *command, *test_suffix;
+  bool wants_json;
   struct child_head head;
-  const char *text[CHILD_TEXTS]; /* CHILD_JSON is valid only with --json */
+  const char *text[CHILD_TEXTS]; /* CHILD_JSON is valid only if it is wanted */
 };
 
 struct children {
