@@ -126,6 +126,8 @@ def try_limits(t, ways, with_slow):
     problems = []
     for limit in LIMITS + SYMBOLIC_LIMITS:
         for compiler, engine in ways:
+            if limit.make is m.actions and (compiler == "cc" or engine == "reduced"):
+                continue  # a million actions take the system compiler and the audit many minutes
             if (with_slow or not limit.is_slow) and (engine == "symbolic" or limit in LIMITS):
                 try:
                     try_limit(t, limit, compiler, engine)

@@ -422,7 +422,8 @@ static struct ltl_node *parse_by_token(struct parser *p) {
 }
 
 static struct ltl_node *parse_operand(struct parser *p) {
-  if (p->depth > LTL_HEIGHT) { /* the atom may have parentheses */
+  const bool is_operator = p->token.kind == LTL_T_UNARY || p->token.kind == LTL_T_NOT;
+  if (p->depth >= (is_operator ? LTL_NESTING : LTL_NESTING + 2)) { /* or an atom in brackets */
     diag_error(p->diag, span_of(p, p->token.begin, p->token.end),
                "this formula nests more than %u operators", LTL_NESTING);
     return NULL;
