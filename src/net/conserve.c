@@ -40,6 +40,10 @@ struct conserve {
   uint64_t tokens;
   uint32_t work;
   uint64_t all_work;
+  /* [place]: the work of a search for a sub-invariant that failed without reaching max_tokens.
+   * With a higher limit it would fail alike, so it is only charged again. */
+  uint32_t *wasted;
+  bool has_reached_max;
 };
 
 struct conserve *conserve_open(const struct net *net, const struct changes *change) {
@@ -50,6 +54,7 @@ struct conserve *conserve_open(const struct net *net, const struct changes *chan
   c->in_set = ARENA_ARRAY(arena, net->n_places, bool);
   c->takes = ARENA_ARRAY(arena, net->n_transitions, uint64_t);
   c->puts = ARENA_ARRAY(arena, net->n_transitions, uint64_t);
+  c->wasted = ARENA_ARRAY(arena, net->n_places, uint32_t);
   c->set = ARENA_ARRAY(arena, net->n_places, uint32_t);
   /* Each place of the set pushes its transitions, and at most one that is still unbalanced. */
   c->open = ARENA_ARRAY(arena, (size_t)arcs + net->n_places, uint32_t);
@@ -61,6 +66,8 @@ struct conserve *conserve_open(const struct net *net, const struct changes *chan
  * number can say where it is. A transition may then take and put at most one token, since it
  * could never fire otherwise. */
 static bool can_join(struct conserve *c, uint32_t place) {
+  c->has_reached_max |=
+      !c->in_set[place] && c->tokens + c->net->place[place].initial > c->goal->max_tokens;
   if (c->in_set[place] || (c->goal->excluded != NULL && c->goal->excluded[place]) ||
       c->n_set == CONSERVE_MAX_PLACES ||
       c->tokens + c->net->place[place].initial > c->goal->max_tokens)
@@ -195,8 +202,13 @@ void conserve_reset_work(struct conserve *c) {
 uint32_t conserve_find(struct conserve *c, uint32_t place, const struct conserve_goal *goal,
                        const uint32_t **place_out, uint64_t *tokens) {
   c->goal = goal;
-  c->n_choices = c->n_open = c->work = 0;
-  bool found = search(c, place);
+  c->n_choices = c->n_open = 0;
+  c->has_reached_max = false;
+  const bool is_plain = !goal->exact && goal->excluded == NULL;
+  c->work = is_plain ? c->wasted[place] : 0;
+  const bool found = c->work == 0 && search(c, place);
+  if (is_plain && !found && !c->has_reached_max)
+    c->wasted[place] = c->work;
   uint32_t n = found ? c->n_set : 0;
   c->all_work += c->work;
   *tokens = c->tokens;
