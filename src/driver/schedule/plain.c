@@ -19,7 +19,10 @@ enum {
   /* In a large model the remaining tasks share this part of a first search, so that many
    * properties do not take a second each, */
   LARGE_PART = 8,
-  LARGE_STATES = 1000 /* and each gets this many states more, for its trivial errors */
+  LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
+  /* The first search for soundness examines about this many places or transitions in all. The
+   * reduction rules come next, and need no time for each marking. */
+  SOUND_ITEMS = 1 << 25
 };
 
 /* ---- the first search ---- */
@@ -38,6 +41,16 @@ static bool is_known_large(const struct job *job) {
   return is_large;
 }
 
+static uint64_t limit_for_soundness(const struct plan *p, uint32_t task, uint64_t states) {
+  const struct option_value *v = p->o->value;
+  if (!(v[OPTION_PROPERTY].number & OPTIONS_SOUND) ||
+      !(tasks_shortcuts(p, &p->task[task]) & SHORTCUTS_OF_VERDICT))
+    return states;
+  const struct ts_shape *shape = p->loaded->ts->shape;
+  const uint64_t most = 1 + SOUND_ITEMS / ((uint64_t)ts_stride(shape) + shape->n_actions);
+  return most < states ? most : states;
+}
+
 static struct bounds first_bounds(const struct job *job, uint32_t task) {
   const uint64_t all = bounded_first_states(job);
   struct bounds b = {.states = all};
@@ -49,6 +62,7 @@ static struct bounds first_bounds(const struct job *job, uint32_t task) {
     b.states = each + (all - each) / LARGE_PART / job->plan->n_tasks;
   const double part = (double)b.states / (double)all;
   b.states = tasks_first_states(job->plan, &job->plan->task[task], b.states);
+  b.states = limit_for_soundness(job->plan, task, b.states);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
   return b;
 }
@@ -84,11 +98,19 @@ bool plain_search_first(struct job *job, uint32_t task, struct attempt **slot) {
   return !spent.has_ended;
 }
 
+/* The open tasks are mostly the last ones. */
+static bool is_another_open(const struct job *job, uint32_t task) {
+  for (uint32_t i = job->plan->n_tasks; i-- > 0;)
+    if (i != task && job_is_open(job, i))
+      return true;
+  return false;
+}
+
 /* A single task needs a first search only if something else follows it. */
 static bool needs_first(const struct job *job, uint32_t task) {
   const struct job_task *own = &job->task[task];
   return job_allows_restart(job) && job_is_pending(job, task) && own->effort.first == 0 &&
-         (job_count_open(job) > 1 || job_reduces(job, task) ||
+         (is_another_open(job, task) || job_reduces(job, task) ||
           tasks_shortcuts(job->plan, &job->plan->task[task]) != 0 ||
           (job->plan->is_automatic && own->partitions > 0));
 }

@@ -28,18 +28,31 @@ bool label_meet(struct label a, struct label b) {
   return false;
 }
 
-/* True if every letter of c is in l. The recursion depth is at most the number of atoms. */
+/* True if every letter of c is in l. Two kinds of literals need no split, because the letters
+ * without them are the harder case: those that alone complete a cube, and those whose negation
+ * no cube has. The recursion depth is at most the number of atoms. */
 static bool covered(struct label_cube c, struct label l) {
-  uint64_t open = 0; /* atoms that a cube of l fixes and c does not */
-  for (uint32_t i = 0; i < l.n; i++) {
+  struct label_cube open = any, alone = any; /* literals that cubes of l have and c does not */
+  uint64_t first = 0;
+  for (uint32_t i = 0; i < l.n; i++)
     if (label_cube_within(c, l.at[i]))
       return true;
-    if (open == 0 && label_cubes_meet(c, l.at[i]))
-      open = (l.at[i].yes | l.at[i].no) & ~(c.yes | c.no);
+  for (uint32_t i = 0; i < l.n; i++) {
+    if (!label_cubes_meet(c, l.at[i]))
+      continue;
+    const uint64_t yes = l.at[i].yes & ~c.yes, no = l.at[i].no & ~c.no, atoms = yes | no;
+    open = (struct label_cube){open.yes | yes, open.no | no};
+    if ((atoms & (atoms - 1)) == 0)
+      alone = (struct label_cube){alone.yes | yes, alone.no | no};
+    first = first == 0 ? atoms : first;
   }
-  if (open == 0)
-    return false;
-  const uint64_t bit = open & -open;
+  if ((open.yes & open.no) == 0 || (alone.yes & alone.no) != 0)
+    return (alone.yes & alone.no) != 0;
+  const struct label_cube harder = {c.yes | alone.no | (open.no & ~open.yes),
+                                    c.no | alone.yes | (open.yes & ~open.no)};
+  if (!label_cube_within(c, harder))
+    return covered(harder, l);
+  const uint64_t bit = first & -first;
   return covered((struct label_cube){c.yes | bit, c.no}, l) &&
          covered((struct label_cube){c.yes, c.no | bit}, l);
 }
@@ -84,6 +97,8 @@ static struct label minimise(struct arena *arena, struct label l) {
   struct label_cube *at = ARENA_ARRAY(arena, l.n + 1u, struct label_cube);
   uint32_t n = 0;
   for (uint32_t i = 0; i < l.n; i++) {
+    if (l.n > LABEL_CUBES)
+      arena_poll(arena);
     const struct label_cube c = widen(l.at[i], l);
     uint32_t k = 0;
     while (k < n && !label_cube_within(c, at[k]))
