@@ -73,6 +73,7 @@ void job_drop_witness(struct job *job, uint32_t task) {
   struct job_task *t = &job->task[task];
   if (t->witness != NULL)
     budget_free(job->plan->loaded->budget, BUDGET_OTHER, t->witness, t->witness_bytes);
+  job->n_witnesses -= t->witness != NULL;
   t->witness = NULL;
 }
 

@@ -93,7 +93,7 @@ struct job {
   /* Set by job_open() and later calls. */
   struct variants variants;
   struct job_task *task;
-  uint32_t n_done;
+  uint32_t n_done, n_witnesses;
   uint32_t layout_size;           /* for later searches; for a net, bits per counter */
   bool is_unmerged, is_unreduced; /* merging is ruled out; the reduced model did not compile */
   uint32_t distrusted;            /* enum ts_reduction: those that have failed an audit */
@@ -119,6 +119,8 @@ struct job {
   uint32_t busy_cores; /* that the leader's threads leave to it */
   bool client_stops;
   bool has_failed_fast; /* a property is violated under --fail-fast */
+  bool has_news;        /* a violation may not have been announced */
+  bool has_suspended;   /* some search has been suspended */
   bool suspends_none;   /* a search has run out of memory beside suspended ones */
 };
 

@@ -122,10 +122,13 @@ static const uint8_t *all_reached(const struct attempt *a) {
 static void compare_executed(struct job *job, const struct attempt *a) {
   const struct ts_notes *notes = ts_notes(job->plan->loaded->ts->shape);
   char complaint[CHECK_SENTENCE];
+  bool has_grown = false;
   if (a->result.reached != NULL && a->system.quotient == NULL)
-    for (uint32_t i = 0; i < notes->n_statements; i++)
+    for (uint32_t i = 0; i < notes->n_statements; i++) {
+      has_grown |= (a->result.reached[i] & ~job->executed[i]) != 0;
       job->executed[i] |= a->result.reached[i];
-  for (uint32_t i = 0; i <= job->plan->n_tasks; i++) {
+    }
+  for (uint32_t i = 0; i <= (has_grown ? job->plan->n_tasks : 0); i++) {
     const struct attempt *b = i == 0 ? a : job->task[i - 1].attempt;
     if (b != NULL && b->search.reduce.is_audited && job_assumptions(b) != 0 &&
         !job_distrusts(job, b) && all_reached(b) != NULL &&

@@ -116,6 +116,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   task->is_done = is_decisive;
   task->rank = job->n_done;
   job->n_done += is_decisive;
+  job->has_news |= is_decisive && a->outcome.verdict == OUTCOME_VIOLATED;
   if (is_decisive && job->violation == NULL && attempt_has_error(a))
     job->violation = a;
   if (is_decisive && a->outcome.verdict == OUTCOME_VIOLATED &&
@@ -151,7 +152,8 @@ void job_write_witnesses(struct job *job) {
 
 void job_announce(struct job *job) {
   FILE *out = job->plan->o->messages;
-  const uint32_t left = job->has_failed_fast ? 0 : job_count_open(job);
+  const uint32_t left = job->has_failed_fast || !job->has_news ? 0 : job_count_open(job);
+  job->has_news &= left == 0;
   for (uint32_t i = 0; i < job->plan->n_tasks && left > 0; i++) {
     struct job_task *task = &job->task[i];
     if (!task->is_done || task->is_announced ||

@@ -245,6 +245,7 @@ static void conclude(struct job *job, const struct job_request *request, struct 
   } else {
     job_deactivate(job, a);
     *request->slot = a;
+    job->has_suspended = true;
     if (!job_may_suspend(job))
       job_discard_all(job);
   }

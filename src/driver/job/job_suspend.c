@@ -21,7 +21,7 @@ bool job_may_suspend(const struct job *job) {
 
 uint64_t job_suspended_bytes(const struct job *job) {
   uint64_t bytes = 0;
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+  for (uint32_t i = 0; i < job->plan->n_tasks && job->has_suspended; i++)
     for (uint32_t k = 0; k < JOB_ACCOUNTS; k++)
       if (job->task[i].suspended[k] != NULL)
         bytes += sizeof(struct attempt) + job->task[i].suspended[k]->bytes;

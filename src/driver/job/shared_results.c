@@ -140,9 +140,8 @@ static void confirm(struct job *job, uint32_t task) {
 }
 
 bool shared_results_confirm(struct job *job) {
-  bool any = false;
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    any |= job->task[i].witness != NULL;
+  const bool any = job->n_witnesses > 0;
+  for (uint32_t i = 0; i < job->plan->n_tasks && job->n_witnesses > 0; i++) {
     if (job->task[i].witness != NULL && !job->task[i].is_done)
       confirm(job, i);
     job_drop_witness(job, i);

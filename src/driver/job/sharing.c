@@ -118,6 +118,7 @@ struct sharing_witness *sharing_add_witness(struct job *job, uint32_t task,
   struct sharing_witness *w = budget_alloc(job->plan->loaded->budget, BUDGET_OTHER, bytes);
   if (w == NULL)
     return NULL;
+  job->n_witnesses += job->task[task].witness == NULL;
   job->task[task].witness = w;
   job->task[task].witness_bytes = bytes;
   w->trail = (struct search_trail){trail->initial, trail->n_events, trail->n_cycle, w->event};
