@@ -139,6 +139,16 @@ static struct promela_label *label_in_spin(const struct promela_jump *jump,
   return found;
 }
 
+/* Two calls of an inline have their labels at one place, so the calls tell them apart. */
+static struct promela_namesakes places_of(const struct promela_label *a,
+                                          const struct promela_label *b) {
+  struct promela_namesakes two = {.meant = a->span, .other = b->span};
+  for (const struct promela_call *x = a->call, *y = b->call;
+       x != NULL && y != NULL && two.meant.begin == two.other.begin; x = x->outer, y = y->outer)
+    two = (struct promela_namesakes){.meant = x->span, .other = y->span};
+  return two;
+}
+
 /* The target of a goto, for which the manual gives `label`. */
 static struct promela_label *choose_label(struct promela_parser *p,
                                           const struct promela_jump *jump,
@@ -153,8 +163,7 @@ static struct promela_label *choose_label(struct promela_parser *p,
   promela_warn_of_ambiguity(
       p, jump->position.span,
       arena_printf(p->arena, "this process has several labels '%s'", label->name),
-      (struct promela_namesakes){.meant = (follows ? other : label)->span,
-                                 .other = (follows ? label : other)->span});
+      follows ? places_of(other, label) : places_of(label, other));
   return follows ? other : label;
 }
 
