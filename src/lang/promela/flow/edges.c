@@ -182,13 +182,16 @@ static void push_reached(struct flow *f, struct flow_node *node) {
 static void reach_from(struct flow *f, const struct flow_node *node) {
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_node *origin = node->edges.at[i].origin;
+    f->nodes.at[origin->number - 1]->is_executed = true;
     push_reached(f, origin->to);
     struct flow_node *inside = NULL;
     if (origin->kind == FLOW_DSTEP) {
       const struct flow_edges *guards = flow_guards(origin, &inside);
       push_reached(f, inside);
-      for (uint32_t j = 0; j < guards->n; j++)
+      for (uint32_t j = 0; j < guards->n; j++) {
+        f->nodes.at[guards->at[j].origin->number - 1]->is_executed = true;
         push_reached(f, guards->at[j].origin->to);
+      }
     }
   }
 }

@@ -79,6 +79,7 @@ struct flow_node {
   struct flow_sequences escapes; /* the escape sequences that apply here, innermost first */
   struct flow_node *dstep;       /* the enclosing d_step, or NULL */
   bool is_linked;
+  bool is_executed;     /* by an edge of a reachable location */
   uint16_t n_entered;   /* calls of inlines that begin with it */
   struct flow_node *to; /* the target of its step; NULL for END */
   struct flow_edges edges;

@@ -104,8 +104,13 @@ static bool is_refused_by_spin(const struct flow *f) {
   return false;
 }
 
-/* `l` is an end, accept or progress label. */
+/* Warns of an end, accept or progress label at which no process stops, although its statement
+ * is executed. The node's own edges come after those of escapes. */
 static void warn_if_idle(const struct flow *f, const struct flow_label *l) {
+  const struct flow_edges *edges = &l->node->edges;
+  if (l->node->location != FLOW_UNREACHABLE || edges->n == 0 ||
+      !edges->at[edges->n - 1].origin->is_executed)
+    return;
   for (uint32_t i = 0; i < f->n_locations; i++)
     if (begins_with(f->location[i], l->node))
       return;
@@ -147,7 +152,7 @@ void flow_mark_labels(struct flow *f) {
     if (!promela_is_special(l->label))
       continue;
     flow_note_entry_label(f, l->label);
-    if (l->label->opens_option && !is_as_spin)
+    if (!is_as_spin)
       warn_if_idle(f, l);
   }
 }

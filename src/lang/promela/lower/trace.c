@@ -3,8 +3,8 @@
  * A trace is an automaton over the messages of the channels that it names. Its location is kept
  * in a global, and sends and receives advance it (native/emit/common/trace.c). As in Spin, a
  * receive in it compares only constants and eval(…), and a send only constants. A goto that
- * forms an option by itself, or a label at the end, accepts any message. A trace whose channels
- * are not known statically is listed as unchecked.
+ * forms an option by itself, or a label that needs a step, accepts any message. A trace whose
+ * channels are not known statically is listed as unchecked.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -94,15 +94,22 @@ static void add_message(struct trace_builder *t, const struct promela_stmt *stmt
 /* Adds the edge for a step: one that matches a send or receive, or else `any` message. The
  * parser admits no conditions in a trace, so a PROMELA_EXPR is a skip that was inserted, such
  * as for a label at the end. */
-static void add_edge(struct trace_builder *t, uint32_t from, const struct flow_node *origin) {
+static void add_edge(struct trace_builder *t, const struct flow_node *from,
+                     const struct flow_node *origin) {
   if (origin->kind == FLOW_END || origin->to == NULL)
     return;
-  struct ir_trace_edge edge = {.from = from, .to = origin->to->location};
+  struct ir_trace_edge edge = {.from = from->location, .to = origin->to->location};
+  const bool is_option = origin->kind == FLOW_GOTO && from->kind == FLOW_CHOICE;
   if (is_message(origin))
     add_message(t, origin->stmt, &edge);
   else if (origin->kind == FLOW_DSTEP ||
            (origin->kind == FLOW_STEP && origin->stmt->kind != PROMELA_EXPR))
     t->why = "it has a step that is no message";
+  else if (origin->kind != FLOW_STEP && !is_option && promela_revised(t->l->model))
+    t->why =
+        "a jump at the start of a block, or the end of an atomic sequence, is a step in it";
+  else if (promela_is_new_remark(t->l->model, origin->stmt->span, "any"))
+    diag_warning(t->l->diag, origin->stmt->span, "as in Spin, a trace takes any message here");
   edge.any = !is_message(origin);
   *ARENA_PUSH(t->l->arena, &t->edges) = edge;
 }
@@ -150,14 +157,6 @@ static const struct span *find_unfinished(struct promela_lower *l, const struct 
   return any && applies && promela_revised(l->model) ? span : NULL;
 }
 
-/* That would be a step, and so take any message. */
-static bool is_jump_in_block(const struct flow_node *location) {
-  const struct flow_node *first = location;
-  while (first->kind == FLOW_GROUP)
-    first = flow_start(first->parts.at[0]);
-  return first != location && first->kind == FLOW_GOTO;
-}
-
 /* Builds the trace automaton. Returns why it cannot be run ("" if an error has been reported),
  * or NULL. */
 static const char *make_trace(struct promela_lower *l, struct lower_frame *frame) {
@@ -174,10 +173,8 @@ static const char *make_trace(struct promela_lower *l, struct lower_frame *frame
   for (uint32_t i = 0; i < f->n_locations && t.why == NULL; i++) {
     if (f->location[i]->kind == FLOW_END)
       end = i;
-    if (is_jump_in_block(f->location[i]) && promela_revised(l->model))
-      t.why = "a block or inline in it begins with a jump";
     for (uint32_t k = 0; k < f->location[i]->edges.n; k++)
-      add_edge(&t, i, f->location[i]->edges.at[k].origin);
+      add_edge(&t, f->location[i], f->location[i]->edges.at[k].origin);
   }
   if (t.why != NULL)
     return t.why;

@@ -167,9 +167,8 @@ struct promela_label {
   uint32_t block;              /* numbered like promela_variable.block */
   uint32_t home;               /* the block that has it in Spin; see promela_home() */
   bool is_end, is_accept, is_progress;
-  bool opens_option; /* or an escape; also within a block */
-  bool is_used;      /* by a goto or a remote reference */
-  uint32_t flow;     /* 1 + its index in flow.labels; 0: not entered */
+  bool is_used;  /* by a goto or a remote reference */
+  uint32_t flow; /* 1 + its index in flow.labels; 0: not entered */
 };
 
 static inline bool promela_is_special(const struct promela_label *label) {

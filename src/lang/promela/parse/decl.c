@@ -289,9 +289,17 @@ static bool parse_rest(struct promela_parser *p, const struct declaration *d,
  * placeholder, so that its uses cause no further messages. */
 static bool parse_declarator(struct promela_parser *p, const struct declaration *d) {
   struct promela_position position;
+  const bool is_argument = p->token.replaces != NULL;
   struct promela_name *name = promela_new_name(p, "the name of a variable", &position);
   if (name == NULL)
     return false;
+  if (is_argument && name->binding != NULL && !name->binding->is_placeholder)
+    promela_warn_of_ambiguity(
+        p, position.span,
+        arena_printf(p->arena, "the inline declares another '%s', by its parameter",
+                     name->text),
+        (struct promela_namesakes){.meant = position.span,
+                                   .other = name->binding->variable->span});
   const bool ok = parse_rest(p, d, name, position);
   if (!ok && d->where != PROMELA_DECL_FIELD && name->binding == NULL)
     promela_bind_placeholder(p, name);

@@ -140,9 +140,11 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
  * begin the option. */
 void promela_note_option(struct promela_parser *p, const struct promela_sequence *option) {
   while (option != NULL && option->n > 0) {
-    const struct promela_stmt *first = option->at[0];
-    for (uint32_t i = 0; i < first->labels.n; i++) {
-      first->labels.at[i]->opens_option = true;
+    uint32_t k = 0;
+    while (k + 1 < option->n && option->at[k]->kind == PROMELA_EXCLUSIVE)
+      k++;
+    const struct promela_stmt *first = option->at[k];
+    for (uint32_t i = 0; i < first->labels.n; i++)
       promela_remark(
           p->model, p->diag, first->labels.at[i]->span,
           promela_is_special(first->labels.at[i])
@@ -151,7 +153,6 @@ void promela_note_option(struct promela_parser *p, const struct promela_sequence
               : "while this option can be chosen control is at the selection: only a "
                 "goto leads to this label, and Spin reports it as placed incorrectly",
           "put it in front of the selection to be at it there");
-    }
     const bool is_block = first->kind == PROMELA_BLOCK || first->kind == PROMELA_ATOMIC ||
                           first->kind == PROMELA_D_STEP || first->kind == PROMELA_UNLESS;
     option = is_block ? first->body : NULL;

@@ -103,15 +103,12 @@ static struct promela_label *first_label(const struct promela_name *name,
   return NULL;
 }
 
-static struct promela_label *find_label(const struct promela_parser *p,
-                                        const struct promela_jump *jump) {
-  const struct promela_call *call = jump->position.call;
-  struct promela_label *label = label_for(jump, p->proctype, call);
-  while (label == NULL && call != NULL) {
-    call = call->outer;
-    label = label_for(jump, p->proctype, call);
-  }
-  return label != NULL ? label : first_label(jump->name, p->proctype, false);
+/* The goto's label in this call of an inline, or else in the innermost caller that has one. */
+static struct promela_label *label_of_callers(const struct promela_jump *jump,
+                                              const struct promela_proctype *owner,
+                                              const struct promela_call *call) {
+  struct promela_label *label = label_for(jump, owner, call);
+  return label != NULL || call == NULL ? label : label_of_callers(jump, owner, call->outer);
 }
 
 uint32_t promela_home(struct promela_parser *p, struct promela_name *name) {
@@ -154,12 +151,17 @@ static struct promela_label *choose_label(struct promela_parser *p,
                                           const struct promela_jump *jump,
                                           struct promela_label *label) {
   struct promela_label *other = label_in_spin(jump, p->proctype);
-  if (other == label || other->d_step != jump->d_step)
+  const bool differs = other != label && other->d_step == jump->d_step;
+  if (differs)
+    promela_remark(p->model, p->diag, jump->position.span,
+                   "Spin and --spin take another label of this name, or that of another call",
+                   NULL);
+  else
+    other =
+        label->call == NULL ? NULL : label_of_callers(jump, p->proctype, label->call->outer);
+  if (other == NULL || other == label)
     return label;
-  promela_remark(p->model, p->diag, jump->position.span,
-                 "Spin and --spin take another label of this name, or that of another call",
-                 NULL);
-  const bool follows = p->model->as_spin && promela_revised(p->model);
+  const bool follows = differs && p->model->as_spin && promela_revised(p->model);
   promela_warn_of_ambiguity(
       p, jump->position.span,
       arena_printf(p->arena, "this process has several labels '%s'", label->name),
@@ -217,7 +219,9 @@ static void check_cycle(struct promela_parser *p, const struct promela_jump *jum
 void promela_resolve_jumps(struct promela_parser *p) {
   for (uint32_t i = 0; i < p->jumps.n; i++) {
     const struct promela_jump *jump = &p->jumps.at[i];
-    struct promela_label *label = find_label(p, jump);
+    struct promela_label *label = label_of_callers(jump, p->proctype, jump->position.call);
+    if (label == NULL)
+      label = first_label(jump->name, p->proctype, false);
     if (label == NULL) {
       report_unknown(p, jump);
       continue;

@@ -271,10 +271,6 @@ static struct promela_stmt *parse_escape(struct promela_parser *p, struct promel
   struct promela_stmt *escape = parse_stmt(p);
   if (escape == NULL)
     return NULL;
-  const struct promela_stmt *first =
-      escape->body != NULL && escape->body->n > 0 ? escape->body->at[0] : escape;
-  for (uint32_t i = 0; i < first->labels.n; i++)
-    first->labels.at[i]->opens_option = true;
   stmt->code = "unless";
   stmt->span = position.span;
   struct promela_sequence *body = ARENA_NEW(p->tree, struct promela_sequence);
