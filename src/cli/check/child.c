@@ -177,10 +177,12 @@ static void set_missing_reply(struct arena *arena, struct child *reply, int stat
   char *json = NULL;
   size_t size = 0;
   FILE *out = open_memstream(&json, &size);
-  if (out == NULL)
+  if (out == NULL) {
     arena_fail(arena);
-  outcome_write_json(&lost, out);
-  fclose(out);
+  } else {
+    outcome_write_json(&lost, out);
+    fclose(out);
+  }
   reply->text[CHILD_JSON] = arena_text(arena, json, size);
   free(json);
 }

@@ -38,7 +38,9 @@ bool flow_is_at(const struct flow *f, const struct flow_node *location,
 
 void flow_note_entry_label(const struct flow *f, const struct promela_label *label) {
   const struct flow_node *node = flow_labelled(f, label);
-  while (node != NULL && node->kind == FLOW_GROUP && node->stmt->kind != PROMELA_ATOMIC) {
+  if (node == NULL)
+    return;
+  while (node->kind == FLOW_GROUP && node->stmt->kind != PROMELA_ATOMIC) {
     node = flow_start(node->parts.at[0]);
     if (node->location != FLOW_UNREACHABLE)
       promela_remark(f->model, f->diag, label->span,

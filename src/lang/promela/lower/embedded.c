@@ -370,8 +370,10 @@ static void mark_views(void *context, const struct ir_process *process,
          k++)
       if (strncmp(process->variable[k]->name, v->root, strlen(v->root)) == 0 &&
           process->variable[k]->name[strlen(v->root)] == ':') {
-        diag_warning(n->l->diag, n->fragment->span,
-                     "several locals are named '%s', and C sees only one of them", v->root);
+        diag_warning(
+            n->l->diag, n->fragment->span,
+            "several locals are named '%s', and C sees only the first of the outermost",
+            v->root);
         break;
       }
     n->named[i] = true;

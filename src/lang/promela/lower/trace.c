@@ -38,6 +38,15 @@ static void add_received(struct trace_builder *t, const struct promela_stmt *stm
   }
 }
 
+/* Whether a field of a send is compared. Spin compares only a single number or name. */
+static bool is_sent_constant(struct trace_builder *t, const struct promela_expr *e,
+                             const struct ir_expr *value) {
+  return e->kind == PROMELA_CONST ||
+         (e->kind >= PROMELA_NEG && e->kind <= PROMELA_COND && value->kind == IR_CONST &&
+          promela_departs(t->l->model, t->l->diag, e->span,
+                          "the trace compares this value; in Spin it matches any"));
+}
+
 /* Appends the constants of a send, and NULL for each other field. */
 static void add_sent(struct trace_builder *t, const struct promela_stmt *stmt,
                      struct lower_exprs *values) {
@@ -49,13 +58,36 @@ static void add_sent(struct trace_builder *t, const struct promela_stmt *stmt,
     else
       lower_arguments(t->l, &(struct promela_exprs){one, 1, 1}, &scalars);
     for (uint32_t k = 0; k < scalars.n; k++)
-      *ARENA_PUSH(t->l->arena, values) = one[0]->kind == PROMELA_CONST ? scalars.at[k] : NULL;
+      *ARENA_PUSH(t->l->arena, values) =
+          scalars.at != NULL && is_sent_constant(t, one[0], scalars.at[k]) ? scalars.at[k]
+                                                                           : NULL;
   }
 }
 
 static bool is_message(const struct flow_node *node) {
   return node->kind == FLOW_STEP &&
          (node->stmt->kind == PROMELA_SEND || node->stmt->kind == PROMELA_RECEIVE);
+}
+
+static bool reads_local(const struct promela_expr *e, const struct promela_proctype *owner) {
+  if (e == NULL)
+    return false;
+  bool any = e->kind == PROMELA_VARIABLE && e->variable->owner == owner;
+  for (uint32_t i = 0; i < e->arguments.n; i++)
+    any |= reads_local(e->arguments.at[i], owner);
+  return any || reads_local(e->a, owner) || reads_local(e->b, owner) ||
+         reads_local(e->c, owner);
+}
+
+/* Whether a message of the trace names one of its own variables, which have no storage. */
+static bool uses_locals(const struct flow *f) {
+  for (uint32_t i = 0; i < f->nodes.n; i++) {
+    const struct promela_stmt *stmt = f->nodes.at[i]->stmt;
+    const struct promela_expr message = {.a = stmt->a, .arguments = stmt->arguments};
+    if (is_message(f->nodes.at[i]) && reads_local(&message, f->proctype))
+      return true;
+  }
+  return false;
 }
 
 /* The number of a statement's channel. 0, with `why` set, unless it is a constant global
@@ -165,6 +197,8 @@ static const char *make_trace(struct promela_lower *l, struct lower_frame *frame
   struct trace_builder t = {.l = l, .n_channels = 1};
   if (!flow_make(&frame->flow))
     return "";
+  if (uses_locals(f))
+    return "it uses variables of its own";
   for (uint32_t i = 0; i < l->channels.n; i++)
     t.n_channels += l->channels.at[i]->owner == NULL;
   t.watched = ARENA_ARRAY(l->arena, t.n_channels, uint8_t);

@@ -4,6 +4,7 @@
  * element holds its number. A global channel variable that is never assigned is a constant.
  */
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/remark.h"
 
 #include "base/system/sort.h"
 
@@ -383,6 +384,13 @@ static const char *check_claim_initial(struct promela_lower *l,
   return NULL;
 }
 
+static bool has_channel_field(const struct promela_struct *s) {
+  for (uint32_t i = 0; s != NULL && i < s->fields.n; i++)
+    if (s->fields.at[i]->channel != NULL || has_channel_field(s->fields.at[i]->type.structure))
+      return true;
+  return false;
+}
+
 /* The globals are named claim.variable. */
 const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *frame) {
   const struct promela_proctype *p = frame->proctype;
@@ -396,9 +404,12 @@ const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *f
   for (uint32_t i = 0; i < p->variables.n && why == NULL; i++) {
     const char *name = arena_printf(l->arena, "%s.%s", p->name, names[i]);
     const struct promela_variable *v = p->variables.at[i];
-    why = v->type.base == PROMELA_CHAN ? "it has a channel of its own"
-          : at_start[i]                ? check_claim_initial(l, v)
-                                       : NULL;
+    const bool has_channel =
+        v->type.base == PROMELA_CHAN ||
+        (has_channel_field(v->type.structure) && promela_revised(l->model));
+    why = has_channel   ? "it has a channel of its own"
+          : at_start[i] ? check_claim_initial(l, v)
+                        : NULL;
     if (why != NULL)
       break;
     make_storage(l, &o, &frame->storage[i], p->variables.at[i],

@@ -62,6 +62,9 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
     promela_error(p, begin, "a parameter has no initial value: it gets one from 'run'");
     return false;
   }
+  if (variable->type.base == PROMELA_STRUCT)
+    diag_warning(p->diag, begin.span,
+                 "this value is ignored: a struct has the initial values of its fields");
   if (promela_at(p, PROMELA_T_LBRACKET)) {
     const struct promela_position position = p->token.position;
     if (variable->type.base != PROMELA_CHAN) {
