@@ -62,6 +62,7 @@ class Editor:
 
     def __init__(self, text, seed):
         self.r, self.model, self.numbers = random.Random(seed), Outline(text), itertools.count()
+        self.kinds = [kind for kind in ("accept", "progress") if kind in text] or ["end"]  # those that are checked
         owners = "|".join(self.model.proctypes or ["init"])
         self.remote = set(re.findall(rf"\b(?:{owners})\s*(?:\[[^]]*\]\s*)?[@:]\s*(\w+)", text))
 
@@ -202,13 +203,13 @@ class Editor:
         if first.labels or first.kind == "unless" or self.is_declaration(first) or any(
                 s.labels or s.kind == "do" or s.words[:1] in (["goto"], ["break"]) for s in self.openers([first])):
             return False
-        first.labels.append(self.fresh(self.r.choice(["end", "accept", "progress"])))
+        first.labels.append(self.fresh(self.r.choice(self.kinds)))
         return True
 
     def edit(self):
         """Renaming comes last, because the other edits take equal names for the same thing."""
         edits = [self.wrap, self.extract, self.reorder, self.label]
-        some = self.r.choices(edits, [3, 3, 2, 1], k=self.r.randint(2, 12))
+        some = self.r.choices(edits, [3, 3, 2, 2], k=self.r.randint(2, 12))
         return [edit.__name__ for edit in some + [self.rename] * self.r.choice([0, 6, 12]) if edit()]
 
 
