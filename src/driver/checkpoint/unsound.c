@@ -11,7 +11,13 @@
 #include <string.h>
 
 /* The last checkpoint formats whose writers had each group of faults. */
-enum { SEVERAL_FAULTS = 17, COMPUTED_CONSTANTS = 19, UNAUDITED = 23, UNINTERPRETED = 25 };
+enum {
+  SEVERAL_FAULTS = 17,
+  COMPUTED_CONSTANTS = 19,
+  UNAUDITED = 23,
+  UNINTERPRETED = 25,
+  RESETTING = 27
+};
 
 static bool has_provided(const struct ir_model *model) {
   for (uint32_t i = 0; i < model->n_processes; i++)
@@ -313,5 +319,8 @@ const char *unsound_feature(uint32_t format, const struct loaded *l, bool has_cl
     return "partial order reduction with a guard that computes with an index";
   if (format <= UNAUDITED && (feature = unaudited_feature(l, uses_por)) != NULL)
     return feature;
+  if (format <= RESETTING && model->synchronous && model->n_globals > 0 &&
+      (model->reductions & REDUCE_DEAD))
+    return "dead variable reduction in a synchronous system";
   return format <= UNINTERPRETED ? uninterpreted_feature(l, uses_por) : NULL;
 }

@@ -29,6 +29,7 @@
  *   25  POR with `run` and a rendezvous send in one atomic sequence
  *   25  merging, if a process above the lowest priority has a rendezvous send; violated
  *       properties are searched again too
+ *   27  dead variable reduction in a synchronous system with globals, which it no longer resets
  */
 const char *unsound_feature(uint32_t format, const struct loaded *, bool has_claim,
                             bool uses_por);

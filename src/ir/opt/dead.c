@@ -46,9 +46,11 @@ static bool lives_once(const struct ir_model *m, const struct ir_process *p) {
   return !m->has_instances || (n == 1 && !is_run(m, p));
 }
 
-/* Makes v a candidate if only this template uses it or nothing reads it. */
+/* Makes v a candidate if only this template uses it or nothing reads it. In a synchronous
+ * system, resetting a global could conflict with the write of another process. */
 static void add_variable(struct dead *d, struct ir_variable *v) {
   if (!uses_in_vector(d->model, v) || v->is_hidden || v->length > DEAD_MAX_ELEMENTS ||
+      (d->model->synchronous && v->owner == NULL) ||
       (d->user[v->variable] != d->process->index + 1 && d->read[v->variable]))
     return;
   d->variable[d->n++] = v;
