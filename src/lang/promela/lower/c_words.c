@@ -70,7 +70,7 @@ bool embedded_mentions(const struct promela_lower *l, const char *name, bool as_
 bool embedded_declares(const struct promela_lower *l, const char *name) {
   for (uint32_t i = 0; i < l->c_texts.n; i++) {
     struct embedded_word w = {.at = l->c_texts.at[i]};
-    for (struct embedded_word last = w; embedded_next_word(&w); last = w) {
+    for (struct embedded_word last = {.at = "", .next = ""}; embedded_next_word(&w); last = w) {
       const bool follows_type = last.next == w.at && !embedded_is_word(&last, "return") &&
                                 !embedded_is_word(&last, "else") &&
                                 !embedded_is_word(&last, "do") &&
