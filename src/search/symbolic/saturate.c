@@ -221,6 +221,9 @@ static void learn(struct saturation *s, struct frame *f, uint32_t level) {
   f->next = 0;
 }
 
+/* A turn at a node with more edges takes far longer than the work that it counts. */
+enum { WIDE_NODE = 4096 };
+
 void saturation_continue(struct saturation *s, uint64_t work) {
   struct learner *l = s->learner;
   while (s->depth > 0 && !s->has_goal && l->d->work < work &&
@@ -234,6 +237,8 @@ void saturation_continue(struct saturation *s, uint64_t work) {
     else
       fire(s, f, level);
     dd_spend(l->d, ++s->turns % TURNS_PER_WORK == 0);
+    if (f->n > WIDE_NODE)
+      dd_poll(l->d);
     dd_commit(l->d);
   }
 }
