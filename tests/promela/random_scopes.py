@@ -14,7 +14,8 @@ HEAD = "byte a, b;\nchan c = [1] of { byte };\ntypedef Packet { byte hops };\n"
 class Model:
     def __init__(self, seed):
         self.r, self.numbers = random.Random(seed), itertools.count()
-        self.prefixes = self.r.choice([["end"], ["end"], ["progress"], ["accept"], ["accept"], ["at"], ["at"], ["end", "at"]])
+        self.prefixes = self.r.choice([["end"], ["end"], ["progress"], ["accept"], ["accept"], ["at"], ["at"],
+                                       ["end", "at"]])
         self.asserts, self.has_escapes = self.chance(0.3), self.chance(0.25)
         self.labels, self.inlines = [], []
 
