@@ -5,6 +5,8 @@
  */
 #include "search/search.h"
 
+#include "base/system/system.h"
+
 const char *search_verdict_name(enum search_verdict verdict) {
   static const char *const name[] = {"verified", "violated", "inconclusive"};
   return name[verdict];
@@ -81,7 +83,9 @@ const char *search_limit_text(enum search_limit limit) {
       "the search gave way to another one",
       "the limit on errors was reached",
       "a step exceeds a limit of Cairn",
-      "the symbolic engine's limit of 65,535 variables, or values of one, was reached",
+      SYSTEM_IS_BROWSER
+          ? "the symbolic engine's limit of 1,500 variables, or 65,535 values, was reached"
+          : "the symbolic engine's limit of 65,535 variables, or values of one, was reached",
       "--fail-fast stopped the search"};
   return text[limit];
 }

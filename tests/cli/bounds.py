@@ -155,6 +155,19 @@ def check_all_limits(t):
     try_limits(t, ALL, with_slow=True)
 
 
+def check_the_levels_of_an_engine_without_a_thread(t):
+    t.environment["CAIRN_SYMBOLIC"] = "inline"
+    try_limit(t, Limit("levels of a diagram", m.levels, 1500, 3, "the symbolic engine's limit"), "none", "symbolic")
+
+
+@huge
+def check_the_values_of_a_level_beside_the_explicit_search(t):
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SYMBOLIC="first", CAIRN_SCALE="100")
+    for n, engine in (4096, "symbolic"), (4097, "explicit"):
+        answer = t.check(t.file("m.pml", m.counter_beside_dials(n)))
+        assert (answer["engine"], answer["states"]["stored"]) == (engine, n * 5**4), n
+
+
 def check_wide_messages_and_calls_need_only_libtcc(t):
     """The trail shows the last field, which the code logs apart from the first ones."""
     t.file("m.pml", m.message_fields(300).replace("w == 7", "w != 7"))

@@ -192,6 +192,14 @@ def values_of_a_level(n):
             "effect x = x + 1; }; } system async;\n"}
 
 
+def counter_beside_dials(n):
+    """The counter takes n values. Each of four dials turns while the next one is not at its last position."""
+    return (f"short x; active proctype C() {{ do :: d_step {{ x = (x + 1) % {n}; assert(x >= 0) }} od }}\n"
+            + each(5, "byte d@;", "\n") + "".join(
+                f"\nactive proctype P{i}() {{ do :: d_step {{ d{i + 1} < 4 -> d{i} = (d{i} + 1) % 5; "
+                f"assert(d{i} < 5) }} od }}" for i in range(4)))
+
+
 def wrap(value):
     return (value + 32768) % 65536 - 32768
 

@@ -22,6 +22,7 @@ import run
 FAMILIES = ["promela", "collisions", "dve", "promela", "replicated-promela", "promela", "idioms", "replicated-dve"]
 WAYS = [["--reduce", "auto"], ["--order", "dfs", "--warn", "truncation"], ["--reduce", "auto", "--order", "dfs"]]
 KEYS = ["verdict", "limit", "states", "events", "depth", "deadlocks", "errors", "error", "unreached"]
+MOST_EVENTS = 500_000  # of a search; few states can have many more, on the paths through atomic sequences
 CLAIM_KEYS = ["name", "verdict", "error", "events"]
 
 
@@ -55,7 +56,8 @@ def observe(args, path, options, ways, compiler):
 def compare(args, name, path, options, number):
     ways = [["--plan", "none", "--keep-going", "--property", "safety"], WAYS[number % len(WAYS)]]
     compiled = observe(args, path, options, ways, args.compiler)
-    if "verdict 0" not in compiled and "verdict 1" not in compiled:
+    events = [compiled[key] for key in ("events 0", "events 1") if key in compiled]
+    if not events or max(events) > MOST_EVENTS:
         return {"left out"}
     interpreted = observe(args, path, options, ways, "none")
     for key in [*compiled, *interpreted]:
