@@ -4,6 +4,7 @@
 #include "report/format/json.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <jansson.h>
 #include <stdlib.h>
@@ -123,6 +124,8 @@ enum results_status results_append(const char *path, bool fresh, FILE **file) {
   *file = fopen(path, "a+");
   if (*file == NULL)
     return RESULTS_FAILED;
+  /* A run that inherited the descriptor would keep the lock while any of its children lives. */
+  fcntl(fileno(*file), F_SETFD, FD_CLOEXEC);
   int error = flock(fileno(*file), LOCK_EX | LOCK_NB) == 0 ? 0 : errno;
   if (error == 0 && fresh && ftruncate(fileno(*file), 0) != 0)
     error = errno;
