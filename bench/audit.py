@@ -3,7 +3,7 @@
 
     bench/audit.py [--cairn PROGRAM] [--every N] [--most STATES] [--options WORDS] [MODEL...]
 
-The models are those of $CAIRN_SHARED/reference/promela-unreduced.tsv without an error, and with more states than the
+The models are those of tests/tables/promela-unreduced.tsv without an error, and with more states than the
 plan's first stage stores. Each command runs three times with and without --no-audit, by turns and with an empty cache.
 The shortest times are compared.
 """

@@ -16,7 +16,7 @@ lasso  Twenty models in which a cycle is accepted. Time: processor time of each 
        that have no cycle do not count).
 
 --seconds is the bound of one run (on the clock). --json FILE is read first if it is there: models measured before are taken from
-it. Models are in the folder CAIRN_SHARED (default ../shared beside the sources).
+it.
 """
 import argparse
 import datetime

@@ -23,6 +23,8 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import public
+
 MODELS = ("anderson.4=29641 at.1=39354 bakery.3=32919 bopdp.1=12642 brp.1=18928 cambridge.1=11339 collision.1=5593 "
           "driving_phils.1=14889 extinction.1=8993 firewire_link.4=24330 iprotocol.1=6814 lamport_nonatomic.2=12958 "
           "leader_filters.1=4966 peterson.1=12498 pgm_protocol.1=10175 production_cell.1=14586 rether.2=9278 "
@@ -91,21 +93,18 @@ def advise(args, pairs, folder):
 
 
 def main():
-    shared = os.environ.get("CAIRN_SHARED", "../shared")
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--cairn", default="build/cairn")
-    parser.add_argument("--models", default=f"{shared}/models/dve")
+    parser.add_argument("--models", default=f"{public.SHARED}/models/dve")
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--advice", action="store_true")
     parser.add_argument("model", nargs="*", default=MODELS)
     args = parser.parse_args()
     args.cairn = str(Path(args.cairn).resolve())
-    if not Path(args.models).is_dir():
-        raise SystemExit(f"error: there are no models in {args.models}: see docs/benchmarks/results.md")
     pairs = [(name, int(states)) for name, states in (word.split("=") for word in args.model)]
     for name, _ in pairs:
         if not Path(args.models, name + ".dve").exists():
-            raise SystemExit(f"error: there is no {name}.dve in {args.models}: see docs/benchmarks/results.md")
+            raise SystemExit(f"error: there is no {name}.dve in {args.models}: `make public-models` downloads the models")
     if args.advice:
         with tempfile.TemporaryDirectory() as folder:
             advise(args, pairs, folder)

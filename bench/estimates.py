@@ -3,8 +3,8 @@
 
     estimates.py [--cairn PROGRAM] [--models N] [--in-use STORE] [--order ORDER] [--most R] [--jobs N] [--show] [MODEL…]
 
-N models (40) of 100,000 to 2,000,000 states are taken from the reference tables, in three languages (folder
-CAIRN_SHARED, default ../shared). Each is searched with so little memory that STORE (full) ends for want of it
+N models (40) of 100,000 to 2,000,000 states are taken from the reference tables, in three languages.
+Each is searched with so little memory that STORE (full) ends for want of it
 after a part of the states, which says what each exact store is estimated to take for these; then with each of these stores
 up to that many states, which says what it does take. The tables are Markdown: of each store the geometric mean of
 the ratio, how many are off by more than a quarter, and the worst ten. Figures are counts, the same on every machine.
@@ -21,10 +21,7 @@ import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
-ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path.insert(0, os.path.join(ROOT, "tests"))
-import public  # noqa: E402
-from reference import SHARED, read_table  # noqa: E402
+from public import ROOT, SHARED, table as read_table
 
 EXACT = ["full", "tree", "collapse", "automaton", "comback"]
 LEAST, MOST = 100_000, 2_000_000
@@ -123,8 +120,6 @@ def main():
     parser.add_argument("paths", nargs="*")
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
-    if not args.paths:
-        public.require("reference")
     models = [[os.path.abspath(p)] for p in args.paths] or choose(args.models)
     with ThreadPoolExecutor(args.jobs) as pool:
         results = [(m, r) for m, r in zip(models, pool.map(lambda m: measure(args, m), models)) if r is not None]

@@ -3,7 +3,7 @@
 
     bench/hard.py [--cairn PROGRAM] [--before PROGRAM] [--seconds N] [--only TOOL] [--rows SET] [--tsv FILE] [MODEL...]
 
-The checks are the rows of hard.tsv and large.tsv in $CAIRN_SHARED/reference. Other sets are `symbolic`, the safety of
+The checks are the rows of hard.tsv and large.tsv in tests/tables. Other sets are `symbolic`, the safety of
 the models in symbolic.tsv, and `more`, ten that take seconds. The tools are `two` (Cairn on two cores), `one`, `before`
 and `pan`. Every command has limits on time and memory and an empty compiler cache, and is timed by the wall clock, so
 the machine should be idle. Memory is the peak of Cairn's own process, and the figure that pan reports.
@@ -67,7 +67,7 @@ def read_checks(name: str) -> list[Check]:
     if name == "more":
         return [Check("promela/" + file, options) for file, options in MORE_MODELS.items()]
     checks = [Check(row["file"], "--property safety") if name == "symbolic" else
-              Check("promela/" + row["file"], row["options"], re.split("[:,]", row["known"])[0])
+              Check("promela/" + row["file"], row["options"], row["known"])
               for row in public.table(name + ".tsv")]
     return [check._replace(options=check.options + MORE_OPTIONS.get(check.file, "")) for check in checks]
 

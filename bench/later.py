@@ -3,7 +3,7 @@
 
     bench/later.py [--cairn PROGRAM] [--first SECONDS | --from STATES] [--times N] [--repeat N] [--callgrind] [--markdown FILE] MODEL…
 
-Each MODEL (a name of ../shared/models/dve without its ending, or a file) is searched depth-first, once without
+Each MODEL (the name of a BEEM model, or a file) is searched depth-first, once without
 reduction and once with por, up to two limits on states: up to the first the search without reduction takes
 --first seconds (1) of processor time or more, and the second is --times (3) as many. What one takes more than the
 other is the cost of the states between them, so that what a reduction does before it has found out that it does not
@@ -11,7 +11,7 @@ pay counts no more, nor does parsing and compiling. --from gives the first limit
 has fewer than the second one is then measured within the second half of its states. Processor time of the program, the least of --repeat (3) runs,
 by turns. --callgrind counts instructions instead, once each, which do not depend on what else the machine does (50
 times as long). Beside it: the part of the states of the second limit in which anything was left out. A model with
-too few states for --first is left out, and said to be. Models are in the folder CAIRN_SHARED (default ../shared beside the sources).
+too few states for --first is left out, and said to be.
 """
 import argparse
 import json
@@ -19,13 +19,10 @@ import os
 import re
 import resource
 import subprocess
-import sys
 import tempfile
 
-ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path.insert(0, os.path.join(ROOT, "tests"))
-import public  # noqa: E402
-from reference import SHARED  # noqa: E402
+import public
+from public import ROOT, SHARED
 
 WAYS = ["none", "por"]
 FIRST_TRY = 1 << 18

@@ -6,7 +6,6 @@
 Every command starts with an empty compiler cache and is timed by the wall clock, once. Spin gets a depth limit that
 is large enough. The manual choices are --plan none, --reduce auto and --order dfs; each is
 stopped once it cannot be the fastest. A verdict that differs between the tools fails the benchmark.
-The models are under $CAIRN_SHARED/models/promela.
 """
 import argparse
 import statistics

@@ -4,8 +4,8 @@
     bench/prepare.py [--cairn PROGRAM] [--jobs N] [--timeout SECONDS] [--worst N]
                      [--tsv FILE] [--markdown FILE] [--own] [--largest] [--untimed] [PATH...]
 
-PATH is a model or a folder; without any, the DVE and Promela models of the folder CAIRN_SHARED
-(default ../shared beside the sources) and the models that this script writes itself: many
+PATH is a model or a folder; without any, the public DVE and Promela models
+and the models that this script writes itself: many
 process types in loops, long arrays of channels, chains of processes. Each model is parsed, laid
 out, compiled in memory and searched for one state only; --own takes those that this script writes, alone; --largest, of models whose names differ
 in numbers only, the one with the longest text. Time is
@@ -27,7 +27,7 @@ import tempfile
 import time
 
 import public
-from run import ROOT, SHARED
+from public import ROOT, SHARED
 
 SECONDS, MIB = 1.0, 50.0
 ENDINGS = (".dve", ".pml", ".pm", ".prm", ".prom", ".pr", ".promela", ".spin")
@@ -127,10 +127,7 @@ def own_models(folder):
 
 def stored_defines():
     """Values for models that need them."""
-    path = os.path.join(SHARED, "reference", "promela-defines.tsv")
-    with open(path, encoding="utf-8") as f:
-        rows = csv.DictReader((line for line in f if not line.startswith("#")), delimiter="\t")
-        return {row["file"]: row["defines"].split() for row in rows}
+    return {row["file"]: row["defines"].split() for row in public.table("promela-defines.tsv")}
 
 
 def models_under(folder, defines):
@@ -161,7 +158,6 @@ def all_models(paths, own, scratch):
     if own:
         return
     public.require()
-    public.require(os.path.join("reference", "promela-defines.tsv"))
     for language in ("dve", "promela"):
         yield from models_under(os.path.join(SHARED, "models", language),
                                 stored_defines() if language == "promela" else {})

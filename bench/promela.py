@@ -15,10 +15,9 @@ verdict  From the text of a small model to its verdict: `cairn check` (tcc, empt
 
 --seconds is the bound of one run (on the clock), --gib that on its memory; a model beyond them is
 named and left out of the means. --json FILE is read first if it is there: models measured before are
-taken from it. Models and tables are in the folder CAIRN_SHARED (default ../shared beside the sources).
+taken from it.
 """
 import argparse
-import csv
 import datetime
 import json
 import os
@@ -32,7 +31,7 @@ import tempfile
 import time
 
 import public
-from run import ROOT, SHARED, machine
+from run import ROOT, machine
 
 FLAGS = ["-DSAFETY", "-DNOREDUCE", "-DNOFAIR"]
 # File, pan's -m (a little more than the depth reached, as pan clears all of it first) and -w (2^w
@@ -164,11 +163,8 @@ def search(args, name):
 
 def small_models(count):
     """Some `count` rows of the reference table, evenly spread, of under 10,000 states."""
-    name = os.path.join(SHARED, "reference", "promela-unreduced.tsv")
-    with open(name, encoding="utf-8") as f:
-        rows = [r for r in csv.DictReader((line for line in f if not line.startswith("#")),
-                                          delimiter="\t")
-                if int(r["states"]) < 10000 and not r["first_error_kind"].startswith("runtime:")]
+    rows = [r for r in public.table("promela-unreduced.tsv")
+            if int(r["states"]) < 10000 and not r["first_error_kind"].startswith("runtime:")]
     return rows[::max(1, len(rows) // count)][:count]
 
 
@@ -292,12 +288,6 @@ def main():
     args.cairn, args.models = os.path.abspath(args.cairn), args.models or list(SUITE)
     public.require()
     public.require_spin()
-    table = os.path.join("reference", "promela-unreduced.tsv")
-    if "verdict" in args.part and "search" in args.part and not os.path.exists(os.path.join(SHARED, table)):
-        print("note: the part 'verdict' is left out, because there is no %s" % os.path.join(SHARED, table), file=sys.stderr)
-        args.part = "search"
-    if "verdict" in args.part:
-        public.require(table)
     results = {"machine": machine(), "date": str(datetime.date.today()), "search": [], "verdict": []}
     if args.json and os.path.exists(args.json):
         with open(args.json, encoding="utf-8") as f:

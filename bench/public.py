@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
-"""Where the public models are.
+"""Where the public models are, and the tables of their known results.
 
-    bench/public.py [PART...]
+    bench/public.py [PART...]          fails unless these files or folders (default: models) are there
+    bench/public.py --folder           prints the folder
+    bench/public.py --run COMMAND...   runs a program with the folder in CAIRN_SHARED
 
-As a command it fails, with instructions, if one of these files or folders (default: models) is not there.
+The folder is $CAIRN_SHARED, or else the download in public-models/. Without either, ../shared serves if it has models.
 """
 import csv
 import os
@@ -11,17 +13,21 @@ import shutil
 import sys
 from pathlib import Path
 
-SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[2] / "shared"))
+ROOT = Path(__file__).resolve().parents[1]
+CHOSEN = os.environ.get("CAIRN_SHARED")
+DOWNLOAD = Path(CHOSEN).absolute() if CHOSEN else ROOT / "public-models"
+SHARED = next((f for f in (DOWNLOAD, ROOT.parent / "shared") if CHOSEN or (f / "models").is_dir()), DOWNLOAD)
+
+
+def lack(part: str = "models") -> str:
+    """One line about this file or folder if it is absent, or else nothing."""
+    remedy = "`make public-models` downloads it" if Path(part).parts[0] == "models" else "it is not published"
+    return "" if (SHARED / part).exists() else f"there is no {SHARED / part}: {remedy}"
 
 
 def require(part: str = "models") -> None:
-    """Ends the program unless this file or folder is among the public data."""
-    path = SHARED / part
-    if path.exists():
-        return
-    tables = "; the tables in reference/ are not published" if "reference" in Path(part).parts[:1] else ""
-    sys.exit(f"error: this needs {path}: get the public models and set CAIRN_SHARED to their folder, as "
-             f"docs/benchmarks/results.md describes{tables}")
+    if lack(part):
+        sys.exit(f"error: {lack(part)}")
 
 
 def promela(file: str) -> str:
@@ -31,10 +37,17 @@ def promela(file: str) -> str:
 
 
 def table(name: str) -> list[dict[str, str]]:
-    """The rows of a reference table, which must exist."""
-    require(f"reference/{name}")
-    with open(SHARED / "reference" / name, encoding="utf-8") as file:
-        return list(csv.DictReader((line for line in file if not line.startswith("#")), delimiter="\t", restval=""))
+    """The rows of a table in tests/tables. If its head has a line `# models: PATH`, only those whose model is there."""
+    lines = (ROOT / "tests/tables" / name).read_text(encoding="utf-8").splitlines()
+    rows = list(csv.DictReader((line for line in lines if not line.startswith("#")), delimiter="\t", restval=""))
+    for path in ("models/" + line.split()[2] for line in lines if line.startswith("# models: ")):
+        require(os.path.dirname(path.partition("{")[0]))
+        absent = sorted(filter(lack, {path.format(**row) for row in rows}))
+        if absent:
+            print(f"SKIP {len(absent)} of the models in {name}, such as {absent[0]}: `make public-models` downloads "
+                  "all that are published", file=sys.stderr)
+        rows = [row for row in rows if path.format(**row) not in absent]
+    return rows
 
 
 def require_spin() -> None:
@@ -43,5 +56,10 @@ def require_spin() -> None:
 
 
 if __name__ == "__main__":
-    for needed in sys.argv[1:] or ["models"]:
-        require(needed)
+    if sys.argv[1:] == ["--folder"]:
+        print(SHARED)
+    elif sys.argv[1:2] == ["--run"]:
+        os.execvpe(sys.argv[2], sys.argv[2:], {**os.environ, "CAIRN_SHARED": str(SHARED)})
+    else:
+        for needed in sys.argv[1:] or ["models"]:
+            require(needed)

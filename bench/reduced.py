@@ -14,8 +14,7 @@ should be idle, and processor time of the whole program. Means are geometric. Th
 end, if verdicts differ, or if por changes the number of deadlocks.
 
 --pan: also the processor time of Spin's verifier with its defaults (spin -a, gcc -O2, which are not counted). --json FILE
-is read first if it is there, and written after each model, so that a run goes on where it was interrupted. Models and
-tables are in the folder CAIRN_SHARED (default ../shared beside the sources).
+is read first if it is there, and written after each model, so that a run goes on where it was interrupted.
 """
 import argparse
 import collections
@@ -30,10 +29,7 @@ import sys
 import tempfile
 from statistics import geometric_mean as mean
 
-ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path.insert(0, os.path.join(ROOT, "tests"))
-import public  # noqa: E402
-from reference import SHARED, read_table  # noqa: E402
+from public import SHARED, table as read_table
 
 WAYS = ["none", "por", "por:always", "merge,dead", "auto"]
 SAME_DEADLOCKS = [("none", "por"), ("none", "por:always"), ("merge,dead", "auto")]
@@ -171,7 +167,6 @@ def main():
     parser.add_argument("--markdown")
     parser.add_argument("--pan", action="store_true")
     args = parser.parse_args()
-    public.require("reference")
     known, rows, wrong = {}, {}, []
     if args.json and os.path.exists(args.json):
         with open(args.json, encoding="utf-8") as f:

@@ -8,8 +8,7 @@ Each model runs N times per order, one after the other, and the median counts.
 Events per second are those of the search alone, as cairn reports them; parsing
 and compiling are shown apart. The first run of a model fills the cache of
 compiled models, so that the others start with compiled code.
-The models are in the folder CAIRN_SHARED (default ../shared beside the sources). Without it,
-models are generated: forks-N and schedulers-N, as models/automata.py prints them.
+Without the public models, others are generated: forks-N and schedulers-N, as models/automata.py prints them.
 """
 import argparse
 import datetime
@@ -22,9 +21,8 @@ import sys
 import tempfile
 
 import public
+from public import ROOT, SHARED
 
-ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-SHARED = os.environ.get("CAIRN_SHARED", os.path.join(ROOT, "..", "shared"))
 TWELVE = ["at.4", "bakery.6", "lamport.6", "szymanski.4", "firewire_tree.5", "phils.6",
           "telephony.3", "iprotocol.4", "brp.4", "elevator2.3", "needham.4", "fischer.6"]
 GENERATED = ["forks-7", "forks-8", "schedulers-15", "schedulers-17"]
@@ -108,8 +106,8 @@ def main():
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.orders, args.folder = args.orders.split(","), tempfile.TemporaryDirectory()
-    if not args.models and not os.path.isdir(os.path.join(SHARED, "models")):
-        print("note: no public models in %s, so generated ones are used" % SHARED, file=sys.stderr)
+    if not args.models and public.lack("models/dve"):
+        print("note: %s; generated ones are used" % public.lack("models/dve"), file=sys.stderr)
         args.models = GENERATED
     args.models = args.models or TWELVE
     results = []

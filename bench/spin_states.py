@@ -3,7 +3,7 @@
 
     bench/spin_states.py [--cairn PROGRAM] [--seconds N] [--tsv FILE] [MODEL...]
 
-The models are those of $CAIRN_SHARED/reference/promela-spin.tsv in which Spin's complete search finds no error. The
+The models are those of tests/tables/promela-spin.tsv in which Spin's complete search finds no error. The
 plan's first stage is skipped, so that small models are reduced too. Prints the models that need more than twice Spin's
 states, or are not verified.
 """

@@ -15,7 +15,7 @@ Each table is printed, and written to DIR/threads-TABLE.tsv. Without a name, `sp
               visits per state
 
 Times are wall-clock seconds of the search, the best of N runs that alternate between the variants. A count that
-differs between exact unreduced searches fails the benchmark. The models are under $CAIRN_SHARED/models.
+differs between exact unreduced searches fails the benchmark.
 """
 import argparse
 import json

@@ -8,7 +8,6 @@ The shortest length is that of a breadth-first search that merges statements if 
 which that takes over five seconds has none. FILE keeps these lengths between runs.
 """
 import argparse
-import csv
 import json
 import re
 import statistics
@@ -17,15 +16,15 @@ import tempfile
 import time
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
-SHARED = ROOT.parent / "shared"
+from public import ROOT, SHARED, table
 
 
 def check(cairn: str, model: str, *options: str) -> tuple[int, str]:
     """The steps of the counterexample (0 if there is none), and the plan."""
     with tempfile.TemporaryDirectory() as folder:
-        words = f"{SHARED}/models/promela/{model}".split()
-        text = subprocess.run([cairn, "check", *words, "--claim", "none", *options],
+        words = model.split()
+        text = subprocess.run([cairn, "check", SHARED / "models/promela" / words[0], *words[1:],
+                               "--claim", "none", *options],
                               cwd=folder, capture_output=True, text=True, errors="replace", check=False).stdout
     steps = re.search(r"^violated: .* after ([\d,]+) steps", text, re.M)
     plan = re.search(r"^plan +([^;\n]*)", text, re.M)
@@ -40,7 +39,7 @@ def main() -> None:
     args = parser.parse_args()
     cairn = str(args.cairn.resolve())
     known: dict[str, int] = json.loads(args.known.read_text()) if args.known and args.known.exists() else {}
-    rows = csv.DictReader((SHARED / "reference/promela-spin.tsv").read_text().splitlines(), delimiter="\t")
+    rows = table("promela-spin.tsv")
     models = {f"{r['file']} {r['defs']}".strip() for r in rows if r["mode"] == "safety" and r["first_error_kind"]
               and float(r["states_stored"] or 0) > 30000 and args.word in r["file"]}
     ratios = []

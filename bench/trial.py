@@ -14,7 +14,7 @@ import sys
 import public
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-SHARED = os.environ.get("CAIRN_SHARED", os.path.join(ROOT, "..", "shared"))
+SHARED = public.SHARED
 SHOW = {"visited": "states.visited", "stored": "states.peak_stored", "tree": "states.peak_tree",
         "events": "events", "guarantee": "guarantee", "limit": "limit", "rounds": "states.rounds",
         "persistent": "states.persistent", "widest": "states.widest_class"}

@@ -1,5 +1,6 @@
 # Long runs that CI only samples. See docs/benchmarks/validation.md.
 #
+#   make public-models  downloads the reference models, which most of these need, into public-models/
 #   make counts         counts of all reference models up to two million states, both compilers, every exact store
 #   make promela        Promela: counts of all reference models, their automata and random models beside Spin
 #   make spin           30 command sequences of Spin's users and 2,000 random models, with the real Spin and with cairn spin
@@ -21,25 +22,30 @@
 #   make truth          what lossy stores print against what they omit; 5,000 random combinations of options
 
 .PHONY: counts promela spin nets soundness por ltl budget models checkpoint ranks mutants estimates truth
-.PHONY: audit grammar grammar-coverage symbolic spin-answers test-programs public-models
+.PHONY: audit grammar grammar-coverage symbolic spin-answers test-programs public-models has-models
 
 test-programs: configure
 	@ninja -C build
 
+CORES = $$(nproc 2>/dev/null || sysctl -n hw.ncpu)
+# For a test that needs the unpublished cases.
+OR_SKIP = || test $$? -eq 77
+
+public-models:
+	@tools/download.py
+
 # The tests skip what needs the public models. A target that is asked for by name fails instead: at once, or after its
 # random part if it has one that needs none.
-CORES = $$(nproc 2>/dev/null || sysctl -n hw.ncpu)
-PUBLIC_MODELS = bench/public.py models reference
-public-models:
-	@$(PUBLIC_MODELS)
+has-models:
+	@bench/public.py
 
 checkpoint: all
 	@tests/checkpoint/run.py --cairn build/cairn --kills 10 -v
 
-ranks: public-models all
+ranks: has-models all
 	@tests/cli/ranks_long.py --cairn build/cairn --source .
 
-counts: public-models all
+counts: has-models all
 	@tests/counts/run.py --cairn build/cairn --most 2000000 --compilers tcc,cc
 	@for store in tree collapse automaton; do tests/counts/run.py --cairn build/cairn --most 2000000 --store $$store || exit 1; done
 	@tests/counts/orders.py --cairn build/cairn --most 50000 --lean 200000
@@ -55,10 +61,10 @@ spin-answers: setup test-programs
 	@CAIRN_RENEW_SPIN="$(CURDIR)/build/spin-answers" tools/check.py build --suite spin
 	@tests/spin_answers.py build/spin-answers
 
-promela: public-models test-programs
+promela: has-models test-programs
 	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc
 	@tests/promela/counts.py --cairn build/cairn --most 500000 --stores tree,collapse,automaton
-	@tests/promela/cases.py --cairn build/cairn
+	@tests/promela/cases.py --cairn build/cairn $(OR_SKIP)
 	@tests/promela/differences.py --cairn build/cairn
 	@tests/promela/automata.py --dump build/tests/promela/promela_dump
 	@tests/promela/random_spin.py --cairn build/cairn --count 10000
@@ -66,7 +72,7 @@ promela: public-models test-programs
 	@tests/promela/random_verdicts.py --cairn build/cairn --count 5000 --plan
 	@tests/promela/plan.py --cairn build/cairn
 
-nets: public-models all
+nets: has-models all
 	@tests/pnml/counts.py --cairn build/cairn --most 2000000 --stores full,tree,comback,comback:numbers+cache=100+shorten
 	@tests/pnml/formulas.py --cairn build/cairn --most 2000000
 	@tests/pnml/random_nets.py --cairn build/cairn --count 2000
@@ -93,6 +99,7 @@ soundness: test-programs
 	@build/tests/soundness/soundness -p 5 -w 2 -n 50000 -c cache
 	@build/tests/soundness/formulas -p 5 -n 100000
 	@build/tests/soundness/cycles -p 5 -n 100000
+	@bench/public.py
 	@tests/soundness/models.py --cairn build/cairn
 	@python3 tests/soundness/por.py --cairn build/cairn --most 200000 $(addprefix --reduce ,por por:alone por:chosen por:stubborn)
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
@@ -100,9 +107,8 @@ soundness: test-programs
 	@for kind in mixed sync promela; do tests/backward/random_models.py --kind $$kind --count 1000 || exit 1; done
 	@for kind in mixed promela; do tests/backward/random_models.py --lists --kind $$kind --count 1000 || exit 1; done
 	@tests/soundness/independence.py --cairn build/cairn --most 10000
-	@$(PUBLIC_MODELS)
 
-audit: public-models all
+audit: has-models all
 	@tests/audit/reference_models.py --cairn build/cairn
 	@tests/audit/without_fixes.py
 
@@ -119,13 +125,13 @@ symbolic: all
 	@CAIRN_CPUS=1 tests/soundness/grammar/cycles.py --cairn build/cairn --count 12000 --jobs $(CORES)
 	@tests/pnml/special_nets.py --cairn build/cairn --symbolic --count 5000
 	@tests/pnml/examinations.py --cairn build/cairn --count 5000
-	@$(PUBLIC_MODELS)
+	@bench/public.py
 	@$(IN_FILES) own cases faults
 	@$(IN_FILES) own cases faults --stress collect,retrace
 	@$(IN_FILES) reference ltsmin --seconds 30 --explicit 1000000
 	@tests/ltl/beem.py --cairn build/cairn --engine symbolic
 
-por: public-models all
+por: has-models all
 	@tests/soundness/por_conditions.py --cairn build/cairn --shared --jobs $(CORES)
 
 models: all
@@ -145,7 +151,6 @@ budget: all
 estimates: all
 	@bench/estimates.py --cairn build/cairn --show
 
-truth: test-programs
-	@build/tests/truth/truth -t -r 20 -m 30 -n 30000 -s .
+truth: has-models test-programs
+	@bench/public.py --run build/tests/truth/truth -t -r 20 -m 30 -n 30000 -s
 	@tests/truth/options.py --cairn build/cairn -n 5000
-	@$(PUBLIC_MODELS)

@@ -28,6 +28,9 @@ import sys
 from collections import Counter
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from bench import public  # noqa: E402
+
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?(?:[,;].*)?\s*$", re.MULTILINE)
 SKIP = re.compile(r"^(?:SKIP|SKIPPED|skipped):? (.*)$", re.MULTILINE)
 SKIPPED_CASE = re.compile(r"^\[\s+SKIPPED\s+\] (\w+)$", re.MULTILINE)
@@ -75,7 +78,7 @@ def skips(test):
 
 
 def unlisted(test: dict, listed: list[str], has_shared: bool) -> list[str]:
-    """The skips of a test that neither a pattern of the list nor the absence of the public models excuses."""
+    """The skips of a test that neither a pattern of the list nor the absence of the models or cases excuses."""
     if not has_shared and "shared" in re.split("[:+]", test["name"].partition(" / ")[0]):
         return []
     return [line for line in skips(test) if not any(re.fullmatch(pattern, line) for pattern in listed)]
@@ -145,7 +148,7 @@ def main():
         return selftest()
     build = Path(sys.argv[1])
     listed = [line for line in (ROOT / "tests/skips.txt").read_text().splitlines() if not line.startswith("#")]
-    has_shared = Path(os.environ.get("CAIRN_SHARED", ROOT.parent / "shared"), "reference").is_dir()
+    has_shared = not public.lack("models") and not public.lack("cases")
     log = build / "meson-logs" / "testlog.json"
     log.unlink(missing_ok=True)
     run = subprocess.run(["meson", "test", "-C", str(build), "--print-errorlogs"] + sys.argv[2:])

@@ -47,6 +47,9 @@ import threading
 import time
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from bench import public  # noqa: E402
+
 ROOT = Path(__file__).resolve().parent.parent
 NETS = ["cli-nets", "random nets", "net counts", "net formulas"]
 PARTS = {  # folders under src, the longest that fits counts: tests that are about it
@@ -171,11 +174,8 @@ class Tree:
         self.root, self.build = folder / "tree", folder / "build"
         self.known = self.build / "seconds.json"
         self.copy()
-        shared = Path(os.environ.get("CAIRN_SHARED", ROOT.parent / "shared")).resolve()
-        self.env = {**os.environ, "CAIRN_SHARED": str(shared), "PYTHONUNBUFFERED": "1",
+        self.env = {**os.environ, "CAIRN_SHARED": str(public.SHARED), "PYTHONUNBUFFERED": "1",
                     "TMPDIR": str(folder / "tmp"), "XDG_CACHE_HOME": str(folder / "tmp" / "cache")}
-        if not (folder / "shared").exists() and shared.is_dir():
-            (folder / "shared").symlink_to(shared)  # where some tests look for it
         if not (self.build / "build.ninja").exists():
             subprocess.run(["meson", "setup", str(self.build), str(self.root), "-Dwerror=false", "-Db_ndebug=true",
                             "-Doptimization=1"], check=True, stdout=subprocess.DEVNULL)

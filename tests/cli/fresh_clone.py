@@ -67,7 +67,7 @@ def use_checkout(w: Walk) -> None:
     for target in ("counts", "promela", "nets", "ranks", "estimates", "bench-stores", "bench-caching", "bench-sweep",
                    "bench-cycles", "bench-promela", "bench-plan", "bench-threads"):
         status, shown = w.run("make", target)
-        w.expect(f"make {target} says where the models are", status != 0 and "docs/benchmarks/results.md" in shown and "Traceback" not in shown, shown)
+        w.expect(f"make {target} says where the models are", status != 0 and "make public-models" in shown and "Traceback" not in shown, shown)
 
 
 def walk(w):

@@ -15,7 +15,7 @@ import mpirun
 from harness import main
 from mpirun import check, finish, signal_rank, start
 from readiness import wait_until
-from reference import ROOT, SHARED, read_table
+from reference import ROOT, SHARED, read_table, skips
 
 EACH, LEAST, KILLS = 20, 1000, 20
 
@@ -90,7 +90,6 @@ def check_kills(t):
 
 if __name__ == "__main__":
     mpirun.skip_without_mpi()
-    if not os.path.isdir(os.path.join(SHARED, "reference")):
-        print(f"SKIPPED: there is no {SHARED} (set CAIRN_SHARED)")
+    if skips():
         sys.exit(77)
     sys.exit(main(globals()))

@@ -121,8 +121,7 @@ def arguments():
 
 def main():
     args = arguments()
-    if not os.path.isdir(os.path.join(counts.SHARED, "reference")):
-        print("SKIP orders: no reference tables in %s (set CAIRN_SHARED)" % counts.SHARED)
+    if counts.skips():
         print("0 passed, 0 failed, 1 skipped")
         return 77
     reference = counts.read_reference()

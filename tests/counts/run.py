@@ -16,9 +16,8 @@ plc.4 the two tables differ, and beem-own.tsv is right.
 
 --store: of a store that may miss states the same counts are asked for: with compact
 and its 64 bits nothing is missed in practice. --cc-some N: N of the models, spread
-over the sizes, are run with cc too. The
-tables and models are in the folder CAIRN_SHARED (default ../shared beside the
-sources); without it everything is skipped, and says so.
+over the sizes, are run with cc too.
+Without the public models everything is skipped, and says so.
 """
 import argparse
 import concurrent.futures
@@ -32,7 +31,7 @@ import time
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
-from reference import SHARED, read_table  # noqa: E402
+from reference import SHARED, read_table, skips  # noqa: E402
 
 # Column of the tables, and where cairn's JSON has it. The last three need bfs.
 FIGURES = [("states", lambda j: j["states"]["stored"]), ("edges", lambda j: j["events"]),
@@ -53,7 +52,7 @@ def read_reference():
         rows["plc.4"] = own["plc.4"]
     reference = {}
     for model, row in sorted(rows.items(), key=lambda item: int(item[1]["states"])):
-        path = os.path.join(SHARED, "models", row.get("dve_file") or "dve/%s.dve" % model)
+        path = os.path.join(SHARED, "models", "dve", model + ".dve")
         figures = {}
         for key, _ in FIGURES:
             if row.get(key, "") not in ("", "?"):
@@ -121,8 +120,7 @@ def arguments():
 
 def main():
     args = arguments()
-    if not os.path.isdir(os.path.join(SHARED, "reference")):
-        print("SKIP counts: no reference tables in %s (set CAIRN_SHARED)" % SHARED)
+    if skips():
         print("0 passed, 0 failed, 1 skipped")
         return 77
     reference = read_reference()

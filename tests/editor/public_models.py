@@ -15,7 +15,7 @@ from urllib.parse import unquote
 from clients import Editor, main
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
-from reference import SHARED  # noqa: E402
+from reference import SHARED, lack  # noqa: E402
 
 STRIDE = int(os.environ.get("EDITOR_SHARE", 10))
 SEVERITY = {"error": 1, "warning": 2, "note": 3}
@@ -29,8 +29,8 @@ INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.M)
 
 def models(t):
     folder = Path(SHARED, "models/promela").resolve()
-    if not folder.is_dir():
-        t.skip(f"there is no {folder}")
+    if lack("models/promela"):
+        t.skip(lack("models/promela"))
     texts = {
         path: path.read_bytes()
         for path in sorted(folder.rglob("*"))

@@ -10,7 +10,6 @@ again, so that a run that was stopped goes on. Not part of `meson test`: it take
 """
 
 import argparse
-import csv
 import json
 import os
 import re
@@ -21,11 +20,11 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 import sample  # noqa: E402
+from reference import SHARED, read_table  # noqa: E402
 
 # Where the other tool's verdict is not followed: why.
 KNOWN = [re.compile(r"rether\.\d\.prop3"),      # there is a lasso, which replays
          re.compile(r"lifts\.[3-8]\.prop2")]     # no component of the whole product accepts
-SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[2] / ".." / "shared"))
 
 
 def ask(cairn, path, options, words):
@@ -65,10 +64,8 @@ def main():
     right = wrong = 0
     answers = Answers(options.done)
     left_out, known = [], []
-    with open(SHARED / "reference" / "beem-ltl-helena.tsv", encoding="utf-8") as file:
-        rows = list(csv.DictReader((line for line in file if not line.startswith("#")), delimiter="\t"))
-    for row in rows:
-        if row["verdict"] not in ("OK", "ERROR") or options.match not in row["model"]:
+    for row in read_table("beem-ltl-helena.tsv"):
+        if options.match not in row["model"]:
             continue
         if row["model"] not in answers.known:
             answers.note(row["model"], ask(cairn, SHARED / "models" / "dve" / (row["model"] + ".dve"), options, words))

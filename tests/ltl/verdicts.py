@@ -10,7 +10,6 @@ named and left to promela/cases.py.
 
 import argparse
 import csv
-import os
 import re
 import subprocess
 import sys
@@ -18,6 +17,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 import sample  # noqa: E402
+from reference import SHARED, skips  # noqa: E402
 
 # (model, formula, verdict). Peterson: nobody has to want in, but who does gets in if the processes go on.
 OWN = [
@@ -52,12 +52,9 @@ def main():
     parser.add_argument("--verdict", required=True)
     parser.add_argument("--source", type=Path, required=True)
     options = parser.parse_args()
-    shared = Path(os.environ.get("CAIRN_SHARED", options.source / ".." / "shared"))
     cases = [(options.source / path, formula, verdict) for path, formula, verdict in OWN]
-    if (shared / "cases" / "expected.tsv").exists():
-        cases += rows(shared)
-    else:
-        print(f"SKIP the shared cases: there is no {shared} (set CAIRN_SHARED)")
+    if not skips("cases"):
+        cases += rows(SHARED)
     failed = left_out = 0
     for path, formula, verdict in cases:
         if verdict is None:

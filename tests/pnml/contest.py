@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Asks the questions of reference/contest.tsv or contest-all.tsv, and reports how many are answered.
+"""Asks the questions of tables/contest.tsv or contest-all.tsv, and reports how many are answered.
 
     contest.py [--cairn PROGRAM] [--table contest|contest-all] [--only ctl|large] [--examinations NAME,…]
                [--time SECONDS] [--options WORDS] [--verbose] [NET…]
@@ -15,7 +15,7 @@ import subprocess
 import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from reference import SHARED, arguments, read_table  # noqa: E402
+from reference import SHARED, arguments, read_verdicts  # noqa: E402
 
 OPEN = "CANNOT_COMPUTE"
 
@@ -36,7 +36,7 @@ def ask(args, kind, instance, examination):
 def chosen(args):
     """By kind, net and examination: the verdict of each formula."""
     runs = collections.defaultdict(dict)
-    for row in read_table(args.table + ".tsv"):
+    for row in read_verdicts(args.table + ".tsv"):
         kind = "ctl" if args.table == "contest" and row["examination"].startswith("CTL") else "large"
         if (args.only in ("", kind) and row["examination"].startswith(tuple(args.examinations.split(",")))
                 and (not args.nets or any(name in row["instance"] for name in args.nets))):

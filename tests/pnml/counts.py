@@ -4,13 +4,11 @@
     counts.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--orders bfs,dfs]
               [--stores full,tree] [--memory SIZE] [--threads N] [--jobs N] [--verbose] [NET…]
 
-Every net of reference/pnml.tsv whose number of markings is known: markings, arcs (events),
+Every net of tables/pnml.tsv whose number of markings is known: markings, arcs (events),
 markings without successors, the most tokens in a place and in a marking, and the levels of
 breadth-first search, as far as the table has them. Where a place needs more bits than it
 was given, the net is run again as the message says. The largest come last.
-The table and the nets are in the folder
-CAIRN_SHARED (default ../shared beside the sources); without it everything is skipped, and
-says so.
+Without the public models everything is skipped, and says so.
 """
 import concurrent.futures
 import itertools

@@ -3,11 +3,10 @@
 
     formulas.py [--cairn PROGRAM] [--most STATES] [--timeout N] [--threads N] [--jobs N] [--verbose] [NET…]
 
-Every net of reference/mcc-oracle.tsv whose number of markings is known and at most --most:
+Every net of tables/mcc-oracle.tsv whose number of markings is known and at most --most:
 all its files of formulas and all questions that have a name, each file in one search.
 Formulas whose verdict is not known ("?") are left out. At most one
-LTL formula in a hundred may go unanswered. The folder is CAIRN_SHARED (default
-../shared beside the sources); without it everything is skipped, and says so.
+LTL formula in a hundred may go unanswered. Without the public models everything is skipped, and says so.
 """
 import concurrent.futures
 import os
@@ -16,7 +15,7 @@ import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from counts import wanted  # noqa: E402
-from reference import SHARED, arguments, read_table  # noqa: E402
+from reference import SHARED, arguments, read_table, read_verdicts  # noqa: E402
 import sample  # noqa: E402
 
 NAMED = ("ReachabilityDeadlock", "OneSafe", "QuasiLiveness", "StableMarking", "Liveness")
@@ -24,13 +23,9 @@ NAMED = ("ReachabilityDeadlock", "OneSafe", "QuasiLiveness", "StableMarking", "L
 
 def run(args, instance, path, examination, verdicts):
     """(counts by outcome, sentences)."""
-    count, said = {"same": 0, "differs": 0, "not answered": 0, "left out": 0}, []
+    count, said = {"same": 0, "differs": 0, "not answered": 0}, []
     query = examination if examination in NAMED else \
         os.path.join(SHARED, "models", "pnml", "mcc-props", instance, examination + ".xml")
-    if examination not in NAMED and not os.path.exists(query):
-        print("left out: %s has no file for %s" % (instance, examination))
-        count["left out"] = len(verdicts)
-        return count, said
     command = [args.cairn, "check", path, "--queries", query, "--quiet", "--threads", args.threads]
     try:
         p = subprocess.run(command, capture_output=True, text=True, errors="replace", timeout=args.timeout)
@@ -56,7 +51,7 @@ def plan(args):
     states = {os.path.basename(r["file"])[:-len(".pnml")]: (wanted(r)["states"], r["file"])
               for r in read_table("pnml.tsv") if r["file"].startswith("mcc/")}
     runs = {}
-    for row in read_table("mcc-oracle.tsv"):
+    for row in read_verdicts("mcc-oracle.tsv"):
         n, file = states.get(row["instance"], (None, None))
         if n is None or n > args.most or row["verdict"] == "?":
             continue
@@ -69,7 +64,7 @@ def plan(args):
 
 def main():
     args = arguments("nets", most=2000000, timeout=600, jobs=1, threads="1")
-    total = {"same": 0, "differs": 0, "not answered": 0, "left out": 0}
+    total = {"same": 0, "differs": 0, "not answered": 0}
     ltl = 0
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         runs = list(plan(args))
@@ -85,7 +80,7 @@ def main():
     too_many = total["not answered"] > ltl // 100
     if too_many:
         print("FAIL %d of %d LTL formulas were not answered" % (total["not answered"], ltl))
-    return sample.conclude(total["same"], total["differs"] + too_many, total["not answered"] + total["left out"], share=0.9)
+    return sample.conclude(total["same"], total["differs"] + too_many, total["not answered"], share=0.9)
 
 
 if __name__ == "__main__":

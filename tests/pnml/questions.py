@@ -10,7 +10,7 @@ import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from counts import KNOWN, wanted  # noqa: E402
-from reference import SHARED, arguments, read_table  # noqa: E402
+from reference import SHARED, arguments, read_table, read_verdicts  # noqa: E402
 
 
 def check(args, path, *words):
@@ -25,7 +25,7 @@ def comparisons(args):
         ends = row["file"].startswith("prom6")  # the table counts their final marking as a deadlock
         got = [a["verdict"], said, (a["states"] or {}).get("stored"), a["events"], a["deadlocks"]]
         yield row["file"], got, ["verified", "", int(row["states"]), int(row["events"]), int(row["deadlocks"]) - ends]
-    live = {r["instance"]: r["verdict"] for r in read_table("mcc-oracle.tsv") if r["examination"] == "Liveness"}
+    live = {r["instance"]: r["verdict"] for r in read_verdicts("mcc-oracle.tsv") if r["examination"] == "Liveness"}
     rows = [r for r in read_table("pnml.tsv") if 0 < (wanted(r)["states"] or 0) <= args.most and r["file"] not in KNOWN]
     for row in sorted(rows, key=lambda r: wanted(r)["states"]):
         a, _ = check(args, "pnml/" + row["file"], "--queries", "StateSpace", "--queries", "Liveness")

@@ -1,18 +1,19 @@
 #!/usr/bin/env python3
 """accept.py - which models the Promela front end takes, against what should be taken.
 
-    accept.py READER [SOURCE_ROOT] [-v]
+    accept.py READER [-v]
 
-READER is the program of read.c. The models are in the shared folder (environment
-variable CAIRN_SHARED, default ../shared beside the source root): all rows of
+READER is the program of read.c. All rows of
 promela-unreduced.tsv are to be accepted, those of promela-not-accepted.tsv rejected (but
-for the list below), and the cases as expected.tsv says. Exit 77 without the folder.
+for the list below), and the cases as expected.tsv says. Exit 77 without the public models.
 """
 
-import os
 import subprocess
 import sys
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from reference import SHARED, read_table, skips  # noqa: E402
 
 # Rejected by Spin 6.5.2 and accepted here, with the reason.
 ACCEPTED = {
@@ -63,36 +64,33 @@ def main():
     arguments = [a for a in sys.argv[1:] if a != "-v"]
     verbose = "-v" in sys.argv
     reader = str(Path(arguments[0]).resolve())
-    root = Path(arguments[1]) if len(arguments) > 1 else Path(__file__).resolve().parents[2]
-    shared = Path(os.environ.get("CAIRN_SHARED", root / ".." / "shared"))
-    if not (shared / "reference/promela-unreduced.tsv").exists():
-        print(f"SKIP: no shared models at {shared}")
+    if skips():
         return 77
-    models = shared / "models/promela"
+    models = SHARED / "models/promela"
     good = True
 
     count = Count("accepted, of those to be accepted", verbose)
-    for row in list(rows(shared / "reference/promela-unreduced.tsv"))[1:]:
-        message = read(reader, models, row[0], row[1].split())
-        count.add(" ".join(row[:2]), message is None, message)
+    for row in read_table("promela-unreduced.tsv"):
+        message = read(reader, models, row["file"], row["defines"].split())
+        count.add(row["file"] + " " + row["defines"], message is None, message)
     good &= count.close()
 
     count = Count("rejected, of those to be rejected", verbose)
-    for row in rows(shared / "reference/promela-not-accepted.tsv"):
-        if row[0] == "file":
-            continue
-        message = read(reader, models, row[0])
+    for row in read_table("promela-not-accepted.tsv"):
+        message = read(reader, models, row["file"])
         sane = message is None or ": error:" in message
-        count.add(row[0], sane and (message is not None) != (row[0] in ACCEPTED), message)
+        count.add(row["file"], sane and (message is not None) != (row["file"] in ACCEPTED), message)
     good &= count.close()
 
+    if skips("cases"):
+        return 0 if good else 1
     count = Count("cases as expected", verbose)
     seen = set()
-    for row in list(rows(shared / "cases/expected.tsv"))[1:]:
+    for row in list(rows(SHARED / "cases/expected.tsv"))[1:]:
         if row[0] in seen:
             continue
         seen.add(row[0])
-        message = read(reader, shared / "cases", row[0])
+        message = read(reader, SHARED / "cases", row[0])
         sane = message is None or ": error:" in message
         count.add(row[0], sane and (message is not None) == (row[4] == "rejected"), message)
     good &= count.close()

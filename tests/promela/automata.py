@@ -3,14 +3,13 @@
 
     automata.py [--dump PROGRAM] [--jobs N] [MODEL [-D…]…]
 
-Without models: all of CAIRN_SHARED (default ../shared beside the sources) that Spin
+Without models: all reference models and cases that Spin
 accepts. Locations are numbered as they are reached, the edges of each in order, so that
 equal automata are equal texts. Compared: edges, whether the process keeps control, end
 and progress labels. Skipped, visibly, where spin or a C compiler is missing.
 """
 import argparse
 import concurrent.futures
-import csv
 import os
 import re
 import shutil
@@ -20,9 +19,8 @@ import tempfile
 
 sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import sample  # noqa: E402
+from reference import SHARED, read_table, skips  # noqa: E402
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-SHARED = os.environ.get("CAIRN_SHARED", os.path.join(ROOT, "..", "shared"))
 # Where Cairn is right to differ: docs/reference/promela.md says more.
 KNOWN = {"array-initialiser-after-a-statement.pml": "Spin sets element 0 only of an array declared after a statement"}
 STATE = re.compile(r"\tstate +(\d+) -\(tr +\d+\)-> state +(\d+)  \[id +(\d+) tp +\d+(?:,\d+)?(?: org +(\d+))?\]"
@@ -147,11 +145,9 @@ def compare(dump, path, defines):
 
 
 def all_models():
-    path = os.path.join(SHARED, "reference", "promela-unreduced.tsv")
-    with open(path, encoding="utf-8") as f:
-        for row in csv.DictReader(f, delimiter="\t"):
-            yield os.path.join(SHARED, "models", "promela", row["file"]), (row["defines"] or "").split()
-    for file in sorted(os.listdir(os.path.join(SHARED, "cases"))):
+    for row in read_table("promela-unreduced.tsv"):
+        yield os.path.join(SHARED, "models", "promela", row["file"]), row["defines"].split()
+    for file in [] if skips("cases") else sorted(os.listdir(os.path.join(SHARED, "cases"))):
         if file.endswith(".pml"):
             yield os.path.join(SHARED, "cases", file), []
 

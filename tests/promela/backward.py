@@ -3,7 +3,7 @@
 
     backward.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--cases | --shared] [--turns] [--most STATES] [--keep FOLDER]
 
-Random models, or with --cases those below, or with --shared the smallest ones of reference/promela-unreduced.tsv. Each is searched plainly, and with states that go when all that leads to them has
+Random models, or with --cases those below, or with --shared the smallest ones of tables/promela-unreduced.tsv. Each is searched plainly, and with states that go when all that leads to them has
 come (--forget pseudo-root), in several orders: states visited, events, deadlocks and errors must be the same, and
 none be visited again. --self-check lists all states before each that is found: the one that it was found from must be
 among them, each must lead there, and they must be as many as are counted. With --store comback:backward states are
@@ -22,7 +22,7 @@ import tempfile
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import random_model  # noqa: E402
 from figures import complaints as contradictions  # noqa: E402
-from reference import SHARED, read_table  # noqa: E402
+from reference import SHARED, read_table, skips  # noqa: E402
 import sample  # noqa: E402
 
 REDUCE = ["--reduce", "dead"]
@@ -190,8 +190,7 @@ def main():
     parser.add_argument("--keep")
     parser.add_argument("--verbose", action="store_true")
     args = parser.parse_args()
-    if args.shared and not os.path.isdir(os.path.join(SHARED, "reference")):
-        print("SKIPPED: there is no %s (set CAIRN_SHARED)" % SHARED)
+    if args.shared and skips():
         return 77
     count, worst = {"passed": 0, "failed": 0, "refused": 0, "left out": 0}, 0
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:

@@ -5,8 +5,8 @@
 
 For every row: the verdict, and where they are given, states and transitions (events + 1),
 with bfs and dfs, tcc and cc; of rows about runs (formulas, never claims, labels) with each engine
-of cycles; --cc-every: with cc only every N-th row. Embedded C is allowed. The cases are in the folder CAIRN_SHARED (default
-../shared beside the sources); without it everything is skipped, and says so.
+of cycles; --cc-every: with cc only every N-th row. Embedded C is allowed. The cases are not published;
+without them everything is skipped, and says so.
 """
 import argparse
 import concurrent.futures
@@ -21,9 +21,8 @@ import tempfile
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
+from reference import SHARED, skips  # noqa: E402
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-SHARED = os.environ.get("CAIRN_SHARED", os.path.join(ROOT, "..", "shared"))
 NEVER = re.compile(r"\bnever\s*(\w+\s*)?\{")
 OPTIONS = {"claim=none": ["--claim", "none"], "queues=empty": ["--end-queues", "empty"],
            "sendfull=lose": ["--send-full", "lose"], "fairness=weak": ["--fairness", "weak"]}
@@ -104,8 +103,7 @@ def main():
     parser.add_argument("--cc-every", type=int, default=1)
     parser.add_argument("cases", nargs="*")
     args = parser.parse_args()
-    if not os.path.isdir(os.path.join(SHARED, "cases")):
-        print("SKIPPED: there is no %s (set CAIRN_SHARED)" % SHARED)
+    if skips("cases"):
         return 77
     rows = [r for r in read_cases() if not args.cases or any(c in r["file"] for c in args.cases)]
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(2) as pool:

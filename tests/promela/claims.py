@@ -3,7 +3,7 @@
 
     claims.py [--cairn PROGRAM] [--most STATES] [--cycles ndfs,scc,owcty] [MODEL…]
 
-Every complete row of reference/promela-spin.tsv in the modes claim, np and accept without reductions: whether there is
+Every complete row of tables/promela-spin.tsv in the modes claim, np and accept without reductions: whether there is
 an error, for each engine of cycles; and, where all states were visited, the claim is not made of a formula and
 there is no error, the stored states. Those of formulas differ, for the automata do, and so do those of searches that
 go on after a cycle. Left out, and named: rows whose run of Spin ended early (kind "runtime: …").

@@ -5,14 +5,13 @@
               [--stores full,tree] [--compilers tcc,cc] [--memory SIZE] [--jobs N] [--verbose]
               [--threads N] [MODEL…]
 
-Every row of reference/promela-unreduced.tsv: stored states, and transitions (events + 1,
+Every row of tables/promela-unreduced.tsv: stored states, and transitions (events + 1,
 for Spin counts reaching the initial state), for every order, store and compiler, all
 errors passed over. Where the table of Spin's own runs knows only one kind of error, it must be
 the first one of a depth-first search. Left out, and named: models
 rows whose run of Spin ended early (kind "runtime: …"), and those of KNOWN below. The largest come last.
-The tables and models are in the
-folder CAIRN_SHARED (default ../shared beside the sources); without it everything is
-skipped, and says so. --threads applies to the breadth-first runs.
+Without the public models everything is skipped, and says so.
+--threads applies to the breadth-first runs.
 """
 import concurrent.futures
 import itertools

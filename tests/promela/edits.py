@@ -31,7 +31,7 @@ import random_model  # noqa: E402
 import random_scopes  # noqa: E402
 import sample  # noqa: E402
 from outline import Outline, Statement, Unit, Unreadable, walk  # noqa: E402
-from reference import SHARED, read_table  # noqa: E402
+from reference import SHARED, read_table, skips  # noqa: E402
 
 SPECIAL = re.compile("end|accept|progress|")
 MOST_STATES = 200000
@@ -284,8 +284,7 @@ def main():
         parser.add_argument("--" + option, type=int, default=default)
     parser.add_argument("--verbose", action="store_true")
     args = parser.parse_args()
-    if args.source == "reference" and not Path(SHARED, "reference").is_dir():
-        print(f"SKIPPED: there is no {SHARED} (set CAIRN_SHARED)")
+    if args.source == "reference" and skips():
         return 77
     made = Counter()
     results = [compare(args, name, text, made) for name, text in models(args)]

@@ -16,7 +16,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[3] / "shared"))
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from reference import SHARED, skips  # noqa: E402
+
 # The operators that C and Promela have in common are one token; other punctuation is compared by character.
 TOKEN = re.compile(r""""(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\w+|\+\+|--|->|<<|>>|&&|\|\||\S""", re.ASCII)
 
@@ -104,8 +106,10 @@ def main():
     parser.add_argument("inputs", choices=["examples", "random", "models"])
     parser.add_argument("--count", type=int, default=300)
     options = parser.parse_args()
-    if not shutil.which("cpp") or (options.inputs == "models" and not SHARED.is_dir()):
-        print("SKIP: cpp or the reference models are missing")
+    if options.inputs == "models" and skips():
+        return 77
+    if not shutil.which("cpp"):
+        print("SKIP: cpp is missing")
         return 77
     same = different = rejected = 0
     with tempfile.TemporaryDirectory() as folder:

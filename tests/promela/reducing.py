@@ -3,7 +3,7 @@
 
     reducing.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--table FILE] [MODEL…]
 
-Every model of reference/promela-spin.tsv that Spin searched to the end without reduction ("full-o123"),
+Every model of tables/promela-spin.tsv that Spin searched to the end without reduction ("full-o123"),
 with statement merging and dead variables ("full") and with partial order reduction as well ("por"), all
 errors passed over. It is searched depth-first with --reduce merge,dead and with por,merge,dead, and once
 more plainly: there are deadlocks in the one where there are in the other, and errors of other kinds, and a

@@ -61,8 +61,7 @@ def main():
         inside = sorted(os.listdir(path)) if os.path.isdir(path) else []
         models += [os.path.join(path, f) for f in inside if f.endswith((".dve", ".pml"))] or [path]
     if args.most is not None:
-        if not os.path.isdir(reference.SHARED):
-            print("SKIP: no reference models at", reference.SHARED)
+        if reference.skips():
             return 77
         args.dve = args.promela = args.most
         models += [words for _, words, _ in reference.models(args)]

@@ -10,9 +10,8 @@ forgotten: then it is an estimate), deadlocks, and verdict must be the same, and
 the first kind if there is only one. Ways that the program refuses are
 counted, by its words. A search whose cache is too small is repeated with a larger one, until it
 ends; how many give up at first has a ceiling. No figure may contradict another one.
---ways N: only N of the ways for each model, other ones for the next model. The models
-are in the folder CAIRN_SHARED (default ../shared beside the sources); without it
-everything is skipped, and says so.
+--ways N: only N of the ways for each model, other ones for the next model.
+Without the public models everything is skipped, and says so.
 """
 import argparse
 import itertools
@@ -24,7 +23,7 @@ import tempfile
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
-from reference import ROOT, SHARED, read_table  # noqa: E402
+from reference import ROOT, SHARED, read_table, skips  # noqa: E402
 import sample  # noqa: E402
 
 ORDERS = ["bfs", "dfs", "bbfs:40", "alt:3,5", "random"]
@@ -40,8 +39,7 @@ def models(args):
         for r in read_table(table):
             states = int(r["states"]) if (r["states"] or "").isdigit() else args.dve + 1
             if states <= args.dve:
-                file = r.get("dve_file") or "dve/%s.dve" % r["model"]
-                found[r["model"]] = ([os.path.join(SHARED, "models", file)], states)
+                found[r["model"]] = ([os.path.join(SHARED, "models", "dve", r["model"] + ".dve")], states)
     for r in read_table("promela-unreduced.tsv"):
         if int(r["states"]) <= args.promela and not r["first_error_kind"].startswith("runtime:"):
             path = os.path.join(SHARED, "models", "promela", r["file"])
@@ -148,8 +146,7 @@ def main():
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
-    if not os.path.isdir(SHARED):
-        print("SKIP: no models at " + SHARED)
+    if skips():
         return 77
     passed = failed = left_out = turn = 0
     refused, gave_up = {}, dict.fromkeys(GAVE_UP, 0)

@@ -12,7 +12,7 @@ on as state caching; one that gives up must say why. Searches that visit 100 tim
 the program refuses is counted by its words. --pilot: all with pseudo-root:pilot.
 --reduce: both searches with these reductions and in the same order (so not in best:pseudo-root);
 with por take orders other than bfs and dfs, which choose
-otherwise where nothing is forgotten. --table adds a line for each search. Without the reference models (CAIRN_SHARED) all is
+otherwise where nothing is forgotten. --table adds a line for each search. Without the reference models all is
 skipped.
 """
 import argparse
@@ -22,7 +22,7 @@ import sys
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import models as reference  # noqa: E402
-from reference import ROOT, SHARED, read_table  # noqa: E402
+from reference import ROOT, SHARED, read_table, skips  # noqa: E402
 import sample  # noqa: E402
 
 ORDERS = "bfs dfs bbfs:16 alt:2,2 random best:pseudo-root"
@@ -128,8 +128,7 @@ def main():
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn, args.promela = os.path.abspath(args.cairn), 50000 if args.most_promela else -1
-    if not os.path.isdir(SHARED):
-        print("SKIP: no models at " + SHARED)
+    if skips():
         return 77
     run = Run(args)
     for name, words in chosen(args):

@@ -77,11 +77,12 @@ def chosen(args):
     for path in args.models:
         inside = sorted(os.listdir(path)) if os.path.isdir(path) else []
         models += [[os.path.join(path, f)] for f in inside if f.endswith((".dve", ".pml"))] or [[path]]
-    if args.most is not None and os.path.isdir(reference.SHARED):
+    if args.most is not None:
         args.dve = args.promela = args.most
         models += [words for _, words, _ in reference.models(args)]
         cases = os.path.join(reference.SHARED, "cases")
-        models += [[os.path.join(cases, f)] for f in sorted(os.listdir(cases)) if f.endswith(".pml")]
+        if not reference.skips("cases"):
+            models += [[os.path.join(cases, f)] for f in sorted(os.listdir(cases)) if f.endswith(".pml")]
     return models
 
 
@@ -110,8 +111,7 @@ def main():
     parser.add_argument("--turns", action="store_true")
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
-    if args.most is not None and not os.path.isdir(reference.SHARED):
-        print("SKIP: no reference models at", reference.SHARED)
+    if args.most is not None and reference.skips():
         return 77
     faults, tested, passed, searches, smaller = Faults(), 0, 0, collections.Counter(), collections.Counter()
     models = chosen(args)

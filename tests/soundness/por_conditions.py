@@ -17,7 +17,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from por import options_of  # noqa: E402
-from reference import SHARED, read_table  # noqa: E402
+from reference import SHARED, read_table, skips  # noqa: E402
 import sample  # noqa: E402
 
 PROMELA = ["--property", "safety,acceptance,progress"]
@@ -37,7 +37,8 @@ def reference_models():
     for table, column in (("promela-spin.tsv", "defs"), ("promela-defines.tsv", "defines"), ("hard.tsv", "options")):
         for row in read_table(table):
             macros[root / "promela" / row["file"]] = [word for word in row[column].split() if word.startswith("-D")]
-    files = set(files_in(root) + files_in(Path(SHARED, "cases"))) | set(macros)
+    cases = [] if skips("cases") else files_in(Path(SHARED, "cases"))
+    files = set(files_in(root) + cases) | set(macros)
     return [(file, macros.get(file, [])) for file in sorted(files)]
 
 
@@ -66,8 +67,7 @@ def main():
     parser.add_argument("--shared", action="store_true")
     parser.add_argument("models", nargs="*", type=Path)
     args = parser.parse_args()
-    if args.shared and not os.path.isdir(SHARED):
-        print(f"SKIPPED: there is no {SHARED} (set CAIRN_SHARED)")
+    if args.shared and skips():
         return 77
     models = [(file, options_of(file)) for path in args.models for file in files_in(path)]
     models += reference_models() if args.shared else []

@@ -4,7 +4,7 @@
     options.py [--cairn PROGRAM] [-n N] [--seed S] [--models M] [--jobs J] [MODEL…]
 
 M models (60) are those of this repository and, where they are at hand, reference models of
-at most 20,000 states (folder CAIRN_SHARED, default ../shared beside the sources). What is
+at most 20,000 states. What is
 true of each is found by a plain breadth-first search, whose states must be those of the
 reference tables. Then N times: a model, and options drawn at random over every order, store,
 reduction, strategy, limit and property. Asked is:
@@ -33,7 +33,7 @@ import tempfile
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(ROOT, "tests"))
 import figures  # noqa: E402
-from reference import SHARED, read_table  # noqa: E402
+from reference import SHARED, read_table, skips  # noqa: E402
 
 CRITERIA = ["in-degree", "frequency", "out-degree", "near", "far", "entry", "age", "random", "stratified/%d", "stratified/%d/1",
             "share/%d"]
@@ -48,12 +48,11 @@ LARGEST = 20000  # states of a model
 
 def shared_models(most):
     """(words, states) of reference models."""
-    if not os.path.isdir(os.path.join(SHARED, "reference")):
-        print("SKIP the reference models: there is no " + SHARED)
+    if skips():
         return
     for r in read_table("beem-own.tsv"):
         if (r["states"] or "").isdigit() and int(r["states"]) <= most and r.get("status", "ok") == "ok":
-            yield [os.path.join(SHARED, "models", r.get("dve_file") or "dve/%s.dve" % r["model"])], int(r["states"])
+            yield [os.path.join(SHARED, "models", "dve", r["model"] + ".dve")], int(r["states"])
     for r in read_table("promela-unreduced.tsv"):
         if int(r["states"]) <= most and not r["first_error_kind"].startswith("runtime:"):
             yield [os.path.join(SHARED, "models/promela", r["file"]), *r["defines"].split()], int(r["states"])

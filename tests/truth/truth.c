@@ -1,6 +1,6 @@
 /* truth.c - do the stores that may miss states say truthfully how many?
  *
- *   truth [-r SEEDS] [-o bfs|dfs] [-f FIRST] [-n STATES] [-m MODELS] [-t] [-s ROOT]
+ *   truth [-r SEEDS] [-o bfs|dfs] [-f FIRST] [-n STATES] [-m MODELS] [-t] [-s]
  *         MODEL-OR-FOLDER...
  *
  * Each model is searched with each lossy store, once per seed, and an exact store is
@@ -15,8 +15,8 @@
  * Parameters are chosen by the model's size so that there is something to count:
  * about 4 to 60 wrong matches per run. -t prints a table for the documentation.
  * -n and -m: only models of 200 to STATES states, and not more than that many of them, one
- * of each family first. -s: the BEEM models of the folder CAIRN_SHARED, or else of
- * ROOT/../shared. Exit 77, skipped, without models.
+ * of each family first. -s: the BEEM models of the folder CAIRN_SHARED, which
+ * `bench/public.py --run` sets. Exit 77, skipped, without models.
  */
 #include "lang/lang.h"
 #include "native/native.h"
@@ -294,11 +294,12 @@ static void judge_folder(const char *path, const struct plan *plan) {
   free(entry);
 }
 
-static void judge_shared(const char *root, const struct plan *plan) {
+static void judge_shared(const struct plan *plan) {
   char path[4096];
   const char *shared = getenv("CAIRN_SHARED");
-  snprintf(path, sizeof path, "%s%s/models/dve", shared != NULL ? shared : root,
-           shared != NULL ? "" : "/../shared");
+  if (shared == NULL)
+    return;
+  snprintf(path, sizeof path, "%s/models/dve", shared);
   judge_folder(path, plan);
 }
 
@@ -312,6 +313,8 @@ int main(int argc, char **argv) {
     const char *value = argv[i][0] == '-' && i + 1 < argc ? argv[i + 1] : "";
     if (strcmp(argv[i], "-t") == 0)
       plan.table = true;
+    else if (strcmp(argv[i], "-s") == 0)
+      judge_shared(&plan);
     else if (argv[i][0] != '-')
       judge_folder(argv[i], &plan);
     else {
@@ -331,9 +334,6 @@ int main(int argc, char **argv) {
         break;
       case 'o':
         plan.order = frontier_by_name(value);
-        break;
-      case 's':
-        judge_shared(value, &plan);
         break;
       default:
         return 2;

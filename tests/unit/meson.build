@@ -64,10 +64,12 @@ foreach t : cmocka.found() ? unit_tests : []
     test(t[0], python, args: ['-c', 'print("SKIP libtcc is missing"); exit(77)'], suite: ['unit', 'sanitize'])
     continue
   endif
-  test(t[0], executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []), link_with: t[1],
-      kwargs: test_program + {'dependencies': [cmocka] + external}),
+  unit = executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []), link_with: t[1],
+    kwargs: test_program + {'dependencies': [cmocka] + external})
+  is_shared = t[0] == 'dve'
+  test(t[0], is_shared ? python : unit, args: is_shared ? [root / 'bench/public.py', '--run', unit] : [],
     suite: ['unit', t[0] in slow_units ? 'full' : 'sanitize'] + (t[0] in quick_units ? ['quick'] : [])
-      + (t[0] == 'dve' ? ['shared'] : []),
+      + (is_shared ? ['shared'] : []),
     env: fixed + (t[0] in real_time_units ? ['CAIRN_CLOCK=real'] : []), timeout: hang_seconds, priority: 1)
 endforeach
 if not cmocka.found()

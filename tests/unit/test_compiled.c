@@ -1,13 +1,13 @@
 /* test_compiled.c - the language wing from text to code, under the self-check.
  *
- *   test_compiled [-n STATES] [-c] [-f] [-i] [-s ROOT] MODEL-OR-FOLDER…
+ *   test_compiled [-n STATES] [-c] [-f] [-i] [-s] MODEL-OR-FOLDER…
  *
  * Each model is compiled by libtcc and visited breadth-first, up to that many
  * states, through ts_check(): facts that its code does not bear out are found.
  * With -c the system's compiler compiles the same text, and has to give the same
  * successors for every state, in batches of another size. With -f that is code in which
  * locations share what they can, by libtcc without -c. -s adds the BEEM models
- * of the folder CAIRN_SHARED, or else of ROOT/../shared. Texts that are no model
+ * of the folder CAIRN_SHARED, which `bench/public.py --run` sets. Texts that are no model
  * are passed over: other tests are about those. Exit 77, skipped, without models.
  * With -i, the interpreter has to give the same successors, traces, random paths, atoms and end
  * states, both without reductions and with them.
@@ -344,13 +344,12 @@ static void run(const char *path) {
   free(entry);
 }
 
-static void run_shared(const char *root) {
+static void run_shared(void) {
   char path[4096];
   const char *shared = getenv("CAIRN_SHARED");
-  if (shared != NULL)
-    snprintf(path, sizeof path, "%s/models/dve", shared);
-  else
-    snprintf(path, sizeof path, "%s/../shared/models/dve", root);
+  if (shared == NULL)
+    return;
+  snprintf(path, sizeof path, "%s/models/dve", shared);
   run(path);
 }
 
@@ -364,8 +363,8 @@ int main(int argc, char **argv) {
       how.interpreted = true;
     else if (strcmp(argv[i], "-n") == 0 && i + 1 < argc)
       how.most = (uint32_t)strtoul(argv[++i], NULL, 10);
-    else if (strcmp(argv[i], "-s") == 0 && i + 1 < argc)
-      run_shared(argv[++i]);
+    else if (strcmp(argv[i], "-s") == 0)
+      run_shared();
     else
       run(argv[i]);
     fflush(stdout);

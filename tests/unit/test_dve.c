@@ -66,11 +66,6 @@ static char *describe(const struct reading *r) {
 
 /* ---- files ---- */
 
-static void source_path(char *path, size_t size, const char *inside) {
-  const char *root = getenv("CAIRN_SOURCE");
-  snprintf(path, size, "%s/%s", root == NULL ? "." : root, inside);
-}
-
 static bool is_model(const char *name) {
   size_t length = strlen(name);
   return length > 4 && strcmp(name + length - 4, ".dve") == 0;
@@ -103,17 +98,15 @@ static void test_mistakes(void **state) {
   assert_true(golden_check("tests/dve/errors", ".dve", say_bad) >= 20);
 }
 
-/* Every model of the shared set is accepted. */
+/* Every model of the shared set is accepted. `bench/public.py --run` sets CAIRN_SHARED. */
 static void test_shared(void **state) {
   (void)state;
   char dir[2048], path[4096];
-  if (getenv("CAIRN_SHARED") != NULL)
-    snprintf(dir, sizeof dir, "%s/models/dve", getenv("CAIRN_SHARED"));
-  else
-    source_path(dir, sizeof dir, "../shared/models/dve");
+  const char *shared = getenv("CAIRN_SHARED");
+  snprintf(dir, sizeof dir, "%s/models/dve", shared != NULL ? shared : "$CAIRN_SHARED");
   DIR *folder = opendir(dir);
   if (folder == NULL) {
-    print_message("skipped: no models in %s\n", dir);
+    print_message("skipped: there is no %s: `make public-models` downloads it\n", dir);
     skip();
     return;
   }

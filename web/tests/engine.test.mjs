@@ -1,6 +1,6 @@
 // The WebAssembly build against the native program, and its limits.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { split } from "shlex";
 import { filesOf, NATIVE, ROOT, wasm } from "./cairn.mjs";
 
-const SHARED = process.env.CAIRN_SHARED ?? join(ROOT, "../shared");
+const SHARED = execFileSync(join(ROOT, "bench/public.py"), ["--folder"], { encoding: "utf8" }).trimEnd();
 const ALL = process.env.CAIRN_WEB_ALL !== undefined;
 /** With these, both programs make the same decisions (docs/internals/testing.md). */
 const REPEATABLE = { CAIRN_CLOCK: "work", CAIRN_CPUS: "1", CAIRN_SYMBOLIC: "inline" };
@@ -66,7 +66,7 @@ test("the models, with each of their tests and on sets", async () => {
   assert(verdicts.length > 60 && verdicts.includes("verified") && verdicts.includes("violated"));
 });
 
-test("the public cases", { skip: !existsSync(join(SHARED, "cases")) && "the public models are absent" }, async () => {
+test("the unpublished cases", { skip: !existsSync(join(SHARED, "cases")) && "they are absent" }, async () => {
   const OPTIONS = { "claim=none": "--claim none", "queues=empty": "--end-queues empty", "sendfull=lose": "--send-full lose",
     "fairness=weak": "--fairness weak", acceptance: "--property acceptance", nonprogress: "--property progress" };
   const rows = readFileSync(join(SHARED, "cases/expected.tsv"), "utf8").trim().split("\n").slice(1).map(row => row.split("\t"));
