@@ -16,7 +16,6 @@ models here, for they revisit most.
 import argparse
 import json
 import math
-import os
 import subprocess
 import sys
 import tempfile

@@ -27,7 +27,7 @@ import tempfile
 import time
 
 import public
-from public import ROOT, SHARED
+from public import SHARED
 
 SECONDS, MIB = 1.0, 50.0
 ENDINGS = (".dve", ".pml", ".pm", ".prm", ".prom", ".pr", ".promela", ".spin")

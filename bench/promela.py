@@ -31,7 +31,7 @@ import tempfile
 import time
 
 import public
-from run import ROOT, machine
+from run import machine
 
 FLAGS = ["-DSAFETY", "-DNOREDUCE", "-DNOFAIR"]
 # File, pan's -m (a little more than the depth reached, as pan clears all of it first) and -w (2^w
