@@ -4,6 +4,7 @@
 ## make            build the program (build/cairn), the library and the man page
 ## make try        install what is missing, build the program, and check the README's example
 ## make check      install what is missing, and run the quick test suite
+## make papers     repeat the experiments of the five papers, and write a report
 ## make install    install to PREFIX (default /usr/local), with DESTDIR in front
 ## make uninstall  remove it again
 ## make clean      delete the build folders

@@ -106,7 +106,6 @@ def main():
     args.cairn = os.path.abspath(args.cairn)
     args.dve, args.promela = (-1, args.dve) if args.promela else (args.dve, -1)
     public.require()
-    public.require("reference")
     found = [f for f in reference.models(args) if f[2] >= args.least]
     n = min(args.count, len(found))
     chosen = [found[i * len(found) // n] for i in range(n)]

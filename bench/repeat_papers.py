@@ -25,7 +25,7 @@ TABLES: dict[str, Experiment] = {"caching-table-2": lambda bench: caching.sectio
 def main() -> int:
     experiments = {**PAPERS, **TABLES}
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
+    parser.add_argument("--cairn", default="build/cairn")
     parser.add_argument("--folder", default="build/papers", type=Path)
     parser.add_argument("--size", default="default", choices=SIZES)
     parser.add_argument("names", nargs="*", metavar="NAME", help="only these of " + ", ".join(experiments))
@@ -34,7 +34,7 @@ def main() -> int:
         parser.error(f"there is no experiment {unknown[0]}: choose from {', '.join(experiments)}")
     if not os.access(args.cairn, os.X_OK):
         parser.error(f"there is no program {args.cairn}: run make")
-    bench = Bench(args.cairn, args.folder / f"runs-{args.size}", args.size)
+    bench = Bench(os.path.abspath(args.cairn), args.folder / f"runs-{args.size}", args.size)
     if args.size == "full":
         public.require("models/dve")
     else:

@@ -1,10 +1,11 @@
 # Benchmarks. See docs/benchmarks/results.md.
 #
+#   make papers-full    `make papers` with larger sizes and the tables on public models (hours); continues if interrupted
 #   make bench          speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
 #   make bench-rate     whether a store gets slower as it fills, up to 50 million states
-#   make bench-caching  the smallest caches beside the paper's, 25 models (hours); goes on where it was interrupted
-#   make bench-sweep    the sweep-line beside the paper's, 11 models (an hour), likewise
+#   make bench-caching  of `make papers-full`, only Table 2 of state caching
+#   make bench-sweep    and only its Table 3, on the sweep-line
 #   make bench-nets     what an event of a net costs, from 20 to 20,000 transitions
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
@@ -17,16 +18,28 @@
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
 .PHONY: bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
-.PHONY: bench-audit bench-hard bench-large bench-prepare bench-timing
+.PHONY: bench-audit bench-hard bench-large bench-prepare bench-timing papers papers-full paper-tools
 
 bench: all
 	@bench/run.py --cairn build/cairn
 
-bench-caching: all
-	@bench/caching.py --cairn build/cairn --folder build/table2 --table build/table2.tsv --markdown build/table2.md
+PAPERS = bench/repeat_papers.py --cairn build/cairn
+paper-tools:
+	@scripts/setup papers
+	@$(MAKE) --no-print-directory configure
+	@ninja -C build program
 
-bench-sweep: all
-	@bench/sweep.py --cairn build/cairn --folder build/table3 --markdown build/table3.md
+papers: paper-tools
+	@$(PAPERS) --folder build/papers
+
+papers-full: has-models paper-tools
+	@$(PAPERS) --folder build/papers-full --size full
+
+bench-caching: has-models paper-tools
+	@$(PAPERS) --folder build/papers-full --size full caching-table-2
+
+bench-sweep: has-models paper-tools
+	@$(PAPERS) --folder build/papers-full --size full caching-table-3
 
 bench-nets: all
 	@bench/nets.py --cairn build/cairn
@@ -57,7 +70,7 @@ bench-cycles: all
 RESULTS ?= build/chapter.jsonl
 bench-stores: all
 	@bench/public.py models/promela/spin-book/leader-n7.pml
-	@build/cairn bench bench/suites/chapter.tsv --results $(RESULTS) --table md \
+	@bench/public.py --run build/cairn bench bench/suites/chapter.tsv --results $(RESULTS) --table md \
 	  --chart build/chapter.svg
 
 bench-rate: all

@@ -72,7 +72,7 @@ class Caches:
         """Goes down from the size `first` while a run succeeds, or else up until one does. `favourite` is the order
         of the family that is tried first."""
         def attempt(percent: int, goes_on: bool) -> int | None:
-            fewest = None
+            fewest: int | None = None
             tries = max(self.tries, len(BREADTH_FIRST)) if family == "bfs" else self.tries
             for way in self.ways(family, favourite, percent, chains)[:tries]:
                 got = self.run(way, percent, chains, VISITS * self.states if fewest is None else fewest - 1)
@@ -104,7 +104,8 @@ def sweep(bench: Bench, model: Model, states: int, levels: range) -> tuple[int, 
         fails, succeeds = SWEEP_STEPS * alone.persistent // alone.peak, SWEEP_STEPS
         while succeeds - fails > 1:
             middle = (fails + succeeds) // 2
-            runs = (run(level, f":{strategy},size={alone.peak * middle // SWEEP_STEPS}") for strategy in SWEEP_STRATEGIES)
+            size = alone.peak * middle // SWEEP_STEPS
+            runs = (run(level, f":{strategy},size={size}") for strategy in SWEEP_STRATEGIES)
             if got := next((r for r in runs if r.is_exact), None):
                 best, succeeds = got, middle
             else:

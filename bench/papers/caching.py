@@ -16,13 +16,14 @@ Cells = dict[tuple[str, str, str], Cache]  # by the model's name, chains and ord
 
 
 def models(bench: Bench) -> list[Model]:
-    return [own("election", "election.pml", f"-D N={bench.pick(5, 6)}"),
-            own("stop and wait", "stop-and-wait.pml", bench.pick("-D PACKETS=4 -D CAPACITY=3",
-                                                                 "-D PACKETS=10 -D CAPACITY=4")),
-            *bench.pick([], [own("telephone", "telephone.pml", "-D PHONES=5"),
-                             own("edge router", "edge-router.pml", "-D CAPACITY=1"),
-                             bench.generate("philosophers *", "automata.py", "forks", 5),
-                             bench.generate("schedulers *", "automata.py", "schedulers", 9)])]
+    if bench.size == "smallest":
+        return [own("election", "election.pml", "-D N=5"),
+                own("stop and wait", "stop-and-wait.pml", "-D PACKETS=4 -D CAPACITY=3")]
+    return [own("election", "election.pml", "-D N=6"),
+            own("stop and wait", "stop-and-wait.pml", "-D PACKETS=10 -D CAPACITY=4"),
+            own("telephone", "telephone.pml", "-D PHONES=5"), own("edge router", "edge-router.pml", "-D CAPACITY=1"),
+            bench.generate("philosophers *", "automata.py", "forks", 5),
+            bench.generate("schedulers *", "automata.py", "schedulers", 9)]
 
 
 def mean(cells: Cells, chains: str, order: str) -> tuple[float, float]:
@@ -83,10 +84,10 @@ def revisits(section: Section, bench: Bench) -> None:
     got = bench.grid([model], {(order[0], size): f"{OPTIONS} --order {order[0]} --reduce edge-lean --forget cache,size="
                                f"{states * size // 100} --max-visits {VISITS * states}"
                                for order in ORDERS.values() for size in sizes})
+    visits = {order[0]: [(size, r.visited / states) for size in sizes if (r := got[model, (order[0], size)]).is_exact]
+              for order in ORDERS.values()}
     section.details.append(Plot(f"Revisits with the default strategy, on {model.name}", "cache, % of the states",
-                                "visits per state", {
-        order[0]: [(size, r.visited / states) for size in sizes if (r := got[model, (order[0], size)]).is_exact]
-        for order in ORDERS.values()}))
+                                "visits per state", {**visits}))
 
 
 def distributed(section: Section, bench: Bench) -> None:
@@ -119,8 +120,9 @@ def sweep_line(section: Section, bench: Bench, title: str, paper: dict[Model, di
                   [[model.name, *(listed([n]) + (f" ({row[c]})" if row else "") for n, c in zip(got[model], columns))]
                    for model, row in paper.items()])
     if known := {model: row for model, row in paper.items() if row}:
-        section.same("Table 3: the states of its models", [RECOUNTED.get(m.name, int(row["states"]))
-                                                           for m, row in known.items()], [int(got[m][0]) for m in known])
+        section.same("Table 3: the states of its models, with pgm_protocol.3 as BEEM publishes it",
+                     [RECOUNTED.get(model.name, int(row["states"])) for model, row in known.items()],
+                     [int(got[model][0]) for model in known])
     return [fmean(row[i] for row in got.values()) for i in (2, 4)]
 
 
@@ -175,4 +177,4 @@ def section_of(bench: Bench, parts: list[Callable[[Section, Bench], None]]) -> S
 
 
 def repeat(bench: Bench) -> Section:
-    return section_of(bench, [orders, revisits, own_sweep_line, distributed, *bench.pick([], [], [table_2, table_3])])
+    return section_of(bench, [orders, revisits, own_sweep_line, distributed, *bench.if_full(table_2, table_3)])

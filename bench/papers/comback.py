@@ -99,7 +99,8 @@ def repeat(bench: Bench) -> Section:
                   [[model.name, method, f"{got[model, (method, 'dfs')].stored} ({paper[name, method]['states']})",
                     *cells(model, method, "dfs"), *cells(model, method, "bfs")]
                    for model, name in names.items() for method in methods])
-    section.details.append(Plot("What the cache saves, breadth-first", "states in the cache", "events fired again per arc", {
-        model.name: [(size, got[model, (method, "bfs")].refired / got[model, (method, "bfs")].events)
-                     for method, size in CACHES.items()] for model in names}))
+    again = {model.name: [(size, got[model, (method, "bfs")].refired / got[model, (method, "bfs")].events)
+                          for method, size in CACHES.items()] for model in names}
+    section.details.append(Plot("What the cache saves, breadth-first", "states in the cache",
+                                "events fired again per arc", {**again}))
     return section

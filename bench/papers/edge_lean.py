@@ -23,7 +23,8 @@ def figure(section: Section, bench: Bench) -> None:
 
 def applications(section: Section, bench: Bench) -> None:
     models = [own(name, name + ".dve") for name in (*ACYCLIC, "life")]
-    got = bench.grid(models, {**WAYS, "bfs": "--order bfs --reduce edge-lean", "sleep:1": "--order dfs --reduce sleep:1"})
+    got = bench.grid(models, {**WAYS, "bfs": "--order bfs --reduce edge-lean",
+                              "sleep:1": "--order dfs --reduce sleep:1"})
     acyclic, events = models[:len(ACYCLIC)], {way: sum(got[m, way].events for m in models) for way in WAYS}
     section.claim("Edge-lean search finds every state of the five applications, depth-first and breadth-first, with "
                   "fewer events.", "no figures", f"{events['lean']:,} of {events['plain']:,} events",
@@ -76,6 +77,6 @@ def table_1(section: Section, bench: Bench) -> None:
 def repeat(bench: Bench) -> Section:
     section = Section("Edge-lean search", "Bošnački, Elkind, Genest and Peled: On Commutativity Based Edge Lean Search "
                       "(2007).")
-    for part in [figure, applications, stacks, *bench.pick([], [], [table_1])]:
+    for part in [figure, applications, stacks, *bench.if_full(table_1)]:
         part(section, bench)
     return section

@@ -11,7 +11,7 @@ def family(section: Section, bench: Bench, name: str, table: str) -> list[tuple[
     noun, larger = FAMILIES[name]
     paper = {int(row["size"]): (int(row["states"]), int(row["peak"])) for row in figures("pseudo-root")
              if row["family"] == name}
-    models = {n: bench.generate(f"{n} {noun}", "automata.py", name, n) for n in [*paper, *bench.pick([], [], larger)]}
+    models = {n: bench.generate(f"{n} {noun}", "automata.py", name, n) for n in [*paper, *bench.if_full(*larger)]}
     got = bench.grid(models.values(), {"plain": "", "forget": FORGET})
     plain, forget = ({n: got[model, way] for n, model in models.items()} for way in ("plain", "forget"))
     section.same(f"The states of {listed(paper)} {noun}", [paper[n][0] for n in paper],

@@ -88,6 +88,9 @@ class Bench:
         """The value for this size. `full` is the default's unless it is given."""
         return (smallest, default, default if full is None else full)[SIZES.index(self.size)]
 
+    def if_full(self, *items: T) -> list[T]:
+        return list(items) if self.size == "full" else []
+
     def generate(self, name: str, script: str, family: str, size: int) -> Model:
         """A model that a script in models/ prints."""
         path = self.folder / f"{family}-{size}.{'pnml' if script == 'nets.py' else 'dve'}"
@@ -122,7 +125,8 @@ class Bench:
                 self.is_stopping = True
                 raise
 
-    def grid(self, models: Iterable[Model], ways: dict[T, str], is_timed: bool = False) -> dict[tuple[Model, T], Result]:
+    def grid(self, models: Iterable[Model], ways: dict[T, str],
+             is_timed: bool = False) -> dict[tuple[Model, T], Result]:
         """Runs each model with the options of each way."""
         return self.map(lambda key: self.run(key[0], ways[key[1]], is_timed),
                         [(model, way) for model in models for way in ways])

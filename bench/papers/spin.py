@@ -14,7 +14,7 @@ def election(n: int) -> Model:
 
 def merging(section: Section, bench: Bench) -> None:
     """Spin counts the arrival at the initial state as a transition."""
-    for text, options, theirs in (("with a global variable, which prevents merging", "-D GLOBAL --reduce merge", [8, 12]),
+    for text, options, theirs in (("with a global variable, and no merging", "-D GLOBAL --reduce merge", [8, 12]),
                                   ("with a local variable and merging", "--reduce merge", [4, 8]),
                                   ("with a local variable, without merging", "", [8, 12])):
         got = bench.run(own("merging", "merging.pml"), options)
@@ -58,17 +58,18 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
         section.claim(f"{text} ({least}% count as that.)",
                       f"{100 * int(paper[name]['states']) / int(paper['full']['states']):.2f}% found", f"{found:.2f}%",
                       found >= least)
-    slower = {name: f"{100 * float(row['seconds']) / float(paper['full']['seconds']):.0f}" for name, row in paper.items()}
+    slower = {name: round(100 * float(row["seconds"]) / float(paper["full"]["seconds"])) for name, row in paper.items()}
     section.table(f"The stores on {model.name}", "In percent of `full`, with the chapter's figures in parentheses.",
                   "store|states|bytes per state|memory|time",
                   [[ways[name], r.stored, r.store_bytes / r.stored, f"{ours[name]:.1f} ({show(theirs.get(name, '-'))})",
-                    f"{100 * r.seconds / got['full'].seconds:.0f} ({slower.get(name, '-')})"] for name, r in got.items()])
+                    f"{100 * r.seconds / got['full'].seconds:.0f} ({slower.get(name, '-')})"]
+                   for name, r in got.items()])
 
 
 def coverage(section: Section, bench: Bench, model: Model, whole: Result) -> None:
     """A store that outgrows the memory covers the share of the states that fits. Compaction takes its best width."""
     bits = [0.25, 0.5, THOUSANDTH, *(2 ** i for i in range(1, 11))]
-    filters = bench.map(lambda b: bench.run(model, "--store " + bitstate(b * whole.stored)), [b for b in bits if b < 200])
+    filters = bench.map(lambda b: bench.run(model, "--store " + bitstate(b * whole.stored)), bits[:-3])
     compact = bench.map(lambda width: bench.run(model, f"--store compact:{width}"), WIDTHS)
 
     def covered(result: Result, b: float) -> float:

@@ -40,6 +40,14 @@ def check_tools_get_labels_beside_each_variables(t):
     assert lines and all(line["good"] for line in lines), lines
 
 
+def check_runs_do_not_inherit_the_results_file(t):
+    """A child of a run that outlived it would hold the lock, and the next suite would be refused."""
+    t.file("m.dve", ROUND)
+    t.file("s.tsv", "model\tround\tm.dve\ntool\tt\t-\tfor n in 3 4 5 6 7 8 9; do (echo leak >&$n) || true; done\n")
+    rows_of(t)
+    assert json.loads((t.folder / "s.jsonl").read_text().splitlines()[0])["good"]
+
+
 def check_bench_measures_and_resumes(t):
     t.file("m.dve", ROUND)
     t.file("s.tsv", SUITE)

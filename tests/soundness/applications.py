@@ -5,7 +5,7 @@ Each question (frequent itemsets, auctions, a vote, a game) is answered from its
 few lines of Python that know nothing of the model: which situations there are, how many
 steps between them, where it ends. The models must have as many states, events and
 deadlocks, in every order, and must answer the question that their comment asks.
---table prints what reductions save. Usage: applications.py CAIRN MODELS [--table]
+Usage: applications.py CAIRN MODELS
 """
 import json
 import os
@@ -176,23 +176,8 @@ def check(cairn, path, work_out):
     return len(ORDERS) + len(LEAN) + len(questions) - len(wrong), wrong
 
 
-def table(cairn, folder):
-    print("| model | states | edges | edge-lean | tnf |\n| --- | ---: | ---: | ---: | ---: |")
-    for name in APPLICATIONS:
-        path, cells = os.path.join(folder, name + ".dve"), []
-        for reduction in ("none", "edge-lean", "tnf"):
-            words = [] if reduction == "none" else ["--reduce", reduction]
-            answer = ask(cairn, path, "--order", "dfs", *words)
-            if reduction == "none":
-                cells.append("%d" % answer["states"]["stored"])
-            cells.append("refused" if answer.get("events") is None else "%d" % answer["events"])
-        print("| %s | %s |" % (name, " | ".join(cells)))
-
-
 def main():
     cairn, folder = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2])
-    if "--table" in sys.argv:
-        return table(cairn, folder)
     passed, wrong = 0, []
     with tempfile.TemporaryDirectory() as cache:
         os.environ["XDG_CACHE_HOME"] = cache

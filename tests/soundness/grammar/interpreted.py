@@ -97,8 +97,7 @@ def main():
     parser.add_argument("--most", type=int, default=10000)
     args = parser.parse_args()
     args.least, args.compiler = 0, quickest_compiler(args.cairn)
-    if args.groups and not os.path.isdir(os.path.join(engines_files.SHARED, "reference")):
-        print(f"SKIPPED: there is no {engines_files.SHARED} (set CAIRN_SHARED)")
+    if args.groups and engines_files.skips():
         return 77
     files = [model for group in args.groups for model in engines_files.GROUPS[group](args) if model.suffix != ".pnml"]
     results = [compare(args, model, model.path, model.options, i) for i, model in enumerate(files[::args.every])]
