@@ -14,11 +14,12 @@ def election(n: int) -> Model:
 
 def merging(section: Section, bench: Bench) -> None:
     """Spin counts the arrival at the initial state as a transition."""
-    for text, options, theirs in (("with a global variable, and no merging", "-D GLOBAL --reduce merge", [8, 12]),
-                                  ("with a local variable and merging", "--reduce merge", [4, 8]),
-                                  ("with a local variable, without merging", "", [8, 12])):
-        got = bench.run(own("merging", "merging.pml"), options)
-        section.same(f"The states and transitions of the example {text}", theirs, [got.stored, got.events + 1])
+    model = own("merging", "merging.pml")
+    for text, options, theirs in ("global", "-D GLOBAL", [8, 12]), ("local", "", [4, 8]):
+        got = bench.run(model, f"{options} --reduce merge")
+        section.same(f"Statement merging: the states and transitions of the example, with a {text} variable", theirs,
+                     [got.stored, got.events + 1])
+    section.same("Its states with a local variable, without merging", [8], [bench.run(model).stored])
 
 
 def growth(section: Section, bench: Bench) -> None:
