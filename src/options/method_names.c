@@ -57,6 +57,11 @@ static bool store_value(uint32_t i, struct method_value *v) {
              "WORD: cache=N, anchors=N, shorten, numbers, forward, backward, actions; "
              "docs/methods/memory.md");
   }
+  if (kind->has & STORE_SPELLS) {
+    snprintf(v->form, sizeof v->form, "%s[:collapse|:bytes]", kind->name);
+    snprintf(v->argument, sizeof v->argument,
+             "its letters are collapsed components (the default) or single bytes");
+  }
   if (kind->max_parameter > 0)
     snprintf(v->argument, sizeof v->argument, "N: %s, %u to %u%s", kind->parameter,
              kind->min_parameter, kind->max_parameter, kind->sized ? "; SIZE: table size" : "");

@@ -1,8 +1,9 @@
 /* automaton.c - a store that is the minimal automaton accepting exactly the visited states.
  *
  * This follows Holzmann and Puri, "A minimized automaton representation of reachable states"
- * (STTT 1999), Spin's option MA. The letters are the numbers of a state's components, as with
- * COLLAPSE, so all words have the same length. Edges are ranges of symbols (automaton_nodes.h).
+ * (STTT 1999). The letters are the numbers of a state's components, as with Spin's options MA
+ * and COLLAPSE together. With STORE_BYTES each byte counts as a component, as with MA alone.
+ * Either way, all words have the same length. Edges are ranges of symbols (automaton_nodes.h).
  * Letters from 128 on are split into digits like UTF-8 characters, with six bits per digit.
  * That keeps nodes narrow, and when only one of many letters is new, the nodes of the others
  * stay shared.
@@ -307,7 +308,7 @@ static const char *automaton_check(struct store_work *work) {
 const struct store_kind store_automaton = {
     .name = "automaton",
     .summary = "minimised automaton over state components; exact, and often the smallest",
-    .has = STORE_EXACT | STORE_SAVES,
+    .has = STORE_EXACT | STORE_SAVES | STORE_SPELLS,
     .samples = 1 << 9,
     .open = automaton_open,
     .close = automaton_close,

@@ -65,11 +65,12 @@ static bool allocate_block(struct store *s) {
 
 struct store *automaton_open(const struct store_config *config) {
   struct store *s = budget_alloc(config->budget, BUDGET_STORE, sizeof *s);
+  const bool is_bytes = (config->rebuild.variants & STORE_BYTES) != 0;
   uint32_t bits = config->hash_bits;
   if (!s)
     return NULL;
   s->budget = config->budget;
-  if (!parts_open(&s->parts, config, PARTS_COMPONENTS)) {
+  if (!parts_open(&s->parts, config, is_bytes ? PARTS_BYTES : PARTS_COMPONENTS)) {
     automaton_close(s);
     return NULL;
   }
@@ -80,7 +81,8 @@ struct store *automaton_open(const struct store_config *config) {
     automaton_close(s);
     return NULL;
   }
-  if (config->sample && !number_sample(s, config->sample)) {
+  /* Without a sample, bytes keep their order, in which those of a component are adjacent. */
+  if (config->sample && !is_bytes && !number_sample(s, config->sample)) {
     automaton_close(s);
     return NULL;
   }

@@ -259,20 +259,29 @@ static uint32_t allocate_node(struct automaton_nodes *t, uint32_t n) {
 }
 
 /* The recursion is as deep as the automaton. */
-void automaton_drop(struct automaton_nodes *t, uint32_t id) {
-  if (id <= AUTOMATON_WORD)
-    return;
-  struct automaton_node *node = node_at(t, id);
-  if (--node->refs > 0)
+/* Releases a reference. If it was the last, the node moves from its hash chain to *unused. */
+static inline void release(struct automaton_nodes *t, uint32_t id, uint32_t *unused) {
+  if (id <= AUTOMATON_WORD || --node_at(t, id)->refs > 0)
     return;
   unlink_node(t, id);
-  for (uint32_t i = 0; i < node->n; i++)
-    automaton_drop(t, node->edge[i].child);
-  uint32_t capacity, list = size_class(node->n, &capacity);
-  t->free_units += HEAD_UNITS + capacity;
-  node->next = t->free[list];
-  node->refs = 0;
-  t->free[list] = id;
+  node_at(t, id)->next = *unused;
+  *unused = id;
+}
+
+/* It does not recurse, because a word can have a letter for each byte of a state. */
+void automaton_drop(struct automaton_nodes *t, uint32_t id) {
+  uint32_t unused = 0;
+  release(t, id, &unused);
+  while ((id = unused) != 0) {
+    struct automaton_node *node = node_at(t, id);
+    unused = node->next;
+    for (uint32_t i = 0; i < node->n; i++)
+      release(t, node->edge[i].child, &unused);
+    uint32_t capacity, list = size_class(node->n, &capacity);
+    t->free_units += HEAD_UNITS + capacity;
+    node->next = t->free[list];
+    t->free[list] = id;
+  }
 }
 
 /* Creates a node with the changed edges. */

@@ -40,22 +40,24 @@ enum store_has {
   STORE_LISTS = 4096,       /* can list its refs; states with close refs are similar */
   STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/tree/rebuilt.h */
   STORE_PAIRS = 16384,      /* uses store_config.halves */
-  STORE_ENCODES = 32768     /* uses store_config.codec */
+  STORE_ENCODES = 32768,    /* uses store_config.codec */
+  STORE_SPELLS = 65536      /* keeps states as words, whose letters STORE_BYTES chooses */
 };
 
-/* Variants of the ComBack method; see comback.c. */
+/* Variants of the ComBack method (comback.c), and one of the automaton (automaton.c). */
 enum store_variants {
-  STORE_SHORTENS = 1, /* replace a backedge when a shorter path is found */
-  STORE_NUMBERS = 2,  /* reconstruct open states too, instead of keeping them in full */
-  STORE_FORWARD = 4,  /* fire events forward even where they could be undone */
-  STORE_ACTIONS = 8,  /* backedges record the action but not its outcome */
-  STORE_BACKWARD = 16 /* the model must be able to undo events, whatever that costs */
+  STORE_SHORTENS = 1,  /* replace a backedge when a shorter path is found */
+  STORE_NUMBERS = 2,   /* reconstruct open states too, instead of keeping them in full */
+  STORE_FORWARD = 4,   /* fire events forward even where they could be undone */
+  STORE_ACTIONS = 8,   /* backedges record the action but not its outcome */
+  STORE_BACKWARD = 16, /* the model must be able to undo events, whatever that costs */
+  STORE_BYTES = 32 /* the letters are the bytes of a state, not the numbers of its components */
 };
 
 #define STORE_NO_ANCHORS UINT32_MAX
 #define STORE_NO_CACHE   UINT32_MAX
 
-/* Options of a store with STORE_REBUILDS. */
+/* Options of a store with STORE_REBUILDS. One with STORE_SPELLS reads only `variants`. */
 struct store_rebuild {
   uint32_t cached;   /* states in each worker's cache, or STORE_NO_CACHE; 0: default */
   uint32_t anchors;  /* events between anchors, or STORE_NO_ANCHORS; 0: automatic */

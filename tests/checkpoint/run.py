@@ -36,6 +36,8 @@ WAYS = [
     (ROUND, "--order dfs --store collapse"),
     (ROUND, "--order bfs --store automaton"),
     (ROUND, "--order dfs --store automaton"),
+    (ROUND, "--order bfs --store automaton:collapse"),
+    (ROUND, "--order dfs --store automaton:bytes"),
     (ROUND, "--order bfs --store comback"),
     (ROUND, "--order dfs --store comback:shorten"),
     (RISING, "--order random --store comback"),

@@ -269,7 +269,8 @@ def check_a_lasso_is_short(t):
     """The search reaches the cycle after 39 steps; there is a way of one, which it has not tried yet."""
     t.file("m.dve", "byte x;\nprocess P { state a; init a; trans a -> a { guard x < 40; effect x = x + 1; }, "
                     "a -> a { guard x == 0; effect x = 40; }, a -> a { guard x == 40; effect x = 39; }; }\nsystem async;\n")
-    stores = [["--store", store] for store in ["tree", "collapse", "automaton", "comback", "compact", "bitstate", "bitline"]]
+    stores = [["--store", store] for store in ["tree", "collapse", "automaton", "automaton:bytes", "comback", "compact",
+                                               "bitstate", "bitline"]]
     for words in [["--cycles", "ndfs"], ["--cycles", "scc"], ["--cycles", "owcty"], ["--fairness", "weak"], *stores]:
         error = t.check("--ltl", "<> x == 50", *words, "m.dve", status=1)["error"]
         assert (error["length"], error["cycle_start"]) == (3, 1), (words, error)

@@ -201,6 +201,8 @@ def check_forgetting_refused(t):
             (["--forget", "cache", "--store", "bitline"], "needs an exact store"),
             (["--forget", "cache", "--store", "collapse"], "needs a store that can delete states"),
             (["--forget", "cache", "--store", "automaton"], "needs a store that can delete states"),
+            (["--store", "automaton:bits"], "expected collapse or bytes"), (["--store", "automaton:3"], "takes no number"),
+            (["--store", "automaton:bytes", "--threads", "2"], "cannot be partitioned"),
             (["--forget", "sweep-line", "--progress", "x", "--store", "collapse"], "needs a store that can delete states"),
             (["--order", "dfs", "--reduce", "tnf,sleep:1"], "cannot be combined: choose one"),
             (["--reduce", "por,edge-lean,tnf"], "edge-lean and tnf cannot be combined: choose one"), (["--reduce", "por,por:always"], "cannot be combined: choose one"),

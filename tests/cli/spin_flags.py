@@ -309,6 +309,14 @@ def check_what_a_run_shows(t):
     assert set(re.findall(r"proc +(\d).*\t\[", shell(t, "./pan -r -P1").stdout)) == {"1"}
 
 
+def check_collapse_with_the_automaton_is_the_automaton(t):
+    """Threads tell the two stores apart, since only collapse compression can be partitioned."""
+    for flags in ["-DCOLLAPSE"], ["-DCOLLAPSE", "-DMA=9"], ["-DMA=9", "-DCOLLAPSE"]:
+        assert "errors: 0" in verify(t, "byte x; init { x++ }", *flags)
+        said = verify(t, "byte x; init { x++ }", "-DNCORE=2", *flags)
+        assert ("the storage flag cannot be combined" in said) == (len(flags) == 2), said
+
+
 @large
 def check_long_searches_get_the_symbolic_engine(t):
     t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="10000", CAIRN_SYMBOLIC="first")

@@ -38,7 +38,7 @@ struct run {
   const struct store_kind *kind;
   struct store *store;
   struct store_work *work;
-  uint32_t stride, bits, hash_bits;
+  uint32_t stride, bits, hash_bits, variants;
   bool recycles;
   bool sampled;           /* the store is opened with a sample, */
   struct ts_batch sample; /* this one */
@@ -99,6 +99,7 @@ static struct store_config config_of(const struct run *r) {
                                .budget = r->budget,
                                .bits = r->bits,
                                .hash_bits = r->hash_bits,
+                               .rebuild.variants = r->variants,
                                .sample = r->sampled ? &r->sample : NULL,
                                .recycles = r->recycles};
 }
@@ -108,6 +109,7 @@ static void run_open(struct run *r, const char *kind, uint32_t capacity, uint32_
   r->budget = budget_open(limit);
   r->hash = hash_open(&r->shapes.shape, 7, r->budget);
   r->kind = store_by_name(kind);
+  r->variants = strstr(kind, ":bytes") != NULL ? STORE_BYTES : 0;
   r->bits = bits;
   r->hash_bits = hash_bits;
   r->stride = ts_stride(&r->shapes.shape);
@@ -562,7 +564,7 @@ static bool saves(const char *kind) {
 /* Bits of a hash, so that many states have the same. Where every node is looked for by its
  * hash, long lists cost most. */
 static uint32_t few_hashes(const char *kind, uint32_t shape) {
-  return shape == 0 ? 4 : strcmp(kind, "automaton") == 0 ? 14 : 9;
+  return shape == 0 ? 4 : store_by_name(kind) == store_by_name("automaton") ? 14 : 9;
 }
 
 static void goes_on_as_if_never_stopped(void **state) {
@@ -595,7 +597,7 @@ static void refuse_damage(const char *kind, struct file *f) {
   FILE *file = fopen(f->path, "rb");
   size_t n = fread(bytes, 1, sizeof bytes, file);
   fclose(file);
-  struct store_config config = {.shape = &r.shapes.shape, .budget = r.budget, .bits = 9};
+  struct store_config config = config_of(&r);
   for (uint32_t i = 0; i < 200; i++) {
     size_t at = bits_next_random(&random) % n;
     uint8_t was = bytes[at];
@@ -1221,6 +1223,7 @@ int main(int n, char **word) {
   for (uint32_t i = 0; store_kinds[i] != NULL && n_kinds < KINDS_MOST; i++)
     if (store_kinds[i]->has & STORE_EXACT)
       kinds[n_kinds++] = store_kinds[i]->name;
+  kinds[n_kinds++] = "automaton:bytes";
   const struct CMUnitTest tests[] = {
       cmocka_unit_test(kinds_are_what_they_say),
       cmocka_unit_test(numbers_of_swept_nodes),

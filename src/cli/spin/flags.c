@@ -80,6 +80,12 @@ static void undefine_in_c(struct spin *s, const char *name) {
     s->set[f->setting] = NULL;
 }
 
+/* The last flag for a store counts, except that the automaton includes collapse compression. */
+static bool keeps_automaton(const struct spin *s, const struct spin_flag *f) {
+  return f->setting == SPIN_STORE && strcmp(f->value, "collapse") == 0 &&
+         spin_has(s, SPIN_STORE) && strcmp(s->set[SPIN_STORE], "automaton") == 0;
+}
+
 static void take(struct spin *s, const struct spin_flag *f, const char *argument) {
   const char *value = arena_printf(s->arena, "%s%s", f->value, argument);
   if (f->setting == SPIN_MODEL_OPTION)
@@ -92,7 +98,7 @@ static void take(struct spin *s, const struct spin_flag *f, const char *argument
     undefine(&s->model_options, value);
   else if (f->setting == SPIN_C_UNDEFINE)
     undefine_in_c(s, value);
-  else
+  else if (!keeps_automaton(s, f))
     s->set[f->setting] = value;
   if (f->setting == SPIN_ALL_TRAILS) /* in pan, -e undoes an earlier -c */
     s->set[SPIN_ERRORS] = "0";

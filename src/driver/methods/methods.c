@@ -40,6 +40,18 @@ static const char *unknown_value(struct loaded *l, enum option option, const cha
                       name, text, names, name);
 }
 
+/* Parses the word after the name of a store with STORE_SPELLS. The rules judge a number. */
+static const char *read_letters(struct arena *arena, const char *text,
+                                struct search_store_options *store) {
+  const char *word = text + strlen(store->kind->name);
+  if (strcmp(word, ":bytes") == 0)
+    store->rebuild.variants |= STORE_BYTES;
+  else if (word[0] == ':' && word[1] >= 'a' && word[1] <= 'z' && strcmp(word, ":collapse") != 0)
+    return arena_printf(arena, "--store %.60s: expected collapse or bytes after the colon",
+                        text);
+  return NULL;
+}
+
 /* Parses --store. `auto` starts with the default store and may migrate the states to another
  * during the search. */
 static const char *read_store(struct loaded *l, const struct options *o,
@@ -53,7 +65,9 @@ static const char *read_store(struct loaded *l, const struct options *o,
   search->store.size = v->size;
   if (search->store.kind == NULL)
     return unknown_value(l, OPTION_STORE, v->text);
-  const char *why = comback_read_options(l->arena, v->text, &search->store);
+  const char *why = search->store.kind->has & STORE_SPELLS
+                        ? read_letters(l->arena, v->text, &search->store)
+                        : comback_read_options(l->arena, v->text, &search->store);
   if (why != NULL)
     return why;
   l->how.backward |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;

@@ -42,7 +42,7 @@ static void build_trees(struct parts *p, const struct seams *m) {
     at = end;
   }
   p->positions = p->leaves;
-  if (m->form == PARTS_COMPONENTS || p->leaves == 1) {
+  if (m->form != PARTS_PAIR || p->leaves == 1) {
     build_components(p, m);
     return;
   }

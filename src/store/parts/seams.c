@@ -77,6 +77,9 @@ static void find_seams(const struct ts_shape *shape, const uint8_t *width,
     bits_set(m->slot, before[shape->slot[i].offset]);
   for (uint32_t i = 0; i < shape->n_components; i++)
     mark_component(m, &shape->component[i], width, before);
+  for (uint32_t i = 0; m->form == PARTS_BYTES && i < ts_stride(shape); i++)
+    if (width[i] > 0)
+      bits_set(m->component, before[i]);
 }
 
 /* The marked bit in [least, most] that is closest to `target`; `target` if there is none. */
@@ -220,7 +223,7 @@ static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *b
 /* No leaf crosses the end of a component or, for a pair, m->middle. A pair of less than 64 bits
  * is one leaf. */
 uint32_t seams_next(const struct seams *m, uint32_t from) {
-  if (m->form == PARTS_COMPONENTS)
+  if (m->form != PARTS_PAIR)
     return leaf_end(m, from, seams_component_end(m, from));
   if (m->bits < SEAMS_LEAF)
     return m->bits;

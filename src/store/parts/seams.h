@@ -5,8 +5,9 @@
 #include "store/store.h"
 
 enum parts_form {
-  PARTS_PAIR,      /* two trees, one over each half of the state */
-  PARTS_COMPONENTS /* a tree over each component of the shape */
+  PARTS_PAIR,       /* two trees, one over each half of the state */
+  PARTS_COMPONENTS, /* a tree over each component of the shape */
+  PARTS_BYTES       /* each byte of a row is treated as a component */
 };
 
 /* `slot` and `component` are bitmaps over the packed state, of the offsets at which a slot or a
