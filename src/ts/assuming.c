@@ -11,6 +11,7 @@ enum { ROWS = 16 }; /* predecessors listed at a time */
 struct assuming {
   struct forward forward;
   const struct observed *observed;
+  uint32_t prefix;
   struct budget *budget;
   struct list list;
 };
@@ -32,7 +33,9 @@ static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32
   while (more == 1) {
     a->list.batch.n = 0;
     more = ts_code(ts)->predecessors(ts, state, length, &cursor, &a->list.batch);
-    n += observed_count(a->observed, state, &a->list.batch);
+    struct ts_batch suffixes = a->list.batch;
+    suffixes.rows += a->prefix;
+    n += observed_count(a->observed, state + a->prefix, &suffixes);
   }
   return more == 0 ? n : TS_NONE;
 }
@@ -46,7 +49,7 @@ void assuming_close(struct ts *ts) {
 }
 
 struct ts *assuming_open(const struct ts *inner, const struct observed *observed,
-                         struct budget *budget) {
+                         uint32_t prefix, struct budget *budget) {
   assert(inner->shape->fixed_length);
   struct assuming *a = budget_alloc(budget, BUDGET_OTHER, sizeof *a);
   if (a == NULL)
@@ -56,6 +59,7 @@ struct ts *assuming_open(const struct ts *inner, const struct observed *observed
   a->forward.code.successors = successors;
   a->forward.code.n_predecessors = n_predecessors;
   a->observed = observed;
+  a->prefix = prefix;
   a->budget = budget;
   if (list_open(&a->list, inner->shape, ROWS, budget))
     return &a->forward.ts;

@@ -11,8 +11,10 @@
 #include "ts/observed.h"
 
 /* The system must compute predecessors and have states of a fixed length. It and the summary
- * must outlive the result, which only one thread may use. NULL if the budget is exhausted. */
-struct ts *assuming_open(const struct ts *, const struct observed *, struct budget *);
+ * must outlive the result, which only one thread may use. The summary is of what follows the
+ * first `prefix` bytes of a state. NULL if the budget is exhausted. */
+struct ts *assuming_open(const struct ts *, const struct observed *, uint32_t prefix,
+                         struct budget *);
 void assuming_close(struct ts *); /* accepts NULL */
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "search/forget/first.h"
 #include "ts/assuming.h"
+#include "ts/product/shape.h"
 
 void pilot_close(struct pilot *p) {
   observed_close(p->observed);
@@ -20,12 +21,14 @@ static bool observe(void *visitor, const struct search_visited *visited) {
 struct confirming {
   struct pilot *pilot;
   const struct search_options *original; /* the caller's; its visitor is called too */
+  uint32_t prefix;                       /* bytes of a state before those of the system */
 };
 
 /* The visitor of the real search. A state that adds to the observations refutes them. */
 static bool confirm(void *visitor, const struct search_visited *visited) {
   const struct confirming *c = visitor;
-  if (!observed_add(c->pilot->observed, visited->state, visited->length))
+  const uint8_t *state = visited->state + c->prefix;
+  if (!observed_add(c->pilot->observed, state, visited->length - c->prefix))
     return c->original->visit == NULL || c->original->visit(c->original->visitor, visited);
   c->pilot->stage = PILOT_REFUTED;
   return false;
@@ -57,8 +60,9 @@ static void run_pilot(struct pilot *p, const struct ts *ts,
 static void run_assuming(struct pilot *p, const struct ts *ts,
                          const struct search_options *original, struct budget *budget,
                          struct search_result *result) {
-  struct ts *wrapped = p->wraps ? assuming_open(ts, p->observed, budget) : NULL;
-  struct confirming confirming = {p, original};
+  const uint32_t prefix = ts->shape->product_of != NULL ? PRODUCT_BYTES : 0;
+  struct ts *wrapped = p->wraps ? assuming_open(ts, p->observed, prefix, budget) : NULL;
+  struct confirming confirming = {p, original, prefix};
   struct search_options options = *original;
   options.visit = confirm;
   options.visitor = &confirming;
@@ -68,6 +72,9 @@ static void run_assuming(struct pilot *p, const struct ts *ts,
 
 bool pilot_search(struct pilot *p, const struct ts *ts, const struct search_options *options,
                   struct budget *budget, struct search_result *result) {
+  /* The search for a goal reuses the observations of the safety search, and makes none. */
+  if (p->stage == PILOT_DUE && ts->shape->product_of != NULL)
+    p->stage = PILOT_NONE;
   const enum pilot_stage stage = p->stage;
   if (stage == PILOT_DUE)
     run_pilot(p, ts, options, budget, result);

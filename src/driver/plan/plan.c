@@ -162,7 +162,8 @@ uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *
 struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
                             const struct search_options *search) {
   const struct claim *claim = plan_claim(p, task);
-  const bool backward = claim == NULL && ts_code(p->loaded->ts)->predecessors != NULL;
+  const bool follows_system = claim == NULL || claim->goal != NULL;
+  const bool backward = follows_system && ts_code(p->loaded->ts)->predecessors != NULL;
   struct rules_case c = p->methods.combination;
   c.search = search;
   c.asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_NO_PREDECESSORS |
@@ -174,7 +175,7 @@ struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
   c.asked |= claim != NULL && !claim->stutter_invariant ? RULES_COUNTS : 0u;
   c.asked |= backward ? 0u : RULES_NO_PREDECESSORS;
   c.why_no_predecessors =
-      backward || claim != NULL ? NULL : loaded_why_no_predecessors(p->loaded);
+      backward || !follows_system ? NULL : loaded_why_no_predecessors(p->loaded);
   if (options_are_symbolic(p->o))
     c.why_not_symbolic =
         p->loaded->ts->stepper != NULL ? p->loaded->ts->stepper->obstacle : "it has C code";
@@ -366,9 +367,9 @@ static const char *choose_tasks(struct plan *p) {
 /* A command that is valid only with --property safety runs with it, after a warning, unless one
  * of its options concerns liveness. */
 static bool may_fall_back(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,      OPTION_CYCLES,
-                                         OPTION_FAIRNESS, OPTION_QUERIES,  OPTION_CHECKPOINT,
-                                         OPTION_RESUME,   OPTION_REACHABLE};
+  static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,     OPTION_CYCLES,
+                                         OPTION_FAIRNESS, OPTION_QUERIES, OPTION_CHECKPOINT,
+                                         OPTION_RESUME};
   return !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
          !(p->loaded->named & ~(unsigned)REDUCE_POR);
 }

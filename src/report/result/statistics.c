@@ -47,12 +47,20 @@ static void print_levels(const struct search_stats *f, FILE *out) {
 }
 
 /* The benefit and cost of forgetting: peak storage and expansions, relative to the states
- * reached. */
-static void print_shares(const struct search_stats *f, FILE *out) {
-  double reached = (double)outcome_reached(f);
-  if (reached > 0)
-    fprintf(out, "of all      at most %.1f %% stored at a time; %.1f %% visited\n",
-            100 * (double)f->peak.stored / reached, 100 * (double)f->visited / reached);
+ * reached. Their number is estimated if a state may have been visited twice, and they are all
+ * states only if the search was complete. */
+static void print_shares(const struct search_result *r, FILE *out) {
+  const struct search_stats *f = &r->stats;
+  const uint64_t reached = outcome_reached(f);
+  const bool is_estimated = f->forgetting.states > 0 && !f->forgetting.once;
+  if (reached == 0)
+    return;
+  fprintf(out, "peak        %s state%s stored at a time: ", number_grouped(f->peak.stored).at,
+          number_plural(f->peak.stored));
+  fprintf(out, "%.1f %% of %s%s%s; %.1f %% visited\n",
+          100 * (double)f->peak.stored / (double)reached, is_estimated ? "an estimated " : "",
+          number_grouped(reached).at, r->verdict == SEARCH_VERIFIED ? " in all" : " reached",
+          100 * (double)f->visited / (double)reached);
 }
 
 /* Prints the effect of statement merging, dead variable resets, symmetry and partial order
@@ -94,7 +102,8 @@ static void print_kept(const struct search_stats *f, FILE *out) {
   fputc('\n', out);
 }
 
-static void print_forgotten(const struct search_stats *f, FILE *out) {
+static void print_forgotten(const struct search_result *r, FILE *out) {
+  const struct search_stats *f = &r->stats;
   if (f->peak.tree > 0) {
     fprintf(out, "tree        at most %s state%s, open or with open descendants",
             number_grouped(f->peak.tree).at, number_plural(f->peak.tree));
@@ -110,7 +119,7 @@ static void print_forgotten(const struct search_stats *f, FILE *out) {
       fprintf(out, "none was expanded again\n");
     else
       fprintf(out, "about %s expanded again\n", number_grouped(f->forgetting.revisited).at);
-    print_shares(f, out);
+    print_shares(r, out);
     if (f->forgetting.dropped > 0)
       fprintf(out, "dropped     %s open state%s for want of room, to be reached again\n",
               number_grouped(f->forgetting.dropped).at, number_plural(f->forgetting.dropped));
@@ -307,7 +316,7 @@ static void print_explicit(const struct outcome *run, bool all, FILE *out) {
   fprintf(out, "depth       %s\n", number_grouped(f->depth).at);
   if (all || run->plan == NULL)
     print_reductions(run, out);
-  print_forgotten(f, out);
+  print_forgotten(run->result, out);
   print_estimate(run, out);
   print_runs(run, out);
   print_store_memory(run, all, out);

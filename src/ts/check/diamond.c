@@ -92,9 +92,11 @@ static void check_pair(struct diamond *d, const uint8_t *state, uint32_t first, 
                     : "in the other order they lead to another state");
 }
 
-/* Checks each event of the state with each independent event that can follow it. */
+/* Checks each event of the state with each independent event that can follow it. Only the
+ * product with a goal has any. They are the system's, and do not commute where it raises an
+ * error. */
 static void check_state(struct diamond *d, const uint8_t *state, uint32_t length) {
-  if (!fill(d, &d->here, state, length))
+  if (d->forward.inner->shape->product_of != NULL || !fill(d, &d->here, state, length))
     return;
   for (uint32_t i = 0; i < d->here.batch.n; i++) {
     const struct ts_edge *edge = &d->here.batch.edge[i];

@@ -204,11 +204,14 @@ static bool check_expansion(struct check *check, const uint8_t *state, uint32_t 
   for (uint32_t i = 0; i < n; i++)
     if (!check_single(check, state, length, i))
       return false;
-  if (!check_backward(check, state, length))
+  /* A product has predecessors and narrow read sets only for a goal. They are the system's,
+   * whose own search tests them, and do not hold in states where the goal raises an error. */
+  const bool is_system = shape->product_of == NULL;
+  if (is_system && !check_backward(check, state, length))
     return false;
   if (shape->n_actions == 0 || shape->n_slots == 0)
     return true;
-  if (!check_skip(check, state, length) || !check_reads(check, state, length) ||
+  if (!check_skip(check, state, length) || (is_system && !check_reads(check, state, length)) ||
       !check_real_sets(check, state, length))
     return false;
   check_sample(check, state, length);

@@ -29,4 +29,7 @@ uint64_t product_marks(const struct ts *, const uint8_t *state, uint32_t length,
 uint32_t product_violated(const struct ts *, const uint8_t *state, uint32_t length,
                           uint32_t from, uint32_t *fault);
 
+/* backward.c: gives the product with a goal the backward functions that its system has. */
+void product_add_backward(struct product *);
+
 #endif

@@ -61,6 +61,8 @@ static struct product *make_product(struct arena *arena, const struct ts *system
                        .initial_cuts = code->initial_cuts == NULL ? NULL : product_initial_cuts,
                        .measure = code->measure == NULL ? NULL : product_measure,
                        .marks = product_marks};
+  if (automaton->goal != NULL)
+    product_add_backward(p);
   p->ts.shape = product_shape(arena, system->shape, automaton, p->vars,
                               claim_sccs(arena, budget, automaton));
   p->ts.self = p;

@@ -297,7 +297,9 @@ static int32_t all_steps(const struct expansion *s, struct ts_event *cursor,
     if (status != 0)
       return status;
   }
-  return any || s->p->automaton->ignores_finite_runs ? 0 : stutter_steps(s, cursor, skip);
+  /* A goal is tested in each state, so repeating the last one would only add a cycle. */
+  const bool stutters = !s->p->automaton->ignores_finite_runs && s->p->automaton->goal == NULL;
+  return any || !stutters ? 0 : stutter_steps(s, cursor, skip);
 }
 
 /* The successors for a claim with variables, whose paths take the role of its edges. */
@@ -337,7 +339,8 @@ int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t l
                                           ts_product_system(state), s.length, &fault);
   if (fault != TS_NONE)
     return put_fault(p, cursor, skip, fault, out);
-  s.n_edges = enabled_edges(p, s.state_of_claim, letter, edge);
+  /* The claim of a goal always waits, since product_violated() reports the goal. */
+  s.n_edges = enabled_edges(p, s.state_of_claim, claim->goal != NULL ? 0 : letter, edge);
   if (s.n_edges > 0) /* a claim without edges has no array */
     s.claim_edge = edge_of(p, s.state_of_claim, 0);
   return all_steps(&s, cursor, skip);

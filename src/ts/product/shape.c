@@ -3,6 +3,10 @@
  * Everything that refers to a slot or component of the system is copied and renumbered by one.
  * Every action reads all slots, because the shape does not say which ones the atoms read. It
  * writes what it writes in the system, and also the automaton's state and variables.
+ *
+ * The claim of a goal never moves, so the system's actions keep their sets and their
+ * independence. Only a state in which the goal raises a model error lacks the system's events,
+ * and the search ends there.
  */
 #include "ts/product/shape.h"
 
@@ -126,34 +130,44 @@ static void make_groups(struct arena *arena, struct ts_shape *p, const struct ts
   p->n_groups = s->n_groups + 1 + (n_own > 0);
 }
 
-static void make_reads(struct arena *arena, struct ts_shape *p) {
+static struct ts_rows all_slots(struct arena *arena, const struct ts_shape *p) {
   uint32_t *start = ARENA_ARRAY(arena, p->n_actions + 1u, uint32_t);
   uint32_t *item = ARENA_ARRAY(arena, p->n_actions, uint32_t);
   for (uint32_t i = 0; i < p->n_actions; i++) {
     start[i + 1] = i + 1;
     item[i] = p->n_slots; /* group 0 */
   }
-  p->reads = (struct ts_rows){start, item};
+  return (struct ts_rows){start, item};
 }
 
-/* Each action writes slot 0, its items in the system, and the group of the claim's variables. A
- * slot's item grows by 1, and a group's by 2, since both a slot and a group were put in
- * front. */
-static void make_writes(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
-                        const struct product_vars *vars) {
-  const uint32_t n = s->writes.start[s->n_actions];
+/* The system's rows, renumbered: a slot's item grows by 1, and a group's by 2, since both a
+ * slot and a group were put in front. If the claim moves, each row also has slot 0 and the
+ * group of the claim's variables. Otherwise only that of the stutter step has more: all slots.
+ */
+static struct ts_rows extend_rows(struct arena *arena, const struct ts_shape *p,
+                                  const struct ts_rows *rows, const struct product_vars *vars,
+                                  bool claim_moves) {
+  const uint32_t n_actions = p->n_actions - 1, n = rows->start[n_actions];
   uint32_t *start = ARENA_ARRAY(arena, p->n_actions + 1u, uint32_t);
   uint32_t *item = ARENA_ARRAY(arena, (size_t)n + 2 * (size_t)p->n_actions, uint32_t);
   uint32_t used = 0;
-  for (uint32_t i = 0; i < p->n_actions; i++) {
-    item[used++] = 0;
-    for (uint32_t k = s->writes.start[i]; i < s->n_actions && k < s->writes.start[i + 1]; k++)
-      item[used++] = s->writes.item[k] + (s->writes.item[k] < s->n_slots ? 1 : 2);
+  for (uint32_t i = 0; i <= n_actions; i++) {
+    if (claim_moves || i == n_actions)
+      item[used++] = claim_moves ? 0 : p->n_slots;
+    for (uint32_t k = rows->start[i]; i < n_actions && k < rows->start[i + 1]; k++)
+      item[used++] = rows->item[k] + (rows->item[k] < p->n_slots - 1 ? 1 : 2);
     if (vars != NULL && vars->n_parts > 0)
       item[used++] = p->n_slots + p->n_groups - 1;
     start[i + 1] = used;
   }
-  p->writes = (struct ts_rows){start, item};
+  return (struct ts_rows){start, item};
+}
+
+static void make_sets(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
+                      const struct product_vars *vars) {
+  const bool claim_moves = p->product_of->goal == NULL || s->reads.start == NULL;
+  p->reads = claim_moves ? all_slots(arena, p) : extend_rows(arena, p, &s->reads, vars, false);
+  p->writes = extend_rows(arena, p, &s->writes, vars, claim_moves);
 }
 
 /* Copies the information for reports, with the slots of the channels renumbered. */
@@ -226,8 +240,7 @@ struct ts_shape *product_shape(struct arena *arena, const struct ts_shape *syste
   make_slots(arena, p, system, a);
   make_actions(arena, p, system);
   make_groups(arena, p, system, vars);
-  make_reads(arena, p);
-  make_writes(arena, p, system, vars);
+  make_sets(arena, p, system, vars);
   make_notes(arena, p, system);
   make_errors(arena, p, system, a);
   return p;
