@@ -2,7 +2,7 @@
 from .report import Plot, Section, listed, show
 from .runs import Bench, Model, Result, figures, own
 
-EXACT = ("full", "collapse", "automaton", "automaton:collapse", "tree", "comback")
+EXACT = ("full", "collapse", "automaton:bytes", "automaton:collapse", "tree", "comback")
 HASH_FACTOR = 5.98795  # bits of the table per state, in the chapter's bitstate search
 THOUSANDTH = 1.376  # bits per state: 0.1% of a state of Figure 9.9
 WIDTHS = (16, 20, 24, 32, 48, 64)
@@ -49,8 +49,8 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
                   f"{listed({got[name].stored for name in EXACT})} on {model.name}",
                   all((got[name].stored, got[name].events) == (whole.stored, whole.events) for name in EXACT))
     for name, other, text in (("collapse", "full", "Collapse compression needs less memory than full states."),
-                              ("automaton", "collapse", "The minimal automaton needs less than that."),
-                              ("automaton:collapse", "automaton", "Both together need less again."),
+                              ("automaton:bytes", "collapse", "The minimal automaton needs less than that."),
+                              ("automaton:collapse", "automaton:bytes", "Both together need less again."),
                               ("compact", "collapse", "Hash compaction needs less than collapse compression.")):
         section.claim(text, f"{theirs[name]:.1f}% of full storage", f"{ours[name]:.1f}%", ours[name] < ours[other])
     for name, text, least in (("compact", "Hash compaction with four bytes misses next to no states.", 99.9),

@@ -258,7 +258,6 @@ static uint32_t allocate_node(struct automaton_nodes *t, uint32_t n) {
   return id;
 }
 
-/* The recursion is as deep as the automaton. */
 /* Releases a reference. If it was the last, the node moves from its hash chain to *unused. */
 static inline void release(struct automaton_nodes *t, uint32_t id, uint32_t *unused) {
   if (id <= AUTOMATON_WORD || --node_at(t, id)->refs > 0)

@@ -118,6 +118,8 @@ def check_methods_that_leave_claims_unchecked(t):
     t.file("m.pml", STAIRS[1] + "ltl { <> (a == 3) }\n")
     answer = t.check("m.pml", "--forget", "cache", "--reachable", "a == 2", status=3)
     assert [claim["verdict"] for claim in answer["claims"]] == ["inconclusive", "verified"], answer
+    answer = t.check("m.pml", "--forget", "cache", "--reachable", "a == 99", status=1)
+    assert [claim["verdict"] for claim in answer["claims"]] == ["inconclusive", "violated"], answer
 
 
 def check_a_goal_that_raises_an_error(t):

@@ -65,7 +65,8 @@ def compare(args, seed):
 def misuse_found(cairn, folder, want, extra):
     """Cairn finds one of the model errors that Spin does, or another error first."""
     p = run([cairn, "check", "m.pml", "--spin", "--warn", "no-spin", "--trail", os.devnull, *extra], folder)
-    if p.returncode == 1 and ("model error" not in p.stdout or any(k in p.stdout for k in want[3])):
+    verdict = p.stdout.partition("\n")[0]
+    if p.returncode == 1 and ("model error" not in verdict or any(k in verdict for k in want[3])):
         return ""
     return "spin %s, cairn: %s" % (want, p.stdout[:200])
 

@@ -281,7 +281,7 @@ bool attempt_judge(struct attempt *a) {
   system_judge(&a->system, plan->o, outcome);
   system_unwrap(&a->system);
   a->search.reduce.check = NULL;
-  if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL)
+  if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !is_for_goal(a))
     outcome->reason = plan_omission(plan);
   observers_report(&a->observers, a->task, l, outcome);
   if (outcome->reason == NULL && a->result.error.kind >= SEARCH_UNBOUNDED)
