@@ -4,7 +4,7 @@
  * learns the numbers of the two candidates before it. If the nearer of these is the largest of
  * the three, the candidate stands for that number from then on. Otherwise it only relays messages.
  * A candidate that hears its own number is the last one, and announces the result.
- * Option: -D N=STATIONS, at most 10.
+ * Option: -D N=STATIONS.
  *
  * cairn test: --expect verified
  * Try:     -D N=6 --plan none, with and without --reduce por */
@@ -17,7 +17,7 @@ chan link[N] = [N + 1] of {mtype, byte};
 
 active [N] proctype Station() {
   chan in = link[_pid], out = link[(_pid + 1) % N];
-  byte mine = (_pid * 11 + 2) % N + 1, near, far;
+  byte mine = _pid + 1, near, far;
   xr in;
   xs out;
 

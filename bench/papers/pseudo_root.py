@@ -1,20 +1,24 @@
 """Tables 1 and 2 of the paper on pseudo-root states, and its puzzle."""
-from .report import Plot, Section, listed
+from .report import Plot, Section, listed, span
 from .runs import Bench, figures
 
-FAMILIES = {"forks": ("philosophers", [8, 10]), "schedulers": ("schedulers", [15, 19])}  # with the larger sizes
+# Each family has a size beyond the paper's that is timed, and a larger one for the full size.
+FAMILIES = {"forks": ("philosophers", 8, 10), "schedulers": ("schedulers", 15, 19)}
 FORGET = "--forget pseudo-root"
 
 
 def family(section: Section, bench: Bench, name: str, table: str) -> list[tuple[float, float]]:
     """Returns the share of the states that is stored at each size."""
-    noun, larger = FAMILIES[name]
+    noun, timed, largest = FAMILIES[name]
     paper = {int(row["size"]): (int(row["states"]), int(row["peak"])) for row in figures("pseudo-root")
              if row["family"] == name}
-    models = {n: bench.generate(f"{n} {noun}", "automata.py", name, n) for n in [*paper, *bench.if_full(*larger)]}
-    got = bench.grid(models.values(), {"plain": "", "forget": FORGET})
+    sizes = [*paper, timed, largest][:len(paper) + bench.pick(0, 1, 2)]
+    models = {n: bench.generate(f"{n} {noun}", "automata.py", name, n) for n in sizes}
+    ways = {"plain": "", "forget": FORGET}
+    got = bench.map(lambda key: bench.run(key[0], ways[key[1]], is_timed=key[0] == models[max(sizes)]),
+                    [(model, way) for model in models.values() for way in ways])
     plain, forget = ({n: got[model, way] for n, model in models.items()} for way in ("plain", "forget"))
-    section.same(f"The states of {listed(paper)} {noun}", [paper[n][0] for n in paper],
+    section.same(f"The states of {span(paper)} {noun}", [paper[n][0] for n in paper],
                  [plain[n].stored for n in paper])
     section.claim(f"The most states stored at a time, for these {noun}, are no more than in {table}.",
                   listed(paper[n][1] for n in paper), listed(forget[n].peak for n in paper),

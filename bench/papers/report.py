@@ -84,7 +84,8 @@ def summary(sections: list[Section]) -> str:
 
 def claim_text(claim: Claim) -> str:
     parts = {VERDICTS[claim.holds]: claim.text, "  paper": claim.theirs, "  Cairn": claim.ours}
-    return "\n".join(textwrap.fill(text, 100, initial_indent=f"{label:12}", subsequent_indent=" " * 12)
+    return "\n".join(textwrap.fill(text, 100, initial_indent=f"{label:12}", subsequent_indent=" " * 12,
+                                   break_on_hyphens=False)
                      for label, text in parts.items())
 
 

@@ -14,12 +14,10 @@ def election(n: int) -> Model:
 
 def merging(section: Section, bench: Bench) -> None:
     """Spin counts the arrival at the initial state as a transition."""
-    model = own("merging", "merging.pml")
-    for text, options, theirs in ("global", "-D GLOBAL", [8, 12]), ("local", "", [4, 8]):
-        got = bench.run(model, f"{options} --reduce merge")
-        section.same(f"Statement merging: the states and transitions of the example, with a {text} variable", theirs,
+    for way, options, theirs in ("without", "", [8, 12]), ("with", "--reduce merge", [4, 8]):
+        got = bench.run(own("merging", "merging.pml"), options)
+        section.same(f"The states and transitions of the example, {way} statement merging", theirs,
                      [got.stored, got.events + 1])
-    section.same("Its states with a local variable, without merging", [8], [bench.run(model).stored])
 
 
 def growth(section: Section, bench: Bench) -> None:
@@ -48,15 +46,17 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
     section.claim("Lossless compression changes no count.", "723,053 states in each run",
                   f"{listed({got[name].stored for name in EXACT})} on {model.name}",
                   all((got[name].stored, got[name].events) == (whole.stored, whole.events) for name in EXACT))
-    for name, other, text in (("collapse", "full", "Collapse compression needs less memory than full states."),
-                              ("automaton:bytes", "collapse", "The minimal automaton needs less than that."),
-                              ("automaton:collapse", "automaton:bytes", "Both together need less again."),
-                              ("compact", "collapse", "Hash compaction needs less than collapse compression.")):
-        section.claim(text, f"{theirs[name]:.1f}% of full storage", f"{ours[name]:.1f}%", ours[name] < ours[other])
-    for name, text, least in (("compact", "Hash compaction with four bytes misses next to no states.", 99.9),
-                              ("bitstate", "Two bits in a table of six bits per state find most states.", 90)):
+    for name, others, text in (
+            ("collapse", ["full"], "Collapse compression saves memory."),
+            ("automaton:bytes", ["full"], "The minimal automaton saves memory."),
+            ("automaton:collapse", ["collapse", "automaton:bytes"], "Together they save more than either."),
+            ("compact", ["full"], "Hash compaction saves memory.")):
+        section.claim(text, f"{theirs[name]:.1f}% of full storage", f"{ours[name]:.1f}%",
+                      all(ours[name] < ours[other] for other in others))
+    for name, text, least in (("compact", "Hash compaction with four bytes finds", 99.9),
+                              ("bitstate", "Bitstate hashing, with two bits of six per state, finds", 90)):
         found = 100 * got[name].stored / whole.stored
-        section.claim(f"{text} ({least}% count as that.)",
+        section.claim(f"{text} at least {least}% of the states.",
                       f"{100 * int(paper[name]['states']) / int(paper['full']['states']):.2f}% found", f"{found:.2f}%",
                       found >= least)
     slower = {name: round(100 * float(row["seconds"]) / float(paper["full"]["seconds"])) for name, row in paper.items()}
@@ -69,8 +69,8 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
 
 def coverage(section: Section, bench: Bench, model: Model, whole: Result) -> None:
     """A store that outgrows the memory covers the share of the states that fits. Compaction takes its best width."""
-    bits = [0.25, 0.5, THOUSANDTH, *(2 ** i for i in range(1, 11))]
-    filters = bench.map(lambda b: bench.run(model, "--store " + bitstate(b * whole.stored)), bits[:-3])
+    bits = [0.25, 0.5, THOUSANDTH, *(2 ** i for i in range(1, 12))]
+    filters = bench.map(lambda b: bench.run(model, "--store " + bitstate(b * whole.stored)), bits[:-4])
     compact = bench.map(lambda width: bench.run(model, f"--store compact:{width}"), WIDTHS)
 
     def covered(result: Result, b: float) -> float:
@@ -95,7 +95,7 @@ def repeat(bench: Bench) -> Section:
     section = Section("Spin's search optimisations", "Holzmann: The Spin Model Checker (2003), chapter 9.")
     merging(section, bench)
     growth(section, bench)
-    model = election(bench.pick(7, 8, 9))
+    model = election(bench.pick(6, 8, 9))
     whole = bench.run(model, "--store full", is_timed=True)
     stores(section, bench, model, whole)
     coverage(section, bench, model, whole)

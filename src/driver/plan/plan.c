@@ -343,8 +343,8 @@ static const char *choose_tasks(struct plan *p) {
     why = refuse_vacuous(p, n);
   if (why == NULL && n == 0 && shape->n_unchecked == 0 &&
       (requested_liveness(p->o) & OPTIONS_ACCEPTANCE))
-    fputs("warning: --property acceptance has no effect: the model has no label accept and no "
-          "claim\n",
+    fputs("warning: --property acceptance has no effect: the model has no claim, and no "
+          "process can stop at a label accept\n",
           p->o->messages);
   if (why == NULL)
     why = refusal(p);

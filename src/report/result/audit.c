@@ -22,6 +22,13 @@ static bool has_passed(const struct audit_summary *s) {
   return s->failure == NULL && s->missed == 0 && s->sampled + s->walked > 0;
 }
 
+const char *audit_summary_caveat(const struct audit_summary *s) {
+  if (s->missed == 0)
+    return "";
+  return s->sampled + s->walked > 0 ? "; the audit could not run in full"
+                                    : "; the audit could not run";
+}
+
 void audit_summary_print(const struct audit_summary *s, FILE *out) {
   static const char alone[] = "only the interpreter ran, with no compiled model to compare";
   if (is_empty(s) && s->lacks_compiled)

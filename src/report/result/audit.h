@@ -20,6 +20,8 @@ struct audit_summary {
 /* Warns that a fact has failed, and that the answer is sought again without these methods.
  * NULL: no other method can be trusted either. */
 void audit_summary_warn(const char *complaint, const char *methods, FILE *);
+/* What follows a proof in a line of the report: nothing, unless an audit could not run. */
+const char *audit_summary_caveat(const struct audit_summary *);
 /* Prints the line `audit`, if there was one. */
 void audit_summary_print(const struct audit_summary *, FILE *);
 /* Writes the keys "interpreter_only" and "audit". */

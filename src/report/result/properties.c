@@ -37,6 +37,8 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
       outcome_print_word(c->verdict, out, color);
     fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
             c->is_undecided ? "its search ended at this error: " : "", c->sentence);
+    if (c->verdict != OUTCOME_INCONCLUSIVE && c->error == SEARCH_NO_ERROR && !c->has_trail)
+      fputs(audit_summary_caveat(&run->audit), out);
     if (c->trail_file != NULL)
       fprintf(out, "; see %s", c->trail_file);
     fputc('\n', out);

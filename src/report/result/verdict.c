@@ -445,11 +445,9 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
     return;
   }
   print_fairness(run, out);
-  if (run->audit.missed > 0 && run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
+  if (run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
       run->result->error.kind == SEARCH_NO_ERROR)
-    fputs(run->audit.sampled + run->audit.walked > 0 ? "; the audit could not run in full"
-                                                     : "; the audit could not run",
-          out);
+    fputs(audit_summary_caveat(&run->audit), out);
 }
 
 const char *outcome_verdict_name(enum outcome_verdict verdict) {

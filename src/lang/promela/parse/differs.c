@@ -149,7 +149,8 @@ void promela_note_option(struct promela_parser *p, const struct promela_sequence
           p->model, p->diag, first->labels.at[i]->span,
           promela_is_special(first->labels.at[i])
               ? "while this option can be chosen control is at the selection; Spin "
-                "applies this label to the statement after the first, as --spin does"
+                "applies this label to the statement after the first, as --spin does "
+                "unless Spin refuses the model"
               : "while this option can be chosen control is at the selection: only a "
                 "goto leads to this label, and Spin reports it as placed incorrectly",
           "put it in front of the selection to be at it there");
