@@ -57,10 +57,10 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
                               ("bitstate", "Bitstate hashing, with two bits of six per state, finds", 90)):
         found = 100 * got[name].stored / whole.stored
         section.claim(f"{text} at least {least}% of the states.",
-                      f"{100 * int(paper[name]['states']) / int(paper['full']['states']):.2f}% found", f"{found:.2f}%",
+                      f"{100 * int(paper[name]['states']) / int(paper['full']['states']):.3f}% found", f"{found:.3f}%",
                       found >= least)
     slower = {name: round(100 * float(row["seconds"]) / float(paper["full"]["seconds"])) for name, row in paper.items()}
-    section.table(f"The stores on {model.name}", "In percent of `full`, with the chapter's figures in parentheses.",
+    section.table(f"The stores on {model.name}", "In percent of full storage; the chapter's are in parentheses.",
                   "store|states|bytes per state|memory|time",
                   [[ways[name], r.stored, r.store_bytes / r.stored, f"{ours[name]:.1f} ({show(theirs.get(name, '-'))})",
                     f"{100 * r.seconds / got['full'].seconds:.0f} ({slower.get(name, '-')})"]
@@ -81,12 +81,12 @@ def coverage(section: Section, bench: Bench, model: Model, whole: Result) -> Non
     section.claim("Figure 9.9: with 1.4 bits per state, bitstate hashing still covers half of the states.", "50%",
                   f"{double[THOUSANDTH]:.0f}%", double[THOUSANDTH] >= 50)
     best = [b for b in double if hashed[b] > double[b]]
-    enough = [b for b in bits if exhaustive[b] == 100]
+    enough = round(8 * whole.store_bytes / whole.stored)
     section.claim("Figure 9.9: as memory grows, bitstate hashing is best, then hash compaction, and then full storage.",
                   "compaction from 20 bits per state, full storage from 1,256",
-                  f"from {listed(best[:1])} and from {listed(enough[:1])}",
-                  bool(best and enough) and 8 < best[0] < enough[0])
-    section.details.append(Plot(f"Figure 9.9: coverage on {model.name}", "memory, bits per state", "% of the states", {
+                  f"from {listed(best[:1])} and from {enough:,}", len(best) > 0 and 8 < best[0] < enough)
+    title = f"Figure 9.9: coverage on {model.name}. A store that outgrows the memory counts with the share that fits."
+    section.details.append(Plot(title, "memory, bits per state", "% of the states", {
         "bitstate, k = 2": list(double.items()), "hash compaction": list(hashed.items()),
         "full storage": list(exhaustive.items())}, "x"))
 
