@@ -247,6 +247,117 @@ active proctype P() {
         assert "verified: no error in 7 states" in done.stdout and "warning" not in done.stderr, done.stderr
 
 
+# Ways to get the address of an int into now.p: declarations, the C code, and that int in Promela.
+ADDRESSES = [
+    ("", "now.p = &(((P0 *)_this)->x);", "x"),
+    ("", "now.p = &((P0 *)_this)->x;", "x"),
+    ("", "now.p = & /* */ ((struct P0 *) _this) -> x;", "x"),
+    ("", "now.p = &((const P0 *)(void *)_this)->x;", "x"),
+    ("", "now.p = &((P0 *)(_this))->x;", "x"),
+    ("", "now.p = &((P0 *)_this)[0].x;", "x"),
+    ("", "now.p = ((P0 *)_this)->a;", "a[0]"),
+    ("", "P0 *me = (P0 *)_this; now.p = &me->x;", "x"),
+    ("c_code { P0 *keep(P0 *me) { now.p = &me->x; return me; } }", "keep((P0 *)_this)->a[0] = 0;", "x"),
+    ("c_code { P0 *keep(P0 *me) { now.p = &me->x; return me; } }", "(void)(keep)((P0 *)_this)->_pid;", "x"),
+    ("c_code { int *own(void) { return &((P0 *)_this)->x; } }", "now.p = own();", "x"),
+    ("c_decl {\n\\#define AT(e) &e\n}", "now.p = AT(((P0 *)_this)->x);", "x"),
+    ("c_decl {\n\\#define AT(name) &P ## name->x\n}", "now.p = AT(A);", "x"),
+    ("c_decl {\n\\#include <at.h>\n}", "now.p = AT(PA->x);", "x"),
+    ("", "now.p = &_Generic(0, int: PA->x);", "x"),
+    ("", "now.p = (int *)PA->cells;", "cells[0].v"),
+    ("typedef Row { Cell cells[2] }; Row rows[2];", "now.p = (int *)now.rows[1].cells;", "rows[1].cells[0].v"),
+    ("hidden int h;", "now.p = &(h);", "h"),
+    ("hidden int h[2];", "now.p = h + 1;", "h[1]"),
+    ("hidden Cell h[2];", "now.p = (int *)h;", "h[0].v"),
+    ("hidden int h;\nc_decl {\n\\#define AT &h\n}", "now.p = AT;", "h"),
+]
+
+
+def address_model(declarations, code, variable):
+    """Its one error is the last assertion, and only if a write through the pointer reaches the variable."""
+    return f"""typedef Cell {{ int v }};
+c_state "int *p" "Global"
+{declarations}
+active proctype A() {{
+  int x, a[2]; Cell cells[2];
+  c_code {{ {code} }};
+  {variable} = 3; c_code {{ *now.p += 4; }};
+  assert({variable} != 7)
+}}
+"""
+
+
+def check_a_pointer_reaches_its_variable(t):
+    t.file("at.h", "#define AT(e) &e\n")
+    for way in ADDRESSES:
+        t.file("m.pml", address_model(*way))
+        done = t.run("check", "m.pml", "--allow-c", "--compiler", "tcc", status=None)
+        assert done.returncode == 1 and "!= 7" in done.stdout, (way, done.stdout, done.stderr)
+
+
+@large
+def check_other_files_reach_variables(t):
+    t.need("cc")
+    (t.folder / "headers").mkdir()
+    t.file("headers/at.h", "#define AT(e) &e\n")
+    t.file("m.pml", address_model("c_decl {\n\\#include <at.h>\n}", "now.p = AT(PA->x);", "x"))
+    assert "!= 7" in t.run("check", "m.pml", "--allow-c", "-I", "headers", status=1).stdout
+    t.file("add.c", "extern int h;\nvoid add(void) { h += 4; }\n")
+    t.file("m.pml", "hidden int h;\nc_decl { void add(void); }\n"
+           "active proctype P() { c_code { h = 3; }; c_code { add(); }; assert(h != 7) }")
+    assert "!= 7" in t.run("check", "m.pml", "--allow-c", "--link", "add.c", status=1).stdout
+
+
+# C text beside `hidden int h`, and code that sets that variable to 5.
+SAME_NAME = [
+    ("c_decl { typedef struct S { int h; } S; }\nc_state \"S s\" \"Global\"", "now.s.h = 1; h = 5;"),
+    ("c_decl { struct h { char a, *h; }; }", "struct h s, *p = &s; p->h = 0; h = 5;"),
+    ("c_code { int twice(int h) { return 2 * h; } }", "h = twice(2) + 1;"),
+    ("c_decl { typedef char T; int first(T *h); }\nc_code { void set(void) { h = 5; } }", "set();"),
+    ("c_decl {\n\\#define T h\n}", "T = 5;"),
+    ("c_code { extern int h; void set(void) { h = 5; } }", "set();"),
+    ("c_decl { extern int g, h; }", "h = 5;"),
+    ("c_decl { int g, h; }", "h = 5;"),
+    ("", "extern int h; h = 5;"),
+    ("", "{ char *h = 0; } h = 5;"),
+    ("", "enum { A = (5) }; int n = 0; for (int h = 0; h < A; h++) n++; h = n;"),
+    ("c_state \"int h\" \"Local P\"", "PP->h = 5; goto h; h: h = PP->h;"),
+]
+# Here C has an `h` of its own, or an `index`, which the library declares too.
+OWN_NAME = [
+    ("c_decl { char a, h; }", "h = 5;"),
+    ("c_code { int *h; }", "h = 0;"),
+    ("c_code { static int a[2] = {1, 2}, h; }", "h = 5;"),
+    ("c_code { int (*h)(void); }", "h = 0;"),
+    ("c_decl { enum { g = 1, h }; }", "(void)h;"),
+    ("c_decl { struct { int a; } h; }", "h.a = 5;"),
+    ("c_decl { typedef int h; }", "h a = 5;"),
+    ("c_decl {\n\\#define h 5\n}", "(void)h;"),
+    ("c_state \"char h\" \"Hidden\"", "h = 5;"),
+    ("", "int a, *index = &a; *index = 5;"),
+    ("", "for (int index = 0; index < 5; index++) (void)index;"),
+    ("c_decl { struct S { int index; } s, *p = &s; }", "p->index = 5;"),
+    ("c_code { int get(int *index) { return *index; } }", ";"),
+]
+
+
+def hidden_model(declarations, code, value):
+    name = "index" if "index" in declarations + code else "h"
+    return (f"hidden int {name};\n{declarations}\n"
+            f"active proctype P() {{ atomic {{ c_code {{ {code} }}; assert({name} != {value}) }} }}\n")
+
+
+def check_c_may_reuse_the_name_of_a_hidden_global(t):
+    for ways, value in (SAME_NAME, 5), (OWN_NAME, 0):
+        for way in ways:
+            t.file("m.pml", hidden_model(*way, value))
+            done = t.run("check", "m.pml", "--allow-c", "--compiler", "tcc", status=None)
+            assert done.returncode == 1 and f"!= {value}" in done.stdout, (way, done.stdout, done.stderr)
+            assert ("C has its own" in done.stderr) == (value == 0), (way, done.stderr)
+    t.file("m.pml", "hidden byte h[2] = 3;\nactive proctype P() { assert(c_expr { UCHAR_MAX * h[1] == 765 }) }")
+    t.check("m.pml", "--allow-c")
+
+
 def check_names_that_c_reserves(t):
     t.file("m.pml", """typedef union { byte signed, errno };
 union struct; byte EOF, unix, isspace;

@@ -57,6 +57,16 @@ def check_formulas_cost_the_same_however_many_there_are(t):
     assert many < 1.3 * few, (few, many)
 
 
+@huge
+def check_variables_of_c_cost_the_same_however_many_there_are(t):
+    def cost(n):
+        t.file("m.pml", each(n, "hidden int h@; int g@;\n") + "active proctype P() {\n" +
+               each(n, "c_code { h@ = now.g@; };\n") + "}\n")
+        return instructions(t, "info", "m.pml", "--allow-c", "--compiler", "tcc") / n
+    few, many = cost(200), cost(800)
+    assert many < 1.3 * few, (few, many)
+
+
 @large
 def check_a_time_limit_ends_many_tiny_searches(t):
     whole = t.check(invariants(t, 300))["totals"]["seconds"]

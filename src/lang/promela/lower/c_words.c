@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
-static bool is_letter(char c) {
+bool embedded_is_letter(char c) {
   return isalnum((unsigned char)c) || c == '_';
 }
 
@@ -24,22 +24,38 @@ static const char *skip_literal(const char *at) {
   return *at == quote ? at + 1 : at;
 }
 
+const char *embedded_skip(const char *at) {
+  for (;;) {
+    const char *end = skip_literal(at);
+    if (end == at && *at == '\\')
+      end += 1 + (at[1] == '\r') + (at[1 + (at[1] == '\r')] == '\n');
+    else if (end == at && *at != '\n' && isspace((unsigned char)*at))
+      end++;
+    if (end == at)
+      return at;
+    at = end;
+  }
+}
+
 /* Advances to the next identifier or number outside comments and literals. */
 bool embedded_next_word(struct embedded_word *w) {
   const char *at = w->at + w->length;
-  w->before = '\0';
+  w->before = w->outer = '\0';
+  w->opened = 0;
   w->after_ampersand = false;
-  while (*at != '\0') {
-    const char *end = skip_literal(at);
-    if (end != at) {
-      at = end;
-    } else if (!is_letter(*at)) {
-      if (*at != '(' && !isspace((unsigned char)*at))
-        w->after_ampersand = *at == '&' && !(w->after_ampersand && at[-1] == '&');
-      w->before = isspace((unsigned char)*at) ? w->before : *at;
+  while (*(at = embedded_skip(at)) != '\0') {
+    if (*at == '\n') {
       at++;
+    } else if (*at == '(') {
+      w->before = *at++;
+      w->opened++;
+    } else if (!embedded_is_letter(*at)) {
+      w->after_ampersand = *at == '&' && !(w->after_ampersand && at[-1] == '&');
+      w->before = w->outer = *at++;
+      w->opened = 0;
     } else {
-      for (end = at; is_letter(*end);)
+      const char *end = at;
+      while (embedded_is_letter(*end))
         end++;
       w->at = at;
       w->length = (size_t)(end - at);
@@ -54,56 +70,18 @@ bool embedded_is_word(const struct embedded_word *w, const char *name) {
   return strlen(name) == w->length && memcmp(w->at, name, w->length) == 0;
 }
 
-bool embedded_mentions(const struct promela_lower *l, const char *name, bool as_member) {
-  for (uint32_t i = 0; i < l->c_texts.n; i++) {
-    struct embedded_word w = {.at = l->c_texts.at[i]};
-    if (strstr(w.at, name) == NULL)
-      continue;
-    while (embedded_next_word(&w))
-      if (embedded_is_word(&w, name) &&
-          (as_member ? w.before == '.' || w.before == '>' : w.before != '.'))
-        return true;
+bool embedded_is_among(const struct embedded_word *w, const char *names) {
+  for (size_t n; *names != '\0'; names += n + (names[n] == ' ')) {
+    n = strcspn(names, " ");
+    if (n == w->length && memcmp(names, w->at, n) == 0)
+      return true;
   }
   return false;
-}
-
-bool embedded_declares(const struct promela_lower *l, const char *name) {
-  for (uint32_t i = 0; i < l->c_texts.n; i++) {
-    struct embedded_word w = {.at = l->c_texts.at[i]};
-    for (struct embedded_word last = {.at = "", .next = ""}; embedded_next_word(&w); last = w) {
-      const bool follows_type = last.next == w.at && !embedded_is_word(&last, "return") &&
-                                !embedded_is_word(&last, "else") &&
-                                !embedded_is_word(&last, "do") &&
-                                !embedded_is_word(&last, "sizeof");
-      if (embedded_is_word(&w, name) && (follows_type || *w.next == '('))
-        return true;
-    }
-  }
-  return false;
-}
-
-bool embedded_is_replaced(const struct promela_lower *l, const struct embedded_word *word) {
-  for (uint32_t i = 0; i < l->c_texts.n; i++) {
-    struct embedded_word w = {.at = l->c_texts.at[i]};
-    const char *end = w.at; /* of the name and parameters of the last macro */
-    while (embedded_next_word(&w)) {
-      if (w.before == '#' && embedded_is_word(&w, "define") && embedded_next_word(&w))
-        end = w.at[w.length] == '(' ? w.at + strcspn(w.at, ")") : w.at + w.length;
-      if (w.at < end && w.length == word->length && memcmp(w.at, word->at, w.length) == 0)
-        return true;
-    }
-  }
-  return *word->next == '#';
 }
 
 bool embedded_is_keyword(const char *name) {
-  static const char *const keywords[] = {
-      "asm",      "auto",   "case",   "char",     "const",  "continue", "default",
-      "defined",  "double", "enum",   "extern",   "float",  "long",     "register",
-      "restrict", "return", "signed", "sizeof",   "static", "struct",   "switch",
-      "typeof",   "union",  "void",   "volatile", "while"};
-  for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++)
-    if (strcmp(name, keywords[i]) == 0)
-      return true;
-  return false;
+  return embedded_is_among(&(struct embedded_word){.at = name, .length = strlen(name)},
+                           "asm auto case char const continue default defined double enum "
+                           "extern float long register restrict return signed sizeof static "
+                           "struct switch typeof union void volatile while");
 }

@@ -1,10 +1,12 @@
-/* embedded.h - embedded C: what c_words.c, embedded.c and members.c share. Read lower.h first.
- */
+/* embedded.h - embedded C: what the files c_*.c, embedded.c and members.c share. Read lower.h
+ * first. */
 #ifndef CAIRN_LANG_PROMELA_LOWER_EMBEDDED_H
 #define CAIRN_LANG_PROMELA_LOWER_EMBEDDED_H
 
 #include "ir/embedded.h"
 #include "lang/promela/lower/lower.h"
+
+/* ---- c_words.c ---- */
 
 /* A cursor over the identifiers of C text. Start with only `at` set, to the text. */
 struct embedded_word {
@@ -12,19 +14,53 @@ struct embedded_word {
   size_t length;
   const char *next;     /* what follows it, after white space */
   char before;          /* the last punctuation character since the previous identifier */
+  char outer;           /* the same, apart from opening parentheses */
+  uint32_t opened;      /* the opening parentheses directly before it */
   bool after_ampersand; /* a single & precedes it, apart from opening parentheses */
 };
 bool embedded_next_word(struct embedded_word *); /* false at the end of the text */
 bool embedded_is_word(const struct embedded_word *, const char *name);
-/* Whether the model's C text has this identifier, where it may name a member, or else a
- * variable. */
-bool embedded_mentions(const struct promela_lower *, const char *name, bool as_member);
-/* Whether that text seems to declare or call something of this name. */
-bool embedded_declares(const struct promela_lower *, const char *name);
-/* Whether the word may stand for another: it is a macro of C, a parameter of one, or pasted. */
-bool embedded_is_replaced(const struct promela_lower *, const struct embedded_word *);
+/* `names` are separated by single spaces. */
+bool embedded_is_among(const struct embedded_word *, const char *names);
+bool embedded_is_letter(char);
+/* Skips white space, comments, strings and character literals, but not the end of a line. */
+const char *embedded_skip(const char *);
 /* Whether C reserves this name, which Promela does not. */
 bool embedded_is_keyword(const char *name);
+
+/* ---- c_names.c ---- */
+
+/* What the C text does with an identifier, and what has this name in the model. */
+struct embedded_name {
+  const char *text;
+  bool is_member;   /* it follows . or > somewhere */
+  bool is_replaced; /* it is a macro, or a parameter of one */
+  bool is_declared; /* in any scope, or as a member */
+  bool is_free;     /* it is used outside the scope of every local declaration */
+  bool is_extern;   /* it is declared so */
+  bool is_own;      /* C has a macro, or something at file scope that is not extern */
+  const char *type; /* that is an uninitialised variable with these specifiers; else NULL */
+  struct {
+    uint32_t depth, time; /* time 0: none */
+    bool is_parameter;    /* it ends with its statement, and not with its block */
+  } local;                /* the outermost local declaration that was last in scope */
+  const struct promela_variable *global; /* or NULL */
+  struct {
+    struct ir_view **at;
+    uint32_t n, capacity;
+  } views; /* with this root */
+};
+
+/* The one entry for this identifier, created on first use. */
+struct embedded_name *embedded_name_of(struct promela_lower *, const struct embedded_word *);
+struct embedded_name *embedded_name(struct promela_lower *, const char *);
+/* Records the identifiers of a text, which stands outside functions if `is_global`. */
+void embedded_note_names(struct promela_lower *, const char *text, bool is_global);
+
+/* ---- c_uses.c ---- */
+
+/* Marks the globals that the text mentions as used and assigned. */
+void embedded_note_globals(struct promela_lower *, const char *text);
 
 /* The NAME in PNAME, by which C text refers to a proctype's locals. */
 const char *embedded_frame_name(const struct lower_frame *);

@@ -195,8 +195,8 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   init_model(l, options);
   lower_symbols(l);
   make_frames(l);
-  lower_scan(l, options);
   lower_note_links(l, options);
+  lower_scan(l, options);
   if (l->has_failed)
     return NULL;
   make_active(l);

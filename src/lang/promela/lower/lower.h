@@ -65,14 +65,13 @@ struct promela_lower {
   } bad_pids;        /* remote references already warned of for a pid or label */
   bool allows_c;     /* embedded C may run */
   bool has_c_macros; /* embedded C defines macros */
-  struct {
-    const char **at;
-    uint32_t n, capacity;
-  } c_texts;           /* all of it, and the files that it includes in quotes */
-  uint32_t n_resolved; /* C fragments whose variables are resolved */
-  bool in_creation;    /* lowering the initialisers that run when a process is created */
-  bool in_effect;      /* lowering a statement other than a condition */
-  bool initialising;   /* globals evaluate to their initial values */
+  bool
+      hides_c_addresses; /* it has other means to take an address without a & before the name */
+  struct embedded_names *c_names; /* its identifiers (embedded.h); NULL: not needed so far */
+  uint32_t n_resolved;            /* C fragments whose variables are resolved */
+  bool in_creation;  /* lowering the initialisers that run when a process is created */
+  bool in_effect;    /* lowering a statement other than a condition */
+  bool initialising; /* globals evaluate to their initial values */
   bool has_failed;
   bool lists_conditions;           /* see language_options */
   bool has_claim;                  /* some search may run a claim */
@@ -216,7 +215,9 @@ void lower_note_c_globals(struct promela_lower *);
 /* Records which globals the C text may assign and which features it uses. Reports an error if
  * it may not run. `text` may be NULL. */
 void lower_note_c(struct promela_lower *, const char *text, struct span);
-/* After that, finds the hidden globals that the text names. */
+/* Records only the identifiers of C text that is parsed later. */
+void lower_note_c_names(struct promela_lower *, const char *text);
+/* After all of these, finds the hidden globals that the text names. */
 void lower_note_c_hidden(struct promela_lower *);
 /* Generates the C declarations of the globals and locals, and IR variables for c_state and
  * c_track. Requires the model's variables. */

@@ -41,7 +41,7 @@ static const char *without_backslashes(struct arena *arena, const char *text) {
  * member, that is an alias, which put_alias() defines as the name if that is no macro or
  * keyword. */
 static const char *c_name(struct promela_lower *l, const char *name) {
-  return !embedded_is_keyword(name) && embedded_mentions(l, name, true)
+  return !embedded_is_keyword(name) && embedded_name(l, name)->is_member
              ? name
              : arena_printf(l->arena, "cairn_of_%s", name);
 }
@@ -96,7 +96,9 @@ static void add_view(struct promela_lower *l, struct ir_variable *x, struct memb
                            .is_field = at.is_field,
                            .path = at.path,
                            .root = at.root};
+  struct embedded_name *root = embedded_name(l, at.root);
   *ARENA_PUSH(l->arena, &l->ir.embedded->views) = view;
+  *ARENA_PUSH(l->arena, &root->views) = view;
 }
 
 /* A channel variable that is never assigned is not in the state, so its members are set once,
@@ -287,35 +289,29 @@ static void declare_global_state(struct promela_lower *l) {
   put_generated(l, "} State;\nstatic State now;\n");
 }
 
-/* Of the variables with one name, C sees that which P:x means. Nor does it see the counter of
- * a loop over a channel. */
-static bool is_visible(struct promela_lower *l, const struct promela_proctype *p,
-                       const struct promela_variable *v) {
-  return strcmp(v->name, "for") != 0 && promela_local_named(l->model, p, v->name) == v;
-}
-
 /* Declares the struct of the locals of proctype number N, with Pname as a pointer to it, and
  * adds its views. native/fragments_text.c defines two macros: CAIRN_FRAMES_N declares an array
- * of these structs, and cairn_pN is the element for the executing process. */
+ * of these structs, and cairn_pN is the element for the executing process.
+ *
+ * Of the variables with one name, C sees that which P:x means. Nor does it see the counter of
+ * a loop over a channel. */
 static void declare_frame(struct promela_lower *l, const struct lower_frame *f) {
   const struct promela_variables *list = &f->proctype->variables;
   const uint32_t number = f->process->index;
-  put_generated(
-      l, arena_printf(l->arena, "static struct cairn_locals_%u {\n  uchar _pid;\n", number));
-  for (uint32_t i = 0; i < list->n; i++)
-    if (is_visible(l, f->proctype, list->at[i]))
-      declare(l, list->at[i], true);
+  put_generated(l, arena_printf(l->arena, "static struct %sP%u {\n  uchar _pid;\n",
+                                l->ir.embedded->has_this ? "" : "cairn_", f->proctype->index));
+  for (uint32_t i = 0; i < list->n; i++) {
+    const char *name = list->at[i]->name;
+    if (strcmp(name, "for") == 0 ||
+        promela_local_named(l->model, f->proctype, name) != list->at[i])
+      continue;
+    declare(l, list->at[i], true);
+    const char *path = arena_printf(l->arena, "cairn_p%u.%s", number, c_name(l, name));
+    add_views(l, &f->storage[i], (struct member_path){.path = path, .root = name});
+  }
   declare_state(l, f->process);
   put_generated(l, arena_printf(l->arena, "} CAIRN_FRAMES_%u;\n#define P%s (&cairn_p%u)\n",
                                 number, embedded_frame_name(f), number));
-  for (uint32_t i = 0; i < list->n; i++) {
-    const char *name = list->at[i]->name;
-    if (is_visible(l, f->proctype, list->at[i]))
-      add_views(l, &f->storage[i],
-                (struct member_path){
-                    .path = arena_printf(l->arena, "cairn_p%u.%s", number, c_name(l, name)),
-                    .root = name});
-  }
 }
 
 /* Declares `_this`, and the types that it is cast to. Spin numbers these as the text orders its
@@ -323,14 +319,9 @@ static void declare_frame(struct promela_lower *l, const struct lower_frame *f) 
 static void declare_this(struct promela_lower *l) {
   put_generated(l, "static uchar *_this;\n");
   *ARENA_PUSH(l->arena, &l->ir.embedded->copies) = "_this";
-  l->ir.embedded->has_this = true;
-  for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
-    const struct ir_process *p = l->frame[i].process;
-    put_generated(
-        l, p != NULL
-               ? arena_printf(l->arena, "typedef struct cairn_locals_%u P%u;\n", p->index, i)
-               : arena_printf(l->arena, "typedef struct { uchar _pid; } P%u;\n", i));
-  }
+  for (uint32_t i = 0; i < l->model->proctypes.n; i++)
+    put_generated(l, arena_printf(l->arena, "typedef struct P%u %sP%u;\n", i,
+                                  l->frame[i].process != NULL ? "" : "{ uchar _pid; } ", i));
 }
 
 /* A hidden global that C names is a variable beside `now`. */
@@ -371,6 +362,8 @@ void lower_embedded(struct promela_lower *l) {
     else if (part->kind == PROMELA_C_TRACK)
       add_track(l, part);
   }
+  const struct embedded_name *self = embedded_name(l, "_this");
+  l->ir.embedded->has_this = self->is_free && !self->is_own;
   put_c_globals(l, PROMELA_C_DECL);
   declare_structs(l);
   for (uint32_t i = 0; i < l->model->globals.n; i++)
@@ -379,7 +372,7 @@ void lower_embedded(struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     if (l->frame[i].process != NULL)
       declare_frame(l, &l->frame[i]);
-  if (embedded_mentions(l, "_this", false))
+  if (l->ir.embedded->has_this)
     declare_this(l);
   put_hidden(l);
   put_c_globals(l, PROMELA_C_GLOBAL_CODE);

@@ -40,7 +40,7 @@ static void scan_command_line(struct promela_lower *l, const char *text) {
       promela_expand(l->model, source_make(l->arena, "", text, (uint32_t)strlen(text)));
   scan_text(l, text);
   if (strstr(text, "c_expr") != NULL)
-    *ARENA_PUSH(l->arena, &l->c_texts) = strstr(text, "c_expr");
+    lower_note_c_names(l, strstr(text, "c_expr"));
   if (expanded != NULL)
     scan_text(l, expanded->text);
 }

@@ -1,0 +1,302 @@
+/* c_uses.c - finds out which variables the embedded C of a Promela model uses.
+ *
+ * As in Spin, C text sees the globals as members of `now`, and the locals of the executing
+ * process as members of *Pname or of *(Pn *)_this; a hidden global is a variable of C. The text
+ * is not parsed; only its identifiers are examined. Text that uses `now` or `Pname` in any
+ * other way, or includes a user's file, may access all of their members. Variables mentioned
+ * outside processes, where functions are defined, count as used by every fragment (c_code or
+ * c_expr). So does each variable whose address some fragment may take, since any other may then
+ * reach it through a pointer.
+ *
+ * C code works on a copy of the variables that it accesses, so each fragment needs a list of
+ * them. A first scan marks the globals that C may assign, before IR variables are created; a
+ * second one makes the lists.
+ */
+#include "lang/promela/lower/embedded.h"
+
+#include "lang/promela/parse/remark.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+/* Finds the member name after `w` and `link` ("." or "->"). Returns false if there is none. */
+static bool member_after(const struct embedded_word *w, const char *link,
+                         struct embedded_word *member) {
+  if (strncmp(w->next, link, strlen(link)) != 0)
+    return false;
+  *member = (struct embedded_word){.at = w->next + strlen(link)};
+  return embedded_next_word(member);
+}
+
+/* ---- names ---- */
+
+/* Whether the word is Spin's name for the proctype's locals: Pname, or Pinit. */
+static bool is_frame(const struct embedded_word *w, const struct lower_frame *f) {
+  const char *name = embedded_frame_name(f);
+  return w->length == strlen(name) + 1 && w->at[0] == 'P' &&
+         memcmp(w->at + 1, name, w->length - 1) == 0;
+}
+
+const char *embedded_frame_name(const struct lower_frame *f) {
+  return f->proctype->kind == PROMELA_INIT ? "init" : f->proctype->name;
+}
+
+/* A callback for each variable that C text mentions: a global (process NULL) or a local of the
+ * process. If member is NULL, the text may access all of them. */
+struct visitor {
+  void (*visit)(void *context, const struct ir_process *, const struct embedded_word *member);
+  void *context;
+  const struct ir_fragment *fragment; /* whose text it is; NULL: any process may run it */
+};
+static void visit_member(struct promela_lower *l, const struct visitor *n,
+                         const struct embedded_word *w, const char *link,
+                         const struct ir_process *process) {
+  struct embedded_word member;
+  bool is_one = member_after(w, link, &member);
+  if (is_one && ((l->has_c_macros &&
+                  (embedded_name_of(l, &member)->is_replaced || *member.next == '#')) ||
+                 (w->after_ampersand && embedded_is_word(&member, "_pid"))))
+    is_one = !promela_revised(l->model);
+  member.after_ampersand = w->after_ampersand;
+  n->visit(n->context, process, is_one ? &member : NULL);
+}
+
+/* Whether the text begins with these signs, apart from white space. Moves *at past them. */
+static bool skip_signs(const char **at, const char *signs) {
+  for (; *signs != '\0' && **at == *signs; signs++)
+    *at += 1 + strspn(*at + 1, " \t\r\n");
+  return *signs == '\0';
+}
+
+/* `last` are the words before `_this`, latest first. Only in `((Pn *)_this)->x`, perhaps with
+ * `struct`, is it certain that no more than x is used, and whether a & applies to it. The outer
+ * parentheses must not be those of a call. */
+static void visit_this(struct promela_lower *l, struct embedded_word w,
+                       const struct embedded_word last[static 3], const struct visitor *n) {
+  const struct embedded_word *type = last,
+                             *first = last + (last[1].next == type->at &&
+                                              embedded_is_word(&last[1], "struct"));
+  char *end = NULL;
+  const unsigned long k = type->at[0] == 'P' ? strtoul(type->at + 1, &end, 10) : 0;
+  const bool is_type =
+      end == type->at + type->length && type->length > 1 && k < l->model->proctypes.n;
+  const bool is_called =
+      first->outer != '\0'
+          ? first->outer == ')' || first->outer == ']'
+          : first[1].length > 0 && !embedded_is_among(&first[1], "return else");
+  const char *cast = type->next;
+  uint32_t closed = 0;
+  while (skip_signs(&w.next, ")"))
+    closed++;
+  const bool is_plain = is_type && first->opened >= 2u + is_called && closed == 1 &&
+                        skip_signs(&cast, "*)") && cast == w.at;
+  struct embedded_word member;
+  if (n->fragment != NULL && is_type && l->frame[k].process != n->fragment->process &&
+      !(member_after(&w, "->", &member) && embedded_is_word(&member, "_pid")))
+    diag_error(l->diag, n->fragment->span,
+               "P%lu is the type of '%s'; in another process it has only _pid", k,
+               l->frame[k].proctype->name);
+  w.after_ampersand = first->after_ampersand;
+  w.next = is_plain ? w.next : "";
+  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++)
+    if (f->process != NULL && (n->fragment == NULL || n->fragment->process == f->process))
+      visit_member(l, n, &w, "->", f->process);
+}
+
+/* Whether `#include` may name a file of the user. The compiler looks for <FILE> beside the
+ * model and in the folders of -I too. */
+static bool includes_own_file(struct promela_lower *l, const char *name) {
+  if (*name != '<')
+    return *name == '"' || promela_revised(l->model);
+  const struct ir_embedded *c = l->ir.embedded;
+  const char *model = l->model->source->name, *slash = strrchr(model, '/');
+  const char *file = arena_text(l->arena, name + 1, strcspn(name + 1, ">\n"));
+  const int folder = slash == NULL || *file == '/' ? 0 : (int)(slash - model + 1);
+  bool exists = access(arena_printf(l->arena, "%.*s%s", folder, model, file), F_OK) == 0;
+  for (uint32_t i = 0; i < c->arguments.n; i++)
+    if (strncmp(c->arguments.at[i], "-I", 2) == 0)
+      exists |=
+          access(arena_printf(l->arena, "%s/%s", c->arguments.at[i] + 2, file), F_OK) == 0;
+  return exists && promela_revised(l->model);
+}
+
+/* Calls the visitor for each use of a variable in the text. A file of the user and a pasted
+ * word count as uses of all globals (i == 0) and of all locals of every proctype. */
+static void scan(struct promela_lower *l, const char *text, const struct visitor *n) {
+  struct embedded_word w = {.at = text, .next = text}, last[3] = {w, w, w};
+  for (; embedded_next_word(&w); last[2] = last[1], last[1] = last[0], last[0] = w) {
+    if (w.before == '.')
+      continue;
+    if (embedded_is_word(&w, "now"))
+      visit_member(l, n, &w, ".", NULL);
+    else if (embedded_is_word(&w, "_this"))
+      visit_this(l, w, last, n);
+    if ((w.before == '#' && embedded_is_word(&w, "include") && includes_own_file(l, w.next)) ||
+        (strncmp(w.next, "##", 2) == 0 && promela_revised(l->model)))
+      for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
+        n->visit(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
+    const struct promela_variable *global = embedded_name_of(l, &w)->global;
+    if (global != NULL && l->is_in_c[global->index])
+      n->visit(n->context, NULL, &w);
+    for (uint32_t i = 0; w.at[0] == 'P' && i < l->model->proctypes.n; i++)
+      if (l->frame[i].process != NULL && is_frame(&w, &l->frame[i]))
+        visit_member(l, n, &w, "->", l->frame[i].process);
+  }
+}
+
+/* ---- the scan before variables are created ---- */
+
+/* A visitor that marks the mentioned globals as used and assigned. */
+static void note_global(void *context, const struct ir_process *process,
+                        const struct embedded_word *member) {
+  struct promela_lower *l = context;
+  const struct promela_variable *v =
+      member == NULL ? NULL : embedded_name_of(l, member)->global;
+  if (process == NULL && v != NULL)
+    l->assigned[v->index] = l->used[v->index] = true;
+  for (uint32_t i = 0; process == NULL && member == NULL && i < l->model->globals.n; i++)
+    l->assigned[i] = l->used[i] = true;
+}
+
+void embedded_note_globals(struct promela_lower *l, const char *text) {
+  scan(l, text, &(struct visitor){note_global, l, NULL});
+}
+
+/* ---- the lists of the fragments ---- */
+
+struct views {
+  struct ir_view **at;
+  uint32_t n, capacity;
+};
+
+/* The context of mark_views(). A view escapes if C code may hold its address. */
+struct view_marker {
+  struct promela_lower *l;
+  const struct ir_fragment *fragment;  /* NULL: text outside of processes */
+  const struct ir_fragment **named_by; /* by view: the last fragment that has listed it */
+  struct views named;                  /* by this fragment */
+};
+
+/* Whether this mention of a view may yield its address. A c_state member may be or contain one,
+ * and a C macro may hide the &. An array on its path decays to a pointer, unless it is the
+ * member itself and has an index. */
+static bool may_escape(struct promela_lower *l, const struct ir_view *v,
+                       const struct embedded_word *member) {
+  if (member == NULL || member->after_ampersand || v->is_opaque || l->has_c_macros ||
+      (v->is_array && (v->is_field || *member->next != '[')))
+    return true;
+  const char *array = strchr(v->path, '[');
+  if (array != NULL && *member->next == '[')
+    array = strchr(array + 1, '[');
+  return (array != NULL || l->hides_c_addresses) && promela_revised(l->model);
+}
+
+static void warn_of_namesakes(const struct view_marker *n, const struct ir_view *v) {
+  const struct ir_process *process = v->variable->owner;
+  const size_t length = strlen(v->root);
+  for (uint32_t k = 0; process != NULL && k < process->n_variables; k++)
+    if (strncmp(process->variable[k]->name, v->root, length) == 0 &&
+        process->variable[k]->name[length] == ':') {
+      diag_warning(n->l->diag, n->fragment->span,
+                   "several locals are named '%s', and C sees only the first of the outermost",
+                   v->root);
+      return;
+    }
+}
+
+/* False if the fragment has listed the view before. */
+static bool list_view(struct view_marker *n, struct ir_view *v) {
+  if (n->named_by[v->number] == n->fragment)
+    return false;
+  n->named_by[v->number] = n->fragment;
+  *ARENA_PUSH(n->l->arena, &n->named) = v;
+  return true;
+}
+
+/* A visitor that lists the mentioned views, or outside processes sets `always_copied`, and
+ * records which of them escape. `claim_count` is the variable that adds a running claim to
+ * now._nr_pr, or NULL. */
+static void mark_views(void *context, const struct ir_process *process,
+                       const struct embedded_word *member) {
+  struct view_marker *n = context;
+  struct ir_embedded *c = n->l->ir.embedded;
+  if (n->fragment != NULL && process != NULL && process != n->fragment->process)
+    diag_error(n->l->diag, n->fragment->span,
+               "P%s is only known in steps of the process type %s", process->name,
+               process->name);
+  if (process == NULL && member != NULL && embedded_is_word(member, "_nr_pr") &&
+      n->fragment != NULL)
+    c->claim_count = lower_claim_count(n->l, n->fragment->span);
+  const struct embedded_name *name = member == NULL ? NULL : embedded_name_of(n->l, member);
+  for (uint32_t i = 0; i < (name == NULL ? c->views.n : name->views.n); i++) {
+    struct ir_view *v = name == NULL ? c->views.at[i] : name->views.at[i];
+    if (v->variable->owner != process)
+      continue;
+    if (n->fragment == NULL)
+      v->always_copied = true;
+    else if ((process == NULL || process == n->fragment->process) && list_view(n, v) &&
+             member != NULL)
+      warn_of_namesakes(n, v);
+    v->escapes |= may_escape(n->l, v, member) && lower_revised(n->l, IR_REVISION_1);
+  }
+}
+
+/* Lists the views that each fragment from `first` on may access: all that escape, and those of
+ * the globals and its own process that it mentions or that text outside processes does
+ * (always_copied). Returns whether more have escaped meanwhile. */
+static bool resolve_fragments(struct promela_lower *l, uint32_t first) {
+  const struct ir_embedded *c = l->ir.embedded;
+  const struct ir_fragment **named_by =
+      ARENA_ARRAY(l->arena, c->views.n, const struct ir_fragment *);
+  struct views common = {0};
+  uint32_t escapes = 0;
+  for (uint32_t i = 0; i < c->views.n; i++) {
+    escapes += c->views.at[i]->escapes;
+    if (c->views.at[i]->escapes || c->views.at[i]->always_copied)
+      *ARENA_PUSH(l->arena, &common) = c->views.at[i];
+  }
+  for (uint32_t k = first; k < c->fragments.n; k++) {
+    struct ir_fragment *fragment = c->fragments.at[k];
+    struct view_marker marker = {l, fragment, named_by, {0}};
+    const struct visitor names = {mark_views, &marker, fragment};
+    scan(l, fragment->text, &names);
+    if (fragment->precondition != NULL)
+      scan(l, fragment->precondition, &names);
+    for (uint32_t i = 0; i < common.n; i++) {
+      const struct ir_process *owner = common.at[i]->variable->owner;
+      if (common.at[i]->escapes || owner == NULL || owner == fragment->process)
+        list_view(&marker, common.at[i]);
+    }
+    fragment->view = marker.named.at;
+    fragment->n_views = marker.named.n;
+  }
+  for (uint32_t i = 0; i < c->views.n; i++)
+    escapes -= c->views.at[i]->escapes;
+  return escapes != 0;
+}
+
+/* An address taken in a later fragment affects the earlier ones, so they are resolved again. */
+void lower_resolve_c(struct promela_lower *l) {
+  const struct ir_embedded *c = l->ir.embedded;
+  if (c == NULL || l->n_resolved == c->fragments.n)
+    return;
+  if (resolve_fragments(l, l->n_resolved) && diag_errors(l->diag) == 0)
+    resolve_fragments(l, 0);
+  l->n_resolved = c->fragments.n;
+}
+
+/* A linked file can name a hidden global too. */
+void embedded_mark_global_uses(struct promela_lower *l) {
+  struct view_marker marker = {.l = l};
+  const struct visitor names = {mark_views, &marker, NULL};
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++)
+    for (uint32_t k = 0; k < 3; k++)
+      if (l->model->c_globals.at[i].text[k] != NULL)
+        scan(l, l->model->c_globals.at[i].text[k], &names);
+  for (uint32_t i = 0; l->ir.embedded->needs_cc && i < l->model->globals.n; i++) {
+    const char *name = l->model->globals.at[i]->name;
+    if (l->is_in_c[i])
+      scan(l, arena_printf(l->arena, "&%s", name), &names);
+  }
+}
