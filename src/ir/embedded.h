@@ -59,7 +59,8 @@ struct ir_fragment {
 enum ir_pan_names {
   IR_PUTRAIL = 1 /* and Nr_Trails */,
   IR_UERROR = 2 /* and Uerror */,
-  IR_THREADS = 4 /* spin_join and spin_mutex_… */
+  IR_THREADS = 4 /* spin_join and spin_mutex_… */,
+  IR_CONDITIONS = 8 /* spin_cond_wait and spin_cond_signal */
 };
 
 struct ir_embedded {

@@ -321,8 +321,8 @@ void pieces_text(const struct ir_model *model, struct text *t) {
     text_puts(t, "#define CAIRN_RESTORES_RANDOM\n");
   text_puts(t, users_prologue);
   text_puts(t, head);
-  pan_names_define(c->uses, t);
   put_frames(t, model);
+  pan_names_define(c->uses, t);
   for (uint32_t i = 0; i < c->globals.n; i++) {
     put_line(t, c->globals.at[i].span);
     text_puts(t, c->globals.at[i].text);

@@ -15,6 +15,19 @@
 #include <stdio.h>
 #include <string.h>
 
+/* A condition variable is an int with a bit for each waiting process, above one for a pending
+ * signal. A wait returns 1 if it has taken the signal, which it may if no other process waits.
+ * Otherwise it releases the mutex, and the caller must lock that and try again. */
+static const char conditions[] =
+    "static int spin_cond_wait(int *cairn_c, int *cairn_mutex) {\n"
+    "  assert(cairn_pid < 31);\n"
+    "  const unsigned cairn_own = 2u << cairn_pid;\n"
+    "  const int cairn_wakes = (*cairn_c & ~cairn_own) == 1;\n"
+    "  *cairn_c = cairn_wakes ? 0 : *cairn_c & 1 ? *cairn_c : *cairn_c | cairn_own;\n"
+    "  if (!cairn_wakes) *cairn_mutex = 0;\n"
+    "  return cairn_wakes;\n}\n"
+    "static void spin_cond_signal(int *cairn_c) { *cairn_c |= *cairn_c != 0; }\n";
+
 /* The definitions report to Cairn through cairn_pan. */
 void pan_names_define(unsigned uses, struct text *t) {
   if (uses & IR_PUTRAIL)
@@ -42,6 +55,8 @@ void pan_names_define(unsigned uses, struct text *t) {
                  "#define spin_mutex_unlock(m) (*(int *)(m) = 0)\n"
                  "#define spin_mutex_destroy spin_mutex_unlock\n"
                  "#define spin_mutex_init(m, kind) (assert(!(kind)), spin_mutex_unlock(m))\n");
+  if (uses & IR_CONDITIONS)
+    text_puts(t, conditions);
 }
 
 /* Without a uerror() message, gives the standard one for abort(). The result is one line. */
@@ -65,52 +80,23 @@ static bool is_named(const char *complaint, const char *name) {
 }
 
 const char *pan_names_explain(struct arena *arena, const char *complaint) {
-  static const char *const internal[] = {"depth",
-                                         "trpt",
-                                         "maxdepth",
-                                         "mreached",
-                                         "nstates",
-                                         "nlinks",
-                                         "truncs",
-                                         "errors",
-                                         "vsize",
-                                         "wrapup",
-                                         "pan_exit",
-                                         "q_len",
-                                         "q_full",
-                                         "q_zero",
-                                         "qptr",
-                                         "pptr",
-                                         "qsend",
-                                         "qrecv",
-                                         "addproc",
-                                         "delproc",
-                                         "this",
-                                         "spin_cond_wait",
-                                         "spin_cond_signal",
-                                         "emalloc",
-                                         "spin_malloc",
-                                         "spin_free",
-                                         "spin_assert",
-                                         "readtrail",
-                                         "TrailFile",
-                                         "procname",
-                                         "src_all",
-                                         "boq",
-                                         "verbose",
-                                         "upto",
-                                         "c_globals",
-                                         "c_locals"};
+  static const char *const internal[] = {
+      "depth",       "trpt",      "maxdepth",  "mreached", "nstates",     "nlinks",
+      "truncs",      "errors",    "vsize",     "wrapup",   "pan_exit",    "q_len",
+      "q_full",      "q_zero",    "qptr",      "pptr",     "qsend",       "qrecv",
+      "addproc",     "delproc",   "this",      "emalloc",  "spin_malloc", "spin_free",
+      "spin_assert", "readtrail", "TrailFile", "procname", "src_all",     "boq",
+      "verbose",     "upto",      "c_globals", "c_locals"};
   if (strstr(complaint, "undeclared") == NULL && strstr(complaint, "undefined") == NULL &&
       strstr(complaint, "implicit") == NULL)
     return complaint;
   for (size_t i = 0; i < sizeof internal / sizeof *internal; i++)
     if (is_named(complaint, internal[i]))
-      return arena_printf(
-          arena,
-          "'%s' is an internal of Spin's verifier pan; of those, Cairn "
-          "provides only putrail, Nr_Trails, uerror, Uerror, _this, spin_join and spin_mutex_*",
-          internal[i]);
+      return arena_printf(arena,
+                          "'%s' is an internal of Spin's verifier pan; of those, Cairn "
+                          "provides only putrail, Nr_Trails, uerror, Uerror, _this, spin_join, "
+                          "spin_mutex_* and spin_cond_*",
+                          internal[i]);
   if (strstr(complaint, "undefined symbol") == NULL)
     return complaint;
   return arena_printf(

@@ -36,9 +36,15 @@ static void note_random(struct ir_embedded *c, const char *text) {
       }
 }
 
-static bool is_thread_function(const struct embedded_word *w) {
-  return embedded_is_word(w, "spin_join") ||
-         strncmp(w->at, "spin_mutex_", strlen("spin_mutex_")) == 0;
+/* The enum ir_pan_names of a word, or 0. */
+static unsigned pan_name(const struct embedded_word *w) {
+  if (embedded_is_word(w, "spin_join") ||
+      strncmp(w->at, "spin_mutex_", strlen("spin_mutex_")) == 0)
+    return IR_THREADS;
+  return embedded_is_among(w, "putrail Nr_Trails")                 ? IR_PUTRAIL
+         : embedded_is_among(w, "uerror Uerror")                   ? IR_UERROR
+         : embedded_is_among(w, "spin_cond_wait spin_cond_signal") ? IR_CONDITIONS
+                                                                   : 0;
 }
 
 /* Records which of the pan functions that Cairn provides are used (the mask `uses`), and which
@@ -46,11 +52,7 @@ static bool is_thread_function(const struct embedded_word *w) {
 static void note_pan(struct ir_embedded *c, const char *text) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
-    const unsigned name =
-        embedded_is_word(&w, "putrail") || embedded_is_word(&w, "Nr_Trails") ? IR_PUTRAIL
-        : embedded_is_word(&w, "uerror") || embedded_is_word(&w, "Uerror")   ? IR_UERROR
-        : is_thread_function(&w)                                             ? IR_THREADS
-                                                                             : 0;
+    const unsigned name = pan_name(&w);
     if (name == 0 || w.before == '.')
       continue;
     c->own |= is_definition(&w) ? name : 0;
@@ -250,6 +252,13 @@ const struct ir_fragment *lower_fragment(struct promela_lower *l, const char *te
                                          const char *precondition, struct span span,
                                          bool is_expression) {
   struct ir_embedded *c = l->ir.embedded;
+  for (struct embedded_word w = {.at = text};
+       is_expression && (c->uses & IR_CONDITIONS) && embedded_next_word(&w);)
+    if (pan_name(&w) == IR_CONDITIONS) { /* the process would wait without being registered */
+      diag_error(l->diag, span, "%.*s changes the state, which c_expr cannot do", (int)w.length,
+                 w.at);
+      diag_hint(l->diag, "call it in c_code, and keep its result in a variable");
+    }
   struct ir_fragment *fragment = ARENA_NEW(l->arena, struct ir_fragment);
   *fragment = (struct ir_fragment){.number = c->fragments.n,
                                    .span = span,
