@@ -381,6 +381,29 @@ active proctype Q() { timeout; c_code { fprintf(stderr, "fired %d\\n", fired); }
     assert re.findall(r"fired (\d+)", done.stderr)[-1] == str(3 * 30 * 31 * 31), done.stderr
 
 
+def check_unmatched_memory_gets_a_probe(t):
+    """Its error is an answer, but its end is not: in the second model only breadth-first search keeps n == 1."""
+    tracked = 'c_decl { int n; }\nc_track "&n" "sizeof(int)" "UnMatched"\n'
+    how = ["m.pml", "--allow-c", "--plan", "auto", "--plan-after", "2000", "--time", "1"]
+    t.file("m.pml", tracked + """byte done;
+active [6] proctype P() { byte i; do :: i < 20 -> c_code { n++; }; i++ :: else -> break od; done++ }
+active proctype Q() { done == 6; assert(c_expr { n < 120 }) }""")
+    assert t.check(*how, status=1)["plan"]["probes"] == 1
+    t.run("trail", "m.pml", "m.trail", "--allow-c")
+    t.file("m.pml", tracked + """active proctype P() {
+  short i;
+  if :: skip; c_code { n = 2; } :: c_code { n = 1; } fi;
+  if :: c_expr { n == 1 } -> do :: i < 2000 -> i++ :: else -> assert(false) od :: else fi
+}""")
+    t.check("m.pml", "--allow-c", "--order", "dfs")
+    assert t.check(*how, status=1)["plan"]["probes"] == 1
+
+
+def check_a_condition_cannot_wait(t):
+    t.file("m.pml", "int c, m;\nactive proctype P() { c_expr { spin_cond_wait(&now.c, &now.m) } }")
+    t.error("check", "m.pml", "--allow-c", says="call it in c_code")
+
+
 def instructions(t, name):
     """Of a whole search, the compilers' own processes aside."""
     run = subprocess.run(["valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null", t.cairn, "check", name, "--allow-c", "--compiler", "cc",

@@ -62,7 +62,7 @@ def check_variables_of_c_cost_the_same_however_many_there_are(t):
     def cost(n):
         t.file("m.pml", each(n, "hidden int h@; int g@;\n") + "active proctype P() {\n" +
                each(n, "c_code { h@ = now.g@; };\n") + "}\n")
-        return instructions(t, "info", "m.pml", "--allow-c", "--compiler", "tcc") / n
+        return instructions(t, "check", "m.pml", "--allow-c", "--compiler", "tcc", "--max-states", "1", status=3) / n
     few, many = cost(200), cost(800)
     assert many < 1.3 * few, (few, many)
 

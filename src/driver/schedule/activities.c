@@ -25,8 +25,8 @@ const struct activity_row activities[] = {
     /* Together, probes add an eighth to a search that finds no error. Spin takes the first
      * order, and what it finds in a moment must not take twenty times as long here. Random
      * probes are not reduced, and so reach deep errors that reduction buries. */
-    {JOB_PROBE, &activity_probe, SEARCH_AS_FIRED, ACTIVITY_ROUND, .weight = 1.0 / 20,
-     .pace = 32, .head = 2.5e8},
+    {JOB_PROBE, &activity_probe, SEARCH_AS_FIRED, FROM_START, .weight = 1.0 / 20, .pace = 32,
+     .head = 2.5e8},
     {JOB_REVERSED_PROBE, &activity_probe, SEARCH_REVERSED, ACTIVITY_ROUND, .weight = 1.0 / 40},
     {JOB_RANDOM_PROBE, &activity_probe, SEARCH_SHUFFLED, ACTIVITY_ROUND, .weight = 1.0 / 40},
     {JOB_SHORT_PROBES, &activity_short_probes, SEARCH_SHUFFLED,

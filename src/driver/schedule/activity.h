@@ -66,6 +66,9 @@ extern const struct activity activity_plain, activity_probe, activity_short_prob
 extern const struct activity activity_symbolic, activity_answers, activity_solver,
     activity_walks;
 
+/* True if the task's probe cannot be nested, and runs between its first and its main search. */
+bool probes_come_first(const struct job *, uint32_t task);
+
 /* The shares of an activity that serves all open tasks; at least 1. */
 static inline uint32_t activity_all_shares(const struct job *job) {
   const uint32_t open = job_count_open(job);

@@ -111,6 +111,7 @@ static bool needs_first(const struct job *job, uint32_t task) {
   const struct job_task *own = &job->task[task];
   return job_allows_restart(job) && job_is_pending(job, task) && own->effort.first == 0 &&
          (is_another_open(job, task) || job_reduces(job, task) ||
+          probes_come_first(job, task) ||
           tasks_shortcuts(job->plan, &job->plan->task[task]) != 0 ||
           (job->plan->is_automatic && own->partitions > 0));
 }

@@ -15,10 +15,20 @@ enum {
   ACTION_COST = 200
 };
 
+/* A model with unmatched bytes has one table of them, which each search clears. */
+bool probes_come_first(const struct job *job, uint32_t task) {
+  const struct search_options *search = &job->plan->search;
+  return job->plan->loaded->ts->stateful != NULL && job_allows_restart(job) &&
+         search->forget.kind == NULL && !search->store.kind->sized &&
+         stages_may_probe(job->plan, &job->plan->task[task]);
+}
+
 /* A leader that looks for cycles on one thread is depth-first in the usual order already. */
 static uint32_t shares(const struct activity_slice *s) {
   const struct job *job = s->job;
   const struct plan_task *task = &job->plan->task[s->task];
+  if (s->phase == ACTIVITY_OPENING)
+    return probes_come_first(job, s->task) && job_is_pending(job, s->task);
   const struct search_options *leader = &job->leader->search;
   const bool repeats_leader = s->argument == SEARCH_AS_FIRED && job->leader->task == task &&
                               leader->engine != NULL && leader->parallel.partitions == 0;
@@ -28,7 +38,21 @@ static uint32_t shares(const struct activity_slice *s) {
                                                               : 0;
 }
 
+/* It may cost as much as the first search. */
+static uint64_t run_first(const struct activity_slice *s) {
+  struct job_effort *effort = &s->job->task[s->task].effort;
+  const struct job_request request = {.task = s->task,
+                                      .stage = PLAN_PROBE,
+                                      .role = ATTEMPT_LEADING,
+                                      .siblings = (enum search_siblings)s->argument};
+  bounded_search(s->job, request, (struct bounds){.cost = effort->first_cost + 1});
+  effort->probes++;
+  return ACTIVITY_ENDED;
+}
+
 static uint64_t run(const struct activity_slice *s) {
+  if (s->phase == ACTIVITY_OPENING)
+    return run_first(s);
   const struct job_request request = {.task = s->task,
                                       .stage = PLAN_PROBE,
                                       .siblings = (enum search_siblings)s->argument,
