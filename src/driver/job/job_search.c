@@ -179,8 +179,7 @@ static bool run_attempt(struct job *job, const struct job_request *request, stru
 static bool is_decisive(const struct job *job, const struct job_request *request,
                         const struct attempt *a) {
   const struct search_result *r = &a->result;
-  /* With unmatched bytes, the order of the main search may reach states that a probe has not.
-   */
+  /* With unmatched bytes, the main search may reach states that a complete probe has not. */
   if (request->stage == PLAN_PROBE && a->system.ts->stateful != NULL &&
       r->error.kind == SEARCH_NO_ERROR)
     return false;

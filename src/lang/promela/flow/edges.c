@@ -25,14 +25,14 @@ static void push_edge(struct flow *f, struct flow_edges *list, const struct flow
 
 /* Whether the node is an else, or a block that begins with one. */
 static bool is_else(const struct flow_node *node) {
-  while (node->kind == FLOW_DSTEP || node->kind == FLOW_GROUP)
+  while (flow_is_block(node))
     node = flow_start(node->parts.at[0]);
   return node->kind == FLOW_STEP && node->stmt->kind == PROMELA_ELSE;
 }
 
 /* An else depends only on the edges before it. This moves that at `from` to the end of the
  * first n, which Spin does only for a bare else among the options (move_else() in build.c). */
-static void move_else(struct flow *f, struct flow_edge *edge, uint32_t from, uint32_t n) {
+static void postpone_else(struct flow *f, struct flow_edge *edge, uint32_t from, uint32_t n) {
   const struct flow_edge e = edge[from];
   if (from + 1 == n || !promela_departs(f->model, f->diag, e.origin->stmt->span,
                                         "this else waits until no other option is executable; "
@@ -58,7 +58,7 @@ static void add_options(struct flow *f, struct flow_edges *list,
       push_edge(f, list, option);
   }
   if (own_else != UINT32_MAX)
-    move_else(f, list->at, own_else, list->n);
+    postpone_else(f, list->at, own_else, list->n);
 }
 
 /* The else of a selection that opens an option stays before the later options of the outer one.
@@ -128,7 +128,7 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
   }
   for (uint32_t i = list->n - before; i-- > 0;)
     if (is_else(list->at[i].origin))
-      move_else(f, list->at, i, list->n - before);
+      postpone_else(f, list->at, i, list->n - before);
 }
 
 /* Warns if the escape of one option gets priority over others, to which it does not belong. */

@@ -3,7 +3,8 @@
  * build.c turns statements into nodes, link.c finds the target of each step, edges.c collects
  * the edges of each location, and labels.c its labels. A location is a control state at which a
  * process can stop, and an escape is the right-hand side of an unless. The automaton matches
- * that of Spin's verifier state by state, because a model's state count depends on it;
+ * that of Spin's verifier state by state, because a model's state count depends on it. Only
+ * some labels and the place of some else statements differ, unless --spin is given.
  * docs/reference/promela.md explains the consequences for a model's author.
  *
  *   kind    represents                        is a step
@@ -164,6 +165,10 @@ void flow_build(struct flow *);
 bool flow_link(struct flow *);
 /* Completes the flags of the locations. */
 void flow_mark_labels(struct flow *);
+
+static inline bool flow_is_block(const struct flow_node *node) {
+  return node->kind == FLOW_GROUP || node->kind == FLOW_DSTEP;
+}
 
 /* Whether the node has the edges of its parts, and no step of its own. */
 static inline bool flow_is_choice(const struct flow_node *node) {

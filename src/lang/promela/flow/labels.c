@@ -16,13 +16,9 @@
 static const char loop_remark[] = "a process in front of this block is at the label of its "
                                   "first loop; in Spin it is only after a round";
 
-static bool is_block(const struct flow_node *node) {
-  return node->kind == FLOW_GROUP || node->kind == FLOW_DSTEP;
-}
-
 /* Whether `outer` is `node`, or a block that begins with it, possibly nested. */
 static bool begins_with(const struct flow_node *outer, const struct flow_node *node) {
-  while (outer != node && is_block(outer))
+  while (outer != node && flow_is_block(outer))
     outer = flow_start(outer->parts.at[0]);
   return outer == node;
 }
@@ -78,7 +74,7 @@ static void find_spin_flags(const struct flow *f) {
   struct flow_node *const *node = f->nodes.at;
   for (uint32_t i = 0; i < f->nodes.n; i++) {
     node[i]->spin_flags = node[i]->flags;
-    if (!is_block(node[i]) || node[i]->stmt->kind == PROMELA_UNLESS)
+    if (!flow_is_block(node[i]) || node[i]->stmt->kind == PROMELA_UNLESS)
       continue;
     const struct flow_node *first = node[i]->parts.at[0]->first;
     while (first->kind == FLOW_UNLESS)
@@ -100,7 +96,8 @@ static void find_spin_flags(const struct flow *f) {
 static bool is_refused_by_spin(const struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++) {
     const struct flow_node *node = f->nodes.at[i];
-    if ((is_block(node) || node->kind == FLOW_UNLESS) && node->parts.at[0]->first->name != NULL)
+    if ((flow_is_block(node) || node->kind == FLOW_UNLESS) &&
+        node->parts.at[0]->first->name != NULL)
       return true;
   }
   return false;
@@ -144,7 +141,7 @@ static bool follows_spin(const struct flow *f) {
 void flow_mark_labels(struct flow *f) {
   find_spin_flags(f);
   for (uint32_t i = 0; i < f->nodes.n; i++) /* inner nodes are numbered first */
-    if (is_block(f->nodes.at[i]))
+    if (flow_is_block(f->nodes.at[i]))
       f->nodes.at[i]->flags |= flow_start(f->nodes.at[i]->parts.at[0])->flags;
   const bool is_as_spin = follows_spin(f);
   for (uint32_t i = 0; i < f->nodes.n && is_as_spin; i++)

@@ -167,8 +167,8 @@ static struct ir_variable *add_location_variable(struct promela_lower *l, const 
   return v;
 }
 
-/* See `unfinished` in struct ir_trace. Spin asks the same of a notrace, and nothing of either
- * if it tests the channels. */
+/* See `unfinished` in struct ir_trace. Spin applies this test to a notrace too, and omits it
+ * under pan -q. */
 static const struct span *find_unfinished(struct promela_lower *l, const struct flow *f) {
   const bool negated = f->proctype->kind == PROMELA_NOTRACE;
   struct span *span = ARENA_ARRAY(l->arena, f->n_locations + (size_t)1, struct span);
