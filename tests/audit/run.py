@@ -223,7 +223,7 @@ def check_an_audit_that_could_not_run_has_not_passed(t):
     text = t.run("check", "m.pml", *AUTO, status=None).stdout
     assert "\naudit       incomplete" in text and "; the audit could not run" in text.splitlines()[0], text
     t.file("two.pml", COPIED % "==" + "ltl holds { [] (g > 0) }\nltl fails { [] (g < 7) }\n")
-    rows = t.run("check", "two.pml", *AUTO, "-q", status=1).stdout.splitlines()[1:]
+    rows = t.run("check", "two.pml", *AUTO, "-q", status=3).stdout.splitlines()[1:]  # the fault prevents replays too
     assert [("verified" in row, "could not run" in row) for row in rows] == [(True, True)] * 2 + [(False, False)], rows
     t.environment["CAIRN_FAULT"] = ""
     assert "could not run" not in t.run("check", "m.pml", *AUTO).stdout
