@@ -32,6 +32,7 @@ enum {
   WALK_PART = 64, /* the random walk takes a step for this many states, within these bounds: */
   MIN_WALK = 2000,
   MAX_WALK = 1 << 15,
+  MAX_WALK_GUARDS = 1 << 26, /* steps times actions, since a step may test each action */
   WALK_ROWS = 32,
   WALK_GAP = 7, /* steps between two states that it looks at */
   MAX_TICKS = 16,
@@ -314,12 +315,16 @@ static int32_t tick(void *ticks) {
 /* Starts again where a run ends, and gives up in very long events. */
 static void walk(struct profile *p, const struct ts *ts, struct list *next, uint8_t *state) {
   const uint64_t share = p->states / WALK_PART;
+  const uint64_t affordable = MAX_WALK_GUARDS / (p->shape->n_actions + UINT64_C(1));
+  const uint64_t most = affordable < MAX_WALK ? affordable : MAX_WALK;
+  if (most < MIN_WALK)
+    return;
   struct ts_batch *batch = &next->batch;
   uint64_t random = 1;
   uint32_t length = 0;
   batch->tick = tick;
   batch->context = &p->ticks;
-  for (; p->steps < MAX_WALK && (p->steps < MIN_WALK || p->steps < share); p->steps++) {
+  for (; p->steps < most && (p->steps < MIN_WALK || p->steps < share); p->steps++) {
     if (length == 0)
       length = ts_code(ts)->initial(ts, 0, memset(state, 0, batch->stride));
     batch->n = 0;

@@ -3,8 +3,8 @@
 
     reference_models.py [--cairn PROGRAM] [--most STATES] [--every N] [--jobs N] [--verbose] [WORD...]
 
-Only a search that ends within --most states is audited. A model with an error is searched again past its errors, since
-a counterexample is not audited. --every N takes each Nth model, and WORD those whose paths contain it.
+Only a search that ends within --most states and a minute is audited. A model with an error is searched again past its
+errors, since a counterexample is not audited. --every N takes each Nth model, and WORD those whose paths contain it.
 """
 import collections
 import json
@@ -19,6 +19,7 @@ sys.path[:0] = [str(TESTS), str(TESTS / "soundness")]
 from por_conditions import reference_models  # noqa: E402
 from reference import arguments  # noqa: E402
 
+SECONDS = 60  # a state of a net with a million transitions takes milliseconds
 AUTOMATIC = ["--reduce", "auto"]
 PAST_ERRORS = ["--reduce", "por,merge,dead,slice,join,calls,symmetry", "--keep-going", "--claim", "none"]
 
@@ -26,7 +27,7 @@ PAST_ERRORS = ["--reduce", "por,merge,dead,slice,join,calls,symmetry", "--keep-g
 def search(args, file, options):
     """The JSON of one command; None if it was refused."""
     done = subprocess.run([args.cairn, "check", str(file), *options, "--max-states", str(args.most), "--memory", "2G",
-                           "--compiler", "tcc", "--trail", os.devnull, "--json", "-"],
+                           "--time", str(SECONDS), "--compiler", "tcc", "--trail", os.devnull, "--json", "-"],
                           capture_output=True, text=True, errors="replace", timeout=900, check=False)
     if done.returncode not in (0, 1, 2, 3) or "internal error" in done.stderr:
         return {"verdict": "crashed", "audit": {"failed": f"status {done.returncode}: {done.stderr[-500:]}"}}

@@ -52,7 +52,7 @@ def check_shares_are_parts(t):
                 assert answer["reason"], answer
         said = t.run("check", "--order", order, "--forget", f"cache:{strategy},size={size}", "--max-visits", "1500", "m.dve",
                      status=None).stdout
-        share = re.search(r"at most ([0-9.]+) % stored", said)
+        share = re.search(r"stored at a time: ([0-9.]+) %", said)
         assert float(share[1]) <= 100, said
 
 

@@ -95,6 +95,21 @@ def check_wide_and_deep_formulas_are_translated_promptly(t):
     assert instructions(t, "automaton", "!(" + each(7, "p@ U (") + "q" + ")" * 8) < 1e9
 
 
+@huge
+def check_the_profile_takes_no_walk_among_very_many_transitions(t):
+    """Each transition needs both tokens, which never meet. One step of a walk would test them all."""
+    def cost(states):
+        return instructions(t, "check", "m.pnml", "--plan", "none", "--max-states", str(states), status=3)
+
+    t.file("m.pnml", '<pnml><net id="n"><place id="a"><initialMarking><text>1</text></initialMarking></place>'
+           '<place id="b"/><place id="count"/><transition id="go"/><transition id="back"/><arc source="a" target="go"/>'
+           '<arc source="go" target="b"/><arc source="b" target="back"/><arc source="back" target="a"/>'
+           '<arc source="back" target="count"/>' + each(
+               40000, '<transition id="t@"/><arc source="a" target="t@"/><arc source="b" target="t@"/>', "\n")
+           + "</net></pnml>\n")
+    assert cost(20) < 1.2 * cost(1)
+
+
 @large
 def check_a_killed_check_is_in_the_json(t):
     """The second model is a pipe, so its check waits until it is killed."""

@@ -221,9 +221,9 @@ def check_make_notices_new_libraries(t):
 
 
 @large
-def check_make_help_shows_six_targets(t):
+def check_make_help_shows_seven_targets(t):
     shown = subprocess.run(["make", "help"], cwd=t.source, capture_output=True, text=True, check=True).stdout
-    assert re.findall(r"^make (\S*)", shown, re.MULTILINE) == ["", "try", "check", "install", "uninstall", "clean"], shown
+    assert re.findall(r"^make (\S*)", shown, re.MULTILINE) == ["", "try", "check", "papers", "install", "uninstall", "clean"], shown
     assert set(re.findall(r"make/(\w+\.mk)", shown)) == set(os.listdir(Path(t.source) / "make")), shown
 
 
