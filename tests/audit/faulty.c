@@ -4,8 +4,10 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 #include "driver/load/variants.h"
+#include "driver/vacuity/conditions.h"
 #include "ir/ir.h"
 #include "ir/opt/dead.h"
+#include "ir/opt/opt.h"
 #include "search/error/walk.h"
 #include "search/symbolic/symbolic.h"
 #include "ts/control.h"
@@ -19,6 +21,8 @@ static bool has_fault(const char *name) {
   const char *fault = getenv("CAIRN_FAULT");
   return fault != NULL && strcmp(fault, name) == 0;
 }
+
+static bool is_after_verdict;
 
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names */
 #define WRAP(type, name, ...)                                                                  \
@@ -35,7 +39,8 @@ WRAP(void, ir_control, const struct ir_model *m, const struct ir_actions *action
   for (uint32_t i = 0; c != NULL && i < c->n_steps && has_fault("started"); i++)
     if (c->step[i].meets_started)
       ((struct ts_step *)(uintptr_t)c->step)[i].flags = 0;
-  if (c == NULL || !has_fault(m->wants_control ? "sets" : "merged"))
+  const char *merging = is_after_verdict && has_fault("vacuity") ? "vacuity" : "merged";
+  if (c == NULL || !has_fault(m->wants_control ? "sets" : merging))
     return;
   struct ts_access *access = (struct ts_access *)(uintptr_t)c->access;
   for (uint32_t i = 0; i < c->first_access[c->n_steps]; i++)
@@ -57,6 +62,18 @@ WRAP(bool, dead_begin, struct dead *d, const struct ir_process *p) {
   if (has_candidates && has_fault("data"))
     memset(d->live, 0, (size_t)p->n_locations * d->words * sizeof *d->live);
   return has_candidates;
+}
+
+/* Clearing turns an assignment of 77 into one of 0, which contradicts none of its facts. */
+WRAP(void, ir_clear_dead, struct ir_model *m, struct ts_shape *shape) {
+  __real_ir_clear_dead(m, shape);
+  for (uint32_t i = 0; i < m->n_processes && has_fault("outcomes"); i++)
+    for (uint32_t k = 0; k < m->process[i]->n_edges; k++) {
+      const struct ir_edge *e = &m->process[i]->edge[k];
+      struct ir_expr *value = e->n_effects > 0 ? e->effect->value : NULL;
+      if (value != NULL && value->kind == IR_CONST && value->value == 77)
+        value->value = 0;
+    }
 }
 
 /* Initialisers read nothing. */
@@ -93,6 +110,13 @@ WRAP(struct variant *, variants_take_brief, struct variants *v, unsigned reducti
 WRAP(bool, fair_steps_mark, const struct ts_control *c, struct ts_step *step,
      struct budget *budget) {
   return has_fault("fairness") || __real_fair_steps_mark(c, step, budget);
+}
+
+/* The fault "vacuity" is "merged", but only in the search for vacuous passes. */
+WRAP(bool, conditions_test, struct job *job, uint64_t cost,
+     const struct conditions_client *client) {
+  is_after_verdict = true;
+  return __real_conditions_test(job, cost, client);
 }
 
 /* A saved trail has lost its last event. */

@@ -91,6 +91,14 @@ def check_wrong_independence_is_caught(t):
     assert answer["events"] == check(t, "", "m.pml", "--keep-going", status=1)[0]["events"]
 
 
+def check_a_wrong_successor_is_caught(t):
+    """No live variable is cleared, so only the comparison of the two models' events shows the fault."""
+    t.file("m.pml", "byte g;\nactive proctype P() { byte x; x = 1; g = 77; assert(g != 77) }\n")
+    check(t, "outcomes", "m.pml", "--reduce", "dead", "--no-audit", status=0)
+    answer, said = check(t, "outcomes", "m.pml", "--reduce", "dead", status=1)
+    assert is_caught(answer, said, "dead") and "lacks an outcome of" in said, said
+
+
 def check_a_spurious_counterexample_is_searched_again(t):
     t.file("m.pml", COPIED % "==")
     assert "internal error" in check(t, "initial", "m.pml", *AUTO, "--no-audit", status=3)[1]
@@ -259,6 +267,10 @@ def check_vacuity_is_audited(t):
     words = ["m.pml", "--reduce", "merge", "--ltl", "[] (seen == 1 -> seen < 2)", "--fail-vacuous"]
     assert check(t, "merged", *words, "--no-audit", status=1)[0]["vacuity"]["findings"]
     assert not check(t, "merged", *words, status=0)[0]["vacuity"]["findings"]
+    # The audit of the property passes here, so only that of the later search can notice.
+    assert check(t, "vacuity", *words, "--no-audit", status=1)[0]["vacuity"]["findings"]
+    answer, said = check(t, "vacuity", *words, status=None)
+    assert answer["audit"]["passed"] and not answer["vacuity"]["findings"] and "audit has found" in said, said
 
 
 BUSY = "never counting { int k; do :: g != 7 -> k++ od }\n"

@@ -60,6 +60,8 @@ def check_a_spurious_error_leaves_nothing_verified(t):
     t.environment["CAIRN_FAULT"] = "alarms"
     answer, said = check(t, t.file("m.pml", CLOCK), *SETS, status=3)
     assert is_caught(answer, said) and answer["states"]["stored"] == 9, said
+    answer, _ = check(t, "m.pml", *SETS, "--no-audit", status=3)  # no audit finds the disagreement again
+    assert "disagree" in answer["reason"], answer
     answer, _ = check(t, t.file("m.pml", "bit g;\n" + CLOCK + "ltl low { [] !g }"), *SETS, status=3)
     assert verdicts(answer) == ["inconclusive"] * 2 and "disagree" in answer["reason"], answer
 

@@ -223,7 +223,9 @@ def check_trails_show_dead_values(t):
     t.file("m.pml", "".join("byte g%d;\nactive proctype P%d() { byte k; do :: k = 1; g%d = k; k = 0; g%d = k od }\n" % ((i,) * 4)
                             for i in range(2)))
     for words in (["--cycles", "scc"], ["--fairness", "weak"]):
-        t.run("check", "--reduce", "dead", "--ltl", "!([]<> (g0 == 1) && []<> (g1 == 1))", *words, "--force", "m.pml", status=1)
+        done = t.run("check", "--reduce", "dead", "--ltl", "!([]<> (g0 == 1) && []<> (g1 == 1))", *words, "--force",
+                     "m.pml", status=1)
+        assert "audit" not in done.stderr, done.stderr
         t.run("trail", "m.pml", "m.trail")
 
 
@@ -257,6 +259,7 @@ def check_dead_variables(t):
                        "process Q { byte y; state a, b; init a; assert b: y == 5; trans a -> b { sync c?y; }; }\nsystem async;\n")
     for reduce in ("none", "dead"):
         t.run("check", "--reduce", reduce, "--property", "safety", "late.dve")
+    t.run("check", "--reduce", "dead", "--no-audit", "--property", "safety", "late.dve")
 
 
 def check_included_texts_belong_to_the_model(t):

@@ -160,6 +160,30 @@ static const struct cairn_condition good[] = {{"good", hold}};"""
         assert answer["verdict"] == "inconclusive" and answer["limit"] == "the time limit was reached" and answer["error"] is None, (options, answer)
 
 
+def check_no_cycle_comes_of_a_call_that_was_ended(t):
+    """The third call is the nested search's. If it counted as false, the claim would return to its accepting edge."""
+    before = """static int hold(const void *state) { static int n; (void)state; if (++n == HANG) for (;;) ; return 1; }
+static const struct cairn_condition good[] = {{"good", hold}};"""
+    t.file("m.c", model("cairn_next(out, 0, &s);", before=before, more=".label = good, .n_labels = 1"))
+    t.file("a.hoa", 'HOA: v1 States: 2 Start: 0 AP: 1 "good" Acceptance: 1 Inf(0)\n'
+                    "--BODY--\nState: 0 [t] 1 {0}\nState: 1 [0] 1 [!0] 0\n--END--\n")
+    words = ["m.c", "--compiler", "tcc", "--claim", "a.hoa"]
+    t.check(*words, "-DHANG=0")
+    shown, answer = t.timed(0.2, *words, "-DHANG=3")
+    assert shown.startswith("inconclusive: the time limit was reached after 2 states") and not answer["errors"], shown
+
+
+@large
+def check_an_optimised_model_notices_a_second_free(t):
+    """The C library must not get to see it: it would print a message, and may hold a lock when it aborts."""
+    t.need("cc")
+    t.file("m.c", model("if (s.x == 3) { block = malloc(24); free(block); free(block); } " + COUNT,
+                        before="#include <stdlib.h>\nstatic char *volatile block;"))
+    t.environment.pop("MALLOC_PERTURB_", None)  # it overwrites the mark of a free block
+    done = t.run("check", "m.c", "--compiler", "cc", status=1)
+    assert "(SIGABRT) after 4 steps" in done.stdout and "free()" not in done.stderr, done
+
+
 def check_prints_go_to_standard_error(t):
     t.file("m.c", model('printf("at %u\\n", s.x); puts("so"); ' + COUNT, before="#include <stdio.h>"))
     done = t.run("check", "m.c", "--compiler", "tcc", "--json", "-")

@@ -2,9 +2,11 @@
 """--checkpoint and --resume: which options agree with a file, and that no checkpoint is lost."""
 
 import json
+import lzma
 import shlex
 import signal
 import sys
+from pathlib import Path
 
 from harness import ENDLESS, large, main
 from readiness import wait_until
@@ -84,6 +86,15 @@ def check_a_file_does_not_allow_c(t):
     t.file("c.pml", "int a; active proctype P() { do :: c_code { now.a++; } od }")
     t.run("check", "c.pml", "--allow-c", "--checkpoint", "saved,0.000001", "--max-states", "500", status=3)
     t.error("check", "c.pml", "--resume", "saved", says="--allow-c")
+
+
+def check_the_oldest_format_is_refused_for_another_model(t):
+    """Later formats name the model a second time, in the section of the job."""
+    compat = Path(t.source, "tests/compat")
+    t.file("old.ckpt", lzma.decompress((compat / "golden/c9a53667/default.ckpt.xz").read_bytes()))
+    text = (compat / "models/counters.dve").read_text()
+    t.run("check", t.file("counters.dve", text), "--resume", "old.ckpt")
+    t.error("check", t.file("counters.dve", text.replace("+ 1", "+ 2")), "--resume", "old.ckpt", says="another model")
 
 
 def check_a_fresh_start_keeps_the_old_checkpoint(t):

@@ -130,7 +130,33 @@ static void known_results(void **state) {
   budget_close(budget);
 }
 
+/* The variable is dead where the process starts, so REDUCE_DEAD clears it there. */
+static void reopening_undoes_clearing(void **state) {
+  (void)state;
+  static const char text[] = "active proctype P() { byte x = _pid + 7; x = 1; assert(x) }";
+  const struct native_options options = {.compiler = NATIVE_TCC, .cache = ""};
+  struct budget *budget = budget_open(0);
+  struct arena *arena = arena_open(budget, BUDGET_MODEL);
+  struct ir_model *model = language_of_file("m.pml")->parse(
+      arena, diag_open(arena), source_make(arena, "m.pml", text, sizeof text - 1), NULL);
+  assert_non_null(model);
+  for (uint32_t i = 0; i < 3; i++) {
+    model->reductions = i == 1 ? REDUCE_DEAD : 0;
+    struct native *native = native_open(model, &options, budget, &(struct native_failure){0});
+    assert_non_null(native);
+    const struct ts *ts = native_ts(native);
+    uint8_t *row = arena_alloc(arena, ts_stride(ts->shape));
+    ts_code(ts)->initial(ts, 0, row);
+    const uint32_t x = model->process[0]->variable[0]->first_slot;
+    assert_int_equal(ts_value(&ts->shape->slot[x], row), i == 1 ? 0 : 7);
+    native_close(native);
+  }
+  arena_close(arena);
+  budget_close(budget);
+}
+
 int main(void) {
-  const struct CMUnitTest tests[] = {cmocka_unit_test(known_results)};
+  const struct CMUnitTest tests[] = {cmocka_unit_test(known_results),
+                                     cmocka_unit_test(reopening_undoes_clearing)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
