@@ -1,4 +1,5 @@
 /* test_values.c - sets of values against each value on its own. */
+#include "ir/values/result_cache.h"
 #include "ir/values/value_set.h"
 
 #include "base/bits.h"
@@ -155,10 +156,29 @@ static void test_widened(void **state) {
   }
 }
 
+/* There are more pairs than the cache has entries, so some that differ in one operand meet. */
+static void test_cached_results(void **state) {
+  (void)state;
+  struct budget *budget = budget_open(0);
+  struct arena *arena = arena_open(budget, BUDGET_MODEL);
+  struct result_cache *cache = result_cache_open(arena);
+  const struct values wide = values_between(0, 40);
+  for (int32_t i = 0; i < 2 * ROUNDS; i++) {
+    const struct values one = values_between(i % ROUNDS, i % ROUNDS);
+    const struct values *a = i < ROUNDS ? &wide : &one, *b = i < ROUNDS ? &one : &wide;
+    const struct values got = result_cache_apply(cache, IR_ADD, a, b),
+                        want = values_of_operator(IR_ADD, a, b);
+    assert_same(&got, &want);
+  }
+  arena_close(arena);
+  budget_close(budget);
+}
+
 int main(void) {
   const struct CMUnitTest tests[] = {
-      cmocka_unit_test(test_parts),      cmocka_unit_test(test_between),
-      cmocka_unit_test(test_cut),        cmocka_unit_test(test_operators),
-      cmocka_unit_test(test_large_sums), cmocka_unit_test(test_widened)};
+      cmocka_unit_test(test_parts),         cmocka_unit_test(test_between),
+      cmocka_unit_test(test_cut),           cmocka_unit_test(test_operators),
+      cmocka_unit_test(test_large_sums),    cmocka_unit_test(test_widened),
+      cmocka_unit_test(test_cached_results)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
