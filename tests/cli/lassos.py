@@ -283,6 +283,42 @@ def check_an_idle_process_with_many_outcomes_is_described(t):
         assert "Sampler[2] never moves, although it could in every state" in t.run("trail", "m.pml", "m.trail").stdout
 
 
+def dve_of(variables, *processes):
+    """Each process has one location, and is a list of guards with their effects."""
+    return variables + "".join(
+        f"\nprocess P{i} {{ state a; init a; trans " + ", ".join("a -> a { guard %s; effect %s; }" % s for s in steps)
+        + "; }" for i, steps in enumerate(processes)) + "\nsystem async;\n"
+
+
+def lasso_of(t, *words):
+    error = t.check(*words, status=1)["error"]
+    return error["length"], error["cycle_start"]
+
+
+def check_a_fair_lasso_gets_a_shorter_cycle(t):
+    """The search finds a cycle of 102 events."""
+    t.file("m.pml", "byte x; active proctype P() { do :: x < 50 -> x++ :: x == 50 -> x = 0 :: x == 1 -> x = 0 od }")
+    assert lasso_of(t, "m.pml", "--ltl", "<> (x == 100)", "--fairness", "weak") == (4, 0)
+
+
+def check_a_cycle_that_no_greedy_tour_beats_gets_the_shortest_stem(t):
+    """The search finds the cycle from 40 to 45 after 40 steps. Each tour is drawn to 100, which has both marks."""
+    t.file("m.dve", dve_of("byte x;", [("x < 45 || x >= 100 && x < 110", "x = x + 1"), ("x == 45 || x == 60", "x = 40"),
+                                       ("x == 0", "x = 60"), ("x >= 40 && x <= 45", "x = 100"), ("x == 110", "x = 1")]))
+    formula = "!([] <> (x == 40 || x == 100) && [] <> (x == 43 || x == 100))"
+    assert lasso_of(t, "m.dve", "--ltl", formula, "--cycles", "scc") == (8, 2)
+
+
+@large
+def check_a_distant_lasso_is_shortened_within_its_neighbourhood(t):
+    """64 million states are nearer than the cycle. A shortcut just before it saves 38 events."""
+    there = "x + y + w == 1200"
+    t.file("m.dve", dve_of("int x, y, w; byte z;", *([(f"{v} < 400", f"{v} = {v} + 1")] for v in "xyw"),
+                           [(there + " && z < 40", "z = z + 1"), (there + " && z == 0", "z = 40"),
+                            ("z == 40", "z = 39")]))
+    assert lasso_of(t, "m.dve", "--ltl", "<> z == 50") == (1203, 1201)
+
+
 def check_shortening_avoids_other_errors(t):
     t.file("m.pml", fault_input(t, "shortened-lasso-passes-failed-assertion.pml"))
     assert t.check("m.pml", "--property", "acceptance", status=1)["error"]["kind"] == "acceptance-cycle"
