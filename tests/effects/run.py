@@ -95,6 +95,8 @@ def judge(row, runs):
     """What is wrong with a row, or None."""
     try:
         this = figure_of(runs[row.runs()[0]], row.figure)
+        if row.than == "null" and runs[row.runs()[0]][0].returncode == 2:
+            return "the command is refused, and so has no figures"
         if row.other is None:
             that = constant(row.than)
         else:
