@@ -245,6 +245,21 @@ static void test_refused_once(void **state) {
   assert_true(seen.partial > 0 && seen.moved > 0 && seen.found > 0 && seen.verified > 0);
 }
 
+/* If the store cannot grow, the states move between the lookup of a state's successors and the
+ * engine's use of their references. */
+static void refuse_growth(const struct search_options *options) {
+  if (options->engine != engine_by_name("scc") || options->fairness != SEARCH_UNFAIR)
+    return;
+  for (world.fail_once = 1; world.fail_once > 0; world.fail_once += world.fail_once > 0)
+    search(options, 0, 0);
+}
+
+static void test_moved_within_a_lookup(void **state) {
+  (void)state;
+  each(refuse_growth, 2 * NODES);
+  assert_true(seen.verified > 0);
+}
+
 static void limit_all(const struct search_options *options) {
   uint64_t room = 16 << 10;
   while (search(options, room, 0) && room < 4 << 20)
@@ -278,9 +293,12 @@ static void test_squeezed(void **state) {
 /* Argument: only the case of that name; it may contain * and ?. */
 int main(int n, char **word) {
   cmocka_set_test_filter(n > 1 ? word[1] : NULL);
-  const struct CMUnitTest tests[] = {
-      cmocka_unit_test(test_all_there),           cmocka_unit_test(test_refused_from_then_on),
-      cmocka_unit_test(test_refused_for_a_while), cmocka_unit_test(test_limits),
-      cmocka_unit_test(test_refused_once),        cmocka_unit_test(test_squeezed)};
+  const struct CMUnitTest tests[] = {cmocka_unit_test(test_all_there),
+                                     cmocka_unit_test(test_refused_from_then_on),
+                                     cmocka_unit_test(test_refused_for_a_while),
+                                     cmocka_unit_test(test_limits),
+                                     cmocka_unit_test(test_refused_once),
+                                     cmocka_unit_test(test_squeezed),
+                                     cmocka_unit_test(test_moved_within_a_lookup)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
