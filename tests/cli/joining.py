@@ -86,6 +86,7 @@ def check_an_assertion_on_one_of_two_meeting_paths_fails(t):
     for options in ":: skip :: assert(false)", ":: assert(false) :: skip":
         t.file("m.pml", f"bit x; init {{ atomic {{ skip; if {options} fi; x = 1; x = 0 }} }}")
         assert t.check("m.pml", "--reduce", "join", status=1)["error"]["kind"] == "assertion"
+        t.check("m.pml", "--reduce", "join", "--no-audit", status=1)
 
 
 def check_only_a_real_cycle_is_endless(t):

@@ -388,6 +388,14 @@ def check_sets_that_need_going_back(t):
         for i, (take, put) in enumerate(change))))
     bits = {v["name"]: v["bits"] for v in json.loads(t.run("info", "m.pnml", "--json", "-").stdout)["variables"]}
     assert bits["p5"] == 1, bits
+    # p3, p4 and p5 share one number only if a set is completed after going back has emptied the stack.
+    change = [((1,), (6, 5, 0)), ((6, 1), (2,)), ((1, 0), (5, 6, 0)), ((6, 4), (6, 5)), ((5,), (3,)),
+              ((1, 4, 5), (1, 5)), ((3,), (0, 2, 4))]
+    t.file("m.pnml", net("".join(place(f"p{i}", int(i in (3, 6))) for i in range(7)) + "".join(
+        transition(f"t{i}") + "".join(arc(f"p{k}", f"t{i}") for k in take) + "".join(arc(f"t{i}", f"p{k}") for k in put)
+        for i, (take, put) in enumerate(change))))
+    bits = {v["name"]: v["bits"] for v in json.loads(t.run("info", "m.pnml", "--json", "-").stdout)["variables"]}
+    assert bits.get("p3|..|p5") == 2, bits
 
 
 def check_pages_and_references(t):
