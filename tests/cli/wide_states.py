@@ -56,6 +56,25 @@ def check_counts_in_all_orders_and_partitions(t):
 
 
 @large
+def check_a_value_that_one_partition_sees_is_covered_by_all(t):
+    """Each rare value is in a single state. A store that got it before its codec was extended would stop encoding."""
+    t.file("m.pml", """int a, b, c, copy[12], rare[8];
+active proctype P() {
+  do
+  :: d_step { a < 39 -> a++; copy[0] = a * 1000; copy[1] = -a; copy[2] = a * 70000; copy[3] = -70000 }
+  :: d_step { b < 39 -> b++; copy[5] = -b; copy[6] = b * 1000; copy[7] = b * 70000; copy[8] = -70000 }
+  :: d_step { c < 39 -> c++ }
+  :: d_step { a == 18 && b == 18 && c >= FROM && c < FROM + 8 -> rare[c - FROM] = 1 }; break
+  od;
+  end: false
+}
+""")
+    without, with_rare = (t.check("m.pml", *PLAIN, "--threads", "3", "--no-deadlock", f"-DFROM={n}") for n in (99, 16))
+    assert with_rare["states"]["stored"] == without["states"]["stored"] + 8, (with_rare["states"], without["states"])
+    assert size(with_rare) < 1.1 * size(without), (size(with_rare), size(without))
+
+
+@large
 def check_errors_in_encoded_states(t):
     model = t.file("m.pml", GROWS)
     for words in [["--invariant", "!(late == -3 && a == 7)"], ["--ltl", "[] (late == -3 -> <> (late == 0))"]]:
