@@ -530,8 +530,18 @@ def check_reduced_invariants_over_two_places(t):
                          arc("a", "left") + arc("left", "b") + arc("c", "right") + arc("right", "d")))
     assert t.check("m.pnml", "--reduce", "por")["states"]["stored"] == 3
     for text in ("b <= d", "d <= b"):
-        for words in ((), ("--order", "dfs")):
+        for words in ((), ("--order", "dfs"), ("--no-audit",)):
             t.run("check", "m.pnml", "--invariant", text, "--reduce", "por", *words, status=1)
+
+
+def check_a_reduced_set_has_those_who_fill_an_empty_place(t):
+    """The first transition waits for a token in p4, which three others supply."""
+    change = [((4, 1), 6), ((1,), 4), ((0,), 6), ((2, 3), 4), ((3,), 6), ((0,), 4)]
+    t.file("m.pnml", net("".join(place(f"p{i}", int(i in (1, 2, 3))) for i in range(7)) + "".join(
+        transition(f"t{i}") + "".join(arc(f"p{k}", f"t{i}") for k in take) + arc(f"t{i}", f"p{put}")
+        for i, (take, put) in enumerate(change))))
+    for reduce in ("none", "por"):
+        assert t.check("m.pnml", "--reduce", reduce, "--no-audit", "--keep-going")["deadlocks"] == 3, reduce
 
 
 def check_places_that_never_change_can_be_asked_for(t):
