@@ -43,7 +43,6 @@ def result(t, *words, status=0):
     if "Z3 could not" in done.stderr:
         t.skip("Z3 is not installed")
     assert done.returncode == status, done.stdout + done.stderr
-    assert "CAIRN_Z3" in t.environment or "the audit has found" not in done.stderr, done.stderr
     return json.loads(done.stdout)
 
 

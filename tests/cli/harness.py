@@ -142,6 +142,9 @@ class Test:
             assert done.returncode == status, \
                 f"cairn {' '.join(map(str, words))}: status {done.returncode}, not {status}\n" \
                 f"{done.stdout[-1500:]}{done.stderr[-1500:]}"
+        # The audit repairs the verdict of a wrong reduction, so the status alone would hide it.
+        is_faulty = self.environment.get("CAIRN_FAULT") or "CAIRN_Z3" in self.environment
+        assert is_faulty or "the audit has found a fault" not in done.stderr, (words, done.stderr)
         if "--json" in words[:-1]:
             after = json_file(words, self.folder)
             wrong = json_complaints(words[0], done.stdout if words[words.index("--json") + 1] == "-" else after if after != before else "")

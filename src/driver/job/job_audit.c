@@ -267,7 +267,7 @@ static void audit_search(struct job *job, const struct attempt *a) {
     return;
   if (!is_plain && (a->result.samples != NULL || a->role == ATTEMPT_RESTORED))
     run_audit(job, a, &result);
-  sum->missed += result.sampled == 0;
+  sum->missed += result.sampled == 0 && result.failed == CHECK_NOTHING;
   sum->audits++;
   sum->partial += !result.is_whole;
   sum->sampled += result.sampled;
