@@ -469,7 +469,7 @@ def check_a_slice_keeps_what_releases_an_inhibitor(t):
     t.file("m.pnml", net(cycles(40) + gate))
     t.file("f.xml", QUERY % formula("f", SOME % at_least(1, "goal")))
     answer = result(t, "--queries", "f.xml", "--plan-after", "1", "--shortcuts", "none")
-    assert answer["queries"][0]["answer"] == "TRUE", answer["queries"]
+    assert [(q["answer"], q["technique"]) for q in answer["queries"]] == [("TRUE", "explicit")], answer["queries"]
 
 
 def check_the_witness_of_a_slice_is_a_run_of_the_net(t):
