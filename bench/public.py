@@ -36,10 +36,16 @@ def promela(file: str) -> str:
     return str(SHARED / "models/promela" / file)
 
 
+def rows_of(path: Path) -> list[dict[str, str]]:
+    """The rows of a TSV file. A line that begins with # is a comment."""
+    lines = path.read_text(encoding="utf-8").splitlines()
+    return list(csv.DictReader((line for line in lines if not line.startswith("#")), delimiter="\t", restval=""))
+
+
 def table(name: str) -> list[dict[str, str]]:
     """The rows of a table in tests/tables. If its head has a line `# models: PATH`, only those whose model is there."""
-    lines = (ROOT / "tests/tables" / name).read_text(encoding="utf-8").splitlines()
-    rows = list(csv.DictReader((line for line in lines if not line.startswith("#")), delimiter="\t", restval=""))
+    file = ROOT / "tests/tables" / name
+    lines, rows = file.read_text(encoding="utf-8").splitlines(), rows_of(file)
     for path in ("models/" + line.split()[2] for line in lines if line.startswith("# models: ")):
         require(os.path.dirname(path.partition("{")[0]))
         absent = sorted(filter(lack, {path.format(**row) for row in rows}))

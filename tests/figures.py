@@ -298,8 +298,11 @@ CHECKS = (claim_complaints, reduction_complaints, verdict_complaints, query_comp
           level_complaints, memory_complaints, move_complaints, error_complaints)
 
 
-def complaints(a, status=None):
-    """What in the object `a` contradicts itself, as sentences; `status`: that of the process."""
+def complaints(a, status=None, is_faulty=False):
+    """What in the object `a` contradicts itself, as sentences; `status`: that of the process.
+
+    The audit repairs the verdict of a wrong reduction, so its finding counts too, unless a fault was injected.
+    """
     if a is None:
         return ["no JSON"]
     wrong = schema.complaints(a)
@@ -317,6 +320,8 @@ def complaints(a, status=None):
         return wrong
     for check in CHECKS:
         wrong += check(a)
+    if not is_faulty and (a.get("audit") or {}).get("failed"):
+        wrong.append("the audit has found a fault: " + a["audit"]["failed"])
     return wrong
 
 

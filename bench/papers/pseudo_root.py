@@ -15,8 +15,8 @@ def family(section: Section, bench: Bench, name: str, table: str) -> list[tuple[
     sizes = [*paper, timed, largest][:len(paper) + bench.pick(0, 1, 2)]
     models = {n: bench.generate(f"{n} {noun}", "automata.py", name, n) for n in sizes}
     ways = {"plain": "", "forget": FORGET}
-    got = bench.map(lambda key: bench.run(key[0], ways[key[1]], is_timed=key[0] == models[max(sizes)]),
-                    [(model, way) for model in models.values() for way in ways])
+    *smaller, last = (models[n] for n in sorted(sizes))
+    got = bench.grid(smaller, ways) | bench.grid([last], ways, is_timed=True)
     plain, forget = ({n: got[model, way] for n, model in models.items()} for way in ("plain", "forget"))
     section.same(f"The states of {span(paper)} {noun}", [paper[n][0] for n in paper],
                  [plain[n].stored for n in paper])

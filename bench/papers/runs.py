@@ -3,7 +3,6 @@
 Many runs depend on earlier results, so each is a suite of one row. `cairn bench` keeps its result in the folder, and
 returns that at once if it is asked again with the same program and model.
 """
-import csv
 import hashlib
 import json
 import os
@@ -63,8 +62,7 @@ FORMULAS = ("guarantee limit states.stored states.peak_stored states.peak_tree s
 
 def figures(name: str) -> list[dict[str, str]]:
     """The rows of a table of a paper."""
-    with open(Path(__file__).with_name("figures") / f"{name}.tsv", encoding="utf-8") as file:
-        return list(csv.DictReader((line for line in file if not line.startswith("#")), delimiter="\t"))
+    return public.rows_of(Path(__file__).with_name("figures") / f"{name}.tsv")
 
 
 def own(name: str, file: str, options: str = "") -> Model:

@@ -134,6 +134,9 @@ class Test:
         path.write_bytes(text if isinstance(text, bytes) else text.encode())
         return name
 
+    def is_faulty(self):
+        return bool(self.environment.get("CAIRN_FAULT")) or "CAIRN_Z3" in self.environment
+
     def run(self, *words, status=0, give=None, **more):
         before = json_file(words, self.folder)
         done = subprocess.run([self.cairn, *words], cwd=self.folder, env=self.environment, timeout=HANG_SECONDS,
@@ -143,8 +146,7 @@ class Test:
                 f"cairn {' '.join(map(str, words))}: status {done.returncode}, not {status}\n" \
                 f"{done.stdout[-1500:]}{done.stderr[-1500:]}"
         # The audit repairs the verdict of a wrong reduction, so the status alone would hide it.
-        is_faulty = self.environment.get("CAIRN_FAULT") or "CAIRN_Z3" in self.environment
-        assert is_faulty or "the audit has found a fault" not in done.stderr, (words, done.stderr)
+        assert self.is_faulty() or "the audit has found a fault" not in done.stderr, (words, done.stderr)
         if "--json" in words[:-1]:
             after = json_file(words, self.folder)
             wrong = json_complaints(words[0], done.stdout if words[words.index("--json") + 1] == "-" else after if after != before else "")
@@ -201,7 +203,7 @@ class Test:
         if "--fail-vacuous" in words and answer["verdict"] == "verified" and answer["vacuity"]["findings"]:
             assert status == 1, f"{words}: a vacuous pass ended with status {status}"
             status = 0
-        wrong = contradictions(answer, status)
+        wrong = contradictions(answer, status, self.is_faulty())
         assert not wrong, f"{words}: {wrong}"
         return answer
 
@@ -210,7 +212,7 @@ class Test:
         done = self.run("check", "--time", str(seconds), "--json", "timed.json", *words, status=status)
         answer = json.loads((self.folder / "timed.json").read_text())
         (self.folder / "timed.json").unlink()
-        wrong = contradictions(answer, status)
+        wrong = contradictions(answer, status, self.is_faulty())
         assert not wrong and "before the model could run" not in done.stderr, (wrong, done)
         return done.stdout, answer
 

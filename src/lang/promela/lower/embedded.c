@@ -137,15 +137,13 @@ static bool may_run(struct promela_lower *l, struct span span) {
  * (has_memory). Backtracking does not undo changes to such data, so the search must watch
  * it. */
 static void note_features(struct promela_lower *l, const char *text) {
-  static const char *const storage[] = {"static", "malloc", "calloc", "realloc", "include"};
   struct embedded_word w = {.at = text};
   l->ir.embedded->has_memory |= l->model->c_globals.n > 0;
   while (embedded_next_word(&w)) {
     l->has_c_macros |= w.before == '#' && embedded_is_word(&w, "define");
     l->hides_c_addresses |= embedded_is_among(
         &w, "_Generic __builtin_choose_expr __extension__ __real__ asm __asm __asm__");
-    for (size_t i = 0; i < sizeof storage / sizeof *storage; i++)
-      l->ir.embedded->has_memory |= embedded_is_word(&w, storage[i]);
+    l->ir.embedded->has_memory |= embedded_is_among(&w, "static malloc calloc realloc include");
   }
 }
 
