@@ -36,10 +36,10 @@ papers-full: has-models paper-tools
 	@$(PAPERS) --folder build/papers-full --size full
 
 bench-caching: has-models paper-tools
-	@$(PAPERS) --folder build/papers-full --size full caching-table-2
+	@$(PAPERS) --folder build/bench-caching --size full caching-table-2
 
 bench-sweep: has-models paper-tools
-	@$(PAPERS) --folder build/papers-full --size full caching-table-3
+	@$(PAPERS) --folder build/bench-sweep --size full caching-table-3
 
 bench-nets: all
 	@bench/nets.py --cairn build/cairn

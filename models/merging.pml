@@ -4,8 +4,14 @@
  *
  * cairn test: --expect verified
  * Try:     --plan none, with and without --reduce merge */
+#ifdef GLOBAL
+byte floor;
+#endif
+
 active proctype Lift() {
+#ifndef GLOBAL
   byte floor;
+#endif
   select (floor : 0 .. 2);
   do
   :: floor != 2 -> floor++

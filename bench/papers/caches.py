@@ -18,6 +18,8 @@ SHARES = (5, 8, 12, 16, 24, 32, 64)
 BY_DEGREE = ["share/24+in-degree+random", "out-degree+near+random", "stratified/20+in-degree+random"]
 BREADTH_FIRST = [*BY_DEGREE, "share/8+random", "in-degree+age", "share/8+age", "out-degree+near+age", "share/3+age",
                  "share/24+in-degree+age", "near+age"]
+SAMPLE = ["random", "age", "near+random", "in-degree+random", "out-degree+random", "stratified/8+random",
+          "stratified/20+in-degree+random", "share/8+random"]  # one strategy of each kind
 SWEEP_STRATEGIES = ("share/16+random", "share/48+random")
 SWEEP_STEPS = 20  # of what the sweep-line alone stores
 
@@ -88,6 +90,11 @@ class Caches:
         visits = attempt(size, True)
         assert visits is not None
         return Cache(size, round(100 * visits / self.states))
+
+    def successes(self, order: str, percent: int) -> int:
+        """How many strategies of the sample succeed, in the action order that has won."""
+        ways = (self.winner[order]._replace(strategy=strategy) for strategy in SAMPLE)
+        return sum(self.run(way, percent, False, VISITS * self.states).is_exact for way in ways)
 
 
 def sweep(bench: Bench, model: Model, states: int, levels: range) -> tuple[int, Result, Result]:

@@ -2,7 +2,7 @@
 from collections.abc import Callable
 from statistics import fmean
 
-from .caches import OPTIONS, ORDERS, STEP, VISITS, Cache, Caches, sweep
+from .caches import OPTIONS, ORDERS, SAMPLE, STEP, VISITS, Cache, Caches, sweep
 from .report import Plot, Section, listed
 from .runs import Bench, Model, Result, figures, own, published
 
@@ -45,6 +45,8 @@ def table(section: Section, title: str, cells: Cells, paper: Cells) -> None:
 
 
 def orders(section: Section, bench: Bench) -> None:
+    successes: dict[str, list[float]] = {"bfs": [], "dfs": []}  # in percent, for each model
+
     def search(model: Model) -> Cells:
         caches = Caches(bench, model, bench.pick(1, 3))
         cells: Cells = {}
@@ -53,6 +55,8 @@ def orders(section: Section, bench: Bench) -> None:
             for chains in CHAINS:
                 cells[model.name, chains, order] = caches.smallest(order, CHAINS[chains], first, "alt:1,8")
                 first = cells[model.name, chains, order].size
+                if chains == "no" and order in successes:
+                    successes[order].append(100 * caches.successes(order, first) / len(SAMPLE))
         return cells
 
     cells = {key: cell for found in bench.map(search, models(bench)).values() for key, cell in found.items()}
@@ -71,6 +75,9 @@ def orders(section: Section, bench: Bench) -> None:
         a, b = ours[less][figure], ours[more][figure]
         section.claim(text, f"{paper[less][figure]:.3g}% against {paper[more][figure]:.3g}%",
                       f"{a:.3g}% against {b:.3g}%", a < b)
+    a, b = fmean(successes["bfs"]), fmean(successes["dfs"])
+    section.claim("With the smallest cache, more strategies succeed breadth-first than depth-first.", "66% against 25%",
+                  f"{a:.0f}% against {b:.0f}% of {len(SAMPLE)} strategies", a > b)
     section.claim(f"{ALTERNATION} The difference is less than a step of {STEP}%, too little for a few models to show; "
                   "the full size judges it on Table 2.", f"{paper['no', 'alt'][0]}% against {paper['no', 'dfs'][0]}%",
                   f"{ours['no', 'alt'][0]:.3g}% against {ours['no', 'dfs'][0]:.3g}%", None)

@@ -1,4 +1,6 @@
 """Table 6.1 of the paper on ComBack, and what its text concludes."""
+from itertools import product
+
 from .report import Plot, Section, listed, span
 from .runs import Bench, Model, Result, figures, own
 
@@ -50,7 +52,7 @@ def coverage(section: Section, names: dict[Model, str], got: Results) -> None:
     theirs, ours = missed("Bit-state")
     section.claim("Bitstate hashing with 15 bits in 12.5 MiB misses at most one state in a million.",
                   span(theirs) + " missed", span(ours) + " missed",
-                  all(n <= whole[model].stored / 1e6 for n, model in zip(ours[::2], names)))
+                  all(n <= whole[model].stored / 1e6 for n, (model, _) in zip(ours, product(names, ORDERS))))
 
 
 def costs(section: Section, bench: Bench, names: dict[Model, str], got: Results) -> None:
@@ -59,8 +61,10 @@ def costs(section: Section, bench: Bench, names: dict[Model, str], got: Results)
                   span(bytes_) + " bytes", max(bytes_) <= 4 * WORDS)
     shares = [100 * memory(got[model, ("ComBack", "bfs")]) / memory(got[model, ("Standard", "bfs")])
               for model in names if model.name.startswith("DB")]
-    section.claim("With long states (DB), ComBack needs less memory than the standard search.", "25 to 28%",
+    section.claim("With long states (DB), ComBack needs less memory than the standard search.", "less",
                   span(shares) + "% of a standard search that packs its states", max(shares) < 100)
+    section.claim("It needs about a quarter. Cairn's standard search packs its states, so the shares do not compare.",
+                  "25 to 28%", span(shares) + "%", None)
     times = [got[model, ("ComBack", "bfs")].seconds / got[model, ("Standard", "bfs")].seconds for model in names]
     section.claim("Breadth-first, reconstruction costs a small factor in time.", "0.5 to 7.6 times",
                   span(times) + " times", None)

@@ -56,7 +56,8 @@ def stacks(section: Section, bench: Bench) -> None:
 
 
 def table_1(section: Section, bench: Bench) -> None:
-    paper = {published(row["model"] + " *", "promela/" + PUBLIC[row["model"]]): row for row in figures("edge-lean")}
+    paper = {published(row["model"] + " *" * (row["model"] != "petersonN"), "promela/" + PUBLIC[row["model"]]): row
+             for row in figures("edge-lean")}
     got = bench.grid(paper, {way: WAYS[way] for way in ("plain", "lean", "tnf")})
     ours = {(m, way): 100 * r.events / got[m, "plain"].events for (m, way), r in got.items()}
     theirs = {(m, way): 100 * int(row[way + "_events"]) / int(row["events"]) for m, row in paper.items()
@@ -66,8 +67,13 @@ def table_1(section: Section, bench: Bench) -> None:
                       span(theirs[m, way] for m in paper) + "%", span(ours[m, way] for m in paper) + "%",
                       all(got[m, way].stored == got[m, "plain"].stored and ours[m, way] <= theirs[m, way]
                           for m in paper))
-    section.table("Table 1", "The paper's figures are in parentheses. It used other versions of these models, and "
-                  "five more that are not public.", "model|states|edge-lean, % of events|TNF, %|depth|edge-lean|TNF",
+    peterson, row = next(item for item in paper.items() if item[0].name == "petersonN")
+    lean, tnf = (got[peterson, way].depth for way in ("lean", "tnf"))
+    section.claim("Table 1: on petersonN, trace normal forms need a smaller stack than edge-lean search.",
+                  f"{row['tnf_depth']} against {row['lean_depth']}", f"{tnf} against {lean}", tnf < lean)
+    section.table("Table 1", "The paper's figures are in parentheses. They include Spin's statement merging and resets "
+                  "of dead variables, and Cairn's do not. Its five other models are not public.",
+                  "model|states|edge-lean, % of events|TNF, %|depth|edge-lean|TNF",
                   [[m.name, f"{got[m, 'plain'].stored} ({row['states']})",
                     *(f"{ours[m, way]:.1f} ({theirs[m, way]:.1f})" for way in ("lean", "tnf")),
                     *(f"{got[m, way].depth} ({row[column]})" for way, column in

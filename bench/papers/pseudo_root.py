@@ -43,9 +43,10 @@ def family(section: Section, bench: Bench, name: str, table: str) -> list[tuple[
 def puzzle(section: Section, bench: Bench) -> None:
     paper = next(row for row in figures("pseudo-root") if row["family"] == "puzzle")
     states, peak = int(paper["states"]), int(paper["peak"])
-    got = bench.run(bench.generate("puzzle", "nets.py", "puzzle", 0), f"{FORGET} --invariant 'big_1_3 == 0'")
+    got = bench.run(bench.generate("puzzle *", "nets.py", "puzzle", 0), f"{FORGET} --invariant 'big_1_3 == 0'")
     section.claim("Until the puzzle is solved, less than a sixteenth of the visited states is stored.",
-                  f"{peak:,} of {states:,}", f"{got.peak:,} of {got.visited:,}", 0 < 16 * got.peak < got.visited)
+                  f"{peak:,} of {states:,}", f"{got.peak:,} of {got.visited:,} on our net of the puzzle *",
+                  got.verdict == "violated" and 0 < 16 * got.peak < got.visited)
 
 
 def repeat(bench: Bench) -> Section:

@@ -37,6 +37,7 @@ class Model(NamedTuple):
 
 class Result(NamedTuple):
     """What a run has measured. A count that does not apply to it is 0."""
+    verdict: str
     guarantee: str
     limit: str
     stored: int
@@ -56,8 +57,8 @@ class Result(NamedTuple):
         return self.guarantee == "exact"
 
 
-FORMULAS = ("guarantee limit states.stored states.peak_stored states.peak_tree states.persistent states.visited events "
-            "refired depth memory.store memory.open seconds.search").split()
+FORMULAS = ("verdict guarantee limit states.stored states.peak_stored states.peak_tree states.persistent "
+            "states.visited events refired depth memory.store memory.open seconds.search").split()
 
 
 def figures(name: str) -> list[dict[str, str]]:
@@ -104,14 +105,17 @@ class Bench:
         suite = self.folder / (hashlib.sha256(f"{model.path} {options}".encode()).hexdigest()[:16] + ".tsv")
         lines = [["set", "seconds", str(MOST_SECONDS)], ["model", "model", os.path.relpath(model.path, self.folder)],
                  ["run", "run", options], ["table", "run", "rows=run", *(f"show={f}:={f}" for f in FORMULAS)]]
+        results = suite.with_suffix(".jsonl")
         with self.locks.setdefault(suite, Lock()):
             suite.write_text("".join("\t".join(line) + "\n" for line in lines), encoding="utf-8")
-            done = subprocess.run([self.cairn, "bench", suite, "--results", suite.with_suffix(".jsonl"), "--repeat",
-                                   "1", "--table", "json"], capture_output=True, text=True, check=False)
-        if done.returncode != 0:
-            raise RunFailed(f"cairn check {shlex.quote(str(model.path))} {options}\n{done.stderr.strip()}")
-        row = json.loads(done.stdout)[0]["rows"][0]
-        return Result(row["guarantee"], row["limit"] or "", *(row[f] or 0 for f in FORMULAS[2:]))
+            done = subprocess.run([self.cairn, "bench", suite, "--results", results, "--repeat", "1", "--table",
+                                   "json"], capture_output=True, text=True, check=False)
+            row = json.loads(done.stdout)[0]["rows"][0] if done.returncode == 0 else None
+            if row is None or "interrupted" in (row["limit"] or ""):
+                results.unlink(missing_ok=True)  # so that the next command tries again
+                raise RunFailed(f"cairn check {shlex.quote(str(model.path))} {options}\n"
+                                + (row["limit"] if row else done.stderr.strip()))
+        return Result(row["verdict"], row["guarantee"], row["limit"] or "", *(row[f] or 0 for f in FORMULAS[3:]))
 
     def map(self, job: Callable[[T], U], items: Iterable[T]) -> dict[T, U]:
         """The result for each item, computed on all cores."""

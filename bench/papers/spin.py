@@ -16,8 +16,11 @@ def merging(section: Section, bench: Bench) -> None:
     """Spin counts the arrival at the initial state as a transition."""
     for way, options, theirs in ("without", "", [8, 12]), ("with", "--reduce merge", [4, 8]):
         got = bench.run(own("merging", "merging.pml"), options)
-        section.same(f"The states and transitions of the example, {way} statement merging", theirs,
-                     [got.stored, got.events + 1])
+        section.same(f"The states and transitions of the example, rewritten as a lift *, {way} statement merging",
+                     theirs, [got.stored, got.events + 1])
+    got = bench.run(own("merging", "merging.pml", "-D GLOBAL"), "--reduce merge")
+    section.claim("Spin does not merge statements on a global variable. Cairn does, if no other process uses it.",
+                  "8; 12", listed([got.stored, got.events + 1]), None)
 
 
 def growth(section: Section, bench: Bench) -> None:
@@ -51,8 +54,11 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
             ("automaton:bytes", ["full"], "The minimal automaton saves memory."),
             ("automaton:collapse", ["collapse", "automaton:bytes"], "Together they save more than either."),
             ("compact", ["full"], "Hash compaction saves memory.")):
-        section.claim(text, f"{theirs[name]:.1f}% of full storage", f"{ours[name]:.1f}%",
+        section.claim(text, f"{theirs[name]:.1f}% of full storage", f"{ours[name]:.1f}% on {model.name}",
                       all(ours[name] < ours[other] for other in others))
+    section.claim("On the chapter's model, the automaton alone also beats collapse compression. That depends on how "
+                  "regular the set of states is.", f"{theirs['automaton:bytes']:.1f}% against {theirs['collapse']:.1f}%",
+                  f"{ours['automaton:bytes']:.1f}% against {ours['collapse']:.1f}% on {model.name}", None)
     for name, text, least in (("compact", "Hash compaction with four bytes finds", 99.9),
                               ("bitstate", "Bitstate hashing, with two bits of six per state, finds", 90)):
         found = 100 * got[name].stored / whole.stored
