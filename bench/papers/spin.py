@@ -56,8 +56,8 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
             ("compact", ["full"], "Hash compaction saves memory.")):
         section.claim(text, f"{theirs[name]:.1f}% of full storage", f"{ours[name]:.1f}% on {model.name}",
                       all(ours[name] < ours[other] for other in others))
-    section.claim("On the chapter's model, the automaton alone also beats collapse compression. That depends on how "
-                  "regular the set of states is.", f"{theirs['automaton:bytes']:.1f}% against {theirs['collapse']:.1f}%",
+    section.claim("On the chapter's model, the automaton alone also beats collapse compression. That depends much "
+                  "on the model.", f"{theirs['automaton:bytes']:.1f}% against {theirs['collapse']:.1f}%",
                   f"{ours['automaton:bytes']:.1f}% against {ours['collapse']:.1f}% on {model.name}", None)
     for name, text, least in (("compact", "Hash compaction with four bytes finds", 99.9),
                               ("bitstate", "Bitstate hashing, with two bits of six per state, finds", 90)):
