@@ -135,6 +135,7 @@ static void compare_rebuilt(void *context, uint64_t state, uint32_t request, con
 static void rebuild_alone(struct comback_worker *worker, uint64_t state, uint32_t i) {
   struct rebuild *r = &worker->rebuild;
   uint32_t length = rebuild_state(r, state, r->row[0]);
+  cache_state(worker, state, r->row[0], length);
   if (is_row(worker->rows, i, r->row[0], length))
     answer_old(worker, i, state);
 }
