@@ -9,7 +9,7 @@ import json
 import re
 import sys
 
-from harness import huge, large, main
+from harness import huge, main
 
 # Each model has no error, and comes with a goal that holds in few states and one that holds in none.
 STAIRS = ("m.pml", "byte a, b, c;\nactive proctype A() { a++; a++; a++ }\nactive proctype B() { b++; b++; b++ }\n"
@@ -92,7 +92,7 @@ def check_each_method(t):
     assert set(accepted) == set(values), set(values) - set(accepted)
 
 
-@large
+@huge
 def check_each_pair(t):
     pairs = [pair for two in itertools.combinations(dimensions(t), 2) for pair in itertools.product(*two)]
     compare_all(t, [STAIRS], pairs, len(pairs) // 2)
