@@ -39,8 +39,9 @@ def check_a_trail_is_read_from_the_disk(t):
 
 
 def check_a_full_disk_is_inconclusive(t):
+    mib = 16 if t.is_sanitized() else 5  # the queue must fill an eighth of a budget that also holds the program
     words = ["check", t.file("m.pml", MODEL), "-D", "MOST=99", "--store", "automaton", "--compiler", "tcc",
-             "--memory", t.room(5), "--disk-folder", "."]
+             "--memory", t.room(mib), "--disk-folder", "."]
     assert "the files in . would exceed 2.0 MiB (--disk)" in t.run(*words, "--disk", "2M", status=3).stdout
     done = t.run(*words, status=3, preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (1 << 21, 1 << 21)))
     assert "the files in . have failed: File too large" in done.stdout, done.stdout
