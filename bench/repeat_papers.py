@@ -37,6 +37,8 @@ def main() -> int:
     bench = Bench(os.path.abspath(args.cairn), args.folder / f"runs-{args.size}", args.size)
     if args.size == "full":
         public.require("models/dve")
+        for file in edge_lean.PUBLIC.values() if "edge-lean" in (args.names or PAPERS) else []:
+            public.promela(file)
     else:
         shutil.rmtree(bench.folder, ignore_errors=True)
     bench.folder.mkdir(parents=True, exist_ok=True)
@@ -57,7 +59,7 @@ def main() -> int:
         return 2
     text.write_text(report.as_text(sections), encoding="utf-8")
     page.write_text(report.as_html(sections), encoding="utf-8")
-    failed = [claim for section in sections for claim in section.claims if claim.holds is False]
+    failed = [claim for section in sections for claim in section.claims if claim.verdict == "FAILS"]
     print(*map(report.claim_text, failed), f"{report.summary(sections)}: see {text} and {page}", sep="\n")
     if not report.can_plot():
         print("note: the page has no plots, because gnuplot is not installed")

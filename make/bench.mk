@@ -1,6 +1,6 @@
 # Benchmarks. See docs/benchmarks/results.md.
 #
-#   make papers-full    `make papers` with larger sizes and the tables on public models (hours); continues if interrupted
+#   make papers-full    `make papers` with larger sizes and the tables on public models; continues if interrupted
 #   make bench          speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
 #   make bench-rate     whether a store gets slower as it fills, up to 50 million states

@@ -64,8 +64,9 @@ def orders(section: Section, bench: Bench) -> None:
     paper = {(row["chains"], row["order"]): (float(row["cache"]), float(row["visits"])) for row in figures("caching")
              if row["model"] == "mean"}
     section.claim("State caching ends in every order (" + ", ".join(ORDERS) + "), and on average with less than half "
-                  "of the states.", listed(paper["no", order][0] for order in ORDERS) + "%",
-                  listed(ours["no", order][0] for order in ORDERS) + "%", all(size < 50 for size, _ in ours.values()))
+                  "of the states.", listed(paper["no", order][0] for order in ORDERS) + "% on 135 models",
+                  listed(ours["no", order][0] for order in ORDERS) + "% on ours *",
+                  all(size < 50 for size, _ in ours.values()))
     for text, figure, less, more in (
             ("Depth-first search needs a smaller cache than breadth-first search.", 0, ("no", "dfs"), ("no", "bfs")),
             ("Breadth-first search visits fewer states than depth-first search.", 1, ("no", "bfs"), ("no", "dfs")),
@@ -74,13 +75,14 @@ def orders(section: Section, bench: Bench) -> None:
             ("Chain reduction shrinks the breadth-first cache.", 0, ("yes", "bfs"), ("no", "bfs"))):
         a, b = ours[less][figure], ours[more][figure]
         section.claim(text, f"{paper[less][figure]:.3g}% against {paper[more][figure]:.3g}%",
-                      f"{a:.3g}% against {b:.3g}%", a < b)
+                      f"{a:.3g}% against {b:.3g}% *", a < b)
     a, b = fmean(successes["bfs"]), fmean(successes["dfs"])
     section.claim("With the smallest cache, more strategies succeed breadth-first than depth-first.", "66% against 25%",
-                  f"{a:.0f}% against {b:.0f}% of {len(SAMPLE)} strategies", a > b)
-    section.claim(f"{ALTERNATION} The difference is less than a step of {STEP}%, too little for a few models to show; "
-                  "the full size judges it on Table 2.", f"{paper['no', 'alt'][0]}% against {paper['no', 'dfs'][0]}%",
-                  f"{ours['no', 'alt'][0]:.3g}% against {ours['no', 'dfs'][0]:.3g}%", None)
+                  f"{a:.0f}% against {b:.0f}% of {len(SAMPLE)} strategies *", a > b)
+    a, b = ours["no", "alt"][0], ours["no", "dfs"][0]
+    section.compare(f"{ALTERNATION} The difference is less than a step of {STEP}%, too little for a few models to "
+                    "show; the full size judges it on Table 2.",
+                    f"{paper['no', 'alt'][0]}% against {paper['no', 'dfs'][0]}%", f"{a:.3g}% against {b:.3g}% *", a < b)
     table(section, "The orders, on models of our own", cells, {})
 
 
@@ -136,7 +138,7 @@ def sweep_line(section: Section, bench: Bench, title: str, paper: dict[Model, di
 def own_sweep_line(section: Section, bench: Bench) -> None:
     alone, cached = sweep_line(section, bench, "The sweep-line, on models of our own", {m: {} for m in models(bench)})
     section.claim("State caching lowers the peak of the sweep-line.", "2.0 to 2.9 times on average",
-                  f"from {alone:.1f}% to {cached:.1f}% on average", cached < alone < 100)
+                  f"from {alone:.1f}% to {cached:.1f}% on average *", cached < alone < 100)
 
 
 def table_2(section: Section, bench: Bench) -> None:

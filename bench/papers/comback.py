@@ -63,13 +63,13 @@ def costs(section: Section, bench: Bench, names: dict[Model, str], got: Results)
               for model in names if model.name.startswith("DB")]
     section.claim("With long states (DB), ComBack needs less memory than the standard search.", "less",
                   span(shares) + "% of a standard search that packs its states", max(shares) < 100)
-    section.claim("It needs about a quarter. Cairn's standard search packs its states, so the shares do not compare.",
-                  "25 to 28%", span(shares) + "%", None)
+    section.compare("It needs about a quarter. Cairn's standard search packs its states, so the shares do not compare.",
+                    "25 to 28%", span(shares) + "%", max(shares) <= 28)
     times = [got[model, ("ComBack", "bfs")].seconds / got[model, ("Standard", "bfs")].seconds for model in names]
     section.claim("Breadth-first, reconstruction costs a small factor in time.", "0.5 to 7.6 times",
                   span(times) + " times", None)
     n = bench.pick(12, 15, 17)
-    deep = bench.generate(f"DP{n}", "nets.py", "philosophers", n)
+    deep = bench.generate(f"DP{n} *", "nets.py", "philosophers", n)
     runs = bench.grid([deep], {method: store(method, False) + " --order dfs" for method in CACHES}).values()
     again = [r.refired / r.events for r in runs]
     section.claim("Depth-first paths are long, and then a cache of 100 or 1,000 states saves most of the work.",
@@ -97,10 +97,12 @@ def repeat(bench: Bench) -> Section:
         time = 100 * ours.seconds / got[model, ("Standard", "dfs")].seconds
         return [f"{time:.0f} ({theirs[order + '_time']})", f"{memory(ours):.0f} ({theirs[order + '_bytes']})"]
 
-    section.table("Table 6.1", "The paper's figures are in parentheses. Time is in percent of the standard depth-first "
-                  "search, and memory in bytes per state. Depth-first, Cairn keeps anchors, which the paper lacks.",
+    section.table("Table 6.1", "The paper's models and figures are in parentheses, with ? if doubtful. Time is in "
+                  "percent of the standard depth-first search, and memory in bytes per state. Depth-first, Cairn "
+                  "keeps anchors, which the paper lacks.",
                   "model|method|states|dfs time|dfs memory|bfs time|bfs memory",
-                  [[model.name, method, f"{got[model, (method, 'dfs')].stored} ({paper[name, method]['states']})",
+                  [[model.name + f" ({name})" * (name != model.name), method,
+                    f"{got[model, (method, 'dfs')].stored} ({paper[name, method]['states']})",
                     *cells(model, method, "dfs"), *cells(model, method, "bfs")]
                    for model, name in names.items() for method in methods])
     again = {model.name: [(size, got[model, (method, "bfs")].refired / got[model, (method, "bfs")].events)

@@ -4,6 +4,7 @@ import re
 import shutil
 import subprocess
 import textwrap
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -12,7 +13,8 @@ Cell = str | int | float
 Points = Sequence[tuple[float, float]]
 VERDICTS = {True: "holds", False: "FAILS", None: "not judged"}
 LEGEND = ("Every figure of Cairn comes from this run. A model marked * is not the paper's, so only its proportions "
-          "compare. Times depend on the machine, and are shown but not judged.")
+          "compare. Times depend on the machine, and are shown but not judged. A result that differs comes from "
+          "another model or baseline than the paper's; its line says which.")
 STYLE = """
 body { font: 16px/1.45 system-ui, sans-serif; max-width: 62em; margin: 2em auto; padding: 0 1em; color: #1b1b1b }
 h2 { margin-top: 2.2em; border-bottom: 1px solid #bbb } h3 { font-size: 1em; margin: 1.6em 0 .3em }
@@ -20,7 +22,7 @@ table { border-collapse: collapse; display: block; overflow-x: auto; font-varian
 th, td { padding: .25em .6em; border-bottom: 1px solid #ddd; text-align: right; vertical-align: top }
 :is(th, td):first-child, .claims :is(th, td) { text-align: left } .claims td:first-child { width: 42% }
 .holds { color: #14622a } .FAILS { color: #b00020; font-weight: bold } .note { color: #555; margin: .3em 0 }
-svg { max-width: 100%; height: auto }
+.differs { color: #8a5200 } svg { max-width: 100%; height: auto }
 """
 
 
@@ -28,7 +30,7 @@ class Claim(NamedTuple):
     text: str
     theirs: str
     ours: str
-    holds: bool | None
+    verdict: str
 
 
 class Table(NamedTuple):
@@ -66,7 +68,11 @@ class Section:
     details: list[Table | Plot] = field(default_factory=list)
 
     def claim(self, text: str, theirs: Cell, ours: Cell, holds: bool | None) -> None:
-        self.claims.append(Claim(text, show(theirs), show(ours), holds))
+        self.claims.append(Claim(text, show(theirs), show(ours), VERDICTS[holds]))
+
+    def compare(self, text: str, theirs: Cell, ours: Cell, agrees: bool) -> None:
+        """A result that another model or baseline cannot refute. The text says why."""
+        self.claims.append(Claim(text, show(theirs), show(ours), "holds" if agrees else "differs"))
 
     def same(self, text: str, theirs: Sequence[int], ours: Sequence[int]) -> None:
         """A claim that exact counts agree."""
@@ -78,12 +84,12 @@ class Section:
 
 
 def summary(sections: list[Section]) -> str:
-    verdicts = [claim.holds for section in sections for claim in section.claims]
-    return f"{verdicts.count(True)} claims hold, {verdicts.count(False)} fail, {verdicts.count(None)} are not judged"
+    n = Counter(claim.verdict for section in sections for claim in section.claims)
+    return f"{n['holds']} claims hold, {n['FAILS']} fail, {n['differs']} differ, {n['not judged']} are not judged"
 
 
 def claim_text(claim: Claim) -> str:
-    parts = {VERDICTS[claim.holds]: claim.text, "  paper": claim.theirs, "  Cairn": claim.ours}
+    parts = {claim.verdict: claim.text, "  paper": claim.theirs, "  Cairn": claim.ours}
     return "\n".join(textwrap.fill(text, 100, initial_indent=f"{label:12}", subsequent_indent=" " * 12,
                                    break_on_hyphens=False)
                      for label, text in parts.items())
@@ -132,7 +138,7 @@ def as_html(sections: list[Section]) -> str:
     for i, section in enumerate(sections):
         parts += [f"<h2 id=paper{i}>{html.escape(section.title)}</h2><p>{html.escape(section.source)}</p>",
                   "<table class=claims>" + row_html(["Claim", "Paper", "Cairn", "Result"], "th"),
-                  *(f"{row_html(c[:3])}<td class='{VERDICTS[c.holds]}'>{VERDICTS[c.holds]}" for c in section.claims),
+                  *(f"{row_html(c[:3])}<td class='{c.verdict}'>{c.verdict}" for c in section.claims),
                   "</table>"]
         for detail in section.details:
             parts += [f"<h3>{html.escape(detail.title)}</h3>"] + (

@@ -19,8 +19,8 @@ def merging(section: Section, bench: Bench) -> None:
         section.same(f"The states and transitions of the example, rewritten as a lift *, {way} statement merging",
                      theirs, [got.stored, got.events + 1])
     got = bench.run(own("merging", "merging.pml", "-D GLOBAL"), "--reduce merge")
-    section.claim("Spin does not merge statements on a global variable. Cairn does, if no other process uses it.",
-                  "8; 12", listed([got.stored, got.events + 1]), None)
+    section.compare("Spin does not merge statements on a global variable. Cairn does, if no other process uses it.",
+                    "8; 12", listed([got.stored, got.events + 1]), got.stored == 8)
 
 
 def growth(section: Section, bench: Bench) -> None:
@@ -56,9 +56,10 @@ def stores(section: Section, bench: Bench, model: Model, whole: Result) -> None:
             ("compact", ["full"], "Hash compaction saves memory.")):
         section.claim(text, f"{theirs[name]:.1f}% of full storage", f"{ours[name]:.1f}% on {model.name}",
                       all(ours[name] < ours[other] for other in others))
-    section.claim("On the chapter's model, the automaton alone also beats collapse compression. That depends much "
-                  "on the model.", f"{theirs['automaton:bytes']:.1f}% against {theirs['collapse']:.1f}%",
-                  f"{ours['automaton:bytes']:.1f}% against {ours['collapse']:.1f}% on {model.name}", None)
+    section.compare("On the chapter's model, the automaton alone also beats collapse compression. That depends much "
+                    "on the model.", f"{theirs['automaton:bytes']:.1f}% against {theirs['collapse']:.1f}%",
+                    f"{ours['automaton:bytes']:.1f}% against {ours['collapse']:.1f}% on {model.name}",
+                    ours["automaton:bytes"] < ours["collapse"])
     for name, text, least in (("compact", "Hash compaction with four bytes finds", 99.9),
                               ("bitstate", "Bitstate hashing, with two bits of six per state, finds", 90)):
         found = 100 * got[name].stored / whole.stored

@@ -30,6 +30,7 @@ def check_every_claim_holds(t):
     held = len(re.findall(r"(?m)^holds ", text))
     assert held >= 40 and f"\n{held} claims hold, 0 fail" in text and text.count("\n== ") == 5, text
     assert page.count("class='holds'") == held and page.count("<svg") == 6
+    assert re.search(r"(?m)^differs +Spin does not merge", text) and "class='differs'" in page
 
 
 @large
