@@ -38,9 +38,11 @@ struct ir_view {
 struct ir_c_state {
   struct ir_variable *variable;
   struct span span;
-  const char *declaration, *initial; /* c_state: the member; an initialiser or NULL */
-  const char *address, *bytes;       /* c_track: the memory and its size */
-  bool is_unmatched;                 /* ignored when states are compared */
+  const struct ir_view *view;  /* c_state: the member */
+  const char *declaration;     /* NULL if that of a later member includes it */
+  const char *initial;         /* computed once; or NULL */
+  const char *address, *bytes; /* c_track: the memory and its size */
+  bool is_unmatched;           /* ignored when states are compared */
 };
 
 /* A c_code statement or a c_expr. */
@@ -50,7 +52,8 @@ struct ir_fragment {
   const char *text;
   const char *precondition; /* a model error if it is 0; or NULL */
   bool is_expression;
-  const struct ir_process *process; /* whose variables it may name; NULL: none */
+  const struct ir_process *process;  /* whose variables it may name; NULL: none */
+  const struct ir_view *initialised; /* in a start effect: the only view that it writes */
   uint32_t n_views;
   struct ir_view *const *view; /* what it may read and, unless it is an expression, write */
 };

@@ -25,7 +25,7 @@ struct pieces {
   struct users_code code;
   struct untracked *untracked; /* NULL if the code has no memory of its own */
   const struct pieces_table *table;
-  char *aborted; /* message of the latest abort; NULL if uerror() is not used */
+  char *aborted; /* message of the latest abort; NULL if the code cannot give one */
 };
 
 /* ---- calls ---- */
@@ -228,7 +228,7 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
     if (model->embedded->uses & IR_PUTRAIL)
       untracked_interface(p->untracked)->requests = &p->table->pan->requests;
   }
-  if (model->embedded->uses & IR_UERROR) {
+  if (model->embedded->uses & (IR_UERROR | IR_CONDITIONS)) {
     p->aborted = arena_alloc(model->arena, PAN_NAMES_TEXT);
     pan_names_take_error(p->table->pan, p->aborted);
   }

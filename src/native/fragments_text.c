@@ -137,8 +137,8 @@ static void put_frames(struct text *t, const struct ir_model *m) {
   }
 }
 
-/* A c_state pointer that is initialised to a variable of its own process starts out pointing
- * into the last structure. This prints code that redirects it to the process's own. */
+/* A c_state pointer that is initialised once, to a variable of its own process, starts out
+ * pointing into the last structure. This prints code that redirects it to the process's own. */
 static void put_rebase(struct text *t, const struct ir_view *v) {
   const uint32_t p = v->variable->owner->index;
   text_printf(t,
@@ -235,25 +235,21 @@ static void put_fragment(struct text *t, const struct ir_embedded *c,
     text_printf(t, "  _this = (uchar *)&cairn_p%u;\n", fragment->process->index);
   else if (c->has_this) /* as in a claim, _pid is 0 */
     text_puts(t, "  _this = (uchar *)\"\";\n");
+  if (c->uses & IR_CONDITIONS)
+    text_printf(t, "  cairn_pan.in_expression = %d;\n", fragment->is_expression);
   put_members(t, c, fragment, true);
   if (fragment->precondition != NULL)
     text_printf(t, "  if (!cairn_allows_%u()) return 0;\n", fragment->number);
   text_printf(t, "  %scairn_text_%u();\n", fragment->is_expression ? "*cairn_value = " : "",
               fragment->number);
-  if (!fragment->is_expression)
+  if (fragment->initialised != NULL)
+    put_view(t, fragment->initialised, false);
+  else if (!fragment->is_expression)
     put_members(t, c, fragment, false);
   text_puts(t, "  return 1;\n}\n");
 }
 
 /* ---- c_state and c_track ---- */
-
-static const struct ir_view *view_of(const struct ir_embedded *c,
-                                     const struct ir_c_state *c_state) {
-  uint32_t i = 0;
-  while (c->views.at[i]->variable != c_state->variable)
-    i++;
-  return c->views.at[i];
-}
 
 /* Prints `begin` and `initial` of struct pieces_table. */
 static void put_begin(struct text *t, const struct ir_embedded *c) {
@@ -267,7 +263,7 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
       text_printf(t, "  cairn_size[%u] = (%s);\n", k, c_state->bytes);
       continue;
     }
-    const char *path = view_of(c, c_state)->path;
+    const char *path = c_state->view->path;
     text_printf(t, "  cairn_size[%u] = sizeof %s;\n", k, path);
     if (c_state->initial != NULL)
       text_printf(t, "  %s = %s;\n", path, c_state->initial);
@@ -283,7 +279,7 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
                   k, c_state->address, c_state->address, k);
     else
       text_printf(t, "  case %u: memcpy(cairn_out, &%s, cairn_size[%u]); break;\n", k,
-                  view_of(c, c_state)->path, k);
+                  c_state->view->path, k);
   }
   text_puts(t, "  default: break;\n  }\n}\n");
 }

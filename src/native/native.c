@@ -292,7 +292,8 @@ static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts)
   bool may_fail = false;
   for (uint32_t i = 0; i < model->n_active && model->has_instances; i++)
     for (uint32_t k = 0; k < model->active[i]->n_starts; k++)
-      may_fail |= ir_may_fail(model->active[i]->start[k].value);
+      may_fail |= model->active[i]->start[k].kind == IR_C_CODE ||
+                  ir_may_fail(model->active[i]->start[k].value);
   if (!may_fail)
     return TS_NONE;
   memset(row, 0, ts_stride(ts->shape));

@@ -19,22 +19,29 @@
  * signal. A wait returns 1 if it has taken the signal, which it may if no other process waits.
  * Otherwise it releases the mutex, and the caller must lock that and try again. */
 static const char conditions[] =
+    "static void cairn_changes_state(void) {\n"
+    "  if (!cairn_pan.in_expression) return;\n"
+    "  strcpy(cairn_pan.error, \"c_expr cannot wait or signal: call it in c_code\");\n"
+    "  abort();\n}\n"
     "static int spin_cond_wait(int *cairn_c, int *cairn_mutex) {\n"
+    "  cairn_changes_state();\n"
     "  assert(cairn_pid < 31);\n"
     "  const unsigned cairn_own = 2u << cairn_pid;\n"
     "  const int cairn_wakes = (*cairn_c & ~cairn_own) == 1;\n"
     "  *cairn_c = cairn_wakes ? 0 : *cairn_c & 1 ? *cairn_c : *cairn_c | cairn_own;\n"
     "  if (!cairn_wakes) *cairn_mutex = 0;\n"
     "  return cairn_wakes;\n}\n"
-    "static void spin_cond_signal(int *cairn_c) { *cairn_c |= *cairn_c != 0; }\n";
+    "static void spin_cond_signal(int *cairn_c) {\n"
+    "  cairn_changes_state();\n"
+    "  *cairn_c |= *cairn_c != 0;\n}\n";
 
 /* The definitions report to Cairn through cairn_pan. */
 void pan_names_define(unsigned uses, struct text *t) {
   if (uses & IR_PUTRAIL)
     text_puts(t, "long Nr_Trails;\n");
   text_printf(t,
-              "static struct { long *next; unsigned n; long number[%u]; char error[%u]; }\n"
-              "  cairn_pan = {%s};\n",
+              "static struct { long *next; unsigned n; long number[%u]; char error[%u];\n"
+              "  int in_expression; } cairn_pan = {%s};\n",
               TS_MAX_REQUESTS, PAN_NAMES_TEXT, uses & IR_PUTRAIL ? "&Nr_Trails" : "0");
   if (uses & IR_PUTRAIL)
     text_printf(t,

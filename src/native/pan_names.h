@@ -12,6 +12,7 @@
 struct pan_names {
   struct ts_trail_requests requests;
   char error[PAN_NAMES_TEXT]; /* the argument of uerror(), or "" */
+  int in_expression; /* the running fragment is a c_expr; set only under IR_CONDITIONS */
 };
 
 /* Prints the definitions of cairn_pan and of the names in `uses` (enum ir_pan_names). */

@@ -402,6 +402,37 @@ active proctype Q() { done == 6; assert(c_expr { n < 120 }) }""")
 def check_a_condition_cannot_wait(t):
     t.file("m.pml", "int c, m;\nactive proctype P() { c_expr { spin_cond_wait(&now.c, &now.m) } }")
     t.error("check", "m.pml", "--allow-c", says="call it in c_code")
+    t.file("m.pml", "int c, m;\nc_code { int waits(void) { return spin_cond_wait(&now.c, &now.m); } }\n"
+           "active proctype P() { end: c_expr { waits() } }")
+    assert "call it in c_code" in t.run("check", "m.pml", "--allow-c", status=1).stdout
+
+
+def check_a_lone_quote_hides_no_code(t):
+    prose = "\\#if 0\nit's unused\n\\#endif\n"
+    t.file("m.pml", f"int x;\nc_code {{\n{prose}void f(void) {{ now.x = 1; }}\n{prose}}}\n"
+           "active proctype P() { c_code { f(); }; assert(x == 1) }")
+    t.check("m.pml", "--allow-c")
+
+
+def check_initial_values_of_an_instance(t):
+    model = 'int g;\nc_state "int k" "Local P" "%s"\n%s proctype P() { assert(c_expr { PP->k != 2 }) }\n'
+    for starter in ("active", "init { run P() }"):
+        t.file("m.pml", model % ("7 / now.g", starter))
+        assert "SIGFPE" in t.run("check", "m.pml", "--allow-c", status=1).stdout
+        assert "SIGFPE" in t.run("trail", "m.pml", "m.trail", "--allow-c").stdout
+    t.file("m.pml", model % ("now.g++", "active"))
+    assert "side effects" in t.run("check", "m.pml", "--allow-c").stderr
+    t.file("m.pml", model % ("now.g", "active proctype Q() { g = 2; g = 0; end: false } init { run P() }"))
+    for order in "model", "reverse":
+        t.check("m.pml", "--allow-c", "--order", "dfs", "--reduce", "edge-lean", "--action-order", order, status=1)
+
+
+def check_a_checkpoint_says_what_it_loses(t):
+    loop = "short n;\nactive proctype P() { c_code { %s = 1; }; do :: n < 30000 -> n++ :: else -> break od }"
+    for text, warnings in ("c_decl { int set; }\n" + loop % "set", 1), (loop % "now.n", 0):
+        how = ["check", t.file("m.pml", text), "--allow-c"]
+        for words, status in (["--time", "0.02", "--checkpoint", "run"], 3), (["--resume", "run"], 0):
+            assert t.run(*how, *words, status=status).stderr.count("--resume resets the memory") == warnings
 
 
 def instructions(t, name):

@@ -80,8 +80,9 @@ static void warn_excluded(const struct loaded *l, uint32_t features, unsigned am
   }
 }
 
-/* Why the model's embedded C rules out the requested checkpoint, or NULL. */
-static const char *why_no_checkpoint(const struct loaded *l) {
+/* Why the model's embedded C rules out the requested checkpoint, or NULL. Only the user knows
+ * whether the code depends on what else a checkpoint loses, so that gets a warning. */
+static const char *check_checkpoint(const struct loaded *l) {
   const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
   const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
   if (saves && c != NULL && (c->uses & IR_PUTRAIL))
@@ -91,6 +92,11 @@ static const char *why_no_checkpoint(const struct loaded *l) {
     if (c->c_states.at[k].is_unmatched)
       return "models with \"UnMatched\" memory cannot be searched with --checkpoint and "
              "--resume: a checkpoint does not save that memory";
+  if (saves && c != NULL && c->has_memory)
+    fputs("warning: --resume resets the memory of embedded C that is outside the state, and "
+          "invalidates pointers in the state; if a step depends on either, errors may be "
+          "missed\n",
+          l->o->messages);
   return NULL;
 }
 
@@ -128,7 +134,7 @@ const char *applicable_to_model(struct loaded *l) {
   warn_excluded(l, applicable_features(l), l->model != NULL ? REDUCE_ALL : REDUCE_POR);
   if (l->model != NULL && ir_excludes(l->model, REDUCE_DEAD)) /* and so all others */
     l->reductions = l->checked = 0;
-  return why_no_checkpoint(l);
+  return check_checkpoint(l);
 }
 
 /* If the facts for partial order reduction (shape->control) are missing for no other reason,

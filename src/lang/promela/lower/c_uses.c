@@ -163,6 +163,19 @@ void embedded_note_globals(struct promela_lower *l, const char *text) {
   scan(l, text, &(struct visitor){note_global, l, NULL});
 }
 
+static void note_any(void *found, const struct ir_process *process,
+                     const struct embedded_word *member) {
+  (void)process;
+  (void)member;
+  *(bool *)found = true;
+}
+
+bool embedded_names_variable(struct promela_lower *l, const char *text) {
+  bool found = false;
+  scan(l, text, &(struct visitor){note_any, &found, NULL});
+  return found;
+}
+
 /* ---- the lists of the fragments ---- */
 
 struct views {

@@ -8,7 +8,8 @@ bool embedded_is_letter(char c) {
   return isalnum((unsigned char)c) || c == '_';
 }
 
-/* Skips a comment, string or character literal. Returns `at` if none begins there. */
+/* Skips a comment, string or character literal. Returns `at` if none begins there. A lone
+ * quote, as in the prose after `#if 0`, hides only the rest of its line. */
 static const char *skip_literal(const char *at) {
   if (at[0] == '/' && at[1] == '/')
     return at + strcspn(at, "\n");
@@ -19,7 +20,7 @@ static const char *skip_literal(const char *at) {
   if (*at != '"' && *at != '\'')
     return at;
   const char quote = *at++;
-  while (*at != '\0' && *at != quote)
+  while (*at != '\0' && *at != '\n' && *at != quote)
     at += at[0] == '\\' && at[1] != '\0' ? 2 : 1;
   return *at == quote ? at + 1 : at;
 }

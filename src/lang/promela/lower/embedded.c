@@ -143,7 +143,8 @@ static void note_features(struct promela_lower *l, const char *text) {
     l->has_c_macros |= w.before == '#' && embedded_is_word(&w, "define");
     l->hides_c_addresses |= embedded_is_among(
         &w, "_Generic __builtin_choose_expr __extension__ __real__ asm __asm __asm__");
-    l->ir.embedded->has_memory |= embedded_is_among(&w, "static malloc calloc realloc include");
+    l->has_c_heap |= embedded_is_among(&w, "malloc calloc realloc");
+    l->ir.embedded->has_memory |= l->has_c_heap || embedded_is_among(&w, "static include");
   }
 }
 
@@ -246,9 +247,9 @@ void lower_note_c_globals(struct promela_lower *l) {
 
 /* ---- fragments ---- */
 
-const struct ir_fragment *lower_fragment(struct promela_lower *l, const char *text,
-                                         const char *precondition, struct span span,
-                                         bool is_expression) {
+struct ir_fragment *lower_fragment(struct promela_lower *l, const char *text,
+                                   const char *precondition, struct span span,
+                                   bool is_expression) {
   struct ir_embedded *c = l->ir.embedded;
   for (struct embedded_word w = {.at = text};
        is_expression && (c->uses & IR_CONDITIONS) && embedded_next_word(&w);)
@@ -264,6 +265,8 @@ const struct ir_fragment *lower_fragment(struct promela_lower *l, const char *te
                                    .precondition = precondition,
                                    .is_expression = is_expression,
                                    .process = l->process};
+  if (l->created != NULL && promela_revised(l->model))
+    fragment->process = l->created;
   *ARENA_PUSH(l->arena, &c->fragments) = fragment;
   return fragment;
 }

@@ -61,11 +61,20 @@ void embedded_note_names(struct promela_lower *, const char *text, bool is_globa
 
 /* Marks the globals that the text mentions as used and assigned. */
 void embedded_note_globals(struct promela_lower *, const char *text);
+/* Whether the text itself mentions a variable of the model. */
+bool embedded_names_variable(struct promela_lower *, const char *text);
 
 /* The NAME in PNAME, by which C text refers to a proctype's locals. */
 const char *embedded_frame_name(const struct lower_frame *);
 
 /* Sets `always_copied` for the views that C text outside processes mentions. */
 void embedded_mark_global_uses(struct promela_lower *);
+
+/* ---- c_initial.c ---- */
+
+/* Gives a member the initial value of its variable before any of the user's C runs. */
+void embedded_preset(struct promela_lower *, const struct ir_view *);
+/* Lets the initial values of c_state see the model's variables. Requires `always_copied`. */
+void embedded_initialise(struct promela_lower *);
 
 #endif

@@ -234,7 +234,7 @@ static struct ir_expr *at_location(struct promela_lower *l, const struct promela
 
 /* True if the expression may see process p, or any if that is NULL, within a step of p. */
 static bool is_within_step(const struct promela_lower *l, const struct ir_process *p) {
-  return l->in_creation || (l->process != NULL && (p == NULL || p == l->process));
+  return l->created != NULL || (l->process != NULL && (p == NULL || p == l->process));
 }
 
 /* Adds the conditions that the process is at this location. A d_step is one step, during which
@@ -403,7 +403,8 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
   case PROMELA_PRIORITY:
     return lower_new(l, IR_PRIORITY, e->span);
   case PROMELA_TIMEOUT:
-    return lower_new(l, l->process == NULL && !l->in_creation ? IR_STUCK : IR_TIMEOUT, e->span);
+    return lower_new(l, l->process == NULL && l->created == NULL ? IR_STUCK : IR_TIMEOUT,
+                     e->span);
   case PROMELA_NP:
     return lower_new(l, IR_NONPROGRESS, e->span);
   case PROMELA_NEG:
@@ -431,10 +432,10 @@ static struct ir_expr *revise(struct promela_lower *l, const struct promela_expr
                               struct ir_expr *x) {
   const bool is_label = e->kind == PROMELA_REMOTE_LABEL;
   if ((is_label || x->kind == IR_PC_VALUE || x->kind == IR_ENABLED) &&
-      (l->in_effect || l->in_creation) &&
+      (l->in_effect || l->created != NULL) &&
       is_within_step(l, is_label ? l->frame[e->proctype->index].process : NULL))
     lower_revised(l, IR_REVISION_2);
-  if (x->kind == IR_PRIORITY && l->in_creation && !lower_revised(l, IR_REVISION_2) &&
+  if (x->kind == IR_PRIORITY && l->created != NULL && !lower_revised(l, IR_REVISION_2) &&
       (x->a == NULL || x->a->kind == IR_SELF))
     return lower_constant(l, 1, e->span);
   return x;

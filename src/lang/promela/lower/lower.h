@@ -65,13 +65,14 @@ struct promela_lower {
   } bad_pids;        /* remote references already warned of for a pid or label */
   bool allows_c;     /* embedded C may run */
   bool has_c_macros; /* embedded C defines macros */
+  bool has_c_heap;   /* it allocates memory */
   bool
       hides_c_addresses; /* it has other means to take an address without a & before the name */
-  struct embedded_names *c_names; /* its identifiers (embedded.h); NULL: not needed so far */
-  uint32_t n_resolved;            /* C fragments whose variables are resolved */
-  bool in_creation;  /* lowering the initialisers that run when a process is created */
-  bool in_effect;    /* lowering a statement other than a condition */
-  bool initialising; /* globals evaluate to their initial values */
+  struct embedded_names *c_names;   /* its identifiers (embedded.h); NULL: not needed so far */
+  uint32_t n_resolved;              /* C fragments whose variables are resolved */
+  const struct ir_process *created; /* the process whose initialisers are lowered, or NULL */
+  bool in_effect;                   /* lowering a statement other than a condition */
+  bool initialising;                /* globals evaluate to their initial values */
   bool has_failed;
   bool lists_conditions;           /* see language_options */
   bool has_claim;                  /* some search may run a claim */
@@ -223,9 +224,8 @@ void lower_note_c_hidden(struct promela_lower *);
  * c_track. Requires the model's variables. */
 void lower_embedded(struct promela_lower *);
 /* Creates the fragment of a c_code or c_expr in the current process. */
-const struct ir_fragment *lower_fragment(struct promela_lower *, const char *text,
-                                         const char *precondition, struct span,
-                                         bool is_expression);
+struct ir_fragment *lower_fragment(struct promela_lower *, const char *text,
+                                   const char *precondition, struct span, bool is_expression);
 /* Determines which variables the new fragments access. */
 void lower_resolve_c(struct promela_lower *);
 

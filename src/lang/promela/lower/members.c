@@ -10,6 +10,7 @@
  */
 #include "lang/promela/lower/embedded.h"
 #include "lang/promela/parse/locals.h"
+#include "lang/promela/parse/remark.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -84,9 +85,10 @@ struct member_path {
   bool is_field;
 };
 
-/* Adds the view that ties a member of n elements to its part of the IR variable x. */
-static void add_view(struct promela_lower *l, struct ir_variable *x, struct member_path at,
-                     uint32_t n, bool is_array) {
+/* Adds the view that ties a member of n elements to its part of the IR variable x. A channel
+ * variable that is never assigned is not in the state, so its member is only set at startup. */
+static struct ir_view *add_view(struct promela_lower *l, struct ir_variable *x,
+                                struct member_path at, uint32_t n, bool is_array) {
   struct ir_view *view = ARENA_NEW(l->arena, struct ir_view);
   *view = (struct ir_view){.variable = x,
                            .number = l->ir.embedded->views.n,
@@ -96,20 +98,14 @@ static void add_view(struct promela_lower *l, struct ir_variable *x, struct memb
                            .is_field = at.is_field,
                            .path = at.path,
                            .root = at.root};
+  if (x->is_const) {
+    embedded_preset(l, view);
+    return view;
+  }
   struct embedded_name *root = embedded_name(l, at.root);
   *ARENA_PUSH(l->arena, &l->ir.embedded->views) = view;
   *ARENA_PUSH(l->arena, &root->views) = view;
-}
-
-/* A channel variable that is never assigned is not in the state, so its members are set once,
- * at startup. */
-static void add_constants(struct promela_lower *l, const struct ir_variable *x,
-                          struct member_path at, uint32_t n, bool is_array) {
-  for (uint32_t i = 0; i < n; i++) {
-    const char *index = is_array ? arena_printf(l->arena, "[%u]", i) : "";
-    *ARENA_PUSH(l->arena, &l->ir.embedded->starts) = arena_printf(
-        l->arena, "%s%s = %d;\n", at.path, index, (int)x->initial[at.outer_index * n + i]);
-  }
+  return view;
 }
 
 /* Adds a view for each scalar or array of scalars in a variable, descending into structs. */
@@ -117,10 +113,7 @@ static void add_views(struct promela_lower *l, const struct lower_storage *stora
                       struct member_path at) {
   const struct promela_variable *v = storage->declared;
   if (storage->variable != NULL) {
-    if (storage->variable->is_const)
-      add_constants(l, storage->variable, at, v->length, v->is_array);
-    else
-      add_view(l, storage->variable, at, v->length, v->is_array);
+    add_view(l, storage->variable, at, v->length, v->is_array);
     return;
   }
   const struct promela_variables *fields = &v->type.structure->fields;
@@ -190,24 +183,43 @@ static const struct lower_frame *frame_of(const struct promela_lower *l, const c
   return NULL;
 }
 
-/* Adds the IR variable and the view of a c_state in a process, or in `now` if that is NULL. The
- * view is opaque: its C type is not known here. */
-static void add_c_state_member(struct promela_lower *l, const struct promela_c_global *part,
-                               struct ir_process *process) {
-  const char *name = declared_name(l->arena, part->text[0]);
-  struct ir_variable *x = new_bytes(l, name, part->span);
-  ir_add_variable(&l->ir, x, process);
-  *ARENA_PUSH(l->arena, &l->ir.embedded->c_states) =
-      (struct ir_c_state){.variable = x,
-                          .span = part->span,
-                          .declaration = part->text[0],
-                          .initial = part->text[2]};
+/* The end of the first declarator: a comma or semicolon outside brackets, or else the NUL. */
+static const char *declarator_end(const char *at) {
+  for (int depth = 0; *(at = embedded_skip(at)) != '\0'; at++) {
+    if (depth == 0 && (*at == ',' || *at == ';'))
+      break;
+    depth += (strchr("([{", *at) != NULL) - (strchr(")]}", *at) != NULL);
+  }
+  return at;
+}
+
+/* Adds an IR variable and a view for each declarator of a c_state in a process, or in `now` if
+ * that is NULL. The view is opaque: its C type is not known here. The initial value is that of
+ * the last. */
+static void add_c_state_members(struct promela_lower *l, const struct promela_c_global *part,
+                                struct ir_process *process) {
   const char *base =
       process == NULL ? "now" : arena_printf(l->arena, "cairn_p%u", process->index);
-  const char *path = arena_printf(l->arena, "%s.%s", base, name);
-  add_view(l, x, (struct member_path){.path = path, .root = name}, 1, false);
-  const struct ir_embedded *c = l->ir.embedded;
-  c->views.at[c->views.n - 1]->is_opaque = true;
+  for (const char *at = part->text[0]; at != NULL;) {
+    const char *end = declarator_end(at);
+    const bool is_last =
+        !embedded_next_word(&(struct embedded_word){.at = end}) || !promela_revised(l->model);
+    const char *name =
+        declared_name(l->arena, is_last ? at : arena_text(l->arena, at, (size_t)(end - at)));
+    struct ir_variable *x = new_bytes(l, name, part->span);
+    ir_add_variable(&l->ir, x, process);
+    const char *path = arena_printf(l->arena, "%s.%s", base, name);
+    struct ir_view *view =
+        add_view(l, x, (struct member_path){.path = path, .root = name}, 1, false);
+    view->is_opaque = true;
+    *ARENA_PUSH(l->arena, &l->ir.embedded->c_states) =
+        (struct ir_c_state){.variable = x,
+                            .span = part->span,
+                            .view = view,
+                            .declaration = is_last ? part->text[0] : NULL,
+                            .initial = is_last ? part->text[2] : NULL};
+    at = is_last ? NULL : end + 1;
+  }
 }
 
 /* The strings of a c_state are its declaration (text[0]), scope (text[1]) and optional initial
@@ -215,11 +227,11 @@ static void add_c_state_member(struct promela_lower *l, const struct promela_c_g
 static void add_state(struct promela_lower *l, const struct promela_c_global *part) {
   const char *rest;
   if (is_scope(part->text[1], "Global", &rest)) {
-    add_c_state_member(l, part, NULL);
+    add_c_state_members(l, part, NULL);
   } else if (is_scope(part->text[1], "Local", &rest)) {
     const struct lower_frame *f = frame_of(l, rest);
     if (f != NULL)
-      add_c_state_member(l, part, f->process);
+      add_c_state_members(l, part, f->process);
     else
       diag_error(l->diag, part->span, "c_state: there is no process type '%s'", rest);
   } else if (!is_scope(part->text[1], "Hidden", &rest)) {
@@ -374,7 +386,8 @@ void lower_embedded(struct promela_lower *l) {
       declare_frame(l, &l->frame[i]);
   if (l->ir.embedded->has_this)
     declare_this(l);
+  embedded_mark_global_uses(l);
+  embedded_initialise(l);
   put_hidden(l);
   put_c_globals(l, PROMELA_C_GLOBAL_CODE);
-  embedded_mark_global_uses(l);
 }

@@ -348,7 +348,7 @@ static void start_effects(struct promela_lower *l, const struct promela_variable
   }
 }
 
-/* l->in_creation tells lower_expr() that the initial values are evaluated within a step, which
+/* l->created tells lower_expr() that the initial values are evaluated within a step, which
  * matters for `timeout`. */
 void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   const struct promela_proctype *p = frame->proctype;
@@ -359,7 +359,7 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   const char **names = local_names(l, list);
   mark_starting(l, p, at_start);
   frame->storage = ARENA_ARRAY(l->arena, list->n, struct lower_storage);
-  l->in_creation = true;
+  l->created = frame->process;
   for (uint32_t i = 0; i < list->n; i++) {
     make_storage(l, &o, &frame->storage[i], list->at[i],
                  nest_outside(names[i], at_start[i], list->at[i]->is_parameter));
@@ -368,7 +368,7 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
     if (at_start[i])
       start_effects(l, list->at[i], &frame->storage[i], &starts);
   }
-  l->in_creation = false;
+  l->created = NULL;
   frame->process->variable = o.variables.at;
   frame->process->n_variables = o.variables.n;
   frame->process->start = starts.at;

@@ -80,6 +80,7 @@ struct promela_fixup {
   struct promela_expr *expr; /* RUN, REMOTE_LABEL or REMOTE_VAR */
   struct promela_name *name; /* of the proctype, the label or the variable */
   struct promela_position position;
+  const struct promela_parameter *replaces; /* the parameter whose argument that is, or NULL */
 };
 
 struct promela_scope {
@@ -146,6 +147,7 @@ struct promela_parser {
   bool has_labels;                    /* likewise a label */
   bool in_formula, in_assertion;
   bool is_command_line; /* the text is a command-line condition */
+  bool in_c;            /* the token being read belongs to embedded C */
   bool allow_struct;    /* a whole struct is allowed: in messages and arguments */
   struct {
     struct promela_jump *at;

@@ -127,7 +127,7 @@ static struct promela_expr *parse_run(struct promela_parser *p) {
   for (uint32_t i = 0; i < arguments.n; i++)
     if (arguments.at[i]->height >= e->height)
       e->height = arguments.at[i]->height + 1;
-  *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){e, name, position};
+  *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){e, name, position, NULL};
   return e;
 }
 
@@ -156,6 +156,7 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
     return NULL;
   }
   struct promela_name *field = promela_intern(p, p->token.text, p->token.length);
+  const struct promela_parameter *replaces = p->token.replaces;
   promela_advance(p);
   struct promela_expr *inner = promela_new_expr(p, PROMELA_VARIABLE, position);
   if (!is_label && promela_take(p, PROMELA_T_LBRACKET)) {
@@ -172,7 +173,7 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   e->height = 1 + (pid != NULL && pid->height > inner->height ? pid->height : inner->height);
   if (is_label)
     e->type = one_bit;
-  *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){e, field, position};
+  *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){e, field, position, replaces};
   return e;
 }
 

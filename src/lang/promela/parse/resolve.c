@@ -361,11 +361,41 @@ static void resolve_remote(struct promela_parser *p, const struct promela_fixup 
     promela_soft_error(p, fixup->position, "'%s' is not an array", variable->name);
 }
 
+/* Where the proctype of a remote reference declares this name; without a source if nowhere. */
+static struct span remote_declaration(const struct promela_expr *e,
+                                      const struct promela_name *name) {
+  if (e->kind == PROMELA_REMOTE_LABEL) {
+    const struct promela_label *label = first_label(name, e->proctype, false);
+    return label != NULL ? label->span : (struct span){0};
+  }
+  for (uint32_t i = 0; i < e->proctype->variables.n; i++)
+    if (strcmp(e->proctype->variables.at[i]->name, name->text) == 0)
+      return e->proctype->variables.at[i]->span;
+  return (struct span){0};
+}
+
+/* As in Spin, an argument replaces its parameter after `@` and `:` too. */
+static void warn_of_replaced_name(struct promela_parser *p, const struct promela_fixup *fixup) {
+  const struct span at = fixup->replaces->own;
+  const struct promela_name *written =
+      promela_intern(p, at.source->text + at.begin, at.end - at.begin);
+  const struct promela_namesakes two = {.meant = remote_declaration(fixup->expr, fixup->name),
+                                        .other = remote_declaration(fixup->expr, written)};
+  if (written != fixup->name && two.meant.source != NULL && two.other.source != NULL)
+    promela_warn_of_ambiguity(
+        p, at,
+        arena_printf(p->arena, "'%s' is both a name in '%s' and a parameter of this inline",
+                     written->text, fixup->expr->proctype->name),
+        two);
+}
+
 void promela_resolve_fixups(struct promela_parser *p) {
   for (uint32_t i = 0; i < p->fixups.n; i++) {
     if (p->fixups.at[i].expr->kind == PROMELA_RUN)
       resolve_run(p, &p->fixups.at[i]);
     else
       resolve_remote(p, &p->fixups.at[i]);
+    if (p->fixups.at[i].replaces != NULL)
+      warn_of_replaced_name(p, &p->fixups.at[i]);
   }
 }

@@ -8,6 +8,7 @@
 #include "lang/promela/parse/parser.h"
 
 #include "ir/ir.h"
+#include "lang/promela/parse/remark.h"
 
 #include <string.h>
 
@@ -43,6 +44,22 @@ static struct promela_tokens *argument_of(const struct promela_frame *frame,
         memcmp(names->at[i].text, token->text, token->length) == 0)
       return &frame->arguments[i];
   return NULL;
+}
+
+/* Whether a parameter in embedded C stays as it is written. Spin replaces none there, and
+ * --spin follows it if a variable has that name, so that the text compiles. */
+static bool stays_in_c(struct promela_parser *p, const struct promela_token *token,
+                       const struct promela_tokens *argument) {
+  const struct promela_name *name = promela_intern(p, token->text, token->length);
+  if (argument->n == 1 && promela_token_is(argument->at, name->text))
+    return false;
+  if (p->model->as_spin && name->binding != NULL && promela_revised(p->model))
+    return true;
+  promela_remark(
+      p->model, p->diag, token->position.span,
+      "the argument of the inline replaces this name; Spin leaves embedded C as it is",
+      "if that is not meant, rename the parameter");
+  return false;
 }
 
 static struct promela_token end_token(const struct promela_parser *p) {
@@ -87,7 +104,7 @@ static struct promela_token read_token(struct promela_parser *p) {
       continue;
     }
     struct promela_tokens *argument = argument_of(top, &token);
-    if (argument == NULL || top->call == NULL) {
+    if (argument == NULL || top->call == NULL || (p->in_c && stays_in_c(p, &token, argument))) {
       if (token.kind == PROMELA_T_NAME)
         token.kind = promela_keyword(token.text, token.length);
       return token;
@@ -331,7 +348,9 @@ static bool collect(struct promela_parser *p, enum promela_token_kind open,
                     enum promela_token_kind close, struct promela_tokens *out) {
   const struct promela_position position = p->token.position;
   for (uint32_t depth = 1;;) {
+    p->in_c = true;
     struct promela_token token = read_token(p);
+    p->in_c = false;
     if (token.kind == PROMELA_T_END) {
       promela_error(p, position, "the embedded C that begins here is never closed");
       return promela_stop(p);
