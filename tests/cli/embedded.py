@@ -420,11 +420,20 @@ def check_initial_values_of_an_instance(t):
         t.file("m.pml", model % ("7 / now.g", starter))
         assert "SIGFPE" in t.run("check", "m.pml", "--allow-c", status=1).stdout
         assert "SIGFPE" in t.run("trail", "m.pml", "m.trail", "--allow-c").stdout
-    t.file("m.pml", model % ("now.g++", "active"))
-    assert "side effects" in t.run("check", "m.pml", "--allow-c").stderr
+    counter = 'c_decl { int n = 1; int next(void) { return ++n; } }\nc_track "&n" "sizeof n"\n'
+    for value, n in ("++n", 2), ("next()", 2), ("n <<= 1", 2), ("n = 2", 2), ("(n <= 1) + (n == 1)", 1):
+        t.file("m.pml", counter + model.replace("!= 2", f"== 2 && n == {n}") % (value, "active"))
+        assert ("side effects" in t.run("check", "m.pml", "--allow-c").stderr) == (n == 2), value
     t.file("m.pml", model % ("now.g", "active proctype Q() { g = 2; g = 0; end: false } init { run P() }"))
     for order in "model", "reverse":
         t.check("m.pml", "--allow-c", "--order", "dfs", "--reduce", "edge-lean", "--action-order", order, status=1)
+
+
+def check_what_stays_accepted(t):
+    t.file("m.pml", 'c_state "unsigned c : 3, d" "Global"\ninit { c_code { now.d = 1; } }')
+    assert "bit field is not stored" in t.run("check", "m.pml", "--allow-c").stderr
+    t.file("m.pml", "byte v, w;\ninline set(v) { c_code { now.w = v; } }\ninit { set(3); assert(w == 3) }")
+    assert "Spin leaves embedded C" in t.run("check", "m.pml", "--allow-c", "--spin").stderr
 
 
 def check_a_checkpoint_says_what_it_loses(t):

@@ -143,8 +143,7 @@ static void note_features(struct promela_lower *l, const char *text) {
     l->has_c_macros |= w.before == '#' && embedded_is_word(&w, "define");
     l->hides_c_addresses |= embedded_is_among(
         &w, "_Generic __builtin_choose_expr __extension__ __real__ asm __asm __asm__");
-    l->has_c_heap |= embedded_is_among(&w, "malloc calloc realloc");
-    l->ir.embedded->has_memory |= l->has_c_heap || embedded_is_among(&w, "static include");
+    l->ir.embedded->has_memory |= embedded_is_among(&w, "static malloc calloc realloc include");
   }
 }
 

@@ -65,7 +65,6 @@ struct promela_lower {
   } bad_pids;        /* remote references already warned of for a pid or label */
   bool allows_c;     /* embedded C may run */
   bool has_c_macros; /* embedded C defines macros */
-  bool has_c_heap;   /* it allocates memory */
   bool
       hides_c_addresses; /* it has other means to take an address without a & before the name */
   struct embedded_names *c_names;   /* its identifiers (embedded.h); NULL: not needed so far */

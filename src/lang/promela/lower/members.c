@@ -206,6 +206,13 @@ static void add_c_state_members(struct promela_lower *l, const struct promela_c_
         !embedded_next_word(&(struct embedded_word){.at = end}) || !promela_revised(l->model);
     const char *name =
         declared_name(l->arena, is_last ? at : arena_text(l->arena, at, (size_t)(end - at)));
+    at = is_last ? NULL : end + 1;
+    if (!is_last && isdigit((unsigned char)*name)) {
+      diag_warning(
+          l->diag, part->span,
+          "a bit field is not stored in the state, so errors may be missed: remove its width");
+      continue;
+    }
     struct ir_variable *x = new_bytes(l, name, part->span);
     ir_add_variable(&l->ir, x, process);
     const char *path = arena_printf(l->arena, "%s.%s", base, name);
@@ -218,7 +225,6 @@ static void add_c_state_members(struct promela_lower *l, const struct promela_c_
                             .view = view,
                             .declaration = is_last ? part->text[0] : NULL,
                             .initial = is_last ? part->text[2] : NULL};
-    at = is_last ? NULL : end + 1;
   }
 }
 

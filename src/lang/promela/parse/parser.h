@@ -146,9 +146,9 @@ struct promela_parser {
   bool has_statements;                /* a statement has been parsed in this proctype */
   bool has_labels;                    /* likewise a label */
   bool in_formula, in_assertion;
-  bool is_command_line; /* the text is a command-line condition */
-  bool in_c;            /* the token being read belongs to embedded C */
-  bool allow_struct;    /* a whole struct is allowed: in messages and arguments */
+  bool is_command_line;                /* the text is a command-line condition */
+  const struct promela_tokens *c_text; /* so far, while embedded C is read; else NULL */
+  bool allow_struct; /* a whole struct is allowed: in messages and arguments */
   struct {
     struct promela_jump *at;
     uint32_t n, capacity;

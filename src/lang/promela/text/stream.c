@@ -46,14 +46,25 @@ static struct promela_tokens *argument_of(const struct promela_frame *frame,
   return NULL;
 }
 
+/* Whether embedded C that goes on with this name means a variable of the model. */
+static bool is_variable_in_c(const struct promela_tokens *text,
+                             const struct promela_name *name) {
+  if (name->binding == NULL)
+    return false;
+  const struct promela_variable *v = name->binding->variable;
+  if (v->owner == NULL && v->visibility == PROMELA_HIDDEN)
+    return true;
+  return text->n > 0 && promela_token_is(&text->at[text->n - 1], v->owner == NULL ? "." : "->");
+}
+
 /* Whether a parameter in embedded C stays as it is written. Spin replaces none there, and
- * --spin follows it if a variable has that name, so that the text compiles. */
+ * --spin follows it where the name is a variable, so that the text compiles. */
 static bool stays_in_c(struct promela_parser *p, const struct promela_token *token,
                        const struct promela_tokens *argument) {
   const struct promela_name *name = promela_intern(p, token->text, token->length);
   if (argument->n == 1 && promela_token_is(argument->at, name->text))
     return false;
-  if (p->model->as_spin && name->binding != NULL && promela_revised(p->model))
+  if (p->model->as_spin && is_variable_in_c(p->c_text, name) && promela_revised(p->model))
     return true;
   promela_remark(
       p->model, p->diag, token->position.span,
@@ -104,7 +115,8 @@ static struct promela_token read_token(struct promela_parser *p) {
       continue;
     }
     struct promela_tokens *argument = argument_of(top, &token);
-    if (argument == NULL || top->call == NULL || (p->in_c && stays_in_c(p, &token, argument))) {
+    if (argument == NULL || top->call == NULL ||
+        (p->c_text != NULL && stays_in_c(p, &token, argument))) {
       if (token.kind == PROMELA_T_NAME)
         token.kind = promela_keyword(token.text, token.length);
       return token;
@@ -348,9 +360,9 @@ static bool collect(struct promela_parser *p, enum promela_token_kind open,
                     enum promela_token_kind close, struct promela_tokens *out) {
   const struct promela_position position = p->token.position;
   for (uint32_t depth = 1;;) {
-    p->in_c = true;
+    p->c_text = out;
     struct promela_token token = read_token(p);
-    p->in_c = false;
+    p->c_text = NULL;
     if (token.kind == PROMELA_T_END) {
       promela_error(p, position, "the embedded C that begins here is never closed");
       return promela_stop(p);
