@@ -434,6 +434,8 @@ def check_what_stays_accepted(t):
     assert "bit field is not stored" in t.run("check", "m.pml", "--allow-c").stderr
     t.file("m.pml", "byte v, w;\ninline set(v) { c_code { now.w = v; } }\ninit { set(3); assert(w == 3) }")
     assert "Spin leaves embedded C" in t.run("check", "m.pml", "--allow-c", "--spin").stderr
+    t.file("m.pml", "inline set(v) { c_code { Pinit->v = 1; } }\ninit { byte v, w; set(w); assert(v == 1) }")
+    t.check("m.pml", "--allow-c", "--spin")
 
 
 def check_a_checkpoint_says_what_it_loses(t):

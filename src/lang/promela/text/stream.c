@@ -46,25 +46,27 @@ static struct promela_tokens *argument_of(const struct promela_frame *frame,
   return NULL;
 }
 
-/* Whether embedded C that goes on with this name means a variable of the model. */
-static bool is_variable_in_c(const struct promela_tokens *text,
-                             const struct promela_name *name) {
-  if (name->binding == NULL)
-    return false;
-  const struct promela_variable *v = name->binding->variable;
-  if (v->owner == NULL && v->visibility == PROMELA_HIDDEN)
-    return true;
-  return text->n > 0 && promela_token_is(&text->at[text->n - 1], v->owner == NULL ? "." : "->");
+/* Whether this name, as the next token of embedded C, is a variable of the model. */
+static bool is_variable_in_c(const struct promela_parser *p, const struct promela_token *name) {
+  const struct promela_token *last = p->c_text->n > 0 ? &p->c_text->at[p->c_text->n - 1] : name;
+  const bool is_local = p->proctype != NULL && promela_token_is(last, "->");
+  const struct promela_variables *list =
+      is_local ? &p->proctype->variables : &p->model->globals;
+  for (uint32_t i = 0; i < list->n; i++)
+    if (promela_token_is(name, list->at[i]->name))
+      return is_local ||
+             promela_token_is(last, ".") != (list->at[i]->visibility == PROMELA_HIDDEN);
+  return false;
 }
 
 /* Whether a parameter in embedded C stays as it is written. Spin replaces none there, and
  * --spin follows it where the name is a variable, so that the text compiles. */
 static bool stays_in_c(struct promela_parser *p, const struct promela_token *token,
                        const struct promela_tokens *argument) {
-  const struct promela_name *name = promela_intern(p, token->text, token->length);
-  if (argument->n == 1 && promela_token_is(argument->at, name->text))
+  if (argument->n == 1 &&
+      promela_token_is(argument->at, arena_text(p->arena, token->text, token->length)))
     return false;
-  if (p->model->as_spin && is_variable_in_c(p->c_text, name) && promela_revised(p->model))
+  if (p->model->as_spin && is_variable_in_c(p, token) && promela_revised(p->model))
     return true;
   promela_remark(
       p->model, p->diag, token->position.span,
