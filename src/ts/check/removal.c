@@ -47,11 +47,18 @@ static enum removal_result settle(const struct removal_walk *w, struct removal_s
   return REMOVAL_UNTESTED;
 }
 
-/* Ended processes take up room, and the reduction need not preserve a lack of it. */
-static bool lacks_room(const struct ts_shape *shape, const struct ts_batch *batch) {
-  for (uint32_t i = 0; i < batch->n; i++)
-    if (batch->edge[i].kind == TS_MODEL_ERROR && check_is_limit(shape, &batch->edge[i]))
+/* Whether the late side has an error that ended processes may cause. They take up room, and the
+ * reduction need not preserve a lack of it. They also keep their `xr` and `xs`, as they do in a
+ * model that omits removals. */
+static bool has_error_of_ended(const struct removal_walk *w) {
+  const struct ts_shape *shape = w->ts->shape;
+  const struct ts_batch *late = &w->late.list->batch;
+  for (uint32_t i = 0; i < late->n; i++) {
+    const struct ts_edge *e = &late->edge[i];
+    if (e->kind == TS_MODEL_ERROR &&
+        (check_is_limit(shape, e) || (w->is_omitted && shape->fault[e->fault].is_exclusive)))
       return true;
+  }
   return false;
 }
 
@@ -72,7 +79,7 @@ enum removal_result removal_compare(struct removal_walk *w) {
       settled = settle(w, &w->early, true);
     if (settled != REMOVAL_SAME)
       return settled;
-    if (is_joined(w, &w->early) || is_joined(w, &w->late) || lacks_room(ts->shape, late))
+    if (is_joined(w, &w->early) || is_joined(w, &w->late) || has_error_of_ended(w))
       return REMOVAL_SAME;
     const uint32_t skipped = late->n > 0 && is_removal(w, &late->edge[0]);
     if (late->n - skipped != early->n || check_labels(ts, w->late.state, w->late.length) !=
