@@ -42,15 +42,15 @@ def finish(process, status):
     return out, err
 
 
-def answer_of(process, status):
+def answer_of(process, status, is_faulty=False):
     out, _ = finish(process, status)
-    wrong = json_complaints("check", out) or contradictions(json.loads(out), process.returncode)
+    wrong = json_complaints("check", out) or contradictions(json.loads(out), process.returncode, is_faulty)
     assert not wrong, f"{process.args}: {wrong}"
     return json.loads(out)
 
 
 def check(t, n, *words, status=0, tcp=False):
-    return answer_of(start(t, [n, *words, "--json", "-"], tcp=tcp), status)
+    return answer_of(start(t, [n, *words, "--json", "-"], tcp=tcp), status, t.is_faulty())
 
 
 def pid_of(process, rank):
