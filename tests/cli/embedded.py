@@ -421,7 +421,8 @@ def check_initial_values_of_an_instance(t):
         assert "SIGFPE" in t.run("check", "m.pml", "--allow-c", status=1).stdout
         assert "SIGFPE" in t.run("trail", "m.pml", "m.trail", "--allow-c").stdout
     counter = 'c_decl { int n = 1; int next(void) { return ++n; } }\nc_track "&n" "sizeof n"\n'
-    for value, n in ("++n", 2), ("next()", 2), ("n <<= 1", 2), ("n = 2", 2), ("(n <= 1) + (n == 1)", 1):
+    for value, n in [("++n", 2), ("next()", 2), ("(*next) ()", 2), ("n <<= 1", 2), ("n = 2", 2),
+                     ("(n <= 1) + (n == 1)", 1)]:
         t.file("m.pml", counter + model.replace("!= 2", f"== 2 && n == {n}") % (value, "active"))
         assert ("side effects" in t.run("check", "m.pml", "--allow-c").stderr) == (n == 2), value
     t.file("m.pml", model % ("now.g", "active proctype Q() { g = 2; g = 0; end: false } init { run P() }"))

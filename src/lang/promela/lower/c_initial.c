@@ -47,6 +47,8 @@ static bool may_write(struct promela_lower *l, const char *text) {
         embedded_name_of(l, &w)->is_replaced)
       return true;
   for (const char *at = text; *(at = embedded_skip(at)) != '\0'; at++) {
+    if ((*at == ')' || *at == ']') && *embedded_skip(at + 1) == '(')
+      return true; /* a call through a pointer, or a cast that looks like one */
     if (strchr("=!<>", *at) != NULL && at[1] == '=' && (at == text || at[-1] != *at))
       at++; /* a comparison */
     else if (*at == '=' || (strchr("+-", *at) != NULL && at[1] == *at))
