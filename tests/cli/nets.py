@@ -4,6 +4,7 @@
     nets.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
+import ctypes.util
 import json
 import os
 import subprocess
@@ -86,6 +87,21 @@ def check_library_is_loaded_for_nets_only(t):
     t.run("check", "m.pml")
     t.file("m.pnml", COUNTER)
     t.error("check", "m.pnml", says="install libxml2")
+
+
+@large
+def check_library_is_found_under_either_name(t):
+    names = {"libxml2.so.2", "libxml2.so.16"}
+    ctypes.CDLL(ctypes.util.find_library("xml2"))
+    with open("/proc/self/maps") as maps:
+        real = next(line.split()[-1] for line in maps if "/libxml2.so" in line)
+    t.file("m.pnml", COUNTER)
+    for name in names:
+        (t.folder / name).mkdir()
+        (t.folder / name / name).symlink_to(real)
+        t.file(f"{name}/{(names - {name}).pop()}", "this is no library")
+        t.environment["LD_LIBRARY_PATH"] = str(t.folder / name)
+        t.run("check", "m.pnml")
 
 
 @large

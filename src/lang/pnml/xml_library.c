@@ -6,20 +6,31 @@
 
 #include <dlfcn.h>
 
-/* libxml2 2.14 changed its binary interface and its soname. */
-#if LIBXML_VERSION >= 21400
-#define XML_LIBRARY_VERSION ".16"
-#else
-#define XML_LIBRARY_VERSION ".2"
-#endif
+/* libxml2 2.14 changed its soname, but neither the functions that xml.c calls nor the positions
+ * of the members that it uses. The library that matches the headers is preferred, unless MPI or
+ * a client of libcairn has loaded the other: the two would call each other's functions. */
+static void *open_library(struct arena *arena, const char **why) {
+  static const char *const version[] = {".2", ".16"};
+  const bool is_new = LIBXML_VERSION >= 21400;
+  void *handle =
+      object_open_library("libxml2", version[!is_new], RTLD_NOW | RTLD_LOCAL | RTLD_NOLOAD);
+  if (handle == NULL)
+    handle = object_open_library("libxml2", version[is_new], RTLD_NOW | RTLD_LOCAL);
+  if (handle != NULL)
+    return handle;
+  const char *error = dlerror();
+  *why = arena_printf(arena, "%s", error != NULL ? error : "not found");
+  return object_open_library("libxml2", version[!is_new], RTLD_NOW | RTLD_LOCAL);
+}
 
 /* `library` is a struct of function pointers in the order of XML_LIBRARY_FUNCTIONS. The handle
  * is never closed: the C++ library that libxml2 may load cannot be unloaded anyway. */
 const char *xml_library_load(struct xml_library *library, struct arena *arena) {
   const uint64_t before = machine_own_memory();
-  void *handle = object_open_library("libxml2", XML_LIBRARY_VERSION, RTLD_NOW | RTLD_LOCAL);
+  const char *why = NULL;
+  void *handle = open_library(arena, &why);
   if (handle == NULL)
-    return dlerror();
+    return why;
   const uint64_t after = machine_own_memory();
   if (after > before && !budget_claim(arena_budget(arena), BUDGET_OTHER, after - before))
     arena_fail(arena);

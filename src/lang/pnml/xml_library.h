@@ -2,7 +2,7 @@
  *
  * Linking libxml2 would load ICU and the C++ library at every start, which costs 2 to 3 MiB and
  * half of the start-up time even for other languages. The build needs only its headers. They
- * supply the function types, and their version selects the library to load.
+ * supply the function types.
  */
 #ifndef CAIRN_LANG_PNML_XML_LIBRARY_H
 #define CAIRN_LANG_PNML_XML_LIBRARY_H
