@@ -1,7 +1,11 @@
-"""Starts cairn under Open MPI's mpirun, with all traffic confined to the loopback interface."""
+"""Starts cairn under Open MPI's mpirun, with all traffic confined to the loopback interface.
+
+Open MPI 5 accepts that interface only if there is no other: run the tests in `unshare -n`, after `ip link set lo up`.
+"""
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -9,8 +13,12 @@ from pathlib import Path
 
 from harness import contradictions, json_complaints
 
-LOOPBACK = ["--mca", "oob_tcp_if_include", "lo", "--mca", "btl_tcp_if_include", "lo"]
-MPIRUN = ["mpirun", "-q", "--allow-run-as-root", "--oversubscribe", *LOOPBACK, "--mca", "pml", "ob1",
+# Open MPI 4 and 5 name the first parameter differently, and each ignores that of the other.
+LOOPBACK = ["OMPI_MCA_oob_tcp_if_include=lo", "PRTE_MCA_prte_if_include=lo", "OMPI_MCA_btl_tcp_if_include=lo"]
+# Version 5 has no way to omit its remark on an exit status.
+QUIET = "OMPI_MCA_orte_execute_quiet=1"
+REMARK = re.compile(r"-+\nprterun detected that one or more processes exited with non-zero status,.*?\n-+\n", re.S)
+MPIRUN = ["env", *LOOPBACK, QUIET, "mpirun", "--allow-run-as-root", "--oversubscribe", "--mca", "pml", "ob1",
           "--mca", "mtl", "^ofi,psm,psm2", "--mca", "osc", "sm", "--mca", "odls_base_sigkill_timeout", "0"]
 
 
@@ -39,7 +47,7 @@ def finish(process, status):
         process.terminate()
         raise
     assert status in (None, process.returncode), f"{process.args}: status {process.returncode}\n{out[-1500:]}{err}"
-    return out, err
+    return out, REMARK.sub("", err)
 
 
 def answer_of(process, status, is_faulty=False):
