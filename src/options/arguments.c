@@ -18,16 +18,31 @@
 
 /* ---- arguments ---- */
 
-/* Reports an unknown option, and suggests a similar one of this command. */
+/* Reports an unknown option, and suggests a similar one of this command, but never its
+ * opposite. */
 static bool unknown_option(struct options *o, const char *name, int length) {
-  const char *names[OPTIONS];
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < OPTIONS; i++)
-    if (options_entry((enum option)i)->commands >> o->command & 1)
-      names[n++] = options_entry((enum option)i)->name;
+  const char *names[OPTIONS], *defaults[OPTIONS];
+  uint32_t n = 0, n_defaults = 0;
   char word[64];
   snprintf(word, sizeof word, "%.*s", length, name);
+  for (uint32_t i = 0; i < OPTIONS; i++) {
+    const struct option_entry *e = options_entry((enum option)i);
+    const bool negates = strncmp(e->name, "no-", 3) == 0;
+    if (!(e->commands >> o->command & 1))
+      continue;
+    if (negates == (strncmp(word, "no", 2) == 0))
+      names[n++] = e->name;
+    else if (negates)
+      defaults[n_defaults++] = e->name + 3;
+  }
   const char *closest = diag_closest(word, names, n);
+  const char *usual = diag_closest(word, defaults, n_defaults);
+  if (usual != NULL && (closest == NULL || strcmp(usual, word) == 0))
+    return options_fail(o, "unknown option '--%.40s'; %s", word,
+                        strcmp(usual, "deadlock") == 0
+                            ? "deadlocks are checked by default in Promela, and otherwise with "
+                              "--property deadlock"
+                            : "that is the default");
   if (closest != NULL)
     return options_fail(o, "unknown option '--%.40s'; did you mean '--%s'?", word, closest);
   return options_fail(o, "unknown option '--%.40s'", word);

@@ -51,7 +51,7 @@ static void help_rare(enum command command, FILE *out) {
   int column = fprintf(out, "More, see cairn help %s:", options_command(command)->name);
   for (uint32_t i = 0; i < OPTIONS; i++) {
     const struct option_entry *e = options_entry((enum option)i);
-    if (!takes(command, i) || !(e->commands & OPTIONS_RARE) ||
+    if (!takes(command, i) || !(e->commands & OPTIONS_RARE) || i == OPTION_HELP ||
         strncmp(e->more, "For tests", 9) == 0)
       continue;
     if (column + 3 + (int)strlen(e->name) > width_for(out))
@@ -154,7 +154,9 @@ void options_help(enum command command, bool all, FILE *out) {
     if (all)
       help_values(command, out);
     if (command == COMMAND_CHECK)
-      fputs("Exit: 0 verified, 1 violated, 2 usage or model error, 3 inconclusive\n", out);
+      fputs("Example: cairn check lock.pml -D N=3 --ltl '[] (waits -> <> works)'\n"
+            "Exit: 0 verified, 1 violated, 2 usage or model error, 3 inconclusive\n",
+            out);
     if (command == COMMAND_TEST)
       fputs("A check is a comment such as /* cairn test: -D BROKEN --expect violated */\n"
             "Exit: 0 all passed, 1 unexpected verdict, 2 invalid check, 3 inconclusive\n",

@@ -241,8 +241,9 @@ static void print_text(const struct facts *f) {
            net->net->n_transition_groups);
   if (net != NULL && net->net->n_nested_units > 0)
     printf("units       %u in the text (NUPN)\n", net->net->n_nested_units);
-  printf("size        %u process%s, %u variable%s, %u channel%s, %u action%s\n",
-         model->n_processes, model->n_processes == 1 ? "" : "es", shape->n_variables,
+  const uint32_t n = model->has_instances ? model->n_active : model->n_processes;
+  printf("size        %u process%s%s, %u variable%s, %u channel%s, %u action%s\n", n,
+         n == 1 ? "" : "es", model->has_instances ? " at the start" : "", shape->n_variables,
          shape->n_variables == 1 ? "" : "s", model->n_channels,
          model->n_channels == 1 ? "" : "s", shape->n_actions, shape->n_actions == 1 ? "" : "s");
   backward_info_print(&f->undone);

@@ -5,6 +5,8 @@
  */
 #include "lang/dve/parser.h"
 
+#include <string.h>
+
 void dve_parser_start(struct dve_parser *p, struct arena *arena, struct diag *diag,
                       const struct source *source) {
   *p = (struct dve_parser){.arena = arena, .diag = diag};
@@ -66,9 +68,11 @@ static bool report_missing(struct dve_parser *p, struct span position, const cha
   uint32_t length = span.end - span.begin;
   if (dve_at(p, DVE_END))
     (void)DVE_PARSE_ERROR(p, last_end_of(p), "expected %s, but the text ends here", wanted);
-  else
-    (void)DVE_PARSE_ERROR(p, position, "expected %s, but found '%.*s'", wanted,
-                          (int)(length < 40 ? length : 40), span.source->text + span.begin);
+  else if (DVE_PARSE_ERROR(p, position, "expected %s, but found '%.*s'", wanted,
+                           (int)(length < 40 ? length : 40), span.source->text + span.begin) &&
+           strncmp(span.source->text + span.begin, "=>", 2) == 0)
+    diag_hint(p->diag, "an implication is written '%s', and 'at least' is '>='",
+              p->model != NULL ? "->" : "imply");
   return false;
 }
 

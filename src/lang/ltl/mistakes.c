@@ -27,6 +27,19 @@ void ltl_hint_at_leads_to(struct diag *diag) {
   diag_hint(diag, "for p ~> q, p leads to q, write [] (p -> <> q)");
 }
 
+bool ltl_hint_at_arrow(struct diag *diag, struct span error) {
+  if (error.source == NULL)
+    return false;
+  const char *text = error.source->text;
+  const size_t tip = error.begin + strspn(text + error.begin, "=");
+  if (tip < 2 || text[tip] != '>' || text[tip - 1] != '=')
+    return false;
+  diag_hint(diag, text[tip - 2] == '<'
+                      ? "in a formula, an equivalence is written '<->'"
+                      : "an arrow or implication is written '->', and 'at least' is '>='");
+  return true;
+}
+
 static bool is_sign_of_expression(struct ltl_token t) {
   return t.kind == LTL_T_OTHER || t.kind == LTL_T_JOIN;
 }

@@ -22,4 +22,8 @@ void ltl_hint_at_words(struct diag *, const struct source *);
 /* Says how to write the leads-to operator of TLA+. */
 void ltl_hint_at_leads_to(struct diag *);
 
+/* After a syntax error that begins within "=>", "==>" or "<=>", says how to write that. False
+ * if it is elsewhere. */
+bool ltl_hint_at_arrow(struct diag *, struct span error);
+
 #endif

@@ -21,6 +21,8 @@
  */
 #include "lang/pnml/expressions.h"
 
+#include "lang/ltl/mistakes.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -41,6 +43,7 @@ static const struct net_term *fail(struct parse *p, const char *from, const char
     diag_error(p->scope->diag,
                (struct span){p->scope->source, begin, end < begin ? begin : end}, "%s",
                message);
+    ltl_hint_at_arrow(p->scope->diag, (struct span){p->scope->source, begin, begin});
   }
   return NULL;
 }

@@ -8,6 +8,8 @@
  */
 #include "lang/promela/parse/parser.h"
 
+#include "lang/ltl/mistakes.h"
+
 #include <string.h>
 
 #define CHOICE "a choice is written if :: condition -> … :: else -> … fi"
@@ -82,6 +84,8 @@ static void hint_for_assign(struct promela_parser *p, const char *wanted) {
   if (before == PROMELA_T_PLUS || before == PROMELA_T_MINUS || before == PROMELA_T_STAR)
     promela_hint(p, "there is no '%s='; write x = x %s …", promela_token_name(before),
                  promela_token_name(before));
+  else if (promela_peek(p)->kind == PROMELA_T_LT)
+    promela_hint(p, "'at most' is written '<='");
   else if (before == PROMELA_T_COLON)
     promela_hint(p, "an initial value is written with '=' alone");
   else if (strstr(wanted, "range") != NULL)
@@ -128,6 +132,8 @@ static bool hint_for_c(struct promela_parser *p, const char *wanted) {
  * these must match the callers' texts. */
 void promela_hint_for(struct promela_parser *p, const char *wanted) {
   const char *spelled = arena_text(p->arena, p->token.text, p->token.length);
+  if (ltl_hint_at_arrow(p->diag, p->token.position.span))
+    return;
   if (promela_at(p, PROMELA_T_ASSIGN))
     hint_for_assign(p, wanted);
   else if (strstr(wanted, "first option of 'if'") != NULL)

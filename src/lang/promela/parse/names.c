@@ -184,11 +184,36 @@ static const char *later_owner(const struct promela_parser *p, const char *name)
   return NULL;
 }
 
+/* True if the unparsed text seems to declare this name: as an inline, a type, a variable or a
+ * constant of mtype. */
+static bool is_declared_later(const struct promela_parser *p, const char *name) {
+  enum promela_token_kind last = PROMELA_T_END;
+  bool declares = false;
+  if (diag_errors(p->diag) > DIAG_MAX)
+    return false; /* the hint would not be printed */
+  for (const struct promela_token *at = p->frames.at[0].at; at < p->frames.at[0].end; at++) {
+    const enum promela_token_kind kind =
+        at->kind == PROMELA_T_NAME ? promela_keyword(at->text, at->length) : at->kind;
+    const bool begins =
+        last >= PROMELA_T_TYPE_BIT || last == PROMELA_T_INLINE || last == PROMELA_T_TYPEDEF;
+    declares = (begins || declares) && (is_in_declaration(kind) ||
+                                        (kind == PROMELA_T_LBRACE && last != PROMELA_T_NAME));
+    if (declares && (begins || last == PROMELA_T_COMMA || last == PROMELA_T_LBRACE) &&
+        token_is(at, name))
+      return true;
+    last = kind;
+  }
+  return false;
+}
+
 static void hint_for_unknown(struct promela_parser *p, const struct promela_name *name) {
   const char *known = promela_foreign_hint(name->text), *other = closest(p, name);
   const struct promela_proctype *read = owner_of(p, name->text);
   const char *owner = read != NULL ? read->name : later_owner(p, name->text);
-  if (known != NULL)
+  if (owner == NULL && is_declared_later(p, name->text))
+    promela_hint(p, "'%s' is declared further down, but must be declared before it is used",
+                 name->text);
+  else if (known != NULL)
     promela_hint(p, "%s", known);
   else if (owner != NULL)
     promela_hint(p,
