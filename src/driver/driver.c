@@ -36,6 +36,8 @@ struct driver {
   struct why why;
   struct driver_result result;
   jmp_buf out_of_memory; /* the outermost handler for an arena that runs out of memory */
+  struct progress_client client; /* the request's own */
+  enum option displaces_plan;    /* until a note has said so; then OPTIONS */
   bool has_run;
   const char *no_ranks;
   struct cluster_identity identity;
@@ -44,6 +46,38 @@ struct driver {
 /* Reserved for the buffers that MPI allocates after it has started: a fixed amount, and an
  * amount per rank. */
 enum { MPI_BYTES = 1 << 20, MPI_RANK_BYTES = 64 << 10 };
+
+/* From this many states on, the automatic plan is likely to save time. */
+enum { LARGE_STATES = 100000 };
+
+/* Stands before the client's callback, to say once that a large model has no plan. */
+static bool note_missing_plan(void *context, const struct search_stats *stats) {
+  struct driver *d = context;
+  if (d->displaces_plan != OPTIONS && stats->stored >= LARGE_STATES) {
+    progress_end(&d->job.progress);
+    fprintf(d->plan.o->messages,
+            "note: --%s%s turns off the automatic plan and its reductions; %s\n",
+            options_entry(d->displaces_plan)->name,
+            d->displaces_plan == OPTION_STATS ? " (-v)" : "",
+            d->displaces_plan == OPTION_ALL_TRAILS
+                ? "to turn it on, use --keep-going --plan auto instead, which writes one trail"
+                : "add --plan auto to turn it on");
+    fflush(d->plan.o->messages);
+    d->displaces_plan = OPTIONS;
+  }
+  return d->client.progress == NULL || d->client.progress(d->client.context, stats);
+}
+
+static void watch_missing_plan(struct driver *d) {
+  const struct options *o = d->plan.o;
+  d->displaces_plan = stages_displaced_by(o, &d->loaded);
+  if (d->displaces_plan == OPTIONS || o->is_for_spin || o->value[OPTION_QUIET].given ||
+      d->checkpoint.resume != NULL || o->value[OPTION_ENGINE].number == OPTIONS_SYMBOLIC)
+    return;
+  d->client = d->job.client;
+  d->job.client.progress = note_missing_plan;
+  d->job.client.context = d;
+}
 
 static bool is_follower(const struct driver *d) {
   return d->plan.ranks != NULL && d->plan.ranks->me > 0;
@@ -143,6 +177,7 @@ static bool load(struct driver *d) {
       (struct checkpoint_stage){l->merging, d->plan.is_automatic ? plan : 0, l->is_basic,
                                 l->keeps_selects, l->keeps_slots};
   threads_choose(&d->plan);
+  watch_missing_plan(d);
   const char *why = plan_choose(&d->plan);
   if (!d->plan.o->value[OPTION_ORDER].given)
     d->outcome->order = plan_methods(&d->plan, &d->plan.task[0], 0).order.kind->name;

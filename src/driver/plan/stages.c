@@ -39,6 +39,18 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
           options_any_given(o, property, sizeof property / sizeof *property));
 }
 
+enum option stages_displaced_by(const struct options *o, const struct loaded *l) {
+  static const enum option counts[] = {OPTION_STATS, OPTION_KEEP_GOING, OPTION_MAX_ERRORS,
+                                       OPTION_ALL_TRAILS};
+  struct options without = *o;
+  enum option found = OPTIONS;
+  for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
+    found = o->value[counts[i]].given ? counts[i] : found;
+    without.value[counts[i]].given = false;
+  }
+  return !stages_apply(o, l) && stages_apply(&without, l) ? found : OPTIONS;
+}
+
 bool stages_may_use_sets(const struct plan *p) {
   static const enum option prevents[] = {OPTION_STORE,      OPTION_FORGET,    OPTION_MOVE_AFTER,
                                          OPTION_MAX_STATES, OPTION_MAX_DEPTH, OPTION_MAX_VISITS,
