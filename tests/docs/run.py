@@ -31,7 +31,9 @@ REFUSED = 2
 
 
 def installed(root):
-    """The files and folders that meson.build installs side by side as the manual."""
+    """The files and folders that meson.build installs side by side as the manual.
+
+    The internals count too, since tools/manual.py replaces the links to them."""
     calls = re.findall(r"install_(?:data|subdir)\(([^()]*?)install_dir: get_option\('datadir'\) / 'doc/cairn'",
                        (root / "meson.build").read_text())
     return {root / name for call in calls for name in re.findall(r"'([^']+)'", call)}
