@@ -132,7 +132,8 @@ const char *cairn_step_text(struct cairn *c, uint32_t step) {
     return NULL;
   library_enter(c);
   const struct steps_label_options how = {.inside = s->has_inside ? &s->inside : NULL,
-                                          .length = s->length[step - 1]};
+                                          .length = s->length[step - 1],
+                                          .is_stable = true};
   steps_label(s->ts, &how, state_of(s, step - 1), s->event[step], s->text, sizeof s->text);
   library_leave(c);
   return s->text;

@@ -258,6 +258,11 @@ void outcome_print_word(enum outcome_verdict, FILE *, bool color);
 void outcome_print_verdict(const struct outcome *, FILE *, bool color);
 /* The verdict line without its first word and its newline. */
 void outcome_print_sentence(const struct outcome *, FILE *);
+/* What text for people adds to that sentence, such as " (deadlock)"; or "". JSON omits it. */
+const char *outcome_remark(const struct outcome *);
+#define OUTCOME_DEADLOCK " (deadlock)"
+/* For a verdict without the line "not checked": notes the deadlocks that it does not cover. */
+void outcome_note_deadlocks(const struct outcome *, FILE *);
 /* A table with a row for each property, and the row of the totals that goes under it. */
 void outcome_print_properties(const struct outcome *, FILE *, bool color);
 void outcome_print_totals(const struct outcome *, FILE *);

@@ -183,16 +183,16 @@ def check_only_errors_of_the_claim_itself_decide_it(t):
 
 def check_what_was_looked_for_before_an_error_is_said(t):
     t.file("m.pml", COUNTS + "active proctype Q() { assert(x < 2) }\n")
-    looked = "\nlooked for  1 assertion, invalid end states, %smodel errors; the search ended at this error\n"
+    looked = "\nlooked for  1 assertion, deadlocks (invalid end states), %smodel errors; the search ended at this error\n"
     said = t.run("check", "--claim", "none", "m.pml", status=1).stdout
     assert looked % "" in said and "\nnot checked small (--claim small), " in said, said
     said = t.run("check", "m.pml", status=1).stdout
     assert looked % "ltl small, ltl low, ltl again, ltl stays, " in said and "not checked" not in said, said
     said = t.run("check", "--claim", "none", "--keep-going", "m.pml", status=1).stdout
-    assert "\nchecked     1 assertion, invalid end states, model errors\n" in said, said
+    assert "\nchecked     1 assertion, deadlocks (invalid end states), model errors\n" in said, said
     t.file("m.pml", COUNTS)
     said = t.run("check", "--claim", "low", "m.pml", status=1).stdout
-    assert "\nlooked for  ltl low, model errors; the search ended at this error\nnot checked invalid end states (without --claim), small " in said
+    assert "\nlooked for  ltl low, model errors; the search ended at this error\nnot checked deadlocks (--property safety), small " in said
     said = t.run("check", "m.pml", status=1).stdout
     assert "\nlooked for  safety, ltl small, ltl low, " in said and "not checked" not in said, said
 

@@ -326,7 +326,7 @@ def check_messages_are_paired(t):
 def check_charts_mark_the_error(t):
     for text, words, last in [("init { skip; assert(false) }", [], "assertion: false (m.pml:1)"),
                               ("byte x; init { x = 1 / x }", [], "model error: division by zero (m.pml:1)"),
-                              ("init { skip; false }", [], "invalid end state"),
+                              ("init { skip; false }", [], "invalid end state (deadlock)"),
                               ("byte x; init { x++ }", ["--invariant", "x == 0"], "invariant 'x == 0' fails")]:
         names = trail_of(t, text + "\n", "m.pml", *words)
         for more in [], ["--messages"]:

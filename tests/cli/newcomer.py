@@ -50,7 +50,7 @@ def check_own_philosophers(t):
     shown = t.run("check", "dinner.pml", status=1).stdout
     for i in range(3):
         assert re.search(rf"philosopher\[{i}\] +dinner\.pml:11 \(hungry\) +needs !fork\[right\], with fork\[right\] = 1", shown), shown
-    assert shown.splitlines()[0] == shown.splitlines()[-1] == "violated: invalid end state after 3 steps", shown
+    assert shown.splitlines()[0] == shown.splitlines()[-1] == "violated: invalid end state after 3 steps (deadlock)", shown
     command = next(line for line in shown.splitlines() if " trail " in line)
     again = subprocess.run(command, shell=True, cwd=t.folder, env=t.environment, capture_output=True, text=True)
     assert again.returncode == 0 and "nobody can move" in again.stdout, again
@@ -164,6 +164,10 @@ def check_installed_files(t):
         named.remove(f"{prefix}/lib/cairn/cairn-mpi.so")
     manual = f"{prefix}/share/doc/cairn"
     assert {f"{manual}/docs/guide/tutorial.md", f"{manual}/models/lock.pml", f"{manual}/NOTICE"} <= set(there)
+    assert not [path for path in there if "/docs/internals/" in path or path.endswith("/architecture.md")], there
+    for page in (t.folder / "root" / manual).rglob("*.md"):
+        for target in re.findall(r"\]\(([\w./-]+\.md)", page.read_text()):
+            assert (page.parent / target).exists(), (page, target)
     assert named == sorted({manual if path.startswith(manual + "/") else path for path in there}), (named, there)
     t.file("dinner.pml", PHILOSOPHERS)
     done = subprocess.run([t.folder / "root" / prefix / "bin" / "cairn", "check", "-q", "dinner.pml"], cwd=t.folder,

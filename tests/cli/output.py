@@ -181,17 +181,17 @@ ltl q { [] (x < 3) }
 active proctype P() { accept: do :: x == 0 -> x = 1; ok() :: x == 1 -> progress: x = 0; ok(); assert(true) od }
 """)
     labels = "labels 'accept' (--property acceptance), labels 'progress' (--property progress)"
-    assert lines_of(t, "m.pml") == ["2 assertions, invalid end states, ltl p, ltl q, model errors", labels]
+    assert lines_of(t, "m.pml") == ["2 assertions, deadlocks (invalid end states), ltl p, ltl q, model errors", labels]
     assert lines_of(t, "--claim", "p", "m.pml") == ["ltl p",
                                                     "2 assertions and model errors in states that no claim reaches (--property safety), "
-                                                    "invalid end states (without --claim), q (--claim q), " + labels]
+                                                    "deadlocks (--property safety), q (--claim q), " + labels]
     assert lines_of(t, "--property", "safety", "m.pml") == [
-        "2 assertions, invalid end states, model errors", "p (--claim p), q (--claim q), " + labels], lines_of(t, "--property", "safety", "m.pml")
+        "2 assertions, deadlocks (invalid end states), model errors", "p (--claim p), q (--claim q), " + labels], lines_of(t, "--property", "safety", "m.pml")
     assert lines_of(t, "--property", "progress,safety", "m.pml")[1].endswith("labels 'accept' (--property acceptance)")
     t.error("check", "--claim", "nosuch", "m.pml", says="the model has no claim 'nosuch': it has p, q")
     t.error("check", "--claim", "nosuch", "r.dve", says="the model has no claim 'nosuch', nor any other")
     t.file("e.pml", "active proctype P() { false }\n")
-    assert lines_of(t, "--no-deadlock", "e.pml") == ["model errors", "1 invalid end state (without --no-deadlock)"]
+    assert lines_of(t, "--no-deadlock", "e.pml") == ["model errors", "1 deadlock (without --no-deadlock)"]
 
 
 if __name__ == "__main__":

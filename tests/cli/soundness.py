@@ -109,7 +109,8 @@ def check_a_claim_alone_says_what_it_left_open(t):
     assert len(answer["claims"]) == 1 and answer["not_covered"] == ["assertions", "model errors", "deadlocks"]
     assert answer["deadlocks"] is answer["unreached"] is answer["never_possible"] is None
     text = t.run("check", "m.pml", "--claim", "p", "--stats").stdout
-    assert "checked     ltl p\nnot checked 1 assertion and model errors" in text and "deadlocks" not in text, text
+    assert "checked     ltl p\nnot checked 1 assertion and model errors" in text, text
+    assert text.count("deadlocks") == 1 and ", deadlocks (--property safety)\n" in text, text
     assert t.check("m.pml", "--claim", "p", "--property", "safety", status=1)["not_covered"] == []
 
 

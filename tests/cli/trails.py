@@ -131,7 +131,7 @@ ready:
 """)
     shown = t.run("trail", *names).stdout
     assert re.search(r"(?m)^ +1  :init:\[0\]  +m\.pml:2 +run child\(3\)\n +child\[1\] starts, ", shown), shown
-    assert re.search(r"(?m)^ +3  child\[1\] +m\.pml:1 +the process ends\n +child\[1\] is gone$", shown), shown
+    assert re.search(r"(?m)^ +3  child\[1\] +m\.pml:1 +has ended\n +child\[1\] is removed$", shown), shown
     assert re.search(r"(?m)^ +4  :init:\[0\]  +m\.pml:4 \(ready\)  _nr_pr == 1$", shown), shown
     assert "assertion: false (m.pml:5)" in shown and "line 1 ->" not in shown, shown
 
@@ -236,7 +236,7 @@ def check_the_chart_as_a_picture(t):
     text = (t.folder / "a.svg").read_text()
     assert text.count("http") == 1 and "<script" not in text and "href" not in text  # the one is the name space
     root, texts, marks = svg_texts(t.folder / "a.svg")
-    assert texts[0] == "m.pml: invalid end state after 8 steps" and texts[1:4] == ["sender[0]", "middle[1]", "receiver[2]"], texts
+    assert texts[0] == "m.pml: invalid end state after 8 steps (deadlock)" and texts[1:4] == ["sender[0]", "middle[1]", "receiver[2]"], texts
     assert marks == ["c!1  #1", "#1 c: 1", "r: 1", "c!2  #2", "#2 c: 2", "r: 2", 'printf("got %d <b>\\n", y)', "r: 7"], marks
     assert text.count('<path class="m"') == 5
     chart = t.run("trail", "--chart", *names).stdout

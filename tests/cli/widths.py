@@ -47,13 +47,18 @@ def without_signs_of_slowness(*texts):
     return found
 
 
+def in_order_of_terminal(report):
+    """There the counterexample follows the statistics."""
+    return re.sub(r"(?s)(\n +0  initial state\n.*)(\nstates  .*?\n)(?=\n)", r"\2\1", report)
+
+
 def compare(t, *words, status=0, same=True):
     said = t.run(*words, status=status)
     for columns in WIDTHS:
         lines = on_wide_terminal(t, columns, *words)
         assert not wide(lines, columns), f"{words} at {columns}: {wide(lines, columns)}"
         if same:
-            piped, shown = without_signs_of_slowness(said.stdout + said.stderr, "\n".join(lines))
+            piped, shown = without_signs_of_slowness(in_order_of_terminal(said.stdout) + said.stderr, "\n".join(lines))
             assert piped == shown, (words, columns, list(difflib.unified_diff(piped, shown, n=2, lineterm="")))
 
 

@@ -39,6 +39,7 @@ json_t *findings_report(struct driver *driver) {
   rewind(c.out);
   json_object_del(report, "counterexample");
   outcome_print_sentence(outcome, c.out);
+  fputs(outcome_remark(outcome), c.out);
   set_message(report, &c);
   for (size_t i = 0; i < json_array_size(rows); i++) {
     json_t *row = json_array_get(rows, i);

@@ -265,7 +265,7 @@ static void add_propositions(const struct view *v, json_t *list) {
   const struct propositions p = propositions_read(r->run->ts, recording_values(r, v->position),
                                                   r->edge[v->position].length);
   for (uint32_t i = 0; i < propositions_count(r->run->ts); i++)
-    add_variable(list, propositions_text(r->run->ts, i),
+    add_variable(list, propositions_label(r->run->ts, i),
                  json_string(p.undefined >> i & 1 ? "undefined"
                              : p.holds >> i & 1   ? "true"
                                                   : "false"));

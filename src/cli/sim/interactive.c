@@ -17,7 +17,8 @@ enum user_choice { CHOICE_EVENT, CHOICE_UNDO, CHOICE_QUIT };
 
 static void list_events(struct sim *s) {
   const struct ts_batch *b = &s->events.expand.batch;
-  const struct steps_label_options how = {s->steps.inside, s->entry[s->n - 1].length, false};
+  const struct steps_label_options how = {s->steps.inside, s->entry[s->n - 1].length,
+                                          .statements = false};
   char label[400];
   for (uint32_t i = 0; i < b->n && i < MAX_LISTED; i++) {
     steps_label(s->ts, &how, sim_state(s, s->n - 1), b->edge[i].event, label, sizeof label);
@@ -45,7 +46,7 @@ static void print_predecessors(struct sim *s, const struct list *list,
                                   : "without those known to be unreachable");
   for (uint32_t i = 0; i < list->batch.n && i < MAX_LISTED; i++) {
     const struct ts_edge *edge = &list->batch.edge[i];
-    const struct steps_label_options how = {s->steps.inside, edge->length, false};
+    const struct steps_label_options how = {s->steps.inside, edge->length, .statements = false};
     steps_label(s->ts, &how, list_row(list, i), edge->event, label, sizeof label);
     printf("       %s\n", label);
     steps_state(&s->steps, list_row(list, i), false);

@@ -107,6 +107,7 @@ static void write_svg(void *context, FILE *out) {
   if (to == NULL)
     return;
   outcome_print_sentence(&s->outcome, to);
+  fputs(outcome_remark(&s->outcome), to);
   const bool ok = fclose(to) == 0;
   struct arena *arena = s->run->loaded->arena;
   const char *title =

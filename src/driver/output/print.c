@@ -2,6 +2,7 @@
 #include "driver/output/print.h"
 
 #include "base/source.h"
+#include "base/terminal.h"
 #include "report/result/vacuous.h"
 #include "report/trail/steps.h"
 #include "report/trail/why.h"
@@ -165,21 +166,27 @@ static void print_stats(const struct outcome *whole, bool all, FILE *out) {
 }
 
 /* The verdict comes first. It is repeated as the last line after long output or a long search.
- * The reasons why it is vacuous stand next to it, or with --quiet among the messages. */
+ * The reasons why it is vacuous stand next to it, or with --quiet among the messages.
+ * A file is read from its top, but a terminal keeps the last lines in view, so there the
+ * counterexample follows the statistics, unless those were asked for. */
 void print_report(const struct loaded *l, const struct outcome *outcome,
                   const struct rerun *rerun, FILE *out) {
   const bool all = l->o->value[OPTION_STATS].given;
   const bool quiet = l->o->value[OPTION_QUIET].given;
+  const bool ends_with_steps = !all && terminal_columns(out) > 0; /* mpirun's has no width */
   bool repeats_verdict = all;
   print_verdict(l, outcome, out);
   vacuous_print(outcome, quiet ? "warning: " : "", !quiet && loaded_color(l->o, out),
                 quiet ? l->o->messages : out);
   if (quiet && outcome->n_claims > 1)
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
+  if (quiet && !l->o->value[OPTION_NO_DEADLOCK].given)
+    outcome_note_deadlocks(outcome, l->o->messages);
   if (quiet || outcome->result == NULL)
     return;
   if (outcome->replayed != NULL) {
-    print_counterexample(l, outcome, rerun, out);
+    if (!ends_with_steps)
+      print_counterexample(l, outcome, rerun, out);
     repeats_verdict = true;
   } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given &&
              outcome->result->error.kind != SEARCH_NO_ERROR) {
@@ -191,6 +198,8 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   outcome_print_answer_notes(outcome, out);
   repeats_verdict |= outcome_print_unreached(outcome, out);
   repeats_verdict |= outcome->totals.search_seconds >= CHECK_LONG;
+  if (outcome->replayed != NULL && ends_with_steps)
+    print_counterexample(l, outcome, rerun, out);
   if (outcome->n_claims > 1) {
     fputc('\n', out);
     outcome_print_properties(outcome, out, loaded_color(l->o, out));

@@ -38,7 +38,7 @@ static void aut_state(const struct graph *g, uint64_t number, const uint8_t *sta
 static void aut_edge(const struct graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200];
-  const struct steps_label_options how = {g->inside, length, false};
+  const struct steps_label_options how = {g->inside, length, false, .is_stable = true};
   const struct ts_shape *shape = g->ts->shape;
   if (ts_notes(shape)->label != NULL && shape->product_of == NULL)
     snprintf(label, sizeof label, "%s", ts_notes(shape)->label[edge->event.action]);

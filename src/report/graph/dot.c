@@ -58,8 +58,8 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
       continue;
     fputs("\\n", g->out);
     graphviz_print(g->out, value.name);
-    fputs(" = ", g->out);
-    graphviz_print(g->out, value.text);
+    fputs(value.has_ended ? " " : " = ", g->out);
+    graphviz_print(g->out, value.has_ended ? VALUE_ENDED : value.text);
   }
   const bool violates = violates_property(g->ts, state, length),
              is_truncated = kind == GRAPH_TRUNCATED;
@@ -120,7 +120,7 @@ static bool is_marked(const struct graph *g, uint64_t from, struct ts_event even
 static void dot_edge(const struct graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200], text[DOT_LABEL + 8];
-  const struct steps_label_options how = {g->inside, length, true};
+  const struct steps_label_options how = {g->inside, length, .statements = true};
   steps_label(g->ts, &how, before, edge->event, label, sizeof label);
   shorten(label, text, sizeof text);
   unsigned long long a = from;

@@ -103,7 +103,8 @@ static void print_checked(const struct outcome *run, FILE *out) {
     add_count(&list, count_invariants(run->system), "invariant");
   }
   if (run->ends_are_errors)
-    add_item(&list, run->system->has_end_states ? "invalid end states" : "deadlocks");
+    add_item(&list,
+             run->system->has_end_states ? "deadlocks (invalid end states)" : "deadlocks");
   else if (has_safety_search(run))
     add_item(&list, OUTCOME_SAFETY_TITLE);
   if (run->components != NULL)
@@ -151,14 +152,6 @@ static bool skips_end_states(const struct outcome *run) {
          !has_safety_search(run);
 }
 
-/* True if the command line gave a formula. */
-static bool has_formula(const struct outcome *run) {
-  for (uint32_t i = 0; i < run->system->n_claims; i++)
-    if (run->system->claim[i].is_requested && run->system->claim[i].goal == NULL)
-      return true;
-  return false;
-}
-
 /* Adds the model's accept and progress labels, if no search looked at them. */
 static void add_labels(const struct outcome *run, struct list *list) {
   bool accepts = false, progresses = false;
@@ -188,14 +181,11 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
   }
   if (!run->ends_are_errors && deadlocks > 0 && !skips_end_states(run)) {
     begin_item(&list);
-    fprintf(out, "%s %s%s (%s)", number_count(deadlocks).at,
-            run->system->has_end_states ? "invalid end state" : "deadlock",
-            number_plural(deadlocks),
+    fprintf(out, "%s deadlock%s (%s)", number_count(deadlocks).at, number_plural(deadlocks),
             run->system->has_end_states ? "without --no-deadlock" : "--property deadlock");
   }
   if (skips_end_states(run))
-    add_item(&list, has_formula(run) ? "invalid end states (--property safety)"
-                                     : "invalid end states (without --claim)");
+    add_item(&list, "deadlocks (--property safety)");
   add_claims(run, &list);
   add_labels(run, &list);
   for (uint32_t i = 0; i < run->system->n_unchecked; i++)
@@ -215,6 +205,17 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
     return;
   print_checked(run, out);
   print_unchecked(run, out);
+}
+
+void outcome_note_deadlocks(const struct outcome *run, FILE *out) {
+  uint64_t n = 0;
+  if (run->verdict != OUTCOME_VERIFIED || run->result == NULL || run->system == NULL ||
+      run->n_answers > 0 || run->ends_are_errors)
+    return;
+  if (skips_end_states(run))
+    fputs("note: deadlocks were not checked; add --property safety\n", out);
+  else if (outcome_deadlocks(run, &n) && n > 0 && run->components == NULL)
+    fputs("note: the model can deadlock; --property deadlock makes that an error\n", out);
 }
 
 void outcome_write_not_covered(const struct outcome *run, struct json *json) {

@@ -43,7 +43,7 @@ void page_mark_ending(const struct outcome *run, struct arena *arena,
   char text[600];
   if (error->in_last_event || !outcome_error_text(run, text, sizeof text))
     return;
-  pen->ending = arena_text(arena, text, strlen(text));
+  pen->ending = arena_printf(arena, "%s%s", text, outcome_remark(run));
   pen->is_witness = outcome_has_witness(run);
 }
 
@@ -57,6 +57,7 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   write_source(&json, source);
   outcome_write_run(run, &json, "run");
   filter_write_json(page->filter, run->replayed->shape, &json);
+  json_put_string(&json, "remark", outcome_remark(run));
   json_put_bool(&json, "witness", outcome_has_witness(run));
   json_put_string(&json, "ending", page->ending);
   json_put_bool(&json, "has_error", page->has_error);

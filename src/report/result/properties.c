@@ -37,6 +37,10 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
       outcome_print_word(c->verdict, out, color);
     fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
             c->is_undecided ? "its search ended at this error: " : "", c->sentence);
+    if (c->error == SEARCH_INVALID_END)
+      fputs(run->result != NULL && run->result->error.kind == c->error ? outcome_remark(run)
+                                                                       : OUTCOME_DEADLOCK,
+            out);
     if (c->verdict != OUTCOME_INCONCLUSIVE && c->error == SEARCH_NO_ERROR && !c->has_trail)
       fputs(audit_summary_caveat(&run->audit), out);
     if (c->trail_file != NULL)

@@ -450,6 +450,17 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
     fputs(audit_summary_caveat(&run->audit), out);
 }
 
+const char *outcome_remark(const struct outcome *run) {
+  const struct why *why = run->why;
+  if (run->verdict != OUTCOME_VIOLATED || run->result == NULL ||
+      run->result->error.kind == SEARCH_DEADLOCK)
+    return "";
+  if (why == NULL ? run->result->error.kind == SEARCH_INVALID_END
+                  : why->is_deadlock || why->cycle.is_deadlock)
+    return OUTCOME_DEADLOCK;
+  return why != NULL && why->lacks_channel ? " (the channel is not initialised)" : "";
+}
+
 const char *outcome_verdict_name(enum outcome_verdict verdict) {
   static const char *const name[] = {"verified", "violated", "inconclusive", "rejected"};
   return name[verdict];
@@ -464,5 +475,5 @@ void outcome_print_word(enum outcome_verdict verdict, FILE *out, bool color) {
 void outcome_print_verdict(const struct outcome *run, FILE *out, bool color) {
   outcome_print_word(run->verdict, out, color);
   outcome_print_sentence(run, out);
-  fputc('\n', out);
+  fprintf(out, "%s\n", outcome_remark(run));
 }

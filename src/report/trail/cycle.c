@@ -2,6 +2,7 @@
 #include "report/trail/cycle.h"
 
 #include "report/format/style.h"
+#include "report/trail/value.h"
 #include "report/trail/waiters.h"
 #include "ts/movers.h"
 
@@ -64,6 +65,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
     f->cycle->values = values;
   } else {
     f->cycle->constant &= ~propositions_changed(f->cycle->values, values);
+    f->cycle->is_deadlock = steps_is_deadlocked(f->ts, edge->event, state, length);
     movers_of_event(f->movers, f->state, f->length, edge->event, note_move, f);
     f->is_stopped = !movers_of_state(f->movers, f->state, f->length, note_enabled, f);
   }
@@ -175,7 +177,7 @@ static void print_idler(const struct cycle *cycle, const struct cycle_idler *idl
                         const struct steps *steps) {
   fprintf(steps->out, "%*s%s%s%s %s", steps->number_width + 4, "",
           style_on(steps->color, STYLE_NAME), idler->name, style_off(steps->color),
-          idler->has_ended ? "has ended" : "never moves");
+          idler->has_ended ? VALUE_ENDED : "never moves");
   if (idler->has_ended)
     fputc('\n', steps->out);
   else if (idler->enabled == 0)
@@ -191,7 +193,8 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   if (cycle->length == 0 || (cycle->constant == 0 && cycle->n_moving + cycle->n_idle == 0))
     return;
-  fprintf(steps->out, "\n%*sin the cycle:\n", indent, "");
+  fprintf(steps->out, "\n%*sin the cycle%s:\n", indent, "",
+          cycle->is_deadlock ? ", which stays in a deadlock" : "");
   steps_propositions(steps, "throughout: ", cycle->values, cycle->constant);
   for (uint32_t i = 0; i < cycle->n_idle; i++)
     print_idler(cycle, &cycle->idle[i], steps);

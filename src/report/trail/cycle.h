@@ -17,6 +17,7 @@ struct cycle_idler {
 struct cycle {
   uint32_t length;   /* 0: there is no cycle */
   uint32_t n_moving; /* processes that move in the cycle */
+  bool is_deadlock;  /* no process can move, and this is no valid end state */
   uint32_t n_idle;
   const struct cycle_idler *idle;
   uint32_t start;            /* the steps before the cycle */

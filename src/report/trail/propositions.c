@@ -3,6 +3,8 @@
 
 #include "ts/product/product.h"
 
+#include <string.h>
+
 uint32_t propositions_count(const struct ts *ts) {
   return ts->shape->product_of == NULL ? 0 : ts->shape->product_of->n_atoms;
 }
@@ -10,6 +12,11 @@ uint32_t propositions_count(const struct ts *ts) {
 /* The model lists the atoms of all its claims together. */
 const char *propositions_text(const struct ts *ts, uint32_t i) {
   return ts_product_model(ts)->shape->atom[ts->shape->product_of->first_atom + i].text;
+}
+
+const char *propositions_label(const struct ts *ts, uint32_t i) {
+  const char *text = propositions_text(ts, i);
+  return strcmp(text, "np_") == 0 ? "np_ (no process is at a progress label)" : text;
 }
 
 struct propositions propositions_read(const struct ts *ts, const uint8_t *state,

@@ -15,6 +15,8 @@ struct propositions {
 /* 0 if the system is not a product. */
 uint32_t propositions_count(const struct ts *);
 const char *propositions_text(const struct ts *, uint32_t i);
+/* The same for people: it explains `np_`, which the model need not mention. */
+const char *propositions_label(const struct ts *, uint32_t i);
 
 struct propositions propositions_read(const struct ts *, const uint8_t *state, uint32_t length);
 

@@ -94,7 +94,9 @@ static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inne
   steps_write_position(json, &m->position);
   json_put_string(json, "from", m->from);
   json_put_string(json, "to", m->to);
-  json_put_string(json, "statement", steps_statement(w->ts->shape, m));
+  json_put_string(json, "statement",
+                  w->form == RUN_JSON_PAGE ? steps_statement(w->ts->shape, m)
+                                           : steps_stable_statement(w->ts->shape, m));
   if (w->form == RUN_JSON_PAGE) {
     json_put_bool(json, "shown", w->details->rank[inner] == DETAILS_SHOWN);
     steps_write_calls(json, m->call);
@@ -144,7 +146,9 @@ static void write_propositions(struct writer *w) {
     return;
   json_open_array(w->json, "propositions", true);
   for (uint32_t i = 0; i < propositions_count(w->ts); i++)
-    json_put_string(w->json, NULL, propositions_text(w->ts, i));
+    json_put_string(w->json, NULL,
+                    w->form == RUN_JSON_PAGE ? propositions_label(w->ts, i)
+                                             : propositions_text(w->ts, i));
   json_close_array(w->json);
 }
 

@@ -16,7 +16,8 @@ const char *statements_name(struct arena *arena, const struct ts_shape *shape,
   const char *name = a->n_movers == 0 ? ":" : "";
   for (uint32_t m = 0; m < a->n_movers; m++) {
     char text[600];
-    steps_mover_text(shape, &a->mover[m], text, sizeof text);
+    steps_mover_text(shape, &a->mover[m], steps_stable_statement(shape, &a->mover[m]), text,
+                     sizeof text);
     name = arena_printf(arena, "%s%s%s: %s", name, m > 0 ? " | " : "",
                         steps_mover(shape, &a->mover[m]),
                         a->mover[m].key != NULL ? a->mover[m].key : text);

@@ -25,6 +25,8 @@ struct steps {
   bool color;
   int columns; /* the line width, from steps_columns() */
   int process_width, position_width, number_width;
+  const char *folder; /* its first folder_length bytes begin the file of every statement */
+  size_t folder_length;
   /* For steps_replay(): steps in [skip_from, skip_to) are left out. */
   uint32_t skip_from, skip_to;
   uint32_t n_events, n_cycle;       /* of the trail; n_cycle is 0 if it has no cycle */
@@ -48,8 +50,24 @@ struct steps {
 bool steps_open(struct steps *, const struct ts *, FILE *out, struct budget *);
 void steps_close(struct steps *, struct budget *);
 
-/* Prints a state. Zero variables and empty channels are omitted unless `full` is set. */
+/* The indent of the lines below a step. */
+static inline int steps_indent(const struct steps *steps) {
+  return steps->number_width + 4;
+}
+
+/* A file, or NULL, as columns show it: without the folder that all statements share. */
+const char *steps_file(const struct steps *, const char *file);
+
+/* Prints a state. Unless `full` is set, zero variables and empty channels are omitted, and the
+ * equal elements of an array are listed as one. */
 void steps_state(const struct steps *, const uint8_t *state, bool full);
+/* The same with steps->full, but a long list is cut. */
+void steps_initial_state(const struct steps *, const uint8_t *state);
+
+/* Lists the values that differ, except the movers' own locations, which their statements
+ * show. */
+void steps_changes(const struct steps *, const uint8_t *before, const uint8_t *after,
+                   const uint32_t *action, uint32_t n);
 
 /* Prints `label` and the values of the propositions in `which`, if there are any. */
 void steps_propositions(const struct steps *, const char *label, struct propositions,

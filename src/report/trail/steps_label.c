@@ -2,7 +2,9 @@
  * steps_label.h. */
 #include "report/trail/steps_label.h"
 
+#include "report/trail/value.h"
 #include "ts/describe/wording.h"
+#include "ts/product/product.h"
 
 #include <string.h>
 
@@ -58,9 +60,25 @@ void steps_write_calls(struct json *json, const struct ts_call *call) {
   json_close_array(json);
 }
 
-const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
+const char *steps_stable_statement(const struct ts_shape *shape, const struct ts_mover *m) {
   const char *text = m->text == NULL ? "" : m->text;
   return *text == '\0' && has_statements(shape) ? "the process ends" : text;
+}
+
+/* The stutter step is the last action of a product. */
+bool steps_is_deadlocked(const struct ts *ts, struct ts_event event, const uint8_t *state,
+                         uint32_t length) {
+  if (ts->shape->product_of == NULL || event.action != ts->shape->n_actions - 1)
+    return false;
+  const uint8_t *system = ts_product_system(state);
+  return !ts_is_valid_end(ts_product_model(ts), system, length - (uint32_t)(system - state));
+}
+
+const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
+  if (shape->product_of != NULL && m == shape->action[shape->n_actions - 1].mover)
+    return "(no process can move)";
+  const char *text = m->text == NULL ? "" : m->text;
+  return *text == '\0' && has_statements(shape) ? VALUE_ENDED : text;
 }
 
 const char *steps_fault_kind(const struct ts_fault *fault, const struct ts_edge *edge) {
@@ -71,9 +89,8 @@ const char *steps_fault_kind(const struct ts_fault *fault, const struct ts_edge 
   return fault->is_trace ? "trace" : "assertion";
 }
 
-void steps_mover_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
-                      size_t size) {
-  const char *statement = steps_statement(shape, m);
+void steps_mover_text(const struct ts_shape *shape, const struct ts_mover *m,
+                      const char *statement, char *text, size_t size) {
   if (!has_statements(shape) && m->from != NULL && m->to != NULL)
     snprintf(text, size, "%s -> %s%s%s", m->from, m->to, *statement == '\0' ? "" : "  ",
              statement);
@@ -107,17 +124,19 @@ bool steps_is_implicit(const struct ts_shape *shape, uint32_t action) {
 /* Appends the movers of one action, separated by bars. With `statements`, locations appear only
  * for a mover that has no statement. */
 static void label_action(const struct ts_shape *shape, const struct ts_action *action,
-                         bool statements, char *text, size_t size) {
+                         const struct steps_label_options *how, char *text, size_t size) {
   for (uint32_t m = 0; m < action->n_movers; m++) {
     const struct ts_mover *mover = &action->mover[m];
     const size_t used = strlen(text);
     char one[600];
     if (used + 1 >= size)
       return;
-    if (statements && *steps_statement(shape, mover) != '\0')
-      snprintf(one, sizeof one, "%s", steps_statement(shape, mover));
+    const char *statement =
+        how->is_stable ? steps_stable_statement(shape, mover) : steps_statement(shape, mover);
+    if (how->statements && *statement != '\0')
+      snprintf(one, sizeof one, "%s", statement);
     else
-      steps_mover_text(shape, mover, one, sizeof one);
+      steps_mover_text(shape, mover, statement, one, sizeof one);
     snprintf(text + used, size - used, "%s%s%s%s", used > 0 ? " | " : "",
              steps_mover(shape, mover), *steps_mover(shape, mover) != '\0' ? ": " : "", one);
   }
@@ -141,7 +160,7 @@ void steps_label(const struct ts *ts, const struct steps_label_options *how,
       snprintf(text + used, size - used, " | ... %u more ...", n - HEAD - TAIL);
     }
     if ((i + 1 == n && *text == '\0') || !steps_is_implicit(shape, action[i]))
-      label_action(shape, &shape->action[action[i]], how->statements, text, size);
+      label_action(shape, &shape->action[action[i]], how, text, size);
   }
   for (char *c = text; *c != '\0'; c++)
     if ((unsigned char)*c < 32 || *c == 127)

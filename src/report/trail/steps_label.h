@@ -15,10 +15,16 @@ const char *steps_mover(const struct ts_shape *, const struct ts_mover *);
 
 /* The text of the mover's statement, or "the process ends". */
 const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
+/* The same for trail files, JSON and other output for programs, whose words never change. */
+const char *steps_stable_statement(const struct ts_shape *, const struct ts_mover *);
+
+/* True if a claim takes this step alone, in a state that is no valid end of the system. */
+bool steps_is_deadlocked(const struct ts *, struct ts_event, const uint8_t *state,
+                         uint32_t length);
 
 /* The mover's statement, preceded by "from -> to" in languages with named locations. */
-void steps_mover_text(const struct ts_shape *, const struct ts_mover *, char *text,
-                      size_t size);
+void steps_mover_text(const struct ts_shape *, const struct ts_mover *, const char *statement,
+                      char *text, size_t size);
 
 /* "model.pml:12 (loop)", with the label in front of the statement if there is one. Returns what
  * snprintf() does. */
@@ -44,6 +50,7 @@ struct steps_label_options {
   struct inside *inside; /* finds the steps inside an event, or NULL */
   uint32_t length;       /* of the source state */
   bool statements;       /* omit locations, which the graph's nodes already show */
+  bool is_stable;        /* uses steps_stable_statement() */
 };
 
 /* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to

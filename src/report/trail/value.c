@@ -90,6 +90,7 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
   if (!wording_value(shape, slot, state, out->text, sizeof out->text))
     value_number(shape, &field, ts_value(s, state), state, out->text, sizeof out->text);
   out->is_zero = ts_value(s, state) == 0;
+  out->has_ended = v->is_location && strcmp(out->text, "-end-") == 0;
   const char *counter = strstr(v->name, "]:for");
   out->is_internal =
       ts_notes(shape)->n_statements > 0 && !v->is_location &&

@@ -12,11 +12,15 @@
 #define VALUE_NAME 200u
 #define VALUE_TEXT 600u
 
+/* What reports for people say of a process that has executed its last statement. */
+#define VALUE_ENDED "has ended"
+
 struct value {
   char name[VALUE_NAME], text[VALUE_TEXT];
   bool is_zero;        /* 0, or a channel without messages */
   bool is_own_channel; /* a variable whose value is the channel of the same name */
   bool is_channel;
+  bool has_ended;   /* the location of a process that has ended */
   bool is_internal; /* the number of processes, the type of one, or the counter of a loop */
   uint32_t place;   /* 1 + the index of the place in its slot, or 0 */
   uint32_t n_slots; /* slots covered, starting at the one that was read */

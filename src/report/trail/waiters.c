@@ -6,6 +6,7 @@
 #include "report/trail/waiters.h"
 
 #include "report/format/style.h"
+#include "report/trail/value.h"
 
 #include <string.h>
 
@@ -41,13 +42,13 @@ static void need_text(const struct ts_blocked *need, char *text, size_t size) {
              redundant ? "" : "  ", need->reason);
 }
 
-static void position_text(const struct ts_position *position, const char *label, char *text,
-                          size_t size) {
+static void position_text(const struct steps *steps, const struct ts_position *position,
+                          const char *label, char *text, size_t size) {
   if (position->file == NULL)
     snprintf(text, size, "%s%s%s", label == NULL ? "" : "(", label == NULL ? "" : label,
              label == NULL ? "" : ")");
   else
-    snprintf(text, size, "%s:%u%s%s%s", position->file, position->line,
+    snprintf(text, size, "%s:%u%s%s%s", steps_file(steps, position->file), position->line,
              label == NULL ? "" : " (", label == NULL ? "" : label, label == NULL ? "" : ")");
 }
 
@@ -62,12 +63,12 @@ static void widen(int *width, const char *text) {
     *width = n;
 }
 
-static struct widths measure(const struct ts_waiters *waiters) {
+static struct widths measure(const struct ts_waiters *waiters, const struct steps *steps) {
   struct widths widths = {0, 0};
   char text[WAITERS_TEXT];
   for (uint32_t i = 0; i < waiters->n; i++) {
     const struct ts_waiter *w = &waiters->at[i];
-    position_text(&w->position, w->has_ended ? NULL : label_of(w), text, sizeof text);
+    position_text(steps, &w->position, w->has_ended ? NULL : label_of(w), text, sizeof text);
     widen(&widths.process, w->process);
     widen(&widths.position, text);
   }
@@ -104,7 +105,8 @@ static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
   for (uint32_t i = 0; i < lines; i++) {
     char position[WAITERS_TEXT], text[WAITERS_TEXT + 40] = "", need[WAITERS_TEXT] = "";
     const struct ts_position *at = i == 0 ? &w->position : &w->blocked[i].position;
-    position_text(at, i == 0 && !w->has_ended ? label_of(w) : NULL, position, sizeof position);
+    position_text(steps, at, i == 0 && !w->has_ended ? label_of(w) : NULL, position,
+                  sizeof position);
     if (w->n_blocked > 0)
       need_text(&w->blocked[i], need, sizeof need);
     snprintf(text, sizeof text, "%s%s%s", i == 0 && w->is_at_end ? "at a valid end" : "",
@@ -114,7 +116,7 @@ static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
             style_off(steps->color), style_on(steps->color, STYLE_DIM), widths->position,
             position, style_off(steps->color));
     print_wrapped(steps,
-                  w->has_ended    ? "has ended"
+                  w->has_ended    ? VALUE_ENDED
                   : *text == '\0' ? "has no statement left"
                                   : text,
                   column);
@@ -126,7 +128,7 @@ static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
 }
 
 void waiters_print(const struct ts_waiters *waiters, const struct steps *steps) {
-  const struct widths widths = measure(waiters);
+  const struct widths widths = measure(waiters, steps);
   for (uint32_t i = 0; i < waiters->n; i++)
     print_waiter(&waiters->at[i], &widths, steps);
 }

@@ -81,6 +81,23 @@ static void explain_values(struct analysis *f, const struct search_error *error,
   why->writers = writers_find(&request, f->arena);
 }
 
+/* In Promela, an end state can also be invalid for its messages or its trace alone. */
+static bool has_stuck_process(const struct ts_shape *shape, const struct ts_waiters *waiters) {
+  for (uint32_t i = 0; i < waiters->n; i++)
+    if (!waiters->at[i].is_at_end && !waiters->at[i].has_ended)
+      return true;
+  return ts_notes(shape)->n_statements == 0;
+}
+
+/* The same fault stands for a bad index, and for the channel of a removed process. */
+static bool lacks_channel(const struct ts_shape *shape, const struct search_error *error,
+                          const char *values) {
+  return error->kind == SEARCH_MODEL_ERROR && error->index < shape->n_faults &&
+         values != NULL &&
+         strstr(shape->fault[error->index].message, "no such channel") != NULL &&
+         strstr(values, " is 0") != NULL && strstr(values, "the index ") == NULL;
+}
+
 static void explain_error(struct analysis *f, const struct search_error *error,
                           struct why *why) {
   switch (error->kind) {
@@ -88,12 +105,16 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   case SEARCH_INVALID_END:
     why->is_stuck = true;
     ts_explain_waiters(f->ts, f->last, f->arena, &why->waiters);
+    why->is_deadlock = has_stuck_process(f->ts->shape, &why->waiters);
     break;
   case SEARCH_ASSERTION:
   case SEARCH_INVARIANT:
   case SEARCH_MODEL_ERROR:
   case SEARCH_CLAIM:
     explain_values(f, error, why);
+    why->lacks_channel = lacks_channel(f->ts->shape, error, why->values);
+    why->is_deadlock =
+        f->n > 0 && steps_is_deadlocked(f->ts, f->edge.event, f->last, f->last_length);
     break;
   default:
     break;
@@ -138,7 +159,7 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (f.details != NULL)
     explain_error(&f, error, why);
   close_scratch(s);
-  return why->is_stuck || why->values != NULL || why->writers.n > 0;
+  return why->is_stuck || why->is_deadlock || why->values != NULL || why->writers.n > 0;
 }
 
 /* ---- text ---- */
@@ -178,6 +199,9 @@ void why_print(const struct why *why, const struct steps *steps) {
   steps_print_hidden(steps);
   if (why == NULL)
     return;
+  if (why->lacks_channel)
+    fprintf(steps->out, "%*shint: an initialiser creates a channel: chan c = [1] of { byte }\n",
+            indent, "");
   cycle_print(&why->cycle, steps);
   if (!why->is_stuck)
     return;

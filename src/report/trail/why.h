@@ -20,6 +20,8 @@ struct why {
   const char *values;        /* the values that caused a failure, or NULL */
   struct writers writers;    /* of those values */
   struct cycle cycle;
+  bool is_deadlock;   /* a finite run ends with a process stuck outside a valid end */
+  bool lacks_channel; /* the error is the use of a channel variable that holds none */
 };
 
 /* Replays the error's trail. The result lives in the arena, which jumps to its guard if memory
