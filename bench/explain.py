@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""explain.py - writes docs/guide/counterexamples.md: five counterexamples of Cairn, Spin and Rumur.
+"""explain.py - writes docs/reports.md: five counterexamples of Cairn, Spin and Rumur.
 
-    explain.py --cairn BUILD/cairn [--page docs/guide/counterexamples.md]
+    explain.py --cairn BUILD/cairn [--page docs/reports.md]
 
 Each model of bench/explain is there twice: as Promela, for Cairn and Spin, and in Murphi's language, for Rumur. Of what
 each tool prints the first ten nonempty lines are shown for one model, and a table sums up all five. A tool that is
@@ -105,84 +105,7 @@ def rows(name, title, texts):
         yield f"| {model} | {tool} | {steps(tool, text)} | {len(first_lines(text, 10000))} | {line_of(text, failed)} | {found} |\n"
 
 
-HEAD = """# Reading counterexamples
-
-A step gives the process, line, statement and changes. Statements show an `inline`'s arguments; a macro is expanded
-only if it reaches beyond the statement. `n (line 43)` is a redeclared local. A long atomic step shows its messages, output
-and twelve statements, choices and writes first; `cairn trail --full` shows all.
-
-| Error | Explanation |
-| --- | --- |
-| assertion, invariant or model error | the `inline` calls around it, the values, and the step that last wrote each variable |
-| deadlock or invalid end state | what each process waits for; in a net, the transitions that lack the fewest places |
-| [lasso](../methods/liveness.md#counterexamples) | which processes never move, what the blocked ones wait for, and whether fairness excludes the run |
-
-A trail [survives edits](../reference/commands.md#edited-models) to statements that it does not execute. After a
-fix, `cairn trail` shows which step has become impossible, and why.
-
-If blocked processes only wait at their loops' heads, a hint suggests an `end` label.
-
-## Values that wrap around
-
-In Promela and DVE, every view points out a value that did not fit its variable, parameter or message field, also inside
-`atomic` and `d_step`:
-
-    next wraps around: 256 becomes 0, as its range is 0 to 255 (ticket.pml:4)
-
-This includes an `int` whose outermost sums, products and left shifts overflow. A step lists up to 16 different wraps, and
-counts repetitions. The first wrap in hidden steps follows the last step. `cairn check`
-searches 250,000 statements of those, and names the remaining steps; `cairn trail` searches all.
-
-Nothing is said about complements such as `m = ~b`, about values that depend on embedded C, `timeout`, `enabled()`,
-`pc_value()` or priorities, or about a never claim's own variables.
-
-## Showing part of a run
-
-These options of [`cairn trail`](../reference/commands.md#trail) filter the text, the charts and, initially, the page.
-A step without an error must pass each kind of filter.
-
-| Option | Shows |
-| --- | --- |
-| `--messages` | steps that send or receive |
-| `--process NAME` | steps of `'worker[2]'`, of every `worker`, or of `init`; repeatable |
-| `--variable NAME` | steps that change this variable or use this channel, and no other values; repeatable |
-
-A variable's name may omit indices, fields and its process: `x` selects `P[0]:x` and `P[1]:x`, and `log` selects `log[3].term`.
-
-## Charts
-
-`--chart` prints a message sequence chart, and `--svg` draws it. Processes stand in the model's order; a long message is repeated
-in full below. A rendezvous is a horizontal arrow. A buffered message has a number and a line from send to receipt.
-Lines cross at a `+`:
-
-```text
-      Client[0]                          Server[1]
-   1  *---up!request  #1--------------.  |
-   2  |                               '->* #1 up: request
-   3  *---up!cancel  #2---------------.  |
-      |                              /   |
-   5  |                             : .--* down!grant  #3
-   6  |                             '-+->* #2 up: cancel
-   8  *<--#3 down: grant--------------'  |
-```
-
-A message without a receipt is marked as lost (`--send-full lose`), as never received or, in a lasso, as received when
-the cycle repeats. The text fits up to six lines side by side; further messages have only
-numbers. The last row names the error, after `XX` in text.
-
-![A message sequence chart of models/stop-and-wait.pml](chart.svg)
-
-## The page
-
-`--html` writes a self-contained page with the steps, chart and filters. It opens at the error, and links to the last writes.
-The arrow keys (or `j` and `k`), `Home` and `End` select a step; `c` switches to the chart and back; `/` searches, and
-`Enter` finds the next match.
-
-![The page of a trail: steps, state and model](trail.png)
-
-![A deadlock in the chart, with what each process waits for](trail-stuck.png)
-
-## Five errors in three tools
+HEAD = """# Five errors in three tools
 
 `bench/explain.py` generates this page, comparing Cairn, Spin {spin} and Rumur {rumur}.
 Spin's report is from `spin -run -i` and `spin -t -p -g -l`. Rumur checks a Murphi version, where
@@ -202,7 +125,7 @@ since a whole state can reveal the unexpected.
 def main():
     options = argparse.ArgumentParser()
     options.add_argument("--cairn", required=True)
-    options.add_argument("--page", default=str(ROOT / "docs" / "guide" / "counterexamples.md"))
+    options.add_argument("--page", default=str(ROOT / "docs" / "reports.md"))
     options = options.parse_args()
     for tool in ("spin", "rumur", "cc"):
         if shutil.which(tool) is None:
