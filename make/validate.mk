@@ -123,11 +123,14 @@ IN_FILES = CAIRN_CPUS=1 tests/soundness/grammar/engines_files.py --cairn build/c
 symbolic: all
 	@CAIRN_CPUS=1 tests/soundness/grammar/engines.py --cairn build/cairn --count 20000 --jobs $(CORES)
 	@CAIRN_CPUS=1 tests/soundness/grammar/cycles.py --cairn build/cairn --count 12000 --jobs $(CORES)
+	@CAIRN_CPUS=1 tests/soundness/grammar/coarse.py --cairn build/cairn --count 5000 --jobs $(CORES)
 	@tests/pnml/special_nets.py --cairn build/cairn --symbolic --count 5000
 	@tests/pnml/examinations.py --cairn build/cairn --count 5000
 	@bench/public.py
 	@$(IN_FILES) own cases faults
 	@$(IN_FILES) own cases faults --stress collect,retrace
+	@$(IN_FILES) reference --stress ranges --most 100000 --explicit 100000 --seconds 3
+	@$(IN_FILES) reference --stress sets --most 100000 --explicit 100000 --seconds 3
 	@$(IN_FILES) reference ltsmin --seconds 30 --explicit 1000000
 	@tests/ltl/beem.py --cairn build/cairn --engine symbolic
 

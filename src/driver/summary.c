@@ -62,6 +62,9 @@ static void answer_all(struct summary *s, struct job *job) {
           "no error was confirmed, but the interpreter and the compiled model disagree";
       outcome_judge(&a->outcome);
     }
+    if (a->task->claim == TS_NONE && a->outcome.verdict == OUTCOME_INCONCLUSIVE &&
+        job->audit.failure == NULL)
+      a->outcome.faultless = job->sets.faultless;
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
     if (attempt_has_witness(a) && a->outcome.trail_file != NULL)
       answer->witness_command = a->rerun.trail_command;

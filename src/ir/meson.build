@@ -16,7 +16,7 @@ ir_sources = [
   'model/positions.c', 'model/properties.c', 'model/range.c', 'model/static_value.c', 'model/subexpr.c',
   'model/variable_uses.c', 'model/visit.c',
   'opt/calls.c', 'opt/clear.c', 'opt/constants.c', 'opt/dead.c', 'opt/merge.c',
-  'opt/relevance.c', 'opt/slice.c', 'opt/stall.c', 'opt/unreduce.c',
+  'opt/relevance.c', 'opt/slice.c', 'opt/stall.c', 'opt/stay.c', 'opt/unreduce.c',
   'step/dve.c', 'step/effects.c', 'step/expr.c', 'step/options.c', 'step/processes.c', 'step/promela.c', 'step/stepper.c',
   'step/log.c', 'step/sums.c',
   'symmetry/arithmetic.c', 'symmetry/edges.c', 'symmetry/encoding.c', 'symmetry/encoding_properties.c',

@@ -189,12 +189,15 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
     ir_merge(model, unmerged, shape);
   }
   model->removes_ended = (wanted & REDUCE_CALLS) && ir_may_remove_ended(model, shape);
+  const bool stays = (wanted & REDUCE_STAY) && ir_may_let_stay(model, shape);
   if ((wanted & REDUCE_SLICE) && !options->report_truncation)
     ir_slice(model, shape);
   else if (model->claims.n > 0) /* for the lassos of a sliced search */
     ir_mark_inert(model, shape);
   if (wanted & REDUCE_DEAD)
     ir_clear_dead(model, shape);
+  if (stays)
+    ir_let_stay(model);
   const struct ir_actions *actions = ir_actions(model, why);
   if (actions != NULL && (wanted & REDUCE_SYMMETRY))
     ir_find_symmetry(model, shape, symmetry_obstacle(options));
@@ -236,7 +239,8 @@ static void add_facts(struct ir_model *model, const struct ir_actions *actions,
     ir_slice_facts(model, shape);
   const bool at_once =
       model->removes_ended || ((checked & REDUCE_CALLS) && ir_may_remove_ended(model, shape));
-  if (at_once || (shape->symmetry != NULL && shape->symmetry->removals != NULL))
+  if (at_once || (model->applied & REDUCE_STAY) ||
+      (shape->symmetry != NULL && shape->symmetry->removals != NULL))
     ir_removal_facts(model, actions, shape, at_once);
 }
 

@@ -79,6 +79,7 @@ struct outcome_claim {
   const char *witness_command; /* for a goal: shows its trail; or NULL */
   uint32_t length, n_cycle;    /* events in the trail and in its cycle */
   uint64_t stored, events, deadlocks;
+  const struct search_abstracted *abstracted, *faultless; /* as in struct outcome */
   double seconds;
 };
 
@@ -161,6 +162,10 @@ struct outcome {
   bool is_partial;      /* a claim may have kept this search from some states of the system */
   bool counted_all;     /* --keep-going: the error count is meaningful */
   const char *digits;   /* the number of states of a symbolic result, or NULL */
+  /* Unless this is NULL, the result is a proof by abstraction, and counts abstract states. */
+  const struct search_abstracted *abstracted;
+  /* Of an inconclusive result: the abstraction that leaves only deadlocks open; or NULL. */
+  const struct search_abstracted *faultless;
   const char *order, *store;
   const char *reduce;      /* the reductions requested, or NULL */
   unsigned excluded;       /* enum ts_reduction: those that a feature of the model rules out */
@@ -168,7 +173,7 @@ struct outcome {
   const uint32_t *cleared; /* number of dead-variable resets; NULL if not requested */
   /* The group whose representatives were counted, or its obstacle; NULL if none was sought. */
   const struct ts_group *symmetry;
-  bool may_omit_unreached; /* the group makes the list of unreached statements incomplete */
+  bool may_omit_unreached; /* the group or the abstraction may hide unreached statements */
   const char *forget, *progress; /* as the user gave them; NULL: nothing is forgotten */
   const char *strategy;          /* the replacement strategy in use, or NULL */
   /* the system to replay the counterexample on; NULL if there is none */
@@ -226,7 +231,7 @@ const struct ts_position *outcome_error_position(const struct outcome *);
 char *outcome_reason(const struct outcome *);
 
 /* Stores the number of deadlocks found. False if there was no safety search: searches for
- * claims do not detect deadlocks. */
+ * claims do not detect deadlocks. False also if they are abstract, and so may be spurious. */
 bool outcome_deadlocks(const struct outcome *, uint64_t *n);
 /* The number of distinct states reached; an estimate if states were forgotten. */
 uint64_t outcome_reached(const struct search_stats *);

@@ -93,6 +93,7 @@ static const struct record_field sequential[] = {
     FIELD("sets.collections", sets.collections, RECORD_ADDED),
     FIELD("sets.bytes", sets.bytes, RECORD_ADDED),
     FIELD("sets.work", sets.work, RECORD_ADDED),
+    FIELD("sets.coarse_runs", sets.coarse_runs, RECORD_ADDED),
     FIELD("sets.widest", sets.widest, RECORD_ADDED),
 };
 #undef FIELD

@@ -78,6 +78,12 @@ struct search_wide { /* a level of a decision diagram; none if it has no nodes *
   uint32_t slot, nodes;
 };
 
+/* What a proof by abstraction has not kept exact (symbolic/abstraction.h). */
+struct search_abstracted {
+  uint32_t n_counters, n_buffers;
+  const char *name[]; /* of the counters, and then of the buffers */
+};
+
 /* Of the symbolic engine, which counts only `stored`, `deadlocks` and `errors` otherwise. */
 struct search_sets {
   bool is_used;
@@ -87,6 +93,7 @@ struct search_sets {
   uint64_t nodes, made; /* of the set of states; in all, under this order */
   uint64_t paths;       /* that were learned */
   uint64_t collections, bytes, work;
+  uint32_t coarse_runs; /* that have begun with something abstract */
   struct search_wide widest[SEARCH_WIDEST];
 };
 

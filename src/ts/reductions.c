@@ -51,9 +51,9 @@ enum model_feature ts_excluding(uint32_t features, unsigned reductions) {
 }
 
 const struct ts_reduction_name ts_reduction_names[TS_REDUCTIONS] = {
-    {REDUCE_POR, "por"},          {REDUCE_MERGE, "merge"}, {REDUCE_DEAD, "dead"},
-    {REDUCE_SLICE, "slice"},      {REDUCE_JOIN, "join"},   {REDUCE_CALLS, "calls"},
-    {REDUCE_SYMMETRY, "symmetry"}};
+    {REDUCE_POR, "por"},           {REDUCE_MERGE, "merge"}, {REDUCE_DEAD, "dead"},
+    {REDUCE_SLICE, "slice"},       {REDUCE_JOIN, "join"},   {REDUCE_CALLS, "calls"},
+    {REDUCE_SYMMETRY, "symmetry"}, {REDUCE_STAY, "stay"}};
 
 struct ts_reductions_text ts_reductions_text(unsigned reductions, const char *last) {
   struct ts_reductions_text text = {""};

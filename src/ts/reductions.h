@@ -9,7 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* All but the last are compiled into the model (ir/opt/opt.h). Checkpoints hold the values. */
+/* All but REDUCE_POR are compiled into the model (ir/opt/opt.h). Checkpoints hold the values.
+ */
 enum ts_reduction {
   REDUCE_MERGE = 1,  /* statement merging: a local step is joined to the step before it */
   REDUCE_DEAD = 2,   /* dead variables, which are written before their next read, become zero */
@@ -18,10 +19,11 @@ enum ts_reduction {
   REDUCE_CALLS = 16, /* a process that has reached its end is removed at once */
   REDUCE_SYMMETRY = 32, /* states are identified under renamings of processes */
   REDUCE_POR = 64,      /* partial order reduction */
-  REDUCE_ALL = 127
+  REDUCE_ALL = 127,     /* of an explicit search, which --reduce may name */
+  REDUCE_STAY = 128     /* for the symbolic engine: ended processes are removed last */
 };
 
-enum { TS_REDUCTIONS = 7 };
+enum { TS_REDUCTIONS = 8 };
 
 struct ts_reduction_name {
   enum ts_reduction reduction;

@@ -36,6 +36,10 @@ struct stepper_path {
   /* NULL, or the sum of n terms. The stepper has made sure that each cell is in their ranges.
    */
   int32_t (*total)(struct stepper_path *, const struct stepper_term *, uint32_t n);
+  /* NULL, or true if it sends the message itself, to the buffer whose length is in this cell
+   * and which is not full. Without a message it removes one. `is_first`: the message may
+   * overtake all others, or the first one is removed. */
+  bool (*transfer)(struct stepper_path *, uint32_t cell, const int32_t *message, bool is_first);
   bool *failed_assertion; /* if not NULL, that is noted here, and the path goes on */
 };
 

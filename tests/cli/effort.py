@@ -125,7 +125,7 @@ def check_a_large_model_has_one_first_stage(t):
     claims = "".join(f"ltl p{i} {{ [] <> (g < {i + 1}) }}\n" for i in range(8))
     t.file("m.pml", "byte g; active [20] proctype P() { byte x; x = 1; end: x == 2 }\n" + claims +
            "ltl no { <> (g == 1) }")
-    answer = t.check("m.pml", status=1)
+    answer = t.check("m.pml", "--engine", "explicit", status=1)
     assert [c["verdict"] for c in answer["claims"]] == ["verified"] * 9 + ["violated"]
     assert answer["claims"][-1]["stage"] == "plain" and 3125 < answer["totals"]["states"] < 4200
 

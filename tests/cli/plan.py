@@ -42,12 +42,13 @@ def check_small_models_get_the_plain_search(t):
 
 def check_large_models_are_reduced(t):
     t.file("m.pml", LOOSE)
-    answer = t.check("m.pml", "-D", "N=24")
+    answer = t.check("m.pml", "-D", "N=24", "--engine", "explicit")
     assert answer["plan"]["stage"] in ("reduced", "probe")
     assert answer["plan"]["reductions"] == ["por", "merge", "dead", "slice", "symmetry"]
     assert counts(answer) == counts(t.check("m.pml", "-D", "N=24", "--reduce", "auto"))
     assert 100000 < answer["totals"]["states"] < 105000
-    assert "dead, slice, symmetry) after 100,000 plain states" in t.run("check", "m.pml", "-D", "N=24").stdout
+    text = t.run("check", "m.pml", "-D", "N=24", "--engine", "explicit").stdout
+    assert "dead, slice, symmetry) after 100,000 plain states" in text
 
 
 @large

@@ -8,8 +8,8 @@ from xml.etree import ElementTree
 
 from harness import DIVIDES, ROUND, large, main
 
-# The safety search cannot finish.
-HUGE = "int n;\ninit { do :: n = (n + 1) % 2000000000 od }\n"
+# The safety search cannot finish, and the product keeps n from being abstracted.
+HUGE = "int n;\ninit { do :: n = (n * (n > 0) + 1) % 2000000000 od }\n"
 SMALL = """byte x;
 active proctype P() { do :: x < 3 -> x++ :: x == 3 -> x = 0 od }
 ltl small { [] (x < 4) }

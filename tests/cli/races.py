@@ -96,6 +96,12 @@ def check_sets_answer_while_the_leader_runs(t):
     assert t.check(t.file("m.pml", dials(20) + "ltl low { [] (d0 < 9) }\n"))["engine"] == "symbolic"
 
 
+def check_a_coarse_run_answers_while_the_leader_runs(t):
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000", CAIRN_SYMBOLIC="ranges")
+    t.file("m.pml", "int t;\nactive proctype P() { do :: t = (t + 1) % 2000000000; assert(t >= 0) od }")
+    assert t.check("m.pml")["abstraction"]["counters"] == ["t"]
+
+
 def check_a_limit_stops_both_engines(t):
     t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000")
     assert "time limit" in t.timed(0.5, t.file("m.pml", SCRAMBLED + "ltl low { [] (a[0] < 251) }"))[1]["limit"]

@@ -290,9 +290,12 @@ static void random_systems(void **state) {
     reached = reach(FORWARD, BIT(start), UINT64_MAX);
     dead = ~step(BACKWARD, ALL, UINT64_MAX);
     const int32_t initial[] = {value_of(start, 0), value_of(start, 1), value_of(start, 2), 0};
-    space = (struct space){
-        &ts, &options, .d = {budget, CELLS, DD_MAX, &never, .collects_always = n % 2},
-        .learner = {.stepper = &stepper, .initial = initial, .cell = (uint32_t[]){0, 1, 2}}};
+    space = (struct space){&ts, &options,
+                           .d = {budget, CELLS, DD_MAX, &never, .collects_always = n % 2},
+                           .learner = {.stepper = &stepper,
+                                       .initial = initial,
+                                       .cell = (uint32_t[]){0, 1, 2},
+                                       .usage = (struct cell_usage[CELLS + 1]){{0}}}};
     assert_int_equal(space_open(&space), DD_FINE);
     space.graph.arena = d->arena;
     assert_int_equal(dd_run(d, operations, NULL), DD_FINE);

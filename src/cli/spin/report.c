@@ -4,6 +4,7 @@
 
 #include "options/errors.h"
 
+#include "report/result/abstracted.h"
 #include "report/result/symmetry.h"
 #include "report/result/unreached.h"
 
@@ -172,6 +173,11 @@ static void print_stats(const struct spin *s, const struct spin_result *result) 
         (unsigned long long)f->stored + f->matched);
   if (f->sets.is_used)
     puts("\nsymbolic engine: transitions and depth were not measured");
+  if (outcome->abstracted != NULL) {
+    fputs("\nabstraction: the states were counted", stdout);
+    abstracted_print(outcome->system, outcome->abstracted, stdout);
+    puts("; further statements may be unreached");
+  }
   if (symmetry_is_applied(outcome->symmetry))
     puts("\nsymmetry: each stored state stands for all that differ only in the ids of "
          "processes");

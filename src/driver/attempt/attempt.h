@@ -23,6 +23,12 @@ enum attempt_role {
   ATTEMPT_FOLLOWING /* it is another rank's part of a search of rank 0 */
 };
 
+struct attempt_descent { /* of a probe, when its cost last doubled (schedule/probes.c) */
+  uint64_t cost, depth;
+  double bits;
+  bool follows_clock;
+};
+
 struct attempt {
   /* Set by the caller, as are the names in the outcome. */
   struct plan *plan;
@@ -42,6 +48,7 @@ struct attempt {
   struct search_suspended *suspended; /* the search, if it can continue; or NULL */
   uint64_t bytes;                     /* that this takes */
   struct cluster_failure failure;     /* of any rank; the result is then invalid */
+  struct attempt_descent descent;
   /* Set after a violation. */
   struct ts_paths paths; /* that the events of the trail name, as it was found */
   struct replay replay;

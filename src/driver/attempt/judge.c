@@ -161,6 +161,8 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .covers = !outcome->is_partial,
       .trail_file = outcome->trail_file,
       .is_implied = task->is_implied,
+      .abstracted = outcome->abstracted,
+      .faultless = outcome->faultless,
       .deadlocks = r->stats.deadlocks,
       .guarantee = outcome_has_witness(outcome) ? outcome_guarantee(outcome) : r->guarantee,
       .fairness = outcome_fairness(outcome),

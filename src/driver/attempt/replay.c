@@ -27,7 +27,8 @@
 #include <string.h>
 
 enum {
-  UNDONE = REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS | REDUCE_SYMMETRY,
+  UNDONE =
+      REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS | REDUCE_SYMMETRY | REDUCE_STAY,
   /* The work allowed for numbering a trail's events, in ticks of 4,096 steps: this many, and
    * one for each STEPS_PER_TICK steps of its paths. */
   TICKS = 256,

@@ -251,6 +251,7 @@ void system_judge(const struct system *s, const struct options *o, struct outcom
   if (s->quotient != NULL && outcome->result->reached != NULL)
     outcome->may_omit_unreached =
         !quotient_complete_reached(s->quotient, outcome->result->reached);
+  outcome->may_omit_unreached |= outcome->abstracted != NULL;
   if (s->ts->stateful != NULL && unmatched_lacked_memory(s->ts->stateful))
     *reason = "memory ran out for what c_track keeps of each state";
   uint64_t untested = s->checker == NULL ? 0 : ts_check_untested(s->checker);

@@ -74,7 +74,11 @@ enum job_sets_state {
 
 struct job_sets { /* what the symbolic engine has done */
   enum job_sets_state state;
-  bool ignores_units;   /* those that a net declares have proved false */
+  bool ignores_units;         /* those that a net declares have proved false */
+  bool needs_removals;        /* a cycle under REDUCE_STAY may have been unfair to one */
+  bool distrusts_abstraction; /* that has failed an audit */
+  /* The abstraction that has proved all of safety but the absence of deadlocks; or NULL. */
+  const struct search_abstracted *faultless;
   uint32_t layout_size; /* that it needs, as in struct job */
   struct search_stats stats;
   const char *digits; /* of its states, or NULL */
@@ -103,6 +107,7 @@ struct job {
   uint8_t *executed;            /* by statement: some search has executed it */
   struct outcome_totals totals; /* of the searches that have ended */
   uint64_t cost;                /* of these */
+  uint64_t state_cost;          /* of the leader, for each state until its last round */
   struct outcome_vacuity vacuity;
   /* The attempts that are being worked on form a stack, so that they can be freed if an arena
    * runs out of memory. `leader` is the leading one among them. Either may be NULL. */

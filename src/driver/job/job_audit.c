@@ -37,10 +37,10 @@ static const unsigned relying[] = {
     [CHECK_SETS] = REDUCE_POR | REDUCE_MERGE,
     [CHECK_MERGED] = REDUCE_POR | REDUCE_MERGE,
     [CHECK_DATA] = REDUCE_DEAD | REDUCE_SLICE | REDUCE_SYMMETRY,
-    [CHECK_REMOVALS] = REDUCE_CALLS | REDUCE_SYMMETRY,
+    [CHECK_REMOVALS] = REDUCE_CALLS | REDUCE_SYMMETRY | REDUCE_STAY,
     [CHECK_RENAMINGS] = REDUCE_SYMMETRY,
-    [CHECK_CODE] = REDUCE_ALL & ~REDUCE_POR,
-    [CHECK_RESULT] = REDUCE_ALL,
+    [CHECK_CODE] = (REDUCE_ALL & ~REDUCE_POR) | REDUCE_STAY,
+    [CHECK_RESULT] = REDUCE_ALL | REDUCE_STAY,
 };
 
 unsigned job_assumptions(const struct attempt *a) {
@@ -118,12 +118,12 @@ static const uint8_t *all_reached(const struct attempt *a) {
 }
 
 /* Adds what the attempt has executed, and compares the sum with each reduced proof of safety. A
- * representative need not be reachable, so searches under symmetry add nothing. */
+ * representative or an abstract state need not be reachable, so their searches add nothing. */
 static void compare_executed(struct job *job, const struct attempt *a) {
   const struct ts_notes *notes = ts_notes(job->plan->loaded->ts->shape);
   char complaint[CHECK_SENTENCE];
   bool has_grown = false;
-  if (a->result.reached != NULL && a->system.quotient == NULL)
+  if (a->result.reached != NULL && a->system.quotient == NULL && a->outcome.abstracted == NULL)
     for (uint32_t i = 0; i < notes->n_statements; i++) {
       has_grown |= (a->result.reached[i] & ~job->executed[i]) != 0;
       job->executed[i] |= a->result.reached[i];

@@ -171,10 +171,12 @@ static void put_search(const struct job *job, const struct attempt *a, struct si
   sink_put_number(sink, a->search.parallel.partitions);
 }
 
+/* A proof by abstraction is repeated instead. */
 static bool is_saved(const struct job_task *task) {
   const struct attempt *a = task->attempt;
-  return task->is_done && a->result.store != NULL && a->result.limit == SEARCH_NO_LIMIT &&
-         a->result.internal_error == NULL && a->result.error.kind != SEARCH_UNBOUNDED &&
+  return task->is_done && a->outcome.abstracted == NULL && a->result.store != NULL &&
+         a->result.limit == SEARCH_NO_LIMIT && a->result.internal_error == NULL &&
+         a->result.error.kind != SEARCH_UNBOUNDED &&
          (a->result.error.kind == SEARCH_NO_ERROR || attempt_has_trail(a) ||
           attempt_has_witness(a));
 }

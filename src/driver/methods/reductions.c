@@ -138,7 +138,8 @@ static const char *read_word(struct loaded *l, const char *word, const char *end
   size_t length = (size_t)(end - word);
   for (const struct ts_reduction_name *r = ts_reduction_names;
        r < ts_reduction_names + TS_REDUCTIONS; r++)
-    if (r->reduction != REDUCE_POR && is_word(word, length, r->name)) {
+    if ((r->reduction & REDUCE_ALL) && r->reduction != REDUCE_POR &&
+        is_word(word, length, r->name)) {
       l->reductions |= r->reduction;
       return NULL;
     }

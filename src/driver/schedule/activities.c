@@ -32,6 +32,10 @@ const struct activity_row activities[] = {
     {JOB_SHORT_PROBES, &activity_short_probes, SEARCH_SHUFFLED,
      ACTIVITY_ROUND | ACTIVITY_OVERTIME, .weight = 1.0 / 40, .pace = 0.5, .head = 3e7},
 
+    /* An error at the end of a long clock is out of reach for all others. */
+    {JOB_CLOCK_PROBE, &activity_clock_probe, SEARCH_AS_FIRED, ACTIVITY_ROUND, .weight = 1.0 / 2,
+     .pace = 32, .head = 1.5e9, .has_long_head = true},
+
     /* What a turn has not completed is searched again when its task leads. */
     {JOB_TURNS, &activity_turn, 0, ACTIVITY_ROUND, .weight = 1.0 / 3},
     {JOB_OVERTIME, &activity_turn, 0, ACTIVITY_OVERTIME, .weight = 0},

@@ -56,13 +56,14 @@ struct activity_row {
   int argument;
   unsigned phases; /* enum activity_phase */
   double weight, pace, head;
+  bool has_long_head; /* it may take several times as long as a first search */
 };
 
 /* In the order in which they are served. The last row has no activity. */
 extern const struct activity_row activities[];
 
-extern const struct activity activity_plain, activity_probe, activity_short_probes,
-    activity_turn, activity_vacuity;
+extern const struct activity activity_plain, activity_probe, activity_clock_probe,
+    activity_short_probes, activity_turn, activity_vacuity;
 extern const struct activity activity_symbolic, activity_answers, activity_solver,
     activity_walks;
 

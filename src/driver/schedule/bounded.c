@@ -41,6 +41,8 @@ static bool is_within(void *context, const struct search_stats *stats, uint64_t 
       search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
   return *due > work &&
          !(a->role == ATTEMPT_NESTED && b->cost > 0 && activity_symbolic.has_answers(job)) &&
+         (b->steps == 0 ||
+          stats->inner.steps < b->steps + b->steps_per_state * stats->stored) &&
          (b->cost == 0 || cost < b->cost) && (!b->spares_memory || job_may_suspend(job));
 }
 

@@ -9,8 +9,9 @@
  * of a search that continues count from there. */
 struct bounds {
   uint64_t states, cost;
-  uint64_t ticks;     /* within long expansions, where it cannot pause (search/options.h) */
-  bool spares_memory; /* it also ends when suspended searches have to be freed */
+  uint64_t ticks; /* within long expansions, where it cannot pause (search/options.h) */
+  uint64_t steps, steps_per_state; /* within atomic sequences; the latter adds to the former */
+  bool spares_memory;              /* it also ends when suspended searches have to be freed */
 };
 
 static inline uint64_t bounded_first_states(const struct job *job) {

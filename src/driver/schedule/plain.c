@@ -20,6 +20,10 @@ enum {
    * properties do not take a second each, */
   LARGE_PART = 8,
   LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
+  /* It ends sooner if it takes more steps within atomic sequences than this, and this many for
+   * each state. Their paths then mostly coincide, and the main search joins them. */
+  ATOMIC_STEPS = 1 << 20,
+  STEPS_PER_STATE = 1 << 11,
   /* The first search for soundness examines about this many places or transitions in all. The
    * reduction rules come next, and need no time for each marking. */
   SOUND_ITEMS = 1 << 25
@@ -64,6 +68,11 @@ static struct bounds first_bounds(const struct job *job, uint32_t task) {
   b.states = tasks_first_states(job->plan, &job->plan->task[task], b.states);
   b.states = limit_for_soundness(job->plan, task, b.states);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
+  if (job_reduces(job, task) && (job->task[task].reductions.of_model & REDUCE_JOIN) &&
+      all <= few) {
+    b.steps = ATOMIC_STEPS;
+    b.steps_per_state = STEPS_PER_STATE;
+  }
   return b;
 }
 

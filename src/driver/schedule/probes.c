@@ -6,14 +6,19 @@
 
 #include "base/clock.h"
 
+#include <math.h>
+
 enum {
   SHORT_STATES = 512, /* of the shortest probe */
   STATE_COST = 10000, /* for each of them, at most */
   OVERTIME_PART = 8,  /* of the time that is left for a task */
   /* Of opening a search, and what each action of the model adds. */
   OPENING_COST = 200000,
-  ACTION_COST = 200
+  ACTION_COST = 200,
+  CLOCK_VALUES = 256,  /* that a wide variable exceeds */
+  NEW_PER_MATCHED = 64 /* states, on a clock that is made of small variables */
 };
+static const double CLOCK_GROWTH = 1.25; /* of its depth and range, as its cost doubles */
 
 /* A model with unmatched bytes has one table of them, which each search clears. */
 bool probes_come_first(const struct job *job, uint32_t task) {
@@ -95,5 +100,58 @@ static uint64_t run_short(const struct activity_slice *s) {
   return cost;
 }
 
+/* ---- clocks ---- */
+
+/* The bits that the wide variables of the profile need in all. */
+static double clock_bits(struct profile *profile) {
+  const struct profile_table table =
+      profile == NULL ? (struct profile_table){0} : profile_rank(profile, NULL);
+  double bits = 0;
+  for (uint32_t i = 0; i < table.n; i++)
+    if (table.row[i].kind <= PROFILE_ARRAY &&
+        table.row[i].high - table.row[i].low > CLOCK_VALUES)
+      bits += log2((double)(table.row[i].high - table.row[i].low) / CLOCK_VALUES);
+  return bits;
+}
+
+/* In many large models a depth-first search keeps getting deeper. It follows a clock if a
+ * variable also keeps growing, or if it meets hardly any state twice. */
+static void judge_descent(struct attempt *a, uint64_t cost) {
+  const struct search_stats *stats = &a->result.stats;
+  const struct attempt_descent last = a->descent;
+  a->descent =
+      (struct attempt_descent){cost, stats->depth, .bits = clock_bits(a->variant->profile)};
+  a->descent.follows_clock = (double)stats->depth > CLOCK_GROWTH * (double)last.depth &&
+                             (a->descent.bits > last.bits + log2(CLOCK_GROWTH) ||
+                              stats->matched < stats->depth / NEW_PER_MATCHED);
+}
+
+/* Continues the search that JOB_PROBE has suspended, while that follows a clock. */
+static uint64_t follow_clock(const struct activity_slice *s) {
+  struct job *job = s->job;
+  struct attempt **slot = &job->task[s->task].suspended[JOB_PROBE];
+  const struct job_request request = {
+      .task = s->task, .stage = PLAN_PROBE, .siblings = SEARCH_AS_FIRED, .slot = slot};
+  uint64_t spent = 0;
+  while (*slot != NULL && spent < s->cost && shares(s) > 0) {
+    struct attempt *a = *slot;
+    const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
+    if (cost >= 2 * a->descent.cost)
+      judge_descent(a, cost);
+    if (!a->descent.follows_clock)
+      break;
+    const uint64_t due = 2 * a->descent.cost - cost, left = s->cost - spent;
+    const struct bounds bounds = {.cost = due < left ? due : left, .spares_memory = true};
+    const struct job_spent more = bounded_nest(job, request, bounds);
+    spent += more.cost;
+    if (more.has_ended) /* it would not get further another time */
+      return ACTIVITY_ENDED;
+    if (more.cost < bounds.cost)
+      break;
+  }
+  return spent;
+}
+
+const struct activity activity_clock_probe = {.shares = shares, .run = follow_clock};
 const struct activity activity_probe = {.shares = shares, .run = run};
 const struct activity activity_short_probes = {.shares = shares, .run = run_short};

@@ -21,6 +21,7 @@ enum {
   /* A head start ends at the cost of this much of the leader's work per state of a first
    * search, so that it takes about as long as that search if events are cheap. */
   HEAD_WORK = 8,
+  LONG_HEAD = 6, /* times that */
   /* The second round comes after this part of the first search's work: late enough for a tiny
    * reduced model to be answered by its main search. */
   ROUND_PART = 16,
@@ -47,7 +48,8 @@ static uint64_t credit(struct job *job, uint32_t task, uint32_t i, uint64_t earn
   const struct activity_row *row = &activities[i];
   struct job_effort *effort = &job->task[task].effort;
   const double all = (double)(effort->earned[row->account] += earned);
-  const double head = smaller((double)scale_threshold((uint64_t)row->head), max_head);
+  const double head = smaller((double)scale_threshold((uint64_t)row->head),
+                              max_head * (row->has_long_head ? LONG_HEAD : 1));
   const double left = row->weight * ((double)effort->first_cost + all) +
                       smaller(row->pace * all, head) - (double)effort->spent[row->account];
   return left > 0 ? (uint64_t)smaller(left, 0x1p62) : 0;
@@ -144,6 +146,7 @@ static void hold_round(struct pauses *p, const struct search_stats *stats, uint6
     const uint64_t added = cost > effort->credited ? cost - effort->credited : 0;
     const double rate = (double)cost / (double)(work > 0 ? work : 1);
     effort->credited = cost;
+    job->state_cost = cost / (stats->stored + 1);
     serve(job, (struct round){ACTIVITY_ROUND, added,
                               HEAD_WORK * (double)bounded_first_states(job) * rate});
   }

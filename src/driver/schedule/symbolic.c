@@ -17,7 +17,8 @@ enum {
    * has compiled its variant and chosen an order. A spare core is worth an earlier start. */
   START_COST = 60000000,
   SPARE_START_COST = 9000000,
-  MIN_SLICE = 1 << 16, /* of work, which is worth a change of threads */
+  MIN_SLICE = 1 << 16,   /* of work, which is worth a change of threads */
+  EARLY_SLICE = 1 << 18, /* before the leader is prepared, if they share a core */
   /* An inline engine competes with the interpreter, which takes this many times its cost. */
   INLINE_PACE = 4,
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
@@ -165,11 +166,12 @@ static void share_memory(struct job *job) {
 }
 
 /* It need not wait until the leader is prepared. For a net's queries, one first search is
- * enough, since walks and the solver take seconds. */
+ * enough, since walks and the solver take seconds. But on one core, these come first. */
 static bool starts_early(const struct job *job) {
   const struct plan *plan = job->plan;
   uint64_t cost = 0;
-  if (job->sets.state != SETS_UNTRIED || !has_own_core(job))
+  if (job->sets.state != SETS_UNTRIED ||
+      (!has_own_core(job) && loaded_net(plan->loaded) != NULL))
     return false;
   for (uint32_t i = plan->n_tasks; i-- > 0;) { /* the last is the likeliest to decide */
     const struct job_effort *effort = &job->task[i].effort;
@@ -189,8 +191,11 @@ static bool has_answers(const struct job *job) {
 
 /* Takes the answers of an engine that has its own core, and lets it go on. */
 static void visit(struct job *job) {
-  if (starts_early(job))
+  if (starts_early(job)) {
     begin(job);
+    if (!has_own_core(job))
+      work_for(job, scale_threshold(EARLY_SLICE));
+  }
   if (job->sets.state == SETS_BESIDE && !session_is_forced("last") &&
       symbolic_has_paused(job->symbolic))
     take_answers(job);

@@ -63,10 +63,11 @@ static bool is_brief(void *context, const struct search_stats *stats, uint64_t w
 }
 
 /* Runs the explicit search of the audit, or one that stops at once, and puts the engine's
- * figures into its result. */
-static void make_result(struct job *job, enum search_limit limit, struct search_result *r) {
+ * figures into its result. The set of a coarse run is gone by now. */
+static void make_result(struct job *job, struct symbolic_report *report,
+                        enum search_limit limit, struct search_result *r) {
   const struct loaded *l = job->session->variant->loaded;
-  struct symbolic_report *report = symbolic_report(job->symbolic);
+  const bool has_set = report == symbolic_report(job->symbolic);
   const uint32_t stride = ts_stride(l->ts->shape);
   const bool tests = limit == SEARCH_NO_LIMIT && job->session->options.is_audited;
   struct containment c = {job->symbolic, l->ts->shape,
@@ -79,7 +80,7 @@ static void make_result(struct job *job, enum search_limit limit, struct search_
                                              tests ? 2 + AUDIT_BYTES / (stride + 8) : 1,
                                          .pause = {.call = is_brief, .ticks = AUDIT_TICKS},
                                          .first_property = n_ignored,
-                                         .visit = tests ? test_state : NULL,
+                                         .visit = tests && has_set ? test_state : NULL,
                                          .visitor = &c};
   search_run_once(l->ts, &options, l->budget, r);
   search_result_trim(r);
@@ -104,9 +105,23 @@ static void make_result(struct job *job, enum search_limit limit, struct search_
   r->guarantee = limit == SEARCH_NO_LIMIT ? SEARCH_EXACT : SEARCH_PARTIAL;
 }
 
-/* False if a reduction has failed its audit. */
-static bool keep_result(struct job *job, uint32_t task, const struct search_result *result) {
-  struct symbolic_report *report = symbolic_report(job->symbolic);
+static const struct search_abstracted *copy_names(const struct search_abstracted *from,
+                                                  struct arena *arena) {
+  if (from == NULL)
+    return NULL;
+  const uint32_t n = from->n_counters + from->n_buffers;
+  struct search_abstracted *to = arena_alloc(arena, sizeof *to + n * sizeof *to->name);
+  *to = *from;
+  for (uint32_t i = 0; i < n; i++)
+    to->name[i] = arena_printf(arena, "%s", from->name[i]);
+  return to;
+}
+
+/* A coarse run with deadlocks proves only a part of a task that forbids them. False if a
+ * reduction has failed its audit. */
+static bool keep_result(struct job *job, uint32_t task, struct symbolic_report *report,
+                        const struct search_result *result) {
+  struct arena *arena = job->plan->loaded->arena;
   struct attempt *a = session_begin(job, task);
   if (a == NULL)
     return true;
@@ -117,15 +132,24 @@ static bool keep_result(struct job *job, uint32_t task, const struct search_resu
   a->search.reduce.is_audited &= report->samples != NULL;
   a->result.samples = report->samples;
   report->samples = NULL;
+  a->outcome.abstracted = copy_names(report->abstracted, arena);
+  if (report->digits != NULL)
+    a->outcome.digits = arena_printf(arena, "%s", report->digits);
+  const bool is_partial = report == symbolic_report(job->symbolic)->faultless &&
+                          task == job->session->purpose[0].task;
+  a->search.deadlock_is_error &= !is_partial;
   const bool is_trusted = !is_copied || job_vouch(job, a);
-  if (is_copied && is_trusted)
+  if (is_partial && (a->outcome.evidence & GATE_AUDITED))
+    job->sets.faultless = a->outcome.abstracted;
+  if (is_copied && is_trusted && !is_partial)
     job_keep(job, a, true);
   else
     job_drop(job, a);
   return is_trusted;
 }
 
-/* True if all questions of the task hold, or else some is open and none has failed. */
+/* True if all questions of the task hold in the exact set, or else some is open and none has
+ * failed. */
 static bool has_verdict(const struct job *job, uint32_t task, enum symbolic_verdict verdict) {
   const struct session *s = job->session;
   const struct symbolic_answer *answer = symbolic_report(job->symbolic)->answer;
@@ -135,7 +159,7 @@ static bool has_verdict(const struct job *job, uint32_t task, enum symbolic_verd
       continue;
     if (answer[i].verdict != verdict && answer[i].verdict != SYMBOLIC_HOLDS)
       return false;
-    is_asked |= answer[i].verdict == verdict;
+    is_asked |= answer[i].verdict == verdict && answer[i].proof == NULL;
   }
   return is_asked;
 }
@@ -145,7 +169,8 @@ static bool take_all(struct job *job, enum symbolic_verdict verdict,
                      const struct search_result *result) {
   for (uint32_t task = 0; task < job->plan->n_tasks; task++)
     if (session_may_answer(job, task) && has_verdict(job, task, verdict) &&
-        session_reopens(job, task) && !keep_result(job, task, result))
+        session_reopens(job, task) &&
+        !keep_result(job, task, symbolic_report(job->symbolic), result))
       return false;
   return true;
 }
@@ -153,18 +178,75 @@ static bool take_all(struct job *job, enum symbolic_verdict verdict,
 /* Takes the answers that rest on the set of all states. False as for keep_result(). */
 static bool take_complete(struct job *job) {
   struct session *s = job->session;
-  const struct symbolic_report *report = symbolic_report(job->symbolic);
+  struct symbolic_report *report = symbolic_report(job->symbolic);
   if (s->result.budget == NULL && report->reached != NULL && report->complaint == NULL)
-    make_result(job, SEARCH_NO_LIMIT, &s->result);
+    make_result(job, report, SEARCH_NO_LIMIT, &s->result);
   if (s->result.budget == NULL || report->complaint != NULL)
     return true;
   nets_take_answers(job);
   return take_all(job, SYMBOLIC_HOLDS, &s->result);
 }
 
+static void distrust_abstraction(struct job *job, const char *complaint) {
+  if (!job->sets.distrusts_abstraction)
+    job_note_failure(job, complaint, "abstraction");
+  job->sets.distrusts_abstraction = true;
+  job->n_failures++;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (job->task[i].is_done && job->task[i].attempt->outcome.abstracted != NULL)
+      job_reopen(job, i);
+}
+
+/* Takes what a coarse run has proved about the task. False if an audit has failed. */
+static bool take_coarse(struct job *job, uint32_t task, struct symbolic_report *proof,
+                        bool is_whole) {
+  struct search_result result;
+  if (task == TS_NONE || !session_may_answer(job, task))
+    return true;
+  make_result(job, proof, SEARCH_NO_LIMIT, &result);
+  if (proof->complaint != NULL)
+    distrust_abstraction(job, proof->complaint);
+  const bool is_trusted = !job->sets.distrusts_abstraction &&
+                          (!is_whole || session_reopens(job, task)) &&
+                          keep_result(job, task, proof, &result);
+  search_result_free(&result);
+  return is_trusted;
+}
+
+/* Takes the new answers that need no complete exact set. False if the engine must begin again.
+ */
+static bool take_news(struct job *job) {
+  struct session *s = job->session;
+  const struct symbolic_report *report = symbolic_report(job->symbolic);
+  const struct ir_model *model = s->variant->loaded->model;
+  if (report->coarse_complaint != NULL) {
+    distrust_abstraction(job, report->coarse_complaint);
+    return false;
+  }
+  while (s->n_taken < report->n_answered) {
+    const uint32_t i = report->queue[s->n_taken++];
+    const struct symbolic_answer *a = &report->answer[i];
+    if (a->path.n_cycle > 0 && s->options.fairness != SEARCH_UNFAIR && model != NULL &&
+        (model->applied & REDUCE_STAY)) {
+      job->sets.needs_removals = true;
+    } else if (a->verdict == SYMBOLIC_FAILS && a->n_failed == 0 && !s->question[i].omits_path) {
+      take_violation(job, s->purpose[i].task, a);
+      s->purpose[i].task = TS_NONE;
+    }
+  }
+  for (uint32_t i = 0; i < s->options.n_questions; i++)
+    if (report->answer[i].proof != NULL &&
+        !take_coarse(job, s->purpose[i].task, report->answer[i].proof, true))
+      return false;
+  if (report->faultless == NULL || s->has_taken_faultless)
+    return true;
+  s->has_taken_faultless = true;
+  return take_coarse(job, s->purpose[0].task, report->faultless, false);
+}
+
 static void take_limit(struct job *job, enum search_limit limit) {
   struct search_result result;
-  make_result(job, limit, &result);
+  make_result(job, symbolic_report(job->symbolic), limit, &result);
   take_all(job, SYMBOLIC_OPEN, &result);
   search_result_free(&result);
 }
@@ -215,15 +297,7 @@ enum job_sets_state results_take(struct job *job) {
   const struct symbolic_report *report = symbolic_report(job->symbolic);
   const enum search_limit limit = limit_of(job, report->end);
   add_costs(job, report);
-  while (s->n_taken < report->n_answered) {
-    const uint32_t i = report->queue[s->n_taken++];
-    if (report->answer[i].verdict == SYMBOLIC_FAILS && report->answer[i].n_failed == 0 &&
-        !s->question[i].omits_path) {
-      take_violation(job, s->purpose[i].task, &report->answer[i]);
-      s->purpose[i].task = TS_NONE;
-    }
-  }
-  bool goes_on = !take_complete(job);
+  bool goes_on = !take_news(job) || !take_complete(job);
   if (report->end == SYMBOLIC_RUNNING && !goes_on && report->complaint == NULL)
     return SETS_PAUSED;
   if (limit != SEARCH_NO_LIMIT && !s->options.is_tentative)
@@ -231,6 +305,7 @@ enum job_sets_state results_take(struct job *job) {
   if (report->complaint != NULL)
     job_dispute(job, report->complaint);
   const enum symbolic_end end = report->complaint != NULL ? SYMBOLIC_DISAGREES : report->end;
+  goes_on |= job->sets.needs_removals && (s->variant->key.reductions & REDUCE_STAY);
   goes_on |= report->end == SYMBOLIC_NEEDS_LAYOUT && widen_layout(job);
   goes_on |= report->end == SYMBOLIC_EXCEEDS_CELLS && drop_units(job);
   const uint64_t states = report->stats.stored, left = UINT64_MAX - job->totals.states;

@@ -72,6 +72,7 @@ struct attempt *session_begin(struct job *job, uint32_t task) {
 
 void session_inform(struct job *job) {
   struct session *s = job->session;
+  symbolic_compete(job->symbolic, job->state_cost / SYMBOLIC_WORK_COST);
   for (uint32_t i = 1; i < s->options.n_questions; i++) {
     const struct session_purpose *p = &s->purpose[i];
     if (p->query != NULL ? p->query->answer != NET_UNKNOWN
@@ -82,6 +83,12 @@ void session_inform(struct job *job) {
   }
 }
 
+/* True if the plan chooses the reductions, and the user accepts those of this engine. */
+static bool may_abstract(const struct plan *plan) {
+  return plan->is_automatic && !plan->o->value[OPTION_REDUCE].given &&
+         !plan->o->value[OPTION_NO_ABSTRACTION].given && plan->loaded->model != NULL;
+}
+
 /* The variant has the reductions that all its tasks allow without admitting more runs. */
 static struct variant_key key_of(const struct job *job) {
   const struct variant_key first = job->variants.first.key;
@@ -89,6 +96,9 @@ static struct variant_key key_of(const struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (session_may_answer(job, i))
       key.reductions &= job_variant_key(job, i, PLAN_PROBE).reductions;
+  if (may_abstract(job->plan) && job->plan->loaded->model->runs_anywhere &&
+      !job->sets.needs_removals)
+    key.reductions |= REDUCE_STAY & ~job->distrusted;
   if (job->sets.layout_size > key.layout_size)
     key.layout_size = job->sets.layout_size;
   key.is_brief = loaded_is_compiled(job->plan->loaded);
@@ -110,6 +120,8 @@ struct symbolic_options session_options(const struct job *job, const struct load
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),
                                    .reorders_always = session_is_forced("reorder"),
                                    .guides_always = session_is_forced("guide"),
+                                   .forces_ranges = session_is_forced("ranges"),
+                                   .forces_sets = session_is_forced("sets"),
                                    .skips_rings = session_is_forced("retrace"),
                                    .is_inline = session_is_inline(),
                                    .max_bytes = left - left / RESERVE_PART,
@@ -175,6 +187,7 @@ bool session_open(struct job *job) {
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&
                                  loaded_net(l)->counter_bits < 32;
   s->options.is_tentative = is_tentative;
+  s->options.abstracts = may_abstract(plan) && !job->sets.distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
   s->options.is_audited = !plan->o->value[OPTION_NO_AUDIT].given;
   s->options.profile =

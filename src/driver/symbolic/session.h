@@ -13,7 +13,8 @@ bool session_is_invariant(const struct ts_shape *, const struct claim *);
 bool session_may_answer(const struct job *, uint32_t task);
 /* True if it can answer some task, or some query that the searches have left open. */
 bool session_is_needed(const struct job *);
-/* Tells the engine which questions have been answered in other ways, or have become simpler. */
+/* Tells the engine which questions have been answered in other ways, or have become simpler,
+ * and what a state costs the leader. */
 void session_inform(struct job *);
 /* True if the task can take an answer. One that has run out of memory is opened again. */
 bool session_reopens(struct job *, uint32_t task);

@@ -296,16 +296,16 @@ static bool search_reduced(struct tests *t) {
   return search(t, options);
 }
 
-/* The variant in which the symbolic engine has answered a task; or NULL. */
-static const struct variant_key *variant_of_sets(const struct job *job) {
+/* An attempt with which the symbolic engine has answered a task; or NULL. */
+static const struct attempt *attempt_of_sets(const struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (job->task[i].is_done && job->task[i].attempt->result.stats.sets.is_used)
-      return &job->task[i].attempt->variant->key;
+      return job->task[i].attempt;
   return NULL;
 }
 
 /* Uses the variable order that has won the race. A condition is met if its claim fails. */
-static bool search_sets(struct tests *t, const struct variant_key *key) {
+static bool search_sets(struct tests *t, const struct attempt *a) {
   struct job *job = t->job;
   if (memchr(t->is_met, 0, t->n) == NULL)
     return true;
@@ -314,11 +314,12 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
   struct symbolic_question *open =
       ARENA_ARRAY(job->plan->loaded->arena, t->n + 1u, struct symbolic_question);
   unload(t);
-  if (!load(t, key->reductions & ~job->distrusted, false))
+  if (!load(t, a->variant->key.reductions & ~job->distrusted, false))
     return false;
   struct symbolic_options options = session_options(job, &t->model);
   options.question = open;
   options.is_audited = is_audited(t);
+  options.abstracts = a->outcome.abstracted != NULL;
   options.is_for_claims = open[options.n_questions++].omits_path = true;
   options.order = job->sets.stats.sets.is_used ? job->sets.stats.sets.order + 1 : 0;
   for (uint32_t i = 0; i < t->n; i++)
@@ -335,11 +336,14 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
     session_wait(job, s, 0);
   }
   bool is_complete = r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
-  for (uint32_t i = 1; i < options.n_questions && is_complete; i++)
+  const struct symbolic_report *proof = r;
+  for (uint32_t i = 1; i < options.n_questions && is_complete; i++) {
+    proof = r->answer[i].proof != NULL ? r->answer[i].proof : proof;
     t->is_met[open[i].claim - t->model.ts->shape->claim] =
         r->answer[i].verdict != SYMBOLIC_HOLDS;
+  }
   is_complete = is_complete && gate_verdict(GATE_COMPLETE | GATE_EXACT |
-                                            audit(t, r->samples, false)) == SEARCH_VERIFIED;
+                                            audit(t, proof->samples, false)) == SEARCH_VERIFIED;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
   symbolic_close(s);
   return is_complete;
@@ -353,7 +357,7 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
   const struct ts_shape *shape = t->model.ts->shape;
   t->n = shape->n_claims;
   t->is_met = ARENA_ARRAY(t->job->plan->loaded->arena, t->n + 1, uint8_t);
-  const struct variant_key *key = variant_of_sets(t->job);
+  const struct attempt *sets = attempt_of_sets(t->job);
   bool are_known = true;
   for (uint32_t i = 0; i < t->n; i++) {
     const struct claim_condition *c = shape->claim[i].condition;
@@ -361,7 +365,9 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
     are_known &= !is_wanted || c->finding != NULL;
     t->is_met[i] = !is_wanted || c->finding == NULL || !invariant_is(shape, &shape->claim[i]);
   }
-  if (!(key == NULL ? search_plain(t) : search_sets(t, key)) && !search_reduced(t))
+  /* An abstraction can show that a condition is never true, but not that it is met. */
+  const bool is_settled = (sets == NULL || sets->outcome.abstracted != NULL) && search_plain(t);
+  if (!is_settled && !(sets != NULL && search_sets(t, sets)) && !search_reduced(t))
     return false;
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])

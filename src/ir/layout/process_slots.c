@@ -291,6 +291,7 @@ void ir_assign_slots(struct ir_model *m) {
     assign_in_order(&l, runner);
   else
     assign_anywhere(&l);
+  m->runs_anywhere = runner == UINT32_MAX && l.total > m->n_active;
   m->has_narrowed = false;
   if (!m->keeps_slots && !m->ignores_preemption && m->live_bound == IR_LIVE_TIGHT)
     narrow_large_templates(&l);

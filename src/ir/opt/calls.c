@@ -1,10 +1,10 @@
-/* calls.c - decides whether a Promela process may be removed as soon as it reaches its end.
+/* calls.c - decides whether it matters when an ended Promela process is removed.
  *
  * Only the youngest process can be removed. If another is started first, an ended process stays
  * below it, so a model that uses `run` for calls has a state for each subset of the ended ones.
  * That matters only if the model can notice an ended process, or the numbers of the processes
  * and channels above it. This file looks for every way to do so. If there is none, the
- * generated code gives removal priority over all other steps. See
+ * generated code gives removal priority over all other steps, or stay.c the lowest. See
  * docs/internals/proofs-model.md.
  */
 #include "ir/opt/opt.h"
@@ -47,8 +47,9 @@ bool ir_is_end(const struct ir_process *p, uint32_t location) {
   return false;
 }
 
-bool ir_ends_quietly(const struct ir_model *m, const struct ir_process *p) {
-  bool is_quiet = p->provided == NULL;
+/* As ir_ends_quietly(), but the process may have a `provided` clause. */
+static bool has_quiet_ends(const struct ir_model *m, const struct ir_process *p) {
+  bool is_quiet = true;
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *end = &p->edge[i];
     if (!(end->flags & IR_ENDS))
@@ -61,6 +62,10 @@ bool ir_ends_quietly(const struct ir_model *m, const struct ir_process *p) {
   for (uint32_t i = 0; i < m->n_channels && m->end_needs_empty; i++)
     is_quiet &= m->channel[i]->owner != p;
   return is_quiet;
+}
+
+bool ir_ends_quietly(const struct ir_model *m, const struct ir_process *p) {
+  return p->provided == NULL && has_quiet_ends(m, p);
 }
 
 /* Looks for expressions whose value depends on ended processes or on process numbers. A remote
@@ -166,11 +171,9 @@ static bool channels_are_fixed(const struct calls *c) {
 
 /* ---- the decision ---- */
 
-/* Under fairness (which has its own `merging` rule), the priority would make other processes
- * look disabled. */
-bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape) {
-  if (!m->has_instances || m->n_active == 0 || ir_excludes(m, REDUCE_CALLS) ||
-      m->merging != TS_MERGE_DEFAULT)
+/* True if a process that is run can end, and only `provided`, `xr` or `xs` can notice that. */
+static bool ends_unnoticed(const struct ir_model *m, const struct ts_shape *shape) {
+  if (!m->has_instances || m->n_active == 0 || ir_excludes(m, REDUCE_CALLS))
     return false;
   struct calls c = {.model = m, .is_run = ARENA_ARRAY(m->arena, m->n_processes, bool)};
   bool is_useful = false;
@@ -178,10 +181,8 @@ bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape)
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     is_useful |= c.is_run[i] && p->can_end;
-    c.is_noticed |= p->can_end && !ir_ends_quietly(m, p);
+    c.is_noticed |= p->can_end && !has_quiet_ends(m, p);
   }
-  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
-    c.is_noticed |= m->exclusives.claim.at[i].process->can_end;
   for (uint32_t i = 0; i < m->claims.n; i++)
     c.is_noticed |= !m->claims.at[i].stutter_invariant; /* FEATURE_COUNTING_CLAIM */
   if (!is_useful)
@@ -196,7 +197,17 @@ bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape)
   return true;
 }
 
-/* ---- partial order reduction ---- */
+/* Under fairness (which has its own `merging` rule), the priority would make other processes
+ * look disabled. */
+bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape) {
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    if (m->process[i]->can_end && m->process[i]->provided != NULL)
+      return false;
+  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
+    if (m->exclusives.claim.at[i].process->can_end)
+      return false;
+  return m->merging == TS_MERGE_DEFAULT && ends_unnoticed(m, shape);
+}
 
 /* True unless the layout proves that no `run` exceeds a limit on processes or channels. */
 static bool may_reach_limit(const struct ir_model *m) {
@@ -213,6 +224,12 @@ static bool may_reach_limit(const struct ir_model *m) {
   return m->max_slots >= IR_MAX_LIVE || m->n_slots < m->max_slots || m->slots_limit != NULL ||
          channels > IR_MAX_CHANNELS;
 }
+
+bool ir_may_let_stay(const struct ir_model *m, const struct ts_shape *shape) {
+  return m->runs_anywhere && !may_reach_limit(m) && ends_unnoticed(m, shape);
+}
+
+/* ---- partial order reduction ---- */
 
 /* By edge, in the order of ir_edges_in_order(): it may bring the process to its end, itself or
  * by the atomic sequence that follows. */

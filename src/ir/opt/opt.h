@@ -25,6 +25,10 @@ void ir_slice_facts(struct ir_model *, struct ts_shape *);
 /* True if processes are started, and removing each as soon as it ends preserves all verdicts
  * (calls.c). Call after ir_layout() and before ir_slice(). */
 bool ir_may_remove_ended(const struct ir_model *, const struct ts_shape *);
+/* Likewise for the latest removals, if these may keep templates out of some process slots. */
+bool ir_may_let_stay(const struct ir_model *, const struct ts_shape *);
+/* Postpones the removals (stay.c). Call after the other passes, and before ir_actions(). */
+void ir_let_stay(struct ir_model *);
 /* True if a process at this location can be removed. */
 bool ir_is_end(const struct ir_process *, uint32_t location);
 /* True if an ended process can only be removed, and has no effect until then, except through

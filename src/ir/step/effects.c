@@ -17,9 +17,12 @@ void step_store(struct interpreter *in, const struct ir_expr *target, int32_t va
   step_write(in, cell, fitted);
 }
 
-/* Executes `x = x + n` as an increment. False if the effect is none, or the sum would wrap. */
+/* Executes `x = x + n` or `x = (x + n) % m` as an increment. False if the effect is none, or
+ * the sum would wrap. */
 static bool increment(struct interpreter *in, const struct ir_effect *effect) {
-  const struct ir_expr *sum = effect->value, *target = effect->target;
+  const struct ir_expr *value = effect->value, *target = effect->target;
+  const bool is_modular = value->kind == IR_MOD && value->b->kind == IR_CONST;
+  const struct ir_expr *sum = is_modular ? value->a : value;
   if ((sum->kind != IR_ADD && sum->kind != IR_SUB) || sum->b->kind != IR_CONST ||
       sum->b->value == INT32_MIN || target->kind == IR_FOREIGN ||
       sum->a->kind != target->kind || sum->a->variable != target->variable ||
@@ -31,6 +34,11 @@ static bool increment(struct interpreter *in, const struct ir_effect *effect) {
   if (cell == TS_NONE || cell != step_cell(in, target) ||
       (amount > 0 ? step_is_at_least(in, cell, (int64_t)range.high - amount + 1)
                   : !step_is_at_least(in, cell, (int64_t)range.low - amount)))
+    return false;
+  /* Comparing with m too shows the path that only the n values below m wrap. */
+  if (is_modular && (!step_is_at_least(in, cell, -(int64_t)amount) ||
+                     step_is_at_least(in, cell, value->b->value) ||
+                     step_is_at_least(in, cell, (int64_t)value->b->value - amount)))
     return false;
   in->path->add(in->path, cell, amount);
   return true;
@@ -191,9 +199,22 @@ static uint32_t sorted_position(struct interpreter *in, struct step_queue q,
   return n;
 }
 
+/* True if the path has sent the message itself. */
+static bool delegate_send(struct interpreter *in, struct step_queue q, const int32_t *value,
+                          bool is_sorted) {
+  const struct ir_channel *c = q.of->channel;
+  int32_t message[STEP_MAX_VALUES];
+  for (uint32_t f = 0; f < c->n_fields; f++)
+    message[f] = step_fit(value[f], c->field[f]);
+  return !step_is_at_least(in, step_count_cell(q), c->capacity) &&
+         in->path->transfer(in->path, step_count_cell(q), message, is_sorted);
+}
+
 bool step_enqueue(struct interpreter *in, struct step_queue q, const int32_t *value,
                   bool is_sorted) {
   const struct ir_channel *c = q.of->channel;
+  if (in->path->transfer != NULL && delegate_send(in, q, value, is_sorted))
+    return true;
   const uint32_t n = (uint32_t)step_read(in, step_count_cell(q));
   const uint32_t at = is_sorted && n < c->capacity ? sorted_position(in, q, value, n) : n;
   step_tell_transfer(in, at);
@@ -209,6 +230,9 @@ bool step_enqueue(struct interpreter *in, struct step_queue q, const int32_t *va
 }
 
 void step_dequeue(struct interpreter *in, struct step_queue q, uint32_t position) {
+  if (in->path->transfer != NULL &&
+      in->path->transfer(in->path, step_count_cell(q), NULL, position == 0))
+    return;
   const uint32_t n = (uint32_t)step_read(in, step_count_cell(q));
   for (uint32_t f = 0; f < q.of->channel->n_fields; f++)
     for (uint32_t i = position; i < n; i++)

@@ -188,9 +188,10 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
   }
   if (!run->ends_are_errors && deadlocks > 0 && !skips_end_states(run)) {
     begin_item(&list);
-    fprintf(out, "%s %s%s (%s)", number_count(deadlocks).at,
+    fprintf(out, "%s %s%s (%s)",
+            run->abstracted != NULL ? "possible" : number_count(deadlocks).at,
             run->system->has_end_states ? "invalid end state" : "deadlock",
-            number_plural(deadlocks),
+            run->abstracted != NULL ? "s" : number_plural(deadlocks),
             run->system->has_end_states ? "without --no-deadlock" : "--property deadlock");
   }
   if (skips_end_states(run))

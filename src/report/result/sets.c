@@ -2,6 +2,7 @@
 #include "report/result/sets.h"
 
 #include "report/format/number.h"
+#include "report/result/abstracted.h"
 #include "report/trail/value.h"
 
 #include <string.h>
@@ -40,7 +41,8 @@ void sets_print(const struct outcome *run, FILE *out) {
     print_digits(run->digits, out);
   else
     fputs(outcome_states(f).at, out);
-  fputc('\n', out);
+  fputs(run->abstracted != NULL ? " abstract; those of the model were not counted\n" : "\n",
+        out);
   if (outcome_deadlocks(run, &deadlocks) && deadlocks > 0)
     fprintf(out, "deadlocks   %s\n", number_count(deadlocks).at);
   fprintf(out, "diagram     %s node%s on %s level%s, from %s learned path%s; %s at most\n",
@@ -59,6 +61,7 @@ void sets_write(const struct outcome *run, struct json *json) {
                   sets == NULL    ? NULL
                   : sets->is_used ? "symbolic"
                                   : "explicit");
+  abstracted_write(run->abstracted, run->faultless, json);
   if (sets == NULL || !sets->is_used) {
     json_put_null(json, "sets");
     return;
@@ -70,6 +73,7 @@ void sets_write(const struct outcome *run, struct json *json) {
   json_put_unsigned(json, "paths", sets->paths);
   json_put_unsigned(json, "collections", sets->collections);
   json_put_unsigned(json, "reorderings", sets->reorderings);
+  json_put_unsigned(json, "coarse_runs", sets->coarse_runs);
   json_put_unsigned(json, "work", sets->work);
   json_put_unsigned(json, "bytes", sets->bytes);
   json_open_array(json, "widest", true);

@@ -7,7 +7,7 @@
 
 /* The lines that replace those about states, events and the store. */
 void sets_print(const struct outcome *, FILE *);
-/* Writes the keys "engine" and "sets". */
+/* Writes the keys "engine", "abstraction" and "sets". */
 void sets_write(const struct outcome *, struct json *);
 
 #endif

@@ -6,6 +6,7 @@
 #include "report/format/diagnostics.h"
 #include "report/format/json.h"
 #include "report/outcome.h"
+#include "report/result/abstracted.h"
 #include "report/result/expected.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
@@ -86,6 +87,7 @@ static void write_claims(struct json *json, const struct outcome *run) {
     json_put_real(json, "seconds", c->seconds);
     json_put_string(json, "stage", c->stage);
     json_put_bool(json, "shared", c->is_shared);
+    abstracted_write(c->abstracted, c->faultless, json);
     json_put_string(json, "trail", c->trail_file);
     json_close_object(json);
   }

@@ -162,7 +162,10 @@ bool outcome_print_unreached(const struct outcome *run, FILE *out) {
   struct printer never = {ts_notes(run->shape), out, "never possible", NULL};
   unreached_each(run, UNREACHED, print_statement, &unreached);
   unreached_each(run, UNREACHED_NEVER_POSSIBLE, print_statement, &never);
-  if (run->may_omit_unreached)
+  if (run->abstracted != NULL)
+    fputs("\nunder abstraction, unreached statements and vacuous passes may go unnoticed\n",
+          out);
+  else if (run->may_omit_unreached)
     fputs(
         "\nunder symmetry, a statement counts as reached if its copy for another process is\n",
         out);

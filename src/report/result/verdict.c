@@ -6,6 +6,7 @@
 #include "report/format/number.h"
 #include "report/format/style.h"
 #include "report/outcome.h"
+#include "report/result/abstracted.h"
 #include "report/result/expected.h"
 #include "report/trail/why.h"
 
@@ -233,9 +234,10 @@ bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
   for (uint32_t i = 0; i < n_claims; i++)
     if (run->claim[i].name == NULL) {
       *n = run->claim[i].deadlocks;
-      return true;
+      return *n == 0 || run->claim[i].abstracted == NULL;
     }
   return run->result != NULL && n_claims == 0 && run->shape->product_of == NULL &&
+         (*n == 0 || run->abstracted == NULL) &&
          (run->technique == NULL || (run->ends_are_errors && run->verdict == OUTCOME_VERIFIED));
 }
 
@@ -347,6 +349,10 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
   if (is_lossy(f) && (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_MAX_DEPTH))
     print_missed(run, out);
   print_failed_migration(r, out);
+  if (run->faultless != NULL) {
+    fputs("; only deadlocks are undecided, since assertions and invariants are proved", out);
+    abstracted_print(run->system, run->faultless, out);
+  }
 }
 
 /* The search may be exact even though the number of states is an estimate. */
@@ -354,7 +360,11 @@ static void print_verified(const struct outcome *run, FILE *out) {
   const struct search_stats *f = &run->result->stats;
   const struct number n = outcome_states(f);
   const char *guarantee = search_guarantee_name(run->result->guarantee);
-  if (goal_of(run) != NULL)
+  if (run->abstracted != NULL && goal_of(run) != NULL)
+    fprintf(out, "'%s' holds in no state, proved", goal_of(run));
+  else if (run->abstracted != NULL)
+    fputs("no error in any state, proved", out);
+  else if (goal_of(run) != NULL)
     fprintf(out, "'%s' holds in none of %s%s state%s (%s)", goal_of(run), about(f), n.at,
             number_plural(outcome_reached(f)), guarantee);
   else if (run->technique != NULL && f->stored > 0)
@@ -371,6 +381,7 @@ static void print_verified(const struct outcome *run, FILE *out) {
   else
     fprintf(out, "no error in %s state%s (%s)", n.at, number_plural(outcome_reached(f)),
             guarantee);
+  abstracted_print(run->system, run->abstracted, out);
 }
 
 static void print_violated(const struct outcome *run, FILE *out) {

@@ -276,7 +276,7 @@ static void shorten(struct shorten *d) {
     for (uint32_t i = 0; i < trail->n_events; i++)
       bits_clear(skip, trail->event[i].action);
     improve(d, skip);
-    if (!worker_is_overdue(d->search->worker))
+    if (d->cost_left > 0 && !worker_is_overdue(d->search->worker))
       improve(d, NULL);
   }
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);

@@ -25,7 +25,7 @@ enum {
   WORK_PER_STATE = 32
 };
 
-static void answer(struct race *r, uint32_t question, struct symbolic_answer a) {
+void agenda_answer(struct race *r, uint32_t question, struct symbolic_answer a) {
   if (r->answer[question].verdict != SYMBOLIC_OPEN)
     return;
   r->answer[question] = a;
@@ -38,10 +38,10 @@ static void answer(struct race *r, uint32_t question, struct symbolic_answer a) 
 void agenda_fail_all(struct race *r, struct symbolic_answer a) {
   for (uint32_t i = 0; i < r->options->n_questions; i++) {
     const struct symbolic_question *q = &r->options->question[i];
-    answer(r, i,
-           i == 0 || (q->claim != NULL && !q->omits_path)
-               ? a
-               : (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
+    agenda_answer(r, i,
+                  i == 0 || (q->claim != NULL && !q->omits_path)
+                      ? a
+                      : (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
   }
 }
 
@@ -66,7 +66,7 @@ static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
       evidence | (w.is_violated ? GATE_ERROR : 0u) | (w.is_confirmed ? GATE_REPLAYED : 0u) |
       (status != DD_FINE || w.needs_layout ? GATE_DOUBTED : 0u));
   if (verdict == SEARCH_VERIFIED)
-    answer(r, question, (struct symbolic_answer){.verdict = SYMBOLIC_HOLDS});
+    agenda_answer(r, question, (struct symbolic_answer){.verdict = SYMBOLIC_HOLDS});
   if (verdict == SEARCH_VIOLATED) {
     r->path_capacity[question] = w.capacity;
     r->error_lap = question == 0 && w.has_error ? r->lap : r->error_lap;
@@ -74,7 +74,7 @@ static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
     a.path = (struct search_trail){0, (uint32_t)w.n_events, 0, w.event};
     a.is_shortest = w.is_shortest;
     guide_hand_over(&s->oracle, &a, 1, r->arena);
-    answer(r, question, a);
+    agenda_answer(r, question, a);
     return DD_FINE;
   }
   array_free(r->budget, BUDGET_STORE, w.event, w.capacity * sizeof *w.event);
@@ -194,6 +194,6 @@ enum dd_status agenda_continue(struct race *r) {
   if (gate_verdict(evidence) != SEARCH_VERIFIED)
     a = (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED};
   if (status != DD_POSTPONED || is_last_try)
-    answer(r, r->turn, a);
+    agenda_answer(r, r->turn, a);
   return DD_FINE;
 }

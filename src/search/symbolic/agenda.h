@@ -4,6 +4,8 @@
 
 #include "search/symbolic/state.h"
 
+/* Records the answer, unless the question has one. The last one ends the race. */
+void agenda_answer(struct race *, uint32_t question, struct symbolic_answer);
 /* Gives this path to an error of the model to the open questions that can use it. */
 void agenda_fail_all(struct race *, struct symbolic_answer);
 /* Tests the open questions in the states that a space has counted last. If those are all, and

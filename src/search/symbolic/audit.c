@@ -3,6 +3,10 @@
  * If the set has the initial state and the successors of all its states, it has every reachable
  * one. Each edge of a node is drawn with the same chance, so values that few states have are
  * tested too.
+ *
+ * A coarse run must likewise have the images of the successors of all states that its abstract
+ * states stand for. Those may be unreachable, so its samples come from walks from the initial
+ * state.
  */
 #include "search/symbolic/audit.h"
 
@@ -20,6 +24,7 @@ enum {
   BASE_CELLS = 1000000,
   WORK_PART = 8,
   WALK = 4, /* states */
+  LONG_WALK = 256,
   PROFILE_CELLS = 1000000,
   PROFILE_STATES = 4096
 };
@@ -27,7 +32,11 @@ enum {
 struct audit {
   struct space *space;
   struct symbolic_report *report;
-  int32_t *successor, *next; /* the latter is drawn from the former */
+  const bool *holds; /* by question; NULL: those that are open */
+  int32_t *successor;
+  uint8_t *next; /* a random successor */
+  uint32_t next_length;
+  bool is_from_start; /* the walks are */
   uint64_t random, cells_left, n_events, n_tried;
 };
 
@@ -40,12 +49,11 @@ static bool spend(struct audit *a) {
 static bool test_successor(void *audit, const struct ts_edge *edge, const uint8_t *row) {
   struct audit *a = audit;
   struct space *s = a->space;
-  (void)edge;
   if (!oracle_read(&s->oracle, row, a->successor) ||
       !set_contains(&s->d, s->reached, a->successor))
     a->report->complaint = "a successor is missing from the set of states";
   else if (bits_next_random(&a->random) % ++a->n_events == 0)
-    memcpy(a->next, a->successor, s->d.n_levels * sizeof *a->next);
+    ts_copy(s->ts->shape, a->next, row, a->next_length = edge->length);
   return a->report->complaint == NULL && spend(a);
 }
 
@@ -61,30 +69,47 @@ static void test_state(struct audit *a) {
     samples_offer(r->samples, o->row, o->length, &o->batch, 0, false);
   if (found.has_fault || found.needs_layout || found.violates)
     r->complaint = "a state of the set has an error that was not found";
-  if (!found.meets_limit && found.is_deadlock != set_contains(&s->d, s->deadlocks, s->state))
+  if (!found.meets_limit && (found.is_deadlock || s->learner.abstraction == NULL) &&
+      found.is_deadlock != set_contains(&s->d, s->deadlocks, s->state))
     r->complaint = "the deadlocks of the set are not those of the model";
   for (uint32_t i = 0; i < s->options->n_questions; i++)
     if (s->options->question[i].kind == SYMBOLIC_INVARIANT &&
-        r->answer[i].verdict == SYMBOLIC_OPEN &&
+        (a->holds != NULL ? a->holds[i] : r->answer[i].verdict == SYMBOLIC_OPEN) &&
         invariant_wait(o->ts, s->options->question[i].claim, o->row, o->length) == TS_NONE)
       r->complaint = "a state of the set violates a formula that was found to hold";
+}
+
+/* Tests at most n states, from the oracle's current one on. */
+static void walk(struct audit *a, uint32_t n) {
+  struct space *s = a->space;
+  struct oracle *o = &s->oracle;
+  for (uint32_t i = 0; i < n && (i < WALK || a->cells_left > 0); i++) {
+    test_state(a);
+    if (a->n_events == 0 || a->report->complaint != NULL)
+      return;
+    ts_copy(s->ts->shape, o->row, a->next, o->length = a->next_length);
+    oracle_read(o, o->row, s->state);
+  }
 }
 
 static void run(void *audit) {
   struct audit *a = audit;
   struct space *s = a->space;
+  struct oracle *o = &s->oracle;
   struct symbolic_report *r = a->report;
   a->successor = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
-  a->next = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
+  a->next = arena_alloc(s->d.arena, ts_stride(s->ts->shape) + 8u);
+  a->cells_left = BASE_CELLS + s->d.work / WORK_PART;
+  a->n_tried = 0;
   while (spend(a) && r->complaint == NULL && a->n_tried / 8 <= s->count.states) {
-    set_draw(&s->d, s->reached, &a->random, s->state);
-    a->n_events = 1;
-    for (uint32_t i = 0; i < WALK && a->n_events > 0 && r->complaint == NULL &&
-                         oracle_load(&s->oracle, s->state);
-         i++) {
-      test_state(a);
-      memcpy(s->state, a->next, s->d.n_levels * sizeof *a->next);
+    set_draw(&s->d, a->is_from_start ? s->route.initial : s->reached, &a->random, s->state);
+    if (!oracle_load(o, s->state))
+      continue;
+    if (s->learner.abstraction != NULL && !a->is_from_start) {
+      abstraction_draw(s->learner.abstraction, o->row, o->cells, &a->random);
+      o->length = stepper_decode(s->learner.stepper, o->cells, o->row);
     }
+    walk(a, a->is_from_start ? LONG_WALK : WALK);
   }
   for (uint32_t i = 0; i < ts_notes(s->ts->shape)->n_statements; i++)
     if (s->oracle.batch.reached[i] && !s->learner.reached[i])
@@ -92,9 +117,19 @@ static void run(void *audit) {
 }
 
 enum dd_status symbolic_audit(struct space *s, struct symbolic_report *report) {
-  struct audit a = {s, report, .cells_left = BASE_CELLS + s->d.work / WORK_PART};
+  struct audit a = {s, .report = report};
   report->samples = samples_open(s->ts->shape, s->d.budget);
   return dd_run(&s->d, run, &a);
+}
+
+enum dd_status symbolic_audit_coarse(struct space *s, const bool *holds,
+                                     struct symbolic_report *report) {
+  struct audit a = {s, report, .holds = holds};
+  const enum dd_status status = dd_run(&s->d, run, &a);
+  memset(s->oracle.batch.endless, 0, ts_notes(s->ts->shape)->n_statements);
+  a.is_from_start = true;
+  report->samples = samples_open(s->ts->shape, s->d.budget);
+  return status == DD_FINE ? dd_run(&s->d, run, &a) : status;
 }
 
 void symbolic_sample(struct space *s) {

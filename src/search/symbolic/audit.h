@@ -7,6 +7,9 @@
 
 /* Sets `audited`, `samples`, and after a failure `complaint`. */
 enum dd_status symbolic_audit(struct space *, struct symbolic_report *);
+/* Likewise for a space with an abstraction, in which these questions hold. */
+enum dd_status symbolic_audit_coarse(struct space *, const bool *holds,
+                                     struct symbolic_report *);
 /* Gives the profile of the options a sample of the reached states. */
 void symbolic_sample(struct space *);
 

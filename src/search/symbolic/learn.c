@@ -6,6 +6,7 @@
  */
 #include "search/symbolic/learn.h"
 
+#include "search/symbolic/abstract_path.h"
 #include "search/symbolic/sets.h"
 #include "search/symbolic/totals.h"
 
@@ -57,6 +58,7 @@ struct learning {
   uint32_t level, top_read, escape, n_chosen;
   bool is_new, is_enabled; /* only a new path adds to the relations */
   struct totals totals;
+  struct abstract_path *abstract; /* NULL without an abstraction */
   jmp_buf abandon;
   /* Its state is drawn from the top down, as far as it is read. */
   dd rest;
@@ -106,11 +108,12 @@ static void add_reads(struct learner *l, uint32_t relation) {
   add_cube(l, relation, make_cube(l, false));
 }
 
-static void check_constants(struct learner *l) {
+static void note_changes(struct learner *l) {
   const struct recorder *r = &l->recorder;
   bool has_changed = false;
   for (uint32_t i = 0; i < r->n_touched; i++) {
     const uint32_t cell = r->touched[i];
+    l->usage[cell].is_counter |= !r->access[cell].is_set && r->access[cell].by != 0;
     if (l->level[cell] == TS_NONE &&
         recorder_result(&r->access[cell], l->initial[cell]) != l->initial[cell])
       has_changed = l->is_variable[cell] = true;
@@ -123,7 +126,7 @@ static void check_constants(struct learner *l) {
 static void add_move(struct learner *l, bool timeout, uint32_t level) {
   const struct dd_arc *literal = l->own->literal;
   bool changes = false;
-  check_constants(l);
+  note_changes(l);
   const uint32_t n = make_cube(l, true);
   for (uint32_t i = 0; i < n; i++)
     changes |= literal[i].sets || literal[i].by != 0;
@@ -218,9 +221,11 @@ static uint32_t choose(struct stepper_path *path, uint32_t n) {
   return 0;
 }
 
+/* After a guess, the step may be blocked in some real states with this image. */
 static void enable(struct learner *l) {
   struct learning *own = l->own;
-  if (!own->is_enabled && is_unrecorded(l))
+  if (!own->is_enabled && is_unrecorded(l) &&
+      !(own->abstract != NULL && abstract_path_has_guessed(own->abstract)))
     add_reads(l, own->list == l->d->n_levels ? LEARNED_TIMEOUT_ENABLED : LEARNED_ENABLED);
   own->is_enabled = true;
 }
@@ -266,11 +271,15 @@ static int follow(struct learner *l, bool is_new) {
   if (setjmp(own->abandon) != 0)
     return ESCAPED;
   if (own->leaf != NULL)
-    return (int)l->stepper->test(l->stepper, own->leaf, &l->recorder.path);
+    return (int)(own->abstract != NULL
+                     ? abstract_path_test(own->abstract, own->leaf)
+                     : l->stepper->test(l->stepper, own->leaf, &l->recorder.path));
   const struct group *g = &own->group.at[own->current];
   l->n_steps = 0;
   const enum stepper_end end =
-      l->stepper->follow(l->stepper, g->process, g->timeout, &l->recorder.path);
+      own->abstract != NULL
+          ? abstract_path_follow(own->abstract, g->process, g->timeout)
+          : l->stepper->follow(l->stepper, g->process, g->timeout, &l->recorder.path);
   l->may_have_given_up |= end == TS_FAILED && l->n_steps >= LONG_STEPS;
   return (int)end;
 }
@@ -477,6 +486,8 @@ void learner_open(struct learner *l) {
                         .cells = l->initial,
                         .is_variable = has_level};
   recorder_open(&l->recorder, l->stepper, arena);
+  if (l->abstraction != NULL)
+    own->abstract = abstract_path_open(l->abstraction, &l->recorder.path, arena);
   relations_append(l->d, &l->relations, learned_label(l, l->n_labels, false));
   const uint32_t control = l->level[stepper_control_cell(l->stepper)];
   relations_add(l->d, &l->relations, LEARNED_STORED, &(struct dd_arc){.child = control},

@@ -8,6 +8,7 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_LEARN_H
 #define CAIRN_SEARCH_SYMBOLIC_LEARN_H
 
+#include "search/symbolic/abstraction.h"
 #include "search/symbolic/relations.h"
 
 #include "base/pair_map.h"
@@ -38,6 +39,8 @@ struct learner {
   /* By cell: it has a level. If a path changes another one, that is marked here, and the step
    * is cancelled. */
   bool *is_variable;
+  struct cell_usage *usage;        /* by cell; it is kept up to date */
+  struct abstraction *abstraction; /* through which the paths see the states; or NULL */
   /* If not 0, the moves are also kept by *label*: the process of a static stepper, or else each
    * component that moves (ts/movers.h). */
   uint32_t n_labels;

@@ -49,6 +49,8 @@ bool oracle_read(struct oracle *o, const uint8_t *row, int32_t *state) {
   const struct learner *l = o->learner;
   if (!stepper_encode(l->stepper, row, o->cells))
     return false;
+  if (l->abstraction != NULL && !abstraction_apply(l->abstraction, o->cells))
+    return false;
   for (uint32_t i = 0; i < stepper_cells(l->stepper); i++)
     if (l->level[i] != TS_NONE)
       state[l->level[i]] = o->cells[i];

@@ -48,7 +48,8 @@ typedef bool oracle_visit(void *context, const struct ts_edge *, const uint8_t *
 void oracle_open(struct oracle *, const struct ts *, const struct learner *);
 /* Makes a state the current one. False for an inner state. */
 bool oracle_load(struct oracle *, const int32_t *state);
-/* The values of a row by level. False if it differs in a cell that has none. */
+/* The values of a row, or of its image under the learner's abstraction, by level. False if it
+ * has no image, or differs in a cell that has no level. */
 bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);
 /* `visit` may be NULL. */
 struct oracle_findings oracle_examine(struct oracle *, enum oracle_extent, oracle_visit *,

@@ -9,6 +9,7 @@
 
 #include "search/symbolic/agenda.h"
 #include "search/symbolic/audit.h"
+#include "search/symbolic/coarse.h"
 #include "search/symbolic/racer.h"
 
 #include "base/array.h"
@@ -26,7 +27,7 @@ enum {
   FORCED_PART = 256, /* of the laps, when tests force reordering */
   /* After this lap, a leader is poor if it takes more work for each state. The others then get
    * a lower handicap. If none overtakes it, a tentative race ends: hardly any such one
-   * finishes. */
+   * finishes. But it goes on while a state costs the explicit search even more. */
   JUDGED_LAP = 1 << 23,
   WORK_PER_STATE = 16,
   POOR_HANDICAP = 12,
@@ -151,10 +152,12 @@ static void take_status(struct race *r, struct racer *racer, enum dd_status stat
     r->report.end = SYMBOLIC_STOPPED;
     if (r->best != NULL && r->best->d.is_moving)
       r->report.reached = NULL;
+  } else if (status == DD_NO_MEMORY && racer->counted > 0 && r->coarse.racer.space != NULL) {
+    coarse_yield(r);
   } else if (status == DD_TOO_WIDE || count_racers(r) == 1) {
-    r->report.end = status == DD_TOO_WIDE ? SYMBOLIC_TOO_WIDE : SYMBOLIC_NO_MEMORY;
     if (status == DD_TOO_WIDE && racer->space != NULL && space_count(racer->space) == DD_FINE)
       racer_report(r, racer);
+    r->report.end = status == DD_TOO_WIDE ? SYMBOLIC_TOO_WIDE : SYMBOLIC_NO_MEMORY;
   } else {
     struct racer *worst =
         racer->space == NULL || racer->counted == 0 ? racer : extreme(r, false);
@@ -180,13 +183,15 @@ static void prepare(struct race *r) {
   stepper_encode(ts->stepper, row, initial);
   r->supports = (struct supports){.stepper = ts->stepper, .initial = initial};
   supports_find(&r->supports, &r->stop, r->arena);
+  r->usage = ARENA_ARRAY(r->arena, stepper_cells(ts->stepper), struct cell_usage);
+  coarse_open(r);
   begin_laps(r);
 }
 
 static void step(struct race *r) {
   struct racer *racer = next_racer(r);
   if (r->options->is_tentative && r->allowance == 0 && racer == extreme(r, true) &&
-      is_poor(r, racer)) {
+      is_poor(r, racer) && work_per_state(r, racer) > (double)atomic_load(&r->rival_work)) {
     r->report.end = SYMBOLIC_POOR;
     return;
   }
@@ -200,6 +205,32 @@ static void step(struct race *r) {
     r->report.end = r->report.end == SYMBOLIC_RUNNING ? SYMBOLIC_NO_MEMORY : r->report.end;
 }
 
+/* Samples the exact racers' states once they have ended, and frees them if memory is short. */
+static void wind_up(struct race *r, enum symbolic_end end) {
+  if (end != SYMBOLIC_RUNNING && end != SYMBOLIC_STOPPED && r->best != NULL &&
+      r->options->profile != NULL)
+    symbolic_sample(r->best);
+  for (enum order_kind k = 0; k < ORDER_KINDS && end == SYMBOLIC_NO_MEMORY; k++)
+    racer_drop(r, &r->racer[k]);
+}
+
+/* If the exact racers give up, the race ends only with the coarse one's last turn. */
+static void take_turn(struct race *r) {
+  if (coarse_step(r))
+    return;
+  if (r->exact_end != SYMBOLIC_RUNNING) {
+    r->report.end = r->exact_end;
+    return;
+  }
+  step(r);
+  const enum symbolic_end end = r->report.end;
+  if (end == SYMBOLIC_POOR || end == SYMBOLIC_TOO_WIDE || end == SYMBOLIC_NO_MEMORY) {
+    wind_up(r, end);
+    r->exact_end = end;
+    r->report.end = SYMBOLIC_RUNNING;
+  }
+}
+
 void race_step(struct race *r) {
   jmp_buf out_of_memory;
   arena_guard(r->arena, &out_of_memory);
@@ -208,13 +239,10 @@ void race_step(struct race *r) {
   else if (atomic_load(&r->stop))
     r->report.end = SYMBOLIC_STOPPED;
   else
-    (r->lap == 0 ? prepare : step)(r);
+    (r->lap == 0 ? prepare : take_turn)(r);
   race_count_work(r);
-  if (r->report.end != SYMBOLIC_RUNNING && r->report.end != SYMBOLIC_STOPPED &&
-      r->best != NULL && r->options->profile != NULL)
-    symbolic_sample(r->best);
-  for (enum order_kind k = 0; k < ORDER_KINDS && r->report.end == SYMBOLIC_NO_MEMORY; k++)
-    racer_drop(r, &r->racer[k]);
+  if (r->exact_end == SYMBOLIC_RUNNING)
+    wind_up(r, r->report.end);
   r->report.reached = r->best == NULL ? NULL : r->report.reached;
   r->report.endless = r->best == NULL ? NULL : r->report.endless;
 }
@@ -226,6 +254,7 @@ void race_close(struct race *r) {
     if (r->path_capacity[i] > 0)
       array_free(r->budget, BUDGET_STORE, r->answer[i].path.event,
                  r->path_capacity[i] * sizeof(struct ts_event));
+  coarse_close(r);
   samples_close(r->report.samples, r->budget);
   count_free(r->budget, &r->count);
 }

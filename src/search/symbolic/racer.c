@@ -45,6 +45,14 @@ void racer_drop(struct race *r, struct racer *racer) {
   racer->space = NULL;
 }
 
+static bool is_coarse(const struct race *r, const struct space *s) {
+  return s == r->coarse.racer.space;
+}
+
+static const struct supports *supports_of(const struct race *r, const struct space *s) {
+  return is_coarse(r, s) ? &r->coarse.supports : &r->supports;
+}
+
 /* The counters go on from those of the closed space that it overwrites. */
 static enum dd_status open_space(struct race *r, struct space *s, const uint32_t *cell,
                                  uint32_t n, struct layers *start) {
@@ -58,15 +66,27 @@ static enum dd_status open_space(struct race *r, struct space *s, const uint32_t
                              .work = s->d.work,
                              .made = s->d.made,
                              .collections = s->d.collections};
-  *s = (struct space){.ts = r->ts,
-                      .options = r->options,
-                      .d = d,
-                      .learner = {.stepper = r->ts->stepper,
-                                  .initial = r->supports.initial,
-                                  .cell = cell,
-                                  .is_variable = r->supports.is_variable},
-                      .start = start};
+  *s =
+      (struct space){.ts = r->ts,
+                     .options = r->options,
+                     .d = d,
+                     .learner = {.stepper = r->ts->stepper,
+                                 .initial = r->supports.initial,
+                                 .cell = cell,
+                                 .is_variable = supports_of(r, s)->is_variable,
+                                 .usage = r->usage,
+                                 .abstraction = is_coarse(r, s) ? r->coarse.abstraction : NULL},
+                     .start = start};
   return space_open(s);
+}
+
+enum dd_status racer_open(struct race *r, struct racer *racer, const uint32_t *cell,
+                          uint32_t n) {
+  if (n > (r->options->is_inline ? INLINE_LEVELS : DD_MAX))
+    return DD_TOO_WIDE;
+  racer->first_order = cell;
+  racer->space = budget_alloc(r->budget, BUDGET_STORE, sizeof *racer->space);
+  return racer->space == NULL ? DD_NO_MEMORY : open_space(r, racer->space, cell, n, NULL);
 }
 
 enum dd_status racer_enter(struct race *r, struct racer *racer) {
@@ -75,18 +95,13 @@ enum dd_status racer_enter(struct race *r, struct racer *racer) {
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
     racer->has_lost |=
         x->first_order != NULL && memcmp(x->first_order, cell, n * sizeof *cell) == 0;
-  const uint32_t most = r->options->is_inline ? INLINE_LEVELS : DD_MAX;
-  if (n > most || racer->has_lost)
-    return n > most ? DD_TOO_WIDE : DD_FINE;
-  racer->first_order = cell;
-  racer->space = budget_alloc(r->budget, BUDGET_STORE, sizeof *racer->space);
-  return racer->space == NULL ? DD_NO_MEMORY : open_space(r, racer->space, cell, n, NULL);
+  return racer->has_lost ? DD_FINE : racer_open(r, racer, cell, n);
 }
 
 /* The count outlives its racer. */
 void racer_report(struct race *r, const struct racer *racer) {
   struct space *s = racer->space;
-  if (s->count.log2 < r->count.log2 && !space_is_complete(s))
+  if (is_coarse(r, s) || (s->count.log2 < r->count.log2 && !space_is_complete(s)))
     return;
   r->best = s;
   space_describe(s, &r->report.stats);
@@ -129,7 +144,7 @@ static enum dd_status reorder(struct race *r, struct racer *racer) {
   const uint64_t share =
       (s->d.work - racer->sifted.work) / SIFTING_PART / (1 + racer->sifted.failures);
   struct sifting job = {&s->d,
-                        &r->supports,
+                        supports_of(r, s),
                         s->learner.cell,
                         s->reached,
                         .work = share + s->d.n_levels * (uint64_t)2,

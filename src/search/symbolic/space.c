@@ -135,7 +135,8 @@ void space_describe(const struct space *s, struct search_stats *stats) {
                                      .nodes = s->count.nodes,
                                      .made = s->d.made,
                                      .paths = s->learner.n_paths,
-                                     .collections = s->d.collections};
+                                     .collections = s->d.collections,
+                                     .coarse_runs = stats->sets.coarse_runs};
   for (uint32_t i = 0; s->count.width != NULL && i < s->d.n_levels; i++)
     if (s->learner.cell[i] < s->ts->shape->n_slots)
       note_level(&stats->sets, (struct search_wide){s->learner.cell[i], s->count.width[i]});

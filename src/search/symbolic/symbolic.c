@@ -36,7 +36,7 @@ struct symbolic {
   pthread_mutex_t lock; /* of the rest */
   pthread_cond_t has_changed;
   enum phase phase;
-  uint32_t n_queued, n_seen; /* answers; those that have been reported */
+  uint32_t n_queued, n_seen; /* answers, also a partial one; those that have been reported */
   uint64_t until;
   struct search_stats progress;
   struct waiter {
@@ -60,18 +60,19 @@ static void check_in(void *symbolic) {
   struct symbolic *s = symbolic;
   struct symbolic_report *r = &s->race.report;
   const uint64_t bytes = budget_used_all(s->race.budget);
+  const uint32_t n_news = r->n_answered + (r->faultless != NULL);
   s->peak_bytes = bytes > s->peak_bytes ? bytes : s->peak_bytes;
   r->stats.sets.bytes = s->peak_bytes;
   clock_spend((r->work - s->progress.sets.work) * SYMBOLIC_WORK_COST);
   r->stats.seconds += clock_now() - s->resumed;
-  if (r->end != SYMBOLIC_RUNNING || r->n_answered != s->n_queued ||
+  if (r->end != SYMBOLIC_RUNNING || n_news != s->n_queued ||
       (r->work ^ r->stats.sets.work) >= RESIDENT_WORK)
     r->stats.memory.resident = budget_peak_resident();
   r->stats.sets.work = r->work;
   pthread_mutex_lock(&s->lock);
   const bool has_ended = r->end != SYMBOLIC_RUNNING;
   s->progress = r->stats;
-  s->n_queued = r->n_answered;
+  s->n_queued = n_news;
   if (has_ended || r->work >= s->until || (s->n_queued > s->n_seen && s->phase == AWAITED)) {
     s->phase = PAUSED;
     pthread_cond_broadcast(&s->has_changed);
@@ -161,6 +162,10 @@ bool symbolic_has_answers(struct symbolic *s) {
 
 void symbolic_withdraw(struct symbolic *s, uint32_t question) {
   atomic_store(&s->race.is_withdrawn[question], true);
+}
+
+void symbolic_compete(struct symbolic *s, uint64_t work) {
+  atomic_store(&s->race.rival_work, work);
 }
 
 void symbolic_stop(struct symbolic *s) {

@@ -33,6 +33,8 @@ bool symbolic_has_paused(struct symbolic *);
 bool symbolic_has_answers(struct symbolic *);
 /* Saves the work on a late question. */
 void symbolic_withdraw(struct symbolic *, uint32_t question);
+/* Tells a tentative engine how much work a state of the explicit search is worth. */
+void symbolic_compete(struct symbolic *, uint64_t work);
 /* Ends it for good, and waits for that. */
 void symbolic_stop(struct symbolic *);
 /* Its latest statistics, also while it runs. */

@@ -35,6 +35,8 @@ struct symbolic_options {
   bool errors_are_limits; /* model errors are overflows of a net's counters, which may widen */
   bool is_tentative;      /* it gives up if it makes poor progress */
   bool is_audited;
+  bool abstracts;                  /* it also tries proofs by abstraction (coarse.h) */
+  bool forces_ranges, forces_sets; /* for tests: it tries these first, and on any model */
   bool is_breadth_first; /* it only looks for a short path that violates the last question */
   bool collects_always;  /* for tests: garbage is collected at every chance */
   bool reorders_always;  /* for tests: so is the variable order changed */
@@ -80,7 +82,8 @@ struct symbolic_answer {
   bool is_shortest, is_of_product;
   uint32_t *failed, n_failed; /* the positions of conditions */
   int64_t maximum;
-  const char *digits; /* of a count */
+  const char *digits;            /* of a count */
+  struct symbolic_report *proof; /* the coarse run by which it holds; or NULL */
 };
 
 struct symbolic_report {
@@ -97,6 +100,11 @@ struct symbolic_report {
   uint64_t audited;      /* states */
   const char *complaint; /* after SYMBOLIC_DISAGREES */
   uint64_t work;
+  /* Unless this is NULL, the other members describe the abstract states of a coarse run. */
+  const struct search_abstracted *abstracted;
+  /* A coarse run that has proved safety, except that it may have deadlocks; or NULL. */
+  struct symbolic_report *faultless;
+  const char *coarse_complaint; /* why one has failed its audit; or NULL */
 };
 
 #endif

@@ -40,10 +40,18 @@ class Engines(Searches):
         answer = self.reduced([*engine, "--force", *options], safety=safety)
         self.writes_trails = False
         self.notes |= {"reordered"} if answer["sets"] and answer["sets"]["reorderings"] else set()
+        self.note_abstractions(answer)
         for claim in answer["claims"]:
             if claim["trail"] and (done := self.run(self.model, "trail", [claim["trail"]])).returncode != 0:
                 raise Failure("a trail that does not replay", options, done.stderr)
         return answer
+
+    def note_abstractions(self, answer):
+        self.notes |= {"abstraction tried"} if answer["sets"] and answer["sets"]["coarse_runs"] else set()
+        for used in filter(None, (result.get("abstraction") for result in [answer, *answer["claims"]])):
+            self.notes |= {"proved with " + kind for kind in ("counters", "buffers") if used[kind]}
+        if answer["plan"] and "stay" in answer["plan"]["reductions"]:
+            self.notes |= {"stay", "stay " + answer["verdict"]}
 
     def compare_safety_of(self, options, common):
         plain = self.plain(*common, safety=True)

@@ -109,7 +109,18 @@ class FileEngines(Engines):
                 raise Failure("other verdicts", self.counting(), "an error that the explicit search does not find")
             self.notes.add("counted")
 
+    def compare_coarse(self):
+        """Only the plan abstracts, and never a net."""
+        self.compare_safety_of(["--plan", "auto"], [])
+        if self.model.suffix == ".pml":
+            self.compare_safety_of(["--plan", "auto"], ["--no-deadlock"])
+        if self.model.has_claims:
+            self.compare_all(["--plan", "auto"])
+
     def compare(self):
+        if is_coarse(self.args):
+            self.compare_coarse()
+            return
         if self.model.states is not None:
             is_counted = self.compare_counts(self.model.states, self.model.deadlocks)
             self.notes.add("published count" if is_counted else "an error ends the count")
@@ -121,6 +132,10 @@ class FileEngines(Engines):
             self.compare_beyond_deadlocks()
         if self.model.has_claims and self.model.states is None:
             self.compare_all(["--plan", "auto"])
+
+
+def is_coarse(args):
+    return bool({"ranges", "sets"} & set(args.stress.split(",")))
 
 
 def rows_of(table):
@@ -233,7 +248,8 @@ def main():
     args = parser.parse_args()
     if all(group != "own" and skips(group if group in ("cases", "faults") else "models") for group in args.groups):
         return 77
-    models = [model for group in args.groups for model in GROUPS[group](args) if args.only in str(model)][::args.every]
+    models = [model for group in args.groups for model in GROUPS[group](args)
+              if args.only in str(model) and not (is_coarse(args) and model.suffix == ".pnml")][::args.every]
     counts = Counter(note for model in models for note in test(args, model))
     passed, failed = counts.pop("passed", 0), counts.pop("failed", 0)
     print("models with: " + ", ".join(f"{note} {counts[note]}" for note in sorted(counts)))

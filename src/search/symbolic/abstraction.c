@@ -1,0 +1,218 @@
+/* abstraction.c - see abstraction.h. */
+#include "search/symbolic/abstraction.h"
+
+#include "base/bits.h"
+
+#include <string.h>
+
+enum { NAME_BYTES = 256 };
+
+static struct abstract_buffer *buffers_end(const struct abstraction *a) {
+  return a->buffer + ts_notes(a->stepper->shape)->n_channels;
+}
+
+/* ---- what the paths find ---- */
+
+/* The new cuts may provide the precision, so they are tried first. */
+void abstraction_refine(struct abstraction *a, uint32_t cell) {
+  const struct abstract_cell *c = &a->cell[cell];
+  a->is_stale = true;
+  if (a->has_new_cuts)
+    return;
+  if (c->buffer == NULL)
+    c->counter->needs_values = true;
+  else if (c->buffer->needed <= c->buffer->kept)
+    c->buffer->needed = c->buffer->kept + 1;
+}
+
+bool abstraction_add_cut(struct abstraction *a, uint32_t cell, int64_t bound) {
+  struct abstract_counter *c = a->cell[cell].counter;
+  if (bound <= INT32_MIN || bound > INT32_MAX)
+    return true;
+  for (uint32_t i = 0; i < c->n_found; i++)
+    if (c->cut[i] == bound)
+      return i < c->n_cuts;
+  a->is_stale = a->has_new_cuts = true;
+  if (c->n_found == ABSTRACTION_CUTS)
+    c->needs_values = true;
+  else
+    c->cut[c->n_found++] = (int32_t)bound;
+  return false;
+}
+
+void abstraction_add_message(struct abstraction *a, struct abstract_buffer *b,
+                             const int32_t *message) {
+  const size_t n = b->channel->n_fields;
+  for (uint32_t i = 0; i < b->n_found; i++)
+    if (memcmp(abstraction_message(b, i), message, n * sizeof *message) == 0)
+      return;
+  if (b->n_found == ABSTRACTION_MESSAGES)
+    abstraction_refine(a, b->channel->count);
+  else
+    memcpy(b->message + n * b->n_found++, message, n * sizeof *message);
+  a->is_stale = true;
+}
+
+/* ---- between two searches ---- */
+
+/* 0, which a variable has while it does not exist, and the initial value are ranges of their
+ * own. */
+static void open_counter(struct abstraction *a, uint32_t cell) {
+  const struct ts_slot *s = &a->stepper->shape->slot[cell];
+  const int64_t end = INT64_C(1) << (s->bits - s->is_signed);
+  const int64_t cut[] = {
+      0, 1, a->initial[cell], a->initial[cell] + INT64_C(1), s->is_signed ? -end : 0, end};
+  a->cell[cell].counter = ARENA_NEW(a->arena, struct abstract_counter);
+  for (size_t i = 0; i < sizeof cut / sizeof *cut; i++)
+    abstraction_add_cut(a, cell, cut[i]);
+}
+
+static void update_counter(struct abstraction *a, uint32_t cell, bool is_wanted) {
+  struct abstract_cell *c = &a->cell[cell];
+  if (is_wanted && c->counter == NULL)
+    open_counter(a, cell);
+  if (c->counter == NULL)
+    return;
+  is_wanted &= !c->counter->needs_values;
+  a->has_new_cuts |= is_wanted != c->is_abstract;
+  a->n_counters += c->is_abstract = is_wanted;
+  c->counter->n_cuts = c->counter->n_found;
+}
+
+/* True if the buffer now keeps something else. */
+static bool update_buffer(struct abstraction *a, struct abstract_buffer *b,
+                          enum buffer_kept kept) {
+  const struct ts_channel *channel = b->channel;
+  kept = b->needed > kept ? b->needed : kept;
+  kept = kept == KEEPS_FRONT && channel->capacity == 1 ? KEEPS_ALL : kept;
+  a->n_buffers += kept != KEEPS_ALL;
+  if (kept == b->kept)
+    return false;
+  b->kept = kept;
+  if (b->message == NULL)
+    b->message = ARENA_ARRAY(a->arena, ABSTRACTION_MESSAGES * channel->n_fields + 1u, int32_t);
+  for (uint32_t i = channel->first; i < channel->first + channel->n_slots; i++)
+    a->cell[i].is_abstract =
+        kept == KEEPS_NOTHING || (kept == KEEPS_FRONT && a->cell[i].position > 0);
+  return true;
+}
+
+/* Under another abstraction, the messages so far may never be sent. */
+bool abstraction_update(struct abstraction *a, struct precision p,
+                        const struct cell_usage *usage) {
+  a->n_counters = a->n_buffers = 0;
+  for (uint32_t i = 0; i < a->stepper->shape->n_slots; i++)
+    if (a->cell[i].buffer == NULL)
+      update_counter(a, i, usage[i].is_counter && usage[i].values >= p.values);
+  bool differs = a->has_new_cuts;
+  for (struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
+    differs |= update_buffer(a, b, p.kept);
+  for (struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
+    b->n_messages = b->n_found = differs ? 0 : b->n_found;
+  differs |= a->is_stale;
+  a->is_stale = a->has_new_cuts = false;
+  return differs;
+}
+
+static void open_buffer(struct abstraction *a, struct abstract_buffer *b,
+                        const struct ts_channel *c) {
+  const bool is_empty_buffer = c->capacity > 0 && a->initial[c->count] == 0;
+  *b = (struct abstract_buffer){c, KEEPS_ALL,
+                                .needed = is_empty_buffer ? KEEPS_NOTHING : KEEPS_ALL};
+  if (c->capacity > 0)
+    a->cell[c->count] = (struct abstract_cell){.buffer = b, .field = TS_NONE};
+  for (uint32_t i = 0; i < c->capacity; i++)
+    for (uint32_t f = 0; f < c->n_fields; f++)
+      a->cell[c->cells[f] + i] = (struct abstract_cell){.buffer = b, .field = f, .position = i};
+}
+
+struct abstraction *abstraction_open(const struct ts_stepper *stepper, const int32_t *initial,
+                                     struct arena *arena) {
+  const struct ts_notes *notes = ts_notes(stepper->shape);
+  struct abstraction *a = ARENA_NEW(arena, struct abstraction);
+  *a = (struct abstraction){
+      stepper, initial, arena, ARENA_ARRAY(arena, stepper_cells(stepper), struct abstract_cell),
+      .buffer = ARENA_ARRAY(arena, notes->n_channels + 1u, struct abstract_buffer)};
+  for (uint32_t i = 0; i < notes->n_channels; i++)
+    open_buffer(a, &a->buffer[i], &notes->channel[i]);
+  return a;
+}
+
+/* ---- states and their images ---- */
+
+struct interval abstraction_range(const struct abstract_counter *c, int64_t value) {
+  struct interval r = {INT32_MIN, INT32_MAX};
+  for (uint32_t i = 0; i < c->n_cuts; i++)
+    if (c->cut[i] <= value && c->cut[i] > r.low)
+      r.low = c->cut[i];
+    else if (c->cut[i] > value && c->cut[i] <= r.high)
+      r.high = c->cut[i] - 1;
+  return r;
+}
+
+static bool is_known(const struct abstract_buffer *b, const int32_t *cells, uint32_t position) {
+  const struct ts_channel *c = b->channel;
+  for (uint32_t i = 0; i < b->n_messages; i++) {
+    uint32_t f = 0;
+    while (f < c->n_fields && abstraction_message(b, i)[f] == cells[c->cells[f] + position])
+      f++;
+    if (f == c->n_fields)
+      return true;
+  }
+  return false;
+}
+
+bool abstraction_apply(const struct abstraction *a, int32_t *cells) {
+  for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
+    for (uint32_t i = 0; b->kept != KEEPS_ALL && i < (uint32_t)cells[b->channel->count]; i++)
+      if (!is_known(b, cells, i))
+        return false;
+  for (uint32_t i = 0; i < stepper_cells(a->stepper); i++) {
+    const struct abstract_cell *c = &a->cell[i];
+    if (c->is_abstract)
+      cells[i] = c->buffer != NULL ? 0 : (int32_t)abstraction_range(c->counter, cells[i]).low;
+  }
+  return true;
+}
+
+static int32_t draw(struct interval r, uint64_t *random) {
+  const uint64_t x = bits_next_random(random), n = (uint64_t)(r.high - r.low) + 1;
+  return (int32_t)(x % 3 == 0 ? r.low : x % 3 == 1 ? r.high : r.low + (int64_t)(x / 3 % n));
+}
+
+static void draw_buffer(const struct abstract_buffer *b, int32_t *cells, uint64_t *random) {
+  const struct ts_channel *c = b->channel;
+  if (b->kept == KEEPS_NOTHING)
+    cells[c->count] = draw((struct interval){0, c->capacity}, random);
+  for (uint32_t i = b->kept == KEEPS_FRONT; i < (uint32_t)cells[c->count]; i++) {
+    const int32_t *message =
+        abstraction_message(b, (uint32_t)(bits_next_random(random) % b->n_messages));
+    for (uint32_t f = 0; f < c->n_fields; f++)
+      cells[c->cells[f] + i] = message[f];
+  }
+}
+
+void abstraction_draw(const struct abstraction *a, const uint8_t *row, int32_t *cells,
+                      uint64_t *random) {
+  for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
+    if (b->n_messages > 0 && ts_slot_exists(a->stepper->shape, b->channel->count, row))
+      draw_buffer(b, cells, random);
+  for (uint32_t i = 0; i < stepper_cells(a->stepper); i++)
+    if (a->cell[i].is_abstract && a->cell[i].buffer == NULL)
+      cells[i] = draw(abstraction_range(a->cell[i].counter, cells[i]), random);
+}
+
+const struct search_abstracted *abstraction_describe(const struct abstraction *a) {
+  struct search_abstracted *list = arena_alloc(
+      a->arena, sizeof *list + (a->n_counters + (size_t)a->n_buffers) * sizeof *list->name);
+  char name[NAME_BYTES];
+  for (uint32_t i = 0; i < stepper_cells(a->stepper); i++)
+    if (a->cell[i].is_abstract && a->cell[i].buffer == NULL) {
+      ts_slot_name(a->stepper->shape, i, name, sizeof name);
+      list->name[list->n_counters++] = arena_printf(a->arena, "%s", name);
+    }
+  for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
+    if (b->n_messages > 0)
+      list->name[list->n_counters + list->n_buffers++] = b->channel->name;
+  return list->n_counters + list->n_buffers > 0 ? list : NULL;
+}
