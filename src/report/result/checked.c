@@ -181,7 +181,9 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
   }
   if (!run->ends_are_errors && deadlocks > 0 && !skips_end_states(run)) {
     begin_item(&list);
-    fprintf(out, "%s deadlock%s (%s)", number_count(deadlocks).at, number_plural(deadlocks),
+    fprintf(out, "%s deadlock%s (%s)",
+            run->abstracted != NULL ? "possible" : number_count(deadlocks).at,
+            run->abstracted != NULL ? "s" : number_plural(deadlocks),
             run->system->has_end_states ? "without --no-deadlock" : "--property deadlock");
   }
   if (skips_end_states(run))
@@ -215,7 +217,8 @@ void outcome_note_deadlocks(const struct outcome *run, FILE *out) {
   if (skips_end_states(run))
     fputs("note: deadlocks were not checked; add --property safety\n", out);
   else if (outcome_deadlocks(run, &n) && n > 0 && run->components == NULL)
-    fputs("note: the model can deadlock; --property deadlock makes that an error\n", out);
+    fprintf(out, "note: the model %s deadlock; --property deadlock makes that an error\n",
+            run->abstracted != NULL ? "might" : "can");
 }
 
 void outcome_write_not_covered(const struct outcome *run, struct json *json) {
