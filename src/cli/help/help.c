@@ -94,7 +94,7 @@ static const struct {
   const char *title, *names;
 } groups[] = {
     {"Properties",
-     " claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous "},
+     " reachable claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous "},
     {"Output", " trail all-trails junit stats profile warn diagnostics force color help "},
     {"Limits and long runs",
      " threads mpi disk disk-folder checkpoint resume max-states max-depth max-visits "},
