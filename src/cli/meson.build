@@ -16,7 +16,7 @@ cli_lib = static_library('cli', installed_only, files(
   'common/expand.c', 'common/option_file.c',
   'help/combinations.c', 'help/completion.c', 'help/help.c', 'help/manual.c',
   'info/backward_info.c', 'info/info.c', 'info/set_names.c', 'info/symmetry_info.c',
-  'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
+  'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/next.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
   'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',
   'trail/validate.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)

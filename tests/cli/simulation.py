@@ -78,6 +78,19 @@ def check_page_has_the_run_and_its_ending(t):
     assert [s["changes"][-1] for s in shown] == [s["changes"][-1] for s in run["steps"]]
 
 
+def check_next_has_each_statement_as_enabled_or_blocked(t):
+    t.file("m.pml", """chan c = [0] of { byte }; byte x, a[1];
+        #define EITHER if :: x == 1 :: x == 2 :: c!1 :: else :: a[x] = 1 fi
+        active proctype A() { x = 1; EITHER }
+        active proctype B() { if :: c?1 :: c?2 fi }""")
+    t.run("sim", "m.pml", "-i", "--json", "run.json", give="1\n")
+    found = json.loads((t.folder / "run.json").read_text())["next"]
+    assert {(e["text"], e["successor"]) for e in found["enabled"]} == \
+        {("A[0]: x == 1", True), ("A[0]: c!1 | B[1]: c?1", True), ("A[0]: a[x] = 1", False)}, found
+    assert [w["statement"] for p in found["blocked"] for w in p["waits"]] == ["x == 2", "else", "c?2"], found
+    assert json.loads(t.run("sim", "m.pml", "--steps", "1", "--json", "-").stdout)["next"] is None
+
+
 @large
 def check_page_shows_who_waits(t):
     browser.need(t)

@@ -260,7 +260,28 @@ static void print_text(const struct facts *f) {
 
 /* ---- JSON ---- */
 
-static void json_processes(struct json *json, const struct ir_model *model) {
+static void json_edges(struct json *json, const struct facts *f, const struct ir_process *p) {
+  json_open_array(json, "edges", true);
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *edge = &p->edge[i];
+    const struct ts_position position = ir_position(edge->span);
+    if (edge->flags & IR_ENDS)
+      continue;
+    json_open_object(json, NULL, true);
+    json_put_unsigned(json, "from", edge->from);
+    json_put_unsigned(json, "to", edge->to);
+    json_put_string(json, "text", ir_edge_text(f->loaded.arena, f->model, edge));
+    steps_write_position(json, &position);
+    json_put_bool(json, "atomic",
+                  (edge->flags & IR_KEEPS_CONTROL) != 0 ||
+                      (p->location[edge->to].flags & IR_IN_DSTEP) != 0);
+    json_close_object(json);
+  }
+  json_close_array(json);
+}
+
+static void json_processes(struct json *json, const struct facts *f) {
+  const struct ir_model *model = f->model;
   json_open_array(json, "processes", false);
   for (uint32_t i = 0; i < model->n_processes; i++) {
     const struct ir_process *p = model->process[i];
@@ -275,9 +296,11 @@ static void json_processes(struct json *json, const struct ir_model *model) {
       json_put_string(json, "name", p->location[k].name);
       json_put_bool(json, "committed", (p->location[k].flags & IR_COMMITTED) != 0);
       json_put_bool(json, "accepting", (p->location[k].flags & IR_ACCEPTING) != 0);
+      json_put_bool(json, "valid_end", (p->location[k].flags & IR_VALID_END) != 0);
       json_close_object(json);
     }
     json_close_array(json);
+    json_edges(json, f, p);
     json_close_object(json);
   }
   json_close_array(json);
@@ -412,7 +435,7 @@ static void write_object(void *context, FILE *file) {
   for (uint32_t i = 0; i < model->n_unchecked; i++)
     json_put_string(&json, NULL, model->unchecked[i].text);
   json_close_array(&json);
-  json_processes(&json, model);
+  json_processes(&json, f);
   json_channels(&json, model);
   json_components(&json, f->shape);
   json_variables(&json, f->shape);

@@ -43,6 +43,7 @@ static void write_json(void *context, FILE *out) {
     json_close_object(&json);
   }
   why_write_json(&s->why, &json);
+  sim_write_next(s, &json);
   run_json_write(&json, "run", s->ts, &trail, RUN_JSON_WHOLE, s->loaded.budget);
   json_close_object(&json);
   json_end(&json);
