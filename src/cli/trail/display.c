@@ -93,8 +93,9 @@ static void write_json(void *context, FILE *out) {
 
 static void write_page(void *context, FILE *out) {
   struct printer *s = context;
-  const struct page page = {&s->outcome, s->run->loaded->source, s->filter, s->run->ending,
-                            s->run->has_error};
+  const struct page page = {&s->outcome,       s->run->loaded->source,
+                            s->filter,         s->run->ending,
+                            s->run->has_error, s->run->loaded->model != NULL};
   page_write(&page, s->run->loaded->arena, out);
 }
 

@@ -5,6 +5,7 @@
 #include "report/format/json.h"
 #include "report/trail/sequence.h"
 #include "report/trail/sequence_pen.h"
+#include "report/trail/waiters.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -47,6 +48,32 @@ void page_mark_ending(const struct outcome *run, struct arena *arena,
   pen->is_witness = outcome_has_witness(run);
 }
 
+struct last_state {
+  const struct ts_shape *shape;
+  uint8_t *state;
+};
+
+static bool keep_state(void *context, uint32_t n, const struct ts_edge *edge,
+                       const uint8_t *state, uint32_t length) {
+  const struct last_state *last = context;
+  (void)n;
+  if (edge == NULL || edge->kind != TS_MODEL_ERROR)
+    ts_copy(last->shape, last->state, state, length);
+  return true;
+}
+
+/* Where the processes are after the run. Until then, their later steps show that. */
+static void write_processes(const struct page *page, struct arena *arena, struct json *json) {
+  const struct outcome *run = page->outcome;
+  const struct ts *ts = run->replayed;
+  struct last_state last = {ts->shape, arena_alloc(arena, ts_stride(ts->shape) + 8u)};
+  struct ts_waiters processes = {0};
+  if (page->has_locations &&
+      search_replay(ts, &run->result->error.trail, run->budget, keep_state, &last))
+    ts_explain_waiters(ts, last.state, arena, &processes);
+  waiters_write_json(&processes, json, "processes");
+}
+
 static void write_data(const struct page *page, struct arena *arena, FILE *out) {
   const struct outcome *run = page->outcome;
   const struct source *source = page->source;
@@ -56,6 +83,11 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   json_put_string(&json, "file", source == NULL ? NULL : source->name);
   write_source(&json, source);
   outcome_write_run(run, &json, "run");
+  write_processes(page, arena, &json);
+  const struct ts_position *error = outcome_error_position(run), nowhere = {0};
+  json_open_object(&json, "error_at", true);
+  steps_write_position(&json, error != NULL ? error : &nowhere);
+  json_close_object(&json);
   filter_write_json(page->filter, run->replayed->shape, &json);
   json_put_string(&json, "remark", outcome_remark(run));
   json_put_bool(&json, "witness", outcome_has_witness(run));

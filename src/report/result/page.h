@@ -22,6 +22,7 @@ struct page {
   const struct filter *filter;   /* the one with which the page opens, or NULL */
   const char *ending;            /* of a simulation, in words; else NULL */
   bool has_error;                /* the simulation has met one */
+  bool has_locations;            /* the model can explain any state, not only a deadlock */
 };
 
 /* The arena jumps to its guard if memory runs out. */

@@ -126,10 +126,25 @@ static void write_moves(struct writer *w) {
   json_close_array(w->json);
 }
 
+static void write_print(void *json, const struct inside_note *note) {
+  if (note->kind == INSIDE_PRINT)
+    json_put_string(json, NULL, note->text);
+}
+
+/* All that the step prints, also in the statements that are not listed. */
+static void write_output(const struct writer *w) {
+  json_open_array(w->json, "output", true);
+  for (uint32_t i = 0; w->inside != NULL && i < w->inside->n_steps; i++)
+    inside_each(w->inside, w->ts->shape, i, write_print, w->json);
+  json_close_array(w->json);
+}
+
 static void write_fault(struct writer *w, const struct ts_edge *edge) {
   const struct ts_shape *shape = w->ts->shape;
   const bool is_ok = edge->kind == TS_FINE || edge->fault >= shape->n_faults;
   json_put_string(w->json, "fault", is_ok ? NULL : shape->fault[edge->fault].message);
+  if (w->form == RUN_JSON_PAGE && !is_ok)
+    steps_write_position(w->json, &shape->fault[edge->fault].position);
   const struct ts_mover *culprit = details_culprit(w->details, edge);
   steps_write_calls(w->json, culprit == NULL ? NULL : culprit->call);
 }
@@ -162,6 +177,8 @@ static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
   wording_event(w->ts->shape, edge->event, w->previous, text, sizeof text);
   json_put_string(w->json, "text", *text == '\0' ? NULL : text);
   write_moves(w);
+  if (w->form == RUN_JSON_PAGE)
+    write_output(w);
   details_write_wraps(w->details, w->json, "wraps");
   write_changes(w, edge->kind == TS_MODEL_ERROR ? w->previous : state);
   write_custom_state(w->json, "state", w->ts->shape,
