@@ -1,8 +1,10 @@
 // Bundles the page, with the output of scripts/web, into build-web/site. Also bundles program.ts for the tests.
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
+import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
+import { guideOf, GUIDES } from "./guides.mjs";
 
 const BUILT = "../build-web", SITE = `${BUILT}/site`;
 const STARVATION = { options: "-D FIXED", property: "ltl", formula: "[] (user[0]@waits -> <> user[0]@works)" };
@@ -27,11 +29,13 @@ function examples() {
     .map(name => ({ name, text: read(`../models/${name}`) })).filter(({ text }) => !text.includes("c_code"))
     .map(({ name, text }) => ({
       group: name.endsWith(".dve") ? "Examples in DVE" : "Examples in Promela",
-      title: `${name}: ${/^\/[/*] (.*?)(?:[:,.]| \(| with |$)/m.exec(text)[1]}`, name, text,
+      title: `${name}: ${/^\/[/*] (.*?)(?:[:,.]| \(| with |$)/m.exec(text.replace(/, stage \d+ of \S+/, " –"))[1]}`, name, text,
       settings: { property: /cairn test: (--property \S+)/.exec(text)?.[1] ?? "" },
     }));
-  const inOrder = others.sort((a, b) => b.group.localeCompare(a.group) || a.name.localeCompare(b.name));
-  return [...tutorial, ...NEW.map(model => ({ ...model, group: "New", settings: {} })), ...inOrder];
+  const linked = new Set([...read(GUIDES.modelling).matchAll(/\]\(\S*models\/(\S+?)\)/g)].map(([, name]) => name));
+  const stages = [...linked].flatMap(name => others.filter(other => other.name === name)).map(model => ({ ...model, group: "Guide to modelling" }));
+  const inOrder = others.filter(({ name }) => !linked.has(name)).sort((a, b) => b.group.localeCompare(a.group) || a.name.localeCompare(b.name));
+  return [...tutorial, ...stages, ...NEW.map(model => ({ ...model, group: "New", settings: {} })), ...inOrder];
 }
 
 /** Those of the packages in the bundle, and of the C code that scripts/web has collected. */
@@ -41,19 +45,34 @@ function licences(inputs) {
   return [
     ["Cairn", "../LICENSE"],
     ...readdirSync(`${BUILT}/licences`).map(name => [name, `${BUILT}/licences/${name}`]),
+    ["Viz.js, Graphviz and Expat", "layout-licences.txt"],
     ...[...packages].sort().map(folder => [folder.replace("node_modules/", ""), own(folder)]),
   ].map(([name, path]) => `==== ${name} ====\n\n${read(path)}\n`).join("");
 }
 
+/** Returns the file's name. All names have hashes, so that a browser never combines files of two versions. */
+function publish(name, contents) {
+  const hashed = name.replace(".", `-${createHash("sha256").update(contents).digest("hex").slice(0, 8)}.`);
+  writeFileSync(`${SITE}/${hashed}`, contents);
+  return hashed;
+}
+
 const common = { bundle: true, minify: true, target: "es2022", alias: { built: `${BUILT}/web` }, logLevel: "warning" };
 rmSync(SITE, { recursive: true, force: true });
+mkdirSync(SITE);
 await build({ ...common, entryPoints: ["src/program.ts"], format: "esm", outfile: `${BUILT}/program.mjs` });
-const worker = await build({ ...common, entryPoints: ["src/worker.ts"], write: false, define: { "import.meta.url": '""' } });
-// The names have hashes, so that a browser never combines files of two versions.
+const worker = async path => (await build({ ...common, entryPoints: [path], write: false, charset: "utf8", define: { "import.meta.url": '""' } })).outputFiles[0].text;
+const models = examples(), names = models.map(({ name }) => name);
+const constants = {
+  WORKER_TEXT: await worker("src/worker.ts"),
+  EXAMPLES: models,
+  PROGRAM: publish("cairn.bin", gzipSync(readFileSync(`${BUILT}/web/cairn.wasm`), { level: 9 })),
+  LAYOUT: publish("layout.js", await worker("src/layout.ts")),
+  GUIDES: Object.fromEntries(Object.entries(GUIDES).map(([name, path]) => [name, publish(`${name}.html`, guideOf(read(path), names))])),
+};
 const { metafile } = await build({
   ...common, entryPoints: ["src/main.ts", "src/style.css"], outdir: SITE, entryNames: "[name]-[hash]", metafile: true,
-  loader: { ".wasm": "file" },
-  define: { WORKER_TEXT: JSON.stringify(worker.outputFiles[0].text), EXAMPLES: JSON.stringify(examples()) },
+  define: Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, JSON.stringify(value)])),
 });
 
 // A frame inherits the page's security policy, which must therefore name the script of the trail page.

@@ -5,5 +5,5 @@ executable('cairn', '../src/cli/main.c', name_suffix: 'mjs', c_args: version_fla
     '-O2', '-sDEFAULT_TO_CXX=0', '-sENVIRONMENT=web,worker',
     # The stack comes first, so that an overflow leaves the memory and traps. That must therefore end before 4 GiB.
     '-sSTACK_SIZE=16MB', '-Wl,--stack-first', '-sINITIAL_MEMORY=24MB', '-sALLOW_MEMORY_GROWTH', '-sMAXIMUM_MEMORY=3840MB',
-    '-sINVOKE_RUN=0', '-sEXIT_RUNTIME', '-sEXPORTED_FUNCTIONS=_main,_browser_print_options',
+    '-sINVOKE_RUN=0', '-sEXIT_RUNTIME', '-sEXPORTED_FUNCTIONS=_main,_browser_print_options,_clock_request_stop',
     '-sEXPORTED_RUNTIME_METHODS=callMain,ccall,ENV,FS,TTY', '-sDYNAMIC_EXECUTION=0'])

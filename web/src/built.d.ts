@@ -3,17 +3,15 @@
 /** The text of worker.ts, bundled. */
 declare const WORKER_TEXT: string;
 declare const EXAMPLES: { group: string; title: string; name: string; text: string; settings: object }[];
-
-declare module "built/cairn.wasm" {
-  const address: string;
-  export default address;
-}
+/** The addresses of the program, in gzip's format; of layout.ts, bundled; and of the guides. */
+declare const PROGRAM: string, LAYOUT: string, GUIDES: Record<string, string>;
 
 /** Emscripten's loader, with the exports that meson.build lists. */
 declare module "built/cairn.mjs" {
   export interface Instance {
     callMain(words: string[]): number;
     ccall(name: string, result: "number", types: string[], values: string[]): number;
+    _clock_request_stop(): void;
     ENV: Record<string, string>;
     TTY: { stream_ops: { write(stream: unknown, memory: Int8Array, offset: number, length: number): number } };
     FS: {
@@ -31,7 +29,7 @@ declare module "built/cairn.mjs" {
     instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void): void;
     locateFile(name: string): string;
     preRun(instance: Instance): void;
-    stdin(): null;
+    stdin(): number | null;
     stdout(byte: number): void;
     printErr(line: string): void;
   }): Promise<Instance>;

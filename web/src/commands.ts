@@ -2,7 +2,8 @@
 import { split } from "shlex";
 import type { Files, Result } from "./program";
 import { type Project, Refusal, type Settings } from "./project";
-import { run } from "./runner";
+import { type Outcome, run } from "./runner";
+import { withoutUnsupported } from "./unsupported";
 
 export interface Place {
   file: string | null;
@@ -20,6 +21,16 @@ export interface Diagnostic extends Place {
 export type Verdict = "verified" | "violated" | "inconclusive" | "rejected";
 export type Statement = Place & { process: string; text: string };
 
+export interface ProfileRow extends Place {
+  name: string;
+  kind: "variable" | "array" | "channel" | "process";
+  values: number;
+  estimated: boolean;
+  low: number;
+  high: number;
+  trend: "steady" | "spreading" | "exhausted" | "growing";
+}
+
 export interface Report {
   verdict: Verdict;
   trail: string | null;
@@ -30,10 +41,32 @@ export interface Report {
   unreached: Statement[] | null;
   never_possible: Statement[] | null;
   unreached_incomplete: boolean | null;
+  profile: { samples: number; rows: ProfileRow[] } | null;
+}
+
+export interface Waiter {
+  process: string;
+  ended: boolean;
+  valid_end: boolean;
+  waits: (Place & { statement: string; needs: string })[];
+  left_out: number;
+}
+
+export interface Simulation {
+  end: string;
+  error: { step: number; message: string } | null;
+  next: { enabled: (Place & { text: string; fault: string | null; successor: boolean })[]; blocked: Waiter[] };
+}
+
+export interface Process {
+  name: string;
+  initial: string;
+  locations: { name: string; valid_end: boolean; accepting: boolean }[];
+  edges: (Place & { from: number; to: number; text: string; atomic: boolean })[];
 }
 
 /** A command that has ended. It keeps the files, so that its trails replay after the user has edited them. */
-export interface Ended extends Result {
+export interface Ended extends Outcome {
   /** As one would type them after `cairn`. */
   words: string[];
   files: Files;
@@ -47,6 +80,7 @@ function textOf(result: Result, name: string): string | undefined {
 }
 
 export const reportOf = (check: Result) => JSON.parse(textOf(check, JSON_FILE) ?? "null") as Report | null;
+export const simulationOf = (sim: Result) => JSON.parse(textOf(sim, JSON_FILE) ?? "null") as Simulation | null;
 export const pageOf = (result: Result) => textOf(result, PAGE_FILE);
 
 /** Messages about the model are JSON. Others, such as those about the options, are plain lines. */
@@ -77,27 +111,44 @@ function filesOf(project: Project): Files {
 }
 
 async function cairn(words: string[], output: string[], files: Files, signal: AbortSignal,
-  showProgress?: (line: string) => void): Promise<Ended> {
+  { showProgress, input }: { showProgress?: (line: string) => void; input?: string } = {}): Promise<Ended> {
+  const { kept, warnings } = withoutUnsupported(words);
   // In front, where the user's last option cannot take them for its value.
-  const all = words.toSpliced(1, 0, "--diagnostics", "json", ...output);
-  return { ...await run({ words: all, files }, signal, showProgress), words, files };
+  const outcome = await run({ words: kept.toSpliced(1, 0, "--diagnostics", "json", ...output), files, input }, signal, showProgress);
+  return { ...outcome, messages: warnings + outcome.messages, words, files };
 }
 
-/** Runs a command on the model, with those options of the check that it takes too, and with those that `more` adds. */
-async function withOptions(command: string, project: Project, options: string[], output: string[], signal: AbortSignal,
-  more: (words: string[]) => string[] = () => []): Promise<Ended> {
-  const words = [command, project.files[0].name], files = filesOf(project);
+interface Request {
+  command: string;
+  /** Those of the check. The command gets the ones that it takes too, as `adapt` changes them. */
+  options: string[];
+  adapt?: (options: string[]) => string[];
+  output?: string[];
+  input?: string;
+}
+
+async function withOptions(project: Project, { command, options, adapt = same => same, output = [], input }: Request,
+  signal: AbortSignal): Promise<Ended> {
+  const words = [command, project.files[0].name], files = filesOf(project), shared = [];
   if (options.length > 0) {
     const taken = await run({ words: ["check", project.files[0].name, ...options], files: new Map(), optionsOf: command }, signal);
     if (taken.status !== 0) return { ...taken, words: [...words, ...options], files };
-    words.push(...taken.output.split("\n").slice(0, -1));
+    shared.push(...taken.output.split("\n").slice(0, -1));
   }
-  return cairn([...words, ...more(words)], output, files, signal);
+  return cairn([...words, ...adapt(shared)], output, files, signal, { input });
 }
+
+/** Removes options that have a value. */
+function without(options: string[], ...names: string[]): string[] {
+  return options.filter((word, i) => !names.includes(word) && !names.includes(options[i - 1] ?? ""));
+}
+
+const CLAIMS = ["--ltl", "--claim", "--claim-file"];
+const typedOptions = ({ settings }: Project) => optionWords({ ...settings, property: "", fairness: "none" });
 
 export function check(project: Project, signal: AbortSignal, showProgress: (line: string) => void): Promise<Ended> {
   const words = ["check", project.files[0].name, ...optionWords(project.settings)];
-  return cairn(words, ["--json", JSON_FILE], filesOf(project), signal, showProgress);
+  return cairn(words, ["--json", JSON_FILE], filesOf(project), signal, { showProgress });
 }
 
 export function replay(ended: Ended, trail: string, bytes: Uint8Array<ArrayBuffer>, signal: AbortSignal): Promise<Ended> {
@@ -107,17 +158,38 @@ export function replay(ended: Ended, trail: string, bytes: Uint8Array<ArrayBuffe
 
 export function simulate(project: Project, steps: string, signal: AbortSignal): Promise<Ended> {
   const seed = ["--seed", String(Math.floor(Math.random() * 1e6))];
-  return withOptions("sim", project, optionWords(project.settings), ["--html", PAGE_FILE], signal,
-    words => ["--steps", steps, ...words.includes("--seed") ? [] : seed]);
+  return withOptions(project, {
+    command: "sim", options: optionWords(project.settings), output: ["--html", PAGE_FILE],
+    adapt: options => [...options, "--steps", steps, ...options.includes("--seed") ? [] : seed],
+  }, signal);
 }
 
-/** Reads the model without searching it. `claims` is undefined if that fails. */
-export async function read(project: Project, signal: AbortSignal): Promise<Ended & { claims?: string[] }> {
+/** Takes the events with these numbers, in the model without a claim. */
+export function follow(project: Project, taken: number[], signal: AbortSignal): Promise<Ended> {
+  // Such a model would read the numbers as its own input.
+  if (project.files.some(({ text }) => /\bchan\s+STDIN\b/.test(text)))
+    throw new Refusal("A model that reads STDIN needs a terminal: run cairn sim --interactive there.");
+  return withOptions(project, {
+    command: "sim", options: typedOptions(project), output: ["--html", PAGE_FILE, "--json", JSON_FILE], input: taken.join("\n"),
+    adapt: options => [...without(options, "--seed", ...CLAIMS).filter(word => word !== "--quiet"), "--interactive"],
+  }, signal);
+}
+
+/** The output is the state graph of the model without a claim. `depth` may be "". */
+export function graph(project: Project, maxStates: number, depth: string, signal: AbortSignal): Promise<Ended> {
+  return withOptions(project, {
+    command: "graph", options: typedOptions(project),
+    adapt: options => [...without(options, "--max-states", ...CLAIMS), "--max-states", String(maxStates), ...depth === "" ? [] : ["--depth", depth]],
+  }, signal);
+}
+
+/** Reads the model without searching it. `claims` and `processes` are undefined if that fails. */
+export async function read(project: Project, signal: AbortSignal): Promise<Ended & { claims?: string[]; processes?: Process[] }> {
   let options: string[] = [];
   try {
     options = split(project.settings.options);
   } catch { /* they are still being typed */ }
-  const ended = await withOptions("info", project, options, ["--json", JSON_FILE], signal);
-  const info = JSON.parse(textOf(ended, JSON_FILE) ?? "null") as { claim_symmetry: { name: string }[] } | null;
-  return { ...ended, claims: info?.claim_symmetry.map(claim => claim.name) };
+  const ended = await withOptions(project, { command: "info", options: withoutUnsupported(options).kept, output: ["--json", JSON_FILE] }, signal);
+  const info = JSON.parse(textOf(ended, JSON_FILE) ?? "null") as { claim_symmetry: { name: string }[]; processes: Process[] } | null;
+  return { ...ended, claims: info?.claim_symmetry.map(claim => claim.name), processes: info?.processes };
 }

@@ -20,6 +20,13 @@ export function byId<Kind extends HTMLElement>(id: string, kind: new () => Kind)
   return found;
 }
 
+/** One of the site's own files. */
+export async function fetched(address: string): Promise<Response> {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${address}: status ${response.status}`);
+  return response;
+}
+
 /** False if the browser refuses, as it does on a site without HTTPS. */
 export async function copy(text: string): Promise<boolean> {
   try {

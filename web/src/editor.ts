@@ -9,6 +9,8 @@ import { classHighlighter } from "@lezer/highlight";
 import type { Diagnostic, Place } from "./commands";
 import { button, byId, element } from "./dom";
 import { languageOf } from "./highlight";
+import { indentation } from "./indent";
+import { markEffect, markField, type Marks, NO_MARKS } from "./marks";
 import type { Project, TextFile } from "./project";
 
 /** More would bury the first, which is the one to mend. */
@@ -27,6 +29,7 @@ export class Editor {
   private files: TextFile[] = [];
   private shown?: TextFile;
   private diagnostics: Diagnostic[] = [];
+  private marks = NO_MARKS;
 
   constructor(private readonly onEdit: () => void, private readonly toolsFor: (file: TextFile) => HTMLElement[]) {}
 
@@ -48,8 +51,8 @@ export class Editor {
       doc: file.text,
       extensions: [
         lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(), history(), bracketMatching(), lintGutter(),
-        languageOf(this.files[0]?.name ?? ""), syntaxHighlighting(classHighlighter), keep,
-        // Tab leaves the editor, and Ctrl+Enter is the page's.
+        languageOf(this.files[0]?.name ?? ""), syntaxHighlighting(classHighlighter), indentation(), markField, keep,
+        // Ctrl+Enter is the page's.
         keymap.of([...defaultKeymap.filter(({ key }) => key !== "Mod-Enter"), ...historyKeymap, ...searchKeymap, ...lintKeymap]),
         EditorView.contentAttributes.of({ "aria-label": `The text of ${file.name}` }),
       ],
@@ -61,6 +64,7 @@ export class Editor {
     this.shown = file;
     this.view.setState(this.stateOf(file));
     this.underline();
+    this.showMarks(this.marks);
     const tabs = this.files.map(other => Object.assign(button(other.name, () => {
       this.show(other);
       this.view.focus();
@@ -78,12 +82,27 @@ export class Editor {
   link(place: Place): HTMLElement | undefined {
     const file = this.fileAt(place), { line } = place;
     if (!file || line === null) return undefined;
-    return button(file === this.files[0] ? `line ${line}` : `${file.name}:${line}`, () => {
-      this.show(file);
-      const anchor = offsetOf(this.view.state.doc, line, place.column ?? 1);
-      this.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
-      this.view.focus();
-    }, "link");
+    return button(file === this.files[0] ? `line ${line}` : `${file.name}:${line}`, () => this.goTo(place), "link");
+  }
+
+  goTo(place: Place): void {
+    const file = this.fileAt(place);
+    if (!file || place.line === null) return;
+    this.show(file);
+    const anchor = offsetOf(this.view.state.doc, place.line, place.column ?? 1);
+    this.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+    this.view.focus();
+  }
+
+  /** Brings the first of `wanted` that is in a file into view. The cursor and the page around the editor stay where they are. */
+  showMarks(marks: Marks, wanted: Place[] = []): void {
+    const { view } = this, place = wanted.find(p => this.fileAt(p)), file = place && this.fileAt(place);
+    this.marks = marks;
+    if (file && file !== this.shown && !view.hasFocus) this.show(file);
+    view.dispatch({ effects: markEffect(marks, view.state.doc, p => this.fileAt(p) === this.shown) });
+    if (!place || file !== this.shown) return;
+    const { top, height } = view.lineBlockAt(offsetOf(view.state.doc, place.line ?? 1, 1)), box = view.scrollDOM;
+    if (top < box.scrollTop || top + 3 * height > box.scrollTop + box.clientHeight) box.scrollTop = top - box.clientHeight / 2;
   }
 
   list(diagnostics: Diagnostic[]): HTMLElement[] {

@@ -1,20 +1,26 @@
 // Connects the parts of the page. See docs/internals/systems.md.
-import { check, diagnosticsOf, read, simulate } from "./commands";
+import { Choices } from "./choices";
+import { check, diagnosticsOf, type Ended, follow, read, simulate } from "./commands";
 import { button, byId, copy, element } from "./dom";
 import { deleteDraft, keepDraft, keepSession, lastSession, LINK, type Session } from "./drafts";
+import { Drawings } from "./drawings";
 import { Editor } from "./editor";
 import { modelFirst, readFiles, save } from "./files";
+import { showGuide } from "./guides";
 import { fromFragment, isLink, toFragment } from "./link";
 import { sessionOf, showMenu, watchMenu } from "./menu";
+import { shownPanel, showPanel, watchPanels } from "./panels";
 import { isFileName, isModelName, MAX_FILES, NO_SETTINGS, type Project, Refusal, type TextFile } from "./project";
 import { Results } from "./results";
-import { STOPPED } from "./runner";
+import { RunView } from "./run";
+import { INTERRUPT, STOPPED } from "./runner";
 import { showProperties, showSettings, watchSettings } from "./settings";
 
 /** The model is read this long after the last key, and for at most that long. */
 const READ_DELAY_MS = 250, READ_LIMIT_MS = 10_000;
 
-const editor = new Editor(() => changed(true), fileTools), results = new Results(editor);
+const editor = new Editor(() => changed(true), fileTools), runView = new RunView(editor, takeKey), results = new Results(editor, runView);
+const choices = new Choices(editor, startChosen), drawings = new Drawings(editor, redraw);
 let session = lastSession() ?? firstExample();
 let checked: string | undefined; // the project of the result that is shown or awaited, as JSON
 let reading = new AbortController(), running: AbortController | undefined;
@@ -49,11 +55,23 @@ async function readModel(signal: AbortSignal): Promise<void> {
   if (ended.claims) showProperties(session.project, ended.claims);
 }
 
+function redraw(): void {
+  attempt(drawings.show(shownPanel(), session.project));
+}
+
+function markStale(): void {
+  const isStale = checked !== undefined && checked !== JSON.stringify(session.project);
+  results.markStale(isStale);
+  choices.markStale(isStale);
+}
+
 function readSoon(delay: number): void {
   reading.abort();
   const { signal } = reading = new AbortController();
   setTimeout(() => {
-    if (!signal.aborted) attempt(readModel(signal));
+    if (signal.aborted) return;
+    attempt(readModel(signal));
+    redraw();
   }, delay);
 }
 
@@ -64,7 +82,7 @@ function changed(hasNewText: boolean): void {
   keepSession(session);
   byId("unkept", HTMLElement).hidden = !session.isUnkept;
   if (session.key !== before) showMenu(session);
-  results.markStale(checked !== undefined && checked !== JSON.stringify(session.project));
+  markStale();
   readSoon(READ_DELAY_MS);
 }
 
@@ -80,11 +98,21 @@ function open(next: Session): boolean {
   showBusy(false);
   notify();
   results.clear();
+  choices.hide();
+  markStale();
   editor.open(session.project.files);
   showSettings(session.project);
   keepSession(session);
   readSoon(0);
   return true;
+}
+
+function openFromGuide(name: string, options?: string): void {
+  const next = sessionOf(EXAMPLES.find(example => example.name === name)?.title ?? "");
+  if (next && options !== undefined) next.project.settings = { ...NO_SETTINGS, options };
+  if (!next || !open(next)) return;
+  if (options === undefined) scrollTo(0, 0);
+  else startCheck();
 }
 
 function setFiles(files: Project["files"], shown?: TextFile): void {
@@ -159,20 +187,21 @@ function showBusy(isBusy: boolean): void {
   byId("progress", HTMLElement).textContent = "starting";
 }
 
-async function start(isCheck: boolean): Promise<void> {
-  const steps = byId("steps", HTMLInputElement);
-  if (!isCheck && !steps.reportValidity()) return;
+/** With `continues`, the last result stays in view until `show` replaces it. */
+async function start(command: (signal: AbortSignal) => Promise<Ended>, show: (ended: Ended) => void, continues = false): Promise<void> {
   running?.abort();
   const own = running = new AbortController();
-  let progress = "";
-  const showProgress = (line: string) => byId("progress", HTMLElement).textContent = progress = line;
   checked = JSON.stringify(session.project);
-  results.clear(true);
+  if (!continues) {
+    results.clear(true);
+    choices.hide();
+    showPanel("result");
+  }
+  markStale();
   showBusy(true);
   try {
-    const ended = await (isCheck ? check(session.project, own.signal, showProgress) : simulate(session.project, steps.value, own.signal));
-    if (running === own && isCheck) results.showCheck(ended, progress);
-    else if (running === own) results.showSimulation(ended);
+    const ended = await command(own.signal);
+    if (running === own) show(ended);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     results.showRefusal(error.message);
@@ -182,6 +211,24 @@ async function start(isCheck: boolean): Promise<void> {
       showBusy(false);
     }
   }
+}
+
+function startCheck(): void {
+  let progress = "";
+  const showProgress = (line: string) => byId("progress", HTMLElement).textContent = progress = line;
+  attempt(start(signal => check(session.project, signal, showProgress), ended => results.showCheck(ended, progress)));
+}
+
+function startRandom(): void {
+  const steps = byId("steps", HTMLInputElement);
+  if (steps.reportValidity()) attempt(start(signal => simulate(session.project, steps.value, signal), ended => results.showSimulation(ended)));
+}
+
+function startChosen(taken: number[]): void {
+  attempt(start(signal => follow(session.project, taken, signal), ended => {
+    results.showChosen(ended, taken.length);
+    choices.show(ended, taken);
+  }, taken.length > 0));
 }
 
 // ---- controls ----
@@ -202,8 +249,9 @@ onClick("open-folder", () => choose({ webkitdirectory: true }, false));
 onClick("add", () => choose({}, true));
 onClick("save", () => save(session.project));
 onClick("share", () => attempt(share()));
-onClick("simulate", () => attempt(start(false)));
-onClick("stop", () => running?.abort());
+onClick("simulate", startRandom);
+onClick("interact", () => startChosen([]));
+onClick("stop", () => running?.abort(INTERRUPT));
 onClick("delete", () => {
   if (session.key === undefined || !confirm(`Delete this draft of ${session.project.files[0].name}?`)) return;
   deleteDraft(session);
@@ -212,8 +260,13 @@ onClick("delete", () => {
 });
 byId("settings", HTMLFormElement).onsubmit = event => {
   event.preventDefault();
-  attempt(start(true));
+  startCheck();
 };
+runView.onStep = step => choices.select(step);
+watchPanels(name => {
+  redraw();
+  attempt(showGuide(name, openFromGuide));
+});
 watchMenu(() => session, open);
 watchSettings((settings, isTyped) => {
   session.project.settings = settings;
@@ -223,9 +276,9 @@ watchSettings((settings, isTyped) => {
 /** False if the key means nothing here. */
 function takeKey({ key, ctrlKey, metaKey, altKey, shiftKey }: Partial<KeyboardEvent>): boolean {
   const isCommand = (ctrlKey === true || metaKey === true) && !altKey;
-  if (isCommand && key === "Enter") attempt(start(!shiftKey));
+  if (isCommand && key === "Enter") (shiftKey ? startRandom : startCheck)();
   else if (isCommand && key === "s") save(session.project);
-  else if (key === "Escape" && running) running.abort();
+  else if (key === "Escape" && running) running.abort(INTERRUPT);
   else return false;
   return true;
 }
@@ -233,10 +286,6 @@ function takeKey({ key, ctrlKey, metaKey, altKey, shiftKey }: Partial<KeyboardEv
 addEventListener("keydown", event => {
   if (takeKey(event)) event.preventDefault();
 }, true);
-// The trail page passes on the keys that are not its own.
-addEventListener("message", ({ source, data }: MessageEvent<Partial<KeyboardEvent>>) => {
-  if (source !== null && source === document.querySelector("iframe")?.contentWindow) takeKey(data);
-});
 // Before the editor, which would paste the file's text.
 for (const kind of ["dragover", "drop"] as const)
   addEventListener(kind, event => {

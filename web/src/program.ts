@@ -8,6 +8,7 @@ export interface Command {
   files: Files;
   /** If set, nothing runs: the output has those options in `words` that this command takes, a word to a line. */
   optionsOf?: string;
+  input?: string;
   environment?: Record<string, string>;
 }
 
@@ -50,8 +51,10 @@ function start(cairn: Instance, { words, files, optionsOf }: Command): number {
   return cairn.ccall("browser_print_options", "number", ["string", "string"], [optionsOf, ["cairn", ...words].join("\n")]);
 }
 
-export async function runProgram(module: WebAssembly.Module, command: Command, tell: (news: News) => void): Promise<Result> {
-  const output: number[] = [], decoder = new TextDecoder();
+/** `isInterrupted` is asked at each progress line, and has the effect of Ctrl+C. */
+export async function runProgram(module: WebAssembly.Module, command: Command, tell: (news: News) => void,
+  isInterrupted = () => false): Promise<Result> {
+  const output: number[] = [], decoder = new TextDecoder(), input = new TextEncoder().encode(command.input).values();
   let messages = "", line = "";
   const loaded = new Promise<Instance>((resolve, reject) => {
     load({
@@ -59,7 +62,7 @@ export async function runProgram(module: WebAssembly.Module, command: Command, t
       instantiateWasm: (imports, done) => void WebAssembly.instantiate(module, imports).then(done, reject),
       locateFile: name => name,
       preRun: ({ ENV }) => Object.assign(ENV, { NO_COLOR: "1", COLUMNS: "140" }, command.environment),
-      stdin: () => null,
+      stdin: () => input.next().value ?? null,
       stdout: byte => output.push(byte),
       printErr: text => messages += text + "\n",
     }).then(resolve, reject);
@@ -74,7 +77,10 @@ export async function runProgram(module: WebAssembly.Module, command: Command, t
     const complete = shown.map(text => text.replace(ERASE, "") + "\n");
     messages += complete.join("");
     if (complete.some(text => text.startsWith("note: "))) tell({ messages, made: madeFiles(cairn, command.files) });
-    if (line.startsWith(ERASE) && line !== ERASE) tell({ progress: line.slice(ERASE.length) });
+    if (line.startsWith(ERASE) && line !== ERASE) {
+      if (isInterrupted()) cairn._clock_request_stop();
+      tell({ progress: line.slice(ERASE.length) });
+    }
     return length;
   };
 

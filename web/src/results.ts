@@ -1,17 +1,21 @@
-// Shows the result of a check or a simulation. Runs are shown by Cairn's own page, in a frame that has no rights.
+// Shows the result of a check or a simulation.
 import { join } from "shlex";
-import { diagnosticsOf, type Ended, pageOf, replay, type Report, reportOf, type Statement, type Verdict } from "./commands";
+import { diagnosticsOf, type Ended, pageOf, replay, type Report, reportOf, simulationOf, type Statement, type Verdict } from "./commands";
 import { button, byId, copy, element } from "./dom";
 import type { Editor } from "./editor";
 import { download } from "./files";
+import { profileOf } from "./profile";
+import type { RunView } from "./run";
 import { STOPPED } from "./runner";
 
-/** A page of this many characters has a few thousand steps. A much longer one can freeze the tab. */
-const LARGE_PAGE = 1_500_000;
 const MARKS = { verified: "✓", violated: "✗", inconclusive: "?", rejected: "!", simulated: "↝" };
 
 function section(title: string, open: boolean, ...children: (Node | false)[]): HTMLElement {
   return element("details", { open }, element("summary", {}, title), ...children);
+}
+
+function fullReport({ output }: Ended, open: boolean): HTMLElement[] {
+  return output === "" ? [] : [section("Full report", open, element("pre", { tabIndex: 0 }, output))];
 }
 
 function commandLine({ words }: Ended): HTMLElement {
@@ -33,33 +37,24 @@ function gapsOf({ verdict, not_covered, deadlocks }: Report): string[] {
 export class Results {
   private readonly panel = byId("results", HTMLElement);
   private readonly report = byId("report", HTMLElement);
-  private readonly run = byId("run", HTMLElement);
+  private readonly tools = byId("run-tools", HTMLElement);
   private replaying = new AbortController();
 
-  constructor(private readonly editor: Editor) {
-    const enlarge = byId("enlarge", HTMLButtonElement);
-    enlarge.onclick = () => this.enlarge(!document.body.classList.contains("enlarged"));
-  }
-
-  private enlarge(isOn: boolean): void {
-    document.body.classList.toggle("enlarged", isOn);
-    byId("enlarge", HTMLElement).textContent = isOn ? "Back to the model" : "Enlarge";
-  }
+  constructor(private readonly editor: Editor, private readonly run: RunView) {}
 
   /** Without a result, the panel explains the page. */
   clear(isBusy = false): void {
     this.replaying.abort();
-    this.enlarge(false);
-    this.markStale(false);
     this.report.replaceChildren();
-    this.showRun("");
-    this.run.hidden = true;
+    this.tools.replaceChildren();
+    this.run.clear();
     this.headline(undefined, "");
     byId("welcome", HTMLElement).hidden = isBusy;
   }
 
   markStale(isStale: boolean): void {
     this.panel.classList.toggle("stale", isStale);
+    this.run.markStale(isStale);
   }
 
   private headline(kind: Verdict | "simulated" | undefined, text: string): void {
@@ -80,7 +75,7 @@ export class Results {
   showCheck(ended: Ended, progress: string): void {
     const report = reportOf(ended), trails = [...ended.made.keys()].filter(name => name.endsWith(".trail"));
     if (ended.failure !== undefined) {
-      const sofar = ended.failure === STOPPED && progress ? ` at ${progress}` : "";
+      const sofar = ended.failure === STOPPED && progress ? ` at ${progress.replace(/ states.*/, " states")}` : "";
       // A trail is written only once its run has been replayed.
       if (diagnosticsOf(ended).some(d => d.message.startsWith("violated: ")))
         this.headline("violated", `violated, as noted below; the rest is undecided, because ${ended.failure}${sofar}`);
@@ -95,10 +90,27 @@ export class Results {
     if (trails.length > 1 && others.length > 0)
       this.report.append(element("p", {}, ...others.flatMap(name => [this.trailButton(ended, name, name), " "])));
     const first = report?.trail ?? trails[0];
-    this.report.append(commandLine(ended));
-    if (ended.output !== "")
-      this.report.append(section("Full report", first === undefined, element("pre", { tabIndex: 0 }, ended.output)));
+    this.report.append(...profileOf(ended, this.editor), element("footer", {}, commandLine(ended), ...fullReport(ended, first === undefined)));
     if (first !== undefined) void this.showTrail(ended, first);
+    void this.showFinal(ended);
+  }
+
+  /** Adds the report of an interrupted search, unless another result has replaced this one by then. */
+  private async showFinal(stopped: Ended): Promise<void> {
+    if (!stopped.final) return;
+    const waiting = element("p", { className: "note" }, "Counting the values of the variables…"), footer = this.report.lastElementChild;
+    footer?.before(waiting);
+    const ended = { ...await stopped.final, words: stopped.words, files: stopped.files }, profile = profileOf(ended, this.editor);
+    const verdict = reportOf(ended)?.verdict;
+    if (!waiting.isConnected) return;
+    if (stopped.made.size === 0 && (verdict === "verified" || verdict === "violated")) { // at the last moment
+      this.clear(true);
+      this.showCheck(ended, "");
+      return;
+    }
+    if (profile.length > 0) waiting.replaceWith(...profile);
+    else waiting.textContent = "The search has not reported the values of its variables.";
+    footer?.append(...fullReport(ended, false));
   }
 
   private showFindings(ended: Ended, report: Report): void {
@@ -133,15 +145,16 @@ export class Results {
     const { signal } = this.replaying = new AbortController();
     const bytes = check.made.get(trail);
     if (!bytes) {
-      this.showRun("The run cannot be shown, because its trail is outside the model's folder.");
+      this.tools.replaceChildren();
+      this.run.showText("The run cannot be shown, because its trail is outside the model's folder.");
       return;
     }
-    const saver = button(`Save ${trail}`, () => download(trail, bytes), "link");
-    this.showRun("Replaying the run…", saver);
+    this.tools.replaceChildren(button(`Save ${trail}`, () => download(trail, bytes), "link"));
+    this.run.showText("Replaying the run…");
     const ended = await replay(check, trail, bytes, signal), page = pageOf(ended);
     if (signal.aborted) return;
-    if (page !== undefined) this.showPage(page, saver);
-    else this.showRun(`The run cannot be shown: ${ended.failure ?? diagnosticsOf(ended).at(-1)?.message ?? ""}`, saver);
+    if (page !== undefined) this.run.showPage(page);
+    else this.run.showText(`The run cannot be shown: ${ended.failure ?? diagnosticsOf(ended).at(-1)?.message ?? ""}`);
   }
 
   showSimulation(ended: Ended): void {
@@ -152,25 +165,24 @@ export class Results {
     else this.headline("simulated", "one random run; only a check covers them all");
     this.showMessages(ended);
     this.report.append(commandLine(ended));
-    if (page !== undefined) this.showPage(page);
+    if (page !== undefined) this.run.showPage(page);
   }
 
-  private showPage(page: string, ...tools: HTMLElement[]): void {
-    const frame = element("iframe", { title: "The run, step by step" });
-    frame.setAttribute("sandbox", "allow-scripts");
-    frame.srcdoc = page;
-    // The arrow keys should step at once, but a user who is typing keeps the keyboard.
-    frame.onload = () => {
-      if (document.activeElement?.closest("#actions, #report")) frame.focus();
-    };
-    const show = () => this.showRun(frame, ...tools);
-    if (page.length < LARGE_PAGE) show();
-    else this.showRun(element("p", {}, "This run is very long, and may slow the browser down. ", button("Show it anyway", show, "link")), ...tools);
-  }
-
-  private showRun(content: HTMLElement | string, ...tools: HTMLElement[]): void {
-    byId("run-tools", HTMLElement).replaceChildren(...tools);
-    byId("run-content", HTMLElement).replaceChildren(typeof content === "string" ? element("p", {}, content) : content);
-    this.run.hidden = false;
+  /** A run of `length` steps that the user has picked. It replaces the previous one. */
+  showChosen(ended: Ended, length: number): void {
+    const page = pageOf(ended), simulation = simulationOf(ended), after = `after ${length} ${length === 1 ? "step" : "steps"}`;
+    this.report.replaceChildren();
+    if (page === undefined || !simulation) {
+      this.run.clear();
+      this.showSimulation(ended);
+      return;
+    }
+    if (simulation.error) this.headline("violated", `step ${simulation.error.step}: ${simulation.error.message}`);
+    else if (simulation.end === "deadlock") this.headline("violated", `deadlock ${after}: no process can move`);
+    else if (simulation.end === "end") this.headline("simulated", `the run ends properly ${after}`);
+    else this.headline("simulated", `choose step ${length + 1}`);
+    const aboutOptions = diagnosticsOf(ended).filter(({ file }) => file === null);
+    if (aboutOptions.length > 0) this.report.append(element("ul", { className: "messages" }, ...this.editor.list(aboutOptions)));
+    this.run.showPage(page, true);
   }
 }

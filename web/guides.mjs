@@ -1,0 +1,33 @@
+// Turns a guide into HTML for the page (src/guides.ts). Links to the examples, and their checks, become buttons.
+import { basename } from "node:path";
+import { Marked } from "marked";
+import { join, split } from "shlex";
+
+export const GUIDES = { tutorial: "../docs/guide/tutorial.md", modelling: "../docs/guide/modelling.md", syntax: "src/syntax.md" };
+
+const escaped = text => text.replace(/[&<>"]/g, c => `&#${c.charCodeAt(0)};`);
+
+/** Without the pipe and --quiet, which shorten the output in a terminal. */
+function checkButton(line, models) {
+  const [, model, rest] = /^(?:\$ )?cairn check models\/(\S+)(.*?)(?: \| .*)?$/.exec(line) ?? [];
+  if (!models.includes(model) || rest.includes("--vary")) return "";
+  const options = join(split(rest).filter(word => word !== "--quiet" && word !== "-q"));
+  return `<button data-model="${model}" data-options="${escaped(options)}">Run</button>`;
+}
+
+/** The site has no other pages of the manual, so links to them become text. */
+export function guideOf(markdown, models) {
+  const renderer = {
+    code: ({ text }) => `<pre>${text.split("\n").map(line => checkButton(line, models) + escaped(line)).join("\n")}</pre>`,
+    html: () => "",
+    image: () => "",
+    link({ href, tokens }) {
+      const text = this.parser.parseInline(tokens), guide = /^(\w+)\.md/.exec(href)?.[1];
+      if (models.includes(basename(href))) return `<button class="link" data-model="${basename(href)}">${text}</button>`;
+      return guide in GUIDES ? `<button class="link" data-guide="${guide}">${text}</button>` : text;
+    },
+  };
+  const html = new Marked({ renderer }).parse(markdown);
+  const note = html.includes("data-options") ? '<p class="notice">Here, a model\'s name opens it in the editor, and Run starts a check.</p>' : "";
+  return note + html.split(/(?=<h2>)/).map(part => `<section>${part}</section>`).join("");
+}
