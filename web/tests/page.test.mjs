@@ -1,4 +1,4 @@
-// The page in Chromium, as a user meets it. With CAIRN_PICTURES=FOLDER, it saves screenshots there.
+// The page in Chromium, as a user meets it.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -6,69 +6,15 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
-import { deflateSync, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
 import { NATIVE, ROOT } from "./cairn.mjs";
-import { address, browser, SITE } from "./site.mjs";
+import { checks, choose, downloaded, ENDLESS, frameOf, linkTo, picture, scene, sees, textOf, write } from "./scene.mjs";
+import { address, SITE } from "./site.mjs";
 
-const ENDLESS = "int x, y;\nactive proctype P() { do :: x++ :: y = y * 31 + x od }\nactive proctype Q() { do :: assert(x != -1 || y != 7) od }\n";
 const folder = mkdtempSync(join(tmpdir(), "cairn-page-"));
 
-after(async () => {
-  await browser.close();
-  rmSync(folder, { recursive: true });
-});
-
-/** Each test has a browser profile of its own, in which nothing may fail or be asked of another site. */
-function scene(name, play, options = {}) {
-  test(name, async () => {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 680 }, ...options }), faults = [];
-    context.setDefaultTimeout(180_000); // only ends a hang
-    context.on("request", request => request.url().replace(/^blob:/, "").startsWith(new URL(address).origin) || faults.push(request.url()));
-    context.on("weberror", error => /on purpose/.test(error.error().message) || faults.push(error.error()));
-    context.on("console", message => message.type() === "error" && !/on purpose/.test(message.text()) && faults.push(message.text()));
-    try {
-      const page = await context.newPage();
-      await page.goto(address);
-      await play(page, context);
-    } finally {
-      await context.close();
-    }
-    assert.deepEqual(faults, []);
-  });
-}
-
-const sees = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
-const frameOf = page => page.frameLocator("iframe");
-const textOf = page => page.locator(".cm-line").allTextContents().then(lines => lines.join("\n"));
-const linkTo = (files, settings) => `${address}#1=${deflateSync(JSON.stringify({ files, settings })).toString("base64url")}`;
-
-async function picture(page, name) {
-  if (process.env.CAIRN_PICTURES) await page.screenshot({ path: join(process.env.CAIRN_PICTURES, `${name}.png`) });
-}
-
-async function write(page, text) {
-  await page.locator(".cm-content").press("ControlOrMeta+a");
-  await page.keyboard.insertText(text);
-}
-
-async function checks(page, verdict) {
-  await page.locator(".cm-content").press("ControlOrMeta+Enter");
-  await sees(page, "#verdict", /./);
-  assert.match(await page.locator("#verdict span").last().textContent(), verdict);
-}
-
-async function choose(page, button, files) {
-  const chooser = page.waitForEvent("filechooser");
-  await page.getByRole("button", { name: button }).click();
-  await (await chooser).setFiles(files);
-}
-
-async function downloaded(page, button) {
-  const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: button, exact: true }).click();
-  return readFileSync(await (await download).path());
-}
+after(() => rmSync(folder, { recursive: true }));
 
 test("the site is at most 2 MB compressed", () => {
   const bytes = readdirSync(SITE).reduce((sum, name) => sum + gzipSync(readFileSync(join(SITE, name))).length, 0);
@@ -316,7 +262,6 @@ scene("a model with included files opens, checks and saves", async page => {
 scene("the keyboard reaches every control, and leaves the editor", async page => {
   await checks(page, /^violated/);
   await sees(frameOf(page), "#steps li.now", "assert");
-  await picture(page, "browser"); // for docs/guide
   const reached = [];
   await page.locator("#models").focus();
   while (reached.at(-1) !== "IFRAME") {
@@ -324,7 +269,7 @@ scene("the keyboard reaches every control, and leaves the editor", async page =>
     reached.push(await page.evaluate(() => document.activeElement.id || document.activeElement.role || document.activeElement.tagName));
     assert(reached.length < 40, reached.join());
   }
-  for (const id of ["open", "save", "share", "property", "fairness", "options", "check", "simulate", "textbox", "SUMMARY", "enlarge"])
+  for (const id of ["open", "save", "share", "property", "fairness", "options", "check", "interact", "simulate", "textbox", "SUMMARY", "enlarge"])
     assert(reached.includes(id), `${id} in ${reached}`);
   // This key removes the frame, in which Playwright's own key press would then wait forever.
   await frameOf(page).locator("#steps").evaluate(steps => void setTimeout(() =>

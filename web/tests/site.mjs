@@ -1,9 +1,9 @@
-// Serves the built page on this machine, and starts Chromium.
+// Serves the built page on this machine, and starts Chromium, or the Firefox whose command is in CAIRN_FIREFOX.
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { chromium } from "playwright-core";
+import { chromium, firefox } from "playwright-core";
 import { ROOT } from "./cairn.mjs";
 
 export const SITE = join(ROOT, "build-web/site");
@@ -19,4 +19,6 @@ const server = createServer((request, response) => {
 await new Promise(resolve => server.listen(0, "127.0.0.1", resolve));
 server.unref();
 export const address = `http://127.0.0.1:${server.address().port}/course/`;
-export const browser = await chromium.launch({ executablePath: execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim() });
+const { CAIRN_FIREFOX } = process.env;
+const executablePath = execFileSync("sh", ["-c", 'command -v "$0"', CAIRN_FIREFOX ?? "chromium"], { encoding: "utf8" }).trim();
+export const browser = await (CAIRN_FIREFOX ? firefox.launch({ executablePath, channel: "moz-firefox" }) : chromium.launch({ executablePath }));
