@@ -18,7 +18,7 @@ export function automatonOf({ initial, locations, edges }: Process): string {
     'node [shape=box, style=rounded, height=0.28, fontsize=10]; start [shape=point, height=0.08];',
     `start -> ${locations.findIndex(({ name }) => name === initial)};`,
     ...locations.map(({ name, valid_end, accepting }, i) =>
-      name === initial || used.has(i) ? `${i} [${label(name)}, peripheries=${valid_end || accepting ? 2 : 1}];` : ""),
+      name === initial || used.has(i) ? `${i} [${label(name === "-end-" ? "has ended" : name)}, peripheries=${valid_end || accepting ? 2 : 1}];` : ""),
     ...edges.map(({ from, to, text, atomic }, i) => `${from} -> ${to} [id="statement-${i}", ${label(text)}, style=${atomic ? "dashed" : "solid"}];`),
     "}",
   ].join("\n");

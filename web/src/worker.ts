@@ -1,6 +1,9 @@
 // The thread in which Cairn runs. See runner.ts.
 import { type Command, runProgram } from "./program";
 
+/** The search waits for each request. */
+const POLL_MS = 400;
+
 function exists(address: string): boolean {
   const request = new XMLHttpRequest();
   try {
@@ -14,11 +17,12 @@ function exists(address: string): boolean {
 
 /** A browser in which the first request fails never interrupts. */
 function watch(permit: string): () => boolean {
-  let isWatched: boolean | undefined;
+  let isWatched: boolean | undefined, next = 0;
   return () => {
-    if (isWatched === false) return false;
+    if (isWatched === false || performance.now() < next) return false;
     const didExist = isWatched === true;
     isWatched = exists(permit);
+    next = performance.now() + POLL_MS;
     return didExist && !isWatched;
   };
 }

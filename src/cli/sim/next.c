@@ -34,7 +34,8 @@ static void add_entries(const struct sim *s, struct ts_event event, struct entri
 static void write_event(const struct sim *s, const struct ts_edge *edge,
                         struct entries *enabled, struct json *json) {
   const struct ts_shape *shape = s->ts->shape;
-  const struct steps_label_options how = {s->steps.inside, s->entry[s->n - 1].length, false};
+  const struct steps_label_options how = {s->steps.inside, s->entry[s->n - 1].length,
+                                          .statements = false};
   const struct ts_position nowhere = {0};
   const uint32_t first = enabled->n;
   const bool fails = edge->kind != TS_FINE && edge->fault < shape->n_faults;
