@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""explain.py - writes docs/reports.md: five counterexamples of Cairn, Spin and Rumur.
+"""explain.py - writes docs/benchmarks/reports.md: five counterexamples of Cairn, Spin and Rumur.
 
-    explain.py --cairn BUILD/cairn [--page docs/reports.md]
+    explain.py --cairn BUILD/cairn [--page docs/benchmarks/reports.md]
 
 Each model of bench/explain is there twice: as Promela, for Cairn and Spin, and in Murphi's language, for Rumur. Of what
 each tool prints the first ten nonempty lines are shown for one model, and a table sums up all five. A tool that is
@@ -125,7 +125,7 @@ since a whole state can reveal the unexpected.
 def main():
     options = argparse.ArgumentParser()
     options.add_argument("--cairn", required=True)
-    options.add_argument("--page", default=str(ROOT / "docs" / "reports.md"))
+    options.add_argument("--page", default=str(ROOT / "docs" / "benchmarks" / "reports.md"))
     options = options.parse_args()
     for tool in ("spin", "rumur", "cc"):
         if shutil.which(tool) is None:

@@ -125,7 +125,7 @@ struct ir_model {
   unsigned revised, unrevised;
 };
 
-/* Corrections of Promela's meaning; docs/reference/compatibility.md lists the cases. */
+/* Corrections of Promela's meaning; docs/internals/formats.md lists the cases. */
 enum ir_revision {
   IR_REVISION_1 = 1,
   IR_REVISION_2 = 2,

@@ -10,6 +10,7 @@ of the product that are within the set has a run of just this set if it has all 
 
 import itertools
 import random
+import re
 import sys
 
 from harness import large, main
@@ -163,7 +164,7 @@ def check_kinds_of_other_processes(t):
             answer = t.check("--property", "acceptance", "--cycles", engine, "--self-check", "m.dve", status=want)
             assert (answer["verdict"] == "violated") == bool(want), (engine, text)
         if want:
-            assert "back to step" in t.run("trail", "m.dve", "m.trail").stdout
+            assert re.search(r"\d repeats? forever\n", t.run("trail", "m.dve", "m.trail").stdout)
         plain = t.check("m.dve", status=0)
         assert plain["claims"] == [] and plain["unchecked"] == []
         assert "labels 'accept' (--property acceptance)" in t.run("check", "m.dve").stdout

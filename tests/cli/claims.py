@@ -6,6 +6,7 @@
 
 import json
 import random
+import re
 import sys
 
 from harness import LOCKS, LTL, ROUND, large, main
@@ -106,7 +107,7 @@ def check_formulas_of_the_command_line(t):
     assert t.run("check", "--ltl", "[] <> P.a", "m.dve").stdout.startswith("verified: no error in 3 states (exact)\n")
     done = t.run("check", "--ltl", "<> [] x == 0", "m.dve", status=1)
     assert done.stdout.startswith("violated: ltl <> [] x == 0 does not hold after "), done.stdout
-    assert "the cycle begins here" in done.stdout and "back to step " in done.stdout
+    assert "the cycle begins here" in done.stdout and re.search(r"\d repeats? forever\n", done.stdout)
     answer = t.check("--ltl", "<> [] x == 0", "--ltl", "[] x < 2", "m.dve", status=1)
     assert [c["verdict"] for c in answer["claims"]] == ["violated", "verified"]
     assert answer["error"]["kind"] == "acceptance-cycle"
@@ -655,7 +656,7 @@ def check_conditions_of_acceptance(t):
                 assert (answer["verdict"] == "violated") == bool(want), (name, condition, engine)
             if want:
                 done = t.run("trail", name, name[0] + ".trail")
-                assert "back to step" in done.stdout, condition
+                assert re.search(r"\d repeats? forever\n", done.stdout), condition
 
 
 def check_labels(t):

@@ -375,7 +375,7 @@ def check_messages_in_a_lasso(t):
     assert len(later) == 2 == len([line for line in lines if line[0] == "m d"]), labels
     assert [text for text in labels.values() if "never" in text] == ["d!1  #1 (never received)"], labels
     chart = t.run("trail", "--chart", *names).stdout
-    assert "== the cycle begins here" in chart and f"== back to step {step - 2}" in chart, chart
+    assert "== the cycle begins here" in chart and f"== steps {step - 1} to {step} repeat forever" in chart, chart
     assert chart.count("repeats)") == 2, chart
 
 

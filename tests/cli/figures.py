@@ -214,7 +214,7 @@ def check_progress_covers_the_whole_command(t):
 
 def check_progress_names_a_preparation_and_keeps_the_states(t):
     t.file("m.pml", "int x; active [2] proctype P() { do :: x++ od }")
-    shown = on_terminal(t, "check", "m.pml", "--plan-after", "200000", "--time", "2", "--no-abstraction")[2]
+    shown = on_terminal(t, "check", "m.pml", "--plan-after", "200000", "--time", "2", "--engine", "explicit")[2]
     assert re.search(rb"preparing the main search, [\d,]+ states so far", shown), shown
 
 

@@ -7,6 +7,7 @@
 import itertools
 import json
 import os
+import re
 import subprocess
 import sys
 
@@ -212,7 +213,7 @@ def check_trails_show_dead_values(t):
         assert shown.split("\n\n")[1] in done.stdout, shown
     t.file("m.pml", "byte g;\nactive proctype P() { byte k; do :: k = 2; g == k - 2; k = 5 :: g == 1 -> break od }\n")
     done = t.run("check", "--reduce", "dead", "--ltl", "<> (g == 1)", "m.pml", status=1)
-    assert "back to step 3" in done.stdout and "P[0]:k: 5 -> 2" in done.stdout, done.stdout
+    assert re.search(r"steps? 4 (to \d+ repeat|repeats) forever", done.stdout) and "P[0]:k: 5 -> 2" in done.stdout, done.stdout
     t.run("trail", "m.pml", "m.trail")
     # A step is merged or not whether or not dead variables are cleared: f is cleared by two processes, and read by none.
     t.file("m.pml", "bit f[2]; chan c = [2] of { byte };\nproctype P(byte p) { false }\n"

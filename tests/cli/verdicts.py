@@ -266,7 +266,7 @@ def check_unreached(t):
     never = [(s["line"], s["text"], s["called"]) for s in answer["never_possible"]]
     assert never == [(4, "y == n", 11), (12, "y == 2", None), (13, "y == 3", None), (14, "y == 9", None)], never
     shown = t.run("check", "m.pml").stdout
-    assert "unreached in R\n  m.pml:9  x = 4\n  m.pml:9  -end-\n" in shown
+    assert "unreached in R\n  m.pml:9  x = 4\n  m.pml:9  the process ends\n" in shown
     assert "  m.pml:4  x = 1  (called at line 11)\n" in shown and "never possible in P\n" in shown
 
 

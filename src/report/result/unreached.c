@@ -149,7 +149,8 @@ static void print_statement(void *context, const struct ts_statement *s) {
   if (p->process == NULL || strcmp(p->process, s->process) != 0)
     fprintf(p->out, "%s%s in %s\n", p->process == NULL ? "\n" : "", p->head, s->process);
   p->process = s->process;
-  fprintf(p->out, "  %s:%u  %s", s->position.file, s->position.line, s->text);
+  fprintf(p->out, "  %s:%u  %s", s->position.file, s->position.line,
+          s->is_end ? "the process ends" : s->text);
   if (s->call_site.file != NULL)
     fprintf(p->out, "  (called at line %u)", s->call_site.line);
   fputc('\n', p->out);

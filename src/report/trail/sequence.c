@@ -12,6 +12,7 @@
 #include "report/trail/sequence.h"
 
 #include "report/trail/sequence_pen.h"
+#include "report/trail/steps_label.h"
 #include "ts/describe/wording.h"
 
 #include "base/system/sort.h"
@@ -309,8 +310,9 @@ static void end_cycle(struct sequence *s) {
       send->remark =
           arena_printf(s->arena, "received when step %u repeats", s->rows.at[receipt].step);
     }
-  add_row(s, SEQUENCE_CYCLE, TS_NONE,
-          arena_printf(s->arena, "back to step %u", s->trail->n_events - s->trail->n_cycle));
+  add_row(
+      s, SEQUENCE_CYCLE, TS_NONE,
+      arena_printf(s->arena, "%s", steps_cycle_text(s->trail->n_events, s->trail->n_cycle).at));
 }
 
 /* ---- the chart ---- */

@@ -243,8 +243,9 @@ static void print_cycle(const struct steps *steps, uint32_t n) {
     fprintf(steps->out, "%*s%sthe cycle begins here%s\n", steps_indent(steps), "",
             style_on(steps->color, STYLE_BAD), style_off(steps->color));
   else if (n == steps->n_events)
-    fprintf(steps->out, "%*s%sback to step %u%s\n", steps_indent(steps), "",
-            style_on(steps->color, STYLE_BAD), begins, style_off(steps->color));
+    fprintf(steps->out, "%*s%s%s%s\n", steps_indent(steps), "",
+            style_on(steps->color, STYLE_BAD), steps_cycle_text(n, steps->n_cycle).at,
+            style_off(steps->color));
 }
 
 /* Prints the propositions that changed since they were last printed; all of them in the first

@@ -35,6 +35,16 @@ int steps_position_text(const struct ts_shape *shape, const struct ts_mover *m, 
   return snprintf(text, size, "%s:%u", m->position.file, m->position.line);
 }
 
+struct steps_cycle_text steps_cycle_text(uint32_t n_events, uint32_t n_cycle) {
+  struct steps_cycle_text text;
+  if (n_cycle == 1)
+    snprintf(text.at, sizeof text.at, "step %u repeats forever", n_events);
+  else
+    snprintf(text.at, sizeof text.at, "steps %u to %u repeat forever", n_events - n_cycle + 1,
+             n_events);
+  return text;
+}
+
 void steps_write_position(struct json *json, const struct ts_position *position) {
   json_put_string(json, "file", position->file);
   if (position->file == NULL)

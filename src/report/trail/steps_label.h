@@ -31,6 +31,13 @@ void steps_mover_text(const struct ts_shape *, const struct ts_mover *, const ch
 int steps_position_text(const struct ts_shape *, const struct ts_mover *, char *text,
                         size_t size);
 
+struct steps_cycle_text {
+  char at[64];
+};
+
+/* "steps 3 to 8 repeat forever", for the last n_cycle events of a trail. */
+struct steps_cycle_text steps_cycle_text(uint32_t n_events, uint32_t n_cycle);
+
 /* Writes the keys "file" and "line". */
 void steps_write_position(struct json *, const struct ts_position *);
 

@@ -3,7 +3,7 @@
  *
  * Spin numbers only the unnamed formulas: ltl_0, ltl_1 and so on, and so does Cairn. Older
  * trails and checkpoints are read under revision 0 of Cairn's Promela rules
- * (docs/reference/compatibility.md), which names a formula by its position among all formulas;
+ * (docs/internals/formats.md), which names a formula by its position among all formulas;
  * lower_revised() is false then. Otherwise that name is an alias, which selects the formula
  * too, unless another claim has it.
  */
