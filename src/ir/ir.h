@@ -98,7 +98,7 @@ struct ir_model {
   const char *slots_limit; /* describes the limit of Cairn that lowered max_slots, or NULL */
   bool has_tags;           /* frames begin with a byte for the tag */
   bool live_varies;        /* processes start or end, so one byte of the state counts them */
-  bool runs_anywhere;      /* it is not known which process slot each `run` fills */
+  bool runs_anywhere;      /* steps between the `run`s decide which slot each fills */
   uint32_t live_offset, live_slot, last_offset, last_slot;
   uint32_t n_symbols; /* symbol[v]: the name of symbolic value v, or NULL; for prints */
   const char *const *symbol;

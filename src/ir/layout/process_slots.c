@@ -96,6 +96,15 @@ static uint32_t only_runner(const struct census *l) {
   return runner;
 }
 
+/* True if other processes may move between two `run`s. */
+static bool runs_interleave(const struct census *l) {
+  uint32_t bursts = 0;
+  for (uint32_t p = 0; p < l->model->n_processes; p++)
+    if (l->spawns[p]->any)
+      bursts += l->instances[p] * (l->spawns[p]->interleaved || l->spawns[p]->gave_up ? 2 : 1);
+  return bursts > 1;
+}
+
 /* The k-th `run` of the only runner fills process slot n_active + k. */
 static void assign_in_order(const struct census *l, uint32_t runner) {
   struct ir_model *m = l->model;
@@ -291,7 +300,7 @@ void ir_assign_slots(struct ir_model *m) {
     assign_in_order(&l, runner);
   else
     assign_anywhere(&l);
-  m->runs_anywhere = runner == UINT32_MAX && l.total > m->n_active;
+  m->runs_anywhere = runner == UINT32_MAX && runs_interleave(&l);
   m->has_narrowed = false;
   if (!m->keeps_slots && !m->ignores_preemption && m->live_bound == IR_LIVE_TIGHT)
     narrow_large_templates(&l);

@@ -15,8 +15,8 @@ enum {
   /* The exact racers get this much work first, so that a small model keeps its exact count. The
    * coarse one then gets as much as they, up to HEAD_WORK, and a part of their work beyond. */
   START_WORK = 1 << 20,
-  HEAD_WORK = 1 << 20,
-  SHARE = 8,
+  HEAD_WORK = 1 << 19,
+  SHARE = 10,
   /* Beside an explicit search, it starts at once if a counter has this many values. */
   WIDE_VALUES = 300,
   /* Once they have given up, it goes on up to this much work. Ranges do so as long as they find
@@ -205,7 +205,7 @@ static bool is_due(const struct race *r) {
   if (c->is_short_of_memory)
     return false;
   if (is_forced(r))
-    return own < HEAD_WORK;
+    return own < START_WORK;
   const uint64_t start = r->options->is_tentative && has_wide_counter(r) ? 0 : START_WORK;
   return own + start < exact && own < HEAD_WORK + exact / SHARE;
 }
