@@ -193,7 +193,7 @@ def check_a_stall_is_caught(t):
 def check_the_plain_command_finds_a_distant_conflict(t):
     """The limit, on the work clock, ends the search that is repeated."""
     t.file("m.pml", fault_input(t, "receiver-started-with-its-message.pml"))
-    answer, said = check(t, "started", "m.pml", "--time", "1", status=None)
+    answer, said = check(t, "started", "m.pml", "--engine", "explicit", "--time", "1", status=None)
     assert answer["verdict"] != "verified" and is_caught(answer, said, "por"), said
 
 

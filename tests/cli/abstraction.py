@@ -66,14 +66,21 @@ def check_the_report_claims_no_more_than_it_knows(t):
 def check_the_switches(t):
     text = CLOCK.replace("50000000", "50")
     assert forced(t, "ranges", text)["abstraction"]["counters"] == ["t"]
-    for words in (["--no-abstraction"], ["--plan", "none"], ["--reduce", "dead"]):
+    for words in (["--no-abstraction"], ["--plan", "none"], ["--reduce", "dead"], ["--fail-vacuous"]):
         assert forced(t, "ranges", text, *words)["abstraction"] is None, words
     assert forced(t, "", text)["abstraction"] is None
 
 
-def check_a_modular_clock(t):
-    text = "int t;\nactive proctype P() { do :: t = (t + 1) % 86400000; assert(t < 86400000) od }"
-    assert forced(t, "", text)["abstraction"]["counters"] == ["t"]
+def check_ways_to_count(t):
+    for step in ("t = (t + 100) % DAY", "t = (t < DAY -> 1 + t : t)", "t + 1 <= DAY -> t++"):
+        text = f"int t;\nactive proctype P() {{ end: do :: {step}; assert(t <= DAY) od }}"
+        assert forced(t, "ranges", text, "-D", "DAY=86400000")["abstraction"]["counters"] == ["t"], step
+
+
+def check_a_sweep_shows_no_abstract_count(t):
+    t.environment["CAIRN_SYMBOLIC"] = "ranges"
+    text = t.run("check", f"{t.source}/models/watchdog.pml", "--engine", "symbolic", "--vary", "LIMIT=900..902").stdout
+    assert text.count(" abstract ") == 3 and "estimate" not in text, text
 
 
 def check_a_short_counter_becomes_exact_after_an_error(t):
@@ -102,7 +109,7 @@ def check_a_spurious_error_is_left_to_the_exact_search(t):
 
 
 def check_a_condition_that_is_never_true(t):
-    answer = t.check(t.file("m.pml", CLOCK), *SETS, "--ltl", "[] (t < 0 -> t == -1)", "--fail-vacuous", status=1)
+    answer = t.check(t.file("m.pml", CLOCK), *SETS, "--ltl", "[] (t < 0 -> t == -1)")
     assert answer["verdict"] == "verified" and len(answer["vacuity"]["findings"]) == 1, answer
 
 
@@ -115,7 +122,6 @@ def check_traps_stay_violated(t):
     texts += [sends % step for step in (
         "c!!1; c?k; assert(k != 1)", "assert(len(c) != 2)", "c!1; full(c) -> assert(0)", "c?2", "c!1; c!1",
         "c??2; c?k; assert(k != 3)", "c?_; assert(!c?[2])", "if :: c?2 :: timeout -> assert(0) fi")]
-    texts += [(INPUTS / f"{name}.pml").read_text() for name in ("error-needs-a-full-queue", "process-number-is-used-again")]
     for text in texts:
         forced(t, "ranges,sets", text, "--no-audit", status=1)
     forced(t, "ranges", counts % "skip", "--no-audit", "--ltl", "[] (x + k != 7)", status=1)
@@ -123,10 +129,23 @@ def check_traps_stay_violated(t):
     forced(t, "sets", sends % "skip", "--no-audit", "--end-queues", "empty", status=1)
 
 
+def check_the_plain_command_is_not_trapped(t):
+    for name in ("counter-wraps-past-its-guard", "error-needs-a-full-queue", "process-number-is-used-again"):
+        text = (INPUTS / f"{name}.pml").read_text()
+        assert t.check(t.file("m.pml", text), "--force", status=1)["totals"]["events"] < 3e5, name
+        forced(t, "ranges,sets", text.replace("short level", "short level = 32600"), "--no-audit", status=1)
+
+
 def check_ended_processes_stay(t):
     answer = t.check(str(INPUTS / "jobs-started-one-by-one.pml"))
     assert "stay" in answer["plan"]["reductions"] and answer["sets"]["levels"] < 50, answer["sets"]
     assert answer["sets"]["work"] < 3e5, answer["sets"]
+
+
+def check_processes_stay_only_if_they_have_several_arrangements(t):
+    for runs in ("atomic { run A(); run B() }", "run A(); run A()"):
+        text = (JOBS % ("k++", "skip")).replace("run A(); skip; run B()", runs)
+        assert "stay" not in forced(t, "", text)["plan"]["reductions"], runs
 
 
 def check_a_trail_has_the_real_process_numbers(t):

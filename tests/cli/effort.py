@@ -252,10 +252,10 @@ def check_many_passes_over_wide_levels_are_given_up(t):
 def check_threads_that_were_asked_for_stay(t):
     scale(t)
     t.environment["CAIRN_CPUS"] = "4"
-    assert t.check(NARROW, "--threads", "2")["parallel"]["partitions"] == 2
+    assert t.check(NARROW, "--threads", "2", *EXPLICIT)["parallel"]["partitions"] == 2
     t.check(NARROW, "--threads", "2", "--plan", "auto", "--plan-after", "100", "--max-visits", "200", "--checkpoint",
             "c,0.000001", status=3)
-    assert t.check(NARROW, "--resume", "c")["parallel"]["partitions"] == 2
+    assert t.check(NARROW, "--resume", "c", *EXPLICIT)["parallel"]["partitions"] == 2
 
 
 @large

@@ -75,6 +75,13 @@ static struct child_head head_of(const struct outcome *outcome) {
   for (uint32_t i = 0; i < outcome->n_claims; i++)
     if (outcome->claim[i].stored > head.largest)
       head.largest = outcome->claim[i].stored;
+  head.is_abstract = outcome->abstracted != NULL;
+  for (uint32_t i = 0; i < outcome->n_claims; i++)
+    head.is_abstract |= outcome->claim[i].abstracted != NULL;
+  if (head.is_abstract)
+    head.largest = head.stored;
+  if (outcome->abstracted != NULL)
+    head.states = (struct number){"abstract"};
   return head;
 }
 

@@ -31,6 +31,7 @@ struct child_head {
   bool is_vacuous, is_reduced;
   uint64_t stored, largest; /* states of the search that decides, and of the largest one */
   struct number states;     /* `stored` as text, also beyond 64 bits */
+  bool is_abstract;         /* some proof has not counted the model's states */
   uint64_t resident;
   double seconds;
   uint64_t length[CHILD_TEXTS];

@@ -233,8 +233,8 @@ static bool estimate(const struct sizes *s, const struct child *child, uint32_t 
   const enum outcome_verdict last = n == 0 ? OUTCOME_REJECTED : child[n - 1].head.verdict;
   if (last == OUTCOME_VIOLATED || last == OUTCOME_REJECTED)
     return false;
-  for (uint32_t i = 0; i + 1 < n; i++)
-    if (child[i].head.verdict != OUTCOME_VERIFIED) /* as --expect may allow */
+  for (uint32_t i = 0; i < n; i++) /* --expect may allow other verdicts before the last */
+    if (child[i].head.is_abstract || (i + 1 < n && child[i].head.verdict != OUTCOME_VERIFIED))
       return false;
   struct point *point = ARENA_ARRAY(s->arena, n, struct point);
   n -= last != OUTCOME_VERIFIED;

@@ -107,7 +107,8 @@ struct job {
   uint8_t *executed;            /* by statement: some search has executed it */
   struct outcome_totals totals; /* of the searches that have ended */
   uint64_t cost;                /* of these */
-  uint64_t state_cost;          /* of the leader, for each state until its last round */
+  /* Of the leader, until its last round: the cost of a state, and the states of a level. */
+  uint64_t state_cost, level_width;
   struct outcome_vacuity vacuity;
   /* The attempts that are being worked on form a stack, so that they can be freed if an arena
    * runs out of memory. `leader` is the leading one among them. Either may be NULL. */

@@ -15,6 +15,7 @@ enum {
   /* Of opening a search, and what each action of the model adds. */
   OPENING_COST = 200000,
   ACTION_COST = 200,
+  NARROW_LEVEL = 8,    /* with fewer states, the leader follows a clock well enough */
   CLOCK_VALUES = 256,  /* that a wide variable exceeds */
   NEW_PER_MATCHED = 64 /* states, on a clock that is made of small variables */
 };
@@ -133,7 +134,8 @@ static uint64_t follow_clock(const struct activity_slice *s) {
   const struct job_request request = {
       .task = s->task, .stage = PLAN_PROBE, .siblings = SEARCH_AS_FIRED, .slot = slot};
   uint64_t spent = 0;
-  while (*slot != NULL && spent < s->cost && shares(s) > 0) {
+  while (*slot != NULL && job->level_width >= NARROW_LEVEL && spent < s->cost &&
+         shares(s) > 0) {
     struct attempt *a = *slot;
     const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
     if (cost >= 2 * a->descent.cost)

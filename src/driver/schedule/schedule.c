@@ -147,6 +147,7 @@ static void hold_round(struct pauses *p, const struct search_stats *stats, uint6
     const double rate = (double)cost / (double)(work > 0 ? work : 1);
     effort->credited = cost;
     job->state_cost = cost / (stats->stored + 1);
+    job->level_width = stats->stored / (stats->depth + 1);
     serve(job, (struct round){ACTIVITY_ROUND, added,
                               HEAD_WORK * (double)bounded_first_states(job) * rate});
   }

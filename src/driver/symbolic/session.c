@@ -187,7 +187,9 @@ bool session_open(struct job *job) {
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&
                                  loaded_net(l)->counter_bits < 32;
   s->options.is_tentative = is_tentative;
-  s->options.abstracts = may_abstract(plan) && !job->sets.distrusts_abstraction;
+  /* An abstraction may hide a vacuous pass. */
+  s->options.abstracts = may_abstract(plan) && !plan->o->value[OPTION_FAIL_VACUOUS].given &&
+                         !job->sets.distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
   s->options.is_audited = !plan->o->value[OPTION_NO_AUDIT].given;
   s->options.profile =

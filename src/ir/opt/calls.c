@@ -225,8 +225,13 @@ static bool may_reach_limit(const struct ir_model *m) {
          channels > IR_MAX_CHANNELS;
 }
 
+/* Processes without parameters that are all of one template have only one arrangement. */
 bool ir_may_let_stay(const struct ir_model *m, const struct ts_shape *shape) {
-  return m->runs_anywhere && !may_reach_limit(m) && ends_unnoticed(m, shape);
+  bool differ = false;
+  for (uint32_t i = m->n_active; m->runs_anywhere && i < m->n_slots; i++)
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
+      differ |= k > 0 || m->slot[i].instance[k].process->n_parameters > 0;
+  return differ && !may_reach_limit(m) && ends_unnoticed(m, shape);
 }
 
 /* ---- partial order reduction ---- */

@@ -17,31 +17,37 @@ void step_store(struct interpreter *in, const struct ir_expr *target, int32_t va
   step_write(in, cell, fitted);
 }
 
-/* Executes `x = x + n` or `x = (x + n) % m` as an increment. False if the effect is none, or
- * the sum would wrap. */
-static bool increment(struct interpreter *in, const struct ir_effect *effect) {
-  const struct ir_expr *value = effect->value, *target = effect->target;
-  const bool is_modular = value->kind == IR_MOD && value->b->kind == IR_CONST;
-  const struct ir_expr *sum = is_modular ? value->a : value;
-  if ((sum->kind != IR_ADD && sum->kind != IR_SUB) || sum->b->kind != IR_CONST ||
-      sum->b->value == INT32_MIN || target->kind == IR_FOREIGN ||
-      sum->a->kind != target->kind || sum->a->variable != target->variable ||
-      target->variable->is_hidden)
+/* Executes `x = x + n` or `x = (x + n) % m` as an increment; n may be absent. False if the
+ * assignment is none, or the sum would not fit. */
+static bool increment(struct interpreter *in, const struct ir_expr *target,
+                      const struct ir_expr *value) {
+  const int32_t modulus =
+      value->kind == IR_MOD && value->b->kind == IR_CONST ? value->b->value : 0;
+  int32_t amount;
+  const struct ir_expr *x = step_split_sum(modulus > 0 ? value->a : value, &amount);
+  if (target->kind == IR_FOREIGN || x->kind != target->kind ||
+      x->variable != target->variable || target->variable->is_hidden)
     return false;
-  const uint32_t cell = step_cell(in, sum->a);
-  const int32_t amount = sum->kind == IR_ADD ? sum->b->value : -sum->b->value;
-  const struct ir_range range = ir_type_range(target->variable->type);
+  const uint32_t cell = step_cell(in, x);
   if (cell == TS_NONE || cell != step_cell(in, target) ||
-      (amount > 0 ? step_is_at_least(in, cell, (int64_t)range.high - amount + 1)
-                  : !step_is_at_least(in, cell, (int64_t)range.low - amount)))
+      !step_sum_fits(in, cell, amount, ir_type_range(target->variable->type)))
     return false;
-  /* Comparing with m too shows the path that only the n values below m wrap. */
-  if (is_modular && (!step_is_at_least(in, cell, -(int64_t)amount) ||
-                     step_is_at_least(in, cell, value->b->value) ||
-                     step_is_at_least(in, cell, (int64_t)value->b->value - amount)))
+  if (modulus > 0 && (amount > modulus || !step_is_at_least(in, cell, -(int64_t)amount) ||
+                      step_is_at_least(in, cell, modulus)))
     return false;
+  if (modulus > 0 && amount > 0 && step_is_at_least(in, cell, modulus - amount))
+    amount -= modulus;
   in->path->add(in->path, cell, amount);
   return true;
+}
+
+static void assign(struct interpreter *in, const struct ir_effect *effect) {
+  const bool may_add = in->watcher == NULL && in->log == NULL;
+  const struct ir_expr *value = effect->value;
+  while (may_add && value->kind == IR_COND && !in->has_failed)
+    value = step_holds(in, value->a) ? value->b : value->c;
+  if (!may_add || !increment(in, effect->target, value))
+    step_store(in, effect->target, step_value(in, value));
 }
 
 /* ---- processes ---- */
@@ -158,8 +164,7 @@ static void discard(struct interpreter *in, const struct ir_effect *effect) {
 static void run_effect(struct interpreter *in, const struct ir_effect *effect) {
   switch (effect->kind) {
   case IR_ASSIGN:
-    if (in->watcher != NULL || in->log != NULL || !increment(in, effect))
-      step_store(in, effect->target, step_value(in, effect->value));
+    assign(in, effect);
     break;
   case IR_ASSERT:
     if (!step_holds(in, effect->value))

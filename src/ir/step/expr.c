@@ -163,9 +163,35 @@ struct operand {
   int32_t sign, bias;
 };
 
+const struct ir_expr *step_split_sum(const struct ir_expr *x, int32_t *amount) {
+  *amount = 0;
+  if (x->kind == IR_ADD && x->a->kind == IR_CONST) {
+    *amount = x->a->value;
+    return x->b;
+  }
+  if ((x->kind != IR_ADD && x->kind != IR_SUB) || x->b->kind != IR_CONST ||
+      x->b->value == INT32_MIN)
+    return x;
+  *amount = x->kind == IR_ADD ? x->b->value : -x->b->value;
+  return x->a;
+}
+
+bool step_sum_fits(struct interpreter *in, uint32_t cell, int32_t amount,
+                   struct ir_range range) {
+  if (amount > 0)
+    return !step_is_at_least(in, cell, (int64_t)range.high - amount + 1);
+  return amount == 0 || step_is_at_least(in, cell, (int64_t)range.low - amount);
+}
+
 static struct operand operand_of(struct interpreter *in, const struct ir_expr *x) {
-  if (is_cell(x))
-    return (struct operand){step_cell(in, x), 1, 0};
+  int32_t amount;
+  const struct ir_expr *y = step_split_sum(x, &amount);
+  if (is_cell(y)) {
+    const uint32_t cell = step_cell(in, y);
+    if (cell == TS_NONE || amount == 0 ||
+        step_sum_fits(in, cell, amount, ir_type_range(y->variable->type)))
+      return (struct operand){cell, 1, amount};
+  }
   if (x->kind == IR_COUNT && x->channel->capacity > 0)
     return (struct operand){x->channel->count_slot, 1, 0};
   if (x->kind != IR_LENGTH && x->kind != IR_FREE_SPACE)

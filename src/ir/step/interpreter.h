@@ -204,6 +204,10 @@ bool step_is_at_label(struct interpreter *, const struct step_process *, enum ir
 bool step_holds(struct interpreter *, const struct ir_expr *);
 /* The cell of a VARIABLE, ELEMENT or FOREIGN; TS_NONE for a constant, or after a fault. */
 uint32_t step_cell(struct interpreter *, const struct ir_expr *);
+/* Splits `y + n`, `n + y` or `y - n` into y and a constant amount, which is 0 for any other. */
+const struct ir_expr *step_split_sum(const struct ir_expr *, int32_t *amount);
+/* True if the cell, which is in the range, stays there when the amount is added. */
+bool step_sum_fits(struct interpreter *, uint32_t cell, int32_t amount, struct ir_range);
 /* Fails if another process has claimed this use of the channel. */
 void step_check_exclusive(struct interpreter *, const struct ir_expr *channel);
 /* The channel of an operation, after that check. Fails if there is none. */

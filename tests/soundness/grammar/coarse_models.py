@@ -55,13 +55,15 @@ class Counters(Parts):
         terms = " + ".join(f"({self.pick('x', 'y', 'k')} > {i})" for i in range(6))
         return self.pick(*[f"{x} {relation} {self.bound()}"] * 12, f"{self.bound()} {relation} {x}", f"!{x}",
                          f"x {relation} y", f"{x} % 3 == 2", f"{x} / 2 == 3", f"{x} + 1 {relation} {self.bound()}",
-                         f"{terms} == 4", f"{x} {relation} k")
+                         f"{terms} == 4", f"{x} {relation} k", f"{x} - {self.stride} {relation} 2 + y")
 
     def step(self):
         x, n = self.counter(), self.pick(1, 1, 2, 3)
         near = f"{x} >= {self.start} && {x} < {self.start + 5}"
         return self.pick(*[f"d_step {{ {near} -> {x} = {x} + {n} }}", f"{x} = {x} + {n * self.stride}"] * 3,
                          f"{x} = {x} - {n * self.stride}", f"{x} = ({x} {self.pick('+', '-')} {n}) % 7",
+                         f"{x} = ({near} -> {n} + {x} : {self.pick(x, 'y')})",
+                         f"{x} = ({x} + {n * self.stride}) % {self.pick(2, 3, -3) * self.stride}",
                          f"{x} = {self.start}", f"k = {n}", f"k = {n}", f"k = ({self.condition()})",
                          f"if :: {self.condition()} -> k = {n} :: else fi",
                          self.pick("y = x", f"seen[{x} & 1] = 1", f"k = seen[{x}]", f"k = 3 / {x}", f"c!{x}", f"c?{x}",
