@@ -56,6 +56,17 @@ def check_each_wrong_stepper_proves_without_the_audit_and_is_caught_by_it(t):
         t.run("trail", "m.pml", answer["trail"])
 
 
+def check_the_audit_catches_a_wrong_coarse_run(t):
+    t.environment["CAIRN_SYMBOLIC"] = "ranges"
+    counter = "byte n;\nactive proctype Count() { do :: n < 9 -> n++ :: n = 0 od }\n"
+    for fault, model, words in CASES[:5]:
+        t.environment["CAIRN_FAULT"] = fault
+        answer, _ = check(t, t.file("m.pml", model + counter), "--engine", "symbolic", *words, "--no-audit", status=0)
+        assert answer["abstraction"]["counters"] == ["n"], (fault, answer["abstraction"])
+        answer, said = check(t, "m.pml", "--engine", "symbolic", *words, status=1)
+        assert "abstraction" in answer["audit"]["switched_off"], (fault, said)
+
+
 def check_a_spurious_error_leaves_nothing_verified(t):
     t.environment["CAIRN_FAULT"] = "alarms"
     answer, said = check(t, t.file("m.pml", CLOCK), *SETS, status=3)
@@ -80,7 +91,7 @@ def run_short_of_memory(t, refusal, words, expected):
     answer = json.loads(done.stdout)
     for found, right in zip(verdicts(answer), verdicts(expected)):
         assert found == right or (found == "inconclusive" and "memory" in done.stdout), (refusal, found, right)
-    if answer["verdict"] == "verified":
+    if answer["verdict"] == "verified" and not expected["abstraction"]:
         for key in "unreached", "deadlocks":
             assert answer[key] == expected[key], (refusal, key, answer[key])
         assert answer["states"]["stored"] == expected["states"]["stored"], (refusal, answer["states"])
@@ -101,6 +112,12 @@ def refuse_each_allocation(t, *words, status):
 
 def check_failing_allocations_in_a_proof(t):
     refuse_each_allocation(t, t.file("m.pml", QUEUE % (3, 4)), *SETS, status=0)
+
+
+def check_failing_allocations_in_a_coarse_run(t):
+    t.environment["CAIRN_SYMBOLIC"] = "sets"
+    t.file("m.pml", "chan c = [2] of { bit };\nactive proctype P() { do :: c!1 :: c?1 :: c?0 -> assert(0) od }")
+    refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
 
 
 def check_failing_allocations_beside_errors(t):

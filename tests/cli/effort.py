@@ -291,14 +291,14 @@ def check_giving_up_threads_with_checkpoints(t):
     scale(t)
     t.environment["CAIRN_CPUS"] = "4"
     for i, model in enumerate([[NARROW], [CHAIN, "--claim", "settles"]]):
-        words = [*model, "--plan", "auto", "--plan-after", "10", "--memory", "1G"]
+        words = [*model, *EXPLICIT, "--plan", "auto", "--plan-after", "10", "--memory", "1G"]
         whole = t.check(*words)
         for visits, seconds, is_parallel in ("100", ",0.000001", True), ("7800", ",0.002", False):
             name = f"c{i}-{visits}"
             cut = t.check(*words, "--max-visits", visits, "--checkpoint", name + seconds, status=3)
             assert (cut["parallel"] is not None) == is_parallel
-            assert counts(t.check(model[0], "--resume", name, "--memory", "1G")) == counts(whole)
-            assert "poor progress on 4" in plan_line(t, model[0], "--resume", name, "--memory", "1G")
+            assert counts(t.check(model[0], "--resume", name, *EXPLICIT, "--memory", "1G")) == counts(whole)
+            assert "poor progress on 4" in plan_line(t, model[0], "--resume", name, *EXPLICIT, "--memory", "1G")
 
 
 @large

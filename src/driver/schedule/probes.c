@@ -15,7 +15,7 @@ enum {
   /* Of opening a search, and what each action of the model adds. */
   OPENING_COST = 200000,
   ACTION_COST = 200,
-  NARROW_LEVEL = 8,    /* with fewer states, the leader follows a clock well enough */
+  NARROW_LEVEL = 2,    /* with fewer states, the leader follows a clock well enough */
   CLOCK_VALUES = 256,  /* that a wide variable exceeds */
   NEW_PER_MATCHED = 64 /* states, on a clock that is made of small variables */
 };
