@@ -136,6 +136,9 @@ void diag_hint(struct diag *diag, const char *format, ...) {
   va_start(arguments, format);
   hint->text = format_text(diag->arena, format, arguments);
   va_end(arguments);
+  for (const struct hint *given = diag->last->hint; given != NULL; given = given->next)
+    if (strcmp(given->text, hint->text) == 0)
+      return; /* nested parsers may both see the mistake */
   *diag->last->hint_end = hint;
   diag->last->hint_end = &hint->next;
 }

@@ -30,6 +30,12 @@ static bool unknown_option(struct options *o, const char *name, int length) {
     const bool negates = strncmp(e->name, "no-", 3) == 0;
     if (!(e->commands >> o->command & 1))
       continue;
+    if (strncmp(word, "no", 2) == 0 && strcmp(word + 2 + (word[2] == '-'), e->name) == 0)
+      return e->kind == OPTION_FLAG
+                 ? options_fail(o, "unknown option '--%.40s'; that is the default", word)
+                 : options_fail(o, "unknown option '--%.40s'; did you mean '--%s %s'?", word,
+                                e->name,
+                                strstr(e->argument, "none") != NULL ? "none" : e->argument);
     if (negates == (strncmp(word, "no", 2) == 0))
       names[n++] = e->name;
     else if (negates)

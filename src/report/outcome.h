@@ -267,7 +267,7 @@ void outcome_print_sentence(const struct outcome *, FILE *);
 const char *outcome_remark(const struct outcome *);
 #define OUTCOME_DEADLOCK " (deadlock)"
 /* For a verdict without the line "not checked": notes the deadlocks that it does not cover. */
-void outcome_note_deadlocks(const struct outcome *, FILE *);
+void outcome_note_deadlocks(const struct outcome *, const char *prefix, FILE *);
 /* A table with a row for each property, and the row of the totals that goes under it. */
 void outcome_print_properties(const struct outcome *, FILE *, bool color);
 void outcome_print_totals(const struct outcome *, FILE *);

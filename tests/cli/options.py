@@ -57,6 +57,8 @@ def check_the_formats_of_a_graph(t):
 
 def options_of(t, command):
     shown, _, named = t.run(command, "--help").stdout.partition(f"More, see cairn help {command}:")
+    if command == "check":
+        named += " --check --no-audit --self-check"  # only in the long help
     return re.findall(r"--([a-z][a-z-]*)", "\n".join(
         line[:30] for line in shown.splitlines()[1:] if line.startswith("  ")) + named)
 

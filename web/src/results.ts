@@ -119,7 +119,8 @@ export class Results {
     const rows = claims.map(({ name, what, verdict, message, trail }) => element("tr", {},
       element("th", { scope: "row" }, name !== null ? what : not_covered?.includes("deadlocks") ? "safety, without deadlocks" : "safety"),
       element("td", { className: verdict }, verdict, findings.some(f => f.claim === name) && element("span", { className: "warning" }, ", vacuously")),
-      element("td", {}, message, " ", trail !== null && this.trailButton(ended, trail, "Show the run"))));
+      element("td", {}, message, ended.output.includes(`${message} (deadlock)`) ? " (deadlock) " : " ",
+        trail !== null && this.trailButton(ended, trail, "Show the run"))));
     if (rows.length > 1) this.report.append(element("table", { ariaLabel: "Properties" }, ...rows));
     this.report.append(element("ul", { className: "messages" }, ...findings.map(f => element("li", {}, this.editor.link(f), " ",
       element("b", { className: "warning" }, "vacuous: "), f.claim !== null && claims.length > 1 && `${f.claim}: `, f.message))));

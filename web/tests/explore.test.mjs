@@ -17,6 +17,14 @@ active [5] proctype diner() {
      fork[(_pid + 1) % 5] = false
   od
 }`;
+const WIDE = `mtype = { commit };
+chan votes = [3] of { mtype };
+active [3] proctype participant() { votes!commit }
+active proctype coordinator() {
+  mtype decision = commit;
+  full(votes) -> votes?decision; false
+}
+ltl bounded { [] (len(votes) <= 3) }`;
 const TALK = `chan c = [1] of { byte };
 active proctype sender() {
   c!7;
@@ -49,6 +57,12 @@ async function isWhole(page, selectors, isOnScreen) {
   assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 }
 
+async function showsColumn(page, process) {
+  const chart = await frameOf(page).locator("#chart").boundingBox();
+  const name = await frameOf(page).locator("#names text", { hasText: process }).boundingBox();
+  assert(name.x >= chart.x && name.x + name.width <= chart.x + chart.width, process);
+}
+
 for (const [name, screen] of [["laptop", LAPTOP], ["phone", PHONE]])
   scene(`a counterexample and its cause are whole on a ${name}, and the editor follows the steps`, async page => {
     await picture(page, `${name}-start`);
@@ -78,6 +92,24 @@ for (const [name, screen] of [["laptop", LAPTOP], ["phone", PHONE]])
     await sees(page, ".cm-line.failing", "!fork[(_pid + 1) % 5]");
     await isWhole(page, ["#stuck", "#steps .now"], screen === LAPTOP);
     await picture(page, `${name}-deadlock`);
+
+    await write(page, WIDE);
+    await checks(page, /^violated/);
+    await sees(page, "#report td", "(deadlock)");
+    await sees(frameOf(page), "#stuck", "coordinator");
+    await press(frameOf(page), "Chart");
+    await showsColumn(page, "coordinator[3]");
+    const broken = await frameOf(page).locator("#state td:nth-child(2)").evaluateAll(cells => cells.map(cell => {
+      const range = document.createRange();
+      range.selectNode(cell.firstChild);
+      return range.getClientRects().length > cell.firstChild.data.split(" ").length;
+    }));
+    assert.deepEqual(new Set(broken), new Set([false]));
+    await frameOf(page).locator("#state").scrollIntoViewIfNeeded();
+    await picture(page, `${name}-wide-chart`);
+    await frameOf(page).locator("#chart").press("Home");
+    await frameOf(page).getByLabel("Next step").click();
+    await showsColumn(page, "participant[0]");
   }, screen);
 
 scene("Enter and Tab indent, and Escape lets Tab leave", async page => {

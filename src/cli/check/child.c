@@ -78,6 +78,18 @@ static struct child_head head_of(const struct outcome *outcome) {
   return head;
 }
 
+/* Says what a pass does not show. A listed test has chosen its properties on purpose. */
+static void print_remarks(const struct child *c, const struct outcome *outcome,
+                          const struct texts *texts) {
+  const bool quiet = c->o->value[OPTION_QUIET].given;
+  if (quiet)
+    vacuous_print(outcome, "warning: ", false, texts->file[CHILD_MESSAGES]);
+  vacuous_print(outcome, "    ", loaded_color(c->o, stdout), texts->file[CHILD_REMARKS]);
+  if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given)
+    outcome_note_deadlocks(outcome, quiet ? "" : "    ",
+                           texts->file[quiet ? CHILD_MESSAGES : CHILD_REMARKS]);
+}
+
 /* Checks the model and sends the reply to `to`. */
 static void check_one(const struct child *c, int to) {
   struct options o = *c->o;
@@ -109,9 +121,7 @@ static void check_one(const struct child *c, int to) {
   for (uint32_t i = 0; i < outcome.n_claims; i++)
     if (outcome.claim[i].witness_command != NULL)
       fprintf(texts.file[CHILD_WITNESSES], "    %s\n", outcome.claim[i].witness_command);
-  if (o.value[OPTION_QUIET].given)
-    vacuous_print(&outcome, "warning: ", false, o.messages);
-  vacuous_print(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_REMARKS]);
+  print_remarks(c, &outcome, &texts);
   profile_print(&outcome, texts.file[CHILD_PROFILE]);
   profile_print_advice(&outcome, texts.file[CHILD_PROFILE]);
   if (c->wants_json)

@@ -9,7 +9,8 @@
 #include "report/outcome.h"
 
 /* The texts that follow the header of a child's reply, in this order. CHILD_REMARKS are the
- * reasons why a pass is vacuous, and CHILD_PROFILE is the profile with the advice. */
+ * reasons why a pass is vacuous or ignores deadlocks, and CHILD_PROFILE is the profile with the
+ * advice. */
 enum child_text {
   CHILD_SENTENCE,
   CHILD_UNMET, /* expectations */

@@ -47,11 +47,13 @@ static bool is_crowded(enum command command) {
   return n > HELP_MAX_OPTIONS;
 }
 
+/* The options that test Cairn itself appear only in the long help. */
 static void help_rare(enum command command, FILE *out) {
   int column = fprintf(out, "More, see cairn help %s:", options_command(command)->name);
   for (uint32_t i = 0; i < OPTIONS; i++) {
     const struct option_entry *e = options_entry((enum option)i);
     if (!takes(command, i) || !(e->commands & OPTIONS_RARE) || i == OPTION_HELP ||
+        i == OPTION_CHECK || i == OPTION_SELF_CHECK || i == OPTION_NO_AUDIT ||
         strncmp(e->more, "For tests", 9) == 0)
       continue;
     if (column + 3 + (int)strlen(e->name) > width_for(out))
@@ -94,7 +96,7 @@ static const struct {
   const char *title, *names;
 } groups[] = {
     {"Properties",
-     " reachable claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous "},
+     " claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous "},
     {"Output", " trail all-trails junit stats profile warn diagnostics force color help "},
     {"Limits and long runs",
      " threads mpi disk disk-folder checkpoint resume max-states max-depth max-visits "},
@@ -154,7 +156,7 @@ void options_help(enum command command, bool all, FILE *out) {
     if (all)
       help_values(command, out);
     if (command == COMMAND_CHECK)
-      fputs("Example: cairn check lock.pml -D N=3 --ltl '[] (waits -> <> works)'\n"
+      fputs("Example: cairn check models/lock.pml -D FIXED --ltl '[] (inside <= 1)'\n"
             "Exit: 0 verified, 1 violated, 2 usage or model error, 3 inconclusive\n",
             out);
     if (command == COMMAND_TEST)

@@ -34,8 +34,10 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
   if (!search_replay(outcome->replayed, trail, l->budget, steps_replay, &steps))
     fputs("warning: a limit was reached before all steps were shown\n", l->o->messages);
   why_print(outcome->why, &steps);
-  if (outcome->trail_file != NULL)
+  if (outcome->trail_file != NULL) {
+    steps_gap(&steps);
     rerun_print_trail(rerun, out);
+  }
   steps_close(&steps, l->budget);
 }
 
@@ -168,7 +170,7 @@ static void print_stats(const struct outcome *whole, bool all, FILE *out) {
 /* The verdict comes first. It is repeated as the last line after long output or a long search.
  * The reasons why it is vacuous stand next to it, or with --quiet among the messages.
  * A file is read from its top, but a terminal keeps the last lines in view, so there the
- * counterexample follows the statistics, unless those were asked for. */
+ * counterexample follows the statistics and the table of properties, except with --stats. */
 void print_report(const struct loaded *l, const struct outcome *outcome,
                   const struct rerun *rerun, FILE *out) {
   const bool all = l->o->value[OPTION_STATS].given;
@@ -181,7 +183,7 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   if (quiet && outcome->n_claims > 1)
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
   if (quiet && !l->o->value[OPTION_NO_DEADLOCK].given)
-    outcome_note_deadlocks(outcome, l->o->messages);
+    outcome_note_deadlocks(outcome, "", l->o->messages);
   if (quiet || outcome->result == NULL)
     return;
   if (outcome->replayed != NULL) {
@@ -198,14 +200,14 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   outcome_print_answer_notes(outcome, out);
   repeats_verdict |= outcome_print_unreached(outcome, out);
   repeats_verdict |= outcome->totals.search_seconds >= CHECK_LONG;
-  if (outcome->replayed != NULL && ends_with_steps)
-    print_counterexample(l, outcome, rerun, out);
   if (outcome->n_claims > 1) {
     fputc('\n', out);
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
     outcome_print_totals(outcome, out);
   }
   print_witnesses(outcome, out);
+  if (outcome->replayed != NULL && ends_with_steps)
+    print_counterexample(l, outcome, rerun, out);
   if (repeats_verdict && (outcome->n_answers == 0 || outcome->verdict == OUTCOME_VIOLATED)) {
     fputc('\n', out);
     vacuous_print(outcome, "", loaded_color(l->o, out), out);

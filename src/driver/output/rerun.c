@@ -187,6 +187,6 @@ void rerun_choose(struct rerun *r, const struct trailfile *trail) {
 }
 
 void rerun_print_trail(const struct rerun *r, FILE *out) {
-  fprintf(out, "\nwritten to %s; this shows it again%s:\n%s\n", r->trail_path,
+  fprintf(out, "written to %s; this shows it again%s:\n%s\n", r->trail_path,
           r->model_is_piped ? ", with the model on standard input" : "", r->trail_command);
 }

@@ -31,11 +31,15 @@ bool ltl_hint_at_arrow(struct diag *diag, struct span error) {
   if (error.source == NULL)
     return false;
   const char *text = error.source->text;
-  const size_t tip = error.begin + strspn(text + error.begin, "=");
-  if (tip < 2 || text[tip] != '>' || text[tip - 1] != '=')
+  const size_t tip = error.begin + strspn(text + error.begin, "=-");
+  size_t tail = tip;
+  while (tail > 0 && (text[tail - 1] == '=' || text[tail - 1] == '-'))
+    tail--;
+  if (tail == 0 || text[tip] != '>' || tip - tail < (text[tail] == '=' ? 1u : 2u))
     return false;
-  diag_hint(diag, text[tip - 2] == '<'
-                      ? "in a formula, an equivalence is written '<->'"
+  diag_hint(diag, text[tail - 1] == '<' ? "in a formula, an equivalence is written '<->'"
+                  : text[tail] == '-'
+                      ? "an arrow or implication is written '->'"
                       : "an arrow or implication is written '->', and 'at least' is '>='");
   return true;
 }
@@ -61,6 +65,9 @@ void ltl_hint_at_words(struct diag *diag, const struct source *source) {
     ltl_hint_at_leads_to(diag);
     return;
   }
+  for (uint32_t i = 0; i < source->length; i++)
+    if (source->text[i] == '>' && ltl_hint_at_arrow(diag, (struct span){source, i, i}))
+      return;
   for (; t.kind != LTL_T_END; before = t, t = ltl_token_at(source, t.end)) {
     if (ltl_token_is(source, t, "F") || ltl_token_is(source, t, "G")) {
       diag_hint(diag, "here G, always, is written [], and F, eventually, <>");

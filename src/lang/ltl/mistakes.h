@@ -15,15 +15,15 @@ void ltl_warn_other_notation(struct diag *, const char *text, struct span);
 /* After a syntax error, adds the hint that this word is an operator and cannot be a name. */
 void ltl_hint_at_reserved(struct diag *, const char *word, uint32_t length);
 
-/* After a syntax error, adds a hint if the text uses G or F, the operators of other notations,
- * or an operator such as `next` as a name. */
+/* After a syntax error, adds a hint if the text uses G, F or =>, the operators of other
+ * notations, or an operator such as `next` as a name. */
 void ltl_hint_at_words(struct diag *, const struct source *);
 
 /* Says how to write the leads-to operator of TLA+. */
 void ltl_hint_at_leads_to(struct diag *);
 
-/* After a syntax error that begins within "=>", "==>" or "<=>", says how to write that. False
- * if it is elsewhere. */
+/* After a syntax error that begins within "=>", "==>", "-->" or "<=>", says how to write that.
+ * False if it is elsewhere. */
 bool ltl_hint_at_arrow(struct diag *, struct span error);
 
 #endif

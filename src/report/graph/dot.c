@@ -53,7 +53,7 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
   for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
     struct value value;
-    if (!value_read_at(shape, at, state, &value) || value.is_own_channel ||
+    if (!value_read_at(shape, at, state, &value) || value.is_own_channel || value.is_internal ||
         ((!v->is_location || v->is_unit) && value.is_zero))
       continue;
     fputs("\\n", g->out);
@@ -120,7 +120,7 @@ static bool is_marked(const struct graph *g, uint64_t from, struct ts_event even
 static void dot_edge(const struct graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200], text[DOT_LABEL + 8];
-  const struct steps_label_options how = {g->inside, length, .statements = true};
+  const struct steps_label_options how = {g->inside, length, .statements = true, .edge = edge};
   steps_label(g->ts, &how, before, edge->event, label, sizeof label);
   shorten(label, text, sizeof text);
   unsigned long long a = from;

@@ -209,16 +209,16 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
   print_unchecked(run, out);
 }
 
-void outcome_note_deadlocks(const struct outcome *run, FILE *out) {
+void outcome_note_deadlocks(const struct outcome *run, const char *prefix, FILE *out) {
   uint64_t n = 0;
   if (run->verdict != OUTCOME_VERIFIED || run->result == NULL || run->system == NULL ||
       run->n_answers > 0 || run->ends_are_errors)
     return;
   if (skips_end_states(run))
-    fputs("note: deadlocks were not checked; add --property safety\n", out);
+    fprintf(out, "%snote: deadlocks were not checked; add --property safety\n", prefix);
   else if (outcome_deadlocks(run, &n) && n > 0 && run->components == NULL)
-    fprintf(out, "note: the model %s deadlock; --property deadlock makes that an error\n",
-            run->abstracted != NULL ? "might" : "can");
+    fprintf(out, "%snote: the model %s deadlock; --property deadlock makes that an error\n",
+            prefix, run->abstracted != NULL ? "might" : "can");
 }
 
 void outcome_write_not_covered(const struct outcome *run, struct json *json) {

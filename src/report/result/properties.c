@@ -3,6 +3,7 @@
 #include "report/outcome.h"
 
 #include "base/utf8.h"
+#include "ts/claim.h"
 
 #include <string.h>
 
@@ -23,6 +24,15 @@ static const char *word_of(const struct outcome_claim *c) {
   return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
 }
 
+/* Only the counterexample that is shown has been analysed. */
+static const char *remark_of(const struct outcome *run, const struct outcome_claim *c) {
+  if (run->result == NULL || run->result->error.kind != c->error)
+    return c->error == SEARCH_INVALID_END ? OUTCOME_DEADLOCK : "";
+  const struct claim *shown = run->shape->product_of;
+  const bool is_shown = shown != NULL && c->name != NULL && strcmp(shown->name, c->name) == 0;
+  return is_shown || c->error == SEARCH_INVALID_END ? outcome_remark(run) : "";
+}
+
 void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
   const int width = widest_property(run);
   size_t word = 0;
@@ -37,12 +47,11 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
       outcome_print_word(c->verdict, out, color);
     fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
             c->is_undecided ? "its search ended at this error: " : "", c->sentence);
-    if (c->error == SEARCH_INVALID_END)
-      fputs(run->result != NULL && run->result->error.kind == c->error ? outcome_remark(run)
-                                                                       : OUTCOME_DEADLOCK,
-            out);
+    fputs(remark_of(run, c), out);
     if (c->verdict != OUTCOME_INCONCLUSIVE && c->error == SEARCH_NO_ERROR && !c->has_trail)
       fputs(audit_summary_caveat(&run->audit), out);
+    if (c->is_implied && c->verdict == OUTCOME_VERIFIED)
+      fputs("; deadlocks were not checked", out);
     if (c->trail_file != NULL)
       fprintf(out, "; see %s", c->trail_file);
     fputc('\n', out);

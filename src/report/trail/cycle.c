@@ -65,7 +65,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
     f->cycle->values = values;
   } else {
     f->cycle->constant &= ~propositions_changed(f->cycle->values, values);
-    f->cycle->is_deadlock = steps_is_deadlocked(f->ts, edge->event, state, length);
+    f->cycle->is_deadlock = steps_is_deadlocked(f->ts, edge, state, length);
     movers_of_event(f->movers, f->state, f->length, edge->event, note_move, f);
     f->is_stopped = !movers_of_state(f->movers, f->state, f->length, note_enabled, f);
   }

@@ -86,8 +86,8 @@ static void write_note(void *context, const struct inside_note *note) {
 }
 
 /* Writes one process's part of an action. Messages and prints go with the first mover. */
-static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inner,
-                       bool is_first) {
+static void write_move(struct writer *w, const struct ts_edge *edge, const struct ts_mover *m,
+                       uint32_t inner, bool is_first) {
   struct json *json = w->json;
   json_open_object(json, NULL, true);
   json_put_string(json, "process", steps_mover(w->ts->shape, m));
@@ -95,7 +95,7 @@ static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inne
   json_put_string(json, "from", m->from);
   json_put_string(json, "to", m->to);
   json_put_string(json, "statement",
-                  w->form == RUN_JSON_PAGE ? steps_statement(w->ts->shape, m)
+                  w->form == RUN_JSON_PAGE ? steps_statement_in(w->ts->shape, edge, m)
                                            : steps_stable_statement(w->ts->shape, m));
   if (w->form == RUN_JSON_PAGE) {
     json_put_bool(json, "shown", w->details->rank[inner] == DETAILS_SHOWN);
@@ -109,7 +109,7 @@ static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inne
 }
 
 /* The page also gets the later statements that the text shows, and no implicit ones. */
-static void write_moves(struct writer *w) {
+static void write_moves(struct writer *w, const struct ts_edge *edge) {
   const struct ts_shape *shape = w->ts->shape;
   const struct details *d = w->details;
   const bool is_page = w->form == RUN_JSON_PAGE;
@@ -121,7 +121,7 @@ static void write_moves(struct writer *w) {
         d->rank[i] == DETAILS_SHOWN ||
         (i < d->n_listed && !(is_page && steps_is_implicit(shape, d->action[i])));
     for (uint32_t m = 0; is_listed && m < shape->action[d->action[i]].n_movers; m++)
-      write_move(w, &shape->action[d->action[i]].mover[m], i, m == 0);
+      write_move(w, edge, &shape->action[d->action[i]].mover[m], i, m == 0);
   }
   json_close_array(w->json);
 }
@@ -176,7 +176,7 @@ static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
   json_put_unsigned(w->json, "step", n);
   wording_event(w->ts->shape, edge->event, w->previous, text, sizeof text);
   json_put_string(w->json, "text", *text == '\0' ? NULL : text);
-  write_moves(w);
+  write_moves(w, edge);
   if (w->form == RUN_JSON_PAGE)
     write_output(w);
   details_write_wraps(w->details, w->json, "wraps");

@@ -212,7 +212,7 @@ static const char *rendezvous_text(struct sequence *s, const char *text) {
 }
 
 /* Adds inner step i: as a rendezvous, as its message, or else as its statement. */
-static void add_action(struct sequence *s, uint32_t i) {
+static void add_action(struct sequence *s, const struct ts_edge *edge, uint32_t i) {
   const struct details *d = s->details;
   const struct ts_action *action = &s->ts->shape->action[d->action[i]];
   struct operation op = {s, d->transfer[i], column_of(s, action, 0), NULL};
@@ -233,7 +233,8 @@ static void add_action(struct sequence *s, uint32_t i) {
     add_operation(s, &op);
   else if (d->rank[i] == DETAILS_SHOWN ||
            (s->has_fault && d->failed == TS_NONE && i + 1 == d->n_steps))
-    add_row(s, SEQUENCE_LOCAL, op.column, steps_statement(s->ts->shape, action->mover));
+    add_row(s, SEQUENCE_LOCAL, op.column,
+            steps_statement_in(s->ts->shape, edge, action->mover));
 }
 
 static void add_event(struct sequence *s, const struct ts_edge *edge, const uint8_t *after) {
@@ -250,7 +251,7 @@ static void add_event(struct sequence *s, const struct ts_edge *edge, const uint
   }
   details_abridge(s->details, s->inside, false);
   for (uint32_t i = 0; i < s->details->n_steps; i++)
-    add_action(s, i);
+    add_action(s, edge, i);
 }
 
 /* Wraps are shown under any filter. */

@@ -23,6 +23,11 @@ int steps_columns(FILE *out) {
   return columns == 0 ? STEPS_COLUMNS : (int)columns;
 }
 
+void steps_gap(const struct steps *steps) {
+  if (terminal_columns(steps->out) == 0)
+    fputc('\n', steps->out);
+}
+
 /* Finds the longest folder that contains the files of all statements. */
 static void find_folder(struct steps *steps) {
   const struct ts_shape *shape = steps->ts->shape;
@@ -97,13 +102,14 @@ void steps_close(struct steps *steps, struct budget *budget) {
 
 /* Prints one mover's line. The process and position are omitted if they repeat those of `last`,
  * which is NULL on the first line of a step. */
-static void print_mover(const struct steps *steps, const char *number, const struct ts_mover *m,
+static void print_mover(const struct steps *steps, const struct ts_edge *edge,
+                        const char *number, const struct ts_mover *m,
                         const struct ts_mover *last, bool follows_gap) {
   const struct ts_shape *shape = steps->ts->shape;
   char position[STEPS_POSITION_SIZE], before[STEPS_POSITION_SIZE] = "", text[600];
   const char *name = steps_mover(shape, m);
   position_text(steps, m, position, sizeof position);
-  steps_mover_text(shape, m, steps_statement(shape, m), text, sizeof text);
+  steps_mover_text(shape, m, steps_statement_in(shape, edge, m), text, sizeof text);
   if (last != NULL && strcmp(name, steps_mover(shape, last)) == 0) {
     name = "";
     position_text(steps, last, before, sizeof before);
@@ -136,8 +142,8 @@ static void print_custom_event(const struct steps *steps, uint64_t number, const
 }
 
 /* In an abridged step, the output of a print statement stands for it. */
-static void print_movers(const struct steps *steps, uint64_t number, const uint32_t *action,
-                         uint32_t n) {
+static void print_movers(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
+                         const uint32_t *action, uint32_t n) {
   const struct ts_shape *shape = steps->ts->shape;
   const struct ts_mover *last = NULL;
   char text[24];
@@ -156,7 +162,7 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
     fputs(is_open ? "\n" : "", steps->out);
     is_open = false;
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++) {
-      print_mover(steps, label, &shape->action[action[i]].mover[m], last, follows_gap);
+      print_mover(steps, edge, label, &shape->action[action[i]].mover[m], last, follows_gap);
       follows_gap = false;
       last = &shape->action[action[i]].mover[m];
       label = "";
@@ -197,7 +203,7 @@ static void print_step(const struct steps *steps, uint64_t number, const struct 
   if (wording_event(steps->ts->shape, edge->event, before, text, sizeof text))
     print_custom_event(steps, number, text);
   else
-    print_movers(steps, number, action, n);
+    print_movers(steps, number, edge, action, n);
   print_wraps(steps);
   print_fault(steps, edge);
   if (after == NULL)

@@ -83,6 +83,8 @@ void steps_output(const struct steps *, struct ts_event, const uint8_t *before,
 
 /* The line width: the terminal's, or else 96. */
 int steps_columns(FILE *);
+/* Prints an empty line, except on a terminal, where it would push a step out of view. */
+void steps_gap(const struct steps *);
 
 /* A step function for search_replay(); the context is the struct steps. */
 bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,

@@ -75,10 +75,15 @@ const char *steps_stable_statement(const struct ts_shape *shape, const struct ts
   return *text == '\0' && has_statements(shape) ? "the process ends" : text;
 }
 
-/* The stutter step is the last action of a product. */
-bool steps_is_deadlocked(const struct ts *ts, struct ts_event event, const uint8_t *state,
+/* The last action of a product is the stutter step, or a model error of the claim. That error
+ * says nothing about whether processes can move. */
+static bool is_of_claim(const struct ts_shape *shape, const struct ts_edge *edge) {
+  return shape->product_of != NULL && edge->event.action == shape->n_actions - 1;
+}
+
+bool steps_is_deadlocked(const struct ts *ts, const struct ts_edge *edge, const uint8_t *state,
                          uint32_t length) {
-  if (ts->shape->product_of == NULL || event.action != ts->shape->n_actions - 1)
+  if (!is_of_claim(ts->shape, edge) || edge->kind == TS_MODEL_ERROR)
     return false;
   const uint8_t *system = ts_product_system(state);
   return !ts_is_valid_end(ts_product_model(ts), system, length - (uint32_t)(system - state));
@@ -89,6 +94,13 @@ const char *steps_statement(const struct ts_shape *shape, const struct ts_mover 
     return "(no process can move)";
   const char *text = m->text == NULL ? "" : m->text;
   return *text == '\0' && has_statements(shape) ? VALUE_ENDED : text;
+}
+
+const char *steps_statement_in(const struct ts_shape *shape, const struct ts_edge *edge,
+                               const struct ts_mover *m) {
+  if (edge != NULL && edge->kind == TS_MODEL_ERROR && is_of_claim(shape, edge))
+    return "(cannot be evaluated)";
+  return steps_statement(shape, m);
 }
 
 const char *steps_fault_kind(const struct ts_fault *fault, const struct ts_edge *edge) {
@@ -141,8 +153,8 @@ static void label_action(const struct ts_shape *shape, const struct ts_action *a
     char one[600];
     if (used + 1 >= size)
       return;
-    const char *statement =
-        how->is_stable ? steps_stable_statement(shape, mover) : steps_statement(shape, mover);
+    const char *statement = how->is_stable ? steps_stable_statement(shape, mover)
+                                           : steps_statement_in(shape, how->edge, mover);
     if (how->statements && *statement != '\0')
       snprintf(one, sizeof one, "%s", statement);
     else

@@ -15,11 +15,14 @@ const char *steps_mover(const struct ts_shape *, const struct ts_mover *);
 
 /* The text of the mover's statement, or "the process ends". */
 const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
+/* The same within an event, which may be a model error of the claim. */
+const char *steps_statement_in(const struct ts_shape *, const struct ts_edge *,
+                               const struct ts_mover *);
 /* The same for trail files, JSON and other output for programs, whose words never change. */
 const char *steps_stable_statement(const struct ts_shape *, const struct ts_mover *);
 
-/* True if a claim takes this step alone, in a state that is no valid end of the system. */
-bool steps_is_deadlocked(const struct ts *, struct ts_event, const uint8_t *state,
+/* True if a claim takes this step alone because the system is stuck outside a valid end. */
+bool steps_is_deadlocked(const struct ts *, const struct ts_edge *, const uint8_t *state,
                          uint32_t length);
 
 /* The mover's statement, preceded by "from -> to" in languages with named locations. */
@@ -54,10 +57,11 @@ uint32_t steps_inner(const struct ts *, struct inside *, const uint8_t *before, 
 bool steps_is_implicit(const struct ts_shape *, uint32_t action);
 
 struct steps_label_options {
-  struct inside *inside; /* finds the steps inside an event, or NULL */
-  uint32_t length;       /* of the source state */
-  bool statements;       /* omit locations, which the graph's nodes already show */
-  bool is_stable;        /* uses steps_stable_statement() */
+  struct inside *inside;      /* finds the steps inside an event, or NULL */
+  uint32_t length;            /* of the source state */
+  bool statements;            /* omit locations, which the graph's nodes already show */
+  bool is_stable;             /* uses steps_stable_statement() */
+  const struct ts_edge *edge; /* of the event; may be NULL if that has a successor */
 };
 
 /* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to

@@ -114,7 +114,7 @@ static void explain_error(struct analysis *f, const struct search_error *error,
     explain_values(f, error, why);
     why->lacks_channel = lacks_channel(f->ts->shape, error, why->values);
     why->is_deadlock =
-        f->n > 0 && steps_is_deadlocked(f->ts, f->edge.event, f->last, f->last_length);
+        f->n > 0 && steps_is_deadlocked(f->ts, &f->edge, f->last, f->last_length);
     break;
   default:
     break;
@@ -189,6 +189,38 @@ static void hint_at_end_label(const struct ts_waiters *waiters, const struct ste
           indent, "", n == 1 ? idle->process : "each blocked process", indent + 6, "");
 }
 
+/* True if the proctype of the edges [first, end) is active, or some statement runs it. */
+static bool is_started(const struct ts_shape *shape, const struct ts_statement *first,
+                       const struct ts_statement *end) {
+  uint32_t low = first->from, high = first->from;
+  for (const struct ts_statement *s = first; s < end; s++) {
+    if (s->is_initial)
+      return true;
+    low = s->from < low ? s->from : low;
+    high = s->from > high ? s->from : high;
+  }
+  for (uint32_t i = 0; i < ts_notes(shape)->n_statements; i++) {
+    const uint32_t start = ts_notes(shape)->statement[i].starts;
+    if (start >= low && start <= high)
+      return true;
+  }
+  return false;
+}
+
+/* The edges of a proctype are adjacent, and unreachable statements follow all edges. */
+static void hint_at_unstarted(const struct steps *steps) {
+  const struct ts_shape *shape = steps->ts->shape;
+  const struct ts_statement *s = ts_notes(shape)->statement;
+  const uint32_t n = ts_notes(shape)->n_statements;
+  for (uint32_t first = 0, end = 0; first < n && s[first].from != TS_NONE; first = end) {
+    while (end < n && s[end].from != TS_NONE && strcmp(s[end].process, s[first].process) == 0)
+      end++;
+    if (!is_started(shape, s + first, s + end))
+      fprintf(steps->out, "%*shint: proctype %s is never started: make it active, or run it\n",
+              steps->number_width + 2, "", s[first].process);
+  }
+}
+
 /* steps->previous is the last state by then. */
 void why_print(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
@@ -205,13 +237,14 @@ void why_print(const struct why *why, const struct steps *steps) {
   cycle_print(&why->cycle, steps);
   if (!why->is_stuck)
     return;
-  fprintf(steps->out, "\n%*s%snobody can move%s in this state:\n", indent, "",
+  steps_gap(steps);
+  fprintf(steps->out, "%*s%snobody can move%s in this state:\n", indent, "",
           style_on(steps->color, STYLE_BAD), style_off(steps->color));
   struct steps last = *steps;
   last.waiters = &why->waiters;
   steps_state(&last, steps->previous, false);
   if (why->waiters.n > 0)
-    fputc('\n', steps->out);
+    steps_gap(steps);
   waiters_print(&why->waiters, steps);
   const struct ts_position *trace = &why->waiters.unfinished;
   if (trace->file != NULL)
@@ -219,6 +252,8 @@ void why_print(const struct why *why, const struct steps *steps) {
             "%*sthe trace is unfinished: it waits at %s:%u, which has no end label\n", indent,
             "", trace->file, trace->line);
   hint_at_end_label(&why->waiters, steps);
+  if (why->is_deadlock)
+    hint_at_unstarted(steps);
 }
 
 /* ---- JSON ---- */

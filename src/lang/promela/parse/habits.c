@@ -81,7 +81,8 @@ void promela_hint_temporal(struct promela_parser *p, const char *word) {
 /* Hints for an unexpected '='. */
 static void hint_for_assign(struct promela_parser *p, const char *wanted) {
   const enum promela_token_kind before = p->consumed;
-  if (before == PROMELA_T_PLUS || before == PROMELA_T_MINUS || before == PROMELA_T_STAR)
+  if ((before >= PROMELA_T_PLUS && before <= PROMELA_T_SHR) ||
+      (before >= PROMELA_T_BAND && before <= PROMELA_T_BOR))
     promela_hint(p, "there is no '%s='; write x = x %s …", promela_token_name(before),
                  promela_token_name(before));
   else if (promela_peek(p)->kind == PROMELA_T_LT)
@@ -128,13 +129,34 @@ static bool hint_for_c(struct promela_parser *p, const char *wanted) {
   return hint != NULL;
 }
 
+/* True for a '=' that begins the body of a macro, and for a ';' that ends it. */
+static bool is_stray_in_macro(struct span spelled) {
+  if (spelled.source == NULL || spelled.end != spelled.begin + 1)
+    return false;
+  const struct source *source = spelled.source;
+  const char *sign = source->text + spelled.begin;
+  if (*sign == ';') /* before a comment, or the end of the line or text */
+    return strchr("/\r\n", sign[1 + strspn(sign + 1, " \t")]) != NULL;
+  const char *at = source->text + source->line[source_line(source, spelled.begin) - 1];
+  at += strspn(at, "# \t");
+  if (*sign != '=' || strncmp(at, "define", 6) != 0)
+    return false;
+  at += 6 + strspn(at + 6, " \t");
+  at += strcspn(at, "=( \t");
+  if (*at == '(')
+    at += strcspn(at, ")");
+  return at + strspn(at, ") \t") == sign;
+}
+
 /* Adds at most one hint to a syntax error. The context is recognised by phrases in `wanted`, so
  * these must match the callers' texts. */
 void promela_hint_for(struct promela_parser *p, const char *wanted) {
   const char *spelled = arena_text(p->arena, p->token.text, p->token.length);
   if (ltl_hint_at_arrow(p->diag, p->token.position.span))
     return;
-  if (promela_at(p, PROMELA_T_ASSIGN))
+  if (is_stray_in_macro(p->token.position.spelled))
+    promela_hint(p, "a macro is defined without '=' and ';', as in #define N 2");
+  else if (promela_at(p, PROMELA_T_ASSIGN))
     hint_for_assign(p, wanted);
   else if (strstr(wanted, "first option of 'if'") != NULL)
     promela_hint(p, CHOICE);

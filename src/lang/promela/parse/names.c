@@ -185,10 +185,10 @@ static const char *later_owner(const struct promela_parser *p, const char *name)
 }
 
 /* True if the unparsed text seems to declare this name: as an inline, a type, a variable or a
- * constant of mtype. */
+ * constant of mtype. Fields, parameters and functions of C do not count. */
 static bool is_declared_later(const struct promela_parser *p, const char *name) {
   enum promela_token_kind last = PROMELA_T_END;
-  bool declares = false;
+  bool declares = false, in_typedef = false, in_parentheses = false;
   if (diag_errors(p->diag) > DIAG_MAX)
     return false; /* the hint would not be printed */
   for (const struct promela_token *at = p->frames.at[0].at; at < p->frames.at[0].end; at++) {
@@ -198,9 +198,13 @@ static bool is_declared_later(const struct promela_parser *p, const char *name) 
         last >= PROMELA_T_TYPE_BIT || last == PROMELA_T_INLINE || last == PROMELA_T_TYPEDEF;
     declares = (begins || declares) && (is_in_declaration(kind) ||
                                         (kind == PROMELA_T_LBRACE && last != PROMELA_T_NAME));
+    const bool is_function = last != PROMELA_T_INLINE && at + 1 < p->frames.at[0].end &&
+                             at[1].kind == PROMELA_T_LPAREN;
     if (declares && (begins || last == PROMELA_T_COMMA || last == PROMELA_T_LBRACE) &&
-        token_is(at, name))
+        !in_typedef && !in_parentheses && !is_function && token_is(at, name))
       return true;
+    in_typedef = last == PROMELA_T_TYPEDEF || (in_typedef && kind != PROMELA_T_RBRACE);
+    in_parentheses = kind == PROMELA_T_LPAREN || (in_parentheses && kind != PROMELA_T_RPAREN);
     last = kind;
   }
   return false;
@@ -215,6 +219,10 @@ static void hint_for_unknown(struct promela_parser *p, const struct promela_name
                  name->text);
   else if (known != NULL)
     promela_hint(p, "%s", known);
+  else if (owner != NULL && (p->in_formula || p->is_command_line))
+    promela_hint(p,
+                 "'%s' is local to '%s': write %s:%s, or declare it outside of the processes",
+                 name->text, owner, owner, name->text);
   else if (owner != NULL)
     promela_hint(p,
                  "'%s' of '%s' is seen by that process alone; what processes share is "
