@@ -19,7 +19,7 @@ active [5] proctype diner() {
 }`;
 const WIDE = `mtype = { commit };
 chan votes = [3] of { mtype };
-active [3] proctype participant() { votes!commit }
+active [3] proctype participant() { len(votes) == _pid -> votes!commit }
 active proctype coordinator() {
   mtype decision = commit;
   full(votes) -> votes?decision; false

@@ -185,10 +185,12 @@ static const char *later_owner(const struct promela_parser *p, const char *name)
 }
 
 /* True if the unparsed text seems to declare this name: as an inline, a type, a variable or a
- * constant of mtype. Fields, parameters and functions of C do not count. */
+ * constant of mtype. Fields, parameters, locals of later bodies and functions of C do not
+ * count. */
 static bool is_declared_later(const struct promela_parser *p, const char *name) {
   enum promela_token_kind last = PROMELA_T_END;
-  bool declares = false, in_typedef = false, in_parentheses = false;
+  bool declares = false, in_other = false, in_parentheses = false;
+  uint32_t depth = 0; /* of braces in that other scope */
   if (diag_errors(p->diag) > DIAG_MAX)
     return false; /* the hint would not be printed */
   for (const struct promela_token *at = p->frames.at[0].at; at < p->frames.at[0].end; at++) {
@@ -201,9 +203,13 @@ static bool is_declared_later(const struct promela_parser *p, const char *name) 
     const bool is_function = last != PROMELA_T_INLINE && at + 1 < p->frames.at[0].end &&
                              at[1].kind == PROMELA_T_LPAREN;
     if (declares && (begins || last == PROMELA_T_COMMA || last == PROMELA_T_LBRACE) &&
-        !in_typedef && !in_parentheses && !is_function && token_is(at, name))
+        !in_other && !in_parentheses && !is_function && token_is(at, name))
       return true;
-    in_typedef = last == PROMELA_T_TYPEDEF || (in_typedef && kind != PROMELA_T_RBRACE);
+    in_other |= last == PROMELA_T_TYPEDEF || last == PROMELA_T_INLINE ||
+                kind == PROMELA_T_INIT || kind == PROMELA_T_NEVER;
+    depth += in_other && kind == PROMELA_T_LBRACE;
+    if (depth > 0 && kind == PROMELA_T_RBRACE)
+      in_other = --depth > 0;
     in_parentheses = kind == PROMELA_T_LPAREN || (in_parentheses && kind != PROMELA_T_RPAREN);
     last = kind;
   }
