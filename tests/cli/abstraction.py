@@ -4,7 +4,7 @@
 import sys
 from pathlib import Path
 
-from harness import large, main
+from harness import huge, large, main
 
 INPUTS = Path(__file__).resolve().parents[1] / "faults" / "inputs"
 SETS = ["--engine", "symbolic", "--force"]
@@ -33,6 +33,22 @@ def check_one_core_starts_the_engine_before_the_leader(t):
         t.environment["CAIRN_SYMBOLIC"] = way
         answer = t.check(str(INPUTS / "houses-share-taps.pml"))
         assert answer["engine"] == "symbolic" and answer["totals"]["searches"] == 2, answer["totals"]
+
+
+@huge
+def check_slow_sets_go_on_beside_a_slower_search(t):
+    t.file("m.pml", """byte a, b, c;
+active proctype Mix() {
+  do
+  :: a = (a * 5 + b + c + 1) % 48
+  :: b = (b * 7 + a * c + 3) % 48
+  :: c = (c * 11 + a * b + 5) % 48; assert(a + b + c < 200)
+  od
+}
+active proctype Slow() { int i; do :: d_step { for (i : 1 .. 20000) { skip }; assert(i > 0); i = 0 } od }
+""")
+    answer = t.check("m.pml")
+    assert answer["engine"] == "symbolic" and answer["sets"]["work"] > max(2 ** 24, 100 * answer["states"]["stored"])
 
 
 def check_coinciding_paths_end_the_first_search(t):

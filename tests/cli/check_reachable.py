@@ -92,7 +92,7 @@ def check_other_languages(t):
 
 
 def check_a_witness_survives_a_checkpoint(t):
-    endless = t.file("m.pml", "int n; byte k;\nactive proctype P() { do :: n = 5 * n + 1; k = 1 :: n == -1 -> k = 2 od }")
+    endless = t.file("m.pml", "int n; byte k;\nactive proctype P() { do :: n = 5*n + 1; k = 1 :: n == -1 -> k = 2 od }")
     t.run("check", endless, "--reachable", "k == 1", "--time", "0.5", "--checkpoint", "saved", status=3)
     (t.folder / "m.reachable-1.trail").unlink()
     answer = json.loads(t.run("check", endless, "--resume", "saved", "--time", "0.3", "--json", "-", status=3).stdout)

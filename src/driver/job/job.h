@@ -107,7 +107,8 @@ struct job {
   uint8_t *executed;            /* by statement: some search has executed it */
   struct outcome_totals totals; /* of the searches that have ended */
   uint64_t cost;                /* of these */
-  /* Of the leader, until its last round: the cost of a state, and the states of a level. */
+  /* At the leader's last round: the cost of a state, with its first search, and the states of a
+   * level. */
   uint64_t state_cost, level_width;
   struct outcome_vacuity vacuity;
   /* The attempts that are being worked on form a stack, so that they can be freed if an arena
