@@ -105,8 +105,9 @@ static uint64_t run_short(const struct activity_slice *s) {
 
 /* The bits that the wide variables of the profile need in all. */
 static double clock_bits(struct profile *profile) {
-  const struct profile_table table =
-      profile == NULL ? (struct profile_table){0} : profile_rank(profile, NULL);
+  if (profile == NULL)
+    return 0;
+  const struct profile_table table = profile_rank(profile, NULL);
   double bits = 0;
   for (uint32_t i = 0; i < table.n; i++)
     if (table.row[i].kind <= PROFILE_ARRAY &&

@@ -192,7 +192,7 @@ static void hint_at_end_label(const struct ts_waiters *waiters, const struct ste
 /* True if the proctype of the edges [first, end) is active, or some statement runs it. */
 static bool is_started(const struct ts_shape *shape, const struct ts_statement *first,
                        const struct ts_statement *end) {
-  uint32_t low = first->from, high = first->from;
+  uint32_t low = first->from, high = low;
   for (const struct ts_statement *s = first; s < end; s++) {
     if (s->is_initial)
       return true;
