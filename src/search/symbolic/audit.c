@@ -57,6 +57,14 @@ static bool test_successor(void *audit, const struct ts_edge *edge, const uint8_
   return a->report->complaint == NULL && spend(a);
 }
 
+/* An undefined atom is no violation in the condition of a test for vacuity. */
+static bool violates(const struct oracle *o, const struct claim *claim) {
+  uint32_t fault = TS_NONE;
+  if (claim->condition != NULL && claim->n_atoms > 0)
+    ts_code(o->ts)->letter(o->ts, o->row, o->length, claim->first_atom, claim->n_atoms, &fault);
+  return fault == TS_NONE && invariant_wait(o->ts, claim, o->row, o->length) == TS_NONE;
+}
+
 static void test_state(struct audit *a) {
   struct space *s = a->space;
   struct oracle *o = &s->oracle;
@@ -75,7 +83,7 @@ static void test_state(struct audit *a) {
   for (uint32_t i = 0; i < s->options->n_questions; i++)
     if (s->options->question[i].kind == SYMBOLIC_INVARIANT &&
         (a->holds != NULL ? a->holds[i] : r->answer[i].verdict == SYMBOLIC_OPEN) &&
-        invariant_wait(o->ts, s->options->question[i].claim, o->row, o->length) == TS_NONE)
+        violates(o, s->options->question[i].claim))
       r->complaint = "a state of the set violates a formula that was found to hold";
 }
 
