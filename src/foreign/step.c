@@ -122,11 +122,11 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
   (void)length;
   const enum guard_crash crash = foreign_call(g.f, call_successors, &g);
   if (crash == GUARD_STOPPED)
-    return 2;
+    return TS_STOPPED;
   if (crash != GUARD_OK && !g.is_done)
     stop_with(&g, g.f->crash_fault + crash - GUARD_SEGV);
   *cursor = g.from;
-  return g.is_full ? 1 : 0;
+  return g.is_full ? TS_MORE : TS_DONE;
 }
 
 struct initial_call {

@@ -98,7 +98,7 @@ static const uint64_t *ruled_out(const struct net_backward *b, const uint8_t *st
 }
 
 /* Appends the predecessors for the actions that are not in `skip`, dropping rows that overflow.
- * Returns 1 if the batch is full and more follow from *cursor on, and otherwise 0. */
+ * Returns TS_DONE or TS_MORE. */
 static int32_t list_predecessors(const struct net_backward *b, const uint8_t *state,
                                  struct ts_event *cursor, const uint64_t *skip,
                                  struct ts_batch *out) {

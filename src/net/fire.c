@@ -303,9 +303,9 @@ int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_ev
     w.from++;
   uint32_t left = f->ranked == NULL ? fire_all(&w) : fire_highest(w);
   if (left == TS_NONE)
-    return 0;
+    return TS_DONE;
   *cursor = (struct ts_event){left, 0};
-  return 1;
+  return TS_MORE;
 }
 
 /* Each unit contributes its largest range, and each counter all the actions it watches. f->unit
@@ -361,5 +361,5 @@ bool fire_predecessor(const struct fire *f, uint32_t action, const uint8_t *stat
 bool fire_any(const struct fire *f, const uint8_t *state) {
   struct ts_batch none = {.n = 0};
   struct ts_event cursor = {0, 0};
-  return fire_successors(f, state, &cursor, NULL, &none) != 0;
+  return fire_successors(f, state, &cursor, NULL, &none) != TS_DONE;
 }

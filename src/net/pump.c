@@ -165,7 +165,7 @@ static bool write_path(const struct tree *t, struct pump *pump) {
  * the next free node; one that is not TS_FINE has overflowed a counter and is ignored. */
 static bool expand(struct tree *t, uint32_t i, struct pump *pump) {
   struct ts_event cursor = {0, 0};
-  for (int32_t more = 1; more != 0;) {
+  for (int32_t more = TS_MORE; more != TS_DONE;) {
     if (!reserve_node(t)) {
       t->work = UINT64_MAX;
       return false;

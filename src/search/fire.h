@@ -30,12 +30,12 @@ static inline bool worker_fire(struct worker *w, const struct open *open,
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n;
   int32_t left = ts_code(ts)->successors(ts, open->row, open->length, cursor, skip, batch);
-  if (left == 2)
+  if (left == TS_STOPPED)
     batch->n = from;
-  assert(left == 0 || batch->n > from || w->search->stop);
+  assert(left == TS_DONE || batch->n > from || w->search->stop);
   if (w->reducer.sorts_events)
     worker_sort_events(w, batch, from);
-  return left != 0;
+  return left != TS_DONE;
 }
 
 /* Offers a state with its rows [from, n) to the audit. Under a second reduction, these need not

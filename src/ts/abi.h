@@ -7,7 +7,7 @@
 #ifndef CAIRN_TS_ABI_H
 #define CAIRN_TS_ABI_H
 
-#define TS_ABI 19u /* incremented whenever a declaration or contract here changes */
+#define TS_ABI 20u /* incremented whenever a declaration or contract here changes */
 
 #ifdef CAIRN_GENERATED
 typedef signed char int8_t;
@@ -139,6 +139,15 @@ struct ts_lister {
   void *context;
 };
 
+/* The result of listing successors or predecessors. After the last two, the rows that were
+ * appended are invalid. */
+enum ts_status {
+  TS_DONE,    /* all have been appended */
+  TS_MORE,    /* the batch is full: call again with the cursor, which is at the next event */
+  TS_STOPPED, /* successors only: the batch's tick requested a stop */
+  TS_UNKNOWN  /* predecessors only: they cannot be computed for this state */
+};
+
 /* What a compiled model exports, as `cairn_code`. All functions are pure: they read their
  * arguments and write only through their output parameters. */
 struct ts_code {
@@ -149,10 +158,8 @@ struct ts_code {
   uint32_t (*initial)(const struct ts *, uint32_t which, uint8_t *row);
 
   /* Appends the successors of `state`, starting at *cursor and omitting the actions in the
-   * bitmap `skip`, which may be NULL. The order is always the same. Returns
-   *   0  if all successors have been appended;
-   *   1  if the batch is full: *cursor is the next event, so call again with it;
-   *   2  if out->tick requested a stop: the appended rows are invalid. */
+   * bitmap `skip`, which may be NULL. The order is always the same. Returns an enum ts_status.
+   */
   int32_t (*successors)(const struct ts *, const uint8_t *state, uint32_t length,
                         struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out);
 
@@ -204,11 +211,7 @@ struct ts_code {
    *
    * Appends the predecessors of a state: one row for each pair of a state and an event that
    * leads from it to this one. They may be unreachable, but no reachable one is omitted.
-   * *cursor is {0, 0} in the first call. Returns
-   *   0  if all predecessors have been appended;
-   *   1  if the batch is full: call again with *cursor;
-   *   3  if they cannot be computed for this state: the appended rows are invalid.
-   */
+   * *cursor is {0, 0} in the first call. Returns an enum ts_status. */
   int32_t (*predecessors)(const struct ts *, const uint8_t *state, uint32_t length,
                           struct ts_event *cursor, struct ts_batch *out);
   /* Counts the rows of predecessors() without listing them, so two events from one state count

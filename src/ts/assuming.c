@@ -29,15 +29,15 @@ static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32
   struct assuming *a = forward_of(ts);
   struct ts_event cursor = {0, 0};
   uint32_t n = 0;
-  int32_t more = 1;
-  while (more == 1) {
+  int32_t more = TS_MORE;
+  while (more == TS_MORE) {
     a->list.batch.n = 0;
     more = ts_code(ts)->predecessors(ts, state, length, &cursor, &a->list.batch);
     struct ts_batch suffixes = a->list.batch;
     suffixes.rows += a->prefix;
     n += observed_count(a->observed, state + a->prefix, &suffixes);
   }
-  return more == 0 ? n : TS_NONE;
+  return more == TS_DONE ? n : TS_NONE;
 }
 
 void assuming_close(struct ts *ts) {

@@ -23,7 +23,7 @@ bool predecessors_list_some(struct list *list, const struct ts *ts, const uint8_
                             uint32_t length, enum predecessors_kind kind) {
   struct ts_event cursor = {0, 0};
   list->batch.n = 0;
-  const bool known = fill_once(list, ts, state, length, kind, &cursor) != 3;
+  const bool known = fill_once(list, ts, state, length, kind, &cursor) != TS_UNKNOWN;
   list->batch.n = known ? list->batch.n : 0;
   return known;
 }
@@ -35,8 +35,8 @@ enum predecessors_status predecessors_list(struct list *list, const struct ts *t
   list->batch.n = 0;
   for (;;) {
     const int32_t more = fill_once(list, ts, state, length, kind, &cursor);
-    if (more != 1)
-      return more == 0 ? PREDECESSORS_OK : PREDECESSORS_UNKNOWN;
+    if (more != TS_MORE)
+      return more == TS_DONE ? PREDECESSORS_OK : PREDECESSORS_UNKNOWN;
     if (!list_grow(list))
       return PREDECESSORS_NO_MEMORY;
   }

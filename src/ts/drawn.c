@@ -56,7 +56,8 @@ static void draw(struct drawn *d, const uint8_t *state, uint32_t length, struct 
     struct ts_event cursor = {first.action, 0};
     d->list.batch.n = 0;
     d->list.batch.trace = trace;
-    if (ts_code(inner)->successors(inner, state, length, &cursor, skip, &d->list.batch) != 1)
+    if (ts_code(inner)->successors(inner, state, length, &cursor, skip, &d->list.batch) !=
+        TS_MORE)
       break;
     d->has_failed = !list_grow(&d->list);
   }
@@ -71,7 +72,7 @@ static int32_t hand_over(struct drawn *d, struct ts_event *cursor, struct ts_bat
       continue;
     cursor->action = edge.event.action;
     if (out->n == out->capacity)
-      return 1;
+      return TS_MORE;
     cursor->action++;
     d->holder[edge.event.action] = edge.note;
     if (out->trace != NULL)
@@ -83,7 +84,7 @@ static int32_t hand_over(struct drawn *d, struct ts_event *cursor, struct ts_bat
            ts_stride(d->forward.ts.shape));
     out->edge[out->n++] = edge;
   }
-  return 0;
+  return TS_DONE;
 }
 
 /* Fires only the event at the cursor, so that the embedded C of others does not run. False if
@@ -110,7 +111,7 @@ static int32_t drawn_successors(const struct ts *ts, const uint8_t *state, uint3
     cursor->choice = d->listed;
   if (out->trace != NULL && skip == NULL && out->n + 1 == out->capacity &&
       cursor->action < ts->shape->n_actions && fire_one(d, state, length, cursor, out))
-    return 1;
+    return TS_MORE;
   draw(d, state, length, *cursor, skip, out->trace != NULL ? out->trace : &unrecorded);
   return hand_over(d, cursor, out);
 }

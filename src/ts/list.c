@@ -91,7 +91,7 @@ bool list_fill(struct list *list, const struct ts *ts, const struct ts_code *cod
       return false;
     }
     list->batch.n = part.n;
-    if (more == 0)
+    if (more == TS_DONE)
       return true;
     if (part.n < part.capacity || (part.n == list->batch.capacity && !list_grow(list)))
       return false;

@@ -110,24 +110,25 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
                            .tick = m->tick,
                            .context = m->context};
   struct ts_event cursor = {0, 0};
-  int32_t more = 1;
-  for (uint32_t n = 1; more == 1; n++) {
+  int32_t more = TS_MORE;
+  for (uint32_t n = 1; more == TS_MORE; n++) {
     if (n % BATCHES_PER_POLL == 0 && m->tick != NULL && m->tick(m->context))
       return false;
     batch.n = 0;
     more = ts_code(m->ts)->successors(m->ts, state, length, &cursor, NULL, &batch);
-    for (uint32_t i = 0; more != 2 && i < batch.n; i++) {
+    for (uint32_t i = 0; more != TS_STOPPED && i < batch.n; i++) {
       if (needs_trace(m, edge[i].event.action) && !may_trace(m, edge[i].event))
         return false;
       movers_of_event(m, state, length, edge[i].event, visit, context);
     }
-    if (more == 1 && batch.n > 0 && batch.edge[batch.n - 1].event.action == cursor.action &&
+    if (more == TS_MORE && batch.n > 0 &&
+        batch.edge[batch.n - 1].event.action == cursor.action &&
         !needs_trace(m, cursor.action) && !lists_steps(m->ts)) {
       cursor = (struct ts_event){cursor.action + 1, 0};
       more = cursor.action < m->ts->shape->n_actions;
     }
   }
-  return more == 0;
+  return more == TS_DONE;
 }
 
 void movers_allow_stop(struct movers *m, int32_t (*tick)(void *), void *context) {

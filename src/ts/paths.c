@@ -38,7 +38,7 @@ bool paths_fire(const struct ts *ts, const uint8_t *state, uint32_t length,
   one.trace->guide = &guide;
   const int32_t status = ts_code(ts)->successors(ts, state, length, &cursor, NULL, &one);
   one.trace->guide = NULL;
-  return status != 2 && one.n > out->n && guide.taken == guide.n &&
+  return status != TS_STOPPED && one.n > out->n && guide.taken == guide.n &&
          out->edge[out->n].event.action == guide.action[0];
 }
 
@@ -57,12 +57,12 @@ static int32_t guided_successors(const struct ts *ts, const uint8_t *state, uint
     return status;
   }
   if (out->n == out->capacity)
-    return 1;
+    return TS_MORE;
   if (half < g->paths->n && g->paths->action[g->paths->at[half].first] == cursor->action &&
       (skip == NULL || !bits_test(skip, cursor->action)) &&
       paths_fire(inner, state, length, g->paths, &g->paths->at[half], true, out))
     out->edge[out->n++].event = *cursor;
-  return 0;
+  return TS_DONE;
 }
 
 struct ts *paths_open(const struct ts *inner, const struct ts_paths *paths,

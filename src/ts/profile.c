@@ -328,7 +328,8 @@ static void walk(struct profile *p, const struct ts *ts, struct list *next, uint
     if (length == 0)
       length = ts_code(ts)->initial(ts, 0, memset(state, 0, batch->stride));
     batch->n = 0;
-    if (ts_code(ts)->successors(ts, state, length, &(struct ts_event){0, 0}, NULL, batch) == 2)
+    if (ts_code(ts)->successors(ts, state, length, &(struct ts_event){0, 0}, NULL, batch) ==
+        TS_STOPPED)
       return;
     const uint32_t k = batch->n == 0 ? 0 : (uint32_t)(bits_next_random(&random) % batch->n);
     length = batch->n == 0 || batch->edge[k].kind != TS_FINE ? 0 : batch->edge[k].length;

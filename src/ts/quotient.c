@@ -41,7 +41,7 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
   const struct ts *inner = q->forward.inner;
   const uint32_t first = out->n;
   const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, out);
-  for (uint32_t i = first; i < out->n && status != 2; i++) {
+  for (uint32_t i = first; i < out->n && status != TS_STOPPED; i++) {
     struct ts_edge *edge = &out->edge[i];
     if (edge->kind != TS_MODEL_ERROR)
       edge->changed |=
@@ -139,10 +139,10 @@ static bool has_symmetric_start(const struct ts *model, const struct ts_group *g
   for (uint32_t i = 0; is_single && !symmetry_applies(group, state); i++) {
     struct ts_event cursor = {0, 0};
     list.batch.n = 0;
-    is_single =
-        i < MAX_SETUP &&
-        ts_code(model)->successors(model, state, length, &cursor, NULL, &list.batch) == 0 &&
-        list.batch.n == 1 && list.batch.edge->kind != TS_MODEL_ERROR;
+    is_single = i < MAX_SETUP &&
+                ts_code(model)->successors(model, state, length, &cursor, NULL, &list.batch) ==
+                    TS_DONE &&
+                list.batch.n == 1 && list.batch.edge->kind != TS_MODEL_ERROR;
     if (is_single) {
       length = list.batch.edge->length;
       memcpy(state, list.batch.rows, ts_stride(model->shape));

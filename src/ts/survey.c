@@ -7,9 +7,9 @@ static void fire_batch(struct survey_events *e) {
   e->batch->n = 0;
   const int32_t status =
       ts_code(e->ts)->successors(e->ts, e->state, e->length, &e->cursor, NULL, e->batch);
-  e->left = status == 2 ? 0 : e->batch->n;
+  e->left = status == TS_STOPPED ? 0 : e->batch->n;
   e->fired += e->left;
-  e->is_last_batch = status != 1 || e->fired >= SURVEY_EVENTS;
+  e->is_last_batch = status != TS_MORE || e->fired >= SURVEY_EVENTS;
 }
 
 bool survey_next(struct survey_events *e) {

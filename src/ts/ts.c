@@ -93,8 +93,9 @@ static bool fire(const struct ts *ts, const uint8_t *state, uint32_t length,
   struct ts_event cursor = event;
   one->stride = ts_stride(ts->shape);
   one->capacity = 1;
-  return ts_code(ts)->successors(ts, state, length, &cursor, NULL, one) != 2 && one->n == 1 &&
-         one->edge->event.action == event.action && one->edge->event.choice == event.choice;
+  return ts_code(ts)->successors(ts, state, length, &cursor, NULL, one) != TS_STOPPED &&
+         one->n == 1 && one->edge->event.action == event.action &&
+         one->edge->event.choice == event.choice;
 }
 
 bool ts_fire_traced(const struct ts *ts, const uint8_t *state, uint32_t length,

@@ -208,7 +208,7 @@ static int32_t unmatched_successors(const struct ts *ts, const uint8_t *state, u
   const int32_t more = ts_code(inner)->successors(inner, restore_state(u, state, length),
                                                   length, cursor, skip, out);
   record_rows(u, out, from);
-  return u->lacked_memory ? 2 : more;
+  return u->lacked_memory ? TS_STOPPED : more;
 }
 
 static uint32_t unmatched_violated(const struct ts *ts, const uint8_t *state, uint32_t length,

@@ -43,8 +43,8 @@ bool expand_state(struct expand *e, const uint8_t *state, uint32_t length) {
   e->batch.n = 0;
   e->batch.tick = guard_tick;
   for (int32_t left;
-       (left = code->successors(e->ts, state, length, &cursor, NULL, &e->batch)) != 0;)
-    if (left == 2 || guard_must_stop() || !grow(e))
+       (left = code->successors(e->ts, state, length, &cursor, NULL, &e->batch)) != TS_DONE;)
+    if (left == TS_STOPPED || guard_must_stop() || !grow(e))
       return false;
   return true;
 }

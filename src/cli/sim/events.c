@@ -122,16 +122,16 @@ static uint32_t count_events(struct sim_events *e, const uint8_t *state, uint32_
   struct ts_batch batch = e->expand.batch;
   struct ts_event cursor = {0, 0};
   uint32_t n = 0;
-  int32_t status = 1;
+  int32_t status = TS_MORE;
   batch.endless = memset(e->endless, 0, n_statements);
   batch.tick = count_tick;
   batch.context = e;
-  for (e->ticks = 0; status == 1 && n <= MAX_EVENTS; n += batch.n) {
+  for (e->ticks = 0; status == TS_MORE && n <= MAX_EVENTS; n += batch.n) {
     batch.n = 0;
     status = ts_code(ts)->successors(ts, state, length, &cursor, NULL, &batch);
   }
   e->expand.batch.n = batch.n;
-  return status == 0 && n <= MAX_EVENTS && memchr(e->endless, 1, n_statements) == NULL
+  return status == TS_DONE && n <= MAX_EVENTS && memchr(e->endless, 1, n_statements) == NULL
              ? n
              : TS_NONE;
 }

@@ -194,7 +194,8 @@ static void try_event(struct follower *f, const struct node *from, const struct 
 static void try_action(struct follower *f, const struct node *from, uint32_t action) {
   const struct ts *ts = f->request->ts;
   struct ts_event cursor = {action, 0};
-  for (int32_t status = 1; status == 1 && cursor.action == action && f->work-- > 0;) {
+  for (int32_t status = TS_MORE;
+       status == TS_MORE && cursor.action == action && f->work-- > 0;) {
     struct ts_edge edge;
     struct ts_batch one = {
         .edge = &edge, .rows = f->row, .stride = ts_stride(ts->shape), .capacity = 1};

@@ -106,11 +106,11 @@ static bool find_event(struct walk *w, const struct ts_edge *stored, struct ts_e
   struct ts_batch *batch = &w->successors.batch;
   struct ts_event cursor = {0, 0};
   uint32_t best = 0;
-  for (int32_t status = 1; status == 1 && best < 3;) {
+  for (int32_t status = TS_MORE; status == TS_MORE && best < 3;) {
     batch->n = 0;
     status =
         ts_code(w->ts)->successors(w->ts, row_of(w, REAL), w->length, &cursor, NULL, batch);
-    for (uint32_t i = 0; status != 2 && i < batch->n && best < 3; i++) {
+    for (uint32_t i = 0; status != TS_STOPPED && i < batch->n && best < 3; i++) {
       const uint32_t fit = fit_of(w, stored, &batch->edge[i], list_row(&w->successors, i));
       *event = fit > best ? batch->edge[i].event : *event;
       best = fit > best ? fit : best;
@@ -235,7 +235,7 @@ static bool is_deadlocked(struct walk *w) {
          w->lift->of_state.kind == SEARCH_NO_ERROR &&
          !ts_is_valid_end(w->ts, row_of(w, REAL), w->length) &&
          ts_code(w->ts)->successors(w->ts, row_of(w, REAL), w->length, &cursor, NULL, batch) ==
-             0 &&
+             TS_DONE &&
          batch->n == 0;
 }
 

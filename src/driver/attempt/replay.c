@@ -194,10 +194,11 @@ static bool find_fault(struct pass *p, const struct ts *model, const uint8_t *st
   const struct ts_edge *last = &p->r->last;
   struct ts_batch batch = limited_batch(p);
   struct ts_event cursor = {last->event.action, 0};
-  for (int32_t status = 1; status == 1 && cursor.action == last->event.action;) {
+  for (int32_t status = TS_MORE; status == TS_MORE && cursor.action == last->event.action;) {
     batch.n = 0;
     status = ts_code(model)->successors(model, state, length, &cursor, NULL, &batch);
-    for (const struct ts_edge *e = batch.edge; e < batch.edge + batch.n && status != 2; e++)
+    for (const struct ts_edge *e = batch.edge; e < batch.edge + batch.n && status != TS_STOPPED;
+         e++)
       if (e->event.action == last->event.action && e->kind == TS_MODEL_ERROR &&
           e->fault == last->fault) {
         path->choice = e->event.choice;
@@ -228,17 +229,16 @@ static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *
   return fails && !is_alone && find_fault(p, model, state, length, path);
 }
 
-/* True if the current state has few enough events for a report to list them. successors()
- * returns 1 while more follow, 0 at the end, and 2 if the ticks ran out. */
+/* True if the current state has few enough events for a report to list them. */
 static bool can_list(struct pass *p) {
   struct ts_batch batch = limited_batch(p);
   struct ts_event cursor = {0, 0};
-  int32_t status = 1;
-  for (uint32_t n = 0; status == 1 && n < MAX_LISTED; n += batch.n) {
+  int32_t status = TS_MORE;
+  for (uint32_t n = 0; status == TS_MORE && n < MAX_LISTED; n += batch.n) {
     batch.n = 0;
     status = ts_code(p->ts)->successors(p->ts, p->state, p->length, &cursor, NULL, &batch);
   }
-  return status == 0;
+  return status == TS_DONE;
 }
 
 /* Finds each path's choice: among the events with its steps if `is_alone`, and otherwise among

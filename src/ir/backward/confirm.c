@@ -106,7 +106,7 @@ static void fire_chains(struct walk *w) {
   const uint64_t max = TS_MAX_BYTES / batch.stride;
   batch.capacity = max < UNDO_MAX_FIRED ? (uint32_t)max : UNDO_MAX_FIRED;
   bits_clear(w->others, w->action);
-  for (int32_t more = 1; more == 1 && !undo_is_stopped(w);) {
+  for (int32_t more = TS_MORE; more == TS_MORE && !undo_is_stopped(w);) {
     batch.n = 0;
     memset(w->fired, 0, batch.capacity * batch.stride);
     more = ts_code(w->ts)->successors(w->ts, w->row.at, w->source_length, &cursor, w->others,

@@ -371,14 +371,14 @@ static int32_t undo_all(const struct undo *u, const struct ts *ts, const uint8_t
       undo_action(&w, u->order[i]);
       *n += w.n - before;
       if (w.gave_up || w.row.overflowed)
-        return 3;
+        return TS_UNKNOWN;
       if (w.full) {
         *cursor = (struct ts_event){is_one_list ? 0 : i, w.n};
-        return 1;
+        return TS_MORE;
       }
     }
   }
-  return 0;
+  return TS_DONE;
 }
 
 int32_t undo_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state,

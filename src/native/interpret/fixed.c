@@ -57,7 +57,7 @@ int32_t interpret_interleaved(const struct ts *ts, const uint8_t *state, uint32_
         continue;
       if (out->n >= out->capacity) {
         *cursor = event;
-        return 1;
+        return TS_MORE;
       }
       if (!v.in.has_failed) {
         view_turn(&v, next_row(ts, out, state));
@@ -67,7 +67,7 @@ int32_t interpret_interleaved(const struct ts *ts, const uint8_t *state, uint32_
       view_turn(&v, state);
     }
   }
-  return 0;
+  return TS_DONE;
 }
 
 /* ---- synchronous systems ---- */
@@ -153,7 +153,7 @@ int32_t interpret_synchronous(const struct ts *ts, const uint8_t *state, uint32_
   struct view before;
   (void)length;
   if (cursor->action > action || (skip != NULL && bits_test(skip, action)))
-    return 0;
+    return TS_DONE;
   view_open(&before, ts->self, state);
   view_open(&c.own, ts->self, state);
   c.own.row = __builtin_alloca(before.length);
@@ -164,12 +164,12 @@ int32_t interpret_synchronous(const struct ts *ts, const uint8_t *state, uint32_
     const struct ts_event event = {action, i};
     if (out->n >= out->capacity) {
       *cursor = event;
-      return 1;
+      return TS_MORE;
     }
     view_open(&c.result, ts->self, next_row(ts, out, state));
     add_event(out, event, &c.result, fault != TS_NONE ? fault : combine(&c, &before, i, total));
   }
-  return 0;
+  return TS_DONE;
 }
 
 uint32_t interpret_steps(const struct ts *ts, const uint8_t *state, uint32_t length,

@@ -393,7 +393,7 @@ int32_t interpret_instances(const struct ts *ts, const uint8_t *state, uint32_t 
   open_call(&call, ts, state, cursor, skip, out);
   if (call.code->failed_start == 0)
     look(&call.run, state);
-  return call.run.stopped ? 2 : call.run.full;
+  return call.run.stopped ? TS_STOPPED : call.run.full ? TS_MORE : TS_DONE;
 }
 
 /* A state whose only sequences never end is no deadlock. */

@@ -76,7 +76,7 @@ static uint32_t number_of(struct marking_graph *g, struct graph_builder *b,
 static void expand(struct marking_graph *g, struct graph_builder *b, uint32_t i,
                    struct ts_batch *batch) {
   struct ts_event cursor = {0, 0};
-  for (int32_t more = 1; more != 0;) {
+  for (int32_t more = TS_MORE; more != TS_DONE;) {
     batch->n = 0;
     more = fire_successors(g->fire, marking_at(g, i), &cursor, NULL, batch);
     for (uint32_t k = 0; k < batch->n; k++) {

@@ -116,12 +116,12 @@ static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_e
   rows->batch.n = 0;
   const int32_t left =
       ts_code(d->ts)->successors(d->ts, row, length, &cursor, NULL, &rows->batch);
-  if (left == 2)
+  if (left == TS_STOPPED)
     return true;
   keep_inside(d, rows, part_of(d, row).id);
   worker_find(w, rows, row, length);
   w->clock.work += rows->batch.n + 1;
-  if (left == 1 && !stack_put_cursor(&d->red, cursor))
+  if (left == TS_MORE && !stack_put_cursor(&d->red, cursor))
     return false;
   for (uint32_t i = 0; i < rows->batch.n; i++) {
     if (rows->answer[i] != STORE_OLD) /* a limit kept it out of the store */

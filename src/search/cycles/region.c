@@ -31,10 +31,10 @@ bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *cont
   struct ts_event cursor = {0, 0};
   r->rows.batch.tick = worker_tick;
   r->rows.batch.context = w;
-  for (int32_t left = 1; left == 1;) {
+  for (int32_t left = TS_MORE; left == TS_MORE;) {
     r->rows.batch.n = 0;
     left = code->successors(s->ts, r->row, length, &cursor, NULL, &r->rows.batch);
-    if (left == 2)
+    if (left == TS_STOPPED)
       break;
     worker_find(w, &r->rows, r->row, length);
     w->clock.work += r->rows.batch.n + 1;

@@ -68,7 +68,7 @@ static int32_t fire(struct probe *p, struct state from, struct ts_event *cursor,
   batch->context = p->region->worker;
   const int32_t more =
       ts_code(p->ts)->successors(p->ts, from.row, from.length, cursor, NULL, batch);
-  if (more == 2)
+  if (more == TS_STOPPED)
     batch->n = 0;
   p->fired += batch->n + 1;
   p->region->worker->clock.work += batch->n + 1;
@@ -91,7 +91,7 @@ static struct choice choose(struct probe *p, uint64_t *enabled) {
   struct ts_batch batch = rows->batch;
   struct choice best = {.distance = NO_CHOICE};
   struct ts_event cursor = {0, 0};
-  for (int32_t more = 1; more == 1;) {
+  for (int32_t more = TS_MORE; more == TS_MORE;) {
     more = fire(p, p->now, &cursor, &batch);
     for (uint32_t i = 0; i < batch.n; i++) {
       const struct ts_edge *edge = &batch.edge[i];

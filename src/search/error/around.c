@@ -137,7 +137,7 @@ int32_t around_list(struct around *a, uint32_t length, struct ts_event *cursor,
   batch->tick = spend_tick;
   batch->context = a;
   if ((cursor->action | cursor->choice) != 0 && (is_spent(a) || worker_is_overdue(a->worker)))
-    return 2;
+    return TS_STOPPED;
   return ts_code(ts)->successors(ts, a->row, length, cursor, skip, batch);
 }
 
@@ -162,9 +162,10 @@ static void drop_faults(struct around *a) {
 static bool fire(struct around *a) {
   struct ts_event cursor = {0, 0};
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
-  for (int32_t left = !search_stops_in(a->worker->search, a->row, length); left == 1;) {
+  for (int32_t left = search_stops_in(a->worker->search, a->row, length) ? TS_DONE : TS_MORE;
+       left == TS_MORE;) {
     left = around_list(a, length, &cursor, a->skip);
-    if (left == 2)
+    if (left == TS_STOPPED)
       return false;
     drop_faults(a);
     if (!add_rows(a, length))

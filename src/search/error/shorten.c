@@ -189,9 +189,9 @@ static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) 
   struct ts_event cursor = {0, 0};
   if (!d->search->result->error.in_last_event)
     return worker_is_error_state(a->worker, a->row, length);
-  for (int32_t left = 1; left == 1;) {
+  for (int32_t left = TS_MORE; left == TS_MORE;) {
     left = around_list(a, length, &cursor, NULL);
-    for (uint32_t i = 0; left != 2 && i < batch->n; i++)
+    for (uint32_t i = 0; left != TS_STOPPED && i < batch->n; i++)
       if (worker_is_error_edge(a->worker, &batch->edge[i])) {
         *last = batch->edge[i].event;
         return true;

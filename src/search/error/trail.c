@@ -47,10 +47,10 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
   else if (note != 0)
     skip = worker_choose_again(w, parent, *length, note);
   nth /= w->reducer.uses_por ? POR_NOTE_MAX + 1 : 1;
-  for (int32_t status = 1; status == 1;) {
+  for (int32_t status = TS_MORE; status == TS_MORE;) {
     walk->n = 0;
     status = ts_code(ts)->successors(ts, parent, *length, &cursor, skip, walk);
-    for (uint32_t i = 0; status != 2 && i < walk->n; i++) {
+    for (uint32_t i = 0; status != TS_STOPPED && i < walk->n; i++) {
       const struct ts_edge *edge = &walk->edge[i];
       if (edge->kind == TS_MODEL_ERROR || nth-- > 0)
         continue;
@@ -131,7 +131,8 @@ bool worker_is_error_state(struct worker *w, const uint8_t *row, uint32_t length
     w->walk.n = 0;
     if (ts_is_valid_end(ts, row, length))
       return false;
-    return code->successors(ts, row, length, &cursor, NULL, &w->walk) == 0 && w->walk.n == 0;
+    return code->successors(ts, row, length, &cursor, NULL, &w->walk) == TS_DONE &&
+           w->walk.n == 0;
   }
   for (uint32_t from = 0; from < ts->shape->n_properties; from++) {
     uint32_t fault = TS_NONE;

@@ -74,11 +74,11 @@ static void add(const struct gain *g, uint64_t bits, int32_t more) {
 }
 
 /* Hashes and looks up the rows, dropping model errors. `left` is the result of the model's call
- * that produced them; if that was aborted (2), all rows are dropped. */
+ * that produced them; if that has failed, all rows are dropped. */
 static void find(const struct gain *g, struct rows *rows, int32_t left) {
   const struct forget_config *config = &g->once->config;
   uint32_t n = 0;
-  for (uint32_t i = 0; left <= 1 && i < rows->batch.n; i++)
+  for (uint32_t i = 0; (left == TS_DONE || left == TS_MORE) && i < rows->batch.n; i++)
     if (rows->batch.edge[i].kind != TS_MODEL_ERROR) {
       rows->hash[i] =
           once_hash(g->once, STORE_NONE, rows_at(rows, i), rows->batch.edge[i].length);
@@ -161,7 +161,7 @@ void gain_closed(struct gain *g, uint64_t ref) {
   once_set_bits(g->once, ref, bits | SHORTAGE_CLOSED);
   g->node = node_of(g, bits);
   update_gains(g, ref, row, length);
-  for (int32_t left = 1; left == 1;) {
+  for (int32_t left = TS_MORE; left == TS_MORE;) {
     rows->batch.n = 0;
     left = ts_code(ts)->successors(ts, row, length, &cursor, NULL, &rows->batch);
     find(g, rows, left);

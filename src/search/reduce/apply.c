@@ -63,7 +63,7 @@ bool worker_any_enabled(const struct worker *w, const struct open *open) {
   if (w->reducer.reduction == NULL)
     return false;
   int32_t more = ts_code(ts)->successors(ts, open->row, open->length, &cursor, NULL, batch);
-  bool any = batch->n > from || more != 0;
+  bool any = batch->n > from || more != TS_DONE;
   batch->n = from;
   return any;
 }

@@ -295,7 +295,7 @@ const uint64_t *worker_choose_again(struct worker *w, const uint8_t *row, uint32
   kind->enter_state(w->reducer.reduction, row, length);
   for (bool more = true; more;) {
     walk->n = 0;
-    more = ts_code(ts)->successors(ts, row, length, &cursor, NULL, walk) != 0;
+    more = ts_code(ts)->successors(ts, row, length, &cursor, NULL, walk) != TS_DONE;
     kind->add_enabled(w->reducer.reduction, walk->edge, walk->n);
   }
   walk->n = 0;

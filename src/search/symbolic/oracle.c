@@ -83,7 +83,7 @@ struct oracle_findings oracle_examine(struct oracle *o, enum oracle_extent exten
   uint64_t listed = 0;
   for (bool more = true; more;) {
     o->batch.n = 0;
-    more = code->successors(o->ts, o->row, o->length, &cursor, NULL, &o->batch) == 1;
+    more = code->successors(o->ts, o->row, o->length, &cursor, NULL, &o->batch) == TS_MORE;
     o->learner->d->work += cursor.choice; /* resuming passes over these again */
     dd_poll(o->learner->d);
     found.is_deadlock &= o->batch.n == 0;

@@ -110,11 +110,11 @@ void unfired_subtract(struct tree *tree, const struct open *open, uint32_t from)
     return;
   rows->batch.tick = open->into->batch.tick;
   rows->batch.context = open->into->batch.context;
-  for (int32_t left = 1; left == 1;) {
+  for (int32_t left = TS_MORE; left == TS_MORE;) {
     rows->batch.n = 0;
     left =
         ts_code(ts)->successors(ts, open->row, open->length, &cursor, u->fired, &rows->batch);
-    if (left == 2 || rows->batch.n == 0)
+    if (left == TS_STOPPED || rows->batch.n == 0)
       return;
     worker_find(w, rows, open->row, open->length);
     for (uint32_t i = 0; i < rows->batch.n; i++)

@@ -35,12 +35,13 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
   batch.defers_removals = 1;
   const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, &batch);
   m->work += 1 + (batch.n - out->n) + effort.steps + effort.iterations / 2;
-  m->is_stopped |= status == 2 || m->work > m->limit;
+  m->is_stopped |= status == TS_STOPPED || m->work > m->limit;
   for (const struct ts_edge *e = batch.edge + out->n; e < batch.edge + batch.n; e++)
     if (e->kind == TS_MODEL_ERROR && (m->errors_are_limits || check_is_limit(ts->shape, e)))
       m->is_stopped = true;
   out->n = batch.n;
-  return m->is_stopped && out->tick != NULL && out->tick(out->context) != 0 ? 2 : status;
+  return m->is_stopped && out->tick != NULL && out->tick(out->context) != 0 ? TS_STOPPED
+                                                                            : status;
 }
 
 const struct ts *meter_wrap(struct meter *m, struct metered *own, const struct ts *model) {

@@ -35,10 +35,10 @@ static bool check_list(struct check *check, const uint8_t *state, uint32_t lengt
   struct ts_batch *batch = &check->other.batch;
   struct ts_event cursor = {0, 0};
   uint32_t found = 0, n = 0;
-  for (int32_t more = 1; more == 1;) {
+  for (int32_t more = TS_MORE; more == TS_MORE;) {
     batch->n = 0;
     more = check->inner_code->predecessors(check->inner, row, edge->length, &cursor, batch);
-    if (more == 3)
+    if (more == TS_UNKNOWN)
       return true;
     for (uint32_t i = 0; i < batch->n; i++, n++) {
       const struct ts_edge *back = &batch->edge[i];

@@ -235,9 +235,10 @@ static int32_t check_successors(const struct ts *ts, const uint8_t *state, uint3
   check->inner_code = code;
   list_poll_begin(&check->poll, out);
   check->original.poll = check->other.poll = &check->poll;
-  if (more != 2 && check->complaint[0] == '\0' && check_state(check, NULL, state, length) &&
+  if (more != TS_STOPPED && check->complaint[0] == '\0' &&
+      check_state(check, NULL, state, length) &&
       check_fill(check, &check->original, state, length, NULL) &&
-      check_call(check, begin, skip, out, from, more != 0) && begin.action == 0 &&
+      check_call(check, begin, skip, out, from, more != TS_DONE) && begin.action == 0 &&
       begin.choice == 0)
     check_expansion(check, state, length);
   pthread_mutex_unlock(&check->mutex);

@@ -198,8 +198,8 @@ static int32_t has_ended(const struct expansion *s, bool *ended) {
   struct ts_event cursor = {0, 0};
   uint32_t found;
   const int32_t status = system_successors(s, &cursor, NULL, 1, &found);
-  *ended = status == 0 && found == 0;
-  return status == 2 ? 2 : 0;
+  *ended = status == TS_DONE && found == 0;
+  return status == TS_STOPPED ? TS_STOPPED : TS_DONE;
 }
 
 static bool is_skipped(const uint64_t *skip, uint32_t action) {
@@ -212,23 +212,23 @@ static int32_t stutter_steps(const struct expansion *s, struct ts_event *cursor,
   const uint32_t action = s->p->stutter;
   bool ended;
   if (is_skipped(skip, action))
-    return 0;
+    return TS_DONE;
   if (s->out->n == s->out->capacity) {
     if (cursor->action != action)
       *cursor = (struct ts_event){action, 0};
-    return 1;
+    return TS_MORE;
   }
-  if (has_ended(s, &ended) == 2)
-    return 2;
+  if (has_ended(s, &ended) == TS_STOPPED)
+    return TS_STOPPED;
   const uint32_t from = enabled_from(s, cursor->action == action ? cursor->choice : 0);
   if (!ended || from == s->n_edges)
-    return 0;
+    return TS_DONE;
   put_stutter(s);
   const uint32_t to = replicate_partly(s, from);
   if (to == s->n_edges)
-    return 0;
+    return TS_DONE;
   *cursor = (struct ts_event){action, s->enabled[to]};
-  return 1;
+  return TS_MORE;
 }
 
 /* Appends the events in which the system moves, starting at the cursor, and sets *any if there
@@ -239,18 +239,18 @@ static int32_t system_steps(const struct expansion *s, struct ts_event *cursor,
   const uint32_t max = s->p->max_edges;
   struct ts_event inner = {cursor->action, cursor->choice / max};
   uint32_t from = enabled_from(s, cursor->choice % max);
-  for (int32_t status = 1; status == 1;) {
+  for (int32_t status = TS_MORE; status == TS_MORE;) {
     const uint32_t left = out->capacity - out->n;
     uint32_t found;
     if (left == 0) {
       *cursor = (struct ts_event){inner.action, inner.choice * max};
-      return 1;
+      return TS_MORE;
     }
     const bool partial = from > 0 || left < s->n_edges;
     const struct ts_event wanted = inner;
     status = system_successors(s, &inner, skip, partial ? 1 : left / s->n_edges, &found);
-    if (status == 2)
-      return 2;
+    if (status == TS_STOPPED)
+      return TS_STOPPED;
     *any = *any || found > 0;
     if (!partial) {
       replicate(s, found);
@@ -265,10 +265,10 @@ static int32_t system_steps(const struct expansion *s, struct ts_event *cursor,
     from = 0;
     if (to < s->n_edges) {
       *cursor = (struct ts_event){event.action, event.choice * max + s->enabled[to]};
-      return 1;
+      return TS_MORE;
     }
   }
-  return 0;
+  return TS_DONE;
 }
 
 /* Appends the only event of a state in which the claim raises a model error. It has the action
@@ -276,14 +276,14 @@ static int32_t system_steps(const struct expansion *s, struct ts_event *cursor,
 static int32_t put_fault(const struct product *p, struct ts_event *cursor, const uint64_t *skip,
                          uint32_t fault, struct ts_batch *out) {
   if (is_skipped(skip, p->stutter))
-    return 0;
+    return TS_DONE;
   if (out->n == out->capacity) {
     *cursor = (struct ts_event){p->stutter, 0};
-    return 1;
+    return TS_MORE;
   }
   out->edge[out->n++] =
       (struct ts_edge){.event = {p->stutter, 0}, .kind = TS_MODEL_ERROR, .fault = fault};
-  return 0;
+  return TS_DONE;
 }
 
 /* Appends all successors, given the enabled edges of the claim. */
@@ -291,15 +291,15 @@ static int32_t all_steps(const struct expansion *s, struct ts_event *cursor,
                          const uint64_t *skip) {
   bool any = false;
   if (s->n_edges == 0)
-    return 0;
+    return TS_DONE;
   if (cursor->action < s->p->stutter) {
     const int32_t status = system_steps(s, cursor, skip, &any);
-    if (status != 0)
+    if (status != TS_DONE)
       return status;
   }
   /* A goal is tested in each state, so repeating the last one would only add a cycle. */
   const bool stutters = !s->p->automaton->ignores_finite_runs && s->p->automaton->goal == NULL;
-  return any || !stutters ? 0 : stutter_steps(s, cursor, skip);
+  return any || !stutters ? TS_DONE : stutter_steps(s, cursor, skip);
 }
 
 /* The successors for a claim with variables, whose paths take the role of its edges. */

@@ -247,8 +247,7 @@ static void print_removal(struct emit *e) {
   emit_line(e, "else");
 }
 
-/* Prints look(), the body of successors(). It returns 0 when all events are listed, 1 if the
- * batch is full, and 2 if the search was asked to stop. It reports executability separately,
+/* Prints look(), the body of successors(). It reports executability separately,
  * because an endless atomic sequence has no successor. *any is 1 if something was executable,
  * and 2 if only `timeout` made it so. */
 static void print_successors(struct emit *e) {
@@ -306,7 +305,7 @@ static void print_successors(struct emit *e) {
   emit_line(e, "out->n = n;");
   if (e->helpers & EMIT_RUNS)
     emit_line(e, "if (run.ticks) add_effort(&run);");
-  emit_line(e, "return run.stopped ? 2 : (int32_t)run.full;");
+  emit_line(e, "return run.stopped ? TS_STOPPED : run.full ? TS_MORE : TS_DONE;");
   e->depth = 0;
   emit_line(e, "}");
 }
@@ -320,7 +319,7 @@ static void print_entry(struct emit *e) {
             "*skip, struct ts_batch *out) {");
   emit_line(e, "  uint32_t any;");
   if (e->failed_start > 0)
-    emit_line(e, "  if (state) return 0;");
+    emit_line(e, "  if (state) return TS_DONE;");
   emit_line(e, "  return look(%sstate, length, cursor, skip, out, &any);\n}",
             if_embedded(e, "ts, "));
 }

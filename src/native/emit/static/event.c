@@ -380,7 +380,7 @@ void emit_successors(struct emit *e) {
     if (e->actions->first[p] != e->actions->first[p + 1])
       emit_line(e, "n = process_%u(&run, state, n);", p);
   emit_line(e, "out->n = n;");
-  emit_line(e, "return run.full;");
+  emit_line(e, "return run.full ? TS_MORE : TS_DONE;");
   e->depth = 0;
   emit_line(e, "}");
 }

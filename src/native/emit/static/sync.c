@@ -196,22 +196,23 @@ static void sync_successors(struct emit *e, uint32_t n_processes) {
                "0, skip, cursor,\n                      out->truncated, 0};");
   emit_line(e, "struct run *const run = &state;");
   emit_line(e, "struct lists lists;\n  uint32_t action[%u], fault, n = out->n;", n_processes);
-  emit_line(e, "if (cursor->action > %uu || (skip && ((skip[%u] >> %u) & 1)))\n    return 0;",
-            action, action / 64, action % 64);
+  emit_line(
+      e, "if (cursor->action > %uu || (skip && ((skip[%u] >> %u) & 1)))\n    return TS_DONE;",
+      action, action / 64, action % 64);
   emit_line(e, "const uint64_t total = combinations(s, &lists, &fault);");
   emit_line(e, "uint32_t choice = cursor->action == %uu ? cursor->choice : 0;", action);
   emit_line(e, "for (; choice < total; choice++) {");
   emit_line(e, "  uint64_t changed = 0;\n    uint32_t broken = fault;");
   emit_line(e,
             "  if (n >= out->capacity) {\n      cursor->action = %uu;\n      cursor->choice = "
-            "choice;\n      out->n = n;\n      return 1;\n    }",
+            "choice;\n      out->n = n;\n      return TS_MORE;\n    }",
             action);
   emit_line(e, "  if (broken == TS_NONE) {\n      pick(&lists, choice, action);");
   emit_line(e, "    broken = combine(run, s, action, ROW(n), &changed);\n    }");
   emit_line(e, "  if (broken == TS_NONE)\n      ADD_ROW(%uu, changed);", action);
   emit_line(e, "  else\n      n = failed(run, n, %uu, broken);", action);
   emit_line(e, "  out->edge[n - 1].event.choice = choice;\n  }");
-  emit_line(e, "out->n = n;\n  return 0;\n}");
+  emit_line(e, "out->n = n;\n  return TS_DONE;\n}");
   e->depth = 0;
 }
 
