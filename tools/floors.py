@@ -11,6 +11,8 @@ of the floor share; cycles.py sees to it that they do not call back through it.
 Some folders order their subfolders as well (ORDER). These share one header, so that includes
 do not show all uses; with a build folder, the same rules are applied to its symbols.
 
+No two headers define the same tag.
+
 Only base/system may use what Linux and macOS do not share: other headers than HEADERS, and the
 names and paths of PARTICULAR.
 
@@ -53,12 +55,19 @@ ORDER = {
     "net": [".", "decide"],
     "native/emit": ["common", "static", "dynamic", "backward", "."],
     "report": ["format", "trail", "graph", "result"],
+    "search": ["measure", "stack", "nodes", "frontier", "forget", "reduce", "error", "tree", "migration", "cycles",
+               "shorten", "parallel", "symbolic"],
     "search/reduce": ["commute", "por", "proviso", "."],
     "ts": [".", "product", "describe", "check"],
 }
+# Here the folder's own modules stand outside the order: they both drive the subfolders and serve them.
+UNORDERED_MODULES = {"search"}
+# Each implementation of an interface defines these tags for itself.
+OPAQUE_TAGS = {"store"}
+TAG = re.compile(r"^(?:struct|union|enum) (\w+) \{", re.MULTILINE)
 # Folders that only these files may use from outside.
 PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/attempt/judge.c",
-                             "driver/nets/soundness.c", "search/error/around.c", "search/error/shorten.c"}}
+                             "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"}}
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.
 STARTER = "base/process.c"
@@ -139,10 +148,20 @@ def system_violations(file: Path, text: str) -> list[str]:
                     for name in STARTS.findall(NO_CODE.sub("", text)) if str(file) != STARTER]
 
 
+def tag_violations(source: Path) -> list[str]:
+    headers: dict[str, list[str]] = {}
+    for file in sorted(source.rglob("*.h")):
+        for tag in TAG.findall(file.read_text(errors="replace")):
+            headers.setdefault(tag, []).append(f"src/{file.relative_to(source)}")
+    return [f"the tag '{tag}' has two meanings: {', '.join(files)}" for tag, files in headers.items()
+            if len(files) > 1 and tag not in OPAQUE_TAGS]
+
+
 def violations(source):
     found = [f"src/{file.relative_to(source)} belongs in a subfolder: {', '.join(order)}"
              for folder, order in ORDER.items() for file in sorted((source / folder).rglob("*.c"))
-             if group(source, file.relative_to(source), folder) not in order]
+             if group(source, file.relative_to(source), folder) not in order + ["."] * (folder in UNORDERED_MODULES)]
+    found += tag_violations(source)
     for file in sorted(source.rglob("*.[ch]")):
         found += system_violations(file.relative_to(source), file.read_text(errors="replace"))
     graph = {}
@@ -192,6 +211,9 @@ def selftest():
                  "search/reduce/por/a.c": '#include "search/reduce/reduce.h"\n'}) == []
     assert "subfolder" in tree({"ir/a.c": ""})[0] and "subfolder" in tree({"ir/misc/a.c": ""})[0]
     assert "private" in tree({"search/cycles/a.h": "", "search/b.c": '#include "search/cycles/a.h"\n'})[0]
+    assert "is below" in tree({"search/tree/a.h": "", "search/forget/b.c": '#include "search/tree/a.h"\n'})[0]
+    assert tree({"search/a.c": ""}) == [] and "subfolder" in tree({"search/misc/a.c": ""})[0]
+    assert "two meanings" in tree({"ts/a.h": "struct x {", "base/b.h": "enum x {"})[0]
     assert "calls fork()" in tree({"cli/a.c": "int a = fork();"})[0]
     assert tree({STARTER: "fork();", "cli/a.c": 'process_fork("fork()"); /* fork() */'}) == []
     for text in "#include <sys/prctl.h>", "#ifdef __APPLE__", 'open("/proc/self/exe");', "pipe2(a, 0);", "qsort(a);":

@@ -23,7 +23,10 @@
  */
 #include "search/engine.h"
 
-#include "search/core.h"
+#include "search/error/errors.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
+#include "search/save.h"
 #include "search/step.h"
 #include "search/tree/tree.h"
 

@@ -6,7 +6,7 @@
 #ifndef CAIRN_SEARCH_FIRE_H
 #define CAIRN_SEARCH_FIRE_H
 
-#include "search/core.h"
+#include "search/reduce/apply.h"
 
 #include "ts/samples.h"
 

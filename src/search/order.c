@@ -1,5 +1,7 @@
 /* order.c - configures and opens the search order (frontier/frontier.h). */
-#include "search/core.h"
+#include "search/lifecycle.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
 
 #include "search/tree/tree.h"
 

@@ -6,9 +6,10 @@
  * Before the engine starts, what the model keeps outside the compared state is reset: the
  * memory of embedded C, and unmatched variables (`stateful`).
  */
-#include "search/core.h"
 #include "search/forget/first.h"
+#include "search/lifecycle.h"
 #include "search/parallel/parallel.h"
+#include "search/polling.h"
 #include "search/rules_traits.h"
 
 #include "base/clock.h"

@@ -8,7 +8,10 @@
  * A resumed search continues with the same counts, order and random numbers as an uninterrupted
  * one. Only what depends on the clock or on free memory may happen at other moments.
  */
-#include "search/core.h"
+#include "search/save.h"
+#include "search/error/errors.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
 #include "search/tree/tree.h"
 
 #include "base/array.h"

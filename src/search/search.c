@@ -3,10 +3,18 @@
  * In between, run.c runs an engine; read explore.c first. The verdict is never stronger than
  * the guarantee of the weakest part.
  */
-#include "search/core.h"
+#include "search/error/errors.h"
+#include "search/error/paths.h"
+#include "search/error/trail.h"
 #include "search/forget/forget.h"
+#include "search/lifecycle.h"
 #include "search/migration/estimate.h"
+#include "search/migration/migration.h"
 #include "search/open.h"
+#include "search/polling.h"
+#include "search/reduce/apply.h"
+#include "search/save.h"
+#include "search/shorten/trails.h"
 #include "search/tree/tree.h"
 
 #include "ts/memory.h"

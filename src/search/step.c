@@ -21,7 +21,12 @@
 #pragma GCC optimize("no-tree-vectorize")
 #endif
 
+#include "search/error/errors.h"
 #include "search/fire.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
+#include "search/reduce/apply.h"
+#include "search/reduce/choose.h"
 
 /* Keeps rare cases out of the functions that run for every state. */
 #define STEP_COLD __attribute__((noinline, cold))

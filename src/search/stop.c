@@ -1,6 +1,6 @@
 /* stop.c - records the limits that a search hits, and the one that ends it.
  *
- * Every part that runs out of a resource calls this, so it is kept apart from limits.c, which
+ * Every part that runs out of a resource calls this, so it is kept apart from polling.c, which
  * depends on those parts.
  */
 #include "search/core.h"

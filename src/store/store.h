@@ -38,7 +38,7 @@ enum store_has {
   STORE_REBUILDS = 1024,    /* reconstructs most states by firing their events again */
   STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
   STORE_LISTS = 4096,       /* can list its refs; states with close refs are similar */
-  STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/tree/rebuilt.h */
+  STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/nodes/rebuilt.h */
   STORE_PAIRS = 16384,      /* uses store_config.halves */
   STORE_ENCODES = 32768,    /* uses store_config.codec */
   STORE_SPELLS = 65536      /* keeps states as words, whose letters STORE_BYTES chooses */

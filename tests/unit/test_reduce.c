@@ -5,9 +5,9 @@
  * s3 by b and from s5 by a, and both times the path is not in normal form. What the text
  * says of the figure determines the edges here, closed under the diamond.
  */
-#include "search/core.h"
 #include "search/frontier/frontier.h"
 #include "search/frontier/origins.h"
+#include "search/reduce/choose.h"
 #include "search/reduce/por/cost_model.h"
 #include "search/reduce/reduce.h"
 #include "search/rules.h"

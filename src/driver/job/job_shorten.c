@@ -1,6 +1,6 @@
 /* job_shorten.c - shortens a counterexample once it is a run of the unreduced model. See job.h.
  *
- * A search shortens its trail within its own variant (search/error/shorten.c). That finds no
+ * A search shortens its trail within its own variant (search/shorten/shorten.c). That finds no
  * path far from the trail, for which the symbolic engine searches breadth-first here. Under
  * symmetry it can hardly leave a step out, since the later ones would be those of other
  * processes.

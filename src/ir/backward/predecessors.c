@@ -341,12 +341,8 @@ static uint32_t count_with_instances(const struct undo *u, const struct ts *ts,
   return begun ? w.n : 0;
 }
 
-/* Lists predecessors from `cursor` on, and adds their number to *n. Returns 0 when done, 1 if
- * the batch is full, and 3 if the result is unknown. The cursor holds an index into u->order
- * and the number of predecessors to skip there. */
-static int32_t undo_all(const struct undo *u, const struct ts *ts, const uint8_t *state,
-                        uint32_t length, struct ts_event *cursor, struct ts_batch *out,
-                        uint32_t *n) {
+/* The cursor holds an index into u->order and the number of predecessors to skip there. */
+int32_t undo_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state, uint32_t length, struct ts_event *cursor, struct ts_batch *out) {
   struct buffers buffers;
   struct walk w = walk_from(u, ts, state, length, out, &buffers);
   /* With chains, the duplicate set is shared by all actions, so a resumed list must be
@@ -367,9 +363,7 @@ static int32_t undo_all(const struct undo *u, const struct ts *ts, const uint8_t
         w.n = 0;
         w.skip = i == cursor->action ? cursor->choice : 0;
       }
-      const uint32_t before = w.n;
       undo_action(&w, u->order[i]);
-      *n += w.n - before;
       if (w.gave_up || w.row.overflowed)
         return TS_UNKNOWN;
       if (w.full) {
@@ -379,12 +373,6 @@ static int32_t undo_all(const struct undo *u, const struct ts *ts, const uint8_t
     }
   }
   return TS_DONE;
-}
-
-int32_t undo_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state,
-                          uint32_t length, struct ts_event *cursor, struct ts_batch *out) {
-  uint32_t n = 0;
-  return undo_all(u, ts, state, length, cursor, out, &n);
 }
 
 int32_t undo_all_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state,

@@ -2,6 +2,8 @@
  * colours.h. */
 #include "search/cycles/colours.h"
 
+#include "search/migration/migration.h"
+
 #include "store/arrays/save.h"
 
 #include "base/array.h"

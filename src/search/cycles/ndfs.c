@@ -28,7 +28,10 @@
 #include "search/engine.h"
 
 #include "search/cycles/colours.h"
+#include "search/error/errors.h"
+#include "search/error/trail.h"
 #include "search/fire.h"
+#include "search/polling.h"
 #include "search/stack/stack.h"
 #include "ts/product/claim_sccs.h"
 #include "ts/product/product.h"

@@ -21,6 +21,10 @@
 
 #include "base/cut.h"
 #include "search/cycles/region.h"
+#include "search/error/errors.h"
+#include "search/error/trail.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
 #include "store/arrays/save.h"
 
 #include "base/array.h"

@@ -2,6 +2,7 @@
 #include "search/cycles/region.h"
 
 #include "search/fire.h"
+#include "search/polling.h"
 
 #include "base/array.h"
 

@@ -5,6 +5,8 @@
  */
 #include "search/cycles/round_robin.h"
 
+#include "search/polling.h"
+
 #include "base/bits.h"
 
 #include <string.h>

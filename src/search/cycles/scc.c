@@ -25,6 +25,10 @@
 #include "search/cycles/fairness.h"
 #include "search/cycles/region.h"
 #include "search/cycles/round_robin.h"
+#include "search/error/errors.h"
+#include "search/error/trail.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
 #include "store/arrays/save.h"
 
 #include "base/array.h"

@@ -11,6 +11,7 @@
 #include "search/engine.h"
 
 #include "search/cycles/region.h"
+#include "search/polling.h"
 
 #include "base/array.h"
 

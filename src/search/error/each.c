@@ -6,7 +6,7 @@
  * This serves searches that continue after an error, like pan -c0 -e, those with an observer
  * (options.h), and embedded C code that requests a trail to the current state.
  */
-#include "search/core.h"
+#include "search/error/errors.h"
 
 #include "base/clock.h"
 #include "ts/memory.h"

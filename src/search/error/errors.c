@@ -8,7 +8,8 @@
  * breadth-first search reports the error with the smallest key, which makes the result
  * independent of the batch size; other orders report the first one found.
  */
-#include "search/core.h"
+#include "search/error/errors.h"
+#include "search/error/trail.h"
 
 #include <string.h>
 

@@ -4,7 +4,8 @@
  * replayed at once; a spurious one is dropped and the search continues. With an exact store, a
  * lasso that does not replay is an internal error.
  */
-#include "search/core.h"
+#include "search/error/errors.h"
+#include "search/error/trail.h"
 #include "search/error/walk.h"
 #include "ts/claim.h"
 

@@ -1,1 +1,1 @@
-search_sources += files('around.c', 'each.c', 'errors.c', 'lasso.c', 'nearest.c', 'parents.c', 'shorten.c', 'slice.c', 'trail.c', 'walk.c', 'paths.c')
+search_sources += files('each.c', 'errors.c', 'lasso.c', 'parents.c', 'trail.c', 'walk.c', 'paths.c')

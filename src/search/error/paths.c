@@ -1,6 +1,8 @@
 /* paths.c - chooses the source of counterexample paths (path_source.h), and records parent
  * links. */
-#include "search/core.h"
+#include "search/error/paths.h"
+#include "search/error/trail.h"
+#include "search/reduce/choose.h"
 
 enum { FRESH_BYTES = SEARCH_MAX_ROWS * sizeof(uint32_t) };
 

@@ -4,8 +4,10 @@
  * say which successor each state was, so the path is recomputed from the initial state. In
  * every case the trail is replayed event by event, and must end in the recorded error.
  */
-#include "search/core.h"
+#include "search/error/trail.h"
 #include "search/error/walk.h"
+#include "search/reduce/apply.h"
+#include "search/reduce/choose.h"
 
 #include "base/guard.h"
 #include "ts/memory.h"

@@ -1,7 +1,6 @@
 /* walk.c - replays a trail by firing its events one by one from the initial state. See walk.h.
  */
 #include "search/error/walk.h"
-#include "search/core.h"
 
 #include "ts/memory.h"
 

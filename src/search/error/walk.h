@@ -2,7 +2,7 @@
 #ifndef CAIRN_SEARCH_ERROR_WALK_H
 #define CAIRN_SEARCH_ERROR_WALK_H
 
-#include "search/search.h"
+#include "search/core.h"
 
 /* The batch has WALK_ROWS rows, followed by two for the current state and its successor. */
 enum { WALK_ROWS = 16, WALK_PARENT = WALK_ROWS, WALK_CHILD, WALK_ALL_ROWS };
@@ -17,6 +17,9 @@ typedef bool walk_step(void *, uint32_t, const struct ts_edge *, const uint8_t *
 /* Allocates the batch and the two extra rows. False if the budget is exhausted. */
 bool walk_open(struct ts_batch *walk, size_t *bytes, const struct ts_shape *, struct budget *);
 void walk_close(struct ts_batch *walk, size_t bytes, struct budget *);
+/* Allocates worker.walk early, while memory is available. False if the budget is exhausted. */
+bool worker_open_walk(struct worker *);
+void worker_close_walk(struct worker *);
 
 /* Like search_replay(), but uses the two extra rows of an existing batch. */
 bool walk_replay(const struct ts *, const struct search_trail *, struct ts_batch *walk,

@@ -17,7 +17,7 @@
  */
 #include "search/forget/cache.h"
 
-#include "search/tree/rebuilt.h"
+#include "search/nodes/rebuilt.h"
 
 struct forget {
   struct cache cache;

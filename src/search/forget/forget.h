@@ -2,7 +2,7 @@
  *
  * There are two sorts. The first deletes states that may be reached again; they are then
  * stored, expanded and counted as visited again. To terminate, it needs the tree of open states
- * (search/tree/tdtree.h). It follows the search through the tree's hooks, and either evicts
+ * (search/nodes/tdtree.h). It follows the search through the tree's hooks, and either evicts
  * states when space is needed (state caching) or deletes all that the search has passed (the
  * sweep-line).
  *
@@ -18,8 +18,8 @@
 #define CAIRN_SEARCH_FORGET_FORGET_H
 
 #include "search/measure/measure.h"
+#include "search/nodes/tdtree.h"
 #include "search/search.h"
-#include "search/tree/tdtree.h"
 
 #include "ts/hash.h"
 

@@ -24,8 +24,8 @@
  */
 #include "search/forget/cache.h"
 
-#include "search/tree/heap.h"
-#include "search/tree/node_list.h"
+#include "search/nodes/heap.h"
+#include "search/nodes/node_list.h"
 
 struct forget {
   struct cache cache;

@@ -16,7 +16,7 @@
 
 #include "search/frontier/origins.h"
 #include "search/frontier/queue.h"
-#include "search/tree/node_list.h"
+#include "search/nodes/node_list.h"
 
 #include "base/array.h"
 

@@ -24,8 +24,8 @@
  */
 #include "search/frontier/frontier.h"
 
+#include "search/nodes/node_list.h"
 #include "search/stack/stack.h"
-#include "search/tree/node_list.h"
 
 #include <assert.h>
 

@@ -18,9 +18,9 @@
 #ifndef CAIRN_SEARCH_FRONTIER_FRONTIER_H
 #define CAIRN_SEARCH_FRONTIER_FRONTIER_H
 
+#include "search/nodes/tdtree.h"
 #include "search/open.h"
 #include "search/search.h"
-#include "search/tree/tdtree.h"
 
 #include "base/sink.h"
 

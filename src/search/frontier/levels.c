@@ -19,7 +19,7 @@
  */
 #include "search/frontier/levels.h"
 
-#include "search/tree/node_list.h"
+#include "search/nodes/node_list.h"
 #include "store/arrays/save.h"
 
 #include "ts/hash.h"

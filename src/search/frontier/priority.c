@@ -8,8 +8,8 @@
 #include "search/frontier/priority.h"
 
 #include "search/measure/measure.h"
-#include "search/tree/buckets.h"
-#include "search/tree/heap.h"
+#include "search/nodes/buckets.h"
+#include "search/nodes/heap.h"
 
 #include "base/bits.h"
 

@@ -7,7 +7,8 @@
  * makes one pass over the store for each range of refs, and the automaton stays near its final
  * size. The old store is freed only at the end, so a copy that does not fit loses nothing.
  */
-#include "search/core.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
 
 #include "base/system/sort.h"
 

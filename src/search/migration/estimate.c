@@ -7,6 +7,7 @@
 #include "search/migration/estimate.h"
 #include "search/engine.h"
 #include "search/migration/curve.h"
+#include "search/migration/migration.h"
 #include "search/rules.h"
 
 enum {

@@ -21,6 +21,9 @@
  * are lost; the search then ends and reports that.
  */
 #include "search/migration/estimate.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
+#include "search/reduce/apply.h"
 #include "search/tree/tree.h"
 
 #include "base/clock.h"

@@ -11,7 +11,8 @@
  * every fourth of its states is taken, since consecutive ones are similar. The sample is
  * discarded afterwards, and the search finds these states again.
  */
-#include "search/core.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
 
 #include "ts/survey.h"
 

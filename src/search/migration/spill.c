@@ -4,7 +4,7 @@
  * time. It happens once, when memory runs out and no migration helps, or when one needs the
  * room.
  */
-#include "search/core.h"
+#include "search/migration/migration.h"
 
 enum { SPILL_PART = 8 }; /* of the budget; to free less would gain few states */
 

@@ -8,7 +8,10 @@
  * and judged by budget_left_nominal(). If the system's compiler holds memory that the search is
  * about to need, the search waits a moment and then has it stopped.
  */
+#include "search/error/errors.h"
 #include "search/migration/estimate.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
 
 #include <time.h>
 

@@ -8,7 +8,9 @@
  * The `tree` store keeps each value of a half of the state in every partition where it occurs.
  * If the half with more values decides the owner, only the other half is duplicated.
  */
+#include "search/migration/migration.h"
 #include "search/parallel/team.h"
+#include "search/polling.h"
 
 #include "ts/survey.h"
 

@@ -6,6 +6,7 @@
  * from which it was first reached. Links of the second kind alone form no cycle, so following
  * the links backwards ends in an accepting cycle.
  */
+#include "search/error/trail.h"
 #include "search/parallel/sweep.h"
 
 /* Runs `begin` in all partitions, and then rounds until no state is queued and no successor is

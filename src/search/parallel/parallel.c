@@ -6,7 +6,12 @@
  * the next.
  */
 #include "search/parallel/parallel.h"
+#include "search/error/trail.h"
+#include "search/lifecycle.h"
+#include "search/migration/migration.h"
 #include "search/parallel/team.h"
+#include "search/polling.h"
+#include "search/save.h"
 
 #include "base/array.h"
 #include "base/clock.h"

@@ -3,7 +3,11 @@
  * A partition is a search of its own. It has the options of the whole, adjusted where they
  * refer to all states. It reports no progress itself; the coordinator reads its status.
  */
+#include "search/error/paths.h"
+#include "search/lifecycle.h"
+#include "search/migration/migration.h"
 #include "search/parallel/team.h"
+#include "search/polling.h"
 #include "search/tree/tree.h"
 
 #include "base/array.h"

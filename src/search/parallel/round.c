@@ -3,8 +3,12 @@
  * It stores the rows that have arrived, and then expands states of the current level until a
  * box is full. Both halves are made of the steps of a sequential search (step.h).
  */
+#include "search/error/errors.h"
 #include "search/fire.h"
+#include "search/migration/migration.h"
 #include "search/parallel/team.h"
+#include "search/polling.h"
+#include "search/reduce/choose.h"
 #include "search/step.h"
 #include "search/tree/tree.h"
 

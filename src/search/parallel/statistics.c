@@ -1,5 +1,6 @@
 /* statistics.c - combines the statistics, summaries and coverage of all partitions. */
 #include "search/parallel/team.h"
+#include "search/polling.h"
 
 #include "base/array.h"
 #include "ts/samples.h"

@@ -9,6 +9,9 @@
 #include "search/parallel/sweep.h"
 
 #include "search/fire.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
+#include "search/reduce/choose.h"
 
 #include "base/prefetch.h"
 

@@ -5,7 +5,10 @@
  * first partition, so that it takes effect only when all ranks have seen it.
  */
 #include "search/parallel/team.h"
+#include "search/migration/migration.h"
 #include "search/parallel/pace.h"
+#include "search/polling.h"
+#include "search/save.h"
 #include "search/tree/tree.h"
 
 #include "base/clock.h"

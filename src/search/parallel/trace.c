@@ -3,7 +3,9 @@
  * The parent links are followed backwards from partition to partition, which gives the index of
  * the successor taken in each step. Rank 0 then replays these from the initial state.
  */
+#include "search/error/trail.h"
 #include "search/parallel/team.h"
+#include "search/polling.h"
 
 #include "base/guard.h"
 

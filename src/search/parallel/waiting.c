@@ -12,8 +12,10 @@
  * docs/internals/proofs-search.md has the argument.
  *   - It has a node, which must stay in the tree until its children hold their own references.
  */
+#include "search/error/errors.h"
 #include "search/fire.h"
 #include "search/parallel/team.h"
+#include "search/reduce/choose.h"
 #include "search/tree/tree.h"
 
 #include <string.h>

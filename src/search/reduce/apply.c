@@ -1,6 +1,6 @@
 /* apply.c - connects the reductions that skip commuting actions to the main loop. Partial order
  * reduction is applied in choose.c. */
-#include "search/core.h"
+#include "search/reduce/apply.h"
 
 #include "ts/check/por_check.h"
 

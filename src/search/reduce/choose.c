@@ -4,7 +4,9 @@
  * proviso (proviso_check.h) is fired; if none does, all events are. The cost model decides
  * which strategies are tried, and learns from samples (cost_samples.h).
  */
+#include "search/reduce/choose.h"
 #include "search/fire.h"
+#include "search/reduce/apply.h"
 #include "search/reduce/cost_samples.h"
 #include "search/reduce/proviso_check.h"
 

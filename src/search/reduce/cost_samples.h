@@ -8,8 +8,8 @@
 #define CAIRN_SEARCH_REDUCE_COST_SAMPLES_H
 
 #include "search/fire.h"
+#include "search/nodes/search_tree.h"
 #include "search/reduce/skip_set.h"
-#include "search/tree/tree.h"
 
 /* A partition can observe only whether its own states are reached. */
 static bool is_own(const struct worker *w, const struct rows *rows, uint32_t i) {

@@ -18,8 +18,8 @@
 #ifndef CAIRN_SEARCH_REDUCE_PROVISO_CHECK_H
 #define CAIRN_SEARCH_REDUCE_PROVISO_CHECK_H
 
+#include "search/nodes/search_tree.h"
 #include "search/reduce/skip_set.h"
-#include "search/tree/tree.h"
 
 static bool looks_up(const struct worker *w) {
   return w->reducer.proviso_uses_store && !w->overrides.defers_proviso;

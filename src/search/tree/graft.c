@@ -10,7 +10,10 @@
 #include "search/tree/inside.h"
 
 #include "search/error/parents.h"
-#include "search/tree/node_list.h"
+#include "search/error/paths.h"
+#include "search/error/trail.h"
+#include "search/lifecycle.h"
+#include "search/nodes/node_list.h"
 
 /* True if there is memory for n nodes and for the lists that hold them. */
 static bool has_memory(const struct worker *w, uint64_t n) {

@@ -6,8 +6,9 @@
  */
 #include "search/tree/inside.h"
 
+#include "search/error/paths.h"
+#include "search/nodes/rebuilt.h"
 #include "search/tree/distinct.h"
-#include "search/tree/rebuilt.h"
 #include "search/tree/unfired.h"
 
 /* 1/RESERVE of the budget is held back for the tree, because a store never returns memory. */

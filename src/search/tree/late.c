@@ -13,8 +13,11 @@
 #include "search/tree/inside.h"
 
 #include "base/bits.h"
+#include "search/error/paths.h"
+#include "search/error/trail.h"
+#include "search/lifecycle.h"
+#include "search/nodes/node_list.h"
 #include "search/tree/distinct.h"
-#include "search/tree/node_list.h"
 
 #include <string.h>
 

@@ -6,34 +6,15 @@
  * each, and states that have left it may be deleted. Only this folder decides whether and from
  * when there is a tree; the functions here also do the right thing without one.
  *
- * keep.c maintains the tree, late.c and graft.c build it in mid-search, chain.c releases chains
- * of states, and rebuilt.c stores states as nodes. Methods that delete only states that cannot
- * be reached again (FORGET_ONCE) need no tree; once.c drives them.
+ * keep.c maintains the tree, late.c and graft.c build it in mid-search, and chain.c releases
+ * chains of states. Methods that delete only states that cannot be reached again (FORGET_ONCE)
+ * need no tree; once.c drives them.
  */
 #ifndef CAIRN_SEARCH_TREE_TREE_H
 #define CAIRN_SEARCH_TREE_TREE_H
 
-#include "search/core.h"
 #include "search/forget/forget.h"
-#include "search/tree/tdtree.h"
-
-struct tree {
-  struct tdtree nodes;
-  bool has_nodes; /* false until the tree is built; with FORGET_ONCE it may never be */
-  bool grafts;    /* graft.c will build the tree when memory runs low */
-  bool grafted;   /* it did: the parent links lead to the tree's roots */
-  bool chains;    /* chain reduction is on */
-  struct worker *worker;
-  const struct forget_kind *forget_kind;
-  struct forget *forget; /* NULL if nothing is deleted, or not yet */
-  struct rows one;       /* one row, for look-ups in once.c */
-  uint8_t *distinct;     /* the sketch of distinct.h, if states are deleted */
-  uint64_t reserve;      /* bytes held back for the tree and the open states */
-  uint64_t max_stored;   /* states at a time; UINT64_MAX for no limit */
-
-  struct unfired *unfired;       /* see unfired.h; or NULL */
-  int32_t (*tick)(void *worker); /* for forgetting methods that fire events */
-};
+#include "search/nodes/search_tree.h"
 
 /* The kind of store that a forgetting search uses when this one was requested. */
 const struct store_kind *tree_store_kind(const struct store_kind *);
@@ -42,46 +23,6 @@ const struct store_kind *tree_store_kind(const struct store_kind *);
  * exhausted. */
 bool tree_open(struct worker *, int32_t (*tick)(void *worker));
 void tree_close(struct search *);
-
-/* The nodes, or NULL if the tree has not been built. */
-static inline struct tdtree *tree_nodes(const struct search *s) {
-  return s->tree == NULL || !s->tree->has_nodes ? NULL : &s->tree->nodes;
-}
-
-/* True if the tree exists now; false while it is deferred. */
-static inline bool tree_is_built(const struct search *s) {
-  return tree_nodes(s) != NULL;
-}
-
-/* True if the tree holds, or will hold, refs of states. The search cannot migrate then. */
-static inline bool tree_holds_refs(const struct search *s) {
-  return s->tree != NULL;
-}
-
-/* The depth of a successor of state number `pred`. Without a tree, or in a partition, it is the
- * given `depth`. */
-static inline uint64_t tree_depth(const struct search *s, uint64_t pred, uint64_t depth) {
-  const struct tdtree *nodes = tree_nodes(s);
-  if (nodes == NULL || s->is_partition)
-    return depth;
-  return pred == STORE_NONE ? 0 : (uint64_t)tdtree_at(nodes, tdtree_node(pred))->depth + 1;
-}
-
-/* The ref of an open state: from its node if there is a tree, otherwise from the order. */
-static inline uint64_t tree_ref(const struct search *s, const struct open *open) {
-  const struct tdtree *nodes = tree_nodes(s);
-  if (nodes == NULL || open->number == STORE_NONE)
-    return open->ref;
-  return tdtree_ref(nodes, tdtree_node(open->number));
-}
-
-/* True if this open state was deleted because it will be reached again. It must not be
- * expanded. */
-static inline bool tree_has_dropped(const struct search *s, const struct open *open) {
-  const struct tdtree *nodes = tree_nodes(s);
-  return nodes != NULL && open->number != STORE_NONE &&
-         (tdtree_at(nodes, tdtree_node(open->number))->flags & TDTREE_DROPPED) != 0;
-}
 
 /* True if the method deletes states that cannot be reached again (FORGET_ONCE). */
 static inline bool tree_forgets_once(const struct worker *w) {

@@ -17,6 +17,7 @@
 #include "search/tree/unfired.h"
 
 #include "search/fire.h"
+#include "search/reduce/apply.h"
 
 #include "base/bits.h"
 

@@ -5,7 +5,7 @@
  */
 #include "search/tree/inside.h"
 
-#include "search/tree/rebuilt.h"
+#include "search/nodes/rebuilt.h"
 
 /* True if a FORGET_ONCE method needs a tree from the start: it falls back to eviction, and the
  * tree cannot be grafted then. */

@@ -102,7 +102,7 @@ bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
   return true;
 }
 
-/* For INDEX_NONE, to + 1 is 0. ComBack under state caching (search/tree/rebuilt.c) changes an
+/* For INDEX_NONE, to + 1 is 0. ComBack under state caching (search/nodes/rebuilt.c) changes an
  * id when it starts to keep that state in full. */
 bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) {
   uint64_t top = index_top(hash), home = index_home(index, top);

@@ -6,8 +6,10 @@
  * halve from pass to pass, as in delta debugging (Zeller and Hildebrandt 2002). Of a lasso,
  * only the stem is sliced.
  */
-#include "search/core.h"
+#include "search/error/trail.h"
 #include "search/error/walk.h"
+#include "search/polling.h"
+#include "search/shorten/trails.h"
 
 #include "base/bits.h"
 #include "base/guard.h"

@@ -3,10 +3,10 @@
  * The ref of a state in the tree is tdtree_ref() of its node, which put() makes. A state that
  * leaves the tree gets another ref from rebuilt_keep(). See rebuilt.c.
  */
-#ifndef CAIRN_SEARCH_TREE_REBUILT_H
-#define CAIRN_SEARCH_TREE_REBUILT_H
+#ifndef CAIRN_SEARCH_NODES_REBUILT_H
+#define CAIRN_SEARCH_NODES_REBUILT_H
 
-#include "search/tree/tdtree.h"
+#include "search/nodes/tdtree.h"
 
 /* Replaces a store with STORE_REBUILDS in a search that forgets. */
 extern const struct store_kind rebuilt_store;

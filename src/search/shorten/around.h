@@ -3,8 +3,8 @@
  * Shortening searches this graph. It has its own exact store, which numbers states in order of
  * discovery, so it does not depend on the store of the search. No arc leads on from an error.
  */
-#ifndef CAIRN_SEARCH_ERROR_AROUND_H
-#define CAIRN_SEARCH_ERROR_AROUND_H
+#ifndef CAIRN_SEARCH_SHORTEN_AROUND_H
+#define CAIRN_SEARCH_SHORTEN_AROUND_H
 
 #include "search/core.h"
 

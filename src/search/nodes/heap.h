@@ -1,6 +1,6 @@
 /* heap.h - a priority queue of open nodes, lowest key first. */
-#ifndef CAIRN_SEARCH_TREE_HEAP_H
-#define CAIRN_SEARCH_TREE_HEAP_H
+#ifndef CAIRN_SEARCH_NODES_HEAP_H
+#define CAIRN_SEARCH_NODES_HEAP_H
 
 #include "base/budget.h"
 #include "base/sink.h"

@@ -9,8 +9,8 @@
  * A node is a number, which is reused once it is free. In a search with a tree, orders and
  * errors identify states by their nodes.
  */
-#ifndef CAIRN_SEARCH_TREE_TDTREE_H
-#define CAIRN_SEARCH_TREE_TDTREE_H
+#ifndef CAIRN_SEARCH_NODES_TDTREE_H
+#define CAIRN_SEARCH_NODES_TDTREE_H
 
 #include "search/watch.h"
 #include "store/arrays/segments.h"

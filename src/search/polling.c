@@ -1,9 +1,10 @@
-/* limits.c - the time limit, interruptions, progress reports and pauses.
+/* polling.c - the time limit, interruptions, progress reports and pauses.
  *
  * The clock is polled every few thousand events, or more often if events are slow. The interval
  * adapts so that a few milliseconds pass between two polls.
  */
-#include "search/core.h"
+#include "search/polling.h"
+#include "search/error/errors.h"
 
 #include "base/clock.h"
 #include "search/tree/tree.h"

@@ -10,8 +10,11 @@
  * that search is greedy, and the cycle at hand also gets the shortest stem.
  */
 #include "search/cycles/fairness.h"
-#include "search/error/nearest.h"
+#include "search/error/trail.h"
 #include "search/error/walk.h"
+#include "search/polling.h"
+#include "search/shorten/nearest.h"
+#include "search/shorten/trails.h"
 
 #include "base/bits.h"
 #include "base/guard.h"

@@ -1,9 +1,11 @@
 /* around.c - explores a counterexample's neighbourhood breadth-first, as far as memory allows.
  * See around.h. */
-#include "search/error/around.h"
+#include "search/shorten/around.h"
 
 #include "search/cycles/fairness.h"
+#include "search/error/trail.h"
 #include "search/fire.h"
+#include "search/polling.h"
 
 #include "base/array.h"
 #include "base/bits.h"

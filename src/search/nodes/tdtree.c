@@ -20,7 +20,7 @@
  * deleted while their nodes stay: those of chains (docs/internals/proofs-memory.md), and those
  * that the sweep-line has passed.
  */
-#include "search/tree/tdtree.h"
+#include "search/nodes/tdtree.h"
 
 #include "base/array.h"
 #include "base/prefetch.h"

@@ -17,7 +17,7 @@
  *
  * lasso->most is the length to beat, and falls with each improvement.
  */
-#include "search/error/nearest.h"
+#include "search/shorten/nearest.h"
 
 #include "base/cut.h"
 

@@ -1,6 +1,6 @@
 /* node_list.h - a growing array of tree nodes. */
-#ifndef CAIRN_SEARCH_TREE_NODE_LIST_H
-#define CAIRN_SEARCH_TREE_NODE_LIST_H
+#ifndef CAIRN_SEARCH_NODES_NODE_LIST_H
+#define CAIRN_SEARCH_NODES_NODE_LIST_H
 
 #include "base/array.h"
 #include "store/arrays/save.h"

@@ -1,8 +1,8 @@
 /* nearest.h - finds the shortest lasso or stem in the graph of around.h. */
-#ifndef CAIRN_SEARCH_ERROR_NEAREST_H
-#define CAIRN_SEARCH_ERROR_NEAREST_H
+#ifndef CAIRN_SEARCH_SHORTEN_NEAREST_H
+#define CAIRN_SEARCH_SHORTEN_NEAREST_H
 
-#include "search/error/around.h"
+#include "search/shorten/around.h"
 
 /* A lasso, which must have fewer than `most` events. The caller supplies `event`. */
 struct nearest_lasso {

@@ -5,8 +5,8 @@
  * and taking a node take constant time. The lowest key comes first, and within it the node that
  * has had this key longest.
  */
-#ifndef CAIRN_SEARCH_TREE_BUCKETS_H
-#define CAIRN_SEARCH_TREE_BUCKETS_H
+#ifndef CAIRN_SEARCH_NODES_BUCKETS_H
+#define CAIRN_SEARCH_NODES_BUCKETS_H
 
 #include "base/budget.h"
 #include "base/sink.h"

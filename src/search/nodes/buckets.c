@@ -1,7 +1,7 @@
 /* buckets.c - a bucket queue of open nodes. See buckets.h. */
-#include "search/tree/buckets.h"
+#include "search/nodes/buckets.h"
 
-#include "search/tree/tdtree.h"
+#include "search/nodes/tdtree.h"
 #include "store/arrays/save.h"
 
 #include "base/array.h"

@@ -14,7 +14,7 @@
  * number determines which, so anchors need no table. And a direct-mapped cache holds the states
  * that were last inserted or rebuilt. Both are overwritten when a node number is reused.
  */
-#include "search/tree/rebuilt.h"
+#include "search/nodes/rebuilt.h"
 
 #include "store/arrays/extra.h"
 #include "store/index/index.h"

@@ -1,5 +1,5 @@
 /* heap.c - a binary heap of open nodes. See heap.h. */
-#include "search/tree/heap.h"
+#include "search/nodes/heap.h"
 
 #include "base/array.h"
 #include "store/arrays/save.h"

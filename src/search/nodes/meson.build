@@ -1,0 +1,1 @@
+search_sources += files('buckets.c', 'heap.c', 'rebuilt.c', 'tdtree.c')

@@ -1,0 +1,23 @@
+/* save.h - saves a search in a checkpoint, and loads it. */
+#ifndef CAIRN_SEARCH_SAVE_H
+#define CAIRN_SEARCH_SAVE_H
+
+#include "search/core.h"
+
+/* Allocates the result's arrays for truncations and statement coverage. False if the budget is
+ * exhausted. */
+bool search_open_notes(struct search_result *, const struct ts_shape *);
+/* Save or load a search. The head decides how the parts are opened; the rest is loaded into
+ * freshly opened parts. False if memory ran out or the sink refused. */
+bool search_serialize_head(struct search *, struct sink *);
+bool search_serialize(struct search *, struct sink *);
+/* Called between two expansions. Writes a checkpoint if one is due and the order can be
+ * saved. */
+void worker_checkpoint(struct worker *);
+/* The two halves of worker_checkpoint(). The caller ensures that the search can be saved. */
+bool worker_checkpoint_is_due(const struct worker *);
+void worker_write_checkpoint(struct worker *);
+/* Saves or loads the migrations of a result. */
+void search_serialize_migrations(struct search_result *, struct sink *);
+
+#endif

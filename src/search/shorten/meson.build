@@ -1,0 +1,1 @@
+search_sources += files('around.c', 'nearest.c', 'shorten.c', 'slice.c')
