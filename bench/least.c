@@ -184,7 +184,7 @@ static bool list_all(struct product *p) {
 }
 
 static bool cut_and_try(struct product *p, struct least *least) {
-  struct cut cut = {
+  struct scc_cut cut = {
       .budget = p->budget, .n = p->n, .parts = 1, .context = p, .first = first_of, .to = to_of};
   cut.part = p->part = malloc(p->n * sizeof *p->part);
   for (uint64_t i = 0; p->part != NULL && i < p->n; i++)

@@ -12,14 +12,14 @@ struct visit {
  * into it are then ignored. number[] is the order of discovery (0: not visited), low[] is
  * Tarjan's low link, and `stack` holds the `n` states that have no component yet. */
 struct tarjan {
-  struct cut *cut;
+  struct scc_cut *cut;
   uint64_t id, count, depth, n;
   struct visit *frame;
   uint64_t *number, *low, *stack;
 };
 
 static void enter(struct tarjan *t, uint64_t state) {
-  const struct cut *c = t->cut;
+  const struct scc_cut *c = t->cut;
   t->number[state] = t->low[state] = ++t->count;
   t->stack[t->n++] = state;
   t->frame[t->depth++] =
@@ -28,7 +28,7 @@ static void enter(struct tarjan *t, uint64_t state) {
 
 /* Follows the next arc of the top frame. */
 static void step(struct tarjan *t) {
-  const struct cut *c = t->cut;
+  const struct scc_cut *c = t->cut;
   struct visit *v = &t->frame[t->depth - 1];
   const uint64_t to = c->to(c->context, v->arc++);
   if (c->part[to] != t->id)
@@ -59,7 +59,7 @@ static void leave(struct tarjan *t) {
 }
 
 /* Covers the states of a part that are reachable from those in [from, to). */
-static bool cut_from(struct cut *c, uint64_t id, uint64_t from, uint64_t to) {
+static bool cut_from(struct scc_cut *c, uint64_t id, uint64_t from, uint64_t to) {
   const size_t frames = (c->n + 1) * sizeof(struct visit),
                words = (c->n + 1) * sizeof(uint64_t);
   struct tarjan t = {.cut = c, .id = id};
@@ -86,7 +86,7 @@ static bool cut_from(struct cut *c, uint64_t id, uint64_t from, uint64_t to) {
   return ok;
 }
 
-bool cut_into_sccs(struct cut *c, uint64_t id) {
+bool cut_into_sccs(struct scc_cut *c, uint64_t id) {
   return cut_from(c, id, 0, c->n);
 }
 
@@ -101,13 +101,13 @@ static uint64_t graph_to(const void *graph, uint64_t arc) {
 /* All nodes start in part 1, so the components are the parts from 2 on. */
 uint32_t cut_graph(struct arena *arena, const struct cut_graph *g, uint32_t root,
                    uint32_t *of) {
-  struct cut c = {.budget = arena_budget(arena),
-                  .n = g->n,
-                  .part = ARENA_ARRAY(arena, g->n, uint64_t),
-                  .parts = 1,
-                  .context = g,
-                  .first = graph_first,
-                  .to = graph_to};
+  struct scc_cut c = {.budget = arena_budget(arena),
+                      .n = g->n,
+                      .part = ARENA_ARRAY(arena, g->n, uint64_t),
+                      .parts = 1,
+                      .context = g,
+                      .first = graph_first,
+                      .to = graph_to};
   for (uint32_t i = 0; i < g->n; i++)
     c.part[i] = 1;
   if (!(root == CUT_NONE ? cut_into_sccs(&c, 1) : cut_from(&c, 1, root, root + UINT64_C(1))))

@@ -10,7 +10,7 @@
 /* A graph given by callbacks. The arcs of state s are numbered from first(s) up to
  * first(s + 1), and to() is the target of an arc. The states are divided into numbered parts,
  * so that a subgraph can be cut by itself. */
-struct cut {
+struct scc_cut {
   struct budget *budget;
   uint64_t n;     /* states */
   uint64_t *part; /* by state: the id of its part; 0 excludes it */
@@ -23,7 +23,7 @@ struct cut {
 
 /* Splits a part into its components, each of which gets a new, higher id. False if memory ran
  * out; the parts are then invalid. */
-bool cut_into_sccs(struct cut *, uint64_t id);
+bool cut_into_sccs(struct scc_cut *, uint64_t id);
 
 #define CUT_NONE UINT32_MAX
 

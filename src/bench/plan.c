@@ -29,7 +29,7 @@ struct choice { /* the current value of an `each` line */
 struct planner {
   struct arena *arena;
   struct diag *diag;
-  struct plan *plan;
+  struct bench_plan *plan;
   const struct suite_line *model, *run;
   struct choice choice[PLAN_MAX_EACH];
   uint32_t n_choices;
@@ -333,7 +333,7 @@ static const char *absolute(struct planner *p, const char *path) {
 }
 
 static void check_unique(struct planner *p, const char *key) {
-  const struct plan *plan = p->plan;
+  const struct bench_plan *plan = p->plan;
   for (uint32_t i = 0; i < plan->rows.n; i++)
     if (strcmp(plan->rows.at[i].key, key) == 0) {
       diag_error(p->diag, p->run->cells.at[0].span,
@@ -393,9 +393,9 @@ static void make_rows(struct planner *p, const char *const *only, uint32_t n_onl
   } while (next_choice(p));
 }
 
-struct plan *plan_make(struct arena *arena, struct diag *diag, const struct suite *suite,
-                       const char *const *only, uint32_t n_only) {
-  struct plan *plan = ARENA_NEW(arena, struct plan);
+struct bench_plan *plan_make(struct arena *arena, struct diag *diag, const struct suite *suite,
+                             const char *const *only, uint32_t n_only) {
+  struct bench_plan *plan = ARENA_NEW(arena, struct bench_plan);
   struct planner planner = {.arena = arena, .diag = diag, .plan = plan};
   plan->suite = suite;
   if (diag_errors(diag) > 0)

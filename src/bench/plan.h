@@ -25,7 +25,7 @@ struct plan_row {
   char **environment;          /* for `tool`: NAME, VALUE, …, NULL */
 };
 
-struct plan {
+struct bench_plan {
   const struct suite *suite;
   struct {
     struct plan_row *at;
@@ -35,8 +35,8 @@ struct plan {
 
 /* Makes the rows whose keys match one of the fnmatch() patterns in `only`, or all if n_only is
  * 0. Errors go to the diag. If it already has some, the plan has no rows. */
-struct plan *plan_make(struct arena *, struct diag *, const struct suite *,
-                       const char *const *only, uint32_t n_only);
+struct bench_plan *plan_make(struct arena *, struct diag *, const struct suite *,
+                             const char *const *only, uint32_t n_only);
 
 /* The value of the row's label with this name, or NULL. */
 const char *plan_label(const struct plan_row *, const char *name, size_t length);

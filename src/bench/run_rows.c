@@ -296,7 +296,7 @@ static bool is_done(const struct worker *w, uint32_t i, uint32_t repeat) {
 }
 
 static enum bench_status run_all(struct worker *w) {
-  const struct plan *plan = w->job->plan;
+  const struct bench_plan *plan = w->job->plan;
   for (uint32_t repeat = 0; repeat < w->job->repeat; repeat++)
     for (uint32_t i = 0; i < plan->rows.n; i++)
       w->n_all += !is_done(w, i, repeat);
@@ -329,7 +329,7 @@ static bool find_program(struct worker *w) {
 }
 
 static void take_fingerprints(struct worker *w) {
-  const struct plan *plan = w->job->plan;
+  const struct bench_plan *plan = w->job->plan;
   w->built = ARENA_ARRAY(w->arena, plan->rows.n, uint8_t);
   w->fingerprint = ARENA_ARRAY(w->arena, plan->rows.n, uint64_t);
   for (uint32_t i = 0; i < plan->rows.n; i++) {

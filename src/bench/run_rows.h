@@ -7,7 +7,7 @@
 #include "bench/results.h"
 
 struct bench_job {
-  const struct plan *plan;
+  const struct bench_plan *plan;
   struct budget *budget;
   const char *results; /* path of the results file */
   uint32_t repeat;     /* runs of each row */

@@ -23,7 +23,7 @@ struct entry { /* a row and its runs */
 
 struct show {
   struct arena *arena;
-  const struct plan *plan;
+  const struct bench_plan *plan;
   uint32_t repeat;
   /* there is a baseline, so time and memory are also given as percentages of it */
   bool relative;
@@ -102,7 +102,7 @@ static bool is_base_of(const struct plan_row *base, const struct plan_row *row,
 }
 
 /* The base of a row is the row of the run named `baseline` for the same model. */
-struct show *show_open(struct arena *arena, const struct plan *plan,
+struct show *show_open(struct arena *arena, const struct bench_plan *plan,
                        const struct results *results, uint32_t repeat, const char *baseline) {
   struct show *s = ARENA_NEW(arena, struct show);
   *s = (struct show){arena, plan, repeat, baseline != NULL, NULL};

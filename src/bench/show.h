@@ -11,7 +11,7 @@ struct show;
 
 /* `baseline` is the name of a run, or NULL. The plan and the results must outlive the
  * result. */
-struct show *show_open(struct arena *, const struct plan *, const struct results *,
+struct show *show_open(struct arena *, const struct bench_plan *, const struct results *,
                        uint32_t repeat, const char *baseline);
 
 /* Writes the suite's tables or, if it defines none, the default table with a line per row. */

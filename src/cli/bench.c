@@ -20,7 +20,7 @@ struct bench {
   struct budget *budget;
   struct arena *arena;
   struct suite *suite;
-  struct plan *plan;
+  struct bench_plan *plan;
   const char *results;  /* path of the results file */
   const char *baseline; /* NULL: none */
   uint32_t repeat;
@@ -87,7 +87,7 @@ static int prepare(struct bench *b) {
   while ((only[n_only] = options_next(b->o, OPTION_ONLY, &cursor)) != NULL)
     n_only++;
   b->suite = suite_parse(b->arena, diag, source, folder_of(b->arena, has_models ? "-" : path));
-  struct plan *plan = plan_make(b->arena, diag, b->suite, only, n_only);
+  struct bench_plan *plan = plan_make(b->arena, diag, b->suite, only, n_only);
   b->plan = plan;
   diag_print(diag, stderr, loaded_color(b->o, stderr));
   if (diag_errors(diag) > 0)

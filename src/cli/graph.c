@@ -33,7 +33,7 @@
 struct explore {
   const struct options *o;
   struct loaded loaded;
-  struct graph graph;
+  struct state_graph graph;
   /* recovers the statements inside an atomic event, for the labels of edges */
   struct inside inside;
   const struct store_kind *kind;
@@ -313,7 +313,7 @@ static bool mark_run(struct explore *e) {
 /* Writes a state and its edges. The state comes first, so a first pass finds out whether any
  * edge leaves the part that is shown. */
 static bool write_state(struct explore *e, const struct graph_format *format, uint64_t from) {
-  const struct graph *g = &e->graph;
+  const struct state_graph *g = &e->graph;
   uint64_t id;
   uint32_t length;
   bool is_truncated = false;
@@ -341,7 +341,7 @@ static bool write_state(struct explore *e, const struct graph_format *format, ui
 }
 
 static bool write_graph(struct explore *e, const struct graph_format *format) {
-  const struct graph *g = &e->graph;
+  const struct state_graph *g = &e->graph;
   uint64_t id;
   format->begin(g);
   for (uint32_t i = 0; i < g->ts->shape->n_initial; i++) {

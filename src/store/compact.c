@@ -21,7 +21,7 @@ enum { MARGIN = 12 /* minimum width above log2(states): 1 in 4096 is omitted */ 
 
 struct store {
   struct store_work work; /* shared by all workers */
-  struct values values;
+  struct hash_set values;
   uint64_t states; /* states accepted as new */
   /* The expected number of omitted states. */
   double omissions;
@@ -54,7 +54,7 @@ static bool narrow(struct store *s) {
 
 /* Whether to drop bits rather than grow: growing would take more than a quarter of the free
  * budget, and the values are wider than is needed to distinguish the states. */
-static bool should_narrow(const struct values *v) {
+static bool should_narrow(const struct hash_set *v) {
   enum {
     SAFE_BITS = 10
   }; /* with 2 log2 n + SAFE_BITS bits, 1 search in 2000 has an omission */
@@ -68,7 +68,7 @@ static bool should_narrow(const struct values *v) {
  * can neither grow nor narrow is filled beyond its usual load. False if that limit is reached
  * too. */
 static bool reserve_entry(struct store *s) {
-  struct values *v = &s->values;
+  struct hash_set *v = &s->values;
   if (v->broken)
     return false;
   if (!values_is_full(v))

@@ -177,7 +177,7 @@ static void values_without_a_line(void **state) {
   (void)state;
   enum { HOME = 5, WIDTH = 40, STRAYS = 20 };
   struct budget *budget = budget_open(0);
-  struct values v;
+  struct hash_set v;
   assert_true(values_open(&v, budget, WIDTH));
   uint64_t n = (uint64_t)v.layout.slots * LINE_REACH + STRAYS, found = 0, t[ROWS];
   uint64_t step = UINT64_C(1) << (64 - WIDTH);

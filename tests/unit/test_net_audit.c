@@ -116,7 +116,8 @@ static void walks_test_the_facts(void **state) {
   expect(net_audit_transitions(a, COST), "p3 contradicts its bound");
   a = audit_of(f, &five);
   f->facts.layout->bound[0].tokens = 0;
-  expect(net_audit_walk(a, (struct walk){(uint32_t[]){0}, 1, 0}, COST), "a place invariant");
+  expect(net_audit_walk(a, (struct net_walk){(uint32_t[]){0}, 1, 0}, COST),
+         "a place invariant");
 }
 
 static void samples_test_the_facts(void **state) {

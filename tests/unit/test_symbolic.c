@@ -123,7 +123,7 @@ static enum stepper_end test(const struct ts_stepper *s, const struct ts_conditi
 #define assert_set(set, expected) assert_int_equal(set, diagram(expected, 0))
 
 static dd relation_of(uint32_t process) {
-  struct relations *r = &space.learner.relations;
+  struct dd_relations *r = &space.learner.relations;
   const uint32_t target = relations_append(d, r, 1);
   for (uint32_t k = 0; k < RULES; k++) {
     struct dd_arc literal[CELLS];
@@ -242,7 +242,7 @@ static void cycles(void *graph) {
                               .has_cycles = true};
   graph_open(graph);
   for (enum search_fairness f = SEARCH_UNFAIR; f <= SEARCH_STRONG; f++) {
-    struct pairs pairs = {graph, &claim, .fairness = f};
+    struct pair_sets pairs = {graph, &claim, .fairness = f};
     const bool expected = has_cycle(reached & atom[0], f);
     pairs_explore(&pairs);
     assert_int_equal(cycles_find(&pairs) != NULL, expected);

@@ -19,11 +19,11 @@ enum { MAX_PRINTED = 100 }; /* steps in the console, for one request */
 struct adapter {
   struct rpc rpc;
   json_int_t n_sent;
-  struct view view;     /* its recording is NULL before the launch */
-  json_t *breakpoints;  /* arrays of lines from 1, by path */
-  const json_t *launch; /* the request, until it is answered */
-  json_t *pending;      /* such a request that is yet to be run */
-  FILE *messages;       /* of the command, which go to `message_text` */
+  struct debug_view view; /* its recording is NULL before the launch */
+  json_t *breakpoints;    /* arrays of lines from 1, by path */
+  const json_t *launch;   /* the request, until it is answered */
+  json_t *pending;        /* such a request that is yet to be run */
+  FILE *messages;         /* of the command, which go to `message_text` */
   char *message_text;
   size_t message_size;
   bool stops_on_entry, has_ended;
@@ -223,7 +223,7 @@ static void evaluate(struct adapter *a, const json_t *request) {
 
 /* The body of the response to a request that only looks; NULL for others. */
 static json_t *look(struct adapter *a, const char *command, const json_t *arguments) {
-  struct view *v = &a->view;
+  struct debug_view *v = &a->view;
   if (strcmp(command, "threads") == 0)
     return view_threads(v);
   if (strcmp(command, "stackTrace") == 0)

@@ -27,7 +27,7 @@ enum scope {
 /* The one thread of a state without processes. */
 static const struct ts_waiter whole_run = {.process = "run"};
 
-void view_move(struct view *v, uint32_t position) {
+void view_move(struct debug_view *v, uint32_t position) {
   const struct recording *r = v->recording;
   if (v->arena != NULL)
     arena_close(v->arena);
@@ -38,13 +38,13 @@ void view_move(struct view *v, uint32_t position) {
     v->processes = (struct ts_waiters){.n = 1, .at = &whole_run};
 }
 
-void view_close(struct view *v) {
+void view_close(struct debug_view *v) {
   json_decref(v->names);
 }
 
 /* ---- threads ---- */
 
-static json_int_t id_of(struct view *v, const char *name) {
+static json_int_t id_of(struct debug_view *v, const char *name) {
   size_t i = 0;
   v->names = v->names != NULL ? v->names : json_array();
   while (i < json_array_size(v->names) &&
@@ -55,14 +55,14 @@ static json_int_t id_of(struct view *v, const char *name) {
   return (json_int_t)i + 1;
 }
 
-static const struct ts_waiter *process_named(const struct view *v, const char *name) {
+static const struct ts_waiter *process_named(const struct debug_view *v, const char *name) {
   for (uint32_t i = 0; name != NULL && i < v->processes.n; i++)
     if (strcmp(v->processes.at[i].process, name) == 0)
       return &v->processes.at[i];
   return NULL;
 }
 
-static const char *name_of(const struct view *v, json_int_t thread) {
+static const char *name_of(const struct debug_view *v, json_int_t thread) {
   return json_string_value(json_array_get(v->names, (size_t)(thread % THREADS - 1)));
 }
 
@@ -84,14 +84,14 @@ static bool is_within(const struct ts_call *call, const struct ts_call *outer) {
   return call == outer;
 }
 
-bool view_moves(const struct view *v, json_int_t thread, uint32_t position,
+bool view_moves(const struct debug_view *v, json_int_t thread, uint32_t position,
                 const struct ts_call *outside) {
   const struct ts_mover *m = part_of(v->recording, name_of(v, thread), position);
   return m != NULL && (outside == NULL || !is_within(m->call, outside));
 }
 
 /* The mover of the next step, or at the end that of a last step that fails; or NULL. */
-static const struct ts_mover *focused_mover(const struct view *v) {
+static const struct ts_mover *focused_mover(const struct debug_view *v) {
   const struct recording *r = v->recording;
   if (v->position < r->n_steps)
     return recording_mover(r, v->position + 1);
@@ -102,7 +102,7 @@ static const struct ts_mover *focused_mover(const struct view *v) {
   return culprit != NULL ? culprit : recording_mover(r, v->position);
 }
 
-json_int_t view_focus(struct view *v) {
+json_int_t view_focus(struct debug_view *v) {
   const struct ts_mover *mover = focused_mover(v);
   const struct ts_waiter *p =
       mover == NULL ? NULL : process_named(v, steps_mover(v->recording->shape, mover));
@@ -112,7 +112,7 @@ json_int_t view_focus(struct view *v) {
   return id_of(v, (p != NULL ? p : v->processes.at)->process);
 }
 
-json_t *view_threads(struct view *v) {
+json_t *view_threads(struct debug_view *v) {
   json_t *threads = json_array();
   for (uint32_t i = 0; i < v->processes.n; i++) {
     const char *name = v->processes.at[i].process;
@@ -128,7 +128,7 @@ struct frame {
   const struct ts_call *call; /* NULL in the body of the process */
 };
 
-static struct frame top_frame(struct view *v, const struct ts_waiter *p) {
+static struct frame top_frame(struct debug_view *v, const struct ts_waiter *p) {
   const struct recording *r = v->recording;
   const struct ts_mover *mover = focused_mover(v);
   const uint32_t fault = v->position == r->n_steps ? r->edge[v->position].fault : TS_NONE;
@@ -148,7 +148,7 @@ static struct frame caller_of(struct frame f) {
   return (struct frame){f.process, f.call->position, f.call->outer};
 }
 
-static struct frame frame_of(struct view *v, json_int_t id) {
+static struct frame frame_of(struct debug_view *v, json_int_t id) {
   const struct ts_waiter *p = process_named(v, name_of(v, id));
   if (p == NULL)
     return (struct frame){0};
@@ -158,11 +158,11 @@ static struct frame frame_of(struct view *v, json_int_t id) {
   return f;
 }
 
-const struct ts_call *view_call(struct view *v, json_int_t thread) {
+const struct ts_call *view_call(struct debug_view *v, json_int_t thread) {
   return frame_of(v, thread).call;
 }
 
-static json_t *source_of(const struct view *v, const char *file) {
+static json_t *source_of(const struct debug_view *v, const char *file) {
   char *real = file == NULL ? NULL : realpath(file, NULL);
   json_t *source =
       real == NULL
@@ -174,7 +174,8 @@ static json_t *source_of(const struct view *v, const char *file) {
   return source;
 }
 
-json_t *view_stack(struct view *v, json_int_t thread, json_int_t first, json_int_t levels) {
+json_t *view_stack(struct debug_view *v, json_int_t thread, json_int_t first,
+                   json_int_t levels) {
   const struct recording *r = v->recording;
   const char *cycle = v->position == r->cycle_start  ? ", where the cycle begins"
                       : v->position > r->cycle_start ? ", in the cycle"
@@ -198,7 +199,7 @@ json_t *view_stack(struct view *v, json_int_t thread, json_int_t first, json_int
 
 /* ---- variables ---- */
 
-json_t *view_scopes(struct view *v, json_int_t frame) {
+json_t *view_scopes(struct debug_view *v, json_int_t frame) {
   static const char *const name[] = {"Changed by the last step",
                                      "Parameters",
                                      "Locals",
@@ -228,7 +229,7 @@ static const char *local_name(const char *name, const char *process) {
              : NULL;
 }
 
-static bool is_local(const struct view *v, const char *name) {
+static bool is_local(const struct debug_view *v, const char *name) {
   for (uint32_t i = 0; i < v->processes.n; i++)
     if (local_name(name, v->processes.at[i].process) != NULL)
       return true;
@@ -236,7 +237,7 @@ static bool is_local(const struct view *v, const char *name) {
 }
 
 /* False for the control locations of processes, and for what reports leave out. */
-static bool read_value(const struct view *v, uint32_t position, struct value_cursor at,
+static bool read_value(const struct debug_view *v, uint32_t position, struct value_cursor at,
                        struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
   return value_read_at(shape, at, recording_values(v->recording, position), out) &&
@@ -250,8 +251,8 @@ static void add_variable(json_t *list, const char *name, json_t *value) {
                                         value, "variablesReference", 0));
 }
 
-static void add_change(const struct view *v, struct value_cursor at, const struct value *now,
-                       json_t *list) {
+static void add_change(const struct debug_view *v, struct value_cursor at,
+                       const struct value *now, json_t *list) {
   struct value old;
   char label[VALUE_NAME];
   if (v->position > 0 && read_value(v, v->position - 1, at, &old) &&
@@ -260,7 +261,7 @@ static void add_change(const struct view *v, struct value_cursor at, const struc
                  rpc_text("%s -> %s", old.text, now->text));
 }
 
-static void add_propositions(const struct view *v, json_t *list) {
+static void add_propositions(const struct debug_view *v, json_t *list) {
   const struct recording *r = v->recording;
   const struct propositions p = propositions_read(r->run->ts, recording_values(r, v->position),
                                                   r->edge[v->position].length);
@@ -272,7 +273,7 @@ static void add_propositions(const struct view *v, json_t *list) {
 }
 
 /* The reasons are only valid in a deadlock. */
-static void add_waits(const struct view *v, const struct ts_waiter *p, json_t *list) {
+static void add_waits(const struct debug_view *v, const struct ts_waiter *p, json_t *list) {
   const enum search_error_kind kind = v->recording->run->error->kind;
   if (v->position < v->recording->n_steps || p->has_ended ||
       (kind != SEARCH_DEADLOCK && kind != SEARCH_INVALID_END))
@@ -282,7 +283,7 @@ static void add_waits(const struct view *v, const struct ts_waiter *p, json_t *l
       add_variable(list, "(waits for)", rpc_text("%s", p->blocked[i].reason));
 }
 
-static void add_parameters(struct view *v, json_int_t frame, json_t *list) {
+static void add_parameters(struct debug_view *v, json_int_t frame, json_t *list) {
   const struct ts_call *call = frame_of(v, frame).call;
   for (uint32_t i = 0; call != NULL && i < call->n_parameters; i++) {
     json_t *text;
@@ -292,12 +293,12 @@ static void add_parameters(struct view *v, json_int_t frame, json_t *list) {
 }
 
 /* False for the locals of other calls. */
-static bool is_visible(const struct view *v, uint32_t slot, const struct frame *f) {
+static bool is_visible(const struct debug_view *v, uint32_t slot, const struct frame *f) {
   const struct ts_shape *shape = v->recording->shape;
   return is_within(f->call, shape->variable[shape->slot[slot].variable].call);
 }
 
-json_t *view_variables(struct view *v, json_int_t reference) {
+json_t *view_variables(struct debug_view *v, json_int_t reference) {
   const enum scope scope = (enum scope)((reference & INT64_MAX) % SCOPES);
   const struct frame frame = frame_of(v, reference / SCOPES);
   const char *process = frame.process;
@@ -340,7 +341,7 @@ static size_t word_length(const char *at) {
 /* Finds the local of this name that the frame sees, preferring that of the innermost call.
  * Returns how many declarations are equally near, up to 2. Those that repeat a name are listed
  * as NAME:LINE. */
-static uint32_t find_local(const struct view *v, const struct frame *f, const char *word,
+static uint32_t find_local(const struct debug_view *v, const struct frame *f, const char *word,
                            struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
   const struct ts_call *nearest = NULL;
@@ -371,7 +372,7 @@ static const char *argument_for(const struct ts_call *call, const char *word, si
 }
 
 /* True if the word at `at` is a field, or follows the name of a process. */
-static bool is_selected(const struct view *v, const char *begin, const char *at) {
+static bool is_selected(const struct debug_view *v, const char *begin, const char *at) {
   if (at == begin || at[-1] != ':')
     return at > begin && (at[-1] == '.' || at[-1] == '@');
   at--;
@@ -388,7 +389,7 @@ static bool is_selected(const struct view *v, const char *begin, const char *at)
 }
 
 /* The expression with the arguments of the call, which replace its parameters as text. */
-static const char *with_arguments(const struct view *v, const struct ts_call *call,
+static const char *with_arguments(const struct debug_view *v, const struct ts_call *call,
                                   const char *text, char **buffer) {
   size_t size = 0;
   FILE *out = open_memstream(buffer, &size);
@@ -404,7 +405,8 @@ static const char *with_arguments(const struct view *v, const struct ts_call *ca
 /* Writes the expression with its locals qualified, and with the number for `_pid`. No
  * expression can refer to `init` or to a repeated name, so these scalars are replaced by their
  * values. False if a name is ambiguous. */
-static bool qualify(const struct view *v, const struct frame *f, const char *text, FILE *out) {
+static bool qualify(const struct debug_view *v, const struct frame *f, const char *text,
+                    FILE *out) {
   const char *process = f->process;
   const char *pid = process == NULL ? NULL : strrchr(process, '[');
   struct value local;
@@ -432,7 +434,7 @@ static bool qualify(const struct view *v, const struct frame *f, const char *tex
 
 /* The text of the value with this name, or the list of the elements and fields of a variable;
  * NULL if there is none. */
-static json_t *value_named(const struct view *v, const char *name) {
+static json_t *value_named(const struct debug_view *v, const char *name) {
   enum { MAX_PARTS = 64 };
   const size_t n = strlen(name);
   const char *parts = "";
@@ -453,7 +455,8 @@ static json_t *value_named(const struct view *v, const char *name) {
   return *parts == '\0' ? NULL : rpc_text("%s", parts + 2);
 }
 
-bool view_evaluate(struct view *v, json_int_t frame, const char *expression, json_t **text) {
+bool view_evaluate(struct debug_view *v, json_int_t frame, const char *expression,
+                   json_t **text) {
   const struct frame f = frame_of(v, frame);
   char *qualified = NULL, *expanded = NULL;
   size_t size = 0;

@@ -11,7 +11,7 @@
 
 #include "ts/describe/explain.h"
 
-struct view {
+struct debug_view {
   struct recording *recording;
   uint32_t position;
   json_int_t first_line, first_column; /* 0 or 1, as the client counts */
@@ -21,23 +21,24 @@ struct view {
   struct ts_waiters processes;
 };
 
-void view_move(struct view *, uint32_t position);
-void view_close(struct view *);
+void view_move(struct debug_view *, uint32_t position);
+void view_close(struct debug_view *);
 
 /* The thread that moves next; at the end, the one that is to blame. */
-json_int_t view_focus(struct view *);
+json_int_t view_focus(struct debug_view *);
 /* The innermost call in which the thread is, or NULL. */
-const struct ts_call *view_call(struct view *, json_int_t thread);
+const struct ts_call *view_call(struct debug_view *, json_int_t thread);
 /* True if this thread moves in the step to a position, and starts outside the call, if any. */
-bool view_moves(const struct view *, json_int_t thread, uint32_t position,
+bool view_moves(const struct debug_view *, json_int_t thread, uint32_t position,
                 const struct ts_call *outside);
 
-json_t *view_threads(struct view *);
-json_t *view_stack(struct view *, json_int_t thread, json_int_t first, json_int_t levels);
-json_t *view_scopes(struct view *, json_int_t frame);
-json_t *view_variables(struct view *, json_int_t reference);
+json_t *view_threads(struct debug_view *);
+json_t *view_stack(struct debug_view *, json_int_t thread, json_int_t first, json_int_t levels);
+json_t *view_scopes(struct debug_view *, json_int_t frame);
+json_t *view_variables(struct debug_view *, json_int_t reference);
 /* As recording_evaluate(), but the frame's locals need no qualifier, and its parameters stand
  * for their arguments. */
-bool view_evaluate(struct view *, json_int_t frame, const char *expression, json_t **text);
+bool view_evaluate(struct debug_view *, json_int_t frame, const char *expression,
+                   json_t **text);
 
 #endif

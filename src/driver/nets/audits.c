@@ -109,7 +109,7 @@ void audits_reopen(struct job *job) {
 
 /* ---- proofs ---- */
 
-void audits_walk(struct shortcuts *s, struct walk walk) {
+void audits_walk(struct shortcuts *s, struct net_walk walk) {
   if (s->audit == NULL || s->job->plan->distrusts_proofs)
     return;
   const uint64_t all = RUNS_COST + s->cost / RUNS_PART;

@@ -45,7 +45,7 @@ static bool may_go_on(const struct shortcuts *s, double end) {
 /* ---- results ---- */
 
 /* A net is neither sound, nor live, nor reversible if a run gets stuck. */
-static void refute_task(struct shortcuts *s, uint32_t query, struct walk walk) {
+static void refute_task(struct shortcuts *s, uint32_t query, struct net_walk walk) {
   const uint64_t property = s->job->plan->o->value[OPTION_PROPERTY].number;
   const bool is_stuck = s->queries.query[query].kind == NET_POSSIBLE;
   const struct search_error error = {.kind = is_stuck ? SEARCH_DEADLOCK : SEARCH_INVARIANT,
@@ -104,7 +104,7 @@ static void conclude_proofs(struct shortcuts *s) {
 
 static uint64_t walk_once(struct shortcuts *s, const struct goal *goal,
                           const uint32_t *counts) {
-  const struct walk walk = walker_run(s->walker, goal, counts, WALK_WORK);
+  const struct net_walk walk = walker_run(s->walker, goal, counts, WALK_WORK);
   const uint32_t answered = mark_answered(s, true);
   audits_walk(s, walk);
   if (answered != TS_NONE && shortcuts_have_verdict(s))

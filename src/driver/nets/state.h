@@ -66,7 +66,7 @@ static inline bool shortcuts_have_verdict(const struct shortcuts *s) {
 
 void audits_begin(struct shortcuts *);
 /* Tests the facts of the proofs on a walk. */
-void audits_walk(struct shortcuts *, struct walk);
+void audits_walk(struct shortcuts *, struct net_walk);
 /* Tests the traps of the solver's round. */
 void audits_traps(struct shortcuts *);
 /* True if a proof that the goal is unreachable, or for NULL that the net is bounded, counts. */

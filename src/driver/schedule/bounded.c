@@ -11,7 +11,7 @@ enum { COST_WORK = 64 };
 
 struct allowance {
   struct job *job;
-  struct bounds bounds;
+  struct attempt_bounds bounds;
   uint64_t watch, count; /* the work at which memory and states are examined next */
 };
 
@@ -24,7 +24,7 @@ static bool is_within(void *context, const struct search_stats *stats, uint64_t 
                       uint64_t *due) {
   struct allowance *allowance = context;
   struct job *job = allowance->job;
-  const struct bounds *b = &allowance->bounds;
+  const struct attempt_bounds *b = &allowance->bounds;
   if (work < *due)
     return true;
   const struct attempt *a = job->active;
@@ -46,7 +46,8 @@ static bool is_within(void *context, const struct search_stats *stats, uint64_t 
          (b->cost == 0 || cost < b->cost) && (!b->spares_memory || job_may_suspend(job));
 }
 
-struct job_spent bounded_search(struct job *job, struct job_request request, struct bounds b) {
+struct job_spent bounded_search(struct job *job, struct job_request request,
+                                struct attempt_bounds b) {
   struct allowance allowance = {.job = job, .bounds = b};
   request.is_tentative = true;
   request.pause =
@@ -54,7 +55,8 @@ struct job_spent bounded_search(struct job *job, struct job_request request, str
   return job_search(job, &request);
 }
 
-struct job_spent bounded_nest(struct job *job, struct job_request request, struct bounds b) {
+struct job_spent bounded_nest(struct job *job, struct job_request request,
+                              struct attempt_bounds b) {
   request.role = ATTEMPT_NESTED;
   const struct ts *paused =
       job->leader != NULL ? job->leader->system.ts : job->plan->loaded->ts;

@@ -7,7 +7,7 @@
 
 /* A search ends at the first of these that it reaches; 0: no bound. The cost (search_cost())
  * of a search that continues count from there. */
-struct bounds {
+struct attempt_bounds {
   uint64_t states, cost;
   uint64_t ticks; /* within long expansions, where it cannot pause (search/options.h) */
   uint64_t steps, steps_per_state; /* within atomic sequences; the latter adds to the former */
@@ -31,8 +31,8 @@ static inline uint64_t bounded_ticks(uint64_t cost) {
   return 256 + (cost >> 16);
 }
 
-struct job_spent bounded_search(struct job *, struct job_request, struct bounds);
+struct job_spent bounded_search(struct job *, struct job_request, struct attempt_bounds);
 /* The same in a pause of the leader. Announces what it has found. */
-struct job_spent bounded_nest(struct job *, struct job_request, struct bounds);
+struct job_spent bounded_nest(struct job *, struct job_request, struct attempt_bounds);
 
 #endif

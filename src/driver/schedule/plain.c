@@ -55,9 +55,9 @@ static uint64_t limit_for_soundness(const struct plan *p, uint32_t task, uint64_
   return most < states ? most : states;
 }
 
-static struct bounds first_bounds(const struct job *job, uint32_t task) {
+static struct attempt_bounds first_bounds(const struct job *job, uint32_t task) {
   const uint64_t all = bounded_first_states(job);
-  struct bounds b = {.states = all};
+  struct attempt_bounds b = {.states = all};
   if (!job->plan->is_automatic)
     return b;
   const uint64_t few = scale_threshold(FEW_STATES), each = scale_threshold(LARGE_STATES);
@@ -144,7 +144,8 @@ static uint64_t run(const struct activity_slice *s) {
   }
   const struct job_spent spent = bounded_nest(
       job, (struct job_request){.task = s->task, .stage = PLAN_FIRST, .slot = s->slot},
-      (struct bounds){.cost = s->cost, .ticks = bounded_ticks(s->cost), .spares_memory = true});
+      (struct attempt_bounds){
+          .cost = s->cost, .ticks = bounded_ticks(s->cost), .spares_memory = true});
   return spent.has_ended ? ACTIVITY_ENDED : spent.cost;
 }
 

@@ -51,7 +51,7 @@ static uint64_t run_first(const struct activity_slice *s) {
                                       .stage = PLAN_PROBE,
                                       .role = ATTEMPT_LEADING,
                                       .siblings = (enum search_siblings)s->argument};
-  bounded_search(s->job, request, (struct bounds){.cost = effort->first_cost + 1});
+  bounded_search(s->job, request, (struct attempt_bounds){.cost = effort->first_cost + 1});
   effort->probes++;
   return ACTIVITY_ENDED;
 }
@@ -63,7 +63,8 @@ static uint64_t run(const struct activity_slice *s) {
                                       .stage = PLAN_PROBE,
                                       .siblings = (enum search_siblings)s->argument,
                                       .slot = s->slot};
-  const uint64_t cost = bounded_nest(s->job, request, (struct bounds){.cost = s->cost}).cost;
+  const uint64_t cost =
+      bounded_nest(s->job, request, (struct attempt_bounds){.cost = s->cost}).cost;
   s->job->task[s->task].effort.probes++;
   return cost;
 }
@@ -91,8 +92,8 @@ static uint64_t run_short(const struct activity_slice *s) {
          shares(s) > 0 && job_stop_reason(job) == SEARCH_NO_LIMIT) {
     const uint64_t states =
         scale_threshold(SHORT_STATES) * luby(++job->task[s->task].effort.short_probes);
-    const struct bounds bounds = {states, states * STATE_COST,
-                                  .ticks = bounded_ticks(states * STATE_COST)};
+    const struct attempt_bounds bounds = {states, states * STATE_COST,
+                                          .ticks = bounded_ticks(states * STATE_COST)};
     const struct job_spent spent = bounded_nest(job, request, bounds);
     if (spent.work == 0) /* it could not begin */
       return cost + s->cost;
@@ -144,7 +145,8 @@ static uint64_t follow_clock(const struct activity_slice *s) {
     if (!a->descent.follows_clock)
       break;
     const uint64_t due = 2 * a->descent.cost - cost, left = s->cost - spent;
-    const struct bounds bounds = {.cost = due < left ? due : left, .spares_memory = true};
+    const struct attempt_bounds bounds = {.cost = due < left ? due : left,
+                                          .spares_memory = true};
     const struct job_spent more = bounded_nest(job, request, bounds);
     spent += more.cost;
     if (more.has_ended) /* it would not get further another time */

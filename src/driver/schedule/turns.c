@@ -26,10 +26,10 @@ static uint64_t run(const struct activity_slice *s) {
   struct job_request request = {.task = s->task, .stage = PLAN_MAIN};
   if (s->phase == ACTIVITY_OVERTIME) {
     request.seconds = seconds_of(job, s->task);
-    return bounded_nest(job, request, (struct bounds){0}).cost;
+    return bounded_nest(job, request, (struct attempt_bounds){0}).cost;
   }
   request.slot = stages_may_probe(job->plan, &job->plan->task[s->task]) ? s->slot : NULL;
-  return bounded_nest(job, request, (struct bounds){.cost = s->cost}).cost;
+  return bounded_nest(job, request, (struct attempt_bounds){.cost = s->cost}).cost;
 }
 
 const struct activity activity_turn = {.shares = shares, .run = run};

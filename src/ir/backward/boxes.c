@@ -34,7 +34,7 @@ static bool begin(struct boxes *b, uint32_t group) {
     b->full = true;
     return false;
   }
-  b->box[b->n++] = (struct box){group, b->n_sets, 0};
+  b->box[b->n++] = (struct value_box){group, b->n_sets, 0};
   return true;
 }
 
@@ -75,7 +75,7 @@ static bool agree(struct boxes *b, uint32_t i, uint32_t k) {
 }
 
 static const struct boxes_set *set_of(const struct boxes *b, uint32_t i, uint32_t slot) {
-  const struct box *box = &b->box[i];
+  const struct value_box *box = &b->box[i];
   for (uint32_t s = box->first; s < box->first + box->n_sets; s++)
     if (b->set[s].slot == slot)
       return &b->set[s];
@@ -85,7 +85,7 @@ static const struct boxes_set *set_of(const struct boxes *b, uint32_t i, uint32_
 /* Restricts the unknown slots of box i by box k. With `add_sets`, slots that are unknown in
  * both are added to the last box. False if a slot has no value left. */
 static bool add_common(struct boxes *b, uint32_t i, uint32_t k, bool add_sets) {
-  const struct box box = b->box[i];
+  const struct value_box box = b->box[i];
   for (uint32_t s = box.first; s < box.first + box.n_sets && !b->full; s++) {
     const struct boxes_set *mine = &b->set[s], *other = set_of(b, k, mine->slot);
     if (other == NULL) {

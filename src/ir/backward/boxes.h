@@ -19,7 +19,7 @@ struct boxes_set { /* the values of an unknown slot */
   struct values values;
 };
 
-struct box {
+struct value_box {
   uint32_t group; /* boxes of the same group are disjoint */
   uint32_t first, n_sets;
 };
@@ -28,7 +28,7 @@ struct boxes {
   const struct ts_shape *shape;
   uint32_t n, n_sets, words, work;
   bool full; /* a limit was exceeded, so the count is unknown */
-  struct box box[BOXES_MAX];
+  struct value_box box[BOXES_MAX];
   uint64_t word[BOXES_WORDS]; /* per box: a row, then a mask of its known bytes */
   struct boxes_set set[BOXES_SETS];
 };

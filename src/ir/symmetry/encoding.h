@@ -28,7 +28,7 @@ enum vertex_kind {
 struct encoding {
   struct network *network;
   struct machine *machine;
-  struct graph graph;
+  struct coloured_graph graph;
   /* The vertices that exist so far, or TS_NONE. */
   uint32_t *of_cell, *of_channel, **of_node;
   struct pair_map of_term; /* by term and the cell it is written to; TS_NONE for a number */

@@ -40,11 +40,11 @@ static void sort_arcs(struct arc *arc, uint32_t n) {
     }
 }
 
-void graph_push(struct graph *g, uint64_t label, uint32_t to) {
+void graph_push(struct coloured_graph *g, uint64_t label, uint32_t to) {
   *ARENA_PUSH(g->terms->arena, &g->pending) = (struct arc){label, to};
 }
 
-uint32_t graph_add(struct graph *g, uint64_t label, uint32_t mark) {
+uint32_t graph_add(struct coloured_graph *g, uint64_t label, uint32_t mark) {
   struct arena *arena = g->terms->arena;
   const uint32_t n = g->pending.n - mark;
   terms_spend(g->terms, 8 + 4 * (uint64_t)n);
@@ -57,7 +57,7 @@ uint32_t graph_add(struct graph *g, uint64_t label, uint32_t mark) {
   return g->vertex.n - 1;
 }
 
-void graph_close(struct graph *g) {
+void graph_close(struct coloured_graph *g) {
   struct arena *arena = g->terms->arena;
   uint32_t most = 0;
   g->n = g->vertex.n;
@@ -76,7 +76,7 @@ void graph_close(struct graph *g) {
 
 /* ---- colours ---- */
 
-static void refine_once(struct graph *g, uint64_t *colour) {
+static void refine_once(struct coloured_graph *g, uint64_t *colour) {
   terms_spend(g->terms, (g->n + (uint64_t)g->arc.n) / 2);
   for (uint32_t v = 0; v < g->n; v++) {
     const struct vertex *x = &g->vertex.at[v];
@@ -96,7 +96,7 @@ static void refine_once(struct graph *g, uint64_t *colour) {
 
 /* The entry of a colour in the table of lists, whose `head` is TS_NONE if the list is empty.
  * Each round of refinement clears and refills the table, which base's does not allow. */
-static uint32_t entry_of(struct graph *g, uint64_t colour) {
+static uint32_t entry_of(struct coloured_graph *g, uint64_t colour) {
   uint32_t i = (uint32_t)colour & (g->size - 1);
   colour |= 1;
   while (g->key[i] != 0 && g->key[i] != colour)
@@ -108,7 +108,8 @@ static uint32_t entry_of(struct graph *g, uint64_t colour) {
 
 /* Lists the vertices by colour, in ascending order, except those that have the same colour in
  * `other`, unless that is NULL. Returns the number of lists. */
-static uint32_t list_colours(struct graph *g, const uint64_t *colour, const uint64_t *other) {
+static uint32_t list_colours(struct coloured_graph *g, const uint64_t *colour,
+                             const uint64_t *other) {
   uint32_t count = 0;
   terms_spend(g->terms, g->n);
   memset(g->key, 0, g->size * sizeof *g->key);
@@ -125,7 +126,7 @@ static uint32_t list_colours(struct graph *g, const uint64_t *colour, const uint
 }
 
 /* Returns the number of rounds. */
-static uint32_t refine(struct graph *g, uint64_t *colour) {
+static uint32_t refine(struct coloured_graph *g, uint64_t *colour) {
   uint32_t rounds = 0;
   for (uint32_t before = 0, count = 1; count > before; rounds++) {
     refine_once(g, colour);
@@ -140,7 +141,7 @@ static void single_out(uint64_t *colour, const uint32_t *vertex, uint32_t n) {
     colour[vertex[i]] = graph_mix(colour[vertex[i]], i);
 }
 
-struct colouring graph_colour(struct graph *g, const struct colouring *base,
+struct colouring graph_colour(struct coloured_graph *g, const struct colouring *base,
                               const uint32_t *vertex, uint32_t n) {
   uint64_t *colour = ARENA_ARRAY(g->terms->arena, g->n, uint64_t);
   for (uint32_t v = 0; v < g->n; v++)
@@ -153,7 +154,7 @@ struct colouring graph_colour(struct graph *g, const struct colouring *base,
 
 /* Maps each vertex to one that has its left colour on the right: to itself if possible, and
  * otherwise in order. The result is a permutation. False if the colours do not pair up. */
-static bool guess(struct graph *g, uint32_t *map) {
+static bool guess(struct coloured_graph *g, uint32_t *map) {
   list_colours(g, g->right, g->left);
   for (uint32_t v = 0; v < g->n; v++) {
     map[v] = v;
@@ -169,7 +170,7 @@ static bool guess(struct graph *g, uint32_t *map) {
 }
 
 /* True if the permutation preserves all labels and arcs. */
-static bool is_automorphism(struct graph *g, const uint32_t *map) {
+static bool is_automorphism(struct coloured_graph *g, const uint32_t *map) {
   terms_spend(g->terms, (g->n + (uint64_t)g->arc.n) / 2);
   for (uint32_t v = 0; v < g->n; v++) {
     const struct vertex *x = &g->vertex.at[v], *y = &g->vertex.at[map[v]];
@@ -187,7 +188,7 @@ static bool is_automorphism(struct graph *g, const uint32_t *map) {
 }
 
 /* A vertex that shares its left colour, if possible one that the guess moves; or TS_NONE. */
-static uint32_t find_ambiguous(struct graph *g, const uint32_t *map) {
+static uint32_t find_ambiguous(struct coloured_graph *g, const uint32_t *map) {
   uint32_t found = TS_NONE;
   list_colours(g, g->left, NULL);
   for (uint32_t v = 0; v < g->n; v++) {
@@ -200,8 +201,9 @@ static uint32_t find_ambiguous(struct graph *g, const uint32_t *map) {
   return found;
 }
 
-bool graph_match(struct graph *g, const struct colouring *base, const struct colouring *source,
-                 const uint32_t *image, uint32_t n, uint32_t *map) {
+bool graph_match(struct coloured_graph *g, const struct colouring *base,
+                 const struct colouring *source, const uint32_t *image, uint32_t n,
+                 uint32_t *map) {
   uint32_t rounds = source->rounds;
   memcpy(g->left, source->of, g->n * sizeof *g->left);
   memcpy(g->right, base->of, g->n * sizeof *g->right);

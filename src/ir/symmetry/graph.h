@@ -19,7 +19,7 @@ struct vertex {
   uint32_t origin, part; /* for the caller */
 };
 
-struct graph {
+struct coloured_graph {
   struct terms *terms; /* for the arena and the limit on work */
   struct {
     struct vertex *at;
@@ -44,21 +44,22 @@ struct colouring {
 
 uint64_t graph_mix(uint64_t a, uint64_t b);
 
-void graph_push(struct graph *, uint64_t label, uint32_t to);
+void graph_push(struct coloured_graph *, uint64_t label, uint32_t to);
 /* Adds a vertex with the arcs that were pushed since pending.n was `mark`. */
-uint32_t graph_add(struct graph *, uint64_t label, uint32_t mark);
+uint32_t graph_add(struct coloured_graph *, uint64_t label, uint32_t mark);
 /* Ends the part of the graph that automorphisms must preserve. */
-void graph_close(struct graph *);
+void graph_close(struct coloured_graph *);
 
 /* The stable colouring that refines `base`, or the labels if that is NULL, and gives each of
  * the n listed vertices a colour of its own. Automorphisms preserve the colouring of the
  * labels.
  */
-struct colouring graph_colour(struct graph *, const struct colouring *base,
+struct colouring graph_colour(struct coloured_graph *, const struct colouring *base,
                               const uint32_t *vertex, uint32_t n);
 /* Looks for an automorphism that maps the vertices for which `source` was coloured from `base`
  * to the n of `image`. It fixes whatever it need not move. True if `map` then holds one. */
-bool graph_match(struct graph *, const struct colouring *base, const struct colouring *source,
-                 const uint32_t *image, uint32_t n, uint32_t *map);
+bool graph_match(struct coloured_graph *, const struct colouring *base,
+                 const struct colouring *source, const uint32_t *image, uint32_t n,
+                 uint32_t *map);
 
 #endif

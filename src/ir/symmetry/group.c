@@ -22,7 +22,7 @@ enum {
 
 struct finder {
   struct group *group;
-  struct graph *graph;
+  struct coloured_graph *graph;
   struct network *network;
   struct colouring base;
   bool *is_moved;   /* by process: by the classes so far */
@@ -224,7 +224,7 @@ uint32_t group_size(const struct group *g) {
 
 void group_find(struct group *g) {
   struct network *n = g->encoding.network;
-  struct graph *graph = &g->encoding.graph;
+  struct coloured_graph *graph = &g->encoding.graph;
   graph_close(graph);
   struct finder f = {.group = g,
                      .graph = graph,

@@ -62,7 +62,7 @@ static void imply(struct relation *r, uint32_t given, uint32_t then) {
 /* Hashes the vertices that were added after the graph was closed by their structure. A base
  * vertex among them is one that no renaming moves. */
 static void hash_vertices(const struct relation *r, const uint32_t *map, uint64_t *hash) {
-  const struct graph *g = &r->encoding->graph;
+  const struct coloured_graph *g = &r->encoding->graph;
   terms_spend(&r->network->terms, g->vertex.n / 2);
   for (uint32_t v = 0; v < g->vertex.n; v++) {
     const struct vertex *x = &g->vertex.at[v];
@@ -124,7 +124,7 @@ static void follow(struct relation *r, const uint32_t *map) {
 /* Only Promela has statements. */
 static void encode_conditions(struct relation *r) {
   const struct ir_model *m = r->network->model;
-  struct graph *g = &r->encoding->graph;
+  struct coloured_graph *g = &r->encoding->graph;
   r->first_statement = ARENA_ARRAY(r->network->arena, m->n_processes + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < m->n_processes; i++)
     r->first_statement[i + 1] = r->first_statement[i] + m->process[i]->n_edges;

@@ -124,8 +124,8 @@ const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions
       .change = ARENA_ARRAY(arena, PARTIAL_CHANGES, struct partial_change)};
   s.compatible = ARENA_ARRAY(arena, (uint64_t)PAIRS_MAX_DEPTH * s.p->words, uint64_t);
   s.uncommitted = uncommitted(&s);
-  s.temporary =
-      ARENA_ARRAY(arena, small_steps_max_temporaries(steps, actions->n), struct temporary);
+  s.temporary = ARENA_ARRAY(arena, small_steps_max_temporaries(steps, actions->n),
+                            struct pairs_temporary);
   s.grew = ARENA_ARRAY(arena, (size_t)64 * s.p->words, uint32_t);
   s.written = ARENA_ARRAY(arena, s.p->n, uint32_t);
   s.is_written = ARENA_ARRAY(arena, s.p->n, bool);

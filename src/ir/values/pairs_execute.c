@@ -122,7 +122,7 @@ static void branch(struct pairs_search *s, uint32_t slot, uint32_t at) {
 }
 
 /* Sets a slot, or makes it unknown, and notes it for end_of_action(). */
-static void write(struct pairs_search *s, uint32_t slot, struct temporary value) {
+static void write(struct pairs_search *s, uint32_t slot, struct pairs_temporary value) {
   const uint32_t number = s->p->number[slot];
   if (number != TS_NONE && !s->is_written[number]) {
     s->is_written[number] = true;
@@ -148,7 +148,7 @@ static enum outcome evaluate(struct pairs_search *s, uint32_t at) {
       return BRANCHED;
     }
   }
-  s->temporary[step->temporary] = (struct temporary){
+  s->temporary[step->temporary] = (struct pairs_temporary){
       value.known ? values_truncate_one(value.value, step->type) : 0, value.known};
   return CONTINUES;
 }
@@ -158,7 +158,7 @@ static enum outcome evaluate(struct pairs_search *s, uint32_t at) {
 static enum outcome store(struct pairs_search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   const struct ir_variable *v = step->expr->variable;
-  struct temporary value = s->temporary[step->temporary];
+  struct pairs_temporary value = s->temporary[step->temporary];
   value.value = values_truncate_one(value.value, v->type);
   const uint32_t slot = partial_slot(&s->state, step->expr);
   if (slot != TS_NONE) {
@@ -173,7 +173,7 @@ static enum outcome store(struct pairs_search *s, uint32_t at) {
     return BRANCHED;
   }
   for (uint32_t i = 0; i < v->length; i++)
-    write(s, v->first_slot + i, (struct temporary){0, false});
+    write(s, v->first_slot + i, (struct pairs_temporary){0, false});
   return CONTINUES;
 }
 
@@ -187,7 +187,7 @@ static enum outcome change_count(struct pairs_search *s, uint32_t at) {
     branch(s, c->count_slot, at);
     return BRANCHED;
   }
-  struct temporary count = {0, !partial_is_unknown(&s->state, c->count_slot)};
+  struct pairs_temporary count = {0, !partial_is_unknown(&s->state, c->count_slot)};
   if (count.known) {
     const int32_t n = partial_value(&s->state, c->count_slot);
     if (n == (is_put ? (int32_t)c->capacity : 0))
@@ -196,7 +196,7 @@ static enum outcome change_count(struct pairs_search *s, uint32_t at) {
   }
   write(s, c->count_slot, count);
   for (uint32_t i = 0; !is_put && i < step->n; i++)
-    s->temporary[step->temporary + i] = (struct temporary){0, false};
+    s->temporary[step->temporary + i] = (struct pairs_temporary){0, false};
   return CONTINUES;
 }
 
@@ -213,16 +213,16 @@ static enum outcome change_live(struct pairs_search *s, uint32_t at, int32_t fro
   }
   if (!partial_is_unknown(&s->state, slot) && partial_value(&s->state, slot) != from)
     return FAILS;
-  write(s, slot, (struct temporary){to, true});
+  write(s, slot, (struct pairs_temporary){to, true});
   return CONTINUES;
 }
 
 /* Sets all elements to *given if that is not NULL; otherwise to their initial values if
  * is_created, and else to zero. */
 static void write_variable(struct pairs_search *s, const struct ir_variable *v,
-                           const struct temporary *given, bool is_created) {
+                           const struct pairs_temporary *given, bool is_created) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
-    struct temporary value = {is_created && v->initial != NULL ? v->initial[i] : 0, true};
+    struct pairs_temporary value = {is_created && v->initial != NULL ? v->initial[i] : 0, true};
     if (given != NULL) {
       value = *given;
       value.value = values_truncate_one(value.value, v->type);
@@ -238,17 +238,17 @@ static enum outcome end_process(struct pairs_search *s, uint32_t at) {
   const enum outcome outcome = change_live(s, at, number + 1, number);
   if (outcome != CONTINUES)
     return outcome;
-  write(s, p->location_slot, (struct temporary){0, true});
+  write(s, p->location_slot, (struct pairs_temporary){0, true});
   for (uint32_t i = 0; i < p->n_variables; i++)
     write_variable(s, p->variable[i], NULL, false);
   for (uint32_t i = 0; i < s->model->n_channels; i++)
     if (s->model->channel[i]->owner == p && s->model->channel[i]->capacity > 0)
-      write(s, s->model->channel[i]->count_slot, (struct temporary){0, true});
+      write(s, s->model->channel[i]->count_slot, (struct pairs_temporary){0, true});
   return CONTINUES;
 }
 
 static void forget_process(struct pairs_search *s, const struct ir_process *p) {
-  const struct temporary any = {0, false};
+  const struct pairs_temporary any = {0, false};
   write(s, p->location_slot, any);
   for (uint32_t i = 0; i < p->n_variables; i++)
     write_variable(s, p->variable[i], &any, false);
@@ -260,17 +260,17 @@ static enum outcome begin_process(struct pairs_search *s, uint32_t at) {
   const struct ir_process *p = step->process;
   const int32_t number = (int32_t)step->number;
   if (step->is_opaque) { /* this instance or another one */
-    write(s, s->model->live_slot, (struct temporary){0, false});
+    write(s, s->model->live_slot, (struct pairs_temporary){0, false});
     forget_process(s, p);
     return CONTINUES;
   }
   const enum outcome outcome = change_live(s, at, number, number + 1);
   if (outcome != CONTINUES)
     return outcome;
-  write(s, p->location_slot, (struct temporary){(int32_t)p->initial, true});
+  write(s, p->location_slot, (struct pairs_temporary){(int32_t)p->initial, true});
   for (uint32_t i = 0; i < p->n_variables; i++) {
-    const struct temporary none = {0, true};
-    const struct temporary *given = i >= p->n_parameters ? NULL : &none;
+    const struct pairs_temporary none = {0, true};
+    const struct pairs_temporary *given = i >= p->n_parameters ? NULL : &none;
     if (i < p->n_parameters && i < step->n)
       given = &s->temporary[step->temporary + i];
     write_variable(s, p->variable[i], given, true);
@@ -288,7 +288,8 @@ static enum outcome do_step(struct pairs_search *s, uint32_t at) {
   case SMALL_STORE:
     return store(s, at);
   case SMALL_MOVE:
-    write(s, step->process->location_slot, (struct temporary){(int32_t)step->edge->to, true});
+    write(s, step->process->location_slot,
+          (struct pairs_temporary){(int32_t)step->edge->to, true});
     return CONTINUES;
   case SMALL_END:
     return end_process(s, at);

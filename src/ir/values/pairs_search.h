@@ -10,7 +10,7 @@ enum { PAIRS_MAX_DEPTH = 24 }; /* the most nested assumptions */
 
 struct pairs;
 
-struct temporary {
+struct pairs_temporary {
   int32_t value;
   bool known;
 };
@@ -31,7 +31,7 @@ struct pairs_search {
   const uint64_t *uncommitted;
   uint32_t depth;
   uint32_t branches; /* the remaining budget for branching */
-  struct temporary *temporary;
+  struct pairs_temporary *temporary;
   uint32_t *written, n_written; /* numbers of tracked slots */
   bool *is_written;
   uint64_t work;

@@ -10,14 +10,14 @@
 
 /* The value of an element: in <text>, in <value>, in the attribute `value`, or its bare
  * text. */
-static struct label value_of(const struct xml_node *node) {
+static struct pnml_label value_of(const struct xml_node *node) {
   const struct xml_node *inner = xml_child(node, "text");
   if (inner == NULL)
     inner = xml_child(node, "value");
   if (inner != NULL)
-    return (struct label){inner->text, inner, true};
+    return (struct pnml_label){inner->text, inner, true};
   const char *value = xml_attribute(node, "value");
-  return (struct label){value != NULL ? value : node->text, node, false};
+  return (struct pnml_label){value != NULL ? value : node->text, node, false};
 }
 
 /* TAPAAL writes the age interval of an arc where others have its weight. */
@@ -27,11 +27,11 @@ static bool is_interval(const char *text) {
 
 /* A label is standard if it has the table's first name for that meaning, and its value is in
  * <text>, in <value> or in an attribute of that name. */
-struct label labels_find(const struct xml_node *element, unsigned where,
-                         enum dialect_meaning meaning) {
+struct pnml_label labels_find(const struct xml_node *element, unsigned where,
+                              enum dialect_meaning meaning) {
   for (const struct dialect *row = NULL; (row = dialect_next(row, where, meaning)) != NULL;) {
     const struct xml_node *node = row->name[0] == '@' ? NULL : xml_child(element, row->name);
-    struct label label = {NULL, element, true};
+    struct pnml_label label = {NULL, element, true};
     if (node != NULL)
       label = value_of(node);
     else if (row->name[0] == '@')
@@ -44,7 +44,7 @@ struct label labels_find(const struct xml_node *element, unsigned where,
         strcmp(row->name + (node == NULL), dialect_next(NULL, where, meaning)->name) == 0;
     return label;
   }
-  return (struct label){NULL, element, true};
+  return (struct pnml_label){NULL, element, true};
 }
 
 /* ---- numbers ---- */
@@ -52,7 +52,7 @@ struct label labels_find(const struct xml_node *element, unsigned where,
 /* Earlier releases read only standard labels, so a different value from another label sets
  * is_revised. That changes the model's hash, so that their trails and checkpoints do not match
  * this net. */
-uint32_t labels_number(struct labels *l, struct label label, uint32_t fallback) {
+uint32_t labels_number(struct labels *l, struct pnml_label label, uint32_t fallback) {
   int64_t value = 0;
   if (label.text == NULL)
     return fallback;
@@ -97,8 +97,8 @@ static void note_colours(struct labels *l, const char *text) {
   }
 }
 
-static void add_tokens(struct labels *l, struct label label, const char *colour, uint32_t count,
-                       struct symmetric_sum *sum) {
+static void add_tokens(struct labels *l, struct pnml_label label, const char *colour,
+                       uint32_t count, struct symmetric_sum *sum) {
   struct symmetric_cell *cell = NULL;
   if (count == 0)
     return;
@@ -116,7 +116,7 @@ static void add_tokens(struct labels *l, struct label label, const char *colour,
   *ARENA_PUSH(l->reader->arena, sum) = (struct symmetric_row){count, cell};
 }
 
-void labels_tokens(struct labels *l, struct label label, uint32_t fallback,
+void labels_tokens(struct labels *l, struct pnml_label label, uint32_t fallback,
                    const struct symmetric_sort *sort, struct symmetric_sum *sum) {
   sum->sort = sort;
   if (!is_list(label.text)) {
@@ -131,37 +131,37 @@ void labels_tokens(struct labels *l, struct label label, uint32_t fallback,
 }
 
 /* Finds a <property> or an attribute in the transition's tool-specific data. */
-static struct label property_of(const struct xml_node *transition, const char *name) {
+static struct pnml_label property_of(const struct xml_node *transition, const char *name) {
   for (const struct xml_node *tool = transition->child; tool != NULL; tool = tool->next) {
     if (!xml_is(tool, "toolspecific") || dialect_is_opaque(xml_attribute(tool, "tool")))
       continue;
     if (xml_attribute(tool, name) != NULL)
-      return (struct label){xml_attribute(tool, name), tool, true};
+      return (struct pnml_label){xml_attribute(tool, name), tool, true};
     for (const struct xml_node *at = tool->child; at != NULL; at = at->next) {
       const char *key = xml_attribute(at, "key");
       if (key != NULL && strcmp(key, name) == 0)
-        return (struct label){at->text, at, true};
+        return (struct pnml_label){at->text, at, true};
     }
   }
-  return (struct label){NULL, transition, true};
+  return (struct pnml_label){NULL, transition, true};
 }
 
 /* ProM counts priorities from 0 and PIPE from 1. PIPE's default of 1 applies to all editors. */
 static uint32_t priority_of(struct labels *l, const struct xml_node *transition) {
-  const struct label priority = property_of(transition, "priority");
+  const struct pnml_label priority = property_of(transition, "priority");
   const char *distribution = property_of(transition, "distributionType").text;
   if (priority.text != NULL)
     return 1 + labels_number(l, priority, 0);
   if (distribution != NULL && strcasecmp(distribution, "IMMEDIATE") == 0)
     return 2;
-  struct label label = labels_find(transition, IN_TRANSITION, MEANS_PRIORITY);
+  struct pnml_label label = labels_find(transition, IN_TRANSITION, MEANS_PRIORITY);
   label.is_standard = true; /* only a difference between priorities changes the net */
   return labels_number(l, label, 1);
 }
 
 /* As in PIPE, timed transitions come last, and their priorities do not count. */
 uint32_t labels_priority(struct labels *l, const struct xml_node *transition) {
-  const struct label timed = labels_find(transition, IN_TRANSITION, MEANS_TIMED);
+  const struct pnml_label timed = labels_find(transition, IN_TRANSITION, MEANS_TIMED);
   if (timed.text != NULL && strcasecmp(timed.text, "true") == 0)
     return 0;
   if (timed.text != NULL && strcasecmp(timed.text, "false") != 0)
@@ -208,7 +208,7 @@ static void check_harmless(struct labels *l, const struct xml_node *node,
  * "[0,inf)"; NULL if it has any other structure. */
 static const char *plain_value(const struct xml_node *node) {
   const struct xml_node *interval = xml_child(node, "interval");
-  const struct label label = value_of(node);
+  const struct pnml_label label = value_of(node);
   if (interval == NULL)
     return label.node == node && node->child != NULL ? NULL : label.text;
   const struct xml_node *low = interval->child, *high = low == NULL ? NULL : low->next;

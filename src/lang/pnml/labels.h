@@ -18,7 +18,7 @@ struct labels {
   const struct symmetric_sort *sort; /* of places that declare none */
 };
 
-struct label {
+struct pnml_label {
   const char *text;            /* NULL: there is no such label, or it is empty */
   const struct xml_node *node; /* for messages */
   bool is_standard;            /* in a spelling that every release has read */
@@ -32,11 +32,11 @@ void labels_unmodelled(struct labels *, const struct xml_node *, const char *wha
 
 /* The first non-empty label of an element with this meaning, in the order of the dialect
  * table. */
-struct label labels_find(const struct xml_node *, unsigned where, enum dialect_meaning);
+struct pnml_label labels_find(const struct xml_node *, unsigned where, enum dialect_meaning);
 /* The label's value, from 0 to INT32_MAX; `fallback` if it has none, or after an error. */
-uint32_t labels_number(struct labels *, struct label, uint32_t fallback);
+uint32_t labels_number(struct labels *, struct pnml_label, uint32_t fallback);
 /* Adds a number of tokens, or a list such as "Default,1,Red,2", to a sum over `sort`. */
-void labels_tokens(struct labels *, struct label, uint32_t fallback,
+void labels_tokens(struct labels *, struct pnml_label, uint32_t fallback,
                    const struct symmetric_sort *sort, struct symmetric_sum *);
 /* The priority of a transition, as in net/net.h. */
 uint32_t labels_priority(struct labels *, const struct xml_node *transition);

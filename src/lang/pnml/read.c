@@ -167,7 +167,7 @@ static const struct xml_node *structure(struct net_reader *p, const struct xml_n
 
 /* True if the node has one of Yasper's types, which are plain words and not sorts. */
 static bool read_node_type(struct net_reader *p, const struct xml_node *element) {
-  const struct label type = labels_find(element, IN_PLACE, MEANS_TYPE);
+  const struct pnml_label type = labels_find(element, IN_PLACE, MEANS_TYPE);
   const struct dialect *row = type.text == NULL ? NULL : dialect_find(AS_NODE_TYPE, type.text);
   if (row == NULL || xml_child(xml_child(element, "type"), "structure") != NULL)
     return false;
@@ -189,7 +189,7 @@ static int64_t count_of(const struct symmetric_sum *sum) {
  * hash differs. */
 static void read_limits(struct net_reader *p, const struct node *node) {
   struct symmetric_place *place = &p->net->place[node->index];
-  const struct label capacity = labels_find(node->element, IN_PLACE, MEANS_CAPACITY);
+  const struct pnml_label capacity = labels_find(node->element, IN_PLACE, MEANS_CAPACITY);
   const uint32_t final =
       labels_number(&p->labels, labels_find(node->element, IN_PLACE, MEANS_FINAL_TOKENS), 0);
   if (final > 0)
@@ -211,7 +211,7 @@ static void read_place(struct net_reader *p, const struct node *node) {
   place->name = name_of(p, element);
   place->span = xml_span(p->reader.source, element);
   place->sort = p->labels.sort;
-  const struct label tokens = labels_find(element, IN_PLACE, MEANS_TOKENS);
+  const struct pnml_label tokens = labels_find(element, IN_PLACE, MEANS_TOKENS);
   const struct xml_node *type =
       read_node_type(p, element) ? NULL : structure(p, element, "type");
   if (type != NULL)
@@ -350,8 +350,8 @@ static void read_final(struct net_reader *p, const struct xml_node *marking) {
       continue;
     const struct xml_node *text = xml_child(at, "text");
     const char *digits = (text == NULL ? at : text)->text;
-    const uint32_t tokens =
-        labels_number(&p->labels, (struct label){*digits == '\0' ? NULL : digits, at, true}, 1);
+    const uint32_t tokens = labels_number(
+        &p->labels, (struct pnml_label){*digits == '\0' ? NULL : digits, at, true}, 1);
     if (!node->is_place || !names_add(&seen, xml_attribute(node->element, "id"), 0))
       reader_fail(&p->reader, at, "a final marking must name places, each at most once");
     else if (tokens > 0)

@@ -237,7 +237,7 @@ void promela_index(struct arena *arena, const struct source *source,
   *model = (struct promela_model){.arena = arena, .tree = arena, .source = source};
   *out = (struct symbols){.value = macro_value, .context = model};
   struct promela_parser *p = new_parser(arena, diag_open(arena), model);
-  struct index x = {.arena = arena, .out = out, .parser = p};
+  struct symbol_index x = {.arena = arena, .out = out, .parser = p};
   const struct promela_pp_options pp_options = {.define = options->define,
                                                 .n_defines = options->n_defines,
                                                 .n_fixed = options->n_fixed,

@@ -116,13 +116,13 @@ static void pursuit_open(struct pursuit *p, const struct net_model *model,
 }
 
 /* Makes one walk, which ends when the audit's cost is `end`, or where the term holds. */
-static struct walk pursue(struct net_audit *a, struct pursuit *p, const struct net_term *term,
-                          uint64_t end) {
+static struct net_walk pursue(struct net_audit *a, struct pursuit *p,
+                              const struct net_term *term, uint64_t end) {
   net_queries_withdraw(&p->queries, 0);
   net_queries_reopen(&p->queries);
   p->query.term = term;
-  const struct walk walk = walker_run(p->walker, &(struct goal){.term = term}, NULL,
-                                      (end - a->counts.cost) / WALKER_NANOSECONDS / 2);
+  const struct net_walk walk = walker_run(p->walker, &(struct goal){.term = term}, NULL,
+                                          (end - a->counts.cost) / WALKER_NANOSECONDS / 2);
   a->counts.cost += WALKER_NANOSECONDS * walk.work;
   return walk;
 }
@@ -205,7 +205,7 @@ const char *net_audit_samples(struct net_audit *a, struct net_samples *s, uint64
 
 /* Replays the walk, and then the transition `last` unless that is TS_NONE. */
 static const char *test_run(struct net_audit *a, const struct net_model *model,
-                            struct walk walk, uint32_t last, uint64_t end) {
+                            struct net_walk walk, uint32_t last, uint64_t end) {
   const struct changes *c = &a->facts->changes;
   const char *complaint = last == TS_NONE ? NULL : test_fired(a, last);
   uint32_t n = 0;
@@ -233,7 +233,7 @@ static const char *test_run(struct net_audit *a, const struct net_model *model,
   return complaint;
 }
 
-const char *net_audit_walk(struct net_audit *a, struct walk walk, uint64_t cost) {
+const char *net_audit_walk(struct net_audit *a, struct net_walk walk, uint64_t cost) {
   return test_run(a, a->model, walk, TS_NONE, a->counts.cost + cost);
 }
 
@@ -259,7 +259,7 @@ const char *net_audit_transitions(struct net_audit *a, uint64_t cost) {
        complaint == NULL && (t = choose_untested(a)) != TS_NONE && a->counts.cost < end;) {
     const struct net_term enabled = {.kind = NET_FIREABLE, .n = 1, .item = &t};
     struct pursuit *p = wide(a);
-    const struct walk walk = pursue(a, p, &enabled, end);
+    const struct net_walk walk = pursue(a, p, &enabled, end);
     complaint =
         test_run(a, p->queries.model, walk, p->query.answer == NET_TRUE ? t : TS_NONE, end);
   }
@@ -281,7 +281,7 @@ const char *net_audit_trap(struct net_audit *a, const uint64_t *trap) {
 const char *net_audit_unreachable(struct net_audit *a, const struct net_term *term,
                                   uint64_t cost) {
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {
-    const struct walk walk = pursue(a, wide(a), term, end);
+    const struct net_walk walk = pursue(a, wide(a), term, end);
     a->counts.walked += walk.n;
     if (a->wide.query.answer == NET_TRUE)
       return arena_printf(a->arena, "%u steps reach a marking that is said to be unreachable",
@@ -311,7 +311,7 @@ const char *net_audit_slice(struct net_audit *a, const struct net_query *query,
   const struct net_model *whole = wide(a)->queries.model;
   const uint64_t term_cost = WALKER_NANOSECONDS * distance_cost(a->net, query->term);
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {
-    const struct walk walk = pursue(a, &a->wide, &never, end);
+    const struct net_walk walk = pursue(a, &a->wide, &never, end);
     replay_begin(&a->replay, whole);
     replay_begin(&a->other, slice);
     for (uint32_t i = 0; i < walk.n && a->counts.cost < end; i++) {
@@ -349,7 +349,7 @@ static bool have_same_marking(struct net_audit *a) {
 
 /* Fires what each transition of the walk stands for, until a counter overflows. False if the
  * nets disagree; `run` then has that expansion. */
-static bool follows_walk(struct net_audit *a, const struct workflow *w, struct walk walk,
+static bool follows_walk(struct net_audit *a, const struct workflow *w, struct net_walk walk,
                          uint32_t *run, uint64_t end) {
   for (uint32_t i = 0; i < walk.n && a->counts.cost < end; i++) {
     const uint32_t n = workflow_expand(w, walk.transition[i], run);
@@ -376,7 +376,7 @@ const char *net_audit_rules(struct net_audit *a, const struct workflow *w,
   uint32_t *run = ARENA_ARRAY(reduced->net->arena, longest, uint32_t);
   pursuit_open(&p, reduced, reduced->net->arena);
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {
-    const struct walk walk = pursue(a, &p, &never, end);
+    const struct net_walk walk = pursue(a, &p, &never, end);
     replay_begin(&a->replay, wide(a)->queries.model);
     replay_begin(&a->other, reduced);
     if (!follows_walk(a, w, walk, run, end))

@@ -26,7 +26,7 @@ struct net_audit_counts net_audit_take_counts(struct net_audit *);
 /* Tests the facts in the samples, and empties these. */
 const char *net_audit_samples(struct net_audit *, struct net_samples *, uint64_t cost);
 /* Tests them on a walk in the audit's model, as far as it fires transitions that are new. */
-const char *net_audit_walk(struct net_audit *, struct walk, uint64_t cost);
+const char *net_audit_walk(struct net_audit *, struct net_walk, uint64_t cost);
 /* Tests them on walks towards the transitions that have not fired yet. */
 const char *net_audit_transitions(struct net_audit *, uint64_t cost);
 /* Tests that a set of places, a bit for each, has a token in the markings tested so far. */

@@ -247,8 +247,8 @@ static enum strategy begin(struct walker *w, const struct goal *goal, const uint
 
 /* Evaluating the queries may cost far more than a step. It is done whenever the steps since
  * the last time have cost as much, and in markings that are known to matter. */
-struct walk walker_run(struct walker *w, const struct goal *goal, const uint32_t *counts,
-                       uint64_t work) {
+struct net_walk walker_run(struct walker *w, const struct goal *goal, const uint32_t *counts,
+                           uint64_t work) {
   struct net_queries *q = w->queries;
   const enum strategy strategy = begin(w, goal, counts);
   const uint64_t length = counts != NULL ? MAX_LENGTH : next_length(w),
@@ -270,7 +270,7 @@ struct walk walker_run(struct walker *w, const struct goal *goal, const uint32_t
     goes_on = t != TS_NONE && step(w, t);
     w->distance += strategy != GUIDED && w->distance == 0;
   }
-  return (struct walk){w->path.at, w->path.n, w->work};
+  return (struct net_walk){w->path.at, w->path.n, w->work};
 }
 
 static void index_readers(struct walker *w) {

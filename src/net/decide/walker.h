@@ -8,7 +8,7 @@ enum { WALKER_NANOSECONDS = 8 }; /* that a unit of work takes */
 
 struct walker;
 
-struct walk { /* a run from the initial marking, valid until the next walk */
+struct net_walk { /* a run from the initial marking, valid until the next walk */
   const uint32_t *transition;
   uint32_t n;
   uint64_t work;
@@ -20,7 +20,7 @@ struct walker *walker_open(struct net_queries *, uint64_t seed, struct arena *);
 /* Makes one walk towards the goal, and evaluates the open queries in its markings. It ends at
  * the first marking that answers one, or after about `work`. `counts` is NULL, or says how
  * often to fire each transition. */
-struct walk walker_run(struct walker *, const struct goal *, const uint32_t *counts,
-                       uint64_t work);
+struct net_walk walker_run(struct walker *, const struct goal *, const uint32_t *counts,
+                           uint64_t work);
 
 #endif

@@ -7,35 +7,35 @@
 #include "report/graph/graph.h"
 #include "report/trail/steps.h"
 
-static uint64_t failed_state(const struct graph *g) {
+static uint64_t failed_state(const struct state_graph *g) {
   return g->n_states;
 }
 
-static uint64_t root_state(const struct graph *g) {
+static uint64_t root_state(const struct state_graph *g) {
   return g->n_states + (g->n_failed > 0);
 }
 
 /* Writes the header: the initial state, and the numbers of edges and states. */
-static void aut_begin(const struct graph *g) {
+static void aut_begin(const struct state_graph *g) {
   bool root = g->ts->shape->n_initial != 1;
   uint64_t states = root_state(g) + root;
   fprintf(g->out, "des (%llu, %llu, %llu)\n", root ? (unsigned long long)root_state(g) : 0,
           (unsigned long long)g->n_edges, (unsigned long long)states);
 }
 
-static void aut_initial(const struct graph *g, uint64_t state) {
+static void aut_initial(const struct state_graph *g, uint64_t state) {
   if (g->ts->shape->n_initial != 1)
     fprintf(g->out, "(%llu, \"initial\", %llu)\n", (unsigned long long)root_state(g),
             (unsigned long long)state);
 }
 
-static void aut_state(const struct graph *g, uint64_t number, const uint8_t *state,
+static void aut_state(const struct state_graph *g, uint64_t number, const uint8_t *state,
                       uint32_t length, enum graph_state kind) {
   (void)g, (void)number, (void)state, (void)length, (void)kind; /* AUT has only edges */
 }
 
 /* Writes an edge, labelled with the processes and statements of its event. */
-static void aut_edge(const struct graph *g, uint64_t from, const uint8_t *before,
+static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200];
   const struct steps_label_options how = {g->inside, length, false, .is_stable = true};
@@ -54,7 +54,7 @@ static void aut_edge(const struct graph *g, uint64_t from, const uint8_t *before
           (unsigned long long)(failed ? failed_state(g) : to));
 }
 
-static void aut_end(const struct graph *g) {
+static void aut_end(const struct state_graph *g) {
   (void)g;
 }
 

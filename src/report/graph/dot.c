@@ -14,7 +14,7 @@
 
 #include <string.h>
 
-static void dot_begin(const struct graph *g) {
+static void dot_begin(const struct state_graph *g) {
   fputs("digraph \"", g->out);
   graphviz_print(g->out, g->ts->shape->name);
   fputs("\" {\n  graph [nodesep=0.15, ranksep=0.35];\n  node [shape=box, style=rounded, "
@@ -23,7 +23,7 @@ static void dot_begin(const struct graph *g) {
         g->out);
 }
 
-static void dot_initial(const struct graph *g, uint64_t state) {
+static void dot_initial(const struct state_graph *g, uint64_t state) {
   unsigned long long n = state;
   fprintf(g->out, "  i%llu [shape=point];\n  i%llu -> s%llu;\n", n, n, n);
 }
@@ -38,7 +38,7 @@ static bool violates_property(const struct ts *ts, const uint8_t *state, uint32_
 
 /* Writes a node: its number, the model's own text for the state if it has one, and the
  * values. */
-static void dot_state(const struct graph *g, uint64_t number, const uint8_t *state,
+static void dot_state(const struct state_graph *g, uint64_t number, const uint8_t *state,
                       uint32_t length, enum graph_state kind) {
   const struct ts_shape *shape = g->ts->shape;
   fprintf(g->out, "  s%llu [label=\"%llu", (unsigned long long)number,
@@ -108,7 +108,7 @@ static void print_label(FILE *out, const char *label) {
 }
 
 /* True if the caller asked for this edge to be highlighted. */
-static bool is_marked(const struct graph *g, uint64_t from, struct ts_event event) {
+static bool is_marked(const struct state_graph *g, uint64_t from, struct ts_event event) {
   for (uint32_t i = 0; i < g->n_marks; i++)
     if (g->mark[i].from == from && g->mark[i].event.action == event.action &&
         g->mark[i].event.choice == event.choice)
@@ -117,7 +117,7 @@ static bool is_marked(const struct graph *g, uint64_t from, struct ts_event even
 }
 
 /* Writes an edge. A model error has no successor, so its edge goes to the node "failed". */
-static void dot_edge(const struct graph *g, uint64_t from, const uint8_t *before,
+static void dot_edge(const struct state_graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200], text[DOT_LABEL + 8];
   const struct steps_label_options how = {g->inside, length, .statements = true, .edge = edge};
@@ -136,7 +136,7 @@ static void dot_edge(const struct graph *g, uint64_t from, const uint8_t *before
                                           : ", color=red");
 }
 
-static void dot_end(const struct graph *g) {
+static void dot_end(const struct state_graph *g) {
   fputs("}\n", g->out);
 }
 

@@ -21,7 +21,7 @@ struct graph_mark { /* an event that is shown in red */
 /* GRAPH_DEADLOCK: no events, and not a valid end. GRAPH_TRUNCATED: successors are omitted. */
 enum graph_state { GRAPH_PLAIN, GRAPH_DEADLOCK, GRAPH_TRUNCATED };
 
-struct graph {
+struct state_graph {
   const struct ts *ts;
   struct inside *inside; /* finds the steps inside an event, or NULL */
   FILE *out;
@@ -34,14 +34,14 @@ struct graph {
 
 struct graph_format {
   const char *name, *summary;
-  void (*begin)(const struct graph *);
-  void (*initial)(const struct graph *, uint64_t state);
-  void (*state)(const struct graph *, uint64_t number, const uint8_t *state, uint32_t length,
-                enum graph_state);
+  void (*begin)(const struct state_graph *);
+  void (*initial)(const struct state_graph *, uint64_t state);
+  void (*state)(const struct state_graph *, uint64_t number, const uint8_t *state,
+                uint32_t length, enum graph_state);
   /* `before` is the source state. `to` is ignored if the event failed. */
-  void (*edge)(const struct graph *, uint64_t from, const uint8_t *before, uint32_t length,
-               const struct ts_edge *edge, uint64_t to);
-  void (*end)(const struct graph *);
+  void (*edge)(const struct state_graph *, uint64_t from, const uint8_t *before,
+               uint32_t length, const struct ts_edge *edge, uint64_t to);
+  void (*end)(const struct state_graph *);
 };
 
 extern const struct graph_format graph_dot, graph_aut;

@@ -9,11 +9,11 @@
 #include "base/array.h"
 
 /* What identifies row i's state on the path: its ref, or else its hash. */
-static uint64_t path_key(const struct colouring *c, const struct rows *rows, uint32_t i) {
+static uint64_t path_key(const struct dfs_colouring *c, const struct rows *rows, uint32_t i) {
   return c->in_store ? rows->ref[i] : rows->raw[i];
 }
 
-static bool open_red_store(struct colouring *c, const struct store_kind *kind) {
+static bool open_red_store(struct dfs_colouring *c, const struct store_kind *kind) {
   struct search *s = c->worker->search;
   const struct store_config config = {.parameter = s->options->store.parameter,
                                       .size = s->options->store.size,
@@ -27,7 +27,7 @@ static bool open_red_store(struct colouring *c, const struct store_kind *kind) {
   return fine;
 }
 
-static void close_red_store(struct colouring *c) {
+static void close_red_store(struct dfs_colouring *c) {
   path_free(&c->cyan);
   rows_close(&c->probe, c->worker->search->budget);
   if (c->red != NULL) {
@@ -37,15 +37,15 @@ static void close_red_store(struct colouring *c) {
   c->red = NULL;
 }
 
-bool colouring_open(struct colouring *c, struct worker *w) {
+bool colouring_open(struct dfs_colouring *c, struct worker *w) {
   struct search *s = w->search;
-  *c = (struct colouring){.worker = w,
-                          .in_store = (s->store_kind->has & STORE_KEEPS_BITS) != 0,
-                          .cyan.budget = s->budget};
+  *c = (struct dfs_colouring){.worker = w,
+                              .in_store = (s->store_kind->has & STORE_KEEPS_BITS) != 0,
+                              .cyan.budget = s->budget};
   return c->in_store || open_red_store(c, s->store_kind);
 }
 
-void colouring_close(struct colouring *c) {
+void colouring_close(struct dfs_colouring *c) {
   struct search *s = c->worker->search;
   array_free(s->budget, BUDGET_OPEN, c->path, c->capacity * sizeof *c->path);
   array_free(s->budget, BUDGET_OPEN, c->flags, c->flags_capacity);
@@ -54,7 +54,7 @@ void colouring_close(struct colouring *c) {
 }
 
 /* Colours in the store's bits are saved with the store. */
-bool colouring_serialize(struct colouring *c, struct sink *sink) {
+bool colouring_serialize(struct dfs_colouring *c, struct sink *sink) {
   struct search *s = c->worker->search;
   void *path = c->path, *flags = c->flags;
   uint64_t n = c->n;
@@ -77,7 +77,7 @@ bool colouring_serialize(struct colouring *c, struct sink *sink) {
 /* ---- migration: the states move to a more compact store when memory is short ---- */
 
 /* Fills `cyan` with the hashes of the path, while the old store can still return its states. */
-static bool hash_path(struct colouring *c) {
+static bool hash_path(struct dfs_colouring *c) {
   struct search *s = c->worker->search;
   uint8_t *row = rows_at(&c->probe, 0);
   for (uint64_t i = 0; i < c->n; i++) {
@@ -88,7 +88,7 @@ static bool hash_path(struct colouring *c) {
   return true;
 }
 
-bool colouring_begin_migration(struct colouring *c, const struct store_kind *to) {
+bool colouring_begin_migration(struct dfs_colouring *c, const struct store_kind *to) {
   const unsigned has = c->worker->search->store_kind->has;
   c->n_migrated = 0;
   if (!c->in_store)
@@ -108,7 +108,7 @@ bool colouring_begin_migration(struct colouring *c, const struct store_kind *to)
 }
 
 /* States migrate in order of insertion, which is also their order on the path. */
-bool colouring_state_migrated(struct colouring *c, const struct engine_migrated *state) {
+bool colouring_state_migrated(struct dfs_colouring *c, const struct engine_migrated *state) {
   if (c->in_store) {
     if (c->n_migrated < c->n && c->path[c->n_migrated] == state->old_ref)
       c->path[c->n_migrated++] = state->ref;
@@ -118,7 +118,7 @@ bool colouring_state_migrated(struct colouring *c, const struct engine_migrated 
          colouring_set_red(c, state->ref, state->row, state->length);
 }
 
-static bool grow_path(struct colouring *c) {
+static bool grow_path(struct dfs_colouring *c) {
   struct budget *budget = c->worker->search->budget;
   if (c->n == c->capacity) {
     uint64_t *more = array_grow(budget, BUDGET_OPEN, c->path, &c->capacity, sizeof *c->path);
@@ -135,7 +135,8 @@ static bool grow_path(struct colouring *c) {
   return true;
 }
 
-bool colouring_push(struct colouring *c, const struct rows *rows, uint32_t i, unsigned flags) {
+bool colouring_push(struct dfs_colouring *c, const struct rows *rows, uint32_t i,
+                    unsigned flags) {
   while ((c->n == c->capacity || c->n == c->flags_capacity) && !grow_path(c))
     if (!worker_reclaim(c->worker))
       return false;
@@ -144,7 +145,7 @@ bool colouring_push(struct colouring *c, const struct rows *rows, uint32_t i, un
   return c->in_store || path_push(&c->cyan, rows->raw[i]);
 }
 
-unsigned colouring_pop(struct colouring *c, uint64_t *ref) {
+unsigned colouring_pop(struct dfs_colouring *c, uint64_t *ref) {
   const struct store_kind *kind = c->worker->search->store_kind;
   const unsigned flags = c->flags[--c->n];
   *ref = c->path[c->n];
@@ -156,10 +157,10 @@ unsigned colouring_pop(struct colouring *c, uint64_t *ref) {
   return flags;
 }
 
-enum colour colouring_get(struct colouring *c, const struct rows *rows, uint32_t i) {
+enum dfs_colour colouring_get(struct dfs_colouring *c, const struct rows *rows, uint32_t i) {
   const struct store_kind *kind = c->worker->search->store_kind;
   if (c->in_store)
-    return (enum colour)kind->bits(c->worker->store, rows->ref[i]);
+    return (enum dfs_colour)kind->bits(c->worker->store, rows->ref[i]);
   if (path_has(&c->cyan, rows->raw[i]))
     return COLOUR_CYAN;
   rows_set(&c->probe, rows_at(rows, i), rows->batch.edge[i].length, rows->raw[i]);
@@ -167,7 +168,8 @@ enum colour colouring_get(struct colouring *c, const struct rows *rows, uint32_t
   return c->probe.answer[0] == STORE_OLD ? COLOUR_RED : COLOUR_BLUE;
 }
 
-uint64_t colouring_position(const struct colouring *c, const struct rows *rows, uint32_t i) {
+uint64_t colouring_position(const struct dfs_colouring *c, const struct rows *rows,
+                            uint32_t i) {
   const uint64_t key = path_key(c, rows, i);
   uint64_t at = c->n - 1;
   while (at > 0 && c->path[at] != key)
@@ -175,7 +177,8 @@ uint64_t colouring_position(const struct colouring *c, const struct rows *rows, 
   return at;
 }
 
-bool colouring_set_red(struct colouring *c, uint64_t ref, const uint8_t *row, uint32_t length) {
+bool colouring_set_red(struct dfs_colouring *c, uint64_t ref, const uint8_t *row,
+                       uint32_t length) {
   struct search *s = c->worker->search;
   if (c->in_store) {
     s->store_kind->set_bits(c->worker->store, ref, COLOUR_RED);

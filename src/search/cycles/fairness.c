@@ -209,7 +209,7 @@ struct summary {
 
 /* Fills of[k] for each sub-component k. p->part[i] is that of state i, or 0 if it was
  * removed. */
-static void summarise(const struct fair *f, const struct cut *p, struct summary *of) {
+static void summarise(const struct fair *f, const struct scc_cut *p, struct summary *of) {
   memset(of, 0, (p->parts + 1) * sizeof *of);
   for (uint64_t i = 0; i < f->n; i++) {
     struct summary *s = &of[p->part[i]];
@@ -225,7 +225,7 @@ static void summarise(const struct fair *f, const struct cut *p, struct summary 
 }
 
 /* A state of a sub-component with a fair accepting cycle, or REGION_NONE. */
-static uint64_t fair_state(const struct fair *f, const struct cut *p,
+static uint64_t fair_state(const struct fair *f, const struct scc_cut *p,
                            const struct summary *of) {
   for (uint64_t i = 0; i < f->n; i++) {
     const struct summary *s = &of[p->part[i]];
@@ -237,7 +237,7 @@ static uint64_t fair_state(const struct fair *f, const struct cut *p,
 
 /* Removes the states that are on no fair cycle of their sub-component, and merges the others
  * into part 1. False if none remain. */
-static bool remove_unfair(const struct fair *f, struct cut *p, const struct summary *of) {
+static bool remove_unfair(const struct fair *f, struct scc_cut *p, const struct summary *of) {
   bool any = false;
   for (uint64_t i = 0; i < f->n; i++) {
     const struct summary *s = &of[p->part[i]];
@@ -249,7 +249,7 @@ static bool remove_unfair(const struct fair *f, struct cut *p, const struct summ
 }
 
 /* Each round takes linear time and disables one more process in every part that remains. */
-static bool find_part(struct fair *f, struct cut *p, struct fair_cycle *cycle) {
+static bool find_part(struct fair *f, struct scc_cut *p, struct fair_cycle *cycle) {
   for (;;) {
     const size_t bytes = (p->parts + 1) * sizeof(struct summary);
     struct summary *of = budget_alloc(p->budget, BUDGET_OTHER, bytes);
@@ -272,7 +272,7 @@ static bool find_part(struct fair *f, struct cut *p, struct fair_cycle *cycle) {
  * sub-component are then marked `outside`. */
 static bool find_strong_cycle(struct fair *f, struct fair_cycle *cycle) {
   struct budget *budget = f->worker->search->budget;
-  struct cut p = {
+  struct scc_cut p = {
       .budget = budget, .n = f->n, .parts = 1, .context = f, .first = first_of, .to = to_of};
   p.part = budget_alloc(budget, BUDGET_OTHER, (f->n + 1) * sizeof *p.part);
   f->failed = p.part == NULL;

@@ -41,7 +41,7 @@ struct ndfs {
   const struct ts *ts;
   struct frontier_listener listener;
   const struct claim_scc *part; /* [claim state]: its component; or NULL */
-  struct colouring colouring;
+  struct dfs_colouring colouring;
   struct stack red;
   struct rows rows, taken; /* successors in the second search; one row taken off its stack */
 };
@@ -129,7 +129,7 @@ static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_e
   for (uint32_t i = 0; i < rows->batch.n; i++) {
     if (rows->answer[i] != STORE_OLD) /* a limit kept it out of the store */
       continue;
-    const enum colour colour = colouring_get(&d->colouring, rows, i);
+    const enum dfs_colour colour = colouring_get(&d->colouring, rows, i);
     if (colour == COLOUR_CYAN) {
       *found = true;
       return note_cycle(d, after, true, rows, i);
@@ -209,7 +209,7 @@ static bool visit_stored(struct ndfs *d, const struct open *top, const struct ro
   const bool accepts = is_accepting(d, top, edge->event);
   if (!accepts && !(nests && colouring_is_all_red(&d->colouring)))
     return true;
-  const enum colour colour = colouring_get(&d->colouring, rows, i);
+  const enum dfs_colour colour = colouring_get(&d->colouring, rows, i);
   if (accepts && colour == COLOUR_CYAN)
     return note_cycle(d, NULL, false, rows, i);
   if (accepts && colour == COLOUR_BLUE && nests)

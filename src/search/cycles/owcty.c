@@ -229,13 +229,13 @@ static uint64_t to_of(const void *context, uint64_t arc) {
 
 /* Finds a component with an accepting arc: sets d->id, and *start to its first state. */
 static bool find_component(struct owcty *d, uint64_t *start) {
-  struct cut cut = {.budget = d->worker->search->budget,
-                    .n = d->known,
-                    .part = d->part,
-                    .parts = 1,
-                    .context = d,
-                    .first = first_of,
-                    .to = to_of};
+  struct scc_cut cut = {.budget = d->worker->search->budget,
+                        .n = d->known,
+                        .part = d->part,
+                        .parts = 1,
+                        .context = d,
+                        .first = first_of,
+                        .to = to_of};
   for (uint64_t i = 0; i < d->states; i++)
     d->part[i] = bits_test(d->inside, i);
   if (!cut_into_sccs(&cut, 1))

@@ -87,7 +87,7 @@ static uint64_t trace_cycle(struct team *t, struct lineage_step start, struct ts
  * because a counter overflowed. The counterexample is built only if parent links are kept
  * (`parents`) and no other error was found (sum.error). */
 static bool note_cycle(struct team *t, uint32_t partition) {
-  struct route path = {0};
+  struct team_route path = {0};
   uint64_t n = 0;
   run_pass(t, sweep_begin_link);
   if (t->stop)

@@ -243,11 +243,12 @@ static bool reserve_level(struct team *t) {
 
 /* The instructions for the next round. They restrict it only under a limit on visits or state
  * caching. */
-static struct orders orders_of(const struct team *t, bool begins_level) {
+static struct round_orders orders_of(const struct team *t, bool begins_level) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
   const uint64_t max = options->limit.visits, size = options->forget.cache_size;
-  struct orders orders = {.begins_level = begins_level, .visits = UINT64_MAX, .only = TS_NONE};
+  struct round_orders orders = {
+      .begins_level = begins_level, .visits = UINT64_MAX, .only = TS_NONE};
   orders.collects = (sum->flags & STATUS_TIGHT) || (size > 0 && sum->nodes > size / 2);
   orders.expands = !orders.collects || sum->unrefs <= sum->nodes / COLLECT_PART;
   if (size > 0)

@@ -63,7 +63,7 @@ enum status_flag {
 };
 
 /* The coordinator's instructions for one round. */
-struct orders {
+struct round_orders {
   bool begins_level; /* after storing what has arrived, the next level begins */
   bool expands;      /* otherwise nothing is fired */
   bool collects;     /* unref messages are sent */
@@ -90,7 +90,7 @@ struct team {
   struct partition **partition; /* the local ones */
   struct status *status, sum;   /* by partition; and added up */
   struct team_progress at;
-  struct orders orders;
+  struct round_orders orders;
   bool stop;        /* all ranks agree that the search ends */
   bool is_sweeping; /* the boxes hold OWCTY's rows, which are not saved */
   bool finds_cycles, keeps_nodes, is_packed;
@@ -339,7 +339,7 @@ bool owcty_check(struct team *);
 
 /* A path. The first event names the initial state; until trace_follow(), the others hold only
  * the successor's index, as their choice. */
-struct route {
+struct team_route {
   struct ts_event *event;
   uint64_t n, capacity;
 };
@@ -347,11 +347,11 @@ struct route {
 /* Collective: fills a route with the path to a state, leaving space for `more` events. False if
  * memory ran out. The route must be closed in either case. */
 bool trace_stem(struct team *, uint32_t partition, uint64_t number, uint64_t more,
-                struct route *);
+                struct team_route *);
 /* In rank 0: replaces the indices by real events. False, with an internal error, if the path
  * does not replay. */
-bool trace_follow(struct team *, struct route *);
-void trace_close(struct team *, struct route *);
+bool trace_follow(struct team *, struct team_route *);
+void trace_close(struct team *, struct team_route *);
 /* Collective: makes the error with the shortest trail that of the whole, and builds its
  * trail. */
 void trace_error(struct team *);

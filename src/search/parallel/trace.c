@@ -24,9 +24,9 @@ static struct lineage_step step_to(const struct team *t, uint32_t partition, uin
 
 /* Walks the links twice, to count and to write. */
 bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t more,
-                struct route *path) {
+                struct team_route *path) {
   const struct lineage_step end = {number, partition, 0};
-  *path = (struct route){0};
+  *path = (struct team_route){0};
   for (struct lineage_step at = end; at.parent != STORE_NONE; path->n++)
     at = step_to(t, at.partition, at.parent);
   path->capacity = path->n + more;
@@ -43,7 +43,7 @@ bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t mo
   return true;
 }
 
-bool trace_follow(struct team *t, struct route *path) {
+bool trace_follow(struct team *t, struct team_route *path) {
   struct worker *w = &t->partition[0]->worker;
   uint32_t length = 0;
   const uint8_t *row = worker_walk_initial(w, path->event[0].choice, &length);
@@ -57,13 +57,13 @@ bool trace_follow(struct team *t, struct route *path) {
   return true;
 }
 
-void trace_close(struct team *t, struct route *path) {
+void trace_close(struct team *t, struct team_route *path) {
   budget_free(t->whole.budget, BUDGET_OTHER, path->event, path->capacity * sizeof *path->event);
   path->event = NULL;
 }
 
 /* The path becomes the trail of the result. */
-static void hand_over(struct team *t, struct route *path) {
+static void hand_over(struct team *t, struct team_route *path) {
   struct search_result *result = t->whole.result;
   result->error.trail = (struct search_trail){.initial = path->event[0].choice,
                                               .n_events = (uint32_t)path->n - 1,
@@ -104,7 +104,7 @@ void trace_error(struct team *t) {
   const struct finding f = nearest_error(t);
   const bool has_arrived =
       !f.in_last_event && (f.at.number == STORE_NONE || f.at.event.action != TS_NONE);
-  struct route path;
+  struct team_route path;
   t->whole.result->error = (struct search_error){.kind = (enum search_error_kind)f.kind,
                                                  .index = f.index,
                                                  .in_last_event = f.in_last_event,
@@ -132,7 +132,7 @@ static void trace_witness(struct team *t, uint32_t condition) {
   const struct search_observer *observer = t->whole.options->observer;
   struct search_trail trail = {.initial = TS_NONE};
   struct search_found at = {0};
-  struct route path = {0};
+  struct team_route path = {0};
   uint32_t i = 0;
   while (!(t->status[i].refuted >> condition & 1))
     i++;

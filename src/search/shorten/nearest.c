@@ -322,13 +322,13 @@ static uint64_t to_of(const void *around, uint64_t arc) {
 /* Fills d->part. All states start in part 1, so the components get ids from 2 on, which are
  * then shifted to start at 0. False if memory ran out. */
 static bool cut(struct nearest *d) {
-  struct cut cut = {.budget = d->budget,
-                    .n = d->around->n,
-                    .part = d->part,
-                    .parts = 1,
-                    .context = d->around,
-                    .first = first_of,
-                    .to = to_of};
+  struct scc_cut cut = {.budget = d->budget,
+                        .n = d->around->n,
+                        .part = d->part,
+                        .parts = 1,
+                        .context = d->around,
+                        .first = first_of,
+                        .to = to_of};
   for (uint64_t i = 0; i < cut.n; i++)
     d->part[i] = 1;
   if (!cut_into_sccs(&cut, 1))

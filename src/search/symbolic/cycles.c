@@ -10,7 +10,7 @@
 #include "base/bits.h"
 
 struct candidates {
-  struct pairs *pairs;
+  struct pair_sets *pairs;
   dd *left, *kept; /* the latter is scratch */
 };
 
@@ -30,7 +30,7 @@ static void trim(struct candidates *c) {
 /* Keeps the pairs that reach such a step. Weak fairness is also content with reaching a pair in
  * which the mover is disabled, and strong fairness with being one. */
 static bool require(struct candidates *c, struct demand demand) {
-  struct pairs *p = c->pairs;
+  struct pair_sets *p = c->pairs;
   pairs_step(p, BACKWARD, c->left, c->left, demand, c->kept);
   if (demand.mover != TS_NONE && p->fairness == SEARCH_WEAK)
     pairs_add_disabled(p, c->kept, c->left, demand.mover);
@@ -41,7 +41,7 @@ static bool require(struct candidates *c, struct demand demand) {
 }
 
 static void prune(struct candidates *c, uint32_t n_marks) {
-  const struct pairs *p = c->pairs;
+  const struct pair_sets *p = c->pairs;
   for (bool has_shrunk = true; has_shrunk;) {
     has_shrunk = false;
     trim(c);
@@ -61,7 +61,7 @@ static bool is_terminal(const struct claim *claim, uint32_t q) {
   return false;
 }
 
-dd *cycles_find(struct pairs *p) {
+dd *cycles_find(struct pair_sets *p) {
   struct graph *g = p->graph;
   const struct claim_scc *scc = claim_sccs(g->arena, g->d->budget, p->claim);
   struct candidates c = {p, pairs_copy(p, NULL), pairs_copy(p, NULL)};

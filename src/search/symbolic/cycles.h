@@ -6,6 +6,6 @@
 
 /* NULL if there is no such cycle. Otherwise a kept set of reached pairs, in which each strongly
  * connected component that no step within the set leaves has one. It collects garbage. */
-dd *cycles_find(struct pairs *);
+dd *cycles_find(struct pair_sets *);
 
 #endif

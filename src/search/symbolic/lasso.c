@@ -15,7 +15,7 @@
 #include <string.h>
 
 struct walk {
-  struct pairs *pairs;
+  struct pair_sets *pairs;
   struct {
     struct ts_event *at;
     uint32_t n, capacity;
@@ -45,7 +45,7 @@ static _Noreturn void complain(const struct walk *w) {
 /* ---- steps ---- */
 
 static bool may_take(const struct walk *w, uint32_t edge) {
-  const struct pairs *p = w->pairs;
+  const struct pair_sets *p = w->pairs;
   const struct claim_edge *e = &p->claim->edge[edge];
   return (w->demand.marks & ~e->marks) == 0 && e->fault == 0 &&
          set_contains(p->graph->d, p->enabling[edge], w->state);
@@ -53,7 +53,7 @@ static bool may_take(const struct walk *w, uint32_t edge) {
 
 /* Takes the event, which leads to w->next, if some edge of the claim suits. */
 static void try_event(struct walk *w, struct ts_event event, bool moves) {
-  const struct pairs *p = w->pairs;
+  const struct pair_sets *p = w->pairs;
   const struct claim *claim = p->claim;
   const uint32_t first = claim->first[w->at];
   for (uint32_t i = first; i < claim->first[w->at + 1]; i++) {
@@ -100,7 +100,7 @@ static void seek_event(struct walk *w) {
 }
 
 static void note_state(struct walk *w) {
-  const struct pairs *p = w->pairs;
+  const struct pair_sets *p = w->pairs;
   for (uint32_t i = 0; i < p->n_movers; i++)
     (set_contains(p->graph->d, p->enabled[i], w->state) ? w->was_enabled : w->was_disabled)[i] =
         true;
@@ -136,7 +136,7 @@ struct ring {
 
 /* The goal must be reachable within the set. */
 static void walk_to(struct walk *w, const dd *goal, const dd *within) {
-  struct pairs *p = w->pairs;
+  struct pair_sets *p = w->pairs;
   struct kept *const before = p->graph->kept;
   const struct ring *ring = &(struct ring){goal, NULL};
   dd *seen = pairs_copy(p, goal);
@@ -160,7 +160,7 @@ static void walk_to(struct walk *w, const dd *goal, const dd *within) {
 
 /* If the goal is out of reach, the pairs that reach it are removed from the set instead. */
 static bool try_walk(struct walk *w, const dd *goal, dd *within) {
-  struct pairs *p = w->pairs;
+  struct pair_sets *p = w->pairs;
   struct kept *const before = p->graph->kept;
   dd *reaching = pairs_copy(p, goal);
   if (!is_in(w, goal))
@@ -194,7 +194,7 @@ static struct demand next_demand(const struct walk *w) {
 
 /* False if the cycle from the current pair does not close. The set has then shrunk. */
 static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
-  struct pairs *p = w->pairs;
+  struct pair_sets *p = w->pairs;
   const uint32_t first = w->event.n;
   memset(start, 0, p->n * sizeof *start);
   start[w->at] = graph_state(p->graph, w->state);
@@ -217,7 +217,7 @@ static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
   }
 }
 
-struct search_trail lasso_make(struct pairs *p, dd *goal, bool has_cycle) {
+struct search_trail lasso_make(struct pair_sets *p, dd *goal, bool has_cycle) {
   struct graph *g = p->graph;
   struct walk w = {.pairs = p,
                    .state = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),

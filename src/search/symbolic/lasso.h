@@ -8,6 +8,6 @@
 /* A shortest path to some of the reached pairs. With `has_cycle`, these are from cycles_find()
  * and are changed, and a fair accepting cycle follows. The events are those of
  * ts/product/product.h, in the graph's arena. It collects garbage. */
-struct search_trail lasso_make(struct pairs *, dd *goal, bool has_cycle);
+struct search_trail lasso_make(struct pair_sets *, dd *goal, bool has_cycle);
 
 #endif

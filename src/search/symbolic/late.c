@@ -18,8 +18,8 @@ struct late {
 };
 
 static void check_claim(struct late *l) {
-  struct pairs p = {&l->space->graph, l->question->claim,
-                    .fairness = l->space->options->fairness};
+  struct pair_sets p = {&l->space->graph, l->question->claim,
+                        .fairness = l->space->options->fairness};
   pairs_explore(&p);
   const bool has_error = !pairs_are_empty(&p, p.failing);
   dd *goal = has_error ? p.failing : p.claim->has_cycles ? cycles_find(&p) : NULL;

@@ -45,7 +45,7 @@ struct learner {
    * component that moves (ts/movers.h). */
   uint32_t n_labels;
   /* Set by learner_open() and later calls. */
-  struct relations relations;
+  struct dd_relations relations;
   uint32_t *level;  /* by cell */
   uint8_t *reached; /* by statement: some path executes it */
   uint64_t n_paths;

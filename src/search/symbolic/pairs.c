@@ -3,30 +3,30 @@
 
 #include <string.h>
 
-dd *pairs_copy(struct pairs *p, const dd *set) {
+dd *pairs_copy(struct pair_sets *p, const dd *set) {
   dd *copy = graph_keep(p->graph, p->n);
   return set == NULL ? copy : memcpy(copy, set, p->n * sizeof *set);
 }
 
-bool pairs_are_empty(const struct pairs *p, const dd *set) {
+bool pairs_are_empty(const struct pair_sets *p, const dd *set) {
   for (uint32_t q = 0; q < p->n; q++)
     if (set[q] != DD_EMPTY)
       return false;
   return true;
 }
 
-bool pairs_assign(const struct pairs *p, dd *set, const dd *value) {
+bool pairs_assign(const struct pair_sets *p, dd *set, const dd *value) {
   const bool differs = memcmp(set, value, p->n * sizeof *set) != 0;
   memcpy(set, value, p->n * sizeof *set);
   return differs;
 }
 
-void pairs_subtract(struct pairs *p, dd *set, const dd *removed) {
+void pairs_subtract(struct pair_sets *p, dd *set, const dd *removed) {
   for (uint32_t q = 0; q < p->n; q++)
     set[q] = graph_minus(p->graph, set[q], removed[q]);
 }
 
-void pairs_add_disabled(struct pairs *p, dd *set, const dd *within, uint32_t mover) {
+void pairs_add_disabled(struct pair_sets *p, dd *set, const dd *within, uint32_t mover) {
   for (uint32_t q = 0; q < p->n; q++)
     set[q] = graph_union(p->graph, set[q], graph_minus(p->graph, within[q], p->enabled[mover]));
 }
@@ -34,7 +34,7 @@ void pairs_add_disabled(struct pairs *p, dd *set, const dd *within, uint32_t mov
 /* ---- steps ---- */
 
 /* A step of the system from a state that enables the claim's edge, or a stutter step. */
-static dd step_by(struct pairs *p, enum direction direction, dd set, dd within, dd enabling,
+static dd step_by(struct pair_sets *p, enum direction direction, dd set, dd within, dd enabling,
                   uint32_t mover) {
   struct graph *g = p->graph;
   dd *const from = direction == FORWARD ? &set : &within;
@@ -45,7 +45,7 @@ static dd step_by(struct pairs *p, enum direction direction, dd set, dd within, 
 }
 
 /* The edges between two states of the claim are taken together. */
-void pairs_step(struct pairs *p, enum direction direction, const dd *set, const dd *within,
+void pairs_step(struct pair_sets *p, enum direction direction, const dd *set, const dd *within,
                 struct demand demand, dd *result) {
   const struct claim *claim = p->claim;
   const dd *from = direction == FORWARD ? set : within,
@@ -73,7 +73,7 @@ void pairs_step(struct pairs *p, enum direction direction, const dd *set, const 
 }
 
 /* While the claim loops in one state, saturation takes all steps at once. */
-void pairs_reach(struct pairs *p, enum direction direction, dd *set, const dd *within) {
+void pairs_reach(struct pair_sets *p, enum direction direction, dd *set, const dd *within) {
   struct graph *g = p->graph;
   struct kept *const before = g->kept;
   dd *grown = pairs_copy(p, set), *open = pairs_copy(p, NULL), *added = pairs_copy(p, NULL);
@@ -101,7 +101,7 @@ void pairs_reach(struct pairs *p, enum direction direction, dd *set, const dd *w
 
 /* ---- opening ---- */
 
-static void read_edges(struct pairs *p) {
+static void read_edges(struct pair_sets *p) {
   struct graph *g = p->graph;
   const struct claim *claim = p->claim;
   graph_read(g, claim, p->enabling, p->failing);
@@ -116,7 +116,7 @@ static void read_edges(struct pairs *p) {
   }
 }
 
-void pairs_explore(struct pairs *p) {
+void pairs_explore(struct pair_sets *p) {
   struct graph *g = p->graph;
   const struct claim *claim = p->claim;
   const struct learner *l = g->questions->learner;

@@ -9,7 +9,7 @@
 #include "search/options.h"
 #include "search/symbolic/graph.h"
 
-struct pairs {
+struct pair_sets {
   /* Set by the caller. */
   struct graph *graph;
   const struct claim *claim;
@@ -33,20 +33,20 @@ struct demand { /* on a step */
 #define ANY_STEP ((struct demand){0, TS_NONE, false})
 
 /* Those that may collect garbage say so. This one does. */
-void pairs_explore(struct pairs *);
+void pairs_explore(struct pair_sets *);
 /* A kept copy, or an empty set for NULL. */
-dd *pairs_copy(struct pairs *, const dd *);
-bool pairs_are_empty(const struct pairs *, const dd *);
+dd *pairs_copy(struct pair_sets *, const dd *);
+bool pairs_are_empty(const struct pair_sets *, const dd *);
 /* Replaces `set`, and says whether it has changed. */
-bool pairs_assign(const struct pairs *, dd *set, const dd *value);
-void pairs_subtract(struct pairs *, dd *set, const dd *removed);
+bool pairs_assign(const struct pair_sets *, dd *set, const dd *value);
+void pairs_subtract(struct pair_sets *, dd *set, const dd *removed);
 /* Adds the pairs of `within` in which the component cannot move. */
-void pairs_add_disabled(struct pairs *, dd *set, const dd *within, uint32_t mover);
+void pairs_add_disabled(struct pair_sets *, dd *set, const dd *within, uint32_t mover);
 
 /* The pairs of `within` that one step connects with the set. `result` must be neither. */
-void pairs_step(struct pairs *, enum direction, const dd *set, const dd *within, struct demand,
-                dd *result);
+void pairs_step(struct pair_sets *, enum direction, const dd *set, const dd *within,
+                struct demand, dd *result);
 /* Extends a part of `within` by all that paths there connect with it. It collects garbage. */
-void pairs_reach(struct pairs *, enum direction, dd *set, const dd *within);
+void pairs_reach(struct pair_sets *, enum direction, dd *set, const dd *within);
 
 #endif

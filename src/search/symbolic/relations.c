@@ -59,7 +59,7 @@ dd relation_union(struct diagrams *d, dd a, dd b) {
 /* ---- cubes ---- */
 
 /* The end of a cube sorts after all literals. */
-static int compare_at(const struct relations *r, const struct cube *a, const struct cube *b,
+static int compare_at(const struct dd_relations *r, const struct cube *a, const struct cube *b,
                       uint32_t depth) {
   if (depth == a->n || depth == b->n)
     return (depth == a->n) - (depth == b->n);
@@ -76,7 +76,7 @@ static int by_literals(const void *left, const void *right, void *relations) {
 }
 
 /* The union of sorted cubes, without the `depth` literals in which they agree. */
-static dd unite_cubes(struct diagrams *d, const struct relations *r, const struct cube *cube,
+static dd unite_cubes(struct diagrams *d, const struct dd_relations *r, const struct cube *cube,
                       const struct cube *end, uint32_t depth) {
   if (depth == cube->n)
     return DD_FULL;
@@ -96,7 +96,7 @@ static dd unite_cubes(struct diagrams *d, const struct relations *r, const struc
 }
 
 /* If the step is repeated, so are some unions, which does no harm. */
-void relations_update(struct diagrams *d, struct relations *r) {
+void relations_update(struct diagrams *d, struct dd_relations *r) {
   if (r->n_cubes == 0)
     return;
   const struct cube *end = r->cube + r->n_cubes;
@@ -110,7 +110,7 @@ void relations_update(struct diagrams *d, struct relations *r) {
   r->n_cubes = r->n_literals = 0;
 }
 
-void relations_add(struct diagrams *d, struct relations *r, uint32_t target,
+void relations_add(struct diagrams *d, struct dd_relations *r, uint32_t target,
                    const struct dd_arc *literal, uint32_t n) {
   r->cube = dd_reserve(d, r->cube, &r->cube_capacity, r->n_cubes + 1, sizeof *r->cube);
   r->literal =
@@ -121,18 +121,18 @@ void relations_add(struct diagrams *d, struct relations *r, uint32_t target,
   d->work += 1 + n / 2;
 }
 
-uint32_t relations_append(struct diagrams *d, struct relations *r, uint32_t n) {
+uint32_t relations_append(struct diagrams *d, struct dd_relations *r, uint32_t n) {
   r->at = dd_reserve(d, r->at, &r->capacity, r->n + n, sizeof *r->at);
   r->n += n;
   return (uint32_t)(r->n - n);
 }
 
-void relations_roots(struct diagrams *d, struct relations *r) {
+void relations_roots(struct diagrams *d, struct dd_relations *r) {
   for (uint64_t i = 0; i < r->n; i++)
     dd_root(d, DD_RELATION, &r->at[i]);
 }
 
-void relations_free(struct diagrams *d, struct relations *r) {
+void relations_free(struct diagrams *d, struct dd_relations *r) {
   array_free(d->budget, BUDGET_STORE, r->at, r->capacity * sizeof *r->at);
   array_free(d->budget, BUDGET_STORE, r->cube, r->cube_capacity * sizeof *r->cube);
   array_free(d->budget, BUDGET_STORE, r->literal, r->literal_capacity * sizeof *r->literal);

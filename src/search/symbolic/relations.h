@@ -55,7 +55,7 @@ static inline int32_t arc_target(const struct dd_arc *arc, int32_t value) {
 dd relation_union(struct diagrams *, dd, dd);
 
 /* A table of relations, and the cubes that have yet to be added to them. All zero: empty. */
-struct relations {
+struct dd_relations {
   dd *at;
   uint64_t n, capacity;
   struct cube *cube;
@@ -64,12 +64,12 @@ struct relations {
 };
 
 /* Appends n empty relations, and returns the number of the first. */
-uint32_t relations_append(struct diagrams *, struct relations *, uint32_t n);
-void relations_add(struct diagrams *, struct relations *, uint32_t target,
+uint32_t relations_append(struct diagrams *, struct dd_relations *, uint32_t n);
+void relations_add(struct diagrams *, struct dd_relations *, uint32_t target,
                    const struct dd_arc *literal, uint32_t n);
 /* Adds the waiting cubes to their relations. */
-void relations_update(struct diagrams *, struct relations *);
-void relations_roots(struct diagrams *, struct relations *);
-void relations_free(struct diagrams *, struct relations *);
+void relations_update(struct diagrams *, struct dd_relations *);
+void relations_roots(struct diagrams *, struct dd_relations *);
+void relations_free(struct diagrams *, struct dd_relations *);
 
 #endif

@@ -32,22 +32,22 @@ static size_t table_bytes(uint64_t homes) {
 }
 
 /* The table counts as full at a load of 7/8. */
-static void use_layout(struct values *s, const struct line_layout *layout) {
+static void use_layout(struct hash_set *s, const struct line_layout *layout) {
   s->layout = *layout;
   s->grow_at = layout->homes * layout->slots / 8 * 7;
   s->kept = UINT64_MAX << (64 - layout->width);
 }
 
-bool values_open(struct values *s, struct budget *budget, uint32_t width) {
+bool values_open(struct hash_set *s, struct budget *budget, uint32_t width) {
   struct line_layout layout = line_layout(VALUES_MIN_HOMES, width);
-  *s = (struct values){.budget = budget, .bytes = table_bytes(layout.homes)};
+  *s = (struct hash_set){.budget = budget, .bytes = table_bytes(layout.homes)};
   use_layout(s, &layout);
   s->lines = budget_map(budget, BUDGET_STORE, s->bytes, false);
   return s->lines != NULL;
 }
 
 /* Resizes the memory for this many homes, keeping its contents. */
-static bool map_lines(struct values *s, uint64_t homes) {
+static bool map_lines(struct hash_set *s, uint64_t homes) {
   size_t bytes = table_bytes(homes);
   uint8_t *lines =
       budget_remap(s->budget, BUDGET_STORE, s->lines, s->bytes, bytes, bytes >= BUDGET_HUGE);
@@ -58,7 +58,7 @@ static bool map_lines(struct values *s, uint64_t homes) {
   return true;
 }
 
-void values_close(struct values *s) {
+void values_close(struct hash_set *s) {
   budget_unmap(s->budget, BUDGET_STORE, s->lines, s->bytes);
 }
 
@@ -77,7 +77,7 @@ static uint32_t nearest(const struct line_layout *l, const uint8_t *line) {
 
 /* Robin Hood insertion. An entry that is pushed out of reach goes to the overflow list; if that
  * is full, it is lost and the set is marked broken. */
-static void insert(struct values *s, uint64_t t) {
+static void insert(struct hash_set *s, uint64_t t) {
   const struct line_layout *l = &s->layout;
   struct line_value v = line_value(l, t);
   for (uint64_t at = v.home; at - v.home < LINE_REACH; at++) {
@@ -101,14 +101,14 @@ static void insert(struct values *s, uint64_t t) {
     s->broken = true;
 }
 
-void values_add(struct values *s, uint64_t t) {
+void values_add(struct hash_set *s, uint64_t t) {
   insert(s, t);
   s->entries++;
 }
 
 /* Reinserts the entries of line `at` of the old layout `from`, dropping values that have
  * merged. */
-static void move_line(struct values *s, const struct line_layout *from, const uint8_t *line,
+static void move_line(struct hash_set *s, const struct line_layout *from, const uint8_t *line,
                       uint64_t at) {
   for (uint32_t i = 0; i < line[LINE_COUNT]; i++) {
     struct line_value v = {at - line_distance(from, line, i), line_remainder(from, line, i)};
@@ -121,7 +121,7 @@ static void move_line(struct values *s, const struct line_layout *from, const ui
 }
 
 /* Reinserts the overflow list after a change of layout, dropping values that have merged. */
-static void move_overflow(struct values *s) {
+static void move_overflow(struct hash_set *s) {
   uint32_t n = s->n_overflow;
   uint64_t copy[VALUES_OVERFLOW];
   memcpy(copy, s->overflow, n * sizeof *copy);
@@ -137,7 +137,7 @@ static void move_overflow(struct values *s) {
  * An entry is at most LINE_REACH - 1 lines from its home, and the home moves up by at least
  * (FRONT_LINES - LINE_REACH + 1) / VALUES_MAX_DIVISOR = 17. Rounding the number of new lines
  * down can reduce the step to a seventeenth, which is still 16 lines. */
-bool values_grow(struct values *s, uint32_t part) {
+bool values_grow(struct hash_set *s, uint32_t part) {
   struct line_layout old = s->layout,
                      new = line_layout(old.homes + old.homes / part, old.width);
   uint64_t total = old.homes + LINE_REACH - 1,
@@ -164,7 +164,7 @@ bool values_grow(struct values *s, uint32_t part) {
 
 /* A converted line holds more entries than before, so the entries of the first n lines fit
  * among these n, and none is put into a line that still has the old layout. */
-bool values_narrow(struct values *s, uint32_t min_width) {
+bool values_narrow(struct hash_set *s, uint32_t min_width) {
   struct line_layout old = s->layout, new = old;
   uint8_t line[LINE + 8];
   while (new.slots < old.slots + (old.slots + 5) / 6) {
@@ -182,7 +182,7 @@ bool values_narrow(struct values *s, uint32_t min_width) {
   return true;
 }
 
-bool values_overfill(struct values *s) {
+bool values_overfill(struct hash_set *s) {
   uint64_t most = s->layout.homes * s->layout.slots / 20 * 19;
   if (s->entries >= most || s->n_overflow == VALUES_OVERFLOW)
     return false;
@@ -192,7 +192,7 @@ bool values_overfill(struct values *s) {
 
 /* Goes from the last line to the first, so that the values roughly descend and the table can be
  * freed from its end. *cursor counts the lines done, and then the overflow entries. */
-uint32_t values_list(const struct values *s, uint64_t *cursor, uint64_t *t, uint32_t max) {
+uint32_t values_list(const struct hash_set *s, uint64_t *cursor, uint64_t *t, uint32_t max) {
   const struct line_layout *l = &s->layout;
   uint64_t lines = l->homes + LINE_REACH - 1;
   uint32_t n = 0;
@@ -209,7 +209,7 @@ uint32_t values_list(const struct values *s, uint64_t *cursor, uint64_t *t, uint
   return n;
 }
 
-void values_release(struct values *s, uint64_t cursor) {
+void values_release(struct hash_set *s, uint64_t cursor) {
   uint64_t lines = s->layout.homes + LINE_REACH - 1;
   uint64_t left = cursor < lines ? lines - cursor : 0;
   size_t needs = (left * LINE + 8 + 4095) & ~(size_t)4095;
@@ -221,7 +221,7 @@ void values_release(struct values *s, uint64_t cursor) {
 }
 
 /* The position (line * LINE + slot) at which a lookup finds the value, or UINT64_MAX. */
-static uint64_t find_slot(const struct values *s, uint64_t t) {
+static uint64_t find_slot(const struct hash_set *s, uint64_t t) {
   const struct line_layout *l = &s->layout;
   struct line_value v = line_value(l, t);
   for (uint64_t at = v.home; at < v.home + LINE_REACH; at++) {
@@ -235,7 +235,7 @@ static uint64_t find_slot(const struct values *s, uint64_t t) {
   return UINT64_MAX;
 }
 
-const char *values_check(const struct values *s) {
+const char *values_check(const struct hash_set *s) {
   const struct line_layout *l = &s->layout;
   if (s->draining)
     return NULL;
@@ -262,7 +262,7 @@ const char *values_check(const struct values *s) {
   return NULL;
 }
 
-void values_save(const struct values *s, struct sink *sink) {
+void values_save(const struct hash_set *s, struct sink *sink) {
   sink_section(sink, "values");
   sink_put_number(sink, s->layout.homes);
   sink_put_number(sink, s->layout.width);
@@ -274,7 +274,7 @@ void values_save(const struct values *s, struct sink *sink) {
   sink_put(sink, s->lines, table_bytes(s->layout.homes));
 }
 
-bool values_load(struct values *s, struct sink *sink, bool fixed) {
+bool values_load(struct hash_set *s, struct sink *sink, bool fixed) {
   sink_section(sink, "values");
   uint64_t homes = sink_take_count(sink, UINT64_C(1) << 48);
   uint32_t width = (uint32_t)sink_take_count(sink, VALUES_MAX_WIDTH);

@@ -19,7 +19,7 @@ enum {
   VALUES_OVERFLOW = 64
 };
 
-struct values {
+struct hash_set {
   struct budget *budget;
   struct line_layout layout;
   uint8_t *lines; /* homes + LINE_REACH - 1 lines */
@@ -34,41 +34,41 @@ struct values {
 };
 
 /* False if the budget is exhausted; there is then nothing to close. */
-bool values_open(struct values *, struct budget *, uint32_t width);
-void values_close(struct values *);
+bool values_open(struct hash_set *, struct budget *, uint32_t width);
+void values_close(struct hash_set *);
 
 /* Adds a value that is not in the set. In all functions, `t` must be masked with `kept`. */
-void values_add(struct values *, uint64_t t);
+void values_add(struct hash_set *, uint64_t t);
 /* Whether the capacity must be raised before a value is added. */
-static inline bool values_is_full(const struct values *v) {
+static inline bool values_is_full(const struct hash_set *v) {
   return v->entries >= v->grow_at || v->n_overflow == VALUES_OVERFLOW;
 }
 /* Grows the table by 1/part, with part at most VALUES_MAX_DIVISOR. False, and nothing changes,
  * if memory ran out or there would be too many homes for the width. */
-bool values_grow(struct values *, uint32_t part);
+bool values_grow(struct hash_set *, uint32_t part);
 /* Drops low bits until a line has a sixth more slots, in the same memory. Values may merge.
  * False, and nothing changes, if fewer than `min_width` bits would be left. */
-bool values_narrow(struct values *, uint32_t min_width);
+bool values_narrow(struct hash_set *, uint32_t min_width);
 /* Allows some more entries in the same memory, at the cost of speed. False at a load of 95
  * percent, or if the overflow list is full. */
-bool values_overfill(struct values *);
+bool values_overfill(struct hash_set *);
 
 /* Iterates over the values; *cursor starts at 0. Writes at most `max` values, which must be at
  * least the slots of a line. Returns the count, or 0 at the end. */
-uint32_t values_list(const struct values *, uint64_t *cursor, uint64_t *t, uint32_t max);
+uint32_t values_list(const struct hash_set *, uint64_t *cursor, uint64_t *t, uint32_t max);
 /* Discards the values listed up to this cursor, and gradually frees their memory. Afterwards
  * the set can only be listed from there on, released further and closed. */
-void values_release(struct values *, uint64_t cursor);
+void values_release(struct hash_set *, uint64_t cursor);
 
 /* A description of the first broken invariant, or NULL. */
-const char *values_check(const struct values *);
+const char *values_check(const struct hash_set *);
 
 /* The set to load into must be freshly opened. With `fixed`, the saved width must equal its
  * own. Loading returns false if memory ran out or the file was refused. */
-void values_save(const struct values *, struct sink *);
-bool values_load(struct values *, struct sink *, bool fixed);
+void values_save(const struct hash_set *, struct sink *);
+bool values_load(struct hash_set *, struct sink *, bool fixed);
 
-static inline bool values_has(const struct values *set, uint64_t t) {
+static inline bool values_has(const struct hash_set *set, uint64_t t) {
   const struct line_layout *l = &set->layout;
   struct line_value v = line_value(l, t);
   const uint8_t *line = set->lines + v.home * LINE;
@@ -86,7 +86,7 @@ static inline bool values_has(const struct values *set, uint64_t t) {
   return false;
 }
 
-static inline void values_prefetch(const struct values *set, uint64_t t) {
+static inline void values_prefetch(const struct hash_set *set, uint64_t t) {
   prefetch_read(set->lines + line_value(&set->layout, t).home * LINE);
 }
 

@@ -34,13 +34,13 @@ const struct claim_scc *claim_sccs(struct arena *arena, struct budget *budget,
   const uint32_t n = claim->n_states;
   struct claim_scc *scc = ARENA_ARRAY(arena, n, struct claim_scc);
   uint64_t *number = ARENA_ARRAY(arena, n, uint64_t);
-  struct cut cut = {.budget = budget,
-                    .n = n,
-                    .part = number,
-                    .parts = 1,
-                    .context = claim,
-                    .first = first_edge,
-                    .to = edge_target};
+  struct scc_cut cut = {.budget = budget,
+                        .n = n,
+                        .part = number,
+                        .parts = 1,
+                        .context = claim,
+                        .first = first_edge,
+                        .to = edge_target};
   for (uint32_t s = 0; s < n; s++)
     number[s] = 1;
   if (!cut_into_sccs(&cut, 1))

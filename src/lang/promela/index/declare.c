@@ -13,18 +13,20 @@ uint64_t index_hash_span(struct span span) {
   return XXH3_64bits(&span.begin, sizeof span.begin);
 }
 
-struct hash_probe index_probe(const struct index *x, const char *name) {
+struct hash_probe index_probe(const struct symbol_index *x, const char *name) {
   return hash_table_probe(&x->by_name, XXH3_64bits(name, strlen(name)));
 }
 
-struct symbol *index_next(const struct index *x, struct hash_probe *probe, const char *name) {
+struct symbol *index_next(const struct symbol_index *x, struct hash_probe *probe,
+                          const char *name) {
   while (hash_table_next(probe))
     if (strcmp(x->out->declared.at[probe->number]->name, name) == 0)
       return x->out->declared.at[probe->number];
   return NULL;
 }
 
-static struct symbol *declared_at(const struct index *x, const char *name, struct span span) {
+static struct symbol *declared_at(const struct symbol_index *x, const char *name,
+                                  struct span span) {
   struct hash_probe probe = index_probe(x, name);
   for (struct symbol *s; (s = index_next(x, &probe, name)) != NULL;)
     if (s->span.begin == span.begin && span_same_file(s->span, span))
@@ -33,7 +35,8 @@ static struct symbol *declared_at(const struct index *x, const char *name, struc
 }
 
 /* Where a declared name is written: in the body of a macro, if the span is a call of that. */
-static struct span written_at(const struct index *x, const char *name, struct span span) {
+static struct span written_at(const struct symbol_index *x, const char *name,
+                              struct span span) {
   const uint32_t length = (uint32_t)strlen(name);
   for (struct hash_probe p = hash_table_probe(&x->in_macros, index_hash_span(span));
        hash_table_next(&p);) {
@@ -49,7 +52,7 @@ static struct span written_at(const struct index *x, const char *name, struct sp
   return span;
 }
 
-struct symbol *index_declare(struct index *x, struct symbol symbol) {
+struct symbol *index_declare(struct symbol_index *x, struct symbol symbol) {
   struct symbol *s = declared_at(x, symbol.name, symbol.span);
   if (s != NULL)
     return s;
@@ -63,7 +66,7 @@ struct symbol *index_declare(struct index *x, struct symbol symbol) {
 
 /* ---- macros and inlines ---- */
 
-void index_declare_parameters(struct index *x, const struct promela_tokens *names,
+void index_declare_parameters(struct symbol_index *x, const struct promela_tokens *names,
                               const struct symbol *owner) {
   for (const struct promela_token *t = names->at; t != NULL && t < names->at + names->n; t++) {
     const char *name = arena_text(x->arena, t->text, t->length);
@@ -79,7 +82,7 @@ void index_declare_parameters(struct index *x, const struct promela_tokens *name
 }
 
 void index_declare_macro(void *index, const struct promela_macro *macro) {
-  struct index *x = index;
+  struct symbol_index *x = index;
   struct span extent = macro->definition;
   if (macro->body.n > 0)
     extent.end = macro->body.at[macro->body.n - 1].position.span.end;
@@ -95,7 +98,7 @@ void index_declare_macro(void *index, const struct promela_macro *macro) {
 
 /* ---- variables ---- */
 
-static const struct symbol *unit_around(const struct index *x, struct span span) {
+static const struct symbol *unit_around(const struct symbol_index *x, struct span span) {
   for (uint32_t i = 0; i < x->units.n; i++)
     if (span_contains(x->units.at[i]->extent, span))
       return x->units.at[i];
@@ -149,7 +152,7 @@ static const char *remark_on(struct arena *arena, const struct promela_variable 
   return arena_printf(arena, "%s, from %lld to %lld", role, low, low + values - 1);
 }
 
-static void declare_variables(struct index *x, const struct promela_variables *list) {
+static void declare_variables(struct symbol_index *x, const struct promela_variables *list) {
   for (uint32_t i = 0; i < list->n; i++) {
     const struct promela_variable *v = list->at[i];
     const struct promela_struct *type = v->type.structure;
@@ -166,11 +169,12 @@ static void declare_variables(struct index *x, const struct promela_variables *l
   }
 }
 
-const struct symbol *index_variable(const struct index *x, const struct promela_variable *v) {
+const struct symbol *index_variable(const struct symbol_index *x,
+                                    const struct promela_variable *v) {
   return declared_at(x, v->name, written_at(x, v->name, v->span));
 }
 
-static void declare_constants(struct index *x, const struct promela_mtype *set) {
+static void declare_constants(struct symbol_index *x, const struct promela_mtype *set) {
   for (uint32_t i = 0; i < set->symbols.n; i++) {
     const struct promela_symbol *c = set->symbols.at[i];
     index_declare(
@@ -183,7 +187,7 @@ static void declare_constants(struct index *x, const struct promela_mtype *set) 
   }
 }
 
-static void declare_labels(struct index *x, const struct promela_label_list *list) {
+static void declare_labels(struct symbol_index *x, const struct promela_label_list *list) {
   for (uint32_t i = 0; i < list->n; i++) {
     const struct promela_label *l = list->at[i];
     index_declare(x, (struct symbol){.kind = SYMBOL_LABEL,
@@ -198,7 +202,7 @@ static void declare_labels(struct index *x, const struct promela_label_list *lis
   }
 }
 
-void index_declare_members(struct index *x) {
+void index_declare_members(struct symbol_index *x) {
   const struct promela_model *m = x->parser->model;
   for (uint32_t i = 0; i < m->mtypes.n; i++)
     declare_constants(x, m->mtypes.at[i]);

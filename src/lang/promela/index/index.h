@@ -23,7 +23,7 @@ struct index_token {
   struct span span, spelled;               /* as in promela_position */
 };
 
-struct index {
+struct symbol_index {
   struct arena *arena;
   struct symbols *out;
   struct promela_parser *parser;
@@ -42,28 +42,29 @@ struct index {
 /* ---- units.c ---- */
 
 /* Parses parser->text, and declares its units. */
-void index_parse(struct index *);
+void index_parse(struct symbol_index *);
 
 /* ---- declare.c ---- */
 
 uint64_t index_hash_span(struct span);
 /* The next symbol of that name in a probe of `by_name`, or NULL. */
-struct hash_probe index_probe(const struct index *, const char *name);
-struct symbol *index_next(const struct index *, struct hash_probe *, const char *name);
+struct hash_probe index_probe(const struct symbol_index *, const char *name);
+struct symbol *index_next(const struct symbol_index *, struct hash_probe *, const char *name);
 /* Adds a symbol, unless one of its name is declared at its span, as in an inline that is called
  * twice. Returns either. */
-struct symbol *index_declare(struct index *, struct symbol);
-void index_declare_parameters(struct index *, const struct promela_tokens *,
+struct symbol *index_declare(struct symbol_index *, struct symbol);
+void index_declare_parameters(struct symbol_index *, const struct promela_tokens *,
                               const struct symbol *owner);
 /* The callback of promela_pp_options. */
 void index_declare_macro(void *index, const struct promela_macro *);
 /* Declares the variables, fields, constants and labels of the parsed model. */
-void index_declare_members(struct index *);
+void index_declare_members(struct symbol_index *);
 /* The symbol of a variable or field, or NULL if it has none. */
-const struct symbol *index_variable(const struct index *, const struct promela_variable *);
+const struct symbol *index_variable(const struct symbol_index *,
+                                    const struct promela_variable *);
 
 /* ---- uses.c ---- */
 
-void index_find_uses(struct index *, const struct source *model);
+void index_find_uses(struct symbol_index *, const struct source *model);
 
 #endif

@@ -68,7 +68,7 @@ static enum symbol_kind unit_kind(enum promela_token_kind keyword) {
 }
 
 /* Unnamed claims are numbered as in lower/claim_names.c and parse/file.c. */
-static const char *default_name(const struct index *x, enum promela_token_kind keyword) {
+static const char *default_name(const struct symbol_index *x, enum promela_token_kind keyword) {
   const char *word = promela_keyword_name(keyword);
   uint32_t n = 0;
   if (unit_kind(keyword) != SYMBOL_CLAIM)
@@ -79,7 +79,8 @@ static const char *default_name(const struct index *x, enum promela_token_kind k
   return arena_printf(x->arena, "%s_%u", word, n);
 }
 
-static void declare_parameters(struct index *x, struct part head, const struct symbol *owner) {
+static void declare_parameters(struct symbol_index *x, struct part head,
+                               const struct symbol *owner) {
   struct promela_tokens names = {0};
   for (const struct promela_token *t = find(head, PROMELA_T_LPAREN); t < head.end; t++)
     if (t->kind == PROMELA_T_NAME)
@@ -88,7 +89,7 @@ static void declare_parameters(struct index *x, struct part head, const struct s
 }
 
 /* A unit that is not closed extends to the next one. */
-static void declare_unit(struct index *x, struct part part) {
+static void declare_unit(struct symbol_index *x, struct part part) {
   const struct promela_token *word = part.begin, *brace = find(part, PROMELA_T_LBRACE);
   if (kind_of(word) == PROMELA_T_ACTIVE)
     while (word < brace && !is_proctype(kind_of(word)))
@@ -120,7 +121,7 @@ static void declare_unit(struct index *x, struct part part) {
 /* ---- parsing ---- */
 
 static void note_consumed(struct promela_parser *p) {
-  struct index *x = p->observer;
+  struct symbol_index *x = p->observer;
   const struct promela_token *t = &p->token;
   struct index_token token = {t->kind, NULL, NULL, t->position.span, t->position.spelled};
   if (t->kind == PROMELA_T_NAME) {
@@ -144,7 +145,7 @@ static void recover(struct promela_parser *p) {
   p->token.text = NULL;
 }
 
-void index_parse(struct index *x) {
+void index_parse(struct symbol_index *x) {
   struct promela_parser *p = x->parser;
   struct part rest = {p->text.at, p->text.at + p->text.n - 1};
   p->observe = note_consumed;

@@ -14,7 +14,7 @@ struct path {
 };
 
 struct resolver {
-  struct index *index;
+  struct symbol_index *index;
   struct {
     struct symbol_use *at;
     uint32_t n, capacity;
@@ -49,7 +49,7 @@ static const struct symbol *selected(struct path *path) {
 }
 
 /* A symbol of this name and owner, or NULL. */
-static const struct symbol *member(const struct index *x, const struct symbol *owner,
+static const struct symbol *member(const struct symbol_index *x, const struct symbol *owner,
                                    const char *name, bool is_label) {
   struct hash_probe probe = index_probe(x, name);
   for (const struct symbol *s; (s = index_next(x, &probe, name)) != NULL;)
@@ -71,7 +71,7 @@ static bool is_bound(const struct resolver *r, struct span span, const struct sy
   return false;
 }
 
-static const struct symbol *meaning(const struct index *x, struct path *path,
+static const struct symbol *meaning(const struct symbol_index *x, struct path *path,
                                     const struct index_token *t) {
   const bool names_label = path->last == PROMELA_T_AT || path->last == PROMELA_T_GOTO;
   if (selected(path) != NULL)
@@ -84,7 +84,7 @@ static const struct symbol *meaning(const struct index *x, struct path *path,
 }
 
 static void bind_consumed(struct resolver *r) {
-  const struct index *x = r->index;
+  const struct symbol_index *x = r->index;
   struct path path = {0};
   for (uint32_t i = 0; i < x->consumed.n; i++) {
     const struct index_token *t = &x->consumed.at[i];
@@ -138,7 +138,7 @@ static enum fit fit_of(const struct resolver *r, struct path *path, struct span 
 /* Adds the uses of a name, and returns one of its symbols or NULL. */
 static const struct symbol *resolve(struct resolver *r, struct path *path,
                                     const struct promela_token *t) {
-  struct index *x = r->index;
+  struct symbol_index *x = r->index;
   const char *name = arena_text(x->arena, t->text, t->length);
   const uint32_t first = x->out->uses.n;
   enum fit best = FIT_ELSEWHERE;
@@ -166,7 +166,7 @@ static void scan(struct resolver *r, const struct source *source) {
   }
 }
 
-void index_find_uses(struct index *x, const struct source *model) {
+void index_find_uses(struct symbol_index *x, const struct source *model) {
   struct resolver r = {.index = x};
   bind_consumed(&r);
   scan(&r, model);
