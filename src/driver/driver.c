@@ -129,8 +129,7 @@ static bool load_failed(struct driver *d) {
 
 /* Loads the model and makes the plan. On failure, the outcome holds the reason. A resumed
  * search takes its statement merging and its kind of plan from the checkpoint, so that it meets
- * the same states. A checkpoint with legacy merging also needs the model's text as it is
- * (is_exact) and the earlier rules of the language (unrevised). */
+ * the same states. */
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
   bool fine = loaded_start(l, d->plan.o) && reserve_for_ranks(d);
@@ -149,11 +148,8 @@ static bool load(struct driver *d) {
       why = refusal;
     if (why != NULL)
       return job_refuse(&d->job, why);
-    if (d->checkpoint.resume != NULL) {
+    if (d->checkpoint.resume != NULL)
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
-      l->how.is_exact = l->merging == TS_MERGE_LEGACY;
-      l->how.unrevised = l->how.is_exact ? IR_REVISION_1 : 0;
-    }
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;
     fine = loaded_parse(l, d->plan.invariant, d->plan.n_invariants) && queries_load(&d->plan);
@@ -170,12 +166,7 @@ static bool load(struct driver *d) {
     d->checkpoint.headers = headers_hash(l);
   d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
                                                       : stages_apply(d->plan.o, l);
-  d->plan.keeps_bfs =
-      d->checkpoint.resume != NULL && d->checkpoint.stage.is_automatic == CHECKPOINT_PLAN_BFS;
-  const uint64_t plan = d->plan.keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
-  d->checkpoint.stage =
-      (struct checkpoint_stage){l->merging, d->plan.is_automatic ? plan : 0, l->is_basic,
-                                l->keeps_selects, l->keeps_slots};
+  checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
   threads_choose(&d->plan);
   watch_missing_plan(d);
   const char *why = plan_choose(&d->plan);

@@ -24,6 +24,7 @@
 #ifndef CAIRN_IR_IR_H
 #define CAIRN_IR_IR_H
 
+#include "ir/legacy.h"
 #include "ir/process.h"
 #include "ir/properties.h"
 #include "ir/types.h"
@@ -65,29 +66,14 @@ struct ir_model {
   bool is_distributed;  /* other ranks analyse it too, and must reach the same results */
   bool shares_searches; /* formulas `[] p` may be checked in the search for another property */
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
-  bool keeps_selects;  /* no loop of a `select` is merged, as in older trails and checkpoints */
-  bool merges_selects; /* one was */
-  uint32_t n_merged;   /* edges into which a following edge was merged */
-  uint32_t n_cleared;  /* effects that set dead variables to zero */
+  bool merges_selects;  /* the loop of a `select` was merged */
+  uint32_t n_merged;    /* edges into which a following edge was merged */
+  uint32_t n_cleared;   /* effects that set dead variables to zero */
   uint32_t n_active;
   struct ir_process **active; /* the initial processes by number */
   uint32_t wanted_slots;      /* process slots that ir_layout() should provide; 0: it decides */
-  /* How ir_layout() bounds the number of processes. The looser bounds reproduce the action
-   * numbers in trails of format 1. */
-  enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;
-  /* ir_layout() assumes that priorities never interrupt an atomic sequence. That is wrong, but
-   * reproduces the action numbers in older trails and checkpoints. */
-  bool ignores_preemption;
-  /* Large templates keep the process slots that they cannot reach, as in older trails and
-   * checkpoints. */
-  bool keeps_slots;
-  bool has_narrowed; /* ir_layout() took some away */
-  /* Priorities rule out reductions, as they did for older trails and checkpoints. */
-  bool keeps_priorities;
-  /* Some accesses of initialisers, `xr` and `xs` are left out. That is wrong, but reproduces
-   * the merged steps in older trails. */
-  bool overlooks_accesses;
-  bool overlooks_stalls; /* likewise, for the next */
+  struct legacy legacy;
+  bool has_narrowed; /* ir_layout() denied a large template the slots that it cannot reach */
   bool may_stall; /* ir_merge() declined: a process without an event may hold up lower ones */
   /* filled by ir_layout() if has_instances: */
   uint32_t n_slots;
@@ -120,23 +106,12 @@ struct ir_model {
   struct ir_dead_labels dead_labels;
   struct ir_names unselected; /* claims in the text that were not loaded */
   uint32_t claim_start;       /* see ts_notes */
-  /* enum ir_revision: those that change this model, so that trails and checkpoints record
-   * whether they apply; and those that do not apply, for such a file */
-  unsigned revised, unrevised;
-};
-
-/* Corrections of Promela's meaning; docs/internals/formats.md lists the cases. */
-enum ir_revision {
-  IR_REVISION_1 = 1,
-  IR_REVISION_2 = 2,
-  IR_REVISION_3 = 4,
-  /* A trail adds half the mask of those that apply to its hash of the model. */
-  IR_LATER_REVISIONS = IR_REVISION_2 | IR_REVISION_3
+  unsigned revised;           /* enum ir_revision: those that would change this model */
 };
 
 /* True if a process changes its location before the effects of its edge, and not after. */
 static inline bool ir_moves_first(const struct ir_model *m) {
-  return !m->has_instances || (m->unrevised & IR_REVISION_2);
+  return !m->has_instances || (m->legacy.unrevised & IR_REVISION_2);
 }
 
 /* The number of the channel that an expression always denotes, without failing; or 0. */
@@ -144,7 +119,7 @@ int32_t ir_fixed_channel(const struct ir_model *, const struct ir_expr *);
 
 /* True if an operation on a rendezvous channel is tried only when a message is offered. */
 static inline bool ir_awaits_offer(const struct ir_model *m, const struct ir_operation *o) {
-  return !o->is_send && (!o->keep || (m->unrevised & IR_REVISION_2));
+  return !o->is_send && (!o->keep || (m->legacy.unrevised & IR_REVISION_2));
 }
 
 /* Add an invariant or a measure from the command line; the source is its text. An invariant

@@ -1,7 +1,7 @@
 /* conditions.h - the conditions of a property that should hold in some reachable state.
  *
  * If one of them never does, the property passes vacuously. Each becomes a claim for
- * `[] !condition`, which driver/vacuity.c tests in a search of its own. The rules are in
+ * `[] !condition`, which driver/vacuity/ tests in a search of its own. The rules are in
  * docs/methods/liveness.md.
  */
 #ifndef CAIRN_LANG_CONDITIONS_H

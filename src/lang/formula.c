@@ -200,8 +200,8 @@ static bool read_goals(struct arena *arena, struct diag *diag,
 
 /* ---- models that bypass the IR ---- */
 
-/* With `is_exact`, a file's bytes are not cleaned, for trails and checkpoints that hold a hash
- * of them. */
+/* With `is_verbatim`, a file's bytes are not cleaned, for trails and checkpoints that hold a
+ * hash of them. */
 bool language_read_claims(struct arena *arena, struct diag *diag,
                           const struct language_options *options,
                           const struct language_atoms *atoms, struct language_claims *claims) {
@@ -215,7 +215,8 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
     const char *why = NULL, *path = options->claim[i];
     if (!language_is_automaton(path))
       continue;
-    const struct source *source = source_read_as(arena, path, options->is_exact, &why);
+    const struct source *source =
+        source_read_as(arena, path, options->legacy.is_verbatim, &why);
     if (source == NULL)
       diag_error(diag, (struct span){0}, "%s: %s", path, why);
     if (source == NULL || !read_claims(arena, diag, source, atoms, claims, false))

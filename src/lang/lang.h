@@ -55,9 +55,8 @@ struct language_options {
   /* a C model given by callbacks; NULL: compile the text */
   const struct cairn_model *functions;
   uint32_t token_bits; /* nets: width of counters without a proven bound; 0: the smallest */
-  bool is_exact;       /* files are read as they are, without cleaning (base/source.h) */
   uint32_t widened;    /* nets: the width that Cairn chose after an overflow, or 0 */
-  unsigned unrevised;  /* as in struct ir_model */
+  struct legacy legacy;
 };
 
 /* An expression of the command line that is evaluated in each state: an invariant or a

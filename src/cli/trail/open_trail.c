@@ -179,7 +179,7 @@ static bool parse_model(struct open_trail *s, enum fit *fit) {
     return true;
   const uint64_t hash = l->model->hash;
   const bool was_silent = l->is_silent;
-  l->how.unrevised |= lacking;
+  l->how.legacy.unrevised |= lacking;
   l->diag = quiet;
   l->is_silent = true;
   const bool fine = parse_model(s, fit);
@@ -205,7 +205,7 @@ static bool take_exact_text(struct open_trail *s) {
   const struct loaded clean = *l;
   enum fit fit;
   l->diag = diag_open(l->arena);
-  l->how.is_exact = l->is_silent = true;
+  l->how.legacy.is_verbatim = l->is_silent = true;
   const bool is_same = parse_model(s, &fit) && fit == FIT_SAME;
   l->is_silent = false;
   if (!is_same)
@@ -217,8 +217,7 @@ static bool take_exact_text(struct open_trail *s) {
 static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
   enum fit fit;
-  /* A legacy trail also needs the earlier rules of the language. */
-  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY ? IR_REVISION_1 : 0;
+  l->how.legacy = old_trail_legacy(&s->file);
   l->how.condition = s->file.invariant;
   l->how.n_conditions = s->file.n_invariants;
   if (!parse_model(s, &fit))
@@ -239,7 +238,6 @@ static bool load_model(struct open_trail *s) {
    * events do not depend on this, but a report may list all events of a state. */
   l->reductions |= s->file.paths.n > 0 ? REDUCE_JOIN : 0u;
   l->merging = s->file.merging;
-  l->keeps_selects = !s->file.merges_selects;
   return loaded_compile(l, s->loaded->o, false);
 }
 
@@ -276,38 +274,6 @@ static bool open_product(struct open_trail *s) {
 }
 
 /* ---- confirmation ---- */
-
-/* Events depend on the layout of the processes and on what is merged. Chooses the analysis of
- * an earlier release for another try: one with wider slots, one that overlooks priorities or
- * some accesses, and for format 1 those with larger bounds. False if none is left. */
-static bool loosen_bound(struct open_trail *s) {
-  struct ir_model *m = s->loaded->model;
-  if (m != NULL && m->has_narrowed) {
-    s->loaded->keeps_slots = true;
-    return true;
-  }
-  if (m != NULL && m->may_stall && !m->overlooks_stalls) {
-    m->overlooks_stalls = true;
-    return true;
-  }
-  if (m != NULL && m->uses_priority && s->file.merges && !m->keeps_priorities) {
-    m->keeps_priorities = true;
-    return true;
-  }
-  if (m != NULL && m->uses_priority && !s->loaded->is_basic) {
-    s->loaded->is_basic = true;
-    return true;
-  }
-  if (m != NULL && s->file.merges && !m->overlooks_accesses) {
-    m->overlooks_accesses = true;
-    return true;
-  }
-  if (s->file.format != 1 || m == NULL || !m->has_instances ||
-      m->live_bound == IR_LIVE_UNBOUNDED)
-    return false;
-  m->live_bound++;
-  return true;
-}
 
 struct adoption {
   struct open_trail *s;
@@ -394,7 +360,7 @@ static bool trail_holds(struct open_trail *s) {
   }
   for (;;) {
     const bool has_namesake = find_claim(s, s->n_claims_tried + 1) != NULL;
-    if (!has_namesake && !loosen_bound(s))
+    if (!has_namesake && !old_trail_loosen(&s->file, s->loaded))
       break;
     s->n_claims_tried = has_namesake ? s->n_claims_tried + 1 : 0;
     open_trail_close(s);
@@ -427,7 +393,7 @@ static const char *result_text(const struct open_trail *s) {
 
 static void print_note(const struct open_trail *s) {
   struct diag *diag = diag_open(s->loaded->arena);
-  if (s->loaded->how.unrevised & IR_LATER_REVISIONS)
+  if (s->loaded->how.legacy.unrevised & IR_LATER_REVISIONS)
     diag_add(diag, DIAG_REMARK, (struct span){0},
              "%s is replayed under the rules of the version that wrote it, which have been "
              "corrected for this model: run cairn check again",
@@ -445,7 +411,7 @@ static bool confirm(struct open_trail *s) {
     return out_of_memory(s);
   arena_guard_fallback(s->loaded->arena, &on_exhausted);
   const bool holds = trail_holds(s);
-  if (holds && (s->is_edited || (s->loaded->how.unrevised & IR_LATER_REVISIONS)))
+  if (holds && (s->is_edited || (s->loaded->how.legacy.unrevised & IR_LATER_REVISIONS)))
     print_note(s);
   arena_guard_fallback(s->loaded->arena, NULL);
   return holds;

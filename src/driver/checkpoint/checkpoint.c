@@ -41,6 +41,9 @@ enum format {
   SET_FORMAT = 29 /* FORMAT, written by several ranks */
 };
 
+/* Versions of the automatic plan. The first searches bit stores breadth-first. */
+enum { CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
+
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
 
 /* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
@@ -105,6 +108,25 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
                       strlen(c->options) > 200 ? "..." : "", detail);
 }
 
+void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_automatic) {
+  const struct legacy *old = &l->how.legacy;
+  const uint64_t plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
+  c->stage = (struct checkpoint_stage){l->merging, is_automatic ? plan : 0, old->is_basic,
+                                       old->keeps_selects, old->keeps_slots};
+}
+
+static struct legacy legacy_of(const struct checkpoint *c) {
+  const bool is_oldest = c->stage.merging == TS_MERGE_LEGACY;
+  return (struct legacy){.unrevised = is_oldest ? IR_REVISION_1 : 0,
+                         .is_verbatim = is_oldest,
+                         .is_basic = c->stage.is_basic != 0,
+                         .lacks_symmetry = c->symmetry.is_lacking != 0,
+                         .keeps_bfs = c->stage.is_automatic == CHECKPOINT_PLAN_BFS,
+                         .keeps_slots = c->stage.keeps_slots != 0,
+                         .keeps_selects = c->stage.reduces_less != 0,
+                         .keeps_priorities = c->stage.reduces_less != 0};
+}
+
 /* Reads the part of the header that is needed before the model is loaded. If the saved options
  * differ from those typed, the saved ones are used, and c->merged is set so that the two can be
  * compared later. */
@@ -118,15 +140,12 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
-  l->is_basic = c->stage.is_basic != 0;
-  l->keeps_selects = l->keeps_priorities = c->stage.reduces_less != 0;
-  l->keeps_slots = c->stage.keeps_slots != 0;
   c->symmetry.is_lacking = true;
   c->has_groups = c->format > ASYMMETRIC_SET;
   c->has_audit = c->format > UNAUDITED_SET;
   if (c->has_groups)
     record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
-  l->lacks_symmetry = c->symmetry.is_lacking != 0;
+  l->how.legacy = legacy_of(c);
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);

@@ -16,21 +16,16 @@
 
 /* Settings that determine how the model is compiled and planned. Absent from format 14. */
 struct checkpoint_stage {
-  uint64_t merging;      /* enum ts_merging */
-  uint64_t is_automatic; /* 0, or a CHECKPOINT_PLAN constant */
-  uint64_t is_basic;     /* as in struct loaded */
-  uint64_t reduces_less; /* keeps_selects and keeps_priorities there */
-  uint64_t keeps_slots;  /* as there */
+  uint64_t merging;                             /* enum ts_merging */
+  uint64_t is_automatic;                        /* 0, or the version of the automatic plan */
+  uint64_t is_basic, reduces_less, keeps_slots; /* for struct legacy */
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
 struct checkpoint_symmetry {
-  uint64_t is_lacking; /* as lacks_symmetry in struct loaded */
+  uint64_t is_lacking; /* for struct legacy */
   uint64_t hash;       /* of the group of the saved search; 0 if it has none */
 };
-
-/* Versions of the automatic plan. The first searches bit stores breadth-first. */
-enum { CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
 
 struct checkpoint {
   struct checkpoint_stage stage;
@@ -64,10 +59,12 @@ struct checkpoint {
 };
 
 /* Reads --checkpoint, --resume and the header of the file to resume, from which it restores
- * loaded->process_slots and loaded->o. Returns an error message, or NULL. Strings are allocated
- * in the model's arena. */
+ * the process slots, options and struct legacy. Returns an error message, or NULL. Strings are
+ * allocated in the model's arena. */
 const char *checkpoint_open(struct checkpoint *, const struct options *, struct loaded *,
                             struct search_checkpoint_options *);
+/* Notes how the model was compiled and planned, for the files that will be written. */
+void checkpoint_set_stage(struct checkpoint *, const struct loaded *, bool is_automatic);
 /* Formats the message that the file was written with other options, followed by the detail. */
 const char *checkpoint_mismatch(const struct checkpoint *, struct arena *, const char *detail);
 /* If this search would overwrite the checkpoint of another, gives that file a second name and

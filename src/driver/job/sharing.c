@@ -35,9 +35,10 @@ static bool is_allowed(const struct job *job) {
   const struct plan *p = job->plan;
   const bool is_wanted =
       p->o->value[OPTION_REDUCE].given ? p->search.reduce.automatic : p->is_automatic;
-  return is_wanted && p->n_tasks > 1 && loaded_is_compiled(p->loaded) && !p->loaded->is_basic &&
-         !options_keep_going(p->o) && !p->o->value[OPTION_NO_PARENTS].given &&
-         job_allows_nesting(job) && job->plan->loaded->ts->memory == NULL;
+  return is_wanted && p->n_tasks > 1 && loaded_is_compiled(p->loaded) &&
+         !p->loaded->how.legacy.is_basic && !options_keep_going(p->o) &&
+         !p->o->value[OPTION_NO_PARENTS].given && job_allows_nesting(job) &&
+         job->plan->loaded->ts->memory == NULL;
 }
 
 static bool is_candidate(const struct job *job, uint32_t task) {

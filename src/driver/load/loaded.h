@@ -29,16 +29,9 @@ struct loaded {
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */
   unsigned reductions; /* of the model (enum ts_reduction), set before loaded_compile() */
   enum ts_merging merging;
-  bool keeps_selects; /* as in struct ir_model */
-  bool keeps_slots;   /* likewise */
-  /* The search continues a checkpoint of a format up to 19, so it must not add to that
-   * version's automatic reductions: por without fairness or never claims, merge and dead. */
-  bool is_basic;
   unsigned named; /* enum ts_reduction: those that --reduce names, and `auto` does not choose */
   bool names_symmetry; /* --reduce or --check names it, so it is used even if it does not pay */
   bool shares_searches;       /* as in struct ir_model */
-  bool lacks_symmetry;        /* the search continues a checkpoint of a format up to 21 */
-  bool keeps_priorities;      /* as in struct ir_model */
   bool merges_unless_counted; /* drop REDUCE_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */
   uint32_t process_slots;     /* set before loaded_compile(); 0: automatic */
@@ -66,12 +59,14 @@ static inline bool loaded_runs_c(const struct loaded *l) {
 /* True if claims and fairness get only the basic reductions: those of an old checkpoint, and
  * those that `auto` chooses where errors are counted. */
 static inline bool loaded_keeps_basic(const struct loaded *l) {
-  return l->is_basic || (options_keep_going(l->o) && l->named == 0);
+  return l->how.legacy.is_basic || (options_keep_going(l->o) && l->named == 0);
 }
 
 /* The revisions from 2 on that have changed the model. */
 static inline unsigned loaded_revisions(const struct loaded *l) {
-  return l->model == NULL ? 0 : l->model->revised & ~l->model->unrevised & IR_LATER_REVISIONS;
+  return l->model == NULL
+             ? 0
+             : l->model->revised & ~l->model->legacy.unrevised & IR_LATER_REVISIONS;
 }
 
 #endif

@@ -250,18 +250,18 @@ bool loaded_start(struct loaded *l, const struct options *o) {
 static bool read_source(struct loaded *l) {
   const struct given_model *given = l->o->model;
   const char *why = NULL;
-  if (l->how.unrevised & IR_LATER_REVISIONS) /* a trail has it parsed a second time */
+  if (l->how.legacy.unrevised & IR_LATER_REVISIONS) /* a trail has it parsed a second time */
     return true;
   if (given != NULL) {
     l->how.functions = given->functions;
     l->language = given->language;
     const char *text = given->text == NULL ? "" : given->text;
-    l->source = l->how.is_exact
+    l->source = l->how.legacy.is_verbatim
                     ? source_make(l->arena, l->path, text, given->length)
                     : source_make_clean(l->arena, l->path, text, given->length, &why);
     return l->source != NULL || loaded_fail(l, 2, "%s: %s", l->path, why);
   }
-  l->source = source_read_as(l->arena, l->path, l->how.is_exact, &why);
+  l->source = source_read_as(l->arena, l->path, l->how.legacy.is_verbatim, &why);
   if (l->source == NULL)
     return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", l->path, why);
   l->language = language_of_file(l->o->is_for_spin ? "model.pml" : l->path);
@@ -405,8 +405,7 @@ static double cc_delay_of(const struct loaded *l, const struct options *o) {
   return is_first ? 3 : 0.2;
 }
 
-/* Under --compiler auto, the system's compiler starts after cc_delay seconds. `is_basic`
- * reproduces the layout of older trails and checkpoints. */
+/* Under --compiler auto, the system's compiler starts after cc_delay seconds. */
 bool loaded_compile(struct loaded *l, const struct options *o, bool report_truncation) {
   if (!loaded_is_compiled(l))
     return true;
@@ -433,16 +432,15 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
                                  : (l->named & ~(unsigned)REDUCE_POR) &&
                                        claim_counts_only_errors(&l->model->claims.at[i]))
       l->reductions &= ~(unsigned)REDUCE_MERGE;
-  l->model->ignores_preemption = l->is_basic;
+  l->model->legacy = l->how.legacy;
   l->model->wants_control = l->wants_control;
   l->model->wants_backward = l->how.backward;
   l->model->wants_lists = l->how.lists_predecessors;
-  l->model->reductions = l->reductions & ~(l->lacks_symmetry ? (unsigned)REDUCE_SYMMETRY : 0u);
+  l->model->reductions =
+      l->reductions & ~(l->how.legacy.lacks_symmetry ? (unsigned)REDUCE_SYMMETRY : 0u);
   l->model->shares_searches = l->shares_searches;
   l->model->is_distributed = l->o->value[OPTION_MPI].given;
   l->model->merging = l->merging;
-  l->model->keeps_selects = l->keeps_selects;
-  l->model->keeps_slots = l->keeps_slots;
   l->model->checked = l->checked;
   l->native = native_open(l->model, &options, l->budget, &failure);
   const bool was_cut = phase_end();

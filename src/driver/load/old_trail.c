@@ -1,6 +1,6 @@
-/* old_trail.c - the model hash of trail formats 1 and 2. See old_trail.h.
+/* old_trail.c - see old_trail.h.
  *
- * These formats hash a Promela model without the files that it includes. Format 1 hashes the
+ * Formats 1 and 2 hash a Promela model without the files that it includes. Format 1 hashes the
  * flag of --spin only if it is set. The computation is part of the formats, so it shares no
  * code with the current hash.
  */
@@ -35,4 +35,31 @@ bool old_trail_matches(const struct trailfile *trail, const struct loaded *l) {
     if (matches(trail, l, l->model->claims.at[i].name))
       return true;
   return matches(trail, l, NULL) || matches(trail, l, "none");
+}
+
+struct legacy old_trail_legacy(const struct trailfile *trail) {
+  return (struct legacy){.unrevised = trail->merging == TS_MERGE_LEGACY ? IR_REVISION_1 : 0,
+                         .keeps_selects = !trail->merges_selects};
+}
+
+bool old_trail_loosen(const struct trailfile *trail, struct loaded *l) {
+  const struct ir_model *m = l->model;
+  struct legacy *old = &l->how.legacy;
+  if (m == NULL)
+    return false;
+  if (m->has_narrowed)
+    old->keeps_slots = true;
+  else if (m->may_stall && !old->overlooks_stalls)
+    old->overlooks_stalls = true;
+  else if (m->uses_priority && trail->merges && !old->keeps_priorities)
+    old->keeps_priorities = true;
+  else if (m->uses_priority && !old->is_basic)
+    old->is_basic = true;
+  else if (trail->merges && !old->overlooks_accesses)
+    old->overlooks_accesses = true;
+  else if (trail->format == 1 && m->has_instances && old->live_bound != IR_LIVE_UNBOUNDED)
+    old->live_bound++;
+  else
+    return false;
+  return true;
 }

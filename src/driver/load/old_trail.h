@@ -1,4 +1,4 @@
-/* old_trail.h - the model hash of trail formats 1 and 2. */
+/* old_trail.h - how the release that wrote a trail saw its model. */
 #ifndef CAIRN_DRIVER_LOAD_OLD_TRAIL_H
 #define CAIRN_DRIVER_LOAD_OLD_TRAIL_H
 
@@ -8,5 +8,10 @@
 
 /* True if the trail has format 1 or 2 and belongs to the parsed Promela model. */
 bool old_trail_matches(const struct trailfile *, const struct loaded *);
+/* What the file itself says about that. */
+struct legacy old_trail_legacy(const struct trailfile *);
+/* For a trail that does not replay: adds one more habit of an earlier release that could change
+ * this model's events. The caller compiles it again. False if none is left. */
+bool old_trail_loosen(const struct trailfile *, struct loaded *);
 
 #endif

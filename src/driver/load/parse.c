@@ -52,7 +52,7 @@ static bool add_claims(struct loaded *l, const char **unreadable) {
     if (!language_is_automaton(l->how.claim[i]))
       continue;
     const struct source *source =
-        source_read_as(l->arena, l->how.claim[i], l->how.is_exact, &why);
+        source_read_as(l->arena, l->how.claim[i], l->how.legacy.is_verbatim, &why);
     if (source == NULL)
       *unreadable = arena_printf(l->arena, "%s: %s", l->how.claim[i], why);
     if (source == NULL || !language_add_automaton(l->language, l->model, l->diag, source))
@@ -73,7 +73,7 @@ bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
   bool fine = l->model != NULL;
   if (fine) {
     l->model->hash = hash_included(l, l->model->hash);
-    l->model->keeps_priorities = l->keeps_priorities;
+    l->model->legacy = l->how.legacy;
   }
   for (uint32_t i = 0; fine && i < n; i++) {
     struct source *text =

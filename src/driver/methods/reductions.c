@@ -259,14 +259,14 @@ void reductions_choose(struct loaded *l, struct search_options *search,
     choose_model_reduction(l, judged, REDUCE_MERGE, RULES_MERGED);
   choose_model_reduction(l, judged, REDUCE_DEAD, 0);
   /* These would make distinct errors equal, and have no predecessor function. */
-  if (!l->is_basic && !options_keep_going(l->o) && !l->how.backward)
+  if (!l->how.legacy.is_basic && !options_keep_going(l->o) && !l->how.backward)
     for (unsigned r = REDUCE_SLICE; r <= REDUCE_CALLS; r *= 2)
       if (r != REDUCE_CALLS || !uses_independence(l->o, search))
         choose_model_reduction(l, judged, r, 0);
   /* Fairness does not rule it out here, since a search may not need any
    * (driver/attempt/system.c). Only a trail tells in which copy of a process an error occurs.
    */
-  if (!l->is_basic && !options_keep_going(l->o) && (l->reductions & REDUCE_DEAD) &&
+  if (!l->how.legacy.is_basic && !options_keep_going(l->o) && (l->reductions & REDUCE_DEAD) &&
       !l->o->value[OPTION_NO_PARENTS].given)
     choose_symmetry(l, search, *judged);
   l->merges_unless_counted = !merges && (l->reductions & REDUCE_MERGE);

@@ -122,7 +122,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
     add_untracked(variants, diag);
-    if (l->model != NULL && (l->model->revised & l->model->unrevised))
+    if (l->model != NULL && (l->model->revised & l->model->legacy.unrevised))
       diag_warning(diag, (struct span){0},
                    "the search was resumed under the rules of the version that began it, which "
                    "have been corrected for this model (docs/reference/compatibility.md): "

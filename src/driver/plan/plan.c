@@ -120,8 +120,9 @@ static const char *refuse_fairness(const struct plan *p, const struct claim *cla
  * breadth-first. */
 static bool forces_dfs(const struct plan *p) {
   const struct option_value *v = p->o->value;
-  return p->is_automatic && p->search.store.kind->sized && !p->keeps_bfs && p->ranks == NULL &&
-         !v[OPTION_ORDER].given && !v[OPTION_NO_PARENTS].given && !v[OPTION_MAX_DEPTH].given;
+  return p->is_automatic && p->search.store.kind->sized && !p->loaded->how.legacy.keeps_bfs &&
+         p->ranks == NULL && !v[OPTION_ORDER].given && !v[OPTION_NO_PARENTS].given &&
+         !v[OPTION_MAX_DEPTH].given;
 }
 
 /* Without --order, chooses an order that the engine supports. The runs of a swarm differ most

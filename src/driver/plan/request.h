@@ -36,7 +36,6 @@ struct plan {
   struct net_queries queries;    /* n is 0: none were given */
   struct outcome_answer *answer; /* by query; reserved for a report after memory has run out */
   bool is_automatic;             /* tasks go through the stages of stages.h */
-  bool keeps_bfs; /* resuming a release whose plan searched bit stores breadth-first */
   struct plan_threads threads;
   struct ranks *ranks; /* of --mpi, or NULL */
   /* From methods_read(). plan_methods() completes them for a task. */

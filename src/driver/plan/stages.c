@@ -106,8 +106,7 @@ bool stages_may_use_closure(const struct plan *p, const struct plan_task *task) 
 static struct stages_reductions unfair_reductions(const struct plan *p,
                                                   const struct plan_task *task) {
   const struct loaded *l = p->loaded;
-  struct loaded chosen = {
-      .o = l->o, .how = l->how, .checked = l->checked, .is_basic = l->is_basic};
+  struct loaded chosen = {.o = l->o, .how = l->how, .checked = l->checked};
   struct search_options search = plan_methods(p, task, 0);
   struct rules_case judged = plan_case(p, task, &search);
   judged.asked &= stages_may_use_closure(p, task) ? ~(unsigned)RULES_COUNTS : ~0u;

@@ -123,7 +123,7 @@ static const struct ir_value *common_arguments(const struct census *l, uint32_t 
   struct ir_value *all = NULL;
   for (uint32_t p = 0; p < m->n_processes; p++) {
     const struct spawns *f = l->spawns[p];
-    if (f->gave_up && m->live_bound != IR_LIVE_TIGHT)
+    if (f->gave_up && m->legacy.live_bound != IR_LIVE_TIGHT)
       return NULL;
     if (f->gave_up && f->max_instances[q] > 0)
       return NULL;
@@ -273,7 +273,7 @@ void ir_assign_slots(struct ir_model *m) {
                      .spawns = ARENA_ARRAY(m->arena, n, struct spawns *),
                      .instances = ARENA_ARRAY(m->arena, n, uint32_t),
                      .run = ARENA_ARRAY(m->arena, n, uint8_t)};
-  const struct spawn_globals *globals = m->live_bound == IR_LIVE_TIGHT
+  const struct spawn_globals *globals = m->legacy.live_bound == IR_LIVE_TIGHT
                                             ? spawn_globals(m, false)
                                             : ARENA_NEW(m->arena, struct spawn_globals);
   for (uint32_t p = 0; p < n; p++) {
@@ -302,7 +302,7 @@ void ir_assign_slots(struct ir_model *m) {
     assign_anywhere(&l);
   m->runs_anywhere = runner == UINT32_MAX && runs_interleave(&l);
   m->has_narrowed = false;
-  if (!m->keeps_slots && !m->ignores_preemption && m->live_bound == IR_LIVE_TIGHT)
+  if (!m->legacy.keeps_slots && !m->legacy.is_basic && m->legacy.live_bound == IR_LIVE_TIGHT)
     narrow_large_templates(&l);
   m->live_varies = false;
   for (uint32_t p = 0; p < n; p++)

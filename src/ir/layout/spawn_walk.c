@@ -310,8 +310,7 @@ static void follow_edge(struct walk *w, uint32_t number, const struct node *from
 /* True if the process may block here, which lets others move even within an atomic sequence. */
 static bool may_block(const struct walk *w, const struct node *n) {
   const struct control_graph *c = w->control;
-  if (w->process->provided != NULL ||
-      (w->model->uses_priority && !w->model->ignores_preemption))
+  if (w->process->provided != NULL || (w->model->uses_priority && !w->model->legacy.is_basic))
     return true;
   for (uint32_t i = c->first[n->location]; i < c->first[n->location + 1]; i++) {
     const struct ir_edge *e = c->edge[i];
@@ -405,7 +404,7 @@ static void bound_runs(struct spawns *f, const struct ir_model *m) {
     for (uint32_t k = 0; k < IR_MAX_LIVE; k++)
       seen += f->run[k].may_be != NULL && f->run[k].may_be[q];
     f->max_instances[q] = f->control->max_runs[q];
-    if (m->live_bound != IR_LIVE_TIGHT && f->max_instances[q] > 0)
+    if (m->legacy.live_bound != IR_LIVE_TIGHT && f->max_instances[q] > 0)
       f->max_instances[q] = IR_MAX_LIVE;
     if (!f->gave_up && seen < f->max_instances[q])
       f->max_instances[q] = seen;
@@ -429,7 +428,7 @@ struct spawns *spawn_analyse(const struct ir_model *m, const struct ir_process *
                                                                : WALK_MAX_NODES;
   first_node(&w, globals);
   follow_nodes(&w);
-  f->gave_up |= m->live_bound == IR_LIVE_UNBOUNDED;
+  f->gave_up |= m->legacy.live_bound == IR_LIVE_UNBOUNDED;
   bound_runs(f, m);
   return f;
 }

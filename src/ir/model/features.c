@@ -5,7 +5,7 @@
 uint32_t ir_features(const struct ir_model *m) {
   return (m->embedded != NULL ? 1u << FEATURE_EMBEDDED_C : 0) |
          (m->uses_priority ? 1u << FEATURE_PRIORITIES : 0) |
-         (m->uses_priority && m->keeps_priorities ? 1u << FEATURE_OLD_PRIORITIES : 0) |
+         (m->uses_priority && m->legacy.keeps_priorities ? 1u << FEATURE_OLD_PRIORITIES : 0) |
          (m->uses_last ? 1u << FEATURE_LAST : 0) |
          (m->synchronous ? 1u << FEATURE_SYNCHRONOUS : 0) |
          (m->status_use.source != NULL ? 1u << FEATURE_STATUS : 0) |

@@ -331,5 +331,6 @@ bool ir_may_fail(const struct ir_expr *e) {
 int32_t ir_fixed_channel(const struct ir_model *m, const struct ir_expr *e) {
   const struct ir_range r = ir_range(e);
   e = e->kind == IR_EXCLUSIVE ? e->a : e;
-  return r.low == r.high && (!ir_may_fail(e) || (m->unrevised & IR_REVISION_2)) ? r.low : 0;
+  const bool may_fail = ir_may_fail(e) && !(m->legacy.unrevised & IR_REVISION_2);
+  return r.low == r.high && !may_fail ? r.low : 0;
 }

@@ -359,7 +359,7 @@ static const struct ir_edge *entry_of(const struct graph *g, const struct ir_edg
  * which these are entered cease to be local, and so cut every other cycle through them. */
 static bool *find_selects(const struct merge *m, struct graph *g) {
   bool *is_select = ARENA_ARRAY(m->scratch, g->process->n_locations, bool);
-  if (m->model->keeps_selects || m->model->merging != TS_MERGE_DEFAULT)
+  if (m->model->legacy.keeps_selects || m->model->merging != TS_MERGE_DEFAULT)
     return is_select;
   for (uint32_t l = 0; l < g->process->n_locations; l++) {
     const uint32_t test = g->local[l] ? atomic_select_test(g->edge, g->first, l) : TS_NONE;
@@ -456,7 +456,8 @@ static bool open_merge(struct merge *m, struct ir_model *model,
   m->facts->has_priorities = model->uses_priority;
   if (model->uses_priority) {
     m->priorities = priorities_bound(model);
-    model->may_stall = !model->overlooks_stalls && ir_may_stall(&m->priorities, m->control);
+    model->may_stall =
+        !model->legacy.overlooks_stalls && ir_may_stall(&m->priorities, m->control);
   }
   return true;
 }

@@ -91,7 +91,7 @@ void step_check_exclusive(struct interpreter *in, const struct ir_expr *x) {
 struct step_queue step_queue(struct interpreter *in, const struct ir_expr *x, int32_t *number) {
   step_check_exclusive(in, x);
   const struct ir_model *model = in->m->model;
-  *number = model->unrevised & IR_REVISION_2 ? ir_fixed_channel(model, x) : 0;
+  *number = model->legacy.unrevised & IR_REVISION_2 ? ir_fixed_channel(model, x) : 0;
   if (*number < 1 || (uint32_t)*number > in->m->n_channels)
     *number = step_value(in, x);
   struct step_queue q = step_find_channel(in, *number);

@@ -166,7 +166,7 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   model->tree = arena_open_nested(arena);
   model->source = source;
   model->as_spin = options->as_spin;
-  model->unrevised = options->unrevised;
+  model->unrevised = options->legacy.unrevised;
   model->no_remarks = options->no_remarks;
   model->no_suspects = options->no_suspects;
   struct promela_parser *p = new_parser(arena, diag, model);

@@ -6,11 +6,11 @@
  * in generated code, which libtcc accepts, so only one line of the compiler's output is kept
  * for the message.
  *
- * Compared with -O1, -O2 speeds up the search by 4 to 8 % (pftp, peterson.4, szymanski.4,
- * firewire_link.7; best of five runs), but takes nearly twice the time and memory on the large
- * switches of generated code. Long texts therefore get -O1. Strict aliasing is off because
- * generated code accesses a row both as slots and as words. Only user code is linked with the
- * standard library; generated code gets its few functions from the program that loads it.
+ * Compared with -O1, -O2 speeds up the search a little, but takes much more time and memory on
+ * the large switches of generated code. Long texts therefore get -O1. Strict aliasing is off
+ * because generated code accesses a row both as slots and as words. Only user code is linked
+ * with the standard library; generated code gets its few functions from the program that loads
+ * it.
  */
 #include "native/compile/cc.h"
 

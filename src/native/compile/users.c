@@ -2,7 +2,7 @@
  *
  * User code may have variables of its own, so unlike generated code it cannot be replaced by a
  * better compilation during a search. It is therefore compiled only once, by the system
- * compiler if there is one. This takes a tenth of a second.
+ * compiler if there is one.
  */
 #include "native/compile/users.h"
 

@@ -26,8 +26,8 @@ void *memset(void *, int, __SIZE_TYPE__);
 #define OPTIONAL   __attribute__((unused))
 
 /* tcc does not inline memcpy(), so a few words are faster to copy by assignments (COPY_WORDS).
- * gcc turns a long copy of known length into one string instruction, which at 350 bytes takes
- * three times as long as plain moves. */
+ * gcc turns a long copy of known length into one string instruction, which for a state is
+ * slower than plain moves. */
 #ifdef __TINYC__
 #define copy_long memcpy
 #ifdef COPY_WORDS

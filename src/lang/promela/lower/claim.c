@@ -199,7 +199,8 @@ static bool earlier_blocked(struct claim_builder *c, const struct flow_edges *li
   for (uint32_t i = 0; i < list->n && i < before; i++) {
     const uint32_t escape = list->at[i].escape;
     const bool counts = !only_escapes || (escape != 0 && escape != list->at[before].escape);
-    if (counts && (!is_else(list->at[i].origin) || !(c->l->ir.unrevised & IR_REVISION_2)) &&
+    if (counts &&
+        (!is_else(list->at[i].origin) || !(c->l->ir.legacy.unrevised & IR_REVISION_2)) &&
         !conjoin_blocked(c, list->at[i].origin, cube))
       return false;
   }

@@ -27,11 +27,12 @@ static void make_frames(struct promela_lower *l) {
     struct promela_proctype *p = l->model->proctypes.at[i];
     struct lower_frame *frame = &l->frame[i];
     frame->proctype = p;
-    frame->flow = (struct flow){.arena = l->model->tree,
-                                .diag = l->diag,
-                                .model = l->model,
-                                .proctype = p,
-                                .fills_arrays_early = (l->ir.unrevised & IR_REVISION_2) != 0};
+    frame->flow =
+        (struct flow){.arena = l->model->tree,
+                      .diag = l->diag,
+                      .model = l->model,
+                      .proctype = p,
+                      .fills_arrays_early = (l->ir.legacy.unrevised & IR_REVISION_2) != 0};
     if (!is_system(p))
       continue;
     frame->process = ARENA_NEW(l->arena, struct ir_process);
@@ -189,7 +190,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->is_in_c = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
-  l->ir.unrevised = options->unrevised;
+  l->ir.legacy.unrevised = options->legacy.unrevised;
   l->lists_conditions = options->lists_conditions;
   l->has_claim = has_claim(model, options);
   init_model(l, options);

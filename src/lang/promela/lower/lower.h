@@ -81,7 +81,7 @@ struct promela_lower {
 /* Called where a revision may change the meaning of this model. Returns whether it applies. */
 static inline bool lower_revised(struct promela_lower *l, enum ir_revision revision) {
   l->ir.revised |= revision;
-  return !(l->ir.unrevised & revision);
+  return !(l->ir.legacy.unrevised & revision);
 }
 
 struct lower_exprs {

@@ -235,7 +235,7 @@ struct promela_model {
   const struct source *macros; /* their definitions at the end of the text, or NULL */
   const char *preprocessed;    /* the text, if the options ask for it */
   bool as_spin;                /* follow Spin where it departs from its language reference */
-  unsigned revised, unrevised; /* as in struct ir_model */
+  unsigned revised, unrevised; /* as in struct ir_model and struct legacy */
   bool no_remarks;             /* do not report these differences */
   struct {
     struct promela_remark *at;

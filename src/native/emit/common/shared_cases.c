@@ -4,7 +4,7 @@
  * the numbers of actions, targets, faults and variables. The code of each location is removed
  * from the output as soon as it is printed, and is split into a pattern and a list of numbers.
  * Locations with the same pattern become one case, which reads the numbers that differ from a
- * row of a table. This makes the text and its machine code up to ten times smaller. It costs a
+ * row of a table. This makes the text and its machine code much smaller. It costs a
  * few instructions per step, so small models are left alone.
  *
  * A numeric literal can be replaced by an array element of the same type unless C requires a

@@ -23,7 +23,7 @@ uint32_t emit_fault(struct emit *e, const void *key, enum step_use use, struct s
     *ARENA_PUSH(e->arena, &e->faults) =
         (struct ts_fault){.message = arena_text(e->arena, message, strlen(message)),
                           .position = ir_position(span),
-                          .has_successor = !(e->model->unrevised & IR_REVISION_2)};
+                          .has_successor = !(e->model->legacy.unrevised & IR_REVISION_2)};
   return number;
 }
 

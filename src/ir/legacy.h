@@ -1,0 +1,41 @@
+/* legacy.h - the ways in which earlier releases read, laid out and reduced a model.
+ *
+ * A trail names actions by number, and a checkpoint holds states, so both fit only the model as
+ * their writer built it. The readers of these files fill this structure
+ * (driver/load/old_trail.c and driver/checkpoint/checkpoint.c), and the passes consult it. It
+ * is all zero in any other run. Several members reproduce mistakes; driver/checkpoint/unsound.c
+ * restarts the searches that these could have misled.
+ */
+#ifndef CAIRN_IR_LEGACY_H
+#define CAIRN_IR_LEGACY_H
+
+#include <stdbool.h>
+
+/* Corrections of Promela's meaning; docs/internals/formats.md lists the cases. */
+enum ir_revision {
+  IR_REVISION_1 = 1,
+  IR_REVISION_2 = 2,
+  IR_REVISION_3 = 4,
+  /* A trail adds half the mask of those that apply to its hash of the model. */
+  IR_LATER_REVISIONS = IR_REVISION_2 | IR_REVISION_3
+};
+
+struct legacy {
+  unsigned unrevised; /* enum ir_revision: those that do not apply */
+  bool is_verbatim;   /* files are read without cleaning (base/source.h) */
+  /* How the number of processes is bounded. Trails of format 1 may need a looser bound. */
+  enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;
+  /* As up to checkpoint format 19: the layout assumes that priorities never interrupt an atomic
+   * sequence, and the automatic reductions are merge, dead, and por without fairness or never
+   * claims. */
+  bool is_basic;
+  bool lacks_symmetry;     /* as up to checkpoint format 21 */
+  bool keeps_bfs;          /* the plan searches bit stores breadth-first */
+  bool keeps_slots;        /* large templates keep the process slots that they cannot reach */
+  bool keeps_selects;      /* the loop of a `select` is not merged */
+  bool keeps_priorities;   /* priorities rule out reductions */
+  bool overlooks_accesses; /* some accesses of initialisers, `xr` and `xs` are left out */
+  bool overlooks_stalls;   /* steps are merged in spite of ir_model.may_stall */
+};
+
+#endif
