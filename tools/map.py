@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """map.py - docs/architecture.md names every folder of src/ and no other, in at most 200 lines.
 
+CONTRIBUTING.md must name every folder of tests/.
+
 A folder is named by its path between backquotes: `src/ir/model/`, or `src/ir/{model,opt}/` for several.
 
     map.py [SOURCE_ROOT]       exit 1 and one line per difference
@@ -40,6 +42,9 @@ def main() -> int:
     root = Path(sys.argv[1] if len(sys.argv) > 1 else ".")
     folders = {str(file.parent.relative_to(root)) for file in (root / "src").rglob("*.[ch]")}
     found = differences((root / "docs/architecture.md").read_text(encoding="utf-8"), folders)
+    guide = (root / "CONTRIBUTING.md").read_text(encoding="utf-8")
+    found += [f"tests/{path.name}/ is not in CONTRIBUTING.md" for path in sorted((root / "tests").glob("[a-z]*"))
+              if path.is_dir() and f"`{path.name}`" not in guide]
     for line in found:
         print(line)
     return 1 if found else 0

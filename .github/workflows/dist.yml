@@ -25,12 +25,12 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates git make
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: make dist
       - run: tests/platforms/archive.py build/cairn-*.tar.gz
       - run: make check
       - run: make dist-sources
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: cairn-linux-${{ runner.arch }}
           path: build/cairn-*.tar.gz
@@ -39,12 +39,12 @@ jobs:
     runs-on: macos-15
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: scripts/setup --list brew build | xargs brew install
       - run: make dist
       - run: tests/platforms/archive.py build/cairn-*.tar.gz
       - run: make dist-sources
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: cairn-macos-${{ runner.arch }}
           path: build/cairn-*.tar.gz
