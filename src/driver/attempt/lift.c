@@ -5,8 +5,9 @@
  * way, is the same. A cycle of representatives may end with the processes in each other's
  * places, and is then repeated until the real state recurs.
  *
- * A join removes processes that have been renamed. Their last frames then complete the real
- * state, so that it can still be renamed and compared.
+ * If the model waits on _nr_pr for symmetric processes to end, they are removed from the state
+ * (`joined` in ts/symmetry.h). Their last frames then complete the real state, so that it can
+ * still be renamed and compared.
  */
 #include "driver/attempt/lift.h"
 

@@ -1,5 +1,5 @@
-/* job_begin.c - opens an attempt: chooses the variant of the model and the methods for a stage
- * of a task. See job.h. */
+/* job_begin.c - opens an attempt: chooses the variant of the model and the methods for a task's
+ * first search, main search or probe. See job.h. */
 #include "driver/job/job.h"
 
 #include "base/clock.h"

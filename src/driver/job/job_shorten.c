@@ -1,9 +1,9 @@
 /* job_shorten.c - shortens a counterexample once it is a run of the unreduced model. See job.h.
  *
- * A search shortens its trail within its own variant (search/error/shorten.c). That finds no
- * path far from the trail, for which the symbolic engine searches breadth-first here. Under
- * symmetry it can hardly leave a step out, since the later ones would be those of other
- * processes.
+ * A search shortens its trail within its own variant (search/error/shorten.c). That has two
+ * gaps. Under symmetry it can rarely drop a step, since the later ones would then belong to
+ * other processes, so it is repeated here on the real run. And it only looks near the trail, so
+ * the symbolic engine searches breadth-first for a shorter one.
  */
 #include "driver/job/job.h"
 

@@ -1,9 +1,9 @@
-/* job_suspend.c - what searches cost, and the memory of those that are suspended. See job.h.
+/* job_suspend.c - frees suspended searches when memory is short. See job.h.
  *
- * Nested searches keep their memory between two rounds, so that they can continue. That memory
- * is only borrowed. It is returned once a quarter of the budget is in use, well before a search
- * begins to economise, which it does at half. The budget is examined at fixed amounts of work,
- * so equal runs return it at the same point.
+ * A search that runs in the pauses of another (schedule/schedule.h) keeps its memory between
+ * them, so that it can continue. That memory is only borrowed. It is returned once a quarter of
+ * the budget is in use, well before a search begins to economise, which it does at half. The
+ * budget is examined at fixed amounts of work, so equal runs return it at the same point.
  */
 #include "driver/job/job.h"
 

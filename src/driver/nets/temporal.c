@@ -1,7 +1,8 @@
-/* temporal.c - gives the open CTL and LTL queries local searches in turn. See state.h.
+/* temporal.c - tries bounded on-the-fly searches (net/decide/local.h) on the open CTL and LTL
+ * queries, round robin. See state.h.
  *
- * Each search starts afresh. The first ones double in size, and each larger size then gets an
- * equal share of the work.
+ * Each search starts afresh. Its work limit doubles in the first rounds, and then varies like
+ * 1, 2, 1, 4, 1, 2, 1, 8, so that each limit gets an equal share of the work.
  */
 #include "driver/nets/answers.h"
 #include "driver/nets/state.h"

@@ -1,12 +1,13 @@
-/* bounded.h - tentative searches, which end at a bound. */
+/* bounded.h - searches with a bound on their states or cost. They are *tentative*: reaching the
+ * bound leaves the task open. */
 #ifndef CAIRN_DRIVER_SCHEDULE_BOUNDED_H
 #define CAIRN_DRIVER_SCHEDULE_BOUNDED_H
 
 #include "driver/job/job.h"
 #include "driver/plan/scale.h"
 
-/* A search ends at the first of these that it reaches; 0: no bound. The cost (search_cost())
- * of a search that continues count from there. */
+/* A search ends at the first of these that it reaches; 0: no bound. The cost (search_cost()) of
+ * a search that is continued counts from where it was suspended. */
 struct bounds {
   uint64_t states, cost;
   uint64_t ticks; /* within long expansions, where it cannot pause (search/options.h) */

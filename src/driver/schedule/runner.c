@@ -1,5 +1,5 @@
-/* runner.c - the order in which the tasks lead. If searches cannot run in the pauses of one
- * another, a time limit is divided between them. */
+/* runner.c - the order in which the tasks get their main searches. If searches cannot run in
+ * the pauses of one another, a time limit is divided between them. */
 #include "driver/schedule/runner.h"
 
 #include "driver/checkpoint/resume.h"

@@ -1,5 +1,5 @@
-/* schedule.h - the loop that serves the activities (activity.h), and the main search in whose
- * pauses it runs. */
+/* schedule.h - runs the main search of one task, the *leader*, and pauses it for *rounds*, in
+ * which the activities (activity.h) get time slices. */
 #ifndef CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 #define CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 

@@ -1,8 +1,10 @@
 /* waiting.c - see waiting.h.
  *
- * The leader's riders ride on its probes too, and need nothing of their own. But if their atoms
- * weaken partial order reduction, separate searches may be far smaller. So the carrier also
- * gets turns alone, and once one of these has answered it, the riders count as waiting.
+ * The riders of the leader (schedule.h) are checked by it and by its task's probes, so they
+ * normally get no time slices. But their atoms are visible to partial order reduction, which
+ * can make the shared search far larger than separate ones. In that case the carrier is also
+ * searched without riders (turns.c). If it is answered while the leader still runs, the riders
+ * count as waiting, and get searches of their own.
  */
 #include "driver/schedule/waiting.h"
 

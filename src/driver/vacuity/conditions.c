@@ -8,7 +8,7 @@
  * That treats the claims as the riders of a shared search (sharing.h), and is sound for the
  * same reason: their atoms are visible, and the symmetry group preserves each claim. Only a
  * complete search without an error shows that a condition is never true. That is a proof, so it
- * is audited and passes the gate.
+ * is audited and judged by search/gate.h.
  */
 #include "driver/vacuity/conditions.h"
 

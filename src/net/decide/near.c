@@ -1,9 +1,9 @@
 /* near.c - short depth-first searches for a path or a lasso. See near.h.
  *
  * A random walk in a net with many independent parts seldom returns to a marking. So a search
- * tries transitions in a random order, which it keeps for a while: one part then moves
- * until it closes a cycle or stops. Only cycles that close on the stack are seen, so "no" also
- * needs a graph without cycles, or without marked moves.
+ * tries transitions in a random order, which it keeps for a while: one part then moves until it
+ * closes a cycle or stops. Only cycles that close on the stack are seen, so an exhaustive
+ * search answers NEAR_NO only if it has met no cycle, or no accepting (marked) edge.
  */
 #include "net/decide/near.h"
 

@@ -8,7 +8,7 @@
  *
  * Paths (abstract_path.h) find further cuts and messages, and cells that need more precision.
  * These take effect in abstraction_update(), so the abstraction is constant during a search.
- * One that ends with a *stale* abstraction proves nothing.
+ * While a refinement is pending, the abstraction is *stale*, and the search proves nothing.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_ABSTRACTION_H
 #define CAIRN_SEARCH_SYMBOLIC_ABSTRACTION_H

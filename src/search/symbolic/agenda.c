@@ -1,8 +1,10 @@
 /* agenda.c - see agenda.h.
  *
- * Late questions differ in cost by orders of magnitude. So they take turns, each with the same
- * allowance of work, which grows after each round. One that exceeds it begins again in the
- * next, and finds much of its work in the cache.
+ * Late questions differ in cost by orders of magnitude, so they are scheduled round robin. Each
+ * turn has a work limit, the *allowance*, which grows after each round. A question that exceeds
+ * it is aborted. It restarts in the next round, and finds many of its intermediate results in
+ * the operation cache (diagram.h). With allowances of 1, 4 and 16, a question that needs 3 is
+ * thus answered by the second round, even behind one that needs 1000.
  */
 #include "search/symbolic/agenda.h"
 
@@ -17,7 +19,7 @@
 #include <math.h>
 
 enum {
-  ERROR_LAPS = 4, /* claims may still fail on their own until the lap is this much longer */
+  ERROR_LAPS = 4, /* after a safety error, search on until laps are this many times longer */
   FIRST_ALLOWANCE = 1 << 20,
   ALLOWANCE_FACTOR = 4,
   /* A tentative race declines a question after this much more work for each state. An explicit
@@ -55,7 +57,7 @@ static bool exceeds_cells(const struct ts *ts) {
 }
 
 /* If a reached state violates the question, its answer is `a` with the path. It holds only if
- * this look finds none, and `evidence` says that the set proves that. */
+ * no state does, and `evidence` (search/gate.h) amounts to a proof. */
 static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
                           struct symbolic_answer a, unsigned evidence) {
   struct witness w = {.space = s, .question = &r->options->question[question]};

@@ -1,6 +1,7 @@
 /* count.c - counts the paths of a diagram, from the children up. See count.h.
  *
- * The numbers of all nodes have the same length and lie in one array of the budget.
+ * Each node's path count is a big integer. All have the same number of words, which is doubled
+ * after an overflow.
  */
 #include "search/symbolic/count.h"
 

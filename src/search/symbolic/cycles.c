@@ -1,7 +1,12 @@
-/* cycles.c - the fixed point of Emerson and Lei, for each component of the claim.
+/* cycles.c - Emerson-Lei fair cycle detection, per strongly connected component of the claim.
  *
- * No operation removes a pair that is on a fair accepting cycle. What none of them removes has
- * a successor, and reaches each goal within the set. See docs/internals/symbolic.md.
+ * It starts from the reached product states (pairs.h). Until a fixed point, it removes those
+ * that, within the remaining set, have no successor, or cannot reach some acceptance mark or
+ * meet some fairness constraint. In a -> b -> c -> c, with a mark only on a -> b, it removes b
+ * and c, which reach no mark, and then a.
+ *
+ * No state of a fair accepting cycle is ever removed, and each terminal component of the rest
+ * has such a cycle. See docs/internals/symbolic.md.
  */
 #include "search/symbolic/cycles.h"
 

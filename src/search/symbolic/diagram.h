@@ -1,13 +1,15 @@
-/* diagram.h - decision diagrams: their nodes, their memory, and the cache of operations.
+/* diagram.h - multi-valued decision diagrams (MDDs): nodes, memory and the operation cache.
  *
- * Levels are numbered from 0 at the top. A node of a *set* has an edge for each value, and is
- * omitted if its only value is 0. So a set may begin above its first node, and does not know
- * where. A *relation* leaves the levels that it skips unchanged; each of its *arcs* accepts a
- * range of values, and sets a new one or adds to it. Arcs may overlap.
+ * Levels are numbered from 0 at the top. A node of a *set* has an edge for each value. Sets are
+ * zero-suppressed: a node whose only value is 0 is omitted, so the caller must know on which
+ * level a set begins. A *relation* leaves the levels that it skips unchanged; each of its
+ * *arcs* accepts a range of values, and sets a new one or adds to it. Arcs may overlap.
  *
- * Nodes are numbered by their position in a heap, and come after their children. They move only
- * between two calls of a step (dd_run()), so a step may hold pointers to them. If an operation
- * lacks space, it leaves the step by a long jump, and the step is called again once there is.
+ * Operations run within a *step*: a restartable callback of dd_run(), unrelated to the steps of
+ * a model. If a heap is full, a long jump leaves the step, which is called again once there is
+ * space. Nodes are numbered by their position in a heap, and come after their children. They
+ * move only between two calls of a step or in dd_tidy(), so a step may hold pointers to
+ * them.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_DIAGRAM_H
 #define CAIRN_SEARCH_SYMBOLIC_DIAGRAM_H

@@ -1,8 +1,11 @@
-/* graph.h - the reachable states of a complete space without faults, as a graph.
+/* graph.h - image, preimage and reachability on the complete set of states, for CTL and LTL.
  *
- * Its nodes are the stored states and its edges the events, so inner states and `timeout` do
- * not show. The functions are for a step that makes no nodes itself (dd_call()). None of them
- * moves a node: only the sets from graph_keep() survive a call of dd_tidy().
+ * No reachable state may have a fault. An edge of this graph is a whole event, so inner states
+ * and `timeout` are hidden.
+ *
+ * The functions use dd_call(), so the calling step (diagram.h) must create no MDD nodes itself.
+ * They never collect garbage. dd_tidy() does, and only sets in graph_keep() arrays survive
+ * it.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_GRAPH_H
 #define CAIRN_SEARCH_SYMBOLIC_GRAPH_H

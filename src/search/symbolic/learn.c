@@ -1,8 +1,8 @@
-/* learn.c - samples the states that no cube covers yet, and follows their paths. See learn.h.
+/* learn.c - learns the transition relation by sampling. learn.h has the terms and an example.
  *
- * A set on level k says nothing of the levels above. A path that reads one of these *escapes*:
- * what it has read so far becomes work for its group on that level. A *stage* is a group on a
- * level, with two relations: the states that it has to follow there, and those that it has.
+ * A *stage* is the work list of one transition group on one level: the states that are queued
+ * there, and those already covered by cubes. learn_level() draws states that are queued but not
+ * covered, runs the stepper on them, and adds the resulting cubes, until none is left.
  */
 #include "search/symbolic/learn.h"
 
@@ -32,7 +32,7 @@ struct group {
 
 struct stage {
   uint32_t group, next;
-  uint32_t to_follow; /* a relation; the next one has those followed */
+  uint32_t to_follow; /* the relation of the queued states; to_follow + 1: the covered ones */
   bool has_grown;
 };
 
@@ -51,7 +51,7 @@ struct learning {
   } choice, label; /* of the current group, and of the current path */
   struct pair_map groups, stages;
   uint32_t *first; /* by level: its first stage. Those of `timeout` are on one more level */
-  bool has_grown;  /* some stage of the current list has */
+  bool has_grown;  /* states were queued in a stage of the current level */
   /* The current path. */
   const struct ts_condition *leaf; /* that it tests, or NULL */
   uint32_t current, list;          /* its group, and the index into `first` */
@@ -141,7 +141,7 @@ static void add_move(struct learner *l, bool timeout, uint32_t level) {
 
 /* ---- groups and stages ---- */
 
-/* The relation of the states that the group has to follow on a level, which is to grow. */
+/* The relation of the group's queued states on a level. Marks the stage as grown. */
 static uint32_t stage_relation(struct learner *l, uint32_t group, uint32_t list) {
   struct learning *own = l->own;
   uint32_t i = pair_map_find(&own->stages, group, list);
@@ -203,7 +203,7 @@ static int32_t sample(struct recorder *r, uint32_t cell, int64_t bound) {
   return own->state[level];
 }
 
-/* What a path does before it reads the current level, a lower stage has recorded. */
+/* Until a path reads the current level, it repeats what a lower stage has recorded. */
 static bool is_unrecorded(const struct learner *l) {
   const struct learning *own = l->own;
   return own->is_new && (own->top_read == own->level || own->list + 1 >= l->d->n_levels);

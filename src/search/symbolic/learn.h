@@ -1,9 +1,21 @@
-/* learn.h - learns the relation of a model from the paths (ts/stepper.h) of its states.
+/* learn.h - builds the transition relation on the fly, from the states that are reached.
  *
- * A path is followed on one state, and gives a cube for all states that would answer alike. A
- * *group* is a process with a sequence of choices, after which it takes the first alternative.
- * It is deterministic, so any two of its cubes are equal or disjoint, and a new cube never
- * applies to a set that has been learned before. See docs/internals/symbolic.md.
+ * The stepper (ts/stepper.h) follows a path from one state. Its reads and writes give a cube
+ * (relations.h) for all states that take the same path. With the guard `y > 0 && x < 5` and the
+ * effect `y = 0`, the state x = 3, y = 1 gives the cube "x <= 4, y >= 1, y := 0". A cube that
+ * leads to a successor is a *move*.
+ *
+ * A transition *group* is a process with its first nondeterministic choices fixed. At a further
+ * choice it takes the first alternative, and creates a group for each other one.
+ *
+ * Saturation works on subdiagrams, which lack the levels above them. So a group starts on the
+ * bottom level, and a path that reads a higher one *escapes*: it is abandoned, and its reads so
+ * far are queued for that level. In the example, with x above y, the level of y finds that y <=
+ * 0 blocks, and leaves the states with y >= 1 to the level of x.
+ *
+ * A set is *learned* once cubes cover the queued states in it and in all its subdiagrams. A
+ * group is deterministic, so its cubes are equal or disjoint, and a new cube never applies to a
+ * learned set. docs/internals/symbolic.md has the proof.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_LEARN_H
 #define CAIRN_SEARCH_SYMBOLIC_LEARN_H
@@ -18,7 +30,7 @@
 enum {
   LEARNED_ENABLED, /* some step is executable */
   LEARNED_FAULTY,
-  LEARNED_TIMEOUT_ENABLED, /* these three hold only for the states in which none is */
+  LEARNED_TIMEOUT_ENABLED, /* these three apply only to states outside LEARNED_ENABLED */
   LEARNED_TIMEOUT_FAULTY,
   LEARNED_TIMEOUT_MOVES,
   LEARNED_LOOPS,  /* the moves that change nothing, without `timeout` */
@@ -57,7 +69,7 @@ struct learner {
   struct learning *own;
 };
 
-/* All of these run within a step. */
+/* All of these run within a step of dd_run(). */
 
 void learner_open(struct learner *);
 /* Learns the paths of a set that read its top level and none above. Its children must have been
@@ -65,7 +77,7 @@ void learner_open(struct learner *);
 void learn_level(struct learner *, uint32_t level, dd set);
 /* Learns a set with all its descendants. */
 void learn_all(struct learner *, uint32_t level, dd set);
-/* The successors by `timeout` of a learned set, and the states that have them. */
+/* The successors by `timeout` of a learned set, and in *stuck its states where that holds. */
 dd learn_timeouts(struct learner *, dd set, dd *stuck);
 /* The states of the set in which the leaf is true, and those in which it is a model error. */
 dd learn_condition(struct learner *, dd set, const struct ts_condition *leaf, dd *undefined);

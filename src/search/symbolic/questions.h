@@ -1,4 +1,5 @@
-/* questions.h - finds the states of a set that violate a property. All run within a step. */
+/* questions.h - finds the states of a set that violate a property. Call these under
+ * dd_run(). */
 #ifndef CAIRN_SEARCH_SYMBOLIC_QUESTIONS_H
 #define CAIRN_SEARCH_SYMBOLIC_QUESTIONS_H
 

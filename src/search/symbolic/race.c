@@ -1,9 +1,12 @@
-/* race.c - see race.h.
+/* race.c - schedules the portfolio. See race.h.
  *
- * Each *lap* of a racer doubles its work. The *leader* has found the most states. Another racer
- * runs a lap once the leader's would end at a multiple of its own, its *handicap*, which
- * depends on how it did in its last lap. So the first order is alone for a while, and none is
- * given up while memory lasts. All decisions rest on counts, so a race repeats exactly.
+ * A racer runs in *laps*, each of which doubles its total work. The *leader* is the one that
+ * has found the most states. Any other gets about 1/h of the leader's work, where its
+ * *handicap* h grows with how far it was behind its best rival at equal work. With h = 24, it
+ * runs its first lap, to work 1, before the leader goes from 16 to 32.
+ *
+ * So the first order runs alone for a while. Handicaps are bounded, so no order starves while
+ * memory lasts. The order of the laps depends only on counts, and is reproducible.
  */
 #include "search/symbolic/race.h"
 
@@ -19,15 +22,15 @@
 
 enum {
   FIRST_LAP = 1 << 18,
-  /* The handicap after as many states as the best rival had in that lap. It is multiplied by
-   * the square of their ratio. */
+  /* The handicap of a racer that has as many states as its best rival had after the same lap.
+   * Otherwise it is multiplied by the square of the ratio of their states. */
   HANDICAP = 24,
   MAX_HANDICAP = 64,
-  RING_PART = 4,     /* of the first two, in a breadth-first race, which has about a second */
-  FORCED_PART = 256, /* of the laps, when tests force reordering */
-  /* After this lap, a leader is poor if it takes more work for each state. The others then get
-   * a lower handicap. If none overtakes it, a tentative race ends: hardly any such one
-   * finishes. But it goes on while a state costs the explicit search even more. */
+  RING_PART = 4, /* divides FIRST_LAP and HANDICAP in a breadth-first race, which is short */
+  FORCED_PART = 256, /* divides the laps, when tests force reordering */
+  /* After this lap, a leader is poor if it exceeds WORK_PER_STATE. The others then get a lower
+   * handicap. If none overtakes it, a tentative race ends: it is unlikely to finish. But it
+   * goes on while a state costs the explicit search even more. */
   JUDGED_LAP = 1 << 23,
   WORK_PER_STATE = 16,
   POOR_HANDICAP = 12,
@@ -65,7 +68,7 @@ static double score_of(const struct racer *x) {
   return x->n_laps == 0 ? -INFINITY : x->score[x->n_laps - 1];
 }
 
-/* The leader, or the last of those that have a space. */
+/* The leader, or else the running racer with the lowest score. */
 static struct racer *extreme(struct race *r, bool is_best) {
   struct racer *found = NULL;
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)

@@ -1,4 +1,5 @@
-/* race.h - races the variable orders, and has the best one answer the questions (agenda.h). */
+/* race.h - the *race*: a portfolio of symbolic searches, the *racers*, with different variable
+ * orders. They take turns on one thread, and agenda.h checks the states that they reach. */
 #ifndef CAIRN_SEARCH_SYMBOLIC_RACE_H
 #define CAIRN_SEARCH_SYMBOLIC_RACE_H
 

@@ -1,5 +1,6 @@
-/* racer.h - one search of the race (race.h). It begins with a static order, and replaces its
- * space whenever sifting finds a much better one. */
+/* racer.h - one search of the portfolio (race.h). It begins with a static variable order. When
+ * sifting finds a much better one, it moves its reached states to a new space (space.h), and
+ * learns the transition relation again. */
 #ifndef CAIRN_SEARCH_SYMBOLIC_RACER_H
 #define CAIRN_SEARCH_SYMBOLIC_RACER_H
 

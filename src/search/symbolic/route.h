@@ -1,8 +1,8 @@
 /* route.h - finds a path from the initial state to a state of a set, from its end backwards.
  *
- * Saturation keeps no distances. Breadth-first rings give a shortest path, but can be far
- * larger than the closed set. Retracing keeps no rings: it saturates again up to the state, and
- * follows the log of that (saturate.h).
+ * Saturation keeps no distances. Breadth-first *rings*, one set for each distance, give a
+ * shortest path, but can be far larger than the closed set. Retracing keeps no rings: it
+ * saturates again up to the state, and follows the log of that (saturate.h).
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_ROUTE_H
 #define CAIRN_SEARCH_SYMBOLIC_ROUTE_H

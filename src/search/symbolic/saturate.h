@@ -1,9 +1,10 @@
 /* saturate.h - computes the states that a set reaches, by saturation.
  *
- * A set is *closed* if it is learned (learn.h) and has its own images under the moves of its
- * level and all lower ones; on level 0, also under `timeout`. Saturation closes the children of
- * a node before it fires the moves of the node's level. It keeps one frame per level instead of
- * recursing, so it can pause, and the garbage collector can find its sets.
+ * A set is *closed*, or saturated, if it is learned (learn.h) and contains its own images under
+ * the moves of its level and all lower ones; on level 0, also under `timeout`. Saturation
+ * closes the children of a node before it fires the moves of the node's level. It keeps one
+ * frame per level instead of recursing, so it can pause, and the garbage collector can find its
+ * sets.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_SATURATE_H
 #define CAIRN_SEARCH_SYMBOLIC_SATURATE_H

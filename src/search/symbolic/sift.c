@@ -1,10 +1,12 @@
 /* sift.c - see sift.h.
  *
- * A *block* is one level, or those between two narrow ones. A copy of it is swapped upwards and
- * downwards until the cost has grown too much, and then the block moves to the best place.
+ * It moves *blocks*: single levels, and the runs of levels between two local minima of the
+ * diagram's width. A scratch copy of a block is swapped upwards, and another downwards, until
+ * the cost has grown too much. The block then moves to the best position seen.
  *
- * The cost of a level is its size times its *load*, the weight of the supports that span it,
- * since each of their moves visits its nodes.
+ * The cost of a level is its size times its *load*, the weight of the supports (supports.h)
+ * that span it. A transition on levels 2 and 5 adds to the loads of levels 2 to 5, since its
+ * relational product visits the nodes of all four.
  */
 #include "search/symbolic/sift.h"
 

@@ -1,4 +1,5 @@
-/* space.h - the symbolic search under one variable order. */
+/* space.h - a *space*: the diagrams, transition relation and reached set of a symbolic search
+ * under one variable order. It is *complete* once saturation has reached its fixed point. */
 #ifndef CAIRN_SEARCH_SYMBOLIC_SPACE_H
 #define CAIRN_SEARCH_SYMBOLIC_SPACE_H
 

@@ -1,5 +1,5 @@
-/* sums.h - weighted sums of cells (ts/stepper.h) on sets. Both run within a step, and leave it
- * with DD_TOO_WIDE if a partial sum does not fit in 32 bits. */
+/* sums.h - maximises or compares a weighted sum of cells, such as 2 p + q - 3, over a set. Call
+ * these under dd_run(), which returns DD_TOO_WIDE if a partial sum exceeds 32 bits. */
 #ifndef CAIRN_SEARCH_SYMBOLIC_SUMS_H
 #define CAIRN_SEARCH_SYMBOLIC_SUMS_H
 

@@ -1,4 +1,5 @@
-/* supports.h - which cells of a model change, and which its steps use together. */
+/* supports.h - which cells of a model change, and the *support* of each transition: the cells
+ * that it reads or writes. */
 #ifndef CAIRN_SEARCH_SYMBOLIC_SUPPORTS_H
 #define CAIRN_SEARCH_SYMBOLIC_SUPPORTS_H
 

@@ -1,7 +1,9 @@
-/* totals.h - the totals that a path has asked for (ts/stepper.h), as part of its cube.
+/* totals.h - learns a path that depends on a sum of many terms, but not on each term.
  *
- * The cube then holds only in those of its states in which each total is the same. That is a
- * relation with a node for each term and partial sum. The functions run within a step.
+ * Reading each cell of `(a > 0) + (b > 0) + ...` would take exponentially many cubes (learn.h).
+ * So the stepper asks only for the *total*, and the path's cube is restricted to the states
+ * with the same total. That is a relation with a node for each term and partial sum. Call these
+ * functions under dd_run().
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_TOTALS_H
 #define CAIRN_SEARCH_SYMBOLIC_TOTALS_H
