@@ -3,8 +3,8 @@
  * The proof of a symmetry ignores the initial state. If that gives two similar processes
  * different roles for good, no two reachable states are renamings of each other, and the group
  * only costs time. A short breadth-first search of the unreduced states shows this. It ends as
- * soon as it has met enough renamings, which usually takes a few hundred states. A small group
- * is not even tried if choosing a representative costs more than the group can save.
+ * soon as it has met enough renamings. A small group is not even tried if choosing a
+ * representative costs more than the group can save.
  */
 #include "driver/trial.h"
 

@@ -164,7 +164,7 @@ static inline uint32_t fire_range(const struct firing *w, uint32_t a, uint32_t b
 
 /* The first of n units that watches action `from` or a later one. States of large nets have
  * more successors than fit into a batch, and this saves a resumed call from scanning all slots
- * again, which would be a tenth of its instructions. */
+ * again. */
 static uint32_t first_unit(const struct fire *f, const struct fire_unit *unit, uint32_t n,
                            uint32_t from) {
   uint32_t low = 0;

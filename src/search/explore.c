@@ -13,13 +13,9 @@
  * counterexample exists: it looks up the rows that were fired before the error, and checks the
  * rest of the level for a deadlock.
  *
- * This file and step.c are the hot path. On models with 6 to 12 million states of 14 to 20
- * bytes (bench/search_bench.c), breadth-first search spends 65 to 75 % of its time in the
- * store, waiting for memory, 8 to 10 % in clearing fresh pages, 8 % in hashing and packing, 6 %
- * in this loop and bfs.c, and the rest in the compiled model. Depth-first search spends 75 to
- * 80 % in the store, because only the lookups of one state overlap, and 9 % in this loop and
- * dfs.c. With states of 343 bytes, clearing pages takes a quarter. So only earlier prefetching
- * can gain much here; batch sizes from 48 to 192 rows made no difference.
+ * This file and step.c are the hot path. Most of the time is spent waiting for the store's
+ * cache misses, above all in depth-first search, where fewer lookups overlap. So only earlier
+ * prefetching can gain much here. bench/search_bench.c measures this loop.
  */
 #include "search/engine.h"
 

@@ -107,8 +107,7 @@ static void answer_old(struct comback_worker *worker, uint32_t i, uint64_t state
 }
 
 /* Caches a reconstructed state, because a state that was matched once is soon matched again.
- * Compared with caching only new states, depth-first search on ten models takes 0.71 of the
- * time (geometric mean; 0.23 to 0.94). Breadth-first search is unaffected. */
+ * This helps depth-first search, and does not affect breadth-first search. */
 static void cache_state(struct comback_worker *worker, uint64_t state, const uint8_t *row,
                         uint32_t length) {
   if (worker->rebuild.cache.slots == 0 || length == 0)

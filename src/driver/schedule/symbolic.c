@@ -27,8 +27,8 @@ enum {
   SHORT_PART = 3,
   LEAD_BITS = 3,
   PATIENCE = 4,
-  /* On two cores, the system's compiler would take a third of the engine's time. It waits for
-   * the first amount of work, and for the second if the sets have that lead. */
+  /* On two cores, the system's compiler would compete with the engine. It waits for the first
+   * amount of work, and for the second if the sets have that lead. */
   EARLY_WORK = 1 << 21,
   LEADING_WORK = 1 << 25
 };

@@ -9,15 +9,14 @@
  *
  * The first new successor, usually the only one, is entered at once and stays in its batch; two
  * batches alternate. Waiting siblings are taken off the stack and looked up again together,
- * because most are stored by then and remain so. On a model with ten events per state, that is
- * 44 % faster than one at a time.
+ * because most are stored by then and remain so.
  *
  * One state has too few look-ups to hide the cache misses on their buckets and vectors, so the
  * engine fires ahead. From the hash tags alone, the store guesses which successor is the next
  * state. That state is fired, and the vectors are compared while the buckets of its own
  * successors are fetched. The guess is wrong only if two tags collide, and the speculative rows
- * are then discarded. This gives 38 % more events per second on at.4 and 48 % on phils.6.
- * Prefetching for waiting rows gains nothing until it is known that no successor is new.
+ * are then discarded. Prefetching for waiting rows gains nothing until it is known that no
+ * successor is new.
  *
  * With a tree of open states, a state is closed when its frame is popped, and open states may
  * be added from outside. Each of those starts on an empty stack.

@@ -11,8 +11,8 @@
  *
  * A store without an index, the automaton, follows that power law as a whole.
  *
- * The error of each method was measured (bench/results/size-extrapolation.tsv). Overall, nine
- * in ten estimates are within the factors below per unmeasured doubling.
+ * The error factors below are calibrated on bench/results/size-extrapolation.tsv, and cover
+ * most estimates, but not all.
  */
 #include "search/migration/curve.h"
 

@@ -18,8 +18,8 @@ enum {
 
 /* The usual next store is chosen if it takes at most ESTIMATE_PLENTY of the current one.
  * Another store must take less than ESTIMATE_USUAL of the usual one, because the automaton is
- * two to three times slower than the tree and needs the open states kept in full. If there is
- * no usual one, it must take less than ESTIMATE_CLEARLY of the current store. */
+ * slower than the tree and needs the open states kept in full. If there is no usual one, it
+ * must take less than ESTIMATE_CLEARLY of the current store. */
 static const double ESTIMATE_CLEARLY = 0.85, ESTIMATE_USUAL = 0.6, ESTIMATE_PLENTY = 0.5;
 
 struct estimate {

@@ -12,7 +12,7 @@
  * Nodes are allocated group by group, lowest free node first, and a group is reused when a
  * quarter of it is free. So states discovered in sequence have adjacent nodes, even when most
  * nodes are recycled. Breadth-first search reads them in the same sequence, and with a plain
- * free list would spend half of its time on cache misses.
+ * free list would spend much of its time on cache misses.
  *
  * Keeping the states of all nodes ensures termination. A search that went around a cycle
  * forever would generate each of its states from the previous one, so all would be in the tree

@@ -31,8 +31,8 @@ static inline bool extra_reserve(struct extra *e, uint64_t id) {
 }
 
 /* One and two bytes, the sizes of counters, are special cases here and in extra_set(). A
- * memcpy() of variable length is a call whose result is slow to read back, which would cost a
- * tenth of a pseudo-root search. */
+ * memcpy() of variable length is a call whose result is slow to read back, and a pseudo-root
+ * search uses counters on its hot path. */
 static inline uint64_t extra_get(const struct extra *e, uint64_t id) {
   if (e->bits == 0)
     return 0;

@@ -192,9 +192,8 @@ static void add_slot(const struct ts_shape *shape, const struct ts_batch *sample
 }
 
 /* The slot boundary that minimises the number of distinct values of the more varied half, and
- * then of the other. This matters: one model of 2014 bits takes 15.4 bytes per state if cut in
- * the middle, because nearly all its variation is in one half, and 6 if cut here. The first few
- * hundred states give the same boundary as a million do. */
+ * then of the other. A cut in the middle compresses poorly if nearly all the variation is in
+ * one half. A small sample is enough to find the boundary. */
 static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *before,
                                  const struct seams *m, const struct ts_batch *sample) {
   uint64_t set[SAMPLE_SET], front[SAMPLE_FIRST] = {0}, all[SAMPLE_FIRST] = {0};

@@ -122,7 +122,7 @@ static double events_per_state(const struct cost_model *m) {
 }
 
 /* Whether a strategy has saved more than it cost. Rare successes can matter: a few reduced sets
- * may cut off a third of all states. A rarely successful strategy is therefore judged only if
+ * may cut off much of the state space. A rarely successful strategy is therefore judged only if
  * it is expensive. Events that the local strategy skips are never fired; the other strategies
  * save only their lookup.
  *
