@@ -8,8 +8,7 @@
  * Operations run within a *step*: a restartable callback of dd_run(), unrelated to the steps of
  * a model. If a heap is full, a long jump leaves the step, which is called again once there is
  * space. Nodes are numbered by their position in a heap, and come after their children. They
- * move only between two calls of a step or in dd_tidy(), so a step may hold pointers to
- * them.
+ * move only between two calls of a step or in dd_tidy(), so a step may hold pointers to them.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_DIAGRAM_H
 #define CAIRN_SEARCH_SYMBOLIC_DIAGRAM_H

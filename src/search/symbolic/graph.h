@@ -4,8 +4,7 @@
  * and `timeout` are hidden.
  *
  * The functions use dd_call(), so the calling step (diagram.h) must create no MDD nodes itself.
- * They never collect garbage. dd_tidy() does, and only sets in graph_keep() arrays survive
- * it.
+ * They never collect garbage. dd_tidy() does, and only sets in graph_keep() arrays survive it.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_GRAPH_H
 #define CAIRN_SEARCH_SYMBOLIC_GRAPH_H

@@ -10,8 +10,8 @@
  *
  * Saturation works on subdiagrams, which lack the levels above them. So a group starts on the
  * bottom level, and a path that reads a higher one *escapes*: it is abandoned, and its reads so
- * far are queued for that level. In the example, with x above y, the level of y finds that y <=
- * 0 blocks, and leaves the states with y >= 1 to the level of x.
+ * far are queued for that level. In the example, with x above y, the level of y finds that
+ * y <= 0 blocks, and leaves the states with y >= 1 to the level of x.
  *
  * A set is *learned* once cubes cover the queued states in it and in all its subdiagrams. A
  * group is deterministic, so its cubes are equal or disjoint, and a new cube never applies to a
