@@ -280,7 +280,8 @@ def main():
     parser.add_argument("page", nargs="*")
     args = parser.parse_args()
     root = args.source.resolve()
-    pages = args.page or ["README.md"] + sorted(str(p.relative_to(root)) for p in (root / "docs").rglob("*.md"))
+    pages = args.page or ["README.md", "CONTRIBUTING.md"] + sorted(
+        str(p.relative_to(root)) for p in (root / "docs").rglob("*.md"))
     with tempfile.TemporaryDirectory() as folder:
         checked = Checked(args.cairn.resolve(), root, Path(folder), args.verbose)
         for page in pages:
