@@ -24,6 +24,7 @@
 #ifndef CAIRN_IR_IR_H
 #define CAIRN_IR_IR_H
 
+#include "ir/operators.h"
 #include "ir/process.h"
 #include "ir/properties.h"
 #include "ir/types.h"

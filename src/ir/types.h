@@ -76,18 +76,11 @@ struct ir_channel {
  *   ELEMENT       variable, a        element a; out of range: model error
  *   AT            process, location  1 if the process is at the location, else 0
  *   COUNT         channel            the number of messages in a buffered channel
- *   NOT NEG CPL   a                  !a  -a  ~a
- *   MUL ADD SUB   a, b
- *   DIV MOD       a, b               towards zero; b = 0: model error
- *   SHL SHR       a, b               b below 0 or above 31: model error; SHR keeps the sign
- *   LT .. NE      a, b               0 or 1
- *   AND OR IMPLY  a, b               0 or 1; b is evaluated only if a does not decide
- *   BAND BOR BXOR a, b               bitwise
- *   COND          a, b, c            a ? b : c
+ *   operators     a, b, c by arity   see operators.def
  *
- * The other kinds serve Promela. "Self" is the evaluating process, to which local variables
- * refer. In FOREIGN, NUMBER, ALIVE and LOCATED, a NULL `a` stands for the first live instance
- * of the template `process`.
+ * The other kinds are *special*, and serve Promela. "Self" is the evaluating process, to which
+ * local variables refer. In FOREIGN, NUMBER, ALIVE and LOCATED, a NULL `a` stands for the first
+ * live instance of the template `process`.
  *
  *   CHECKED       a, value           a; a model error unless 0 <= a < value
  *   SELF          -                  the number of self (_pid)
@@ -123,29 +116,8 @@ enum ir_expr_kind {
   IR_ELEMENT,
   IR_AT,
   IR_COUNT,
-  IR_NOT,
-  IR_NEG,
-  IR_CPL,
-  IR_MUL,
-  IR_DIV,
-  IR_MOD,
-  IR_ADD,
-  IR_SUB,
-  IR_SHL,
-  IR_SHR,
-  IR_LT,
-  IR_LE,
-  IR_GT,
-  IR_GE,
-  IR_EQ,
-  IR_NE,
-  IR_BAND,
-  IR_BXOR,
-  IR_BOR,
-  IR_AND,
-  IR_OR,
-  IR_IMPLY,
-  IR_COND,
+#define OPERATOR(id, ...) IR_##id,
+#include "ir/operators.def"
   IR_CHECKED,
   IR_SELF,
   IR_LIVE,
@@ -168,8 +140,13 @@ enum ir_expr_kind {
   IR_MATCH,
   IR_DROP,
   IR_C_EXPR,
-  IR_EXCLUSIVE
+  IR_EXCLUSIVE,
+  IR_EXPR_KINDS
 };
+
+static inline bool ir_is_special(enum ir_expr_kind kind) {
+  return kind >= IR_CHECKED;
+}
 
 struct ir_operation;
 struct ir_exclusion;
@@ -244,11 +221,6 @@ struct ir_operation {
 
 /* ---- static facts about expressions ---- */
 
-/* Applies an operator to constants; a unary one ignores b. False if `kind` is no operator, or
- * if the result is undefined (division by zero, a shift outside 0 to 31). The expression must
- * then be kept, so that it fails at run time. */
-bool ir_fold(enum ir_expr_kind, int32_t a, int32_t b, int32_t *value);
-
 /* The size of a type in the state vector: 1, 2 or 4 bytes. NULL counts as 4. */
 uint32_t ir_type_bytes(const struct ir_type *);
 
@@ -264,6 +236,8 @@ struct ir_range ir_range_of_operator(enum ir_expr_kind, struct ir_range a, struc
 bool ir_wraps(const struct ir_expr *);
 /* True if evaluation may raise a model error. When in doubt, the answer is true. */
 bool ir_may_fail(const struct ir_expr *);
+/* Likewise for the outermost node alone, given that its operands have values. */
+bool ir_node_may_fail(const struct ir_expr *);
 struct ir_range ir_type_range(const struct ir_type *); /* NULL: all 32-bit values */
 static inline uint32_t ir_type_bits(const struct ir_type *type) {
   return type == NULL ? 32 : type->bits;

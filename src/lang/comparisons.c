@@ -21,7 +21,7 @@ static bool holds(const struct comparison *c, int64_t value) {
 bool comparison_is_constant(const struct comparison *c) {
   if (c->bits == 0 || c->bits >= 32)
     return false;
-  if (c->op == IR_EQ || c->op == IR_NE)
+  if (!ir_is_order(c->op))
     return c->constant < lowest(c) || c->constant > highest(c);
   return holds(c, lowest(c)) == holds(c, highest(c));
 }

@@ -9,7 +9,7 @@
 /* A variable that is compared with a constant. */
 struct comparison {
   struct span span;
-  enum ir_expr_kind op; /* from IR_LT to IR_NE */
+  enum ir_expr_kind op;
   const char *variable;
   uint32_t bits; /* of its type */
   bool is_signed;

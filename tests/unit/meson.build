@@ -7,6 +7,7 @@ unit_tests = [
   ['library', [library_lib] + driver_parts],
   ['report', [report_lib, search_lib, store_lib, ts_lib, base_lib]],
   ['ir', [ir_lib, ts_lib, base_lib], ['ir_random.c', 'ir_slow.c']],
+  ['operators', [ir_lib, ts_lib, base_lib]],
   ['values', [ir_lib, ts_lib, base_lib]],
   ['boxes', [ir_lib, ts_lib, base_lib]],
   ['emit', [native_lib, ir_lib, ts_lib, base_lib], ['ir_random.c', 'ir_slow.c']],
@@ -57,7 +58,7 @@ unit_tests = [
 ]
 # Units run under the sanitizers. Those that would take a minute there do so only in `make check-all`.
 slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'move', 'search', 'store']
-quick_units = ['library', 'schedule', 'step', 'symbolic']
+quick_units = ['library', 'operators', 'schedule', 'step', 'symbolic']
 real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []
   if t[0] == 'emit' and not tcc.found()

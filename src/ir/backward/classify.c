@@ -111,8 +111,6 @@ static void enumerate(struct estimate *m, const struct ir_expr *e) {
  * equation holds in the low `bits` bits, so it cannot determine a wider variable. */
 static bool is_solved(const struct estimate *m, const struct ir_expr *e, uint32_t bits,
                       uint32_t *unknown) {
-  if (e->kind == IR_NEG || e->kind == IR_CPL)
-    return is_solved(m, e->a, bits, unknown);
   if (is_reference(e)) {
     *unknown = unknown_in(m, e);
     if (*unknown == m->n_unknowns || ir_type_bits(e->variable->type) > bits)
@@ -123,8 +121,10 @@ static bool is_solved(const struct estimate *m, const struct ir_expr *e, uint32_
     return h->slot != TS_NONE ? h->slot == slot_of(e)
                               : h->index != NULL && ir_same_sum(h->index, e->a);
   }
-  if (e->kind != IR_ADD && e->kind != IR_SUB && e->kind != IR_BXOR)
+  if (ir_operators[e->kind].inverse == IR_CONST)
     return false;
+  if (ir_arity(e->kind) == 1)
+    return is_solved(m, e->a, bits, unknown);
   const bool left = has_unknown(m, e->a);
   const struct ir_expr *other = left ? e->b : e->a;
   return !has_unknown(m, other) && !small_steps_may_fail(other) &&

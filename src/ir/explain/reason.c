@@ -108,10 +108,6 @@ const char *reason_values(struct arena *arena, const struct evaluation *e,
 
 /* ---- conditions ---- */
 
-static bool is_comparison(const struct ir_expr *x) {
-  return x->kind >= IR_LT && x->kind <= IR_NE;
-}
-
 static bool is_constant(const struct ir_expr *x) {
   return x->kind == IR_CONST || (x->kind == IR_VARIABLE && x->variable->is_const);
 }
@@ -144,7 +140,7 @@ static const char *compared(struct arena *arena, const struct evaluation *e,
 
 static const char *explain_conjunct(struct arena *arena, const struct evaluation *e,
                                     const struct ir_expr *x) {
-  if (is_comparison(x) && is_constant(x->a) != is_constant(x->b))
+  if (ir_is_comparison(x->kind) && is_constant(x->a) != is_constant(x->b))
     return compared(arena, e, x);
   if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT)
     return arena_printf(arena, "%s, is 0%s", reason_text(arena, e, x), parts(arena, e, x));
@@ -229,10 +225,7 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
   }
   if (is_constant(failing->a) && is_constant(failing->b))
     return NULL; /* the source text already shows the values */
-  const char *sign = failing->kind == IR_DIV   ? "/"
-                     : failing->kind == IR_MOD ? "%"
-                     : failing->kind == IR_SHL ? "<<"
-                                               : ">>";
+  const char *sign = ir_operators[failing->kind].spelling;
   return arena_printf(arena, "%s is %s %s %s", reason_text(arena, e, failing),
                       number_of(arena, e, failing->a), sign, number_of(arena, e, failing->b));
 }

@@ -18,20 +18,6 @@ struct writer {
       *model; /* for ir_expr_shown(); other texts may identify errors in trail files */
 };
 
-struct operator_text {
-  const char *sign;
-  int precedence; /* higher binds tighter */
-};
-
-static const struct operator_text operators[] = {
-    [IR_NOT] = {"!", 11}, [IR_NEG] = {"-", 11},   [IR_CPL] = {"~", 11}, [IR_MUL] = {"*", 10},
-    [IR_DIV] = {"/", 10}, [IR_MOD] = {"%", 10},   [IR_ADD] = {"+", 9},  [IR_SUB] = {"-", 9},
-    [IR_SHL] = {"<<", 8}, [IR_SHR] = {">>", 8},   [IR_LT] = {"<", 7},   [IR_LE] = {"<=", 7},
-    [IR_GT] = {">", 7},   [IR_GE] = {">=", 7},    [IR_EQ] = {"==", 6},  [IR_NE] = {"!=", 6},
-    [IR_BAND] = {"&", 5}, [IR_BXOR] = {"^", 4},   [IR_BOR] = {"|", 3},  [IR_AND] = {"&&", 2},
-    [IR_OR] = {"||", 1},  [IR_IMPLY] = {"->", 0}, [IR_COND] = {"?", 0},
-};
-
 static void put(struct writer *w, const char *text) {
   for (; *text && w->n < TEXT_MAX; text++)
     *ARENA_PUSH(w->arena, w) = *text;
@@ -48,7 +34,7 @@ static bool has_argument(const struct ir_expr *e) {
 static bool is_misquoted(const struct ir_expr *e) {
   if (e == NULL)
     return false;
-  const bool is_term = e->kind != IR_CONST && (e->kind <= IR_COUNT || e->kind > IR_COND);
+  const bool is_term = e->kind != IR_CONST && !ir_is_operator(e->kind);
   const struct ir_expr *a = e->kind == IR_POLL ? e->operation->channel : e->a;
   const bool is_count = e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE;
   return e->is_argument || (e->is_in_macro && is_term) || (is_count && a->is_in_macro) ||
@@ -147,15 +133,15 @@ static const char *compared_name(const struct ir_expr *e) {
 }
 
 static void put_operands(struct writer *w, const struct ir_expr *e) {
-  const struct operator_text *op = &operators[e->kind];
+  const struct ir_operator *op = &ir_operators[e->kind];
   if (!e->b) {
-    put(w, op->sign);
+    put(w, op->spelling);
     put_expr(w, e->a, op->precedence);
     return;
   }
   put_expr(w, e->a, op->precedence);
   put(w, " ");
-  put(w, op->sign);
+  put(w, op->spelling);
   put(w, " ");
   const char *name = w->is_inlined ? compared_name(e) : NULL;
   if (name != NULL)
@@ -222,8 +208,7 @@ static bool put_promela(struct writer *w, const struct ir_expr *e) {
   return true;
 }
 
-/* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. 11
- * is the precedence of unary operators. */
+/* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. */
 static void put_special(struct writer *w, const struct ir_expr *e) {
   static const char *const name[] = {
       [IR_LIVE] = "processes",    [IR_LAST] = "last",         [IR_PC_VALUE] = "place",
@@ -236,28 +221,27 @@ static void put_special(struct writer *w, const struct ir_expr *e) {
   if (e->span.source)
     put(w, source_squeeze(w->arena, e->span, TEXT_MAX / 4));
   else if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE)
-    put_expr(w, e->a, 11);
+    put_expr(w, e->a, ir_operators[IR_NOT].precedence);
   else if (e->kind == IR_FOREIGN)
-    put_expr(w, e->b, 11);
+    put_expr(w, e->b, ir_operators[IR_NOT].precedence);
   else
     put_call(w, name[e->kind], e->a);
 }
 
-/* `outer` is the lowest precedence that needs no parentheses here; -1 allows all. The kinds up
- * to IR_COUNT are leaves, those up to IR_COND operators, and the rest Promela's own. */
+/* `outer` is the lowest precedence that needs no parentheses here; -1 allows all. */
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;
-  if (e->kind > IR_COND) {
+  if (ir_is_special(e->kind)) {
     if (w->model == NULL || !is_misquoted(e) || !put_promela(w, e))
       put_special(w, e);
     return;
   }
-  if (e->kind <= IR_COUNT) {
+  if (!ir_is_operator(e->kind)) {
     put_leaf(w, e);
     return;
   }
-  bool brackets = operators[e->kind].precedence < outer;
+  bool brackets = ir_operators[e->kind].precedence < outer;
   put(w, brackets ? "(" : "");
   put_operands(w, e);
   put(w, brackets ? ")" : "");

@@ -73,13 +73,11 @@ static uint64_t start_reads(const struct query *q, const struct ir_process *p) {
   return any;
 }
 
-/* Only constants, scalars and operators other than division, remainder and shifts are safe. */
+/* Stricter than ir_node_may_fail(). It decides which variables are hidden, and so which states
+ * stored files hold. */
 static bool node_may_fail(const struct ir_expr *e, const void *none) {
   (void)none;
-  const bool plain = e->kind == IR_CONST || e->kind == IR_VARIABLE ||
-                     (e->kind >= IR_NOT && e->kind <= IR_MUL) || e->kind == IR_ADD ||
-                     e->kind == IR_SUB || (e->kind >= IR_LT && e->kind <= IR_COND);
-  return !plain;
+  return e->kind != IR_CONST && e->kind != IR_VARIABLE && !ir_is_total(e->kind);
 }
 
 /* True if the expression has a value whatever its variables hold. */

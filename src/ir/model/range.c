@@ -83,14 +83,22 @@ static struct wide shift(enum ir_expr_kind kind, struct ir_range a, struct ir_ra
   return wide_of_four(a.low >> low, a.low >> high, a.high >> low, a.high >> high);
 }
 
+static int32_t folded(enum ir_expr_kind kind, int32_t a, int32_t b) {
+  int32_t value = 0;
+  ir_fold(kind, a, b, &value);
+  return value;
+}
+
+/* Exact for a total operator that is monotone in each operand, and does not wrap. */
+static struct wide at_corners(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
+  return wide_of_four(folded(kind, a.low, b.low), folded(kind, a.low, b.high),
+                      folded(kind, a.high, b.low), folded(kind, a.high, b.high));
+}
+
 /* Bounds are known only for constants and for non-negative operands. */
 static struct wide bitwise(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
-  if (a.low == a.high && b.low == b.high) {
-    int32_t exact = kind == IR_BAND  ? a.low & b.low
-                    : kind == IR_BOR ? a.low | b.low
-                                     : a.low ^ b.low;
-    return (struct wide){exact, exact};
-  }
+  if (a.low == a.high && b.low == b.high)
+    return at_corners(kind, a, b);
   if (kind == IR_BAND && (a.low >= 0 || b.low >= 0)) {
     int64_t max = a.low < 0 ? b.high : b.low < 0 ? a.high : a.high < b.high ? a.high : b.high;
     return (struct wide){0, max};
@@ -103,58 +111,30 @@ static struct wide bitwise(enum ir_expr_kind kind, struct ir_range a, struct ir_
   return (struct wide){0, bits - 1};
 }
 
-/* 1: true for all values, 0: for none, -1: depends. */
-static int compare(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
+static struct wide compare(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
+  const unsigned possible = (a.low < b.high ? IR_LESS : 0) | (a.high > b.low ? IR_GREATER : 0) |
+                            (a.low <= b.high && a.high >= b.low ? IR_EQUAL : 0);
+  return (struct wide){(possible & ~ir_outcomes(kind)) == 0,
+                       (possible & ir_outcomes(kind)) != 0};
+}
+
+/* The range of `x != 0`. */
+static struct ir_range truth_of(struct ir_range r) {
+  return (struct ir_range){r.low > 0 || r.high < 0, r.low != 0 || r.high != 0};
+}
+
+static struct wide of_operator(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
+  if (ir_is_comparison(kind))
+    return compare(kind, a, b);
+  if (kind == IR_NOT || ir_operator_is(kind, IR_CONNECTIVE))
+    return at_corners(kind, truth_of(a), truth_of(b));
+  if (ir_operator_is(kind, IR_BOOLEAN))
+    return (struct wide){0, 1};
   switch (kind) {
-  case IR_LT:
-    return a.high < b.low ? 1 : a.low >= b.high ? 0 : -1;
-  case IR_LE:
-    return a.high <= b.low ? 1 : a.low > b.high ? 0 : -1;
-  case IR_GT:
-    return compare(IR_LT, b, a);
-  case IR_GE:
-    return compare(IR_LE, b, a);
-  case IR_EQ:
-    if (a.low == a.high && b.low == b.high && a.low == b.low)
-      return 1;
-    return a.high < b.low || b.high < a.low ? 0 : -1;
-  default: { /* IR_NE */
-    int equal = compare(IR_EQ, a, b);
-    return equal < 0 ? -1 : !equal;
-  }
-  }
-}
-
-/* Converts a result of compare() or truth_of() to an interval: [1, 1], [0, 0] or, for -1, [0,
- * 1]. */
-static struct wide truth(int known) {
-  return (struct wide){known == 1, known != 0};
-}
-
-/* 1: never zero, 0: always zero, -1: either. */
-static int truth_of(struct ir_range r) {
-  return r.low > 0 || r.high < 0 ? 1 : r.low == 0 && r.high == 0 ? 0 : -1;
-}
-
-static struct wide logic(enum ir_expr_kind kind, int a, int b) {
-  if (kind == IR_IMPLY)
-    a = a < 0 ? a : !a;
-  if (kind == IR_AND)
-    return truth(a == 0 || b == 0 ? 0 : a == 1 && b == 1 ? 1 : -1);
-  return truth(a == 1 || b == 1 ? 1 : a == 0 && b == 0 ? 0 : -1);
-}
-
-static struct wide unary(enum ir_expr_kind kind, struct ir_range a) {
-  if (kind == IR_NEG)
+  case IR_NEG:
     return (struct wide){-(int64_t)a.high, -(int64_t)a.low};
-  if (kind == IR_CPL)
-    return (struct wide){~(int64_t)a.high, ~(int64_t)a.low};
-  int t = truth_of(a);
-  return truth(t < 0 ? t : !t);
-}
-
-static struct wide binary(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
-  switch (kind) {
+  case IR_CPL:
+    return at_corners(kind, a, b);
   case IR_MUL:
     return wide_of_four((int64_t)a.low * b.low, (int64_t)a.low * b.high,
                         (int64_t)a.high * b.low, (int64_t)a.high * b.high);
@@ -173,12 +153,8 @@ static struct wide binary(enum ir_expr_kind kind, struct ir_range a, struct ir_r
   case IR_BXOR:
   case IR_BOR:
     return bitwise(kind, a, b);
-  case IR_AND:
-  case IR_OR:
-  case IR_IMPLY:
-    return logic(kind, truth_of(a), truth_of(b));
   default:
-    return truth(compare(kind, a, b));
+    return (struct wide){INT32_MIN, INT32_MAX};
   }
 }
 
@@ -251,16 +227,13 @@ static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
   case IR_DROP:
   case IR_C_EXPR:
     return (struct wide){INT32_MIN, INT32_MAX};
-  case IR_NOT:
-  case IR_NEG:
-  case IR_CPL:
-    return unary(e->kind, range_at(e->a, depth + 1));
   case IR_COND:
     r = range_at(e->b, depth + 1);
     other = range_at(e->c, depth + 1);
     return wide_of_four(r.low, r.high, other.low, other.high);
   default:
-    return binary(e->kind, range_at(e->a, depth + 1), range_at(e->b, depth + 1));
+    r = range_at(e->a, depth + 1);
+    return of_operator(e->kind, r, ir_arity(e->kind) == 1 ? r : range_at(e->b, depth + 1));
   }
 }
 
@@ -275,10 +248,9 @@ static struct ir_range range_at(const struct ir_expr *e, uint32_t depth) {
   return fits(w) ? (struct ir_range){(int32_t)w.low, (int32_t)w.high} : full_range;
 }
 
-/* The operators up to IR_CPL are unary. */
 struct ir_range ir_range_of_operator(enum ir_expr_kind kind, struct ir_range a,
                                      struct ir_range b) {
-  const struct wide w = kind <= IR_CPL ? unary(kind, a) : binary(kind, a, b);
+  const struct wide w = of_operator(kind, a, b);
   return fits(w) ? (struct ir_range){(int32_t)w.low, (int32_t)w.high} : full_range;
 }
 
@@ -295,19 +267,12 @@ static bool is_within(const struct ir_expr *e, int64_t n) {
   return r.low >= 0 && r.high < n;
 }
 
-static bool node_may_fail(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+bool ir_node_may_fail(const struct ir_expr *e) {
   switch (e->kind) {
   case IR_ELEMENT:
     return !is_within(e->a, e->variable->length);
   case IR_CHECKED:
     return !is_within(e->a, e->value);
-  case IR_SHL:
-  case IR_SHR:
-    return !is_within(e->b, 32);
-  case IR_DIV:
-  case IR_MOD:
-    return ir_range(e->b).low <= 0 && ir_range(e->b).high >= 0;
   case IR_LENGTH:
   case IR_FREE_SPACE:
     return e->a->kind != IR_CONST || e->a->value == 0;
@@ -319,8 +284,13 @@ static bool node_may_fail(const struct ir_expr *e, const void *unused) {
   case IR_EXCLUSIVE:
     return true;
   default:
-    return false;
+    return ir_operators[e->kind].failure != NULL && ir_fails_for_some(e->kind, ir_range(e->b));
   }
+}
+
+static bool node_may_fail(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  return ir_node_may_fail(e);
 }
 
 bool ir_may_fail(const struct ir_expr *e) {

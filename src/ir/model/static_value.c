@@ -25,8 +25,7 @@ static struct ir_value entry(const struct ir_variable *v, struct ir_value index)
   return value_known(v->initial ? v->initial[index.value] : 0);
 }
 
-/* The operators are the kinds from IR_NOT to IR_COND, and those up to IR_CPL are unary. One
- * known operand, on either side, may decide a logical operator. */
+/* One known operand, on either side, may decide a logical operator. */
 struct ir_value value_of(const struct ir_expr *e,
                          struct ir_value (*leaf)(const void *context, const struct ir_expr *),
                          const void *context) {
@@ -42,19 +41,17 @@ struct ir_value value_of(const struct ir_expr *e,
   }
   if (e->kind == IR_EXCLUSIVE)
     return value_of(e->a, leaf, context);
-  if (e->kind < IR_NOT || e->kind > IR_COND)
+  if (!ir_is_operator(e->kind))
     return leaf(context, e);
   struct ir_value a = value_of(e->a, leaf, context), b;
   if (e->kind == IR_COND)
     return a.known ? value_of(a.value ? e->b : e->c, leaf, context) : ir_unknown;
-  if (e->kind <= IR_CPL)
+  if (ir_arity(e->kind) == 1)
     return a.known ? folded(e->kind, a.value, 0) : ir_unknown;
   b = value_of(e->b, leaf, context);
-  if (e->kind == IR_AND && ((a.known && !a.value) || (b.known && !b.value)))
-    return value_known(0);
-  if (e->kind == IR_OR && ((a.known && a.value) || (b.known && b.value)))
-    return value_known(1);
-  if (e->kind == IR_IMPLY && ((a.known && !a.value) || (b.known && b.value)))
-    return value_known(1);
-  return a.known && b.known ? folded(e->kind, a.value, b.value) : ir_unknown;
+  if (a.known == b.known)
+    return a.known ? folded(e->kind, a.value, b.value) : ir_unknown;
+  int32_t value;
+  return ir_decides(e->kind, a.known, a.known ? a.value : b.value, &value) ? value_known(value)
+                                                                           : ir_unknown;
 }

@@ -204,13 +204,13 @@ static void mark_failure(struct relevance *r, const struct ir_expr *e) {
   if (!ir_may_fail(e))
     return;
   const enum ir_expr_kind kind = e->kind;
-  const bool is_lazy = kind == IR_AND || kind == IR_OR || kind == IR_IMPLY || kind == IR_COND;
+  const bool is_lazy = ir_operator_is(kind, IR_LAZY);
   if (kind == IR_ELEMENT || kind == IR_FOREIGN ||
       (is_lazy && (ir_may_fail(e->b) || ir_may_fail(ir_third(e)))))
     mark(r, e->a);
-  else if (kind == IR_DIV || kind == IR_MOD || kind == IR_SHL || kind == IR_SHR)
+  else if (ir_operators[kind].failure != NULL)
     mark(r, e->b);
-  else if (kind < IR_NOT || kind > IR_COND) /* not an operator */
+  else if (!ir_is_operator(kind))
     mark(r, e);
   mark_failure(r, e->a);
   mark_failure(r, e->b);

@@ -222,8 +222,8 @@ static bool compare(struct interpreter *in, const struct ir_expr *x) {
   const int64_t right = operand_value(in, is_swapped ? a : b);
   if (x->kind == IR_EQ || x->kind == IR_NE)
     return (reaches(in, left, right) && !reaches(in, left, right + 1)) == (x->kind == IR_EQ);
-  const bool is_strict = x->kind == IR_LT || x->kind == IR_GT;
-  const bool asks_greater = (x->kind == IR_GT || x->kind == IR_GE) != is_swapped;
+  const bool is_strict = !ir_operator_is(x->kind, IR_EQUAL);
+  const bool asks_greater = ir_operator_is(x->kind, IR_GREATER) != is_swapped;
   return asks_greater ? reaches(in, left, right + is_strict)
                       : !reaches(in, left, right + !is_strict);
 }
@@ -345,8 +345,8 @@ int32_t step_value(struct interpreter *in, const struct ir_expr *x) {
   case IR_POLL:
     return poll(in, x);
   default:
-    return x->kind >= IR_LT && x->kind <= IR_NE && in->log == NULL ? compare(in, x)
-           : x->kind < IR_COND                                     ? apply(in, x)
-                                                                   : process_value(in, x);
+    if (ir_is_special(x->kind))
+      return process_value(in, x);
+    return in->log == NULL && ir_is_comparison(x->kind) ? compare(in, x) : apply(in, x);
   }
 }

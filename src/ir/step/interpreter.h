@@ -87,7 +87,14 @@ struct step_watcher {
 };
 
 /* What a construct of the IR may have a number for. STEP_CONFLICT is its second fault. */
-enum step_use { STEP_FAULT, STEP_CONFLICT, STEP_TRUNCATION, STEP_PRINT, STEP_TABLE };
+enum step_use {
+  STEP_FAULT,
+  STEP_CONFLICT,
+  STEP_TRUNCATION,
+  STEP_PRINT,
+  STEP_TABLE,
+  STEP_FUNCTION
+};
 
 /* What a step in a single state reports to ts_code.successors. With a log, a step goes on after
  * a fault that has a successor, and its path needs no `add`, `choose` or `total`. */

@@ -237,7 +237,7 @@ static struct ts_condition *condition_of(const struct ts_stepper *stepper,
     return stepper_join(arena, TS_NOT, any_at_label(stepper, x, arena));
   if (x->kind == IR_NOT)
     return stepper_join(arena, TS_NOT, condition_of(stepper, x->a, arena));
-  if (x->kind != IR_AND && x->kind != IR_OR && x->kind != IR_IMPLY)
+  if (!ir_operator_is(x->kind, IR_CONNECTIVE))
     return stepper_leaf(arena, x, 0, NULL);
   struct ts_condition *a = condition_of(stepper, x->a, arena);
   if (x->kind == IR_IMPLY)

@@ -36,7 +36,7 @@ static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
 /* Other kinds rely on the cells being a state of the model. */
 static bool may_probe(const struct ir_expr *x) {
   return x == NULL ||
-         ((x->kind <= IR_COND || x->kind == IR_CHECKED || x->kind == IR_LOCATED ||
+         ((!ir_is_special(x->kind) || x->kind == IR_CHECKED || x->kind == IR_LOCATED ||
            x->kind == IR_LENGTH || x->kind == IR_FOREIGN || x->kind == IR_SELF) &&
           may_probe(x->a) && may_probe(x->b) && (x->kind != IR_COND || may_probe(x->c)));
 }

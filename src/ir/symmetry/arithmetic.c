@@ -123,9 +123,9 @@ static uint32_t add(struct terms *t, uint32_t a, uint32_t b) {
 
 /* ---- other operators ---- */
 
-/* IR_MUL and the bitwise operators, which are associative and commutative. */
+/* An operator that is associative and commutative. */
 static uint32_t combine(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_t b) {
-  const int32_t neutral = op == IR_MUL ? 1 : op == IR_BAND ? -1 : 0;
+  const int32_t neutral = ir_operators[op].neutral;
   const uint32_t mark = t->stack.n, operand[] = {a, b};
   int32_t constant = neutral;
   for (uint32_t k = 0; k < 2; k++) {
@@ -139,7 +139,7 @@ static uint32_t combine(struct terms *t, enum ir_expr_kind op, uint32_t a, uint3
         term_push(t, part);
     }
   }
-  if (constant == 0 && neutral != 0)
+  if (constant == 0 && ir_operator_is(op, IR_ZERO_ABSORBS))
     t->stack.n = mark;
   if (constant != neutral || t->stack.n == mark)
     term_push(t, term_const(t, constant));
@@ -165,14 +165,8 @@ static uint32_t rewrite(struct terms *t, enum ir_expr_kind op, uint32_t a, uint3
     return term_compare(t, op, a, b);
   case IR_GT:
     return term_compare(t, IR_LT, b, a);
-  case IR_NE:
-    return term_not(t, term_compare(t, IR_EQ, a, b));
-  case IR_GE:
-    return term_not(t, term_compare(t, IR_LT, a, b));
-  case IR_LE:
-    return term_not(t, term_compare(t, IR_LT, b, a));
   default:
-    return TERM_NONE;
+    return ir_is_comparison(op) ? term_not(t, rewrite(t, ir_negated(op), a, b)) : TERM_NONE;
   }
 }
 
@@ -187,7 +181,7 @@ uint32_t term_apply(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_t 
     return result;
   if (op == IR_ADD)
     return add(t, a, b);
-  if (op == IR_MUL || op == IR_BAND || op == IR_BOR || op == IR_BXOR)
+  if (ir_operator_is(op, IR_ANY_ORDER))
     return combine(t, op, a, b);
   term_push(t, a);
   term_push(t, b);

@@ -197,8 +197,7 @@ static uint32_t add_same(struct encoding *e, struct term a, struct term b) {
 }
 
 static bool is_commutative(const struct term *x) {
-  return x->kind == TERM_OPERATOR && x->op != IR_LT && x->op != IR_DIV && x->op != IR_MOD &&
-         x->op != IR_SHL && x->op != IR_SHR;
+  return x->kind == TERM_OPERATOR && ir_operator_is((enum ir_expr_kind)x->op, IR_COMMUTATIVE);
 }
 
 static uint32_t add_number(struct encoding *e, struct term x) {

@@ -164,7 +164,7 @@ static void find_join(struct removals *r, const struct ir_expr *e) {
 
 static void find_observer(void *context, struct ir_expr *e) {
   struct removals *r = context;
-  if (e->kind >= IR_LT && e->kind <= IR_NE)
+  if (ir_is_comparison(e->kind))
     find_join(r, e);
   if (e->kind == IR_LIVE && e != r->compared)
     notice(r, "processes end in a fixed order, which _nr_pr can show", e->span);

@@ -328,19 +328,24 @@ static uint32_t logical(struct machine *m, const struct ir_expr *e) {
   return term_or(t, e->kind == IR_OR ? a : term_not(t, a), term_truth(t, b));
 }
 
+static uint32_t fails_for(struct machine *m, const struct ir_failure *f, uint32_t b) {
+  if (f->is_inside && f->low == f->high)
+    return equals(m, b, f->low);
+  const uint32_t outside = machine_outside(m, b, f->low, f->high);
+  return f->is_inside ? term_not(m->terms, outside) : outside;
+}
+
 static uint32_t arithmetic(struct machine *m, const struct ir_expr *e) {
-  if (e->kind < IR_NOT || e->kind > IR_BOR)
+  if (!ir_is_operator(e->kind))
     network_refuse(m->network,
                    e->kind == IR_ENABLED    ? "enabled() is used"
                    : e->kind == IR_PC_VALUE ? "pc_value() is used"
                                             : "an expression cannot be analysed",
                    e->span);
   const uint32_t a = machine_evaluate(m, e->a);
-  const uint32_t b = e->kind <= IR_CPL ? a : machine_evaluate(m, e->b);
-  if (e->kind == IR_DIV || e->kind == IR_MOD)
-    fail(m, FAULT_ERROR, equals(m, b, 0));
-  if (e->kind == IR_SHL || e->kind == IR_SHR)
-    fail(m, FAULT_ERROR, machine_outside(m, b, 0, 31));
+  const uint32_t b = ir_arity(e->kind) == 1 ? a : machine_evaluate(m, e->b);
+  if (!ir_is_total(e->kind))
+    fail(m, FAULT_ERROR, fails_for(m, ir_operators[e->kind].failure, b));
   return term_apply(m->terms, e->kind, a, b);
 }
 
@@ -350,6 +355,8 @@ static uint32_t input(struct machine *m, uint32_t which) {
 
 uint32_t machine_evaluate(struct machine *m, const struct ir_expr *e) {
   terms_spend(m->terms, 1);
+  if (ir_operator_is(e->kind, IR_LAZY))
+    return logical(m, e);
   switch (e->kind) {
   case IR_CONST:
     return term_const(m->terms, e->value);
@@ -358,11 +365,6 @@ uint32_t machine_evaluate(struct machine *m, const struct ir_expr *e) {
     return read_variable(m, m->self, e, element_index(m, e));
   case IR_CHECKED:
     return checked(m, e);
-  case IR_AND:
-  case IR_OR:
-  case IR_IMPLY:
-  case IR_COND:
-    return logical(m, e);
   case IR_AT:
   case IR_FOREIGN:
   case IR_NUMBER:

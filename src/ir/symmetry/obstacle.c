@@ -183,8 +183,7 @@ static bool is_variable(const struct ir_expr *e) {
 
 /* True if the value of an expression may be an id, or is computed from one. */
 static bool has_id(const struct reading *r, const struct ir_expr *e) {
-  if (e == NULL || (e->kind >= IR_LT && e->kind <= IR_NE) || e->kind == IR_AND ||
-      e->kind == IR_OR)
+  if (e == NULL || ir_is_comparison(e->kind) || e->kind == IR_AND || e->kind == IR_OR)
     return false;
   if (is_variable(e))
     return r->is_id[e->variable->variable];
@@ -239,7 +238,7 @@ static void compare_copies(struct reading *r, const struct ir_expr *a,
     return;
   if (a->kind == IR_ELEMENT && differ(a->a, b->a))
     mark(r, r->is_by_id, a);
-  if (a->kind >= IR_LT && a->kind <= IR_NE && (differ(a->a, b->a) || differ(a->b, b->b))) {
+  if (ir_is_comparison(a->kind) && (differ(a->a, b->a) || differ(a->b, b->b))) {
     mark(r, r->is_id, a->a);
     mark(r, r->is_id, a->b);
   }
@@ -334,11 +333,11 @@ static void read_expr(void *context, struct ir_expr *e) {
     suspect(r, CAUSE_INDEX, e->span);
   if ((!a && !b) || e->is_restored || e->kind == IR_ELEMENT)
     return;
-  if (e->kind >= IR_LT && e->kind <= IR_GE && !is_counter(r, e->a) && !is_counter(r, e->b))
+  if (ir_is_order(e->kind) && !is_counter(r, e->a) && !is_counter(r, e->b))
     suspect(r, CAUSE_ORDER, e->span);
   if ((e->kind == IR_SHL || e->kind == IR_SHR) && b)
     suspect(r, CAUSE_BITS, e->span);
-  if ((e->kind >= IR_MUL && e->kind <= IR_SHR) || (e->kind >= IR_BAND && e->kind <= IR_BOR))
+  if (ir_arity(e->kind) == 2 && !ir_operator_is(e->kind, IR_BOOLEAN))
     suspect(r, CAUSE_ARITHMETIC, e->span);
   if ((e->kind == IR_EQ || e->kind == IR_NE) && has_constant)
     suspect(r, CAUSE_CONSTANT, e->span);

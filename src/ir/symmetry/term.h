@@ -126,7 +126,7 @@ uint32_t term_choose(struct terms *, uint32_t condition, uint32_t then, uint32_t
 
 /* ---- arithmetic.c ---- */
 
-/* Any operator that ir_fold() knows, except IR_AND, IR_OR and IR_IMPLY. */
+/* Any operator without IR_LAZY. */
 uint32_t term_apply(struct terms *, enum ir_expr_kind, uint32_t a, uint32_t b);
 /* The value after an assignment to a cell with this range. */
 uint32_t term_truncate(struct terms *, uint32_t a, struct ir_range);

@@ -51,7 +51,7 @@ static struct value_list combine(struct closure *c, enum ir_expr_kind op, struct
 }
 
 static struct value_list of_operator(struct closure *c, struct term x) {
-  if (x.op == IR_NOT || x.op == IR_AND || x.op == IR_OR || x.op == IR_EQ || x.op == IR_LT)
+  if (ir_operator_is((enum ir_expr_kind)x.op, IR_BOOLEAN))
     return any_value;
   struct value_list list = values_of(c, x.arg[0]);
   for (uint32_t i = 1; i < x.n && !list.is_any; i++)

@@ -104,16 +104,15 @@ static struct values reference_values(struct analysis *f, const struct ir_expr *
   return all;
 }
 
-/* A superset of the values of e at this point of the action. Kinds outside IR_NOT to IR_COND
- * are no operators, and get the range of their type. The operators up to IR_CPL are unary, and
- * get a dummy second operand. */
+/* A superset of the values of e at this point of the action. Kinds that are no operators get
+ * the range of their type. A unary operator gets a dummy second operand. */
 static struct values evaluate(struct analysis *f, const struct ir_expr *e) {
   f->work++;
   if (e->kind == IR_CONST)
     return values_one(e->value);
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
     return reference_values(f, e);
-  if (e->kind < IR_NOT || e->kind > IR_COND) {
+  if (!ir_is_operator(e->kind)) {
     const struct ir_range r = ir_range(e);
     return values_between(r.low, r.high);
   }
@@ -124,7 +123,7 @@ static struct values evaluate(struct analysis *f, const struct ir_expr *e) {
     values_unite(&b, &c);
     return b;
   }
-  const struct values b = e->kind <= IR_CPL ? values_one(0) : evaluate(f, e->b);
+  const struct values b = ir_arity(e->kind) == 1 ? values_one(0) : evaluate(f, e->b);
   return result_cache_apply(f->cache, e->kind, &a, &b);
 }
 
@@ -165,10 +164,8 @@ static bool assume(struct analysis *f, const struct ir_expr *e) {
     return true;
   if (e->kind == IR_AND)
     return assume(f, e->a) && assume(f, e->b);
-  if (e->kind >= IR_LT && e->kind <= IR_NE && !assume_related(f, e->kind, e->a, e->b))
-    return false;
-  if (e->kind >= IR_LT && e->kind <= IR_NE &&
-      !assume_related(f, values_swap_relation(e->kind), e->b, e->a))
+  if (ir_is_comparison(e->kind) && !(assume_related(f, e->kind, e->a, e->b) &&
+                                     assume_related(f, ir_mirrored(e->kind), e->b, e->a)))
     return false;
   const struct values truth = evaluate(f, e);
   return truth.low != 0 || truth.high != 0;

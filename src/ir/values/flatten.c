@@ -111,12 +111,6 @@ static struct ir_expr *specialise_operands(struct flattener *m, struct ir_expr *
   return x;
 }
 
-/* True if the index of an IR_CHECKED may be out of range, judging by types alone. */
-static bool may_be_outside(const struct ir_expr *e) {
-  const struct ir_range r = ir_range(e->a);
-  return r.low < 0 || r.high >= e->value;
-}
-
 /* Specialises e for the current instance. Unchanged subexpressions are shared. IR_CHECKED and
  * IR_EXCLUSIVE are replaced by their operand. */
 static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
@@ -128,7 +122,7 @@ static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
   case IR_LIVE:
     return live_count(m, e);
   case IR_CHECKED:
-    m->check_dropped |= may_be_outside(e);
+    m->check_dropped |= ir_node_may_fail(e);
     return specialise(m, e->a);
   case IR_EXCLUSIVE:
     m->check_dropped = true;
@@ -150,7 +144,7 @@ static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
     return x;
   }
   default:
-    return e->kind >= IR_NOT && e->kind <= IR_COND ? specialise_operands(m, e) : e;
+    return ir_is_operator(e->kind) ? specialise_operands(m, e) : e;
   }
 }
 
@@ -159,7 +153,7 @@ static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
 bool flatten_is_opaque(const struct ir_expr *e) {
   if (e == NULL)
     return false;
-  if (e->kind > IR_COND || e->kind == IR_AT)
+  if (ir_is_special(e->kind) || e->kind == IR_AT)
     return true;
   return flatten_is_opaque(e->a) || flatten_is_opaque(e->b) || flatten_is_opaque(ir_third(e));
 }

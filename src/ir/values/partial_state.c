@@ -118,20 +118,18 @@ bool partial_solve(const struct partial_state *w, const struct ir_expr *e, uint3
     *value = values_truncate_one((int32_t)want, type);
     return *slot != TS_NONE && bits_test(w->unknown, *slot);
   }
-  if (e->kind == IR_NEG)
-    return partial_solve(w, e->a, 0u - want, bits, slot, value);
-  if (e->kind == IR_CPL)
-    return partial_solve(w, e->a, ~want, bits, slot, value);
-  if (e->kind != IR_ADD && e->kind != IR_SUB && e->kind != IR_BXOR)
+  const enum ir_expr_kind inverse = ir_operators[e->kind].inverse;
+  if (inverse == IR_CONST)
     return false;
-  const struct ir_value a = partial_evaluate(w, e->a), b = partial_evaluate(w, e->b);
-  const uint32_t other = (uint32_t)(a.known ? a.value : b.value);
+  const bool is_unary = ir_arity(e->kind) == 1;
+  const struct ir_value a = is_unary ? ir_unknown : partial_evaluate(w, e->a);
+  const struct ir_value b = is_unary ? value_known(0) : partial_evaluate(w, e->b);
   if (a.known == b.known)
     return false;
-  const struct ir_expr *rest = a.known ? e->b : e->a;
-  if (e->kind == IR_BXOR)
-    return partial_solve(w, rest, want ^ other, bits, slot, value);
-  if (e->kind == IR_ADD)
-    return partial_solve(w, rest, want - other, bits, slot, value);
-  return partial_solve(w, rest, a.known ? other - want : want + other, bits, slot, value);
+  int32_t rest = 0;
+  if (a.known && !ir_operator_is(e->kind, IR_COMMUTATIVE))
+    ir_fold(e->kind, a.value, (int32_t)want, &rest);
+  else
+    ir_fold(inverse, (int32_t)want, a.known ? a.value : b.value, &rest);
+  return partial_solve(w, a.known ? e->b : e->a, (uint32_t)rest, bits, slot, value);
 }

@@ -10,14 +10,7 @@ struct small_step *step_builder_add(struct step_builder *m, enum small_step_kind
 
 static bool part_may_fail(const struct ir_expr *e, const void *none) {
   (void)none;
-  const bool is_element = e->kind == IR_ELEMENT;
-  const bool divides = e->kind == IR_DIV || e->kind == IR_MOD;
-  if (is_element || divides || e->kind == IR_SHL || e->kind == IR_SHR) {
-    const struct ir_range r = ir_range(is_element ? e->a : e->b);
-    const int64_t end = is_element ? (int64_t)e->variable->length : 32;
-    return divides ? r.low <= 0 && r.high >= 0 : r.low < 0 || r.high >= end;
-  }
-  return false;
+  return !ir_is_special(e->kind) && ir_node_may_fail(e);
 }
 
 bool small_steps_may_fail(const struct ir_expr *e) {

@@ -70,7 +70,8 @@ struct small_steps small_steps_of(const struct ir_model *, const struct ir_actio
 /* The largest number of temporaries among n lists, and at least 1. */
 uint32_t small_steps_max_temporaries(const struct small_steps *, uint32_t n);
 
-/* True if evaluating the expression may cause a model error, judging by types alone. */
+/* As ir_may_fail(), but ignores special kinds, which flatten.h replaces or reports as opaque.
+ */
 bool small_steps_may_fail(const struct ir_expr *);
 
 #endif

@@ -224,92 +224,22 @@ struct values values_truncate(const struct values *s, const struct ir_type *type
   return result;
 }
 
-enum ir_expr_kind values_swap_relation(enum ir_expr_kind kind) {
-  switch (kind) {
-  case IR_LT:
-    return IR_GT;
-  case IR_LE:
-    return IR_GE;
-  case IR_GT:
-    return IR_LT;
-  case IR_GE:
-    return IR_LE;
-  default:
-    return kind;
-  }
-}
-
 struct values values_related(enum ir_expr_kind kind, const struct values *values,
                              const struct values *other) {
-  switch (kind) {
-  case IR_LT:
-    return values_within(values, INT32_MIN, (int64_t)other->high - 1);
-  case IR_LE:
-    return values_within(values, INT32_MIN, other->high);
-  case IR_GT:
-    return values_within(values, (int64_t)other->low + 1, INT32_MAX);
-  case IR_GE:
-    return values_within(values, other->low, INT32_MAX);
-  case IR_EQ:
+  if (kind == IR_EQ)
     return values_intersect(values, other);
-  default:
+  if (kind == IR_NE)
     return other->low == other->high ? values_without(values, other->low) : *values;
-  }
+  const int64_t gap = !ir_operator_is(kind, IR_EQUAL);
+  return ir_operator_is(kind, IR_LESS) ? values_within(values, INT32_MIN, other->high - gap)
+                                       : values_within(values, other->low + gap, INT32_MAX);
 }
 
-static bool may_be_nonzero(const struct values *s) {
-  return s->low != 0 || s->high != 0;
-}
-
-/* True if the comparison or logical operator may yield true. The default case, here and in
- * may_fail(), is implication. */
-static bool may_hold(enum ir_expr_kind kind, const struct values *a, const struct values *b) {
-  struct values both;
-  switch (kind) {
-  case IR_LT:
-    return a->low < b->high;
-  case IR_LE:
-    return a->low <= b->high;
-  case IR_GT:
-    return a->high > b->low;
-  case IR_GE:
-    return a->high >= b->low;
-  case IR_EQ:
-    both = values_intersect(a, b);
-    return !values_is_empty(&both);
-  case IR_NE:
-    return a->low != a->high || b->low != b->high || a->low != b->low;
-  case IR_AND:
-    return may_be_nonzero(a) && may_be_nonzero(b);
-  case IR_OR:
-    return may_be_nonzero(a) || may_be_nonzero(b);
-  default:
-    return values_contain(a, 0) || may_be_nonzero(b);
-  }
-}
-
-/* True if it may yield false. */
-static bool may_fail(enum ir_expr_kind kind, const struct values *a, const struct values *b) {
-  switch (kind) {
-  case IR_LT:
-    return may_hold(IR_GE, a, b);
-  case IR_LE:
-    return may_hold(IR_GT, a, b);
-  case IR_GT:
-    return may_hold(IR_LE, a, b);
-  case IR_GE:
-    return may_hold(IR_LT, a, b);
-  case IR_EQ:
-    return may_hold(IR_NE, a, b);
-  case IR_NE:
-    return may_hold(IR_EQ, a, b);
-  case IR_AND:
-    return values_contain(a, 0) || values_contain(b, 0);
-  case IR_OR:
-    return values_contain(a, 0) && values_contain(b, 0);
-  default:
-    return may_be_nonzero(a) && values_contain(b, 0);
-  }
+/* An operand as an interval. For a connective, that is the range of `x != 0`. */
+static struct ir_range operand_range(enum ir_expr_kind kind, const struct values *s) {
+  if (ir_operator_is(kind, IR_CONNECTIVE))
+    return (struct ir_range){!values_contain(s, 0), s->low != 0 || s->high != 0};
+  return (struct ir_range){s->low, s->high};
 }
 
 /* Computes a + b or a - b by shifting one set by each member of the other. Returns false if a
@@ -347,21 +277,23 @@ static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
   return all;
 }
 
-/* A truth value ranges from 0, or 1 if it cannot be false, to 1, or 0 if it cannot be true. */
+/* Intervals are exact for connectives and comparisons, except for == and != of disjoint sets.
+ */
 struct values values_of_operator(enum ir_expr_kind kind, const struct values *a,
                                  const struct values *b) {
+  const bool is_lazy = ir_operator_is(kind, IR_LAZY);
   /* With short-circuit evaluation there can be a result even if an operand has none. */
-  if (kind == IR_AND || kind == IR_OR || kind == IR_IMPLY)
-    if (values_is_empty(b) || values_is_empty(a))
-      return values_between(0, 1);
   if (values_is_empty(a) || values_is_empty(b))
-    return values_empty();
-  if ((kind >= IR_LT && kind <= IR_NE) || (kind >= IR_AND && kind <= IR_IMPLY))
-    return values_between(!may_fail(kind, a, b), may_hold(kind, a, b));
-  if (values_count(a) <= VALUES_PAIRS && values_count(b) <= VALUES_PAIRS &&
-      values_count(a) * values_count(b) <= VALUES_PAIRS)
+    return is_lazy ? values_between(0, 1) : values_empty();
+  if (kind == IR_EQ || kind == IR_NE) {
+    const struct values both = values_intersect(a, b);
+    if (values_is_empty(&both))
+      return values_one(kind == IR_NE);
+  }
+  if (!is_lazy && !ir_is_comparison(kind) && values_count(a) <= VALUES_PAIRS &&
+      values_count(b) <= VALUES_PAIRS && values_count(a) * values_count(b) <= VALUES_PAIRS)
     return by_pairs(kind, a, b);
-  const struct ir_range r = ir_range_of_operator(kind, (struct ir_range){a->low, a->high},
-                                                 (struct ir_range){b->low, b->high});
+  const struct ir_range r =
+      ir_range_of_operator(kind, operand_range(kind, a), operand_range(kind, b));
   return values_between(r.low, r.high);
 }

@@ -43,8 +43,6 @@ struct values values_widened(const struct values *);
 /* The values after assignment to a variable of this type. */
 struct values values_truncate(const struct values *, const struct ir_type *);
 int32_t values_truncate_one(int32_t, const struct ir_type *);
-/* The comparison with its operands swapped: IR_LT for IR_GT, and so on. */
-enum ir_expr_kind values_swap_relation(enum ir_expr_kind);
 /* The members that can satisfy the comparison with some member of `other`, which is not
  * empty. */
 struct values values_related(enum ir_expr_kind, const struct values *,

@@ -227,32 +227,23 @@ static struct ir_expr *lower_foreign(struct dve_lower *l, const struct dve_expr 
 
 /* ---- operators ---- */
 
-/* True if the left operand is a constant that short-circuits `op`. *value is then the
- * result. */
-static bool short_circuits(enum ir_expr_kind op, const struct ir_expr *a, int32_t *value) {
-  if (a->kind != IR_CONST)
-    return false;
-  *value = op != IR_AND;
-  return (op == IR_AND && a->value == 0) || (op == IR_OR && a->value != 0) ||
-         (op == IR_IMPLY && a->value == 0);
-}
-
 /* An operation that must fail is kept, with a warning. */
 struct ir_expr *dve_lower_binary(struct dve_lower *l, enum ir_expr_kind op,
                                  struct ir_expr *left, struct ir_expr *right,
                                  struct span span) {
   int32_t value;
-  if (short_circuits(op, left, &value))
+  if (left->kind == IR_CONST && ir_decides(op, true, left->value, &value))
     return constant(l, value, span);
   if (left->kind == IR_CONST && right->kind == IR_CONST &&
       ir_fold(op, left->value, right->value, &value))
     return constant(l, value, span);
-  if (right->kind == IR_CONST && right->value == 0 && (op == IR_DIV || op == IR_MOD))
-    diag_warning(l->diag, span, "division by zero");
-  if (right->kind == IR_CONST && (op == IR_SHL || op == IR_SHR) &&
-      (right->value < 0 || right->value > 31))
-    diag_warning(l->diag, span, "values have 32 bits and cannot be shifted by %d",
-                 right->value);
+  if (right->kind == IR_CONST && ir_fails_for_all(op, ir_range(right))) {
+    if (op == IR_SHL || op == IR_SHR)
+      diag_warning(l->diag, span, "values have 32 bits and cannot be shifted by %d",
+                   right->value);
+    else
+      diag_warning(l->diag, span, "%s", ir_operators[op].failure->message);
+  }
   struct ir_expr *e = new_expr(l, op, span);
   e->a = left;
   e->b = right;
@@ -286,12 +277,8 @@ static struct ir_expr *lower_chain(struct dve_lower *l, const struct dve_expr *e
   return right == NULL ? NULL : dve_lower_binary(l, e->op, left, right, span);
 }
 
-static bool is_order(enum ir_expr_kind op) {
-  return op >= IR_LT && op <= IR_GE;
-}
-
 static bool is_chain(const struct dve_expr *e) {
-  return is_order(e->op) && e->a->form == DVE_FORM_BINARY && is_order(e->a->op);
+  return ir_is_order(e->op) && e->a->form == DVE_FORM_BINARY && ir_is_order(e->a->op);
 }
 
 /* As in Promela, a guard gets a warning only for a value that cannot occur. */
@@ -305,7 +292,7 @@ static void warn_of_comparison(struct dve_lower *l, const struct dve_expr *e,
     comparison_warn_chain(l->diag, e->span, "and");
   if (e == l->first_link || number->kind != IR_CONST ||
       (other->kind != IR_VARIABLE && other->kind != IR_ELEMENT) ||
-      (is_order(e->op) && !is_in_property))
+      (ir_is_order(e->op) && !is_in_property))
     return;
   const struct ir_variable *v = other->variable;
   const struct comparison c = {
@@ -333,7 +320,7 @@ struct ir_expr *dve_lower_expr(struct dve_lower *l, const struct dve_expr *e) {
   l->first_link = is_chain(e) ? e->a : l->first_link;
   struct ir_expr *a = lower_operand(l, e->a);
   struct ir_expr *b = a == NULL ? NULL : lower_operand(l, e->b);
-  if (b != NULL && e->op >= IR_LT && e->op <= IR_NE)
+  if (b != NULL && ir_is_comparison(e->op))
     warn_of_comparison(l, e, a, b);
   return b == NULL ? NULL : dve_lower_binary(l, e->op, a, b, e->span);
 }

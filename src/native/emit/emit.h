@@ -119,7 +119,7 @@ struct emit {
   /* written[variable] == event if the current event has written the variable. */
   uint32_t *written, event;
 
-  /* Prints a *special* expression, which is one of a kind after IR_COND, and returns its
+  /* Prints a special expression (ir_is_special()), and returns its
    * nesting depth. This is a pointer so that expr.c does not depend on process_expr.c. */
   uint32_t (*special)(struct emit *, const struct emit_context *, const struct ir_expr *);
 

@@ -10,15 +10,6 @@
 
 enum { MAX_DISTANCE = 8 }; /* print statements between the guard and the assertion */
 
-/* The comparison with the opposite value, or IR_CONST. */
-static enum ir_expr_kind opposite(enum ir_expr_kind kind) {
-  static const enum ir_expr_kind pair[][2] = {{IR_EQ, IR_NE}, {IR_LT, IR_GE}, {IR_LE, IR_GT}};
-  for (uint32_t i = 0; i < sizeof pair / sizeof *pair; i++)
-    if (kind == pair[i][0] || kind == pair[i][1])
-      return pair[i][kind == pair[i][0]];
-  return IR_CONST;
-}
-
 /* True if b is evidently false where a has the value `holds`. */
 static bool refutes(const struct ir_expr *a, bool holds, const struct ir_expr *b) {
   for (; a->kind == IR_NOT; a = a->a)
@@ -30,8 +21,8 @@ static bool refutes(const struct ir_expr *a, bool holds, const struct ir_expr *b
     holds = !holds;
   if (!holds)
     return claim_same_expr(a, b);
-  return a->kind != IR_CONST && opposite(b->kind) == a->kind && claim_same_expr(a->a, b->a) &&
-         claim_same_expr(a->b, b->b);
+  return ir_is_comparison(b->kind) && ir_negated(b->kind) == a->kind &&
+         claim_same_expr(a->a, b->a) && claim_same_expr(a->b, b->b);
 }
 
 /* The edges of a location are adjacent. */

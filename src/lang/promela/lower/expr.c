@@ -81,22 +81,9 @@ void lower_arguments(struct promela_lower *l, const struct promela_exprs *given,
 
 /* ---- operators ---- */
 
-static enum ir_expr_kind operator_of(enum promela_expr_kind kind) {
-  static const enum ir_expr_kind kinds[] = {
-      [PROMELA_NEG] = IR_NEG, [PROMELA_CPL] = IR_CPL,   [PROMELA_NOT] = IR_NOT,
-      [PROMELA_MUL] = IR_MUL, [PROMELA_DIV] = IR_DIV,   [PROMELA_MOD] = IR_MOD,
-      [PROMELA_ADD] = IR_ADD, [PROMELA_SUB] = IR_SUB,   [PROMELA_SHL] = IR_SHL,
-      [PROMELA_SHR] = IR_SHR, [PROMELA_LT] = IR_LT,     [PROMELA_LE] = IR_LE,
-      [PROMELA_GT] = IR_GT,   [PROMELA_GE] = IR_GE,     [PROMELA_EQ] = IR_EQ,
-      [PROMELA_NE] = IR_NE,   [PROMELA_BAND] = IR_BAND, [PROMELA_BXOR] = IR_BXOR,
-      [PROMELA_BOR] = IR_BOR, [PROMELA_AND] = IR_AND,   [PROMELA_OR] = IR_OR,
-  };
-  return kinds[kind];
-}
-
 static struct ir_expr *binary(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *a = lower_expr(l, e->a);
-  struct ir_expr *result = lower_binary(l, operator_of(e->kind), a, lower_expr(l, e->b));
+  struct ir_expr *result = lower_binary(l, promela_operator(e), a, lower_expr(l, e->b));
   result->span = e->span;
   return result;
 }
@@ -380,7 +367,7 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
 
 /* Lowers a unary operator. The span includes the operator, for reports. */
 static struct ir_expr *unary(struct promela_lower *l, const struct promela_expr *e) {
-  struct ir_expr *x = lower_unary(l, operator_of(e->kind), lower_expr(l, e->a));
+  struct ir_expr *x = lower_unary(l, promela_operator(e), lower_expr(l, e->a));
   x->span = e->span;
   return x;
 }
@@ -407,10 +394,6 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
                      e->span);
   case PROMELA_NP:
     return lower_new(l, IR_NONPROGRESS, e->span);
-  case PROMELA_NEG:
-  case PROMELA_CPL:
-  case PROMELA_NOT:
-    return unary(l, e);
   case PROMELA_COND:
     return lower_conditional(l, e, lower_expr);
   case PROMELA_IMPLIES:
@@ -420,8 +403,8 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
     return lower_binary(l, IR_EQ, lower_unary(l, IR_NOT, lower_expr(l, e->a)),
                         lower_unary(l, IR_NOT, lower_expr(l, e->b)));
   default:
-    if (e->kind >= PROMELA_MUL && e->kind <= PROMELA_OR)
-      return binary(l, e);
+    if (ir_is_operator(promela_operator(e)))
+      return e->b == NULL ? unary(l, e) : binary(l, e);
     return lower_other(l, e);
   }
 }

@@ -25,43 +25,22 @@ struct ir_expr *lower_unary(struct promela_lower *l, enum ir_expr_kind kind,
   return e;
 }
 
-/* Whether the constant operand `a` alone determines the value of && or ||. */
-static bool decides(enum ir_expr_kind kind, const struct ir_expr *a, int32_t *value) {
-  if (a->kind != IR_CONST || (kind != IR_AND && kind != IR_OR))
-    return false;
-  *value = kind == IR_OR;
-  return (a->value != 0) == (kind == IR_OR);
-}
-
-/* Whether evaluation cannot fail for a reason that is known only at run time. */
+/* True for a condition on variables that cannot fail for a reason known only at run time. In
+ * contrast to ir_may_fail(), a constant index may be out of range. */
 static bool is_harmless(const struct ir_expr *e) {
-  switch (e->kind) {
-  case IR_CONST:
-  case IR_VARIABLE:
+  if (e == NULL || e->kind == IR_CONST || e->kind == IR_VARIABLE)
     return true;
-  case IR_ELEMENT:
+  if (e->kind == IR_ELEMENT)
     return e->a->kind == IR_CONST;
-  case IR_NOT:
-    return is_harmless(e->a);
-  case IR_LT:
-  case IR_LE:
-  case IR_GT:
-  case IR_GE:
-  case IR_EQ:
-  case IR_NE:
-  case IR_AND:
-  case IR_OR:
-    return is_harmless(e->a) && is_harmless(e->b);
-  default:
-    return false;
-  }
+  return ir_operator_is(e->kind, IR_BOOLEAN) && ir_is_total(e->kind) && is_harmless(e->a) &&
+         is_harmless(e->b);
 }
 
 /* Whether the right operand determines the value and the left can be dropped. Models contain
  * tests like a[4] == 0 && N == 5, where `a` has N elements. */
 static bool right_decides(enum ir_expr_kind kind, const struct ir_expr *a,
                           const struct ir_expr *b, int32_t *value) {
-  return decides(kind, b, value) && is_harmless(a);
+  return b->kind == IR_CONST && ir_decides(kind, false, b->value, value) && is_harmless(a);
 }
 
 struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, struct ir_expr *a,
@@ -70,7 +49,8 @@ struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, st
   if (a->span.source == b->span.source && b->span.end > span.end)
     span.end = b->span.end;
   int32_t value;
-  if (decides(kind, a, &value) || right_decides(kind, a, b, &value))
+  if ((a->kind == IR_CONST && ir_decides(kind, true, a->value, &value)) ||
+      right_decides(kind, a, b, &value))
     return lower_constant(l, value, span);
   if (a->kind == IR_CONST && b->kind == IR_CONST && ir_fold(kind, a->value, b->value, &value))
     return lower_constant(l, value, span);

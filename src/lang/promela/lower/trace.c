@@ -42,7 +42,7 @@ static void add_received(struct trace_builder *t, const struct promela_stmt *stm
 static bool is_sent_constant(struct trace_builder *t, const struct promela_expr *e,
                              const struct ir_expr *value) {
   return e->kind == PROMELA_CONST ||
-         (e->kind >= PROMELA_NEG && e->kind <= PROMELA_COND && value->kind == IR_CONST &&
+         (ir_is_operator(promela_operator(e)) && value->kind == IR_CONST &&
           promela_departs(t->l->model, t->l->diag, e->span,
                           "the trace compares this value; in Spin it matches any"));
 }

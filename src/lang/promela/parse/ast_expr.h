@@ -2,6 +2,7 @@
 #ifndef CAIRN_LANG_PROMELA_PARSE_AST_EXPR_H
 #define CAIRN_LANG_PROMELA_PARSE_AST_EXPR_H
 
+#include "ir/operators.h"
 #include "lang/promela/parse/ast_decl.h"
 
 struct promela_label;
@@ -17,10 +18,8 @@ struct promela_label;
  *  PRIORITY      -                    _priority, of this process
  *  SCRATCH       -                    `_`: only as the target of a receive or an assignment;
  *                                     the value is dropped
- *  NEG CPL NOT   a                    -a  ~a  !a
- *  MUL .. BOR    a, b                 as in C; DIV and MOD towards zero, SHR keeps the sign
- *  AND OR        a, b                 0 or 1, lazy from the left
- *  COND          a, b, c              (a -> b : c), lazy
+ *  operators     a, b, c by arity     as in ir/operators.def; COND is (a -> b : c), and IMPLY
+ *                                     does not occur
  *  LEN           a                    messages in channel a
  *  EMPTY NEMPTY FULL NFULL
  *                a                    0 or 1
@@ -51,6 +50,8 @@ struct promela_label;
  * Executability: the statement EXPR is enabled if its value is not 0. */
 enum promela_expr_kind {
   PROMELA_CONST,
+#define OPERATOR(id, ...) PROMELA_##id = IR_##id,
+#include "ir/operators.def"
   PROMELA_VARIABLE,
   PROMELA_FIELD,
   PROMELA_PID_VALUE,
@@ -58,28 +59,6 @@ enum promela_expr_kind {
   PROMELA_LAST,
   PROMELA_PRIORITY,
   PROMELA_SCRATCH,
-  PROMELA_NEG,
-  PROMELA_CPL,
-  PROMELA_NOT,
-  PROMELA_MUL,
-  PROMELA_DIV,
-  PROMELA_MOD,
-  PROMELA_ADD,
-  PROMELA_SUB,
-  PROMELA_SHL,
-  PROMELA_SHR,
-  PROMELA_LT,
-  PROMELA_LE,
-  PROMELA_GT,
-  PROMELA_GE,
-  PROMELA_EQ,
-  PROMELA_NE,
-  PROMELA_BAND,
-  PROMELA_BXOR,
-  PROMELA_BOR,
-  PROMELA_AND,
-  PROMELA_OR,
-  PROMELA_COND,
   PROMELA_LEN,
   PROMELA_EMPTY,
   PROMELA_NEMPTY,
@@ -125,5 +104,11 @@ struct promela_expr {
   struct promela_expr *priority;
   const char *text, *precondition;
 };
+
+/* The operator of the IR, or IR_CONST if the expression has none. */
+static inline enum ir_expr_kind promela_operator(const struct promela_expr *e) {
+  return e->kind > PROMELA_CONST && e->kind < PROMELA_VARIABLE ? (enum ir_expr_kind)e->kind
+                                                               : IR_CONST;
+}
 
 #endif

@@ -26,7 +26,7 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
   }
   if (e->kind == PROMELA_EQ || e->kind == PROMELA_NE)
     promela_warn_of_comparison(p, e);
-  if (e->kind >= PROMELA_LT && e->kind <= PROMELA_NE)
+  if (ir_is_comparison(promela_operator(e)))
     promela_warn_of_constant(p, e);
   if (e->kind == PROMELA_RUN && !may_run) {
     if (promela_error(p, promela_position_of(e), "'run' must be the whole of its expression"))

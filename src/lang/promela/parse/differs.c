@@ -41,7 +41,8 @@ static void note_number(struct promela_parser *p, const struct promela_expr *e) 
 }
 
 void promela_note_expr(struct promela_parser *p, const struct promela_expr *e) {
-  if ((e->kind >= PROMELA_MUL && e->kind < PROMELA_AND) || e->kind == PROMELA_VARIABLE) {
+  const enum ir_expr_kind op = promela_operator(e);
+  if ((ir_arity(op) == 2 && !ir_operator_is(op, IR_LAZY)) || e->kind == PROMELA_VARIABLE) {
     note_number(p, e->a);
     note_number(p, e->b);
   }

@@ -3,33 +3,24 @@
  *   condition  expr, but empty full nempty nfull are allowed under && and ||
  *   expr       unary {operator expr}; all operators associate to the left
  *
- * From lowest to highest precedence: <-> and -> (formulas and the command line), ||, &&, U W V
- * (formulas), |, ^, &, == !=, comparisons, shifts, + -, * / %, then the unary - ~ !. The unary
- * [] <> X bind less tightly than | and all above it: [] x == 1 means [] (x == 1).
+ * Precedences are those of ir/operators.def. <-> and -> (formulas and the command line) have
+ * the lowest, and U W V (formulas) are between && and |. The unary [] <> X bind less tightly
+ * than | and all above it: [] x == 1 means [] (x == 1).
  */
 #include "lang/ltl/mistakes.h"
 #include "lang/promela/parse/parser.h"
 
 struct binary_op {
-  enum promela_token_kind token;
   enum promela_expr_kind kind;
   int precedence;
 };
 
-static const struct binary_op operators[] = {
-    {PROMELA_T_OR, PROMELA_OR, 2},      {PROMELA_T_AND, PROMELA_AND, 3},
-    {PROMELA_T_BOR, PROMELA_BOR, 5},    {PROMELA_T_BXOR, PROMELA_BXOR, 6},
-    {PROMELA_T_BAND, PROMELA_BAND, 7},  {PROMELA_T_EQ, PROMELA_EQ, 8},
-    {PROMELA_T_NE, PROMELA_NE, 8},      {PROMELA_T_LT, PROMELA_LT, 9},
-    {PROMELA_T_LE, PROMELA_LE, 9},      {PROMELA_T_GT, PROMELA_GT, 9},
-    {PROMELA_T_GE, PROMELA_GE, 9},      {PROMELA_T_SHL, PROMELA_SHL, 10},
-    {PROMELA_T_SHR, PROMELA_SHR, 10},   {PROMELA_T_PLUS, PROMELA_ADD, 11},
-    {PROMELA_T_MINUS, PROMELA_SUB, 11}, {PROMELA_T_STAR, PROMELA_MUL, 12},
-    {PROMELA_T_SLASH, PROMELA_DIV, 12}, {PROMELA_T_PERCENT, PROMELA_MOD, 12},
-};
+static struct binary_op from_table(enum ir_expr_kind kind) {
+  return (struct binary_op){(enum promela_expr_kind)kind, ir_operators[kind].precedence};
+}
 
 /* The lowest precedence in the operand of [], <> or X: that of `|`, just above U, W and V. */
-#define STATE_PRECEDENCE 5
+#define STATE_PRECEDENCE (ir_operators[IR_BOR].precedence)
 
 struct word_op {
   const char *text;
@@ -81,21 +72,21 @@ static uint32_t binary_operator(struct promela_parser *p, struct binary_op *op) 
   *op = (struct binary_op){0};
   if (p->in_formula || p->is_command_line) {
     if (promela_at(p, PROMELA_T_ARROW)) {
-      *op = (struct binary_op){PROMELA_T_ARROW, PROMELA_IMPLIES, 1};
+      *op = (struct binary_op){PROMELA_IMPLIES, 1};
       return 1;
     }
     if (at_pair(p, PROMELA_T_LT, PROMELA_T_ARROW)) {
-      *op = (struct binary_op){PROMELA_T_ARROW, PROMELA_EQUIVALENT, 1};
+      *op = (struct binary_op){PROMELA_EQUIVALENT, 1};
       return 2;
     }
   }
   if (p->in_formula) {
     if (promela_at(p, PROMELA_T_SLASH) && promela_token_is(promela_peek(p), "\\")) {
-      *op = (struct binary_op){PROMELA_T_AND, PROMELA_AND, 3};
+      *op = from_table(IR_AND);
       return 2;
     }
     if (promela_token_is(&p->token, "\\") && promela_peek(p)->kind == PROMELA_T_SLASH) {
-      *op = (struct binary_op){PROMELA_T_OR, PROMELA_OR, 2};
+      *op = from_table(IR_OR);
       return 2;
     }
     if (promela_at(p, PROMELA_T_NAME))
@@ -106,12 +97,8 @@ static uint32_t binary_operator(struct promela_parser *p, struct binary_op *op) 
           return 1;
         }
   }
-  for (size_t i = 0; i < COUNT(operators); i++)
-    if (operators[i].token == p->token.kind) {
-      *op = operators[i];
-      return 1;
-    }
-  return 0;
+  *op = from_table(promela_binary_operator(p->token.kind));
+  return op->precedence > 0;
 }
 
 /* The kinds in this range are empty, nempty, full and nfull. */
@@ -146,8 +133,8 @@ static bool set_height(struct promela_parser *p, struct promela_expr *e) {
   return promela_stop(p);
 }
 
-/* The node of a binary operator, or NULL after an error. Its type is bool for && and ||, the
- * comparisons (the kinds LT to NE) and the operators of formulas (from ALWAYS on). */
+/* The node of a binary operator, or NULL after an error. The kinds from ALWAYS on are the
+ * operators of formulas. */
 static struct promela_expr *new_binary(struct promela_parser *p, const struct binary_op *op,
                                        struct promela_expr *a, struct promela_expr *b) {
   const bool is_logical = op->kind == PROMELA_AND || op->kind == PROMELA_OR;
@@ -158,8 +145,7 @@ static struct promela_expr *new_binary(struct promela_parser *p, const struct bi
   e->b = b;
   /* `random` is unused for AND and OR, so it records whether they contain a channel test. */
   e->random = is_logical && (has_channel_test(a) || has_channel_test(b));
-  if (op->kind == PROMELA_AND || op->kind == PROMELA_OR ||
-      (op->kind >= PROMELA_LT && op->kind <= PROMELA_NE) || op->kind >= PROMELA_ALWAYS)
+  if (ir_operator_is(promela_operator(e), IR_BOOLEAN) || op->kind >= PROMELA_ALWAYS)
     e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
   return set_height(p, e) ? e : NULL;
 }
@@ -264,7 +250,7 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
   for (uint32_t i = 0; i < (twice ? 2u : 1u); i++) {
     e = promela_new_expr(p, kind, sign.position);
     e->a = a;
-    if (kind == PROMELA_NOT || kind >= PROMELA_ALWAYS)
+    if (ir_operator_is(promela_operator(e), IR_BOOLEAN) || kind >= PROMELA_ALWAYS)
       e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
     if (!set_height(p, e))
       return NULL;
@@ -275,67 +261,17 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
 
 /* ---- constants ---- */
 
-static int32_t wrap(int64_t value) {
-  return (int32_t)(uint32_t)(uint64_t)value;
-}
-
-static bool fold_binary(enum promela_expr_kind kind, int32_t a, int32_t b, int32_t *value) {
-  switch (kind) {
-  case PROMELA_ADD:
-    *value = wrap((int64_t)a + b);
-    return true;
-  case PROMELA_SUB:
-    *value = wrap((int64_t)a - b);
-    return true;
-  case PROMELA_MUL:
-    *value = wrap((int64_t)a * b);
-    return true;
-  case PROMELA_DIV:
-  case PROMELA_MOD:
-    if (b == 0)
-      return false;
-    *value = wrap(kind == PROMELA_DIV ? (int64_t)a / b : (int64_t)a % b);
-    return true;
-  case PROMELA_SHL:
-  case PROMELA_SHR:
-    if (b < 0 || b > 31)
-      return false;
-    *value = kind == PROMELA_SHL ? wrap((int64_t)((uint64_t)(uint32_t)a << b)) : a >> b;
-    return true;
-  case PROMELA_BAND:
-    *value = a & b;
-    return true;
-  case PROMELA_BOR:
-    *value = a | b;
-    return true;
-  case PROMELA_BXOR:
-    *value = a ^ b;
-    return true;
-  default:
-    return false;
-  }
-}
-
-/* Evaluates arithmetic and bit operations on constants, wrapping at 32 bits. False for anything
- * else, for division by zero, and for a shift out of range. The kinds from MUL to BOR are the
- * binary operators other than && and ||. */
+/* Evaluates arithmetic and bit operations on constants. False for anything else, and for a
+ * model error. */
 bool promela_fold(const struct promela_expr *e, int32_t *value) {
-  int32_t a;
-  int32_t b;
-  switch (e->kind) {
-  case PROMELA_CONST:
+  const enum ir_expr_kind op = promela_operator(e);
+  int32_t a, b = 0;
+  if (e->kind == PROMELA_CONST) {
     *value = e->value;
     return true;
-  case PROMELA_NEG:
-  case PROMELA_CPL:
-    if (!promela_fold(e->a, &a))
-      return false;
-    *value = e->kind == PROMELA_NEG ? wrap(-(int64_t)a) : ~a;
-    return true;
-  default:
-    return e->kind >= PROMELA_MUL && e->kind <= PROMELA_BOR && promela_fold(e->a, &a) &&
-           promela_fold(e->b, &b) && fold_binary(e->kind, a, b, value);
   }
+  return ir_is_operator(op) && !ir_operator_is(op, IR_BOOLEAN) && promela_fold(e->a, &a) &&
+         (e->b == NULL || promela_fold(e->b, &b)) && ir_fold(op, a, b, value);
 }
 
 /* constant: an expression of numbers | one scalar with a constant initial value */

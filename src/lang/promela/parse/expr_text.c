@@ -10,33 +10,12 @@ struct writer {
   uint32_t n, capacity;
 };
 
-/* The operator, function or predefined name of each kind. */
+/* The operator, function or predefined name of each kind that ir/operators.def lacks. */
 static const char *const words[] = {[PROMELA_PID_VALUE] = "_pid",
                                     [PROMELA_NR_PR] = "_nr_pr",
                                     [PROMELA_LAST] = "_last",
                                     [PROMELA_PRIORITY] = "_priority",
                                     [PROMELA_SCRATCH] = "_",
-                                    [PROMELA_NEG] = "-",
-                                    [PROMELA_CPL] = "~",
-                                    [PROMELA_NOT] = "!",
-                                    [PROMELA_MUL] = " * ",
-                                    [PROMELA_DIV] = " / ",
-                                    [PROMELA_MOD] = " % ",
-                                    [PROMELA_ADD] = " + ",
-                                    [PROMELA_SUB] = " - ",
-                                    [PROMELA_SHL] = " << ",
-                                    [PROMELA_SHR] = " >> ",
-                                    [PROMELA_LT] = " < ",
-                                    [PROMELA_LE] = " <= ",
-                                    [PROMELA_GT] = " > ",
-                                    [PROMELA_GE] = " >= ",
-                                    [PROMELA_EQ] = " == ",
-                                    [PROMELA_NE] = " != ",
-                                    [PROMELA_BAND] = " & ",
-                                    [PROMELA_BXOR] = " ^ ",
-                                    [PROMELA_BOR] = " | ",
-                                    [PROMELA_AND] = " && ",
-                                    [PROMELA_OR] = " || ",
                                     [PROMELA_LEN] = "len",
                                     [PROMELA_EMPTY] = "empty",
                                     [PROMELA_NEMPTY] = "nempty",
@@ -48,8 +27,8 @@ static const char *const words[] = {[PROMELA_PID_VALUE] = "_pid",
                                     [PROMELA_TIMEOUT] = "timeout",
                                     [PROMELA_NP] = "np_",
                                     [PROMELA_EVAL] = "eval",
-                                    [PROMELA_IMPLIES] = " -> ",
-                                    [PROMELA_EQUIVALENT] = " <-> "};
+                                    [PROMELA_IMPLIES] = "->",
+                                    [PROMELA_EQUIVALENT] = "<->"};
 
 static void put(struct writer *w, const char *text) {
   for (; text != NULL && *text != '\0'; text++)
@@ -73,10 +52,15 @@ static void put_operand(struct writer *w, const struct promela_expr *e) {
 }
 
 static void put_operator(struct writer *w, const struct promela_expr *e) {
+  const char *sign = ir_operators[promela_operator(e)].spelling;
+  const char *word = sign != NULL ? sign : words[e->kind];
+  const char *space = e->b != NULL && word != NULL ? " " : "";
   if (e->b != NULL)
     put_operand(w, e->a);
-  put(w, words[e->kind]);
-  if (e->b != NULL || (e->kind >= PROMELA_NEG && e->kind <= PROMELA_NOT))
+  put(w, space);
+  put(w, word);
+  put(w, space);
+  if (e->b != NULL || sign != NULL)
     put_operand(w, e->b != NULL ? e->b : e->a);
   else
     put_between(w, "(", e->a, ")");

@@ -80,7 +80,7 @@ static const struct promela_variable *variable_of(const struct promela_expr *e) 
 }
 
 static bool is_order(const struct promela_expr *e) {
-  return e->kind >= PROMELA_LT && e->kind <= PROMELA_GE;
+  return ir_is_order(promela_operator(e));
 }
 
 static bool is_equality(const struct promela_expr *e) {
@@ -102,8 +102,7 @@ static bool is_in_property(const struct promela_parser *p) {
 /* Outside properties, a guard such as `i >= 0` is usually just redundant, and only a test for a
  * value that cannot occur is reported. */
 void promela_warn_of_constant(struct promela_parser *p, const struct promela_expr *e) {
-  static const enum ir_expr_kind op[] = {IR_LT, IR_LE, IR_GT, IR_GE, IR_EQ, IR_NE};
-  struct comparison c = {.span = e->span, .op = op[e->kind - PROMELA_LT]};
+  struct comparison c = {.span = e->span, .op = promela_operator(e)};
   if (is_chain(e) && is_new(p, e->span, COMPARISON)) {
     comparison_warn_chain(p->diag, e->span, "&&");
     is_new(p, e->a->span, COMPARISON); /* its first link needs no warning of its own */

@@ -23,19 +23,6 @@ struct value {
   bool is_unsigned; /* as in C, this makes the other operand unsigned too */
 };
 
-struct binary_op {
-  enum promela_token_kind kind;
-  int precedence;
-};
-
-static const struct binary_op operators[] = {
-    {PROMELA_T_OR, 1},     {PROMELA_T_AND, 2},      {PROMELA_T_BOR, 3},   {PROMELA_T_BXOR, 4},
-    {PROMELA_T_BAND, 5},   {PROMELA_T_EQ, 6},       {PROMELA_T_NE, 6},    {PROMELA_T_LT, 7},
-    {PROMELA_T_LE, 7},     {PROMELA_T_GT, 7},       {PROMELA_T_GE, 7},    {PROMELA_T_SHL, 8},
-    {PROMELA_T_SHR, 8},    {PROMELA_T_PLUS, 9},     {PROMELA_T_MINUS, 9}, {PROMELA_T_STAR, 10},
-    {PROMELA_T_SLASH, 10}, {PROMELA_T_PERCENT, 10},
-};
-
 static struct value read_conditional(struct reader *r, bool evaluated);
 
 static bool is_at(const struct reader *r, enum promela_token_kind kind) {
@@ -170,11 +157,10 @@ static struct value shift(struct value a, bool left, struct value b) {
   return a;
 }
 
-static int compare(struct value a, struct value b) {
-  if (a.is_unsigned || b.is_unsigned)
-    return ((uint64_t)a.number > (uint64_t)b.number) -
-           ((uint64_t)a.number < (uint64_t)b.number);
-  return (a.number > b.number) - (a.number < b.number);
+static unsigned outcome(struct value a, struct value b) {
+  const bool is_less = a.is_unsigned || b.is_unsigned ? (uint64_t)a.number < (uint64_t)b.number
+                                                      : a.number < b.number;
+  return is_less ? IR_LESS : a.number == b.number ? IR_EQUAL : IR_GREATER;
 }
 
 static int64_t compute(enum promela_token_kind kind, uint64_t a, uint64_t b) {
@@ -196,23 +182,14 @@ static int64_t compute(enum promela_token_kind kind, uint64_t a, uint64_t b) {
 
 static struct value apply(struct reader *r, enum promela_token_kind kind, struct value a,
                           struct value b, bool evaluated) {
+  const enum ir_expr_kind op = promela_binary_operator(kind);
+  if (ir_is_comparison(op))
+    return signed_value(ir_operator_is(op, outcome(a, b)));
   switch (kind) {
   case PROMELA_T_OR:
     return signed_value(a.number != 0 || b.number != 0);
   case PROMELA_T_AND:
     return signed_value(a.number != 0 && b.number != 0);
-  case PROMELA_T_EQ:
-    return signed_value(a.number == b.number);
-  case PROMELA_T_NE:
-    return signed_value(a.number != b.number);
-  case PROMELA_T_LT:
-    return signed_value(compare(a, b) < 0);
-  case PROMELA_T_LE:
-    return signed_value(compare(a, b) <= 0);
-  case PROMELA_T_GT:
-    return signed_value(compare(a, b) > 0);
-  case PROMELA_T_GE:
-    return signed_value(compare(a, b) >= 0);
   case PROMELA_T_SHL:
   case PROMELA_T_SHR:
     return shift(a, kind == PROMELA_T_SHL, b);
@@ -225,24 +202,21 @@ static struct value apply(struct reader *r, enum promela_token_kind kind, struct
   }
 }
 
-static const struct binary_op *operator_at(const struct reader *r) {
-  if (r->at < r->end)
-    for (size_t i = 0; i < sizeof operators / sizeof operators[0]; i++)
-      if (operators[i].kind == r->at->kind)
-        return &operators[i];
-  return NULL;
+/* The precedence of the next token if it is a binary operator of C, or else 0. */
+static int precedence_at(const struct reader *r) {
+  const enum ir_expr_kind op = r->at < r->end ? promela_binary_operator(r->at->kind) : IR_CONST;
+  return ir_operator_is(op, IR_IN_C) ? ir_operators[op].precedence : 0;
 }
 
 /* binary: unary {operator binary}, for operators of at least this precedence */
 static struct value read_binary(struct reader *r, int precedence, bool evaluated) {
   struct value value = read_unary(r, evaluated);
-  const struct binary_op *op;
-  while (!r->pp->failed && (op = operator_at(r)) != NULL && op->precedence >= precedence) {
-    r->at++;
-    const bool decided = (op->kind == PROMELA_T_AND && value.number == 0) ||
-                         (op->kind == PROMELA_T_OR && value.number != 0);
-    const struct value right = read_binary(r, op->precedence + 1, evaluated && !decided);
-    value = apply(r, op->kind, value, right, evaluated);
+  for (int own; !r->pp->failed && (own = precedence_at(r)) >= precedence;) {
+    const enum promela_token_kind kind = r->at++->kind;
+    const bool decided = (kind == PROMELA_T_AND && value.number == 0) ||
+                         (kind == PROMELA_T_OR && value.number != 0);
+    const struct value right = read_binary(r, own + 1, evaluated && !decided);
+    value = apply(r, kind, value, right, evaluated);
   }
   return value;
 }

@@ -39,6 +39,18 @@ static const struct punctuator punctuators[] = {
     {"^", PROMELA_T_BXOR},         {"|", PROMELA_T_BOR},
 };
 
+enum ir_expr_kind promela_binary_operator(enum promela_token_kind token) {
+  static const enum ir_expr_kind kind[PROMELA_TOKENS] = {
+      [PROMELA_T_PLUS] = IR_ADD,  [PROMELA_T_MINUS] = IR_SUB,   [PROMELA_T_STAR] = IR_MUL,
+      [PROMELA_T_SLASH] = IR_DIV, [PROMELA_T_PERCENT] = IR_MOD, [PROMELA_T_SHL] = IR_SHL,
+      [PROMELA_T_SHR] = IR_SHR,   [PROMELA_T_LT] = IR_LT,       [PROMELA_T_LE] = IR_LE,
+      [PROMELA_T_GT] = IR_GT,     [PROMELA_T_GE] = IR_GE,       [PROMELA_T_EQ] = IR_EQ,
+      [PROMELA_T_NE] = IR_NE,     [PROMELA_T_BAND] = IR_BAND,   [PROMELA_T_BXOR] = IR_BXOR,
+      [PROMELA_T_BOR] = IR_BOR,   [PROMELA_T_AND] = IR_AND,     [PROMELA_T_OR] = IR_OR,
+  };
+  return kind[token];
+}
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static bool is_digit(char c) {

@@ -174,23 +174,6 @@ static bool continues_line(enum promela_token_kind kind) {
   case PROMELA_T_SEMICOLON:
   case PROMELA_T_ARROW:
   case PROMELA_T_UNLESS:
-  case PROMELA_T_PLUS:
-  case PROMELA_T_STAR:
-  case PROMELA_T_SLASH:
-  case PROMELA_T_PERCENT:
-  case PROMELA_T_SHL:
-  case PROMELA_T_SHR:
-  case PROMELA_T_LT:
-  case PROMELA_T_LE:
-  case PROMELA_T_GT:
-  case PROMELA_T_GE:
-  case PROMELA_T_EQ:
-  case PROMELA_T_NE:
-  case PROMELA_T_BAND:
-  case PROMELA_T_BXOR:
-  case PROMELA_T_BOR:
-  case PROMELA_T_AND:
-  case PROMELA_T_OR:
   case PROMELA_T_ASSIGN:
   case PROMELA_T_COMMA:
   case PROMELA_T_DOT:
@@ -203,7 +186,7 @@ static bool continues_line(enum promela_token_kind kind) {
   case PROMELA_T_OF:
     return true;
   default:
-    return false;
+    return kind != PROMELA_T_MINUS && promela_binary_operator(kind) != IR_CONST;
   }
 }
 

@@ -8,6 +8,7 @@
 #define CAIRN_LANG_PROMELA_TEXT_TOKEN_H
 
 #include "base/diag.h"
+#include "ir/operators.h"
 #include "lang/promela/parse/ast.h"
 
 /* Limits. Exceeding one is an error. */
@@ -234,5 +235,8 @@ struct promela_pp_options {  /* what the command line adds to the text */
 bool promela_preprocess(struct arena *, struct diag *, const struct source *,
                         struct promela_pp_options, struct promela_tokens *,
                         struct arena **tokens);
+
+/* The binary operator that a token stands for, or IR_CONST. */
+enum ir_expr_kind promela_binary_operator(enum promela_token_kind);
 
 #endif

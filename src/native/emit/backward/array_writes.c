@@ -45,11 +45,11 @@ bool pred_reads_location(const struct ir_expr *e) {
 }
 
 /* True if the expressions are structurally equal, and so have the same value in every state.
- * Promela's special kinds, which follow IR_COND, never count as equal. */
+ * Promela's special kinds never count as equal. */
 static bool is_same(const struct ir_expr *a, const struct ir_expr *b, uint32_t depth) {
   if (a == NULL || b == NULL)
     return a == b;
-  if (a->kind != b->kind || a->kind > IR_COND || depth == MAX_DEPTH)
+  if (a->kind != b->kind || ir_is_special(a->kind) || depth == MAX_DEPTH)
     return false;
   switch (a->kind) {
   case IR_CONST:

@@ -28,8 +28,8 @@ static bool reads_only(const struct pred_gen *b, const struct ir_expr *e,
     return true;
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
     return e->variable->is_const ? reads_only(b, e->a, at) : is_the_unknown(b, e, at);
-  return e->kind >= IR_NOT && e->kind <= IR_COND && reads_only(b, e->a, at) &&
-         reads_only(b, e->b, at) && reads_only(b, ir_third(e), at);
+  return ir_is_operator(e->kind) && reads_only(b, e->a, at) && reads_only(b, e->b, at) &&
+         reads_only(b, ir_third(e), at);
 }
 
 /* The callback of value_of(), which gives every variable the value being tried. */

@@ -155,10 +155,10 @@ static uint64_t n_values(const struct pred_gen *b, const struct pred_slot *at) {
   return values_count(&values);
 }
 
-/* An unknown of the expression, or NULL. Under a binary operator (the kinds between IR_CPL and
- * IR_COND), it prefers the one with fewer values. */
+/* An unknown of the expression, or NULL. Under a binary operator, it prefers the one with fewer
+ * values. */
 static struct pred_slot *smallest_unknown(const struct pred_gen *b, const struct ir_expr *e) {
-  if (e->kind <= IR_CPL || e->kind >= IR_COND)
+  if (ir_arity(e->kind) != 2)
     return unknown_in(b, e);
   struct pred_slot *left = smallest_unknown(b, e->a), *right = smallest_unknown(b, e->b);
   return left == NULL || (right != NULL && n_values(b, right) < n_values(b, left)) ? right
@@ -189,10 +189,10 @@ static struct pred_slot *solvable(const struct pred_gen *b, const struct ir_expr
     struct pred_slot *at = unknown_at(b, e, &certain);
     return certain ? at : NULL;
   }
-  if (e->kind == IR_NEG || e->kind == IR_CPL)
-    return solvable(b, e->a, bits);
-  if (e->kind != IR_ADD && e->kind != IR_SUB && e->kind != IR_BXOR)
+  if (ir_operators[e->kind].inverse == IR_CONST)
     return NULL;
+  if (ir_arity(e->kind) == 1)
+    return solvable(b, e->a, bits);
   const bool left = unknown_in(b, e->a) != NULL;
   if (unknown_in(b, left ? e->b : e->a) != NULL)
     return NULL;
@@ -215,24 +215,21 @@ static void unwind(struct pred_gen *b, const struct ir_expr *e, char want[32]) {
   const uint32_t name = b->names++;
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
     return;
-  if (e->kind == IR_NEG || e->kind == IR_CPL) {
+  const enum ir_expr_kind inverse = ir_operators[e->kind].inverse;
+  if (ir_arity(e->kind) == 1) {
     emit_line(b->e, "const int32_t w%u = (int32_t)(%s(uint32_t)%s);", name,
-              e->kind == IR_NEG ? "0u - " : "~", want);
+              inverse == IR_NEG ? "0u - " : ir_operators[inverse].spelling, want);
     snprintf(want, 32, "w%u", name);
     unwind(b, e->a, want);
     return;
   }
   const bool left = unknown_in(b, e->a) != NULL;
   operand(b, left ? e->b : e->a, other);
-  if (e->kind == IR_SUB && !left)
-    emit_line(b->e, "const int32_t w%u = (int32_t)((uint32_t)%s - (uint32_t)%s);", name, other,
-              want);
-  else
-    emit_line(b->e, "const int32_t w%u = (int32_t)((uint32_t)%s %c (uint32_t)%s);", name, want,
-              e->kind == IR_ADD   ? '-'
-              : e->kind == IR_SUB ? '+'
-                                  : '^',
-              other);
+  const bool is_reapplied = !left && !ir_operator_is(e->kind, IR_COMMUTATIVE);
+  emit_line(b->e, "const int32_t w%u = (int32_t)((uint32_t)%s %s (uint32_t)%s);", name,
+            is_reapplied ? other : want,
+            ir_operators[is_reapplied ? e->kind : inverse].spelling,
+            is_reapplied ? want : other);
   snprintf(want, 32, "w%u", name);
   unwind(b, left ? e->a : e->b, want);
 }

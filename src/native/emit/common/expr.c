@@ -84,7 +84,6 @@ static uint32_t lower_variable(struct emit *e, const struct emit_context *in,
 static bool is_truth(const struct ir_expr *x) {
   switch (x->kind) {
   case IR_AT:
-  case IR_NOT:
   case IR_LOCATED:
   case IR_ENABLED:
   case IR_STUCK:
@@ -95,7 +94,7 @@ static bool is_truth(const struct ir_expr *x) {
   case IR_TIMEOUT:
     return true;
   default:
-    return (x->kind >= IR_LT && x->kind <= IR_NE) || (x->kind >= IR_AND && x->kind <= IR_IMPLY);
+    return ir_operator_is(x->kind, IR_BOOLEAN);
   }
 }
 
@@ -125,21 +124,12 @@ static uint32_t lower_unary(struct emit *e, const struct emit_context *in,
     put(e, ir_wraps(x) ? ")" : "");
     return 1 + height;
   default:
-    put(e, "~");
+    put(e, ir_operators[x->kind].spelling);
     return 1 + lower(e, in, x->a, false);
   }
 }
 
-static const char *operator_of(enum ir_expr_kind kind) {
-  static const char *const sign[] = {
-      [IR_MUL] = "*",  [IR_DIV] = "/",  [IR_MOD] = "%", [IR_ADD] = "+",   [IR_SUB] = "-",
-      [IR_SHL] = "<<", [IR_SHR] = ">>", [IR_LT] = "<",  [IR_LE] = "<=",   [IR_GT] = ">",
-      [IR_GE] = ">=",  [IR_EQ] = "==",  [IR_NE] = "!=", [IR_BAND] = "&",  [IR_BXOR] = "^",
-      [IR_BOR] = "|",  [IR_AND] = "&&", [IR_OR] = "||", [IR_IMPLY] = "||"};
-  return sign[kind];
-}
-
-/* Appends the right operand of a division or shift, with a check if it needs one. */
+/* Appends the right operand, with a check if it needs one. */
 static uint32_t lower_checked(struct emit *e, const struct emit_context *in,
                               const struct ir_expr *x) {
   size_t from = e->expr.length;
@@ -153,39 +143,46 @@ static bool may_trap(const struct ir_expr *x) {
   return ir_range(x->a).low == INT32_MIN && b.low <= -1 && b.high >= -1;
 }
 
-static uint32_t lower_division(struct emit *e, const struct emit_context *in,
-                               const struct ir_expr *x) {
-  bool trap = may_trap(x);
-  if (trap) {
+/* The C function that computes an operator; NULL if C's own operator does. One that C lacks is
+ * defined on first use. */
+static const char *function_of(struct emit *e, const struct ir_expr *x) {
+  const struct ir_operator *op = &ir_operators[x->kind];
+  if ((x->kind == IR_DIV || x->kind == IR_MOD) && may_trap(x)) {
     e->helpers |= x->kind == IR_DIV ? EMIT_DIVIDE : EMIT_MODULO;
-    put(e, x->kind == IR_DIV ? "divide(" : "modulo(");
+    return x->kind == IR_DIV ? "divide" : "modulo";
   }
+  if (op->facts & IR_IN_C)
+    return NULL;
+  const char *name = arena_printf(e->arena, "operator_%s", op->name);
+  const uint32_t end = (uint32_t)e->tables.length;
+  if (emit_number(e, op, STEP_FUNCTION, end) == end)
+    text_printf(&e->tables, "static __attribute__((unused)) int32_t %s(int32_t a%s) { %s }\n",
+                name, op->arity == 2 ? ", int32_t b" : "", op->code);
+  return name;
+}
+
+static uint32_t lower_call(struct emit *e, const struct emit_context *in,
+                           const struct ir_expr *x, const char *function) {
+  text_printf(&e->expr, "%s(", function);
   uint32_t height = lower(e, in, x->a, false);
-  text_printf(&e->expr, trap ? ", " : " %s ", operator_of(x->kind));
-  height = max_of(height, lower_checked(e, in, x));
-  put(e, trap ? ")" : "");
+  if (x->b != NULL) {
+    put(e, ", ");
+    height = max_of(height, lower_checked(e, in, x));
+  }
+  put(e, ")");
   return 1 + height;
 }
 
-static uint32_t lower_shift(struct emit *e, const struct emit_context *in,
-                            const struct ir_expr *x) {
-  bool left = x->kind == IR_SHL;
-  put(e, left ? "(int32_t)((uint32_t)" : "");
+/* C does not define the left shift of a negative number, so that is unsigned too. */
+static uint32_t lower_binary(struct emit *e, const struct emit_context *in,
+                             const struct ir_expr *x) {
+  const bool wraps = ir_is_total(x->kind) && ir_wraps(x);
+  const bool is_unsigned = wraps || x->kind == IR_SHL;
+  put(e, is_unsigned ? "(int32_t)((uint32_t)" : "");
   uint32_t height = lower(e, in, x->a, false);
-  text_printf(&e->expr, " %s ", operator_of(x->kind));
+  text_printf(&e->expr, wraps ? " %s (uint32_t)" : " %s ", ir_operators[x->kind].spelling);
   height = max_of(height, lower_checked(e, in, x));
-  put(e, left ? ")" : "");
-  return 1 + height;
-}
-
-static uint32_t lower_arithmetic(struct emit *e, const struct emit_context *in,
-                                 const struct ir_expr *x) {
-  bool wraps = ir_wraps(x);
-  put(e, wraps ? "(int32_t)((uint32_t)" : "");
-  uint32_t height = lower(e, in, x->a, false);
-  text_printf(&e->expr, wraps ? " %s (uint32_t)" : " %s ", operator_of(x->kind));
-  height = max_of(height, lower(e, in, x->b, false));
-  put(e, wraps ? ")" : "");
+  put(e, is_unsigned ? ")" : "");
   return 1 + height;
 }
 
@@ -237,7 +234,7 @@ static uint32_t lower_lazy(struct emit *e, const struct emit_context *in,
   uint32_t height = lower_truth(e, in, x->a, false);
   at.a_end = e->expr.length;
   at.for_b = at.for_c = e->out->length;
-  text_printf(&e->expr, " %s ", operator_of(x->kind));
+  put(e, x->kind == IR_AND ? " && " : " || ");
   size_t right = e->expr.length;
   e->depth++;
   height = 1 + max_of(height, lower_truth(e, in, x->b, false));
@@ -286,26 +283,12 @@ static uint32_t lower_condition(struct emit *e, const struct emit_context *in,
 
 static uint32_t lower_operator(struct emit *e, const struct emit_context *in,
                                const struct ir_expr *x) {
-  switch (x->kind) {
-  case IR_NOT:
-  case IR_NEG:
-  case IR_CPL:
-    return lower_unary(e, in, x);
-  case IR_DIV:
-  case IR_MOD:
-    return lower_division(e, in, x);
-  case IR_SHL:
-  case IR_SHR:
-    return lower_shift(e, in, x);
-  case IR_AND:
-  case IR_OR:
-  case IR_IMPLY:
-    return lower_lazy(e, in, x);
-  case IR_COND:
-    return lower_condition(e, in, x);
-  default:
-    return lower_arithmetic(e, in, x);
-  }
+  if (ir_operator_is(x->kind, IR_LAZY))
+    return x->kind == IR_COND ? lower_condition(e, in, x) : lower_lazy(e, in, x);
+  const char *function = function_of(e, x);
+  if (function != NULL)
+    return lower_call(e, in, x, function);
+  return ir_arity(x->kind) == 1 ? lower_unary(e, in, x) : lower_binary(e, in, x);
 }
 
 static uint32_t lower_leaf(struct emit *e, const struct emit_context *in,
@@ -325,16 +308,12 @@ static uint32_t lower_leaf(struct emit *e, const struct emit_context *in,
   }
 }
 
-/* The kinds are ordered: leaves up to IR_COUNT, operators up to IR_COND, and then the special
- * ones. */
 static uint32_t lower(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                       bool bare) {
   size_t start = e->expr.length, statements = e->out->length;
   uint32_t height;
-  if (x->kind <= IR_COUNT) {
-    height = lower_leaf(e, in, x);
-  } else if (x->kind > IR_COND) {
-    height = e->special(e, in, x);
+  if (!ir_is_operator(x->kind)) {
+    height = ir_is_special(x->kind) ? e->special(e, in, x) : lower_leaf(e, in, x);
   } else {
     put(e, bare ? "" : "(");
     height = lower_operator(e, in, x);

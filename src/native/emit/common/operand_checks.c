@@ -18,10 +18,10 @@ static void check_fault(struct emit *e, const struct emit_context *in, const str
 
 bool emit_check_index(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                       size_t from) {
+  if (!ir_node_may_fail(x))
+    return false;
   struct ir_range r = ir_range(x->a);
   int64_t n = x->variable->length;
-  if (r.low >= 0 && r.high < n)
-    return false;
   char message[160], condition[64];
   snprintf(message, sizeof message, "index of '%.80s' out of range (0 to %lld)",
            x->variable->name, (long long)n - 1);
@@ -45,14 +45,11 @@ bool emit_check_index(struct emit *e, const struct emit_context *in, const struc
 
 bool emit_check_operand(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         size_t from) {
-  struct ir_range r = ir_range(x->b);
-  bool shift = x->kind == IR_SHL || x->kind == IR_SHR;
-  bool never = shift ? r.low >= 0 && r.high <= 31 : r.low > 0 || r.high < 0;
-  bool always = shift ? r.high < 0 || r.low > 31 : r.low == 0 && r.high == 0;
-  if (never)
+  const struct ir_failure *f = ir_operators[x->kind].failure;
+  if (!ir_node_may_fail(x))
     return false;
-  const char *message = shift ? "shift by less than 0 or more than 31" : "division by zero";
-  if (always) {
+  const char *message = f->message;
+  if (ir_fails_for_all(x->kind, ir_range(x->b))) {
     emit_drop(e, from);
     check_fault(e, in, x, message, "1");
     text_puts(&e->expr, "1");
@@ -60,8 +57,12 @@ bool emit_check_operand(struct emit *e, const struct emit_context *in, const str
   }
   char condition[64];
   emit_spill(e, from);
-  snprintf(condition, sizeof condition, shift ? "(uint32_t)%s > 31u" : "%s == 0",
-           spilled(e, from));
+  if (f->is_inside && f->low == f->high)
+    snprintf(condition, sizeof condition, "%s == %d", spilled(e, from), (int)f->low);
+  else
+    snprintf(condition, sizeof condition, "(uint32_t)%s%s %s %uu", spilled(e, from),
+             f->low == 0 ? "" : arena_printf(e->arena, " - %uu", (uint32_t)f->low),
+             f->is_inside ? "<=" : ">", (uint32_t)f->high - (uint32_t)f->low);
   check_fault(e, in, x, message, condition);
   return true;
 }

@@ -11,7 +11,7 @@
 /* Checks the index of an array element against the bounds. */
 bool emit_check_index(struct emit *, const struct emit_context *, const struct ir_expr *element,
                       size_t from);
-/* Checks the right operand of a division, remainder or shift. */
+/* Checks the right operand of an operator. */
 bool emit_check_operand(struct emit *, const struct emit_context *,
                         const struct ir_expr *operation, size_t from);
 

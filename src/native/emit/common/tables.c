@@ -3,6 +3,10 @@
  * A fault or truncation gets one number per construct of the model, however often its code is
  * printed (a receiver's effects appear in each of its handshakes). A constant array becomes a
  * table on first use, because an unused table would raise a warning.
+ *
+ * Faults are numbered nowhere else; the interpreter looks them up (numbering.h). Trails store
+ * the numbers, so the order in which checks are first printed, and which are omitted, must
+ * stay.
  */
 #include "native/emit/emit.h"
 

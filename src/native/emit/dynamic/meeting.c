@@ -25,13 +25,6 @@ enum { MAX_OPERANDS = 256 };
 
 /* ---- choices ---- */
 
-/* The outcomes of comparing a with b for which the comparison holds: bit 0 for less, bit 1 for
- * equal and bit 2 for greater. The table is for <, <=, >, >=, == and !=; other kinds give 0. */
-static unsigned outcomes_of(enum ir_expr_kind kind) {
-  static const unsigned outcomes[] = {1, 3, 4, 6, 2, 5};
-  return kind >= IR_LT && kind <= IR_NE ? outcomes[kind - IR_LT] : 0;
-}
-
 typedef bool same_fn(const struct ir_expr *, const struct ir_expr *);
 
 /* True if both are the same expression of variables, constants and operators. */
@@ -40,7 +33,7 @@ static bool is_same_value(const struct ir_expr *a, const struct ir_expr *b) {
     return a == b;
   if (a->kind == IR_ELEMENT)
     return a->variable == b->variable && is_same_value(a->a, b->a);
-  if (a->kind < IR_NOT || a->kind >= IR_COND)
+  if (!ir_is_operator(a->kind) || a->kind == IR_COND)
     return ir_same_sum(a, b);
   return is_same_value(a->a, b->a) && is_same_value(a->b, b->b);
 }
@@ -53,10 +46,10 @@ static bool are_exclusive(const struct ir_expr *a, const struct ir_expr *b, same
     return false;
   if ((a->kind == IR_NOT && same(a->a, b)) || (b->kind == IR_NOT && same(b->a, a)))
     return true;
-  if (outcomes_of(a->kind) == 0 || outcomes_of(b->kind) == 0 || !same(a->a, b->a))
+  if (!ir_is_comparison(a->kind) || !ir_is_comparison(b->kind) || !same(a->a, b->a))
     return false;
   if (same(a->b, b->b))
-    return (outcomes_of(a->kind) & outcomes_of(b->kind)) == 0;
+    return (ir_outcomes(a->kind) & ir_outcomes(b->kind)) == 0;
   return a->kind == IR_EQ && b->kind == IR_EQ && a->b->kind == IR_CONST &&
          b->b->kind == IR_CONST;
 }
