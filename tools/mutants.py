@@ -131,7 +131,7 @@ def body_of(lines, function):
 def sources(root):
     """(path, base name, text) of each source file, read before any is changed."""
     return [(p, p.name, p.read_text(encoding="utf-8")) for p in sorted((root / "src").rglob("*"))
-            if p.suffix in (".c", ".h", ".inc")]
+            if p.suffix in (".c", ".h", ".inc", ".def")]
 
 
 def places(files, mutant):

@@ -92,7 +92,7 @@ static uint32_t lookup_fault(struct emit *e, const struct ir_expr *x) {
     const struct ir_range index = ir_range(x->a);
     const bool is_certain =
         index.high < 0 || index.low >= (int64_t)v->length || holds_only_channels(e, v);
-    if (index.low < 0 || index.high >= (int64_t)v->length)
+    if (ir_node_may_fail(x))
       snprintf(message, sizeof message, "%sindex of '%.80s' out of range (0 to %lld)",
                is_certain ? "" : "no such channel, or ", v->name, (long long)v->length - 1);
   }

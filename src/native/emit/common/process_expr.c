@@ -15,9 +15,8 @@
  * that. */
 static void check_range(struct emit *e, const struct emit_context *in,
                         const struct ir_expr *x) {
-  struct ir_range r = ir_range(x->a);
   char message[96], name[24];
-  if (r.low >= 0 && r.high < x->value) {
+  if (!ir_node_may_fail(x)) {
     emit_operand(e, in, x->a);
     return;
   }
