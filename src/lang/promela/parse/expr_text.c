@@ -53,12 +53,11 @@ static void put_operand(struct writer *w, const struct promela_expr *e) {
 
 static void put_operator(struct writer *w, const struct promela_expr *e) {
   const char *sign = ir_operators[promela_operator(e)].spelling;
-  const char *word = sign != NULL ? sign : words[e->kind];
-  const char *space = e->b != NULL && word != NULL ? " " : "";
+  const char *space = e->b != NULL ? " " : "";
   if (e->b != NULL)
     put_operand(w, e->a);
   put(w, space);
-  put(w, word);
+  put(w, sign != NULL ? sign : words[e->kind]);
   put(w, space);
   if (e->b != NULL || sign != NULL)
     put_operand(w, e->b != NULL ? e->b : e->a);

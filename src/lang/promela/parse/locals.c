@@ -16,7 +16,8 @@ struct promela_variable *promela_local_named(struct promela_model *model,
   for (uint32_t i = 0; i < p->variables.n; i++) {
     struct promela_variable *v = p->variables.at[i];
     if (strcmp(v->name, name) == 0 &&
-        (best == NULL || (distance(v) < distance(best) && promela_revised(model))))
+        (best == NULL ||
+         (distance(v) < distance(best) && (model == NULL || promela_revised(model)))))
       best = v;
   }
   return best;

@@ -6,7 +6,7 @@
 #include "lang/promela/parse/ast.h"
 
 /* The parameter or variable of the body; or else the first of a block, or else of an inline; or
- * NULL. */
+ * NULL. For a mere message, pass no model, so that no revision is recorded for its trails. */
 struct promela_variable *promela_local_named(struct promela_model *,
                                              const struct promela_proctype *, const char *name);
 

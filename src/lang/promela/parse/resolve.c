@@ -337,6 +337,7 @@ static void resolve_remote(struct promela_parser *p, const struct promela_fixup 
   }
   if (strcmp(fixup->name->text, "_p") == 0 && e->a != NULL && e->b->a == NULL) {
     e->kind = PROMELA_PC_VALUE;
+    e->b = NULL;
     p->model->uses_pc_value = true;
     if (p->model->status_use.source == NULL)
       p->model->status_use = e->span;
@@ -368,10 +369,8 @@ static struct span remote_declaration(const struct promela_expr *e,
     const struct promela_label *label = first_label(name, e->proctype, false);
     return label != NULL ? label->span : (struct span){0};
   }
-  for (uint32_t i = 0; i < e->proctype->variables.n; i++)
-    if (strcmp(e->proctype->variables.at[i]->name, name->text) == 0)
-      return e->proctype->variables.at[i]->span;
-  return (struct span){0};
+  const struct promela_variable *v = promela_local_named(NULL, e->proctype, name->text);
+  return v != NULL ? v->span : (struct span){0};
 }
 
 /* As in Spin, an argument replaces its parameter after `@` and `:` too. */
