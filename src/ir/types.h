@@ -116,6 +116,7 @@ enum ir_expr_kind {
   IR_ELEMENT,
   IR_AT,
   IR_COUNT,
+#define FAILURE(...)
 #define OPERATOR(id, ...) IR_##id,
 #include "ir/operators.def"
   IR_CHECKED,

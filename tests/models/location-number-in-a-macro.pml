@@ -1,5 +1,5 @@
 // expect: verified
 // Reports print the propositions of a macro from the syntax tree, where P[0]:_p is pc_value(0).
-#define ends ((P[0]:_p > 0) U (P[0]:_p == 0))
+#define sane ([] (P[0]:_p >= 0))
 active proctype P() { skip; skip }
-ltl p { ends }
+ltl p { sane }

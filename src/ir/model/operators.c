@@ -13,6 +13,7 @@
 #include "ir/operators.def"
 
 const struct ir_operator ir_operators[IR_EXPR_KINDS] = {
+#define FAILURE(...)
 #define OPERATOR(id, spelling, arity, precedence, failure, facts, neutral, inverse, ...)       \
   [IR_##id] = {#id,        spelling, #__VA_ARGS__, FAILS_##failure, arity,                     \
                precedence, facts,    neutral,      inverse},
@@ -26,6 +27,7 @@ static inline __attribute__((always_inline)) bool fails(const struct ir_failure 
 
 bool ir_fold(enum ir_expr_kind kind, int32_t a, int32_t b, int32_t *value) {
   switch (kind) {
+#define FAILURE(...)
 #define OPERATOR(id, spelling, arity, precedence, failure, ...)                                \
   case IR_##id:                                                                                \
     return (arity) < 3 && !fails(FAILS_##failure, b) && (*value = apply_##id(a, b), true);

@@ -50,6 +50,7 @@ struct promela_label;
  * Executability: the statement EXPR is enabled if its value is not 0. */
 enum promela_expr_kind {
   PROMELA_CONST,
+#define FAILURE(...)
 #define OPERATOR(id, ...) PROMELA_##id = IR_##id,
 #include "ir/operators.def"
   PROMELA_VARIABLE,

@@ -212,7 +212,8 @@ static int precedence_at(const struct reader *r) {
 static struct value read_binary(struct reader *r, int precedence, bool evaluated) {
   struct value value = read_unary(r, evaluated);
   for (int own; !r->pp->failed && (own = precedence_at(r)) >= precedence;) {
-    const enum promela_token_kind kind = r->at++->kind;
+    const enum promela_token_kind kind = r->at->kind;
+    r->at++;
     const bool decided = (kind == PROMELA_T_AND && value.number == 0) ||
                          (kind == PROMELA_T_OR && value.number != 0);
     const struct value right = read_binary(r, own + 1, evaluated && !decided);
