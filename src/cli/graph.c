@@ -16,8 +16,8 @@
 #include "report/format/number.h"
 #include "report/format/outfile.h"
 #include "report/graph/graph.h"
-#include "report/trail/inside.h"
 #include "store/store.h"
+#include "ts/describe/inside.h"
 #include "ts/hash.h"
 #include "ts/product/product.h"
 

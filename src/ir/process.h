@@ -17,6 +17,7 @@ struct ir_location {
   const char *name;
   struct span span;
   unsigned flags;
+  enum ts_location_kind kind;
 };
 
 /* The effects of an edge run in order. With instances they follow its channel operation, and
@@ -62,6 +63,8 @@ struct ir_effect {
 /* The limit on channels that exist at once, where channels are values. */
 #define IR_MAX_CHANNELS 255u
 
+#define IR_TEXT_WIDTH 160 /* bytes of an edge's text that are shown */
+
 enum ir_sync { IR_NO_SYNC, IR_SEND, IR_RECEIVE };
 
 enum ir_edge_flag {
@@ -87,6 +90,7 @@ struct ir_edge {
   const char *shown;          /* the statement's text if that is not the span's, or NULL */
   const char *key;            /* as in struct ts_mover */
   const struct ts_call *call; /* likewise */
+  const char *sync_text;      /* the source text of `sync`, or NULL */
   /* 0, or the number of an escape sequence (`unless`). A location's edges are tried in order.
    * An executable edge with a number disables the later ones that have a different number */
   uint32_t escape;
@@ -162,6 +166,7 @@ struct ir_instance {
   const struct ir_value *argument;     /* initial values of the parameters; NULL: unknown */
   uint32_t first_slot, first_variable; /* of this frame, in the shape */
   uint32_t first_action;               /* filled by ir_actions() */
+  const struct ts_owner *owner;        /* filled by ir_layout() */
 };
 
 /* A process slot: the fixed part of the state vector that holds process number n. The frames of

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/source.h"
+#include "ts/ts.h"
 
 struct ir_process;
 
@@ -24,6 +25,7 @@ struct ir_type {
 
 struct ir_variable {
   const char *name;
+  struct ts_scope scope; /* without an owner */
   struct span span;
   const struct ts_call *call; /* whose body declares it, or NULL */
   const struct ir_type *type;
@@ -38,6 +40,7 @@ struct ir_variable {
   const int32_t *initial;          /* length values, already in range; NULL: zeros */
   const int32_t *original_initial; /* `initial` before optimisation, or NULL if unchanged */
   bool is_hidden;                  /* zero in every stored state; see ir_is_carried() */
+  bool is_internal;                /* as in struct ts_variable */
   /* filled by ir_layout(): */
   uint32_t offset, first_slot, variable;
   uint32_t position; /* with instances: its index among the globals or its owner's variables */
@@ -45,6 +48,7 @@ struct ir_variable {
 
 struct ir_channel {
   const char *name;
+  struct ts_scope scope; /* without an owner */
   struct span span;
   uint32_t capacity; /* messages; 0: rendezvous */
   uint32_t n_fields;

@@ -7,7 +7,7 @@
 #include "library/library.h"
 
 #include "report/trail/steps.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 #include "ts/describe/wording.h"
 
 #include <string.h>
@@ -24,7 +24,8 @@ struct library_steps {
   struct inside inside;
   bool has_inside;
   char text[1200], state_text[WORDING_STATE];
-  struct value value;
+  struct value_name name;
+  struct value_text value;
 };
 
 /* The trail of the error that the last verification found, or NULL. */
@@ -53,8 +54,7 @@ void library_free_steps(struct cairn *c) {
   if (s == NULL)
     return;
   c->steps = NULL;
-  if (s->has_inside)
-    inside_close(&s->inside);
+  inside_close(&s->inside);
   budget_free(s->budget, BUDGET_OTHER, s->state, (size_t)s->capacity * s->stride);
   budget_free(s->budget, BUDGET_OTHER, s->length, s->capacity * sizeof *s->length);
   budget_free(s->budget, BUDGET_OTHER, s->event, s->capacity * sizeof *s->event);
@@ -170,11 +170,15 @@ int cairn_values(struct cairn *c, uint32_t step,
   const uint8_t *state = state_of(s, step);
   for (uint32_t i = 0; i < s->ts->shape->n_slots; i++) {
     library_enter(c);
-    const bool is_shown =
-        value_read(s->ts->shape, i, state, &s->value) && !s->value.is_own_channel;
+    struct value value;
+    const bool is_shown = value_read(s->ts->shape, i, state, &value) && !value.is_own_channel;
+    if (is_shown) {
+      s->name = value_name(&value);
+      s->value = value_text(&value);
+    }
     library_leave(c);
     if (is_shown)
-      call(context, s->value.name, s->value.text);
+      call(context, s->name.at, s->value.at);
   }
   return 0;
 }
@@ -185,10 +189,14 @@ const char *cairn_value(struct cairn *c, uint32_t step, const char *name) {
     return NULL;
   const uint8_t *state = state_of(s, step);
   const char *found = NULL;
+  struct value value;
   library_enter(c);
   for (uint32_t i = 0; i < s->ts->shape->n_slots && found == NULL; i++)
-    if (value_read(s->ts->shape, i, state, &s->value) && strcmp(s->value.name, name) == 0)
-      found = s->value.text;
+    if (value_read(s->ts->shape, i, state, &value) &&
+        strcmp(value_name(&value).at, name) == 0) {
+      s->value = value_text(&value);
+      found = s->value.at;
+    }
   library_leave(c);
   return found;
 }

@@ -3,10 +3,10 @@ page_text = custom_target('page_text', input: ['../native/embed.py', 'result/pag
 report_lib = static_library('report', files(
   'format/chart.c', 'format/diagnostics.c', 'format/json.c', 'format/number.c',
   'format/outfile.c', 'format/table.c',
-  'trail/cause.c', 'trail/cycle.c', 'trail/inside.c', 'trail/propositions.c', 'trail/run_json.c', 'trail/sequence.c',
+  'trail/cause.c', 'trail/cycle.c', 'trail/propositions.c', 'trail/run_json.c', 'trail/sequence.c',
   'trail/sequence_svg.c', 'trail/sequence_text.c', 'trail/steps.c', 'trail/trailfile.c', 'trail/trailhead.c',
   'trail/steps_label.c', 'trail/steps_values.c', 'trail/details.c', 'trail/filter.c', 'trail/sequence_json.c', 'trail/waiters.c',
-  'trail/claim_end.c', 'trail/statements.c', 'trail/trailwrite.c', 'trail/value.c', 'trail/why.c',
+  'trail/claim_end.c', 'trail/statements.c', 'trail/trailwrite.c', 'trail/why.c',
   'trail/writers.c',
   'graph/aut.c', 'graph/dot.c',
   'result/abstracted.c', 'result/advice.c', 'result/answers.c', 'result/audit.c',

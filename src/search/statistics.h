@@ -81,7 +81,9 @@ struct search_wide { /* a level of a decision diagram; none if it has no nodes *
 /* What a proof by abstraction has not kept exact (symbolic/abstraction.h). */
 struct search_abstracted {
   uint32_t n_counters, n_buffers;
-  const char *name[]; /* of the counters, and then of the buffers */
+  struct search_name {
+    const char *exact, *label; /* for programs, and for people */
+  } name[];                    /* of the counters, and then of the buffers */
 };
 
 /* Of the symbolic engine, which counts only `stored`, `deadlocks` and `errors` otherwise. */

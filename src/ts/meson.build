@@ -6,7 +6,7 @@ ts_lib = static_library('ts', files(
   'check/checker.c', 'check/commutation.c', 'check/fingerprints.c', 'check/persistence.c', 'check/por_check.c',
   'check/fair_check.c', 'check/join_check.c', 'check/reduced_graph.c', 'check/removal.c', 'check/stutter_check.c',
   'check/symmetry_check.c', 'check/audit.c', 'check/lockstep.c', 'check/meter.c', 'check/real_sets.c',
-  'describe/explain.c', 'describe/wording.c',
+  'describe/explain.c', 'describe/inside.c', 'describe/value.c', 'describe/wording.c',
   'product/backward.c', 'product/claim_sccs.c', 'product/claim_steps.c', 'product/control.c', 'product/cycle_proviso.c',
   'product/invariant.c', 'product/loop_cuts.c', 'product/open.c',
   'product/product.c', 'product/shape.c',

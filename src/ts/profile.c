@@ -79,8 +79,8 @@ struct profile {
 
 /* The name without its process. */
 static const char *own_name(const struct ts_variable *v) {
-  const char *colon = strchr(v->name, ':');
-  return v->is_location ? "" : colon == NULL ? v->name : colon + 1;
+  const struct ts_owner *owner = v->scope.owner;
+  return v->is_location ? "" : v->name + (owner == NULL ? 0 : strlen(owner->name) + 1);
 }
 
 /* 0 if both stem from one declaration. Without a position, each is a row of its own. */

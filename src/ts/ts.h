@@ -58,13 +58,35 @@ struct ts_call {
   const char **parameter, **argument;
 };
 
+enum ts_location_kind {
+  TS_LABELLED,   /* the source text names it */
+  TS_UNLABELLED, /* it is named after its line */
+  TS_ENDED       /* it follows the last statement */
+};
+
+/* A process with a pid, as the owner of variables, channels and statements. */
+struct ts_owner {
+  const char *name, *type; /* "P[2]" and "P" */
+  uint32_t pid;
+  const uint8_t *kind; /* by control location: enum ts_location_kind */
+};
+
+/* The parts of a qualified name. In "P[2]:n:43[1]", the declared name is "n". */
+struct ts_scope {
+  const struct ts_owner *owner; /* or NULL */
+  /* If an inner block repeats a name: its line, and the length of the declared name. Else 0. */
+  uint32_t line, length;
+};
+
 struct ts_variable { /* a variable, array, control location or channel part */
   const char *name;  /* qualified: "P_0.j" for a local, "P_0" for a location */
+  struct ts_scope scope;
   uint32_t component;
   uint32_t first_slot, n_slots;
   bool is_array, is_location;
-  bool is_unit;   /* of a net: its value says which of the places in `values` has the token */
-  bool is_hidden; /* omitted from reports, because the model prints its own states */
+  bool is_unit;     /* of a net: its value says which of the places in `values` has the token */
+  bool is_hidden;   /* omitted from reports, because the model prints its own states */
+  bool is_internal; /* the number of processes, the type of one, or the counter of a loop */
   /* The pattern for an element's name, with "[]" for each index ("r[].in.a[]"), and the number
    * of values of each index. If NULL, an element is written as the name with one index. */
   const char *element;
@@ -106,16 +128,20 @@ enum ts_mover_role {
   TS_IMPLICIT     /* no statement of the text: it enters a d_step or ends an atomic sequence */
 };
 
-struct ts_mover {             /* one process's part of an action */
-  uint32_t component;         /* the process that moves, or TS_NONE */
-  uint8_t role;               /* enum ts_mover_role */
-  bool may_meet;              /* an event that begins with it may have a rendezvous */
-  uint16_t n_entered;         /* how many of the calls around it begin with it */
-  const char *name;           /* of the process; NULL: use the component's name */
-  const char *from, *to;      /* control locations, or NULL */
-  const char *text;           /* the statement on one line */
-  const char *key;            /* stands for it in trail files; NULL: `text` does */
-  const struct ts_call *call; /* the innermost one around it, or NULL */
+struct ts_mover {               /* one process's part of an action */
+  uint32_t component;           /* the process that moves, or TS_NONE */
+  uint8_t role;                 /* enum ts_mover_role */
+  bool may_meet;                /* an event that begins with it may have a rendezvous */
+  uint16_t n_entered;           /* how many of the calls around it begin with it */
+  uint32_t location;            /* the number of `from` */
+  bool may_print;               /* an event that begins with it may execute a print statement */
+  const struct ts_owner *owner; /* or NULL */
+  const char *name;             /* of the process; NULL: use the component's name */
+  const char *from, *to;        /* control locations, or NULL */
+  const char *text;             /* the statement on one line */
+  const char *sync;             /* its channel operation, if the action has two movers */
+  const char *key;              /* stands for it in trail files; NULL: `text` does */
+  const struct ts_call *call;   /* the innermost one around it, or NULL */
   struct ts_position position;
 };
 
@@ -195,6 +221,7 @@ struct ts_field { /* of a message */
 /* A channel. In a state, channel number n is the n-th of those that exist there. */
 struct ts_channel {
   const char *name; /* "c[1]", or "P[2]:c" if it is local to a process */
+  struct ts_scope scope;
   uint32_t capacity, n_fields;
   const struct ts_field *field;
   /* Buffered channels only. The channel occupies n_slots slots from `first`, and slot `count`

@@ -162,5 +162,13 @@ def check_from_a_trail_that_names_paths(t):
     t.run("sim", "m.pml", "--from", "m.trail,0", "--chart", "--seed", "1", status=None)
 
 
+def check_chart_labels_a_rendezvous_with_its_operation(t):
+    model = t.file("m.dve", "byte insync; channel c;\n"
+                            "process A { state a; init a; trans a -> a { guard insync == 0; sync c!7; }; }\n"
+                            "process B { byte x; state a; init a; trans a -> a { sync c?x; }; }\nsystem async;\n")
+    said = t.run("sim", model, "--steps", "1", "--chart").stdout
+    assert "c!7" in said and "== 0" not in said, said
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -209,5 +209,21 @@ def check_hints(t):
     assert "--store collapse" in t.run("check", "m.pml", "-DCOLLAPSE").stderr
 
 
+def check_final_state_tells_locations_of_one_name_apart(t):
+    t.file("one.h", "x < 1;\n")
+    t.file("two.h", "x < 2;\n")
+    model = t.file("m.pml", 'byte x = X;\nactive proctype P() {\n#include "two.h"\n#include "one.h"\n}\n')
+    for value, file in [(1, "one.h"), (2, "two.h")]:
+        said = t.run("spin", f"-DX={value}", model).stdout
+        assert f"{file}:1 (state" in said, said
+
+
+def check_channel_has_its_number_in_the_step_that_creates_it(t):
+    model = t.file("m.pml", "chan go = [0] of { bit };\ninit { atomic { run P(); go!1 } }\n"
+                            "proctype P() { chan own = [1] of { byte }; atomic { go?1; own!5 } }\n")
+    said = t.run("spin", "-s", model).stdout
+    assert "Send 5\t-> queue 2 (own)" in said, said
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

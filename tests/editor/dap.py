@@ -246,5 +246,14 @@ def check_mistakes_get_errors(t):
     d.end()
 
 
+def check_change_beyond_the_shown_messages_is_listed(t):
+    d = checked(t, "chan c = [99] of { int }; byte i;\nactive proctype P() {\n"
+                   "  d_step { for (i : 1 .. 98) { c!1000000 }; c!1 };\n  d_step { c??1; c!2 };\n  assert(i == 0)\n}\n")
+    d.launch(model="m.pml")
+    d.go("stepBack")
+    assert list(d.scope("Changed")) == ["c"]
+    d.end()
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -44,11 +44,7 @@ static bool keep_failure(struct recording *r) {
     r->caveat = edge->kind == TS_MODEL_ERROR ? " before the step" : " after the step";
     return true;
   }
-  memcpy(state, d->before, r->stride);
-  const struct ts_event_prefix prefix = {
-      d->action, d->failed != TS_NONE ? d->failed : d->n_steps,
-      .after = state + (r->shape->product_of != NULL ? ts_product_system(state) - state : 0)};
-  return ts_explain_event(d->ts, d->before, &prefix, NULL, d->budget);
+  return details_failing_state(d, state);
 }
 
 bool recording_open(struct recording *r, const struct display *run) {

@@ -4,7 +4,7 @@
 #include "cli/editor/places.h"
 #include "cli/editor/rpc.h"
 
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -220,7 +220,8 @@ json_t *view_scopes(struct view *v, json_int_t frame) {
   return json_pack("{so}", "scopes", scopes);
 }
 
-/* What follows the qualifier of a local of this process, "P[0]:" or "P."; or NULL. */
+/* What follows the qualifier of a local of this process, "P[0]:" or "P."; or NULL. Only the
+ * name ties a variable to a process in a model in C. */
 static const char *local_name(const char *name, const char *process) {
   const size_t n = process == NULL ? 0 : strlen(process);
   return n > 0 && strncmp(name, process, n) == 0 && (name[n] == ':' || name[n] == '.')
@@ -238,11 +239,10 @@ static bool is_local(const struct view *v, const char *name) {
 /* False for the control locations of processes, and for what reports leave out. */
 static bool read_value(const struct view *v, uint32_t position, struct value_cursor at,
                        struct value *out) {
-  const struct ts_shape *shape = v->recording->shape;
-  return value_read_at(shape, at, recording_values(v->recording, position), out) &&
-         !out->is_own_channel && !out->is_internal &&
-         !(shape->variable[shape->slot[at.slot].variable].is_location &&
-           process_named(v, out->name) != NULL);
+  return value_read_at(v->recording->shape, at, recording_values(v->recording, position),
+                       out) &&
+         !out->is_own_channel && !out->variable->is_internal &&
+         !(out->variable->is_location && process_named(v, value_name(out).at) != NULL);
 }
 
 static void add_variable(json_t *list, const char *name, json_t *value) {
@@ -253,11 +253,10 @@ static void add_variable(json_t *list, const char *name, json_t *value) {
 static void add_change(const struct view *v, struct value_cursor at, const struct value *now,
                        json_t *list) {
   struct value old;
-  char label[VALUE_NAME];
   if (v->position > 0 && read_value(v, v->position - 1, at, &old) &&
-      strcmp(old.text, now->text) != 0)
-    add_variable(list, value_label(v->recording->shape, now->name, label),
-                 rpc_text("%s -> %s", old.text, now->text));
+      value_differs(now, old.state))
+    add_variable(list, value_label(now->scope, value_name(now).at).at,
+                 rpc_text("%s -> %s", value_text(&old).at, value_text(now).at));
 }
 
 static void add_propositions(const struct view *v, json_t *list) {
@@ -291,33 +290,26 @@ static void add_parameters(struct view *v, json_int_t frame, json_t *list) {
   }
 }
 
-/* False for the locals of other calls. */
-static bool is_visible(const struct view *v, uint32_t slot, const struct frame *f) {
-  const struct ts_shape *shape = v->recording->shape;
-  return is_within(f->call, shape->variable[shape->slot[slot].variable].call);
-}
-
 json_t *view_variables(struct view *v, json_int_t reference) {
   const enum scope scope = (enum scope)((reference & INT64_MAX) % SCOPES);
   const struct frame frame = frame_of(v, reference / SCOPES);
   const char *process = frame.process;
-  char label[VALUE_NAME];
   json_t *list = json_array();
   struct value value;
   for (struct value_cursor i = {0}; i.slot < v->recording->shape->n_slots;
        value_advance(v->recording->shape, &i)) {
     if (!read_value(v, v->position, i, &value))
       continue;
-    const char *local = local_name(value.name, process);
+    const struct value_name label = value_label(value.scope, value_name(&value).at);
+    const char *local = local_name(label.at, process);
     if (scope == SCOPE_CHANGED)
       add_change(v, i, &value, list);
-    else if (scope == SCOPE_LOCALS ? local != NULL && is_visible(v, i.slot, &frame)
-             : value.is_channel    ? scope == SCOPE_CHANNELS
-                                   : scope == SCOPE_GLOBALS && !is_local(v, value.name))
-      add_variable(
-          list,
-          value_label(v->recording->shape, scope == SCOPE_LOCALS ? local : value.name, label),
-          rpc_text("%s", value.text));
+    else if (scope == SCOPE_LOCALS
+                 ? local != NULL && is_within(frame.call, value.variable->call)
+             : value.channel != NULL ? scope == SCOPE_CHANNELS
+                                     : scope == SCOPE_GLOBALS && !is_local(v, label.at))
+      add_variable(list, scope == SCOPE_LOCALS ? local : label.at,
+                   rpc_text("%s", value_text(&value).at));
   }
   if (scope == SCOPE_LOCALS && process_named(v, process) != NULL)
     add_waits(v, process_named(v, process), list);
@@ -348,13 +340,15 @@ static uint32_t find_local(const struct view *v, const struct frame *f, const ch
   uint32_t found = 0;
   struct value value;
   for (struct value_cursor i = {0}; i.slot < shape->n_slots; value_advance(shape, &i)) {
-    const struct ts_call *call = shape->variable[shape->slot[i.slot].variable].call;
-    const char *local =
-        read_value(v, v->position, i, &value) ? local_name(value.name, f->process) : NULL;
-    if (local == NULL || word_length(local) != n || memcmp(local, word, n) != 0 ||
-        !is_visible(v, i.slot, f) || !is_within(call, nearest))
+    if (!read_value(v, v->position, i, &value))
       continue;
-    const bool is_repeated = local[n] == ':';
+    const struct ts_call *call = value.variable->call;
+    const struct value_name name = value_name(&value);
+    const char *local = local_name(name.at, f->process);
+    if (local == NULL || word_length(local) != n || memcmp(local, word, n) != 0 ||
+        !is_within(f->call, call) || !is_within(call, nearest))
+      continue;
+    const bool is_repeated = value.scope->line > 0;
     found =
         is_repeated && ((found > 0 && call == nearest) || strpbrk(local, "[.") != NULL) ? 2 : 1;
     nearest = call;
@@ -401,28 +395,33 @@ static const char *with_arguments(const struct view *v, const struct ts_call *ca
   return out != NULL && fclose(out) == 0 ? *buffer : text;
 }
 
-/* Writes the expression with its locals qualified, and with the number for `_pid`. No
- * expression can refer to `init` or to a repeated name, so these scalars are replaced by their
- * values. False if a name is ambiguous. */
+/* Writes the qualified form of a local whose declared name has n bytes. No expression can refer
+ * to `init` or to a repeated name, so these scalars are replaced by their values. */
+static void print_local(const struct value *local, const char *process, size_t n, bool is_alone,
+                        FILE *out) {
+  const struct value_name name = value_name(local);
+  const char *end = name.at + strlen(process) + 1 + n;
+  if (local->scope->line > 0 || (*process == ':' && *end == '\0' && !is_alone))
+    fprintf(out, "(%s)", value_text(local).at);
+  else
+    fprintf(out, "%.*s", (int)(end - name.at), name.at);
+}
+
+/* Writes the expression with its locals qualified, and with the number for `_pid`. False if a
+ * name is ambiguous. */
 static bool qualify(const struct view *v, const struct frame *f, const char *text, FILE *out) {
-  const char *process = f->process;
-  const char *pid = process == NULL ? NULL : strrchr(process, '[');
+  const struct ts_waiter *p = process_named(v, f->process);
   struct value local;
   for (const char *at = text; *at != '\0';) {
     const size_t n = word_length(at);
     const uint32_t found =
         n > 0 && !is_selected(v, text, at) ? find_local(v, f, at, &local) : 0;
-    const char *own = found > 0 ? local_name(local.name, process) : NULL;
     if (found > 1)
       return false;
-    if (own != NULL && own[n] == ':')
-      fprintf(out, "(%s)", local.text);
-    else if (own != NULL && *process == ':' && own[n] == '\0')
-      fprintf(out, text[n] == '\0' ? "%s" : "(%s)", text[n] == '\0' ? local.name : local.text);
-    else if (own != NULL)
-      fprintf(out, "%.*s", (int)(own + n - local.name), local.name);
-    else if (pid != NULL && n == 4 && memcmp(at, "_pid", n) == 0)
-      fprintf(out, "%.*s", (int)word_length(pid + 1), pid + 1);
+    if (found > 0)
+      print_local(&local, f->process, n, text[n] == '\0', out);
+    else if (p != NULL && p->owner != NULL && n == 4 && memcmp(at, "_pid", n) == 0)
+      fprintf(out, "%u", p->owner->pid);
     else
       fwrite(at, 1, n > 0 ? n : 1, out);
     at += n > 0 ? n : 1;
@@ -441,12 +440,13 @@ static json_t *value_named(const struct view *v, const char *name) {
   for (struct value_cursor i = {0};
        n > 0 && i.slot < v->recording->shape->n_slots && count <= MAX_PARTS;
        value_advance(v->recording->shape, &i)) {
-    if (!read_value(v, v->position, i, &value) || strncmp(value.name, name, n) != 0)
+    if (!read_value(v, v->position, i, &value) || strncmp(value_name(&value).at, name, n) != 0)
       continue;
-    if (value.name[n] == '\0')
-      return rpc_text("%s", value.text);
-    if ((value.name[n] == '[' || value.name[n] == '.') && count++ < MAX_PARTS)
-      parts = arena_printf(v->arena, "%s, %s = %s", parts, value.name + n, value.text);
+    const struct value_name own = value_name(&value);
+    if (own.at[n] == '\0')
+      return rpc_text("%s", value_text(&value).at);
+    if ((own.at[n] == '[' || own.at[n] == '.') && count++ < MAX_PARTS)
+      parts = arena_printf(v->arena, "%s, %s = %s", parts, own.at + n, value_text(&value).at);
     else if (count > MAX_PARTS)
       parts = arena_printf(v->arena, "%s, …", parts);
   }

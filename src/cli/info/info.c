@@ -14,7 +14,6 @@
 
 #include "report/format/json.h"
 #include "report/trail/steps.h"
-#include "report/trail/value.h"
 
 #include <string.h>
 

@@ -30,15 +30,10 @@ struct sim_reader { /* a control location whose statements may use STDIN */
 
 static void add_reader(struct sim_events *e, struct arena *arena, const struct ts_mover *m) {
   const struct ts_shape *shape = e->model->shape;
-  for (uint32_t i = 0; i < shape->n_variables && m->from != NULL; i++) {
-    const struct ts_variable *v = &shape->variable[i];
-    if (!v->is_location || v->component != m->component ||
-        (m->name != NULL && strcmp(v->name, m->name) != 0))
-      continue;
-    for (uint32_t k = 0; k < v->n_values; k++)
-      if (v->values[k] != NULL && strcmp(v->values[k], m->from) == 0)
-        *ARENA_PUSH(arena, &e->readers) = (struct sim_reader){v->first_slot, k};
-  }
+  for (const struct ts_variable *v = shape->variable; v < shape->variable + shape->n_variables;
+       v++)
+    if (v->is_location && v->scope.owner == m->owner)
+      *ARENA_PUSH(arena, &e->readers) = (struct sim_reader){v->first_slot, m->location};
 }
 
 static void find_input(struct sim_events *e, const struct loaded *l) {

@@ -17,12 +17,10 @@ static void print_choice(struct steps *steps, const struct ts *ts, struct ts_eve
   for (uint32_t i = 0; i < (is_known ? inside->n_steps : 1) && n < MAX_STATEMENTS; i++) {
     const uint32_t number = is_known ? inside_action(inside, i) : event.action;
     const struct ts_mover *m = ts->shape->action[number].mover;
-    struct spin_process p;
-    if (ts->shape->action[number].n_movers == 0 ||
-        !spin_process_of(steps_mover(ts->shape, m), &p))
+    if (ts->shape->action[number].n_movers == 0 || m->owner == NULL)
       continue;
     if (n++ == 0) {
-      spin_print_process(&p, ":1", m->position);
+      spin_print_process(m->owner, ":1", m->position);
       printf(" (state %u) [", number + 1);
     }
     printf("%s%s", n > 1 ? "; " : "", m->text == NULL || *m->text == '\0' ? "-end-" : m->text);

@@ -175,7 +175,7 @@ static void print_stats(const struct spin *s, const struct spin_result *result) 
     puts("\nsymbolic engine: transitions and depth were not measured");
   if (outcome->abstracted != NULL) {
     fputs("\nabstraction: the states were counted", stdout);
-    abstracted_print(outcome->system, outcome->abstracted, stdout);
+    abstracted_print(outcome->abstracted, stdout);
     puts("; further statements may be unreached");
   }
   if (symmetry_is_applied(outcome->symmetry))

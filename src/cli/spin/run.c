@@ -17,7 +17,6 @@
 #include "report/trail/steps.h"
 #include "ts/drawn.h"
 #include "ts/memory.h"
-#include "ts/product/product.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,13 +43,15 @@ static bool shows(const struct run *r, enum spin_setting setting) {
   return spin_has(r->s, setting) && r->step >= r->skipped;
 }
 
-static void print_fields(const char *text) {
-  for (const char *c = text; *c != '\0'; c++)
-    if (*c != ' ')
-      fputc(*c, stdout);
+static struct value_name channel_name(const struct inside_note *note) {
+  struct value_name name = inside_channel_name(note);
+  if (note->channel != NULL)
+    snprintf(name.at, sizeof name.at, "%s",
+             value_local_name(&note->channel->scope, note->channel->name));
+  return name;
 }
 
-static void print_in_column(struct run *r, const struct inside_note *note, uint32_t queue,
+static void print_in_column(struct run *r, const struct inside_note *note, const char *text,
                             uint32_t pid) {
   if (r->columns < r->created) {
     fputs("q\\p", stdout);
@@ -58,18 +59,10 @@ static void print_in_column(struct run *r, const struct inside_note *note, uint3
       printf(" %3u", r->columns);
     fputc('\n', stdout);
   }
-  printf("%3u", queue);
+  printf("%3u", note->number);
   for (uint32_t i = 0; i < pid; i++)
     fputs("   .", stdout);
-  printf("   %s%c", spin_channel_name(note->channel), note->kind == INSIDE_SEND ? '!' : '?');
-  print_fields(note->text);
-  fputc('\n', stdout);
-}
-
-static bool is_rendezvous(const struct run *r, uint32_t queue) {
-  const struct ts_shape *shape = r->ts->shape;
-  const uint32_t i = queue == 0 ? TS_NONE : ts_find_channel(shape, queue, r->steps.previous);
-  return i != TS_NONE && ts_notes(shape)->channel[i].capacity == 0;
+  printf("   %s%c%s\n", channel_name(note).at, note->kind == TS_TRACE_SEND ? '!' : '?', text);
 }
 
 /* True if -q hides the messages of this channel. */
@@ -82,53 +75,51 @@ static bool is_hidden(const struct run *r, uint32_t queue) {
 
 /* Prints a send, receive or printf of the current action. In a rendezvous the receiver is the
  * last mover. */
-static void print_note(void *context, const struct inside_note *note) {
-  struct run *r = context;
-  const bool sends = note->kind == INSIDE_SEND;
+static void print_note(struct run *r, const struct inside_note *note) {
+  const char *text = inside_text(r->steps.inside, note, ",");
+  const bool sends = note->kind == TS_TRACE_SEND;
   const struct ts_mover *m =
-      &r->action->mover[note->kind == INSIDE_RECEIVE ? r->action->n_movers - 1 : 0];
-  struct spin_process p = {"", 0, 0};
-  spin_process_of(steps_mover(r->ts->shape, m), &p);
-  if (note->kind == INSIDE_PRINT) {
+      &r->action->mover[note->kind == TS_TRACE_RECEIVE ? r->action->n_movers - 1 : 0];
+  const struct ts_owner *p = m->owner;
+  if (note->kind == TS_TRACE_PRINT) {
     if (!spin_has(r->s, SPIN_NO_PRINTF) && r->step >= r->skipped)
-      printf("%*s%s", spin_has(r->s, SPIN_NO_INDENT) ? 0 : 6 + 4 * (int)p.pid, "", note->text);
+      printf("%*s%s", spin_has(r->s, SPIN_NO_INDENT) ? 0 : 6 + 4 * (int)p->pid, "", text);
     return;
   }
-  const uint32_t queue = spin_channel_number(r->ts->shape, note->channel, r->steps.previous);
+  const uint32_t queue = note->number;
   if (is_hidden(r, queue))
     return;
   if (shows(r, SPIN_COLUMNS)) {
-    print_in_column(r, note, queue, p.pid);
+    print_in_column(r, note, text, p->pid);
   } else if (shows(r, sends ? SPIN_SENDS : SPIN_RECEIVES)) {
-    spin_print_mover(r->step, &p, m->position);
+    spin_print_mover(r->step, p, m->position);
     if (spin_has(r->s, SPIN_FRONT_END) && spin_has(r->s, SPIN_STATEMENTS)) {
-      printf(" (state -)\t[values: %u%c", queue, sends ? '!' : '?');
-      print_fields(note->text);
-      puts("]");
+      printf(" (state -)\t[values: %u%c%s]\n", queue, sends ? '!' : '?', text);
       return;
     }
-    fputs(!sends ? " Recv " : is_rendezvous(r, queue) ? " Sent " : " Send ", stdout);
-    print_fields(note->text);
-    printf("\t%s queue %u (%s)\n", sends ? "->" : "<-", queue,
-           spin_channel_name(note->channel));
+    const bool is_rendezvous = note->channel != NULL && note->channel->capacity == 0;
+    printf(" %s %s\t%s queue %u (%s)\n",
+           !sends          ? "Recv"
+           : is_rendezvous ? "Sent"
+                           : "Send",
+           text, sends ? "->" : "<-", queue, channel_name(note).at);
   }
 }
 
 static void print_statements(const struct run *r, uint32_t action) {
   for (uint32_t i = 0; i < r->action->n_movers && shows(r, SPIN_STATEMENTS); i++) {
     const struct ts_mover *m = &r->action->mover[i];
-    struct spin_process p;
-    if (!spin_process_of(steps_mover(r->ts->shape, m), &p) ||
-        p.pid != spin_number(r->s, SPIN_PROCESS, p.pid))
+    const struct ts_owner *p = m->owner;
+    if (p == NULL || p->pid != spin_number(r->s, SPIN_PROCESS, p->pid))
       continue;
     const bool ends = m->text == NULL || *m->text == '\0';
     if (ends && !r->is_pan) {
-      printf("%3llu:\tproc %2u (%.*s:1) terminates\n", (unsigned long long)r->step, p.pid,
-             p.length, p.type);
+      printf("%3llu:\tproc %2u (%s:1) terminates\n", (unsigned long long)r->step, p->pid,
+             p->type);
       continue;
     }
     printf("%3llu:\t", (unsigned long long)r->step);
-    spin_print_process(&p, r->is_pan ? "" : ":1", m->position);
+    spin_print_process(p, r->is_pan ? "" : ":1", m->position);
     printf(" (state %u)\t[%s]\n", action + 1, ends ? "-end-" : m->text);
   }
 }
@@ -159,8 +150,8 @@ static void show_event(struct run *r, const struct ts_edge *edge, uint32_t last)
     const uint32_t action = is_known ? inside_action(inside, i) : edge->event.action;
     r->action = &shape->action[action];
     r->step++;
-    if (is_known && r->action->n_movers > 0)
-      inside_each(inside, shape, i, print_note, r);
+    for (struct inside_note note = {0}; is_known && inside_next(inside, i, &note);)
+      print_note(r, &note);
     print_statements(r, action);
   }
   if (edge->kind != TS_FINE && edge->fault < shape->n_faults)
@@ -184,18 +175,16 @@ static bool state_fails(const struct run *r) {
 static void enter(struct run *r, const uint8_t *before, const uint8_t *state, uint32_t length) {
   const struct ts_shape *shape = r->ts->shape;
   for (uint32_t i = 0; i < shape->n_variables; i++) {
-    struct spin_process p;
-    if (!spin_is_alive(shape, i, state) ||
-        (before != NULL && spin_is_alive(shape, i, before)) ||
-        !spin_process_of(shape->variable[i].name, &p))
+    const struct ts_owner *p = shape->variable[i].scope.owner;
+    if (!spin_is_alive(shape, i, state) || (before != NULL && spin_is_alive(shape, i, before)))
       continue;
     r->created++;
     if (spin_has(r->s, SPIN_COLUMNS))
-      printf("proc %u = %.*s\n", p.pid, p.length, p.type);
+      printf("proc %u = %s\n", p->pid, p->type);
     else if (shows(r, SPIN_STATEMENTS) && before != NULL && !r->is_pan)
-      printf("Starting %.*s with pid %u\n", p.length, p.type, p.pid);
+      printf("Starting %s with pid %u\n", p->type, p->pid);
     else if (shows(r, SPIN_STATEMENTS) && r->trail == NULL)
-      printf("  0:\tproc  - (:root:) creates proc %2u (%.*s)\n", p.pid, p.length, p.type);
+      printf("  0:\tproc  - (:root:) creates proc %2u (%s)\n", p->pid, p->type);
   }
   if (before != NULL)
     spin_print_values(
@@ -212,16 +201,12 @@ static void show_until_failure(struct run *r, const struct ts_edge *edge,
                                const uint8_t *after) {
   struct details *d = r->steps.details;
   uint8_t *state = arena_alloc(r->s->arena, ts_stride(r->ts->shape));
-  const size_t claim =
-      r->ts->shape->product_of == NULL ? 0 : (size_t)(ts_product_system(state) - state);
   const bool ends = edge->kind != TS_MODEL_ERROR;
   memcpy(state, ends ? after : r->steps.previous,
          ends ? edge->length : r->steps.previous_length);
   details_read(d, r->steps.inside, r->steps.previous, r->steps.previous_length, edge->event);
   if (d->failed != TS_NONE && !d->is_obscure)
-    ts_explain_event(r->ts, r->steps.previous,
-                     &(struct ts_event_prefix){d->action, d->failed, .after = state + claim},
-                     NULL, d->budget);
+    details_failing_state(d, state);
   show_event(r, edge, d->failed);
   memcpy(r->steps.previous, state, ts_stride(r->ts->shape));
 }

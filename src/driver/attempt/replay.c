@@ -19,7 +19,7 @@
 #include "base/array.h"
 #include "base/clock.h"
 #include "base/guard.h"
-#include "report/trail/inside.h"
+#include "ts/describe/inside.h"
 #include "ts/list.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"

@@ -2,7 +2,7 @@
 #include "driver/attempt/unmerged.h"
 
 #include "base/guard.h"
-#include "report/trail/inside.h"
+#include "ts/describe/inside.h"
 #include "ts/list.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"

@@ -14,8 +14,6 @@
 #include "search/frontier/frontier.h"
 #include "ts/samples.h"
 
-#include <string.h>
-
 /* The explicit search may store states of this many bytes in all, and do this much work. */
 enum { AUDIT_BYTES = 1 << 18, AUDIT_WORK = 1 << 14, AUDIT_TICKS = 64 };
 
@@ -113,7 +111,8 @@ static const struct search_abstracted *copy_names(const struct search_abstracted
   struct search_abstracted *to = arena_alloc(arena, sizeof *to + n * sizeof *to->name);
   *to = *from;
   for (uint32_t i = 0; i < n; i++)
-    to->name[i] = arena_printf(arena, "%s", from->name[i]);
+    to->name[i] = (struct search_name){arena_printf(arena, "%s", from->name[i].exact),
+                                       arena_printf(arena, "%s", from->name[i].label)};
   return to;
 }
 

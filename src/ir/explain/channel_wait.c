@@ -2,6 +2,8 @@
  * matching message, or a rendezvous partner. */
 #include "ir/explain/channel_wait.h"
 
+#include "ts/describe/value.h"
+
 #include <stdio.h>
 
 #define MESSAGE_WIDTH 200u
@@ -33,27 +35,14 @@ static uint32_t count(const struct evaluation *e, const struct ts_channel *c) {
   return (uint32_t)ts_value(&e->shape->slot[c->count], e->state);
 }
 
-static const char *field_text(struct arena *arena, const struct evaluation *e,
-                              const struct ts_channel *c, uint32_t field, int64_t value) {
-  const struct ts_field *f = &c->field[field];
-  const uint32_t channel =
-      f->is_channel && value > 0 ? ts_find_channel(e->shape, value, e->state) : TS_NONE;
-  if (channel != TS_NONE)
-    return ts_notes(e->shape)->channel[channel].name;
-  if (f->values != NULL && value >= 0 && value < (int64_t)f->n_values &&
-      f->values[value] != NULL)
-    return f->values[value];
-  return arena_printf(arena, "%lld", (long long)value);
-}
-
-/* A channel is stored by field: field i of a message is in slot c->cells[i] + message. */
 static const char *message_text(struct arena *arena, const struct evaluation *e,
                                 const struct ts_channel *c, uint32_t message) {
   const char *text = "";
   for (uint32_t i = 0; i < c->n_fields; i++)
-    text = arena_printf(
-        arena, "%s%s%s", text, i > 0 ? ", " : "",
-        field_text(arena, e, c, i, ts_value(&e->shape->slot[c->cells[i] + message], e->state)));
+    text = arena_printf(arena, "%s%s%s", text, i > 0 ? ", " : "",
+                        value_number(e->shape, &c->field[i],
+                                     value_field(e->shape, c, message, i, e->state), e->state)
+                            .at);
   return text;
 }
 

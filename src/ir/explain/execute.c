@@ -147,12 +147,15 @@ static void report_wrap(const struct machine *m, const struct ts_channel *c, uin
                         const struct ir_type *type, int64_t value, struct span span) {
   const struct ts_observer *observer = m->request->observer;
   const struct ir_range range = ir_type_range(type);
+  const struct ts_shape *shape = m->e.shape;
   char name[200];
   if (observer == NULL || observer->wrap == NULL || truncated(value, type) == value)
     return;
   if (c == NULL)
-    ts_slot_name(m->e.shape, where, name, sizeof name);
+    ts_slot_name(shape, where, name, sizeof name);
   const struct ts_wrap wrap = {c == NULL ? name : c->name,
+                               c == NULL ? &shape->variable[shape->slot[where].variable].scope
+                                         : &c->scope,
                                c == NULL ? 0 : where + 1,
                                value,
                                truncated(value, type),

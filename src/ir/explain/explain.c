@@ -33,12 +33,11 @@ struct waiting {
 /* Names the next younger process, which must terminate before this one can. Returns "" if there
  * is none. */
 static const char *younger(const struct waiting *w) {
-  const uint32_t next = w->e.self + 1;
-  const struct ir_instance *instance = evaluate_instance(&w->e, next);
+  const struct ir_instance *instance = evaluate_instance(&w->e, w->e.self + 1);
   if (instance == NULL)
     return "";
-  return arena_printf(w->arena, "that %s[%u], which was started later, ends first",
-                      instance->process->name, next);
+  return arena_printf(w->arena, "that %s, which was started later, ends first",
+                      instance->owner->name);
 }
 
 /* The priority of a live process. */
@@ -56,8 +55,8 @@ static const char *preempted(const struct waiting *w) {
     const struct ir_instance *other = evaluate_instance(&w->e, i);
     if (other != NULL &&
         priority_of(&w->e, other->process, i) > priority_of(&w->e, w->process, w->e.self))
-      list = arena_printf(w->arena, "%s%s%s[%u] has %u", list, *list == '\0' ? "" : ", ",
-                          other->process->name, i, priority_of(&w->e, other->process, i));
+      list = arena_printf(w->arena, "%s%s%s has %u", list, *list == '\0' ? "" : ", ",
+                          other->owner->name, priority_of(&w->e, other->process, i));
   }
   if (*list != '\0')
     return arena_printf(w->arena, "that no process with a priority above %u can move: %s",
@@ -155,7 +154,8 @@ static void add_process(struct arena *arena, const struct evaluation *e,
   const uint32_t at = evaluate_location(e, p, e->instance);
   const struct ir_location *location = &p->location[at];
   *out = (struct ts_waiter){.process = name,
-                            .at = location->name,
+                            .owner = e->instance == NULL ? NULL : e->instance->owner,
+                            .label = location->kind == TS_UNLABELLED ? NULL : location->name,
                             .position = ir_position(location->span),
                             .is_at_end = (location->flags & IR_VALID_END) != 0};
   out->is_at_loop = e->model->has_instances && is_loop_head(arena, p, at);
@@ -192,8 +192,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
     e.instance = m->has_instances ? evaluate_instance(&e, i) : NULL;
     e.self = i;
     if (m->has_instances && e.instance != NULL)
-      add_process(arena, &e, e.instance->process,
-                  arena_printf(arena, "%s[%u]", e.instance->process->name, i), &list[out->n++]);
+      add_process(arena, &e, e.instance->process, e.instance->owner->name, &list[out->n++]);
     else if (!m->has_instances && !m->process[i]->is_property)
       add_process(arena, &e, m->process[i], m->process[i]->name, &list[out->n++]);
   }
@@ -212,6 +211,9 @@ static struct evaluation evaluation_of(const struct ts_explain *x, const uint8_t
 static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
                   const uint8_t *state, struct arena *arena, struct ts_reads *out) {
   struct evaluation e = evaluation_of(x, state);
+  e.lacks_channel = &out->lacks_channel;
+  if (is_property && i < e.model->n_properties)
+    reason_failure(arena, &e, e.model->property[i].condition);
   e.reads = out;
   if (i < (is_property ? e.model->n_properties : e.model->atoms.n))
     reason_values(arena, &e,

@@ -59,7 +59,7 @@ static const char *no_channel(struct replay *r, const struct ir_operation *o) {
   if (o->channel == NULL || evaluate_channel(&r->e, o->channel) != TS_NONE)
     return NULL;
   const char *why = failure(r, o->channel);
-  return why != NULL ? why : reason_number(r->arena, &r->e, o->channel);
+  return why != NULL ? why : reason_no_channel(r->arena, &r->e, o->channel);
 }
 
 /* Explains why the conditions or the message of a statement fail, or returns NULL. */
@@ -83,6 +83,7 @@ static bool check(void *context, const struct evaluation *e, const struct ir_mov
   struct replay *r = context;
   r->e = *e;
   r->e.reads = &r->reads;
+  r->e.lacks_channel = &r->reads.lacks_channel;
   r->reads.n = 0;
   r->process = move != NULL ? move->process : r->process;
   r->why = effect != NULL ? effect_failure(r, effect) : move_failure(r, move);

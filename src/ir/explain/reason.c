@@ -5,7 +5,8 @@
  */
 #include "ir/explain/reason.h"
 
-#include <stdio.h>
+#include "ts/describe/value.h"
+
 #include <string.h>
 
 #define REASON_WIDTH 160u /* bytes of the text of one condition */
@@ -28,15 +29,10 @@ static const struct ir_type *type_of(const struct ir_expr *x) {
 const char *reason_value(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *x, int32_t value) {
   const struct ir_type *type = type_of(x);
-  if (type != NULL && type->is_channel && value > 0) {
-    const uint32_t channel = ts_find_channel(e->shape, value, e->state);
-    if (channel != TS_NONE)
-      return ts_notes(e->shape)->channel[channel].name;
-  }
-  if (type != NULL && type->values != NULL && value >= 0 && (uint32_t)value < type->n_values &&
-      type->values[value] != NULL)
-    return type->values[value];
-  return arena_printf(arena, "%d", (int)value);
+  struct ts_field field = {0};
+  if (type != NULL)
+    field = (struct ts_field){type->n_values, type->values, .is_channel = type->is_channel};
+  return arena_printf(arena, "%s", value_number(e->shape, &field, value, e->state).at);
 }
 
 /* Collects "name = value" for the variables and similar terms of an expression, in source
@@ -186,6 +182,14 @@ const char *reason_number(struct arena *arena, const struct evaluation *e,
                       is_constant(x) ? "" : parts(arena, e, x));
 }
 
+const char *reason_no_channel(struct arena *arena, const struct evaluation *e,
+                              const struct ir_expr *x) {
+  const struct ir_value value = evaluate(e, x);
+  if (e->lacks_channel != NULL)
+    *e->lacks_channel = value.known && value.value == 0;
+  return reason_number(arena, e, x);
+}
+
 /* Explains a remote reference whose process does not exist or has another type. */
 static const char *no_process(struct arena *arena, const struct evaluation *e,
                               const struct ir_expr *x) {
@@ -216,9 +220,9 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
   if (failing->kind == IR_FOREIGN || failing->kind == IR_NUMBER)
     return no_process(arena, e, failing);
   if (failing->kind == IR_LENGTH || failing->kind == IR_FREE_SPACE)
-    return reason_number(arena, e, failing->a);
+    return reason_no_channel(arena, e, failing->a);
   if (failing->kind == IR_POLL)
-    return reason_number(arena, e, failing->operation->channel);
+    return reason_no_channel(arena, e, failing->operation->channel);
   if (failing->kind == IR_ELEMENT || failing->kind == IR_CHECKED) {
     const struct ir_expr *index = failing->a;
     const char *value = number_of(arena, e, index);

@@ -21,6 +21,9 @@ const char *reason_text(struct arena *, const struct evaluation *, const struct 
 
 /* Describes the value: "x + 10 is 260 (x = 250)". NULL if it is unknown. */
 const char *reason_number(struct arena *, const struct evaluation *, const struct ir_expr *);
+/* Likewise for an expression that should denote a channel, but does not. */
+const char *reason_no_channel(struct arena *, const struct evaluation *,
+                              const struct ir_expr *);
 
 /* Explains why evaluating the expression fails: "the index i is 5". NULL if it does not fail,
  * or if the source text already shows why. */

@@ -45,19 +45,27 @@ static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t s
   }
   out->cells = cells;
   out->n_slots = 1 + c->n_fields * c->capacity;
-  for (uint32_t i = 0; i < out->n_slots; i++)
-    l->variable[l->shape->slot[out->first + i].variable].channel = l->list.n;
+  for (uint32_t i = 0; i < out->n_slots; i++) {
+    struct ts_variable *v = &l->variable[l->shape->slot[out->first + i].variable];
+    v->channel = l->list.n;
+    v->scope = out->scope;
+  }
 }
 
 /* An instance's channel exists under the same condition as its other variables. */
-static void add(struct listing *l, const struct ir_channel *c, const char *name,
+static void add(struct listing *l, const struct ir_channel *c,
                 const struct ir_instance *instance) {
   struct ts_channel *out = ARENA_PUSH(l->model->arena, &l->list);
-  *out = (struct ts_channel){
-      .name = name, .capacity = c->capacity, .n_fields = c->n_fields, .field = fields_of(l, c)};
+  *out = (struct ts_channel){.name = c->name,
+                             .scope = c->scope,
+                             .capacity = c->capacity,
+                             .n_fields = c->n_fields,
+                             .field = fields_of(l, c)};
   uint32_t shift = 0;
   if (instance != NULL) {
     const struct ts_variable *location = &l->variable[instance->first_variable];
+    out->name = arena_printf(l->model->arena, "%s:%s", instance->owner->name, c->name);
+    out->scope.owner = instance->owner;
     out->exists_slot = location->exists_slot;
     out->exists_min = location->exists_min;
     out->exists_max = location->exists_max;
@@ -67,14 +75,11 @@ static void add(struct listing *l, const struct ir_channel *c, const char *name,
     find_slots(l, c, shift, out);
 }
 
-static void add_own(struct listing *l, const struct ir_instance *instance, uint32_t number) {
+static void add_own(struct listing *l, const struct ir_instance *instance) {
   const struct ir_model *m = l->model;
   for (uint32_t i = 0; i < m->n_channels; i++)
     if (m->channel[i]->owner == instance->process)
-      add(l, m->channel[i],
-          arena_printf(m->arena, "%s[%u]:%s", instance->process->name, number,
-                       m->channel[i]->name),
-          instance);
+      add(l, m->channel[i], instance);
 }
 
 void ir_channels(const struct ir_model *m, struct ts_variable *variable,
@@ -82,11 +87,11 @@ void ir_channels(const struct ir_model *m, struct ts_variable *variable,
   struct listing l = {.model = m, .variable = variable, .shape = shape};
   for (uint32_t i = 0; i < m->n_channels; i++)
     if (m->channel[i]->owner == NULL)
-      add(&l, m->channel[i], m->channel[i]->name, NULL);
+      add(&l, m->channel[i], NULL);
   for (uint32_t i = 0; m->has_instances && i < m->n_slots; i++)
     for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
       if (m->slot[i].instance[k].process->n_own_channels > 0)
-        add_own(&l, &m->slot[i].instance[k], i);
+        add_own(&l, &m->slot[i].instance[k]);
   if (l.list.n > 0) {
     struct ts_notes *notes = ir_notes(m, shape);
     notes->channel = l.list.at;

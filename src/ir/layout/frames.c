@@ -36,7 +36,7 @@ struct frames {
   /* the current position, and the existence condition of the variables being placed */
   uint64_t offset;
   uint32_t component, exists_slot, exists_min, exists_max;
-  const char *prefix; /* of names */
+  const struct ts_owner *owner; /* NULL outside a frame */
 };
 
 static const struct ir_type count_type = {.name = "count", .bits = 32, .is_signed = false};
@@ -60,6 +60,10 @@ static bool in_vector(const struct ir_variable *v) {
 
 /* ---- placing ---- */
 
+static const char *qualified(const struct frames *f, const char *name) {
+  return f->owner == NULL ? name : arena_printf(f->arena, "%s:%s", f->owner->name, name);
+}
+
 /* Appends a variable of n slots at the next aligned offset. */
 static struct ts_variable *place(struct frames *f, const char *name, const struct ir_type *type,
                                  uint32_t bits, uint32_t n, struct span span) {
@@ -70,7 +74,8 @@ static struct ts_variable *place(struct frames *f, const char *name, const struc
         f->variables.n,  i,    (uint32_t)f->offset, (uint8_t)bytes, (uint8_t)bits,
         type->is_signed, false};
   struct ts_variable *v = ARENA_PUSH(f->arena, &f->variables);
-  *v = (struct ts_variable){.name = arena_printf(f->arena, "%s%s", f->prefix, name),
+  *v = (struct ts_variable){.name = qualified(f, name),
+                            .scope.owner = f->owner,
                             .component = f->component,
                             .first_slot = first,
                             .n_slots = n,
@@ -90,9 +95,11 @@ static void place_variable(struct frames *f, struct ir_variable *v) {
   struct ts_variable *x = place(f, v->name, type, type->bits, v->length, v->span);
   x->is_array = v->is_array;
   if (v->element != NULL)
-    x->element = arena_printf(f->arena, "%s%s", f->prefix, v->element);
+    x->element = qualified(f, v->element);
   x->extent = v->extent;
   x->call = v->call;
+  x->scope = (struct ts_scope){f->owner, v->scope.line, v->scope.length};
+  x->is_internal = v->is_internal;
   if (v->is_hidden) /* it keeps its bytes, which are always zero */
     for (uint32_t i = 0; i < v->length; i++)
       f->slots.at[f->slots.n - 1 - i].bits = 0;
@@ -174,7 +181,8 @@ static void place_globals(struct frames *f) {
   if (m->live_varies) {
     m->live_slot = f->slots.n;
     m->live_offset = (uint32_t)f->offset;
-    place(f, "processes", &byte_type, bits_for(m->n_slots + 1u), 1, nowhere);
+    place(f, "processes", &byte_type, bits_for(m->n_slots + 1u), 1, nowhere)->is_internal =
+        true;
   }
   if (m->uses_last) {
     m->last_slot = f->slots.n;
@@ -202,14 +210,22 @@ static void place_global_channels(struct frames *f) {
 
 /* ---- frames ---- */
 
-static void place_location(struct frames *f, const struct ir_process *p, const char *name) {
+static const struct ts_owner *new_owner(struct arena *arena, const struct ir_process *p,
+                                        uint32_t pid) {
+  struct ts_owner *owner = ARENA_NEW(arena, struct ts_owner);
+  uint8_t *kind = ARENA_ARRAY(arena, p->n_locations, uint8_t);
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    kind[i] = (uint8_t)p->location[i].kind;
+  *owner = (struct ts_owner){arena_printf(arena, "%s[%u]", p->name, pid), p->name, pid, kind};
+  return owner;
+}
+
+static void place_location(struct frames *f, const struct ir_process *p) {
   const char **names = ARENA_ARRAY(f->arena, p->n_locations, const char *);
   for (uint32_t i = 0; i < p->n_locations; i++)
     names[i] = p->location[i].name;
-  const char *prefix = f->prefix;
-  f->prefix = "";
-  struct ts_variable *v = place(f, name, &location_type, bits_for(p->n_locations), 1, p->span);
-  f->prefix = prefix;
+  struct ts_variable *v = place(f, "", &location_type, bits_for(p->n_locations), 1, p->span);
+  v->name = f->owner->name;
   v->is_location = true;
   v->values = names;
   v->n_values = p->n_locations;
@@ -241,8 +257,7 @@ static void place_own_channel(struct frames *f, struct ir_channel *c, uint64_t b
 
 /* Places the frame of p at `base`. If this is p's `first` instance, fills in p's layout
  * fields. */
-static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, bool first,
-                        const char *name) {
+static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, bool first) {
   const struct ir_model *m = f->model;
   f->offset = base + m->has_tags;
   uint32_t frame_slot = f->slots.n, frame_variable = f->variables.n;
@@ -258,7 +273,7 @@ static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, b
     p->location_bytes = bytes_of(bits_for(p->n_locations));
     p->location_offset = (uint32_t)(align(f->offset, p->location_bytes) - base);
   }
-  place_location(f, p, name);
+  place_location(f, p);
   for (uint32_t bytes = 1; bytes <= 4; bytes *= 2)
     for (uint32_t i = 0; i < p->n_variables; i++) {
       struct ir_variable *v = p->variable[i];
@@ -285,13 +300,13 @@ static void place_tag(struct frames *f, struct ir_slot *slot, uint32_t number) {
   names[0] = "none";
   for (uint32_t i = 0; i < m->n_processes; i++)
     names[i + 1] = m->process[i]->name;
-  f->prefix = "";
   f->exists_min = f->exists_max = 0;
   slot->tag_slot = f->slots.n;
   struct ts_variable *v = place(f, arena_printf(f->arena, "process %u", number), &tag_type,
                                 bits_for(m->n_processes + 1u), 1, (struct span){0});
   v->values = names;
   v->n_values = m->n_processes + 1;
+  v->is_internal = true;
 }
 
 /* Places process slot `number`. Its frames all start at `base`, and the variables of each exist
@@ -323,19 +338,17 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
       f->exists_min = number + 1;
       f->exists_max = m->n_slots;
     }
-    const char *name = arena_printf(f->arena, "%s[%u]", p->name, number);
-    f->prefix = arena_printf(f->arena, "%s:", name);
-    place_frame(f, p, base, !seen[p->index], name);
+    f->owner = instance->owner = new_owner(f->arena, p, number);
+    place_frame(f, p, base, !seen[p->index]);
     seen[p->index] = true;
     end = f->offset > end ? f->offset : end;
   }
-  f->prefix = "";
+  f->owner = NULL;
   f->exists_min = f->exists_max = f->exists_slot = 0;
   f->offset = end;
   slot->bytes = (uint32_t)(end - base);
   close_component(f,
-                  slot->n_instances == 1 ? arena_printf(f->arena, "%s[%u]",
-                                                        slot->instance[0].process->name, number)
+                  slot->n_instances == 1 ? slot->instance->owner->name
                                          : arena_printf(f->arena, "process %u", number),
                   first, base);
 }
@@ -389,7 +402,7 @@ static uint64_t array_slots(const struct ir_model *m) {
 }
 
 bool ir_frames(struct ir_model *m, struct ir_frames *out) {
-  struct frames f = {.model = m, .arena = m->arena, .out = out, .prefix = ""};
+  struct frames f = {.model = m, .arena = m->arena, .out = out};
   if (array_slots(m) > TS_MAX_BYTES || m->n_processes > IR_MAX_TEMPLATES)
     return false;
   ir_assign_slots(m);

@@ -7,6 +7,8 @@
  */
 #include "lang/dve/lower.h"
 
+#include <string.h>
+
 static struct ir_channel *find_channel(struct dve_lower *l, struct span name) {
   const struct dve_symbol *s = dve_names_find(l->names, NULL, false, name);
   return s != NULL && s->kind == DVE_SYMBOL_CHANNEL ? s->channel : NULL;
@@ -84,6 +86,10 @@ void dve_lower_sync(struct dve_lower *l, const struct dve_transition *t, struct 
   if (l->model->synchronous)
     return;
   edge->sync = t->sync;
+  /* The ';' is cut off last, which keeps a blank before it. */
+  const struct span span = {t->channel.source, t->channel.begin, t->sync_span.end + 1};
+  const char *text = source_squeeze(l->arena, span, IR_TEXT_WIDTH);
+  edge->sync_text = arena_text(l->arena, text, strcspn(text, ";"));
   edge->channel = c;
   edge->late = c->capacity > 0;
 }

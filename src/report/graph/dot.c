@@ -9,7 +9,7 @@
 #include "base/graphviz.h"
 #include "base/utf8.h"
 #include "report/trail/steps.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 #include "ts/describe/wording.h"
 
 #include <string.h>
@@ -51,15 +51,15 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
       graphviz_print(g->out, line);
     }
   for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
-    const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
     struct value value;
-    if (!value_read_at(shape, at, state, &value) || value.is_own_channel || value.is_internal ||
-        ((!v->is_location || v->is_unit) && value.is_zero))
+    if (!value_read_at(shape, at, state, &value) || value.is_own_channel ||
+        value.variable->is_internal ||
+        ((!value.variable->is_location || value.place > 0) && value.number == 0))
       continue;
     fputs("\\n", g->out);
-    graphviz_print(g->out, value.name);
+    graphviz_print(g->out, value_name(&value).at);
     fputs(value.has_ended ? " " : " = ", g->out);
-    graphviz_print(g->out, value.has_ended ? VALUE_ENDED : value.text);
+    graphviz_print(g->out, value.has_ended ? VALUE_ENDED : value_text(&value).at);
   }
   const bool violates = violates_property(g->ts, state, length),
              is_truncated = kind == GRAPH_TRUNCATED;

@@ -1,38 +1,29 @@
 /* abstracted.c - see abstracted.h. */
 #include "report/result/abstracted.h"
 
-#include "report/trail/value.h"
-
 enum { MAX_NAMES = 8 }; /* of each kind, in text */
 
-static void print_names(const struct ts_shape *shape, const char *head, const char *const *name,
-                        uint32_t n, FILE *out) {
-  char label[VALUE_NAME];
+static void print_names(const char *head, const struct search_name *name, uint32_t n,
+                        FILE *out) {
   for (uint32_t i = 0; i < n && i < MAX_NAMES; i++)
-    fprintf(out, "%s%s",
-            i == 0      ? head
-            : i + 1 < n ? ", "
-                        : " and ",
-            value_label(shape, name[i], label));
+    fprintf(out, "%s%s", i == 0 ? head : i + 1 < n ? ", " : " and ", name[i].label);
   if (n > MAX_NAMES)
     fprintf(out, " and %u more", n - MAX_NAMES);
 }
 
-void abstracted_print(const struct ts_shape *shape, const struct search_abstracted *a,
-                      FILE *out) {
+void abstracted_print(const struct search_abstracted *a, FILE *out) {
   if (a == NULL)
     return;
-  print_names(shape, " with ranges for ", a->name, a->n_counters, out);
-  print_names(shape,
-              a->n_counters > 0 ? ", and sets of messages for " : " with sets of messages for ",
+  print_names(" with ranges for ", a->name, a->n_counters, out);
+  print_names(a->n_counters > 0 ? ", and sets of messages for " : " with sets of messages for ",
               a->name + a->n_counters, a->n_buffers, out);
 }
 
-static void write_names(struct json *json, const char *key, const char *const *name,
+static void write_names(struct json *json, const char *key, const struct search_name *name,
                         uint32_t n) {
   json_open_array(json, key, true);
   for (uint32_t i = 0; i < n; i++)
-    json_put_string(json, NULL, name[i]);
+    json_put_string(json, NULL, name[i].exact);
   json_close_array(json);
 }
 

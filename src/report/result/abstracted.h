@@ -7,7 +7,7 @@
 #include "search/statistics.h"
 
 /* " with ranges for t and u, and sets of messages for c"; nothing for NULL. */
-void abstracted_print(const struct ts_shape *, const struct search_abstracted *, FILE *);
+void abstracted_print(const struct search_abstracted *, FILE *);
 /* Writes the key "abstraction", from these members of struct outcome. */
 void abstracted_write(const struct search_abstracted *abstracted,
                       const struct search_abstracted *faultless, struct json *);

@@ -7,40 +7,32 @@
 
 #include "report/format/number.h"
 #include "report/trail/steps_label.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 
 #include "base/utf8.h"
 
 #include <string.h>
 
-enum { FIRST_ROWS = 5, MANY_VALUES = 100, MANY_STATES = 100000, NAME_SIZE = VALUE_NAME };
-
-struct name {
-  char at[NAME_SIZE];
-};
+enum { FIRST_ROWS = 5, MANY_VALUES = 100, MANY_STATES = 100000 };
 
 /* Instances that share a row lose their numbers: P[0]:x becomes P:x, and c[0] becomes c[]. */
-static struct name name_of(const struct profile_row *row) {
-  struct name name = {""};
-  size_t n = 0;
-  for (const char *at = row->name; *at != '\0' && n + 2 < NAME_SIZE; at++) {
-    const size_t digits = *at == '[' ? strspn(at + 1, "0123456789") : 0;
-    const char *rest = at + 1 + digits;
-    if (digits == 0 || *rest != ']' || row->instances == 1)
-      name.at[n++] = *at;
-    else if (rest[1] == ':' || row->kind == PROFILE_PROCESS)
-      at = rest;
-    else {
-      name.at[n++] = '[';
-      at = rest - 1;
-    }
-  }
+static struct value_name name_of(const struct profile_row *row, const char *first) {
+  const struct ts_scope *scope = &row->variable->scope;
+  const char *local = value_local_name(scope, first), *end = strchr(local, ']');
+  const int n = (int)strcspn(local, "[") + 1;
+  struct value_name name;
+  if (row->instances == 1)
+    snprintf(name.at, sizeof name.at, "%s", first);
+  else
+    snprintf(name.at, sizeof name.at, "%s%s%.*s%s",
+             scope->owner == NULL ? "" : scope->owner->type,
+             scope->owner == NULL || row->kind == PROFILE_PROCESS ? "" : ":", n, local,
+             end == NULL ? "" : end);
   return name;
 }
 
-static struct name label_of(const struct outcome *run, const struct profile_row *row) {
-  struct name name = name_of(row), label;
-  return value_label(run->shape, name.at, label.at) == name.at ? name : label;
+static struct value_name label_of(const struct profile_row *row) {
+  return name_of(row, value_label(&row->variable->scope, row->name).at);
 }
 
 static enum profile_trend trend_of(const struct outcome *run, const struct profile_row *row) {
@@ -88,9 +80,9 @@ void profile_print_values(const struct outcome *run, const struct profile_row *r
   fputs(trend[trend_of(run, row)], out);
 }
 
-static struct name place_of(const struct profile_row *row) {
+static struct value_name place_of(const struct profile_row *row) {
   const struct ts_position *p = &row->variable->position;
-  struct name place = {""};
+  struct value_name place = {""};
   if (p->file != NULL) {
     const char *slash = strrchr(p->file, '/');
     snprintf(place.at, sizeof place.at, "%s:%u", slash == NULL ? p->file : slash + 1, p->line);
@@ -113,7 +105,7 @@ void profile_print(const struct outcome *run, FILE *out) {
   if (n == 0)
     return;
   for (uint32_t i = 0; i < n; i++) {
-    names = wider(names, label_of(run, &t->row[i]).at);
+    names = wider(names, label_of(&t->row[i]).at);
     places = wider(places, place_of(&t->row[i]).at);
     counts = wider(counts, values_of(&t->row[i]).at);
   }
@@ -122,7 +114,7 @@ void profile_print(const struct outcome *run, FILE *out) {
           is_sample ? "a sample of " : "", is_sample ? number_grouped(t->samples).at : "all",
           n < t->n ? "; --profile lists all" : "");
   for (uint32_t i = 0; i < n; i++) {
-    const struct name name = label_of(run, &t->row[i]), place = place_of(&t->row[i]);
+    const struct value_name name = label_of(&t->row[i]), place = place_of(&t->row[i]);
     fprintf(out, "            %s%*s  %s%*s  %*s", name.at, names - utf8_width(name.at), "",
             place.at, places - utf8_width(place.at), "",
             counts - utf8_width(values_of(&t->row[i]).at), "");
@@ -145,7 +137,7 @@ bool profile_print_advice(const struct outcome *run, FILE *out) {
           out);
     return t->states >= MANY_STATES;
   }
-  fprintf(out, "advice      %s has %s %s%s ", label_of(run, row).at,
+  fprintf(out, "advice      %s has %s %s%s ", label_of(row).at,
           row->kind == PROFILE_VARIABLE ? "taken" : "had",
           t->samples < t->states ? "at least " : "", values_of(row).at);
   if (row->kind == PROFILE_CHANNEL) {
@@ -170,7 +162,7 @@ static void write_row(const struct outcome *run, const struct profile_row *row,
   static const char *const trend[] = {"steady", "spreading", "exhausted", "growing"};
   const struct ts_position *p = &row->variable->position;
   json_open_object(json, NULL, true);
-  json_put_string(json, "name", name_of(row).at);
+  json_put_string(json, "name", name_of(row, row->name).at);
   json_put_string(json, "kind", kind[row->kind]);
   steps_write_position(json, p);
   json_put_unsigned(json, "instances", row->instances);

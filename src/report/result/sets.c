@@ -3,7 +3,7 @@
 
 #include "report/format/number.h"
 #include "report/result/abstracted.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 
 #include <string.h>
 
@@ -23,11 +23,12 @@ static bool name_widest(const struct outcome *run, uint32_t i, char name[VALUE_N
 
 static void print_widest(const struct outcome *run, FILE *out) {
   const struct search_wide *widest = run->result->stats.sets.widest;
-  char name[VALUE_NAME], label[VALUE_NAME];
+  char name[VALUE_NAME];
   for (uint32_t i = 0; name_widest(run, i, name); i++) {
+    const uint32_t variable = run->system->slot[widest[i].slot].variable;
     fprintf(out, "%s%s (%s node%s)", i == 0 ? "widest      " : ", ",
-            value_label(run->system, name, label), number_grouped(widest[i].nodes).at,
-            number_plural(widest[i].nodes));
+            value_label(&run->system->variable[variable].scope, name).at,
+            number_grouped(widest[i].nodes).at, number_plural(widest[i].nodes));
   }
   if (widest->nodes > 0)
     fputc('\n', out);

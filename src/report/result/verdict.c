@@ -351,7 +351,7 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
   print_failed_migration(r, out);
   if (run->faultless != NULL) {
     fputs("; only deadlocks are undecided, since assertions and invariants are proved", out);
-    abstracted_print(run->system, run->faultless, out);
+    abstracted_print(run->faultless, out);
   }
 }
 
@@ -381,7 +381,7 @@ static void print_verified(const struct outcome *run, FILE *out) {
   else
     fprintf(out, "no error in %s state%s (%s)", n.at, number_plural(outcome_reached(f)),
             guarantee);
-  abstracted_print(run->system, run->abstracted, out);
+  abstracted_print(run->abstracted, out);
 }
 
 static void print_violated(const struct outcome *run, FILE *out) {

@@ -2,8 +2,8 @@
 #include "report/trail/cycle.h"
 
 #include "report/format/style.h"
-#include "report/trail/value.h"
 #include "report/trail/waiters.h"
+#include "ts/describe/value.h"
 #include "ts/movers.h"
 
 #include "base/bits.h"

@@ -23,8 +23,7 @@ static bool reserve(struct details *d, uint32_t capacity) {
   uint32_t *block = budget_alloc(d->budget, BUDGET_OTHER, bytes_for(capacity));
   if (block == NULL)
     return false;
-  if (d->action != NULL)
-    budget_free(d->budget, BUDGET_OTHER, d->action, bytes_for(d->capacity));
+  budget_free(d->budget, BUDGET_OTHER, d->action, bytes_for(d->capacity));
   d->action = block;
   d->transfer = (void *)(block + capacity);
   d->rank = (uint8_t *)(d->transfer + capacity);
@@ -48,8 +47,7 @@ struct details *details_open(const struct ts *ts, struct budget *budget) {
 void details_close(struct details *d) {
   if (d == NULL)
     return;
-  if (d->action != NULL)
-    budget_free(d->budget, BUDGET_OTHER, d->action, bytes_for(d->capacity));
+  budget_free(d->budget, BUDGET_OTHER, d->action, bytes_for(d->capacity));
   budget_free(d->budget, BUDGET_OTHER, d, d->bytes);
 }
 
@@ -71,8 +69,6 @@ static void note_wrap(void *context, const struct ts_wrap *wrap) {
   struct details_wrap *w = &d->wrap[d->n_wraps++];
   *w = (struct details_wrap){.first = *wrap, .count = 1};
   snprintf(w->target, sizeof w->target, "%s", wrap->target);
-  if (value_label(d->ts->shape, w->target, w->label) != w->label)
-    memcpy(w->label, w->target, sizeof w->label);
 }
 
 static void note_transfer(void *context, uint32_t step, const struct ts_transfer *transfer,
@@ -86,10 +82,9 @@ static void note_transfer(void *context, uint32_t step, const struct ts_transfer
     return;
   const struct ts_channel *c = &ts_notes(shape)->channel[transfer->channel];
   for (uint32_t i = 0; i < c->n_fields; i++) {
-    char text[VALUE_NAME];
     const size_t used = strlen(d->message);
-    value_number(shape, &c->field[i], value[i], d->before, text, sizeof text);
-    snprintf(d->message + used, sizeof d->message - used, "%s%s", i > 0 ? ", " : "", text);
+    snprintf(d->message + used, sizeof d->message - used, "%s%s", i > 0 ? ", " : "",
+             value_number(shape, &c->field[i], value[i], d->before).at);
   }
 }
 
@@ -99,10 +94,10 @@ static void raise_rank(struct details *d, uint32_t step, enum details_rank rank)
     d->rank[step] = (uint8_t)rank;
 }
 
-/* Only the name of a local has a colon. Slot 0 of a product is the claim's. */
+/* Slot 0 of a product is the claim's. */
 static bool is_local(const struct ts_shape *shape, uint32_t slot) {
-  return strchr(shape->variable[shape->slot[slot + (shape->product_of != NULL)].variable].name,
-                ':') != NULL;
+  const uint32_t variable = shape->slot[slot + (shape->product_of != NULL)].variable;
+  return shape->variable[variable].scope.owner != NULL;
 }
 
 static void note_deed(void *context, uint32_t step, enum ts_deed deed, uint32_t slot) {
@@ -161,11 +156,6 @@ void details_read_initial(struct details *d, const uint8_t *state) {
 
 /* ---- abridging ---- */
 
-static void set_flag(void *context, const struct inside_note *note) {
-  (void)note;
-  *(bool *)context = true;
-}
-
 struct selection {
   uint32_t n, action[DETAILS_STATEMENTS];
 };
@@ -187,8 +177,7 @@ static void select_steps(struct details *d, const struct inside *inside) {
   const struct ts_shape *shape = d->ts->shape;
   struct selection s = {0};
   for (uint32_t i = 0, n = 0; i < d->n_steps && i < inside->n_steps && n < STEPS_INNER; i++) {
-    bool has_notes = false;
-    inside_each(inside, shape, i, set_flag, &has_notes);
+    const bool has_notes = inside_next(inside, i, &(struct inside_note){0});
     d->rank[i] = has_notes ? DETAILS_SHOWN : d->rank[i];
     n += has_notes;
   }
@@ -266,6 +255,15 @@ const struct ts_mover *details_culprit(const struct details *d, const struct ts_
   return is_at_line(last, line) ? last : NULL;
 }
 
+bool details_failing_state(const struct details *d, uint8_t *row) {
+  const struct ts_shape *shape = d->ts->shape;
+  const struct ts_event_prefix prefix = {
+      d->action, d->failed != TS_NONE ? d->failed : d->n_steps,
+      .after = row + (shape->product_of != NULL ? ts_product_system(row) - row : 0)};
+  memcpy(row, d->before, ts_stride(shape));
+  return ts_explain_event(d->ts, d->before, &prefix, NULL, d->budget);
+}
+
 /* ---- output ---- */
 
 const char *details_channel(const struct details *d, uint32_t i) {
@@ -293,8 +291,8 @@ void details_wrap_text(const struct details_wrap *wrap, char text[DETAILS_TEXT])
     snprintf(position, sizeof position, " (%.300s:%u)", w->position.file, w->position.line);
   snprintf(text, DETAILS_TEXT,
            "%s%s wraps around%s: %lld becomes %lld, as its range is %lld to %lld%s", field,
-           wrap->label, again, (long long)w->value, (long long)w->stored, (long long)w->low,
-           (long long)w->high, position);
+           value_label(w->scope, wrap->target).at, again, (long long)w->value,
+           (long long)w->stored, (long long)w->low, (long long)w->high, position);
 }
 
 void details_write_wraps(const struct details *d, struct json *json, const char *key) {

@@ -5,7 +5,7 @@
 
 #include "report/format/json.h"
 #include "report/trail/steps_label.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 
 #include "ts/describe/explain.h"
 
@@ -15,7 +15,7 @@
 #define DETAILS_SKIMMED 250000u
 
 struct details_wrap {
-  char target[VALUE_NAME], label[VALUE_NAME];
+  char target[VALUE_NAME];
   struct ts_wrap first; /* its `target` is not valid */
   uint32_t count;       /* how often this statement wrapped this target in the event */
 };
@@ -76,6 +76,10 @@ uint32_t details_abridge(struct details *, const struct inside *, bool shows_all
 bool details_blames_claim(const struct ts_shape *, uint32_t fault);
 /* The statement that raised the event's fault; NULL if there is none, or it is unknown. */
 const struct ts_mover *details_culprit(const struct details *, const struct ts_edge *);
+
+/* Writes the state just before the statement that fails or, if that is not among the inner
+ * steps, after them all. False if the budget is exhausted. */
+bool details_failing_state(const struct details *, uint8_t *row);
 
 /* The name of the channel that inner step i uses, or NULL. */
 const char *details_channel(const struct details *, uint32_t i);

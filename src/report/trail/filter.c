@@ -179,8 +179,8 @@ static bool has_change(const struct filter *f, const struct details *d, const ui
        value_find_change(shape, &at, d->before, after); value_advance(shape, &at)) {
     struct value value;
     if (value_read_at(shape, at, after, &value) && !value.is_own_channel &&
-        value_differs(shape, &value, at.slot, d->before, after) &&
-        filter_selects(f, FILTER_VARIABLE, value.name))
+        value_differs(&value, d->before) &&
+        filter_selects(f, FILTER_VARIABLE, value_name(&value).at))
       return true;
   }
   return false;

@@ -4,9 +4,9 @@
  */
 #include "report/trail/run_json.h"
 
-#include "report/trail/inside.h"
 #include "report/trail/steps.h"
-#include "report/trail/value.h"
+#include "ts/describe/inside.h"
+#include "ts/describe/value.h"
 #include "ts/describe/wording.h"
 
 struct writer {
@@ -29,7 +29,7 @@ struct writer {
 static bool read_value(const struct writer *w, struct value_cursor at, const uint8_t *state,
                        struct value *value) {
   return w->form == RUN_JSON_PAGE
-             ? value_read_at(w->ts->shape, at, state, value) && !value->is_internal
+             ? value_read_at(w->ts->shape, at, state, value) && !value->variable->is_internal
              : at.place == 0 && value_read(w->ts->shape, at.slot, state, value);
 }
 
@@ -40,7 +40,7 @@ static void write_state(const struct writer *w, const char *key, const uint8_t *
   for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     struct value value;
     if (read_value(w, at, state, &value) && !value.is_own_channel)
-      json_put_string(json, value.name, value.text);
+      json_put_string(json, value_name(&value).at, value_text(&value).at);
   }
   json_close_object(json);
 }
@@ -63,25 +63,26 @@ static void write_changes(struct writer *w, const uint8_t *after) {
     const bool was = read_value(w, at, w->previous, &old);
     const struct value *any = is_now ? &new : &old;
     if ((!is_now && !was) || any->is_own_channel ||
-        (is_now == was && !value_differs(shape, any, at.slot, w->previous, after)))
+        (is_now == was && !value_differs(&new, w->previous)))
       continue;
     json_open_object(json, NULL, true);
-    json_put_string(json, "name", any->name);
-    json_put_string(json, "from", was ? old.text : NULL);
-    json_put_string(json, "to", is_now ? new.text : NULL);
+    json_put_string(json, "name", value_name(any).at);
+    json_put_string(json, "from", was ? value_text(&old).at : NULL);
+    json_put_string(json, "to", is_now ? value_text(&new).at : NULL);
     json_close_object(json);
   }
   json_close_array(json);
 }
 
-static void write_note(void *context, const struct inside_note *note) {
+static void write_note(const struct writer *w, const struct inside_note *note) {
   static const char *const kind[] = {
-      [INSIDE_SEND] = "send", [INSIDE_RECEIVE] = "receive", [INSIDE_PRINT] = "print"};
-  struct json *json = context;
+      [TS_TRACE_SEND] = "send", [TS_TRACE_RECEIVE] = "receive", [TS_TRACE_PRINT] = "print"};
+  struct json *json = w->json;
   json_open_object(json, NULL, true);
   json_put_string(json, "kind", kind[note->kind]);
-  json_put_string(json, "channel", note->channel);
-  json_put_string(json, "text", note->text);
+  json_put_string(json, "channel",
+                  note->kind == TS_TRACE_PRINT ? NULL : inside_channel_name(note).at);
+  json_put_string(json, "text", inside_text(w->inside, note, ", "));
   json_close_object(json);
 }
 
@@ -102,8 +103,8 @@ static void write_move(struct writer *w, const struct ts_edge *edge, const struc
     steps_write_calls(json, m->call);
   }
   json_open_array(json, "messages", true);
-  if (is_first && w->inside != NULL && inner < w->inside->n_steps)
-    inside_each(w->inside, w->ts->shape, inner, write_note, json);
+  for (struct inside_note note = {0}; is_first && inside_next(w->inside, inner, &note);)
+    write_note(w, &note);
   json_close_array(json);
   json_close_object(json);
 }
@@ -126,16 +127,13 @@ static void write_moves(struct writer *w, const struct ts_edge *edge) {
   json_close_array(w->json);
 }
 
-static void write_print(void *json, const struct inside_note *note) {
-  if (note->kind == INSIDE_PRINT)
-    json_put_string(json, NULL, note->text);
-}
-
 /* All that the step prints, also in the statements that are not listed. */
 static void write_output(const struct writer *w) {
   json_open_array(w->json, "output", true);
   for (uint32_t i = 0; w->inside != NULL && i < w->inside->n_steps; i++)
-    inside_each(w->inside, w->ts->shape, i, write_print, w->json);
+    for (struct inside_note note = {0}; inside_next(w->inside, i, &note);)
+      if (note.kind == TS_TRACE_PRINT)
+        json_put_string(w->json, NULL, inside_text(w->inside, &note, ""));
   json_close_array(w->json);
 }
 
@@ -237,7 +235,7 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
                     struct budget *budget) {
   const size_t bytes = ts_stride(ts->shape) + 8u;
   struct writer w = {.json = json, .ts = ts, .form = form};
-  struct inside inside;
+  struct inside inside = {0};
   w.details = details_open(ts, budget);
   w.previous = w.details == NULL ? NULL : budget_alloc(budget, BUDGET_OTHER, bytes);
   if (w.previous == NULL) {
@@ -254,8 +252,7 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
   json_open_object(json, key, false);
   write_run(&w, trail, budget);
   json_close_object(json);
-  if (w.inside != NULL)
-    inside_close(w.inside);
+  inside_close(&inside);
   details_close(w.details);
   budget_free(budget, BUDGET_OTHER, w.previous, bytes);
 }

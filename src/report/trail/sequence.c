@@ -21,7 +21,8 @@
 
 struct message {
   uint32_t row, number; /* of its send */
-  const char *text;     /* its values */
+  const int32_t *value;
+  uint32_t n_values;
 };
 
 struct queue {
@@ -93,6 +94,7 @@ static struct sequence_row *add_row(struct sequence *s, enum sequence_kind kind,
                                .to = TS_NONE,
                                .partner = TS_NONE,
                                .text = text,
+                               .tail = "",
                                .channel = column == TS_NONE ? NULL : s->channel};
   return row;
 }
@@ -110,7 +112,8 @@ struct operation {
   struct sequence *s;
   struct ts_transfer transfer;
   uint32_t column;
-  const char *text; /* the values; NULL if the statement has no message */
+  const char *text;        /* the values; NULL if the statement has no message */
+  struct inside_note note; /* zero if the model does not trace its steps */
 };
 
 static const struct ts_channel *channel_of(const struct operation *op) {
@@ -119,10 +122,15 @@ static const struct ts_channel *channel_of(const struct operation *op) {
 
 static void add_send(struct sequence *s, const struct operation *op) {
   struct queue *q = &s->queue[op->transfer.channel];
-  const struct message m = {s->rows.n, ++s->n_buffered, op->text};
+  int32_t *value = ARENA_ARRAY(s->arena, op->note.n_values, int32_t);
+  for (uint32_t i = 0; i < op->note.n_values; i++)
+    value[i] = op->note.value[i];
+  const struct message m = {s->rows.n, ++s->n_buffered, value, op->note.n_values};
+  const char *tail = arena_printf(s->arena, " #%u", m.number);
   struct sequence_row *row =
       add_row(s, SEQUENCE_SEND, op->column,
-              arena_printf(s->arena, "%s!%s  #%u", channel_of(op)->name, m.text, m.number));
+              arena_printf(s->arena, "%s!%s %s", channel_of(op)->name, op->text, tail));
+  row->tail = tail;
   if (op->transfer.kind == TS_LOSE || q->n >= channel_of(op)->capacity) {
     row->fate = SEQUENCE_LOST;
     row->remark = "lost: the channel is full";
@@ -136,15 +144,20 @@ static void add_send(struct sequence *s, const struct operation *op) {
   q->at[at] = m;
 }
 
+static bool has_values(const struct message *m, const struct inside_note *note) {
+  return m->n_values == note->n_values &&
+         (m->n_values == 0 ||
+          memcmp(m->value, note->value, m->n_values * sizeof *m->value) == 0);
+}
+
 static void add_receive(struct sequence *s, const struct operation *op) {
   struct queue *q = &s->queue[op->transfer.channel];
   const char *label = arena_printf(s->arena, "%s: %s", channel_of(op)->name, op->text);
   uint32_t at = op->transfer.position;
-  if (at >= q->n || strcmp(q->at[at].text, op->text) != 0)
-    for (at = 0; at < q->n && strcmp(q->at[at].text, op->text) != 0;)
+  if (at >= q->n || !has_values(&q->at[at], &op->note))
+    for (at = 0; at < q->n && !has_values(&q->at[at], &op->note);)
       at++;
-  at =
-      at < q->n ? at : op->transfer.position; /* a channel in the message has ceased to exist */
+  at = at < q->n ? at : op->transfer.position;
   if (at >= q->n) {
     add_row(s, SEQUENCE_RECEIVE, op->column, label);
     return;
@@ -180,16 +193,16 @@ static void add_operation(struct sequence *s, const struct operation *op) {
 }
 
 /* Takes the channel and the values from the trace of the compiled code. */
-static void read_note(void *context, const struct inside_note *note) {
-  struct operation *op = context;
-  if (note->kind == INSIDE_PRINT)
-    return;
-  if (note->index != TS_NONE && op->transfer.channel == TS_NONE)
-    op->transfer.channel = note->index;
+static void read_note(struct operation *op, const struct inside_note *note) {
+  const struct ts_channel *all = ts_notes(op->s->ts->shape)->channel;
+  const uint32_t index = note->channel == NULL ? TS_NONE : (uint32_t)(note->channel - all);
+  if (op->transfer.channel == TS_NONE)
+    op->transfer.channel = index;
   if (op->transfer.kind == TS_NO_TRANSFER)
-    op->transfer = (struct ts_transfer){note->kind == INSIDE_SEND ? TS_SEND : TS_RECEIVE,
-                                        note->index, TS_NONE};
-  op->text = arena_text(op->s->arena, note->text, strlen(note->text));
+    op->transfer = (struct ts_transfer){note->kind == TS_TRACE_SEND ? TS_SEND : TS_RECEIVE,
+                                        index, TS_NONE};
+  op->note = *note;
+  op->text = inside_text(op->s->inside, note, ", ");
 }
 
 /* The messages in a channel are gone when its process ends. */
@@ -202,33 +215,25 @@ static void drop_destroyed(struct sequence *s, const uint8_t *state) {
 
 /* ---- steps ---- */
 
-/* The label of a rendezvous that is one action (DVE): its sync clause, or else its whole
- * text. */
-static const char *rendezvous_text(struct sequence *s, const char *text) {
-  const char *sync = text == NULL ? NULL : strstr(text, "sync ");
-  if (sync == NULL)
-    return text == NULL ? "" : text;
-  return arena_printf(s->arena, "%.*s", (int)strcspn(sync + 5, ";"), sync + 5);
-}
-
 /* Adds inner step i: as a rendezvous, as its message, or else as its statement. */
 static void add_action(struct sequence *s, const struct ts_edge *edge, uint32_t i) {
   const struct details *d = s->details;
   const struct ts_action *action = &s->ts->shape->action[d->action[i]];
-  struct operation op = {s, d->transfer[i], column_of(s, action, 0), NULL};
+  struct operation op = {s, d->transfer[i], .column = column_of(s, action, 0)};
   if (op.column == TS_NONE)
     return;
   s->channel = details_channel(d, i);
   const uint32_t to = action->n_movers == 2 ? column_of(s, action, 1) : TS_NONE;
   if (to != TS_NONE) {
-    add_row(s, SEQUENCE_RENDEZVOUS, op.column, rendezvous_text(s, action->mover->text));
+    add_row(s, SEQUENCE_RENDEZVOUS, op.column, action->mover->sync);
     meet(s, to);
     return;
   }
-  if (s->inside != NULL && i < s->inside->n_steps)
-    inside_each(s->inside, s->ts->shape, i, read_note, &op);
-  else if (op.transfer.kind != TS_NO_TRANSFER)
-    op.text = arena_text(s->arena, d->message, strlen(d->message));
+  for (struct inside_note note = {0}; inside_next(s->inside, i, &note);)
+    if (note.kind != TS_TRACE_PRINT)
+      read_note(&op, &note);
+  if ((s->inside == NULL || i >= s->inside->n_steps) && op.transfer.kind != TS_NO_TRANSFER)
+    op.text = d->message;
   if (op.text != NULL && op.transfer.channel != TS_NONE)
     add_operation(s, &op);
   else if (d->rank[i] == DETAILS_SHOWN ||

@@ -34,6 +34,7 @@ struct sequence_row {
   uint32_t to;      /* the column at the other end of the message, or TS_NONE */
   uint32_t partner; /* the row at the other end of a buffered message, or TS_NONE */
   const char *text;
+  const char *tail;    /* its end that survives a cut: the number of a sent message, or "" */
   const char *channel; /* the name of the one that the statement uses, or NULL */
   const char *remark;  /* the fate in words, or the other end if that is not shown; or NULL */
 };
@@ -72,11 +73,6 @@ static inline uint32_t sequence_longest_message(const struct sequence_chart *cha
     if (sequence_is_message(&chart->row[i]) && strlen(chart->row[i].text) > longest)
       longest = strlen(chart->row[i].text);
   return (uint32_t)longest;
-}
-
-/* The end of a label that must survive when it is cut: the message's number, or "". */
-static inline const char *sequence_label_tail(const struct sequence_row *row) {
-  return row->kind == SEQUENCE_SEND ? strrchr(row->text, ' ') : "";
 }
 
 #endif

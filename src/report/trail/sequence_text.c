@@ -58,7 +58,7 @@ static void put(struct canvas *c, uint32_t at, uint32_t end, const char *text) {
 /* Likewise for the label of a row. A send keeps its number. */
 static void put_label(struct canvas *c, uint32_t at, uint32_t end,
                       const struct sequence_row *row) {
-  const char *tail = sequence_label_tail(row);
+  const char *tail = row->tail;
   const uint32_t n = (uint32_t)strlen(tail);
   end = end < c->size ? end : c->size;
   c->has_label = at + strlen(row->text) <= end;

@@ -5,7 +5,7 @@
 
 #include "report/format/number.h"
 #include "report/format/style.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 #include "ts/describe/wording.h"
 
 #include <string.h>
@@ -54,7 +54,7 @@ static int position_text(const struct steps *steps, const struct ts_mover *m, ch
                          size_t size) {
   struct ts_mover shown = *m;
   shown.position.file = steps_file(steps, m->position.file);
-  return steps_position_text(steps->ts->shape, &shown, text, size);
+  return steps_position_text(&shown, text, size);
 }
 
 bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budget *budget) {
@@ -141,6 +141,41 @@ static void print_custom_event(const struct steps *steps, uint64_t number, const
   fprintf(steps->out, "%*llu  %s\n", steps->number_width, (unsigned long long)number, text);
 }
 
+/* Prints the messages and prints of inner step i, each line with its own prefix. */
+static void print_notes(const struct steps *steps, uint32_t i) {
+  for (struct inside_note note = {0}; inside_next(steps->inside, i, &note);) {
+    const char *text = inside_text(steps->inside, &note, ", ");
+    if (note.kind != TS_TRACE_PRINT) {
+      fprintf(steps->out, "%*s%s %c%s%s\n", steps_indent(steps), "",
+              inside_channel_name(&note).at, note.kind == TS_TRACE_SEND ? '!' : '?',
+              note.n_values == 0 ? "" : " ", text);
+      continue;
+    }
+    do {
+      const size_t n = strcspn(text, "\n");
+      fprintf(steps->out, "%*s> %.*s\n", steps_indent(steps), "", (int)n, text);
+      text += n + (text[n] != '\0');
+    } while (*text != '\0');
+  }
+}
+
+/* Prints what inner step i prints, continuing the line that *is_open says has no end yet. False
+ * if it prints nothing. */
+static bool continue_output(const struct steps *steps, uint32_t i, bool *is_open) {
+  bool has_printed = false;
+  for (struct inside_note note = {0}; inside_next(steps->inside, i, &note);)
+    for (const char *at = note.kind == TS_TRACE_PRINT ? inside_text(steps->inside, &note, "")
+                                                      : "";
+         *at != '\0'; at++) {
+      if (!*is_open)
+        fprintf(steps->out, "%*s> ", steps_indent(steps), "");
+      fputc(*at, steps->out);
+      *is_open = *at != '\n';
+      has_printed = true;
+    }
+  return has_printed;
+}
+
 /* In an abridged step, the output of a print statement stands for it. */
 static void print_movers(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
                          const uint32_t *action, uint32_t n) {
@@ -155,9 +190,7 @@ static void print_movers(const struct steps *steps, uint64_t number, const struc
     const bool joins = n_left_out > 0 && i < steps->inside->n_steps;
     const bool is_hidden = steps->details->rank[i] != DETAILS_SHOWN;
     follows_gap |= is_hidden && !steps_is_implicit(shape, action[i]);
-    if (is_hidden || (joins && last != NULL &&
-                      inside_print_output(steps->inside, shape, i, steps_indent(steps),
-                                          steps->out, &is_open)))
+    if (is_hidden || (joins && last != NULL && continue_output(steps, i, &is_open)))
       continue;
     fputs(is_open ? "\n" : "", steps->out);
     is_open = false;
@@ -167,10 +200,8 @@ static void print_movers(const struct steps *steps, uint64_t number, const struc
       last = &shape->action[action[i]].mover[m];
       label = "";
     }
-    if (steps->inside != NULL && i < steps->inside->n_steps &&
-        !(joins && inside_print_output(steps->inside, shape, i, steps_indent(steps), steps->out,
-                                       &is_open)))
-      inside_print(steps->inside, shape, i, steps_indent(steps), steps->out);
+    if (!(joins && continue_output(steps, i, &is_open)))
+      print_notes(steps, i);
   }
   fputs(is_open ? "\n" : "", steps->out);
   if (*label != '\0')
@@ -220,17 +251,12 @@ void steps_step(const struct steps *steps, uint64_t number, const struct ts_edge
   print_step(steps, number, edge, after);
 }
 
-static void put_print(void *out, const struct inside_note *note) {
-  if (note->kind == INSIDE_PRINT)
-    fputs(note->text, out);
-}
-
 void steps_output(const struct steps *steps, struct ts_event event, const uint8_t *before,
                   uint32_t length) {
-  if (steps->inside == NULL || !inside_read(steps->inside, steps->ts, before, length, event))
-    return;
-  for (uint32_t i = 0; i < steps->inside->n_steps; i++)
-    inside_each(steps->inside, steps->ts->shape, i, put_print, steps->out);
+  const char *text = steps->inside == NULL
+                         ? NULL
+                         : inside_output(steps->inside, steps->ts, before, length, event);
+  fputs(text == NULL ? "" : text, steps->out);
 }
 
 /* Marks the beginning or end of a lasso's cycle, if it is at step n. With `grows`, it is a

@@ -8,9 +8,9 @@
 #define CAIRN_REPORT_STEPS_H
 
 #include "report/trail/filter.h"
-#include "report/trail/inside.h"
 #include "report/trail/propositions.h"
 #include "report/trail/steps_label.h"
+#include "ts/describe/inside.h"
 
 #include "ts/ts.h"
 

@@ -2,7 +2,7 @@
  * steps_label.h. */
 #include "report/trail/steps_label.h"
 
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 #include "ts/describe/wording.h"
 #include "ts/product/product.h"
 
@@ -20,17 +20,10 @@ static bool has_statements(const struct ts_shape *shape) {
   return ts_notes(shape)->n_statements > 0;
 }
 
-/* A location without a label in the source is named "line N", or "-end-". */
-static bool is_label(const char *location) {
-  return location != NULL && strncmp(location, "line ", 5) != 0 &&
-         strcmp(location, "-end-") != 0;
-}
-
-int steps_position_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
-                        size_t size) {
+int steps_position_text(const struct ts_mover *m, char *text, size_t size) {
   if (m->position.file == NULL)
     return snprintf(text, size, "%s", "");
-  if (has_statements(shape) && is_label(m->from))
+  if (m->owner != NULL && m->owner->kind[m->location] == TS_LABELLED)
     return snprintf(text, size, "%s:%u (%s)", m->position.file, m->position.line, m->from);
   return snprintf(text, size, "%s:%u", m->position.file, m->position.line);
 }

@@ -3,7 +3,7 @@
 #define CAIRN_REPORT_TRAIL_STEPS_LABEL_H
 
 #include "report/format/json.h"
-#include "report/trail/inside.h"
+#include "ts/describe/inside.h"
 
 #include "ts/ts.h"
 
@@ -31,8 +31,7 @@ void steps_mover_text(const struct ts_shape *, const struct ts_mover *, const ch
 
 /* "model.pml:12 (loop)", with the label in front of the statement if there is one. Returns what
  * snprintf() does. */
-int steps_position_text(const struct ts_shape *, const struct ts_mover *, char *text,
-                        size_t size);
+int steps_position_text(const struct ts_mover *, char *text, size_t size);
 
 struct steps_cycle_text {
   char at[64];

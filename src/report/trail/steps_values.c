@@ -3,7 +3,7 @@
 
 #include "report/format/number.h"
 #include "report/format/style.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 #include "ts/describe/wording.h"
 
 #include <string.h>
@@ -40,11 +40,6 @@ static void list_add(struct list *list, const char *name, const char *text) {
   }
   fprintf(out, "%s%s%s%s", style_on(color, STYLE_NAME), name, style_off(color), text);
   list->column += width;
-}
-
-static void list_value(struct list *list, const struct value *value, const char *text) {
-  char label[VALUE_NAME];
-  list_add(list, value_label(list->steps->ts->shape, value->name, label), text);
 }
 
 static void list_end(struct list *list) {
@@ -91,7 +86,7 @@ static bool is_out_of_scope(const struct ts_waiters *all, const struct ts_variab
   for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
     for (uint32_t i = 0; i < w->n_blocked; i++)
       for (const struct ts_call *call = w->blocked[i].call; call != NULL; call = call->outer)
-        if (call == v->call && strncmp(v->name, w->process, strlen(w->process)) == 0)
+        if (call == v->call && v->scope.owner == w->owner)
           return false;
   return true;
 }
@@ -125,15 +120,15 @@ struct listing {
   uint32_t n_cut;          /* values beyond the limits */
 };
 
-static void list_assigned(struct listing *l, const struct value *value, const char *prefix) {
-  char label[VALUE_NAME], name[VALUE_NAME + 16], text[VALUE_TEXT + 8];
+static void list_assigned(struct listing *l, const struct value *value, const char *prefix,
+                          const char *own) {
+  char name[VALUE_NAME + 16], text[VALUE_TEXT + 8];
   if (l->is_limited && l->list.n_full >= INITIAL_LINES) {
     l->n_cut++;
     return;
   }
-  snprintf(name, sizeof name, "%s%s", prefix,
-           value_label(l->list.steps->ts->shape, value->name, label));
-  snprintf(text, sizeof text, " = %s", value->text);
+  snprintf(name, sizeof name, "%s%s", prefix, value_label(value->scope, own).at);
+  snprintf(text, sizeof text, " = %s", value_text(value).at);
   list_add(&l->list, name, value->has_ended ? " " VALUE_ENDED : text);
 }
 
@@ -149,30 +144,32 @@ static void list_variable(struct listing *l, struct value_cursor *at) {
   for (; at->slot < shape->n_slots && shape->slot[at->slot].variable == index;
        value_advance(shape, at)) {
     if (!value_read_at(shape, *at, l->state, &value) || value.is_own_channel ||
-        (value.is_internal && !l->shows_all) ||
-        !filter_selects(steps->filter, FILTER_VARIABLE, value.name))
+        (value.variable->is_internal && !l->shows_all) ||
+        !filter_selects(steps->filter, FILTER_VARIABLE, value_name(&value).at))
       continue;
-    if (!l->shows_all && usual == 0 && (!v->is_location || v->is_unit) && value.is_zero) {
-      l->zero |= !value.is_channel;
-      l->empty |= value.is_channel;
+    if (!l->shows_all && usual == 0 && (!v->is_location || v->is_unit) && value.number == 0) {
+      l->zero |= value.channel == NULL;
+      l->empty |= value.channel != NULL;
     } else if (!l->is_selection && is_out_of_scope(steps->waiters, v)) {
       l->stale = true;
-    } else if (usual != 0 && ts_value(&shape->slot[at->slot], l->state) == usual) {
+    } else if (usual != 0 && value.number == usual) {
       folded = value;
     } else if (n++ >= INITIAL_ELEMENTS && l->is_limited) {
       l->n_cut++;
     } else {
-      list_assigned(l, &value, "");
+      list_assigned(l, &value, "", value_name(&value).at);
     }
   }
-  if (folded.n_slots == 0)
+  if (folded.variable == NULL)
     return;
-  snprintf(folded.name, sizeof folded.name, "%s%s", v->element != NULL ? v->element : v->name,
+  char name[VALUE_NAME];
+  snprintf(name, sizeof name, "%s%s", v->element != NULL ? v->element : v->name,
            v->element != NULL ? "" : "[]");
   list_assigned(l, &folded,
                 n == 0                                  ? "all "
                 : n > INITIAL_ELEMENTS && l->is_limited ? "most "
-                                                        : "all other ");
+                                                        : "all other ",
+                name);
 }
 
 static void print_state(const struct steps *steps, const uint8_t *state, bool full,
@@ -205,10 +202,9 @@ void steps_initial_state(const struct steps *steps, const uint8_t *state) {
   print_state(steps, state, steps->full, true);
 }
 
-/* True if the slot is the location of one of the movers. */
-static bool is_mover_location(const struct ts_shape *shape, uint32_t slot,
+/* True if the variable is the location of one of the movers. */
+static bool is_mover_location(const struct ts_shape *shape, const struct ts_variable *v,
                               const uint32_t *action, uint32_t n) {
-  const struct ts_variable *v = &shape->variable[shape->slot[slot].variable];
   if (!v->is_location)
     return false;
   for (uint32_t i = 0; i < n; i++)
@@ -244,20 +240,22 @@ void steps_changes(const struct steps *steps, const uint8_t *before, const uint8
        value_find_change(shape, &at, before, after); value_advance(shape, &at)) {
     struct value old, new;
     char text[2 * VALUE_TEXT + 16];
-    if (!value_read_at(shape, at, after, &new) || (new.is_internal && steps->filter == NULL) ||
-        !value_differs(shape, &new, at.slot, before, after) ||
-        is_mover_location(shape, at.slot, action, n) ||
-        !filter_selects(steps->filter, FILTER_VARIABLE, new.name))
+    if (!value_read_at(shape, at, after, &new) ||
+        (new.variable->is_internal && steps->filter == NULL) || !value_differs(&new, before) ||
+        is_mover_location(shape, new.variable, action, n) ||
+        !filter_selects(steps->filter, FILTER_VARIABLE, value_name(&new).at))
       continue;
     bool was_there = value_read_at(shape, at, before, &old);
-    if (new.is_own_channel && (!was_there || old.is_zero))
+    if ((new.is_own_channel && (!was_there || old.number == 0)) ||
+        (!was_there && new.variable->is_location))
       continue;
-    if (!was_there && shape->variable[shape->slot[at.slot].variable].is_location)
-      continue;
-    if (!was_there)
-      snprintf(old.text, sizeof old.text, new.is_channel ? "[]" : "0");
-    snprintf(text, sizeof text, ": %s -> %s", old.text, new.text);
-    list_value(&list, &new, new.has_ended ? " " VALUE_ENDED : text);
+    snprintf(text, sizeof text, ": %s -> %s",
+             was_there             ? value_text(&old).at
+             : new.channel != NULL ? "[]"
+                                   : "0",
+             value_text(&new).at);
+    list_add(&list, value_label(new.scope, value_name(&new).at).at,
+             new.has_ended ? " " VALUE_ENDED : text);
   }
   list_end(&list);
 }

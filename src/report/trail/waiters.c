@@ -6,19 +6,13 @@
 #include "report/trail/waiters.h"
 
 #include "report/format/style.h"
-#include "report/trail/value.h"
+#include "ts/describe/value.h"
 
 #include <string.h>
 
 #define WAITERS_TEXT 700u /* longest text about one process; more is cut */
 
 /* ---- text ---- */
-
-/* The label at the process's location, or NULL if it has none. The front end names a location
- * without a label "line N". */
-static const char *label_of(const struct ts_waiter *w) {
-  return w->at == NULL || strncmp(w->at, "line ", 5) == 0 ? NULL : w->at;
-}
 
 /* True if the statement need not be printed: it is empty, is not to blame, or contains the
  * condition that the explanation quotes. */
@@ -68,7 +62,7 @@ static struct widths measure(const struct ts_waiters *waiters, const struct step
   char text[WAITERS_TEXT];
   for (uint32_t i = 0; i < waiters->n; i++) {
     const struct ts_waiter *w = &waiters->at[i];
-    position_text(steps, &w->position, w->has_ended ? NULL : label_of(w), text, sizeof text);
+    position_text(steps, &w->position, w->has_ended ? NULL : w->label, text, sizeof text);
     widen(&widths.process, w->process);
     widen(&widths.position, text);
   }
@@ -105,7 +99,7 @@ static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
   for (uint32_t i = 0; i < lines; i++) {
     char position[WAITERS_TEXT], text[WAITERS_TEXT + 40] = "", need[WAITERS_TEXT] = "";
     const struct ts_position *at = i == 0 ? &w->position : &w->blocked[i].position;
-    position_text(steps, at, i == 0 && !w->has_ended ? label_of(w) : NULL, position,
+    position_text(steps, at, i == 0 && !w->has_ended ? w->label : NULL, position,
                   sizeof position);
     if (w->n_blocked > 0)
       need_text(&w->blocked[i], need, sizeof need);
@@ -150,7 +144,7 @@ void waiters_write_json(const struct ts_waiters *waiters, struct json *json, con
     json_open_object(json, NULL, false);
     json_put_string(json, "process", *w->process == '\0' ? NULL : w->process);
     write_position(json, &w->position);
-    json_put_string(json, "label", label_of(w));
+    json_put_string(json, "label", w->label);
     json_put_bool(json, "valid_end", w->is_at_end);
     json_put_bool(json, "ended", w->has_ended);
     json_open_array(json, "waits", false);

@@ -89,15 +89,6 @@ static bool has_stuck_process(const struct ts_shape *shape, const struct ts_wait
   return ts_notes(shape)->n_statements == 0;
 }
 
-/* The same fault stands for a bad index, and for the channel of a removed process. */
-static bool lacks_channel(const struct ts_shape *shape, const struct search_error *error,
-                          const char *values) {
-  return error->kind == SEARCH_MODEL_ERROR && error->index < shape->n_faults &&
-         values != NULL &&
-         strstr(shape->fault[error->index].message, "no such channel") != NULL &&
-         strstr(values, " is 0") != NULL && strstr(values, "the index ") == NULL;
-}
-
 static void explain_error(struct analysis *f, const struct search_error *error,
                           struct why *why) {
   switch (error->kind) {
@@ -112,7 +103,7 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   case SEARCH_MODEL_ERROR:
   case SEARCH_CLAIM:
     explain_values(f, error, why);
-    why->lacks_channel = lacks_channel(f->ts->shape, error, why->values);
+    why->lacks_channel = error->kind == SEARCH_MODEL_ERROR && f->reads.lacks_channel;
     why->is_deadlock =
         f->n > 0 && steps_is_deadlocked(f->ts, &f->edge, f->last, f->last_length);
     break;

@@ -6,8 +6,6 @@
  */
 #include "report/trail/writers.h"
 
-#include <string.h>
-
 enum { WRITERS_LINES = 12, WRITERS_NAMES = 4 }; /* at most, in the text */
 
 struct finder {
@@ -113,6 +111,7 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
     w->at = (struct value_cursor){r->reads->slot[i] + (shape->product_of != NULL),
                                   r->reads->place[i]};
     const struct ts_variable *v = &shape->variable[shape->slot[w->at.slot].variable];
+    w->scope = &v->scope;
     if (v->is_unit || v->channel != 0)
       snprintf(w->name, sizeof w->name, "%s",
                v->is_unit ? v->values[w->at.place]
@@ -136,12 +135,11 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
 }
 
 static void print_unwritten(const struct writers *list, int indent, FILE *out) {
-  char label[VALUE_NAME];
   uint32_t n = 0;
   for (uint32_t i = 0; i < list->n; i++)
     if (list->at[i].step == 0 && n++ < WRITERS_NAMES)
       fprintf(out, "%*s%s", n == 1 ? indent : 0, n == 1 ? "" : ", ",
-              value_label(list->shape, list->at[i].name, label));
+              value_label(list->at[i].scope, list->at[i].name).at);
   if (n > WRITERS_NAMES)
     fprintf(out, " and %u more", n - WRITERS_NAMES);
   if (n > 0)
@@ -156,7 +154,6 @@ void writers_print(const struct writers *list, const struct steps *steps) {
     fprintf(steps->out, "%*sthe claim reads the state before this step:\n", indent, "");
   for (uint32_t i = 0; i < list->n; i++) {
     const struct last_write *w = &list->at[i];
-    char label[VALUE_NAME];
     uint32_t n_later = 0;
     for (uint32_t k = 0; k < list->n; k++)
       n_later += list->at[k].step + (k < i) > w->step;
@@ -164,7 +161,7 @@ void writers_print(const struct writers *list, const struct steps *steps) {
     if (w->step == 0 || n_later >= WRITERS_LINES)
       continue;
     fprintf(steps->out, "%*s%s was %swritten in step %u", indent, "",
-            value_label(shape, w->name, label), w->only_changes ? "" : "last ", w->step);
+            value_label(w->scope, w->name).at, w->only_changes ? "" : "last ", w->step);
     if (w->mover != NULL && w->mover->position.file != NULL)
       fprintf(steps->out, " by %s: %s (%s:%u)", steps_mover(shape, w->mover),
               steps_statement(shape, w->mover), w->mover->position.file,

@@ -8,6 +8,7 @@
 
 struct last_write {
   char name[VALUE_NAME];
+  const struct ts_scope *scope;
   struct value_cursor at;
   uint32_t step;                /* 0: it has its initial value */
   const struct ts_mover *mover; /* NULL if the statement is unknown */

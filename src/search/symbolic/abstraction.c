@@ -1,6 +1,8 @@
 /* abstraction.c - see abstraction.h. */
 #include "search/symbolic/abstraction.h"
 
+#include "ts/describe/value.h"
+
 #include "base/bits.h"
 
 #include <string.h>
@@ -202,17 +204,26 @@ void abstraction_draw(const struct abstraction *a, const uint8_t *row, int32_t *
       cells[i] = draw(abstraction_range(a->cell[i].counter, cells[i]), random);
 }
 
+static struct search_name name_of(struct arena *arena, const struct ts_scope *scope,
+                                  const char *name) {
+  return (struct search_name){arena_printf(arena, "%s", name),
+                              arena_printf(arena, "%s", value_label(scope, name).at)};
+}
+
 const struct search_abstracted *abstraction_describe(const struct abstraction *a) {
+  const struct ts_shape *shape = a->stepper->shape;
   struct search_abstracted *list = arena_alloc(
       a->arena, sizeof *list + (a->n_counters + (size_t)a->n_buffers) * sizeof *list->name);
   char name[NAME_BYTES];
   for (uint32_t i = 0; i < stepper_cells(a->stepper); i++)
     if (a->cell[i].is_abstract && a->cell[i].buffer == NULL) {
-      ts_slot_name(a->stepper->shape, i, name, sizeof name);
-      list->name[list->n_counters++] = arena_printf(a->arena, "%s", name);
+      ts_slot_name(shape, i, name, sizeof name);
+      list->name[list->n_counters++] =
+          name_of(a->arena, &shape->variable[shape->slot[i].variable].scope, name);
     }
   for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
     if (b->n_messages > 0)
-      list->name[list->n_counters + list->n_buffers++] = b->channel->name;
+      list->name[list->n_counters + list->n_buffers++] =
+          name_of(a->arena, &b->channel->scope, b->channel->name);
   return list->n_counters + list->n_buffers > 0 ? list : NULL;
 }

@@ -22,14 +22,15 @@ struct ts_blocked {
 
 /* A blocked process, or a whole net. */
 struct ts_waiter {
-  const char *process;         /* its name */
-  const char *at;              /* its label or control location, or NULL */
-  struct ts_position position; /* of its next statement */
-  bool is_at_end;              /* it is at a valid end state */
-  bool has_ended;              /* it only waits to be removed */
-  bool is_at_loop;             /* it is at the head of its outermost loop */
-  bool only_receives;          /* all its statements there are receives */
-  uint32_t n_blocked, n_more;  /* statements listed, and statements omitted */
+  const char *process;          /* its name */
+  const struct ts_owner *owner; /* or NULL */
+  const char *label;            /* the name of its control location; NULL if TS_UNLABELLED */
+  struct ts_position position;  /* of its next statement */
+  bool is_at_end;               /* it is at a valid end state */
+  bool has_ended;               /* it only waits to be removed */
+  bool is_at_loop;              /* it is at the head of its outermost loop */
+  bool only_receives;           /* all its statements there are receives */
+  uint32_t n_blocked, n_more;   /* statements listed, and statements omitted */
   const struct ts_blocked *blocked;
 };
 
@@ -51,8 +52,9 @@ struct ts_event_prefix {
 
 /* A value that did not fit where it was stored or sent. */
 struct ts_wrap {
-  const char *target; /* the variable, or the channel; valid only during the call */
-  uint32_t field;     /* of the message, from 1; 0 for a variable */
+  const char *target;           /* the variable, or the channel; valid only during the call */
+  const struct ts_scope *scope; /* of that name */
+  uint32_t field;               /* of the message, from 1; 0 for a variable */
   int64_t value;
   int64_t stored, low, high; /* what became of it, and the range of the target */
   struct ts_position position;
@@ -101,6 +103,7 @@ struct ts_reads {
   uint32_t n, slot[TS_MAX_READS];
   uint32_t place[TS_MAX_READS]; /* within the unit of a net; else 0 */
   bool has_more;
+  bool lacks_channel; /* it fails because a channel variable is 0 */
 };
 
 void ts_reads_add(struct ts_reads *, uint32_t slot, uint32_t place);

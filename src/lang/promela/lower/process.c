@@ -44,14 +44,18 @@ static uint32_t *used_of_line(struct promela_lower *l, struct line_table *table,
   return &lines->used[line];
 }
 
+static enum ts_location_kind location_kind(const struct flow_node *node) {
+  if (node->kind == FLOW_END || node->stmt->span.source == NULL)
+    return TS_ENDED;
+  return node->name != NULL && node->dstep == NULL ? TS_LABELLED : TS_UNLABELLED;
+}
+
 /* Names a location by its label, or by its line, with an ordinal if the line has several. */
 static const char *location_name(struct promela_lower *l, const struct flow_node *node,
                                  struct line_table *table) {
   const struct span span = node->stmt->span;
-  if (node->kind == FLOW_END || span.source == NULL)
-    return "-end-";
-  if (node->name != NULL && node->dstep == NULL)
-    return node->name;
+  if (location_kind(node) != TS_UNLABELLED)
+    return location_kind(node) == TS_ENDED ? "-end-" : node->name;
   uint32_t line = source_line(span.source, span.begin);
   uint32_t same = ++*used_of_line(l, table, span.source, line);
   return same == 1 ? arena_printf(l->arena, "line %u", line)
@@ -65,6 +69,7 @@ static void lower_locations(struct promela_lower *l, struct lower_frame *frame) 
   for (uint32_t i = 0; i < f->n_locations; i++) {
     const struct flow_node *node = f->location[i];
     location[i].name = location_name(l, node, &table);
+    location[i].kind = location_kind(node);
     location[i].span = node->stmt->span;
     location[i].flags = node->flags | (node->dstep != NULL ? IR_IN_DSTEP : 0u);
   }

@@ -80,6 +80,7 @@ static struct ir_channel *new_channel(struct promela_lower *l, const struct prom
   struct ir_channel *c = ARENA_NEW(l->arena, struct ir_channel);
   c->name = storage->is_array ? arena_printf(l->arena, "%s[%u]", storage->name, element)
                               : storage->name;
+  c->scope = storage->scope;
   c->span = v->span;
   c->capacity = given->capacity;
   c->typed = true;
@@ -175,6 +176,7 @@ static struct ir_variable *new_variable(struct promela_lower *l, struct owner *o
   x->name = name;
   x->span = v->span;
   x->type = type_of(l, &v->type);
+  x->is_internal = o->process != NULL && strcmp(v->name, "for") == 0;
   /* The counter of a loop over a channel variable, which may denote any channel. */
   if (x->type == &byte_type && l->model->has_long_channel && strcmp(v->name, "for") == 0 &&
       lower_revised(l, IR_REVISION_2))
@@ -191,15 +193,20 @@ struct nest {
   const char *name, *element; /* r.in.a and r[].in.a[], with "[]" for each index */
   const uint32_t *extent;     /* the length of each "[]" */
   const struct ts_call *call; /* that declares the outermost variable */
+  struct ts_scope scope;
   uint32_t n_extents;
   uint32_t copies;   /* the product of the enclosing arrays' lengths */
   bool at_start;     /* initialised at the start, not by a step */
   bool is_parameter; /* values and channels come from the argument of `run` */
 };
 
-static struct nest nest_outside(const char *name, bool starts, bool is_parameter) {
+/* `line` is appended to the name, unless it is 0. */
+static struct nest nest_outside(struct promela_lower *l, const char *declared, uint32_t line,
+                                bool starts, bool is_parameter) {
+  const char *name = line == 0 ? declared : arena_printf(l->arena, "%s:%u", declared, line);
   return (struct nest){.name = name,
                        .element = name,
+                       .scope = {NULL, line, line == 0 ? 0 : (uint32_t)strlen(declared)},
                        .copies = 1,
                        .at_start = starts,
                        .is_parameter = is_parameter};
@@ -244,6 +251,7 @@ static void make_storage(struct promela_lower *l, struct owner *o,
   struct ir_variable *x = new_variable(l, o, v, nest.name);
   storage->variable = x;
   x->call = nest.call;
+  x->scope = nest.scope;
   x->length = copies * v->length;
   x->is_array = nest.n_extents > 0;
   x->element = x->is_array ? nest.element : NULL;
@@ -279,7 +287,7 @@ void lower_globals(struct promela_lower *l) {
     o.is_const = (v->type.base == PROMELA_CHAN || o.is_hidden) && !l->assigned[i];
     l->initialising = true;
     check_initial(l, v);
-    make_storage(l, &o, &l->global[i], v, nest_outside(v->name, true, false));
+    make_storage(l, &o, &l->global[i], v, nest_outside(l, v->name, 0, true, false));
     l->initialising = false;
   }
   l->ir.global = o.variables.at;
@@ -312,22 +320,18 @@ static int compare_names(const void *a, const void *b) {
   return order != 0 ? order : (x->index > y->index) - (x->index < y->index);
 }
 
-/* The names of the locals, by index. A name that an inner block repeats gets its line
- * appended. */
-static const char **local_names(struct promela_lower *l, const struct promela_variables *list) {
-  const char **name = ARENA_ARRAY(l->arena, list->n, const char *);
+/* By index: the line of a local that repeats the name of an earlier one, and else 0. */
+static const uint32_t *repeated_lines(struct promela_lower *l,
+                                      const struct promela_variables *list) {
+  uint32_t *line = ARENA_ARRAY(l->arena, list->n, uint32_t);
   struct promela_variable **sorted = ARENA_ARRAY(l->arena, list->n, struct promela_variable *);
   for (uint32_t i = 0; i < list->n; i++)
     sorted[i] = list->at[i];
   sort_items((void *)sorted, list->n, sizeof *sorted, compare_names);
-  for (uint32_t i = 0; i < list->n; i++) {
-    const struct promela_variable *v = sorted[i];
-    name[v->index] = i > 0 && strcmp(sorted[i - 1]->name, v->name) == 0
-                         ? arena_printf(l->arena, "%s:%u", v->name,
-                                        source_line(v->span.source, v->span.begin))
-                         : v->name;
-  }
-  return name;
+  for (uint32_t i = 1; i < list->n; i++)
+    if (strcmp(sorted[i - 1]->name, sorted[i]->name) == 0)
+      line[sorted[i]->index] = source_line(sorted[i]->span.source, sorted[i]->span.begin);
+  return line;
 }
 
 /* Adds start effects for an initial value that is known only at run time. */
@@ -356,13 +360,14 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   struct owner o = {frame->process, false, false, {NULL, 0, 0}};
   struct lower_effects starts = {NULL, 0, 0};
   bool *at_start = ARENA_ARRAY(l->arena, list->n, bool);
-  const char **names = local_names(l, list);
+  const uint32_t *line = repeated_lines(l, list);
   mark_starting(l, p, at_start);
   frame->storage = ARENA_ARRAY(l->arena, list->n, struct lower_storage);
   l->created = frame->process;
   for (uint32_t i = 0; i < list->n; i++) {
-    make_storage(l, &o, &frame->storage[i], list->at[i],
-                 nest_outside(names[i], at_start[i], list->at[i]->is_parameter));
+    make_storage(
+        l, &o, &frame->storage[i], list->at[i],
+        nest_outside(l, list->at[i]->name, line[i], at_start[i], list->at[i]->is_parameter));
     if (i + 1 == p->n_parameters)
       frame->process->n_parameters = o.variables.n;
     if (at_start[i])
@@ -396,13 +401,13 @@ const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *f
   const struct promela_proctype *p = frame->proctype;
   struct owner o = {NULL, false, false, {NULL, 0, 0}};
   bool *at_start = ARENA_ARRAY(l->arena, p->variables.n, bool);
-  const char **names = local_names(l, &p->variables);
+  const uint32_t *line = repeated_lines(l, &p->variables);
   const char *why = NULL;
   mark_starting(l, p, at_start);
   frame->storage = ARENA_ARRAY(l->arena, p->variables.n, struct lower_storage);
   l->initialising = true;
   for (uint32_t i = 0; i < p->variables.n && why == NULL; i++) {
-    const char *name = arena_printf(l->arena, "%s.%s", p->name, names[i]);
+    const char *name = arena_printf(l->arena, "%s.%s", p->name, p->variables.at[i]->name);
     const struct promela_variable *v = p->variables.at[i];
     const bool has_channel =
         v->type.base == PROMELA_CHAN ||
@@ -413,7 +418,7 @@ const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *f
     if (why != NULL)
       break;
     make_storage(l, &o, &frame->storage[i], p->variables.at[i],
-                 nest_outside(name, at_start[i], false));
+                 nest_outside(l, name, line[i], at_start[i], false));
   }
   l->initialising = false;
   const uint32_t n = l->ir.n_globals;
