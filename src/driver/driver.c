@@ -12,9 +12,11 @@
 #include "driver/schedule/runner.h"
 #include "driver/schedule/schedule.h"
 #include "driver/summary.h"
+#include "driver/symbolic/session.h"
 
 #include "base/clock.h"
 #include "base/guard.h"
+#include "base/system/system.h"
 #include "base/terminal.h"
 #include "report/result/expected.h"
 #include "report/trail/why.h"
@@ -168,6 +170,7 @@ static bool load(struct driver *d) {
                                                       : stages_apply(d->plan.o, l);
   checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
   threads_choose(&d->plan);
+  d->plan.sets_are_inline = SYSTEM_IS_BROWSER || session_is_forced("inline");
   watch_missing_plan(d);
   const char *why = plan_choose(&d->plan);
   if (!d->plan.o->value[OPTION_ORDER].given)

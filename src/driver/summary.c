@@ -199,9 +199,7 @@ static void report_plan(struct summary *s, const struct job *job) {
   report->reductions = reductions_of(a);
   report->symmetry = a->outcome.symmetry;
   report->order = a->search.order.kind->name;
-  report->first_states = !had_first                 ? 0
-                         : effort->first_states > 0 ? effort->first_states
-                                                    : small;
+  report->first_states = had_first ? job_first_states(job, effort) : 0;
   report->has_trail = attempt_has_trail(s->shown);
   report->is_shortest = job_has_shortest(s->shown);
 }

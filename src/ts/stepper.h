@@ -13,6 +13,9 @@
 
 #include "base/arena.h"
 
+/* An interpreted model, which runs on its stepper, is about this many times slower. */
+enum { STEPPER_SLOWDOWN = 4 };
+
 enum { STEPPER_PIECES = 8 };
 
 /* A function of a cell, which is constant on each of n ranges. The first begins at 0. */

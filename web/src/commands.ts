@@ -1,7 +1,7 @@
 // The commands that the page runs, and the parts of their JSON that it reads (docs/reference/json.md).
 import { split } from "shlex";
 import type { Files, Result } from "./program";
-import { type Project, Refusal, type Settings } from "./project";
+import { isTrailName, type Project, Refusal, type Settings } from "./project";
 import { type Outcome, run } from "./runner";
 import { withoutUnsupported } from "./unsupported";
 
@@ -106,7 +106,7 @@ function optionWords({ property, formula, fairness, options }: Settings): string
 
 /** Without any that a command might write, since only new files come back. */
 function filesOf(project: Project): Files {
-  const isOutput = (name: string) => name.endsWith(".trail") || name === JSON_FILE || name === PAGE_FILE;
+  const isOutput = (name: string) => isTrailName(name) || name === JSON_FILE || name === PAGE_FILE;
   return new Map(project.files.filter(({ name }) => !isOutput(name)).map(({ name, text }) => [name, text]));
 }
 

@@ -1,7 +1,7 @@
 // Opens files from the user's computer, and saves them there.
 import { strToU8, zipSync } from "fflate";
 import { element } from "./dom";
-import { isFileName, isModelName, MAX_FILES, type Project, Refusal, type TextFile } from "./project";
+import { isFileName, isModelName, isTrailName, MAX_FILES, type Project, Refusal, type TextFile } from "./project";
 
 /** Browsers store about 5 million characters for a site. */
 const MAX_BYTES = 4_000_000;
@@ -29,7 +29,7 @@ export async function readFiles(chosen: File[]): Promise<{ files: TextFile[]; le
   const files: TextFile[] = [], leftOut = [];
   for (const { file, name } of wanted.sort((a, b) => a.name.localeCompare(b.name))) {
     const text = decode(new Uint8Array(await file.arrayBuffer()));
-    if (text.includes("\0") || name.endsWith(".trail") || !isFileName(name) || files.some(f => f.name === name)) leftOut.push(name);
+    if (text.includes("\0") || isTrailName(name) || !isFileName(name) || files.some(f => f.name === name)) leftOut.push(name);
     else files.push({ name, text });
   }
   return { files, leftOut };

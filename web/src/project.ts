@@ -29,6 +29,8 @@ export function isModelName(name: string): boolean {
   return /\.(pml|prom|promela|pr|pm|dve)$/i.test(name);
 }
 
+export const isTrailName = (name: string): boolean => name.endsWith(".trail");
+
 /** A relative path that stays in its folder, and that no command takes for an option. */
 export function isFileName(name: string): boolean {
   return name.length < 250 && !/^-|\p{Cc}/u.test(name) && name.split("/").every(part => !["", ".", ".."].includes(part));

@@ -5,6 +5,7 @@ import { button, byId, copy, element } from "./dom";
 import type { Editor } from "./editor";
 import { download } from "./files";
 import { profileOf } from "./profile";
+import { isTrailName } from "./project";
 import type { RunView } from "./run";
 import { STOPPED } from "./runner";
 
@@ -73,7 +74,7 @@ export class Results {
 
   /** `progress` is the last progress line. */
   showCheck(ended: Ended, progress: string): void {
-    const report = reportOf(ended), trails = [...ended.made.keys()].filter(name => name.endsWith(".trail"));
+    const report = reportOf(ended), trails = [...ended.made.keys()].filter(isTrailName);
     if (ended.failure !== undefined) {
       const sofar = ended.failure === STOPPED && progress ? ` at ${progress.replace(/ states.*/, " states")}` : "";
       // A trail is written only once its run has been replayed.

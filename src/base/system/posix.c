@@ -187,6 +187,7 @@ void system_timer_start(struct system_timer *timer, int number, long ms, bool co
     return;
   *t = (struct ticker){timer,    number,         (double)ms / 1000,    counts_cpu,
                        getpid(), pthread_self(), .ended = THREAD_LATCH};
+  /* The browser has no pthread_kill(), so tick() must not be linked there. */
   timer->is_running = !SYSTEM_IS_BROWSER &&
                       thread_start(&t->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, tick, t);
   if (!timer->is_running)

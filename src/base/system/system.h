@@ -40,7 +40,7 @@ enum { SYSTEM_IS_BROWSER = 0 };
 void *system_map(size_t bytes, bool huge);
 /* Frees those after the first `kept` bytes, which may be 0. */
 void system_unmap(void *at, size_t bytes, size_t kept);
-/* Enlarges them, without holding the contents twice. NULL, changing nothing, on failure. */
+/* Enlarges them; only wasm.c may hold the contents twice. A failure (NULL) changes nothing. */
 void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge);
 
 /* ---- files ---- */

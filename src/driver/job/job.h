@@ -4,6 +4,7 @@
 
 #include "driver/attempt/attempt.h"
 #include "driver/checkpoint/checkpoint.h"
+#include "driver/plan/scale.h"
 #include "driver/plan/stages.h"
 
 #include "report/result/progress.h"
@@ -181,6 +182,11 @@ bool job_allows_restart(const struct job *);
 /* True if they also let searches run in the pauses of another. */
 bool job_allows_nesting(const struct job *);
 
+/* The states of a first search that has run. */
+static inline uint64_t job_first_states(const struct job *job, const struct job_effort *e) {
+  return e->first_states > 0 ? e->first_states : scale_first_states(job->plan->o);
+}
+
 static inline bool job_is_refused(const struct job *job) {
   return job->blank.reason != NULL;
 }
@@ -231,7 +237,7 @@ struct attempt *job_begin(struct job *, const struct job_request *, const struct
 /* The reductions on whose facts the attempt relies (enum ts_reduction). REDUCE_POR stands for
  * any that skips events. */
 unsigned job_assumptions(const struct attempt *);
-/* True if one of them has failed an audit. */
+/* True if one of them, or its abstraction, has failed an audit. */
 bool job_distrusts(const struct job *, const struct attempt *);
 /* True if the attempt is to keep samples for an audit. */
 bool job_audits(const struct job *, const struct attempt *);
@@ -242,7 +248,9 @@ uint64_t job_audit_credit(const struct ts_shape *searched, const struct ts_shape
 bool job_audit(struct job *, struct attempt *);
 /* Warns that a fact has failed and these methods go unused, and puts that into the report. */
 void job_note_failure(struct job *, const char *complaint, const char *methods);
-/* Does that for a fact of the attempt, and rules out the reductions that rely on it. */
+/* Counts a failed audit, and reopens the tasks whose proofs are no longer trusted. */
+void job_reopen_distrusted(struct job *);
+/* Does both for a fact of the attempt, and rules out the reductions that rely on it. */
 void job_distrust(struct job *, const struct attempt *, enum check_fact, const char *complaint);
 
 /* job_keep.c */

@@ -48,7 +48,8 @@ unsigned job_assumptions(const struct attempt *a) {
 }
 
 bool job_distrusts(const struct job *job, const struct attempt *a) {
-  return (job_assumptions(a) & job->distrusted) != 0;
+  return (job_assumptions(a) & job->distrusted) != 0 ||
+         (job->sets.distrusts_abstraction && a->outcome.abstracted != NULL);
 }
 
 static bool is_interpreted(const struct job *job, const struct attempt *a) {
@@ -72,7 +73,8 @@ bool job_audits(const struct job *job, const struct attempt *a) {
 /* ---- after a failure ---- */
 
 /* The answers to queries are not reopened: the slice of each has facts of its own. */
-static void reopen_tasks(struct job *job) {
+void job_reopen_distrusted(struct job *job) {
+  job->n_failures++;
   const uint32_t n = job->plan->queries.n > 0 ? 0 : job->plan->n_tasks;
   for (uint32_t i = 0; i < n; i++)
     if (job->task[i].is_done && job->task[i].attempt->result.error.kind == SEARCH_NO_ERROR &&
@@ -100,9 +102,8 @@ void job_distrust(struct job *job, const struct attempt *a, enum check_fact fact
   const bool disagrees = fact == CHECK_MEANING;
   job->audit.has_disagreement |= disagrees;
   job->distrusted |= disagrees ? 0 : blamed;
-  job->n_failures++;
   job_note_failure(job, complaint, disagrees ? NULL : ts_reductions_text(blamed, " and ").at);
-  reopen_tasks(job);
+  job_reopen_distrusted(job);
 }
 
 /* ---- statements ---- */

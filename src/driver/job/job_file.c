@@ -81,16 +81,12 @@ static void serialize_key(struct variant_key *key, struct sink *sink) {
   record_serialize(RECORD(key_fields, 12), key, sink);
 }
 
-static uint32_t count_saved(const struct plan *plan) {
-  return plan->n_tasks - plan->task[plan->n_tasks - 1].is_unsaved;
-}
-
 bool job_file_omits_last(const struct job *job) {
-  return job->checkpoint->write != NULL && count_saved(job->plan) < job->plan->n_tasks;
+  return job->checkpoint->write != NULL && job->plan->n_saved < job->plan->n_tasks;
 }
 
 const char *job_file_begin(struct job *job, struct attempt *a) {
-  if (a->role != ATTEMPT_NESTED && !a->task->is_unsaved)
+  if (a->role != ATTEMPT_NESTED && a->task < job->plan->task + job->plan->n_saved)
     return checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape,
                             &a->search);
   a->search.checkpoint = (struct search_checkpoint_options){0};
@@ -100,7 +96,7 @@ const char *job_file_begin(struct job *job, struct attempt *a) {
 static void serialize_effort(struct job *job, struct sink *sink) {
   sink_section(sink, "job");
   sink_expect(sink, loaded_hash(job->plan->loaded), other_model);
-  sink_expect(sink, count_saved(job->plan), other_model);
+  sink_expect(sink, job->plan->n_saved, other_model);
   record_serialize(RECORD(totals_fields, 40), &job->totals, sink);
   sink_pass(sink, &job->is_unmerged, sizeof job->is_unmerged);
   sink_pass(sink, &job->is_unreduced, sizeof job->is_unreduced);
@@ -108,7 +104,7 @@ static void serialize_effort(struct job *job, struct sink *sink) {
     record_serialize(RECORD(job_fields, 0), job, sink);
   struct record effort = *RECORD(effort_fields, 48);
   effort.n -= sink_is_reading(sink) ? 0 : 2;
-  for (uint32_t i = 0; i < count_saved(job->plan); i++)
+  for (uint32_t i = 0; i < job->plan->n_saved; i++)
     record_serialize(&effort, &job->task[i].effort, sink);
 }
 
@@ -191,14 +187,14 @@ void job_file_put(void *context, struct sink *sink) {
   job->totals.seconds += clock_now() - job->began;
   job->is_unmerged &= !(job->leader->variant->key.reductions & REDUCE_MERGE);
   job->distrusted &= ~job_assumptions(job->leader);
-  for (uint32_t i = 0; i < count_saved(job->plan); i++)
+  for (uint32_t i = 0; i < job->plan->n_saved; i++)
     job->task[i].effort.paths = job->task[i].is_done ? job->task[i].attempt->paths.n : 0;
   serialize_effort(job, sink);
   job->totals.seconds = before;
   job->distrusted = distrusted;
   job->is_unmerged = is_unmerged;
   for (uint32_t rank = 0; rank < job->n_done; rank++)
-    for (uint32_t i = 0; i < count_saved(job->plan); i++) {
+    for (uint32_t i = 0; i < job->plan->n_saved; i++) {
       struct attempt *a = job->task[i].attempt;
       if (!is_saved(&job->task[i]) || job->task[i].rank != rank)
         continue;
@@ -215,7 +211,7 @@ void job_file_put(void *context, struct sink *sink) {
 
 static struct job_request take_search(const struct job *job, struct sink *sink) {
   struct job_request request = {.role = ATTEMPT_RESTORED};
-  request.task = (uint32_t)sink_take_count(sink, count_saved(job->plan) - 1);
+  request.task = (uint32_t)sink_take_count(sink, job->plan->n_saved - 1);
   request.stage = (enum plan_stage)sink_take_count(sink, PLAN_PROBE);
   if (job->checkpoint->has_partitions)
     request.partitions = (uint32_t)sink_take_count(sink, SEARCH_MAX_PARTITIONS);

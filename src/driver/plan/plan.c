@@ -357,9 +357,9 @@ static const char *choose_tasks(struct plan *p) {
   if (why == NULL && plan_may_reduce_net(p) && !p->o->value[OPTION_NO_AUDIT].given)
     p->samples = net_samples_open(loaded_net(p->loaded)->net, loaded_net(p->loaded)->layout);
   const bool is_implied = why == NULL && !states && implies_safety(p);
+  p->n_saved = p->n_tasks + is_implied;
   if (is_implied || p->expects_safety)
-    task[p->n_tasks++] =
-        (struct plan_task){.claim = TS_NONE, .is_implied = true, .is_unsaved = !is_implied};
+    task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .is_implied = true};
   return why;
 }
 

@@ -14,7 +14,6 @@ struct outcome_answer;
 struct plan_task {
   uint32_t claim;  /* index into the shape's claims; TS_NONE: safety */
   bool is_implied; /* the safety search added to a formula or an invariant; the last task */
-  bool is_unsaved; /* implied by --expect alone, on which a checkpoint must not depend */
   struct net_query *query;   /* the one that it searches a slice of the net for; or NULL */
   struct net_query *formula; /* the LTL query that its claim is for; or NULL */
 };
@@ -36,6 +35,7 @@ struct plan {
   struct net_queries queries;    /* n is 0: none were given */
   struct outcome_answer *answer; /* by query; reserved for a report after memory has run out */
   bool is_automatic;             /* tasks go through the stages of stages.h */
+  bool sets_are_inline;          /* the symbolic engine gets no thread */
   struct plan_threads threads;
   struct ranks *ranks; /* of --mpi, or NULL */
   /* From methods_read(). plan_methods() completes them for a task. */
@@ -44,6 +44,7 @@ struct plan {
   /* From plan_choose(). */
   struct plan_task *task;
   uint32_t n_tasks;
+  uint32_t n_saved; /* the tasks in a checkpoint: all but a last one that only --expect adds */
   const struct plan_task *beside_queries; /* checks --invariant and --property; or NULL */
   struct net_samples
       *samples; /* of the searches of a net; NULL: its shortcuts are not audited */

@@ -146,9 +146,8 @@ static void hold_round(struct pauses *p, const struct search_stats *stats, uint6
     const uint64_t added = cost > effort->credited ? cost - effort->credited : 0;
     const double rate = (double)cost / (double)(work > 0 ? work : 1);
     effort->credited = cost;
-    const uint64_t first = effort->first_states > 0 || effort->first == 0
-                               ? effort->first_states
-                               : bounded_first_states(job);
+    const uint64_t first =
+        effort->first == 0 ? effort->first_states : job_first_states(job, effort);
     job->state_cost = (effort->first_cost + cost) / (first + stats->stored + 1);
     job->level_width = stats->stored / (stats->depth + 1);
     serve(job, (struct round){ACTIVITY_ROUND, added,

@@ -19,8 +19,6 @@ enum {
   SPARE_START_COST = 9000000,
   MIN_SLICE = 1 << 16,   /* of work, which is worth a change of threads */
   EARLY_SLICE = 1 << 18, /* before the leader is prepared, if they share a core */
-  /* An inline engine competes with the interpreter, which takes this many times its cost. */
-  INLINE_PACE = 4,
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
    * if the sets have LEAD_BITS more bits than it has states, for at most PATIENCE times their
    * work so far. */
@@ -34,7 +32,7 @@ enum {
 };
 
 static bool has_own_core(const struct job *job) {
-  return job->plan->threads.n > 1 && !session_is_inline();
+  return job->plan->threads.n > 1 && !job->plan->sets_are_inline;
 }
 
 static bool has_lead(const struct job *job, const struct search_sets *sets) {
@@ -142,7 +140,8 @@ static uint64_t run(const struct activity_slice *s) {
     return ACTIVITY_ENDED;
   }
   const uint64_t start = scale_threshold(has_own_core(job) ? SPARE_START_COST : START_COST);
-  const uint64_t pace = session_is_inline() ? INLINE_PACE : 1;
+  /* An inline engine competes with the interpreter. */
+  const uint64_t pace = job->plan->sets_are_inline ? STEPPER_SLOWDOWN : 1;
   if (job->sets.state == SETS_UNTRIED && s->cost >= start / pace)
     begin(job);
   else if (job->sets.state != SETS_PAUSED)

@@ -121,7 +121,10 @@ static const struct search_abstracted *copy_names(const struct search_abstracted
 static bool keep_result(struct job *job, uint32_t task, struct symbolic_report *report,
                         const struct search_result *result) {
   struct arena *arena = job->plan->loaded->arena;
-  struct attempt *a = session_begin(job, task);
+  const struct symbolic_report *exact = symbolic_report(job->symbolic);
+  const bool is_partial = report == exact->faultless && task == job->session->purpose[0].task;
+  struct attempt *a =
+      is_partial || session_reopens(job, task) ? session_begin(job, task) : NULL;
   if (a == NULL)
     return true;
   const bool is_copied = search_result_copy(&a->result, result);
@@ -132,10 +135,8 @@ static bool keep_result(struct job *job, uint32_t task, struct symbolic_report *
   a->result.samples = report->samples;
   report->samples = NULL;
   a->outcome.abstracted = copy_names(report->abstracted, arena);
-  if (report->digits != NULL)
+  if (report != exact && report->digits != NULL)
     a->outcome.digits = arena_printf(arena, "%s", report->digits);
-  const bool is_partial = report == symbolic_report(job->symbolic)->faultless &&
-                          task == job->session->purpose[0].task;
   a->search.deadlock_is_error &= !is_partial;
   const bool is_trusted = !is_copied || job_vouch(job, a);
   if (is_partial && (a->outcome.evidence & GATE_AUDITED))
@@ -168,7 +169,6 @@ static bool take_all(struct job *job, enum symbolic_verdict verdict,
                      const struct search_result *result) {
   for (uint32_t task = 0; task < job->plan->n_tasks; task++)
     if (session_may_answer(job, task) && has_verdict(job, task, verdict) &&
-        session_reopens(job, task) &&
         !keep_result(job, task, symbolic_report(job->symbolic), result))
       return false;
   return true;
@@ -190,15 +190,11 @@ static void distrust_abstraction(struct job *job, const char *complaint) {
   if (!job->sets.distrusts_abstraction)
     job_note_failure(job, complaint, "abstraction");
   job->sets.distrusts_abstraction = true;
-  job->n_failures++;
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (job->task[i].is_done && job->task[i].attempt->outcome.abstracted != NULL)
-      job_reopen(job, i);
+  job_reopen_distrusted(job);
 }
 
 /* Takes what a coarse run has proved about the task. False if an audit has failed. */
-static bool take_coarse(struct job *job, uint32_t task, struct symbolic_report *proof,
-                        bool is_whole) {
+static bool take_coarse(struct job *job, uint32_t task, struct symbolic_report *proof) {
   struct search_result result;
   if (task == TS_NONE || !session_may_answer(job, task))
     return true;
@@ -206,7 +202,7 @@ static bool take_coarse(struct job *job, uint32_t task, struct symbolic_report *
   if (proof->complaint != NULL)
     distrust_abstraction(job, proof->complaint);
   const bool is_trusted = !job->sets.distrusts_abstraction &&
-                          (!is_whole || session_reopens(job, task)) &&
+
                           keep_result(job, task, proof, &result);
   search_result_free(&result);
   return is_trusted;
@@ -235,12 +231,12 @@ static bool take_news(struct job *job) {
   }
   for (uint32_t i = 0; i < s->options.n_questions; i++)
     if (report->answer[i].proof != NULL &&
-        !take_coarse(job, s->purpose[i].task, report->answer[i].proof, true))
+        !take_coarse(job, s->purpose[i].task, report->answer[i].proof))
       return false;
   if (report->faultless == NULL || s->has_taken_faultless)
     return true;
   s->has_taken_faultless = true;
-  return take_coarse(job, s->purpose[0].task, report->faultless, false);
+  return take_coarse(job, s->purpose[0].task, report->faultless);
 }
 
 static void take_limit(struct job *job, enum search_limit limit) {

@@ -6,7 +6,6 @@
 #include "driver/symbolic/net_questions.h"
 
 #include "base/clock.h"
-#include "base/system/system.h"
 #include "ts/product/invariant.h"
 #include "ts/stepper.h"
 
@@ -111,10 +110,6 @@ bool session_is_forced(const char *word) {
   return words != NULL && strstr(words, word) != NULL;
 }
 
-bool session_is_inline(void) {
-  return SYSTEM_IS_BROWSER || session_is_forced("inline");
-}
-
 struct symbolic_options session_options(const struct job *job, const struct loaded *l) {
   const uint64_t left = budget_left(job->plan->loaded->budget);
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),
@@ -123,7 +118,7 @@ struct symbolic_options session_options(const struct job *job, const struct load
                                    .forces_ranges = session_is_forced("ranges"),
                                    .forces_sets = session_is_forced("sets"),
                                    .skips_rings = session_is_forced("retrace"),
-                                   .is_inline = session_is_inline(),
+                                   .is_inline = job->plan->sets_are_inline,
                                    .max_bytes = left - left / RESERVE_PART,
                                    .stack_bytes = threads_stack_bytes(l)};
 }

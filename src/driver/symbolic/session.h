@@ -33,7 +33,5 @@ void session_wait(struct job *, struct symbolic *, double deadline);
 /* True if CAIRN_SYMBOLIC has this word, by which a test forces a path that otherwise depends on
  * the model's size or on timing. docs/internals/testing.md lists the words. */
 bool session_is_forced(const char *word);
-/* True if the engine gets no thread. */
-bool session_is_inline(void);
 
 #endif

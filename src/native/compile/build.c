@@ -21,6 +21,7 @@
 #include "base/phase.h"
 #include "base/system/system.h"
 #include "base/thread.h"
+#include "ts/stepper.h"
 
 #include <string.h>
 #include <time.h>
@@ -30,9 +31,6 @@
 
 /* The period at which the thread looks whether the first code is in use. */
 static const double USE_POLL_SECONDS = 0.025;
-
-/* Time in the interpreter counts this many times, since it is slower than libtcc's code. */
-static const double INTERPRETER_WEIGHT = 4;
 
 /* A compiler's table of functions, with this file's additions. */
 struct build_code {
@@ -191,7 +189,7 @@ static bool await_use(struct build *build) {
     if (wait_or_cancel(build, USE_POLL_SECONDS))
       return false;
     if (atomic_exchange_explicit(&build->is_used, false, memory_order_relaxed))
-      used += USE_POLL_SECONDS * (build->stats.is_interpreted ? INTERPRETER_WEIGHT : 1);
+      used += USE_POLL_SECONDS * (build->stats.is_interpreted ? STEPPER_SLOWDOWN : 1);
   }
   while (!build->stats.is_interpreted && build->options.holds_cc != NULL &&
          atomic_load(build->options.holds_cc))

@@ -195,7 +195,7 @@ uint32_t parts_number(struct parts_work *w, uint32_t n, bool add) {
   return n;
 }
 
-static bool descend(const struct parts_work *w) {
+bool parts_assemble(const struct parts_work *w) {
   const struct parts *p = w->parts;
   uint32_t *down = w->down, leaves = p->leaves;
   for (uint32_t k = p->positions; k-- > leaves;) {
@@ -213,10 +213,6 @@ static bool descend(const struct parts_work *w) {
     w->leaf[k] = nodes->key[down[k]];
   }
   return true;
-}
-
-bool parts_assemble(const struct parts_work *w) {
-  return descend(w);
 }
 
 void parts_assemble_leaf(const struct parts_work *w, uint64_t leaf) {
@@ -238,7 +234,7 @@ struct parts_marks {
 
 void parts_mark(struct parts_marks *marks) {
   const struct parts_work *w = marks->work;
-  if (!descend(w))
+  if (!parts_assemble(w))
     return;
   for (uint32_t k = 0; k < w->parts->positions; k++)
     marks->live[k][w->down[k] / 64] |= UINT64_C(1) << (w->down[k] % 64);
