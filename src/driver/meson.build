@@ -6,7 +6,7 @@ driver_lib = static_library('driver', files(
   'checkpoint/checkpoint.c', 'checkpoint/checkpoint_set.c', 'checkpoint/resume.c', 'checkpoint/unsound.c',
   'cluster/cluster.c', 'cluster/follow.c',
   'job/job.c', 'job/job_audit.c', 'job/job_begin.c', 'job/job_file.c', 'job/job_keep.c', 'job/job_search.c',
-  'job/job_suspend.c', 'job/restart.c', 'job/shared_results.c', 'job/sharing.c',
+  'job/job_check.c', 'job/job_suspend.c', 'job/restart.c', 'job/shared_results.c', 'job/sharing.c',
   'load/applicable.c', 'load/claim_names.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/parse.c',
   'load/variants.c',
   'methods/comback.c', 'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',

@@ -5,7 +5,9 @@
  * component. There are at most 63, so that each has its own bit in ts_edge.changed.
  */
 #include "foreign/foreign.h"
+#include "ts/check/layout.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <string.h>
 
@@ -229,6 +231,7 @@ static void add_slots(struct shape_builder *s) {
   shape->component = b.component;
   shape->n_components = b.n_components;
   s->f->number = b.number;
+  assert(layout_check(shape) == NULL);
 }
 
 /* For each 8-byte word of a state, computes the bitmap of the components that overlap it.

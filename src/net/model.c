@@ -11,8 +11,10 @@
 #include "net/final.h"
 #include "net/fire.h"
 
+#include "ts/check/layout.h"
 #include "ts/patch.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct shape_builder {
@@ -83,6 +85,7 @@ static void add_components(struct shape_builder *s) {
   }
   s->shape->n_components = n;
   s->shape->component = component;
+  assert(layout_check(s->shape) == NULL);
 }
 
 static void add_slots(struct shape_builder *s) {

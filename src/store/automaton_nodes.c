@@ -9,6 +9,7 @@
 #include "base/array.h"
 #include "store/arrays/save.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* A node takes HEAD_UNITS, plus one unit per edge. Sizes up to EXACT edges have a class of
@@ -154,6 +155,8 @@ static void add(struct automaton_change *c, uint32_t low, uint32_t child) {
   uint32_t last = c->n_added > 0 ? c->edge[c->n_added - 1].child : AUTOMATON_DEAD;
   if ((c->n_added > 0 || c->from == 0) && last == child)
     return;
+  assert(c->n_added < sizeof c->edge / sizeof *c->edge);
+  assert(c->n_added == 0 || c->edge[c->n_added - 1].low < low);
   c->edge[c->n_added++] = (struct automaton_edge){low, child};
 }
 
@@ -161,6 +164,7 @@ static void add(struct automaton_change *c, uint32_t low, uint32_t child) {
  * makes at most five edges. `at` is the edge that covers the symbol, or n if there is none. */
 void automaton_change(struct automaton_change *c, const struct automaton_node *old,
                       uint32_t symbol, uint32_t child) {
+  assert(symbol < UINT32_MAX);
   uint32_t n = old ? old->n : 0, at = old ? automaton_edge_of(old, symbol) : 0, to;
   uint32_t low = 0, before = AUTOMATON_DEAD, hash = old ? old->hash : 0;
   bool inside = n > 0 && at < n;
@@ -237,6 +241,7 @@ static void link_node(struct automaton_nodes *t, uint32_t id) {
 }
 
 static void unlink_node(struct automaton_nodes *t, uint32_t id) {
+  assert(id > AUTOMATON_WORD && t->nodes > 0);
   struct automaton_node *node = node_at(t, id);
   uint32_t *from = slot_of(t, node->hash);
   while (*from != id)
@@ -248,18 +253,21 @@ static void unlink_node(struct automaton_nodes *t, uint32_t id) {
 /* Allocates a node for n edges, from a free list or from the reserved end of the array. */
 static uint32_t allocate_node(struct automaton_nodes *t, uint32_t n) {
   uint32_t capacity, list = size_class(n, &capacity), id = t->free[list];
+  assert(capacity >= n);
   if (id != 0) {
     t->free[list] = node_at(t, id)->next;
     t->free_units -= HEAD_UNITS + capacity;
     return id;
   }
   id = (uint32_t)t->end;
+  assert(t->end + HEAD_UNITS + capacity <= t->capacity);
   t->end += HEAD_UNITS + capacity;
   return id;
 }
 
 /* Releases a reference. If it was the last, the node moves from its hash chain to *unused. */
 static inline void release(struct automaton_nodes *t, uint32_t id, uint32_t *unused) {
+  assert(id <= AUTOMATON_WORD || node_at(t, id)->refs > 0);
   if (id <= AUTOMATON_WORD || --node_at(t, id)->refs > 0)
     return;
   unlink_node(t, id);
@@ -309,6 +317,8 @@ static void change_in_place(struct automaton_nodes *t, uint32_t id,
   struct automaton_node *node = node_at(t, id);
   uint32_t n = edges_after(c), rest = c->from + c->n_added;
   uint32_t old[5];
+  assert(node == c->old);
+  assert(node->refs == 1);
   unlink_node(t, id);
   for (uint32_t i = 0; i < c->n_added; i++)
     retain(t, c->edge[i].child);

@@ -15,6 +15,8 @@
 #include "store/store.h"
 #include "store/values/values.h"
 
+#include <assert.h>
+
 #define COMPACT_BATCH 128u /* rows whose cache lines are prefetched at once */
 
 enum { MARGIN = 12 /* minimum width above log2(states): 1 in 4096 is omitted */ };
@@ -184,6 +186,7 @@ static void compact_find(struct store_work *work, struct rows *rows, uint32_t fr
 
 static uint32_t compact_each(struct store_work *work, uint64_t *cursor, struct rows *rows,
                              uint64_t *bits) {
+  assert(rows->batch.capacity >= STORE_DRAIN);
   (void)bits;
   return values_list(&work->store->values, cursor, rows->hash, rows->batch.capacity);
 }

@@ -5,6 +5,8 @@
  */
 #include "store/rows.h"
 
+#include <assert.h>
+
 uint32_t rows_batch_size(const struct ts_shape *shape) {
   enum { MAX_ROWS = 112, MIN_ROWS = 32, BYTES = 48 << 10 };
   uint32_t stride = ts_stride(shape);
@@ -46,6 +48,7 @@ bool rows_open(struct rows *rows, const struct ts_shape *shape, struct budget *b
   rows->number = carve(&at, n * sizeof(uint64_t));
   rows->pred = carve(&at, n * sizeof(uint64_t));
   rows->answer = carve(&at, n);
+  assert(at <= rows->batch.rows + bytes);
   rows->batch.stride = stride;
   rows->batch.capacity = capacity;
   return true;
@@ -58,6 +61,7 @@ void rows_close(struct rows *rows, struct budget *budget) {
 }
 
 void rows_serialize(struct rows *rows, struct sink *sink) {
+  assert(rows->batch.n <= rows->batch.capacity);
   uint64_t n = rows->batch.n;
   uint64_t *const word[] = {rows->raw, rows->hash,   rows->parent,
                             rows->ref, rows->number, rows->pred};

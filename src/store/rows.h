@@ -18,6 +18,7 @@
 #include "base/budget.h"
 #include "base/sink.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct rows;
@@ -82,6 +83,7 @@ static inline void rows_decode(struct rows *rows, uint32_t i, struct codec *code
 static inline void rows_move(struct rows *rows, uint32_t to, uint32_t from) {
   if (to == from)
     return;
+  assert(to < rows->batch.capacity && from < rows->batch.capacity);
   memcpy(rows_at(rows, to), rows_at(rows, from), rows->batch.stride);
   rows->batch.edge[to] = rows->batch.edge[from];
   rows->raw[to] = rows->raw[from];
@@ -103,6 +105,7 @@ static inline void rows_swap(struct rows *rows, uint32_t a, uint32_t b, uint8_t 
 /* Makes the batch hold just a copy of this state, whose hash_raw() is `raw`. */
 static inline void rows_set(struct rows *rows, const uint8_t *row, uint32_t length,
                             uint64_t raw) {
+  assert(length <= rows->batch.stride);
   memcpy(rows_at(rows, 0), row, rows->batch.stride);
   rows->batch.n = 1;
   rows->batch.edge[0] = (struct ts_edge){.length = length};

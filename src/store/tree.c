@@ -25,6 +25,8 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
+
 #define TREE_MIN_SWEEP     4096u /* removals before a sweep pays off */
 /* When memory runs out, sweep only if at least this fraction of the states was removed. */
 #define TREE_SWEEP_DIVISOR 16u
@@ -334,6 +336,7 @@ static bool sweep_parts(struct tree_worker *worker) {
 
 static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows *rows,
                           uint64_t *bits) {
+  assert(rows->batch.capacity >= STORE_DRAIN);
   const struct tree_worker *worker = worker_of(work);
   const struct store *s = work->store;
   struct ts_batch *batch = &rows->batch;

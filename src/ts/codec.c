@@ -14,6 +14,8 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
+
 enum {
   MIN_BITS = 128,      /* of a shape's slots; narrower states are packed faster than encoded */
   MIN_STRIDE = 32,     /* one vector register */
@@ -72,6 +74,7 @@ bool codec_is_useful(const struct ts_shape *shape) {
 
 /* Allocates all tables in one block. An encoding is never longer than a row. */
 struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
+  assert(ts_stride(shape) <= MAX_STRIDE);
   enum { TABLES = 11 };
   const uint32_t declared = declared_bits(shape);
   const uint32_t bits = declared < 8 * CODEC_MAX_BYTES ? declared : 8 * CODEC_MAX_BYTES;
@@ -137,6 +140,7 @@ void codec_force_portable(struct codec *c) {
 /* ---- learning ---- */
 
 void codec_observe(struct codec *c, const uint8_t *row, uint32_t length) {
+  assert(length <= 8 * c->words);
   for (uint32_t i = 0; i <= c->words; i++) {
     const uint64_t word = i < c->words ? pack_load(row + 8 * i) : length;
     c->ones[i] |= word;
@@ -157,6 +161,7 @@ static void restart(const struct codec *c, struct latest *latest) {
 
 /* Appends these bits of a word to the encoding. False if there is no room for all. */
 static bool append(struct codec *c, uint32_t word, uint64_t bits) {
+  assert(word <= c->words);
   while (bits != 0) {
     uint64_t rest = bits; /* what does not fit into the current word of the encoding */
     for (uint32_t room = 64 - c->bits % 64; room > 0 && rest != 0; room--)
@@ -164,6 +169,7 @@ static bool append(struct codec *c, uint32_t word, uint64_t bits) {
     const uint32_t n = (uint32_t)__builtin_popcountll(bits ^ rest);
     if (c->n_fields == c->max_fields || c->bits + n > c->max_bits)
       return false;
+    assert(n > 0 && c->bits % 64 + n <= 64);
     c->field[c->n_fields] = (struct field){.mask = bits ^ rest,
                                            .word = (uint16_t)word,
                                            .out = (uint16_t)(c->bits / 64),
@@ -203,11 +209,13 @@ bool codec_extend(struct codec *c) {
     const uint64_t varied = (c->ones[i] & ~c->reference[i]) | (c->zeros[i] & c->reference[i]);
     const uint64_t missing = varied & ~c->covered[i];
     const uint64_t likely = is_first ? 0 : neighbours(missing) & c->declared[i];
+    assert((c->covered[i] == 0) == (c->first_field[i] == c->first_field[i + 1]));
     fine = append(c, i, missing | (likely & ~c->covered[i]));
   }
   memset(c->ones, 0, 2 * (c->words + 1) * sizeof *c->ones);
   restart(c, &c->encoder);
   restart(c, &c->decoder);
+  assert(c->first_field[c->words + 1] == c->n_fields);
   c->phase = fine ? CODEC_READY : CODEC_ABANDONED;
   return fine;
 }
@@ -310,11 +318,15 @@ PACK_BMI2 static uint32_t decode_native(struct codec *c, struct codec_state stat
 #endif
 
 uint32_t codec_encode(struct codec *c, const uint8_t *row, uint32_t length, uint8_t *encoded) {
+  assert(c->phase != CODEC_LEARNING);
+  assert(length <= 8 * c->words);
   return (c->native ? encode_native : encode_portable)(c, row, length, encoded) ? codec_bytes(c)
                                                                                 : 0;
 }
 
 uint32_t codec_decode(struct codec *c, struct codec_state state, uint8_t *row) {
+  assert(c->phase != CODEC_LEARNING);
+  assert(state.bytes <= codec_bytes(c));
   return (c->native ? decode_native : decode_portable)(c, state, row);
 }
 
@@ -322,6 +334,7 @@ uint32_t codec_decode(struct codec *c, struct codec_state state, uint8_t *row) {
 
 /* A field is saved as its word and its mask; appending them again gives the rest. */
 void codec_serialize(struct codec *c, struct sink *sink) {
+  assert(sink_is_reading(sink) ? c->n_fields == 0 : c->phase != CODEC_LEARNING);
   uint64_t n = c->n_fields, is_abandoned = c->phase == CODEC_ABANDONED;
   sink_section(sink, "codec");
   sink_pass_count(sink, &is_abandoned, 1);

@@ -51,6 +51,7 @@ struct pack_moves pack_moves_for(uint64_t mask) {
 }
 
 static void add_slot(struct pack *p, const struct ts_slot *slot) {
+  assert(slot->offset % 8 + slot->bytes <= 8);
   assert(slot->bits <= 8 * slot->bytes && slot->offset / 8 < p->words);
   p->word[slot->offset / 8].mask |= pack_slot_mask(slot);
   if (is_narrow(slot))
@@ -301,6 +302,8 @@ PACK_BMI2 static void pack_all_native(const struct pack *p, const struct ts_batc
 
 void pack_rows(const struct pack *p, const struct ts_batch *batch, uint32_t from, uint32_t to,
                uint8_t *packed, uint32_t *bytes) {
+  assert(from <= to);
+  assert(batch->stride >= p->stride);
   (p->native ? pack_all_native : pack_all_portable)(p, batch, from, to, packed, bytes);
 }
 
@@ -357,5 +360,6 @@ PACK_BMI2 static uint32_t pack_row_native(const struct pack *p, const uint8_t *r
 #endif
 
 uint32_t pack_row(const struct pack *p, const uint8_t *row, uint32_t length, uint8_t *packed) {
+  assert(p->header == 0 || length <= p->max_bytes);
   return (p->native ? pack_row_native : pack_row_portable)(p, row, length, packed);
 }

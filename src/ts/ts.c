@@ -8,11 +8,13 @@
 
 #include "base/guard.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
 void ts_copy(const struct ts_shape *shape, uint8_t *row, const uint8_t *state,
              uint32_t length) {
+  assert(length <= ts_stride(shape));
   memcpy(row, state, length);
   memset(row + length, 0, ts_stride(shape) - length);
 }
@@ -40,6 +42,7 @@ int64_t ts_value(const struct ts_slot *slot, const uint8_t *state) {
  * in row-major order. */
 static void element_name(const struct ts_variable *v, uint32_t number, char *text,
                          size_t size) {
+  assert(number < v->n_slots && size > 0);
   uint32_t rest = v->n_slots, k = 0;
   size_t used = 0;
   const char *at = v->element;
@@ -54,6 +57,7 @@ static void element_name(const struct ts_variable *v, uint32_t number, char *tex
 }
 
 void ts_slot_name(const struct ts_shape *shape, uint32_t slot, char *text, size_t size) {
+  assert(slot < shape->n_slots);
   const struct ts_slot *s = &shape->slot[slot];
   const struct ts_variable *v = &shape->variable[s->variable];
   if (v->element != NULL)
@@ -65,6 +69,7 @@ void ts_slot_name(const struct ts_shape *shape, uint32_t slot, char *text, size_
 }
 
 bool ts_slot_exists(const struct ts_shape *shape, uint32_t slot, const uint8_t *state) {
+  assert(slot < shape->n_slots);
   const struct ts_variable *v = &shape->variable[shape->slot[slot].variable];
   if (v->exists_max == 0)
     return true;

@@ -2,6 +2,8 @@
 #include "ts/pack.h"
 #include "ts/pack_form.h"
 
+#include <assert.h>
+
 /* Reads `bits` bits, at most 64, starting at bit `from`. The higher bits of the result are
  * arbitrary. */
 static inline uint64_t bits_from(const uint8_t *packed, uint32_t from, uint32_t bits) {
@@ -70,6 +72,7 @@ PACK_BMI2 static void scatter_native(const struct pack *p, const uint8_t *packed
 static void extend_sign(const struct pack_narrow *slot, uint8_t *row) {
   uint32_t value = 0, sign = 1u << (slot->bits - 1);
   memcpy(&value, row + slot->offset, slot->bytes);
+  assert(value >> slot->bits == 0);
   value = (value ^ sign) - sign;
   memcpy(row + slot->offset, &value, slot->bytes);
 }
@@ -85,6 +88,7 @@ uint32_t pack_finish(const struct pack *p, const uint8_t *packed, uint8_t *row) 
 
 uint32_t pack_unrow(const struct pack *p, const uint8_t *packed, uint8_t *row) {
   uint32_t length = pack_length(p, packed), words = (length + 7) / 8;
+  assert(words <= p->words);
   if (p->native)
     scatter_native(p, packed + p->header, words, row);
   else

@@ -21,6 +21,7 @@ unit_tests = [
   ['step', [lang_lib, foreign_lib, native_lib, ir_lib, ts_lib, base_lib]],
   ['inside', [lang_lib, foreign_lib, native_lib, ir_lib, ts_lib, base_lib]],
   ['schedule', [driver_lib, base_lib]],
+  ['invariants', [driver_lib, search_lib, ts_lib, base_lib]],
   ['curve', [search_lib, store_lib, ts_lib, base_lib]],
   ['move', [search_lib, store_lib, ts_lib, base_lib],
    ['../toy.c', 'search_graph.c', 'search_store.c']],
@@ -59,7 +60,7 @@ unit_tests = [
 ]
 # Units run under the sanitizers. Those that would take a minute there do so only in `make check-all`.
 slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'move', 'search', 'store']
-quick_units = ['library', 'inside', 'operators', 'schedule', 'step', 'symbolic']
+quick_units = ['library', 'inside', 'invariants', 'operators', 'schedule', 'step', 'symbolic']
 real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []
   if t[0] == 'emit' and not tcc.found()

@@ -76,8 +76,9 @@ STUB(void job_unwind(struct job *j, const struct attempt *a), )
 
 struct job_spent job_search(struct job *job, const struct job_request *r) {
   static struct ts ts;
-  static struct attempt leader = {.system.ts = &ts};
-  job->leader = &leader;
+  static struct attempt leader = {.system.ts = &ts, .role = ATTEMPT_LEADING};
+  leader.task = &job->plan->task[r->task];
+  job->active = job->leader = &leader;
   for (uint64_t work = 0, due = 0; work < 100; work++, job->cost += 10) {
     if (work >= due)
       assert_true(r->pause.call(r->pause.context, &(struct search_stats){.stored = work / 2},
@@ -85,7 +86,7 @@ struct job_spent job_search(struct job *job, const struct job_request *r) {
     if (work + 1 == scene.stop_at)
       job->ended_by = SEARCH_INTERRUPTED;
   }
-  job->leader = NULL;
+  job->active = job->leader = NULL;
   return (struct job_spent){0};
 }
 
@@ -93,8 +94,12 @@ static void play(struct scene s) {
   struct budget *budget = budget_open(0);
   struct options options = {.value[OPTION_PLAN_AFTER].number = s.plan_after};
   struct loaded loaded = {.arena = arena_open(budget, BUDGET_MODEL)};
-  struct plan plan = {
-      .o = &options, .loaded = &loaded, .n_tasks = s.tasks, .is_automatic = true};
+  static struct plan_task planned[5];
+  struct plan plan = {.task = planned,
+                      .o = &options,
+                      .loaded = &loaded,
+                      .n_tasks = s.tasks,
+                      .is_automatic = true};
   struct job_task task[5] = {{.effort = {.first = s.first, .first_cost = s.first_cost}}};
   static struct checkpoint none;
   struct job job = {&plan, &none, .deadline = s.deadline, .task = task};

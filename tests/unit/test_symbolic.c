@@ -316,7 +316,7 @@ static void count_powers(void *set) {
   dd *node = set;
   *node = DD_FULL;
   for (uint32_t level = d->n_levels; level-- > 0;) {
-    dd_node(d, DD_SET, level, &(struct dd_edge){0, *node}, 1);
+    dd_node(d, DD_SET, level, &(struct dd_edge){1, *node}, 1);
     for (int32_t v = 0; v < 10; v++)
       dd_push_edge(d, v, *node);
     *node = dd_pop_set(d, level, 0);

@@ -8,6 +8,8 @@
 #include "base/clock.h"
 #include "ts/memory.h"
 
+#include <assert.h>
+
 /* Chooses each task's partitions and, under the automatic plan, its reductions. */
 void job_open(struct job *job) {
   struct plan *plan = job->plan;
@@ -32,6 +34,8 @@ void job_open(struct job *job) {
 }
 
 void job_activate(struct job *job, struct attempt *a) {
+  assert(a != job->active);
+  assert(a->role != ATTEMPT_LEADING || job->leader == NULL);
   a->beneath = job->active;
   job->active = a;
   if (a->role == ATTEMPT_LEADING)
@@ -56,10 +60,13 @@ void job_drop(struct job *job, struct attempt *a) {
 void job_unwind(struct job *job, const struct attempt *a) {
   while (job->active != a && job->active != NULL)
     job_drop(job, job->active);
+  assert(job->active == a);
 }
 
 void job_reopen(struct job *job, uint32_t task) {
   struct job_task *t = &job->task[task];
+  assert(t->is_done && t->rank < job->n_done);
+  assert(t->attempt != job->violation);
   job_drop(job, t->attempt);
   t->attempt = NULL;
   t->is_done = false;
@@ -71,6 +78,7 @@ void job_reopen(struct job *job, uint32_t task) {
 
 void job_drop_witness(struct job *job, uint32_t task) {
   struct job_task *t = &job->task[task];
+  assert(t->witness == NULL || job->n_witnesses > 0);
   if (t->witness != NULL)
     budget_free(job->plan->loaded->budget, BUDGET_OTHER, t->witness, t->witness_bytes);
   job->n_witnesses -= t->witness != NULL;
@@ -99,10 +107,13 @@ void job_close(struct job *job) {
     job_drop_witness(job, i);
     job_discard(job, i);
   }
+  assert(job->leader == NULL);
+  assert(job->n_witnesses == 0);
   variants_close(&job->variants);
 }
 
 bool job_refuse(struct job *job, const char *why) {
+  assert(why != NULL);
   progress_end(&job->progress);
   fprintf(job->plan->o->messages, "error: %s\n", why);
   job->blank.reason = why;
@@ -135,6 +146,7 @@ enum search_limit job_stop_reason(const struct job *job) {
  * inconclusive result, and adds nothing to a search that finds every safety error. It always
  * runs if there are invariants, facts to test with --check, or expectations that include it. */
 static bool is_redundant(const struct job *job, uint32_t implied) {
+  assert(implied == job->plan->n_tasks - 1);
   const struct plan *plan = job->plan;
   if (plan->n_invariants > 0 || plan->loaded->checked != 0 || plan->expects_safety)
     return false;
@@ -152,6 +164,7 @@ static bool is_redundant(const struct job *job, uint32_t implied) {
 }
 
 bool job_is_open(const struct job *job, uint32_t task) {
+  assert(task < job->plan->n_tasks);
   if (plan_answers_queries(job->plan, &job->plan->task[task]))
     return !job->task[task].is_done &&
            queries_need(job->plan, &job->plan->task[task], job->task[task].effort.first > 0);

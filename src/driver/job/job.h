@@ -213,6 +213,11 @@ void job_discard(struct job *, uint32_t task);
 /* Only those of this stage. */
 void job_discard_stage(struct job *, uint32_t task, enum plan_stage);
 
+/* job_check.c */
+
+/* Between two slices: a description of the first broken invariant, or NULL. */
+const char *job_check(const struct job *);
+
 /* job_suspend.c */
 
 /* True if there is enough memory to keep suspended searches. */

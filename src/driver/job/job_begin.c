@@ -8,6 +8,7 @@
 #include "search/rules_traits.h"
 #include "ts/product/product.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -165,6 +166,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
 
 struct attempt *job_begin(struct job *job, const struct job_request *request,
                           const struct variant_key *key) {
+  assert(request->task < job->plan->n_tasks);
+  assert(!request->is_short || request->stage == PLAN_PROBE);
   struct variant *variant =
       variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
   if (variant == NULL)

@@ -14,6 +14,7 @@
 #include "base/record.h"
 #include "report/trail/claim_end.h"
 
+#include <assert.h>
 #include <string.h>
 
 static const char other_model[] = "was written for another model";
@@ -180,6 +181,7 @@ static bool is_saved(const struct job_task *task) {
 /* Writes the effort, each complete search preceded by 1, then 0 and the leader. */
 void job_file_put(void *context, struct sink *sink) {
   struct job *job = context;
+  assert(job->leader != NULL && job->leader->task < job->plan->task + job->plan->n_saved);
   const double before = job->totals.seconds;
   /* may have been set after the saved search began */
   const bool is_unmerged = job->is_unmerged;

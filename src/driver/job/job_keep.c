@@ -8,6 +8,8 @@
 
 #include "report/trail/claim_end.h"
 
+#include <assert.h>
+
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
   job->task[a->task - job->plan->task].effort.is_unaudited =
@@ -98,6 +100,8 @@ static bool supersedes(const struct attempt *a, const struct attempt *kept) {
 }
 
 void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
+  assert(a == job->active);
+  assert(a->suspended == NULL);
   struct job_task *task = &job->task[a->task - job->plan->task];
   is_decisive &= !task->is_done;
   if (is_decisive) {

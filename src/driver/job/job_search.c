@@ -13,6 +13,7 @@
 #include "search/parallel/pace.h"
 #include "ts/memory.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- before a search ---- */
@@ -81,6 +82,8 @@ static struct attempt *take_suspended(struct job *job, const struct job_request 
   struct attempt *a = request->slot == NULL ? NULL : *request->slot;
   if (a == NULL)
     return NULL;
+  assert(a->suspended != NULL);
+  assert(a->task == &job->plan->task[request->task] && a->stage == request->stage);
   *request->slot = NULL;
   if (request->role == ATTEMPT_NESTED && memcmp(&a->variant->key, key, sizeof *key) == 0 &&
       (riders_of(job, request) & ~a->riders.observer.watched) == 0 &&
@@ -145,6 +148,7 @@ static void grant_patience(struct job *job, uint32_t task) {
  * invalid. */
 static bool run_attempt(struct job *job, const struct job_request *request, struct attempt *a,
                         struct job_spent *spent) {
+  assert(a == job->active);
   const struct search_result *r = &a->result;
   const struct search_stats before = r->stats;
   const struct ts_shape *shape = a->system.ts->shape;
@@ -248,6 +252,8 @@ static void conclude(struct job *job, const struct job_request *request, struct 
     job_keep(job, decides ? furthest(job, a) : a, decides);
   } else {
     job_deactivate(job, a);
+    assert(request->slot != NULL && *request->slot == NULL);
+    assert(a->result.error.kind == SEARCH_NO_ERROR);
     *request->slot = a;
     job->has_suspended = true;
     if (!job_may_suspend(job))
@@ -263,6 +269,8 @@ struct job_spent job_search(struct job *job, const struct job_request *original)
   struct job_request chosen = *original;
   const struct job_request *request = &chosen;
   const bool leads = request->role == ATTEMPT_LEADING;
+  assert(leads || request->role == ATTEMPT_NESTED);
+  assert(!request->is_symbolic);
   for (;;) {
     if (leads) {
       progress_search(&job->progress, request->stage == PLAN_MAIN ? "the main search" : NULL,

@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "search/frontier/frontier.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum {
@@ -105,6 +106,7 @@ static bool suits_sets(const struct job *job, const struct attempt *a) {
 }
 
 void job_shorten(struct job *job, struct attempt *a) {
+  assert(attempt_has_trail(a) || attempt_has_witness(a));
   if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0 ||
       job_stop_reason(job) != SEARCH_NO_LIMIT)
     return;

@@ -7,6 +7,8 @@
  */
 #include "driver/job/job.h"
 
+#include <assert.h>
+
 enum {
   SUSPEND_PART = 4, /* the part of the budget in use at which suspended searches are freed */
   WATCH_PART = 64,  /* the running search takes at most about this part between two checks */
@@ -31,10 +33,12 @@ uint64_t job_suspended_bytes(const struct job *job) {
 void job_discard_all(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     job_discard(job, i);
+  assert(job_suspended_bytes(job) == 0);
 }
 
 /* The work of a parallel search is counted for each partition. */
 uint64_t job_watch_memory(struct job *job) {
+  assert(job->active != NULL);
   const struct attempt *a = job->active;
   const uint64_t partitions = a->search.parallel.partitions;
   const uint64_t bytes = ts_stride(a->system.ts->shape) + STATE_EXTRA;

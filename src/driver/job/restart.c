@@ -6,6 +6,7 @@
 
 #include "search/parallel/pace.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* With --keep-going, the first error hides any cycle that was found after it. */
@@ -40,6 +41,7 @@ static bool may_fit_one_thread(const struct job *job, const struct job_request *
  */
 bool restart_wants_threads(const struct job *job, const struct search_stats *stats,
                            uint64_t work) {
+  assert(job->leader != NULL);
   const struct attempt *a = job->leader;
   const struct job_effort *effort = &job->task[a->task - job->plan->task].effort;
   return effort->slow_threads > 0 && job->plan->threads.is_automatic &&
@@ -100,6 +102,7 @@ static void repeat_pilot(struct pilot *pilot) {
 /* Switches a task between automatic threads and one. The plan's line says so; without a plan, a
  * note does. */
 static void change_threads(struct job *job, struct job_task *task, const struct attempt *a) {
+  assert(a == job->leader);
   const struct options *o = job->plan->o;
   const uint32_t slow = a->search.parallel.partitions;
   task->effort.slow_threads = slow;
@@ -113,6 +116,8 @@ static void change_threads(struct job *job, struct job_task *task, const struct 
 }
 
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
+  assert(reason != RESTART_NONE);
+  assert(a == job->active);
   const struct options *o = job->plan->o;
   const struct loaded *l = a->variant->loaded;
   struct job_task *task = &job->task[a->task - job->plan->task];

@@ -6,6 +6,8 @@
 
 #include "ts/memory.h"
 
+#include <assert.h>
+
 /* The work between two looks at the cost, each of which takes about as long as one event. */
 enum { COST_WORK = 64 };
 
@@ -48,6 +50,7 @@ static bool is_within(void *context, const struct search_stats *stats, uint64_t 
 
 struct job_spent bounded_search(struct job *job, struct job_request request,
                                 struct attempt_bounds b) {
+  assert(request.pause.call == NULL);
   struct allowance allowance = {.job = job, .bounds = b};
   request.is_tentative = true;
   request.pause =
@@ -64,6 +67,7 @@ struct job_spent bounded_nest(struct job *job, struct job_request request,
   if (paused->memory != NULL && !paused->memory->is_aside)
     return (struct job_spent){0};
   const struct job_spent spent = bounded_search(job, request, b);
+  assert(job->leader == NULL || job->leader->system.ts == paused);
   ts_memory_request(paused, TS_MEMORY_TAKE_BACK);
   job_announce(job);
   budget_trim();

@@ -13,6 +13,8 @@
 
 #include "base/clock.h"
 
+#include <assert.h>
+
 enum {
   FIRST_COST = 11000,  /* of a first search, per state of its limit: about a second in all */
   FEW_STATES = 100000, /* the default limit; a smaller one lowers only the number of states */
@@ -89,6 +91,7 @@ static void record_first(struct job_task *task, struct job_spent spent, uint64_t
 }
 
 bool plain_search_first(struct job *job, uint32_t task, struct attempt **slot) {
+  assert(job->leader == NULL);
   struct job_task *own = &job->task[task];
   const struct job_request request = {.task = task,
                                       .stage = PLAN_FIRST,

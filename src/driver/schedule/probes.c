@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 
+#include <assert.h>
 #include <math.h>
 
 enum {
@@ -46,6 +47,7 @@ static uint32_t shares(const struct activity_slice *s) {
 
 /* It may cost as much as the first search. */
 static uint64_t run_first(const struct activity_slice *s) {
+  assert(probes_come_first(s->job, s->task));
   struct job_effort *effort = &s->job->task[s->task].effort;
   const struct job_request request = {.task = s->task,
                                       .stage = PLAN_PROBE,
@@ -72,6 +74,7 @@ static uint64_t run(const struct activity_slice *s) {
 /* Term n of 1, 1, 2, 1, 1, 2, 4, ..., from n = 1. Each length gets the same share of the sum.
  */
 static uint64_t luby(uint64_t n) {
+  assert(n > 0);
   while (n & (n + 1))
     n -= (UINT64_MAX >> __builtin_clzll(n)) / 2;
   return n / 2 + 1;

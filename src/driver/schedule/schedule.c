@@ -17,6 +17,8 @@
 #include "base/clock.h"
 #include "search/parallel/pace.h"
 
+#include <assert.h>
+
 enum {
   /* A head start ends at the cost of this much of the leader's work per state of a first
    * search, so that it takes about as long as that search if events are cheap. */
@@ -47,6 +49,7 @@ static uint64_t credit(struct job *job, uint32_t task, uint32_t i, uint64_t earn
                        double max_head) {
   const struct activity_row *row = &activities[i];
   struct job_effort *effort = &job->task[task].effort;
+  assert(effort->spent[row->account] != ACTIVITY_ENDED);
   const double all = (double)(effort->earned[row->account] += earned);
   const double head = smaller((double)scale_threshold((uint64_t)row->head),
                               max_head * (row->has_long_head ? LONG_HEAD : 1));
@@ -67,6 +70,7 @@ static bool may_serve(const struct job *job, enum activity_phase phase) {
 
 static struct activity_slice slice_of(struct job *job, uint32_t task, uint32_t i,
                                       enum activity_phase phase) {
+  assert(activities[i].account < JOB_ACCOUNTS);
   return (struct activity_slice){job, task, phase, activities[i].argument,
                                  .slot = &job->task[task].suspended[activities[i].account]};
 }
@@ -80,6 +84,7 @@ static void update(struct job *job) {
 static void serve_row(struct job *job, uint32_t task, uint32_t i, const struct round *r) {
   const enum activity_phase phase = r->phase;
   const struct activity *activity = activities[i].activity;
+  assert(activity->shares != NULL && activity->run != NULL);
   struct activity_slice slice = slice_of(job, task, i, phase);
   uint64_t *spent = &job->task[task].effort.spent[activities[i].account];
   const uint32_t shares = *spent == ACTIVITY_ENDED ? 0 : activity->shares(&slice);
@@ -90,6 +95,7 @@ static void serve_row(struct job *job, uint32_t task, uint32_t i, const struct r
   if (phase == ACTIVITY_ROUND && slice.cost <= *spent / SLICE_PART)
     return;
   const uint64_t cost = activity->run(&slice);
+  assert(job->active == job->leader);
   *spent = cost == ACTIVITY_ENDED ? cost : *spent + cost;
   if (phase == ACTIVITY_OPENING)
     update(job);
@@ -97,6 +103,7 @@ static void serve_row(struct job *job, uint32_t task, uint32_t i, const struct r
 
 static void serve(struct job *job, struct round r) {
   const enum activity_phase phase = r.phase;
+  assert((job->leader != NULL) == (phase == ACTIVITY_ROUND || phase == ACTIVITY_OVERTIME));
   for (uint32_t task = 0; task < job->plan->n_tasks; task++) {
     for (uint32_t i = 0; activities[i].activity != NULL; i++)
       if ((activities[i].phases & phase) && may_serve(job, phase))
@@ -107,6 +114,7 @@ static void serve(struct job *job, struct round r) {
         activities[i].activity->join(&slice);
       }
   }
+  assert(job_check(job) == NULL);
 }
 
 void schedule_open(struct job *job) {
@@ -114,10 +122,13 @@ void schedule_open(struct job *job) {
 }
 
 void schedule_finish(struct job *job) {
+  assert(job->active == NULL);
   job_discard_all(job);
   for (const struct activity_row *row = activities; row->activity != NULL; row++)
     if (row->activity->finish != NULL)
       row->activity->finish(job);
+  assert(job->symbolic == NULL);
+  assert(job_check(job) == NULL);
 }
 
 void schedule_close(struct job *job) {
@@ -185,6 +196,7 @@ static bool pause_leader(void *context, const struct search_stats *stats, uint64
   struct arena *arena = job->plan->loaded->arena;
   jmp_buf out_of_memory;
   jmp_buf *const before = arena_guard_fallback(arena, &out_of_memory);
+  assert(job->active == job->leader && job->leader->task == &job->plan->task[p->task]);
   p->wants_threads = false;
   if (setjmp(out_of_memory) != 0)
     p->lacks_memory = true;
@@ -225,6 +237,8 @@ static double overtime_of(const struct job *job, uint32_t task) {
 }
 
 void schedule_lead(struct job *job, uint32_t task, double seconds) {
+  assert(job->active == NULL);
+  assert(seconds == 0 || job->deadline > 0);
   struct job_request request = {
       .task = task, .stage = PLAN_MAIN, .role = ATTEMPT_LEADING, .seconds = seconds};
   struct pauses pauses = {.job = job, .task = task, .overtime = overtime_of(job, task)};

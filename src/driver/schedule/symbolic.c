@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 
+#include <assert.h>
 #include <math.h>
 
 enum {
@@ -49,6 +50,9 @@ static bool holds_compiler(const struct job *job) {
 /* ---- changes of state ---- */
 
 static void enter(struct job *job, enum job_sets_state state) {
+  assert(state != SETS_UNTRIED);
+  assert((job->symbolic != NULL) == (state == SETS_PAUSED || state == SETS_BESIDE));
+  assert(state != SETS_BESIDE || has_own_core(job));
   job->sets.state = state;
   job->busy_cores = state == SETS_BESIDE;
   if (job->plan->loaded->holds_cc != NULL)
@@ -60,12 +64,14 @@ static bool is_under_way(const struct job *job) {
 }
 
 static void begin(struct job *job) {
+  assert(!is_under_way(job) && job->sets.state != SETS_ANSWERED);
   enter(job, SETS_GIVEN_UP);
   if (session_is_needed(job))
     enter(job, session_open(job) ? SETS_PAUSED : SETS_YIELDED);
 }
 
 static void take_answers(struct job *job) {
+  assert(is_under_way(job));
   const enum job_sets_state next = results_take(job);
   enter(job, next == SETS_UNTRIED ? SETS_GIVEN_UP : next);
   if (next == SETS_UNTRIED && job_stop_reason(job) == SEARCH_NO_LIMIT)
@@ -75,6 +81,8 @@ static void take_answers(struct job *job) {
 
 /* Enters this state, unless the engine has just ended by itself. */
 static void stop(struct job *job, enum job_sets_state state) {
+  assert(is_under_way(job));
+  assert(state == SETS_YIELDED || state == SETS_GIVEN_UP);
   symbolic_stop(job->symbolic);
   const bool was_running = symbolic_report(job->symbolic)->end == SYMBOLIC_STOPPED;
   const enum job_sets_state next = results_take(job);

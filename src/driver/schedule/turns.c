@@ -6,6 +6,8 @@
 
 #include "base/clock.h"
 
+#include <assert.h>
+
 static uint32_t shares(const struct activity_slice *s) {
   return waiting_needs_leader(s->job) &&
          (waiting_includes(s->job, s->task) ||
@@ -14,6 +16,7 @@ static uint32_t shares(const struct activity_slice *s) {
 
 /* In overtime, the waiting tasks share the remaining time equally. */
 static double seconds_of(const struct job *job, uint32_t task) {
+  assert(job->deadline > 0);
   uint32_t left = 1;
   for (uint32_t i = task + 1; i < job->plan->n_tasks; i++)
     left += waiting_includes(job, i);

@@ -12,7 +12,10 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
+
 static uint32_t leading_task(const struct job *job) {
+  assert(job->leader != NULL);
   return (uint32_t)(job->leader->task - job->plan->task);
 }
 

@@ -8,6 +8,8 @@
 
 #include "ts/ts.h"
 
+#include <assert.h>
+
 struct listing {
   const struct ir_model *model;
   struct ts_variable *variable;
@@ -45,6 +47,8 @@ static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t s
   }
   out->cells = cells;
   out->n_slots = 1 + c->n_fields * c->capacity;
+  assert(out->first + out->n_slots <= l->shape->n_slots);
+  assert(l->shape->slot[out->count].bytes == c->count_bytes);
   for (uint32_t i = 0; i < out->n_slots; i++) {
     struct ts_variable *v = &l->variable[l->shape->slot[out->first + i].variable];
     v->channel = l->list.n;

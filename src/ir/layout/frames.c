@@ -15,6 +15,8 @@
 #include "base/bits.h"
 #include "ts/ts.h"
 
+#include <assert.h>
+
 #define FRAMES_MAX_SLOTS (1u << 20)
 
 struct frames {
@@ -111,6 +113,7 @@ static uint64_t open_component(struct frames *f, uint32_t alignment) {
 }
 
 static void close_component(struct frames *f, const char *name, uint32_t first, uint64_t from) {
+  assert(f->component == f->components.n);
   *ARENA_PUSH(f->arena, &f->components) = (struct ts_component){
       name, first, f->slots.n - first, (uint32_t)from, (uint32_t)(f->offset - from)};
   f->component++;
@@ -119,6 +122,8 @@ static void close_component(struct frames *f, const char *name, uint32_t first, 
 /* Places one array per field, widest first, and the count after the fields that are at least as
  * wide as it. ir_channel_cell() assumes this order. */
 static void place_channel(struct frames *f, const struct ir_channel *c) {
+  assert(c->capacity > 0);
+  assert(f->offset % c->count_bytes == 0);
   for (uint32_t bytes = 4; bytes; bytes /= 2) {
     for (uint32_t k = 0; k < c->n_fields; k++) {
       const struct ir_type *type = c->field[k] ? c->field[k] : &any_type;
@@ -204,6 +209,7 @@ static void place_global_channels(struct frames *f) {
     c->data_slot = first;
     find_count(c);
     place_channel(f, c);
+    assert(f->slots.at[c->count_slot].offset == c->count_offset);
     close_component(f, c->name, first, from);
   }
 }
@@ -252,6 +258,7 @@ static void place_own_channel(struct frames *f, struct ir_channel *c, uint64_t b
     c->data_slot = f->slots.n;
     find_count(c);
   }
+  assert(from - base == c->data_offset);
   place_channel(f, c);
 }
 
@@ -274,6 +281,7 @@ static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, b
     p->location_offset = (uint32_t)(align(f->offset, p->location_bytes) - base);
   }
   place_location(f, p);
+  assert(f->offset - base == p->location_offset + p->location_bytes);
   for (uint32_t bytes = 1; bytes <= 4; bytes *= 2)
     for (uint32_t i = 0; i < p->n_variables; i++) {
       struct ir_variable *v = p->variable[i];
@@ -291,10 +299,12 @@ static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, b
   for (uint32_t i = 0; i < m->n_channels; i++)
     if (m->channel[i]->owner == p && m->channel[i]->capacity)
       place_own_channel(f, m->channel[i], base, first);
+  assert(first || p->frame_bytes == f->offset - base);
   p->frame_bytes = (uint32_t)(f->offset - base);
 }
 
 static void place_tag(struct frames *f, struct ir_slot *slot, uint32_t number) {
+  assert(f->model->has_tags && f->offset == slot->offset);
   const struct ir_model *m = f->model;
   const char **names = ARENA_ARRAY(f->arena, m->n_processes + (size_t)1, const char *);
   names[0] = "none";

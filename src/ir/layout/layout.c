@@ -13,7 +13,10 @@
 #include "ir/layout/largest.h"
 
 #include "base/bits.h"
+#include "ts/check/layout.h"
 #include "ts/ts.h"
+
+#include <assert.h>
 
 struct layout {
   struct ir_model *model;
@@ -165,6 +168,7 @@ static void place_component(struct layout *l, struct ir_process *p, const char *
 }
 
 static void place_channel(struct layout *l, struct ir_channel *c) {
+  assert(c->capacity > 0);
   static const struct ir_type count_type = {.name = "count", .bits = 32, .is_signed = false};
   uint32_t largest = c->count_bytes = bytes_of_bits(count_bits(c)), first = l->slots;
   for (uint32_t f = 0; f < c->n_fields; f++)
@@ -189,6 +193,7 @@ static void place_channel(struct layout *l, struct ir_channel *c) {
                      1, c->span);
     }
   }
+  assert(l->slots - first == 1 + c->capacity * c->n_fields);
   close_component(l, c->name, first, offset);
 }
 
@@ -277,6 +282,8 @@ static struct ts_shape *make_shape(struct layout *l) {
                              .changes = changes(l),
                              .n_claims = m->claims.n,
                              .claim = m->claims.at};
+  assert(shape->max_bytes <= TS_MAX_BYTES);
+  assert(layout_check(shape) == NULL);
   ir_channels(m, l->variable, shape);
   return shape;
 }
@@ -316,6 +323,7 @@ struct ts_shape *ir_layout(struct ir_model *m, const char **why) {
     for (uint32_t c = 0; c < m->n_channels; c++)
       if (m->channel[c]->capacity)
         place_channel(&l, m->channel[c]);
+    assert(l.slots == slots && l.variables == variables && l.components == components);
     fits = !too_long(&l);
   }
   if (!fits) {

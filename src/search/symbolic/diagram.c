@@ -9,6 +9,7 @@
 #include "base/array.h"
 #include "base/bits.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum {
@@ -24,16 +25,12 @@ enum {
   POLL_WORK = 1 << 14
 };
 
-struct dd_slot {
-  uint32_t hash;
-  dd node;
-};
-
 struct dd_marks {
   uint64_t bits, before; /* the latter counts the bits of the earlier entries */
 };
 
 void dd_leave(struct diagrams *d, enum dd_status status) {
+  assert(d->leave != NULL);
   d->status = status;
   longjmp(*d->leave, 1);
 }
@@ -69,6 +66,7 @@ static uint32_t size_of(const struct dd_heap *h, dd node) {
 }
 
 static void fill_table(struct diagrams *d, struct dd_heap *h) {
+  assert((h->n_slots & (h->n_slots - 1)) == 0);
   memset(h->table, 0, h->n_slots * sizeof *h->table);
   h->n_nodes = 0;
   for (dd node = DD_FIRST; node < h->used; node += size_of(h, node)) {
@@ -96,6 +94,7 @@ static uint32_t count_ranges(const struct dd_arc *arc, uint32_t n) {
 
 dd dd_node(struct diagrams *d, enum dd_kind kind, uint32_t level, const void *edges,
            uint32_t n) {
+  assert(!d->is_moving);
   struct dd_heap *h = &d->heap[kind];
   if (n == 0)
     return DD_EMPTY;
@@ -103,12 +102,10 @@ dd dd_node(struct diagrams *d, enum dd_kind kind, uint32_t level, const void *ed
     dd_leave(d, DD_TOO_WIDE);
   const uint32_t head = level << 16 | n, words = n * h->edge_words;
   const uint32_t hash = dd_hash(head, edges, words);
-  uint32_t i = hash & (h->n_slots - 1);
+  struct dd_slot *slot = dd_find(h, hash, head, edges, words);
   d->work += 1 + n / 8;
-  for (; h->table[i].node != DD_EMPTY; i = (i + 1) & (h->n_slots - 1))
-    if (h->table[i].hash == hash && h->word[h->table[i].node] == head &&
-        dd_are_equal(h->word + h->table[i].node + DD_HEAD, edges, words))
-      return h->table[i].node;
+  if (slot->node != DD_EMPTY)
+    return slot->node;
   if (h->capacity - h->used < DD_HEAD + words || is_crowded(h, UINT32_MAX)) {
     d->full = h;
     dd_leave(d, DD_FINE);
@@ -118,8 +115,9 @@ dd dd_node(struct diagrams *d, enum dd_kind kind, uint32_t level, const void *ed
   h->word[node + 1] = kind == DD_SET ? 0 : count_ranges(edges, n);
   memcpy(h->word + node + DD_HEAD, edges, words * sizeof *h->word);
   h->used += DD_HEAD + words;
-  h->table[i] = (struct dd_slot){hash, node};
+  *slot = (struct dd_slot){hash, node};
   h->n_nodes++;
+  assert(dd_check_node(d, kind, node) == NULL);
   d->made++;
   return node;
 }
@@ -181,6 +179,8 @@ static dd next_marked(const struct dd_heap *h, uint32_t from) {
 }
 
 uint32_t dd_mark(struct diagrams *d, dd set) {
+  assert(!d->is_moving);
+  assert(set < d->heap[DD_SET].used);
   struct dd_heap *h = &d->heap[DD_SET];
   clear_marks(h);
   mark(h, set);
@@ -192,12 +192,15 @@ dd dd_next_marked(const struct diagrams *d, dd after) {
 }
 
 uint32_t dd_rank(const struct diagrams *d, dd node) {
+  assert(is_marked(&d->heap[DD_SET], node));
   return rank_of(&d->heap[DD_SET], node);
 }
 
 /* ---- garbage collection ---- */
 
 void dd_root(struct diagrams *d, enum dd_kind kind, dd *root) {
+  assert(*root < d->heap[kind].used);
+  assert(!d->is_moving || is_marked(&d->heap[kind], *root));
   if (d->is_moving)
     *root = rank_of(&d->heap[kind], *root);
   else
@@ -226,6 +229,7 @@ static void slide(struct diagrams *d, enum dd_kind kind) {
 }
 
 static void collect(struct diagrams *d) {
+  assert(!d->is_pinned && !d->is_moving);
   for (enum dd_kind kind = 0; kind < DD_KINDS; kind++)
     clear_marks(&d->heap[kind]);
   d->roots(d->context);
@@ -239,6 +243,7 @@ static void collect(struct diagrams *d) {
   memset(d->cache, 0, (d->cache_mask + (size_t)1) * sizeof *d->cache);
   d->has_advanced = false;
   d->collections++;
+  assert((d->collections & (d->collections - 1)) != 0 || dd_check(d) == NULL);
 }
 
 static bool is_due(const struct dd_heap *h) {
@@ -261,6 +266,7 @@ void dd_tidy(struct diagrams *d) {
 /* ---- growth ---- */
 
 static bool resize_heap(struct diagrams *d, struct dd_heap *h, uint32_t capacity) {
+  assert(capacity >= h->used && capacity <= MAX_WORDS);
   struct dd_marks *marks = NULL;
   if (!resize(d, &marks, 0, count_entries(capacity), sizeof *marks))
     return false;
@@ -292,6 +298,7 @@ static bool grow_table(struct diagrams *d, struct dd_heap *h) {
     return false;
   h->n_slots *= 2;
   fill_table(d, h);
+  assert(dd_check(d) == NULL);
   return true;
 }
 
@@ -335,6 +342,7 @@ static void grow_cache(struct diagrams *d) {
 }
 
 uint32_t dd_stamp(struct diagrams *d, uint32_t n) {
+  assert(n < DD_TAG - DD_LEVEL_KEYS);
   if (d->stamp + n >= DD_TAG) {
     memset(d->cache, 0, (d->cache_mask + (size_t)1) * sizeof *d->cache);
     d->stamp = DD_LEVEL_KEYS;
@@ -373,6 +381,7 @@ enum dd_status dd_run(struct diagrams *d, void (*step)(void *context), void *con
 }
 
 void dd_call(struct diagrams *d, void (*step)(void *context), void *context) {
+  assert(!d->is_pinned);
   jmp_buf *const outer = d->leave;
   d->is_pinned = true;
   const enum dd_status status = dd_run(d, step, context);
@@ -386,6 +395,8 @@ void dd_call(struct diagrams *d, void (*step)(void *context), void *context) {
 /* ---- opening and closing ---- */
 
 bool dd_open(struct diagrams *d) {
+  assert(d->n_levels <= DD_MAX);
+  assert(d->max_edges <= DD_MAX);
   for (enum dd_kind kind = 0; kind < DD_KINDS; kind++) {
     struct dd_heap *h = &d->heap[kind];
     *h = (struct dd_heap){

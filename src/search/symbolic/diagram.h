@@ -15,6 +15,7 @@
 
 #include "base/arena.h"
 
+#include <assert.h>
 #include <stdatomic.h>
 
 typedef uint32_t dd;
@@ -48,6 +49,11 @@ enum dd_status {
   DD_STOPPED,   /* afterwards the diagrams may only be closed, or read unless is_moving */
   DD_CANCELLED, /* by the step */
   DD_POSTPONED  /* for having used up its work; it may be called again */
+};
+
+struct dd_slot {
+  uint32_t hash;
+  dd node;
 };
 
 /* A node's first word has its level and its number of edges. The second is for dd_closure(); in
@@ -117,6 +123,10 @@ struct diagrams {
 /* False if memory ran out. It must be closed in any case. */
 bool dd_open(struct diagrams *);
 void dd_close(struct diagrams *);
+
+/* A description of the first broken invariant of all nodes, or of one; or NULL. */
+const char *dd_check(const struct diagrams *);
+const char *dd_check_node(const struct diagrams *, enum dd_kind, dd);
 /* Calls the step until it returns. Calls must not be nested. */
 enum dd_status dd_run(struct diagrams *, void (*step)(void *context), void *context);
 /* Within a step that makes no nodes itself, and so is never repeated: runs another one. No node
@@ -163,6 +173,17 @@ static inline bool dd_are_equal(const uint32_t *a, const uint32_t *b, uint32_t n
   return i == n;
 }
 
+/* The table's slot for the node with this first word and these edges, or else a free one. */
+static inline struct dd_slot *dd_find(const struct dd_heap *h, uint32_t hash, uint32_t head,
+                                      const uint32_t *edges, uint32_t words) {
+  for (uint32_t i = hash;; i++) {
+    struct dd_slot *slot = &h->table[i & (h->n_slots - 1)];
+    if (slot->node == DD_EMPTY || (slot->hash == hash && h->word[slot->node] == head &&
+                                   dd_are_equal(h->word + slot->node + DD_HEAD, edges, words)))
+      return slot;
+  }
+}
+
 /* Appends words to the stack. */
 static inline void *dd_push(struct diagrams *d, uint32_t words) {
   if (d->stack_size - d->top < words) {
@@ -188,6 +209,7 @@ static inline dd dd_set(struct diagrams *d, uint32_t level, const struct dd_edge
 
 /* Likewise for those on the stack from word `base` on, which it removes. */
 static inline dd dd_pop_set(struct diagrams *d, uint32_t level, uint32_t base) {
+  assert(base <= d->top && (d->top - base) % 2 == 0);
   const uint32_t n = (d->top - base) / 2;
   d->top = base;
   return dd_set(d, level, (const struct dd_edge *)(d->stack + base), n);
@@ -213,6 +235,8 @@ struct edges {
 
 static inline uint32_t edges_open(struct edges *e, const struct diagrams *d, dd set,
                                   uint32_t level) {
+  assert(set != DD_EMPTY);
+  assert(level <= dd_level(d, DD_SET, set));
   const bool skips = dd_level(d, DD_SET, set) != level;
   const uint32_t n = skips ? 1 : dd_width(d, DD_SET, set);
   e->skipping = (struct dd_edge){0, set};
@@ -232,6 +256,7 @@ static inline bool dd_is_closed(struct diagrams *d, dd set, uint32_t level) {
 }
 
 static inline void dd_note_closed(struct diagrams *d, dd set, uint32_t level) {
+  assert(level <= dd_level(d, DD_SET, set));
   if (!dd_is_closed(d, set, level))
     *dd_closure(d, set) = DD_TAG | level;
 }

@@ -3,6 +3,7 @@
 
 #include "base/array.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum {
@@ -32,11 +33,14 @@ static void clear(struct diagrams *d, struct layer *l, uint32_t cell, uint64_t n
 /* Makes a node of the n edges after the last one's. */
 static void append(struct layer *l, uint32_t n) {
   const uint32_t first = count_edges(l);
+  assert(n > 0 && first + n <= l->capacity);
+  assert(l->n + 1 < l->first.capacity);
   l->size += n == 1 && l->edge[first].value == 0 ? 0 : 1 + n;
   l->first.at[++l->n] = first + n;
 }
 
 void layer_assign(struct diagrams *d, struct layer *to, const struct layer *from) {
+  assert(to != from);
   clear(d, to, from->cell, from->n, count_edges(from));
   memcpy(to->first.at, from->first.at, (from->n + (size_t)1) * sizeof *to->first.at);
   memcpy(to->edge, from->edge, count_edges(from) * sizeof *to->edge);
@@ -74,6 +78,7 @@ static uint32_t copy_level(struct layers *s, struct diagrams *d, uint32_t level,
 
 bool layers_copy(struct layers *s, struct diagrams *d, dd set, const uint32_t *cell,
                  uint32_t spares, uint64_t until) {
+  assert(s->n == 0);
   s->at = dd_reserve(d, s->at, &s->capacity, d->n_levels + spares, sizeof *s->at);
   reserve_words(d, &s->table, dd_mark(d, set) + (uint64_t)1);
   reserve_words(d, &s->list[0], 1)[0] = set;
@@ -83,6 +88,7 @@ bool layers_copy(struct layers *s, struct diagrams *d, dd set, const uint32_t *c
 }
 
 dd layers_build(struct layers *s, struct diagrams *d) {
+  assert(s->n == d->n_levels);
   reserve_words(d, &s->list[s->n % 2], 1)[0] = DD_FULL;
   for (uint32_t level = s->n; level-- > 0;) {
     const struct layer *l = &s->at[level];
@@ -189,6 +195,7 @@ static void exchange(struct layer *a, struct layer *b) {
 
 bool layers_swap(struct layers *s, struct diagrams *d, struct layer *above, struct layer *below,
                  uint64_t until) {
+  assert(above->cell != below->cell);
   const uint32_t *first = above->first.at;
   uint64_t paths = 0, steps = STEPS_PER_WORK;
   for (const struct dd_edge *x = above->edge; x < above->edge + count_edges(above); x++)
@@ -208,6 +215,7 @@ bool layers_swap(struct layers *s, struct diagrams *d, struct layer *above, stru
                  : swap_node(s, bits, above->edge + first[i], first[i + 1] - first[i], below);
     dd_spend(d, steps / STEPS_PER_WORK);
   }
+  assert(s->upper.n == above->n);
   exchange(above, &s->lower);
   exchange(below, &s->upper);
   return true;

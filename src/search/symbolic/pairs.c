@@ -1,6 +1,7 @@
 /* pairs.c - see pairs.h. */
 #include "search/symbolic/pairs.h"
 
+#include <assert.h>
 #include <string.h>
 
 dd *pairs_copy(struct pair_sets *p, const dd *set) {
@@ -27,6 +28,7 @@ void pairs_subtract(struct pair_sets *p, dd *set, const dd *removed) {
 }
 
 void pairs_add_disabled(struct pair_sets *p, dd *set, const dd *within, uint32_t mover) {
+  assert(mover < p->n_movers);
   for (uint32_t q = 0; q < p->n; q++)
     set[q] = graph_union(p->graph, set[q], graph_minus(p->graph, within[q], p->enabled[mover]));
 }
@@ -47,6 +49,7 @@ static dd step_by(struct pair_sets *p, enum direction direction, dd set, dd with
 /* The edges between two states of the claim are taken together. */
 void pairs_step(struct pair_sets *p, enum direction direction, const dd *set, const dd *within,
                 struct demand demand, dd *result) {
+  assert(result != set && result != within);
   const struct claim *claim = p->claim;
   const dd *from = direction == FORWARD ? set : within,
            *to = direction == FORWARD ? within : set;

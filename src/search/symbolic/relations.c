@@ -4,6 +4,8 @@
 #include "base/array.h"
 #include "base/system/sort.h"
 
+#include <assert.h>
+
 enum { ARC_WORDS = sizeof(struct dd_arc) / sizeof(uint32_t) };
 
 struct cube {
@@ -31,6 +33,7 @@ static void push_arc(struct diagrams *d, struct dd_arc arc, dd child) {
 }
 
 static dd pop_relation(struct diagrams *d, uint32_t level, uint32_t base) {
+  assert(base <= d->top && (d->top - base) % ARC_WORDS == 0);
   const uint32_t n = (d->top - base) / ARC_WORDS;
   d->top = base;
   return dd_node(d, DD_RELATION, level, d->stack + base, n);
@@ -78,6 +81,7 @@ static int by_literals(const void *left, const void *right, void *relations) {
 /* The union of sorted cubes, without the `depth` literals in which they agree. */
 static dd unite_cubes(struct diagrams *d, const struct dd_relations *r, const struct cube *cube,
                       const struct cube *end, uint32_t depth) {
+  assert(cube < end && depth <= cube->n);
   if (depth == cube->n)
     return DD_FULL;
   const uint32_t level = r->literal[cube->first + depth].child, base = d->top;
@@ -112,6 +116,8 @@ void relations_update(struct diagrams *d, struct dd_relations *r) {
 
 void relations_add(struct diagrams *d, struct dd_relations *r, uint32_t target,
                    const struct dd_arc *literal, uint32_t n) {
+  assert(target < r->n);
+  assert(n == 0 || literal[n - 1].child < d->n_levels);
   r->cube = dd_reserve(d, r->cube, &r->cube_capacity, r->n_cubes + 1, sizeof *r->cube);
   r->literal =
       dd_reserve(d, r->literal, &r->literal_capacity, r->n_literals + n, sizeof *r->literal);

@@ -8,6 +8,8 @@
 
 #include "search/symbolic/diagram.h"
 
+#include <assert.h>
+
 /* The arcs of a relation on a level, which it may skip. */
 struct arcs {
   const struct dd_arc *at;
@@ -17,6 +19,7 @@ struct arcs {
 
 static inline void arcs_open(struct arcs *a, const struct diagrams *d, dd relation,
                              uint32_t level) {
+  assert(level <= dd_level(d, DD_RELATION, relation));
   const uint32_t *node = d->heap[DD_RELATION].word + relation;
   if (relation != DD_EMPTY && node[0] >> 16 == level) {
     a->at = (const struct dd_arc *)(node + DD_HEAD);
@@ -49,6 +52,7 @@ static inline uint32_t arcs_find(const struct arcs *a, int32_t value, uint32_t i
 }
 
 static inline int32_t arc_target(const struct dd_arc *arc, int32_t value) {
+  assert(arc->low <= value && value <= arc->high);
   return arc->sets ? arc->by : (int32_t)((uint32_t)value + (uint32_t)arc->by);
 }
 

@@ -10,6 +10,7 @@
 
 #include "base/array.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { TURNS_PER_WORK = 8 }; /* of the main loop */
@@ -39,6 +40,8 @@ static uint32_t top_level(const struct saturation *s) {
 }
 
 static void push(struct saturation *s, dd start, bool is_on_path) {
+  assert(start != DD_EMPTY);
+  assert(s->base + s->depth < s->learner->d->n_levels);
   struct frame *f = &s->frame[s->base + s->depth++];
   f->phase = MERGING;
   f->start = f->added = start;
@@ -55,6 +58,8 @@ static void make_pending(struct frame *f, uint32_t i) {
 }
 
 static void insert_edge(struct diagrams *d, struct frame *f, uint32_t i, int32_t value) {
+  assert(i == 0 || f->edge[i - 1].value < value);
+  assert(i == f->n || value < f->edge[i].value);
   if (f->n == d->max_edges)
     dd_leave(d, DD_TOO_WIDE);
   f->edge = dd_reserve(d, f->edge, &f->capacity, f->n + 1, sizeof *f->edge);
@@ -71,6 +76,7 @@ static void insert_edge(struct diagrams *d, struct frame *f, uint32_t i, int32_t
 
 /* True if the frame below is to log too. */
 static bool note_growth(struct saturation *s, struct growth g) {
+  assert(s->goal != NULL && !s->has_goal);
   struct diagrams *d = s->learner->d;
   const bool is_on_path = g.value == s->goal[top_level(s)];
   s->log = dd_reserve(d, s->log, &s->log_capacity, s->n_log + 1, sizeof *s->log);
@@ -132,6 +138,7 @@ static void extend(struct saturation *s, struct frame *f, dd states, struct grow
 
 /* Goes on with the next pending edge from `at` on, round the end. */
 static void select_edge(struct frame *f) {
+  assert(f->n_pending <= f->n);
   f->next = 0;
   f->phase = f->n_pending == 0 || f->moves == DD_EMPTY ? LEARNING : LOOPING;
   if (f->phase == LEARNING)
@@ -161,6 +168,7 @@ static void merge(struct saturation *s, struct frame *f, uint32_t level) {
 }
 
 static void fire(struct saturation *s, struct frame *f, uint32_t level) {
+  assert(f->at < f->n);
   struct diagrams *d = s->learner->d;
   const struct dd_edge from = f->edge[f->at];
   struct arcs arcs;
@@ -187,6 +195,8 @@ static void fire(struct saturation *s, struct frame *f, uint32_t level) {
 }
 
 static void finish(struct saturation *s, const struct frame *f, dd closure) {
+  assert(f == &s->frame[top_level(s)]);
+  assert(f->n_pending == 0 || f->moves == DD_EMPTY);
   remember_closure(s->learner->d, top_level(s), f->start, closure);
   s->n_log = f->first_log;
   if (--s->depth == 0) {
@@ -194,6 +204,7 @@ static void finish(struct saturation *s, const struct frame *f, dd closure) {
     return;
   }
   struct frame *parent = &s->frame[top_level(s)];
+  assert(parent->edge[parent->child].child == f->start);
   parent->edge[parent->child].child = closure;
   if (parent->is_on_path)
     s->log[s->n_log - 1].after = closure;
@@ -247,6 +258,7 @@ void saturation_continue(struct saturation *s, uint64_t work) {
 }
 
 dd saturation_reached(struct saturation *s) {
+  assert(s->base == 0);
   struct diagrams *d = s->learner->d;
   dd set = s->depth == 0 ? s->result : DD_EMPTY;
   for (uint32_t level = s->depth; level-- > 0;) {

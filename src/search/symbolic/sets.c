@@ -5,6 +5,7 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 /* The higher of a level and that of a node. */
@@ -147,6 +148,7 @@ dd set_accepted(struct diagrams *d, dd set, dd relation) {
 /* The first arc of `out` takes part in the recursion, so that what it removes is never built.
  */
 dd set_within_once(struct diagrams *d, uint32_t level, dd set, dd in, dd out) {
+  assert(level < d->n_levels);
   const uint32_t base = d->top;
   struct arcs ins, outs;
   arcs_open(&ins, d, in, level);
@@ -181,6 +183,7 @@ dd set_within(struct diagrams *d, dd set, dd in, dd out) {
 
 /* Adds an edge to the sorted ones on the stack from word `base` on. */
 static void insert(struct diagrams *d, uint32_t base, int32_t value, dd child) {
+  assert(child != DD_EMPTY);
   struct dd_edge *edge = (struct dd_edge *)(d->stack + base);
   const uint32_t n = (d->top - base) / 2;
   const uint32_t at = n == 0 || edge[n - 1].value < value ? n : edges_find(edge, n, value);
@@ -296,6 +299,7 @@ dd set_of_state(struct diagrams *d, const int32_t *state) {
 }
 
 bool set_contains_from(const struct diagrams *d, uint32_t level, dd set, const int32_t *state) {
+  assert(level <= d->n_levels);
   for (; level < d->n_levels && set != DD_EMPTY; level++) {
     struct edges e;
     const uint32_t n = edges_open(&e, d, set, level), i = edges_find(e.at, n, state[level]);
@@ -306,6 +310,7 @@ bool set_contains_from(const struct diagrams *d, uint32_t level, dd set, const i
 
 dd set_draw_value(const struct diagrams *d, uint32_t level, dd set, uint64_t *random,
                   int32_t *state) {
+  assert(level < d->n_levels);
   struct edges e;
   const uint64_t n = edges_open(&e, d, set, level);
   const struct dd_edge edge = e.at[n == 1 ? 0 : (bits_next_random(random) >> 32) * n >> 32];
@@ -316,6 +321,7 @@ dd set_draw_value(const struct diagrams *d, uint32_t level, dd set, uint64_t *ra
 void set_draw(const struct diagrams *d, dd set, uint64_t *random, int32_t *state) {
   for (uint32_t level = 0; level < d->n_levels; level++)
     set = set_draw_value(d, level, set, random, state);
+  assert(set == DD_FULL);
 }
 
 /* The cache remembers the failures, with the stamp as their result. */

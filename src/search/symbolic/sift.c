@@ -13,6 +13,7 @@
 #include "base/bits.h"
 #include "base/system/sort.h"
 
+#include <assert.h>
 #include <math.h>
 #include <string.h>
 
@@ -80,6 +81,7 @@ static void add_support(struct sifter *s, const struct support *e) {
 
 /* Selects a block, which may be empty, and returns the cost of the other levels. */
 static double select_block(struct sifter *s, uint32_t top, uint32_t height) {
+  assert(height <= MAX_BLOCK && top + height <= s->n_movable);
   const struct supports *supports = s->job->supports;
   uint64_t items = s->n;
   double cost = 1;
@@ -117,6 +119,7 @@ static struct layer *copy_block(struct sifter *s) {
 }
 
 static bool pass(struct sifter *s, uint32_t level, uint64_t until) {
+  assert(level < s->top || level >= s->top + s->height);
   struct sifting *job = s->job;
   struct layer *block = s->layer + s->n, *other = block + s->height;
   layer_assign(job->d, other, &s->layer[level]);
@@ -128,6 +131,7 @@ static bool pass(struct sifter *s, uint32_t level, uint64_t until) {
 }
 
 static void move_block(struct sifter *s, uint32_t to) {
+  assert(to + s->height <= s->n_movable);
   const struct layer *block = copy_block(s);
   for (uint32_t top = s->top; top != to; top = to < top ? top - 1 : top + 1) {
     pass(s, to < top ? top - 1 : top + s->height, UINT64_MAX);

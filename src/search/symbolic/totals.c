@@ -4,6 +4,8 @@
 #include "base/bits.h"
 #include "base/system/sort.h"
 
+#include <assert.h>
+
 /* Those of one total are sorted by level, and end with one that has no pieces. */
 struct total_term {
   struct stepper_term table;
@@ -94,6 +96,7 @@ static dd restricted(struct restriction r, dd relation, const struct total_term 
       dd_recall(r.d, relation, (uint32_t)sum, r.key, &result))
     return result;
   const uint32_t level = dd_level(r.d, DD_RELATION, relation);
+  assert(level <= t->level);
   struct arcs arcs;
   arcs_open(&arcs, r.d, relation, level);
   for (uint32_t i = 0; i < arcs.n; i++)

@@ -7,7 +7,10 @@
 
 #include "store/arrays/save.h"
 
+#include <assert.h>
+
 void encoded_init(struct encoded *e, uint32_t max_bytes, struct budget *budget) {
+  assert(max_bytes >> ENCODED_SIZE_BITS == 0);
   *e = (struct encoded){0};
   segments_init(&e->data, budget, BUDGET_STORE, 1, (uint64_t)ENCODED_BLOCK * max_bytes);
   segments_init(&e->blocks, budget, BUDGET_STORE, sizeof(uint64_t), ENCODED_BLOCK);
@@ -34,6 +37,7 @@ bool encoded_extend(struct encoded *e, uint32_t bytes) {
   bytes = bytes > e->bytes ? bytes : e->bytes;
   if (segments_next(&e->data, start) - start < (uint64_t)ENCODED_BLOCK * bytes)
     start = segments_next(&e->data, start);
+  assert(segments_next(&e->data, start) - start >= (uint64_t)ENCODED_BLOCK * bytes);
   uint8_t *item = segments_reserve(&e->blocks, e->n / ENCODED_BLOCK);
   uint8_t *at = item == NULL ? NULL : segments_reserve(&e->data, start);
   if (at == NULL)
@@ -51,6 +55,7 @@ bool encoded_extend(struct encoded *e, uint32_t bytes) {
 }
 
 void encoded_release(struct encoded *e, uint64_t i) {
+  assert(i / ENCODED_BLOCK < n_blocks(e));
   uint64_t block;
   memcpy(&block, segments_at(&e->blocks, i / ENCODED_BLOCK), sizeof block);
   segments_release(&e->data, block >> ENCODED_SIZE_BITS);
@@ -75,6 +80,7 @@ void encoded_save(const struct encoded *e, struct sink *sink) {
 }
 
 bool encoded_load(struct encoded *e, uint32_t max_bytes, struct sink *sink) {
+  assert(e->n == 0);
   sink_section(sink, "encoded");
   e->n = sink_take_count(sink, SAVE_MAX_COUNT);
   e->start = sink_take_count(sink, SAVE_MAX_COUNT);

@@ -9,6 +9,8 @@
 #include "store/arrays/vectors.h"
 #include "ts/codec.h"
 
+#include <assert.h>
+
 enum {
   ENCODED_BLOCK = 256,   /* states */
   ENCODED_SIZE_BITS = 16 /* the low bits of an item of `blocks` */
@@ -39,6 +41,7 @@ static inline bool encoded_reserve(struct encoded *e, uint32_t bytes) {
 
 /* Appends a state for which room was made. */
 static inline void encoded_add(struct encoded *e, struct codec_state state) {
+  assert(e->at != NULL && state.bytes <= e->bytes);
   uint8_t *at = e->at + e->n++ % ENCODED_BLOCK * e->bytes;
   vectors_write(at, state.at, state.bytes);
   if (__builtin_expect(state.bytes < e->bytes, 0))
@@ -46,6 +49,7 @@ static inline void encoded_add(struct encoded *e, struct codec_state state) {
 }
 
 static inline struct codec_state encoded_at(const struct encoded *e, uint64_t i) {
+  assert(i < e->n);
   uint64_t block;
   memcpy(&block, segments_at(&e->blocks, i / ENCODED_BLOCK), sizeof block);
   const uint32_t bytes = block & ((1u << ENCODED_SIZE_BITS) - 1);

@@ -17,6 +17,7 @@ struct extra {
 
 /* Allocates nothing. */
 static inline void extra_init(struct extra *e, struct budget *budget, uint32_t bits) {
+  assert(bits <= 64);
   e->bits = bits;
   segments_init(&e->segments, budget, BUDGET_STORE, (bits + 7) / 8 + (bits == 0), 1024);
 }

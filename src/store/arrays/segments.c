@@ -8,11 +8,14 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
+
 #define SEGMENTS_PAGE 4096u
 #define SEGMENTS_MAP  (64 * SEGMENTS_PAGE) /* segments of this size or more are mapped */
 
 void segments_init(struct segments *s, struct budget *budget, enum budget_purpose purpose,
                    uint32_t item, uint64_t min_bytes) {
+  assert(item > 0);
   *s = (struct segments){.budget = budget, .purpose = purpose, .item = item};
   s->shift = SEGMENTS_PARTS + bits_for((min_bytes + item - 1) / item);
   s->first = UINT64_C(1) << s->shift;
@@ -29,6 +32,7 @@ static uint64_t bytes_of(const struct segments *s, uint32_t segment) {
 }
 
 static void free_first(struct segments *s, uint32_t n) {
+  assert(n <= SEGMENTS_MAX);
   for (uint32_t i = 0; i < n; i++) {
     uint64_t bytes = s->base[i] ? bytes_of(s, i) : 0;
     if (bytes >= SEGMENTS_MAP)
@@ -42,6 +46,7 @@ static void free_first(struct segments *s, uint32_t n) {
 
 void segments_free(struct segments *s) {
   free_first(s, SEGMENTS_MAX);
+  assert(s->reserved == 0);
 }
 
 void segments_release(struct segments *s, uint64_t i) {
@@ -52,6 +57,7 @@ uint8_t *segments_reserve(struct segments *s, uint64_t i) {
   struct segments_position place = segments_position(s, i);
   if (place.segment >= SEGMENTS_MAX)
     return NULL;
+  assert(place.offset < place.items);
   if (!s->base[place.segment]) {
     uint64_t bytes = bytes_of(s, place.segment);
     uint8_t *base = bytes < SEGMENTS_MAP

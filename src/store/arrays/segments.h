@@ -12,6 +12,8 @@
 
 #include "base/budget.h"
 
+#include <assert.h>
+
 #define SEGMENTS_PARTS 4u /* log2 of the segments per doubling */
 #define SEGMENTS_SLACK 8u
 #define SEGMENTS_MAX   (48u << SEGMENTS_PARTS)
@@ -55,6 +57,7 @@ static inline struct segments_position segments_position(const struct segments *
 /* The address of item i, whose segment must exist. */
 static inline uint8_t *segments_at(const struct segments *s, uint64_t i) {
   struct segments_position place = segments_position(s, i);
+  assert(s->base[place.segment] != NULL);
   return s->base[place.segment] + place.offset * s->item;
 }
 

@@ -7,12 +7,14 @@
  */
 #include "store/arrays/vacant.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* UNIT is the step between size classes, in bytes. ABOVE_BYTES holds the summary levels. */
 enum { UNIT = 16, ABOVE_BYTES = (VACANT_LEVELS - 1) * sizeof(struct segments) };
 
 static void add_level(struct vacant *v, struct segments *level) {
+  assert(v->levels < VACANT_LEVELS);
   segments_init(level, v->budget, BUDGET_STORE, sizeof(uint64_t), 1024);
   v->level[v->levels++] = level;
 }
@@ -90,6 +92,8 @@ static void unmark(struct vacant *v, uint64_t id) {
 }
 
 bool vacant_add(struct vacant *v, uint64_t id) {
+  assert(id < v->vectors->n);
+  assert(!vacant_has(v, id));
   if (!vacant_reserve(v, id))
     return false;
   if (v->head != NULL) {
@@ -108,6 +112,7 @@ static uint64_t first_vacant(const struct vacant *v) {
   const uint32_t last = v->levels - 1;
   while (i < v->top && (!segments_has(v->level[last], i) || *word_at(v, last, i) == 0))
     i++;
+  assert(i < v->top);
   for (uint32_t level = v->levels; level-- > 0;)
     i = i * 64 + (uint64_t)__builtin_ctzll(*word_at(v, level, i));
   return i;
@@ -119,12 +124,14 @@ bool vacant_take(struct vacant *v, uint32_t bytes, uint64_t *id) {
   if (v->head == NULL) {
     *id = first_vacant(v);
   } else {
+    assert((bytes + UNIT - 1) / UNIT < v->classes);
     uint64_t *head = &v->head[(bytes + UNIT - 1) / UNIT];
     if (*head == 0)
       return false;
     *id = *head - 1;
     memcpy(head, entry_at(v, *id), sizeof *head);
   }
+  assert(vacant_has(v, *id));
   unmark(v, *id);
   v->n--;
   return true;

@@ -6,6 +6,8 @@
  */
 #include "store/arrays/vectors.h"
 
+#include <assert.h>
+
 #define VECTORS_MIN_SEGMENT 2048u /* bytes of the smallest segment */
 #define VECTORS_SHORT       96u   /* states of at most this size are padded to the maximum */
 
@@ -40,6 +42,7 @@ bool vectors_extend(struct vectors *v, uint32_t bytes) {
   uint8_t *at = segments_reserve(&v->data, start);
   if (!at)
     return false;
+  assert(v->fixed || segments_next(&v->data, start) - start >= bytes);
   v->at = at;
   v->end = start;
   v->left = segments_next(&v->data, start) - start;
@@ -48,16 +51,19 @@ bool vectors_extend(struct vectors *v, uint32_t bytes) {
 
 /* Records the position of the next state, if sizes vary. */
 void vectors_commit_distance(struct vectors *v) {
+  assert(!v->fixed && v->block_offsets != NULL);
   uint64_t first;
   if (v->n % VECTORS_BLOCK == 0)
     memcpy(v->block_offsets, &v->end, sizeof v->end);
   memcpy(&first, v->block_offsets, sizeof first);
+  assert((v->end - first) >> 8 * v->distance == 0);
   uint32_t distance = (uint32_t)(v->end - first);
   memcpy(v->block_offsets + 8 + v->n % VECTORS_BLOCK * v->distance, &distance, v->distance);
 }
 
 /* If sizes vary, the whole block of state i stays. */
 void vectors_release(struct vectors *v, uint64_t i) {
+  assert(i <= v->n);
   if (v->fixed) {
     segments_release(&v->data, i);
     return;

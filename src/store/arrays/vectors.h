@@ -11,6 +11,7 @@
 #include "store/arrays/segments.h"
 #include "ts/pack.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define VECTORS_BLOCK 16u /* states per recorded offset */
@@ -46,6 +47,7 @@ static inline uint8_t *vectors_reserve(struct vectors *v, uint32_t bytes) {
 void vectors_commit_distance(struct vectors *);
 
 static inline void vectors_commit(struct vectors *v, uint32_t bytes) {
+  assert(v->left >= (v->fixed ? 1 : bytes));
   if (!v->fixed)
     vectors_commit_distance(v);
   v->end += v->fixed ? 1 : bytes;
@@ -118,6 +120,8 @@ static inline bool vectors_equal(const uint8_t *a, const uint8_t *b, uint32_t n)
 /* Whether state i equals this packed state. */
 static inline bool vectors_same(const struct vectors *v, uint64_t i, const uint8_t *packed,
                                 uint32_t bytes) {
+  assert(i < v->n);
+  assert(bytes >= v->header);
   const uint8_t *at = vectors_at(v, i);
   /* Compare the headers first: a shorter state may be at the end of its segment. */
   return vectors_equal(at, packed, v->header) &&

@@ -43,6 +43,7 @@ void backedges_free(struct backedges *b) {
 /* The counterpart of backedges_read(). At most 56 bits fit one word at any bit offset, and
  * block_bytes() leaves slack for a whole word after the last entry. */
 static void write_bits(uint8_t *bytes, uint64_t at, uint32_t width, uint64_t value) {
+  assert(width <= 56 && value >> width == 0);
   uint64_t word, mask = bits_lowest(width) << at % 8;
   memcpy(&word, bytes + at / 8, sizeof word);
   word = (word & ~mask) | value << at % 8;
@@ -51,6 +52,7 @@ static void write_bits(uint8_t *bytes, uint64_t at, uint32_t width, uint64_t val
 
 /* Encodes the distance to the parent, for backedges_get(). */
 static uint64_t code_of(uint64_t state, uint64_t parent) {
+  assert(parent != state);
   if (parent == BACKEDGES_NONE)
     return 0;
   return parent < state ? 2 * (state - parent) - 1 : 2 * (parent - state);
@@ -74,6 +76,8 @@ static uint64_t code_at(const struct backedges_block *block, uint32_t i, uint32_
  * changes, if memory ran out. */
 static bool widen(struct backedges *b, struct backedges_block *block, uint32_t n,
                   uint32_t distance_bits, uint32_t event_bits) {
+  assert(n <= BACKEDGES_BLOCK);
+  assert(distance_bits >= block->distance_bits && event_bits >= block->event_bits);
   size_t bytes = block_bytes(distance_bits, event_bits);
   struct backedges_block wide = *block;
   wide.at = budget_alloc(b->budget, BUDGET_STORE, bytes);
@@ -161,6 +165,8 @@ bool backedges_reserve(struct backedges *b, struct backedge edge) {
 void backedges_add(struct backedges *b, struct backedge edge, bool whole) {
   struct backedges_block *block = &b->block[b->n / BACKEDGES_BLOCK];
   uint32_t i = (uint32_t)(b->n % BACKEDGES_BLOCK);
+  assert(block->at != NULL);
+  assert(whole || edge.parent != BACKEDGES_NONE);
   put(block, i, code_of(b->n, edge.parent), edge.event);
   if (whole)
     bits_set(block->whole, i);
@@ -169,6 +175,7 @@ void backedges_add(struct backedges *b, struct backedge edge, bool whole) {
 }
 
 bool backedges_set(struct backedges *b, uint64_t state, struct backedge edge) {
+  assert(state < b->n);
   uint64_t block = state / BACKEDGES_BLOCK, left = b->n - block * BACKEDGES_BLOCK;
   uint32_t used = left < BACKEDGES_BLOCK ? (uint32_t)left : BACKEDGES_BLOCK;
   if (!fit(b, state, used, edge))
@@ -210,6 +217,7 @@ void backedges_save(const struct backedges *b, struct sink *sink) {
 }
 
 bool backedges_load(struct backedges *b, struct sink *sink) {
+  assert(b->n == 0);
   uint64_t n = sink_take_count(sink, SAVE_MAX_COUNT), whole = sink_take_number(sink);
   for (b->n = 0; b->n < n && sink_is_ok(sink); b->n += BACKEDGES_BLOCK) {
     struct backedges_block read;

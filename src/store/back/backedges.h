@@ -16,6 +16,7 @@
 #include "base/budget.h"
 #include "base/sink.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define BACKEDGES_NONE UINT64_MAX /* the parent of a state without a backedge */
@@ -74,6 +75,7 @@ static inline uint64_t backedges_read(const uint8_t *bytes, uint64_t at, uint32_
 }
 
 static inline struct backedge backedges_get(const struct backedges *b, uint64_t state) {
+  assert(state < b->n);
   const struct backedges_block *block = &b->block[state / BACKEDGES_BLOCK];
   uint32_t wide = block->distance_bits, event = block->event_bits;
   uint64_t at = state % BACKEDGES_BLOCK * (wide + event);

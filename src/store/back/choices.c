@@ -8,6 +8,8 @@
 #include "store/index/index.h"
 #include "store/store.h"
 
+#include <assert.h>
+
 /* Fires the first outcome of the action from event->choice on, and advances the choice past it.
  * False if there is none. */
 static bool fire_next(struct back *b, const uint8_t *state, uint32_t length,
@@ -24,6 +26,7 @@ static bool fire_next(struct back *b, const uint8_t *state, uint32_t length,
 }
 
 static uint64_t hash_of(const struct back *b, const uint8_t *row, uint32_t length) {
+  assert(b->hash != NULL);
   return store_hash(b->hash_mask, hash_finish(hash_raw(b->hash, row, length)));
 }
 
@@ -46,6 +49,7 @@ static inline bool is_number(const void *context, uint64_t id) {
 
 uint32_t choices_fire(struct back *b, uint64_t reached, const uint8_t *state, uint32_t length,
                       struct ts_event event, uint8_t *row) {
+  assert(event.choice > 0);
   struct ts_event next = {event.action, 1};
   struct ts_edge edge;
   uint64_t *end;

@@ -19,6 +19,7 @@ void events_free(struct events *e) {
 
 /* The slot that holds this event, or the free one where it belongs. */
 static uint32_t *find(const struct events *e, struct ts_event event) {
+  assert(e->slots > 0 && 2 * e->n <= e->slots);
   uint64_t key = (uint64_t)event.choice << 32 | event.action;
   uint64_t at = key * UINT64_C(0x9E3779B97F4A7C15) >> 32;
   for (;; at++) {

@@ -1,6 +1,8 @@
 /* table.c - sizes, allocates and saves a bit table. See table.h. */
 #include "store/bits/table.h"
 
+#include <assert.h>
+
 /* In a migration, the table gets a line per state plus BASE_BYTES, and may be allocated
  * STEP_LINES at a time. */
 enum {
@@ -35,6 +37,7 @@ static uint32_t choose_bits(const struct store_config *config, uint64_t table_bi
 }
 
 static bool open_table(struct bits_table *t, const struct store_config *config, bool grows) {
+  assert(config->kept_bits <= 64);
   uint32_t known = config->hash_bits > 0 ? config->hash_bits : 64;
   t->budget = config->budget;
   t->hash_mask = store_hash_mask(config);
@@ -47,6 +50,7 @@ static bool open_table(struct bits_table *t, const struct store_config *config, 
   t->bytes = t->allocated * LINE_BYTES;
   t->bits = t->lines * BITS_LINE;
   t->k = choose_bits(config, t->bits);
+  assert(t->k >= 1 && t->k <= BITS_MAX_K);
   t->word = budget_map(t->budget, BUDGET_STORE, t->bytes, t->bytes >= BUDGET_HUGE);
   return t->word != NULL;
 }
@@ -56,6 +60,7 @@ static struct bits_table *table_of(struct store *s) {
 }
 
 struct store *bits_open(const struct store_config *config, bool grows, size_t bytes) {
+  assert(bytes >= sizeof(struct bits_table));
   struct bits_table *t = budget_alloc(config->budget, BUDGET_STORE, bytes);
   if (!t)
     return NULL;
@@ -97,6 +102,7 @@ static bool resize_lines(struct bits_table *t, uint64_t allocated) {
 }
 
 bool bits_reserve(struct bits_table *t, uint64_t lines) {
+  assert(lines <= t->lines);
   const uint64_t allocated = (lines + STEP_LINES - 1) / STEP_LINES * STEP_LINES;
   return resize_lines(t, allocated > t->lines ? t->lines : allocated);
 }
@@ -136,6 +142,7 @@ void bits_save(const struct bits_table *t, struct sink *sink) {
 }
 
 bool bits_load(struct bits_table *t, struct sink *sink) {
+  assert(t->states == 0);
   sink_section(sink, "bits");
   uint64_t lines = sink_take_count(sink, UINT64_C(1) << 48);
   uint64_t allocated = sink_take_count(sink, lines);

@@ -115,6 +115,8 @@ bool cleary_has(const struct cleary *set, struct cleary_key key) {
 }
 
 enum cleary_answer cleary_put(struct cleary *set, struct cleary_key key) {
+  assert(set->released == 0);
+  assert((uint64_t)key.order >> set->total_bits == 0);
   struct cleary_position found;
   if (find(set, key, &found))
     return CLEARY_OLD;
@@ -137,6 +139,7 @@ enum cleary_answer cleary_put(struct cleary *set, struct cleary_key key) {
 }
 
 bool cleary_remove(struct cleary *set, struct cleary_key key) {
+  assert(set->released == 0);
   struct cleary_position position;
   if (!find(set, key, &position))
     return false;
@@ -161,6 +164,7 @@ uint64_t cleary_extra(const struct cleary *set, struct cleary_key key) {
 }
 
 void cleary_set_extra(struct cleary *set, struct cleary_key key, uint64_t extra) {
+  assert((extra & ~slots_mask(set->extra_bits)) == 0);
   struct cleary_position position;
   if (!find(set, key, &position))
     return;
@@ -172,6 +176,7 @@ void cleary_set_extra(struct cleary *set, struct cleary_key key, uint64_t extra)
 
 bool cleary_each(const struct cleary *set,
                  bool (*visit)(void *context, const struct cleary_entry *), void *context) {
+  assert(set->released == 0);
   for (uint64_t p = 0; p < slots_buckets(&set->layout); p++) {
     uint32_t used = slots_used(&set->layout, slots_bucket(set, p));
     for (uint32_t i = 0; i < used; i++) {

@@ -9,6 +9,7 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
 #include <string.h>
 
 #ifdef __SSE2__
@@ -192,6 +193,8 @@ static inline struct cleary_entry slots_entry(const struct cleary *set, uint64_t
 
 static inline void slots_put(const struct cleary *set, uint64_t p, uint32_t i,
                              const struct cleary_entry *entry) {
+  assert(p < slots_buckets(&set->layout) && i < set->layout.slots);
+  assert(slots_fit(&set->layout, entry->key));
   uint8_t *bucket = slots_bucket(set, p);
   slots_write(&set->layout, bucket, i, slots_encode(&set->layout, entry->key));
   slots_write_extra(set, bucket, i, entry->extra);

@@ -6,6 +6,8 @@
 #include "store/cleary/cleary.h"
 #include "store/cleary/slots.h"
 
+#include <assert.h>
+
 /* Bytes freed at once. This is small, because the target store is growing meanwhile. */
 #define TAKE_BYTES (4 * SLOTS_PAGE)
 
@@ -24,6 +26,8 @@ static void shrink(struct cleary *set) {
 
 /* *cursor counts the buckets done, from the last one down, and then the overflow entries. */
 uint32_t cleary_list(const struct cleary *set, uint64_t *cursor, struct cleary_entry *entry) {
+  assert(*cursor >= set->released);
+  assert(set->layout.slots <= CLEARY_LISTED);
   uint32_t n = 0;
   uint64_t buckets = slots_buckets(&set->layout);
   while (n == 0 && *cursor < buckets) {
@@ -38,6 +42,8 @@ uint32_t cleary_list(const struct cleary *set, uint64_t *cursor, struct cleary_e
 }
 
 void cleary_release(struct cleary *set, uint64_t cursor, uint32_t n) {
+  assert(cursor >= set->released);
+  assert(n <= set->entries);
   uint64_t buckets = slots_buckets(&set->layout);
   set->released = cursor < buckets ? cursor : buckets;
   set->entries -= n;

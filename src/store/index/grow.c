@@ -33,6 +33,7 @@ struct sweep {
 };
 
 static void start_sweep(struct sweep *s, struct index *index, const struct index *old) {
+  assert(index->homes > old->homes);
   uint64_t buckets = old->homes + PLACE_SPARE;
   uint64_t front = PLACE_SPARE * index->homes / (index->homes - old->homes) + 2;
   *s = (struct sweep){.index = index,
@@ -71,6 +72,7 @@ static inline uint64_t end_of(const struct sweep *s, uint64_t p) {
 /* Places an entry whose new home is full. `id_part` is its id + 1. */
 static void sweep_collision(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_part,
                             bool dry) {
+  assert(s->fill[home % GROW_RING] == INDEX_SLOTS);
   struct index *index = s->index;
   for (uint32_t reach = 1; reach < INDEX_REACH; reach++) {
     uint8_t *fill = &s->fill[(home + reach) % GROW_RING];
@@ -187,5 +189,6 @@ bool grow_to(struct index *index, uint64_t bytes) {
   spread(index, &old);
   if (index->lost > 0)
     index->grow_at = 0;
+  assert(index->entries + index->lost == old.entries);
   return index->lost == 0;
 }

@@ -27,6 +27,8 @@
 #include "store/index/index.h"
 #include "store/index/grow.h"
 
+#include <assert.h>
+
 #define INDEX_PAGE        4096u
 /* A table whose size is between these two grows by doubling. */
 #define INDEX_DOUBLE_FROM (512u << 10)
@@ -88,6 +90,7 @@ static bool raise_capacity(struct index *index, uint64_t id) {
 }
 
 bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
+  assert(id != INDEX_NONE);
   uint64_t top = index_top(hash);
   while (index->entries >= index->grow_at || (id + 1) >> index->id_bits) {
     if (!raise_capacity(index, id))
@@ -105,6 +108,7 @@ bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
 /* For INDEX_NONE, to + 1 is 0. ComBack under state caching (search/nodes/rebuilt.c) changes an
  * id when it starts to keep that state in full. */
 bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) {
+  assert(id != INDEX_NONE);
   uint64_t top = index_top(hash), home = index_home(index, top);
   uint64_t slot = place_slot(index, top, id);
   if (((id + 1) | (to + 1)) >> index->id_bits)

@@ -12,6 +12,8 @@
 #include "base/prefetch.h"
 #include "base/sink.h"
 
+#include <assert.h>
+
 /* Marks functions that compare a whole bucket with vector instructions. They may be called only
  * if index->wide is set. */
 #if defined(__x86_64__)
@@ -143,6 +145,7 @@ static inline bool index_insert_at(struct index *index, uint64_t hash, uint64_t 
                                    uint64_t *end) {
   if (!end || index->entries >= index->grow_at || (id + 1) >> index->id_bits)
     return index_insert(index, hash, id);
+  assert(!place_is_full(end));
   end[index_used(end)] = index_top(hash) << index->id_bits | (id + 1);
   index->entries++;
   return true;

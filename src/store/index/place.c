@@ -15,10 +15,13 @@
  */
 #include "store/index/place.h"
 
+#include <assert.h>
+
 #define PLACE_SEARCH 256u /* buckets after the home that are searched for a free slot */
 
 /* 21/25 is the load of 0.84. */
 void place_set_homes(struct index *index, uint64_t homes) {
+  assert(homes > 0);
   index->homes = homes;
   index->id_bits = PLACE_ID_BASE + 63 - (uint32_t)__builtin_clzll(homes);
   index->width = ((unsigned __int128)1 << (PLACE_TOP + 64)) / homes;
@@ -50,6 +53,8 @@ void place_add_overflow(struct index *index, uint64_t top, uint64_t id) {
 }
 
 bool place_put(struct index *index, uint64_t top, uint64_t id) {
+  assert(top >> PLACE_TOP == 0);
+  assert((id + 1) >> index->id_bits == 0);
   uint64_t home = index_home(index, top);
   for (uint32_t reach = 0; reach < INDEX_REACH; reach++) {
     uint64_t *bucket = index->bucket[home + reach];
@@ -81,6 +86,8 @@ static uint64_t *find_backward_move(const struct index *index, uint64_t p, uint6
 /* A lookup stops at the first bucket that is not full, so entries that had passed p are moved
  * back first. The last used slot then fills the hole. */
 void place_free_slot(struct index *index, uint64_t p, uint64_t *hole) {
+  assert(hole >= index->bucket[p] && hole < index->bucket[p] + INDEX_SLOTS);
+  assert(*hole != 0);
   while (place_is_full(index->bucket[p])) {
     uint64_t *mover = find_backward_move(index, p, &p);
     if (!mover)
@@ -96,6 +103,7 @@ void place_free_slot(struct index *index, uint64_t p, uint64_t *hole) {
 /* Finds the earliest slot before bucket p whose entry may move forward to p. Sets *from to its
  * bucket. NULL if there is none. */
 static uint64_t *find_forward_move(const struct index *index, uint64_t p, uint64_t *from) {
+  assert(p >= PLACE_SPARE);
   for (uint64_t q = p - PLACE_SPARE; q < p; q++) {
     for (uint32_t i = 0; i < INDEX_SLOTS; i++) {
       if (place_home(index, q, i) + PLACE_SPARE >= p) {
@@ -110,6 +118,7 @@ static uint64_t *find_forward_move(const struct index *index, uint64_t p, uint64
 /* Finds a free slot further on, and moves entries into it until the hole is within reach. If
  * that fails, the hole is closed again. */
 bool place_displace(struct index *index, uint64_t top, uint64_t id) {
+  assert(place_is_full(index->bucket[index_home(index, top) + PLACE_SPARE]));
   uint64_t home = index_home(index, top), p = home + INDEX_REACH, end = home + PLACE_SEARCH;
   if (end > index->homes + PLACE_SPARE)
     end = index->homes + PLACE_SPARE;

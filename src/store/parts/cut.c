@@ -296,6 +296,7 @@ CUT_NATIVE static void gather(const struct cut *c, struct cut_previous *b,
 
 void cut_rows(const struct cut *c, struct cut_previous *b, const struct ts_batch *batch,
               uint32_t from, uint32_t n, uint64_t *key, uint64_t *differs) {
+  assert(n <= CUT_ROWS);
 #ifdef CUT_NATIVE
   if (c->whole && n >= CUT_MANY) {
     gather(c, b, batch, from, n, key, differs);

@@ -16,6 +16,7 @@
 #include "base/bits.h"
 #include "base/prefetch.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define NODES_MIN   16u
@@ -43,6 +44,7 @@ uint64_t nodes_used(const struct nodes *t) {
 
 /* The tag is the low bits of the hash. A slot of 0 is free. */
 static void enter(struct nodes *t, uint64_t hash, uint64_t id) {
+  assert((id + 1) >> t->id_bits == 0);
   uint64_t i = nodes_home(t, hash);
   while (t->slot[i] != 0)
     i = i + 1 == t->slots ? 0 : i + 1;
@@ -89,12 +91,15 @@ static bool grow_slots(struct nodes *t, struct budget *budget, enum budget_purpo
 /* If the slots cannot grow at a load of 17/20, they fill up to 19/20. */
 uint32_t nodes_add(struct nodes *t, struct budget *budget, enum budget_purpose purpose,
                    uint64_t key, uint64_t hash) {
+  assert(hash == nodes_hash(t, key));
+  assert(nodes_find(t, key, hash) == NODES_NONE);
   if ((t->n - t->n_free + 1) * 20 > t->slots * 17 || t->n + 1 >= t->slots) {
     if (!grow_slots(t, budget, purpose) && (t->n - t->n_free + 1) * 20 > t->slots * 19)
       return NODES_NONE;
   }
   uint64_t id = t->free;
   if (t->n_free > 0) {
+    assert(id < t->n && !nodes_has(t, id));
     t->free = (uint32_t)t->key[id];
     t->n_free--;
     bits_clear(t->dead, id);

@@ -9,8 +9,11 @@
 #include "store/parts/parts.h"
 #include "store/parts/seams.h"
 
+#include <assert.h>
+
 /* Builds the tree over leaves [from, to) and returns the position of its root. */
 static uint32_t build(struct parts *p, uint32_t from, uint32_t to) {
+  assert(from < to && to <= p->leaves);
   if (to - from == 1)
     return from;
   uint32_t middle = from + (to - from + 1) / 2;
@@ -38,6 +41,7 @@ static void build_trees(struct parts *p, const struct seams *m) {
   uint32_t at = 0;
   for (uint32_t i = 0; i < p->leaves; i++) {
     uint32_t end = seams_next(m, at);
+    assert(end - at <= 64);
     p->position[i] = (struct parts_position){.left = at, .right = end - at};
     at = end;
   }
@@ -96,6 +100,7 @@ static bool open_trees(struct parts *p, const struct store_config *config,
   if (!allocate_block(p))
     return false;
   build_trees(p, m);
+  assert(p->positions + p->tops == 2 * p->leaves);
   init_tables(p, bits > 0 && bits < 64 ? UINT64_MAX >> (64 - bits) : UINT64_MAX);
   return open_cut(p, config->shape, m->front);
 }

@@ -3,6 +3,8 @@
 
 #include "base/array.h"
 
+#include <assert.h>
+
 enum { SLACK = 16 }; /* bytes that may be read after the data */
 
 bool tuples_open(struct tuples *t, struct budget *budget, uint32_t fields) {
@@ -78,6 +80,7 @@ bool tuples_begin(struct tuples *t, const uint8_t *width) {
   uint32_t bits = 0;
   for (uint32_t k = 0; k < t->fields; k++) {
     struct tuples_field *field = &t->field[k]; /* initially of width 0 */
+    assert(width[k] <= 32);
     field->at = bits;
     field->width = field->width > width[k] ? field->width : width[k];
     next[k] = (uint8_t)field->width;
@@ -85,6 +88,7 @@ bool tuples_begin(struct tuples *t, const uint8_t *width) {
   }
   tuples_find_ones(t);
   t->words = bits == 0 ? 1 : (bits + 63) / 64;
+  assert(t->words <= tuples_max_words(t));
   t->mask = bits == 0 ? 0 : UINT64_MAX >> (64 * t->words - bits);
   t->last = (struct tuples_epoch){t->n, t->end, bits == 0 ? 1 : (bits + 7) / 8};
   t->epoch[t->epochs++] = t->last;
@@ -92,6 +96,7 @@ bool tuples_begin(struct tuples *t, const uint8_t *width) {
 }
 
 bool tuples_reserve(struct tuples *t) {
+  assert(t->epochs > 0);
   uint64_t needed = t->end + t->last.bytes + SLACK;
   if (needed <= t->capacity)
     return true;
@@ -106,6 +111,7 @@ bool tuples_reserve(struct tuples *t) {
 }
 
 void tuples_add(struct tuples *t, const uint64_t *tuple) {
+  assert(t->end + t->last.bytes + SLACK <= t->capacity);
   for (uint32_t i = 0; i < t->words; i++) /* whole words, since nothing follows yet */
     memcpy(t->data + t->end + 8 * i, &tuple[i], sizeof *tuple);
   t->end += t->last.bytes;
@@ -133,6 +139,7 @@ static inline uint32_t field_at(const uint8_t *tuple, uint32_t from, uint32_t bi
 
 void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *position,
                     uint32_t *number) {
+  assert(id < t->n);
   const struct tuples_field *field = t->field;
   if (tuples_is_last(t, id)) {
     const uint8_t *tuple = tuples_at(t, id);
@@ -151,6 +158,7 @@ void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *positio
 /* tuples_set() also touches the word after a field's first, and a field of width 0 may start
  * just after the last word; so two more words are cleared. */
 void tuples_load_old(const struct tuples *t, uint64_t id, uint64_t *out) {
+  assert(!tuples_is_last(t, id));
   uint32_t which = epoch_of(t, id), at = 0;
   const struct tuples_epoch *e = &t->epoch[which];
   const uint8_t *width = t->width + (size_t)which * t->fields;

@@ -14,6 +14,7 @@
 #include "base/prefetch.h"
 #include "base/sink.h"
 
+#include <assert.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
@@ -89,6 +90,7 @@ static inline bool tuples_is_last(const struct tuples *t, uint64_t id) {
 
 /* The address of a tuple of the last epoch. */
 static inline const uint8_t *tuples_at(const struct tuples *t, uint64_t id) {
+  assert(tuples_is_last(t, id));
   return t->data + t->last.offset + (id - t->last.first) * t->last.bytes;
 }
 
@@ -103,6 +105,7 @@ static inline void tuples_prefetch(const struct tuples *t, uint64_t id) {
 
 /* Loads a working tuple, followed by a zero word. */
 static inline void tuples_load(const struct tuples *t, uint64_t id, uint64_t *tuple) {
+  assert(id < t->n);
   tuple[t->words] = 0;
   if (!tuples_is_last(t, id)) {
     tuples_load_old(t, id, tuple);
@@ -125,6 +128,7 @@ static inline tuples_pair tuples_as_pair(const uint64_t *tuple) {
 
 static inline tuples_pair tuples_load_pair(const struct tuples *t, uint64_t id,
                                            uint64_t *scratch) {
+  assert(t->words <= TUPLES_PAIR);
   uint64_t low, high;
   if (!tuples_is_last(t, id)) {
     tuples_load_old(t, id, scratch);

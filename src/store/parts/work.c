@@ -12,6 +12,7 @@
  */
 #include "store/parts/parts.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define WORK_INLINE static inline __attribute__((always_inline))
@@ -56,6 +57,7 @@ bool parts_begin(struct parts_work *w, struct parts *p) {
 }
 
 void parts_end(struct parts_work *w) {
+  assert(w->parts->work_bytes >= w->size);
   w->parts->work_bytes -= w->size;
   budget_free(w->parts->budget, BUDGET_STORE, w->block, w->size);
   *w = (struct parts_work){0};
@@ -174,6 +176,7 @@ static void fill_column(struct parts_work *w, uint32_t k) {
 }
 
 uint32_t parts_number(struct parts_work *w, uint32_t n, bool add) {
+  assert(n <= PARTS_BATCH);
   const struct parts *p = w->parts;
   uint64_t *differs = w->differs;
   uint32_t cut = n;
@@ -216,6 +219,7 @@ bool parts_assemble(const struct parts_work *w) {
 }
 
 void parts_assemble_leaf(const struct parts_work *w, uint64_t leaf) {
+  assert(w->parts->leaves == 1);
   w->leaf[0] = leaf;
 }
 

@@ -22,6 +22,8 @@
  */
 #include "store/values/values.h"
 
+#include <assert.h>
+
 enum {
   FRONT_LINES = 18 * LINE_REACH, /* the first lines, which are copied aside during growth */
   RELEASE_BYTES = 1 << 14 /* bytes freed at once; small, because the next store needs them */
@@ -39,6 +41,7 @@ static void use_layout(struct hash_set *s, const struct line_layout *layout) {
 }
 
 bool values_open(struct hash_set *s, struct budget *budget, uint32_t width) {
+  assert(width > 0 && width <= VALUES_MAX_WIDTH);
   struct line_layout layout = line_layout(VALUES_MIN_HOMES, width);
   *s = (struct hash_set){.budget = budget, .bytes = table_bytes(layout.homes)};
   use_layout(s, &layout);
@@ -64,6 +67,7 @@ void values_close(struct hash_set *s) {
 
 /* The slot of a full line whose entry is closest to its home. */
 static uint32_t nearest(const struct line_layout *l, const uint8_t *line) {
+  assert(line[LINE_COUNT] == l->slots);
   uint32_t best = 0, least = LINE_REACH;
   for (uint32_t i = 0; i < l->slots; i++) {
     uint32_t distance = line_distance(l, line, i);
@@ -102,6 +106,8 @@ static void insert(struct hash_set *s, uint64_t t) {
 }
 
 void values_add(struct hash_set *s, uint64_t t) {
+  assert(!s->draining);
+  assert((t & ~s->kept) == 0);
   insert(s, t);
   s->entries++;
 }
@@ -138,6 +144,8 @@ static void move_overflow(struct hash_set *s) {
  * (FRONT_LINES - LINE_REACH + 1) / VALUES_MAX_DIVISOR = 17. Rounding the number of new lines
  * down can reduce the step to a seventeenth, which is still 16 lines. */
 bool values_grow(struct hash_set *s, uint32_t part) {
+  assert(!s->draining);
+  assert(part > 0 && part <= VALUES_MAX_DIVISOR);
   struct line_layout old = s->layout,
                      new = line_layout(old.homes + old.homes / part, old.width);
   uint64_t total = old.homes + LINE_REACH - 1,
@@ -165,6 +173,7 @@ bool values_grow(struct hash_set *s, uint32_t part) {
 /* A converted line holds more entries than before, so the entries of the first n lines fit
  * among these n, and none is put into a line that still has the old layout. */
 bool values_narrow(struct hash_set *s, uint32_t min_width) {
+  assert(!s->draining);
   struct line_layout old = s->layout, new = old;
   uint8_t line[LINE + 8];
   while (new.slots < old.slots + (old.slots + 5) / 6) {
@@ -193,6 +202,7 @@ bool values_overfill(struct hash_set *s) {
 /* Goes from the last line to the first, so that the values roughly descend and the table can be
  * freed from its end. *cursor counts the lines done, and then the overflow entries. */
 uint32_t values_list(const struct hash_set *s, uint64_t *cursor, uint64_t *t, uint32_t max) {
+  assert(max >= s->layout.slots);
   const struct line_layout *l = &s->layout;
   uint64_t lines = l->homes + LINE_REACH - 1;
   uint32_t n = 0;
@@ -263,6 +273,7 @@ const char *values_check(const struct hash_set *s) {
 }
 
 void values_save(const struct hash_set *s, struct sink *sink) {
+  assert(!s->draining);
   sink_section(sink, "values");
   sink_put_number(sink, s->layout.homes);
   sink_put_number(sink, s->layout.width);
@@ -275,6 +286,7 @@ void values_save(const struct hash_set *s, struct sink *sink) {
 }
 
 bool values_load(struct hash_set *s, struct sink *sink, bool fixed) {
+  assert(s->entries == 0);
   sink_section(sink, "values");
   uint64_t homes = sink_take_count(sink, UINT64_C(1) << 48);
   uint32_t width = (uint32_t)sink_take_count(sink, VALUES_MAX_WIDTH);

@@ -12,6 +12,8 @@
 #include "base/prefetch.h"
 #include "base/sink.h"
 
+#include <assert.h>
+
 enum {
   VALUES_MAX_WIDTH = 64,
   VALUES_MIN_HOMES = 112,  /* two pages; at least 64, so that a slot's rest fits a word */
@@ -69,6 +71,7 @@ void values_save(const struct hash_set *, struct sink *);
 bool values_load(struct hash_set *, struct sink *, bool fixed);
 
 static inline bool values_has(const struct hash_set *set, uint64_t t) {
+  assert((t & ~set->kept) == 0);
   const struct line_layout *l = &set->layout;
   struct line_value v = line_value(l, t);
   const uint8_t *line = set->lines + v.home * LINE;
