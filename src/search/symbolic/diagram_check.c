@@ -1,6 +1,16 @@
 /* diagram_check.c - checks the invariants of decision diagrams. See diagram.h. */
 #include "search/symbolic/diagram.h"
 
+/* count_events() makes nodes that only add up paths. They have several edges, all with the
+ * value 0, whose children may be on the same level. */
+static bool is_sum(const struct diagrams *d, dd node) {
+  const uint32_t n = dd_width(d, DD_SET, node);
+  uint32_t i = 0;
+  while (i < n && dd_edges(d, node)[i].value == 0)
+    i++;
+  return n > 1 && i == n;
+}
+
 static const char *check_set(const struct diagrams *d, dd node) {
   const struct dd_heap *h = &d->heap[DD_SET];
   const struct dd_edge *edge = dd_edges(d, node);
@@ -33,14 +43,15 @@ const char *dd_check_node(const struct diagrams *d, enum dd_kind kind, dd node) 
   const uint32_t n = dd_width(d, kind, node), level = dd_level(d, kind, node);
   if (n == 0 || node + DD_HEAD + n * h->edge_words > h->used)
     return "diagram: a node has an impossible width";
+  const bool adds_paths = kind == DD_SET && is_sum(d, node);
   for (uint32_t i = 1; i <= n; i++) {
     const dd child = h->word[node + DD_HEAD + i * h->edge_words - 1];
     if (child != DD_FULL && (child < DD_FIRST || child >= node))
       return "diagram: a child is empty, or does not precede its parent";
-    if (dd_level(d, kind, child) <= level)
+    if (dd_level(d, kind, child) < level + !adds_paths)
       return "diagram: a child is not on a lower level";
   }
-  return kind == DD_SET ? check_set(d, node) : check_relation(d, node);
+  return adds_paths ? NULL : kind == DD_SET ? check_set(d, node) : check_relation(d, node);
 }
 
 /* A node is unique if a lookup of its edges finds the node itself. */
