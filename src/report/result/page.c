@@ -6,6 +6,7 @@
 #include "report/trail/sequence.h"
 #include "report/trail/sequence_pen.h"
 #include "report/trail/waiters.h"
+#include "ts/describe/value.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -74,6 +75,25 @@ static void write_processes(const struct page *page, struct arena *arena, struct
   waiters_write_json(&processes, json, "processes");
 }
 
+/* How the page shows the names that are declared in inner blocks. */
+static void write_labels(const struct ts_shape *shape, struct json *json) {
+  json_open_object(json, "labels", false);
+  for (uint32_t i = 0; i < shape->n_slots; i++) {
+    const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
+    char name[VALUE_NAME];
+    if (v->scope.line == 0 || v->channel > 0)
+      continue;
+    ts_slot_name(shape, i, name, sizeof name);
+    json_put_string(json, name, value_label(&v->scope, name).at);
+  }
+  for (uint32_t i = 0; i < ts_notes(shape)->n_channels; i++) {
+    const struct ts_channel *c = &ts_notes(shape)->channel[i];
+    if (c->scope.line > 0)
+      json_put_string(json, c->name, value_label(&c->scope, c->name).at);
+  }
+  json_close_object(json);
+}
+
 static void write_data(const struct page *page, struct arena *arena, FILE *out) {
   const struct outcome *run = page->outcome;
   const struct source *source = page->source;
@@ -88,6 +108,7 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   json_open_object(&json, "error_at", true);
   steps_write_position(&json, error != NULL ? error : &nowhere);
   json_close_object(&json);
+  write_labels(run->replayed->shape, &json);
   filter_write_json(page->filter, run->replayed->shape, &json);
   json_put_string(&json, "remark", outcome_remark(run));
   json_put_bool(&json, "witness", outcome_has_witness(run));

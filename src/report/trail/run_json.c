@@ -9,6 +9,8 @@
 #include "ts/describe/value.h"
 #include "ts/describe/wording.h"
 
+#include <string.h>
+
 struct writer {
   struct json *json;
   const struct ts *ts;
@@ -33,14 +35,38 @@ static bool read_value(const struct writer *w, struct value_cursor at, const uin
              : at.place == 0 && value_read(w->ts->shape, at.slot, state, value);
 }
 
-static void write_state(const struct writer *w, const char *key, const uint8_t *state) {
+/* True for an empty channel, and for a 0 that has no name. Of a value that the model prints
+ * itself, only the text is known. */
+static bool is_zero(const struct value *v) {
+  const struct ts_variable *of = v->variable;
+  char own[VALUE_TEXT];
+  if (v->channel != NULL || v->place > 0)
+    return v->number == 0;
+  if (wording_value(v->shape, v->slot, v->state, own, sizeof own))
+    return strcmp(own, "0") == 0 || strcmp(own, "[]") == 0;
+  return v->number == 0 && (of->values == NULL || of->n_values == 0 || of->values[0] == NULL);
+}
+
+/* The page hides zeros, and has its own words for a process that has ended. */
+static void write_mark(struct json *json, const char *key, const struct value *v) {
+  if (v->has_ended || is_zero(v))
+    json_put_string(json, key, v->has_ended ? "ended" : "zero");
+}
+
+static void write_text(struct json *json, const char *key, const struct value *v) {
+  json_put_string(json, key, value_text(v).at);
+}
+
+static void write_state(const struct writer *w, const char *key, const uint8_t *state,
+                        void (*write_value)(struct json *, const char *,
+                                            const struct value *)) {
   const struct ts_shape *shape = w->ts->shape;
   struct json *json = w->json;
   json_open_object(json, key, true);
   for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     struct value value;
     if (read_value(w, at, state, &value) && !value.is_own_channel)
-      json_put_string(json, value_name(&value).at, value_text(&value).at);
+      write_value(json, value_name(&value).at, &value);
   }
   json_close_object(json);
 }
@@ -69,6 +95,8 @@ static void write_changes(struct writer *w, const uint8_t *after) {
     json_put_string(json, "name", value_name(any).at);
     json_put_string(json, "from", was ? value_text(&old).at : NULL);
     json_put_string(json, "to", is_now ? value_text(&new).at : NULL);
+    if (w->form == RUN_JSON_PAGE && is_now)
+      write_mark(json, "mark", &new);
     json_close_object(json);
   }
   json_close_array(json);
@@ -201,7 +229,9 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
   w->n_wraps += is_searched ? details_count_wraps(w->details) : 0;
   w->n_unsearched += !is_searched;
   if (edge == NULL) {
-    write_state(w, "initial", state);
+    write_state(w, "initial", state, write_text);
+    if (w->form == RUN_JSON_PAGE)
+      write_state(w, "initial_marks", state, write_mark);
     write_custom_state(w->json, "initial_state", w->ts->shape, state);
     details_write_wraps(w->details, w->json, "initial_wraps");
     write_propositions(w);
@@ -226,7 +256,7 @@ static void write_run(struct writer *w, const struct search_trail *trail,
   json_put_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
   json_put_unsigned(w->json, "wraps", w->n_wraps);
   json_put_unsigned(w->json, "unsearched", w->n_unsearched);
-  write_state(w, "final", w->previous);
+  write_state(w, "final", w->previous, write_text);
   write_custom_state(w->json, "final_state", w->ts->shape, w->previous);
 }
 
