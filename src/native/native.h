@@ -84,8 +84,9 @@ const struct ts_shape *native_find_symmetry(struct ir_model *);
 bool native_may_join(const struct ir_model *);
 
 /* Only appends the C text, for `cairn info --code` and tests, and records in the shape the
- * faults, prints and truncations that it refers to. Options that do not affect the text are
- * ignored. False if memory or time ran out; with a numbering, only if that is incomplete. */
+ * faults, prints and truncations that it refers to. It appends nothing for NATIVE_NONE.
+ * Options that do not affect the text are ignored. False if memory or time ran out; with a
+ * numbering, only if that is incomplete. */
 bool native_emit(const struct ir_model *, const struct ir_actions *, struct ts_shape *,
                  const struct native_options *, struct text *out);
 

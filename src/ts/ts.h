@@ -186,6 +186,7 @@ struct ts_fault {
   bool is_limit;      /* a limit of Cairn, not a mistake in the model */
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
+  bool is_index;      /* a model error that an index out of range may cause */
   bool has_successor; /* its event may have one without being a failed assertion */
   bool is_late;       /* numbered after the other faults, whose numbers older trails rely on */
 };
@@ -199,6 +200,7 @@ struct ts_statement {
   const void *call;             /* identifies that call */
   bool is_trivial;              /* else, skip or a jump: not worth reporting */
   bool is_end;                  /* the end of the process */
+  bool is_assert;               /* an `assert` as such, not the call of a macro */
   bool is_check;                /* an assertion that is meant to be executed */
   bool is_initial;              /* control is here from the start */
   uint32_t from, to;            /* control locations, numbered across all templates */

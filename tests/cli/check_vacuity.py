@@ -43,6 +43,14 @@ def check_macros_keep_their_names(t):
     assert findings(t, "m.pml", text) == ["the premise 'dark' is never true", "'broken' is never true"]
 
 
+def check_assertions_in_macros(t):
+    text = LAMP + ("#define ONE(x) assert(x)\n#define TWO(x) i++; assert(x)\ninline three(x) { assert(x) }\n"
+                   "proctype W() {\nONE(i < 1);\nTWO(i < 2);\nthree(i < 3) }")
+    assert findings(t, "m.pml", text) == ["'assert(x)' is never executed",
+                                          "the assertion in 'ONE(i < 1)' is never executed",
+                                          "'assert(i < 2)' is never executed"]
+
+
 def check_a_macro_without_parentheses(t):
     text = LAMP + "#define p i < 3 || on\nltl f { [] (p && broken) }"
     assert not [m for m in findings(t, "m.pml", text) if "p &&" in m]

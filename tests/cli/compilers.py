@@ -2,6 +2,7 @@
 """The three ways to run a model, and the fallbacks between them."""
 
 import json
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -31,6 +32,23 @@ def hardened(t, *words, status=0):
         t.skip("this kernel cannot forbid writable code")
     assert done.returncode == status, done.stderr
     return json.loads(done.stdout), done.stderr
+
+
+def check_the_order_of_faults(t):
+    """Trails store these numbers. src/ir/model/faults.h gives the order."""
+    model = """byte a[2], i = 2, n, k = %d; chan c = [0] of { byte };
+    active proctype P() {
+      if
+      :: k == 7 -> _ = a[i]
+      :: k == 3 || k == 4 || k == 5 -> n = (k - 3) * (k - 4) / 2 + (k == 3) * 3; assert(a[i / n])
+      :: k == 2 -> c?a[i]
+      :: k == 1 -> d_step { skip; a[i] = 1 }
+      fi }
+    active proctype Q() { end: c!1; i++; k++ }"""
+    for k in (1, 2, 3, 4, 5, 7):
+        for compiler in ("auto", "none"):
+            t.check(t.file("m.pml", model % k), "--reduce", "none", "--compiler", compiler, status=1)
+            assert int(re.search(r"^error \S+ (\d+)", (t.folder / "m.trail").read_text(), re.M)[1]) == k, (k, compiler)
 
 
 def check_the_audit_says_that_nothing_was_compiled(t):

@@ -70,13 +70,12 @@ static void print_transition(struct printer *p, const struct transition *t) {
 
 /* ---- proctypes ---- */
 
-/* The kinds from IR_NOT to IR_COND are the operators. */
 static bool is_global(const struct ir_expr *x) {
   if (x == NULL || x->kind == IR_CONST || x->kind == IR_SELF || x->kind == IR_ELSE)
     return false;
   if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT)
     return x->variable->owner == NULL || is_global(x->a);
-  if (x->kind != IR_CHECKED && (x->kind < IR_NOT || x->kind > IR_COND))
+  if (x->kind != IR_CHECKED && !ir_is_operator(x->kind))
     return true;
   return is_global(x->a) || is_global(x->b) || (x->kind == IR_COND && is_global(x->c));
 }

@@ -18,7 +18,7 @@ static const char *fault_text(struct arena *arena, const struct ts_fault *fault,
     return arena_printf(arena, "event_trace error: %s", fault->message);
   if (kind == SEARCH_ASSERTION)
     return arena_printf(arena, "assertion violated (%s)", fault->message);
-  if (strstr(fault->message, "index") != NULL && strstr(fault->message, "out of") != NULL)
+  if (fault->is_index)
     return arena_printf(arena, "assertion violated - invalid array index: %s", fault->message);
   return fault->message;
 }

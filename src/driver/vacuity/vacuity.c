@@ -87,7 +87,7 @@ static void find_initial(struct findings *f, uint32_t task, const struct claim *
 /* ---- assertions ---- */
 
 static bool is_assertion(const struct ts_statement *s) {
-  return s->position.file != NULL && (s->is_check || strncmp(s->text, "assert", 6) == 0);
+  return s->position.file != NULL && (s->is_check || s->is_assert);
 }
 
 struct assertion {
@@ -128,7 +128,7 @@ static void find_assertions(struct findings *f, uint32_t task) {
       is_check |= list[k].statement->is_check;
     }
     const struct ts_statement *s = list[i].statement;
-    const char *macro = strncmp(s->text, "assert", 6) == 0 ? "" : "the assertion in ";
+    const char *macro = s->is_assert ? "" : "the assertion in ";
     if (is_check && !is_executed)
       add(f, (struct outcome_finding){
                  OUTCOME_ASSERTION, task,

@@ -26,8 +26,7 @@ uint32_t atomic_select_test(const struct ir_edge *const *edge, const uint32_t *f
              : TS_NONE;
 }
 
-/* Marks every location from which a marked one is reached without giving up control. */
-static bool *propagate_backward(struct arena *arena, const struct ir_process *p, bool *marked) {
+bool *atomic_mark_backward(struct arena *arena, const struct ir_process *p, bool *marked) {
   uint32_t *into = ARENA_ARRAY(arena, p->n_locations, uint32_t); /* linked lists of edge + 1 */
   uint32_t *next = ARENA_ARRAY(arena, p->n_edges, uint32_t);
   uint32_t *open = ARENA_ARRAY(arena, p->n_locations, uint32_t), n = 0;
@@ -69,7 +68,7 @@ const bool *atomic_may_loop(const struct ir_model *m, const struct ir_process *p
                       component[e->from] == component[e->to] &&
                       !(p->location[e->from].flags & IR_IN_DSTEP);
   }
-  return propagate_backward(m->arena, p, loops);
+  return atomic_mark_backward(m->arena, p, loops);
 }
 
 /* Exact if the channel is a constant, which counts the global channels from 1. Otherwise true
@@ -125,7 +124,7 @@ static bool *may_reach_rendezvous(const struct ir_model *m, const struct ir_proc
   bool *meets = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
     meets[p->edge[k].from] |= may_be_rendezvous(m, &p->edge[k]);
-  return propagate_backward(m->arena, p, meets);
+  return atomic_mark_backward(m->arena, p, meets);
 }
 
 const bool *atomic_may_meet(const struct ir_model *m, const struct ir_process *p) {
@@ -145,7 +144,7 @@ const bool *atomic_may_end_at_rendezvous(const struct ir_model *m, const struct 
   bool *approaches = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
     approaches[p->edge[k].from] |= meets[p->edge[k].to];
-  return propagate_backward(m->arena, p, approaches);
+  return atomic_mark_backward(m->arena, p, approaches);
 }
 
 /* If any receiver might keep control forever, every location that may reach a rendezvous

@@ -13,6 +13,20 @@ static inline bool atomic_continues(const struct ir_process *p, const struct ir_
   return (e->flags & IR_KEEPS_CONTROL) != 0 || (p->location[e->to].flags & IR_IN_DSTEP) != 0;
 }
 
+/* True if the edge leads to an unstored state. */
+static inline bool atomic_is_held(const struct ir_process *p, const struct ir_edge *e) {
+  return !(e->flags & IR_ENDS) && atomic_continues(p, e);
+}
+
+/* By edge: true if it closes a cycle of such edges. Every such cycle has one. `sorted` is the
+ * result of ir_edges_in_order(). */
+const bool *atomic_cycles(struct arena *, const struct ir_process *,
+                          const struct ir_edge **sorted);
+
+/* Marks every location from which a marked one is reached without giving up control. Returns
+ * `marked`. */
+bool *atomic_mark_backward(struct arena *, const struct ir_process *, bool *marked);
+
 /* If a location has the form `do :: a < b -> step :: break od`, as that of a `select` does,
  * returns the index of the comparison, and otherwise TS_NONE. `edge` and `first` are the
  * results of ir_edges_in_order() and ir_edges_first(). */

@@ -107,14 +107,14 @@ static void run(struct interpreter *in, const struct ir_effect *effect) {
   const struct step_process *p = step_instance(in->m, number, process);
   if (p == NULL || !model->live_varies) {
     const bool lacks_slot = number >= model->n_slots && model->n_slots < model->max_slots;
-    step_raise(in, lacks_slot ? (const void *)model : effect, STEP_FAULT);
+    step_raise(in, lacks_slot ? (const void *)model : effect, IR_FAULT);
     return;
   }
   if (in->watcher != NULL && !in->has_failed)
     in->watcher->start(in, effect, p);
   if (p->tables->n_channels > 0 &&
       step_first_channel(in, number) + p->tables->n_channels > IR_MAX_CHANNELS + 1)
-    step_raise(in, &effect->process, STEP_FAULT);
+    step_raise(in, &effect->process, IR_FAULT);
   step_start(in, p, argument, n, priority);
   if (effect->target != NULL)
     step_store(in, effect->target, (int32_t)number);
@@ -125,7 +125,7 @@ static void set_priority(struct interpreter *in, const struct ir_effect *effect)
   const int32_t priority = step_value(in, effect->value);
   const struct step_process *p = step_process(in, number);
   if (p != NULL && (priority < 1 || priority > UINT8_MAX))
-    step_raise(in, effect, STEP_FAULT);
+    step_raise(in, effect, IR_FAULT);
   else if (p != NULL)
     step_write(in, step_priority_cell(p), priority);
 }
@@ -138,7 +138,7 @@ static void log_print(struct interpreter *in, const struct ir_effect *effect) {
   if (in->log->trace != NULL) {
     step_log_word(in, TS_TRACE_PRINT);
     step_log_word(in, effect->n_arguments + 2);
-    step_log_word(in, pair_map_find(in->log->numbers, (uintptr_t)effect, STEP_PRINT));
+    step_log_word(in, ir_number_of(in->log->faults, effect, IR_OUTPUT));
   }
   for (uint32_t i = 0; i < effect->n_arguments; i++) {
     int32_t value = step_value(in, effect->argument[i]);
@@ -269,7 +269,7 @@ void step_observe(struct interpreter *in, bool is_send, int32_t channel, const i
   if (t->negated ? found > 0 && to == t->end : found == 0)
     step_break(in, t);
   else if (found > 1)
-    step_raise(in, t, STEP_CONFLICT);
+    step_raise(in, t, IR_SECOND_FAULT);
   if (t->negated || found > 0)
     step_write(in, t->location->first_slot, (int32_t)to);
 }

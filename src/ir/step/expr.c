@@ -83,7 +83,7 @@ void step_check_exclusive(struct interpreter *in, const struct ir_expr *x) {
       continue;
     const struct step_process *p = step_process(in, c->number);
     if (p != NULL && p->process == c->claim->process && claimed_channel(in, c, p) == number)
-      step_raise(in, c, STEP_FAULT);
+      step_raise(in, c, IR_FAULT);
   }
 }
 
@@ -96,7 +96,7 @@ struct step_queue step_queue(struct interpreter *in, const struct ir_expr *x, in
     *number = step_value(in, x);
   struct step_queue q = step_find_channel(in, *number);
   if (q.of == NULL || in->has_failed) {
-    step_raise(in, x, STEP_FAULT);
+    step_raise(in, x, IR_FAULT);
     q.of = NULL;
   }
   return q;
@@ -150,7 +150,7 @@ static int32_t poll(struct interpreter *in, const struct ir_expr *x) {
   const struct ir_operation *o = x->operation;
   const struct step_queue q = queue_for(in, o->channel, x);
   if (q.of == NULL || q.of->channel->capacity == 0)
-    return o->keep ? step_raise(in, o, STEP_FAULT) : 0;
+    return o->keep ? step_raise(in, o, IR_FAULT) : 0;
   step_check_matches(in, o, q.of->channel->n_fields);
   return step_is_ready(in, o, q);
 }

@@ -9,6 +9,7 @@
 #define CAIRN_IR_STEP_INTERPRETER_H
 
 #include "ir/ir.h"
+#include "ir/model/faults.h"
 
 #include "base/pair_map.h"
 #include "ts/stepper.h"
@@ -86,23 +87,12 @@ struct step_watcher {
   void (*transfer)(struct interpreter *, uint32_t position);
 };
 
-/* What a construct of the IR may have a number for. STEP_CONFLICT is its second fault. */
-enum step_use {
-  STEP_FAULT,
-  STEP_CONFLICT,
-  STEP_TRUNCATION,
-  STEP_PRINT,
-  STEP_TABLE,
-  STEP_FUNCTION
-};
-
 /* What a step in a single state reports to ts_code.successors. With a log, a step goes on after
  * a fault that has a successor, and its path needs no `add`, `choose` or `total`. */
 struct step_log {
-  const struct pair_map *numbers; /* by the address of a construct, and enum step_use */
-  uint32_t first_late;            /* the faults of discarded values count from here */
-  uint32_t broken;                /* the first fault with a successor, or TS_NONE */
-  uint64_t *truncated;            /* this and the next: as in struct ts_batch */
+  const struct ir_faults *faults;
+  uint32_t broken;     /* the first fault with a successor, or TS_NONE */
+  uint64_t *truncated; /* this and the next: as in struct ts_batch */
   struct ts_trace *trace;
 };
 
@@ -171,7 +161,7 @@ static inline bool step_is_match(const struct ir_expr *x) {
 /* log.c */
 
 /* Records a fault of a construct, unless there was one. Returns 0. */
-int32_t step_raise(struct interpreter *, const void *construct, enum step_use);
+int32_t step_raise(struct interpreter *, const void *construct, enum ir_numbered);
 /* Likewise for an expression, or NULL. */
 int32_t step_fail(struct interpreter *, const struct ir_expr *);
 /* Likewise for a fault that has a successor. */

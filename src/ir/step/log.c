@@ -2,15 +2,15 @@
 #include "ir/step/interpreter.h"
 
 static uint32_t number_of(const struct interpreter *in, const void *construct,
-                          enum step_use use) {
-  return pair_map_find(in->log->numbers, (uintptr_t)construct, use);
+                          enum ir_numbered use) {
+  return ir_number_of(in->log->faults, construct, use);
 }
 
-int32_t step_raise(struct interpreter *in, const void *construct, enum step_use use) {
+int32_t step_raise(struct interpreter *in, const void *construct, enum ir_numbered use) {
   if (!in->has_failed && in->log != NULL) {
     in->fault = number_of(in, construct, use);
-    if (in->is_discarding && in->fault != PAIR_MAP_NONE)
-      in->fault += in->log->first_late;
+    if (in->is_discarding && in->fault < IR_NO_CHECK)
+      in->fault += in->log->faults->first_late;
   }
   in->failing = in->has_failed ? in->failing : NULL;
   in->has_failed = true;
@@ -19,7 +19,7 @@ int32_t step_raise(struct interpreter *in, const void *construct, enum step_use 
 
 int32_t step_fail(struct interpreter *in, const struct ir_expr *x) {
   if (!in->has_failed) {
-    step_raise(in, x, STEP_FAULT);
+    step_raise(in, x, IR_FAULT);
     in->failing = x;
   }
   return 0;
@@ -29,9 +29,9 @@ void step_break(struct interpreter *in, const void *construct) {
   if (in->path->failed_assertion != NULL)
     *in->path->failed_assertion = true;
   else if (in->log == NULL)
-    step_raise(in, construct, STEP_FAULT);
+    step_raise(in, construct, IR_FAULT);
   else if (in->log->broken == TS_NONE)
-    in->log->broken = number_of(in, construct, STEP_FAULT);
+    in->log->broken = number_of(in, construct, IR_FAULT);
 }
 
 int32_t step_truncate(struct interpreter *in, const void *construct, int32_t value,
@@ -39,7 +39,7 @@ int32_t step_truncate(struct interpreter *in, const void *construct, int32_t val
   const int32_t fitted = step_fit(value, type);
   if (fitted == value || in->log == NULL || in->log->truncated == NULL || in->has_failed)
     return fitted;
-  const uint32_t i = number_of(in, construct, STEP_TRUNCATION);
+  const uint32_t i = number_of(in, construct, IR_TRUNCATION);
   if (i != PAIR_MAP_NONE && in->log->truncated[i] == 0)
     in->log->truncated[i] = TS_CUT | (uint32_t)value;
   return fitted;

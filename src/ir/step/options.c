@@ -65,7 +65,7 @@ bool step_may_move(struct interpreter *in, uint32_t location) {
 static void compose(struct interpreter *in, const struct ir_operation *o,
                     const struct ir_channel *c, struct step_offer *offer) {
   offer->n_fields =
-      o->n_values == c->n_fields ? c->n_fields : (uint32_t)step_raise(in, o, STEP_FAULT);
+      o->n_values == c->n_fields ? c->n_fields : (uint32_t)step_raise(in, o, IR_FAULT);
   for (uint32_t f = 0; f < offer->n_fields; f++)
     offer->value[f] = step_truncate(in, o->value[f], step_value(in, o->value[f]), c->field[f]);
 }
@@ -240,7 +240,7 @@ enum step_readiness step_scan_next(struct interpreter *in, struct step_scan *sca
   }
   scan->escape = e->edge->escape;
   if (scan->n_ready++ > 0 && (scan->flags & STEP_IS_DETERMINISTIC))
-    step_raise(in, &e->edge->from, STEP_FAULT);
+    step_raise(in, &e->edge->from, IR_FAULT);
   return STEP_READY;
 }
 

@@ -104,7 +104,7 @@ const struct ir_edge *step_execute(struct interpreter *in, uint32_t k) {
   const uint32_t position = q.of == NULL || o->is_send ? 0 : step_find_message(in, o, q);
   move(in, edge, true);
   if (q.of != NULL && (o->n_values != q.of->channel->n_fields || position == TS_NONE))
-    step_raise(in, o, STEP_FAULT);
+    step_raise(in, o, IR_FAULT);
   else if (q.of != NULL && o->is_send)
     send(in, o, q, number);
   else if (q.of != NULL)
@@ -123,7 +123,7 @@ const struct ir_edge *step_take_over(struct interpreter *in, uint32_t k,
                                      const struct step_offer *offer) {
   const struct ir_edge *edge = announce(in, k);
   if (edge->operation->n_values != offer->n_fields) {
-    step_raise(in, edge->operation, STEP_FAULT);
+    step_raise(in, edge->operation, IR_FAULT);
     return NULL;
   }
   step_log_message(in, TS_TRACE_RECEIVE, offer->channel, offer->value, offer->n_fields);
@@ -183,7 +183,7 @@ static bool is_ready_inside(struct interpreter *in, const struct ir_edge *edge) 
   const struct step_queue q = step_queue(in, o->channel, &number);
   if (q.of != NULL && q.of->channel->capacity > 0)
     return step_is_ready(in, o, q);
-  return o->is_send && step_raise(in, edge, STEP_FAULT);
+  return o->is_send && step_raise(in, edge, IR_FAULT);
 }
 
 uint32_t step_next_inside(struct interpreter *in, uint32_t location) {
@@ -191,7 +191,7 @@ uint32_t step_next_inside(struct interpreter *in, uint32_t location) {
   for (uint32_t k = t->first[location]; k < t->first[location + 1]; k++)
     if (is_ready_inside(in, t->edge[k].edge))
       return k;
-  return (uint32_t)step_raise(in, &in->self->process->location[location], STEP_FAULT);
+  return (uint32_t)step_raise(in, &in->self->process->location[location], IR_FAULT);
 }
 
 /* Executes edge k and the rest of its d_step. Returns the last edge, or NULL. */

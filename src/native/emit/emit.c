@@ -292,7 +292,7 @@ static void print_all(struct emit *e, struct text *out) {
               "const struct ts_code cairn_code = {TS_ABI, initial, successors, violated, %s, "
               "%s, %s, %s, %s, %s%s%s};\n",
               e->model->synchronous ? "steps" : "0", e->has_frames ? "ends" : "0",
-              e->has_frames && e->report_truncation ? "initial_cuts" : "0",
+              e->has_frames && e->numbering.faults.lists_truncations ? "initial_cuts" : "0",
               e->model->n_measures > 0 ? "measure" : "0",
               e->model->atoms.n > 0 ? "letter" : "0", e->model->changes.n > 0 ? "change" : "0",
               e->counts_predecessors ? ", .n_compiled = n_compiled" : "",
@@ -324,6 +324,7 @@ static void emit_body(struct emit *e, struct undo *undo) {
     emit_measure(e);
   if (m->has_instances)
     emit_needed(e);
+  e->is_backward = true;
   if (e->counts_predecessors && m->has_instances)
     emit_instance_predecessors(e, undo);
   else if (e->counts_predecessors)
@@ -342,29 +343,23 @@ static void open_lists(struct emit *e) {
   e->written = ARENA_ARRAY(e->arena, e->shape->n_variables, uint32_t);
 }
 
-/* Prints the body. False if memory or time ran out; the caller must still free the texts. Late
- * faults are those of values that are evaluated and then discarded. They are numbered after all
- * others, whose numbers older trails rely on. */
-static bool emit_guarded(struct emit *e, struct undo *undo) {
-  static const struct span nowhere;
-  const struct ir_model *m = e->model;
+/* Numbers the model and, if `prints`, prints the body. False if memory or time ran out; the
+ * caller must still free the texts. */
+static bool emit_guarded(struct emit *e, struct undo *undo, bool prints) {
+  struct ir_faults *faults = &e->numbering.faults;
   jmp_buf at, *outer = arena_guard(e->arena, &at);
   if (setjmp(at) != 0) {
     arena_guard(e->arena, outer);
     return false;
   }
-  open_lists(e);
-  if (m->has_instances && m->n_slots < m->max_slots)
-    e->shape->no_slot_fault = 1 + emit_fault(e, m, STEP_FAULT, nowhere,
-                                             "more processes live than there are places for");
-  emit_body(e, undo);
-  e->numbering.first_late = e->faults.n;
-  if (e->late_faults.n > 0)
-    text_printf(&e->tables, "#define LATE_FAULTS %uu\n", e->faults.n);
-  for (uint32_t i = 0; i < e->late_faults.n; i++) {
-    e->late_faults.at[i].is_late = true;
-    *ARENA_PUSH(e->arena, &e->faults) = e->late_faults.at[i];
+  numbering_decide(&e->numbering, e->actions, e->shape);
+  if (prints) {
+    open_lists(e);
+    emit_body(e, undo);
   }
+  ir_publish_faults(faults, e->shape);
+  if (prints && faults->late.n > 0)
+    text_printf(&e->tables, "#define LATE_FAULTS %uu\n", faults->first_late);
   arena_guard(e->arena, outer);
   return true;
 }
@@ -372,25 +367,29 @@ static bool emit_guarded(struct emit *e, struct undo *undo) {
 bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
                  struct ts_shape *shape, const struct native_options *options,
                  struct text *out) {
-  struct emit e = {.model = m,
-                   .actions = actions,
-                   .shape = shape,
-                   .arena = m->arena,
-                   .report_truncation = options->report_truncation,
-                   .fold_all = options->fold_all,
-                   .has_frames = m->has_instances,
-                   .has_committed = ir_has_committed(m),
-                   .counts_predecessors = options->undo != NULL && !m->synchronous,
-                   .fault_base = "",
-                   .failed_start = options->failed_start,
-                   .special = emit_special};
+  struct emit e = {
+      .model = m,
+      .actions = actions,
+      .shape = shape,
+      .arena = m->arena,
+      .numbering.faults = {.model = m, .lists_truncations = options->report_truncation},
+      .kinds = &e.numbering.faults.kinds,
+      .fold_all = options->fold_all,
+      .has_frames = m->has_instances,
+      .has_committed = ir_has_committed(m),
+      .counts_predecessors = options->undo != NULL && !m->synchronous,
+      .fault_base = "",
+      .failed_start = options->failed_start,
+      .special = emit_special};
   struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.scratch};
   for (size_t i = 0; i < sizeof own / sizeof *own; i++) {
     text_init(own[i], out->budget, out->purpose);
     text_add(own[i], "\n", 1); /* allocates the buffer, so that `at` is not NULL */
   }
   e.out = &e.body;
-  bool good = emit_guarded(&e, options->undo);
+  /* The code for predecessors adds faults, which shift the late ones and those of claims. */
+  bool good = emit_guarded(&e, options->undo,
+                           options->compiler != NATIVE_NONE || e.counts_predecessors);
   for (size_t i = 0; i < sizeof own / sizeof *own; i++)
     good = good && !own[i]->failed;
   if (good && options->compiler != NATIVE_NONE)
@@ -399,14 +398,5 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
     *options->numbering = e.numbering;
   for (size_t i = 0; i < sizeof own / sizeof *own; i++)
     text_free(own[i]);
-  shape->fault = e.faults.at;
-  shape->n_faults = e.faults.n;
-  if (e.prints.n > 0) {
-    struct ts_notes *notes = ir_notes(e.model, shape);
-    notes->print = e.prints.at;
-    notes->n_prints = e.prints.n;
-  }
-  shape->truncation = e.truncations.at;
-  shape->n_truncations = e.truncations.n;
   return good && (!out->failed || options->numbering != NULL);
 }

@@ -100,10 +100,11 @@ struct emit {
   struct ts_shape *shape;
   struct arena *arena;
   /* counts_predecessors: also print the code of backward/. */
-  bool report_truncation, fold_all, counts_predecessors;
+  bool fold_all, counts_predecessors;
   bool has_committed;    /* some location of the model is committed */
   uint32_t failed_start; /* see struct native_options */
   bool by_offset;        /* refer to variables by numeric offset instead of by name */
+  bool is_backward;      /* the code of backward/ is being printed */
   bool is_folding;       /* the current function has shared cases (shared_cases.h) */
 
   struct text body, tables, expr, scratch;
@@ -126,31 +127,14 @@ struct emit {
   /* Models with instances. Generated code addresses local variables relative to `at`. */
   bool has_frames;
   uint32_t labels;
-  uint32_t *statement; /* by template: the number of its first statement */
-  /* by channel: its kind; channels of a kind have the same layout */
-  uint32_t *kind_number, n_kinds;
-  const struct ir_channel **kind; /* by kind: a representative channel */
-  uint32_t n_global_channels, max_fields, max_zeroes;
-  bool has_local_channels;
-  bool joins;      /* paths through atomic sequences are to be joined */
-  bool hands_over; /* see emit_may_hand_over() */
-  struct {
-    struct ts_print *at;
-    uint32_t n, capacity;
-  } prints;
+  const struct channel_kinds *kinds; /* those of the numbering */
+  uint32_t max_zeroes;
 
   uint32_t *head, *tail, *next; /* lists of handshakes by the receiver's location */
 
   struct numbering numbering;
-  struct emit_faults {
-    struct ts_fault *at;
-    uint32_t n, capacity;
-  } faults, late_faults;  /* late faults come last in the shape */
-  const char *fault_base; /* C text that precedes the fault number in a check */
-  struct emit_positions {
-    struct ts_position *at;
-    uint32_t n, capacity;
-  } truncations;
+  const char *fault_base;  /* C text that precedes the fault number in a check */
+  struct pair_map defined; /* see emit_define() */
   uint32_t n_tables;
 };
 
@@ -189,12 +173,13 @@ void emit_edge_comment(struct emit *, const char *role, const struct ir_process 
 
 /* ---- tables.c ---- */
 
-/* The number of a construct, whose address is the key, for this use. A new one gets `next`. */
-uint32_t emit_number(struct emit *, const void *key, enum step_use, uint32_t next);
-/* These return the number of a fault or truncation, and register it if its key is new. */
-uint32_t emit_fault(struct emit *, const void *key, enum step_use, struct span,
-                    const char *message);
-uint32_t emit_truncation(struct emit *, const void *key, struct span);
+/* The number that ir/model/faults.h gave a construct; a fault's may be IR_NO_CHECK. It is an
+ * internal error if there is none. */
+uint32_t emit_number(const struct emit *, const void *construct, enum ir_numbered);
+/* Likewise for an ELEMENT, CHECKED or operator that may fail. */
+uint32_t emit_operand_fault(struct emit *, const struct ir_expr *);
+/* The number of a table or function that is printed once. A new one gets `next`. */
+uint32_t emit_define(struct emit *, const void *key, uint32_t next);
 /* The number of the table for a constant array. Prints the table on first use. */
 uint32_t emit_table(struct emit *, const struct ir_variable *);
 
@@ -207,7 +192,8 @@ struct emit_context emit_context(const char *now, const char *work);
 /* Sets the code for a failed check, which calls the helpers in `needs`. `head` and `tail` are
  * copied, and truncated if too long. */
 void emit_escape(struct emit_context *, unsigned needs, const char *head, const char *tail);
-/* Prints a check that raises `fault` if the formatted condition holds. */
+/* Prints a check that raises `fault` if the formatted condition holds. Prints nothing
+ * for IR_NO_CHECK. */
 void emit_check(struct emit *, const struct emit_context *, uint32_t fault, const char *format,
                 ...) __attribute__((format(printf, 4, 5)));
 /* Like emit_check(), for a computed fault: `fault` is C text, whose value may be TS_NONE. */
@@ -254,13 +240,12 @@ void emit_transfer(struct emit *, const struct emit_context *, const struct ir_e
 struct emit_value {
   const char *text;
   struct ir_range range;
-  struct span span;
 };
 void emit_store(struct emit *, const struct emit_context *, const struct ir_expr *target,
                 const struct emit_value *);
 /* Truncates the value at `from` in `expr` to a type, unless its range already fits. */
 void emit_fit(struct emit *, size_t from, struct ir_range, const struct ir_type *,
-              const void *key, struct span);
+              const void *key);
 void emit_assign(struct emit *, const struct emit_context *, const struct ir_effect *);
 
 /* ---- c_calls.c ---- */
@@ -303,8 +288,6 @@ struct emit_chan_ref {              /* how generated code refers to a channel */
   uint32_t value;    /* the channel's number if that is constant, else 0 */
   size_t lookup_end; /* the output position just after emit_search_channel() */
 };
-/* Groups the channels into kinds, and counts global channels and fields. */
-void emit_find_kinds(struct emit *);
 /* If the expression always denotes one global channel, returns it and fills in the reference.
  * Otherwise returns NULL. */
 const struct ir_channel *emit_constant_channel(const struct emit *, const struct ir_expr *,
@@ -331,8 +314,6 @@ const char *emit_chan_cell(char *out, size_t size, const struct emit_chan_ref *,
                            const char *base, uint32_t f, const char *index);
 const char *emit_chan_count(char *out, size_t size, const struct emit_chan_ref *,
                             const char *base);
-/* True if an argument of a receive is compared instead of assigned: eval() or a constant. */
-bool emit_is_match(const struct ir_expr *);
 /* The number of an operation's values for which the channel has a field. */
 uint32_t emit_used_values(const struct ir_operation *, const struct ir_channel *);
 
@@ -388,10 +369,6 @@ void emit_locations(struct emit *, const char *base);
  * `name`_first with each template's first index. */
 void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
-/* How many states inside an atomic sequence can be held at once. */
-uint32_t emit_held_rows(const struct emit *);
-/* How many the table of join.inc has room for. */
-uint32_t emit_joined_rows(const struct emit *);
 /* Prints the macros that machine.inc and the files after it need. */
 void emit_machine_head(struct emit *, struct text *);
 

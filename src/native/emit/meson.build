@@ -6,8 +6,8 @@ native_sources += files(
   'common/expr.c', 'common/frames.c', 'common/process_expr.c', 'common/runtime_text.c',
   'common/operand_checks.c', 'common/state_refs.c',
   'common/shared_cases.c', 'common/tables.c', 'common/text.c', 'common/trace.c', 'common/write.c',
-  'dynamic/atomic_loops.c', 'dynamic/determinism.c', 'dynamic/instances.c', 'dynamic/next_state.c',
-  'dynamic/meeting.c', 'dynamic/successor.c',
+  'dynamic/determinism.c', 'dynamic/instances.c', 'dynamic/next_state.c',
+  'dynamic/meeting.c', 'dynamic/numbering.c', 'dynamic/successor.c',
   'dynamic/process.c', 'dynamic/start.c', 'dynamic/step.c',
   'static/event.c', 'static/sync.c',
 )

@@ -93,7 +93,7 @@ static uint32_t count_combinations(struct interpreter *in) {
     total = total < too_many ? total : too_many;
   }
   if (total == too_many)
-    step_raise(in, in->m->model, STEP_FAULT);
+    step_raise(in, in->m->model, IR_FAULT);
   return in->has_failed ? 1 : (uint32_t)total;
 }
 
@@ -124,7 +124,7 @@ static void share_store(struct interpreter *in, const struct ir_expr *target, ui
                         int32_t value) {
   struct common_step *c = (struct common_step *)in->path;
   if (target->variable->owner == NULL && c->writer[cell] != 0 && c->writer[cell] != c->mover)
-    step_raise(in, target, STEP_CONFLICT);
+    step_raise(in, target, IR_SECOND_FAULT);
   c->writer[cell] = c->mover;
   step_write(&c->result.in, cell, step_fit(value, target->variable->type));
 }

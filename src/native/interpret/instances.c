@@ -86,8 +86,8 @@ static uint32_t action_of(const struct visit *t) {
   return t->self->first_action + t->scan.k;
 }
 
-static uint32_t fault_of(const struct run *run, const void *construct, enum step_use use) {
-  return pair_map_find(&code_of(run)->numbering.numbers, (uintptr_t)construct, use);
+static uint32_t fault_of(const struct run *run, const void *construct, enum ir_numbered use) {
+  return ir_number_of(&code_of(run)->numbering.faults, construct, use);
 }
 
 /* ---- executable steps ---- */
@@ -140,7 +140,7 @@ static uint32_t finish_dstep(struct run *run, struct view *v, const struct ir_ed
     if (!v->in.has_failed && enters_dstep(p, edge) &&
         code_of(run)->numbering.step[p->tables->edge[k].statement].cycle &&
         cycles(run, v->row, &count))
-      step_raise(&v->in, edge, STEP_CONFLICT);
+      step_raise(&v->in, edge, IR_SECOND_FAULT);
   }
   return v->in.has_failed                 ? FAILS
          : edge->flags & IR_KEEPS_CONTROL ? KEEPS_CONTROL
@@ -155,7 +155,7 @@ static uint32_t long_step(struct visit *t, uint32_t n) {
   const bool is_final = step.is_final && !t->is_passive, is_dstep = enters_dstep(t->self, edge);
   const uint32_t checks =
       (step.cycle || t->is_passive ? CHECK_CYCLE : 0u) | (step.joins ? CHECK_JOIN : 0u);
-  const uint32_t overflow = run->top >= HELD ? fault_of(run, edge, STEP_CONFLICT) : TS_NONE;
+  const uint32_t overflow = run->top >= HELD ? fault_of(run, edge, IR_SECOND_FAULT) : TS_NONE;
   t->next = is_final ? DONE : NEXT_EDGE;
   if (!is_final || !run->owns)
     n = (is_dstep ? enter_dstep : enter)(run, t->state, n, action_of(t), overflow);
@@ -181,7 +181,7 @@ static uint32_t count_option(struct visit *t) {
   const struct ir_edge *edge = edge_of(t)->edge;
   t->scan.escape = edge->escape;
   return t->scan.n_ready++ > 0 && (t->scan.flags & STEP_IS_DETERMINISTIC)
-             ? fault_of(t->run, &edge->from, STEP_FAULT)
+             ? fault_of(t->run, &edge->from, IR_FAULT)
              : TS_NONE;
 }
 
@@ -190,7 +190,8 @@ static uint32_t take(struct visit *t, struct view *v, uint32_t n) {
   const uint32_t fault = v->in.has_failed ? view_take_fault(v) : count_option(t);
   if (fault != TS_NONE)
     return condition_failed(t->run, n, action_of(t), fault);
-  return emit_is_held(t->self->process, edge_of(t)->edge) ? long_step(t, n) : plain_step(t, n);
+  return atomic_is_held(t->self->process, edge_of(t)->edge) ? long_step(t, n)
+                                                            : plain_step(t, n);
 }
 
 /* ---- conditions ---- */

@@ -70,8 +70,7 @@ void view_open(struct view *v, const struct interpreted *code, const uint8_t *ro
   v->in.m = code->m;
   v->in.path = &v->path;
   v->in.log = &v->log;
-  v->log.numbers = &code->numbering.numbers;
-  v->log.first_late = code->numbering.first_late;
+  v->log.faults = &code->numbering.faults;
   v->slot = code->m->stepper.shape->slot;
   v->variable = code->m->stepper.shape->variable;
   view_turn(v, row);

@@ -4,6 +4,8 @@
 
 #include "native/emit/numbering.h"
 
+#include "ir/step/interpreter.h"
+
 struct interpreted {
   const struct step_model *m;
   struct numbering numbering;

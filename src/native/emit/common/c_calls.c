@@ -5,7 +5,6 @@
  */
 #include "native/emit/emit.h"
 
-#include "base/guard.h"
 #include "ir/embedded.h"
 
 #include <stdio.h>
@@ -15,26 +14,6 @@ void emit_init_fragments(struct emit *e, const char *run) {
     return;
   e->helpers |= EMIT_PIECES;
   emit_line(e, "%spieces = PIECES(ts);", run);
-}
-
-/* Registers the faults of a fragment, and returns the one for error code 1. */
-static uint32_t faults_of(struct emit *e, const struct ir_fragment *fragment) {
-  char message[200];
-  const char *key = (const char *)fragment; /* key + code is a distinct key per error code */
-  uint32_t first = 0;
-  for (uint32_t code = 1; code < TS_FRAGMENT_ENDS; code++) {
-    const char *sentence = "the model's C code did not return before the search was stopped";
-    if (code < TS_FRAGMENT_REFUSED)
-      sentence = guard_message[code];
-    snprintf(message, sizeof message, "%s", sentence);
-    if (code == TS_FRAGMENT_REFUSED)
-      snprintf(message, sizeof message, "the precondition of %s is false: %.150s",
-               fragment->is_expression ? "c_expr" : "c_code",
-               fragment->precondition == NULL ? "" : fragment->precondition);
-    const uint32_t fault = emit_fault(e, key + code, STEP_FAULT, fragment->span, message);
-    first = code == 1 ? fault : first;
-  }
-  return first;
 }
 
 /* The generated piece() calls a fragment, and returns 0 or an error code, which counts from
@@ -49,8 +28,8 @@ void emit_fragment_call(struct emit *e, const struct emit_context *in,
   e->escaped = true;
   e->helpers |= in->escape.needs | EMIT_PIECES;
   emit_line(e, "if (h%u) {", how);
-  emit_line(e, "  %s%s%uu + h%u%s", in->escape.head, e->fault_base, faults_of(e, fragment) - 1,
-            how, in->escape.tail);
+  emit_line(e, "  %s%s%uu + h%u%s", in->escape.head, e->fault_base,
+            emit_number(e, ir_fragment_error(fragment, 1), IR_FAULT) - 1, how, in->escape.tail);
   emit_line(e, "}");
 }
 

@@ -17,7 +17,7 @@
  * channel and the first values; the caller logs the rest. run->muted is set during steps whose
  * events are not reported. */
 static void print_tell(struct emit *e, uint32_t kind) {
-  const uint32_t n = e->kind[kind]->n_fields;
+  const uint32_t n = e->kinds->at[kind]->n_fields;
   text_printf(e->out,
               "\nstatic NOINLINE OPTIONAL void tell_%u(struct run *run, uint32_t kind, "
               "int32_t number",
@@ -49,7 +49,7 @@ static void shift(struct emit *e, const struct emit_chan_ref *p, const char *m, 
 /* Prints remove_K(), which removes message m from the channel at `row`. The freed cells are
  * zeroed, so that equal queues have equal bytes. */
 static void print_remove(struct emit *e, uint32_t kind) {
-  const struct ir_channel *c = e->kind[kind];
+  const struct ir_channel *c = e->kinds->at[kind];
   const struct emit_chan_ref ref = {.channel = c, .at = "0"};
   char to[160], from[160];
   emit_line(e, "\nstatic OPTIONAL void remove_%u(uint8_t *row, int32_t m) {", kind);
@@ -71,8 +71,8 @@ static void print_remove(struct emit *e, uint32_t kind) {
 }
 
 void emit_channel_functions(struct emit *e) {
-  for (uint32_t k = 0; k < e->n_kinds; k++)
-    if (e->kind[k]->capacity > 0) {
+  for (uint32_t k = 0; k < e->kinds->n; k++)
+    if (e->kinds->at[k]->capacity > 0) {
       print_tell(e, k);
       print_remove(e, k);
     }
@@ -83,9 +83,7 @@ void emit_channel_functions(struct emit *e) {
 /* Prints the check that a message has as many values as the channel has fields. */
 static void check_fields(struct emit *e, const struct emit_context *in,
                          const struct ir_operation *o, const char *condition) {
-  const char *message = o->is_send ? "a message with another number of fields than its channel"
-                                   : "a receive of another number of fields than its channel";
-  emit_check(e, in, emit_fault(e, o, STEP_FAULT, o->span, message), "%s", condition);
+  emit_check(e, in, emit_number(e, o, IR_FAULT), "%s", condition);
 }
 
 static const char *text_since(struct emit *e, size_t from) {
@@ -108,7 +106,7 @@ static const char **sent_values(struct emit *e, const struct emit_context *in,
       emit_spill(e, from);
       whole[i] = text_since(e, from);
     }
-    emit_fit(e, from, ir_range(o->value[i]), c->field[i], o->value[i], o->value[i]->span);
+    emit_fit(e, from, ir_range(o->value[i]), c->field[i], o->value[i]);
     emit_spill(e, from);
     value[i] = text_since(e, from);
     emit_drop(e, from);
@@ -119,7 +117,7 @@ static const char **sent_values(struct emit *e, const struct emit_context *in,
 static void trace_message(struct emit *e, bool sent, const struct emit_chan_ref *p,
                           const char **value) {
   const size_t from = e->expr.length;
-  text_printf(&e->expr, "tell_%u(run, %s, %s", e->kind_number[p->channel->index],
+  text_printf(&e->expr, "tell_%u(run, %s, %s", e->kinds->of[p->channel->index],
               sent ? "TS_TRACE_SEND" : "TS_TRACE_RECEIVE", p->number);
   for (uint32_t i = 0; i < p->channel->n_fields && i < EMIT_MAX_ARGUMENTS; i++)
     text_printf(&e->expr, ", %s", value[i]);
@@ -189,9 +187,9 @@ static void assign(struct emit *e, const struct emit_context *in, const struct i
                    const char **value, const struct ir_channel *c, uint32_t n) {
   for (uint32_t i = 0; i < n; i++) {
     const struct ir_expr *x = o->value[i];
-    if (emit_is_match(x) || x->kind == IR_DROP)
+    if (ir_is_match(x) || x->kind == IR_DROP)
       continue;
-    emit_store(e, in, x, &(struct emit_value){value[i], ir_type_range(c->field[i]), x->span});
+    emit_store(e, in, x, &(struct emit_value){value[i], ir_type_range(c->field[i])});
   }
 }
 
@@ -212,7 +210,7 @@ static void receive(struct emit *e, const struct emit_context *in, const struct 
   if (emit_is_observed(e, o, p->number, false))
     emit_observe_message(e, in, false, p->number, value, c->n_fields);
   if (!o->keep)
-    emit_line(e, "remove_%u(row + %s, %s);", e->kind_number[c->index], p->at, at);
+    emit_line(e, "remove_%u(row + %s, %s);", e->kinds->of[c->index], p->at, at);
   assign(e, in, o, value, c, n);
 }
 
@@ -269,36 +267,13 @@ void emit_rv_resets(struct emit *e, const struct ir_edge *edge) {
   e->max_zeroes = n > e->max_zeroes ? n : e->max_zeroes;
 }
 
-/* The range of field i of a message offered on channel c, or on any rendezvous channel if c is
- * NULL. *always says whether all those channels have the field. */
-static struct ir_range offered_range(const struct emit *e, const struct ir_channel *c,
-                                     uint32_t i, bool *always) {
-  struct ir_range all = {INT32_MAX, INT32_MIN};
-  *always = true;
-  for (uint32_t k = 0; k < e->n_kinds; k++) {
-    const struct ir_channel *one = c ? c : e->kind[k];
-    if (one->capacity)
-      continue;
-    *always &= i < one->n_fields;
-    struct ir_range r = {0, 0};
-    if (i < one->n_fields)
-      r = ir_type_range(one->field[i]);
-    all.low = r.low < all.low ? r.low : all.low;
-    all.high = r.high > all.high ? r.high : all.high;
-  }
-  return all;
-}
-
 void emit_rv_receive(struct emit *e, const struct emit_context *in,
                      const struct ir_operation *o) {
   struct emit_chan_ref ref;
   const struct ir_channel *c = emit_constant_channel(e, o->channel, &ref);
-  bool same = true;
-  for (uint32_t k = 0; k < e->n_kinds; k++)
-    same &= e->kind[k]->capacity > 0 || e->kind[k]->n_fields == o->n_values;
   char other[40];
   snprintf(other, sizeof other, "run->fields != %u", o->n_values);
-  if (c != NULL ? c->n_fields != o->n_values : !same)
+  if (kinds_may_differ(e->kinds, o))
     check_fields(e, in, o, other);
   e->helpers |= EMIT_VALUES;
   emit_line(e, "if (run->trace && !run->muted) tell_values(run, TS_TRACE_RECEIVE);");
@@ -306,19 +281,19 @@ void emit_rv_receive(struct emit *e, const struct emit_context *in,
     emit_observe(e, in, true, "run->channel", "run->value");
     emit_observe(e, in, false, "run->channel", "run->value");
   }
-  for (uint32_t i = 0; i < o->n_values && i < e->max_fields; i++) {
+  for (uint32_t i = 0; i < o->n_values && i < e->kinds->max_fields; i++) {
     const struct ir_expr *x = o->value[i];
     bool always;
     char value[32];
-    struct ir_range range = offered_range(e, c, i, &always);
-    if (emit_is_match(x) || x->kind == IR_DROP)
+    struct ir_range range = kinds_offered(e->kinds, o, i, &always);
+    if (ir_is_match(x) || x->kind == IR_DROP)
       continue;
     if (!always) {
       emit_line(e, "if (%u < run->fields) {", i);
       e->depth++;
     }
     snprintf(value, sizeof value, "run->value[%u]", i);
-    emit_store(e, in, x, &(struct emit_value){value, range, x->span});
+    emit_store(e, in, x, &(struct emit_value){value, range});
     if (!always) {
       e->depth--;
       emit_line(e, "}");

@@ -10,39 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* ---- kinds of channels ---- */
-
-static bool same_layout(const struct ir_channel *a, const struct ir_channel *b) {
-  if (a->capacity != b->capacity || a->n_fields != b->n_fields)
-    return false;
-  for (uint32_t f = 0; f < a->n_fields; f++) {
-    const struct ir_type *x = a->field[f], *y = b->field[f];
-    if (x != y && (!x || !y || x->bits != y->bits || x->is_signed != y->is_signed))
-      return false;
-  }
-  return true;
-}
-
-void emit_find_kinds(struct emit *e) {
-  const struct ir_model *m = e->model;
-  e->kind = ARENA_ARRAY(e->arena, m->n_channels + (size_t)1, const struct ir_channel *);
-  e->kind_number = ARENA_ARRAY(e->arena, m->n_channels + (size_t)1, uint32_t);
-  for (uint32_t i = 0; i < m->n_channels; i++) {
-    const struct ir_channel *c = m->channel[i];
-    uint32_t k = 0;
-    if (c->n_fields > e->max_fields)
-      e->max_fields = c->n_fields;
-    if (c->capacity > 0 && c->owner && !c->owner->n_instances) /* its cells have no layout */
-      continue;
-    while (k < e->n_kinds && !same_layout(e->kind[k], c))
-      k++;
-    if (k == e->n_kinds)
-      e->kind[e->n_kinds++] = c;
-    e->kind_number[i] = k;
-    e->n_global_channels += !c->owner;
-    e->has_local_channels |= c->owner && c->owner->n_instances;
-  }
-}
+/* ---- lookup ---- */
 
 /* The component of a global channel; 0 for a rendezvous channel, which has none. */
 static uint32_t component_of(const struct emit *e, const struct ir_channel *c) {
@@ -51,59 +19,25 @@ static uint32_t component_of(const struct emit *e, const struct ir_channel *c) {
   return e->shape->variable[e->shape->slot[c->data_slot].variable].component;
 }
 
-/* The global channel with this number, counted from 1, or NULL. */
-static const struct ir_channel *by_number(const struct emit *e, int32_t number) {
-  for (uint32_t i = 0, k = 0; i < e->model->n_channels; i++)
-    if (!e->model->channel[i]->owner && (int32_t)++k == number)
-      return e->model->channel[i];
-  return NULL;
-}
-
 const struct ir_channel *emit_constant_channel(const struct emit *e, const struct ir_expr *x,
                                                struct emit_chan_ref *ref) {
-  const int32_t number = ir_fixed_channel(e->model, x);
-  const struct ir_channel *c = number == 0 ? NULL : by_number(e, number);
+  const uint32_t number = kinds_constant(e->kinds, x);
+  const struct ir_channel *c = e->kinds->global[number];
   if (c) {
     ref->channel = c;
     snprintf(ref->at, sizeof ref->at, "%u", c->data_offset);
     snprintf(ref->component, sizeof ref->component, "%u", component_of(e, c));
-    snprintf(ref->number, sizeof ref->number, "%d", (int)number);
-    ref->value = (uint32_t)number;
+    snprintf(ref->number, sizeof ref->number, "%u", number);
+    ref->value = number;
   }
   return c;
-}
-
-/* True if the array is constant, and each of its elements is a global channel. */
-static bool holds_only_channels(const struct emit *e, const struct ir_variable *v) {
-  if (!v->is_const || v->initial == NULL)
-    return false;
-  for (uint32_t i = 0; i < v->length; i++)
-    if (v->initial[i] < 1 || (uint32_t)v->initial[i] > e->n_global_channels)
-      return false;
-  return true;
-}
-
-/* The fault of a lookup. A bad index into an array of channels raises the same one, and trails
- * and checkpoints rely on that numbering. The message therefore names each possible cause. */
-static uint32_t lookup_fault(struct emit *e, const struct ir_expr *x) {
-  char message[200] = "no such channel";
-  if (x->kind == IR_ELEMENT) {
-    const struct ir_variable *v = x->variable;
-    const struct ir_range index = ir_range(x->a);
-    const bool is_certain =
-        index.high < 0 || index.low >= (int64_t)v->length || holds_only_channels(e, v);
-    if (ir_node_may_fail(x))
-      snprintf(message, sizeof message, "%sindex of '%.80s' out of range (0 to %lld)",
-               is_certain ? "" : "no such channel, or ", v->name, (long long)v->length - 1);
-  }
-  return emit_fault(e, x, STEP_FAULT, x->span, message);
 }
 
 bool emit_search_channel(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                          struct emit_chan_ref *ref, char kind[24]) {
   size_t from = e->expr.length;
   uint32_t label = e->labels++;
-  uint32_t fault = lookup_fault(e, x);
+  uint32_t fault = emit_number(e, x, IR_FAULT);
   emit_operand(e, in, x);
   emit_spill(e, from);
   snprintf(ref->number, sizeof ref->number, "%s", e->expr.failed ? "0" : e->expr.at + from);
@@ -113,16 +47,16 @@ bool emit_search_channel(struct emit *e, const struct emit_context *in, const st
   snprintf(kind, 24, "kindL%u", label);
   ref->value = 0;
   e->helpers |= EMIT_CHANNELS;
-  if (e->has_local_channels) {
+  if (e->kinds->has_locals) {
     emit_line(e, "uint32_t atL%u = 0, ofL%u = 0;", label, label);
     emit_line(e, "uint32_t kindL%u = find_channel(%s, %s, &atL%u, &ofL%u);", label, in->now,
               ref->number, label, label);
     emit_check(e, in, fault, "kindL%u == TS_NONE", label);
   } else {
-    emit_check(e, in, fault, "(uint32_t)(%s - 1) >= %uu", ref->number, e->n_global_channels);
+    emit_check(e, in, fault, "(uint32_t)(%s - 1) >= %uu", ref->number, e->kinds->n_globals);
   }
   ref->lookup_end = e->out->length;
-  return e->n_kinds > 1;
+  return e->kinds->n > 1;
 }
 
 /* The generated tables that are indexed by channel number. */
@@ -138,7 +72,7 @@ static const struct {
 void emit_end_search(struct emit *e, const struct emit_chan_ref *ref, const char *kind) {
   const char *const word[] = {ref->at, ref->component, kind};
   char line[120];
-  if (e->has_local_channels) {
+  if (e->kinds->has_locals) {
     e->helpers |= EMIT_CHANNEL_AT | EMIT_CHANNEL_OF | EMIT_CHANNEL_KIND;
     return;
   }
@@ -163,7 +97,7 @@ static void print_tables(struct emit *e) {
         text_printf(&e->tables, ", %u",
                     t == 0   ? c->data_offset
                     : t == 1 ? component_of(e, c)
-                             : e->kind_number[i]);
+                             : e->kinds->of[i]);
     }
     text_puts(&e->tables, "};\n");
   }
@@ -182,7 +116,7 @@ static void print_local_channels(struct emit *e, const struct ir_process *p) {
       continue;
     emit_line(e, "    case %u:", k++);
     emit_line(e, "      *at = slot_at[k] + %u;", c->capacity ? c->data_offset : 0);
-    emit_line(e, "      return %u;", e->kind_number[i]);
+    emit_line(e, "      return %u;", e->kinds->of[i]);
   }
   emit_line(e, "    }");
   emit_line(e, "  number -= %u;", p->n_own_channels);
@@ -195,7 +129,7 @@ static void print_local_channels(struct emit *e, const struct ir_process *p) {
 void emit_find_channel(struct emit *e) {
   const struct ir_model *m = e->model;
   print_tables(e);
-  if (!e->has_local_channels)
+  if (!e->kinds->has_locals)
     return;
   e->out = &e->tables;
   emit_line(e, "\nstatic uint32_t find_channel(const uint8_t *s, int32_t number, uint32_t *at, "
@@ -203,12 +137,12 @@ void emit_find_channel(struct emit *e) {
   e->depth = 1;
   emit_line(e, "uint32_t k;");
   emit_line(e, "if (number < 1) return TS_NONE;");
-  emit_line(e, "if (number <= %u) {", e->n_global_channels);
+  emit_line(e, "if (number <= %u) {", e->kinds->n_globals);
   emit_line(e, "  *at = channel_at[number];");
   emit_line(e, "  *of = channel_of[number];");
   emit_line(e, "  return channel_kind[number];");
   emit_line(e, "}");
-  emit_line(e, "number -= %u;", e->n_global_channels + 1);
+  emit_line(e, "number -= %u;", e->kinds->n_globals + 1);
   emit_line(e, "for (k = 0; k < LIVE(s); k++) {");
   emit_line(e, "  *of = FIRST_SLOT + k;");
   emit_line(e, "  switch (template_of(s, (int32_t)k)) {");
@@ -268,10 +202,6 @@ const char *emit_chan_count(char *out, size_t size, const struct emit_chan_ref *
   return out;
 }
 
-bool emit_is_match(const struct ir_expr *x) {
-  return x->kind == IR_MATCH || x->kind == IR_CONST;
-}
-
 uint32_t emit_used_values(const struct ir_operation *o, const struct ir_channel *c) {
   return o->n_values < c->n_fields ? o->n_values : c->n_fields;
 }
@@ -284,7 +214,7 @@ static const char **match_values(struct emit *e, const struct emit_context *in,
                                  const struct ir_operation *o, uint32_t n) {
   const char **value = ARENA_ARRAY(e->arena, n + (size_t)1, const char *);
   for (uint32_t i = 0; i < n; i++) {
-    if (!emit_is_match(o->value[i]))
+    if (!ir_is_match(o->value[i]))
       continue;
     size_t from = e->expr.length;
     emit_operand(e, in, o->value[i]);
@@ -325,14 +255,14 @@ static void match_in_turn(struct emit *e, const struct emit_context *in,
             p != NULL ? emit_chan_count(text, sizeof text, p, in->now) : "1");
   for (uint32_t i = 0; i < (p != NULL ? emit_used_values(o, p->channel) : o->n_values); i++) {
     const size_t from = e->expr.length;
-    if (!emit_is_match(o->value[i]))
+    if (!ir_is_match(o->value[i]))
       continue;
     emit_line(e, p != NULL ? "if (mL%u) {" : "if (mL%u && %uu < run->fields) {", label, i);
     e->depth++;
     emit_operand(e, in, o->value[i]);
     if (p != NULL)
       text_printf(&e->expr, " == %s", emit_chan_cell(text, sizeof text, p, in->now, i, "0"));
-    else if (i < e->max_fields)
+    else if (i < e->kinds->max_fields)
       text_printf(&e->expr, " == run->value[%u]", i);
     emit_statement(e, head, from, ";");
     e->depth--;
@@ -356,7 +286,7 @@ static void can_receive(struct emit *e, const struct emit_context *in,
     return;
   }
   for (uint32_t i = 0; i < n; i++)
-    any |= emit_is_match(o->value[i]);
+    any |= ir_is_match(o->value[i]);
   emit_chan_count(number, sizeof number, p, in->now);
   if (!is_lazy && (!o->random || !any || p->channel->capacity == 1)) {
     const char **value = match_values(e, in, o, n);
@@ -406,7 +336,7 @@ bool emit_matches(struct emit *e, const struct emit_context *in, const struct ir
   }
   const char **value = match_values(e, in, o, o->n_values);
   bool any = false;
-  for (uint32_t i = 0; i < o->n_values && i < e->max_fields; i++)
+  for (uint32_t i = 0; i < o->n_values && i < e->kinds->max_fields; i++)
     if (value[i]) {
       text_printf(&e->expr, "%s(%uu >= run->fields || run->value[%u] == %s)", any ? " && " : "",
                   i, i, value[i]);

@@ -32,6 +32,8 @@ void emit_check(struct emit *e, const struct emit_context *in, uint32_t fault,
                 const char *format, ...) {
   char condition[128];
   va_list list;
+  if (fault == IR_NO_CHECK)
+    return;
   va_start(list, format);
   /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
   vsnprintf(condition, sizeof condition, format, list);

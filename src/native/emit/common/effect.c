@@ -10,11 +10,8 @@
 
 static void assertion(struct emit *e, const struct emit_context *in,
                       const struct ir_effect *effect) {
-  char message[240], tail[64];
-  snprintf(message, sizeof message, "%.200s",
-           effect->text ? effect->text : ir_expr_text(e->arena, effect->value));
-  uint32_t fault = emit_fault(e, effect, STEP_FAULT, effect->span, message);
-  e->faults.at[fault].is_assertion = true;
+  char tail[64];
+  uint32_t fault = emit_number(e, effect, IR_FAULT);
   size_t from = e->expr.length;
   emit_truth(e, in, effect->value, false);
   snprintf(tail, sizeof tail, " && broken == TS_NONE) broken = %uu;", fault);
@@ -28,7 +25,7 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
                                     const struct ir_effect *effect, uint32_t i,
                                     uint32_t print) {
   const bool escaped = e->escaped;
-  const uint32_t label = e->labels++, first_fault = e->faults.n;
+  const uint32_t label = e->labels++;
   const size_t from = e->expr.length;
   struct emit_context own = *in;
   char head[96], tail[48];
@@ -46,8 +43,6 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
   if (e->escaped)
     emit_line(e, "printL%u:;", label);
   e->escaped = escaped;
-  for (uint32_t k = first_fault; k < e->faults.n; k++)
-    e->faults.at[k].has_successor = true;
   return arena_printf(e->arena, "valueL%u", label);
 }
 
@@ -56,10 +51,8 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
  * that cannot fail are evaluated only for the trace. */
 static void print(struct emit *e, const struct emit_context *in,
                   const struct ir_effect *effect) {
-  const uint32_t number = emit_number(e, effect, STEP_PRINT, e->prints.n), label = e->labels++;
+  const uint32_t number = emit_number(e, effect, IR_OUTPUT), label = e->labels++;
   const char **value = ARENA_ARRAY(e->arena, effect->n_arguments + (size_t)1, const char *);
-  *ARENA_PUSH(e->arena, &e->prints) =
-      (struct ts_print){effect->text, ir_position(effect->span)};
   emit_line(e, "uint32_t unknownL%u = 0;", label);
   for (uint32_t i = 0; i < effect->n_arguments; i++)
     if (ir_may_fail(effect->argument[i]))
@@ -83,18 +76,14 @@ static void print(struct emit *e, const struct emit_context *in,
 }
 
 /* Evaluates a value for its checks alone (an IR_PRINT without a text). Its faults are numbered
- * from LATE_FAULTS on, after all others, to which older trails refer by number. */
+ * from LATE_FAULTS on. */
 static void discard(struct emit *e, const struct emit_context *in,
                     const struct ir_effect *effect) {
-  const struct emit_faults faults = e->faults;
   const size_t from = e->expr.length;
-  e->faults = e->late_faults;
   e->fault_base = "LATE_FAULTS + ";
   emit_operand(e, in, effect->argument[0]);
   emit_statement(e, "(void)", from, ";");
   e->fault_base = "";
-  e->late_faults = e->faults;
-  e->faults = faults;
 }
 
 /* Prints set_priority(), which does nothing if the process does not exist. */
@@ -103,12 +92,8 @@ static void set_priority(struct emit *e, const struct emit_context *in,
   char number[24], value[24];
   emit_spill_operand(e, in, effect->argument[0], number, sizeof number);
   emit_spill_operand(e, in, effect->value, value, sizeof value);
-  const struct ir_range r = ir_range(effect->value);
-  if (r.low < 1 || r.high > 255)
-    emit_check(
-        e, in,
-        emit_fault(e, effect, STEP_FAULT, effect->span, "priority out of range (1 to 255)"),
-        "template_of(row, %s) && (uint32_t)(%s - 1) > 254u", number, value);
+  emit_check(e, in, emit_number(e, effect, IR_FAULT),
+             "template_of(row, %s) && (uint32_t)(%s - 1) > 254u", number, value);
   emit_line(e, "if (template_of(row, %s)) {", number);
   emit_line(e, "  row[slot_at[%s] + PRIORITY] = (uint8_t)%s;", number, value);
   emit_line(e, "  changed |= BIT(FIRST_SLOT + (uint32_t)%s);", number);
@@ -124,7 +109,7 @@ static void store_number(struct emit *e, const struct emit_context *in,
     if (!p->variable[i]->is_const && p->variable[i]->length > 0)
       emit_mark_written(e, p->variable[i]->first_slot);
   snprintf(value, sizeof value, "(int32_t)%s", number);
-  emit_store(e, in, effect->target, &(struct emit_value){value, {0, 255}, effect->span});
+  emit_store(e, in, effect->target, &(struct emit_value){value, {0, IR_MAX_LIVE}});
 }
 
 void emit_start_arguments(struct text *out, const struct ir_process *p, uint32_t label,
@@ -145,10 +130,7 @@ void emit_start_arguments(struct text *out, const struct ir_process *p, uint32_t
  * layout. effect->value is the priority, and effect->target receives the process number. */
 static void run(struct emit *e, const struct emit_context *in, const struct ir_effect *effect) {
   const struct ir_process *p = effect->process;
-  const char *limit = e->model->slots_limit;
-  uint32_t fault = emit_fault(e, effect, STEP_FAULT, effect->span,
-                              limit != NULL ? limit : "too many processes");
-  e->faults.at[fault].is_limit = limit != NULL;
+  uint32_t fault = emit_number(e, effect, IR_FAULT);
   uint32_t label = e->labels++;
   char number[24], priority[24] = "1";
   if (p->n_instances == 0) { /* this `run` needs a further slot, or is unreachable */
@@ -170,12 +152,9 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_check(e, in, e->shape->no_slot_fault - 1, "%s >= SLOTS", number);
   e->helpers |= EMIT_CREATES;
   emit_check(e, in, fault, "!slot_fits(%s, %uu)", number, p->index + 1);
-  if (p->n_own_channels) { /* channel numbers must fit in one byte */
-    fault = emit_fault(e, &effect->process, STEP_FAULT, effect->span,
-                       "too many channels: at most 255 can exist");
-    emit_check(e, in, fault, "own_channels(row, %s) + %uu > %uu", number, p->n_own_channels,
-               IR_MAX_CHANNELS + 1);
-  }
+  emit_check(e, in, emit_number(e, &effect->process, IR_FAULT),
+             "own_channels(row, %s) + %uu > %uu", number, p->n_own_channels,
+             IR_MAX_CHANNELS + 1);
   if (e->model->uses_priority)
     emit_line(e, "row[slot_at[%s] + PRIORITY] = (uint8_t)%s;", number, priority);
   size_t from = e->expr.length;

@@ -12,10 +12,9 @@
 #include "native/emit/common/state_refs.h"
 #include "native/emit/emit.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
-
-#define MAX_HEIGHT 24 /* nesting depth of operators in one C expression */
 
 /* With `bare`, the text is printed without its outer parentheses. */
 static uint32_t lower(struct emit *, const struct emit_context *, const struct ir_expr *,
@@ -155,7 +154,7 @@ static const char *function_of(struct emit *e, const struct ir_expr *x) {
     return NULL;
   const char *name = arena_printf(e->arena, "operator_%s", op->name);
   const uint32_t end = (uint32_t)e->tables.length;
-  if (emit_number(e, op, STEP_FUNCTION, end) == end)
+  if (emit_define(e, op, end) == end)
     text_printf(&e->tables, "static __attribute__((unused)) int32_t %s(int32_t a%s) { %s }\n",
                 name, op->arity == 2 ? ", int32_t b" : "", op->code);
   return name;
@@ -325,7 +324,7 @@ static uint32_t lower(struct emit *e, const struct emit_context *in, const struc
     put_number(e, r.low);
     return 0;
   }
-  if (height > MAX_HEIGHT) {
+  if (height > IR_MAX_HEIGHT) {
     emit_spill(e, start);
     return 0;
   }
@@ -388,5 +387,7 @@ enum emit_decided emit_decide(struct emit *e, const struct emit_context *in,
   if (!e->out->failed)
     e->out->length = statements;
   e->temps = temps;
+  assert(e->has_frames || e->out->failed || e->expr.failed ||
+         ir_is_never(x) == (pure && r.low == 0));
   return !pure ? EMIT_DEPENDS : is_single(r) && r.low == 0 ? EMIT_NEVER : EMIT_ALWAYS;
 }

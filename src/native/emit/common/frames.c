@@ -9,12 +9,6 @@
 
 #include <stdio.h>
 
-#define FRAME_STACK_BYTES ((uint64_t)1 << 20) /* for states that are not stored */
-#define FRAME_STACK_MIN   64u
-#define FRAME_STACK_MAX   4096u
-#define FRAME_JOINED_MIN  16u /* entries in the table of join.inc */
-#define FRAME_JOINED_MAX  16384u
-
 /* ---- the head ---- */
 
 /* True if there are hidden globals. Unless `out` is NULL, also prints code that zeroes them. */
@@ -43,21 +37,6 @@ static void print_clear(const struct ir_model *m, struct text *out) {
   text_puts(out, " } while (0)\n");
 }
 
-uint32_t emit_held_rows(const struct emit *e) {
-  uint64_t rows = FRAME_STACK_BYTES / ts_stride(e->shape);
-  rows = rows < FRAME_STACK_MIN ? FRAME_STACK_MIN : rows;
-  return rows > FRAME_STACK_MAX ? FRAME_STACK_MAX : (uint32_t)rows;
-}
-
-/* An entry takes at most 32 bytes besides its row. */
-uint32_t emit_joined_rows(const struct emit *e) {
-  uint32_t n = FRAME_JOINED_MAX;
-  while (n > FRAME_JOINED_MIN &&
-         n * (ts_stride(e->shape) + UINT64_C(32)) > 2 * FRAME_STACK_BYTES)
-    n /= 2;
-  return n;
-}
-
 /* Prints the macros for join.inc, which implements --reduce join. --check join compares both
  * ways, so its code joins paths only when the caller asks. */
 static void print_joins(const struct emit *e, struct text *out) {
@@ -72,7 +51,7 @@ static void print_joins(const struct emit *e, struct text *out) {
 void emit_machine_head(struct emit *e, struct text *out) {
   const struct ir_model *m = e->model;
   text_printf(out, "#define HELD %u\n#define FIELDS %u\n#define STATEMENTS %u\n",
-              emit_held_rows(e), e->max_fields ? e->max_fields : 1,
+              e->numbering.faults.max_held, e->kinds->max_fields ? e->kinds->max_fields : 1,
               ts_notes(e->shape)->n_statements);
   if (e->max_zeroes > 0)
     text_printf(out, "#define ZEROES %u\n", e->max_zeroes);

@@ -12,8 +12,8 @@ static const char *spilled(const struct emit *e, size_t from) {
 }
 
 static void check_fault(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
-                        const char *message, const char *condition) {
-  emit_check(e, in, emit_fault(e, x, STEP_FAULT, x->span, message), "%s", condition);
+                        const char *condition) {
+  emit_check(e, in, emit_operand_fault(e, x), "%s", condition);
 }
 
 bool emit_check_index(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
@@ -22,12 +22,10 @@ bool emit_check_index(struct emit *e, const struct emit_context *in, const struc
     return false;
   struct ir_range r = ir_range(x->a);
   int64_t n = x->variable->length;
-  char message[160], condition[64];
-  snprintf(message, sizeof message, "index of '%.80s' out of range (0 to %lld)",
-           x->variable->name, (long long)n - 1);
+  char condition[64];
   if (r.low >= n || r.high < 0) {
     emit_drop(e, from);
-    check_fault(e, in, x, message, "1");
+    check_fault(e, in, x, "1");
     text_puts(&e->expr, "0");
     return true;
   }
@@ -39,7 +37,7 @@ bool emit_check_index(struct emit *e, const struct emit_context *in, const struc
   else
     snprintf(condition, sizeof condition, "(uint32_t)%s >= %lldu", spilled(e, from),
              (long long)n);
-  check_fault(e, in, x, message, condition);
+  check_fault(e, in, x, condition);
   return true;
 }
 
@@ -48,10 +46,9 @@ bool emit_check_operand(struct emit *e, const struct emit_context *in, const str
   const struct ir_failure *f = ir_operators[x->kind].failure;
   if (!ir_node_may_fail(x))
     return false;
-  const char *message = f->message;
   if (ir_fails_for_all(x->kind, ir_range(x->b))) {
     emit_drop(e, from);
-    check_fault(e, in, x, message, "1");
+    check_fault(e, in, x, "1");
     text_puts(&e->expr, "1");
     return true;
   }
@@ -63,6 +60,6 @@ bool emit_check_operand(struct emit *e, const struct emit_context *in, const str
     snprintf(condition, sizeof condition, "(uint32_t)%s%s %s %uu", spilled(e, from),
              f->low == 0 ? "" : arena_printf(e->arena, " - %uu", (uint32_t)f->low),
              f->is_inside ? "<=" : ">", (uint32_t)f->high - (uint32_t)f->low);
-  check_fault(e, in, x, message, condition);
+  check_fault(e, in, x, condition);
   return true;
 }

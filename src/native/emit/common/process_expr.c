@@ -15,15 +15,13 @@
  * that. */
 static void check_range(struct emit *e, const struct emit_context *in,
                         const struct ir_expr *x) {
-  char message[96], name[24];
+  char name[24];
   if (!ir_node_may_fail(x)) {
     emit_operand(e, in, x->a);
     return;
   }
-  snprintf(message, sizeof message, "index out of range (0 to %d)", (int)x->value - 1);
   emit_spill_operand(e, in, x->a, name, sizeof name);
-  emit_check(e, in, emit_fault(e, x, STEP_FAULT, x->span, message), "(uint32_t)%s >= %uu", name,
-             (unsigned)x->value);
+  emit_check(e, in, emit_operand_fault(e, x), "(uint32_t)%s >= %uu", name, (unsigned)x->value);
   text_puts(&e->expr, name);
 }
 
@@ -45,11 +43,8 @@ static void process_number(struct emit *e, const struct emit_context *in,
 /* Like process_number(), but raises a model error unless that is a live instance. */
 static void live_number(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         char number[24]) {
-  char message[120];
   process_number(e, in, x, number, 24);
-  snprintf(message, sizeof message, "no live process of type '%.60s' has this number",
-           x->process->name);
-  uint32_t fault = emit_fault(e, x, STEP_FAULT, x->span, message);
+  uint32_t fault = emit_number(e, x, IR_FAULT);
   emit_check(e, in, fault, "template_of(%s, %s) != %uu", in->now, number,
              x->process->index + 1);
 }
@@ -120,18 +115,10 @@ static void priority(struct emit *e, const struct emit_context *in, const struct
 /* A claimant is a process with an xr or xs declaration. Prints the check that fails if it is
  * another live process and has claimed the channel whose number is in the variable `number`. */
 static void check_claimant(struct emit *e, const struct emit_context *in,
-                           const struct ir_expr *x, const struct ir_claimant *claimant,
-                           const char *number) {
+                           const struct ir_claimant *claimant, const char *number) {
   const struct ir_exclusive_claim *claim = claimant->claim;
-  char claimed[24], frame[24], self[24], message[260];
-  bool receives = claim->use == IR_RECEIVES;
-  snprintf(message, sizeof message,
-           "%s %.40s of %.40s (process %u): no other process may %s the channel or look into "
-           "it, and %.40s does",
-           receives ? "xr" : "xs", claim->name, claim->process->name, claimant->number,
-           receives ? "receive from" : "send to", x->exclusion->process->name);
-  uint32_t fault = emit_fault(e, claimant, STEP_FAULT, x->span, message);
-  e->faults.at[fault].is_exclusive = true;
+  char claimed[24], frame[24], self[24];
+  uint32_t fault = emit_number(e, claimant, IR_FAULT);
   emit_line(e, "if (self != %u && template_of(%s, %u) == %uu) {", claimant->number, in->now,
             claimant->number, claim->process->index + 1);
   e->depth++;
@@ -156,7 +143,7 @@ void emit_exclusive(struct emit *e, const struct emit_context *in, const struct 
     return;
   emit_spill_operand(e, in, x->a, number, sizeof number);
   for (uint32_t i = 0; i < x->exclusion->n; i++)
-    check_claimant(e, in, x, &x->exclusion->claimant[i], number);
+    check_claimant(e, in, &x->exclusion->claimant[i], number);
 }
 
 /* The number of messages in a channel, or for IR_FREE_SPACE how many more it can hold. */
@@ -181,8 +168,8 @@ static void length(struct emit *e, const struct emit_context *in, const struct i
   bool several = emit_search_channel(e, in, x->a, &ref, kind);
   snprintf(result, sizeof result, "t%u", e->temps++);
   emit_line(e, "int32_t %s = 0;", result);
-  for (uint32_t k = 0; k < e->n_kinds; k++) {
-    c = e->kind[k];
+  for (uint32_t k = 0; k < e->kinds->n; k++) {
+    c = e->kinds->at[k];
     if (!c->capacity)
       continue;
     size_t from = e->expr.length;
@@ -202,16 +189,11 @@ static void length(struct emit *e, const struct emit_context *in, const struct i
 }
 
 /* Polling a rendezvous channel (`keep`: the message would stay) is a model error. Merely
- * testing whether an operation on it is executable is not. A poll without values guards a send
- * that begins a d_step. */
+ * testing whether an operation on it is executable is not. */
 static void poll_rendezvous(struct emit *e, const struct emit_context *in,
                             const struct ir_operation *o) {
   if (o->keep)
-    emit_check(e, in,
-               emit_fault(e, o, STEP_FAULT, o->span,
-                          o->n_values == 0 ? "rendezvous inside a d_step"
-                                           : "a rendezvous channel cannot be polled"),
-               "1");
+    emit_check(e, in, emit_number(e, o, IR_FAULT), "1");
 }
 
 /* Prints whether a channel operation is executable, without executing it. */
@@ -233,8 +215,8 @@ static void poll(struct emit *e, const struct emit_context *in,
   bool several = emit_search_channel(e, in, operation->channel, &ref, kind);
   snprintf(result, sizeof result, "t%u", e->temps++);
   emit_line(e, "int32_t %s = 0;", result);
-  for (uint32_t k = 0; k < e->n_kinds; k++) {
-    ref.channel = e->kind[k];
+  for (uint32_t k = 0; k < e->kinds->n; k++) {
+    ref.channel = e->kinds->at[k];
     if (!ref.channel->capacity && !operation->keep)
       continue;
     char head[80];

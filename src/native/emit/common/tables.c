@@ -1,41 +1,37 @@
-/* tables.c - numbers the faults, truncations and constant arrays that the code refers to.
+/* tables.c - looks up the numbers of faults, truncations and prints, and prints constant
+ * arrays.
  *
- * A fault or truncation gets one number per construct of the model, however often its code is
- * printed (a receiver's effects appear in each of its handshakes). A constant array becomes a
- * table on first use, because an unused table would raise a warning.
- *
- * Faults are numbered nowhere else; the interpreter looks them up (numbering.h). Trails store
- * the numbers, so the order in which checks are first printed, and which are omitted, must
- * stay.
+ * ir/model/faults.h assigns those numbers, so the order of printing does not affect them. A
+ * constant array becomes a table on first use, because an unused table would raise a warning.
  */
 #include "native/emit/emit.h"
 
-#include <string.h>
+#include <stdio.h>
+#include <stdlib.h>
 
-uint32_t emit_number(struct emit *e, const void *key, enum step_use use, uint32_t next) {
-  const uint32_t known = pair_map_find(&e->numbering.numbers, (uintptr_t)key, use);
+uint32_t emit_number(const struct emit *e, const void *construct, enum ir_numbered what) {
+  const uint32_t number = ir_number_of(&e->numbering.faults, construct, what);
+  if (number == PAIR_MAP_NONE) {
+    fprintf(stderr, "internal error: %s:%d: a construct without a number\n", __FILE__,
+            __LINE__);
+    abort();
+  }
+  return number;
+}
+
+/* Predecessors evaluate specialised copies of expressions, which are no part of the model. */
+uint32_t emit_operand_fault(struct emit *e, const struct ir_expr *x) {
+  if (e->is_backward)
+    ir_add_operand_fault(&e->numbering.faults, x);
+  return emit_number(e, x, IR_FAULT);
+}
+
+uint32_t emit_define(struct emit *e, const void *key, uint32_t next) {
+  const uint32_t known = pair_map_find(&e->defined, (uintptr_t)key, 0);
   if (known != PAIR_MAP_NONE)
     return known;
-  pair_map_add(e->arena, &e->numbering.numbers, (uintptr_t)key, use, next);
+  pair_map_add(e->arena, &e->defined, (uintptr_t)key, 0, next);
   return next;
-}
-
-uint32_t emit_fault(struct emit *e, const void *key, enum step_use use, struct span span,
-                    const char *message) {
-  uint32_t number = emit_number(e, key, use, e->faults.n);
-  if (number == e->faults.n)
-    *ARENA_PUSH(e->arena, &e->faults) =
-        (struct ts_fault){.message = arena_text(e->arena, message, strlen(message)),
-                          .position = ir_position(span),
-                          .has_successor = !(e->model->legacy.unrevised & IR_REVISION_2)};
-  return number;
-}
-
-uint32_t emit_truncation(struct emit *e, const void *key, struct span span) {
-  uint32_t number = emit_number(e, key, STEP_TRUNCATION, e->truncations.n);
-  if (number == e->truncations.n)
-    *ARENA_PUSH(e->arena, &e->truncations) = ir_position(span);
-  return number;
 }
 
 static const char *table_type(const struct ir_variable *v) {
@@ -48,7 +44,7 @@ static const char *table_type(const struct ir_variable *v) {
 }
 
 uint32_t emit_table(struct emit *e, const struct ir_variable *v) {
-  uint32_t number = emit_number(e, v, STEP_TABLE, e->n_tables);
+  uint32_t number = emit_define(e, v, e->n_tables);
   if (number != e->n_tables)
     return number;
   e->n_tables++;

@@ -96,12 +96,10 @@ static void print_scope(struct emit *e) {
  * returned. */
 static void print_move(struct emit *e, const struct emit_context *in) {
   const struct ir_trace *t = e->model->trace;
-  const uint32_t fault = emit_fault(e, t, STEP_FAULT, t->span, t->message);
-  const uint32_t several =
-      emit_fault(e, t, STEP_CONFLICT, t->span, "two events of the trace fit one message");
+  const uint32_t fault = emit_number(e, t, IR_FAULT);
+  const uint32_t several = emit_number(e, t, IR_SECOND_FAULT);
   const struct ir_expr target = {.kind = IR_VARIABLE, .span = t->span, .variable = t->location};
-  const struct emit_value value = {"(int32_t)to", {0, (int32_t)t->end}, t->span};
-  e->faults.at[fault].is_trace = e->faults.at[fault].is_assertion = true;
+  const struct emit_value value = {"(int32_t)to", ir_type_range(t->location->type)};
   if (t->negated) {
     emit_line(e, "if (found == 0) to = %u;", t->end);
     emit_line(e, "else if (to == %u && *broken == TS_NONE) *broken = %u;", t->end, fault);

@@ -20,19 +20,15 @@ void emit_begin_event(struct emit *e) {
   e->event++;
 }
 
-static bool within(struct ir_range inner, struct ir_range outer) {
-  return inner.low >= outer.low && inner.high <= outer.high;
-}
-
 /* ---- truncation ---- */
 
 /* Prints code that reports, through cut(), a value that does not fit its type. cut() keeps the
  * first such value of each assignment, for the user. `key` identifies the assignment, so that
  * it has one number even if it is printed several times. */
 static void record_truncation(struct emit *e, struct pending *value, const struct ir_type *type,
-                              const void *key, struct span span) {
+                              const void *key) {
   struct ir_range r = ir_type_range(type);
-  uint32_t number = emit_truncation(e, key, span);
+  uint32_t number = emit_number(e, key, IR_TRUNCATION);
   emit_spill(e, value->from);
   const char *t = e->expr.failed ? "0" : e->expr.at + value->from;
   emit_line(e, "if (%s < %d || %s > %d)", t, (int)r.low, t, (int)r.high);
@@ -61,12 +57,12 @@ static void truncate_value(struct emit *e, struct pending *value, const struct i
 }
 
 static void fit(struct emit *e, struct pending *value, const struct ir_type *type,
-                const void *key, struct span span) {
+                const void *key) {
   struct ir_range r = ir_type_range(type);
-  if (!type || within(value->range, r))
+  if (!ir_may_truncate(value->range, type))
     return;
-  if (e->report_truncation)
-    record_truncation(e, value, type, key, span);
+  if (e->numbering.faults.lists_truncations)
+    record_truncation(e, value, type, key);
   truncate_value(e, value, type);
   value->range = r;
 }
@@ -98,20 +94,19 @@ static void store_cell(struct emit *e, const struct emit_context *in,
 static void check_conflict(struct emit *e, const struct emit_context *in,
                            const struct ir_expr *target, size_t index) {
   const struct ir_variable *v = target->variable;
-  if (v->owner || e->expr.failed)
+  const uint32_t fault = emit_number(e, target, IR_SECOND_FAULT);
+  if (fault == IR_NO_CHECK || e->expr.failed)
     return;
   char mark[160];
   snprintf(mark, sizeof mark, "mark[%u + %u * (%s)]", v->offset, ir_type_bytes(v->type),
            index < e->expr.length ? e->expr.at + index : "0");
-  uint32_t fault = emit_fault(e, target, STEP_CONFLICT, target->span,
-                              "two processes of one common step assign the same variable");
   emit_check(e, in, fault, "%s != 0 && %s != %u", mark, mark, in->mover);
   emit_line(e, "%s = %u;", mark, in->mover);
 }
 
 /* Prints the assignment of the pending value to `target`, and removes it from `expr`. */
 static void store(struct emit *e, const struct emit_context *in, const struct ir_expr *target,
-                  struct pending value, struct span span) {
+                  struct pending value) {
   char frame[24];
   struct emit_context to = *in;
   to.target_frame = EMIT_OWN_FRAME;
@@ -121,7 +116,7 @@ static void store(struct emit *e, const struct emit_context *in, const struct ir
     target = target->b;
   }
   const struct ir_variable *v = target->variable;
-  fit(e, &value, v->type, target, span);
+  fit(e, &value, v->type, target);
   if (in->mover > 0)
     emit_spill(e, value.from);
   size_t index = e->expr.length;
@@ -145,20 +140,20 @@ void emit_store(struct emit *e, const struct emit_context *in, const struct ir_e
                 const struct emit_value *value) {
   struct pending pending = {e->expr.length, value->range};
   text_puts(&e->expr, value->text);
-  store(e, in, target, pending, value->span);
+  store(e, in, target, pending);
 }
 
 void emit_fit(struct emit *e, size_t from, struct ir_range range, const struct ir_type *type,
-              const void *key, struct span span) {
+              const void *key) {
   struct pending value = {from, range};
-  fit(e, &value, type, key, span);
+  fit(e, &value, type, key);
 }
 
 void emit_assign(struct emit *e, const struct emit_context *in,
                  const struct ir_effect *effect) {
   struct pending value = {e->expr.length, ir_range(effect->value)};
   emit_bare(e, in, effect->value);
-  store(e, in, effect->target, value, effect->span);
+  store(e, in, effect->target, value);
 }
 
 /* ---- control locations ---- */
@@ -196,7 +191,7 @@ static struct pending *sent_values(struct emit *e, const struct emit_context *in
     const struct ir_expr *x = sender->value[i];
     value[i] = (struct pending){e->expr.length, ir_range(x)};
     emit_bare(e, in, x);
-    fit(e, &value[i], c->field[i], x, x->span);
+    fit(e, &value[i], c->field[i], x);
     if (sender->n_values > 1)
       emit_spill(e, value[i].from);
   }
@@ -216,7 +211,7 @@ static void store_values(struct emit *e, const struct emit_context *in,
           arena_text(e->arena, e->expr.at + value[i].from, value[i + 1].from - value[i].from);
       text_puts(&e->expr, text);
     }
-    store(e, in, receiver->value[i], copy, receiver->value[i]->span);
+    store(e, in, receiver->value[i], copy);
   }
 }
 

@@ -7,21 +7,14 @@
  */
 #include "native/emit/dynamic/step.h"
 
-static uint32_t fault_of(struct emit *e, const struct emit_step *s) {
-  return emit_fault(e, &s->edge->from, STEP_FAULT, s->edge->span,
-                    arena_printf(e->arena,
-                                 "non-determinism in D_proctype %s: this statement and an "
-                                 "earlier option are both executable",
-                                 s->process->name));
-}
-
 void emit_sole_step(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   if (s->is_deterministic)
-    emit_check(e, in, fault_of(e, s), "options++");
+    emit_check(e, in, emit_number(e, &s->edge->from, IR_FAULT), "options++");
 }
 
 /* The check for a rendezvous send, which is executable only if it found a partner. */
 void emit_sole_offer(struct emit *e, const struct emit_step *s) {
   if (s->is_deterministic)
-    emit_line(e, "if (run->partner && options++) n = stop(run, n, %uu);", fault_of(e, s));
+    emit_line(e, "if (run->partner && options++) n = stop(run, n, %uu);",
+              emit_number(e, &s->edge->from, IR_FAULT));
 }

@@ -102,7 +102,7 @@ static bool has_rendezvous(const struct ir_model *m) {
 static bool *find_held(const struct ir_model *m, const struct ir_process *p) {
   bool *held = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
-    held[p->edge[k].to] |= emit_is_held(p, &p->edge[k]);
+    held[p->edge[k].to] |= atomic_is_held(p, &p->edge[k]);
   return held;
 }
 
@@ -134,7 +134,7 @@ bool emit_may_relay(const struct ir_model *m) {
     const struct ir_process *p = m->process[i];
     bool keeps = false;
     for (uint32_t k = 0; k < p->n_edges; k++)
-      keeps |= is_receive(&p->edge[k]) && emit_is_held(p, &p->edge[k]);
+      keeps |= is_receive(&p->edge[k]) && atomic_is_held(p, &p->edge[k]);
     if (keeps && sends_in_sequence(m, p))
       return has_rendezvous(m);
   }
@@ -166,7 +166,7 @@ struct labels {
  * joined when they leave it. */
 static void carry(struct labels *l, const struct ir_edge *edge, uint32_t label) {
   const uint32_t to = edge->to;
-  if (!emit_is_held(l->p, edge))
+  if (!atomic_is_held(l->p, edge))
     return;
   if (l->label[to] == 0) {
     l->label[to] = label;

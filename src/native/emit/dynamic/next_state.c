@@ -99,14 +99,14 @@ static void print_ends(struct emit *e) {
  * there are several. Unless `has` is NULL, it selects the templates that have this function. */
 static void print_call(struct emit *e, uint32_t slot, const char *function, const char *run,
                        const char *state,
-                       bool (*has)(const struct emit *, const struct ir_process *)) {
+                       bool (*has)(const struct channel_kinds *, const struct ir_process *)) {
   const struct ir_slot *s = &e->model->slot[slot];
   bool switched = s->n_instances > 1;
   if (switched)
     emit_line(e, "switch (%s[%u]) {", state, s->offset);
   for (uint32_t k = 0; k < s->n_instances; k++) {
     const struct ir_process *p = s->instance[k].process;
-    if (has && !has(e, p))
+    if (has && !has(e->kinds, p))
       continue;
     if (switched)
       emit_line(e, "case %u:", p->index + 1);
@@ -119,27 +119,10 @@ static void print_call(struct emit *e, uint32_t slot, const char *function, cons
     emit_line(e, "default:\n    break;\n  }");
 }
 
-/* True if the template may receive from a rendezvous channel. A receive with `keep` leaves the
- * message, so it takes no part in a rendezvous. */
-static bool may_receive(const struct emit *e, const struct ir_process *p) {
-  bool rendezvous = false;
-  for (uint32_t k = 0; k < e->n_kinds; k++)
-    rendezvous |= !e->kind[k]->capacity;
-  for (uint32_t i = 0; i < p->n_edges; i++) {
-    const struct ir_operation *o = p->edge[i].operation;
-    struct emit_chan_ref ref;
-    if (!o || o->is_send || o->keep)
-      continue;
-    const struct ir_channel *c = emit_constant_channel(e, o->channel, &ref);
-    if (c ? !c->capacity : rendezvous)
-      return true;
-  }
-  return false;
-}
-
 /* Prints the function `name`, which calls `function` for a process number given at run time. */
 static void print_dispatch(struct emit *e, const char *name, const char *function,
-                           bool (*has)(const struct emit *, const struct ir_process *)) {
+                           bool (*has)(const struct channel_kinds *,
+                                       const struct ir_process *)) {
   emit_line(
       e,
       "\nstatic uint32_t %s(struct run *run, const uint8_t *s, uint32_t n, uint32_t number) {",
@@ -383,7 +366,7 @@ static void print_can_move(struct emit *e) {
 static void print_begins(struct emit *e, const struct ir_process *p) {
   uint32_t *first = ARENA_ARRAY(e->arena, p->n_locations, uint32_t);
   for (uint32_t k = p->n_edges; k-- > 0;)
-    first[p->edge[k].from] = e->statement[p->index] + k + 1;
+    first[p->edge[k].from] = e->numbering.statement[p->index] + k + 1;
   text_printf(&e->tables, "static const uint32_t begins_%u[] = {", p->index);
   for (uint32_t i = 0; i < p->n_locations; i++)
     text_printf(&e->tables, i % 16 ? "%u," : "\n  %u,", first[i]);
@@ -426,7 +409,7 @@ void emit_next_state_helpers(struct emit *e) {
   if ((e->helpers & (EMIT_RUNS | EMIT_PROBES)) || e->model->removes_ended)
     print_dispatch(e, "move", "process", NULL);
   if (e->helpers & EMIT_HANDSHAKES)
-    print_dispatch(e, "receive", "take", may_receive);
+    print_dispatch(e, "receive", "take", kinds_has_receive);
   if (e->helpers & EMIT_PROBES)
     print_can_move(e);
   if (e->helpers & EMIT_RUNS)

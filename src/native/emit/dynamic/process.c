@@ -31,30 +31,6 @@ struct steps { /* the template whose functions are being printed */
   bool checks_provided;        /* the code has `denied`; see provided() */
 };
 
-/* True if the edge may be the receive of a handshake; one with `keep` leaves the message, and
- * cannot. */
-static bool may_receive(const struct emit *e, const struct ir_edge *edge) {
-  struct emit_chan_ref ref;
-  if (!edge->operation || edge->operation->is_send || edge->operation->keep)
-    return false;
-  const struct ir_channel *c = emit_constant_channel(e, edge->operation->channel, &ref);
-  if (c)
-    return c->capacity == 0;
-  for (uint32_t k = 0; k < e->n_kinds; k++)
-    if (!e->kind[k]->capacity)
-      return true;
-  return false;
-}
-
-/* False for a receive from a known rendezvous channel, which only a sender can trigger. */
-static bool may_initiate(const struct emit *e, const struct ir_edge *edge) {
-  struct emit_chan_ref ref;
-  if (!edge->operation || !ir_awaits_offer(e->model, edge->operation))
-    return true;
-  const struct ir_channel *c = emit_constant_channel(e, edge->operation->channel, &ref);
-  return !c || c->capacity;
-}
-
 /* ---- functions ---- */
 
 /* If the template fits only one process slot, defines the parameters as constants. */
@@ -176,7 +152,8 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
   for (uint32_t k = i; k < end; k++) {
     has_else |= sorted[k]->guard && sorted[k]->guard->kind == IR_ELSE;
     has_escapes |= sorted[k]->escape != 0;
-    any |= mode == EMIT_PASSIVE ? may_receive(e, sorted[k]) : may_initiate(e, sorted[k]);
+    any |= mode == EMIT_PASSIVE ? kinds_may_receive(e->kinds, sorted[k])
+                                : kinds_may_initiate(e->kinds, sorted[k]);
   }
   if (!any)
     return;
@@ -190,7 +167,8 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
   if (is_deterministic)
     emit_line(e, "uint32_t options = 0;");
   for (uint32_t k = i; k < end; k++) {
-    if (mode == EMIT_PASSIVE ? !may_receive(e, sorted[k]) : !may_initiate(e, sorted[k]))
+    if (mode == EMIT_PASSIVE ? !kinds_may_receive(e->kinds, sorted[k])
+                             : !kinds_may_initiate(e->kinds, sorted[k]))
       continue;
     const struct numbering_step *step = &f->step[sorted[k] - p->edge];
     struct emit_step s = {.process = p,
@@ -258,10 +236,9 @@ static void inner_row(struct emit *e, const struct emit_context *in,
     emit_line(e, "changed |= BIT(%s);", s->ref->component);
   emit_begin_event(e);
   emit_change_row(e, in, s);
-  if (s->cycle && (to & IR_IN_DSTEP)) {
-    uint32_t fault =
-        emit_fault(e, edge, STEP_CONFLICT, edge->span, "this d_step never comes to an end");
-    e->helpers |= EMIT_CYCLES | EMIT_RUNS;
+  const uint32_t fault = s->cycle ? emit_number(e, edge, IR_SECOND_FAULT) : IR_NO_CHECK;
+  if (fault != IR_NO_CHECK) {
+    e->helpers |= EMIT_CYCLES;
     emit_check(e, in, fault, "cycles(run, row, &count)");
   }
   if (to & IR_IN_DSTEP)
@@ -282,9 +259,9 @@ static void inner_operation(struct emit *e, const struct emit_context *in,
   bool constant = emit_constant_channel(e, o->channel, &ref) != NULL, several = false;
   if (!constant)
     several = emit_search_channel(e, in, o->channel, &ref, kind);
-  for (uint32_t k = 0; k < (constant ? 1 : e->n_kinds); k++) {
+  for (uint32_t k = 0; k < (constant ? 1 : e->kinds->n); k++) {
     if (!constant)
-      ref.channel = e->kind[k];
+      ref.channel = e->kinds->at[k];
     emit_line(e, several ? "if (%s == %u) {" : "{", kind, k);
     e->depth++;
     if (ref.channel->capacity) {
@@ -298,9 +275,7 @@ static void inner_operation(struct emit *e, const struct emit_context *in,
       e->depth--;
       emit_line(e, "}");
     } else if (o->is_send) {
-      emit_check(
-          e, in,
-          emit_fault(e, s->edge, STEP_FAULT, s->edge->span, "rendezvous inside a d_step"), "1");
+      emit_check(e, in, emit_number(e, s->edge, IR_FAULT), "1");
     }
     e->depth--;
     emit_line(e, "}");
@@ -344,9 +319,7 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t location, uint3
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;
   const struct ir_location *at = &p->location[location];
-  uint32_t fault =
-      emit_fault(e, at, STEP_FAULT, at->span.source || i == end ? at->span : sorted[i]->span,
-                 "blocked inside a d_step");
+  uint32_t fault = emit_number(e, at, IR_FAULT);
   struct case_head head = open_case(e, f->fold, location);
   for (uint32_t k = i; k < end; k++) {
     struct emit_step s = {.process = p,
@@ -401,26 +374,12 @@ static void dstep_function(struct emit *e, struct steps *f) {
 
 void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
-  struct steps steps = {
-      .process = p, .sorted = sorted, .step = e->numbering.step + e->statement[p->index]};
-  const uint32_t *first = ir_edges_first(e->arena, p);
-  const bool *cycle = emit_cycles(e, p, sorted);
-  const bool *meets = e->joins ? emit_meetings(e->model, p, e->hands_over) : NULL;
-  bool receives = false;
-  for (uint32_t k = 0; k < p->n_edges; k++) {
-    const struct ir_edge *edge = sorted[k];
-    receives |= may_receive(e, edge);
-    steps.step[edge - p->edge] = (struct numbering_step){
-        .cycle = cycle[edge - p->edge],
-        .joins = meets != NULL && meets[edge->to],
-        .is_final = e->model->embedded == NULL &&
-                    emit_excludes_rest(sorted + k, first[edge->from + 1] - k)};
-  }
+  struct steps steps = {.process = p,
+                        .sorted = sorted,
+                        .step = e->numbering.step + e->numbering.statement[p->index]};
   if (has_dstep(p))
     dstep_function(e, &steps);
-  if (receives) {
-    e->helpers |= EMIT_RUNS | EMIT_HANDSHAKES;
+  if (kinds_has_receive(e->kinds, p))
     steps_function(e, &steps, EMIT_PASSIVE);
-  }
   steps_function(e, &steps, EMIT_ACTIVE);
 }

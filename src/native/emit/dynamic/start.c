@@ -19,7 +19,7 @@ static void own_channels(struct emit *e) {
   for (uint32_t p = 0; p < m->n_processes; p++)
     emit_line(e, "    , %u", m->process[p]->n_own_channels);
   emit_line(e, "  };");
-  emit_line(e, "  uint32_t i, n = %u;", e->n_global_channels + 1);
+  emit_line(e, "  uint32_t i, n = %u;", e->kinds->n_globals + 1);
   emit_line(e, "  for (i = 0; i < self; i++)");
   emit_line(e, "    n += made[template_of(s, (int32_t)i)];");
   emit_line(e, "  return n;\n}");
@@ -56,7 +56,7 @@ static void start_parameter(struct emit *e, const struct ir_variable *v, uint32_
     text_printf(&e->expr, "a%u", i);
   else
     text_printf(&e->expr, "more[%u]", i - EMIT_MAX_ARGUMENTS);
-  emit_fit(e, from, ir_type_range(NULL), v->type, v, v->span);
+  emit_fit(e, from, ir_type_range(NULL), v->type, v);
   store_bytes(e, ir_type_bytes(v->type), v->offset, e->expr.failed ? "0" : e->expr.at + from);
   emit_drop(e, from);
 }
@@ -127,7 +127,7 @@ static void print_start(struct emit *e, const struct ir_process *p) {
 
 void emit_starts(struct emit *e) {
   const struct ir_model *m = e->model;
-  if (e->has_local_channels)
+  if (e->kinds->has_locals)
     own_channels(e);
   for (uint32_t p = 0; p < m->n_processes; p++)
     if (m->process[p]->n_instances)
@@ -182,7 +182,7 @@ static void print_initial(struct emit *e) {
   emit_line(e, "  const uint32_t length = make_first(&nothing, row);");
   emit_line(e, "  if (which != %uu) return length;", NATIVE_INITIAL_FAULT);
   emit_line(e, "  return nothing.stopped ? TS_NONE : nothing.late_fault;\n}");
-  if (!e->report_truncation)
+  if (!e->numbering.faults.lists_truncations)
     return;
   emit_line(e, "\nstatic void initial_cuts(const struct ts *ts, uint64_t *truncated) {");
   emit_line(e, "  struct run only;");

@@ -92,7 +92,6 @@ static bool find_listeners(struct emit *e, const struct emit_chan_ref *ref) {
  * end() must then finish. */
 static void offer(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   const struct ir_process *p = s->process;
-  e->helpers |= EMIT_RUNS | EMIT_HANDSHAKES;
   emit_line(e, "{");
   e->depth++;
   emit_begin_event(e);
@@ -115,7 +114,7 @@ static void offer(struct emit *e, const struct emit_context *in, const struct em
   emit_line(e, "n = handshake(run, s, n, self, %s, %s);", emit_mask_text(e, s->edge),
             has_mask ? "who" : "~0ull");
   emit_line(e, "if (run->partner) run->reached[%u] = 1;",
-            e->statement[p->index] + (uint32_t)(s->edge - p->edge));
+            e->numbering.statement[p->index] + (uint32_t)(s->edge - p->edge));
   emit_sole_offer(e, s);
   if (s->has_else)
     emit_line(e, "tried |= run->partner;");
@@ -188,8 +187,8 @@ static void operation_step(struct emit *e, const struct emit_context *in,
     return;
   }
   bool several = emit_search_channel(e, in, s->edge->operation->channel, &ref, kind);
-  for (uint32_t k = 0; k < e->n_kinds; k++) {
-    ref.channel = e->kind[k];
+  for (uint32_t k = 0; k < e->kinds->n; k++) {
+    ref.channel = e->kinds->at[k];
     if (!ref.channel->capacity && !s->edge->operation->is_send)
       continue;
     emit_line(e, several ? "if (%s == %u) {" : "{", kind, k);

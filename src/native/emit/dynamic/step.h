@@ -4,6 +4,8 @@
 
 #include "native/emit/emit.h"
 
+#include "ir/model/atomic.h"
+
 enum emit_mode {
   EMIT_ACTIVE,
   EMIT_PASSIVE
@@ -25,11 +27,6 @@ struct emit_step { /* the edge being printed */
   const struct emit_chan_ref *ref; /* the channel of its operation, or NULL */
   const char *found;               /* C text for the index of the matching message */
 };
-
-/* atomic_loops.c: emit_is_held() is true if the edge leads to an unstored state. emit_cycles()
- * returns a flag for each of process->edge: whether it closes a cycle of such edges. */
-bool emit_is_held(const struct ir_process *, const struct ir_edge *);
-bool *emit_cycles(struct emit *, const struct ir_process *, const struct ir_edge **sorted);
 
 /* meeting.c: a flag for each location: whether paths through a sequence are joined there. NULL
  * if there is no such location. */

@@ -105,7 +105,7 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
   struct emit_context after = *in;
   after.now = "row";
   emit_line(e, "run->reached[%u] = 1;",
-            e->statement[s->process->index] + (uint32_t)(edge - s->process->edge));
+            e->numbering.statement[s->process->index] + (uint32_t)(edge - s->process->edge));
   if (s->mode == EMIT_PASSIVE)
     emit_line(e, "move_sender(run, row);");
   if (edge->flags & IR_ENDS) {
@@ -182,15 +182,14 @@ static void change_held(struct emit *e, const struct emit_context *in,
 /* What sequence.inc must check in the state after the step: whether it closes a loop
  * (CHECK_CYCLE, 1), and whether another path has reached it (CHECK_JOIN, 2, for --reduce
  * join). */
-static uint32_t checks_of(struct emit *e, const struct emit_step *s) {
-  e->helpers |= s->joins ? EMIT_JOINS : 0;
+static uint32_t checks_of(const struct emit_step *s) {
   return (s->cycle ? 1u : 0u) | (s->joins ? 2u : 0u);
 }
 
 /* Prints the rest of the step's d_step, if any, and its end. At the label `moved`, the process
  * continues if the step was executed in place. */
 static void leave_step(struct emit *e, const struct emit_step *s, bool is_dstep) {
-  const uint32_t checks = checks_of(e, s);
+  const uint32_t checks = checks_of(s);
   const char *result = s->is_final ? "return" : "n =";
   if (is_dstep) {
     e->helpers |= EMIT_INNER;
@@ -208,13 +207,7 @@ static void leave_step(struct emit *e, const struct emit_step *s, bool is_dstep)
 static void long_step(struct emit *e, const struct emit_context *in,
                       const struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
-  char message[120];
-  snprintf(message, sizeof message,
-           "the open choices of an atomic sequence exceed the limit of %u states",
-           emit_held_rows(e));
-  uint32_t fault = emit_fault(e, edge, STEP_CONFLICT, edge->span, message);
-  e->faults.at[fault].is_limit = true;
-  e->helpers |= EMIT_RUNS;
+  uint32_t fault = emit_number(e, edge, IR_SECOND_FAULT);
   const bool is_dstep = (s->process->location[edge->to].flags & IR_IN_DSTEP) != 0;
   emit_line(e, "%sn = enter%s(run, s, n, act + %uu, %uu);",
             s->is_final ? "if (!run->owns) " : "", is_dstep ? "_dstep" : "", s->number, fault);
@@ -234,7 +227,7 @@ void emit_step_body(struct emit *e, const struct emit_context *in, const struct 
   if (s->has_escapes)
     emit_line(e, "group = %u;", s->edge->escape);
   emit_sole_step(e, in, s);
-  if (emit_is_held(s->process, s->edge))
+  if (atomic_is_held(s->process, s->edge))
     long_step(e, in, s);
   else
     plain_step(e, in, s);

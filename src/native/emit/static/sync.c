@@ -136,9 +136,7 @@ static void combinations(struct emit *e, uint32_t n_processes) {
     total += max_edges(e, p);
     ordinal++;
   }
-  uint32_t fault = emit_fault(e, e->model, STEP_FAULT, (struct span){NULL, 0, 0},
-                              "a common step has more than 2^32 combinations of edges");
-  e->faults.at[fault].is_limit = true;
+  uint32_t fault = emit_number(e, e->model, IR_FAULT);
   emit_line(e, "for (uint32_t i = 0; i < %u; i++)\n    if (l->count[i] == 0)\n      return 0;",
             n_processes);
   emit_line(e, "for (uint32_t i = 0; i < %u; i++) {", n_processes);

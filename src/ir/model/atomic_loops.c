@@ -1,14 +1,9 @@
 /* atomic_loops.c - finds the edges that may close a cycle of unstored states.
  *
- * The generated code must itself detect an atomic sequence that loops, and has to check for a
+ * A back end must detect an atomic sequence that loops, and has to check for a
  * repeated state only after such an edge.
  */
-#include "native/emit/dynamic/step.h"
-
-bool emit_is_held(const struct ir_process *p, const struct ir_edge *e) {
-  return !(e->flags & IR_ENDS) &&
-         ((e->flags & IR_KEEPS_CONTROL) || (p->location[e->to].flags & IR_IN_DSTEP));
-}
+#include "ir/model/atomic.h"
 
 struct cycles {
   const struct ir_process *p;
@@ -34,7 +29,7 @@ static void visit(struct cycles *c, uint32_t root) {
       continue;
     }
     const struct ir_edge *e = c->sorted[c->next[at]++];
-    if (!emit_is_held(c->p, e))
+    if (!atomic_is_held(c->p, e))
       continue;
     if (c->color[e->to] == 1) {
       c->cycle[e - c->p->edge] = true;
@@ -46,15 +41,15 @@ static void visit(struct cycles *c, uint32_t root) {
   }
 }
 
-/* Every cycle of held edges has a flagged one. `sorted` lists the edges by source location. */
-bool *emit_cycles(struct emit *e, const struct ir_process *p, const struct ir_edge **sorted) {
+const bool *atomic_cycles(struct arena *arena, const struct ir_process *p,
+                          const struct ir_edge **sorted) {
   struct cycles c = {.p = p,
                      .sorted = sorted,
-                     .first = ir_edges_first(e->arena, p),
-                     .color = ARENA_ARRAY(e->arena, p->n_locations, uint8_t),
-                     .cycle = ARENA_ARRAY(e->arena, p->n_edges, bool),
-                     .stack = ARENA_ARRAY(e->arena, p->n_locations, uint32_t),
-                     .next = ARENA_ARRAY(e->arena, p->n_locations, uint32_t)};
+                     .first = ir_edges_first(arena, p),
+                     .color = ARENA_ARRAY(arena, p->n_locations, uint8_t),
+                     .cycle = ARENA_ARRAY(arena, p->n_edges, bool),
+                     .stack = ARENA_ARRAY(arena, p->n_locations, uint32_t),
+                     .next = ARENA_ARRAY(arena, p->n_locations, uint32_t)};
   for (uint32_t i = 0; i < p->n_locations; i++)
     if (!c.color[i])
       visit(&c, i);

@@ -1,0 +1,49 @@
+/* fault_sites.h - the visits of expressions, effects and messages, for fault_order.c. */
+#ifndef CAIRN_IR_MODEL_FAULT_SITES_H
+#define CAIRN_IR_MODEL_FAULT_SITES_H
+
+#include "ir/model/faults.h"
+
+/* These become the flags of struct ts_fault. */
+enum site_kind {
+  SITE_ERROR,
+  SITE_INDEX,
+  SITE_EXCLUSIVE,
+  SITE_ASSERTION,
+  SITE_TRACE,
+  SITE_LIMIT
+};
+
+struct fault_site {
+  const void *construct;
+  struct span span;
+  enum site_kind kind;
+  enum ir_numbered which;
+  bool is_safe; /* it gets IR_NO_CHECK */
+};
+#define SITE(...) (&(const struct fault_site){.construct = __VA_ARGS__})
+
+/* Lists a fault with its message, unless it has a number already. */
+void sites_add(struct ir_faults *, const struct fault_site *, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+void sites_expr(struct ir_faults *, const struct ir_expr *); /* accepts NULL */
+void sites_effects(struct ir_faults *, const struct ir_effect *, uint32_t n);
+/* The conversion of a value to a type, and its assignment to a target. */
+void sites_fit(struct ir_faults *, const void *construct, struct span, struct ir_range,
+               const struct ir_type *);
+void sites_store(struct ir_faults *, const struct ir_expr *target, struct span,
+                 struct ir_range);
+
+/* The `xr` and `xs` claims that a use of the channel may violate. */
+void sites_exclusive(struct ir_faults *, const struct ir_expr *channel);
+/* Those, and the lookup. Returns the channel if it is constant, and else one of each kind. */
+struct site_channels {
+  const struct ir_channel *const *at;
+  uint32_t n;
+};
+struct site_channels sites_channel(struct ir_faults *, const struct ir_expr *channel);
+/* Those of the first n values that a receive compares. */
+void sites_matches(struct ir_faults *, const struct ir_operation *, uint32_t n);
+
+#endif
