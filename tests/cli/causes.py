@@ -131,5 +131,11 @@ def check_an_mtype_name_in_another_type(t):
     assert warnings(t, plain % "b = A") == ["'A' is a name of mtype, but 'b' is declared as bit"]
 
 
+def check_a_trail_of_a_search_with_predecessors_replays(t):
+    t.file("m.pml", "byte a[2]; active proctype P() { byte i, b[2]; b[i] = 1; i = 2; _ = a[i] }")
+    t.run("check", "m.pml", "--forget", "pseudo-root", status=1)
+    assert "_ = a[i]" in t.run("trail", "m.pml").stdout
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

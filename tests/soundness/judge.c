@@ -306,7 +306,7 @@ static bool run_whole(struct judge *j, struct table *t, struct search_options *o
 static bool run_resumed(struct judge *j, struct table *t, const struct combination *how,
                         struct search_options options, uint64_t seed) {
   bool is_saved = false;
-  if (how->narrow || !(how->kind->has & STORE_EXACT))
+  if (how->narrow || !(how->kind->has & STORE_EXACT) || !(how->kind->has & STORE_SAVES))
     return true;
   options.store.kind = how->kind;
   options.keep_going = seed >> 8 & 1;

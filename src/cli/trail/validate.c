@@ -119,6 +119,21 @@ static void renumber_claim_fault(struct open_trail *s) {
     error->index = s->edge.fault;
 }
 
+/* A search with predecessors has further faults before the late ones and the claim's, so these
+ * are recognised by their cause. */
+static void adopt_shifted_fault(struct open_trail *s) {
+  const struct ts_shape *model = s->loaded->ts->shape;
+  struct search_error found = s->file.error;
+  char text[CAUSE_TEXT];
+  if (!found.in_last_event || s->edge.kind == TS_FINE || s->edge.fault >= found.index ||
+      (s->edge.fault < model->n_faults && !model->fault[s->edge.fault].is_late))
+    return;
+  found.index = s->edge.fault;
+  if (s->file.cause != NULL && cause_text(s->ts->shape, &found, text) &&
+      cause_is_same(text, s->file.cause))
+    s->file.error = found;
+}
+
 /* If several atoms of a formula raise model errors in one state, older trails name the last
  * one, which short-circuit evaluation may skip. The product raises them in an action of its
  * own. */
@@ -157,6 +172,7 @@ const char *open_trail_validate(struct open_trail *s) {
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
   renumber_claim_fault(s);
+  adopt_shifted_fault(s);
   adopt_atom_fault(s);
   if (!error_holds(s))
     return open_trail_is_witness(s)
