@@ -24,6 +24,10 @@ int command_lsp(const struct options *o) {
   return refuse(o);
 }
 
+int command_mutate(const struct options *o) {
+  return refuse(o);
+}
+
 int command_spin(const struct options *o) {
   return refuse(o);
 }

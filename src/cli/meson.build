@@ -4,6 +4,7 @@ installed_only = is_browser ? files('browser.c') : files(
   'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/includers.c', 'editor/lsp.c',
   'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
   'editor/workspace.c',
+  'mutate/checks.c', 'mutate/findings.c', 'mutate/mutate.c', 'mutate/rounds.c', 'mutate/texts.c',
   'spin/automata.c', 'spin/c_names.c', 'spin/choice.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c', 'spin/listing.c',
   'spin/log.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/search.c', 'spin/spin.c',
   'spin/state.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',

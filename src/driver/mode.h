@@ -1,5 +1,5 @@
 /* mode.h - settings that make the driver behave like Spin's verifier, pan, or serve `cairn
- * test`. */
+ * test` and `cairn mutate`. */
 #ifndef CAIRN_DRIVER_MODE_H
 #define CAIRN_DRIVER_MODE_H
 
@@ -10,6 +10,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
    * the client must report it. */
   bool skips_cycles;
   bool omits_por;                /* the automatic plan keeps its other reductions */
+  bool skips_shortening;         /* of counterexamples */
   bool ignores_assertions;       /* as in struct search_options */
   enum search_siblings siblings; /* of a depth-first search */
   struct search_deep_limit deep; /* of all searches but probes */

@@ -77,7 +77,8 @@ struct ir_edge {
   struct ir_channel *channel;
   uint32_t n_values; /* sent expressions, or targets of a receive: 0 or channel->n_fields */
   struct ir_expr *const *value;
-  bool late;                            /* buffered: the operation follows the effects (DVE) */
+  bool late;      /* buffered: the operation follows the effects (DVE) */
+  uint32_t token; /* identifies its statement, and grows along the expanded text */
   const struct ir_operation *operation; /* on a channel value, or NULL; excludes `sync` */
   unsigned flags;                       /* enum ir_edge_flag */
   bool is_check;      /* an assertion that is meant to be executed, unlike assert(false) */

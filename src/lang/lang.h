@@ -14,6 +14,7 @@
 #include "base/diag.h"
 #include "ir/ir.h"
 
+struct mutations;
 struct symbols;
 struct ts;
 
@@ -57,6 +58,7 @@ struct language_options {
   uint32_t token_bits; /* nets: width of counters without a proven bound; 0: the smallest */
   uint32_t widened;    /* nets: the width that Cairn chose after an overflow, or 0 */
   struct legacy legacy;
+  struct mutations *mutations; /* receives those of an IR language (mutation.h); or NULL */
 };
 
 /* An expression of the command line that is evaluated in each state: an invariant or a

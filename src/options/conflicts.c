@@ -29,12 +29,12 @@ static bool check_targets(struct options *o) {
 }
 
 /* Options that print to standard output conflict with an output file that is sent there.
- * --quiet counts except with `check` and `test`, where its entry just repeats --stats. */
+ * --quiet prints only with `sim` and `trail`. */
 static bool check_stdout(struct options *o) {
   static const enum option file[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
   const enum option shown[] = {
       OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
-      o->command == COMMAND_CHECK || o->command == COMMAND_TEST ? OPTION_STATS : OPTION_QUIET};
+      o->command == COMMAND_SIM || o->command == COMMAND_TRAIL ? OPTION_QUIET : OPTION_VERBOSE};
   for (uint32_t i = 0; i < sizeof file / sizeof file[0]; i++)
     for (uint32_t k = 0; k < sizeof shown / sizeof shown[0]; k++)
       if (options_to_stdout(o, file[i]) && o->value[shown[k]].given)
@@ -77,6 +77,9 @@ static bool check_files(struct options *o) {
 static bool check_values(struct options *o) {
   const struct option_value *format = &o->value[OPTION_FORMAT];
   const uint64_t warn = o->value[OPTION_WARN].number;
+  const bool checks = o->command == COMMAND_CHECK || o->command == COMMAND_MUTATE;
+  if (o->value[OPTION_VARY_ALL].given && !o->value[OPTION_VARY].given)
+    return options_fail(o, "--vary-all has no effect without --vary");
   if (o->command == COMMAND_GRAPH && format->number > OPTIONS_AUT)
     return options_fail(o, "--format %s is for cairn automaton; cairn graph writes dot or aut",
                         format->text);
@@ -95,9 +98,9 @@ static bool check_values(struct options *o) {
                            "reversible: check them in a separate run");
   if ((warn & OPTIONS_WARN_SPIN) && (warn & OPTIONS_WARN_NO_SPIN))
     return options_fail(o, "--warn spin and --warn no-spin contradict each other");
-  if ((warn & OPTIONS_TRUNCATION) && o->command != COMMAND_CHECK)
+  if ((warn & OPTIONS_TRUNCATION) && !checks)
     return options_fail(o, "--warn truncation has no effect with this command");
-  if ((warn & OPTIONS_WARN_NO_VACUITY) && o->command != COMMAND_CHECK)
+  if ((warn & OPTIONS_WARN_NO_VACUITY) && !checks)
     return options_fail(o, "--warn no-vacuity has no effect with this command");
   if ((warn & OPTIONS_WARN_NO_VACUITY) && o->value[OPTION_FAIL_VACUOUS].given)
     return options_fail(o, "--fail-vacuous and --warn no-vacuity contradict each other");
@@ -183,6 +186,9 @@ static bool check_conflicts(struct options *o) {
       {COMMAND_CHECK, OPTION_QUERIES, OPTION_FAIL_VACUOUS,
        "queries are answered, not verified"},
       {COMMAND_CHECK, OPTION_QUERIES, OPTION_FAIL_FAST, "queries are answered, not verified"},
+      {COMMAND_CHECK, OPTION_VARY_ALL, OPTION_TRAIL, "each size gets a trail of its own"},
+      {COMMAND_MUTATE, OPTION_QUIET, OPTION_VERBOSE, "only the last line is printed"},
+      {COMMAND_MUTATE, OPTION_OUTPUT, OPTION_JSON, "the mutant is written, and not checked"},
       {COMMAND_TRAIL, OPTION_SEQUENCE, OPTION_FULL, "a chart does not show states"},
       {COMMAND_TRAIL, OPTION_SVG, OPTION_FULL, "a chart does not show states"},
       {COMMAND_TRAIL, OPTION_HTML, OPTION_FULL, "the page always includes whole states"},

@@ -243,7 +243,7 @@ struct search_options {
   uint64_t max_errors;     /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
   bool parents;          /* bfs: keep what counterexamples need (1.3 bytes per state) */
-  bool as_found;         /* for benchmarks: do not shorten a lasso */
+  bool as_found;         /* no counterexample is shortened */
   bool shortens;         /* also shorten a counterexample without a cycle */
   struct disk disk;      /* for a sequential search that is never saved; it may lack a folder */
   uint64_t earlier_cost; /* of the searches before this one, which earns shortening more time */

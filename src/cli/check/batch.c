@@ -213,8 +213,9 @@ static bool check_next(struct batch *s, struct arena *replies) {
   reply->wants_json = s->o->value[OPTION_JSON].given;
   if (s->o->value[OPTION_STATS].given)
     printf("%s%s:\n", s->n > 0 ? "\n" : "", reply->title);
-  if (!child_run(reply, replies))
+  if (!child_start(reply, replies))
     return false;
+  child_finish(reply, replies);
   const bool repeats_models = s->sizes.n > 0 || batch_is_test(s);
   if (!repeats_models || s->n == 0 ||
       strcmp(reply->o->operand[0], reply[-1].o->operand[0]) != 0 ||
@@ -227,7 +228,7 @@ static bool check_next(struct batch *s, struct arena *replies) {
   return true;
 }
 
-/* Sizes end at the first that is not verified, or not as expected. */
+/* By default, sizes end at the first that is not verified, or not as expected. */
 static bool goes_on(const struct batch *s) {
   const struct option_value *v = s->o->value;
   if (s->n == s->n_all || clock_stop_requested())
@@ -235,6 +236,8 @@ static bool goes_on(const struct batch *s) {
   if (s->n == 0)
     return true;
   const struct child_head *last = &s->reply[s->n - 1].head;
+  if (v[OPTION_VARY_ALL].given && s->sizes.n > 0)
+    return true;
   if (s->sizes.n > 0 &&
       (v[OPTION_EXPECT].given ? last->status != 0 : last->verdict != OUTCOME_VERIFIED))
     return false;

@@ -98,18 +98,24 @@ static void print_remarks(const struct child *c, const struct outcome *outcome,
 }
 
 /* Checks the model and sends the reply to `to`. */
-static void check_one(const struct child *c, int to) {
-  struct options o = *c->o;
+static void check_one(struct child *c, int to) {
+  const double began = clock_now();
   struct texts texts = {0};
   if (!texts_open(&texts))
     return;
+  if (c->prepare != NULL && c->prepare(c, texts.file)) {
+    send_reply(to, &(struct child_head){.verdict = OUTCOME_VIOLATED, .status = 1}, &texts);
+    return;
+  }
+  struct options o = *c->o;
   o.messages = texts.file[CHILD_MESSAGES];
   o.value[OPTION_JSON] = o.value[OPTION_JUNIT] = (struct option_value){0};
-  const struct driver_request request = {.options = &o,
-                                         .client.terminal =
-                                             isatty(STDERR_FILENO) ? stderr : NULL,
-                                         .writes_trail = c->test_suffix == NULL,
-                                         .mode.test_suffix = c->test_suffix};
+  const struct driver_request request = {
+      .options = &o,
+      .client.terminal = c->prepare == NULL && isatty(STDERR_FILENO) ? stderr : NULL,
+      .writes_trail = c->prepare == NULL && c->test_suffix == NULL,
+      .mode.skips_shortening = c->skips_shortening,
+      .mode.test_suffix = c->test_suffix};
   clock_watch_signals();
   struct driver *d = driver_run(&request);
   if (d == NULL)
@@ -138,6 +144,9 @@ static void check_one(const struct child *c, int to) {
   if (o.value[OPTION_STATS].given)
     driver_print(d, stdout);
   fflush(stdout);
+  if (c->describe != NULL)
+    c->describe(c, d, texts.file);
+  head.elapsed = clock_now() - began;
   send_reply(to, &head, &texts);
   driver_close(d);
 }
@@ -233,28 +242,32 @@ static pid_t start_child(void) {
   return child;
 }
 
-bool child_run(struct child *c, struct arena *replies) {
+bool child_start(struct child *c, struct arena *unused) {
   int ends[2];
   if (pipe(ends) != 0)
     return false;
   fflush(NULL);
-  const pid_t child = start_child();
-  if (child == 0) {
+  c->pid = start_child();
+  c->reply = ends[0];
+  if (c->pid <= 0)
     close(ends[0]);
-    arena_close(replies);
+  if (c->pid == 0) {
+    arena_close(unused);
     budget_trim();
     check_one(c, ends[1]);
     _exit(0);
   }
   close(ends[1]);
-  if (child > 0)
-    await_reply(child, ends[0]);
-  const bool received = child > 0 && receive(replies, ends[0], c);
-  close(ends[0]);
-  const int status = child > 0 ? process_wait(child, NULL) : 0;
-  if (child > 0 && !received)
-    set_missing_reply(replies, c, status);
-  if (received && c->head.was_stopped)
+  return c->pid > 0;
+}
+
+void child_finish(struct child *c, struct arena *arena) {
+  await_reply(c->pid, c->reply);
+  const bool received = receive(arena, c->reply, c);
+  close(c->reply);
+  const int status = process_wait(c->pid, NULL);
+  if (!received)
+    set_missing_reply(arena, c, status);
+  if (c->head.was_stopped)
     clock_request_stop();
-  return child > 0;
 }

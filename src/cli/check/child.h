@@ -8,6 +8,8 @@
 #include "base/arena.h"
 #include "report/outcome.h"
 
+#include <sys/types.h>
+
 /* The texts that follow the header of a child's reply, in this order. CHILD_REMARKS are the
  * reasons why a pass is vacuous or ignores deadlocks, and CHILD_PROFILE is the profile with the
  * advice. */
@@ -21,6 +23,9 @@ enum child_text {
   CHILD_MESSAGES,
   CHILD_JSON,
   CHILD_JUNIT,
+  CHILD_PROPERTIES, /* this and the next two are written by the hooks of struct child */
+  CHILD_TRAIL,
+  CHILD_REPORT,
   CHILD_TEXTS
 };
 
@@ -34,9 +39,11 @@ struct child_head {
   struct number states;     /* `stored` as text, also beyond 64 bits */
   bool is_abstract;         /* some proof has not counted the model's states */
   uint64_t resident;
-  double seconds;
+  double seconds, elapsed; /* of the searches, and of all */
   uint64_t length[CHILD_TEXTS];
 };
+
+struct driver;
 
 struct child {
   const struct options *o; /* with the model as its only operand */
@@ -45,7 +52,14 @@ struct child {
   /* Only for `cairn test`: the options as the model lists them, the command that repeats the
    * check or NULL, and as in struct driver_mode. */
   const char *words, *command, *test_suffix;
-  bool wants_json;
+  bool wants_json, skips_shortening;
+  /* Hooks that run in the child before and after the check; or NULL. If the first returns true,
+   * it has found a violation itself. A child that has it shows no progress and writes no trail.
+   */
+  bool (*prepare)(struct child *, FILE *const *text);
+  void (*describe)(const struct child *, struct driver *, FILE *const *text);
+  pid_t pid;
+  int reply; /* becomes readable when the check is over */
   struct child_head head;
   const char *text[CHILD_TEXTS]; /* CHILD_JSON is valid only if it is wanted */
 };
@@ -55,10 +69,12 @@ struct children {
   uint32_t n, capacity;
 };
 
-/* Checks the model, and fills in `head` and `text`. With --stats, the whole report is printed.
- * A request to stop is passed on. False if no process could be started. The child closes its
- * copy of `replies`, so that earlier texts do not count against its budget. */
-bool child_run(struct child *, struct arena *replies);
+/* Starts the check. With --stats, the whole report is printed. False if no process could be
+ * started. The child closes its copy of `unused`, unless that is NULL, so that earlier replies
+ * do not count against its budget. */
+bool child_start(struct child *, struct arena *unused);
+/* Waits for the check, and fills in `head` and `text`. A request to stop is passed on. */
+void child_finish(struct child *, struct arena *);
 void child_show_messages(const struct child *);
 
 #endif

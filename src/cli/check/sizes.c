@@ -6,6 +6,7 @@
  */
 #include "cli/check/sizes.h"
 
+#include "report/format/json.h"
 #include "report/format/number.h"
 
 #include "base/system/sort.h"
@@ -63,6 +64,23 @@ static const char *read_values(struct arena *arena, const char *text, struct siz
   return NULL;
 }
 
+/* Reads words, separated by commas, and drops repeated ones. Returns what is wrong, or NULL. */
+static const char *read_words(struct arena *arena, const char *text, struct sizes_macro *m) {
+  m->word = ARENA_ARRAY(arena, strlen(text) + 1, const char *);
+  for (char *rest = arena_text(arena, text, strlen(text)), *word;
+       (word = strsep(&rest, ",")) != NULL;) {
+    uint32_t i = 0;
+    if (*word == '\0' || strstr(word, "..") != NULL || strpbrk(word, " \t\r\n") != NULL)
+      return "write a range of integers, as in N=2..6, or a list without blanks, as in "
+             "LOCK=ticket,mcs";
+    while (i < m->n && strcmp(m->word[i], word) != 0)
+      i++;
+    m->word[i] = word;
+    m->n += i == m->n;
+  }
+  return NULL;
+}
+
 static bool is_defined(const struct options *o, const char *name) {
   uint32_t cursor = 0;
   for (const char *text; (text = options_next(o, OPTION_DEFINE, &cursor)) != NULL;)
@@ -84,8 +102,11 @@ static const char *read_macro(struct sizes *s, const struct options *o, const ch
   for (const struct sizes_macro *other = s->macro; other < m; other++)
     if (strcmp(other->name, m->name) == 0)
       return "this macro is varied already: give all its values in one list";
-  return is_defined(o, m->name) ? "-D defines this macro too: leave one out"
-                                : read_values(s->arena, text + length + 1, m);
+  if (is_defined(o, m->name))
+    return "-D defines this macro too: leave one out";
+  text += length + 1;
+  return (text[strspn(text, "0123456789-.,")] == '\0' ? read_values : read_words)(s->arena,
+                                                                                  text, m);
 }
 
 static int compare_sizes(const void *a, const void *b) {
@@ -131,6 +152,8 @@ static int64_t value_of(const struct sizes_macro *m, uint32_t rank) {
 
 static const char *definition(const struct sizes *s, const struct sizes_size *size,
                               uint32_t i) {
+  if (s->macro[i].word != NULL)
+    return arena_printf(s->arena, "%s=%s", s->macro[i].name, s->macro[i].word[size->rank[i]]);
   return arena_printf(s->arena, "%s=%lld", s->macro[i].name,
                       (long long)value_of(&s->macro[i], size->rank[i]));
 }
@@ -241,7 +264,8 @@ static bool estimate(const struct sizes *s, const struct child *child, uint32_t 
   for (uint32_t i = 0; i < s->n_macros; i++) {
     e->size = s->size[n < s->n ? n : n - 1];
     e->size.rank[i] += n == s->n;
-    if (extrapolate(point, list_points(s, child, n, e->size, i, point),
+    if (s->macro[i].word == NULL &&
+        extrapolate(point, list_points(s, child, n, e->size, i, point),
                     (double)value_of(&s->macro[i], e->size.rank[i]), e))
       return true;
   }
@@ -266,13 +290,21 @@ void sizes_print_estimate(const struct sizes *s, const struct child *child, uint
 
 void sizes_write(const struct sizes *s, const struct child *child, uint32_t n, FILE *out) {
   struct estimate e;
-  fputs("  \"sizes\": [", out);
+  struct json json;
+  fputs("  \"sizes\": ", out);
+  json_begin(&json, out);
+  json_open_array(&json, NULL, true);
   for (uint32_t i = 0; i < n; i++)
-    fprintf(out, "%s\"%s\"", i > 0 ? ", " : "", sizes_label(s, i));
-  fputs("],\n  \"next\": ", out);
-  if (estimate(s, child, n, &e))
-    fprintf(out, "{\"size\": \"%s\", \"states\": %.0f, \"seconds\": %.3f, \"memory\": %.0f},\n",
-            label_of(s, &e.size), e.states, e.seconds, e.bytes);
-  else
+    json_put_string(&json, NULL, sizes_label(s, i));
+  json_close_array(&json);
+  fputs(",\n  \"next\": ", out);
+  if (!estimate(s, child, n, &e)) {
     fputs("null,\n", out);
+    return;
+  }
+  fputs("{\"size\": ", out);
+  json_begin(&json, out);
+  json_put_string(&json, NULL, label_of(s, &e.size));
+  fprintf(out, ", \"states\": %.0f, \"seconds\": %.3f, \"memory\": %.0f},\n", e.states,
+          e.seconds, e.bytes);
 }

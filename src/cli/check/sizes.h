@@ -15,7 +15,8 @@ struct sizes {
   uint32_t n_macros, n;
   struct sizes_macro {
     const char *name;
-    int64_t *at; /* its values, ascending */
+    int64_t *at;       /* its values, ascending; or NULL, if they are */
+    const char **word; /* these words */
     uint32_t n, capacity;
   } macro[SIZES_MAX_MACROS];
   struct sizes_size {

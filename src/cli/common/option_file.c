@@ -16,6 +16,10 @@ bool write_option_file(struct loaded *l, enum option option, const struct outfil
     return loaded_fail(l, 2, "%s", why);
   if (!outfile_open(&out, path))
     return loaded_fail(l, 2, "--%s %s: %s", name, path, strerror(errno));
+  if (write == NULL) {
+    outfile_abandon(&out);
+    return true;
+  }
   write(context, out.file);
   if (out.file != stdout && !outfile_commit(&out))
     return loaded_fail(l, 3, "--%s %s: %s", name, path, strerror(errno));

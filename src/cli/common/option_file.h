@@ -9,7 +9,8 @@
 /* Opens the file, calls `write` and commits the file; "-" is standard output. Never overwrites
  * an input of this run, nor a file of another kind without --force (target.h). False after an
  * error, which has been reported; the exit status is then 2 if the file is refused or cannot be
- * opened, and 3 if writing it failed. */
+ * opened, and 3 if writing it failed. Without `write`, it only tests that the file can be
+ * opened. */
 bool write_option_file(struct loaded *, enum option, const struct outfile_kind *,
                        void (*write)(void *context, FILE *), void *context);
 

@@ -96,7 +96,7 @@ static const struct {
   const char *title, *names;
 } groups[] = {
     {"Properties",
-     " claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous "},
+     " claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous vary-all "},
     {"Output", " trail all-trails junit stats profile warn diagnostics force color help "},
     {"Limits and long runs",
      " threads mpi disk disk-folder checkpoint resume max-states max-depth max-visits "},
@@ -158,6 +158,10 @@ void options_help(enum command command, bool all, FILE *out) {
     if (command == COMMAND_CHECK)
       fputs("Example: cairn check models/lock.pml -D FIXED --ltl '[] (inside <= 1)'\n"
             "Exit: 0 verified, 1 violated, 2 usage or model error, 3 inconclusive\n",
+            out);
+    if (command == COMMAND_MUTATE)
+      fputs("A comment on its line accepts a change: /* cairn mutate: accept */\n"
+            "Exit: 0 none unnoticed, 1 unnoticed, 2 wrong or violated model, 3 undecided\n",
             out);
     if (command == COMMAND_TEST)
       fputs("A check is a comment such as /* cairn test: -D BROKEN --expect violated */\n"

@@ -432,6 +432,13 @@ bool open_trail_or_show(struct open_trail *s, struct loaded *loaded, const char 
   return open_all(s);
 }
 
+bool open_trail_follow(struct open_trail *s, struct loaded *loaded,
+                       const struct trailfile *file) {
+  *s = (struct open_trail){
+      .loaded = loaded, .path = file->model, .file = *file, .is_edited = true};
+  return follow_claims(s, &(struct adoption){s, NULL});
+}
+
 void open_trail_close(struct open_trail *s) {
   ts_product_close(s->product);
   paths_close(s->guided);

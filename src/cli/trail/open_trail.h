@@ -38,6 +38,10 @@ bool open_trail(struct open_trail *, struct loaded *, const char *path);
  * remain possible, and the reason, to standard output. */
 bool open_trail_or_show(struct open_trail *, struct loaded *, const char *path);
 
+/* Seeks a run with the statements and the error of a trail, in another model that is already
+ * compiled. True if there is one; it is then in `file`. */
+bool open_trail_follow(struct open_trail *, struct loaded *, const struct trailfile *);
+
 /* Call this before loaded_close(), also after a failure. A zeroed struct may be closed. */
 void open_trail_close(struct open_trail *);
 

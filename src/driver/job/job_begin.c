@@ -154,7 +154,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
     search->fairness = methods.fairness;
   }
   /* A cycle that will be searched for again is not worth shortening. */
-  search->as_found |= a->drops_fairness || a->uses_closure;
+  search->as_found |= a->drops_fairness || a->uses_closure || plan->mode.skips_shortening;
   if (a->stage == PLAN_PROBE)
     stages_make_probe(search, request->siblings,
                       request->is_short ? task->effort.short_probes << 16

@@ -131,7 +131,10 @@ static enum native_compiler compiler_of(const struct options *o) {
 }
 
 size_t loaded_single_size(const char *text) {
-  const size_t length = strcspn(text, ".,"), name = strcspn(text, "=") + 1;
+  const size_t name = strcspn(text, "=") + 1;
+  size_t length = 0;
+  while (text[length] != '\0' && text[length] != ',' && strncmp(text + length, "..", 2) != 0)
+    length++;
   const char *at = text + length;
   while (name < length && (*at == ',' || strncmp(at, "..", 2) == 0)) {
     at += *at == ',' ? 1 : 2;

@@ -25,8 +25,7 @@ static uint64_t count_cpus(void) {
   return n > 0 && *end == '\0' ? (uint64_t)n : machine_cpus("");
 }
 
-/* One thread per CPU, as far as the memory budget allows. */
-static uint32_t count_automatic(const struct budget *budget) {
+uint32_t threads_automatic(const struct budget *budget) {
   const uint64_t max = options_entry(OPTION_THREADS)->high, cpus = count_cpus();
   uint64_t n = budget_limit(budget) / WORKER_BYTES;
   n = n < cpus ? n : cpus;
@@ -56,7 +55,7 @@ void threads_choose(struct plan *p) {
   t->are_wanted = asked->given ? asked->number != 1 : p->is_automatic;
   t->n = t->is_automatic ? 1 : (uint32_t)asked->number;
   if (t->is_automatic && (t->are_wanted || v[OPTION_RESUME].given))
-    t->n = count_automatic(p->loaded->budget);
+    t->n = threads_automatic(p->loaded->budget);
   t->is_swarm = v[OPTION_RUNS].number > 1 && asked->given && t->are_wanted && allows_swarm(p);
 }
 

@@ -4,6 +4,8 @@
 
 #include "driver/plan/plan.h"
 
+/* One thread per CPU, as far as the memory budget allows. */
+uint32_t threads_automatic(const struct budget *);
 /* Sets plan->threads. Call it after the model is compiled and before plan_choose(). */
 void threads_choose(struct plan *);
 /* The partitions of a task's main search; 0: it is sequential. */

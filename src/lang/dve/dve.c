@@ -22,6 +22,8 @@ static struct ir_model *parse(struct arena *arena, struct diag *diag,
   struct ir_model *model = dve_lower_file(arena, diag, source, file, options);
   if (model != NULL)
     model->hash = XXH3_64bits(source->text, source->length);
+  if (model != NULL && options != NULL && options->mutations != NULL)
+    dve_mutate(file, model, options->mutations);
   return model;
 }
 

@@ -128,4 +128,9 @@ void dve_check_handshakes(struct dve_lower *);
 struct ir_model *dve_lower_file(struct arena *, struct diag *, const struct source *,
                                 const struct dve_file *, const struct language_options *);
 
+/* ---- mutate.c ---- */
+
+struct mutations;
+void dve_mutate(const struct dve_file *, const struct ir_model *, struct mutations *);
+
 #endif

@@ -131,6 +131,7 @@ static void lower_effects(struct dve_lower *l, const struct dve_assignments *lis
 static void lower_edge(struct dve_lower *l, const struct dve_transition *t,
                        struct ir_edge *edge) {
   edge->span = t->span;
+  edge->token = t->span.begin;
   l->failed = false;
   (void)(find_location(l, t->from, &edge->from) && find_location(l, t->to, &edge->to));
   l->location = edge->from;

@@ -138,8 +138,12 @@ static bool parse_section(struct dve_parser *p, struct dve_process *process) {
   switch (p->token.kind) {
   case DVE_STATE:
     return parse_state_list(p, &process->states);
-  case DVE_COMMIT:
-    return parse_state_list(p, &process->commits);
+  case DVE_COMMIT: {
+    const uint32_t begin = p->token.begin;
+    const bool ok = parse_state_list(p, &process->commits);
+    process->commit_span = dve_span_from(p, begin);
+    return ok;
+  }
   case DVE_INIT:
     return parse_init(p, process);
   case DVE_ACCEPT:

@@ -8,8 +8,10 @@
 
 /* guard = "guard" expr {"," expr} ";" */
 static bool parse_guard(struct dve_parser *p, struct dve_transition *t) {
+  const uint32_t begin = p->token.begin;
   if (!dve_parse_exprs(p, &t->guard))
     return false;
+  t->guard_span = dve_span_from(p, begin);
   if (dve_at(p, DVE_ASSIGN)) {
     if (DVE_PARSE_ERROR(p, dve_token_span(p), "'=' assigns, and a guard only compares"))
       diag_hint(p->diag, "did you mean '=='?");
@@ -87,9 +89,11 @@ static bool parse_assignment(struct dve_parser *p, struct dve_assignments *list)
     return false;
   if (!dve_take(p, DVE_ASSIGN))
     return report_missing_assign(p);
+  const uint32_t value = p->token.begin;
   a.value = dve_parse_expr(p);
   if (a.value == NULL)
     return false;
+  a.value_span = dve_span_from(p, value);
   a.span = dve_span_from(p, begin);
   *ARENA_PUSH(p->arena, list) = a;
   return true;
@@ -124,6 +128,7 @@ static bool parse_part(struct dve_parser *p, struct dve_transition *t) {
     repeated = t->effects.n > 0;
     dve_advance(p);
     ok = parse_effect(p, t);
+    t->effect_span = dve_span_from(p, begin);
     break;
   default:
     return dve_unexpected(p, "'guard', 'sync', 'effect' or '}'");
@@ -141,6 +146,7 @@ static bool parse_part(struct dve_parser *p, struct dve_transition *t) {
  * '}'.
  */
 static bool parse_body(struct dve_parser *p, struct dve_transition *t) {
+  t->body_span = dve_token_span(p);
   if (!dve_expect(p, DVE_OPEN_BLOCK, "after the states of the transition"))
     return false;
   while (!dve_at(p, DVE_CLOSE_BLOCK) && !dve_at(p, DVE_END) && !dve_at_section(p)) {
@@ -172,6 +178,7 @@ static bool parse_transition(struct dve_parser *p, struct dve_transitions *list)
       !dve_expect_name(p, "the state where the transition leads", &t.to) || !parse_body(p, &t))
     return false;
   t.span = dve_span_from(p, begin);
+  t.body_span.end = t.span.end;
   *ARENA_PUSH(p->arena, list) = t;
   return true;
 }

@@ -123,7 +123,7 @@ struct dve_assertions {
 };
 
 struct dve_assignment {
-  struct span span;
+  struct span span, value_span;
   struct dve_expr *target, *value;
 };
 
@@ -134,7 +134,8 @@ struct dve_assignments {
 
 struct dve_transition {
   struct span span, from, to;
-  struct dve_exprs guard; /* all must hold */
+  struct span body_span, guard_span, effect_span; /* only the guard lacks its keyword and ";" */
+  struct dve_exprs guard;                         /* all must hold */
   enum ir_sync sync;
   struct span sync_span, channel;
   struct dve_exprs values;
@@ -170,7 +171,8 @@ struct dve_process {
   struct span name;
   struct dve_variables variables;
   struct dve_names_list states, commits;
-  struct span init; /* empty: none */
+  struct span commit_span; /* the whole section */
+  struct span init;        /* empty: none */
   struct dve_acceptance acceptance;
   struct dve_assertions assertions;
   struct dve_transitions transitions;

@@ -6,6 +6,7 @@
 
 #include "lang/lang.h"
 #include "lang/promela/index/index.h"
+#include "lang/promela/mutate.h"
 #include "lang/promela/varied.h"
 
 #include <string.h>
@@ -156,6 +157,23 @@ static const char *later_texts(struct arena *arena, const struct language_option
   return join_texts(arena, text, o->goal, o->n_goals);
 }
 
+/* The command line is expanded behind the model, to see which macros its properties use. */
+static void list_mutations(struct promela_parser *p, struct promela_pp_options options,
+                           struct mutations *out) {
+  const struct source *later =
+      source_make(p->arena, "", options.later, (uint32_t)strlen(options.later));
+  struct promela_tokens all = {0};
+  struct arena *tokens;
+  options.appended = &later;
+  options.n_appended = 1;
+  options.macros = NULL;
+  promela_preprocess(p->tree, diag_open(p->tree), p->model->source, options, &all, &tokens);
+  for (; all.n > 0 && all.at->position.span.source != later; all.n--)
+    all.at++;
+  promela_mutate(p, &all, out);
+  arena_close(tokens);
+}
+
 /* The claim files of the options are read after the model. Statements and expressions go into
  * an arena of their own (`tree`), which can be freed early. */
 struct promela_model *promela_read(struct arena *arena, struct diag *diag,
@@ -177,9 +195,12 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
     if (appended[i] == NULL)
       return NULL;
   }
+  if (options->mutations != NULL)
+    promela_mutate_prepare(p);
   const struct promela_pp_options pp_options = {.define = options->define,
                                                 .n_defines = options->n_defines,
                                                 .n_fixed = options->n_fixed,
+                                                .origins = p->origins,
                                                 .later = later_texts(model->tree, options),
                                                 .macros = &model->macros,
                                                 .folder = options->include,
@@ -190,6 +211,8 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   struct arena *tokens;
   const bool ok =
       promela_preprocess(arena, diag, source, pp_options, &p->text, &tokens) && parse_model(p);
+  if (ok && options->mutations != NULL)
+    list_mutations(p, pp_options, options->mutations);
   if (ok && options->keeps_text)
     model->preprocessed = promela_join(arena, p->text.at, p->text.n - 1, true);
   arena_close(tokens);

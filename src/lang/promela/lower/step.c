@@ -259,6 +259,7 @@ static void describe(struct promela_lower *l, const struct flow_node *node,
                      struct ir_edge *edge) {
   const struct promela_stmt *stmt = node->stmt;
   edge->span = stmt->span;
+  edge->token = stmt->first_token;
   edge->role = (uint8_t)role_of(node);
   edge->n_entered = node->n_entered;
   edge->has_arguments = stmt->has_arguments;

@@ -9,6 +9,7 @@ static struct promela_stmt *new_stmt(struct arena *arena, enum promela_stmt_kind
   if (like != NULL) {
     s->span = like->span;
     s->call = like->call;
+    s->first_token = like->first_token;
     s->whole = like->whole;
     s->display.shown = like->display.shown;
     s->code = like->code;

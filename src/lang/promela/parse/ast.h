@@ -131,6 +131,8 @@ struct promela_stmt {
   const struct promela_loop_head *head; /* FOR, FOR_IN, SELECT */
   struct promela_label_list labels;     /* its labels, in order */
 
+  uint32_t first_token, end_token; /* among those that the parser consumes; without labels */
+
   bool sorted, random, peek; /* SEND, RECEIVE */
   bool has_literal_bounds;   /* SELECT: both bounds are literals, outside inlines */
   bool has_arguments; /* `display` is the span's text with inline arguments substituted */

@@ -128,6 +128,8 @@ struct promela_parser {
   uint32_t depth;                           /* nesting of sequences and expressions */
   void (*observe)(struct promela_parser *); /* called before a token is consumed; or NULL */
   void *observer;
+  uint32_t n_consumed;
+  struct arena *origins; /* as in promela_pp_options */
 
   /* names.c */
   struct {

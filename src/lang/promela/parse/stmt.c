@@ -235,6 +235,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
     return NULL;
   p->log.n = 0;
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_EXPR);
+  const uint32_t first = p->n_consumed;
   bool ok = true;
   if (labels.n > 0 && (at_separator(p) || at_end_of_sequence(p))) {
     make_skip(p, stmt, labels.at[0].position);
@@ -243,6 +244,10 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
     ok = stmt != NULL;
   } else {
     ok = parse_kind(p, stmt);
+  }
+  if (ok) {
+    stmt->first_token = first;
+    stmt->end_token = p->n_consumed;
   }
   p->depth--;
   p->has_statements = true;
@@ -308,6 +313,7 @@ static struct promela_stmt *parse_exclusive(struct promela_parser *p) {
  * starts, and needs no step. */
 static struct promela_stmt *parse_declare(struct promela_parser *p) {
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_DECLARE);
+  stmt->first_token = p->n_consumed;
   stmt->at_start = !p->has_statements && p->depth == 0;
   if (!promela_parse_declaration(p, PROMELA_DECL_LOCAL, NULL, &stmt->variables))
     return NULL;

@@ -6,6 +6,7 @@
  * context. Every copied token is counted, so that exponentially growing macros cause an error
  * rather than exhaust memory.
  */
+#include "lang/promela/text/origin.h"
 #include "lang/promela/text/preprocess.h"
 
 #include <string.h>
@@ -110,6 +111,7 @@ static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
     if (depth == 0 &&
         (token.kind == PROMELA_T_RPAREN || (token.kind == PROMELA_T_COMMA && !is_varargs))) {
       extend_span(use, &token);
+      pp->terminator = token;
       return token.kind;
     }
     depth += token.kind == PROMELA_T_LPAREN;
@@ -177,6 +179,7 @@ static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *ma
   struct promela_tokens out = {0};
   if (macro->is_function && !read_arguments(pp, macro, use, &arguments))
     return false;
+  const struct promela_token last = macro->is_function ? pp->terminator : *use;
   promela_pp_substitute(pp, macro, &arguments, use, &out);
   release_arguments(pp, macro, &arguments);
   if (pp->failed || !count_work(pp, out.n + 1, use))
@@ -184,6 +187,8 @@ static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *ma
   if (out.n > 0) {
     out.at[0].space = use->space;
     out.at[0].newline = use->newline;
+    origin_inherit(pp->options.origins, &out.at[0], use, ORIGIN_BEGIN);
+    origin_inherit(pp->options.origins, &out.at[out.n - 1], &last, ORIGIN_END);
   }
   push(pp, out.at, out.n, macro, false);
   pp->contexts.at[pp->contexts.n - 1].owned = out.at;

@@ -3,6 +3,7 @@
  * Following C17, 6.10.3.1 to 6.10.3.3, a parameter next to # or ## is replaced by its argument
  * as written, and any other by the expanded argument.
  */
+#include "lang/promela/text/origin.h"
 #include "lang/promela/text/preprocess.h"
 
 #include <ctype.h>
@@ -134,6 +135,14 @@ static void add(struct builder *b, const struct promela_token *token, bool is_ar
   copy->newline = copy->on_later_line = false;
 }
 
+/* Gives the last token of the result a side of this one of the body. */
+static void inherit(const struct builder *b, const struct promela_token *token,
+                    enum origin_side side) {
+  if (b->pp->options.origins != NULL)
+    origin_inherit(b->pp->options.origins, &b->out->at[b->out->n - 1],
+                   &(struct promela_token){.position.spelled = token->position.span}, side);
+}
+
 /* Appends the tokens that replace `token` of the body. An empty operand of ## leaves the other
  * operand available to the next ##. */
 static void append(struct builder *b, const struct promela_token *token,
@@ -153,9 +162,13 @@ static void append(struct builder *b, const struct promela_token *token,
   }
   for (; k < n; k++) {
     add(b, &list[k], is_argument);
-    if (k == 0)
+    if (k == 0) {
       b->out->at[b->out->n - 1].space = b->space;
+      inherit(b, token, ORIGIN_BEGIN);
+    }
   }
+  if (n > 0)
+    inherit(b, token, ORIGIN_END);
   b->space &= n == 0;
 }
 

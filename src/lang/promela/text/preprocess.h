@@ -56,7 +56,8 @@ struct promela_preprocessor {
                  struct promela_tokens *out);
   struct promela_pp_options options; /* `appended` shrinks as its files are entered */
   bool failed;
-  bool args_span_lines; /* a macro's arguments ended on a later line than its name */
+  bool args_span_lines;            /* a macro's arguments ended on a later line than its name */
+  struct promela_token terminator; /* of the last argument that was read */
   uint32_t work, depth, n_opened;
   uint32_t counter; /* next value of __COUNTER__ */
   struct {

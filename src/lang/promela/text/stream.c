@@ -9,6 +9,7 @@
 
 #include "ir/ir.h"
 #include "lang/promela/parse/remark.h"
+#include "lang/promela/text/origin.h"
 
 #include <string.h>
 
@@ -81,6 +82,20 @@ static struct promela_token end_token(const struct promela_parser *p) {
   return token;
 }
 
+/* Adapts a token of an argument to the parameter, which the frame below has just read. */
+static void replace_parameter(const struct promela_parser *p, struct promela_frame *top,
+                              struct promela_token *token) {
+  token->replaces = top->replaces;
+  if (top->is_first) {
+    token->newline = top->first_newline;
+    token->space = top->first_space;
+    top->is_first = false;
+    origin_inherit(p->origins, token, top[-1].at - 1, ORIGIN_BEGIN);
+  }
+  if (top->at == top->end)
+    origin_inherit(p->origins, token, top[-1].at - 1, ORIGIN_END);
+}
+
 /* The next token of the innermost frame, with parameters replaced and keywords classified. */
 static struct promela_token read_token(struct promela_parser *p) {
   while (!p->stopped) {
@@ -95,12 +110,7 @@ static struct promela_token read_token(struct promela_parser *p) {
     if (top->call != NULL)
       token.position.call = top->call;
     if (top->replaces != NULL)
-      token.replaces = top->replaces;
-    if (top->is_first) {
-      token.newline = top->first_newline;
-      token.space = top->first_space;
-      top->is_first = false;
-    }
+      replace_parameter(p, top, &token);
     /* Inlines that each call the next one twice grow exponentially, so a limit on the depth is
      * not enough. */
     if (++p->n_read > PROMELA_MAX_TOKENS) {
@@ -313,6 +323,7 @@ void promela_advance(struct promela_parser *p) {
       p->last_place = promela_place(&p->token);
     if (p->observe != NULL)
       p->observe(p);
+    p->n_consumed++;
     *ARENA_PUSH(p->arena, &p->log) = p->token;
   }
   if (p->has_ahead) {

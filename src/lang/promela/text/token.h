@@ -160,11 +160,12 @@ struct promela_token {
   struct span use;
   /* In an argument of an inline: the parameter that it replaces. */
   const struct promela_parameter *replaces;
-  bool space, newline; /* preceded by white space; by a line end */
-  bool on_later_line;  /* like `newline`, but counts line ends in comments and splices too */
-  bool no_expand;      /* a macro name that must not be expanded again */
-  bool joins_line;     /* a line end before it implies no semicolon */
-  bool implied;        /* an inserted semicolon */
+  const struct promela_origin *origin; /* see origin.h; or NULL */
+  bool space, newline;                 /* preceded by white space; by a line end */
+  bool on_later_line; /* like `newline`, but counts line ends in comments and splices too */
+  bool no_expand;     /* a macro name that must not be expanded again */
+  bool joins_line;    /* a line end before it implies no semicolon */
+  bool implied;       /* an inserted semicolon */
 };
 
 /* Where a token stands in the body that is being read. */
@@ -226,6 +227,7 @@ struct promela_pp_options {  /* what the command line adds to the text */
   bool reads_input; /* `chan STDIN` gets a buffer, which the simulator fills */
   void (*defined)(void *context, const struct promela_macro *); /* or NULL */
   void *context;
+  struct arena *origins; /* for those of the tokens (origin.h); NULL: they are not kept */
 };
 
 /* Runs the preprocessor; returns false after an error. The last token is PROMELA_T_END. The

@@ -1,0 +1,154 @@
+/* checks.c - what the child processes of `cairn mutate` do beside a check. See campaign.h.
+ *
+ * A counterexample to one mutant often fits another. It is followed by the names of its
+ * statements and validated in the new mutant, like a trail after an edit, so a replay is as
+ * good as a search.
+ */
+#include "cli/mutate/campaign.h"
+
+#include "cli/trail/open_trail.h"
+#include "driver/driver.h"
+#include "options/errors.h"
+
+enum {
+  MAX_EVENTS = 1000
+}; /* a longer counterexample takes too long to replay, and seldom fits */
+
+/* ---- the names of properties ---- */
+
+static void put_line(const char *prefix, const char *text, FILE *out) {
+  fputs(prefix, out);
+  fail_print_clean(out, text);
+  fputc('\n', out);
+}
+
+static void put_assertion(struct ts_position at, FILE *out) {
+  fputs("assertion at ", out);
+  fail_print_clean(out, at.file == NULL ? "?" : at.file);
+  fprintf(out, ":%u\n", at.line);
+}
+
+static void put_property(const struct ts_property *p, FILE *out) {
+  if (search_property_error(p) == SEARCH_ASSERTION)
+    put_assertion(p->position, out);
+  else
+    put_line("invariant ", p->text, out);
+}
+
+/* `shape` is that of the model or of a product, whose own faults and properties come last. */
+static void put_violated(const struct ts_shape *model, const struct ts_shape *shape,
+                         const struct search_error *e, FILE *out) {
+  const bool is_of_state = e->kind == SEARCH_ASSERTION || e->kind == SEARCH_INVARIANT;
+  if (e->kind == SEARCH_DEADLOCK || e->kind == SEARCH_INVALID_END)
+    fputs("deadlocks\n", out);
+  else if (e->kind == SEARCH_ASSERTION && e->in_last_event && e->index < model->n_faults)
+    put_assertion(model->fault[e->index].position, out);
+  else if (is_of_state && !e->in_last_event && e->index < model->n_properties)
+    put_property(&model->property[e->index], out);
+  else if (shape->product_of == NULL || e->kind == SEARCH_MODEL_ERROR ||
+           e->kind == SEARCH_EXCLUSIVE)
+    fputs("model errors\n", out);
+  else
+    put_line("", shape->product_of->description, out);
+}
+
+static const struct ts_shape *model_of(const struct outcome *outcome) {
+  return outcome->system != NULL ? outcome->system : outcome->shape;
+}
+
+void campaign_describe_model(const struct child *child, struct driver *d, FILE *const *text) {
+  const struct outcome *outcome = driver_result(d)->outcome;
+  const struct ts_shape *shape = model_of(outcome);
+  FILE *out = text[CHILD_PROPERTIES];
+  (void)child;
+  if (outcome->verdict != OUTCOME_VERIFIED) {
+    driver_print(d, text[CHILD_REPORT]);
+    return;
+  }
+  for (uint32_t i = 0; i < shape->n_faults; i++)
+    if (shape->fault[i].is_assertion)
+      put_assertion(shape->fault[i].position, out);
+  for (uint32_t i = 0; i < shape->n_properties; i++)
+    put_property(&shape->property[i], out);
+  for (uint32_t i = 0; i < outcome->n_claims; i++)
+    if (outcome->claim[i].name != NULL)
+      put_line("", outcome->claim[i].description, out);
+  if (outcome->ends_are_errors)
+    fputs("deadlocks\n", out);
+}
+
+/* ---- counterexamples ---- */
+
+static void put_trail(const struct outcome *outcome, FILE *out) {
+  const struct claim *claim = outcome->shape->product_of;
+  struct trailfile trail = {.model = "mutant",
+                            .shape = outcome->shape,
+                            .claim = claim == NULL ? NULL : claim->name,
+                            .is_generalised = claim != NULL && claim->is_generalised,
+                            .fairness = outcome_fairness(outcome),
+                            .error = outcome->result->error};
+  struct arena *arena = arena_open(outcome->budget, BUDGET_OTHER);
+  if (arena == NULL)
+    return;
+  trail.statements = statements_list(outcome->replayed, &trail.error.trail, arena);
+  if (trail.statements.first != NULL)
+    trailfile_write(out, &trail);
+  arena_close(arena);
+}
+
+void mutant_describe(const struct child *child, struct driver *d, FILE *const *text) {
+  const struct outcome *outcome = driver_result(d)->outcome;
+  if (!child->skips_shortening)
+    driver_print(d, text[CHILD_REPORT]);
+  if (outcome->verdict != OUTCOME_VIOLATED)
+    return;
+  put_violated(model_of(outcome), outcome->shape, &outcome->result->error,
+               text[CHILD_PROPERTIES]);
+  if (outcome->replayed != NULL && outcome->result->error.trail.n_events <= MAX_EVENTS)
+    put_trail(outcome, text[CHILD_TRAIL]);
+}
+
+/* The latest come first, since neighbouring changes tend to fail alike. */
+static bool replay_all(const struct campaign *c, struct loaded *l, FILE *out) {
+  uint32_t n = 0;
+  const char *const *invariant = loaded_invariants(l, l->o, &n);
+  if (!loaded_parse(l, invariant, n) || !loaded_compile(l, l->o, false))
+    return false;
+  for (uint32_t i = 1; i <= c->n_trails && i <= CAMPAIGN_TRAILS; i++) {
+    struct open_trail run;
+    const bool fits =
+        open_trail_follow(&run, l, &c->trail[(c->n_trails - i) % CAMPAIGN_TRAILS]);
+    if (fits)
+      put_violated(l->ts->shape, run.ts->shape, &run.file.error, out);
+    open_trail_close(&run);
+    if (fits)
+      return true;
+  }
+  return false;
+}
+
+/* Any failure leaves the mutant to the search. */
+static bool replay(const struct campaign *c, struct options o, FILE *const *text) {
+  struct loaded *l = ARENA_NEW(c->loaded.arena, struct loaded);
+  volatile bool fits = false;
+  jmp_buf on_exhausted;
+  o.messages = text[CHILD_MESSAGES];
+  o.value[OPTION_COMPILER].number = OPTIONS_NO_COMPILER;
+  if (loaded_start(l, &o)) {
+    arena_guard_fallback(l->arena, &on_exhausted);
+    if (setjmp(on_exhausted) == 0)
+      fits = replay_all(c, l, text[CHILD_PROPERTIES]);
+  }
+  loaded_close(l);
+  return fits;
+}
+
+bool mutant_prepare(struct child *child, FILE *const *text) {
+  struct mutant_check *check = (struct mutant_check *)child;
+  const struct campaign *c = check->campaign;
+  const struct mutation *m = check->mutant->change;
+  campaign_give_files(c, &check->options, check->detects ? m->subject : m->span,
+                      check->detects ? m->detector : m->text);
+  return !check->detects && c->n_trails > 0 && !loaded_runs_c(&c->loaded) &&
+         replay(c, check->options, text);
+}

@@ -1,0 +1,212 @@
+/* rounds.c - shares the cores, the time and the memory among the mutants. See campaign.h.
+ *
+ * A mutant may have far more states than the model, so each gets a bounded time, and those that
+ * exceed it get more in later rounds. One that runs out of its part of the memory is tried once
+ * more, alone.
+ */
+#include "cli/mutate/campaign.h"
+
+#include "driver/plan/threads.h"
+
+#include "base/clock.h"
+#include "base/terminal.h"
+
+#include <math.h>
+#include <poll.h>
+#include <string.h>
+
+enum {
+  GROWTH = 4, /* of the time: from the model's to the first round's, and to each next one's */
+  MIN_SECONDS = 1, /* for a mutant in the first round */
+  RETRY_SECONDS =
+      20, /* without --time, all later rounds get this much more than the first took */
+  FIRST_STATES =
+      4000, /* --plan-after: a mutant needs neither exact counts nor a shortest trail */
+  POLL_MILLISECONDS = 100
+};
+
+struct rounds {
+  struct campaign *c;
+  struct mutant_check *check;
+  struct pollfd *reply;
+  uint32_t cores, width, running; /* `width` checks may run at once */
+  uint64_t memory;                /* for all of them */
+  double share;                   /* seconds for each */
+  double spent, allowed;          /* sums of the seconds of all checks */
+  bool has_failed;
+};
+
+static double seconds_left(const struct rounds *r) {
+  const struct option_value *v = r->c->o->value;
+  if (r->has_failed || clock_stop_requested() ||
+      (v[OPTION_FAIL_FAST].given && campaign_count(r->c, MUTANT_UNNOTICED) > 0))
+    return 0;
+  if (v[OPTION_TIME].seconds <= 0)
+    return r->allowed - r->spent;
+  return v[OPTION_TIME].seconds - (clock_counts_work() ? r->spent : clock_now() - r->c->began);
+}
+
+static void set_options(const struct rounds *r, struct options *o) {
+  struct option_value *v = o->value;
+  *o = r->c->checking;
+  v[OPTION_TRAIL] = v[OPTION_FAIL_VACUOUS] = (struct option_value){0};
+  v[OPTION_FAIL_FAST].given = true;
+  v[OPTION_WARN].number =
+      OPTIONS_WARN_NO_SPIN | OPTIONS_WARN_NO_VACUITY | OPTIONS_WARN_NO_SUSPECT;
+  v[OPTION_TIME] = (struct option_value){true, "", .seconds = fmin(r->share, seconds_left(r))};
+  v[OPTION_MEMORY].number = r->memory / r->width;
+  if (v[OPTION_DISK].given)
+    v[OPTION_DISK].number /= r->width;
+  if (r->width > 1)
+    v[OPTION_THREADS] = (struct option_value){true, "1", .number = 1};
+  if (!v[OPTION_PLAN_AFTER].given && !r->c->o->value[OPTION_MUTANT].given)
+    v[OPTION_PLAN_AFTER].number = FIRST_STATES;
+}
+
+/* False if there is no time for it, or no process. */
+static bool start(struct rounds *r, struct mutant_check *k, struct mutant *m, bool detects) {
+  *k = (struct mutant_check){.campaign = r->c, .mutant = m, .detects = detects};
+  set_options(r, &k->options);
+  k->child =
+      (struct child){.o = &k->options,
+                     .title = "",
+                     .label = "",
+                     .prepare = mutant_prepare,
+                     .describe = mutant_describe,
+                     .skips_shortening = detects || !r->c->o->value[OPTION_MUTANT].given};
+  const double seconds = k->options.value[OPTION_TIME].seconds;
+  const bool has_time = seconds > (m->lacks_time ? m->seconds : 0);
+  m->seconds = seconds;
+  m->lacks_time = m->lacks_memory = false;
+  r->has_failed |= has_time && !child_start(&k->child, NULL);
+  k->mutant = has_time && !r->has_failed ? m : NULL;
+  r->running += k->mutant != NULL;
+  return k->mutant != NULL;
+}
+
+static void keep_trail(struct campaign *c, const char *text) {
+  struct arena *arena = c->loaded.arena;
+  struct trailfile trail;
+  text = arena_text(arena, text, strlen(text));
+  if (trailfile_read(arena, diag_open(arena),
+                     source_make(arena, "", text, (uint32_t)strlen(text)), &trail))
+    c->trail[c->n_trails++ % CAMPAIGN_TRAILS] = trail;
+}
+
+static void record(struct rounds *r, struct mutant *m, const struct child *reply) {
+  struct campaign *c = r->c;
+  const char *property = reply->text[CHILD_PROPERTIES];
+  m->report = arena_printf(c->loaded.arena, "%s", reply->text[CHILD_REPORT]);
+  if (reply->head.verdict == OUTCOME_VIOLATED) {
+    m->result = MUTANT_NOTICED;
+    m->property = arena_text(c->loaded.arena, property, strcspn(property, "\n"));
+    m->is_replayed = !reply->head.searched;
+    if (*reply->text[CHILD_TRAIL] != '\0')
+      keep_trail(c, reply->text[CHILD_TRAIL]);
+  } else if (reply->head.verdict == OUTCOME_VERIFIED) {
+    m->impact = mutation_impact(&c->mutations, m->change, c->loaded.model);
+  } else if (reply->head.verdict == OUTCOME_REJECTED) {
+    m->result = MUTANT_INVALID;
+  } else {
+    m->lacks_time = reply->head.elapsed >= m->seconds;
+    m->lacks_memory = !m->lacks_time && r->width > 1;
+  }
+}
+
+/* A verified mutant that seems to matter is followed by its detector. If that is verified too,
+ * the change makes no difference in any reachable state. */
+static void finish(struct rounds *r, struct mutant_check *k) {
+  static const enum mutant_result group[] = {[MUTATION_MATTERS] = MUTANT_UNNOTICED,
+                                             [MUTATION_UNREAD] = MUTANT_UNNOTICED,
+                                             [MUTATION_RESTRICTS] = MUTANT_RESTRICTS,
+                                             [MUTATION_BOOKKEEPING] = MUTANT_BOOKKEEPING,
+                                             [MUTATION_NO_EFFECT] = MUTANT_NO_EFFECT};
+  struct mutant *m = k->mutant;
+  struct arena *reply = arena_open_nested(r->c->loaded.arena);
+  child_finish(&k->child, reply);
+  const bool is_verified = k->child.head.verdict == OUTCOME_VERIFIED;
+  k->mutant = NULL;
+  r->running--;
+  r->spent += k->child.head.elapsed;
+  if (!k->detects)
+    record(r, m, &k->child);
+  else if (is_verified)
+    m->impact = MUTATION_NO_EFFECT;
+  arena_close(reply);
+  if (!k->detects && (!is_verified || (m->impact <= MUTATION_RESTRICTS &&
+                                       m->change->detector != NULL && start(r, k, m, true))))
+    return;
+  m->result =
+      m->is_accepted && m->impact <= MUTATION_RESTRICTS ? MUTANT_ACCEPTED : group[m->impact];
+}
+
+static void show_progress(const struct campaign *c, bool erases) {
+  char line[100] = "";
+  if (!terminal_is(stderr))
+    return;
+  if (!erases)
+    snprintf(line, sizeof line, "%u of %u mutants decided, %u unnoticed; %.0f s",
+             c->n - campaign_count(c, MUTANT_UNDECIDED), c->n,
+             campaign_count(c, MUTANT_UNNOTICED), clock_now() - c->began);
+  fprintf(stderr, "\r%.*s\033[K", (int)terminal_columns(stderr) - 1, line);
+  fflush(stderr);
+}
+
+static void await(struct rounds *r) {
+  for (uint32_t i = 0; i < r->width; i++)
+    r->reply[i] =
+        (struct pollfd){r->check[i].mutant == NULL ? -1 : r->check[i].child.reply, POLLIN, 0};
+  show_progress(r->c, false);
+  poll(r->reply, r->width, POLL_MILLISECONDS);
+  for (uint32_t i = 0; i < r->width; i++)
+    if (r->check[i].mutant != NULL && (r->reply[i].revents != 0 || clock_stop_requested()))
+      finish(r, &r->check[i]);
+}
+
+/* Checks the mutants that lack time, or those that lack memory. False if there are none. */
+static bool run_round(struct rounds *r, bool is_for_memory) {
+  struct mutant *const first = r->c->mutant, *const end = first + r->c->n;
+  uint32_t n = 0;
+  for (const struct mutant *m = first; m < end; m++)
+    n += is_for_memory ? m->lacks_memory : m->lacks_time;
+  r->width = is_for_memory ? 1 : n < r->cores ? n : r->cores;
+  for (struct mutant *m = first; m < end; m++) {
+    if (!(is_for_memory ? m->lacks_memory : m->lacks_time))
+      continue;
+    while (r->running == r->width)
+      await(r);
+    struct mutant_check *k = r->check;
+    while (k->mutant != NULL)
+      k++;
+    start(r, k, m, false);
+  }
+  while (r->running > 0)
+    await(r);
+  return n > 0;
+}
+
+/* A child's budget counts the memory that it shares with this process. */
+bool campaign_run(struct campaign *c) {
+  const uint64_t asked = c->o->value[OPTION_THREADS].number;
+  struct rounds r = {c,
+                     .cores = asked > 0 ? (uint32_t)asked : threads_automatic(c->loaded.budget),
+                     .memory = budget_limit(c->loaded.budget),
+                     .share = fmax(MIN_SECONDS, GROWTH * c->model.head.elapsed),
+                     .spent = c->model.head.elapsed,
+                     .allowed = INFINITY};
+  const uint64_t fitting = r.memory / (c->model.head.resident + 1);
+  r.cores = fitting < 1 ? 1 : fitting < r.cores ? (uint32_t)fitting : r.cores;
+  r.check = ARENA_ARRAY(c->loaded.arena, r.cores, struct mutant_check);
+  r.reply = ARENA_ARRAY(c->loaded.arena, r.cores, struct pollfd);
+  if (c->o->value[OPTION_MUTANT].given)
+    r.share = (double)options_entry(OPTION_TIME)->high;
+  run_round(&r, false);
+  r.allowed = 2 * r.spent + RETRY_SECONDS;
+  for (bool has_run = true; has_run;) {
+    r.share *= GROWTH;
+    has_run = run_round(&r, false);
+    has_run |= run_round(&r, true);
+  }
+  show_progress(c, true);
+  return !r.has_failed;
+}

@@ -1,0 +1,214 @@
+/* mutate.c - finds statements in the syntax tree, and their text by its tokens. See mutate.h.
+ */
+#include "lang/promela/mutate.h"
+
+#include "lang/promela/text/origin.h"
+
+struct lister {
+  struct arena *arena;
+  const struct promela_token *token; /* all that the parser has consumed */
+  struct mutations *out;
+  bool is_property, in_atomic;
+};
+
+static void keep_token(struct promela_parser *p) {
+  *ARENA_PUSH(p->tree, (struct promela_tokens *)p->observer) = p->token;
+}
+
+void promela_mutate_prepare(struct promela_parser *p) {
+  p->origins = p->tree;
+  p->observe = keep_token;
+  p->observer = ARENA_NEW(p->tree, struct promela_tokens);
+}
+
+static void add(struct lister l, struct mutation m, uint32_t first, uint32_t end) {
+  m.first = first;
+  m.end = end;
+  m.is_property = l.is_property;
+  *ARENA_PUSH(l.arena, l.out) = m;
+}
+
+static void add_comparisons(struct lister l, uint32_t first, uint32_t end) {
+  for (uint32_t i = first; i < end; i++)
+    if (l.token[i].kind >= PROMELA_T_LT && l.token[i].kind <= PROMELA_T_GE)
+      add(l, mutation_of_comparison(origin_spelling(&l.token[i])), first, end);
+}
+
+/* The statement's first token with a kind in this range, or NULL. */
+static const struct promela_token *find(struct lister l, const struct promela_stmt *s,
+                                        enum promela_token_kind low,
+                                        enum promela_token_kind high) {
+  for (uint32_t i = s->first_token; i < s->end_token; i++)
+    if (l.token[i].kind >= low && l.token[i].kind <= high)
+      return &l.token[i];
+  return NULL;
+}
+
+/* The tokens of a call are followed by those of the inline's body. Embedded C has none. */
+static struct span text_of(struct lister l, const struct promela_stmt *s,
+                           const struct promela_token *anchor) {
+  const struct promela_token *end = s->inlined != NULL
+                                        ? find(l, s, PROMELA_T_LBRACE, PROMELA_T_LBRACE)
+                                        : &l.token[s->end_token];
+  if (end[-1].kind == PROMELA_T_C_EXPR)
+    return (struct span){0};
+  return origin_find(l.arena, &l.token[s->first_token], end - 1, anchor);
+}
+
+/* True if only the statement's closing brace separates it from the next one. */
+static bool lacks_separator(struct lister l, const struct promela_stmt *s) {
+  const struct promela_token *next = &l.token[s->end_token];
+  return next->implied && (!next->newline || next->joins_line);
+}
+
+static bool is_assignment(const struct promela_stmt *s) {
+  return (s->kind == PROMELA_ASSIGN && s->a->kind != PROMELA_RUN) ||
+         s->kind == PROMELA_INCREMENT || s->kind == PROMELA_DECREMENT;
+}
+
+static bool is_guard(struct lister l, const struct promela_stmt *s) {
+  return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST &&
+         find(l, s, PROMELA_T_RUN, PROMELA_T_RUN) == NULL;
+}
+
+static void add_removal(struct lister l, const struct promela_stmt *s,
+                        const struct promela_token *anchor) {
+  const struct span span = text_of(l, s, anchor);
+  const bool separates = lacks_separator(l, s);
+  struct mutation m = {MUTATION_REMOVE, span, separates ? "skip;" : "skip",
+                       separates ? "assert(false);" : "assert(false)", .subject = span};
+  if (span.source == NULL)
+    return;
+  if (s->kind == PROMELA_ASSIGN && anchor != NULL &&
+      span_contains(span, origin_spelling(anchor))) {
+    const struct span sign = origin_spelling(anchor);
+    m.detector =
+        arena_printf(l.arena, "assert(%s==(%s))",
+                     mutation_text(l.arena, (struct span){span.source, span.begin, sign.begin}),
+                     mutation_text(l.arena, (struct span){span.source, sign.end, span.end}));
+  }
+  add(l, m, s->first_token, s->end_token);
+}
+
+/* A macro for a condition may have other uses, so it is its call that becomes true. */
+static void add_weakening(struct lister l, const struct promela_stmt *s) {
+  const struct span span = text_of(l, s, NULL);
+  if (span.source != NULL)
+    add(l,
+        (struct mutation){MUTATION_WEAKEN, span, "true",
+                          arena_printf(l.arena, "assert(%s)", mutation_text(l.arena, span)),
+                          .subject = span},
+        s->first_token, s->end_token);
+}
+
+static void add_split(struct lister l, const struct promela_stmt *s) {
+  const struct span keyword = origin_spelling(&l.token[s->first_token]);
+  struct mutation m = {MUTATION_SPLIT, keyword, "", .subject = keyword};
+  m.span.end += keyword.source->text[keyword.end] == ' ';
+  add(l, m, s->first_token, s->end_token);
+}
+
+/* True for an assignment, also one in braces or an inline, and if so wanted for a guard. */
+static bool is_access(struct lister l, const struct promela_stmt *s, bool may_block) {
+  while (s->kind >= PROMELA_ATOMIC && s->kind <= PROMELA_BLOCK && s->body->n == 1 &&
+         s->body->at[0]->labels.n == 0)
+    s = s->body->at[0];
+  return is_assignment(s) || (may_block && is_guard(l, s));
+}
+
+/* Both must be written side by side, and not in different macros. */
+static void add_swap(struct lister l, const struct promela_stmt *s,
+                     const struct promela_stmt *next) {
+  const struct span a = text_of(l, s, NULL), b = text_of(l, next, NULL);
+  if (a.source == NULL || a.source != b.source || a.end > b.begin)
+    return;
+  struct promela_lexer lexer = {.source = a.source,
+                                .arena = l.arena,
+                                .diag = diag_open(l.arena),
+                                .at = a.end,
+                                .last_end = a.end,
+                                .skipping = true};
+  struct promela_token after = promela_lex(&lexer);
+  while (after.kind == PROMELA_T_SEMICOLON || after.kind == PROMELA_T_ARROW)
+    after = promela_lex(&lexer);
+  struct mutation m = mutation_of_swap(
+      l.arena, a, b, lacks_separator(l, s) || lacks_separator(l, next) ? ";" : "");
+  m.middle = next->first_token;
+  if (after.position.span.begin == b.begin)
+    add(l, m, s->first_token, next->end_token);
+}
+
+/* True for the guard in `bad -> assert(false)`, and in `atomic { !good -> assert(good) }`. */
+static bool is_check(struct lister l, const struct promela_sequence *q, uint32_t i) {
+  const bool is_first = i == 0;
+  if (!is_guard(l, q->at[i]))
+    return false;
+  while (++i < q->n && q->at[i]->kind == PROMELA_PRINTF)
+    continue;
+  if (i == q->n || q->at[i]->kind != PROMELA_ASSERT)
+    return false;
+  return (q->at[i]->a->kind == PROMELA_CONST && q->at[i]->a->value == 0) ||
+         (l.in_atomic && is_first && i + 1 == q->n);
+}
+
+static bool list_sequence(struct lister, const struct promela_sequence *, bool is_option);
+
+/* This and the next return true if there is an assertion or a label of a property within. */
+static bool list_statement(struct lister l, const struct promela_stmt *s) {
+  struct lister inner = l;
+  inner.in_atomic |= s->kind == PROMELA_ATOMIC || s->kind == PROMELA_D_STEP;
+  bool has_property = list_sequence(inner, s->body, false);
+  has_property |= list_sequence(inner, s->escape, true);
+  for (uint32_t i = 0; i < s->options.n; i++)
+    has_property |= list_sequence(inner, s->options.at[i], true);
+  has_property |= s->kind == PROMELA_ASSERT;
+  if (inner.in_atomic != l.in_atomic)
+    add_split(l, s);
+  l.is_property |= has_property;
+  if (s->inlined != NULL)
+    add_removal(l, s, &l.token[s->first_token]);
+  else if (is_assignment(s))
+    add_removal(l, s, find(l, s, PROMELA_T_ASSIGN, PROMELA_T_DECREMENT));
+  else if (s->kind == PROMELA_SEND)
+    add_removal(l, s, find(l, s, PROMELA_T_SEND, PROMELA_T_SORTED_SEND));
+  else if (is_guard(l, s))
+    add_weakening(l, s);
+  if (s->kind <= PROMELA_ASSERT || s->kind == PROMELA_SEND)
+    add_comparisons(l, s->first_token, s->end_token);
+  for (uint32_t i = 0; i < s->labels.n; i++)
+    has_property |= s->labels.at[i]->is_accept || s->labels.at[i]->is_progress;
+  return has_property;
+}
+
+/* The guard of an option stays first. */
+static bool list_sequence(struct lister l, const struct promela_sequence *q, bool is_option) {
+  bool has_property = false;
+  for (uint32_t i = 0; q != NULL && i < q->n; i++) {
+    const struct promela_stmt *s = q->at[i];
+    struct lister own = l;
+    if (is_check(l, q, i)) {
+      own.is_property = true;
+      pair_map_add(l.arena, &l.out->checks, s->first_token, 0, 0);
+    }
+    has_property |= list_statement(own, s);
+    const bool may_block = i > 1 || !is_option;
+    if (i > 0 && !l.in_atomic && is_access(l, q->at[i - 1], may_block) && is_access(l, s, true))
+      add_swap(own, q->at[i - 1], s);
+  }
+  return has_property;
+}
+
+void promela_mutate(const struct promela_parser *p, const struct promela_tokens *later,
+                    struct mutations *out) {
+  struct lister l = {p->arena, ((const struct promela_tokens *)p->observer)->at, .out = out};
+  for (uint32_t i = 0; i < p->model->proctypes.n; i++) {
+    l.is_property = p->model->proctypes.at[i]->kind >= PROMELA_NEVER;
+    list_sequence(l, &p->model->proctypes.at[i]->body, false);
+  }
+  l.is_property = true;
+  for (uint32_t i = 0; i <= p->formulas.n; i++) {
+    const struct promela_tokens *formula = i < p->formulas.n ? &p->formulas.at[i] : later;
+    l.token = formula->at;
+    add_comparisons(l, 0, formula->n);
+  }
+}
