@@ -25,6 +25,7 @@
 #define CAIRN_IR_IR_H
 
 #include "ir/legacy.h"
+#include "ir/operators.h"
 #include "ir/process.h"
 #include "ir/properties.h"
 #include "ir/types.h"
