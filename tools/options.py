@@ -16,7 +16,8 @@ from dataclasses import dataclass
 
 HEAD = """# Options
 
-The options of the [commands](commands.md) follow; `cairn spin` takes [Spin's](../guide/spin.md).
+The options of the [commands](commands.md) follow; `cairn spin` takes [Spin's](../guide/spin.md),
+and `cairn mutate` also [most of those of `check`](../guide/mutate.md).
 `tools/options.py` generates this page."""
 
 SHARED = "Several commands"
@@ -42,6 +43,8 @@ def plain(troff: str) -> str:
 def parse_option(entry: str) -> Option:
     synopsis, summary, *lines, commands = [line for line in entry.splitlines() if line != ".br"]
     option = Option(plain(synopsis.removeprefix(".B ")), [], [], re.findall(r"(?<= )\w+", commands))
+    if "check" in option.commands and "mutate" in option.commands:
+        option.commands.remove("mutate")
     for line in [summary, *lines]:
         if value := re.fullmatch(r"\\fB(.+?)\\fR: (.+)", line):
             option.values.append((plain(value[1]), plain(value[2])))

@@ -31,7 +31,9 @@ struct mutation {
   /* The edges of this use, by ir_edge.token. In a swap, the second statement starts at
    * `middle`. */
   uint32_t first, middle, end;
-  uint32_t effect;           /* 1 + the index of the only effect that changes; or 0 */
+  uint32_t atomic_first, atomic_end; /* likewise the atomic sequence around it; or 0 */
+  uint32_t effect;                   /* 1 + the index of the only effect that changes; or 0 */
+  bool is_deterministic;             /* that sequence is a d_step */
   bool is_property;          /* this use is part of a property, so the span must not change */
   struct mutation *next_use; /* after mutation_select() */
 };

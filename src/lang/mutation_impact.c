@@ -36,6 +36,7 @@ struct analysis {
     uint32_t n, capacity;
   } work;
   unsigned readers;
+  uint32_t inner_first, inner_end; /* the guards of these edges do not count as readers */
 };
 
 /* Steps through the edges with a token in the range. The place must be zero at first. */
@@ -102,6 +103,12 @@ static bool communicates(const struct ir_edge *e) {
 static bool may_block(const struct ir_edge *e) {
   return communicates(e) ||
          (e->guard != NULL && (e->guard->kind != IR_CONST || e->guard->value == 0));
+}
+
+/* True if the edge leads into an atomic sequence or a d_step. */
+static bool continues(struct place at) {
+  return (at.edge->flags & IR_KEEPS_CONTROL) ||
+         (at.process->location[at.edge->to].flags & IR_IN_DSTEP);
 }
 
 static bool is_shared(const struct ir_edge *edge) {
@@ -172,11 +179,16 @@ static bool is_check(const struct analysis *a, struct place at) {
          pair_map_find(a->checks, at.edge->token, 0) != PAIR_MAP_NONE;
 }
 
+static void note_guard(struct analysis *a, struct place at) {
+  if (at.edge->token < a->inner_first || at.edge->token >= a->inner_end)
+    a->readers |= is_check(a, at) ? PROPERTY : SYSTEM;
+}
+
 static void propagate(struct analysis *a, struct taint t) {
   const struct ir_edge *edge = t.at.edge;
   const struct ir_operation o = ir_edge_operation(edge);
   if (t.effect == 0 && (mentions(edge->guard, t.variable) || operation_reads(edge, t.variable)))
-    a->readers |= is_check(a, t.at) ? PROPERTY : SYSTEM;
+    note_guard(a, t.at);
   for (uint32_t i = 0; t.effect == 0 && !o.is_send && !edge->late && i < o.n_values; i++)
     if (is_scalar(o.value[i], t.variable))
       return;
@@ -199,7 +211,7 @@ static enum mutation_impact impact_of_values(struct analysis a, uint32_t first, 
   a.arena = arena_open_nested(a.model->arena);
   for (struct place at = {0}; next_edge(a.model, first, end, &at);) {
     if (effect == 0 && may_block(at.edge))
-      a.readers |= is_check(&a, at) ? PROPERTY : SYSTEM;
+      note_guard(&a, at);
     for (uint32_t i = 0; i < at.edge->n_effects; i++)
       if (effect == 0 || effect == i + 1)
         taint_effect(&a, at, i);
@@ -236,7 +248,7 @@ static bool is_idle(const struct ir_process *p, const struct ir_edge *first) {
 static bool may_disable(struct place at) {
   const struct ir_process *p = at.process;
   for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
-    if ((e->to == at.edge->from && (e->flags & IR_KEEPS_CONTROL)) ||
+    if ((e->to == at.edge->from && continues((struct place){p, e})) ||
         (e->from == at.edge->from && e->guard != NULL && e->guard->kind == IR_ELSE &&
          !is_idle(p, e)))
       return false;
@@ -317,6 +329,16 @@ static bool restricts(const struct analysis *a, const struct mutation *m, struct
 
 /* ---- atomic sequences ---- */
 
+/* True if another edge of the mutation's sequence leaves the same location. */
+static bool is_option(const struct mutation *m, struct place at) {
+  const struct ir_process *p = at.process;
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+    if (e != at.edge && e->from == at.edge->from && e->token >= m->atomic_first &&
+        e->token < m->atomic_end)
+      return true;
+  return false;
+}
+
 /* True if a path through the sequence has two shared accesses whose impact is at most `most`. A
  * choice within a d_step counts too, since it becomes nondeterministic. */
 static bool has_two_accesses(struct analysis a, const struct mutation *m,
@@ -333,14 +355,31 @@ static bool has_two_accesses(struct analysis a, const struct mutation *m,
           pair_map_find(&a.seen, (uintptr_t)&location[e->from], 0) != PAIR_MAP_NONE;
       const enum mutation_impact own = impact_of_values(empty, e->token, e->token + 1, 0);
       const bool accesses = own <= most && (is_shared(e) || ir_model_uses(a.model, IR_FOREIGN));
-      has = (accesses && is_after) || ((location[e->from].flags & IR_IN_DSTEP) &&
-                                       e > at.process->edge && e[-1].from == e->from);
-      if ((accesses || is_after) && (e->flags & IR_KEEPS_CONTROL))
+      has = (accesses && is_after) || (m->is_deterministic && is_option(m, at));
+      if ((accesses || is_after) && continues(at))
         grows |= is_new(&a, &location[e->to], NULL);
     }
   }
   arena_close(a.arena);
   return has;
+}
+
+/* True if the atomic sequence around a change only computes for properties, as a loop does that
+ * adds up an array for an assertion. Its guards must be local and choose among options, and it
+ * must have a single exit. */
+static bool is_in_bookkeeping(struct analysis a, const struct mutation *m) {
+  uint32_t exit = TS_NONE;
+  for (struct place at = {0}; next_edge(a.model, m->atomic_first, m->atomic_end, &at);) {
+    const struct ir_edge *e = at.edge;
+    const bool leaves = !continues(at);
+    if (communicates(e) || mentions(e->guard, NULL) || (may_block(e) && !is_option(m, at)) ||
+        (leaves && exit != TS_NONE && exit != e->to))
+      return false;
+    exit = leaves ? e->to : exit;
+  }
+  a.inner_first = m->atomic_first;
+  a.inner_end = m->atomic_end;
+  return impact_of_values(a, m->atomic_first, m->atomic_end, 0) == MUTATION_BOOKKEEPING;
 }
 
 static enum mutation_impact impact_of_use(struct analysis a, const struct mutation *m) {
@@ -354,8 +393,10 @@ static enum mutation_impact impact_of_use(struct analysis a, const struct mutati
                ? MUTATION_BOOKKEEPING
                : MUTATION_MATTERS;
   const enum mutation_impact impact = impact_of_values(a, m->first, m->end, m->effect);
+  if (impact == MUTATION_MATTERS && is_in_bookkeeping(a, m))
+    return MUTATION_BOOKKEEPING;
   /* With these features, a process that waits can enable others. */
-  if (impact != MUTATION_MATTERS || a.model->uses_priority ||
+  if (impact != MUTATION_MATTERS || m->is_deterministic || a.model->uses_priority ||
       ir_model_uses(a.model, IR_TIMEOUT) || ir_model_uses(a.model, IR_ENABLED))
     return impact;
   for (struct place at = {0}; next_edge(a.model, m->first, m->end, &at);)

@@ -11,13 +11,13 @@
 /* Limits, the engine, threads, ranks and output options are not recorded. */
 static bool is_recorded(enum option option) {
   static const enum option omitted[] = {
-      OPTION_DISK,          OPTION_DISK_FOLDER, OPTION_CHECKPOINT, OPTION_RESUME,
-      OPTION_MEMORY,        OPTION_TIME,        OPTION_MAX_STATES, OPTION_MAX_VISITS,
-      OPTION_JSON,          OPTION_TRAIL,       OPTION_FORCE,      OPTION_QUIET,
-      OPTION_COLOR,         OPTION_COMPILER,    OPTION_HELP,       OPTION_JUNIT,
-      OPTION_THREADS,       OPTION_MPI,         OPTION_PROFILE,    OPTION_FAIL_VACUOUS,
-      OPTION_NO_AUDIT,      OPTION_ENGINE,      OPTION_EXPECT,     OPTION_FAIL_FAST,
-      OPTION_NO_ABSTRACTION};
+      OPTION_DISK,           OPTION_DISK_FOLDER, OPTION_CHECKPOINT, OPTION_RESUME,
+      OPTION_MEMORY,         OPTION_TIME,        OPTION_MAX_STATES, OPTION_MAX_VISITS,
+      OPTION_JSON,           OPTION_TRAIL,       OPTION_FORCE,      OPTION_QUIET,
+      OPTION_COLOR,          OPTION_COMPILER,    OPTION_HELP,       OPTION_JUNIT,
+      OPTION_THREADS,        OPTION_MPI,         OPTION_PROFILE,    OPTION_FAIL_VACUOUS,
+      OPTION_NO_AUDIT,       OPTION_ENGINE,      OPTION_EXPECT,     OPTION_FAIL_FAST,
+      OPTION_NO_ABSTRACTION, OPTION_VARY_ALL};
   for (uint32_t i = 0; i < sizeof omitted / sizeof *omitted; i++)
     if (omitted[i] == option)
       return false;

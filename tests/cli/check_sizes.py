@@ -64,5 +64,39 @@ def check_mistakes(t):
     t.error("check", t.file("m.dve", ROUND), "--vary", "N=1", says="language dve")
 
 
+LOCKS = """bool busy; byte inside;
+inline careful() { atomic { !busy -> busy = true } }
+inline hasty() { !busy -> busy = true }
+active [N] proctype P() { LOCK(); inside++; assert(inside == 1); inside--; busy = false }
+"""
+
+
+def check_words_are_checked_in_their_order(t):
+    words = "check", t.file("l.pml", LOCKS), "--json", "-", "-DN=2", "--vary"
+    assert json.loads(t.run(*words, "LOCK=hasty,careful", status=1).stdout)["sizes"] == ["LOCK=hasty"]
+    answer = json.loads(t.run(*words, "LOCK=careful,careful,hasty", status=1).stdout)
+    assert answer["sizes"] == ["LOCK=careful", "LOCK=hasty"] and answer["next"] is None
+    assert "assert(inside == 1)" in t.run("trail", "l.pml").stdout
+    t.file("a.h", "init { skip }")
+    answer = json.loads(t.run("check", t.file("i.pml", "#include H\n"), "--vary", 'H="a.h"', "--json", "-").stdout)
+    assert answer["sizes"] == ['H="a.h"']
+
+
+def check_all_sizes_have_a_row_and_a_trail(t):
+    done = t.run("check", t.file("l.pml", LOCKS), "--vary", "LOCK=hasty,careful", "--vary", "N=1..3", "--vary-all",
+                 status=1)
+    assert "6 sizes: 4 verified, 2 violated" in done.stdout, done.stdout
+    trails = [name for name in t.files() if name.endswith(".trail")]
+    assert len(trails) == 2 and all(t.run("trail", "l.pml", name).stdout for name in trails)
+    t.error("check", "l.pml", "--vary-all", says="without --vary")
+
+
+def check_words_that_a_condition_takes_as_zero(t):
+    model = "#if LOCK == mcs\ninit { skip }\n#else\ninit { assert(false) }\n#endif\n"
+    assert "'ticket' is no macro" in t.run("check", t.file("m.pml", model), "--vary", "LOCK=mcs,ticket").stderr
+    t.file("m.pml", "#define mcs 1\n#define ticket 2\n" + model)
+    assert t.run("check", "m.pml", "--vary", "LOCK=mcs,ticket", status=1).stderr == ""
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

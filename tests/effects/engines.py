@@ -142,6 +142,7 @@ UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--se
           "--expect": "tests/cli/expect.py", "--fail-fast": "tests/cli/expect.py",
           "--force": "tests/cli/files.py", "--vary": "tests/cli/check_sizes.py", "--fail-vacuous": "tests/cli/check_vacuity.py",
           "--include": "only finds files: effects.tsv", "--disk": "needs a full memory: tests/cli/disk.py",
+          "--vary-all": "tests/cli/check_sizes.py",
           "--no-abstraction": "concerns the symbolic engine: tests/cli/abstraction.py"}
 ENGINES = {"explore": ["--property", "safety"]}
 ENGINES.update({name: ["--property", "acceptance", "--cycles", name] for name in ("ndfs", "scc", "owcty")})

@@ -33,6 +33,7 @@ from loopback import confined  # noqa: E402
 RELATIONS = {"<": operator.lt, ">": operator.gt, "=": operator.eq, "!=": operator.ne,
              "<=": operator.le, ">=": operator.ge}
 ELSEWHERE = {
+    "--vary-all": "tests/cli/check_sizes.py",
     "--vary": "tests/cli/check_sizes.py",
     "--expect": "tests/cli/expect.py", "--fail-fast": "tests/cli/expect.py",
     "--fail-vacuous": "tests/cli/check_vacuity.py",

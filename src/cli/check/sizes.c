@@ -70,7 +70,7 @@ static const char *read_words(struct arena *arena, const char *text, struct size
   for (char *rest = arena_text(arena, text, strlen(text)), *word;
        (word = strsep(&rest, ",")) != NULL;) {
     uint32_t i = 0;
-    if (*word == '\0' || strstr(word, "..") != NULL || strpbrk(word, " \t\r\n") != NULL)
+    if (*word == '\0' || strstr(word, "..") != NULL || strpbrk(word, " \t\r\n;") != NULL)
       return "write a range of integers, as in N=2..6, or a list without blanks, as in "
              "LOCK=ticket,mcs";
     while (i < m->n && strcmp(m->word[i], word) != 0)

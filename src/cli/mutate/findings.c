@@ -41,10 +41,20 @@ static const char *meaning_of(const struct mutant *m) {
                                       : meaning[m->change->kind];
 }
 
+/* The span on one line, without comments and the backslashes that continue a macro. */
+static const char *quote(struct arena *arena, struct span span, uint32_t width) {
+  const uint32_t n = span.end - span.begin;
+  char *text = arena_text(arena, span.source->text + span.begin, n);
+  for (uint32_t i = 0; i < n; i++)
+    if (text[i] == '\\' && (i + 1 == n || text[i + 1] == '\n'))
+      text[i] = ' ';
+  return source_squeeze(arena, (struct span){source_make(arena, "", text, n), 0, n}, width);
+}
+
 /* Such as "remove 'x++' in the macro INC". */
 static const char *description_of(const struct campaign *c, const struct mutation *m) {
   struct arena *arena = c->loaded.arena;
-  const char *subject = source_squeeze(arena, m->subject, QUOTE_WIDTH), *within = "";
+  const char *subject = quote(arena, m->subject, QUOTE_WIDTH), *within = "";
   for (uint32_t i = 0; i < c->symbols.declared.n; i++) {
     const struct symbol *s = c->symbols.declared.at[i];
     if ((s->kind == SYMBOL_MACRO || s->kind == SYMBOL_INLINE) &&
@@ -67,7 +77,7 @@ static const char *description_of(const struct campaign *c, const struct mutatio
                         subject, within);
   default:
     return arena_printf(arena, "swap '%s' and '%s'%s", subject,
-                        source_squeeze(arena, m->other, QUOTE_WIDTH), within);
+                        quote(arena, m->other, QUOTE_WIDTH), within);
   }
 }
 
@@ -107,9 +117,8 @@ static void print_lines(const struct campaign *c, char sign, const char *text) {
   const bool color = loaded_color(c->o, stdout);
   const struct source *s = source_make(c->loaded.arena, "", text, (uint32_t)strlen(text));
   for (uint32_t i = 0; i < s->n_lines; i++) {
-    struct span line = mutant_lines((struct span){s, s->line[i], s->line[i]});
-    line.end -= line.end > line.begin && text[line.end - 1] == '\\';
-    const char *code = source_squeeze(c->loaded.arena, line, LINE_WIDTH);
+    const struct span line = mutant_lines((struct span){s, s->line[i], s->line[i]});
+    const char *code = quote(c->loaded.arena, line, LINE_WIDTH);
     if (*code == '\0' && i > 0)
       continue;
     printf("    %s%c ", style_on(color, sign == '-' ? STYLE_DIM : STYLE_NAME), sign);

@@ -31,14 +31,10 @@ static void derive_options(struct campaign *c) {
 }
 
 static bool check_options(struct loaded *l) {
-  uint32_t cursor = 0;
   if (strcmp(l->path, "-") == 0)
     return loaded_fail(l, 2, "standard input cannot be mutated: name a file");
   if (l->o->value[OPTION_OUTPUT].given && !l->o->value[OPTION_MUTANT].given)
     return loaded_fail(l, 2, "--output writes one mutant: name it with --mutant N");
-  for (const char *text; (text = options_next(l->o, OPTION_VARY, &cursor)) != NULL;)
-    if (loaded_single_size(text) == 0)
-      return loaded_fail(l, 2, "--vary %.60s: cairn mutate takes one value", text);
   return true;
 }
 

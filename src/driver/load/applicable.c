@@ -124,7 +124,8 @@ const char *applicable_to_language(struct loaded *l) {
             e->name, some ? " " : "", some ? v->text : "", l->language->name);
   }
   for (uint32_t i = l->how.n_defines - l->how.n_fixed; i < l->how.n_defines; i++)
-    if (strchr(l->how.define[i], '=') == NULL || strpbrk(l->how.define[i], ".,") != NULL)
+    if (strchr(l->how.define[i], '=') == NULL || strchr(l->how.define[i], ',') != NULL ||
+        strstr(l->how.define[i], "..") != NULL)
       return "only `cairn check` runs several sizes: give --vary one value, as in N=3";
   return NULL;
 }

@@ -8,7 +8,8 @@ struct lister {
   struct arena *arena;
   const struct promela_token *token; /* all that the parser has consumed */
   struct mutations *out;
-  bool is_property, in_atomic;
+  bool is_property;
+  const struct promela_stmt *atomic; /* the outermost atomic or d_step, or NULL */
 };
 
 static void keep_token(struct promela_parser *p) {
@@ -24,6 +25,11 @@ void promela_mutate_prepare(struct promela_parser *p) {
 static void add(struct lister l, struct mutation m, uint32_t first, uint32_t end) {
   m.first = first;
   m.end = end;
+  if (l.atomic != NULL) {
+    m.atomic_first = l.atomic->first_token;
+    m.atomic_end = l.atomic->end_token;
+    m.is_deterministic = l.atomic->kind == PROMELA_D_STEP;
+  }
   m.is_property = l.is_property;
   *ARENA_PUSH(l.arena, l.out) = m;
 }
@@ -148,7 +154,7 @@ static bool is_check(struct lister l, const struct promela_sequence *q, uint32_t
   if (i == q->n || q->at[i]->kind != PROMELA_ASSERT)
     return false;
   return (q->at[i]->a->kind == PROMELA_CONST && q->at[i]->a->value == 0) ||
-         (l.in_atomic && is_first && i + 1 == q->n);
+         (l.atomic != NULL && is_first && i + 1 == q->n);
 }
 
 static bool list_sequence(struct lister, const struct promela_sequence *, bool is_option);
@@ -156,14 +162,15 @@ static bool list_sequence(struct lister, const struct promela_sequence *, bool i
 /* This and the next return true if there is an assertion or a label of a property within. */
 static bool list_statement(struct lister l, const struct promela_stmt *s) {
   struct lister inner = l;
-  inner.in_atomic |= s->kind == PROMELA_ATOMIC || s->kind == PROMELA_D_STEP;
+  if (l.atomic == NULL && (s->kind == PROMELA_ATOMIC || s->kind == PROMELA_D_STEP))
+    inner.atomic = s;
   bool has_property = list_sequence(inner, s->body, false);
   has_property |= list_sequence(inner, s->escape, true);
   for (uint32_t i = 0; i < s->options.n; i++)
     has_property |= list_sequence(inner, s->options.at[i], true);
   has_property |= s->kind == PROMELA_ASSERT;
-  if (inner.in_atomic != l.in_atomic)
-    add_split(l, s);
+  if (inner.atomic == s)
+    add_split(inner, s);
   l.is_property |= has_property;
   if (s->inlined != NULL)
     add_removal(l, s, &l.token[s->first_token]);
@@ -192,7 +199,8 @@ static bool list_sequence(struct lister l, const struct promela_sequence *q, boo
     }
     has_property |= list_statement(own, s);
     const bool may_block = i > 1 || !is_option;
-    if (i > 0 && !l.in_atomic && is_access(l, q->at[i - 1], may_block) && is_access(l, s, true))
+    if (i > 0 && l.atomic == NULL && is_access(l, q->at[i - 1], may_block) &&
+        is_access(l, s, true))
       add_swap(own, q->at[i - 1], s);
   }
   return has_property;

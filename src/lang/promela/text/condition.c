@@ -88,6 +88,20 @@ static struct value apply_unary(enum promela_token_kind kind, struct value a) {
   }
 }
 
+/* Warns of a value of --vary that a condition cannot tell from the others. */
+static void warn_of_word(struct promela_preprocessor *pp, const struct promela_token *name) {
+  for (uint32_t i = 0; i < pp->options.n_defines; i++) {
+    const struct promela_macro *macro = pp->command_line[i];
+    if (macro == NULL || !macro->is_fixed ||
+        macro->definition.source != name->position.spelled.source)
+      continue;
+    diag_warning(pp->diag, name->position.span,
+                 "'%.*s' is no macro, so #if takes this value of %s as 0, like any other word",
+                 (int)name->length, name->text, macro->name);
+    diag_hint(pp->diag, "#define each word of --vary as a different number");
+  }
+}
+
 /* unary: ( conditional ) | (- | + | ! | ~) unary | number | character | name */
 static struct value read_unary(struct reader *r, bool evaluated) {
   if (r->at == r->end)
@@ -101,7 +115,7 @@ static struct value read_unary(struct reader *r, bool evaluated) {
   } else if (kind == PROMELA_T_CHAR) {
     value = character(r);
   } else if (kind == PROMELA_T_NAME) {
-    r->at++;
+    warn_of_word(r->pp, r->at++);
   } else if (kind == PROMELA_T_LPAREN) {
     r->at++;
     value = read_conditional(r, evaluated);

@@ -1,0 +1,211 @@
+#!/usr/bin/env python3
+"""`cairn mutate`: which changes it makes, how it sorts them, its limits and its outputs."""
+
+import json
+import re
+import signal
+import sys
+from pathlib import Path
+
+from harness import large, main, on_terminal
+from readiness import HANG_SECONDS, wait_until
+
+LOCK = """bool busy; byte inside, served;
+active [2] proctype P() {
+  atomic { !busy -> busy = true };
+  inside++;
+  assert(inside == 1);
+  inside--;
+  busy = false
+}
+"""
+COUNTING = LOCK.replace("  assert(inside == 1);", "  served++; assert(inside == 1);")
+# Without its guard, this has more states than any search can visit.
+EXPLODES = """int x = 1, y = 2; bool go;
+active proctype P() { end: go -> do :: c_code { now.x = now.x * 69069u + now.y; }
+  :: c_code { now.y = now.y * 1664525u + now.x + 1; } od }
+"""
+
+
+def mutants(t, text, *options, status=None, name="m.pml"):
+    done = t.run("mutate", t.file(name, text), "--json", "-", *options, status=status)
+    answer = json.loads(done.stdout)
+    assert answer["verdict"] == "verified", done.stderr
+    assert sum(p["noticed"] for p in answer["properties"]) == sum(m["result"] == "noticed" for m in answer["mutants"])
+    return answer["mutants"]
+
+
+def results(t, text, *options, **more):
+    return {m["description"]: m["result"] for m in mutants(t, text, *options, **more)}
+
+
+def texts(t, text, *options, **more):
+    found = mutants(t, text, *options, **more)
+    assert all(m["result"] != "invalid" for m in found), found
+    return [m["after"].strip() for m in found]
+
+
+def check_each_kind_in_promela(t):
+    assert texts(t, """byte x, y; chan c = [1] of {byte};
+inline f() { printf("f") }
+init {
+  x = 1; y++;
+  c!x;
+  if :: x < 2 fi;
+  f() skip;
+  d_step { skip; skip }
+}""") == ["skip; y++;", "y++; x = 1;", "x = 1; skip;", "skip;", "if :: true fi;", "if :: x <= 2 fi;", "skip; skip;",
+          "{ skip; skip }"]
+
+
+def check_each_kind_in_dve(t):
+    assert texts(t, """byte x, y; channel {byte} c[1];
+process P { state a, b, c0, d; init a;
+commit d;
+trans
+a -> b { effect x = 1, y = 2; }, b -> c0 { guard x >= 1; },
+c0 -> d { sync c!1; effect y = 0; }; }
+process Never { state q; init q; trans q -> q { guard x < 9; }; }
+system async property Never;""", name="m.dve") == [
+        "", "a -> b { guard x >= 1; }, b -> c0 { effect x = 1, y = 2; },",
+        "a -> b { effect y = 2; }, b -> c0 { guard x >= 1; },", "a -> b { effect x = 1; }, b -> c0 { guard x >= 1; },",
+        "a -> b { effect x = 1, y = 2; }, b -> c0 { guard true; },",
+        "a -> b { effect x = 1, y = 2; }, b -> c0 { guard x > 1; },",
+        "c0 -> d {  effect y = 0; }; }", "c0 -> d { sync c!1;  }; }"]
+
+
+def check_a_macro_or_inline_changes_once(t):
+    t.file("set.h", "#define SET(v, e) v = \\\n e\n#define CELL(i) a[i]\n#define LOW(v) (v < 5)\n")
+    found = mutants(t, """#include "set.h"
+#define BUMP(n) x##n = y##n
+inline wait(c) { c }
+init { byte a[2], x1, y1;
+  SET(x1, 1); SET(CELL(0), 2); BUMP(1);
+  CELL(1) = CELL(0);
+  wait(x1 == 0); LOW(y1) }""")
+    assert [(m["file"], m["line"], m["description"]) for m in found] == [
+        ("m.pml", 2, "remove 'x##n = y##n' in the macro BUMP"), ("m.pml", 3, "weaken 'c' to true in the inline wait"),
+        ("m.pml", 6, "remove 'CELL(1) = CELL(0)'"), ("m.pml", 7, "remove 'wait(x1 == 0)'"),
+        ("m.pml", 7, "weaken 'LOW(y1)' to true"), ("set.h", 1, "remove 'v = e' in the macro SET"),
+        ("set.h", 4, "move the boundary from '<' to '<=' in the macro LOW")], found
+    assert found[5]["after"] == "#define SET(v, e) skip \\\n" and all(m["result"] != "invalid" for m in found)
+
+
+def check_properties_never_change(t):
+    model = """#define A (x < 5)
+#define B (x < 6)
+#define C (x < 7)
+#define D (x < 8)
+byte x;
+inline check(c) { assert(c) }
+init { A && B && C && D; assert(A); check(x < 9); if :: x > 9 -> printf("bad"); assert(false) :: else fi }
+ltl b { [] B }
+never { do :: !C -> break :: else od }
+"""
+    assert list(results(t, model, "--invariant", "D")) == ["weaken 'A && B && C && D' to true"]
+    assert len(results(t, model)) == 2
+
+
+def check_groups(t):
+    found = results(t, """bool busy, flag; byte inside, total, seen[2];
+active [2] proctype P() { byte own, i, sum;
+  flag = 0;
+  do :: atomic { if :: !busy -> busy = true; break :: else fi } od;
+  own = inside; inside = own + 1; own = 0;
+  seen[_pid] = 1;
+  atomic { sum = 0; do :: i < 2 -> sum = sum + seen[i]; i++ :: else -> break od; assert(sum <= 2 && inside <= 1) };
+  inside--;
+  d_step { total++ };
+  !flag;
+  busy = false
+}""", status=1)
+    for change, result in [("remove 'own = 0'", "no-effect"), ("split the d_step sequence", "no-effect"),
+                           ("remove 'flag = 0'", "no-effect"), ("weaken '!flag' to true", "no-effect"),
+                           ("remove 'seen[_pid] = 1'", "bookkeeping"), ("remove 'busy = false'", "restricts"),
+                           ("remove 'i++'", "bookkeeping"), ("remove 'busy = true'", "noticed"),
+                           ("remove 'total++'", "unnoticed")]:
+        assert found[change] == result, (change, found)
+
+
+def check_a_stronger_guard_restricts_unless_it_enables_else(t):
+    model, change = "byte x, y; init { end: do :: x <= 2 -> x++ %s od }", "move the boundary from '<=' to '<'"
+    assert results(t, model % "")[change] == "restricts"
+    assert results(t, model % "", "--reachable", "x == 3")[change] == "noticed"
+    assert results(t, model % "", "--ltl", "<> (x == 3)")[change] == "noticed"
+    assert results(t, model % ":: else -> y = x")[change] == "unnoticed"
+    assert results(t, model % ":: timeout -> y = x")[change] == "unnoticed"
+
+
+def check_the_report(t):
+    done = t.run("mutate", t.file("m.pml", COUNTING), "--diagnostics", "gcc", status=1)
+    assert re.search(r"1 unnoticed.*\n  m.pml:5: remove 'served\+\+' \(mutant 6\)\n    - served\+\+; .*\n"
+                     r"    \+ skip; .*\n    no guard or property .*\n\n7 noticed.*\n"
+                     r"    6  assertion at m.pml:5\n    1  deadlocks\n", done.stdout), done.stdout
+    assert done.stderr == "m.pml:5:3: warning: unnoticed: remove 'served++' (mutant 6)\n", done.stderr
+    assert "split the atomic" not in done.stdout and "split the" in t.run("mutate", "m.pml", "-v", status=1).stdout
+    assert t.run("mutate", "m.pml", "-q", status=1).stdout == "9 changes: 1 unnoticed, 7 noticed, 1 in bookkeeping\n"
+    assert "3 undecided" in t.run("mutate", "m.pml", "-q", "--fail-fast", status=1).stdout
+    assert t.files() == ["m.pml"]
+    assert "of 9 mutants decided" in str(on_terminal(t, "mutate", "m.pml")[2])
+
+
+def check_counterexamples_are_replayed(t):
+    found = mutants(t, LOCK, status=0)
+    assert {m["result"] for m in found} == {"noticed"} and any(m["replayed"] for m in found), found
+    assert results(t, COUNTING, "--threads", "3") == results(t, COUNTING, "--plan", "none") == results(t, COUNTING)
+
+
+def check_one_mutant(t):
+    shown = t.run("mutate", t.file("m.pml", COUNTING), "--mutant", "1").stdout
+    assert "+ { !busy -> busy = true };" in shown and "where inside = 2" in shown, shown
+    t.run("mutate", "m.pml", "--mutant", "6", status=1)
+    t.run("mutate", "m.pml", "--mutant", "1", "-o", "one.pml")
+    assert (t.folder / "one.pml").read_text() == COUNTING.replace("atomic ", "")
+    t.error("mutate", "m.pml", "--mutant", "2", "-o", "one.pml", says="--force")
+    t.error("mutate", "m.pml", "--mutant", "10", says="has 9")
+
+
+def check_comments_accept(t):
+    for text, status in [("served++; /* cairn mutate: accept */", 0), ("// cairn mutate: accept\nserved++;", 0),
+                         ("/* cairn mutate: accept swap, remove: for\n * statistics */\nserved++;", 0),
+                         ("served++; /* cairn mutate: accept swap */", 1),
+                         ("skip; // cairn mutate: accept\nserved++;", 1)]:
+        found = results(t, COUNTING.replace("served++;", text), status=status)
+        assert found["remove 'served++'"] == ["accepted", "unnoticed"][status]
+    t.error("mutate", t.file("m.pml", LOCK + "// cairn mutate: accept all"), says="m.pml:9:25: error: expected remove")
+
+
+def check_a_model_must_pass_first(t):
+    assert "violated" in t.error("mutate", t.file("m.pml", LOCK.replace("atomic", "")), says="must pass").stdout
+    t.run("trail", "m.pml")
+    t.error("mutate", t.file("m.pml", LOCK), "--max-states", "2", status=3, says="must pass")
+    answer = json.loads(t.error("mutate", t.file("bad.pml", "init { x++ }"), "--json", "-", says="bad.pml:1:8").stdout)
+    assert (answer["verdict"], answer["mutants"]) == ("rejected", [])
+    t.error("mutate", "m.pml", "--vary", "N=1,2", says="one value")
+    t.error("mutate", "m.pml", "--json", "no/such/folder", says="--json")
+    t.error("mutate", "m.pml", "--keep-going", says="no effect")
+
+
+def check_a_limit_leaves_a_mutant_undecided(t):
+    for limit in ["--time", "0.05"], ["--max-states", "100"]:
+        assert results(t, EXPLODES, "--allow-c", *limit, status=3) == {"weaken 'go' to true": "undecided"}
+
+
+@large
+def check_later_rounds_get_more_time(t):
+    model = "int n; bool go; init { end: go -> do :: c_code { now.n++; }; assert(n < 1000000) od }"
+    assert list(results(t, model, "--allow-c", "--plan", "none", "--time", "1.2", status=3).values()) == ["undecided"]
+    assert list(results(t, model, "--allow-c", "--plan", "none", status=0).values()) == ["noticed"]
+
+
+@large
+def check_an_interrupt_reports_what_is_known(t):
+    process = t.start("mutate", t.file("m.pml", EXPLODES), "--allow-c", "--time", "100000", text=True)
+    assert process.stdout.readline().startswith("verified")
+    wait_until(process, Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text)
+    process.send_signal(signal.SIGTERM)
+    assert "1 undecided" in process.communicate(timeout=HANG_SECONDS)[0] and process.returncode == 3
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
