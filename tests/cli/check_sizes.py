@@ -53,7 +53,7 @@ def check_it_stops_at_a_limit(t):
 def check_mistakes(t):
     t.file("m.pml", MODEL)
     for value, says in (("N", "name of a macro"), ("=2", "name of a macro"), ("N=", "range of integers"),
-                        ("N=2..", "range of integers"), ("N=2;3", "range of integers"), ("N=a", "range of integers"),
+                        ("N=2..", "range of integers"), ("N=2;3", "range of integers"), ("N=a,", "range of integers"),
                         ("N=3..2", "empty"), ("N=1..99999", "10,000"), ("N=99999999999", "range of integers"),
                         ("M=1..2", "--vary M has no effect")):
         t.error("check", "m.pml", "--vary", value, says=says)

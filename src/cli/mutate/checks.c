@@ -10,6 +10,10 @@
 #include "driver/driver.h"
 #include "options/errors.h"
 
+#include "base/clock.h"
+#include "base/guard.h"
+
+static const double REPLAY_PART = 0.05; /* of a mutant's time */
 enum {
   MAX_EVENTS = 1000
 }; /* a longer counterexample takes too long to replay, and seldom fits */
@@ -114,7 +118,7 @@ static bool replay_all(const struct campaign *c, struct loaded *l, FILE *out) {
   const char *const *invariant = loaded_invariants(l, l->o, &n);
   if (!loaded_parse(l, invariant, n) || !loaded_compile(l, l->o, false))
     return false;
-  for (uint32_t i = 1; i <= c->n_trails && i <= CAMPAIGN_TRAILS; i++) {
+  for (uint32_t i = 1; i <= c->n_trails && i <= CAMPAIGN_TRAILS && !guard_must_stop(); i++) {
     struct open_trail run;
     const bool fits =
         open_trail_follow(&run, l, &c->trail[(c->n_trails - i) % CAMPAIGN_TRAILS]);
@@ -127,6 +131,10 @@ static bool replay_all(const struct campaign *c, struct loaded *l, FILE *out) {
   return false;
 }
 
+static bool is_past(void *deadline) {
+  return clock_stop_requested() || clock_now() > *(const double *)deadline;
+}
+
 /* Any failure leaves the mutant to the search. */
 static bool replay(const struct campaign *c, struct options o, FILE *const *text) {
   struct loaded *l = ARENA_NEW(c->loaded.arena, struct loaded);
@@ -134,11 +142,14 @@ static bool replay(const struct campaign *c, struct options o, FILE *const *text
   jmp_buf on_exhausted;
   o.messages = text[CHILD_MESSAGES];
   o.value[OPTION_COMPILER].number = OPTIONS_NO_COMPILER;
+  double deadline = clock_now() + REPLAY_PART * o.value[OPTION_TIME].seconds;
+  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_past, &deadline});
   if (loaded_start(l, &o)) {
     arena_guard_fallback(l->arena, &on_exhausted);
     if (setjmp(on_exhausted) == 0)
       fits = replay_all(c, l, text[CHILD_PROPERTIES]);
   }
+  guard_stop_by(outer);
   loaded_close(l);
   return fits;
 }

@@ -9,6 +9,7 @@
  */
 #include "cli/trail/follow.h"
 
+#include "base/guard.h"
 #include "base/hash_table.h"
 #include "report/trail/cause.h"
 #include "report/trail/steps_label.h"
@@ -20,6 +21,7 @@
 
 /* The events that may be fired: this many, and WORK_PER_STEP for each recorded statement. */
 enum { WORK = 200000, WORK_PER_STEP = 64 };
+enum { WORK_PER_TICK = 256 }; /* within a long event, which an edit may have made endless */
 
 /* What a recorded statement is in the edited model. */
 struct match {
@@ -191,16 +193,26 @@ static void try_event(struct follower *f, const struct node *from, const struct 
   push(f, next);
 }
 
+static int32_t tick(void *follower) {
+  struct follower *f = follower;
+  f->work = guard_tick(NULL) ? 0 : f->work - WORK_PER_TICK;
+  return f->work <= 0;
+}
+
 static void try_action(struct follower *f, const struct node *from, uint32_t action) {
   const struct ts *ts = f->request->ts;
   struct ts_event cursor = {action, 0};
   for (int32_t status = TS_MORE;
        status == TS_MORE && cursor.action == action && f->work-- > 0;) {
     struct ts_edge edge;
-    struct ts_batch one = {
-        .edge = &edge, .rows = f->row, .stride = ts_stride(ts->shape), .capacity = 1};
+    struct ts_batch one = {.edge = &edge,
+                           .rows = f->row,
+                           .stride = ts_stride(ts->shape),
+                           .capacity = 1,
+                           .tick = tick,
+                           .context = f};
     status = ts_code(ts)->successors(ts, from->state, from->edge.length, &cursor, NULL, &one);
-    if (one.n == 1 && edge.event.action == action)
+    if (status != TS_STOPPED && one.n == 1 && edge.event.action == action)
       try_event(f, from, &edge);
   }
 }
@@ -256,6 +268,7 @@ static const struct node *search(struct follower *f, struct ts_event *event) {
   const struct follow_request *r = f->request;
   while (f->stack.n > 0 && f->work > 0) {
     const struct node *node = f->stack.at[--f->stack.n];
+    f->work = guard_must_stop() ? 0 : f->work;
     if (node->position > f->furthest->position) {
       f->furthest = node;
       f->instead = f->fault = TS_NONE;
