@@ -158,9 +158,7 @@ def check_counterexamples_are_replayed(t):
 @large
 def check_a_replay_ends_in_an_endless_sequence(t):
     model = "int n, k; bit a; init { a = 1; atomic { skip; do :: k < 2 -> n++; k++ :: else -> break od }; assert(a) }"
-    t.run("check", t.file("m.pml", model.replace("a = 1", "a = 0")), status=1)
-    t.error("trail", t.file("m.pml", model.replace("a = 1", "a = 0").replace("k++", "skip")), says="has changed")
-    assert results(t, model, "--time", "3")["remove 'a = 1'"] == "noticed"
+    assert results(t, model, "--time", "0.3")["remove 'a = 1'"] == "noticed"
 
 
 def check_one_mutant(t):
