@@ -77,3 +77,6 @@ active proctype Network() {
 }
 
 /* cairn test: --expect verified */
+
+/* The gateway can get both prefixes, and none before the router has given it:
+ * cairn test: -D CAPACITY=1 --reachable 'held[0] && held[1]' --ltl '!held[1] W given[1]' */

@@ -43,3 +43,6 @@ active [N] proctype Station() {
 done:
   assert(near == N)
 }
+
+/* The election ends:
+ * cairn test: --ltl '<> Station[0]@done' */

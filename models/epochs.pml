@@ -24,3 +24,6 @@ active proctype Follower() {
   :: news ? heard -> assert(heard == epoch); is_announced = false
   od
 }
+
+/* The last epoch comes again and again:
+ * cairn test: --ltl '[] <> (epoch == LAST)' */

@@ -58,3 +58,6 @@ active proctype receiver() {
      od
   od
 }
+
+/* The numbers can get through:
+ * cairn test: --reachable 'receiver:expected == COUNT - 1' */

@@ -18,3 +18,6 @@ active proctype Lift() {
   :: floor != 0 -> floor--
   od
 }
+
+/* The lift stays in the shaft, and keeps passing the middle floor:
+ * cairn test: --invariant 'Lift:floor <= 2' --ltl '[] <> (Lift:floor == 1)' */

@@ -32,3 +32,6 @@ active [2] proctype user() {
      want[_pid] = false
   od
 }
+
+/* Each request is served and withdrawn:
+ * cairn test: --ltl '[] (want[0] -> <> !want[0])' --fairness weak */

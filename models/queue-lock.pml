@@ -44,3 +44,6 @@ active [USERS] proctype user() {
      fi
   od
 }
+
+/* No user waits forever:
+ * cairn test: -D USERS=3 --ltl '[] (blocked[0] -> <> !blocked[0])' --fairness weak */

@@ -56,3 +56,6 @@ active [SECTIONS] proctype track() {
   :: atomic { HERE == SECTIONS - 1 && trains[HERE] > 0 -> trains[HERE]-- }
   od
 }
+
+/* Trains can follow each other, a signal is green only into an empty section, and the line clears:
+ * cairn test: --reachable 'trains[0] && trains[1]' --invariant '!green[0] || !trains[0]' --ltl '[] <> (instrument[1] == idle)' --fairness weak */

@@ -19,7 +19,7 @@ end:
   :: next < PACKETS && nfull(packets) -> packets!!next
   :: acknowledgements??number ->
      if
-     :: number > next -> next = number
+     :: number > next -> d_step { assert(number == next + 1); next = number }
      :: else
      fi;
      number = 0
@@ -32,7 +32,7 @@ end:
   do
   :: packets??number ->
      if
-     :: number == received -> received++
+     :: number == received -> d_step { received++; assert(received == number + 1 && received <= PACKETS) }
      :: else
      fi;
      number = 0;
@@ -49,3 +49,6 @@ end:
 }
 
 /* cairn test: --expect verified */
+
+/* The sender is never ahead, and all packets can get through:
+ * cairn test: --invariant 'Sender:next <= received' --reachable 'Sender:next == PACKETS' */

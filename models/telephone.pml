@@ -14,7 +14,7 @@ byte with[PHONES] = NOBODY;
 active [PHONES] proctype Phone() {
   byte other;
   do
-  :: atomic { state[_pid] == idle -> state[_pid] = tone }
+  :: atomic { state[_pid] == idle -> assert(with[_pid] == NOBODY); state[_pid] = tone }
   :: atomic { state[_pid] == tone ->
        select (other : 0 .. PHONES - 1);
        if
@@ -23,12 +23,12 @@ active [PHONES] proctype Phone() {
        :: else -> state[_pid] = engaged
        fi;
        other = 0 }
-  :: atomic { state[_pid] == ringing ->
+  :: atomic { state[_pid] == ringing -> assert(state[with[_pid]] == calling);
        state[_pid] = talking; state[with[_pid]] = talking }
-  :: atomic { state[_pid] == calling -> /* gives up */
+  :: atomic { state[_pid] == calling -> assert(state[with[_pid]] == ringing); /* gives up */
        state[with[_pid]] = idle; with[with[_pid]] = NOBODY;
        state[_pid] = idle; with[_pid] = NOBODY }
-  :: atomic { state[_pid] == talking ->
+  :: atomic { state[_pid] == talking -> assert(state[with[_pid]] == talking);
        state[with[_pid]] = replaced; with[with[_pid]] = NOBODY;
        state[_pid] = idle; with[_pid] = NOBODY }
   :: atomic { state[_pid] == tone || state[_pid] == engaged || state[_pid] == replaced ->
@@ -37,3 +37,6 @@ active [PHONES] proctype Phone() {
 }
 
 /* cairn test: --vary PHONES=2..3 --expect verified */
+
+/* Two can talk while a third is engaged, and a call can end:
+ * cairn test: --reachable 'state[0] == talking && state[1] == engaged' --reachable 'state[0] == replaced' */

@@ -29,3 +29,6 @@ active proctype Supervisor() {
   :: atomic { idle == LIMIT -> assert(!works); idle = 0 }
   od
 }
+
+/* The service can work, and the timer can expire but never overshoots:
+ * cairn test: --reachable works --reachable 'idle == LIMIT' --invariant 'idle <= LIMIT' */

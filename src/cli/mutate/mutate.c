@@ -106,7 +106,8 @@ static bool verify_model(struct campaign *c) {
     fputs(model->text[CHILD_REPORT], stdout);
   } else if (prints && !c->o->value[OPTION_QUIET].given) {
     outcome_print_word(OUTCOME_VERIFIED, stdout, loaded_color(c->o, stdout));
-    printf("%s\n%s\n", model->text[CHILD_SENTENCE], model->text[CHILD_REMARKS]);
+    printf("%s\n%s%s\n", model->text[CHILD_SENTENCE], model->text[CHILD_WITNESSES],
+           model->text[CHILD_REMARKS]);
   }
   fflush(stdout);
   if (model->head.status == 0 || model->head.status == 2)
