@@ -33,23 +33,30 @@ static int compare_places(const void *a, const void *b) {
   return (int)x->kind - (int)y->kind;
 }
 
-static bool is_useful(const struct mutation *m, const struct ir_model *model) {
+static bool has_token(const struct pair_map *tokens, uint32_t first, uint32_t end) {
+  while (first < end && pair_map_find(tokens, first, 0) == PAIR_MAP_NONE)
+    first++;
+  return first < end;
+}
+
+static bool is_useful(const struct mutation *m, const struct pair_map *shared) {
   return m->kind != MUTATION_SWAP ||
-         (strcmp(m->text, mutation_text(model->arena, m->span)) != 0 &&
-          mutation_is_shared(model, m->first, m->middle) &&
-          mutation_is_shared(model, m->middle, m->end));
+         (strncmp(m->text, m->span.source->text + m->span.begin, m->span.end - m->span.begin) !=
+              0 &&
+          has_token(shared, m->first, m->middle) && has_token(shared, m->middle, m->end));
 }
 
 void mutation_select(struct mutations *list, const struct ir_model *model) {
   struct mutation *use = list->at;
   const uint32_t n = list->n;
+  const struct pair_map shared = mutation_shared_tokens(model);
   if (n > 0)
     sort_items(use, n, sizeof *use, compare_places);
   *list = (struct mutations){.checks = list->checks};
   for (uint32_t i = 0, k = 0; i < n; i = k) {
     bool is_wanted = false, is_property = false;
     for (; k < n && compare_places(&use[i], &use[k]) == 0; k++) {
-      is_wanted = is_wanted || is_useful(&use[k], model);
+      is_wanted = is_wanted || is_useful(&use[k], &shared);
       is_property |= use[k].is_property;
       if (k > i)
         use[k - 1].next_use = &use[k];

@@ -26,14 +26,15 @@ struct mutation {
   /* A replacement of `subject` that behaves like the mutant, but raises a fault wherever that
    * differs from the model; or NULL. */
   const char *detector;
-  struct span subject,
-      other; /* the statements, as reports quote them; `other` only in a swap */
+  struct span subject; /* the text that reports quote */
+  struct span other;   /* likewise, the second statement of a swap */
   /* The edges of this use, by ir_edge.token. In a swap, the second statement starts at
    * `middle`. */
   uint32_t first, middle, end;
   uint32_t atomic_first, atomic_end; /* likewise the atomic sequence around it; or 0 */
   uint32_t effect;                   /* 1 + the index of the only effect that changes; or 0 */
   bool is_deterministic;             /* that sequence is a d_step */
+  bool changes_control;      /* in a way that the guards and effects of its edges do not show */
   bool is_property;          /* this use is part of a property, so the span must not change */
   struct mutation *next_use; /* after mutation_select() */
 };
@@ -41,7 +42,7 @@ struct mutation {
 struct mutations {
   struct mutation *at;
   uint32_t n, capacity;
-  struct pair_map checks; /* (token, 0) for each guard that is part of an assertion */
+  struct pair_map checks; /* (token, 0) for each guard that is part of a property */
 };
 
 /* The mutation of the comparison operator in this span. */
@@ -58,7 +59,8 @@ void mutation_select(struct mutations *, const struct ir_model *);
 
 /* ---- mutation_impact.c ---- */
 
-/* What static analysis shows about a mutation. When in doubt, it is the first. */
+/* What static analysis shows about a mutation, from the most serious on. When in doubt, it is
+ * the first. */
 enum mutation_impact {
   MUTATION_MATTERS,
   MUTATION_UNREAD,      /* it changes only globals that nothing depends on */
@@ -70,7 +72,7 @@ enum mutation_impact {
 /* The model must not have been compiled. */
 enum mutation_impact mutation_impact(const struct mutations *, const struct mutation *,
                                      const struct ir_model *);
-/* True if an edge with a token in this range accesses shared data. */
-bool mutation_is_shared(const struct ir_model *, uint32_t first, uint32_t end);
+/* Has the pair (token, 0) for each edge that accesses shared data. */
+struct pair_map mutation_shared_tokens(const struct ir_model *);
 
 #endif

@@ -12,6 +12,7 @@
 /* Where a value can arrive. */
 enum { SYSTEM = 1, PROPERTY = 2, GLOBAL = 4 };
 enum { MAX_IDLE_STEPS = 8 }; /* of a loop that is recognised as busy waiting */
+enum { MAX_WORK = 4000000 }; /* edges that are scanned for one mutation */
 
 struct place {
   const struct ir_process *process;
@@ -36,6 +37,8 @@ struct analysis {
     uint32_t n, capacity;
   } work;
   unsigned readers;
+  int64_t *scans; /* of all edges that may still be made; if it gets negative, the analysis
+                     gives up */
   uint32_t inner_first, inner_end; /* the guards of these edges do not count as readers */
 };
 
@@ -119,11 +122,12 @@ static bool is_shared(const struct ir_edge *edge) {
   return is;
 }
 
-bool mutation_is_shared(const struct ir_model *m, uint32_t first, uint32_t end) {
-  for (struct place at = {0}; next_edge(m, first, end, &at);)
-    if (is_shared(at.edge))
-      return true;
-  return false;
+struct pair_map mutation_shared_tokens(const struct ir_model *m) {
+  struct pair_map shared = {0};
+  for (struct place at = {0}; next_edge(m, 0, UINT32_MAX, &at);)
+    if (is_shared(at.edge) && pair_map_find(&shared, at.edge->token, 0) == PAIR_MAP_NONE)
+      pair_map_add(m->arena, &shared, at.edge->token, 0, 0);
+  return shared;
 }
 
 /* The readers of a variable that the edges which are followed do not show. */
@@ -162,6 +166,8 @@ static void taint_effect(struct analysis *a, struct place at, uint32_t i) {
     return;
   }
   const struct ir_variable *v = e->target->variable;
+  if (--*a->scans < 0)
+    return;
   if (is_new(a, v, NULL))
     a->readers |= outside_readers(a->model, v);
   if (v->owner != NULL || (e->value->kind == IR_CONST && e->value->value == 0 &&
@@ -199,7 +205,7 @@ static void propagate(struct analysis *a, struct taint t) {
       return;
   }
   const struct ir_process *p = t.at.process;
-  if (t.follows && is_new(a, t.variable, &p->location[edge->to]))
+  if (t.follows && is_new(a, t.variable, &p->location[edge->to]) && --*a->scans >= 0)
     for (uint32_t i = 0; i < p->n_edges; i++)
       if (p->edge[i].from == edge->to)
         *ARENA_PUSH(a->arena, &a->work) = (struct taint){t.variable, {p, &p->edge[i]}, 0, true};
@@ -208,6 +214,8 @@ static void propagate(struct analysis *a, struct taint t) {
 /* The impact of changing the values that these edges assign. `effect` is as in a mutation. */
 static enum mutation_impact impact_of_values(struct analysis a, uint32_t first, uint32_t end,
                                              uint32_t effect) {
+  if (--*a.scans < 0)
+    return MUTATION_MATTERS;
   a.arena = arena_open_nested(a.model->arena);
   for (struct place at = {0}; next_edge(a.model, first, end, &at);) {
     if (effect == 0 && may_block(at.edge))
@@ -227,7 +235,8 @@ static enum mutation_impact impact_of_values(struct analysis a, uint32_t first, 
 
 /* ---- changes that only make processes wait ---- */
 
-/* True if the edge begins a loop of busy waiting, as `else -> skip` does in a `do`. */
+/* True if the edge begins a loop of busy waiting, as `else -> skip` does in a `do`. A named
+ * location on the way may mean something, such as a critical section. */
 static bool is_idle(const struct ir_process *p, const struct ir_edge *first) {
   const struct ir_edge *edge = first;
   for (uint32_t i = 0; i < MAX_IDLE_STEPS && edge->n_effects == 0 && !communicates(edge); i++) {
@@ -238,7 +247,7 @@ static bool is_idle(const struct ir_process *p, const struct ir_edge *first) {
     for (uint32_t k = 0; k < p->n_edges; k++)
       if (p->edge[k].from == to && n++ == 0)
         edge = &p->edge[k];
-    if (n != 1 || may_block(edge))
+    if (n != 1 || may_block(edge) || p->location[to].kind == TS_LABELLED)
       break;
   }
   return false;
@@ -348,7 +357,8 @@ static bool has_two_accesses(struct analysis a, const struct mutation *m,
   a.arena = arena_open_nested(a.model->arena);
   for (bool grows = true; grows && !has;) {
     grows = false;
-    for (struct place at = {0}; !has && next_edge(a.model, m->first, m->end, &at);) {
+    for (struct place at = {0};
+         !has && *a.scans >= 0 && next_edge(a.model, m->first, m->end, &at);) {
       const struct ir_edge *e = at.edge;
       const struct ir_location *location = at.process->location;
       const bool is_after =
@@ -372,8 +382,8 @@ static bool is_in_bookkeeping(struct analysis a, const struct mutation *m) {
   for (struct place at = {0}; next_edge(a.model, m->atomic_first, m->atomic_end, &at);) {
     const struct ir_edge *e = at.edge;
     const bool leaves = !continues(at);
-    if (communicates(e) || mentions(e->guard, NULL) || (may_block(e) && !is_option(m, at)) ||
-        (leaves && exit != TS_NONE && exit != e->to))
+    if (--*a.scans < 0 || communicates(e) || mentions(e->guard, NULL) ||
+        (may_block(e) && !is_option(m, at)) || (leaves && exit != TS_NONE && exit != e->to))
       return false;
     exit = leaves ? e->to : exit;
   }
@@ -382,16 +392,41 @@ static bool is_in_bookkeeping(struct analysis a, const struct mutation *m) {
   return impact_of_values(a, m->atomic_first, m->atomic_end, 0) == MUTATION_BOOKKEEPING;
 }
 
+static const struct ir_variable *assigned_by(const struct ir_edge *e) {
+  return e->n_effects > 0 && e->effect->kind == IR_ASSIGN &&
+                 e->effect->target->kind != IR_FOREIGN
+             ? e->effect->target->variable
+             : NULL;
+}
+
+/* True if one statement of the sequence copies a global, and a later one assigns it from that
+ * copy. A lost update matters even if only properties read the result. */
+static bool has_update(const struct analysis *a, const struct mutation *m) {
+  for (struct place load = {0};
+       next_edge(a->model, m->first, m->end, &load) && --*a->scans >= 0;)
+    for (struct place store = {0}; next_edge(a->model, load.edge->token + 1, m->end, &store);) {
+      const struct ir_variable *copy = assigned_by(load.edge), *v = assigned_by(store.edge);
+      if (copy != NULL && v != NULL && v->owner == NULL && v != copy &&
+          effect_reads(load.edge->effect, v) && effect_reads(store.edge->effect, copy))
+        return true;
+    }
+  return false;
+}
+
 static enum mutation_impact impact_of_use(struct analysis a, const struct mutation *m) {
+  if (m->changes_control)
+    return MUTATION_MATTERS;
   if (m->kind == MUTATION_SPLIT)
-    return !a.model->has_instances || has_two_accesses(a, m, MUTATION_UNREAD) ? MUTATION_MATTERS
-           : has_two_accesses(a, m, MUTATION_NO_EFFECT) ? MUTATION_BOOKKEEPING
-                                                        : MUTATION_NO_EFFECT;
-  if (m->kind == MUTATION_SWAP)
-    return impact_of_values(a, m->first, m->middle, 0) == MUTATION_BOOKKEEPING ||
-                   impact_of_values(a, m->middle, m->end, 0) == MUTATION_BOOKKEEPING
-               ? MUTATION_BOOKKEEPING
-               : MUTATION_MATTERS;
+    return has_update(&a, m) || has_two_accesses(a, m, MUTATION_UNREAD) ? MUTATION_MATTERS
+           : has_two_accesses(a, m, MUTATION_NO_EFFECT)                 ? MUTATION_BOOKKEEPING
+                                                                        : MUTATION_NO_EFFECT;
+  if (m->kind == MUTATION_SWAP) {
+    const enum mutation_impact x = impact_of_values(a, m->first, m->middle, 0),
+                               y = impact_of_values(a, m->middle, m->end, 0);
+    return x == MUTATION_BOOKKEEPING || y == MUTATION_BOOKKEEPING ? MUTATION_BOOKKEEPING
+           : x == y                                               ? x
+                                                                  : MUTATION_MATTERS;
+  }
   const enum mutation_impact impact = impact_of_values(a, m->first, m->end, m->effect);
   if (impact == MUTATION_MATTERS && is_in_bookkeeping(a, m))
     return MUTATION_BOOKKEEPING;
@@ -400,7 +435,7 @@ static enum mutation_impact impact_of_use(struct analysis a, const struct mutati
       ir_model_uses(a.model, IR_TIMEOUT) || ir_model_uses(a.model, IR_ENABLED))
     return impact;
   for (struct place at = {0}; next_edge(a.model, m->first, m->end, &at);)
-    if (!restricts(&a, m, at))
+    if (--*a.scans < 0 || !restricts(&a, m, at))
       return MUTATION_MATTERS;
   return MUTATION_RESTRICTS;
 }
@@ -408,10 +443,14 @@ static enum mutation_impact impact_of_use(struct analysis a, const struct mutati
 enum mutation_impact mutation_impact(const struct mutations *list, const struct mutation *m,
                                      const struct ir_model *model) {
   enum mutation_impact impact = model->embedded == NULL ? MUTATION_NO_EFFECT : MUTATION_MATTERS;
+  int64_t n_edges = 1;
+  for (uint32_t i = 0; i < model->n_processes; i++)
+    n_edges += model->process[i]->n_edges;
+  int64_t scans = MAX_WORK / n_edges;
   for (; m != NULL && impact != MUTATION_MATTERS; m = m->next_use) {
-    const enum mutation_impact own =
-        impact_of_use((struct analysis){.model = model, .checks = &list->checks}, m);
-    impact = own < impact ? own : impact;
+    const enum mutation_impact own = impact_of_use(
+        (struct analysis){.model = model, .checks = &list->checks, .scans = &scans}, m);
+    impact = scans < 0 ? MUTATION_MATTERS : own < impact ? own : impact;
   }
   return impact;
 }

@@ -187,6 +187,7 @@ static bool check_conflicts(struct options *o) {
        "queries are answered, not verified"},
       {COMMAND_CHECK, OPTION_QUERIES, OPTION_FAIL_FAST, "queries are answered, not verified"},
       {COMMAND_CHECK, OPTION_VARY_ALL, OPTION_TRAIL, "each size gets a trail of its own"},
+      {COMMAND_MUTATE, OPTION_MUTANT, OPTION_TRAIL, "write the mutant with -o, and check that"},
       {COMMAND_MUTATE, OPTION_QUIET, OPTION_VERBOSE, "only the last line is printed"},
       {COMMAND_MUTATE, OPTION_OUTPUT, OPTION_JSON, "the mutant is written, and not checked"},
       {COMMAND_TRAIL, OPTION_SEQUENCE, OPTION_FULL, "a chart does not show states"},

@@ -87,7 +87,7 @@ init { byte a[2], x1, y1;
         ("m.pml", 2, "remove 'x##n = y##n' in the macro BUMP"), ("m.pml", 3, "weaken 'c' to true in the inline wait"),
         ("m.pml", 6, "remove 'CELL(1) = CELL(0)'"), ("m.pml", 7, "remove 'wait(x1 == 0)'"),
         ("m.pml", 7, "weaken 'LOW(y1)' to true"), ("set.h", 1, "remove 'v = e' in the macro SET"),
-        ("set.h", 4, "move the boundary from '<' to '<=' in the macro LOW")], found
+        ("set.h", 4, "move the boundary of 'v < 5' to '<=' in the macro LOW")], found
     assert found[5]["after"] == "#define SET(v, e) skip \\\n" and all(m["result"] != "invalid" for m in found)
 
 
@@ -99,6 +99,7 @@ def check_properties_never_change(t):
 byte x;
 inline check(c) { assert(c) }
 init { A && B && C && D; assert(A); check(x < 9); if :: x > 9 -> printf("bad"); assert(false) :: else fi }
+active proctype M() { if :: x <= 2 :: else -> assert(false) fi; end: atomic { x > 1 -> assert(x <= 1) } }
 ltl b { [] B }
 never { do :: !C -> break :: else od }
 """
@@ -128,7 +129,7 @@ active [2] proctype P() { byte own, i, sum;
 
 
 def check_a_stronger_guard_restricts_unless_it_enables_else(t):
-    model, change = "byte x, y; init { end: do :: x <= 2 -> x++ %s od }", "move the boundary from '<=' to '<'"
+    model, change = "byte x, y; init { end: do :: x <= 2 -> x++ %s od }", "move the boundary of 'x <= 2' to '<'"
     assert results(t, model % "")[change] == "restricts"
     assert results(t, model % "", "--reachable", "x == 3")[change] == "noticed"
     assert results(t, model % "", "--ltl", "<> (x == 3)")[change] == "noticed"
@@ -136,11 +137,23 @@ def check_a_stronger_guard_restricts_unless_it_enables_else(t):
     assert results(t, model % ":: timeout -> y = x")[change] == "unnoticed"
 
 
+def check_changes_that_look_harmless_and_are_not(t):
+    late = "bool up; byte x; init { up = 1; skip; skip; x = 1; if :: x == 1 -> x = 1 :: else fi } ltl l { <> up }"
+    assert [m["result"] for m in mutants(t, late, "--claim", "l")] == ["noticed", "unnoticed", "no-effect", "no-effect"]
+    jumps = "byte x; inline bail() { goto done } init { bail(); x++; done: skip }"
+    assert results(t, jumps)["remove 'bail()'"] == "unnoticed"
+    update = "byte n; active [2] proctype P() { byte own; atomic { own = n; n = own + 1 }; assert(n <= 2) }"
+    assert results(t, update)["split the atomic sequence"] == "unnoticed"
+    process = "process %s { state w, cs; init w; trans w -> cs { guard not %s.cs; }, cs -> w {}; }"
+    exclusion = process % ("A", "B") + process % ("B", "A") + "system async;"
+    assert list(results(t, exclusion, name="m.dve").values()) == ["unnoticed"] * 2
+
+
 def check_the_report(t):
     done = t.run("mutate", t.file("m.pml", COUNTING), "--diagnostics", "gcc", status=1)
     assert re.search(r"1 unnoticed.*\n  m.pml:5: remove 'served\+\+' \(mutant 6\)\n    - served\+\+; .*\n"
                      r"    \+ skip; .*\n    no guard or property .*\n\n7 noticed.*\n"
-                     r"    6  assertion at m.pml:5\n    1  deadlocks\n", done.stdout), done.stdout
+                     r"    6  assertion at m.pml:5: inside == 1\n    1  deadlocks\n", done.stdout), done
     assert done.stderr == "m.pml:5:3: warning: unnoticed: remove 'served++' (mutant 6)\n", done.stderr
     assert "split the atomic" not in done.stdout and "split the" in t.run("mutate", "m.pml", "-v", status=1).stdout
     assert t.run("mutate", "m.pml", "-q", status=1).stdout == "9 changes: 1 unnoticed, 7 noticed, 1 in bookkeeping\n"
@@ -174,7 +187,9 @@ def check_one_mutant(t):
 def check_comments_accept(t):
     for text, status in [("served++; /* cairn mutate: accept */", 0), ("// cairn mutate: accept\nserved++;", 0),
                          ("/* cairn mutate: accept swap, remove: for\n * statistics */\nserved++;", 0),
+                         ("// Idle. cairn mutate: accept: for\n// statistics\n/* ' */ served++;", 0),
                          ("served++; /* cairn mutate: accept swap */", 1),
+                         ('served++; printf("// cairn mutate: accept this");', 1),
                          ("skip; // cairn mutate: accept\nserved++;", 1)]:
         found = results(t, COUNTING.replace("served++;", text), status=status)
         assert found["remove 'served++'"] == ["accepted", "unnoticed"][status]

@@ -236,9 +236,7 @@ static bool goes_on(const struct batch *s) {
   if (s->n == 0)
     return true;
   const struct child_head *last = &s->reply[s->n - 1].head;
-  if (v[OPTION_VARY_ALL].given && s->sizes.n > 0)
-    return true;
-  if (s->sizes.n > 0 &&
+  if (s->sizes.n > 0 && !v[OPTION_VARY_ALL].given &&
       (v[OPTION_EXPECT].given ? last->status != 0 : last->verdict != OUTCOME_VERIFIED))
     return false;
   return !v[OPTION_FAIL_FAST].given ||

@@ -30,21 +30,25 @@ struct mutant {
   const struct mutation *change;
   uint32_t number; /* from 1 */
   enum mutant_result result;
-  enum mutation_impact impact;   /* if it was verified */
-  bool is_accepted;              /* by a comment */
-  bool is_replayed;              /* an earlier counterexample has noticed it */
-  bool lacks_time, lacks_memory; /* so it is undecided */
-  double seconds;                /* that its last check was given */
-  const char *property;          /* that has noticed it, or NULL */
-  const char *report;            /* of its check, with --mutant; or NULL */
+  enum mutation_impact impact; /* if it was verified */
+  bool is_accepted;            /* by a comment */
+  bool is_replayed;            /* an earlier counterexample has noticed it */
+  bool is_verified;            /* so further checks are those of its detector */
+  bool lacks_time;             /* it awaits a first check, or a longer one */
+  bool lacks_memory;           /* it awaits a check with all the memory */
+  double seconds;              /* that its last check was given */
+  const char *property;        /* that has noticed it, or NULL */
+  const char *reason;          /* why its last check was inconclusive, or NULL */
+  const char *report;          /* of its check, with --mutant; or NULL */
 };
 
 enum { CAMPAIGN_TRAILS = 16 }; /* the counterexamples that are kept for replay */
 
 struct campaign {
   const struct options *o;
-  struct options checking; /* those of `cairn check` for the model */
-  struct loaded loaded;    /* parsed, but not compiled */
+  struct options checking;  /* those of `cairn check` for the model */
+  struct options detecting; /* likewise for detectors: faults only, but in all states */
+  struct loaded loaded;     /* parsed, but not compiled */
   struct mutations mutations;
   struct mutant *mutant;
   uint32_t n;
@@ -84,13 +88,13 @@ struct mutant_check {
   struct options options;
   const struct campaign *campaign;
   struct mutant *mutant; /* NULL: none is running */
-  bool detects;
 };
 
-/* These are for struct child. The first lists the properties in CHILD_PROPERTIES, one to a
- * line. The others are for a mutant_check, and give the violated one there. */
+/* A hook of struct child: lists the properties in CHILD_PROPERTIES, one to a line. */
 void campaign_describe_model(const struct child *, struct driver *, FILE *const *text);
+/* A hook for a mutant_check: changes the text, and replays the earlier counterexamples. */
 bool mutant_prepare(struct child *, FILE *const *text);
+/* Likewise: names the violated property in CHILD_PROPERTIES, and writes its trail. */
 void mutant_describe(const struct child *, struct driver *, FILE *const *text);
 
 /* ---- rounds.c ---- */

@@ -14,9 +14,8 @@
 #include "base/guard.h"
 
 static const double REPLAY_PART = 0.05; /* of a mutant's time */
-enum {
-  MAX_EVENTS = 1000
-}; /* a longer counterexample takes too long to replay, and seldom fits */
+/* A longer counterexample takes too long to replay, and seldom fits. */
+enum { MAX_EVENTS = 1000 };
 
 /* ---- the names of properties ---- */
 
@@ -26,15 +25,16 @@ static void put_line(const char *prefix, const char *text, FILE *out) {
   fputc('\n', out);
 }
 
-static void put_assertion(struct ts_position at, FILE *out) {
+static void put_assertion(struct ts_position at, const char *text, FILE *out) {
   fputs("assertion at ", out);
   fail_print_clean(out, at.file == NULL ? "?" : at.file);
-  fprintf(out, ":%u\n", at.line);
+  fprintf(out, ":%u", at.line);
+  put_line(": ", text, out);
 }
 
 static void put_property(const struct ts_property *p, FILE *out) {
   if (search_property_error(p) == SEARCH_ASSERTION)
-    put_assertion(p->position, out);
+    put_assertion(p->position, p->text, out);
   else
     put_line("invariant ", p->text, out);
 }
@@ -46,7 +46,7 @@ static void put_violated(const struct ts_shape *model, const struct ts_shape *sh
   if (e->kind == SEARCH_DEADLOCK || e->kind == SEARCH_INVALID_END)
     fputs("deadlocks\n", out);
   else if (e->kind == SEARCH_ASSERTION && e->in_last_event && e->index < model->n_faults)
-    put_assertion(model->fault[e->index].position, out);
+    put_assertion(model->fault[e->index].position, model->fault[e->index].message, out);
   else if (is_of_state && !e->in_last_event && e->index < model->n_properties)
     put_property(&model->property[e->index], out);
   else if (shape->product_of == NULL || e->kind == SEARCH_MODEL_ERROR ||
@@ -71,7 +71,7 @@ void campaign_describe_model(const struct child *child, struct driver *d, FILE *
   }
   for (uint32_t i = 0; i < shape->n_faults; i++)
     if (shape->fault[i].is_assertion)
-      put_assertion(shape->fault[i].position, out);
+      put_assertion(shape->fault[i].position, shape->fault[i].message, out);
   for (uint32_t i = 0; i < shape->n_properties; i++)
     put_property(&shape->property[i], out);
   for (uint32_t i = 0; i < outcome->n_claims; i++)
@@ -158,8 +158,9 @@ bool mutant_prepare(struct child *child, FILE *const *text) {
   struct mutant_check *check = (struct mutant_check *)child;
   const struct campaign *c = check->campaign;
   const struct mutation *m = check->mutant->change;
-  campaign_give_files(c, &check->options, check->detects ? m->subject : m->span,
-                      check->detects ? m->detector : m->text);
-  return !check->detects && c->n_trails > 0 && !loaded_runs_c(&c->loaded) &&
+  const bool detects = check->mutant->is_verified;
+  campaign_give_files(c, &check->options, detects ? m->subject : m->span,
+                      detects ? m->detector : m->text);
+  return !detects && c->n_trails > 0 && !loaded_runs_c(&c->loaded) &&
          replay(c, check->options, text);
 }

@@ -17,14 +17,16 @@ static const struct {
     {"unnoticed", "unnoticed", "every property still holds"},
     {"noticed", "noticed", "each counts for the first property that was found to fail"},
     {"undecided", "undecided",
-     "a limit was reached; give more --time or --memory, or check one alone with --mutant N"},
+     "their checks were cut short or not begun; raise the limits, or check one alone with "
+     "--mutant N"},
     {"restricts", "only taking behaviour away",
      "processes wait longer or forever, which no safety property notices; add a liveness "
      "property, or --reachable"},
     {"bookkeeping", "in bookkeeping",
-     "only properties read this data, so the system behaves as before"},
+     "only properties read this data; if it is the model's result, they are too weak"},
     {"no-effect", "without effect",
-     "the value is not used, the step changes nothing in any run, or the sequence has only one "
+     "the value is not used, the step never runs or never changes anything, or the sequence "
+     "has only one "
      "shared access"},
     {"accepted", "accepted", "by a comment in the model"},
     {"invalid", "invalid", "the changed text is no model, or the options do not apply to it"}};
@@ -51,6 +53,21 @@ static const char *quote(struct arena *arena, struct span span, uint32_t width) 
   return source_squeeze(arena, (struct span){source_make(arena, "", text, n), 0, n}, width);
 }
 
+/* A comparison operator with its operands, as far as they are on its line. */
+static struct span with_operands(struct span s) {
+  const char *text = s.source->text, *const stops = "&|;:,{}=<>\n";
+  for (int depth = 0; s.begin > 0 && (depth > 0 || strchr(stops, text[s.begin - 1]) == NULL);
+       s.begin--)
+    if ((depth += (text[s.begin - 1] == ')') - (text[s.begin - 1] == '(')) < 0)
+      break;
+  for (int depth = 0; text[s.end] != '\0' && (depth > 0 || strchr(stops, text[s.end]) == NULL);
+       s.end++)
+    if ((depth += (text[s.end] == '(') - (text[s.end] == ')')) < 0 ||
+        strncmp(text + s.end, "->", 2) == 0)
+      break;
+  return s;
+}
+
 /* Such as "remove 'x++' in the macro INC". */
 static const char *description_of(const struct campaign *c, const struct mutation *m) {
   struct arena *arena = c->loaded.arena;
@@ -68,8 +85,8 @@ static const char *description_of(const struct campaign *c, const struct mutatio
   case MUTATION_WEAKEN:
     return arena_printf(arena, "weaken '%s' to true%s", subject, within);
   case MUTATION_BOUNDARY:
-    return arena_printf(arena, "move the boundary from '%s' to '%s'%s", subject, m->text,
-                        within);
+    return arena_printf(arena, "move the boundary of '%s' to '%s'%s",
+                        quote(arena, with_operands(m->subject), QUOTE_WIDTH), m->text, within);
   case MUTATION_SPLIT:
     return arena_printf(arena,
                         c->loaded.model->has_instances ? "split the %s sequence%s"
@@ -134,6 +151,8 @@ static void print_mutant(const struct campaign *c, const struct mutant *m, bool 
   fail_print_clean(stdout, arena_printf(arena, "  %s:%u: %s (mutant %u)", at.file, at.line,
                                         description_of(c, m->change), m->number));
   putchar('\n');
+  if (m->result == MUTANT_UNDECIDED && m->reason != NULL)
+    printf("    %s\n", m->reason);
   if (!shows_lines)
     return;
   struct span lines = mutant_lines(span);

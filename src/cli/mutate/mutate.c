@@ -14,20 +14,33 @@
 /* Any text may be a model, so only --force replaces a file. */
 static const struct outfile_kind mutant_file = {"a mutant", {NULL}};
 
-/* The options of this command itself are not passed on. */
+/* The list of options ends with OPTIONS. */
+static void drop_options(struct arena *arena, struct options *o, const enum option *list) {
+  const struct option_given *given = o->given, *end = given + o->n_given;
+  for (; *list != OPTIONS; list++)
+    o->value[*list] = (struct option_value){0};
+  o->given = ARENA_ARRAY(arena, o->n_given + 1, struct option_given);
+  for (o->n_given = 0; given < end; given++)
+    if (o->value[given->option].given)
+      o->given[o->n_given++] = *given;
+}
+
+/* A method that the user has named may not allow threads within one search. */
 static void derive_options(struct campaign *c) {
-  static const enum option own[] = {OPTION_MUTANT, OPTION_OUTPUT, OPTION_VERBOSE, OPTION_JSON,
-                                    OPTION_THREADS};
-  struct options *o = &c->checking;
-  for (size_t i = 0; i < sizeof own / sizeof *own; i++)
-    if (own[i] != OPTION_THREADS || loaded_is_manual(o))
-      o->value[own[i]] = (struct option_value){0};
-  o->given = ARENA_ARRAY(c->loaded.arena, o->n_given + 1, struct option_given);
-  o->n_given = 0;
-  for (uint32_t i = 0; i < c->o->n_given; i++)
-    if (o->value[c->o->given[i].option].given)
-      o->given[o->n_given++] = c->o->given[i];
-  campaign_give_files(c, o, (struct span){0}, NULL);
+  static const enum option properties[] = {
+      OPTION_CLAIM,    OPTION_CLAIM_FILE, OPTION_LTL,      OPTION_REACHABLE,
+      OPTION_FAIRNESS, OPTION_CYCLES,     OPTION_PROPERTY, OPTIONS};
+  const enum option own[] = {OPTION_MUTANT, OPTION_VERBOSE, OPTION_JSON,
+                             loaded_is_manual(c->o) ? OPTION_THREADS : OPTIONS, OPTIONS};
+  double *seconds = &c->checking.value[OPTION_TIME].seconds;
+  *seconds = *seconds > 0 ? search_seconds_until(c->began + *seconds) : 0;
+  drop_options(c->loaded.arena, &c->checking, own);
+  campaign_give_files(c, &c->checking, (struct span){0}, NULL);
+  c->detecting = c->checking;
+  drop_options(c->loaded.arena, &c->detecting, properties);
+  c->detecting.value[OPTION_PROPERTY] =
+      (struct option_value){true, "safety", .number = OPTIONS_SAFETY};
+  c->detecting.value[OPTION_NO_DEADLOCK].given = true;
 }
 
 static bool check_options(struct loaded *l) {
@@ -81,6 +94,10 @@ static bool list_mutants(struct campaign *c) {
 static void write_mutant(void *campaign, FILE *out) {
   const struct campaign *c = campaign;
   const struct mutation *m = c->mutant->change;
+  struct diag *diag = diag_open(c->loaded.arena);
+  if (m->span.source != c->loaded.source)
+    diag_add(diag, DIAG_REMARK, m->subject, "the mutant replaces this included file");
+  loaded_print_diag(&c->loaded, diag);
   fputs(mutant_edit(c->loaded.arena, (struct span){m->span.source, 0, m->span.source->length},
                     m->span, m->text),
         out);

@@ -18,10 +18,10 @@
 enum {
   GROWTH = 4, /* of the time: from the model's to the first round's, and to each next one's */
   MIN_SECONDS = 1, /* for a mutant in the first round */
-  RETRY_SECONDS =
-      20, /* without --time, all later rounds get this much more than the first took */
-  FIRST_STATES =
-      4000, /* --plan-after: a mutant needs neither exact counts nor a shortest trail */
+  /* Without --time, all later rounds get this much more than the first took. */
+  RETRY_SECONDS = 20,
+  /* For --plan-after: a mutant needs neither exact counts nor a shortest trail. */
+  FIRST_STATES = 4000,
   POLL_MILLISECONDS = 100
 };
 
@@ -48,7 +48,6 @@ static double seconds_left(const struct rounds *r) {
 
 static void set_options(const struct rounds *r, struct options *o) {
   struct option_value *v = o->value;
-  *o = r->c->checking;
   v[OPTION_TRAIL] = v[OPTION_FAIL_VACUOUS] = (struct option_value){0};
   v[OPTION_FAIL_FAST].given = true;
   v[OPTION_WARN].number =
@@ -63,17 +62,19 @@ static void set_options(const struct rounds *r, struct options *o) {
     v[OPTION_PLAN_AFTER].number = FIRST_STATES;
 }
 
-/* False if there is no time for it, or no process. */
-static bool start(struct rounds *r, struct mutant_check *k, struct mutant *m, bool detects) {
-  *k = (struct mutant_check){.campaign = r->c, .mutant = m, .detects = detects};
+/* Leaves the check idle if there is no time for it, or no process. */
+static void start(struct rounds *r, struct mutant_check *k, struct mutant *m) {
+  *k = (struct mutant_check){.campaign = r->c,
+                             .mutant = m,
+                             .options = m->is_verified ? r->c->detecting : r->c->checking};
   set_options(r, &k->options);
-  k->child =
-      (struct child){.o = &k->options,
-                     .title = "",
-                     .label = "",
-                     .prepare = mutant_prepare,
-                     .describe = mutant_describe,
-                     .skips_shortening = detects || !r->c->o->value[OPTION_MUTANT].given};
+  k->child = (struct child){.o = &k->options,
+                            .title = "",
+                            .label = "",
+                            .prepare = mutant_prepare,
+                            .describe = mutant_describe,
+                            .skips_shortening =
+                                m->is_verified || !r->c->o->value[OPTION_MUTANT].given};
   const double seconds = k->options.value[OPTION_TIME].seconds;
   const bool has_time = seconds > (m->lacks_time ? m->seconds : 0);
   m->seconds = seconds;
@@ -81,7 +82,6 @@ static bool start(struct rounds *r, struct mutant_check *k, struct mutant *m, bo
   r->has_failed |= has_time && !child_start(&k->child, NULL);
   k->mutant = has_time && !r->has_failed ? m : NULL;
   r->running += k->mutant != NULL;
-  return k->mutant != NULL;
 }
 
 static void keep_trail(struct campaign *c, const char *text) {
@@ -93,8 +93,7 @@ static void keep_trail(struct campaign *c, const char *text) {
     c->trail[c->n_trails++ % CAMPAIGN_TRAILS] = trail;
 }
 
-static void record(struct rounds *r, struct mutant *m, const struct child *reply) {
-  struct campaign *c = r->c;
+static void record(struct campaign *c, struct mutant *m, const struct child *reply) {
   const char *property = reply->text[CHILD_PROPERTIES];
   m->report = arena_printf(c->loaded.arena, "%s", reply->text[CHILD_REPORT]);
   if (reply->head.verdict == OUTCOME_VIOLATED) {
@@ -104,12 +103,12 @@ static void record(struct rounds *r, struct mutant *m, const struct child *reply
     if (*reply->text[CHILD_TRAIL] != '\0')
       keep_trail(c, reply->text[CHILD_TRAIL]);
   } else if (reply->head.verdict == OUTCOME_VERIFIED) {
+    m->is_verified = true;
     m->impact = mutation_impact(&c->mutations, m->change, c->loaded.model);
   } else if (reply->head.verdict == OUTCOME_REJECTED) {
     m->result = MUTANT_INVALID;
   } else {
-    m->lacks_time = reply->head.elapsed >= m->seconds;
-    m->lacks_memory = !m->lacks_time && r->width > 1;
+    m->reason = arena_printf(c->loaded.arena, "%s", reply->text[CHILD_SENTENCE]);
   }
 }
 
@@ -124,20 +123,23 @@ static void finish(struct rounds *r, struct mutant_check *k) {
   struct mutant *m = k->mutant;
   struct arena *reply = arena_open_nested(r->c->loaded.arena);
   child_finish(&k->child, reply);
-  const bool is_verified = k->child.head.verdict == OUTCOME_VERIFIED;
+  const struct child_head *head = &k->child.head;
+  const bool was_detector = m->is_verified;
   k->mutant = NULL;
   r->running--;
-  r->spent += k->child.head.elapsed;
-  if (!k->detects)
-    record(r, m, &k->child);
-  else if (is_verified)
+  r->spent += head->elapsed;
+  m->lacks_time = head->verdict == OUTCOME_INCONCLUSIVE && head->elapsed >= m->seconds;
+  m->lacks_memory = head->verdict == OUTCOME_INCONCLUSIVE && !m->lacks_time && r->width > 1;
+  if (!was_detector)
+    record(r->c, m, &k->child);
+  else if (head->verdict == OUTCOME_VERIFIED)
     m->impact = MUTATION_NO_EFFECT;
   arena_close(reply);
-  if (!k->detects && (!is_verified || (m->impact <= MUTATION_RESTRICTS &&
-                                       m->change->detector != NULL && start(r, k, m, true))))
-    return;
-  m->result =
-      m->is_accepted && m->impact <= MUTATION_RESTRICTS ? MUTANT_ACCEPTED : group[m->impact];
+  const bool is_finding = m->impact <= MUTATION_RESTRICTS;
+  if (m->is_verified && !was_detector && is_finding && m->change->detector != NULL)
+    start(r, k, m);
+  if (m->is_verified && k->mutant == NULL)
+    m->result = m->is_accepted && is_finding ? MUTANT_ACCEPTED : group[m->impact];
 }
 
 static void show_progress(const struct campaign *c, bool erases) {
@@ -178,14 +180,13 @@ static bool run_round(struct rounds *r, bool is_for_memory) {
     struct mutant_check *k = r->check;
     while (k->mutant != NULL)
       k++;
-    start(r, k, m, false);
+    start(r, k, m);
   }
   while (r->running > 0)
     await(r);
   return n > 0;
 }
 
-/* A child's budget counts the memory that it shares with this process. */
 bool campaign_run(struct campaign *c) {
   const uint64_t asked = c->o->value[OPTION_THREADS].number;
   struct rounds r = {c,
@@ -194,6 +195,7 @@ bool campaign_run(struct campaign *c) {
                      .share = fmax(MIN_SECONDS, GROWTH * c->model.head.elapsed),
                      .spent = c->model.head.elapsed,
                      .allowed = INFINITY};
+  /* A child's budget counts the memory that it shares with this process. */
   const uint64_t fitting = r.memory / (c->model.head.resident + 1);
   r.cores = fitting < 1 ? 1 : fitting < r.cores ? (uint32_t)fitting : r.cores;
   r.check = ARENA_ARRAY(c->loaded.arena, r.cores, struct mutant_check);

@@ -68,30 +68,58 @@ static unsigned read_kinds(const struct source *s, const char *at, struct diag *
   return kinds == 0 ? ~0u : kinds;
 }
 
-/* A comment with no code before it applies to the code that follows. */
-static uint32_t accepted_line(const struct source *s, const char *at) {
-  const char *begin = s->text + s->line[source_line(s, (uint32_t)(at - s->text)) - 1];
-  if (begin + strspn(begin, " \t/*") == at) {
-    const char *end =
-        memchr(begin, '*', (size_t)(at - begin)) == NULL ? NULL : strstr(at, "*/");
-    at = end != NULL ? end + 2 : at + strcspn(at, "\n");
-    at += strspn(at, " \t\\\n");
+/* The end of the comment that begins here, or NULL if none does. */
+static const char *comment_end(const char *at) {
+  if (at[0] != '/' || (at[1] != '/' && at[1] != '*'))
+    return NULL;
+  const char *end = at[1] == '*' ? strstr(at + 2, "*/") : NULL;
+  return end != NULL ? end + 2 : at + strcspn(at, "\n");
+}
+
+/* The end of a character of code, or of the literal that it begins. */
+static const char *code_end(const char *at) {
+  const char quote = *at++;
+  if (quote != '"' && quote != '\'')
+    return at;
+  while (*at != quote && *at != '\n' && *at != '\0')
+    at += *at == '\\' && at[1] != '\0' ? 2 : 1;
+  return at + (*at == quote);
+}
+
+static void accept_line(struct campaign *c, const struct source *s, const char *at,
+                        unsigned kinds) {
+  const struct span line =
+      mutant_lines((struct span){s, (uint32_t)(at - s->text), (uint32_t)(at - s->text)});
+  for (struct mutant *m = c->mutant; m < c->mutant + c->n; m++) {
+    const struct span own = m->change->subject;
+    m->is_accepted |= (kinds >> m->change->kind & 1) &&
+                      span_contains(line, (struct span){own.source, own.begin, own.begin});
   }
-  return source_line(s, (uint32_t)(at - s->text));
+}
+
+/* A comment with no code before it on its line applies to the code that follows. */
+static void read_comments(struct campaign *c, const struct source *s, struct diag *diag) {
+  unsigned kinds = 0;
+  bool has_code = false;
+  for (const char *at = s->text; *at != '\0';) {
+    const char *end = comment_end(at);
+    const char *mark =
+        end == NULL ? NULL : memmem(at, (size_t)(end - at), marker, strlen(marker));
+    if (mark != NULL)
+      kinds |= read_kinds(s, mark + strlen(marker), diag);
+    has_code = *at != '\n' && (has_code || (end == NULL && strchr(" \t\\", *at) == NULL));
+    if (has_code && kinds != 0) {
+      accept_line(c, s, at, kinds);
+      kinds = 0;
+    }
+    at = end != NULL ? end : code_end(at);
+  }
 }
 
 bool campaign_read_comments(struct campaign *c) {
   struct diag *diag = diag_open(c->loaded.arena);
   for (const struct source *s = *arena_sources(c->loaded.arena); s != NULL; s = s->earlier)
-    for (const char *at = s->text; (at = strstr(at, marker)) != NULL; at++) {
-      const unsigned kinds = read_kinds(s, at + strlen(marker), diag);
-      const uint32_t line = accepted_line(s, at);
-      for (struct mutant *m = c->mutant; m < c->mutant + c->n; m++) {
-        const struct ts_position place = ir_position(m->change->subject);
-        m->is_accepted |= (kinds >> m->change->kind & 1) && place.line == line &&
-                          strcmp(place.file, s->name) == 0;
-      }
-    }
+    read_comments(c, s, diag);
   loaded_print_diag(&c->loaded, diag);
   return diag_errors(diag) == 0;
 }

@@ -89,7 +89,7 @@ void dve_mutate(const struct dve_file *file, const struct ir_model *model,
           (struct mutation){MUTATION_SPLIT,
                             with_comma(*name, k > 0 ? name - 1 : NULL,
                                        k + 1 < p->commits.n ? name + 1 : NULL, p->commit_span),
-                            "", .subject = *name});
+                            "", .subject = *name, .changes_control = true});
     }
     for (uint32_t k = 0; k < p->transitions.n; k++) {
       const struct dve_transition *t = &p->transitions.at[k];

@@ -8,7 +8,7 @@ struct lister {
   struct arena *arena;
   const struct promela_token *token; /* all that the parser has consumed */
   struct mutations *out;
-  bool is_property;
+  bool is_property, is_init;
   const struct promela_stmt *atomic; /* the outermost atomic or d_step, or NULL */
 };
 
@@ -50,6 +50,10 @@ static const struct promela_token *find(struct lister l, const struct promela_st
   return NULL;
 }
 
+static bool has(struct lister l, const struct promela_stmt *s, enum promela_token_kind kind) {
+  return find(l, s, kind, kind) != NULL;
+}
+
 /* The tokens of a call are followed by those of the inline's body. Embedded C has none. */
 static struct span text_of(struct lister l, const struct promela_stmt *s,
                            const struct promela_token *anchor) {
@@ -73,8 +77,7 @@ static bool is_assignment(const struct promela_stmt *s) {
 }
 
 static bool is_guard(struct lister l, const struct promela_stmt *s) {
-  return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST &&
-         find(l, s, PROMELA_T_RUN, PROMELA_T_RUN) == NULL;
+  return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST && !has(l, s, PROMELA_T_RUN);
 }
 
 static void add_removal(struct lister l, const struct promela_stmt *s,
@@ -85,6 +88,8 @@ static void add_removal(struct lister l, const struct promela_stmt *s,
                        separates ? "assert(false);" : "assert(false)", .subject = span};
   if (span.source == NULL)
     return;
+  m.changes_control =
+      has(l, s, PROMELA_T_GOTO) || has(l, s, PROMELA_T_BREAK) || has(l, s, PROMELA_T_DO);
   if (s->kind == PROMELA_ASSIGN && anchor != NULL &&
       span_contains(span, origin_spelling(anchor))) {
     const struct span sign = origin_spelling(anchor);
@@ -144,17 +149,29 @@ static void add_swap(struct lister l, const struct promela_stmt *s,
     add(l, m, s->first_token, next->end_token);
 }
 
-/* True for the guard in `bad -> assert(false)`, and in `atomic { !good -> assert(good) }`. */
+/* True if the statement consists of guards, assertions and prints. */
+static bool only_tests(const struct promela_stmt *s) {
+  for (uint32_t i = 0; i <= s->options.n; i++) {
+    const struct promela_sequence *q = i < s->options.n ? s->options.at[i] : s->body;
+    for (uint32_t k = 0; q != NULL && k < q->n; k++)
+      if (!only_tests(q->at[k]))
+        return false;
+  }
+  return s->kind == PROMELA_EXPR || s->kind == PROMELA_ELSE || s->kind == PROMELA_ASSERT ||
+         s->kind == PROMELA_PRINTF || s->kind == PROMELA_IF ||
+         (s->kind >= PROMELA_ATOMIC && s->kind <= PROMELA_BLOCK);
+}
+
+/* True for the guard in `bad -> assert(false)`, and for an `if` or an atomic sequence that only
+ * decides what to assert. */
 static bool is_check(struct lister l, const struct promela_sequence *q, uint32_t i) {
-  const bool is_first = i == 0;
   if (!is_guard(l, q->at[i]))
-    return false;
+    return q->at[i]->kind != PROMELA_BLOCK && only_tests(q->at[i]) &&
+           has(l, q->at[i], PROMELA_T_ASSERT);
   while (++i < q->n && q->at[i]->kind == PROMELA_PRINTF)
     continue;
-  if (i == q->n || q->at[i]->kind != PROMELA_ASSERT)
-    return false;
-  return (q->at[i]->a->kind == PROMELA_CONST && q->at[i]->a->value == 0) ||
-         (l.atomic != NULL && is_first && i + 1 == q->n);
+  return i < q->n && q->at[i]->kind == PROMELA_ASSERT && q->at[i]->a->kind == PROMELA_CONST &&
+         q->at[i]->a->value == 0;
 }
 
 static bool list_sequence(struct lister, const struct promela_sequence *, bool is_option);
@@ -169,7 +186,8 @@ static bool list_statement(struct lister l, const struct promela_stmt *s) {
   for (uint32_t i = 0; i < s->options.n; i++)
     has_property |= list_sequence(inner, s->options.at[i], true);
   has_property |= s->kind == PROMELA_ASSERT;
-  if (inner.atomic == s)
+  if (inner.atomic == s &&
+      !(l.is_init && has(l, s, PROMELA_T_RUN))) /* which sets the system up */
     add_split(inner, s);
   l.is_property |= has_property;
   if (s->inlined != NULL)
@@ -193,10 +211,9 @@ static bool list_sequence(struct lister l, const struct promela_sequence *q, boo
   for (uint32_t i = 0; q != NULL && i < q->n; i++) {
     const struct promela_stmt *s = q->at[i];
     struct lister own = l;
-    if (is_check(l, q, i)) {
-      own.is_property = true;
+    own.is_property = l.is_property || is_check(l, q, i);
+    if (own.is_property && (is_guard(l, s) || s->kind == PROMELA_ELSE))
       pair_map_add(l.arena, &l.out->checks, s->first_token, 0, 0);
-    }
     has_property |= list_statement(own, s);
     const bool may_block = i > 1 || !is_option;
     if (i > 0 && l.atomic == NULL && is_access(l, q->at[i - 1], may_block) &&
@@ -211,6 +228,7 @@ void promela_mutate(const struct promela_parser *p, const struct promela_tokens 
   struct lister l = {p->arena, ((const struct promela_tokens *)p->observer)->at, .out = out};
   for (uint32_t i = 0; i < p->model->proctypes.n; i++) {
     l.is_property = p->model->proctypes.at[i]->kind >= PROMELA_NEVER;
+    l.is_init = p->model->proctypes.at[i]->kind == PROMELA_INIT;
     list_sequence(l, &p->model->proctypes.at[i]->body, false);
   }
   l.is_property = true;
