@@ -187,6 +187,7 @@ struct ts_fault {
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
   bool is_index;      /* a model error that an index out of range may cause */
+  bool is_channel;    /* likewise for a value that is no channel */
   bool has_successor; /* its event may have one without being a failed assertion */
   bool is_late;       /* numbered after the other faults, whose numbers older trails rely on */
 };

@@ -137,5 +137,11 @@ def check_a_trail_of_a_search_with_predecessors_replays(t):
     assert "_ = a[i]" in t.run("trail", "m.pml").stdout
 
 
+def check_only_a_failed_lookup_blames_an_uninitialised_channel(t):
+    model = "chan r = [0] of {byte}; chan v; active proctype P() { d_step { skip; %s } }"
+    assert "not initialised" in t.run("check", t.file("m.pml", model % "v!1"), "-q", status=1).stdout
+    assert "not initialised" not in t.run("check", t.file("m.pml", model % "r!len(v)"), "-q", status=1).stdout
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -22,27 +22,29 @@ void sites_add(struct ir_faults *f, const struct fault_site *s, const char *form
   va_start(list, format);
   const char *message = arena_vprintf(f->model->arena, format, list);
   va_end(list);
-  *ARENA_PUSH(f->model->arena, &f->list) =
-      (struct ts_fault){.message = message,
-                        .position = ir_position(s->span),
-                        .is_assertion = s->kind == SITE_ASSERTION || s->kind == SITE_TRACE,
-                        .is_limit = s->kind == SITE_LIMIT,
-                        .is_trace = s->kind == SITE_TRACE,
-                        .is_exclusive = s->kind == SITE_EXCLUSIVE,
-                        .is_index = s->kind == SITE_INDEX,
-                        .has_successor = !(f->model->legacy.unrevised & IR_REVISION_2)};
+  *ARENA_PUSH(f->model->arena, &f->list) = (struct ts_fault){
+      .message = message,
+      .position = ir_position(s->span),
+      .is_assertion = s->kind == SITE_ASSERTION || s->kind == SITE_TRACE,
+      .is_limit = s->kind == SITE_LIMIT,
+      .is_trace = s->kind == SITE_TRACE,
+      .is_exclusive = s->kind == SITE_EXCLUSIVE,
+      .is_index = s->kind == SITE_INDEX || s->kind == SITE_INDEX_OR_CHANNEL,
+      .is_channel = s->kind == SITE_CHANNEL || s->kind == SITE_INDEX_OR_CHANNEL,
+      .has_successor = !(f->model->legacy.unrevised & IR_REVISION_2)};
 }
 
-static void bad_index(struct ir_faults *f, const struct ir_expr *x, const char *prefix) {
-  sites_add(f, SITE(x, x->span, SITE_INDEX), "%sindex of '%.80s' out of range (0 to %lld)",
-            prefix, x->variable->name, (long long)x->variable->length - 1);
+static void bad_index(struct ir_faults *f, const struct ir_expr *x, enum site_kind kind) {
+  sites_add(f, SITE(x, x->span, kind), "%sindex of '%.80s' out of range (0 to %lld)",
+            kind == SITE_INDEX ? "" : "no such channel, or ", x->variable->name,
+            (long long)x->variable->length - 1);
 }
 
 void ir_add_operand_fault(struct ir_faults *f, const struct ir_expr *x) {
   if (!ir_node_may_fail(x))
     return;
   if (x->kind == IR_ELEMENT)
-    bad_index(f, x, "");
+    bad_index(f, x, SITE_INDEX);
   else if (x->kind == IR_CHECKED)
     sites_add(f, SITE(x, x->span, SITE_INDEX), "index out of range (0 to %d)",
               (int)x->value - 1);
@@ -86,9 +88,9 @@ struct site_channels sites_channel(struct ir_faults *f, const struct ir_expr *x)
   if (constant != 0)
     return (struct site_channels){&f->kinds.global[constant], 1};
   if (x->kind == IR_ELEMENT && ir_node_may_fail(x))
-    bad_index(f, x, only_index_fails(f, x) ? "" : "no such channel, or ");
+    bad_index(f, x, only_index_fails(f, x) ? SITE_INDEX : SITE_INDEX_OR_CHANNEL);
   else
-    sites_add(f, SITE(x, x->span), "no such channel");
+    sites_add(f, SITE(x, x->span, SITE_CHANNEL), "no such channel");
   sites_expr(f, x);
   return (struct site_channels){f->kinds.at, f->kinds.n};
 }

@@ -103,7 +103,9 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   case SEARCH_MODEL_ERROR:
   case SEARCH_CLAIM:
     explain_values(f, error, why);
-    why->lacks_channel = error->kind == SEARCH_MODEL_ERROR && f->reads.lacks_channel;
+    why->lacks_channel = error->kind == SEARCH_MODEL_ERROR && f->reads.lacks_channel &&
+                         error->index < f->ts->shape->n_faults &&
+                         f->ts->shape->fault[error->index].is_channel;
     why->is_deadlock =
         f->n > 0 && steps_is_deadlocked(f->ts, &f->edge, f->last, f->last_length);
     break;

@@ -1,12 +1,13 @@
 /* race.c - schedules the portfolio. See race.h.
  *
- * A racer runs in *laps*, each of which doubles its total work. The *leader* is the one that
- * has found the most states. Any other gets about 1/h of the leader's work, where its
+ * A racer runs in *laps*, each of which doubles its total work. The *favourite* is the one that
+ * has found the most states. Any other gets about 1/h of the favourite's work, where its
  * *handicap* h grows with how far it was behind its best rival at equal work. With h = 24, it
- * runs its first lap, to work 1, before the leader goes from 16 to 32.
+ * runs its first lap, to work 1, before the favourite goes from 16 to 32.
  *
- * So the first order runs alone for a while. Handicaps are bounded, so no order starves while
- * memory lasts. The order of the laps depends only on counts, and is reproducible.
+ * A racer that has not run yet has a handicap too, so the first order runs alone for a while.
+ * Handicaps are bounded, so no order starves while memory lasts. The order of the laps depends
+ * only on counts, and is reproducible.
  */
 #include "search/symbolic/race.h"
 
@@ -28,9 +29,9 @@ enum {
   MAX_HANDICAP = 64,
   RING_PART = 4, /* divides FIRST_LAP and HANDICAP in a breadth-first race, which is short */
   FORCED_PART = 256, /* divides the laps, when tests force reordering */
-  /* After this lap, a leader is poor if it exceeds WORK_PER_STATE. The others then get a lower
-   * handicap. If none overtakes it, a tentative race ends: it is unlikely to finish. But it
-   * goes on while a state costs the explicit search even more. */
+  /* After this lap, a favourite is poor if it exceeds WORK_PER_STATE. The others then get a
+   * lower handicap. If none overtakes it, a tentative race ends: it is unlikely to finish. But
+   * it goes on while a state costs the explicit search even more. */
   JUDGED_LAP = 1 << 23,
   WORK_PER_STATE = 16,
   POOR_HANDICAP = 12,
@@ -68,7 +69,7 @@ static double score_of(const struct racer *x) {
   return x->n_laps == 0 ? -INFINITY : x->score[x->n_laps - 1];
 }
 
-/* The leader, or else the running racer with the lowest score. */
+/* The favourite, or else the running racer with the lowest score. */
 static struct racer *extreme(struct race *r, bool is_best) {
   struct racer *found = NULL;
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
@@ -99,14 +100,14 @@ static bool is_poor(const struct race *r, const struct racer *x) {
 }
 
 static struct racer *next_racer(struct race *r) {
-  struct racer *leader = extreme(r, true), *next = leader;
-  const double most = is_poor(r, leader) ? POOR_HANDICAP : MAX_HANDICAP;
-  double soonest = leader == NULL ? INFINITY : (double)lap_of(r, leader);
+  struct racer *favourite = extreme(r, true), *next = favourite;
+  const double most = is_poor(r, favourite) ? POOR_HANDICAP : MAX_HANDICAP;
+  double soonest = favourite == NULL ? INFINITY : (double)lap_of(r, favourite);
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++) {
-    const double due = x->n_laps == 0 && work_per_state(r, leader) > STALLED_WORK
+    const double due = x->n_laps == 0 && work_per_state(r, favourite) > STALLED_WORK
                            ? 0
                            : (double)lap_of(r, x) * fmin(most, handicap_of(r, x));
-    if (x != leader && !x->has_lost && due < soonest) {
+    if (x != favourite && !x->has_lost && due < soonest) {
       soonest = due;
       next = x;
     }

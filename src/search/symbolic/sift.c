@@ -4,9 +4,9 @@
  * diagram's width. A scratch copy of a block is swapped upwards, and another downwards, until
  * the cost has grown too much. The block then moves to the best position seen.
  *
- * The cost of a level is its size times its *load*, the weight of the supports (supports.h)
- * that span it. A transition on levels 2 and 5 adds to the loads of levels 2 to 5, since its
- * relational product visits the nodes of all four.
+ * The cost of a level is its part of the diagram's size times its *load*, a weighted count of
+ * the transitions (supports.h) that span it. A transition on levels 2 and 5 adds to the loads
+ * of levels 2 to 5, since its relational product visits the nodes of all four.
  */
 #include "search/symbolic/sift.h"
 
