@@ -17,7 +17,6 @@ def main(folder: str) -> None:
                   else os.path.join(os.environ["MESON_INSTALL_DESTDIR_PREFIX"], folder))
     for page in manual.rglob("*.md"):
         text, n = LINK.subn(r"\1 (`docs/\2` in the source)", page.read_text(encoding="utf-8"))
-        text = text.replace("[Contributing](CONTRIBUTING.md)", "`CONTRIBUTING.md` in the source")
         if n > 0:
             page.write_text(text, encoding="utf-8")
 

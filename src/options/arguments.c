@@ -65,13 +65,11 @@ static enum option find_option(enum command command, const char *name, size_t le
   return found;
 }
 
-static enum option find_letter(enum command command, char letter) {
-  enum option found = OPTIONS;
-  for (enum option i = 0; letter != '\0' && i < OPTIONS; i++)
-    if (options_entry(i)->letter == letter &&
-        (found == OPTIONS || (options_entry(i)->commands >> command & 1)))
-      found = i;
-  return found;
+static enum option find_letter(char letter) {
+  for (uint32_t i = 0; letter != '\0' && i < OPTIONS; i++)
+    if (options_entry((enum option)i)->letter == letter)
+      return (enum option)i;
+  return OPTIONS;
 }
 
 /* Parses the option at argv[*at], and advances *at if the next argument is its value. */
@@ -86,7 +84,7 @@ static bool take_option(struct options *o, int argc, char **argv, int *at) {
     if (option == OPTIONS)
       return unknown_option(o, word + 2, (int)(length > 60 ? 60 : length));
   } else {
-    option = find_letter(o->command, word[1]);
+    option = find_letter(word[1]);
     if (option == OPTIONS)
       return options_fail(o, "unknown option '%.40s'%s", word, spin_words_hint(o, word));
     if (word[2] != '\0' && options_entry(option)->kind == OPTION_FLAG)

@@ -155,7 +155,8 @@ def check_the_report(t):
                      r"    \+ skip; .*\n    no guard or property .*\n\n7 noticed.*\n"
                      r"    6  assertion at m.pml:5: inside == 1\n    1  deadlocks\n", done.stdout), done
     assert done.stderr == "m.pml:5:3: warning: unnoticed: remove 'served++' (mutant 6)\n", done.stderr
-    assert "split the atomic" not in done.stdout and "split the" in t.run("mutate", "m.pml", "-v", status=1).stdout
+    assert "split the atomic" not in done.stdout
+    assert "split the" in t.run("mutate", "m.pml", "--verbose", status=1).stdout
     assert t.run("mutate", "m.pml", "-q", status=1).stdout == "9 changes: 1 unnoticed, 7 noticed, 1 in bookkeeping\n"
     assert "3 undecided" in t.run("mutate", "m.pml", "-q", "--fail-fast", status=1).stdout
     assert t.files() == ["m.pml"]

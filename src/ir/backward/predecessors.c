@@ -342,7 +342,8 @@ static uint32_t count_with_instances(const struct undo *u, const struct ts *ts,
 }
 
 /* The cursor holds an index into u->order and the number of predecessors to skip there. */
-int32_t undo_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state, uint32_t length, struct ts_event *cursor, struct ts_batch *out) {
+int32_t undo_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state,
+                          uint32_t length, struct ts_event *cursor, struct ts_batch *out) {
   struct buffers buffers;
   struct walk w = walk_from(u, ts, state, length, out, &buffers);
   /* With chains, the duplicate set is shared by all actions, so a resumed list must be

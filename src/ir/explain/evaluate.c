@@ -51,9 +51,12 @@ static bool is_known(const struct reader *r) {
 
 /* ---- processes ---- */
 
+/* The caller may be changing the process, so that `self` and `instance` disagree. */
 const struct ir_instance *evaluate_instance(const struct evaluation *e, uint32_t number) {
   struct reader r;
-  const struct step_process *p = step_process(open_reader(&r, e), number);
+  struct evaluation outside = *e;
+  outside.instance = NULL;
+  const struct step_process *p = step_process(open_reader(&r, &outside), number);
   if (p == NULL)
     return NULL;
   return &e->model->slot[number].instance[p - r.in.m->process - r.in.m->in_slot[number]];

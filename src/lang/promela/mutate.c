@@ -46,7 +46,7 @@ static const struct promela_token *find(struct lister l, const struct promela_st
                                         enum promela_token_kind high) {
   for (uint32_t i = s->first_token; i < s->end_token; i++)
     if (l.token[i].kind >= low && l.token[i].kind <= high)
-      return &l.token[i];
+      return l.token + i;
   return NULL;
 }
 

@@ -112,7 +112,7 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
  * magnitude. It needs memory itself and may save none, as may the other engine. */
 void outcome_print_advice(const struct outcome *run, FILE *out) {
   const enum search_limit limit = run->result->limit;
-  const bool sized = run->search != NULL && run->search->forget.cache_size > 0;
+  const bool sized = run->forget != NULL && run->search->forget.cache_size > 0;
   const bool needs_memory = limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
   const bool has_options = limit != SEARCH_NO_LIMIT && limit != SEARCH_INTERRUPTED &&
                            limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT &&
