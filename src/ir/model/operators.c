@@ -5,12 +5,14 @@
 
 #define FAILS_NEVER      NULL
 #define FAILURE(id, ...) static const struct ir_failure FAILS_##id[] = {{__VA_ARGS__}};
+/* NOLINTBEGIN(clang-analyzer-core.DivideZero): ir_fold() tests the failure first */
 #define OPERATOR(id, spelling, arity, precedence, failure, facts, neutral, inverse, ...)       \
   static int32_t apply_##id(int32_t a, int32_t b) {                                            \
     (void)a, (void)b;                                                                          \
     __VA_ARGS__                                                                                \
   }
 #include "ir/operators.def"
+/* NOLINTEND(clang-analyzer-core.DivideZero) */
 
 const struct ir_operator ir_operators[IR_EXPR_KINDS] = {
 #define FAILURE(...)

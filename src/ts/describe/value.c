@@ -18,7 +18,7 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
   out->has_ended =
       v->is_location && v->scope.owner != NULL && v->scope.owner->kind[number] == TS_ENDED;
   const uint32_t held =
-      v->is_channel && c == NULL ? ts_find_channel(shape, number, state) : TS_NONE;
+      v->is_channel && v->channel == 0 ? ts_find_channel(shape, number, state) : TS_NONE;
   out->is_own_channel = held != TS_NONE && strcmp(all[held].name, value_name(out).at) == 0;
   return true;
 }
