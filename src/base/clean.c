@@ -36,7 +36,7 @@ static bool convert(struct arena *arena, struct clean_text *t, const char *encod
     return false;
   const bool ok = iconv(converter, &in, &in_left, &out, &out_left) != (size_t)-1;
   iconv_close(converter);
-  *t = (struct clean_text){made, capacity - out_left};
+  *t = (struct clean_text){made, .length = capacity - out_left};
   return ok;
 }
 
@@ -74,6 +74,7 @@ static void normalise_lines(struct clean_text *t) {
          t->at[end] != '\r') /* keep the trailing blanks of that line */
     end++;
   t->length = end;
+  t->was_unfinished = end == n;
   if (end > 0)
     t->at[t->length++] = '\n';
 }

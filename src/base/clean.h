@@ -7,6 +7,7 @@
 struct clean_text {
   char *at; /* has capacity for `length` + 2 bytes */
   size_t length;
+  bool was_unfinished; /* set if the last newline had to be added */
 };
 
 /* Converts the text to UTF-8 without a byte order mark, replaces CR LF by LF, and leaves one

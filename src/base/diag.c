@@ -331,10 +331,10 @@ void diag_print_lines(const struct diag *diag, FILE *out) {
 
 /* ---- names ---- */
 
-/* Edits (insert, delete, replace, swap neighbours) from one name to the other:
- * the restricted Damerau-Levenshtein distance, three rows of the usual table. */
-static uint32_t distance(const char *a, size_t n, const char *b, size_t m) {
-  uint32_t rows[3][DIAG_NAME_MAX + 1];
+/* The restricted Damerau-Levenshtein distance, with three rows of the usual table. */
+uint32_t diag_distance(const char *a, const char *b) {
+  const size_t n = strnlen(a, DIAG_COMPARED), m = strnlen(b, DIAG_COMPARED);
+  uint32_t rows[3][DIAG_COMPARED + 1];
   uint32_t *before = rows[0], *above = rows[1], *row = rows[2];
   for (size_t j = 0; j <= m; j++)
     above[j] = before[j] = (uint32_t)j;
@@ -367,7 +367,7 @@ const char *diag_closest(const char *wrong, const char *const *names, uint32_t n
     const size_t other = strlen(names[i]);
     if (other == 0 || other > DIAG_NAME_MAX)
       continue;
-    const uint32_t edits = distance(wrong, length, names[i], other);
+    const uint32_t edits = diag_distance(wrong, names[i]);
     if (edits < best && edits < other) {
       best = edits;
       closest = names[i];

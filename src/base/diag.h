@@ -62,6 +62,11 @@ void diag_print_lines(const struct diag *, FILE *);
 #define diag_error(diag, ...)   diag_add((diag), DIAG_ERROR, __VA_ARGS__)
 #define diag_warning(diag, ...) diag_add((diag), DIAG_WARNING, __VA_ARGS__)
 
+/* The edits (insert, delete, replace, swap neighbours) from one text to the other, within their
+ * first DIAG_COMPARED bytes. */
+#define DIAG_COMPARED 200u
+uint32_t diag_distance(const char *, const char *);
+
 /* The name among `names` that looks most like `wrong`, or NULL if none does. */
 const char *diag_closest(const char *wrong, const char *const *names, uint32_t n);
 

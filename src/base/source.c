@@ -144,13 +144,14 @@ static struct source *make_clean(struct arena *arena, const char *name, struct c
     return NULL;
   struct source *source = source_make(arena, name, text.at, (uint32_t)text.length);
   source->was_cleaned = changed;
+  source->was_unfinished = text.was_unfinished;
   return source;
 }
 
 struct source *source_make_clean(struct arena *arena, const char *name, const char *text,
                                  uint32_t length, const char **why) {
   char *copy = memcpy(arena_alloc(arena, (size_t)length + 2), text, length);
-  return make_clean(arena, name, (struct clean_text){copy, length}, why);
+  return make_clean(arena, name, (struct clean_text){copy, .length = length}, why);
 }
 
 struct source *source_read(struct arena *arena, const char *path, const char **why) {
@@ -212,7 +213,8 @@ struct source *source_read_as(struct arena *arena, const char *path, bool exact,
       standard || !in.is_regular
           ? make_exact(arena, name, arena_text(arena, in.at, in.length), &in)
           : NULL;
-  struct source *source = make_clean(arena, name, (struct clean_text){in.at, in.length}, why);
+  struct source *source =
+      make_clean(arena, name, (struct clean_text){in.at, .length = in.length}, why);
   if (source == NULL)
     return NULL;
   source->uncleaned = uncleaned;

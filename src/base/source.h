@@ -19,6 +19,7 @@ struct source {
   const struct source *uncleaned;
   uint64_t device, inode; /* of the file it was read from */
   bool was_cleaned;       /* cleaning changed its bytes */
+  bool was_unfinished;    /* cleaning added the last newline */
   bool is_exact; /* it is read without cleaning, and so are the files that it includes */
 };
 

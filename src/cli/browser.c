@@ -16,6 +16,14 @@ int command_bench(const struct options *o) {
   return refuse(o);
 }
 
+int command_conform(const struct options *o) {
+  return refuse(o);
+}
+
+int command_cover(const struct options *o) {
+  return refuse(o);
+}
+
 int command_dap(const struct options *o) {
   return refuse(o);
 }

@@ -14,6 +14,8 @@ struct mpi_launch;
 int command_check_launched(const struct mpi_launch *);
 int command_test(const struct options *);
 int command_mutate(const struct options *);
+int command_conform(const struct options *);
+int command_cover(const struct options *);
 int command_sim(const struct options *);
 int command_trail(const struct options *);
 /* Like command_trail(), but `show` displays the confirmed run. If it returns false, it must

@@ -100,6 +100,7 @@ struct ir_model {
   struct ir_atoms atoms; /* the atomic propositions of the claims */
   struct ir_changes changes;
   const struct ir_trace *trace; /* with instances only; NULL: none */
+  struct ir_monitor *monitor;   /* likewise */
   struct ir_exclusives exclusives;
   struct ir_patch *patches;     /* what slicing has overwritten, latest first */
   struct ir_embedded *embedded; /* NULL: no embedded C */
@@ -127,6 +128,9 @@ static inline bool ir_awaits_offer(const struct ir_model *m, const struct ir_ope
  * changes the model's hash. A measure does not, because it leaves the model's meaning alone. */
 void ir_add_invariant(struct ir_model *, const struct source *, struct ir_expr *condition);
 void ir_add_measure(struct ir_model *, const struct source *, struct ir_expr *value);
+
+/* Lets a monitor read all that a model with instances prints. Call before ir_layout(). */
+void ir_add_monitor(struct ir_model *, const struct ts_monitor *);
 
 /* Adds an atomic proposition and returns its number. The atoms of one claim must be added
  * consecutively. */

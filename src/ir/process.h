@@ -32,7 +32,9 @@ struct ir_location {
 enum ir_effect_kind {
   IR_ASSIGN,
   IR_ASSERT, /* raises a fault if `value` is 0; the event continues */
-  IR_PRINT,  /* prints `text` with the arguments; without a text, only evaluates one */
+  /* prints `text` with the arguments; without a text, only evaluates one. Under a monitor,
+   * `target` and `value` stand for its state, and a rejection is a model error */
+  IR_PRINT,
   /* starts `process` with the arguments and priority `value` (NULL: 1), and assigns its number
    * to `target`, if any. A model error if IR_MAX_LIVE processes are live */
   IR_RUN,
@@ -50,6 +52,7 @@ struct ir_effect {
   const char *text; /* PRINT: the format, with escapes resolved; see struct ts_print */
   struct ir_process *process;
   const struct ir_fragment *fragment;
+  uint32_t statement; /* PRINT under a monitor: its index in ts_notes.statement */
   uint32_t n_arguments;
   struct ir_expr *const *argument;
 };

@@ -123,6 +123,12 @@ struct ir_dead_labels {
   uint32_t n, capacity;
 };
 
+struct ir_monitor {
+  const struct ts_monitor *code;
+  struct ir_variable state;
+  const struct ir_expr *element[2]; /* of that array */
+};
+
 /* A numeric expression that the user wants evaluated in each state. */
 struct ir_measure {
   const char *text;

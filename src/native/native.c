@@ -139,7 +139,8 @@ static struct native *open_shape(struct ir_model *model, const struct ts_stepper
       pieces_name_faults(model, shape);
     native->ts.fragments = model->embedded != NULL ? pieces_entry(model) : NULL;
     native->ts.memory = model->embedded != NULL ? pieces_memory(model) : NULL;
-    native->ts.is_serial = model->embedded != NULL;
+    native->ts.monitor = model->monitor != NULL ? model->monitor->code : NULL;
+    native->ts.is_serial = model->embedded != NULL || model->monitor != NULL;
     native->ts.self = native;
     open_code(native, &source, options, why);
   }

@@ -65,10 +65,10 @@ static enum option find_option(enum command command, const char *name, size_t le
   return found;
 }
 
-static enum option find_letter(char letter) {
-  for (uint32_t i = 0; letter != '\0' && i < OPTIONS; i++)
-    if (options_entry((enum option)i)->letter == letter)
-      return (enum option)i;
+static enum option find_letter(enum command command, char letter) {
+  for (enum option i = 0; letter != '\0' && i < OPTIONS; i++)
+    if (options_entry(i)->letter == letter)
+      return find_option(command, options_entry(i)->name, strlen(options_entry(i)->name));
   return OPTIONS;
 }
 
@@ -84,7 +84,7 @@ static bool take_option(struct options *o, int argc, char **argv, int *at) {
     if (option == OPTIONS)
       return unknown_option(o, word + 2, (int)(length > 60 ? 60 : length));
   } else {
-    option = find_letter(word[1]);
+    option = find_letter(o->command, word[1]);
     if (option == OPTIONS)
       return options_fail(o, "unknown option '%.40s'%s", word, spin_words_hint(o, word));
     if (word[2] != '\0' && options_entry(option)->kind == OPTION_FLAG)

@@ -48,6 +48,7 @@ static bool check_stdout(struct options *o) {
  * reader. */
 static bool check_files(struct options *o) {
   const bool has_models = o->command == COMMAND_CHECK || o->command == COMMAND_TEST;
+  const bool has_logs = o->command == COMMAND_CONFORM;
   if (options_to_stdout(o, OPTION_TRAIL))
     return options_fail(
         o, "--trail needs a file; standard output shows the counterexample anyway");
@@ -56,15 +57,20 @@ static bool check_files(struct options *o) {
   if (!check_targets(o) || !check_stdout(o))
     return false;
   for (uint32_t i = 0; i < sizeof output_options / sizeof output_options[0]; i++)
-    for (uint32_t k = 0; k < o->n_operands && (k == 0 || has_models); k++)
+    for (uint32_t k = 0; k < o->n_operands && (k == 0 || has_models || has_logs); k++)
       if (o->value[output_options[i]].given && !options_to_stdout(o, output_options[i]) &&
           source_same_file(o->value[output_options[i]].text, options_operand(o, k)))
         return options_fail(o, "--%s names the %s itself",
                             options_entry(output_options[i])->name,
-                            o->command == COMMAND_BENCH ? "suite" : "model");
-  if (o->n_operands == 2 && o->command == COMMAND_TRAIL && strcmp(o->operand[0], "-") == 0 &&
-      strcmp(o->operand[1], "-") == 0)
-    return options_fail(o, "only one of MODEL and FILE can come from standard input");
+                            o->command == COMMAND_BENCH ? "suite"
+                            : has_logs && k > 0         ? "log"
+                                                        : "model");
+  uint32_t n_piped = 0;
+  for (uint32_t k = 0; k < o->n_operands && (o->command == COMMAND_TRAIL || has_logs); k++)
+    n_piped += strcmp(options_operand(o, k), "-") == 0;
+  if (n_piped > 1)
+    return options_fail(o, "only one of MODEL and %s can come from standard input",
+                        o->command == COMMAND_TRAIL ? "FILE" : "the logs");
   if (o->value[OPTION_INTERACTIVE].given && strcmp(o->operand[0], "-") == 0)
     return options_fail(
         o, "--interactive reads standard input, so the model cannot come from there");
@@ -80,6 +86,12 @@ static bool check_values(struct options *o) {
   const bool checks = o->command == COMMAND_CHECK || o->command == COMMAND_MUTATE;
   if (o->value[OPTION_VARY_ALL].given && !o->value[OPTION_VARY].given)
     return options_fail(o, "--vary-all has no effect without --vary");
+  if (o->command == COMMAND_COVER &&
+      (!o->value[OPTION_FOLDER].given || options_to_stdout(o, OPTION_FOLDER)))
+    return options_fail(o, "name a folder for the runs with -o FOLDER");
+  if (o->command == COMMAND_COVER && !o->value[OPTION_LINES].given &&
+      (o->value[OPTION_ONLY_LINES].given || o->value[OPTION_IGNORE].given))
+    return options_fail(o, "--only and --ignore have no effect without --lines");
   if (o->command == COMMAND_GRAPH && format->number > OPTIONS_AUT)
     return options_fail(o, "--format %s is for cairn automaton; cairn graph writes dot or aut",
                         format->text);

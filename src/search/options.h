@@ -225,6 +225,7 @@ struct search_observer {
   void (*report)(void *context, uint32_t condition, const struct search_trail *,
                  const struct search_stats *);
   void *context;
+  bool repeats; /* in a sequential search: a condition is reported wherever it is false */
 };
 
 struct search_options {

@@ -7,7 +7,7 @@
 #ifndef CAIRN_TS_ABI_H
 #define CAIRN_TS_ABI_H
 
-#define TS_ABI 20u /* incremented whenever a declaration or contract here changes */
+#define TS_ABI 21u /* incremented whenever a declaration or contract here changes */
 
 #ifdef CAIRN_GENERATED
 typedef signed char int8_t;
@@ -129,6 +129,19 @@ struct ts_fragments {
 /* REFUSED: the precondition of the fragment is false. STOPPED: it was interrupted. ENDS is one
  * more than the last code. */
 enum { TS_FRAGMENT_REFUSED = 6, TS_FRAGMENT_STOPPED, TS_FRAGMENT_ENDS };
+
+/* A monitor is a deterministic automaton that reads what a model prints. Its state is two
+ * numbers, initially 0 and never negative, within the model's state. So it moves with each
+ * print, also inside an atomic sequence. `struct ts` has a pointer to it as its second member.
+ *
+ * read() gets the index of the print in notes->statement, its n arguments and the bitmap of the
+ * unknown ones. It updates `state` and returns 1, or returns 0 to reject the run. The event
+ * then ends at once, in a fault with `is_rejection`. */
+struct ts_monitor {
+  int32_t (*read)(void *context, int32_t state[2], uint32_t statement, const int32_t *argument,
+                  uint32_t n, uint32_t unknown);
+  void *context;
+};
 
 struct ts;
 

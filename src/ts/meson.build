@@ -2,6 +2,7 @@ ts_lib = static_library('ts', files(
   'assuming.c', 'before.c', 'claim.c', 'codec.c', 'control.c', 'facts.c', 'forward.c', 'hash.c', 'independence.c', 'list.c',
   'movers.c', 'observed.c', 'pack.c', 'patch.c', 'paths.c', 'profile.c', 'quotient.c', 'sets.c', 'symmetry.c', 'ts.c',
   'unmatched.c', 'unpack.c', 'words.c', 'drawn.c', 'reductions.c', 'samples.c', 'survey.c', 'stepper.c', 'recorder.c',
+  'restricted.c',
   'check/diamond.c', 'check/layout.c', 'check/merge_dead.c', 'check/predecessors.c', 'check/read_sets.c', 'check/self_check.c',
   'check/checker.c', 'check/commutation.c', 'check/fingerprints.c', 'check/persistence.c', 'check/por_check.c',
   'check/fair_check.c', 'check/join_check.c', 'check/reduced_graph.c', 'check/removal.c', 'check/stutter_check.c',

@@ -134,7 +134,7 @@ struct ts_mover {               /* one process's part of an action */
   bool may_meet;                /* an event that begins with it may have a rendezvous */
   uint16_t n_entered;           /* how many of the calls around it begin with it */
   uint32_t location;            /* the number of `from` */
-  bool may_print;               /* an event that begins with it may execute a print statement */
+  uint32_t statement;           /* its index in ts_notes.statement, if there are any */
   const struct ts_owner *owner; /* or NULL */
   const char *name;             /* of the process; NULL: use the component's name */
   const char *from, *to;        /* control locations, or NULL */
@@ -188,6 +188,7 @@ struct ts_fault {
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
   bool is_index;      /* a model error that an index out of range may cause */
   bool is_channel;    /* likewise for a value that is no channel */
+  bool is_rejection;  /* no error: a monitor has rejected the output */
   bool has_successor; /* its event may have one without being a failed assertion */
   bool is_late;       /* numbered after the other faults, whose numbers older trails rely on */
 };
@@ -196,6 +197,7 @@ struct ts_fault {
  * it. */
 struct ts_statement {
   const char *process, *text; /* `process` is the template's name */
+  const char *format;         /* of a print, as in struct ts_print; else NULL */
   struct ts_position position;
   struct ts_position call_site; /* for a statement of an inline: the position of the call */
   const void *call;             /* identifies that call */
@@ -370,6 +372,7 @@ static inline const struct ts_notes *ts_notes(const struct ts_shape *shape) {
 
 struct ts {
   const struct ts_fragments *fragments; /* embedded C, or NULL; must be first (see abi.h) */
+  const struct ts_monitor *monitor;     /* or NULL; must be second */
   const struct ts_shape *shape;
   _Atomic(const struct ts_code *) code;
   const void *self; /* private data of a decorator or of a model written in C */

@@ -15,7 +15,6 @@
 #include "lang/lang.h"
 #include "native/native.h"
 #include "ts/check/self_check.h"
-#include "ts/describe/inside.h"
 #include "ts/list.h"
 
 #include <dirent.h>
@@ -178,22 +177,6 @@ static const char *compare_details(const struct ts *a, const struct ts *b, const
   return NULL;
 }
 
-static bool prints_unexpectedly(const struct visit *visit, uint32_t i,
-                                const struct ts_batch *all) {
-  struct inside in;
-  bool prints = !inside_open(&in, visit->unchecked, visit->budget);
-  for (uint32_t k = 0; k < all->n && !prints; k += 1 + k / 8) {
-    const struct ts_event event = all->edge[k].event;
-    if (inside_may_print(visit->shape, event.action))
-      continue;
-    const char *text =
-        inside_output(&in, visit->unchecked, state_at(visit, i), visit->lengths[i], event);
-    prints = text != NULL && *text != '\0';
-  }
-  inside_close(&in);
-  return prints;
-}
-
 /* Expands one state by `ts`, and by `other` if there is one. */
 static const char *expand(struct visit *visit, const struct ts *ts, const struct ts *other,
                           struct list *list, struct list *second, uint32_t i) {
@@ -213,8 +196,6 @@ static const char *expand(struct visit *visit, const struct ts *ts, const struct
     if (property != violated(other, state, length, &other_fault) || fault != other_fault)
       return "the compilers disagree on a property";
   }
-  if (ts_notes(visit->shape)->n_prints > 0 && prints_unexpectedly(visit, i, &list->batch))
-    return "an event prints, although its action is said not to";
   visit->edges += list->batch.n;
   for (uint32_t k = 0; k < list->batch.n; k++)
     if (list->batch.edge[k].kind != TS_MODEL_ERROR)

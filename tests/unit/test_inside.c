@@ -12,7 +12,7 @@
 #define P(body) " active proctype P() { " body "; false }"
 #define Q(body) " active proctype Q() { " body "; false }"
 
-/* An event is written as its messages, then its output in brackets if it may print, and ";". */
+/* An event is written as its messages, then any output in brackets, and ";". */
 static const struct example {
   const char *text, *run;
 } examples[] = {
@@ -23,7 +23,7 @@ static const struct example {
     {P("atomic { printf(\"a%cb\", 0); printf(\"c\") }"), "[ac];"},
     {P("byte i; d_step { do :: i < 3 -> printf(\"%d\", i); i++ :: else -> break od; i = 0 }"),
      "[012];"},
-    {P("byte i; atomic { i++; if :: i == 0 -> printf(\"no\") :: else fi }"), "[];"},
+    {P("byte i; atomic { i++; if :: i == 0 -> printf(\"no\") :: else fi }"), ";"},
     {"chan c = [0] of { byte };" P("c!7") Q("byte x; atomic { c?x; printf(\"%d\", x) }"),
      "c! 7c? 7[7];"},
     {"chan c = [1] of { byte, short };" P("c!1,-2; c?_,_"), "c! 1 -2;c? 1 -2;"}};
@@ -54,9 +54,8 @@ static const char *run_of(const struct ts *ts, struct arena *arena) {
     const struct ts_edge *edge = list.batch.edge;
     const char *output = inside_output(&in, ts, row, length, edge->event);
     assert_non_null(output);
-    run = arena_printf(
-        arena, inside_may_print(ts->shape, edge->event.action) ? "%s%s[%s];" : "%s%s%s;", run,
-        messages(arena, &in), output);
+    run = arena_printf(arena, *output != '\0' ? "%s%s[%s];" : "%s%s%s;", run,
+                       messages(arena, &in), output);
     if (edge->kind != TS_FINE)
       break;
     length = edge->length;

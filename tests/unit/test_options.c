@@ -43,7 +43,8 @@ static void test_table(void **state) {
       /* Two commands may have options of one name, one command may not. */
       if ((e->commands & other->commands & ((1u << COMMANDS) - 1)) != 0)
         assert_string_not_equal(e->name, other->name);
-      assert_true(e->letter == '\0' || e->letter != other->letter);
+      assert_true(e->letter == '\0' ||
+                  (e->letter == other->letter) == (strcmp(e->name, other->name) == 0));
     }
   }
 }

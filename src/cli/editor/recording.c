@@ -105,6 +105,7 @@ const struct details *recording_details(struct recording *r, uint32_t position) 
 
 json_t *recording_step_text(struct recording *r, uint32_t position) {
   const struct ts_edge *edge = &r->edge[position];
+  r->steps.remarks = r->run->remarks;
   steps_step(&r->steps, position, edge, recording_state(r, position - 1), edge[-1].length,
              edge->kind == TS_MODEL_ERROR ? NULL : recording_state(r, position));
   return rpc_take_text(r->steps.out, &r->text);
@@ -115,6 +116,8 @@ json_t *recording_ending(const struct recording *r) {
   struct search_result result = {.verdict = SEARCH_VIOLATED, .error = *r->run->error};
   struct outcome outcome = {
       .shape = r->shape, .result = &result, .search = &search, .evidence = GATE_REPLAYED};
+  if (result.error.kind == SEARCH_NO_ERROR && r->run->purpose != NULL)
+    return rpc_text("the end of the run, %s", r->run->purpose);
   if (result.error.kind == SEARCH_NO_ERROR || r->run->ending != NULL)
     return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
   outcome_judge(&outcome);

@@ -163,6 +163,12 @@ void options_help(enum command command, bool all, FILE *out) {
       fputs("A comment on its line accepts a change: /* cairn mutate: accept */\n"
             "Exit: 0 none unnoticed, 1 unnoticed, 2 wrong or violated model, 3 undecided\n",
             out);
+    if (command == COMMAND_CONFORM)
+      fputs("Example: cairn conform lock.pml run.log --ignore '^[0-9:.]+'\n"
+            "Exit: 0 conforms, 1 does not, 2 usage or model error, 3 inconclusive\n",
+            out);
+    if (command == COMMAND_COVER)
+      fputs("Exit: 0 all covered or unreachable, 2 usage or model error, 3 undecided\n", out);
     if (command == COMMAND_TEST)
       fputs("A check is a comment such as /* cairn test: -D BROKEN --expect violated */\n"
             "Exit: 0 all passed, 1 unexpected verdict, 2 invalid check, 3 inconclusive\n",

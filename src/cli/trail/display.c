@@ -27,6 +27,8 @@ struct printer {
 
 /* Of a run without an error. */
 static const char *origin_of(const struct printer *s) {
+  if (s->run->purpose != NULL)
+    return s->run->purpose;
   return loaded_net(s->run->loaded) != NULL ? "saved as the witness of a query"
                                             : "saved by putrail()";
 }
@@ -63,6 +65,7 @@ static bool print_steps(struct printer *s) {
   steps.color = loaded_color(s->o, stdout);
   steps.full = s->o->value[OPTION_FULL].given;
   steps.filter = s->filter;
+  steps.remarks = s->run->remarks;
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
   steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
@@ -93,9 +96,9 @@ static void write_json(void *context, FILE *out) {
 
 static void write_page(void *context, FILE *out) {
   struct printer *s = context;
-  const struct page page = {&s->outcome,       s->run->loaded->source,
-                            s->filter,         s->run->ending,
-                            s->run->has_error, s->run->loaded->model != NULL};
+  const struct page page = {
+      &s->outcome,       s->run->loaded->source,        s->filter,       s->run->ending,
+      s->run->has_error, s->run->loaded->model != NULL, s->run->purpose, s->run->remarks};
   page_write(&page, s->run->loaded->arena, out);
 }
 
@@ -107,7 +110,10 @@ static void write_svg(void *context, FILE *out) {
   FILE *to = open_memstream(&sentence, &size);
   if (to == NULL)
     return;
-  outcome_print_sentence(&s->outcome, to);
+  if (s->run->error->kind == SEARCH_NO_ERROR)
+    fprintf(to, "a run, %s", origin_of(s));
+  else
+    outcome_print_sentence(&s->outcome, to);
   fputs(outcome_remark(&s->outcome), to);
   const bool ok = fclose(to) == 0;
   struct arena *arena = s->run->loaded->arena;
@@ -156,7 +162,8 @@ static bool print_all(struct printer *s) {
   const bool json = s->o->value[OPTION_JSON].given, page = s->o->value[OPTION_HTML].given;
   const bool svg = s->o->value[OPTION_SVG].given;
   bool ok = true;
-  if (s->run->error->kind == SEARCH_NO_ERROR && (json || page || svg))
+  if (s->run->error->kind == SEARCH_NO_ERROR && s->run->purpose == NULL &&
+      (json || page || svg))
     return loaded_fail(s->run->loaded, 2,
                        "%s was %s and has no error to report: leave out "
                        "--json, --html and --svg",

@@ -6,6 +6,7 @@
 #include "driver/load/loader.h"
 
 #include "report/outcome.h"
+#include "report/trail/remarks.h"
 
 /* A run that was replayed successfully on the model. */
 struct display {
@@ -14,9 +15,11 @@ struct display {
   const struct search_error *error;
   const char *trail; /* the file's path */
   enum search_fairness fairness;
-  void *context;      /* as passed to command_trail_with() */
-  const char *ending; /* of a simulation, in words; else NULL */
-  bool has_error;     /* the simulation has met one */
+  void *context;       /* as passed to command_trail_with() */
+  const char *ending;  /* of a simulation, in words; else NULL */
+  bool has_error;      /* the simulation has met one */
+  const char *purpose; /* of the trail, or NULL */
+  struct remarks remarks;
 };
 
 /* Of a simulation, it only writes the page. False after a failure, which has been printed. */

@@ -83,8 +83,9 @@ static bool error_holds(struct open_trail *s) {
             ts_product_fails_next(s->ts, s->state, s->length));
   case SEARCH_MODEL_ERROR:
     return evaluation_fails(s, error->index);
-  case SEARCH_NO_ERROR: /* written by putrail(), or for a query about a net */
-    return error->index == TS_NONE && (ts_trail_requests(s->ts) || loaded_net(s->loaded));
+  case SEARCH_NO_ERROR: /* without a purpose, it is from putrail() or a query about a net */
+    return error->index == TS_NONE &&
+           (s->file.purpose != NULL || ts_trail_requests(s->ts) || loaded_net(s->loaded));
   default:
     break;
   }
@@ -215,5 +216,7 @@ const char *open_trail_adopt(struct open_trail *s, const struct search_trail *ru
   }
   if (why != NULL)
     *error = recorded;
+  else if (run->n_events != recorded.trail.n_events) /* they would be beside other steps */
+    s->file.remarks.n = 0;
   return why;
 }

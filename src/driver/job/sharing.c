@@ -196,8 +196,8 @@ bool sharing_attach(struct job *job, struct attempt *a, uint64_t all, uint64_t w
   r->job = job;
   const uint64_t lost = find_exchanged(a, r);
   set_alone(job, carrier, lost);
-  r->observer =
-      (struct search_observer){watched & r->all & ~lost, find_refuted, note_refuted, a};
+  r->observer = (struct search_observer){watched & r->all & ~lost, find_refuted, note_refuted,
+                                         .context = a};
   a->search.observer = &r->observer;
   if (a->search.reduce.kind == NULL || a->system.ts->shape->control == NULL)
     return true;

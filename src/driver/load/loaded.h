@@ -28,6 +28,7 @@ struct loaded {
   struct ts *ts;
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */
   unsigned reductions; /* of the model (enum ts_reduction), set before loaded_compile() */
+  const struct ts_monitor *monitor; /* likewise set before; or NULL */
   enum ts_merging merging;
   unsigned named; /* enum ts_reduction: those that --reduce names, and `auto` does not choose */
   bool names_symmetry; /* --reduce or --check names it, so it is used even if it does not pay */

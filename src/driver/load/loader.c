@@ -430,6 +430,8 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
     phase_begin(LOADED_GRACE);
   if (l->language->finish != NULL)
     l->language->finish(l->model);
+  if (l->monitor != NULL)
+    ir_add_monitor(l->model, l->monitor);
   for (uint32_t i = 0; i < l->model->claims.n; i++)
     if (l->merges_unless_counted ? !l->model->claims.at[i].stutter_invariant
                                  : (l->named & ~(unsigned)REDUCE_POR) &&

@@ -163,22 +163,27 @@ bool outputs_save_trail(const char *path, const struct trailfile *trail, const s
   return outfile_commit(&out);
 }
 
+const char *outputs_offer_trail(const struct loaded *l, const struct trailfile *trail,
+                                const struct ts *ts, struct rerun *rerun) {
+  rerun_choose(rerun, trail);
+  if (!may_write_trail(l, rerun))
+    return NULL;
+  const bool fine = outputs_save_trail(rerun->trail_path, trail, ts, l->budget);
+  if (!fine)
+    fprintf(l->o->messages, "warning: the counterexample cannot be written to %s: %s\n",
+            rerun->trail_path, strerror(errno));
+  return fine && is_regular_file(rerun->trail_path) ? rerun->trail_path : NULL;
+}
+
 /* A trail that cannot be written leaves the verdict as it is. */
 void outputs_write_trail(const struct plan *plan, const struct loaded *l, const struct ts *ts,
                          struct rerun *rerun, struct outcome *outcome) {
-  const struct options *o = l->o;
   struct trailfile trail = outputs_trail(plan, l, rerun, outcome);
   trail.fairness = outcome_fairness(outcome);
   trail.error = outcome->result->error;
-  rerun_choose(rerun, &trail);
-  if (!may_write_trail(plan->loaded, rerun))
-    return;
-  const bool fine = outputs_save_trail(rerun->trail_path, &trail, ts, l->budget);
-  if (fine && is_regular_file(rerun->trail_path))
-    outcome->trail_file = rerun->trail_path;
-  else if (!fine)
-    fprintf(o->messages, "warning: the counterexample cannot be written to %s: %s\n",
-            rerun->trail_path, strerror(errno));
+  const char *path = outputs_offer_trail(plan->loaded, &trail, ts, rerun);
+  if (path != NULL)
+    outcome->trail_file = path;
 }
 
 /* Writes the report if it was requested. False after a message. */

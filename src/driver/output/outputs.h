@@ -27,4 +27,9 @@ struct trailfile outputs_trail(const struct plan *, const struct loaded *, const
 bool outputs_save_trail(const char *path, const struct trailfile *, const struct ts *ts,
                         struct budget *);
 
+/* Saves a trail under the name in `rerun`, or else warns. Returns the name if the file can be
+ * read back. */
+const char *outputs_offer_trail(const struct loaded *, const struct trailfile *,
+                                const struct ts *, struct rerun *);
+
 #endif

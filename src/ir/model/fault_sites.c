@@ -28,6 +28,7 @@ void sites_add(struct ir_faults *f, const struct fault_site *s, const char *form
       .is_assertion = s->kind == SITE_ASSERTION || s->kind == SITE_TRACE,
       .is_limit = s->kind == SITE_LIMIT,
       .is_trace = s->kind == SITE_TRACE,
+      .is_rejection = s->kind == SITE_REJECTION,
       .is_exclusive = s->kind == SITE_EXCLUSIVE,
       .is_index = s->kind == SITE_INDEX || s->kind == SITE_INDEX_OR_CHANNEL,
       .is_channel = s->kind == SITE_CHANNEL || s->kind == SITE_INDEX_OR_CHANNEL,
@@ -209,6 +210,8 @@ static void print(struct ir_faults *f, const struct ir_effect *e) {
   for (uint32_t i = 0; i < e->n_arguments; i++)
     if (!ir_may_fail(e->argument[i]))
       sites_expr(f, e->argument[i]);
+  if (e->target != NULL)
+    sites_add(f, SITE(e, e->span, SITE_REJECTION), "the monitor rejects this output");
 }
 
 static void discard(struct ir_faults *f, const struct ir_effect *e) {

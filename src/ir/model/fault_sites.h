@@ -13,6 +13,7 @@ enum site_kind {
   SITE_EXCLUSIVE,
   SITE_ASSERTION,
   SITE_TRACE,
+  SITE_REJECTION,
   SITE_LIMIT
 };
 

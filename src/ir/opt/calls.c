@@ -112,8 +112,8 @@ static void count_use(void *context, struct ir_expr *e) {
     use_as_channel(c, e->operation->channel);
 }
 
-/* Accepts the channels that are printed, copied to a local variable or passed to a new
- * process. */
+/* Accepts the channels that are printed without a monitor, copied to a local variable or passed
+ * to a new process. */
 static void copy_channels(struct calls *c, const struct ir_effect *effect, uint32_t n) {
   for (uint32_t i = 0; i < n; i++) {
     const struct ir_effect *e = &effect[i];
@@ -125,7 +125,7 @@ static void copy_channels(struct calls *c, const struct ir_effect *effect, uint3
     for (uint32_t k = 0; k < e->n_arguments; k++)
       if (e->kind == IR_RUN
               ? k < e->process->n_parameters && e->process->variable[k]->type->is_channel
-              : e->kind == IR_PRINT && is_channel_variable(e->argument[k]))
+              : e->kind == IR_PRINT && e->target == NULL && is_channel_variable(e->argument[k]))
         use_as_channel(c, e->argument[k]);
   }
 }

@@ -318,7 +318,7 @@ static void add_effects(struct relevance *r, const struct ir_effect *effect, uin
     } else {
       mark(r, e->value);
       for (uint32_t k = 0; k < e->n_arguments; k++)
-        (e->kind == IR_PRINT ? mark_failure : mark)(r, e->argument[k]);
+        (e->kind == IR_PRINT && e->target == NULL ? mark_failure : mark)(r, e->argument[k]);
     }
   }
 }

@@ -132,25 +132,40 @@ static void set_priority(struct interpreter *in, const struct ir_effect *effect)
 
 /* ---- effects ---- */
 
-/* A model error in an argument leaves that unknown, and the step goes on. */
-static void log_print(struct interpreter *in, const struct ir_effect *effect) {
+static void tell_monitor(struct interpreter *in, const struct ir_effect *effect,
+                         const int32_t *argument, uint32_t unknown) {
+  const struct ir_monitor *m = in->m->model->monitor;
+  int32_t state[] = {step_value(in, m->element[0]), step_value(in, m->element[1])};
+  if (!m->code->read(m->code->context, state, effect->statement, argument, effect->n_arguments,
+                     unknown))
+    step_raise(in, effect, IR_FAULT);
+  for (uint32_t i = 0; i < 2 && !in->has_failed; i++)
+    step_store(in, m->element[i], state[i]);
+}
+
+/* With a log, a model error in an argument leaves that unknown, and the step goes on. */
+static void print(struct interpreter *in, const struct ir_effect *effect) {
+  int32_t *argument = __builtin_alloca((effect->n_arguments + 1) * sizeof *argument);
   uint32_t unknown = 0;
-  if (in->log->trace != NULL) {
+  if (in->log != NULL && in->log->trace != NULL) {
     step_log_word(in, TS_TRACE_PRINT);
     step_log_word(in, effect->n_arguments + 2);
     step_log_word(in, ir_number_of(in->log->faults, effect, IR_OUTPUT));
   }
   for (uint32_t i = 0; i < effect->n_arguments; i++) {
     int32_t value = step_value(in, effect->argument[i]);
-    if (in->has_failed) {
+    if (in->has_failed && in->log != NULL) {
       unknown |= 1u << (i < 31 ? i : 31);
       in->log->broken = in->log->broken == TS_NONE ? in->fault : in->log->broken;
       in->has_failed = false;
       value = 0;
     }
+    argument[i] = value;
     step_log_word(in, (uint32_t)value);
   }
   step_log_word(in, unknown);
+  if (effect->target != NULL && !in->has_failed)
+    tell_monitor(in, effect, argument, unknown);
 }
 
 static void discard(struct interpreter *in, const struct ir_effect *effect) {
@@ -171,7 +186,8 @@ static void run_effect(struct interpreter *in, const struct ir_effect *effect) {
       step_break(in, effect);
     break;
   case IR_PRINT:
-    (in->log != NULL && effect->text != NULL ? log_print : discard)(in, effect);
+    (effect->target != NULL || (in->log != NULL && effect->text != NULL) ? print
+                                                                         : discard)(in, effect);
     break;
   case IR_RUN:
     run(in, effect);

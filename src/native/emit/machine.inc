@@ -39,6 +39,7 @@ struct run {
   uint8_t *reached, *endless;
   struct ts_trace *trace;
   struct ts_batch *out;
+  const struct ts_monitor *monitor;
 //@ PIECES
   const struct ts_fragments *pieces;
 //@

@@ -114,6 +114,17 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   json_put_bool(&json, "witness", outcome_has_witness(run));
   json_put_string(&json, "ending", page->ending);
   json_put_bool(&json, "has_error", page->has_error);
+  if (page->purpose != NULL) {
+    json_put_string(&json, "purpose", page->purpose);
+    json_open_array(&json, "remarks", false);
+    for (uint32_t i = 0; i < page->remarks.n; i++) {
+      json_open_array(&json, NULL, true);
+      json_put_unsigned(&json, NULL, page->remarks.at[i].step);
+      json_put_string(&json, NULL, page->remarks.at[i].text);
+      json_close_array(&json);
+    }
+    json_close_array(&json);
+  }
   struct sequence_pen pen = sequence_json(&json);
   page_mark_ending(run, arena, &pen);
   sequence_draw(run->replayed, &run->result->error.trail, run->budget, arena, &pen);

@@ -8,6 +8,7 @@
 
 #include "report/outcome.h"
 #include "report/trail/filter.h"
+#include "report/trail/remarks.h"
 
 #include "base/source.h"
 
@@ -23,6 +24,8 @@ struct page {
   const char *ending;            /* of a simulation, in words; else NULL */
   bool has_error;                /* the simulation has met one */
   bool has_locations;            /* the model can explain any state, not only a deadlock */
+  const char *purpose;           /* of the trail, or NULL */
+  struct remarks remarks;
 };
 
 /* The arena jumps to its guard if memory runs out. */

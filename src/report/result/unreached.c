@@ -18,11 +18,7 @@ struct item {
   uint32_t number;
 };
 
-/* Orders edges so that those of one statement are equal. Each call of an inline counts
- * separately. */
-static int compare(const void *a, const void *b) {
-  const struct item *x = a, *y = b;
-  const struct ts_statement *s = x->statement, *t = y->statement;
+int unreached_compare(const struct ts_statement *s, const struct ts_statement *t) {
   int order = strcmp(s->process, t->process);
   if (order == 0 && s->position.file != NULL && t->position.file != NULL)
     order = strcmp(s->position.file, t->position.file);
@@ -38,9 +34,13 @@ static int compare(const void *a, const void *b) {
   return order != 0 ? order : strcmp(s->text, t->text);
 }
 
-/* Unreached statements are known only after a complete, exact search of the whole system. An
- * accepting cycle ends a search even with --keep-going. */
-static bool is_known(const struct outcome *run) {
+static int compare(const void *a, const void *b) {
+  return unreached_compare(((const struct item *)a)->statement,
+                           ((const struct item *)b)->statement);
+}
+
+/* An accepting cycle ends a search even with --keep-going. */
+bool unreached_is_known(const struct outcome *run) {
   const struct search_result *r = run->result;
   return r != NULL && r->reached != NULL && r->guarantee == SEARCH_EXACT && !run->is_partial &&
          (r->error.kind == SEARCH_NO_ERROR ||
@@ -142,6 +142,14 @@ static bool is_idle_end(const struct ts_notes *notes, const struct ts_statement 
   return s->is_end && !s->is_initial;
 }
 
+void unreached_print_statement(const struct ts_statement *s, FILE *out) {
+  fprintf(out, "  %s:%u  %s", s->position.file, s->position.line,
+          s->is_end ? "the process ends" : s->text);
+  if (s->call_site.file != NULL)
+    fprintf(out, "  (called at line %u)", s->call_site.line);
+  fputc('\n', out);
+}
+
 static void print_statement(void *context, const struct ts_statement *s) {
   struct printer *p = context;
   if (is_idle_end(p->notes, s))
@@ -149,15 +157,11 @@ static void print_statement(void *context, const struct ts_statement *s) {
   if (p->process == NULL || strcmp(p->process, s->process) != 0)
     fprintf(p->out, "%s%s in %s\n", p->process == NULL ? "\n" : "", p->head, s->process);
   p->process = s->process;
-  fprintf(p->out, "  %s:%u  %s", s->position.file, s->position.line,
-          s->is_end ? "the process ends" : s->text);
-  if (s->call_site.file != NULL)
-    fprintf(p->out, "  (called at line %u)", s->call_site.line);
-  fputc('\n', p->out);
+  unreached_print_statement(s, p->out);
 }
 
 bool outcome_print_unreached(const struct outcome *run, FILE *out) {
-  if (!is_known(run))
+  if (!unreached_is_known(run))
     return false;
   struct printer unreached = {ts_notes(run->shape), out, "unreached", NULL};
   struct printer never = {ts_notes(run->shape), out, "never possible", NULL};
@@ -173,7 +177,7 @@ bool outcome_print_unreached(const struct outcome *run, FILE *out) {
   return unreached.process != NULL || never.process != NULL || run->may_omit_unreached;
 }
 
-static void write_statement(void *context, const struct ts_statement *s) {
+void unreached_write_statement(void *context, const struct ts_statement *s) {
   struct json *json = context;
   json_open_object(json, NULL, true);
   json_put_string(json, "process", s->process);
@@ -190,17 +194,18 @@ static void write_statement(void *context, const struct ts_statement *s) {
 
 static void write_list(struct json *json, const struct outcome *run, const char *key,
                        enum unreached_kind kind) {
-  if (!is_known(run)) {
+  if (!unreached_is_known(run)) {
     json_put_null(json, key);
     return;
   }
   json_open_array(json, key, false);
-  unreached_each(run, kind, write_statement, json);
+  unreached_each(run, kind, unreached_write_statement, json);
   json_close_array(json);
 }
 
 void unreached_write(struct json *json, const struct outcome *run) {
   write_list(json, run, "unreached", UNREACHED);
   write_list(json, run, "never_possible", UNREACHED_NEVER_POSSIBLE);
-  json_put_bool(json, "unreached_incomplete", is_known(run) && run->may_omit_unreached);
+  json_put_bool(json, "unreached_incomplete",
+                unreached_is_known(run) && run->may_omit_unreached);
 }

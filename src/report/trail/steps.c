@@ -235,6 +235,10 @@ static void print_step(const struct steps *steps, uint64_t number, const struct 
     print_custom_event(steps, number, text);
   else
     print_movers(steps, number, edge, action, n);
+  const struct remarks *remarks = &steps->remarks;
+  for (uint32_t i = remarks_from(remarks, number);
+       i < remarks->n && remarks->at[i].step == number; i++)
+    fprintf(steps->out, "%*s= %s\n", steps_indent(steps), "", remarks->at[i].text);
   print_wraps(steps);
   print_fault(steps, edge);
   if (after == NULL)

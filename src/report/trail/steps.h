@@ -9,6 +9,7 @@
 
 #include "report/trail/filter.h"
 #include "report/trail/propositions.h"
+#include "report/trail/remarks.h"
 #include "report/trail/steps_label.h"
 #include "ts/describe/inside.h"
 
@@ -29,11 +30,12 @@ struct steps {
   size_t folder_length;
   /* For steps_replay(): steps in [skip_from, skip_to) are left out. */
   uint32_t skip_from, skip_to;
-  uint32_t n_events, n_cycle;       /* of the trail; n_cycle is 0 if it has no cycle */
-  bool grows;                       /* the cycle leads to a larger marking */
-  struct inside *inside;            /* finds the steps inside an event, or NULL */
-  struct details *details;          /* of the latest event */
-  const struct filter *filter;      /* or NULL */
+  uint32_t n_events, n_cycle;  /* of the trail; n_cycle is 0 if it has no cycle */
+  bool grows;                  /* the cycle leads to a larger marking */
+  struct inside *inside;       /* finds the steps inside an event, or NULL */
+  struct details *details;     /* of the latest event */
+  const struct filter *filter; /* or NULL */
+  struct remarks remarks;
   const struct ts_waiters *waiters; /* in the state that steps_state() prints, or NULL */
   uint32_t n_shown;                 /* steps that steps_replay() has printed */
   /* The wraps in the steps that it has not printed, and the first of them. */

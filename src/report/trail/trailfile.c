@@ -146,15 +146,15 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
   uint32_t at = r->at;
-  trail->merging =
-      take_word(r, "4") || take_word(r, "5") || take_word(r, "6") || take_word(r, "7")
-          ? TS_MERGE_DEFAULT
-          : TS_MERGE_LEGACY;
+  trail->merging = take_word(r, "4") || take_word(r, "5") || take_word(r, "6") ||
+                           take_word(r, "7") || take_word(r, "8")
+                       ? TS_MERGE_DEFAULT
+                       : TS_MERGE_LEGACY;
   r->has_claims = trail->merging == TS_MERGE_DEFAULT || take_word(r, "3");
   r->has_options = r->has_claims || take_word(r, "2");
   if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
     struct span span = {r->source, at, r->end};
-    diag_error(r->diag, span, "this version reads trails of formats 1 to 7 only");
+    diag_error(r->diag, span, "this version reads trails of formats 1 to 8 only");
     return false;
   }
   trail->format = (uint32_t)(r->source->text[at] - '0');
@@ -404,6 +404,27 @@ static bool read_cause(struct reader *r, struct trailfile *trail) {
          take_text(r, &trail->cause) && finish_line(r);
 }
 
+/* Format 8 has a purpose, and any number of remarks. The line after them becomes current. */
+static bool read_remarks(struct reader *r, struct trailfile *trail) {
+  if (trail->format < 8)
+    return true;
+  if (!(take_word(r, "purpose ") || damaged(r, "'purpose'")) || !take_text(r, &trail->purpose))
+    return false;
+  for (uint32_t least = 1; finish_line(r) && next_line(r, "'end'");) {
+    if (!take_word(r, "remark "))
+      return true;
+    struct remark *remark = ARENA_PUSH(r->arena, &trail->remarks);
+    if (!take_number(r, &remark->step))
+      return false;
+    if (remark->step < least || remark->step > trail->error.trail.n_events)
+      return damaged(r, "remarks about steps of the run, in their order");
+    least = remark->step;
+    if (!take_space(r) || !take_text(r, &remark->text))
+      return false;
+  }
+  return false;
+}
+
 bool trailfile_read(struct arena *arena, struct diag *diag, const struct source *source,
                     struct trailfile *trail) {
   struct reader r = {.arena = arena, .diag = diag, .source = source};
@@ -415,7 +436,7 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
       !read_fairness(&r, trail) || !read_paths(&r, trail) || !read_statements(&r, trail) ||
       !read_events(&r, trail) || !read_error(&r, &trail->error) || !read_cause(&r, trail))
     return false;
-  if (!next_line(&r, "'end'"))
+  if (!next_line(&r, "'end'") || !read_remarks(&r, trail))
     return false;
   if (!take_word(&r, "end"))
     return damaged(&r, "'end'");

@@ -2,7 +2,7 @@
  *
  * A trail is a small text file with one fact per line, in this order:
  *
- *   cairn trail 7                 format version
+ *   cairn trail 8                 format version
  *   model 1b2c3d4e5f607182 NAME   the model's hash and file name
  *   option define=N=3             one line per option that changes what the model means
  *   invariant EXPR                one line per --invariant
@@ -24,20 +24,23 @@
  *   cycle 1                       for a lasso: how many of the last events form the cycle
  *   error assertion 3 after       kind; index or "-"; "in" the last event or "after" it
  *   cause x == 0                  the error's text (cause.h)
+ *   purpose TEXT                  what the run shows, if `cairn conform` or `cover` saved it
+ *   remark 2 run.log:1: enter 0   a line to show below a step; ascending by step
  *   end
  *
  * In names and expressions, control bytes and backslashes are written \xHH. The hash covers the
  * text, the options and the invariants, so it shows whether the model was edited.
  *
- * Version 7 is written if the statements are known, and otherwise 6 if there is a cause, or 5
- * if there are paths. With paths, the model's choice 2 i + 1 selects path i (ts/paths.h).
- * Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is still written if
- * neither matters and no fairness was assumed. Versions 1 and 2 can be read; they have no
- * claims or cycles, and 1 has no options.
+ * If the statements are known, version 7 is written, or 8 with a purpose. Otherwise it is 6 if
+ * there is a cause, or 5 if there are paths. With paths, the model's choice 2 i + 1 selects
+ * path i (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language.
+ * It is still written if neither matters and no fairness was assumed. Versions 1 and 2 can be
+ * read; they have no claims or cycles, and 1 has no options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
 
+#include "report/trail/remarks.h"
 #include "report/trail/statements.h"
 #include "search/search.h"
 
@@ -66,7 +69,9 @@ struct trailfile {
   const struct ts_shape *shape; /* for writing: gives the cause if that is NULL; or NULL */
   struct ts_paths paths;        /* n is 0: the choices are those of the model */
   struct statements statements; /* `first` is NULL if the trail has none */
-  struct search_error error;    /* with the trail; its events live in the arena */
+  const char *purpose;          /* or NULL */
+  struct remarks remarks;
+  struct search_error error; /* with the trail; its events live in the arena */
 };
 
 /* Writes a whole trail. Errors show in ferror(out). */

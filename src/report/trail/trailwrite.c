@@ -35,7 +35,7 @@ static int format_of(const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
   char buffer[CAUSE_TEXT];
   if (trail->statements.first != NULL)
-    return 7;
+    return trail->purpose != NULL ? 8 : 7;
   if (cause_of(trail, buffer) != NULL)
     return 6;
   if (trail->paths.n > 0)
@@ -117,5 +117,12 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
     fprintf(out, "%u", error->index);
   fprintf(out, " %s\n", error->in_last_event ? "in" : "after");
   write_texts(out, "cause ", &cause, cause != NULL);
+  if (format_of(trail) >= 8) {
+    write_texts(out, "purpose ", &trail->purpose, 1);
+    for (uint32_t i = 0; i < trail->remarks.n; i++) {
+      fprintf(out, "remark %u ", trail->remarks.at[i].step);
+      write_texts(out, "", &trail->remarks.at[i].text, 1);
+    }
+  }
   fputs("end\n", out);
 }

@@ -101,7 +101,7 @@ void worker_observe(struct worker *w, const struct rows *rows, uint32_t from, ui
       continue;
     const uint8_t *row = rows->batch.rows + i * rows->batch.stride;
     const uint64_t failed = observer->test(observer->context, s->watched, row, edge->length);
-    s->watched &= ~failed;
+    s->watched &= observer->repeats ? UINT64_MAX : ~failed;
     if (failed != 0)
       report_observed(s, failed,
                       &(struct search_found){.number = rows->pred[i], .event = edge->event});

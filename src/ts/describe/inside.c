@@ -16,7 +16,8 @@
 #define INSIDE_MAX_WORDS (1u << 26) /* longer traces are not shown */
 
 bool inside_open(struct inside *in, const struct ts *ts, struct budget *budget) {
-  *in = (struct inside){.budget = budget, .stride = ts_stride(ts->shape) + 8};
+  *in =
+      (struct inside){.budget = budget, .shape = ts->shape, .stride = ts_stride(ts->shape) + 8};
   in->row = budget_alloc(budget, BUDGET_OTHER, in->stride);
   in->trace.capacity = INSIDE_WORDS;
   in->trace.at = budget_alloc(budget, BUDGET_OTHER, INSIDE_WORDS * sizeof(uint32_t));
@@ -77,7 +78,6 @@ static bool collect_steps(struct inside *in) {
  * code is restored before each try. */
 bool inside_read(struct inside *in, const struct ts *ts, const uint8_t *state, uint32_t length,
                  struct ts_event event) {
-  struct ts_edge edge;
   in->n_steps = 0;
   in->before = state;
   in->shape = ts->shape;
@@ -87,7 +87,7 @@ bool inside_read(struct inside *in, const struct ts *ts, const uint8_t *state, u
     in->trace.n = 0;
     in->trace.last = TS_NONE;
     ts_memory_request(ts, TS_MEMORY_REWIND);
-    if (!ts_fire_traced(ts, state, length, event, &edge, in->row, &in->trace))
+    if (!ts_fire_traced(ts, state, length, event, &in->edge, in->row, &in->trace))
       return false;
     if (in->trace.n <= in->trace.capacity)
       return collect_steps(in);
@@ -164,9 +164,7 @@ static void append_argument(struct inside *in, char conversion, int32_t value) {
 }
 
 /* A null character ends the text of its statement. */
-static void append_print(struct inside *in, const struct inside_note *note) {
-  const struct ts_notes *notes = ts_notes(in->shape);
-  const char *at = note->number < notes->n_prints ? notes->print[note->number].format : "";
+static void append_format(struct inside *in, const char *at, const struct inside_note *note) {
   for (uint32_t i = 0; *at != '\0'; at++)
     if (*at != '%' || at[1] == '\0' || *++at == '%') {
       append(in, (char[]){*at, '\0'});
@@ -179,6 +177,20 @@ static void append_print(struct inside *in, const struct inside_note *note) {
         append_argument(in, *at, note->value[i]);
       i++;
     }
+}
+
+static void append_print(struct inside *in, const struct inside_note *note) {
+  const struct ts_notes *notes = ts_notes(in->shape);
+  if (note->number < notes->n_prints)
+    append_format(in, notes->print[note->number].format, note);
+}
+
+const char *inside_format(struct inside *in, const char *format,
+                          const struct inside_note *note) {
+  in->text_length = 0;
+  in->is_cut = false;
+  append_format(in, format, note);
+  return in->text_length > 0 ? in->text : "";
 }
 
 const char *inside_text(struct inside *in, const struct inside_note *note,

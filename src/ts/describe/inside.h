@@ -17,6 +17,7 @@ struct inside {
   const struct ts_shape *shape;
   const uint8_t *before; /* the source state, which the caller owns */
   uint8_t *row;          /* the successor */
+  struct ts_edge edge;   /* that leads to it */
   uint32_t stride;
   struct ts_trace trace;
   uint32_t *step; /* the offsets of the step records in the trace, in order */
@@ -62,10 +63,8 @@ const char *inside_text(struct inside *, const struct inside_note *, const char 
 /* The name of a message's channel, or else "channel 3". */
 struct value_name inside_channel_name(const struct inside_note *);
 
-/* False if no event of this action prints. The output of C code does not count. */
-static inline bool inside_may_print(const struct ts_shape *shape, uint32_t action) {
-  return shape->action[action].n_movers > 0 && shape->action[action].mover->may_print;
-}
+/* What a print with this format makes of the note's arguments. Valid until the next text. */
+const char *inside_format(struct inside *, const char *format, const struct inside_note *);
 
 /* Reads an event and returns all that it prints, which is valid until the next text. NULL if
  * inside_read() fails or memory ran out. */

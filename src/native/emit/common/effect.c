@@ -1,7 +1,7 @@
 /* effect.c - prints the effects of an edge, in order.
  *
  * Assignments are in write.c. This file has the effects that only models with instances have:
- * assertions, after which the step continues; prints, which write only to the trace; `run`; and
+ * assertions, after which the step continues; prints, for the trace and the monitor; `run`; and
  * setting a priority.
  */
 #include "native/emit/emit.h"
@@ -46,16 +46,33 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
   return arena_printf(e->arena, "valueL%u", label);
 }
 
+/* Prints the call of the monitor, which updates its state in the row. */
+static void tell_monitor(struct emit *e, const struct emit_context *in,
+                         const struct ir_effect *effect, const char **value, uint32_t label) {
+  const struct ir_variable *state = &e->model->monitor->state;
+  emit_line(e, "int32_t toldL%u[%u];", label, effect->n_arguments + 1);
+  for (uint32_t i = 0; i < effect->n_arguments; i++)
+    emit_line(e, "toldL%u[%u] = %s;", label, i, value[i]);
+  emit_line(e,
+            "toldL%u[%u] = run->monitor->read(run->monitor->context, (int32_t *)(%s + %u), %u, "
+            "toldL%u, %u, unknownL%u);",
+            label, effect->n_arguments, in->work, state->offset, effect->statement, label,
+            effect->n_arguments, label);
+  emit_check(e, in, emit_number(e, effect, IR_FAULT), "!toldL%u[%u]", label,
+             effect->n_arguments);
+  emit_mark_written(e, state->first_slot);
+}
+
 /* Prints a printf, which writes a record to the trace of a replayed event: its kind, its
  * length, the number of the print, the arguments, and the mask of those that failed. Arguments
- * that cannot fail are evaluated only for the trace. */
+ * that cannot fail are evaluated only for the trace or a monitor. */
 static void print(struct emit *e, const struct emit_context *in,
                   const struct ir_effect *effect) {
   const uint32_t number = emit_number(e, effect, IR_OUTPUT), label = e->labels++;
   const char **value = ARENA_ARRAY(e->arena, effect->n_arguments + (size_t)1, const char *);
   emit_line(e, "uint32_t unknownL%u = 0;", label);
   for (uint32_t i = 0; i < effect->n_arguments; i++)
-    if (ir_may_fail(effect->argument[i]))
+    if (ir_may_fail(effect->argument[i]) || effect->target != NULL)
       value[i] = checked_argument(e, in, effect, i, label);
   emit_line(e, "if (run->trace && !run->muted) {");
   e->depth++;
@@ -73,6 +90,8 @@ static void print(struct emit *e, const struct emit_context *in,
   emit_line(e, "word(run->trace, unknownL%u);", label);
   e->depth--;
   emit_line(e, "}");
+  if (effect->target != NULL)
+    tell_monitor(e, in, effect, value, label);
 }
 
 /* Evaluates a value for its checks alone (an IR_PRINT without a text). Its faults are numbered

@@ -10,9 +10,9 @@
 
 #include <stdio.h>
 
-/* Returns `parameter` if the model has embedded C, else "". Only embedded C needs the ts. */
-static const char *if_embedded(const struct emit *e, const char *parameter) {
-  return e->model->embedded != NULL ? parameter : "";
+/* Returns `parameter` if the model has embedded C or a monitor, which need the ts; else "". */
+static const char *if_calls_out(const struct emit *e, const char *parameter) {
+  return e->model->embedded != NULL || e->model->monitor != NULL ? parameter : "";
 }
 
 /* ---- valid end states ---- */
@@ -72,7 +72,7 @@ static void print_ends(struct emit *e) {
     emit_line(e, "struct ts_batch none;");
     emit_line(e, "uint32_t any = 0;");
     emit_line(e, "memset(&none, 0, sizeof none);");
-    emit_line(e, "look(%ss, length, &cursor, 0, &none, &any);", if_embedded(e, "ts, "));
+    emit_line(e, "look(%ss, length, &cursor, 0, &none, &any);", if_calls_out(e, "ts, "));
     emit_line(e, "if (any) return 1;");
   }
   if (m->trace != NULL && m->trace->unfinished != NULL)
@@ -241,7 +241,7 @@ static void print_successors(struct emit *e) {
             "\nstatic int32_t look(%sconst uint8_t *state, uint32_t length, struct ts_event "
             "*cursor,\n                    const uint64_t *skip, struct ts_batch *out, "
             "uint32_t *any) {",
-            if_embedded(e, "const struct ts *ts, "));
+            if_calls_out(e, "const struct ts *ts, "));
   e->depth = 1;
   emit_line(e, "struct run run;");
   emit_line(e, "uint8_t unasked[STATEMENTS + 1];");
@@ -268,6 +268,8 @@ static void print_successors(struct emit *e) {
   emit_line(e,
             e->helpers & EMIT_ZEROES ? "run.channel = run.n_zeroes = 0;" : "run.channel = 0;");
   emit_init_fragments(e, "run.");
+  if (e->model->monitor != NULL)
+    emit_line(e, "run.monitor = ((const struct ts_monitor *const *)(const void *)ts)[1];");
   emit_line(e, "if (skip || cursor->action || cursor->choice || out->trace)");
   emit_line(e, "  run.limit = 0;");
   emit_line(e, "if (skip && !cursor->action && !cursor->choice && !out->trace)");
@@ -304,7 +306,7 @@ static void print_entry(struct emit *e) {
   if (e->failed_start > 0)
     emit_line(e, "  if (state) return TS_DONE;");
   emit_line(e, "  return look(%sstate, length, cursor, skip, out, &any);\n}",
-            if_embedded(e, "ts, "));
+            if_calls_out(e, "ts, "));
 }
 
 /* Prints is_stuck(). Claims and properties evaluate `timeout` before any process is tried. */
@@ -317,7 +319,7 @@ static void print_is_stuck(struct emit *e) {
   emit_line(e, "  struct ts_batch none;");
   emit_line(e, "  uint32_t any = 0;");
   emit_line(e, "  memset(&none, 0, sizeof none);");
-  emit_line(e, "  look(%ss, length, &cursor, 0, &none, &any);", if_embedded(e, "ts, "));
+  emit_line(e, "  look(%ss, length, &cursor, 0, &none, &any);", if_calls_out(e, "ts, "));
   emit_line(e, "  return any != 1;\n}");
 }
 

@@ -1,0 +1,103 @@
+/* conform.h - the check of one log, shared by the files of `cairn conform`.
+ *
+ * The log is a monitor of the model's output, which counts the lines that a run has printed and
+ * rejects any other. docs/internals/proofs-model.md says why the reductions preserve that.
+ */
+#ifndef CAIRN_CLI_CONFORM_CONFORM_H
+#define CAIRN_CLI_CONFORM_CONFORM_H
+
+#include "cli/runs/runs.h"
+
+#include "ts/describe/explain.h"
+
+/* Of several logs, the highest decides the exit status. */
+enum conform_verdict {
+  CONFORM_YES,
+  CONFORM_INCONCLUSIVE,
+  CONFORM_VIOLATED, /* every run that prints the log has a fault */
+  CONFORM_MISMATCH,
+  CONFORM_REJECTED /* the log cannot be used */
+};
+
+enum { CONFORM_LISTED = 8 }; /* alternatives, and obstacles */
+
+/* A line that the model could print in place of the log's. */
+struct alternative {
+  const char *text;
+  bool is_whole;          /* or else only its beginning */
+  const char *difference; /* if only values differ: "2, not 3"; else NULL */
+  uint32_t distance;
+  struct ts_position position;
+};
+
+/* Why a print that fits the line is not reached, or why the run cannot end. */
+struct obstacle {
+  struct ts_position print; /* none for the end */
+  const char *process;      /* NULL: no process comes near the print */
+  struct ts_blocked blocked;
+};
+
+/* Its texts are in the model's arena. */
+struct conformance {
+  const char *log;
+  enum conform_verdict verdict;
+  const char *message;
+  uint32_t n_lines, n_skipped; /* that count, and the others that are not blank */
+  uint32_t n_explained;
+  uint32_t line;    /* the number of the first that is not explained; 0: there is none */
+  const char *text; /* of that line */
+  uint64_t visited;
+  struct alternative alternative[CONFORM_LISTED]; /* nearest first */
+  struct obstacle obstacle[CONFORM_LISTED];
+  uint32_t n_alternatives, n_obstacles;
+  bool has_more;     /* alternatives */
+  bool is_explained; /* the search for them was complete */
+  const char *trail; /* the file, or NULL */
+};
+
+struct log_check {
+  struct runs *runs;
+  struct arena *arena; /* closed after this log */
+  const struct source *source;
+  struct log_line {
+    uint32_t number, offset; /* in the file, and of its text in `texts` */
+  } * line;                  /* those that count */
+  char *texts;
+  int32_t n;
+  size_t longest;
+  bool must_end;          /* --complete */
+  int32_t furthest;       /* the most lines that a run has printed */
+  enum runs_order order;  /* of the latest search */
+  struct event_list path; /* that it has found, in the reduced model */
+  /* The run to show. Its `ts` is NULL if there is none. */
+  struct event_list run;
+  struct ts_edge fault; /* in which it ends, if that is the verdict */
+  struct remarks remarks;
+  struct conformance *result;
+};
+
+/* What counts of line i, or NULL after the last. */
+static inline const char *log_text(const struct log_check *c, int32_t i) {
+  return i < c->n ? c->texts + c->line[i].offset : NULL;
+}
+
+/* log.c: reads the lines that count. False after a message. */
+bool log_read(struct log_check *, const char *path);
+/* Line i as it is in the file. */
+struct span log_span(const struct log_check *, int32_t i);
+const char *log_printable(const struct log_check *, int32_t i, struct arena *);
+/* A reader that accepts the log's lines, and updates `furthest`. */
+struct line_reader log_reader(struct log_check *);
+
+/* match.c: decides the verdict, and finds the run. */
+void match_log(struct log_check *);
+
+/* mismatch.c: searches again, for the alternatives and obstacles at `furthest`. Sets `path` to
+ * the state that shows them best. False if a limit has prevented that. */
+bool mismatch_explain(struct log_check *);
+
+/* report.c */
+void conformance_print(const struct runs *, const struct conformance *);
+void conformance_write(const struct conformance *, struct json *);
+
+#endif

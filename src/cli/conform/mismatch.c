@@ -1,0 +1,331 @@
+/* mismatch.c - what the model could do at the first line that no run prints.
+ *
+ * The search is repeated, and each line that the monitor rejects there is an alternative. A
+ * print *fits* if other values could make its format the log's line. An obstacle is a statement
+ * on a shortest silent path to such a print, which a process arrives at but is not seen to
+ * execute.
+ */
+#include "cli/conform/conform.h"
+
+#include <ctype.h>
+#include <fnmatch.h>
+#include <string.h>
+
+enum {
+  MAX_TRACED = 1000000, /* statements, in the search for obstacles */
+  /* Scores of a state, of which the lowest is shown. Those with an alternative have its
+   * distance.
+   */
+  OTHER_FORMAT = DIAG_COMPARED + 1,
+  STUCK = 2 * OTHER_FORMAT,
+  AT_LINE,
+  BEFORE_LINE,
+  NO_SCORE
+};
+
+struct approach {    /* of a control location to the nearest print that fits */
+  uint32_t distance; /* 1 at the print; 0: there is no silent path */
+  uint32_t print;    /* its statement */
+};
+
+struct explanation {
+  struct log_check *c;
+  struct line_reader log;
+  const char *expected; /* NULL: the end */
+  bool is_collecting;   /* the events of the view's state are being fired */
+  uint32_t score, best;
+  struct line_set known;     /* the alternatives */
+  bool *fits, *is_tried;     /* by statement */
+  struct approach *approach; /* by location */
+  struct waiting {
+    struct ts_blocked blocked; /* without a reason until the process was seen there */
+    bool is_executed;
+  } * waiting; /* by action */
+  uint64_t traced;
+};
+
+/* ---- alternatives ---- */
+
+static size_t token_length(const char *text) {
+  size_t n = *text == '-' && isdigit((unsigned char)text[1]);
+  while (isalnum((unsigned char)text[n]) || text[n] == '_' || (unsigned char)text[n] > 127)
+    n++;
+  return n > 0 ? n : 1;
+}
+
+/* Lists the words that differ. NULL unless they correspond, and are numbers or the print fits.
+ */
+static const char *difference(struct arena *arena, const char *own, const char *log,
+                              bool is_whole, bool fits) {
+  const char *list = NULL;
+  for (size_t n, m; *own != '\0' && *log != '\0'; own += n, log += m) {
+    n = token_length(own);
+    m = token_length(log);
+    if (n == m && memcmp(own, log, n) == 0)
+      continue;
+    if (!fits && (strspn(own, "-0123456789") < n || strspn(log, "-0123456789") < m))
+      return NULL;
+    list = arena_printf(arena, "%s%s%.*s, not %.*s", list == NULL ? "" : list,
+                        list == NULL ? "" : "; ", (int)n, own, (int)m, log);
+  }
+  return *own == '\0' && (*log == '\0' || !is_whole) ? list : NULL;
+}
+
+static void add_alternative(struct explanation *e, const char *text, bool is_whole,
+                            uint32_t statement) {
+  struct conformance *r = e->c->result;
+  struct arena *arena = e->c->runs->loaded.arena;
+  const char *expected = e->expected == NULL ? "" : e->expected;
+  const uint32_t n_known = e->known.n;
+  e->is_tried[statement] = true;
+  if (line_set_add(&e->known, e->c->arena, text) < n_known)
+    return;
+  struct alternative a = {lines_printable(arena, text, strlen(text)), is_whole,
+                          difference(arena, text, expected, is_whole, e->fits[statement]),
+                          diag_distance(text, expected),
+                          e->c->runs->notes->statement[statement].position};
+  if (a.difference != NULL)
+    a.difference = lines_printable(arena, a.difference, strlen(a.difference));
+  else
+    a.distance += OTHER_FORMAT;
+  e->score = a.distance < e->score ? a.distance : e->score;
+  uint32_t i = r->n_alternatives;
+  r->has_more |= i == CONFORM_LISTED;
+  for (; i > 0 && r->alternative[i - 1].distance > a.distance; i--)
+    if (i < CONFORM_LISTED)
+      r->alternative[i] = r->alternative[i - 1];
+  if (i < CONFORM_LISTED)
+    r->alternative[i] = a;
+  r->n_alternatives += !r->has_more;
+}
+
+static bool read_line(void *explanation, int32_t *count, const char *text, bool is_whole,
+                      uint32_t statement) {
+  struct explanation *e = explanation;
+  const bool is_accepted = e->log.read(e->c, count, text, is_whole, statement);
+  if (*count < e->c->furthest)
+    return is_accepted;
+  e->c->runs->lines.is_uncached = true;
+  e->score = e->score < BEFORE_LINE ? e->score : BEFORE_LINE;
+  if (!is_accepted && e->is_collecting)
+    add_alternative(e, text, is_whole, statement);
+  return is_accepted;
+}
+
+/* ---- obstacles ---- */
+
+/* True if a line of the format has a word, and fits the log's line or its beginning. Since
+ * --ignore may remove parts of the format, the line is also tried as it is in the file. */
+static bool fits_line(const struct explanation *e, const char *format) {
+  char *pattern = arena_alloc(e->c->arena, 5 * strlen(format) + 3);
+  while (*(format += strspn(format, " \t\r\n")) != '\0') {
+    char *to = pattern;
+    bool has_word = false;
+    for (; strchr("\n", format[strspn(format, " \t\r")]) == NULL; format++)
+      if (*format == '%' && format[1] != '\0' && *++format != '%') {
+        to = stpcpy(to, strchr("duo", *format) != NULL ? "[-0-9]*" : "?*");
+      } else {
+        has_word |= isalpha((unsigned char)*format) != 0;
+        to = stpcpy(to, (char[]){'\\', *format, '\0'});
+      }
+    stpcpy(to, strchr(format, '\n') == NULL ? "*" : "");
+    if (has_word &&
+        (fnmatch(pattern, e->expected, 0) == 0 || fnmatch(pattern, e->c->result->text, 0) == 0))
+      return true;
+  }
+  return false;
+}
+
+static bool is_silent(const struct explanation *e, const struct ts_statement *s) {
+  return s->format == NULL || strchr(s->format, '\n') == NULL ||
+         lines_select(&e->c->runs->lines, s->format, strlen(s->format)) == NULL;
+}
+
+/* A backward breadth-first search from the prints that fit. */
+static void find_approaches(struct explanation *e) {
+  const struct ts_notes *notes = e->c->runs->notes;
+  for (uint32_t i = 0; i < notes->n_statements && e->expected != NULL; i++) {
+    const struct ts_statement *s = &notes->statement[i];
+    if ((e->fits[i] = s->format != NULL && fits_line(e, s->format)))
+      e->approach[s->from] = (struct approach){1, i};
+  }
+  for (uint32_t distance = 1, found = 1; distance <= found; distance++)
+    for (const struct ts_statement *s = notes->statement;
+         s < notes->statement + notes->n_statements; s++)
+      if (s->from != TS_NONE && e->approach[s->to].distance == distance &&
+          e->approach[s->from].distance == 0 && is_silent(e, s))
+        e->approach[s->from] =
+            (struct approach){found = distance + 1, e->approach[s->to].print};
+}
+
+/* The approach at an action's location if the action is on that path, or else NULL. */
+static const struct approach *approach_of(const struct explanation *e,
+                                          const struct ts_mover *m) {
+  const struct ts_statement *s = &e->c->runs->notes->statement[m->statement];
+  const struct approach *from = &e->approach[s->from];
+  return e->fits[m->statement] ||
+                 (from->distance > 1 && e->approach[s->to].distance == from->distance - 1)
+             ? from
+             : NULL;
+}
+
+static void note_reason(struct explanation *e, uint32_t action, const uint8_t *state) {
+  const struct ts *ts = e->c->runs->reduced.ts;
+  const struct ts_mover *m = ts->shape->action[action].mover;
+  struct ts_waiters all;
+  e->waiting[action].blocked.reason = "";
+  ts_explain_waiters(ts, state, e->c->runs->loaded.arena, &all);
+  for (const struct ts_waiter *w = all.at; w < all.at + all.n; w++)
+    for (uint32_t i = 0; w->owner == m->owner && i < w->n_blocked; i++)
+      if (w->blocked[i].position.line == m->position.line &&
+          w->blocked[i].position.column == m->position.column)
+        e->waiting[action].blocked = w->blocked[i];
+}
+
+/* Notes the obstacles at a location of a process, after the first steps of the traced event. */
+static void visit_location(struct explanation *e, const struct ts_owner *owner,
+                           uint32_t location, uint32_t n_steps) {
+  const struct runs_view *v = &e->c->runs->reduced;
+  for (uint32_t a = 0; a < v->ts->shape->n_actions; a++) {
+    const struct ts_mover *m = v->ts->shape->action[a].mover;
+    if (m->owner != owner || m->location != location || e->waiting[a].blocked.reason != NULL ||
+        e->waiting[a].is_executed || approach_of(e, m) == NULL)
+      continue;
+    uint32_t *step = ARENA_ARRAY(e->c->arena, n_steps + 1, uint32_t);
+    const struct ts_event_prefix steps = {
+        step, n_steps, .after = arena_alloc(e->c->arena, ts_stride(v->ts->shape))};
+    for (uint32_t i = 0; i < n_steps; i++)
+      step[i] = inside_action(&v->inside, i);
+    if (n_steps == 0 || ts_explain_event(v->ts, v->state, &steps, NULL, v->inside.budget))
+      note_reason(e, a, n_steps == 0 ? v->state : steps.after);
+  }
+}
+
+static void trace_state(struct explanation *e) {
+  struct runs_view *v = &e->c->runs->reduced;
+  const struct ts_shape *shape = v->ts->shape;
+  const struct ts_batch *events = runs_list(e->c->runs, v);
+  for (uint32_t i = 0; i < events->n; i++) {
+    runs_output(e->c->runs, v, events->edge[i].event);
+    for (uint32_t k = 0; k < v->inside.n_steps; k++, e->traced++) {
+      const uint32_t action = inside_action(&v->inside, k);
+      const struct ts_mover *m = shape->action[action].mover;
+      if (e->waiting[action].is_executed)
+        continue;
+      e->waiting[action].is_executed = e->is_tried[m->statement] = true;
+      visit_location(e, m->owner, m->location, k);
+    }
+  }
+  for (const struct ts_variable *x = shape->variable; x < shape->variable + shape->n_variables;
+       x++)
+    if (x->is_location && ts_slot_exists(shape, x->first_slot, v->state)) {
+      visit_location(e, x->scope.owner,
+                     (uint32_t)ts_value(&shape->slot[x->first_slot], v->state), 0);
+      e->traced += shape->n_actions / 64;
+    }
+}
+
+/* Prints of one inline count as one. */
+static void add_obstacle(struct conformance *r, struct obstacle o) {
+  for (uint32_t i = 0; i < r->n_obstacles && o.process == NULL; i++)
+    if (r->obstacle[i].print.line == o.print.line)
+      return;
+  for (uint32_t i = 0; i < r->n_alternatives && o.process == NULL; i++)
+    if (r->alternative[i].position.line == o.print.line)
+      return;
+  if (r->n_obstacles < CONFORM_LISTED)
+    r->obstacle[r->n_obstacles++] = o;
+}
+
+/* True if the action's process gets nearer to the print in another way. */
+static bool is_bypassed(const struct explanation *e, const struct ts_shape *shape,
+                        const struct ts_mover *m) {
+  const struct approach *own = approach_of(e, m);
+  for (uint32_t a = 0; a < shape->n_actions; a++) {
+    const struct approach *other = approach_of(e, shape->action[a].mover);
+    if (shape->action[a].mover->owner == m->owner && other != NULL &&
+        other->print == own->print &&
+        (e->waiting[a].is_executed
+             ? other->distance <= own->distance
+             : other->distance < own->distance && e->waiting[a].blocked.reason != NULL))
+      return true;
+  }
+  return false;
+}
+
+static void list_obstacles(const struct explanation *e) {
+  const struct ts_shape *shape = e->c->runs->reduced.ts->shape;
+  const struct ts_notes *notes = e->c->runs->notes;
+  for (uint32_t a = shape->n_actions; a-- > 0;) {
+    const struct ts_mover *m = shape->action[a].mover;
+    if (e->waiting[a].blocked.statement != NULL && !is_bypassed(e, shape, m))
+      add_obstacle(e->c->result,
+                   (struct obstacle){notes->statement[approach_of(e, m)->print].position,
+                                     m->name, e->waiting[a].blocked});
+  }
+  for (uint32_t i = 0; i < notes->n_statements; i++)
+    if (e->fits[i] && !e->is_tried[i])
+      add_obstacle(e->c->result, (struct obstacle){.print = notes->statement[i].position});
+}
+
+/* In a deadlock after the last line. */
+static void list_unfinished(const struct explanation *e) {
+  const struct runs *r = e->c->runs;
+  struct ts_waiters all;
+  ts_explain_waiters(r->reduced.ts, r->reduced.state, r->loaded.arena, &all);
+  for (const struct ts_waiter *w = all.at; w < all.at + all.n; w++)
+    if (!w->is_at_end && !w->has_ended && w->n_blocked > 0)
+      add_obstacle(e->c->result,
+                   (struct obstacle){.process = w->process, .blocked = *w->blocked});
+}
+
+/* ---- the search ---- */
+
+static bool wants(void *explanation) {
+  struct explanation *e = explanation;
+  struct runs *r = e->c->runs;
+  const struct line_position at = runs_position(r);
+  const bool is_at_line = at.count == e->c->furthest ||
+                          (e->expected == NULL && at.count == e->c->n - 1 && at.partial != 0);
+  e->score = is_at_line ? AT_LINE : NO_SCORE;
+  e->is_collecting = true;
+  if (!runs_fire_all(&r->reduced, NULL) && is_at_line)
+    e->score = STUCK;
+  e->is_collecting = false;
+  if (e->score == STUCK && e->expected == NULL && e->c->result->n_obstacles == 0)
+    list_unfinished(e);
+  if (is_at_line && e->expected != NULL && e->traced < MAX_TRACED)
+    trace_state(e);
+  return e->score < e->best;
+}
+
+static bool take(void *explanation, const struct search_trail *path) {
+  struct explanation *e = explanation;
+  e->best = NO_SCORE;
+  e->c->path.n = 0;
+  runs_append(&e->c->path, path, e->c->arena);
+  e->best = e->score;
+  return true;
+}
+
+bool mismatch_explain(struct log_check *c) {
+  struct runs *r = c->runs;
+  struct explanation e = {
+      c,
+      log_reader(c),
+      log_text(c, c->furthest),
+      .best = NO_SCORE,
+      .fits = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
+      .is_tried = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
+      .approach = ARENA_ARRAY(c->arena, r->notes->n_locations, struct approach),
+      .waiting = ARENA_ARRAY(c->arena, r->model->shape->n_actions, struct waiting)};
+  const struct runs_query query = {&r->reduced, .order = c->order, .wants = wants, .take = take,
+                                   .context = &e};
+  find_approaches(&e);
+  lines_begin(&r->lines, (struct line_reader){read_line, &e, e.log.last, e.log.longest});
+  c->result->is_explained = runs_search(r, &query) == RUNS_COMPLETE;
+  lines_begin(&r->lines, e.log);
+  if (c->result->is_explained)
+    list_obstacles(&e);
+  return e.best < NO_SCORE;
+}

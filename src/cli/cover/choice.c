@@ -1,0 +1,133 @@
+/* choice.c - chooses few runs that cover all that was covered, and leads each to an end. See
+ * cover.h. */
+#include "cli/cover/cover.h"
+
+#include <string.h>
+
+/* States of the searches for an end: the nearest one, and then any. */
+enum { NEAR_STATES = 20000, FAR_STATES = 100000 };
+
+/* The wanted goals of a run that this many chosen runs meet. Sets the events up to the last. */
+static uint32_t count_goals(const struct cover *c, const struct cover_run *run, uint32_t chosen,
+                            uint32_t *n_events) {
+  uint32_t n = *n_events = 0;
+  for (uint32_t i = 0; i < run->hits.n; i++) {
+    const struct cover_hit *hit = &run->hits.at[i];
+    if (cover_is_wanted(c, hit->goal) && c->goals.at[hit->goal].chosen == chosen) {
+      n++;
+      *n_events = hit->n_events;
+    }
+  }
+  return n;
+}
+
+static void tally(const struct cover *c, const struct cover_run *run, int change) {
+  for (uint32_t i = 0; i < run->hits.n; i++)
+    c->goals.at[run->hits.at[i].goal].chosen += (uint32_t)change;
+}
+
+/* Repeatedly takes the run that adds most goals, and of those the shortest. A run that needs a
+ * fault for that comes after all others. */
+static void choose_greedily(struct cover *c) {
+  for (uint32_t n = 0; n < c->found.n; n++) {
+    uint64_t best = 0;
+    for (uint32_t i = n; i < c->found.n; i++) {
+      const struct cover_run run = c->found.at[i];
+      uint32_t length;
+      const uint64_t gain = count_goals(c, &run, 0, &length);
+      const uint64_t is_fine = run.end != COVER_ERROR || length < run.events.n;
+      const uint64_t rank = gain == 0 ? 0 : is_fine << 63 | gain << 32 | ~length;
+      if (rank > best) {
+        best = rank;
+        c->found.at[i] = c->found.at[n];
+        c->found.at[n] = run;
+      }
+    }
+    if (best == 0)
+      c->found.n = n;
+    else
+      tally(c, &c->found.at[n], 1);
+  }
+}
+
+/* ---- ends ---- */
+
+struct ending {
+  struct cover *c;
+  struct cover_run *run; /* its `end` is that of the best continuation so far */
+  uint32_t n_needed;     /* of its events */
+  enum cover_end end;    /* in the view's state */
+  struct ts_event fault; /* which leads to that end */
+  bool is_shortest;      /* the continuation is from the breadth-first search */
+};
+
+static bool wants(void *ending) {
+  struct ending *e = ending;
+  struct runs_view *v = &e->c->runs->plain;
+  const struct ts_batch *next = runs_list(e->c->runs, v);
+  for (uint32_t i = 0; i < next->n; i++)
+    if (next->edge[i].kind == TS_FINE)
+      return false;
+  e->fault = next->edge->event;
+  e->end = next->n > 0                                   ? COVER_ERROR
+           : ts_is_valid_end(v->ts, v->state, v->length) ? COVER_VALID_END
+                                                         : COVER_DEADLOCK;
+  return e->end > e->run->end || (e->end == e->run->end && !e->is_shortest);
+}
+
+static bool take(void *ending, const struct search_trail *path) {
+  struct ending *e = ending;
+  e->run->events.n = e->n_needed;
+  runs_append(&e->run->events, path, e->c->arena);
+  if (e->end == COVER_ERROR)
+    *ARENA_PUSH(e->c->arena, &e->run->events) = e->fault;
+  e->run->end = e->end;
+  e->is_shortest = true;
+  return e->end != COVER_VALID_END;
+}
+
+/* Replaces the events after the needed ones, if there is a better or nearer end. True if there
+ * is no end at all. */
+static bool find_end(struct cover *c, struct cover_run *run, uint32_t n_needed) {
+  struct runs *r = c->runs;
+  struct ending e = {c, run, .n_needed = n_needed};
+  struct cover_run needed = {.events = run->events};
+  needed.events.n = n_needed;
+  cover_follow(c, &needed);
+  c->active = NULL;
+  uint8_t *start =
+      memcpy(arena_alloc(c->arena, r->plain.length), r->plain.state, r->plain.length);
+  struct runs_query query = {
+      &r->plain, {start, r->plain.length, true}, RUNS_BFS, NEAR_STATES, false, wants, take, &e};
+  if (run->end == COVER_UNFINISHED)
+    run->events.n = n_needed;
+  if (needed.last.kind != TS_FINE || runs_must_stop(r))
+    return false;
+  enum runs_outcome outcome = runs_search(r, &query);
+  if (outcome == RUNS_TOO_LARGE && run->end != COVER_VALID_END) {
+    query.order = RUNS_DFS;
+    query.max_states = FAR_STATES;
+    e.is_shortest = true;
+    outcome = runs_search(r, &query);
+  }
+  return outcome == RUNS_COMPLETE && run->end == COVER_UNFINISHED;
+}
+
+/* Later runs may have made an earlier one needless, or a part of it. */
+void cover_choose(struct cover *c) {
+  choose_greedily(c);
+  for (uint32_t i = c->found.n, n_needed; i-- > 0;) {
+    struct cover_run *run = &c->found.at[i];
+    tally(c, run, -1);
+    if (count_goals(c, run, 0, &n_needed) == 0) {
+      memmove(run, run + 1, (--c->found.n - i) * sizeof *run);
+      continue;
+    }
+    const bool is_endless = find_end(c, run, n_needed);
+    cover_follow(c, run);
+    if (cover_next(c) != NULL && is_endless)
+      run->end = COVER_ENDLESS;
+    cover_credit(c);
+    tally(c, run, 1);
+  }
+}

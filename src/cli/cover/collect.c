@@ -1,0 +1,211 @@
+/* collect.c - finds runs that meet the goals: random ones, and then by a search. See cover.h.
+ *
+ * A run ends at its first fault. The search is breadth-first, so that its runs are short. If it
+ * grows large, the automatic plan of `cairn check` first shows which statements are
+ * unreachable. That only decides when the search may stop, so the runs do not depend on the
+ * clock.
+ */
+#include "cli/cover/cover.h"
+
+#include "driver/driver.h"
+
+#include "base/bits.h"
+#include "report/result/unreached.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+  PATIENCE = 150,         /* random runs in a row that meet no new goal */
+  RANDOM_WORK = 20000000, /* events and inner steps of all random runs */
+  SMALL_STATES = 100000
+};
+
+struct collection {
+  struct cover *c;
+  struct ts_effort effort;
+  uint8_t *reached, *known; /* by statement: after and before the events of a state */
+};
+
+/* ---- random runs ---- */
+
+/* Avoids faults. Half of the time, it prefers statements that the run has not executed. */
+static struct ts_event draw(struct cover *c, const struct ts_batch *events) {
+  const struct ts_action *action = c->active->events.ts->shape->action;
+  const bool explores = bits_next_random(&c->random) & 1;
+  struct ts_event chosen = events->edge->event;
+  uint64_t best = 0;
+  for (const struct ts_edge *e = events->edge; e < events->edge + events->n; e++) {
+    const uint32_t goal = c->goal_of[action[e->event.action].mover->statement];
+    const bool is_new = explores && goal != TS_NONE && c->goals.at[goal].stamp != c->stamp;
+    const uint64_t rank = (uint64_t)(e->kind == TS_FINE) << 63 | (uint64_t)is_new << 62 |
+                          bits_next_random(&c->random) >> 2;
+    chosen = rank > best ? e->event : chosen;
+    best = rank > best ? rank : best;
+  }
+  return chosen;
+}
+
+/* Continues the active run at random, and keeps it. True if it meets a new goal. */
+static bool finish_run(struct collection *k) {
+  struct cover *c = k->c;
+  struct runs *r = c->runs;
+  const struct ts_batch *events;
+  r->plain.events.batch.effort = &k->effort;
+  for (uint64_t left = r->o->value[OPTION_RUN_STEPS].number;
+       (events = cover_next(c)) != NULL && left > 0 && !runs_must_stop(r); left--) {
+    k->effort.steps += events->n;
+    cover_append(c, draw(c, events));
+    runs_advance(&r->plain);
+  }
+  *ARENA_PUSH(c->arena, &c->found) = *c->active;
+  return cover_credit(c);
+}
+
+static void run_randomly(struct collection *k) {
+  struct cover *c = k->c;
+  for (uint32_t idle = 0;
+       idle < PATIENCE && k->effort.steps + k->effort.iterations < RANDOM_WORK &&
+       c->limit == NULL && !runs_must_stop(c->runs);
+       c->n_random++) {
+    struct cover_run run = {.events.ts = c->runs->model};
+    cover_follow(c, &run);
+    idle = finish_run(k) ? 0 : idle + 1;
+  }
+}
+
+/* ---- the search ---- */
+
+static bool is_open(const struct cover *c) {
+  bool any = c->by_lines;
+  for (uint32_t i = 0; i < c->goals.n && !any; i++)
+    any = c->goals.at[i].status == COVER_OPEN;
+  return any && c->limit == NULL && !c->runs->lacks_slots;
+}
+
+static bool wants(void *collection) {
+  struct collection *k = collection;
+  struct cover *c = k->c;
+  const uint32_t n = c->runs->notes->n_statements;
+  c->has_news = false;
+  c->is_looking = true;
+  if (!runs_fire_all(&c->runs->reduced, k->reached) && c->by_lines)
+    cover_meet_unfinished(c, runs_position(c->runs));
+  c->is_looking = false;
+  if (memcmp(k->reached, k->known, n) != 0) {
+    memcpy(k->known, k->reached, n);
+    for (uint32_t i = 0; i < n; i++)
+      cover_meet(c, k->reached[i] ? c->goal_of[i] : TS_NONE);
+  }
+  return c->has_news || c->limit != NULL;
+}
+
+/* Appends the event to the active run if it meets a goal that is not covered. */
+static bool try_event(struct cover *c, struct ts_event event) {
+  struct cover_run *run = c->active;
+  const struct cover_run before = *run;
+  cover_append(c, event);
+  for (uint32_t i = before.hits.n; i < run->hits.n; i++)
+    if (c->goals.at[run->hits.at[i].goal].status != COVER_COVERED)
+      return true;
+  while (run->hits.n > before.hits.n)
+    c->goals.at[run->hits.at[--run->hits.n].goal].stamp = 0;
+  run->events.n = before.events.n;
+  run->position = before.position;
+  run->last = before.last;
+  return false;
+}
+
+/* Makes a run for each event after the path that meets a new goal, first those without faults.
+ */
+static bool take(void *collection, const struct search_trail *path) {
+  struct collection *k = collection;
+  struct cover *c = k->c;
+  const struct event_list prefix = runs_translate(c->runs, path, c->arena);
+  const struct search_trail trail = runs_trail(&prefix);
+  for (bool is_found = true; is_found;) {
+    struct cover_run run = {.events = {prefix.ts, .paths = prefix.paths}};
+    runs_append(&run.events, &trail, c->arena);
+    cover_follow(c, &run);
+    const struct ts_batch *next = cover_next(c);
+    is_found = false;
+    for (uint32_t i = 0; next != NULL && i < 2 * next->n && !is_found; i++) {
+      const struct ts_edge *e = &next->edge[i % next->n];
+      is_found = (e->kind == TS_FINE) == (i < next->n) && try_event(c, e->event);
+    }
+    if (is_found)
+      runs_advance(&c->runs->plain);
+    if (is_found || next == NULL)
+      finish_run(k);
+    c->active = NULL;
+  }
+  return is_open(c);
+}
+
+/* Marks the open goals that have no reached edge as unreachable. */
+static void exclude(struct cover *c, const uint8_t *reached) {
+  c->stamp++;
+  for (uint32_t i = 0; i < c->runs->notes->n_statements; i++)
+    if (reached[i] && c->goal_of[i] != TS_NONE)
+      c->goals.at[c->goal_of[i]].stamp = c->stamp;
+  for (struct cover_goal *g = c->goals.at; g != NULL && g < c->goals.at + c->n_statements; g++)
+    if (g->status == COVER_OPEN && g->stamp != c->stamp)
+      g->status = COVER_UNREACHABLE;
+}
+
+/* Gets half of the remaining time. Its warnings have been printed already. */
+static void verify(struct cover *c) {
+  const struct runs *r = c->runs;
+  struct options o = *r->o;
+  o.command = COMMAND_CHECK;
+  o.value[OPTION_JSON] = (struct option_value){0};
+  o.value[OPTION_PROPERTY] = (struct option_value){true, "safety", .number = OPTIONS_SAFETY};
+  o.value[OPTION_NO_DEADLOCK].given = true;
+  o.value[OPTION_WARN].number |= OPTIONS_WARN_NO_VACUITY;
+  o.value[OPTION_TIME].seconds = r->deadline > 0 ? search_seconds_until(r->deadline) / 2 : 0;
+  o.messages = fopen("/dev/null", "w");
+  if (o.messages == NULL)
+    return;
+  struct driver *d = driver_run(&(struct driver_request){&o, .mode.skips_shortening = true});
+  const struct outcome *outcome = d == NULL ? NULL : driver_result(d)->outcome;
+  if (outcome != NULL && outcome->verdict == OUTCOME_VERIFIED && unreached_is_known(outcome) &&
+      outcome->shape->model_hash == r->model->shape->model_hash)
+    exclude(c, outcome->result->reached);
+  driver_close(d);
+  fclose(o.messages);
+}
+
+static void search(struct collection *k) {
+  struct cover *c = k->c;
+  struct runs *r = c->runs;
+  struct runs_query query = {
+      &r->reduced, {.stops_at_assertions = true}, RUNS_BFS, SMALL_STATES, true, wants, take, k};
+  enum runs_outcome outcome = runs_search(r, &query);
+  c->active = NULL;
+  if (outcome == RUNS_TOO_LARGE) {
+    if (!r->o->value[OPTION_QUIET].given && r->deadline == 0)
+      fputs("note: the rest needs a large search; --time or an interrupt ends it, and keeps "
+            "the runs\n",
+            r->o->messages);
+    const bool can_reread = r->loaded.source->uncleaned == NULL;
+    if (!c->by_lines && can_reread && !r->o->value[OPTION_NO_REDUCE].given)
+      verify(c);
+    query.max_states = 0;
+    outcome = is_open(c) ? runs_search(r, &query) : RUNS_ANSWERED;
+  }
+  c->active = NULL;
+  if (outcome == RUNS_COMPLETE)
+    exclude(c, k->reached);
+  else if (outcome != RUNS_ANSWERED)
+    c->limit = r->limit;
+}
+
+void cover_collect(struct cover *c) {
+  const uint32_t n = c->runs->notes->n_statements;
+  struct collection *k = ARENA_NEW(c->arena, struct collection);
+  *k = (struct collection){c, .reached = arena_alloc(c->arena, n),
+                           .known = arena_alloc(c->arena, n)};
+  run_randomly(k);
+  if (is_open(c))
+    search(k);
+}

@@ -1,0 +1,73 @@
+/* lines.h - splits a model's output into lines, and selects those that count. */
+#ifndef CAIRN_CLI_RUNS_LINES_H
+#define CAIRN_CLI_RUNS_LINES_H
+
+#include "driver/load/loader.h"
+
+#include "base/hash_table.h"
+#include "base/text.h"
+#include "ts/describe/inside.h"
+
+#include <regex.h>
+
+struct line_set { /* distinct texts, numbered from 0 */
+  const char **at;
+  uint32_t n, capacity;
+  struct hash_table table;
+};
+
+/* The number of a text. If it is new, the first returns TS_NONE, and the second copies it. */
+uint32_t line_set_find(const struct line_set *, const char *);
+uint32_t line_set_add(struct line_set *, struct arena *, const char *);
+
+/* The state of the monitor. */
+struct line_position {
+  int32_t count;   /* of accepted lines; only the reader changes it */
+  int32_t partial; /* the unfinished line, as an index into lines.partial; 0 is empty */
+};
+
+struct line_reader {
+  /* Gets each line that counts, and the statement that ended it. If no option selects lines, it
+   * also gets their beginnings, for which `is_whole` is false. False rejects the run. */
+  bool (*read)(void *context, int32_t *count, const char *text, bool is_whole,
+               uint32_t statement);
+  void *context;
+  int32_t last;   /* nothing is read once the count is this */
+  size_t longest; /* bytes of the longest line that it expects */
+};
+
+struct lines {
+  struct ts_monitor monitor;
+  struct line_set partial;
+  /* The monitor caches the reader's answers, unless the reader sets this during the call. */
+  bool is_uncached;
+  const char *limit; /* why a run was rejected without the reader, or NULL */
+  /* Private: */
+  struct line_reader reader;
+  struct arena *arena;
+  struct {
+    regex_t *at;
+    uint32_t n;
+  } only, ignore;
+  struct text line, selected;
+  struct inside inside;
+  struct line_answer *cache;
+};
+
+/* Compiles --only and --ignore. False after a message. It is closed with the model's arena. */
+bool lines_open(struct lines *, struct loaded *);
+/* Sets the reader, and empties the cache. */
+void lines_begin(struct lines *, struct line_reader);
+
+/* What counts of a line, valid until the next call; NULL if nothing does. */
+const char *lines_select(struct lines *, const char *text, size_t length);
+/* Likewise for the unfinished line. */
+const char *lines_unfinished(struct lines *, struct line_position);
+
+/* Passes printed text to the reader. False if the run is rejected. */
+bool lines_feed(struct lines *, struct line_position *, const char *text, uint32_t statement);
+
+/* A copy in which control characters are blanks or question marks. */
+const char *lines_printable(struct arena *, const char *text, size_t length);
+
+#endif

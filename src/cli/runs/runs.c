@@ -1,0 +1,239 @@
+/* runs.c - loads the model, and follows single runs. See runs.h. */
+#include "cli/runs/runs.h"
+
+#include "cli/common/option_file.h"
+#include "driver/output/outputs.h"
+
+#include "base/clock.h"
+#include "base/guard.h"
+#include "report/trail/steps_label.h"
+
+#include <string.h>
+
+enum {
+  ROWS = 64,       /* of one batch */
+  MAX_LISTED = 256 /* events of one action */
+};
+
+/* Merging is left out because a trail must be merged as its search was, and a monitor changes
+ * what can be. Symmetry would rename the processes, but not what they print. */
+enum { REDUCTIONS = REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS };
+
+static bool is_time_up(void *runs) {
+  const struct runs *r = runs;
+  return clock_stop_requested() || (r->deadline > 0 && clock_now() >= r->deadline);
+}
+
+bool runs_must_stop(struct runs *r) {
+  if (!is_time_up(r))
+    return r->lacks_slots;
+  r->limit = search_limit_text(clock_stop_requested() ? SEARCH_INTERRUPTED : SEARCH_TIME);
+  return true;
+}
+
+/* ---- views ---- */
+
+static void close_view(struct runs_view *v) {
+  if (v->events.budget != NULL)
+    list_free(&v->events);
+  if (v->inside.row != NULL)
+    inside_close(&v->inside);
+  *v = (struct runs_view){0};
+}
+
+void runs_begin(struct runs *r, struct runs_view *v, const struct ts *ts) {
+  const uint32_t stride = ts_stride(ts->shape);
+  if (v->ts == NULL || v->events.batch.stride != stride) {
+    close_view(v);
+    v->state = arena_alloc(r->loaded.arena, stride);
+    if (!list_open(&v->events, ts->shape, ROWS, r->loaded.budget) ||
+        !inside_open(&v->inside, ts, r->loaded.budget))
+      arena_fail(r->loaded.arena);
+  }
+  v->ts = ts;
+  v->length = ts_code(ts)->initial(ts, 0, memset(v->state, 0, stride));
+}
+
+/* Events that exceed a limit of Cairn are left out. */
+const struct ts_batch *runs_list(struct runs *r, struct runs_view *v) {
+  const struct ts_shape *shape = v->ts->shape;
+  struct ts_batch *all = &v->events.batch;
+  struct ts_event cursor = {0, 0};
+  all->n = 0;
+  for (int32_t status = TS_MORE; status == TS_MORE;) {
+    if (all->n + ROWS > all->capacity && !list_grow(&v->events))
+      arena_fail(r->loaded.arena);
+    struct ts_batch some = {all->edge + all->n, all->rows,          all->stride,
+                            .capacity = ROWS,   .tick = guard_tick, .effort = all->effort};
+    status = ts_code(v->ts)->successors(v->ts, v->state, v->length, &cursor, NULL, &some);
+    for (const struct ts_edge *e = some.edge; e < some.edge + some.n && status != TS_STOPPED;
+         e++)
+      if (e->kind == TS_MODEL_ERROR && e->fault + 1 == shape->no_slot_fault)
+        r->lacks_slots = true;
+      else if (e->kind != TS_MODEL_ERROR || !shape->fault[e->fault].is_limit)
+        all->edge[all->n++] = *e;
+    if (cursor.choice >= MAX_LISTED)
+      cursor = (struct ts_event){cursor.action + 1, 0};
+  }
+  return all;
+}
+
+bool runs_fire_all(struct runs_view *v, uint8_t *reached) {
+  struct ts_event cursor = {0, 0};
+  for (bool is_first = true;; is_first = false) {
+    struct ts_batch batch = v->events.batch;
+    batch.n = 0;
+    batch.reached = reached;
+    batch.tick = guard_tick;
+    const int32_t status =
+        ts_code(v->ts)->successors(v->ts, v->state, v->length, &cursor, NULL, &batch);
+    if (status != TS_MORE || guard_must_stop())
+      return !is_first || batch.n > 0 || status == TS_STOPPED;
+  }
+}
+
+const char *runs_output(struct runs *r, struct runs_view *v, struct ts_event event) {
+  const char *text = inside_output(&v->inside, v->ts, v->state, v->length, event);
+  if (text == NULL)
+    arena_fail(r->loaded.arena);
+  return text;
+}
+
+void runs_advance(struct runs_view *v) {
+  if (v->inside.edge.kind == TS_MODEL_ERROR)
+    return;
+  v->length = v->inside.edge.length;
+  ts_copy(v->ts->shape, v->state, v->inside.row, v->length);
+}
+
+void runs_fail_replay(struct runs *r) {
+  loaded_fail(
+      &r->loaded, 3,
+      "a run of the reduced model does not replay, which is a fault in Cairn: try --no-reduce");
+  arena_fail(r->loaded.arena);
+}
+
+void runs_append(struct event_list *list, const struct search_trail *path,
+                 struct arena *arena) {
+  for (uint32_t i = 0; i < path->n_events; i++)
+    *ARENA_PUSH(arena, list) = path->event[i];
+}
+
+/* ---- output ---- */
+
+struct trailfile runs_trailfile(const struct runs *r, const struct event_list *run,
+                                const struct ts_edge *last, const char *purpose) {
+  const struct outcome outcome = {.shape = run->ts->shape, .paths = run->paths};
+  struct trailfile file = outputs_trail(&(struct plan){0}, &r->loaded, &r->rerun, &outcome);
+  file.error.index = TS_NONE;
+  if (last->kind != TS_FINE)
+    file.error = (struct search_error){search_fault_error(outcome.shape, last), last->fault,
+                                       .in_last_event = true};
+  file.error.trail = runs_trail(run);
+  file.purpose = purpose;
+  return file;
+}
+
+const char *runs_fault_text(const struct runs *r, const struct ts_edge *edge) {
+  const struct ts_fault *f = &r->model->shape->fault[edge->fault];
+  const char *text =
+      arena_printf(r->loaded.arena, "%s: %s", steps_fault_kind(f, edge), f->message);
+  return f->position.file == NULL ? text
+                                  : arena_printf(r->loaded.arena, "%s (%s:%u)", text,
+                                                 f->position.file, f->position.line);
+}
+
+void runs_begin_json(const struct runs *r, struct json *json, FILE *out) {
+  json_begin(json, out);
+  json_open_object(json, NULL, false);
+  json_put_unsigned(json, "format", 1);
+  json_put_string(json, "cairn", CAIRN_VERSION);
+  json_put_string(json, "model", r->loaded.path);
+}
+
+/* ---- the model ---- */
+
+static void close_replay(struct runs *r) {
+  if (r->replay.searched != NULL)
+    replay_close(&r->replay);
+  r->replay = (struct replay){.variants = &r->variants, .claim = TS_NONE};
+}
+
+bool runs_grow(struct runs *r) {
+  if (!r->lacks_slots)
+    return false;
+  close_replay(r);
+  r->lacks_slots = false;
+  r->key.layout_size = native_more_slots(r->unreduced->loaded->model);
+  r->unreduced = variants_take(&r->variants,
+                               (struct variant_key){.layout_size = r->key.layout_size}, NULL);
+  if (r->unreduced == NULL) {
+    loaded_fail(&r->loaded, r->variants.status, "%s", r->variants.why);
+    arena_fail(r->loaded.arena);
+  }
+  r->model = r->unreduced->loaded->ts;
+  return true;
+}
+
+static bool load(struct runs *r, bool reads_output) {
+  struct loaded *l = &r->loaded;
+  const char *command = options_command(r->o->command)->name;
+  l->how.skips_claims = true;
+  l->how.allow_c = true; /* it is refused below, before it can run */
+  if (!loaded_parse(l, NULL, 0))
+    return false;
+  if (l->model == NULL || !l->model->has_instances || l->model->embedded != NULL)
+    return loaded_fail(l, 2, "%s: cairn %s needs a Promela model without embedded C", l->path,
+                       command);
+  l->how.allow_c = false;
+  if (!loaded_compile(l, r->o, false))
+    return false;
+  r->model = l->ts;
+  r->notes = ts_notes(l->ts->shape);
+  if (reads_output && r->notes->n_prints == 0)
+    return loaded_fail(
+        l, 2, "%s prints nothing: add a printf for each line that the program logs", l->path);
+  r->origin = *l;
+  variants_open(&r->variants, l);
+  variants_open(&r->searched, &r->origin);
+  r->origin.monitor = reads_output ? &r->lines.monitor : NULL;
+  r->origin.ts = reads_output ? NULL : l->ts;
+  r->unreduced = &r->variants.first;
+  r->key = r->unreduced->key;
+  r->key.control = !r->o->value[OPTION_NO_REDUCE].given;
+  r->key.reductions = r->key.control ? REDUCTIONS : 0;
+  close_replay(r);
+  rerun_prepare(&r->rerun, l, &(struct checkpoint){0});
+  return lines_open(&r->lines, l) &&
+         (!r->o->value[OPTION_JSON].given ||
+          write_option_file(l, OPTION_JSON, &outfile_json, NULL, NULL));
+}
+
+static int work_guarded(struct runs *r, bool reads_output, int (*work)(struct runs *)) {
+  jmp_buf on_exhausted;
+  arena_guard_fallback(r->loaded.arena, &on_exhausted);
+  if (setjmp(on_exhausted) == 0)
+    return load(r, reads_output) ? work(r) : r->loaded.status;
+  if (r->loaded.status == 0)
+    loaded_fail(&r->loaded, 3, "%s",
+                guard_is_overdue() && runs_must_stop(r) ? r->limit
+                                                        : search_limit_text(SEARCH_MEMORY));
+  return r->loaded.status;
+}
+
+int runs_main(const struct options *o, bool reads_output, int (*work)(struct runs *)) {
+  const double seconds = o->value[OPTION_TIME].seconds;
+  struct runs r = {o, .deadline = seconds > 0 ? clock_now() + seconds : 0};
+  clock_watch_signals();
+  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, &r});
+  const int status =
+      loaded_start(&r.loaded, o) ? work_guarded(&r, reads_output, work) : r.loaded.status;
+  guard_stop_by(outer);
+  close_view(&r.plain);
+  close_view(&r.reduced);
+  close_replay(&r);
+  variants_close(&r.searched);
+  variants_close(&r.variants);
+  loaded_close(&r.loaded);
+  return status;
+}

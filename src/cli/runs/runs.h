@@ -1,0 +1,135 @@
+/* runs.h - what `cairn conform` and `cairn cover` share: they search a reduced model for runs,
+ * and then follow, extend and save these in the unreduced one.
+ *
+ * If memory runs out, these functions jump to the guard of the model's arena.
+ */
+#ifndef CAIRN_CLI_RUNS_RUNS_H
+#define CAIRN_CLI_RUNS_RUNS_H
+
+#include "cli/runs/lines.h"
+#include "driver/attempt/replay.h"
+#include "driver/output/rerun.h"
+
+#include "report/result/audit.h"
+#include "ts/list.h"
+#include "ts/restricted.h"
+
+/* A sequence of events from the initial state. */
+struct event_list {
+  const struct ts *ts;   /* that has these events */
+  struct ts_paths paths; /* as in a trail file */
+  struct ts_event *at;
+  uint32_t n, capacity;
+};
+
+/* A state of one system, and the buffers for looking at its events. */
+struct runs_view {
+  const struct ts *ts;
+  uint8_t *state;
+  uint32_t length;
+  struct list events;   /* after runs_list() */
+  struct inside inside; /* after runs_output() */
+};
+
+struct runs {
+  const struct options *o;
+  struct loaded loaded;
+  const struct ts_notes *notes;
+  struct lines lines;
+  const struct ts *model;   /* without reductions and monitor */
+  struct runs_view plain;   /* of that, or of the system of a translated run */
+  struct runs_view reduced; /* of the searched model, once there was a search */
+  const char *limit;        /* why the latest search was cut short, or NULL */
+  bool lacks_slots;         /* an event needed more process slots */
+  bool is_auditing;         /* the monitor may be reading what no run prints */
+  uint64_t visited;         /* by all searches */
+  struct audit_summary audit;
+  struct rerun rerun;
+  double deadline; /* or 0 */
+  /* Private: */
+  struct loaded origin; /* of the searched variants */
+  struct variants variants, searched;
+  struct variant_key key;
+  struct variant *unreduced;
+  struct replay replay;
+};
+
+/* Loads the model, with `lines` as its monitor if `reads_output`. Returns the exit status of
+ * `work`, or that of a failure. */
+int runs_main(const struct options *, bool reads_output, int (*work)(struct runs *));
+
+/* If the model lacks process slots, compiles it with more and returns true. All states and runs
+ * are then invalid. */
+bool runs_grow(struct runs *);
+
+/* True, with `limit` set, after an interrupt or the time limit. */
+bool runs_must_stop(struct runs *);
+
+/* ---- searching (search.c) ---- */
+
+enum runs_order {
+  RUNS_BFS,
+  RUNS_DFS,
+  RUNS_FURTHEST, /* best-first, by the monitor's count */
+  RUNS_SWEEP     /* with that count as the progress of the sweep-line */
+};
+
+struct runs_query {
+  struct runs_view *view; /* `plain` or `reduced`: the system to search */
+  struct restriction restriction;
+  enum runs_order order;
+  uint64_t max_states; /* or 0 */
+  bool is_proof;       /* a complete search is audited, and repeated unreduced if that fails */
+  /* Called with each new state in the view. If it is true, `take` gets the path to that state,
+   * and returns whether the search is to go on. */
+  bool (*wants)(void *context);
+  bool (*take)(void *context, const struct search_trail *);
+  void *context;
+};
+
+enum runs_outcome {
+  RUNS_ANSWERED, /* `take` has ended it */
+  RUNS_COMPLETE,
+  RUNS_TOO_LARGE, /* for max_states, or for the memory */
+  RUNS_STOPPED    /* by another limit */
+};
+
+enum runs_outcome runs_search(struct runs *, const struct runs_query *);
+/* The monitor's state in the view `reduced`. */
+struct line_position runs_position(const struct runs *);
+/* Turns a path of the reduced model into a run of the unreduced one. */
+struct event_list runs_translate(struct runs *, const struct search_trail *, struct arena *);
+
+/* ---- single runs ---- */
+
+/* Puts a view at the initial state of a system. */
+void runs_begin(struct runs *, struct runs_view *, const struct ts *);
+/* Lists the events of the view's state, but only the first of an action that has hundreds. */
+const struct ts_batch *runs_list(struct runs *, struct runs_view *);
+/* Fires all events, for what they tell the monitor and `reached` (ts_batch). False if there is
+ * none. */
+bool runs_fire_all(struct runs_view *, uint8_t *reached);
+/* Fires an event into the view's `inside`, and returns what it prints. */
+const char *runs_output(struct runs *, struct runs_view *, struct ts_event);
+/* Moves the view to the successor by that event, if it has one. */
+void runs_advance(struct runs_view *);
+
+/* Reports a run that the unreduced model does not confirm, and jumps to the guard. */
+_Noreturn void runs_fail_replay(struct runs *);
+
+void runs_append(struct event_list *, const struct search_trail *, struct arena *);
+
+static inline struct search_trail runs_trail(const struct event_list *run) {
+  return (struct search_trail){.n_events = run->n, .event = run->at};
+}
+
+/* The trail of a run. If `last`, its last edge, has a fault, that is the trail's error. */
+struct trailfile runs_trailfile(const struct runs *, const struct event_list *,
+                                const struct ts_edge *last, const char *purpose);
+/* Describes the fault of an edge in the unreduced model. */
+const char *runs_fault_text(const struct runs *, const struct ts_edge *);
+
+/* Opens a JSON file's object, with the keys that all have. */
+void runs_begin_json(const struct runs *, struct json *, FILE *);
+
+#endif

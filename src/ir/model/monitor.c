@@ -1,0 +1,61 @@
+/* monitor.c - composes a model with a monitor of its output (ts/abi.h).
+ *
+ * The monitor's state becomes a global array, which every print reads and writes, and which an
+ * invariant that always holds makes visible. So the analyses need not know of monitors: they
+ * preserve the order and the arguments of prints as they do for any visible assignment.
+ */
+#include "ir/ir.h"
+
+#include <assert.h>
+
+static struct ir_expr *node(const struct ir_model *m, struct ir_expr e) {
+  struct ir_expr *copy = ARENA_NEW(m->arena, struct ir_expr);
+  *copy = e;
+  return copy;
+}
+
+static struct ir_expr *constant(const struct ir_model *m, int32_t value) {
+  return node(m, (struct ir_expr){.kind = IR_CONST, .value = value});
+}
+
+static struct ir_expr *element(const struct ir_model *m, struct ir_expr *index) {
+  return node(m,
+              (struct ir_expr){.kind = IR_ELEMENT, .variable = &m->monitor->state, .a = index});
+}
+
+/* Stands for both elements, since no analysis can tell which one it is. */
+static struct ir_expr *any_element(const struct ir_model *m) {
+  return element(m, node(m, (struct ir_expr){.kind = IR_BAND,
+                                             .a = element(m, constant(m, 0)),
+                                             .b = constant(m, 1)}));
+}
+
+static void attach(const struct ir_model *m, const struct ir_edge *edge, uint32_t statement) {
+  for (uint32_t i = 0; i < edge->n_effects; i++) {
+    struct ir_effect *e = (struct ir_effect *)(uintptr_t)&edge->effect[i];
+    if (e->kind != IR_PRINT || e->text == NULL)
+      continue;
+    assert(edge->n_effects == 1);
+    e->target = any_element(m);
+    e->value = any_element(m);
+    e->statement = statement;
+  }
+}
+
+void ir_add_monitor(struct ir_model *m, const struct ts_monitor *code) {
+  static const struct ir_type word = {.name = "int", .bits = 32, .is_signed = true};
+  static const char name[] = "_output";
+  assert(m->has_instances && m->monitor == NULL);
+  m->monitor = ARENA_NEW(m->arena, struct ir_monitor);
+  *m->monitor = (struct ir_monitor){
+      code,
+      {.name = name, .type = &word, .length = 2, .is_array = true, .is_internal = true},
+      {element(m, constant(m, 0)), element(m, constant(m, 1))}};
+  ir_add_variable(m, &m->monitor->state, NULL);
+  ir_add_invariant(
+      m, source_make(m->arena, name, name, sizeof name - 1),
+      node(m, (struct ir_expr){.kind = IR_GE, .a = any_element(m), .b = constant(m, 0)}));
+  for (uint32_t p = 0, statement = 0; p < m->n_processes; p++)
+    for (uint32_t k = 0; k < m->process[p]->n_edges; k++)
+      attach(m, &m->process[p]->edge[k], statement++);
+}
