@@ -56,7 +56,7 @@ void mutation_select(struct mutations *list, const struct ir_model *model) {
   for (uint32_t i = 0, k = 0; i < n; i = k) {
     bool is_wanted = false, is_property = false;
     for (; k < n && compare_places(&use[i], &use[k]) == 0; k++) {
-      is_wanted = is_wanted || is_useful(&use[k], &shared);
+      is_wanted = is_wanted || (!use[k].is_incidental && is_useful(&use[k], &shared));
       is_property |= use[k].is_property;
       if (k > i)
         use[k - 1].next_use = &use[k];

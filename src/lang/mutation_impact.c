@@ -414,7 +414,7 @@ static bool has_update(const struct analysis *a, const struct mutation *m) {
 }
 
 static enum mutation_impact impact_of_use(struct analysis a, const struct mutation *m) {
-  if (m->changes_control)
+  if (m->changes_control || m->is_incidental)
     return MUTATION_MATTERS;
   if (m->kind == MUTATION_SPLIT)
     return has_update(&a, m) || has_two_accesses(a, m, MUTATION_UNREAD) ? MUTATION_MATTERS

@@ -149,6 +149,25 @@ def check_changes_that_look_harmless_and_are_not(t):
     assert list(results(t, exclusion, name="m.dve").values()) == ["unnoticed"] * 2
 
 
+def check_every_use_of_a_comparison_counts(t):
+    model = ("#define LOW(v) (v<3)\nbyte x = 3; chan c = [1] of {bit}; inline set(to, value) { to = value }\n"
+             "active proctype p() %s; d = LOW(x); if :: ok -> c!1 :: else fi }")
+    for start, result in [("{ bool d, ok = LOW(x)", "unnoticed"), ("{ bool d; skip; bool ok = LOW(x)", "unnoticed"),
+                          ("{ bool d, ok; select (ok : 0 .. LOW(x))", "unnoticed"),
+                          ("provided (x || LOW(x)) { bool d, ok", "unnoticed"),
+                          ('{ bool d, ok = x < 2; printf("%d", LOW(x)); set(d, LOW(x))', "no-effect")]:
+        assert [m["result"] for m in mutants(t, model % start) if "<=" in m["after"]] == [result], start
+
+
+def check_force_spares_an_unread_include(t):
+    t.file("late.h", "byte x;\n")
+    t.file("m.pml", '#include "missing.h"\n#include "late.h"\ninit { x++ }\n')
+    t.run("mutate", "m.pml", "--json", "late.h", "--force", status=2)
+    assert (t.folder / "late.h").read_text() == "byte x;\n"
+    t.run("mutate", t.file("m.pml", "init { assert(false) }"), "--json", "late.h", "--force", status=2)
+    assert json.loads((t.folder / "late.h").read_text())["verdict"] == "violated"
+
+
 def check_the_report(t):
     done = t.run("mutate", t.file("m.pml", COUNTING), "--diagnostics", "gcc", status=1)
     assert re.search(r"1 unnoticed.*\n  m.pml:5: remove 'served\+\+' \(mutant 6\)\n    - served\+\+; .*\n"

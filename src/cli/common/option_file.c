@@ -9,7 +9,8 @@
 bool write_option_file(struct loaded *l, enum option option, const struct outfile_kind *kind,
                        void (*write)(void *context, FILE *), void *context) {
   const char *path = l->o->value[option].text, *name = options_entry(option)->name;
-  const struct target target = {option, path, kind, l->o->value[OPTION_FORCE].given};
+  const struct target target = {option, path, kind,
+                                l->o->value[OPTION_FORCE].given && l->is_parsed};
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
   if (target_refused(&target, l->arena, why))

@@ -10,7 +10,8 @@
  * an input of this run, nor a file of another kind without --force (target.h). False after an
  * error, which has been reported; the exit status is then 2 if the file is refused or cannot be
  * opened, and 3 if writing it failed. Without `write`, it only tests that the file can be
- * opened. */
+ * opened. --force is ignored unless the model was parsed, since the file may be an unread
+ * include. */
 bool write_option_file(struct loaded *, enum option, const struct outfile_kind *,
                        void (*write)(void *context, FILE *), void *context);
 

@@ -26,6 +26,7 @@ struct loaded {
   atomic_bool *holds_cc;       /* as in struct native_options; all variants share it */
   struct native *native;       /* NULL until loaded_compile() */
   struct ts *ts;
+  bool is_parsed;      /* without errors, so all files that it includes are known */
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */
   unsigned reductions; /* of the model (enum ts_reduction), set before loaded_compile() */
   const struct ts_monitor *monitor; /* likewise set before; or NULL */

@@ -319,7 +319,7 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
   bool fine = read_source(l) && accepts(l, applicable_to_language(l));
   if (fine) {
     phase_begin(LOADED_GRACE);
-    fine = parse_all(l, invariant, n);
+    fine = l->is_parsed = parse_all(l, invariant, n);
     phase_end();
     const char *refusal = applicable_to_model(l);
     fine = fine && accepts(l, refusal);

@@ -8,7 +8,9 @@ struct lister {
   struct arena *arena;
   const struct promela_token *token; /* all that the parser has consumed */
   struct mutations *out;
-  bool is_property, is_init;
+  bool *is_analysed; /* by token: in a print, an inline's call, or a statement with listed
+                        comparisons */
+  bool is_property, is_init, is_incidental;
   const struct promela_stmt *atomic; /* the outermost atomic or d_step, or NULL */
 };
 
@@ -31,6 +33,7 @@ static void add(struct lister l, struct mutation m, uint32_t first, uint32_t end
     m.is_deterministic = l.atomic->kind == PROMELA_D_STEP;
   }
   m.is_property = l.is_property;
+  m.is_incidental = l.is_incidental;
   *ARENA_PUSH(l.arena, l.out) = m;
 }
 
@@ -198,6 +201,12 @@ static bool list_statement(struct lister l, const struct promela_stmt *s) {
     add_removal(l, s, find(l, s, PROMELA_T_SEND, PROMELA_T_SORTED_SEND));
   else if (is_guard(l, s))
     add_weakening(l, s);
+  const uint32_t end =
+      s->inlined != NULL ? (uint32_t)(find(l, s, PROMELA_T_LBRACE, PROMELA_T_LBRACE) - l.token)
+      : s->kind <= PROMELA_SEND ? s->end_token
+                                : 0;
+  for (uint32_t i = s->first_token; i < end; i++)
+    l.is_analysed[i] = true;
   if (s->kind <= PROMELA_ASSERT || s->kind == PROMELA_SEND)
     add_comparisons(l, s->first_token, s->end_token);
   for (uint32_t i = 0; i < s->labels.n; i++)
@@ -223,14 +232,27 @@ static bool list_sequence(struct lister l, const struct promela_sequence *q, boo
   return has_property;
 }
 
+/* A macro's comparison also changes in declarations, receives, `provided` clauses and the heads
+ * of `for` and `select`. */
+static void list_incidental(struct lister l, uint32_t n_tokens) {
+  l.is_property = false;
+  l.is_incidental = true;
+  for (uint32_t i = 0; i < n_tokens; i++)
+    if (!l.is_analysed[i])
+      add_comparisons(l, i, i + 1);
+}
+
 void promela_mutate(const struct promela_parser *p, const struct promela_tokens *later,
                     struct mutations *out) {
-  struct lister l = {p->arena, ((const struct promela_tokens *)p->observer)->at, .out = out};
+  const struct promela_tokens *tokens = p->observer;
+  struct lister l = {p->arena, tokens->at, out,
+                     .is_analysed = ARENA_ARRAY(p->arena, tokens->n + 1, bool)};
   for (uint32_t i = 0; i < p->model->proctypes.n; i++) {
     l.is_property = p->model->proctypes.at[i]->kind >= PROMELA_NEVER;
     l.is_init = p->model->proctypes.at[i]->kind == PROMELA_INIT;
     list_sequence(l, &p->model->proctypes.at[i]->body, false);
   }
+  list_incidental(l, tokens->n);
   l.is_property = true;
   for (uint32_t i = 0; i <= p->formulas.n; i++) {
     const struct promela_tokens *formula = i < p->formulas.n ? &p->formulas.at[i] : later;
