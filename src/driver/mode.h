@@ -10,6 +10,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
    * the client must report it. */
   bool skips_cycles;
   bool omits_por;                /* the automatic plan keeps its other reductions */
+  bool starts_with_por;          /* the plan uses it in its first search too */
   bool skips_shortening;         /* of counterexamples */
   bool ignores_assertions;       /* as in struct search_options */
   enum search_siblings siblings; /* of a depth-first search */

@@ -195,6 +195,51 @@ def check_each_distinct_error_has_one_line(t):
         "assertion violated (x)", "acceptance cycle"]
 
 
+# A test generator: each of the four pairs of choices is a test case.
+GENERATOR = """byte got[2];
+proctype T(byte me) { byte i; do :: i < 5 -> i++ :: else -> break od; if :: got[me] = 1 :: got[me] = 2 fi }
+init { run T(0); run T(1); _nr_pr == 1; printf("case %d%d\\n", got[0], got[1]); assert(false) }
+"""
+
+
+def stored(said):
+    return int(re.search(r"(\d+) states, stored", said).group(1))
+
+
+def check_searches_for_several_errors_are_reduced(t):
+    never = "bit b; never { do :: true :: b -> break od; accept: do :: b od }\n"
+    for claim, flags in [("", "-e"), ("", "-c0"), ("", "-e -c9"), ("", "-e -DBFS"), ("", "-e -bitstate"),
+                         (never, "-a -e"), (never, "-a -c0"), (never, "-a -f -e"), (never, "-a -f -c0")]:
+        model = GENERATOR.replace("== 1", "== 2") + claim if claim else GENERATOR  # _nr_pr counts the claim
+        said, full = (verify(t, model, *flags.split(), *more) for more in ([], ["-DNOREDUCE"]))
+        assert "+ Partial Order" in said and "+ Partial Order" not in full, (flags, said, full)
+        assert "errors: 4" in said and stored(said) < stored(full), (flags, said, full)
+        if "-e" in flags:
+            verify(t, model, *flags.split())
+            assert "assertion violated" in t.run("spin", "-t4", "m.pml").stdout, flags
+    plain = t.check(t.file("m.pml", GENERATOR), "--all-trails", status=1)
+    assert stored(verify(t, GENERATOR, "-e", "-DNOREDUCE")) == plain["states"]["stored"]
+
+
+def check_reduced_search_has_a_trail_for_each_case(t):
+    assert verify(t, GENERATOR, "-E", "-c0", "-e").count("pan: wrote") == 4
+    replays = "".join(t.run("spin", f"-t{n}", "m.pml").stdout for n in range(1, 5))
+    assert sorted(re.findall(r"case (\d+)", replays)) == ["11", "12", "21", "22"], replays
+
+
+@large
+def check_counter_postpones_no_error_beyond_the_bound(t):
+    for flags in "-e -m30", "-c0 -m30", "-c2":
+        said = verify(t, COUNTER + "byte g; init { g = 1; assert(g == 0) }\n", "-DMEMLIM=20", *flags.split())
+        assert errors(said) == ["assertion violated (g == 0)"], (flags, said)
+
+
+def check_merging_hides_no_assertion(t):
+    said = verify(t, "init { byte x;\nassert(x == 1);\nx++;\nassert(x == 2) }\n", "-e")
+    assert errors(said) == ["assertion violated (x == 1)", "assertion violated (x == 2)"], said
+    assert "x == 2" in t.run("spin", "-t2", "m.pml").stdout
+
+
 def check_orders(t):
     def case(*flags):
         verify(t, CASES, *flags)

@@ -50,7 +50,7 @@ struct round {
   uint64_t depth;
   /* Of the search that is under way: */
   bool is_bounded;
-  bool merges;        /* statements, although it writes all trails */
+  bool merges;        /* statements, as its only reduction */
   uint64_t allowance; /* states beyond `depth`; 0: no limit */
   atomic_bool has_given_up;
 };
@@ -63,6 +63,12 @@ static bool counts_errors(const struct spin *s) {
 
 static bool numbers_trails(const struct round *r) {
   return spin_has(r->s, SPIN_ALL_TRAILS) || r->search->writes_trails;
+}
+
+/* Partial order reduction can follow one process up to the bound, and so postpone the errors of
+ * all others beyond it. */
+static bool omits_por(const struct round *r) {
+  return spin_has(r->s, SPIN_NO_REDUCE) || (r->is_bounded && counts_errors(r->s));
 }
 
 static bool has_cycles(const struct round *r) {
@@ -86,8 +92,8 @@ static void add_limits(const struct round *r, struct spin_words *words) {
   struct spin *s = r->s;
   const unsigned long long errors = spin_number(s, SPIN_ERRORS, 1);
   const unsigned long long megabytes = spin_number(s, SPIN_MEGABYTES, 0);
-  if (spin_has(s, SPIN_ALL_TRAILS))
-    spin_add(s, words, "--all-trails");
+  if (spin_has(s, SPIN_ALL_TRAILS) && r->runs > 1 && spin_has_bit_store(s))
+    spin_add(s, words, "--all-trails"); /* which the parser refuses beside --runs */
   if (errors == 0)
     spin_add(s, words, "--keep-going");
   else if (counts_errors(s))
@@ -121,6 +127,8 @@ static void add_methods(const struct round *r, struct spin_words *words) {
     spin_add(s, words, "--engine=explicit");
   if (r->merges)
     spin_add(s, words, "--reduce=merge");
+  else if (spin_has(s, SPIN_ALL_TRAILS) && !omits_por(r))
+    spin_add(s, words, "--reduce=auto");
   if (order_of(r) != NULL)
     spin_add(s, words, "--order=%s", order_of(r));
   if (r->runs > 1 && spin_has_bit_store(s)) {
@@ -194,7 +202,8 @@ static bool is_affordable(void *round, uint64_t stored, uint64_t depth) {
 
 static struct driver_mode mode_of(struct round *r) {
   return (struct driver_mode){.skips_cycles = !has_cycles(r),
-                              .omits_por = spin_has(r->s, SPIN_NO_REDUCE),
+                              .omits_por = omits_por(r),
+                              .starts_with_por = spin_number(r->s, SPIN_ERRORS, 1) == 0,
                               .ignores_assertions = spin_has(r->s, SPIN_NO_ASSERTIONS),
                               .siblings = r->siblings,
                               .deep = {r->depth, r->allowance > 0 ? is_affordable : NULL, r},
@@ -218,6 +227,8 @@ static struct spin_result run_driver(struct round *r) {
   struct options *o = spin_options(s, words, NULL);
   if (o == NULL)
     return result;
+  /* The parser refuses this option beside --reduce auto. */
+  o->value[OPTION_ALL_TRAILS].given = spin_has(s, SPIN_ALL_TRAILS);
   struct spin_messages messages;
   spin_messages_hold(&messages, o);
   spin_log_reset(r->log);

@@ -6,6 +6,7 @@
  */
 #include "driver/attempt/judge.h"
 
+#include "ir/model/atomic.h"
 #include "report/trail/cycle.h"
 #include "search/cycles/fairness.h"
 
@@ -32,6 +33,37 @@ bool judge_overruns_claim(const struct loaded *l, const struct claim *claim,
   return claim != NULL && claim->kind == CLAIM_NEVER && !claim_follows_all(claim) &&
          l->model != NULL && l->model->n_merged > 0 && error->in_last_event &&
          (error->kind == SEARCH_ASSERTION || error->kind == SEARCH_MODEL_ERROR);
+}
+
+/* The line of the edge's assertion, or 0. */
+static uint32_t assertion_line(const struct ir_edge *e) {
+  for (uint32_t i = 0; i < e->n_effects; i++)
+    if (e->effect[i].kind == IR_ASSERT)
+      return ir_position(e->effect[i].span).line;
+  return 0;
+}
+
+/* Faults are matched by their line, which may mark too many. */
+static void mark_hiding(const struct loaded *l, const struct ir_process *p, bool *hides) {
+  const struct ts_shape *shape = l->ts->shape;
+  bool *asserts = ARENA_ARRAY(l->arena, p->n_locations, bool);
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    asserts[p->edge[k].from] |= assertion_line(&p->edge[k]) != 0;
+  atomic_mark_backward(l->arena, p, asserts);
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++) {
+    const uint32_t line = atomic_is_held(p, e) && asserts[e->to] ? assertion_line(e) : 0;
+    for (uint32_t i = 0; line != 0 && i < shape->n_faults; i++)
+      hides[i] |= shape->fault[i].position.line == line;
+  }
+}
+
+const bool *judge_hiding_assertions(const struct loaded *l) {
+  if (l->model == NULL || l->model->n_merged == 0)
+    return NULL;
+  bool *hides = ARENA_ARRAY(l->arena, l->ts->shape->n_faults + 1, bool);
+  for (uint32_t i = 0; i < l->model->n_processes; i++)
+    mark_hiding(l, l->model->process[i], hides);
+  return hides;
 }
 
 const char *judge_merging(const struct loaded *l, const struct claim *claim,

@@ -18,6 +18,13 @@ static bool is_exact(const struct job_task *task, enum plan_stage stage) {
   return stage == PLAN_PROBE || task->effort.has_cycle;
 }
 
+/* The partial order reduction of the task's first search, or NULL. */
+static const struct reduction_kind *first_reduction(const struct job *job, uint32_t task) {
+  return job->plan->mode.starts_with_por && job_reduces(job, task)
+             ? job->task[task].reductions.exact_kind
+             : NULL;
+}
+
 /* Tasks with the same reductions of the model share a variant, even if only some need the facts
  * for partial order reduction. */
 struct variant_key job_variant_key(const struct job *job, uint32_t task,
@@ -34,6 +41,7 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
       key.control |=
           job->task[i].reductions.of_model == of_model && job->task[i].reductions.kind != NULL;
   }
+  key.control |= first_reduction(job, task) != NULL;
   if (job->is_unmerged)
     key.reductions &= ~(uint32_t)REDUCE_MERGE;
   key.reductions &= ~job->distrusted;
@@ -144,6 +152,9 @@ static void choose_methods(struct job *job, const struct job_request *request,
     search->parallel.lent_bytes = job_suspended_bytes(job);
   if (a->stage != PLAN_FIRST && job_reduces(job, request->task))
     choose_reductions(task, a);
+  else if (first_reduction(job, request->task) != NULL &&
+           a->variant->loaded->ts->shape->control != NULL)
+    search->reduce.kind = first_reduction(job, request->task);
   else if (search->reduce.kind != NULL && stages_may_use_closure(plan, a->task))
     a->uses_closure =
         !is_exact(task, a->stage) &&

@@ -27,6 +27,16 @@ static bool closure_has_failed(const struct attempt *a) {
            memchr(r->endless, 1, r->n_statements) != NULL));
 }
 
+/* Why the search must be repeated without statement merging, or NULL. */
+static const char *why_unmerged(const struct attempt *a) {
+  const enum search_limit limit = a->result.limit;
+  if (a->numbered.may_lack_assertion &&
+      (limit == SEARCH_NO_LIMIT || limit == SEARCH_MAX_ERRORS))
+    return "a failed assertion may have hidden the next one";
+  return judge_merging(a->variant->loaded, a->system.base->shape->product_of, &a->search,
+                       &a->result);
+}
+
 /* The stores of several partitions need more memory than a single store, so one thread may get
  * further. A resumed search is not repeated, because that would overwrite its checkpoint. Nor
  * is a tentative one, which may be abandoned anyway. */
@@ -77,8 +87,7 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
     return RESTART_EXACT;
   if (!is_valid)
     return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
-  if (judge_merging(a->variant->loaded, a->system.base->shape->product_of, &a->search,
-                    &a->result) != NULL)
+  if (why_unmerged(a) != NULL)
     return RESTART_UNMERGED;
   if (widen_is_needed(a, job->deadline))
     return RESTART_WIDER_COUNTERS;
@@ -137,7 +146,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     job->is_unmerged = true;
     if (!o->value[OPTION_QUIET].given)
       fprintf(o->messages, "note: searching again without statement merging: %s\n",
-              judge_merging(l, a->system.base->shape->product_of, &a->search, &a->result));
+              why_unmerged(a));
     break;
   case RESTART_WIDER_COUNTERS:
     raise_layout_size(job, widen_next_bits(a));

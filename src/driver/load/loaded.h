@@ -59,9 +59,10 @@ static inline bool loaded_runs_c(const struct loaded *l) {
 }
 
 /* True if claims and fairness get only the basic reductions: those of an old checkpoint, and
- * those that `auto` chooses where errors are counted. */
+ * those that `auto` chooses where errors are counted, except for `cairn spin`. */
 static inline bool loaded_keeps_basic(const struct loaded *l) {
-  return l->how.legacy.is_basic || (options_keep_going(l->o) && l->named == 0);
+  return l->how.legacy.is_basic ||
+         (options_keep_going(l->o) && l->named == 0 && !l->o->is_for_spin);
 }
 
 /* The revisions from 2 on that have changed the model. */

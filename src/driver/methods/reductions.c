@@ -257,7 +257,9 @@ void reductions_choose(struct loaded *l, struct search_options *search,
   reductions_choose_kind(search, judged, search->reduce.kind);
   if (!l->how.backward) /* predecessors of merged steps cost more to compute */
     choose_model_reduction(l, judged, REDUCE_MERGE, RULES_MERGED);
-  choose_model_reduction(l, judged, REDUCE_DEAD, 0);
+  /* Runs that end with different values each get a trail, even if nothing reads those. */
+  if (!l->o->value[OPTION_ALL_TRAILS].given)
+    choose_model_reduction(l, judged, REDUCE_DEAD, 0);
   /* These would make distinct errors equal, and have no predecessor function. */
   if (!l->how.legacy.is_basic && !options_keep_going(l->o) && !l->how.backward)
     for (unsigned r = REDUCE_SLICE; r <= REDUCE_CALLS; r *= 2)
