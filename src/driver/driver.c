@@ -62,7 +62,7 @@ static bool note_missing_plan(void *context, const struct search_stats *stats) {
             options_entry(d->displaces_plan)->name,
             d->displaces_plan == OPTION_STATS ? " (-v)" : "",
             d->displaces_plan == OPTION_ALL_TRAILS
-                ? "to turn it on, use --keep-going --plan auto instead, which writes one trail"
+                ? "add --reduce auto, or use --keep-going --plan auto, which writes one trail"
                 : "add --plan auto to turn it on");
     fflush(d->plan.o->messages);
     d->displaces_plan = OPTIONS;

@@ -122,8 +122,7 @@ static bool check_values(struct options *o) {
   return true;
 }
 
-/* Errors can be numbered only within one whole search. Symmetry reduction, if it is named,
- * gives the trails of the representatives; other reductions would skip errors unasked. */
+/* Errors can be numbered only within one whole search. */
 static bool check_numbering(struct options *o) {
   static const enum option other[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_RUNS,
                                       OPTION_QUERIES};
@@ -134,14 +133,10 @@ static bool check_numbering(struct options *o) {
       return options_fail(o, "--%s numbers the errors of one whole search: leave out --%s",
                           options_entry(own)->name, options_entry(other[i])->name);
   const bool plans = v[OPTION_PLAN].given && v[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  bool reduces = false;
-  uint32_t cursor = 0;
-  for (const char *list; (list = options_next(o, OPTION_REDUCE, &cursor)) != NULL;)
-    reduces |= strcmp(list, "none") != 0 && strcmp(list, "symmetry") != 0 &&
-               !(v[OPTION_SPIN].given && strcmp(list, "merge") == 0); /* as pan -e does */
-  if (v[OPTION_ALL_TRAILS].given && (plans || reduces))
-    return options_fail(o, "--all-trails needs every error, and %s skips some: leave it out",
-                        plans ? "--plan auto" : "--reduce");
+  if (v[OPTION_ALL_TRAILS].given && plans)
+    return options_fail(
+        o,
+        "--all-trails needs a single search, and --plan auto makes several: use --reduce auto");
   return true;
 }
 

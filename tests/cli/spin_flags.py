@@ -234,6 +234,15 @@ def check_counter_postpones_no_error_beyond_the_bound(t):
         assert errors(said) == ["assertion violated (g == 0)"], (flags, said)
 
 
+def check_all_trails_takes_reductions(t):
+    t.file("m.pml", GENERATOR)
+    for reduction in "por", "auto":
+        assert t.check("m.pml", "--all-trails", "--reduce", reduction, status=1)["errors"] == 4
+        replays = "".join(t.run("trail", "m.pml", name, status=None).stdout for name in t.files() if ".run-" in name)
+        assert set(re.findall(r"case (\d+)", replays)) == {"11", "12", "21", "22"}, replays
+    t.error("check", "m.pml", "--all-trails", "--plan", "auto", says="use --reduce auto")
+
+
 def check_merging_hides_no_assertion(t):
     said = verify(t, "init { byte x;\nassert(x == 1);\nx++;\nassert(x == 2) }\n", "-e")
     assert errors(said) == ["assertion violated (x == 1)", "assertion violated (x == 2)"], said

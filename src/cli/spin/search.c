@@ -92,8 +92,8 @@ static void add_limits(const struct round *r, struct spin_words *words) {
   struct spin *s = r->s;
   const unsigned long long errors = spin_number(s, SPIN_ERRORS, 1);
   const unsigned long long megabytes = spin_number(s, SPIN_MEGABYTES, 0);
-  if (spin_has(s, SPIN_ALL_TRAILS) && r->runs > 1 && spin_has_bit_store(s))
-    spin_add(s, words, "--all-trails"); /* which the parser refuses beside --runs */
+  if (spin_has(s, SPIN_ALL_TRAILS))
+    spin_add(s, words, "--all-trails");
   if (errors == 0)
     spin_add(s, words, "--keep-going");
   else if (counts_errors(s))
@@ -227,8 +227,6 @@ static struct spin_result run_driver(struct round *r) {
   struct options *o = spin_options(s, words, NULL);
   if (o == NULL)
     return result;
-  /* The parser refuses this option beside --reduce auto. */
-  o->value[OPTION_ALL_TRAILS].given = spin_has(s, SPIN_ALL_TRAILS);
   struct spin_messages messages;
   spin_messages_hold(&messages, o);
   spin_log_reset(r->log);
