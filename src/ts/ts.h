@@ -128,13 +128,14 @@ enum ts_mover_role {
   TS_IMPLICIT     /* no statement of the text: it enters a d_step or ends an atomic sequence */
 };
 
-struct ts_mover {               /* one process's part of an action */
-  uint32_t component;           /* the process that moves, or TS_NONE */
-  uint8_t role;                 /* enum ts_mover_role */
-  bool may_meet;                /* an event that begins with it may have a rendezvous */
-  uint16_t n_entered;           /* how many of the calls around it begin with it */
-  uint32_t location;            /* the number of `from` */
-  uint32_t statement;           /* its index in ts_notes.statement, if there are any */
+struct ts_mover {     /* one process's part of an action */
+  uint32_t component; /* the process that moves, or TS_NONE */
+  uint8_t role;       /* enum ts_mover_role */
+  bool may_meet;      /* an event that begins with it may have a rendezvous */
+  uint16_t n_entered; /* how many of the calls around it begin with it */
+  uint32_t location;  /* the number of `from` */
+  bool is_merged;     /* the next step of its process is in the same event only by merging */
+  uint32_t statement; /* its index in ts_notes.statement, if there are any */
   const struct ts_owner *owner; /* or NULL */
   const char *name;             /* of the process; NULL: use the component's name */
   const char *from, *to;        /* control locations, or NULL */

@@ -51,7 +51,7 @@ struct conformance {
   struct obstacle obstacle[CONFORM_LISTED];
   uint32_t n_alternatives, n_obstacles;
   bool has_more;     /* alternatives */
-  bool is_explained; /* the search for them was complete */
+  bool is_explained; /* the search for obstacles was complete */
   const char *trail; /* the file, or NULL */
 };
 
@@ -65,10 +65,22 @@ struct log_check {
   char *texts;
   int32_t n;
   size_t longest;
-  bool must_end;          /* --complete */
-  int32_t furthest;       /* the most lines that a run has printed */
-  enum runs_order order;  /* of the latest search */
-  struct event_list path; /* that it has found, in the reduced model */
+  bool must_end;      /* --complete */
+  bool lacks_newline; /* after the last of those lines */
+  int32_t furthest;   /* the most lines that a run has printed */
+  /* Lines and beginnings of lines that the reader has rejected, with all those at `furthest`.
+   */
+  struct refusals {
+    struct arena *arena; /* or NULL */
+    struct line_set texts;
+    struct refusal {
+      int32_t count;      /* where it was last rejected */
+      uint32_t statement; /* TS_NONE: the end of the run has ended the line */
+      bool is_whole;
+    } * at; /* two for each text: as a beginning, and whole */
+    uint32_t n, capacity;
+  } refused;
+  struct event_list path; /* that a search has found, in the reduced model */
   /* The run to show. Its `ts` is NULL if there is none. */
   struct event_list run;
   struct ts_edge fault; /* in which it ends, if that is the verdict */
@@ -86,8 +98,14 @@ bool log_read(struct log_check *, const char *path);
 /* Line i as it is in the file. */
 struct span log_span(const struct log_check *, int32_t i);
 const char *log_printable(const struct log_check *, int32_t i, struct arena *);
-/* A reader that accepts the log's lines, and updates `furthest`. */
+/* A reader that accepts the log's lines, and updates `furthest` and `refused`. */
 struct line_reader log_reader(struct log_check *);
+/* True if a run that has come to the view's state has printed the whole log. First it ends the
+ * unfinished line at `at`, if the state has no events, or if the log ends there without a
+ * newline. */
+bool log_is_done(struct log_check *, struct runs_view *, struct line_position *at);
+/* Chooses the view, order and size of a query, and searches with this reader. */
+enum runs_outcome log_search(struct log_check *, struct line_reader, struct runs_query);
 
 /* match.c: decides the verdict, and finds the run. */
 void match_log(struct log_check *);

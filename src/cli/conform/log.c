@@ -1,9 +1,21 @@
-/* log.c - the lines of a log that count, and the reader that accepts them. See conform.h. */
+/* log.c - the lines of a log that count, and the search for runs that print them. See
+ * conform.h.
+ *
+ * A best-first search that prefers states further into the log often finds such a run without
+ * seeing the other states. If it grows large, the sweep-line takes over, which visits all
+ * states that fit a beginning of the log, and keeps only those of the current line.
+ */
 #include "cli/conform/conform.h"
 
 #include "base/clock.h"
 
 #include <string.h>
+
+enum {
+  BEST_FIRST_BYTES = 32 << 20,
+  NODE_BYTES = 64,    /* that a best-first search needs beside each state */
+  OLD_REFUSALS = 1000 /* of earlier lines are kept, since most recur */
+};
 
 struct span log_span(const struct log_check *c, int32_t i) {
   const uint32_t begin = c->source->line[c->line[i].number - 1];
@@ -30,6 +42,7 @@ static void select_lines(struct log_check *c) {
     }
     c->line[c->n++] = (struct log_line){i + 1, (uint32_t)(end - c->texts)};
     end = stpcpy(end, text) + 1;
+    c->lacks_newline = s->was_unfinished && s->line[i] + length + 1 == s->length;
     c->longest = length > c->longest ? length : c->longest;
   }
   c->result->n_lines = (uint32_t)c->n;
@@ -51,20 +64,66 @@ bool log_read(struct log_check *c, const char *path) {
                                                : "--only and --ignore leave none of its lines");
 }
 
+static void note_refusal(struct log_check *c, const char *text, struct refusal refusal) {
+  struct refusals *r = &c->refused;
+  if (r->arena == NULL)
+    r->arena = arena_open_nested(c->arena);
+  const uint32_t i = 2 * line_set_add(&r->texts, r->arena, text) + refusal.is_whole;
+  while (r->n <= i)
+    ARENA_PUSH(r->arena, r)->count = -1;
+  if (r->at[i].count < refusal.count)
+    r->at[i] = refusal;
+}
+
 static bool read_line(void *check, int32_t *count, const char *text, bool is_whole,
                       uint32_t statement) {
   struct log_check *c = check;
   const char *expected = log_text(c, *count);
-  (void)statement;
-  if (expected == NULL || strncmp(text, expected, strlen(text) + is_whole) != 0)
-    return false;
-  *count += is_whole;
-  c->runs->lines.is_uncached |= c->runs->is_auditing;
-  if (*count > c->furthest && !c->runs->is_auditing)
+  const bool fits = expected != NULL && strncmp(text, expected, strlen(text) + is_whole) == 0;
+  *count += fits && is_whole;
+  if (c->runs->is_auditing) {
+    c->runs->lines.is_uncached = true;
+  } else if (!fits && *count == c->furthest) {
+    note_refusal(c, text, (struct refusal){*count, statement, is_whole});
+  } else if (*count > c->furthest) {
     c->furthest = *count;
-  return true;
+    if (c->refused.n > OLD_REFUSALS) {
+      arena_close(c->refused.arena);
+      c->refused = (struct refusals){0};
+    }
+  }
+  return fits;
 }
 
 struct line_reader log_reader(struct log_check *c) {
   return (struct line_reader){read_line, c, c->must_end ? -1 : c->n, c->longest};
+}
+
+bool log_is_done(struct log_check *c, struct runs_view *v, struct line_position *at) {
+  struct lines *lines = &c->runs->lines;
+  const bool stops =
+      (at->partial != 0 || (c->must_end && at->count == c->n)) && !runs_fire_all(v, NULL);
+  const char *rest =
+      c->lacks_newline && at->count == c->n - 1 ? lines_unfinished(lines, *at) : NULL;
+  if ((stops || (rest != NULL && strcmp(rest, log_text(c, at->count)) == 0)) &&
+      !lines_feed(lines, at, "\n", TS_NONE))
+    return false;
+  return at->count == c->n &&
+         (!c->must_end || (stops && ts_is_valid_end(v->ts, v->state, v->length)));
+}
+
+enum runs_outcome log_search(struct log_check *c, struct line_reader reader,
+                             struct runs_query query) {
+  struct runs *r = c->runs;
+  query.view = &r->reduced;
+  query.order = RUNS_FURTHEST;
+  query.max_states = BEST_FIRST_BYTES / (ts_stride(r->model->shape) + NODE_BYTES);
+  lines_begin(&r->lines, reader);
+  const enum runs_outcome outcome = runs_search(r, &query);
+  if (outcome != RUNS_TOO_LARGE)
+    return outcome;
+  query.order = RUNS_SWEEP;
+  query.max_states = 0;
+  lines_begin(&r->lines, reader);
+  return runs_search(r, &query);
 }

@@ -1,9 +1,5 @@
 /* match.c - decides whether some run prints the log.
  *
- * A best-first search that prefers states further into the log often finds such a run without
- * seeing the other states. If it grows large, the sweep-line takes over, which visits all
- * states that fit a beginning of the log, and keeps only those of the current line.
- *
  * Failed assertions are passed over at first. Only if the run that is found has one, a second
  * search looks for a run without any. Every run is confirmed by replaying it in the unreduced
  * model, without the monitor.
@@ -14,37 +10,17 @@
 
 #include <string.h>
 
-enum {
-  BEST_FIRST_BYTES = 32 << 20,
-  NODE_BYTES = 64 /* that a best-first search needs beside each state */
-};
-
 struct matching {
   struct log_check *c;
   int32_t reached; /* the highest count in a stored state */
 };
 
-/* True if a run that has come to the view's state has printed the whole log. An unfinished line
- * counts if the log ends within a line too, or if nothing can follow it. */
-static bool is_done(struct log_check *c, struct runs_view *v, struct line_position at) {
-  if (at.count + (at.partial != 0) < c->n)
-    return false;
-  const char *rest = lines_unfinished(&c->runs->lines, at), *last = log_text(c, at.count);
-  if (rest == NULL || last == NULL ? rest != last : strcmp(rest, last) != 0)
-    return false;
-  const bool is_printed = last == NULL || c->source->was_unfinished;
-  const bool has_stopped = (c->must_end || !is_printed) && !runs_fire_all(v, NULL);
-  if (!is_printed && !has_stopped)
-    return false;
-  c->furthest = c->n;
-  return !c->must_end || (has_stopped && ts_is_valid_end(v->ts, v->state, v->length));
-}
-
 static bool wants(void *matching) {
   struct matching *m = matching;
-  const struct line_position at = runs_position(m->c->runs);
+  struct line_position at = runs_position(m->c->runs);
+  const bool is_done = log_is_done(m->c, &m->c->runs->reduced, &at);
   m->reached = at.count > m->reached ? at.count : m->reached;
-  return is_done(m->c, &m->c->runs->reduced, at);
+  return is_done;
 }
 
 static bool take(void *matching, const struct search_trail *path) {
@@ -55,25 +31,27 @@ static bool take(void *matching, const struct search_trail *path) {
 }
 
 static enum runs_outcome search(struct matching *m, bool stops_at_assertions) {
-  struct log_check *c = m->c;
-  struct runs *r = c->runs;
-  struct runs_query query = {&r->reduced,
-                             {.stops_at_assertions = stops_at_assertions},
-                             c->order = RUNS_FURTHEST,
-                             BEST_FIRST_BYTES / (ts_stride(r->model->shape) + NODE_BYTES),
-                             true,
-                             wants,
-                             take,
-                             m};
-  m->reached = 0;
-  lines_begin(&r->lines, log_reader(c));
-  const enum runs_outcome outcome = runs_search(r, &query);
-  if (outcome != RUNS_TOO_LARGE)
-    return outcome;
-  query.order = c->order = RUNS_SWEEP;
-  query.max_states = 0;
-  lines_begin(&r->lines, log_reader(c));
-  return runs_search(r, &query);
+  m->reached = m->c->furthest = 0;
+  return log_search(m->c, log_reader(m->c),
+                    (struct runs_query){.restriction.stops_at_assertions = stops_at_assertions,
+                                        .is_proof = true,
+                                        .wants = wants,
+                                        .take = take,
+                                        .context = m});
+}
+
+/* The most lines that a run without faults prints, after a complete search for one. It may
+ * print the last of them within an event that the monitor then rejects, so shorter logs are
+ * tried. */
+static int32_t count_faultless(const struct matching *m) {
+  const struct log_check *c = m->c;
+  for (int32_t n = m->reached; n < c->furthest; n++) {
+    struct log_check shorter = {
+        c->runs, c->arena, c->source, c->line, c->texts, n + 1, .longest = c->longest};
+    if (search(&(struct matching){.c = &shorter}, true) == RUNS_COMPLETE)
+      return n;
+  }
+  return c->furthest - (c->furthest == c->n && !c->must_end);
 }
 
 /* ---- the run ---- */
@@ -92,6 +70,7 @@ static uint32_t follow(struct log_check *c, struct line_position *at, int32_t bo
   *at = (struct line_position){0};
   c->fault.kind = TS_FINE;
   c->remarks.n = 0;
+  lines_begin(&r->lines, log_reader(c));
   runs_begin(r, &r->plain, c->run.ts);
   for (uint32_t i = 0; i < c->run.n; i++) {
     const char *text = runs_output(r, &r->plain, c->run.at[i]);
@@ -110,14 +89,14 @@ static uint32_t follow(struct log_check *c, struct line_position *at, int32_t bo
 static struct line_position translate(struct log_check *c) {
   const struct search_trail path = runs_trail(&c->path);
   struct line_position at;
-  lines_begin(&c->runs->lines, log_reader(c));
   c->run = runs_translate(c->runs, &path, c->arena);
   follow(c, &at, c->n);
   return at;
 }
 
 static void confirm(struct log_check *c) {
-  if (!is_done(c, &c->runs->plain, translate(c)))
+  struct line_position at = translate(c);
+  if (!log_is_done(c, &c->runs->plain, &at))
     runs_fail_replay(c->runs);
   remark(c, c->n, c->run.n);
 }
@@ -127,6 +106,8 @@ static void confirm(struct log_check *c) {
 static bool add_last_event(struct log_check *c, struct line_position from) {
   struct runs *r = c->runs;
   const struct ts_batch *events = runs_list(r, &r->plain);
+  log_is_done(c, &r->plain, &from);
+  remark(c, from.count, c->run.n);
   for (uint32_t i = 0; i < events->n && from.count < c->furthest; i++) {
     struct line_position at = from;
     const bool fits =
@@ -208,6 +189,7 @@ void match_log(struct log_check *c) {
              arena_printf(c->arena, "%s, and no run%s was found that gets past this line",
                           c->runs->limit, has_fault ? " without a failed assertion" : ""));
   } else if (has_fault) {
+    m.reached = count_faultless(&m);
     c->run.n = follow(c, &at, m.reached);
     if (c->run.n == 0)
       runs_fail_replay(c->runs);

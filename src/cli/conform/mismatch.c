@@ -1,9 +1,9 @@
 /* mismatch.c - what the model could do at the first line that no run prints.
  *
- * The search is repeated, and each line that the monitor rejects there is an alternative. A
- * print *fits* if other values could make its format the log's line. An obstacle is a statement
- * on a shortest silent path to such a print, which a process arrives at but is not seen to
- * execute.
+ * Each line that the monitor has rejected there is an alternative. A print *fits* if other
+ * values could make its format the log's line. An obstacle is a statement on a shortest silent
+ * path to such a print, which a process arrives at but does not execute. The search is repeated
+ * to find those, and a run that leads to the nearest alternative.
  */
 #include "cli/conform/conform.h"
 
@@ -11,17 +11,10 @@
 #include <fnmatch.h>
 #include <string.h>
 
-enum {
-  MAX_TRACED = 1000000, /* statements, in the search for obstacles */
-  /* Scores of a state, of which the lowest is shown. Those with an alternative have its
-   * distance.
-   */
-  OTHER_FORMAT = DIAG_COMPARED + 1,
-  STUCK = 2 * OTHER_FORMAT,
-  AT_LINE,
-  BEFORE_LINE,
-  NO_SCORE
-};
+enum { MAX_TRACED = 200000 }; /* statements and states, in the search for obstacles */
+
+/* How well a state shows the mismatch. */
+enum score { NO_SCORE, BEFORE_LINE, AT_LINE, STUCK, HAS_NEAREST };
 
 struct approach {    /* of a control location to the nearest print that fits */
   uint32_t distance; /* 1 at the print; 0: there is no silent path */
@@ -32,15 +25,16 @@ struct explanation {
   struct log_check *c;
   struct line_reader log;
   const char *expected; /* NULL: the end */
-  bool is_collecting;   /* the events of the view's state are being fired */
-  uint32_t score, best;
-  struct line_set known;     /* the alternatives */
+  const char *nearest;  /* alternative, or NULL */
+  enum score score, best;
+  bool seeks_obstacles;
   bool *fits, *is_tried;     /* by statement */
   struct approach *approach; /* by location */
   struct waiting {
     struct ts_blocked blocked; /* without a reason until the process was seen there */
     bool is_executed;
   } * waiting; /* by action */
+  uint32_t max_distance;
   uint64_t traced;
 };
 
@@ -71,24 +65,20 @@ static const char *difference(struct arena *arena, const char *own, const char *
   return *own == '\0' && (*log == '\0' || !is_whole) ? list : NULL;
 }
 
-static void add_alternative(struct explanation *e, const char *text, bool is_whole,
-                            uint32_t statement) {
-  struct conformance *r = e->c->result;
-  struct arena *arena = e->c->runs->loaded.arena;
+/* Those that differ only in values come first. */
+static void add_alternative(struct explanation *e, struct conformance *r, const char *text,
+                            struct refusal refusal) {
   const char *expected = e->expected == NULL ? "" : e->expected;
-  const uint32_t n_known = e->known.n;
-  e->is_tried[statement] = true;
-  if (line_set_add(&e->known, e->c->arena, text) < n_known)
-    return;
-  struct alternative a = {lines_printable(arena, text, strlen(text)), is_whole,
-                          difference(arena, text, expected, is_whole, e->fits[statement]),
-                          diag_distance(text, expected),
-                          e->c->runs->notes->statement[statement].position};
-  if (a.difference != NULL)
-    a.difference = lines_printable(arena, a.difference, strlen(a.difference));
-  else
-    a.distance += OTHER_FORMAT;
-  e->score = a.distance < e->score ? a.distance : e->score;
+  const bool has_print = refusal.statement != TS_NONE;
+  struct alternative a = {text, refusal.is_whole,
+                          difference(e->c->arena, text, expected, refusal.is_whole,
+                                     has_print && e->fits[refusal.statement]),
+                          .distance = diag_distance(text, expected)};
+  if (has_print) {
+    a.position = e->c->runs->notes->statement[refusal.statement].position;
+    e->is_tried[refusal.statement] = true;
+  }
+  a.distance += a.difference == NULL ? DIAG_COMPARED + 1 : 0;
   uint32_t i = r->n_alternatives;
   r->has_more |= i == CONFORM_LISTED;
   for (; i > 0 && r->alternative[i - 1].distance > a.distance; i--)
@@ -99,17 +89,20 @@ static void add_alternative(struct explanation *e, const char *text, bool is_who
   r->n_alternatives += !r->has_more;
 }
 
-static bool read_line(void *explanation, int32_t *count, const char *text, bool is_whole,
-                      uint32_t statement) {
-  struct explanation *e = explanation;
-  const bool is_accepted = e->log.read(e->c, count, text, is_whole, statement);
-  if (*count < e->c->furthest)
-    return is_accepted;
-  e->c->runs->lines.is_uncached = true;
-  e->score = e->score < BEFORE_LINE ? e->score : BEFORE_LINE;
-  if (!is_accepted && e->is_collecting)
-    add_alternative(e, text, is_whole, statement);
-  return is_accepted;
+static void list_alternatives(struct explanation *e) {
+  const struct refusals *refused = &e->c->refused;
+  struct conformance r = *e->c->result;
+  struct arena *arena = e->c->runs->loaded.arena;
+  for (uint32_t i = 0; i < refused->n; i++)
+    if (refused->at[i].count == e->c->furthest)
+      add_alternative(e, &r, refused->texts.at[i / 2], refused->at[i]);
+  e->nearest = r.alternative->text;
+  for (struct alternative *a = r.alternative; a < r.alternative + r.n_alternatives; a++) {
+    a->text = lines_printable(arena, a->text, strlen(a->text));
+    if (a->difference != NULL)
+      a->difference = lines_printable(arena, a->difference, strlen(a->difference));
+  }
+  *e->c->result = r;
 }
 
 /* ---- obstacles ---- */
@@ -148,14 +141,15 @@ static void find_approaches(struct explanation *e) {
     const struct ts_statement *s = &notes->statement[i];
     if ((e->fits[i] = s->format != NULL && fits_line(e, s->format)))
       e->approach[s->from] = (struct approach){1, i};
+    e->seeks_obstacles |= e->fits[i];
   }
-  for (uint32_t distance = 1, found = 1; distance <= found; distance++)
+  for (uint32_t distance = e->max_distance = 1; distance <= e->max_distance; distance++)
     for (const struct ts_statement *s = notes->statement;
          s < notes->statement + notes->n_statements; s++)
       if (s->from != TS_NONE && e->approach[s->to].distance == distance &&
           e->approach[s->from].distance == 0 && is_silent(e, s))
         e->approach[s->from] =
-            (struct approach){found = distance + 1, e->approach[s->to].print};
+            (struct approach){e->max_distance = distance + 1, e->approach[s->to].print};
 }
 
 /* The approach at an action's location if the action is on that path, or else NULL. */
@@ -201,24 +195,34 @@ static void visit_location(struct explanation *e, const struct ts_owner *owner,
   }
 }
 
-static void trace_state(struct explanation *e) {
-  struct runs_view *v = &e->c->runs->reduced;
-  const struct ts_shape *shape = v->ts->shape;
-  const struct ts_batch *events = runs_list(e->c->runs, v);
-  for (uint32_t i = 0; i < events->n; i++) {
-    runs_output(e->c->runs, v, events->edge[i].event);
-    for (uint32_t k = 0; k < v->inside.n_steps; k++, e->traced++) {
-      const uint32_t action = inside_action(&v->inside, k);
-      const struct ts_mover *m = shape->action[action].mover;
-      if (e->waiting[action].is_executed)
-        continue;
+/* Only the steps after the last explained line count. */
+static void trace_event(struct explanation *e, struct ts_event event, struct line_position at) {
+  struct runs *r = e->c->runs;
+  struct inside *in = &r->reduced.inside;
+  runs_output(r, &r->reduced, event);
+  for (uint32_t k = 0; k < in->n_steps; k++, e->traced++) {
+    const uint32_t action = inside_action(in, k);
+    const struct ts_mover *m = in->shape->action[action].mover;
+    if (at.count == e->c->furthest && !e->waiting[action].is_executed) {
       e->waiting[action].is_executed = e->is_tried[m->statement] = true;
       visit_location(e, m->owner, m->location, k);
     }
+    for (struct inside_note note = {0}; at.count < e->c->furthest && inside_next(in, k, &note);)
+      if (note.kind == TS_TRACE_PRINT)
+        lines_feed(&r->lines, &at, inside_text(in, &note, ""), TS_NONE);
   }
+}
+
+static void trace_state(struct explanation *e, struct line_position at) {
+  struct runs_view *v = &e->c->runs->reduced;
+  const struct ts_shape *shape = v->ts->shape;
+  const struct ts_batch *events = runs_list(e->c->runs, v);
+  for (uint32_t i = 0; i < events->n; i++)
+    trace_event(e, events->edge[i].event, at);
   for (const struct ts_variable *x = shape->variable; x < shape->variable + shape->n_variables;
        x++)
-    if (x->is_location && ts_slot_exists(shape, x->first_slot, v->state)) {
+    if (x->is_location && at.count == e->c->furthest &&
+        ts_slot_exists(shape, x->first_slot, v->state)) {
       visit_location(e, x->scope.owner,
                      (uint32_t)ts_value(&shape->slot[x->first_slot], v->state), 0);
       e->traced += shape->n_actions / 64;
@@ -239,8 +243,7 @@ static void add_obstacle(struct conformance *r, struct obstacle o) {
 
 /* True if the action's process gets nearer to the print in another way. */
 static bool is_bypassed(const struct explanation *e, const struct ts_shape *shape,
-                        const struct ts_mover *m) {
-  const struct approach *own = approach_of(e, m);
+                        const struct ts_mover *m, const struct approach *own) {
   for (uint32_t a = 0; a < shape->n_actions; a++) {
     const struct approach *other = approach_of(e, shape->action[a].mover);
     if (shape->action[a].mover->owner == m->owner && other != NULL &&
@@ -253,16 +256,19 @@ static bool is_bypassed(const struct explanation *e, const struct ts_shape *shap
   return false;
 }
 
+/* Those nearest to their print come first. */
 static void list_obstacles(const struct explanation *e) {
   const struct ts_shape *shape = e->c->runs->reduced.ts->shape;
   const struct ts_notes *notes = e->c->runs->notes;
-  for (uint32_t a = shape->n_actions; a-- > 0;) {
-    const struct ts_mover *m = shape->action[a].mover;
-    if (e->waiting[a].blocked.statement != NULL && !is_bypassed(e, shape, m))
-      add_obstacle(e->c->result,
-                   (struct obstacle){notes->statement[approach_of(e, m)->print].position,
-                                     m->name, e->waiting[a].blocked});
-  }
+  for (uint32_t distance = 1; distance <= e->max_distance; distance++)
+    for (uint32_t a = shape->n_actions; a-- > 0;) {
+      const struct ts_mover *m = shape->action[a].mover;
+      const struct approach *own =
+          e->waiting[a].blocked.statement == NULL ? NULL : approach_of(e, m);
+      if (own != NULL && own->distance == distance && !is_bypassed(e, shape, m, own))
+        add_obstacle(e->c->result, (struct obstacle){notes->statement[own->print].position,
+                                                     m->name, e->waiting[a].blocked});
+    }
   for (uint32_t i = 0; i < notes->n_statements; i++)
     if (e->fits[i] && !e->is_tried[i])
       add_obstacle(e->c->result, (struct obstacle){.print = notes->statement[i].position});
@@ -281,31 +287,55 @@ static void list_unfinished(const struct explanation *e) {
 
 /* ---- the search ---- */
 
+static void raise_score(struct explanation *e, enum score score) {
+  e->score = score > e->score ? score : e->score;
+}
+
+static bool read_line(void *explanation, int32_t *count, const char *text, bool is_whole,
+                      uint32_t statement) {
+  struct explanation *e = explanation;
+  const bool fits = e->log.read(e->c, count, text, is_whole, statement);
+  if (*count == e->c->furthest) {
+    e->c->runs->lines.is_uncached = true;
+    raise_score(e, !fits && e->nearest != NULL && strcmp(text, e->nearest) == 0 ? HAS_NEAREST
+                                                                                : BEFORE_LINE);
+  }
+  return fits;
+}
+
+static bool is_enough(const struct explanation *e) {
+  return e->nearest == NULL
+             ? e->traced >= MAX_TRACED
+             : e->best == HAS_NEAREST && (e->traced >= MAX_TRACED || !e->seeks_obstacles);
+}
+
 static bool wants(void *explanation) {
   struct explanation *e = explanation;
   struct runs *r = e->c->runs;
   const struct line_position at = runs_position(r);
-  const bool is_at_line = at.count == e->c->furthest ||
-                          (e->expected == NULL && at.count == e->c->n - 1 && at.partial != 0);
-  e->score = is_at_line ? AT_LINE : NO_SCORE;
-  e->is_collecting = true;
-  if (!runs_fire_all(&r->reduced, NULL) && is_at_line)
-    e->score = STUCK;
-  e->is_collecting = false;
-  if (e->score == STUCK && e->expected == NULL && e->c->result->n_obstacles == 0)
-    list_unfinished(e);
-  if (is_at_line && e->expected != NULL && e->traced < MAX_TRACED)
-    trace_state(e);
-  return e->score < e->best;
+  struct line_position after = at;
+  e->score = at.count == e->c->furthest ? AT_LINE : NO_SCORE;
+  log_is_done(e->c, &r->reduced, &after);
+  if (!runs_fire_all(&r->reduced, NULL) && after.count == e->c->furthest) {
+    raise_score(e, STUCK);
+    if (e->expected == NULL && e->c->result->n_obstacles == 0)
+      list_unfinished(e);
+  }
+  if (e->score != NO_SCORE && e->traced++ < MAX_TRACED && e->expected != NULL &&
+      e->seeks_obstacles)
+    trace_state(e, at);
+  return e->score > e->best || is_enough(e);
 }
 
 static bool take(void *explanation, const struct search_trail *path) {
   struct explanation *e = explanation;
-  e->best = NO_SCORE;
-  e->c->path.n = 0;
-  runs_append(&e->c->path, path, e->c->arena);
-  e->best = e->score;
-  return true;
+  if (e->score > e->best) {
+    e->best = NO_SCORE; /* in case memory runs out */
+    e->c->path.n = 0;
+    runs_append(&e->c->path, path, e->c->arena);
+    e->best = e->score;
+  }
+  return !is_enough(e);
 }
 
 bool mismatch_explain(struct log_check *c) {
@@ -314,18 +344,18 @@ bool mismatch_explain(struct log_check *c) {
       c,
       log_reader(c),
       log_text(c, c->furthest),
-      .best = NO_SCORE,
+      .seeks_obstacles = c->furthest == c->n,
       .fits = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
       .is_tried = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
       .approach = ARENA_ARRAY(c->arena, r->notes->n_locations, struct approach),
       .waiting = ARENA_ARRAY(c->arena, r->model->shape->n_actions, struct waiting)};
-  const struct runs_query query = {&r->reduced, .order = c->order, .wants = wants, .take = take,
-                                   .context = &e};
   find_approaches(&e);
-  lines_begin(&r->lines, (struct line_reader){read_line, &e, e.log.last, e.log.longest});
-  c->result->is_explained = runs_search(r, &query) == RUNS_COMPLETE;
+  list_alternatives(&e);
+  const enum runs_outcome outcome =
+      log_search(c, (struct line_reader){read_line, &e, e.log.last, e.log.longest},
+                 (struct runs_query){.wants = wants, .take = take, .context = &e});
   lines_begin(&r->lines, e.log);
-  if (c->result->is_explained)
-    list_obstacles(&e);
-  return e.best < NO_SCORE;
+  c->result->is_explained = outcome == RUNS_COMPLETE && e.traced < MAX_TRACED;
+  list_obstacles(&e);
+  return e.best != NO_SCORE;
 }

@@ -10,17 +10,18 @@ static const char *const word[] = {"conforms", "inconclusive", "violated", "mism
                                    "rejected"};
 
 static void print_alternatives(const struct conformance *c) {
-  if (!c->is_explained)
-    puts("\na limit has cut the explanation short");
-  else if (c->n_alternatives == 0)
-    puts("\nthe model can print no further line there");
-  if (c->n_alternatives > 0)
-    puts("\nthe model could print instead");
+  puts(c->n_alternatives > 0 ? "\nthe model could print instead"
+                             : "\nthe model can print no further line there");
   for (const struct alternative *a = c->alternative; a < c->alternative + c->n_alternatives;
-       a++)
-    printf("  %s%s  (%s:%u%s%s)\n", a->text, a->is_whole ? "" : " …", a->position.file,
-           a->position.line, a->difference == NULL ? "" : "; ",
+       a++) {
+    printf("  %s%s  (", a->text, a->is_whole ? "" : " …");
+    if (a->position.file != NULL)
+      printf("%s:%u", a->position.file, a->position.line);
+    else
+      fputs("as its last line", stdout);
+    printf("%s%s)\n", a->difference == NULL ? "" : "; ",
            a->difference == NULL ? "" : a->difference);
+  }
   if (c->has_more)
     puts("  and more");
 }
@@ -38,6 +39,8 @@ static void print_obstacles(const struct conformance *c) {
     if (o->process != NULL && *o->blocked.reason != '\0')
       printf("    it needs %s\n", o->blocked.reason);
   }
+  if (c->n_obstacles > 0 && !c->is_explained)
+    puts("  (judging by only some of the states at that line)");
 }
 
 void conformance_print(const struct runs *r, const struct conformance *c) {

@@ -205,6 +205,7 @@ void cover_collect(struct cover *c) {
   struct collection *k = ARENA_NEW(c->arena, struct collection);
   *k = (struct collection){c, .reached = arena_alloc(c->arena, n),
                            .known = arena_alloc(c->arena, n)};
+  c->runs->key.reductions &= ~(uint32_t)REDUCE_MERGE; /* take() tries single events */
   run_randomly(k);
   if (is_open(c))
     search(k);

@@ -15,9 +15,8 @@ enum {
   MAX_LISTED = 256 /* events of one action */
 };
 
-/* Merging is left out because a trail must be merged as its search was, and a monitor changes
- * what can be. Symmetry would rename the processes, but not what they print. */
-enum { REDUCTIONS = REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS };
+/* Symmetry would rename the processes, but not what they print. */
+enum { REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS };
 
 static bool is_time_up(void *runs) {
   const struct runs *r = runs;
@@ -156,7 +155,7 @@ void runs_begin_json(const struct runs *r, struct json *json, FILE *out) {
 static void close_replay(struct runs *r) {
   if (r->replay.searched != NULL)
     replay_close(&r->replay);
-  r->replay = (struct replay){.variants = &r->variants, .claim = TS_NONE};
+  r->replay = (struct replay){.variants = &r->variants, .claim = TS_NONE, .unmerges = true};
 }
 
 bool runs_grow(struct runs *r) {

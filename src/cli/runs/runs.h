@@ -45,11 +45,12 @@ struct runs {
   uint64_t visited;         /* by all searches */
   struct audit_summary audit;
   struct rerun rerun;
-  double deadline; /* or 0 */
-  /* Private: */
-  struct loaded origin; /* of the searched variants */
+  double deadline;        /* or 0 */
+  struct variant_key key; /* of the model to search */
+                          /* Private: */
+  struct loaded origin;   /* of the searched variants */
   struct variants variants, searched;
-  struct variant_key key;
+
   struct variant *unreduced;
   struct replay replay;
 };

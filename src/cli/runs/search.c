@@ -180,9 +180,16 @@ enum runs_outcome runs_search(struct runs *r, const struct runs_query *q) {
              : q->view == &r->reduced   ? r->lines.limit
                                         : NULL;
   const bool is_complete = !a.is_answered && r->limit == NULL && !runs_must_stop(r);
-  if (is_complete && q->is_proof && !r->o->value[OPTION_NO_AUDIT].given)
+  /* A merged step that fails hides the state before it. */
+  const bool must_unmerge = is_complete && q->is_proof && result.has_failed_event &&
+                            r->replay.searched->loaded->model->n_merged > 0;
+  if (is_complete && !must_unmerge && q->is_proof && !r->o->value[OPTION_NO_AUDIT].given)
     audited = audit(r, &result);
   search_result_free(&result);
+  if (must_unmerge) {
+    r->key.reductions &= ~(uint32_t)REDUCE_MERGE;
+    return runs_search(r, q);
+  }
   if (audited.failed != CHECK_NOTHING)
     return repeat_unreduced(r, q, &audited);
   return a.is_answered                                          ? RUNS_ANSWERED

@@ -176,6 +176,62 @@ static enum replay_status copy_trail(struct replay *r, const struct ts *ts,
   return status;
 }
 
+/* True if only merging has joined this step of a path to the next one. */
+static bool ends_event(const struct ts_shape *shape, const uint32_t *step) {
+  const struct ts_mover *m = shape->action[step[0]].mover;
+  return m->is_merged && m->owner == shape->action[step[1]].mover->owner;
+}
+
+/* Splits the events of the trail at those steps. Returns their new number, and writes them and
+ * their paths unless `event` is NULL. */
+static uint32_t split_events(const struct replay *r, struct ts_event *event,
+                             struct ts_paths *paths) {
+  const uint32_t *action = r->paths.action;
+  uint32_t n = 0;
+  for (const struct ts_event *e = r->trail.event; e < r->trail.event + r->trail.n_events; e++) {
+    const struct ts_path *whole = e->choice == 0 ? NULL : &r->paths.at[e->choice / 2];
+    if (whole == NULL && event != NULL)
+      event[n] = *e;
+    n += whole == NULL;
+    for (uint32_t from = 0, k = 1; whole != NULL && k <= whole->n; k++) {
+      if (k < whole->n &&
+          !ends_event(r->searched->loaded->ts->shape, action + whole->first + k - 1))
+        continue;
+      if (event != NULL) {
+        event[n] =
+            (struct ts_event){action[whole->first + from], (uint32_t)paths_choice(paths->n)};
+        paths->at[paths->n++] = (struct ts_path){whole->first + from, k - from, 0};
+      }
+      n++;
+      from = k;
+    }
+  }
+  return n;
+}
+
+static enum replay_status unmerge(struct replay *r) {
+  const uint32_t n = split_events(r, NULL, NULL);
+  const size_t bytes = (n + (size_t)1) * sizeof *r->trail.event;
+  if (n == r->trail.n_events)
+    return REPLAY_FINE;
+  struct ts_event *event = budget_alloc(budget_of(r), BUDGET_OTHER, bytes);
+  struct ts_paths paths = {.action = r->paths.action};
+  if (event != NULL)
+    paths.at = array_resize(budget_of(r), BUDGET_OTHER, NULL, 0, n * sizeof *paths.at);
+  if (paths.at == NULL) {
+    budget_free(budget_of(r), BUDGET_OTHER, event, bytes);
+    return REPLAY_NO_MEMORY;
+  }
+  split_events(r, event, &paths);
+  budget_free(budget_of(r), BUDGET_OTHER, r->trail.event, r->trail_bytes);
+  array_free(budget_of(r), BUDGET_OTHER, r->paths.at, r->path_capacity * sizeof *paths.at);
+  r->trail.event = event;
+  r->path_capacity = r->trail.n_events = n;
+  r->trail_bytes = bytes;
+  r->paths = paths;
+  return REPLAY_FINE;
+}
+
 /* ---- their events in the full model ---- */
 
 /* The scratch rows, except the one with the current state, and with the limit on work. */
@@ -271,6 +327,7 @@ static bool open_full(struct replay *r, const struct claim *searched, bool keeps
   if (*full == NULL) {
     struct variant_key key = r->searched->key;
     key.reductions = (key.reductions & ~(uint32_t)UNDONE) | (keeps_paths ? REDUCE_JOIN : 0u);
+    key.reductions &= r->unmerges ? ~(uint32_t)REDUCE_MERGE : UINT32_MAX;
     key.control = 0;
     const bool ignored = r->variants->ignores_deadline;
     r->variants->ignores_deadline = true;
@@ -333,6 +390,8 @@ static enum replay_status try_replay(struct replay *r) {
 static enum replay_status translate(struct replay *r, const struct ts *ts,
                                     const struct search_trail *found, bool unrolls) {
   enum replay_status status = copy_trail(r, ts, found, unrolls);
+  if (status == REPLAY_FINE && r->unmerges)
+    status = unmerge(r);
   if (status != REPLAY_FINE)
     return status;
   lift_add_removals(&r->lift, &r->trail);
