@@ -95,10 +95,15 @@ bool facts_may_miss_argument(const struct ts_shape *shape, const struct ts_facts
   for (uint32_t i = 0; i < f->n_constants && !may_start; i++)
     may_start =
         f->constant[i].is_parameter && !ts_slot_exists(shape, f->constant[i].slot, state);
-  for (uint32_t i = 0; i < successors->n && may_start; i++)
-    if (successors->edge[i].kind == TS_MODEL_ERROR ||
-        !facts_has_constants(shape, f, successors->rows + i * successors->stride))
+  for (uint32_t i = 0; i < successors->n && may_start; i++) {
+    const struct ts_edge *e = &successors->edge[i];
+    /* A new process can print in the same event only after a rendezvous. */
+    if (e->kind == TS_MODEL_ERROR
+            ? !shape->fault[e->fault].is_rejection ||
+                  shape->action[e->event.action].mover->may_meet
+            : !facts_has_constants(shape, f, successors->rows + i * successors->stride))
       return true;
+  }
   return false;
 }
 

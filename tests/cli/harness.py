@@ -77,7 +77,7 @@ KEYS = {
     "unchecked", "states", "events", "deadlocks", "levels", "back_level_edges", "depth", "seconds",
     "memory"}
 
-WRITES_JSON = ["check", "test", "sim", "trail", "info", "mutate"]
+WRITES_JSON = ["check", "test", "sim", "trail", "info", "mutate", "conform", "cover"]
 COMMANDS = ["check", "sim", "trail", "info", "graph", "automaton", "bench"]
 
 

@@ -3,8 +3,10 @@
 HOLDS = "--ltl '[]<>(a == 3) -> []<>(a > 2)'"
 FAILS = "--ltl '<>[](a == 0)'"
 
-# Arguments of `cairn check` that find an error.
+# Arguments of `cairn check` that find an error, or with a log those of `cairn conform`.
 TRAILS = {
+    "log-mismatch": "logged.pml logged.log -D STEP=2",
+    "log-violated": "logged.pml logged.log -D STEP=1",
     "dve-invariant": "counters.dve --invariant 'a + c < 4'",
     "dve-model-error": "handshake.dve",
     "dve-ltl": f"counters.dve {FAILS}",

@@ -63,7 +63,9 @@ def check_trail(w, golden, name, arguments, _):
     words = ["trail --json -", arguments.split()[0], "golden.trail", *re.findall(needed, arguments)]
     done = w.run(" ".join(words))
     assert done.returncode == 0 and "the run still" not in done.stderr, done.stderr  # the hash must still match
-    same(json.loads(done.stdout)["error"]["kind"], re.search(r"^error (\S+)", text, re.M)[1])
+    same((json.loads(done.stdout)["error"] or {"kind": "none"})["kind"], re.search(r"^error (\S+)", text, re.M)[1])
+    if remarks := re.findall(r"(?m)^remark \d+ (.*)", text):
+        same(re.findall(r"(?m)^ += (.*)", w.run(" ".join(["trail", *words[1:]])).stdout), remarks)
 
 
 def unpack(w, golden, name):

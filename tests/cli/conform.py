@@ -1,0 +1,181 @@
+#!/usr/bin/env python3
+"""`cairn conform`: its verdicts, how it reads logs, what it says of a mismatch, and its limits."""
+
+import json
+import sys
+
+from harness import ROUND, large, main
+
+LOCK = r"""bool busy; byte n;
+active [2] proctype P() {
+  atomic { !busy -> busy = true };
+  printf("enter %d\n", _pid);
+  atomic { n++; if :: n > 1 -> printf("second\n") :: else fi };
+  printf("leave "); printf("%d of %d\n", _pid, n);
+  busy = false
+}
+"""
+LOG = "enter 1\nleave 1 of 1\nenter 0\nsecond\nleave 0 of 2\n"
+STATUS = {"conforms": 0, "mismatch": 1, "violated": 1, "rejected": 2, "inconclusive": 3}
+
+
+def one(body):
+    return f"byte x; active proctype P() {{ {body} }}\n"
+
+
+def conform(t, model, log, *options):
+    done = t.run("conform", t.file("m.pml", model), t.file("a.log", log), "--json", "-", *options, status=None)
+    result, = json.loads(done.stdout)["logs"]
+    assert done.returncode == STATUS[result["verdict"]], done
+    if result["trail"]:
+        t.run("trail", "m.pml", result["trail"], "--quiet")
+    return result
+
+
+def verdict(t, *arguments):
+    result = conform(t, *arguments)
+    return result["verdict"], result["line"]
+
+
+YES = ("conforms", None)
+
+
+def check_forms_of_a_log(t):
+    forms = [LOG, LOG[:-1], LOG.replace("\n", "\r\n"), "\ufeff" + LOG, LOG.encode("utf-16"), LOG.replace("\n", " \n\n\t")]
+    names = [t.file(f"{i}.log", form) for i, form in enumerate(forms)]
+    out = t.run("conform", t.file("m.pml", LOCK), *names, "-", "--complete", give=LOG).stdout
+    assert out.count("prints its 5 lines and ends\n") == len(forms) + 1 and "conforms: <stdin>: " in out, out
+    assert t.files() == [*names, "m.pml"]
+    assert verdict(t, LOCK, "\ufeff\r\nenter 1\r\n\r\nenter 0") == ("mismatch", 4)
+
+
+def check_selection(t):
+    stamped = "".join(f"12:0{i} {line}\nnoise\n" for i, line in enumerate(LOG.splitlines()))
+    assert verdict(t, LOCK, stamped) == ("mismatch", 1)
+    result = conform(t, LOCK, stamped, "--ignore", "^[0-9:]*", "--only", "^enter", "--only", "^leave")
+    assert (result["verdict"], result["lines"], result["skipped"]) == ("conforms", 4, 6), result
+    assert verdict(t, LOCK, "leave 7 of 9\n", "--only", "of", "--ignore", "[0-9]|of") == YES
+    assert verdict(t, LOCK, "enter 1\nnoise\nenter 1\n", "--only", "enter") == ("mismatch", 3)
+
+
+def check_bad_input(t):
+    words = ["conform", t.file("m.pml", LOCK), t.file("a.log", LOG)]
+    t.error(*words, "--only", "nothing", says="leave none of its lines")
+    t.error(*words, "--only", "(", says="is no regular expression")
+    t.error(*words, "--ignore", r"\d+", says="[0-9]")
+    t.error(*words, "--trail", "a.log", "--force", says="names the log itself")
+    t.error(*words, "-", "-", says="standard input")
+    t.error(*words[:2], t.file("blank.log", "\n \n"), says="the log is empty")
+    t.error(*words[:2], t.file("binary.log", "enter 1\n\0"), says="binary.log:2 has a null byte")
+    assert "conforms: a.log" in t.error(*words[:2], "none.log", "a.log", says="none.log").stdout
+    t.error("conform", t.file("silent.pml", one("x++")), "a.log", says="prints nothing")
+    t.error("conform", t.file("m.dve", ROUND), "a.log", says="needs a Promela model")
+    t.error("conform", t.file("c.pml", one("c_code { now.x++; }")), "a.log", says="without embedded C")
+
+
+def check_the_end(t):
+    assert verdict(t, LOCK, "enter 1\n") == YES
+    assert verdict(t, LOCK, "enter 1\n", "--complete") == ("mismatch", 1)
+    blocked, = conform(t, one(r'printf("a\n"); x > 0'), "a\n", "--complete")["blocked"]
+    assert (blocked["process"], blocked["statement"]) == ("P[0]", "x > 0"), blocked
+    assert verdict(t, one(r'printf("a\n"); end: x > 0'), "a\n", "--complete") == YES
+
+
+def check_unfinished_lines(t):
+    assert verdict(t, LOCK, "enter 1\nleave") == YES
+    assert verdict(t, LOCK, "enter 1\nleave\n") == ("mismatch", 2)
+    assert verdict(t, one('printf("a")'), "a\n", "--complete") == YES
+    assert verdict(t, one('printf("a")'), "a\nb\n") == ("mismatch", 2)
+    assert conform(t, one('printf("a")'), "ab\n")["instead"][0]["text"] == "a"
+
+
+def check_alternatives(t):
+    model = one(r'if :: printf("sent 1 to 7!\n") :: printf("stop\n") :: printf("sent %d to %d\n", 12, 34) '
+                r':: printf("sent 1 to %d\n", 2) fi')
+    found = [(a["text"], a["difference"]) for a in conform(t, model, "sent 1 to 7\n")["instead"]]
+    assert found == [("sent 1 to 2", "2, not 7"), ("sent 12 to 34", "12, not 1; 34, not 7"), ("sent 1 to 7!", None),
+                     ("stop", None)], found
+    many = conform(t, one(r'select (x : 0 .. 200); printf("%d %d\n", x, x)'), "177 1777\n")["instead"]
+    assert len(many) == 8 and many[0]["text"] == "177 177", many
+
+
+def check_obstacles(t):
+    def first(model, log):
+        blocked = conform(t, model, log)["blocked"][0]
+        return blocked["print"]["line"], blocked["process"], blocked["reason"]
+    assert first(LOCK, "enter 1\nenter 0\n") == (4, "P[0]", "!busy, with busy = 1")
+    assert first(LOCK, "enter 1\nsecond\n") == (5, "P[1]", "n > 1, is 1")
+    assert first(LOCK, "second\n") == (5, None, None)
+    assert first(one(r'printf("a\n"); x = 2; if :: x > 5 -> printf("b\n") :: else fi'), "a\nb\n")[2] == "x > 5, is 2"
+
+
+def check_the_trail(t):
+    t.file("m.pml", LOCK)
+    t.file("a.log", "1 enter 1\n2 </script>\x1b[2J\n")
+    done = t.run("conform", "m.pml", "a.log", "--ignore", "^[0-9]", "--diagnostics", "gcc", status=1)
+    assert done.stdout.startswith("mismatch: a.log:2: ") and done.stderr.startswith("a.log:2:1: error: "), done
+    shown = t.run("trail", "m.pml", "m.log.trail", "--json", "t.json").stdout
+    assert "cannot print a.log:2: 2 </script>?[2J" in shown and "> enter 1\n        = a.log:1: 1 enter 1\n" in shown, shown
+    assert "\x1b" not in done.stdout + shown
+    for form in ("--html", "--svg"):
+        assert "2 </script>" not in t.run("trail", "m.pml", "m.log.trail", form, "-").stdout
+    text = (t.folder / "m.log.trail").read_text()
+    for damaged in (text.replace("remark ", "remark 9"), text.replace("purpose", "remark 1")):
+        t.error("trail", "m.pml", t.file("bad.trail", damaged), says="damaged")
+    t.run("conform", "m.pml", t.file("b.log", LOG), "a.log", "--trail", "t.trail", status=1)
+    assert t.run("trail", "m.pml", "t.log-1.trail", "-q").stdout == LOG and "t.log-2.trail" in t.files()
+
+
+def check_faults(t):
+    assert verdict(t, one(r'printf("a\n"); assert(x); printf("b\n")'), "a\n") == YES
+    assert verdict(t, one(r'printf("a\n"); x = 1 / x'), "a\n") == YES
+    assert verdict(t, one(r'if :: assert(x) :: x++; x++; x++ fi; printf("a\n")'), "a\n") == YES
+    result = conform(t, one(r'printf("a\n"); assert(x); printf("b\n"); printf("c\n")'), "a\nb\nc\n")
+    assert (result["verdict"], result["line"]) == ("violated", 2) and "assertion: x (m.pml:1)" in result["message"]
+    assert t.run("trail", "m.pml", "m.log.trail").stdout.startswith("violated: assertion: x")
+    assert verdict(t, one(r'if :: printf("a\nc\n") :: assert(0); printf("a\nb\n") fi'), "a\nb\n") == ("violated", 2)
+    assert verdict(t, one(r'atomic { printf("a\n"); x = 1 / x }'), "a\n") == ("violated", 1)
+
+
+def check_atomic_sequences(t):
+    for compiler in ("tcc", "none"):
+        loop = one(r'atomic { do :: printf("a\n") :: break od }; printf("b\n")')
+        assert verdict(t, loop, "a\n" * 50 + "b\n", "--compiler", compiler, "--trail", "t.trail") == YES
+    assert verdict(t, one(r'atomic { do :: printf("a\n") od }'), "a\na\n") == ("inconclusive", 2)
+
+
+@large
+def check_many_paths(t):
+    model = one(r'atomic { for (x : 1 .. 40) { if :: printf("a\n") :: printf("b\n") fi } }')
+    assert verdict(t, model, "a\nb\n" * 20) == YES
+    assert verdict(t, model, "a\nb\n" * 19 + "c\n") == ("mismatch", 39)
+
+
+def check_many_processes(t):
+    model = r'proctype Q(byte n) { printf("%d\n", _pid); if :: run Q(n) :: skip fi } init { run Q(0) }'
+    assert verdict(t, model, "".join(f"{i}\n" for i in range(1, 40))) == YES
+
+
+def check_limits(t):
+    model = r'int n; active proctype P() { do :: n++ :: printf("%d\n", n) od }'
+    assert verdict(t, model, "3\n70\n") == YES
+    for limit in (["--max-states", "500"], ["--time", "0.05"]):
+        assert verdict(t, model, "3\n2\n", *limit) == ("inconclusive", 2)
+    assert verdict(t, model.replace(", n)", ", 3)"), "3\n2\n") == ("mismatch", 2)
+
+
+@large
+def check_endless_line(t):
+    assert "without a newline" in conform(t, one('do :: printf("........") od'), "a\n", "--only", "a")["message"]
+
+
+@large
+def check_long_logs(t):
+    """The states of the whole log are far more than may be stored."""
+    model = r'byte x; active proctype P() { do :: x = (x + 1) % 8 :: x == 7 -> x = 0; printf("a\n") od }'
+    short, long = (conform(t, model, "a\n" * n + "b\n", "--max-states", "100") for n in (1000, 10000))
+    assert (long["verdict"], long["line"]) == ("mismatch", 10001) and long["visited"] <= 10 * short["visited"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))

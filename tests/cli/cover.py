@@ -1,0 +1,115 @@
+#!/usr/bin/env python3
+"""`cairn cover`: what its runs cover, how they end, and its files."""
+
+import json
+import sys
+
+import harness
+from harness import large, main
+
+BRANCHES = r"""byte x, n;
+active proctype P() {
+  if
+  :: printf("a\n")
+  :: printf("b\n")
+  :: x > 0 -> printf("never\n")
+  fi;
+  do
+  :: n < 30 -> n++
+  :: break
+  od;
+  if
+  :: n == 30 -> printf("rare\n")
+  :: else -> printf("n "); printf("%d\n", n / 10)
+  fi
+}
+"""
+ENDLESS = r"int n; active proctype P() { do :: n++ :: n < 0 -> n = 7 od }"
+
+
+def cover(t, model, *options, status=0):
+    answer = json.loads(t.run("cover", t.file("m.pml", model), "-o", "o", "--json", "-", *options, status=status).stdout)
+    for run in answer["runs"]:
+        name = "o/" + run["name"]
+        run["text"] = (t.folder / f"{name}.txt").read_text()
+        assert t.run("trail", "m.pml", f"{name}.trail", "-q").stdout == run["text"]
+        own = json.loads((t.folder / f"{name}.json").read_text())
+        assert not harness.schema.complaints(own, "cover_run") and len(own["run"]["steps"]) == run["steps"]
+        if run["text"]:
+            t.run("conform", "m.pml", f"{name}.txt", *["--complete"] * (run["end"] == "end"))
+    return answer
+
+
+def contents(t):
+    return {path.name: path.read_text() for path in (t.folder / "o").iterdir()}
+
+
+def check_statements(t):
+    answer = cover(t, BRANCHES)
+    assert [s["text"] for s in answer["unreachable"]] == ["x > 0", r'printf("never\n")'] and not answer["undecided"]
+    assert [run["end"] for run in answer["runs"]] == ["end", "end"] and answer["audit"]["passed"]
+    assert {"a", "b", "rare", "n"} <= set("".join(run["text"] for run in answer["runs"]).split())
+
+
+def check_lines(t):
+    answer = cover(t, BRANCHES, "--lines")
+    printed = set("".join(run["text"] for run in answer["runs"]).splitlines())
+    assert printed == set(answer["covered"]) == {"a", "b", "rare", "n 0", "n 1", "n 2"} and len(answer["runs"]) == 4
+    assert [s["line"] for s in answer["unreachable"]] == [6]
+    assert sorted(cover(t, BRANCHES, "--lines", "--only", "^[nr]", "--ignore", "[0-9]")["covered"]) == ["n", "rare"]
+
+
+def check_endings(t):
+    for body, end in [("do :: x++ :: x == 200 -> break od", "end"), ("do :: x++ od", "endless"), ("x++; x > 1", "deadlock"),
+                      (r'printf("a\n"); assert(false)', "error")]:
+        run, = cover(t, f"byte x; active proctype P() {{ {body} }}", "--steps", "1")["runs"]
+        assert run["end"] == end and (run["error"] is None) == (end != "error"), run
+
+
+def check_the_same_seed(t):
+    def files(seed, *options):
+        t.run("cover", t.file("m.pml", r'active [6] proctype P() { printf("%d\n", _pid) }'), "-o", "o", "--lines",
+              "--seed", seed, *options)
+        return contents(t)
+    assert files("1") == files("1", "--compiler", "none") != files("2")
+
+
+def check_the_folder(t):
+    words = ["cover", t.file("m.pml", BRANCHES)]
+    t.error(*words, says="-o FOLDER")
+    t.error(*words, "-o", "m.pml", says="name a folder")
+    t.error(*words, "-o", "o", "--only", "a", says="--lines")
+    t.run(*words, "-o", "o", "--lines")
+    t.file("o/notes.txt", "mine")
+    assert t.run(*words, "-o", "o", "-q").stdout.endswith(" covered, 2 proved unreachable, 0 undecided\n")
+    assert len(contents(t)) == 2 * 3 + 1
+    t.file("o/run-3.txt", "mine")
+    before = contents(t)
+    t.error(*words, "-o", "o", "--lines", says="run-3.txt is there")
+    assert contents(t) == before
+    t.run(*words, "-o", "o", "--lines", "--force")
+    t.run(*words, "-o", "deep/er")
+
+
+def check_limits(t):
+    answer = cover(t, ENDLESS, "--max-states", "100", "--steps", "5", status=3)
+    assert [s["text"] for s in answer["undecided"]] == ["n < 0", "n = 7"] and not answer["unreachable"]
+    assert answer["runs"][0]["end"] == "unfinished" and answer["limit"]
+
+
+@large
+def check_a_proof_by_the_plan(t):
+    """It has 10 ** 9 states."""
+    answer = cover(t, "byte g; active [9] proctype P() { byte x; do :: d_step { x = (x + 1) % 10; g = x } :: g > 9 od }",
+                   "--steps", "10")
+    assert [s["text"] for s in answer["unreachable"]] == ["g > 9"] and answer["visited"] < 10 ** 6
+
+
+@large
+def check_endless_lines(t):
+    answer = cover(t, r'int n; active proctype P() { do :: d_step { n++; printf("%d\n", n) } od }', "--lines", status=3)
+    assert len(answer["covered"]) == 10000 and "--ignore" in answer["limit"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
