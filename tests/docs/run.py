@@ -4,7 +4,7 @@
     run.py [--cairn BUILD/cairn] [--source SOURCE_ROOT] [-v] [PAGE...]
 
 In blocks of code, a line that begins with "build/cairn", "cairn" or "$" is a command. It is run in a
-folder with models/ and bench/ in it and must not be refused; after "$" what follows in the block is its
+folder with models/, bench/ and examples/ and must not be refused; after "$" what follows in the block is its
 output, which must be the same but for times and bytes. A line with names in capitals, as MODEL, is a
 synopsis. Everywhere, an option after "cairn COMMAND" is one of that command, `make` has the targets that are
 named, and files that are named are there. README.md and the tutorial show the model that they name; the one
@@ -45,7 +45,7 @@ class Checked:
         self.run, self.skipped, self.wrong = 0, 0, []
         (folder / "build").mkdir()
         (folder / "build" / "cairn").symlink_to(cairn)
-        for name in ("models", "bench"):
+        for name in ("models", "bench", "examples"):
             shutil.copytree(root / name, folder / name)
         self.environment = dict(os.environ, PATH=f"{folder / 'build'}:{os.environ['PATH']}", HOME=str(folder),
                                 XDG_CACHE_HOME=str(folder / "cache"), NO_COLOR="1")
