@@ -303,5 +303,19 @@ def check_a_long_trail_is_replayed_only_a_few_times(t):
     assert 0 < check(t, "", "m.pml", status=1)[1].count("a trail is replayed") <= 8
 
 
+def check_conform_and_cover(t):
+    race = RACE.replace("assert(g != 1)", r'if :: g == 1 -> printf("seen\n") :: else fi')
+    for fault, model, log in [("sets", race, "seen"), ("merged", race, "seen"),
+                              ("data", r'active proctype P() { byte x; x = 5; printf("%d\n", x) }', "5")]:
+        t.environment["CAIRN_FAULT"] = fault
+        words = ["conform", t.file("m.pml", model), t.file("a.log", log)]
+        t.run(*words, "--no-audit", status=1)
+        assert "the audit has found a fault" in t.run(*words).stderr
+    words = ["cover", "m.pml", "-o", "o", "--steps", "1"]
+    t.file("m.pml", "active proctype P() { byte x; if :: skip :: x = 5; x == 5 fi }")
+    assert " 1 proved unreachable" in t.run(*words, "--no-audit").stdout
+    assert " 0 proved unreachable" in t.run(*words).stdout
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -4,6 +4,7 @@
 import json
 import sys
 
+import browser
 from harness import ROUND, large, main
 
 LOCK = r"""bool busy; byte n;
@@ -52,6 +53,7 @@ def check_forms_of_a_log(t):
 def check_selection(t):
     stamped = "".join(f"12:0{i} {line}\nnoise\n" for i, line in enumerate(LOG.splitlines()))
     assert verdict(t, LOCK, stamped) == ("mismatch", 1)
+    assert "hint: --ignore" in t.run("conform", "m.pml", "a.log", status=1).stdout
     result = conform(t, LOCK, stamped, "--ignore", "^[0-9:]*", "--only", "^enter", "--only", "^leave")
     assert (result["verdict"], result["lines"], result["skipped"]) == ("conforms", 4, 6), result
     assert verdict(t, LOCK, "leave 7 of 9\n", "--only", "of", "--ignore", "[0-9]|of") == YES
@@ -93,8 +95,8 @@ def check_alternatives(t):
     model = one(r'if :: printf("sent 1 to 7!\n") :: printf("stop\n") :: printf("sent %d to %d\n", 12, 34) '
                 r':: printf("sent 1 to %d\n", 2) fi')
     found = [(a["text"], a["difference"]) for a in conform(t, model, "sent 1 to 7\n")["instead"]]
-    assert found == [("sent 1 to 2", "2, not 7"), ("sent 12 to 34", "12, not 1; 34, not 7"), ("sent 1 to 7!", None),
-                     ("stop", None)], found
+    assert found == [("sent 1 to 2", "model 2, log 7"), ("sent 12 to 34", "model 12, log 1; model 34, log 7"),
+                     ("sent 1 to 7!", None), ("stop", None)], found
     many = conform(t, one(r'select (x : 0 .. 200); printf("%d %d\n", x, x)'), "177 1777\n")["instead"]
     assert len(many) == 8 and many[0]["text"] == "177 177", many
 
@@ -175,6 +177,16 @@ def check_long_logs(t):
     model = r'byte x; active proctype P() { do :: x = (x + 1) % 8 :: x == 7 -> x = 0; printf("a\n") od }'
     short, long = (conform(t, model, "a\n" * n + "b\n", "--max-states", "100") for n in (1000, 10000))
     assert (long["verdict"], long["line"]) == ("mismatch", 10001) and long["visited"] <= 10 * short["visited"]
+
+
+@large
+def check_the_page(t):
+    browser.need(t)
+    conform(t, LOCK, "<b> enter 1\n<b> enter 0\n", "--ignore", "<b>")
+    t.run("trail", "m.pml", "m.log.trail", "--html", "m.html")
+    with browser.Browser(t.folder / "m.html") as page:
+        assert "cannot print a.log:2: <b> enter 0" in page.value("document.getElementById('verdict').innerText")
+        assert "= a.log:1: <b> enter 1" in page.value("document.querySelectorAll('#steps li')[2].innerText")
 
 
 if __name__ == "__main__":

@@ -111,5 +111,12 @@ def check_endless_lines(t):
     assert len(answer["covered"]) == 10000 and "--ignore" in answer["limit"]
 
 
+def check_lines_of_failing_steps(t):
+    model = r"""byte x; active proctype P() {
+      do :: x < 40 -> x++ :: atomic { printf("a\n"); assert(x == 40) } :: atomic { printf("b\n"); assert(0) } od }"""
+    answer = cover(t, model, "--lines", "--steps", "1")
+    assert answer["covered"] == ["a"] and answer["runs"][0]["text"] == "a\n"
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -25,7 +25,7 @@ enum { CONFORM_LISTED = 8 }; /* alternatives, and obstacles */
 struct alternative {
   const char *text;
   bool is_whole;          /* or else only its beginning */
-  const char *difference; /* if only values differ: "2, not 3"; else NULL */
+  const char *difference; /* if only values differ: "model 2, log 3"; else NULL */
   uint32_t distance;
   struct ts_position position;
 };

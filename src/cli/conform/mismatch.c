@@ -59,7 +59,7 @@ static const char *difference(struct arena *arena, const char *own, const char *
       continue;
     if (!fits && (strspn(own, "-0123456789") < n || strspn(log, "-0123456789") < m))
       return NULL;
-    list = arena_printf(arena, "%s%s%.*s, not %.*s", list == NULL ? "" : list,
+    list = arena_printf(arena, "%s%smodel %.*s, log %.*s", list == NULL ? "" : list,
                         list == NULL ? "" : "; ", (int)n, own, (int)m, log);
   }
   return *own == '\0' && (*log == '\0' || !is_whole) ? list : NULL;

@@ -10,8 +10,10 @@ static const char *const word[] = {"conforms", "inconclusive", "violated", "mism
                                    "rejected"};
 
 static void print_alternatives(const struct conformance *c) {
-  puts(c->n_alternatives > 0 ? "\nthe model could print instead"
-                             : "\nthe model can print no further line there");
+  if (c->n_alternatives == 0)
+    puts("\nthe model can print no further line there");
+  else
+    printf("\nthe model could print %s\n", c->n_explained < c->n_lines ? "instead" : "next");
   for (const struct alternative *a = c->alternative; a < c->alternative + c->n_alternatives;
        a++) {
     printf("  %s%s  (", a->text, a->is_whole ? "" : " …");
@@ -24,6 +26,10 @@ static void print_alternatives(const struct conformance *c) {
   }
   if (c->has_more)
     puts("  and more");
+  if (c->n_explained == 0 && c->n_alternatives > 0 && c->n_obstacles == 0 &&
+      c->alternative->difference == NULL)
+    puts("hint: --ignore REGEX removes parts such as timestamps, and --only REGEX selects "
+         "lines");
 }
 
 static void print_obstacles(const struct conformance *c) {

@@ -83,15 +83,38 @@ static bool is_open(const struct cover *c) {
   return any && c->limit == NULL && !c->runs->lacks_slots;
 }
 
+/* The monitor reads a line before it is known whether the event fails. So in a state where one
+ * does, the output of each event is read by itself first. */
+static void excuse_failing_lines(struct cover *c) {
+  struct runs *r = c->runs;
+  const struct ts_batch *events = runs_list(r, &r->reduced);
+  bool has_fault = false;
+  c->stamp++;
+  for (uint32_t i = 0; i < events->n; i++)
+    has_fault |= events->edge[i].kind != TS_FINE;
+  for (uint32_t i = 0; has_fault && i < 2 * events->n; i++) {
+    const struct ts_edge *e = &events->edge[i % events->n];
+    if ((e->kind == TS_FINE) != (i < events->n))
+      continue;
+    struct line_position at = runs_position(r);
+    const char *text = runs_output(r, &r->reduced, e->event);
+    c->looking = e->kind == TS_FINE ? COVER_MEETS : COVER_EXCUSES;
+    lines_feed(&r->lines, &at, text, TS_NONE);
+    c->looking = COVER_BLIND;
+  }
+}
+
 static bool wants(void *collection) {
   struct collection *k = collection;
   struct cover *c = k->c;
   const uint32_t n = c->runs->notes->n_statements;
   c->has_news = false;
-  c->is_looking = true;
+  if (c->by_lines)
+    excuse_failing_lines(c);
+  c->looking = COVER_MEETS;
   if (!runs_fire_all(&c->runs->reduced, k->reached) && c->by_lines)
     cover_meet_unfinished(c, runs_position(c->runs));
-  c->is_looking = false;
+  c->looking = COVER_BLIND;
   if (memcmp(k->reached, k->known, n) != 0) {
     memcpy(k->known, k->reached, n);
     for (uint32_t i = 0; i < n; i++)

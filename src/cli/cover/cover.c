@@ -9,6 +9,8 @@
 
 static bool has_status(const struct cover *c, uint32_t goal, enum cover_status status) {
   const enum cover_status own = c->goals.at[goal].status;
+  if (own == COVER_OPEN && goal >= c->n_statements) /* only excused */
+    return false;
   return (own == COVER_SEEN ? COVER_OPEN : own) == status &&
          (status != COVER_COVERED || cover_is_wanted(c, goal));
 }
@@ -51,7 +53,9 @@ static void print_summary(const struct cover *c) {
            number_plural(run->events.n), end[run->end],
            run->end == COVER_ERROR ? runs_fault_text(c->runs, &run->last) : "");
   }
-  print_goals(c, COVER_UNREACHABLE, "unreachable, unless an error comes first");
+  print_goals(c, COVER_UNREACHABLE,
+              c->runs->has_met_fault ? "unreachable, except perhaps after an error"
+                                     : "unreachable");
   print_goals(c, COVER_OPEN, "undecided");
 }
 

@@ -15,7 +15,7 @@ struct cover_goal {
     COVER_COVERED,
     COVER_UNREACHABLE
   } status;
-  uint32_t stamp;  /* of the latest run that has met it */
+  uint32_t stamp;  /* of the latest run that has met it, or state that has excused it */
   uint32_t chosen; /* how many of the chosen runs meet it */
 };
 
@@ -57,9 +57,11 @@ struct cover {
   } found;
   uint32_t n_random;        /* of those */
   struct cover_run *active; /* the run that is being followed in runs->plain, or NULL */
-  uint32_t stamp;           /* of that run */
-  bool is_looking;          /* a search is trying the events of a state, */
-  bool has_news;            /* and one has met an open goal */
+  uint32_t stamp;           /* of that run, or of the search's state */
+  /* What a search does with the lines of the events that it tries. An excused line is from a
+   * step that fails, and is passed over in this state. */
+  enum cover_looking { COVER_BLIND, COVER_MEETS, COVER_EXCUSES } looking;
+  bool has_news; /* one of those events has met an open goal */
   uint64_t random;
   const char *limit; /* why goals may be undecided, or NULL */
 };

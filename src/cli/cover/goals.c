@@ -25,7 +25,12 @@ static void meet_line(struct cover *c, const char *text) {
   const uint32_t goal = c->n_statements + line_set_add(&c->lines, c->arena, text);
   while (c->goals.n <= goal)
     ARENA_PUSH(c->arena, &c->goals)->status = COVER_OPEN;
-  cover_meet(c, goal);
+  if (c->looking == COVER_EXCUSES)
+    c->goals.at[goal].stamp = c->stamp;
+  if (c->goals.at[goal].stamp != c->stamp)
+    cover_meet(c, goal);
+  else
+    c->runs->lines.is_uncached = true;
 }
 
 void cover_meet_unfinished(struct cover *c, struct line_position at) {
@@ -40,7 +45,7 @@ static bool read_line(void *cover, int32_t *count, const char *text, bool is_who
   struct cover *c = cover;
   (void)count;
   (void)statement;
-  if (is_whole && (c->active != NULL || c->is_looking))
+  if (is_whole && (c->active != NULL || c->looking != COVER_BLIND))
     meet_line(c, text);
   else
     c->runs->lines.is_uncached |= is_whole;
@@ -93,7 +98,8 @@ void cover_append(struct cover *c, struct ts_event event) {
   c->active->last = in->edge;
   for (uint32_t i = 0; i < in->n_steps; i++)
     cover_meet(c, c->goal_of[in->shape->action[inside_action(in, i)].mover->statement]);
-  if (c->by_lines && !lines_feed(&r->lines, &c->active->position, text, TS_NONE))
+  if (c->by_lines && in->edge.kind == TS_FINE &&
+      !lines_feed(&r->lines, &c->active->position, text, TS_NONE))
     c->limit = r->lines.limit;
 }
 
@@ -102,6 +108,7 @@ void cover_follow(struct cover *c, struct cover_run *run) {
   *run = (struct cover_run){run->events, .hits = run->hits};
   run->events.n = run->hits.n = 0;
   c->active = run;
+  c->looking = COVER_BLIND;
   c->stamp++;
   runs_begin(c->runs, &c->runs->plain, run->events.ts);
   for (uint32_t i = 0; i < n; i++) {

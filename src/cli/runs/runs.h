@@ -41,6 +41,7 @@ struct runs {
   struct runs_view reduced; /* of the searched model, once there was a search */
   const char *limit;        /* why the latest search was cut short, or NULL */
   bool lacks_slots;         /* an event needed more process slots */
+  bool has_met_fault;       /* a search has had an event without a successor */
   bool is_auditing;         /* the monitor may be reading what no run prints */
   uint64_t visited;         /* by all searches */
   struct audit_summary audit;

@@ -110,6 +110,7 @@ static void search(struct asking *a, struct search_result *result) {
     options.limit.visits_per_state = 2; /* no state is visited twice until memory is short */
   }
   search_run_once(ts, &options, r->loaded.budget, result);
+  r->has_met_fault |= result->has_failed_event;
   r->visited += result->stats.visited;
 }
 

@@ -15,6 +15,12 @@ static const char *if_calls_out(const struct emit *e, const char *parameter) {
   return e->model->embedded != NULL || e->model->monitor != NULL ? parameter : "";
 }
 
+static void print_calls_out(struct emit *e) {
+  emit_init_fragments(e, "run.");
+  if (e->model->monitor != NULL)
+    emit_line(e, "run.monitor = ((const struct ts_monitor *const *)(const void *)ts)[1];");
+}
+
 /* ---- valid end states ---- */
 
 /* Flags the valid end locations: those marked so, and those at which the process terminates. */
@@ -267,9 +273,7 @@ static void print_successors(struct emit *e) {
   emit_line(e, "run.any = run.timeout = run.inside = run.muted = run.probe = run.top = 0;");
   emit_line(e,
             e->helpers & EMIT_ZEROES ? "run.channel = run.n_zeroes = 0;" : "run.channel = 0;");
-  emit_init_fragments(e, "run.");
-  if (e->model->monitor != NULL)
-    emit_line(e, "run.monitor = ((const struct ts_monitor *const *)(const void *)ts)[1];");
+  print_calls_out(e);
   emit_line(e, "if (skip || cursor->action || cursor->choice || out->trace)");
   emit_line(e, "  run.limit = 0;");
   emit_line(e, "if (skip && !cursor->action && !cursor->choice && !out->trace)");
