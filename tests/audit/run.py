@@ -312,7 +312,7 @@ def check_conform_and_cover(t):
         t.run(*words, "--no-audit", status=1)
         assert "the audit has found a fault" in t.run(*words).stderr
     words = ["cover", "m.pml", "-o", "o", "--steps", "1"]
-    t.file("m.pml", "active proctype P() { byte x; if :: skip :: x = 5; x == 5 fi }")
+    t.file("m.pml", "active proctype P() { byte x; x = 5; do :: x == 5 od }")
     assert " 1 proved unreachable" in t.run(*words, "--no-audit").stdout
     assert " 0 proved unreachable" in t.run(*words).stdout
 

@@ -42,7 +42,8 @@ YES = ("conforms", None)
 
 
 def check_forms_of_a_log(t):
-    forms = [LOG, LOG[:-1], LOG.replace("\n", "\r\n"), "\ufeff" + LOG, LOG.encode("utf-16"), LOG.replace("\n", " \n\n\t")]
+    forms = [LOG, LOG[:-1], LOG.replace("\n", "\r\n"), "\ufeff" + LOG, LOG.encode("utf-16"),
+             LOG.replace("\n", "\r"), LOG.replace("\n", " \n\n\t")]
     names = [t.file(f"{i}.log", form) for i, form in enumerate(forms)]
     out = t.run("conform", t.file("m.pml", LOCK), *names, "-", "--complete", give=LOG).stdout
     assert out.count("prints its 5 lines and ends\n") == len(forms) + 1 and "conforms: <stdin>: " in out, out
@@ -71,6 +72,7 @@ def check_bad_input(t):
     t.error(*words[:2], t.file("binary.log", "enter 1\n\0"), says="binary.log:2 has a null byte")
     assert "conforms: a.log" in t.error(*words[:2], "none.log", "a.log", says="none.log").stdout
     t.error("conform", t.file("silent.pml", one("x++")), "a.log", says="prints nothing")
+    t.error("conform", t.file("start.pml", one('byte y = 1 / x; printf("a")')), "a.log", says="division by zero")
     t.error("conform", t.file("m.dve", ROUND), "a.log", says="needs a Promela model")
     t.error("conform", t.file("c.pml", one("c_code { now.x++; }")), "a.log", says="without embedded C")
 
@@ -81,6 +83,7 @@ def check_the_end(t):
     blocked, = conform(t, one(r'printf("a\n"); x > 0'), "a\n", "--complete")["blocked"]
     assert (blocked["process"], blocked["statement"]) == ("P[0]", "x > 0"), blocked
     assert verdict(t, one(r'printf("a\n"); end: x > 0'), "a\n", "--complete") == YES
+    assert verdict(t, one(r'printf("a\n"); atomic { do :: skip od }'), "a\n", "--complete") == ("mismatch", 1)
 
 
 def check_unfinished_lines(t):
@@ -137,6 +140,8 @@ def check_faults(t):
     assert t.run("trail", "m.pml", "m.log.trail").stdout.startswith("violated: assertion: x")
     assert verdict(t, one(r'if :: printf("a\nc\n") :: assert(0); printf("a\nb\n") fi'), "a\nb\n") == ("violated", 2)
     assert verdict(t, one(r'atomic { printf("a\n"); x = 1 / x }'), "a\n") == ("violated", 1)
+    assert verdict(t, one(r'assert(x); printf("a\n"); atomic { printf("b\n"); x = 1 / x }'), "a\nb\n") == ("violated", 1)
+    assert "division by zero" in conform(t, one(r'printf("a\n"); x = 1 / x; printf("b\n")'), "a\nb\n")["error"]
 
 
 def check_atomic_sequences(t):
@@ -164,6 +169,11 @@ def check_limits(t):
     for limit in (["--max-states", "500"], ["--time", "0.05"]):
         assert verdict(t, model, "3\n2\n", *limit) == ("inconclusive", 2)
     assert verdict(t, model.replace(", n)", ", 3)"), "3\n2\n") == ("mismatch", 2)
+
+
+def check_progress_within_a_line(t):
+    model = 'int n, m; active proctype P() { do :: n++ :: m++ :: n + m > 0 -> printf(".") od }'
+    assert verdict(t, model, "." * 100, "--max-states", "5000") == YES
 
 
 @large

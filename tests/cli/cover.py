@@ -61,9 +61,20 @@ def check_lines(t):
 
 def check_endings(t):
     for body, end in [("do :: x++ :: x == 200 -> break od", "end"), ("do :: x++ od", "endless"), ("x++; x > 1", "deadlock"),
-                      (r'printf("a\n"); assert(false)', "error")]:
+                      (r'printf("a\n"); assert(false)', "error"), ("skip; end: x > 0", "end")]:
         run, = cover(t, f"byte x; active proctype P() {{ {body} }}", "--steps", "1")["runs"]
         assert run["end"] == end and (run["error"] is None) == (end != "error"), run
+
+
+def check_an_endless_atomic_sequence(t):
+    answer = cover(t, "byte x; active proctype P() { x++; atomic { do :: x = 2 od } }", status=3)
+    assert [run["end"] for run in answer["runs"]] == ["endless"] and [s["text"] for s in answer["undecided"]] == ["x = 2"]
+
+
+def check_a_guard_that_is_a_model_error(t):
+    answer = cover(t, "byte x; active proctype P() { if :: 1 / x -> x = 1 :: x = 2 fi }")
+    assert [s["text"] for s in answer["unreachable"]] == ["x = 1"]
+    assert [run["end"] for run in answer["runs"]] == ["end", "error"]
 
 
 def check_the_same_seed(t):
@@ -103,6 +114,12 @@ def check_a_proof_by_the_plan(t):
     answer = cover(t, "byte g; active [9] proctype P() { byte x; do :: d_step { x = (x + 1) % 10; g = x } :: g > 9 od }",
                    "--steps", "10")
     assert [s["text"] for s in answer["unreachable"]] == ["g > 9"] and answer["visited"] < 10 ** 6
+
+
+@large
+def check_little_memory(t):
+    model = "byte x; active proctype P() { do :: x++ od }"
+    assert len(cover(t, model, "--steps", "50000", "--memory", t.room(16))["covered"]) == 1
 
 
 @large

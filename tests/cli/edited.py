@@ -211,9 +211,10 @@ def check_trails_of_earlier_formats(t):
             is_known = head[1] >= "6" or re.search(r"^error (invariant|deadlock|invalid)", path.read_text(), re.M)
             is_claim = "\nclaim " in path.read_text()
             note = NOTE if is_known else "the run still" if is_claim else "an error of the same kind"
+            note = "the run still replays" if "\nerror none " in path.read_text() else note
             assert done.stdout == same.stdout and note in done.stderr, (path, done)
             formats.add((head[1], model.suffix))
-    assert {number for number, _ in formats} == set("1234567"), formats
+    assert {number for number, _ in formats} == set("12345678"), formats
 
 
 if __name__ == "__main__":

@@ -73,14 +73,15 @@ static void check_guarded(struct runs *r, struct conformance *result, uint32_t i
   struct arena *arena = arena_open_nested(l->arena);
   jmp_buf on_exhausted;
   jmp_buf *const outer = arena_guard_fallback(l->arena, &on_exhausted);
-  *result =
-      (struct conformance){strcmp(path, "-") == 0 ? "<stdin>" : path, CONFORM_INCONCLUSIVE,
-                           .message = "a limit was reached before a run could be confirmed"};
+  *result = (struct conformance){strcmp(path, "-") == 0 ? "<stdin>" : path,
+                                 .verdict = CONFORM_INCONCLUSIVE};
   r->visited = 0;
   if (setjmp(on_exhausted) == 0)
     check_log(&(struct log_check){r, arena, .must_end = r->o->value[OPTION_COMPLETE].given,
                                   .result = result},
               i);
+  else if (result->message == NULL)
+    result->message = runs_why_jumped(r);
   arena_guard_fallback(l->arena, outer);
   arena_close(arena);
   result->visited = r->visited;

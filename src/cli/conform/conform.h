@@ -44,8 +44,9 @@ struct conformance {
   const char *message;
   uint32_t n_lines, n_skipped; /* that count, and the others that are not blank */
   uint32_t n_explained;
-  uint32_t line;    /* the number of the first that is not explained; 0: there is none */
-  const char *text; /* of that line */
+  uint32_t line;     /* the number of the first that is not explained; 0: there is none */
+  const char *text;  /* of that line */
+  const char *error; /* a model error that ends a run there, or NULL */
   uint64_t visited;
   struct alternative alternative[CONFORM_LISTED]; /* nearest first */
   struct obstacle obstacle[CONFORM_LISTED];

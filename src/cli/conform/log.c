@@ -20,7 +20,7 @@ enum {
 struct span log_span(const struct log_check *c, int32_t i) {
   const uint32_t begin = c->source->line[c->line[i].number - 1];
   return (struct span){c->source, begin,
-                       begin + (uint32_t)strcspn(c->source->text + begin, "\n")};
+                       begin + (uint32_t)strcspn(c->source->text + begin, "\r\n")};
 }
 
 const char *log_printable(const struct log_check *c, int32_t i, struct arena *arena) {
@@ -34,10 +34,10 @@ static void select_lines(struct log_check *c) {
   char *end = c->texts = arena_alloc(c->arena, s->length + (size_t)1);
   for (uint32_t i = 0; i < s->n_lines; i++) {
     const char *line = s->text + s->line[i];
-    const size_t length = strcspn(line, "\n");
+    const size_t length = strcspn(line, "\r\n");
     const char *text = lines_select(&c->runs->lines, line, length);
     if (text == NULL) {
-      c->result->n_skipped += strspn(line, " \t\r") < length;
+      c->result->n_skipped += strspn(line, " \t") < length;
       continue;
     }
     c->line[c->n++] = (struct log_line){i + 1, (uint32_t)(end - c->texts)};

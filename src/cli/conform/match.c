@@ -105,7 +105,7 @@ static void confirm(struct log_check *c) {
  * it prints no other line, and is a model error. */
 static bool add_last_event(struct log_check *c, struct line_position from) {
   struct runs *r = c->runs;
-  const struct ts_batch *events = runs_list(r, &r->plain);
+  const struct ts_batch *events = runs_list(r, &r->plain, 16 * RUNS_LISTED);
   log_is_done(c, &r->plain, &from);
   remark(c, from.count, c->run.n);
   for (uint32_t i = 0; i < events->n && from.count < c->furthest; i++) {
@@ -116,8 +116,7 @@ static bool add_last_event(struct log_check *c, struct line_position from) {
       continue;
     *ARENA_PUSH(c->arena, &c->run) = events->edge[i].event;
     remark(c, at.count, c->run.n);
-    c->fault = events->edge[i];
-    return fits && c->fault.kind == TS_MODEL_ERROR;
+    return fits && events->edge[i].kind == TS_MODEL_ERROR;
   }
   return false;
 }
@@ -142,38 +141,41 @@ static void conclude(struct log_check *c, enum conform_verdict verdict, int32_t 
     c->fault.kind = TS_FINE;
 }
 
+/* Cuts the run after the fault that keeps it from printing more. */
 static void conclude_violated(struct log_check *c, int32_t explained) {
+  struct line_position at;
+  c->run.n = follow(c, &at, explained);
+  if (c->run.n == 0)
+    runs_fail_replay(c->runs);
+  c->remarks.n = remarks_from(&c->remarks, c->run.n + 1);
   conclude(c, CONFORM_VIOLATED, explained,
-           arena_printf(
-               c->arena, "every run that prints the log up to here%s has an error, such as %s",
-               explained == c->n ? " and ends" : "", runs_fault_text(c->runs, &c->fault)));
+           arena_printf(c->arena,
+                        "every run that prints the log up to here%s has an error, such as %s",
+                        explained == c->n ? " and ends" : "",
+                        runs_fault_text(c->runs, c->run.ts, &c->fault)));
 }
 
-static void explain_mismatch(struct log_check *c) {
-  const bool is_all = c->furthest == c->n;
-  if (!is_all || c->must_end) /* first, since the verdict stands if memory runs out below */
-    conclude(c, CONFORM_MISMATCH, c->furthest,
-             is_all ? "the model can print the log, but cannot end after this last line"
-             : c->furthest == 0 ? "no run of the model prints this line first"
-                                : "no run of the model prints this line after those before it");
-  const bool is_found = mismatch_explain(c),
-             fails = is_found && add_last_event(c, translate(c));
-  if (!is_all || c->must_end)
-    c->fault.kind = TS_FINE;
-  else if (fails)
-    conclude_violated(c, c->n - 1);
-  else
-    conclude(c, CONFORM_INCONCLUSIVE, c->n - 1,
-             "this line is printed only within an atomic sequence that fails or never ends");
+/* After a complete search without a run. The verdict comes first, so that it stands if memory
+ * runs out. True if the whole log is printed, but within an event that is a model error. */
+static bool explain(struct log_check *c) {
+  const bool is_all = c->furthest == c->n, is_mismatch = !is_all || c->must_end;
+  conclude(c, is_mismatch ? CONFORM_MISMATCH : CONFORM_INCONCLUSIVE, c->furthest - !is_mismatch,
+           !is_mismatch
+               ? "this line is printed only within an atomic sequence that fails or never ends"
+           : is_all ? "the model can print the log, but cannot end after this last line"
+           : c->furthest == 0 ? "no run of the model prints this line first"
+                              : "no run of the model prints this line after those before it");
+  const bool fails = mismatch_explain(c) && add_last_event(c, translate(c));
+  c->fault.kind = TS_FINE;
+  return fails && !is_mismatch;
 }
 
 void match_log(struct log_check *c) {
   struct matching m = {.c = c};
-  struct line_position at;
   enum runs_outcome outcome = search(&m, false);
   if (outcome == RUNS_ANSWERED)
     confirm(c);
-  const bool has_fault = c->fault.kind != TS_FINE;
+  const bool has_fault = outcome == RUNS_COMPLETE ? explain(c) : c->fault.kind != TS_FINE;
   if (has_fault && (outcome = search(&m, true)) == RUNS_ANSWERED)
     confirm(c);
   if (outcome == RUNS_ANSWERED) {
@@ -187,15 +189,8 @@ void match_log(struct log_check *c) {
   } else if (outcome != RUNS_COMPLETE) {
     conclude(c, CONFORM_INCONCLUSIVE, has_fault ? m.reached : c->furthest,
              arena_printf(c->arena, "%s, and no run%s was found that gets past this line",
-                          c->runs->limit, has_fault ? " without a failed assertion" : ""));
+                          c->runs->limit, has_fault ? " without an error" : ""));
   } else if (has_fault) {
-    m.reached = count_faultless(&m);
-    c->run.n = follow(c, &at, m.reached);
-    if (c->run.n == 0)
-      runs_fail_replay(c->runs);
-    c->remarks.n = remarks_from(&c->remarks, c->run.n + 1);
-    conclude_violated(c, m.reached);
-  } else {
-    explain_mismatch(c);
+    conclude_violated(c, count_faultless(&m));
   }
 }

@@ -211,12 +211,15 @@ static void trace_event(struct explanation *e, struct ts_event event, struct lin
       if (note.kind == TS_TRACE_PRINT)
         lines_feed(&r->lines, &at, inside_text(in, &note, ""), TS_NONE);
   }
+  if (at.count == e->c->furthest && e->c->result->error == NULL &&
+      in->edge.kind == TS_MODEL_ERROR && !in->shape->fault[in->edge.fault].is_rejection)
+    e->c->result->error = runs_fault_text(r, r->reduced.ts, &in->edge);
 }
 
 static void trace_state(struct explanation *e, struct line_position at) {
   struct runs_view *v = &e->c->runs->reduced;
   const struct ts_shape *shape = v->ts->shape;
-  const struct ts_batch *events = runs_list(e->c->runs, v);
+  const struct ts_batch *events = runs_list(e->c->runs, v, RUNS_LISTED);
   for (uint32_t i = 0; i < events->n; i++)
     trace_event(e, events->edge[i].event, at);
   for (const struct ts_variable *x = shape->variable; x < shape->variable + shape->n_variables;
@@ -321,8 +324,7 @@ static bool wants(void *explanation) {
     if (e->expected == NULL && e->c->result->n_obstacles == 0)
       list_unfinished(e);
   }
-  if (e->score != NO_SCORE && e->traced++ < MAX_TRACED && e->expected != NULL &&
-      e->seeks_obstacles)
+  if (e->score != NO_SCORE && e->traced++ < MAX_TRACED && e->seeks_obstacles)
     trace_state(e, at);
   return e->score > e->best || is_enough(e);
 }
@@ -344,7 +346,7 @@ bool mismatch_explain(struct log_check *c) {
       c,
       log_reader(c),
       log_text(c, c->furthest),
-      .seeks_obstacles = c->furthest == c->n,
+      .seeks_obstacles = c->furthest == c->n || r->has_met_fault,
       .fits = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
       .is_tried = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
       .approach = ARENA_ARRAY(c->arena, r->notes->n_locations, struct approach),

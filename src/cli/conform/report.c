@@ -67,10 +67,14 @@ void conformance_print(const struct runs *r, const struct conformance *c) {
   if (c->verdict == CONFORM_MISMATCH) {
     print_alternatives(c);
     print_obstacles(c);
+    if (c->error != NULL)
+      printf("\na run stops there, in %s\n", c->error);
   }
   if (c->trail != NULL) {
     fputs(c->line > 0 ? "\nthe run up to there was " : "the run was ", stdout);
     rerun_print_trail(&r->rerun, stdout);
+  } else if (c->verdict >= CONFORM_VIOLATED && !r->o->value[OPTION_TRAIL].given) {
+    puts("\nno trail was written; it may need more --memory or --time");
   }
 }
 
@@ -87,6 +91,7 @@ void conformance_write(const struct conformance *c, struct json *json) {
   else
     json_put_null(json, "line");
   json_put_string(json, "text", c->text);
+  json_put_string(json, "error", c->error);
   json_open_array(json, "instead", false);
   for (const struct alternative *a = c->alternative; a < c->alternative + c->n_alternatives;
        a++) {

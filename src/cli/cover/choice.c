@@ -64,10 +64,12 @@ struct ending {
 static bool wants(void *ending) {
   struct ending *e = ending;
   struct runs_view *v = &e->c->runs->plain;
-  const struct ts_batch *next = runs_list(e->c->runs, v);
+  const struct ts_batch *next = runs_list(e->c->runs, v, RUNS_LISTED);
   for (uint32_t i = 0; i < next->n; i++)
     if (next->edge[i].kind == TS_FINE)
       return false;
+  if (next->n == 0 && runs_fire_all(v, NULL))
+    return false;
   e->fault = next->edge->event;
   e->end = next->n > 0                                   ? COVER_ERROR
            : ts_is_valid_end(v->ts, v->state, v->length) ? COVER_VALID_END
@@ -125,7 +127,8 @@ void cover_choose(struct cover *c) {
     }
     const bool is_endless = find_end(c, run, n_needed);
     cover_follow(c, run);
-    if (cover_next(c) != NULL && is_endless)
+    cover_next(c);
+    if (is_endless)
       run->end = COVER_ENDLESS;
     cover_credit(c);
     tally(c, run, 1);

@@ -62,11 +62,14 @@ static bool finish_run(struct collection *k) {
   return cover_credit(c);
 }
 
+/* All runs are kept for the choice, so they may take only a part of the free memory. */
 static void run_randomly(struct collection *k) {
   struct cover *c = k->c;
-  for (uint32_t idle = 0;
-       idle < PATIENCE && k->effort.steps + k->effort.iterations < RANDOM_WORK &&
-       c->limit == NULL && !runs_must_stop(c->runs);
+  const struct budget *budget = c->runs->loaded.budget;
+  const uint64_t most = (3 * budget_used_all(budget) + budget_limit(budget)) / 4;
+  for (uint32_t idle = 0; idle < PATIENCE && budget_used_all(budget) < most &&
+                          k->effort.steps + k->effort.iterations < RANDOM_WORK &&
+                          c->limit == NULL && !runs_must_stop(c->runs);
        c->n_random++) {
     struct cover_run run = {.events.ts = c->runs->model};
     cover_follow(c, &run);
@@ -83,21 +86,21 @@ static bool is_open(const struct cover *c) {
   return any && c->limit == NULL && !c->runs->lacks_slots;
 }
 
-/* The monitor reads a line before it is known whether the event fails. So in a state where one
- * does, the output of each event is read by itself first. */
-static void excuse_failing_lines(struct cover *c) {
+/* Reads each event of a state with a fault, first those that have none. The monitor gets a line
+ * before it is known whether its event fails, and `reached` omits a guard that is a model
+ * error. */
+static void read_events(struct cover *c) {
   struct runs *r = c->runs;
-  const struct ts_batch *events = runs_list(r, &r->reduced);
-  bool has_fault = false;
-  c->stamp++;
-  for (uint32_t i = 0; i < events->n; i++)
-    has_fault |= events->edge[i].kind != TS_FINE;
-  for (uint32_t i = 0; has_fault && i < 2 * events->n; i++) {
+  const struct ts_batch *events = runs_list(r, &r->reduced, RUNS_LISTED);
+  for (uint32_t i = 0; i < 2 * events->n; i++) {
     const struct ts_edge *e = &events->edge[i % events->n];
     if ((e->kind == TS_FINE) != (i < events->n))
       continue;
-    struct line_position at = runs_position(r);
     const char *text = runs_output(r, &r->reduced, e->event);
+    cover_meet_steps(c, &r->reduced.inside);
+    if (!c->by_lines)
+      continue;
+    struct line_position at = runs_position(r);
     c->looking = e->kind == TS_FINE ? COVER_MEETS : COVER_EXCUSES;
     lines_feed(&r->lines, &at, text, TS_NONE);
     c->looking = COVER_BLIND;
@@ -109,10 +112,12 @@ static bool wants(void *collection) {
   struct cover *c = k->c;
   const uint32_t n = c->runs->notes->n_statements;
   c->has_news = false;
-  if (c->by_lines)
-    excuse_failing_lines(c);
+  c->stamp++;
+  runs_fire_all(&c->runs->reduced, k->reached);
+  if (c->runs->reduced.has_fault)
+    read_events(c);
   c->looking = COVER_MEETS;
-  if (!runs_fire_all(&c->runs->reduced, k->reached) && c->by_lines)
+  if (c->by_lines && !runs_fire_all(&c->runs->reduced, NULL))
     cover_meet_unfinished(c, runs_position(c->runs));
   c->looking = COVER_BLIND;
   if (memcmp(k->reached, k->known, n) != 0) {

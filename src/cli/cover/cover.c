@@ -51,7 +51,7 @@ static void print_summary(const struct cover *c) {
     const struct cover_run *run = &c->found.at[i];
     printf("  run-%-3u %6s step%-1s  %s%s\n", i + 1, number_grouped(run->events.n).at,
            number_plural(run->events.n), end[run->end],
-           run->end == COVER_ERROR ? runs_fault_text(c->runs, &run->last) : "");
+           run->end == COVER_ERROR ? runs_fault_text(c->runs, run->events.ts, &run->last) : "");
   }
   print_goals(c, COVER_UNREACHABLE,
               c->runs->has_met_fault ? "unreachable, except perhaps after an error"

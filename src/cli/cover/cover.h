@@ -75,7 +75,8 @@ static inline bool cover_is_wanted(const struct cover *c, uint32_t goal) {
 void cover_open(struct cover *, struct runs *);
 /* Notes that the active run, or else the search, has met a goal or TS_NONE. */
 void cover_meet(struct cover *, uint32_t goal);
-/* Likewise for the unfinished line in a state without events. */
+/* Likewise for the statements of an event, and for the unfinished line where a run stops. */
+void cover_meet_steps(struct cover *, const struct inside *);
 void cover_meet_unfinished(struct cover *, struct line_position);
 /* Makes a run the active one, and follows its events anew. */
 void cover_follow(struct cover *, struct cover_run *);

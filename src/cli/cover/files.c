@@ -60,7 +60,8 @@ void cover_write_run(const struct cover *c, uint32_t i, struct json *json) {
   json_put_unsigned(json, "steps", run->events.n);
   json_put_string(json, "end", end[run->end]);
   json_put_string(json, "error",
-                  run->end == COVER_ERROR ? runs_fault_text(c->runs, &run->last) : NULL);
+                  run->end == COVER_ERROR ? runs_fault_text(c->runs, run->events.ts, &run->last)
+                                          : NULL);
 }
 
 static void write_json(const struct cover *c, uint32_t i, FILE *out) {

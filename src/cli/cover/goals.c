@@ -17,6 +17,11 @@ void cover_meet(struct cover *c, uint32_t goal) {
   }
 }
 
+void cover_meet_steps(struct cover *c, const struct inside *in) {
+  for (uint32_t i = 0; i < in->n_steps; i++)
+    cover_meet(c, c->goal_of[in->shape->action[inside_action(in, i)].mover->statement]);
+}
+
 static void meet_line(struct cover *c, const char *text) {
   if (c->lines.n == COVER_MAX_LINES && line_set_find(&c->lines, text) == TS_NONE) {
     c->limit = "the model prints more than 10,000 distinct lines; --ignore can remove counters";
@@ -96,8 +101,7 @@ void cover_append(struct cover *c, struct ts_event event) {
   const char *text = runs_output(r, &r->plain, event);
   *ARENA_PUSH(c->arena, &c->active->events) = event;
   c->active->last = in->edge;
-  for (uint32_t i = 0; i < in->n_steps; i++)
-    cover_meet(c, c->goal_of[in->shape->action[inside_action(in, i)].mover->statement]);
+  cover_meet_steps(c, in);
   if (c->by_lines && in->edge.kind == TS_FINE &&
       !lines_feed(&r->lines, &c->active->position, text, TS_NONE))
     c->limit = r->lines.limit;
@@ -121,7 +125,7 @@ const struct ts_batch *cover_next(struct cover *c) {
   struct runs_view *v = &c->runs->plain;
   if (c->active->last.kind != TS_FINE) {
     c->active->end = COVER_ERROR;
-  } else if (runs_list(c->runs, v)->n > 0) {
+  } else if (runs_list(c->runs, v, RUNS_LISTED)->n > 0) {
     return &v->events.batch;
   } else if (!runs_fire_all(v, NULL)) {
     c->active->end =

@@ -175,7 +175,7 @@ void options_help(enum command command, bool all, FILE *out) {
             out);
     return;
   }
-  fprintf(out, "cairn: %s\n\n", c->summary);
+  fprintf(out, "cairn: %s\n", c->summary);
   for (uint32_t i = 1; i < COMMANDS; i++) {
     c = options_command((enum command)i);
     int n = fprintf(out, "  cairn %s %s", c->name, c->operands);

@@ -106,9 +106,9 @@ bool lines_feed(struct lines *l, struct line_position *at, const char *text,
                 uint32_t statement) {
   const struct line_reader *r = &l->reader;
   while (*text != '\0' && at->count != r->last) {
-    text += at->partial == 0 ? strspn(text, " \t\r") : 0;
-    const size_t n = strcspn(text, "\n");
-    const bool is_whole = text[n] == '\n';
+    text += at->partial == 0 ? strspn(text, " \t") : 0;
+    const size_t n = strcspn(text, "\r\n");
+    const bool is_whole = text[n] != '\0';
     const char *line = join(l, &l->line, l->partial.at[at->partial], text, n);
     const char *selected =
         is_whole || l->only.n + l->ignore.n == 0 ? lines_select(l, line, strlen(line)) : NULL;

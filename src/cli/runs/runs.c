@@ -10,10 +10,7 @@
 
 #include <string.h>
 
-enum {
-  ROWS = 64,       /* of one batch */
-  MAX_LISTED = 256 /* events of one action */
-};
+enum { ROWS = 64 }; /* of one batch */
 
 /* Symmetry would rename the processes, but not what they print. */
 enum { REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS };
@@ -28,6 +25,10 @@ bool runs_must_stop(struct runs *r) {
     return r->lacks_slots;
   r->limit = search_limit_text(clock_stop_requested() ? SEARCH_INTERRUPTED : SEARCH_TIME);
   return true;
+}
+
+const char *runs_why_jumped(struct runs *r) {
+  return guard_is_overdue() && runs_must_stop(r) ? r->limit : search_limit_text(SEARCH_MEMORY);
 }
 
 /* ---- views ---- */
@@ -45,6 +46,7 @@ void runs_begin(struct runs *r, struct runs_view *v, const struct ts *ts) {
   if (v->ts == NULL || v->events.batch.stride != stride) {
     close_view(v);
     v->state = arena_alloc(r->loaded.arena, stride);
+    v->endless = arena_alloc(r->loaded.arena, r->notes->n_statements);
     if (!list_open(&v->events, ts->shape, ROWS, r->loaded.budget) ||
         !inside_open(&v->inside, ts, r->loaded.budget))
       arena_fail(r->loaded.arena);
@@ -54,7 +56,7 @@ void runs_begin(struct runs *r, struct runs_view *v, const struct ts *ts) {
 }
 
 /* Events that exceed a limit of Cairn are left out. */
-const struct ts_batch *runs_list(struct runs *r, struct runs_view *v) {
+const struct ts_batch *runs_list(struct runs *r, struct runs_view *v, uint32_t most) {
   const struct ts_shape *shape = v->ts->shape;
   struct ts_batch *all = &v->events.batch;
   struct ts_event cursor = {0, 0};
@@ -71,24 +73,28 @@ const struct ts_batch *runs_list(struct runs *r, struct runs_view *v) {
         r->lacks_slots = true;
       else if (e->kind != TS_MODEL_ERROR || !shape->fault[e->fault].is_limit)
         all->edge[all->n++] = *e;
-    if (cursor.choice >= MAX_LISTED)
+    if (cursor.choice >= most)
       cursor = (struct ts_event){cursor.action + 1, 0};
   }
   return all;
 }
 
 bool runs_fire_all(struct runs_view *v, uint8_t *reached) {
+  const uint32_t n = ts_notes(v->ts->shape)->n_statements;
+  struct ts_batch batch = v->events.batch;
   struct ts_event cursor = {0, 0};
-  for (bool is_first = true;; is_first = false) {
-    struct ts_batch batch = v->events.batch;
+  bool goes_on = v->has_fault = false;
+  batch.reached = reached;
+  batch.endless = memset(v->endless, 0, n);
+  batch.tick = guard_tick;
+  for (int32_t status = TS_MORE; status == TS_MORE && !(goes_on && guard_must_stop());) {
     batch.n = 0;
-    batch.reached = reached;
-    batch.tick = guard_tick;
-    const int32_t status =
-        ts_code(v->ts)->successors(v->ts, v->state, v->length, &cursor, NULL, &batch);
-    if (status != TS_MORE || guard_must_stop())
-      return !is_first || batch.n > 0 || status == TS_STOPPED;
+    status = ts_code(v->ts)->successors(v->ts, v->state, v->length, &cursor, NULL, &batch);
+    goes_on |= batch.n > 0 || status == TS_STOPPED;
+    for (uint32_t i = 0; i < batch.n; i++)
+      v->has_fault |= batch.edge[i].kind != TS_FINE;
   }
+  return goes_on || memchr(v->endless, 1, n) != NULL;
 }
 
 const char *runs_output(struct runs *r, struct runs_view *v, struct ts_event event) {
@@ -133,8 +139,9 @@ struct trailfile runs_trailfile(const struct runs *r, const struct event_list *r
   return file;
 }
 
-const char *runs_fault_text(const struct runs *r, const struct ts_edge *edge) {
-  const struct ts_fault *f = &r->model->shape->fault[edge->fault];
+const char *runs_fault_text(const struct runs *r, const struct ts *ts,
+                            const struct ts_edge *edge) {
+  const struct ts_fault *f = &ts->shape->fault[edge->fault];
   const char *text =
       arena_printf(r->loaded.arena, "%s: %s", steps_fault_kind(f, edge), f->message);
   return f->position.file == NULL ? text
@@ -174,6 +181,15 @@ bool runs_grow(struct runs *r) {
   return true;
 }
 
+/* An initialiser may be a model error. There is then no run. */
+static bool can_start(struct runs *r) {
+  struct ts_edge start = {.kind = TS_MODEL_ERROR, .fault = TS_NONE};
+  runs_begin(r, &r->plain, r->model);
+  ts_code(r->model)->violated(r->model, r->plain.state, r->plain.length, 0, &start.fault);
+  return start.fault == TS_NONE || loaded_fail(&r->loaded, 2, "the model cannot start: %s",
+                                               runs_fault_text(r, r->model, &start));
+}
+
 static bool load(struct runs *r, bool reads_output) {
   struct loaded *l = &r->loaded;
   const char *command = options_command(r->o->command)->name;
@@ -203,7 +219,7 @@ static bool load(struct runs *r, bool reads_output) {
   r->key.reductions = r->key.control ? REDUCTIONS : 0;
   close_replay(r);
   rerun_prepare(&r->rerun, l, &(struct checkpoint){0});
-  return lines_open(&r->lines, l) &&
+  return can_start(r) && lines_open(&r->lines, l) &&
          (!r->o->value[OPTION_JSON].given ||
           write_option_file(l, OPTION_JSON, &outfile_json, NULL, NULL));
 }
@@ -214,9 +230,7 @@ static int work_guarded(struct runs *r, bool reads_output, int (*work)(struct ru
   if (setjmp(on_exhausted) == 0)
     return load(r, reads_output) ? work(r) : r->loaded.status;
   if (r->loaded.status == 0)
-    loaded_fail(&r->loaded, 3, "%s",
-                guard_is_overdue() && runs_must_stop(r) ? r->limit
-                                                        : search_limit_text(SEARCH_MEMORY));
+    loaded_fail(&r->loaded, 3, "%s", runs_why_jumped(r));
   return r->loaded.status;
 }
 

@@ -29,6 +29,8 @@ struct runs_view {
   uint32_t length;
   struct list events;   /* after runs_list() */
   struct inside inside; /* after runs_output() */
+  bool has_fault;       /* after runs_fire_all(): some event has one */
+  uint8_t *endless;     /* as in a batch */
 };
 
 struct runs {
@@ -66,6 +68,8 @@ bool runs_grow(struct runs *);
 
 /* True, with `limit` set, after an interrupt or the time limit. */
 bool runs_must_stop(struct runs *);
+/* The limit that has caused a jump to the guard. Time does so only within a very long event. */
+const char *runs_why_jumped(struct runs *);
 
 /* ---- searching (search.c) ---- */
 
@@ -106,10 +110,12 @@ struct event_list runs_translate(struct runs *, const struct search_trail *, str
 
 /* Puts a view at the initial state of a system. */
 void runs_begin(struct runs *, struct runs_view *, const struct ts *);
-/* Lists the events of the view's state, but only the first of an action that has hundreds. */
-const struct ts_batch *runs_list(struct runs *, struct runs_view *);
-/* Fires all events, for what they tell the monitor and `reached` (ts_batch). False if there is
- * none. */
+/* Lists the edges of the view's state, but stops after about `most` of each action. Reading
+ * them all takes time quadratic in that number, so it is usually RUNS_LISTED. */
+enum { RUNS_LISTED = 256 };
+const struct ts_batch *runs_list(struct runs *, struct runs_view *, uint32_t most);
+/* Fires all events, for what they tell the monitor and `reached` (ts_batch). False if the run
+ * stops here: there is neither an event nor an atomic sequence that never ends. */
 bool runs_fire_all(struct runs_view *, uint8_t *reached);
 /* Fires an event into the view's `inside`, and returns what it prints. */
 const char *runs_output(struct runs *, struct runs_view *, struct ts_event);
@@ -128,8 +134,8 @@ static inline struct search_trail runs_trail(const struct event_list *run) {
 /* The trail of a run. If `last`, its last edge, has a fault, that is the trail's error. */
 struct trailfile runs_trailfile(const struct runs *, const struct event_list *,
                                 const struct ts_edge *last, const char *purpose);
-/* Describes the fault of an edge in the unreduced model. */
-const char *runs_fault_text(const struct runs *, const struct ts_edge *);
+/* Describes the fault of an edge, in the model's arena. */
+const char *runs_fault_text(const struct runs *, const struct ts *, const struct ts_edge *);
 
 /* Opens a JSON file's object, with the keys that all have. */
 void runs_begin_json(const struct runs *, struct json *, FILE *);

@@ -104,6 +104,10 @@ static void search(struct asking *a, struct search_result *result) {
     measure_add_slot(&count, monitor_state(r)->first_slot, q->order == RUNS_FURTHEST);
   if (q->order == RUNS_FURTHEST)
     options.order.measure = &count;
+  /* Unfinished lines are then beginnings of the log's, and the longer ones are numbered later.
+   */
+  if (q->order == RUNS_FURTHEST && !v[OPTION_ONLY_LINES].given && !v[OPTION_IGNORE].given)
+    measure_add_slot(&count, monitor_state(r)->first_slot + 1, true);
   if (q->order == RUNS_SWEEP && strategy_parse(&strategy, STRATEGY_DEFAULT, &why)) {
     options.forget = (struct search_forget_options){forget_by_name("sweep-line"), &strategy,
                                                     .progress = &count};

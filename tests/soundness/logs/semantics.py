@@ -6,7 +6,7 @@ from printing import CAPACITY
 
 Process = namedtuple("Process", "at x y i")  # `at` is a statement, or None at the end
 State = namedtuple("State", "g h q processes output")  # between steps, `output` is the unfinished line
-# An atomic sequence is one step. `target` is None after a model error, and `executed` has source lines up to a fault.
+# An atomic sequence is one step. `target` is None after a model error, and `executed` has its source lines.
 Step = namedtuple("Step", "target lines fails executed")
 
 
@@ -102,8 +102,7 @@ class Graph:
     def finish(self, move, has_failed, executed):
         """The steps that begin with a move: an atomic sequence continues until it ends or blocks."""
         state, pid, statements, fails = move
-        if not has_failed:
-            executed = executed + [s.line for s in statements]
+        executed = executed + [s.line for s in statements]
         block = self.block[statements[-1]]
         if state and block and block is self.block[state.processes[pid].at] and (more := self.moves(state, pid, False)):
             return [step for move in more for step in self.finish(move, has_failed or fails, executed)]
