@@ -43,6 +43,7 @@ YES = ("conforms", None)
 
 def check_forms_of_a_log(t):
     forms = [LOG, LOG[:-1], LOG.replace("\n", "\r\n"), "\ufeff" + LOG, LOG.encode("utf-16"),
+             LOG.replace(" ", "\u00a0"), LOG.replace("of", "\x1b[1;31mof\x1b[0m"),
              LOG.replace("\n", "\r"), LOG.replace("\n", " \n\n\t")]
     names = [t.file(f"{i}.log", form) for i, form in enumerate(forms)]
     out = t.run("conform", t.file("m.pml", LOCK), *names, "-", "--complete", give=LOG).stdout

@@ -105,9 +105,9 @@ static void confirm(struct log_check *c) {
  * it prints no other line, and is a model error. */
 static bool add_last_event(struct log_check *c, struct line_position from) {
   struct runs *r = c->runs;
-  const struct ts_batch *events = runs_list(r, &r->plain, 16 * RUNS_LISTED);
   log_is_done(c, &r->plain, &from);
   remark(c, from.count, c->run.n);
+  const struct ts_batch *events = runs_list(r, &r->plain, 16 * RUNS_LISTED);
   for (uint32_t i = 0; i < events->n && from.count < c->furthest; i++) {
     struct line_position at = from;
     const bool fits =

@@ -29,21 +29,13 @@ struct collection {
 
 /* ---- random runs ---- */
 
-/* Avoids faults. Half of the time, it prefers statements that the run has not executed. */
+/* One with a fault is drawn only if there is no other. */
 static struct ts_event draw(struct cover *c, const struct ts_batch *events) {
-  const struct ts_action *action = c->active->events.ts->shape->action;
-  const bool explores = bits_next_random(&c->random) & 1;
-  struct ts_event chosen = events->edge->event;
-  uint64_t best = 0;
-  for (const struct ts_edge *e = events->edge; e < events->edge + events->n; e++) {
-    const uint32_t goal = c->goal_of[action[e->event.action].mover->statement];
-    const bool is_new = explores && goal != TS_NONE && c->goals.at[goal].stamp != c->stamp;
-    const uint64_t rank = (uint64_t)(e->kind == TS_FINE) << 63 | (uint64_t)is_new << 62 |
-                          bits_next_random(&c->random) >> 2;
-    chosen = rank > best ? e->event : chosen;
-    best = rank > best ? rank : best;
-  }
-  return chosen;
+  const struct ts_edge *chosen = events->edge;
+  for (uint32_t i = 0, n_fine = 0; i < events->n; i++)
+    if (events->edge[i].kind == TS_FINE && bits_next_random(&c->random) % ++n_fine == 0)
+      chosen = &events->edge[i];
+  return chosen->event;
 }
 
 /* Continues the active run at random, and keeps it. True if it meets a new goal. */

@@ -51,6 +51,24 @@ const char *lines_printable(struct arena *arena, const char *text, size_t length
 
 /* ---- selection ---- */
 
+/* Removes a terminal's colour codes, even an unfinished one, and replaces no-break spaces. */
+static char *make_plain(char *text) {
+  char *to = text;
+  for (const char *c = text; *c != '\0';) {
+    const char *end = *c == '\033' ? c + 1 + strspn(c + 1, "[0123456789;") : NULL;
+    if (end != NULL && (*end == 'm' || *end == '\0')) {
+      c = end + (*end == 'm');
+    } else if (c[0] == '\xC2' && (c[1] == '\xA0' || c[1] == '\0')) {
+      c += c[1] == '\0' ? 1 : 2;
+      *to++ = ' ';
+    } else {
+      *to++ = *c++;
+    }
+  }
+  *to = '\0';
+  return text;
+}
+
 static char *trim(char *text) {
   for (size_t n = strlen(text); n > 0 && isspace((unsigned char)text[n - 1]);)
     text[--n] = '\0';
@@ -87,7 +105,7 @@ static char *join(struct lines *l, struct text *to, const char *head, const char
 }
 
 const char *lines_select(struct lines *l, const char *text, size_t length) {
-  char *line = trim(join(l, &l->selected, "", text, length));
+  char *line = trim(make_plain(join(l, &l->selected, "", text, length)));
   const bool was_wanted = is_wanted(l, line);
   for (uint32_t i = 0; i < l->ignore.n; i++) {
     remove_matches(&l->ignore.at[i], line);
