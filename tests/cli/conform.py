@@ -121,7 +121,8 @@ def check_the_trail(t):
     done = t.run("conform", "m.pml", "a.log", "--ignore", "^[0-9]", "--diagnostics", "gcc", status=1)
     assert done.stdout.startswith("mismatch: a.log:2: ") and done.stderr.startswith("a.log:2:1: error: "), done
     shown = t.run("trail", "m.pml", "m.log.trail", "--json", "t.json").stdout
-    assert "cannot print a.log:2: 2 </script>?[2J" in shown and "> enter 1\n        = a.log:1: 1 enter 1\n" in shown, shown
+    assert "cannot print a.log:2: 2 </script>?[2J" in shown, shown
+    assert "> enter 1\n        = a.log:1: 1 enter 1\n" in shown, shown
     assert "\x1b" not in done.stdout + shown
     for form in ("--html", "--svg"):
         assert "2 </script>" not in t.run("trail", "m.pml", "m.log.trail", form, "-").stdout
@@ -141,7 +142,8 @@ def check_faults(t):
     assert t.run("trail", "m.pml", "m.log.trail").stdout.startswith("violated: assertion: x")
     assert verdict(t, one(r'if :: printf("a\nc\n") :: assert(0); printf("a\nb\n") fi'), "a\nb\n") == ("violated", 2)
     assert verdict(t, one(r'atomic { printf("a\n"); x = 1 / x }'), "a\n") == ("violated", 1)
-    assert verdict(t, one(r'assert(x); printf("a\n"); atomic { printf("b\n"); x = 1 / x }'), "a\nb\n") == ("violated", 1)
+    twice = one(r'assert(x); printf("a\n"); atomic { printf("b\n"); x = 1 / x }')
+    assert verdict(t, twice, "a\nb\n") == ("violated", 1)
     assert "division by zero" in conform(t, one(r'printf("a\n"); x = 1 / x; printf("b\n")'), "a\nb\n")["error"]
 
 

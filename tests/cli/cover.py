@@ -28,7 +28,8 @@ ENDLESS = r"int n; active proctype P() { do :: n++ :: n < 0 -> n = 7 od }"
 
 
 def cover(t, model, *options, status=0):
-    answer = json.loads(t.run("cover", t.file("m.pml", model), "-o", "o", "--json", "-", *options, status=status).stdout)
+    done = t.run("cover", t.file("m.pml", model), "-o", "o", "--json", "-", *options, status=status)
+    answer = json.loads(done.stdout)
     for run in answer["runs"]:
         name = "o/" + run["name"]
         run["text"] = (t.folder / f"{name}.txt").read_text()
@@ -60,15 +61,17 @@ def check_lines(t):
 
 
 def check_endings(t):
-    for body, end in [("do :: x++ :: x == 200 -> break od", "end"), ("do :: x++ od", "endless"), ("x++; x > 1", "deadlock"),
-                      (r'printf("a\n"); assert(false)', "error"), ("skip; end: x > 0", "end")]:
+    for body, end in [("do :: x++ :: x == 200 -> break od", "end"), ("do :: x++ od", "endless"),
+                      ("x++; x > 1", "deadlock"), (r'printf("a\n"); assert(false)', "error"),
+                      ("skip; end: x > 0", "end")]:
         run, = cover(t, f"byte x; active proctype P() {{ {body} }}", "--steps", "1")["runs"]
         assert run["end"] == end and (run["error"] is None) == (end != "error"), run
 
 
 def check_an_endless_atomic_sequence(t):
     answer = cover(t, "byte x; active proctype P() { x++; atomic { do :: x = 2 od } }", status=3)
-    assert [run["end"] for run in answer["runs"]] == ["endless"] and [s["text"] for s in answer["undecided"]] == ["x = 2"]
+    assert [run["end"] for run in answer["runs"]] == ["endless"]
+    assert [s["text"] for s in answer["undecided"]] == ["x = 2"]
 
 
 def check_a_guard_that_is_a_model_error(t):
@@ -111,8 +114,8 @@ def check_limits(t):
 @large
 def check_a_proof_by_the_plan(t):
     """It has 10 ** 9 states."""
-    answer = cover(t, "byte g; active [9] proctype P() { byte x; do :: d_step { x = (x + 1) % 10; g = x } :: g > 9 od }",
-                   "--steps", "10")
+    model = "byte g; active [9] proctype P() { byte x; do :: d_step { x = (x + 1) % 10; g = x } :: g > 9 od }"
+    answer = cover(t, model, "--steps", "10")
     assert [s["text"] for s in answer["unreachable"]] == ["g > 9"] and answer["visited"] < 10 ** 6
 
 

@@ -256,8 +256,8 @@ def check_change_beyond_the_shown_messages_is_listed(t):
 
 
 def check_the_lines_of_a_log(t):
-    t.run("conform", t.file("m.pml", r'active proctype P() { printf("a\n"); printf("b\n") }'), t.file("a.log", "a\nc\n"),
-          status=1)
+    t.run("conform", t.file("m.pml", r'active proctype P() { printf("a\n"); printf("b\n") }'),
+          t.file("a.log", "a\nc\n"), status=1)
     d = Debugger(t)
     d.launch(model="m.pml", trail="m.log.trail")
     assert "cannot print a.log:2: c" in d.stop["text"] and "= a.log:1: a\n" in d.output()
