@@ -164,7 +164,7 @@ def check_the_levels_of_an_engine_without_a_thread(t):
 def check_the_values_of_a_level_beside_the_explicit_search(t):
     t.environment.update(CAIRN_CPUS="2", CAIRN_SYMBOLIC="first", CAIRN_SCALE="100")
     for n, engine in (4096, "symbolic"), (4097, "explicit"):
-        answer = t.check(t.file("m.pml", m.counter_beside_dials(n)))
+        answer = t.check(t.file("m.pml", m.counter_beside_dials(n)), "--no-abstraction")
         assert (answer["engine"], answer["states"]["stored"]) == (engine, n * 5**4), n
 
 
