@@ -63,6 +63,13 @@ def check_a_probe_follows_a_clock(t):
 
 
 @large
+def check_a_narrow_leader_follows_a_clock_itself(t):
+    t.file("m.pml", "int x; init { do :: d_step { x < 400000 -> x++ } :: else -> break od; assert(x > 0) }\n")
+    plan = t.check("m.pml", "--engine", "explicit", "--plan", "auto")["plan"]
+    assert (plan["stage"], plan["order"]) == ("reduced", "bfs") and plan["probes"] > 0, plan
+
+
+@large
 def check_the_plain_command_uses_ranges(t):
     answer = t.check(WATCHDOG)
     assert answer["abstraction"] == {"counters": ["quiet", "uptime"], "buffers": [], "deadlocks_undecided": False}

@@ -160,7 +160,9 @@ static void hold_round(struct pauses *p, const struct search_stats *stats, uint6
     const uint64_t first =
         effort->first == 0 ? effort->first_states : job_first_states(job, effort);
     job->state_cost = (effort->first_cost + cost) / (first + stats->stored + 1);
-    job->level_width = stats->stored / (stats->depth + 1);
+    /* A sequential breadth-first search updates its depth only for reports. */
+    const uint64_t levels = stats->level.begun > 0 ? stats->level.begun : stats->depth + 1;
+    job->level_width = stats->stored / levels;
     serve(job, (struct round){ACTIVITY_ROUND, added,
                               HEAD_WORK * (double)bounded_first_states(job) * rate});
   }
