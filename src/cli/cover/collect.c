@@ -78,22 +78,21 @@ static bool is_open(const struct cover *c) {
   return any && c->limit == NULL && !c->runs->lacks_slots;
 }
 
-/* Reads each event of a state with a fault, first those that have none. The monitor gets a line
+/* Reads those events of the search's state that fail, or the others. The monitor gets a line
  * before it is known whether its event fails, and `reached` omits a guard that is a model
  * error. */
-static void read_events(struct cover *c) {
+static void read_events(struct cover *c, bool fail) {
   struct runs *r = c->runs;
   const struct ts_batch *events = runs_list(r, &r->reduced, RUNS_LISTED);
-  for (uint32_t i = 0; i < 2 * events->n; i++) {
-    const struct ts_edge *e = &events->edge[i % events->n];
-    if ((e->kind == TS_FINE) != (i < events->n))
+  for (const struct ts_edge *e = events->edge; e < events->edge + events->n; e++) {
+    if ((e->kind != TS_FINE) != fail)
       continue;
     const char *text = runs_output(r, &r->reduced, e->event);
     cover_meet_steps(c, &r->reduced.inside);
     if (!c->by_lines)
       continue;
     struct line_position at = runs_position(r);
-    c->looking = e->kind == TS_FINE ? COVER_MEETS : COVER_EXCUSES;
+    c->looking = fail ? COVER_EXCUSES : COVER_MEETS;
     lines_feed(&r->lines, &at, text, TS_NONE);
     c->looking = COVER_BLIND;
   }
@@ -106,8 +105,10 @@ static bool wants(void *collection) {
   c->has_news = false;
   c->stamp++;
   runs_fire_all(&c->runs->reduced, k->reached);
-  if (c->runs->reduced.has_fault)
-    read_events(c);
+  if (c->runs->reduced.has_fault) {
+    read_events(c, false);
+    read_events(c, true);
+  }
   c->looking = COVER_MEETS;
   if (c->by_lines && !runs_fire_all(&c->runs->reduced, NULL))
     cover_meet_unfinished(c, runs_position(c->runs));
@@ -149,10 +150,10 @@ static bool take(void *collection, const struct search_trail *path) {
     cover_follow(c, &run);
     const struct ts_batch *next = cover_next(c);
     is_found = false;
-    for (uint32_t i = 0; next != NULL && i < 2 * next->n && !is_found; i++) {
-      const struct ts_edge *e = &next->edge[i % next->n];
-      is_found = (e->kind == TS_FINE) == (i < next->n) && try_event(c, e->event);
-    }
+    for (int fails = 0; next != NULL && fails < 2; fails++)
+      for (uint32_t i = 0; i < next->n && !is_found; i++)
+        is_found =
+            (next->edge[i].kind != TS_FINE) == fails && try_event(c, next->edge[i].event);
     if (is_found)
       runs_advance(&c->runs->plain);
     if (is_found || next == NULL)
