@@ -6,13 +6,14 @@
 struct restricted {
   struct forward forward;
   struct restriction to;
+  struct ts_shape shape;
 };
 
 static uint32_t restricted_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct restricted *r = forward_of(ts);
-  (void)which;
-  ts_copy(ts->shape, row, r->to.start, r->to.start_length);
-  return r->to.start_length;
+  const struct restricted_start *start = &r->to.starts.at[which];
+  ts_copy(ts->shape, row, start->state, start->length);
+  return start->length;
 }
 
 static int32_t restricted_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
@@ -21,6 +22,8 @@ static int32_t restricted_successors(const struct ts *ts, const uint8_t *state, 
   const struct restricted *r = forward_of(ts);
   const struct ts *inner = r->forward.inner;
   const uint32_t from = out->n;
+  if (r->to.is_last != NULL && r->to.is_last(r->to.context, state))
+    return TS_DONE;
   const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, out);
   for (uint32_t i = from; i < out->n && status != TS_STOPPED; i++) {
     struct ts_edge *edge = &out->edge[i];
@@ -40,7 +43,11 @@ const struct ts *restricted_open(const struct ts *inner, struct restriction to,
   forward_open(&r->forward, inner);
   r->to = to;
   r->forward.code.successors = restricted_successors;
-  if (to.start != NULL)
+  if (to.starts.n > 0) {
+    r->shape = *inner->shape;
+    r->shape.n_initial = to.starts.n;
+    r->forward.ts.shape = &r->shape;
     r->forward.code.initial = restricted_initial;
+  }
   return &r->forward.ts;
 }

@@ -10,10 +10,20 @@
 
 #include "base/arena.h"
 
+struct restricted_starts {
+  struct restricted_start {
+    const uint8_t *state;
+    uint32_t length;
+  } * at;
+  uint32_t n, capacity;
+};
+
 struct restriction {
-  const uint8_t *start; /* a row that replaces the initial state, or NULL */
-  uint32_t start_length;
-  bool stops_at_assertions; /* an event that fails one has no successor */
+  struct restricted_starts starts; /* if there are any, they replace the initial states */
+  bool stops_at_assertions;        /* an event that fails one has no successor */
+  /* True for a state that is to have no events; or NULL. Only visible steps may change that. */
+  bool (*is_last)(const void *context, const uint8_t *state);
+  const void *context;
 };
 
 /* The model must outlive the result, which is in the arena. */

@@ -193,6 +193,18 @@ def check_long_logs(t):
 
 
 @large
+def check_runs_that_never_meet(t):
+    """The paths for all values of x need 10 MB."""
+    model = one(r'select (x : 0 .. 29); do :: printf("a\n") :: printf("%d\n", x); assert(x != 7) od')
+    limits = ["--memory", t.room(8), "--max-states", "1000", "--compiler", "tcc", "--trail", "t.trail"]
+    for last, expected in [("21\n", YES), ("61\n", ("mismatch", 10001))]:
+        assert verdict(t, model, "a\n" * 10000 + last, *limits) == expected
+        assert t.run("trail", "m.pml", "t.trail", "-q").stdout.startswith("a\n" * 10000)
+    assert verdict(t, model, "a\n" * 3000 + "7\n", *limits) == YES
+    assert verdict(t, model, "a\n" * 3000 + "7\na\n", *limits) == ("violated", 3002)
+
+
+@large
 def check_the_page(t):
     browser.need(t)
     conform(t, LOCK, "<b> enter 1\n<b> enter 0\n", "--ignore", "<b>")

@@ -82,6 +82,9 @@ struct log_check {
     uint32_t n, capacity;
   } refused;
   struct event_list path; /* that a search has found, in the reduced model */
+  /* During log_search(): the current stretch, and that and the state in which `path` begins. */
+  struct stretch *stretch, *path_stretch;
+  uint32_t path_start;
   /* The run to show. Its `ts` is NULL if there is none. */
   struct event_list run;
   struct ts_edge fault; /* in which it ends, if that is the verdict */
@@ -105,8 +108,11 @@ struct line_reader log_reader(struct log_check *);
  * unfinished line at `at`, if the state has no events, or if the log ends there without a
  * newline. */
 bool log_is_done(struct log_check *, struct runs_view *, struct line_position *at);
-/* Chooses the view, order and size of a query, and searches with this reader. */
+
+/* stretches.c: chooses the view, order and size of a query, and searches with this reader. */
 enum runs_outcome log_search(struct log_check *, struct line_reader, struct runs_query);
+/* For the query's `take`: sets `path`, which is whole once log_search() has returned. */
+void log_keep_path(struct log_check *, const struct search_trail *);
 
 /* match.c: decides the verdict, and finds the run. */
 void match_log(struct log_check *);

@@ -1,21 +1,11 @@
-/* log.c - the lines of a log that count, and the search for runs that print them. See
- * conform.h.
- *
- * A best-first search that prefers states further into the log often finds such a run without
- * seeing the other states. If it grows large, the sweep-line takes over, which visits all
- * states that fit a beginning of the log, and keeps only those of the current line.
- */
+/* log.c - the lines of a log that count, and the reader that accepts them. See conform.h. */
 #include "cli/conform/conform.h"
 
 #include "base/clock.h"
 
 #include <string.h>
 
-enum {
-  BEST_FIRST_BYTES = 32 << 20,
-  NODE_BYTES = 64,    /* that a best-first search needs beside each state */
-  OLD_REFUSALS = 1000 /* of earlier lines are kept, since most recur */
-};
+enum { OLD_REFUSALS = 1000 }; /* of earlier lines are kept, since most recur */
 
 struct span log_span(const struct log_check *c, int32_t i) {
   const uint32_t begin = c->source->line[c->line[i].number - 1];
@@ -110,20 +100,4 @@ bool log_is_done(struct log_check *c, struct runs_view *v, struct line_position 
     return false;
   return at->count == c->n &&
          (!c->must_end || (stops && ts_is_valid_end(v->ts, v->state, v->length)));
-}
-
-enum runs_outcome log_search(struct log_check *c, struct line_reader reader,
-                             struct runs_query query) {
-  struct runs *r = c->runs;
-  query.view = &r->reduced;
-  query.order = RUNS_FURTHEST;
-  query.max_states = BEST_FIRST_BYTES / (ts_stride(r->model->shape) + NODE_BYTES);
-  lines_begin(&r->lines, reader);
-  const enum runs_outcome outcome = runs_search(r, &query);
-  if (outcome != RUNS_TOO_LARGE)
-    return outcome;
-  query.order = RUNS_SWEEP;
-  query.max_states = 0;
-  lines_begin(&r->lines, reader);
-  return runs_search(r, &query);
 }

@@ -24,9 +24,7 @@ static bool wants(void *matching) {
 }
 
 static bool take(void *matching, const struct search_trail *path) {
-  struct log_check *c = ((struct matching *)matching)->c;
-  c->path.n = 0;
-  runs_append(&c->path, path, c->arena);
+  log_keep_path(((struct matching *)matching)->c, path);
   return false;
 }
 

@@ -333,8 +333,7 @@ static bool take(void *explanation, const struct search_trail *path) {
   struct explanation *e = explanation;
   if (e->score > e->best) {
     e->best = NO_SCORE; /* in case memory runs out */
-    e->c->path.n = 0;
-    runs_append(&e->c->path, path, e->c->arena);
+    log_keep_path(e->c, path);
     e->best = e->score;
   }
   return !is_enough(e);

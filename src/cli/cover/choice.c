@@ -97,10 +97,13 @@ static bool find_end(struct cover *c, struct cover_run *run, uint32_t n_needed) 
   needed.events.n = n_needed;
   cover_follow(c, &needed);
   c->active = NULL;
-  uint8_t *start =
-      memcpy(arena_alloc(c->arena, r->plain.length), r->plain.state, r->plain.length);
-  struct runs_query query = {
-      &r->plain, {start, r->plain.length, true}, RUNS_BFS, NEAR_STATES, false, wants, take, &e};
+  struct restricted_start start = {
+      memcpy(arena_alloc(c->arena, r->plain.length), r->plain.state, r->plain.length),
+      r->plain.length};
+  struct runs_query query = {&r->plain, {{&start, .n = 1}, .stops_at_assertions = true},
+                             RUNS_BFS,  NEAR_STATES,
+                             false,     wants,
+                             take,      &e};
   if (run->end == COVER_UNFINISHED)
     run->events.n = n_needed;
   if (needed.last.kind != TS_FINE || runs_must_stop(r))

@@ -28,7 +28,7 @@ bool runs_must_stop(struct runs *r) {
 }
 
 const char *runs_why_jumped(struct runs *r) {
-  return guard_is_overdue() && runs_must_stop(r) ? r->limit : search_limit_text(SEARCH_MEMORY);
+  return is_time_up(r) && runs_must_stop(r) ? r->limit : search_limit_text(SEARCH_MEMORY);
 }
 
 /* ---- views ---- */

@@ -68,7 +68,7 @@ bool runs_grow(struct runs *);
 
 /* True, with `limit` set, after an interrupt or the time limit. */
 bool runs_must_stop(struct runs *);
-/* The limit that has caused a jump to the guard. Time does so only within a very long event. */
+/* The limit that has caused a jump to the guard.  */
 const char *runs_why_jumped(struct runs *);
 
 /* ---- searching (search.c) ---- */
@@ -101,8 +101,11 @@ enum runs_outcome {
 };
 
 enum runs_outcome runs_search(struct runs *, const struct runs_query *);
-/* The monitor's state in the view `reduced`. */
-struct line_position runs_position(const struct runs *);
+/* The monitor's state in a state of the reduced model, and in that of its view. */
+struct line_position runs_position_in(const struct runs *, const uint8_t *state);
+static inline struct line_position runs_position(const struct runs *r) {
+  return runs_position_in(r, r->reduced.state);
+}
 /* Turns a path of the reduced model into a run of the unreduced one. */
 struct event_list runs_translate(struct runs *, const struct search_trail *, struct arena *);
 

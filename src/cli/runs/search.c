@@ -29,9 +29,9 @@ static const struct ir_variable *monitor_state(const struct runs *r) {
   return &r->replay.searched->loaded->model->monitor->state;
 }
 
-struct line_position runs_position(const struct runs *r) {
+struct line_position runs_position_in(const struct runs *r, const uint8_t *state) {
   struct line_position at;
-  memcpy(&at, r->reduced.state + monitor_state(r)->offset, sizeof at);
+  memcpy(&at, state + monitor_state(r)->offset, sizeof at);
   return at;
 }
 
