@@ -80,6 +80,14 @@ def check_a_guard_that_is_a_model_error(t):
     assert [run["end"] for run in answer["runs"]] == ["end", "error"]
 
 
+@large
+def check_faults_among_many_paths(t):
+    model = "short i; bit x; active proctype P() { atomic { select (i : 0 .. 1000); %s } }"
+    answer = cover(t, model % "if :: i == 500 -> 1 / x :: else fi", status=3)
+    assert "1 / x" in [s["text"] for s in answer["undecided"]] and not answer["unreachable"]
+    assert cover(t, model % r'printf("a\n"); assert(i == 500)', "--lines", status=3)["undecided"] == ["a"]
+
+
 def check_the_same_seed(t):
     def files(seed, *options):
         t.run("cover", t.file("m.pml", r'active [6] proctype P() { printf("%d\n", _pid) }'), "-o", "o", "--lines",

@@ -40,7 +40,7 @@ static enum runs_outcome search(struct matching *m, bool stops_at_assertions) {
 
 /* The most lines that a run without faults prints, after a complete search for one. It may
  * print the last of them within an event that the monitor then rejects, so shorter logs are
- * tried. */
+ * tried. A limit can make the result too high. */
 static int32_t count_faultless(const struct matching *m) {
   const struct log_check *c = m->c;
   for (int32_t n = m->reached; n < c->furthest; n++) {

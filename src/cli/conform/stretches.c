@@ -109,6 +109,7 @@ static enum runs_outcome sweep(struct sweeping *s, struct stretch *stretch) {
   return runs_search(s->c->runs, &query);
 }
 
+/* A limit of the monitor cuts only some runs, and is reported again by the last stretch. */
 static enum runs_outcome sweep_all(struct sweeping *s) {
   struct log_check *c = s->c;
   enum runs_outcome outcome;
@@ -120,7 +121,8 @@ static enum runs_outcome sweep_all(struct sweeping *s) {
     outcome = sweep(s, stretch);
     s->next->before = stretch;
     s->next->first = s->end;
-  } while (outcome == RUNS_COMPLETE && s->next->starts.n > 0);
+  } while (outcome != RUNS_ANSWERED && c->runs->limit == c->runs->lines.limit &&
+           s->next->starts.n > 0);
   return is_outdated(s) && outcome == RUNS_ANSWERED ? sweep_all(s) : outcome;
 }
 

@@ -24,6 +24,7 @@ enum {
 struct collection {
   struct cover *c;
   struct ts_effort effort;
+  bool may_lack_guards;     /* that fail in an event which was not listed */
   uint8_t *reached, *known; /* by statement: after and before the events of a state */
 };
 
@@ -89,7 +90,7 @@ static void read_events(struct cover *c, bool fail) {
       continue;
     const char *text = runs_output(r, &r->reduced, e->event);
     cover_meet_steps(c, &r->reduced.inside);
-    if (!c->by_lines)
+    if (!c->by_lines || r->reduced.is_cut)
       continue;
     struct line_position at = runs_position(r);
     c->looking = fail ? COVER_EXCUSES : COVER_MEETS;
@@ -108,6 +109,7 @@ static bool wants(void *collection) {
   if (c->runs->reduced.has_fault) {
     read_events(c, false);
     read_events(c, true);
+    k->may_lack_guards |= c->runs->reduced.is_cut && !c->by_lines;
   }
   c->looking = COVER_MEETS;
   if (c->by_lines && !runs_fire_all(&c->runs->reduced, NULL))
@@ -215,7 +217,7 @@ static void search(struct collection *k) {
     outcome = is_open(c) ? runs_search(r, &query) : RUNS_ANSWERED;
   }
   c->active = NULL;
-  if (outcome == RUNS_COMPLETE)
+  if (outcome == RUNS_COMPLETE && !k->may_lack_guards)
     exclude(c, k->reached);
   else if (outcome != RUNS_ANSWERED)
     c->limit = r->limit;

@@ -104,8 +104,7 @@ static int cover(struct runs *r) {
   if (count(c, COVER_OPEN) == 0 && !c->by_lines)
     c->limit = NULL;
   else if (count(c, COVER_OPEN) > 0 && c->limit == NULL)
-    c->limit =
-        "the rest is reachable, but within atomic sequences that loop or have too many paths";
+    c->limit = "an atomic sequence loops, or has too many paths";
   if (!cover_save(c))
     return r->loaded.status;
   if (!options_to_stdout(r->o, OPTION_JSON))

@@ -61,6 +61,7 @@ const struct ts_batch *runs_list(struct runs *r, struct runs_view *v, uint32_t m
   struct ts_batch *all = &v->events.batch;
   struct ts_event cursor = {0, 0};
   all->n = 0;
+  v->is_cut = false;
   for (int32_t status = TS_MORE; status == TS_MORE;) {
     if (all->n + ROWS > all->capacity && !list_grow(&v->events))
       arena_fail(r->loaded.arena);
@@ -73,6 +74,7 @@ const struct ts_batch *runs_list(struct runs *r, struct runs_view *v, uint32_t m
         r->lacks_slots = true;
       else if (e->kind != TS_MODEL_ERROR || !shape->fault[e->fault].is_limit)
         all->edge[all->n++] = *e;
+    v->is_cut |= cursor.choice >= most;
     if (cursor.choice >= most)
       cursor = (struct ts_event){cursor.action + 1, 0};
   }
@@ -170,14 +172,16 @@ bool runs_grow(struct runs *r) {
     return false;
   close_replay(r);
   r->lacks_slots = false;
-  r->key.layout_size = native_more_slots(r->unreduced->loaded->model);
-  r->unreduced = variants_take(&r->variants,
-                               (struct variant_key){.layout_size = r->key.layout_size}, NULL);
-  if (r->unreduced == NULL) {
+  const uint32_t slots = native_more_slots(r->unreduced->loaded->model);
+  struct variant *larger =
+      variants_take(&r->variants, (struct variant_key){.layout_size = slots}, NULL);
+  if (larger == NULL) {
     loaded_fail(&r->loaded, r->variants.status, "%s", r->variants.why);
     arena_fail(r->loaded.arena);
   }
-  r->model = r->unreduced->loaded->ts;
+  r->key.layout_size = slots;
+  r->unreduced = larger;
+  r->model = larger->loaded->ts;
   return true;
 }
 

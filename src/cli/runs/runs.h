@@ -28,6 +28,7 @@ struct runs_view {
   uint8_t *state;
   uint32_t length;
   struct list events;   /* after runs_list() */
+  bool is_cut;          /* that list lacks some */
   struct inside inside; /* after runs_output() */
   bool has_fault;       /* after runs_fire_all(): some event has one */
   uint8_t *endless;     /* as in a batch */
