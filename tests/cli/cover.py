@@ -144,6 +144,9 @@ def check_lines_of_failing_steps(t):
       do :: x < 40 -> x++ :: atomic { printf("a\n"); assert(x == 40) } :: atomic { printf("b\n"); assert(0) } od }"""
     answer = cover(t, model, "--lines", "--steps", "1")
     assert answer["covered"] == ["a"] and answer["runs"][0]["text"] == "a\n"
+    joined = r"""byte x; active proctype P() {
+      atomic { x = 1; if :: printf("a\n") :: printf("b\n") fi; if :: assert(x == 0) :: x == 0 fi } }"""
+    assert cover(t, joined, "--lines")["covered"] == []
 
 
 if __name__ == "__main__":

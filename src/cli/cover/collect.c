@@ -24,6 +24,8 @@ enum {
 struct collection {
   struct cover *c;
   struct ts_effort effort;
+  bool
+      must_repeat; /* the search without joining paths, to tell which lines only faults print */
   bool may_lack_guards;     /* that fail in an event which was not listed */
   uint8_t *reached, *known; /* by statement: after and before the events of a state */
 };
@@ -106,6 +108,8 @@ static bool wants(void *collection) {
   c->has_news = false;
   c->stamp++;
   runs_fire_all(&c->runs->reduced, k->reached);
+  if (c->runs->reduced.has_fault && c->by_lines && (c->runs->key.reductions & REDUCE_JOIN))
+    return k->must_repeat = true;
   if (c->runs->reduced.has_fault) {
     read_events(c, false);
     read_events(c, true);
@@ -144,6 +148,8 @@ static bool try_event(struct cover *c, struct ts_event event) {
 static bool take(void *collection, const struct search_trail *path) {
   struct collection *k = collection;
   struct cover *c = k->c;
+  if (k->must_repeat)
+    return false;
   const struct event_list prefix = runs_translate(c->runs, path, c->arena);
   const struct search_trail trail = runs_trail(&prefix);
   for (bool is_found = true; is_found;) {
@@ -232,4 +238,10 @@ void cover_collect(struct cover *c) {
   run_randomly(k);
   if (is_open(c))
     search(k);
+  if (k->must_repeat) {
+    k->must_repeat = false;
+    memcpy(k->reached, k->known, n); /* the last state has not been read */
+    c->runs->key.reductions &= ~(uint32_t)REDUCE_JOIN;
+    search(k);
+  }
 }
