@@ -47,8 +47,9 @@ static bool next_edge(const struct ir_model *m, uint32_t first, uint32_t end,
                       struct place *at) {
   for (uint32_t i = at->process == NULL ? 0 : at->process->index; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
-    for (uint32_t k = p == at->process ? (uint32_t)(at->edge - p->edge) + 1 : 0; k < p->n_edges;
-         k++)
+    for (uint32_t k =
+             at->process != NULL && p == at->process ? (uint32_t)(at->edge - p->edge) + 1 : 0;
+         k < p->n_edges; k++)
       if (p->edge[k].token >= first && p->edge[k].token < end) {
         *at = (struct place){p, &p->edge[k]};
         return true;
