@@ -175,14 +175,14 @@ bool runs_grow(struct runs *r) {
   const uint32_t slots = native_more_slots(r->unreduced->loaded->model);
   struct variant *larger =
       variants_take(&r->variants, (struct variant_key){.layout_size = slots}, NULL);
-  if (larger == NULL) {
-    loaded_fail(&r->loaded, r->variants.status, "%s", r->variants.why);
-    arena_fail(r->loaded.arena);
+  if (larger != NULL) {
+    r->key.layout_size = slots;
+    r->unreduced = larger;
+    r->model = larger->loaded->ts;
+    return true;
   }
-  r->key.layout_size = slots;
-  r->unreduced = larger;
-  r->model = larger->loaded->ts;
-  return true;
+  loaded_fail(&r->loaded, r->variants.status, "%s", r->variants.why);
+  arena_fail(r->loaded.arena);
 }
 
 /* An initialiser may be a model error. There is then no run. */
