@@ -119,12 +119,14 @@ def check_errors_stay_with_their_properties(t):
 def check_a_checkpoint_keeps_the_riders(t):
     """With _last there is no partial order reduction, so the limit ends the search for all properties at once."""
     t.file("m.pml", MANY.replace("c < 15 ->", "c < 15 && _last < 3 ->"))
-    for threads in "1", "2":
+    for threads, sets_answer in ("1", "last"), ("2", "last"), ("2", "first"):
+        t.environment["CAIRN_SYMBOLIC"] = sets_answer
         for visits in "100", "400":
             words = ["m.pml", "--plan", "auto", *LARGE, "--threads", threads]
             t.run("check", *words, "--checkpoint", "c,0.000001", "--max-visits", visits, status=None)
             answer = t.check(*words, "--resume", "c", status=1)
-            assert verdicts(answer) == VERDICTS and answer["claims"][-1]["shared"], (threads, visits, verdicts(answer))
+            assert verdicts(answer) == VERDICTS, (threads, sets_answer, visits, verdicts(answer))
+            assert answer["claims"][-1]["shared"] == (sets_answer == "last"), (threads, sets_answer, visits)
             trails_replay(t, "m.pml", answer)
             (t.folder / "c").unlink()
 
