@@ -119,6 +119,14 @@ def check_limits(t):
     assert answer["runs"][0]["end"] == "unfinished" and answer["limit"]
 
 
+def check_a_limit_before_the_first_run(t):
+    cover(t, BRANCHES)
+    before = contents(t)
+    words = ["cover", "m.pml", "-o", "o", "--lines", "--only", "rare"]
+    assert "stay in the folder" in t.run(*words, "--max-states", "5", status=3).stderr
+    assert contents(t) == before
+
+
 @large
 def check_a_proof_by_the_plan(t):
     """It has 10 ** 9 states."""

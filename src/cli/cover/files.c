@@ -110,6 +110,11 @@ static bool save(const struct cover *c, uint32_t i, enum run_file file) {
 bool cover_save(struct cover *c) {
   struct loaded *l = &c->runs->loaded;
   char why[TARGET_MESSAGE_SIZE];
+  if (c->found.n == 0 && c->limit != NULL && is_saved(c, 0)) {
+    fputs("note: no run was found, so those of an earlier command stay in the folder\n",
+          l->o->messages);
+    return true;
+  }
   uint32_t n = 0;
   for (; n < c->found.n || is_saved(c, n); n++)
     for (enum run_file file = 0; file < RUN_FILES; file++) {
