@@ -9,9 +9,7 @@ static bool begins(const struct clean_text *t, const char *bytes, size_t n) {
   return t->length >= n && memcmp(t->at, bytes, n) == 0;
 }
 
-/* Detects the encoding by the byte order mark, or by the zero bytes of two ASCII characters.
- * NULL means UTF-8. */
-static const char *encoding_of(const struct clean_text *t) {
+const char *clean_encoding(const struct clean_text *t) {
   const unsigned char *b = (const unsigned char *)t->at;
   if (begins(t, "\xFF\xFE\0\0", 4))
     return "UTF-32LE";
@@ -26,6 +24,10 @@ static const char *encoding_of(const struct clean_text *t) {
   return NULL;
 }
 
+const char *clean_misencoded(struct arena *arena, const char *encoding) {
+  return arena_printf(arena, "it begins like %s, but is not: save it as UTF-8", encoding);
+}
+
 /* Converts the text to UTF-8, in which two bytes of UTF-16 become at most three. */
 static bool convert(struct arena *arena, struct clean_text *t, const char *encoding) {
   const size_t capacity = t->length / 2 * 3;
@@ -36,7 +38,7 @@ static bool convert(struct arena *arena, struct clean_text *t, const char *encod
     return false;
   const bool ok = iconv(converter, &in, &in_left, &out, &out_left) != (size_t)-1;
   iconv_close(converter);
-  *t = (struct clean_text){made, .length = capacity - out_left};
+  *t = (struct clean_text){made, capacity - out_left};
   return ok;
 }
 
@@ -74,17 +76,16 @@ static void normalise_lines(struct clean_text *t) {
          t->at[end] != '\r') /* keep the trailing blanks of that line */
     end++;
   t->length = end;
-  t->was_unfinished = end == n;
   if (end > 0)
     t->at[t->length++] = '\n';
 }
 
 const char *clean_text(struct arena *arena, struct clean_text *t, bool *changed) {
-  const char *encoding = encoding_of(t);
+  const char *encoding = clean_encoding(t);
   const size_t length = t->length;
   const bool had_newline = length == 0 || t->at[length - 1] == '\n';
   if (encoding != NULL && !convert(arena, t, encoding))
-    return arena_printf(arena, "it begins like %s, but is not: save it as UTF-8", encoding);
+    return clean_misencoded(arena, encoding);
   if (memchr(t->at, '\0', t->length) == NULL) {
     if (begins(t, "\xEF\xBB\xBF", 3))
       cut(t, t->at, 3);

@@ -7,7 +7,6 @@
 struct clean_text {
   char *at; /* has capacity for `length` + 2 bytes */
   size_t length;
-  bool was_unfinished; /* set if the last newline had to be added */
 };
 
 /* Converts the text to UTF-8 without a byte order mark, replaces CR LF by LF, and leaves one
@@ -15,6 +14,12 @@ struct clean_text {
  * and ends with a NUL. Binary data is left unchanged. Returns why the text cannot be read, or
  * NULL. */
 const char *clean_text(struct arena *, struct clean_text *, bool *changed);
+
+/* Detects the encoding by the byte order mark, or by the zero bytes of two ASCII characters.
+ * NULL means UTF-8. */
+const char *clean_encoding(const struct clean_text *);
+/* The message for a text that cannot be converted from that encoding. */
+const char *clean_misencoded(struct arena *, const char *encoding);
 
 /* If the bytes hold a character that is invisible or looks like an ASCII one, returns a
  * sentence that names the first and says what to write instead. Otherwise NULL. */

@@ -298,9 +298,9 @@ void diag_each(const struct diag *diag, void (*report)(void *context, const stru
       const uint32_t end = at->span.end < source->length ? at->span.end : source->length;
       item.span = (struct span){source, begin, end < begin ? begin : end};
       item.file = source->name;
-      item.line = source_line(source, begin);
+      item.line = source->n_omitted + source_line(source, begin);
       item.column = source_column(source, begin);
-      item.end_line = source_line(source, end < begin ? begin : end);
+      item.end_line = source->n_omitted + source_line(source, end < begin ? begin : end);
       item.end_column = source_column(source, end < begin ? begin : end);
     }
     report(context, &item);

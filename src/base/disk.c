@@ -15,6 +15,11 @@
 
 enum { DISCARD_BYTES = 1 << 18 }; /* are given back at once */
 
+const char *disk_default_folder(void) {
+  const char *folder = getenv("TMPDIR");
+  return folder != NULL && *folder != '\0' ? folder : "/var/tmp";
+}
+
 static bool fail(struct disk *d, int error) {
   d->error = d->error != 0 ? d->error : error;
   return false;

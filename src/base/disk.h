@@ -19,6 +19,9 @@ struct disk {
 
 enum { DISK_AT_LIMIT = -1, DISK_PAGE = 4096 };
 
+/* TMPDIR, or else /var/tmp, since /tmp is often in memory. */
+const char *disk_default_folder(void);
+
 /* Starts as {disk}. */
 struct disk_file {
   struct disk *disk;

@@ -6,16 +6,12 @@
 #include "base/source.h"
 
 #include "base/clean.h"
-#include "base/clock.h"
-#include "base/system/system.h"
+#include "base/input.h"
 #include "base/utf8.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 /* The first byte of the next line, or NULL. A line ends with LF, CR LF or, in old files, a
  * lone CR. */
@@ -51,82 +47,27 @@ struct source *source_make(struct arena *arena, const char *name, const char *te
   return source;
 }
 
-static const char too_large[] = "it is larger than 256 MiB";
-
-struct input {
-  int file;
-  uint64_t device, inode;
-  bool is_regular;
-  char *at;
-  size_t length, capacity; /* the buffer has two more bytes, for a newline and a NUL */
-};
-
-static const char *refusal_reason(const struct stat *status) {
-  if (S_ISDIR(status->st_mode))
-    return "it is a directory";
-  if (S_ISBLK(status->st_mode) || S_ISSOCK(status->st_mode))
-    return "it is not a text file";
-  if (S_ISREG(status->st_mode) && status->st_size > (off_t)SOURCE_MAX)
+/* Reads to the end of the file, or returns why not. The buffer doubles, because the size of a
+ * pipe or a growing file is not known in advance. */
+static const char *read_all(struct arena *arena, const struct input *in, struct clean_text *t) {
+  static const char too_large[] = "it is larger than 256 MiB";
+  if (in->is_regular && in->size > SOURCE_MAX)
     return too_large;
-  return NULL;
-}
-
-static const char interrupted[] = "reading it was interrupted";
-
-/* A terminal or a pipe may block indefinitely. Polling with a short timeout ensures that a stop
- * request is noticed even if it arrives just before the wait. False if a stop was requested. */
-static bool wait_for_input(int file) {
-  while (!clock_stop_requested())
-    if (system_await_input(file, 100))
-      return true;
-  return false;
-}
-
-/* Reads to the end of the file, or sets *why. The buffer doubles, because the size of a pipe or
- * a growing file is not known in advance. */
-static bool read_all(struct arena *arena, struct input *in, const char **why) {
-  for (;;) {
-    if (in->length == in->capacity && in->capacity <= SOURCE_MAX) {
-      char *larger = arena_alloc(arena, 2 * in->capacity + 2);
-      memcpy(larger, in->at, in->length);
-      in->at = larger;
-      in->capacity *= 2;
-    }
-    if (!wait_for_input(in->file)) {
-      *why = interrupted;
-      return false;
-    }
-    const ssize_t n = read(in->file, in->at + in->length, in->capacity - in->length);
-    if (n < 0 && (errno == EINTR || errno == EAGAIN))
-      continue;
-    if (n < 0)
-      *why = strerror(errno);
-    if (n <= 0)
-      break;
-    in->length += (size_t)n;
-    if (in->length > SOURCE_MAX)
-      break;
-  }
-  if (in->length > SOURCE_MAX)
-    *why = too_large;
-  return *why == NULL;
-}
-
-static bool read_input(struct arena *arena, struct input *in, const char **why) {
-  struct stat status;
-  if (fstat(in->file, &status) != 0)
-    *why = strerror(errno);
-  else
-    *why = refusal_reason(&status);
-  if (*why != NULL)
-    return false;
-  in->device = (uint64_t)status.st_dev;
-  in->inode = status.st_ino;
-  in->is_regular = S_ISREG(status.st_mode);
   /* One byte more than the file, so that its end is seen without growing. */
-  in->capacity = in->is_regular ? (size_t)status.st_size + 1 : (size_t)64 << 10;
-  in->at = arena_alloc(arena, in->capacity + 2);
-  return read_all(arena, in, why);
+  size_t capacity = in->is_regular ? (size_t)in->size + 1 : (size_t)64 << 10;
+  t->at = arena_alloc(arena, capacity + 2);
+  while (t->length <= SOURCE_MAX) {
+    if (t->length == capacity) {
+      capacity *= 2;
+      t->at = memcpy(arena_alloc(arena, capacity + 2), t->at, t->length);
+    }
+    size_t n;
+    const char *why = input_read(in, t->at + t->length, capacity - t->length, &n);
+    if (n == 0)
+      return why;
+    t->length += n;
+  }
+  return too_large;
 }
 
 static struct source *add_read(struct arena *arena, struct source *source) {
@@ -144,7 +85,6 @@ static struct source *make_clean(struct arena *arena, const char *name, struct c
     return NULL;
   struct source *source = source_make(arena, name, text.at, (uint32_t)text.length);
   source->was_cleaned = changed;
-  source->was_unfinished = text.was_unfinished;
   return source;
 }
 
@@ -159,8 +99,8 @@ struct source *source_read(struct arena *arena, const char *path, const char **w
 }
 
 static struct source *make_exact(struct arena *arena, const char *name, const char *text,
-                                 const struct input *in) {
-  struct source *source = source_make(arena, name, text, (uint32_t)in->length);
+                                 size_t length, const struct input *in) {
+  struct source *source = source_make(arena, name, text, (uint32_t)length);
   source->is_exact = true;
   source->device = in->device;
   source->inode = in->inode;
@@ -192,29 +132,23 @@ struct source *source_read_as(struct arena *arena, const char *path, bool exact,
     *copy = *known;
     return add_read(arena, copy);
   }
-  /* Without O_NONBLOCK, opening a pipe that has no writer would block. */
-  const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
-  struct input in = {.file = standard ? STDIN_FILENO : open(path, flags)};
-  if (in.file < 0) {
-    *why = arena_printf(arena, "%s", strerror(errno));
-    return NULL;
-  }
-  const bool good = read_input(arena, &in, why);
-  if (!standard)
-    close(in.file);
-  if (!good) {
+  struct input in;
+  struct clean_text t = {0};
+  *why = input_open(&in, path);
+  if (*why == NULL)
+    *why = read_all(arena, &in, &t);
+  input_close(&in);
+  if (*why != NULL) {
     *why = arena_printf(arena, "%s", *why);
     return NULL;
   }
-  in.at[in.length] = '\0';
   if (exact)
-    return add_read(arena, make_exact(arena, name, in.at, &in));
+    return add_read(arena, make_exact(arena, name, t.at, t.length, &in));
   const struct source *uncleaned =
       standard || !in.is_regular
-          ? make_exact(arena, name, arena_text(arena, in.at, in.length), &in)
+          ? make_exact(arena, name, arena_text(arena, t.at, t.length), t.length, &in)
           : NULL;
-  struct source *source =
-      make_clean(arena, name, (struct clean_text){in.at, .length = in.length}, why);
+  struct source *source = make_clean(arena, name, t, why);
   if (source == NULL)
     return NULL;
   source->uncleaned = uncleaned;

@@ -14,12 +14,12 @@ struct source {
   uint32_t length;
   const uint32_t *line; /* start of each line; line[0] is that of line 1 */
   uint32_t n_lines;
+  uint32_t n_omitted; /* lines of the file before an excerpt, which diag_each() adds */
   const struct source *earlier; /* the previous source read into the same arena */
   /* original bytes of a pipe or standard input, which cannot be reread */
   const struct source *uncleaned;
   uint64_t device, inode; /* of the file it was read from */
   bool was_cleaned;       /* cleaning changed its bytes */
-  bool was_unfinished;    /* cleaning added the last newline */
   bool is_exact; /* it is read without cleaning, and so are the files that it includes */
 };
 

@@ -2,6 +2,7 @@
  *
  * The linker puts these functions in place of the real ones. CAIRN_FAULT names the fault.
  */
+#include "cli/runs/runs.h"
 #include "driver/checkpoint/checkpoint.h"
 #include "driver/load/variants.h"
 #include "driver/vacuity/conditions.h"
@@ -125,6 +126,12 @@ WRAP(bool, search_result_serialize, struct search_result *r, const struct ts_sha
   const bool fine = __real_search_result_serialize(r, shape, sink);
   r->error.trail.n_events -= has_fault("restored") && r->error.trail.n_events > 0;
   return fine;
+}
+
+/* The reduced search of `cairn cover` sees no statement. */
+WRAP(bool, runs_fire_all, struct runs_view *v, uint8_t *reached) {
+  const bool is_blind = has_fault("statements") && v->ts->shape->control != NULL;
+  return __real_runs_fire_all(v, is_blind ? NULL : reached);
 }
 
 /* ---- wrong steppers ---- */

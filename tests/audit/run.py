@@ -315,6 +315,10 @@ def check_conform_and_cover(t):
     t.file("m.pml", "active proctype P() { byte x; x = 5; do :: x == 5 od }")
     assert " 1 proved unreachable" in t.run(*words, "--no-audit").stdout
     assert " 0 proved unreachable" in t.run(*words).stdout
+    t.environment["CAIRN_FAULT"] = "statements"
+    assert " 1 proved unreachable" in t.run(*words, "--no-audit").stdout
+    done = t.run(*words)
+    assert " 0 proved unreachable" in done.stdout and "has missed the statement 'x = 5'" in done.stderr, done
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 """`cairn conform`: its verdicts, how it reads logs, what it says of a mismatch, and its limits."""
 
 import json
+import re
 import sys
 
 import browser
@@ -174,6 +175,27 @@ def check_limits(t):
     assert verdict(t, model.replace(", n)", ", 3)"), "3\n2\n") == ("mismatch", 2)
 
 
+def check_the_interpreter_alone(t):
+    words = ["conform", t.file("m.pml", LOCK), t.file("a.log", "second"), "--json", "-", "--compiler"]
+    for compiler in "none", "tcc":
+        assert json.loads(t.run(*words, compiler, status=1).stdout)["interpreter_only"] == (compiler == "none")
+
+
+@large
+def check_a_limit_while_an_error_is_located(t):
+    """Line 1 is the first that needs an error. The time limits end each of the searches in turn."""
+    model = "short n; " + one(r'do :: n < 5000 -> n++ :: break od; atomic { printf("a\nb\nc\n"); assert(0) }')
+    seen = set()
+    for i in range(100):
+        done = t.run("conform", t.file("m.pml", model), t.file("a.log", "a\nb\nc\n"), "--no-audit", "--no-reduce",
+                     "--time", f"{0.002 * 1.2 ** i:.6f}", status=None)
+        if done.returncode == 1:
+            seen.add((done.stdout.split(":")[2], "earlier lines undecided" in done.stdout))
+        if ("1", False) in seen:
+            break
+    assert seen == {("3", True), ("1", False)}, seen
+
+
 def check_progress_within_a_line(t):
     model = 'int n, m; active proctype P() { do :: n++ :: m++ :: n + m > 0 -> printf(".") od }'
     assert verdict(t, model, "." * 100, "--max-states", "5000") == YES
@@ -202,6 +224,43 @@ def check_runs_that_never_meet(t):
         assert t.run("trail", "m.pml", "t.trail", "-q").stdout.startswith("a\n" * 10000)
     assert verdict(t, model, "a\n" * 3000 + "7\n", *limits) == YES
     assert verdict(t, model, "a\n" * 3000 + "7\na\n", *limits) == ("violated", 3002)
+
+
+@large
+def check_a_log_larger_than_memory(t):
+    model = r'int n; active proctype P() { do :: d_step { n++; printf("%d\n", n) } od }'
+    log = "".join(f"{i}{' ' * 50}\n" for i in range(1, 400001)).replace("\n20000 ", "\n7 ")
+    result = conform(t, model, log, "--memory", t.room(16), "--compiler", "tcc", "--max-states", "1000")
+    assert (result["verdict"], result["line"], result["lines"]) == ("mismatch", 20000, 400000), result
+    remarks = re.findall(r"a.log:(\d+): (\d+)", (t.folder / result["trail"]).read_text())
+    assert remarks == [("20000", "7")] + [(str(i), str(i)) for i in range(1, 20000)]
+    t.environment["TMPDIR"] = "none"
+    t.error("conform", "m.pml", "a.log", "--compiler", "none", status=3, says="set TMPDIR")
+    assert verdict(t, model, "1\n2\n", "--compiler", "none") == YES
+
+
+@large
+def check_blocks_of_a_log(t):
+    """The padding moves the end of the first 64 KiB through every byte of a line."""
+    t.file("m.pml", one('do :: printf("\U0001F600\\n") od'))
+    names = [t.file(f"{encoding}-{i}.log", (" " * i + "\U0001F600\r\n" * 17000 + "b").encode(encoding))
+             for encoding in ("utf-8", "utf-16", "utf-32") for i in range(6)]
+    logs = json.loads(t.run("conform", "m.pml", *names, "--json", "-", status=1).stdout)["logs"]
+    assert [(log["line"], log["text"]) for log in logs] == [(17001, "b")] * len(names)
+    t.error("conform", "m.pml", t.file("a.log", "abc".encode("utf-16")[:-1]), says="begins like UTF-16")
+    t.error("conform", "m.pml", t.file("a.log", "a\n" + "b" * (2 ** 24 + 1)), says="line 2 is longer than 16 MiB")
+
+
+@large
+def check_unfinished_lines_are_forgotten(t):
+    """Each step ends a line and begins the next, in three ways. All of these need 25 MB."""
+    model = r"""int n; byte x; active proctype P() {
+      do :: atomic { n++; select (x : 0 .. 2); printf("\n%d %d_", n, x); x = 0 } od }""".replace("_", " " * 800)
+    limits = ["--memory", t.room(12), "--max-states", "1000", "--compiler", "tcc", "--only", "."]
+    log = "".join(f"{i} {i % 7 % 3}\n" for i in range(1, 10001))
+    assert verdict(t, model, log, *limits) == YES
+    result = conform(t, model, log + "10001 3\n", *limits)
+    assert (result["verdict"], result["line"]) == ("mismatch", 10001) and result["trail"], result
 
 
 @large

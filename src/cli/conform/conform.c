@@ -32,17 +32,20 @@ static void write_trail(struct log_check *c) {
                          result->verdict == CONFORM_MISMATCH ? " but cannot end" : "");
   struct trailfile file = runs_trailfile(r, &c->run, &c->fault, purpose);
   for (uint32_t i = 0; i < c->remarks.n; i++)
-    c->remarks.at[i].text =
-        arena_printf(c->arena, "%s:%u: %s", source_base_name(log), c->line[i].number,
-                     log_printable(c, (int32_t)i, c->arena));
+    c->remarks.at[i].text = arena_printf(c->arena, "%s:%u: %s", source_base_name(log),
+                                         spool_get(c->spool, (int32_t)i).number,
+                                         log_printable(c, (int32_t)i, c->arena));
   file.remarks = c->remarks;
   result->trail = outputs_offer_trail(&r->loaded, &file, c->run.ts, &r->rerun);
 }
 
 static void print_diagnostic(const struct log_check *c) {
-  const int32_t i = (int32_t)c->result->n_explained;
+  const struct conformance *r = c->result;
+  struct source *line = source_make(c->arena, r->log, r->text, (uint32_t)strlen(r->text));
+  const struct span span = {line, 0, line->length};
   struct diag *diag = diag_open(c->arena);
-  diag_error(diag, log_span(c, i < c->n ? i : i - 1), "%s", c->result->message);
+  line->n_omitted = r->line - 1;
+  diag_error(diag, span, "%s", r->message);
   loaded_print_diag(&c->runs->loaded, diag);
 }
 

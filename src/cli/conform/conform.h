@@ -6,6 +6,7 @@
 #ifndef CAIRN_CLI_CONFORM_CONFORM_H
 #define CAIRN_CLI_CONFORM_CONFORM_H
 
+#include "cli/conform/spool.h"
 #include "cli/runs/runs.h"
 
 #include "ts/describe/explain.h"
@@ -59,12 +60,8 @@ struct conformance {
 struct log_check {
   struct runs *runs;
   struct arena *arena; /* closed after this log */
-  const struct source *source;
-  struct log_line {
-    uint32_t number, offset; /* in the file, and of its text in `texts` */
-  } * line;                  /* those that count */
-  char *texts;
-  int32_t n;
+  struct spool *spool;
+  int32_t n; /* lines that count */
   size_t longest;
   bool must_end;      /* --complete */
   bool lacks_newline; /* after the last of those lines */
@@ -92,15 +89,14 @@ struct log_check {
   struct conformance *result;
 };
 
-/* What counts of line i, or NULL after the last. */
+/* What counts of line i, as from spool_get(); NULL after the last. */
 static inline const char *log_text(const struct log_check *c, int32_t i) {
-  return i < c->n ? c->texts + c->line[i].offset : NULL;
+  return i < c->n ? spool_get(c->spool, i).text : NULL;
 }
 
 /* log.c: reads the lines that count. False after a message. */
 bool log_read(struct log_check *, const char *path);
 /* Line i as it is in the file. */
-struct span log_span(const struct log_check *, int32_t i);
 const char *log_printable(const struct log_check *, int32_t i, struct arena *);
 /* A reader that accepts the log's lines, and updates `furthest` and `refused`. */
 struct line_reader log_reader(struct log_check *);

@@ -2,52 +2,51 @@
 #include "cli/conform/conform.h"
 
 #include "base/clock.h"
+#include "base/guard.h"
+#include "base/input.h"
 
 #include <string.h>
 
-enum { OLD_REFUSALS = 1000 }; /* of earlier lines are kept, since most recur */
-
-struct span log_span(const struct log_check *c, int32_t i) {
-  const uint32_t begin = c->source->line[c->line[i].number - 1];
-  return (struct span){c->source, begin,
-                       begin + (uint32_t)strcspn(c->source->text + begin, "\r\n")};
-}
+enum {
+  OLD_REFUSALS = 1000, /* of earlier lines are kept, since most recur */
+  POLLED_LINES = 1024  /* are read between two looks at the clock */
+};
 
 const char *log_printable(const struct log_check *c, int32_t i, struct arena *arena) {
-  const struct span span = log_span(c, i);
-  return lines_printable(arena, c->source->text + span.begin, span.end - span.begin);
+  const char *line = spool_get(c->spool, i).original;
+  return lines_printable(arena, line, strlen(line));
 }
 
-static void select_lines(struct log_check *c) {
-  const struct source *s = c->source;
-  c->line = ARENA_ARRAY(c->arena, s->n_lines, struct log_line);
-  char *end = c->texts = arena_alloc(c->arena, s->length + (size_t)1);
-  for (uint32_t i = 0; i < s->n_lines; i++) {
-    const char *line = s->text + s->line[i];
-    const size_t length = strcspn(line, "\r\n");
-    const char *text = lines_select(&c->runs->lines, line, length);
-    if (text == NULL) {
-      c->result->n_skipped += strspn(line, " \t") < length;
-      continue;
-    }
-    c->line[c->n++] = (struct log_line){i + 1, (uint32_t)(end - c->texts)};
-    end = stpcpy(end, text) + 1;
-    c->lacks_newline = s->was_unfinished && s->line[i] + length + 1 == s->length;
-    c->longest = length > c->longest ? length : c->longest;
+static bool select_line(void *check, const struct input_line *line) {
+  struct log_check *c = check;
+  if (strlen(line->text) < line->length)
+    return loaded_fail(&c->runs->loaded, 2,
+                       "%s:%u has a null byte, but a log must be plain text", c->result->log,
+                       line->number);
+  if (line->number % POLLED_LINES == 0 && guard_must_stop())
+    arena_fail(c->arena);
+  const char *text = lines_select(&c->runs->lines, line->text, line->length);
+  if (text == NULL) {
+    c->result->n_skipped += strspn(line->text, " \t") < line->length;
+    return true;
   }
-  c->result->n_lines = (uint32_t)c->n;
+  spool_add(c->spool, (struct log_line){line->number, text, line->text});
+  c->result->n_lines = (uint32_t)++c->n;
+  c->lacks_newline = !line->has_newline;
+  c->longest = line->length > c->longest ? line->length : c->longest;
+  return true;
 }
 
 bool log_read(struct log_check *c, const char *path) {
   struct loaded *l = &c->runs->loaded;
-  const char *name = c->result->log, *why = NULL;
-  const struct source *s = c->source = source_read(c->arena, path, &why);
-  if (s == NULL)
-    return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", name, why);
-  if (strlen(s->text) < s->length)
-    return loaded_fail(l, 2, "%s:%u has a null byte, but a log must be plain text", name,
-                       source_line(s, (uint32_t)strlen(s->text)));
-  select_lines(c);
+  const char *name = c->result->log;
+  c->spool = spool_open(l, c->arena, name);
+  const char *why = input_each_line(c->arena, path, select_line, c);
+  if (why != NULL)
+    loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", name, why);
+  if (l->status != 0)
+    return false;
+  spool_finish(c->spool);
   return c->n > 0 ||
          loaded_fail(l, 2, "%s: %s, so there is nothing to check", name,
                      c->result->n_skipped == 0 ? "the log is empty"

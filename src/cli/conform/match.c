@@ -12,7 +12,8 @@
 
 struct matching {
   struct log_check *c;
-  int32_t reached; /* the highest count in a stored state */
+  int32_t reached;  /* the highest count in a stored state */
+  bool may_be_late; /* a limit may have made count_faultless() too high */
 };
 
 static bool wants(void *matching) {
@@ -40,14 +41,15 @@ static enum runs_outcome search(struct matching *m, bool stops_at_assertions) {
 
 /* The most lines that a run without faults prints, after a complete search for one. It may
  * print the last of them within an event that the monitor then rejects, so shorter logs are
- * tried. A limit can make the result too high. */
-static int32_t count_faultless(const struct matching *m) {
+ * tried. */
+static int32_t count_faultless(struct matching *m) {
   const struct log_check *c = m->c;
   for (int32_t n = m->reached; n < c->furthest; n++) {
-    struct log_check shorter = {
-        c->runs, c->arena, c->source, c->line, c->texts, n + 1, .longest = c->longest};
-    if (search(&(struct matching){.c = &shorter}, true) == RUNS_COMPLETE)
+    struct log_check shorter = {c->runs, c->arena, c->spool, n + 1, .longest = c->longest};
+    const enum runs_outcome outcome = search(&(struct matching){.c = &shorter}, true);
+    if (outcome == RUNS_COMPLETE)
       return n;
+    m->may_be_late = outcome != RUNS_ANSWERED;
   }
   return c->furthest - (c->furthest == c->n && !c->must_end);
 }
@@ -79,6 +81,7 @@ static uint32_t follow(struct log_check *c, struct line_position *at, int32_t bo
     if (!lines_feed(&r->lines, at, text, TS_NONE))
       runs_fail_replay(r);
     remark(c, at->count, i + 1);
+    lines_keep_only(&r->lines, at);
     runs_advance(&r->plain);
   }
   return failed;
@@ -132,7 +135,7 @@ static void conclude(struct log_check *c, enum conform_verdict verdict, int32_t 
   result->n_explained = (uint32_t)explained;
   if (verdict != CONFORM_YES) {
     result->text = log_printable(c, i, arena);
-    result->line = c->line[i].number;
+    result->line = spool_get(c->spool, i).number;
   }
   result->verdict = verdict;
   if (verdict != CONFORM_VIOLATED)
@@ -140,7 +143,9 @@ static void conclude(struct log_check *c, enum conform_verdict verdict, int32_t 
 }
 
 /* Cuts the run after the fault that keeps it from printing more. */
-static void conclude_violated(struct log_check *c, int32_t explained) {
+static void conclude_violated(struct matching *m) {
+  struct log_check *c = m->c;
+  const int32_t explained = count_faultless(m);
   struct line_position at;
   c->run.n = follow(c, &at, explained);
   if (c->run.n == 0)
@@ -148,9 +153,10 @@ static void conclude_violated(struct log_check *c, int32_t explained) {
   c->remarks.n = remarks_from(&c->remarks, c->run.n + 1);
   conclude(c, CONFORM_VIOLATED, explained,
            arena_printf(c->arena,
-                        "every run that prints the log up to here%s has an error, such as %s",
+                        "every run that prints the log up to here%s has an error, such as %s%s",
                         explained == c->n ? " and ends" : "",
-                        runs_fault_text(c->runs, c->run.ts, &c->fault)));
+                        runs_fault_text(c->runs, c->run.ts, &c->fault),
+                        m->may_be_late ? "; a limit left earlier lines undecided" : ""));
 }
 
 /* After a complete search without a run. The verdict comes first, so that it stands if memory
@@ -189,6 +195,6 @@ void match_log(struct log_check *c) {
              arena_printf(c->arena, "%s, and no run%s was found that gets past this line",
                           c->runs->limit, has_fault ? " without an error" : ""));
   } else if (has_fault) {
-    conclude_violated(c, count_faultless(&m));
+    conclude_violated(&m);
   }
 }

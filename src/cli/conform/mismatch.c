@@ -341,10 +341,11 @@ static bool take(void *explanation, const struct search_trail *path) {
 
 bool mismatch_explain(struct log_check *c) {
   struct runs *r = c->runs;
+  const char *expected = log_text(c, c->furthest);
   struct explanation e = {
       c,
       log_reader(c),
-      log_text(c, c->furthest),
+      expected == NULL ? NULL : arena_text(c->arena, expected, strlen(expected)),
       .seeks_obstacles = c->furthest == c->n || r->has_met_fault,
       .fits = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
       .is_tried = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),

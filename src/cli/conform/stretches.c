@@ -4,9 +4,10 @@
  * the other states. If it grows large, the sweep-line takes over, which visits all states that
  * fit a beginning of the log, and keeps only those of the current line, with the paths to them.
  *
- * These paths usually share all but their ends. If they grow large, the sweep stops at the next
- * line, and another *stretch* starts from the states there. The one path that is needed is then
- * rebuilt by repeating the stretches, from the last to the first.
+ * These paths usually share all but their ends. If they grow large, or the monitor's unfinished
+ * lines do, the sweep stops at the next line, and another *stretch* starts from the states
+ * there. The one path that is needed is then rebuilt by repeating the stretches, from the last
+ * to the first.
  */
 #include "cli/conform/conform.h"
 
@@ -22,6 +23,7 @@ enum {
 struct stretch {
   struct stretch *before;
   struct restricted_starts starts; /* none in the first */
+  struct line_set partial;         /* the unfinished lines of those */
   int32_t first;                   /* its lowest count */
   uint64_t n_states;               /* after which its end was fixed; 0: not yet */
 };
@@ -45,7 +47,7 @@ void log_keep_path(struct log_check *c, const struct search_trail *path) {
 
 static bool is_large(const struct sweeping *s) {
   const struct budget *budget = arena_budget(s->c->arena);
-  const uint64_t used = budget_used(budget, BUDGET_OPEN);
+  const uint64_t used = budget_used(budget, BUDGET_OPEN) + s->c->runs->lines.partial.bytes;
   return s->highest - s->now->first >= MIN_LINES &&
          (used > SEARCH_BYTES || used > budget_limit(budget) / BUDGET_PART);
 }
@@ -60,6 +62,16 @@ static bool is_outdated(const struct sweeping *s) {
   return s->key.reductions != s->c->runs->key.reductions;
 }
 
+/* Gives the unfinished line in the view's state its number in the next stretch. */
+static void renumber(const struct sweeping *s) {
+  struct runs *r = s->c->runs;
+  struct line_position at = runs_position(r);
+  line_set_add(&s->next->partial, s->c->arena, "");
+  at.partial =
+      (int32_t)line_set_add(&s->next->partial, s->c->arena, r->lines.partial.at[at.partial]);
+  runs_set_position(r, r->reduced.state, at);
+}
+
 static bool wants(void *sweeping) {
   struct sweeping *s = sweeping;
   const struct runs_view *v = &s->c->runs->reduced;
@@ -70,8 +82,11 @@ static bool wants(void *sweeping) {
     s->now->n_states = s->n_states;
   if (s->n_states == s->now->n_states)
     s->end = s->highest + 1;
+  if (count >= s->end)
+    renumber(s);
   if (s->target != NULL)
-    return v->length == s->target->length && memcmp(v->state, s->target->state, v->length) == 0;
+    return count >= s->end && v->length == s->target->length &&
+           memcmp(v->state, s->target->state, v->length) == 0;
   if (is_outdated(s) || count < s->end)
     return is_outdated(s) || s->query->wants(s->query->context);
   const uint8_t *copy = memcpy(arena_alloc(s->c->arena, v->length), v->state, v->length);
@@ -101,11 +116,12 @@ static enum runs_outcome sweep(struct sweeping *s, struct stretch *stretch) {
       s->query->is_proof && s->target == NULL,
       wants,
       take,
-      s};
+      .context = s};
   s->c->stretch = s->now = stretch;
   s->n_states = 0;
   s->highest = stretch->first;
   s->end = INT32_MAX;
+  lines_restore(&s->c->runs->lines, &stretch->partial);
   return runs_search(s->c->runs, &query);
 }
 
@@ -140,8 +156,8 @@ enum runs_outcome log_search(struct log_check *c, struct line_reader reader,
     return outcome;
   lines_begin(&r->lines, reader);
   outcome = sweep_all(&s);
-  for (const struct stretch *t = c->path_stretch; t != NULL && t->before != NULL;
-       t = t->before) {
+  for (struct stretch *t = c->path_stretch; t != NULL && t->before != NULL; t = t->before) {
+    s.next = t;
     s.target = &t->starts.at[c->path_start];
     /* Only a limit can make it differ. */
     if (sweep(&s, t->before) != RUNS_ANSWERED)

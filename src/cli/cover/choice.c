@@ -7,13 +7,13 @@
 /* States of the searches for an end: the nearest one, and then any. */
 enum { NEAR_STATES = 20000, FAR_STATES = 100000 };
 
-/* The wanted goals of a run that this many chosen runs meet. Sets the events up to the last. */
-static uint32_t count_goals(const struct cover *c, const struct cover_run *run, uint32_t chosen,
+/* The wanted goals of a run that no chosen run meets. Sets the events up to the last. */
+static uint32_t count_goals(const struct cover *c, const struct cover_run *run,
                             uint32_t *n_events) {
   uint32_t n = *n_events = 0;
   for (uint32_t i = 0; i < run->hits.n; i++) {
     const struct cover_hit *hit = &run->hits.at[i];
-    if (cover_is_wanted(c, hit->goal) && c->goals.at[hit->goal].chosen == chosen) {
+    if (cover_is_wanted(c, hit->goal) && c->goals.at[hit->goal].chosen == 0) {
       n++;
       *n_events = hit->n_events;
     }
@@ -34,7 +34,7 @@ static void choose_greedily(struct cover *c) {
     for (uint32_t i = n; i < c->found.n; i++) {
       const struct cover_run run = c->found.at[i];
       uint32_t length;
-      const uint64_t gain = count_goals(c, &run, 0, &length);
+      const uint64_t gain = count_goals(c, &run, &length);
       const uint64_t is_fine = run.end != COVER_ERROR || length < run.events.n;
       const uint64_t rank = gain == 0 ? 0 : is_fine << 63 | gain << 32 | ~length;
       if (rank > best) {
@@ -103,7 +103,7 @@ static bool find_end(struct cover *c, struct cover_run *run, uint32_t n_needed) 
   struct runs_query query = {&r->plain, {{&start, .n = 1}, .stops_at_assertions = true},
                              RUNS_BFS,  NEAR_STATES,
                              false,     wants,
-                             take,      &e};
+                             take,      .context = &e};
   if (run->end == COVER_UNFINISHED)
     run->events.n = n_needed;
   if (needed.last.kind != TS_FINE || runs_must_stop(r))
@@ -124,7 +124,7 @@ void cover_choose(struct cover *c) {
   for (uint32_t i = c->found.n, n_needed; i-- > 0;) {
     struct cover_run *run = &c->found.at[i];
     tally(c, run, -1);
-    if (count_goals(c, run, 0, &n_needed) == 0) {
+    if (count_goals(c, run, &n_needed) == 0) {
       memmove(run, run + 1, (--c->found.n - i) * sizeof *run);
       continue;
     }

@@ -24,8 +24,7 @@ enum {
 struct collection {
   struct cover *c;
   struct ts_effort effort;
-  bool
-      must_repeat; /* the search without joining paths, to tell which lines only faults print */
+  bool must_repeat;         /* without joining paths, to tell which lines only faults print */
   bool may_lack_guards;     /* that fail in an event which was not listed */
   uint8_t *reached, *known; /* by statement: after and before the events of a state */
 };
@@ -208,7 +207,8 @@ static void search(struct collection *k) {
   struct cover *c = k->c;
   struct runs *r = c->runs;
   struct runs_query query = {
-      &r->reduced, {.stops_at_assertions = true}, RUNS_BFS, SMALL_STATES, true, wants, take, k};
+      &r->reduced, {.stops_at_assertions = true}, RUNS_BFS, SMALL_STATES, true, wants, take, k,
+      k->reached};
   enum runs_outcome outcome = runs_search(r, &query);
   c->active = NULL;
   if (outcome == RUNS_TOO_LARGE) {

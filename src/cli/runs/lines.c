@@ -8,6 +8,8 @@
 enum {
   CACHE_ENTRIES = 4096,
   CACHED_ARGUMENTS = 8,
+  KEPT_BYTES = 1 << 20, /* of unfinished lines, while one run is followed */
+  ENTRY_BYTES = 64,     /* that a set needs beside each text */
   /* An unfinished line may exceed the longest expected one by this many bytes. A model that
    * prints forever without a newline thus has finitely many states. */
   SPARE_BYTES = 4096
@@ -38,6 +40,7 @@ uint32_t line_set_add(struct line_set *set, struct arena *arena, const char *tex
   const char *copy = arena_text(arena, text, strlen(text));
   *ARENA_PUSH(arena, set) = copy;
   hash_table_add(arena, &set->table, XXH3_64bits(text, strlen(text)), set->n - 1);
+  set->bytes += strlen(text) + ENTRY_BYTES;
   return set->n - 1;
 }
 
@@ -136,7 +139,7 @@ bool lines_feed(struct lines *l, struct line_position *at, const char *text,
       l->limit = "the model prints over 4,096 bytes without a newline";
       return false;
     }
-    at->partial = is_whole ? 0 : (int32_t)line_set_add(&l->partial, l->arena, line);
+    at->partial = is_whole ? 0 : (int32_t)line_set_add(&l->partial, l->partial_arena, line);
     text += n + is_whole;
   }
   return true;
@@ -180,7 +183,33 @@ static int32_t read_print(void *lines, int32_t state[2], uint32_t statement,
 void lines_begin(struct lines *l, struct line_reader reader) {
   l->reader = reader;
   l->limit = NULL;
+  lines_restore(l, &(struct line_set){0});
+}
+
+void lines_restore(struct lines *l, const struct line_set *kept) {
+  struct arena *fresh = arena_open_nested(l->arena);
+  struct line_set copy = {0};
+  line_set_add(&copy, fresh, "");
+  for (uint32_t i = 1; i < kept->n; i++)
+    line_set_add(&copy, fresh, kept->at[i]);
+  if (l->partial_arena != NULL)
+    arena_close(l->partial_arena);
+  l->partial_arena = fresh;
+  l->partial = copy;
   memset(l->cache, 0, CACHE_ENTRIES * sizeof *l->cache);
+}
+
+void lines_keep_only(struct lines *l, struct line_position *at) {
+  if (l->partial.bytes <= KEPT_BYTES)
+    return;
+  const char *kept[] = {"", l->partial.at[at->partial]};
+  jmp_buf on_exhausted;
+  jmp_buf *const outer = arena_guard_fallback(l->arena, &on_exhausted);
+  if (setjmp(on_exhausted) == 0) {
+    lines_restore(l, &(struct line_set){kept, .n = 2});
+    at->partial = at->partial != 0;
+  }
+  arena_guard_fallback(l->arena, outer);
 }
 
 /* ---- opening ---- */
@@ -226,7 +255,6 @@ bool lines_open(struct lines *l, struct loaded *loaded) {
   text_init(&l->selected, loaded->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_lines, l);
   l->cache = ARENA_ARRAY(l->arena, CACHE_ENTRIES, struct line_answer);
-  line_set_add(&l->partial, l->arena, "");
   if (!inside_open(&l->inside, loaded->ts, loaded->budget))
     arena_fail(l->arena);
   return compile(loaded, OPTION_ONLY_LINES, &l->only.at, &l->only.n) &&

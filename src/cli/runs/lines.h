@@ -14,6 +14,7 @@ struct line_set { /* distinct texts, numbered from 0 */
   const char **at;
   uint32_t n, capacity;
   struct hash_table table;
+  uint64_t bytes; /* of memory, roughly */
 };
 
 /* The number of a text. If it is new, the first returns TS_NONE, and the second copies it. */
@@ -44,7 +45,7 @@ struct lines {
   const char *limit; /* why a run was rejected without the reader, or NULL */
   /* Private: */
   struct line_reader reader;
-  struct arena *arena;
+  struct arena *arena, *partial_arena;
   struct {
     regex_t *at;
     uint32_t n;
@@ -56,8 +57,13 @@ struct lines {
 
 /* Compiles --only and --ignore. False after a message. It is closed with the model's arena. */
 bool lines_open(struct lines *, struct loaded *);
-/* Sets the reader, and empties the cache. */
+/* Sets the reader. All positions become invalid. */
 void lines_begin(struct lines *, struct line_reader);
+/* Replaces `partial` by a copy of this set, whose first text, if any, is empty. */
+void lines_restore(struct lines *, const struct line_set *);
+/* While one run is followed: forgets all other positions, if they take much memory. It never
+ * jumps to the guard. */
+void lines_keep_only(struct lines *, struct line_position *);
 
 /* What counts of a line, valid until the next call; NULL if nothing does. */
 const char *lines_select(struct lines *, const char *text, size_t length);

@@ -45,16 +45,17 @@ struct runs {
   const char *limit;        /* why the latest search was cut short, or NULL */
   bool lacks_slots;         /* an event needed more process slots */
   bool has_met_fault;       /* a search has had an event without a successor */
+  bool is_searching;        /* so the monitor must keep all positions */
   bool is_auditing;         /* the monitor may be reading what no run prints */
   uint64_t visited;         /* by all searches */
   struct audit_summary audit;
   struct rerun rerun;
   double deadline;        /* or 0 */
   struct variant_key key; /* of the model to search */
-                          /* Private: */
-  struct loaded origin;   /* of the searched variants */
-  struct variants variants, searched;
 
+  /* Private: */
+  struct loaded origin; /* of the searched variants */
+  struct variants variants, searched;
   struct variant *unreduced;
   struct replay replay;
 };
@@ -92,6 +93,7 @@ struct runs_query {
   bool (*wants)(void *context);
   bool (*take)(void *context, const struct search_trail *);
   void *context;
+  const uint8_t *reached; /* NULL, or the statements that `wants` has marked, for the audit */
 };
 
 enum runs_outcome {
@@ -107,6 +109,7 @@ struct line_position runs_position_in(const struct runs *, const uint8_t *state)
 static inline struct line_position runs_position(const struct runs *r) {
   return runs_position_in(r, r->reduced.state);
 }
+void runs_set_position(const struct runs *, uint8_t *state, struct line_position);
 /* Turns a path of the reduced model into a run of the unreduced one. */
 struct event_list runs_translate(struct runs *, const struct search_trail *, struct arena *);
 

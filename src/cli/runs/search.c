@@ -35,6 +35,10 @@ struct line_position runs_position_in(const struct runs *r, const uint8_t *state
   return at;
 }
 
+void runs_set_position(const struct runs *r, uint8_t *state, struct line_position at) {
+  memcpy(state + monitor_state(r)->offset, &at, sizeof at);
+}
+
 /* Calls `take`, or without a trail `wants`. A search cannot be left by a jump. */
 static bool call(struct asking *a, const struct search_trail *trail) {
   const struct runs_query *q = a->query;
@@ -113,7 +117,9 @@ static void search(struct asking *a, struct search_result *result) {
                                                     .progress = &count};
     options.limit.visits_per_state = 2; /* no state is visited twice until memory is short */
   }
+  r->is_searching = true;
   search_run_once(ts, &options, r->loaded.budget, result);
+  r->is_searching = false;
   r->has_met_fault |= result->has_failed_event;
   r->visited += result->stats.visited;
 }
@@ -122,7 +128,9 @@ static bool must_stop(void *unused) {
   return guard_tick(unused) != 0;
 }
 
-static struct audit_result audit(struct runs *r, const struct search_result *found) {
+/* The audit's walks pass failed assertions, so `reached` is compared only if there is none. */
+static struct audit_result audit(struct runs *r, const struct runs_query *q,
+                                 const struct search_result *found) {
   const struct ts *ts = r->reduced.ts;
   const struct variant *full = variants_take_brief(&r->searched, 0, r->key.layout_size);
   const uint64_t credit = job_audit_credit(
@@ -133,6 +141,7 @@ static struct audit_result audit(struct runs *r, const struct search_result *fou
                                   .samples = found->samples,
                                   .has_sets = found->stats.por.is_used,
                                   .is_complete = true,
+                                  .reached = found->has_failed_event ? NULL : q->reached,
                                   .credit = credit,
                                   .stepper_credit =
                                       ts->stepper->obstacle == NULL ? credit / STEPPER_PART : 0,
@@ -143,7 +152,8 @@ static struct audit_result audit(struct runs *r, const struct search_result *fou
   r->is_auditing = false;
   r->audit.audits++;
   r->audit.partial += !result.is_whole;
-  r->audit.missed += result.sampled == 0;
+  r->audit.missed += result.sampled == 0 || full == NULL;
+  r->audit.lacks_compiled |= loaded_is_interpreted(r->replay.searched->loaded);
   r->audit.sampled += result.sampled;
   r->audit.walked += result.walked;
   return result;
@@ -189,7 +199,7 @@ enum runs_outcome runs_search(struct runs *r, const struct runs_query *q) {
   const bool must_unmerge = is_complete && q->is_proof && result.has_failed_event &&
                             r->replay.searched->loaded->model->n_merged > 0;
   if (is_complete && !must_unmerge && q->is_proof && !r->o->value[OPTION_NO_AUDIT].given)
-    audited = audit(r, &result);
+    audited = audit(r, q, &result);
   search_result_free(&result);
   if (must_unmerge) {
     r->key.reductions &= ~(uint32_t)REDUCE_MERGE;
@@ -207,8 +217,17 @@ static void close_guided(void *ts) {
   paths_close(ts);
 }
 
+static void forget_positions(void *runs, uint8_t *state) {
+  struct runs *r = runs;
+  struct line_position at = runs_position_in(r, state);
+  lines_keep_only(&r->lines, &at);
+  runs_set_position(r, state, at);
+}
+
 struct event_list runs_translate(struct runs *r, const struct search_trail *path,
                                  struct arena *arena) {
+  r->replay.normalise = r->origin.monitor != NULL && !r->is_searching ? forget_positions : NULL;
+  r->replay.context = r;
   const enum replay_status status = replay_translate(&r->replay, r->reduced.ts, path);
   if (status == REPLAY_BROKEN && !guard_is_overdue())
     runs_fail_replay(r);

@@ -142,6 +142,8 @@ static enum replay_status read_paths(struct pass *p, struct inside *in,
     if (!advance(p, searched))
       return REPLAY_BROKEN;
     r->last = *p->list.batch.edge;
+    if (r->normalise != NULL && r->last.kind != TS_MODEL_ERROR)
+      r->normalise(r->context, p->state);
   }
   return REPLAY_FINE;
 }

@@ -16,6 +16,9 @@ struct replay {
   uint32_t claim;                   /* index into the shape's claims; TS_NONE: safety */
   const struct search_error *found; /* the error that the trail must show, or NULL */
   bool unmerges; /* merging is undone too; only without a claim and symmetry */
+  /* If set, it may replace each state of the searched trail by an equivalent one. */
+  void (*normalise)(void *context, uint8_t *state);
+  void *context;
   /* The result of replay_translate(). */
   struct variant *variant; /* one of `full` */
   struct system system;    /* in which the trail replays; the caller may take it over */

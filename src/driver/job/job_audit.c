@@ -277,15 +277,10 @@ static void audit_search(struct job *job, const struct attempt *a) {
     job_distrust(job, a, result.failed, result.complaint);
 }
 
-static bool lacks_compiled(const struct job *job, const struct attempt *a) {
-  struct native_stats stats = {0};
-  if (a->variant->loaded->native != NULL && !job->plan->o->value[OPTION_NO_AUDIT].given)
-    native_stats(a->variant->loaded->native, &stats);
-  return stats.is_interpreted && !stats.swapped;
-}
-
 bool job_audit(struct job *job, struct attempt *a) {
-  job->audit.lacks_compiled |= a->result.verdict == SEARCH_VERIFIED && lacks_compiled(job, a);
+  job->audit.lacks_compiled |= a->result.verdict == SEARCH_VERIFIED &&
+                               !job->plan->o->value[OPTION_NO_AUDIT].given &&
+                               loaded_is_interpreted(a->variant->loaded);
   if (job->plan->loaded->checked != 0 && a->result.samples != NULL)
     audit_checked(job, a);
   else if (needs_audit(a) && !job_distrusts(job, a) && !job->audit.has_disagreement)

@@ -9,7 +9,6 @@
 #include "ts/product/product.h"
 
 #include <assert.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* True if the search must check exactly the task's claim and fairness, and not admit more runs
@@ -103,15 +102,15 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
   a->outcome.reduce = "auto";
 }
 
-/* /tmp is often kept in memory, and so are all files in the browser. */
+/* In the browser, all files are in memory. */
 static struct disk disk_of(const struct options *o) {
   const struct option_value *size = &o->value[OPTION_DISK],
                             *named = &o->value[OPTION_DISK_FOLDER];
-  const char *folder = named->given ? named->text : getenv("TMPDIR");
   if (SYSTEM_IS_BROWSER || o->is_for_spin || (size->given && size->number == 0) ||
       o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given)
     return (struct disk){0};
-  return (struct disk){.folder = folder == NULL || *folder == '\0' ? "/var/tmp" : folder,
+  return (struct disk){.folder = named->given && *named->text != '\0' ? named->text
+                                                                      : disk_default_folder(),
                        .limit = size->given ? size->number : 0};
 }
 

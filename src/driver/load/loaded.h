@@ -52,6 +52,14 @@ static inline bool loaded_is_compiled(const struct loaded *l) {
   return (l->language->traits & LANGUAGE_CHECKED) != 0;
 }
 
+/* True if the interpreter has stood in for the compilers so far. */
+static inline bool loaded_is_interpreted(const struct loaded *l) {
+  struct native_stats stats = {0};
+  if (l->native != NULL)
+    native_stats(l->native, &stats);
+  return stats.is_interpreted && !stats.swapped;
+}
+
 /* True if the compiled model runs C code of its author's, which may have side effects. */
 static inline bool loaded_runs_c(const struct loaded *l) {
   return (l->model != NULL && l->model->embedded != NULL) ||

@@ -1,8 +1,8 @@
 /* monitor.c - composes a model with a monitor of its output (ts/abi.h).
  *
  * The monitor's state becomes a global array, which every print reads and writes, and which an
- * invariant that always holds makes visible. So the analyses need not know of monitors: they
- * preserve the order and the arguments of prints as they do for any visible assignment.
+ * invariant that always holds makes visible. So the reductions preserve the order and the
+ * arguments of prints as they do for any visible assignment.
  */
 #include "ir/ir.h"
 

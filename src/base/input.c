@@ -1,0 +1,165 @@
+/* input.c - see input.h. */
+#include "base/input.h"
+
+#include "base/clean.h"
+#include "base/clock.h"
+#include "base/system/system.h"
+#include "base/text.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <iconv.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { BLOCK_BYTES = 1 << 16, MAX_LINE_BYTES = 16 << 20 };
+
+const char *input_open(struct input *in, const char *path) {
+  /* Without O_NONBLOCK, opening a pipe that has no writer would block. */
+  const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
+  struct stat status;
+  in->is_standard = strcmp(path, "-") == 0;
+  in->file = in->is_standard ? STDIN_FILENO : open(path, flags);
+  if (in->file < 0 || fstat(in->file, &status) != 0)
+    return strerror(errno);
+  in->is_regular = S_ISREG(status.st_mode);
+  in->device = (uint64_t)status.st_dev;
+  in->inode = status.st_ino;
+  in->size = (uint64_t)status.st_size;
+  if (S_ISDIR(status.st_mode))
+    return "it is a directory";
+  return S_ISBLK(status.st_mode) || S_ISSOCK(status.st_mode) ? "it is not a text file" : NULL;
+}
+
+void input_close(const struct input *in) {
+  if (!in->is_standard && in->file >= 0)
+    close(in->file);
+}
+
+/* A terminal or a pipe may block indefinitely. Polling with a short timeout ensures that a stop
+ * request is noticed even if it arrives just before the wait. */
+const char *input_read(const struct input *in, char *to, size_t capacity, size_t *n) {
+  *n = 0;
+  while (!clock_stop_requested()) {
+    if (!system_await_input(in->file, 100))
+      continue;
+    const ssize_t got = read(in->file, to, capacity);
+    if (got >= 0) {
+      *n = (size_t)got;
+      return NULL;
+    }
+    if (errno != EINTR && errno != EAGAIN)
+      return strerror(errno);
+  }
+  return "reading it was interrupted";
+}
+
+/* ---- lines ---- */
+
+struct reader {
+  struct arena *arena;
+  struct input input;
+  bool (*take)(void *, const struct input_line *);
+  void *context;
+  const char *why;
+  const char *encoding; /* NULL: UTF-8 */
+  iconv_t converter;
+  struct text line;
+  uint32_t n_lines;
+  bool follows_cr, has_ended;
+  size_t n_bytes; /* in `block` */
+  char block[BLOCK_BYTES], converted[BLOCK_BYTES / 2 * 3];
+};
+
+static void close_reader(void *reader) {
+  struct reader *r = reader;
+  input_close(&r->input);
+  text_free(&r->line);
+  if (r->encoding != NULL && (intptr_t)r->converter != -1)
+    iconv_close(r->converter);
+}
+
+/* Reads at least once, and enough for a character of any encoding unless the input ends. */
+static bool fill(struct reader *r) {
+  do {
+    size_t n;
+    r->why = input_read(&r->input, r->block + r->n_bytes, BLOCK_BYTES - r->n_bytes, &n);
+    r->n_bytes += n;
+    r->has_ended = n == 0;
+  } while (!r->has_ended && r->n_bytes < 4);
+  return r->why == NULL;
+}
+
+static bool end_line(struct reader *r, bool has_newline) {
+  const char *text = r->line.length == 0 ? "" : r->line.at;
+  const size_t mark = r->n_lines == 0 && strncmp(text, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
+  const struct input_line line = {text + mark, r->line.length - mark, ++r->n_lines,
+                                  has_newline};
+  r->line.length = 0;
+  if (r->n_lines == INT32_MAX)
+    r->why = "it has more than two billion lines";
+  return r->why == NULL && r->take(r->context, &line);
+}
+
+static bool split(struct reader *r, const char *at, const char *end) {
+  while (at < end) {
+    const char *begin = at += r->follows_cr && *at == '\n';
+    while (at < end && *at != '\n' && *at != '\r')
+      at++;
+    if (r->line.length + (size_t)(at - begin) > MAX_LINE_BYTES) {
+      r->why = arena_printf(r->arena, "line %u is longer than 16 MiB", r->n_lines + 1);
+      return false;
+    }
+    text_add(&r->line, begin, (size_t)(at - begin));
+    if (r->line.failed)
+      arena_fail(r->arena);
+    r->follows_cr = at < end && *at == '\r';
+    if (at < end && !end_line(r, true))
+      return false;
+    at += at < end;
+  }
+  return true;
+}
+
+/* Leaves an incomplete character in the block. */
+static bool decode(struct reader *r) {
+  char *in = r->block, *out = r->converted;
+  size_t room = sizeof r->converted;
+  if (r->encoding == NULL) {
+    const char *end = in + r->n_bytes;
+    r->n_bytes = 0;
+    return split(r, in, end);
+  }
+  if ((intptr_t)r->converter == -1 ||
+      (iconv(r->converter, &in, &r->n_bytes, &out, &room) == (size_t)-1 &&
+       (errno != EINVAL || r->has_ended))) {
+    r->why = clean_misencoded(r->arena, r->encoding);
+    return false;
+  }
+  memmove(r->block, in, r->n_bytes);
+  return split(r, r->converted, out);
+}
+
+const char *input_each_line(struct arena *arena, const char *path,
+                            bool (*take)(void *, const struct input_line *), void *context) {
+  struct reader *r = ARENA_NEW(arena, struct reader);
+  r->arena = arena;
+  r->take = take;
+  r->context = context;
+  r->input.file = -1;
+  text_init(&r->line, arena_budget(arena), BUDGET_OTHER);
+  arena_at_close(arena, close_reader, r);
+  r->why = input_open(&r->input, path);
+  if (r->why != NULL || !fill(r))
+    return r->why;
+  r->encoding = clean_encoding(&(struct clean_text){r->block, r->n_bytes});
+  if (r->encoding != NULL)
+    r->converter = iconv_open("UTF-8", r->encoding);
+  bool fine = decode(r);
+  while (fine && !r->has_ended)
+    fine = fill(r) && decode(r);
+  if (fine && r->line.length > 0)
+    end_line(r, false);
+  return r->why;
+}

@@ -1,0 +1,35 @@
+/* input.h - reads a file, a pipe or a terminal, in a way that a request to stop can end.
+ *
+ * The functions return why they failed, or NULL. Copy that text before the next call.
+ */
+#ifndef CAIRN_BASE_INPUT_H
+#define CAIRN_BASE_INPUT_H
+
+#include "base/arena.h"
+
+struct input {
+  int file;
+  bool is_standard, is_regular;
+  uint64_t device, inode, size;
+};
+
+/* "-" is standard input. It must be closed even after a failure. */
+const char *input_open(struct input *, const char *path);
+void input_close(const struct input *);
+/* Sets *n to the number of bytes read, which is 0 only at the end. */
+const char *input_read(const struct input *, char *to, size_t capacity, size_t *n);
+
+struct input_line {
+  const char *text; /* UTF-8, without the line end, and followed by a NUL */
+  size_t length;
+  uint32_t number; /* from 1 */
+  bool has_newline;
+};
+
+/* Calls `take` with each line, until that returns false. Encodings and line ends are those of
+ * clean.h and source.h, but only one line is in memory at a time. */
+const char *input_each_line(struct arena *, const char *path,
+                            bool (*take)(void *context, const struct input_line *),
+                            void *context);
+
+#endif
