@@ -86,6 +86,16 @@ def check_faults_among_many_paths(t):
     answer = cover(t, model % "if :: i == 500 -> 1 / x :: else fi", status=3)
     assert "1 / x" in [s["text"] for s in answer["undecided"]] and not answer["unreachable"]
     assert cover(t, model % r'printf("a\n"); assert(i == 500)', "--lines", status=3)["undecided"] == ["a"]
+    beside = model % "skip" + r' active proctype Q() { atomic { printf("a\n"); assert(i == 3) } }'
+    assert cover(t, beside, "--lines", "--steps", "1")["covered"] == ["a"]
+
+
+@large
+def check_slow_runs_are_saved_after_the_time_limit(t):
+    model = r"""int n, i; active proctype P() {
+      do :: atomic { for (i : 1 .. 3000) { skip }; n++; printf("%d\n", n) } od }"""
+    assert "1 run in o" in t.run("cover", t.file("m.pml", model), "-o", "o", "--lines", "--time", "2", status=3).stdout
+    assert (t.folder / "o/run-1.txt").read_text().startswith("1\n2\n")
 
 
 def check_the_same_seed(t):
@@ -108,6 +118,7 @@ def check_the_folder(t):
     t.file("o/run-3.txt", "mine")
     before = contents(t)
     t.error(*words, "-o", "o", "--lines", says="run-3.txt is there")
+    t.error(*words, "-o", "o", "--json", "o/run-1.json", says="is the file of a run")
     assert contents(t) == before
     t.run(*words, "-o", "o", "--lines", "--force")
     t.run(*words, "-o", "deep/er")

@@ -88,6 +88,12 @@ static bool take(void *ending, const struct search_trail *path) {
   return e->end != COVER_VALID_END;
 }
 
+static void replay(struct cover *c, struct cover_run *run) {
+  c->runs->is_replaying = true;
+  cover_follow(c, run);
+  c->runs->is_replaying = false;
+}
+
 /* Replaces the events after the needed ones, if there is a better or nearer end. True if there
  * is no end at all. */
 static bool find_end(struct cover *c, struct cover_run *run, uint32_t n_needed) {
@@ -95,7 +101,7 @@ static bool find_end(struct cover *c, struct cover_run *run, uint32_t n_needed) 
   struct ending e = {c, run, .n_needed = n_needed};
   struct cover_run needed = {.events = run->events};
   needed.events.n = n_needed;
-  cover_follow(c, &needed);
+  replay(c, &needed);
   c->active = NULL;
   struct restricted_start start = {
       memcpy(arena_alloc(c->arena, r->plain.length), r->plain.state, r->plain.length),
@@ -129,7 +135,7 @@ void cover_choose(struct cover *c) {
       continue;
     }
     const bool is_endless = find_end(c, run, n_needed);
-    cover_follow(c, run);
+    replay(c, run);
     cover_next(c);
     if (is_endless)
       run->end = COVER_ENDLESS;

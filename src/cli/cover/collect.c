@@ -91,7 +91,7 @@ static void read_events(struct cover *c, bool fail) {
       continue;
     const char *text = runs_output(r, &r->reduced, e->event);
     cover_meet_steps(c, &r->reduced.inside);
-    if (!c->by_lines || r->reduced.is_cut)
+    if (!c->by_lines)
       continue;
     struct line_position at = runs_position(r);
     c->looking = fail ? COVER_EXCUSES : COVER_MEETS;

@@ -10,7 +10,7 @@
 static bool has_status(const struct cover *c, uint32_t goal, enum cover_status status) {
   const enum cover_status own = c->goals.at[goal].status;
   if (own == COVER_OPEN && goal >= c->n_statements) /* only excused */
-    return false;
+    return status == COVER_OPEN && c->goals.at[goal].is_doubtful;
   return (own == COVER_SEEN ? COVER_OPEN : own) == status &&
          (status != COVER_COVERED || cover_is_wanted(c, goal));
 }
@@ -105,6 +105,7 @@ static int cover(struct runs *r) {
     c->limit = NULL;
   else if (count(c, COVER_OPEN) > 0 && c->limit == NULL)
     c->limit = "an atomic sequence loops, or has too many paths";
+  r->is_replaying = true;
   if (!cover_save(c))
     return r->loaded.status;
   if (!options_to_stdout(r->o, OPTION_JSON))

@@ -15,8 +15,9 @@ struct cover_goal {
     COVER_COVERED,
     COVER_UNREACHABLE
   } status;
-  uint32_t stamp;  /* of the latest run that has met it, or state that has excused it */
-  uint32_t chosen; /* how many of the chosen runs meet it */
+  bool is_doubtful; /* excused in a state whose unlisted paths may print it without a fault */
+  uint32_t stamp;   /* of the latest run that has met it, or state that has excused it */
+  uint32_t chosen;  /* how many of the chosen runs meet it */
 };
 
 enum cover_end {

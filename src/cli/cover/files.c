@@ -109,6 +109,7 @@ static bool save(const struct cover *c, uint32_t i, enum run_file file) {
 /* Nothing is written unless all may be. Further runs of an earlier command are removed. */
 bool cover_save(struct cover *c) {
   struct loaded *l = &c->runs->loaded;
+  const char *summary = l->o->value[OPTION_JSON].text;
   char why[TARGET_MESSAGE_SIZE];
   if (c->found.n == 0 && c->limit != NULL && is_saved(c, 0)) {
     fputs("note: no run was found, so those of an earlier command stay in the folder\n",
@@ -120,6 +121,8 @@ bool cover_save(struct cover *c) {
     for (enum run_file file = 0; file < RUN_FILES; file++) {
       const struct target target = {OPTIONS, path_of(c, n, file), kind[file],
                                     l->o->value[OPTION_FORCE].given || is_saved(c, n)};
+      if (summary != NULL && source_same_file(summary, target.path))
+        return loaded_fail(l, 2, "--json %s is the file of a run; name another", summary);
       if (target_refused(&target, l->arena, why))
         return loaded_fail(l, 2, "%s", why);
     }

@@ -30,8 +30,10 @@ static void meet_line(struct cover *c, const char *text) {
   const uint32_t goal = c->n_statements + line_set_add(&c->lines, c->arena, text);
   while (c->goals.n <= goal)
     ARENA_PUSH(c->arena, &c->goals)->status = COVER_OPEN;
-  if (c->looking == COVER_EXCUSES)
+  if (c->looking == COVER_EXCUSES) {
     c->goals.at[goal].stamp = c->stamp;
+    c->goals.at[goal].is_doubtful |= c->runs->reduced.is_cut;
+  }
   if (c->goals.at[goal].stamp != c->stamp)
     cover_meet(c, goal);
   else

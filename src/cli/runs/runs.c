@@ -17,7 +17,8 @@ enum { REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | RE
 
 static bool is_time_up(void *runs) {
   const struct runs *r = runs;
-  return clock_stop_requested() || (r->deadline > 0 && clock_now() >= r->deadline);
+  return !r->is_replaying &&
+         (clock_stop_requested() || (r->deadline > 0 && clock_now() >= r->deadline));
 }
 
 bool runs_must_stop(struct runs *r) {

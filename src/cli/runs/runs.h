@@ -46,6 +46,7 @@ struct runs {
   bool lacks_slots;         /* an event needed more process slots */
   bool has_met_fault;       /* a search has had an event without a successor */
   bool is_searching;        /* so the monitor must keep all positions */
+  bool is_replaying;        /* known events, which neither --time nor an interrupt ends */
   bool is_auditing;         /* the monitor may be reading what no run prints */
   uint64_t visited;         /* by all searches */
   struct audit_summary audit;
