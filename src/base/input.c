@@ -67,7 +67,8 @@ struct reader {
   iconv_t converter;
   struct text line;
   uint32_t n_lines;
-  bool follows_cr, has_ended;
+  uint64_t n_crs; /* that came last; the first of them has ended a line */
+  bool has_ended;
   size_t n_bytes; /* in `block` */
   char block[BLOCK_BYTES], converted[BLOCK_BYTES / 2 * 3];
 };
@@ -104,7 +105,14 @@ static bool end_line(struct reader *r, bool has_newline) {
 
 static bool split(struct reader *r, const char *at, const char *end) {
   while (at < end) {
-    const char *begin = at += r->follows_cr && *at == '\n';
+    if (r->n_crs > 0 && (*at == '\r' || *at == '\n')) {
+      r->n_crs = *at++ == '\r' ? r->n_crs + 1 : 0;
+      continue;
+    }
+    for (; r->n_crs > 1; r->n_crs--)
+      if (!end_line(r, true))
+        return false;
+    const char *begin = at;
     while (at < end && *at != '\n' && *at != '\r')
       at++;
     if (r->line.length + (size_t)(at - begin) > MAX_LINE_BYTES) {
@@ -114,7 +122,7 @@ static bool split(struct reader *r, const char *at, const char *end) {
     text_add(&r->line, begin, (size_t)(at - begin));
     if (r->line.failed)
       arena_fail(r->arena);
-    r->follows_cr = at < end && *at == '\r';
+    r->n_crs = at < end && *at == '\r';
     if (at < end && !end_line(r, true))
       return false;
     at += at < end;

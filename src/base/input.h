@@ -26,8 +26,8 @@ struct input_line {
   bool has_newline;
 };
 
-/* Calls `take` with each line, until that returns false. Encodings and line ends are those of
- * clean.h and source.h, but only one line is in memory at a time. */
+/* Calls `take` with each line, until that returns false. The encodings are those of clean.h. A
+ * line ends with LF after any number of CRs, or with a CR alone. */
 const char *input_each_line(struct arena *, const char *path,
                             bool (*take)(void *context, const struct input_line *),
                             void *context);

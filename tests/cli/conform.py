@@ -51,6 +51,7 @@ def check_forms_of_a_log(t):
     assert out.count("prints its 5 lines and ends\n") == len(forms) + 1 and "conforms: <stdin>: " in out, out
     assert t.files() == [*names, "m.pml"]
     assert verdict(t, LOCK, "\ufeff\r\nenter 1\r\n\r\nenter 0") == ("mismatch", 4)
+    assert verdict(t, LOCK, "\r\r\nenter 1\r\r\renter 0") == ("mismatch", 5)
 
 
 def check_selection(t):
@@ -234,6 +235,8 @@ def check_a_log_larger_than_memory(t):
     assert (result["verdict"], result["line"], result["lines"]) == ("mismatch", 20000, 400000), result
     remarks = re.findall(r"a.log:(\d+): (\d+)", (t.folder / result["trail"]).read_text())
     assert remarks == [("20000", "7")] + [(str(i), str(i)) for i in range(1, 20000)]
+    wide = "".join(f"{i % 100}{' ' * 5000}\n" for i in range(1, 5000))
+    assert verdict(t, model, wide, "--memory", t.room(16), "--compiler", "tcc") == ("mismatch", 100)
     t.environment["TMPDIR"] = "none"
     t.error("conform", "m.pml", "a.log", "--compiler", "none", status=3, says="set TMPDIR")
     assert verdict(t, model, "1\n2\n", "--compiler", "none") == YES

@@ -135,6 +135,7 @@ def check_a_limit_before_the_first_run(t):
     before = contents(t)
     words = ["cover", "m.pml", "-o", "o", "--lines", "--only", "rare"]
     assert "stay in the folder" in t.run(*words, "--max-states", "5", status=3).stderr
+    t.error(*words, "--max-states", "5", "--json", "o/run-1.json", says="is the file of a run")
     assert contents(t) == before
 
 

@@ -7,7 +7,8 @@
 #include <assert.h>
 #include <string.h>
 
-enum { PAGE_LINES = 256, CACHED_PAGES = 64 };
+enum { PAGE_LINES = 256, PAGE_BYTES = 32 << 10 }; /* either fills a page */
+enum { CACHED_PAGES = 64 };
 /* So that an endless pipe does not fill the disk. */
 static const uint64_t MAX_BYTES = UINT64_C(4) << 30;
 
@@ -24,10 +25,14 @@ struct spool {
   struct disk disk;
   struct disk_file file;
   struct {
-    uint64_t *at; /* the end of each page in the file */
+    struct page_place {
+      uint32_t first, size; /* its first line, and the length of its `bytes` */
+      uint64_t offset;      /* in the file */
+    } * at;
     uint32_t n, capacity;
-  } written;
-  uint32_t n_lines;
+  } pages;
+  uint32_t n_lines, n_written; /* the latter counts pages */
+  bool has_room;               /* in the last page */
   struct page cache[CACHED_PAGES];
 };
 
@@ -65,50 +70,69 @@ static void check_disk(const struct spool *s) {
 }
 
 static void write_next_page(struct spool *s) {
-  const struct page *p = &s->cache[s->written.n % CACHED_PAGES];
-  assert(p->number == s->written.n);
+  const struct page *p = &s->cache[s->n_written % CACHED_PAGES];
+  assert(p->number == s->n_written);
+  s->pages.at[s->n_written++].offset = s->file.size;
   if (disk_append(&s->file, p->start, sizeof p->start))
     disk_append(&s->file, p->bytes.at, p->bytes.length);
   check_disk(s);
-  *ARENA_PUSH(s->arena, &s->written) = s->file.size;
+}
+
+static void begin_page(struct spool *s) {
+  struct page *p = &s->cache[s->pages.n % CACHED_PAGES];
+  if (s->pages.n >= CACHED_PAGES)
+    write_next_page(s);
+  p->number = s->pages.n;
+  p->bytes.length = 0;
+  ARENA_PUSH(s->arena, &s->pages)->first = s->n_lines;
 }
 
 void spool_add(struct spool *s, struct log_line line) {
-  const uint32_t number = s->n_lines / PAGE_LINES;
-  struct page *p = &s->cache[number % CACHED_PAGES];
-  if (p->number != number && number >= CACHED_PAGES) {
-    write_next_page(s);
-    p->bytes.length = 0;
-  }
-  p->number = number;
-  p->start[s->n_lines++ % PAGE_LINES] = (uint32_t)p->bytes.length;
+  if (!s->has_room)
+    begin_page(s);
+  struct page *p = &s->cache[(s->pages.n - 1) % CACHED_PAGES];
+  struct page_place *place = &s->pages.at[p->number];
+  p->start[s->n_lines++ - place->first] = place->size;
   text_add(&p->bytes, (const char *)&line.number, sizeof line.number);
   text_add(&p->bytes, line.text, strlen(line.text) + 1);
   text_add(&p->bytes, line.original, strlen(line.original) + 1);
-  if (p->bytes.failed || (uint64_t)p->bytes.length >> 32 != 0)
+  if (p->bytes.failed)
     arena_fail(s->arena);
+  place->size = (uint32_t)p->bytes.length;
+  s->has_room = s->n_lines - place->first < PAGE_LINES && place->size < PAGE_BYTES;
 }
 
 void spool_finish(struct spool *s) {
-  while (s->written.n > 0 && s->written.n * PAGE_LINES < s->n_lines)
+  while (s->n_written > 0 && s->n_written < s->pages.n)
     write_next_page(s);
+}
+
+static uint32_t page_of(const struct spool *s, uint32_t line) {
+  uint32_t low = 0, high = s->pages.n;
+  while (high - low > 1) {
+    const uint32_t middle = low + (high - low) / 2;
+    if (s->pages.at[middle].first <= line)
+      low = middle;
+    else
+      high = middle;
+  }
+  return low;
 }
 
 struct log_line spool_get(struct spool *s, int32_t i) {
   assert((uint32_t)i < s->n_lines);
-  const uint32_t number = (uint32_t)i / PAGE_LINES;
+  const uint32_t number = page_of(s, (uint32_t)i);
+  const struct page_place *place = &s->pages.at[number];
   struct page *p = &s->cache[number % CACHED_PAGES];
   if (p->number != number) {
-    const uint64_t begin = number == 0 ? 0 : s->written.at[number - 1];
     p->number = number;
-    p->bytes.length = (size_t)(s->written.at[number] - begin) - sizeof p->start;
-    assert(p->bytes.length <= p->bytes.capacity); /* the page was built there */
-    disk_read(&s->file, begin, p->start, sizeof p->start);
-    disk_read(&s->file, begin + sizeof p->start, p->bytes.at, p->bytes.length);
+    assert(place->size <= p->bytes.capacity); /* the page was built there */
+    disk_read(&s->file, place->offset, p->start, sizeof p->start);
+    disk_read(&s->file, place->offset + sizeof p->start, p->bytes.at, place->size);
   }
   check_disk(s);
   struct log_line line;
-  const char *at = p->bytes.at + p->start[i % PAGE_LINES];
+  const char *at = p->bytes.at + p->start[(uint32_t)i - place->first];
   memcpy(&line.number, at, sizeof line.number);
   line.text = at + sizeof line.number;
   line.original = line.text + strlen(line.text) + 1;

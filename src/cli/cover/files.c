@@ -111,11 +111,6 @@ bool cover_save(struct cover *c) {
   struct loaded *l = &c->runs->loaded;
   const char *summary = l->o->value[OPTION_JSON].text;
   char why[TARGET_MESSAGE_SIZE];
-  if (c->found.n == 0 && c->limit != NULL && is_saved(c, 0)) {
-    fputs("note: no run was found, so those of an earlier command stay in the folder\n",
-          l->o->messages);
-    return true;
-  }
   uint32_t n = 0;
   for (; n < c->found.n || is_saved(c, n); n++)
     for (enum run_file file = 0; file < RUN_FILES; file++) {
@@ -126,6 +121,11 @@ bool cover_save(struct cover *c) {
       if (target_refused(&target, l->arena, why))
         return loaded_fail(l, 2, "%s", why);
     }
+  if (c->found.n == 0 && c->limit != NULL && n > 0) {
+    fputs("note: no run was found, so those of an earlier command stay in the folder\n",
+          l->o->messages);
+    return true;
+  }
   for (uint32_t i = 0; i < n; i++)
     for (enum run_file file = 0; file < RUN_FILES; file++) {
       const char *path = path_of(c, i, file);

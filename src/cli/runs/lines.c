@@ -187,13 +187,17 @@ void lines_begin(struct lines *l, struct line_reader reader) {
 }
 
 void lines_restore(struct lines *l, const struct line_set *kept) {
-  struct arena *fresh = arena_open_nested(l->arena);
+  if (l->unfinished_copy != NULL)
+    arena_close(l->unfinished_copy);
+  l->unfinished_copy = NULL;
+  struct arena *fresh = l->unfinished_copy = arena_open_nested(l->arena);
   struct line_set copy = {0};
   line_set_add(&copy, fresh, "");
   for (uint32_t i = 1; i < kept->n; i++)
     line_set_add(&copy, fresh, kept->at[i]);
   if (l->partial_arena != NULL)
     arena_close(l->partial_arena);
+  l->unfinished_copy = NULL;
   l->partial_arena = fresh;
   l->partial = copy;
   memset(l->cache, 0, CACHE_ENTRIES * sizeof *l->cache);

@@ -46,6 +46,7 @@ struct lines {
   /* Private: */
   struct line_reader reader;
   struct arena *arena, *partial_arena;
+  struct arena *unfinished_copy; /* that a lack of memory has left, or NULL */
   struct {
     regex_t *at;
     uint32_t n;
