@@ -7,7 +7,7 @@ driver_lib = static_library('driver', files(
   'cluster/cluster.c', 'cluster/follow.c',
   'job/job.c', 'job/job_audit.c', 'job/job_begin.c', 'job/job_file.c', 'job/job_keep.c', 'job/job_search.c',
   'job/job_check.c', 'job/job_suspend.c', 'job/restart.c', 'job/shared_results.c', 'job/sharing.c',
-  'load/applicable.c', 'load/claim_names.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/parse.c',
+  'load/applicable.c', 'load/claim_names.c', 'load/exempt.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/parse.c',
   'load/variants.c',
   'methods/comback.c', 'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
   'nets/answers.c', 'nets/audits.c', 'nets/flaws.c', 'nets/observers.c', 'nets/proofs.c', 'nets/queries.c',

@@ -140,6 +140,7 @@ struct ir_process {
   int32_t priority;              /* of the initial instances; `run` gives 1 by default */
   bool is_deterministic;         /* a second executable edge at a location is a model error */
   bool is_property;              /* a property automaton, which is not part of the system */
+  bool is_exempt;                /* fairness does not apply to its instances */
   bool accepts;                  /* has an acceptance condition other than IR_ACCEPTING */
   /* filled by ir_layout(): */
   uint32_t component, location_offset, location_slot, location_bytes;

@@ -86,6 +86,9 @@ static bool check_values(struct options *o) {
   const bool checks = o->command == COMMAND_CHECK || o->command == COMMAND_MUTATE;
   if (o->value[OPTION_VARY_ALL].given && !o->value[OPTION_VARY].given)
     return options_fail(o, "--vary-all has no effect without --vary");
+  if (checks && o->value[OPTION_UNFAIR].given && !o->value[OPTION_FAIRNESS].given &&
+      !o->value[OPTION_RESUME].given)
+    return options_fail(o, "--unfair has no effect without --fairness: add --fairness weak");
   if (o->command == COMMAND_COVER &&
       (!o->value[OPTION_FOLDER].given || options_to_stdout(o, OPTION_FOLDER)))
     return options_fail(o, "name a folder for the runs with -o FOLDER");

@@ -42,7 +42,8 @@ enum rules_asked {
   RULES_CHECKS_POR = 8388608,    /* --check por */
   RULES_BASIC = 16777216,        /* `auto` must not reduce under weak fairness */
   RULES_SYMMETRY = 33554432,     /* symmetry reduction is asked for by name */
-  RULES_CHECKS_SYMMETRY = 67108864 /* --check symmetry is the only self-check */
+  RULES_CHECKS_SYMMETRY = 67108864, /* --check symmetry is the only self-check */
+  RULES_EXEMPT = 134217728          /* some processes are exempt from fairness */
 };
 
 #endif

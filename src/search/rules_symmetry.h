@@ -8,8 +8,10 @@ static inline bool renames(const struct rules_case *c) {
   return (c->asked & RULES_SYMMETRY) != 0;
 }
 
+/* Exempt processes may be renamed. Whether the group moves others is known only later. */
 static inline bool renames_under_fairness(const struct rules_case *c) {
-  return renames(c) && looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR;
+  return renames(c) && looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
+         !(c->asked & RULES_EXEMPT);
 }
 
 /* These methods remember actions, compute predecessors, or expect a measure to change little

@@ -22,14 +22,24 @@ struct movers {
   void *context;
 };
 
-bool movers_is_process(const struct ts_shape *shape, uint32_t component) {
+static bool has_mover(const struct ts_shape *shape, uint32_t component, bool counts_exempt) {
   if (shape->product_of != NULL && component == 0)
     return false;
   for (uint32_t a = 0; a < shape->n_actions; a++)
-    for (uint32_t m = 0; m < shape->action[a].n_movers; m++)
-      if (shape->action[a].mover[m].component == component)
+    for (uint32_t m = 0; m < shape->action[a].n_movers; m++) {
+      const struct ts_mover *mover = &shape->action[a].mover[m];
+      if (mover->component == component && (counts_exempt || !mover->is_exempt))
         return true;
+    }
   return false;
+}
+
+bool movers_is_process(const struct ts_shape *shape, uint32_t component) {
+  return has_mover(shape, component, true);
+}
+
+bool movers_is_fair(const struct ts_shape *shape, uint32_t component) {
+  return has_mover(shape, component, false);
 }
 
 void movers_of_action(const struct movers *m, uint32_t action, movers_visit *visit,
@@ -37,7 +47,7 @@ void movers_of_action(const struct movers *m, uint32_t action, movers_visit *vis
   const struct ts_action *a = &m->ts->shape->action[action];
   for (uint32_t i = 0; i < a->n_movers; i++)
     if (a->mover[i].component != TS_NONE)
-      visit(context, a->mover[i].component);
+      visit(context, &a->mover[i]);
 }
 
 /* Enlarges the trace to the words that were produced. False if memory ran out. */

@@ -22,9 +22,12 @@ void movers_allow_stop(struct movers *, int32_t (*tick)(void *), void *context);
 
 /* True if the component moves in some action and is not a claim. */
 bool movers_is_process(const struct ts_shape *, uint32_t component);
+/* True if it also has a mover that is not exempt from fairness. A process slot may have both
+ * kinds, since it holds different instances at different times. */
+bool movers_is_fair(const struct ts_shape *, uint32_t component);
 
-/* Receives a component that moves. It may be called more than once for the same one. */
-typedef void movers_visit(void *context, uint32_t component);
+/* Receives a mover that has a component. It may be called more than once for the same one. */
+typedef void movers_visit(void *context, const struct ts_mover *);
 
 /* Visits the movers of an event that is enabled in the state. */
 void movers_of_event(struct movers *, const uint8_t *state, uint32_t length, struct ts_event,

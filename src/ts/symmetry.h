@@ -116,6 +116,7 @@ struct ts_group {
   const struct ts_class *class;
   uint32_t n_members;
   const char *const *name; /* by member */
+  bool has_fair_member;    /* one that is not exempt from fairness */
   /* Renamings apply while `live` counts all processes, and each is at a covered location. */
   struct ts_place live;
   uint32_t n_processes;

@@ -132,6 +132,7 @@ struct ts_mover {     /* one process's part of an action */
   uint32_t component; /* the process that moves, or TS_NONE */
   uint8_t role;       /* enum ts_mover_role */
   bool may_meet;      /* an event that begins with it may have a rendezvous */
+  bool is_exempt;     /* fairness does not apply to its process */
   uint16_t n_entered; /* how many of the calls around it begin with it */
   uint32_t location;  /* the number of `from` */
   bool is_merged;     /* the next step of its process is in the same event only by merging */
@@ -285,6 +286,8 @@ struct ts_notes {
   const struct ts_explain *explain; /* ts/describe/explain.h, or NULL */
   const char *const *unselected;    /* names of claims in the text that were not loaded */
   uint32_t n_unselected;
+  const char *const *exempt; /* names of the templates to which fairness does not apply */
+  uint32_t n_exempt;
   uint32_t claim_start; /* 1 + the change that a claim applies to the initial state, or 0 */
   uint32_t n_asserts;   /* assertions in the text */
   bool has_accepting, has_progress; /* whether any process has such a label */

@@ -108,9 +108,9 @@ WRAP(struct variant *, variants_take_brief, struct variants *v, unsigned reducti
 }
 
 /* Under fairness, any step may be in a reduced set. */
-WRAP(bool, fair_steps_mark, const struct ts_control *c, struct ts_step *step,
+WRAP(bool, fair_steps_mark, const struct ts_shape *shape, struct ts_step *step,
      struct budget *budget) {
-  return has_fault("fairness") || __real_fair_steps_mark(c, step, budget);
+  return has_fault("fairness") || __real_fair_steps_mark(shape, step, budget);
 }
 
 /* The fault "vacuity" is "merged", but only in the search for vacuous passes. */

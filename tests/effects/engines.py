@@ -131,6 +131,7 @@ CASES = {
     "--check": (["--check", "independence"], [], MODEL),
     "--cycles": (["--cycles", "owcty"], [], MODEL),
     "--fairness": (["--fairness", "weak"], [], STARVES),
+    "--unfair": (["--unfair", "Q"], ["--fairness", "weak"], STARVES),
     "--queries": (["--queries", "OneSafe"], [], MODEL),
     "--shortcuts": (["--shortcuts", "none"], [], MODEL),
     "--underlying-net": (["--underlying-net"], [], MODEL),

@@ -93,6 +93,7 @@ CASES = [
     (["--warn", "spin"], [], {"dve": DVE, "pnml": NET, "c": C}), (["--fairness", "weak"], RUNS, MODELS), (["--cycles", "scc"], RUNS, MODELS),
     (["--check", "merge"], SAFETY, MODELS), (["--check", "dead"], SAFETY, MODELS), (["--check", "independence"], SAFETY, MODELS),
     (["--no-xr-xs"], [], {**MODELS, "pml": "chan q = [2] of { bit }; active [2] proctype P() { xs q; q!1 }\n"}),
+    (["--unfair", "P"], RUNS + ["--fairness", "weak"], MODELS),
     (["--claim-file", "missing"], [], MODELS), (["--link", "-lm"], [], MODELS),
     (["--include", "."], [], {"dve": DVE, "pnml": NET, "c": C}),
     (["--queries", "OneSafe"], [], MODELS), (["--token-bits", "16"], LESS, MODELS), (SWEEP, SAFETY + LESS, MODELS),

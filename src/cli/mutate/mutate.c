@@ -27,9 +27,9 @@ static void drop_options(struct arena *arena, struct options *o, const enum opti
 
 /* A method that the user has named may not allow threads within one search. */
 static void derive_options(struct campaign *c) {
-  static const enum option properties[] = {
-      OPTION_CLAIM,    OPTION_CLAIM_FILE, OPTION_LTL,      OPTION_REACHABLE,
-      OPTION_FAIRNESS, OPTION_CYCLES,     OPTION_PROPERTY, OPTIONS};
+  static const enum option properties[] = {OPTION_CLAIM,     OPTION_CLAIM_FILE, OPTION_LTL,
+                                           OPTION_REACHABLE, OPTION_FAIRNESS,   OPTION_UNFAIR,
+                                           OPTION_CYCLES,    OPTION_PROPERTY,   OPTIONS};
   const enum option own[] = {OPTION_MUTANT, OPTION_VERBOSE, OPTION_JSON,
                              loaded_is_manual(c->o) ? OPTION_THREADS : OPTIONS, OPTIONS};
   double *seconds = &c->checking.value[OPTION_TIME].seconds;

@@ -54,7 +54,7 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   if (!symmetry_is_applied(group))
     return true;
   if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
-      claim != NULL && claim->has_cycles)
+      claim != NULL && claim->has_cycles && group->has_fair_member)
     s->symmetry = &unfair;
   else if (!l->names_symmetry && !quotient_is_exact(l->ts, group, l->budget))
     s->symmetry = &inexact;

@@ -2,6 +2,7 @@
  * applicable.h. */
 #include "driver/load/applicable.h"
 
+#include "driver/load/exempt.h"
 #include "ir/embedded.h"
 #include "net/control.h"
 
@@ -25,6 +26,7 @@ static const struct {
     {OPTION_CLAIM_FILE, 0, LANGUAGE_SPIN, false},
     {OPTION_NO_XR_XS, 0, LANGUAGE_SPIN, false},
     {OPTION_LINK, 0, LANGUAGE_SPIN, false},
+    {OPTION_UNFAIR, 0, LANGUAGE_STATEMENTS, false},
     {OPTION_ALLOW_C, 0, LANGUAGE_SPIN, true},
     {OPTION_TOKEN_BITS, 0, LANGUAGE_TOKENS, false},
     {OPTION_PROPERTY, OPTIONS_ONE_SAFE | OPTIONS_BOUNDED | OPTIONS_TERMINAL, LANGUAGE_TOKENS,
@@ -135,7 +137,8 @@ const char *applicable_to_model(struct loaded *l) {
   warn_excluded(l, applicable_features(l), l->model != NULL ? REDUCE_ALL : REDUCE_POR);
   if (l->model != NULL && ir_excludes(l->model, REDUCE_DEAD)) /* and so all others */
     l->reductions = l->checked = 0;
-  return check_checkpoint(l);
+  const char *unknown = l->model != NULL ? exempt_unknown(l) : NULL;
+  return unknown != NULL ? unknown : check_checkpoint(l);
 }
 
 /* If the facts for partial order reduction (shape->control) are missing for no other reason,

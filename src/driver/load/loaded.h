@@ -22,9 +22,11 @@ struct loaded {
   struct language_options how; /* options for the front end */
   const char *measure[16];     /* expressions to evaluate in states, */
   uint32_t n_measures;         /* set before loaded_parse() */
-  struct ir_model *model;      /* NULL if the language builds its own transition system */
-  atomic_bool *holds_cc;       /* as in struct native_options; all variants share it */
-  struct native *native;       /* NULL until loaded_compile() */
+  const char *const *exempt;   /* the names given with --unfair */
+  uint32_t n_exempt;
+  struct ir_model *model; /* NULL if the language builds its own transition system */
+  atomic_bool *holds_cc;  /* as in struct native_options; all variants share it */
+  struct native *native;  /* NULL until loaded_compile() */
   struct ts *ts;
   bool is_parsed;      /* without errors, so all files that it includes are known */
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */

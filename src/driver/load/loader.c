@@ -185,6 +185,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.link = texts(l, o, OPTION_LINK, &l->how.n_links);
   l->how.ignores_xr_xs = v[OPTION_NO_XR_XS].given;
   l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
+  l->exempt = texts(l, o, OPTION_UNFAIR, &l->n_exempt);
   l->how.skips_claims = may_skip_claims(o);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
   l->how.acceptance = (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0;

@@ -3,6 +3,7 @@
 #include "driver/load/parse.h"
 
 #include "driver/load/claim_names.h"
+#include "driver/load/exempt.h"
 
 #include <string.h>
 #include <xxhash.h>
@@ -74,6 +75,7 @@ bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
   if (fine) {
     l->model->hash = hash_included(l, l->model->hash);
     l->model->legacy = l->how.legacy;
+    exempt_mark(l);
   }
   for (uint32_t i = 0; fine && i < n; i++) {
     struct source *text =

@@ -290,6 +290,7 @@ static unsigned request_flags(const struct options *o) {
               : 0u) |
          (either(o, OPTION_ALL_TRAILS, OPTION_MAX_ERRORS) ? RULES_EACH_ERROR : 0u) |
          (methods_need_components(o) ? RULES_COMPONENTS : 0u) |
+         (o->value[OPTION_UNFAIR].given ? RULES_EXEMPT : 0u) |
          (o->value[OPTION_QUERIES].given ? RULES_FORMULAS : 0u) |
          (either(o, OPTION_LTL, OPTION_CLAIM) ? RULES_NAMED : 0u) |
          (o->value[OPTION_NO_DEADLOCK].given ||

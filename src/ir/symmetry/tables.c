@@ -282,9 +282,11 @@ struct ts_group *group_tables(struct group *g) {
     const struct class *c = &g->class.at[i];
     struct ts_renaming *renaming = ARENA_ARRAY(m->arena, c->n, struct ts_renaming);
     class[i] = (struct ts_class){out->n_members, c->n, c->is_ring, renaming};
-    for (uint32_t k = 0; k < c->n; k++)
-      name[out->n_members++] =
-          n->shape->variable[n->shape->slot[n->actor[c->member[k]].location].variable].name;
+    for (uint32_t k = 0; k < c->n; k++) {
+      const struct actor *a = &n->actor[c->member[k]];
+      name[out->n_members++] = n->shape->variable[n->shape->slot[a->location].variable].name;
+      out->has_fair_member |= !a->process->is_exempt;
+    }
     for (uint32_t k = 0; k + 1 < c->n; k++) {
       renaming[k] = make_renaming(&g->encoding, c->map[k]);
       out->hash = hash_renaming(out->hash, &renaming[k]);

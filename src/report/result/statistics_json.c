@@ -56,6 +56,10 @@ static void write_error(struct json *json, const struct outcome *run) {
 /* The fairness assumed, and the explanation of the counterexample. */
 static void write_reasons(struct json *json, const struct outcome *run) {
   json_put_string(json, "fairness", cycle_fairness_name(outcome_any_fairness(run)));
+  json_open_array(json, "unfair", true);
+  for (uint32_t i = 0; run->shape != NULL && i < ts_notes(run->shape)->n_exempt; i++)
+    json_put_string(json, NULL, ts_notes(run->shape)->exempt[i]);
+  json_close_array(json);
   why_write_json(run->why, json);
   writers_write_json(run->why == NULL ? NULL : &run->why->writers, json);
   cycle_write_json(run->why == NULL ? NULL : &run->why->cycle, json);

@@ -434,8 +434,12 @@ static void print_fairness(const struct outcome *run, FILE *out) {
   if (name == NULL || run->result == NULL)
     return;
   const enum search_error_kind kind = run->result->error.kind;
-  if (kind == SEARCH_NO_ERROR || kind == SEARCH_ACCEPTANCE || kind == SEARCH_NONPROGRESS)
-    fprintf(out, ", under %s fairness", name);
+  if (kind != SEARCH_NO_ERROR && kind != SEARCH_ACCEPTANCE && kind != SEARCH_NONPROGRESS)
+    return;
+  const struct ts_notes *notes = ts_notes(run->shape);
+  fprintf(out, ", under %s fairness", name);
+  for (uint32_t i = 0; i < notes->n_exempt; i++)
+    fprintf(out, "%s%s", i == 0 ? " except for " : ", ", notes->exempt[i]);
 }
 
 void outcome_print_sentence(const struct outcome *run, FILE *out) {

@@ -14,7 +14,7 @@
 /* ---- analysis ---- */
 
 struct process {
-  bool moves;
+  bool moves, is_exempt;
   uint32_t enabled; /* the number of states in which it is enabled */
   uint32_t counted; /* the last step counted in `enabled`, so that no state counts twice */
 };
@@ -41,14 +41,15 @@ static int32_t spend_tick(void *context) {
   return f->ticks == 0 || guard_tick(NULL);
 }
 
-static void note_move(void *context, uint32_t component) {
+static void note_move(void *context, const struct ts_mover *mover) {
   const struct analysis *f = context;
-  f->process[component].moves = true;
+  f->process[mover->component].moves = true;
 }
 
-static void note_enabled(void *context, uint32_t component) {
+static void note_enabled(void *context, const struct ts_mover *mover) {
   const struct analysis *f = context;
-  struct process *p = &f->process[component];
+  struct process *p = &f->process[mover->component];
+  p->is_exempt = mover->is_exempt;
   p->enabled += p->counted != f->step;
   p->counted = f->step;
 }
@@ -107,13 +108,14 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   for (uint32_t c = 0; c < shape->n_components; c++) {
     if (!movers_is_process(shape, c))
       continue;
-    const struct cycle_idler idler = {instance_name(shape, c, f->state), f->process[c].enabled,
-                                      false};
+    const struct cycle_idler idler = {.name = instance_name(shape, c, f->state),
+                                      .enabled = f->process[c].enabled,
+                                      .is_exempt = f->process[c].is_exempt};
     cycle->n_moving += f->process[c].moves;
     if (f->process[c].moves || idler.name == NULL)
       continue;
     idle[cycle->n_idle++] = idler;
-    if (idler.enabled > 0 && cycle->excluded_by != SEARCH_WEAK)
+    if (idler.enabled > 0 && !idler.is_exempt && cycle->excluded_by != SEARCH_WEAK)
       cycle->excluded_by = excluded_by(cycle, &idler);
   }
 }
@@ -178,15 +180,14 @@ static void print_idler(const struct cycle *cycle, const struct cycle_idler *idl
   fprintf(steps->out, "%*s%s%s%s %s", steps->number_width + 4, "",
           style_on(steps->color, STYLE_NAME), idler->name, style_off(steps->color),
           idler->has_ended ? VALUE_ENDED : "never moves");
-  if (idler->has_ended)
-    fputc('\n', steps->out);
-  else if (idler->enabled == 0)
-    fputs(", and cannot: it is blocked in every state\n", steps->out);
-  else if (idler->enabled == cycle->length)
-    fputs(", although it could in every state\n", steps->out);
-  else
-    fprintf(steps->out, ", although it could in %u of the %u states\n", idler->enabled,
+  if (idler->enabled == cycle->length)
+    fputs(", although it could in every state", steps->out);
+  else if (idler->enabled > 0)
+    fprintf(steps->out, ", although it could in %u of the %u states", idler->enabled,
             cycle->length);
+  else if (!idler->has_ended)
+    fputs(", and cannot: it is blocked in every state", steps->out);
+  fputs(idler->is_exempt ? "; --unfair permits that\n" : "\n", steps->out);
 }
 
 void cycle_print(const struct cycle *cycle, const struct steps *steps) {
@@ -224,6 +225,8 @@ void cycle_write_json(const struct cycle *cycle, struct json *json) {
     json_put_string(json, "process", cycle->idle[i].name);
     json_put_unsigned(json, "enabled", cycle->idle[i].enabled);
     json_put_bool(json, "ended", cycle->idle[i].has_ended);
+    if (cycle->idle[i].is_exempt)
+      json_put_bool(json, "unfair", true);
     json_close_object(json);
   }
   json_close_array(json);

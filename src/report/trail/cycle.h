@@ -12,6 +12,7 @@ struct cycle_idler {
   const char *name;
   uint32_t enabled; /* the number of the cycle's states in which it is enabled */
   bool has_ended;
+  bool is_exempt; /* from fairness; known only if it is enabled in some state */
 };
 
 struct cycle {

@@ -2,7 +2,7 @@
  *
  * A trail of another model, or of the same one with other options, must not be overwritten,
  * since the user may still need it. The comparison ignores the hash, because the model may have
- * been edited, and the properties (invariants, claims, formulas).
+ * been edited, and the properties (invariants, claims, formulas and their fairness).
  */
 #include "report/trail/trailfile.h"
 
@@ -32,7 +32,7 @@ static const char *next_line(struct head *head) {
       return NULL;
     if (starts_with(line, "model ") ||
         (starts_with(line, "option ") && !starts_with(line, "option claim=") &&
-         !starts_with(line, "option ltl=")))
+         !starts_with(line, "option ltl=") && !starts_with(line, "option unfair=")))
       return line;
   }
   return NULL;

@@ -1,6 +1,8 @@
 /* fairness.c - weak and strong fairness of a component. See fairness.h.
  *
- * ts/movers.h defines when a process moves and when it is enabled.
+ * ts/movers.h defines when a process moves and when it is enabled. An exempt process counts as
+ * never enabled. Goals belong to process slots: if the instance in a slot changes on a cycle,
+ * each instance that is not exempt ends there, and so moves.
  *
  * Weak fairness: no process stays enabled forever without moving. A cycle through the whole
  * component is the best candidate, so it suffices that each process moves in some event of the
@@ -47,7 +49,7 @@ struct fair {
 uint32_t fair_processes(const struct ts_shape *shape) {
   uint32_t n = 0;
   for (uint32_t c = 0; c < shape->n_components; c++)
-    n += movers_is_process(shape, c);
+    n += movers_is_fair(shape, c);
   return n;
 }
 
@@ -68,10 +70,10 @@ struct process_set {
   uint64_t goals;
 };
 
-static void add_process(void *context, uint32_t component) {
+static void add_process(void *context, const struct ts_mover *mover) {
   struct process_set *set = context;
-  if (set->bit[component] != NO_BIT)
-    set->goals |= UINT64_C(1) << set->bit[component];
+  if (!mover->is_exempt && set->bit[mover->component] != NO_BIT)
+    set->goals |= UINT64_C(1) << set->bit[mover->component];
 }
 
 uint64_t fair_movers(struct fair *f, const uint8_t *row, uint32_t length,
@@ -330,8 +332,7 @@ struct fair *fair_open(struct worker *w, enum search_fairness kind, int32_t (*ti
   }
   movers_allow_stop(f->movers, tick, w);
   for (uint32_t c = 0; c < shape->n_components; c++) {
-    const bool has_goal =
-        movers_is_process(shape, c) && f->n_marks + f->n_processes < FAIR_GOALS;
+    const bool has_goal = movers_is_fair(shape, c) && f->n_marks + f->n_processes < FAIR_GOALS;
     f->bit[c] = has_goal ? (uint8_t)(f->n_marks + f->n_processes++) : NO_BIT;
   }
   return f;

@@ -244,7 +244,8 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
   const struct ts_action *a =
       l->n_labels == 0 || action == TS_NONE ? NULL : &l->stepper->shape->action[action];
   for (uint32_t i = 0; a != NULL && i < a->n_movers; i++)
-    add_label(l, l->stepper->is_static ? action : a->mover[i].component);
+    if (!a->mover[i].is_exempt)
+      add_label(l, l->stepper->is_static ? action : a->mover[i].component);
   if (statement != TS_NONE)
     l->reached[statement] = 1;
   if (++l->n_steps % TICK_STEPS == 0)

@@ -54,7 +54,7 @@ struct learner {
   struct cell_usage *usage;        /* by cell; it is kept up to date */
   struct abstraction *abstraction; /* through which the paths see the states; or NULL */
   /* If not 0, the moves are also kept by *label*: the process of a static stepper, or else each
-   * component that moves (ts/movers.h). */
+   * component that moves (ts/movers.h) and is not exempt from fairness. */
   uint32_t n_labels;
   /* Set by learner_open() and later calls. */
   struct dd_relations relations;

@@ -109,8 +109,9 @@ static void close_movers(void *oracle) {
   o->movers = NULL;
 }
 
-static void note_mover(void *moves, uint32_t component) {
-  ((bool *)moves)[component] = true;
+static void note_mover(void *moves, const struct ts_mover *mover) {
+  if (!mover->is_exempt)
+    ((bool *)moves)[mover->component] = true;
 }
 
 const bool *oracle_movers(struct oracle *o, struct ts_event event) {

@@ -55,7 +55,8 @@ bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);
 struct oracle_findings oracle_examine(struct oracle *, enum oracle_extent, oracle_visit *,
                                       void *context);
 void oracle_note_fault(const struct oracle *, const struct ts_edge *, struct oracle_findings *);
-/* By component: it moves in this event of the current state. */
+/* By component: it moves in this event of the current state, and is not exempt from fairness.
+ */
 const bool *oracle_movers(struct oracle *, struct ts_event);
 /* What one state or event costs, in cells. */
 static inline uint64_t oracle_cost(const struct oracle *o) {

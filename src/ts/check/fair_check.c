@@ -11,6 +11,8 @@
  * the check records for each action whether a chosen event has woken a process by it, and
  * whether some event has disabled it. ts_control serves only to find timeouts and their
  * locations.
+ *
+ * No process that is exempt from fairness may move in a chosen event.
  */
 #include "ts/check/fair_check.h"
 
@@ -83,17 +85,19 @@ void fair_check_close(struct fair_check *c) {
 struct overlap {
   const uint64_t *set;
   uint32_t first; /* mover, or TS_NONE */
-  bool is_several, has_member, has_other;
+  bool is_several, has_member, has_other, has_exempt;
 };
 
-static void add_mover(void *set, uint32_t component) {
-  bits_set(set, component);
+static void add_mover(void *set, const struct ts_mover *mover) {
+  bits_set(set, mover->component);
 }
 
-static void compare_mover(void *overlap, uint32_t component) {
+static void compare_mover(void *overlap, const struct ts_mover *mover) {
   struct overlap *o = overlap;
+  const uint32_t component = mover->component;
   o->first = o->first == TS_NONE ? component : o->first;
   o->is_several |= component != o->first;
+  o->has_exempt |= mover->is_exempt;
   o->has_member |= bits_test(o->set, component);
   o->has_other |= !bits_test(o->set, component);
 }
@@ -187,8 +191,13 @@ bool fair_check_state(struct fair_check *c, const uint8_t *state, uint32_t lengt
     if (!list_fill(&c->after, c->ts, code, list_row(&c->before, i), e->length, NULL))
       return false;
     find_unstable(c, state, length, i);
-    if (set != NULL && bits_test(set, e->event.action))
-      find_woken(c, i);
+    if (set == NULL || !bits_test(set, e->event.action))
+      continue;
+    if (overlap_of(c, state, length, e->event, c->enabled).has_exempt && fault->what == NULL)
+      *fault = (struct commutation_fault){
+          "may hide a weakly fair run: its process is exempt from fairness", e->event.action,
+          TS_NONE};
+    find_woken(c, i);
   }
   return true;
 }

@@ -61,8 +61,8 @@ static bool is_endless(const struct join_check *c, const struct side *s) {
   return memchr(s->marks + c->n_marks, 1, c->n_marks) != NULL;
 }
 
-static void add_mover(void *set, uint32_t component) {
-  *(uint64_t *)set |= UINT64_C(1) << component % 64;
+static void add_mover(void *set, const struct ts_mover *mover) {
+  *(uint64_t *)set |= UINT64_C(1) << mover->component % 64;
 }
 
 static uint64_t movers_in(const struct side *s, uint32_t i, const uint8_t *state,

@@ -129,7 +129,7 @@ static void check_alone(struct facts *f, struct ts_range local, const uint8_t *s
   }
 }
 
-/* Fairness is limited to fewer than 64 processes, whose components are consecutive. */
+/* Processes that share a bit only make the test weaker. */
 static uint64_t mover_bit(const struct facts *f, uint32_t action) {
   return UINT64_C(1) << f->shape->action[action].mover[0].component % 64;
 }

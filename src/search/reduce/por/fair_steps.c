@@ -12,6 +12,9 @@
  *   - a rendezvous, which depends on the locations and the accesses of all that take part;
  *   - a timeout, which any step enables that leaves its process blocked. It matters only beside
  *     a step of the first two kinds, or if its sequence may reach a rendezvous.
+ *
+ * A fair run need not take an enabled step of an exempt process at all. Such a step could
+ * enable even a stable one that the run never has, so it is always kept out.
  */
 #include "search/reduce/por/fair_steps.h"
 
@@ -143,7 +146,20 @@ static void mark_steps(struct fair_steps *f, struct ts_step *step) {
       step[s].flags |= TS_STEP_ENABLES;
 }
 
-bool fair_steps_mark(const struct ts_control *c, struct ts_step *step, struct budget *budget) {
+static void mark_exempt(const struct ts_shape *shape, struct ts_step *step) {
+  const struct ts_rows *steps = &shape->control->action_steps;
+  for (uint32_t a = 0; a < shape->n_actions; a++) {
+    bool is_exempt = false;
+    for (uint32_t m = 0; m < shape->action[a].n_movers; m++)
+      is_exempt |= shape->action[a].mover[m].is_exempt;
+    for (uint32_t i = steps->start[a]; is_exempt && i < steps->start[a + 1]; i++)
+      step[steps->item[i]].flags |= TS_STEP_ENABLES;
+  }
+}
+
+bool fair_steps_mark(const struct ts_shape *shape, struct ts_step *step,
+                     struct budget *budget) {
+  const struct ts_control *c = shape->control;
   const size_t bytes = 2 * (size_t)c->n_items * sizeof(struct ts_users) + c->n_locations + 1;
   struct ts_users *tables = budget_alloc(budget, BUDGET_OTHER, bytes);
   if (tables == NULL)
@@ -152,6 +168,7 @@ bool fair_steps_mark(const struct ts_control *c, struct ts_step *step, struct bu
   struct fair_steps f = {c, tables, tables + c->n_items,
                          (uint8_t *)(tables + 2 * (size_t)c->n_items)};
   mark_steps(&f, step);
+  mark_exempt(shape, step);
   budget_free(budget, BUDGET_OTHER, tables, bytes);
   return true;
 }

@@ -8,7 +8,7 @@
 #include "base/budget.h"
 
 /* Sets TS_STEP_ENABLES, which bars a step from reduced sets, in `step`, a writable copy of the
- * control's steps. False if the budget is exhausted. */
-bool fair_steps_mark(const struct ts_control *, struct ts_step *step, struct budget *);
+ * steps of the shape's control. False if the budget is exhausted. */
+bool fair_steps_mark(const struct ts_shape *, struct ts_step *step, struct budget *);
 
 #endif

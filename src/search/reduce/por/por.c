@@ -131,7 +131,7 @@ static bool respect_fairness(struct reduction *r) {
   r->fair = *c;
   r->fair.step = r->fair_step;
   r->renumbered.control = r->control = &r->fair;
-  return fair_steps_mark(c, r->fair_step, r->budget);
+  return fair_steps_mark(r->shape, r->fair_step, r->budget);
 }
 
 /* Runs the static analyses. */
