@@ -12,8 +12,10 @@
 #include "driver/attempt/lift.h"
 
 #include "base/array.h"
+#include "base/bits.h"
 #include "base/guard.h"
 #include "ts/list.h"
+#include "ts/movers.h"
 #include "ts/product/claim_steps.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
@@ -29,6 +31,7 @@ struct walk {
   struct lift *lift;
   const struct ts *ts, *model;
   struct list states, successors;
+  struct movers *movers;       /* NULL unless the search may have assumed fairness */
   uint32_t length;             /* of both states */
   uint32_t longest;            /* of the states so far, and so of row COMPLETED */
   uint32_t prefix;             /* bytes before the model's state */
@@ -68,6 +71,27 @@ static uint64_t marks_of(const struct walk *w, uint32_t which, const struct ts_e
              : code->marks(w->ts, row_of(w, which), w->length, edge->event);
 }
 
+/* The components of processes are consecutive, so each has its own bit. */
+struct fair_movers {
+  uint64_t word[BITS_WORDS(TS_MAX_MEMBERS + 1)];
+};
+
+static void add_fair_mover(void *fair_movers, const struct ts_mover *mover) {
+  struct fair_movers *set = fair_movers;
+  if (!mover->is_exempt)
+    bits_set(set->word, mover->component % (TS_MAX_MEMBERS + 1));
+}
+
+/* Events of different processes may have the same successor, but are not equally fair. */
+static bool is_as_fair(const struct walk *w, struct ts_event stored, struct ts_event real) {
+  struct fair_movers a = {{0}}, b = {{0}};
+  if (w->movers == NULL)
+    return true;
+  movers_of_event(w->movers, row_of(w, STORED), w->length, stored, add_fair_mover, &a);
+  movers_of_event(w->movers, row_of(w, REAL), w->length, real, add_fair_mover, &b);
+  return memcmp(&a, &b, sizeof a) == 0;
+}
+
 /* A successor of the real state, renamed like the representative. */
 static const uint8_t *arranged(const struct walk *w, const uint8_t *row, uint32_t length) {
   const struct ts_group *g = w->lift->group;
@@ -92,7 +116,8 @@ static uint32_t fit_of(const struct walk *w, const struct ts_edge *stored,
   if (edge->kind != TS_MODEL_ERROR &&
       (edge->length != stored->length ||
        marks_of(w, REAL, edge) != marks_of(w, STORED, stored) ||
-       memcmp(arranged(w, row, edge->length), row_of(w, NEXT_STORED), edge->length) != 0))
+       memcmp(arranged(w, row, edge->length), row_of(w, NEXT_STORED), edge->length) != 0 ||
+       !is_as_fair(w, stored->event, edge->event)))
     return 0;
   if (edge->kind == TS_FINE || edge->fault == stored->fault)
     return 3;
@@ -306,7 +331,12 @@ enum lift_status lift_trail(struct lift *l, const struct search_trail *found) {
   bool fine = list_open(&w.states, l->ts->shape, N_STATES, l->budget);
   fine &= list_open(&w.successors, l->ts->shape, ROWS, l->budget);
   w.successors.batch.tick = guard_tick_overdue;
+  if (found->n_cycle > 0 && l->group != NULL && !l->group->has_fair_member) {
+    w.movers = movers_open(l->ts, l->budget);
+    fine &= w.movers != NULL;
+  }
   const enum lift_status status = fine ? walk_trail(&w, found) : LIFT_NO_MEMORY;
+  movers_close(w.movers);
   list_free(&w.states);
   list_free(&w.successors);
   return status;
