@@ -2,6 +2,9 @@
  * command line. */
 #include "options/options.h"
 
+#include "base/arena.h"
+
+#include <assert.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <string.h>
@@ -67,6 +70,27 @@ bool options_fail(struct options *o, const char *format, ...) {
     if ((unsigned char)*c < 32 || *c == 127)
       *c = '?';
   return false;
+}
+
+static const char *copy_text(struct arena *arena, const char *text) {
+  return text == NULL ? NULL : arena_text(arena, text, strlen(text));
+}
+
+struct options *options_copy(const struct options *o, struct arena *arena) {
+  assert(o->n_operands == 1);
+  struct options *copy = ARENA_NEW(arena, struct options);
+  *copy = *o;
+  copy->program = copy_text(arena, o->program);
+  copy->given = ARENA_ARRAY(arena, o->n_given + 1, struct option_given);
+  for (uint32_t i = 0; i < o->n_given; i++)
+    copy->given[i] =
+        (struct option_given){o->given[i].option, copy_text(arena, o->given[i].text)};
+  copy->last_operand = &copy->given[o->n_given];
+  copy->operand[0] = copy->last_operand->text = copy_text(arena, o->operand[0]);
+  copy->operand[1] = NULL;
+  for (enum option option = 0; option < OPTIONS; option++)
+    copy->value[option].text = copy_text(arena, o->value[option].text);
+  return copy;
 }
 
 /* ---- look-ups ---- */

@@ -11,6 +11,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
+struct arena;
+
 enum command {
   COMMAND_NONE, /* the program itself: --version, --man … */
 #define COMMAND(id, name, operands, least, most, summary) COMMAND_##id,
@@ -141,6 +143,9 @@ const char *options_operand(const struct options *, uint32_t i);
 
 /* Parses one more argument, "--NAME=VALUE" or "--NAME". `given` must have a free entry. */
 bool options_add(struct options *, const char *word);
+
+/* Copies the options of one model, with their texts, into the arena. */
+struct options *options_copy(const struct options *, struct arena *);
 
 /* The next value of a repeatable option, or NULL. *cursor starts at 0. */
 const char *options_next(const struct options *, enum option, uint32_t *cursor);

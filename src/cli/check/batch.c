@@ -208,14 +208,14 @@ static void list_checks(struct batch *s) {
 
 /* Makes the next check. The checks of one model usually have the same warnings, which are shown
  * once. False if no process could be started. */
-static bool check_next(struct batch *s, struct arena *replies) {
+static bool check_next(struct batch *s) {
   struct child *reply = &s->reply[s->n];
   reply->wants_json = s->o->value[OPTION_JSON].given;
   if (s->o->value[OPTION_STATS].given)
     printf("%s%s:\n", s->n > 0 ? "\n" : "", reply->title);
-  if (!child_start(reply, replies))
+  if (!child_start(reply, s->arena))
     return false;
-  child_finish(reply, replies);
+  child_finish(reply, s->arena);
   const bool repeats_models = s->sizes.n > 0 || batch_is_test(s);
   if (!repeats_models || s->n == 0 ||
       strcmp(reply->o->operand[0], reply[-1].o->operand[0]) != 0 ||
@@ -245,7 +245,6 @@ static bool goes_on(const struct batch *s) {
 
 static int check_all(struct batch *s) {
   struct outfile out[N_REPORTS] = {{0}};
-  struct arena *replies = arena_open_nested(s->arena);
   int status = 0;
   if (batch_is_test(s))
     status = list_tests(s);
@@ -255,7 +254,7 @@ static int check_all(struct batch *s) {
     status = open_report(s, &reports[i], &out[i]);
   clock_watch_signals();
   while (status == 0 && goes_on(s))
-    if (!check_next(s, replies))
+    if (!check_next(s))
       status = fail_with(3, "no process could be started: %s", strerror(errno));
   if (status == 0)
     return write_reports(s, out);

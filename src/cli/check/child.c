@@ -242,7 +242,25 @@ static pid_t start_child(void) {
   return child;
 }
 
-bool child_start(struct child *c, struct arena *unused) {
+/* Copies what the check needs, and frees the arena of the whole batch. */
+static struct child *detach(const struct child *c, struct arena *batch) {
+  struct arena *own = arena_open(arena_budget(batch), BUDGET_OTHER);
+  if (own == NULL)
+    _exit(3);
+  struct child *copy = ARENA_NEW(own, struct child);
+  *copy = *c;
+  copy->o = options_copy(c->o, own);
+  copy->title = arena_printf(own, "%s", c->title);
+  copy->label = arena_printf(own, "%s", c->label);
+  copy->words = copy->command = NULL;
+  if (c->test_suffix != NULL)
+    copy->test_suffix = arena_printf(own, "%s", c->test_suffix);
+  arena_close(batch);
+  budget_trim();
+  return copy;
+}
+
+bool child_start(struct child *c, struct arena *batch) {
   int ends[2];
   if (pipe(ends) != 0)
     return false;
@@ -252,9 +270,7 @@ bool child_start(struct child *c, struct arena *unused) {
   if (c->pid <= 0)
     close(ends[0]);
   if (c->pid == 0) {
-    arena_close(unused);
-    budget_trim();
-    check_one(c, ends[1]);
+    check_one(batch != NULL ? detach(c, batch) : c, ends[1]);
     _exit(0);
   }
   close(ends[1]);

@@ -70,9 +70,9 @@ struct children {
 };
 
 /* Starts the check. With --stats, the whole report is printed. False if no process could be
- * started. The child closes its copy of `unused`, unless that is NULL, so that earlier replies
- * do not count against its budget. */
-bool child_start(struct child *, struct arena *unused);
+ * started. The child closes its copy of `batch`, unless that is NULL, so that the other checks
+ * and their replies do not count against its budget. */
+bool child_start(struct child *, struct arena *batch);
 /* Waits for the check, and fills in `head` and `text`. A request to stop is passed on. */
 void child_finish(struct child *, struct arena *);
 void child_show_messages(const struct child *);
