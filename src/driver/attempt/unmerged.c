@@ -52,6 +52,26 @@ static bool fire_first(struct walk *w, uint32_t length, const struct ts_paths *p
   return false;
 }
 
+/* True if some event of the action has the model error. The steps of an endless d_step end
+ * where its cycle was noticed, which differs between the two models, so they cannot guide it.
+ */
+static bool fails_unguided(struct walk *w, uint32_t length, uint32_t action,
+                           const struct ts_edge *merged) {
+  struct ts_batch one = w->rows.batch;
+  struct ts_event cursor = {action, 0};
+  int32_t status = merged->kind == TS_MODEL_ERROR ? TS_MORE : TS_DONE;
+  one.capacity = 1;
+  while (status == TS_MORE && cursor.action == action) {
+    one.n = 0;
+    status =
+        ts_code(w->full)->successors(w->full, row_of(w, CURRENT), length, &cursor, NULL, &one);
+    if (status != TS_STOPPED && one.n > 0 && one.edge->event.action == action &&
+        has_fault(w, merged))
+      return true;
+  }
+  return false;
+}
+
 static uint64_t letter_of(const struct walk *w, const uint8_t *state, uint32_t length) {
   const struct claim *c = w->ts->shape->product_of;
   uint32_t fault = TS_NONE;
@@ -71,7 +91,7 @@ static bool has_run(struct walk *w, const struct ts_paths *paths, const struct t
   for (struct ts_path path = {0}; path.first < w->inside.n_steps; path.first += path.n) {
     path = (struct ts_path){path.first, w->inside.n_steps - path.first, 0};
     if (!fire_first(w, length, paths, &path, merged))
-      return false;
+      return fails_unguided(w, length, paths->action[path.first], merged);
     if (fails && has_fault(w, merged))
       return true;
     if (path.first > 0 && letter_of(w, row_of(w, CURRENT), length) !=
