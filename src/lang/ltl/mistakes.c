@@ -59,15 +59,19 @@ static bool is_reserved_name(const struct source *source, struct ltl_token befor
          ltl_token_is(source, before, "[") || ltl_token_is(source, after, "[");
 }
 
-void ltl_hint_at_words(struct diag *diag, const struct source *source) {
-  struct ltl_token before = {.kind = LTL_T_END}, t = ltl_token_at(source, 0);
+bool ltl_hint_at_arrows(struct diag *diag, const struct source *source) {
   if (strstr(source->text, "~>") != NULL || strstr(source->text, "↝") != NULL) {
     ltl_hint_at_leads_to(diag);
-    return;
+    return true;
   }
   for (uint32_t i = 0; i < source->length; i++)
     if (source->text[i] == '>' && ltl_hint_at_arrow(diag, (struct span){source, i, i}))
-      return;
+      return true;
+  return false;
+}
+
+void ltl_hint_at_words(struct diag *diag, const struct source *source) {
+  struct ltl_token before = {.kind = LTL_T_END}, t = ltl_token_at(source, 0);
   for (; t.kind != LTL_T_END; before = t, t = ltl_token_at(source, t.end)) {
     if (ltl_token_is(source, t, "F") || ltl_token_is(source, t, "G")) {
       diag_hint(diag, "here G, always, is written [], and F, eventually, <>");

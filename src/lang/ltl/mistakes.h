@@ -15,8 +15,11 @@ void ltl_warn_other_notation(struct diag *, const char *text, struct span);
 /* After a syntax error, adds the hint that this word is an operator and cannot be a name. */
 void ltl_hint_at_reserved(struct diag *, const char *word, uint32_t length);
 
-/* After a syntax error, adds a hint if the text uses G, F or =>, the operators of other
- * notations, or an operator such as `next` as a name. */
+/* After a syntax error, adds a hint if the text has an arrow of another notation, such as "=>".
+ * False if it has none. */
+bool ltl_hint_at_arrows(struct diag *, const struct source *);
+
+/* Likewise if the text uses G or F, or an operator such as `next` as a name. */
 void ltl_hint_at_words(struct diag *, const struct source *);
 
 /* Says how to write the leads-to operator of TLA+. */

@@ -469,7 +469,7 @@ struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct
   if (root != NULL && p.token.kind != LTL_T_END)
     root = report_expected(&p, p.token, "an operator");
   if (root == NULL) {
-    if (reader != NULL)
+    if (!ltl_hint_at_arrows(diag, source) && reader != NULL)
       ltl_hint_at_words(diag, source);
     return NULL;
   }
