@@ -8,7 +8,7 @@ export interface Marks {
   failing: Place[];
   /** The statements of the selected step, and the processes after it. */
   executed: Place[];
-  processes: (Place & { process: string })[];
+  processes: (Place & { process: string; hasFailed?: boolean })[];
 }
 
 export const NO_MARKS: Marks = { failing: [], executed: [], processes: [] };
@@ -26,8 +26,9 @@ export function markEffect(marks: Marks, text: Text, isInText: (place: Place) =>
   const linesOf = (places: Place[]) => [...new Set(places.filter(isInText).map(({ line }) => line ?? 0))].filter(n => n >= 1 && n <= text.lines);
   const mark = (line: number, attributes: Record<string, string>) => Decoration.line({ attributes }).range(text.line(line).from);
   const named = linesOf(marks.processes).map(line => {
-    const names = marks.processes.filter(p => p.line === line && isInText(p)).map(p => p.process), title = names.join(", ");
-    return mark(line, { title, "data-processes": names.length > MAX_NAMES ? `${names.length} processes` : title });
+    const here = marks.processes.filter(p => p.line === line && isInText(p)), title = here.map(p => p.process).join(", ");
+    const failed = here.find(p => p.hasFailed), label = here.length > MAX_NAMES ? `${here.length} processes` : title;
+    return mark(line, { title, "data-processes": failed ? `${failed.process} fails` : label });
   });
   const shaded = (["failing", "executed"] as const).flatMap(kind => linesOf(marks[kind]).map(line => mark(line, { class: kind })));
   return replace.of(Decoration.set([...named, ...shaded], true));

@@ -68,7 +68,7 @@ for (const [name, screen] of [["laptop", LAPTOP], ["phone", PHONE]])
     await picture(page, `${name}-start`);
     await checks(page, /^violated/);
     await sees(page, ".cm-line.failing", "assert(inside == 1)");
-    await isAt(page, "user[1]", "inside--");
+    await isAt(page, "user[1] fails", "assert(inside == 1)");
     await isWhole(page, ["#verdict", "#writers", "#steps .now"], screen === LAPTOP);
     await picture(page, `${name}-assertion`); // docs/guide/browser.png
     for (let i = 0; i < 2; i++) await frameOf(page).getByLabel("Previous step").click();
