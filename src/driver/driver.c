@@ -152,6 +152,7 @@ static bool load(struct driver *d) {
       return job_refuse(&d->job, why);
     if (d->checkpoint.resume != NULL)
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
+    l->how.ignores_assertions = d->plan.mode.omits_assertions;
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;
     fine = loaded_parse(l, d->plan.invariant, d->plan.n_invariants) && queries_load(&d->plan);

@@ -9,10 +9,13 @@ struct driver_mode { /* all zero: behave like `cairn check` */
   /* Claims are searched only for errors without a cycle. The outcome does not record this, so
    * the client must report it. */
   bool skips_cycles;
-  bool omits_por;                /* the automatic plan keeps its other reductions */
-  bool starts_with_por;          /* the plan uses it in its first search too */
-  bool skips_shortening;         /* of counterexamples */
-  bool ignores_assertions;       /* as in struct search_options */
+  bool omits_por;          /* the automatic plan keeps its other reductions */
+  bool starts_with_por;    /* the plan uses it in its first search too */
+  bool skips_shortening;   /* of counterexamples */
+  bool ignores_assertions; /* as in struct search_options */
+  /* The model is read without them too. An event reports only its first fault, so one that is
+   * merely ignored would hide the violation of a trace. */
+  bool omits_assertions;
   enum search_siblings siblings; /* of a depth-first search */
   struct search_deep_limit deep; /* of all searches but probes */
   /* Numbered trails are named STEM.SUFFIX, STEM1.SUFFIX and so on, and replace any file that is

@@ -50,6 +50,7 @@ struct ir_effect {
   struct ir_expr *target; /* VARIABLE, ELEMENT or FOREIGN */
   struct ir_expr *value;
   const char *text; /* PRINT: the format, with escapes resolved; see struct ts_print */
+  const struct ts_spin_text *spin_text; /* ASSERT: as in struct ts_fault */
   struct ir_process *process;
   const struct ir_fragment *fragment;
   uint32_t statement; /* PRINT under a monitor: its index in ts_notes.statement */

@@ -29,6 +29,7 @@ struct language_options {
   const char *const *link;       /* files and compiler arguments for embedded C */
   uint32_t n_includes, n_claim_files, n_links;
   bool ignores_xr_xs;
+  bool ignores_assertions; /* they are evaluated, but never fail */
   bool skips_claims; /* Promela may take no names below as "none", if it has no trace to lose */
   /* names of the claims and formulas to check; "none": none; NULL: all */
   const char *const *claim;

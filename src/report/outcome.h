@@ -278,8 +278,9 @@ void outcome_print_advice(const struct outcome *, FILE *);
 /* The properties that were checked, and those that were not, with the options that check
  * them. */
 void outcome_print_checked(const struct outcome *, FILE *);
-/* Prints the unreached statements, if they are known. True if it printed any. */
-bool outcome_print_unreached(const struct outcome *, FILE *);
+/* Prints the unreached statements, if they are known: all, or as many as fit on a screen. True
+ * if it printed any. */
+bool outcome_print_unreached(const struct outcome *, bool is_whole, FILE *);
 /* The counterexample as JSON: as a document of its own, or under a key in the data of the page.
  */
 struct json;

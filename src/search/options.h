@@ -241,6 +241,7 @@ struct search_options {
   bool ignores_assertions; /* those that fail are no errors */
   uint32_t first_property; /* earlier properties of states are not checked */
   bool keep_going;         /* count all errors, report the first */
+  const bool *hiding;      /* by fault: it counts in stats.hiding_errors; or NULL */
   uint64_t max_errors;     /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
   bool parents;          /* bfs: keep what counterexamples need (1.3 bytes per state) */

@@ -100,15 +100,16 @@ struct search_sets {
 };
 
 struct search_stats {
-  uint64_t stored;    /* states in memory at the end */
-  uint64_t open;      /* states seen and not fully expanded, at the end */
-  uint64_t visited;   /* expansions */
-  uint64_t matched;   /* events that led to a stored state */
-  uint64_t events;    /* followed: fired, and their successor looked up */
-  uint64_t deadlocks; /* states without events that are not valid end states */
-  uint64_t errors;    /* erroneous events and states, each occurrence */
-  uint64_t depth;     /* longest path from an initial state that was followed, in events */
-  uint64_t nested;    /* expansions by the nested search for cycles */
+  uint64_t stored;        /* states in memory at the end */
+  uint64_t open;          /* states seen and not fully expanded, at the end */
+  uint64_t visited;       /* expansions */
+  uint64_t matched;       /* events that led to a stored state */
+  uint64_t events;        /* followed: fired, and their successor looked up */
+  uint64_t deadlocks;     /* states without events that are not valid end states */
+  uint64_t errors;        /* erroneous events and states, each occurrence */
+  uint64_t hiding_errors; /* those that may have hidden another in the same event */
+  uint64_t depth;         /* longest path from an initial state that was followed, in events */
+  uint64_t nested;        /* expansions by the nested search for cycles */
   double seconds;
   double expected_omissions;
   struct ts_effort inner; /* not summed over partitions */

@@ -179,11 +179,17 @@ struct ts_measure {
   int64_t min, max; /* bounds on its value */
 };
 
+/* The expression of an assertion, as Spin's verifier and its simulator print it. */
+struct ts_spin_text {
+  const char *verifier, *simulator;
+};
+
 /* An error that an event can raise. By default it is a model error, such as a division by
  * zero. */
 struct ts_fault {
   const char *message; /* one sentence, without the position */
   struct ts_position position;
+  const struct ts_spin_text *spin_text; /* of an assertion, under --spin; else NULL */
   bool is_assertion;  /* even if the event never ends, and so has no successor */
   bool is_limit;      /* a limit of Cairn, not a mistake in the model */
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
@@ -207,6 +213,7 @@ struct ts_statement {
   bool is_end;                  /* the end of the process */
   bool is_assert;               /* an `assert` as such, not the call of a macro */
   bool is_check;                /* an assertion that is meant to be executed */
+  bool is_first;                /* an instance of its template begins here */
   bool is_initial;              /* control is here from the start */
   uint32_t from, to;            /* control locations, numbered across all templates */
   uint32_t starts;              /* initial location of the process that it runs, or TS_NONE */

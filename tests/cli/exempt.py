@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The command line, end to end: --unfair in verdicts, trails and checkpoints. soundness/grammar/exempt.py has an oracle.
+"""The command line, end to end: --unfair in verdicts, trails and checkpoints.
 
     exempt.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """

@@ -119,7 +119,7 @@ def check_depth_bounds_a_counter(t):
     assert TOO_DEEP in said and "errors: 0" in said and "unreached" not in said, said
     assert CUT in said and "became too large" in said, said
     said = verify(t, COUNTER.replace("x++", "x++; assert(x != 5 && x != 500)"), "-m50", "-e", "-b")
-    assert errors(said) == ["assertion violated (x != 5 && x != 500)", "depth limit reached"], said
+    assert errors(said) == ["assertion violated ((x!=5)&&(x!=500))", "depth limit reached"], said
     assert "errors: 2" in said and [name for name in t.files() if "trail" in name] == ["m.pml1.trail"]
     said = verify(t, COUNTER.replace("x++", "x++; assert(x < 5)"), "-m50", "-e")
     # The two statements are merged, so x reaches 50.
@@ -142,7 +142,7 @@ def check_allowance_is_a_number_of_states(t):
 def check_error_beyond_the_bound_is_kept(t):
     for flags, trails in [("-t_reverse -c0", []), ("-e", ["m.pml1.trail"])]:
         said = verify(t, "int x; init { do :: d_step { x++; assert(x != 5000) } od }\n", "-m10", *flags.split())
-        assert errors(said) == ["assertion violated (x != 5000)"] and "errors: 1" in said and CUT in said, said
+        assert errors(said) == ["assertion violated (x!=5000)"] and "errors: 1" in said and CUT in said, said
         assert [name for name in t.files() if "trail" in name] == trails
     assert "x = 5000" in t.run("spin", "-t1", "m.pml").stdout
 
@@ -152,7 +152,7 @@ def check_bound_counts_merged_statements_once(t):
     model = ("int g; active proctype A() { int a, b, c;\n"
              "do :: g++; a = g; b = a + 1; c = b + 1; a = c; b = a; assert(b != 3); g >= 0; assert(b != 12) od }\n")
     said = verify(t, model, "-e", "-m40")
-    assert TOO_DEEP in said and errors(said) == ["assertion violated (b != 3)", "assertion violated (b != 12)"], said
+    assert TOO_DEEP in said and errors(said) == ["assertion violated (b!=3)", "assertion violated (b!=12)"], said
     assert "b != 12" in t.run("spin", "-t2", "m.pml").stdout
 
 
@@ -190,9 +190,9 @@ def check_each_distinct_error_has_one_line(t):
     model = "byte x; init { select (x : 1 .. 6); if :: assert(x < 3) :: assert(x != 1) :: x == 9 -> skip fi; x == 2 }\n"
     for flags in [["-c0"], ["-e"], ["-c0", "-DNCORE=2"]]:
         assert sorted(errors(verify(t, model, *flags))) == [
-            "assertion violated (x != 1)", "assertion violated (x < 3)", "invalid end state"], flags
+            "assertion violated (x!=1)", "assertion violated (x<3)", "invalid end state"], flags
     assert errors(verify(t, "byte x; init { assert(x); accept: do :: x = 1 - x od }\n", "-c0")) == [
-        "assertion violated (x)", "acceptance cycle"]
+        "assertion violated x", "acceptance cycle"]
 
 
 # A test generator: each of the four pairs of choices is a test case.
@@ -231,7 +231,7 @@ def check_reduced_search_has_a_trail_for_each_case(t):
 def check_counter_postpones_no_error_beyond_the_bound(t):
     for flags in "-e -m30", "-c0 -m30", "-c2":
         said = verify(t, COUNTER + "byte g; init { g = 1; assert(g == 0) }\n", "-DMEMLIM=20", *flags.split())
-        assert errors(said) == ["assertion violated (g == 0)"], (flags, said)
+        assert errors(said) == ["assertion violated (g==0)"], (flags, said)
 
 
 def check_all_trails_takes_reductions(t):
@@ -245,8 +245,42 @@ def check_all_trails_takes_reductions(t):
 
 def check_merging_hides_no_assertion(t):
     said = verify(t, "init { byte x;\nassert(x == 1);\nx++;\nassert(x == 2) }\n", "-e")
-    assert errors(said) == ["assertion violated (x == 1)", "assertion violated (x == 2)"], said
-    assert "x == 2" in t.run("spin", "-t2", "m.pml").stdout
+    assert errors(said) == ["assertion violated (x==1)", "assertion violated (x==2)"], said
+    assert "assertion: assert((x==2))" in t.run("spin", "-t2", "m.pml").stdout
+    assert t.check("m.pml", "--keep-going", "--reduce", "auto", status=1)["errors"] == 2
+    assert t.check("m.pml", "--keep-going", "--reduce", "merge", "--threads", "2", status=1)["errors"] == 2
+    t.environment["CAIRN_SCALE"] = "1000000"
+    said = verify(t, "byte g; active proctype P() { byte x; do :: g < 9 -> g++ :: else -> break od;\n"
+                  "assert(g == 1);\nx++;\nassert(x == 2) }\nactive proctype Q() { g++ }\n", "-c0")
+    assert errors(said) == ["assertion violated (g==1)", "assertion violated (x==2)"], said
+
+
+def check_merging_hides_no_assertion_behind_a_message(t):
+    for text in ["chan c = [0] of { bit }; active proctype S() { atomic { assert(false); c!0 } }\n"
+                 "active proctype R() { bit b; c?b;\nassert(b) }\n",
+                 "chan c = [1] of { bit }; active proctype S() { bit b; c!0;\nassert(b) }\ntrace { c!1 }\n"]:
+        assert t.check(t.file("m.pml", text), "--keep-going", "--reduce", "merge", status=1)["errors"] == 2
+
+
+def check_an_ignored_assertion_hides_no_error_of_a_trace(t):
+    for body in "atomic { assert(false); c!0 }", "d_step { assert(false); c!0 }", "c!0; assert(false)":
+        for declaration in "trace { c!1 }", "notrace { c!0 }", "trace { c!1 }\nnever { do :: assert(false) od }":
+            said = verify(t, f"chan c = [1] of {{ bit }}; init {{ {body} }}\n{declaration}\n", "-A")
+            assert [error.partition(":")[0] for error in errors(said)] == ["event_trace error"], (body, said)
+            assert "assertion violated" not in t.run("spin", "-t", "m.pml").stdout
+    conforming = "chan c = [1] of { bit }; init { atomic { assert(false); c!1 } }\ntrace { c!1 }\n"
+    assert not errors(verify(t, conforming, "-A"))
+
+
+def check_ordinary_preprocessors_are_accepted(t):
+    t.file("m.pml", "#ifndef N\n#define N 1\n#endif\n#ifndef M\n#define M 1\n#endif\ninit { assert(N + M == 9) }\n")
+    for flag, sum_of in [("-Pcpp", "1+1"), ("-Pgcc -std=gnu99 -E -x c", "1+1"), ("-P/usr/bin/clang-14 -E -xc", "1+1"),
+                         ("-Px86_64-linux-gnu-cpp-12 -P -D N=2 -DM=3", "2+3"), ("-Pcc -E -w -DN=4 -UN", "1+1"),
+                         ("-E-DN=5 -DM=6", "5+6"), ("-E-std=gnu99", "1+1")]:
+        assert errors(t.run("spin", flag, "-run", "m.pml").stdout) == [f"assertion violated (({sum_of})==9)"], flag
+        t.run("spin", flag, "-a", "m.pml")
+    for flag in "-Pm4", "-Ptcpp", "-Pcpp -traditional", "-Pgcc -E -x c++", "-Pcpp | sed s/a/b/", "-E-include", "-P":
+        t.error("spin", flag, "-a", "m.pml", status=1, says="its own preprocessor")
 
 
 def check_orders(t):
@@ -273,7 +307,7 @@ def check_swarm_grows_its_table_until_it_finds_the_error(t):
 def check_full_table_is_searched_again_in_other_orders(t):
     last = ("int n; init { if :: do :: n = n * 5 + 1 :: n = n * 7 + 3 :: n == 77 -> skip od\n"
             ":: do :: n > -6 -> n-- :: else -> break od; assert(n != -6) fi }\n")
-    assert errors(verify(t, last, "-bitstate", "-w10", "-k1")) == ["assertion violated (n != -6)"]
+    assert errors(verify(t, last, "-bitstate", "-w10", "-k1")) == ["assertion violated (n!= -(6))"]
 
 
 def check_protected_trails(t):
@@ -297,7 +331,7 @@ def check_run_leaves_a_pan(t):
     name = t.file("it's $m.pml", "byte x; init { x = N; assert(x == 1); x == 0 }\nltl p { [] (x < 9) }\n")
     t.run("spin", "-DN=2", "-run", "-noclaim", "-E", "-A", name)
     t.file(name, "spoilt")
-    assert errors(shell(t, "./pan").stdout) == ["assertion violated (x == 1)"]
+    assert errors(shell(t, "./pan").stdout) == ["assertion violated (x==1)"]
     assert errors(shell(t, "./pan -A").stdout) == ["invalid end state"]
     assert " x:\t2\n" in shell(t, "./pan -r").stdout
     assert "not available" in shell(t, "./pan -X -l").stdout

@@ -35,6 +35,10 @@ SEQUENCES = [A + "pan '' " + rest for rest in (
     A + "pan '-DNCORE=2 -DSAFETY' -V", "spin -DN=1 -run -O0 m.pml",
     "spin -DN=1 -search -O0 -safety -noclaim -bitstate m.pml", "spin -DN=1 -n3 -u40 -p m.pml",
     "spin -V && spin -f '[]<>p' | grep never", "spin -a missing.pml"]
+ASSERTED = ["b", "false", "!true", "!(x == 0)", "x == N", "x > 1 && l < 2 || b", "a[x + 1]", "r[l].g[1] != 0", "(l)",
+            "_pid == 4", "m == green", "len(q)", "nempty(q)", "full(q)", "empty(q) && b", "nfull(q) && b", "q?[1, red]",
+            "q??[eval(x), _]", "(x -> l : 0)", "-x > 2", "~x == -2", "x << 1 | l & 2 ^ 0", "x == 'a'", "_nr_pr == 7",
+            "timeout", "Q@L", "Q[0]@L", "Q[0]:w", "x * l / 1 % 2 - 1 >= 0"]
 # Sequences with a model of their own.
 OWN = [
     ("spin -L -O2 -DX -UX -c100 -a m.pml && pan -DNIBIS -X -A -x -T && ./pan -x", "byte n; init { assert(n); n == 2 }"),
@@ -63,8 +67,20 @@ OWN = [
     ("spin -T m.pml",
      'int w; init { byte i; atomic { for (i : 1 .. 30) { if :: w = 2 * w :: w = 2 * w + 1 fi } }; printf("=\\n") }'),
     ("echo ab | spin -T m.pml", 'chan STDIN; init { int c, d; STDIN?c; STDIN?d; printf("=%c%c\\n", d, c) }'),
+    ("spin -o3 -a m.pml && pan -DNOREDUCE -c0 | sed -n 's/^pan:[0-9]*: \\(assertion.*\\) (at depth.*/=\\1/p'",
+     "#define N 3\nmtype = { red, green }; typedef R { byte f; byte g[2] }; R r[2]; byte a[3], x; bool b;\n"
+     "mtype m = red; chan q = [2] of { byte, mtype }; inline big(v) { assert(v > 5) }\n"
+     "active proctype Q() { byte w; end: false; L: skip }\n"
+     "active proctype P() { byte l;\n" + "".join(f"assert({condition});\n" for condition in ASSERTED) + "big(x + 1) }"),
+    ("spin -T m.pml | sed -n 's/^spin: text/=/p'",
+     "mtype = { red }; chan q = [1] of { mtype }; byte x; init { assert(!(x + 1) || q?[red] && len(q) > -1) }"),
+    ("spin -o1 -o2 -o3 -a m.pml && pan '-DSAFETY -DNOREDUCE' -m1000000 | sed -n 's/^ *\\(.* states, \\)/=\\1/p'",
+     "byte a[2], last; active [2] proctype P() { byte t;\n"
+     "do :: t = a[_pid]; a[_pid] = (t + 1) % 70; last = _pid; t = 0 od }"),
+    ("spin -run -O0 -A m.pml | sed -n 's/^pan:1: event_trace.*/=/p'",
+     "chan c = [1] of { bit }; init { atomic { assert(false); c!0 } }\ntrace { c!1 }"),
 ]
-OWN_SAMPLE = [0, 9, 11, 12, 13, 14]
+OWN_SAMPLE = [0, 9, 11, 12, 13, 14, 15, 16, 17, 18]
 SAMPLE = [(0, "cases"), (1, "stuck"), (3, "live"), (13, "live"), (27, "cases")]
 PAN = ('pan() { f=$1; shift; k=$KEPT/$(cat pan.* | md5sum | cut -c1-12)$(echo $f | tr -d " "); '
        '[ -f $k ] || cc -O0 -w $f -o $k pan.c; cp $k pan && ./pan "$@"; }; ')

@@ -9,6 +9,9 @@
 
 #include "options/errors.h"
 
+#include "base/source.h"
+
+#include <ctype.h>
 #include <string.h>
 
 static size_t digits(const char *text) {
@@ -106,6 +109,63 @@ static void take(struct spin *s, const struct spin_flag *f, const char *argument
     s->has_claim_number = f->form == FORM_NUMBER;
 }
 
+/* ---- the preprocessor ---- */
+
+/* True for the ordinary C preprocessors, also with a folder, a target or a version in their
+ * names, as in /usr/bin/x86_64-linux-gnu-cpp-12. */
+static bool is_c_preprocessor(const char *program) {
+  const char *name = source_base_name(program);
+  size_t end = strlen(name);
+  while (end > 0 && strchr("0123456789.-", name[end - 1]) != NULL)
+    end--;
+  size_t n = 0;
+  for (const char *known = "cpp cc gcc clang"; (n = spin_next_name(&known)) > 0; known += n)
+    if (end >= n && strncmp(name + end - n, known, n) == 0 &&
+        (end == n || name[end - n - 1] == '-'))
+      return true;
+  return false;
+}
+
+/* Cuts the text up to the next flag off *rest. A space after a flag's letter is dropped, so
+ * that
+ * "-x c" becomes "-xc". */
+static const char *cut_argument(struct spin *s, const char **rest) {
+  const char *first = *rest + strspn(*rest, " "), *next = strstr(first, " -");
+  while (next != NULL && !isalpha((unsigned char)next[2]))
+    next = strstr(next + 1, " -");
+  size_t length = next != NULL ? (size_t)(next - first) : strlen(first);
+  *rest = first + length;
+  while (length > 0 && first[length - 1] == ' ')
+    length--;
+  const size_t gap = first[0] == '-' && length > 2 ? strspn(first + 2, " ") : 0;
+  return gap == 0 ? arena_text(s->arena, first, length)
+                  : arena_printf(s->arena, "%.2s%.*s", first, (int)(length - 2 - gap),
+                                 first + 2 + gap);
+}
+
+/* Reads -PCOMMAND or -EARGUMENTS. Cairn's preprocessor stands in for the ordinary one, so only
+ * arguments that it can follow are accepted. False after a message. */
+static bool read_preprocessor(struct spin *s, const char *word) {
+  const char *rest = word + 2, *argument = NULL;
+  if (word[1] == 'P' && !is_c_preprocessor(cut_argument(s, &rest)))
+    return !fail_with(SPIN_FAILED,
+                      "Cairn does not support spin's flag '%.60s': Cairn has its own "
+                      "preprocessor, which stands in for cpp, cc, gcc and clang",
+                      word);
+  for (const char *next; *(next = cut_argument(s, &rest)) != '\0';) {
+    const struct spin_flag *f = find(spin_preprocessor_flags, next, &argument);
+    if (f == NULL)
+      return !fail_with(SPIN_FAILED,
+                        "Cairn does not support spin's flag '%.60s': Cairn has its own "
+                        "preprocessor, which does not take '%.60s'",
+                        word, next);
+    take(s, f, argument);
+  }
+  return true;
+}
+
+/* ---- the command line ---- */
+
 /* True if spin -run would pass the flag to the compiler, so that it stays in force in pan. */
 static bool is_compiled_in(const struct spin_flag *f) {
   static const enum spin_setting settings[] = {
@@ -138,6 +198,8 @@ static bool read_flag(struct spin *s, char ***at) {
   if (f->setting == SPIN_WARNED)
     printf("warning: %.*s has no effect on the search: %s\n", (int)strcspn(word, "="), word,
            f->value);
+  if (f->setting == SPIN_PREPROCESSOR && !read_preprocessor(s, word))
+    return false;
   take(s, f, argument);
   if (f->form >= FORM_MACRO)
     spin_add(s, &s->pan_macros, "%s", word + 2);

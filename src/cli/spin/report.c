@@ -16,6 +16,8 @@ static const char *fault_text(struct arena *arena, const struct ts_fault *fault,
     return arena_printf(arena, "error, partial order reduction invalid: %s", fault->message);
   if (kind == SEARCH_CLAIM)
     return arena_printf(arena, "event_trace error: %s", fault->message);
+  if (kind == SEARCH_ASSERTION && fault->spin_text != NULL)
+    return arena_printf(arena, "assertion violated %.1000s", fault->spin_text->verifier);
   if (kind == SEARCH_ASSERTION)
     return arena_printf(arena, "assertion violated (%s)", fault->message);
   if (fault->is_index)

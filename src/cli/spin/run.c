@@ -154,9 +154,12 @@ static void show_event(struct run *r, const struct ts_edge *edge, uint32_t last)
       print_note(r, &note);
     print_statements(r, action);
   }
-  if (edge->kind != TS_FINE && edge->fault < shape->n_faults)
-    print_failure(r, shape->fault[edge->fault].position, shape->fault[edge->fault].message,
-                  search_fault_error(shape, edge) == SEARCH_ASSERTION);
+  if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)
+    return;
+  const struct ts_fault *fault = &shape->fault[edge->fault];
+  print_failure(r, fault->position,
+                fault->spin_text != NULL ? fault->spin_text->simulator : fault->message,
+                search_fault_error(shape, edge) == SEARCH_ASSERTION);
 }
 
 /* True, after a message, if the current state is a model error, as failed initial values are.

@@ -71,6 +71,12 @@ static bool omits_por(const struct round *r) {
   return spin_has(r->s, SPIN_NO_REDUCE) || (r->is_bounded && counts_errors(r->s));
 }
 
+/* The user has switched off every optimisation of Spin's that changes the number of states. */
+static bool is_unreduced(const struct spin *s) {
+  return spin_has(s, SPIN_NO_REDUCE) && spin_has(s, SPIN_NO_DATAFLOW) &&
+         spin_has(s, SPIN_NO_HIDING) && spin_has(s, SPIN_NO_MERGING);
+}
+
 static bool has_cycles(const struct round *r) {
   return r->search->acceptance || r->search->progress;
 }
@@ -125,7 +131,9 @@ static void add_methods(const struct round *r, struct spin_words *words) {
     spin_add(s, words, "--plan=auto");
   if (needs_explicit(r))
     spin_add(s, words, "--engine=explicit");
-  if (r->merges)
+  if (is_unreduced(s))
+    spin_add(s, words, "--reduce=none");
+  else if (r->merges)
     spin_add(s, words, "--reduce=merge");
   else if (spin_has(s, SPIN_ALL_TRAILS) && !omits_por(r))
     spin_add(s, words, "--reduce=auto");
@@ -205,6 +213,8 @@ static struct driver_mode mode_of(struct round *r) {
                               .omits_por = omits_por(r),
                               .starts_with_por = spin_number(r->s, SPIN_ERRORS, 1) == 0,
                               .ignores_assertions = spin_has(r->s, SPIN_NO_ASSERTIONS),
+                              .omits_assertions =
+                                  spin_has(r->s, SPIN_NO_ASSERTIONS) && r->search->has_trace,
                               .siblings = r->siblings,
                               .deep = {r->depth, r->allowance > 0 ? is_affordable : NULL, r},
                               .trail_stem = trail_stem(r),

@@ -28,6 +28,7 @@ enum spin_setting {
   /* Repeatable. */
   SPIN_MODEL_OPTION, /* an option of Cairn's, for every command that reads the model */
   SPIN_C_MACRO,      /* one for its embedded C, if it has any */
+  SPIN_PREPROCESSOR, /* its command line, or further arguments for it */
   SPIN_UNDEFINE,
   SPIN_C_UNDEFINE,
   SPIN_HIDDEN_QUEUE,
@@ -92,6 +93,9 @@ enum spin_setting {
   SPIN_BFS_CYCLES,
   SPIN_SHORTEST,
   SPIN_NO_REDUCE,
+  SPIN_NO_DATAFLOW,
+  SPIN_NO_HIDING,
+  SPIN_NO_MERGING,
   SPIN_STORE,
   SPIN_TABLE_BITS,
   SPIN_TABLE_MEGABYTES,

@@ -26,9 +26,9 @@ const struct spin_flag spin_own_flags[] = {
     {"-F", FORM_NEXT, SPIN_FORMULA_PATH, ""},
     {"-i", FORM_LETTER, SPIN_INTERACTIVE, ""},
     {"-M", FORM_LETTER, SPIN_CHART, ""},
-    {"-D -E-D", FORM_TEXT, SPIN_MODEL_OPTION, "--define="},
-    {"-U -E-U", FORM_TEXT, SPIN_UNDEFINE, "--define="},
-    {"-E-I", FORM_TEXT, SPIN_MODEL_OPTION, "--include="},
+    {"-D", FORM_TEXT, SPIN_MODEL_OPTION, "--define="},
+    {"-U", FORM_TEXT, SPIN_UNDEFINE, "--define="},
+    {"-E -P", FORM_TEXT, SPIN_PREPROCESSOR, ""},
     {"-N", FORM_NEXT, SPIN_MODEL_OPTION, "--claim-file="},
     {"-m", FORM_LETTER, SPIN_MODEL_OPTION, "--send-full=lose"},
     {"-o7", FORM_ALONE, SPIN_MODEL_OPTION, "--define=__EXPLICIT_SEMICOLONS__"},
@@ -51,9 +51,11 @@ const struct spin_flag spin_own_flags[] = {
     {"-n", FORM_LOOSE_NUMBER, SPIN_SEED, ""},
     {"-n", FORM_LETTER, SPIN_SEED, "0"},
     {"-o6", FORM_ALONE, SPIN_REFUSED, "Cairn has only the current rules for priorities"},
+    {"-o1", FORM_ALONE, SPIN_NO_DATAFLOW, ""},
+    {"-o2", FORM_ALONE, SPIN_NO_HIDING, ""},
+    {"-o3", FORM_ALONE, SPIN_NO_MERGING, ""},
     {"-o", FORM_NUMBER, SPIN_IGNORED, ""},
     {"-L -O -Y", FORM_LETTER, SPIN_IGNORED, ""},
-    {"-E-w -E-P -E-E -Pcpp", FORM_ALONE, SPIN_IGNORED, ""},
     {"-E -P -Z", FORM_LETTER, SPIN_REFUSED, "Cairn has its own preprocessor"},
     {"-I", FORM_TEXT, SPIN_REFUSED, "write -E-IDIR to search DIR for included files"},
     {"-I", FORM_ALONE, SPIN_LISTING, ""},
@@ -65,6 +67,16 @@ const struct spin_flag spin_own_flags[] = {
     {"-J", FORM_LETTER, SPIN_REFUSED, "the outer escape of nested unless always comes first"},
     {"-S", FORM_LETTER, SPIN_REFUSED,
      "claims are not compiled separately; use -a with -N FILE"},
+    {0}};
+
+const struct spin_flag spin_preprocessor_flags[] = {
+    {"-D", FORM_TEXT, SPIN_MODEL_OPTION, "--define="},
+    {"-U", FORM_TEXT, SPIN_UNDEFINE, "--define="},
+    {"-I", FORM_TEXT, SPIN_MODEL_OPTION, "--include="},
+    {"-E -P -w -xc -undef -nostdinc -pipe -std=c99 -std=c11 -std=c17 -std=gnu89 -std=gnu99 "
+     "-std=gnu11 -std=gnu17 -Wall -Wextra",
+     FORM_ALONE, SPIN_IGNORED, ""},
+    {"-Wno-", FORM_TEXT, SPIN_IGNORED, ""},
     {0}};
 
 static const char no_context_bound[] = "Cairn does not bound context switches";

@@ -27,7 +27,7 @@ struct spin_flag {
 };
 
 /* Each ends with a row without names. The first row that matches a word applies. */
-extern const struct spin_flag spin_own_flags[], spin_pan_flags[];
+extern const struct spin_flag spin_own_flags[], spin_pan_flags[], spin_preprocessor_flags[];
 
 /* Steps through the names of a row. Returns the length of the one at *at, or 0 after the last;
  * the caller adds that length to *at. */

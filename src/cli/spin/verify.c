@@ -21,7 +21,7 @@ struct verification {
   struct spin *s;
   struct spin_search search;
   /* Facts about the model. */
-  bool has_claims, has_trace, has_accept_labels, claim_has_cycles;
+  bool has_claims, has_accept_labels, claim_has_cycles;
   bool lacks_claim; /* -N gives a number that no claim has */
   bool any_accepts; /* some process or claim has accept labels in pan */
   bool claim_is_formula, trace_accepts;
@@ -136,8 +136,8 @@ static bool read_model(struct verification *v) {
   fine = fine && choose_claim(v, &l);
   if (fine) {
     const struct ir_embedded *c = l.model->embedded;
-    v->has_trace = l.model->trace != NULL;
-    v->trace_accepts = v->has_trace && l.model->trace->has_accept_label;
+    v->search.has_trace = l.model->trace != NULL;
+    v->trace_accepts = v->search.has_trace && l.model->trace->has_accept_label;
     v->search.writes_trails = c != NULL && (c->uses & IR_PUTRAIL);
     pass_macros(s, &l);
   }
@@ -225,8 +225,8 @@ static void add_property(struct verification *v, struct spin_words *words) {
     spin_add(s, words, "--claim=%s%s", v->search.claim,
              v->claim_is_formula ? CLAIM_AS_SPIN : "");
   else if (of_labels)
-    spin_add(s, words, v->has_trace ? "--claim=acceptance" : "--claim=none");
-  else if (v->has_claims && !v->has_trace && spin_has(s, SPIN_NO_CLAIM))
+    spin_add(s, words, v->search.has_trace ? "--claim=acceptance" : "--claim=none");
+  else if (v->has_claims && !v->search.has_trace && spin_has(s, SPIN_NO_CLAIM))
     spin_add(s, words, "--claim=none");
   else if (spin_has(s, SPIN_NO_CLAIM) && !is_np)
     spin_add(s, words, "--property=safety");

@@ -11,9 +11,10 @@
 struct spin_search { /* what the search checks */
   const char *claim; /* or NULL */
   bool acceptance, progress;
-  bool ignores_cycles;        /* the claim may have some, which are no errors */
-  bool skips_ends;            /* -a disables the check for invalid end states */
-  bool has_unchecked;         /* the model has a property that Cairn cannot check */
+  bool ignores_cycles; /* the claim may have some, which are no errors */
+  bool skips_ends;     /* -a disables the check for invalid end states */
+  bool has_unchecked;  /* the model has a property that Cairn cannot check */
+  bool has_trace;
   bool writes_trails;         /* its embedded C calls putrail() */
   struct spin_words property; /* the options of `cairn check` that say all this */
 };

@@ -53,6 +53,7 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->result = (struct search_result){
       .verdict = SEARCH_INCONCLUSIVE, .guarantee = SEARCH_PARTIAL, .budget = l->budget};
   set_options(a);
+  a->search.hiding = a->search.keep_going ? judge_hiding_faults(l, a->outcome.shape) : NULL;
   a->numbered.plan = a->plan;
   a->numbered.loaded = l;
   a->numbered.outcome = &a->outcome;

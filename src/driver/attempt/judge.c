@@ -43,24 +43,41 @@ static uint32_t assertion_line(const struct ir_edge *e) {
   return 0;
 }
 
-/* Faults are matched by their line, which may mark too many. */
+static bool is_merged(const struct ir_process *p, uint32_t k) {
+  return (p->edge[k].flags & ~ir_original_edge(p, k)->flags & IR_KEEPS_CONTROL) != 0;
+}
+
+/* An assertion hides another if the event goes on from it, through a merged edge, to that one.
+ * After a rendezvous it may do so in another process. Faults are matched by their line, which
+ * may mark too many. */
 static void mark_hiding(const struct loaded *l, const struct ir_process *p, bool *hides) {
   const struct ts_shape *shape = l->ts->shape;
+  const bool *meets = atomic_may_meet(l->model, p);
   bool *asserts = ARENA_ARRAY(l->arena, p->n_locations, bool);
+  bool *merges = ARENA_ARRAY(l->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
     asserts[p->edge[k].from] |= assertion_line(&p->edge[k]) != 0;
   atomic_mark_backward(l->arena, p, asserts);
-  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++) {
-    const uint32_t line = atomic_is_held(p, e) && asserts[e->to] ? assertion_line(e) : 0;
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    merges[p->edge[k].from] |= is_merged(p, k) && asserts[p->edge[k].to];
+  atomic_mark_backward(l->arena, p, merges);
+  for (uint32_t k = 0; k < p->n_edges; k++) {
+    const struct ir_edge *e = &p->edge[k];
+    const bool goes_on = meets[k] || (is_merged(p, k) && asserts[e->to]) ||
+                         (atomic_is_held(p, e) && merges[e->to]);
+    const uint32_t line = goes_on ? assertion_line(e) : 0;
     for (uint32_t i = 0; line != 0 && i < shape->n_faults; i++)
-      hides[i] |= shape->fault[i].position.line == line;
+      hides[i] |= shape->fault[i].is_assertion && shape->fault[i].position.line == line;
   }
 }
 
-const bool *judge_hiding_assertions(const struct loaded *l) {
+/* A trace or a claim may fail in any step. */
+const bool *judge_hiding_faults(const struct loaded *l, const struct ts_shape *searched) {
   if (l->model == NULL || l->model->n_merged == 0)
     return NULL;
-  bool *hides = ARENA_ARRAY(l->arena, l->ts->shape->n_faults + 1, bool);
+  bool *hides = ARENA_ARRAY(l->arena, searched->n_faults + 1, bool);
+  for (uint32_t i = 0; i < searched->n_faults; i++)
+    hides[i] = searched->fault[i].is_trace || i >= l->ts->shape->n_faults;
   for (uint32_t i = 0; i < l->model->n_processes; i++)
     mark_hiding(l, l->model->process[i], hides);
   return hides;
@@ -68,6 +85,9 @@ const bool *judge_hiding_assertions(const struct loaded *l) {
 
 const char *judge_merging(const struct loaded *l, const struct claim *claim,
                           const struct search_options *search, const struct search_result *r) {
+  if (r->stats.hiding_errors > 0 &&
+      (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_MAX_ERRORS))
+    return "a failed assertion may have hidden the next one";
   if (judge_overruns_claim(l, claim, &r->error))
     return "the claim may block before the failing step";
   if (!merging_may_have_lost(l, search, r))

@@ -16,10 +16,9 @@ const char *judge_fairness(const struct loaded *, const struct ts *, const struc
  * claims block in order to exclude runs. */
 bool judge_overruns_claim(const struct loaded *, const struct claim *,
                           const struct search_error *);
-/* By fault: true for an assertion that another one may follow in
- * the same event. An event reports only its first failed assertion. NULL if no statements are
- * merged. */
-const bool *judge_hiding_assertions(const struct loaded *);
+/* By fault of the searched system: true if merging may have put an assertion after it into the
+ * same event, which reports only its first fault. NULL if no statements are merged. */
+const bool *judge_hiding_faults(const struct loaded *, const struct ts_shape *searched);
 /* Why the search has to be repeated without statement merging, or NULL. The claim is NULL
  * for safety. */
 const char *judge_merging(const struct loaded *, const struct claim *,

@@ -5,7 +5,6 @@
  */
 #include "driver/attempt/numbered.h"
 
-#include "driver/attempt/judge.h"
 #include "driver/attempt/replay.h"
 #include "driver/output/outputs.h"
 #include "driver/output/target.h"
@@ -111,9 +110,6 @@ void numbered_write(void *context, long number, const struct search_error *error
   struct numbered *n = context;
   char path[PATH_MAX], why[TARGET_MESSAGE_SIZE];
   const long n_repeated = n->n_repeated;
-  n->may_lack_assertion |=
-      n->hides != NULL && error->kind == SEARCH_ASSERTION && error->in_last_event &&
-      error->index < n->loaded->ts->shape->n_faults && n->hides[error->index];
   number -= n_repeated;
   name_file(n, number, path);
   if (!save(n, path, error, why)) {
@@ -141,7 +137,6 @@ static void note_error(void *context, const struct search_error *error, uint64_t
 void numbered_attach(struct numbered *n, struct search_options *search) {
   const struct option_value *v = n->plan->o->value;
   n->fairness = n->plan->search.fairness;
-  n->hides = v[OPTION_ALL_TRAILS].given ? judge_hiding_assertions(n->loaded) : NULL;
   if (n->is_wanted || v[OPTION_ALL_TRAILS].given || v[OPTION_TRAIL].given ||
       n->plan->mode.trail_stem != NULL)
     search->trails =

@@ -24,8 +24,6 @@ struct numbered {
   /* Set by numbered_attach() and later calls. */
   enum search_fairness fairness;
   uint64_t written, lost;
-  const bool *hides;        /* from judge_hiding_assertions(), or NULL */
-  bool may_lack_assertion;  /* one of those has failed */
   struct fingerprints seen; /* the trails to a claim's error; the caller clears it */
   long n_repeated;          /* such trails that were left out, and take no number */
   long min, max;            /* range of the numbers written */

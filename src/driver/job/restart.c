@@ -29,10 +29,6 @@ static bool closure_has_failed(const struct attempt *a) {
 
 /* Why the search must be repeated without statement merging, or NULL. */
 static const char *why_unmerged(const struct attempt *a) {
-  const enum search_limit limit = a->result.limit;
-  if (a->numbered.may_lack_assertion &&
-      (limit == SEARCH_NO_LIMIT || limit == SEARCH_MAX_ERRORS))
-    return "a failed assertion may have hidden the next one";
   return judge_merging(a->variant->loaded, a->system.base->shape->product_of, &a->search,
                        &a->result);
 }

@@ -183,6 +183,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.include = texts(l, o, OPTION_INCLUDE, &l->how.n_includes);
   l->how.claim_file = texts(l, o, OPTION_CLAIM_FILE, &l->how.n_claim_files);
   l->how.link = texts(l, o, OPTION_LINK, &l->how.n_links);
+  l->how.ignores_assertions = v[OPTION_NO_ASSERTIONS].given;
   l->how.ignores_xr_xs = v[OPTION_NO_XR_XS].given;
   l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
   l->exempt = texts(l, o, OPTION_UNFAIR, &l->n_exempt);

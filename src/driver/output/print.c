@@ -198,7 +198,7 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
   outcome_print_answer_notes(outcome, out);
-  repeats_verdict |= outcome_print_unreached(outcome, out);
+  repeats_verdict |= outcome_print_unreached(outcome, all, out);
   repeats_verdict |= outcome->totals.search_seconds >= CHECK_LONG;
   if (outcome->n_claims > 1) {
     fputc('\n', out);

@@ -123,7 +123,7 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
     r->from_resume = resume_command(r, p, p->resume);
   r->trail_path =
       r->loaded->o->value[OPTION_TRAIL].given ? o->value[OPTION_TRAIL].text : name_of(r, 1);
-  const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 1, const char *);
+  const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 2, const char *);
   r->n_trail_options = 0;
   for (uint32_t i = 0; i < o->n_given; i++) {
     const struct option_entry *e = options_entry(o->given[i].option);
@@ -134,6 +134,8 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
   }
   if (l->how.n_claims == 0 && l->model != NULL && l->model->unselected.n > 0)
     option[r->n_trail_options++] = "claim=none"; /* by how.skips_claims */
+  if (l->how.ignores_assertions)
+    option[r->n_trail_options++] = options_entry(OPTION_NO_ASSERTIONS)->name;
   r->trail_option = option;
   r->trail_command = command_of(r);
   r->model_is_piped = strcmp(r->loaded->path, "-") == 0 && *stdin_redirection(r) == '\0';

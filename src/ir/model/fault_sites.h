@@ -23,6 +23,7 @@ struct fault_site {
   enum site_kind kind;
   enum ir_numbered which;
   bool is_safe; /* it gets IR_NO_CHECK */
+  const struct ts_spin_text *spin_text;
 };
 #define SITE(...) (&(const struct fault_site){.construct = __VA_ARGS__})
 

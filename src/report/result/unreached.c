@@ -47,9 +47,15 @@ bool unreached_is_known(const struct outcome *run) {
           (run->counted_all && run->shape->product_of == NULL));
 }
 
+enum location_state {
+  NOT_REACHED,
+  REACHED,
+  ENTRY /* not reached, and a stretch of unreached statements begins here */
+};
+
 struct scratch {
   struct item *item;
-  uint8_t *location_reached; /* by control location: 1 if it was reached */
+  uint8_t *location; /* by control location: enum location_state */
   size_t item_bytes;
 };
 
@@ -57,8 +63,8 @@ static void scratch_free(const struct outcome *run, struct scratch *w) {
   struct budget *budget = run->result->budget;
   if (w->item != NULL)
     budget_free(budget, BUDGET_OTHER, w->item, w->item_bytes);
-  if (w->location_reached != NULL)
-    budget_free(budget, BUDGET_OTHER, w->location_reached,
+  if (w->location != NULL)
+    budget_free(budget, BUDGET_OTHER, w->location,
                 ts_notes(run->shape)->n_locations + (size_t)1);
 }
 
@@ -66,9 +72,9 @@ static bool scratch_alloc(const struct outcome *run, struct scratch *w) {
   struct budget *budget = run->result->budget;
   w->item_bytes = ts_notes(run->shape)->n_statements * sizeof(struct item);
   w->item = budget_alloc(budget, BUDGET_OTHER, w->item_bytes);
-  w->location_reached =
+  w->location =
       budget_alloc(budget, BUDGET_OTHER, ts_notes(run->shape)->n_locations + (size_t)1);
-  if (w->item != NULL && w->location_reached != NULL)
+  if (w->item != NULL && w->location != NULL)
     return true;
   scratch_free(run, w);
   return false;
@@ -76,25 +82,61 @@ static bool scratch_alloc(const struct outcome *run, struct scratch *w) {
 
 /* Marks the locations that were reached. `starts` is the first location of a process that the
  * statement starts. */
-static void mark_locations(const struct outcome *run, uint8_t *location_reached) {
+static void mark_locations(const struct outcome *run, uint8_t *location) {
   const struct ts_shape *shape = run->shape;
-  memset(location_reached, 0, ts_notes(shape)->n_locations);
+  memset(location, NOT_REACHED, ts_notes(shape)->n_locations);
   for (uint32_t i = 0; i < ts_notes(shape)->n_statements; i++) {
     const struct ts_statement *s = &ts_notes(shape)->statement[i];
     bool done = run->result->reached[i] != 0;
     if (s->from == TS_NONE)
       continue;
     if (done || s->is_initial)
-      location_reached[s->from] = 1;
+      location[s->from] = REACHED;
     if (done)
-      location_reached[s->to] = 1;
+      location[s->to] = REACHED;
     if (done && s->starts != TS_NONE)
-      location_reached[s->starts] = 1;
+      location[s->starts] = REACHED;
+  }
+}
+
+static bool mark_entry(uint8_t *location, uint32_t at) {
+  if (at == TS_NONE || location[at] != NOT_REACHED)
+    return false;
+  location[at] = ENTRY;
+  return true;
+}
+
+/* A stretch begins after a statement that was never possible, or at the beginning of a process
+ * that was never started. Trivial statements are passed over. */
+static void mark_entries(const struct ts_notes *notes, uint8_t *location) {
+  for (bool has_changed = true; has_changed;) {
+    has_changed = false;
+    for (uint32_t i = 0; i < notes->n_statements; i++) {
+      const struct ts_statement *s = &notes->statement[i];
+      if (s->from == TS_NONE || s->is_end)
+        continue;
+      if (s->is_first)
+        has_changed |= mark_entry(location, s->from);
+      if (location[s->from] == REACHED || (location[s->from] == ENTRY && s->is_trivial))
+        has_changed |= mark_entry(location, s->to);
+    }
   }
 }
 
 static bool is_location_reached(const struct scratch *w, uint32_t location) {
-  return location != TS_NONE && w->location_reached[location] != 0;
+  return location != TS_NONE && w->location[location] == REACHED;
+}
+
+/* True if an unreached statement is the first of a stretch. Of the options at one location,
+ * only the first is. `previous` is the last unreached statement of the process before it, or
+ * NULL. Statements without a location are those to which no edge leads. */
+static bool take_entry(struct scratch *w, const struct ts_statement *s,
+                       const struct ts_statement *previous) {
+  if (s->from == TS_NONE)
+    return previous == NULL || previous->from != TS_NONE;
+  const bool is_entry = w->location[s->from] == ENTRY;
+  w->location[s->from] = NOT_REACHED;
+  return is_entry;
 }
 
 bool unreached_each(const struct outcome *run, enum unreached_kind kind,
@@ -104,7 +146,10 @@ bool unreached_each(const struct outcome *run, enum unreached_kind kind,
   uint32_t n = 0;
   if (!scratch_alloc(run, &w))
     return false;
-  mark_locations(run, w.location_reached);
+  const struct ts_statement *previous = NULL;
+  mark_locations(run, w.location);
+  if (kind == UNREACHED_FIRST)
+    mark_entries(ts_notes(shape), w.location);
   for (uint32_t i = 0; i < ts_notes(shape)->n_statements; i++) {
     const struct ts_statement *s = &ts_notes(shape)->statement[i];
     if (!s->is_trivial && s->position.file != NULL)
@@ -118,63 +163,17 @@ bool unreached_each(const struct outcome *run, enum unreached_kind kind,
       arrived |= is_location_reached(&w, w.item[k].statement->from);
     }
     /* The end of a process may only be waiting for younger processes to terminate. */
-    bool is_end = w.item[i].statement->is_end;
-    if (kind == UNREACHED ? !arrived : arrived && !executed && !is_end)
-      visit(context, w.item[i].statement);
+    const struct ts_statement *s = w.item[i].statement;
+    if (kind == UNREACHED_NEVER_POSSIBLE ? !arrived || executed || s->is_end : arrived)
+      continue;
+    if (previous != NULL && strcmp(previous->process, s->process) != 0)
+      previous = NULL;
+    if (kind != UNREACHED_FIRST || take_entry(&w, s, previous))
+      visit(context, s);
+    previous = s;
   }
   scratch_free(run, &w);
   return true;
-}
-
-struct printer {
-  const struct ts_notes *notes;
-  FILE *out;
-  const char *head;
-  const char *process;
-};
-
-/* True for an end that no statement leads to, as in a process that loops forever. The text
- * report omits it. */
-static bool is_idle_end(const struct ts_notes *notes, const struct ts_statement *s) {
-  for (uint32_t i = 0; s->is_end && i < notes->n_statements; i++)
-    if (notes->statement[i].to == s->from && !notes->statement[i].is_end)
-      return false;
-  return s->is_end && !s->is_initial;
-}
-
-void unreached_print_statement(const struct ts_statement *s, FILE *out) {
-  fprintf(out, "  %s:%u  %s", s->position.file, s->position.line,
-          s->is_end ? "the process ends" : s->text);
-  if (s->call_site.file != NULL)
-    fprintf(out, "  (called at line %u)", s->call_site.line);
-  fputc('\n', out);
-}
-
-static void print_statement(void *context, const struct ts_statement *s) {
-  struct printer *p = context;
-  if (is_idle_end(p->notes, s))
-    return;
-  if (p->process == NULL || strcmp(p->process, s->process) != 0)
-    fprintf(p->out, "%s%s in %s\n", p->process == NULL ? "\n" : "", p->head, s->process);
-  p->process = s->process;
-  unreached_print_statement(s, p->out);
-}
-
-bool outcome_print_unreached(const struct outcome *run, FILE *out) {
-  if (!unreached_is_known(run))
-    return false;
-  struct printer unreached = {ts_notes(run->shape), out, "unreached", NULL};
-  struct printer never = {ts_notes(run->shape), out, "never possible", NULL};
-  unreached_each(run, UNREACHED, print_statement, &unreached);
-  unreached_each(run, UNREACHED_NEVER_POSSIBLE, print_statement, &never);
-  if (run->abstracted != NULL)
-    fputs("\nunder abstraction, unreached statements and vacuous passes may go unnoticed\n",
-          out);
-  else if (run->may_omit_unreached)
-    fputs(
-        "\nunder symmetry, a statement counts as reached if its copy for another process is\n",
-        out);
-  return unreached.process != NULL || never.process != NULL || run->may_omit_unreached;
 }
 
 void unreached_write_statement(void *context, const struct ts_statement *s) {

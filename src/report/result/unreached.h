@@ -7,6 +7,7 @@
 
 enum unreached_kind {
   UNREACHED,               /* control never arrived at it */
+  UNREACHED_FIRST,         /* likewise, and it is the first of a stretch of such statements */
   UNREACHED_NEVER_POSSIBLE /* control arrived, but it was never executable */
 };
 

@@ -40,6 +40,8 @@ static void record_error(struct worker *w, const struct finding *found) {
     return;
   if (!worker_count_error(w))
     return;
+  if (found->in_last_event && s->options->hiding != NULL && s->options->hiding[found->index])
+    w->stats.hiding_errors++;
   search_emit_error(s, &noted, &found->at);
   if (error->kind != SEARCH_NO_ERROR) {
     if (!(w->order->traits & FRONTIER_SHORTEST))

@@ -65,6 +65,7 @@ static void add(struct search_stats *sum, const struct search_stats *f, uint32_t
   sum->events += f->events;
   sum->deadlocks += f->deadlocks;
   sum->errors += f->errors;
+  sum->hiding_errors += f->hiding_errors;
   sum->expected_omissions += f->expected_omissions;
   sum->forgetting.reached += f->forgetting.reached;
   sum->forgetting.states += f->forgetting.states;

@@ -7,6 +7,7 @@
  */
 #include "lang/claim_alphabet.h"
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/spin_text.h"
 
 enum { MAX_DISTANCE = 8 }; /* print statements between the guard and the assertion */
 
@@ -57,6 +58,12 @@ static bool marks_error(const struct ir_edge *edge, uint32_t n, const uint32_t *
       return true;
   }
   return false;
+}
+
+const struct ts_spin_text *lower_spin_text(struct promela_lower *l,
+                                           const struct promela_stmt *stmt) {
+  return l->is_as_spin && stmt->kind == PROMELA_ASSERT ? promela_spin_text(l->arena, stmt->a)
+                                                       : NULL;
 }
 
 void lower_mark_checks(struct promela_lower *l, struct ir_edge *edge, uint32_t n) {

@@ -134,7 +134,8 @@ static uint32_t fault_of(struct claim_builder *c, const struct promela_stmt *stm
   *fault = (struct ts_fault){.message = arena_printf(c->l->arena, "'%s' fails in %s",
                                                      stmt->code != NULL ? stmt->code : "d_step",
                                                      c->frame->proctype->name),
-                             .position = ir_position(stmt->span)};
+                             .position = ir_position(stmt->span),
+                             .spin_text = lower_spin_text(c->l, stmt)};
   return c->faults.n;
 }
 
@@ -153,7 +154,7 @@ static void take_assertion(struct claim_builder *c, const struct flow_node *orig
   if (satisfiable &&
       ((holds.positive | holds.negative) == 0 || !conjoin(&fails.cube, negated(holds))))
     return;
-  if (fails.fault == 0)
+  if (fails.fault == 0 && !c->l->ignores_assertions)
     fails.fault = fault_of(c, origin->stmt);
   after_step(c, origin, &fails);
 }

@@ -191,6 +191,8 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
   l->ir.legacy.unrevised = options->legacy.unrevised;
+  l->is_as_spin = options->as_spin;
+  l->ignores_assertions = options->ignores_assertions;
   l->lists_conditions = options->lists_conditions;
   l->has_claim = has_claim(model, options);
   init_model(l, options);

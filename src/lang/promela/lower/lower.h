@@ -55,6 +55,7 @@ struct promela_lower {
   uint32_t *symbol_base; /* by mtype set: its offset in the symbol table */
   struct ir_type *mtype; /* by mtype set: its type */
   bool has_rendezvous;
+  bool is_as_spin, ignores_assertions; /* as in struct language_options */
   struct {
     const struct promela_variable **at;
     uint32_t n, capacity;
@@ -168,6 +169,8 @@ void lower_warn_of_dead_label(struct promela_lower *, const struct promela_expr 
 
 /* Sets `is_check` in the edges of the process being lowered (assertions.c). */
 void lower_mark_checks(struct promela_lower *, struct ir_edge *, uint32_t n);
+/* For the fault of a statement: NULL unless it is an assertion, and Spin is to be followed. */
+const struct ts_spin_text *lower_spin_text(struct promela_lower *, const struct promela_stmt *);
 
 /* Makes the remote variable `e`, lowered to `value`, read 0 while its process is not alive. */
 struct ir_expr *lower_zero_unless_alive(struct promela_lower *, const struct promela_expr *e,

@@ -116,6 +116,18 @@ static void increment(struct promela_lower *l, struct lower_effects *list,
     assign(l, list, stmt->span, lower_target(l, stmt->target), value);
 }
 
+static void assertion(struct promela_lower *l, struct lower_effects *list,
+                      const struct promela_stmt *stmt) {
+  if (l->ignores_assertions) {
+    discard(l, list, stmt);
+    return;
+  }
+  struct ir_effect *effect = new_effect(l, list, IR_ASSERT, stmt->span);
+  effect->value = lower_expr(l, stmt->a);
+  effect->text = stmt->text;
+  effect->spin_text = lower_spin_text(l, stmt);
+}
+
 /* ---- declarations as steps ---- */
 
 /* Whether the variable holds a channel created with the process. It must not be reset. */
@@ -209,12 +221,9 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
   case PROMELA_DECREMENT:
     increment(l, list, stmt);
     break;
-  case PROMELA_ASSERT: {
-    struct ir_effect *effect = new_effect(l, list, IR_ASSERT, stmt->span);
-    effect->value = lower_expr(l, stmt->a);
-    effect->text = stmt->text;
+  case PROMELA_ASSERT:
+    assertion(l, list, stmt);
     break;
-  }
   case PROMELA_PRINTF:
   case PROMELA_PRINTM:
     lower_print(l, stmt, new_effect(l, list, IR_PRINT, stmt->span));
