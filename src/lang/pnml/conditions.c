@@ -3,6 +3,7 @@
 #include "lang/pnml/reader.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* Maximum operands of one "and" or "or", which become a tree of that depth. */
 #define MAX_OPERANDS 5000u
@@ -125,7 +126,7 @@ const struct symmetric_condition *reader_condition(struct reader *r,
   if (xml_is(node, "booleanconstant")) {
     const char *value = xml_attribute(node, "value");
     const bool is_true =
-        value != NULL && (strcmp(value, "true") == 0 || strcmp(value, "1") == 0);
+        value != NULL && (strcasecmp(value, "true") == 0 || strcmp(value, "1") == 0);
     return make(r, is_true ? SYMMETRIC_TRUE : SYMMETRIC_FALSE);
   }
   for (size_t i = 0; i < sizeof operators / sizeof *operators; i++)

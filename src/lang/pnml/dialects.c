@@ -1,7 +1,8 @@
 /* dialects.c - the table of the names that net editors use. See dialects.h.
  *
- * A name without a row is reported to the user, so a row with MEANS_NOTHING asserts that the
- * name has no influence on which transitions can fire. Rates and probabilities have none.
+ * A name without a row is reported to the user and judged by unknown.c, so a row with
+ * MEANS_NOTHING asserts that the name has no influence on which transitions can fire. Rates and
+ * probabilities have none.
  *
  * The reader finds labels by their meaning, so it accepts every spelling. MEANS_REFUSED marks
  * names that are errors.
@@ -15,6 +16,7 @@ enum {
   NODES = IN_PLACE | IN_TRANSITION,
   ANYWHERE = IN_ROOT | IN_NET | NODES | IN_ARC | IN_LABEL | IN_FINALS | IN_REFERENCE,
   HIGH_LABEL = IN_LABEL | IN_HIGH,
+  COUNT_LABEL = IN_LABEL | IN_COUNT,
   HEAD_BYTES = 1000 /* the root element must begin within these */
 };
 
@@ -29,8 +31,8 @@ static const struct dialect table[] = {
     {IN_NET, "place", MEANS_PLACE, IN_PLACE, NULL, NULL},
     {IN_NET, "transition", MEANS_TRANSITION, IN_TRANSITION, NULL, NULL},
     {NODES, "name", MEANS_NAME, IN_LABEL, NULL, NULL},
-    {IN_ARC, "inscription", MEANS_WEIGHT, IN_LABEL, NULL, NULL},
-    {IN_PLACE, "initialMarking", MEANS_TOKENS, IN_LABEL, NULL, NULL},
+    {IN_ARC, "inscription", MEANS_WEIGHT, COUNT_LABEL, NULL, NULL},
+    {IN_PLACE, "initialMarking", MEANS_TOKENS, COUNT_LABEL, NULL, NULL},
     {IN_HIGH, "structure", MEANS_STRUCTURE, IN_TERM, NULL, NULL},
     {IN_LABEL, "value", MEANS_STRUCTURE, IN_TEXT, NULL, NULL},
     {IN_LABEL | IN_TERM, "@value", MEANS_STRUCTURE, 0, NULL, NULL},
@@ -96,7 +98,15 @@ static const struct dialect table[] = {
     {AS_NET_TYPE, "ptNetb", MEANS_NOTHING, 0, NULL, NULL},
     {AS_NET_TYPE, "basicPNML.rng", MEANS_NOTHING, 0, NULL, NULL},
     {AS_NET_TYPE, "PTNet", MEANS_NOTHING, 0, NULL, NULL},
-    {IN_PLACE, "marking", MEANS_TOKENS, IN_LABEL, NULL, NULL},
+    {IN_PLACE, "marking", MEANS_TOKENS, COUNT_LABEL, NULL, NULL},
+    {AS_ARC_TYPE, "input", MEANS_ARC, 0, NULL, NULL},
+    {AS_ARC_TYPE, "output", MEANS_ARC, 0, NULL, NULL},
+    {AS_ARC_TYPE, "ordinary", MEANS_ARC, 0, NULL, NULL},
+    {AS_ARC_TYPE, "regular", MEANS_ARC, 0, NULL, NULL},
+    /* VipTool */
+    {AS_NET_TYPE, "VIPschema.xsd", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_COUNT, "token", MEANS_TOKEN, IN_LABEL, NULL, NULL},
+    {ANYWHERE, "@provider", MEANS_NOTHING, 0, NULL, NULL},
     /* PIPE */
     {AS_NET_TYPE, "P/T net", MEANS_NOTHING, 0, NULL, NULL},
     {IN_PLACE, "capacity", MEANS_CAPACITY, IN_LABEL, NULL, NULL},
@@ -203,7 +213,7 @@ static const struct dialect table[] = {
     {NODES, "@name", MEANS_NAME, 0, NULL, NULL},
     {IN_PLACE, "@initialMarking", MEANS_TOKENS, 0, NULL, NULL},
     {IN_ARC, "@weight", MEANS_WEIGHT, 0, NULL, NULL},
-    {IN_ARC, "@inscription", MEANS_WEIGHT, 0, NULL, NULL},
+    {IN_ARC, "@inscription", MEANS_WEIGHT, 0, NULL, "|1|"},
     {IN_ARC, "@type", MEANS_TYPE, 0, NULL, NULL},
     {IN_TRANSITION, "@priority", MEANS_PRIORITY, 0, NULL, NULL},
     {IN_PLACE, "@capacity", MEANS_CAPACITY, 0, NULL, NULL},
@@ -218,6 +228,7 @@ static const struct dialect table[] = {
     {IN_ROOT, "shared-place", MEANS_UNMODELLED, 0, "a node that several nets share", NULL},
     {IN_ROOT, "shared-transition", MEANS_UNMODELLED, 0, "a node that several nets share", NULL},
     {IN_ROOT, "query", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_ROOT, "constant", MEANS_NOTHING, 0, NULL, NULL},
     {IN_ROOT, "k-bound", MEANS_NOTHING, 0, NULL, NULL},
     {IN_ROOT, "feature", MEANS_NOTHING, 0, NULL, NULL},
     {IN_NET, "@active", MEANS_NOTHING, 0, NULL, NULL},
@@ -274,6 +285,14 @@ const struct dialect *dialect_next(const struct dialect *row, unsigned where,
     if (row->meaning == meaning && (row->where & where))
       return row;
   return NULL;
+}
+
+bool dialect_lists(const char *list, const char *value) {
+  const size_t n = strlen(value);
+  for (const char *bar = list; bar != NULL; bar = strchr(bar + 1, '|'))
+    if (strncasecmp(bar + 1, value, n) == 0 && bar[n + 1] == '|')
+      return true;
+  return false;
 }
 
 bool dialect_is_opaque(const char *tool) {

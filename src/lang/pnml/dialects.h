@@ -27,7 +27,8 @@ enum dialect_context {
   /* the extension or root element of another file format */
   AS_FORMAT = 131072,
   IN_MODULE = 262144, /* in the <module> that holds the net */
-  IN_PORTS = 524288   /* in its interface */
+  IN_PORTS = 524288,  /* in its interface */
+  IN_COUNT = 1048576  /* in a marking or inscription */
 };
 
 enum dialect_meaning {
@@ -42,6 +43,7 @@ enum dialect_meaning {
   MEANS_TRANSITION,
   MEANS_ARC,
   MEANS_FINALS,
+  MEANS_TOKEN, /* a summand of a marking or inscription */
   /* Labels that have a value. */
   MEANS_NAME,
   MEANS_TOKENS,
@@ -63,7 +65,8 @@ struct dialect {
   enum dialect_meaning meaning;
   unsigned inside;  /* the context of its attributes and children; 0: they are not looked up */
   const char *what; /* for messages */
-  const char *harmless; /* values without effect, each enclosed in "|" */
+  const char *harmless; /* values without effect, each enclosed in "|"; of a label that is read,
+                           those that yield to another spelling */
 };
 
 /* The row for an element or keyword, or for an attribute. NULL if there is none. */
@@ -72,6 +75,9 @@ const struct dialect *dialect_find_attribute(unsigned where, const char *name);
 /* The row after `row` (NULL: the first) with this meaning. Earlier rows take precedence. */
 const struct dialect *dialect_next(const struct dialect *row, unsigned where,
                                    enum dialect_meaning);
+
+/* True if a list such as "|0|false|" has the value, in any case. */
+bool dialect_lists(const char *list, const char *value);
 
 /* True if the <toolspecific> of this tool, which may be NULL, holds nothing that is read. */
 bool dialect_is_opaque(const char *tool);

@@ -10,11 +10,12 @@
  *   integer  = constant, tokens-count, sum, difference, product
  *
  * An unknown place or transition is an error, since the file then belongs to another net. A
- * formula that mixes CTL and LTL is listed as unsupported. An LTL formula becomes a claim that
- * accepts the runs that violate it.
+ * formula that mixes CTL and LTL, or has parts outside this grammar, is listed as unsupported.
+ * An LTL formula becomes a claim that accepts the runs that violate it.
  */
 #include "lang/pnml/queries.h"
 
+#include "lang/pnml/dialects.h"
 #include "lang/pnml/formulas.h"
 
 #include <string.h>
@@ -75,6 +76,25 @@ static bool read_formula(struct queries *q, const struct xml_node *node,
   return query->term != NULL;
 }
 
+/* True if the readers of formulas would skip a part of this element. */
+static bool has_unread_part(const struct xml_node *node) {
+  const bool has_text = dialect_lists("|place|transition|integer-constant|", node->name);
+  const bool is_leaf = has_text || dialect_lists("|true|false|deadlock|", node->name);
+  uint32_t n = 0;
+  for (const struct xml_node *at = node->child; at != NULL; at = at->next, n++)
+    if (is_leaf || has_unread_part(at))
+      return true;
+  return (!has_text && node->text[0] != '\0') || (xml_is(node, "until") && n > 2) ||
+         node->n_attributes > (xml_attribute(node, "id") != NULL ? 1u : 0u);
+}
+
+static bool has_second_formula(const struct xml_node *formula) {
+  for (const struct xml_node *at = formula->next; at != NULL; at = at->next)
+    if (xml_is(at, "formula"))
+      return true;
+  return false;
+}
+
 static bool read_property(struct queries *q, const struct xml_node *node,
                           struct queries_list *list) {
   const struct xml_node *id = xml_child(node, "id"), *formula = xml_child(node, "formula");
@@ -82,7 +102,29 @@ static bool read_property(struct queries *q, const struct xml_node *node,
     return formula_fail(q, node, "'%s' needs an id and a formula", node->name) != NULL;
   struct net_query *query = ARENA_PUSH(q->scope.arena, list);
   query->id = id->text;
-  return read_formula(q, formula->child, query);
+  if (!read_formula(q, formula->child, query))
+    return false;
+  if (has_unread_part(formula->child) || has_second_formula(formula)) {
+    *query = (struct net_query){.id = id->text};
+    formula_refuse(query, "it has an element, attribute or text that Cairn does not read");
+  }
+  return true;
+}
+
+static bool has_formula(const struct xml_node *node) {
+  for (const struct xml_node *at = node->child; at != NULL; at = at->next)
+    if (has_formula(at))
+      return true;
+  return xml_is(node, "formula");
+}
+
+/* Lists an element that has a formula, but is no <property>, as a query without an answer. */
+static void refuse_element(struct queries *q, const struct xml_node *node,
+                           struct queries_list *list) {
+  const struct xml_node *id = xml_child(node, "id");
+  struct net_query *query = ARENA_PUSH(q->scope.arena, list);
+  query->id = id != NULL ? id->text : node->name;
+  formula_refuse(query, "it is not in a <property> of the <property-set>");
 }
 
 /* `A X p` and `E X p` are both CTL and LTL, and the two differ if the initial marking is dead.
@@ -124,9 +166,12 @@ bool queries_read(struct queries_list *list, const struct net *net, struct diag 
                         root->space == NULL ? root->name
                                             : arena_printf(net->arena, "%s' of '%s", root->name,
                                                            root->space)) != NULL;
-  for (const struct xml_node *at = root->child; at != NULL; at = at->next)
+  for (const struct xml_node *at = root->child; at != NULL; at = at->next) {
     if (xml_is(at, "property") && !read_property(q, at, list))
       return false;
+    if (!xml_is(at, "property") && has_formula(at))
+      refuse_element(q, at, list);
+  }
   return true;
 }
 

@@ -5,7 +5,7 @@
  * nodes and arcs of all pages are gathered first, and then references are resolved. Arcs are
  * read last, because their inscriptions need the sorts of their places.
  */
-#include "lang/pnml/labels.h"
+#include "lang/pnml/audit.h"
 #include "lang/pnml/units.h"
 
 #include <string.h>
@@ -224,9 +224,8 @@ static void read_place(struct net_reader *p, const struct node *node) {
   else if (place->sort->n_cells == 0 || place->sort == p->labels.sort)
     labels_tokens(&p->labels, tokens, 0, place->sort, &place->initial);
   else if (tokens.text != NULL && strcmp(tokens.text, "0") != 0)
-    diag_warning(
-        p->reader.diag, xml_span(p->reader.source, tokens.node),
-        "this number of tokens is ignored: a place with colours needs an hlinitialMarking");
+    labels_unmodelled(&p->labels, tokens.node,
+                      "a number of tokens in a place with colours and no hlinitialMarking");
   read_limits(p, node);
 }
 
@@ -464,7 +463,7 @@ struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,
   const struct xml_node *net = find_net(p, root);
   p->labels = (struct labels){.reader = &p->reader, .net = p->net};
   if (net != NULL) {
-    labels_audit(&p->labels, root);
+    audit_net(&p->labels, root);
     read_net(p, net);
   }
   return diag_errors(diag) == 0 ? p->net : NULL;

@@ -18,6 +18,7 @@
 
 #define XML_MAX_DEPTH 200u
 #define NUPN_DEPTH    4u   /* toolspecific, structure, unit, places */
+#define TOOL_DEPTH    8u   /* levels that are kept of the data of an unknown tool */
 #define XML_NAMES     256u /* slots in the table of interned names; a power of two */
 
 /* An element whose end tag has not been read yet. */
@@ -36,6 +37,8 @@ struct reader {
   bool failed;
   uint32_t skipped; /* depth inside an element that is skipped; 0: not in one */
   uint32_t depth;
+  uint32_t tool_depth; /* of the open <toolspecific> of an opaque tool; 0: there is none */
+  uint32_t tool_end;   /* the depth from which its contents are skipped */
   struct level level[XML_MAX_DEPTH + 1];
   struct xml_node *root;
   char *text; /* collected since the last tag */
@@ -168,6 +171,15 @@ static struct xml_node *make_node(struct reader *r, int n, const xmlChar **attri
   return node;
 }
 
+/* Decides how many levels are kept of data that is not read by its names. */
+static void enter_tool(struct reader *r, const struct xml_node *node) {
+  const char *tool = xml_attribute(node, "tool");
+  const bool is_known = tool != NULL && dialect_find(AS_TOOL, tool) != NULL;
+  const uint32_t end = r->depth + (xml_is_nupn(node) ? NUPN_DEPTH : is_known ? 1 : TOOL_DEPTH);
+  r->tool_depth = r->depth + 1;
+  r->tool_end = end < XML_MAX_DEPTH ? end : XML_MAX_DEPTH;
+}
+
 static void start_element(void *context, const xmlChar *name, const xmlChar *prefix,
                           const xmlChar *space, int n_spaces, const xmlChar **spaces, int n,
                           int n_defaults, const xmlChar **attribute) {
@@ -176,8 +188,7 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   if (r->failed)
     return;
   keep_text(r);
-  if (r->skipped > 0 || is_skipped(name) ||
-      (r->depth >= NUPN_DEPTH && xml_is_nupn(r->level[r->depth - NUPN_DEPTH].node))) {
+  if (r->skipped > 0 || is_skipped(name) || (r->tool_depth > 0 && r->depth >= r->tool_end)) {
     r->skipped++;
     return;
   }
@@ -197,11 +208,10 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   } else {
     r->root = node;
   }
-  if (xml_is(node, "toolspecific") && dialect_is_opaque(xml_attribute(node, "tool")) &&
-      !(xml_is_nupn(node) && r->depth + NUPN_DEPTH <= XML_MAX_DEPTH))
-    r->skipped++;
-  else
-    r->level[r->depth++] = (struct level){node, &node->child};
+  if (r->tool_depth == 0 && xml_is(node, "toolspecific") &&
+      dialect_is_opaque(xml_attribute(node, "tool")))
+    enter_tool(r, node);
+  r->level[r->depth++] = (struct level){node, &node->child};
 }
 
 static void end_element(void *context, const xmlChar *name, const xmlChar *prefix,
@@ -215,6 +225,8 @@ static void end_element(void *context, const xmlChar *name, const xmlChar *prefi
     r->skipped--;
   else if (r->depth > 0)
     r->depth--;
+  if (r->depth < r->tool_depth)
+    r->tool_depth = 0;
 }
 
 /* ---- errors ---- */

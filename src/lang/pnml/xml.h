@@ -1,8 +1,8 @@
 /* xml.h - parses XML into a tree of elements, for the readers of PNML and of queries.
  *
  * This interface hides libxml2. The tree keeps only what nets need: names without prefixes,
- * attributes and text. To save memory, graphics are skipped during parsing, as is the data of
- * tools that dialects.h does not read.
+ * attributes and text. To save memory, graphics are skipped during parsing, as are the deeper
+ * levels of the data of tools that dialects.h does not read.
  */
 #ifndef CAIRN_LANG_PNML_XML_H
 #define CAIRN_LANG_PNML_XML_H

@@ -1,0 +1,306 @@
+/* audit.c - looks up all content of a PNML file in the dialect table. See audit.h.
+ *
+ * What the readers skip gets a warning. If it may affect firing, it is also recorded as an
+ * omission. A lost token hides runs and a lost inhibitor adds some, so neither a proof nor a
+ * counterexample would then be about the net in the file.
+ *
+ * In these functions, `where` is the context in which names are looked up, and `owner` that of
+ * the enclosing net, node or arc.
+ */
+#include "lang/pnml/audit.h"
+
+#include "lang/pnml/unknown.h"
+
+#include <string.h>
+
+enum {
+  OWNERS = IN_ROOT | IN_NET | IN_PLACE | IN_TRANSITION | IN_ARC | IN_REFERENCE | IN_MODULE,
+  NO_OWNER = 0 /* within a name, where nothing affects firing */
+};
+
+/* ---- reports ---- */
+
+struct ignored {
+  const struct xml_node *node;
+  const char *kind, *name, *parent;
+};
+
+static void report_unknown(struct labels *l, struct ignored it, bool matters) {
+  struct arena *arena = l->reader->arena;
+  const char *what =
+      arena_printf(arena, "unknown %s '%.60s' in <%.60s>", it.kind, it.name, it.parent);
+  labels_warn(l, it.node,
+              arena_printf(arena, "%s is ignored; it %s", what,
+                           matters ? "may affect firing" : "is taken to have no effect"));
+  if (matters)
+    labels_omit(l, it.node, arena_printf(arena, "the %s", what));
+}
+
+/* Reports a feature as not modelled, unless its value is empty or harmless. */
+static void check_harmless(struct labels *l, const struct xml_node *node,
+                           const struct dialect *row, const char *value) {
+  if (row->harmless == NULL || value == NULL ||
+      (*value != '\0' && !dialect_lists(row->harmless, value)))
+    labels_unmodelled(l, node, row->what);
+}
+
+/* ---- values ---- */
+
+/* True if the element has a child other than an empty <text> or <value>. */
+static bool has_structure(const struct xml_node *node) {
+  for (const struct xml_node *at = node->child; at != NULL; at = at->next)
+    if (at->child != NULL || (!xml_is(at, "text") && !xml_is(at, "value")))
+      return true;
+  return false;
+}
+
+/* The value of an element that is not modelled, with MathML's interval from 0 to infinity as
+ * "[0,inf)"; NULL if it has any other structure. */
+static const char *plain_value(const struct xml_node *node) {
+  const struct xml_node *interval = xml_child(node, "interval");
+  const struct pnml_label label = labels_value(node);
+  if (interval == NULL)
+    return label.node == node && has_structure(node) ? NULL : label.text;
+  const struct xml_node *low = interval->child, *high = low == NULL ? NULL : low->next;
+  const char *closure = xml_attribute(interval, "closure");
+  return high != NULL && strcmp(low->text, "0") == 0 && strncmp(high->text, "inf", 3) == 0 &&
+                 (closure == NULL || strncmp(closure, "closed", 6) == 0)
+             ? "[0,inf)"
+             : NULL;
+}
+
+/* True if two elements have the same contents. */
+static bool is_copy(const struct xml_node *a, const struct xml_node *b) {
+  if (!xml_is(a, b->name) || strcmp(a->text, b->text) != 0 ||
+      a->n_attributes != b->n_attributes)
+    return false;
+  for (uint32_t i = 0; i < a->n_attributes; i++) {
+    const char *value = xml_attribute(b, a->attribute[i].name);
+    if (value == NULL || strcmp(value, a->attribute[i].value) != 0)
+      return false;
+  }
+  for (a = a->child, b = b->child; a != NULL && b != NULL; a = a->next, b = b->next)
+    if (!is_copy(a, b))
+      return false;
+  return a == b;
+}
+
+static bool contradicts(const char *other, const char *value) {
+  return other != NULL && *other != '\0' && strcmp(other, value) != 0;
+}
+
+/* A label can hold its value in several ways, of which one is read. */
+static void audit_value(struct labels *l, const struct xml_node *node, unsigned where) {
+  const char *value = labels_value(node).text;
+  const struct xml_node *inner = xml_child(node, "value");
+  if (contradicts(inner == NULL ? NULL : inner->text, value) ||
+      contradicts(xml_attribute(node, "value"), value) || contradicts(node->text, value) ||
+      ((where & IN_COUNT) && *value != '\0' && xml_child(node, "token") != NULL))
+    labels_unmodelled(l, node,
+                      arena_printf(l->reader->arena, "a second value in <%s>", node->name));
+}
+
+/* True if two spellings of a label say the same. */
+static bool agree(enum dialect_meaning meaning, const char *a, const char *b) {
+  const struct dialect *x = dialect_find(AS_ARC_TYPE, a), *y = dialect_find(AS_ARC_TYPE, b);
+  return meaning == MEANS_TYPE && x != NULL && y != NULL ? x->meaning == y->meaning
+                                                         : *a != '\0' && strcmp(a, b) == 0;
+}
+
+/* Of the spellings of a label in a node or arc, the first is read. */
+static void audit_spellings(struct labels *l, const struct xml_node *node, unsigned where,
+                            const struct dialect *row) {
+  if (row->meaning < MEANS_TOKENS || row->meaning > MEANS_PRIORITY ||
+      row == dialect_next(NULL, where, row->meaning))
+    return;
+  const struct pnml_label own = labels_spelled(node, row),
+                          read = labels_find(node, where, row->meaning);
+  if (own.text != NULL && (own.text != read.text || own.node != read.node) &&
+      !agree(row->meaning, own.text, read.text) &&
+      (row->harmless == NULL || !dialect_lists(row->harmless, own.text)))
+    labels_unmodelled(l, own.node,
+                      arena_printf(l->reader->arena, "a second value for '%s' in <%s>",
+                                   dialect_next(NULL, where, row->meaning)->name, node->name));
+}
+
+/* ---- attributes, tools and terms ---- */
+
+static void audit_attributes(struct labels *l, const struct xml_node *node, unsigned where,
+                             unsigned owner) {
+  for (uint32_t i = 0; i < node->n_attributes; i++) {
+    const struct xml_attribute *a = &node->attribute[i];
+    const struct dialect *row = dialect_find_attribute(where, a->name);
+    if (row == NULL) {
+      report_unknown(l, (struct ignored){node, "attribute", a->name, node->name},
+                     owner != NO_OWNER && unknown_attribute_matters(owner | (where & IN_TOOL),
+                                                                    a->name, a->value));
+      continue;
+    }
+    if (row->meaning == MEANS_UNMODELLED)
+      check_harmless(l, node, row, a->value);
+    else if (row->meaning == MEANS_WEIGHT && labels_is_interval(a->value) &&
+             strcmp(a->value, "[0,inf)") != 0)
+      labels_unmodelled(l, node, "a time interval");
+    else if (row->meaning == MEANS_WEIGHT || row->meaning == MEANS_TOKENS)
+      labels_note_colours(l, a->value);
+    audit_spellings(l, node, where, row);
+  }
+}
+
+static void audit_tool(struct labels *l, const struct xml_node *node, const char *parent,
+                       unsigned owner) {
+  const char *tool = xml_attribute(node, "tool");
+  const bool has_owner = owner != NO_OWNER;
+  if (tool == NULL || dialect_find(AS_TOOL, tool) == NULL)
+    report_unknown(l,
+                   (struct ignored){node, "data of the tool", tool == NULL ? "" : tool, parent},
+                   has_owner && unknown_element_matters(owner | IN_TOOL, node));
+  if (dialect_is_opaque(tool))
+    return;
+  audit_attributes(l, node, IN_TOOL, owner);
+  for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
+    const char *key = xml_attribute(at, "key");
+    const struct dialect *row = dialect_find(IN_TOOL, key == NULL ? at->name : key);
+    if (row == NULL || (key == NULL && row->meaning != MEANS_NOTHING))
+      report_unknown(l,
+                     (struct ignored){at, key == NULL ? "element" : "property",
+                                      key == NULL ? at->name : key, node->name},
+                     has_owner && unknown_element_matters(owner | IN_TOOL, at));
+  }
+}
+
+/* True if the readers of sorts and terms would skip a child of this element, or a missing
+ * operand. */
+static bool is_malformed(const struct xml_node *node) {
+  const struct xml_node *first = node->child;
+  uint32_t n_numbers = 0;
+  if (dialect_lists("|structure|subterm|namedsort|variabledecl|all|empty|", node->name))
+    return first == NULL ? xml_is(node, "subterm") : first->next != NULL;
+  if (xml_is(node, "booleanconstant"))
+    return xml_attribute(node, "value") == NULL ||
+           !dialect_lists("|true|false|0|1|", xml_attribute(node, "value"));
+  if (dialect_lists("|variable|useroperator|usersort|dotconstant|dot|", node->name))
+    return first != NULL;
+  for (const struct xml_node *at = first; at != NULL; at = at->next) {
+    const struct xml_node *operand = reader_operand(at);
+    n_numbers += operand != NULL && xml_is(operand, "numberconstant");
+    if (dialect_lists("|cyclicenumeration|finiteenumeration|", node->name) &&
+        !xml_is(at, "feconstant"))
+      return true;
+  }
+  return n_numbers > 1;
+}
+
+/* The readers of sorts and terms report the elements that they do not know. */
+static void audit_term(struct labels *l, const struct xml_node *node) {
+  audit_attributes(l, node, IN_TERM, IN_TERM);
+  if (is_malformed(node))
+    labels_unmodelled(l, node,
+                      arena_printf(l->reader->arena, "a malformed <%.60s>", node->name));
+  for (const struct xml_node *at = node->child; at != NULL; at = at->next)
+    audit_term(l, at);
+}
+
+/* ---- elements ---- */
+
+static bool has_node(const struct xml_node *page) {
+  for (const struct xml_node *at = page->child; at != NULL; at = at->next)
+    if (xml_is(at, "place") || xml_is(at, "transition") || has_node(at))
+      return true;
+  return false;
+}
+
+/* True, after a warning, if the element is skipped because an earlier one has its name. */
+static bool is_repeated(struct labels *l, const struct xml_node *parent,
+                        const struct xml_node *node, const struct dialect *row,
+                        unsigned owner) {
+  const struct xml_node *first = xml_child(parent, node->name);
+  struct arena *arena = l->reader->arena;
+  if (node == first)
+    return false;
+  const bool is_net = row->inside == IN_NET;
+  labels_warn(l, node,
+              is_net ? "only the first net is read"
+                     : arena_printf(arena, "only the first <%s> in <%s> is read", node->name,
+                                    parent->name));
+  if (is_net ? has_node(node) : owner != NO_OWNER && !is_copy(first, node))
+    labels_omit(l, node, arena_printf(arena, "a second <%s>", node->name));
+  return true;
+}
+
+static void audit(struct labels *l, const struct xml_node *node, unsigned where,
+                  unsigned owner);
+
+static void audit_known(struct labels *l, const struct xml_node *parent,
+                        const struct xml_node *node, const struct dialect *row,
+                        unsigned owner) {
+  const bool is_count = row->meaning == MEANS_WEIGHT || row->meaning == MEANS_TOKENS ||
+                        row->meaning == MEANS_TOKEN;
+  if (row->meaning == MEANS_UNMODELLED)
+    check_harmless(l, node, row, plain_value(node));
+  else if (row->meaning == MEANS_TOOL)
+    audit_tool(l, node, parent->name, owner);
+  else if (row->inside == IN_TERM)
+    audit_term(l, node);
+  else if (row->inside != 0)
+    audit(l, node, row->inside, row->inside & OWNERS ? row->inside : owner);
+  if (is_count)
+    labels_note_colours(l, labels_value(node).text);
+}
+
+/* Audits an element and its contents. An unknown one with a `source` is some kind of arc, and
+ * so is an error. */
+static void audit_child(struct labels *l, const struct xml_node *parent,
+                        const struct xml_node *node, unsigned where, unsigned owner) {
+  const struct dialect *row = dialect_find(where, node->name);
+  if (row == NULL ? xml_attribute(node, "source") != NULL : row->meaning == MEANS_REFUSED) {
+    reader_fail(l->reader, node, "'%s' is not supported in a net", node->name);
+    return;
+  }
+  if (row == NULL) {
+    report_unknown(l, (struct ignored){node, "element", node->name, parent->name},
+                   owner != NO_OWNER && unknown_element_matters(owner, node));
+    return;
+  }
+  if (row->meaning == MEANS_NAME)
+    owner = NO_OWNER;
+  const bool may_repeat = (where & (IN_NET | IN_FINALS | IN_PORTS)) ||
+                          row->meaning == MEANS_NOTHING || row->meaning == MEANS_UNMODELLED ||
+                          row->meaning == MEANS_TOOL || row->meaning == MEANS_TOKEN;
+  if (!may_repeat && is_repeated(l, parent, node, row, owner))
+    return;
+  audit_known(l, parent, node, row, owner);
+  audit_spellings(l, parent, where, row);
+}
+
+static void audit(struct labels *l, const struct xml_node *node, unsigned where,
+                  unsigned owner) {
+  audit_attributes(l, node, where, owner);
+  if (!(where & (IN_LABEL | IN_FINALS | IN_TEXT)) && node->text[0] != '\0')
+    report_unknown(l, (struct ignored){node, "text", node->text, node->name},
+                   (where & (IN_PLACE | IN_TRANSITION | IN_ARC)) != 0);
+  if ((where & IN_LABEL) && !(where & IN_HIGH) && owner != NO_OWNER)
+    audit_value(l, node, where);
+  for (const struct xml_node *at = node->child; at != NULL; at = at->next)
+    audit_child(l, node, at, where, owner);
+}
+
+/* Places that declare no sort get plain tokens, or an enumeration of PIPE's token classes if
+ * several are in use. */
+void audit_net(struct labels *l, const struct xml_node *root) {
+  struct arena *arena = l->warned.arena = l->colour.arena = l->reader->arena;
+  audit(l, root, IN_ROOT, IN_ROOT);
+  l->sort = l->reader->dot;
+  if (l->colour_name.n < 2)
+    return;
+  struct symmetric_sort *sort = ARENA_NEW(arena, struct symmetric_sort);
+  const struct symmetric_sort **cell = ARENA_ARRAY(arena, 1, const struct symmetric_sort *);
+  *sort = (struct symmetric_sort){.id = "token",
+                                  .name = "token",
+                                  .is_basic = true,
+                                  .n_values = l->colour_name.n,
+                                  .value = l->colour_name.at,
+                                  .n_cells = 1,
+                                  .cell = cell};
+  l->sort = cell[0] = sort;
+}
