@@ -37,8 +37,9 @@ enum format {
   UNAUDITED_SET = 23,  /* the last without the audit; 22 is its single-file form */
   UNREVISED_SET = 25,  /* the last without IR_REVISION_2; 24 is its single-file form */
   UNSCOPED_SET = 27, /* the last without IR_REVISION_3 and paths; 26 is its single-file form */
-  FORMAT = 28,
-  SET_FORMAT = 29 /* FORMAT, written by several ranks */
+  IDLE_ACCEPT_SET = 29, /* the last without IR_REVISION_4; 28 is its single-file form */
+  FORMAT = 30,
+  SET_FORMAT = 31 /* FORMAT, written by several ranks */
 };
 
 /* Versions of the automatic plan. The first searches bit stores breadth-first. */
@@ -409,7 +410,8 @@ static void report_distrust(const struct checkpoint *c) {
 /* The oldest format has only the hash of the product with a claim, which is not built yet. */
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
-                           (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u);
+                           (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u) |
+                           (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u);
   if ((loaded_revisions(l) & lacking) == 0)
     return false;
   if (c->has_job) {
