@@ -737,13 +737,14 @@ def check_bare_values_beside_graphics(t):
 
 def check_nothing_is_dropped_silently(t):
     tool = '<transition id="t"><toolspecific tool="%s" %s>%s</toolspecific>'
-    for text, name in ((COUNTER.replace("<text>1</text>", "<structure><one/></structure>"), "structure"),
-                       (COUNTER.replace("<text>1</text>", "<text><b>1</b></text>"), "b"),
-                       (COUNTER.replace('<transition id="t">', tool % ("ProM", "", "<odd/>")), "odd"),
-                       (COUNTER.replace('<transition id="t">', tool % ("PIPE", 'odd="1"', "")), "odd"),
-                       (COUNTER.replace('<transition id="t">', tool % ("Tina", "", "<priority/>")), "priority"),
-                       (RING.replace("<successor>", '<successor by="2">'), "by")):
-        assert f"'{name}' in <" in t.run("check", t.file("m.pnml", text)).stderr, text
+    for text, name, status in (
+            (COUNTER.replace("<text>1</text>", "<structure><one/></structure>"), "structure", 3),
+            (COUNTER.replace("<text>1</text>", "<text><b>1</b></text>"), "b", 3),
+            (COUNTER.replace('<transition id="t">', tool % ("ProM", "", "<odd/>")), "odd", 0),
+            (COUNTER.replace('<transition id="t">', tool % ("PIPE", 'odd="1"', "")), "odd", 0),
+            (COUNTER.replace('<transition id="t">', tool % ("Tina", "", "<priority/>")), "priority", 0),
+            (RING.replace("<successor>", '<successor by="2">'), "by", 3)):
+        assert f"'{name}' in <" in t.run("check", t.file("m.pnml", text), status=status).stderr, text
     t.file("m.pnml", COUNTER.replace('<transition id="t">', tool % ("WoPeD", 'version="1"', "<time>0</time>")))
     assert "warning" not in t.run("check", "m.pnml").stderr
 

@@ -14,7 +14,8 @@
 #include <string.h>
 
 enum {
-  OWNERS = IN_ROOT | IN_NET | IN_PLACE | IN_TRANSITION | IN_ARC | IN_REFERENCE | IN_MODULE,
+  OWNERS = IN_ROOT | IN_NET | IN_PLACE | IN_TRANSITION | IN_ARC | IN_REFERENCE | IN_MODULE |
+           IN_FINALS,
   NO_OWNER = 0 /* within a name, where nothing affects firing */
 };
 
@@ -147,6 +148,8 @@ static void audit_attributes(struct labels *l, const struct xml_node *node, unsi
   }
 }
 
+/* A name that the table knows from the data of transitions, such as `weight`, may mean
+ * something else in an arc. */
 static void audit_tool(struct labels *l, const struct xml_node *node, const char *parent,
                        unsigned owner) {
   const char *tool = xml_attribute(node, "tool");
@@ -161,11 +164,13 @@ static void audit_tool(struct labels *l, const struct xml_node *node, const char
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
     const char *key = xml_attribute(at, "key");
     const struct dialect *row = dialect_find(IN_TOOL, key == NULL ? at->name : key);
-    if (row == NULL || (key == NULL && row->meaning != MEANS_NOTHING))
+    const bool matters = has_owner && unknown_element_matters(owner | IN_TOOL, at);
+    if (row == NULL || (key == NULL && row->meaning != MEANS_NOTHING) ||
+        (matters && owner == IN_ARC))
       report_unknown(l,
                      (struct ignored){at, key == NULL ? "element" : "property",
                                       key == NULL ? at->name : key, node->name},
-                     has_owner && unknown_element_matters(owner | IN_TOOL, at));
+                     matters);
   }
 }
 

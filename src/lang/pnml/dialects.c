@@ -243,6 +243,12 @@ static const struct dialect table[] = {
     {IN_TRANSITION, "@angle", MEANS_NOTHING, 0, NULL, NULL},
     {IN_TRANSITION, "@infiniteServer", MEANS_NOTHING, 0, NULL, NULL},
     {IN_TRANSITION, "@player", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "@distribution", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "@value", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "@weight", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "weight", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_TRANSITION, "@firingMode", MEANS_NOTHING, 0, NULL, NULL},
+    {IN_PLACE, "invariant", MEANS_UNMODELLED, 0, "an age invariant", "|< inf|<inf|"},
     /* GreatSPN */
     {AS_TOOL, "GreatSPN", MEANS_TOOL, 0, NULL, NULL},
     {AS_TOOL, "GreatSPN-tags", MEANS_NOTHING, 0, NULL, NULL},

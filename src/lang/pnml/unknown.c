@@ -1,9 +1,9 @@
 /* unknown.c - judges unknown elements and attributes by their names. See unknown.h.
  *
  * In a node, an arc or a label, all that is unknown matters, unless its name is one of layout
- * or of a remark. The standard lets a reader skip the data of tools, and the attributes of a
- * net or page describe the file. So these matter only if they name something that affects
- * firing.
+ * or of a remark. The standard lets a reader skip the data of tools, and most other content
+ * outside the nodes describes the file. So these matter only if they name something that
+ * affects firing, and the latter also if it holds or refers to nodes.
  */
 #include "lang/pnml/unknown.h"
 
@@ -15,20 +15,25 @@
 
 /* The last words of names, which also count in the plural. */
 static const char *const layout[] = {
-    "graphic", "position",    "pos",      "offset",   "x",        "y",          "z",
-    "width",   "height",      "radius",   "angle",    "rotation", "zoom",       "font",
-    "layout",  "orientation", "geometry", "location", "point",    "shape",      "style",
-    "fill",    "coordinate",  "stroke",   "visible",  "selected", "curved",     "dimension",
-    "icon",    "image",       "anchor",   "spline",   "grid",     "appearance", NULL};
+    "graphic", "position", "pos",    "offset",      "x",          "y",
+    "z",       "width",    "height", "radius",      "angle",      "rotation",
+    "zoom",    "font",     "layout", "orientation", "geometry",   "location",
+    "point",   "shape",    "style",  "fill",        "coordinate", "stroke",
+    "visible", "selected", "curved", "dimension",   "icon",       "image",
+    "anchor",  "spline",   "grid",   "appearance",  "bounds",     NULL};
 static const char *const remarks[] = {
     "name",  "label",    "title",  "comment", "description", "documentation", "note",
     "doc",   "remark",   "author", "creator", "created",     "modified",      "date",
     "id",    "uuid",     "guid",   "version", "info",        "annotation",    "metadata",
     "color", "colour",   "size",   "line",    "path",        "url",           "lang",
     "rate",  "cost",     "silent", "hidden",  "locked",      "probability",   "tooltip",
-    "layer", "resource", "role",   "tag",     "editor",      "caption",       NULL};
+    "layer", "resource", "role",   "tag",     "editor",      "caption",       "distribution",
+    NULL};
 
-enum { EVERYWHERE = IN_ROOT | IN_NET | IN_PLACE | IN_TRANSITION | IN_ARC | IN_REFERENCE };
+enum {
+  OUTSIDE_NODES = IN_ROOT | IN_NET | IN_MODULE,
+  EVERYWHERE = OUTSIDE_NODES | IN_PLACE | IN_TRANSITION | IN_ARC | IN_REFERENCE
+};
 
 /* Parts of names that affect firing, and their values without effect. */
 static const struct firing_word {
@@ -45,7 +50,7 @@ static const struct firing_word {
               {"cardinalit", IN_ARC, "||1|"},
               {"inscription", IN_ARC, "||1|"},
               {"marking", EVERYWHERE, "||0|"},
-              {"token", IN_PLACE | IN_REFERENCE | IN_ARC, "||0|"},
+              {"token", IN_NET | IN_PLACE | IN_REFERENCE | IN_ARC, "||0|"},
               {"capacit", EVERYWHERE, "||0|-1|inf|infinity|unlimited|"},
               {"bound", IN_PLACE, "||0|-1|inf|infinity|unlimited|"},
               {"priorit", EVERYWHERE, "||0|"},
@@ -55,6 +60,8 @@ static const struct firing_word {
               {"condition", IN_TRANSITION | IN_ARC, "||true|"},
               {"interval", IN_TRANSITION | IN_ARC, "||[0,inf)|"},
               {"deadline", IN_TRANSITION, "||inf|"},
+              {"semantic", IN_ROOT | IN_NET, "||interleaving|"},
+              {"firing", IN_ROOT | IN_NET, "||interleaving|"},
               {"fusion", EVERYWHERE, "||false|"},
               {"subnet", EVERYWHERE, "||false|"},
               {0}};
@@ -110,13 +117,11 @@ static enum judgement judge(unsigned where, const char *name, const char *value)
     return MATTERS;
   if (value != NULL && dialect_lists("|normal|ordinary|place|transition|arc|none|", value))
     return HARMLESS;
-  return where & IN_TOOL ? DEPENDS_ON_CONTENTS : MATTERS;
+  return where & (IN_TOOL | OUTSIDE_NODES) ? DEPENDS_ON_CONTENTS : MATTERS;
 }
 
 bool unknown_attribute_matters(unsigned where, const char *name, const char *value) {
-  const bool describes_file = (where & (IN_ROOT | IN_NET | IN_MODULE | IN_PORTS)) != 0;
-  return *value != '\0' &&
-         judge(describes_file ? where | IN_TOOL : where, name, value) == MATTERS;
+  return *value != '\0' && judge(where, name, value) == MATTERS;
 }
 
 /* The text of an element, or that of its only attribute `value` or child <text> or <value>. */
@@ -139,10 +144,23 @@ static const char *name_of(const struct xml_node *node) {
   return key != NULL ? key : node->name;
 }
 
+/* True of an element such as <macroPlace> or <entry idref="p">. */
+static bool concerns_nodes(const struct xml_node *node) {
+  static const char *const words[] = {"place",  "transition", "arc",     "edge",   "node",
+                                      "net",    "page",       "ref",     "idref",  "source",
+                                      "target", "href",       "include", "import", NULL};
+  for (uint32_t i = 0; i < node->n_attributes; i++)
+    if (ends_with_one_of(node->attribute[i].name, words))
+      return true;
+  return ends_with_one_of(node->name, words);
+}
+
 bool unknown_element_matters(unsigned where, const struct xml_node *node) {
   const enum judgement judgement = judge(where, name_of(node), plain_value(node));
   if (judgement != DEPENDS_ON_CONTENTS)
     return judgement == MATTERS;
+  if (!(where & IN_TOOL) && concerns_nodes(node))
+    return true;
   for (uint32_t i = 0; i < node->n_attributes; i++)
     if (unknown_attribute_matters(where, node->attribute[i].name, node->attribute[i].value))
       return true;

@@ -175,6 +175,11 @@ static inline bool flow_is_choice(const struct flow_node *node) {
   return node->kind == FLOW_CHOICE || node->kind == FLOW_GROUP;
 }
 
+static inline bool flow_is_assignment(const struct flow_node *node) {
+  const enum promela_stmt_kind kind = node->kind == FLOW_STEP ? node->stmt->kind : PROMELA_EXPR;
+  return kind == PROMELA_ASSIGN || kind == PROMELA_INCREMENT || kind == PROMELA_DECREMENT;
+}
+
 /* Whether the node is an expression statement with this constant value (1 for skip). */
 bool flow_is_constant(const struct flow_node *, int32_t value);
 

@@ -6,7 +6,9 @@
  * statement of an option is a location only if a goto or its own loop leads there.
  *
  * Spin keeps a block apart from the loop that it begins with, and moves the end, accept and
- * progress labels of an option's first statement to the next one; see `spin_flags`.
+ * progress labels of an option's first statement to the next one; see `spin_flags`. For end and
+ * progress labels that would hide errors. Accept labels are moved here too, since ignoring them
+ * would hide cycles.
  */
 #include "lang/promela/flow/flow.h"
 
@@ -92,6 +94,62 @@ static void find_spin_flags(const struct flow *f) {
       node[i]->to->spin_flags |= node[i]->spin_flags & IR_VALID_END;
 }
 
+/* ---- accept labels that open an option ---- */
+
+/* The step that a process at this node takes without a choice and without waiting, or NULL. */
+static const struct flow_node *certain_step(const struct flow_node *at) {
+  const struct flow_node *step = at->edges.n == 1 ? at->edges.at[0].origin : NULL;
+  if (step == NULL || step->kind == FLOW_DSTEP || step->kind == FLOW_END)
+    return NULL;
+  const enum promela_stmt_kind kind = step->stmt->kind;
+  const bool never_waits = step->kind != FLOW_STEP || flow_is_assignment(step) ||
+                           flow_is_constant(step, 1) || kind == PROMELA_ASSERT ||
+                           kind == PROMELA_PRINTF || kind == PROMELA_PRINTM;
+  return never_waits ? step : NULL;
+}
+
+/* The location after a step. As in Spin, which merges them, the certain steps that follow in an
+ * atomic sequence of a process count as part of it. They may form a cycle. */
+static struct flow_node *location_after(const struct flow *f, const struct flow_node *step) {
+  const bool merges = f->proctype->kind != PROMELA_NEVER;
+  for (uint32_t i = 0; merges && i < f->nodes.n && (step->status & FLOW_ATOMIC); i++) {
+    const struct flow_node *next = certain_step(step->to);
+    if (next == NULL)
+      break;
+    step = next;
+  }
+  return step->to;
+}
+
+/* As in Spin, a trace and the inside of a d_step have no accepting locations. */
+static bool can_accept(const struct flow *f, const struct flow_node *node) {
+  return node->dstep == NULL && f->proctype->kind != PROMELA_TRACE &&
+         f->proctype->kind != PROMELA_NOTRACE;
+}
+
+/* Finds the locations that accept because of a label that opens an option or an escape. The
+ * result is indexed by location. */
+static bool *find_accepting(const struct flow *f) {
+  bool *accepts = ARENA_ARRAY(f->arena, f->n_locations, bool);
+  for (uint32_t i = 0; i < f->nodes.n; i++) {
+    const struct flow_node *node = f->nodes.at[i];
+    if (node->kind != FLOW_CHOICE && node->kind != FLOW_UNLESS)
+      continue;
+    for (uint32_t k = node->kind == FLOW_UNLESS ? 1 : 0; k < node->parts.n; k++) {
+      const struct flow_node *first = flow_start(node->parts.at[k]);
+      if (!(first->flags & IR_ACCEPTING) || !can_accept(f, first))
+        continue;
+      for (const struct flow_edge *e = first->edges.at; e < first->edges.at + first->edges.n;
+           e++)
+        if (e->escape == 0 && e->origin->is_executed)
+          accepts[location_after(f, e->origin)->location] = true;
+    }
+  }
+  return accepts;
+}
+
+/* ---- all labels ---- */
+
 /* Spin refuses a label at the start of a block or an unless, except on a loop. */
 static bool is_refused_by_spin(const struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++) {
@@ -103,10 +161,12 @@ static bool is_refused_by_spin(const struct flow *f) {
   return false;
 }
 
-/* Warns of an end, accept or progress label at which no process stops, although its statement
+/* Warns of an end, accept or progress label that marks no location, although its statement
  * is executed. The node's own edges come after those of escapes. */
 static void warn_if_idle(const struct flow *f, const struct flow_label *l) {
   const struct flow_edges *edges = &l->node->edges;
+  if (l->label->is_accept && can_accept(f, l->node))
+    return;
   if (l->node->location != FLOW_UNREACHABLE || edges->n == 0 ||
       !edges->at[edges->n - 1].origin->is_executed)
     return;
@@ -143,9 +203,14 @@ void flow_mark_labels(struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++) /* inner nodes are numbered first */
     if (flow_is_block(f->nodes.at[i]))
       f->nodes.at[i]->flags |= flow_start(f->nodes.at[i]->parts.at[0])->flags;
+  const bool *accepts = find_accepting(f);
   const bool is_as_spin = follows_spin(f);
   for (uint32_t i = 0; i < f->nodes.n && is_as_spin; i++)
     f->nodes.at[i]->flags = f->nodes.at[i]->spin_flags;
+  for (uint32_t i = 0; i < f->n_locations; i++)
+    if (accepts[i] && !(f->location[i]->flags & IR_ACCEPTING) &&
+        promela_revised_by(f->model, IR_REVISION_4))
+      f->location[i]->flags |= IR_ACCEPTING;
   for (uint32_t i = 0; i < f->labels.n; i++) {
     const struct flow_label *l = &f->labels.at[i];
     if (!promela_is_special(l->label))

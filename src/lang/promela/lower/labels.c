@@ -1,6 +1,8 @@
 /* labels.c - the claims implied by the accept and progress labels of Promela processes. */
 #include "lang/promela/lower/lower.h"
 
+#include "lang/promela/parse/remark.h"
+
 bool lower_has_accept_labels(const struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     for (uint32_t k = 0; l->frame[i].process != NULL && k < l->frame[i].process->n_locations;
@@ -10,25 +12,37 @@ bool lower_has_accept_labels(const struct promela_lower *l) {
   return false;
 }
 
-/* Labels are tested only in stored states. Spin does see one on the last statement. */
+/* Whether Spin passes this location of an atomic sequence without seeing its labels: in a
+ * d_step, or at an assignment that it merges with its neighbours. */
+static bool spin_overlooks(const struct flow_node *at) {
+  while (at->kind == FLOW_GROUP)
+    at = flow_start(at->parts.at[0]);
+  return at->dstep != NULL || (flow_is_assignment(at) && !(at->status & FLOW_LAST));
+}
+
+/* Labels are tested only in stored states. Spin sees some in an atomic sequence of a process,
+ * and none in that of a claim. */
 void lower_warn_of_inner_labels(struct promela_lower *l) {
+  static const char text[] =
+      "an accept label within an atomic sequence counts only if the process stops there";
   bool is_unchecked = false;
-  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++)
-    for (uint32_t k = 0; f->process != NULL && k < f->process->n_edges; k++) {
-      const struct flow_node *to = f->flow.location[f->process->edge[k].to];
-      if (!(f->process->edge[k].flags & IR_KEEPS_CONTROL) || !(to->flags & IR_ACCEPTING))
+  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++) {
+    if (f->process == NULL && f->proctype->kind != PROMELA_NEVER)
+      continue;
+    for (uint32_t k = 0; k < f->flow.nodes.n; k++) {
+      const struct flow_node *step = f->flow.nodes.at[k];
+      if (!step->is_executed || !(step->status & FLOW_ATOMIC) || step->to == NULL ||
+          !(step->to->flags & IR_ACCEPTING))
         continue;
-      diag_warning(
-          l->diag, to->stmt->span,
-          "an accept label within an atomic sequence counts only if the process stops there");
-      while (to->kind == FLOW_GROUP)
-        to = flow_start(to->parts.at[0]);
-      is_unchecked |= to->dstep == NULL && (to->status & FLOW_LAST);
+      if (promela_is_new_remark(l->model, step->to->stmt->span, text))
+        diag_warning(l->diag, step->to->stmt->span, "%s", text);
+      is_unchecked |= f->process != NULL && !spin_overlooks(step->to);
     }
+  }
   if (is_unchecked)
     l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
         TS_UNCHECKED_CLAIM,
-        "an accept label at the end of an atomic sequence (move it behind the sequence)"};
+        "an accept label within an atomic sequence (move it behind the sequence)"};
 }
 
 struct ir_expr *lower_accepted(struct promela_lower *l) {

@@ -148,7 +148,10 @@ void promela_note_option(struct promela_parser *p, const struct promela_sequence
     for (uint32_t i = 0; i < first->labels.n; i++)
       promela_remark(
           p->model, p->diag, first->labels.at[i]->span,
-          promela_is_special(first->labels.at[i])
+          first->labels.at[i]->is_accept
+              ? "as in Spin, this label marks the location after the first step of the option, "
+                "however a process gets there"
+          : promela_is_special(first->labels.at[i])
               ? "while this option can be chosen control is at the selection; Spin "
                 "applies this label to the statement after the first, as --spin does "
                 "unless Spin refuses the model"

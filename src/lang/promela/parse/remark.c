@@ -27,9 +27,13 @@ void promela_remark(struct promela_model *model, struct diag *diag, struct span 
     diag_hint(diag, "--warn no-spin turns off the notes on where Spin differs");
 }
 
+bool promela_revised_by(struct promela_model *model, unsigned revision) {
+  model->revised |= revision;
+  return !(model->unrevised & revision);
+}
+
 bool promela_revised(struct promela_model *model) {
-  model->revised |= IR_REVISION_3;
-  return !(model->unrevised & IR_REVISION_3);
+  return promela_revised_by(model, IR_REVISION_3);
 }
 
 bool promela_departs(struct promela_model *model, struct diag *diag, struct span span,

@@ -18,7 +18,10 @@ void promela_remark(struct promela_model *, struct diag *, struct span, const ch
  * repeated for each call. */
 bool promela_is_new_remark(struct promela_model *, struct span, const char *text);
 
-/* Called where IR_REVISION_3 changes the meaning of this model. Returns whether it applies. */
+/* Called where a revision (enum ir_revision) changes the meaning of this model. Returns whether
+ * it applies. */
+bool promela_revised_by(struct promela_model *, unsigned revision);
+/* The same for IR_REVISION_3. */
 bool promela_revised(struct promela_model *);
 /* The same where the earlier meaning is Spin's: false under --spin, and else with a remark. */
 bool promela_departs(struct promela_model *, struct diag *, struct span, const char *text);
