@@ -131,9 +131,10 @@ static bool load_failed(struct driver *d) {
 
 /* Loads the model and makes the plan. On failure, the outcome holds the reason. A resumed
  * search takes its statement merging and its kind of plan from the checkpoint, so that it meets
- * the same states. */
+ * the same states. Its options may lack a --underlying-net that its writer did not need. */
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
+  const bool names_underlying = d->plan.o->value[OPTION_UNDERLYING_NET].given;
   bool fine = loaded_start(l, d->plan.o) && reserve_for_ranks(d);
   if (fine) {
     arena_guard_fallback(l->arena, &d->out_of_memory);
@@ -158,7 +159,7 @@ static bool load(struct driver *d) {
     why = fine && !is_follower(d) ? outputs_refusal(l, d->checkpoint.write) : NULL;
     if (why != NULL)
       return job_refuse(&d->job, why);
-    fine = fine && flaws_accept_net(l) &&
+    fine = fine && (names_underlying || flaws_accept_net(l)) &&
            loaded_compile(l, d->plan.o, options_warn_truncation(d->plan.o));
   }
   if (!fine)

@@ -100,6 +100,13 @@ def check_no_method_decides_after_an_omission(t):
         assert "inconclusive" in out and "FORMULA" not in out, words
 
 
+def check_a_resumed_search_may_ask_for_the_underlying_net(t):
+    """An earlier version saves such a net without the option, as this one does a net without omissions."""
+    t.file("m.pnml", net(marking("<text>200</text>")))
+    t.run("check", "m.pnml", "--checkpoint", "m.ckpt,0.000001", "--max-visits", "100", status=3)
+    assert t.check("m.pnml", "--resume", "m.ckpt", "--underlying-net")["states"]["stored"] == 201
+
+
 def check_harmless_content_keeps_the_verdict(t):
     deep = "<a>" * 300 + "</a>" * 300
     for text in (net(THREE + '<position x="1" y="2"/><comment>no tokens yet</comment>'),

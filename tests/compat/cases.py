@@ -178,6 +178,8 @@ TRAILS.update({f"revised-{n}": f"revised.pml -D CASE={n} -D ALARM" for n in rang
 CHECKPOINTS.update({f"overlooked-scope-{n}": f"scoped.pml -D CASE={n}" for n in (1, 2, 4, 5)})
 TRAILS.update({f"scoped-{n}": f"scoped.pml -D CASE={n} -D ALARM" for n in (1, 2, 3, 4, 6)})
 TRAILS["both-revisions"] = "scoped.pml -D CASE=6 --invariant 'P[0]:late[1] == 0'"
+CHECKPOINTS["overlooked-accept"] = "accepting.pml --property acceptance"
+TRAILS["idle-accept"] = "accepting.pml -D ALARM --property safety,acceptance --reduce auto"
 TRAILS["merged-stall"] = "held-up.pml --reduce merge --invariant !raised"
 TRAILS["merged-xr"] = "merged-xr.pml --reduce merge"
 CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"

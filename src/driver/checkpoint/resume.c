@@ -170,6 +170,8 @@ static bool agrees(const struct plan *p, const struct search_options *chosen,
     return properties(p, requested->o) == properties(p, p->o) && a->size == b->size;
   case OPTION_CLAIM:
     return same_claim(p, given->text);
+  case OPTION_UNDERLYING_NET: /* it only permits the search */
+    return true;
   case OPTION_DEFINE:
     return same_expression(defined(requested->o, given->text), defined(p->o, given->text));
   default:
