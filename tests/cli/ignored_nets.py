@@ -62,6 +62,8 @@ def check_omissions_get_no_verdict(t):
     for text, says in (
             (net("<tokens>3</tokens>"), "'tokens' in <place>"),
             (net("", on=("", 'tokens="3"', "", "")), "'tokens' in <place>"),
+            (net(marking("<label>3</label>")), "'label' in <initialMarking>"),
+            (net(marking('<token color="red"/><token color="blue"/>')), "'color' in <token>"),
             (net("3"), "text '3'"),
             (net(marking(token("red"))), "no number"),
             (net(marking("<text>1</text>" + token(2))), "second value"),
@@ -83,7 +85,7 @@ def check_omissions_get_no_verdict(t):
             (net(arc=term("<dotconstant/><dotconstant/>")), "malformed <structure>"),
             (net(arc=term(f"<add>{DOT}<subterm/></add>")), "malformed <subterm>"),
             (net(arc=term(f"<numberof>{number}{number}{DOT}</numberof>")), "malformed <numberof>"),
-            (net(page='<group><transition id="u"/></group>'), "'group' in <net>"),
+            (net(page='<layer><transition id="u"/></layer>'), "'layer' in <net>"),
             (net(page='<start><entry idref="q">1</entry></start>'), "'start' in <net>"),
             (net(root='<net><place id="r"/></net>'), "second <net>")):
         report = t.check(t.file("m.pnml", text), status=3)

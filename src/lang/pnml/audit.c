@@ -126,6 +126,7 @@ static void audit_spellings(struct labels *l, const struct xml_node *node, unsig
 
 /* ---- attributes, tools and terms ---- */
 
+/* Any unknown attribute of a <token> may be its colour. */
 static void audit_attributes(struct labels *l, const struct xml_node *node, unsigned where,
                              unsigned owner) {
   for (uint32_t i = 0; i < node->n_attributes; i++) {
@@ -133,8 +134,9 @@ static void audit_attributes(struct labels *l, const struct xml_node *node, unsi
     const struct dialect *row = dialect_find_attribute(where, a->name);
     if (row == NULL) {
       report_unknown(l, (struct ignored){node, "attribute", a->name, node->name},
-                     owner != NO_OWNER && unknown_attribute_matters(owner | (where & IN_TOOL),
-                                                                    a->name, a->value));
+                     owner != NO_OWNER && (xml_is(node, "token") ||
+                                           unknown_attribute_matters(owner | (where & IN_TOOL),
+                                                                     a->name, a->value)));
       continue;
     }
     if (row->meaning == MEANS_UNMODELLED)
@@ -233,6 +235,15 @@ static bool is_repeated(struct labels *l, const struct xml_node *parent,
   return true;
 }
 
+/* True if an unknown element may be the value of its label or the colour of its token, whatever
+ * its name. */
+static bool may_be_value(const struct xml_node *parent, const struct xml_node *node,
+                         unsigned where) {
+  const bool lacks_value = (where & (IN_LABEL | IN_TEXT)) && !(where & IN_HIGH) &&
+                           labels_value(parent).text[0] == '\0';
+  return (lacks_value || xml_is(parent, "token")) && labels_value(node).text[0] != '\0';
+}
+
 static void audit(struct labels *l, const struct xml_node *node, unsigned where,
                   unsigned owner);
 
@@ -264,7 +275,8 @@ static void audit_child(struct labels *l, const struct xml_node *parent,
   }
   if (row == NULL) {
     report_unknown(l, (struct ignored){node, "element", node->name, parent->name},
-                   owner != NO_OWNER && unknown_element_matters(owner, node));
+                   owner != NO_OWNER && (may_be_value(parent, node, where) ||
+                                         unknown_element_matters(owner, node)));
     return;
   }
   if (row->meaning == MEANS_NAME)

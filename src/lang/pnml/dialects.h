@@ -65,8 +65,9 @@ struct dialect {
   enum dialect_meaning meaning;
   unsigned inside;  /* the context of its attributes and children; 0: they are not looked up */
   const char *what; /* for messages */
-  const char *harmless; /* values without effect, each enclosed in "|"; of a label that is read,
-                           those that yield to another spelling */
+  /* Values without effect, each enclosed in "|". In a label that is read, these may differ from
+   * the value of another spelling. */
+  const char *harmless;
 };
 
 /* The row for an element or keyword, or for an attribute. NULL if there is none. */

@@ -156,6 +156,11 @@ static bool concerns_nodes(const struct xml_node *node) {
 }
 
 bool unknown_element_matters(unsigned where, const struct xml_node *node) {
+  const bool holds_nodes = xml_child(node, "place") != NULL ||
+                           xml_child(node, "transition") != NULL ||
+                           xml_child(node, "arc") != NULL;
+  if (holds_nodes && !(where & IN_TOOL) && !ends_with_one_of(node->name, layout))
+    return true;
   const enum judgement judgement = judge(where, name_of(node), plain_value(node));
   if (judgement != DEPENDS_ON_CONTENTS)
     return judgement == MATTERS;
