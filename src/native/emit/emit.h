@@ -66,7 +66,15 @@ enum emit_helper {
   EMIT_RECEIVER_FAILED = 1 << 24, /* so may the `provided` clause of a receiver */
   EMIT_JOINS = 1 << 25,           /* paths through a sequence are joined where they meet */
   EMIT_MOVERS = 1 << 26,          /* and such a path may contain a rendezvous */
-  EMIT_RELAYS = 1 << 27           /* and its receiver may pass control on */
+  EMIT_RELAYS = 1 << 27,          /* and its receiver may pass control on */
+  EMIT_LOOPS = 1 << 28            /* functions for simple loops */
+};
+
+/* The scalar variables that a function keeps in the C variables r0, r1 and so on. Each is added
+ * when it is first printed. */
+struct emit_registers {
+  const struct ir_variable **at;
+  uint32_t n, capacity;
 };
 
 /* The context in which code is printed. A function that needs a different context for a part of
@@ -83,9 +91,11 @@ struct emit_context {
   /* In a synchronous system, the number of the writing process, from 1. Its writes go to both
    * `own` and `row`, and are checked for conflicts. 0 in other systems. */
   uint32_t mover;
+  struct emit_registers *registers; /* or NULL */
   struct emit_escape { /* the code for a failed check is head, fault number, tail */
     char head[96], tail[48];
-    unsigned needs; /* enum emit_helper */
+    unsigned needs;   /* enum emit_helper */
+    bool omits_fault; /* 0 stands for its number */
   } escape;
 };
 
@@ -202,6 +212,10 @@ void emit_check_fault(struct emit *, const struct emit_context *, const char *fa
  * emit_cell(), then its offset, then emit_cell_end(). */
 void emit_cell(struct text *, const char *base, uint32_t bytes, bool is_signed);
 const char *emit_cell_end(uint32_t bytes, bool is_signed);
+/* Appends the register of a variable. False if it is an array, or the context has no registers.
+ */
+bool emit_register(struct emit *, const struct emit_context *, struct text *,
+                   const struct ir_variable *);
 void emit_mark_written(struct emit *, uint32_t slot);
 /* The vector to read a slot from: in->work if the event has written its variable, else "s". */
 const char *emit_base(const struct emit *, const struct emit_context *, uint32_t slot);

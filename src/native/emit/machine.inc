@@ -20,8 +20,9 @@ struct held { /* an unstored state inside a sequence */
 };
 
 /* What to check before a held state is expanded: whether it closes a cycle, was reached on
- * another path, or lies on the path that the trace prescribes. */
-enum { CHECK_CYCLE = 1, CHECK_JOIN = 2, CHECK_PATH = 4 };
+ * another path, or lies on the path that the trace prescribes. With CHECK_LATER, the first test
+ * is left out while there is fuel. */
+enum { CHECK_CYCLE = 1, CHECK_JOIN = 2, CHECK_PATH = 4, CHECK_LATER = 8 };
 //@
 
 /* The state of one call of successors(). */
@@ -56,6 +57,8 @@ struct run {
   uint32_t inside, muted, probe, action, choice, from, kept_limit, kept_sieve, kept_any;
   uint32_t kept_length, kept_timeout, top, loops;
   uint32_t late_fault, late_step; /* reported as the last event of the action */
+  /* The fuel of the open sequence, and that with which each sequence and d_step begins. */
+  uint32_t fuel, first_fuel, must_restart;
   uint32_t checks;                /* CHECK_PATH if only one path is followed, else 0 */
 //@ JOINS
   struct joins *joins;

@@ -7,7 +7,7 @@ native_sources += files(
   'common/operand_checks.c', 'common/state_refs.c',
   'common/shared_cases.c', 'common/tables.c', 'common/text.c', 'common/trace.c', 'common/write.c',
   'dynamic/determinism.c', 'dynamic/instances.c', 'dynamic/next_state.c',
-  'dynamic/meeting.c', 'dynamic/numbering.c', 'dynamic/successor.c',
+  'dynamic/loop_code.c', 'dynamic/loops.c', 'dynamic/meeting.c', 'dynamic/numbering.c', 'dynamic/successor.c',
   'dynamic/process.c', 'dynamic/start.c', 'dynamic/step.c',
   'static/event.c', 'static/sync.c',
 )

@@ -7,6 +7,7 @@
 
 struct numbering_step { /* as in struct emit_step, if the process initiates it */
   bool cycle, joins, is_final;
+  bool is_deterministic; /* it lies on a deterministic loop (dynamic/loops.h) */
 };
 
 struct numbering {

@@ -18,7 +18,18 @@
  * A sequence may loop. The generator marks the steps that can close a cycle. States after such
  * steps stay on the stack while their successors are explored (the first 16 on a path, then
  * those at powers of two), and each new one is compared with them.
+ *
+ * Almost all loops end. So a deterministic one (dynamic/loops.h) has *fuel*: a number of
+ * iterations that are not tested. It gets more whenever a state is kept, in proportion to the
+ * tests so far. The runs of tests in between still double, and so find any cycle. Which step
+ * closes it then depends on the fuel, so the call restarts without any, as a replay runs.
  */
+
+enum {
+  FIRST_FUEL = 256,
+  FUEL_PER_TEST = 32,
+  FUEL_PER_CALL = 8192 /* of a loop's function, which does not poll */
+};
 
 /* Polls periodically during an event of many steps. True if the call is to end. */
 #define TICK(run, n) ((++(run)->ticks & 4095) == 0 && ticked(run, n))
@@ -43,6 +54,44 @@ static void add_effort(const struct run *run) {
     effort->iterations += run->iterations + run->in_place;
   }
 }
+
+/* ---- fuel ---- */
+
+static uint32_t fuel_after(const struct run *run, uint32_t tests) {
+  if (run->first_fuel == 0)
+    return 0;
+  return tests < TS_NONE / (2 * FUEL_PER_TEST) ? FIRST_FUEL + tests * FUEL_PER_TEST : TS_NONE;
+}
+
+/* Ends the call if it may have left out tests before it found a cycle. */
+static void note_cycle(struct run *run) {
+  if (run->first_fuel)
+    run->must_restart = run->full = 1;
+}
+
+/* False if the call was stopped meanwhile. */
+static int32_t prepare_restart(struct run *run) {
+  run->cursor->action = run->first;
+  run->cursor->choice = run->first_choice;
+  run->first_fuel = 0;
+  return !run->stopped;
+}
+
+//@ LOOPS
+
+/* Accounts for iterations in a loop's function, four of which take about as long as one in the
+ * ordinary code. After many, the next tick polls. */
+static void burn(struct run *run, uint32_t *fuel, uint32_t iterations) {
+  *fuel -= iterations;
+  if (iterations < FUEL_PER_CALL) {
+    run->in_place += (iterations + 3) / 4;
+    return;
+  }
+  run->iterations += ~run->ticks & 4095;
+  run->ticks |= 4095;
+}
+
+//@ RUNS
 
 /* ---- sequences of steps ---- */
 
@@ -112,7 +161,13 @@ static int32_t screen(struct run *run, struct held *h, const uint8_t *s) {
       never_ends(run, h, s);
     return h->step == guide->tip ? EXPAND : DROP;
   }
+  if ((h->checks & CHECK_LATER) && run->fuel) {
+    run->fuel--;
+    return EXPAND;
+  }
   if ((h->checks & CHECK_CYCLE) && repeats(run, h, s)) {
+    if (h->checks & CHECK_LATER)
+      note_cycle(run);
     never_ends(run, h, s);
     return DROP;
   }
@@ -123,7 +178,11 @@ static int32_t screen(struct run *run, struct held *h, const uint8_t *s) {
   if (!(h->checks & CHECK_CYCLE))
     return EXPAND;
   h->loops++;
-  return h->loops <= 16 || (h->loops & (h->loops - 1)) == 0 ? EXPAND_AND_KEEP : EXPAND;
+  if (h->loops > 16 && (h->loops & (h->loops - 1)) != 0)
+    return EXPAND;
+  if (h->checks & CHECK_LATER)
+    run->fuel = fuel_after(run, h->loops);
+  return EXPAND_AND_KEEP;
 }
 
 /* Opens a sequence with this action, unless one is open. Returns 1 if it did, and the caller
@@ -151,6 +210,7 @@ static NOINLINE int32_t begin(struct run *run, uint32_t action) {
   run->any = 0;
   run->top = 0;
   run->loops = 0;
+  run->fuel = run->first_fuel;
 //@ JOINS
   run->n_joined = 0;
 //@ MOVERS
@@ -418,18 +478,30 @@ static OPTIONAL uint32_t enter_dstep(struct run *run, const uint8_t *s, uint32_t
 
 //@ CYCLES
 
+struct watch { /* of one d_step */
+  uint32_t tests, fuel;
+};
+
 /* Detects a cycle inside a d_step with Brent's algorithm: the row is compared with a copy that
  * is renewed at each power of two. Also returns 1 if the call is to end. */
-static NOINLINE int32_t cycles(struct run *run, const uint8_t *row, uint32_t *count) {
+static NOINLINE int32_t cycles(struct run *run, const uint8_t *row, struct watch *watch) {
   uint8_t *const kept = STACK(HELD + 1);
-  if (*count && same_on_path(run, kept, row))
+  if (!watch->fuel && watch->tests && same_on_path(run, kept, row)) {
+    note_cycle(run);
     return 1;
+  }
   run->iterations++;
   if (TICK(run, run->n_rows))
     return 1;
-  ++*count;
-  if ((*count & (*count - 1)) == 0)
+  if (watch->fuel) {
+    watch->fuel--;
+    return 0;
+  }
+  watch->tests++;
+  if ((watch->tests & (watch->tests - 1)) == 0) {
     COPY(kept, row);
+    watch->fuel = fuel_after(run, watch->tests);
+  }
   return 0;
 }
 //@

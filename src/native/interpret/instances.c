@@ -130,7 +130,8 @@ static uint32_t plain_step(const struct visit *t, uint32_t n) {
 /* Executes the rest of the d_step that an edge has entered, if any. */
 static uint32_t finish_dstep(struct run *run, struct view *v, const struct ir_edge *edge) {
   const struct step_process *p = v->in.self;
-  for (uint32_t count = 0; !v->in.has_failed && enters_dstep(p, edge);) {
+  struct watch watch = {0, run->first_fuel};
+  while (!v->in.has_failed && enters_dstep(p, edge)) {
     const uint32_t k = step_next_inside(&v->in, edge->to);
     if (v->in.has_failed)
       break;
@@ -139,12 +140,26 @@ static uint32_t finish_dstep(struct run *run, struct view *v, const struct ir_ed
     edge = step_execute(&v->in, k);
     if (!v->in.has_failed && enters_dstep(p, edge) &&
         code_of(run)->numbering.step[p->tables->edge[k].statement].cycle &&
-        cycles(run, v->row, &count))
+        cycles(run, v->row, &watch))
       step_raise(&v->in, edge, IR_SECOND_FAULT);
   }
   return v->in.has_failed                 ? FAILS
          : edge->flags & IR_KEEPS_CONTROL ? KEEPS_CONTROL
                                           : GIVES_UP_CONTROL;
+}
+
+static uint32_t checks_of(const struct numbering_step *step, bool is_passive) {
+  return (step->cycle || is_passive ? CHECK_CYCLE : 0u) | (step->joins ? CHECK_JOIN : 0u) |
+         (step->cycle && step->is_deterministic ? CHECK_LATER : 0u);
+}
+
+/* True if the state after a step needs no check, which may cost fuel. Now and then one is
+ * made all the same, so that the sequence polls. */
+static bool skips_checks(struct run *run, uint32_t checks) {
+  if (!(checks & CHECK_LATER) || run->fuel % FUEL_PER_TEST == 0)
+    return checks == 0;
+  run->fuel--;
+  return true;
 }
 
 /* A step that keeps control or enters a d_step. */
@@ -153,8 +168,7 @@ static uint32_t long_step(struct visit *t, uint32_t n) {
   const struct ir_edge *edge = edge_of(t)->edge;
   const struct numbering_step step = code_of(run)->numbering.step[edge_of(t)->statement];
   const bool is_final = step.is_final && !t->is_passive, is_dstep = enters_dstep(t->self, edge);
-  const uint32_t checks =
-      (step.cycle || t->is_passive ? CHECK_CYCLE : 0u) | (step.joins ? CHECK_JOIN : 0u);
+  const uint32_t checks = checks_of(&step, t->is_passive);
   const uint32_t overflow = run->top >= HELD ? fault_of(run, edge, IR_SECOND_FAULT) : TS_NONE;
   t->next = is_final ? DONE : NEXT_EDGE;
   if (!is_final || !run->owns)
@@ -169,7 +183,7 @@ static uint32_t long_step(struct visit *t, uint32_t n) {
   run->changed |= v->changed;
   run->grown = v->length;
   run->broken = run->broken == TS_NONE ? v->log.broken : run->broken;
-  if (is_dstep || checks != 0 || !run->owns)
+  if (is_dstep || !run->owns || !skips_checks(run, checks))
     return leave(run, n, t->self->number, how, checks);
   run->in_place++;
   t->next = NEXT_LOCATION;
@@ -338,24 +352,34 @@ static uint32_t move_all(struct run *run, const uint8_t *s, uint32_t n) {
   return n;
 }
 
-/* The space for sequences is on the stack, so that threads share nothing. */
-static void look(struct run *run, const uint8_t *s) {
-  struct joins joins = {.bucket = __builtin_alloca((JOINED + 1) * sizeof *joins.bucket),
-                        .entry = __builtin_alloca((JOINED + 1) * sizeof *joins.entry),
-                        .rows = __builtin_alloca((JOINED + (size_t)1) * STRIDE)};
+static uint32_t move_any(struct run *run, const uint8_t *s) {
   uint32_t n = run->out->n;
-  run->joins = &joins;
-  run->held = __builtin_alloca((HELD + 1) * sizeof *run->held);
-  run->stack = __builtin_alloca((HELD + (size_t)2) * STRIDE);
   run->any = is_removed_first(run, s);
   n = run->any ? move(run, s, n, LIVE(s) - 1) : move_all(run, s, n);
   if (n == run->out->n && !run->any && code_of(run)->m->stepper.has_timeout) {
     run->timeout = 1;
     n = move_all(run, s, n);
   }
+  add_effort(run);
+  return n;
+}
+
+/* The space for sequences is on the stack, so that threads share nothing. */
+static void look(struct run *run, const uint8_t *s) {
+  struct joins joins = {.bucket = __builtin_alloca((JOINED + 1) * sizeof *joins.bucket),
+                        .entry = __builtin_alloca((JOINED + 1) * sizeof *joins.entry),
+                        .rows = __builtin_alloca((JOINED + (size_t)1) * STRIDE)};
+  run->joins = &joins;
+  run->held = __builtin_alloca((HELD + 1) * sizeof *run->held);
+  run->stack = __builtin_alloca((HELD + (size_t)2) * STRIDE);
+  const struct run initial = *run;
+  uint32_t n = move_any(run, s);
+  if (run->must_restart && prepare_restart(run)) {
+    *run = initial;
+    run->first_fuel = 0;
+    n = move_any(run, s);
+  }
   run->out->n = n;
-  if (run->ticks > 0)
-    add_effort(run);
   run->joins = NULL;
   run->held = NULL;
   run->stack = NULL;
@@ -383,6 +407,7 @@ static void open_call(struct call *call, const struct ts *ts, const uint8_t *sta
                            .trace = out->trace,
                            .out = out,
                            .length = call->view.length,
+                           .first_fuel = out->trace == NULL ? FIRST_FUEL : 0,
                            .checks = guide != NULL && guide->is_alone ? CHECK_PATH : 0};
 }
 

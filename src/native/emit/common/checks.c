@@ -41,7 +41,8 @@ void emit_check(struct emit *e, const struct emit_context *in, uint32_t fault,
   e->escaped = true;
   e->helpers |= in->escape.needs;
   emit_line(e, "if (%s) {", condition);
-  emit_line(e, "  %s%s%uu%s", in->escape.head, e->fault_base, fault, in->escape.tail);
+  emit_line(e, "  %s%s%uu%s", in->escape.head, e->fault_base,
+            in->escape.omits_fault ? 0 : fault, in->escape.tail);
   emit_line(e, "}");
 }
 
@@ -54,6 +55,20 @@ void emit_check_fault(struct emit *e, const struct emit_context *in, const char 
 }
 
 /* ---- cells ---- */
+
+bool emit_register(struct emit *e, const struct emit_context *in, struct text *t,
+                   const struct ir_variable *v) {
+  struct emit_registers *r = in->registers;
+  uint32_t i = 0;
+  if (r == NULL || v->is_array)
+    return false;
+  while (i < r->n && r->at[i] != v)
+    i++;
+  if (i == r->n)
+    *ARENA_PUSH(e->arena, r) = v;
+  text_printf(t, "r%u", i);
+  return true;
+}
 
 static bool is_written(const struct emit *e, uint32_t slot) {
   return e->written[e->shape->slot[slot].variable] == e->event;

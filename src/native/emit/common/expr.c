@@ -64,6 +64,8 @@ static uint32_t lower_variable(struct emit *e, const struct emit_context *in,
     put(e, "]");
     return 1 + height;
   }
+  if (emit_register(e, in, &e->expr, v))
+    return 0;
   bool is_signed = v->type->is_signed;
   struct emit_context own = *in; /* the index uses the frame of the evaluating process */
   own.frame = in->own_frame;

@@ -35,6 +35,7 @@ static const struct {
     {"JOINS", EMIT_JOINS},
     {"MOVERS", EMIT_MOVERS},
     {"RELAYS", EMIT_RELAYS},
+    {"LOOPS", EMIT_LOOPS},
 };
 
 /* True if one of the names on the line is used, or if the line has no names. */

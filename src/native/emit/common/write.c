@@ -69,14 +69,12 @@ static void fit(struct emit *e, struct pending *value, const struct ir_type *typ
 
 /* ---- storing ---- */
 
-/* Prints an assignment to v. In `expr`, the value starts at `from` and the index at `index`. */
-static void store_cell(struct emit *e, const struct emit_context *in,
-                       const struct ir_variable *v, size_t index, size_t from) {
+/* Appends the cell of v to `scratch`. Its index, if any, starts at `index` in `expr`. */
+static void put_target(struct emit *e, const struct emit_context *in,
+                       const struct ir_variable *v, size_t index) {
   const char *frame = in->target_frame;
   uint32_t bytes = ir_type_bytes(v->type);
   struct text *t = &e->scratch;
-  if (t->at)
-    t->length = 0;
   emit_cell(t, in->work, bytes, v->type->is_signed);
   if (v->owner && e->has_frames)
     text_printf(t, "%s + ", frame);
@@ -86,6 +84,16 @@ static void store_cell(struct emit *e, const struct emit_context *in,
     text_add(t, e->expr.at + index, e->expr.length - index);
   }
   text_puts(t, emit_cell_end(bytes, v->type->is_signed));
+}
+
+/* Prints an assignment to v. In `expr`, the value starts at `from` and the index at `index`. */
+static void store_cell(struct emit *e, const struct emit_context *in,
+                       const struct ir_variable *v, size_t index, size_t from) {
+  struct text *t = &e->scratch;
+  if (t->at)
+    t->length = 0;
+  if (!emit_register(e, in, t, v))
+    put_target(e, in, v, index);
   if (!t->failed && !e->expr.failed)
     emit_line(e, "%s = %.*s;", t->at, (int)(index - from), e->expr.at + from);
 }

@@ -204,7 +204,6 @@ static void print_sequence_space(struct emit *e) {
   emit_line(e, "struct held held[HELD + 1];");
   emit_line(e, "uint64_t stack[(HELD + 2) * (STRIDE / 8)];");
   emit_line(e, "run.held = held;");
-  emit_line(e, "run.in_place = run.owns = run.is_quick = 0;");
   emit_line(e, "run.stack = (uint8_t *)stack;");
   emit_line(e, "run.checks = out->trace && out->trace->guide && out->trace->guide->is_alone ? "
                "CHECK_PATH : 0;");
@@ -217,6 +216,20 @@ static void print_sequence_space(struct emit *e) {
               "joins.bucket = buckets, joins.entry = entries, joins.rows = (uint8_t *)joined;");
     emit_line(e, "run.joins = &joins;");
   }
+}
+
+/* Prints the point from which a call is repeated with all tests for cycles (sequence.inc).
+ * Embedded C may have side effects, so it gets them the first time, as does a trace. */
+static void print_restart(struct emit *e) {
+  emit_line(e, "run.first_fuel = %s;",
+            e->model->embedded != NULL ? "0" : "out->trace ? 0 : FIRST_FUEL");
+  emit_line(e, "restart:");
+  emit_line(e, "run.in_place = run.owns = run.is_quick = run.must_restart = 0;");
+}
+
+static void print_sequence_end(struct emit *e) {
+  emit_line(e, "if (run.ticks || run.in_place) add_effort(&run);");
+  emit_line(e, "if (run.must_restart && prepare_restart(&run)) goto restart;");
 }
 
 static void mark_removable(const struct ir_process *p, bool *flag) {
@@ -236,24 +249,7 @@ static void print_removal(struct emit *e) {
   emit_line(e, "else");
 }
 
-/* Prints look(), the body of successors(). It reports executability separately,
- * because an endless atomic sequence has no successor. *any is 1 if something was executable,
- * and 2 if only `timeout` made it so. */
-static void print_successors(struct emit *e) {
-  bool timeout = ir_model_uses(e->model, IR_TIMEOUT);
-  if (e->model->removes_ended)
-    emit_line(e, "\nstatic uint32_t move(struct run *, const uint8_t *, uint32_t, uint32_t);");
-  emit_line(e,
-            "\nstatic int32_t look(%sconst uint8_t *state, uint32_t length, struct ts_event "
-            "*cursor,\n                    const uint64_t *skip, struct ts_batch *out, "
-            "uint32_t *any) {",
-            if_calls_out(e, "const struct ts *ts, "));
-  e->depth = 1;
-  emit_line(e, "struct run run;");
-  emit_line(e, "uint8_t unasked[STATEMENTS + 1];");
-  emit_line(e, "uint32_t n = out->n;");
-  if (e->helpers & EMIT_RUNS)
-    print_sequence_space(e);
+static void print_initial_run(struct emit *e) {
   emit_line(e, "run.edges = out->edge;");
   emit_line(e, "run.rows = out->rows;");
   emit_line(e, "run.stride = out->stride;");
@@ -278,6 +274,30 @@ static void print_successors(struct emit *e) {
   emit_line(e, "  run.limit = 0;");
   emit_line(e, "if (skip && !cursor->action && !cursor->choice && !out->trace)");
   emit_line(e, "  run.sieve = out->capacity;");
+}
+
+/* Prints look(), the body of successors(). It reports executability separately,
+ * because an endless atomic sequence has no successor. *any is 1 if something was executable,
+ * and 2 if only `timeout` made it so. */
+static void print_successors(struct emit *e) {
+  bool timeout = ir_model_uses(e->model, IR_TIMEOUT);
+  if (e->model->removes_ended)
+    emit_line(e, "\nstatic uint32_t move(struct run *, const uint8_t *, uint32_t, uint32_t);");
+  emit_line(e,
+            "\nstatic int32_t look(%sconst uint8_t *state, uint32_t length, struct ts_event "
+            "*cursor,\n                    const uint64_t *skip, struct ts_batch *out, "
+            "uint32_t *any) {",
+            if_calls_out(e, "const struct ts *ts, "));
+  e->depth = 1;
+  emit_line(e, "struct run run;");
+  emit_line(e, "uint8_t unasked[STATEMENTS + 1];");
+  emit_line(e, "uint32_t n;");
+  if (e->helpers & EMIT_RUNS) {
+    print_sequence_space(e);
+    print_restart(e);
+  }
+  emit_line(e, "n = out->n;");
+  print_initial_run(e);
   bool has_first = print_first(e, timeout);
   if (e->model->removes_ended)
     print_removal(e);
@@ -290,10 +310,10 @@ static void print_successors(struct emit *e) {
     e->depth--;
     emit_line(e, "}");
   }
+  if (e->helpers & EMIT_RUNS)
+    print_sequence_end(e);
   emit_line(e, "*any = run.any << run.timeout;");
   emit_line(e, "out->n = n;");
-  if (e->helpers & EMIT_RUNS)
-    emit_line(e, "if (run.ticks) add_effort(&run);");
   emit_line(e, "return run.stopped ? TS_STOPPED : run.full ? TS_MORE : TS_DONE;");
   e->depth = 0;
   emit_line(e, "}");

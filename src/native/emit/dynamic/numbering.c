@@ -1,4 +1,5 @@
 /* numbering.c - decides the numbers of events and faults, without printing. See numbering.h. */
+#include "native/emit/dynamic/loops.h"
 #include "native/emit/dynamic/step.h"
 
 enum {
@@ -40,6 +41,7 @@ static bool classify_steps(struct numbering *n, const struct ir_process *p, cons
     joins |= step->joins && !(p->location[edge->from].flags & IR_IN_DSTEP) &&
              ir_number_of(&n->faults, edge, IR_SECOND_FAULT) != PAIR_MAP_NONE;
   }
+  loops_mark_deterministic(m, p, n->step + n->statement[p->index]);
   return joins;
 }
 

@@ -7,10 +7,12 @@
  *
  * Their parameters are the frame offset, the number of the first action and the process number.
  * These become constants if the template fits only one process slot. Each function has one case
- * per control location and one block per edge, in order. machine.inc has the code that is
+ * per control location and one block per edge, in order. loop_code.c prints faster code for
+ * their loops. machine.inc has the code that is
  * common to all models, and sequence.inc the exploration of atomic sequences.
  */
 #include "native/emit/common/shared_cases.h"
+#include "native/emit/dynamic/loop_code.h"
 #include "native/emit/dynamic/step.h"
 
 #include <stdio.h>
@@ -27,8 +29,9 @@ struct steps { /* the template whose functions are being printed */
   /* the edges, by source location */
   const struct ir_edge **sorted;
   struct numbering_step *step; /* by edge */
-  struct emit_fold *fold;      /* for the current function, or NULL */
-  bool checks_provided;        /* the code has `denied`; see provided() */
+  const struct loop_code *loops;
+  struct emit_fold *fold; /* for the current function, or NULL */
+  bool checks_provided;   /* the code has `denied`; see provided() */
 };
 
 /* ---- functions ---- */
@@ -158,6 +161,8 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
   if (!any)
     return;
   struct case_head head = open_case(e, f->fold, sorted[i]->from);
+  if (mode == EMIT_ACTIVE)
+    loop_code_print_call(e, f->loops, sorted[i]->from);
   has_else &= mode == EMIT_ACTIVE;
   if (has_else)
     emit_line(e, "uint32_t tried = 0;");
@@ -181,6 +186,7 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
                           .is_deterministic = is_deterministic,
                           .checks_provided = f->checks_provided,
                           .cycle = step->cycle || mode == EMIT_PASSIVE,
+                          .may_test_later = step->cycle && step->is_deterministic,
                           .joins = step->joins};
     emit_edge_block(e, &s);
   }
@@ -239,7 +245,7 @@ static void inner_row(struct emit *e, const struct emit_context *in,
   const uint32_t fault = s->cycle ? emit_number(e, edge, IR_SECOND_FAULT) : IR_NO_CHECK;
   if (fault != IR_NO_CHECK) {
     e->helpers |= EMIT_CYCLES;
-    emit_check(e, in, fault, "cycles(run, row, &count)");
+    emit_check(e, in, fault, "cycles(run, row, &watch)");
   }
   if (to & IR_IN_DSTEP)
     emit_line(e, "continue;");
@@ -321,6 +327,7 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t location, uint3
   const struct ir_location *at = &p->location[location];
   uint32_t fault = emit_number(e, at, IR_FAULT);
   struct case_head head = open_case(e, f->fold, location);
+  loop_code_print_call(e, f->loops, location);
   for (uint32_t k = i; k < end; k++) {
     struct emit_step s = {.process = p,
                           .edge = sorted[k],
@@ -367,7 +374,7 @@ static void dstep_function(struct emit *e, struct steps *f) {
   emit_declare(e, begin, "s", "const uint8_t *const s = row;");
   emit_declare(e, begin, "tried", "const uint32_t tried = 0;");
   emit_declare(e, begin, "tells", "const int32_t tells = run->trace && !run->muted;");
-  emit_declare(e, begin, "count", "uint32_t count = 0;");
+  emit_declare(e, begin, "watch", "struct watch watch = {0, run->first_fuel};");
   e->depth = 0;
   emit_line(e, "}");
 }
@@ -376,7 +383,8 @@ void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
   struct steps steps = {.process = p,
                         .sorted = sorted,
-                        .step = e->numbering.step + e->numbering.statement[p->index]};
+                        .step = e->numbering.step + e->numbering.statement[p->index],
+                        .loops = loop_code_print(e, p)};
   if (has_dstep(p))
     dstep_function(e, &steps);
   if (kinds_has_receive(e->kinds, p))

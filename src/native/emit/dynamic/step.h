@@ -19,8 +19,9 @@ struct emit_step { /* the edge being printed */
   bool has_else, has_escapes; /* whether the location has an `else`; an `unless` escape */
   /* The edge may close a cycle of unstored states. */
   bool cycle;
-  bool joins;    /* other paths through its sequence may lead to the same state */
-  bool is_final; /* if it is executable, the later edges of its location have no event */
+  bool may_test_later; /* that cycle is deterministic (loops.h) */
+  bool joins;          /* other paths through its sequence may lead to the same state */
+  bool is_final;       /* if it is executable, the later edges of its location have no event */
   bool is_deterministic; /* D_proctype: no other edge here may be executable too */
   bool checks_provided;  /* `denied` is the model error of the `provided` clause, or TS_NONE */
   uint32_t label;

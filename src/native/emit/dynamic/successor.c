@@ -180,10 +180,10 @@ static void change_held(struct emit *e, const struct emit_context *in,
 }
 
 /* What sequence.inc must check in the state after the step: whether it closes a loop
- * (CHECK_CYCLE, 1), and whether another path has reached it (CHECK_JOIN, 2, for --reduce
- * join). */
+ * (CHECK_CYCLE, 1, and CHECK_LATER, 8), and whether another path has reached it (CHECK_JOIN, 2,
+ * for --reduce join). */
 static uint32_t checks_of(const struct emit_step *s) {
-  return (s->cycle ? 1u : 0u) | (s->joins ? 2u : 0u);
+  return (s->cycle ? 1u : 0u) | (s->may_test_later ? 8u : 0u) | (s->joins ? 2u : 0u);
 }
 
 /* Prints the rest of the step's d_step, if any, and its end. At the label `moved`, the process
