@@ -40,9 +40,18 @@ struct ir_c_state {
   struct span span;
   const struct ir_view *view;  /* c_state: the member */
   const char *declaration;     /* NULL if that of a later member includes it */
-  const char *initial;         /* computed once; or NULL */
+  const char *initial;         /* the statement that assigns its initial value, or NULL */
+  bool is_per_instance;        /* a start effect runs that; otherwise it runs once */
   const char *address, *bytes; /* c_track: the memory and its size */
   bool is_unmatched;           /* ignored when states are compared */
+};
+
+/* A hidden global that C may name. The generated text calls it cairn_hidden_NAME. That is a
+ * macro for NAME, so the compiler identifies it with any declaration in the user's text. */
+struct ir_c_hidden {
+  const char *name;
+  bool is_doubtful; /* C may have something else of that name; the compiler decides */
+  bool is_apart;    /* it has, so the macro is left out */
 };
 
 /* A c_code statement or a c_expr. */
@@ -52,8 +61,8 @@ struct ir_fragment {
   const char *text;
   const char *precondition; /* a model error if it is 0; or NULL */
   bool is_expression;
-  const struct ir_process *process;  /* whose variables it may name; NULL: none */
-  const struct ir_view *initialised; /* in a start effect: the only view that it writes */
+  bool is_start;                    /* a start effect, which initialises a c_state */
+  const struct ir_process *process; /* whose variables it may name; NULL: none */
   uint32_t n_views;
   struct ir_view *const *view; /* what it may read and, unless it is an expression, write */
 };
@@ -79,6 +88,10 @@ struct ir_embedded {
     struct ir_c_state *at;
     uint32_t n, capacity;
   } c_states;
+  struct {
+    struct ir_c_hidden *at;
+    uint32_t n, capacity;
+  } hidden;
   struct {
     struct ir_fragment **at;
     uint32_t n, capacity;

@@ -36,6 +36,9 @@ struct legacy {
   bool keeps_priorities;   /* priorities rule out reductions */
   bool overlooks_accesses; /* some accesses of initialisers, `xr` and `xs` are left out */
   bool overlooks_stalls;   /* steps are merged in spite of ir_model.may_stall */
+  /* Embedded C computes each local c_state once, does not see a hidden global that it may
+   * declare itself, and may name the locals of a process that is not running. */
+  bool separates_c;
 };
 
 #endif

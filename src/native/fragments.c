@@ -11,21 +11,24 @@
 
 #include "native/compile/reason.h"
 #include "native/compile/users.h"
-#include "native/untracked.h"
 
+#include "base/clock.h"
 #include "base/guard.h"
 #include "ir/embedded.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* The loaded C code of a model. In names, a "piece" is a fragment. */
 struct pieces {
   struct ts_fragments entry; /* must be first: call() casts it back */
+  const struct ir_model *model;
+  bool separates_c; /* as in struct legacy, when the code was compiled */
   struct budget *budget;
   struct users_code code;
   struct untracked *untracked; /* NULL if the code has no memory of its own */
   const struct pieces_table *table;
-  char *aborted; /* message of the latest abort; NULL if the code cannot give one */
+  char *aborted; /* message of the latest abort */
 };
 
 /* ---- calls ---- */
@@ -43,6 +46,13 @@ static void call_fragment(void *context) {
   c->holds = c->table->call[c->fragment](c->row, c->frame, c->self, c->live, c->value);
 }
 
+/* Only c_state and c_track have room for a pointer. */
+static void find_addresses(const struct pieces *p, const uint8_t *row, uint32_t live) {
+  const struct ir_slot *last = &p->model->slot[live > 0 ? live - 1 : 0];
+  if (p->model->embedded->c_states.n > 0)
+    untracked_find_addresses(p->untracked, row, last->offset + (live > 0 ? last->bytes : 0));
+}
+
 /* Implements ts_fragments.call. Returns 0, the number of a crash, TS_FRAGMENT_STOPPED, or
  * TS_FRAGMENT_REFUSED if the precondition is false. */
 static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_t *row,
@@ -58,7 +68,9 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
   const enum guard_crash crash = guard_call(call_fragment, &c);
   if (p->untracked != NULL)
     untracked_after_call(p->untracked, fragment);
-  if (crash == GUARD_ABORT && p->aborted != NULL)
+  if (p->untracked != NULL && untracked_interface(p->untracked)->seeks_addresses)
+    find_addresses(p, row, live);
+  if (crash == GUARD_ABORT)
     pan_names_take_error(p->table->pan, p->aborted);
   if (crash == GUARD_STOPPED)
     return TS_FRAGMENT_STOPPED;
@@ -124,6 +136,48 @@ static bool compile(const struct ir_model *model, const struct native_options *o
     done = build(model->arena, unit, takes_cc ? NATIVE_CC : options->compiler, p, why);
   }
   text_free(&text);
+  return done;
+}
+
+/* Replaces the compiled code if the text compiles as well with this hidden global as a variable
+ * of C. False if a limit prevents the answer. */
+static bool join_hidden(const struct ir_model *model, const struct native_options *options,
+                        struct pieces *p, struct ir_c_hidden *hidden, struct reason *why) {
+  struct pieces trial = {.budget = p->budget, .code.cc = LOAD_NONE};
+  hidden->is_apart = false;
+  if (compile(model, options, &trial, why)) {
+    users_free(&p->code, p->budget);
+    p->code = trial.code;
+    return true;
+  }
+  users_free(&trial.code, p->budget);
+  hidden->is_apart = true;
+  if (why->is_limit)
+    return false;
+  why->text.length = 0;
+  return true;
+}
+
+/* Compiles the text so that it sees every hidden global that the compiler allows. Usually that
+ * is all of them. Otherwise the doubtful ones are left out, and then tried one by one. */
+static bool compile_with_hidden(const struct ir_model *model,
+                                const struct native_options *options, struct pieces *p,
+                                struct reason *why) {
+  struct ir_c_hidden *const first = model->embedded->hidden.at;
+  const uint32_t n = model->embedded->hidden.n;
+  uint32_t n_doubtful = 0;
+  if (!p->separates_c && compile(model, options, p, why))
+    return true;
+  for (uint32_t i = 0; i < n; i++) {
+    first[i].is_apart |= first[i].is_doubtful;
+    n_doubtful += first[i].is_doubtful;
+  }
+  if (!p->separates_c && (n_doubtful == 0 || why->is_limit))
+    return false;
+  why->text.length = 0;
+  bool done = compile(model, options, p, why);
+  for (uint32_t i = 0; i < n && done && n_doubtful > 1 && !p->separates_c; i++)
+    done = !first[i].is_doubtful || join_hidden(model, options, p, &first[i], why);
   return done;
 }
 
@@ -204,15 +258,20 @@ static bool initialise(struct ir_model *model, struct pieces *p,
 
 bool pieces_open(struct ir_model *model, const struct native_options *options,
                  struct budget *budget, struct native_failure *failure) {
-  if (model->embedded->loaded != NULL)
+  const struct pieces *earlier = model->embedded->loaded;
+  if (earlier != NULL && earlier->separates_c == model->legacy.separates_c)
     return true;
   struct pieces *p = ARENA_NEW(model->arena, struct pieces);
-  *p = (struct pieces){.entry = {call}, .budget = budget, .code.cc = LOAD_NONE};
+  *p = (struct pieces){.entry.call = call,
+                       .model = model,
+                       .separates_c = model->legacy.separates_c,
+                       .budget = budget,
+                       .code.cc = LOAD_NONE};
   struct reason why;
   reason_init(&why, budget);
   guard_open();
   arena_at_close(model->arena, pieces_close, p);
-  const bool done = compile(model, options, p, &why);
+  const bool done = compile_with_hidden(model, options, p, &why);
   if (!done)
     fail(model, &why, failure);
   reason_free(&why);
@@ -221,24 +280,20 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
   p->table = users_symbol(&p->code);
   if (!initialise(model, p, failure))
     return false;
-  if (model->embedded->has_memory) {
-    p->untracked = untracked_open(model, &p->code, p->budget);
-    p->table->regions(untracked_region, p->untracked);
-    untracked_snapshot(p->untracked);
-    if (model->embedded->uses & IR_PUTRAIL)
-      untracked_interface(p->untracked)->requests = &p->table->pan->requests;
-  }
-  if (model->embedded->uses & (IR_UERROR | IR_CONDITIONS)) {
-    p->aborted = arena_alloc(model->arena, PAN_NAMES_TEXT);
-    pan_names_take_error(p->table->pan, p->aborted);
-  }
+  if (model->embedded->has_memory)
+    p->untracked = untracked_open(model, &p->code, p->table->regions, p->budget);
+  if (model->embedded->uses & IR_PUTRAIL)
+    untracked_interface(p->untracked)->requests = &p->table->pan->requests;
+  p->aborted = arena_alloc(model->arena, PAN_NAMES_TEXT);
+  pan_names_take_error(p->table->pan, p->aborted);
   model->embedded->loaded = p;
   return true;
 }
 
 void pieces_set_offsets(struct ir_model *model) {
   const struct ir_embedded *c = model->embedded;
-  const struct pieces *p = c->loaded;
+  struct pieces *p = c->loaded;
+  p->entry.first = NULL;
   for (uint32_t i = 0; i < c->views.n; i++) {
     const struct ir_view *v = c->views.at[i];
     p->table->offset[i] = v->variable->offset + v->first * ir_type_bytes(v->variable->type);
@@ -252,6 +307,25 @@ void pieces_set_offsets(struct ir_model *model) {
     p->table->slot[i][0] = slot->offset;
     p->table->slot[i][1] = slot->n_instances == 1 ? slot->instance[0].process->index + 1 : 0;
   }
+}
+
+/* A model may be laid out again, so the memory is first taken back to before any start. */
+uint32_t pieces_start(const struct ir_model *model, const struct ts *ts) {
+  struct pieces *p = model->embedded->loaded;
+  uint8_t *row = (uint8_t *)ARENA_ARRAY(model->arena, ts_stride(ts->shape) / 8 + 1, uint64_t);
+  assert(p->entry.first == NULL);
+  if (p->untracked != NULL) {
+    untracked_reload(p->untracked);
+    *p->table->is_running = 0;
+  }
+  const uint32_t fault = ts_code(ts)->initial(ts, NATIVE_INITIAL_FAULT, row);
+  if (p->untracked != NULL) {
+    untracked_snapshot(p->untracked);
+    find_addresses(p, row, model->n_active);
+  }
+  if (fault == TS_NONE && !clock_stop_requested())
+    p->entry.first = row;
+  return fault;
 }
 
 const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *n) {
@@ -270,8 +344,6 @@ const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *
 /* A counterexample is replayed before it is shown, so the latest uerror() call is its own. */
 void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
   const struct pieces *p = model->embedded->loaded;
-  if (p->aborted == NULL)
-    return;
   struct ts_fault *fault = ARENA_ARRAY(model->arena, shape->n_faults + 1, struct ts_fault);
   for (uint32_t i = 0; i < shape->n_faults; i++) {
     fault[i] = shape->fault[i];

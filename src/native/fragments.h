@@ -4,6 +4,7 @@
 
 #include "native/native.h"
 #include "native/pan_names.h"
+#include "native/untracked.h"
 
 /* Call before the layout. Compiles the embedded C, unless that was done before, and sets the
  * length and initial values of the byte arrays that c_state and c_track add to the state. The
@@ -12,6 +13,10 @@ bool pieces_open(struct ir_model *, const struct native_options *, struct budget
                  struct native_failure *);
 /* Call after the layout. Passes the offsets of variables and frames to the compiled code. */
 void pieces_set_offsets(struct ir_model *);
+/* Call once the model is compiled. Starts the initial processes, whose C runs only this once:
+ * searches begin with the state and the untracked memory that it leaves. Returns the fault in
+ * their initial values, or TS_NONE. */
+uint32_t pieces_start(const struct ir_model *, const struct ts *);
 /* The slot ranges that state matching ignores, in the model's arena. NULL if there are none. */
 const struct ts_range *pieces_unmatched(const struct ir_model *, uint32_t *n);
 /* Call once the shape has its faults. Makes aborts show the latest uerror() message. */
@@ -34,13 +39,13 @@ struct pieces_table {
   /* By process number: the offset of its frame, and the index of its type plus 1. The latter is
    * 0 if the type is stored in the frame's first byte. */
   uint32_t (*slot)[2];
-  /* Ends initialisation. Reports the heap blocks allocated so far (untracked = 1), then the
+  /* Ends initialisation. Reports the heap blocks allocated in it (untracked = 1), then the
    * memory that mirrors the state vector or describes its layout (0). */
-  void (*regions)(void (*report)(void *context, const void *at, size_t bytes, int untracked),
-                  void *context);
+  untracked_regions *regions;
+  volatile long *is_running; /* 0 during initialisation */
   struct pan_names *pan;
 };
-#define PIECES_VERSION 3u
+#define PIECES_VERSION 4u
 /* Prints the translation unit for the embedded C (fragments_text.c). */
 void pieces_text(const struct ir_model *, struct text *);
 /* Its first lines, which may be left out: the headers of Spin's verifier that it does not need.

@@ -21,6 +21,7 @@ const char pieces_pan_headers[] =
 static const char head[] = "#include <ctype.h>\n"
                            "#include <errno.h>\n"
                            "#include <limits.h>\n"
+                           "#include <stddef.h>\n"
                            "#include <stdint.h>\n"
                            "#include <string.h>\n"
                            "typedef unsigned char uchar;\n"
@@ -137,8 +138,24 @@ static void put_frames(struct text *t, const struct ir_model *m) {
   }
 }
 
-/* A c_state pointer that is initialised once, to a variable of its own process, starts out
- * pointing into the last structure. This prints code that redirects it to the process's own. */
+/* Prints cairn_own(), which aborts unless a process of this type is running. In Spin, Pname
+ * then points to the locals of another type. cairn_running is the running type plus 1, or 0
+ * outside the text of a fragment. */
+static void put_own(struct text *t, const struct ir_model *m) {
+  text_printf(t,
+              "static unsigned cairn_running;\n"
+              "static void cairn_own(unsigned cairn_type, const char *cairn_name) {\n"
+              "  if (%s) return;\n"
+              "  snprintf(cairn_pan.error, sizeof cairn_pan.error,\n"
+              "    \"C uses the locals of %%s in a step of another process\", cairn_name);\n"
+              "  abort();\n}\n",
+              m->legacy.separates_c ? "1"
+                                    : "cairn_running == 0 || cairn_running == cairn_type + 1");
+}
+
+/* Under earlier rules, a local c_state is initialised once. A pointer that is initialised so to
+ * a variable of its own process starts out pointing into the last structure. This prints code
+ * that redirects it to the process's own. */
 static void put_rebase(struct text *t, const struct ir_view *v) {
   const uint32_t p = v->variable->owner->index;
   text_printf(t,
@@ -198,7 +215,8 @@ static void put_members(struct text *t, const struct ir_embedded *c,
 /* ---- fragments ---- */
 
 /* Prints the user's code as cairn_text_N(), and its precondition as cairn_allows_N(). */
-static void put_user_text(struct text *t, const struct ir_fragment *fragment) {
+static void put_user_text(struct text *t, const struct ir_model *m,
+                          const struct ir_fragment *fragment) {
   const uint32_t n = fragment->number;
   if (fragment->precondition != NULL) {
     text_printf(t, "static int cairn_allows_%u(void) {\n", n);
@@ -209,7 +227,8 @@ static void put_user_text(struct text *t, const struct ir_fragment *fragment) {
               n);
   put_line(t, fragment->span);
   if (!fragment->is_expression) {
-    text_printf(t, "%s\n;\n}\n", fragment->text);
+    text_printf(t, "%s\n;\n}\n",
+                fragment->is_start && m->legacy.separates_c ? "" : fragment->text);
     return;
   }
   /* A nonzero pointer or a fraction such as 0.5 is true, even if it converts to the int 0. */
@@ -219,14 +238,19 @@ static void put_user_text(struct text *t, const struct ir_fragment *fragment) {
 
 /* Prints the wrapper cairn_piece_N(), which returns 0 if the precondition is false and
  * otherwise 1. As in Spin, `now` holds the globals and _nr_pr counts a claim too. */
-static void put_fragment(struct text *t, const struct ir_embedded *c,
+static void put_fragment(struct text *t, const struct ir_model *m,
                          const struct ir_fragment *fragment) {
-  put_user_text(t, fragment);
+  const struct ir_embedded *c = m->embedded;
+  put_user_text(t, m, fragment);
   text_printf(t,
               "static int cairn_piece_%u(uchar *cairn_row, unsigned cairn_frame, unsigned "
               "cairn_self,\n    unsigned cairn_live, int *cairn_value) {\n",
               fragment->number);
-  text_puts(t, "  cairn_pid = cairn_self;\n  now._nr_pr = (uchar)cairn_live;\n");
+  if (fragment->is_start) /* later initial processes do not exist yet */
+    text_puts(t, "  cairn_live = cairn_self + 1;\n");
+  text_puts(
+      t,
+      "  cairn_running = 0;\n  cairn_pid = cairn_self;\n  now._nr_pr = (uchar)cairn_live;\n");
   if (c->claim_count != NULL)
     text_printf(t, "  now._nr_pr += cairn_row[cairn_at[%u]];\n", c->views.n + c->c_states.n);
   if (fragment->process != NULL)
@@ -238,13 +262,14 @@ static void put_fragment(struct text *t, const struct ir_embedded *c,
   if (c->uses & IR_CONDITIONS)
     text_printf(t, "  cairn_pan.in_expression = %d;\n", fragment->is_expression);
   put_members(t, c, fragment, true);
+  text_printf(t, "  cairn_running = %u;\n",
+              1 + (fragment->process != NULL ? fragment->process->index : m->n_processes));
   if (fragment->precondition != NULL)
     text_printf(t, "  if (!cairn_allows_%u()) return 0;\n", fragment->number);
   text_printf(t, "  %scairn_text_%u();\n", fragment->is_expression ? "*cairn_value = " : "",
               fragment->number);
-  if (fragment->initialised != NULL)
-    put_view(t, fragment->initialised, false);
-  else if (!fragment->is_expression)
+  text_puts(t, "  cairn_running = 0;\n");
+  if (!fragment->is_expression)
     put_members(t, c, fragment, false);
   text_puts(t, "  return 1;\n}\n");
 }
@@ -252,7 +277,8 @@ static void put_fragment(struct text *t, const struct ir_embedded *c,
 /* ---- c_state and c_track ---- */
 
 /* Prints `begin` and `initial` of struct pieces_table. */
-static void put_begin(struct text *t, const struct ir_embedded *c) {
+static void put_begin(struct text *t, const struct ir_model *m) {
+  const struct ir_embedded *c = m->embedded;
   text_puts(t, "static void cairn_begin(void) {\n");
   for (uint32_t i = 0; i < c->starts.n; i++)
     text_puts(t, c->starts.at[i]);
@@ -263,10 +289,9 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
       text_printf(t, "  cairn_size[%u] = (%s);\n", k, c_state->bytes);
       continue;
     }
-    const char *path = c_state->view->path;
-    text_printf(t, "  cairn_size[%u] = sizeof %s;\n", k, path);
-    if (c_state->initial != NULL)
-      text_printf(t, "  %s = %s;\n", path, c_state->initial);
+    text_printf(t, "  cairn_size[%u] = sizeof %s;\n", k, c_state->view->path);
+    if (c_state->initial != NULL && (!c_state->is_per_instance || m->legacy.separates_c))
+      text_printf(t, "  %s\n", c_state->initial);
   }
   text_puts(t, "}\nstatic void cairn_initial(unsigned cairn_k, uchar *cairn_out) {\n"
                "  switch (cairn_k) {\n");
@@ -286,7 +311,8 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
 
 /* Prints `regions` of struct pieces_table. */
 static void put_regions(struct text *t, const struct ir_model *m) {
-  static const char *const own[] = {"now", "cairn_pid", "cairn_at", "cairn_slot", "cairn_pan"};
+  static const char *const own[] = {"now",        "cairn_pid", "cairn_at",
+                                    "cairn_slot", "cairn_pan", "cairn_running"};
   text_puts(t, "typedef void cairn_region(void *, const void *, size_t, int);\n"
                "static void cairn_regions(cairn_region *cairn_f, void *cairn_c) {\n"
                "  struct cairn_block *cairn_b = cairn_pinned;\n"
@@ -319,6 +345,11 @@ void pieces_text(const struct ir_model *model, struct text *t) {
   text_puts(t, head);
   put_frames(t, model);
   pan_names_define(c->uses, t);
+  put_own(t, model);
+  for (uint32_t i = 0; i < c->hidden.n; i++)
+    if (!c->hidden.at[i].is_apart)
+      text_printf(t, "#define cairn_hidden_%s %s\n", c->hidden.at[i].name,
+                  c->hidden.at[i].name);
   for (uint32_t i = 0; i < c->globals.n; i++) {
     put_line(t, c->globals.at[i].span);
     text_puts(t, c->globals.at[i].text);
@@ -330,21 +361,21 @@ void pieces_text(const struct ir_model *model, struct text *t) {
   put_share(t, model, true);
   put_share(t, model, false);
   for (uint32_t i = 0; i < c->fragments.n; i++)
-    put_fragment(t, c, c->fragments.at[i]);
-  put_begin(t, c);
+    put_fragment(t, model, c->fragments.at[i]);
+  put_begin(t, model);
   put_regions(t, model);
   text_puts(
       t, "static int (*const cairn_call[])(uchar *, unsigned, unsigned, unsigned, int *) = {");
   for (uint32_t i = 0; i < c->fragments.n; i++)
     text_printf(t, "%s cairn_piece_%u", i > 0 ? "," : "", i);
   text_puts(t, c->fragments.n > 0 ? "};\n" : "0};\n");
-  text_printf(
-      t,
-      "const struct {\n  unsigned version;\n  unsigned *at, *size;\n"
-      "  void (*begin)(void);\n  void (*initial)(unsigned, uchar *);\n"
-      "  int (*const *call)(uchar *, unsigned, unsigned, unsigned, int *);\n"
-      "  unsigned (*slot)[2];\n  void (*regions)(cairn_region *, void *);\n"
-      "  void *pan;\n} cairn_pieces = {%u, cairn_at, cairn_size, cairn_begin, cairn_initial, "
-      "cairn_call, cairn_slot, cairn_regions, &cairn_pan};\n",
-      PIECES_VERSION);
+  text_printf(t,
+              "const struct {\n  unsigned version;\n  unsigned *at, *size;\n"
+              "  void (*begin)(void);\n  void (*initial)(unsigned, uchar *);\n"
+              "  int (*const *call)(uchar *, unsigned, unsigned, unsigned, int *);\n"
+              "  unsigned (*slot)[2];\n  void (*regions)(cairn_region *, void *);\n"
+              "  volatile long *is_running;\n  void *pan;\n} cairn_pieces = {%u, cairn_at, "
+              "cairn_size, cairn_begin, cairn_initial, "
+              "cairn_call, cairn_slot, cairn_regions, &cairn_is_running, &cairn_pan};\n",
+              PIECES_VERSION);
 }

@@ -293,18 +293,17 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
 
 /* The model error in the initial values of the initial processes, or TS_NONE. */
 static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts) {
+  if (model->embedded != NULL)
+    return pieces_start(model, ts);
   uint64_t row[TS_MAX_BYTES / 8];
   bool may_fail = false;
   for (uint32_t i = 0; i < model->n_active && model->has_instances; i++)
     for (uint32_t k = 0; k < model->active[i]->n_starts; k++)
-      may_fail |= model->active[i]->start[k].kind == IR_C_CODE ||
-                  ir_may_fail(model->active[i]->start[k].value);
+      may_fail |= ir_may_fail(model->active[i]->start[k].value);
   if (!may_fail)
     return TS_NONE;
   memset(row, 0, ts_stride(ts->shape));
-  const uint32_t fault = ts_code(ts)->initial(ts, NATIVE_INITIAL_FAULT, (uint8_t *)row);
-  ts_memory_request(ts, TS_MEMORY_RESET);
-  return fault;
+  return ts_code(ts)->initial(ts, NATIVE_INITIAL_FAULT, (uint8_t *)row);
 }
 
 /* A model error in a state is reported through a property, so the model needs at least one. */

@@ -14,7 +14,9 @@
 
 #include "base/system/object.h"
 
+#include <assert.h>
 #include <dlfcn.h>
+#include <stdio.h>
 #include <string.h>
 
 enum {
@@ -41,6 +43,7 @@ struct untracked {
   struct ts_memory memory; /* must be first: request() casts it back */
   const struct ir_model *model;
   const struct users_code *code;
+  untracked_regions *list_regions;
   struct budget *budget;
   struct {
     struct region *at;
@@ -49,7 +52,7 @@ struct untracked {
   struct {
     struct chunk *at;
     uint32_t n, capacity;
-  } chunks;
+  } chunks, loaded; /* of the latest snapshot, and of the first */
   size_t bytes;
   int64_t *credit;          /* by fragment: bytes that may be compared after its calls */
   uint64_t unchecked_calls; /* calls since the last comparison */
@@ -74,13 +77,33 @@ static void remove_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
 }
 
 /* Adds a range to the watched memory, or with add == 0 excludes it. */
-void untracked_region(void *untracked, const void *at, size_t bytes, int add) {
+static void note_region(void *untracked, const void *at, size_t bytes, int add) {
   (add ? add_region : remove_region)(untracked, (uintptr_t)at, (uintptr_t)at + bytes);
+}
+
+/* Starts with all writable data of the compiled code: a shared object from the system compiler
+ * (cc), or the memory block of libtcc. */
+static void find_regions(struct untracked *u) {
+  u->regions.n = 0;
+  if (u->code->cc.symbol != NULL)
+    object_variables(u->code->cc.symbol, note_region, u);
+  else
+    note_region(u, u->code->tcc.memory, u->code->tcc.bytes, 1);
+  u->list_regions(note_region, u);
 }
 
 /* Cuts the regions into chunks and saves their current contents as the initial ones. */
 void untracked_snapshot(struct untracked *u) {
   struct arena *arena = u->model->arena;
+  assert(!u->has_mark);
+  find_regions(u);
+  u->memory = (struct ts_memory){.request = u->memory.request,
+                                 .requests = u->memory.requests,
+                                 .has_addresses = u->memory.has_addresses};
+  memset(&u->chunks, 0, sizeof u->chunks);
+  u->bytes = u->unchecked_calls = 0;
+  for (uint32_t i = 0; i < u->model->embedded->fragments.n; i++)
+    u->credit[i] = EAGER_BYTES;
   for (uint32_t i = 0; i < u->regions.n; i++) {
     const struct region r = u->regions.at[i];
     for (uintptr_t at = r.begin; at < r.end; at += CHUNK_BYTES) {
@@ -131,6 +154,27 @@ void untracked_after_call(struct untracked *u, uint32_t fragment) {
   compare(u);
   if (u->memory.has_changed && is_only_suspect)
     u->memory.position = ir_position(u->model->embedded->fragments.at[fragment]->span);
+}
+
+/* ---- addresses ---- */
+
+/* Whether the number lies within 64 GiB of the code's variables, the heap, the C library or the
+ * stack. Where those have low addresses, as on a 32-bit system, any number may be one. */
+static bool may_be_address(const struct untracked *u, uintptr_t value) {
+  const void *const known[] = {users_symbol(u->code), u, stdout, &value};
+  const uint64_t reach = UINT64_C(1) << 36;
+  for (size_t i = 0; value >= CHUNK_BYTES && i < sizeof known / sizeof *known; i++)
+    if ((uint64_t)value - (uintptr_t)known[i] + reach < 2 * reach)
+      return true;
+  return false;
+}
+
+/* Nothing in a state is aligned. */
+void untracked_find_addresses(struct untracked *u, const uint8_t *bytes, size_t n) {
+  for (uintptr_t i = 0, value; i + sizeof value <= n && !u->memory.has_addresses; i++) {
+    memcpy(&value, bytes + i, sizeof value);
+    u->memory.has_addresses = may_be_address(u, value);
+  }
 }
 
 /* ---- restoring ---- */
@@ -203,22 +247,25 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
   }
 }
 
-/* Starts with all writable data of the compiled code: a shared object from the system compiler
- * (cc), or the memory block of libtcc. */
 struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
-                                 struct budget *budget) {
-  const uint32_t n = model->embedded->fragments.n;
+                                 untracked_regions *regions, struct budget *budget) {
   struct untracked *u = ARENA_NEW(model->arena, struct untracked);
-  *u = (struct untracked){
-      .memory.request = request, .model = model, .code = code, .budget = budget};
-  u->credit = ARENA_ARRAY(model->arena, n + (size_t)1, int64_t);
-  for (uint32_t i = 0; i < n; i++)
-    u->credit[i] = EAGER_BYTES;
-  if (code->cc.symbol != NULL)
-    object_variables(code->cc.symbol, untracked_region, u);
-  else
-    untracked_region(u, code->tcc.memory, code->tcc.bytes, 1);
+  *u = (struct untracked){.memory.request = request,
+                          .model = model,
+                          .code = code,
+                          .list_regions = regions,
+                          .budget = budget};
+  u->credit = ARENA_ARRAY(model->arena, model->embedded->fragments.n + (size_t)1, int64_t);
+  untracked_snapshot(u);
+  u->loaded = u->chunks;
   return u;
+}
+
+void untracked_reload(struct untracked *u) {
+  forget_mark(u);
+  u->chunks = u->loaded;
+  u->memory.has_changed = true;
+  restore(u);
 }
 
 void untracked_close(struct untracked *u) {

@@ -8,16 +8,25 @@
 
 struct untracked;
 
-/* Setup, in this order and in the model's arena: start with the code's static variables, add
- * regions to them or remove regions, and record the initial contents. */
+/* Reports memory to be watched besides the code's static variables, or with add == 0 memory to
+ * be excluded. */
+typedef void untracked_regions(void (*report)(void *context, const void *at, size_t bytes,
+                                              int add),
+                               void *context);
+
+/* Records the contents of the memory as the initial ones, in the model's arena. */
 struct untracked *untracked_open(const struct ir_model *, const struct users_code *,
-                                 struct budget *);
-void untracked_region(void *untracked, const void *at, size_t bytes, int add);
+                                 untracked_regions *, struct budget *);
+/* Replaces the initial contents by the current ones, and forgets that there was a change. */
 void untracked_snapshot(struct untracked *);
+/* Restores the contents that untracked_open() found. */
+void untracked_reload(struct untracked *);
 void untracked_close(struct untracked *);
 
 /* Checks for a change after a fragment has run. */
 void untracked_after_call(struct untracked *, uint32_t fragment);
+/* Sets ts_memory.has_addresses if these bytes of a state may hold a pointer. */
+void untracked_find_addresses(struct untracked *, const uint8_t *bytes, size_t n);
 
 struct ts_memory *untracked_interface(struct untracked *);
 

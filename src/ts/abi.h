@@ -125,6 +125,8 @@ struct ts_trace {
 struct ts_fragments {
   uint32_t (*call)(const struct ts_fragments *, uint32_t piece, uint8_t *row, uint32_t frame,
                    uint32_t self, uint32_t live, int32_t *value);
+  /* The initial state, if C has taken part in it. That must not run again. Otherwise NULL. */
+  const uint8_t *first;
 };
 /* REFUSED: the precondition of the fragment is false. STOPPED: it was interrupted. ENDS is one
  * more than the last code. */

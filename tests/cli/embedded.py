@@ -423,28 +423,151 @@ def check_initial_values_of_an_instance(t):
     counter = 'c_decl { int n = 1; int next(void) { return ++n; } }\nc_track "&n" "sizeof n"\n'
     for value, n in [("++n", 2), ("next()", 2), ("(*next) ()", 2), ("n <<= 1", 2), ("n = 2", 2),
                      ("(n <= 1) + (n == 1)", 1)]:
-        t.file("m.pml", counter + model.replace("!= 2", f"== 2 && n == {n}") % (value, "active"))
-        assert ("side effects" in t.run("check", "m.pml", "--allow-c").stderr) == (n == 2), value
+        for starter in ("active", "init { run P() }"):
+            t.file("m.pml", counter + model.replace("!= 2", f"== 2 && n == {n}") % (value, starter))
+            assert "warning" not in t.run("check", "m.pml", "--allow-c", "--compiler", "tcc").stderr, value
     t.file("m.pml", model % ("now.g", "active proctype Q() { g = 2; g = 0; end: false } init { run P() }"))
     for order in "model", "reverse":
         t.check("m.pml", "--allow-c", "--order", "dfs", "--reduce", "edge-lean", "--action-order", order, status=1)
 
 
 def check_what_stays_accepted(t):
-    t.file("m.pml", 'c_state "unsigned c : 3, d" "Global"\ninit { c_code { now.d = 1; } }')
-    assert "bit field is not stored" in t.run("check", "m.pml", "--allow-c").stderr
     t.file("m.pml", "byte v, w;\ninline set(v) { c_code { now.w = v; } }\ninit { set(3); assert(w == 3) }")
     assert "Spin leaves embedded C" in t.run("check", "m.pml", "--allow-c", "--spin").stderr
     t.file("m.pml", "inline set(v) { c_code { Pinit->v = 1; } }\ninit { byte v, w; set(w); assert(v == 1) }")
     t.check("m.pml", "--allow-c", "--spin")
 
 
-def check_a_checkpoint_says_what_it_loses(t):
-    loop = "short n;\nactive proctype P() { c_code { %s = 1; }; do :: n < 30000 -> n++ :: else -> break od }"
-    for text, warnings in ("c_decl { int set; }\n" + loop % "set", 1), (loop % "now.n", 0):
-        how = ["check", t.file("m.pml", text), "--allow-c"]
-        for words, status in (["--time", "0.02", "--checkpoint", "run"], 3), (["--resume", "run"], 0):
-            assert t.run(*how, *words, status=status).stderr.count("--resume resets the memory") == warnings
+def holds_and_fails(t, text, condition, *options):
+    """The model is verified with this condition in place of HOLDS, and violated with its negation."""
+    for sign, status in ("", 0), ("!", 1):
+        t.file("m.pml", text.replace("HOLDS", f"{sign}({condition})"))
+        done = t.run("check", "m.pml", "--allow-c", *options, status=None)
+        assert done.returncode == status and "warning" not in done.stderr, (text, done.stdout, done.stderr)
+    assert "assertion" in done.stdout
+    t.run("trail", "m.pml", "m.trail", "--allow-c", *(o for o in options if o.startswith("-I")))
+
+
+def check_initial_processes_start_once(t):
+    """What their initial values do to untracked memory and the heap is part of the initial state."""
+    for compiler in COMPILERS:
+        holds_and_fails(t, """c_decl { int n; int *cell(void) { int *p = malloc(sizeof *p); *p = ++n; return p; } }
+c_state "int *p" "Local P" "cell()"
+c_state "int others" "Local P" "now._nr_pr"
+active [3] proctype P() { assert(HOLDS); end: false }
+""", "c_expr { n == 3 && *PP->p == PP->_pid + 1 && PP->others == *PP->p }", "--compiler", compiler)
+    holds_and_fails(t, """c_decl { int n; }
+c_state "int k" "Local P" "++n"
+byte left = 40;
+proctype Q() { if :: left > 0 -> left--; run Q() :: else fi; end: false }
+active proctype P() { run Q(); timeout; assert(HOLDS) }
+""", "c_expr { n == 1 && PP->k == 1 }", "--compiler", "tcc")
+
+
+def check_an_initial_value_can_start_more_processes(t):
+    holds_and_fails(t, """byte wanted = 1, n;
+c_state "int k" "Local P" "now.wanted = 4"
+proctype P() { end: false }
+init { byte i; do :: i < wanted -> run P(); i++ :: else -> break od; assert(HOLDS) }
+""", "_nr_pr == 5", "--compiler", "tcc", "--self-check")
+
+
+# Declarations of the members a and b.
+MEMBERS = ["unsigned a : 3, b", "unsigned b, a : 3", "unsigned a : 3, : 2, b : WIDTH", "int a : 4; int b", "struct { int a, b; }",
+           "PAIR(a, b)", "BOTH", "int a __attribute__((aligned(16))), b", "union { int a; char c; }; short b"]
+
+
+def check_every_member_of_a_c_state_is_stored(t):
+    macros = "c_decl {\n\\#define WIDTH 2\n\\#define PAIR(x, y) int x, y\n\\#define BOTH int a, b\n}\n"
+    for i, members in enumerate(MEMBERS):
+        scope, at = ("Global", "now.") if i % 2 else ("Local P", "PP->")
+        t.file("m.pml", macros + f"""c_state "{members}" "{scope}"
+active proctype P() {{ do :: c_code {{ {at}a = ({at}a + 1) % 5; }} :: c_code {{ {at}b = !{at}b; }} od }}""")
+        for compiler in COMPILERS if i < 2 else ["tcc"]:
+            assert t.check("m.pml", "--allow-c", "--compiler", compiler)["states"]["stored"] == 10, members
+    holds_and_fails(t, 'c_state "unsigned a : 2, b : 3" "Local P" "PP->_pid + 4"\nactive [2] proctype P() { assert(HOLDS) }',
+                    "c_expr { PP->a == 0 && PP->b == PP->_pid + 4 }", "--compiler", "tcc")
+
+
+# What `#include <h.h>` reads beside `hidden int h`. Each get() returns that variable.
+GET = "static int get(void) { return h; }\n"
+HEADERS = ["int h;\n" + GET, "extern int h;\n" + GET, "int h = 3;\n" + GET, "typedef int T;\nT h;\n" + GET,
+           "#define DECLARE(x) int32_t x;\nDECLARE(h)\n" + GET, "#if 0\nchar h;\n#else\nint h;\n#endif\n" + GET,
+           "#define ALL int h; " + GET + "ALL\n", "#define CAT(a, b) a##b\nint CAT(, h);\n" + GET,
+           '#define NAME "inner.h"\n#include NAME\n', "#include <inner.h>\n", "int h;\nchar other;\n" + GET]
+
+
+def check_a_hidden_global_is_one_variable(t):
+    (t.folder / "headers").mkdir()
+    t.file("headers/inner.h", HEADERS[0])
+    t.file("m.pml", """hidden int h, other;
+c_code {
+\\#include <h.h>
+}
+active proctype P() { h = 7; other = 1; assert(c_expr { get() } != 7) }""")
+    for header in HEADERS:
+        t.file("headers/h.h", header)
+        done = t.run("check", "m.pml", "--allow-c", "-I", "headers", status=1)
+        assert "!= 7" in done.stdout and "own 'h'" not in done.stderr, (header, done.stderr)
+        assert ("own 'other'" in done.stderr) == ("other" in header), (header, done.stderr)
+
+
+@large
+def check_the_compiler_may_bring_names(t):
+    t.need("cc")
+    (t.folder / "far").mkdir()
+    t.file("far/far.h", "int h;\nstatic void set(void) { now.x = h; }\n")
+    t.environment["CPATH"] = str(t.folder / "far")
+    model = "hidden int h; int x;\n%s\nactive proctype P() { h = 7; c_code { set(); }; assert(x != 7) }"
+    t.file("get.c", "int h;\nint get(void) { return h; }\n")
+    t.file("use.c", "extern int h;\nint get(void) { return h; }\n")
+    uses = "c_code { %s int get(void); void set(void) { now.x = get(); } }"
+    for text, options in [("c_code {\n\\#include <far.h>\n}", []), ("", ["--link=-Dset()=now.x=h"]),
+                          (uses % "extern int h;", ["--link", "get.c"]), (uses % "", ["--link", "use.c"])]:
+        t.file("m.pml", model % text)
+        assert "!= 7" in t.run("check", "m.pml", "--allow-c", *options, status=1).stdout, text
+
+
+def check_a_function_has_the_locals_of_its_caller_only(t):
+    for frame in "PP", "((P0 *)_this)":
+        text = f"""c_code {{ void set(void) {{ {frame}->x = 1; }} int me(void) {{ return {frame}->_pid; }} }}
+active proctype P() {{ byte x; c_code {{ set(); }}; assert(x == 1) }}
+active proctype Q() {{ byte y; STEP }}"""
+        holds_and_fails(t, text.replace("STEP", "assert(HOLDS)"), "c_expr { me() == 1 }", "--compiler", "tcc")
+        t.file("m.pml", text.replace("STEP", "c_code { set(); }; assert(y == 0)"))
+        assert "locals of P in a step of another process" in t.run("check", "m.pml", "--allow-c", status=1).stdout
+
+
+def check_a_function_counts_the_claim_as_spin_does(t):
+    t.file("m.pml", "c_code { int count(void) { return now._nr_pr; } }\nnever { do :: true od }\n"
+           "active proctype P() { assert(c_expr { count() } == 1) }")
+    t.check("m.pml", "--allow-c")
+    t.check("m.pml", "--allow-c", "--spin", status=1)
+
+
+# Declarations, a first step, what it makes true, and whether a checkpoint can hold that.
+RESUMED = [
+    ("", "now.x = 1;", "now.x == 1", True),
+    ('c_state "int k" "Local P" "2"', "PP->k++;", "PP->k == 3", True),
+    ('c_decl { int k, table[2] = {4, 5}; }\nc_track "&k" "sizeof k"', "k = 1;", "table[k] == 5", True),
+    ("c_decl { int k; }", "k = 1;", "k == 1", False),
+    ('c_state "int *p" "Global"', "now.p = &now.x;", "now.p == &now.x", False),
+    ('c_state "int *p" "Global" "&now.x"', ";", "now.p == &now.x", False),
+    ('c_state "char *p" "Local P"', 'PP->p = strdup("a");', "*PP->p == 97", False),
+]
+
+
+def check_a_resumed_search_has_the_memory_of_its_c(t):
+    for declarations, step, condition, is_held in RESUMED:
+        t.file("m.pml", f"""int x; short n;
+{declarations}
+active proctype P() {{ c_code {{ {step} }}; do :: n < 30000 -> n++ :: else -> break od; assert(!c_expr {{ {condition} }}) }}""")
+        how = ["check", "m.pml", "--allow-c", "--compiler", "tcc", "--force"]
+        saved = t.run(*how, "--time", "0.02", "--checkpoint", "run", status=3)
+        resumed = t.run(*how, "--resume", "run", status=1)
+        assert "assertion" in resumed.stdout, (declarations, resumed.stdout)
+        assert ("will start the search again" in saved.stderr) == ("starts again" in resumed.stderr) != is_held, declarations
+        (t.folder / "run").unlink()
 
 
 def instructions(t, name):

@@ -391,9 +391,14 @@ static const char *result_text(const struct open_trail *s) {
   return "still leads to its error";
 }
 
+static bool has_old_rules(const struct open_trail *s) {
+  const struct legacy *old = &s->loaded->how.legacy;
+  return (old->unrevised & IR_LATER_REVISIONS) || old->separates_c;
+}
+
 static void print_note(const struct open_trail *s) {
   struct diag *diag = diag_open(s->loaded->arena);
-  if (s->loaded->how.legacy.unrevised & IR_LATER_REVISIONS)
+  if (has_old_rules(s))
     diag_add(diag, DIAG_REMARK, (struct span){0},
              "%s is replayed under the rules of the version that wrote it, which have been "
              "corrected for this model: run cairn check again",
@@ -411,7 +416,7 @@ static bool confirm(struct open_trail *s) {
     return out_of_memory(s);
   arena_guard_fallback(s->loaded->arena, &on_exhausted);
   const bool holds = trail_holds(s);
-  if (holds && (s->is_edited || (s->loaded->how.legacy.unrevised & IR_LATER_REVISIONS)))
+  if (holds && (s->is_edited || has_old_rules(s)))
     print_note(s);
   arena_guard_fallback(s->loaded->arena, NULL);
   return holds;

@@ -44,18 +44,18 @@ static bool property_fails(struct open_trail *s, enum search_error_kind kind, ui
          fault == TS_NONE;
 }
 
-/* True if the first fault raised by evaluating the properties in the last state is `index`. */
-static bool evaluation_fails(struct open_trail *s, uint32_t index) {
+/* The first fault raised by evaluating the properties in the last state, or TS_NONE. */
+static uint32_t evaluation_fault(struct open_trail *s) {
   const struct ts *ts = s->ts;
   uint32_t i = 0;
   while (i < ts->shape->n_properties) {
     uint32_t fault = TS_NONE;
     i = ts_code(ts)->violated(ts, s->state, s->length, i, &fault);
     if (fault != TS_NONE)
-      return fault == index;
+      return fault;
     i++;
   }
-  return false;
+  return TS_NONE;
 }
 
 /* True if the recorded error occurs at the end of the run. */
@@ -82,7 +82,7 @@ static bool error_holds(struct open_trail *s) {
            (s->product != NULL && error->index + 1 == s->ts->shape->n_properties &&
             ts_product_fails_next(s->ts, s->state, s->length));
   case SEARCH_MODEL_ERROR:
-    return evaluation_fails(s, error->index);
+    return error->index != TS_NONE && evaluation_fault(s) == error->index;
   case SEARCH_NO_ERROR: /* without a purpose, it is from putrail() or a query about a net */
     return error->index == TS_NONE &&
            (s->file.purpose != NULL || ts_trail_requests(s->ts) || loaded_net(s->loaded));
@@ -135,6 +135,23 @@ static void adopt_shifted_fault(struct open_trail *s) {
     s->file.error = found;
 }
 
+/* Earlier releases had fewer fragments of embedded C, and so other numbers for the faults. */
+static void adopt_fault_beside_c(struct open_trail *s) {
+  const struct ir_model *model = s->loaded->model;
+  struct search_error found = s->file.error;
+  char text[CAUSE_TEXT];
+  if (model == NULL || model->embedded == NULL || s->is_edited)
+    return;
+  if (found.in_last_event && s->edge.kind != TS_FINE)
+    found.index = s->edge.fault;
+  else if (!found.in_last_event && found.kind == SEARCH_MODEL_ERROR)
+    found.index = evaluation_fault(s);
+  if (found.index != s->file.error.index && found.index < s->ts->shape->n_faults &&
+      (s->file.cause == NULL ||
+       (cause_text(s->ts->shape, &found, text) && cause_is_same(text, s->file.cause))))
+    s->file.error = found;
+}
+
 /* If several atoms of a formula raise model errors in one state, older trails name the last
  * one, which short-circuit evaluation may skip. The product raises them in an action of its
  * own. */
@@ -174,6 +191,7 @@ const char *open_trail_validate(struct open_trail *s) {
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
   renumber_claim_fault(s);
   adopt_shifted_fault(s);
+  adopt_fault_beside_c(s);
   adopt_atom_fault(s);
   if (!error_holds(s))
     return open_trail_is_witness(s)

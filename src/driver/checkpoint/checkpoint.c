@@ -17,6 +17,7 @@
 #include "base/staged.h"
 #include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
+#include "ts/memory.h"
 #include "ts/symmetry.h"
 
 #include <errno.h>
@@ -54,6 +55,7 @@ static const struct record_field stage_fields[] = {
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
+    FIELD("is_self_contained", is_self_contained, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -111,8 +113,9 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_automatic) {
   const struct legacy *old = &l->how.legacy;
   const uint64_t plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
-  c->stage = (struct checkpoint_stage){l->merging, is_automatic ? plan : 0, old->is_basic,
-                                       old->keeps_selects, old->keeps_slots};
+  c->stage =
+      (struct checkpoint_stage){l->merging,         is_automatic ? plan : 0, old->is_basic,
+                                old->keeps_selects, old->keeps_slots,        true};
 }
 
 static struct legacy legacy_of(const struct checkpoint *c) {
@@ -146,6 +149,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (c->has_groups)
     record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   l->how.legacy = legacy_of(c);
+  c->was_self_contained = c->stage.is_self_contained != 0;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
@@ -247,6 +251,11 @@ static bool write_set(struct checkpoint *c, struct search *search) {
 static bool write_file(void *context, struct search *search) {
   struct checkpoint *c = context;
   double began = clock_now();
+  if (c->stage.is_self_contained && unsound_depends_on_memory(c->searched)) {
+    fprintf(c->typed->messages, "warning: %s; --resume will start the search again\n",
+            unsound_memory);
+    c->stage.is_self_contained = false;
+  }
   c->written += c->ranks == NULL ? write_whole(c, search) : write_set(c, search);
   c->last = clock_now();
   c->seconds += c->last - began;
@@ -410,7 +419,8 @@ static void report_distrust(const struct checkpoint *c) {
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
                            (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u);
-  if ((loaded_revisions(l) & lacking) == 0)
+  const bool is_outdated = (loaded_revisions(l) & lacking) != 0;
+  if (!is_outdated && (c->was_self_contained || l->ts->memory == NULL))
     return false;
   if (c->has_job) {
     sink_section(c->sink, "job");
@@ -418,8 +428,10 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   }
   sink_drop(c->sink);
   c->is_resumed = true;
-  c->distrusted = sink_is_ok(c->sink) ? "its rules of Promela" : NULL;
+  c->distrusted = sink_is_ok(c->sink) && is_outdated ? "its rules of Promela" : NULL;
   report_distrust(c);
+  if (sink_is_ok(c->sink) && !is_outdated && !c->typed->value[OPTION_QUIET].given)
+    fprintf(c->typed->messages, "note: %s; the search starts again\n", unsound_memory);
   return true;
 }
 
@@ -444,6 +456,9 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
   struct search_checkpoint_options *options = &search->checkpoint;
   c->is_collective = search->parallel.ranks != NULL;
   c->shape = shape;
+  c->searched = l->ts;
+  if (c->write != NULL && l->ts->memory != NULL)
+    l->ts->memory->seeks_addresses = true;
   options->elapsed = clock_now() - c->last;
   if (!checkpoint_is_pending(c))
     return NULL;

@@ -19,6 +19,9 @@ struct checkpoint_stage {
   uint64_t merging;                             /* enum ts_merging */
   uint64_t is_automatic;                        /* 0, or the version of the automatic plan */
   uint64_t is_basic, reduces_less, keeps_slots; /* for struct legacy */
+  /* The states mean the same in another run: embedded C has not changed its memory outside
+   * them, and they hold no pointers. */
+  uint64_t is_self_contained;
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
@@ -38,6 +41,7 @@ struct checkpoint {
   bool has_partitions;        /* it records each search's number of partitions */
   bool has_groups;            /* it records checkpoint_group() of each complete search */
   bool has_audit;             /* it records what the audits have found */
+  bool was_self_contained;    /* its stage.is_self_contained */
   uint32_t partitions;        /* of the resumed search; 0: it is sequential */
   void (*put_job)(void *job, struct sink *); /* saves the caller's other progress */
   void *job;
@@ -46,8 +50,9 @@ struct checkpoint {
   const struct options *typed;  /* the command line */
   const struct options *merged; /* `typed`, completed from the file; NULL: nothing to compare */
   const struct ts_shape *shape;
-  uint64_t headers;   /* headers_hash() of the model; in files with partitions */
-  uint64_t *extra[2]; /* the caller's numbers to save and restore, or NULL */
+  const struct ts *searched; /* the model of the current search, without its claim */
+  uint64_t headers;          /* headers_hash() of the model; in files with partitions */
+  uint64_t *extra[2];        /* the caller's numbers to save and restore, or NULL */
   struct sink *sink;
   uint64_t written, bytes;            /* number of checkpoints; size of the last one */
   double seconds;                     /* total time spent writing */
@@ -78,8 +83,9 @@ static inline bool checkpoint_is_pending(const struct checkpoint *c) {
  * restart. checkpoint_begin() prints a note about it. */
 bool checkpoint_distrusts(struct checkpoint *, const struct loaded *, const struct ts_shape *,
                           bool uses_por);
-/* True, after a note, if that version read the model differently, so that nothing in the file
- * applies. The file is then closed, and the sink fails if it was written for another model. */
+/* True, after a note, if that version read the model differently or the states depend on memory
+ * of embedded C, so that nothing in the file applies. The file is then closed, and the sink
+ * fails if it was written for another model. */
 bool checkpoint_drop_outdated(struct checkpoint *, const struct loaded *);
 /* Completes the options of a search that may be saved. If it is the search in the resumed file
  * and can be trusted, restores `extra` and sets checkpoint.resume in the options. Returns why

@@ -7,6 +7,7 @@
 #include "ir/model/static_value.h"
 #include "ir/model/visit.h"
 #include "ts/control.h"
+#include "ts/memory.h"
 
 #include <string.h>
 
@@ -304,6 +305,15 @@ static const char *uninterpreted_feature(const struct loaded *l, bool uses_por) 
     if (c->step[i].meets_started)
       return "partial order reduction with 'run' and a rendezvous in one step";
   return l->model->may_stall ? "statement merging with priorities" : NULL;
+}
+
+/* ---- the memory of embedded C ---- */
+
+const char unsound_memory[] = "the states may depend on untracked memory or pointers of "
+                              "embedded C, which a checkpoint cannot hold";
+
+bool unsound_depends_on_memory(const struct ts *ts) {
+  return ts->memory != NULL && (ts_memory_has_changed(ts) || ts->memory->has_addresses);
 }
 
 /* ---- the decision ---- */

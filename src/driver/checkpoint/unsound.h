@@ -34,4 +34,9 @@
 const char *unsound_feature(uint32_t format, const struct loaded *, bool has_claim,
                             bool uses_por);
 
+/* True if embedded C has changed its memory outside the state, or a state may hold a pointer.
+ * Any version would miss errors if it continued from these states in another run. */
+bool unsound_depends_on_memory(const struct ts *);
+extern const char unsound_memory[]; /* the clause that says so */
+
 #endif

@@ -80,8 +80,7 @@ static void warn_excluded(const struct loaded *l, uint32_t features, unsigned am
   }
 }
 
-/* Why the model's embedded C rules out the requested checkpoint, or NULL. Only the user knows
- * whether the code depends on what else a checkpoint loses, so that gets a warning. */
+/* Why the model's embedded C rules out the requested checkpoint, or NULL. */
 static const char *check_checkpoint(const struct loaded *l) {
   const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
   const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
@@ -92,11 +91,6 @@ static const char *check_checkpoint(const struct loaded *l) {
     if (c->c_states.at[k].is_unmatched)
       return "models with \"UnMatched\" memory cannot be searched with --checkpoint and "
              "--resume: a checkpoint does not save that memory";
-  if (saves && c != NULL && c->has_memory)
-    fputs("warning: --resume resets the memory of embedded C that is outside the state, and "
-          "invalidates pointers in the state; if a step depends on either, errors may be "
-          "missed\n",
-          l->o->messages);
   return NULL;
 }
 
@@ -138,9 +132,20 @@ const char *applicable_to_model(struct loaded *l) {
   return check_checkpoint(l);
 }
 
+static void warn_of_hidden(const struct loaded *l) {
+  const struct ir_embedded *c = l->model->embedded;
+  for (uint32_t i = 0; c != NULL && !l->is_silent && i < c->hidden.n; i++)
+    if (c->hidden.at[i].is_apart)
+      fprintf(l->o->messages,
+              "warning: embedded C has its own '%s', and so does not see the hidden global of "
+              "that name\n",
+              c->hidden.at[i].name);
+}
+
 /* If the facts for partial order reduction (shape->control) are missing for no other reason,
  * their analysis exceeded its work limit. */
 void applicable_to_code(const struct loaded *l, bool has_dropped_merging) {
+  warn_of_hidden(l);
   if (has_dropped_merging && !l->merges_unless_counted && !l->is_silent)
     fputs("warning: --reduce merge has no effect in this model: a condition of its never claim "
           "may be a model error at some of the claim's locations\n",

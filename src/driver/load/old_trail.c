@@ -59,6 +59,8 @@ bool old_trail_loosen(const struct trailfile *trail, struct loaded *l) {
     old->overlooks_accesses = true;
   else if (trail->format == 1 && m->has_instances && old->live_bound != IR_LIVE_UNBOUNDED)
     old->live_bound++;
+  else if (m->embedded != NULL && !old->separates_c)
+    old->separates_c = true;
   else
     return false;
   return true;

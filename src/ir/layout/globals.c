@@ -70,6 +70,16 @@ static void note_edge(const struct scan *s, const struct ir_process *p,
     note_write(s, p, e->operation->value[i], NULL);
 }
 
+/* A start effect runs in the step of another process, so its writes have no single owner. */
+static void note_start(const struct scan *s, const struct ir_process *p,
+                       const struct ir_effect *e) {
+  note_write(s, p, e->target, NULL);
+  if (e->kind == IR_C_CODE) {
+    note_fragment(s, NULL, e->fragment);
+    note_fragment(s, p, e->fragment);
+  }
+}
+
 /* A `run` counts as 2, which rules out a total of 1. */
 bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = 0;
@@ -101,7 +111,7 @@ struct spawn_globals *spawn_globals(const struct ir_model *m, bool is_precise) {
     for (uint32_t i = 0; i < p->n_edges; i++)
       note_edge(&s, p, &p->edge[i]);
     for (uint32_t i = 0; i < p->n_starts; i++)
-      note_write(&s, p, p->start[i].target, NULL);
+      note_start(&s, p, &p->start[i]);
   }
   for (uint32_t i = 0; i < m->n_globals; i++) {
     if (m->claim_start != 0 &&

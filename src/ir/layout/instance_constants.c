@@ -74,9 +74,13 @@ struct instance_constants *instance_constants(const struct ir_model *m) {
     b->written[p] = ARENA_ARRAY(m->arena, m->process[p]->n_variables, bool);
   for (uint32_t i = 0; i < m->n_slots; i++)
     b->value[i] = ARENA_ARRAY(m->arena, m->slot[i].n_instances, struct ir_value *);
-  for (uint32_t p = 0; p < m->n_processes; p++)
+  for (uint32_t p = 0; p < m->n_processes; p++) {
     for (uint32_t i = 0; i < m->process[p]->n_edges; i++)
       note_edge(b, &m->process[p]->edge[i]);
+    for (uint32_t i = 0; i < m->process[p]->n_starts; i++)
+      if (m->process[p]->start[i].kind == IR_C_CODE)
+        note_fragment(b, m->process[p]->start[i].fragment);
+  }
   return b;
 }
 

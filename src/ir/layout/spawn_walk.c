@@ -57,6 +57,13 @@ static uint32_t index_of(const struct walk *w, const struct ir_variable *v) {
   return i;
 }
 
+static bool may_assign(const struct ir_effect *e, const struct ir_variable *v) {
+  for (uint32_t i = 0; e->kind == IR_C_CODE && i < e->fragment->n_views; i++)
+    if (e->fragment->view[i]->variable == v)
+      return true;
+  return e->target != NULL && e->target->variable == v;
+}
+
 /* True if another process may write the local, by a remote reference or a C pointer. */
 static bool is_foreign(const struct ir_model *m, const struct ir_variable *v) {
   for (uint32_t i = 0; m->embedded != NULL && i < m->embedded->views.n; i++)
@@ -341,7 +348,7 @@ static struct ir_value initial_value(const struct walk *w, const struct ir_varia
     if (w->process->variable[i] == v)
       return ir_unknown;
   for (uint32_t i = 0; i < w->process->n_starts; i++)
-    if (w->process->start[i].target != NULL && w->process->start[i].target->variable == v)
+    if (may_assign(&w->process->start[i], v))
       return ir_unknown;
   for (uint32_t i = 0; i < w->model->n_channels; i++)
     if (w->model->channel[i]->owner == w->process && w->model->channel[i]->handle == v)

@@ -257,6 +257,7 @@ void emit_init_fragments(struct emit *, const char *run);
 void emit_fragment_call(struct emit *, const struct emit_context *, const struct ir_fragment *,
                         const char *row, const char *value);
 void emit_c_code(struct emit *, const struct emit_context *, const struct ir_effect *);
+void emit_c_writes(struct emit *, const struct emit_context *, const struct ir_fragment *);
 
 /* ---- effect.c ---- */
 

@@ -5,8 +5,9 @@
  * scope, and whether it uses it outside the scope of its own local declarations.
  *
  * The text is not preprocessed and its types are unknown, so declarations are recognised by
- * their form. A wrong guess about a name makes the compiler report it as undeclared or declared
- * twice. Which variables a fragment accesses does not depend on the guesses (c_uses.c).
+ * their form. The result only tells native/fragments.c which hidden globals to try without if
+ * the text does not compile. Which variables a fragment accesses does not depend on it
+ * (c_uses.c).
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -46,6 +47,13 @@ struct embedded_name *embedded_name(struct promela_lower *l, const char *text) {
   return embedded_name_of(l, &(struct embedded_word){.at = text, .length = strlen(text)});
 }
 
+void embedded_list_view(struct promela_lower *l, struct ir_view *view) {
+  struct embedded_name *root = embedded_name(l, view->root);
+  view->number = l->ir.embedded->views.n;
+  *ARENA_PUSH(l->arena, &l->ir.embedded->views) = view;
+  *ARENA_PUSH(l->arena, &root->views) = view;
+}
+
 /* ---- scopes ---- */
 
 enum {
@@ -61,9 +69,7 @@ struct level {
   uint32_t block, statement; /* the times at which they began */
   uint32_t open;             /* parentheses, brackets, and braces of initialisers */
   enum part part;
-  const char *begin; /* of the statement */
-  const char *type;  /* its text before the first declarator, once that is known */
-  bool is_extern, is_enum;
+  bool is_extern, is_static, is_enum;
 };
 
 struct reader {
@@ -131,18 +137,14 @@ static bool precedes_name(const struct embedded_word *w) {
 }
 
 /* Records a declaration, which is of a parameter if it is in parentheses, but for `(*f)`. */
-static void declare(struct reader *r, const struct embedded_word *w, struct embedded_name *name,
-                    bool is_parameter) {
+static void declare(struct reader *r, struct embedded_name *name, bool is_parameter) {
   struct level *v = &r->level[r->depth];
   name->is_declared = true;
   if (v->is_extern && !is_parameter) {
     name->is_extern = true;
   } else if (r->depth == 0 && !is_parameter) {
-    if (v->type == NULL && !precedes_name(w))
-      v->type = arena_text(r->l->arena, v->begin, (size_t)(w->at - v->begin));
-    const bool is_plain = (r->last.length > 0 || r->sign[0] == ',') && !v->is_enum &&
-                          (*w->next == ',' || *w->next == ';');
-    name->type = is_plain && !name->is_own ? v->type : NULL;
+    name->is_static |= v->is_static;
+    name->is_external |= !v->is_static;
     name->is_own = true;
   } else if (!is_local(r, name)) {
     name->local.depth = r->depth;
@@ -159,7 +161,7 @@ static void read_word(struct reader *r, const struct embedded_word *w) {
   if (v->part == START)
     v->part = r->depth == 0 || is_enum || (may_be_type(w) && precedes_name(w)) ? DECLARATOR
                                                                                : EXPRESSION;
-  v->begin = v->begin == NULL ? w->at : v->begin;
+  v->is_static |= embedded_is_word(w, "static");
   v->is_extern |= embedded_is_word(w, "extern");
   v->is_enum = is_enum || (v->is_enum && !(v->part == DECLARATOR && *w->next == '('));
   name->is_member |= before == '.' || before == '>' || before == ARROW;
@@ -168,9 +170,9 @@ static void read_word(struct reader *r, const struct embedded_word *w) {
   const bool is_pointer = v->part == DECLARATOR && before == '*';
   if (v->part == DECLARATOR &&
       (v->open == 0 || (is_pointer && v->open == 1 && r->sign[1] == '(')))
-    declare(r, w, name, false);
+    declare(r, name, false);
   else if (may_be_type(&r->last) || (is_pointer && r->depth == 0))
-    declare(r, w, name, true);
+    declare(r, name, true);
   else if (!is_local(r, name) && *w->next == '(')
     name->is_own = true; /* a function */
   else if (!is_local(r, name))
@@ -192,7 +194,6 @@ static const char *read_directive(struct promela_lower *l, const char *at) {
     return end;
   const char *body = w.at + (w.at[w.length] == '(' ? strcspn(w.at, ")") : w.length);
   embedded_name_of(l, &w)->is_own = true;
-  embedded_name_of(l, &w)->type = NULL;
   do
     embedded_name_of(l, &w)->is_replaced = true;
   while (embedded_next_word(&w) && w.at < body);

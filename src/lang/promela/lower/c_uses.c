@@ -18,7 +18,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* Finds the member name after `w` and `link` ("." or "->"). Returns false if there is none. */
 static bool member_after(const struct embedded_word *w, const char *link,
@@ -62,13 +61,6 @@ static void visit_member(struct promela_lower *l, const struct visitor *n,
   n->visit(n->context, process, is_one ? &member : NULL);
 }
 
-/* Whether the text begins with these signs, apart from white space. Moves *at past them. */
-static bool skip_signs(const char **at, const char *signs) {
-  for (; *signs != '\0' && **at == *signs; signs++)
-    *at += 1 + strspn(*at + 1, " \t\r\n");
-  return *signs == '\0';
-}
-
 /* `last` are the words before `_this`, latest first. Only in `((Pn *)_this)->x`, perhaps with
  * `struct`, is it certain that no more than x is used, and whether a & applies to it. The outer
  * parentheses must not be those of a call. */
@@ -87,10 +79,10 @@ static void visit_this(struct promela_lower *l, struct embedded_word w,
           : first[1].length > 0 && !embedded_is_among(&first[1], "return else");
   const char *cast = type->next;
   uint32_t closed = 0;
-  while (skip_signs(&w.next, ")"))
+  while (embedded_skip_signs(&w.next, ")"))
     closed++;
   const bool is_plain = is_type && first->opened >= 2u + is_called && closed == 1 &&
-                        skip_signs(&cast, "*)") && cast == w.at;
+                        embedded_skip_signs(&cast, "*)") && cast == w.at;
   struct embedded_word member;
   if (n->fragment != NULL && is_type && l->frame[k].process != n->fragment->process &&
       !(member_after(&w, "->", &member) && embedded_is_word(&member, "_pid")))
@@ -104,23 +96,6 @@ static void visit_this(struct promela_lower *l, struct embedded_word w,
       visit_member(l, n, &w, "->", f->process);
 }
 
-/* Whether `#include` may name a file of the user. The compiler looks for <FILE> beside the
- * model and in the folders of -I too. */
-static bool includes_own_file(struct promela_lower *l, const char *name) {
-  if (*name != '<')
-    return *name == '"' || promela_revised(l->model);
-  const struct ir_embedded *c = l->ir.embedded;
-  const char *model = l->model->source->name, *slash = strrchr(model, '/');
-  const char *file = arena_text(l->arena, name + 1, strcspn(name + 1, ">\n"));
-  const int folder = slash == NULL || *file == '/' ? 0 : (int)(slash - model + 1);
-  bool exists = access(arena_printf(l->arena, "%.*s%s", folder, model, file), F_OK) == 0;
-  for (uint32_t i = 0; i < c->arguments.n; i++)
-    if (strncmp(c->arguments.at[i], "-I", 2) == 0)
-      exists |=
-          access(arena_printf(l->arena, "%s/%s", c->arguments.at[i] + 2, file), F_OK) == 0;
-  return exists && promela_revised(l->model);
-}
-
 /* Calls the visitor for each use of a variable in the text. A file of the user and a pasted
  * word count as uses of all globals (i == 0) and of all locals of every proctype. */
 static void scan(struct promela_lower *l, const char *text, const struct visitor *n) {
@@ -132,7 +107,7 @@ static void scan(struct promela_lower *l, const char *text, const struct visitor
       visit_member(l, n, &w, ".", NULL);
     else if (embedded_is_word(&w, "_this"))
       visit_this(l, w, last, n);
-    if ((w.before == '#' && embedded_is_word(&w, "include") && includes_own_file(l, w.next)) ||
+    if ((embedded_is_include(&w) && embedded_includes_own_file(l, &w)) ||
         (strncmp(w.next, "##", 2) == 0 && promela_revised(l->model)))
       for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
         n->visit(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
@@ -143,6 +118,53 @@ static void scan(struct promela_lower *l, const char *text, const struct visitor
       if (l->frame[i].process != NULL && is_frame(&w, &l->frame[i]))
         visit_member(l, n, &w, "->", l->frame[i].process);
   }
+}
+
+/* ---- text that any process may run ---- */
+
+/* If the word is Pn in `(Pn *)_this)->x`, where x is not _pid, the frame of that type. */
+static const struct lower_frame *cast_frame(const struct promela_lower *l,
+                                            const struct embedded_word *w) {
+  char *end = NULL;
+  const unsigned long k = *w->at == 'P' ? strtoul(w->at + 1, &end, 10) : 0;
+  struct embedded_word self = {.at = w->next}, member;
+  if (w->length < 2 || end != w->at + w->length || k >= l->model->proctypes.n ||
+      !embedded_skip_signs(&self.at, "*)") || !embedded_is_letter(*self.at) ||
+      !embedded_next_word(&self) || !embedded_is_word(&self, "_this"))
+    return NULL;
+  const bool is_local = embedded_skip_signs(&self.next, ")") &&
+                        member_after(&self, "->", &member) &&
+                        !embedded_is_word(&member, "_pid");
+  return is_local && l->frame[k].process != NULL ? &l->frame[k] : NULL;
+}
+
+static bool is_frame_of_pid(const struct promela_lower *l, const struct embedded_word *w) {
+  struct embedded_word member;
+  for (uint32_t i = 0; !w->after_ampersand && i < l->model->proctypes.n; i++)
+    if (l->frame[i].process != NULL && is_frame(w, &l->frame[i]))
+      return member_after(w, "->", &member) && embedded_is_word(&member, "_pid");
+  return false;
+}
+
+const char *embedded_for_any_process(struct promela_lower *l, const char *text) {
+  struct {
+    char *at;
+    uint32_t n, capacity;
+  } out = {0};
+  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);) {
+    const struct lower_frame *f = cast_frame(l, &w);
+    const char *replacement = "(&(struct { uchar _pid; }){cairn_pid})";
+    if (f != NULL && embedded_next_word(&w))
+      replacement = arena_printf(l->arena, "P%s", embedded_frame_name(f));
+    else if (!is_frame_of_pid(l, &w))
+      continue;
+    for (; text < w.at; text++)
+      *ARENA_PUSH(l->arena, &out) = *text;
+    for (; *replacement != '\0'; replacement++)
+      *ARENA_PUSH(l->arena, &out) = *replacement;
+    text += w.length;
+  }
+  return out.n == 0 ? text : arena_printf(l->arena, "%.*s%s", (int)out.n, out.at, text);
 }
 
 /* ---- the scan before variables are created ---- */
@@ -161,19 +183,6 @@ static void note_global(void *context, const struct ir_process *process,
 
 void embedded_note_globals(struct promela_lower *l, const char *text) {
   scan(l, text, &(struct visitor){note_global, l, NULL});
-}
-
-static void note_any(void *found, const struct ir_process *process,
-                     const struct embedded_word *member) {
-  (void)process;
-  (void)member;
-  *(bool *)found = true;
-}
-
-bool embedded_names_variable(struct promela_lower *l, const char *text) {
-  bool found = false;
-  scan(l, text, &(struct visitor){note_any, &found, NULL});
-  return found;
 }
 
 /* ---- the lists of the fragments ---- */
@@ -291,9 +300,11 @@ static bool resolve_fragments(struct promela_lower *l, uint32_t first) {
 
 /* An address taken in a later fragment affects the earlier ones, so they are resolved again. */
 void lower_resolve_c(struct promela_lower *l) {
-  const struct ir_embedded *c = l->ir.embedded;
+  struct ir_embedded *c = l->ir.embedded;
   if (c == NULL || l->n_resolved == c->fragments.n)
     return;
+  if (l->model->as_spin && embedded_name(l, "_nr_pr")->is_member) /* perhaps in a function */
+    c->claim_count = lower_claim_count(l, c->fragments.at[0]->span);
   if (resolve_fragments(l, l->n_resolved) && diag_errors(l->diag) == 0)
     resolve_fragments(l, 0);
   l->n_resolved = c->fragments.n;
@@ -307,6 +318,8 @@ void embedded_mark_global_uses(struct promela_lower *l) {
     for (uint32_t k = 0; k < 3; k++)
       if (l->model->c_globals.at[i].text[k] != NULL)
         scan(l, l->model->c_globals.at[i].text[k], &names);
+  if (l->c_options != NULL)
+    scan(l, l->c_options, &names);
   for (uint32_t i = 0; l->ir.embedded->needs_cc && i < l->model->globals.n; i++) {
     const char *name = l->model->globals.at[i]->name;
     if (l->is_in_c[i])

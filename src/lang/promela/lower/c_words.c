@@ -80,6 +80,20 @@ bool embedded_is_among(const struct embedded_word *w, const char *names) {
   return false;
 }
 
+bool embedded_has_name(const char *text) {
+  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
+    if (!isdigit((unsigned char)*w.at) &&
+        !embedded_is_among(&w, "char double float int long short signed sizeof unsigned void"))
+      return true;
+  return false;
+}
+
+bool embedded_skip_signs(const char **at, const char *signs) {
+  for (; *signs != '\0' && **at == *signs; signs++)
+    *at += 1 + strspn(*at + 1, " \t\r\n");
+  return *signs == '\0';
+}
+
 bool embedded_is_keyword(const char *name) {
   return embedded_is_among(&(struct embedded_word){.at = name, .length = strlen(name)},
                            "asm auto case char const continue default defined double enum "

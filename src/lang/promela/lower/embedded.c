@@ -10,8 +10,6 @@
 
 #include <string.h>
 
-enum { MAX_INCLUDE_DEPTH = 40 }; /* depth of nested includes */
-
 /* Whether a parameter list and a function body follow the word. */
 static bool is_definition(const struct embedded_word *w) {
   const char *at = w->next;
@@ -61,35 +59,12 @@ static void note_pan(struct ir_embedded *c, const char *text) {
   }
 }
 
-/* Reads the files that C text includes in quotes, recursively, which makes them part of the
- * model's identity. A file not found relative to `beside` is left to the C compiler. The arena
- * remembers its sources: each is read once, and as exact bytes (`is_exact`) or cleaned, like
- * the others. */
-static void read_included(struct promela_lower *l, const char *text, const char *beside,
-                          uint32_t depth, bool is_global) {
-  struct embedded_word w = {.at = text};
-  const char *why, *slash = strrchr(beside, '/');
-  const int folder = slash == NULL ? 0 : (int)(slash - beside + 1);
-  while (depth < MAX_INCLUDE_DEPTH && embedded_next_word(&w)) {
-    if (w.before != '#' || !embedded_is_word(&w, "include") || *w.next != '"')
-      continue;
-    const char *name = w.next + 1;
-    const int length = (int)strcspn(name, "\"\n");
-    const char *path =
-        arena_printf(l->arena, "%.*s%.*s", *name == '/' ? 0 : folder, beside, length, name);
-    if (source_of_name(l->arena, path) != NULL)
-      continue;
-    const struct source *file = source_read_as(
-        l->arena, path,
-        (*arena_sources(l->arena)) != NULL && (*arena_sources(l->arena))->is_exact, &why);
-    if (file == NULL)
-      continue;
-    const char *included = arena_text(l->arena, file->text, file->length);
-    embedded_note_names(l, included, is_global);
-    note_random(l->ir.embedded, included);
-    note_pan(l->ir.embedded, included);
-    read_included(l, included, path, depth + 1, is_global);
-  }
+static void note_words(struct promela_lower *l, const char *text, bool is_global) {
+  embedded_note_names(l, text, is_global);
+  note_random(l->ir.embedded, text);
+  note_pan(l->ir.embedded, text);
+  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
+    l->has_unread_c |= strncmp(w.next, "##", 2) == 0;
 }
 
 /* Functions that would start threads or processes, or disturb the search's signals or control
@@ -141,9 +116,11 @@ static void note_features(struct promela_lower *l, const char *text) {
   l->ir.embedded->has_memory |= l->model->c_globals.n > 0;
   while (embedded_next_word(&w)) {
     l->has_c_macros |= w.before == '#' && embedded_is_word(&w, "define");
+    l->ir.embedded->has_memory |= embedded_is_include(&w);
     l->hides_c_addresses |= embedded_is_among(
         &w, "_Generic __builtin_choose_expr __extension__ __real__ asm __asm __asm__");
-    l->ir.embedded->has_memory |= embedded_is_among(&w, "static malloc calloc realloc include");
+    l->ir.embedded->has_memory |=
+        embedded_is_among(&w, "static extern malloc calloc realloc strdup strndup");
   }
 }
 
@@ -152,11 +129,9 @@ static void note_text(struct promela_lower *l, const char *text, struct span spa
   if (text == NULL || !may_run(l, span))
     return;
   l->has_failed |= refuse_calls(l, text, span);
-  embedded_note_names(l, text, is_global);
+  note_words(l, text, is_global);
   note_features(l, text);
-  note_random(l->ir.embedded, text);
-  note_pan(l->ir.embedded, text);
-  read_included(l, text, l->model->source->name, 0, is_global);
+  embedded_read_headers(l, text, is_global, note_words);
   embedded_note_globals(l, text);
 }
 
@@ -168,35 +143,15 @@ void lower_note_c_names(struct promela_lower *l, const char *text) {
   embedded_note_names(l, text, false);
 }
 
-/* Whether C's declaration at file scope is the one that the global gets anyway (members.c). The
- * two are then one variable, as in Spin. */
-static bool is_same_declaration(const struct promela_variable *v, const char *type) {
-  struct embedded_word w = {.at = type};
-  if (type == NULL || v->is_array || !embedded_next_word(&w))
-    return false;
-  const bool is_unsigned = embedded_is_word(&w, "unsigned") && embedded_next_word(&w);
-  if (*w.next != '\0' && *w.next != '*')
-    return false;
-  if (v->type.base == PROMELA_BYTE)
-    return embedded_is_word(&w, is_unsigned ? "char" : "uchar");
-  return !is_unsigned && ((v->type.base == PROMELA_INT && embedded_is_word(&w, "int")) ||
-                          (v->type.base == PROMELA_SHORT && embedded_is_word(&w, "short")));
-}
-
-/* What the text declares as extern may be defined in a linked file. */
+/* Every hidden global that C may name becomes a variable of C. */
 void lower_note_c_hidden(struct promela_lower *l) {
   for (uint32_t i = 0; l->c_names != NULL && i < l->model->globals.n; i++) {
     const struct promela_variable *v = l->model->globals.at[i];
     if (v->visibility != PROMELA_HIDDEN || embedded_is_keyword(v->name))
       continue;
     const struct embedded_name *name = embedded_name(l, v->name);
-    const bool is_own =
-        name->is_own ? !is_same_declaration(v, name->type)
-                     : name->is_extern && l->ir.embedded != NULL && l->ir.embedded->needs_cc;
-    if (is_own || (name->is_declared && !name->is_free))
-      diag_warning(l->diag, v->span,
-                   "embedded C has its own '%s', and so does not see this variable", v->name);
-    else if (name->is_free && promela_revised(l->model))
+    if ((name->is_free || name->is_declared || name->is_own || l->has_unread_c) &&
+        promela_revised(l->model))
       l->is_in_c[i] = l->assigned[i] = l->used[i] = true;
   }
 }
@@ -210,8 +165,21 @@ static void read_linked(struct promela_lower *l, const char *path) {
     diag_error(l->diag, (struct span){0}, "cannot read '%.200s' to link it: %s", path, why);
   else
     note_pan(l->ir.embedded, file->text);
-  l->ir.embedded->has_memory = true;
+  l->ir.embedded->has_memory = l->has_unread_c = true;
   arena_close(scratch);
+}
+
+/* A macro or a header may also come from an option of the compiler. */
+static void note_option(struct promela_lower *l, const char *option) {
+  const char *value = strchr(option, '='), *line = NULL;
+  if (strncmp(option, "-D", 2) == 0 && value != NULL && embedded_has_name(value))
+    line = arena_printf(l->arena, "#define %.*s %s", (int)(value - option - 2), option + 2,
+                        value + 1);
+  else if (strncmp(option, "-i", 2) == 0 || strncmp(option, "-Wp,", 4) == 0)
+    line = "#include OPTION";
+  if (line != NULL)
+    l->c_options =
+        arena_printf(l->arena, "%s%s\n", l->c_options != NULL ? l->c_options : "", line);
 }
 
 /* Linking needs the system's compiler (`needs_cc`). */
@@ -227,18 +195,19 @@ void lower_note_links(struct promela_lower *l, const struct language_options *o)
   for (uint32_t i = 0; i < o->n_links; i++) {
     if (o->link[i][0] != '-')
       read_linked(l, o->link[i]);
+    else
+      note_option(l, o->link[i]);
     *ARENA_PUSH(l->arena, &c->arguments) = o->link[i];
   }
 }
 
 /* Of a c_state, only a Hidden one is declared at file scope. */
 void lower_note_c_globals(struct promela_lower *l) {
+  note_text(l, l->c_options, (struct span){0}, true);
   for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
     const struct promela_c_global *part = &l->model->c_globals.at[i];
-    const bool is_global =
-        part->kind == PROMELA_C_STATE
-            ? strncmp(part->text[1] + strspn(part->text[1], " \t"), "Hidden", 6) == 0
-            : part->kind != PROMELA_C_TRACK;
+    const bool is_global = part->kind == PROMELA_C_STATE ? embedded_is_hidden_state(part)
+                                                         : part->kind != PROMELA_C_TRACK;
     for (uint32_t k = 0; k < 3; k++)
       note_text(l, part->text[k], part->span, is_global && k == 0);
   }

@@ -25,6 +25,10 @@ bool embedded_is_among(const struct embedded_word *, const char *names);
 bool embedded_is_letter(char);
 /* Skips white space, comments, strings and character literals, but not the end of a line. */
 const char *embedded_skip(const char *);
+/* Whether the text begins with these signs, apart from white space. Moves *at past them. */
+bool embedded_skip_signs(const char **at, const char *signs);
+/* Whether the text has a word other than a number, a basic type or sizeof. */
+bool embedded_has_name(const char *text);
 /* Whether C reserves this name, which Promela does not. */
 bool embedded_is_keyword(const char *name);
 
@@ -39,7 +43,8 @@ struct embedded_name {
   bool is_free;     /* it is used outside the scope of every local declaration */
   bool is_extern;   /* it is declared so */
   bool is_own;      /* C has a macro, or something at file scope that is not extern */
-  const char *type; /* that is an uninitialised variable with these specifiers; else NULL */
+  bool is_static;   /* some declaration at file scope says so */
+  bool is_external; /* some does not */
   struct {
     uint32_t depth, time; /* time 0: none */
     bool is_parameter;    /* it ends with its statement, and not with its block */
@@ -54,21 +59,45 @@ struct embedded_name {
 /* The one entry for this identifier, created on first use. */
 struct embedded_name *embedded_name_of(struct promela_lower *, const struct embedded_word *);
 struct embedded_name *embedded_name(struct promela_lower *, const char *);
+/* Numbers a view, and enters it in the model and under its root. */
+void embedded_list_view(struct promela_lower *, struct ir_view *);
 /* Records the identifiers of a text, which stands outside functions if `is_global`. */
 void embedded_note_names(struct promela_lower *, const char *text, bool is_global);
+
+/* ---- c_headers.c ---- */
+
+/* Whether the word begins a directive that includes a file. */
+bool embedded_is_include(const struct embedded_word *);
+/* Whether that may be a file of the user, and not a header of the system. */
+bool embedded_includes_own_file(struct promela_lower *, const struct embedded_word *);
+/* Calls `note` with the text of each file of the user that the text includes, recursively and
+ * once for the model. Sets `has_unread_c` if there may be others. */
+void embedded_read_headers(struct promela_lower *, const char *text, bool is_global,
+                           void (*note)(struct promela_lower *, const char *, bool is_global));
 
 /* ---- c_uses.c ---- */
 
 /* Marks the globals that the text mentions as used and assigned. */
 void embedded_note_globals(struct promela_lower *, const char *text);
-/* Whether the text itself mentions a variable of the model. */
-bool embedded_names_variable(struct promela_lower *, const char *text);
 
 /* The NAME in PNAME, by which C text refers to a proctype's locals. */
 const char *embedded_frame_name(const struct lower_frame *);
 
+/* Prepares text outside processes for any process to run it: Pname->_pid gives that of the
+ * running process, and other members of `_this` are checked like those of Pname. */
+const char *embedded_for_any_process(struct promela_lower *, const char *text);
+
 /* Sets `always_copied` for the views that C text outside processes mentions. */
 void embedded_mark_global_uses(struct promela_lower *);
+
+/* ---- c_state.c ---- */
+
+/* Adds the IR variables of c_state and c_track. */
+void embedded_add_states(struct promela_lower *);
+/* Whether it is a c_state that is no part of the state. */
+bool embedded_is_hidden_state(const struct promela_c_global *);
+/* The last name in a C declaration. */
+const char *embedded_declared_name(struct arena *, const char *text);
 
 /* ---- c_initial.c ---- */
 

@@ -45,7 +45,7 @@ struct promela_lower {
   struct lower_frame *frame;    /* by index of the proctype */
   bool *assigned;               /* by index of a global: it is assigned somewhere */
   bool *used_by_claim; /* by index of a global: a claim, trace or formula mentions it */
-  bool *is_in_c;       /* by index of a global: it is hidden, and embedded C names it */
+  bool *is_in_c;       /* by index of a global: it is hidden, and embedded C may name it */
   bool *used;          /* by index of a global: a process reads or writes it */
   bool in_claim;       /* a claim or formula is being scanned or lowered */
   const struct ir_process *process; /* the process being lowered, or NULL */
@@ -67,6 +67,12 @@ struct promela_lower {
   bool has_c_macros; /* embedded C defines macros */
   bool
       hides_c_addresses; /* it has other means to take an address without a & before the name */
+  bool has_unread_c;     /* it may have names that Cairn has not seen */
+  const char *c_options; /* directives that stand for the options of its compiler, or NULL */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } c_headers;                      /* the paths of those that have been read */
   struct embedded_names *c_names;   /* its identifiers (embedded.h); NULL: not needed so far */
   uint32_t n_resolved;              /* C fragments whose variables are resolved */
   const struct ir_process *created; /* the process whose initialisers are lowered, or NULL */

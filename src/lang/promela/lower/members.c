@@ -3,8 +3,7 @@
  *
  * `now` is a struct State, and *Pname is a struct of a proctype's locals. The members have
  * Spin's types: a bit is a one-bit field, but a byte in an array. A view (ir/embedded.h) ties
- * each member to its IR variable. c_state adds further members. These, and the copies of memory
- * named by c_track, are byte arrays in the IR.
+ * each member to its IR variable. c_state adds further members (c_state.c).
  *
  * C code works on copies: the views say which IR elements to copy to which members and back.
  */
@@ -12,10 +11,7 @@
 #include "lang/promela/parse/locals.h"
 #include "lang/promela/parse/remark.h"
 
-#include <ctype.h>
 #include <string.h>
-
-static const struct ir_type c_byte = {.name = "byte", .bits = 8, .is_signed = false};
 
 /* ---- text of declarations ---- */
 
@@ -55,7 +51,12 @@ static const char *put_alias(struct promela_lower *l, const char *name) {
   return alias;
 }
 
-/* A hidden global is no member, so it has its own name and is no bit field. */
+/* See struct ir_c_hidden. */
+static const char *hidden_name(struct promela_lower *l, const struct promela_variable *v) {
+  return arena_printf(l->arena, "cairn_hidden_%s", v->name);
+}
+
+/* A hidden global is no member, and so no bit field. */
 static void declare(struct promela_lower *l, const struct promela_variable *v, bool is_member) {
   const struct promela_type *t = &v->type;
   const char *type = "uchar";
@@ -72,7 +73,7 @@ static void declare(struct promela_lower *l, const struct promela_variable *v, b
     type = "unsigned";
   if (is_member && !v->is_array && strcmp(type, "unsigned") == 0)
     snprintf(bits, sizeof bits, " : %u", t->base == PROMELA_BIT ? 1 : (unsigned)t->bits);
-  const char *name = is_member ? put_alias(l, v->name) : v->name;
+  const char *name = is_member ? put_alias(l, v->name) : hidden_name(l, v);
   put(l, arena_printf(l->arena, "  %s %s%s%s;", type, name, length, bits), v->span);
 }
 
@@ -87,25 +88,20 @@ struct member_path {
 
 /* Adds the view that ties a member of n elements to its part of the IR variable x. A channel
  * variable that is never assigned is not in the state, so its member is only set at startup. */
-static struct ir_view *add_view(struct promela_lower *l, struct ir_variable *x,
-                                struct member_path at, uint32_t n, bool is_array) {
+static void add_view(struct promela_lower *l, struct ir_variable *x, struct member_path at,
+                     uint32_t n, bool is_array) {
   struct ir_view *view = ARENA_NEW(l->arena, struct ir_view);
   *view = (struct ir_view){.variable = x,
-                           .number = l->ir.embedded->views.n,
                            .first = at.outer_index * n,
                            .n = n,
                            .is_array = is_array,
                            .is_field = at.is_field,
                            .path = at.path,
                            .root = at.root};
-  if (x->is_const) {
+  if (x->is_const)
     embedded_preset(l, view);
-    return view;
-  }
-  struct embedded_name *root = embedded_name(l, at.root);
-  *ARENA_PUSH(l->arena, &l->ir.embedded->views) = view;
-  *ARENA_PUSH(l->arena, &root->views) = view;
-  return view;
+  else
+    embedded_list_view(l, view);
 }
 
 /* Adds a view for each scalar or array of scalars in a variable, descending into structs. */
@@ -127,154 +123,14 @@ static void add_views(struct promela_lower *l, const struct lower_storage *stora
     }
 }
 
-/* ---- c_state and c_track ---- */
-
-/* A byte array whose length, and `extent` in its one dimension, are left open: only the C
- * compiler knows the size. `element` is the pattern for the names of its elements. */
-static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
-                                     struct span span) {
-  struct ir_variable *x = ARENA_NEW(l->arena, struct ir_variable);
-  *x = (struct ir_variable){.name = name,
-                            .span = span,
-                            .type = &c_byte,
-                            .is_array = true,
-                            .element = arena_printf(l->arena, "%s[]", name)};
-  uint32_t *extent = ARENA_ARRAY(l->arena, 1, uint32_t);
-  x->extent = extent;
-  return x;
-}
-
-/* The name in a C declaration: the last identifier before the first bracket or, for a function
- * pointer, the first one after `(*`. */
-static const char *declared_name(struct arena *arena, const char *text) {
-  const char *pointer = strstr(text, "(*");
-  struct embedded_word w = {.at = pointer != NULL ? pointer + 2 : text}, last = {.at = ""};
-  const char *end = strchr(text, '[');
-  while (embedded_next_word(&w) && (end == NULL || w.at < end)) {
-    last = w;
-    if (pointer != NULL)
-      break;
-  }
-  return arena_text(arena, last.at, last.length);
-}
-
-/* Whether the text begins with `word`, such as "Global" or "Local". *rest is what follows
- * it. */
-static bool is_scope(const char *text, const char *word, const char **rest) {
-  text += strspn(text, " \t");
-  const size_t n = strlen(word);
-  if (strncmp(text, word, n) != 0 || isalnum((unsigned char)text[n]))
-    return false;
-  *rest = text + n + strspn(text + n, " \t");
-  return true;
-}
-
-/* The frame of the proctype that the first word of `name` denotes, or NULL. */
-static const struct lower_frame *frame_of(const struct promela_lower *l, const char *name) {
-  const size_t n = strcspn(name, " \t");
-  for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
-    const char *own = embedded_frame_name(&l->frame[i]);
-    const bool same = strncmp(own, name, n) == 0 && own[n] == '\0';
-    if (l->frame[i].process != NULL &&
-        (same || strncmp(l->frame[i].proctype->name, name, n) == 0))
-      if (same || l->frame[i].proctype->name[n] == '\0')
-        return &l->frame[i];
-  }
-  return NULL;
-}
-
-/* The end of the first declarator: a comma or semicolon outside brackets, or else the NUL. */
-static const char *declarator_end(const char *at) {
-  for (int depth = 0; *(at = embedded_skip(at)) != '\0'; at++) {
-    if (depth == 0 && (*at == ',' || *at == ';'))
-      break;
-    depth += (strchr("([{", *at) != NULL) - (strchr(")]}", *at) != NULL);
-  }
-  return at;
-}
-
-/* Adds an IR variable and a view for each declarator of a c_state in a process, or in `now` if
- * that is NULL. The view is opaque: its C type is not known here. The initial value is that of
- * the last. */
-static void add_c_state_members(struct promela_lower *l, const struct promela_c_global *part,
-                                struct ir_process *process) {
-  const char *base =
-      process == NULL ? "now" : arena_printf(l->arena, "cairn_p%u", process->index);
-  for (const char *at = part->text[0]; at != NULL;) {
-    const char *end = declarator_end(at);
-    const bool is_last =
-        !embedded_next_word(&(struct embedded_word){.at = end}) || !promela_revised(l->model);
-    const char *name =
-        declared_name(l->arena, is_last ? at : arena_text(l->arena, at, (size_t)(end - at)));
-    at = is_last ? NULL : end + 1;
-    if (!is_last && isdigit((unsigned char)*name)) {
-      diag_warning(
-          l->diag, part->span,
-          "a bit field is not stored in the state, so errors may be missed: remove its width");
-      continue;
-    }
-    struct ir_variable *x = new_bytes(l, name, part->span);
-    ir_add_variable(&l->ir, x, process);
-    const char *path = arena_printf(l->arena, "%s.%s", base, name);
-    struct ir_view *view =
-        add_view(l, x, (struct member_path){.path = path, .root = name}, 1, false);
-    view->is_opaque = true;
-    *ARENA_PUSH(l->arena, &l->ir.embedded->c_states) =
-        (struct ir_c_state){.variable = x,
-                            .span = part->span,
-                            .view = view,
-                            .declaration = is_last ? part->text[0] : NULL,
-                            .initial = is_last ? part->text[2] : NULL};
-  }
-}
-
-/* The strings of a c_state are its declaration (text[0]), scope (text[1]) and optional initial
- * value (text[2]). A Hidden one is not in the state; put_hidden() declares it. */
-static void add_state(struct promela_lower *l, const struct promela_c_global *part) {
-  const char *rest;
-  if (is_scope(part->text[1], "Global", &rest)) {
-    add_c_state_members(l, part, NULL);
-  } else if (is_scope(part->text[1], "Local", &rest)) {
-    const struct lower_frame *f = frame_of(l, rest);
-    if (f != NULL)
-      add_c_state_members(l, part, f->process);
-    else
-      diag_error(l->diag, part->span, "c_state: there is no process type '%s'", rest);
-  } else if (!is_scope(part->text[1], "Hidden", &rest)) {
-    diag_error(l->diag, part->span,
-               "c_state: '%s' should be \"Global\", \"Hidden\", or \"Local\" and the name of a "
-               "process type",
-               part->text[1]);
-  }
-}
-
-/* The strings of a c_track are the address (text[0]), the size (text[1]) and, optionally,
- * "Matched" or "UnMatched" (text[2]). */
-static void add_track(struct promela_lower *l, const struct promela_c_global *part) {
-  const char *rest;
-  const bool unmatched = part->text[2] != NULL && is_scope(part->text[2], "UnMatched", &rest);
-  if (part->text[2] != NULL && !unmatched && !is_scope(part->text[2], "Matched", &rest)) {
-    diag_error(l->diag, part->span, "c_track: '%s' should be \"Matched\" or \"UnMatched\"",
-               part->text[2]);
-    return;
-  }
-  struct ir_variable *x = new_bytes(l, part->text[0], part->span);
-  ir_add_variable(&l->ir, x, NULL);
-  *ARENA_PUSH(l->arena, &l->ir.embedded->c_states) =
-      (struct ir_c_state){.variable = x,
-                          .span = part->span,
-                          .address = part->text[0],
-                          .bytes = part->text[1],
-                          .is_unmatched = unmatched};
-}
-
 /* ---- the declarations as a whole ---- */
 
 static void put_c_globals(struct promela_lower *l, enum promela_c_kind kind) {
   for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
     const struct promela_c_global *part = &l->model->c_globals.at[i];
     if (part->kind == kind)
-      put(l, without_backslashes(l->arena, part->text[0]), part->span);
+      put(l, embedded_for_any_process(l, without_backslashes(l->arena, part->text[0])),
+          part->span);
   }
 }
 
@@ -328,8 +184,11 @@ static void declare_frame(struct promela_lower *l, const struct lower_frame *f) 
     add_views(l, &f->storage[i], (struct member_path){.path = path, .root = name});
   }
   declare_state(l, f->process);
-  put_generated(l, arena_printf(l->arena, "} CAIRN_FRAMES_%u;\n#define P%s (&cairn_p%u)\n",
-                                number, embedded_frame_name(f), number));
+  const char *name = embedded_frame_name(f);
+  put_generated(
+      l, arena_printf(l->arena,
+                      "} CAIRN_FRAMES_%u;\n#define P%s (cairn_own(%u, \"%s\"), &cairn_p%u)\n",
+                      number, name, number, name, number));
 }
 
 /* Declares `_this`, and the types that it is cast to. Spin numbers these as the text orders its
@@ -342,12 +201,27 @@ static void declare_this(struct promela_lower *l) {
                                   l->frame[i].process != NULL ? "" : "{ uchar _pid; } ", i));
 }
 
-/* A hidden global that C names is a variable beside `now`. */
+/* Declares a hidden global beside `now`. If the text calls it extern, a linked file may define
+ * it too, and the linker then merges the two. A static variable of that name is recognised
+ * here, because libtcc would let it pass as the same one. */
+static void declare_hidden(struct promela_lower *l, const struct promela_variable *v) {
+  struct ir_embedded *c = l->ir.embedded;
+  const struct embedded_name *name = embedded_name(l, v->name);
+  const bool is_static = name->is_static && !name->is_external && !name->is_extern;
+  const bool may_clash = name->is_own || name->is_extern || !name->is_free;
+  *ARENA_PUSH(l->arena, &c->hidden) = (struct ir_c_hidden){
+      .name = v->name, .is_doubtful = may_clash && !is_static, .is_apart = is_static};
+  *ARENA_PUSH(l->arena, &c->copies) = hidden_name(l, v);
+  if (c->needs_cc && name->is_extern)
+    put_generated(l, "__attribute__((common))\n");
+  declare(l, v, false);
+}
+
 static void add_global(struct promela_lower *l, const struct promela_variable *v) {
-  const char *path = v->name;
+  const char *path = NULL;
   if (l->is_in_c[v->index]) {
-    declare(l, v, false);
-    *ARENA_PUSH(l->arena, &l->ir.embedded->copies) = v->name;
+    declare_hidden(l, v);
+    path = hidden_name(l, v);
   } else if (v->visibility == PROMELA_HIDDEN) {
     return;
   } else {
@@ -358,28 +232,22 @@ static void add_global(struct promela_lower *l, const struct promela_variable *v
 
 /* Declares each Hidden c_state as a plain C global. */
 static void put_hidden(struct promela_lower *l) {
-  const char *rest;
   for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
     const struct promela_c_global *part = &l->model->c_globals.at[i];
-    if (part->kind != PROMELA_C_STATE || !is_scope(part->text[1], "Hidden", &rest))
+    if (!embedded_is_hidden_state(part))
       continue;
     put(l, arena_printf(l->arena, "%s;\n", part->text[0]), part->span);
     if (part->text[2] != NULL)
-      *ARENA_PUSH(l->arena, &l->ir.embedded->starts) = arena_printf(
-          l->arena, "%s = %s;\n", declared_name(l->arena, part->text[0]), part->text[2]);
+      *ARENA_PUSH(l->arena, &l->ir.embedded->starts) =
+          arena_printf(l->arena, "%s = %s;\n", embedded_declared_name(l->arena, part->text[0]),
+                       part->text[2]);
   }
 }
 
 void lower_embedded(struct promela_lower *l) {
   if (l->ir.embedded == NULL)
     l->ir.embedded = ARENA_NEW(l->arena, struct ir_embedded);
-  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
-    const struct promela_c_global *part = &l->model->c_globals.at[i];
-    if (part->kind == PROMELA_C_STATE)
-      add_state(l, part);
-    else if (part->kind == PROMELA_C_TRACK)
-      add_track(l, part);
-  }
+  embedded_add_states(l);
   const struct embedded_name *self = embedded_name(l, "_this");
   l->ir.embedded->has_this = self->is_free && !self->is_own;
   put_c_globals(l, PROMELA_C_DECL);

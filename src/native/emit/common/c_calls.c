@@ -33,16 +33,20 @@ void emit_fragment_call(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
-/* Variables that the fragment may access count as written, so they are now read from the
- * row. */
 void emit_c_code(struct emit *e, const struct emit_context *in,
                  const struct ir_effect *effect) {
-  const struct ir_fragment *fragment = effect->fragment;
-  const struct ir_embedded *c = e->model->embedded;
   char value[24];
   snprintf(value, sizeof value, "t%u", e->temps++);
   emit_line(e, "int32_t %s;", value);
-  emit_fragment_call(e, in, fragment, in->work, value);
+  emit_fragment_call(e, in, effect->fragment, in->work, value);
+  emit_c_writes(e, in, effect->fragment);
+}
+
+/* Variables that the fragment may access count as written, so they are now read from the
+ * row. */
+void emit_c_writes(struct emit *e, const struct emit_context *in,
+                   const struct ir_fragment *fragment) {
+  const struct ir_embedded *c = e->model->embedded;
   bool reaches_others = false;
   for (uint32_t i = 0; i < fragment->n_views; i++)
     reaches_others |= fragment->view[i]->escapes && fragment->view[i]->variable->owner != NULL;

@@ -189,6 +189,9 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
     emit_line(e, "(void)%s;", head);
   emit_line(e, "changed |= BIT(FIRST_SLOT + %s);", number);
   emit_line(e, "length = slot_end[%s];", number);
+  for (uint32_t i = 0; i < p->n_starts; i++)
+    if (p->start[i].kind == IR_C_CODE)
+      emit_c_writes(e, in, p->start[i].fragment);
   if (effect->target)
     store_number(e, in, effect, number);
 }

@@ -198,12 +198,18 @@ static void print_initial(struct emit *e) {
  * The first model error in the initial values of a process is left in run->late_fault. */
 void emit_initial_state(struct emit *e) {
   const struct ir_model *m = e->model;
+  const char *length =
+      m->live_varies ? "LIVE(row) ? slot_end[LIVE(row) - 1] : slot_at[0]" : "LENGTH";
   emit_line(e, "\nstatic uint32_t make_first(struct run *const run, uint8_t *row) {");
   e->depth = 1;
   for (uint32_t i = 0; i < m->n_globals; i++)
     start_global(e, m->global[i]);
   start_handles(e);
   emit_line(e, "run->late_fault = TS_NONE;");
+  if (m->embedded != NULL) {
+    emit_line(e, "if (run->pieces->first != 0 && run->truncated == 0) {");
+    emit_line(e, "  memcpy(row, run->pieces->first, STRIDE);\n    return %s;\n  }", length);
+  }
   for (uint32_t i = 0; i < m->n_active; i++) {
     const struct ir_process *p = m->active[i];
     if (m->uses_priority)
@@ -214,10 +220,7 @@ void emit_initial_state(struct emit *e) {
     emit_line(e, "if (run->late_fault == TS_NONE) run->late_fault = run->fault;");
   }
   emit_line(e, "CLEAR(row);");
-  if (m->live_varies)
-    emit_line(e, "return LIVE(row) ? slot_end[LIVE(row) - 1] : slot_at[0];");
-  else
-    emit_line(e, "return LENGTH;");
+  emit_line(e, "return %s;", length);
   e->depth = 0;
   emit_line(e, "}");
   print_initial(e);

@@ -51,6 +51,10 @@ static unsigned changes_of(const struct emit *e, const struct ir_edge *edge) {
     target_mask(edge->effect[i].target, &globals, &own);
     if (edge->effect[i].kind == IR_C_CODE)
       c_code_mask(e, edge->effect[i].fragment, &globals, &own);
+    const struct ir_process *p = edge->effect[i].process;
+    for (uint32_t k = 0; edge->effect[i].kind == IR_RUN && k < p->n_starts; k++)
+      if (p->start[k].kind == IR_C_CODE)
+        c_code_mask(e, p->start[k].fragment, &globals, &own);
   }
   if (edge->operation && !edge->operation->is_send)
     for (uint32_t i = 0; i < edge->operation->n_values; i++)

@@ -1,0 +1,142 @@
+/* c_headers.c - finds and reads the files that embedded C includes.
+ *
+ * The compiler looks for "FILE" beside the including file, and for both forms beside the model
+ * and in the folders of -I. It may have further folders, and a macro may give the name. So only
+ * the headers of standard C and POSIX are taken to know nothing of the model. Conditions are
+ * not evaluated.
+ */
+#include "lang/promela/lower/embedded.h"
+
+#include "lang/promela/parse/remark.h"
+
+#include <string.h>
+#include <unistd.h>
+
+enum { MAX_DEPTH = 40 }; /* of nested includes */
+
+static const char system_headers[] =
+    "alloca.h arpa/inet.h assert.h complex.h ctype.h dirent.h dlfcn.h endian.h errno.h fcntl.h "
+    "fenv.h float.h getopt.h inttypes.h iso646.h limits.h locale.h malloc.h math.h memory.h "
+    "netinet/in.h poll.h pthread.h regex.h sched.h search.h semaphore.h setjmp.h signal.h "
+    "stdalign.h stdarg.h stdatomic.h stdbool.h stddef.h stdint.h stdio.h stdlib.h "
+    "stdnoreturn.h "
+    "string.h strings.h sys/errno.h sys/file.h sys/ioctl.h sys/mman.h sys/param.h sys/queue.h "
+    "sys/resource.h sys/select.h sys/socket.h sys/stat.h sys/time.h sys/times.h sys/types.h "
+    "sys/uio.h sys/wait.h termios.h tgmath.h threads.h time.h uchar.h unistd.h wchar.h "
+    "wctype.h";
+
+bool embedded_is_include(const struct embedded_word *w) {
+  return w->before == '#' && embedded_is_among(w, "include include_next import");
+}
+
+/* The name between the quotes or angle brackets of a directive. NULL if a macro gives it. */
+static const char *file_name(struct promela_lower *l, const struct embedded_word *w) {
+  const char *at = embedded_skip(w->next);
+  at = *w->next == '"' ? w->next : at;
+  if (*at != '"' && *at != '<')
+    return NULL;
+  return arena_text(l->arena, at + 1, strcspn(at + 1, "\">\n"));
+}
+
+static const char *path_beside(struct promela_lower *l, const char *other, const char *name) {
+  const char *slash = strrchr(other, '/');
+  const int folder = slash == NULL || *name == '/' ? 0 : (int)(slash - other + 1);
+  return arena_printf(l->arena, "%.*s%s", folder, other, name);
+}
+
+/* The path of the file beside the model or in a folder of -I, or NULL. */
+static const char *search(struct promela_lower *l, const char *name) {
+  const struct ir_embedded *c = l->ir.embedded;
+  const char *path = path_beside(l, l->model->source->name, name);
+  for (uint32_t i = 0; access(path, F_OK) != 0; i++) {
+    if (i == c->arguments.n)
+      return NULL;
+    if (strncmp(c->arguments.at[i], "-I", 2) == 0)
+      path = arena_printf(l->arena, "%s/%s", c->arguments.at[i] + 2, name);
+  }
+  return path;
+}
+
+static bool is_system_header(struct promela_lower *l, const char *name) {
+  return name != NULL &&
+         embedded_is_among(&(struct embedded_word){.at = name, .length = strlen(name)},
+                           system_headers) &&
+         search(l, name) == NULL;
+}
+
+bool embedded_includes_own_file(struct promela_lower *l, const struct embedded_word *w) {
+  return *w->next == '"' ||
+         (!is_system_header(l, file_name(l, w)) && promela_revised(l->model));
+}
+
+/* ---- reading ---- */
+
+struct reader {
+  struct promela_lower *l;
+  bool is_global;
+  void (*note)(struct promela_lower *, const char *, bool is_global);
+};
+
+/* A file that is read so becomes a source of the model's arena, and so a part of its hash. It
+ * is read as exact bytes or cleaned, like the others. NULL if there is no such file. */
+static const char *read_hashed(struct promela_lower *l, const char *path) {
+  const struct source *latest = *arena_sources(l->arena),
+                      *file = source_of_name(l->arena, path);
+  const char *why;
+  if (file == NULL)
+    file = source_read_as(l->arena, path, latest != NULL && latest->is_exact, &why);
+  return file == NULL ? NULL : arena_text(l->arena, file->text, file->length);
+}
+
+static const char *read_unhashed(struct promela_lower *l, const char *path) {
+  struct arena *scratch = arena_open_nested(l->arena);
+  const char *why;
+  const struct source *file = source_read(scratch, path, &why);
+  const char *text = file == NULL ? NULL : arena_text(l->arena, file->text, file->length);
+  arena_close(scratch);
+  return text;
+}
+
+/* False if the file has been entered before. */
+static bool enter(struct promela_lower *l, const char *path) {
+  for (uint32_t i = 0; i < l->c_headers.n; i++)
+    if (strcmp(l->c_headers.at[i], path) == 0)
+      return false;
+  *ARENA_PUSH(l->arena, &l->c_headers) = path;
+  return true;
+}
+
+/* A trail does not record -I, so the hash covers only the files that are reached from the model
+ * through quoted names beside the including file (`is_hashed`). */
+static void read_included(const struct reader *r, const char *text, const char *beside,
+                          uint32_t depth, bool is_hashed) {
+  struct promela_lower *l = r->l;
+  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);) {
+    if (!embedded_is_include(&w))
+      continue;
+    const char *name = file_name(l, &w), *path = NULL;
+    if (name != NULL && *w.next == '"')
+      path = path_beside(l, beside, name);
+    const bool is_beside = path != NULL && access(path, F_OK) == 0;
+    if (!is_beside && is_system_header(l, name))
+      continue;
+    if (!is_beside && name != NULL)
+      path = search(l, name);
+    const bool hashes = is_hashed && is_beside && embedded_is_word(&w, "include");
+    if (path != NULL && !enter(l, path) && (!hashes || source_of_name(l->arena, path) != NULL))
+      continue;
+    const char *included = path == NULL || depth == MAX_DEPTH ? NULL
+                           : hashes                           ? read_hashed(l, path)
+                                                              : read_unhashed(l, path);
+    l->has_unread_c |= included == NULL || embedded_is_word(&w, "include_next");
+    if (included != NULL) {
+      r->note(l, included, r->is_global);
+      read_included(r, included, path, depth + 1, hashes);
+    }
+  }
+}
+
+void embedded_read_headers(struct promela_lower *l, const char *text, bool is_global,
+                           void (*note)(struct promela_lower *, const char *, bool)) {
+  read_included(&(struct reader){l, is_global, note}, text, l->model->source->name, 0, true);
+}
