@@ -3,7 +3,7 @@ driver_lib = static_library('driver', files(
   'attempt/attempt.c', 'attempt/judge.c', 'attempt/lift.c', 'attempt/numbered.c', 'attempt/replay.c', 'attempt/swarm.c',
   'attempt/system.c', 'attempt/unmerged.c',
   'attempt/continuation.c', 'job/job_shorten.c',
-  'checkpoint/checkpoint.c', 'checkpoint/checkpoint_set.c', 'checkpoint/resume.c', 'checkpoint/unsound.c',
+  'checkpoint/checkpoint.c', 'checkpoint/checkpoint_set.c', 'checkpoint/c_memory.c', 'checkpoint/resume.c', 'checkpoint/unsound.c',
   'cluster/cluster.c', 'cluster/follow.c',
   'job/job.c', 'job/job_audit.c', 'job/job_begin.c', 'job/job_file.c', 'job/job_keep.c', 'job/job_search.c',
   'job/job_check.c', 'job/job_suspend.c', 'job/restart.c', 'job/shared_results.c', 'job/sharing.c',

@@ -262,6 +262,8 @@ ADDRESSES = [
     ("c_code { int *own(void) { return &((P0 *)_this)->x; } }", "now.p = own();", "x"),
     ("c_decl {\n\\#define AT(e) &e\n}", "now.p = AT(((P0 *)_this)->x);", "x"),
     ("c_decl {\n\\#define AT(name) &P ## name->x\n}", "now.p = AT(A);", "x"),
+    ("c_decl {\n\\#define AT(name) &P /**/ ## name->x\n}", "now.p = AT(A);", "x"),
+    ("int g;\nc_decl {\n\\#define OF now.\nint unused;\n}", "now.p = &OF g;", "g"),
     ("c_decl {\n\\#include <at.h>\n}", "now.p = AT(PA->x);", "x"),
     ("", "now.p = &_Generic(0, int: PA->x);", "x"),
     ("", "now.p = (int *)PA->cells;", "cells[0].v"),
@@ -568,6 +570,17 @@ active proctype P() {{ c_code {{ {step} }}; do :: n < 30000 -> n++ :: else -> br
         assert "assertion" in resumed.stdout, (declarations, resumed.stdout)
         assert ("will start the search again" in saved.stderr) == ("starts again" in resumed.stderr) != is_held, declarations
         (t.folder / "run").unlink()
+
+
+def check_a_checkpoint_knows_the_headers_of_other_folders(t):
+    (t.folder / "headers").mkdir()
+    t.file("headers/last.h", "#define LAST 30000\n")
+    t.file("m.pml", "c_decl {\n\\#include <last.h>\n}\nshort n;\ninit { do :: c_expr { now.n < LAST } -> n++ :: else -> break od }")
+    how = ["check", "m.pml", "--allow-c", "-I", "headers"]
+    t.run(*how, "--time", "0.02", "--checkpoint", "run", status=3)
+    assert "again" not in t.run(*how, "--resume", "run").stderr
+    t.file("headers/last.h", "#define LAST 3\n")
+    t.error(*how, "--resume", "run", says="other headers")
 
 
 def instructions(t, name):

@@ -16,7 +16,6 @@ import subprocess
 import sys
 import tempfile
 
-# The first two are variables.
 NAMES = ["_", "_priority", "_pid", "_nr_pr", "_last", "timeout", "np_", "STDIN", "true", "false", "skip", "else",
          "pc_value(0)", "enabled(0)", "get_priority(0)", "len(c)", "nfull(c)", "c?[1]", "eval(1)", "red", "Other", "init",
          "there", "Other@there", "Other[0]@there", "Other:v", "Other[0]:v", "Other[0]:_p", "Other[0]:_pid", "_p",
@@ -79,7 +78,8 @@ def combinations():
 
 
 def model_of(name, position, context):
-    return MODEL.replace("#", {**BODIES, **VALUES}[context].replace("#", position.replace("$", name)))
+    declarations = "chan STDIN;\n" if name == "STDIN" else ""
+    return declarations + MODEL.replace("#", {**BODIES, **VALUES}[context].replace("#", position.replace("$", name)))
 
 
 def check(cairn, folder, compiler):
@@ -99,8 +99,8 @@ def judge(cairn, folder, compiler, case):
     with open(os.path.join(folder, "m.pml"), "w", encoding="utf-8") as f:
         f.write(model_of(*case))
     status, result, said = check(cairn, folder, compiler)
-    if status not in (0, 1, 2, 3) or "internal" in said or "fault in Cairn" in said or "compile" in said.replace("compile time", ""):
-        return False, f"status {status}: {said[-300:]}"
+    if status not in (0, 1, 2, 3) or "internal" in said or "fault in Cairn" in said or "generated code" in said:
+        return False, f"status {status}: {said[:300]}"
     if status == 2:
         return False, None if "m.pml:" in said and "error:" in said else f"no error with a position: {said[-300:]}"
     if position in STORES and name not in ASSIGNABLE:

@@ -17,7 +17,6 @@
 #include "base/staged.h"
 #include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
-#include "ts/memory.h"
 #include "ts/symmetry.h"
 
 #include <errno.h>
@@ -55,7 +54,7 @@ static const struct record_field stage_fields[] = {
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
-    FIELD("is_self_contained", is_self_contained, RECORD_ADDED),
+    FIELD("c_memory", c_memory, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -115,7 +114,7 @@ void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_
   const uint64_t plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
   c->stage =
       (struct checkpoint_stage){l->merging,         is_automatic ? plan : 0, old->is_basic,
-                                old->keeps_selects, old->keeps_slots,        true};
+                                old->keeps_selects, old->keeps_slots,        C_MEMORY_KEPT};
 }
 
 static struct legacy legacy_of(const struct checkpoint *c) {
@@ -149,7 +148,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (c->has_groups)
     record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   l->how.legacy = legacy_of(c);
-  c->was_self_contained = c->stage.is_self_contained != 0;
+  c->resumed_memory = c->stage.c_memory;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
@@ -251,11 +250,8 @@ static bool write_set(struct checkpoint *c, struct search *search) {
 static bool write_file(void *context, struct search *search) {
   struct checkpoint *c = context;
   double began = clock_now();
-  if (c->stage.is_self_contained && unsound_depends_on_memory(c->searched)) {
-    fprintf(c->typed->messages, "warning: %s; --resume will start the search again\n",
-            unsound_memory);
-    c->stage.is_self_contained = false;
-  }
+  c->stage.c_memory = c_memory_update((enum c_memory)c->stage.c_memory, c->searched,
+                                      c->is_collective ? c->ranks : NULL, c->typed->messages);
   c->written += c->ranks == NULL ? write_whole(c, search) : write_set(c, search);
   c->last = clock_now();
   c->seconds += c->last - began;
@@ -419,8 +415,11 @@ static void report_distrust(const struct checkpoint *c) {
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
                            (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u);
-  const bool is_outdated = (loaded_revisions(l) & lacking) != 0;
-  if (!is_outdated && (c->was_self_contained || l->ts->memory == NULL))
+  const bool is_lost = c->resumed_memory == C_MEMORY_LOST;
+  const char *feature = loaded_revisions(l) & lacking           ? "its rules of Promela"
+                        : c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l)
+                                                                : NULL;
+  if (feature == NULL && !is_lost)
     return false;
   if (c->has_job) {
     sink_section(c->sink, "job");
@@ -428,10 +427,10 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   }
   sink_drop(c->sink);
   c->is_resumed = true;
-  c->distrusted = sink_is_ok(c->sink) && is_outdated ? "its rules of Promela" : NULL;
+  c->distrusted = sink_is_ok(c->sink) ? feature : NULL;
   report_distrust(c);
-  if (sink_is_ok(c->sink) && !is_outdated && !c->typed->value[OPTION_QUIET].given)
-    fprintf(c->typed->messages, "note: %s; the search starts again\n", unsound_memory);
+  if (sink_is_ok(c->sink) && is_lost && !c->typed->value[OPTION_QUIET].given)
+    c_memory_explain_restart(c->typed->messages);
   return true;
 }
 
@@ -457,8 +456,8 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
   c->is_collective = search->parallel.ranks != NULL;
   c->shape = shape;
   c->searched = l->ts;
-  if (c->write != NULL && l->ts->memory != NULL)
-    l->ts->memory->seeks_addresses = true;
+  if (c->write != NULL)
+    c_memory_watch(l->ts);
   options->elapsed = clock_now() - c->last;
   if (!checkpoint_is_pending(c))
     return NULL;

@@ -8,6 +8,7 @@
 #ifndef CAIRN_DRIVER_CHECKPOINT_CHECKPOINT_H
 #define CAIRN_DRIVER_CHECKPOINT_CHECKPOINT_H
 
+#include "driver/checkpoint/c_memory.h"
 #include "driver/checkpoint/checkpoint_set.h"
 #include "driver/load/loader.h"
 
@@ -19,9 +20,7 @@ struct checkpoint_stage {
   uint64_t merging;                             /* enum ts_merging */
   uint64_t is_automatic;                        /* 0, or the version of the automatic plan */
   uint64_t is_basic, reduces_less, keeps_slots; /* for struct legacy */
-  /* The states mean the same in another run: embedded C has not changed its memory outside
-   * them, and they hold no pointers. */
-  uint64_t is_self_contained;
+  uint64_t c_memory;                            /* enum c_memory */
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
@@ -41,7 +40,7 @@ struct checkpoint {
   bool has_partitions;        /* it records each search's number of partitions */
   bool has_groups;            /* it records checkpoint_group() of each complete search */
   bool has_audit;             /* it records what the audits have found */
-  bool was_self_contained;    /* its stage.is_self_contained */
+  uint64_t resumed_memory;    /* its stage.c_memory */
   uint32_t partitions;        /* of the resumed search; 0: it is sequential */
   void (*put_job)(void *job, struct sink *); /* saves the caller's other progress */
   void *job;

@@ -4,10 +4,10 @@
  */
 #include "driver/checkpoint/unsound.h"
 
+#include "ir/embedded.h"
 #include "ir/model/static_value.h"
 #include "ir/model/visit.h"
 #include "ts/control.h"
-#include "ts/memory.h"
 
 #include <string.h>
 
@@ -307,13 +307,11 @@ static const char *uninterpreted_feature(const struct loaded *l, bool uses_por) 
   return l->model->may_stall ? "statement merging with priorities" : NULL;
 }
 
-/* ---- the memory of embedded C ---- */
+/* ---- embedded C ---- */
 
-const char unsound_memory[] = "the states may depend on untracked memory or pointers of "
-                              "embedded C, which a checkpoint cannot hold";
-
-bool unsound_depends_on_memory(const struct ts *ts) {
-  return ts->memory != NULL && (ts_memory_has_changed(ts) || ts->memory->has_addresses);
+const char *unsound_embedded(const struct loaded *l) {
+  const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
+  return c != NULL && (c->has_memory || c->hidden.n > 0) ? "its rules for embedded C" : NULL;
 }
 
 /* ---- the decision ---- */

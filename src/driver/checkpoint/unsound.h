@@ -34,9 +34,8 @@
 const char *unsound_feature(uint32_t format, const struct loaded *, bool has_claim,
                             bool uses_por);
 
-/* True if embedded C has changed its memory outside the state, or a state may hold a pointer.
- * Any version would miss errors if it continued from these states in another run. */
-bool unsound_depends_on_memory(const struct ts *);
-extern const char unsound_memory[]; /* the clause that says so */
+/* The same for the versions that did not test the memory of embedded C (c_memory.h), or NULL.
+ * They also differ in c_state and in hidden globals (`separates_c` in ir/legacy.h). */
+const char *unsound_embedded(const struct loaded *);
 
 #endif

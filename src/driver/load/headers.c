@@ -5,6 +5,8 @@
  */
 #include "driver/load/headers.h"
 
+#include "ir/embedded.h"
+
 #include <string.h>
 #include <sys/stat.h>
 #include <xxhash.h>
@@ -12,6 +14,8 @@
 struct headers {
   struct arena *arena;
   const struct source *model;
+  const char *const *folder; /* of -I */
+  uint32_t n_folders;
   struct {
     const struct source **at;
     uint32_t n, capacity;
@@ -37,7 +41,7 @@ static bool add_beside(struct headers *h, const struct source *other, const char
 }
 
 /* Adds the files that `source` includes. A quoted name is looked up beside `source` first;
- * otherwise the model's directory is used. */
+ * then in the model's directory, and then in those of -I. */
 static void scan(struct headers *h, const struct source *source) {
   for (const char *at = source->text; (at = strchr(at, '#')) != NULL;) {
     at += 1 + strspn(at + 1, " \t");
@@ -47,8 +51,12 @@ static void scan(struct headers *h, const struct source *source) {
     if (*at != '"' && *at != '<')
       continue;
     const int length = (int)strcspn(at + 1, "\">\n");
-    if (*at == '<' || !add_beside(h, source, at + 1, length))
-      add_beside(h, h->model, at + 1, length);
+    bool is_found = (*at == '"' && add_beside(h, source, at + 1, length)) ||
+                    add_beside(h, h->model, at + 1, length);
+    for (uint32_t i = 0; i < h->n_folders && !is_found; i++)
+      is_found =
+          add_beside(h, &(struct source){.name = arena_printf(h->arena, "%s/", h->folder[i])},
+                     at + 1, length);
   }
 }
 
@@ -60,6 +68,10 @@ uint64_t headers_hash(const struct loaded *l) {
   if (l->model != NULL ? l->model->embedded == NULL
                        : !(l->language->traits & LANGUAGE_IS_PROGRAM))
     return 0;
+  if (l->model != NULL && l->model->embedded->has_memory) { /* else its C includes nothing */
+    h.folder = l->how.include;
+    h.n_folders = l->how.n_includes;
+  }
   scan(&h, l->source);
   for (uint32_t i = 0; i < l->how.n_links; i++) /* from the current directory */
     add_beside(&h, &(struct source){.name = ""}, l->how.link[i], (int)strlen(l->how.link[i]));

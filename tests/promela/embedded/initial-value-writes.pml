@@ -2,8 +2,7 @@
 c_decl { int ticket; int take(void) { return ++ticket; } }
 c_track "&ticket" "sizeof(int)"
 c_state "int mine" "Local Clerk" "take()"
-c_state "int rank" "Local Late" "now.started++"
+c_state "int rank" "Local Clerk" "now.started++"
 byte started, served[4];
-active [2] proctype Clerk() { c_code { now.served[PClerk->mine]++; } }
-proctype Late() { assert(c_expr { PLate->rank == 0 }) }
-init { if :: run Clerk() :: run Late() fi; run Late(); assert(served[3] == 0) }
+active [3] proctype Clerk() { c_code { now.served[PClerk->mine] += PClerk->rank; } }
+init { assert(started == 3); assert(served[3] == 0) }

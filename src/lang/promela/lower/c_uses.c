@@ -48,13 +48,21 @@ struct visitor {
   void *context;
   const struct ir_fragment *fragment; /* whose text it is; NULL: any process may run it */
 };
+
+/* Whether a macro may make another member of this one: by replacing it, or by ending before it.
+ */
+static bool may_be_other(struct promela_lower *l, const struct embedded_word *w,
+                         const struct embedded_word *member) {
+  return l->has_c_macros && (embedded_name_of(l, member)->is_replaced ||
+                             memchr(w->at, '\n', (size_t)(member->at - w->at)) != NULL);
+}
+
 static void visit_member(struct promela_lower *l, const struct visitor *n,
                          const struct embedded_word *w, const char *link,
                          const struct ir_process *process) {
   struct embedded_word member;
   bool is_one = member_after(w, link, &member);
-  if (is_one && ((l->has_c_macros &&
-                  (embedded_name_of(l, &member)->is_replaced || *member.next == '#')) ||
+  if (is_one && (may_be_other(l, w, &member) ||
                  (w->after_ampersand && embedded_is_word(&member, "_pid"))))
     is_one = !promela_revised(l->model);
   member.after_ampersand = w->after_ampersand;
@@ -108,7 +116,7 @@ static void scan(struct promela_lower *l, const char *text, const struct visitor
     else if (embedded_is_word(&w, "_this"))
       visit_this(l, w, last, n);
     if ((embedded_is_include(&w) && embedded_includes_own_file(l, &w)) ||
-        (strncmp(w.next, "##", 2) == 0 && promela_revised(l->model)))
+        (embedded_is_pasted(&w) && promela_revised(l->model)))
       for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
         n->visit(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
     const struct promela_variable *global = embedded_name_of(l, &w)->global;

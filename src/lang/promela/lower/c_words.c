@@ -45,7 +45,8 @@ bool embedded_next_word(struct embedded_word *w) {
   w->opened = 0;
   w->after_ampersand = false;
   while (*(at = embedded_skip(at)) != '\0') {
-    if (*at == '\n') {
+    if (*at == '\n') { /* the line may be a directive that ends in a number, such as 1. */
+      w->before = w->before == '.' ? '\0' : w->before;
       at++;
     } else if (*at == '(') {
       w->before = *at++;
@@ -78,6 +79,10 @@ bool embedded_is_among(const struct embedded_word *w, const char *names) {
       return true;
   }
   return false;
+}
+
+bool embedded_is_pasted(const struct embedded_word *w) {
+  return strncmp(embedded_skip(w->next), "##", 2) == 0;
 }
 
 bool embedded_has_name(const char *text) {

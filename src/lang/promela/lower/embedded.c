@@ -64,7 +64,7 @@ static void note_words(struct promela_lower *l, const char *text, bool is_global
   note_random(l->ir.embedded, text);
   note_pan(l->ir.embedded, text);
   for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
-    l->has_unread_c |= strncmp(w.next, "##", 2) == 0;
+    l->has_unread_c |= embedded_is_pasted(&w);
 }
 
 /* Functions that would start threads or processes, or disturb the search's signals or control

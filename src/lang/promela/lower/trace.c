@@ -4,7 +4,8 @@
  * in a global, and sends and receives advance it (native/emit/common/trace.c). As in Spin, a
  * receive in it compares only constants and eval(…), and a send only constants. A goto that
  * forms an option by itself, or a label that needs a step, accepts any message. A trace whose
- * channels are not known statically is listed as unchecked.
+ * channels are not known statically, or that compares with a value which is not defined within
+ * a step, is listed as unchecked.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -27,6 +28,11 @@ static bool is_compared(const struct ir_expr *e) {
   return e->kind == IR_CONST || e->kind == IR_MATCH;
 }
 
+static bool needs_whole_state(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  return e->kind == IR_STUCK || e->kind == IR_ENABLED || e->kind == IR_C_EXPR;
+}
+
 /* Appends the values that a receive compares, and NULL for each other field. */
 static void add_received(struct trace_builder *t, const struct promela_stmt *stmt,
                          struct lower_exprs *values) {
@@ -35,6 +41,8 @@ static void add_received(struct trace_builder *t, const struct promela_stmt *stm
   for (uint32_t i = 0; i < o->n_values; i++) {
     struct ir_expr *e = o->value[i];
     *ARENA_PUSH(t->l->arena, values) = !is_compared(e) ? NULL : e->kind == IR_MATCH ? e->a : e;
+    if (e->kind == IR_MATCH && ir_any_subexpr(e->a, needs_whole_state, NULL))
+      t->why = "it compares with timeout, enabled() or c_expr";
   }
 }
 

@@ -72,7 +72,8 @@ static bool check_index(struct promela_parser *p, const struct promela_stmt *stm
   if (target->kind == PROMELA_VARIABLE && !target->variable->is_array &&
       (stmt->kind == PROMELA_FOR_IN || target->type.base != PROMELA_STRUCT))
     return true;
-  if (stmt->kind == PROMELA_SELECT && target->kind != PROMELA_SCRATCH)
+  if (stmt->kind == PROMELA_SELECT &&
+      (target->variable != NULL || target->kind == PROMELA_PRIORITY))
     return true;
   promela_error(p, promela_position_of(target), "'%s' needs a scalar variable here",
                 stmt->kind == PROMELA_SELECT ? "select" : "for");

@@ -5,7 +5,7 @@
  * it reaches its end. The event then has a fault like a failed assertion. Two matching edges
  * are a model error.
  *
- * The automaton's location is a global variable.
+ * The automaton's location is a global variable. As in Spin, _pid is that of the receiver.
  */
 #include "native/emit/emit.h"
 
@@ -29,8 +29,8 @@ bool emit_is_observed(const struct emit *e, const struct ir_operation *o, const 
 void emit_observe(struct emit *e, const struct emit_context *in, bool sends, const char *number,
                   const char *values) {
   const uint32_t label = e->labels++;
-  emit_line(e, "const uint32_t e%u = observe(row, %u, %s, %s, &broken);", label, sends, number,
-            values);
+  emit_line(e, "const uint32_t e%u = observe(row, %s, %u, %s, %s, &broken);", label, in->self,
+            sends, number, values);
   emit_line(e, "changed |= 1;");
   e->escaped = true;
   e->helpers |= in->escape.needs;
@@ -117,14 +117,17 @@ void emit_trace(struct emit *e) {
   const struct ir_trace *t = e->model->trace;
   if (t == NULL)
     return;
-  emit_line(e, "\nstatic uint32_t observe(uint8_t *row, uint32_t sends, int32_t channel, "
-               "const int32_t *value,\n                        uint32_t *broken) {");
+  emit_line(
+      e,
+      "\nstatic uint32_t observe(uint8_t *row, uint32_t self, uint32_t sends, int32_t channel, "
+      "const int32_t *value,\n                        uint32_t *broken) {");
   e->depth = 1;
   emit_line(e, "const uint8_t *const s = row;");
   emit_line(e, "uint32_t found = 0, to = 0;");
   emit_line(e, "struct run nothing, *const run = &nothing;");
   emit_line(e, "memset(run, 0, sizeof *run);");
   struct emit_context in = emit_context("s", "row");
+  in.frame = "slot_at[self]";
   emit_escape(&in, 0, "return ", ";");
   print_scope(e);
   struct ir_expr at = {.kind = IR_VARIABLE, .span = t->span, .variable = t->location};

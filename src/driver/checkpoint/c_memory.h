@@ -1,0 +1,25 @@
+/* c_memory.h - whether the states of a checkpoint mean the same in another run.
+ *
+ * They do not if embedded C has changed its memory outside them, or if they hold pointers. The
+ * search must then start again, since it would miss errors.
+ */
+#ifndef CAIRN_DRIVER_CHECKPOINT_C_MEMORY_H
+#define CAIRN_DRIVER_CHECKPOINT_C_MEMORY_H
+
+#include "ts/ts.h"
+
+#include <stdio.h>
+
+struct ranks;
+
+/* Stored in checkpoints. Earlier releases did not test it. */
+enum c_memory { C_MEMORY_UNKNOWN, C_MEMORY_KEPT, C_MEMORY_LOST };
+
+/* Call before a search that may be saved. */
+void c_memory_watch(const struct ts *);
+/* The answer now, given the one so far. Warns when it changes. All `ranks` must call this
+ * together, unless that is NULL. */
+enum c_memory c_memory_update(enum c_memory, const struct ts *, struct ranks *, FILE *messages);
+void c_memory_explain_restart(FILE *messages);
+
+#endif
