@@ -10,16 +10,13 @@
 
 #include <stdio.h>
 
-struct ranks;
-
 /* Stored in checkpoints. Earlier releases did not test it. */
 enum c_memory { C_MEMORY_UNKNOWN, C_MEMORY_KEPT, C_MEMORY_LOST };
 
 /* Call before a search that may be saved. */
 void c_memory_watch(const struct ts *);
-/* The answer now, given the one so far. Warns when it changes. All `ranks` must call this
- * together, unless that is NULL. */
-enum c_memory c_memory_update(enum c_memory, const struct ts *, struct ranks *, FILE *messages);
+/* The answer now, given the one so far. Warns when it changes. */
+enum c_memory c_memory_update(enum c_memory, const struct ts *, FILE *messages);
 void c_memory_explain_restart(FILE *messages);
 
 #endif

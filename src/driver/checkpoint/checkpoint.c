@@ -250,8 +250,8 @@ static bool write_set(struct checkpoint *c, struct search *search) {
 static bool write_file(void *context, struct search *search) {
   struct checkpoint *c = context;
   double began = clock_now();
-  c->stage.c_memory = c_memory_update((enum c_memory)c->stage.c_memory, c->searched,
-                                      c->is_collective ? c->ranks : NULL, c->typed->messages);
+  c->stage.c_memory =
+      c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
   c->written += c->ranks == NULL ? write_whole(c, search) : write_set(c, search);
   c->last = clock_now();
   c->seconds += c->last - began;

@@ -119,9 +119,9 @@ void print_warnings(const struct variants *variants, const struct loaded *search
   if (setjmp(out_of_memory) == 0) {
     arena_guard(l->arena, &out_of_memory);
     struct diag *diag = diag_open(l->arena);
+    add_untracked(variants, diag); /* first, since the next repeats the initial values */
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
-    add_untracked(variants, diag);
     if (l->model != NULL && (l->model->revised & l->model->legacy.unrevised))
       diag_warning(diag, (struct span){0},
                    "the search was resumed under the rules of the version that began it, which "

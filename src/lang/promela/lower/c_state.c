@@ -151,6 +151,16 @@ static const char *add_declarators(struct promela_lower *l, const struct promela
   return part->text[0];
 }
 
+/* The name of the last declarator, to which the initial value belongs; or "".
+ */
+static const char *last_name(struct promela_lower *l, const char *at) {
+  while (has_word(declarator_end(at)))
+    at = declarator_end(at) + 1;
+  const char *body = strrchr(at, '}');
+  at = body != NULL ? body : at;
+  return embedded_declared_name(l->arena, arena_text(l->arena, at, strcspn(at, ":")));
+}
+
 /* Adds one member for all bytes of the declaration, and returns that with its markers. */
 static const char *add_whole(struct promela_lower *l, const struct promela_c_global *part,
                              struct ir_process *process) {
@@ -160,21 +170,12 @@ static const char *add_whole(struct promela_lower *l, const struct promela_c_glo
   const char *path = arena_printf(
       l->arena, "(*(uchar (*)[offsetof(__typeof__(%s), cairn_to_%u) - %s])((uchar *)&%s + %s))",
       base, k, from, base, from);
-  const char *last = embedded_declared_name(l->arena, text);
-  const bool has_one_name = !has_word(declarator_end(text)) && strpbrk(text, ":({") == NULL;
+  const char *last = last_name(l, text);
+  const bool has_one_name =
+      !has_word(declarator_end(text)) && *last != '\0' && strchr(text, '(') == NULL;
   struct ir_view *view = add_member(l, has_one_name ? last : text, path, part->span, process);
   view->escapes = true;
   return arena_printf(l->arena, "long long cairn_from_%u[0]; %s; char cairn_to_%u", k, text, k);
-}
-
-/* The name to which the initial value belongs: that of the last declarator, before any width.
- */
-static const char *initialised_name(struct promela_lower *l, const char *at) {
-  while (has_word(declarator_end(at)))
-    at = declarator_end(at) + 1;
-  const char *body = strrchr(at, '}');
-  at = body != NULL ? body : at;
-  return embedded_declared_name(l->arena, arena_text(l->arena, at, strcspn(at, ":")));
 }
 
 /* Adds the members of a c_state in a process, or in `now` if `frame` is NULL. */
@@ -189,7 +190,7 @@ static void add_members(struct promela_lower *l, const struct promela_c_global *
     last->initial = arena_printf(
         l->arena, "%s%s = %s;",
         frame != NULL ? arena_printf(l->arena, "P%s->", embedded_frame_name(frame)) : "now.",
-        initialised_name(l, part->text[0]), part->text[2]);
+        last_name(l, part->text[0]), part->text[2]);
 }
 
 /* The strings of a c_state are its declaration (text[0]), scope (text[1]) and optional initial

@@ -11,6 +11,8 @@
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
+#include "ir/model/visit.h"
+
 #include <string.h>
 
 struct trace_builder {
@@ -28,9 +30,11 @@ static bool is_compared(const struct ir_expr *e) {
   return e->kind == IR_CONST || e->kind == IR_MATCH;
 }
 
-static bool needs_whole_state(const struct ir_expr *e, const void *unused) {
-  (void)unused;
-  return e->kind == IR_STUCK || e->kind == IR_ENABLED || e->kind == IR_C_EXPR;
+/* A visitor that rejects what has no value in the middle of a step. */
+static void check_compared(void *context, struct ir_expr *e) {
+  struct trace_builder *t = context;
+  if (e->kind == IR_STUCK || e->kind == IR_ENABLED || e->kind == IR_C_EXPR)
+    t->why = "it compares with timeout, enabled() or c_expr";
 }
 
 /* Appends the values that a receive compares, and NULL for each other field. */
@@ -41,8 +45,8 @@ static void add_received(struct trace_builder *t, const struct promela_stmt *stm
   for (uint32_t i = 0; i < o->n_values; i++) {
     struct ir_expr *e = o->value[i];
     *ARENA_PUSH(t->l->arena, values) = !is_compared(e) ? NULL : e->kind == IR_MATCH ? e->a : e;
-    if (e->kind == IR_MATCH && ir_any_subexpr(e->a, needs_whole_state, NULL))
-      t->why = "it compares with timeout, enabled() or c_expr";
+    if (e->kind == IR_MATCH)
+      ir_visit_expr(e->a, &(struct ir_visitor){check_compared, t});
   }
 }
 
