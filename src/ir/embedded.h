@@ -30,8 +30,11 @@ struct ir_view {
   bool is_opaque;     /* declared by C; n is its whole length, once that is known */
   bool always_copied; /* even if not named, since the user's functions may use it */
   bool escapes;       /* C may keep a pointer to it: copied for every fragment and instance */
-  const char *path;   /* now.a[1].b */
-  const char *root;   /* the first member of the path */
+  /* The initial values of its variable as declared, if those of c_state may change them; or
+   * NULL. */
+  const int32_t *declared;
+  const char *path; /* now.a[1].b */
+  const char *root; /* the first member of the path */
 };
 
 /* Bytes that C keeps in the state. */

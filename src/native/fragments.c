@@ -218,9 +218,32 @@ static void read_initial_bytes(struct init_args *b, uint32_t k) {
   x->extent = extent;
 }
 
+/* Takes over what the initial values of c_state have written to the model's globals. A variable
+ * may have several views, and gets its own copy of the values at the first. */
+static void read_globals(struct init_args *b) {
+  const struct ir_embedded *c = b->model->embedded;
+  for (uint32_t i = 0; i < c->views.n; i++) {
+    const struct ir_view *v = c->views.at[i];
+    struct ir_variable *x = v->variable;
+    if (v->declared == NULL)
+      continue;
+    if (v->first == 0)
+      x->initial = memcpy(ARENA_ARRAY(b->model->arena, x->length, int32_t), v->declared,
+                          x->length * sizeof *v->declared);
+    if (b->model->legacy.separates_c)
+      continue;
+    assert(x->initial != v->declared);
+    int32_t *value = (int32_t *)(uintptr_t)x->initial + v->first;
+    b->table->elements(i, value);
+    for (uint32_t k = 0; k < v->n; k++)
+      value[k] = ir_truncate(value[k], x->type->bits, x->type->is_signed);
+  }
+}
+
 static void run_initialisers(void *context) {
   struct init_args *b = context;
   b->table->begin();
+  read_globals(b);
   for (uint32_t k = 0; k < b->model->embedded->c_states.n; k++) {
     if (b->table->size[k] > PIECES_MAX_BYTES) {
       b->why = "is too large";

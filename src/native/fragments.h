@@ -34,6 +34,8 @@ struct pieces_table {
   void (*begin)(void); /* runs the initialisers and fills in `size` */
   /* Writes the initial bytes of a C state to `out`. */
   void (*initial)(uint32_t kept, uint8_t *out);
+  /* Writes the elements of a view that has `declared`, as `begin` has left them. */
+  void (*elements)(uint32_t view, int32_t *out);
   int (*const *call)(uint8_t *row, uint32_t frame, uint32_t self, uint32_t live,
                      int32_t *value); /* by fragment; 0: the precondition is false */
   /* By process number: the offset of its frame, and the index of its type plus 1. The latter is

@@ -309,6 +309,21 @@ static void put_begin(struct text *t, const struct ir_model *m) {
   text_puts(t, "  default: break;\n  }\n}\n");
 }
 
+/* Prints `elements` of struct pieces_table. */
+static void put_elements(struct text *t, const struct ir_embedded *c) {
+  text_puts(t, "static void cairn_elements(unsigned cairn_k, int *cairn_out) {\n"
+               "  unsigned cairn_i;\n  switch (cairn_k) {\n");
+  for (uint32_t i = 0; i < c->views.n; i++) {
+    const struct ir_view *v = c->views.at[i];
+    if (v->declared != NULL)
+      text_printf(t,
+                  "  case %u: for (cairn_i = 0; cairn_i < %u; cairn_i++)\n"
+                  "    cairn_out[cairn_i] = %s%s;\n    break;\n",
+                  i, v->n, v->path, v->is_array ? "[cairn_i]" : "");
+  }
+  text_puts(t, "  default: break;\n  }\n}\n");
+}
+
 /* Prints `regions` of struct pieces_table. */
 static void put_regions(struct text *t, const struct ir_model *m) {
   static const char *const own[] = {"now",        "cairn_pid", "cairn_at",
@@ -363,6 +378,7 @@ void pieces_text(const struct ir_model *model, struct text *t) {
   for (uint32_t i = 0; i < c->fragments.n; i++)
     put_fragment(t, model, c->fragments.at[i]);
   put_begin(t, model);
+  put_elements(t, c);
   put_regions(t, model);
   text_puts(
       t, "static int (*const cairn_call[])(uchar *, unsigned, unsigned, unsigned, int *) = {");
@@ -372,10 +388,12 @@ void pieces_text(const struct ir_model *model, struct text *t) {
   text_printf(t,
               "const struct {\n  unsigned version;\n  unsigned *at, *size;\n"
               "  void (*begin)(void);\n  void (*initial)(unsigned, uchar *);\n"
+              "  void (*elements)(unsigned, int *);\n"
               "  int (*const *call)(uchar *, unsigned, unsigned, unsigned, int *);\n"
               "  unsigned (*slot)[2];\n  void (*regions)(cairn_region *, void *);\n"
-              "  volatile long *is_running;\n  void *pan;\n} cairn_pieces = {%u, cairn_at, "
-              "cairn_size, cairn_begin, cairn_initial, "
-              "cairn_call, cairn_slot, cairn_regions, &cairn_is_running, &cairn_pan};\n",
+              "  volatile long *is_running;\n  void *pan;\n"
+              "} cairn_pieces = {%u, cairn_at, cairn_size, cairn_begin, cairn_initial,\n"
+              "  cairn_elements, cairn_call, cairn_slot, cairn_regions, &cairn_is_running,\n"
+              "  &cairn_pan};\n",
               PIECES_VERSION);
 }

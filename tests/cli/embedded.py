@@ -447,7 +447,7 @@ def holds_and_fails(t, text, condition, *options):
         done = t.run("check", "m.pml", "--allow-c", *options, status=None)
         assert done.returncode == status and "warning" not in done.stderr, (text, done.stdout, done.stderr)
     assert "assertion" in done.stdout
-    t.run("trail", "m.pml", "m.trail", "--allow-c", *(o for o in options if o.startswith("-I")))
+    t.run("trail", "m.pml", "m.trail", "--allow-c", "--compiler", "tcc")
 
 
 def check_initial_processes_start_once(t):
@@ -464,6 +464,16 @@ byte left = 40;
 proctype Q() { if :: left > 0 -> left--; run Q() :: else fi; end: false }
 active proctype P() { run Q(); timeout; assert(HOLDS) }
 """, "c_expr { n == 1 && PP->k == 1 }", "--compiler", "tcc")
+
+
+def check_an_initial_value_can_change_globals(t):
+    holds_and_fails(t, """typedef T { byte f[2] = 1 };
+T t[2]; short g = 5; bit b; hidden int h = 2;
+c_decl { static int prepare(void); }
+c_code { static int prepare(void) { now.t[1].f[1] += 2; now.g -= 7; now.b = 3; return h++; } }
+c_state "int k" "Global" "prepare()"
+active proctype P() { short l = g; assert(HOLDS) }
+""", "t[0].f[1] == 1 && t[1].f[1] == 3 && l == -2 && b == 1 && h == 3 && c_expr { now.k == 2 }", "--compiler", "tcc")
 
 
 def check_an_initial_value_can_start_more_processes(t):
@@ -507,9 +517,9 @@ c_code {
 \\#include <h.h>
 }
 active proctype P() { h = 7; other = 1; assert(c_expr { get() } != 7) }""")
-    for header in HEADERS:
+    for header, compiler in [(header, "tcc") for header in HEADERS] + [(HEADERS[-1], COMPILERS[-1])]:
         t.file("headers/h.h", header)
-        done = t.run("check", "m.pml", "--allow-c", "-I", "headers", status=1)
+        done = t.run("check", "m.pml", "--allow-c", "-I", "headers", "--compiler", compiler, status=1)
         assert "!= 7" in done.stdout and "own 'h'" not in done.stderr, (header, done.stderr)
         assert ("own 'other'" in done.stderr) == ("other" in header), (header, done.stderr)
 
@@ -537,7 +547,7 @@ active proctype P() {{ byte x; c_code {{ set(); }}; assert(x == 1) }}
 active proctype Q() {{ byte y; STEP }}"""
         holds_and_fails(t, text.replace("STEP", "assert(HOLDS)"), "c_expr { me() == 1 }", "--compiler", "tcc")
         t.file("m.pml", text.replace("STEP", "c_code { set(); }; assert(y == 0)"))
-        assert "locals of P in a step of another process" in t.run("check", "m.pml", "--allow-c", status=1).stdout
+        assert "locals of P in a step of another process" in t.run("check", "m.pml", "--allow-c", "--compiler", "tcc", status=1).stdout
 
 
 def check_a_function_counts_the_claim_as_spin_does(t):
@@ -576,7 +586,7 @@ def check_a_checkpoint_knows_the_headers_of_other_folders(t):
     (t.folder / "headers").mkdir()
     t.file("headers/last.h", "#define LAST 30000\n")
     t.file("m.pml", "c_decl {\n\\#include <last.h>\n}\nshort n;\ninit { do :: c_expr { now.n < LAST } -> n++ :: else -> break od }")
-    how = ["check", "m.pml", "--allow-c", "-I", "headers"]
+    how = ["check", "m.pml", "--allow-c", "-I", "headers", "--compiler", "tcc"]
     t.run(*how, "--time", "0.02", "--checkpoint", "run", status=3)
     assert "again" not in t.run(*how, "--resume", "run").stderr
     t.file("headers/last.h", "#define LAST 3\n")

@@ -141,6 +141,9 @@ static bool compile(TCCState *tcc, struct job *job) {
   tcc_set_output_type(tcc, TCC_OUTPUT_MEMORY);
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++)
     tcc_add_include_path(tcc, unit->folder[i]);
+  for (uint32_t i = 0; i < unit->n_arguments; i++)
+    if (strncmp(unit->argument[i], "-I", 2) == 0)
+      tcc_add_include_path(tcc, unit->argument[i] + 2);
   if (tcc_add_symbol(tcc, "memcpy", (const void *)memcpy) < 0 ||
       tcc_add_symbol(tcc, "memmove", (const void *)memmove) < 0 ||
       tcc_add_symbol(tcc, "memset", (const void *)memset) < 0)

@@ -1,8 +1,8 @@
 /* c_initial.c - decides when the initial value of a c_state is computed, and what it sees.
  *
- * That of a global is computed once, from the initial values of the model's globals. That of a
- * local is a c_code that runs as each instance starts, after the initial values of its Promela
- * variables.
+ * That of a global is computed once, from the initial values of the model's globals, which it
+ * may change. That of a local is a c_code that runs as each instance starts, after the initial
+ * values of its Promela variables.
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -70,9 +70,11 @@ void embedded_initialise(struct promela_lower *l) {
   if (!is_literal && !promela_revised(l->model))
     return;
   for (uint32_t i = 0; !is_literal && i < c->views.n; i++) {
-    const struct ir_view *v = c->views.at[i];
-    if (v->always_copied && !v->is_opaque && v->variable->owner == NULL)
+    struct ir_view *v = c->views.at[i];
+    if (v->always_copied && !v->is_opaque && v->variable->owner == NULL) {
       embedded_preset(l, v);
+      v->declared = v->variable->type->is_channel ? NULL : v->variable->initial;
+    }
   }
   for (uint32_t i = 0; i < l->ir.n_processes; i++)
     initialise_locals(l, l->ir.process[i]);

@@ -151,8 +151,7 @@ static const char *add_declarators(struct promela_lower *l, const struct promela
   return part->text[0];
 }
 
-/* The name of the last declarator, to which the initial value belongs; or "".
- */
+/* The name of the last declarator, which gets the initial value; or "". */
 static const char *last_name(struct promela_lower *l, const char *at) {
   while (has_word(declarator_end(at)))
     at = declarator_end(at) + 1;
