@@ -112,8 +112,9 @@ struct ir_embedded {
   unsigned uses, own; /* enum ir_pan_names: those to be provided; those that the text defines */
   bool has_this;      /* `_this` must point to the locals of the executing process */
   bool has_memory;    /* the text may have static variables or allocate memory */
-  bool names_random;  /* it names a random number function of the C library */
-  bool defines_random;                   /* it has its own definition of one */
+  bool has_only_numbers; /* in fact all its data are small numbers in the state (c_numbers.c) */
+  bool names_random;     /* it names a random number function of the C library */
+  bool defines_random;   /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
   void *loaded; /* the compiled text (native/fragments.c), or NULL until then */
 };

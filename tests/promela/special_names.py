@@ -73,7 +73,7 @@ active proctype Other() { byte v; c!1; two!1,1; there: c!0; end0: c?v; end1: if 
 """
 KNOWN = [("_pid", "select ($ : 0 .. 1)", "proctype"), ("_last", "pick($)", "never"), ("_pid", "c?eval($)", "trace"),
          ("_priority", "r?eval($)", "trace"), ("timeout", "c?eval($)", "trace"),
-         ("timeout", "c?[eval($)]", "trace field")]
+         ("timeout", "c?[eval($)]", "trace field"), ("_priority", "a[$]", "trace field")]
 
 
 def combinations():

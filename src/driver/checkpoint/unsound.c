@@ -311,7 +311,8 @@ static const char *uninterpreted_feature(const struct loaded *l, bool uses_por) 
 
 const char *unsound_embedded(const struct loaded *l) {
   const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
-  return c != NULL && (c->has_memory || c->hidden.n > 0) ? "its rules for embedded C" : NULL;
+  return c != NULL && (!c->has_only_numbers || c->hidden.n > 0) ? "its rules for embedded C"
+                                                                : NULL;
 }
 
 /* ---- the decision ---- */

@@ -113,7 +113,6 @@ static bool may_run(struct promela_lower *l, struct span span) {
  * it. */
 static void note_features(struct promela_lower *l, const char *text) {
   struct embedded_word w = {.at = text};
-  l->ir.embedded->has_memory |= l->model->c_globals.n > 0;
   while (embedded_next_word(&w)) {
     l->has_c_macros |= w.before == '#' && embedded_is_word(&w, "define");
     l->ir.embedded->has_memory |= embedded_is_include(&w);

@@ -127,7 +127,7 @@ void emit_trace(struct emit *e) {
   emit_line(e, "struct run nothing, *const run = &nothing;");
   emit_line(e, "memset(run, 0, sizeof *run);");
   struct emit_context in = emit_context("s", "row");
-  in.frame = "slot_at[self]";
+  in.frame = in.own_frame = "slot_at[self]";
   emit_escape(&in, 0, "return ", ";");
   print_scope(e);
   struct ir_expr at = {.kind = IR_VARIABLE, .span = t->span, .variable = t->location};
