@@ -30,8 +30,11 @@ struct ir_view {
   bool is_opaque;     /* declared by C; n is its whole length, once that is known */
   bool always_copied; /* even if not named, since the user's functions may use it */
   bool escapes;       /* C may keep a pointer to it: copied for every fragment and instance */
-  const char *path;   /* now.a[1].b */
-  const char *root;   /* the first member of the path */
+  /* The initial values of its variable as declared, if those of c_state may change them; or
+   * NULL. */
+  const int32_t *declared;
+  const char *path; /* now.a[1].b */
+  const char *root; /* the first member of the path */
 };
 
 /* Bytes that C keeps in the state. */
@@ -40,9 +43,18 @@ struct ir_c_state {
   struct span span;
   const struct ir_view *view;  /* c_state: the member */
   const char *declaration;     /* NULL if that of a later member includes it */
-  const char *initial;         /* computed once; or NULL */
+  const char *initial;         /* the statement that assigns its initial value, or NULL */
+  bool is_per_instance;        /* a start effect runs that; otherwise it runs once */
   const char *address, *bytes; /* c_track: the memory and its size */
   bool is_unmatched;           /* ignored when states are compared */
+};
+
+/* A hidden global that C may name. The generated text calls it cairn_hidden_NAME. That is a
+ * macro for NAME, so the compiler identifies it with any declaration in the user's text. */
+struct ir_c_hidden {
+  const char *name;
+  bool is_doubtful; /* C may have something else of that name; the compiler decides */
+  bool is_apart;    /* it has, so the macro is left out */
 };
 
 /* A c_code statement or a c_expr. */
@@ -52,8 +64,8 @@ struct ir_fragment {
   const char *text;
   const char *precondition; /* a model error if it is 0; or NULL */
   bool is_expression;
-  const struct ir_process *process;  /* whose variables it may name; NULL: none */
-  const struct ir_view *initialised; /* in a start effect: the only view that it writes */
+  bool is_start;                    /* a start effect, which initialises a c_state */
+  const struct ir_process *process; /* whose variables it may name; NULL: none */
   uint32_t n_views;
   struct ir_view *const *view; /* what it may read and, unless it is an expression, write */
 };
@@ -80,6 +92,10 @@ struct ir_embedded {
     uint32_t n, capacity;
   } c_states;
   struct {
+    struct ir_c_hidden *at;
+    uint32_t n, capacity;
+  } hidden;
+  struct {
     struct ir_fragment **at;
     uint32_t n, capacity;
   } fragments;
@@ -96,8 +112,9 @@ struct ir_embedded {
   unsigned uses, own; /* enum ir_pan_names: those to be provided; those that the text defines */
   bool has_this;      /* `_this` must point to the locals of the executing process */
   bool has_memory;    /* the text may have static variables or allocate memory */
-  bool names_random;  /* it names a random number function of the C library */
-  bool defines_random;                   /* it has its own definition of one */
+  bool has_only_numbers; /* in fact all its data are small numbers in the state (c_numbers.c) */
+  bool names_random;     /* it names a random number function of the C library */
+  bool defines_random;   /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
   void *loaded; /* the compiled text (native/fragments.c), or NULL until then */
 };

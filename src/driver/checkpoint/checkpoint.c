@@ -55,6 +55,7 @@ static const struct record_field stage_fields[] = {
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
+    FIELD("c_memory", c_memory, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -112,8 +113,9 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_automatic) {
   const struct legacy *old = &l->how.legacy;
   const uint64_t plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
-  c->stage = (struct checkpoint_stage){l->merging, is_automatic ? plan : 0, old->is_basic,
-                                       old->keeps_selects, old->keeps_slots};
+  c->stage =
+      (struct checkpoint_stage){l->merging,         is_automatic ? plan : 0, old->is_basic,
+                                old->keeps_selects, old->keeps_slots,        C_MEMORY_KEPT};
 }
 
 static struct legacy legacy_of(const struct checkpoint *c) {
@@ -147,6 +149,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (c->has_groups)
     record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   l->how.legacy = legacy_of(c);
+  c->resumed_memory = c->stage.c_memory;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
@@ -248,6 +251,8 @@ static bool write_set(struct checkpoint *c, struct search *search) {
 static bool write_file(void *context, struct search *search) {
   struct checkpoint *c = context;
   double began = clock_now();
+  c->stage.c_memory =
+      c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
   c->written += c->ranks == NULL ? write_whole(c, search) : write_set(c, search);
   c->last = clock_now();
   c->seconds += c->last - began;
@@ -412,7 +417,11 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
                            (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u) |
                            (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u);
-  if ((loaded_revisions(l) & lacking) == 0)
+  const bool is_lost = c->resumed_memory == C_MEMORY_LOST;
+  const char *feature = loaded_revisions(l) & lacking           ? "its rules of Promela"
+                        : c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l)
+                                                                : NULL;
+  if (feature == NULL && !is_lost)
     return false;
   if (c->has_job) {
     sink_section(c->sink, "job");
@@ -420,8 +429,10 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   }
   sink_drop(c->sink);
   c->is_resumed = true;
-  c->distrusted = sink_is_ok(c->sink) ? "its rules of Promela" : NULL;
+  c->distrusted = sink_is_ok(c->sink) ? feature : NULL;
   report_distrust(c);
+  if (sink_is_ok(c->sink) && is_lost && !c->typed->value[OPTION_QUIET].given)
+    c_memory_explain_restart(c->typed->messages);
   return true;
 }
 
@@ -446,6 +457,9 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
   struct search_checkpoint_options *options = &search->checkpoint;
   c->is_collective = search->parallel.ranks != NULL;
   c->shape = shape;
+  c->searched = l->ts;
+  if (c->write != NULL)
+    c_memory_watch(l->ts);
   options->elapsed = clock_now() - c->last;
   if (!checkpoint_is_pending(c))
     return NULL;

@@ -4,6 +4,7 @@
  */
 #include "driver/checkpoint/unsound.h"
 
+#include "ir/embedded.h"
 #include "ir/model/static_value.h"
 #include "ir/model/visit.h"
 #include "ts/control.h"
@@ -304,6 +305,14 @@ static const char *uninterpreted_feature(const struct loaded *l, bool uses_por) 
     if (c->step[i].meets_started)
       return "partial order reduction with 'run' and a rendezvous in one step";
   return l->model->may_stall ? "statement merging with priorities" : NULL;
+}
+
+/* ---- embedded C ---- */
+
+const char *unsound_embedded(const struct loaded *l) {
+  const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
+  return c != NULL && (!c->has_only_numbers || c->hidden.n > 0) ? "its rules for embedded C"
+                                                                : NULL;
 }
 
 /* ---- the decision ---- */

@@ -34,4 +34,8 @@
 const char *unsound_feature(uint32_t format, const struct loaded *, bool has_claim,
                             bool uses_por);
 
+/* The same for the versions that did not test the memory of embedded C (c_memory.h), or NULL.
+ * They also differ in c_state and in hidden globals (`separates_c` in ir/legacy.h). */
+const char *unsound_embedded(const struct loaded *);
+
 #endif

@@ -1,0 +1,25 @@
+/* c_memory.c - see c_memory.h. */
+#include "driver/checkpoint/c_memory.h"
+
+#include "ts/memory.h"
+
+static const char reason[] =
+    "the states may depend on untracked memory or pointers of embedded C, "
+    "which a checkpoint cannot hold";
+
+void c_memory_watch(const struct ts *ts) {
+  if (ts->memory != NULL)
+    ts->memory->seeks_addresses = true;
+}
+
+enum c_memory c_memory_update(enum c_memory so_far, const struct ts *ts, FILE *messages) {
+  if (so_far == C_MEMORY_LOST || ts->memory == NULL ||
+      !(ts_memory_has_changed(ts) || ts->memory->has_addresses))
+    return so_far;
+  fprintf(messages, "warning: %s; --resume will start the search again\n", reason);
+  return C_MEMORY_LOST;
+}
+
+void c_memory_explain_restart(FILE *messages) {
+  fprintf(messages, "note: %s; the search starts again\n", reason);
+}
