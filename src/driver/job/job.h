@@ -138,6 +138,7 @@ struct job_request {
   enum attempt_role role;
   bool is_tentative; /* only a complete search or an error completes the task */
   bool is_symbolic;  /* the attempt gets a result of that engine */
+  bool is_optional;  /* the task is not affected if it cannot begin */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
   uint32_t partitions;           /* for job_begin(); job_search() chooses them */
@@ -234,7 +235,7 @@ uint64_t job_watch_memory(struct job *);
 /* The variant of the model that this stage of the task searches. */
 struct variant_key job_variant_key(const struct job *, uint32_t task, enum plan_stage);
 /* Opens an attempt without searching, and makes it the active one; NULL on failure, which
- * job_fail() records. */
+ * job_fail() records unless the request is optional. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
 
 /* job_audit.c */

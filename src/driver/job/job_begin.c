@@ -174,6 +174,11 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->reduce.is_audited = job_audits(job, a);
 }
 
+static struct attempt *fail(struct job *job, const struct job_request *request, int status,
+                            const char *why) {
+  return request->is_optional ? NULL : job_fail(job, request->task, status, why);
+}
+
 struct attempt *job_begin(struct job *job, const struct job_request *request,
                           const struct variant_key *key) {
   assert(request->task < job->plan->n_tasks);
@@ -181,12 +186,12 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
   struct variant *variant =
       variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
   if (variant == NULL)
-    return job_fail(job, request->task, job->variants.status, job->variants.why);
+    return fail(job, request, job->variants.status, job->variants.why);
   struct attempt *a = budget_alloc(variant->loaded->budget, BUDGET_OTHER, sizeof *a);
   const char *refusal = NULL;
   if (a == NULL) {
     variants_release(&job->variants, variant);
-    return job_fail(job, request->task, 3, LOADED_NO_MEMORY);
+    return fail(job, request, 3, LOADED_NO_MEMORY);
   }
   *a = (struct attempt){.plan = job->plan,
                         .task = &job->plan->task[request->task],
@@ -203,10 +208,10 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
     return a;
   }
   if (job_stop_reason(job) != SEARCH_NO_LIMIT)
-    job_fail(job, request->task, 3, search_limit_text(job_stop_reason(job)));
+    fail(job, request, 3, search_limit_text(job_stop_reason(job)));
   else
-    job_fail(job, request->task, refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? 3 : 2,
-             refusal == NULL ? LOADED_NO_MEMORY : refusal);
+    fail(job, request, refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? 3 : 2,
+         refusal == NULL ? LOADED_NO_MEMORY : refusal);
   job_drop(job, a);
   return NULL;
 }

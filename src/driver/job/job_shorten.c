@@ -3,7 +3,8 @@
  * A search shortens its trail within its own variant (search/shorten/shorten.c). That has two
  * gaps. Under symmetry it can rarely drop a step, since the later ones would then belong to
  * other processes, so it is repeated here on the real run. And it only looks near the trail, so
- * the symbolic engine searches breadth-first for a shorter one.
+ * a shorter one is sought breadth-first from the start: with the reductions of the main search,
+ * and then by the symbolic engine.
  */
 #include "driver/job/job.h"
 
@@ -20,7 +21,11 @@
 enum {
   SHORT_TRAIL = 16, /* events, which are read sooner than the engine has started */
   NEAR_TRAIL = 20,  /* a longer one gets no more time: the engine finds a near error or none */
-  SETS_FACTOR = 4   /* of search_shortening_cost(), whose unit is a lower bound on the time */
+  SETS_FACTOR = 4,  /* of search_shortening_cost(), whose unit is a lower bound on the time */
+  /* The explicit search may have this cost for each event of the trail, up to the same limit.
+   * So only a trail that is too long to read makes the user wait. */
+  LEVELS_COST = 20000,
+  LONG_TRAIL = 100 /* events; a shorter one does not pay for opening that search */
 };
 
 bool job_has_shortest(const struct attempt *a) {
@@ -67,7 +72,74 @@ static void take_path(struct attempt *a, const struct variant *v, struct search_
   replay_close(&replay);
 }
 
-/* One ring can take far more work than is left, so the clock limits the search too. */
+/* One expansion or ring can take far more work than is left, so the clock limits a search too.
+ */
+static double seconds_for(uint64_t cost) {
+  return 0.75 + 1e-9 * (double)cost;
+}
+
+/* ---- the explicit search ---- */
+
+static bool suits_levels(const struct job *job, const struct attempt *a) {
+  const bool was_by_levels =
+      a->role != ATTEMPT_ANSWER && (a->search.order.kind->traits & FRONTIER_SHORTEST);
+  const struct claim *claim = plan_claim(job->plan, a->task);
+  return a->result.error.trail.n_events > LONG_TRAIL && !was_by_levels &&
+         !a->result.stats.sets.is_shortest && !a->search.keep_going &&
+         (claim == NULL || !claim->has_cycles) && loaded_is_compiled(job->plan->loaded) &&
+         !loaded_runs_c(job->plan->loaded);
+}
+
+struct allowance {
+  const struct ts_shape *shape;
+  uint64_t cost;
+};
+
+/* The pause callback: ends the search once it has had its cost. */
+static bool may_go_on(void *allowance, const struct search_stats *stats, uint64_t work,
+                      uint64_t *due) {
+  enum { WORK_BETWEEN = 4096 };
+  const struct allowance *most = allowance;
+  if (work < *due)
+    return true;
+  *due = work + WORK_BETWEEN;
+  return search_cost(most->shape, stats, work) < most->cost;
+}
+
+/* It searches the attempt's own variant, so that both trails become runs of the same model. */
+static void search_levels(struct job *job, struct attempt *a) {
+  const uint32_t n_events = a->result.error.trail.n_events;
+  const struct job_request request = {.task = (uint32_t)(a->task - job->plan->task),
+                                      .stage = PLAN_MAIN,
+                                      .role = ATTEMPT_NESTED,
+                                      .is_optional = true};
+  struct attempt *b = job_begin(job, &request, &a->variant->key);
+  if (b == NULL)
+    return;
+  const uint64_t most = SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR, n_events);
+  const uint64_t earned = (uint64_t)LEVELS_COST * n_events;
+  struct allowance allowance = {b->system.ts->shape, earned < most ? earned : most};
+  struct search_options *search = &b->search;
+  search->order = (struct search_order_options){.kind = frontier_by_name("bfs")};
+  search->pause = (struct search_pause_options){.call = may_go_on, .context = &allowance};
+  search->limit.deep = (struct search_deep_limit){0};
+  search->limit.seconds = seconds_for(SETS_FACTOR * allowance.cost);
+  if (job->deadline > 0 && search_seconds_until(job->deadline) < search->limit.seconds)
+    search->limit.seconds = search_seconds_until(job->deadline);
+  search->profile = NULL;
+  search->found = NULL;
+  search->reduce.is_audited = false;
+  search->as_found = true;
+  if (!b->uses_closure && attempt_search(b, true) && b->result.error.kind != SEARCH_NO_ERROR &&
+      !judge_overruns_claim(b->variant->loaded, b->system.base->shape->product_of,
+                            &b->result.error) &&
+      attempt_judge(b) && attempt_has_trail(b) && b->outcome.paths.n == 0)
+    take_error(a, &b->result, true);
+  job_drop(job, b);
+}
+
+/* ---- the symbolic engine ---- */
+
 static void search_sets(struct job *job, struct attempt *a, const struct variant *v) {
   const struct loaded *l = v->loaded;
   const uint32_t last = a->task->claim != TS_NONE;
@@ -85,7 +157,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
     return;
   const uint64_t cost =
       SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR, NEAR_TRAIL);
-  const double end = clock_now() + 0.75 + 1e-9 * (double)cost;
+  const double end = clock_now() + seconds_for(cost);
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
   session_wait(job, s, end);
@@ -113,6 +185,8 @@ void job_shorten(struct job *job, struct attempt *a) {
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
   if (a->replay.lift.group != NULL && (a->search.shortens || a->result.error.trail.n_cycle > 0))
     shorten_again(a);
+  if (suits_levels(job, a))
+    search_levels(job, a);
   struct variant *v =
       !suits_sets(job, a)
           ? NULL
