@@ -173,13 +173,26 @@ int32_t worker_tick(void *worker) {
   return w->search->stop;
 }
 
+static void bring_forward(struct worker_clock *clock, double seconds) {
+  const double at = clock_now() + seconds;
+  if (clock->overdue_at == 0 || at < clock->overdue_at)
+    clock->overdue_at = at;
+}
+
 /* GRACE_SECONDS count from when the time limit or a signal is first seen here. */
 int32_t worker_is_overdue(void *worker) {
   struct worker *w = worker;
   struct worker_clock *clock = &w->clock;
-  if (clock->overdue_at == 0 && search_reached_limit(w->search) != SEARCH_NO_LIMIT)
-    clock->overdue_at = clock_now() + GRACE_SECONDS;
+  if (search_reached_limit(w->search) != SEARCH_NO_LIMIT)
+    bring_forward(clock, GRACE_SECONDS);
   return clock->overdue_at > 0 && clock_now() >= clock->overdue_at;
+}
+
+void worker_ration_time(struct worker *w, double share) {
+  const double limit = w->search->options->limit.seconds;
+  const double seconds = share * (w->search->began + limit - clock_now());
+  if (limit > 0)
+    bring_forward(&w->clock, seconds > GRACE_SECONDS ? seconds : GRACE_SECONDS);
 }
 
 int32_t worker_tick_overdue(void *worker) {

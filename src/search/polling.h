@@ -25,7 +25,10 @@ int32_t worker_tick(void *worker);
 /* For optional work, such as sampling states or shortening a trail: true from shortly after the
  * time limit or a signal. It does not end the search, and can be the tick of a batch. */
 int32_t worker_is_overdue(void *worker);
-/* The same, as the tick of a batch or between the blocks of a file. */
+/* Makes that true once this share of the remaining time has passed, if there is a time limit.
+ */
+void worker_ration_time(struct worker *, double share);
+/* worker_is_overdue() as the tick of a batch, or between the blocks of a file. */
 int32_t worker_tick_overdue(void *worker);
 /* Updates the statistics in the result. */
 void search_report(struct search *);

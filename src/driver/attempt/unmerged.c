@@ -1,6 +1,7 @@
 /* unmerged.c - see unmerged.h. */
 #include "driver/attempt/unmerged.h"
 
+#include "base/bits.h"
 #include "base/guard.h"
 #include "ts/describe/inside.h"
 #include "ts/list.h"
@@ -9,6 +10,7 @@
 
 #include <string.h>
 
+enum { ALWAYS_COMPARED = 1000 }; /* events at the start of a trail, whatever the time */
 enum { SUCCESSOR, CURRENT, SOURCE, ROWS }; /* only SOURCE is a state of `ts` */
 
 struct walk {
@@ -17,6 +19,8 @@ struct walk {
   struct inside inside;
   struct list rows;
   uint32_t prefix, source_length; /* bytes before the model's state, and with them */
+  uint32_t n_events;              /* of the trail */
+  uint64_t *compared;             /* a bit for each action of the model */
   enum replay_status status;
 };
 
@@ -121,12 +125,20 @@ static enum replay_status compare(struct walk *w, const struct ts_edge *edge,
   return is_run ? REPLAY_FINE : REPLAY_BROKEN;
 }
 
+/* After a limit, the last event and the first one of each action stand for the rest. */
+static bool is_due(struct walk *w, uint32_t n, uint32_t action) {
+  const bool is_new = !bits_test(w->compared, action);
+  bits_set(w->compared, action);
+  return is_new || n == w->n_events || n <= ALWAYS_COMPARED || !guard_must_stop();
+}
+
 /* The model does not move in a stutter step, or at a model error of the claim. */
 static bool visit(void *walk, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                   uint32_t length) {
   struct walk *w = walk;
   if (n > 0 && edge->event.action < w->model->n_actions &&
-      (edge->kind != TS_MODEL_ERROR || edge->fault < w->model->n_faults))
+      (edge->kind != TS_MODEL_ERROR || edge->fault < w->model->n_faults) &&
+      is_due(w, n, edge->event.action))
     w->status = compare(w, edge, state);
   memcpy(row_of(w, SOURCE), state, w->rows.batch.stride);
   w->source_length = length;
@@ -144,16 +156,19 @@ enum replay_status unmerged_replay(const struct replay *r, const struct ts *ts,
   r->variants->ignores_deadline = ignored;
   if (full == NULL)
     return REPLAY_NO_MEMORY;
-  struct walk w = {ts, full->loaded->ts,
-                   (ts->shape->product_of == NULL ? ts : ts_product_model(ts))->shape,
-                   .prefix = ts->shape->product_of == NULL ? 0 : PRODUCT_BYTES};
-  const bool is_open =
-      list_open(&w.rows, ts->shape, ROWS, l->budget) && inside_open(&w.inside, ts, l->budget);
+  struct walk w = {
+      ts, full->loaded->ts, (ts->shape->product_of == NULL ? ts : ts_product_model(ts))->shape,
+      .prefix = ts->shape->product_of == NULL ? 0 : PRODUCT_BYTES, .n_events = trail->n_events};
+  const size_t bytes = BITS_WORDS(w.model->n_actions + 1) * sizeof *w.compared;
+  w.compared = budget_alloc(l->budget, BUDGET_OTHER, bytes);
+  const bool is_open = w.compared != NULL && list_open(&w.rows, ts->shape, ROWS, l->budget) &&
+                       inside_open(&w.inside, ts, l->budget);
   w.rows.batch.tick = guard_tick_overdue;
   if (!is_open || !search_replay(ts, trail, l->budget, visit, &w))
     w.status = REPLAY_NO_MEMORY;
   inside_close(&w.inside);
   list_free(&w.rows);
+  budget_free(l->budget, BUDGET_OTHER, w.compared, bytes);
   variants_release(r->variants, full);
   return w.status;
 }

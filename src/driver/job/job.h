@@ -281,8 +281,9 @@ struct job_spent job_search(struct job *, const struct job_request *);
 
 /* ---- job_shorten.c ---- */
 
-/* Tries to shorten the trail of a judged attempt, under the automatic plan. */
-void job_shorten(struct job *, struct attempt *);
+/* Tries to shorten the trail of a judged attempt, under the automatic plan. It leaves time for
+ * the output, in proportion to the time that the trail took to replay. */
+void job_shorten(struct job *, struct attempt *, double replay_seconds);
 /* True if the attempt has a trail, and no shorter one leads to its error. */
 bool job_has_shortest(const struct attempt *);
 

@@ -6,6 +6,7 @@
 #include "driver/output/outputs.h"
 #include "driver/plan/expect.h"
 
+#include "base/clock.h"
 #include "report/trail/claim_end.h"
 
 #include <assert.h>
@@ -75,6 +76,7 @@ static bool confirm(struct job *job, struct attempt *a) {
   if (judge_overruns_claim(a->variant->loaded, a->system.base->shape->product_of,
                            &a->result.error))
     return false;
+  const double began = clock_now();
   if (!attempt_judge(a) && (a->role == ATTEMPT_NESTED || a->role == ATTEMPT_ANSWER))
     return false;
   if (a->is_spurious && is_retried) {
@@ -84,7 +86,7 @@ static bool confirm(struct job *job, struct attempt *a) {
   if (a->is_spurious)
     fprintf(job->plan->o->messages, "internal error: %s\n", a->outcome.reason);
   if (attempt_has_trail(a) || attempt_has_witness(a))
-    job_shorten(job, a);
+    job_shorten(job, a, clock_now() - began);
   if (attempt_has_trail(a))
     publish(job, a);
   return true;

@@ -133,7 +133,8 @@ static void search_levels(struct job *job, struct attempt *a) {
   if (!b->uses_closure && attempt_search(b, true) && b->result.error.kind != SEARCH_NO_ERROR &&
       !judge_overruns_claim(b->variant->loaded, b->system.base->shape->product_of,
                             &b->result.error) &&
-      attempt_judge(b) && attempt_has_trail(b) && b->outcome.paths.n == 0)
+      b->result.error.trail.n_events < n_events && attempt_judge(b) && attempt_has_trail(b) &&
+      b->outcome.paths.n == 0)
     take_error(a, &b->result, true);
   job_drop(job, b);
 }
@@ -177,22 +178,40 @@ static bool suits_sets(const struct job *job, const struct attempt *a) {
          (claim == NULL || session_is_invariant(a->outcome.system, claim));
 }
 
-void job_shorten(struct job *job, struct attempt *a) {
-  assert(attempt_has_trail(a) || attempt_has_witness(a));
-  if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0 ||
-      job_stop_reason(job) != SEARCH_NO_LIMIT)
-    return;
+/* ---- in turn ---- */
+
+/* Gives the attempt the time that is left. False if there is none. */
+static bool has_time(const struct job *job, struct attempt *a) {
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  if (a->replay.lift.group != NULL && (a->search.shortens || a->result.error.trail.n_cycle > 0))
+  return job_stop_reason(job) == SEARCH_NO_LIMIT;
+}
+
+static void try_each(struct job *job, struct attempt *a) {
+  if (a->replay.lift.group != NULL &&
+      (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(job, a))
     shorten_again(a);
-  if (suits_levels(job, a))
+  if (suits_levels(job, a) && has_time(job, a))
     search_levels(job, a);
   struct variant *v =
-      !suits_sets(job, a)
+      !suits_sets(job, a) || !has_time(job, a)
           ? NULL
           : variants_take_brief(&job->variants, a->variant->key.reductions & SESSION_REDUCTIONS,
                                 a->variant->key.layout_size);
   if (v != NULL && v->loaded->ts->stepper->obstacle == NULL)
     search_sets(job, a, v);
   variants_release(&job->variants, v);
+}
+
+/* Replaying a new trail and writing the final one each take about as long as the first replay.
+ */
+void job_shorten(struct job *job, struct attempt *a, double replay_seconds) {
+  assert(attempt_has_trail(a) || attempt_has_witness(a));
+  if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0)
+    return;
+  const double deadline = job->deadline, earlier = deadline - 2 * replay_seconds;
+  if (deadline > 0 && earlier <= clock_now())
+    return;
+  job->deadline = deadline > 0 ? earlier : 0;
+  try_each(job, a);
+  job->deadline = deadline;
 }

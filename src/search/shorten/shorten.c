@@ -286,6 +286,10 @@ static void shorten(struct shorten *d) {
   budget_free(d->search->budget, BUDGET_OTHER, skip, actions);
 }
 
+/* Of the time that is left. A trail that stays long needs the rest to be replayed and written.
+ */
+static const double TIME_SHARE = 0.25;
+
 /* A long-running call of the model's code is aborted, since shortening is optional. */
 static bool always_stop(void *context) {
   (void)context;
@@ -312,6 +316,7 @@ void search_shorten_trail(struct search *s) {
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
   const size_t events = trail->n_events * sizeof *d.event;
   const struct guard_stop outer = guard_stop_by((struct guard_stop){always_stop, NULL});
+  worker_ration_time(s->worker, TIME_SHARE);
   d.event = budget_alloc(s->budget, BUDGET_OTHER, events);
   if (d.event != NULL)
     shorten(&d);
