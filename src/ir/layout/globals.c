@@ -3,7 +3,8 @@
  * That analysis follows one process, so it normally loses a global's value as soon as another
  * process moves. Private and settled globals (spawn_walk.h) are exceptions. A private one
  * behaves like a local, and a settled one shows that `!started -> started = true; run P()` in a
- * loop runs P once.
+ * loop runs P once. A shared one is known within an atomic sequence, which shows how many
+ * processes a loop starts although these use its counter as scratch.
  */
 #include "ir/layout/spawn_walk.h"
 
@@ -14,12 +15,15 @@ struct writers { /* of one global */
   const struct ir_process *only;
   bool several, varies; /* written by several templates; with different values */
   bool written;
+  bool by_initial; /* by an initial process other than the creator */
+  bool by_start;   /* by an initialiser, which runs within the step of another process */
   int32_t value;
 };
 
 struct scan {
   const struct ir_model *model;
-  struct writers *writer; /* by global */
+  const struct ir_process *creator; /* or NULL */
+  struct writers *writer;           /* by global */
 };
 
 static struct writers *writers_of(const struct scan *s, const struct ir_expr *target) {
@@ -39,6 +43,8 @@ static void note_write(const struct scan *s, const struct ir_process *p,
   w->several |= w->written && w->only != p;
   w->varies |=
       value == NULL || value->kind != IR_CONST || (w->written && w->value != value->value);
+  for (uint32_t i = 0; i < s->model->n_active; i++)
+    w->by_initial |= s->model->active[i] == p && p != s->creator;
   w->only = p;
   w->written = true;
   if (value != NULL)
@@ -87,36 +93,63 @@ static bool is_plain_scalar(const struct ir_model *m, const struct ir_variable *
   for (uint32_t i = 0; i < m->n_channels; i++)
     if (m->channel[i]->handle == v)
       return false;
-  return !v->is_array && !v->is_const && !v->is_hidden && v->length == 1;
+  return !v->is_array && !v->is_const && v->length == 1;
 }
 
-struct spawn_globals *spawn_globals(const struct ir_model *m, bool is_precise) {
-  struct scan s = {m, ARENA_ARRAY(m->arena, m->n_globals, struct writers)};
+static void note_process(const struct scan *s, const struct ir_process *p) {
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    note_edge(s, p, &p->edge[i]);
+  for (uint32_t i = 0; i < p->n_starts; i++) {
+    struct writers *w = writers_of(s, p->start[i].target);
+    note_write(s, p, p->start[i].target, NULL);
+    if (w != NULL)
+      w->by_start = true;
+  }
+}
+
+/* A hidden variable is zeroed between events, but never read before it is written again. */
+static struct spawn_globals *find_globals(const struct ir_model *m, bool is_precise,
+                                          const struct ir_process *creator) {
+  struct scan s = {m, creator, ARENA_ARRAY(m->arena, m->n_globals, struct writers)};
   bool *is_single = ARENA_ARRAY(m->arena, m->n_processes, bool);
   struct spawn_globals *found = ARENA_NEW(m->arena, struct spawn_globals);
   found->is_precise = is_precise;
   for (uint32_t k = 0; k < m->n_processes; k++) {
-    const struct ir_process *p = m->process[k];
-    is_single[k] = ir_is_single(m, p);
-    for (uint32_t i = 0; i < p->n_edges; i++)
-      note_edge(&s, p, &p->edge[i]);
-    for (uint32_t i = 0; i < p->n_starts; i++)
-      note_write(&s, p, p->start[i].target, NULL);
+    is_single[k] = ir_is_single(m, m->process[k]);
+    note_process(&s, m->process[k]);
   }
+  const bool has_creator = creator != NULL && is_single[creator->index];
   for (uint32_t i = 0; i < m->n_globals; i++) {
-    if (m->claim_start != 0 &&
-        m->changes.at[m->claim_start - 1].effect->target->variable == m->global[i])
+    struct ir_variable *v = m->global[i];
+    if (m->claim_start != 0 && m->changes.at[m->claim_start - 1].effect->target->variable == v)
       continue; /* its initial value depends on the search */
     const struct writers *w = &s.writer[i];
-    struct ir_range fits = ir_type_range(m->global[i]->type);
-    if ((!w->written && !is_precise) || !is_plain_scalar(m, m->global[i]))
+    const struct ir_range fits = ir_type_range(v->type);
+    if ((!w->written && !is_precise) || !is_plain_scalar(m, v) || (v->is_hidden && !has_creator))
       continue;
+    const bool is_alone = w->written && !w->several && is_single[w->only->index];
+    struct spawn_global global = {.variable = v};
     if (!w->written)
-      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], NULL, true};
-    else if (!w->several && is_single[w->only->index])
-      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], w->only, false};
-    else if (!w->varies && w->value >= fits.low && w->value <= fits.high)
-      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], NULL, false};
+      global.is_constant = true;
+    else if (is_alone && (!has_creator || w->only == creator))
+      global.owner = w->only;
+    else if (!w->varies && w->value >= fits.low && w->value <= fits.high && !v->is_hidden)
+      global.owner = NULL;
+    else if (has_creator && !w->by_start)
+      global = (struct spawn_global){
+          .variable = v, .owner = creator, .is_shared = true, .is_contested = w->by_initial};
+    else
+      continue;
+    *ARENA_PUSH(m->arena, found) = global;
   }
   return found;
+}
+
+struct spawn_globals *spawn_globals(const struct ir_model *m, bool is_precise) {
+  return find_globals(m, is_precise, NULL);
+}
+
+struct spawn_globals *spawn_globals_of_creator(const struct ir_model *m,
+                                               const struct ir_process *creator) {
+  return find_globals(m, true, creator);
 }

@@ -38,9 +38,12 @@ struct walk {
   const struct control_graph *control;
   struct spawns *out;
   struct arena *arena;
-  struct ir_variable **tracked; /* variables whose values are followed */
+  struct tracked {
+    struct ir_variable *variable;
+    const struct spawn_global *global; /* NULL for a local */
+  } * tracked;                         /* the variables whose values are followed */
   uint32_t n_tracked, max_nodes;
-  bool is_precise; /* as in struct spawn_globals */
+  const struct spawn_globals *globals;
   struct {
     struct node *at;
     uint32_t n, capacity;
@@ -52,7 +55,7 @@ struct walk {
 
 static uint32_t index_of(const struct walk *w, const struct ir_variable *v) {
   uint32_t i = 0;
-  while (i < w->n_tracked && w->tracked[i] != v)
+  while (i < w->n_tracked && w->tracked[i].variable != v)
     i++;
   return i;
 }
@@ -72,28 +75,26 @@ static bool is_foreign(const struct ir_model *m, const struct ir_variable *v) {
   return false;
 }
 
-static bool may_track(const struct walk *w, const struct spawn_globals *globals,
-                      const struct ir_variable *v) {
-  if (v->is_const || v->is_array)
-    return false;
-  if (v->owner == w->process)
-    return !is_foreign(w->model, v);
-  for (uint32_t i = 0; i < globals->n; i++)
-    if (globals->at[i].variable == v)
-      return globals->at[i].owner == NULL || globals->at[i].owner == w->process;
-  return false;
+static void track_variable(struct walk *w, struct ir_variable *v) {
+  if (v->is_const || v->is_array || index_of(w, v) < w->n_tracked)
+    return;
+  if (v->owner == w->process && !is_foreign(w->model, v))
+    w->tracked[w->n_tracked++] = (struct tracked){v, NULL};
+  for (uint32_t i = 0; i < w->globals->n; i++) {
+    const struct spawn_global *g = &w->globals->at[i];
+    if (g->variable == v && (g->owner == NULL || g->owner == w->process))
+      w->tracked[w->n_tracked++] = (struct tracked){v, g};
+  }
 }
 
-static void track(struct walk *w, const struct spawn_globals *globals,
-                  const struct ir_expr *e) {
+static void track(struct walk *w, const struct ir_expr *e) {
   if (e == NULL)
     return;
-  if (e->kind == IR_VARIABLE && index_of(w, e->variable) == w->n_tracked &&
-      may_track(w, globals, e->variable))
-    w->tracked[w->n_tracked++] = e->variable;
-  track(w, globals, e->a);
-  track(w, globals, e->b);
-  track(w, globals, ir_third(e));
+  if (e->kind == IR_VARIABLE)
+    track_variable(w, e->variable);
+  track(w, e->a);
+  track(w, e->b);
+  track(w, ir_third(e));
 }
 
 static bool reaches_run(const struct walk *w, uint32_t location) {
@@ -101,24 +102,24 @@ static bool reaches_run(const struct walk *w, uint32_t location) {
 }
 
 /* Tracks the variables that guards and `run` arguments read, and those that they depend on. */
-static void find_tracked(struct walk *w, const struct spawn_globals *globals) {
+static void find_tracked(struct walk *w) {
   const struct control_graph *c = w->control;
   w->tracked = ARENA_ARRAY(w->arena, w->process->n_variables + (size_t)w->model->n_globals,
-                           struct ir_variable *);
+                           struct tracked);
   for (uint32_t before = UINT32_MAX; before != w->n_tracked;) {
     before = w->n_tracked;
     for (uint32_t i = 0; i < w->process->n_edges; i++) {
       const struct ir_edge *e = &w->process->edge[i];
       if (c->scc[e->from] == UINT32_MAX || !reaches_run(w, e->from))
         continue;
-      track(w, globals, e->guard);
+      track(w, e->guard);
       for (uint32_t k = 0; k < e->n_effects; k++) {
         const struct ir_effect *effect = &e->effect[k];
         for (uint32_t j = 0; effect->kind == IR_RUN && j < effect->n_arguments; j++)
-          track(w, globals, effect->argument[j]);
+          track(w, effect->argument[j]);
         if (effect->kind == IR_ASSIGN && effect->target->kind == IR_VARIABLE &&
             index_of(w, effect->target->variable) < w->n_tracked)
-          track(w, globals, effect->value);
+          track(w, effect->value);
       }
     }
   }
@@ -151,6 +152,27 @@ static void assign(const struct walk *w, struct node *n, const struct ir_expr *t
   uint32_t i = index_of(w, target->variable);
   if (i < w->n_tracked)
     n->value[i] = value_if_fits(v, target->variable->type);
+}
+
+/* Other processes may move here: the initial ones, and those that have been run. */
+static void forget_shared(const struct walk *w, struct node *n) {
+  for (uint32_t i = 0; i < w->n_tracked; i++) {
+    const struct spawn_global *g = w->tracked[i].global;
+    if (g != NULL && g->is_shared && (g->is_contested || n->runs > 0))
+      n->value[i] = ir_unknown;
+  }
+}
+
+/* Forgets the values that have changed since the path was last here, if it has run no process
+ * since. */
+static void widen(const struct walk *w, struct node *n) {
+  const struct node *old = &w->nodes.at[n->parent];
+  while (old->location != n->location && old->runs == n->runs && old != w->nodes.at)
+    old = &w->nodes.at[old->parent];
+  for (uint32_t i = 0; i < w->n_tracked; i++)
+    if (old->location == n->location && old->runs == n->runs &&
+        (!old->value[i].known || old->value[i].value != n->value[i].value))
+      n->value[i] = ir_unknown;
 }
 
 /* ---- nodes ---- */
@@ -278,35 +300,6 @@ static void follow_effects(struct walk *w, struct node *n, const struct ir_edge 
   }
 }
 
-/* Adds the successor of node `number` through the edge, unless its guard is false or no `run`
- * can follow. */
-static void follow_edge(struct walk *w, uint32_t number, const struct node *from,
-                        const struct ir_edge *e, struct ir_value *scratch) {
-  if (e->guard != NULL) {
-    struct ir_value guard = evaluate(w, from, e->guard);
-    if (guard.known && !guard.value)
-      return;
-  }
-  struct node n = *from;
-  n.value = scratch;
-  if (w->n_tracked > 0)
-    memcpy(scratch, from->value, w->n_tracked * sizeof *scratch);
-  n.location = e->to;
-  n.done = 0;
-  n.parent = number;
-  if (e->operation != NULL && !e->operation->is_send)
-    for (uint32_t i = 0; i < e->operation->n_values; i++)
-      assign(w, &n, e->operation->value[i], ir_unknown);
-  for (uint32_t i = 0; e->sync == IR_RECEIVE && i < e->n_values; i++)
-    assign(w, &n, e->value[i], ir_unknown);
-  follow_effects(w, &n, e);
-  bool keeps =
-      (e->flags & IR_KEEPS_CONTROL) || (w->process->location[e->to].flags & IR_IN_DSTEP);
-  n.interleaved = !keeps || (from->interleaved && n.runs == from->runs) || e->operation != NULL;
-  if (reaches_run(w, e->to))
-    add_node(w, &n);
-}
-
 /* True if the process may block here, which lets others move even within an atomic sequence. */
 static bool may_block(const struct walk *w, const struct node *n) {
   const struct control_graph *c = w->control;
@@ -325,6 +318,46 @@ static bool may_block(const struct walk *w, const struct node *n) {
     }
   }
   return true;
+}
+
+/* Adds a node at which the process has arrived, with or without control. */
+static void arrive(struct walk *w, struct node *n, bool has_control) {
+  if (w->globals->widens && w->nodes.n > 0)
+    widen(w, n);
+  if (!has_control || (!(w->process->location[n->location].flags & IR_IN_DSTEP) && may_block(w, n)))
+    forget_shared(w, n);
+  add_node(w, n);
+}
+
+/* Adds the successor of node `number` through the edge, unless its guard is false or no `run`
+ * can follow. */
+static void follow_edge(struct walk *w, uint32_t number, const struct node *from,
+                        const struct ir_edge *e, struct ir_value *scratch) {
+  if (e->guard != NULL) {
+    struct ir_value guard = evaluate(w, from, e->guard);
+    if (guard.known && !guard.value)
+      return;
+  }
+  struct node n = *from;
+  n.value = scratch;
+  if (w->n_tracked > 0)
+    memcpy(scratch, from->value, w->n_tracked * sizeof *scratch);
+  n.location = e->to;
+  n.done = 0;
+  n.parent = number;
+  if (e->operation != NULL) /* the partner of a rendezvous may take its step first */
+    forget_shared(w, &n);
+  if (e->operation != NULL && !e->operation->is_send)
+    for (uint32_t i = 0; i < e->operation->n_values; i++)
+      assign(w, &n, e->operation->value[i], ir_unknown);
+  for (uint32_t i = 0; e->sync == IR_RECEIVE && i < e->n_values; i++)
+    assign(w, &n, e->value[i], ir_unknown);
+  follow_effects(w, &n, e);
+  bool keeps =
+      (e->flags & IR_KEEPS_CONTROL) || (w->process->location[e->to].flags & IR_IN_DSTEP);
+  n.interleaved = !keeps || (from->interleaved && n.runs == from->runs) || e->operation != NULL;
+  if (reaches_run(w, e->to))
+    arrive(w, &n, keeps && e->operation == NULL);
 }
 
 /* ---- the walk ---- */
@@ -349,16 +382,15 @@ static struct ir_value initial_value(const struct walk *w, const struct ir_varia
   return initial;
 }
 
-static void first_node(struct walk *w, const struct spawn_globals *globals) {
+static void first_node(struct walk *w) {
   struct node n = {.location = w->process->initial, .interleaved = true};
   n.value = ARENA_ARRAY(w->arena, w->n_tracked, struct ir_value);
-  for (uint32_t i = 0; i < w->n_tracked; i++)
-    n.value[i] = initial_value(w, w->tracked[i]);
-  for (uint32_t i = 0; i < globals->n; i++) /* a settled global may already be written */
-    if (globals->at[i].owner == NULL && !globals->at[i].is_constant &&
-        index_of(w, globals->at[i].variable) < w->n_tracked)
-      n.value[index_of(w, globals->at[i].variable)] = ir_unknown;
-  add_node(w, &n);
+  for (uint32_t i = 0; i < w->n_tracked; i++) {
+    const struct spawn_global *g = w->tracked[i].global;
+    const bool is_settled = g != NULL && g->owner == NULL && !g->is_constant;
+    n.value[i] = is_settled ? ir_unknown : initial_value(w, w->tracked[i].variable);
+  }
+  arrive(w, &n, false);
 }
 
 /* True if edge k is an `else`, and an earlier edge of the node is certainly executable. */
@@ -390,7 +422,7 @@ static void follow_nodes(struct walk *w) {
       again = true;
       for (uint32_t k = w->control->first[n.location]; k < w->control->first[n.location + 1];
            k++)
-        if (!w->is_precise || !is_overruled(w, &n, k))
+        if (!w->globals->is_precise || !is_overruled(w, &n, k))
           follow_edge(w, i, &n, w->control->edge[k], scratch);
     }
   }
@@ -420,13 +452,16 @@ struct spawns *spawn_analyse(const struct ir_model *m, const struct ir_process *
   if (!f->any)
     return f;
   f->run = ARENA_ARRAY(m->arena, IR_MAX_LIVE, struct spawn_run);
-  struct walk w = {
-      .model = m, .process = p, .control = f->control, .out = f, .arena = m->arena};
-  w.is_precise = globals->is_precise;
-  find_tracked(&w, globals);
+  struct walk w = {.model = m,
+                   .process = p,
+                   .control = f->control,
+                   .out = f,
+                   .arena = m->arena,
+                   .globals = globals};
+  find_tracked(&w);
   w.max_nodes = w.n_tracked * WALK_MAX_NODES > WALK_MAX_VALUES ? WALK_MAX_VALUES / w.n_tracked
                                                                : WALK_MAX_NODES;
-  first_node(&w, globals);
+  first_node(&w);
   follow_nodes(&w);
   f->gave_up |= m->legacy.live_bound == IR_LIVE_UNBOUNDED;
   bound_runs(f, m);

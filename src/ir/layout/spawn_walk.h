@@ -6,11 +6,15 @@
 #include "ir/model/static_value.h"
 
 /* A global whose value can be tracked. A private one is written by only one process. A settled
- * one is only ever assigned one constant, so it keeps that value once it has it. */
+ * one is only ever assigned one constant, so it keeps that value once it has it. A shared one
+ * keeps its value only until another process that may write it can move. */
 struct spawn_global {
   struct ir_variable *variable;
-  const struct ir_process *owner; /* its only writer; NULL if it is settled or constant */
-  bool is_constant;               /* it is never written */
+  /* Its only writer, or the creator if it is shared; NULL if it is settled or constant. */
+  const struct ir_process *owner;
+  bool is_constant;  /* it is never written */
+  bool is_shared;    /* other processes than the owner write it */
+  bool is_contested; /* one of them may do so before the owner's first `run` */
 };
 
 struct spawn_globals {
@@ -19,11 +23,16 @@ struct spawn_globals {
   /* The walk also rules out `else`, and knows the globals that are never written. The bound on
    * processes must not do so, since it decides the action numbers in trails. */
   bool is_precise;
+  bool widens; /* what a loop without a `run` changes is unknown, which keeps long loops short */
   const struct ir_process *goal; /* unless NULL, paths end with their last `run` of this */
 };
 
 /* Finds the trackable globals of a model (globals.c). */
 struct spawn_globals *spawn_globals(const struct ir_model *, bool is_precise);
+/* Likewise, with the shared and the hidden ones, for a precise walk of the creator. That is an
+ * initial process, and no other initial process has a `run`. */
+struct spawn_globals *spawn_globals_of_creator(const struct ir_model *,
+                                               const struct ir_process *creator);
 
 /* What one instance of a template may run. */
 struct spawns {

@@ -64,7 +64,11 @@ static void add_started(struct network *n) {
   const struct ir_model *m = n->model;
   const struct ir_process *creator = n->actor[n->creator].process;
   const struct span span = first_run(creator)->span;
-  const struct spawns *s = spawn_analyse(m, creator, spawn_globals(m, true));
+  struct spawn_globals *globals = spawn_globals_of_creator(m, creator);
+  const struct spawns *s = spawn_analyse(m, creator, globals);
+  globals->widens = s->gave_up;
+  if (globals->widens)
+    s = spawn_analyse(m, creator, globals);
   if (!s->any)
     return;
   if (s->gave_up || (uint64_t)m->n_active + s->max_runs >= IR_MAX_LIVE)
