@@ -134,6 +134,9 @@ struct ts_group {
 struct ts_removals { /* of one process */
   struct ts_place location;
   const uint32_t *action; /* by location: the one that would remove it there, or TS_NONE */
+  /* Unless NULL, the action is executable only if this is true of `clause` and the state. */
+  bool (*is_provided)(const void *clause, const uint8_t *state);
+  const void *clause;
 };
 
 struct ts_symmetry {

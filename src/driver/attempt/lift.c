@@ -169,9 +169,10 @@ static bool find_removal(struct walk *w) {
     return false;
   const struct ts_removals *p = &s->removals[live - 1 - l->n_removals];
   const uint32_t action = p->action[symmetry_read(p->location, state)];
-  if (action != TS_NONE)
-    l->removal[l->n_removals++] = action;
-  return action != TS_NONE;
+  if (action == TS_NONE || (p->is_provided != NULL && !p->is_provided(p->clause, state)))
+    return false;
+  l->removal[l->n_removals++] = action;
+  return true;
 }
 
 /* Puts the pending removals before an event, which may need them for a `timeout`. They repeat a

@@ -125,7 +125,8 @@ static struct spawn_globals *find_globals(const struct ir_model *m, bool is_prec
       continue; /* its initial value depends on the search */
     const struct writers *w = &s.writer[i];
     const struct ir_range fits = ir_type_range(v->type);
-    if ((!w->written && !is_precise) || !is_plain_scalar(m, v) || (v->is_hidden && !has_creator))
+    if ((!w->written && !is_precise) || !is_plain_scalar(m, v) ||
+        (v->is_hidden && !has_creator))
       continue;
     const bool is_alone = w->written && !w->several && is_single[w->only->index];
     struct spawn_global global = {.variable = v};

@@ -246,11 +246,22 @@ void spawn_join(struct arena *arena, struct ir_value **all, const struct ir_valu
 
 static void note_arguments(struct walk *w, const struct node *n, const struct ir_effect *e) {
   const struct ir_process *child = e->process;
+  struct spawn_run *run = &w->out->run[n->runs];
   struct ir_value *arguments = ARENA_ARRAY(w->arena, child->n_parameters, struct ir_value);
-  for (uint32_t i = 0; i < child->n_parameters && i < e->n_arguments; i++)
-    arguments[i] = value_if_fits(evaluate(w, n, e->argument[i]), child->variable[i]->type);
-  spawn_join(w->arena, &w->out->run[n->runs].argument[child->index], arguments,
-             child->n_parameters);
+  const bool is_first = run->argument[child->index] == NULL;
+  if (is_first)
+    run->range[child->index] = ARENA_ARRAY(w->arena, child->n_parameters, struct ir_range);
+  for (uint32_t i = 0; i < child->n_parameters; i++) {
+    if (i < e->n_arguments)
+      arguments[i] = value_if_fits(evaluate(w, n, e->argument[i]), child->variable[i]->type);
+    const struct ir_range own = arguments[i].known
+                                    ? (struct ir_range){arguments[i].value, arguments[i].value}
+                                    : (struct ir_range){INT32_MIN, INT32_MAX};
+    struct ir_range *all = &run->range[child->index][i];
+    all->low = is_first || own.low < all->low ? own.low : all->low;
+    all->high = is_first || own.high > all->high ? own.high : all->high;
+  }
+  spawn_join(w->arena, &run->argument[child->index], arguments, child->n_parameters);
 }
 
 /* Records `e` as a possible next `run` of the node, and counts it. Unless the `run`s are
@@ -267,6 +278,7 @@ static void note_run(struct walk *w, struct node *n, const struct ir_effect *e) 
   if (run->may_be == NULL) {
     run->may_be = ARENA_ARRAY(w->arena, w->model->n_processes, bool);
     run->argument = ARENA_ARRAY(w->arena, w->model->n_processes, struct ir_value *);
+    run->range = ARENA_ARRAY(w->arena, w->model->n_processes, struct ir_range *);
   }
   run->may_be[e->process->index] = true;
   note_arguments(w, n, e);
@@ -324,7 +336,8 @@ static bool may_block(const struct walk *w, const struct node *n) {
 static void arrive(struct walk *w, struct node *n, bool has_control) {
   if (w->globals->widens && w->nodes.n > 0)
     widen(w, n);
-  if (!has_control || (!(w->process->location[n->location].flags & IR_IN_DSTEP) && may_block(w, n)))
+  if (!has_control ||
+      (!(w->process->location[n->location].flags & IR_IN_DSTEP) && may_block(w, n)))
     forget_shared(w, n);
   add_node(w, n);
 }

@@ -23,7 +23,8 @@ struct spawn_globals {
   /* The walk also rules out `else`, and knows the globals that are never written. The bound on
    * processes must not do so, since it decides the action numbers in trails. */
   bool is_precise;
-  bool widens; /* what a loop without a `run` changes is unknown, which keeps long loops short */
+  bool
+      widens; /* what a loop without a `run` changes is unknown, which keeps long loops short */
   const struct ir_process *goal; /* unless NULL, paths end with their last `run` of this */
 };
 
@@ -44,6 +45,7 @@ struct spawns {
   struct spawn_run {
     bool *may_be;               /* by template: this `run` may start it */
     struct ir_value **argument; /* by template: the arguments, where they are constant */
+    struct ir_range **range;    /* by template: bounds on the arguments */
   } * run; /* the k-th `run` of a path, for k < IR_MAX_LIVE; may_be is NULL if none */
   uint32_t *max_instances; /* by template: how many of its instances one process may run */
 };

@@ -47,8 +47,7 @@ bool ir_is_end(const struct ir_process *p, uint32_t location) {
   return false;
 }
 
-/* As ir_ends_quietly(), but the process may have a `provided` clause. */
-static bool has_quiet_ends(const struct ir_model *m, const struct ir_process *p) {
+bool ir_ends_quietly(const struct ir_model *m, const struct ir_process *p) {
   bool is_quiet = true;
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *end = &p->edge[i];
@@ -62,10 +61,6 @@ static bool has_quiet_ends(const struct ir_model *m, const struct ir_process *p)
   for (uint32_t i = 0; i < m->n_channels && m->end_needs_empty; i++)
     is_quiet &= m->channel[i]->owner != p;
   return is_quiet;
-}
-
-bool ir_ends_quietly(const struct ir_model *m, const struct ir_process *p) {
-  return p->provided == NULL && has_quiet_ends(m, p);
 }
 
 /* Looks for expressions whose value depends on ended processes or on process numbers. A remote
@@ -156,6 +151,10 @@ static bool channels_stay_local(struct calls *c) {
   return c->other_uses == 0 && !c->is_noticed && m->trace == NULL;
 }
 
+bool ir_channels_stay_local(const struct ir_model *m) {
+  return channels_stay_local(&(struct calls){.model = m});
+}
+
 /* True if no channel's number or lifetime depends on when processes are removed. Process 0 is
  * removed only after all others. */
 static bool channels_are_fixed(const struct calls *c) {
@@ -181,7 +180,7 @@ static bool ends_unnoticed(const struct ir_model *m, const struct ts_shape *shap
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     is_useful |= c.is_run[i] && p->can_end;
-    c.is_noticed |= p->can_end && !has_quiet_ends(m, p);
+    c.is_noticed |= p->can_end && !ir_ends_quietly(m, p);
   }
   for (uint32_t i = 0; i < m->claims.n; i++)
     c.is_noticed |= !m->claims.at[i].stutter_invariant; /* FEATURE_COUNTING_CLAIM */

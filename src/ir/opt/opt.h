@@ -32,8 +32,10 @@ void ir_let_stay(struct ir_model *);
 /* True if a process at this location can be removed. */
 bool ir_is_end(const struct ir_process *, uint32_t location);
 /* True if an ended process can only be removed, and has no effect until then, except through
- * `xr` and `xs`. */
+ * `provided`, `xr` and `xs`. */
 bool ir_ends_quietly(const struct ir_model *, const struct ir_process *);
+/* True if no process or property can use a local channel once its owner may be removed. */
+bool ir_channels_stay_local(const struct ir_model *);
 /* Adapts the facts for partial order reduction to the priority of removals. NULL is allowed. */
 struct ts_control;
 void ir_guard_removals(const struct ir_model *, const struct ts_control *);

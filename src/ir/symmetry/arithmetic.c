@@ -233,16 +233,42 @@ uint32_t term_truncate(struct terms *t, uint32_t a, struct ir_range range) {
       mark);
 }
 
+/* Sorts the parts of two sums without constants into those that both have, and the rest of
+ * each. */
+static uint32_t take_common(struct terms *t, uint32_t *a, uint32_t *b) {
+  const uint32_t whole[] = {*a, *b};
+  struct term x[2];
+  uint32_t common = TERM_FALSE, i = 0, k = 0;
+  for (uint32_t side = 0; side < 2; side++)
+    x[side] = term_is_operator(t, whole[side], IR_ADD)
+                  ? term_at(t, whole[side])
+                  : (struct term){.n = 1, .arg = &whole[side]};
+  *a = *b = TERM_FALSE;
+  while (i < x[0].n || k < x[1].n)
+    if (k == x[1].n || (i < x[0].n && x[0].arg[i] < x[1].arg[k])) {
+      *a = add(t, *a, x[0].arg[i++]);
+    } else if (i == x[0].n || x[1].arg[k] < x[0].arg[i]) {
+      *b = add(t, *b, x[1].arg[k++]);
+    } else {
+      common = add(t, common, x[0].arg[i++]);
+      k++;
+    }
+  return common;
+}
+
 uint32_t term_merge(struct terms *t, uint32_t condition, uint32_t then, uint32_t otherwise,
                     struct ir_range range) {
   int32_t a = 0, b = 0;
   if (then == otherwise)
     return then;
-  const uint32_t base = split(t, untruncated(t, then, bits_of(range)), &a);
-  if (base == TERM_FALSE || base != split(t, untruncated(t, otherwise, bits_of(range)), &b))
+  uint32_t own = split(t, untruncated(t, then, bits_of(range)), &a);
+  uint32_t other = split(t, untruncated(t, otherwise, bits_of(range)), &b);
+  const uint32_t base = take_common(t, &own, &other);
+  if (base == TERM_FALSE)
     return term_choose(t, condition, then, otherwise);
-  const uint32_t offset = term_choose(t, condition, term_const(t, a), term_const(t, b));
-  return term_truncate(t, term_apply(t, IR_ADD, base, offset), range);
+  own = add(t, own, term_const(t, minus(a, b)));
+  const uint32_t sum = add(t, base, term_choose(t, condition, own, other));
+  return term_truncate(t, add(t, sum, term_const(t, b)), range);
 }
 
 /* ---- enumeration ---- */

@@ -127,6 +127,7 @@ struct removals {
   bool *is_removable;                   /* by proctype */
   const struct ir_expr *compared;       /* the _nr_pr of the comparison that is being visited */
   const struct ir_expr *join, *timeout; /* NULL if there is none */
+  const struct ir_process *provided;    /* one that has this clause and can end, or NULL */
   uint32_t joined;
   const char *cause;
   struct span span;
@@ -196,6 +197,9 @@ static void check_waiting(struct removals *r, const struct ir_model *m) {
   if (r->join != NULL && r->timeout != NULL)
     notice(r, "processes end in a fixed order, and both _nr_pr and timeout wait for that",
            r->timeout->span);
+  if (r->provided != NULL)
+    notice(r, "the model waits for the end of a process with a provided clause",
+           r->provided->span);
   for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
     if (r->is_removable[m->exclusives.claim.at[i].process->index])
       notice(r, "a process that ends gives up its xr or xs",
@@ -215,14 +219,19 @@ static struct removals find_observers(const struct network *n, uint32_t first) {
   struct removals r = {.first = first,
                        .end = n->n_actors,
                        .is_removable = ARENA_ARRAY(n->arena, m->n_processes, bool)};
+  const bool channels_escape = !ir_channels_stay_local(m);
   for (uint32_t i = first; i < n->n_actors; i++) {
     const struct ir_process *p = n->actor[i].process;
     r.is_removable[p->index] = p->can_end;
     /* Process 0 is removed last, when only properties are left to use its channels. */
-    if (p->can_end && p->n_own_channels > 0 && (i > 0 || m->claims.n + m->n_properties > 0))
+    if (p->can_end && p->n_own_channels > 0 && channels_escape &&
+        (i > 0 || m->claims.n + m->n_properties > 0))
       notice(&r, "a process that ends takes its channels with it", p->span);
     if (p->can_end && !ir_ends_quietly(m, p))
-      notice(&r, "a process that ends has a provided clause, or a label at its end", p->span);
+      notice(&r, "a process that ends has a label at its end, or channels that must be empty",
+             p->span);
+    if (p->can_end && p->provided != NULL)
+      r.provided = p;
   }
   ir_visit_model(m, &(struct ir_visitor){find_observer, &r});
   for (uint32_t i = 0; i < m->claims.n; i++)
@@ -271,6 +280,24 @@ static void refuse_urgent_removals(struct network *n) {
                      n->actor[i].process->span);
 }
 
+static bool is_beyond_variables(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  return !ir_is_operator(e->kind) && e->kind != IR_CONST && e->kind != IR_VARIABLE &&
+         e->kind != IR_ELEMENT && e->kind != IR_CHECKED && e->kind != IR_SELF;
+}
+
+/* A counterexample gets only the removals that `provided` allows, so its translation evaluates
+ * the clause (removals.c). A removal that is disabled must not hide an error in it. */
+static void check_provided(struct network *n, const struct actor *a) {
+  const struct ir_process *p = a->process;
+  if (ir_any_subexpr(p->provided, is_beyond_variables, NULL))
+    network_refuse(n, "the provided clause of a process that ends reads more than variables",
+                   p->span);
+  for (uint32_t l = 0; p->provided != NULL && l < p->n_locations; l++)
+    if (a->node[l].is_node && has_faults(&a->node[l].provided_faults) && ir_is_end(p, l))
+      network_refuse(n, "the provided clause of an ended process may raise an error", p->span);
+}
+
 void network_check_removals(struct network *n) {
   if (n->model->uses_priority)
     refuse_urgent_removals(n);
@@ -281,6 +308,8 @@ void network_check_removals(struct network *n) {
   const struct removals r = find_observers(n, n->first_removable);
   if (r.cause != NULL)
     network_refuse(n, r.cause, r.span);
+  for (uint32_t i = n->first_removable; i < n->n_actors; i++)
+    check_provided(n, &n->actor[i]);
 }
 
 static struct ir_expr *new_expr(struct arena *arena, struct ir_expr e) {

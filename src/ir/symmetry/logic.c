@@ -42,19 +42,33 @@ uint32_t term_not(struct terms *t, uint32_t a) {
 
 /* ---- conjunctions and disjunctions ---- */
 
+/* The operands must be sorted. */
+static bool is_among(const uint32_t *operand, uint32_t n, uint32_t id) {
+  uint32_t low = 0, high = n;
+  while (low < high) {
+    const uint32_t middle = (low + high) / 2;
+    if (operand[middle] < id)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  return low < n && operand[low] == id;
+}
+
 static bool is_operand(const struct terms *t, uint32_t mark, uint32_t end, uint32_t id) {
-  for (uint32_t i = mark; i < end; i++)
-    if (t->stack.at[i] == id)
-      return true;
-  return false;
+  return is_among(t->stack.at + mark, end - mark, id);
 }
 
 /* Adds an operand to those from `mark` on. Tables of one cell become one. */
 static void add_operand(struct terms *t, enum ir_expr_kind op, uint32_t mark, uint32_t id) {
   const struct term x = term_at(t, id);
   if (term_is_operator(t, id, op)) {
+    const bool is_first = t->stack.n == mark; /* its own operands are already distinct */
     for (uint32_t i = 0; i < x.n; i++)
-      add_operand(t, op, mark, x.arg[i]);
+      if (is_first)
+        term_push(t, x.arg[i]);
+      else
+        add_operand(t, op, mark, x.arg[i]);
     return;
   }
   terms_spend(t, 1 + (t->stack.n - mark) / 4);
@@ -80,7 +94,7 @@ static uint32_t absorb(struct terms *t, enum ir_expr_kind op, uint32_t mark, uin
   const uint32_t top = t->stack.n;
   if (!term_is_operator(t, id, dual_of(op)))
     return id;
-  terms_spend(t, (uint64_t)x.n * (end - mark) / 8);
+  terms_spend(t, x.n / 2);
   for (uint32_t i = 0; i < x.n; i++)
     if (!is_operand(t, mark, end, term_not(t, x.arg[i])))
       term_push(t, x.arg[i]);
@@ -105,7 +119,9 @@ uint32_t term_junction(struct terms *t, enum ir_expr_kind op, uint32_t mark) {
     for (uint32_t i = mark; i < end; i++)
       add_operand(t, op, end, t->stack.at[i]);
     lower(t, mark, end);
+    term_sort(t, mark);
     end = t->stack.n;
+    terms_spend(t, (end - mark) / 2);
     again = false;
     for (uint32_t i = mark; i < end; i++) {
       const uint32_t id = t->stack.at[i];
@@ -124,7 +140,6 @@ uint32_t term_junction(struct terms *t, enum ir_expr_kind op, uint32_t mark) {
     return op == IR_AND ? TERM_TRUE : TERM_FALSE;
   if (t->stack.n == mark + 1)
     return t->stack.at[--t->stack.n];
-  term_sort(t, mark);
   return make_condition(t, op, mark);
 }
 
@@ -135,9 +150,14 @@ static uint32_t join_two(struct terms *t, enum ir_expr_kind op, uint32_t a, uint
   if (term_is_const(t, a) || term_is_const(t, b) || t->term.at[a].negation == b ||
       t->term.at[b].negation == a)
     return op == IR_AND ? TERM_FALSE : TERM_TRUE;
+  struct joined *known = &t->joined[((a * 0x9E3779B1u + b) * 0x85EBCA6Bu + op) % TERMS_JOINED];
+  if (known->a == a && known->b == b && known->op == op)
+    return known->result;
   term_push(t, a);
   term_push(t, b);
-  return term_junction(t, op, mark);
+  const uint32_t result = term_junction(t, op, mark);
+  *known = (struct joined){a, b, op, result};
+  return result;
 }
 
 uint32_t term_and(struct terms *t, uint32_t a, uint32_t b) {
@@ -150,8 +170,12 @@ uint32_t term_or(struct terms *t, uint32_t a, uint32_t b) {
 
 /* ---- comparisons ---- */
 
+static bool is_flag(const struct term *x) {
+  return x->range.low >= 0 && x->range.high <= 1;
+}
+
 static bool is_condition(const struct term *x) {
-  return x->kind != TERM_SWITCH && x->range.low >= 0 && x->range.high <= 1;
+  return x->kind != TERM_SWITCH && is_flag(x);
 }
 
 /* Compares each value of a switch, which is the left operand if `is_left`, with `other`. */
@@ -257,14 +281,83 @@ uint32_t term_switch(struct terms *t, uint32_t mark) {
   return term_make(t, (struct term){.kind = TERM_SWITCH, .range = range}, mark);
 }
 
+/* ---- choices ---- */
+
+/* The operands of a conjunction or disjunction. Any other condition is its own only operand. */
+static struct term operands_of(const struct terms *t, enum ir_expr_kind op,
+                               const uint32_t *id) {
+  return term_is_operator(t, *id, op) ? term_at(t, *id) : (struct term){.n = 1, .arg = id};
+}
+
+/* Joins the operands of `a` that `b` has too, or those that it lacks. */
+static uint32_t part_of(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_t b,
+                        bool is_common) {
+  const struct term x = operands_of(t, op, &a), y = operands_of(t, op, &b);
+  const uint32_t mark = t->stack.n;
+  terms_spend(t, 1 + x.n / 2);
+  for (uint32_t i = 0; i < x.n; i++)
+    if (is_among(y.arg, y.n, x.arg[i]) == is_common)
+      term_push(t, x.arg[i]);
+  if (t->stack.n - mark > 1) /* a part of a normal form is one */
+    return make_condition(t, op, mark);
+  if (t->stack.n > mark)
+    return t->stack.at[--t->stack.n];
+  return op == IR_AND ? TERM_TRUE : TERM_FALSE;
+}
+
+/* A choice between two conditions, with what they share taken out of it. Each round of `if :: c
+ * -> ok = ok && d :: else fi` thus adds one operand. */
+static uint32_t choose_condition(struct terms *t, uint32_t condition, uint32_t then,
+                                 uint32_t otherwise) {
+  const uint32_t negation = term_not(t, condition);
+  if (then == otherwise)
+    return then;
+  if (then == TERM_TRUE || otherwise == TERM_TRUE)
+    return then == TERM_TRUE ? term_or(t, otherwise, condition) : term_or(t, then, negation);
+  for (uint32_t k = 0; k < 2 && then != TERM_FALSE && otherwise != TERM_FALSE; k++) {
+    const enum ir_expr_kind op = k == 0 ? IR_AND : IR_OR;
+    const uint32_t common = part_of(t, op, then, otherwise, true);
+    if (term_is_const(t, common))
+      continue;
+    const uint32_t own = part_of(t, op, then, otherwise, false);
+    const uint32_t other = part_of(t, op, otherwise, then, false);
+    return join_two(t, op, common, choose_condition(t, condition, own, other));
+  }
+  const uint32_t first = term_and(t, then, condition);
+  return term_or(t, first, term_and(t, otherwise, negation));
+}
+
+/* The condition under which a switch selects this value. Any other term selects itself. */
+static uint32_t case_of(const struct terms *t, uint32_t id, uint32_t value) {
+  const struct term x = term_at(t, id);
+  for (uint32_t i = 0; x.kind == TERM_SWITCH && i < x.n; i += 2)
+    if (x.arg[i + 1] == value)
+      return x.arg[i];
+  return id == value ? TERM_TRUE : TERM_FALSE;
+}
+
+/* Constants and tables may be ids, so only the result of an operator makes it a condition. */
 uint32_t term_choose(struct terms *t, uint32_t condition, uint32_t then, uint32_t otherwise) {
+  const struct term side[] = {term_at(t, then), term_at(t, otherwise)};
   const uint32_t mark = t->stack.n;
   if (then == otherwise || term_is_const(t, condition))
     return condition == TERM_FALSE ? otherwise : then;
-  const uint32_t negation = term_not(t, condition);
-  term_push(t, condition);
-  term_push(t, then);
-  term_push(t, negation);
-  term_push(t, otherwise);
+  if (is_flag(&side[0]) && is_flag(&side[1]) &&
+      (side[0].kind == TERM_OPERATOR || side[1].kind == TERM_OPERATOR)) {
+    const uint32_t holds = term_truth(t, then);
+    return choose_condition(t, condition, holds, term_truth(t, otherwise));
+  }
+  for (uint32_t k = 0; k < 2; k++) {
+    const bool is_switch = side[k].kind == TERM_SWITCH;
+    for (uint32_t i = 1; i < (is_switch ? side[k].n : 2); i += 2) {
+      const uint32_t value = is_switch ? side[k].arg[i] : k == 0 ? then : otherwise;
+      const uint32_t first = case_of(t, then, value), second = case_of(t, otherwise, value);
+      terms_spend(t, 1 + side[k].n / 8);
+      if (k == 1 && first != TERM_FALSE)
+        continue;
+      term_push(t, choose_condition(t, condition, first, second));
+      term_push(t, value);
+    }
+  }
   return term_switch(t, mark);
 }

@@ -5,6 +5,8 @@
  */
 #include "ir/symmetry/machine.h"
 
+enum { MAX_UPDATED = 64 /* elements of an array */ };
+
 void machine_open(struct machine *m, struct network *n) {
   *m = (struct machine){.network = n,
                         .terms = &n->terms,
@@ -24,6 +26,7 @@ void machine_begin(struct machine *m, const struct actor *self, const struct ir_
   m->self = self;
   m->known = known;
   m->faults = no_faults;
+  m->index.key = TERM_NONE;
   m->is_shared = m->has_message = false;
 }
 
@@ -103,6 +106,7 @@ struct index {
 
 static struct index check_index(struct machine *m, uint32_t term, int32_t low, int32_t high) {
   term = term_enumerate(m->terms, term);
+  term = term == m->index.key ? m->index.term : term;
   const struct ir_range range = term_at(m->terms, term).range;
   fail(m, FAULT_ERROR, machine_outside(m, term, low, high));
   return (struct index){term, range.low > low ? range.low : low,
@@ -175,6 +179,41 @@ void machine_assign(struct machine *m, const struct ir_expr *target, uint32_t te
     else if (condition != TERM_FALSE)
       machine_write(m, cell, term_choose(m->terms, condition, term, machine_read(m, cell)));
   }
+}
+
+/* Assigns the value of an expression. Where that updates an element with a computed index, as
+ * `n[k]++` does, it is evaluated for each element, so that the updates of a loop commute. */
+static void assign(struct machine *m, const struct ir_expr *target,
+                   const struct ir_expr *value) {
+  struct terms *t = m->terms;
+  const uint32_t term = machine_evaluate(m, value);
+  const bool is_update = target->kind == IR_ELEMENT && !target->variable->is_const &&
+                         target->variable->length <= MAX_UPDATED &&
+                         (value->kind == IR_ADD || value->kind == IR_SUB) &&
+                         ir_is_read(value, target->variable);
+  const struct index index = is_update ? element_index(m, target) : (struct index){0};
+  if (index.low >= index.high) {
+    machine_assign(m, target, term);
+    return;
+  }
+  const struct faults faults = m->faults;
+  const struct ir_range range = ir_type_range(target->variable->type);
+  const uint32_t first = cell_of(m, m->self, target);
+  uint32_t updated[MAX_UPDATED];
+  for (int32_t i = index.low; i <= index.high; i++) {
+    const uint32_t condition = equals(m, index.term, i);
+    updated[i] = TERM_NONE;
+    if (condition == TERM_FALSE)
+      continue;
+    m->index = (struct binding){index.term, term_const(t, i)};
+    const uint32_t own = term_truncate(t, machine_evaluate(m, value), range);
+    updated[i] = term_merge(t, condition, own, machine_read(m, first + (uint32_t)i), range);
+  }
+  m->index.key = TERM_NONE;
+  m->faults = faults;
+  for (int32_t i = index.low; i <= index.high; i++)
+    if (updated[i] != TERM_NONE)
+      machine_write(m, first + (uint32_t)i, updated[i]);
 }
 
 /* ---- other processes ---- */
@@ -428,7 +467,7 @@ void machine_effects(struct machine *m, const struct ir_effect *effect, uint32_t
   for (uint32_t i = 0; i < n; i++) {
     const struct ir_effect *e = &effect[i];
     if (e->kind == IR_ASSIGN)
-      machine_assign(m, e->target, machine_evaluate(m, e->value));
+      assign(m, e->target, e->value);
     else if (e->kind == IR_ASSERT)
       fail(m, FAULT_ASSERTION, term_not(m->terms, machine_condition(m, e->value)));
     else if (e->kind == IR_PRINT)

@@ -15,8 +15,9 @@ struct machine {
   uint32_t *value;              /* by cell: what was written to it, or TERM_NONE */
   struct bindings log;          /* each write, with what `value` held before it */
   struct faults faults;
-  bool has_message; /* variables may hold the field cells, as those of a received message */
-  bool is_shared;   /* a cell was accessed that is neither constant nor tracked */
+  struct binding index; /* a term of an index, and the constant that it is assumed to be */
+  bool has_message;     /* variables may hold the field cells, as those of a received message */
+  bool is_shared;       /* a cell was accessed that is neither constant nor tracked */
 };
 
 /* ---- machine.c ---- */

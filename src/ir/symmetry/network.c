@@ -87,6 +87,7 @@ static void add_started(struct network *n) {
     if (first_run(m->process[which]) != NULL)
       network_refuse(n, "more than one process uses run", first_run(m->process[which])->span);
     add_actor(n, m->process[which], s->run[k].argument[which]);
+    n->actor[n->n_actors - 1].argument_range = s->run[k].range[which];
   }
 }
 
@@ -233,6 +234,18 @@ static struct ir_value first_value(const struct network *n, const struct actor *
   return value_known(v->initial == NULL || v->is_hidden ? 0 : v->initial[element]);
 }
 
+/* Lists the values of a parameter for which the creator chooses one of a few. */
+static void add_choices(struct network *n, const struct actor *a, const struct ir_variable *v,
+                        struct value_list *list) {
+  if (a == NULL || a->argument_range == NULL || v->is_array ||
+      v->position >= a->process->n_parameters)
+    return;
+  const struct ir_range range = a->argument_range[v->position];
+  list->is_any = (int64_t)range.high - range.low >= n->max_values;
+  for (int64_t value = range.low; value <= range.high && !list->is_any; value++)
+    network_add_value(n, list, (int32_t)value);
+}
+
 /* The value of a local that partial order reduction takes for constant, or unknown. It must be
  * a constant here too, so that no renaming changes it. */
 static struct ir_value constant_value(const struct network *n, const struct actor *a,
@@ -281,6 +294,8 @@ static void add_variable(struct network *n, const struct variable_uses *uses,
     c->is_hidden = v->is_hidden;
     c->is_constant = fixed.known || (value.known && !is_written[v->variable]);
     c->values.is_any = !value.known;
+    if (!value.known)
+      add_choices(n, a, v, &c->values);
     if (user != NULL && !c->is_constant) {
       c->owner = (uint32_t)(user - n->actor);
       c->tracked = user->tracked.n;

@@ -92,13 +92,14 @@ struct node {
 /* A process. */
 struct actor {
   const struct ir_process *process;
-  const struct ir_instance *instance; /* NULL in a model without instances */
-  const struct ir_value *argument;    /* NULL: unknown */
-  const struct ir_edge **edge;        /* sorted by location */
-  const uint32_t *first_edge;         /* by location */
-  uint32_t shift;                     /* in slots, from the first instance of its proctype */
-  uint32_t location;                  /* the cell that holds it */
-  uint32_t first_channel;             /* of those that it owns */
+  const struct ir_instance *instance;    /* NULL in a model without instances */
+  const struct ir_value *argument;       /* NULL: unknown */
+  const struct ir_range *argument_range; /* bounds on the arguments, if it is run */
+  const struct ir_edge **edge;           /* sorted by location */
+  const uint32_t *first_edge;            /* by location */
+  uint32_t shift;                        /* in slots, from the first instance of its proctype */
+  uint32_t location;                     /* the cell that holds it */
+  uint32_t first_channel;                /* of those that it owns */
   struct {
     uint32_t *at;
     uint32_t n, capacity;
@@ -126,6 +127,7 @@ struct network {
   const struct ts_shape *shape;
   struct arena *arena; /* for all of this; closed once the groups are built */
   struct terms terms;
+  int64_t loop_work; /* a reserve, from which long steps add to the work that is left */
   uint32_t n_cells, n_actors, n_channels;
   uint32_t max_values; /* that a cell's list may have */
   struct actor *actor; /* by process number */
@@ -189,5 +191,10 @@ void network_check_removals(struct network *);
 /* Keeps processes from being removed behind the gate. Returns how many must be live for
  * none to be removed, or TS_NONE if the model needed no change. */
 uint32_t network_disable_removals(struct network *);
+
+/* ---- removals.c ---- */
+
+/* How the translation of a counterexample removes a process. It outlives the network. */
+struct ts_removals network_removals(const struct network *, uint32_t number);
 
 #endif

@@ -12,6 +12,9 @@
 
 enum { MIN_DEPTH = 12 /* of nested branches; two more are allowed for each process */ };
 
+/* A long step also makes each state of the search costly, so its later edges earn work. */
+enum { SHORT_STEP = 64 /* edges */, EDGE_WORK = 250 };
+
 /* ---- the control graph ---- */
 
 /* True if a step may pass through the location. */
@@ -218,6 +221,10 @@ static bool pass(struct builder *b, struct position *at) {
       (!is_in_dstep(b, at->location) && !is_deterministic(b, at->location)))
     return false;
   b->edges_left--;
+  if (b->executed.n > SHORT_STEP && b->m->network->loop_work > 0) {
+    b->m->network->loop_work -= EDGE_WORK;
+    b->t->work += EDGE_WORK;
+  }
   if (choose(b, &next, b->a->first_edge[at->location], TS_NONE)) {
     *at = next;
     return true;

@@ -8,8 +8,8 @@
 #include <string.h>
 
 enum {
-  MAX_EDGES = 4000, /* executed for one step */
-  MAX_FORKS = 128   /* steps that one edge gets from the loops of `select` */
+  MAX_EDGES = 20000, /* executed for one step */
+  MAX_FORKS = 128    /* steps that one edge gets from the loops of `select` */
 };
 
 /* Lists each executed edge once. */

@@ -15,6 +15,7 @@
 
 /* Work is counted in units of some nanoseconds. */
 enum { MODEL_WORK = 12000000, GROUP_WORK = 24000000, OBSTACLE_WORK = 3000000, MAX_PASSES = 4 };
+enum { LOOP_WORK = 72000000 };
 
 enum { MAX_EXCHANGED = 64 /* claims; no more can share one search */ };
 
@@ -180,17 +181,6 @@ static void find_groups(struct analysis *a) {
 
 /* ---- removals ---- */
 
-/* The actions that would remove a process, which the translation of a counterexample adds. */
-static struct ts_removals removals_of(const struct network *n, const struct actor *a) {
-  uint32_t *action = ARENA_ARRAY(n->model->arena, a->process->n_locations, uint32_t);
-  for (uint32_t l = 0; l < a->process->n_locations; l++)
-    action[l] = TS_NONE;
-  for (uint32_t k = 0; k < a->process->n_edges; k++)
-    if (a->edge[k]->flags & IR_ENDS)
-      action[a->edge[k]->from] = a->instance->first_action + k;
-  return (struct ts_removals){group_place(n, a->location), action};
-}
-
 static void keep_ended_processes(struct analysis *a) {
   struct network *n = &a->network;
   bool has_group = false;
@@ -201,7 +191,7 @@ static void keep_ended_processes(struct analysis *a) {
     return;
   struct ts_removals *removals = ARENA_ARRAY(n->model->arena, n->n_actors, struct ts_removals);
   for (uint32_t i = 0; i < n->n_actors; i++)
-    removals[i] = removals_of(n, &n->actor[i]);
+    removals[i] = network_removals(n, i);
   a->out->removals = removals;
   a->out->joined = n->joined;
   a->out->precede_timeouts = n->waits_for_removals;
@@ -253,6 +243,7 @@ void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *ob
                                 .shape = shape,
                                 .arena = arena,
                                 .terms = {.arena = arena, .work = MODEL_WORK, .exhausted = &at},
+                                .loop_work = LOOP_WORK,
                                 .obstacle = &a->obstacle};
   a->has_claim = ARENA_ARRAY(arena, m->claims.n + (size_t)1, bool);
   a->out = ARENA_NEW(m->arena, struct ts_symmetry);

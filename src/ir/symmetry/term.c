@@ -6,6 +6,7 @@
 #include <string.h>
 
 enum {
+  MAX_INSERTED = 8,
   MAX_HEIGHT = 2000 /* passes recurse over terms, with a few hundred bytes of stack a level */
 };
 
@@ -24,9 +25,20 @@ static int compare_ids(const void *a, const void *b) {
   return (x > y) - (x < y);
 }
 
+/* Usually only a few operands have been added to sorted ones, and these are inserted. */
 void term_sort(struct terms *t, uint32_t mark) {
-  if (t->stack.n - mark > 1)
-    sort_items(t->stack.at + mark, t->stack.n - mark, sizeof *t->stack.at, compare_ids);
+  uint32_t *at = t->stack.at, inserted = 0;
+  for (uint32_t i = mark + 1; i < t->stack.n; i++) {
+    const uint32_t id = at[i];
+    uint32_t k = i;
+    if (at[i - 1] > id && inserted++ == MAX_INSERTED) {
+      sort_items(at + mark, t->stack.n - mark, sizeof *at, compare_ids);
+      return;
+    }
+    for (; k > mark && at[k - 1] > id; k--)
+      at[k] = at[k - 1];
+    at[k] = id;
+  }
 }
 
 /* ---- the store ---- */
@@ -85,6 +97,7 @@ uint32_t term_const(struct terms *t, int32_t value) {
 
 void terms_open(struct terms *t) {
   *ARENA_PUSH(t->arena, &t->term) = (struct term){0};
+  t->joined = ARENA_ARRAY(t->arena, TERMS_JOINED, struct joined);
   make_const(t, 0);
   make_const(t, 1);
 }

@@ -57,6 +57,12 @@ struct term {
   uint32_t negation; /* of a condition, once it is known */
 };
 
+/* A cache of conjunctions and disjunctions, which unrolled loops repeat in every step. */
+enum { TERMS_JOINED = 4093 };
+struct joined {
+  uint32_t a, b, op, result;
+};
+
 struct terms {
   struct arena *arena;
   struct cell *cell;
@@ -66,6 +72,7 @@ struct terms {
     uint32_t n, capacity;
   } term;
   struct hash_table index;
+  struct joined *joined;
   struct { /* operands under construction; a function pops what it pushes */
     uint32_t *at;
     uint32_t n, capacity;

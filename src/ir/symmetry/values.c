@@ -1,8 +1,9 @@
 /* values.c - finds the values that each cell may hold between steps.
  *
- * The analysis ignores guards and control flow. Its result is an inductive invariant, and a
- * renaming must map it to itself. So the proof need not consider values that no cell can have,
- * such as the successor of 200 in a ring of five.
+ * The analysis ignores control flow. Its result is an inductive invariant, and a renaming must
+ * map it to itself. So the proof need not consider values that no cell can have, such as the
+ * successor of 200 in a ring of five. Guards count only in the creator, whose loops store their
+ * counters as ids.
  */
 #include "ir/symmetry/network.h"
 
@@ -11,6 +12,7 @@ struct closure {
   struct terms *terms;
   struct value_list *of_term; /* valid if `round` has the current one */
   uint32_t *round, current;
+  uint32_t assumed[2]; /* conditions under which the current step has a successor */
   bool has_grown;
 };
 
@@ -34,6 +36,55 @@ static struct value_list whole_range(struct closure *c, struct ir_range range) {
     network_add_value(c->network, &list, (int32_t)value);
   return list;
 }
+
+/* ---- what a step may assume ---- */
+
+/* Shrinks the range of a cell by the comparisons with constants that a condition demands. */
+static void bound(const struct terms *t, uint32_t condition, int32_t cell, int64_t range[2]) {
+  const bool is_negated = term_is_operator(t, condition, IR_NOT);
+  const uint32_t test = is_negated ? term_at(t, condition).arg[0] : condition;
+  const struct term x = term_at(t, test);
+  for (uint32_t i = 0; term_is_operator(t, condition, IR_AND) && i < x.n; i++)
+    bound(t, x.arg[i], cell, range);
+  for (uint32_t i = 0; term_is_operator(t, test, IR_LT) && i < 2; i++) {
+    const struct term own = term_at(t, x.arg[i]), other = term_at(t, x.arg[1 - i]);
+    if (own.kind != TERM_CELL || own.value != cell || other.kind != TERM_CONST)
+      continue;
+    const int64_t limit = other.value, gap = !is_negated;
+    if ((i == 0) != is_negated)
+      range[1] = limit - gap < range[1] ? limit - gap : range[1];
+    else
+      range[0] = limit + gap > range[0] ? limit + gap : range[0];
+  }
+}
+
+static struct value_list of_cell(struct closure *c, struct term x) {
+  const struct value_list all = c->terms->cell[x.value].values;
+  struct value_list list = {0};
+  int64_t range[] = {x.range.low, x.range.high};
+  bound(c->terms, c->assumed[0], x.value, range);
+  bound(c->terms, c->assumed[1], x.value, range);
+  if (range[0] == x.range.low && range[1] == x.range.high)
+    return all;
+  if (all.is_any && range[0] <= range[1])
+    return whole_range(c, (struct ir_range){(int32_t)range[0], (int32_t)range[1]});
+  for (uint32_t i = 0; i < all.n; i++)
+    if (all.at[i] >= range[0] && all.at[i] <= range[1])
+      network_add_value(c->network, &list, all.at[i]);
+  return list;
+}
+
+/* True if a condition rules out entry i of a table, by a table of the same cell. */
+static bool excludes(const struct terms *t, uint32_t condition, const struct term *table,
+                     uint32_t i) {
+  const struct term x = term_at(t, condition);
+  for (uint32_t k = 0; term_is_operator(t, condition, IR_AND) && k < x.n; k++)
+    if (excludes(t, x.arg[k], table, i))
+      return true;
+  return x.kind == TERM_TABLE && x.value == table->value && x.arg[i] == 0;
+}
+
+/* ---- terms ---- */
 
 static struct value_list values_of(struct closure *, uint32_t term);
 
@@ -76,14 +127,16 @@ static struct value_list compute(struct closure *c, struct term x) {
   struct value_list list = {0};
   switch (x.kind) {
   case TERM_CELL:
-    return c->terms->cell[x.value].values;
+    return of_cell(c, x);
   case TERM_OPERATOR:
     return of_operator(c, x);
   case TERM_TRUNCATE:
     return truncated(c, values_of(c, x.arg[0]), x.range);
   case TERM_TABLE:
     for (uint32_t i = 0; i < x.n; i++)
-      network_add_value(c->network, &list, (int32_t)x.arg[i]);
+      if (!excludes(c->terms, c->assumed[0], &x, i) &&
+          !excludes(c->terms, c->assumed[1], &x, i))
+        network_add_value(c->network, &list, (int32_t)x.arg[i]);
     return list;
   case TERM_SWITCH:
     for (uint32_t i = 1; i < x.n; i += 2)
@@ -131,6 +184,16 @@ static void follow(struct closure *c, const struct step *s) {
   for (uint32_t i = 0; (s->flags & STEP_SENDS) && i < s->n_fields; i++)
     if (s->field[i] != TERM_NONE)
       write_to(c, c->network->channel[s->channel].first_field + i, s->field[i]);
+}
+
+/* The values of terms depend on the assumptions, so they get a round of their own. */
+static void follow_guarded(struct closure *c, const struct step *s) {
+  c->assumed[0] = s->guard;
+  c->assumed[1] = term_not(c->terms, s->faults[PHASE_EFFECT].of[FAULT_ERROR]);
+  c->current++;
+  follow(c, s);
+  c->assumed[0] = c->assumed[1] = TERM_TRUE;
+  c->current++;
 }
 
 /* ---- message fields that no receiver reads ---- */
@@ -200,18 +263,24 @@ bool network_close_values(struct network *n) {
   struct closure c = {.network = n,
                       .terms = &n->terms,
                       .of_term = ARENA_ARRAY(n->arena, n->terms.term.n, struct value_list),
-                      .round = ARENA_ARRAY(n->arena, n->terms.term.n, uint32_t)};
+                      .round = ARENA_ARRAY(n->arena, n->terms.term.n, uint32_t),
+                      .assumed = {TERM_TRUE, TERM_TRUE}};
+  uint32_t rounds = 0;
   drop_unread_fields(n);
   do {
+    rounds++;
     c.current++;
     c.has_grown = false;
     for (const struct actor *a = n->actor; a < n->actor + n->n_actors; a++) {
       follow(&c, &a->start);
       for (uint32_t i = 0; i < a->step.n; i++)
-        follow(&c, &a->step.at[i]);
+        if (a - n->actor == n->creator && a->step.at[i].channel == TS_NONE)
+          follow_guarded(&c, &a->step.at[i]);
+        else
+          follow(&c, &a->step.at[i]);
     }
   } while (c.has_grown || fill_empty(n));
-  return c.current > 1;
+  return rounds > 1;
 }
 
 void network_settle_values(struct network *n) {
