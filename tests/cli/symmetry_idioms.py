@@ -275,6 +275,160 @@ def check_a_trail_says_whether_selects_are_merged(t):
         replays(t, "m.pml", answer)
 
 
+# ---- starts ----
+
+WORKERS = """DECLARED byte i, j; byte stage[6], peer[3], inside;
+proctype W(byte me; byte x) { end: do
+  :: d_step { stage[me] < 2 -> stage[me]++; inside = 0; for (i : 0 .. 5) { inside = inside + (stage[i] == 2) }; i = 0 }
+  :: d_step { stage[me] == 2 && TEST -> stage[me] = 0; j = 1; inside = inside - j; j = 0 } od }
+init { byte n; START }
+"""
+LOOP = "for (i : 0 .. 2) { run W(i, 0) }"
+
+
+def workers(start, declared="", test="true"):
+    return WORKERS.replace("START", start).replace("DECLARED", declared).replace("TEST", test)
+
+
+def order_of(t, text):
+    t.file("m.pml", text)
+    return orders(t)[0]
+
+
+def check_a_start_may_count_with_scratch(t):
+    agrees(t, workers(f"atomic {{ {LOOP} }}", "hidden"), 6)
+    long_setup = "for (i : 0 .. 199) { for (j : 0 .. 199) { inside = 0 } }"
+    for start in [f"atomic {{ {LOOP} }}", f"atomic {{ {LOOP}; i = 0 }}", f"atomic {{ {long_setup}; {LOOP} }}",
+                  "atomic { do :: i < 3 -> run W(i, 0); i++ :: i >= 3 -> break od }",
+                  "j = 3; atomic { for (i : 1 .. j) { run W(i - 1, 0) } }",
+                  f"for (i : 0 .. 2) {{ stage[i] = 1 }}; atomic {{ {LOOP} }}",
+                  "for (n : 0 .. 2) { run W(n, 0) }"]:
+        for declared in "", "hidden":
+            assert order_of(t, workers(start, declared)) == 6, (start, declared)
+
+
+def check_a_counter_that_others_can_change_is_unknown(t):
+    """In each start, another process can set the counter back, so that a third worker is run."""
+    text = """byte i, n; bit go; chan c = [0] of { bit };
+proctype W() { n++; assert(n < 3); end: do :: atomic { !go -> i = 0; go = 1 } :: atomic { c?_ -> i = 0 } od }
+init { START }
+"""
+    loop = "for (i : 0 .. 1) { run W(); STEP }"
+    for start in [loop.replace("STEP", "skip"), f"atomic {{ {loop.replace('STEP', 'go')} }}",
+                  "go = 1; atomic { run W(); i = 1; c!1; run W(); if :: i == 0 -> run W() :: else fi }",
+                  "atomic { run W(); i = 1 }; atomic { run W(); if :: i == 0 -> run W() :: else fi }"]:
+        t.file("m.pml", text.replace("START", start))
+        assert orders(t)[0] != 2, start
+        answer = t.check("m.pml", *CHECKED, "--force", status=1)
+        assert answer["error"]["kind"] == "assertion", start
+
+
+def check_an_initial_process_may_change_the_counter_first(t):
+    text = """byte i = 1, n; active proctype Early() { i = 0; end: false }
+proctype W() { n++; assert(n < 3); end: false }
+init { atomic { START do :: i < 3 -> run W(); i++ :: else -> break od } }
+"""
+    agrees(t, text.replace("START", ""), 1, status=1)
+    agrees(t, text.replace("START", "i = 1;"), 2)
+
+
+def check_a_sender_may_change_the_counter(t):
+    agrees(t, """byte i, n; chan c = [0] of { bit };
+proctype W() { n++; assert(n < 3); end: false }
+proctype S() { i = 0; c!1; end: false }
+init { atomic { run S(); i = 1; c?_; run W(); run W(); if :: i == 0 -> run W() :: else fi } }
+""", 6, status=1)
+
+
+@large
+def check_a_start_may_choose_for_each_process(t):
+    each = "atomic {{ for (i : 0 .. 2) {{ {} }} }}".format
+    for start, test in [(each("select (j : 0 .. 2); stage[i] = j; run W(i, 0)"), "true"),
+                        (each("if :: stage[i] = 1 :: skip fi") + f"; atomic {{ {LOOP} }}", "true"),
+                        (each("select (j : 0 .. 2); run W(i, j)"), "stage[x] > 0"),
+                        (each("select (n : 0 .. 3 - 1); peer[i] = n; run W(i, 0)"), "stage[peer[me]] > 0"),
+                        (each("peer[i] = i; run W(i, 0)"), "stage[peer[me]] > 0")]:
+        agrees(t, workers(start, "hidden", test), 6)
+        agrees(t, workers(start, "", test).replace("j = 1;", "assert(inside < 3); j = 1;"), 6, status=1)
+
+
+def check_all_values_that_a_start_chooses_count(t):
+    """Only the last value of the choice tells the processes apart, and only for one of them."""
+    for choice, value in ("select (j : 0 .. 3); run W(i, j)", "x"), \
+            ("j = 0; do :: j < 3 -> j++ :: break od; peer[i] = j; run W(i, 0)", "peer[me]"), \
+            ("peer[i] = i + 1; run W(i, 0)", "peer[me]"):
+        text = workers(f"atomic {{ for (i : 0 .. 2) {{ {choice} }} }}", "hidden")
+        agrees(t, text.replace("j = 1;", f"assert({value} != 3 || me != 2); j = 1;"), 2, status=1)
+
+
+# ---- invariants in loops ----
+
+PORT = """byte phase[3], slot[3], used[2], i, j; hidden int ok;
+active [3] proctype P() { end: do
+  :: STEP { phase[_pid] == 0 -> phase[_pid] = 1; slot[_pid] = 1 - slot[_pid]; ok = 1; CHECK; assert(ok); i = 0; j = 0 }
+  :: phase[_pid] = 0 od }
+"""
+PAIRS = "for (i : 0 .. 2) {{ for (j : 0 .. 2) {{ if :: i != j && phase[i] && phase[j] -> {} :: else fi }} }}".format
+EACH = "for (i : 0 .. 2) {{ if :: phase[i] -> {} :: else fi }}".format
+
+
+@large
+def check_rounds_that_update_a_flag_or_a_count(t):
+    for check, status in [(PAIRS("ok = ok && slot[i] + slot[j] < 3"), 0), (PAIRS("ok = ok && slot[i] != slot[j]"), 1),
+                          (PAIRS("if :: slot[i] == slot[j] -> ok = 0 :: else fi"), 1),
+                          (PAIRS("if :: slot[i] == slot[j] -> ok = 0; break :: else fi"), 1),
+                          ("ok = 0; " + EACH("ok = ok || slot[i] == slot[_pid]"), 0),
+                          ("j = 0; " + EACH("if :: slot[i] -> j++ :: else fi") + "; ok = j < 3", 1),
+                          ("j = 0; " + EACH("j = j + slot[i]") + "; ok = j < 4", 0),
+                          (EACH("used[slot[i]]++") + "; ok = used[1] < 3; used[0] = 0; used[1] = 0", 1)]:
+        for step in "d_step", "atomic":
+            agrees(t, PORT.replace("CHECK", check).replace("STEP", step), 6, status=status)
+
+
+def check_rounds_whose_order_decides_a_flag(t):
+    for check in [EACH("ok = slot[i]"), EACH("ok = (ok && slot[i]) || !slot[_pid]") + "; ok = ok || phase[0]",
+                  EACH("ok = slot[i]; break"), "j = 0; " + EACH("j = 2 * j + slot[i]") + "; ok = j != 6",
+                  EACH("used[slot[i]] = used[0] + 1") + "; ok = used[1] != 3; used[0] = 0; used[1] = 0"]:
+        assert order_of(t, PORT.replace("CHECK", check).replace("STEP", "d_step")) < 6, check
+        t.check("m.pml", *CHECKED, "--keep-going", "--force", status=1)
+
+
+# ---- processes that end ----
+
+def check_private_channels_may_end_with_their_process(t):
+    text = """byte n; chan shared = [3] of { chan };
+active proctype Reader() { chan c; end: shared?c; len(c) }
+active [2] proctype P() { chan own = [1] of { bit }; own!1; USE; n++ }
+"""
+    agrees(t, text.replace("USE", "own?_").replace("chan c; end: shared?c; len(c)", "assert(n < 3)"), 2)
+    agrees(t, text.replace("USE", "shared!own").replace("; len(c)", "; assert(len(c) < 2)"), 1, status=1)
+    assert obstacle(t) == ("a process that ends takes its channels with it", 3), obstacle(t)
+
+
+PROVIDED = """byte n; bit held[4];
+active proctype Watch() { WAIT }
+active [3] proctype P() provided (!held[_pid]) { d_step { n++; held[_pid] = (n == LAST) } }
+"""
+
+
+def check_a_trail_gets_the_removals_that_provided_allows(t):
+    for last in "1", "3", "4":
+        for wait in "n == 4", "timeout -> assert(n < 3)":
+            agrees(t, PROVIDED.replace("LAST", last).replace("WAIT", wait), 6, status=1)
+    text = PROVIDED.replace("LAST", "1")
+    agrees(t, text.replace("WAIT", "timeout -> n = 0") + "ltl f { [] <> (n == 3) }", 6, status=1)
+    agrees(t, text.replace("WAIT", "timeout -> assert(n == 3)"), 6)
+
+
+def check_provided_clauses_that_show_removals(t):
+    """A removal cannot be postponed until all have ended, and the clause may fail only at the end."""
+    agrees(t, """byte n, m; active proctype Watch() { end: _nr_pr == 1; assert(n != 2) }
+active [2] proctype P() provided (n < 2 || m == _pid) { d_step { n++; m = _pid } }""", 1, status=1)
+    agrees(t, "bit a[1]; active [2] proctype P(byte k) provided (a[k] == 0) { k = 1 }", 1, status=1)
+    agrees(t, """chan c = [1] of { bit }; active proctype Watch() { false }
+active [2] proctype P() provided (len(c) == 0) { skip }""", 1, status=1)
+
+
 # ---- obstacles ----
 
 def check_the_line_that_counts_an_id_is_blamed(t):

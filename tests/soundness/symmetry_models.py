@@ -232,8 +232,42 @@ def colours(f):
                  ["lit != own[IX]", "lit == 0"], ["lit == own[IX]", "lit == 0"], ["lit = 0"])
 
 
+def port(f):
+    """Actions that end by testing an invariant in loops, with scratch variables that `init` uses too."""
+    r = f.r
+    each = "for (x : 0 .. N - 1) {{ if :: u[x] -> {} :: else fi }}".format
+    pairs = ("for (x : 0 .. N - 1) {{ for (y : 0 .. N - 1) {{ if :: x != y && u[x] && u[y] -> {} :: else fi }} }}"
+             ).format
+    tally = "; ok = z[1] < 2; z[0] = 0; z[1] = 0"
+    tests = [pairs("ok = ok && d[x] != d[y]"), pairs("if :: d[x] == d[y] -> ok = 0 :: else fi"),
+             pairs("if :: d[x] > d[y] -> ok = 0; break :: else fi"), "ok = 0; " + each("ok = ok || d[x] == g"),
+             "y = 0; " + each("if :: d[x] -> y++ :: else fi") + "; ok = y < 2", each("z[d[x]]++") + tally,
+             "y = 1; " + each("y = y - d[x]") + "; ok = y < 2", each("ok = ok && u[to[x]]"),
+             each("ok = (d[x] -> ok && g : ok)"), each("if :: d[x] -> ok = ok && g :: else -> ok = ok && u[to[x]] fi")]
+    misses = [each("ok = d[x]"), each("ok = !ok && d[x]"), each("ok = d[x]; break"), each("z[d[x]] = z[0] + 1") + tally,
+              "y = 0; " + each("y = 2 * y + d[x]") + "; ok = y != 2", pairs("ok = ok && (x < y || d[x])"),
+              each("if :: d[x] -> ok = 0 :: else -> ok = ok || g fi")]
+
+    def action(test):
+        change = r.choice(["u[IX] = 1 - u[IX]", "u[IX] = 1; d[IX] = 1 - d[IX]", "u[IX] = 1; d[to[IX]] = g"])
+        use = r.choice(["g = ok", "g = ok", "assert(ok || !g)"]) + r.choice(["; x = 0; y = 0; ok = 0"] * 3 + [""])
+        return f"{r.choice(['d_step', 'd_step', 'atomic'])} {{ {change}; ok = 1; {test}; {use} }}"
+
+    hidden = r.choice(["", "hidden "])
+    return Theme(f"bit u[N], d[N]; byte z[2], to[N]; {hidden}byte y; {hidden}{r.choice(['bit', 'byte', 'int'])} ok;",
+                 [*map(action, tests), "u[IX] = 0"], [*map(action, misses)], ["u[IX]", "!d[IX]", "to[IX] != IX"],
+                 ["u[IX]", "u[IX] && d[IX]"], setups=["u[IX] = 1", "to[IX] = IX"])
+
+
+def scratch(f):
+    """The counter with which `init` may start the members, and a private channel."""
+    return Theme("", ["d_step { x = g; g = 1 - x; x = 0 }", "atomic { x = 1; g = x }", "g = 1 - g", "t = g",
+                      "mine!g; mine?t"],
+                 ["g = x > 0", "x = IX"], ["t == g", "t == 0"], ["g"], ["d_step { x = 1 - g; g = x; x = 0 }"])
+
+
 THEMES = [counter, owner, owner, flags, flags, flags, links, queue, queue, mailboxes, replies, ring, ring, pipes,
-          matrix, colours]
+          matrix, colours, port, port, port, port, scratch]
 
 
 # ---- Promela: processes ----
@@ -265,15 +299,32 @@ def body(f, themes):
 def proctype(head, text):
     """Declares the local variables that the text uses."""
     used = [line for name, line in (("t", "byte t; "), ("j", "byte j; "), ("v", "byte v = NONE; "),
-                                    ("back", "chan back; ")) if re.search(rf"\b{name}\b", text)]
+                                    ("back", "chan back; "), ("mine", "chan mine = [1] of { bit }; "))
+            if re.search(rf"\b{name}\b", text)]
     return f"{head} {{\n  {''.join(used)}{text}\n}}\n"
+
+
+def starting_loop(f, themes, name, by_parameter):
+    """A loop that runs the members, and may first make a choice for each."""
+    r = f.r
+    k = r.choice("jxx")
+    choices = [f"if :: u[{k}] = 1 :: skip fi", f"select (t : 0 .. 2 - 1); d[{k}] = t", f"to[{k}] = {k}",
+               f"select (y : 0 .. N - 1); to[{k}] = y", f"to[{k}] = ({k} + 1) % N"]
+    is_port = any("u[N]" in theme.variables for theme in themes)
+    choice = r.choice(choices) + "; " if is_port and r.random() < 0.7 else ""
+    arguments = f"{k} + {f.offset}, {r.choice(['0', '0', 't'])}" * by_parameter
+    choice += "if :: t = 0 :: t = 1 fi; " * arguments.endswith("t") + r.choice([""] * 15 + ["end: g == 0; "])
+    step = f"{choice}run {name}({arguments})"
+    return r.choice([f"for ({k} : 0 .. N - 1) {{ {step} }}"] * 2
+                    + [f"{r.choice(['skip', k + ' = 0'])}; do :: {k} < N -> {step}; {k}++ :: else -> break od"]
+                    ) + r.choice(["", f"; {k} = 0"])
 
 
 def starter(f, themes, names, by_parameter):
     r = f.r
-    runs = "; ".join(f"run {name}({k + f.offset if by_parameter else ''})" for k, name in enumerate(names))
-    if len(set(names)) == 1 and r.random() < 0.4:
-        runs = f"for (j : {f.offset} .. {f.offset + f.n - 1}) {{ run {names[0]}({'j' * by_parameter}) }}"
+    runs = "; ".join(f"run {name}({f'{k + f.offset}, 0' * by_parameter})" for k, name in enumerate(names))
+    if len(set(names)) == 1 and r.random() < 0.6:
+        runs = starting_loop(f, themes, names[0], by_parameter)
     after = r.choice([""] * 8 + ["; g = 1", "; _nr_pr == 1; g = 1", "; end: g; g = 0", "; timeout; g = 0"])
     runs += r.choice([""] * 3 + ["; " + f.one(r.choice(theme.setups)) for theme in themes if theme.setups])
     return proctype("init", r.choice([f"atomic {{ {runs} }}", f"atomic {{ {runs} }}", runs]) + after)
@@ -290,10 +341,12 @@ def members(f, themes, style, text, changed):
                        for k in range(f.n)), names
     texts = [re.sub(r"\b(ME|SELF)\b", me, re.sub(r"\bIX\b", f"({f.index(me)})", one)) for one in texts]
     names = ["Q" if k == odd else "R" if changed and style == "active" and k > odd else "P" for k in range(f.n)]
-    out, provided = "", f.r.choice([""] * 30 + [" provided (g == 0)", " provided (g == 0 || _pid != 1)"])
+    if style == "parameter" and f.r.random() < 0.3:
+        texts = [re.sub(r"\bg = 1 - g\b", "g = (g != given)", one) for one in texts]
+    out, provided = "", f.r.choice([""] * 20 + [" provided (g == 0)"] * 2 + [" provided (g == 0 || _pid != 1)"])
     for name in dict.fromkeys(names):
         head = f"active [{names.count(name)}] " * (style == "active")
-        out += proctype(f"{head}proctype {name}({'byte me' * (style == 'parameter')}){provided}",
+        out += proctype(f"{head}proctype {name}({'byte me; byte given' * (style == 'parameter')}){provided}",
                         texts[names.index(name)])
     return out + (starter(f, themes, names, style == "parameter") if style != "active" else ""), names
 
@@ -321,7 +374,7 @@ def promela(r, is_changed):
     if r.random() < 0.1:
         formulas += f"never n {{ {r.choice(NEVER).format(p=f.fact(facts), q=f.fact(facts))} }}\n"
     formulas = re.sub(r"@(\d)@", lambda k: f"{names[int(k[1])]}[{int(k[1]) + first_pid}]@here", formulas)
-    text = "bit g;\n" + "".join(theme.variables + "\n" for theme in themes)
+    text = f"bit g; {r.choice(['', 'hidden '])}byte x;\n" + "".join(theme.variables + "\n" for theme in themes)
     text += (server + processes if is_server_first else processes + server) + formulas
     options = ["--no-deadlock"] * (r.random() < 0.5)
     options += ["--property", "safety,acceptance,progress"] * ("progress:" in text)

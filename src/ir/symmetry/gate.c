@@ -197,8 +197,8 @@ static void check_waiting(struct removals *r, const struct ir_model *m) {
   if (r->join != NULL && r->timeout != NULL)
     notice(r, "processes end in a fixed order, and both _nr_pr and timeout wait for that",
            r->timeout->span);
-  if (r->provided != NULL)
-    notice(r, "the model waits for the end of a process with a provided clause",
+  if (r->join != NULL && r->provided != NULL)
+    notice(r, "_nr_pr waits for a process whose provided clause may delay its end",
            r->provided->span);
   for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
     if (r->is_removable[m->exclusives.claim.at[i].process->index])

@@ -41,6 +41,7 @@ REPLICATED = {
                 "array- random- keep- sorted- ring- all-members- else- atomic- forever server setup- formula- "
                 "near-copy-",
     "loops": "all-members! array! owner ring second- logic- conditional- atomic- else- arithmetic- bits- division-",
+    "ports": "all-members! starting-loop! array! invariant-loop! hidden owner- logic conditional- assert- else-",
     "messages": "channel! buffered! fields! id-field! eval! poll! any-index! array! server! served! ring!",
     "exclusive": "channel! exclusive! server! local-channel-variable! rendezvous! busy! choice!",
     "setup": "channel! channel-array! rendezvous! setup! serving! owner- array-",
@@ -83,6 +84,7 @@ class Promela(Statements):
             ("h", f"unsigned h : 3 = {self.constant()}" if r.has("types") else f"byte h = {self.constant()}"),
             ("u", "byte u = 1"),
             ("z", "hidden byte z"),
+            ("i", f"{'hidden ' * r.has('hidden')}byte i"),
             ("o", f"byte o = {r.choice([0, self.members])}"),
             ("a", f"{self.type_name()} a[{n}]{self.initial_list()}"),
             ("s|w", f"typedef S {{ byte f = {self.constant()}; byte e[{n}] }}; S s[{n}]"),
@@ -182,12 +184,22 @@ class Promela(Statements):
         """True if a process gets its first message from the atomic sequence that starts it."""
         return "greeting" in self.r.odds and self.r.has("greeting")
 
+    def starting_loop(self, p):
+        """Counts with a global that the loops of the members may use too, and may make a choice for each."""
+        r = self.r
+        choice = optional(r.choice(["if :: a[i] = 0 :: a[i] = 1 fi; ", "select (z : 0 .. 2 - 1); a[i] = z; "]))
+        step = choice * r.maybe("array") + self.run(p, "i")
+        loop = r.choice([f"for (i : 0 .. {self.members - 1}) {{ {step} }}",
+                         f"i = 0; do :: i < {self.members} -> {step}; i++ :: else -> break od"]) + optional("; i = 0")
+        return f"atomic {{ {loop} }}" if r.random() < 0.85 or r.has("all-members") else loop
+
     def starts(self):
         """The body of init."""
         r = self.r
         started = [p for p in self.proctypes if p.is_run]
         if self.members:
             runs = [self.run(p, str(k)) for p in started for k in range(self.members)]
+            runs = [self.starting_loop(started[0])] if runs and r.has("starting-loop") else runs
         else:
             is_numbered = r.random() < 0.7
             runs = [statement(self.run(p, str(k) * is_numbered)) for p in started for k in range(len(p.pids))]
@@ -229,6 +241,7 @@ class Promela(Statements):
         self.is_small = r.random() < 0.7
         copies = 6 if r.has("serving") or r.has("exclusive") else 1
         style = r.choice(["active", "active", "run", "parameter"] + ["copies"] * copies)
+        style = r.choice(["run", "parameter"]) if "starting-loop" in r.odds else style
         is_run = style in ("run", "parameter")
         others = ["Q"] * r.has("server") + ["init"] * (is_run or r.has("setup"))
         self.proctypes = [Proctype(name, [pid]) for pid, name in enumerate(others)]

@@ -158,6 +158,11 @@ class Statements(Expressions):
             test = expression(f"j != {me}") if me and r.random() < 0.5 else self.condition(0)
             body = f"if :: {test} -> {body} :: else fi"
         loop = f"for (j : 0 .. {self.members - 1}) {{ {body} }}; j = 0"
+        if r.maybe("array invariant-loop"):
+            update = r.choice(["z = z && {}", "z = z || {}", "z = z + {}", "z = {}", "if :: {} -> z = 0 :: else fi",
+                               "if :: {} -> z++ :: else fi"]).format(f"(a[i] == {self.value(0)})")
+            loop = (f"z = {r.choice('01')}; for (i : 0 .. {self.members - 1}) {{ if :: a[i] != {self.constant()} -> "
+                    f"{update} :: else fi }}; g = (z == 1){optional('; i = 0')}")
         return f"{r.choice(['atomic', 'd_step'])} {{ {r.choice([loop, loop, '; '.join(each)])} }}"
 
     def statement(self, depth):
