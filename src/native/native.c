@@ -212,7 +212,9 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
 
 /* Embedded C rules out the other reductions, and is itself the obstacle to this one. */
 const struct ts_shape *native_find_symmetry(struct ir_model *model) {
+  enum { RUN_SLOTS = 40 /* a search that lacks process slots restarts with more */ };
   const char *why = NULL;
+  model->wanted_slots = model->n_active + RUN_SLOTS;
   struct ts_shape *shape = ir_layout(model, &why);
   if (shape == NULL)
     return NULL;

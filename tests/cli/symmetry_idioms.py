@@ -314,7 +314,7 @@ proctype W() { n++; assert(n < 3); end: do :: atomic { !go -> i = 0; go = 1 } ::
 init { START }
 """
     loop = "for (i : 0 .. 1) { run W(); STEP }"
-    for start in [loop.replace("STEP", "skip"), f"atomic {{ {loop.replace('STEP', 'go')} }}",
+    for start in [loop.replace("STEP", "skip"), f"atomic {{ {loop.replace('STEP', '(i == 0 || go)')} }}",
                   "go = 1; atomic { run W(); i = 1; c!1; run W(); if :: i == 0 -> run W() :: else fi }",
                   "atomic { run W(); i = 1 }; atomic { run W(); if :: i == 0 -> run W() :: else fi }"]:
         t.file("m.pml", text.replace("START", start))
