@@ -93,6 +93,20 @@ def check_omissions_get_no_verdict(t):
     assert states(t, net(arc="<inhibitor/>"), "--underlying-net") == 4
 
 
+def check_vague_names_do_not_excuse_a_meaning(t):
+    for text in (net(THREE + "<token/>"), net(THREE + "<maxSize>1</maxSize>"), net(THREE + '<capacity size="1"/>'),
+                 net(THREE + "<metadata><capacity>1</capacity></metadata>"), net(THREE + tool("<limit>1</limit>")),
+                 net("<text>3</text>"), net("<properties><count>3</count></properties>"),
+                 net(tool("<init>1</init>")), net(marking('<color name="red" count="2"/>')),
+                 net(arc='<type name="inhibitor"/>'), net(arc='<inscription label="2"/>'),
+                 net(arc="<label><text>2</text></label>"), net(on=("", "", "", 'style="inhibitor"')),
+                 net(arc=tool("<type>double</type>")), net(arc=tool("<isRead>true</isRead>")),
+                 net(arc=tool("<mult>2</mult>")), net(transition=tool('<timing eft="1" lft="2"/>')),
+                 net(transition=tool("<prio>2</prio>")), net(transition="<downlink><text>go</text></downlink>"),
+                 net(transition="<action>n := n + 1</action>"), net(on=("", 'kind="source"', "", ""))):
+        assert t.check(t.file("m.pnml", text), status=3)["verdict"] == "inconclusive", text
+
+
 def check_no_method_decides_after_an_omission(t):
     t.file("m.pnml", net(arc="<inhibitor/>"))
     for words in (["--invariant", "q == 0"], ["--reachable", "q == 1"], ["--engine", "symbolic"],
@@ -120,6 +134,18 @@ def check_harmless_content_keeps_the_verdict(t):
                  net(arc=tool('<points><point x="1"/></points><inhibitor>false</inhibitor>')),
                  net(on=('generator="x"', 'x="1" posY="2" label="a"', 'width="3"', 'isInhibitor="false"')),
                  net(page="<notes><note>text</note></notes><settings><speed>2</speed></settings>", root="<net/>")):
+        assert states(t, text) == 4, text
+
+
+def check_decorations_keep_the_verdict(t):
+    for text in (net(THREE + '<background>red</background><group>a</group><index>3</index><properties/><gui x="1"/>'),
+                 net(THREE + tool('<showTokens>true</showTokens><tokenColor>red</tokenColor><boundingBox x="1"/>')),
+                 net('<initialMarking display="1"><text>3</text><show>true</show></initialMarking>'),
+                 net(transition="<performer>Sales</performer><frequency>3</frequency><duration>2.5</duration>"),
+                 net(arc='<vertices><vertex x="1" y="1"/></vertices><label><text>test</text></label>'),
+                 net(arc=tool("<lineWeight>2</lineWeight><lineStyle>double</lineStyle><ready>true</ready>")),
+                 net(on=("", 'cx="1" r="4" class="node" zOrder="1"', 'rotate="90" lambda="0.5"', 'fontWeight="bold"')),
+                 net(page=tool('<showPriorities>true</showPriorities><showCapacity value="true"/>'))):
         assert states(t, text) == 4, text
 
 

@@ -126,17 +126,26 @@ static void audit_spellings(struct labels *l, const struct xml_node *node, unsig
 
 /* ---- attributes, tools and terms ---- */
 
-/* Any unknown attribute of a <token> may be its colour. */
+/* True of a label, or the text of one, in which no value is found. */
+static bool lacks_value(const struct xml_node *node, unsigned where) {
+  return (where & (IN_LABEL | IN_TEXT)) && !(where & IN_HIGH) &&
+         labels_value(node).text[0] == '\0' && xml_child(node, "token") == NULL;
+}
+
+/* An unknown attribute may be the colour of a <token>, or the value of a label that lacks one.
+ */
 static void audit_attributes(struct labels *l, const struct xml_node *node, unsigned where,
                              unsigned owner) {
   for (uint32_t i = 0; i < node->n_attributes; i++) {
     const struct xml_attribute *a = &node->attribute[i];
     const struct dialect *row = dialect_find_attribute(where, a->name);
     if (row == NULL) {
+      const bool is_suspect = (xml_is(node, "token") || lacks_value(node, where)) &&
+                              *a->value != '\0' && !unknown_is_layout(a->name);
       report_unknown(l, (struct ignored){node, "attribute", a->name, node->name},
-                     owner != NO_OWNER && (xml_is(node, "token") ||
-                                           unknown_attribute_matters(owner | (where & IN_TOOL),
-                                                                     a->name, a->value)));
+                     owner != NO_OWNER &&
+                         (is_suspect || unknown_attribute_matters(owner | (where & IN_TOOL),
+                                                                  a->name, a->value)));
       continue;
     }
     if (row->meaning == MEANS_UNMODELLED)
@@ -239,9 +248,8 @@ static bool is_repeated(struct labels *l, const struct xml_node *parent,
  * its name. */
 static bool may_be_value(const struct xml_node *parent, const struct xml_node *node,
                          unsigned where) {
-  const bool lacks_value = (where & (IN_LABEL | IN_TEXT)) && !(where & IN_HIGH) &&
-                           labels_value(parent).text[0] == '\0';
-  return (lacks_value || xml_is(parent, "token")) && labels_value(node).text[0] != '\0';
+  return (lacks_value(parent, where) || xml_is(parent, "token")) &&
+         (labels_value(node).text[0] != '\0' || !unknown_is_layout(node->name));
 }
 
 static void audit(struct labels *l, const struct xml_node *node, unsigned where,

@@ -12,4 +12,7 @@
 bool unknown_attribute_matters(unsigned where, const char *name, const char *value);
 bool unknown_element_matters(unsigned where, const struct xml_node *);
 
+/* True if the name is one of layout, such as `position` or `fontWeight`. */
+bool unknown_is_layout(const char *name);
+
 #endif
