@@ -76,5 +76,15 @@ def check_end_and_progress_labels_excuse_nothing(t):
     t.run("check", model(t, "do :: progress: x == 1 :: y = 1 - y od"), "--property", "progress", status=1)
 
 
+def check_spin_drops_the_labels_of_false(t):
+    for body, words, status in (("do :: accept: false :: y = 1 - y od", ["--property", "acceptance"], 0),
+                                ("do :: accept: 1 == 0 :: y = 1 - y od", ["--property", "acceptance"], 1),
+                                ("do :: progress: false :: y = 1 - y od", ["--property", "progress"], 1),
+                                ("do :: progress: x == 1 :: y = 1 - y od", ["--property", "progress"], 0),
+                                ("do :: end: false od", [], 1),
+                                ("do :: end: x == 1 od", [], 0)):
+        t.run("check", model(t, body), "--spin", *words, status=status)
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

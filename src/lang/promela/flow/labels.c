@@ -50,13 +50,19 @@ void flow_note_entry_label(const struct flow *f, const struct promela_label *lab
 
 /* ---- end, accept and progress ---- */
 
+/* Spin drops a step `false`, and its labels with it. */
+static bool is_dropped(const struct flow *f, const struct flow_node *step) {
+  return f->model->as_spin && step->spin_flags != 0 && flow_is_constant(step, 0) &&
+         promela_revised_by(f->model, IR_REVISION_4);
+}
+
 /* Passes the flags of a choice's first steps on to their targets. */
-static void mark_targets(const struct flow_node *choice) {
+static void mark_targets(const struct flow *f, const struct flow_node *choice) {
   for (uint32_t i = 0; i < choice->parts.n; i++) {
     const struct flow_node *option = flow_start(choice->parts.at[i]);
     if (flow_is_choice(option))
-      mark_targets(option);
-    else if (option->to != NULL)
+      mark_targets(f, option);
+    else if (option->to != NULL && !is_dropped(f, option))
       option->to->spin_flags |= option->spin_flags;
   }
 }
@@ -88,7 +94,7 @@ static void find_spin_flags(const struct flow *f) {
       mark_options(node[i], false);
   for (uint32_t i = 0; i < f->nodes.n; i++)
     if (flow_is_choice(node[i]))
-      mark_targets(node[i]);
+      mark_targets(f, node[i]);
   for (uint32_t i = 0; i < f->nodes.n; i++)
     if (node[i]->kind == FLOW_JOIN && node[i]->to != NULL)
       node[i]->to->spin_flags |= node[i]->spin_flags & IR_VALID_END;
