@@ -593,6 +593,20 @@ def check_a_checkpoint_knows_the_headers_of_other_folders(t):
     t.error(*how, "--resume", "run", says="other headers")
 
 
+def check_every_spelling_of_pasting_is_seen(t):
+    for paste in ("##", "\\#\\#"):
+        t.file("m.pml", f"byte g;\nc_decl {{\n\\#define JOIN(a, b) a {paste} b\n}}\n"
+                        "init { c_code { JOIN(no, w).g = 1; }; assert(g == 0) }")
+        assert t.check("m.pml", "--allow-c", status=1)["error"]["kind"] == "assertion", paste
+
+
+def check_a_digraph_includes_a_header(t):
+    t.need("cc")
+    t.file("set.h", "static void set(void) { now.g = 1; }\n")
+    t.file("m.pml", "byte g;\nc_code {\n%:include <set.h>\n}\ninit { c_code { set(); }; assert(g == 0) }")
+    assert t.check("m.pml", "--allow-c", "--compiler", "cc", status=1)["error"]["kind"] == "assertion"
+
+
 def instructions(t, name):
     """Of a whole search, the compilers' own processes aside."""
     run = subprocess.run(["valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null", t.cairn, "check", name, "--allow-c", "--compiler", "cc",

@@ -54,6 +54,10 @@ bool embedded_next_word(struct embedded_word *w) {
     } else if (!embedded_is_letter(*at)) {
       w->after_ampersand = *at == '&' && !(w->after_ampersand && at[-1] == '&');
       w->before = w->outer = *at++;
+      if (w->before == '%' && *at == ':') { /* the digraph of # */
+        w->before = w->outer = '#';
+        at++;
+      }
       w->opened = 0;
     } else {
       const char *end = at;
@@ -82,7 +86,8 @@ bool embedded_is_among(const struct embedded_word *w, const char *names) {
 }
 
 bool embedded_is_pasted(const struct embedded_word *w) {
-  return strncmp(embedded_skip(w->next), "##", 2) == 0;
+  const char *at = embedded_skip(w->next);
+  return (*at == '#' && at[1 + (at[1] == '\\')] == '#') || strncmp(at, "%:%:", 4) == 0;
 }
 
 bool embedded_has_name(const char *text) {
