@@ -231,12 +231,11 @@ static void enable(struct learner *l) {
 }
 
 static void add_label(struct learner *l, uint32_t label) {
-  struct learning *own = l->own;
   uint32_t i = 0;
-  while (i < own->label.n && own->label.at[i] != label)
+  while (i < l->own->label.n && l->own->label.at[i] != label)
     i++;
-  if (i == own->label.n && label != TS_NONE)
-    *ARENA_PUSH(l->d->arena, &own->label) = label;
+  if (i == l->own->label.n && label != TS_NONE)
+    *ARENA_PUSH(l->d->arena, &l->own->label) = label;
 }
 
 static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
