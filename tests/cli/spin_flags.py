@@ -276,7 +276,8 @@ def check_ordinary_preprocessors_are_accepted(t):
     t.file("m.pml", "#ifndef N\n#define N 1\n#endif\n#ifndef M\n#define M 1\n#endif\ninit { assert(N + M == 9) }\n")
     for flag, sum_of in [("-Pcpp", "1+1"), ("-Pgcc -std=gnu99 -E -x c", "1+1"), ("-P/usr/bin/clang-14 -E -xc", "1+1"),
                          ("-Px86_64-linux-gnu-cpp-12 -P -D N=2 -DM=3", "2+3"), ("-Pcc -E -w -DN=4 -UN", "1+1"),
-                         ("-E-DN=5 -DM=6", "5+6"), ("-E-std=gnu99", "1+1")]:
+                         ("-E-DN=5 -DM=6", "5+6"), ("-E-std=gnu99", "1+1"),
+                         ("-Pg++ -E -x c -C", "1+1"), ("-Pmcpp -DN=2", "2+1"), ("-Ptcc -E", "1+1")]:
         assert errors(t.run("spin", flag, "-run", "m.pml").stdout) == [f"assertion violated (({sum_of})==9)"], flag
         t.run("spin", flag, "-a", "m.pml")
     for flag in "-Pm4", "-Ptcpp", "-Pcpp -traditional", "-Pgcc -E -x c++", "-Pcpp | sed s/a/b/", "-E-include", "-P":

@@ -118,8 +118,8 @@ static bool is_c_preprocessor(const char *program) {
   size_t end = strlen(name);
   while (end > 0 && strchr("0123456789.-", name[end - 1]) != NULL)
     end--;
-  size_t n = 0;
-  for (const char *known = "cpp cc gcc clang"; (n = spin_next_name(&known)) > 0; known += n)
+  const char *known = "cpp cc gcc clang g++ clang++ tcc mcpp";
+  for (size_t n; (n = spin_next_name(&known)) > 0; known += n)
     if (end >= n && strncmp(name + end - n, known, n) == 0 &&
         (end == n || name[end - n - 1] == '-'))
       return true;
@@ -127,8 +127,7 @@ static bool is_c_preprocessor(const char *program) {
 }
 
 /* Cuts the text up to the next flag off *rest. A space after a flag's letter is dropped, so
- * that
- * "-x c" becomes "-xc". */
+ * that "-x c" becomes "-xc". */
 static const char *cut_argument(struct spin *s, const char **rest) {
   const char *first = *rest + strspn(*rest, " "), *next = strstr(first, " -");
   while (next != NULL && !isalpha((unsigned char)next[2]))

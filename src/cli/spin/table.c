@@ -73,7 +73,7 @@ const struct spin_flag spin_preprocessor_flags[] = {
     {"-D", FORM_TEXT, SPIN_MODEL_OPTION, "--define="},
     {"-U", FORM_TEXT, SPIN_UNDEFINE, "--define="},
     {"-I", FORM_TEXT, SPIN_MODEL_OPTION, "--include="},
-    {"-E -P -w -xc -undef -nostdinc -pipe -std=c99 -std=c11 -std=c17 -std=gnu89 -std=gnu99 "
+    {"-E -P -C -w -xc -undef -nostdinc -pipe -std=c99 -std=c11 -std=c17 -std=gnu89 -std=gnu99 "
      "-std=gnu11 -std=gnu17 -Wall -Wextra",
      FORM_ALONE, SPIN_IGNORED, ""},
     {"-Wno-", FORM_TEXT, SPIN_IGNORED, ""},
