@@ -113,8 +113,9 @@ struct ir_embedded {
   bool has_this;      /* `_this` must point to the locals of the executing process */
   bool has_memory;    /* the text may have static variables or allocate memory */
   bool has_only_numbers; /* in fact all its data are small numbers in the state (c_numbers.c) */
-  bool names_random;     /* it names a random number function of the C library */
-  bool defines_random;   /* it has its own definition of one */
+  bool has_library_state; /* it may depend on memory that the C library owns */
+  bool names_random;      /* it names a random number function of the C library */
+  bool defines_random;    /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
   void *loaded; /* the compiled text (native/fragments.c), or NULL until then */
 };

@@ -99,7 +99,8 @@ void untracked_snapshot(struct untracked *u) {
   find_regions(u);
   u->memory = (struct ts_memory){.request = u->memory.request,
                                  .requests = u->memory.requests,
-                                 .has_addresses = u->memory.has_addresses};
+                                 .has_addresses = u->memory.has_addresses,
+                                 .is_incomplete = u->model->embedded->has_library_state};
   memset(&u->chunks, 0, sizeof u->chunks);
   u->bytes = u->unchecked_calls = 0;
   for (uint32_t i = 0; i < u->model->embedded->fragments.n; i++)

@@ -32,6 +32,7 @@ struct ts_memory {
   bool is_aside;                      /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
   bool seeks_addresses;               /* the caller wants `has_addresses` kept up to date */
   bool has_addresses;                 /* some state may hold a pointer */
+  bool is_incomplete;                 /* the code may also use memory that is not watched */
   const char *variable;               /* the first one seen to change; NULL: unknown */
   struct ts_position position;        /* of the code that changed it; file NULL: unknown */
   struct ts_trail_requests *requests; /* NULL: the code makes none */

@@ -566,6 +566,8 @@ RESUMED = [
     ('c_state "int *p" "Global"', "now.p = &now.x;", "now.p == &now.x", False),
     ('c_state "int *p" "Global" "&now.x"', ";", "now.p == &now.x", False),
     ('c_state "char *p" "Local P"', 'PP->p = strdup("a");', "*PP->p == 97", False),
+    ('c_decl { char a[] = "a"; }\nc_state "char *p" "Hidden" "strdup(a)"', "*p = 1;", "*p == 1", False),
+    ("", 'setenv("CAIRN_TEST_FLAG", "1", 1);', 'getenv("CAIRN_TEST_FLAG") != 0', False),
 ]
 
 

@@ -14,7 +14,7 @@ void c_memory_watch(const struct ts *ts) {
 
 enum c_memory c_memory_update(enum c_memory so_far, const struct ts *ts, FILE *messages) {
   if (so_far == C_MEMORY_LOST || ts->memory == NULL ||
-      !(ts_memory_has_changed(ts) || ts->memory->has_addresses))
+      !(ts_memory_has_changed(ts) || ts->memory->has_addresses || ts->memory->is_incomplete))
     return so_far;
   fprintf(messages, "warning: %s; --resume will start the search again\n", reason);
   return C_MEMORY_LOST;

@@ -59,10 +59,22 @@ static void note_pan(struct ir_embedded *c, const char *text) {
   }
 }
 
+/* Records whether the text calls a function that allocates memory, reads a file or keeps a
+ * value in the C library. Changes there go unnoticed. */
+static void note_library(struct ir_embedded *c, const char *text) {
+  static const char names[] =
+      "aligned_alloc asprintf fgetc fgets fread fscanf getc getchar getdelim getline hsearch "
+      "memalign mmap posix_memalign putenv scanf setenv strdup strndup strtok tsearch unsetenv";
+  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
+    if (*w.next == '(' && w.before != '.' && embedded_is_among(&w, names))
+      c->has_library_state = c->has_memory = true;
+}
+
 static void note_words(struct promela_lower *l, const char *text, bool is_global) {
   embedded_note_names(l, text, is_global);
   note_random(l->ir.embedded, text);
   note_pan(l->ir.embedded, text);
+  note_library(l->ir.embedded, text);
   for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
     l->has_unread_c |= embedded_is_pasted(&w);
 }
