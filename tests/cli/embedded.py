@@ -602,6 +602,13 @@ def check_every_spelling_of_pasting_is_seen(t):
         assert t.check("m.pml", "--allow-c", status=1)["error"]["kind"] == "assertion", paste
 
 
+def check_a_hidden_c_state_initialises_the_hidden_global(t):
+    """As in Spin, the initial value of a definition in C does not."""
+    for declaration, value in (('c_state "int h" "Hidden" "4"', 4), ("c_decl { int h = 4; }", 2)):
+        t.file("m.pml", f"hidden int h = 2;\n{declaration}\ninit {{ assert(h == {value}) }}")
+        assert t.check("m.pml", "--allow-c")["verdict"] == "verified", declaration
+
+
 def check_a_digraph_includes_a_header(t):
     t.need("cc")
     t.file("set.h", "static void set(void) { now.g = 1; }\n")

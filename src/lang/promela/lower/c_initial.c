@@ -62,6 +62,20 @@ static bool are_literal(const struct promela_lower *l) {
   return true;
 }
 
+/* Whether a "Hidden" c_state with an initial value declares a hidden global again. */
+static bool sets_hidden_global(struct promela_lower *l) {
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
+    const struct promela_c_global *part = &l->model->c_globals.at[i];
+    if (!embedded_is_hidden_state(part) || part->text[2] == NULL)
+      continue;
+    const struct promela_variable *global =
+        embedded_name(l, embedded_declared_name(l->arena, part->text[0]))->global;
+    if (global != NULL && l->is_in_c[global->index])
+      return true;
+  }
+  return false;
+}
+
 /* Before IR_REVISION_3 all values were computed once and saw no variables, which makes no
  * difference to literals. */
 void embedded_initialise(struct promela_lower *l) {
@@ -69,7 +83,8 @@ void embedded_initialise(struct promela_lower *l) {
   const bool is_literal = are_literal(l);
   if (!is_literal && !promela_revised(l->model))
     return;
-  for (uint32_t i = 0; !is_literal && i < c->views.n; i++) {
+  const bool shares_globals = !is_literal || sets_hidden_global(l);
+  for (uint32_t i = 0; shares_globals && i < c->views.n; i++) {
     struct ir_view *v = c->views.at[i];
     if (v->always_copied && !v->is_opaque && v->variable->owner == NULL) {
       embedded_preset(l, v);
