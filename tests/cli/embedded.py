@@ -566,6 +566,8 @@ RESUMED = [
     ('c_state "int *p" "Global"', "now.p = &now.x;", "now.p == &now.x", False),
     ('c_state "int *p" "Global" "&now.x"', ";", "now.p == &now.x", False),
     ('c_state "char *p" "Local P"', 'PP->p = strdup("a");', "*PP->p == 97", False),
+    ('c_decl { char a[] = "a"; }\nc_state "char *p" "Hidden" "strdup(a)"', "*p = 1;", "*p == 1", False),
+    ("", 'setenv("CAIRN_TEST_FLAG", "1", 1);', 'getenv("CAIRN_TEST_FLAG") != 0', False),
 ]
 
 
@@ -591,6 +593,27 @@ def check_a_checkpoint_knows_the_headers_of_other_folders(t):
     assert "again" not in t.run(*how, "--resume", "run").stderr
     t.file("headers/last.h", "#define LAST 3\n")
     t.error(*how, "--resume", "run", says="other headers")
+
+
+def check_every_spelling_of_pasting_is_seen(t):
+    for paste in ("##", "\\#\\#"):
+        t.file("m.pml", f"byte g;\nc_decl {{\n\\#define JOIN(a, b) a {paste} b\n}}\n"
+                        "init { c_code { JOIN(no, w).g = 1; }; assert(g == 0) }")
+        assert t.check("m.pml", "--allow-c", status=1)["error"]["kind"] == "assertion", paste
+
+
+def check_a_hidden_c_state_initialises_the_hidden_global(t):
+    """As in Spin, the initial value of a definition in C does not."""
+    for declaration, value in (('c_state "int h" "Hidden" "4"', 4), ("c_decl { int h = 4; }", 2)):
+        t.file("m.pml", f"hidden int h = 2;\n{declaration}\ninit {{ assert(h == {value}) }}")
+        assert t.check("m.pml", "--allow-c")["verdict"] == "verified", declaration
+
+
+def check_a_digraph_includes_a_header(t):
+    t.need("cc")
+    t.file("set.h", "static void set(void) { now.g = 1; }\n")
+    t.file("m.pml", "byte g;\nc_code {\n%:include <set.h>\n}\ninit { c_code { set(); }; assert(g == 0) }")
+    assert t.check("m.pml", "--allow-c", "--compiler", "cc", status=1)["error"]["kind"] == "assertion"
 
 
 def instructions(t, name):
