@@ -9,6 +9,7 @@
 #   make bench-nets     what an event of a net costs, from 20 to 20,000 transitions
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
+#   make bench-events   events per second beside Spin on every large Promela model: the mean and the worst
 #   make bench-plan     the automatic plan on one thread, compared with spin -run on 26 cases
 #   make bench-hard     the plain command on large real models, on one and two cores and beside Spin, 60 s each
 #   make bench-large    the plain command on models of 10^7 states and more, in 2 GiB and 30 s each
@@ -18,7 +19,7 @@
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
 .PHONY: bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
-.PHONY: bench-audit bench-hard bench-large bench-prepare bench-timing papers papers-full paper-tools
+.PHONY: bench-events bench-audit bench-hard bench-large bench-prepare bench-timing papers papers-full paper-tools
 
 bench: all
 	@bench/run.py --cairn build/cairn
@@ -46,6 +47,9 @@ bench-nets: all
 
 bench-promela: all
 	@bench/promela.py --cairn build/cairn --repeat 3
+
+bench-events: all
+	@bench/event_rate.py --cairn build/cairn
 
 bench-plan: all
 	@bench/plan.py --cairn build/cairn

@@ -1,7 +1,7 @@
 embedded = []
 foreach text : [['abi', '../ts/abi.h'], ['common', 'emit/common.inc'], ['plain', 'emit/plain.inc'],
     ['machine', 'emit/machine.inc'], ['sequence', 'emit/sequence.inc'], ['join', 'emit/join.inc'],
-    ['rendezvous', 'emit/rendezvous.inc']]
+    ['d_step', 'emit/d_step.inc'], ['rendezvous', 'emit/rendezvous.inc']]
   embedded += custom_target(text[0] + '_text', input: ['embed.py', text[1]], output: text[0] + '_text.c',
     command: [python, '@INPUT0@', 'emit_' + text[0] + '_text', '@INPUT1@', '@OUTPUT@'])
 endforeach

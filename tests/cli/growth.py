@@ -128,5 +128,30 @@ def check_a_killed_check_is_in_the_json(t):
     assert not schema.complaints(answer, "several")
 
 
+@large
+def check_a_loop_within_a_step_is_a_c_loop(t):
+    """With a call or a test for cycles in each iteration, one takes over 100 instructions."""
+    t.need("cc")
+
+    def cost(kind, rounds):
+        t.file("m.pml", f"""hidden int i; byte a[64], n; int sum;
+            active proctype P() {{ do :: {kind} {{ n++; sum = 0;
+              for (i : 1 .. {rounds}) {{ if :: a[i & 63] < n -> sum++ :: else fi }}; a[n & 63] = 1 }} od }}""")
+        return instructions(t, "check", "m.pml", "--plan", "none", "--compiler", "cc")
+    for kind in "d_step", "atomic":
+        per_iteration = (cost(kind, 240) - cost(kind, 40)) / (200 * 320)  # events
+        assert 1 < per_iteration < 30, (kind, per_iteration)
+
+
+@large
+def check_shortening_leaves_time_for_a_long_trail(t):
+    """No trail is much shorter than the first one, so shortening would go on until the limit."""
+    t.file("m.pml", """int n, noise;
+        active proctype P() { do :: n++; assert(n < 60000) :: noise = noise * 3 + n; n++ od }
+        active proctype Q() { do :: noise++; n++ od }""")
+    cut = t.check("m.pml", "--plan", "auto", "--engine", "explicit", "--plan-after", "1000", "--time", "5", status=1)
+    assert cut["error"]["length"] > 50000 and cut["totals"]["seconds"] < 4.5, (cut["totals"], cut["error"])
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -56,7 +56,8 @@ class Writer:
                   f"{i} = 0; do :: {i} < 3 && {self.test([*counters, i])} -> {body}; {i}++ :: else -> break od; skip",
                   f"for ({i} : 1 .. 3) {{ if :: {self.test([*counters, i])} -> break :: else -> {body} fi }}; skip"]
         if self.is_wild:
-            forms += [f"{i} = x; do :: {i} != 4 -> {body}; {i} = ({i} + 2) % {self.pick(6, 8, 600)} :: else -> break od; skip"]
+            forms += [f"{i} = x; do :: {i} != 4 -> {body}; {i} = ({i} + 2) % {self.pick(6, 8, 600)} "
+                      ":: else -> break od; skip"]
         return self.pick(*forms)
 
     def action(self):
@@ -112,7 +113,8 @@ def compare(args, folder, seed, text):
     found = spin_answers.search("loops", text, "-DSAFETY", "-c0 -m100000")
     if isinstance(found, str):
         return whole["verdict"]
-    assert (found.states, found.errors > 0) == (whole["states"]["stored"], whole["errors"] > 0), (found, whole["states"])
+    ours = whole["states"]["stored"], whole["errors"] > 0
+    assert (found.states, found.errors > 0) == ours, (found, ours)
     return "as Spin"
 
 

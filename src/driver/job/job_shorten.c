@@ -124,8 +124,8 @@ static void search_levels(struct job *job, struct attempt *a) {
   search->pause = (struct search_pause_options){.call = may_go_on, .context = &allowance};
   search->limit.deep = (struct search_deep_limit){0};
   search->limit.seconds = seconds_for(SETS_FACTOR * allowance.cost);
-  if (job->deadline > 0 && search_seconds_until(job->deadline) < search->limit.seconds)
-    search->limit.seconds = search_seconds_until(job->deadline);
+  if (job->deadline > 0 && a->search.limit.seconds / 2 < search->limit.seconds)
+    search->limit.seconds = a->search.limit.seconds / 2; /* the rest is for the other engine */
   search->profile = NULL;
   search->found = NULL;
   search->reduce.is_audited = false;

@@ -280,6 +280,7 @@ static void print_all(struct emit *e, struct text *out) {
   emit_runtime_text(out, e->has_frames ? emit_machine_text : emit_plain_text, e->helpers);
   if (e->has_frames) {
     emit_runtime_text(out, emit_sequence_text, e->helpers);
+    emit_runtime_text(out, emit_d_step_text, e->helpers);
     emit_runtime_text(out, emit_join_text, e->helpers);
     emit_runtime_text(out, emit_rendezvous_text, e->helpers);
   }

@@ -39,6 +39,7 @@ static const struct interpreted *code_of(const struct run *);
 
 #include "native/emit/sequence.inc"
 
+#include "native/emit/d_step.inc"
 #include "native/emit/join.inc"
 #include "native/emit/rendezvous.inc"
 #pragma GCC diagnostic pop

@@ -18,8 +18,8 @@ void loops_mark_deterministic(const struct ir_model *, const struct ir_process *
                               struct numbering_step *);
 
 /* By edge: 0, or a number that it shares with the other edges of its function. Those of one
- * location are in at most one function. These are
- * numbered from 1 to at most the number of locations. */
+ * location are in at most one function. Functions are numbered from 1 to at most the number of
+ * locations. */
 const uint32_t *loops_find_simple(const struct ir_model *, const struct ir_process *,
                                   const struct numbering_step *);
 
