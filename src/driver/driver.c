@@ -154,6 +154,7 @@ static bool load(struct driver *d) {
     if (d->checkpoint.resume != NULL)
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
     l->how.ignores_assertions = d->plan.mode.omits_assertions;
+    l->needs_unreached |= d->plan.mode.needs_unreached;
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;
     fine = loaded_parse(l, d->plan.invariant, d->plan.n_invariants) && queries_load(&d->plan);

@@ -236,7 +236,7 @@ def check_unreached_statements_of_copies(t):
         + "init { go[0] = 1 }\n")
     answer = t.check("m.pml", *NAMED)
     assert answer["unreached_incomplete"] and set(unreached(answer)) < set(unreached(t.check("m.pml")))
-    answer = t.check("m.pml", "--reduce", "auto")
+    answer = t.check("m.pml", "--reduce", "auto", "--fail-vacuous")
     assert not answer["symmetry"]["applied"] and unreached(answer) == unreached(t.check("m.pml"))
     # P[0] and Q can be swapped, and both block. P[1] passes, and so marks the statements of P[0].
     body = "() { end: _pid == 1 || g; g = (_pid != 1); end2: do :: false od }\n"

@@ -81,6 +81,32 @@ active proctype Sender() { byte i, round;
     assert agrees(t, text.replace("atomic { for", "d_step { for"), 2, status=1)["error"]["kind"] == "model-error"
 
 
+# ---- invariants that leave their loops early ----
+
+EARLY = """byte phase[4]; hidden byte i, found;
+inline check() { found = 0;
+  for (i : 0 .. 3) { if :: phase[i] == 2 -> found = 1; LEAVE :: else fi };
+  done: i = 0; assert(found || phase[_pid] != 2); found = 0 }
+active [4] proctype P() { end: do :: d_step { phase[_pid] = (phase[_pid] + 1) % 6; check() } od }
+"""
+
+
+def check_an_inexact_unreached_list_keeps_the_group(t):
+    for leave in "break", "goto done":
+        t.file("m.pml", EARLY.replace("LEAVE", leave))
+        plain = t.check("m.pml", "--reduce", "none")
+        assert plain["states"]["stored"] == 6 ** 4 and not plain["unreached_incomplete"], plain
+        for way in ["--reduce", "auto"], ["--plan-after", "1"]:
+            answer = t.check("m.pml", *way)
+            assert answer["symmetry"]["applied"] and answer["states"]["stored"] == 126, (way, answer)
+            assert answer["unreached_incomplete"] and set(unreached(answer)) <= set(unreached(plain))
+            assert "unreached statements may go unnoticed" in t.run("check", "m.pml", *way).stdout
+            strict = t.check("m.pml", *way, "--fail-vacuous")
+            assert not strict["unreached_incomplete"] and unreached(strict) == unreached(plain), (way, strict)
+    t.file("m.pml", EARLY.replace("LEAVE", "break").replace("!= 2", "!= 3"))
+    replays(t, "m.pml", t.check("m.pml", "--reduce", "auto", status=1))
+
+
 # ---- joins ----
 
 JOIN = """byte last = 9, n; bit done[3];

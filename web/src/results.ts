@@ -125,7 +125,7 @@ export class Results {
     if (rows.length > 1) this.report.append(element("table", { ariaLabel: "Properties" }, ...rows));
     this.report.append(element("ul", { className: "messages" }, ...findings.map(f => element("li", {}, this.editor.link(f), " ",
       element("b", { className: "warning" }, "vacuous: "), f.claim !== null && claims.length > 1 && `${f.claim}: `, f.message))));
-    const note = unreached_incomplete && "Under symmetry, a statement counts as reached if its copy for another process is.";
+    const note = unreached_incomplete && "Under symmetry, unreached statements may go unnoticed.";
     // An end that could be reached has a statement before it on these lists.
     this.showStatements("never reached", unreached?.filter(s => s.text !== "-end-") ?? null, note);
     this.showStatements("reached but never possible", never_possible, note);

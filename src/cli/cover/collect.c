@@ -194,7 +194,8 @@ static void verify(struct cover *c) {
   o.messages = fopen("/dev/null", "w");
   if (o.messages == NULL)
     return;
-  struct driver *d = driver_run(&(struct driver_request){&o, .mode.skips_shortening = true});
+  struct driver *d = driver_run(&(struct driver_request){
+      &o, .mode = {.skips_shortening = true, .needs_unreached = true}});
   const struct outcome *outcome = d == NULL ? NULL : driver_result(d)->outcome;
   if (outcome != NULL && outcome->verdict == OUTCOME_VERIFIED && unreached_is_known(outcome) &&
       outcome->shape->model_hash == r->model->shape->model_hash)

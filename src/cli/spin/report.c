@@ -183,6 +183,8 @@ static void print_stats(const struct spin *s, const struct spin_result *result) 
   if (symmetry_is_applied(outcome->symmetry))
     puts("\nsymmetry: each stored state stands for all that differ only in the ids of "
          "processes");
+  if (outcome->may_omit_unreached && outcome->abstracted == NULL)
+    puts("further statements may be unreached");
   if (!(outcome->result->store->has & STORE_EXACT))
     printf("\nlossy store: states may have been missed (%.3g wrong matches are expected)\n",
            f->expected_omissions);

@@ -56,7 +56,8 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
       claim != NULL && claim->has_cycles && group->has_fair_member)
     s->symmetry = &unfair;
-  else if (!l->names_symmetry && !quotient_is_exact(l->ts, group, l->budget))
+  else if (!l->names_symmetry && l->needs_unreached &&
+           !quotient_is_exact(l->ts, group, l->budget))
     s->symmetry = &inexact;
   else if (!l->names_symmetry && !trial_judge(l->ts, group, l->budget))
     return !l->model->is_distributed;

@@ -35,6 +35,7 @@ struct loaded {
   enum ts_merging merging;
   unsigned named; /* enum ts_reduction: those that --reduce names, and `auto` does not choose */
   bool names_symmetry; /* --reduce or --check names it, so it is used even if it does not pay */
+  bool needs_unreached;       /* the result depends on the exact list of unreached statements */
   bool shares_searches;       /* as in struct ir_model */
   bool merges_unless_counted; /* drop REDUCE_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */

@@ -208,6 +208,7 @@ const char *reductions_read(const struct options *o, struct loaded *l,
   l->names_symmetry = (l->reductions & REDUCE_SYMMETRY) || options_checks(o, OPTIONS_SYMMETRY);
   /* A dead variable must be zero, or it would keep an id that no renaming knows of. */
   l->reductions |= l->names_symmetry ? REDUCE_SYMMETRY | REDUCE_DEAD : 0u;
+  l->needs_unreached |= o->value[OPTION_FAIL_VACUOUS].given;
   l->shares_searches = *text == NULL || search->reduce.automatic;
   if (search->reduce.automatic && o->value[OPTION_QUERIES].given)
     search->reduce.kind = NULL;

@@ -132,8 +132,7 @@ bool outcome_print_unreached(const struct outcome *run, bool is_whole, FILE *out
     fputs("\nunder abstraction, unreached statements and vacuous passes may go unnoticed\n",
           out);
   else if (run->may_omit_unreached)
-    fputs(
-        "\nunder symmetry, a statement counts as reached if its copy for another process is\n",
-        out);
+    fputs("\nunder symmetry, unreached statements may go unnoticed; --reduce none finds all\n",
+          out);
   return has_unreached || has_impossible || run->may_omit_unreached;
 }
