@@ -312,10 +312,11 @@ struct ts_notes {
 /* A property in the model that Cairn does not check. */
 struct ts_unchecked {
   enum ts_unchecked_kind {
-    TS_UNCHECKED_CLAIM,      /* a formula, a never claim or a property process */
-    TS_UNCHECKED_ACCEPTANCE, /* the accepting states of the system's processes */
-    TS_UNCHECKED_TRACE,      /* a trace or notrace assertion */
-    TS_UNCHECKED_DETERMINISM /* of a process that is declared deterministic */
+    TS_UNCHECKED_CLAIM,       /* a formula, a never claim or a property process */
+    TS_UNCHECKED_ACCEPTANCE,  /* the accepting states of the system's processes */
+    TS_UNCHECKED_TRACE,       /* a trace or notrace assertion */
+    TS_UNCHECKED_DETERMINISM, /* of a process that is declared deterministic */
+    TS_UNCHECKED_START /* the initial state may be another; this concerns every property */
   } kind;
   const char *text; /* names it, for messages */
 };
@@ -379,6 +380,14 @@ struct ts_shape {
 static inline const struct ts_notes *ts_notes(const struct ts_shape *shape) {
   static const struct ts_notes none;
   return shape->notes == NULL ? &none : shape->notes;
+}
+
+/* False for a NULL shape. */
+static inline bool ts_has_unchecked_start(const struct ts_shape *shape) {
+  for (uint32_t i = 0; shape != NULL && i < shape->n_unchecked; i++)
+    if (shape->unchecked[i].kind == TS_UNCHECKED_START)
+      return true;
+  return false;
 }
 
 struct ts {

@@ -472,7 +472,7 @@ T t[2]; short g = 5; bit b; hidden int h = 2;
 c_decl { static int prepare(void); }
 c_code { static int prepare(void) { now.t[1].f[1] += 2; now.g -= 7; now.b = 3; return h++; } }
 c_state "int k" "Global" "prepare()"
-active proctype P() { short l = g; assert(HOLDS) }
+active proctype P() { short l; l = g; assert(HOLDS) }
 """, "t[0].f[1] == 1 && t[1].f[1] == 3 && l == -2 && b == 1 && h == 3 && c_expr { now.k == 2 }", "--compiler", "tcc")
 
 

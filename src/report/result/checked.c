@@ -194,7 +194,7 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
     add_item(&list, run->system->unchecked[i].text);
   end_list(&list);
   if (run->system->n_unchecked > 0 && !run->ignores_unchecked &&
-      run->verdict != OUTCOME_VIOLATED)
+      !ts_has_unchecked_start(run->system) && run->verdict != OUTCOME_VIOLATED)
     fputs(
         "advice      --property safety asks for no more than was checked; --claim none leaves "
         "out formulas and claims\n",

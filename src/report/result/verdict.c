@@ -34,8 +34,9 @@ bool outcome_is_unreachable(const struct outcome *run) {
 
 /* True if the model states a property that was not checked, and the user did not waive it. */
 static bool unchecked_matters(const struct outcome *run) {
-  return run->shape != NULL && run->shape->n_unchecked > 0 && !run->ignores_unchecked &&
-         goal_of(run) == NULL;
+  return run->shape != NULL && run->shape->n_unchecked > 0 &&
+         ((!run->ignores_unchecked && goal_of(run) == NULL) ||
+          ts_has_unchecked_start(run->shape));
 }
 
 /* With queries, the verdict depends on whether all were answered, not on the errors that their
@@ -86,6 +87,8 @@ void outcome_judge(struct outcome *run) {
     judge_answers(run);
     return;
   }
+  if (run->reason == NULL && outcome_has_witness(run) && ts_has_unchecked_start(run->shape))
+    run->reason = "the goal was reached, but Spin's initial state may differ";
   const enum search_verdict verdict = outcome_gate(run);
   run->verdict = OUTCOME_INCONCLUSIVE;
   if (verdict == SEARCH_VIOLATED)

@@ -35,6 +35,9 @@ bool embedded_is_keyword(const char *name);
 
 /* ---- c_names.c ---- */
 
+/* The initial values of global c_state, and those of the initial processes. */
+enum embedded_side { EMBEDDED_GLOBALS, EMBEDDED_LOCALS };
+
 /* What the C text does with an identifier, and what has this name in the model. */
 struct embedded_name {
   const char *text;
@@ -55,6 +58,12 @@ struct embedded_name {
     struct ir_view **at;
     uint32_t n, capacity;
   } views; /* with this root */
+  struct {
+    const char *definition; /* its initialiser, body or replacement; or NULL */
+    bool is_type, is_c_state;
+    bool is_read[2]; /* by enum embedded_side: the definition has been examined */
+    bool is_named[2], is_written[2];
+  } start; /* for c_order.c */
 };
 
 /* The one entry for this identifier, created on first use. */

@@ -124,10 +124,11 @@ static bool check_channels(struct promela_lower *l) {
 
 /* Allocates the list of unchecked properties, and enters each D_proctype whose determinism is
  * not checked. A formula can need two entries: for its claim, and for the variant NAME+spin
- * (claim_selection.c). One more is for accept labels. */
+ * (claim_selection.c). One more is for accept labels, and one for the initial state
+ * (c_order.c). */
 static void lower_unchecked(struct promela_lower *l) {
   const struct promela_model *model = l->model;
-  l->ir.unchecked = ARENA_ARRAY(l->arena, 2 * model->formulas.n + model->proctypes.n + 1,
+  l->ir.unchecked = ARENA_ARRAY(l->arena, 2 * model->formulas.n + model->proctypes.n + 2,
                                 struct ts_unchecked);
   for (uint32_t i = 0; i < model->proctypes.n; i++) {
     const struct promela_proctype *p = model->proctypes.at[i];
@@ -216,6 +217,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   lower_claims(l, options);
   if (diag_errors(diag) > errors)
     return NULL;
+  lower_check_c_order(l);
   lower_hidden(l);
   lower_note_preemption(l);
   lower_resolve_c(l);

@@ -236,6 +236,8 @@ struct ir_fragment *lower_fragment(struct promela_lower *, const char *text,
                                    const char *precondition, struct span, bool is_expression);
 /* Determines which variables the new fragments access. */
 void lower_resolve_c(struct promela_lower *);
+/* Lists the initial state as unchecked if embedded C may make it differ from Spin's. */
+void lower_check_c_order(struct promela_lower *);
 
 /* ---- print.c ---- */
 
