@@ -12,6 +12,7 @@
 
 #include "ir/embedded.h"
 
+#include "base/clock.h"
 #include "base/system/object.h"
 
 #include <assert.h>
@@ -21,8 +22,10 @@
 
 enum {
   CHUNK_BYTES = 4096,
-  BYTES_PER_CALL = 512,  /* compared on average */
-  EAGER_BYTES = 16 << 20 /* compared for each fragment before the intervals start */
+  LARGE_BYTES = 256 << 10,
+  BYTES_PER_NANOSECOND = 8, /* of a pass over the memory, for the work clock */
+  BYTES_PER_CALL = 512,     /* compared on average */
+  EAGER_BYTES = 16 << 20    /* compared for each fragment before the intervals start */
 };
 
 static const uint8_t zeros[CHUNK_BYTES];
@@ -57,6 +60,7 @@ struct untracked {
   int64_t *credit;          /* by fragment: bytes that may be compared after its calls */
   uint64_t unchecked_calls; /* calls since the last comparison */
   bool has_mark;
+  bool is_at_mark; /* no call has happened since the memory was equal to the mark */
 };
 
 /* ---- finding the memory ---- */
@@ -116,6 +120,7 @@ void untracked_snapshot(struct untracked *u) {
       u->bytes += c.bytes;
     }
   }
+  u->memory.is_large = u->bytes >= LARGE_BYTES;
 }
 
 /* ---- detecting changes ---- */
@@ -145,6 +150,7 @@ static void compare(struct untracked *u) {
 /* Compares the memory if the fragment has credit left. A change is attributed to the fragment
  * only if no other call happened since the last comparison. */
 void untracked_after_call(struct untracked *u, uint32_t fragment) {
+  u->is_at_mark = false;
   if (u->memory.has_changed)
     return;
   const bool is_only_suspect = u->unchecked_calls++ == 0;
@@ -197,7 +203,7 @@ static void forget_mark(struct untracked *u) {
       budget_free(u->budget, BUDGET_OTHER, c->marked, c->bytes);
     c->marked = NULL;
   }
-  u->has_mark = false;
+  u->has_mark = u->is_at_mark = false;
 }
 
 /* Saves the current contents for TS_MEMORY_REWIND. False if the budget is exhausted. */
@@ -227,14 +233,19 @@ static void swap_aside(struct untracked *u) {
 
 static void request(struct ts_memory *memory, enum ts_memory_request what) {
   struct untracked *u = (struct untracked *)(void *)memory;
+  if (u->is_at_mark && (what == TS_MEMORY_MARK || what == TS_MEMORY_REWIND))
+    return;
+  if (memory->is_large && what != TS_MEMORY_COMPARE)
+    clock_spend(u->bytes / BYTES_PER_NANOSECOND);
   compare(u);
   if (what == TS_MEMORY_RESET) {
     forget_mark(u);
     restore(u);
   } else if (what == TS_MEMORY_MARK) {
-    u->has_mark = mark(u);
+    u->has_mark = u->is_at_mark = mark(u);
   } else if (what == TS_MEMORY_REWIND && u->has_mark) {
     restore(u);
+    u->is_at_mark = true;
   } else if (what == TS_MEMORY_SET_ASIDE) {
     memory->is_aside = mark(u);
     if (memory->is_aside)

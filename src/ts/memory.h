@@ -30,6 +30,7 @@ struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
   bool has_changed;                   /* at some time since the model was loaded */
   bool is_aside;                      /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
+  bool is_large;                      /* a request takes far longer than an ordinary event */
   bool seeks_addresses;               /* the caller wants `has_addresses` kept up to date */
   bool has_addresses;                 /* some state may hold a pointer */
   bool is_incomplete;                 /* the code may also use memory that is not watched */
@@ -45,6 +46,10 @@ static inline void ts_memory_request(const struct ts *ts, enum ts_memory_request
 
 static inline struct ts_trail_requests *ts_trail_requests(const struct ts *ts) {
   return ts->memory == NULL ? NULL : ts->memory->requests;
+}
+
+static inline bool ts_memory_is_large(const struct ts *ts) {
+  return ts->memory != NULL && ts->memory->is_large;
 }
 
 static inline bool ts_memory_has_changed(const struct ts *ts) {

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Embedded C: initial states that may differ from Spin's, and large memory outside the state."""
 
+import re
 import subprocess
 import sys
 
@@ -74,6 +75,23 @@ def check_those_starts_are_the_ones_that_differ_in_spin(t):
             done = subprocess.run(command, cwd=t.folder, capture_output=True, text=True, timeout=120, check=False)
             assert done.returncode == 0, (case, done.stdout, done.stderr)
         assert f"errors: {int(case in DIFFERENT)}" in done.stdout, (case, done.stdout)
+
+
+# Each call of the C code prints a mark.
+LARGE = """c_decl { static char big[5000000]; static unsigned at; }
+int n;
+active proctype P() { do :: n < 4000 -> c_code { big[at++ * 4099u % sizeof big]++; fputc('@', stderr); }; n++
+  :: else -> break od; assert(false) }
+"""
+
+
+def check_replays_with_large_memory_keep_to_the_time(t):
+    """The search and the confirmation make all calls. The other replays copy the memory, and are cut short."""
+    t.file("m.pml", LARGE)
+    done = t.run("check", *OPTIONS, "--time", "0.5", status=1)
+    assert "a limit was reached before all steps were shown" in done.stderr
+    assert 2 * 4000 <= done.stderr.count("@") < 5 * 4000, done.stderr.count("@")
+    assert re.search(r"^events 12002$", (t.folder / "m.trail").read_text(), re.MULTILINE)
 
 
 if __name__ == "__main__":

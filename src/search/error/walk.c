@@ -2,6 +2,7 @@
  */
 #include "search/error/walk.h"
 
+#include "base/guard.h"
 #include "ts/memory.h"
 
 #include <string.h>
@@ -34,9 +35,9 @@ void worker_close_walk(struct worker *w) {
 }
 
 /* A model error has no successor, so it must come last. The memory of embedded C code is reset
- * first, and marked before each event so that `step` can fire it again. */
-bool walk_replay(const struct ts *ts, const struct search_trail *trail, struct ts_batch *walk,
-                 walk_step *step, void *context) {
+ * first. With `marks`, it is marked before each event so that `step` can fire it again. */
+static bool replay(const struct ts *ts, const struct search_trail *trail, struct ts_batch *walk,
+                   bool marks, walk_step *step, void *context) {
   uint8_t *row = walk_row(walk, WALK_PARENT), *next = walk_row(walk, WALK_CHILD);
   if (trail->initial >= ts->shape->n_initial)
     return false;
@@ -47,7 +48,10 @@ bool walk_replay(const struct ts *ts, const struct search_trail *trail, struct t
     return true;
   for (uint32_t i = 0; i < trail->n_events; i++) {
     struct ts_edge edge;
-    ts_memory_request(ts, TS_MEMORY_MARK);
+    if (ts_memory_is_large(ts) && guard_must_stop() && guard_tick_overdue(NULL))
+      return false;
+    if (marks)
+      ts_memory_request(ts, TS_MEMORY_MARK);
     if (!ts_fire_traced(ts, row, length, trail->event[i], &edge, next, NULL))
       return false;
     if (!step(context, i + 1, &edge, next, edge.length))
@@ -62,13 +66,18 @@ bool walk_replay(const struct ts *ts, const struct search_trail *trail, struct t
   return true;
 }
 
+bool walk_replay(const struct ts *ts, const struct search_trail *trail, struct ts_batch *walk,
+                 walk_step *step, void *context) {
+  return replay(ts, trail, walk, false, step, context);
+}
+
 bool search_replay(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
                    walk_step *step, void *context) {
   struct ts_batch walk;
   size_t bytes;
   if (!walk_open(&walk, &bytes, ts->shape, budget))
     return false;
-  bool done = walk_replay(ts, trail, &walk, step, context);
+  bool done = replay(ts, trail, &walk, true, step, context);
   walk_close(&walk, bytes, budget);
   return done;
 }

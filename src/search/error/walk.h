@@ -21,7 +21,8 @@ void walk_close(struct ts_batch *walk, size_t bytes, struct budget *);
 bool worker_open_walk(struct worker *);
 void worker_close_walk(struct worker *);
 
-/* Like search_replay(), but uses the two extra rows of an existing batch. */
+/* Like search_replay(), but uses the two extra rows of an existing batch, and does not mark the
+ * memory of embedded C. */
 bool walk_replay(const struct ts *, const struct search_trail *, struct ts_batch *walk,
                  walk_step *, void *context);
 
