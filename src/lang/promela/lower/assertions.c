@@ -62,8 +62,12 @@ static bool marks_error(const struct ir_edge *edge, uint32_t n, const uint32_t *
 
 const struct ts_spin_text *lower_spin_text(struct promela_lower *l,
                                            const struct promela_stmt *stmt) {
-  return l->is_as_spin && stmt->kind == PROMELA_ASSERT ? promela_spin_text(l->arena, stmt->a)
-                                                       : NULL;
+  if (!l->is_as_spin || stmt->kind != PROMELA_ASSERT)
+    return NULL;
+  struct ts_spin_text *text = ARENA_NEW(l->arena, struct ts_spin_text);
+  text->verifier = promela_spin_text(l->arena, stmt->a, true);
+  text->simulator = promela_spin_text(l->arena, stmt->a, false);
+  return text;
 }
 
 void lower_mark_checks(struct promela_lower *l, struct ir_edge *edge, uint32_t n) {

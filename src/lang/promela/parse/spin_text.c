@@ -129,18 +129,10 @@ static void put_expr(struct writer *w, const struct promela_expr *e) {
   }
 }
 
-static const char *text_of(struct arena *arena, const struct promela_expr *e,
+const char *promela_spin_text(struct arena *arena, const struct promela_expr *e,
                            bool is_verifier) {
   struct writer w = {.arena = arena, .is_verifier = is_verifier};
   put_expr(&w, e);
   *ARENA_PUSH(arena, &w) = '\0';
   return w.at;
-}
-
-const struct ts_spin_text *promela_spin_text(struct arena *arena,
-                                             const struct promela_expr *e) {
-  struct ts_spin_text *text = ARENA_NEW(arena, struct ts_spin_text);
-  text->verifier = text_of(arena, e, true);
-  text->simulator = text_of(arena, e, false);
-  return text;
 }

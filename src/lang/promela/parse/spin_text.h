@@ -4,9 +4,8 @@
 #define CAIRN_LANG_PROMELA_PARSE_SPIN_TEXT_H
 
 #include "lang/promela/parse/ast.h"
-#include "ts/ts.h"
 
-/* The expression must be resolved. */
-const struct ts_spin_text *promela_spin_text(struct arena *, const struct promela_expr *);
+/* The text of Spin's verifier, or else that of its simulator. The expression must be resolved. */
+const char *promela_spin_text(struct arena *, const struct promela_expr *, bool is_verifier);
 
 #endif
