@@ -21,11 +21,16 @@
 
 #include "ts/product/loop_cuts.h"
 
+#include <string.h>
+
 struct cycle_search {
   const struct ts_control *control;
   uint32_t *visit; /* by location: NEW, OPEN or DONE */
   uint32_t *stack, *next;
   bool *covered;
+  uint16_t *uncovered; /* by item: the kinds of access that processes not yet covered may make */
+  uint32_t *tried;     /* by item and pair: the last call of is_covered() that has tried it */
+  uint32_t calls;
 };
 
 enum { NEW, OPEN, DONE };
@@ -91,15 +96,14 @@ static bool has_cycle(struct cycle_search *d, uint32_t process, uint32_t item, u
   return false;
 }
 
-/* True if every process that may access the item with one of these kinds is covered. */
-static bool others_are_covered(const struct cycle_search *d, uint32_t item, unsigned kinds) {
+/* Updates `uncovered` after a process has become covered. */
+static void find_uncovered(struct cycle_search *d) {
   const struct ts_control *c = d->control;
+  memset(d->uncovered, 0, c->n_items * sizeof *d->uncovered);
   for (uint32_t s = 0; s < c->n_steps; s++)
-    for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
-      if (c->access[i].item == item && (c->access[i].kinds & kinds) &&
-          !d->covered[c->step[s].process])
-        return false;
-  return true;
+    if (!d->covered[c->step[s].process])
+      for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
+        d->uncovered[c->access[i].item] |= c->access[i].kinds;
 }
 
 /* True if the process needs no marks: it has no control cycle, or each one needs a move of a
@@ -109,11 +113,15 @@ static bool is_covered(struct cycle_search *d, uint32_t process) {
   const struct ts_process *p = &c->process[process];
   if (!has_cycle(d, process, TS_NONE, 0))
     return true;
+  d->calls++;
   for (uint32_t s = c->first_step[p->first]; s < c->first_step[p->first + p->n_locations]; s++)
     for (uint32_t k = 0; k < PAIRS; k++) {
       uint32_t item = certain_item(c, s, pairs[k].does);
-      if (item != TS_NONE && others_are_covered(d, item, pairs[k].needs) &&
-          !has_cycle(d, process, item, k))
+      if (item == TS_NONE || (d->uncovered[item] & pairs[k].needs) ||
+          d->tried[(size_t)item * PAIRS + k] == d->calls)
+        continue;
+      d->tried[(size_t)item * PAIRS + k] = d->calls;
+      if (!has_cycle(d, process, item, k))
         return true;
     }
   return false;
@@ -140,7 +148,10 @@ void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct 
                            .visit = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
                            .stack = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
                            .next = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
-                           .covered = ARENA_ARRAY(arena, c->n_processes + (size_t)1, bool)};
+                           .covered = ARENA_ARRAY(arena, c->n_processes + (size_t)1, bool),
+                           .uncovered = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t),
+                           .tried = ARENA_ARRAY(arena, (c->n_items + (size_t)1) * PAIRS, uint32_t)};
+  find_uncovered(&d);
   for (uint32_t i = 0; i < c->n_steps; i++)
     if (c->starts.start[i] < c->starts.start[i + 1])
       step[i].flags |= TS_STEP_CLOSES_CYCLE;
@@ -150,6 +161,8 @@ void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct 
       if (d.covered[p])
         continue;
       d.covered[p] = is_covered(&d, p);
+      if (d.covered[p])
+        find_uncovered(&d);
       left -= d.covered[p];
       last = d.covered[p] ? last : p;
     }
@@ -160,6 +173,7 @@ void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct 
     else
       loop_cuts_mark(cuts, last);
     d.covered[last] = true;
+    find_uncovered(&d);
     left--;
   }
 }
