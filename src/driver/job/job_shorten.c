@@ -1,10 +1,10 @@
 /* job_shorten.c - shortens a counterexample once it is a run of the unreduced model. See job.h.
  *
  * A search shortens its trail within its own variant (search/shorten/shorten.c). That has two
- * gaps. Under symmetry it can rarely drop a step, since the later ones would then belong to
- * other processes, so it is repeated here on the real run. And it only looks near the trail, so
- * a shorter one is sought breadth-first from the start: with the reductions of the main search,
- * and then by the symbolic engine.
+ * gaps. It only looks near the trail, so a shorter one is sought breadth-first from the start:
+ * with the reductions of the main search, and finally by the symbolic engine. And under
+ * symmetry it can rarely drop a step, since the later ones would then belong to other
+ * processes, so it is repeated here on the real run.
  */
 #include "driver/job/job.h"
 
@@ -78,6 +78,16 @@ static double seconds_for(uint64_t cost) {
   return 0.75 + 1e-9 * (double)cost;
 }
 
+/* Gives the attempt the time that is left. False if there is none. */
+static bool has_time(const struct job *job, struct attempt *a) {
+  a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
+  return job_stop_reason(job) == SEARCH_NO_LIMIT;
+}
+
+static bool has_run(const struct attempt *a) {
+  return attempt_has_trail(a) || attempt_has_witness(a);
+}
+
 /* ---- the explicit search ---- */
 
 static bool suits_levels(const struct job *job, const struct attempt *a) {
@@ -130,12 +140,15 @@ static void search_levels(struct job *job, struct attempt *a) {
   search->found = NULL;
   search->reduce.is_audited = false;
   search->as_found = true;
-  if (!b->uses_closure && attempt_search(b, true) && b->result.error.kind != SEARCH_NO_ERROR &&
+  const bool has_shorter =
+      !b->uses_closure && attempt_search(b, true) && b->result.error.kind != SEARCH_NO_ERROR &&
       !judge_overruns_claim(b->variant->loaded, b->system.base->shape->product_of,
                             &b->result.error) &&
-      b->result.error.trail.n_events < n_events && attempt_judge(b) && attempt_has_trail(b) &&
-      b->outcome.paths.n == 0)
-    take_error(a, &b->result, true);
+      b->result.error.trail.n_events < n_events && attempt_judge(b) && has_run(b) &&
+      b->outcome.paths.n == 0;
+  job_deactivate(job, b);
+  if (has_shorter)
+    take_error(a, &b->result, has_time(job, a));
   job_drop(job, b);
 }
 
@@ -180,18 +193,23 @@ static bool suits_sets(const struct job *job, const struct attempt *a) {
 
 /* ---- in turn ---- */
 
-/* Gives the attempt the time that is left. False if there is none. */
-static bool has_time(const struct job *job, struct attempt *a) {
-  a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  return job_stop_reason(job) == SEARCH_NO_LIMIT;
-}
-
-static void try_each(struct job *job, struct attempt *a) {
-  if (a->replay.lift.group != NULL &&
-      (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(job, a))
-    shorten_again(a);
+/* True if it replaced the trail. That saves the time for writing a long one, so the search is
+ * worth a part of this time even if the deadline then cannot be met. */
+static bool try_levels(struct job *job, struct attempt *a, double replay_seconds) {
+  const uint32_t before = a->result.error.trail.n_events;
+  const double deadline = job->deadline, soonest = clock_now() + replay_seconds / 2;
+  if (deadline > soonest)
+    job->deadline = deadline - replay_seconds > soonest ? deadline - replay_seconds : soonest;
   if (suits_levels(job, a) && has_time(job, a))
     search_levels(job, a);
+  job->deadline = deadline;
+  return a->result.error.trail.n_events < before;
+}
+
+static void try_others(struct job *job, struct attempt *a, bool is_replaced) {
+  if (!is_replaced && a->replay.lift.group != NULL &&
+      (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(job, a))
+    shorten_again(a);
   struct variant *v =
       !suits_sets(job, a) || !has_time(job, a)
           ? NULL
@@ -202,16 +220,20 @@ static void try_each(struct job *job, struct attempt *a) {
   variants_release(&job->variants, v);
 }
 
-/* Replaying a new trail and writing the final one each take about as long as the first replay.
- */
+/* Replaying a new trail and writing the final one each take about as long per event as the
+ * first replay. */
 void job_shorten(struct job *job, struct attempt *a, double replay_seconds) {
-  assert(attempt_has_trail(a) || attempt_has_witness(a));
+  assert(has_run(a));
   if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0)
     return;
+  const uint32_t before = a->result.error.trail.n_events;
+  const bool is_replaced = try_levels(job, a, replay_seconds);
+  if (is_replaced)
+    replay_seconds *= (double)a->result.error.trail.n_events / before;
   const double deadline = job->deadline, earlier = deadline - 2 * replay_seconds;
   if (deadline > 0 && earlier <= clock_now())
     return;
   job->deadline = deadline > 0 ? earlier : 0;
-  try_each(job, a);
+  try_others(job, a, is_replaced);
   job->deadline = deadline;
 }
