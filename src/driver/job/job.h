@@ -281,6 +281,9 @@ struct job_spent job_search(struct job *, const struct job_request *);
 
 /* ---- job_shorten.c ---- */
 
+/* Under the automatic plan, searches breadth-first for a trail to replace a long one. Call it
+ * before judging, which takes time for each event. */
+void job_shorten_found(struct job *, struct attempt *);
 /* Tries to shorten the trail of a judged attempt, under the automatic plan. It leaves time for
  * the output, in proportion to the time that the trail took to replay. */
 void job_shorten(struct job *, struct attempt *, double replay_seconds);

@@ -72,9 +72,13 @@ static void announce_error(void *context, const struct ts_shape *shape, uint32_t
     return;
   job->active->is_announced = true;
   progress_end(&job->progress);
-  fprintf(o->messages, "note: %s is violated; shortening a counterexample of %s steps\n",
-          shape->product_of == NULL ? "a property" : shape->product_of->description,
-          number_grouped(n_events).at);
+  const struct claim *claim = shape->product_of;
+  if (claim != NULL && claim->goal != NULL)
+    fprintf(o->messages, "note: %s is reachable; shortening a run of %s steps\n", claim->goal,
+            number_grouped(n_events).at);
+  else
+    fprintf(o->messages, "note: %s is violated; shortening a counterexample of %s steps\n",
+            claim == NULL ? "a property" : claim->description, number_grouped(n_events).at);
   fflush(o->messages);
 }
 

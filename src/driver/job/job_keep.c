@@ -76,6 +76,7 @@ static bool confirm(struct job *job, struct attempt *a) {
   if (judge_overruns_claim(a->variant->loaded, a->system.base->shape->product_of,
                            &a->result.error))
     return false;
+  job_shorten_found(job, a);
   const double began = clock_now();
   if (!attempt_judge(a) && (a->role == ATTEMPT_NESTED || a->role == ATTEMPT_ANSWER))
     return false;

@@ -1,4 +1,4 @@
-/* job_shorten.c - shortens a counterexample once it is a run of the unreduced model. See job.h.
+/* job_shorten.c - shortens a counterexample beyond what its search can do. See job.h.
  *
  * A search shortens its trail within its own variant (search/shorten/shorten.c). That has two
  * gaps. It only looks near the trail, so a shorter one is sought breadth-first from the start:
@@ -53,11 +53,17 @@ static void take_error(struct attempt *a, struct search_result *r, bool shortens
   a->outcome.n_removals = 0;
 }
 
+/* Gives `to` the error and a copy of its trail. False if memory ran out. */
+static bool copy_error(struct search_result *to, const struct search_result *from) {
+  *to = (struct search_result){
+      .budget = from->budget, .error = from->error, .stats = from->stats};
+  to->error.trail = (struct search_trail){0};
+  return continuation_prepend(to, &from->error.trail);
+}
+
 static void shorten_again(struct attempt *a) {
-  struct search_result r = {
-      .budget = a->result.budget, .error = a->result.error, .stats = a->result.stats};
-  r.error.trail = (struct search_trail){0};
-  if (continuation_prepend(&r, &a->result.error.trail))
+  struct search_result r;
+  if (copy_error(&r, &a->result))
     take_error(a, &r, true);
   budget_free(r.budget, BUDGET_OTHER, r.error.trail.event, r.trail_bytes);
 }
@@ -91,13 +97,15 @@ static bool has_run(const struct attempt *a) {
 /* ---- the explicit search ---- */
 
 static bool suits_levels(const struct job *job, const struct attempt *a) {
-  const bool was_by_levels =
-      a->role != ATTEMPT_ANSWER && (a->search.order.kind->traits & FRONTIER_SHORTEST);
   const struct claim *claim = plan_claim(job->plan, a->task);
-  return a->result.error.trail.n_events > LONG_TRAIL && !was_by_levels &&
-         !a->result.stats.sets.is_shortest && !a->search.keep_going &&
-         (claim == NULL || !claim->has_cycles) && loaded_is_compiled(job->plan->loaded) &&
-         !loaded_runs_c(job->plan->loaded);
+  const struct search_trail *trail = &a->result.error.trail;
+  const bool was_by_levels = a->role == ATTEMPT_ANSWER
+                                 ? a->result.stats.sets.is_shortest
+                                 : (a->search.order.kind->traits & FRONTIER_SHORTEST) != 0;
+  return a->result.verdict == SEARCH_VIOLATED && trail->initial != TS_NONE &&
+         trail->n_events > LONG_TRAIL && !was_by_levels && !a->is_unreduced &&
+         a->paths.n == 0 && !a->search.keep_going && (claim == NULL || !claim->has_cycles) &&
+         loaded_is_compiled(job->plan->loaded) && !loaded_runs_c(job->plan->loaded);
 }
 
 struct allowance {
@@ -116,7 +124,8 @@ static bool may_go_on(void *allowance, const struct search_stats *stats, uint64_
   return search_cost(most->shape, stats, work) < most->cost;
 }
 
-/* It searches the attempt's own variant, so that both trails become runs of the same model. */
+/* Searches the attempt's own variant. The trail is taken as it was found, but only once judging
+ * has shown that its error is real. */
 static void search_levels(struct job *job, struct attempt *a) {
   const uint32_t n_events = a->result.error.trail.n_events;
   const struct job_request request = {.task = (uint32_t)(a->task - job->plan->task),
@@ -135,21 +144,28 @@ static void search_levels(struct job *job, struct attempt *a) {
   search->limit.deep = (struct search_deep_limit){0};
   search->limit.seconds = seconds_for(SETS_FACTOR * allowance.cost);
   if (job->deadline > 0 && a->search.limit.seconds / 2 < search->limit.seconds)
-    search->limit.seconds = a->search.limit.seconds / 2; /* the rest is for the other engine */
+    search->limit.seconds = a->search.limit.seconds / 2; /* the rest is for the replays */
   search->profile = NULL;
   search->found = NULL;
   search->reduce.is_audited = false;
   search->as_found = true;
+  struct search_result r = {.budget = a->result.budget};
   const bool has_shorter =
-      !b->uses_closure && attempt_search(b, true) && b->result.error.kind != SEARCH_NO_ERROR &&
+      !b->uses_closure && attempt_search(b, true) && b->result.verdict == SEARCH_VIOLATED &&
+      b->result.error.trail.initial != TS_NONE && b->result.error.trail.n_events < n_events &&
       !judge_overruns_claim(b->variant->loaded, b->system.base->shape->product_of,
                             &b->result.error) &&
-      b->result.error.trail.n_events < n_events && attempt_judge(b) && has_run(b) &&
-      b->outcome.paths.n == 0;
-  job_deactivate(job, b);
-  if (has_shorter)
-    take_error(a, &b->result, has_time(job, a));
+      copy_error(&r, &b->result) && attempt_judge(b) && has_run(b);
   job_drop(job, b);
+  if (has_shorter)
+    take_error(a, &r, has_time(job, a));
+  budget_free(r.budget, BUDGET_OTHER, r.error.trail.event, r.trail_bytes);
+}
+
+void job_shorten_found(struct job *job, struct attempt *a) {
+  if (job->plan->is_automatic && !a->search.as_found && suits_levels(job, a) &&
+      has_time(job, a))
+    search_levels(job, a);
 }
 
 /* ---- the symbolic engine ---- */
@@ -191,23 +207,10 @@ static bool suits_sets(const struct job *job, const struct attempt *a) {
          (claim == NULL || session_is_invariant(a->outcome.system, claim));
 }
 
-/* ---- in turn ---- */
+/* ---- a judged attempt ---- */
 
-/* True if it replaced the trail. That saves the time for writing a long one, so the search is
- * worth a part of this time even if the deadline then cannot be met. */
-static bool try_levels(struct job *job, struct attempt *a, double replay_seconds) {
-  const uint32_t before = a->result.error.trail.n_events;
-  const double deadline = job->deadline, soonest = clock_now() + replay_seconds / 2;
-  if (deadline > soonest)
-    job->deadline = deadline - replay_seconds > soonest ? deadline - replay_seconds : soonest;
-  if (suits_levels(job, a) && has_time(job, a))
-    search_levels(job, a);
-  job->deadline = deadline;
-  return a->result.error.trail.n_events < before;
-}
-
-static void try_others(struct job *job, struct attempt *a, bool is_replaced) {
-  if (!is_replaced && a->replay.lift.group != NULL &&
+static void try_each(struct job *job, struct attempt *a) {
+  if (a->replay.lift.group != NULL &&
       (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(job, a))
     shorten_again(a);
   struct variant *v =
@@ -220,20 +223,16 @@ static void try_others(struct job *job, struct attempt *a, bool is_replaced) {
   variants_release(&job->variants, v);
 }
 
-/* Replaying a new trail and writing the final one each take about as long per event as the
+/* Replaying a new trail and writing the final one each take about as long as the
  * first replay. */
 void job_shorten(struct job *job, struct attempt *a, double replay_seconds) {
   assert(has_run(a));
   if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0)
     return;
-  const uint32_t before = a->result.error.trail.n_events;
-  const bool is_replaced = try_levels(job, a, replay_seconds);
-  if (is_replaced)
-    replay_seconds *= (double)a->result.error.trail.n_events / before;
   const double deadline = job->deadline, earlier = deadline - 2 * replay_seconds;
   if (deadline > 0 && earlier <= clock_now())
     return;
   job->deadline = deadline > 0 ? earlier : 0;
-  try_others(job, a, is_replaced);
+  try_each(job, a);
   job->deadline = deadline;
 }

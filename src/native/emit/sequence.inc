@@ -27,7 +27,7 @@
 
 enum {
   FIRST_FUEL = 256,
-  FUEL_PER_TEST = 32,
+  FUEL_PER_TEST = 4, /* more would delay the report of a long cycle */
   FUEL_PER_CALL = 8192 /* of a loop's function, which does not poll */
 };
 
