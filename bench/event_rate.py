@@ -53,6 +53,8 @@ class Search:
     states: int
     events: int
     seconds: float
+    discarded: int = 0  # events that partial order reduction fired to choose a set, and then left out
+    is_decided: bool = False
 
     def rate(self) -> float:
         return self.events / self.seconds
@@ -116,7 +118,8 @@ def run_cairn(cairn: Path, check: Check, mode: str, states: int) -> Search | Non
     if done.returncode not in (0, 1, 3):
         return None
     answer = json.loads(done.stdout)
-    return Search(answer["totals"]["states"], answer["totals"]["events"], answer["seconds"]["search"])
+    return Search(answer["totals"]["states"], answer["totals"]["events"], answer["seconds"]["search"],
+                  (answer["reduced"] or {}).get("left_out", 0), done.returncode != 3)
 
 
 def measure(args: argparse.Namespace, check: Check, mode: str) -> tuple[Search, Search] | str:
@@ -124,7 +127,7 @@ def measure(args: argparse.Namespace, check: Check, mode: str) -> tuple[Search, 
     pan = build_pan(check, mode, args.pans)
     theirs = None if pan is None else run_pan(pan, check, mode, args.seconds)
     if theirs is None:
-        return "pan gives no figures"
+        return "Spin or gcc refuses it" if pan is None else "pan gives no figures"
     if theirs.seconds <= LEAST_SECONDS:
         return "pan takes under a second"
     ours = run_cairn(args.cairn, check, mode, theirs.states)
@@ -141,7 +144,7 @@ def summary(mode: str, ratios: dict[Check, float]) -> str:
 
 
 def compare(args: argparse.Namespace) -> int:
-    lines = ["mode\tcheck\tpan_events\tpan_seconds\tevents\tseconds\tratio"]
+    lines = ["mode\tcheck\tpan_events\tpan_seconds\tevents\tdiscarded\tseconds\tdecided\tratio"]
     summaries = []
     for mode in [args.mode] if args.mode else MODES:
         ratios = {}
@@ -154,8 +157,8 @@ def compare(args: argparse.Namespace) -> int:
                 continue
             theirs, ours = result
             ratios[check] = ours.rate() / theirs.rate()
-            lines.append(f"{mode}\t{check}\t{theirs.events}\t{theirs.seconds:.2f}\t{ours.events}\t{ours.seconds:.2f}\t"
-                         f"{ratios[check]:.2f}")
+            lines.append(f"{mode}\t{check}\t{theirs.events}\t{theirs.seconds:.2f}\t{ours.events}\t"
+                         f"{ours.discarded}\t{ours.seconds:.2f}\t{int(ours.is_decided)}\t{ratios[check]:.2f}")
             print(lines[-1], flush=True)
         summaries += [summary(mode, ratios)] if ratios else []
     if args.tsv:
@@ -167,7 +170,7 @@ def compare(args: argparse.Namespace) -> int:
 def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", type=Path, default=Path("build/cairn"))
-    parser.add_argument("--seconds", type=float, default=1.5)
+    parser.add_argument("--seconds", type=float, default=2)
     parser.add_argument("--mode", choices=MODES)
     parser.add_argument("--pans", type=Path)
     parser.add_argument("--tsv", type=Path)

@@ -86,7 +86,7 @@ def check_long_sequences_end_the_first_stage(t):
     t.file("m.pml", COSTLY)
     t.environment["CAIRN_CPUS"] = "2"
     assert is_cut_short(t, *costly("atomic", 600, 200, 660))
-    assert is_cut_short(t, *costly("d_step", 1, 1000, 2200))
+    assert is_cut_short(t, *costly("d_step", 1, 4000, 2200))
 
 
 def check_steps_without_a_choice_copy_no_state(t):
