@@ -6,7 +6,7 @@
 Measures each Promela reference check that takes pan over a second, or those whose name has a WORD:
 
 unreduced  spin -a -o1 -o2 -o3, -DNOREDUCE and pan -c0, against --plan none --keep-going; without claims
-plan       Spin's defaults, against --plan auto --engine explicit
+plan       Spin's defaults, against --plan auto --engine explicit; with and without the claim of a check
 
 pan is built by gcc -O2 and interrupted after --seconds. Cairn uses --compiler cc and stops at the number of states that
 pan has stored. The times are those that both report for the search, so the machine must be idle. Prints each ratio,
@@ -67,7 +67,9 @@ def checks(mode: str) -> list[Check]:
              and (row["status"].startswith(("timeout", "memory")) or int(row["transitions"] or 0) > LEAST_TRANSITIONS)]
     found += [Check(row["file"], tuple(row["options"].split()))
               for table in ("hard.tsv", "large.tsv") for row in public.table(table)]
-    if mode == "unreduced":
+    if mode == "plan":
+        found += [Check(check.file, tuple(check.defines())) for check in found if check.value("--claim") != "none"]
+    else:
         found += [Check(row["file"], tuple(row["defines"].split())) for row in public.table("promela-unreduced.tsv")
                   if int(row["transitions"]) > LEAST_TRANSITIONS]
         found = [Check(check.file, tuple(check.defines())) for check in found]
