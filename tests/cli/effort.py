@@ -16,12 +16,14 @@ EXPLICIT = ["--engine", "explicit"]
 NARROW, CHAIN, BURIED = "narrow.pml", "chain.pml", str(INPUTS / "clock-buries-shallow-error.pml")
 
 # Each event takes LOOPS iterations in a state of WIDTH bytes. The unread variable gives the plan a reduction.
-COSTLY = """byte pad[WIDTH], unread; int n;
+# The poll keeps the loop from becoming a C loop, whose iterations cost next to nothing.
+COSTLY = """byte pad[WIDTH], unread; int n; chan c = [1] of { bit };
 active proctype P() {
   short i;
   pad[WIDTH - 1] = 1;
   do
-  :: KIND { n < LAST -> do :: i < LOOPS -> i++ :: else -> break od; i = 0; unread++; n = n + pad[WIDTH - 1] }
+  :: KIND { n < LAST -> do :: i < LOOPS && !c?[1] -> i++ :: else -> break od;
+            i = 0; unread++; n = n + pad[WIDTH - 1] }
   :: n == LAST -> break
   od
 }
@@ -86,7 +88,7 @@ def check_long_sequences_end_the_first_stage(t):
     t.file("m.pml", COSTLY)
     t.environment["CAIRN_CPUS"] = "2"
     assert is_cut_short(t, *costly("atomic", 600, 200, 660))
-    assert is_cut_short(t, *costly("d_step", 1, 4000, 2200))
+    assert is_cut_short(t, *costly("d_step", 1, 1000, 2200))
 
 
 def check_steps_without_a_choice_copy_no_state(t):

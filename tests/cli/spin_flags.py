@@ -153,7 +153,7 @@ def check_bound_counts_merged_statements_once(t):
              "do :: g++; a = g; b = a + 1; c = b + 1; a = c; b = a; assert(b != 3); g >= 0; assert(b != 12) od }\n")
     said = verify(t, model, "-e", "-m40")
     assert TOO_DEEP in said and errors(said) == ["assertion violated (b!=3)", "assertion violated (b!=12)"], said
-    assert "b != 12" in t.run("spin", "-t2", "m.pml").stdout
+    assert "assert((b!=12))" in t.run("spin", "-t2", "m.pml").stdout
 
 
 @large

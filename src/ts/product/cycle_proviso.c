@@ -28,7 +28,7 @@ struct cycle_search {
   uint32_t *visit; /* by location: NEW, OPEN or DONE */
   uint32_t *stack, *next;
   bool *covered;
-  uint16_t *uncovered; /* by item: the kinds of access that processes not yet covered may make */
+  uint16_t *uncovered; /* by item: the kinds of access by processes that are not covered */
   uint32_t *tried;     /* by item and pair: the last call of is_covered() that has tried it */
   uint32_t calls;
 };
@@ -150,7 +150,8 @@ void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct 
                            .next = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
                            .covered = ARENA_ARRAY(arena, c->n_processes + (size_t)1, bool),
                            .uncovered = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t),
-                           .tried = ARENA_ARRAY(arena, (c->n_items + (size_t)1) * PAIRS, uint32_t)};
+                           .tried =
+                               ARENA_ARRAY(arena, (c->n_items + (size_t)1) * PAIRS, uint32_t)};
   find_uncovered(&d);
   for (uint32_t i = 0; i < c->n_steps; i++)
     if (c->starts.start[i] < c->starts.start[i + 1])

@@ -130,7 +130,7 @@ static void put_expr(struct writer *w, const struct promela_expr *e) {
 }
 
 const char *promela_spin_text(struct arena *arena, const struct promela_expr *e,
-                           bool is_verifier) {
+                              bool is_verifier) {
   struct writer w = {.arena = arena, .is_verifier = is_verifier};
   put_expr(&w, e);
   *ARENA_PUSH(arena, &w) = '\0';

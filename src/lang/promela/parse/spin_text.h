@@ -5,7 +5,7 @@
 
 #include "lang/promela/parse/ast.h"
 
-/* The text of Spin's verifier, or else that of its simulator. The expression must be resolved. */
+/* As Spin's verifier prints it, or else its simulator. The expression must be resolved. */
 const char *promela_spin_text(struct arena *, const struct promela_expr *, bool is_verifier);
 
 #endif
