@@ -452,6 +452,7 @@ def holds_and_fails(t, text, condition, *options):
 
 def check_initial_processes_start_once(t):
     """What their initial values do to untracked memory and the heap is part of the initial state."""
+    t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # the model frees nothing
     for compiler in COMPILERS:
         holds_and_fails(t, """c_decl { int n; int *cell(void) { int *p = malloc(sizeof *p); *p = ++n; return p; } }
 c_state "int *p" "Local P" "cell()"
@@ -572,6 +573,7 @@ RESUMED = [
 
 
 def check_a_resumed_search_has_the_memory_of_its_c(t):
+    t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # the models free nothing
     for declarations, step, condition, is_held in RESUMED:
         t.file("m.pml", f"""int x; short n;
 {declarations}

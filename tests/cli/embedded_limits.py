@@ -60,6 +60,7 @@ def check_a_start_that_differs_from_spins_is_not_verified(t):
 
 
 def check_independent_initial_values_are_verified(t):
+    t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # the models free nothing
     for case in SAME:
         write(t, *case)
         assert t.run("check", *OPTIONS, status=None).returncode == 0, case

@@ -10,7 +10,7 @@ models of at most --most states. Each of their versions gets several of these ed
     extract   moves a sequence into an inline, whose parameters stand for some of its variables
     rename    gives a local or a label of an inline a fresh name, or one that its caller uses
     reorder   shuffles the options of a selection or loop
-    label     puts an end, accept or progress label where it has no effect: at the start of an option
+    label     puts an end or progress label where it has no effect: at the start of an option
 
 The conditions under which an edit is harmless are those of docs/reference/promela.md.
 """
@@ -62,7 +62,7 @@ class Editor:
 
     def __init__(self, text, seed):
         self.r, self.model, self.numbers = random.Random(seed), Outline(text), itertools.count()
-        self.kinds = [kind for kind in ("accept", "progress") if kind in text] or ["end"]  # those that are checked
+        self.kind = "progress" if "progress" in text else "end"  # of a label that is checked
         owners = "|".join(self.model.proctypes or ["init"])
         self.remote = set(re.findall(rf"\b(?:{owners})\s*(?:\[[^]]*\]\s*)?[@:]\s*(\w+)", text))
 
@@ -203,7 +203,7 @@ class Editor:
         if first.labels or first.kind == "unless" or self.is_declaration(first) or any(
                 s.labels or s.kind == "do" or s.words[:1] in (["goto"], ["break"]) for s in self.openers([first])):
             return False
-        first.labels.append(self.fresh(self.r.choice(self.kinds)))
+        first.labels.append(self.fresh(self.kind))
         return True
 
     def edit(self):

@@ -145,10 +145,11 @@ static bool *find_accepting(const struct flow *f) {
       const struct flow_node *first = flow_start(node->parts.at[k]);
       if (!(first->flags & IR_ACCEPTING) || !can_accept(f, first))
         continue;
-      for (const struct flow_edge *e = first->edges.at; e < first->edges.at + first->edges.n;
-           e++)
+      for (uint32_t j = 0; j < first->edges.n; j++) {
+        const struct flow_edge *e = &first->edges.at[j];
         if (e->escape == 0 && e->origin->is_executed)
           accepts[location_after(f, e->origin)->location] = true;
+      }
     }
   }
   return accepts;

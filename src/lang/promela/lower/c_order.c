@@ -206,7 +206,8 @@ static bool read_expr(const struct ir_expr *e, const void *order) {
 
 /* The first start effect of the process that conflicts with the globals' values, or NULL. */
 static const struct ir_effect *find_conflict(struct order *o, const struct ir_process *p) {
-  for (const struct ir_effect *e = p->start; e < p->start + p->n_starts; e++) {
+  for (uint32_t i = 0; i < p->n_starts; i++) {
+    const struct ir_effect *e = &p->start[i];
     if (e->kind == IR_C_CODE && e->fragment->is_start)
       read_value(o, strchr(e->fragment->text, '=') + 1);
     else if (e->value != NULL)

@@ -70,7 +70,8 @@ static bool is_last_of_location(const struct loop *l, uint32_t i) {
 /* An assertion that fails is treated like a check. */
 static void print_effects(struct emit *e, const struct emit_context *in,
                           const struct ir_edge *edge) {
-  for (const struct ir_effect *f = edge->effect; f < edge->effect + edge->n_effects; f++) {
+  for (uint32_t i = 0; i < edge->n_effects; i++) {
+    const struct ir_effect *f = &edge->effect[i];
     const size_t from = e->expr.length;
     if (f->kind == IR_ASSIGN) {
       emit_assign(e, in, f);
