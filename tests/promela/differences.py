@@ -14,6 +14,7 @@ The lines at the head of a model say what comes out:
                                   refused; no end (not run)
     // mends: why                 the verifier is run although Spin complains while writing it
     // prints: pattern            that the plain command's output has, where counts do not show the difference
+    // shown with: -v             further options for that command
     // script: spin m.pml         likewise, commands for the real Spin on m.pml, and
     // script prints: pattern     what their output has
 
@@ -99,7 +100,8 @@ def table_complaints(args, path, head, marks, said):
                                                     head["script prints"]):
         yield "the script does not print: " + head["script prints"]
     if "prints" in head:
-        done = spin_answers.run([args.cairn, "check", path, "--trail", os.devnull, *head.get("asks", "").split()])
+        words = head.get("asks", "").split() + head.get("shown with", "").split()
+        done = spin_answers.run([args.cairn, "check", path, "--trail", os.devnull, *words])
         if not re.search(head["prints"], done.stdout):
             yield "cairn does not print: " + head["prints"]
 
