@@ -79,16 +79,16 @@ static void note_edge(const struct scan *s, const struct ir_process *p,
 /* A start effect runs in the step of another process, so its writes have no single owner. */
 static void note_start(const struct scan *s, const struct ir_process *p,
                        const struct ir_effect *e) {
+  if (e->kind == IR_C_CODE) {
+    for (uint32_t i = 0; i < s->model->n_globals; i++)
+      s->writer[i].by_start = true;
+    note_fragment(s, NULL, e->fragment);
+    note_fragment(s, p, e->fragment);
+  }
   struct writers *w = writers_of(s, e->target);
   note_write(s, p, e->target, NULL);
   if (w != NULL)
     w->by_start = true;
-  if (e->kind != IR_C_CODE)
-    return;
-  note_fragment(s, NULL, e->fragment);
-  note_fragment(s, p, e->fragment);
-  for (uint32_t i = 0; i < s->model->n_globals; i++)
-    s->writer[i].by_start = true;
 }
 
 /* A `run` counts as 2, which rules out a total of 1. */
