@@ -28,7 +28,7 @@ class Model:
         self.kinds = ["step"] * 5 + ["send", "receive"] * 2 * (r.random() < 0.5)
         self.kinds += ["offer", "accept"] * (r.random() < 0.3)
         self.kinds += ["timeout"] * (not self.is_dve and r.random() < 0.15)
-        self.starts = not self.is_dve and r.random() < 0.3
+        self.starts = not self.is_dve and r.random() < 0.45
         self.templates = [self.template(k) for k in range(r.choice([3, 4]) if self.starts else r.choice([2, 3, 3]))]
         self.copies = [int(k < 2 or not self.starts) for k in range(len(self.templates))]
         self.copies[1] += not self.starts and r.random() < 0.4
