@@ -174,6 +174,8 @@ scene("the text survives a reload, a crash of the worker and another tab", async
   await other.goto(address);
   assert.equal(await textOf(other), ENDLESS);
   await write(other, "init { printf(\"other\") }");
+  // The browser passes a change of the storage to its other tabs a moment later.
+  await page.waitForFunction(() => Object.values(localStorage).join().includes("other"), null, { polling: 50 });
   await write(page, "init { printf(\"first\") }");
   await checks(page, /^verified/);
   const stored = await page.evaluate(() => Object.values(localStorage).join());
