@@ -54,6 +54,13 @@ double clock_real(void) {
   return (double)now.tv_sec + 1e-9 * (double)now.tv_nsec;
 }
 
+double clock_thread_cpu(void) {
+  struct timespec used;
+  if (clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used) != 0)
+    return clock_real();
+  return (double)used.tv_sec + 1e-9 * (double)used.tv_nsec;
+}
+
 void clock_request_stop(void) {
   atomic_store(&stop_requested, true);
 }

@@ -18,6 +18,8 @@
 double clock_now(void);
 /* The same, but never the work clock: for waiting, and for measuring the host. */
 double clock_real(void);
+/* The CPU time of the calling thread, in seconds; clock_real() where the system has none. */
+double clock_thread_cpu(void);
 bool clock_counts_work(void);
 /* Reports work that takes about this long. Safe in a signal handler. */
 void clock_spend(uint64_t nanoseconds);
