@@ -38,6 +38,7 @@ struct symbolic {
   enum phase phase;
   uint32_t n_queued, n_seen; /* answers, also a partial one; those that have been reported */
   uint64_t until;
+  double cpu, cpu_read;
   struct search_stats progress;
   struct waiter {
     bool (*goes_on)(void *);
@@ -72,6 +73,7 @@ static void check_in(void *symbolic) {
   pthread_mutex_lock(&s->lock);
   const bool has_ended = r->end != SYMBOLIC_RUNNING;
   s->progress = r->stats;
+  s->cpu += clock_thread_cpu() - s->cpu_read;
   s->n_queued = n_news;
   if (has_ended || r->work >= s->until || (s->n_queued > s->n_seen && s->phase == AWAITED)) {
     s->phase = PAUSED;
@@ -84,11 +86,13 @@ static void check_in(void *symbolic) {
   if (is_inline)
     call_waiter(s);
   s->resumed = clock_now();
+  s->cpu_read = clock_thread_cpu();
 }
 
 static void *run(void *symbolic) {
   struct symbolic *s = symbolic;
   s->resumed = clock_now();
+  s->cpu_read = clock_thread_cpu();
   for (bool goes_on = true; goes_on;) {
     race_step(&s->race);
     goes_on = s->race.report.end == SYMBOLIC_RUNNING;
@@ -186,6 +190,23 @@ struct search_stats symbolic_progress(struct symbolic *s) {
   const struct search_stats stats = s->progress;
   pthread_mutex_unlock(&s->lock);
   return stats;
+}
+
+void symbolic_set_cores(struct symbolic *s, uint32_t cores) {
+  (void)s;
+  (void)cores;
+}
+
+uint32_t symbolic_wanted_cores(struct symbolic *s) {
+  (void)s;
+  return 1;
+}
+
+struct symbolic_cpu symbolic_cpu(struct symbolic *s) {
+  pthread_mutex_lock(&s->lock);
+  const struct symbolic_cpu cpu = {s->cpu, s->cpu};
+  pthread_mutex_unlock(&s->lock);
+  return cpu;
 }
 
 struct symbolic_report *symbolic_report(struct symbolic *s) {

@@ -40,6 +40,18 @@ void symbolic_stop(struct symbolic *);
 /* Its latest statistics, also while it runs. */
 struct search_stats symbolic_progress(struct symbolic *);
 
+/* How many racers may run at once from now on, at least 1; 1 at first. May be called at any
+ * time; a lower number takes effect within milliseconds. */
+void symbolic_set_cores(struct symbolic *, uint32_t cores);
+/* How many cores it could keep busy now (live racers, or open late questions), at least 1. */
+uint32_t symbolic_wanted_cores(struct symbolic *);
+/* The CPU seconds of all its threads so far; and those of its busiest racer, which is its
+ * critical path. */
+struct symbolic_cpu {
+  double all, busiest;
+};
+struct symbolic_cpu symbolic_cpu(struct symbolic *);
+
 /* The next two are valid while it is not running. */
 struct symbolic_report *symbolic_report(struct symbolic *);
 /* Whether a row is in the set of all reachable states, which needs report->reached. */
