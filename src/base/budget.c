@@ -24,13 +24,17 @@
 #define BUDGET_NOMINAL_EXTRA (UINT64_C(3400) << 10)
 #define BUDGET_NOMINAL_MIN   (UINT64_C(6) << 20)
 
+/* The purpose under which a budget counts its views while they are apart. */
+#define BUDGET_APART BUDGET_PURPOSES
+
 struct budget {
-  struct budget *whole; /* the parent of a share, otherwise NULL */
+  struct budget *whole; /* the parent of a share or a view, otherwise NULL */
+  enum { BUDGET_ORDINARY, BUDGET_VIEW, BUDGET_VIEW_APART } kind;
   uint64_t limit;
   uint64_t own; /* what the process occupied at the start */
   size_t page;
   _Atomic uint64_t all;
-  _Atomic uint64_t used[BUDGET_PURPOSES];
+  _Atomic uint64_t used[BUDGET_PURPOSES + 1];
   _Atomic uint64_t fail; /* the n-th request from now fails; 0 for never */
   bool fails_once;
 };
@@ -64,6 +68,37 @@ struct budget *budget_share(struct budget *whole, uint64_t limit) {
   return budget;
 }
 
+struct budget *budget_view(struct budget *whole) {
+  assert(whole->kind == BUDGET_ORDINARY);
+  struct budget *view = budget_share(whole, UINT64_MAX);
+  if (view != NULL)
+    view->kind = BUDGET_VIEW;
+  return view;
+}
+
+static void move_bytes(struct budget *budget, unsigned from, unsigned to, uint64_t bytes) {
+  atomic_fetch_sub_explicit(&budget->used[from], bytes, memory_order_relaxed);
+  atomic_fetch_add_explicit(&budget->used[to], bytes, memory_order_relaxed);
+}
+
+void budget_set_apart(struct budget *view, uint64_t limit) {
+  assert(view->kind == BUDGET_VIEW);
+  view->kind = BUDGET_VIEW_APART;
+  view->limit = limit;
+  for (struct budget *at = view->whole; at != NULL; at = at->whole)
+    for (enum budget_purpose purpose = 0; purpose < BUDGET_PURPOSES; purpose++)
+      move_bytes(at, purpose, BUDGET_APART, budget_used(view, purpose));
+}
+
+void budget_rejoin(struct budget *view) {
+  assert(view->kind == BUDGET_VIEW_APART);
+  for (struct budget *at = view->whole; at != NULL; at = at->whole)
+    for (enum budget_purpose purpose = 0; purpose < BUDGET_PURPOSES; purpose++)
+      move_bytes(at, BUDGET_APART, purpose, budget_used(view, purpose));
+  view->kind = BUDGET_VIEW;
+  view->limit = UINT64_MAX;
+}
+
 void budget_close(struct budget *budget) {
   free(budget);
 }
@@ -76,21 +111,26 @@ void budget_trim(void) {
   system_trim_heap();
 }
 
+/* The budget whose figures this one reports. */
+static const struct budget *shown(const struct budget *budget) {
+  return budget->kind == BUDGET_VIEW ? budget->whole : budget;
+}
+
 uint64_t budget_limit(const struct budget *budget) {
-  return budget->limit;
+  return shown(budget)->limit;
 }
 
 uint64_t budget_used(const struct budget *budget, enum budget_purpose purpose) {
-  return atomic_load_explicit(&budget->used[purpose], memory_order_relaxed);
+  return atomic_load_explicit(&shown(budget)->used[purpose], memory_order_relaxed);
 }
 
 uint64_t budget_used_all(const struct budget *budget) {
-  return atomic_load_explicit(&budget->all, memory_order_relaxed);
+  return atomic_load_explicit(&shown(budget)->all, memory_order_relaxed);
 }
 
 uint64_t budget_left(const struct budget *budget) {
-  const uint64_t used = budget_used_all(budget);
-  return used < budget->limit ? budget->limit - used : 0;
+  const uint64_t used = budget_used_all(budget), limit = budget_limit(budget);
+  return used < limit ? limit - used : 0;
 }
 
 static uint64_t nominal_program(void) {
@@ -99,6 +139,7 @@ static uint64_t nominal_program(void) {
 }
 
 uint64_t budget_left_nominal(const struct budget *budget) {
+  budget = shown(budget);
   uint64_t used = budget->whole == NULL ? nominal_program() : 0;
   for (enum budget_purpose purpose = 0; purpose < BUDGET_PURPOSES; purpose++)
     used += purpose == BUDGET_CODE ? 0 : budget_used(budget, purpose);
@@ -140,7 +181,7 @@ bool budget_fail_once(struct budget *budget, uint64_t n) {
   return atomic_exchange_explicit(&budget->fail, n, memory_order_relaxed) != 0;
 }
 
-static bool charge(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
+static bool charge(struct budget *budget, unsigned purpose, uint64_t bytes) {
   if (must_fail(budget))
     return false;
   uint64_t all = atomic_load_explicit(&budget->all, memory_order_relaxed);
@@ -153,26 +194,37 @@ static bool charge(struct budget *budget, enum budget_purpose purpose, uint64_t 
   return true;
 }
 
-static void refund(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
-  assert(budget_used(budget, purpose) >= bytes);
-  atomic_fetch_sub_explicit(&budget->used[purpose], bytes, memory_order_relaxed);
-  atomic_fetch_sub_explicit(&budget->all, bytes, memory_order_relaxed);
+/* The purpose under which the whole counts what this budget counts under `purpose`. */
+static unsigned purpose_in_whole(const struct budget *budget, unsigned purpose) {
+  return budget->kind == BUDGET_VIEW_APART ? BUDGET_APART : purpose;
 }
 
-/* Charges bytes to a budget and to those that it is a share of, or to none. */
+/* Refunds to a budget and to those that it is a part of, up to `end`. */
+static void refund(struct budget *budget, const struct budget *end, unsigned purpose,
+                   uint64_t bytes) {
+  for (struct budget *at = budget; at != end; at = at->whole) {
+    assert(atomic_load_explicit(&at->used[purpose], memory_order_relaxed) >= bytes);
+    atomic_fetch_sub_explicit(&at->used[purpose], bytes, memory_order_relaxed);
+    atomic_fetch_sub_explicit(&at->all, bytes, memory_order_relaxed);
+    purpose = purpose_in_whole(at, purpose);
+  }
+}
+
+/* Charges bytes to a budget and to those that it is a part of, or to none. */
 bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
-  for (struct budget *at = budget; at != NULL; at = at->whole)
-    if (!charge(at, purpose, bytes)) {
-      for (; budget != at; budget = budget->whole)
-        refund(budget, purpose, bytes);
+  unsigned counted = purpose;
+  for (struct budget *at = budget; at != NULL; at = at->whole) {
+    if (!charge(at, counted, bytes)) {
+      refund(budget, at, purpose, bytes);
       return false;
     }
+    counted = purpose_in_whole(at, counted);
+  }
   return true;
 }
 
 void budget_return(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
-  for (; budget != NULL; budget = budget->whole)
-    refund(budget, purpose, bytes);
+  refund(budget, NULL, purpose, bytes);
 }
 
 void *budget_alloc(struct budget *budget, enum budget_purpose purpose, size_t bytes) {

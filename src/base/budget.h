@@ -52,6 +52,15 @@ static inline uint64_t budget_default_limit(uint64_t free_bytes, uint64_t own) {
  * whole, and its counters do not depend on other shares. Close it before the whole. */
 struct budget *budget_share(struct budget *whole, uint64_t limit);
 
+/* Opens a view of a budget. It behaves as the whole does, but knows what was taken through it,
+ * and so can be set apart. Close it before the whole. */
+struct budget *budget_view(struct budget *whole);
+/* Makes a view like a share with this limit. The whole then counts its memory only against the
+ * real limit, so the nominal figures of either do not depend on what the other's thread does.
+ * No thread may be using the view during these two calls. */
+void budget_set_apart(struct budget *view, uint64_t limit);
+void budget_rejoin(struct budget *view);
+
 uint64_t budget_limit(const struct budget *);
 uint64_t budget_used(const struct budget *, enum budget_purpose);
 uint64_t budget_used_all(const struct budget *);

@@ -57,7 +57,7 @@ void thread_latch_set(struct thread_latch *l) {
 bool thread_latch_wait(struct thread_latch *l, double seconds) {
   const struct timespec end = thread_deadline(seconds);
   pthread_mutex_lock(&l->lock);
-  while (!l->is_set && pthread_cond_timedwait(&l->changed, &l->lock, &end) == 0)
+  while (!l->is_set && seconds > 0 && pthread_cond_timedwait(&l->changed, &l->lock, &end) == 0)
     continue;
   const bool is_set = l->is_set;
   pthread_mutex_unlock(&l->lock);

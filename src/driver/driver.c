@@ -9,6 +9,7 @@
 #include "driver/output/print.h"
 #include "driver/plan/expect.h"
 #include "driver/plan/threads.h"
+#include "driver/schedule/cpu.h"
 #include "driver/schedule/runner.h"
 #include "driver/schedule/schedule.h"
 #include "driver/summary.h"
@@ -36,6 +37,7 @@ struct driver {
   /* the trail's file name, and the commands that replay or resume */
   struct rerun rerun;
   struct why why;
+  struct outcome_cpu cpu;
   struct driver_result result;
   jmp_buf out_of_memory; /* the outermost handler for an arena that runs out of memory */
   struct progress_client client; /* the request's own */
@@ -262,6 +264,8 @@ static void finish(struct driver *d) {
   record_costs(d);
   schedule_close(&d->job);
   d->outcome->vacuity = d->job.vacuity;
+  cpu_report(&d->job, &d->cpu);
+  d->outcome->cpu = &d->cpu;
   expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
 }
 
@@ -288,6 +292,7 @@ static void run(struct driver *d) {
   progress_open(&d->job.progress, is_typed ? NULL : d->job.client.terminal, d->job.began,
                 d->job.deadline);
   if (setjmp(d->out_of_memory) != 0) {
+    schedule_abandon(&d->job);
     record_out_of_memory(d);
   } else if (load(d) && compare_ranks(d) && runner_run(&d->job)) {
     finish(d);

@@ -132,8 +132,11 @@ struct outcome_totals {
   double search_seconds, seconds; /* the latter from the start to the verdict */
 };
 
+struct outcome_cpu;
+
 struct outcome {
   struct outcome_totals totals;
+  const struct outcome_cpu *cpu; /* NULL if nothing was searched */
   struct audit_summary audit;
   struct outcome_vacuity vacuity;
   struct outcome_expectations expectations;

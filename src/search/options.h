@@ -176,16 +176,17 @@ struct search_terminal {
 
 #define SEARCH_MAX_PARTITIONS 65536u
 
+struct pool_control;
 struct ranks;
 
 /* The result depends on the number of partitions, but not on that of threads. */
 struct search_parallel_options {
-  uint32_t partitions;        /* 0: the search is sequential */
-  uint32_t threads;           /* that run them; 0 or 1: the caller's alone */
-  size_t stack_bytes;         /* of each further thread, also of a swarm; 0: a small default */
-  struct ranks *ranks;        /* or NULL. Each rank makes the same search, with one partition */
-  const uint32_t *busy_cores; /* as in struct pool_threads */
-  uint32_t box_bytes;         /* for tests: of the buffer between two partitions; 0: chosen */
+  uint32_t partitions; /* 0: the search is sequential */
+  uint32_t threads;    /* that run them; 0 or 1: the caller's alone */
+  size_t stack_bytes;  /* of each further thread, also of a swarm; 0: a small default */
+  struct ranks *ranks; /* or NULL. Each rank makes the same search, with one partition */
+  struct pool_control *control; /* of the threads (transport/pool.h); or NULL */
+  uint32_t box_bytes;           /* for tests: of the buffer between two partitions; 0: chosen */
   /* Memory that the caller will free before the search needs it. It counts as free when the
    * budget is divided among the partitions. */
   uint64_t lent_bytes;

@@ -12,6 +12,7 @@
 #include "base/machine.h"
 #include "base/thread.h"
 
+#include <math.h>
 #include <stdatomic.h>
 
 enum { STACKS_PART = 4 }; /* all stacks take at most this fraction of the free budget */
@@ -28,13 +29,15 @@ struct slot {               /* job i and thread i */
   double seconds;           /* that it took then */
   struct pool *pool;
   pthread_t thread;
-  char padding[96]; /* padding against false sharing */
+  double thread_seconds; /* its CPU time, once it has ended */
+  double busy_until;     /* for estimate_pass() */
+  char padding[96];      /* padding against false sharing */
 };
 
 struct pool {
   struct budget *budget;
   uint32_t jobs, threads, started;
-  const uint32_t *busy_cores;
+  struct pool_control *control;
   _Atomic uint32_t active; /* threads that take jobs in this pass */
   size_t stack_bytes;
   bool has_started, spins;
@@ -76,7 +79,7 @@ struct pool *pool_open(uint32_t jobs, struct pool_threads wanted, struct budget 
   pool->budget = budget;
   pool->jobs = jobs;
   pool->threads = threads;
-  pool->busy_cores = wanted.busy_cores;
+  pool->control = wanted.control;
   pool->stack_bytes = stack_of(wanted);
   pool->spins = threads > 1 && threads <= machine_cpus("");
   pthread_mutex_init(&pool->lock, NULL);
@@ -100,8 +103,11 @@ void pool_close(struct pool *pool) {
     return;
   atomic_store(&pool->pass, UINT64_MAX);
   wake(pool, &pool->begun);
-  for (uint32_t i = 1; i <= pool->started; i++)
+  for (uint32_t i = 1; i <= pool->started; i++) {
     pthread_join(pool->slot[i].thread, NULL);
+    if (pool->control != NULL)
+      pool->control->seconds += pool->slot[i].thread_seconds;
+  }
   pthread_cond_destroy(&pool->begun);
   pthread_cond_destroy(&pool->ended);
   pthread_mutex_destroy(&pool->lock);
@@ -125,16 +131,25 @@ static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t tar
   return value;
 }
 
+static bool measures_path(const struct pool *pool) {
+  return pool->control != NULL && pool->control->measures_path;
+}
+
+static void run_job(struct pool *pool, uint32_t i) {
+  double (*const now)(void) = measures_path(pool) ? clock_thread_cpu : clock_real;
+  const double began = now();
+  pool->job(pool->context, i);
+  pool->slot[i].seconds = now() - began;
+}
+
 /* Runs job i in thread `me`, unless it was claimed already in this pass. The thread that
  * finishes the last job wakes the caller, thread 0, unless it is that thread. */
 static void try_job(struct pool *pool, uint32_t i, uint32_t me, uint64_t pass) {
   uint64_t before = pass - 1;
   if (!atomic_compare_exchange_strong(&pool->slot[i].claimed, &before, pass))
     return;
-  const double began = clock_real();
   clock_stop_by(pool->stop);
-  pool->job(pool->context, i);
-  pool->slot[i].seconds = clock_real() - began;
+  run_job(pool, i);
   if (atomic_fetch_add(&pool->done, 1) + 1 == pass * pool->jobs && me != 0)
     wake(pool, &pool->ended);
 }
@@ -149,12 +164,13 @@ static void take_jobs(struct pool *pool, uint32_t me, uint64_t pass) {
 
 /* The main function of a thread: takes jobs in each pass, until the pool is closed. */
 static void *serve(void *argument) {
-  const struct slot *slot = argument;
+  struct slot *slot = argument;
   struct pool *pool = slot->pool;
   for (uint64_t pass = 0;
        (pass = await(pool, &pool->pass, pass + 1, &pool->begun)) != UINT64_MAX;)
     if (slot - pool->slot < atomic_load(&pool->active))
       take_jobs(pool, (uint32_t)(slot - pool->slot), pass);
+  slot->thread_seconds = clock_thread_cpu();
   return NULL;
 }
 
@@ -168,41 +184,61 @@ static void start_threads(struct pool *pool) {
   }
 }
 
-/* Returns the sum of the jobs' times. The jobs inherit the caller's stop flag. clock_stop_by()
- * sets a thread's flag and returns the previous one, so reading it takes two calls. */
-static double run_together(struct pool *pool, pool_job *job, void *context) {
-  double seconds = 0;
+/* The jobs inherit the caller's stop flag. clock_stop_by() sets a thread's flag and returns the
+ * previous one, so reading it takes two calls. */
+static void run_together(struct pool *pool) {
   if (!pool->has_started)
     start_threads(pool);
-  pool->job = job;
-  pool->context = context;
   pool->stop = clock_stop_by(NULL);
   clock_stop_by(pool->stop);
   const uint64_t pass = atomic_fetch_add(&pool->pass, 1) + 1;
   wake(pool, &pool->begun);
   take_jobs(pool, 0, pass);
   await(pool, &pool->done, pass * pool->jobs, &pool->ended);
+}
+
+static double sum_of_jobs(const struct pool *pool) {
+  double seconds = 0;
   for (uint32_t i = 0; i < pool->jobs; i++)
     seconds += pool->slot[i].seconds;
   return seconds;
 }
 
-static double run_alone(const struct pool *pool, pool_job *job, void *context) {
-  const double began = clock_real();
-  for (uint32_t i = 0; i < pool->jobs; i++)
-    job(context, i);
-  return clock_real() - began;
+/* The time of the last pass if each active thread had had a core, and had taken the next job
+ * whenever it was idle. */
+static double estimate_pass(struct pool *pool) {
+  const uint32_t active = atomic_load(&pool->active);
+  double longest = 0;
+  for (uint32_t t = 0; t < active; t++)
+    pool->slot[t].busy_until = 0;
+  for (uint32_t i = 0; i < pool->jobs; i++) {
+    struct slot *idle = pool->slot;
+    for (uint32_t t = 1; t < active; t++)
+      idle = pool->slot[t].busy_until < idle->busy_until ? &pool->slot[t] : idle;
+    idle->busy_until += pool->slot[i].seconds;
+    longest = fmax(longest, idle->busy_until);
+  }
+  return fmin(longest + WORTH_SPINNING, sum_of_jobs(pool));
 }
 
 void pool_run(struct pool *pool, pool_job *job, void *context, uint64_t work) {
   const bool pays = work == POOL_LONG || (double)work * pool->unit_seconds >=
                                              (pool->spins ? WORTH_SPINNING : WORTH_SLEEPING);
-  const uint32_t busy = pool->busy_cores == NULL ? 0 : *pool->busy_cores;
+  const uint32_t busy = pool->control == NULL ? 0 : pool->control->busy_cores;
+  const double began = measures_path(pool) ? clock_thread_cpu() : 0;
   atomic_store(&pool->active, pool->threads > busy ? pool->threads - busy : 1);
-  const double seconds = pool->threads > busy + 1 && pays ? run_together(pool, job, context)
-                                                          : run_alone(pool, job, context);
+  pool->job = job;
+  pool->context = context;
+  if (pool->threads > busy + 1 && pays)
+    run_together(pool);
+  else
+    for (uint32_t i = 0; i < pool->jobs; i++)
+      run_job(pool, i);
+  if (measures_path(pool)) {
+    const double estimate = estimate_pass(pool);
+    pool->control->waited += estimate - (clock_thread_cpu() - began);
+  }
   if (work == POOL_LONG || work == 0)
     return;
-  const double unit = seconds / (double)work, least = UNIT_DECAY * pool->unit_seconds;
-  pool->unit_seconds = unit > least ? unit : least;
+  pool->unit_seconds = fmax(sum_of_jobs(pool) / (double)work, UNIT_DECAY * pool->unit_seconds);
 }

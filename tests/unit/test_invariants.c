@@ -106,7 +106,6 @@ static void jobs(void **state) {
   assert_noticed(job_check(&job), probe.suspended, NULL, "its search is not");
   assert_noticed(job_check(&job), job.n_witnesses, 1, "witnesses");
   assert_noticed(job_check(&job), job.sets.state, SETS_PAUSED, "session");
-  assert_noticed(job_check(&job), job.busy_cores, 1, "cores");
 }
 
 int main(void) {

@@ -1,15 +1,18 @@
 /* test_schedule.c - the slices that the scheduler gives out.
  *
- * This file replaces the table of activities and all of the job that schedule.c calls. The
+ * This file replaces the table of activities and all of the job that the scheduler calls. The
  * leader does 100 units of work, which cost 10 each, and stores 50 states. So its rounds come
  * at the work 0, 1, 3, 7, 15, 31 and 63, if a tiny first search has gone before.
  */
 #include "driver/job/restart.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
-#include "driver/schedule/activity.h"
+#include "driver/plan/threads.h"
+#include "driver/schedule/beside.h"
+#include "driver/schedule/cores.h"
 #include "driver/schedule/schedule.h"
 #include "driver/schedule/waiting.h"
+#include "driver/symbolic/session.h"
 
 #include <stdarg.h>
 
@@ -22,6 +25,7 @@ static struct scene {
   uint64_t first, first_cost, plan_after, stop_at;
   double deadline;
   char slices[ROWS][80]; /* by row: their costs, with a "j" for each join */
+  struct job *job;
 } scene;
 
 static uint32_t shares(const struct activity_slice *s) {
@@ -38,10 +42,11 @@ static void join(const struct activity_slice *s) {
   *strchr(scene.slices[s->argument], 0) = 'j';
 }
 
-static const struct activity fake = {shares, .run = run}, joined = {shares, run, .join = join};
+static const struct activity fake = {shares, .run = run},
+                             joined = {shares, .run = run, .join = join};
 const struct activity_row activities[] = {
     {6, &fake, HALF, ACTIVITY_ROUND, .weight = 0.5},
-    {5, &fake, HEAD, ACTIVITY_ROUND, .pace = 4, .head = 400},
+    {5, &fake, HEAD, ACTIVITY_ROUND, .head = {.pace = 4, .cost = 400, .work = 8}},
     {4, &fake, SAVER, ACTIVITY_OPENING | ACTIVITY_ROUND, .weight = 1},
     {3, &fake, GREEDY, ACTIVITY_ROUND, .weight = 1},
     {2, &fake, ONCE, ACTIVITY_ROUND | ACTIVITY_CLOSING, .weight = 1},
@@ -71,23 +76,44 @@ STUB(bool restart_wants_threads(const struct job *j, const struct search_stats *
      false)
 STUB(void job_announce(struct job *j), )
 STUB(void job_discard_all(struct job *j), )
-STUB(void job_discard_stage(struct job *j, uint32_t task, enum plan_stage s), )
 STUB(void job_unwind(struct job *j, const struct attempt *a), )
+STUB(void job_report_progress(struct job *j), )
+STUB(void job_activate(struct job *j, struct attempt *a), )
+STUB(void job_deactivate(struct job *j, struct attempt *a), )
+STUB(void job_drop(struct job *j, struct attempt *a), )
+STUB(void job_connect(struct job *j, struct attempt *a), )
+STUB(bool job_may_suspend(const struct job *j), true)
+STUB(bool session_has_answers(const struct job *j), false)
+STUB(uint32_t waiting_count(const struct job *j, uint32_t first), 1)
+STUB(uint64_t sharing_remaining(const struct job *j, uint32_t task, uint64_t riders), 0)
+STUB(bool stages_may_probe(const struct plan *p, const struct plan_task *t), false)
+STUB(bool plan_needs_components(const struct plan *p, const struct plan_task *t), false)
+STUB(size_t threads_stack_bytes(const struct loaded *l), 0)
+STUB(void attempt_clear_result(struct attempt *a), )
 
-struct job_spent job_search(struct job *job, const struct job_request *r) {
+bool job_run_begin(struct job *job, struct job_run *run) {
   static struct ts ts;
   static struct attempt leader = {.system.ts = &ts, .role = ATTEMPT_LEADING};
-  leader.task = &job->plan->task[r->task];
-  job->active = job->leader = &leader;
-  for (uint64_t work = 0, due = 0; work < 100; work++, job->cost += 10) {
+  leader.task = &job->plan->task[run->request.task];
+  job->active = job->leader = run->attempt = &leader;
+  scene.job = job;
+  return true;
+}
+
+void job_run_search(struct job_run *run) {
+  const struct search_pause_options *pause = &run->request.pause;
+  for (uint64_t work = 0, due = 0; work < 100; work++, scene.job->cost += 10) {
     if (work >= due)
-      assert_true(r->pause.call(r->pause.context, &(struct search_stats){.stored = work / 2},
-                                work, &due));
+      assert_true(
+          pause->call(pause->context, &(struct search_stats){.stored = work / 2}, work, &due));
     if (work + 1 == scene.stop_at)
-      job->ended_by = SEARCH_INTERRUPTED;
+      scene.job->ended_by = SEARCH_INTERRUPTED;
   }
+}
+
+bool job_run_end(struct job *job, struct job_run *run) {
   job->active = job->leader = NULL;
-  return (struct job_spent){0};
+  return true;
 }
 
 static void play(struct scene s) {
@@ -99,6 +125,7 @@ static void play(struct scene s) {
                       .o = &options,
                       .loaded = &loaded,
                       .n_tasks = s.tasks,
+                      .threads.n = 1,
                       .is_automatic = true};
   struct job_task task[5] = {{.effort = {.first = s.first, .first_cost = s.first_cost}}};
   static struct checkpoint none;
@@ -150,8 +177,36 @@ static void overtime(void **state) {
   assert_slices(OVERTIME, "");
 }
 
+static void assert_cores(uint32_t all, uint32_t partitions, uint32_t racers,
+                         const char *split) {
+  const struct job_cores cores = cores_divide(all, partitions, racers);
+  char text[40];
+  sprintf(text, "%u %u %u", cores.leader, cores.racers, cores.spare);
+  assert_string_equal(text, split);
+}
+
+/* As leader, racers and spare. */
+static void cores(void **state) {
+  assert_cores(1, 0, 6, "1 0 0");
+  assert_cores(2, 2, 0, "2 0 0");
+  assert_cores(2, 2, 6, "1 1 0");
+  assert_cores(2, 0, 0, "1 0 1");
+  assert_cores(16, 15, 6, "9 6 1");
+  assert_cores(16, 8, 6, "4 6 6");
+  assert_cores(16, 0, 6, "1 6 9");
+  assert_cores(4, 8, 1, "3 1 0"); /* a checkpoint from a larger machine */
+  for (uint32_t all = 1; all <= 64; all++)
+    for (uint32_t partitions = 0; partitions <= all; partitions++)
+      for (uint32_t racers = 0; racers <= all; racers++) {
+        const struct job_cores c = cores_divide(all, partitions, racers);
+        assert_int_equal(c.leader + c.racers + c.spare, all);
+        assert_true(c.leader >= 1 && 2 * c.leader >= partitions && c.spare < all);
+      }
+}
+
 int main(void) {
   const struct CMUnitTest tests[] = {cmocka_unit_test(credits), cmocka_unit_test(head_starts),
-                                     cmocka_unit_test(rounds), cmocka_unit_test(overtime)};
+                                     cmocka_unit_test(rounds), cmocka_unit_test(overtime),
+                                     cmocka_unit_test(cores)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

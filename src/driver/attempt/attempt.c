@@ -13,6 +13,8 @@
 #include "search/frontier/frontier.h"
 #include "ts/product/invariant.h"
 
+#include <assert.h>
+
 /* ---- before the search ---- */
 
 /* One witness answers --reachable, so its search neither goes on nor numbers its trails. */
@@ -37,6 +39,19 @@ static void set_options(struct attempt *a) {
     observers_attach(&a->observers, a->plan, a->task, a->variant->loaded, search, &a->outcome);
 }
 
+struct budget *attempt_budget(const struct attempt *a) {
+  return a->view != NULL ? a->view : a->variant->loaded->budget;
+}
+
+void attempt_clear_result(struct attempt *a) {
+  assert(a->suspended == NULL);
+  if (a->has_result)
+    search_result_free(&a->result);
+  a->has_result = false;
+  a->result = (struct search_result){
+      .verdict = SEARCH_INCONCLUSIVE, .guarantee = SEARCH_PARTIAL, .budget = attempt_budget(a)};
+}
+
 /* The outcome is partial if the search may miss safety errors. */
 bool attempt_open(struct attempt *a, const char **refusal) {
   struct loaded *l = a->variant->loaded;
@@ -50,8 +65,7 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->outcome.is_partial = !plan_covers(claim, &a->search);
   a->outcome.shape = a->system.base->shape;
   a->outcome.system = l->ts->shape;
-  a->result = (struct search_result){
-      .verdict = SEARCH_INCONCLUSIVE, .guarantee = SEARCH_PARTIAL, .budget = l->budget};
+  attempt_clear_result(a);
   set_options(a);
   a->search.hiding = a->search.keep_going ? judge_hiding_faults(l, a->outcome.shape) : NULL;
   a->numbered.plan = a->plan;
@@ -101,7 +115,7 @@ static void choose_bits(struct search_options *search, const struct search_resul
 
 /* Runs one search; a tentative one skips the pilot. Returns as attempt_search() does. */
 static bool search_once(struct attempt *a, bool is_tentative, struct search_result *result) {
-  struct budget *budget = a->variant->loaded->budget;
+  struct budget *budget = attempt_budget(a);
   if (!is_tentative)
     return pilot_search(&a->plan->methods.pilot, a->system.ts, &a->search, budget, result);
   search_run_once(a->system.ts, &a->search, budget, result);
@@ -192,7 +206,8 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
                                                          threads->n < all ? threads->n : all)
                                            : 0;
   struct swarm_run *wave = width == 0 ? NULL : ARENA_ARRAY(l->arena, width, struct swarm_run);
-  struct runs runs = {.run = ARENA_ARRAY(l->arena, all, struct outcome_run),
+  struct runs runs = {.run = all == 1 ? &a->only_run
+                                      : ARENA_ARRAY(l->arena, all, struct outcome_run),
                       .seed = a->search.seed,
                       .are_valid = true};
   const double seconds = a->search.limit.seconds, began = clock_now();
@@ -218,6 +233,15 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
 }
 
 /* ---- after the search ---- */
+
+/* The whole has counted the result's memory too, so that can be freed there. */
+void attempt_close_view(struct attempt *a) {
+  if (a->view == NULL || a->suspended != NULL)
+    return;
+  a->result.budget = a->variant->loaded->budget;
+  budget_close(a->view);
+  a->view = NULL;
+}
 
 /* The user is to see the true events and values. An initial state of TS_NONE means that there
  * is no trail. */
@@ -327,5 +351,6 @@ void attempt_close(struct attempt *a, struct variants *variants) {
   replay_close(&a->replay);
   if (a->numbered.seen.budget != NULL)
     fingerprints_clear(&a->numbered.seen);
+  budget_close(a->view);
   variants_release(variants, a->variant);
 }

@@ -19,7 +19,7 @@ enum attempt_role {
   ATTEMPT_ANSWER,   /* it does not search, but holds a result that was found in another way */
   ATTEMPT_RESTORED, /* likewise, read from a checkpoint */
   ATTEMPT_LEADING,  /* it shows its progress and writes checkpoints; others run in its pauses */
-  ATTEMPT_NESTED,   /* it runs in such a pause */
+  ATTEMPT_NESTED,   /* it begins and ends in such pauses, and may run beside it in between */
   ATTEMPT_FOLLOWING /* it is another rank's part of a search of rank 0 */
 };
 
@@ -38,6 +38,9 @@ struct attempt {
   struct attempt *beneath; /* the attempt that was active before it (job.h), or NULL */
   struct variant *variant; /* the compiled model that is searched */
   struct search_options search;
+  /* NULL, or the view of the budget (base/budget.h) through which the search takes its memory.
+   * The attempt owns it. */
+  struct budget *view;
   bool drops_fairness; /* the search ignores --fairness */
   bool uses_closure;   /* it runs the stutter closure of the claim (ts/claim.h) */
   /* Set by attempt_open() and later calls. */
@@ -59,6 +62,7 @@ struct attempt {
   bool is_spurious;  /* the trail does not replay */
   struct rerun rerun;
   /* What the search and the outcome point to. */
+  struct outcome_run only_run; /* without --runs */
   struct observers observers;
   struct numbered numbered;
   struct riders riders;
@@ -73,8 +77,15 @@ bool attempt_open(struct attempt *, const char **refusal);
 bool attempt_follow_paths(struct attempt *, struct ts_paths);
 /* Runs the search, or all those of --runs. A tentative search, which the caller may abandon,
  * makes no estimates if memory runs out. False if the result is invalid because the model must
- * be recompiled, as when the state has too few process slots. */
+ * be recompiled, as when the state has too few process slots. A single tentative search writes
+ * only to the attempt, and to what the callbacks of its options write to. */
 bool attempt_search(struct attempt *, bool is_tentative);
+/* The budget of its search: the view, if it has one. */
+struct budget *attempt_budget(const struct attempt *);
+/* Frees the result of a search that is not suspended, so that another can begin. */
+void attempt_clear_result(struct attempt *);
+/* Closes the view of the budget, unless the search is suspended. */
+void attempt_close_view(struct attempt *);
 /* Collective, after a search on ranks: sets `failure` if a rank could not read its checkpoint.
  */
 void attempt_agree(struct attempt *, const struct search_result *);

@@ -10,6 +10,7 @@
 #include "search/search.h"
 
 struct job;
+struct sharing_witness;
 
 struct riders {
   uint64_t all; /* whose atoms are visible; observer.watched are those still to be tested */
@@ -19,7 +20,10 @@ struct riders {
   bool is_of_product; /* the states that are searched begin with the carrier's claim */
   struct ts *view;    /* the system with their atoms visible; NULL: nothing is reduced */
   struct search_observer observer;
-  struct job *job;
+  /* What the search has found, until sharing_collect() hands it to the tasks. */
+  uint64_t refuted;
+  struct sharing_witness *witness[SEARCH_MAX_OBSERVED]; /* or NULL */
+  struct job *job; /* that collects it at once, unless the search is nested */
 };
 
 #endif

@@ -2,6 +2,7 @@
  */
 #include "driver/job/job.h"
 
+#include "driver/job/witness.h"
 #include "driver/nets/queries.h"
 #include "driver/plan/threads.h"
 
@@ -9,6 +10,8 @@
 #include "ts/memory.h"
 
 #include <assert.h>
+
+static const double REPORT_SECONDS = 0.1;
 
 /* Chooses each task's partitions and, under the automatic plan, its reductions. */
 void job_open(struct job *job) {
@@ -53,6 +56,8 @@ void job_drop(struct job *job, struct attempt *a) {
   if (a == NULL)
     return;
   job_deactivate(job, a);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    witness_free(job->plan->loaded->budget, a->riders.witness[i]);
   attempt_close(a, &job->variants);
   budget_free(job->plan->loaded->budget, BUDGET_OTHER, a, sizeof *a);
 }
@@ -79,8 +84,7 @@ void job_reopen(struct job *job, uint32_t task) {
 void job_drop_witness(struct job *job, uint32_t task) {
   struct job_task *t = &job->task[task];
   assert(t->witness == NULL || job->n_witnesses > 0);
-  if (t->witness != NULL)
-    budget_free(job->plan->loaded->budget, BUDGET_OTHER, t->witness, t->witness_bytes);
+  witness_free(job->plan->loaded->budget, t->witness);
   job->n_witnesses -= t->witness != NULL;
   t->witness = NULL;
 }
@@ -100,6 +104,7 @@ void job_discard(struct job *job, uint32_t task) {
 }
 
 void job_close(struct job *job) {
+  assert(job->beside == NULL);
   symbolic_close(job->symbolic);
   job_unwind(job, NULL);
   for (uint32_t i = 0; job->task != NULL && i < job->plan->n_tasks; i++) {
@@ -198,8 +203,11 @@ void job_show_progress(struct job *job, struct symbolic *engine) {
   const struct plan *plan = job->plan;
   if (job->client.terminal == NULL)
     return;
-  struct progress_job all = {0, plan->queries.n, budget_limit(plan->loaded->budget),
-                             job->totals.states};
+  struct progress_job all = {.properties = plan->queries.n,
+                             .memory = budget_limit(plan->loaded->budget),
+                             .states = job->totals.states};
+  if (plan->threads.n > 1)
+    all.cores = job->busy;
   for (uint32_t i = 0; i < plan->queries.n; i++)
     all.decided += plan->queries.query[i].answer != NET_UNKNOWN;
   for (uint32_t i = 0; i < plan->n_tasks && plan->queries.n == 0; i++) {
@@ -209,6 +217,15 @@ void job_show_progress(struct job *job, struct symbolic *engine) {
   }
   const struct search_stats sets = engine != NULL ? symbolic_progress(engine) : job->sets.stats;
   progress_show(&job->progress, all, engine != NULL ? &sets : NULL);
+}
+
+void job_report_progress(struct job *job) {
+  if (clock_real() < job->next_report)
+    return;
+  job->next_report = clock_real() + REPORT_SECONDS;
+  job_show_progress(job, job->symbolic);
+  if (job->client.progress != NULL && !job->client_stops)
+    job->client_stops = !job->client.progress(job->client.context, &job->shown);
 }
 
 bool job_reduces(const struct job *job, uint32_t task) {

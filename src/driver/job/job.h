@@ -1,4 +1,8 @@
-/* job.h - a job: the tasks of one command, and the attempts at them. */
+/* job.h - a job: the tasks of one command, and the attempts at them.
+ *
+ * The thread that has opened the job owns all of it. Other threads get a struct job_run for
+ * job_run_search(), a partition of the leader, or the symbolic engine, and never the job.
+ */
 #ifndef CAIRN_DRIVER_JOB_JOB_H
 #define CAIRN_DRIVER_JOB_JOB_H
 
@@ -9,6 +13,7 @@
 
 #include "report/result/progress.h"
 #include "search/symbolic/symbolic.h"
+#include "transport/pool.h"
 #include "ts/check/checker.h"
 
 /* A result is announced early only if the user has had to wait this long for the others. */
@@ -18,7 +23,10 @@ enum job_account {
 #define ACCOUNT(constant, name) JOB_##constant,
 #include "driver/job/accounts.def"
 #undef ACCOUNT
-  JOB_ACCOUNTS
+  JOB_ACCOUNTS,
+  /* Only for CPU time: the main searches; and compiling, audits, replays and all the rest. */
+  JOB_LEADERS = JOB_ACCOUNTS,
+  JOB_OTHER
 };
 
 /* The effort spent on a task so far. Saved in checkpoints (job_file.c). */
@@ -50,8 +58,7 @@ struct job_task {
   bool will_cover;                     /* its main search finds every safety error */
   uint32_t partitions;                 /* of its main search; 0: sequential */
   struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
-  size_t witness_bytes;
-  const char *failure;                     /* why a search could not begin, or NULL */
+  const char *failure;                 /* why a search could not begin, or NULL */
   struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
 };
 
@@ -82,7 +89,26 @@ struct job_sets { /* what the symbolic engine has done */
   const struct search_abstracted *faultless;
   uint32_t layout_size; /* that it needs, as in struct job */
   struct search_stats stats;
-  const char *digits; /* of its states, or NULL */
+  const char *digits;        /* of its states, or NULL */
+  struct job_sets_timing {   /* of its session */
+    struct symbolic_cpu cpu; /* that has been charged to its account */
+    double path;             /* its place on the critical path then (schedule/cpu.h) */
+    uint64_t returned_at;    /* its work when it last returned the leader's cores */
+  } timing;
+};
+
+/* Who has the cores now (schedule/cores.h). */
+struct job_cores {
+  uint32_t leader; /* 1 also while no task leads */
+  uint32_t racers; /* of the symbolic engine */
+  uint32_t spare;  /* for slices beside the leader */
+};
+
+struct job_cpu { /* in seconds; see schedule/cpu.h */
+  double account[JOB_OTHER + 1];
+  unsigned current;      /* the account of the job's thread */
+  double began, changed; /* that thread's CPU time at the start, and when `current` changed */
+  double waited;         /* on the critical path, for slices and the symbolic engine */
 };
 
 struct job {
@@ -124,7 +150,12 @@ struct job {
   struct symbolic *symbolic;   /* while it has a session (symbolic/session.h) */
   struct session *session;
   struct job_sets sets;
-  uint32_t busy_cores; /* that the leader's threads leave to it */
+  struct job_cores cores;
+  struct pool_control threads; /* of the leader's partitions */
+  struct beside *beside;       /* the slices on other threads (schedule/beside.h), or NULL */
+  struct progress_cores busy;  /* for the progress line */
+  struct job_cpu cpu;
+  double next_report; /* to the client */
   bool client_stops;
   bool has_failed_fast; /* a property is violated under --fail-fast */
   bool has_news;        /* a violation may not have been announced */
@@ -141,19 +172,32 @@ struct job_request {
   bool is_optional;  /* the task is not affected if it cannot begin */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
-  uint32_t partitions;           /* for job_begin(); job_search() chooses them */
+  uint32_t partitions;           /* for job_begin(); job_run_begin() chooses them */
+  uint32_t spare_cores;          /* that a leader with automatic threads leaves to others */
   enum search_siblings siblings; /* of a probe */
+  uint64_t seed;                 /* likewise; it is added to --seed */
   bool is_short;                 /* likewise */
-  /* Where the search is kept if its pause callback ends it; or NULL. In a pause, one that is
-   * kept there continues. */
+  /* Where the search is kept if its pause callback ends it; or NULL. One that is kept there
+   * continues, if it can. */
   struct attempt **slot;
 };
 
-/* What one call of job_search() has done; all 0 after a failure. */
+/* What a search has done; all 0 after a failure. */
 struct job_spent {
   uint64_t work, cost;
   uint64_t stored; /* states at its end */
   bool has_ended;  /* it had a slot, and yet cannot continue */
+};
+
+/* One attempt at a request, from job_run_begin() to job_run_end(). */
+struct job_run {
+  struct job_request request; /* set by the caller */
+  struct attempt *attempt;
+  double deadline; /* the job's */
+  double end;      /* of its own time; 0: there is none */
+  bool is_valid;   /* as attempt_search() returns */
+  struct job_spent spent;
+  struct outcome_totals totals;
 };
 
 /* job.c */
@@ -167,6 +211,10 @@ enum search_limit job_stop_reason(const struct job *);
 
 /* Renews the progress line. `engine` is the symbolic one that is at work, or NULL. */
 void job_show_progress(struct job *, struct symbolic *engine);
+
+/* Does that, and gives the client the leader's last figures, about ten times a second at most.
+ */
+void job_report_progress(struct job *);
 
 /* True if a search for the task is still needed. */
 bool job_is_open(const struct job *, uint32_t task);
@@ -183,9 +231,10 @@ bool job_allows_restart(const struct job *);
 /* True if they also let searches run in the pauses of another. */
 bool job_allows_nesting(const struct job *);
 
-/* The states of a first search that has run. */
+/* The states of the first search; 0 if there was none. */
 static inline uint64_t job_first_states(const struct job *job, const struct job_effort *e) {
-  return e->first_states > 0 ? e->first_states : scale_first_states(job->plan->o);
+  return e->first_states > 0 || e->first == 0 ? e->first_states
+                                              : scale_first_states(job->plan->o);
 }
 
 static inline bool job_is_refused(const struct job *job) {
@@ -234,6 +283,9 @@ uint64_t job_watch_memory(struct job *);
 
 /* The variant of the model that this stage of the task searches. */
 struct variant_key job_variant_key(const struct job *, uint32_t task, enum plan_stage);
+/* Lets the attempt's search report its progress and its errors to the job, stop the job's
+ * compiler and, if it leads, use the disk. */
+void job_connect(struct job *, struct attempt *);
 /* Opens an attempt without searching, and makes it the active one; NULL on failure, which
  * job_fail() records unless the request is optional. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
@@ -275,11 +327,18 @@ void job_announce(struct job *);
 
 /* job_search.c */
 
-/* Runs one search, restarting it as needed (restart.h), or continues it. job_is_refused()
- * then says whether the request was refused. */
-struct job_spent job_search(struct job *, const struct job_request *);
+/* A request takes three steps, and again while the last returns false (restart.h):
+ *
+ *   job_run_begin()   opens an attempt, or takes a suspended one, and makes it the active one
+ *   job_run_search()  searches; it does not use the job, so any thread may call it
+ *   job_run_end()     audits the active attempt, and hands it to the job or suspends it
+ *
+ * The first returns false after a failure, which job_is_refused() may explain. */
+bool job_run_begin(struct job *, struct job_run *);
+void job_run_search(struct job_run *);
+bool job_run_end(struct job *, struct job_run *);
 
-/* ---- job_shorten.c ---- */
+/* job_shorten.c */
 
 /* Under the automatic plan, searches breadth-first for a trail to replace a long one. Call it
  * before judging, which takes time for each event. */

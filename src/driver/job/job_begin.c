@@ -58,9 +58,8 @@ static bool show_progress(void *context, const struct search_stats *stats) {
     progress_search(&job->progress, claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description,
                     stats, &a->search.limit);
   }
-  job_show_progress(job, job->symbolic);
-  if (job->client.progress != NULL && !job->client_stops)
-    job->client_stops = !job->client.progress(job->client.context, &job->shown);
+  job->next_report = 0; /* a search calls this seldom enough */
+  job_report_progress(job);
   return !job->client_stops && !clock_stop_requested();
 }
 
@@ -118,6 +117,16 @@ static struct disk disk_of(const struct options *o) {
                        .limit = size->given ? size->number : 0};
 }
 
+void job_connect(struct job *job, struct attempt *a) {
+  struct search_options *search = &a->search;
+  search->progress = show_progress;
+  search->found = announce_error;
+  search->stop_compiler = stop_compiler;
+  search->context = job;
+  if (a->role == ATTEMPT_LEADING && search->parallel.partitions == 0)
+    search->disk = disk_of(job->plan->o);
+}
+
 /* Sets the search options for the attempt's stage. */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
@@ -137,14 +146,9 @@ static void choose_methods(struct job *job, const struct job_request *request,
     search->limit.deep = plan->mode.deep;
   if (rules_is_path(methods.order.kind))
     search->order.siblings = plan->mode.siblings;
-  search->progress = show_progress;
-  search->found = announce_error;
+  job_connect(job, a);
   search->earlier_cost = job->cost;
-  if (a->role == ATTEMPT_LEADING && request->partitions == 0)
-    search->disk = disk_of(plan->o);
-  search->stop_compiler = stop_compiler;
-  search->context = job;
-  search->parallel.busy_cores = &job->busy_cores;
+  search->parallel.control = &job->threads;
   /* One thread may still fit an exact store, so only the sequential retry may become lossy. */
   if (request->partitions > 0 && plan->threads.is_automatic &&
       !checkpoint_is_pending(job->checkpoint))
@@ -171,9 +175,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure || plan->mode.skips_shortening;
   if (a->stage == PLAN_PROBE)
-    stages_make_probe(search, request->siblings,
-                      request->is_short ? task->effort.short_probes << 16
-                                        : task->effort.probes);
+    stages_make_probe(search, request->siblings, request->seed);
   search->store.encodes &= !request->is_short;
   search->reduce.is_audited = job_audits(job, a);
 }

@@ -32,9 +32,7 @@ static const char *check_sets(const struct job *job) {
   const enum job_sets_state state = job->sets.state;
   if ((job->symbolic != NULL) != (state == SETS_PAUSED || state == SETS_BESIDE))
     return "job: the symbolic engine's session contradicts its state";
-  return job->busy_cores == (state == SETS_BESIDE ? 1u : 0u)
-             ? NULL
-             : "job: the busy cores are miscounted";
+  return NULL;
 }
 
 const char *job_check(const struct job *job) {

@@ -1,5 +1,4 @@
-/* job_search.c - runs one search for a task, and repeats it while there is a reason to
- * (restart.h). See job.h. */
+/* job_search.c - the three steps of a search for a task. See job.h. */
 #include "driver/job/job.h"
 
 #include "driver/job/job_file.h"
@@ -26,7 +25,11 @@ static uint32_t partitions_of(const struct job *job, const struct job_request *r
   if (request->role == ATTEMPT_NESTED && job->plan->ranks != NULL)
     return 0;
   const bool is_main = request->stage == PLAN_MAIN && request->role == ATTEMPT_LEADING;
-  return is_main || !job->plan->is_automatic ? job->task[request->task].partitions : 0;
+  const uint32_t partitions = job->task[request->task].partitions;
+  if (partitions == 0 || (job->plan->is_automatic && !is_main))
+    return 0;
+  assert(request->spare_cores < partitions);
+  return partitions - request->spare_cores;
 }
 
 /* A resumed search keeps the riders with which it began, since they decide what it reduces. The
@@ -67,33 +70,60 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
   const uint64_t riders = riders_of(job, request);
   prepare_ranks(job, request, key, riders);
   struct attempt *a = job_begin(job, request, key);
-  if (a == NULL ||
+  if (a == NULL)
+    return NULL;
+  const bool needs_view = /* to go on beside the leader */
+      request->is_tentative && job->plan->threads.n > 1 && request->partitions == 0;
+  if (needs_view)
+    a->view = budget_view(job->plan->loaded->budget);
+  if ((a->view != NULL || !needs_view) &&
       sharing_attach(job, a, riders, sharing_remaining(job, request->task, riders)))
     return a;
   job_drop(job, a);
   return job_fail(job, request->task, 3, LOADED_NO_MEMORY);
 }
 
-/* Takes the search that the request continues; NULL if it begins afresh. A suspended search is
- * useless once its task needs another variant, or has riders that it does not test. It has
- * also lost what it wrote to the untracked memory of embedded C. */
+/* A leader continues the turns of its task if it is sequential, as they are. One that writes
+ * checkpoints has to be saved from its start. */
+static struct attempt **slot_to_continue(struct job *job, const struct job_request *request) {
+  if (request->role == ATTEMPT_NESTED)
+    return request->slot;
+  const bool continues_turns = request->stage == PLAN_MAIN && request->partitions == 0 &&
+                               job->checkpoint->write == NULL &&
+                               !checkpoint_is_pending(job->checkpoint);
+  return continues_turns ? &job->task[request->task].suspended[JOB_TURNS] : NULL;
+}
+
+/* A suspended search is useless once its task needs another variant, or has riders that it does
+ * not test. It has also lost what it wrote to the untracked memory of embedded C. */
+static bool is_useful(struct job *job, const struct job_request *request,
+                      const struct variant_key *key, const struct attempt *a) {
+  return memcmp(&a->variant->key, key, sizeof *key) == 0 &&
+         (riders_of(job, request) & ~a->riders.observer.watched) == 0 &&
+         !ts_memory_has_changed(a->system.ts);
+}
+
+/* Takes the search that the request continues; NULL if it begins afresh. */
 static struct attempt *take_suspended(struct job *job, const struct job_request *request,
                                       const struct variant_key *key) {
-  struct attempt *a = request->slot == NULL ? NULL : *request->slot;
+  struct attempt **slot = slot_to_continue(job, request);
+  struct attempt *a = slot == NULL ? NULL : *slot;
+  if (a != NULL)
+    *slot = NULL;
+  if (request->role == ATTEMPT_LEADING)
+    job_discard_stage(job, request->task, request->stage);
   if (a == NULL)
     return NULL;
   assert(a->suspended != NULL);
   assert(a->task == &job->plan->task[request->task] && a->stage == request->stage);
-  *request->slot = NULL;
-  if (request->role == ATTEMPT_NESTED && memcmp(&a->variant->key, key, sizeof *key) == 0 &&
-      (riders_of(job, request) & ~a->riders.observer.watched) == 0 &&
-      !ts_memory_has_changed(a->system.ts)) {
-    a->role = ATTEMPT_NESTED;
-    job_activate(job, a);
-    return a;
+  if (!is_useful(job, request, key, a)) {
+    job_drop(job, a);
+    return NULL;
   }
-  job_drop(job, a);
-  return NULL;
+  a->role = request->role;
+  job_connect(job, a);
+  job_activate(job, a);
+  return a;
 }
 
 /* Stops the system's C compiler on the first variant if no remaining main search uses it. */
@@ -110,16 +140,13 @@ static void retire_first(struct job *job) {
     variants_retire(&job->variants, &job->variants.first);
 }
 
-/* Sets the pauses, the time limit, and for a leading search the checkpoints. False after a
- * refusal. If a saved search starts afresh instead of resuming, so does its schedule of pauses.
- */
-static bool set_limits(struct job *job, const struct job_request *request, struct attempt *a) {
+/* Sets the pauses, and for a leading search the checkpoints. False after a refusal. If a saved
+ * search starts afresh instead of resuming, so does its schedule of pauses. */
+static bool set_pauses(struct job *job, const struct job_request *request, struct attempt *a) {
   struct search_options *search = &a->search;
-  const double end = request->seconds > 0 ? clock_now() + request->seconds : job->deadline;
   search->pause = request->pause;
-  search->pause.suspended = request->slot == NULL ? NULL : &a->suspended;
-  if (job->deadline > 0)
-    search->limit.seconds = search_seconds_until(end);
+  search->pause.suspended =
+      request->slot != NULL || a->suspended != NULL ? &a->suspended : NULL;
   if (a->role == ATTEMPT_NESTED)
     return job_file_begin(job, a) == NULL;
   const bool was_pending = checkpoint_is_pending(job->checkpoint);
@@ -142,37 +169,65 @@ static void grant_patience(struct job *job, uint32_t task) {
     effort->patience = scale_threshold(PACE_PATIENCE);
 }
 
+bool job_run_begin(struct job *job, struct job_run *run) {
+  struct job_request *request = &run->request;
+  const bool leads = request->role == ATTEMPT_LEADING;
+  assert(leads || request->role == ATTEMPT_NESTED);
+  assert(!request->is_symbolic);
+  *run = (struct job_run){.request = *request, .deadline = job->deadline};
+  if (leads) {
+    progress_search(&job->progress, request->stage == PLAN_MAIN ? "the main search" : NULL,
+                    &(struct search_stats){0}, &job->plan->search.limit);
+    job_show_progress(job, job->symbolic);
+  }
+  const struct variant_key key = job_variant_key(job, request->task, request->stage);
+  request->partitions = partitions_of(job, request);
+  if (leads && request->partitions > 0)
+    grant_patience(job, request->task);
+  struct attempt *a = take_suspended(job, request, &key);
+  if (a == NULL && (a = begin_shared(job, request, &key)) == NULL)
+    return false;
+  if (request->stage == PLAN_MAIN && leads)
+    retire_first(job);
+  run->end = request->seconds > 0 ? clock_now() + request->seconds : job->deadline;
+  if (!set_pauses(job, request, a)) {
+    job_drop(job, a);
+    return false;
+  }
+  run->attempt = a;
+  /* The short probes of a task count as one search. */
+  const bool has_short_probes = job->task[request->task].effort.short_probes > 0;
+  run->totals.searches =
+      a->suspended == NULL && !(request->is_short && has_short_probes) ? 1 : 0;
+  return true;
+}
+
 /* ---- the search ---- */
 
-/* Runs or continues the attempt, and accounts for what that adds. False if the result is
- * invalid. */
-static bool run_attempt(struct job *job, const struct job_request *request, struct attempt *a,
-                        struct job_spent *spent) {
-  assert(a == job->active);
+/* Adds to the figures of the run, so that one attempt can search several times. */
+void job_run_search(struct job_run *run) {
+  struct attempt *a = run->attempt;
   const struct search_result *r = &a->result;
   const struct search_stats before = r->stats;
-  const struct ts_shape *shape = a->system.ts->shape;
-  const uint64_t work = r->work, cost = search_cost(shape, &before, work);
-  const uint64_t left = budget_left_nominal(r->budget) + a->bytes;
-  job->totals.searches += /* the short probes of a task count as one */
-      request->is_short ? job->task[request->task].effort.short_probes == 1
-                        : a->suspended == NULL;
-  const bool is_valid = widen_search(a, request->is_tentative, job->deadline);
-  if (r->error.kind != SEARCH_NO_ERROR) {
+  const uint64_t work = r->work, cost = search_cost(a->system.ts->shape, &before, work);
+  const struct budget *budget = attempt_budget(a);
+  const uint64_t left = budget_left_nominal(budget) + a->bytes;
+  if (run->deadline > 0)
+    a->search.limit.seconds = search_seconds_until(run->end);
+  run->is_valid = widen_search(a, run->request.is_tentative, run->deadline);
+  if (r->error.kind != SEARCH_NO_ERROR || run->request.slot == NULL) {
     search_discard(a->suspended);
     a->suspended = NULL;
   }
-  const uint64_t still = budget_left_nominal(r->budget);
+  const uint64_t still = budget_left_nominal(budget);
   a->bytes = left > still ? left - still : 0;
-  if (job->totals.states < UINT64_MAX)
-    job->totals.states += outcome_reached(&r->stats) - outcome_reached(&before);
-  job->totals.events += r->stats.events - before.events;
-  job->totals.search_seconds += r->stats.seconds - before.seconds;
-  *spent = (struct job_spent){r->work - work,
-                              search_cost(a->system.ts->shape, &r->stats, r->work) - cost,
-                              r->stats.stored, request->slot != NULL && a->suspended == NULL};
-  job->cost += spent->cost;
-  return is_valid;
+  run->totals.states += outcome_reached(&r->stats) - outcome_reached(&before);
+  run->totals.events += r->stats.events - before.events;
+  run->totals.search_seconds += r->stats.seconds - before.seconds;
+  run->spent.work += r->work - work;
+  run->spent.cost += search_cost(a->system.ts->shape, &r->stats, r->work) - cost;
+  run->spent.stored = r->stats.stored;
+  run->spent.has_ended = run->request.slot != NULL && a->suspended == NULL;
 }
 
 /* ---- after a search ---- */
@@ -264,48 +319,46 @@ static void conclude(struct job *job, const struct job_request *request, struct 
     end_if_overdue(job);
 }
 
-/* Returns what the last attempt has spent. */
-struct job_spent job_search(struct job *job, const struct job_request *original) {
-  struct job_request chosen = *original;
-  const struct job_request *request = &chosen;
-  const bool leads = request->role == ATTEMPT_LEADING;
-  assert(leads || request->role == ATTEMPT_NESTED);
-  assert(!request->is_symbolic);
-  for (;;) {
-    if (leads) {
-      progress_search(&job->progress, request->stage == PLAN_MAIN ? "the main search" : NULL,
-                      &(struct search_stats){0}, &job->plan->search.limit);
-      job_show_progress(job, job->symbolic);
-    }
-    const struct variant_key key = job_variant_key(job, request->task, request->stage);
-    chosen.partitions = partitions_of(job, request);
-    if (leads && chosen.partitions > 0)
-      grant_patience(job, request->task);
-    struct attempt *a = take_suspended(job, request, &key);
-    if (a == NULL && (a = begin_shared(job, request, &key)) == NULL)
-      return (struct job_spent){0};
-    if (request->stage == PLAN_MAIN && leads)
-      retire_first(job);
-    bool fine = set_limits(job, request, a);
-    struct job_spent spent = {0};
-    const bool is_valid = fine && run_attempt(job, request, a, &spent);
-    fine &= a->failure.status == 0;
-    if (fine && a->result.limit == SEARCH_UNREADABLE)
-      fine = job_refuse(job, sink_why(job->checkpoint->sink));
-    if (!fine) {
-      job_deactivate(job, a);
-      if (a->failure.status != 0)
-        job_fail(job, request->task, (int)a->failure.status, a->failure.why);
-      job_drop(job, a);
-      return (struct job_spent){0};
-    }
-    enum restart reason = restart_reason(job, request, a, is_valid);
-    if (reason == RESTART_NONE && !job_vouch(job, a))
-      reason = RESTART_AUDIT;
-    if (reason == RESTART_NONE) {
-      conclude(job, request, a);
-      return spent;
-    }
-    restart_prepare(job, reason, a);
+static void add_totals(struct job *job, const struct job_run *run) {
+  job->totals.searches += run->totals.searches;
+  if (job->totals.states < UINT64_MAX)
+    job->totals.states += run->totals.states;
+  job->totals.events += run->totals.events;
+  job->totals.search_seconds += run->totals.search_seconds;
+  job->cost += run->spent.cost;
+}
+
+/* Drops an attempt that failed in some rank, or could not read its checkpoint. */
+static bool has_failed(struct job *job, const struct job_run *run) {
+  struct attempt *a = run->attempt;
+  if (a->failure.status == 0 && a->result.limit != SEARCH_UNREADABLE)
+    return false;
+  job_deactivate(job, a);
+  if (a->failure.status != 0)
+    job_fail(job, run->request.task, (int)a->failure.status, a->failure.why);
+  else
+    job_refuse(job, sink_why(job->checkpoint->sink));
+  job_drop(job, a);
+  return true;
+}
+
+bool job_run_end(struct job *job, struct job_run *run) {
+  struct attempt *a = run->attempt;
+  assert(a == job->active);
+  attempt_close_view(a);
+  add_totals(job, run);
+  sharing_collect(job, a);
+  if (has_failed(job, run)) {
+    run->spent = (struct job_spent){0};
+    return true;
   }
+  enum restart reason = restart_reason(job, &run->request, a, run->is_valid);
+  if (reason == RESTART_NONE && !job_vouch(job, a))
+    reason = RESTART_AUDIT;
+  if (reason != RESTART_NONE) {
+    restart_prepare(job, reason, a);
+    return false;
+  }
+  conclude(job, &run->request, a);
+  return true;
 }

@@ -25,8 +25,10 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   struct attempt *a = job_begin(job, &request, &carrier->variant->key);
   if (a == NULL)
     return;
+  struct search_result original = carrier->result;
+  original.budget = a->result.budget; /* the copy may outlive the carrier's view */
   a->has_result = true;
-  if (!search_result_copy(&a->result, &carrier->result)) {
+  if (!search_result_copy(&a->result, &original)) {
     job_drop(job, a);
     return;
   }

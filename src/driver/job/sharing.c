@@ -21,6 +21,8 @@
 #include "ts/product/shape.h"
 #include "ts/symmetry.h"
 
+#include <assert.h>
+
 /* ---- who rides ---- */
 
 static const struct claim *claim_of(const struct job *job, uint32_t task,
@@ -113,50 +115,77 @@ static uint64_t find_refuted(const void *attempt, uint64_t watched, const uint8_
   return (refuted & r->exchanged ? refuted | r->exchanged : refuted) & watched;
 }
 
-struct sharing_witness *sharing_add_witness(struct job *job, uint32_t task,
-                                            const struct search_trail *trail) {
-  const size_t bytes = sizeof(struct sharing_witness) + trail->n_events * sizeof *trail->event;
-  struct sharing_witness *w = budget_alloc(job->plan->loaded->budget, BUDGET_OTHER, bytes);
+/* NULL if memory ran out. */
+static struct sharing_witness *new_witness(struct budget *budget,
+                                           const struct search_trail *trail) {
+  struct sharing_witness *w = budget_alloc(budget, BUDGET_OTHER, witness_bytes(trail));
   if (w == NULL)
     return NULL;
-  job->n_witnesses += job->task[task].witness == NULL;
-  job->task[task].witness = w;
-  job->task[task].witness_bytes = bytes;
   w->trail = (struct search_trail){trail->initial, trail->n_events, trail->n_cycle, w->event};
   for (uint32_t i = 0; i < trail->n_events; i++)
     w->event[i] = trail->event[i];
   return w;
 }
 
+/* Accepts NULL. */
+static void give_witness(struct job *job, uint32_t task, struct sharing_witness *w) {
+  assert(job->task[task].witness == NULL);
+  job->task[task].witness = w;
+  if (w != NULL)
+    job->n_witnesses++;
+}
+
+struct sharing_witness *sharing_add_witness(struct job *job, uint32_t task,
+                                            const struct search_trail *trail) {
+  give_witness(job, task, new_witness(job->plan->loaded->budget, trail));
+  return job->task[task].witness;
+}
+
 /* A witness is a trail of the model alone: dividing a choice by `scale` removes the part that
- * selects the edge of the carrier's claim. */
-static void keep_witness(struct job_task *task, const struct attempt *a,
-                         const struct search_trail *trail, const struct search_stats *stats) {
-  struct job *job = a->riders.job;
+ * selects the edge of the carrier's claim. NULL if memory ran out. */
+static struct sharing_witness *witness_of(const struct attempt *a,
+                                          const struct search_trail *trail,
+                                          const struct search_stats *stats) {
   const struct claim *claim = a->system.base->shape->product_of;
   const uint32_t scale = claim == NULL ? 1 : product_max_edges(claim);
-  struct sharing_witness *w = sharing_add_witness(job, (uint32_t)(task - job->task), trail);
+  struct sharing_witness *w = new_witness(a->plan->loaded->budget, trail);
   if (w == NULL)
-    return;
+    return NULL;
   w->key = a->variant->key;
   w->stage = a->stage;
   w->shortens = a->search.shortens || !(a->search.order.kind->traits & FRONTIER_SHORTEST);
   w->stats = *stats;
   for (uint32_t i = 0; i < trail->n_events; i++)
     w->event[i].choice /= scale;
+  return w;
+}
+
+void sharing_collect(struct job *job, struct attempt *a) {
+  struct riders *r = &a->riders;
+  for (; r->refuted != 0; r->refuted &= r->refuted - 1) {
+    const uint32_t i = (uint32_t)__builtin_ctzll(r->refuted);
+    const uint32_t task = sharing_task(job, (uint32_t)(a->task - a->plan->task), i);
+    job->task[task].effort.is_alone = true;
+    if (!job->task[task].is_done && job->task[task].witness == NULL)
+      give_witness(job, task, r->witness[i]);
+    else
+      witness_free(job->plan->loaded->budget, r->witness[i]);
+    r->witness[i] = NULL;
+  }
 }
 
 /* A rider that a first search refutes makes its own, which finds a shortest counterexample just
  * as soon, unless that search has gone on in a pause. So does one that has another group. */
 static void note_refuted(void *attempt, uint32_t i, const struct search_trail *trail,
                          const struct search_stats *stats) {
-  const struct attempt *a = attempt;
-  struct job *job = a->riders.job;
-  struct job_task *task = &job->task[sharing_task(job, (uint32_t)(a->task - a->plan->task), i)];
-  task->effort.is_alone = true;
+  struct attempt *a = attempt;
+  struct riders *r = &a->riders;
+  r->refuted |= UINT64_C(1) << i;
   if ((a->stage != PLAN_FIRST || a->role != ATTEMPT_LEADING) && trail->initial != TS_NONE &&
-      !task->is_done && task->witness == NULL && exchanged_claims(a) == NULL)
-    keep_witness(task, a, trail, stats);
+      r->witness[i] == NULL && exchanged_claims(a) == NULL)
+    r->witness[i] = witness_of(a, trail, stats);
+  if (a->role != ATTEMPT_NESTED) /* a checkpoint must know of it */
+    sharing_collect(r->job, a);
 }
 
 /* Sets r->exchanged, and returns the riders that the attempt's group does not preserve. */

@@ -7,19 +7,7 @@
 #define CAIRN_DRIVER_JOB_SHARING_H
 
 #include "driver/job/job.h"
-
-/* The path to a state in which a rider's invariant is false, or that the symbolic engine has
- * found an error in. */
-struct sharing_witness {
-  struct variant_key key; /* of the model that was searched */
-  enum plan_stage stage;
-  bool shortens;
-  bool is_of_product;        /* the trail is, and may be a lasso */
-  struct search_stats stats; /* of the search until then */
-  struct search_trail trail; /* of the model, without the carrier's claim */
-  struct ts_paths paths;     /* that its events name; they outlive the job */
-  struct ts_event event[];
-};
+#include "driver/job/witness.h"
 
 /* The number of the task that bit i of a carrier's set of riders stands for. */
 static inline uint32_t sharing_task(const struct job *job, uint32_t carrier, uint32_t i) {
@@ -37,6 +25,9 @@ bool sharing_attach(struct job *, struct attempt *, uint64_t all, uint64_t watch
  * ran out. */
 struct sharing_witness *sharing_add_witness(struct job *, uint32_t task,
                                             const struct search_trail *);
+/* Makes the riders that the attempt has refuted search alone, and gives them their witnesses.
+ */
+void sharing_collect(struct job *, struct attempt *);
 /* Makes the carrier and its riders search alone from now on. */
 void sharing_dissolve(struct job *, uint32_t carrier, uint64_t riders);
 

@@ -5,14 +5,12 @@
  */
 #include "driver/plan/threads.h"
 
+#include "driver/plan/scale.h"
+
 #include "base/machine.h"
 #include "base/thread.h"
 
 #include <stdlib.h>
-
-/* OWCTY, the parallel cycle search, passes over the states several times, so it takes this many
- * workers to beat nested depth-first search. */
-enum { OWCTY_MIN_WORKERS = 4 };
 
 /* The memory budget needed for each automatic worker. */
 static const uint64_t WORKER_BYTES = UINT64_C(64) << 20;
@@ -27,7 +25,7 @@ static uint64_t count_cpus(void) {
 
 uint32_t threads_automatic(const struct budget *budget) {
   const uint64_t max = options_entry(OPTION_THREADS)->high, cpus = count_cpus();
-  uint64_t n = budget_limit(budget) / WORKER_BYTES;
+  uint64_t n = budget_limit(budget) / scale_threshold(WORKER_BYTES);
   n = n < cpus ? n : cpus;
   return (uint32_t)(n < 1 ? 1 : n < max ? n : max);
 }
@@ -91,7 +89,7 @@ uint32_t threads_partitions(const struct plan *p, const struct plan_task *task) 
   if (breaks_more(p, task, true))
     return 0;
   const bool has_engine = plan_methods(p, task, 2).engine != NULL;
-  return t->is_automatic && has_engine && t->n < OWCTY_MIN_WORKERS ? 0 : t->n;
+  return t->is_automatic && has_engine && t->n < THREADS_FOR_CYCLES ? 0 : t->n;
 }
 
 /* Bounds the stack needed for the states inside an atomic sequence

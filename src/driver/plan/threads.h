@@ -4,6 +4,10 @@
 
 #include "driver/plan/plan.h"
 
+/* OWCTY, the parallel cycle search, passes over the states several times, so it takes this many
+ * threads to beat nested depth-first search. */
+enum { THREADS_FOR_CYCLES = 4 };
+
 /* One thread per CPU, as far as the memory budget allows. */
 uint32_t threads_automatic(const struct budget *);
 /* Sets plan->threads. Call it after the model is compiled and before plan_choose(). */

@@ -1,20 +1,22 @@
-/* activity.h - the interface between the scheduler and what it gives time to.
+/* activity.h - the interface between the scheduler and what it gives cores to.
  *
  * An activity works on a task beside the main searches, in slices whose size is a cost
  * (search_cost()). To add one, export a `struct activity`, declare it below, and give it a row
- * in activities.c and an account in job/accounts.def. It hands a result to job_keep(), or lets
- * job_search() do so.
+ * in activities.c and an account in job/accounts.def. turns.c is the shortest example.
+ *
+ * The job's thread calls all functions of an activity, so they may use the whole job.
  */
 #ifndef CAIRN_DRIVER_SCHEDULE_ACTIVITY_H
 #define CAIRN_DRIVER_SCHEDULE_ACTIVITY_H
 
-#include "driver/job/job.h"
+#include "driver/schedule/bounded.h"
 
 enum activity_phase {
   ACTIVITY_OPENING = 1,  /* once, before the main searches */
-  ACTIVITY_ROUND = 2,    /* in a pause of the leader, whenever its work has doubled */
-  ACTIVITY_OVERTIME = 4, /* once for each leader, when it has used its share of --time */
-  ACTIVITY_CLOSING = 8   /* once, when the verdict is known */
+  ACTIVITY_ROUND = 2,    /* whenever the leader's work has doubled */
+  ACTIVITY_SPARE = 4,    /* between the rounds, whenever a core has nothing else to do */
+  ACTIVITY_OVERTIME = 8, /* once for each leader, when it has used its share of --time */
+  ACTIVITY_CLOSING = 16  /* once, when the verdict is known */
 };
 
 struct activity_slice {
@@ -23,52 +25,74 @@ struct activity_slice {
   enum activity_phase phase;
   int argument;          /* of its row */
   uint64_t cost;         /* that it may spend */
+  uint32_t at_once;      /* in overtime: the slices that run side by side */
   struct attempt **slot; /* for a search that it suspends; the job may empty it at any time */
 };
 
+/* In place of a cost that was spent: the task gets no more slices from this row. */
 #define ACTIVITY_ENDED UINT64_MAX
 
-/* `shares` and `run` are needed if its row has phases; the others may be NULL. A slice of a
- * search is usually run by bounded_nest(). */
+/* A row with phases needs `shares`, and `choose` or `run`. All others may be NULL. */
 struct activity {
   /* How many of the open tasks the slice would serve; 0 if it is not to run. Its cost is not
    * set yet. */
   uint32_t (*shares)(const struct activity_slice *);
-  /* Returns the cost that it has spent, or ACTIVITY_ENDED. The rest is offered again. */
+
+  /* For a slice that is an explicit search, while a task leads. Fills in the request's stage
+   * and slot and the bounds, or returns false. The scheduler runs the search, on another core
+   * if it can, and hands the result to the job. */
+  bool (*choose)(const struct activity_slice *, struct bounded *);
+  /* Called after that search, and returns as run() does. NULL: the cost of the search. */
+  uint64_t (*account)(const struct activity_slice *, const struct bounded *);
+
+  /* For any other slice. The leader waits meanwhile. It hands a result to job_keep(), and
+   * returns the cost that it has spent, or ACTIVITY_ENDED. The rest is offered again. */
   uint64_t (*run)(const struct activity_slice *);
-  /* For an activity with a core of its own, which run() only starts: called when the task's
-   * other activities have had their slices. */
+  /* If run() only starts a process: called when the task's other rows have been served. */
   void (*join)(const struct activity_slice *);
+
+  /* The rest is for an activity that works for all tasks between its slices. */
+  uint32_t (*wants_cores)(const struct job *);     /* 0 while it does not */
+  void (*use_cores)(struct job *, uint32_t cores); /* those that it gets, until the next call */
   void (*update)(struct job *); /* after each leading search, and in each of its pauses */
-  void (*finish)(struct job *); /* after the last of them */
-  /* True while it works for all tasks between its slices, and so needs update(). */
-  bool (*is_under_way)(const struct job *);
-  /* True if some wait for update(). That ends the round; the other slices are offered again. */
-  bool (*has_answers)(const struct job *);
+  void (*finish)(struct job *); /* after the last leader */
 };
 
-/* A row earns the cost of the task's first search, and its shares of that of the leaders. It
- * may spend `weight` times as much. A head start is more than that: `pace` times what it has
- * earned from leaders, up to `head`. */
+/* A head start lets a row spend `pace` times what it has earned from leaders, in addition. It
+ * is at most `cost`, and at most the cost of `work` units of the leader's work for each state
+ * of a first search. That keeps it short for expensive and for cheap events. */
+struct activity_head {
+  double pace, cost, work;
+};
+
+/* A row earns the cost of the task's first search, and its shares of that of the leaders. In
+ * the rounds, it may spend `weight` times as much. */
 struct activity_row {
   enum job_account account; /* no two rows have the same */
   const struct activity *activity;
   int argument;
   unsigned phases; /* enum activity_phase */
-  double weight, pace, head;
-  bool has_long_head; /* it may take several times as long as a first search */
+  double weight;
+  struct activity_head head;
 };
 
 /* In the order in which they are served. The last row has no activity. */
 extern const struct activity_row activities[];
 
 extern const struct activity activity_plain, activity_probe, activity_clock_probe,
-    activity_short_probes, activity_turn, activity_vacuity;
+    activity_short_probes, activity_spare_probes, activity_turn, activity_vacuity;
 extern const struct activity activity_symbolic, activity_answers, activity_solver,
     activity_walks;
 
 /* True if the task's probe cannot be nested, and runs between its first and its main search. */
 bool probes_come_first(const struct job *, uint32_t task);
+
+/* The account() of a search that would get no further if it began again. */
+static inline uint64_t activity_until_ended(const struct activity_slice *slice,
+                                            const struct bounded *search) {
+  (void)slice;
+  return search->run.spent.has_ended ? ACTIVITY_ENDED : search->run.spent.cost;
+}
 
 /* The shares of an activity that serves all open tasks; at least 1. */
 static inline uint32_t activity_all_shares(const struct job *job) {

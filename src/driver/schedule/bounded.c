@@ -2,74 +2,170 @@
  * so equal runs stop at the same state. */
 #include "driver/schedule/bounded.h"
 
-#include "driver/schedule/activity.h"
+#include "driver/symbolic/session.h"
 
+#include "base/clock.h"
 #include "ts/memory.h"
 
 #include <assert.h>
 
-/* The work between two looks at the cost, each of which takes about as long as one event. */
-enum { COST_WORK = 64 };
-
-struct allowance {
-  struct job *job;
-  struct attempt_bounds bounds;
-  uint64_t watch, count; /* the work at which memory and states are examined next */
+enum {
+  COST_WORK = 64, /* between two looks at the cost, each of which takes as long as an event */
+  SHORT_STATES = 512, /* of the shortest search among restarts */
+  STATE_COST = 10000, /* for each of them, at most */
+  /* Of opening a search, and what each action of the model adds. */
+  OPENING_COST = 200000,
+  ACTION_COST = 200,
+  SEED_STEP = 1 << 16 /* between two restarts */
 };
 
 static uint64_t sooner(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
 
-/* While a search runs, its attempt has the result from which it continued. */
-static bool is_within(void *context, const struct search_stats *stats, uint64_t work,
+/* ---- one search ---- */
+
+/* A search in a pause holds up the job, so it yields to a lack of memory and to answers. One on
+ * another thread is told when to stop. */
+static bool must_yield(const struct bounded *b) {
+  if (b->job == NULL)
+    return clock_stop_requested();
+  if (b->bounds.spares_memory && !job_may_suspend(b->job))
+    return true;
+  return b->run.request.role == ATTEMPT_NESTED && b->bounds.cost > 0 &&
+         session_has_answers(b->job);
+}
+
+/* The pause callback. While a search runs, its attempt has the result from which it continued.
+ */
+static bool is_within(void *bounded, const struct search_stats *stats, uint64_t work,
                       uint64_t *due) {
-  struct allowance *allowance = context;
-  struct job *job = allowance->job;
-  const struct attempt_bounds *b = &allowance->bounds;
+  struct bounded *b = bounded;
+  const struct attempt_bounds *most = &b->bounds;
   if (work < *due)
     return true;
-  const struct attempt *a = job->active;
+  const struct attempt *a = b->run.attempt;
   const struct ts_shape *shape = a->system.ts->shape;
-  if (*due == 0 || work >= allowance->watch)
-    allowance->watch = work + job_watch_memory(job);
-  if (*due == 0 || work >= allowance->count)
-    allowance->count =
-        b->states > 0 ? work + bounded_work_to_exceed(b->states, stats) : UINT64_MAX;
-  *due = sooner(allowance->watch, allowance->count);
-  if (b->cost > 0)
+  if (*due == 0 || work >= b->watch)
+    b->watch = b->job != NULL ? work + job_watch_memory(b->job) : UINT64_MAX;
+  if (*due == 0 || work >= b->count)
+    b->count =
+        most->states > 0 ? work + bounded_work_to_exceed(most->states, stats) : UINT64_MAX;
+  *due = sooner(b->watch, b->count);
+  if (most->cost > 0)
     *due = sooner(*due, work + COST_WORK);
   const uint64_t cost =
       search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
-  return *due > work &&
-         !(a->role == ATTEMPT_NESTED && b->cost > 0 && activity_symbolic.has_answers(job)) &&
-         (b->steps == 0 ||
-          stats->inner.steps < b->steps + b->steps_per_state * stats->stored) &&
-         (b->cost == 0 || cost < b->cost) && (!b->spares_memory || job_may_suspend(job));
+  const uint64_t steps = most->steps + most->steps_per_state * stats->stored;
+  return *due > work && (most->steps == 0 || stats->inner.steps < steps) &&
+         (most->cost == 0 || cost < most->cost) && !must_yield(b);
+}
+
+/* ---- restarts ---- */
+
+uint64_t bounded_opening_cost(const struct ts_shape *shape) {
+  return scale_threshold(OPENING_COST + (uint64_t)ACTION_COST * shape->n_actions);
+}
+
+static uint64_t luby(uint64_t n) {
+  assert(n > 0);
+  while (n & (n + 1))
+    n -= (UINT64_MAX >> __builtin_clzll(n)) / 2;
+  return n / 2 + 1;
+}
+
+/* What the restarts may still spend on the next search, once that is open. */
+static uint64_t cost_left(const struct bounded *b, uint64_t opening) {
+  const uint64_t spent = b->run.spent.cost + b->restarts.overhead + opening;
+  return b->restarts.cost > spent ? b->restarts.cost - spent : 0;
+}
+
+/* True if the last search has ended at a bound of its own, with nothing for the job to take. */
+static bool is_fruitless(const struct bounded *b) {
+  const struct attempt *a = b->run.attempt;
+  const struct search_result *r = &a->result;
+  return b->run.is_valid && r->error.kind == SEARCH_NO_ERROR && r->internal_error == NULL &&
+         r->limit != SEARCH_NO_LIMIT && r->limit != SEARCH_ANSWERED && r->work > 0 &&
+         r->ended_by != SEARCH_TIME && r->ended_by != SEARCH_INTERRUPTED &&
+         a->riders.refuted == 0;
+}
+
+static bool has_time_left(const struct bounded *b, uint64_t opening) {
+  if (clock_stop_requested() || must_yield(b) ||
+      (b->run.deadline > 0 && clock_now() >= b->run.deadline))
+    return false;
+  return b->restarts.end > 0 ? clock_now() < b->restarts.end : cost_left(b, opening) > 0;
+}
+
+static void run_restarts(struct bounded *b) {
+  struct attempt *a = b->run.attempt;
+  const uint64_t opening = bounded_opening_cost(a->plan->loaded->ts->shape);
+  const uint64_t seed = a->search.seed;
+  do {
+    const uint64_t states = scale_threshold(SHORT_STATES) * luby(b->restarts.next);
+    b->bounds = (struct attempt_bounds){.states = states, .cost = states * STATE_COST};
+    if (b->restarts.cuts_last)
+      b->bounds.cost = sooner(b->bounds.cost, cost_left(b, opening) + 1);
+    a->search.pause.ticks = bounded_ticks(b->bounds.cost);
+    a->search.seed = seed + b->restarts.next++ * SEED_STEP;
+    attempt_clear_result(a);
+    job_run_search(&b->run);
+    b->restarts.overhead += opening;
+  } while (is_fruitless(b) && has_time_left(b, opening));
+}
+
+/* ---- the steps ---- */
+
+bool bounded_begin(struct job *job, struct bounded *b) {
+  struct job_request *request = &b->run.request;
+  assert(b->restarts.next == 0 || request->slot == NULL);
+  b->job = job;
+  request->is_tentative = true;
+  request->pause =
+      (struct search_pause_options){.call = is_within, .context = b, .ticks = b->bounds.ticks};
+  return job_run_begin(job, &b->run);
+}
+
+void bounded_run(struct bounded *b) {
+  if (b->restarts.next > 0)
+    run_restarts(b);
+  else
+    job_run_search(&b->run);
+}
+
+void bounded_end(struct job *job, struct bounded *b) {
+  assert(b->job == job && b->run.attempt == job->active);
+  while (!job_run_end(job, &b->run)) {
+    if (b->restarts.next > 0)
+      b->restarts.next--; /* the last seed has led to something */
+    if (!bounded_begin(job, b))
+      return;
+    bounded_run(b);
+  }
+}
+
+static void run_whole(struct job *job, struct bounded *b) {
+  if (!bounded_begin(job, b))
+    return;
+  bounded_run(b);
+  bounded_end(job, b);
 }
 
 struct job_spent bounded_search(struct job *job, struct job_request request,
-                                struct attempt_bounds b) {
-  assert(request.pause.call == NULL);
-  struct allowance allowance = {.job = job, .bounds = b};
-  request.is_tentative = true;
-  request.pause =
-      (struct search_pause_options){.call = is_within, .context = &allowance, .ticks = b.ticks};
-  return job_search(job, &request);
+                                struct attempt_bounds bounds) {
+  assert(job->leader == NULL);
+  struct bounded b = {.bounds = bounds, .run.request = request};
+  run_whole(job, &b);
+  return b.run.spent;
 }
 
-struct job_spent bounded_nest(struct job *job, struct job_request request,
-                              struct attempt_bounds b) {
-  request.role = ATTEMPT_NESTED;
-  const struct ts *paused =
-      job->leader != NULL ? job->leader->system.ts : job->plan->loaded->ts;
+void bounded_nest(struct job *job, struct bounded *b) {
+  assert(job->leader != NULL && b->run.request.role == ATTEMPT_NESTED);
+  const struct ts *paused = job->leader->system.ts;
   ts_memory_request(paused, TS_MEMORY_SET_ASIDE);
   if (paused->memory != NULL && !paused->memory->is_aside)
-    return (struct job_spent){0};
-  const struct job_spent spent = bounded_search(job, request, b);
-  assert(job->leader == NULL || job->leader->system.ts == paused);
+    return;
+  run_whole(job, b);
+  assert(job->leader->system.ts == paused);
   ts_memory_request(paused, TS_MEMORY_TAKE_BACK);
-  job_announce(job);
-  budget_trim();
-  return spent;
 }

@@ -15,6 +15,27 @@ struct attempt_bounds {
   bool spares_memory;              /* it also ends when suspended searches have to be freed */
 };
 
+/* Makes a search begin again and again with the next seed, until one has a result. Search n is
+ * bounded by term n of the Luby sequence 1, 1, 2, 1, 1, 2, 4, ..., which gives each length the
+ * same share of the sum. */
+struct bounded_restarts {
+  uint64_t next;     /* n; 0: there is a single search */
+  uint64_t cost;     /* of all, after which none begins; the last one may exceed it */
+  bool cuts_last;    /* so that it does not */
+  double end;        /* if not 0, they go on until this time instead */
+  uint64_t overhead; /* the cost of opening them, so far */
+};
+
+/* One thread at a time owns it. It must not move between bounded_begin() and bounded_end(). */
+struct bounded {
+  /* Set by the caller, with run.request. */
+  struct attempt_bounds bounds;
+  struct bounded_restarts restarts;
+  struct job_run run;
+  struct job *job;       /* NULL while the search is on another thread */
+  uint64_t watch, count; /* the work at which memory and states are examined next */
+};
+
 static inline uint64_t bounded_first_states(const struct job *job) {
   return scale_first_states(job->plan->o);
 }
@@ -32,8 +53,18 @@ static inline uint64_t bounded_ticks(uint64_t cost) {
   return 256 + (cost >> 16);
 }
 
+/* The cost of opening one search among restarts. */
+uint64_t bounded_opening_cost(const struct ts_shape *);
+
+/* The steps of job_run_begin(), job_run_search() and job_run_end(). The last also repeats the
+ * search if that is needed. */
+bool bounded_begin(struct job *, struct bounded *);
+void bounded_run(struct bounded *);
+void bounded_end(struct job *, struct bounded *);
+
+/* All three, while no task leads. */
 struct job_spent bounded_search(struct job *, struct job_request, struct attempt_bounds);
-/* The same in a pause of the leader. Announces what it has found. */
-struct job_spent bounded_nest(struct job *, struct job_request, struct attempt_bounds);
+/* All three, in a pause of the leader. */
+void bounded_nest(struct job *, struct bounded *);
 
 #endif

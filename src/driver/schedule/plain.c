@@ -137,19 +137,20 @@ static uint32_t shares(const struct activity_slice *s) {
                                                                : 0;
 }
 
-/* It ends for good within an expansion that takes much more than its slice. */
-static uint64_t run(const struct activity_slice *s) {
-  struct job *job = s->job;
-  if (s->phase == ACTIVITY_OPENING) {
-    if (clock_now() - job->began >= JOB_WAIT_SECONDS)
-      job_announce(job);
-    return plain_search_first(job, s->task, s->slot) ? 0 : ACTIVITY_ENDED;
-  }
-  const struct job_spent spent = bounded_nest(
-      job, (struct job_request){.task = s->task, .stage = PLAN_FIRST, .slot = s->slot},
-      (struct attempt_bounds){
-          .cost = s->cost, .ticks = bounded_ticks(s->cost), .spares_memory = true});
-  return spent.has_ended ? ACTIVITY_ENDED : spent.cost;
+static uint64_t open_task(const struct activity_slice *s) {
+  if (clock_now() - s->job->began >= JOB_WAIT_SECONDS)
+    job_announce(s->job);
+  return plain_search_first(s->job, s->task, s->slot) ? 0 : ACTIVITY_ENDED;
 }
 
-const struct activity activity_plain = {.shares = shares, .run = run};
+/* It ends for good within an expansion that takes much more than its slice. */
+static bool choose(const struct activity_slice *s, struct bounded *search) {
+  search->run.request.stage = PLAN_FIRST;
+  search->run.request.slot = s->slot;
+  search->bounds = (struct attempt_bounds){
+      .cost = s->cost, .ticks = bounded_ticks(s->cost), .spares_memory = true};
+  return true;
+}
+
+const struct activity activity_plain = {
+    .shares = shares, .choose = choose, .account = activity_until_ended, .run = open_task};

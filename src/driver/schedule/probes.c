@@ -1,7 +1,6 @@
 /* probes.c - depth-first searches for deep errors, as an activity. The argument is the order in
  * which they take successors (enum search_siblings). */
 #include "driver/schedule/activity.h"
-#include "driver/schedule/bounded.h"
 #include "driver/schedule/waiting.h"
 
 #include "base/clock.h"
@@ -10,12 +9,9 @@
 #include <math.h>
 
 enum {
-  SHORT_STATES = 512, /* of the shortest probe */
-  STATE_COST = 10000, /* for each of them, at most */
-  OVERTIME_PART = 8,  /* of the time that is left for a task */
-  /* Of opening a search, and what each action of the model adds. */
-  OPENING_COST = 200000,
-  ACTION_COST = 200,
+  OVERTIME_PART = 8,   /* of the time that is left for a task */
+  SPARE_SEEDS = 40,    /* the slices on spare cores are 2 to this power apart in their seeds */
+  CLOCK_STRIDE = 2,    /* a slice that follows a clock has this multiple of the cost so far */
   NARROW_LEVEL = 2,    /* with fewer states, the leader follows a clock well enough */
   CLOCK_VALUES = 256,  /* that a wide variable exceeds */
   NEW_PER_MATCHED = 64 /* states, on a clock that is made of small variables */
@@ -52,57 +48,64 @@ static uint64_t run_first(const struct activity_slice *s) {
   const struct job_request request = {.task = s->task,
                                       .stage = PLAN_PROBE,
                                       .role = ATTEMPT_LEADING,
-                                      .siblings = (enum search_siblings)s->argument};
+                                      .siblings = (enum search_siblings)s->argument,
+                                      .seed = effort->probes};
   bounded_search(s->job, request, (struct attempt_bounds){.cost = effort->first_cost + 1});
   effort->probes++;
   return ACTIVITY_ENDED;
 }
 
-static uint64_t run(const struct activity_slice *s) {
-  if (s->phase == ACTIVITY_OPENING)
-    return run_first(s);
-  const struct job_request request = {.task = s->task,
-                                      .stage = PLAN_PROBE,
-                                      .siblings = (enum search_siblings)s->argument,
-                                      .slot = s->slot};
-  const uint64_t cost =
-      bounded_nest(s->job, request, (struct attempt_bounds){.cost = s->cost}).cost;
-  s->job->task[s->task].effort.probes++;
-  return cost;
+static bool choose_long(const struct activity_slice *s, struct bounded *search) {
+  struct job_request *request = &search->run.request;
+  request->stage = PLAN_PROBE;
+  request->siblings = (enum search_siblings)s->argument;
+  request->seed = s->job->task[s->task].effort.probes++;
+  request->slot = s->slot;
+  search->bounds.cost = s->cost;
+  return true;
 }
 
-/* Term n of 1, 1, 2, 1, 1, 2, 4, ..., from n = 1. Each length gets the same share of the sum.
- */
-static uint64_t luby(uint64_t n) {
-  assert(n > 0);
-  while (n & (n + 1))
-    n -= (UINT64_MAX >> __builtin_clzll(n)) / 2;
-  return n / 2 + 1;
+/* ---- restarts ---- */
+
+static bool choose_restarts(const struct activity_slice *s, struct bounded *search) {
+  struct job_request *request = &search->run.request;
+  request->stage = PLAN_PROBE;
+  request->siblings = SEARCH_SHUFFLED;
+  request->is_short = true;
+  search->restarts.cost = s->cost;
+  return s->phase == ACTIVITY_OVERTIME ||
+         s->cost > bounded_opening_cost(s->job->plan->loaded->ts->shape);
 }
 
-/* A long probe never revises its first choices, so these start again and again. The last one
- * may overdraw the account. */
-static uint64_t run_short(const struct activity_slice *s) {
-  struct job *job = s->job;
-  const struct job_request request = {
-      .task = s->task, .stage = PLAN_PROBE, .siblings = SEARCH_SHUFFLED, .is_short = true};
-  const uint64_t opening = scale_threshold(
-      OPENING_COST + (uint64_t)ACTION_COST * job->plan->loaded->ts->shape->n_actions);
-  const double end =
-      clock_now() + (job->deadline - clock_now()) / activity_all_shares(job) / OVERTIME_PART;
-  uint64_t cost = 0;
-  while ((s->phase == ACTIVITY_OVERTIME ? clock_now() < end : cost + opening < s->cost) &&
-         shares(s) > 0 && job_stop_reason(job) == SEARCH_NO_LIMIT) {
-    const uint64_t states =
-        scale_threshold(SHORT_STATES) * luby(++job->task[s->task].effort.short_probes);
-    const struct attempt_bounds bounds = {states, states * STATE_COST,
-                                          .ticks = bounded_ticks(states * STATE_COST)};
-    const struct job_spent spent = bounded_nest(job, request, bounds);
-    if (spent.work == 0) /* it could not begin */
-      return cost + s->cost;
-    cost += opening + spent.cost;
-  }
-  return cost;
+/* A long probe never revises its first choices, so these start again and again. The slices of a
+ * task continue one sequence, and the last probe of each may overdraw the account. */
+static bool choose_short(const struct activity_slice *s, struct bounded *search) {
+  const struct job *job = s->job;
+  search->restarts.next = job->task[s->task].effort.short_probes + 1;
+  if (s->phase == ACTIVITY_OVERTIME)
+    search->restarts.end =
+        clock_now() + (job->deadline - clock_now()) / activity_all_shares(job) / OVERTIME_PART;
+  return choose_restarts(s, search);
+}
+
+/* If none could begin, the slice is lost. */
+static uint64_t account_restarts(const struct activity_slice *s, const struct bounded *search) {
+  if (search->run.spent.work == 0)
+    return s->cost;
+  return search->run.spent.cost + search->restarts.overhead;
+}
+
+static uint64_t account_short(const struct activity_slice *s, const struct bounded *search) {
+  s->job->task[s->task].effort.short_probes = search->restarts.next - 1;
+  return account_restarts(s, search);
+}
+
+/* Several of these run at once for a task, so each is a sequence with seeds of its own. */
+static bool choose_spare(const struct activity_slice *s, struct bounded *search) {
+  search->run.request.seed = ++s->job->task[s->task].effort.probes << SPARE_SEEDS;
+  search->restarts.next = 1;
+  search->restarts.cuts_last = true;
+  return choose_restarts(s, search);
 }
 
 /* ---- clocks ---- */
@@ -133,33 +136,28 @@ static void judge_descent(struct attempt *a, uint64_t cost) {
 }
 
 /* Continues the search that JOB_PROBE has suspended, while that follows a clock. */
-static uint64_t follow_clock(const struct activity_slice *s) {
-  struct job *job = s->job;
-  struct attempt **slot = &job->task[s->task].suspended[JOB_PROBE];
-  const struct job_request request = {
-      .task = s->task, .stage = PLAN_PROBE, .siblings = SEARCH_AS_FIRED, .slot = slot};
-  uint64_t spent = 0;
-  while (*slot != NULL && job->level_width >= NARROW_LEVEL && spent < s->cost &&
-         shares(s) > 0) {
-    struct attempt *a = *slot;
-    const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
-    if (cost >= 2 * a->descent.cost)
-      judge_descent(a, cost);
-    if (!a->descent.follows_clock)
-      break;
-    const uint64_t due = 2 * a->descent.cost - cost, left = s->cost - spent;
-    const struct attempt_bounds bounds = {.cost = due < left ? due : left,
-                                          .spares_memory = true};
-    const struct job_spent more = bounded_nest(job, request, bounds);
-    spent += more.cost;
-    if (more.has_ended) /* it would not get further another time */
-      return ACTIVITY_ENDED;
-    if (more.cost < bounds.cost)
-      break;
-  }
-  return spent;
+static bool choose_clock(const struct activity_slice *s, struct bounded *search) {
+  struct attempt **slot = &s->job->task[s->task].suspended[JOB_PROBE];
+  struct attempt *a = *slot;
+  if (a == NULL || s->job->level_width < NARROW_LEVEL)
+    return false;
+  const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
+  if (cost >= 2 * a->descent.cost)
+    judge_descent(a, cost);
+  const uint64_t most = CLOCK_STRIDE * cost;
+  search->run.request.stage = PLAN_PROBE;
+  search->run.request.siblings = SEARCH_AS_FIRED;
+  search->run.request.slot = slot;
+  search->bounds =
+      (struct attempt_bounds){.cost = most < s->cost ? most : s->cost, .spares_memory = true};
+  return a->descent.follows_clock;
 }
 
-const struct activity activity_clock_probe = {.shares = shares, .run = follow_clock};
-const struct activity activity_probe = {.shares = shares, .run = run};
-const struct activity activity_short_probes = {.shares = shares, .run = run_short};
+const struct activity activity_probe = {
+    .shares = shares, .choose = choose_long, .run = run_first};
+const struct activity activity_short_probes = {
+    .shares = shares, .choose = choose_short, .account = account_short};
+const struct activity activity_spare_probes = {
+    .shares = shares, .choose = choose_spare, .account = account_restarts};
+const struct activity activity_clock_probe = {
+    .shares = shares, .choose = choose_clock, .account = activity_until_ended};

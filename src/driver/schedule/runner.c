@@ -6,6 +6,7 @@
 #include "driver/job/job_file.h"
 #include "driver/job/sharing.h"
 #include "driver/plan/threads.h"
+#include "driver/schedule/cpu.h"
 #include "driver/schedule/plain.h"
 #include "driver/schedule/schedule.h"
 
@@ -100,6 +101,7 @@ static void resume(struct job *job) {
 
 bool runner_run(struct job *job) {
   job_open(job);
+  cpu_open(job);
   job->checkpoint->put_job = job_file_put;
   job->checkpoint->job = job;
   if (job->checkpoint->resume != NULL)

@@ -1,5 +1,5 @@
-/* schedule.h - runs the main search of one task, the *leader*, and pauses it for *rounds*, in
- * which the activities (activity.h) get time slices. */
+/* schedule.h - runs the main search of one task, the *leader*, and in its pauses gives cores
+ * and time to the activities (activity.h). docs/architecture.md has the timeline. */
 #ifndef CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 #define CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 
@@ -7,11 +7,14 @@
 
 /* Serves the activities that come before the main searches. */
 void schedule_open(struct job *);
-/* Runs the task's main search as the leader; `seconds` as in struct job_request. */
+/* Runs the task's main search as the leader; `seconds` as in struct job_request. No slice
+ * outlasts it. */
 void schedule_lead(struct job *, uint32_t task, double seconds);
 /* Ends the activities after the last main search. */
 void schedule_finish(struct job *);
 /* Serves those that need the verdict. */
 void schedule_close(struct job *);
+/* Cancels the slices that are left if an arena has run out of memory in schedule_lead(). */
+void schedule_abandon(struct job *);
 
 #endif

@@ -1,11 +1,13 @@
 /* symbolic.c - the symbolic engine, as an activity.
  *
  * With --engine symbolic it runs first, and to its end. Under the plan it starts once the
- * leader has proved the model large. It then keeps a core until it has answered or given up, or
- * runs in the leader's pauses if there is only one. job/job.h has the diagram of its states.
+ * explicit searches have proved the model large. It then keeps cores until it has answered or
+ * given up, or runs in the leader's pauses if there is only one. job/job.h has the diagram of
+ * its states, which only enter() changes.
  */
 #include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
+#include "driver/schedule/cpu.h"
 #include "driver/symbolic/results.h"
 
 #include "base/clock.h"
@@ -26,6 +28,12 @@ enum {
   SHORT_PART = 3,
   LEAD_BITS = 3,
   PATIENCE = 4,
+  /* A leader with this many bits fewer is far behind. If racers lack a core, it then waits
+   * while they do LENT_FACTOR times the work that they have done beside it, and at least
+   * LENT_WORK. */
+  FAR_BITS = 8,
+  LENT_FACTOR = 3,
+  LENT_WORK = 1 << 19,
   /* On two cores, the system's compiler would compete with the engine. It waits for the first
    * amount of work, and for the second if the sets have that lead. */
   EARLY_WORK = 1 << 21,
@@ -36,15 +44,20 @@ static bool has_own_core(const struct job *job) {
   return job->plan->threads.n > 1 && !job->plan->sets_are_inline;
 }
 
-static bool has_lead(const struct job *job, const struct search_sets *sets) {
-  return sets->log2 >= log2((double)job->shown.stored + 1) + LEAD_BITS;
+static bool is_under_way(const struct job *job) {
+  return job->sets.state == SETS_PAUSED || job->sets.state == SETS_BESIDE;
+}
+
+/* True if the sets have this many bits more than the leader has states. */
+static bool leads_by(const struct job *job, const struct search_sets *sets, int bits) {
+  return sets->log2 >= log2((double)job->shown.stored + 1) + bits;
 }
 
 static bool holds_compiler(const struct job *job) {
   if (job->sets.state != SETS_BESIDE || job->plan->threads.n > 2)
     return false;
   const struct search_sets sets = symbolic_progress(job->symbolic).sets;
-  return sets.work < (has_lead(job, &sets) ? LEADING_WORK : EARLY_WORK);
+  return sets.work < (leads_by(job, &sets, LEAD_BITS) ? LEADING_WORK : EARLY_WORK);
 }
 
 /* ---- changes of state ---- */
@@ -54,28 +67,45 @@ static void enter(struct job *job, enum job_sets_state state) {
   assert((job->symbolic != NULL) == (state == SETS_PAUSED || state == SETS_BESIDE));
   assert(state != SETS_BESIDE || has_own_core(job));
   job->sets.state = state;
-  job->busy_cores = state == SETS_BESIDE;
   if (job->plan->loaded->holds_cc != NULL)
     atomic_store(job->plan->loaded->holds_cc, holds_compiler(job));
 }
 
-static bool is_under_way(const struct job *job) {
-  return job->sets.state == SETS_PAUSED || job->sets.state == SETS_BESIDE;
-}
-
+/* From UNTRIED or YIELDED, or after a session that asks for another. */
 static void begin(struct job *job) {
-  assert(!is_under_way(job) && job->sets.state != SETS_ANSWERED);
-  enter(job, SETS_GIVEN_UP);
-  if (session_is_needed(job))
+  assert(job->symbolic == NULL);
+  job->sets.timing = (struct job_sets_timing){.path = cpu_path(job)};
+  if (!session_is_needed(job))
+    enter(job, SETS_GIVEN_UP);
+  else
     enter(job, session_open(job) ? SETS_PAUSED : SETS_YIELDED);
 }
 
+/* Charges the engine's threads to its account. Returns its place on the critical path. */
+static double note_cpu(struct job *job) {
+  struct job_sets_timing *timing = &job->sets.timing;
+  if (job->plan->sets_are_inline) /* it has worked on the job's thread */
+    return cpu_path(job);
+  const struct symbolic_cpu now = symbolic_cpu(job->symbolic);
+  job->cpu.account[JOB_SYMBOLIC] += now.all - timing->cpu.all;
+  timing->path += now.busiest - timing->cpu.busiest;
+  timing->cpu = now;
+  return timing->path;
+}
+
+/* From PAUSED or BESIDE, while the engine is not running. */
 static void take_answers(struct job *job) {
   assert(is_under_way(job));
+  const double ready = note_cpu(job), taken = cpu_path(job);
   const enum job_sets_state next = results_take(job);
-  enter(job, next == SETS_UNTRIED ? SETS_GIVEN_UP : next);
-  if (next == SETS_UNTRIED && job_stop_reason(job) == SEARCH_NO_LIMIT)
+  if (job_count_open(job) == 0)
+    cpu_overtake(job, ready + cpu_path(job) - taken);
+  if (next != SETS_UNTRIED)
+    enter(job, next);
+  else if (job_stop_reason(job) == SEARCH_NO_LIMIT)
     begin(job);
+  else
+    enter(job, SETS_GIVEN_UP);
   job_announce(job);
 }
 
@@ -84,18 +114,29 @@ static void stop(struct job *job, enum job_sets_state state) {
   assert(is_under_way(job));
   assert(state == SETS_YIELDED || state == SETS_GIVEN_UP);
   symbolic_stop(job->symbolic);
+  note_cpu(job);
   const bool was_running = symbolic_report(job->symbolic)->end == SYMBOLIC_STOPPED;
   const enum job_sets_state next = results_take(job);
   enter(job, was_running || next == SETS_UNTRIED ? state : next);
 }
 
-/* Waits while the engine does about this much work, and takes its answers. */
+/* ---- work while the job waits ---- */
+
+/* Waits while the engine does about this much work on all cores, and takes its answers. */
 static void work_for(struct job *job, uint64_t work) {
   const uint64_t end = work == UINT64_MAX ? work : work / 2 * SYMBOLIC_WORK_COST + job->cost;
+  const uint32_t cores = job->plan->threads.n;
   while (is_under_way(job) && session_is_needed(job)) {
+    const uint32_t wanted = symbolic_wanted_cores(job->symbolic);
+    if (job->leader == NULL)
+      job->busy = (struct progress_cores){.sets = wanted < cores ? wanted : cores};
     session_inform(job);
+    note_cpu(job);
+    job->sets.timing.path = cpu_path(job);
+    symbolic_set_cores(job->symbolic, cores);
     symbolic_start(job->symbolic, work, true);
     session_wait(job, job->symbolic, 0);
+    cpu_await(job, note_cpu(job));
     take_answers(job);
     if (job->cost >= end)
       return;
@@ -113,6 +154,17 @@ static void work_to_end(struct job *job) {
     job->ended_by = job_stop_reason(job);
 }
 
+/* From PAUSED or BESIDE, to BESIDE. Tests may make the job wait for the engine instead. */
+static void go_on_beside(struct job *job) {
+  if (session_is_forced("first") && !session_is_forced("last")) {
+    work_for(job, UINT64_MAX);
+    return;
+  }
+  enter(job, SETS_BESIDE);
+  session_inform(job);
+  symbolic_start(job->symbolic, UINT64_MAX, false);
+}
+
 static void note_open_tasks(const struct job *job) {
   const struct plan *plan = job->plan;
   if (plan->o->value[OPTION_QUIET].given || job->ended_by != SEARCH_NO_LIMIT)
@@ -127,7 +179,7 @@ static void note_open_tasks(const struct job *job) {
   }
 }
 
-/* ---- the activity ---- */
+/* ---- slices ---- */
 
 static uint32_t shares(const struct activity_slice *s) {
   const bool is_named = options_are_symbolic(s->job->plan->o);
@@ -136,49 +188,38 @@ static uint32_t shares(const struct activity_slice *s) {
   return is_named || stages_may_use_sets(s->job->plan) ? activity_all_shares(s->job) : 0;
 }
 
-static void update(struct job *);
-
+/* With cores of its own, a slice only starts the engine. */
 static uint64_t run(const struct activity_slice *s) {
   struct job *job = s->job;
-  const uint64_t before = job->cost;
   if (s->phase == ACTIVITY_OPENING) {
     begin(job);
     work_to_end(job);
     note_open_tasks(job);
     return ACTIVITY_ENDED;
   }
+  const uint64_t before = job->cost;
   const uint64_t start = scale_threshold(has_own_core(job) ? SPARE_START_COST : START_COST);
   /* An inline engine competes with the interpreter. */
   const uint64_t pace = job->plan->sets_are_inline ? STEPPER_SLOWDOWN : 1;
   if (job->sets.state == SETS_UNTRIED && s->cost >= start / pace)
     begin(job);
-  else if (job->sets.state != SETS_PAUSED)
+  if (job->sets.state != SETS_PAUSED)
     return 0;
-  if (!has_own_core(job))
-    work_for(job, MIN_SLICE + s->cost / SYMBOLIC_WORK_COST * pace);
+  if (has_own_core(job))
+    go_on_beside(job);
   else
-    update(job); /* before the other activities of this round */
+    work_for(job, MIN_SLICE + s->cost / SYMBOLIC_WORK_COST * pace);
   return (job->cost - before) / pace;
 }
 
-static void share_memory(struct job *job) {
-  const struct budget *budget = job->plan->loaded->budget;
-  if (job->leader == NULL || budget_left(budget) >= budget_limit(budget) / SHORT_PART)
-    return;
-  const struct search_stats stats = symbolic_progress(job->symbolic);
-  if (has_lead(job, &stats.sets))
-    work_for(job, PATIENCE * stats.sets.work);
-  if (is_under_way(job))
-    stop(job, SETS_YIELDED);
-}
+/* ---- between the slices ---- */
 
 /* It need not wait until the leader is prepared. For a net's queries, one first search is
  * enough, since walks and the solver take seconds. But on one core, these come first. */
 static bool starts_early(const struct job *job) {
   const struct plan *plan = job->plan;
   uint64_t cost = 0;
-  if (job->sets.state != SETS_UNTRIED ||
-      (!has_own_core(job) && loaded_net(plan->loaded) != NULL))
+  if (!has_own_core(job) && loaded_net(plan->loaded) != NULL)
     return false;
   for (uint32_t i = plan->n_tasks; i-- > 0;) { /* the last is the likeliest to decide */
     const struct job_effort *effort = &job->task[i].effort;
@@ -191,14 +232,46 @@ static bool starts_early(const struct job *job) {
   return cost >= scale_threshold(SPARE_START_COST) && stages_may_use_sets(plan);
 }
 
-static bool has_answers(const struct job *job) {
-  return job->sets.state == SETS_BESIDE && symbolic_has_answers(job->symbolic) &&
-         !session_is_forced("last");
+static bool is_short_of_memory(const struct job *job) {
+  const struct budget *budget = job->plan->loaded->budget;
+  return budget_left(budget) < budget_limit(budget) / SHORT_PART;
 }
 
-/* Takes the answers of an engine that has its own core, and lets it go on. */
-static void visit(struct job *job) {
-  if (starts_early(job)) {
+static void yield_memory(struct job *job) {
+  const struct search_sets sets = symbolic_progress(job->symbolic).sets;
+  if (leads_by(job, &sets, LEAD_BITS))
+    work_for(job, PATIENCE * sets.work);
+  if (is_under_way(job))
+    stop(job, SETS_YIELDED);
+}
+
+/* The leader keeps a part of its time, since it wins some races that look hopeless. */
+static void borrow_cores(struct job *job) {
+  const struct search_sets sets = symbolic_progress(job->symbolic).sets;
+  const uint64_t own = sets.work - job->sets.timing.returned_at;
+  if (symbolic_wanted_cores(job->symbolic) <= job->cores.racers ||
+      !leads_by(job, &sets, FAR_BITS) || session_is_forced("last")) {
+    job->sets.timing.returned_at = sets.work;
+  } else if (LENT_FACTOR * own >= scale_threshold(LENT_WORK)) {
+    work_for(job, LENT_FACTOR * own);
+    if (is_under_way(job))
+      job->sets.timing.returned_at = symbolic_progress(job->symbolic).sets.work;
+  }
+}
+
+/* What the engine and a leader owe each other. */
+static void share_with_leader(struct job *job) {
+  if (!session_is_needed(job))
+    stop(job, SETS_GIVEN_UP);
+  else if (is_short_of_memory(job))
+    yield_memory(job);
+  else if (job->sets.state == SETS_BESIDE)
+    borrow_cores(job);
+}
+
+/* Each step may change the state for the next. */
+static void update(struct job *job) {
+  if (job->sets.state == SETS_UNTRIED && starts_early(job)) {
     begin(job);
     if (!has_own_core(job))
       work_for(job, scale_threshold(EARLY_SLICE));
@@ -206,24 +279,19 @@ static void visit(struct job *job) {
   if (job->sets.state == SETS_BESIDE && !session_is_forced("last") &&
       symbolic_has_paused(job->symbolic))
     take_answers(job);
-  if (is_under_way(job) && !session_is_needed(job) && job->leader != NULL)
-    stop(job, SETS_GIVEN_UP);
-  if (is_under_way(job))
-    share_memory(job);
-  if (!is_under_way(job) || !has_own_core(job))
-    return;
-  enter(job, SETS_BESIDE);
-  session_inform(job);
-  symbolic_start(job->symbolic, UINT64_MAX, false);
+  if (is_under_way(job) && job->leader != NULL)
+    share_with_leader(job);
+  if (is_under_way(job) && has_own_core(job))
+    go_on_beside(job);
 }
 
-static void update(struct job *job) {
-  visit(job);
-  while (job->sets.state == SETS_BESIDE && session_is_forced("first") &&
-         !session_is_forced("last")) {
-    session_wait(job, job->symbolic, 0);
-    visit(job);
-  }
+static uint32_t wants_cores(const struct job *job) {
+  return is_under_way(job) ? symbolic_wanted_cores(job->symbolic) : 0;
+}
+
+static void use_cores(struct job *job, uint32_t cores) {
+  if (job->sets.state == SETS_BESIDE)
+    symbolic_set_cores(job->symbolic, cores);
 }
 
 /* A task whose search has run out of memory gets the engine with all of it. */
@@ -243,7 +311,7 @@ static void finish(struct job *job) {
 
 const struct activity activity_symbolic = {.shares = shares,
                                            .run = run,
+                                           .wants_cores = wants_cores,
+                                           .use_cores = use_cores,
                                            .update = update,
-                                           .finish = finish,
-                                           .is_under_way = is_under_way,
-                                           .has_answers = has_answers};
+                                           .finish = finish};

@@ -1,38 +1,49 @@
 /* turns.c - the main searches of waiting tasks, as an activity, so that a long search does not
  * hold up a short one. */
 #include "driver/schedule/activity.h"
-#include "driver/schedule/bounded.h"
+#include "driver/schedule/beside.h"
 #include "driver/schedule/waiting.h"
 
 #include "base/clock.h"
 
 #include <assert.h>
 
+/* The turns of all phases continue one search. Only the methods that the plan chooses are known
+ * to continue after a suspension. */
+static struct attempt **slot_of(struct job *job, uint32_t task) {
+  return stages_may_probe(job->plan, &job->plan->task[task])
+             ? &job->task[task].suspended[JOB_TURNS]
+             : NULL;
+}
+
 static uint32_t shares(const struct activity_slice *s) {
-  return waiting_needs_leader(s->job) &&
-         (waiting_includes(s->job, s->task) ||
-          (s->phase == ACTIVITY_ROUND && waiting_is_enlarged(s->job, s->task)));
-}
-
-/* In overtime, the waiting tasks share the remaining time equally. */
-static double seconds_of(const struct job *job, uint32_t task) {
-  assert(job->deadline > 0);
-  uint32_t left = 1;
-  for (uint32_t i = task + 1; i < job->plan->n_tasks; i++)
-    left += waiting_includes(job, i);
-  return search_seconds_until(job->deadline) / left;
-}
-
-/* Only the methods that the plan chooses are known to continue after a suspension. */
-static uint64_t run(const struct activity_slice *s) {
   struct job *job = s->job;
-  struct job_request request = {.task = s->task, .stage = PLAN_MAIN};
-  if (s->phase == ACTIVITY_OVERTIME) {
-    request.seconds = seconds_of(job, s->task);
-    return bounded_nest(job, request, (struct attempt_bounds){0}).cost;
-  }
-  request.slot = stages_may_probe(job->plan, &job->plan->task[s->task]) ? s->slot : NULL;
-  return bounded_nest(job, request, (struct attempt_bounds){.cost = s->cost}).cost;
+  if (s->phase == ACTIVITY_SPARE &&
+      (slot_of(job, s->task) == NULL || beside_uses_slot(job, slot_of(job, s->task))))
+    return 0;
+  const bool is_waiting = waiting_includes(job, s->task) ||
+                          (s->phase != ACTIVITY_OVERTIME && waiting_is_enlarged(job, s->task));
+  return waiting_needs_leader(job) && is_waiting ? 1 : 0;
 }
 
-const struct activity activity_turn = {.shares = shares, .run = run};
+/* In overtime, the waiting tasks share the remaining time equally, as many at once as there are
+ * cores. */
+static double seconds_of(const struct activity_slice *s) {
+  assert(s->job->deadline > 0 && s->at_once > 0);
+  const uint32_t waves = 1 + waiting_count(s->job, s->task + 1) / s->at_once;
+  return search_seconds_until(s->job->deadline) / waves;
+}
+
+static bool choose(const struct activity_slice *s, struct bounded *search) {
+  struct job_request *request = &search->run.request;
+  request->stage = PLAN_MAIN;
+  if (s->phase == ACTIVITY_OVERTIME) {
+    request->seconds = seconds_of(s);
+  } else {
+    request->slot = slot_of(s->job, s->task);
+    search->bounds.cost = s->cost;
+  }
+  return true;
+}
+
+const struct activity activity_turn = {.shares = shares, .choose = choose};

@@ -45,6 +45,13 @@ bool waiting_includes(const struct job *job, uint32_t task) {
          (bit >= SEARCH_MAX_OBSERVED || !(passive_riders(job) >> bit & 1));
 }
 
+uint32_t waiting_count(const struct job *job, uint32_t first) {
+  uint32_t n = 0;
+  for (uint32_t task = first; task < job->plan->n_tasks; task++)
+    n += waiting_includes(job, task) ? 1 : 0;
+  return n;
+}
+
 uint32_t waiting_shares(const struct job *job, uint32_t task) {
   return task != leading_task(job) ? waiting_includes(job, task)
                                    : job_is_open(job, task) + bits_count(passive_riders(job));

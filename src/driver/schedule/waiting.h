@@ -9,6 +9,8 @@
 bool waiting_needs_leader(const struct job *);
 /* True of the open tasks that the leader does not serve. */
 bool waiting_includes(const struct job *, uint32_t task);
+/* How many there are, from this one on. */
+uint32_t waiting_count(const struct job *, uint32_t first);
 /* The tasks that a probe or the plain search for this one would serve. */
 uint32_t waiting_shares(const struct job *, uint32_t task);
 /* True if this is the leader's open task, and its riders may have made that search larger. */

@@ -110,6 +110,11 @@ bool session_is_forced(const char *word) {
   return words != NULL && strstr(words, word) != NULL;
 }
 
+bool session_has_answers(const struct job *job) {
+  return job->sets.state == SETS_BESIDE && symbolic_has_answers(job->symbolic) &&
+         !session_is_forced("last");
+}
+
 struct symbolic_options session_options(const struct job *job, const struct loaded *l) {
   const uint64_t left = budget_left(job->plan->loaded->budget);
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),

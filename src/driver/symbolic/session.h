@@ -16,6 +16,8 @@ bool session_is_needed(const struct job *);
 /* Tells the engine which questions have been answered in other ways, or have become simpler,
  * and what a state costs the leader. */
 void session_inform(struct job *);
+/* True if the engine runs beside the job, and has answers that wait for it. */
+bool session_has_answers(const struct job *);
 /* True if the task can take an answer. One that has run out of memory is opened again. */
 bool session_reopens(struct job *, uint32_t task);
 /* As job_begin(), for an attempt with an empty result. */

@@ -118,6 +118,25 @@ static void add_running(struct line *line, const struct progress *p) {
   add_remaining(line, "levels", f->level.known ? p->limit.depth : 0, f->depth);
 }
 
+/* As "cores: 9 search + 5 sets + 2 probes". */
+static void add_cores(struct line *line, const struct progress_cores *cores) {
+  const struct {
+    uint32_t n;
+    const char *use;
+  } uses[] = {{cores->search, "search"},
+              {cores->sets, "sets"},
+              {cores->turns, "turns"},
+              {cores->probes, "probes"}};
+  char text[80] = "";
+  size_t length = 0;
+  for (size_t i = 0; i < sizeof uses / sizeof *uses; i++)
+    if (uses[i].n > 0)
+      length += (size_t)snprintf(text + length, sizeof text - length, "%s%u %s",
+                                 length > 0 ? " + " : "", uses[i].n, uses[i].use);
+  if (length > 0)
+    add(line, "cores: %s", text);
+}
+
 static void compose(struct line *line, const struct progress *p, double now) {
   const struct search_stats *f = &p->stats;
   const bool runs = f->stored > 0 && now - p->reported < PROGRESS_TREND;
@@ -139,6 +158,7 @@ static void compose(struct line *line, const struct progress *p, double now) {
     add(line, "%s states so far", number_grouped(p->job.states).at);
   if (p->sets.sets.is_used)
     add(line, "sets: %s%s", outcome_states(&p->sets).at, f->stored > 0 ? "" : " states");
+  add_cores(line, &p->job.cores);
   if (runs)
     add_running(line, p);
   if (p->job.memory > 0)

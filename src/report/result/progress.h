@@ -13,10 +13,16 @@
 
 #include <stdio.h>
 
+struct progress_cores {   /* what they do; all 0 if there is only one */
+  uint32_t search, sets;  /* the main search, and the symbolic engine */
+  uint32_t turns, probes; /* the searches of other properties, and all other searches */
+};
+
 struct progress_job {
   uint32_t decided, properties;
   uint64_t memory; /* the budget, bytes */
   uint64_t states; /* of the searches that have ended or are suspended */
+  struct progress_cores cores;
 };
 
 /* The lock of `out` guards the other members. */

@@ -2,6 +2,7 @@
  */
 #include "report/format/number.h"
 #include "report/outcome.h"
+#include "report/result/activities.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
 #include "report/result/sets.h"
@@ -302,6 +303,7 @@ static void print_time(const struct outcome *run, bool all, FILE *out) {
   if (run->compiler != NULL)
     fprintf(out, ", compile %s (%s)", number_seconds(run->compile_seconds).at, run->compiler);
   fprintf(out, ", search %s\n", number_seconds(run->totals.search_seconds).at);
+  activities_print(run->cpu, out);
 }
 
 static void print_explicit(const struct outcome *run, bool all, FILE *out) {

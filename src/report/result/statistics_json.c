@@ -7,6 +7,7 @@
 #include "report/format/json.h"
 #include "report/outcome.h"
 #include "report/result/abstracted.h"
+#include "report/result/activities.h"
 #include "report/result/expected.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
@@ -354,6 +355,7 @@ static void write_costs(struct json *json, const struct outcome *run,
   json_put_unsigned(json, "events", run->totals.events);
   json_put_real(json, "seconds", run->totals.seconds);
   json_close_object(json);
+  activities_write(run->cpu, json);
   if (v->seconds > 0)
     json_put_real(json, "events_per_second", (double)v->events / v->seconds);
   else

@@ -206,7 +206,7 @@ static bool open_team(struct team *t) {
   t->keeps_nodes = s->options->forget.kind != NULL;
   t->is_packed = asked->ranks != NULL || ts_stride(s->shape) >= WIRE_LONG;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
-  const struct pool_threads threads = {asked->threads, asked->stack_bytes, asked->busy_cores};
+  const struct pool_threads threads = {asked->threads, asked->stack_bytes, asked->control};
   const bool fine =
       transport_open(&t->transport, asked->partitions, threads, asked->ranks, s->budget) &&
       s->hash != NULL && open_tables(t) && search_open_notes(s->result, s->shape) &&

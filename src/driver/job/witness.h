@@ -1,0 +1,30 @@
+/* witness.h - a path that has yet to become a counterexample (shared_results.h). */
+#ifndef CAIRN_DRIVER_JOB_WITNESS_H
+#define CAIRN_DRIVER_JOB_WITNESS_H
+
+#include "driver/attempt/attempt.h"
+
+/* The path to a state in which a rider's invariant is false, or that the symbolic engine has
+ * found an error in. */
+struct sharing_witness {
+  struct variant_key key; /* of the model that was searched */
+  enum plan_stage stage;
+  bool shortens;
+  bool is_of_product;        /* the trail is, and may be a lasso */
+  struct search_stats stats; /* of the search until then */
+  struct search_trail trail; /* of the model, without the carrier's claim */
+  struct ts_paths paths;     /* that its events name; they outlive the job */
+  struct ts_event event[];
+};
+
+static inline size_t witness_bytes(const struct search_trail *trail) {
+  return sizeof(struct sharing_witness) + trail->n_events * sizeof *trail->event;
+}
+
+/* Accepts NULL. */
+static inline void witness_free(struct budget *budget, struct sharing_witness *w) {
+  if (w != NULL)
+    budget_free(budget, BUDGET_OTHER, w, witness_bytes(&w->trail));
+}
+
+#endif

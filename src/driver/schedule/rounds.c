@@ -1,0 +1,157 @@
+/* rounds.c - see rounds.h. */
+#include "driver/schedule/rounds.h"
+
+#include "driver/schedule/beside.h"
+#include "driver/schedule/cores.h"
+#include "driver/schedule/cpu.h"
+#include "driver/symbolic/session.h"
+
+#include <assert.h>
+#include <string.h>
+
+enum {
+  /* A slice is at least this part of what its activity has spent, since that may have to start
+   * afresh. */
+  SLICE_PART = 4,
+  MIN_SPARE_COST = 1000000, /* that is worth a thread */
+  FORCED_COST = 100000000
+};
+/* Costs are estimates, so a slice on a spare core is planned for this part of its time. */
+static const double SPARE_LOAD = 0.8;
+
+static double smaller(double a, double b) {
+  return a < b ? a : b;
+}
+
+/* Answers of the symbolic engine end a round. The remaining slices are offered again. */
+static bool may_serve(const struct job *job, enum activity_phase phase) {
+  if (job_is_refused(job) || (phase == ACTIVITY_ROUND && session_has_answers(job)))
+    return false;
+  if (job->leader != NULL)
+    return job_stop_reason(job) == SEARCH_NO_LIMIT;
+  return phase == ACTIVITY_CLOSING || job->ended_by == SEARCH_NO_LIMIT;
+}
+
+static struct activity_slice slice_of(struct job *job, uint32_t task,
+                                      const struct activity_row *row,
+                                      enum activity_phase phase) {
+  assert(row->account < JOB_ACCOUNTS);
+  return (struct activity_slice){.job = job,
+                                 .task = task,
+                                 .phase = phase,
+                                 .argument = row->argument,
+                                 .slot = &job->task[task].suspended[row->account]};
+}
+
+static uint64_t spent_by(const struct activity_row *row, const struct activity_slice *s) {
+  return s->job->task[s->task].effort.spent[row->account];
+}
+
+static uint32_t shares_of(const struct activity_row *row, const struct activity_slice *s) {
+  return spent_by(row, s) == ACTIVITY_ENDED ? 0 : row->activity->shares(s);
+}
+
+/* Tests force a winner: the row of the account in CAIRN_WINNER gets slices that are enough for
+ * a small model, and no other search gets any. Returns the cost of the slice. */
+static uint64_t forced_cost(const struct activity_row *row, uint64_t cost) {
+  const char *winner = getenv("CAIRN_WINNER");
+  if (winner == NULL || row->activity->choose == NULL)
+    return cost;
+  return strcmp(winner, cpu_name(row->account)) == 0 ? FORCED_COST : 0;
+}
+
+/* ---- rounds ---- */
+
+static double head_start(const struct job *job, const struct activity_head *head, double earned,
+                         const struct round *r) {
+  if (r->phase != ACTIVITY_ROUND)
+    return 0;
+  const double by_work = head->work * (double)bounded_first_states(job) * r->clock->rate;
+  return smaller(head->pace * earned,
+                 smaller((double)scale_threshold((uint64_t)head->cost), by_work));
+}
+
+/* Credits the row's account with `earned`, and returns what it may spend. */
+static uint64_t credit(const struct activity_row *row, const struct activity_slice *s,
+                       uint64_t earned, const struct round *r) {
+  struct job_effort *effort = &s->job->task[s->task].effort;
+  assert(effort->spent[row->account] != ACTIVITY_ENDED);
+  effort->earned[row->account] += earned;
+  const double all = (double)effort->earned[row->account];
+  const double left = row->weight * ((double)effort->first_cost + all) +
+                      head_start(s->job, &row->head, all, r) -
+                      (double)effort->spent[row->account];
+  return left > 0 ? (uint64_t)smaller(left, 0x1p62) : 0;
+}
+
+static void serve_row(struct job *job, uint32_t task, const struct activity_row *row,
+                      const struct round *r) {
+  struct activity_slice slice = slice_of(job, task, row, r->phase);
+  const uint32_t shares = shares_of(row, &slice);
+  if (shares == 0)
+    return;
+  const uint64_t earned = r->cost == 0 ? 0 : r->cost / activity_all_shares(job) * shares;
+  slice.cost = forced_cost(row, credit(row, &slice, earned, r));
+  if (r->phase == ACTIVITY_ROUND && slice.cost <= spent_by(row, &slice) / SLICE_PART)
+    return;
+  slices_run(row, &slice, r->clock);
+  if (r->phase == ACTIVITY_OPENING)
+    cores_update(job);
+  else if (row->activity->wants_cores != NULL)
+    cores_assign(job);
+}
+
+static void join_row(struct job *job, uint32_t task, const struct activity_row *row,
+                     enum activity_phase phase) {
+  const struct activity_slice slice = slice_of(job, task, row, phase);
+  const unsigned outer = cpu_charge(job, spent_by(row, &slice) > 0 ? row->account : JOB_OTHER);
+  row->activity->join(&slice);
+  cpu_charge(job, outer);
+}
+
+void rounds_hold(struct job *job, struct round r) {
+  assert((job->leader != NULL) == (r.phase == ACTIVITY_ROUND || r.phase == ACTIVITY_OVERTIME));
+  for (uint32_t task = 0; task < job->plan->n_tasks; task++) {
+    for (const struct activity_row *row = activities; row->activity != NULL; row++)
+      if ((row->phases & r.phase) && may_serve(job, r.phase))
+        serve_row(job, task, row, &r);
+    for (const struct activity_row *row = activities; row->activity != NULL; row++)
+      if ((row->phases & r.phase) && row->activity->join != NULL)
+        join_row(job, task, row, r.phase);
+  }
+  assert(job_check(job) == NULL);
+}
+
+/* ---- spare cores ---- */
+
+/* What the row has spent on the slice's task, or has been offered for it. */
+static uint64_t given_to(const struct activity_row *row, const struct activity_slice *s) {
+  uint64_t cost = spent_by(row, s);
+  for (const struct beside *b = s->job->beside; b != NULL; b = b->next)
+    cost += b->row == row && b->slice.task == s->task ? b->slice.cost : 0;
+  return cost;
+}
+
+/* Serves the task that has had the least from this row. False if there is none. */
+static bool serve_spare(struct job *job, const struct activity_row *row, uint64_t cost,
+                        const struct slices_clock *clock) {
+  struct activity_slice best = {0};
+  for (uint32_t task = 0; task < job->plan->n_tasks; task++) {
+    const struct activity_slice slice = slice_of(job, task, row, ACTIVITY_SPARE);
+    if (shares_of(row, &slice) > 0 &&
+        (best.job == NULL || given_to(row, &slice) < given_to(row, &best)))
+      best = slice;
+  }
+  best.cost = forced_cost(row, cost);
+  return best.job != NULL && best.cost >= scale_threshold(MIN_SPARE_COST) &&
+         slices_run(row, &best, clock);
+}
+
+void rounds_fill_spare(struct job *job, const struct slices_clock *clock) {
+  const uint64_t cost =
+      (uint64_t)(SPARE_LOAD * (double)(clock->latest - clock->work) * clock->rate);
+  for (const struct activity_row *row = activities; row->activity != NULL; row++)
+    while ((row->phases & ACTIVITY_SPARE) && beside_count(job) < job->cores.spare &&
+           may_serve(job, ACTIVITY_SPARE) && serve_spare(job, row, cost, clock))
+      continue;
+}

@@ -1,0 +1,187 @@
+/* slices.c - see slices.h. */
+#include "driver/schedule/slices.h"
+
+#include "driver/job/sharing.h"
+#include "driver/schedule/beside.h"
+#include "driver/schedule/cores.h"
+#include "driver/schedule/cpu.h"
+
+#include "base/clock.h"
+
+#include <assert.h>
+
+/* Costs are estimates, so a slice is due only after this multiple of its own, and of those
+ * before it in the queue. */
+static const double SLACK = 2;
+static const double WAIT_SECONDS = 0.002; /* between two looks at the rest of the job */
+
+/* ---- accounts ---- */
+
+static uint64_t *account_of(const struct activity_row *row, const struct activity_slice *s) {
+  return &s->job->task[s->task].effort.spent[row->account];
+}
+
+static void charge(const struct activity_row *row, const struct activity_slice *s,
+                   uint64_t cost) {
+  uint64_t *spent = account_of(row, s);
+  *spent = cost == ACTIVITY_ENDED || *spent == ACTIVITY_ENDED ? ACTIVITY_ENDED : *spent + cost;
+}
+
+static void conclude(const struct activity_row *row, const struct activity_slice *s,
+                     const struct bounded *search) {
+  const struct activity *activity = row->activity;
+  charge(row, s,
+         activity->account != NULL ? activity->account(s, search) : search->run.spent.cost);
+  job_announce(s->job);
+  budget_trim();
+}
+
+/* ---- collecting ---- */
+
+uint64_t slices_next_due(const struct job *job) {
+  uint64_t due = UINT64_MAX;
+  for (const struct beside *b = job->beside; b != NULL; b = b->next)
+    due = b->due < due ? b->due : due;
+  return due;
+}
+
+static bool is_needed(const struct job *job, const struct beside *b) {
+  const uint64_t riders = b->search.run.attempt->riders.observer.watched;
+  return !job->has_failed_fast && !job_is_refused(job) &&
+         (job_is_open(job, b->slice.task) ||
+          sharing_remaining(job, b->slice.task, riders) != 0);
+}
+
+static void cancel_needless(struct job *job) {
+  for (struct beside *b = job->beside, *next; b != NULL; b = next) {
+    next = b->next;
+    if (!is_needed(job, b))
+      beside_cancel(job, b);
+  }
+}
+
+void slices_cancel(struct job *job, uint32_t task) {
+  for (struct beside *b = job->beside, *next; b != NULL; b = next) {
+    next = b->next;
+    if (task == TS_NONE || b->slice.task == task)
+      beside_cancel(job, b);
+  }
+}
+
+static struct beside *first_due(const struct job *job, uint64_t work) {
+  struct beside *b = job->beside;
+  while (b != NULL && b->due > work)
+    b = b->next;
+  return b;
+}
+
+static void take(struct job *job, struct beside *b) {
+  struct beside taken;
+  beside_take(job, b, &taken);
+  const unsigned outer = cpu_charge(job, taken.row->account);
+  bounded_end(job, &taken.search);
+  conclude(taken.row, &taken.slice, &taken.search);
+  assert(job->active == job->leader);
+  cpu_charge(job, outer);
+}
+
+/* While it waits, the symbolic engine may answer, and the client may stop the job. */
+static void wait_for(struct job *job, struct beside *b) {
+  const double began = clock_now();
+  cores_start_slices(job, true);
+  const bool has_finished = beside_wait(b, WAIT_SECONDS);
+  job->totals.search_seconds += clock_now() - began;
+  if (has_finished)
+    return;
+  cores_update(job);
+  job_report_progress(job);
+  if (job_stop_reason(job) != SEARCH_NO_LIMIT)
+    beside_stop_all(job);
+}
+
+void slices_collect(struct job *job, uint64_t work) {
+  for (;;) {
+    cancel_needless(job);
+    struct beside *b = first_due(job, work);
+    if (b == NULL)
+      return;
+    if (beside_wait(b, 0))
+      take(job, b);
+    else
+      wait_for(job, b);
+  }
+}
+
+/* Takes the slices as they finish, until at most this many are left. */
+static void collect_until(struct job *job, uint32_t most) {
+  for (cancel_needless(job); beside_count(job) > most; cancel_needless(job)) {
+    struct beside *b = job->beside;
+    while (b != NULL && !beside_wait(b, 0))
+      b = b->next;
+    if (b != NULL)
+      take(job, b);
+    else
+      wait_for(job, job->beside);
+  }
+}
+
+/* ---- starting ---- */
+
+static uint64_t due_of(const struct activity_slice *s, const struct slices_clock *clock) {
+  if (s->phase != ACTIVITY_ROUND)
+    return clock->latest;
+  double queued = 0;
+  for (const struct beside *b = s->job->beside; b != NULL; b = b->next)
+    queued += (double)b->slice.cost;
+  const double cost = (double)s->cost + queued / cores_for_slices(s->job->cores, false);
+  const double due = (double)clock->work + SLACK * cost / clock->rate;
+  return due < (double)clock->latest ? (uint64_t)due + 1 : clock->latest;
+}
+
+/* Overtime is taken from the leader, and its slices begin only once they have a core. */
+static bool make_room_in_overtime(struct activity_slice *s) {
+  struct job *job = s->job;
+  const uint32_t cores = cores_for_slices(job->cores, true);
+  const bool is_beside = cores > 1 && beside_suits(job, s->task);
+  s->at_once = is_beside ? cores : 1;
+  collect_until(job, s->at_once - 1);
+  return is_beside;
+}
+
+static bool run_search(const struct activity_row *row, struct activity_slice s,
+                       const struct slices_clock *clock) {
+  struct job *job = s.job;
+  const bool is_overtime = s.phase == ACTIVITY_OVERTIME;
+  const bool is_beside =
+      is_overtime ? make_room_in_overtime(&s)
+                  : cores_for_slices(job->cores, false) > 0 && beside_suits(job, s.task);
+  struct bounded search = {.run.request = {.task = s.task, .role = ATTEMPT_NESTED}};
+  if ((s.phase == ACTIVITY_SPARE && !is_beside) || !row->activity->choose(&s, &search) ||
+      beside_uses_slot(job, search.run.request.slot))
+    return false;
+  if (!is_beside) {
+    bounded_nest(job, &search);
+    conclude(row, &s, &search);
+    return true;
+  }
+  const struct beside entry = {
+      .row = row, .slice = s, .search = search, .due = due_of(&s, clock)};
+  const bool is_added = beside_add(job, &entry);
+  cores_start_slices(job, is_overtime);
+  return is_added;
+}
+
+bool slices_run(const struct activity_row *row, const struct activity_slice *s,
+                const struct slices_clock *clock) {
+  struct job *job = s->job;
+  assert((clock != NULL) == (job->leader != NULL));
+  const unsigned outer = cpu_charge(job, row->account);
+  bool has_run = true;
+  if (clock != NULL && row->activity->choose != NULL)
+    has_run = run_search(row, *s, clock);
+  else
+    charge(row, s, row->activity->run(s));
+  assert(job->active == job->leader);
+  cpu_charge(job, outer);
+  return has_run;
+}

@@ -1,0 +1,32 @@
+/* slices.h - runs a slice of an activity: on another core if one can be had, and otherwise
+ * while the leader waits.
+ *
+ * The job takes the result of a slice on another core when the leader's work has reached an
+ * amount that was fixed at its start, and waits for it if need be. So it is counts, and not the
+ * speed of the threads, that decide which search answers first.
+ */
+#ifndef CAIRN_DRIVER_SCHEDULE_SLICES_H
+#define CAIRN_DRIVER_SCHEDULE_SLICES_H
+
+#include "driver/schedule/activity.h"
+
+/* Where the leader stands. */
+struct slices_clock {
+  uint64_t work;
+  uint64_t latest; /* the work at which a slice that starts now is due at the latest */
+  double rate;     /* the cost of a unit of work, along the leader's critical path */
+};
+
+/* Runs or queues the slice, and charges the row's account. `clock` is NULL if no task leads.
+ * False if the activity had nothing to run. */
+bool slices_run(const struct activity_row *, const struct activity_slice *,
+                const struct slices_clock *clock);
+
+/* The leader's work at which the next slice is due; UINT64_MAX if there is none. */
+uint64_t slices_next_due(const struct job *);
+/* Hands the results of those that are due at this work to the job. */
+void slices_collect(struct job *, uint64_t work);
+/* Cancels those of a task, which may be TS_NONE for all. */
+void slices_cancel(struct job *, uint32_t task);
+
+#endif
