@@ -13,13 +13,14 @@
 #   make bench-plan     the automatic plan on one thread, compared with spin -run on 26 cases
 #   make bench-hard     the plain command on large real models, on one and two cores and beside Spin, 60 s each
 #   make bench-large    the plain command on models of 10^7 states and more, in 2 GiB and 30 s each
+#   make bench-scaling  the plain command on the same models, estimated for 4, 16 and 64 cores
 #   make bench-audit    what the audit adds to the time of the plain command
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
 .PHONY: bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
-.PHONY: bench-events bench-audit bench-hard bench-large bench-prepare bench-timing papers papers-full paper-tools
+.PHONY: bench-events bench-audit bench-hard bench-large bench-scaling bench-prepare bench-timing papers papers-full paper-tools
 
 bench: all
 	@bench/run.py --cairn build/cairn
@@ -62,6 +63,9 @@ bench-hard: all
 
 bench-large: all
 	@bench/large.py --cairn build/cairn
+
+bench-scaling: all
+	@bench/scaling.py --cairn build/cairn
 
 bench-threads: all
 	@bench/threads.py --cairn build/cairn

@@ -60,6 +60,11 @@ def scale(t):
     t.file(CHAIN, (INPUTS / "owcty-chain-of-rounds.pml").read_text().replace("100000", "3100"))
 
 
+def leave_spare_cores_idle(t):
+    """What runs there costs the other searches nothing, but counts in the totals and may answer first."""
+    t.environment["CAIRN_WITHOUT"] = "spare_probes,spare_turns"
+
+
 def counts(answer):
     return answer["verdict"], answer["states"]["stored"], answer["events"]
 
@@ -198,6 +203,7 @@ def check_suspended_searches_give_their_memory_back(t):
 
 @large
 def check_the_plain_search_goes_on(t):
+    leave_spare_cores_idle(t)
     plain = t.check(BURIED, "--plan", "none", status=1)
     for cpus in "1", "2":
         t.environment["CAIRN_CPUS"] = cpus
@@ -225,6 +231,7 @@ def check_the_plain_search_has_a_small_share(t):
 @large
 def check_slow_threads_are_given_up(t):
     scale(t)
+    leave_spare_cores_idle(t)
     for words in [NARROW, *EXPLICIT], [CHAIN, "--claim", "settles", *EXPLICIT]:
         t.environment["CAIRN_CPUS"] = "1"
         alone = t.check(*words, "--memory", "4G")
@@ -234,7 +241,8 @@ def check_slow_threads_are_given_up(t):
             assert counts(answer) == counts(alone) and answer["parallel"] is None
             assert answer["totals"]["states"] < 1.6 * alone["totals"]["states"]
         assert totals(answer) == totals(t.check(*words, "--memory", "4G"))
-        assert plan_line(t, *words, "--memory", "4G").endswith("; one thread after poor progress on 32")
+        threads = 31 if NARROW in words else 30  # a core is left to the probes, and one to the search for safety
+        assert plan_line(t, *words, "--memory", "4G").endswith(f"; one thread after poor progress on {threads}")
     assert "one thread: 32 made poor progress" in t.run("check", NARROW, "--plan", "none", "--threads", "auto",
                                                         "--memory", "4G").stderr
 
@@ -278,6 +286,7 @@ def check_threads_stay_on_wide_levels_and_return_to_them(t):
 @large
 def check_threads_do_not_return_to_narrow_levels(t):
     scale(t)
+    leave_spare_cores_idle(t)
     t.file("m.pml", "int n;\nactive proctype P() { end: do :: d_step { n < 94000 -> n++ } od }\n")
     t.environment["CAIRN_CPUS"] = "4"
     answers = [t.check("m.pml", *EXPLICIT, "--memory", "2G", "--compiler", compiler) for compiler in ("tcc", "auto")]

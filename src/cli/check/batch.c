@@ -1,12 +1,13 @@
 /* batch.c - `cairn test`, and `cairn check` with several models or several sizes of one: a
  * table, and one exit status.
  *
- * They are checked one after the other, each in a child process (child.h), and the reports are
- * assembled from the replies.
+ * Each is checked in a child process (side_by_side.h), and the reports are assembled from the
+ * replies.
  */
 #include "cli/check/batch.h"
 
 #include "cli/check/batch_table.h"
+#include "cli/check/side_by_side.h"
 #include "cli/check/test_comments.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
@@ -206,16 +207,14 @@ static void list_checks(struct batch *s) {
   }
 }
 
-/* Makes the next check. The checks of one model usually have the same warnings, which are shown
+/* Takes the next reply. The checks of one model usually have the same warnings, which are shown
  * once. False if no process could be started. */
-static bool check_next(struct batch *s) {
-  struct child *reply = &s->reply[s->n];
-  reply->wants_json = s->o->value[OPTION_JSON].given;
+static bool check_next(struct batch *s, struct side_by_side *checks) {
+  const struct child *reply = &s->reply[s->n];
   if (s->o->value[OPTION_STATS].given)
     printf("%s%s:\n", s->n > 0 ? "\n" : "", reply->title);
-  if (!child_start(reply, s->arena))
+  if (!side_by_side_next(checks))
     return false;
-  child_finish(reply, s->arena);
   const bool repeats_models = s->sizes.n > 0 || batch_is_test(s);
   if (!repeats_models || s->n == 0 ||
       strcmp(reply->o->operand[0], reply[-1].o->operand[0]) != 0 ||
@@ -229,9 +228,9 @@ static bool check_next(struct batch *s) {
 }
 
 /* By default, sizes end at the first that is not verified, or not as expected. */
-static bool goes_on(const struct batch *s) {
+static bool goes_on(const struct batch *s, const struct side_by_side *checks) {
   const struct option_value *v = s->o->value;
-  if (s->n == s->n_all || clock_stop_requested())
+  if (s->n == s->n_all || (clock_stop_requested() && !side_by_side_has_begun(checks)))
     return false;
   if (s->n == 0)
     return true;
@@ -243,6 +242,27 @@ static bool goes_on(const struct batch *s) {
          (batch_is_test(s) ? last->status == 0 : last->status != 1);
 }
 
+static enum side_by_side_end end_of(const struct batch *s) {
+  if (s->sizes.n > 0 && !s->o->value[OPTION_VARY_ALL].given)
+    return SIDE_BY_SIDE_GROWING;
+  return s->o->value[OPTION_FAIL_FAST].given ? SIDE_BY_SIDE_ANY : SIDE_BY_SIDE_ALL;
+}
+
+/* Returns 0, or the exit status. */
+static int take_replies(struct batch *s) {
+  for (uint32_t i = 0; i < s->n_all; i++)
+    s->reply[i].wants_json = s->o->value[OPTION_JSON].given;
+  struct side_by_side *checks = side_by_side_open(
+      s->o, (struct children){.at = s->reply, .n = s->n_all}, end_of(s), s->arena);
+  int status = 0;
+  clock_watch_signals();
+  while (status == 0 && goes_on(s, checks))
+    if (!check_next(s, checks))
+      status = fail_with(3, "no process could be started: %s", strerror(errno));
+  side_by_side_close(checks);
+  return status;
+}
+
 static int check_all(struct batch *s) {
   struct outfile out[N_REPORTS] = {{0}};
   int status = 0;
@@ -252,10 +272,8 @@ static int check_all(struct batch *s) {
     list_checks(s);
   for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
     status = open_report(s, &reports[i], &out[i]);
-  clock_watch_signals();
-  while (status == 0 && goes_on(s))
-    if (!check_next(s))
-      status = fail_with(3, "no process could be started: %s", strerror(errno));
+  if (status == 0)
+    status = take_replies(s);
   if (status == 0)
     return write_reports(s, out);
   for (uint32_t i = 0; i < N_REPORTS; i++)

@@ -4,15 +4,18 @@
 
 #include "driver/driver.h"
 #include "driver/load/loader.h"
+#include "driver/plan/threads.h"
 
 #include "base/clock.h"
 #include "base/process.h"
+#include "base/terminal.h"
 #include "report/result/expected.h"
 #include "report/result/junit.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
 #include "report/result/vacuous.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -23,13 +26,15 @@
 
 /* Passes a request to stop on. A second SIGINT or SIGTERM would kill a child that has had the
  * first one from the terminal. */
-enum { STOP_SIGNAL = SIGUSR1, POLL_MILLISECONDS = 100 };
+enum { STOP_SIGNAL = SIGUSR1, CORES_SIGNAL = SIGUSR2, POLL_MILLISECONDS = 100 };
 
 /* ---- in the child ---- */
 
+static atomic_bool is_short_of_cores; /* a signal handler can reach nothing else */
+
 static void on_stop(int number) {
-  (void)number;
-  clock_request_stop();
+  if (number == STOP_SIGNAL || atomic_load(&is_short_of_cores))
+    clock_request_stop();
 }
 
 struct texts {
@@ -85,6 +90,40 @@ static struct child_head head_of(const struct outcome *outcome) {
   return head;
 }
 
+/* True unless the search was complete, or ended at a bound that the user has set. */
+static bool depends_on_machine(const struct search_result *r) {
+  if (r == NULL)
+    return true;
+  if (r->limit == SEARCH_NO_LIMIT)
+    return r->guarantee != SEARCH_EXACT;
+  return r->limit != SEARCH_MAX_STATES && r->limit != SEARCH_MAX_DEPTH &&
+         r->limit != SEARCH_MAX_VISITS && r->limit != SEARCH_MAX_ERRORS;
+}
+
+/* The result is that of one property, so it says nothing about the limits of the others. */
+static bool may_lack_memory(const struct outcome *outcome) {
+  const struct search_result *r = outcome->result;
+  if (r != NULL && r->limit == SEARCH_TIME)
+    return false;
+  if (outcome->verdict == OUTCOME_INCONCLUSIVE)
+    return depends_on_machine(r);
+  for (uint32_t i = 0; i < outcome->n_claims; i++) {
+    const struct outcome_claim *c = &outcome->claim[i];
+    if (c->verdict == OUTCOME_INCONCLUSIVE && !c->is_undecided && !c->is_unsearched)
+      return true;
+  }
+  return outcome->verdict == OUTCOME_REJECTED;
+}
+
+static void take_share(const struct child_share *share, struct options *o) {
+  struct option_value *memory = &o->value[OPTION_MEMORY], *disk = &o->value[OPTION_DISK];
+  if (share->memory == 0)
+    return;
+  if (!memory->given || memory->number > share->memory)
+    memory->number = share->memory;
+  *disk = (struct option_value){.given = true, .text = "0"}; /* it would rather run alone */
+}
+
 /* Says what a pass does not show. A listed test has chosen its properties on purpose. */
 static void print_remarks(const struct child *c, const struct outcome *outcome,
                           const struct texts *texts) {
@@ -95,6 +134,34 @@ static void print_remarks(const struct child *c, const struct outcome *outcome,
   if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given)
     outcome_note_deadlocks(outcome, quiet ? "" : "    ",
                            texts->file[quiet ? CHILD_MESSAGES : CHILD_REMARKS]);
+}
+
+static void print_texts(const struct child *c, const struct options *o, struct driver *d,
+                        const struct texts *texts) {
+  struct outcome outcome = *driver_result(d)->outcome;
+  const struct outcome *with_trail = driver_result(d)->with_trail;
+  outcome_print_sentence(with_trail != NULL ? with_trail : &outcome,
+                         texts->file[CHILD_SENTENCE]);
+  fputs(outcome_remark(with_trail != NULL ? with_trail : &outcome),
+        texts->file[CHILD_SENTENCE]);
+  expected_print_unmet(&outcome, "    ", loaded_color(o, stdout), texts->file[CHILD_UNMET]);
+  if (o->problem[0] != '\0')
+    fprintf(o->messages, "%s: error: %s\n", c->label, o->problem);
+  if (driver_result(d)->trail_command != NULL)
+    fputs(driver_result(d)->trail_command, texts->file[CHILD_TRAIL_COMMAND]);
+  for (uint32_t i = 0; i < outcome.n_claims; i++)
+    if (outcome.claim[i].witness_command != NULL)
+      fprintf(texts->file[CHILD_WITNESSES], "    %s\n", outcome.claim[i].witness_command);
+  print_remarks(c, &outcome, texts);
+  profile_print(&outcome, texts->file[CHILD_PROFILE]);
+  profile_print_advice(&outcome, texts->file[CHILD_PROFILE]);
+  if (c->wants_json)
+    driver_print_json(d, texts->file[CHILD_JSON]);
+  outcome.model = c->title;
+  junit_write_suite(&outcome, texts->file[CHILD_JUNIT]);
+  if (o->value[OPTION_STATS].given)
+    driver_print(d, stdout);
+  fflush(stdout);
 }
 
 /* Checks the model and sends the reply to `to`. */
@@ -110,9 +177,16 @@ static void check_one(struct child *c, int to) {
   struct options o = *c->o;
   o.messages = texts.file[CHILD_MESSAGES];
   o.value[OPTION_JSON] = o.value[OPTION_JUNIT] = (struct option_value){0};
+  take_share(&c->share, &o);
+  bool has_withheld_trail = false;
+  const bool shows_progress =
+      c->prepare == NULL && c->share.cores == 0 && isatty(STDERR_FILENO);
   const struct driver_request request = {
       .options = &o,
-      .client.terminal = c->prepare == NULL && isatty(STDERR_FILENO) ? stderr : NULL,
+      .client.terminal = shows_progress ? stderr : NULL,
+      .mode.max_cores = c->share.cores,
+      .mode.is_short_of_cores = &is_short_of_cores,
+      .mode.withheld_trail = c->share.withholds_trails ? &has_withheld_trail : NULL,
       .writes_trail = c->prepare == NULL && c->test_suffix == NULL,
       .mode.skips_shortening = c->skips_shortening,
       .mode.test_suffix = c->test_suffix};
@@ -120,30 +194,11 @@ static void check_one(struct child *c, int to) {
   struct driver *d = driver_run(&request);
   if (d == NULL)
     return;
-  struct outcome outcome = *driver_result(d)->outcome;
-  struct child_head head = head_of(&outcome);
-  const struct outcome *with_trail = driver_result(d)->with_trail;
-  outcome_print_sentence(with_trail != NULL ? with_trail : &outcome,
-                         texts.file[CHILD_SENTENCE]);
-  fputs(outcome_remark(with_trail != NULL ? with_trail : &outcome), texts.file[CHILD_SENTENCE]);
-  expected_print_unmet(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_UNMET]);
-  if (o.problem[0] != '\0')
-    fprintf(o.messages, "%s: error: %s\n", c->label, o.problem);
-  if (driver_result(d)->trail_command != NULL)
-    fputs(driver_result(d)->trail_command, texts.file[CHILD_TRAIL_COMMAND]);
-  for (uint32_t i = 0; i < outcome.n_claims; i++)
-    if (outcome.claim[i].witness_command != NULL)
-      fprintf(texts.file[CHILD_WITNESSES], "    %s\n", outcome.claim[i].witness_command);
-  print_remarks(c, &outcome, &texts);
-  profile_print(&outcome, texts.file[CHILD_PROFILE]);
-  profile_print_advice(&outcome, texts.file[CHILD_PROFILE]);
-  if (c->wants_json)
-    driver_print_json(d, texts.file[CHILD_JSON]);
-  outcome.model = c->title;
-  junit_write_suite(&outcome, texts.file[CHILD_JUNIT]);
-  if (o.value[OPTION_STATS].given)
-    driver_print(d, stdout);
-  fflush(stdout);
+  const struct outcome *outcome = driver_result(d)->outcome;
+  struct child_head head = head_of(outcome);
+  head.may_lack_memory = may_lack_memory(outcome);
+  head.has_withheld_trail = has_withheld_trail;
+  print_texts(c, &o, d, &texts);
   if (c->describe != NULL)
     c->describe(c, d, texts.file);
   head.elapsed = clock_now() - began;
@@ -153,12 +208,36 @@ static void check_one(struct child *c, int to) {
 
 /* ---- replies ---- */
 
-static void await_reply(pid_t child, int from) {
-  struct pollfd reply = {.fd = from, .events = POLLIN};
-  while (!clock_stop_requested())
-    if (poll(&reply, 1, POLL_MILLISECONDS) > 0)
-      return;
-  kill(child, STOP_SIGNAL);
+void child_stop(struct child *c) {
+  c->is_stopped = true;
+  kill(c->pid, STOP_SIGNAL);
+}
+
+void child_stop_if_short_of_cores(struct child *c) {
+  c->is_stopped = true;
+  kill(c->pid, CORES_SIGNAL);
+}
+
+uint32_t child_await_any(struct child *const *running, uint32_t n) {
+  struct pollfd reply[THREADS_MAX];
+  assert(n <= THREADS_MAX);
+  for (uint32_t i = 0; i < n; i++) {
+    reply[i] = (struct pollfd){.fd = running[i]->reply, .events = POLLIN};
+    if (clock_stop_requested())
+      kill(running[i]->pid, STOP_SIGNAL);
+  }
+  poll(reply, n, POLL_MILLISECONDS);
+  uint32_t over = 0;
+  while (over < n && reply[over].revents == 0)
+    over++;
+  return over;
+}
+
+void child_show_progress(const char *line) {
+  if (!terminal_is(stderr))
+    return;
+  fprintf(stderr, "\r%.*s\033[K", (int)terminal_columns(stderr) - 1, line);
+  fflush(stderr);
 }
 
 static bool read_all(int from, void *to, uint64_t bytes) {
@@ -189,7 +268,8 @@ static bool receive(struct arena *arena, int from, struct child *reply) {
 
 /* Fills in the reply of a child that ended without sending one. */
 static void set_missing_reply(struct arena *arena, struct child *reply, int status) {
-  reply->head = (struct child_head){.verdict = OUTCOME_INCONCLUSIVE, .status = 3};
+  reply->head = (struct child_head){
+      .verdict = OUTCOME_INCONCLUSIVE, .status = 3, .may_lack_memory = true};
   for (uint32_t i = 0; i < CHILD_TEXTS; i++)
     reply->text[i] = "";
   reply->text[CHILD_SENTENCE] =
@@ -228,16 +308,19 @@ void child_show_messages(const struct child *reply) {
   }
 }
 
-/* STOP_SIGNAL is blocked until the child has its handler. */
+/* The two signals are blocked until the child has its handler. */
 static pid_t start_child(void) {
   const struct sigaction action = {.sa_handler = on_stop, .sa_flags = SA_RESTART};
   sigset_t stop, before;
   sigemptyset(&stop);
   sigaddset(&stop, STOP_SIGNAL);
+  sigaddset(&stop, CORES_SIGNAL);
   sigprocmask(SIG_BLOCK, &stop, &before);
   const pid_t child = process_fork();
-  if (child == 0)
+  if (child == 0) {
     sigaction(STOP_SIGNAL, &action, NULL);
+    sigaction(CORES_SIGNAL, &action, NULL);
+  }
   sigprocmask(child == 0 ? SIG_UNBLOCK : SIG_SETMASK, child == 0 ? &stop : &before, NULL);
   return child;
 }
@@ -265,6 +348,7 @@ bool child_start(struct child *c, struct arena *batch) {
   if (pipe(ends) != 0)
     return false;
   fflush(NULL);
+  c->is_stopped = false;
   c->pid = start_child();
   c->reply = ends[0];
   if (c->pid <= 0)
@@ -278,12 +362,13 @@ bool child_start(struct child *c, struct arena *batch) {
 }
 
 void child_finish(struct child *c, struct arena *arena) {
-  await_reply(c->pid, c->reply);
+  while (child_await_any(&c, 1) != 0)
+    continue;
   const bool received = receive(arena, c->reply, c);
   close(c->reply);
   const int status = process_wait(c->pid, NULL);
   if (!received)
     set_missing_reply(arena, c, status);
-  if (c->head.was_stopped)
+  if (c->head.was_stopped && !c->is_stopped)
     clock_request_stop();
 }

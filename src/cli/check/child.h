@@ -1,4 +1,4 @@
-/* child.h - one verification in a child process, so that it has the whole memory budget, and
+/* child.h - one verification in a child process, so that it has a memory budget of its own, and
  * neither an invalid model nor a crash stops the others. */
 #ifndef CAIRN_CLI_CHECK_CHILD_H
 #define CAIRN_CLI_CHECK_CHILD_H
@@ -38,12 +38,20 @@ struct child_head {
   uint64_t stored, largest; /* states of the search that decides, and of the largest one */
   struct number states;     /* `stored` as text, also beyond 64 bits */
   bool is_abstract;         /* some proof has not counted the model's states */
+  bool may_lack_memory;     /* more might have decided what it has left undecided */
+  bool has_withheld_trail;
   uint64_t resident;
   double seconds, elapsed; /* of the searches, and of all */
   uint64_t length[CHILD_TEXTS];
 };
 
 struct driver;
+
+struct child_share { /* of the machine; all 0: the whole */
+  uint32_t cores;
+  uint64_t memory; /* unless its --memory is less */
+  bool withholds_trails;
+};
 
 struct child {
   const struct options *o; /* with the model as its only operand */
@@ -53,13 +61,15 @@ struct child {
    * check or NULL, and as in struct driver_mode. */
   const char *words, *command, *test_suffix;
   bool wants_json, skips_shortening;
+  struct child_share share; /* with one, it shows no progress */
   /* Hooks that run in the child before and after the check; or NULL. If the first returns true,
    * it has found a violation itself. A child that has it shows no progress and writes no trail.
    */
   bool (*prepare)(struct child *, FILE *const *text);
   void (*describe)(const struct child *, struct driver *, FILE *const *text);
   pid_t pid;
-  int reply; /* becomes readable when the check is over */
+  bool is_stopped; /* by child_stop() or the like */
+  int reply;       /* becomes readable when the check is over */
   struct child_head head;
   const char *text[CHILD_TEXTS]; /* CHILD_JSON is valid only if it is wanted */
 };
@@ -73,6 +83,15 @@ struct children {
  * started. The child closes its copy of `batch`, unless that is NULL, so that the other checks
  * and their replies do not count against its budget. */
 bool child_start(struct child *, struct arena *batch);
+/* Asks the check to end, without ending the command. */
+void child_stop(struct child *);
+/* Likewise, but only if its plan would use more cores than its share has. */
+void child_stop_if_short_of_cores(struct child *);
+/* Waits for a moment. Returns the position of a check that is over, or else n. A request to
+ * stop is passed on to all. */
+uint32_t child_await_any(struct child *const *running, uint32_t n);
+/* Shows a line on the terminal in place of the last one; "" erases that. */
+void child_show_progress(const char *line);
 /* Waits for the check, and fills in `head` and `text`. A request to stop is passed on. */
 void child_finish(struct child *, struct arena *);
 void child_show_messages(const struct child *);

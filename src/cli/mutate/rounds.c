@@ -12,7 +12,6 @@
 #include "base/terminal.h"
 
 #include <math.h>
-#include <poll.h>
 #include <string.h>
 
 enum {
@@ -21,14 +20,13 @@ enum {
   /* Without --time, all later rounds get this much more than the first took. */
   RETRY_SECONDS = 20,
   /* For --plan-after: a mutant needs neither exact counts nor a shortest trail. */
-  FIRST_STATES = 4000,
-  POLL_MILLISECONDS = 100
+  FIRST_STATES = 4000
 };
 
 struct rounds {
   struct campaign *c;
   struct mutant_check *check;
-  struct pollfd *reply;
+  struct child **awaited;         /* room for `cores` */
   uint32_t cores, width, running; /* `width` checks may run at once */
   uint64_t memory;                /* for all of them */
   double share;                   /* seconds for each */
@@ -142,27 +140,25 @@ static void finish(struct rounds *r, struct mutant_check *k) {
     m->result = m->is_accepted && is_finding ? MUTANT_ACCEPTED : group[m->impact];
 }
 
-static void show_progress(const struct campaign *c, bool erases) {
-  char line[100] = "";
-  if (!terminal_is(stderr))
-    return;
-  if (!erases)
-    snprintf(line, sizeof line, "%u of %u mutants decided, %u unnoticed; %.0f s",
-             c->n - campaign_count(c, MUTANT_UNDECIDED), c->n,
-             campaign_count(c, MUTANT_UNNOTICED), clock_now() - c->began);
-  fprintf(stderr, "\r%.*s\033[K", (int)terminal_columns(stderr) - 1, line);
-  fflush(stderr);
+static void show_progress(const struct campaign *c) {
+  char line[100];
+  snprintf(line, sizeof line, "%u of %u mutants decided, %u unnoticed; %.0f s",
+           c->n - campaign_count(c, MUTANT_UNDECIDED), c->n,
+           campaign_count(c, MUTANT_UNNOTICED), clock_now() - c->began);
+  child_show_progress(line);
 }
 
+/* A check begins with its child. */
 static void await(struct rounds *r) {
+  uint32_t n = 0;
   for (uint32_t i = 0; i < r->width; i++)
-    r->reply[i] =
-        (struct pollfd){r->check[i].mutant == NULL ? -1 : r->check[i].child.reply, POLLIN, 0};
-  show_progress(r->c, false);
-  poll(r->reply, r->width, POLL_MILLISECONDS);
-  for (uint32_t i = 0; i < r->width; i++)
-    if (r->check[i].mutant != NULL && (r->reply[i].revents != 0 || clock_stop_requested()))
-      finish(r, &r->check[i]);
+    if (r->check[i].mutant != NULL)
+      r->awaited[n++] = &r->check[i].child;
+  if (terminal_is(stderr))
+    show_progress(r->c);
+  const uint32_t over = child_await_any(r->awaited, n);
+  if (over < n)
+    finish(r, (struct mutant_check *)r->awaited[over]);
 }
 
 /* Checks the mutants that lack time, or those that lack memory. False if there are none. */
@@ -190,7 +186,8 @@ static bool run_round(struct rounds *r, bool is_for_memory) {
 bool campaign_run(struct campaign *c) {
   const uint64_t asked = c->o->value[OPTION_THREADS].number;
   struct rounds r = {c,
-                     .cores = asked > 0 ? (uint32_t)asked : threads_automatic(c->loaded.budget),
+                     .cores = asked > 0 ? (uint32_t)asked
+                                        : threads_automatic(budget_limit(c->loaded.budget)),
                      .memory = budget_limit(c->loaded.budget),
                      .share = fmax(MIN_SECONDS, GROWTH * c->model.head.elapsed),
                      .spent = c->model.head.elapsed,
@@ -199,7 +196,7 @@ bool campaign_run(struct campaign *c) {
   const uint64_t fitting = r.memory / (c->model.head.resident + 1);
   r.cores = fitting < 1 ? 1 : fitting < r.cores ? (uint32_t)fitting : r.cores;
   r.check = ARENA_ARRAY(c->loaded.arena, r.cores, struct mutant_check);
-  r.reply = ARENA_ARRAY(c->loaded.arena, r.cores, struct pollfd);
+  r.awaited = ARENA_ARRAY(c->loaded.arena, r.cores, struct child *);
   if (c->o->value[OPTION_MUTANT].given)
     r.share = (double)options_entry(OPTION_TIME)->high;
   run_round(&r, false);
@@ -209,6 +206,6 @@ bool campaign_run(struct campaign *c) {
     has_run = run_round(&r, false);
     has_run |= run_round(&r, true);
   }
-  show_progress(c, true);
+  child_show_progress("");
   return !r.has_failed;
 }

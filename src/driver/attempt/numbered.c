@@ -110,6 +110,10 @@ void numbered_write(void *context, long number, const struct search_error *error
   struct numbered *n = context;
   char path[PATH_MAX], why[TARGET_MESSAGE_SIZE];
   const long n_repeated = n->n_repeated;
+  if (n->plan->mode.withheld_trail != NULL) {
+    *n->plan->mode.withheld_trail = true;
+    return;
+  }
   number -= n_repeated;
   name_file(n, number, path);
   if (!save(n, path, error, why)) {

@@ -206,7 +206,7 @@ void job_show_progress(struct job *job, struct symbolic *engine) {
   struct progress_job all = {.properties = plan->queries.n,
                              .memory = budget_limit(plan->loaded->budget),
                              .states = job->totals.states};
-  if (plan->threads.n > 1)
+  if (plan->threads.n > 1 && (plan->is_automatic || engine != NULL))
     all.cores = job->busy;
   for (uint32_t i = 0; i < plan->queries.n; i++)
     all.decided += plan->queries.query[i].answer != NET_UNKNOWN;

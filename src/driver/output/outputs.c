@@ -178,6 +178,10 @@ const char *outputs_offer_trail(const struct loaded *l, const struct trailfile *
 /* A trail that cannot be written leaves the verdict as it is. */
 void outputs_write_trail(const struct plan *plan, const struct loaded *l, const struct ts *ts,
                          struct rerun *rerun, struct outcome *outcome) {
+  if (plan->mode.withheld_trail != NULL) {
+    *plan->mode.withheld_trail = true;
+    return;
+  }
   struct trailfile trail = outputs_trail(plan, l, rerun, outcome);
   trail.fairness = outcome_fairness(outcome);
   trail.error = outcome->result->error;

@@ -10,6 +10,7 @@
 #include "base/machine.h"
 #include "base/thread.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 /* The memory budget needed for each automatic worker. */
@@ -23,9 +24,10 @@ static uint64_t count_cpus(void) {
   return n > 0 && *end == '\0' ? (uint64_t)n : machine_cpus("");
 }
 
-uint32_t threads_automatic(const struct budget *budget) {
-  const uint64_t max = options_entry(OPTION_THREADS)->high, cpus = count_cpus();
-  uint64_t n = budget_limit(budget) / scale_threshold(WORKER_BYTES);
+uint32_t threads_automatic(uint64_t memory) {
+  assert(options_entry(OPTION_THREADS)->high == THREADS_MAX);
+  const uint64_t max = THREADS_MAX, cpus = count_cpus();
+  uint64_t n = memory / scale_threshold(WORKER_BYTES);
   n = n < cpus ? n : cpus;
   return (uint32_t)(n < 1 ? 1 : n < max ? n : max);
 }
@@ -53,7 +55,11 @@ void threads_choose(struct plan *p) {
   t->are_wanted = asked->given ? asked->number != 1 : p->is_automatic;
   t->n = t->is_automatic ? 1 : (uint32_t)asked->number;
   if (t->is_automatic && (t->are_wanted || v[OPTION_RESUME].given))
-    t->n = threads_automatic(p->loaded->budget);
+    t->n = threads_automatic(budget_limit(p->loaded->budget));
+  if (t->is_automatic && t->are_wanted && p->mode.max_cores > 0) {
+    t->n = t->n < p->mode.max_cores ? t->n : p->mode.max_cores;
+    atomic_store(p->mode.is_short_of_cores, t->n < count_cpus());
+  }
   t->is_swarm = v[OPTION_RUNS].number > 1 && asked->given && t->are_wanted && allows_swarm(p);
 }
 

@@ -7,9 +7,10 @@
 /* OWCTY, the parallel cycle search, passes over the states several times, so it takes this many
  * threads to beat nested depth-first search. */
 enum { THREADS_FOR_CYCLES = 4 };
+enum { THREADS_MAX = 256 }; /* the limit of --threads */
 
 /* One thread per CPU, as far as the memory budget allows. */
-uint32_t threads_automatic(const struct budget *);
+uint32_t threads_automatic(uint64_t memory);
 /* Sets plan->threads. Call it after the model is compiled and before plan_choose(). */
 void threads_choose(struct plan *);
 /* The partitions of a task's main search; 0: it is sequential. */

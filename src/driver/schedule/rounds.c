@@ -51,13 +51,27 @@ static uint32_t shares_of(const struct activity_row *row, const struct activity_
   return spent_by(row, s) == ACTIVITY_ENDED ? 0 : row->activity->shares(s);
 }
 
-/* Tests force a winner: the row of the account in CAIRN_WINNER gets slices that are enough for
- * a small model, and no other search gets any. Returns the cost of the slice. */
+static bool has_word(const char *list, const char *word) {
+  for (const char *at = list; *at != '\0'; at += strspn(at, ",")) {
+    const size_t length = strcspn(at, ",");
+    if (length == strlen(word) && strncmp(at, word, length) == 0)
+      return true;
+    at += length;
+  }
+  return false;
+}
+
+/* The cost of a slice, as tests force it. The searches of the account in CAIRN_WINNER get
+ * enough for a small model, and no others get any. Nor do those of the accounts in
+ * CAIRN_WITHOUT. */
 static uint64_t forced_cost(const struct activity_row *row, uint64_t cost) {
-  const char *winner = getenv("CAIRN_WINNER");
-  if (winner == NULL || row->activity->choose == NULL)
+  const char *winner = getenv("CAIRN_WINNER"), *without = getenv("CAIRN_WITHOUT");
+  const char *name = cpu_name(row->account);
+  if (row->activity->choose == NULL)
     return cost;
-  return strcmp(winner, cpu_name(row->account)) == 0 ? FORCED_COST : 0;
+  if (winner != NULL)
+    return strcmp(winner, name) == 0 ? FORCED_COST : 0;
+  return without != NULL && has_word(without, name) ? 0 : cost;
 }
 
 /* ---- rounds ---- */

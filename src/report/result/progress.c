@@ -118,8 +118,19 @@ static void add_running(struct line *line, const struct progress *p) {
   add_remaining(line, "levels", f->level.known ? p->limit.depth : 0, f->depth);
 }
 
-/* As "cores: 9 search + 5 sets + 2 probes". */
-static void add_cores(struct line *line, const struct progress_cores *cores) {
+static void add_memory(struct line *line, const struct progress *p) {
+  const uint64_t resident = budget_peak_resident();
+  const size_t before = line->length;
+  if (p->job.memory == 0)
+    return;
+  add(line, "%s (%.0f %%)", number_bytes(resident).at,
+      100 * (double)resident / (double)p->job.memory);
+  if (line->length == before)
+    add(line, "%s", number_bytes(resident).at);
+}
+
+/* As "cores: 9 search+5 sets+2 probes". False if there is nothing to say. */
+static bool add_cores(struct line *line, const struct progress_cores *cores) {
   const struct {
     uint32_t n;
     const char *use;
@@ -132,15 +143,15 @@ static void add_cores(struct line *line, const struct progress_cores *cores) {
   for (size_t i = 0; i < sizeof uses / sizeof *uses; i++)
     if (uses[i].n > 0)
       length += (size_t)snprintf(text + length, sizeof text - length, "%s%u %s",
-                                 length > 0 ? " + " : "", uses[i].n, uses[i].use);
+                                 length > 0 ? "+" : "", uses[i].n, uses[i].use);
   if (length > 0)
     add(line, "cores: %s", text);
+  return length > 0;
 }
 
 static void compose(struct line *line, const struct progress *p, double now) {
   const struct search_stats *f = &p->stats;
   const bool runs = f->stored > 0 && now - p->reported < PROGRESS_TREND;
-  const uint64_t resident = budget_peak_resident();
   if (p->deadline > 0)
     add(line, "%.0f s left", p->deadline > now ? p->deadline - now : 0);
   else
@@ -158,12 +169,13 @@ static void compose(struct line *line, const struct progress *p, double now) {
     add(line, "%s states so far", number_grouped(p->job.states).at);
   if (p->sets.sets.is_used)
     add(line, "sets: %s%s", outcome_states(&p->sets).at, f->stored > 0 ? "" : " states");
-  add_cores(line, &p->job.cores);
+  const bool has_cores = add_cores(line, &p->job.cores);
+  if (has_cores) /* little room is left */
+    add_memory(line, p);
   if (runs)
     add_running(line, p);
-  if (p->job.memory > 0)
-    add(line, "%s (%.0f %%)", number_bytes(resident).at,
-        100 * (double)resident / (double)p->job.memory);
+  if (!has_cores)
+    add_memory(line, p);
   if (runs) {
     add(line, "%s %s", f->level.known ? "level" : "depth",
         number_grouped(f->level.known ? f->level.n : f->depth).at);

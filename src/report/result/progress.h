@@ -13,7 +13,7 @@
 
 #include <stdio.h>
 
-struct progress_cores {   /* what they do; all 0 if there is only one */
+struct progress_cores {   /* what they do; all 0 if there is one, or one use for all */
   uint32_t search, sets;  /* the main search, and the symbolic engine */
   uint32_t turns, probes; /* the searches of other properties, and all other searches */
 };

@@ -1,0 +1,259 @@
+/* side_by_side.c - see side_by_side.h.
+ *
+ *   WAITING --> SHARING --> DONE        checks start in order, while a core is free
+ *      |           |         ^
+ *      |           v         |
+ *      +------> ALONE -------+          it starts when it is the next, and no other runs
+ *
+ * A check that shares gets the cores divided by the number of checks from it to the end. So
+ * many checks have one core each, and the last has all, as they become free.
+ */
+#include "cli/check/side_by_side.h"
+
+#include "driver/plan/threads.h"
+
+#include "base/clock.h"
+#include "base/source.h"
+#include "store/store.h"
+
+#include <assert.h>
+#include <math.h>
+#include <string.h>
+
+/* A check that could use more cores than it has is cut off if it takes long, and the rest then
+ * run alone. Among growing checks the last one takes most of the time, so that comes soon. */
+static const double GROWING_SECONDS = 1;
+static const double TIME_PART = 0.25; /* of --time, which is meant for all cores */
+static const double IDLE_SECONDS =
+    0.5; /* at least, for which half of the cores have been idle */
+
+enum check_state { CHECK_WAITING, CHECK_SHARING, CHECK_ALONE, CHECK_DONE };
+
+struct check {
+  enum check_state state;
+  double began;
+};
+
+struct side_by_side {
+  struct arena *arena;
+  struct children children;
+  struct check *check;
+  enum side_by_side_end end;
+  uint32_t next,
+      started; /* the check whose reply is due; the first that is WAITING for its turn */
+  uint32_t cores, free_cores;
+  uint64_t free_memory;
+  struct child **running; /* at most one for each core */
+  uint32_t n_running;
+  bool rest_is_alone;
+  double began;
+  double idle_since; /* for half of the cores; 0 if they are busy */
+};
+
+struct side_by_side *side_by_side_open(const struct options *o, struct children checks,
+                                       enum side_by_side_end end, struct arena *arena) {
+  const struct option_value *memory = &o->value[OPTION_MEMORY];
+  struct side_by_side *s = ARENA_NEW(arena, struct side_by_side);
+  *s = (struct side_by_side){.arena = arena,
+                             .children = checks,
+                             .check = ARENA_ARRAY(arena, checks.n, struct check),
+                             .end = end,
+                             .free_memory = memory->given ? memory->number
+                                                          : budget_limit(arena_budget(arena)),
+                             .began = clock_real()};
+  s->cores = s->free_cores = threads_automatic(s->free_memory);
+  s->running = ARENA_ARRAY(arena, s->cores, struct child *);
+  return s;
+}
+
+/* ---- who may share ---- */
+
+static bool takes_all_memory(const struct options *o) {
+  const struct option_value *store = &o->value[OPTION_STORE];
+  char name[32] = "";
+  if (store->given)
+    snprintf(name, sizeof name, "%.*s", (int)strcspn(store->text, ","), store->text);
+  return (store_by_name(name) != NULL && store_by_name(name)->sized) ||
+         o->value[OPTION_FORGET].given || o->value[OPTION_ALLOW_LOSSY].given;
+}
+
+/* --stats prints from the child, and --threads says how the cores are to be used. */
+static bool may_share(const struct side_by_side *s, uint32_t i) {
+  const struct options *o = s->children.at[i].o;
+  const bool is_the_only = i + 1 == s->children.n && s->n_running == 0;
+  return s->cores > 1 && !s->rest_is_alone && !is_the_only && !o->value[OPTION_STATS].given &&
+         o->value[OPTION_THREADS].number == 0 && !takes_all_memory(o);
+}
+
+/* Trails are named after the part of the model's file name before its first dot, at least. */
+static bool may_share_trail_names(const struct child *a, const struct child *b) {
+  const char *x = source_base_name(a->o->operand[0]), *y = source_base_name(b->o->operand[0]);
+  const bool are_tests_of_one_model =
+      a->test_suffix != NULL && strcmp(a->o->operand[0], b->o->operand[0]) == 0;
+  return !are_tests_of_one_model && strcspn(x, ".") == strcspn(y, ".") &&
+         strncmp(x, y, strcspn(x, ".")) == 0;
+}
+
+/* A check must not write a trail if it may prove unwanted, or if an earlier one has yet to. */
+static bool must_withhold_trails(const struct side_by_side *s, uint32_t i) {
+  for (uint32_t k = s->next; k < i; k++)
+    if (s->end != SIDE_BY_SIDE_ALL ||
+        may_share_trail_names(&s->children.at[k], &s->children.at[i]))
+      return true;
+  return false;
+}
+
+/* ---- starting and finishing ---- */
+
+static uint32_t fewer(uint32_t a, uint32_t b) {
+  return a < b ? a : b;
+}
+
+/* The free memory is divided among the checks that the free cores will start. */
+static struct child_share share_of(const struct side_by_side *s, uint32_t i) {
+  const uint32_t left = s->children.n - i;
+  return (struct child_share){.cores = s->cores > left ? s->cores / left : 1,
+                              .memory = s->free_memory / fewer(left, s->free_cores),
+                              .withholds_trails = must_withhold_trails(s, i)};
+}
+
+/* Each check occupies one core for the purpose of starting others, whatever its share. Leaves
+ * the check to run alone if it cannot start. */
+static void start_sharing(struct side_by_side *s, uint32_t i) {
+  struct child *child = &s->children.at[i];
+  assert(s->check[i].state == CHECK_WAITING && s->free_cores > 0);
+  child->share = share_of(s, i);
+  if (!child_start(child, s->arena)) {
+    s->check[i].state = CHECK_ALONE;
+    return;
+  }
+  s->check[i] = (struct check){.state = CHECK_SHARING, .began = clock_real()};
+  s->running[s->n_running++] = child;
+  s->free_cores--;
+  s->free_memory -= child->share.memory;
+}
+
+static bool waits_to_be_alone(const struct side_by_side *s) {
+  return s->check[s->next].state == CHECK_ALONE;
+}
+
+static void start_others(struct side_by_side *s) {
+  while (s->started < s->children.n && s->free_cores > 0 && !clock_stop_requested() &&
+         !waits_to_be_alone(s)) {
+    const uint32_t i = s->started++;
+    if (may_share(s, i))
+      start_sharing(s, i);
+    else
+      s->check[i].state = CHECK_ALONE;
+  }
+}
+
+/* One that was stopped has been cut off, unless there was a signal. Nothing is repeated then.
+ */
+static void finish_running(struct side_by_side *s, uint32_t position) {
+  struct child *child = s->running[position];
+  struct check *check = &s->check[child - s->children.at];
+  assert(check->state == CHECK_SHARING);
+  s->running[position] = s->running[--s->n_running];
+  s->free_cores++;
+  s->free_memory += child->share.memory;
+  child_finish(child, s->arena);
+  const struct child_head *head = &child->head;
+  const bool is_repeated =
+      head->was_stopped || head->has_withheld_trail || head->may_lack_memory;
+  if (head->was_stopped)
+    s->rest_is_alone = true;
+  check->state = is_repeated && !clock_stop_requested() ? CHECK_ALONE : CHECK_DONE;
+}
+
+/* ---- cutting off ---- */
+
+static void note_idle_cores(struct side_by_side *s, double now) {
+  uint32_t busy = 0;
+  for (uint32_t k = 0; k < s->n_running; k++)
+    busy += s->running[k]->share.cores;
+  if (2 * busy > s->cores)
+    s->idle_since = 0;
+  else if (s->idle_since == 0)
+    s->idle_since = now;
+}
+
+/* Starting again loses what the check has done, so cores are first left idle for as long. */
+static bool is_slow(const struct side_by_side *s, const struct child *child, double now) {
+  const double began = s->check[child - s->children.at].began;
+  const double limit = child->o->value[OPTION_TIME].seconds;
+  if (s->end == SIDE_BY_SIDE_GROWING && now - began > GROWING_SECONDS)
+    return true;
+  if (limit > 0 && now - began > TIME_PART * limit)
+    return true;
+  return s->idle_since > 0 && now - s->idle_since > fmax(IDLE_SECONDS, s->idle_since - began);
+}
+
+/* The next check does not wait for later ones that may prove unwanted. */
+static void cut_off(struct side_by_side *s) {
+  const double now = clock_real();
+  note_idle_cores(s, now);
+  for (uint32_t k = 0; k < s->n_running; k++) {
+    if (s->end != SIDE_BY_SIDE_ALL && waits_to_be_alone(s))
+      child_stop(s->running[k]);
+    else if (is_slow(s, s->running[k], now))
+      child_stop_if_short_of_cores(s->running[k]);
+  }
+}
+
+static void await_some(struct side_by_side *s) {
+  char line[80];
+  snprintf(line, sizeof line, "%.0f s, %u of %u checks done, %u running",
+           clock_real() - s->began, s->started - s->n_running, s->children.n, s->n_running);
+  child_show_progress(line);
+  cut_off(s);
+  const uint32_t position = child_await_any(s->running, s->n_running);
+  if (position < s->n_running)
+    finish_running(s, position);
+}
+
+/* ---- the replies ---- */
+
+static bool run_alone(struct side_by_side *s) {
+  struct child *child = &s->children.at[s->next];
+  assert(s->n_running == 0);
+  child->share = (struct child_share){0};
+  if (!child_start(child, s->arena))
+    return false;
+  child_finish(child, s->arena);
+  return true;
+}
+
+bool side_by_side_next(struct side_by_side *s) {
+  assert(s->next < s->children.n);
+  const struct check *check = &s->check[s->next];
+  bool has_shown_progress = false;
+  start_others(s);
+  while (check->state == CHECK_SHARING || (check->state == CHECK_ALONE && s->n_running > 0)) {
+    await_some(s);
+    has_shown_progress = true;
+    if (check->state != CHECK_DONE)
+      start_others(s);
+  }
+  if (has_shown_progress)
+    child_show_progress("");
+  if (check->state != CHECK_DONE && !run_alone(s))
+    return false;
+  s->next++;
+  s->started = s->started > s->next ? s->started : s->next;
+  return true;
+}
+
+bool side_by_side_has_begun(const struct side_by_side *s) {
+  if (s->next == s->children.n)
+    return false;
+  const enum check_state state = s->check[s->next].state;
+  return state == CHECK_SHARING || state == CHECK_DONE;
+}
+
+void side_by_side_close(struct side_by_side *s) {
+  for (uint32_t k = 0; k < s->n_running; k++)
+    child_stop(s->running[k]);
+  while (s->n_running > 0)
+    finish_running(s, 0);
+}
