@@ -116,35 +116,64 @@ static const struct search_abstracted *copy_names(const struct search_abstracted
   return to;
 }
 
-/* A coarse run with deadlocks proves only a part of a task that forbids them. False if a
- * reduction has failed its audit. */
-static bool keep_result(struct job *job, uint32_t task, struct symbolic_report *report,
-                        const struct search_result *result) {
-  struct arena *arena = job->plan->loaded->arena;
-  const struct symbolic_report *exact = symbolic_report(job->symbolic);
-  const bool is_partial = report == exact->faultless && task == job->session->purpose[0].task;
-  struct attempt *a =
-      is_partial || session_reopens(job, task) ? session_begin(job, task) : NULL;
+static const char *copy_digits(const struct job *job, const struct symbolic_report *report) {
+  return report->digits == NULL ? NULL
+                                : arena_printf(job->plan->loaded->arena, "%s", report->digits);
+}
+
+/* A result without an error, and the report of the set from which it was made. */
+struct finding {
+  struct symbolic_report *report;
+  const struct search_result *result;
+  const char *digits; /* the report's, in the job's arena; or NULL */
+};
+
+/* An attempt with a copy of the result. The first one gets the samples, and so audits the
+ * reductions. NULL if memory ran out. */
+static struct attempt *begin_with(struct job *job, uint32_t task, const struct finding *f) {
+  struct symbolic_report *report = f->report;
+  struct attempt *a = session_begin(job, task);
   if (a == NULL)
-    return true;
-  const bool is_copied = search_result_copy(&a->result, result);
+    return NULL;
+  if (!search_result_copy(&a->result, f->result)) {
+    job_drop(job, a);
+    return NULL;
+  }
   a->result.stats = report->stats;
   a->result.work = report->work;
   a->result.stats.deadlocks = a->system.product == NULL ? report->stats.deadlocks : 0;
   a->search.reduce.is_audited &= report->samples != NULL;
   a->result.samples = report->samples;
   report->samples = NULL;
-  a->outcome.abstracted = copy_names(report->abstracted, arena);
-  if (report != exact && report->digits != NULL)
-    a->outcome.digits = arena_printf(arena, "%s", report->digits);
-  a->search.deadlock_is_error &= !is_partial;
-  const bool is_trusted = !is_copied || job_vouch(job, a);
-  if (is_partial && (a->outcome.evidence & GATE_AUDITED))
-    job->sets.faultless = a->outcome.abstracted;
-  if (is_copied && is_trusted && !is_partial)
+  a->outcome.abstracted = copy_names(report->abstracted, job->plan->loaded->arena);
+  a->outcome.digits = f->digits;
+  return a;
+}
+
+/* False if a reduction has failed its audit. */
+static bool keep_result(struct job *job, uint32_t task, const struct finding *f) {
+  struct attempt *a = session_reopens(job, task) ? begin_with(job, task, f) : NULL;
+  if (a == NULL)
+    return true;
+  const bool is_trusted = job_vouch(job, a);
+  if (is_trusted)
     job_keep(job, a, true);
   else
     job_drop(job, a);
+  return is_trusted;
+}
+
+/* A coarse run with deadlocks proves only a part of a task that forbids them. False as for
+ * keep_result(). */
+static bool note_faultless(struct job *job, uint32_t task, const struct finding *f) {
+  struct attempt *a = begin_with(job, task, f);
+  if (a == NULL)
+    return true;
+  a->search.deadlock_is_error = false;
+  const bool is_trusted = job_vouch(job, a);
+  if (a->outcome.evidence & GATE_AUDITED)
+    job->sets.faultless = a->outcome.abstracted;
+  job_drop(job, a);
   return is_trusted;
 }
 
@@ -167,9 +196,10 @@ static bool has_verdict(const struct job *job, uint32_t task, enum symbolic_verd
 /* Gives the result to the tasks with this verdict. False as for keep_result(). */
 static bool take_all(struct job *job, enum symbolic_verdict verdict,
                      const struct search_result *result) {
+  const struct finding f = {symbolic_report(job->symbolic), result, job->sets.digits};
   for (uint32_t task = 0; task < job->plan->n_tasks; task++)
     if (session_may_answer(job, task) && has_verdict(job, task, verdict) &&
-        !keep_result(job, task, symbolic_report(job->symbolic), result))
+        !keep_result(job, task, &f))
       return false;
   return true;
 }
@@ -193,17 +223,36 @@ static void distrust_abstraction(struct job *job, const char *complaint) {
   job_reopen_distrusted(job);
 }
 
-/* Takes what a coarse run has proved about the task. False if an audit has failed. */
-static bool take_coarse(struct job *job, uint32_t task, struct symbolic_report *proof) {
-  struct search_result result;
-  if (task == TS_NONE || !session_may_answer(job, task))
+/* True if the coarse run has proved the question, or a part, and its task has a use for that.
+ */
+static bool serves(const struct job *job, const struct symbolic_report *proof,
+                   uint32_t question) {
+  const struct symbolic_report *exact = symbolic_report(job->symbolic);
+  const uint32_t task = job->session->purpose[question].task;
+  return (exact->answer[question].proof == proof ||
+          (question == 0 && exact->faultless == proof)) &&
+         task != TS_NONE && session_may_answer(job, task);
+}
+
+/* Takes all that a coarse run has proved. False if an audit has failed. */
+static bool take_coarse(struct job *job, struct symbolic_report *proof) {
+  const struct session *s = job->session;
+  const struct symbolic_answer *answer = symbolic_report(job->symbolic)->answer;
+  uint32_t i = 0;
+  while (i < s->options.n_questions && !serves(job, proof, i))
+    i++;
+  if (i == s->options.n_questions)
     return true;
+  struct search_result result;
   make_result(job, proof, SEARCH_NO_LIMIT, &result);
   if (proof->complaint != NULL)
     distrust_abstraction(job, proof->complaint);
-  const bool is_trusted = !job->sets.distrusts_abstraction &&
-
-                          keep_result(job, task, proof, &result);
+  const struct finding f = {proof, &result, copy_digits(job, proof)};
+  bool is_trusted = !job->sets.distrusts_abstraction;
+  for (; i < s->options.n_questions && is_trusted; i++)
+    if (serves(job, proof, i))
+      is_trusted = answer[i].proof == proof ? keep_result(job, s->purpose[i].task, &f)
+                                            : note_faultless(job, s->purpose[i].task, &f);
   search_result_free(&result);
   return is_trusted;
 }
@@ -229,14 +278,10 @@ static bool take_news(struct job *job) {
       s->purpose[i].task = TS_NONE;
     }
   }
-  for (uint32_t i = 0; i < s->options.n_questions; i++)
-    if (report->answer[i].proof != NULL &&
-        !take_coarse(job, s->purpose[i].task, report->answer[i].proof))
+  while (s->n_proofs < report->n_proofs)
+    if (!take_coarse(job, &report->proof[s->n_proofs++]))
       return false;
-  if (report->faultless == NULL || s->has_taken_faultless)
-    return true;
-  s->has_taken_faultless = true;
-  return take_coarse(job, s->purpose[0].task, report->faultless);
+  return true;
 }
 
 static void take_limit(struct job *job, enum search_limit limit) {
@@ -253,9 +298,7 @@ static void add_costs(struct job *job, const struct symbolic_report *report) {
   job->cost += (report->work - s->work) * SYMBOLIC_WORK_COST;
   s->work = report->work;
   job->sets.stats = report->stats;
-  job->sets.digits = report->digits == NULL
-                         ? NULL
-                         : arena_printf(job->plan->loaded->arena, "%s", report->digits);
+  job->sets.digits = copy_digits(job, report);
 }
 
 /* An unbounded net is left to the explicit search, which reports that. */

@@ -5,6 +5,7 @@
 #include "driver/plan/threads.h"
 #include "driver/symbolic/net_questions.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "ts/product/invariant.h"
 #include "ts/stepper.h"
@@ -12,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const double PROGRESS_SECONDS = 0.05;
+static const double PROGRESS_SECONDS = 0.05, JUGGLING_SECONDS = 0.0002;
 enum { RESERVE_PART = 16 }; /* of the budget, for confirming and auditing the answers */
 
 static bool has_variables(const struct ts_shape *shape, const struct claim *claim) {
@@ -110,6 +111,16 @@ bool session_is_forced(const char *word) {
   return words != NULL && strstr(words, word) != NULL;
 }
 
+/* As `winner` in struct symbolic_options. */
+static uint32_t forced_winner(void) {
+  static const char *const words[] = {"winner=0", "winner=1", "winner=2",
+                                      "winner=3", "winner=4", "winner=coarse"};
+  for (uint32_t i = 0; i < sizeof words / sizeof *words; i++)
+    if (session_is_forced(words[i]))
+      return 1 + i;
+  return 0;
+}
+
 struct symbolic_options session_options(const struct job *job, const struct loaded *l) {
   const uint64_t left = budget_left(job->plan->loaded->budget);
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),
@@ -118,6 +129,8 @@ struct symbolic_options session_options(const struct job *job, const struct load
                                    .forces_ranges = session_is_forced("ranges"),
                                    .forces_sets = session_is_forced("sets"),
                                    .skips_rings = session_is_forced("retrace"),
+                                   .is_crowded = session_is_forced("crowd"),
+                                   .winner = forced_winner(),
                                    .is_inline = job->plan->sets_are_inline,
                                    .max_bytes = left - left / RESERVE_PART,
                                    .stack_bytes = threads_stack_bytes(l)};
@@ -196,6 +209,8 @@ bool session_open(struct job *job) {
     variants_release(&job->variants, v);
     return false;
   }
+  if (!is_tentative || s->options.is_crowded)
+    symbolic_set_cores(job->symbolic, plan->threads.n);
   job->session = s;
   job->totals.searches++;
   return true;
@@ -217,6 +232,7 @@ struct waiting {
   struct job *job;
   struct symbolic *symbolic;
   double deadline;
+  uint64_t random; /* for juggle() */
 };
 
 static bool goes_on(void *waiting) {
@@ -231,6 +247,19 @@ static bool goes_on(void *waiting) {
          (w->deadline == 0 || clock_now() <= w->deadline);
 }
 
+/* For tests: gives the engine any number of the cores that it could use. */
+static bool juggle(void *waiting) {
+  struct waiting *w = waiting;
+  const uint32_t wanted = symbolic_wanted_cores(w->symbolic), n = w->job->plan->threads.n;
+  const uint64_t others = bits_next_random(&w->random) % (wanted < n ? wanted : n);
+  symbolic_set_cores(w->symbolic, 1 + (uint32_t)others);
+  return goes_on(w);
+}
+
 void session_wait(struct job *job, struct symbolic *s, double deadline) {
-  symbolic_wait(s, PROGRESS_SECONDS, goes_on, &(struct waiting){job, s, deadline});
+  struct waiting w = {job, s, deadline, .random = job->cost};
+  if (session_is_forced("juggle"))
+    symbolic_wait(s, JUGGLING_SECONDS, juggle, &w);
+  else
+    symbolic_wait(s, PROGRESS_SECONDS, goes_on, &w);
 }

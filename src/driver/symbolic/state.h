@@ -19,8 +19,8 @@ struct session {
   struct symbolic_options options;
   struct symbolic_question *question;
   struct session_purpose *purpose;
-  uint32_t n_taken; /* from the queue of answers */
-  bool has_taken_faultless;
+  uint32_t n_taken;            /* from the queue of answers */
+  uint32_t n_proofs;           /* that have been taken from coarse runs */
   uint64_t work;               /* that has been added to the job's cost */
   struct search_result result; /* for the tasks that hold; it has a budget once it is audited */
 };

@@ -28,6 +28,15 @@ struct abstract_path {
   jmp_buf abandon;
 };
 
+struct abstract_stepper {
+  struct ts_stepper stepper;
+  struct abstract_path *path;
+};
+
+static struct abstract_path *path_of(const struct ts_stepper *stepper) {
+  return ((const struct abstract_stepper *)stepper)->path;
+}
+
 static struct abstract_path *self(struct stepper_path *path) {
   return (struct abstract_path *)path;
 }
@@ -194,9 +203,11 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
   self(path)->outer->execute(self(path)->outer, action, statement);
 }
 
-static void begin(struct abstract_path *p, uint64_t max_combinations) {
+static void begin(struct abstract_path *p, struct stepper_path *outer,
+                  uint64_t max_combinations) {
   while (p->n_listed > 0)
     p->of[p->listed[--p->n_listed]] = (struct knowledge){.is_listed = false};
+  p->outer = outer;
   p->combinations = 1;
   p->max_combinations = max_combinations;
 }
@@ -214,37 +225,43 @@ static void write_range(struct abstract_path *p, uint32_t cell) {
   p->outer->write(p->outer, cell, image[guess(p, cell, n)]);
 }
 
-enum stepper_end abstract_path_follow(struct abstract_path *p, uint32_t process, bool timeout) {
-  const struct ts_stepper *stepper = p->abstraction->stepper;
-  begin(p, MAX_COMBINATIONS);
+static enum stepper_end follow(const struct ts_stepper *stepper, uint32_t process, bool timeout,
+                               struct stepper_path *outer) {
+  struct abstract_path *p = path_of(stepper);
+  const struct ts_stepper *inner = p->abstraction->stepper;
+  begin(p, outer, MAX_COMBINATIONS);
   if (setjmp(p->abandon) != 0)
     return TS_BLOCKED;
-  const enum stepper_end end = stepper->follow(stepper, process, timeout, &p->path);
+  const enum stepper_end end = inner->follow(inner, process, timeout, &p->path);
   for (uint32_t i = 0; i < p->n_listed && end == TS_PASSED; i++)
     if (p->of[p->listed[i]].is_written && cell_of(p, p->listed[i])->buffer == NULL)
       write_range(p, p->listed[i]);
   return end;
 }
 
-enum stepper_end abstract_path_test(struct abstract_path *p, const struct ts_condition *leaf) {
-  begin(p, 1);
+static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_condition *leaf,
+                             struct stepper_path *outer) {
+  struct abstract_path *p = path_of(stepper);
+  const struct ts_stepper *inner = p->abstraction->stepper;
+  begin(p, outer, 1);
   if (setjmp(p->abandon) != 0)
     return TS_BLOCKED;
-  return p->abstraction->stepper->test(p->abstraction->stepper, leaf, &p->path);
+  return inner->test(inner, leaf, &p->path);
 }
 
-bool abstract_path_has_guessed(const struct abstract_path *p) {
+bool abstract_path_has_guessed(const struct ts_stepper *stepper) {
+  const struct abstract_path *p = path_of(stepper);
   return p->combinations > 1;
 }
 
-struct abstract_path *abstract_path_open(struct abstraction *a, struct stepper_path *outer,
-                                         struct arena *arena) {
-  struct abstract_path *p = ARENA_NEW(arena, struct abstract_path);
+const struct ts_stepper *abstract_path_stepper(struct abstraction *a, struct arena *arena) {
+  struct abstract_stepper *s = ARENA_NEW(arena, struct abstract_stepper);
+  struct abstract_path *p = s->path = ARENA_NEW(arena, struct abstract_path);
   p->path = (struct stepper_path){read_cell, is_at_least, write_cell, add,
                                   choose,    execute,     total,      .transfer = transfer};
-  p->outer = outer;
   p->abstraction = a;
   p->of = ARENA_ARRAY(arena, stepper_cells(a->stepper), struct knowledge);
   p->listed = ARENA_ARRAY(arena, stepper_cells(a->stepper), uint32_t);
-  return p;
+  s->stepper = (struct ts_stepper){.follow = follow, .test = test};
+  return &s->stepper;
 }

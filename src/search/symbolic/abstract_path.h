@@ -10,15 +10,11 @@
 
 #include "search/symbolic/abstraction.h"
 
-struct abstract_path;
-
-struct abstract_path *abstract_path_open(struct abstraction *, struct stepper_path *outer,
-                                         struct arena *);
-/* As in struct ts_stepper. A path with too many guesses, or a test with any, makes the
- * abstraction stale and is blocked. */
-enum stepper_end abstract_path_follow(struct abstract_path *, uint32_t process, bool timeout);
-enum stepper_end abstract_path_test(struct abstract_path *, const struct ts_condition *leaf);
-/* True if the current path has, so far. */
-bool abstract_path_has_guessed(const struct abstract_path *);
+/* Decorates follow() and test() of the abstraction's stepper, for one thread; it has no other
+ * members. A path with too many
+ * guesses, or a test with any, makes the abstraction stale and is blocked. */
+const struct ts_stepper *abstract_path_stepper(struct abstraction *, struct arena *);
+/* True if the current path of such a stepper has, so far. */
+bool abstract_path_has_guessed(const struct ts_stepper *);
 
 #endif

@@ -105,7 +105,7 @@ bool abstraction_update(struct abstraction *a, struct precision p,
   a->n_counters = a->n_buffers = 0;
   for (uint32_t i = 0; i < a->stepper->shape->n_slots; i++)
     if (a->cell[i].buffer == NULL)
-      update_counter(a, i, usage[i].is_counter && usage[i].values >= p.values);
+      update_counter(a, i, cell_usage_counts(&usage[i], p.values));
   bool differs = a->has_new_cuts;
   for (struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
     differs |= update_buffer(a, b, p.kept);

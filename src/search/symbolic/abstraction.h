@@ -16,13 +16,33 @@
 #include "search/statistics.h"
 #include "ts/stepper.h"
 
+#include <stdatomic.h>
+
 /* With more, a counter or a buffer stays exact. */
 enum { ABSTRACTION_CUTS = 48, ABSTRACTION_MESSAGES = 64 };
 
-struct cell_usage { /* what the searches have seen of a cell */
-  uint32_t values;  /* the most in one node */
-  bool is_counter;  /* some step adds to it */
+/* What the searches have seen of a cell. Their threads share it, and it only grows. */
+struct cell_usage {
+  _Atomic uint32_t values; /* the most in one node */
+  atomic_bool is_counter;  /* some step adds to it */
 };
+
+static inline void cell_usage_note_values(struct cell_usage *u, uint32_t n) {
+  uint32_t known = atomic_load_explicit(&u->values, memory_order_relaxed);
+  while (known < n && !atomic_compare_exchange_weak(&u->values, &known, n))
+    continue;
+}
+
+static inline void cell_usage_note_counter(struct cell_usage *u) {
+  if (!atomic_load_explicit(&u->is_counter, memory_order_relaxed))
+    atomic_store(&u->is_counter, true);
+}
+
+/* True if it is a counter with at least this many values. */
+static inline bool cell_usage_counts(const struct cell_usage *u, uint32_t values) {
+  return atomic_load_explicit(&u->is_counter, memory_order_relaxed) &&
+         atomic_load_explicit(&u->values, memory_order_relaxed) >= values;
+}
 
 struct interval {
   int64_t low, high;

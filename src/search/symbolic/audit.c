@@ -126,6 +126,7 @@ static void run(void *audit) {
 
 enum dd_status symbolic_audit(struct space *s, struct symbolic_report *report) {
   struct audit a = {s, .report = report};
+  samples_close(report->samples, s->d.budget); /* of an audit that was cut short */
   report->samples = samples_open(s->ts->shape, s->d.budget);
   return dd_run(&s->d, run, &a);
 }

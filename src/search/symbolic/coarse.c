@@ -40,75 +40,6 @@ static bool is_open(const struct race *r, uint32_t question) {
          r->answer[question].verdict == SYMBOLIC_OPEN;
 }
 
-/* ---- restarts ---- */
-
-/* The next space inherits the variable order. */
-static void close_space(struct race *r) {
-  struct coarse *c = &r->coarse;
-  struct space *s = c->racer.space;
-  if (s == NULL)
-    return;
-  s->d.work += STEP_WORK;
-  c->closed_work += s->d.work;
-  c->cell = s->learner.cell;
-  racer_drop(r, &c->racer);
-  c->racer = (struct racer){.space = NULL};
-  c->examined = 0;
-}
-
-/* True if the abstraction has changed, which closes the space. */
-static bool update(struct race *r) {
-  struct precision p = stages[r->coarse.stage];
-  if (is_forced(r))
-    p = (struct precision){r->options->forces_sets ? p.kept : KEEPS_ALL,
-                           r->options->forces_ranges ? FORCED_VALUES : UINT32_MAX};
-  const bool has_changed = abstraction_update(r->coarse.abstraction, p, r->usage);
-  if (has_changed)
-    close_space(r);
-  return has_changed;
-}
-
-/* Goes on to the next stage that makes a difference. */
-static void refine(struct race *r) {
-  close_space(r);
-  while (++r->coarse.stage < COARSE_STAGES && !update(r))
-    continue;
-}
-
-static void end(struct race *r) {
-  close_space(r);
-  r->coarse.stage = COARSE_STAGES;
-}
-
-/* The exact racers may have computed the first order already. */
-static enum dd_status open_space(struct race *r) {
-  struct coarse *c = &r->coarse;
-  struct orders own = {&c->supports, &r->stop, r->arena, NULL};
-  const bool is_same = memcmp(c->supports.is_variable, r->supports.is_variable,
-                              stepper_cells(r->ts->stepper)) == 0;
-  if (c->cell == NULL)
-    c->cell = order_make(is_same ? &r->orders : &own, ORDER_SHORT, &c->n_levels);
-  r->report.stats.sets.coarse_runs +=
-      c->abstraction->n_counters + c->abstraction->n_buffers > 0;
-  return racer_open(r, &c->racer, c->cell, c->n_levels);
-}
-
-/* ---- answers ---- */
-
-/* Sets `holds` for the states so far, without regard to deadlocks. A path with a fault has no
- * successor, so after one nothing holds. */
-static void test_questions(void *race) {
-  struct race *r = race;
-  struct space *s = r->coarse.racer.space;
-  struct questions *q = &s->questions;
-  bool *holds = r->coarse.holds;
-  holds[0] = questions_faulty(q, s->reached, s->saturation.stuck) == DD_EMPTY &&
-             questions_violating(q, s->reached) == DD_EMPTY;
-  for (uint32_t i = 1; i < r->options->n_questions; i++)
-    holds[i] = holds[0] && is_open(r, i) &&
-               questions_unsafe(q, s->reached, r->options->question[i].claim) == DD_EMPTY;
-}
-
 /* True if an open question is of use to the caller, and holds unless that is NULL. */
 static bool may_prove(const struct race *r, const bool *holds) {
   for (uint32_t i = r->options->is_for_claims; i < r->options->n_questions; i++)
@@ -117,26 +48,155 @@ static bool may_prove(const struct race *r, const bool *holds) {
   return false;
 }
 
-static const uint8_t *copy_marks(struct race *r, const uint8_t *by_statement) {
-  const size_t n = ts_notes(r->ts->shape)->n_statements + (size_t)1;
-  return memcpy(arena_alloc(r->arena, n), by_statement, n);
+static bool abstracts_something(const struct abstraction *a) {
+  return a->n_counters + a->n_buffers > 0;
+}
+
+/* ---- restarts ---- */
+
+/* The next space inherits the variable order. */
+static void begin_again(struct racer *x) {
+  if (x->space != NULL)
+    racer_dismiss(x, RACER_NEW);
+}
+
+/* True if the abstraction has changed, so that the racer must leave its space. */
+static bool update(struct racer *x) {
+  const struct race *r = x->race;
+  struct precision p = stages[r->coarse.stage];
+  if (is_forced(r))
+    p = (struct precision){r->options->forces_sets ? p.kept : KEEPS_ALL,
+                           r->options->forces_ranges ? FORCED_VALUES : UINT32_MAX};
+  const bool has_changed = abstraction_update(r->coarse.abstraction, p, r->usage);
+  if (has_changed)
+    begin_again(x);
+  return has_changed;
+}
+
+/* Goes on to the next stage that makes a difference. */
+static void refine(struct racer *x) {
+  struct race *r = x->race;
+  while (may_prove(r, NULL) && ++r->coarse.stage < COARSE_STAGES)
+    if (update(x))
+      return;
+  racer_dismiss(x, RACER_OUT);
+}
+
+void coarse_leave(struct racer *x) {
+  if (x->space != NULL)
+    x->space->d.work += STEP_WORK;
+  x->race->coarse.examined = 0;
+  racer_leave(x);
+}
+
+/* ---- RACER_NEW ---- */
+
+/* Its supports stay its own, since it may reach cells that the others do not. */
+static void prepare(struct racer *x) {
+  struct race *r = x->race;
+  racer_take_supports(x);
+  r->coarse.holds = ARENA_ARRAY(x->arena, r->options->n_questions, bool);
+  r->coarse.abstraction = abstraction_open(r->ts->stepper, x->supports.initial, x->arena);
+}
+
+static enum dd_status enter(struct racer *x) {
+  struct race *r = x->race;
+  if (r->coarse.abstraction == NULL)
+    prepare(x);
+  update(x);
+  if (!abstracts_something(r->coarse.abstraction) && !r->options->forces_ranges) {
+    x->state = RACER_WAITING;
+    return DD_FINE;
+  }
+  r->report.stats.sets.coarse_runs += abstracts_something(r->coarse.abstraction);
+  enum dd_status status = x->cell == NULL ? racer_make_order(x, ORDER_SHORT) : DD_FINE;
+  if (status == DD_FINE)
+    status = racer_open(x, NULL);
+  if (status == DD_FINE)
+    x->state = RACER_SEARCHING;
+  return status;
+}
+
+/* ---- RACER_SEARCHING ---- */
+
+/* Without the lock: clears `holds` for what the states so far violate, without regard to
+ * deadlocks. A path with a fault has no successor, so after one nothing holds. */
+static void test_questions(void *racer) {
+  const struct racer *x = racer;
+  const struct symbolic_options *options = x->race->options;
+  struct space *s = x->space;
+  struct questions *q = &s->questions;
+  bool *holds = x->race->coarse.holds;
+  holds[0] = questions_faulty(q, s->reached, s->saturation.stuck) == DD_EMPTY &&
+             questions_violating(q, s->reached) == DD_EMPTY;
+  for (uint32_t i = 1; i < options->n_questions; i++)
+    holds[i] = holds[0] && holds[i] &&
+               questions_unsafe(q, s->reached, options->question[i].claim) == DD_EMPTY;
+}
+
+static enum dd_status look_for_errors(struct racer *x) {
+  struct race *r = x->race;
+  for (uint32_t i = 0; i < r->options->n_questions; i++)
+    r->coarse.holds[i] = is_open(r, i);
+  racer_unlock(x);
+  const enum dd_status status = racer_lock(x, dd_run(&x->space->d, test_questions, x));
+  r->coarse.examined = x->space->d.work;
+  return status;
+}
+
+/* Looks for errors whenever the work has doubled. */
+static enum dd_status search(struct racer *x) {
+  struct coarse *c = &x->race->coarse;
+  const struct space *s = x->space;
+  if (update(x))
+    return DD_FINE;
+  enum dd_status status = racer_advance(x, s->d.work + s->d.work / 2 + STEP_WORK);
+  if (status != DD_FINE || update(x))
+    return status;
+  c->log2 = fmax(c->log2, s->count.log2);
+  if (s->reached == DD_EMPTY ||
+      !(space_is_complete(s) || s->learner.has_new_fault || s->d.work > 2 * c->examined))
+    return DD_FINE;
+  status = look_for_errors(x);
+  if (status != DD_FINE || update(x))
+    return status;
+  if (s->learner.has_new_fault || !may_prove(x->race, c->holds))
+    refine(x);
+  else if (space_is_complete(s))
+    x->state = RACER_PRESENTING;
+  return DD_FINE;
+}
+
+/* ---- RACER_PRESENTING ---- */
+
+static const uint8_t *copy_marks(const struct racer *x, const uint8_t *by_statement) {
+  const size_t n = ts_notes(x->race->ts->shape)->n_statements + (size_t)1;
+  return memcpy(arena_alloc(x->arena, n), by_statement, n);
 }
 
 /* The proof outlives the space. */
-static void publish(struct race *r, struct symbolic_report *proof) {
-  const struct coarse *c = &r->coarse;
-  const struct space *s = c->racer.space;
-  const unsigned evidence =
-      (space_is_complete(s) ? GATE_PROOF : 0u) | (c->abstraction->is_stale ? GATE_DOUBTED : 0u);
+static void describe(const struct racer *x, struct symbolic_report *proof) {
+  const struct race *r = x->race;
+  const struct space *s = x->space;
   proof->stats = r->report.stats;
   space_describe(s, &proof->stats);
-  proof->stats.sets.reorderings = c->racer.n_reorderings;
-  proof->stats.sets.bytes = r->report.stats.sets.bytes;
+  proof->stats.sets.reorderings = x->run.n_reorderings;
   proof->stats.sets.work = proof->work = r->report.work;
-  proof->digits = arena_printf(r->arena, "%s", s->count.digits);
-  proof->reached = copy_marks(r, s->learner.reached);
-  proof->endless = copy_marks(r, s->oracle.batch.endless);
-  proof->abstracted = abstraction_describe(c->abstraction);
+  proof->digits = arena_printf(x->arena, "%s", s->count.digits);
+  proof->reached = copy_marks(x, s->learner.reached);
+  proof->endless = copy_marks(x, s->oracle.batch.endless);
+  proof->abstracted = abstraction_describe(r->coarse.abstraction);
+}
+
+static void publish(struct racer *x, struct symbolic_report *proof) {
+  struct race *r = x->race;
+  const struct coarse *c = &r->coarse;
+  const struct space *s = x->space;
+  const unsigned evidence =
+      (space_is_complete(s) ? GATE_PROOF : 0u) | (c->abstraction->is_stale ? GATE_DOUBTED : 0u);
+  describe(x, proof);
+  r->report.proof = r->coarse.proof;
+  r->report.n_proofs++;
   for (uint32_t i = 0; i < r->options->n_questions; i++) {
     if (!is_open(r, i) ||
         gate_verdict(evidence | (c->holds[i] ? 0u : GATE_ERROR)) != SEARCH_VERIFIED)
@@ -148,112 +208,88 @@ static void publish(struct race *r, struct symbolic_report *proof) {
   }
 }
 
-static enum dd_status conclude(struct race *r) {
-  struct coarse *c = &r->coarse;
-  struct symbolic_report *proof = &c->proof[c->stage];
-  enum dd_status status = space_conclude(c->racer.space);
-  if (status != DD_FINE || update(r))
+static enum dd_status present(struct racer *x) {
+  struct race *r = x->race;
+  assert(r->examiner == x && r->report.n_proofs <= r->coarse.stage);
+  struct symbolic_report *proof = &r->coarse.proof[r->report.n_proofs];
+  racer_unlock(x);
+  enum dd_status status = racer_lock(x, space_conclude(x->space));
+  if (status != DD_FINE || update(x))
     return status;
-  if (r->options->is_audited)
-    status = symbolic_audit_coarse(c->racer.space, c->holds, proof);
-  r->report.coarse_complaint = proof->complaint;
-  if (status != DD_FINE || proof->complaint != NULL) {
-    end(r);
-    return status;
+  if (r->options->is_audited) {
+    samples_close(proof->samples, r->budget); /* of an audit that had to yield its memory */
+    *proof = (struct symbolic_report){.end = SYMBOLIC_RUNNING};
+    racer_unlock(x);
+    status = racer_lock(x, symbolic_audit_coarse(x->space, r->coarse.holds, proof));
   }
-  publish(r, proof);
-  refine(r);
-  return DD_FINE;
+  r->report.coarse_complaint = proof->complaint;
+  if (proof->complaint != NULL || (status != DD_FINE && status != DD_STOPPED)) {
+    racer_dismiss(x, RACER_OUT);
+  } else if (status == DD_FINE) {
+    publish(x, proof);
+    refine(x);
+  }
+  return status;
 }
 
-/* Looks for errors whenever the work has doubled. */
-static enum dd_status advance(struct race *r) {
-  struct coarse *c = &r->coarse;
-  struct space *s = c->racer.space;
-  enum dd_status status = racer_advance(r, &c->racer, s->d.work + s->d.work / 2 + STEP_WORK);
-  if (status != DD_FINE || update(r) || s->reached == DD_EMPTY ||
-      !(space_is_complete(s) || s->learner.has_new_fault || s->d.work > 2 * c->examined))
-    return status;
-  status = dd_run(&s->d, test_questions, r);
-  c->examined = s->d.work;
-  if (status != DD_FINE || update(r))
-    return status;
-  if (s->learner.has_new_fault || !may_prove(r, c->holds))
-    refine(r);
-  else if (space_is_complete(s))
-    return conclude(r);
-  return DD_FINE;
+void coarse_step(struct racer *x) {
+  const enum dd_status status = x->state == RACER_NEW         ? enter(x)
+                                : x->state == RACER_SEARCHING ? search(x)
+                                                              : present(x);
+  if (status == DD_FINE || x->state == RACER_LEAVING)
+    return;
+  if (status == DD_CANCELLED) { /* a cell needs a level */
+    supports_mark_written(&x->supports, x->arena);
+    x->cell = NULL;
+    begin_again(x);
+  } else if (status == DD_NO_MEMORY && x->race->exact_end == SYMBOLIC_RUNNING) {
+    racer_dismiss(x, RACER_YIELDED);
+  } else if (!update(x)) {
+    refine(x);
+  }
 }
 
 /* ---- its share ---- */
 
+void coarse_follow_exact(struct race *r) {
+  struct racer *x = &r->racer[RACER_COARSE];
+  enum racer_state *state = x->state == RACER_LEAVING ? &x->next_state : &x->state;
+  if (r->winner != NULL || r->error_lap != 0 || !may_prove(r, NULL))
+    racer_dismiss(x, RACER_OUT);
+  else if (*state == RACER_WAITING ||
+           (*state == RACER_YIELDED && r->exact_end != SYMBOLIC_RUNNING))
+    *state = RACER_NEW;
+}
+
 static bool has_wide_counter(const struct race *r) {
   for (uint32_t i = 0; i < stepper_cells(r->ts->stepper); i++)
-    if (r->usage[i].is_counter && r->usage[i].values >= WIDE_VALUES)
+    if (cell_usage_counts(&r->usage[i], WIDE_VALUES))
       return true;
   return false;
 }
 
-static bool is_due(const struct race *r) {
+/* True if the exact racers have had their head start, with this much work. */
+static bool may_start(const struct race *r, uint64_t work) {
+  return work > START_WORK || (r->options->is_tentative && has_wide_counter(r));
+}
+
+bool coarse_is_due(const struct race *r) {
+  const struct racer *x = &r->racer[RACER_COARSE];
   const struct coarse *c = &r->coarse;
-  const struct space *s = c->racer.space;
-  const uint64_t own = c->closed_work + (s == NULL ? 0 : s->d.work),
-                 exact = r->report.work - own;
+  const uint64_t own = x->work, exact = r->report.work - own;
+  assert(own <= r->report.work);
+  if (x->state != RACER_NEW && !racer_is_searching(x))
+    return false;
   if (r->exact_end != SYMBOLIC_RUNNING)
     return own < LAST_WORK || !r->options->is_tentative ||
            (c->abstraction->n_counters > 0 && (double)own < WORK_PER_STATE * exp2(c->log2));
-  if (c->is_short_of_memory)
-    return false;
   if (is_forced(r))
     return own < START_WORK;
-  const uint64_t start = r->options->is_tentative && has_wide_counter(r) ? 0 : START_WORK;
-  return own + start < exact && own < HEAD_WORK + exact / SHARE;
+  return own < exact && own < HEAD_WORK + exact / SHARE && may_start(r, exact - own);
 }
 
-bool coarse_step(struct race *r) {
-  struct coarse *c = &r->coarse;
-  if (c->abstraction == NULL || r->allowance > 0 || r->error_lap != 0 || !may_prove(r, NULL))
-    end(r);
-  if (c->stage == COARSE_STAGES || !is_due(r))
-    return false;
-  update(r);
-  if (c->abstraction->n_counters + c->abstraction->n_buffers == 0 && !r->options->forces_ranges)
-    return false;
-  const enum dd_status status = c->racer.space == NULL ? open_space(r) : advance(r);
-  if (c->racer.space != NULL)
-    c->log2 = fmax(c->log2, c->racer.space->count.log2);
-  if (status == DD_CANCELLED) { /* a cell needs a level */
-    close_space(r);
-    supports_mark_written(&c->supports, r->arena);
-    c->cell = NULL;
-  } else if (status == DD_STOPPED) {
-    r->report.end = SYMBOLIC_STOPPED;
-  } else if (status == DD_NO_MEMORY && r->exact_end == SYMBOLIC_RUNNING) {
-    coarse_yield(r);
-  } else if (status != DD_FINE && c->stage < COARSE_STAGES && !update(r)) {
-    refine(r);
-  }
-  return true;
-}
-
-void coarse_yield(struct race *r) {
-  close_space(r);
-  r->coarse.is_short_of_memory = true;
-}
-
-void coarse_open(struct race *r) {
-  struct coarse *c = &r->coarse;
-  const uint32_t n = stepper_cells(r->ts->stepper);
-  if (!r->options->abstracts)
-    return;
-  c->supports = r->supports;
-  c->supports.is_variable = memcpy(ARENA_ARRAY(r->arena, n, bool), r->supports.is_variable, n);
-  c->holds = ARENA_ARRAY(r->arena, r->options->n_questions, bool);
-  c->abstraction = abstraction_open(r->ts->stepper, r->supports.initial, r->arena);
-}
-
-void coarse_close(struct race *r) {
-  close_space(r);
-  for (uint32_t i = 0; i < COARSE_STAGES; i++)
-    samples_close(r->coarse.proof[i].samples, r->budget);
+double coarse_spare_due(const struct race *r) {
+  return r->exact_end == SYMBOLIC_RUNNING && !is_forced(r) && may_start(r, r->report.work)
+             ? (double)r->racer[RACER_COARSE].work * SHARE
+             : INFINITY;
 }

@@ -220,3 +220,12 @@ bool layers_swap(struct layers *s, struct diagrams *d, struct layer *above, stru
   exchange(below, &s->upper);
   return true;
 }
+
+struct layers layers_borrow(const struct layers *s) {
+  return (struct layers){.at = s->at, .n = s->n};
+}
+
+void layers_give_back(struct layers *view, struct budget *budget) {
+  view->at = NULL;
+  layers_free(view, budget);
+}

@@ -38,6 +38,9 @@ bool layers_copy(struct layers *, struct diagrams *, dd set, const uint32_t *cel
 /* Makes the set in diagrams that have the order of the layers. */
 dd layers_build(struct layers *, struct diagrams *);
 void layers_free(struct layers *, struct budget *);
+/* A view with its own scratch, from which one thread may build while others do. */
+struct layers layers_borrow(const struct layers *);
+void layers_give_back(struct layers *view, struct budget *);
 
 void layer_assign(struct diagrams *, struct layer *to, const struct layer *from);
 /* Moves `above` under its neighbour `below`. Each keeps its cell. False, with both unchanged,

@@ -58,7 +58,7 @@ struct learning {
   uint32_t level, top_read, escape, n_chosen;
   bool is_new, is_enabled; /* only a new path adds to the relations */
   struct totals totals;
-  struct abstract_path *abstract; /* NULL without an abstraction */
+  const struct ts_stepper *stepper; /* that follows it: the learner's, or its abstraction's */
   jmp_buf abandon;
   /* Its state is drawn from the top down, as far as it is read. */
   dd rest;
@@ -113,7 +113,8 @@ static void note_changes(struct learner *l) {
   bool has_changed = false;
   for (uint32_t i = 0; i < r->n_touched; i++) {
     const uint32_t cell = r->touched[i];
-    l->usage[cell].is_counter |= !r->access[cell].is_set && r->access[cell].by != 0;
+    if (!r->access[cell].is_set && r->access[cell].by != 0)
+      cell_usage_note_counter(&l->usage[cell]);
     if (l->level[cell] == TS_NONE &&
         recorder_result(&r->access[cell], l->initial[cell]) != l->initial[cell])
       has_changed = l->is_variable[cell] = true;
@@ -225,7 +226,7 @@ static uint32_t choose(struct stepper_path *path, uint32_t n) {
 static void enable(struct learner *l) {
   struct learning *own = l->own;
   if (!own->is_enabled && is_unrecorded(l) &&
-      !(own->abstract != NULL && abstract_path_has_guessed(own->abstract)))
+      !(l->abstraction != NULL && abstract_path_has_guessed(own->stepper)))
     add_reads(l, own->list == l->d->n_levels ? LEARNED_TIMEOUT_ENABLED : LEARNED_ENABLED);
   own->is_enabled = true;
 }
@@ -271,15 +272,11 @@ static int follow(struct learner *l, bool is_new) {
   if (setjmp(own->abandon) != 0)
     return ESCAPED;
   if (own->leaf != NULL)
-    return (int)(own->abstract != NULL
-                     ? abstract_path_test(own->abstract, own->leaf)
-                     : l->stepper->test(l->stepper, own->leaf, &l->recorder.path));
+    return (int)own->stepper->test(own->stepper, own->leaf, &l->recorder.path);
   const struct group *g = &own->group.at[own->current];
   l->n_steps = 0;
   const enum stepper_end end =
-      own->abstract != NULL
-          ? abstract_path_follow(own->abstract, g->process, g->timeout)
-          : l->stepper->follow(l->stepper, g->process, g->timeout, &l->recorder.path);
+      own->stepper->follow(own->stepper, g->process, g->timeout, &l->recorder.path);
   l->may_have_given_up |= end == TS_FAILED && l->n_steps >= LONG_STEPS;
   return (int)end;
 }
@@ -486,8 +483,8 @@ void learner_open(struct learner *l) {
                         .cells = l->initial,
                         .is_variable = has_level};
   recorder_open(&l->recorder, l->stepper, arena);
-  if (l->abstraction != NULL)
-    own->abstract = abstract_path_open(l->abstraction, &l->recorder.path, arena);
+  own->stepper =
+      l->abstraction == NULL ? l->stepper : abstract_path_stepper(l->abstraction, arena);
   relations_append(l->d, &l->relations, learned_label(l, l->n_labels, false));
   const uint32_t control = l->level[stepper_control_cell(l->stepper)];
   relations_add(l->d, &l->relations, LEARNED_STORED, &(struct dd_arc){.child = control},

@@ -1,264 +1,294 @@
-/* race.c - schedules the portfolio. See race.h.
- *
- * A racer runs in *laps*, each of which doubles its total work. The *favourite* is the one that
- * has found the most states. Any other gets about 1/h of the favourite's work, where its
- * *handicap* h grows with how far it was behind its best rival at equal work. With h = 24, it
- * runs its first lap, to work 1, before the favourite goes from 16 to 32.
- *
- * A racer that has not run yet has a handicap too, so the first order runs alone for a while.
- * Handicaps are bounded, so no order starves while memory lasts. The order of the laps depends
- * only on counts, and is reproducible.
- */
+/* race.c - see race.h. */
 #include "search/symbolic/race.h"
 
 #include "search/symbolic/agenda.h"
-#include "search/symbolic/audit.h"
+#include "search/symbolic/answering.h"
 #include "search/symbolic/coarse.h"
 #include "search/symbolic/racer.h"
+#include "search/symbolic/ranking.h"
 
 #include "base/array.h"
 #include "ts/samples.h"
 
 #include <math.h>
+#include <string.h>
 
-enum {
-  FIRST_LAP = 1 << 18,
-  /* The handicap of a racer that has as many states as its best rival had after the same lap.
-   * Otherwise it is multiplied by the square of the ratio of their states. */
-  HANDICAP = 24,
-  MAX_HANDICAP = 64,
-  RING_PART = 4, /* divides FIRST_LAP and HANDICAP in a breadth-first race, which is short */
-  FORCED_PART = 256, /* divides the laps, when tests force reordering */
-  /* After this lap, a favourite is poor if it exceeds WORK_PER_STATE. The others then get a
-   * lower handicap. If none overtakes it, a tentative race ends: it is unlikely to finish. But
-   * it goes on while a state costs the explicit search even more. */
-  JUDGED_LAP = 1 << 23,
-  WORK_PER_STATE = 16,
-  POOR_HANDICAP = 12,
-  STALLED_WORK = 128 /* per state, as on a wide counter: the others then run their first laps */
-};
-
-static uint32_t count_racers(const struct race *r) {
+/* The exact racers that are in the race, or will be after a restart. */
+static uint32_t count_live(const struct race *r) {
   uint32_t n = 0;
-  for (enum order_kind k = 0; k < ORDER_KINDS; k++)
-    n += !r->racer[k].has_lost;
+  for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
+    n += (x->state == RACER_LEAVING ? x->next_state : x->state) != RACER_OUT;
   return n;
 }
 
+static bool has_state(const struct race *r, uint32_t n_racers, enum racer_state state) {
+  for (const struct racer *x = r->racer; x < r->racer + n_racers; x++)
+    if (x->state == state)
+      return true;
+  return false;
+}
+
 static void begin_laps(struct race *r) {
-  for (enum order_kind k = 0; k < ORDER_KINDS; k++) {
-    racer_drop(r, &r->racer[k]);
-    r->racer[k] =
-        (struct racer){.has_lost = r->options->order != 0 && r->options->order != k + 1};
-  }
-  r->orders = (struct orders){&r->supports, &r->stop, r->arena, NULL};
-  r->lap = FIRST_LAP;
+  for (enum order_kind k = 0; k < ORDER_KINDS; k++)
+    racer_dismiss(&r->racer[k],
+                  r->options->order == 0 || r->options->order == k + 1 ? RACER_NEW : RACER_OUT);
+  r->shortest = NULL;
+  r->lap = RANKING_FIRST_LAP;
 }
 
-/* ---- whose turn it is ---- */
-
-/* The work at the end of its current lap. */
-static uint64_t lap_of(const struct race *r, const struct racer *x) {
-  const uint64_t part = r->options->is_breadth_first  ? RING_PART
-                        : r->options->reorders_always ? FORCED_PART
-                                                      : 1;
-  return FIRST_LAP / part << x->n_laps;
-}
-
-static double score_of(const struct racer *x) {
-  return x->n_laps == 0 ? -INFINITY : x->score[x->n_laps - 1];
-}
-
-/* The favourite, or else the running racer with the lowest score. */
-static struct racer *extreme(struct race *r, bool is_best) {
-  struct racer *found = NULL;
-  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    if (x->space != NULL && (found == NULL || (score_of(x) > score_of(found)) == is_best))
-      found = x;
-  return found;
-}
-
-static double handicap_of(const struct race *r, const struct racer *x) {
-  const double even = r->options->is_breadth_first ? HANDICAP / (double)RING_PART : HANDICAP;
-  double best = -INFINITY;
-  if (x->n_laps == 0)
-    return even;
-  for (const struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
-    if (y != x && !y->has_lost)
-      best = fmax(best, y->n_laps < x->n_laps ? score_of(y) : y->score[x->n_laps - 1]);
-  return even * exp2(2 * (best - score_of(x)));
-}
-
-static double work_per_state(const struct race *r, const struct racer *x) {
-  return x == NULL || x->n_laps == 0 || r->options->is_breadth_first
-             ? 0
-             : (double)lap_of(r, x) / 2 / exp2(score_of(x));
-}
-
-static bool is_poor(const struct race *r, const struct racer *x) {
-  return x != NULL && lap_of(r, x) > JUDGED_LAP && work_per_state(r, x) > WORK_PER_STATE;
-}
-
-static struct racer *next_racer(struct race *r) {
-  struct racer *favourite = extreme(r, true), *next = favourite;
-  const double most = is_poor(r, favourite) ? POOR_HANDICAP : MAX_HANDICAP;
-  double soonest = favourite == NULL ? INFINITY : (double)lap_of(r, favourite);
-  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++) {
-    const double due = x->n_laps == 0 && work_per_state(r, favourite) > STALLED_WORK
-                           ? 0
-                           : (double)lap_of(r, x) * fmin(most, handicap_of(r, x));
-    if (x != favourite && !x->has_lost && due < soonest) {
-      soonest = due;
-      next = x;
-    }
-  }
-  return next;
-}
-
-/* ---- one turn ---- */
-
-/* A ring cannot be cut short, so its score is corrected for the work beyond the lap. */
-static enum dd_status widen(struct race *r, struct racer *x) {
-  const enum dd_status status = agenda_widen(r, x->space);
-  for (x->counted = x->space->d.work; x->counted >= lap_of(r, x); x->n_laps++)
-    x->score[x->n_laps] =
-        (double)x->space->route.n_rings / 2 - log2((double)x->counted / (double)lap_of(r, x));
-  return status;
-}
-
-static enum dd_status advance(struct race *r, struct racer *racer) {
-  struct space *s = racer->space;
-  const uint64_t lap = lap_of(r, racer);
-  enum dd_status status = racer_advance(r, racer, lap);
-  if (status != DD_FINE)
-    return status;
-  while (racer->counted >= lap_of(r, racer))
-    racer->score[racer->n_laps++] = s->count.log2;
-  const bool has_led = racer->counted >= lap && racer == extreme(r, true);
-  r->lap = lap > r->lap ? lap : r->lap;
-  if (has_led || space_is_complete(s) || s->learner.has_new_fault)
-    status = agenda_examine(r, s);
-  if (status == DD_FINE && space_is_complete(s))
-    racer_report(r, racer);
-  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS && r->allowance > 0; x++)
-    if (x != racer)
-      racer_drop(r, x);
-  s->d.max_edges = r->allowance > 0 ? DD_MAX : s->d.max_edges;
-  return status;
-}
-
-/* A racer that fails leaves its memory to the others. A new variable restarts them all. */
-static void take_status(struct race *r, struct racer *racer, enum dd_status status) {
-  if (status == DD_CANCELLED) {
-    supports_mark_written(&r->supports, r->arena);
-    begin_laps(r);
-  } else if (status == DD_STOPPED) {
-    r->report.end = SYMBOLIC_STOPPED;
-    if (r->best != NULL && r->best->d.is_moving)
-      r->report.reached = NULL;
-  } else if (status == DD_NO_MEMORY && racer->counted > 0 && r->coarse.racer.space != NULL) {
-    coarse_yield(r);
-  } else if (status == DD_TOO_WIDE || count_racers(r) == 1) {
-    if (status == DD_TOO_WIDE && racer->space != NULL && space_count(racer->space) == DD_FINE)
-      racer_report(r, racer);
-    r->report.end = status == DD_TOO_WIDE ? SYMBOLIC_TOO_WIDE : SYMBOLIC_NO_MEMORY;
-  } else {
-    struct racer *worst =
-        racer->space == NULL || racer->counted == 0 ? racer : extreme(r, false);
-    racer_drop(r, worst);
-  }
-}
+/* ---- the steps of an exact racer ---- */
 
 /* A model whose initial values fail has that error as its first property. */
-static void prepare(struct race *r) {
+static enum dd_status prepare(struct racer *x) {
+  struct race *r = x->race;
   const struct ts *ts = r->ts;
-  uint8_t *row = arena_alloc(r->arena, ts_stride(ts->shape) + 8u);
-  int32_t *initial = ARENA_ARRAY(r->arena, stepper_cells(ts->stepper), int32_t);
+  uint8_t *row = arena_alloc(x->arena, ts_stride(ts->shape) + 8u);
+  int32_t *initial = ARENA_ARRAY(x->arena, stepper_cells(ts->stepper), int32_t);
   const uint32_t length = ts_code(ts)->initial(ts, 0, row);
   uint32_t fault;
-  r->report.stats.sets.is_used = true;
   r->report.stats.stored = r->report.stats.peak.stored = 1;
   if (!r->options->ignores_properties &&
       ts_code(ts)->violated(ts, row, length, 0, &fault) < ts->shape->n_properties) {
     agenda_fail_all(r,
                     (struct symbolic_answer){.verdict = SYMBOLIC_FAILS, .is_shortest = true});
-    return;
+    return DD_FINE;
   }
   stepper_encode(ts->stepper, row, initial);
-  r->supports = (struct supports){.stepper = ts->stepper, .initial = initial};
-  supports_find(&r->supports, &r->stop, r->arena);
-  r->usage = ARENA_ARRAY(r->arena, stepper_cells(ts->stepper), struct cell_usage);
-  coarse_open(r);
+  struct supports supports = {.stepper = ts->stepper, .initial = initial};
+  racer_unlock(x);
+  supports_find(&supports, &x->stop, x->arena);
+  if (racer_lock(x, DD_FINE) != DD_FINE)
+    return DD_STOPPED;
+  r->supports = supports;
+  r->usage = ARENA_ARRAY(x->arena, stepper_cells(ts->stepper), struct cell_usage);
+  r->racer[RACER_COARSE].state = r->options->abstracts ? RACER_NEW : RACER_OUT;
+  begin_laps(r);
+  return DD_FINE;
+}
+
+static bool repeats_order(const struct racer *x) {
+  const struct race *r = x->race;
+  for (const struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
+    if (y->laps.first_order != NULL && !r->options->is_crowded &&
+        memcmp(y->laps.first_order, x->cell, x->n_levels * sizeof *x->cell) == 0)
+      return true;
+  return false;
+}
+
+static enum dd_status enter(struct racer *x) {
+  racer_take_supports(x);
+  enum dd_status status = racer_make_order(x, (enum order_kind)racer_index(x));
+  if (status != DD_FINE)
+    return status;
+  if (repeats_order(x)) {
+    racer_dismiss(x, RACER_OUT);
+    return DD_FINE;
+  }
+  x->laps.first_order = x->cell;
+  status = racer_open(x, NULL);
+  if (status == DD_FINE)
+    x->state = RACER_SEARCHING;
+  return status;
+}
+
+/* A ring cannot be cut short, so its score is corrected for the work beyond the lap. */
+static enum dd_status widen(struct racer *x) {
+  const enum dd_status status = agenda_widen(x);
+  const uint64_t work = x->run.counted = x->space->d.work;
+  for (; work >= ranking_lap(x); x->laps.n++)
+    x->laps.score[x->laps.n] =
+        (double)x->space->route.n_rings / 2 - log2((double)work / (double)ranking_lap(x));
+  return status;
+}
+
+/* A racer that presents its set may be about to win, so the race is not given up meanwhile. */
+static enum dd_status search(struct racer *x) {
+  struct race *r = x->race;
+  const struct space *s = x->space;
+  const uint64_t lap = ranking_lap(x);
+  if (r->options->is_tentative && ranking_is_hopeless(x) &&
+      !has_state(r, ORDER_KINDS, RACER_PRESENTING)) {
+    racers_end(r, SYMBOLIC_POOR);
+    return DD_FINE;
+  }
+  const enum dd_status status = racer_advance(x, lap);
+  if (status != DD_FINE)
+    return status;
+  while (x->run.counted >= ranking_lap(x))
+    x->laps.score[x->laps.n++] = s->count.log2;
+  r->lap = lap > r->lap ? lap : r->lap;
+  const bool has_led = x->run.counted >= lap && x == ranking_favourite(r);
+  if (has_led || space_is_complete(s) || s->learner.has_new_fault)
+    x->state = RACER_PRESENTING;
+  return DD_FINE;
+}
+
+static enum dd_status present(struct racer *x) {
+  const enum dd_status status = agenda_examine(x);
+  if (status == DD_FINE && space_is_complete(x->space))
+    racer_report(x);
+  if (x == x->race->winner && x->state != RACER_LEAVING)
+    answering_begin(x);
+  return status;
+}
+
+/* ---- its failures ---- */
+
+/* A path has changed a cell that has no level. No order has one, so all begin again. */
+static void restart(struct racer *x) {
+  struct race *r = x->race;
+  supports_mark_written(&r->supports, x->arena);
+  for (uint32_t i = 0; i < stepper_cells(r->ts->stepper); i++)
+    r->supports.is_variable[i] |= x->supports.is_variable[i];
   begin_laps(r);
 }
 
-static void step(struct race *r) {
-  struct racer *racer = next_racer(r);
-  if (r->options->is_tentative && r->allowance == 0 && racer == extreme(r, true) &&
-      is_poor(r, racer) && work_per_state(r, racer) > (double)atomic_load(&r->rival_work)) {
-    r->report.end = SYMBOLIC_POOR;
+/* A wide counter is wide in most orders. But a racer that only had a spare core does not speak
+ * for the others, and none does for one that presents its set. */
+static void take_too_wide(struct racer *x) {
+  struct race *r = x->race;
+  if (x->space != NULL && racer_count(x) == DD_STOPPED)
     return;
-  }
-  const enum dd_status status = r->allowance > 0               ? agenda_continue(r)
-                                : racer->space == NULL         ? racer_enter(r, racer)
-                                : r->options->is_breadth_first ? widen(r, racer)
-                                                               : advance(r, racer);
-  if (status != DD_FINE && status != DD_POSTPONED)
-    take_status(r, racer, status);
-  if (count_racers(r) == 0)
-    r->report.end = r->report.end == SYMBOLIC_RUNNING ? SYMBOLIC_NO_MEMORY : r->report.end;
-}
-
-/* Samples the exact racers' states once they have ended, and frees them if memory is short. */
-static void wind_up(struct race *r, enum symbolic_end end) {
-  if (end != SYMBOLIC_RUNNING && end != SYMBOLIC_STOPPED && r->best != NULL &&
-      r->options->profile != NULL)
-    symbolic_sample(r->best);
-  for (enum order_kind k = 0; k < ORDER_KINDS && end == SYMBOLIC_NO_MEMORY; k++)
-    racer_drop(r, &r->racer[k]);
-}
-
-/* If the exact racers give up, the race ends only with the coarse one's last turn. */
-static void take_turn(struct race *r) {
-  if (coarse_step(r))
-    return;
-  if (r->exact_end != SYMBOLIC_RUNNING) {
-    r->report.end = r->exact_end;
-    return;
-  }
-  step(r);
-  const enum symbolic_end end = r->report.end;
-  if (end == SYMBOLIC_POOR || end == SYMBOLIC_TOO_WIDE || end == SYMBOLIC_NO_MEMORY) {
-    wind_up(r, end);
-    r->exact_end = end;
-    r->report.end = SYMBOLIC_RUNNING;
-  }
-}
-
-void race_step(struct race *r) {
-  jmp_buf out_of_memory;
-  arena_guard(r->arena, &out_of_memory);
-  if (setjmp(out_of_memory) != 0)
-    r->report.end = SYMBOLIC_NO_MEMORY;
-  else if (atomic_load(&r->stop))
-    r->report.end = SYMBOLIC_STOPPED;
+  const bool is_alone = x->is_spare || (x->state != RACER_PRESENTING &&
+                                        has_state(r, ORDER_KINDS, RACER_PRESENTING));
+  if (is_alone && count_live(r) > 1)
+    racer_dismiss(x, RACER_OUT);
   else
-    (r->lap == 0 ? prepare : take_turn)(r);
-  race_count_work(r);
-  if (r->exact_end == SYMBOLIC_RUNNING)
-    wind_up(r, r->report.end);
-  r->report.reached = r->best == NULL ? NULL : r->report.reached;
-  r->report.endless = r->best == NULL ? NULL : r->report.endless;
+    racers_end(r, SYMBOLIC_TOO_WIDE);
 }
 
+/* The coarse racer goes first, and then the worst. The step is tried again once that has freed
+ * its memory, or at once if another has done so since the step began. A space that has not been
+ * counted may be half open, and cannot go on. */
+static void take_no_memory(struct racer *x, uint64_t n_closed) {
+  struct race *r = x->race;
+  struct racer *coarse = &r->racer[RACER_COARSE], *worst = ranking_worst(r);
+  if (x->run.counted == 0)
+    racer_dismiss(x, RACER_OUT);
+  else if (r->n_closed > n_closed || has_state(r, RACERS, RACER_LEAVING))
+    return;
+  else if (coarse->space != NULL)
+    racer_dismiss(coarse, RACER_YIELDED);
+  else
+    racer_dismiss(worst != NULL ? worst : x, RACER_OUT);
+}
+
+static void compete(struct racer *x) {
+  struct race *r = x->race;
+  const uint64_t n_closed = r->n_closed;
+  const enum racer_state state = x->state;
+  const enum dd_status status = state == RACER_PREPARING       ? prepare(x)
+                                : state == RACER_NEW           ? enter(x)
+                                : state == RACER_PRESENTING    ? present(x)
+                                : r->options->is_breadth_first ? widen(x)
+                                                               : search(x);
+  assert(status != DD_STOPPED || x->state == RACER_LEAVING);
+  if (x->state == RACER_LEAVING)
+    return;
+  if (status == DD_CANCELLED)
+    restart(x);
+  else if (status == DD_TOO_WIDE)
+    take_too_wide(x);
+  else if (status == DD_NO_MEMORY)
+    take_no_memory(x, n_closed);
+  if (state == RACER_PRESENTING && x->state == RACER_PRESENTING)
+    x->state = RACER_SEARCHING;
+}
+
+/* ---- any step ---- */
+
+/* After its arena has failed, a racer's own data are not to be trusted. Nor is the answer that
+ * an exact one was about to give. */
+static void take_arena_failure(struct racer *x) {
+  struct race *r = x->race;
+  if (x->is_unlocked)
+    racer_lock(x, DD_NO_MEMORY);
+  if (x->state != RACER_LEAVING && !racer_is_coarse(x) && (x == r->examiner || x == r->winner))
+    racers_end(r, SYMBOLIC_NO_MEMORY);
+  racer_dismiss(x, RACER_OUT);
+}
+
+static void work(struct racer *x) {
+  jmp_buf out_of_memory;
+  if (x->arena == NULL && (x->arena = arena_open(x->race->budget, BUDGET_STORE)) == NULL) {
+    take_arena_failure(x);
+    return;
+  }
+  arena_guard(x->arena, &out_of_memory);
+  if (setjmp(out_of_memory) != 0)
+    take_arena_failure(x);
+  else if (racer_is_coarse(x))
+    coarse_step(x);
+  else if (x->race->winner != NULL)
+    answering_step(x);
+  else
+    compete(x);
+}
+
+/* If the exact racers give up, the race ends only with the coarse one's last step. */
+static void end_if_idle(struct race *r) {
+  struct racer *coarse = &r->racer[RACER_COARSE];
+  if (r->report.end == SYMBOLIC_RUNNING && r->exact_end != SYMBOLIC_RUNNING &&
+      !has_state(r, RACERS, RACER_LEAVING) && coarse->step == STEP_NONE &&
+      coarse->state != RACER_PRESENTING && !coarse_is_due(r)) {
+    r->report.end = r->exact_end;
+    racer_dismiss(coarse, RACER_OUT);
+  }
+}
+
+void race_give_core(struct racer *x, uint64_t time) {
+  struct race *r = x->race;
+  assert(x->step != STEP_RUNNING && x->rank.class != RANK_NONE);
+  if (x->step == STEP_NONE) {
+    assert(!racer_examines(x) || r->examiner == NULL);
+    r->examiner = racer_examines(x) ? x : r->examiner;
+    x->is_spare = x->rank.class == RANK_SPARE;
+  }
+  x->step = STEP_RUNNING;
+  x->time = time > x->time ? time : x->time;
+}
+
+void race_step(struct racer *x) {
+  struct race *r = x->race;
+  if (x->state != RACER_LEAVING)
+    work(x);
+  assert(!x->is_unlocked);
+  r->examiner = r->examiner == x ? NULL : r->examiner;
+  x->question = TS_NONE;
+  if (r->report.end == SYMBOLIC_RUNNING && r->exact_end == SYMBOLIC_RUNNING &&
+      count_live(r) == 0)
+    racers_end(r, SYMBOLIC_NO_MEMORY);
+  if (!racer_is_coarse(x))
+    coarse_follow_exact(r);
+  if (x->state == RACER_LEAVING)
+    (racer_is_coarse(x) ? coarse_leave : racer_leave)(x);
+  x->step = STEP_NONE;
+  end_if_idle(r);
+}
+
+void race_open(struct race *r) {
+  for (struct racer *x = r->racer; x < r->racer + RACERS; x++) {
+    x->race = r;
+    x->question = TS_NONE;
+  }
+  r->racer->state = RACER_PREPARING;
+  r->cores = r->most_cores = 1;
+  r->report.stats.sets.is_used = true;
+}
+
+/* A space may use the order that another racer's arena holds, so the arenas go last. */
 void race_close(struct race *r) {
-  for (enum order_kind k = 0; k < ORDER_KINDS; k++)
-    racer_drop(r, &r->racer[k]);
+  for (struct racer *x = r->racer; x < r->racer + RACERS; x++)
+    racer_close(x);
+  for (uint32_t i = 0; i < COARSE_STAGES; i++)
+    samples_close(r->coarse.proof[i].samples, r->budget);
+  for (struct racer *x = r->racer; x < r->racer + RACERS; x++)
+    arena_close(x->arena);
   for (uint32_t i = 0; i < r->options->n_questions; i++)
     if (r->path_capacity[i] > 0)
       array_free(r->budget, BUDGET_STORE, r->answer[i].path.event,
                  r->path_capacity[i] * sizeof(struct ts_event));
-  coarse_close(r);
   samples_close(r->report.samples, r->budget);
+  layers_free(&r->late.copy, r->budget);
   count_free(r->budget, &r->count);
 }

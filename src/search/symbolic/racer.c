@@ -1,6 +1,7 @@
 /* racer.c - see racer.h. */
 #include "search/symbolic/racer.h"
 
+#include "search/symbolic/audit.h"
 #include "search/symbolic/sift.h"
 
 #include <string.h>
@@ -19,94 +20,140 @@ enum {
   WORK_GROWTH = 4,
   /* Sifting gets this part of the work since the last time, divided by 1 plus the times in a
      row that it has failed. */
-  SIFTING_PART = 3
+  SIFTING_PART = 3,
+  CROWDED_POLL_WORK = 128
 };
 /* A new space has to learn the paths and close the set again. */
 static const double MIN_GAIN = 1.25;
 
-static void poll_race(void *race) {
-  struct race *r = race;
-  race_count_work(r);
-  r->check_in(r->context);
+/* ---- the lock ---- */
+
+void racer_unlock(struct racer *x) {
+  assert(x->step == STEP_RUNNING && !x->is_unlocked);
+  x->is_unlocked = true;
+  pthread_mutex_unlock(&x->race->lock);
 }
 
-static void close_space(struct race *r, struct space *s) {
-  r->best = r->best == s ? NULL : r->best;
-  space_close(s);
+static bool runs_alone(const struct racer *x) {
+  for (const struct racer *y = x->race->racer; y < x->race->racer + RACERS; y++)
+    if (y != x && y->step == STEP_RUNNING)
+      return false;
+  return true;
 }
 
-void racer_drop(struct race *r, struct racer *racer) {
-  racer->has_lost = true;
-  if (racer->space == NULL)
+/* Steps that run side by side advance the report's work only as far as the foremost of them. */
+static void charge(struct racer *x) {
+  struct symbolic_report *report = &x->race->report;
+  if (x->space == NULL)
     return;
-  r->closed_work += racer->space->d.work;
-  close_space(r, racer->space);
-  budget_free(r->budget, BUDGET_STORE, racer->space, sizeof *racer->space);
-  racer->space = NULL;
+  const uint64_t work = x->space->d.work - x->run.charged;
+  x->run.charged += work;
+  x->work += work;
+  x->time = (runs_alone(x) ? report->work : x->time) + work;
+  report->work = x->time > report->work ? x->time : report->work;
 }
 
-static bool is_coarse(const struct race *r, const struct space *s) {
-  return s == r->coarse.racer.space;
+enum dd_status racer_lock(struct racer *x, enum dd_status status) {
+  pthread_mutex_lock(&x->race->lock);
+  assert(x->step == STEP_RUNNING && x->is_unlocked);
+  x->is_unlocked = false;
+  charge(x);
+  return x->state == RACER_LEAVING ? DD_STOPPED : status;
 }
 
-static const struct supports *supports_of(const struct race *r, const struct space *s) {
-  return is_coarse(r, s) ? &r->coarse.supports : &r->supports;
+void racer_poll(void *racer) {
+  struct racer *x = racer;
+  racer_lock(x, DD_FINE);
+  x->race->poll(x->race->context, x);
+  racer_unlock(x);
+  if (x->race->options->is_crowded)
+    x->space->d.next_poll = x->space->d.work + CROWDED_POLL_WORK;
 }
 
-/* The counters go on from those of the closed space that it overwrites. */
-static enum dd_status open_space(struct race *r, struct space *s, const uint32_t *cell,
-                                 uint32_t n, struct layers *start) {
+/* ---- opening ---- */
+
+void racer_take_supports(struct racer *x) {
+  const struct supports *shared = &x->race->supports;
+  const uint32_t n = stepper_cells(shared->stepper);
+  x->supports = *shared;
+  x->supports.is_variable = memcpy(ARENA_ARRAY(x->arena, n, bool), shared->is_variable, n);
+}
+
+static bool has_shared_supports(const struct racer *x) {
+  return memcmp(x->supports.is_variable, x->race->supports.is_variable,
+                stepper_cells(x->supports.stepper)) == 0;
+}
+
+enum dd_status racer_make_order(struct racer *x, enum order_kind kind) {
+  struct race *r = x->race;
+  struct orders orders = {&x->supports, &x->stop, x->arena,
+                          has_shared_supports(x) ? r->shortest : NULL};
+  uint32_t n;
+  racer_unlock(x);
+  const uint32_t *cell = order_make(&orders, kind, &n);
+  if (racer_lock(x, DD_FINE) != DD_FINE)
+    return DD_STOPPED;
+  if (r->shortest == NULL && has_shared_supports(x))
+    r->shortest = orders.shortest;
+  x->cell = cell;
+  x->n_levels = n;
+  return DD_FINE;
+}
+
+/* Without the lock. The counters go on from those of the closed space that it overwrites. */
+static enum dd_status open_space(struct racer *x, struct layers *start) {
+  const struct race *r = x->race;
+  struct space *s = x->space;
   const struct diagrams d = {.budget = r->budget,
-                             .n_levels = n,
+                             .n_levels = x->n_levels,
                              .max_edges = r->options->is_tentative ? TENTATIVE_EDGES : DD_MAX,
-                             .stop = &r->stop,
+                             .stop = &x->stop,
                              .collects_always = r->options->collects_always,
-                             .poll = poll_race,
-                             .poller = r,
+                             .poll = racer_poll,
+                             .poller = x,
                              .work = s->d.work,
                              .made = s->d.made,
                              .collections = s->d.collections};
-  *s =
-      (struct space){.ts = r->ts,
-                     .options = r->options,
-                     .d = d,
-                     .learner = {.stepper = r->ts->stepper,
-                                 .initial = r->supports.initial,
-                                 .cell = cell,
-                                 .is_variable = supports_of(r, s)->is_variable,
-                                 .usage = r->usage,
-                                 .abstraction = is_coarse(r, s) ? r->coarse.abstraction : NULL},
-                     .start = start};
+  *s = (struct space){
+      .ts = r->ts,
+      .options = r->options,
+      .d = d,
+      .learner = {.stepper = r->ts->stepper,
+                  .initial = x->supports.initial,
+                  .cell = x->cell,
+                  .is_variable = x->supports.is_variable,
+                  .usage = r->usage,
+                  .abstraction = racer_is_coarse(x) ? r->coarse.abstraction : NULL},
+      .start = start};
   return space_open(s);
 }
 
-enum dd_status racer_open(struct race *r, struct racer *racer, const uint32_t *cell,
-                          uint32_t n) {
-  if (n > (r->options->is_inline ? INLINE_LEVELS : DD_MAX))
+enum dd_status racer_open(struct racer *x, struct layers *start) {
+  assert(x->space == NULL);
+  if (x->n_levels > (x->race->options->is_inline ? INLINE_LEVELS : DD_MAX))
     return DD_TOO_WIDE;
-  racer->first_order = cell;
-  racer->space = budget_alloc(r->budget, BUDGET_STORE, sizeof *racer->space);
-  return racer->space == NULL ? DD_NO_MEMORY : open_space(r, racer->space, cell, n, NULL);
+  x->space = budget_alloc(x->race->budget, BUDGET_STORE, sizeof *x->space);
+  if (x->space == NULL)
+    return DD_NO_MEMORY;
+  racer_unlock(x);
+  return racer_lock(x, open_space(x, start));
 }
 
-enum dd_status racer_enter(struct race *r, struct racer *racer) {
-  uint32_t n;
-  const uint32_t *cell = order_make(&r->orders, (enum order_kind)(racer - r->racer), &n);
-  for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    racer->has_lost |=
-        x->first_order != NULL && memcmp(x->first_order, cell, n * sizeof *cell) == 0;
-  return racer->has_lost ? DD_FINE : racer_open(r, racer, cell, n);
-}
+/* ---- counting ---- */
 
-/* The count outlives its racer. */
-void racer_report(struct race *r, const struct racer *racer) {
-  struct space *s = racer->space;
-  if (is_coarse(r, s) || (s->count.log2 < r->count.log2 && !space_is_complete(s)))
+/* The count outlives its racer. The logarithms of two large counts may be equal, so they cannot
+ * show that the final one is larger. */
+void racer_report(struct racer *x) {
+  struct race *r = x->race;
+  struct space *s = x->space;
+  if (racer_is_coarse(x) || (r->winner != NULL && r->winner != x) ||
+      (!space_is_complete(s) && (r->is_count_final || s->count.log2 < r->count.log2)))
     return;
-  r->best = s;
+  r->best = x;
+  r->is_count_final = space_is_complete(s);
   space_describe(s, &r->report.stats);
-  r->report.stats.sets.order = (uint32_t)(racer - r->racer);
-  r->report.stats.sets.reorderings = racer->n_reorderings;
+  r->report.stats.sets.order = racer_index(x);
+  r->report.stats.sets.reorderings = x->run.n_reorderings;
   r->count.log2 = s->count.log2;
   if (s->count.digits == NULL)
     return;
@@ -116,67 +163,157 @@ void racer_report(struct race *r, const struct racer *racer) {
   s->count.digits = NULL;
 }
 
-static enum dd_status count(struct race *r, struct racer *racer) {
-  const enum dd_status status = space_count(racer->space);
+enum dd_status racer_count(struct racer *x) {
+  racer_unlock(x);
+  const enum dd_status status = racer_lock(x, space_count(x->space));
   if (status == DD_FINE) {
-    racer->counted = racer->space->d.work;
-    racer_report(r, racer);
+    x->run.counted = x->space->d.work;
+    racer_report(x);
   }
   return status;
 }
 
 /* ---- reordering ---- */
 
-static bool is_sifting_due(const struct race *r, const struct racer *racer) {
-  const struct space *s = racer->space;
-  const uint64_t work = s->d.work, last = racer->sifted.work;
-  if (s->reached == DD_EMPTY || space_is_complete(s) || s->count.log2 <= racer->sifted.log2)
+static bool is_sifting_due(const struct racer *x) {
+  const struct space *s = x->space;
+  const uint64_t work = s->d.work, last = x->run.sifted.work;
+  if (s->reached == DD_EMPTY || space_is_complete(s) || s->count.log2 <= x->run.sifted.log2)
     return false;
-  return r->options->reorders_always ||
+  return x->race->options->reorders_always ||
          (work >= FIRST_SIFTING && work >= last + last / 2 &&
-          (s->count.nodes >= NODES_GROWTH * racer->sifted.nodes || work >= WORK_GROWTH * last));
+          (s->count.nodes >= NODES_GROWTH * x->run.sifted.nodes || work >= WORK_GROWTH * last));
 }
 
-static enum dd_status reorder(struct race *r, struct racer *racer) {
-  struct space *s = racer->space;
-  const bool is_forced = r->options->reorders_always;
-  uint32_t *cell = ARENA_ARRAY(r->arena, s->d.n_levels, uint32_t);
+/* `cell` gets the order of the layers. */
+static enum dd_status move_to_new_space(struct racer *x, struct layers *set, uint32_t *cell) {
+  struct race *r = x->race;
+  for (uint32_t i = 0; i < set->n; i++)
+    cell[i] = set->at[i].cell;
+  x->cell = cell;
+  x->run.counted = x->run.sifted.failures = 0;
+  x->run.n_reorderings++;
+  r->best = r->best == x ? NULL : r->best;
+  racer_unlock(x);
+  space_close(x->space);
+  return racer_lock(x, open_space(x, set));
+}
+
+static enum dd_status reorder(struct racer *x) {
+  struct space *s = x->space;
+  const bool is_forced = x->race->options->reorders_always;
+  uint32_t *cell = ARENA_ARRAY(x->arena, s->d.n_levels, uint32_t);
   const uint64_t share =
-      (s->d.work - racer->sifted.work) / SIFTING_PART / (1 + racer->sifted.failures);
+      (s->d.work - x->run.sifted.work) / SIFTING_PART / (1 + x->run.sifted.failures);
   struct sifting job = {&s->d,
-                        supports_of(r, s),
+                        &x->supports,
                         s->learner.cell,
                         s->reached,
                         .work = share + s->d.n_levels * (uint64_t)2,
                         .shuffles = is_forced};
-  enum dd_status status = sift_set(&job);
-  racer->sifted.failures++;
-  if (job.gain > (is_forced ? 0 : MIN_GAIN)) {
-    for (uint32_t i = 0; i < job.layers.n; i++)
-      cell[i] = job.layers.at[i].cell;
-    close_space(r, s);
-    racer->counted = racer->sifted.failures = 0;
-    racer->n_reorderings++;
-    status = open_space(r, s, cell, job.layers.n, &job.layers);
-  }
-  layers_free(&job.layers, r->budget);
-  if (status == DD_FINE && racer->counted == 0)
-    status = count(r, racer);
-  racer->sifted.work = s->d.work;
-  racer->sifted.nodes = s->count.nodes;
-  racer->sifted.log2 = s->count.log2;
+  racer_unlock(x);
+  enum dd_status status = racer_lock(x, sift_set(&job));
+  x->run.sifted.failures++;
+  if (status == DD_FINE && job.gain > (is_forced ? 0 : MIN_GAIN))
+    status = move_to_new_space(x, &job.layers, cell);
+  layers_free(&job.layers, x->race->budget);
+  if (status == DD_FINE && x->run.counted == 0)
+    status = racer_count(x);
+  x->run.sifted.work = s->d.work;
+  x->run.sifted.nodes = s->count.nodes;
+  x->run.sifted.log2 = s->count.log2;
   return status;
 }
 
-enum dd_status racer_advance(struct race *r, struct racer *racer, uint64_t limit) {
-  struct space *s = racer->space;
-  if (is_sifting_due(r, racer))
-    return reorder(r, racer);
-  const bool is_forced = r->options->reorders_always;
-  const uint64_t until = s->d.work + (is_forced ? 1 + s->d.work / 32 : STEP_WORK);
-  const enum dd_status status = space_continue(s, until < limit ? until : limit);
+/* ---- searching ---- */
+
+enum dd_status racer_saturate(struct racer *x, uint64_t limit) {
+  struct space *s = x->space;
+  const bool is_brief = symbolic_has_short_laps(x->race->options);
+  const uint64_t until = s->d.work + (is_brief ? 1 + s->d.work / 32 : STEP_WORK);
+  racer_unlock(x);
+  const enum dd_status status = racer_lock(x, space_continue(s, until < limit ? until : limit));
   const bool is_due =
-      is_forced || space_is_complete(s) || s->learner.has_new_fault || s->d.work >= limit ||
-      s->d.work - racer->counted >= COUNT_FACTOR * (uint64_t)s->count.nodes + s->d.work / 64;
-  return status == DD_FINE && is_due ? count(r, racer) : status;
+      is_brief || space_is_complete(s) || s->learner.has_new_fault || s->d.work >= limit ||
+      s->d.work - x->run.counted >= COUNT_FACTOR * (uint64_t)s->count.nodes + s->d.work / 64;
+  return status == DD_FINE && is_due ? racer_count(x) : status;
+}
+
+enum dd_status racer_advance(struct racer *x, uint64_t limit) {
+  return is_sifting_due(x) ? reorder(x) : racer_saturate(x, limit);
+}
+
+/* ---- leaving ---- */
+
+static void enter_next_state(struct racer *x) {
+  memset(&x->laps, 0, sizeof x->laps);
+  memset(&x->run, 0, sizeof x->run);
+  x->state = x->next_state;
+  atomic_store(&x->stop, false);
+}
+
+void racer_dismiss(struct racer *x, enum racer_state next) {
+  assert(next == RACER_OUT || next == RACER_NEW || next == RACER_YIELDED);
+  assert(next == RACER_OUT || x != x->race->winner);
+  x->next_state = next;
+  if (x->step == STEP_NONE && (x->space == NULL || x->state == RACER_OUT)) {
+    enter_next_state(x);
+  } else {
+    x->state = RACER_LEAVING;
+    atomic_store(&x->stop, true);
+  }
+}
+
+static void free_space(struct space *s, struct budget *budget) {
+  space_close(s);
+  budget_free(budget, BUDGET_STORE, s, sizeof *s);
+}
+
+/* The profile gets its sample once the exact racers have ended by themselves. */
+static bool gives_sample(const struct racer *x) {
+  const struct race *r = x->race;
+  const enum symbolic_end end = r->exact_end != SYMBOLIC_RUNNING ? r->exact_end : r->report.end;
+  return x == r->best && r->options->profile != NULL && end != SYMBOLIC_RUNNING &&
+         end != SYMBOLIC_STOPPED;
+}
+
+/* The winner keeps its space for symbolic_contains(). */
+void racer_leave(struct racer *x) {
+  assert(x->state == RACER_LEAVING);
+  struct race *r = x->race;
+  struct space *s = x->space;
+  const bool is_readable = s != NULL && !s->d.is_moving;
+  const bool samples = is_readable && gives_sample(x);
+  const bool keeps = is_readable && x == r->winner && r->exact_end != SYMBOLIC_NO_MEMORY;
+  charge(x);
+  r->best = r->best == x ? NULL : r->best;
+  if (x == r->winner && !keeps)
+    r->report.reached = r->report.endless = NULL;
+  racer_unlock(x);
+  if (samples)
+    symbolic_sample(s);
+  if (s != NULL && !keeps)
+    free_space(s, r->budget);
+  pthread_mutex_lock(&r->lock); /* racer_lock() would read the space */
+  x->is_unlocked = false;
+  x->space = keeps ? s : NULL;
+  r->n_closed += s != NULL;
+  enter_next_state(x);
+}
+
+void racer_close(struct racer *x) {
+  assert(x->step == STEP_NONE);
+  if (x->space != NULL)
+    free_space(x->space, x->race->budget);
+  x->space = NULL;
+}
+
+void racers_end(struct race *r, enum symbolic_end end) {
+  const bool gives_up =
+      end == SYMBOLIC_POOR || end == SYMBOLIC_TOO_WIDE || end == SYMBOLIC_NO_MEMORY;
+  assert(end != SYMBOLIC_RUNNING && r->report.end == SYMBOLIC_RUNNING);
+  assert(!gives_up || r->exact_end == SYMBOLIC_RUNNING);
+  *(gives_up ? &r->exact_end : &r->report.end) = end;
+  for (uint32_t i = 0; i < (gives_up ? ORDER_KINDS : RACERS); i++)
+    racer_dismiss(&r->racer[i], RACER_OUT);
 }

@@ -123,9 +123,8 @@ static void extend(struct saturation *s, struct frame *f, dd states, struct grow
   if (g.before == old)
     return;
   if (g.is_first) {
-    struct cell_usage *usage = &s->learner->usage[s->learner->cell[top_level(s)]];
     insert_edge(d, f, i, g.value);
-    usage->values = f->n > usage->values ? f->n : usage->values;
+    cell_usage_note_values(&s->learner->usage[s->learner->cell[top_level(s)]], f->n);
   }
   const dd closure = recall_closure(d, top_level(s) + 1, g.before);
   f->edge[i].child = g.after = closure != DD_EMPTY ? closure : g.before;

@@ -136,6 +136,8 @@ void space_describe(const struct space *s, struct search_stats *stats) {
                                      .made = s->d.made,
                                      .paths = s->learner.n_paths,
                                      .collections = s->d.collections,
+                                     .bytes = stats->sets.bytes,
+                                     .work = stats->sets.work,
                                      .coarse_runs = stats->sets.coarse_runs};
   for (uint32_t i = 0; s->count.width != NULL && i < s->d.n_levels; i++)
     if (s->learner.cell[i] < s->ts->shape->n_slots)

@@ -26,8 +26,8 @@ struct space {
   dd reached, deadlocks; /* as of the last space_count() and space_conclude() */
   struct count count;    /* of `reached` */
   uint64_t n_deadlocks, until;
-  bool is_audited;
-  int32_t *state; /* scratch */
+  bool is_audited; /* its complete set has passed the audit, or needs none */
+  int32_t *state;  /* scratch */
 };
 
 /* It must be closed in any case, and must not move. */

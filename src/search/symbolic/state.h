@@ -1,77 +1,168 @@
-/* state.h - what the race (race.h), its racers and its agenda (agenda.h) share. */
+/* state.h - the data of the race (race.h) and of its racers, and which thread owns what.
+ *
+ * A racer works in *steps*. One thread of the crew (crew.h) runs a step from beginning to end,
+ * and is the racer's *owner* meanwhile. The owner holds the race's lock, except between
+ * racer_unlock() and racer_lock(), where it does all the long work on its own space. So the
+ * functions that take a race or a racer are called with the lock, unless they say otherwise.
+ */
 #ifndef CAIRN_SEARCH_SYMBOLIC_STATE_H
 #define CAIRN_SEARCH_SYMBOLIC_STATE_H
 
 #include "search/symbolic/order.h"
 #include "search/symbolic/space.h"
 
+#include <pthread.h>
+
+/* The *exact* racers, one for each enum order_kind, come before the coarse one. */
+enum { RACER_COARSE = ORDER_KINDS, RACERS };
+
+/* What a racer's next step does, or its current one.
+ *
+ *   exact:   NEW --> SEARCHING <--> PRESENTING --> WON
+ *            OUT --> COPYING --> HELPING                 (once another has won)
+ *   coarse:  WAITING <--> NEW --> SEARCHING --> PRESENTING
+ *
+ * racer_dismiss() leads from any state through LEAVING to OUT, to NEW for a restart, or to
+ * YIELDED. Only the owner makes other changes to a racer that has a step. */
+enum racer_state {
+  RACER_OUT,        /* it has no steps */
+  RACER_PREPARING,  /* finds the supports for all; then the exact racers are NEW */
+  RACER_NEW,        /* computes its order, and opens its space */
+  RACER_SEARCHING,  /* saturates or sifts */
+  RACER_PRESENTING, /* has its set examined, which may answer questions (agenda.h) */
+  RACER_WON,        /* answers the late questions (answering.h) */
+  RACER_COPYING,    /* rebuilds the winner's set in a space of its own */
+  RACER_HELPING,    /* answers late questions there */
+  RACER_WAITING,    /* has nothing to abstract; it is NEW after the next exact step */
+  RACER_YIELDED,    /* lacks memory; it is NEW once the exact racers have given up */
+  RACER_LEAVING     /* abandons its step, and closes its space */
+};
+
+enum racer_step {
+  STEP_NONE,
+  STEP_RUNNING, /* it has a core */
+  STEP_PARKED   /* its thread waits for one, within a poll */
+};
+
+struct rank { /* a racer's claim to a core (ranking.h); the lower, the better */
+  enum rank_class {
+    RANK_LEAVING,   /* it frees memory, also when the race is to pause */
+    RANK_ANSWERING, /* it prepares, presents or has won */
+    RANK_FAVOURITE, /* if there are several cores */
+    RANK_BEGUN,     /* a step is completed before another takes its core */
+    RANK_COARSE,    /* it has had less than its share */
+    RANK_DUE,       /* the next lap is its own */
+    RANK_SPARE,     /* it would not run if there were one core */
+    RANK_SHELVED,   /* a spare step for which there is no longer a core or memory */
+    RANK_NONE
+  } class;
+  double due; /* within its class */
+};
+
 struct racer {
-  struct space *space; /* NULL before it begins, and once it has lost */
-  const uint32_t *first_order;
-  bool has_lost;
-  uint64_t counted; /* its work at the last count of this space; or 0 */
-  uint32_t n_laps, n_reorderings;
-  double score[64]; /* by lap: the logarithm of its states */
+  struct race *race;
+  /* Under the lock. */
+  enum racer_state state, next_state; /* the latter follows RACER_LEAVING */
+  enum racer_step step;
+  struct rank rank;
+  bool is_spare;     /* its step began with that rank */
+  uint32_t question; /* the late one that it is working on; or TS_NONE */
+  uint64_t work;     /* in all its spaces */
+  uint64_t time;     /* the work of the longest chain of steps that leads to its own */
+  double cpu;        /* seconds */
   struct {
-    uint64_t work, nodes, failures;
-    double log2;
-  } sifted; /* after the last time */
+    const uint32_t *first_order;
+    uint32_t n;
+    double score[64]; /* by lap: the logarithm of its states */
+  } laps;
+  struct space *space; /* or NULL; what it points to is the owner's */
+  atomic_bool stop;    /* set while it is RACER_LEAVING */
+  /* The owner's. */
+  struct arena *arena;      /* for what outlives its spaces, such as orders and answers */
+  struct supports supports; /* with its own `is_variable`, which its paths correct */
+  const uint32_t *cell;     /* by level, in its latest space */
+  uint32_t n_levels;
+  bool is_unlocked;
+  uint64_t postponed_at; /* the work at which it gives up its late question */
+  struct {
+    uint64_t charged; /* the work that `work` includes */
+    uint64_t counted; /* the work at the last count; or 0 */
+    uint32_t n_reorderings;
+    struct {
+      uint64_t work, nodes, failures;
+      double log2;
+    } sifted; /* after the last time */
+  } run;      /* since it opened its space */
 };
 
 enum { COARSE_STAGES = 4 };
 
-struct coarse { /* the racer with an abstraction (coarse.h) */
-  struct racer racer;
-  struct abstraction *abstraction; /* NULL if there is no such racer */
-  struct supports supports; /* its own, since it may reach cells that the others do not */
-  const uint32_t *cell;     /* the order of its next space; NULL: ORDER_SHORT */
-  uint32_t n_levels;
-  bool *holds;             /* by question: in the states that were last examined */
-  double log2;             /* of the most states that it has found */
-  uint32_t stage;          /* COARSE_STAGES once it has ended */
-  uint64_t closed_work;    /* of its earlier spaces */
-  uint64_t examined;       /* the work of its space at the last look for errors */
-  bool is_short_of_memory; /* so it waits until the others have ended */
+struct coarse { /* what else the coarse racer has (coarse.h) */
+  /* Its owner's, who changes these two only under the lock. */
+  struct abstraction *abstraction; /* NULL before its first step */
+  double log2;                     /* of the most states that it has found */
+  /* Its owner's. */
+  bool *holds; /* by question: in the states that were last examined */
+  uint32_t stage;
+  uint64_t examined; /* the work of its space at the last look for errors */
+  /* The first report.n_proofs belong to the report. A stage makes at most one. */
   struct symbolic_report proof[COARSE_STAGES];
 };
 
 struct race {
-  /* Set by the caller, with report.answer. */
+  /* Set by the caller, with report.answer and report.queue, and then constant. */
   const struct ts *ts;
   const struct symbolic_options *options;
-  struct budget *budget;
-  atomic_bool stop;
-  struct symbolic_answer *answer;
-  uint64_t *path_capacity;     /* by question */
-  atomic_bool *is_withdrawn;   /* likewise */
-  _Atomic uint64_t rival_work; /* as in symbolic_compete() */
-  /* Called often, with the report up to date. It may take long. */
-  void (*check_in)(void *context);
+  struct budget *budget, *whole; /* the former is a share of the latter */
+  /* Called with the lock at each poll of a step. It may release it, and take long. */
+  void (*poll)(void *context, struct racer *);
   void *context;
-  /* Set by race_step(). */
-  struct symbolic_report report;
-  struct arena *arena;
-  struct supports supports;
-  struct orders orders;
-  struct racer racer[ORDER_KINDS];
-  struct coarse coarse;
+  /* Atomic. */
+  atomic_bool *is_withdrawn;   /* by question: work on it is wasted */
+  _Atomic uint64_t rival_work; /* as in symbolic_compete() */
   struct cell_usage *usage;    /* by cell, in all racers */
-  enum symbolic_end exact_end; /* of the other racers, while the coarse one goes on */
-  struct space *best;
-  uint64_t lap;          /* the longest so far, in work */
-  uint64_t closed_work;  /* of the racers that have lost */
-  uint64_t error_lap;    /* in which an error of the model was found; else 0 */
-  struct count count;    /* the largest so far */
-  uint64_t allowance;    /* the work of a late question's turn; 0 before these begin */
-  uint64_t postponed_at; /* the work at which the current turn ends */
-  uint32_t turn;         /* its question */
+  /* The rest is under the lock. */
+  pthread_mutex_t lock;
+  uint32_t cores, most_cores; /* now, and so far */
+  /* The examiner audits without the lock, and so reads the answers and writes the audit's
+   * findings. The engine's caller owns all of this while no step runs. */
+  struct symbolic_report report;
+  struct symbolic_answer *answer;
+  uint64_t *path_capacity; /* by question */
+  bool *is_proved;         /* likewise; the examiner's */
+  struct racer racer[RACERS];
+  struct coarse coarse;
+  struct supports supports; /* only `is_variable` changes, at a restart */
+  const uint32_t *shortest; /* as in struct orders */
+  /* Until there is a winner, only this racer gives answers. It is that for one step. */
+  struct racer *examiner;
+  struct racer *best;          /* whose space has the states of the report; or NULL */
+  struct racer *winner;        /* its set is complete and audited, and outlives the race */
+  enum symbolic_end exact_end; /* why the exact racers have given up, if they have */
+  uint64_t lap;                /* the longest so far, in work */
+  uint64_t error_lap;          /* in which an error of the model was found; else 0 */
+  uint64_t n_closed;           /* spaces */
+  struct count count;          /* the largest so far */
+  bool is_count_final;
+  struct {
+    uint64_t allowance; /* the work of a turn of the winner */
+    uint32_t turn;      /* the question of its last one */
+    enum { COPY_UNMADE, COPY_MADE, COPY_GONE } stage;
+    struct layers copy; /* of its set; constant while it is COPY_MADE */
+  } late;
 };
 
-static inline void race_count_work(struct race *r) {
-  r->report.work = r->closed_work;
-  r->report.work += r->coarse.racer.space == NULL ? 0 : r->coarse.racer.space->d.work;
-  for (enum order_kind k = 0; k < ORDER_KINDS; k++)
-    r->report.work += r->racer[k].space == NULL ? 0 : r->racer[k].space->d.work;
+static inline uint32_t racer_index(const struct racer *x) {
+  return (uint32_t)(x - x->race->racer);
+}
+
+static inline bool racer_is_coarse(const struct racer *x) {
+  return racer_index(x) == RACER_COARSE;
+}
+
+/* True if its space is open, and in the race. */
+static inline bool racer_is_searching(const struct racer *x) {
+  return x->state == RACER_SEARCHING || x->state == RACER_PRESENTING;
 }
 
 #endif

@@ -1,7 +1,17 @@
-/* symbolic.c - runs the race (race.h) on its thread, or inline. See symbolic.h. */
+/* symbolic.c - decides when the race (race.h) pauses, and tells the caller. See symbolic.h.
+ *
+ *   paused --start--> running --wait--> awaited --> held --> paused
+ *
+ * An awaited race is held at its next answer, and any at its limit of work or its end. It has
+ * paused once its crew (crew.h) has parked all steps. An inline race has no stack of its own to
+ * pause on, so it first completes its step.
+ */
 #include "search/symbolic/symbolic.h"
 
+#include "search/symbolic/crew.h"
 #include "search/symbolic/race.h"
+#include "search/symbolic/racer.h"
+#include "search/symbolic/ranking.h"
 #include "search/symbolic/sets.h"
 
 #include "base/clock.h"
@@ -17,139 +27,132 @@ enum {
 /* If it has an answer and does not pause as soon as this, it does so before the next visit. */
 static const double NEWS_SECONDS = 0.01;
 
-/* Of the thread. An awaited one pauses at its next answer, any at its limit of work or its end.
- *
- *   ABSENT --start--> RUNNING --wait--> AWAITED --> PAUSED --start--> RUNNING
- *
- * symbolic_stop() leads from each to ABSENT. An inline engine has no stack of its own to pause
- * on, so it first completes its race_step(). */
-enum phase { ABSENT, PAUSED, RUNNING, AWAITED };
-
 struct symbolic {
   struct race race;
-  struct budget *whole;
-  size_t stack_bytes, bytes;
-  uint64_t peak_bytes;
-  pthread_t thread;
-  double resumed;
-  int32_t *cells;       /* for symbolic_contains(), which must not disturb a paused step */
-  pthread_mutex_t lock; /* of the rest */
-  pthread_cond_t has_changed;
-  enum phase phase;
-  uint32_t n_queued, n_seen; /* answers, also a partial one; those that have been reported */
-  uint64_t until;
-  double cpu, cpu_read;
-  struct search_stats progress;
+  struct crew crew;
+  /* The caller's. */
+  size_t bytes;
+  int32_t *cells; /* for symbolic_contains(), which must not disturb a parked step */
   struct waiter {
     bool (*goes_on)(void *);
     void *context;
     double seconds, called;
-  } waiter; /* of an inline engine */
+  } waiter; /* of an inline engine, within symbolic_wait() */
+  /* Under the race's lock. */
+  bool is_awaited;
+  uint32_t n_seen;     /* of count_news(), those that have been reported */
+  uint32_t n_measured; /* likewise, at the last look at the resident memory */
+  uint64_t until;      /* the work at which it pauses */
+  double clocked;      /* the time up to which the statistics have its seconds */
 };
+
+static void lock(struct symbolic *s) {
+  pthread_mutex_lock(&s->race.lock);
+}
+
+static void unlock(struct symbolic *s) {
+  pthread_mutex_unlock(&s->race.lock);
+}
+
+/* The answers, also a partial one. */
+static uint32_t count_news(const struct symbolic *s) {
+  return s->race.report.n_answered + (s->race.report.faultless != NULL);
+}
+
+static bool has_news(const struct symbolic *s) {
+  return count_news(s) > s->n_seen;
+}
+
+static void stop_racers(struct symbolic *s) {
+  if (s->race.report.end == SYMBOLIC_RUNNING)
+    racers_end(&s->race, SYMBOLIC_STOPPED);
+}
+
+/* ---- on the racers' threads ---- */
 
 static void call_waiter(struct symbolic *s) {
   struct waiter *w = &s->waiter;
-  if (clock_real() - w->called < w->seconds)
+  if (w->goes_on == NULL || clock_real() - w->called < w->seconds)
     return;
-  if (!w->goes_on(w->context))
-    atomic_store(&s->race.stop, true);
+  unlock(s);
+  const bool goes_on = w->goes_on(w->context);
+  lock(s);
+  if (!goes_on)
+    stop_racers(s);
   w->called = clock_real();
+  s->clocked = clock_now();
 }
 
-/* Publishes the progress, and blocks for as long as the engine is to pause. */
-static void check_in(void *symbolic) {
-  struct symbolic *s = symbolic;
+static void update_statistics(struct symbolic *s) {
   struct symbolic_report *r = &s->race.report;
   const uint64_t bytes = budget_used_all(s->race.budget);
-  const uint32_t n_news = r->n_answered + (r->faultless != NULL);
-  s->peak_bytes = bytes > s->peak_bytes ? bytes : s->peak_bytes;
-  r->stats.sets.bytes = s->peak_bytes;
-  clock_spend((r->work - s->progress.sets.work) * SYMBOLIC_WORK_COST);
-  r->stats.seconds += clock_now() - s->resumed;
-  if (r->end != SYMBOLIC_RUNNING || n_news != s->n_queued ||
+  r->stats.sets.bytes = bytes > r->stats.sets.bytes ? bytes : r->stats.sets.bytes;
+  clock_spend((r->work - r->stats.sets.work) * SYMBOLIC_WORK_COST);
+  const double now = clock_now();
+  r->stats.seconds += now - s->clocked;
+  s->clocked = now;
+  if (r->end != SYMBOLIC_RUNNING || count_news(s) != s->n_measured ||
       (r->work ^ r->stats.sets.work) >= RESIDENT_WORK)
     r->stats.memory.resident = budget_peak_resident();
+  s->n_measured = count_news(s);
   r->stats.sets.work = r->work;
-  pthread_mutex_lock(&s->lock);
-  const bool has_ended = r->end != SYMBOLIC_RUNNING;
-  s->progress = r->stats;
-  s->cpu += clock_thread_cpu() - s->cpu_read;
-  s->n_queued = n_news;
-  if (has_ended || r->work >= s->until || (s->n_queued > s->n_seen && s->phase == AWAITED)) {
-    s->phase = PAUSED;
-    pthread_cond_broadcast(&s->has_changed);
-  }
-  const bool is_inline = s->race.options->is_inline;
-  while (s->phase == PAUSED && !is_inline && !has_ended && !atomic_load(&s->race.stop))
-    pthread_cond_wait(&s->has_changed, &s->lock);
-  pthread_mutex_unlock(&s->lock);
-  if (is_inline)
-    call_waiter(s);
-  s->resumed = clock_now();
-  s->cpu_read = clock_thread_cpu();
 }
 
-static void *run(void *symbolic) {
+static bool goes_on(void *symbolic) {
   struct symbolic *s = symbolic;
-  s->resumed = clock_now();
-  s->cpu_read = clock_thread_cpu();
-  for (bool goes_on = true; goes_on;) {
-    race_step(&s->race);
-    goes_on = s->race.report.end == SYMBOLIC_RUNNING;
-    check_in(s);
-    goes_on &= !s->race.options->is_inline || s->phase != PAUSED;
-  }
-  return NULL;
+  const struct symbolic_report *r = &s->race.report;
+  update_statistics(s);
+  call_waiter(s);
+  return r->end == SYMBOLIC_RUNNING && r->work < s->until && !(s->is_awaited && has_news(s));
 }
 
-static void set_limit(struct symbolic *s, uint64_t work) {
-  pthread_mutex_lock(&s->lock);
-  const uint64_t done = s->progress.sets.work;
-  s->until = work < UINT64_MAX - done ? done + work : UINT64_MAX;
-  pthread_mutex_unlock(&s->lock);
-}
+/* ---- on the caller's thread ---- */
 
 void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
   struct symbolic_report *r = &s->race.report;
-  set_limit(s, work);
-  pthread_mutex_lock(&s->lock);
-  if (s->phase <= PAUSED && r->end == SYMBOLIC_RUNNING && s->n_seen == s->n_queued) {
-    if (s->phase == PAUSED || s->race.options->is_inline ||
-        thread_start(&s->thread, s->stack_bytes, THREAD_NO_SIGNALS, run, s))
-      s->phase = is_awaited ? AWAITED : RUNNING;
-    else
+  lock(s);
+  s->until = work < UINT64_MAX - r->work ? r->work + work : UINT64_MAX;
+  if (crew_is_paused(&s->crew) && r->end == SYMBOLIC_RUNNING && !has_news(s)) {
+    s->is_awaited = is_awaited;
+    s->clocked = clock_now();
+    if (!crew_resume(&s->crew))
       r->end = SYMBOLIC_NO_MEMORY;
-    pthread_cond_broadcast(&s->has_changed);
   }
-  pthread_mutex_unlock(&s->lock);
+  unlock(s);
 }
 
 /* True if it is not running, or no longer after at most these seconds. */
 static bool wait_for(struct symbolic *s, double seconds) {
-  pthread_mutex_lock(&s->lock);
-  if (s->phase == RUNNING && (seconds > 0 || s->n_queued > s->n_seen)) {
-    s->phase = AWAITED;
+  lock(s);
+  if (!s->is_awaited && (seconds > 0 || has_news(s))) {
+    s->is_awaited = true;
     seconds = seconds > 0 ? seconds : NEWS_SECONDS;
   }
   const struct timespec end = thread_deadline(seconds);
-  if (s->phase == AWAITED && seconds > 0)
-    pthread_cond_timedwait(&s->has_changed, &s->lock, &end);
-  const bool has_paused = s->phase <= PAUSED;
-  s->n_seen = has_paused ? s->n_queued : s->n_seen;
-  pthread_mutex_unlock(&s->lock);
+  if (!crew_is_paused(&s->crew) && seconds > 0)
+    pthread_cond_timedwait(&s->crew.has_paused, &s->race.lock, &end);
+  const bool has_paused = crew_is_paused(&s->crew);
+  s->n_seen = has_paused ? count_news(s) : s->n_seen;
+  unlock(s);
   return has_paused;
 }
 
-void symbolic_wait(struct symbolic *s, double seconds, bool (*goes_on)(void *), void *context) {
-  if (s->race.options->is_inline && s->phase > PAUSED) {
-    s->waiter = (struct waiter){goes_on, context, seconds, s->waiter.called};
-    s->phase = AWAITED;
-    run(s);
-    if (atomic_load(&s->race.stop))
-      symbolic_stop(s);
-  }
+static void work_inline(struct symbolic *s, struct waiter waiter) {
+  lock(s);
+  s->waiter = waiter;
+  s->is_awaited = true;
+  s->clocked = clock_now();
+  crew_work_inline(&s->crew);
+  s->waiter.goes_on = NULL;
+  unlock(s);
+}
+
+void symbolic_wait(struct symbolic *s, double seconds, bool (*may_go_on)(void *),
+                   void *context) {
+  if (s->race.options->is_inline)
+    work_inline(s, (struct waiter){may_go_on, context, seconds, s->waiter.called});
   while (!wait_for(s, seconds))
-    if (!goes_on(context))
+    if (!may_go_on(context))
       symbolic_stop(s);
 }
 
@@ -158,9 +161,9 @@ bool symbolic_has_paused(struct symbolic *s) {
 }
 
 bool symbolic_has_answers(struct symbolic *s) {
-  pthread_mutex_lock(&s->lock);
-  const bool has_answers = s->n_queued > s->n_seen;
-  pthread_mutex_unlock(&s->lock);
+  lock(s);
+  const bool has_answers = has_news(s);
+  unlock(s);
   return has_answers;
 }
 
@@ -173,39 +176,46 @@ void symbolic_compete(struct symbolic *s, uint64_t work) {
 }
 
 void symbolic_stop(struct symbolic *s) {
-  pthread_mutex_lock(&s->lock);
-  const bool has_thread = s->phase != ABSENT && !s->race.options->is_inline;
-  atomic_store(&s->race.stop, true);
-  pthread_cond_broadcast(&s->has_changed);
-  pthread_mutex_unlock(&s->lock);
-  if (has_thread)
-    pthread_join(s->thread, NULL);
-  s->phase = ABSENT;
-  if (s->race.report.end == SYMBOLIC_RUNNING)
-    s->race.report.end = SYMBOLIC_STOPPED;
+  lock(s);
+  if (crew_is_paused(&s->crew))
+    s->clocked = clock_now();
+  stop_racers(s);
+  crew_close(&s->crew);
+  unlock(s);
 }
 
 struct search_stats symbolic_progress(struct symbolic *s) {
-  pthread_mutex_lock(&s->lock);
-  const struct search_stats stats = s->progress;
-  pthread_mutex_unlock(&s->lock);
+  lock(s);
+  const struct search_stats stats = s->race.report.stats;
+  unlock(s);
   return stats;
 }
 
 void symbolic_set_cores(struct symbolic *s, uint32_t cores) {
-  (void)s;
-  (void)cores;
+  struct race *r = &s->race;
+  assert(cores >= 1);
+  lock(s);
+  r->cores = r->options->is_inline ? 1 : cores;
+  r->most_cores = r->cores > r->most_cores ? r->cores : r->most_cores;
+  crew_reassign(&s->crew);
+  unlock(s);
 }
 
 uint32_t symbolic_wanted_cores(struct symbolic *s) {
-  (void)s;
-  return 1;
+  lock(s);
+  const uint32_t ready = ranking_count_ready(&s->race), most = s->crew.max_workers;
+  unlock(s);
+  return ready == 0 || most == 0 ? 1 : ready < most ? ready : most;
 }
 
 struct symbolic_cpu symbolic_cpu(struct symbolic *s) {
-  pthread_mutex_lock(&s->lock);
-  const struct symbolic_cpu cpu = {s->cpu, s->cpu};
-  pthread_mutex_unlock(&s->lock);
+  struct symbolic_cpu cpu = {0, 0};
+  lock(s);
+  for (const struct racer *x = s->race.racer; x < s->race.racer + RACERS; x++) {
+    cpu.all += x->cpu;
+    cpu.busiest = x->cpu > cpu.busiest ? x->cpu : cpu.busiest;
+  }
+  unlock(s);
   return cpu;
 }
 
@@ -214,19 +224,19 @@ struct symbolic_report *symbolic_report(struct symbolic *s) {
 }
 
 bool symbolic_contains(struct symbolic *s, const uint8_t *row) {
-  struct space *space = s->race.best;
+  assert(s->race.report.reached != NULL);
+  struct space *space = s->race.winner->space;
   struct oracle oracle = {.learner = &space->learner, .cells = s->cells};
   int32_t *state = s->cells + stepper_cells(space->learner.stepper);
   return oracle_read(&oracle, row, state) && set_contains(&space->d, space->reached, state);
 }
 
-/* The whole stack is charged to the budget, although only deep diagrams touch it. */
 struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_options *options,
                                struct budget *budget) {
   const size_t n = options->n_questions, cells = stepper_cells(ts->stepper);
   const size_t bytes = sizeof(struct symbolic) +
                        n * (sizeof(struct symbolic_answer) + sizeof(uint64_t) +
-                            sizeof(uint32_t) + sizeof(atomic_bool)) +
+                            sizeof(uint32_t) + sizeof(atomic_bool) + sizeof(bool)) +
                        2 * cells * sizeof(int32_t);
   const size_t stack = THREAD_STACK_SMALL + options->stack_bytes +
                        (cells < DD_MAX ? cells : DD_MAX) * STACK_PER_LEVEL;
@@ -234,24 +244,22 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
   if (s == NULL)
     return NULL;
   *s = (struct symbolic){
-      .race = {.ts = ts, .options = options, .check_in = check_in, .context = s},
-      .whole = budget,
-      .bytes = bytes,
-      .lock = PTHREAD_MUTEX_INITIALIZER,
-      .has_changed = PTHREAD_COND_INITIALIZER,
-      .progress.sets.is_used = true};
+      .race = {ts, options, .whole = budget, .lock = PTHREAD_MUTEX_INITIALIZER},
+      .crew = {&s->race, stack, goes_on, .context = s},
+      .bytes = bytes};
   struct race *r = &s->race;
   r->path_capacity = (uint64_t *)(s + 1);
   r->report.answer = r->answer = (struct symbolic_answer *)(r->path_capacity + n);
   r->report.queue = (uint32_t *)(r->answer + n);
   s->cells = (int32_t *)(r->report.queue + n);
   r->is_withdrawn = (atomic_bool *)(s->cells + 2 * cells);
+  r->is_proved = (bool *)(r->is_withdrawn + n);
   r->budget = budget_share(budget, options->max_bytes);
-  s->stack_bytes = r->budget != NULL && budget_claim(budget, BUDGET_OTHER, stack) ? stack : 0;
-  r->arena = s->stack_bytes == 0 ? NULL : arena_open(r->budget, BUDGET_STORE);
-  if (r->arena != NULL)
+  race_open(r);
+  if (r->budget != NULL && crew_open(&s->crew))
     return s;
-  symbolic_close(s);
+  budget_close(r->budget);
+  budget_free(budget, BUDGET_OTHER, s, bytes);
   return NULL;
 }
 
@@ -259,12 +267,7 @@ void symbolic_close(struct symbolic *s) {
   if (s == NULL)
     return;
   symbolic_stop(s);
-  if (s->race.arena != NULL) {
-    race_close(&s->race);
-    arena_close(s->race.arena);
-  }
-  if (s->race.budget != NULL)
-    budget_close(s->race.budget);
-  budget_return(s->whole, BUDGET_OTHER, s->stack_bytes);
-  budget_free(s->whole, BUDGET_OTHER, s, s->bytes);
+  race_close(&s->race);
+  budget_close(s->race.budget);
+  budget_free(s->race.whole, BUDGET_OTHER, s, s->bytes);
 }

@@ -42,9 +42,11 @@ struct symbolic_options {
   bool reorders_always;  /* for tests: so is the variable order changed */
   bool skips_rings;      /* for tests: paths are always retraced (route.h) */
   bool guides_always;    /* for tests: a state of two events has too many to list (guide.h) */
+  bool is_crowded;       /* for tests: all racers start at once, with short laps and steps */
   bool is_inline;        /* it has no thread, and works within symbolic_wait() */
   uint64_t max_bytes;
   uint32_t order;          /* 1 + the only variable order to try; 0: they race */
+  uint32_t winner;         /* for tests: 1 + the only racer to answer while it can; or 0 */
   size_t stack_bytes;      /* that the model's code needs */
   struct profile *profile; /* gets random states at the end; or NULL */
 };
@@ -53,6 +55,10 @@ struct symbolic_options {
  * those must be bounded. */
 static inline bool symbolic_must_yield(const struct symbolic_options *o) {
   return o->is_inline && o->is_tentative;
+}
+
+static inline bool symbolic_has_short_laps(const struct symbolic_options *o) {
+  return o->reorders_always || o->is_crowded;
 }
 
 enum symbolic_end {
@@ -99,10 +105,12 @@ struct symbolic_report {
       *samples;          /* for an audit of the model's reductions; the caller may take them */
   uint64_t audited;      /* states */
   const char *complaint; /* after SYMBOLIC_DISAGREES */
-  uint64_t work;
+  uint64_t work; /* a measure of time: steps that run side by side count as the longest one */
   /* Unless this is NULL, the other members describe the abstract states of a coarse run. */
   const struct search_abstracted *abstracted;
-  /* A coarse run that has proved safety, except that it may have deadlocks; or NULL. */
+  struct symbolic_report *proof; /* the coarse runs that have passed their audit, in order */
+  uint32_t n_proofs;
+  /* The first of these that has proved safety, except that it may have deadlocks; or NULL. */
   struct symbolic_report *faultless;
   const char *coarse_complaint; /* why one has failed its audit; or NULL */
 };

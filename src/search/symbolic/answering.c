@@ -1,0 +1,240 @@
+/* answering.c - see answering.h. */
+#include "search/symbolic/answering.h"
+
+#include "search/symbolic/agenda.h"
+#include "search/symbolic/late.h"
+#include "search/symbolic/racer.h"
+
+#include "search/gate.h"
+
+#include <math.h>
+#include <string.h>
+
+enum {
+  FIRST_ALLOWANCE = 1 << 20,
+  CROWDED_ALLOWANCE = 1 << 8,
+  ALLOWANCE_FACTOR = 4,
+  /* A tentative race declines a question after this much more work for each state. An explicit
+   * search has then answered it, or soon will. */
+  WORK_PER_STATE = 32
+};
+
+static bool is_open_late(const struct race *r, uint32_t question) {
+  return r->options->question[question].kind >= SYMBOLIC_CLAIM &&
+         r->answer[question].verdict == SYMBOLIC_OPEN;
+}
+
+static bool is_wanted(const struct race *r, uint32_t question) {
+  return is_open_late(r, question) && !atomic_load(&r->is_withdrawn[question]);
+}
+
+static uint32_t count_questions(const struct race *r,
+                                bool (*counts)(const struct race *, uint32_t)) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < r->options->n_questions; i++)
+    n += counts(r, i);
+  return n;
+}
+
+static bool has_racer(const struct race *r, uint32_t question, enum racer_step step) {
+  for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
+    if (x->question == question && x->step == step)
+      return true;
+  return false;
+}
+
+static bool is_unattended(const struct race *r, uint32_t question) {
+  return is_open_late(r, question) && !has_racer(r, question, STEP_RUNNING);
+}
+
+/* ---- one question ---- */
+
+static void poll_question(void *racer) {
+  struct racer *x = racer;
+  struct diagrams *d = &x->space->d;
+  racer_poll(x);
+  if (d->work >= x->postponed_at)
+    dd_leave(d, DD_POSTPONED);
+  if (atomic_load(&x->race->is_withdrawn[x->question]))
+    dd_leave(d, DD_CANCELLED);
+}
+
+static uint64_t most_work(const struct racer *x) {
+  return (uint64_t)fmin(0x1p62,
+                        x->race->options->is_tentative
+                            ? FIRST_ALLOWANCE + WORK_PER_STATE * (double)x->space->count.states
+                            : INFINITY);
+}
+
+/* Answers its question, or fails. The path to a violation does not count against `work`. */
+static enum dd_status try_question(struct racer *x, uint64_t work) {
+  struct race *r = x->race;
+  struct space *s = x->space;
+  struct symbolic_answer a = {.verdict = SYMBOLIC_DECLINED};
+  if (atomic_load(&r->is_withdrawn[x->question]))
+    return DD_CANCELLED;
+  x->postponed_at = s->d.work + work;
+  s->d.max_edges = DD_MAX;
+  s->d.poll = poll_question;
+  racer_unlock(x);
+  enum dd_status status =
+      racer_lock(x, late_answer(s, &r->options->question[x->question], x->arena, &a));
+  s->d.poll = racer_poll;
+  if (status == DD_FINE && s->failing != DD_EMPTY)
+    status = agenda_refute(x, x->question, a);
+  if (s->graph.complaint != NULL && r->report.end == SYMBOLIC_RUNNING) {
+    r->report.complaint = s->graph.complaint;
+    racers_end(r, SYMBOLIC_DISAGREES);
+  }
+  if (x->state == RACER_LEAVING)
+    return DD_STOPPED;
+  const unsigned evidence = (r->report.reached != NULL && s->is_audited ? GATE_PROOF : 0u) |
+                            (status != DD_FINE ? GATE_DOUBTED : 0u);
+  if (gate_verdict(evidence) == SEARCH_VERIFIED)
+    agenda_answer(r, x->question, a);
+  return status;
+}
+
+/* ---- the helpers ---- */
+
+bool answering_needs(const struct racer *helper) {
+  const struct race *r = helper->race;
+  uint32_t n_busy = 0;
+  for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
+    n_busy += x->space != NULL || x->step != STEP_NONE;
+  return helper->space != NULL || helper->step != STEP_NONE ||
+         count_questions(r, is_wanted) > n_busy;
+}
+
+/* The winner's order is constant by now. */
+static enum dd_status open_copy(struct racer *x) {
+  const struct race *r = x->race;
+  racer_take_supports(x);
+  x->cell = r->winner->cell;
+  x->n_levels = r->winner->n_levels;
+  struct layers set = layers_borrow(&r->late.copy);
+  const enum dd_status status = racer_open(x, &set);
+  layers_give_back(&set, r->budget);
+  return status;
+}
+
+/* Saturation learns the relation. The set contains the winner's, so if their counts agree it is
+ * the one that was audited. */
+static void copy(struct racer *x) {
+  const enum dd_status status = x->space == NULL ? open_copy(x) : racer_saturate(x, UINT64_MAX);
+  struct space *s = x->space;
+  if (status == DD_FINE && !s->learner.has_new_fault && !space_is_complete(s))
+    return;
+  if (status == DD_FINE)
+    s->is_audited =
+        !s->learner.has_new_fault && strcmp(s->count.digits, x->race->report.digits) == 0;
+  assert(status != DD_FINE || s->is_audited);
+  if (status == DD_FINE && s->is_audited)
+    x->state = RACER_HELPING;
+  else
+    racer_dismiss(x, RACER_OUT);
+}
+
+/* It takes the free question to which the winner would come last. */
+static void help(struct racer *x) {
+  const struct race *r = x->race;
+  const uint32_t n = r->options->n_questions;
+  for (uint32_t k = n - 1; k > 0 && x->question == TS_NONE; k--) {
+    const uint32_t i = (r->late.turn + k) % n;
+    if (is_wanted(r, i) && is_unattended(r, i) && !has_racer(r, i, STEP_PARKED))
+      x->question = i;
+  }
+  if (x->question != TS_NONE)
+    try_question(x, most_work(x));
+  if (x->question == TS_NONE || is_wanted(r, x->question))
+    racer_dismiss(x, RACER_OUT);
+}
+
+/* ---- the winner ---- */
+
+static void dismiss_others(const struct racer *winner) {
+  struct race *r = winner->race;
+  for (struct racer *x = r->racer; x < r->racer + RACERS; x++)
+    if (x != winner)
+      racer_dismiss(x, RACER_OUT);
+}
+
+void answering_begin(struct racer *x) {
+  struct race *r = x->race;
+  assert(x == r->winner && count_questions(r, is_open_late) > 0);
+  dismiss_others(x);
+  x->state = RACER_WON;
+  r->late.allowance =
+      r->options->is_crowded ? CROWDED_ALLOWANCE : FIRST_ALLOWANCE + x->space->d.work / 2;
+}
+
+/* It is cancelled if the copy would cost as much as a turn. */
+static void copy_set(void *racer) {
+  const struct racer *x = racer;
+  struct space *s = x->space;
+  const uint64_t until = s->d.work + FIRST_ALLOWANCE + s->d.work / 2;
+  if (!layers_copy(&x->race->late.copy, &s->d, s->reached, x->cell, 0, until))
+    dd_leave(&s->d, DD_CANCELLED);
+}
+
+static void call_helpers(struct racer *winner) {
+  struct race *r = winner->race;
+  racer_unlock(winner);
+  const enum dd_status status = racer_lock(winner, dd_run(&winner->space->d, copy_set, winner));
+  r->late.stage = COPY_MADE;
+  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS && status == DD_FINE; x++)
+    if (x->state == RACER_OUT)
+      x->state = RACER_COPYING;
+}
+
+static bool has_helpers(const struct race *r) {
+  for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
+    if (x != r->winner && x->state != RACER_OUT)
+      return true;
+  return false;
+}
+
+/* Goes on to the next open question; if possible, to one that no helper is working on. */
+static uint32_t pass_turn(struct race *r) {
+  bool (*suits)(const struct race *, uint32_t) =
+      count_questions(r, is_unattended) > 0 ? is_unattended : is_open_late;
+  do {
+    r->late.turn = r->late.turn + 1 < r->options->n_questions ? r->late.turn + 1 : 0;
+    if (r->late.turn == 0 && r->late.allowance < UINT64_MAX >> 8)
+      r->late.allowance *= ALLOWANCE_FACTOR;
+  } while (!suits(r, r->late.turn));
+  return r->late.turn;
+}
+
+/* Before it declines a question for lack of memory, it takes back that of the helpers. */
+static void take_turn(struct racer *x) {
+  struct race *r = x->race;
+  if (r->late.stage == COPY_MADE && !has_helpers(r)) {
+    layers_free(&r->late.copy, r->budget);
+    r->late.copy = (struct layers){0};
+    r->late.stage = COPY_GONE;
+  }
+  x->question = pass_turn(r);
+  const bool takes_turns =
+      count_questions(r, is_open_late) > 1 || symbolic_must_yield(r->options);
+  const bool is_last_try = !takes_turns || r->late.allowance >= most_work(x);
+  const enum dd_status status = try_question(x, is_last_try ? most_work(x) : r->late.allowance);
+  if (status == DD_NO_MEMORY && r->late.stage == COPY_MADE)
+    dismiss_others(x);
+  else if (status != DD_STOPPED && (status != DD_POSTPONED || is_last_try))
+    agenda_answer(r, x->question, (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
+}
+
+void answering_step(struct racer *x) {
+  const struct race *r = x->race;
+  assert((x == r->winner) == (x->state == RACER_WON));
+  if (x->state == RACER_COPYING)
+    copy(x);
+  else if (x->state == RACER_HELPING)
+    help(x);
+  else if (r->late.stage == COPY_UNMADE && r->most_cores > 1 &&
+           count_questions(r, is_wanted) > 1)
+    call_helpers(x);
+  else
+    take_turn(x);
+}
