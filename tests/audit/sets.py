@@ -134,6 +134,18 @@ def check_failing_allocations_in_fair_cycles(t):
     refuse_each_allocation(t, "m.pml", *SETS, "--fairness", "strong", status=1)
 
 
+def check_failing_allocations_on_several_cores(t):
+    t.environment.update(CAIRN_CPUS="8", CAIRN_SYMBOLIC="crowd")
+    t.file("m.pml", QUEUE % (3, 4) + "ltl again { [] <> (sum == 0) }\nltl rests { <> [] (sum > 0) }\n")
+    refuse_each_allocation(t, "m.pml", *SETS, "--threads", "auto", status=None)
+
+
+def check_failing_allocations_beside_a_coarse_run(t):
+    t.environment.update(CAIRN_CPUS="8", CAIRN_SYMBOLIC="crowd,sets,winner=coarse")
+    t.file("m.pml", "chan c = [2] of { bit };\nactive proctype P() { do :: c!1 :: c?1 :: c?0 -> assert(0) od }")
+    refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
+
+
 def check_failing_allocations_in_a_net(t):
     refuse_each_allocation(t, f"{t.source}/models/order.pnml", *SETS, "--property", "sound", status=None)
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Parallel searches whose levels are wide enough to run on several threads, and the two engines side by side,
-for a build with ThreadSanitizer.
+"""Parallel searches whose levels are wide enough to run on several threads, the two engines side by side, and the
+racers of the symbolic engine, for a build with ThreadSanitizer.
 
     races.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 
@@ -10,6 +10,7 @@ A report of the sanitizer changes the exit status, which each run checks.
 import os
 import sys
 
+import racers
 from harness import main
 from symbolic import SCRAMBLED, dials
 from threads import C_MODEL, WORKERS, nets
@@ -105,6 +106,35 @@ def check_a_coarse_run_answers_while_the_leader_runs(t):
 def check_a_limit_stops_both_engines(t):
     t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000")
     assert "time limit" in t.timed(0.5, t.file("m.pml", SCRAMBLED + "ltl low { [] (a[0] < 251) }"))[1]["limit"]
+
+
+def check_racers_and_their_restart(t):
+    racers.check_a_new_variable_restarts_all_racers(t)
+
+
+def check_racers_that_help_the_winner(t):
+    racers.check_helpers_share_the_late_questions(t)
+
+
+def check_racers_beside_a_coarse_run(t):
+    racers.check_a_coarse_run_wins_beside_the_others(t)
+
+
+def check_racers_that_are_stopped(t):
+    racers.check_a_limit_stops_all_racers(t)
+
+
+def check_racers_beside_the_leader(t):
+    t.environment.update(CAIRN_CPUS="4", CAIRN_SCALE="1000", CAIRN_SYMBOLIC="crowd")
+    answer = t.check(t.file("m.pml", dials(7) + racers.FORMULAS), "--force", status=1)
+    assert [claim["verdict"] for claim in answer["claims"]].count("violated") == 4, answer
+
+
+def check_racers_on_a_net(t):
+    t.environment.update(CAIRN_CPUS="8", CAIRN_SYMBOLIC="crowd,juggle")
+    for net in nets(t):
+        t.check(net, "--engine", "symbolic", "--queries", "QuasiLiveness", "--queries", "Liveness", "--queries",
+                "StateSpace")
 
 
 if __name__ == "__main__":

@@ -5,7 +5,8 @@
 
 Each model runs on each number of CORES, with the comparisons of engines.py. The winners take turns, so that a sample
 has each of them, and a free race, on each number of cores. The models are those of engines.py, cycles.py and coarse.py.
-Last, each runs with so little memory that it may be left undecided, but must not get another verdict or count.
+Each also goes through the plain command, and runs with so little memory that it may be left undecided, but must not
+get another verdict or count.
 """
 import itertools
 import random
@@ -50,12 +51,20 @@ class Crowded(engines.Engines):
         except Failure as failure:
             raise Failure(failure.kind, ["=".join(pair) for pair in self.plan.items()], failure) from None
 
-    def compare_with_little_memory(self, cores, mib, common):
+    def compare_plain_command(self, cores, words, common):
+        self.plan = {"CAIRN_CPUS": str(cores), "CAIRN_SCALE": "100000",
+                     "CAIRN_SYMBOLIC": f"crowd,{self.stress},{words}"}
+        safety = bool(common) or not self.model.has_claims
+        self.compare_claims(common, self.symbolic(common, safety, engine=())["claims"],
+                            self.plain(*common, safety=safety)["claims"])
+
+    def compare_with_little_memory(self, cores, words, mib, common):
         """Automatic threads would be few in so little memory, and --fairness takes no others."""
-        self.plan = {"CAIRN_CPUS": str(cores), "CAIRN_SYMBOLIC": f"crowd,{self.stress}"}
+        self.plan = {"CAIRN_CPUS": str(cores), "CAIRN_SYMBOLIC": f"crowd,{self.stress},{words}"}
         safety = bool(common) or not self.model.has_claims
         plain = self.plain(*common, safety=safety)
-        options = ["--engine", "symbolic", "--plan", "none", "--force", "--memory", with_room(self.cairn, mib),
+        options = ["--engine", "symbolic", "--plan", "auto" if words else "none", "--force",
+                   "--memory", with_room(self.cairn, mib),
                    "--threads", "auto" if "--fairness" in self.model.options else str(cores), *common]
         answer = self.search(options, safety=safety)
         if any(claim["verdict"] == "inconclusive" for claim in answer["claims"]):
@@ -64,7 +73,8 @@ class Crowded(engines.Engines):
             self.compare_claims(options, *([a["claims"][i] for i in decided] for a in (answer, plain)))
             return
         self.compare_claims(options, answer["claims"], plain["claims"])
-        if safety and plain["verdict"] == "verified" and answer["states"]["stored"] != plain["states"]["stored"]:
+        is_counted = safety and not words and plain["verdict"] == "verified"
+        if is_counted and answer["states"]["stored"] != plain["states"]["stored"]:
             raise Failure("other counts", options, f"{answer['states']}, but {plain['states']} explicitly")
         self.notes.add("answered with little memory")
 
@@ -98,7 +108,9 @@ def trials(seed):
         abstraction = ["ranges", "sets", "ranges,sets"][(seed + i) % 3]
         words = f"{abstraction},winner=coarse" if is_coarse else WINNERS[(seed + i) % len(WINNERS)]
         yield model, ("compare_on", [cores, words, common])
-    yield model, ("compare_with_little_memory", [CORES[seed % len(CORES)], ROOMS[seed % len(ROOMS)], common])
+    cores, words = CORES[seed % len(CORES)], "ranges,sets" * is_coarse
+    yield model, ("compare_plain_command", [cores, words + ",first" * (seed % 3 > 0), common])
+    yield model, ("compare_with_little_memory", [cores, words, ROOMS[seed % len(ROOMS)], common])
 
 
 def test(args, seed):
