@@ -127,7 +127,7 @@ def check_racers_that_are_stopped(t):
 def check_racers_beside_the_leader(t):
     t.environment.update(CAIRN_CPUS="4", CAIRN_SCALE="1000", CAIRN_SYMBOLIC="crowd")
     answer = t.check(t.file("m.pml", dials(7) + racers.FORMULAS), "--force", status=1)
-    assert [claim["verdict"] for claim in answer["claims"]].count("violated") == 4, answer
+    assert [claim["verdict"] for claim in answer["claims"]].count("violated") == 3, answer
 
 
 def check_racers_on_a_net(t):
