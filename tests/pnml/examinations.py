@@ -16,7 +16,7 @@ import tempfile
 from special_nets import Net, holds
 from techniques import NAMED, Checker, Formulas, Heavy, Wide, Workflow, draw, tag
 
-SETS = ["--engine", "symbolic"]
+SETS = ["--engine", "symbolic", "--threads", "auto"]
 FORCED = "," + os.environ.get("CAIRN_SYMBOLIC", "")
 
 

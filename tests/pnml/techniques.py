@@ -194,7 +194,8 @@ class Checker:
         self.cairn, self.seen = cairn, collections.Counter()
 
     def check(self, *words, statuses=(0, 1)):
-        done = subprocess.run([self.cairn, "check", "m.pnml", "--json", "-", "--threads", "1", *words],
+        threads = [] if "--threads" in words else ["--threads", "1"]
+        done = subprocess.run([self.cairn, "check", "m.pnml", "--json", "-", *threads, *words],
                               capture_output=True, text=True, timeout=120, check=False)
         assert done.returncode in statuses, \
             "%s: status %d: %s" % (words, done.returncode, done.stdout + done.stderr)

@@ -10,6 +10,7 @@
 #include "ts/product/invariant.h"
 #include "ts/stepper.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -252,6 +253,9 @@ static bool juggle(void *waiting) {
   struct waiting *w = waiting;
   const uint32_t wanted = symbolic_wanted_cores(w->symbolic), n = w->job->plan->threads.n;
   const uint64_t others = bits_next_random(&w->random) % (wanted < n ? wanted : n);
+  const struct symbolic_cpu cpu = symbolic_cpu(w->symbolic);
+  assert(cpu.busiest >= 0 && cpu.busiest <= cpu.all);
+  (void)cpu;
   symbolic_set_cores(w->symbolic, 1 + (uint32_t)others);
   return goes_on(w);
 }
