@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Parallel searches whose levels are wide enough to run on several threads, and the two engines side by side,
-for a build with ThreadSanitizer.
+"""Parallel searches whose levels are wide enough to run on several threads, the two engines side by side, and the
+racers of the symbolic engine, for a build with ThreadSanitizer.
 
     races.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 
@@ -10,6 +10,8 @@ A report of the sanitizer changes the exit status, which each run checks.
 import os
 import sys
 
+import cores
+import racers
 from harness import main
 from symbolic import SCRAMBLED, dials
 from threads import C_MODEL, WORKERS, nets
@@ -105,6 +107,57 @@ def check_a_coarse_run_answers_while_the_leader_runs(t):
 def check_a_limit_stops_both_engines(t):
     t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000")
     assert "time limit" in t.timed(0.5, t.file("m.pml", SCRAMBLED + "ltl low { [] (a[0] < 251) }"))[1]["limit"]
+
+
+def check_racers_and_their_restart(t):
+    racers.check_a_new_variable_restarts_all_racers(t)
+
+
+def check_racers_that_help_the_winner(t):
+    racers.check_helpers_share_the_late_questions(t)
+
+
+def check_racers_beside_a_coarse_run(t):
+    racers.check_a_coarse_run_wins_beside_the_others(t)
+
+
+def check_racers_that_are_stopped(t):
+    racers.check_a_limit_stops_all_racers(t)
+
+
+def check_racers_beside_the_leader(t):
+    t.environment.update(CAIRN_CPUS="4", CAIRN_SCALE="1000", CAIRN_SYMBOLIC="crowd")
+    answer = t.check(t.file("m.pml", dials(7) + racers.FORMULAS), "--force", status=1)
+    assert [claim["verdict"] for claim in answer["claims"]].count("violated") == 3, answer
+
+
+def check_racers_on_a_net(t):
+    t.environment.update(CAIRN_CPUS="8", CAIRN_SYMBOLIC="crowd,juggle")
+    for net in nets(t):
+        t.check(net, "--engine", "symbolic", "--queries", "QuasiLiveness", "--queries", "Liveness", "--queries",
+                "StateSpace")
+
+
+def check_slices_beside_the_leader(t):
+    t.file("m.pml", cores.GRID + "ltl p { <> (x + y > 50) }\nltl q { <> (x > 30) }\nltl low { [] (x < 99) }\n"
+                                 "ltl wrong { [] (x != 35 || y != 20) }\nltl late { <> [] (x < 39) }\n")
+    for n, way, words in (2, "", cores.EXPLICIT), (8, "last", []), (8, "last", ["--fairness", "weak"]), (16, "", []):
+        t.environment.update(CAIRN_CPUS=str(n), CAIRN_SCALE="1000", CAIRN_SYMBOLIC=way)
+        answer = t.check("m.pml", "-DN=40", "--force", *words, status=1)
+        assert [claim["verdict"] for claim in answer["claims"]].count("violated") == 2, answer["claims"]
+
+
+def check_slices_with_symmetry_and_on_a_net(t):
+    t.environment.update(CAIRN_CPUS="8", CAIRN_SCALE="10000")
+    assert "spare_probes" in t.check(t.file("m.pml", COUNTERS), *cores.EXPLICIT)["cpu"]["seconds"]
+    for net in nets(t):
+        assert t.run("check", net, "--property", "deadlock", *cores.EXPLICIT, "--force", status=None).returncode in (0, 1)
+
+
+def check_overtime_side_by_side(t):
+    t.environment.update(CAIRN_CPUS="3", CAIRN_SCALE="1000")
+    t.file("m.pml", cores.ENDLESS + "".join(f"ltl p{i} {{ [] <> (x != -{i + 2}) }}\n" for i in range(4)))
+    assert "overtime" in t.timed(1, "m.pml", *cores.EXPLICIT)[1]["cpu"]["seconds"]
 
 
 if __name__ == "__main__":

@@ -209,10 +209,10 @@ GROUPS = {"own": own_models, "cases": case_models, "faults": shared_fault_models
           "ltsmin": ltsmin_models}
 
 
-def test(args, model):
+def test(args, model, kind):
     notes, problem = set(), ""
     with tempfile.TemporaryDirectory() as folder:
-        engines = FileEngines(args, folder, model, notes)
+        engines = kind(args, folder, model, notes)
         try:
             if model.states is not None and model.suffix == ".pml" and re.search(r"\bc_[a-z]+\b *[{\"[]", model.text):
                 raise Unusable("refused")
@@ -233,7 +233,7 @@ def test(args, model):
     return notes
 
 
-def main():
+def main(kind=FileEngines):
     parser = argparse.ArgumentParser()
     parser.add_argument("groups", nargs="+", choices=GROUPS)
     parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
@@ -250,7 +250,7 @@ def main():
         return 77
     models = [model for group in args.groups for model in GROUPS[group](args)
               if args.only in str(model) and not (is_coarse(args) and model.suffix == ".pnml")][::args.every]
-    counts = Counter(note for model in models for note in test(args, model))
+    counts = Counter(note for model in models for note in test(args, model, kind))
     passed, failed = counts.pop("passed", 0), counts.pop("failed", 0)
     print("models with: " + ", ".join(f"{note} {counts[note]}" for note in sorted(counts)))
     print(f"{passed} passed, {failed} failed, {len(models) - passed - failed} left out")
