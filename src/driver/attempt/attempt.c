@@ -12,6 +12,7 @@
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
 #include "ts/product/invariant.h"
+#include "ts/profile.h"
 
 #include <assert.h>
 
@@ -351,6 +352,7 @@ void attempt_close(struct attempt *a, struct variants *variants) {
   replay_close(&a->replay);
   if (a->numbered.seen.budget != NULL)
     fingerprints_clear(&a->numbered.seen);
+  profile_close(a->descent.profile);
   budget_close(a->view);
   variants_release(variants, a->variant);
 }

@@ -27,6 +27,7 @@ struct attempt_descent { /* of a probe, when its cost last doubled (schedule/pro
   uint64_t cost, depth;
   double bits;
   bool follows_clock;
+  struct profile *profile; /* its own; NULL if it adds to the variant's */
 };
 
 struct attempt {

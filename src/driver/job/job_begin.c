@@ -127,6 +127,20 @@ void job_connect(struct job *job, struct attempt *a) {
     search->disk = disk_of(job->plan->o);
 }
 
+/* The scheduler reads the profile of the probe that may follow a clock, so no other thread may
+ * add to that. */
+static struct profile *profile_of(const struct job *job, const struct job_request *request,
+                                  struct attempt *a) {
+  const struct plan *plan = job->plan;
+  const bool has_own = plan->threads.n > 1 && a->role == ATTEMPT_NESTED &&
+                       a->stage == PLAN_PROBE && request->siblings == SEARCH_AS_FIRED;
+  struct profile **profile = has_own ? &a->descent.profile : &a->variant->profile;
+  if (*profile == NULL && !plan->o->is_for_spin)
+    *profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
+                            plan->o->value[OPTION_PROFILE].given);
+  return *profile;
+}
+
 /* Sets the search options for the attempt's stage. */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
@@ -137,10 +151,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   *search = methods;
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
-  if (a->variant->profile == NULL && !plan->o->is_for_spin)
-    a->variant->profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
-                                       plan->o->value[OPTION_PROFILE].given);
-  search->profile = a->variant->profile;
+  search->profile = profile_of(job, request, a);
   search->ignores_assertions = plan->mode.ignores_assertions;
   if (a->stage != PLAN_PROBE)
     search->limit.deep = plan->mode.deep;

@@ -128,8 +128,9 @@ static double clock_bits(struct profile *profile) {
 static void judge_descent(struct attempt *a, uint64_t cost) {
   const struct search_stats *stats = &a->result.stats;
   const struct attempt_descent last = a->descent;
-  a->descent =
-      (struct attempt_descent){cost, stats->depth, .bits = clock_bits(a->variant->profile)};
+  a->descent.cost = cost;
+  a->descent.depth = stats->depth;
+  a->descent.bits = clock_bits(a->search.profile);
   a->descent.follows_clock = (double)stats->depth > CLOCK_GROWTH * (double)last.depth &&
                              (a->descent.bits > last.bits + log2(CLOCK_GROWTH) ||
                               stats->matched < stats->depth / NEW_PER_MATCHED);
