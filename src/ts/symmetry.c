@@ -14,8 +14,10 @@
 
 static inline int32_t read_place(struct ts_place place, const uint8_t *state) {
   const uint8_t *at = state + place.offset;
+  if (__builtin_expect(place.bytes == 1 && !place.is_signed, 1))
+    return at[0];
   if (place.bytes == 1)
-    return place.is_signed ? (int8_t)at[0] : at[0];
+    return (int8_t)at[0];
   const uint32_t low = at[0] | (uint32_t)at[1] << 8;
   if (place.bytes == 2)
     return place.is_signed ? (int16_t)low : (int32_t)low;
@@ -108,34 +110,56 @@ static inline uint32_t mix(uint32_t a, uint32_t b) {
   return (uint32_t)(((product ^ product >> 32) * UINT64_C(0xD6E8FEB86659FD93)) >> 32);
 }
 
+/* The roles of a feature's value, which is given as its distance from `low`. */
+static inline struct link roles_of(const struct ts_feature *f, uint32_t value) {
+  if (f->n == 0 && value != 0)
+    return (struct link){f->first[0], f->first[1] - f->first[0], f->index * 0x10001u + value};
+  if (value < f->n)
+    return (struct link){f->first[value], f->first[value + 1] - f->first[value], f->index};
+  return (struct link){0, 0, 0};
+}
+
+static inline uint32_t salted(uint32_t weight, uint32_t salt) {
+  return salt == 0 ? weight : mix(weight, salt);
+}
+
+void symmetry_tabulate(struct ts_feature *f, const struct ts_role *role, uint32_t *term,
+                       uint32_t n) {
+  f->member = role[f->first[0]].member;
+  f->term = term;
+  for (f->n_terms = 0; f->n_terms < n; f->n_terms++) {
+    const struct link l = roles_of(f, f->n_terms);
+    if (l.n > 1 || (l.n == 1 && role[l.first].member != f->member))
+      return;
+    term[f->n_terms] = l.n == 0 ? 0 : salted(role[l.first].weight, l.salt);
+  }
+}
+
+static void add_roles(const struct ts_group *g, struct link l, struct keys *keys) {
+  for (const struct ts_role *r = g->role + l.first; r < g->role + l.first + l.n; r++)
+    keys->of[r->member] += salted(r->weight, l.salt);
+  if (l.n > 1)
+    keys->link[keys->n_links++] = l;
+}
+
 static void compute_keys(const struct ts_group *g, const uint8_t *state, struct keys *keys) {
-  uint32_t n_links = 0;
-  for (uint32_t i = 0; i < g->n_members; i++)
-    keys->of[i] = 0;
-  for (uint32_t i = 0; i < g->n_features; i++) {
-    const struct ts_feature *f = &g->feature[i];
+  const struct ts_feature *const end = g->feature + g->n_features;
+  keys->n_links = 0;
+  memset(keys->of, 0, g->n_members * sizeof *keys->of);
+  for (const struct ts_feature *f = g->feature; f < end; f++) {
     if (f->condition.bytes > 0) {
       const uint32_t value = (uint32_t)read_place(f->condition, state);
       if (f->known != NULL ? f->known[value] != TS_NOT_KNOWN : f->index >= value) {
-        i += f->n_later;
+        f += f->n_later;
         continue;
       }
     }
-    uint32_t index = (uint32_t)read_place(f->place, state) - (uint32_t)f->low, salt = f->index;
-    if (f->n == 0 ? index == 0 : index >= f->n)
-      continue;
-    if (f->n == 0) {
-      salt = salt * 0x10001u + index;
-      index = 0;
-    }
-    const uint32_t first = f->first[index], end = f->first[index + 1];
-    for (uint32_t k = first; k < end; k++)
-      keys->of[g->role[k].member] +=
-          salt == 0 ? g->role[k].weight : mix(g->role[k].weight, salt);
-    if (end - first > 1)
-      keys->link[n_links++] = (struct link){first, end - first, salt};
+    const uint32_t value = (uint32_t)read_place(f->place, state) - (uint32_t)f->low;
+    if (__builtin_expect(value < f->n_terms, 1))
+      keys->of[f->member] += f->term[value];
+    else
+      add_roles(g, roles_of(f, value), keys);
   }
-  keys->n_links = n_links;
 }
 
 /* Counts the linked members whose key another member of their class has too, and sets *least to

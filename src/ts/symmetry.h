@@ -84,7 +84,14 @@ struct ts_feature {
   uint32_t index;
   const int64_t *known;
   uint32_t n_later; /* the next features that are unused if this one is */
+  /* Most slots concern one member. As a shortcut, value low + i adds term[i] to its key, and
+   * nothing to any other, if i is below n_terms. */
+  uint32_t member, n_terms;
+  const uint32_t *term;
 };
+
+/* Sets the shortcut of a feature that has a role. `term` has space for n terms. */
+void symmetry_tabulate(struct ts_feature *, const struct ts_role *, uint32_t *term, uint32_t n);
 
 /* ---- groups ---- */
 

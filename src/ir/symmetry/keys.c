@@ -8,7 +8,10 @@
  */
 #include "ir/symmetry/group.h"
 
-enum { MAX_WINDOW = 1024 /* values of one feature */ };
+enum {
+  MAX_WINDOW = 1024, /* values of one feature */
+  MAX_TERMS = 256    /* those of them whose terms are tabulated */
+};
 
 struct keys {
   struct group *group;
@@ -114,9 +117,12 @@ static void add_roles(struct keys *k, uint32_t vertex) {
 
 static void add_feature(struct keys *k, struct ts_feature f, uint32_t slot) {
   f.place = group_place(k->network, slot);
-  if (f.first[0] < f.first[f.n == 0 ? 1 : f.n] && k->network->shape->slot[slot].bits > 0 &&
-      k->feature.n < TS_MAX_FEATURES)
-    *ARENA_PUSH(k->arena, &k->feature) = f;
+  if (f.first[0] == f.first[f.n == 0 ? 1 : f.n] || k->network->shape->slot[slot].bits == 0 ||
+      k->feature.n == TS_MAX_FEATURES)
+    return;
+  const uint32_t n = f.n == 0 || f.n > MAX_TERMS ? MAX_TERMS : f.n;
+  symmetry_tabulate(&f, k->role.at, ARENA_ARRAY(k->arena, n, uint32_t), n);
+  *ARENA_PUSH(k->arena, &k->feature) = f;
 }
 
 static void add_location(struct keys *k, uint32_t process) {
