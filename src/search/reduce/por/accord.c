@@ -13,6 +13,8 @@
 #include "base/adjacency.h"
 #include "base/bits.h"
 
+#include <string.h>
+
 enum {
   MAX_ELEMENTS = 64, /* rows for the elements of one step or guard */
   MAX_ROWS = 4096    /* no rows for elements are added beyond this total */
@@ -261,50 +263,72 @@ static void find_conflicts(struct relations *r, const struct accessors *t, uint6
       bits_set(row, i);
 }
 
-/* Adds to `row` the steps that access the item in one of these kinds. */
-static void add_accessors(struct relations *r, const struct accessors *t, uint64_t *row,
-                          uint32_t item, unsigned kinds) {
-  if (kinds == 0 || !charge(r, t, item))
-    return;
-  for (uint32_t i = t->first[item]; i < t->first[item + 1]; i++)
-    if (r->control->access[t->access[i]].kinds & kinds)
-      bits_set(row, t->step[i]);
-}
-
-/* Adds the steps that may enable a step, by all accesses of its guard. `mismatch` is for a
- * receive whose channel is not empty, which no send can enable. */
-static void find_enablers(struct relations *r, const struct accessors *t, uint64_t *enablers,
-                          uint64_t *mismatch, uint32_t step) {
-  static const unsigned enables[] = TS_ACCESS_ENABLES;
-  const struct ts_control *c = r->control;
-  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++) {
-    const struct ts_access *access = &c->access[i];
-    unsigned guard = ts_access_lookup(access->guard, enables);
-    bool is_receive = access->guard == TS_RECEIVE && r->channel[step] != TS_NONE;
-    add_accessors(r, t, enablers, access->item, guard);
-    add_accessors(r, t, mismatch, access->item, is_receive ? TS_WRITE | TS_RECEIVE : guard);
-  }
-}
-
 /* ---- the matrices ---- */
 
 static uint64_t *row_of(const struct relations *r, const struct step_matrix *rows, uint32_t i) {
   return rows->at + (size_t)i * r->words;
 }
 
-/* The work that make_rows() certainly charges for the steps. It is far cheaper to compute than
+/* The steps that access an item in one of some kinds. */
+struct item_row {
+  uint32_t item;
+  unsigned kinds;
+  uint64_t steps[RELATIONS_MAX_WORDS];
+};
+
+/* Adds to `row` the steps that access `last->item` in one of these kinds. Most guards wait for
+ * the same kinds, so the result is kept in `last`. */
+static void add_accessors(const struct relations *r, const struct accessors *t, uint64_t *row,
+                          struct item_row *last, unsigned kinds) {
+  if (kinds != last->kinds) {
+    last->kinds = kinds;
+    memset(last->steps, 0, r->words * sizeof *last->steps);
+    for (uint32_t i = t->first[last->item]; i < t->first[last->item + 1]; i++)
+      if (r->control->access[t->access[i]].kinds & kinds)
+        bits_set(last->steps, t->step[i]);
+  }
+  bits_unite(r->words, row, last->steps);
+}
+
+/* For each step whose guard accesses the item, adds the steps that may enable it through that.
+ * A receive whose channel is not empty cannot be enabled by a send. */
+static void find_enablers(struct relations *r, const struct accessors *t, uint32_t item) {
+  static const unsigned enables[] = TS_ACCESS_ENABLES;
+  struct item_row enablers = {.item = item}, mismatch = {.item = item};
+  for (uint32_t i = t->first[item]; i < t->first[item + 1]; i++) {
+    const uint32_t step = t->step[i];
+    const struct ts_access *access = &r->control->access[t->access[i]];
+    if (access->guard == 0)
+      continue;
+    unsigned guard = ts_access_lookup(access->guard, enables);
+    bool is_receive = access->guard == TS_RECEIVE && r->channel[step] != TS_NONE;
+    add_accessors(r, t, row_of(r, &r->enablers, step), &enablers, guard);
+    add_accessors(r, t, row_of(r, &r->mismatch_enablers, step), &mismatch,
+                  is_receive ? TS_WRITE | TS_RECEIVE : guard);
+  }
+}
+
+/* The work that the two matrices of enablers count for: a pass over an item's accessors for
+ * each guard that accesses it. That bounds the time for filling them. */
+static uint64_t enablers_work(const struct relations *r, const struct accessors *t) {
+  const struct ts_control *c = r->control;
+  uint64_t work = 0;
+  for (const struct ts_access *a = c->access; a < c->access + c->first_access[c->n_steps]; a++)
+    work += a->guard == 0 ? 0 : 2 * (1 + t->first[a->item + 1] - t->first[a->item]);
+  return work;
+}
+
+/* The work that make_rows() certainly charges for conflicts. It is far cheaper to compute than
  * rows that would be dropped. */
 static uint64_t least_work(const struct relations *r, const struct accessors *t) {
-  static const unsigned enables[] = TS_ACCESS_ENABLES;
   const struct ts_control *c = r->control;
   uint64_t work = 0;
   for (uint32_t k = 0; k < c->n_steps; k++)
     for (uint32_t i = c->first_access[k]; i < c->first_access[k + 1]; i++) {
       const uint32_t item = c->access[i].item;
-      uint64_t passes = ts_access_lookup(c->access[i].guard, enables) != 0 ? 2 : 0;
+      const uint64_t passes = 1 + index_keys_rows(&r->step_keys[k]);
       if (!is_private(c, t, item, c->step[k].process))
-        passes += 1 + index_keys_rows(&r->step_keys[k]);
-      work += passes * (1 + t->first[item + 1] - t->first[item]);
+        work += passes * (1 + t->first[item + 1] - t->first[item]);
     }
   return work;
 }
@@ -313,11 +337,13 @@ static uint64_t least_work(const struct relations *r, const struct accessors *t)
  * is reached. */
 static void make_rows(struct relations *r, const struct accessors *t) {
   const struct ts_control *c = r->control;
+  r->work += enablers_work(r, t);
   if (r->work + least_work(r, t) > RELATIONS_MAX_WORK)
     r->work = RELATIONS_MAX_WORK + 1;
+  for (uint32_t item = 0; item < c->n_items && r->work <= RELATIONS_MAX_WORK; item++)
+    find_enablers(r, t, item);
   for (uint32_t k = 0; k < c->n_steps && r->work <= RELATIONS_MAX_WORK; k++) {
     const struct index_keys *keys = &r->step_keys[k];
-    find_enablers(r, t, row_of(r, &r->enablers, k), row_of(r, &r->mismatch_enablers, k), k);
     find_conflicts(r, t, row_of(r, &r->conflicts, k), k, NULL);
     for (uint32_t i = 0; i < index_keys_rows(keys); i++) {
       struct elements e = elements_of(keys, i);

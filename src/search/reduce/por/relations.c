@@ -10,10 +10,6 @@
 
 #include <string.h>
 
-enum {
-  MAX_STEPS = 4096
-}; /* with more steps there are no rows, since their size is quadratic */
-
 /* ---- memory ---- */
 
 bool relations_open_rows(struct relations *r, struct step_matrix *rows, uint32_t n) {
@@ -202,7 +198,8 @@ struct relations *relations_open(const struct ts_shape *shape, struct budget *bu
   r->shape = shape;
   r->control = shape->control;
   r->budget = budget;
-  r->words = r->control->n_steps > MAX_STEPS ? 0 : BITS_WORDS(r->control->n_steps + 1);
+  r->words =
+      r->control->n_steps > RELATIONS_MAX_STEPS ? 0 : BITS_WORDS(r->control->n_steps + 1);
   if (open_all(r)) {
     find_channels(r);
     if (r->words > 0)

@@ -22,6 +22,8 @@ struct step_matrix {
 
 enum {
   MAX_INDEX_KEYS = 2,
+  RELATIONS_MAX_STEPS = 4096, /* with more there are no rows, since their size is quadratic */
+  RELATIONS_MAX_WORDS = RELATIONS_MAX_STEPS / 64 + 1, /* of a row */
   RELATIONS_MAX_WORK =
       60000000 /* operations for computing all rows; beyond that, they are dropped */
 };
@@ -47,7 +49,8 @@ struct relations {
   struct index_keys *step_keys, *guard_keys;
   uint32_t n_conflict_rows, n_guard_rows; /* including the rows for elements */
   struct step_matrix conflicts;           /* by step: the steps that do not accord with it */
-  struct step_matrix enablers; /* by step: those that may enable it, whatever blocks it */
+  /* By step: those that may enable it, whatever blocks it. Empty for a timeout step. */
+  struct step_matrix enablers;
   struct step_matrix mismatch_enablers; /* by receive: the same, if its channel is not empty */
   struct step_matrix guard_enablers;    /* by guard: the steps that may make it true */
   struct step_matrix incoming;          /* by location: the steps that lead there */
