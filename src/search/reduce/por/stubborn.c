@@ -36,11 +36,15 @@ struct stubborn {
    * that close a cycle. */
   uint64_t *forbidden;
   uint64_t *passive; /* receives of a rendezvous: they may fire without counting as enabled */
+  uint64_t *untimed; /* all steps but the timeouts */
+  /* For a step without guards: the only step that leads to its location. Otherwise TS_NONE. */
+  uint32_t *sole_incoming;
   /* The current state: */
-  const struct stubborn_state *state;
-  uint64_t *reachable, *enabled, *set; /* `set` is the closure in progress */
-  uint64_t *stop;                      /* a closure that meets one of these is abandoned */
-  uint64_t *found;                     /* the enabled steps of the SETS best sets */
+  struct stubborn_state state;
+  uint64_t *reachable, *enabled;
+  uint64_t *absent;      /* the reachable steps that the closure in progress lacks */
+  uint64_t *stop;        /* a closure that meets one of these is abandoned */
+  uint64_t *found;       /* the enabled steps of the SETS best sets */
   uint32_t *worklist;    /* the members: enabled ones from the front, others from the back */
   uint32_t disabled_end; /* the index of the disabled member that was added last */
   uint32_t *covered_by;  /* by process: the last closure to contain all its current steps */
@@ -53,15 +57,15 @@ struct stubborn {
 
 /* ---- memory ---- */
 
-/* The sets of steps in one allocation: forbidden, passive, reachable, enabled, set, stop,
- * found. */
-enum { ROWS = 6 + SETS };
+/* The sets of steps in one allocation: forbidden, passive, untimed, reachable, enabled, absent,
+ * stop, found. */
+enum { ROWS = 7 + SETS };
 
 static size_t rows_bytes(const struct stubborn *s) {
-  return (size_t)ROWS * s->words * sizeof *s->set;
+  return (size_t)ROWS * s->words * sizeof *s->absent;
 }
 
-static size_t worklist_bytes(const struct stubborn *s) {
+static size_t by_step_bytes(const struct stubborn *s) {
   return (s->control->n_steps + (size_t)1) * sizeof *s->worklist;
 }
 
@@ -73,7 +77,8 @@ void stubborn_close(struct stubborn *s) {
   if (s == NULL)
     return;
   budget_free(s->budget, BUDGET_OTHER, s->forbidden, rows_bytes(s));
-  budget_free(s->budget, BUDGET_OTHER, s->worklist, worklist_bytes(s));
+  budget_free(s->budget, BUDGET_OTHER, s->worklist, by_step_bytes(s));
+  budget_free(s->budget, BUDGET_OTHER, s->sole_incoming, by_step_bytes(s));
   budget_free(s->budget, BUDGET_OTHER, s->covered_by, covered_bytes(s));
   budget_free(s->budget, BUDGET_OTHER, s, sizeof *s);
 }
@@ -84,9 +89,33 @@ static void find_forbidden(struct stubborn *s, const struct conflict *conflict) 
     if ((c->step[i].flags & TS_STEP_TIMEOUT) ||
         bits_test(conflict_set(conflict, conflict->enabled[i]), conflict->visible_bit))
       bits_set(s->forbidden, i);
-  for (uint32_t i = 0; i < c->n_steps; i++)
+  for (uint32_t i = 0; i < c->n_steps; i++) {
     if (c->step[i].flags & TS_STEP_PASSIVE)
       bits_set(s->passive, i);
+    if (!(c->step[i].flags & TS_STEP_TIMEOUT))
+      bits_set(s->untimed, i);
+  }
+}
+
+/* The only step of a row, or TS_NONE. */
+static uint32_t sole_member(const uint64_t *row, uint32_t words) {
+  uint32_t n = 0, step = TS_NONE;
+  for (uint32_t w = 0; w < words; w++)
+    if (row[w] != 0) {
+      n += bits_count(row[w]);
+      step = 64 * w + (uint32_t)__builtin_ctzll(row[w]);
+    }
+  return n == 1 ? step : TS_NONE;
+}
+
+static void find_sole_incoming(struct stubborn *s) {
+  const struct ts_control *c = s->control;
+  const struct relations *r = s->relations;
+  for (uint32_t i = 0; i < c->n_steps; i++)
+    s->sole_incoming[i] =
+        relations_first_guard(c, i) < relations_first_guard(c, i + 1)
+            ? TS_NONE
+            : sole_member(relations_row(r, &r->incoming, c->step[i].from), s->words);
 }
 
 struct stubborn *stubborn_open(const struct relations *relations,
@@ -99,31 +128,32 @@ struct stubborn *stubborn_open(const struct relations *relations,
   s->budget = budget;
   s->words = relations->words;
   s->forbidden = budget_alloc(budget, BUDGET_OTHER, rows_bytes(s));
-  s->worklist = budget_alloc(budget, BUDGET_OTHER, worklist_bytes(s));
+  s->worklist = budget_alloc(budget, BUDGET_OTHER, by_step_bytes(s));
+  s->sole_incoming = budget_alloc(budget, BUDGET_OTHER, by_step_bytes(s));
   s->covered_by = budget_alloc(budget, BUDGET_OTHER, covered_bytes(s));
-  if (s->forbidden == NULL || s->worklist == NULL || s->covered_by == NULL) {
+  if (s->forbidden == NULL || s->worklist == NULL || s->sole_incoming == NULL ||
+      s->covered_by == NULL) {
     stubborn_close(s);
     return NULL;
   }
   s->passive = s->forbidden + s->words;
-  s->reachable = s->passive + s->words;
+  s->untimed = s->passive + s->words;
+  s->reachable = s->untimed + s->words;
   s->enabled = s->reachable + s->words;
-  s->set = s->enabled + s->words;
-  s->stop = s->set + s->words;
+  s->absent = s->enabled + s->words;
+  s->stop = s->absent + s->words;
   s->found = s->stop + s->words;
-  if (s->words > 0)
+  if (s->words > 0) {
     find_forbidden(s, conflict);
+    find_sole_incoming(s);
+  }
   return s;
 }
 
 /* ---- the closure ---- */
 
-static bool is_timeout(const struct ts_control *c, uint32_t step) {
-  return c->step[step].flags & TS_STEP_TIMEOUT;
-}
-
 static bool is_enabled(const struct stubborn *s, uint32_t step) {
-  return s->state->enabled[step] == s->state->stamp;
+  return s->state.enabled[step] == s->state.stamp;
 }
 
 static const uint64_t *row_of(const struct stubborn *s, const struct step_matrix *rows,
@@ -143,12 +173,12 @@ static inline void add_one(struct stubborn *s, uint32_t step) {
 static bool add_row(struct stubborn *s, const uint64_t *row) {
   s->work += ROW_COST + s->words;
   for (uint32_t w = 0; w < s->words; w++) {
-    uint64_t fresh = row[w] & s->reachable[w] & ~s->set[w];
+    uint64_t fresh = row[w] & s->absent[w];
     if (fresh == 0)
       continue;
     if (fresh & s->stop[w])
       return false;
-    s->set[w] |= fresh;
+    s->absent[w] ^= fresh;
     for (; fresh != 0; fresh &= fresh - 1)
       add_one(s, 64 * w + (uint32_t)__builtin_ctzll(fresh));
   }
@@ -160,7 +190,7 @@ static uint32_t cost_of(struct stubborn *s, const uint64_t *row, uint32_t limit)
   uint32_t cost = 0;
   s->work += ROW_COST + s->words;
   for (uint32_t w = 0; w < s->words && cost < limit; w++) {
-    uint64_t fresh = row[w] & s->reachable[w] & ~s->set[w];
+    uint64_t fresh = row[w] & s->absent[w];
     if (fresh == 0)
       continue;
     cost += bits_count(fresh);
@@ -184,11 +214,11 @@ static void take_cheaper(struct stubborn *s, const uint64_t *row, struct choice 
 }
 
 /* True if adding the steps out of location `at` costs less than `cost`. */
-static bool leaves_cheaper(const struct stubborn *s, uint32_t at, uint32_t cost) {
+static inline bool leaves_cheaper(const struct stubborn *s, uint32_t at, uint32_t cost) {
   const struct ts_control *c = s->control;
   uint32_t sum = 0;
-  for (uint32_t i = c->first_step[at]; i < c->first_step[at + 1]; i++)
-    if (!bits_test(s->set, i) && !is_timeout(c, i))
+  for (uint32_t i = c->first_step[at]; i < c->first_step[at + 1] && sum < cost; i++)
+    if (bits_test(s->absent, i))
       sum += is_enabled(s, i) ? ENABLED_COST : 1;
   return sum < cost;
 }
@@ -198,11 +228,11 @@ static bool add_leaving(struct stubborn *s, uint32_t at, uint32_t process) {
   const struct ts_control *c = s->control;
   s->covered_by[process] = s->closure;
   for (uint32_t i = c->first_step[at]; i < c->first_step[at + 1]; i++) {
-    if (bits_test(s->set, i) || is_timeout(c, i))
+    if (!bits_test(s->absent, i))
       continue;
     if (bits_test(s->stop, i))
       return false;
-    bits_set(s->set, i);
+    bits_clear(s->absent, i);
     add_one(s, i);
   }
   return s->n_enabled < s->n_best;
@@ -216,18 +246,39 @@ static bool add_restarts(struct stubborn *s, uint32_t process) {
          add_row(s, row_of(s, &s->relations->restarts, process));
 }
 
+/* add_enabling() for a step without guards whose process is at another location, `at`, and
+ * which only step `before` leads to. Most members of a closure are such links in a chain, and
+ * need no operation on a whole row. The work is that of the rows, to which the cost model is
+ * tuned. */
+static bool add_sole_incoming(struct stubborn *s, uint32_t before, uint32_t at,
+                              uint32_t process) {
+  s->work += ROW_COST + s->words;
+  if (!bits_test(s->absent, before))
+    return true;
+  if (leaves_cheaper(s, at, is_enabled(s, before) ? ENABLED_COST : 1))
+    return add_leaving(s, at, process);
+  s->work += ROW_COST + s->words;
+  if (bits_test(s->stop, before))
+    return false;
+  bits_clear(s->absent, before);
+  add_one(s, before);
+  return s->n_enabled < s->n_best;
+}
+
 /* Adds the cheapest necessary enabling set of a disabled step. Fails as add_row() does. If no
  * unmet condition is known, all steps that may enable this one are added. For a receive whose
  * channel has a message, `mismatch_enablers` omits the sends, which cannot help. */
 static bool add_enabling(struct stubborn *s, uint32_t step) {
   const struct ts_control *c = s->control;
   const struct ts_step *it = &c->step[step];
-  uint32_t at = s->state->location[it->process];
+  uint32_t at = s->state.location[it->process];
   struct choice best = {NULL, UINT32_MAX};
-  struct guard_cache *guards = s->state->guards;
+  struct guard_cache *guards = s->state.guards;
   if (at != it->from) {
     if (at != TS_NONE && s->covered_by[it->process] == s->closure)
       return true;
+    if (at != TS_NONE && s->sole_incoming[step] != TS_NONE)
+      return add_sole_incoming(s, s->sole_incoming[step], at, it->process);
     take_cheaper(s, row_of(s, &s->relations->incoming, it->from), &best);
   }
   const uint64_t *const incoming = best.row;
@@ -251,11 +302,11 @@ static bool add_enabling(struct stubborn *s, uint32_t step) {
 }
 
 /* Adds the steps that a member requires. Fails as add_row() does. */
-static bool add_step(struct stubborn *s, uint32_t step) {
+static bool add_step(struct stubborn *s, uint32_t step, bool enabled) {
   const struct ts_step *it = &s->control->step[step];
-  bool enabled = is_enabled(s, step), is_receive = it->flags & TS_STEP_PASSIVE;
+  bool is_receive = it->flags & TS_STEP_PASSIVE;
   s->work += ROW_COST;
-  uint32_t row = enabled ? guard_cache_step_row(s->state->guards, s->relations, step) : step;
+  uint32_t row = enabled ? guard_cache_step_row(s->state.guards, s->relations, step) : step;
   if ((enabled || is_receive) && !add_row(s, row_of(s, &s->relations->conflicts, row)))
     return false;
   if (enabled) /* its row included the other steps of its location */
@@ -268,15 +319,15 @@ static bool add_step(struct stubborn *s, uint32_t step) {
  * fails early. */
 static bool close_from(struct stubborn *s, uint32_t step) {
   uint32_t enabled = 0, disabled = s->control->n_steps;
-  memset(s->set, 0, s->words * sizeof *s->set);
-  bits_set(s->set, step);
+  memcpy(s->absent, s->reachable, s->words * sizeof *s->absent);
+  bits_clear(s->absent, step);
   s->closure++;
   s->n_enabled = 0;
   s->disabled_end = disabled;
   add_one(s, step);
   while (enabled < s->n_enabled || disabled > s->disabled_end) {
-    uint32_t next = enabled < s->n_enabled ? s->worklist[enabled++] : s->worklist[--disabled];
-    if (!add_step(s, next))
+    const bool takes_enabled = enabled < s->n_enabled;
+    if (!add_step(s, s->worklist[takes_enabled ? enabled++ : --disabled], takes_enabled))
       return false;
   }
   return true;
@@ -285,11 +336,14 @@ static bool close_from(struct stubborn *s, uint32_t step) {
 /* ---- the best sets ---- */
 
 /* Computes the reachable and the enabled steps of the state, and the steps that end a closure.
- * In a static model all steps are reachable. */
+ * A timeout never counts as reachable; in a static model all other steps do. */
 static void begin_state(struct stubborn *s) {
-  const struct stubborn_state *state = s->state;
+  const struct stubborn_state *state = &s->state;
   const struct ts_control *c = s->control;
-  memset(s->reachable, state->is_static ? 0xFF : 0, s->words * sizeof *s->reachable);
+  if (state->is_static)
+    memcpy(s->reachable, s->untimed, s->words * sizeof *s->reachable);
+  else
+    memset(s->reachable, 0, s->words * sizeof *s->reachable);
   memset(s->enabled, 0, s->words * sizeof *s->enabled);
   s->n_all = 0;
   for (uint32_t i = 0; i < state->n_live; i++) {
@@ -312,9 +366,9 @@ static void keep_set(struct stubborn *s) {
   size_t row = s->words;
   s->n_best = s->n_enabled;
   s->n_found += s->n_found < SETS;
-  memmove(s->found + row, s->found, (s->n_found - 1) * row * sizeof *s->set);
+  memmove(s->found + row, s->found, (s->n_found - 1) * row * sizeof *s->absent);
   for (uint32_t w = 0; w < row; w++)
-    s->found[w] = s->set[w] & s->enabled[w];
+    s->found[w] = s->enabled[w] & s->reachable[w] & ~s->absent[w];
 }
 
 uint32_t stubborn_find(struct stubborn *s, const struct stubborn_state *state, uint64_t *work) {
@@ -322,7 +376,7 @@ uint32_t stubborn_find(struct stubborn *s, const struct stubborn_state *state, u
   s->n_found = 0;
   if (s->words == 0)
     return 0;
-  s->state = state;
+  s->state = *state;
   s->work = 0;
   begin_state(s);
   s->n_best = s->n_all;
