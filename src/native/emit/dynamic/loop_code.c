@@ -3,7 +3,8 @@
  * The calls of an inline have equal loops, which share one function. So its text has only the
  * differences between the numbers of statements and locations, and no numbers of faults. The
  * parameter `place` points to the rest: the loop's first statement, its first location, and the
- * offset of each scalar variable.
+ * offset of each scalar variable. The function returns the location that it has reached, as
+ * such a difference.
  */
 #include "native/emit/dynamic/loop_code.h"
 
@@ -156,7 +157,7 @@ static void print_exit(const struct loop *l) {
               emit_cell_end(p->location_bytes, false), PLACE_LOCATION);
   emit_statement(e, "", from, ";");
   emit_line(e, "burn(run, fuel, most - rest);");
-  emit_line(e, "return here != head;");
+  emit_line(e, "return here;");
 }
 
 /* Prints the steps and the end of the function. They decide which variables it needs. */
@@ -219,7 +220,7 @@ static uint32_t define_function(struct loop *l) {
   hash_table_add(e->arena, &c->functions, hash, c->text.n);
   emit_line(
       e,
-      "\nstatic NOINLINE int32_t loop_%u_%u(struct run *run, uint8_t *restrict const row, "
+      "\nstatic NOINLINE uint32_t loop_%u_%u(struct run *run, uint8_t *restrict const row, "
       "uint32_t at,\n    uint32_t self, const uint32_t *place, uint32_t head, "
       "uint32_t *fuel) {",
       c->process->index, c->text.n);
@@ -307,9 +308,10 @@ void loop_code_print_call(struct emit *e, const struct loop_code *c, uint32_t lo
   emit_line(e, is_inner ? "if (watch.fuel) {" : "if (run->owns && run->fuel) {");
   if (call->changes_globals)
     emit_line(e, is_inner ? "  changed |= 1;" : "  run->changed |= 1;");
-  emit_line(e, "  if (loop_%u_%u(run, %s, at, self, places_%u + %uu, %uu, %s)) %s;", p,
-            call->function, is_inner ? "row" : "run->row", p, call->place,
-            location - call->first_location, is_inner ? "&watch.fuel" : "&run->fuel",
-            is_inner ? "continue" : "goto moved");
+  emit_line(e, "  here = %uu + loop_%u_%u(run, %s, at, self, places_%u + %uu, %uu, %s);",
+            call->first_location, p, call->function, is_inner ? "row" : "run->row", p,
+            call->place, location - call->first_location,
+            is_inner ? "&watch.fuel" : "&run->fuel");
+  emit_line(e, "  if (here != %uu) %s;", location, is_inner ? "continue" : "goto moved");
   emit_line(e, "}");
 }

@@ -8,8 +8,11 @@
  * Their parameters are the frame offset, the number of the first action and the process number.
  * These become constants if the template fits only one process slot. Each function has one case
  * per control location and one block per edge, in order. loop_code.c prints faster code for
- * their loops. machine.inc has the code that is
- * common to all models, and sequence.inc the exploration of atomic sequences.
+ * their loops. machine.inc has the code that is common to all models, and sequence.inc the
+ * exploration of atomic sequences.
+ *
+ * The variable `here` selects the case. A step after which the function continues sets it,
+ * since reading the location back from the state would delay the next step.
  */
 #include "native/emit/common/shared_cases.h"
 #include "native/emit/dynamic/loop_code.h"
@@ -58,19 +61,23 @@ static void function_head(struct emit *e, const struct ir_process *p, const char
   fixed_frame(e, p);
 }
 
-/* Opens the switch on the process's location in the vector `base`. */
-static void location_switch(struct emit *e, const struct emit_fold *fold,
-                            const struct ir_process *p, const char *base) {
+/* Prints a statement that begins with `head` and ends with the process's location in the vector
+ * `base`. */
+static void read_location(struct emit *e, const struct ir_process *p, const char *head,
+                          const char *base) {
   size_t from = e->expr.length;
   emit_cell(&e->expr, base, p->location_bytes, false);
   text_printf(&e->expr, "at + p%u", p->index);
   text_puts(&e->expr, emit_cell_end(p->location_bytes, false));
-  if (fold == NULL) {
-    emit_statement(e, "switch (", from, ") {");
-    return;
-  }
-  emit_fold_switch(e, fold, e->expr.failed ? "" : e->expr.at + from);
-  emit_drop(e, from);
+  emit_statement(e, head, from, ";");
+}
+
+/* Opens the switch on the variable `here`. */
+static void location_switch(struct emit *e, const struct emit_fold *fold) {
+  if (fold == NULL)
+    emit_line(e, "switch (here) {");
+  else
+    emit_fold_switch(e, fold, "here");
 }
 
 /* What close_case() needs to know about an open case. */
@@ -200,10 +207,11 @@ static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode)
   const struct ir_edge **sorted = f->sorted;
   const char *name = mode == EMIT_PASSIVE ? "take" : "process";
   function_head(e, p, name, "const uint8_t *const s, uint32_t n");
+  read_location(e, p, "uint32_t here = ", "s");
   const size_t begin = e->out->length;
   process_guard(e, f, mode);
   f->fold = emit_fold_open(e, p, name);
-  location_switch(e, f->fold, p, "s");
+  location_switch(e, f->fold);
   for (uint32_t i = 0, j; i < p->n_edges; i = j) {
     for (j = i; j < p->n_edges && sorted[j]->from == sorted[i]->from;)
       j++;
@@ -248,7 +256,7 @@ static void inner_row(struct emit *e, const struct emit_context *in,
     emit_check(e, in, fault, "cycles(run, row, &watch)");
   }
   if (to & IR_IN_DSTEP)
-    emit_line(e, "continue;");
+    emit_line(e, "here = %u;\n      continue;", edge->to);
   else
     emit_line(e, "how = %u;\n      goto left;", (edge->flags & IR_KEEPS_CONTROL) != 0);
 }
@@ -351,10 +359,11 @@ static void dstep_function(struct emit *e, struct steps *f) {
   size_t begin = e->out->length;
   emit_line(e, "uint64_t changed = run->changed;");
   emit_line(e, "uint32_t length = run->grown, broken = run->broken, how = 0;");
+  read_location(e, p, "uint32_t here = ", "row");
   emit_line(e, "for (;;) {");
   e->depth++;
   f->fold = emit_fold_open(e, p, "inner");
-  location_switch(e, f->fold, p, "row");
+  location_switch(e, f->fold);
   const uint32_t *first = ir_edges_first(e->arena, p);
   for (uint32_t l = 0; l < p->n_locations; l++)
     if (p->location[l].flags & IR_IN_DSTEP)

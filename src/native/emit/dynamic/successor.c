@@ -191,7 +191,7 @@ static uint32_t checks_of(const struct emit_step *s) {
 }
 
 /* Prints the rest of the step's d_step, if any, and its end. At the label `moved`, the process
- * continues if the step was executed in place. */
+ * continues from location `here` if the step was executed in place. */
 static void leave_step(struct emit *e, const struct emit_step *s, bool is_dstep) {
   const uint32_t checks = checks_of(s);
   const char *result = s->is_final ? "return" : "n =";
@@ -201,6 +201,7 @@ static void leave_step(struct emit *e, const struct emit_step *s, bool is_dstep)
     emit_line(e, "%s leave(run, n, self, inner_%u(run, row, at, act, self), %u);", result,
               s->process->index, checks);
   } else if (s->is_final && checks == 0) {
+    emit_line(e, "here = %u;", s->edge->to);
     emit_line(e, "goto moved;");
   } else {
     emit_line(e, "%s leave(run, n, self, 1, %u);", result, checks);
