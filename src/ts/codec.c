@@ -22,7 +22,8 @@ enum {
   MAX_STRIDE = 8192,   /* bounds the tables, which every search allocates */
   FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
   SPARE_FIELDS = 64,
-  LISTED = 8 /* field numbers that are copied at once */
+  MAX_WHOLE = 48, /* fields and words together, up to which pext encodes all of a row */
+  LISTED = 8      /* field numbers that are copied at once */
 };
 
 struct field {
@@ -220,7 +221,7 @@ bool codec_extend(struct codec *c) {
   return fine;
 }
 
-/* ---- encoding and decoding what differs from the previous state ---- */
+/* ---- encoding and decoding ---- */
 
 /* Word i of an encoded state, which is 0 beyond its end. */
 static inline uint64_t word_of(struct codec_state state, uint32_t i) {
@@ -273,6 +274,32 @@ PACK_INLINE bool encode_changes(struct codec *restrict c, const uint8_t *row, ui
   return lacking == 0;
 }
 
+/* Encodes all fields. If they are few, that is faster than finding the changed ones, because
+ * no branch depends on the row. It leaves c->encoder as it is, which an extension resets. */
+PACK_INLINE bool encode_whole(struct codec *restrict c, const uint8_t *restrict row,
+                              uint32_t length, uint8_t *restrict encoded,
+                              pack_extract_fn *extract) {
+  const size_t words = c->words;
+  uint64_t *restrict const difference = c->difference;
+  difference[words] = length ^ c->reference[words];
+  uint64_t lacking = difference[words] & ~c->covered[words];
+  for (size_t i = 0; i < words; i++) {
+    __asm__ volatile(""); /* vector code does not pay for so few words */
+    difference[i] = pack_load(row + 8 * i) ^ c->reference[i];
+    lacking |= difference[i] & ~c->covered[i];
+  }
+  const struct field *f = c->field;
+  for (uint32_t bit = 0; bit == 0 || bit < c->bits; bit += 64) {
+    const struct field *end =
+        c->field + (bit + 64 < c->bits ? c->field_at[bit + 64] : c->n_fields);
+    uint64_t word = 0;
+    for (; f < end; f++)
+      word |= extract(f->mask, &c->moves[f - c->field], difference[f->word]) << f->shift;
+    pack_store(encoded + bit / 8, word);
+  }
+  return lacking == 0;
+}
+
 PACK_INLINE uint32_t decode_changes(struct codec *c, struct codec_state state, uint8_t *row,
                                     pack_deposit_fn *deposit) {
   struct latest *d = &c->decoder;
@@ -305,6 +332,8 @@ static uint32_t decode_portable(struct codec *c, struct codec_state state, uint8
 #ifdef PACK_BMI2
 PACK_BMI2 static bool encode_native(struct codec *c, const uint8_t *row, uint32_t length,
                                     uint8_t *encoded) {
+  if (c->n_fields + c->words <= MAX_WHOLE)
+    return encode_whole(c, row, length, encoded, pack_extract_native);
   return encode_changes(c, row, length, encoded, pack_extract_native, pack_differences_native);
 }
 

@@ -6,7 +6,7 @@
  * appending that bit. So an encoded state stays valid for ever: it is the state's present
  * encoding without some trailing zeros.
  *
- * A state is encoded or decoded by updating the previous one where they
+ * A state is decoded, and a long one is encoded, by updating the previous one where they
  * differ, which in a search is where a few events have changed it. A codec therefore serves one
  * thread.
  */

@@ -22,11 +22,13 @@
 #include <string.h>
 
 /* Rows of at most this many words are hashed from scratch. */
-#define HASH_SHORT  8u
+#define HASH_SHORT    8u
+/* The same, if the actions do not list the words that they change. */
+#define HASH_UNLISTED 16u
 /* Rows of at most this many words are compared whole, with vector instructions. */
-#define HASH_MEDIUM 64u
+#define HASH_MEDIUM   64u
 /* From this many words on, a state's hash is derived from that of the previous one. */
-#define HASH_LONG   24u
+#define HASH_LONG     24u
 
 struct hash_key {
   uint64_t add, multiply;
@@ -197,7 +199,7 @@ uint64_t hash_raw_next(struct hash *h, const uint8_t *row, uint32_t length) {
   return hash_raw(h, row, length);
 }
 
-/* Hashes short rows from scratch. `words` is a constant, so the inner loop is unrolled. It may
+/* Hashes short rows from scratch. If `words` is a constant, the inner loop is unrolled. It may
  * exceed a state's length, since zero words contribute nothing. */
 static inline __attribute__((always_inline)) void hash_short(const struct hash *h,
                                                              const struct ts_batch *batch,
@@ -248,6 +250,10 @@ void hash_successors(const struct hash *h, const struct hash_parent *parent,
     return;
   default:
     break;
+  }
+  if (h->words <= HASH_UNLISTED && h->listed.start == NULL) {
+    hash_short(h, batch, from, raw, hash, h->words);
+    return;
   }
 #ifdef PACK_BMI2
   if (h->native) {
