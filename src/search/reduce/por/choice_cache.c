@@ -150,6 +150,14 @@ static inline uint64_t read_word(const struct control_word *control, const uint8
   return word & control->mask;
 }
 
+/* memcmp() would wait for the stores to `now`, as its loads are wider. */
+static inline bool is_same_key(const uint64_t *key, const uint64_t *now, uint32_t n) {
+  for (uint32_t i = 0; i < n; i++)
+    if (key[i] != now[i])
+      return false;
+  return true;
+}
+
 void choice_cache_begin(struct choice_cache *r, uint32_t length) {
   uint64_t now[MAX_WORDS], sum = 0;
   const uint32_t n = r->n_words;
@@ -162,7 +170,7 @@ void choice_cache_begin(struct choice_cache *r, uint32_t length) {
     sum = mixed(sum, now[i]);
   }
   uint32_t *first = &r->control_table[sum % CONTROLS], at = *first;
-  while (at != 0 && memcmp(r->key + (size_t)(at - 1) * n, now, n * sizeof *now) != 0)
+  while (at != 0 && !is_same_key(r->key + (size_t)(at - 1) * n, now, n))
     at = r->controls[at - 1].next;
   count(&r->rate[0], at != 0);
   if (at == 0 && r->n_controls == r->max_controls)
