@@ -274,32 +274,6 @@ PACK_INLINE bool encode_changes(struct codec *restrict c, const uint8_t *row, ui
   return lacking == 0;
 }
 
-/* Encodes all fields. If they are few, that is faster than finding the changed ones, because
- * no branch depends on the row. It leaves c->encoder as it is, which an extension resets. */
-PACK_INLINE bool encode_whole(struct codec *restrict c, const uint8_t *restrict row,
-                              uint32_t length, uint8_t *restrict encoded,
-                              pack_extract_fn *extract) {
-  const size_t words = c->words;
-  uint64_t *restrict const difference = c->difference;
-  difference[words] = length ^ c->reference[words];
-  uint64_t lacking = difference[words] & ~c->covered[words];
-  for (size_t i = 0; i < words; i++) {
-    __asm__ volatile(""); /* vector code does not pay for so few words */
-    difference[i] = pack_load(row + 8 * i) ^ c->reference[i];
-    lacking |= difference[i] & ~c->covered[i];
-  }
-  const struct field *f = c->field;
-  for (uint32_t bit = 0; bit == 0 || bit < c->bits; bit += 64) {
-    const struct field *end =
-        c->field + (bit + 64 < c->bits ? c->field_at[bit + 64] : c->n_fields);
-    uint64_t word = 0;
-    for (; f < end; f++)
-      word |= extract(f->mask, &c->moves[f - c->field], difference[f->word]) << f->shift;
-    pack_store(encoded + bit / 8, word);
-  }
-  return lacking == 0;
-}
-
 PACK_INLINE uint32_t decode_changes(struct codec *c, struct codec_state state, uint8_t *row,
                                     pack_deposit_fn *deposit) {
   struct latest *d = &c->decoder;
@@ -330,10 +304,35 @@ static uint32_t decode_portable(struct codec *c, struct codec_state state, uint8
 }
 
 #ifdef PACK_BMI2
+/* Encodes all fields. If they are few, that is faster than finding the changed ones, because
+ * no branch depends on the row. It leaves c->encoder as it is, which an extension resets. */
+PACK_BMI2 static bool encode_whole(struct codec *restrict c, const uint8_t *restrict row,
+                                   uint32_t length, uint8_t *restrict encoded) {
+  const size_t words = c->words;
+  uint64_t *restrict const difference = c->difference;
+  difference[words] = length ^ c->reference[words];
+  uint64_t lacking = difference[words] & ~c->covered[words];
+  for (size_t i = 0; i < words; i++) {
+    __asm__ volatile(""); /* vector code does not pay for so few words */
+    difference[i] = pack_load(row + 8 * i) ^ c->reference[i];
+    lacking |= difference[i] & ~c->covered[i];
+  }
+  const struct field *f = c->field;
+  for (uint32_t bit = 0; bit == 0 || bit < c->bits; bit += 64) {
+    const struct field *end =
+        c->field + (bit + 64 < c->bits ? c->field_at[bit + 64] : c->n_fields);
+    uint64_t word = 0;
+    for (; f < end; f++)
+      word |= _pext_u64(difference[f->word], f->mask) << f->shift;
+    pack_store(encoded + bit / 8, word);
+  }
+  return lacking == 0;
+}
+
 PACK_BMI2 static bool encode_native(struct codec *c, const uint8_t *row, uint32_t length,
                                     uint8_t *encoded) {
   if (c->n_fields + c->words <= MAX_WHOLE)
-    return encode_whole(c, row, length, encoded, pack_extract_native);
+    return encode_whole(c, row, length, encoded);
   return encode_changes(c, row, length, encoded, pack_extract_native, pack_differences_native);
 }
 
