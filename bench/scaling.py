@@ -49,7 +49,7 @@ def measure(args: argparse.Namespace, check: hard.Check, planned: int, real: int
         sys.exit(f"{check}: status {status}\n{output[:1000]}")
     answer = json.JSONDecoder().raw_decode(output, start)[0]
     is_whole = all(claim["verdict"] in hard.VERDICTS for claim in answer["claims"] or [])
-    return Run(answer["verdict"] if is_whole else "inconclusive", seconds, answer["cpu"].get("critical_path", seconds),
+    return Run(answer["verdict"] if is_whole else "inconclusive", seconds, answer["cpu"]["critical_path"] or seconds,
                sum(answer["cpu"]["seconds"].values()))
 
 

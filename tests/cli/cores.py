@@ -94,7 +94,7 @@ def check_reports_give_the_time_of_each_activity(t):
     on_cores(t, 2)
     t.file("m.pml", GRID)
     assert re.search(r"^cpu +\S+ m?s on 2 cores: .*probe \d.*main \d", t.run("check", "m.pml", "-v", "--plan", "auto").stdout, re.M)
-    assert "critical_path" not in t.check("m.pml")["cpu"]
+    assert t.check("m.pml")["cpu"]["critical_path"] is None
     on_cores(t, 2, CAIRN_SYMBOLIC="first", CAIRN_PATH="1")
     cpu = t.check("m.pml")["cpu"]
     assert cpu["seconds"]["symbolic"] > 0 and cpu["critical_path"] > 0, cpu

@@ -241,8 +241,8 @@ def check_slow_threads_are_given_up(t):
             assert counts(answer) == counts(alone) and answer["parallel"] is None
             assert answer["totals"]["states"] < 1.6 * alone["totals"]["states"]
         assert totals(answer) == totals(t.check(*words, "--memory", "4G"))
-        threads = 31 if NARROW in words else 30  # a core is left to the probes, and one to the search for safety
-        assert plan_line(t, *words, "--memory", "4G").endswith(f"; one thread after poor progress on {threads}")
+        # One core is left to the probes.
+        assert plan_line(t, *words, "--memory", "4G").endswith("; one thread after poor progress on 31")
     assert "one thread: 32 made poor progress" in t.run("check", NARROW, "--plan", "none", "--threads", "auto",
                                                         "--memory", "4G").stderr
 

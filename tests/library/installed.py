@@ -128,7 +128,7 @@ def check_same_as_the_command(t):
         a, b = (json.loads(done.stdout) for done in (ours, theirs))
         for result in (a, b):
             del result["totals"]["seconds"]
-            for key in ("seconds", "events_per_second", "memory", "trail", "claims"):
+            for key in ("seconds", "cpu", "events_per_second", "memory", "trail", "claims"):
                 result.pop(key, None)
         assert a == b, (model, [(key, a[key], b.get(key)) for key in a if a[key] != b.get(key)])
 

@@ -145,12 +145,13 @@ static bool choose_clock(const struct activity_slice *s, struct bounded *search)
   const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
   if (cost >= 2 * a->descent.cost)
     judge_descent(a, cost);
-  const uint64_t most = CLOCK_STRIDE * cost;
+  /* A small rest of the slice would not be offered again for a long time. */
+  const uint64_t stride = CLOCK_STRIDE * cost;
+  const uint64_t most = s->cost < 2 * stride ? s->cost : stride;
   search->run.request.stage = PLAN_PROBE;
   search->run.request.siblings = SEARCH_AS_FIRED;
   search->run.request.slot = slot;
-  search->bounds =
-      (struct attempt_bounds){.cost = most < s->cost ? most : s->cost, .spares_memory = true};
+  search->bounds = (struct attempt_bounds){.cost = most, .spares_memory = true};
   return a->descent.follows_clock;
 }
 

@@ -38,5 +38,7 @@ void activities_write(const struct outcome_cpu *cpu, struct json *json) {
   json_close_object(json);
   if (cpu->path > 0)
     json_put_real(json, "critical_path", cpu->path);
+  else
+    json_put_null(json, "critical_path");
   json_close_object(json);
 }
