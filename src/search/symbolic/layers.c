@@ -226,6 +226,6 @@ struct layers layers_borrow(const struct layers *s) {
 }
 
 void layers_give_back(struct layers *view, struct budget *budget) {
-  view->at = NULL;
-  layers_free(view, budget);
+  free_words(&view->list[0], budget);
+  free_words(&view->list[1], budget);
 }

@@ -65,7 +65,10 @@ void racer_poll(void *racer) {
   struct racer *x = racer;
   racer_lock(x, DD_FINE);
   x->race->poll(x->race->context, x);
+  const bool is_dismissed = x->state == RACER_LEAVING;
   racer_unlock(x);
+  if (is_dismissed)
+    dd_leave(&x->space->d, DD_STOPPED);
   if (x->race->options->is_crowded)
     x->space->d.next_poll = x->space->d.work + CROWDED_POLL_WORK;
 }
@@ -252,6 +255,8 @@ static void enter_next_state(struct racer *x) {
   atomic_store(&x->stop, false);
 }
 
+/* `stop` also interrupts a garbage collection, which ruins the space. The answers need the
+ * winner's, so unless the caller stops the race, that racer goes on to its next poll. */
 void racer_dismiss(struct racer *x, enum racer_state next) {
   assert(next == RACER_OUT || next == RACER_NEW || next == RACER_YIELDED);
   assert(next == RACER_OUT || x != x->race->winner);
@@ -260,7 +265,7 @@ void racer_dismiss(struct racer *x, enum racer_state next) {
     enter_next_state(x);
   } else {
     x->state = RACER_LEAVING;
-    atomic_store(&x->stop, true);
+    atomic_store(&x->stop, x != x->race->winner || x->race->report.end == SYMBOLIC_STOPPED);
   }
 }
 
@@ -284,7 +289,8 @@ void racer_leave(struct racer *x) {
   struct space *s = x->space;
   const bool is_readable = s != NULL && !s->d.is_moving;
   const bool samples = is_readable && gives_sample(x);
-  const bool keeps = is_readable && x == r->winner && r->exact_end != SYMBOLIC_NO_MEMORY;
+  const bool keeps = is_readable && x == r->winner;
+  assert(keeps || x != r->winner || r->report.end == SYMBOLIC_STOPPED);
   charge(x);
   r->best = r->best == x ? NULL : r->best;
   if (x == r->winner && !keeps)

@@ -16,7 +16,8 @@ void racer_unlock(struct racer *);
 /* Takes the lock again, and counts the work since. Returns the status of that work, or
  * DD_STOPPED if the racer has been dismissed: it must then change nothing that is shared. */
 enum dd_status racer_lock(struct racer *, enum dd_status);
-/* Without the lock: lets the race count the work, and park the step. */
+/* Without the lock: lets the race count the work, and park the step. It leaves the step of
+ * dd_run() if the racer has been dismissed. */
 void racer_poll(void *racer);
 
 /* ---- searching ---- */

@@ -76,7 +76,7 @@ struct racer {
     double score[64]; /* by lap: the logarithm of its states */
   } laps;
   struct space *space; /* or NULL; what it points to is the owner's */
-  atomic_bool stop;    /* set while it is RACER_LEAVING */
+  atomic_bool stop;    /* has its step end even before the next poll */
   /* The owner's. */
   struct arena *arena;      /* for what outlives its spaces, such as orders and answers */
   struct supports supports; /* with its own `is_variable`, which its paths correct */
