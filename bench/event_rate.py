@@ -28,8 +28,11 @@ import public
 
 MODES = ("unreduced", "plan")
 LEAST_SECONDS = 1.0  # of pan
-LEAST_TRANSITIONS = 1_000_000  # pan needs less than that second for fewer
-LEAST_OWN_SECONDS = 0.1  # a search that ends sooner has no rate worth comparing
+# pan is not tried with fewer transitions than this, unless their states have so many bytes in all.
+LEAST_TRANSITIONS, LEAST_BYTES = 1_000_000, 200_000_000
+# A check that Cairn decides sooner consists of the first search and the static analysis, and has no rate to compare.
+LEAST_OWN_SECONDS = 0.1
+LEAST_OWN_EVENTS = 200_000
 WORST = 10
 
 
@@ -60,11 +63,18 @@ class Search:
         return self.events / self.seconds
 
 
+def is_large(row: dict[str, str]) -> bool:
+    """Of a run of Spin. It may have few transitions that are slow, if its states are long."""
+    transitions, width = int(row["transitions"] or 0), int(row["vector_bytes"] or 0)
+    return row["status"].startswith(("timeout", "memory")) or transitions > LEAST_TRANSITIONS or transitions * width > LEAST_BYTES
+
+
 def checks(mode: str) -> list[Check]:
-    """Those on which pan may take long enough."""
-    found = [Check(row["file"], tuple(row["defs"].split())) for row in public.table("promela-spin.tsv")
-             if row["mode"] == "safety" and (row["variant"] == "por") == (mode == "plan")
-             and (row["status"].startswith(("timeout", "memory")) or int(row["transitions"] or 0) > LEAST_TRANSITIONS)]
+    """Those on which pan may take long enough. A model that is large with reduction is so without."""
+    rows = [row for row in public.table("promela-spin.tsv") if is_large(row) and (row["variant"] == "por" or mode != "plan")]
+    found = [Check(row["file"], tuple(row["defs"].split())) for row in rows if row["mode"] == "safety"]
+    found += [Check(row["file"], (*row["defs"].split(), "--claim", row["mode"].removeprefix("claim:")))
+              for row in rows if row["mode"].startswith("claim:")]
     found += [Check(row["file"], tuple(row["options"].split()))
               for table in ("hard.tsv", "large.tsv") for row in public.table(table)]
     if mode == "plan":
@@ -93,7 +103,7 @@ def build_pan(check: Check, mode: str, pans: Path) -> Path | None:
 def run_pan(pan: Path, check: Check, mode: str, seconds: float) -> Search | None:
     claim = check.value("--claim")
     command = [str(pan), "-n", "-m2000000", "-w24", *["-c0"] * (mode == "unreduced")]
-    command += [] if claim == "none" else ["-a", "-N", claim]
+    command += [] if claim == "none" else ["-a", *["-N", claim] * (claim != "never")]
     command += ["-f"] * (check.value("--fairness") == "weak") + ["-E"] * ("--no-deadlock" in check.options)
     with tempfile.TemporaryFile("w+", errors="replace") as out:
         with subprocess.Popen(command, cwd=pan.parent, stdout=out, stderr=subprocess.DEVNULL) as process:
@@ -117,8 +127,10 @@ def run_cairn(cairn: Path, check: Check, mode: str, states: int) -> Search | Non
     if "--claim" not in check.options:
         command += ["--claim", "none"] + ["--property", "safety"] * ("--property" not in check.options)
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", stdin=subprocess.DEVNULL)
-    if done.returncode not in (0, 1, 3):
+    if done.returncode == 2:
         return None
+    if done.returncode not in (0, 1, 3):
+        sys.exit(f"{check}: Cairn has failed with status {done.returncode}\n{done.stderr[-1000:]}")
     answer = json.loads(done.stdout)
     return Search(answer["totals"]["states"], answer["totals"]["events"], answer["seconds"]["search"],
                   (answer["reduced"] or {}).get("left_out", 0), done.returncode != 3)
@@ -135,7 +147,9 @@ def measure(args: argparse.Namespace, check: Check, mode: str) -> tuple[Search, 
     ours = run_cairn(args.cairn, check, mode, theirs.states)
     if ours is None:
         return "Cairn refuses it"
-    return (theirs, ours) if ours.seconds >= LEAST_OWN_SECONDS else f"Cairn ends after {ours.seconds:.2f} s"
+    if ours.seconds < LEAST_OWN_SECONDS or (ours.is_decided and ours.events < LEAST_OWN_EVENTS and ours.seconds < theirs.seconds):
+        return f"Cairn ends after {ours.seconds:.2f} s"
+    return theirs, ours
 
 
 def summary(mode: str, ratios: dict[Check, float]) -> str:
@@ -155,6 +169,7 @@ def compare(args: argparse.Namespace) -> int:
                 continue
             result = measure(args, check, mode)
             if isinstance(result, str):
+                lines.append(f"# {mode} {check}: {result}")
                 print(f"SKIP {mode} {check}: {result}", flush=True)
                 continue
             theirs, ours = result

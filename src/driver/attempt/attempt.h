@@ -102,6 +102,10 @@ bool attempt_has_error(const struct attempt *);
 bool attempt_has_witness(const struct attempt *);
 /* True if the outcome is a violation that can be shown. */
 bool attempt_has_trail(const struct attempt *);
+/* True if it has either. */
+static inline bool attempt_has_run(const struct attempt *a) {
+  return attempt_has_trail(a) || attempt_has_witness(a);
+}
 void attempt_close(struct attempt *, struct variants *);
 
 #endif

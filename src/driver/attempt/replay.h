@@ -15,7 +15,8 @@ struct replay {
   const struct variant *searched;
   uint32_t claim;                   /* index into the shape's claims; TS_NONE: safety */
   const struct search_error *found; /* the error that the trail must show, or NULL */
-  bool unmerges; /* merging is undone too; only without a claim and symmetry */
+  bool unmerges;       /* merging is undone too; only without a claim and symmetry */
+  double samples_from; /* the time from which unmerged_replay() only samples; 0: a limit does */
   /* If set, it may replace each state of the searched trail by an equivalent one. */
   void (*normalise)(void *context, uint8_t *state);
   void *context;

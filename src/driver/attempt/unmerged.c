@@ -2,6 +2,7 @@
 #include "driver/attempt/unmerged.h"
 
 #include "base/bits.h"
+#include "base/clock.h"
 #include "base/guard.h"
 #include "ts/describe/inside.h"
 #include "ts/list.h"
@@ -21,6 +22,7 @@ struct walk {
   uint32_t prefix, source_length; /* bytes before the model's state, and with them */
   uint32_t n_events;              /* of the trail */
   uint64_t *compared;             /* a bit for each action of the model */
+  double samples_from;
   enum replay_status status;
 };
 
@@ -125,11 +127,13 @@ static enum replay_status compare(struct walk *w, const struct ts_edge *edge,
   return is_run ? REPLAY_FINE : REPLAY_BROKEN;
 }
 
-/* After a limit, the last event and the first one of each action stand for the rest. */
+/* Once time is short, the last event and the first one of each action stand for the rest. */
 static bool is_due(struct walk *w, uint32_t n, uint32_t action) {
   const bool is_new = !bits_test(w->compared, action);
   bits_set(w->compared, action);
-  return is_new || n == w->n_events || n <= ALWAYS_COMPARED || !guard_must_stop();
+  if (is_new || n == w->n_events || n <= ALWAYS_COMPARED)
+    return true;
+  return !guard_must_stop() && (w->samples_from == 0 || clock_now() < w->samples_from);
 }
 
 /* The model does not move in a stutter step, or at a model error of the claim. */
@@ -156,9 +160,12 @@ enum replay_status unmerged_replay(const struct replay *r, const struct ts *ts,
   r->variants->ignores_deadline = ignored;
   if (full == NULL)
     return REPLAY_NO_MEMORY;
-  struct walk w = {
-      ts, full->loaded->ts, (ts->shape->product_of == NULL ? ts : ts_product_model(ts))->shape,
-      .prefix = ts->shape->product_of == NULL ? 0 : PRODUCT_BYTES, .n_events = trail->n_events};
+  struct walk w = {ts,
+                   full->loaded->ts,
+                   (ts->shape->product_of == NULL ? ts : ts_product_model(ts))->shape,
+                   .prefix = ts->shape->product_of == NULL ? 0 : PRODUCT_BYTES,
+                   .n_events = trail->n_events,
+                   .samples_from = r->samples_from};
   const size_t bytes = BITS_WORDS(w.model->n_actions + 1) * sizeof *w.compared;
   w.compared = budget_alloc(l->budget, BUDGET_OTHER, bytes);
   const bool is_open = w.compared != NULL && list_open(&w.rows, ts->shape, ROWS, l->budget) &&

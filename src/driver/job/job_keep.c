@@ -11,6 +11,9 @@
 
 #include <assert.h>
 
+/* Of the time that is left, for the replay without merging. The trail has yet to be written. */
+static const double COMPARING_PART = 0.25;
+
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
   job->task[a->task - job->plan->task].effort.is_unaudited =
@@ -78,6 +81,8 @@ static bool confirm(struct job *job, struct attempt *a) {
     return false;
   job_shorten_found(job, a);
   const double began = clock_now();
+  if (job->deadline > 0)
+    a->replay.samples_from = began + COMPARING_PART * (job->deadline - began);
   if (!attempt_judge(a) && (a->role == ATTEMPT_NESTED || a->role == ATTEMPT_ANSWER))
     return false;
   if (a->is_spurious && is_retried) {
@@ -86,7 +91,7 @@ static bool confirm(struct job *job, struct attempt *a) {
   }
   if (a->is_spurious)
     fprintf(job->plan->o->messages, "internal error: %s\n", a->outcome.reason);
-  if (attempt_has_trail(a) || attempt_has_witness(a))
+  if (attempt_has_run(a))
     job_shorten(job, a, clock_now() - began);
   if (attempt_has_trail(a))
     publish(job, a);

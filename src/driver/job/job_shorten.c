@@ -90,10 +90,6 @@ static bool has_time(const struct job *job, struct attempt *a) {
   return job_stop_reason(job) == SEARCH_NO_LIMIT;
 }
 
-static bool has_run(const struct attempt *a) {
-  return attempt_has_trail(a) || attempt_has_witness(a);
-}
-
 /* ---- the explicit search ---- */
 
 static bool suits_levels(const struct job *job, const struct attempt *a) {
@@ -155,7 +151,7 @@ static void search_levels(struct job *job, struct attempt *a) {
       b->result.error.trail.initial != TS_NONE && b->result.error.trail.n_events < n_events &&
       !judge_overruns_claim(b->variant->loaded, b->system.base->shape->product_of,
                             &b->result.error) &&
-      copy_error(&r, &b->result) && attempt_judge(b) && has_run(b);
+      copy_error(&r, &b->result) && attempt_judge(b) && attempt_has_run(b);
   job_drop(job, b);
   if (has_shorter)
     take_error(a, &r, has_time(job, a));
@@ -223,10 +219,10 @@ static void try_each(struct job *job, struct attempt *a) {
   variants_release(&job->variants, v);
 }
 
-/* Replaying a new trail and writing the final one each take about as long as the
- * first replay. */
+/* A new trail has to be replayed, and the final one to be written. Each gets as long as the
+ * first replay has taken. */
 void job_shorten(struct job *job, struct attempt *a, double replay_seconds) {
-  assert(has_run(a));
+  assert(attempt_has_run(a));
   if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0)
     return;
   const double deadline = job->deadline, earlier = deadline - 2 * replay_seconds;

@@ -4,6 +4,7 @@
 #include "report/trail/steps_label.h"
 
 #include "base/array.h"
+#include "base/guard.h"
 #include "base/hash_table.h"
 
 #include <stdlib.h>
@@ -61,6 +62,8 @@ const struct statement *statements_find(const struct statements *s, uint32_t act
 
 /* ---- listing ---- */
 
+enum { ALWAYS_LISTED = 10000 }; /* events, whatever the time */
+
 struct listing {
   const struct ts *ts;
   struct arena *arena;
@@ -84,6 +87,8 @@ static void close_listing(void *context) {
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct listing *l = context;
+  if (n > ALWAYS_LISTED && guard_must_stop())
+    return false;
   if (edge != NULL) {
     while (l->capacity < (uint64_t)l->n_steps + STEPS_INNER) {
       uint32_t *step = l->n_steps > INT32_MAX

@@ -30,7 +30,8 @@ uint32_t *statements_ranks(struct arena *, const struct ts_shape *);
 const struct statement *statements_find(const struct statements *, uint32_t action);
 
 /* Replays a run and lists its statements in the arena, which must have no guard. The result is
- * zero if the run does not replay, or memory is short. */
+ * zero if the run does not replay, if memory is short, or if it is long and a limit has come.
+ */
 struct statements statements_list(const struct ts *, const struct search_trail *,
                                   struct arena *);
 
