@@ -153,5 +153,13 @@ def check_shortening_leaves_time_for_a_long_trail(t):
     assert cut["error"]["length"] > 50000 and cut["totals"]["seconds"] < 4.5, (cut["totals"], cut["error"])
 
 
+def check_the_second_replay_leaves_time_for_a_long_trail(t):
+    """Comparing each merged step with the unmerged model would take until after the limit."""
+    t.file("m.pml", "int n;\nactive proctype P() { byte a; do :: n++; a = 1; a = a + 1; assert(n < 100000) od }\n")
+    answer = t.check("m.pml", "--reduce", "merge", "--time", "1", status=1)
+    assert answer["error"]["length"] >= 100000 and answer["totals"]["seconds"] < 0.7, answer["totals"]
+    t.run("trail", "m.pml", "m.trail")
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -23,6 +23,7 @@ struct walk {
   uint32_t n_events;              /* of the trail */
   uint64_t *compared;             /* a bit for each action of the model */
   double samples_from;
+  bool samples; /* since that time, or since a signal */
   enum replay_status status;
 };
 
@@ -133,7 +134,10 @@ static bool is_due(struct walk *w, uint32_t n, uint32_t action) {
   bits_set(w->compared, action);
   if (is_new || n == w->n_events || n <= ALWAYS_COMPARED)
     return true;
-  return !guard_must_stop() && (w->samples_from == 0 || clock_now() < w->samples_from);
+  if (!w->samples)
+    w->samples = w->samples_from > 0 ? clock_now() >= w->samples_from || clock_stop_requested()
+                                     : guard_must_stop();
+  return !w->samples;
 }
 
 /* The model does not move in a stutter step, or at a model error of the claim. */

@@ -36,7 +36,7 @@ struct job_effort {
   uint64_t first_states; /* of that search, if it ended below its limit; else 0 */
   uint64_t probes;       /* slices that its probes have had */
   uint64_t short_probes; /* that have begun */
-  uint64_t pause;        /* the work of its main search at the next round */
+  uint64_t next_round;   /* the work of its main search then */
   uint64_t credited;     /* the cost of that search at the last round */
   uint64_t earned[JOB_ACCOUNTS], spent[JOB_ACCOUNTS]; /* costs, by account */
   uint64_t patience;     /* of its parallel search (search/options.h); 0: it never gives up */
@@ -175,7 +175,7 @@ struct job_request {
   uint32_t partitions;           /* for job_begin(); job_run_begin() chooses them */
   uint32_t spare_cores;          /* that a leader with automatic threads leaves to others */
   enum search_siblings siblings; /* of a probe */
-  uint64_t seed;                 /* likewise; it is added to --seed */
+  uint64_t seed;                 /* likewise; a new one adds it to --seed */
   bool is_short;                 /* likewise */
   /* Where the search is kept if its pause callback ends it; or NULL. One that is kept there
    * continues, if it can. */

@@ -33,7 +33,7 @@ static const struct record_field effort_fields[] = {
     FIELD("first", first, 0),
     FIELD("probes", probes, 16),
     FIELD("has_cycle", has_cycle, 32),
-    FIELD("pause", pause, 40),
+    FIELD("pause", next_round, 40),
     FIELD("first_states", first_states, RECORD_ADDED),
     FIELD("riders", riders, RECORD_ADDED),
     FIELD("is_alone", is_alone, RECORD_ADDED),
@@ -299,7 +299,7 @@ static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
     job_keep(job, a, true);
   } else {
     job_drop(job, a);
-    effort->pause = 0;
+    effort->next_round = 0;
   }
   return true;
 }

@@ -156,7 +156,7 @@ static bool set_pauses(struct job *job, const struct job_request *request, struc
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_place;
   const char *why = job_file_begin(job, a);
   if (was_pending && search->checkpoint.resume == NULL)
-    job->task[request->task].effort.pause = 0;
+    job->task[request->task].effort.next_round = 0;
   return why == NULL || job_refuse(job, why);
 }
 

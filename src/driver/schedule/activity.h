@@ -2,7 +2,8 @@
  *
  * An activity works on a task beside the main searches, in slices whose size is a cost
  * (search_cost()). To add one, export a `struct activity`, declare it below, and give it a row
- * in activities.c and an account in job/accounts.def. turns.c is the shortest example.
+ * in activities.c, an account in job/accounts.def, and its file a place in driver/meson.build.
+ * choose_long() in probes.c is an example, and CAIRN_WINNER=account gives it all the time.
  *
  * The job's thread calls all functions of an activity, so they may use the whole job.
  */
@@ -32,10 +33,12 @@ struct activity_slice {
 /* In place of a cost that was spent: the task gets no more slices from this row. */
 #define ACTIVITY_ENDED UINT64_MAX
 
-/* A row with phases needs `shares`, and `choose` or `run`. All others may be NULL. */
+/* A row with phases needs `shares`. The opening and the closing have no leader, so they cannot
+ * use waiting.h, and call `run`. The other phases call `choose` if there is one, and otherwise
+ * `run`. All others may be NULL. */
 struct activity {
-  /* How many of the open tasks the slice would serve; 0 if it is not to run. Its cost is not
-   * set yet. */
+  /* How many of the open tasks the slice would serve, by which its credit is multiplied; 0 if
+   * it is not to run. Its cost is not set yet. */
   uint32_t (*shares)(const struct activity_slice *);
 
   /* For a slice that is an explicit search, while a task leads. Fills in the request's stage

@@ -18,7 +18,8 @@ enum {
 };
 static const double CLOCK_GROWTH = 1.25; /* of its depth and range, as its cost doubles */
 
-/* A model with unmatched bytes has one table of them, which each search clears. */
+/* A model with unmatched bytes has one table of them, which each search clears. So a nested
+ * probe would destroy the leader's. */
 bool probes_come_first(const struct job *job, uint32_t task) {
   const struct search_options *search = &job->plan->search;
   return job->plan->loaded->ts->stateful != NULL && job_allows_restart(job) &&

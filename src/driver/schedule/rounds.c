@@ -48,6 +48,8 @@ static uint64_t spent_by(const struct activity_row *row, const struct activity_s
 }
 
 static uint32_t shares_of(const struct activity_row *row, const struct activity_slice *s) {
+  assert(row->activity->run != NULL ||
+         (row->activity->choose != NULL && s->job->leader != NULL));
   return spent_by(row, s) == ACTIVITY_ENDED ? 0 : row->activity->shares(s);
 }
 
@@ -80,7 +82,7 @@ static double head_start(const struct job *job, const struct activity_head *head
                          const struct round *r) {
   if (r->phase != ACTIVITY_ROUND)
     return 0;
-  const double by_work = head->work * (double)bounded_first_states(job) * r->clock->rate;
+  const double by_work = head->work * (double)bounded_first_states(job) * r->at->rate;
   return smaller(head->pace * earned,
                  smaller((double)scale_threshold((uint64_t)head->cost), by_work));
 }
@@ -108,7 +110,7 @@ static void serve_row(struct job *job, uint32_t task, const struct activity_row 
   slice.cost = forced_cost(row, credit(row, &slice, earned, r));
   if (r->phase == ACTIVITY_ROUND && slice.cost <= spent_by(row, &slice) / SLICE_PART)
     return;
-  slices_run(row, &slice, r->clock);
+  slices_run(row, &slice, r->at);
   if (r->phase == ACTIVITY_OPENING)
     cores_update(job);
   else if (row->activity->wants_cores != NULL)
@@ -148,7 +150,7 @@ static uint64_t given_to(const struct activity_row *row, const struct activity_s
 
 /* Serves the task that has had the least from this row. False if there is none. */
 static bool serve_spare(struct job *job, const struct activity_row *row, uint64_t cost,
-                        const struct slices_clock *clock) {
+                        const struct leader_position *at) {
   struct activity_slice best = {0};
   for (uint32_t task = 0; task < job->plan->n_tasks; task++) {
     const struct activity_slice slice = slice_of(job, task, row, ACTIVITY_SPARE);
@@ -158,14 +160,13 @@ static bool serve_spare(struct job *job, const struct activity_row *row, uint64_
   }
   best.cost = forced_cost(row, cost);
   return best.job != NULL && best.cost >= scale_threshold(MIN_SPARE_COST) &&
-         slices_run(row, &best, clock);
+         slices_run(row, &best, at);
 }
 
-void rounds_fill_spare(struct job *job, const struct slices_clock *clock) {
-  const uint64_t cost =
-      (uint64_t)(SPARE_LOAD * (double)(clock->latest - clock->work) * clock->rate);
+void rounds_fill_spare(struct job *job, const struct leader_position *at) {
+  const uint64_t cost = (uint64_t)(SPARE_LOAD * (double)(at->latest - at->work) * at->rate);
   for (const struct activity_row *row = activities; row->activity != NULL; row++)
     while ((row->phases & ACTIVITY_SPARE) && beside_count(job) < job->cores.spare &&
-           may_serve(job, ACTIVITY_SPARE) && serve_spare(job, row, cost, clock))
+           may_serve(job, ACTIVITY_SPARE) && serve_spare(job, row, cost, at))
       continue;
 }

@@ -10,12 +10,12 @@
 struct round {
   enum activity_phase phase;
   uint64_t cost;                    /* that is earned, and divided among the open tasks */
-  const struct slices_clock *clock; /* NULL if no task leads */
+  const struct leader_position *at; /* NULL if no task leads */
 };
 
 /* Credits each row of the phase, for each task, and lets it spend what it has. */
 void rounds_hold(struct job *, struct round);
-/* Gives each idle spare core a slice that lasts until clock->latest. */
-void rounds_fill_spare(struct job *, const struct slices_clock *clock);
+/* Gives each idle spare core a slice that lasts until at->latest. */
+void rounds_fill_spare(struct job *, const struct leader_position *at);
 
 #endif

@@ -86,9 +86,10 @@ static uint64_t cost_so_far(const struct leader *l) {
   return search_cost(a->system.ts->shape, &stats, l->work);
 }
 
-static struct slices_clock clock_of(const struct leader *l) {
+static struct leader_position position_of(const struct leader *l) {
   const double rate = (double)cost_so_far(l) / (double)(l->work > 0 ? l->work : 1);
-  return (struct slices_clock){.work = l->work, .latest = effort_of(l)->pause, .rate = rate};
+  return (struct leader_position){
+      .work = l->work, .latest = effort_of(l)->next_round, .rate = rate};
 }
 
 /* A leader that had no first search is left alone until it has outgrown one. */
@@ -98,11 +99,11 @@ static void hold_round(struct leader *l) {
   struct job_effort *effort = effort_of(l);
   const uint64_t wait =
       effort->first > 0 ? 0 : bounded_work_to_exceed(bounded_first_states(job), stats);
-  effort->pause = l->work + (wait > 0 ? wait : l->work + effort->first / ROUND_PART + 1);
+  effort->next_round = l->work + (wait > 0 ? wait : l->work + effort->first / ROUND_PART + 1);
   if (wait == 0) {
     const uint64_t cost = cost_so_far(l);
     const uint64_t added = cost > effort->credited ? cost - effort->credited : 0;
-    const struct slices_clock clock = clock_of(l);
+    const struct leader_position at = position_of(l);
     effort->credited = cost;
     job->state_cost =
         (effort->first_cost + cost) / (job_first_states(job, effort) + stats->stored + 1);
@@ -110,7 +111,7 @@ static void hold_round(struct leader *l) {
     const uint64_t levels = stats->level.begun > 0 ? stats->level.begun : stats->depth + 1;
     job->level_width = stats->stored / levels;
     l->has_rounds = true;
-    rounds_hold(job, (struct round){.phase = ACTIVITY_ROUND, .cost = added, .clock = &clock});
+    rounds_hold(job, (struct round){.phase = ACTIVITY_ROUND, .cost = added, .at = &at});
   }
   l->wants_threads = job_is_open(job, l->task) && restart_wants_threads(job, stats, l->work);
 }
@@ -119,25 +120,25 @@ static void hold_round(struct leader *l) {
 static uint64_t fill_spare(const struct leader *l) {
   if (l->job->plan->threads.n == 1 || !l->has_rounds || l->work == 0)
     return UINT64_MAX;
-  struct slices_clock clock = clock_of(l);
-  const uint64_t least = (uint64_t)((double)scale_threshold(SPARE_COST) / clock.rate) + 1;
+  struct leader_position at = position_of(l);
+  const uint64_t least = (uint64_t)((double)scale_threshold(SPARE_COST) / at.rate) + 1;
   const uint64_t part = l->work / SPARE_PART;
-  clock.latest = sooner(clock.latest, l->work + (part > least ? part : least));
-  rounds_fill_spare(l->job, &clock);
-  return clock.latest;
+  at.latest = sooner(at.latest, l->work + (part > least ? part : least));
+  rounds_fill_spare(l->job, &at);
+  return at.latest;
 }
 
 /* Once memory is short, all slices are collected, so that theirs can be freed. */
 static void plan_ahead(struct leader *l) {
   struct job *job = l->job;
-  const bool is_round = l->work >= effort_of(l)->pause;
+  const bool is_round = l->work >= effort_of(l)->next_round;
   cores_assign(job);
   slices_collect(job, is_round || !job_may_suspend(job) ? UINT64_MAX : l->work);
   if (is_round)
     hold_round(l);
   const uint64_t watch = l->work + job_watch_memory(job);
   const uint64_t spare = fill_spare(l);
-  l->due = sooner(sooner(effort_of(l)->pause, watch), sooner(spare, slices_next_due(job)));
+  l->due = sooner(sooner(effort_of(l)->next_round, watch), sooner(spare, slices_next_due(job)));
 }
 
 /* There is none while each waiting task has a spare core. An activity that works between its
@@ -152,10 +153,10 @@ static bool is_overtime(const struct leader *l) {
 }
 
 static void hold_overtime(struct leader *l) {
-  const struct slices_clock clock = clock_of(l);
+  const struct leader_position at = position_of(l);
   l->overtime = 0;
   slices_collect(l->job, UINT64_MAX);
-  rounds_hold(l->job, (struct round){.phase = ACTIVITY_OVERTIME, .clock = &clock});
+  rounds_hold(l->job, (struct round){.phase = ACTIVITY_OVERTIME, .at = &at});
   slices_collect(l->job, UINT64_MAX);
 }
 

@@ -127,15 +127,15 @@ static void collect_until(struct job *job, uint32_t most) {
 
 /* ---- starting ---- */
 
-static uint64_t due_of(const struct activity_slice *s, const struct slices_clock *clock) {
+static uint64_t due_of(const struct activity_slice *s, const struct leader_position *at) {
   if (s->phase != ACTIVITY_ROUND)
-    return clock->latest;
+    return at->latest;
   double queued = 0;
   for (const struct beside *b = s->job->beside; b != NULL; b = b->next)
     queued += (double)b->slice.cost;
   const double cost = (double)s->cost + queued / cores_for_slices(s->job->cores, false);
-  const double due = (double)clock->work + SLACK * cost / clock->rate;
-  return due < (double)clock->latest ? (uint64_t)due + 1 : clock->latest;
+  const double due = (double)at->work + SLACK * cost / at->rate;
+  return due < (double)at->latest ? (uint64_t)due + 1 : at->latest;
 }
 
 /* Overtime is taken from the leader, and its slices begin only once they have a core. */
@@ -149,7 +149,7 @@ static bool make_room_in_overtime(struct activity_slice *s) {
 }
 
 static bool run_search(const struct activity_row *row, struct activity_slice s,
-                       const struct slices_clock *clock) {
+                       const struct leader_position *at) {
   struct job *job = s.job;
   const bool is_overtime = s.phase == ACTIVITY_OVERTIME;
   const bool is_beside =
@@ -164,21 +164,20 @@ static bool run_search(const struct activity_row *row, struct activity_slice s,
     conclude(row, &s, &search);
     return true;
   }
-  const struct beside entry = {
-      .row = row, .slice = s, .search = search, .due = due_of(&s, clock)};
+  const struct beside entry = {.row = row, .slice = s, .search = search, .due = due_of(&s, at)};
   const bool is_added = beside_add(job, &entry);
   cores_start_slices(job, is_overtime);
   return is_added;
 }
 
 bool slices_run(const struct activity_row *row, const struct activity_slice *s,
-                const struct slices_clock *clock) {
+                const struct leader_position *at) {
   struct job *job = s->job;
-  assert((clock != NULL) == (job->leader != NULL));
+  assert((at != NULL) == (job->leader != NULL));
   const unsigned outer = cpu_charge(job, row->account);
   bool has_run = true;
-  if (clock != NULL && row->activity->choose != NULL)
-    has_run = run_search(row, *s, clock);
+  if (at != NULL && row->activity->choose != NULL)
+    has_run = run_search(row, *s, at);
   else
     charge(row, s, row->activity->run(s));
   assert(job->active == job->leader);

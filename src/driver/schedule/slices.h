@@ -11,16 +11,16 @@
 #include "driver/schedule/activity.h"
 
 /* Where the leader stands. */
-struct slices_clock {
+struct leader_position {
   uint64_t work;
   uint64_t latest; /* the work at which a slice that starts now is due at the latest */
   double rate;     /* the cost of a unit of work, along the leader's critical path */
 };
 
-/* Runs or queues the slice, and charges the row's account. `clock` is NULL if no task leads.
+/* Runs or queues the slice, and charges the row's account. `at` is NULL if no task leads.
  * False if the activity had nothing to run. */
 bool slices_run(const struct activity_row *, const struct activity_slice *,
-                const struct slices_clock *clock);
+                const struct leader_position *at);
 
 /* The leader's work at which the next slice is due; UINT64_MAX if there is none. */
 uint64_t slices_next_due(const struct job *);
