@@ -48,6 +48,7 @@ static void answer_all(struct summary *s, struct job *job) {
     struct outcome_claim *answer = &s->answer[s->n_answers++];
     if (a == NULL) {
       *answer = judge_unsearched(plan->loaded, &plan->task[i], why_unsearched(job, task));
+      answer->limit = task->failure != NULL ? SEARCH_MEMORY : limit_of(job, task);
       continue;
     }
     if (a->result.limit == SEARCH_ABANDONED)
@@ -68,6 +69,7 @@ static void answer_all(struct summary *s, struct job *job) {
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
     if (attempt_has_witness(a) && a->outcome.trail_file != NULL)
       answer->witness_command = a->rerun.trail_command;
+    answer->limit = a->result.limit;
     answer->is_shared = task->effort.is_shared != 0;
     answer->stage = plan->is_automatic ? plan_stage_name(a->stage, reductions_of(a)) : NULL;
   }

@@ -70,8 +70,9 @@ struct outcome_claim {
   enum search_guarantee guarantee;
   enum search_fairness fairness; /* that its search assumed */
   enum search_error_kind error;
-  bool is_undecided;  /* the search ended at an error of the system, not of the claim */
-  bool covers;        /* if complete, the search finds every safety error of the system */
+  enum search_limit limit; /* that has left it undecided */
+  bool is_undecided;       /* the search ended at an error of the system, not of the claim */
+  bool covers;             /* if complete, the search finds every safety error of the system */
   bool is_implied;    /* a safety search added for the claims' sake; it ignores deadlocks */
   bool is_unsearched; /* a limit was reached before its search began */
   bool is_shared;     /* the search for another property answered it */
@@ -94,8 +95,9 @@ struct outcome_finding {
 struct outcome_vacuity {
   const struct outcome_finding *at;
   uint32_t n;
-  bool is_complete; /* the verified properties have no further ones */
-  bool fails;       /* --fail-vacuous */
+  bool is_complete;  /* the verified properties have no further ones */
+  bool lacks_memory; /* which may be why it is not complete */
+  bool fails;        /* --fail-vacuous */
 };
 
 /* A verdict that --expect asks for, or implies. */

@@ -9,7 +9,7 @@ import re
 import signal
 import sys
 
-from harness import HANG_SECONDS, main, on_terminal
+from harness import HANG_SECONDS, large, main, on_terminal
 
 EXPLICIT = ["--engine", "explicit"]
 # No reduction shrinks this grid of (N + 1)^2 states.
@@ -22,6 +22,19 @@ active proctype P() { end: do :: d_step { x < N -> x++ } :: d_step { y < N -> y+
 FORMULAS = "".join(f"ltl p{i} {{ <> (x + y > {250 + i}) }}\n" for i in range(4))
 ENDLESS = "int x, y;\nactive proctype P() { do :: x++ :: y = y * 31 + x od }\n" \
           "active proctype Q() { do :: assert(x != -1 || y != 7) od }\n"
+# Each step fills 240 bytes with values that do not compress.
+MIX = "; ".join(f"w[{i}] = (x * 1000 + y + 1) * {1000003 + 15838 * i} ^ (y * {40503 + 2 * i} << 13)" for i in range(60))
+WIDE_GRID = f"end: do :: d_step {{ x < N -> x++; {MIX} }} :: d_step {{ y < N -> y++; {MIX} }} od"
+# The search for a never ends, and takes little memory. That for b is finite, and takes much.
+WAITING = f"""#define N 280
+short x, y; bit mode; int c, h, w[60];
+active proctype P() {{ short i;
+  if :: mode = 1; do :: d_step {{ c++; for (i : 1 .. 1000) {{ h = h * 31 + i }}; i = 0 }} od
+     :: c = -1; {WIDE_GRID}
+  fi }}
+never a {{ do :: (c >= 0) :: h == 77 && c == 1 -> break od; accept: do :: true od }}
+never b {{ do :: (mode == 0) :: x > N && w[x % 60] == 5 -> break od; accept: do :: true od }}
+"""
 # Sizes from 4 on are violated.
 SIZES = "#define N 1\nbyte n;\nactive [N] proctype P() { n++; assert(n < 4) }\n"
 
@@ -126,6 +139,18 @@ def check_a_checkpoint_is_written_beside_other_searches(t):
     assert [claim["verdict"] for claim in resumed["claims"]] == ["verified"] * 5, resumed["claims"]
 
 
+@large
+def check_a_waiting_property_is_not_starved_of_memory_on_a_spare_core(t):
+    """Its search needs more than a slice's part of the memory, and the leader never ends."""
+    if t.is_sanitized():
+        t.skip("the sanitizer's memory would fill the budget")
+    t.file("m.pml", WAITING)
+    for cores, words in (2, []), (4, []), (4, ["--threads", "4"]):
+        t.environment.update(CAIRN_CPUS=str(cores), CAIRN_SCALE="8")
+        answer = t.timed(10, "m.pml", *EXPLICIT, "--claim", "a", "--claim", "b", "--memory", t.room(56), *words)[1]
+        assert [claim["verdict"] for claim in answer["claims"] if claim["name"]] == ["inconclusive", "verified"], answer["claims"]
+
+
 # ---- several checks ----
 
 def check_models_share_the_cores_and_the_memory_in_order(t):
@@ -148,6 +173,33 @@ def check_a_check_that_lacks_its_part_of_the_memory_is_repeated_alone(t):
     words = ["--plan", "none", "--store", "full", "--memory", t.room(40)]
     models = batch(t, "check", "large.pml", *["small.pml"] * 7, *words)["models"]
     assert models[0]["states"]["stored"] == 701 ** 2 and models[0]["memory"]["budget"] > 40 << 20, models[0]
+
+
+@large
+def check_any_property_or_vacuity_that_lacks_memory_repeats_the_check(t):
+    """The property that the report shows has met another limit, or has been verified."""
+    if t.is_sanitized():
+        t.skip("the sanitizer's memory would fill the budget")
+    on_cores(t, 2)
+    t.file("small.pml", "init { skip }\nnever a { do :: true od }\nnever b { do :: true od }\n")
+    t.file("m.pml", """short x, y; bit mode; int c;
+        active proctype P() { if :: mode = 1; do :: d_step { c++ } od
+                                 :: c = -1; end: do :: d_step { x < 1750 -> x++ } :: d_step { y < 1750 -> y++ } od fi }
+        never a { do :: (c >= 0) od }
+        never b { do :: (mode == 0) :: x == 1750 && y == 1750 -> break od }""")
+    t.run("check", "m.pml", "small.pml", "--plan", "none", "--store", "full", "--max-depth", "4000", "--memory", "128M",
+          "--claim", "a", "--claim", "b", status=1)
+    text = f"#define N 480\nshort x, y; int w[60];\nactive proctype P() {{ {WIDE_GRID} }}\n" \
+           "ltl p { (x > N + 5 && w[x % 60] == 5 -> y == 0) U (x + y == 2) }\n"
+    done = t.run("check", t.file("a.pml", text), t.file("b.pml", text), "--claim", "p", "--plan", "none", "--fail-vacuous",
+                 "--memory", "128M", status=1)
+    assert "2 with a vacuous pass" in done.stdout, done.stdout
+
+
+def check_a_pipe_is_read_once(t):
+    t.environment["CAIRN_CPUS"] = "2"
+    done = t.run("check", t.file("ok.pml", "init { skip }\n"), "/dev/stdin", "--fail-fast", give="init { assert(false) }\n", status=1)
+    assert "1 verified, 1 violated" in done.stdout, done.stdout
 
 
 def check_unwanted_checks_leave_nothing(t):

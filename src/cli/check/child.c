@@ -30,11 +30,14 @@ enum { STOP_SIGNAL = SIGUSR1, CORES_SIGNAL = SIGUSR2, POLL_MILLISECONDS = 100 };
 
 /* ---- in the child ---- */
 
-static atomic_bool is_short_of_cores; /* a signal handler can reach nothing else */
+/* A signal handler can reach nothing else. */
+static atomic_bool is_short_of_cores, is_cut_off;
 
 static void on_stop(int number) {
-  if (number == STOP_SIGNAL || atomic_load(&is_short_of_cores))
-    clock_request_stop();
+  if (number == CORES_SIGNAL && !atomic_load(&is_short_of_cores))
+    return;
+  atomic_store(&is_cut_off, number == CORES_SIGNAL);
+  clock_request_stop();
 }
 
 struct texts {
@@ -90,29 +93,25 @@ static struct child_head head_of(const struct outcome *outcome) {
   return head;
 }
 
-/* True unless the search was complete, or ended at a bound that the user has set. */
-static bool depends_on_machine(const struct search_result *r) {
-  if (r == NULL)
-    return true;
-  if (r->limit == SEARCH_NO_LIMIT)
-    return r->guarantee != SEARCH_EXACT;
-  return r->limit != SEARCH_MAX_STATES && r->limit != SEARCH_MAX_DEPTH &&
-         r->limit != SEARCH_MAX_VISITS && r->limit != SEARCH_MAX_ERRORS;
+/* True of the limits that more memory would not have lifted. */
+static bool is_set_by_user(enum search_limit limit) {
+  return limit == SEARCH_TIME || limit == SEARCH_MAX_STATES || limit == SEARCH_MAX_DEPTH ||
+         limit == SEARCH_MAX_VISITS || limit == SEARCH_MAX_ERRORS ||
+         limit == SEARCH_FAILED_FAST || limit == SEARCH_INTERRUPTED;
 }
 
-/* The result is that of one property, so it says nothing about the limits of the others. */
+/* A model may be rejected for its size. A replay that lacks memory leaves no limit behind. */
 static bool may_lack_memory(const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
-  if (r != NULL && r->limit == SEARCH_TIME)
-    return false;
-  if (outcome->verdict == OUTCOME_INCONCLUSIVE)
-    return depends_on_machine(r);
+  if (r == NULL || (outcome->vacuity.lacks_memory && !outcome->vacuity.is_complete))
+    return true;
   for (uint32_t i = 0; i < outcome->n_claims; i++) {
     const struct outcome_claim *c = &outcome->claim[i];
-    if (c->verdict == OUTCOME_INCONCLUSIVE && !c->is_undecided && !c->is_unsearched)
+    if (c->verdict == OUTCOME_INCONCLUSIVE && !c->is_undecided && !is_set_by_user(c->limit))
       return true;
   }
-  return outcome->verdict == OUTCOME_REJECTED;
+  const bool is_proof = r->limit == SEARCH_NO_LIMIT && r->verdict == SEARCH_VERIFIED;
+  return outcome->verdict == OUTCOME_INCONCLUSIVE && !is_proof && !is_set_by_user(r->limit);
 }
 
 static void take_share(const struct child_share *share, struct options *o) {
@@ -198,6 +197,7 @@ static void check_one(struct child *c, int to) {
   struct child_head head = head_of(outcome);
   head.may_lack_memory = may_lack_memory(outcome);
   head.has_withheld_trail = has_withheld_trail;
+  head.was_cut_off = atomic_load(&is_cut_off);
   print_texts(c, &o, d, &texts);
   if (c->describe != NULL)
     c->describe(c, d, texts.file);
@@ -213,8 +213,7 @@ void child_stop(struct child *c) {
   kill(c->pid, STOP_SIGNAL);
 }
 
-void child_stop_if_short_of_cores(struct child *c) {
-  c->is_stopped = true;
+void child_stop_if_short_of_cores(const struct child *c) {
   kill(c->pid, CORES_SIGNAL);
 }
 
@@ -369,6 +368,6 @@ void child_finish(struct child *c, struct arena *arena) {
   const int status = process_wait(c->pid, NULL);
   if (!received)
     set_missing_reply(arena, c, status);
-  if (c->head.was_stopped && !c->is_stopped)
+  if (c->head.was_stopped && !c->head.was_cut_off && !c->is_stopped)
     clock_request_stop();
 }

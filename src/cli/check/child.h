@@ -40,6 +40,7 @@ struct child_head {
   bool is_abstract;         /* some proof has not counted the model's states */
   bool may_lack_memory;     /* more might have decided what it has left undecided */
   bool has_withheld_trail;
+  bool was_cut_off; /* by child_stop_if_short_of_cores() */
   uint64_t resident;
   double seconds, elapsed; /* of the searches, and of all */
   uint64_t length[CHILD_TEXTS];
@@ -68,7 +69,7 @@ struct child {
   bool (*prepare)(struct child *, FILE *const *text);
   void (*describe)(const struct child *, struct driver *, FILE *const *text);
   pid_t pid;
-  bool is_stopped; /* by child_stop() or the like */
+  bool is_stopped; /* by child_stop() */
   int reply;       /* becomes readable when the check is over */
   struct child_head head;
   const char *text[CHILD_TEXTS]; /* CHILD_JSON is valid only if it is wanted */
@@ -86,7 +87,7 @@ bool child_start(struct child *, struct arena *batch);
 /* Asks the check to end, without ending the command. */
 void child_stop(struct child *);
 /* Likewise, but only if its plan would use more cores than its share has. */
-void child_stop_if_short_of_cores(struct child *);
+void child_stop_if_short_of_cores(const struct child *);
 /* Waits for a moment. Returns the position of a check that is over, or else n. A request to
  * stop is passed on to all. */
 uint32_t child_await_any(struct child *const *running, uint32_t n);

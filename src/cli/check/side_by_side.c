@@ -1,9 +1,13 @@
 /* side_by_side.c - see side_by_side.h.
  *
- *   WAITING --> SHARING --> DONE        checks start in order, while a core is free
+ *   WAITING --> SHARING --> DONE      checks start in order, while a core is free
  *      |           |         ^
  *      |           v         |
- *      +------> ALONE -------+          it starts when it is the next, and no other runs
+ *      |       REPEATING ----+        these two run alone: when theirs is the next reply, and
+ *      +---------------------+        no other check runs
+ *
+ * No check starts while an earlier one waits to run alone for the first time, nor after a
+ * signal. A REPEATING one then keeps the reply that it has.
  *
  * A check that shares gets the cores divided by the number of checks from it to the end. So
  * many checks have one core each, and the last has all, as they become free.
@@ -19,15 +23,15 @@
 #include <assert.h>
 #include <math.h>
 #include <string.h>
+#include <sys/stat.h>
 
 /* A check that could use more cores than it has is cut off if it takes long, and the rest then
  * run alone. Among growing checks the last one takes most of the time, so that comes soon. */
 static const double GROWING_SECONDS = 1;
-static const double TIME_PART = 0.25; /* of --time, which is meant for all cores */
-static const double IDLE_SECONDS =
-    0.5; /* at least, for which half of the cores have been idle */
+static const double TIME_PART = 0.25;   /* of --time, which is meant for all cores */
+static const double WAIT_SECONDS = 0.5; /* at least, with half of the cores idle */
 
-enum check_state { CHECK_WAITING, CHECK_SHARING, CHECK_ALONE, CHECK_DONE };
+enum check_state { CHECK_WAITING, CHECK_SHARING, CHECK_REPEATING, CHECK_DONE };
 
 struct check {
   enum check_state state;
@@ -47,6 +51,7 @@ struct side_by_side {
   uint32_t n_running;
   bool rest_is_alone;
   double began;
+  double held_since; /* the next check has waited to run alone; 0 if it does not */
   double idle_since; /* for half of the cores; 0 if they are busy */
 };
 
@@ -77,12 +82,19 @@ static bool takes_all_memory(const struct options *o) {
          o->value[OPTION_FORGET].given || o->value[OPTION_ALLOW_LOSSY].given;
 }
 
-/* --stats prints from the child, and --threads says how the cores are to be used. */
+static bool is_regular_file(const char *path) {
+  struct stat info;
+  return stat(path, &info) == 0 && S_ISREG(info.st_mode);
+}
+
+/* --stats prints from the child, and --threads says how the cores are to be used. A check
+ * cannot be repeated if it reads a pipe, or if its C code has effects. */
 static bool may_share(const struct side_by_side *s, uint32_t i) {
   const struct options *o = s->children.at[i].o;
   const bool is_the_only = i + 1 == s->children.n && s->n_running == 0;
   return s->cores > 1 && !s->rest_is_alone && !is_the_only && !o->value[OPTION_STATS].given &&
-         o->value[OPTION_THREADS].number == 0 && !takes_all_memory(o);
+         o->value[OPTION_THREADS].number == 0 && !takes_all_memory(o) &&
+         !o->value[OPTION_ALLOW_C].given && is_regular_file(o->operand[0]);
 }
 
 /* Trails are named after the part of the model's file name before its first dot, at least. */
@@ -117,39 +129,27 @@ static struct child_share share_of(const struct side_by_side *s, uint32_t i) {
                               .withholds_trails = must_withhold_trails(s, i)};
 }
 
-/* Each check occupies one core for the purpose of starting others, whatever its share. Leaves
- * the check to run alone if it cannot start. */
-static void start_sharing(struct side_by_side *s, uint32_t i) {
+/* Each check occupies one core for the purpose of starting others, whatever its share. */
+static bool start_sharing(struct side_by_side *s, uint32_t i) {
   struct child *child = &s->children.at[i];
   assert(s->check[i].state == CHECK_WAITING && s->free_cores > 0);
   child->share = share_of(s, i);
-  if (!child_start(child, s->arena)) {
-    s->check[i].state = CHECK_ALONE;
-    return;
-  }
+  if (!child_start(child, s->arena))
+    return false;
   s->check[i] = (struct check){.state = CHECK_SHARING, .began = clock_real()};
   s->running[s->n_running++] = child;
   s->free_cores--;
   s->free_memory -= child->share.memory;
-}
-
-static bool waits_to_be_alone(const struct side_by_side *s) {
-  return s->check[s->next].state == CHECK_ALONE;
+  return true;
 }
 
 static void start_others(struct side_by_side *s) {
   while (s->started < s->children.n && s->free_cores > 0 && !clock_stop_requested() &&
-         !waits_to_be_alone(s)) {
-    const uint32_t i = s->started++;
-    if (may_share(s, i))
-      start_sharing(s, i);
-    else
-      s->check[i].state = CHECK_ALONE;
-  }
+         s->check[s->next].state != CHECK_REPEATING && may_share(s, s->started) &&
+         start_sharing(s, s->started))
+    s->started++;
 }
 
-/* One that was stopped has been cut off, unless there was a signal. Nothing is repeated then.
- */
 static void finish_running(struct side_by_side *s, uint32_t position) {
   struct child *child = s->running[position];
   struct check *check = &s->check[child - s->children.at];
@@ -163,7 +163,7 @@ static void finish_running(struct side_by_side *s, uint32_t position) {
       head->was_stopped || head->has_withheld_trail || head->may_lack_memory;
   if (head->was_stopped)
     s->rest_is_alone = true;
-  check->state = is_repeated && !clock_stop_requested() ? CHECK_ALONE : CHECK_DONE;
+  check->state = is_repeated ? CHECK_REPEATING : CHECK_DONE;
 }
 
 /* ---- cutting off ---- */
@@ -178,26 +178,37 @@ static void note_idle_cores(struct side_by_side *s, double now) {
     s->idle_since = now;
 }
 
-/* Starting again loses what the check has done, so cores are first left idle for as long. */
+/* Starting again loses what a check has done, so it is first waited for as long again. */
+static bool has_had_its_time(double began, double awaited_since, double now) {
+  return awaited_since > 0 && now - awaited_since > fmax(WAIT_SECONDS, awaited_since - began);
+}
+
 static bool is_slow(const struct side_by_side *s, const struct child *child, double now) {
   const double began = s->check[child - s->children.at].began;
   const double limit = child->o->value[OPTION_TIME].seconds;
   if (s->end == SIDE_BY_SIDE_GROWING && now - began > GROWING_SECONDS)
     return true;
-  if (limit > 0 && now - began > TIME_PART * limit)
-    return true;
-  return s->idle_since > 0 && now - s->idle_since > fmax(IDLE_SECONDS, s->idle_since - began);
+  return (limit > 0 && now - began > TIME_PART * limit) ||
+         has_had_its_time(began, s->idle_since, now);
 }
 
-/* The next check does not wait for later ones that may prove unwanted. */
+/* A check that is to be repeated does not wait for later ones that may prove unwanted, and not
+ * for ever for others. */
 static void cut_off(struct side_by_side *s) {
   const double now = clock_real();
   note_idle_cores(s, now);
+  if (s->check[s->next].state != CHECK_REPEATING)
+    s->held_since = 0;
+  else if (s->held_since == 0)
+    s->held_since = now;
   for (uint32_t k = 0; k < s->n_running; k++) {
-    if (s->end != SIDE_BY_SIDE_ALL && waits_to_be_alone(s))
-      child_stop(s->running[k]);
-    else if (is_slow(s, s->running[k], now))
-      child_stop_if_short_of_cores(s->running[k]);
+    struct child *child = s->running[k];
+    const double began = s->check[child - s->children.at].began;
+    if ((s->held_since > 0 && s->end != SIDE_BY_SIDE_ALL) ||
+        has_had_its_time(began, s->held_since, now))
+      child_stop(child);
+    else if (is_slow(s, child, now))
+      child_stop_if_short_of_cores(child);
   }
 }
 
@@ -229,7 +240,8 @@ bool side_by_side_next(struct side_by_side *s) {
   const struct check *check = &s->check[s->next];
   bool has_shown_progress = false;
   start_others(s);
-  while (check->state == CHECK_SHARING || (check->state == CHECK_ALONE && s->n_running > 0)) {
+  while (check->state == CHECK_SHARING ||
+         (check->state == CHECK_REPEATING && s->n_running > 0)) {
     await_some(s);
     has_shown_progress = true;
     if (check->state != CHECK_DONE)
@@ -237,7 +249,9 @@ bool side_by_side_next(struct side_by_side *s) {
   }
   if (has_shown_progress)
     child_show_progress("");
-  if (check->state != CHECK_DONE && !run_alone(s))
+  const bool has_reply =
+      check->state == CHECK_DONE || (check->state == CHECK_REPEATING && clock_stop_requested());
+  if (!has_reply && !run_alone(s))
     return false;
   s->next++;
   s->started = s->started > s->next ? s->started : s->next;
@@ -245,10 +259,7 @@ bool side_by_side_next(struct side_by_side *s) {
 }
 
 bool side_by_side_has_begun(const struct side_by_side *s) {
-  if (s->next == s->children.n)
-    return false;
-  const enum check_state state = s->check[s->next].state;
-  return state == CHECK_SHARING || state == CHECK_DONE;
+  return s->next < s->started;
 }
 
 void side_by_side_close(struct side_by_side *s) {

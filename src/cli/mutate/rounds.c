@@ -148,7 +148,6 @@ static void show_progress(const struct campaign *c) {
   child_show_progress(line);
 }
 
-/* A check begins with its child. */
 static void await(struct rounds *r) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < r->width; i++)
@@ -157,8 +156,9 @@ static void await(struct rounds *r) {
   if (terminal_is(stderr))
     show_progress(r->c);
   const uint32_t over = child_await_any(r->awaited, n);
-  if (over < n)
-    finish(r, (struct mutant_check *)r->awaited[over]);
+  for (uint32_t i = 0; i < r->width && over < n; i++)
+    if (&r->check[i].child == r->awaited[over])
+      finish(r, &r->check[i]);
 }
 
 /* Checks the mutants that lack time, or those that lack memory. False if there are none. */

@@ -60,6 +60,8 @@ struct job_task {
   struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
   const char *failure;                 /* why a search could not begin, or NULL */
   struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
+  bool outgrows_part[JOB_ACCOUNTS]; /* its slices need more memory than they get beside the
+                                       leader */
 };
 
 /* The symbolic engine's place in the schedule. Only schedule/symbolic.c changes it.

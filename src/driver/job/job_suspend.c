@@ -31,8 +31,11 @@ uint64_t job_suspended_bytes(const struct job *job) {
 }
 
 void job_discard_all(struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     job_discard(job, i);
+    /* Short turns on a spare core get nowhere if they have to begin afresh. */
+    job->task[i].outgrows_part[JOB_SPARE_TURNS] = true;
+  }
   assert(job_suspended_bytes(job) == 0);
 }
 

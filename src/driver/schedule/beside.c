@@ -1,7 +1,12 @@
 /* beside.c - see beside.h.
  *
  * Each search has a view of the budget that is set apart while the entry exists. So neither its
- * decisions nor the leader's depend on how far the other has got.
+ * decisions nor the leader's depend on how far the other has got. Memory is governed so:
+ *
+ * - No entry is added once a quarter of the budget is in use (job_may_suspend()). The next
+ *   planned pause then collects all, and frees the suspended searches.
+ * - An entry has the part that hand_over() gives it. If that runs out, the slice is repeated in
+ *   the pause, where the later ones of its row and task run too (slices.c).
  */
 #include "driver/schedule/beside.h"
 
@@ -20,13 +25,14 @@ enum {
 
 /* The plan chooses only methods whose state belongs to one search. Embedded C has its memory
  * only once, and the rest would write to files or to the answers about a net. */
-bool beside_suits(const struct job *job, uint32_t number) {
+bool beside_suits(const struct job *job, uint32_t number, enum job_account account) {
   const struct plan *plan = job->plan;
   const struct plan_task *task = &plan->task[number];
   const struct ts *ts = plan->loaded->ts;
   return plan->threads.n > 1 && plan->is_automatic && stages_may_probe(plan, task) &&
          !ts->is_serial && ts->memory == NULL && !plan_needs_components(plan, task) &&
          plan->mode.error_found == NULL && job_may_suspend(job) &&
+         !job->task[number].outgrows_part[account] &&
          beside_count(job) < ENTRIES_PER_CORE * plan->threads.n;
 }
 
@@ -66,6 +72,7 @@ static void hand_over(struct job *job, struct beside *b) {
   a->search.found = NULL;
   a->search.stop_compiler = NULL;
   a->search.context = NULL;
+  b->samples = a->observers.visitor.samples;
   a->observers.visitor.samples = NULL;
   budget_set_apart(a->view, 2 * a->bytes + part / job->plan->threads.n);
 }
@@ -74,6 +81,7 @@ static void take_back(struct job *job, struct beside *b) {
   struct attempt *a = b->search.run.attempt;
   budget_rejoin(a->view);
   job_connect(job, a);
+  a->observers.visitor.samples = b->samples;
   b->search.job = job;
   job_activate(job, a);
 }

@@ -27,12 +27,14 @@ struct beside { /* an entry of the list job->beside, which has the oldest first 
   struct thread_latch has_returned;
   atomic_bool must_stop;
   size_t stack_bytes;
-  double started; /* on the critical path (cpu.h) */
-  double seconds; /* of CPU time */
+  struct net_samples *samples; /* of a net, to which the search does not add meanwhile */
+  double started;              /* on the critical path (cpu.h) */
+  double seconds;              /* of CPU time */
 };
 
-/* True if the task's searches can do without the job, and there is memory for one more. */
-bool beside_suits(const struct job *, uint32_t task);
+/* True if the task's searches can do without the job, and there is memory for one more of this
+ * account. */
+bool beside_suits(const struct job *, uint32_t task, enum job_account);
 
 /* Opens the search of a copy of the entry, and queues it. False if it cannot begin. */
 bool beside_add(struct job *, const struct beside *);

@@ -16,7 +16,8 @@ enum {
   /* Of opening a search, and what each action of the model adds. */
   OPENING_COST = 200000,
   ACTION_COST = 200,
-  SEED_STEP = 1 << 16 /* between two restarts */
+  MIN_OPENING_COST = 2000, /* however tests scale it, since it takes that time all the same */
+  SEED_STEP = 1 << 16      /* between two restarts */
 };
 
 static uint64_t sooner(uint64_t a, uint64_t b) {
@@ -64,7 +65,9 @@ static bool is_within(void *bounded, const struct search_stats *stats, uint64_t 
 /* ---- restarts ---- */
 
 uint64_t bounded_opening_cost(const struct ts_shape *shape) {
-  return scale_threshold(OPENING_COST + (uint64_t)ACTION_COST * shape->n_actions);
+  const uint64_t cost =
+      scale_threshold(OPENING_COST + (uint64_t)ACTION_COST * shape->n_actions);
+  return cost > MIN_OPENING_COST ? cost : MIN_OPENING_COST;
 }
 
 static uint64_t luby(uint64_t n) {

@@ -53,6 +53,14 @@ static uint32_t shares_of(const struct activity_row *row, const struct activity_
   return spent_by(row, s) == ACTIVITY_ENDED ? 0 : row->activity->shares(s);
 }
 
+/* What the row has spent on the slice's task, or has been offered for it. */
+static uint64_t given_to(const struct activity_row *row, const struct activity_slice *s) {
+  uint64_t cost = spent_by(row, s);
+  for (const struct beside *b = s->job->beside; b != NULL; b = b->next)
+    cost += b->row == row && b->slice.task == s->task ? b->slice.cost : 0;
+  return cost;
+}
+
 static bool has_word(const char *list, const char *word) {
   for (const char *at = list; *at != '\0'; at += strspn(at, ",")) {
     const size_t length = strcspn(at, ",");
@@ -63,16 +71,17 @@ static bool has_word(const char *list, const char *word) {
   return false;
 }
 
-/* The cost of a slice, as tests force it. The searches of the account in CAIRN_WINNER get
- * enough for a small model, and no others get any. Nor do those of the accounts in
- * CAIRN_WITHOUT. */
-static uint64_t forced_cost(const struct activity_row *row, uint64_t cost) {
+/* The cost of a slice, as tests force it. The searches of the account in CAIRN_WINNER get one
+ * slice that is enough for a small model, and no others get any. Nor do those of the accounts
+ * in CAIRN_WITHOUT. */
+static uint64_t forced_cost(const struct activity_row *row, const struct activity_slice *s,
+                            uint64_t cost) {
   const char *winner = getenv("CAIRN_WINNER"), *without = getenv("CAIRN_WITHOUT");
   const char *name = cpu_name(row->account);
   if (row->activity->choose == NULL)
     return cost;
   if (winner != NULL)
-    return strcmp(winner, name) == 0 ? FORCED_COST : 0;
+    return strcmp(winner, name) == 0 && given_to(row, s) == 0 ? FORCED_COST : 0;
   return without != NULL && has_word(without, name) ? 0 : cost;
 }
 
@@ -107,7 +116,7 @@ static void serve_row(struct job *job, uint32_t task, const struct activity_row 
   if (shares == 0)
     return;
   const uint64_t earned = r->cost == 0 ? 0 : r->cost / activity_all_shares(job) * shares;
-  slice.cost = forced_cost(row, credit(row, &slice, earned, r));
+  slice.cost = forced_cost(row, &slice, credit(row, &slice, earned, r));
   if (r->phase == ACTIVITY_ROUND && slice.cost <= spent_by(row, &slice) / SLICE_PART)
     return;
   slices_run(row, &slice, r->at);
@@ -140,14 +149,6 @@ void rounds_hold(struct job *job, struct round r) {
 
 /* ---- spare cores ---- */
 
-/* What the row has spent on the slice's task, or has been offered for it. */
-static uint64_t given_to(const struct activity_row *row, const struct activity_slice *s) {
-  uint64_t cost = spent_by(row, s);
-  for (const struct beside *b = s->job->beside; b != NULL; b = b->next)
-    cost += b->row == row && b->slice.task == s->task ? b->slice.cost : 0;
-  return cost;
-}
-
 /* Serves the task that has had the least from this row. False if there is none. */
 static bool serve_spare(struct job *job, const struct activity_row *row, uint64_t cost,
                         const struct leader_position *at) {
@@ -158,9 +159,10 @@ static bool serve_spare(struct job *job, const struct activity_row *row, uint64_
         (best.job == NULL || given_to(row, &slice) < given_to(row, &best)))
       best = slice;
   }
-  best.cost = forced_cost(row, cost);
-  return best.job != NULL && best.cost >= scale_threshold(MIN_SPARE_COST) &&
-         slices_run(row, &best, at);
+  if (best.job == NULL)
+    return false;
+  best.cost = forced_cost(row, &best, cost);
+  return best.cost >= scale_threshold(MIN_SPARE_COST) && slices_run(row, &best, at);
 }
 
 void rounds_fill_spare(struct job *job, const struct leader_position *at) {

@@ -147,7 +147,7 @@ static bool is_overtime(const struct leader *l) {
   const struct job *job = l->job;
   if (l->overtime == 0 || clock_now() < l->overtime)
     return false;
-  if (job->beside != NULL && job->cores.spare >= waiting_count(job, 0))
+  if (l->has_rounds && slices_serve_all_waiting(job))
     return false;
   return cores_wanted(job) == 0 || clock_now() >= (l->overtime + job->deadline) / 2;
 }
@@ -220,11 +220,14 @@ static bool watch_width(void *leader, const struct search_stats *stats, uint64_t
 
 /* ---- one leader ---- */
 
-/* When its search has returned. If that was cut short, its own probes may yet have an error. */
+/* When its search has returned. If that was cut short, its own probes may yet have an error. An
+ * error that they already have overrides a proof, which a reduction has then falsified. */
 static void collect_all(struct leader *l) {
   const struct search_result *r = &l->job->leader->result;
-  if (r->limit == SEARCH_NO_LIMIT || r->error.kind != SEARCH_NO_ERROR)
+  if (r->error.kind != SEARCH_NO_ERROR)
     slices_cancel(l->job, l->task);
+  else if (r->limit == SEARCH_NO_LIMIT)
+    slices_stop(l->job, l->task);
   slices_collect(l->job, UINT64_MAX);
 }
 

@@ -5,6 +5,7 @@
 #include "driver/schedule/beside.h"
 #include "driver/schedule/cores.h"
 #include "driver/schedule/cpu.h"
+#include "driver/schedule/waiting.h"
 
 #include "base/clock.h"
 
@@ -75,14 +76,49 @@ static struct beside *first_due(const struct job *job, uint64_t work) {
   return b;
 }
 
+/* A spare core has cost the leader nothing, so what it could not do is not repeated. */
+static void repeat_in_pause(struct job *job, struct beside *taken) {
+  job->task[taken->slice.task].outgrows_part[taken->row->account] = true;
+  job_drop(job, taken->search.run.attempt);
+  if (taken->slice.phase != ACTIVITY_SPARE && job_stop_reason(job) == SEARCH_NO_LIMIT)
+    bounded_nest(job, &taken->search);
+}
+
 static void take(struct job *job, struct beside *b) {
   struct beside taken;
   beside_take(job, b, &taken);
   const unsigned outer = cpu_charge(job, taken.row->account);
-  bounded_end(job, &taken.search);
+  const struct search_result *r = &taken.search.run.attempt->result;
+  if (r->limit == SEARCH_MEMORY && r->error.kind == SEARCH_NO_ERROR)
+    repeat_in_pause(job, &taken);
+  else
+    bounded_end(job, &taken.search);
   conclude(taken.row, &taken.slice, &taken.search);
   assert(job->active == job->leader);
   cpu_charge(job, outer);
+}
+
+void slices_stop(struct job *job, uint32_t task) {
+  for (struct beside *b = job->beside; b != NULL; b = b->next)
+    if (b->slice.task == task)
+      atomic_store(&b->must_stop, true);
+  for (struct beside *b = job->beside, *next; b != NULL; b = next) {
+    next = b->next;
+    if (b->slice.task != task)
+      continue;
+    while (b->state == BESIDE_RUNNING && !beside_wait(b, WAIT_SECONDS))
+      continue;
+    if (b->state == BESIDE_QUEUED ||
+        b->search.run.attempt->result.error.kind == SEARCH_NO_ERROR)
+      beside_cancel(job, b);
+  }
+}
+
+bool slices_serve_all_waiting(const struct job *job) {
+  for (uint32_t task = 0; task < job->plan->n_tasks; task++)
+    if (waiting_includes(job, task) && !beside_suits(job, task, JOB_SPARE_TURNS))
+      return false;
+  return job->cores.spare >= waiting_count(job, 0);
 }
 
 /* While it waits, the symbolic engine may answer, and the client may stop the job. */
@@ -139,10 +175,10 @@ static uint64_t due_of(const struct activity_slice *s, const struct leader_posit
 }
 
 /* Overtime is taken from the leader, and its slices begin only once they have a core. */
-static bool make_room_in_overtime(struct activity_slice *s) {
+static bool make_room_in_overtime(const struct activity_row *row, struct activity_slice *s) {
   struct job *job = s->job;
   const uint32_t cores = cores_for_slices(job->cores, true);
-  const bool is_beside = cores > 1 && beside_suits(job, s->task);
+  const bool is_beside = cores > 1 && beside_suits(job, s->task, row->account);
   s->at_once = is_beside ? cores : 1;
   collect_until(job, s->at_once - 1);
   return is_beside;
@@ -152,9 +188,9 @@ static bool run_search(const struct activity_row *row, struct activity_slice s,
                        const struct leader_position *at) {
   struct job *job = s.job;
   const bool is_overtime = s.phase == ACTIVITY_OVERTIME;
-  const bool is_beside =
-      is_overtime ? make_room_in_overtime(&s)
-                  : cores_for_slices(job->cores, false) > 0 && beside_suits(job, s.task);
+  const bool is_beside = is_overtime ? make_room_in_overtime(row, &s)
+                                     : cores_for_slices(job->cores, false) > 0 &&
+                                           beside_suits(job, s.task, row->account);
   struct bounded search = {.run.request = {.task = s.task, .role = ATTEMPT_NESTED}};
   if ((s.phase == ACTIVITY_SPARE && !is_beside) || !row->activity->choose(&s, &search) ||
       beside_uses_slot(job, search.run.request.slot))

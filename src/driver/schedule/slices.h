@@ -28,5 +28,9 @@ uint64_t slices_next_due(const struct job *);
 void slices_collect(struct job *, uint64_t work);
 /* Cancels those of a task, which may be TS_NONE for all. */
 void slices_cancel(struct job *, uint32_t task);
+/* Likewise, but leaves those that have found an error to be collected. */
+void slices_stop(struct job *, uint32_t task);
+/* True if the turns of each waiting task can have a spare core, and the memory for it. */
+bool slices_serve_all_waiting(const struct job *);
 
 #endif

@@ -19,7 +19,8 @@ static struct attempt **slot_of(struct job *job, uint32_t task) {
 static uint32_t shares(const struct activity_slice *s) {
   struct job *job = s->job;
   if (s->phase == ACTIVITY_SPARE &&
-      (slot_of(job, s->task) == NULL || beside_uses_slot(job, slot_of(job, s->task))))
+      (slot_of(job, s->task) == NULL || beside_uses_slot(job, slot_of(job, s->task)) ||
+       !beside_suits(job, s->task, JOB_SPARE_TURNS)))
     return 0;
   const bool is_waiting = waiting_includes(job, s->task) ||
                           (s->phase != ACTIVITY_OVERTIME && waiting_is_enlarged(job, s->task));

@@ -218,13 +218,16 @@ static bool search(struct tests *t, struct search_options options) {
       result.verdict != SEARCH_VERIFIED
           ? 0
           : GATE_COMPLETE | GATE_EXACT | audit(t, result.samples, result.stats.por.is_used);
+  t->job->vacuity.lacks_memory |= result.limit == SEARCH_MEMORY;
   search_result_free(&result);
   return gate_verdict(evidence) == SEARCH_VERIFIED || !has_open(t);
 }
 
 static bool load(struct tests *t, unsigned reductions, bool wants_control) {
-  return load_copy(t->job, &t->model, reductions, wants_control) &&
-         system_open(&t->system, &t->model, NULL) == NULL;
+  const bool is_loaded = load_copy(t->job, &t->model, reductions, wants_control) &&
+                         system_open(&t->system, &t->model, NULL) == NULL;
+  t->job->vacuity.lacks_memory |= !is_loaded && job_stop_reason(t->job) == SEARCH_NO_LIMIT;
+  return is_loaded;
 }
 
 static void unload(struct tests *t) {
@@ -345,6 +348,7 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
   is_complete = is_complete && gate_verdict(GATE_COMPLETE | GATE_EXACT |
                                             audit(t, proof->samples, false)) == SEARCH_VERIFIED;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
+  job->vacuity.lacks_memory |= r->end == SYMBOLIC_NO_MEMORY;
   symbolic_close(s);
   return is_complete;
 }
@@ -390,6 +394,8 @@ bool conditions_test(struct job *job, uint64_t cost, const struct conditions_cli
   jmp_buf *const outer = arena_guard(l->arena, &out_of_memory);
   if (setjmp(out_of_memory) == 0)
     is_complete = test_all(t, client);
+  else
+    job->vacuity.lacks_memory = true;
   unload(t);
   arena_guard(l->arena, outer);
   return is_complete;

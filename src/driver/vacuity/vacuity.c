@@ -240,6 +240,7 @@ static uint64_t run(const struct activity_slice *s) {
     find_all(&f);
   } else {
     out->is_complete = false;
+    out->lacks_memory = true;
   }
   arena_guard(job->plan->loaded->arena, NULL);
   if (out->fails && !out->is_complete)
