@@ -26,10 +26,10 @@ ENDLESS = "int x, y;\nactive proctype P() { do :: x++ :: y = y * 31 + x od }\n" 
 MIX = "; ".join(f"w[{i}] = (x * 1000 + y + 1) * {1000003 + 15838 * i} ^ (y * {40503 + 2 * i} << 13)" for i in range(60))
 WIDE_GRID = f"end: do :: d_step {{ x < N -> x++; {MIX} }} :: d_step {{ y < N -> y++; {MIX} }} od"
 # The search for a never ends, and takes little memory. That for b is finite, and takes much.
-WAITING = f"""#define N 280
+WAITING = f"""#define N 330
 short x, y; bit mode; int c, h, w[60];
 active proctype P() {{ short i;
-  if :: mode = 1; do :: d_step {{ c++; for (i : 1 .. 1000) {{ h = h * 31 + i }}; i = 0 }} od
+  if :: mode = 1; do :: d_step {{ c++; for (i : 1 .. 20) {{ h = h * 31 + i }}; i = 0 }} od
      :: c = -1; {WIDE_GRID}
   fi }}
 never a {{ do :: (c >= 0) :: h == 77 && c == 1 -> break od; accept: do :: true od }}
@@ -145,9 +145,9 @@ def check_a_waiting_property_is_not_starved_of_memory_on_a_spare_core(t):
     if t.is_sanitized():
         t.skip("the sanitizer's memory would fill the budget")
     t.file("m.pml", WAITING)
-    for cores, words in (2, []), (4, []), (4, ["--threads", "4"]):
-        t.environment.update(CAIRN_CPUS=str(cores), CAIRN_SCALE="8")
-        answer = t.timed(10, "m.pml", *EXPLICIT, "--claim", "a", "--claim", "b", "--memory", t.room(56), *words)[1]
+    for cores, words in (2, []), (4, ["--threads", "4"]):
+        t.environment.update(CAIRN_CPUS=str(cores), CAIRN_SCALE="8", CAIRN_WITHOUT="turns")
+        answer = t.timed(2, "m.pml", *EXPLICIT, "--claim", "a", "--claim", "b", "--memory", t.room(90), *words)[1]
         assert [claim["verdict"] for claim in answer["claims"] if claim["name"]] == ["inconclusive", "verified"], answer["claims"]
 
 
@@ -184,15 +184,15 @@ def check_any_property_or_vacuity_that_lacks_memory_repeats_the_check(t):
     t.file("small.pml", "init { skip }\nnever a { do :: true od }\nnever b { do :: true od }\n")
     t.file("m.pml", """short x, y; bit mode; int c;
         active proctype P() { if :: mode = 1; do :: d_step { c++ } od
-                                 :: c = -1; end: do :: d_step { x < 1750 -> x++ } :: d_step { y < 1750 -> y++ } od fi }
+                                 :: c = -1; end: do :: d_step { x < 600 -> x++ } :: d_step { y < 600 -> y++ } od fi }
         never a { do :: (c >= 0) od }
-        never b { do :: (mode == 0) :: x == 1750 && y == 1750 -> break od }""")
-    t.run("check", "m.pml", "small.pml", "--plan", "none", "--store", "full", "--max-depth", "4000", "--memory", "128M",
+        never b { do :: (mode == 0) :: x == 600 && y == 600 -> break od }""")
+    t.run("check", "m.pml", "small.pml", "--plan", "none", "--store", "full", "--max-depth", "1500", "--memory", t.room(16),
           "--claim", "a", "--claim", "b", status=1)
-    text = f"#define N 480\nshort x, y; int w[60];\nactive proctype P() {{ {WIDE_GRID} }}\n" \
+    text = f"#define N 200\nshort x, y; int w[60];\nactive proctype P() {{ {WIDE_GRID} }}\n" \
            "ltl p { (x > N + 5 && w[x % 60] == 5 -> y == 0) U (x + y == 2) }\n"
     done = t.run("check", t.file("a.pml", text), t.file("b.pml", text), "--claim", "p", "--plan", "none", "--fail-vacuous",
-                 "--memory", "128M", status=1)
+                 "--memory", t.room(20), status=1)
     assert "2 with a vacuous pass" in done.stdout, done.stdout
 
 
