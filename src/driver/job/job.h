@@ -96,6 +96,7 @@ struct job_sets { /* what the symbolic engine has done */
     struct symbolic_cpu cpu; /* that has been charged to its account */
     double path;             /* its place on the critical path then (schedule/cpu.h) */
     uint64_t returned_at;    /* its work when it last returned the leader's cores */
+    uint64_t lent;           /* its work on those so far */
   } timing;
 };
 

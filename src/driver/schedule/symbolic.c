@@ -29,11 +29,14 @@ enum {
   LEAD_BITS = 3,
   PATIENCE = 4,
   /* A leader with this many bits fewer is far behind. If racers lack a core, it then waits
-   * while they do LENT_FACTOR times the work that they have done beside it, and at least
-   * LENT_WORK. */
+   * while they do a multiple of the work that they have done beside it, and at least LENT_WORK.
+   * That is EARLY_FACTOR up to EARLY_LENT in all, which tells the variable orders apart, and
+   * then a LATE_PART. */
   FAR_BITS = 8,
-  LENT_FACTOR = 3,
   LENT_WORK = 1 << 19,
+  EARLY_FACTOR = 3,
+  EARLY_LENT = 6 << 20,
+  LATE_PART = 8,
   /* On two cores, the system's compiler would compete with the engine. It waits for the first
    * amount of work, and for the second if the sets have that lead. */
   EARLY_WORK = 1 << 21,
@@ -247,15 +250,18 @@ static void yield_memory(struct job *job) {
 
 /* The leader keeps a part of its time, since it wins some races that look hopeless. */
 static void borrow_cores(struct job *job) {
+  struct job_sets_timing *timing = &job->sets.timing;
   const struct search_sets sets = symbolic_progress(job->symbolic).sets;
-  const uint64_t own = sets.work - job->sets.timing.returned_at;
+  const uint64_t own = sets.work - timing->returned_at;
+  const uint64_t lent = timing->lent < EARLY_LENT ? EARLY_FACTOR * own : own / LATE_PART;
   if (symbolic_wanted_cores(job->symbolic) <= job->cores.racers ||
       !leads_by(job, &sets, FAR_BITS) || session_is_forced("last")) {
-    job->sets.timing.returned_at = sets.work;
-  } else if (LENT_FACTOR * own >= scale_threshold(LENT_WORK)) {
-    work_for(job, LENT_FACTOR * own);
+    timing->returned_at = sets.work;
+  } else if (lent >= scale_threshold(LENT_WORK)) {
+    timing->lent += lent;
+    work_for(job, lent);
     if (is_under_way(job))
-      job->sets.timing.returned_at = symbolic_progress(job->symbolic).sets.work;
+      timing->returned_at = symbolic_progress(job->symbolic).sets.work;
   }
 }
 
