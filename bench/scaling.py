@@ -23,6 +23,7 @@ import hard
 import public
 
 LONG_SECONDS = 3
+MOST_SLOWDOWN = 8  # of a run whose threads share the real cores, for its time limit
 # Five properties, each of which needs a long search of its own.
 FIVE = hard.Check("promela/large/traffic-light.pml", "--engine explicit " + " ".join(f"--claim liveness{i}" for i in range(5)))
 
@@ -72,7 +73,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--seconds", type=int, default=20, help="limit for a check on two real cores")
     parser.add_argument("--memory", type=hard.megabytes, default="8G", help="for each (default %(default)s)")
     parser.add_argument("--tsv", type=Path, help="gets a line after each run")
-    parser.add_argument("models", nargs="*", help="parts of file names")
+    parser.add_argument("models", nargs="*", help="parts of file names or options")
     return parser.parse_args()
 
 
@@ -81,7 +82,7 @@ def main() -> int:
     if len(os.sched_getaffinity(0)) < 2:
         sys.exit("error: this needs two cores")
     checks = [check for check in [*hard.read_checks("hard"), *hard.read_checks("large"), FIVE]
-              if any(word in check.file for word in args.models or [""])]
+              if any(word in f"{check.file} {check.options}" for word in args.models or [""])]
     real: dict[hard.Check, Run] = {}
     estimates: dict[int, dict[hard.Check, Run]] = {cores: {} for cores in args.cores or [2, 4, 16, 64]}
     with open(args.tsv or os.devnull, "w", encoding="utf-8") as tsv:
@@ -96,7 +97,7 @@ def main() -> int:
             write(check.file, check.options, 2, 2, *real[check])
             for cores, runs in estimates.items() if real[check].seconds > LONG_SECONDS else []:
                 used = 1 if cores == 2 else 2
-                limit = args.seconds * cores / used if real[check].is_decided() else args.seconds
+                limit = args.seconds * min(cores / used, MOST_SLOWDOWN if real[check].is_decided() else 2)
                 runs[check] = measure(args, check, cores, used, limit)
                 write(check.file, check.options, cores, used, *runs[check])
                 if {runs[check].verdict, real[check].verdict} == hard.VERDICTS:

@@ -43,13 +43,13 @@ struct side_by_side {
   struct children children;
   struct check *check;
   enum side_by_side_end end;
-  uint32_t next,
-      started; /* the check whose reply is due; the first that is WAITING for its turn */
+  uint32_t next;    /* the check whose reply is due */
+  uint32_t started; /* the checks before this one have begun */
   uint32_t cores, free_cores;
   uint64_t free_memory;
   struct child **running; /* at most one for each core */
   uint32_t n_running;
-  bool rest_is_alone;
+  bool rest_is_alone; /* since a check has been cut off */
   double began;
   double held_since; /* the next check has waited to run alone; 0 if it does not */
   double idle_since; /* for half of the cores; 0 if they are busy */

@@ -28,8 +28,11 @@ static uint32_t partitions_of(const struct job *job, const struct job_request *r
   const uint32_t partitions = job->task[request->task].partitions;
   if (partitions == 0 || (job->plan->is_automatic && !is_main))
     return 0;
-  assert(request->spare_cores < partitions);
-  return partitions - request->spare_cores;
+  if (request->spare_cores == 0)
+    return partitions;
+  assert(request->spare_cores < job->plan->threads.n);
+  const uint32_t own_cores = job->plan->threads.n - request->spare_cores;
+  return partitions < own_cores ? partitions : own_cores; /* a checkpoint may have had fewer */
 }
 
 /* A resumed search keeps the riders with which it began, since they decide what it reduces. The
