@@ -66,12 +66,14 @@ class Search:
 def is_large(row: dict[str, str]) -> bool:
     """Of a run of Spin. It may have few transitions that are slow, if its states are long."""
     transitions, width = int(row["transitions"] or 0), int(row["vector_bytes"] or 0)
-    return row["status"].startswith(("timeout", "memory")) or transitions > LEAST_TRANSITIONS or transitions * width > LEAST_BYTES
+    return (row["status"].startswith(("timeout", "memory"))
+            or transitions > LEAST_TRANSITIONS or transitions * width > LEAST_BYTES)
 
 
 def checks(mode: str) -> list[Check]:
     """Those on which pan may take long enough. A model that is large with reduction is so without."""
-    rows = [row for row in public.table("promela-spin.tsv") if is_large(row) and (row["variant"] == "por" or mode != "plan")]
+    rows = [row for row in public.table("promela-spin.tsv")
+            if is_large(row) and (row["variant"] == "por" or mode != "plan")]
     found = [Check(row["file"], tuple(row["defs"].split())) for row in rows if row["mode"] == "safety"]
     found += [Check(row["file"], (*row["defs"].split(), "--claim", row["mode"].removeprefix("claim:")))
               for row in rows if row["mode"].startswith("claim:")]
@@ -147,7 +149,8 @@ def measure(args: argparse.Namespace, check: Check, mode: str) -> tuple[Search, 
     ours = run_cairn(args.cairn, check, mode, theirs.states)
     if ours is None:
         return "Cairn refuses it"
-    if ours.seconds < LEAST_OWN_SECONDS or (ours.is_decided and ours.events < LEAST_OWN_EVENTS and ours.seconds < theirs.seconds):
+    is_small = ours.is_decided and ours.events < LEAST_OWN_EVENTS and ours.seconds < theirs.seconds
+    if ours.seconds < LEAST_OWN_SECONDS or is_small:
         return f"Cairn ends after {ours.seconds:.2f} s"
     return theirs, ours
 

@@ -3,9 +3,10 @@
 
     bench/scaling.py [--cairn PROGRAM] [--cores N...] [--seconds N] [--memory SIZE] [--tsv FILE] [MODEL...]
 
-Each check of hard.py that takes over three seconds is planned for each number of cores (CAIRN_CPUS). Cairn then adds up the
-CPU time of its threads between their synchronisations to a critical path (CAIRN_PATH). That leaves out memory bandwidth
-and shared caches. To check the method, the estimate for two cores is made on one, and compared with the time on two.
+Each check of hard.py that takes over three seconds is planned for each number of cores (CAIRN_CPUS). Cairn then adds
+up the CPU time of its threads between their synchronisations to a critical path (CAIRN_PATH). That leaves out memory
+bandwidth and shared caches. To check the method, the estimate for two cores is made on one, and compared with the time
+on two.
 
 A check that is not decided gets no time, but its busy cores: all CPU time over the critical path.
 """
@@ -25,7 +26,8 @@ import public
 LONG_SECONDS = 3
 MOST_SLOWDOWN = 8  # of a run whose threads share the real cores, for its time limit
 # Five properties, each of which needs a long search of its own.
-FIVE = hard.Check("promela/large/traffic-light.pml", "--engine explicit " + " ".join(f"--claim liveness{i}" for i in range(5)))
+FIVE = hard.Check("promela/large/traffic-light.pml",
+                  "--engine explicit " + " ".join(f"--claim liveness{i}" for i in range(5)))
 
 
 class Run(NamedTuple):
@@ -62,7 +64,9 @@ def summarise(real: dict[hard.Check, Run], estimates: dict[int, dict[hard.Check,
                   if run.is_decided() and real[check].is_decided()]
         busy = ", ".join(f"{Path(check.file).stem} {run.cpu / run.path:.1f}" for check, run in runs.items()
                          if not real[check].is_decided())
-        figures = f"{statistics.geometric_mean(ratios):.2f} | {min(ratios):.2f} to {max(ratios):.2f}" if ratios else " | "
+        figures = " | "
+        if ratios:
+            figures = f"{statistics.geometric_mean(ratios):.2f} | {min(ratios):.2f} to {max(ratios):.2f}"
         print(f"| {cores} | {len(ratios)} | {figures} | {busy} |")
 
 
@@ -88,7 +92,8 @@ def main() -> int:
     with open(args.tsv or os.devnull, "w", encoding="utf-8") as tsv:
         def write(*cells: object) -> None:
             for file in (sys.stdout, tsv):
-                print(*(f"{cell:.2f}" if isinstance(cell, float) else cell for cell in cells), sep="\t", file=file, flush=True)
+                print(*(f"{cell:.2f}" if isinstance(cell, float) else cell for cell in cells),
+                      sep="\t", file=file, flush=True)
 
         write("model", "options", "planned", "real", *Run._fields)
         for check in checks:

@@ -99,14 +99,16 @@ def check_each_activity_can_answer_beside_the_leader(t):
     for winner in "probe", "reversed_probe", "random_probe", "short_probes", "spare_probes":
         on_cores(t, 8, CAIRN_WINNER=winner)
         answer = t.check("m.pml", *EXPLICIT, "--force", status=1)
-        assert answer["plan"]["stage"] == "probe" and activities(answer) - {"plain", "main", "other", "vacuity"} == {winner}, answer
+        assert answer["plan"]["stage"] == "probe", answer["plan"]
+        assert activities(answer) - {"plain", "main", "other", "vacuity"} == {winner}, answer
         t.run("trail", "m.pml", "m.trail")
 
 
 def check_reports_give_the_time_of_each_activity(t):
     on_cores(t, 2)
     t.file("m.pml", GRID)
-    assert re.search(r"^cpu +\S+ m?s on 2 cores: .*probe \d.*main \d", t.run("check", "m.pml", "-v", "--plan", "auto").stdout, re.M)
+    report = t.run("check", "m.pml", "-v", "--plan", "auto").stdout
+    assert re.search(r"^cpu +\S+ m?s on 2 cores: .*probe \d.*main \d", report, re.M), report
     assert t.check("m.pml")["cpu"]["critical_path"] is None
     on_cores(t, 2, CAIRN_SYMBOLIC="first", CAIRN_PATH="1")
     cpu = t.check("m.pml")["cpu"]
@@ -148,7 +150,8 @@ def check_a_waiting_property_is_not_starved_of_memory_on_a_spare_core(t):
     for cores, words in (2, []), (4, ["--threads", "4"]):
         t.environment.update(CAIRN_CPUS=str(cores), CAIRN_SCALE="8", CAIRN_WITHOUT="turns")
         answer = t.timed(2, "m.pml", *EXPLICIT, "--claim", "a", "--claim", "b", "--memory", t.room(90), *words)[1]
-        assert [claim["verdict"] for claim in answer["claims"] if claim["name"]] == ["inconclusive", "verified"], answer["claims"]
+        verdicts = [claim["verdict"] for claim in answer["claims"] if claim["name"]]
+        assert verdicts == ["inconclusive", "verified"], answer["claims"]
 
 
 # ---- several checks ----
@@ -187,18 +190,19 @@ def check_any_property_or_vacuity_that_lacks_memory_repeats_the_check(t):
                                  :: c = -1; end: do :: d_step { x < 600 -> x++ } :: d_step { y < 600 -> y++ } od fi }
         never a { do :: (c >= 0) od }
         never b { do :: (mode == 0) :: x == 600 && y == 600 -> break od }""")
-    t.run("check", "m.pml", "small.pml", "--plan", "none", "--store", "full", "--max-depth", "1500", "--memory", t.room(16),
-          "--claim", "a", "--claim", "b", status=1)
+    t.run("check", "m.pml", "small.pml", "--plan", "none", "--store", "full", "--max-depth", "1500",
+          "--memory", t.room(16), "--claim", "a", "--claim", "b", status=1)
     text = f"#define N 200\nshort x, y; int w[60];\nactive proctype P() {{ {WIDE_GRID} }}\n" \
            "ltl p { (x > N + 5 && w[x % 60] == 5 -> y == 0) U (x + y == 2) }\n"
-    done = t.run("check", t.file("a.pml", text), t.file("b.pml", text), "--claim", "p", "--plan", "none", "--fail-vacuous",
-                 "--memory", t.room(20), status=1)
+    done = t.run("check", t.file("a.pml", text), t.file("b.pml", text), "--claim", "p", "--plan", "none",
+                 "--fail-vacuous", "--memory", t.room(20), status=1)
     assert "2 with a vacuous pass" in done.stdout, done.stdout
 
 
 def check_a_pipe_is_read_once(t):
     t.environment["CAIRN_CPUS"] = "2"
-    done = t.run("check", t.file("ok.pml", "init { skip }\n"), "/dev/stdin", "--fail-fast", give="init { assert(false) }\n", status=1)
+    done = t.run("check", t.file("ok.pml", "init { skip }\n"), "/dev/stdin", "--fail-fast",
+                 give="init { assert(false) }\n", status=1)
     assert "1 verified, 1 violated" in done.stdout, done.stdout
 
 
@@ -208,7 +212,8 @@ def check_unwanted_checks_leave_nothing(t):
     for cores in "1", "8":
         t.environment["CAIRN_CPUS"] = cores
         done = t.run("check", "m.pml", "--vary", "N=1..9", status=1)
-        outputs.append((re.sub(r" +[\d.]+ m?s +[\d.]+ MiB", "", done.stdout), done.stderr, (t.folder / "m.trail").read_text()))
+        table = re.sub(r" +[\d.]+ m?s +[\d.]+ MiB", "", done.stdout)
+        outputs.append((table, done.stderr, (t.folder / "m.trail").read_text()))
         assert t.files() == ["m.pml", "m.trail"] and "N=5" not in done.stdout
         (t.folder / "m.trail").unlink()
     assert outputs[0] == outputs[1], outputs
@@ -232,7 +237,8 @@ def check_listed_tests_run_side_by_side(t):
     t.file("m.pml", "".join(f"/* cairn test: {line} */\n" for line in lines) + SIZES.replace("#define N 1\n", ""))
     t.environment["CAIRN_CPUS"] = "3"
     answer = batch(t, "test", "m.pml", "--memory", "3G", status=1)
-    assert [(check["options"], check["passed"]) for check in answer["checks"]] == list(zip(lines, [True, True, False, True, False]))
+    results = [(check["options"], check["passed"]) for check in answer["checks"]]
+    assert results == list(zip(lines, [True, True, False, True, False]))
     assert answer["models"][0]["memory"]["budget"] == 1 << 30 and len(t.files()) == 3, t.files()
     for name in t.files():
         if name.endswith(".trail"):

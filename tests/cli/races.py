@@ -86,8 +86,8 @@ def check_swarm(t):
 def check_two_engines(t):
     """The sets answer in several steps, or are stopped. They start at the same point either way."""
     t.file("m.pml", dials(5) + "ltl low { [] (d0 < 9) }\nltl often { [] <> (d1 < 9) }\n")
-    for cores, way, engine in [("2", "first", "symbolic"), ("2", "last", "explicit"), ("4", "last", "explicit")]:
-        t.environment.update(CAIRN_CPUS=cores, CAIRN_SCALE="10000", CAIRN_SYMBOLIC=way)
+    for n, way, engine in [("2", "first", "symbolic"), ("2", "last", "explicit"), ("4", "last", "explicit")]:
+        t.environment.update(CAIRN_CPUS=n, CAIRN_SCALE="10000", CAIRN_SYMBOLIC=way)
         answer = t.check("m.pml")
         assert [claim["verdict"] for claim in answer["claims"]] == ["verified"] * 3, answer
         assert engine == answer["engine"], (way, answer)
@@ -151,7 +151,8 @@ def check_slices_with_symmetry_and_on_a_net(t):
     t.environment.update(CAIRN_CPUS="8", CAIRN_SCALE="10000")
     assert "spare_probes" in t.check(t.file("m.pml", COUNTERS), *cores.EXPLICIT)["cpu"]["seconds"]
     for net in nets(t):
-        assert t.run("check", net, "--property", "deadlock", *cores.EXPLICIT, "--force", status=None).returncode in (0, 1)
+        done = t.run("check", net, "--property", "deadlock", *cores.EXPLICIT, "--force", status=None)
+        assert done.returncode in (0, 1), done.stderr
 
 
 def check_overtime_side_by_side(t):

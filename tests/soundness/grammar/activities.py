@@ -3,10 +3,9 @@
 
     activities.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--keep-going] [--no-shrink]
 
-Verdicts must agree with the unreduced search and trails must replay, whichever search is made to win. With little memory
-a property may also stay undecided. The explicit engine must give the same answer twice.
+Verdicts must agree with the unreduced search and trails must replay, whichever search is made to win. With little
+memory a property may also stay undecided. The explicit engine must give the same answer twice.
 """
-import os
 import sys
 import tempfile
 
@@ -19,7 +18,8 @@ CORES = [1, 2, 3, 8, 64]
 # The first of each pair is for CAIRN_WINNER, and the second for CAIRN_SYMBOLIC.
 WINNERS = [(None, ""), ("main", "last"), ("plain", "last"), ("probe", "last"), ("reversed_probe", "last"),
            ("random_probe", "last"), ("short_probes", "last"), ("turns", "last"), ("spare_turns", "last"),
-           ("spare_probes", "last"), ("main", "first"), *(("main", f"first,crowd,winner={order}") for order in range(5)),
+           ("spare_probes", "last"), ("main", "first"),
+           *(("main", f"first,crowd,winner={order}") for order in range(5)),
            ("main", "first,crowd,ranges,winner=coarse")]
 # The stacks of the threads take up much of these, and from a quarter on no slice runs beside the leader.
 LITTLE_MEMORY = ["12M", "24M", "28M", "32M", "48M"]
