@@ -27,7 +27,7 @@ static uint64_t sooner(uint64_t a, uint64_t b) {
 /* ---- one search ---- */
 
 /* A search in a pause holds up the job, so it yields to a lack of memory and to answers. One on
- * another thread is told when to stop. */
+ * another thread has a stop flag instead. */
 static bool must_yield(const struct bounded *b) {
   if (b->job == NULL)
     return clock_stop_requested();

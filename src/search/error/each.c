@@ -81,6 +81,11 @@ static void report_observed(struct search *s, uint64_t failed,
   stats.seconds = s->before + (clock_now() - s->began);
   stats.memory.resident = budget_peak_resident();
   s->store_kind->usage(s->store, &stats.memory.store);
+  if (s->worker->frontier != NULL) { /* otherwise it would be that of the last timed report */
+    struct search_stats of_order = stats;
+    s->worker->order->report(s->worker->frontier, &of_order);
+    stats.open = of_order.open;
+  }
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if ((failed >> i & 1) && s->witness != NULL)
       s->witness[i] = *found;

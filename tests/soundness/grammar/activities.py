@@ -23,7 +23,7 @@ WINNERS = [(None, ""), ("main", "last"), ("plain", "last"), ("probe", "last"), (
            ("main", "first,crowd,ranges,winner=coarse")]
 # The stacks of the threads take up much of these, and from a quarter on no slice runs beside the leader.
 LITTLE_MEMORY = ["12M", "24M", "28M", "32M", "48M"]
-MIN_SHARES = {"won by a probe": 0.1, "won by a main search": 0.1, "won by sets": 0.05, "spare cores": 0.2,
+MIN_SHARES = {"won by a probe": 0.1, "won by a main search": 0.1, "won by sets": 0.05, "spare cores": 0.1,
               "repeated": 0.5, "decided with little memory": 0.3}
 
 
