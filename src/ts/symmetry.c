@@ -143,9 +143,11 @@ static void add_roles(const struct ts_group *g, struct link l, struct keys *keys
 }
 
 static void compute_keys(const struct ts_group *g, const uint8_t *state, struct keys *keys) {
-  const struct ts_feature *const end = g->feature + g->n_features;
   keys->n_links = 0;
   memset(keys->of, 0, g->n_members * sizeof *keys->of);
+  if (g->n_features == 0)
+    return;
+  const struct ts_feature *const end = g->feature + g->n_features;
   for (const struct ts_feature *f = g->feature; f < end; f++) {
     if (f->condition.bytes > 0) {
       const uint32_t value = (uint32_t)read_place(f->condition, state);

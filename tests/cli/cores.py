@@ -144,8 +144,6 @@ def check_a_checkpoint_is_written_beside_other_searches(t):
 @large
 def check_a_waiting_property_is_not_starved_of_memory_on_a_spare_core(t):
     """Its search needs more than a slice's part of the memory, and the leader never ends."""
-    if t.is_sanitized():
-        t.skip("the sanitizer's memory would fill the budget")
     t.file("m.pml", WAITING)
     for cores, words in (2, []), (4, ["--threads", "4"]):
         t.environment.update(CAIRN_CPUS=str(cores), CAIRN_SCALE="8", CAIRN_WITHOUT="turns")
@@ -167,9 +165,8 @@ def check_models_share_the_cores_and_the_memory_in_order(t):
     assert {(model["memory"]["budget"], model["cpu"]["cores"]) for model in models} == {(1 << 30, 2)}
 
 
+@large
 def check_a_check_that_lacks_its_part_of_the_memory_is_repeated_alone(t):
-    if t.is_sanitized():
-        t.skip("the sanitizer's memory would fill the budget")
     t.file("large.pml", "#define N 700\n" + GRID)
     t.file("small.pml", "#define N 2\n" + GRID)
     on_cores(t, 8)
@@ -181,8 +178,6 @@ def check_a_check_that_lacks_its_part_of_the_memory_is_repeated_alone(t):
 @large
 def check_any_property_or_vacuity_that_lacks_memory_repeats_the_check(t):
     """The property that the report shows has met another limit, or has been verified."""
-    if t.is_sanitized():
-        t.skip("the sanitizer's memory would fill the budget")
     on_cores(t, 2)
     t.file("small.pml", "init { skip }\nnever a { do :: true od }\nnever b { do :: true od }\n")
     t.file("m.pml", """short x, y; bit mode; int c;

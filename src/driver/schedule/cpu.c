@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 static const char *const names[JOB_OTHER + 1] = {
-#define ACCOUNT(constant, name) [JOB_##constant] = name,
+#define ACCOUNT(constant, name) [JOB_##constant] = (name),
 #include "driver/job/accounts.def"
 #undef ACCOUNT
     [JOB_LEADERS] = "main", [JOB_OTHER] = "other"};
