@@ -19,8 +19,9 @@ if get_option('b_sanitize').contains('undefined')
 endif
 
 # Code that does not run per state or event is `cold`: the front ends, reports, driver and tests. It gets -O1, which
-# compiles faster.
-cold = get_option('optimization') in ['2', '3'] ? ['optimization=1'] : []
+# compiles faster, or for the browser -Os, which loads faster.
+cold_level = host_machine.system() == 'emscripten' ? 'optimization=s' : 'optimization=1'
+cold = get_option('optimization') in ['2', '3'] ? [cold_level] : []
 
 is_macos = host_machine.system() == 'darwin'
 is_browser = host_machine.system() == 'emscripten'
