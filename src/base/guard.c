@@ -135,6 +135,11 @@ bool guard_is_overdue(void) {
   return mine.overdue_at > 0 && clock_now() >= mine.overdue_at;
 }
 
+bool guard_ends_replay(uint32_t i) {
+  enum { ALWAYS_REPLAYED = 10000, POLLED_EVENTS = 256 };
+  return i >= ALWAYS_REPLAYED && i % POLLED_EVENTS == 0 && guard_tick_overdue(NULL);
+}
+
 bool guard_must_stop(void) {
   return mine.stop.must_stop == NULL ? clock_stop_requested()
                                      : mine.stop.must_stop(mine.stop.context);

@@ -46,6 +46,9 @@ int32_t guard_tick(void *unused);
  * the condition has held for a second. guard_is_overdue() says whether it has asked. */
 int32_t guard_tick_overdue(void *unused);
 bool guard_is_overdue(void);
+/* Short events have no ticks, so a replay asks this before its event number i. It never ends
+ * a replay that is short too. */
+bool guard_ends_replay(uint32_t i);
 
 /* Runs call(argument) and returns how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument);

@@ -203,7 +203,7 @@ static enum lift_status follow(struct walk *w, const struct ts_event *event, uin
   for (uint32_t i = 0; i < n; i++) {
     struct ts_event real = event[i];
     struct ts_edge stored, edge;
-    if (w->has_failed ||
+    if (w->has_failed || guard_ends_replay(i) ||
         !ts_fire_traced(w->ts, row_of(w, STORED), w->length, event[i], &stored,
                         row_of(w, NEXT_STORED), NULL) ||
         (is_renamed(w) && !find_event(w, &stored, &real)) ||

@@ -139,7 +139,7 @@ static enum replay_status read_paths(struct pass *p, struct inside *in,
         return REPLAY_NO_MEMORY;
       event->choice = has_path ? (uint32_t)choice : event->choice;
     }
-    if (!advance(p, searched))
+    if (guard_ends_replay(i) || !advance(p, searched))
       return REPLAY_BROKEN;
     r->last = *p->list.batch.edge;
     if (r->normalise != NULL && r->last.kind != TS_MODEL_ERROR)
@@ -316,7 +316,7 @@ static bool find_choices(struct pass *p, bool is_alone) {
       if (!is_alone)
         event.choice = path->choice * p->scale + event.choice % p->scale;
     }
-    if (!advance(p, event))
+    if (guard_ends_replay(i) || !advance(p, event))
       return false;
   }
   return true;

@@ -251,8 +251,10 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
  * initial state. */
 static void write_run(struct writer *w, const struct search_trail *trail,
                       struct budget *budget) {
-  search_replay(w->ts, trail, budget, replay_step, w);
+  const bool is_whole = search_replay(w->ts, trail, budget, replay_step, w);
   json_close_array(w->json);
+  if (!is_whole)
+    json_put_bool(w->json, "cut_short", true);
   json_put_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
   json_put_unsigned(w->json, "wraps", w->n_wraps);
   json_put_unsigned(w->json, "unsearched", w->n_unsearched);

@@ -62,10 +62,7 @@ const struct statement *statements_find(const struct statements *s, uint32_t act
 
 /* ---- listing ---- */
 
-enum {
-  ALWAYS_LISTED = 10000, /* events, whatever the time */
-  POLLED_EVENTS = 100    /* between two looks at the limits */
-};
+enum { ALWAYS_LISTED = 50000 }; /* steps, also within events, whatever the time */
 
 struct listing {
   const struct ts *ts;
@@ -90,7 +87,7 @@ static void close_listing(void *context) {
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct listing *l = context;
-  if (n >= ALWAYS_LISTED && n % POLLED_EVENTS == 0 && guard_must_stop())
+  if (l->n_steps >= ALWAYS_LISTED && guard_must_stop())
     return false;
   if (edge != NULL) {
     while (l->capacity < (uint64_t)l->n_steps + STEPS_INNER) {

@@ -48,7 +48,8 @@ static bool replay(const struct ts *ts, const struct search_trail *trail, struct
     return true;
   for (uint32_t i = 0; i < trail->n_events; i++) {
     struct ts_edge edge;
-    if (ts_memory_is_large(ts) && guard_must_stop() && guard_tick_overdue(NULL))
+    if (guard_ends_replay(i) ||
+        (ts_memory_is_large(ts) && guard_must_stop() && guard_tick_overdue(NULL)))
       return false;
     if (marks)
       ts_memory_request(ts, TS_MEMORY_MARK);
