@@ -5,6 +5,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+static inline uint64_t bits_min(uint64_t a, uint64_t b) {
+  return a < b ? a : b;
+}
+
+static inline uint32_t bits_min32(uint32_t a, uint32_t b) {
+  return a < b ? a : b;
+}
+
 /* Bits needed to distinguish `values` values; 0 for one value or none. */
 static inline uint32_t bits_for(uint64_t values) {
   uint32_t bits = 0;

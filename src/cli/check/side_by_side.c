@@ -16,6 +16,7 @@
 
 #include "driver/plan/threads.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "base/source.h"
 #include "store/store.h"
@@ -117,15 +118,11 @@ static bool must_withhold_trails(const struct side_by_side *s, uint32_t i) {
 
 /* ---- starting and finishing ---- */
 
-static uint32_t fewer(uint32_t a, uint32_t b) {
-  return a < b ? a : b;
-}
-
 /* The free memory is divided among the checks that the free cores will start. */
 static struct child_share share_of(const struct side_by_side *s, uint32_t i) {
   const uint32_t left = s->children.n - i;
   return (struct child_share){.cores = s->cores > left ? s->cores / left : 1,
-                              .memory = s->free_memory / fewer(left, s->free_cores),
+                              .memory = s->free_memory / bits_min32(left, s->free_cores),
                               .withholds_trails = must_withhold_trails(s, i)};
 }
 

@@ -219,13 +219,16 @@ void job_show_progress(struct job *job, struct symbolic *engine) {
   progress_show(&job->progress, all, engine != NULL ? &sets : NULL);
 }
 
-void job_report_progress(struct job *job) {
-  if (clock_real() < job->next_report)
-    return;
+void job_report_now(struct job *job, struct symbolic *engine) {
   job->next_report = clock_real() + REPORT_SECONDS;
-  job_show_progress(job, job->symbolic);
+  job_show_progress(job, engine);
   if (job->client.progress != NULL && !job->client_stops)
     job->client_stops = !job->client.progress(job->client.context, &job->shown);
+}
+
+void job_report_progress(struct job *job) {
+  if (clock_real() >= job->next_report)
+    job_report_now(job, job->symbolic);
 }
 
 bool job_reduces(const struct job *job, uint32_t task) {

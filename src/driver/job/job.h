@@ -215,8 +215,9 @@ enum search_limit job_stop_reason(const struct job *);
 /* Renews the progress line. `engine` is the symbolic one that is at work, or NULL. */
 void job_show_progress(struct job *, struct symbolic *engine);
 
-/* Does that, and gives the client the leader's last figures, about ten times a second at most.
- */
+/* Does that, and gives the client the figures in job->shown. */
+void job_report_now(struct job *, struct symbolic *engine);
+/* Likewise with the job's own engine, about ten times a second at most. */
 void job_report_progress(struct job *);
 
 /* True if a search for the task is still needed. */

@@ -58,8 +58,7 @@ static bool show_progress(void *context, const struct search_stats *stats) {
     progress_search(&job->progress, claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description,
                     stats, &a->search.limit);
   }
-  job->next_report = 0; /* a search calls this seldom enough */
-  job_report_progress(job);
+  job_report_now(job, job->symbolic); /* a search calls this seldom enough */
   return !job->client_stops && !clock_stop_requested();
 }
 

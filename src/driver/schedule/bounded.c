@@ -4,6 +4,7 @@
 
 #include "driver/symbolic/session.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "ts/memory.h"
 
@@ -19,10 +20,6 @@ enum {
   MIN_OPENING_COST = 2000, /* however tests scale it, since it takes that time all the same */
   SEED_STEP = 1 << 16      /* between two restarts */
 };
-
-static uint64_t sooner(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
 
 /* ---- one search ---- */
 
@@ -52,9 +49,9 @@ static bool is_within(void *bounded, const struct search_stats *stats, uint64_t 
   if (*due == 0 || work >= b->count)
     b->count =
         most->states > 0 ? work + bounded_work_to_exceed(most->states, stats) : UINT64_MAX;
-  *due = sooner(b->watch, b->count);
+  *due = bits_min(b->watch, b->count);
   if (most->cost > 0)
-    *due = sooner(*due, work + COST_WORK);
+    *due = bits_min(*due, work + COST_WORK);
   const uint64_t cost =
       search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
   const uint64_t steps = most->steps + most->steps_per_state * stats->stored;
@@ -108,7 +105,7 @@ static void run_restarts(struct bounded *b) {
     const uint64_t states = scale_threshold(SHORT_STATES) * luby(b->restarts.next);
     b->bounds = (struct attempt_bounds){.states = states, .cost = states * STATE_COST};
     if (b->restarts.cuts_last)
-      b->bounds.cost = sooner(b->bounds.cost, cost_left(b, opening) + 1);
+      b->bounds.cost = bits_min(b->bounds.cost, cost_left(b, opening) + 1);
     a->search.pause.ticks = bounded_ticks(b->bounds.cost);
     a->search.seed = seed + b->restarts.next++ * SEED_STEP;
     attempt_clear_result(a);

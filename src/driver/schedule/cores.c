@@ -5,15 +5,13 @@
 #include "driver/schedule/beside.h"
 #include "driver/schedule/cpu.h"
 
+#include "base/bits.h"
+
 #include <assert.h>
 
 /* The probes add about an eighth to the leader's time, so from here on a core for them costs
  * less than it saves. */
 enum { PROBES_FROM = 8 };
-
-static uint32_t fewer(uint32_t a, uint32_t b) {
-  return a < b ? a : b;
-}
 
 /* A waiting task gets a core for its turns. The leader keeps half of all, and enough for a
  * parallel search of cycles. */
@@ -23,13 +21,13 @@ uint32_t cores_to_spare(const struct job *job, uint32_t waiting_tasks) {
   if (!plan->is_automatic || !plan->threads.is_automatic || all <= THREADS_FOR_CYCLES)
     return 0;
   const uint32_t wanted = waiting_tasks + (all >= PROBES_FROM ? 1 : 0);
-  return fewer(wanted, fewer(all / 2, all - THREADS_FOR_CYCLES));
+  return bits_min32(wanted, bits_min32(all / 2, all - THREADS_FOR_CYCLES));
 }
 
 struct job_cores cores_divide(uint32_t all, uint32_t partitions, uint32_t racers) {
-  const uint32_t owned = partitions == 0 ? 1 : fewer(partitions, all);
-  struct job_cores cores = {.racers = fewer(racers, all / 2)};
-  cores.leader = owned - fewer(cores.racers, owned / 2);
+  const uint32_t owned = partitions == 0 ? 1 : bits_min32(partitions, all);
+  struct job_cores cores = {.racers = bits_min32(racers, all / 2)};
+  cores.leader = owned - bits_min32(cores.racers, owned / 2);
   assert(cores.leader >= 1 && cores.leader + cores.racers <= all);
   cores.spare = all - cores.leader - cores.racers;
   return cores;
@@ -50,12 +48,23 @@ uint32_t cores_wanted(const struct job *job) {
   return wanted;
 }
 
+/* For the progress line. `searching` are the cores on which the leader is at work. */
+static void note_busy(struct job *job, uint32_t searching) {
+  job->busy = (struct progress_cores){.search = searching, .sets = job->cores.racers};
+  for (const struct beside *b = job->beside; b != NULL; b = b->next) {
+    if (b->state == BESIDE_RUNNING && b->search.run.request.stage == PLAN_MAIN)
+      job->busy.turns++;
+    else if (b->state == BESIDE_RUNNING)
+      job->busy.probes++;
+  }
+}
+
 void cores_assign(struct job *job) {
   job->cores = cores_divide(job->plan->threads.n, leader_partitions(job), cores_wanted(job));
-  job->busy = (struct progress_cores){.search = job->cores.leader, .sets = job->cores.racers};
+  note_busy(job, job->cores.leader);
   uint32_t left = job->cores.racers;
   for (const struct activity_row *row = activities; row->activity != NULL; row++) {
-    const uint32_t cores = fewer(left, wanted_by(job, row));
+    const uint32_t cores = bits_min32(left, wanted_by(job, row));
     left -= cores;
     if (cores > 0)
       row->activity->use_cores(job, cores);
@@ -86,15 +95,8 @@ void cores_start_slices(struct job *job, bool leader_waits) {
   const struct job_cores cores = job->cores;
   const uint32_t running = beside_start(job, cores_for_slices(cores, leader_waits));
   const uint32_t borrowed = running > cores.spare ? running - cores.spare : 0;
-  const uint32_t threads = fewer(leader_partitions(job), job->plan->threads.n);
-  const uint32_t working = cores.leader - fewer(borrowed, cores.leader - 1);
+  const uint32_t threads = bits_min32(leader_partitions(job), job->plan->threads.n);
+  const uint32_t working = cores.leader - bits_min32(borrowed, cores.leader - 1);
   job->threads.busy_cores = threads > working ? threads - working : 0;
-  job->busy =
-      (struct progress_cores){.search = leader_waits ? 0 : working, .sets = cores.racers};
-  for (const struct beside *b = job->beside; b != NULL; b = b->next) {
-    if (b->state == BESIDE_RUNNING && b->search.run.request.stage == PLAN_MAIN)
-      job->busy.turns++;
-    else if (b->state == BESIDE_RUNNING)
-      job->busy.probes++;
-  }
+  note_busy(job, leader_waits ? 0 : working);
 }

@@ -26,14 +26,19 @@ void cpu_open(struct job *job) {
   job->threads.measures_path = getenv("CAIRN_PATH") != NULL;
 }
 
+static void update_account(struct job_cpu *cpu) {
+  const double now = clock_thread_cpu();
+  cpu->account[cpu->current] += now - cpu->changed;
+  cpu->changed = now;
+}
+
+/* Reading the clock is a system call, so it is read only if the account changes. */
 unsigned cpu_charge(struct job *job, unsigned account) {
   assert(account <= JOB_OTHER);
-  struct job_cpu *cpu = &job->cpu;
-  const unsigned previous = cpu->current;
-  const double now = clock_thread_cpu();
-  cpu->account[previous] += now - cpu->changed;
-  cpu->changed = now;
-  cpu->current = account;
+  const unsigned previous = job->cpu.current;
+  if (account != previous)
+    update_account(&job->cpu);
+  job->cpu.current = account;
   return previous;
 }
 
@@ -51,7 +56,7 @@ void cpu_overtake(struct job *job, double ready) {
 }
 
 void cpu_report(struct job *job, struct outcome_cpu *out) {
-  cpu_charge(job, job->cpu.current);
+  update_account(&job->cpu);
   *out = (struct outcome_cpu){.cores = job->plan->threads.n,
                               .path = job->threads.measures_path ? cpu_path(job) : 0};
   for (unsigned i = 0; i <= JOB_OTHER; i++) {

@@ -66,10 +66,6 @@ struct leader {
   uint64_t due; /* the work at the next planned pause */
 };
 
-static uint64_t sooner(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
-
 static struct job_effort *effort_of(const struct leader *l) {
   return &l->job->task[l->task].effort;
 }
@@ -127,7 +123,7 @@ static uint64_t fill_spare(const struct leader *l) {
     at.rate *= 2;
   const uint64_t least = (uint64_t)((double)scale_threshold(SPARE_COST) / at.rate) + 1;
   const uint64_t part = l->work / SPARE_PART;
-  at.latest = sooner(at.latest, l->work + (part > least ? part : least));
+  at.latest = bits_min(at.latest, l->work + (part > least ? part : least));
   rounds_fill_spare(l->job, &at);
   return at.latest;
 }
@@ -142,7 +138,8 @@ static void plan_ahead(struct leader *l) {
     hold_round(l);
   const uint64_t watch = l->work + job_watch_memory(job);
   const uint64_t spare = fill_spare(l);
-  l->due = sooner(sooner(effort_of(l)->next_round, watch), sooner(spare, slices_next_due(job)));
+  l->due = bits_min(bits_min(effort_of(l)->next_round, watch),
+                    bits_min(spare, slices_next_due(job)));
 }
 
 /* There is none while each waiting task has a spare core. An activity that works between its

@@ -244,11 +244,9 @@ struct waiting {
 static bool goes_on(void *waiting) {
   const struct waiting *w = waiting;
   struct job *job = w->job;
-  job_show_progress(job, w->symbolic);
   if (job->leader == NULL && w->symbolic == job->symbolic)
     job->shown = symbolic_progress(w->symbolic);
-  if (job->client.progress != NULL && !job->client_stops)
-    job->client_stops = !job->client.progress(job->client.context, &job->shown);
+  job_report_now(job, w->symbolic);
   return job_stop_reason(job) == SEARCH_NO_LIMIT &&
          (w->deadline == 0 || clock_now() <= w->deadline);
 }
