@@ -67,13 +67,15 @@ void clock_request_stop(void) {
 
 /* A user who signals twice does not want to wait for a clean exit. But timeout(1) sends one
  * SIGTERM to the process and another to its group, so a repetition within an instant is the
- * same request. The kernel repeats SIGXCPU every second, so that one never counts. */
+ * same request. The kernel repeats SIGXCPU every second, and both a batch system and a launcher
+ * may send SIGUSR1, so those never count. */
 static void on_signal(int number) {
   static _Atomic double first;
   double earlier = 0;
   const double now = clock_real();
   clock_request_stop();
-  if (number == SIGXCPU || atomic_compare_exchange_strong(&first, &earlier, now) ||
+  if (number == SIGXCPU || number == SIGUSR1 ||
+      atomic_compare_exchange_strong(&first, &earlier, now) ||
       (number == SIGTERM && now - earlier < SAME_REQUEST_SECONDS))
     return;
   signal(number, SIG_DFL);
@@ -95,6 +97,7 @@ void clock_watch_signals(void) {
   watch(SIGTERM, &action);
   watch(SIGHUP, &action);
   watch(SIGXCPU, &action);
+  watch(SIGUSR1, &action);
 }
 
 bool clock_stop_requested(void) {

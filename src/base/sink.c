@@ -12,6 +12,7 @@
 
 #include "base/staged.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
@@ -51,7 +52,10 @@ struct sink {
   int file; /* being read */
   const char *path;
   struct staged staged; /* being written */
+  FILE *stream;         /* in place of those two, or NULL */
   uint64_t done;        /* bytes written or read */
+  uint64_t before;      /* the payload of the blocks that were read before this one */
+  uint64_t check;       /* of that block */
   uint32_t serial;
   /* in the buffer: the next byte to write or read; the end of the bytes to read */
   uint32_t at, end;
@@ -90,6 +94,7 @@ static void drop(struct sink *sink) {
     close(sink->file);
   staged_drop(&sink->staged);
   sink->file = -1;
+  sink->stream = NULL;
   sink->direction = IDLE;
 }
 
@@ -107,12 +112,17 @@ static void begin(struct sink *sink, const char *path, enum direction direction)
   sink->failed = sink->is_unnamed = sink->is_stopped = false;
   sink->stops = NULL;
   sink->why[0] = '\0';
-  sink->done = 0;
+  sink->done = sink->before = 0;
   sink->serial = sink->at = sink->end = 0;
 }
 
 static void write_all(struct sink *sink, const void *bytes, size_t n) {
   const uint8_t *at = bytes;
+  if (sink->stream != NULL) {
+    if (fwrite(bytes, 1, n, sink->stream) < n)
+      fail(sink, "%.300s cannot be written: %s", sink->path, strerror(errno));
+    return;
+  }
   while (n > 0 && !sink->failed) {
     ssize_t written = write(sink->staged.file, at, n);
     if (written < 0 && errno != EINTR)
@@ -129,6 +139,8 @@ static void write_all(struct sink *sink, const void *bytes, size_t n) {
 static size_t read_all(struct sink *sink, void *bytes, size_t n) {
   uint8_t *at = bytes;
   size_t left = n;
+  if (sink->stream != NULL)
+    return fread(bytes, 1, n, sink->stream);
   while (left > 0 && !sink->failed) {
     ssize_t got = read(sink->file, at, left);
     if (got < 0 && errno != EINTR)
@@ -195,6 +207,16 @@ bool sink_read(struct sink *sink, const char *path, uint32_t oldest, uint32_t *f
   return !sink->failed;
 }
 
+void sink_write_stream(struct sink *sink, FILE *stream, const char *name) {
+  begin(sink, name, WRITES);
+  sink->stream = stream;
+}
+
+void sink_read_stream(struct sink *sink, FILE *stream, const char *name) {
+  begin(sink, name, READS);
+  sink->stream = stream;
+}
+
 static void write_block(struct sink *sink) {
   struct block block = {.bytes = sink->at, .serial = sink->serial++};
   block.check = block_check(&block, sink->buffer);
@@ -206,6 +228,7 @@ static void write_block(struct sink *sink) {
 /* Reads the next block into the buffer. False at the end block, or on failure. */
 static bool read_block(struct sink *sink) {
   struct block block;
+  sink->before += sink->end;
   sink->at = sink->end = 0;
   if (!sink->failed && sink->stops != NULL && sink->stops(sink->context)) {
     sink->is_stopped = true;
@@ -227,6 +250,7 @@ static bool read_block(struct sink *sink) {
     return false;
   sink->serial++;
   sink->end = block.bytes;
+  sink->check = block.check;
   return block.bytes > 0;
 }
 
@@ -260,6 +284,23 @@ void sink_take(struct sink *sink, void *bytes, size_t n) {
     memset(to, 0, n);
 }
 
+uint64_t sink_position(const struct sink *sink) {
+  return sink->before + sink->at;
+}
+
+void sink_skip_to(struct sink *sink, uint64_t position) {
+  assert(sink->failed || position >= sink_position(sink));
+  while (!sink->failed && position > sink->before + sink->end)
+    if (!read_block(sink))
+      fail_damaged(sink);
+  if (!sink->failed)
+    sink->at = (uint32_t)(position - sink->before);
+}
+
+uint64_t sink_checksum(const struct sink *sink) {
+  return sink->check;
+}
+
 void sink_pass(struct sink *sink, void *bytes, size_t n) {
   if (sink->direction == READS)
     sink_take(sink, bytes, n);
@@ -281,7 +322,7 @@ static bool commit_written(struct sink *sink) {
   if (sink->at > 0)
     write_block(sink);
   write_block(sink);
-  if (!sink->failed && !staged_commit(&sink->staged, true))
+  if (!sink->failed && sink->stream == NULL && !staged_commit(&sink->staged, true))
     fail(sink, "%.300s cannot be written: %s", sink->path, strerror(errno));
   drop(sink);
   return !sink->failed;

@@ -15,6 +15,8 @@
 
 #include "base/budget.h"
 
+#include <stdio.h>
+
 struct sink;
 
 /* Allocates the block buffer now, so that the sink still works when memory is short. NULL if
@@ -27,6 +29,11 @@ void sink_close(struct sink *);
 bool sink_create(struct sink *, const char *path, uint32_t format);
 /* Accepts the formats from `oldest` to *format, and sets *format to that of the file. */
 bool sink_read(struct sink *, const char *path, uint32_t oldest, uint32_t *format);
+
+/* The same for a stream, such as one in memory, which stays the caller's. `name` is for
+ * messages. */
+void sink_write_stream(struct sink *, FILE *, const char *name);
+void sink_read_stream(struct sink *, FILE *, const char *name);
 
 /* When writing, puts the complete file on disk under its name. When reading, checks that all of
  * it was read. False if anything failed since it was opened; a new file is then discarded, and
@@ -46,6 +53,12 @@ uint64_t sink_bytes(const struct sink *);
 void sink_refuse(struct sink *, const char *what);
 
 bool sink_is_reading(const struct sink *);
+
+/* While reading: the bytes that have been taken. sink_skip_to() goes on to such a position. */
+uint64_t sink_position(const struct sink *);
+void sink_skip_to(struct sink *, uint64_t position);
+/* The checksum of the block that is being read, which tells files apart. */
+uint64_t sink_checksum(const struct sink *);
 
 /* Declares that the file being read holds structs without field names (record.h). */
 void sink_set_unnamed(struct sink *);

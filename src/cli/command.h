@@ -9,7 +9,7 @@ int command_check(const struct options *);
 /* For an invalid command line of `check`: writes the JSON report, if a usable --json option was
  * parsed. Prints no message. */
 void command_check_refused(const struct options *);
-/* `check` with --mpi, in rank 0. The command line may be invalid. */
+/* In rank 0: one check with --mpi, or an invalid command line with that option. */
 struct mpi_launch;
 int command_check_launched(const struct mpi_launch *);
 int command_test(const struct options *);

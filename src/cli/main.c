@@ -4,6 +4,7 @@
 #include "cli/command.h"
 #include "cli/help/combinations.h"
 #include "cli/help/help.h"
+#include "cli/mutate/campaign.h"
 #include "options/spin_words.h"
 
 #include "base/system/system.h"
@@ -80,6 +81,16 @@ static int finish(int status) {
   return status != 0 ? status : 3;
 }
 
+static _Noreturn void run_with_mpi(const struct options *o) {
+  struct mpi_launch launched;
+  mpi_launch_begin(&launched, o, &mutant_hooks);
+  if (!launched.spreads_checks)
+    launched_exit(&launched, finish(command_check_launched(&launched)));
+  const int status = finish(run_command(&launched.options));
+  mpi_launch_dismiss(&launched);
+  launched_exit(&launched, status);
+}
+
 /* If the caller closed a standard descriptor, the next file opened would get its number, and
  * messages could end up in a trail. So it is opened on /dev/null, in the mode that makes its
  * use fail. */
@@ -119,11 +130,9 @@ int main(int argc, char **argv) {
       spin_words_take(&options, argc, argv) || options_parse(&options, argc, argv, buffer);
   fit_terminal(&options);
   options.messages = stderr;
-  if (options.command == COMMAND_CHECK && options.value[OPTION_MPI].given &&
-      !options.wants_help) {
-    struct mpi_launch launched;
-    mpi_launch_begin(&launched, &options);
-    launched_exit(&launched, finish(command_check_launched(&launched)));
+  const bool may_use_mpi = options_entry(OPTION_MPI)->commands >> options.command & 1;
+  if (may_use_mpi && options.value[OPTION_MPI].given && !options.wants_help) {
+    run_with_mpi(&options);
   } else if (!ok) {
     fprintf(stderr, "error: %s\n", options.problem);
     if (argc < 2)
@@ -138,7 +147,7 @@ int main(int argc, char **argv) {
       options_help(options.command, all, stdout);
     status = finish(0);
   } else {
-    if (options.command == COMMAND_CHECK)
+    if (may_use_mpi)
       mpi_launch_warn(&options);
     status = finish(run_command(&options));
   }

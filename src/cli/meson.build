@@ -15,8 +15,8 @@ installed_only = is_browser ? files('browser.c') : files(
 # All but main(), which the top builds, so that the program is build/cairn.
 cli_lib = static_library('cli', installed_only, files(
   'automaton.c', 'graph.c',
-  'check/batch.c', 'check/batch_table.c', 'check/check.c', 'check/child.c', 'check/folder.c', 'check/mpi_launch.c',
-  'check/side_by_side.c',
+  'check/batch.c', 'check/batch_table.c', 'check/check.c', 'check/child.c', 'check/folder.c', 'check/mpi_host.c',
+  'check/mpi_launch.c', 'check/remote.c', 'check/serve.c', 'check/side_by_side.c',
   'check/sizes.c', 'check/test_comments.c',
   'common/expand.c', 'common/option_file.c',
   'help/combinations.c', 'help/completion.c', 'help/help.c', 'help/manual.c',

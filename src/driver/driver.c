@@ -182,7 +182,7 @@ static bool load(struct driver *d) {
     d->outcome->order = plan_methods(&d->plan, &d->plan.task[0], 0).order.kind->name;
   rerun_prepare(&d->rerun, l, &d->checkpoint);
   if (d->plan.ranks != NULL)
-    d->identity = cluster_identify(l, d->checkpoint.headers, d->checkpoint.resumed.id);
+    d->identity = cluster_identify(l, d->checkpoint.headers, d->checkpoint.identity);
   why = why != NULL ? why : expect_refusal(&d->plan);
   if (why == NULL && !is_follower(d))
     why = checkpoint_keep_old(&d->checkpoint, l->arena);
@@ -226,6 +226,9 @@ static void record_costs(struct driver *d) {
     outcome->totals.seconds =
         outcome->totals.search_seconds + outcome->parse_seconds + outcome->compile_seconds;
   outcome->memory_limit = budget_limit(budget);
+  const struct cluster *cluster = d->plan.cluster;
+  if (cluster != NULL && cluster->has_host && budget_peak_resident() <= cluster->memory)
+    outcome->memory_limit = cluster->memory; /* it has borrowed none */
   outcome->model_bytes = budget_used(budget, BUDGET_MODEL);
   outcome->code_bytes = budget_used(budget, BUDGET_CODE);
 }
@@ -337,7 +340,9 @@ struct driver *driver_run(const struct driver_request *request) {
   const double began = clock_now(), seconds = o->value[OPTION_TIME].seconds;
   d->plan.loaded = &d->loaded;
   d->plan.mode = request->mode;
-  d->plan.ranks = d->checkpoint.ranks = request->ranks;
+  d->plan.cluster = request->cluster;
+  d->plan.ranks = d->checkpoint.ranks =
+      request->cluster == NULL ? NULL : request->cluster->ranks;
   d->no_ranks = request->no_ranks;
   d->job = (struct job){.plan = &d->plan,
                         .checkpoint = &d->checkpoint,
@@ -359,6 +364,21 @@ struct driver *driver_run(const struct driver_request *request) {
   guard_stop_by(outer);
   d->outcome->peak_resident = budget_peak_resident();
   return d;
+}
+
+struct arena *driver_inputs(struct driver *d) {
+  struct loaded *l = &d->loaded;
+  jmp_buf out_of_memory;
+  if (l->arena == NULL || l->ts == NULL)
+    return l->arena;
+  if (setjmp(out_of_memory) != 0) {
+    arena_guard(d->loaded.arena, NULL);
+    return NULL;
+  }
+  arena_guard(l->arena, &out_of_memory);
+  (void)headers_hash(l); /* reads them */
+  arena_guard(l->arena, NULL);
+  return l->arena;
 }
 
 const struct driver_result *driver_result(const struct driver *d) {

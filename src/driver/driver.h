@@ -12,7 +12,7 @@
 #include "report/outcome.h"
 #include "report/result/progress.h"
 
-struct ranks;
+struct cluster;
 
 struct driver_request {
   const struct options *options; /* must outlive the driver; a `problem` rejects the request */
@@ -24,8 +24,8 @@ struct driver_request {
   struct driver_mode mode;
   /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
    * (cluster.h), and has no result. */
-  struct ranks *ranks;
-  const char *no_ranks; /* why `ranks` is NULL despite --mpi */
+  const struct cluster *cluster;
+  const char *no_ranks; /* why `cluster` is NULL despite --mpi */
 };
 
 struct driver_result {
@@ -42,6 +42,9 @@ struct driver;
 /* Loads the model, chooses the methods, searches and judges. Every failure is a result, except
  * that NULL is returned if the driver itself cannot be allocated. */
 struct driver *driver_run(const struct driver_request *);
+/* An arena whose sources are all files that the check has read, also through C code. NULL if
+ * memory ran out. */
+struct arena *driver_inputs(struct driver *);
 /* Valid until driver_close(). */
 const struct driver_result *driver_result(const struct driver *);
 /* Prints the verdict, the counterexample and the statistics, unless the request was

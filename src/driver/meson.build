@@ -1,10 +1,10 @@
 driver_lib = static_library('driver', files(
   'driver.c', 'single_claim.c', 'summary.c', 'trial.c',
   'attempt/attempt.c', 'attempt/judge.c', 'attempt/lift.c', 'attempt/numbered.c', 'attempt/replay.c', 'attempt/swarm.c',
-  'attempt/system.c', 'attempt/unmerged.c',
+  'attempt/swarm_ranks.c', 'attempt/system.c', 'attempt/unmerged.c',
   'attempt/continuation.c', 'job/job_shorten.c',
   'checkpoint/checkpoint.c', 'checkpoint/checkpoint_set.c', 'checkpoint/c_memory.c', 'checkpoint/resume.c', 'checkpoint/unsound.c',
-  'cluster/cluster.c', 'cluster/follow.c',
+  'cluster/cluster.c', 'cluster/division.c', 'cluster/follow.c',
   'job/job.c', 'job/job_audit.c', 'job/job_begin.c', 'job/job_file.c', 'job/job_keep.c', 'job/job_search.c',
   'job/job_check.c', 'job/job_suspend.c', 'job/restart.c', 'job/shared_results.c', 'job/sharing.c',
   'load/applicable.c', 'load/claim_names.c', 'load/exempt.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/parse.c',

@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 struct arena;
+struct cluster;
 
 enum command {
   COMMAND_NONE, /* the program itself: --version, --man … */
@@ -123,6 +124,7 @@ struct options {
   const struct given_model *model; /* replaces the model's file, or NULL */
   const struct given_file *file;
   uint32_t n_files;
+  const struct cluster *cluster; /* among whose ranks a command spreads its checks; or NULL */
   bool is_for_spin; /* made by `cairn spin`: the model is Promela, and its C code may run */
   char **word;      /* the unparsed arguments of `cairn spin`, NULL-terminated */
   bool wants_help;

@@ -206,6 +206,12 @@ struct outcome {
   const struct outcome_run *run;
   uint32_t n_runs;       /* 0 or 1: there was no repetition */
   uint32_t runs_at_once; /* more than 1 in a swarm */
+  bool runs_on_ranks;
+  struct outcome_rank {
+    uint32_t number;
+    const char *host; /* NULL: there is none */
+    uint64_t memory;
+  } exhausted; /* the rank that has run out of memory */
 };
 
 /* What the gate makes of the result, `evidence` and `reason`. */

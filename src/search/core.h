@@ -59,6 +59,11 @@ struct search_usage {
 struct tree;
 struct worker;
 
+struct search_saving { /* as search_save_partition() and search_has_partition() */
+  void (*save)(struct search *, uint32_t partition, struct sink *); /* TS_NONE: all */
+  bool (*has_partition)(const struct search *, uint32_t partition);
+};
+
 struct search {
   const struct ts *ts;
   const struct ts_shape *shape;
@@ -68,8 +73,8 @@ struct search {
   struct hash *hash;
   bool stop;         /* a limit was hit that ends the search */
   bool is_partition; /* its store holds only some states; successors are sent to their owners */
-  /* Replaces search_serialize() for the whole of a parallel search; otherwise NULL. */
-  void (*save)(struct search *, struct sink *);
+  /* For the whole of a parallel search; otherwise NULL. */
+  const struct search_saving *saving;
 
   const struct store_kind *store_kind;
   struct store *store;
@@ -109,6 +114,7 @@ struct worker_clock {
   enum search_limit ending; /* ends the search once a checkpoint is written, */
   double ends_by;           /* or at this time, if the order cannot be saved by then */
   double overdue_at;        /* when worker_is_overdue() turns true; 0 before any limit */
+  uint64_t saved_states;    /* at the last checkpoint */
   bool is_saved;            /* a checkpoint was written; see checkpoint.visits */
   bool is_between;          /* the search was abandoned in a pause, so it could continue */
 };

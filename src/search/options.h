@@ -5,6 +5,7 @@
 
 #include "base/disk.h"
 #include "store/store.h"
+#include "transport/ranks.h"
 #include "ts/ts.h"
 
 struct counters;
@@ -113,6 +114,9 @@ struct search_checkpoint_options {
    * end the file. The search resumes from it. If the sink refuses it or memory runs out, the
    * search ends at once with SEARCH_UNREADABLE or SEARCH_MEMORY. NULL starts a new search. */
   struct sink *resume;
+  /* If set, each partition has a file of its own, from search_save_partition(). This makes the
+   * sink read that of a partition, from the data of that call on. */
+  void (*read_partition)(void *context, uint32_t partition);
 };
 
 /* Between two expansions the caller may do something else, such as another search. Work is the
@@ -177,23 +181,31 @@ struct search_terminal {
 #define SEARCH_MAX_PARTITIONS 65536u
 
 struct pool_control;
-struct ranks;
 
 /* The result depends on the number of partitions, but not on that of threads. */
 struct search_parallel_options {
   uint32_t partitions; /* 0: the search is sequential */
   uint32_t threads;    /* that run them; 0 or 1: the caller's alone */
   size_t stack_bytes;  /* of each further thread, also of a swarm; 0: a small default */
-  struct ranks *ranks; /* or NULL. Each rank makes the same search, with one partition */
+  struct ranks *ranks; /* or NULL. Each makes the same search, with some of the partitions */
   struct pool_control *control; /* of the threads (transport/pool.h); or NULL */
   uint32_t box_bytes;           /* for tests: of the buffer between two partitions; 0: chosen */
   /* Memory that the caller will free before the search needs it. It counts as free when the
    * budget is divided among the partitions. */
   uint64_t lent_bytes;
   /* If not 0, the search is abandoned once it has lost this much work against a sequential one
-   * (parallel/pace.h), and the result says `is_slow`. Not for ranks. */
+   * (parallel/pace.h), and the result says `is_slow`. */
   uint64_t patience;
+  uint64_t latency; /* the work that could be done while the messages of a round travel */
+  /* If not 0, the budget is that of all ranks on this host, and this process's partitions get
+   * at most so much of it. The memory of the other ranks there is charged to it. */
+  uint64_t own_bytes;
 };
+
+/* Among how many processors the work of a parallel search is divided, at most. */
+static inline uint32_t search_lanes(const struct search_parallel_options *parallel) {
+  return parallel->ranks != NULL ? parallel->ranks->n : parallel->partitions;
+}
 
 struct search_error;
 

@@ -429,12 +429,9 @@ const struct rule rules[] = {
     {"ranks, threads", ranks_and_threads, "--mpi searches with one thread in each rank",
      "leave out --threads, and start a rank for each core", "--mpi --threads 2", "--threads 2",
      false},
-    {"ranks, runs", ranks_and_runs,
-     "--mpi divides one search among the ranks, and --runs makes several",
-     "leave out one of them", "--mpi --store compact --runs 2", "--store compact --runs 2",
-     false},
     {"threads, model", threads_and_serial,
-     "{--threads|--mpi} needs a thread-safe model: embedded C is not, and a model in C must "
+     "{--threads|--mpi} needs a thread-safe model: embedded C {is not|must keep to the state}, "
+     "and a model in C must "
      "declare CAIRN_THREAD_SAFE",
      "{use --threads 1 or auto|leave out --mpi}", "--threads 2 --allow-c",
      "--threads auto --allow-c", false},

@@ -17,10 +17,6 @@ static inline bool ranks_and_threads(const struct rules_case *c) {
   return (c->asked & RULES_RANKS) && (c->asked & RULES_THREADS);
 }
 
-static inline bool ranks_and_runs(const struct rules_case *c) {
-  return (c->asked & RULES_RANKS) && (c->asked & RULES_RUNS);
-}
-
 static inline bool threads_and_serial(const struct rules_case *c) {
   return has_threads(c) && (c->asked & RULES_SERIAL);
 }

@@ -210,6 +210,7 @@ static bool serialize_stats(struct search *s, struct sink *sink) {
   sink_pass(sink, &s->result->limit, sizeof s->result->limit);
   if (sink_is_reading(sink)) {
     s->before = seconds;
+    w->clock.saved_states = w->stats.stored;
     w->clock.next = w->clock.work;
     search_schedule_check(s);
   }
@@ -258,11 +259,23 @@ bool search_serialize(struct search *s, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
-void search_save(struct search *s, struct sink *sink) {
-  if (s->save != NULL)
-    s->save(s, sink);
+void search_save_partition(struct search *s, uint32_t partition, struct sink *sink) {
+  if (s->saving != NULL)
+    s->saving->save(s, partition, sink);
   else if (search_serialize_head(s, sink))
     search_serialize(s, sink);
+}
+
+void search_save(struct search *s, struct sink *sink) {
+  search_save_partition(s, TS_NONE, sink);
+}
+
+bool search_has_partition(const struct search *s, uint32_t partition) {
+  return s->saving != NULL ? s->saving->has_partition(s, partition) : partition == 0;
+}
+
+const struct search_options *search_options_of(const struct search *s) {
+  return s->options;
 }
 
 static bool serialize_widths(struct search_result *result, struct sink *sink) {
@@ -304,6 +317,21 @@ static bool counts_visits(const struct worker *w) {
   return w->search->options->checkpoint.visits > 0 && !w->clock.is_saved;
 }
 
+/* A search that has run out of memory is in the middle of a step, and cannot be saved. So it is
+ * saved from when SHORT_PART of its budget is left, each time its states have grown by
+ * GROWTH_PART. */
+enum { SHORT_PART = 4, GROWTH_PART = 8 };
+
+/* A table of fixed size and a cache are meant to fill the budget. */
+bool search_is_short_of_memory(const struct search *s) {
+  return !s->store_kind->sized && s->options->forget.kind == NULL &&
+         budget_left_nominal(s->budget) < budget_limit(s->budget) / SHORT_PART;
+}
+
+bool worker_has_outgrown_checkpoint(const struct worker *w) {
+  return w->stats.stored > w->clock.saved_states + w->clock.saved_states / GROWTH_PART;
+}
+
 /* Due after the interval, or when a limit (clock.ending) waits to end the search. */
 bool worker_checkpoint_is_due(const struct worker *w) {
   const struct search_checkpoint_options *options = &w->search->options->checkpoint;
@@ -325,13 +353,15 @@ void worker_write_checkpoint(struct worker *w) {
   if (w->clock.ending != SEARCH_NO_LIMIT)
     search_limit(s, w->clock.ending);
   w->clock.is_saved = true;
+  w->clock.saved_states = w->stats.stored;
   w->clock.next_checkpoint = clock_now() + options->seconds;
 }
 
 void worker_checkpoint(struct worker *w) {
   if (w->search->options->checkpoint.write == NULL || w->search->stop)
     return;
-  const bool due = worker_checkpoint_is_due(w);
+  const bool due = worker_checkpoint_is_due(w) ||
+                   (worker_has_outgrown_checkpoint(w) && search_is_short_of_memory(w->search));
   /* keep checking after every expansion until it is written */
   w->attention |= counts_visits(w) || due;
   if (!due || search_is_decided(w->search) || !w->order->can_save(w->frontier))

@@ -14,8 +14,11 @@ bool search_serialize(struct search *, struct sink *);
 /* Called between two expansions. Writes a checkpoint if one is due and the order can be
  * saved. */
 void worker_checkpoint(struct worker *);
-/* The two halves of worker_checkpoint(). The caller ensures that the search can be saved. */
+/* The parts of worker_checkpoint(). One is due by the first, or by both of the next two. The
+ * caller of the last ensures that the search can be saved. */
 bool worker_checkpoint_is_due(const struct worker *);
+bool search_is_short_of_memory(const struct search *);
+bool worker_has_outgrown_checkpoint(const struct worker *);
 void worker_write_checkpoint(struct worker *);
 /* Saves or loads the migrations of a result. */
 void search_serialize_migrations(struct search_result *, struct sink *);

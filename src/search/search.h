@@ -115,12 +115,14 @@ struct search_result {
   /* smallest first; made for a migration, or after memory ran out */
   struct search_estimate estimate[SEARCH_MAX_ESTIMATES];
   uint32_t n_estimates;
-  long next_trail;       /* number of the next trail for trails.write */
-  uint32_t limit_fault;  /* with SEARCH_STEP_LIMIT: the fault that names it */
-  bool has_failed_event; /* some event was an error without a successor */
-  bool is_replayed;      /* the trail was replayed, and shows the error */
-  bool is_slow;          /* abandoned because of search_parallel_options.patience */
-  bool migration_failed; /* the last migration lost states and ended the search */
+  long next_trail;        /* number of the next trail for trails.write */
+  uint32_t limit_fault;   /* with SEARCH_STEP_LIMIT: the fault that names it */
+  bool has_failed_event;  /* some event was an error without a successor */
+  bool is_replayed;       /* the trail was replayed, and shows the error */
+  bool is_slow;           /* abandoned because of search_parallel_options.patience */
+  bool is_tied;           /* abandoned because its states mean something only in one process */
+  bool lacks_memory_here; /* of a search on ranks: this one has caused SEARCH_MEMORY */
+  bool migration_failed;  /* the last migration lost states and ended the search */
   /* the store that there was too little memory to migrate to; or NULL */
   const struct store_kind *next_kind;
   struct disk disk;        /* without a folder if nothing was spilled */
@@ -139,6 +141,10 @@ struct search_result {
 /* Writes everything needed to resume the search. Call it from search_checkpoint_options.write.
  * Failures are recorded in the sink. */
 void search_save(struct search *, struct sink *);
+/* In its place, for a file with one partition. A sequential search counts as partition 0. */
+void search_save_partition(struct search *, uint32_t partition, struct sink *);
+bool search_has_partition(const struct search *, uint32_t partition);
+const struct search_options *search_options_of(const struct search *);
 
 /* Saves the result of a complete search, or loads it into one that has only its budget. The
  * estimates are left out. False if memory ran out or the sink refused.

@@ -56,3 +56,27 @@ struct ranks *ranks_open(char *why, size_t size) {
     return start(module, why, size);
   return NULL;
 }
+
+/* merge() is a bitwise OR, so the value is determined a digit at a time, from the most
+ * significant. Each remaining rank sets the bit for its digit, and drops out unless that is the
+ * lowest. */
+uint64_t ranks_least(struct ranks *ranks, uint64_t value) {
+  enum { DIGIT_BITS = 8, DIGITS = 1 << DIGIT_BITS };
+  uint64_t least = 0;
+  for (int shift = 64 - DIGIT_BITS; shift >= 0; shift -= DIGIT_BITS) {
+    uint8_t occurs[DIGITS] = {0};
+    if (value >> shift >> DIGIT_BITS == least)
+      occurs[(value >> shift) % DIGITS] = 1;
+    ranks->merge(ranks, occurs, sizeof occurs);
+    const uint8_t *lowest = memchr(occurs, 1, sizeof occurs);
+    least = least << DIGIT_BITS | (uint64_t)(lowest - occurs);
+  }
+  return least;
+}
+
+uint32_t ranks_on_host(const struct ranks *ranks, uint32_t rank) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < ranks->n; i++)
+    n += ranks->member[i].host == ranks->member[rank].host ? 1 : 0;
+  return n;
+}

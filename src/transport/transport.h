@@ -2,7 +2,7 @@
  *
  * A search proceeds in rounds. In each, every partition reads the boxes that were filled for it
  * in the round before, and may fill one box for every partition, itself included. Partitions
- * run one after the other on one thread, on a pool of threads, or one in each rank. What they
+ * run one after the other on one thread, on a pool of threads, or some in each rank. What they
  * read and write is the same in all three cases.
  *
  * Functions marked "collective" must be called by all ranks, in the same order.
@@ -28,11 +28,12 @@ struct transport {
   struct pool *pool;
   struct budget *budget;
   uint8_t *boxes;
-  _Atomic uint64_t *posted; /* for each set and receiver: a bit for each sender */
-  uint32_t side;            /* which of the two sets of boxes is being filled */
+  _Atomic uint64_t *posted;   /* a bit for each outbox */
+  const struct box **arrived; /* in a rank, by sender and local receiver; NULL: not yet */
+  uint32_t side;              /* which of the two sets of boxes is being filled */
 };
 
-/* With `ranks` there is one partition in each, and `n` is their number. False if the budget is
+/* Each of `ranks` gets a range of the n partitions, and at least one. False if the budget is
  * exhausted; transport_merge() and transport_close() work even then. */
 bool transport_open(struct transport *, uint32_t n, struct pool_threads, struct ranks *,
                     struct budget *);
@@ -45,12 +46,17 @@ static inline bool transport_is_local(const struct transport *t, uint32_t partit
   return partition - t->first < t->n_local;
 }
 
+/* The first partition of a rank; n for the rank after the last. */
+static inline uint32_t transport_first_of(const struct transport *t, uint32_t rank) {
+  return (uint32_t)(((uint64_t)rank * t->n + t->ranks->n - 1) / t->ranks->n);
+}
+
 /* Collective: sends the boxes that were filled. Their successors have to be filled anew. */
 void transport_exchange(struct transport *);
 /* The box that a local partition is filling. */
 struct box *transport_outbox(const struct transport *, uint32_t from, uint32_t to);
 /* Completes that box, with `used` > 0 bytes. A box that is not posted costs nothing within a
- * process, and one empty message between ranks. */
+ * process. Each rank sends each other one a message in every round. */
 void transport_post(const struct transport *, uint32_t from, uint32_t to, uint64_t used);
 bool transport_is_posted(const struct transport *, uint32_t from, uint32_t to);
 /* The least k' >= k for which partition (to + k') % n may have sent a box to the local
@@ -64,6 +70,11 @@ const struct box *transport_inbox(const struct transport *, uint32_t from, uint3
 static inline void transport_merge(const struct transport *t, void *bytes, size_t n) {
   if (t->ranks != NULL && n > 0)
     t->ranks->merge(t->ranks, bytes, n);
+}
+
+/* Collective: the least of the ranks' values. */
+static inline uint64_t transport_least(const struct transport *t, uint64_t value) {
+  return t->ranks == NULL ? value : ranks_least(t->ranks, value);
 }
 
 /* Collective: true if it is in every rank. */

@@ -72,14 +72,14 @@ static bool is_aligned(const void *at) {
 }
 
 /* Moves a region to an aligned address and grows it. On failure returns NULL and leaves it
- * unchanged. */
+ * unchanged. The kernel is called directly, because UCX, which MPI libraries use, replaces
+ * mremap() by a function that drops the fifth argument. */
 static char *move_aligned(char *old, size_t old_size, size_t size) {
   char *target = reserve_aligned(size, PROT_NONE);
   if (target == NULL)
     return NULL;
-  char *at = mremap(old, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, target);
-  if (at != MAP_FAILED)
-    return at;
+  if (syscall(SYS_mremap, old, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, target) != -1)
+    return target;
   munmap(target, size);
   return NULL;
 }

@@ -188,8 +188,7 @@ static bool read_pages(struct pages *pages) {
   return good;
 }
 
-/* The memory that the process's resource limits still allow, or UINT64_MAX. */
-static uint64_t limits_free(void) {
+uint64_t machine_process_memory(void) {
   struct pages pages = {0};
   read_pages(&pages);
   uint64_t free_bytes = UINT64_MAX;
@@ -201,14 +200,14 @@ static uint64_t limits_free(void) {
   return free_bytes;
 }
 
-uint64_t machine_free_memory(const char *root) {
+uint64_t machine_system_memory(const char *root) {
   char path[PATH_MAX];
   snprintf(path, sizeof path, "%s/proc/meminfo", root);
   uint64_t kibibytes = 0;
   uint64_t free_bytes = UINT64_MAX;
   if (read_number(path, "MemAvailable:", &kibibytes))
     free_bytes = kibibytes * 1024;
-  return smaller(free_bytes, smaller(groups_allow(root, &group_memory), limits_free()));
+  return smaller(free_bytes, groups_allow(root, &group_memory));
 }
 
 uint64_t machine_total_memory(const char *root) {
@@ -259,6 +258,23 @@ static uint32_t affinity(void) {
   return 1;
 }
 
-uint32_t machine_cpus(const char *root) {
+uint32_t machine_system_cpus(const char *root) {
   return (uint32_t)smaller(affinity(), groups_allow(root, &group_cpus));
+}
+
+_Static_assert(sizeof(struct machine_binding) == sizeof(cpu_set_t),
+               "one is copied to the other");
+
+struct machine_binding machine_binding(void) {
+  struct machine_binding binding = {{0}};
+  cpu_set_t set;
+  if (sched_getaffinity(0, sizeof set, &set) == 0)
+    memcpy(&binding, &set, sizeof set);
+  return binding;
+}
+
+void machine_bind(const struct machine_binding *binding) {
+  cpu_set_t set;
+  memcpy(&set, binding, sizeof set);
+  (void)sched_setaffinity(0, sizeof set, &set);
 }

@@ -62,10 +62,14 @@ static uint64_t available(void) {
   return total == UINT64_MAX ? total : total / 2;
 }
 
-uint64_t machine_free_memory(const char *root) {
+uint64_t machine_system_memory(const char *root) {
   (void)root;
+  return available();
+}
+
+uint64_t machine_process_memory(void) {
   const uint64_t used = machine_program_bytes() + OTHER_ADDRESSES;
-  uint64_t bytes = available();
+  uint64_t bytes = UINT64_MAX;
   struct rlimit limit;
   for (int i = 0; i < 2; i++)
     if (getrlimit(i == 0 ? RLIMIT_AS : RLIMIT_DATA, &limit) == 0 &&
@@ -91,8 +95,16 @@ uint64_t machine_peak_resident(void) {
   return getrusage(RUSAGE_SELF, &used) == 0 ? (uint64_t)used.ru_maxrss * SYSTEM_MAXRSS_UNIT : 0;
 }
 
-uint32_t machine_cpus(const char *root) {
+uint32_t machine_system_cpus(const char *root) {
   (void)root;
   const long n = sysconf(_SC_NPROCESSORS_ONLN);
   return n > 0 ? (uint32_t)n : 1;
+}
+
+struct machine_binding machine_binding(void) {
+  return (struct machine_binding){{0}};
+}
+
+void machine_bind(const struct machine_binding *binding) {
+  (void)binding;
 }

@@ -61,9 +61,13 @@ uint64_t machine_total_memory(const char *root) {
 
 /* A browser does not tell. Tables that are copied as they grow leave gaps, so a search may take
  * twice its budget, which a small laptop must still have. */
-uint64_t machine_free_memory(const char *root) {
+uint64_t machine_system_memory(const char *root) {
   (void)root;
   return UINT64_C(1) << 30;
+}
+
+uint64_t machine_process_memory(void) {
+  return UINT64_MAX;
 }
 
 /* The code is outside the memory, and the stack is not counted on any system. */
@@ -80,9 +84,17 @@ uint64_t machine_peak_resident(void) {
   return emscripten_get_heap_size();
 }
 
-uint32_t machine_cpus(const char *root) {
+uint32_t machine_system_cpus(const char *root) {
   (void)root;
   return 1;
+}
+
+struct machine_binding machine_binding(void) {
+  return (struct machine_binding){{0}};
+}
+
+void machine_bind(const struct machine_binding *binding) {
+  (void)binding;
 }
 
 /* ---- objects: none can be loaded ---- */

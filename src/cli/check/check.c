@@ -80,6 +80,7 @@ int command_check_launched(const struct mpi_launch *l) {
   if (o->problem[0] == '\0')
     return report(o, d);
   fprintf(stderr, "error: %s\n", o->problem);
-  command_check_refused(o);
+  if (o->command == COMMAND_CHECK)
+    command_check_refused(o);
   return 2;
 }

@@ -2,6 +2,7 @@
  * child.h. */
 #include "cli/check/child.h"
 
+#include "cli/check/remote.h"
 #include "driver/driver.h"
 #include "driver/load/loader.h"
 #include "driver/plan/threads.h"
@@ -26,7 +27,12 @@
 
 /* Passes a request to stop on. A second SIGINT or SIGTERM would kill a child that has had the
  * first one from the terminal. */
-enum { STOP_SIGNAL = SIGUSR1, CORES_SIGNAL = SIGUSR2, POLL_MILLISECONDS = 100 };
+enum {
+  STOP_SIGNAL = SIGUSR1,
+  CORES_SIGNAL = SIGUSR2,
+  POLL_MILLISECONDS = 100,
+  REMOTE_MILLISECONDS = 1
+};
 
 /* ---- in the child ---- */
 
@@ -169,7 +175,8 @@ static void check_one(struct child *c, int to) {
   struct texts texts = {0};
   if (!texts_open(&texts))
     return;
-  if (c->prepare != NULL && c->prepare(c, texts.file)) {
+  const struct child_hooks hooks = c->hooks != NULL ? *c->hooks : (struct child_hooks){0};
+  if (hooks.prepare != NULL && hooks.prepare(c, texts.file)) {
     send_reply(to, &(struct child_head){.verdict = OUTCOME_VIOLATED, .status = 1}, &texts);
     return;
   }
@@ -179,14 +186,14 @@ static void check_one(struct child *c, int to) {
   take_share(&c->share, &o);
   bool has_withheld_trail = false;
   const bool shows_progress =
-      c->prepare == NULL && c->share.cores == 0 && isatty(STDERR_FILENO);
+      hooks.prepare == NULL && c->share.cores == 0 && isatty(STDERR_FILENO);
   const struct driver_request request = {
       .options = &o,
       .client.terminal = shows_progress ? stderr : NULL,
       .mode.max_cores = c->share.cores,
       .mode.is_short_of_cores = &is_short_of_cores,
       .mode.withheld_trail = c->share.withholds_trails ? &has_withheld_trail : NULL,
-      .writes_trail = c->prepare == NULL && c->test_suffix == NULL,
+      .writes_trail = hooks.prepare == NULL && c->test_suffix == NULL,
       .mode.skips_shortening = c->skips_shortening,
       .mode.test_suffix = c->test_suffix};
   clock_watch_signals();
@@ -199,8 +206,12 @@ static void check_one(struct child *c, int to) {
   head.has_withheld_trail = has_withheld_trail;
   head.was_cut_off = atomic_load(&is_cut_off);
   print_texts(c, &o, d, &texts);
-  if (c->describe != NULL)
-    c->describe(c, d, texts.file);
+  if (hooks.describe != NULL)
+    hooks.describe(c, d, texts.file);
+  struct arena *inputs = c->lists_inputs ? driver_inputs(d) : NULL;
+  if (inputs != NULL)
+    remote_list_inputs(inputs, texts.file[CHILD_INPUTS]);
+  head.is_void = c->lists_inputs && inputs == NULL;
   head.elapsed = clock_now() - began;
   send_reply(to, &head, &texts);
   driver_close(d);
@@ -209,26 +220,64 @@ static void check_one(struct child *c, int to) {
 /* ---- replies ---- */
 
 void child_stop(struct child *c) {
+  const bool was_stopped = c->is_stopped;
   c->is_stopped = true;
-  kill(c->pid, STOP_SIGNAL);
+  if (c->rank == 0)
+    kill(c->pid, STOP_SIGNAL);
+  else if (!was_stopped)
+    remote_send(c->ranks, c->rank, REMOTE_STOP);
 }
 
 void child_stop_if_short_of_cores(const struct child *c) {
+  assert(c->rank == 0);
   kill(c->pid, CORES_SIGNAL);
 }
 
-uint32_t child_await_any(struct child *const *running, uint32_t n) {
+/* Returns the position of a child of this process that is over, or else n. */
+static uint32_t await_own(struct child *const *running, uint32_t n, int milliseconds) {
   struct pollfd reply[THREADS_MAX];
-  assert(n <= THREADS_MAX);
+  uint32_t position[THREADS_MAX], n_own = 0;
+  for (uint32_t i = 0; i < n; i++)
+    if (running[i]->rank == 0) {
+      assert(n_own < THREADS_MAX);
+      position[n_own] = i;
+      reply[n_own++] = (struct pollfd){.fd = running[i]->reply, .events = POLLIN};
+    }
+  poll(reply, n_own, milliseconds);
+  for (uint32_t k = 0; k < n_own; k++)
+    if (reply[k].revents != 0)
+      return position[k];
+  return n;
+}
+
+/* Likewise for the checks of other ranks. */
+static uint32_t await_remote(struct ranks *ranks, struct child *const *running, uint32_t n) {
+  struct ranks_message message;
+  if (!ranks->fetch(ranks, RANKS_WORK, 0, &message))
+    return n;
+  uint32_t i = 0;
+  while (running[i]->rank != message.from)
+    i++;
+  running[i]->message = message;
+  return i;
+}
+
+uint32_t child_await_any(struct child *const *running, uint32_t n) {
+  struct ranks *ranks = NULL;
   for (uint32_t i = 0; i < n; i++) {
-    reply[i] = (struct pollfd){.fd = running[i]->reply, .events = POLLIN};
+    if (running[i]->message.bytes != NULL)
+      return i;
     if (clock_stop_requested())
-      kill(running[i]->pid, STOP_SIGNAL);
+      child_stop(running[i]);
+    ranks = running[i]->rank > 0 ? running[i]->ranks : ranks;
   }
-  poll(reply, n, POLL_MILLISECONDS);
-  uint32_t over = 0;
-  while (over < n && reply[over].revents == 0)
-    over++;
+  if (ranks == NULL)
+    return await_own(running, n, POLL_MILLISECONDS);
+  uint32_t over = n;
+  for (int waited = 0; over == n && waited < POLL_MILLISECONDS; waited += REMOTE_MILLISECONDS) {
+    over = await_remote(ranks, running, n);
+    over = over < n ? over : await_own(running, n, REMOTE_MILLISECONDS);
+  }
   return over;
 }
 
@@ -344,10 +393,12 @@ static struct child *detach(const struct child *c, struct arena *batch) {
 
 bool child_start(struct child *c, struct arena *batch) {
   int ends[2];
+  c->is_stopped = false;
+  if (c->rank > 0)
+    return remote_request(c);
   if (pipe(ends) != 0)
     return false;
   fflush(NULL);
-  c->is_stopped = false;
   c->pid = start_child();
   c->reply = ends[0];
   if (c->pid <= 0)
@@ -360,14 +411,33 @@ bool child_start(struct child *c, struct arena *batch) {
   return c->pid > 0;
 }
 
-void child_finish(struct child *c, struct arena *arena) {
-  while (child_await_any(&c, 1) != 0)
-    continue;
+static void finish_own(struct child *c, struct arena *arena) {
   const bool received = receive(arena, c->reply, c);
   close(c->reply);
   const int status = process_wait(c->pid, NULL);
   if (!received)
     set_missing_reply(arena, c, status);
+}
+
+/* A model may have been rejected for a file that its rank lacks. The files of a check with
+ * hooks come with the request, except for the headers of C code. */
+static void finish_remote(struct child *c, struct arena *arena) {
+  const struct ranks_message message = c->message;
+  c->message = (struct ranks_message){0};
+  remote_read_reply(&message, c, arena);
+  free(message.bytes);
+  const bool reads_files = c->hooks == NULL || c->o->value[OPTION_ALLOW_C].given;
+  c->head.is_void |= (reads_files && c->head.verdict == OUTCOME_REJECTED) ||
+                     !remote_has_same_inputs(c->text[CHILD_INPUTS], arena);
+}
+
+void child_finish(struct child *c, struct arena *arena) {
+  while (child_await_any(&c, 1) != 0)
+    continue;
+  if (c->rank == 0)
+    finish_own(c, arena);
+  else
+    finish_remote(c, arena);
   if (c->head.was_stopped && !c->head.was_cut_off && !c->is_stopped)
     clock_request_stop();
 }

@@ -6,11 +6,13 @@
 #include "cli/check/mpi_launch.h"
 
 #include "cli/check/batch.h"
-#include "driver/cluster/cluster.h"
+#include "cli/check/mpi_host.h"
+#include "cli/check/remote.h"
+#include "cli/check/serve.h"
+#include "driver/output/outputs.h"
 
 #include "base/clock.h"
-#include "base/machine.h"
-#include "report/format/number.h"
+#include "transport/heartbeat.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -18,28 +20,53 @@
 #include <termios.h>
 #include <unistd.h>
 
-/* On Ctrl-C, mpirun kills the ranks within a second, but it forwards SIGUSR1. The signal may
- * arrive again while the checkpoint is being written. */
-static void interrupt(int number) {
-  (void)number;
-  clock_request_stop();
+enum { ENDING_SECONDS = 5 }; /* after which a rank stops waiting for MPI to shut down */
+
+/* ---- ending ---- */
+
+static _Noreturn void abort_job(struct ranks *ranks, int status) {
+  fflush(NULL);
+  alarm(ENDING_SECONDS);
+  ranks->abort(ranks, status);
+  _exit(status);
 }
 
-/* Divides the host's free memory among its ranks, or warns if --memory exceeds a rank's
- * share. */
-static void share_memory(struct options *o, const struct ranks *ranks) {
-  struct option_value *memory = &o->value[OPTION_MEMORY];
-  const uint64_t available = machine_free_memory(""), share = available / ranks->on_host;
-  if (available == UINT64_MAX || ranks->on_host == 1)
-    return;
-  if (!memory->given)
-    memory->number = budget_default_limit(share, machine_own_memory());
-  else if (memory->number > share && memory->number <= available)
-    fprintf(o->messages,
-            "warning: --memory is %s for each of the %u ranks on this host, but only %s are "
-            "free\n",
-            number_bytes(memory->number).at, ranks->on_host, number_bytes(available).at);
+/* The search may be stuck anywhere, so the reports have nothing but the reason. One rank speaks
+ * for each host, since the launcher may not hear rank 0. */
+static void on_silence(void *launch, uint32_t rank, uint32_t seconds) {
+  const struct mpi_launch *l = launch;
+  struct ranks *ranks = l->cluster.ranks;
+  char why[200];
+  snprintf(why, sizeof why, "rank %u (host %s) has been silent for %u s", rank,
+           ranks->member[rank].host_name, seconds);
+  if (ranks->me == 0 || ranks->member[ranks->me].host == ranks->me || ranks->me == 1)
+    fprintf(stderr, "error: %s, so the job ends: check that host and its network\n", why);
+  if (ranks->me == 0 && !l->spreads_checks)
+    outputs_write_lost(&l->options, why);
+  abort_job(ranks, 3);
 }
+
+void mpi_launch_dismiss(const struct mpi_launch *l) {
+  struct ranks *ranks = l->cluster.ranks;
+  if (ranks == NULL)
+    return;
+  for (uint32_t rank = 1; rank < ranks->n && l->spreads_checks; rank++)
+    remote_send(ranks, rank, REMOTE_DISMISS);
+  if (!l->spreads_checks)
+    cluster_send(ranks, CLUSTER_DISMISS);
+  heartbeat_stop(l->heartbeat);
+}
+
+/* MPI libraries do not free their memory, so no leak checker may run at the exit. */
+void launched_exit(const struct mpi_launch *l, int status) {
+  struct ranks *ranks = l->cluster.ranks;
+  fflush(NULL);
+  if (ranks != NULL)
+    ranks->close(ranks);
+  _exit(status);
+}
+
+/* ---- starting ---- */
 
 /* The terminal for the progress line, or NULL. A launcher puts a pipe between a rank and the
  * user's terminal, so this may have to open /dev/tty. With TOSTOP set, writing there would
@@ -55,24 +82,9 @@ static FILE *find_terminal(const struct ranks *ranks) {
   return NULL;
 }
 
-/* The number of processes that a launcher started, or 0 if none is detected. Sets *me to this
- * process's rank. */
-static long count_launched(long *me) {
-  static const char *const names[][2] = {{"OMPI_COMM_WORLD_SIZE", "OMPI_COMM_WORLD_RANK"},
-                                         {"PMI_SIZE", "PMI_RANK"}};
-  for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-    const char *size = getenv(names[i][0]), *rank = getenv(names[i][1]);
-    if (size != NULL && rank != NULL) {
-      *me = strtol(rank, NULL, 10);
-      return strtol(size, NULL, 10);
-    }
-  }
-  return 0;
-}
-
 void mpi_launch_warn(const struct options *o) {
   long me = 0;
-  const long n = count_launched(&me);
+  const long n = mpi_host_count_launched(&me);
   if (n > 1 && me == 0)
     fprintf(
         o->messages,
@@ -80,47 +92,107 @@ void mpi_launch_warn(const struct options *o) {
         n);
 }
 
-void mpi_launch_begin(struct mpi_launch *l, const struct options *given) {
-  struct options *o = &l->options;
-  *o = *given;
-  struct ranks *ranks = ranks_open(l->no_ranks, sizeof l->no_ranks);
-  l->request = (struct driver_request){
-      .options = o, .writes_trail = true, .ranks = ranks, .no_ranks = l->no_ranks};
-  if (o->problem[0] == '\0' && (batch_is_requested(o) || strcmp(o->operand[0], "-") == 0))
-    options_fail(o, "--mpi checks one model, from a file that every rank can read");
+/* Each of the processes that should have been ranks finds this, and the first one says it. */
+static void check_connection(const struct ranks *ranks, struct options *o) {
   long me = 0;
-  if (o->problem[0] == '\0' && ranks != NULL && count_launched(&me) > (long)ranks->n)
-    options_fail(o, "the processes cannot reach each other: start them with the mpirun of the "
-                    "MPI library that Cairn was built with");
+  const long launched = mpi_host_count_launched(&me);
+  if (launched <= (long)ranks->n)
+    return;
+  o->problem[0] = '\0';
+  options_fail(
+      o,
+      "the %ld processes cannot reach each other: start them with the mpirun of the MPI "
+      "library that Cairn's module was built with, or with an option of srun that it "
+      "supports, such as --mpi=pmix or --mpi=pmi2",
+      launched);
+}
+
+static bool has_several_checks(const struct options *o) {
+  return o->command != COMMAND_CHECK || batch_is_requested(o);
+}
+
+/* Collective: all do what the command of rank 0 asks for. Checks are spread only among equal
+ * builds; the ranks of one check compare more, later. */
+static bool agree_to_spread(struct ranks *ranks, struct options *o) {
+  uint8_t spreads = o->problem[0] == '\0' && has_several_checks(o);
+  ranks_broadcast(ranks, 0, &spreads, sizeof spreads);
+  if (!spreads) {
+    if (o->problem[0] == '\0' && has_several_checks(o))
+      options_fail(o, "its command differs from that of rank 0");
+    return false;
+  }
+  const struct cluster_identity own = {.build = cluster_build()};
+  struct cluster_identity first = own;
+  struct cluster_failure failure = {0};
+  ranks_broadcast(ranks, 0, &first, sizeof first);
+  if (cluster_difference(&own, &first) != NULL)
+    cluster_fail(&failure, 2, cluster_difference(&own, &first));
+  if (cluster_agree(ranks, &failure))
+    return true;
+  return options_fail(o, "%s", failure.why);
+}
+
+/* The checks are ordinary ones, and so are the commands that repeat them. */
+static void replace_option(struct mpi_launch *l) {
+  struct options *o = &l->options;
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < o->n_given; i++)
+    if (o->given[i].option != OPTION_MPI)
+      o->given[n++] = o->given[i];
+  o->n_given = n;
+  o->value[OPTION_MPI].given = false;
+  o->cluster = &l->cluster;
+}
+
+/* --time applies to each check of a batch, so that has no deadline. */
+static void join_job(struct mpi_launch *l, struct ranks *ranks) {
+  struct options *o = &l->options;
+  const double seconds = o->value[OPTION_TIME].seconds;
+  check_connection(ranks, o);
+  l->cluster = mpi_host_survey(ranks, o);
+  l->request.cluster = &l->cluster;
+  l->spreads_checks = agree_to_spread(ranks, o);
+  if (l->spreads_checks)
+    replace_option(l);
+  const bool has_deadline = seconds > 0 && (!l->spreads_checks || o->command == COMMAND_MUTATE);
+  l->heartbeat = heartbeat_start(
+      ranks, (struct heartbeat_options){.deadline = has_deadline ? clock_real() + seconds : 0,
+                                        .on_silence = on_silence,
+                                        .context = l});
+}
+
+static _Noreturn void serve(struct mpi_launch *l, const struct child_hooks *hooks) {
+  struct ranks *ranks = l->cluster.ranks;
+  struct driver *d = l->spreads_checks ? NULL : driver_run(&l->request);
+  if (l->spreads_checks ? !serve_checks(&l->cluster, hooks) : d == NULL) {
+    fprintf(stderr, "error: rank %u (host %s) has run out of memory or of processes\n",
+            ranks->me, ranks->member[ranks->me].host_name);
+    abort_job(ranks, 3);
+  }
+  driver_close(d);
+  heartbeat_stop(l->heartbeat);
+  launched_exit(l, 0);
+}
+
+void mpi_launch_begin(struct mpi_launch *l, const struct options *given,
+                      const struct child_hooks *hooks) {
+  struct options *o = &l->options;
+  *l = (struct mpi_launch){.options = *given};
+  l->request =
+      (struct driver_request){.options = o, .writes_trail = true, .no_ranks = l->no_ranks};
+  setenv("NO_COLOR", "1", 1); /* Open MPI makes any standard output a terminal */
+  if (o->problem[0] == '\0' && !has_several_checks(o) && strcmp(o->operand[0], "-") == 0)
+    options_fail(o, "--mpi needs a file that every rank can read, not standard input");
+  struct ranks *ranks = ranks_open(l->no_ranks, sizeof l->no_ranks);
   clock_watch_signals();
-  struct sigaction action = {.sa_handler = interrupt, .sa_flags = SA_RESTART};
-  sigemptyset(&action.sa_mask);
-  sigaction(SIGUSR1, &action, NULL);
   const bool is_follower = ranks != NULL && ranks->me > 0;
   FILE *dev_null = is_follower ? fopen("/dev/null", "we") : NULL;
   o->messages = dev_null != NULL ? dev_null : o->messages;
   if (ranks != NULL)
-    share_memory(o, ranks);
-  if (!is_follower) {
-    l->request.client.terminal = find_terminal(ranks);
-    return;
-  }
-  struct driver *d = driver_run(&l->request);
-  if (d == NULL)
-    _exit(3);
-  driver_close(d);
-  launched_exit(l, 0);
-}
-
-void mpi_launch_dismiss(const struct mpi_launch *l) {
-  if (l->request.ranks != NULL)
-    cluster_send(l->request.ranks, CLUSTER_DISMISS);
-}
-
-/* MPI libraries do not free their memory, so no leak checker may run at the exit. */
-void launched_exit(const struct mpi_launch *l, int status) {
-  fflush(NULL);
-  if (l->request.ranks != NULL)
-    l->request.ranks->close(l->request.ranks);
-  _exit(status);
+    join_job(l, ranks);
+  else if (o->problem[0] == '\0' && has_several_checks(o))
+    options_fail(o, "%s", l->no_ranks);
+  if (is_follower)
+    serve(l, hooks);
+  l->request.client.terminal = find_terminal(ranks);
 }

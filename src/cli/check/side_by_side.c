@@ -10,10 +10,13 @@
  * signal. A REPEATING one then keeps the reply that it has.
  *
  * A check that shares gets the cores divided by the number of checks from it to the end. So
- * many checks have one core each, and the last has all, as they become free.
+ * many checks have one core each, and the last has all, as they become free. Under --mpi the
+ * cores are the ranks: a check has one of them, with its memory, and rank 0 runs those that run
+ * alone.
  */
 #include "cli/check/side_by_side.h"
 
+#include "driver/cluster/cluster.h"
 #include "driver/plan/threads.h"
 
 #include "base/bits.h"
@@ -41,6 +44,8 @@ struct check {
 
 struct side_by_side {
   struct arena *arena;
+  const struct cluster *cluster; /* or NULL */
+  uint32_t *free_rank;           /* with that: a stack of `free_cores` */
   struct children children;
   struct check *check;
   enum side_by_side_end end;
@@ -67,7 +72,12 @@ struct side_by_side *side_by_side_open(const struct options *o, struct children 
                              .free_memory = memory->given ? memory->number
                                                           : budget_limit(arena_budget(arena)),
                              .began = clock_real()};
-  s->cores = s->free_cores = threads_automatic(s->free_memory);
+  s->cluster = o->cluster;
+  s->cores = s->free_cores =
+      s->cluster != NULL ? s->cluster->ranks->n : threads_automatic(s->free_memory);
+  s->free_rank = ARENA_ARRAY(arena, s->cores, uint32_t);
+  for (uint32_t i = 0; i < s->cores && s->cluster != NULL; i++)
+    s->free_rank[i] = s->cores - 1 - i;
   s->running = ARENA_ARRAY(arena, s->cores, struct child *);
   return s;
 }
@@ -94,7 +104,7 @@ static bool may_share(const struct side_by_side *s, uint32_t i) {
   const struct options *o = s->children.at[i].o;
   const bool is_the_only = i + 1 == s->children.n && s->n_running == 0;
   return s->cores > 1 && !s->rest_is_alone && !is_the_only && !o->value[OPTION_STATS].given &&
-         o->value[OPTION_THREADS].number == 0 && !takes_all_memory(o) &&
+         o->value[OPTION_THREADS].number == 0 && (s->cluster != NULL || !takes_all_memory(o)) &&
          !o->value[OPTION_ALLOW_C].given && is_regular_file(o->operand[0]);
 }
 
@@ -121,6 +131,10 @@ static bool must_withhold_trails(const struct side_by_side *s, uint32_t i) {
 /* The free memory is divided among the checks that the free cores will start. */
 static struct child_share share_of(const struct side_by_side *s, uint32_t i) {
   const uint32_t left = s->children.n - i;
+  if (s->cluster != NULL)
+    return (struct child_share){.cores = 1,
+                                .memory = s->cluster->memory,
+                                .withholds_trails = must_withhold_trails(s, i)};
   return (struct child_share){.cores = s->cores > left ? s->cores / left : 1,
                               .memory = s->free_memory / bits_min32(left, s->free_cores),
                               .withholds_trails = must_withhold_trails(s, i)};
@@ -131,12 +145,14 @@ static bool start_sharing(struct side_by_side *s, uint32_t i) {
   struct child *child = &s->children.at[i];
   assert(s->check[i].state == CHECK_WAITING && s->free_cores > 0);
   child->share = share_of(s, i);
+  child->ranks = s->cluster == NULL ? NULL : s->cluster->ranks;
+  child->rank = s->free_rank[s->free_cores - 1];
   if (!child_start(child, s->arena))
     return false;
   s->check[i] = (struct check){.state = CHECK_SHARING, .began = clock_real()};
   s->running[s->n_running++] = child;
   s->free_cores--;
-  s->free_memory -= child->share.memory;
+  s->free_memory -= s->cluster == NULL ? child->share.memory : 0;
   return true;
 }
 
@@ -152,13 +168,13 @@ static void finish_running(struct side_by_side *s, uint32_t position) {
   struct check *check = &s->check[child - s->children.at];
   assert(check->state == CHECK_SHARING);
   s->running[position] = s->running[--s->n_running];
-  s->free_cores++;
-  s->free_memory += child->share.memory;
+  s->free_rank[s->free_cores++] = child->rank;
+  s->free_memory += s->cluster == NULL ? child->share.memory : 0;
   child_finish(child, s->arena);
   const struct child_head *head = &child->head;
   const bool is_repeated =
-      head->was_stopped || head->has_withheld_trail || head->may_lack_memory;
-  if (head->was_stopped)
+      head->was_stopped || head->has_withheld_trail || head->may_lack_memory || head->is_void;
+  if (head->was_stopped && s->cluster == NULL)
     s->rest_is_alone = true;
   check->state = is_repeated ? CHECK_REPEATING : CHECK_DONE;
 }
@@ -201,10 +217,11 @@ static void cut_off(struct side_by_side *s) {
   for (uint32_t k = 0; k < s->n_running; k++) {
     struct child *child = s->running[k];
     const double began = s->check[child - s->children.at].began;
+    const bool shares_host = s->cluster == NULL;
     if ((s->held_since > 0 && s->end != SIDE_BY_SIDE_ALL) ||
-        has_had_its_time(began, s->held_since, now))
+        (shares_host && has_had_its_time(began, s->held_since, now)))
       child_stop(child);
-    else if (is_slow(s, child, now))
+    else if (shares_host && is_slow(s, child, now))
       child_stop_if_short_of_cores(child);
   }
 }
@@ -226,6 +243,7 @@ static bool run_alone(struct side_by_side *s) {
   struct child *child = &s->children.at[s->next];
   assert(s->n_running == 0);
   child->share = (struct child_share){0};
+  child->rank = 0;
   if (!child_start(child, s->arena))
     return false;
   child_finish(child, s->arena);
@@ -246,8 +264,9 @@ bool side_by_side_next(struct side_by_side *s) {
   }
   if (has_shown_progress)
     child_show_progress("");
-  const bool has_reply =
-      check->state == CHECK_DONE || (check->state == CHECK_REPEATING && clock_stop_requested());
+  const bool has_reply = check->state == CHECK_DONE ||
+                         (check->state == CHECK_REPEATING && clock_stop_requested() &&
+                          !s->children.at[s->next].head.is_void);
   if (!has_reply && !run_alone(s))
     return false;
   s->next++;
@@ -262,6 +281,9 @@ bool side_by_side_has_begun(const struct side_by_side *s) {
 void side_by_side_close(struct side_by_side *s) {
   for (uint32_t k = 0; k < s->n_running; k++)
     child_stop(s->running[k]);
-  while (s->n_running > 0)
-    finish_running(s, 0);
+  while (s->n_running > 0) {
+    const uint32_t position = child_await_any(s->running, s->n_running);
+    if (position < s->n_running)
+      finish_running(s, position);
+  }
 }

@@ -11,7 +11,6 @@
 
 #include "lang/mutation.h"
 #include "lang/symbols.h"
-#include "report/trail/trailfile.h"
 
 /* In the order of the report. */
 enum mutant_result {
@@ -52,9 +51,9 @@ struct campaign {
   struct mutations mutations;
   struct mutant *mutant;
   uint32_t n;
-  struct child model;                      /* the check of the model itself */
-  struct trailfile trail[CAMPAIGN_TRAILS]; /* a ring */
-  uint32_t n_trails;                       /* ever added */
+  struct child model;                 /* the check of the model itself */
+  const char *trail[CAMPAIGN_TRAILS]; /* as in files, the latest first */
+  uint32_t n_trails;
   struct symbols symbols;
   double began;
 };
@@ -74,8 +73,8 @@ const char *mutant_edit(struct arena *, struct span whole, struct span part, con
 /* The whole lines that a span touches, without the last line end. */
 struct span mutant_lines(struct span);
 /* Gives the options all files of the model as they were read, with the span replaced if it has
- * a source. */
-void campaign_give_files(const struct campaign *, struct options *, struct span,
+ * a source. The list is made in the arena. */
+void campaign_give_files(const struct campaign *, struct arena *, struct options *, struct span,
                          const char *text);
 /* Reads the comments that accept mutants. False after a message. */
 bool campaign_read_comments(struct campaign *);
@@ -86,16 +85,14 @@ bool campaign_read_comments(struct campaign *);
 struct mutant_check {
   struct child child;
   struct options options;
-  const struct campaign *campaign;
   struct mutant *mutant; /* NULL: none is running */
 };
 
-/* A hook of struct child: lists the properties in CHILD_PROPERTIES, one to a line. */
-void campaign_describe_model(const struct child *, struct driver *, FILE *const *text);
-/* A hook for a mutant_check: changes the text, and replays the earlier counterexamples. */
-bool mutant_prepare(struct child *, FILE *const *text);
-/* Likewise: names the violated property in CHILD_PROPERTIES, and writes its trail. */
-void mutant_describe(const struct child *, struct driver *, FILE *const *text);
+/* For the check of the model: they list the properties in CHILD_PROPERTIES, one to a line. */
+extern const struct child_hooks model_hooks;
+/* For a mutant_check. They first replay the hints, which are earlier counterexamples. They name
+ * the violated property in CHILD_PROPERTIES, and write its trail. */
+extern const struct child_hooks mutant_hooks;
 
 /* ---- rounds.c ---- */
 

@@ -12,6 +12,10 @@
 
 #include "base/clock.h"
 #include "base/guard.h"
+#include "report/trail/trailfile.h"
+
+#include <stdlib.h>
+#include <string.h>
 
 static const double REPLAY_PART = 0.05; /* of a mutant's time */
 /* A longer counterexample takes too long to replay, and seldom fits. */
@@ -60,7 +64,7 @@ static const struct ts_shape *model_of(const struct outcome *outcome) {
   return outcome->system != NULL ? outcome->system : outcome->shape;
 }
 
-void campaign_describe_model(const struct child *child, struct driver *d, FILE *const *text) {
+static void describe_model(const struct child *child, struct driver *d, FILE *const *text) {
   const struct outcome *outcome = driver_result(d)->outcome;
   const struct ts_shape *shape = model_of(outcome);
   FILE *out = text[CHILD_PROPERTIES];
@@ -81,6 +85,8 @@ void campaign_describe_model(const struct child *child, struct driver *d, FILE *
     fputs("deadlocks\n", out);
 }
 
+const struct child_hooks model_hooks = {.describe = describe_model};
+
 /* ---- counterexamples ---- */
 
 static void put_trail(const struct outcome *outcome, FILE *out) {
@@ -100,7 +106,7 @@ static void put_trail(const struct outcome *outcome, FILE *out) {
   arena_close(arena);
 }
 
-void mutant_describe(const struct child *child, struct driver *d, FILE *const *text) {
+static void describe_mutant(const struct child *child, struct driver *d, FILE *const *text) {
   const struct outcome *outcome = driver_result(d)->outcome;
   if (!child->skips_shortening)
     driver_print(d, text[CHILD_REPORT]);
@@ -113,15 +119,19 @@ void mutant_describe(const struct child *child, struct driver *d, FILE *const *t
 }
 
 /* The latest come first, since neighbouring changes tend to fail alike. */
-static bool replay_all(const struct campaign *c, struct loaded *l, FILE *out) {
+static bool replay_all(const struct child *child, struct loaded *l, FILE *out) {
   uint32_t n = 0;
   const char *const *invariant = loaded_invariants(l, l->o, &n);
   if (!loaded_parse(l, invariant, n) || !loaded_compile(l, l->o, false))
     return false;
-  for (uint32_t i = 1; i <= c->n_trails && i <= CAMPAIGN_TRAILS && !guard_must_stop(); i++) {
+  for (uint32_t i = 0; i < child->n_hints && !guard_must_stop(); i++) {
+    const char *text = child->hint[i];
+    struct trailfile trail;
     struct open_trail run;
-    const bool fits =
-        open_trail_follow(&run, l, &c->trail[(c->n_trails - i) % CAMPAIGN_TRAILS]);
+    if (!trailfile_read(l->arena, diag_open(l->arena),
+                        source_make(l->arena, "", text, (uint32_t)strlen(text)), &trail))
+      continue;
+    const bool fits = open_trail_follow(&run, l, &trail);
     if (fits)
       put_violated(l->ts->shape, run.ts->shape, &run.file.error, out);
     open_trail_close(&run);
@@ -136,8 +146,11 @@ static bool is_past(void *deadline) {
 }
 
 /* Any failure leaves the mutant to the search. */
-static bool replay(const struct campaign *c, struct options o, FILE *const *text) {
-  struct loaded *l = ARENA_NEW(c->loaded.arena, struct loaded);
+static bool replay(struct child *child, FILE *const *text) {
+  struct loaded *l = child->n_hints == 0 ? NULL : calloc(1, sizeof *l);
+  if (l == NULL)
+    return false;
+  struct options o = *child->o;
   volatile bool fits = false;
   jmp_buf on_exhausted;
   o.messages = text[CHILD_MESSAGES];
@@ -147,20 +160,12 @@ static bool replay(const struct campaign *c, struct options o, FILE *const *text
   if (loaded_start(l, &o)) {
     arena_guard_fallback(l->arena, &on_exhausted);
     if (setjmp(on_exhausted) == 0)
-      fits = replay_all(c, l, text[CHILD_PROPERTIES]);
+      fits = replay_all(child, l, text[CHILD_PROPERTIES]);
   }
   guard_stop_by(outer);
   loaded_close(l);
+  free(l);
   return fits;
 }
 
-bool mutant_prepare(struct child *child, FILE *const *text) {
-  struct mutant_check *check = (struct mutant_check *)child;
-  const struct campaign *c = check->campaign;
-  const struct mutation *m = check->mutant->change;
-  const bool detects = check->mutant->is_verified;
-  campaign_give_files(c, &check->options, detects ? m->subject : m->span,
-                      detects ? m->detector : m->text);
-  return !detects && c->n_trails > 0 && !loaded_runs_c(&c->loaded) &&
-         replay(c, check->options, text);
-}
+const struct child_hooks mutant_hooks = {.prepare = replay, .describe = describe_mutant};

@@ -35,7 +35,7 @@ static void derive_options(struct campaign *c) {
   double *seconds = &c->checking.value[OPTION_TIME].seconds;
   *seconds = *seconds > 0 ? search_seconds_until(c->began + *seconds) : 0;
   drop_options(c->loaded.arena, &c->checking, own);
-  campaign_give_files(c, &c->checking, (struct span){0}, NULL);
+  campaign_give_files(c, c->loaded.arena, &c->checking, (struct span){0}, NULL);
   c->detecting = c->checking;
   drop_options(c->loaded.arena, &c->detecting, properties);
   c->detecting.value[OPTION_PROPERTY] =
@@ -113,7 +113,7 @@ static bool verify_model(struct campaign *c) {
   *model = (struct child){.o = &c->checking,
                           .title = c->loaded.path,
                           .label = c->loaded.path,
-                          .describe = campaign_describe_model,
+                          .hooks = &model_hooks,
                           .head.verdict = OUTCOME_INCONCLUSIVE};
   if (!child_start(model, NULL))
     return fail_to_start(c);

@@ -2,10 +2,11 @@
  *
  * A mutant may have far more states than the model, so each gets a bounded time, and those that
  * exceed it get more in later rounds. One that runs out of its part of the memory is tried once
- * more, alone.
+ * more, alone. Under --mpi, check i runs in rank i.
  */
 #include "cli/mutate/campaign.h"
 
+#include "driver/cluster/cluster.h"
 #include "driver/plan/threads.h"
 
 #include "base/clock.h"
@@ -51,7 +52,9 @@ static void set_options(const struct rounds *r, struct options *o) {
   v[OPTION_WARN].number =
       OPTIONS_WARN_NO_SPIN | OPTIONS_WARN_NO_VACUITY | OPTIONS_WARN_NO_SUSPECT;
   v[OPTION_TIME] = (struct option_value){true, "", .seconds = fmin(r->share, seconds_left(r))};
-  v[OPTION_MEMORY].number = r->memory / r->width;
+  const struct cluster *cluster = r->c->o->cluster;
+  v[OPTION_MEMORY].number =
+      cluster != NULL && r->width > 1 ? cluster->memory : r->memory / r->width;
   if (v[OPTION_DISK].given)
     v[OPTION_DISK].number /= r->width;
   if (r->width > 1)
@@ -60,35 +63,48 @@ static void set_options(const struct rounds *r, struct options *o) {
     v[OPTION_PLAN_AFTER].number = FIRST_STATES;
 }
 
+/* Starts the child, with the text of the mutant or of its detector. */
+static bool start_child(struct campaign *c, struct mutant_check *k) {
+  const struct mutation *change = k->mutant->change;
+  const bool detects = k->mutant->is_verified;
+  struct arena *files = arena_open_nested(c->loaded.arena);
+  campaign_give_files(c, files, &k->options, detects ? change->subject : change->span,
+                      detects ? change->detector : change->text);
+  k->child.hint = c->trail;
+  k->child.n_hints = detects || loaded_runs_c(&c->loaded) ? 0 : c->n_trails;
+  const bool has_started = child_start(&k->child, NULL);
+  arena_close(files);
+  k->options.n_files = 0;
+  return has_started;
+}
+
 /* Leaves the check idle if there is no time for it, or no process. */
 static void start(struct rounds *r, struct mutant_check *k, struct mutant *m) {
-  *k = (struct mutant_check){.campaign = r->c,
-                             .mutant = m,
+  const struct cluster *cluster = r->c->o->cluster;
+  *k = (struct mutant_check){.mutant = m,
                              .options = m->is_verified ? r->c->detecting : r->c->checking};
   set_options(r, &k->options);
   k->child = (struct child){.o = &k->options,
                             .title = "",
                             .label = "",
-                            .prepare = mutant_prepare,
-                            .describe = mutant_describe,
+                            .hooks = &mutant_hooks,
+                            .ranks = cluster == NULL ? NULL : cluster->ranks,
+                            .rank = cluster == NULL ? 0 : (uint32_t)(k - r->check),
                             .skips_shortening =
                                 m->is_verified || !r->c->o->value[OPTION_MUTANT].given};
   const double seconds = k->options.value[OPTION_TIME].seconds;
   const bool has_time = seconds > (m->lacks_time ? m->seconds : 0);
   m->seconds = seconds;
   m->lacks_time = m->lacks_memory = false;
-  r->has_failed |= has_time && !child_start(&k->child, NULL);
+  r->has_failed |= has_time && !start_child(r->c, k);
   k->mutant = has_time && !r->has_failed ? m : NULL;
   r->running += k->mutant != NULL;
 }
 
 static void keep_trail(struct campaign *c, const char *text) {
-  struct arena *arena = c->loaded.arena;
-  struct trailfile trail;
-  text = arena_text(arena, text, strlen(text));
-  if (trailfile_read(arena, diag_open(arena),
-                     source_make(arena, "", text, (uint32_t)strlen(text)), &trail))
-    c->trail[c->n_trails++ % CAMPAIGN_TRAILS] = trail;
+  c->n_trails += c->n_trails < CAMPAIGN_TRAILS ? 1 : 0;
+  memmove(c->trail + 1, c->trail, (c->n_trails - 1) * sizeof *c->trail);
+  c->trail[0] = arena_text(c->loaded.arena, text, strlen(text));
 }
 
 static void record(struct campaign *c, struct mutant *m, const struct child *reply) {
@@ -126,6 +142,11 @@ static void finish(struct rounds *r, struct mutant_check *k) {
   k->mutant = NULL;
   r->running--;
   r->spent += head->elapsed;
+  if (head->is_void) { /* the round for memory runs in rank 0 */
+    m->lacks_memory = true;
+    arena_close(reply);
+    return;
+  }
   m->lacks_time = head->verdict == OUTCOME_INCONCLUSIVE && head->elapsed >= m->seconds;
   m->lacks_memory = head->verdict == OUTCOME_INCONCLUSIVE && !m->lacks_time && r->width > 1;
   if (!was_detector)
@@ -195,6 +216,8 @@ bool campaign_run(struct campaign *c) {
   /* A child's budget counts the memory that it shares with this process. */
   const uint64_t fitting = r.memory / (c->model.head.resident + 1);
   r.cores = fitting < 1 ? 1 : fitting < r.cores ? (uint32_t)fitting : r.cores;
+  if (c->o->cluster != NULL)
+    r.cores = c->o->cluster->ranks->n;
   r.check = ARENA_ARRAY(c->loaded.arena, r.cores, struct mutant_check);
   r.awaited = ARENA_ARRAY(c->loaded.arena, r.cores, struct child *);
   if (c->o->value[OPTION_MUTANT].given)

@@ -29,14 +29,13 @@ struct span mutant_lines(struct span span) {
   return span;
 }
 
-void campaign_give_files(const struct campaign *c, struct options *o, struct span span,
-                         const char *text) {
-  struct arena *arena = c->loaded.arena;
+void campaign_give_files(const struct campaign *c, struct arena *arena, struct options *o,
+                         struct span span, const char *text) {
   struct {
     struct given_file *at;
     uint32_t n, capacity;
   } files = {0};
-  for (const struct source *s = *arena_sources(arena); s != NULL; s = s->earlier) {
+  for (const struct source *s = *arena_sources(c->loaded.arena); s != NULL; s = s->earlier) {
     struct given_file *file = ARENA_PUSH(arena, &files);
     *file = (struct given_file){s->name, s->text, s->length};
     if (span.source != NULL && source_same_file(s->name, span.source->name)) {

@@ -7,6 +7,7 @@
 #include "driver/nets/queries.h"
 #include "driver/plan/threads.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "base/guard.h"
 #include "base/sink.h"
@@ -154,37 +155,90 @@ static void record_run(struct attempt *a, struct runs *runs, struct search_resul
   runs->are_valid &= is_valid;
 }
 
-void attempt_agree(struct attempt *a, const struct search_result *result) {
-  if (result->limit == SEARCH_UNREADABLE)
-    cluster_fail(&a->failure, 2, sink_why(a->search.checkpoint.resume));
-  cluster_agree(a->search.parallel.ranks, &a->failure);
+/* Collective. Walks and proofs in rank 0 may have given answers, or withdrawn them. */
+static void share_answers(const struct attempt *a, struct ranks *members) {
+  const struct net_queries *queries = a->observers.visitor.queries;
+  if (queries != NULL)
+    ranks_broadcast(members, 0, queries->known, queries->bytes);
 }
 
-/* Runs one search on all ranks. The others have already received CLUSTER_PREPARE. */
-static bool search_on_ranks(struct attempt *a, bool is_tentative,
-                            struct search_result *result) {
+/* Collective: names a rank that has run out of memory. */
+static void find_exhausted(struct attempt *a, struct ranks *members,
+                           const struct search_result *result) {
+  const bool is_exhausted = result->limit == SEARCH_MEMORY && result->lacks_memory_here;
+  uint8_t is_any = is_exhausted;
+  members->merge(members, &is_any, sizeof is_any);
+  if (!is_any)
+    return;
+  const uint32_t rank = (uint32_t)ranks_least(members, is_exhausted ? members->me : members->n);
+  struct outcome_rank *exhausted = &a->outcome.exhausted;
+  exhausted->memory = a->plan->cluster->memory;
+  ranks_broadcast(members, rank, &exhausted->memory, sizeof exhausted->memory);
+  exhausted->number = members->member[rank].number;
+  exhausted->host = a->plan->ranks->member[exhausted->number].host_name;
+}
+
+void attempt_search_on_ranks(struct ranks *ranks, struct division division, struct attempt *a,
+                             struct cluster_failure *failure, struct search_result *result) {
+  if (!cluster_agree(ranks, failure))
+    return;
+  const bool are_all = division_members(ranks, division) == ranks->n;
+  struct ranks *members = are_all ? ranks : ranks->subset(ranks, a != NULL);
+  if (a != NULL) {
+    a->search.parallel.ranks = members;
+    share_answers(a, members);
+    search_run_once(a->system.ts, &a->search, attempt_budget(a), result);
+    find_exhausted(a, members, result);
+    a->search.parallel.ranks = ranks;
+    if (result->limit == SEARCH_UNREADABLE)
+      cluster_fail(failure, 2, sink_why(a->search.checkpoint.resume));
+  }
+  if (members != NULL && !are_all)
+    members->close(members);
+  cluster_agree(ranks, failure);
+}
+
+/* The other ranks have already received CLUSTER_PREPARE. Returns as attempt_search() does. */
+static bool lead_ranks(struct attempt *a, struct search_result *result) {
   *result = (struct search_result){.budget = a->result.budget};
-  cluster_send(a->search.parallel.ranks, CLUSTER_SEARCH);
-  if (!cluster_agree(a->search.parallel.ranks, &a->failure))
-    return false;
-  const bool is_valid = search_once(a, is_tentative, result);
-  attempt_agree(a, result);
-  return is_valid;
+  cluster_send(a->plan->ranks, CLUSTER_SEARCH);
+  attempt_search_on_ranks(a->plan->ranks, a->division, a, &a->failure, result);
+  return a->failure.status == 0 && result->limit != SEARCH_PROCESS_SLOTS;
 }
 
 static void search_next(struct attempt *a, struct runs *runs, bool is_tentative) {
   struct search_result result;
   a->search.seed = runs->seed + runs->n;
-  const bool is_valid = (a->search.parallel.ranks != NULL ? search_on_ranks : search_once)(
-      a, is_tentative, &result);
+  const bool is_valid = a->search.parallel.ranks != NULL
+                            ? lead_ranks(a, &result)
+                            : search_once(a, is_tentative, &result);
   record_run(a, runs, &result, is_valid);
+}
+
+/* The ranks that make the runs of the attempt's swarm, or NULL. */
+static struct ranks *ranks_of_swarm(const struct attempt *a) {
+  return a->role == ATTEMPT_LEADING ? a->plan->ranks : NULL;
+}
+
+/* Tells the ranks to make the wave. False if one has failed. */
+static bool order_wave(struct attempt *a, const struct swarm_wave *wave) {
+  struct cluster_command command = {
+      .verb = CLUSTER_WAVE,
+      .wave = {wave->first, wave->n, a->search.store.parameter, a->search.limit.seconds}};
+  cluster_broadcast(wave->ranks, &command);
+  return cluster_agree(wave->ranks, &a->failure);
 }
 
 /* Runs the next `n` runs of a swarm as one wave. */
 static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *run,
                         uint32_t n) {
-  const struct swarm_wave wave = {a->system.ts, &a->search, a->variant->loaded->budget, runs->n,
-                                  n};
+  const struct swarm_wave wave = {a->system.ts, &a->search, a->variant->loaded->budget,
+                                  runs->n,      n,          ranks_of_swarm(a)};
+  if (wave.ranks != NULL && !order_wave(a, &wave)) {
+    struct search_result none = swarm_without_memory(&wave);
+    record_run(a, runs, &none, false);
+    return;
+  }
   swarm_search(&wave, run);
   for (uint32_t i = 0; i < n; i++)
     if (run[i].is_stopped) {
@@ -197,15 +251,22 @@ static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *
     }
 }
 
+/* How many of the runs are made at once; 0 if they are no swarm. */
+static uint32_t width_of(const struct attempt *a, uint32_t all) {
+  const struct plan_threads *threads = &a->plan->threads;
+  if (!threads->is_swarm)
+    return 0;
+  if (ranks_of_swarm(a) != NULL)
+    return bits_min32(a->plan->ranks->n, all);
+  return swarm_width(&a->search, a->plan->loaded->budget, bits_min32(threads->n, all));
+}
+
 /* The runs of --runs share one time limit, and each has its own hash function. They stop once
  * one finds an error or is exact. */
 bool attempt_search(struct attempt *a, bool is_tentative) {
-  const struct plan_threads *threads = &a->plan->threads;
   const struct loaded *l = a->plan->loaded;
   const uint32_t all = (uint32_t)a->plan->o->value[OPTION_RUNS].number;
-  const uint32_t width = threads->is_swarm ? swarm_width(&a->search, l->budget,
-                                                         threads->n < all ? threads->n : all)
-                                           : 0;
+  const uint32_t width = width_of(a, all);
   struct swarm_run *wave = width == 0 ? NULL : ARENA_ARRAY(l->arena, width, struct swarm_run);
   struct runs runs = {.run = all == 1 ? &a->only_run
                                       : ARENA_ARRAY(l->arena, all, struct outcome_run),
@@ -229,6 +290,7 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
   a->outcome.run = runs.run;
   a->outcome.n_runs = runs.n;
   a->outcome.runs_at_once = width > 0 ? width : 1;
+  a->outcome.runs_on_ranks = width > 0 && ranks_of_swarm(a) != NULL;
   a->has_result = true;
   return runs.are_valid;
 }

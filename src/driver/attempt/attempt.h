@@ -42,8 +42,10 @@ struct attempt {
   /* NULL, or the view of the budget (base/budget.h) through which the search takes its memory.
    * The attempt owns it. */
   struct budget *view;
-  bool drops_fairness; /* the search ignores --fairness */
-  bool uses_closure;   /* it runs the stutter closure of the claim (ts/claim.h) */
+  struct division division; /* under --mpi */
+  bool wants_more_ranks;    /* the scheduler has abandoned it for that reason */
+  bool drops_fairness;      /* the search ignores --fairness */
+  bool uses_closure;        /* it runs the stutter closure of the claim (ts/claim.h) */
   /* Set by attempt_open() and later calls. */
   struct system system;
   struct search_result result;
@@ -87,9 +89,10 @@ struct budget *attempt_budget(const struct attempt *);
 void attempt_clear_result(struct attempt *);
 /* Closes the view of the budget, unless the search is suspended. */
 void attempt_close_view(struct attempt *);
-/* Collective, after a search on ranks: sets `failure` if a rank could not read its checkpoint.
- */
-void attempt_agree(struct attempt *, const struct search_result *);
+/* Collective, after CLUSTER_SEARCH: searches, unless a rank has a failure. The attempt is NULL
+ * in a rank that has one, or is not a member of the division. The result must be empty. */
+void attempt_search_on_ranks(struct ranks *, struct division, struct attempt *,
+                             struct cluster_failure *, struct search_result *);
 /* Derives the outcome from the result. An attempt with a counterexample is switched to the
  * model without reductions, and is inconclusive if that does not replay there. False if memory
  * ran out; the attempt then has no counterexample. */

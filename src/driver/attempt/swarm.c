@@ -7,6 +7,7 @@
  */
 #include "driver/attempt/swarm.h"
 
+#include "driver/attempt/swarm_ranks.h"
 #include "driver/nets/visitor.h"
 
 #include "base/clock.h"
@@ -26,19 +27,23 @@ static const uint64_t MIN_SHARE = UINT64_C(4) << 20; /* the smallest budget for 
 struct member {
   struct swarm *swarm;
   struct budget *share;
-  void *block; /* this run's private findings about a net (visitor.c), or NULL */
-  uint32_t n_samples;
-  struct {
-    uint64_t work, stored;
-  } sample[MAX_SAMPLES]; /* taken whenever the work has doubled */
+  void *block;            /* this run's private findings about a net (visitor.c), or NULL */
+  struct samples_of_run { /* taken whenever the work has doubled */
+    uint32_t n;
+    struct {
+      uint64_t work, stored;
+    } at[MAX_SAMPLES];
+  } samples;
 };
 
 struct swarm {
   const struct swarm_wave *wave;
   struct swarm_run *run;
   struct member *member;
+  struct pool *pool;
   _Atomic uint64_t min_work; /* the least work of a run that has ended the swarm */
   atomic_bool is_stopped;    /* by the caller's progress() */
+  uint32_t n_over;           /* the runs of other ranks that are known to be over */
   double began;
   pthread_t caller;
   pthread_mutex_t lock; /* around stop_compiler() */
@@ -63,15 +68,25 @@ uint32_t swarm_width(const struct search_options *options, const struct budget *
 
 /* ---- one run ---- */
 
+static void listen_to_ranks(struct swarm *s, bool waits) {
+  struct swarm_news news = {.min_work = atomic_load(&s->min_work)};
+  swarm_listen(s->wave, waits, &news, &s->n_over);
+  atomic_store(&s->min_work, news.min_work);
+  if (news.is_interrupted)
+    atomic_store(&s->is_stopped, true);
+}
+
 /* The pause callback: samples the state count, and abandons a run that can no longer win. */
 static bool may_win(void *member, const struct search_stats *stats, uint64_t work,
                     uint64_t *due) {
   struct member *m = member;
-  if (work >= *due && m->n_samples < MAX_SAMPLES) {
-    m->sample[m->n_samples].work = work;
-    m->sample[m->n_samples++].stored = stats->stored;
+  if (work >= *due && m->samples.n < MAX_SAMPLES) {
+    m->samples.at[m->samples.n].work = work;
+    m->samples.at[m->samples.n++].stored = stats->stored;
     *due = 2 * work + 1;
   }
+  if (m->swarm->wave->ranks != NULL)
+    listen_to_ranks(m->swarm, false);
   return work <= atomic_load(&m->swarm->min_work);
 }
 
@@ -149,7 +164,9 @@ static size_t block_bytes(const struct swarm *s) {
 static bool open_members(struct swarm *s) {
   const struct swarm_wave *wave = s->wave;
   const struct search_options *options = wave->options;
-  const uint64_t each = budget_left_nominal(wave->budget) / wave->n;
+  const uint64_t own = options->parallel.own_bytes;
+  uint64_t each = budget_left_nominal(wave->budget) / (wave->ranks == NULL ? wave->n : 1);
+  each = own > 0 && own < each ? own : each;
   const uint64_t share = each > block_bytes(s) ? each - block_bytes(s) : 0;
   for (uint32_t i = 0; i < wave->n && block_bytes(s) > 0; i++) {
     s->member[i].block = budget_alloc(wave->budget, BUDGET_OTHER, block_bytes(s));
@@ -184,39 +201,67 @@ static void finish_run(struct swarm *s, uint32_t i) {
   run->stored = 0;
   if (run->is_stopped) {
     search_result_free(&run->result);
-    for (uint32_t k = 0; k < m->n_samples && m->sample[k].work <= min_work; k++)
-      run->stored = m->sample[k].stored;
+    for (uint32_t k = 0; k < m->samples.n && m->samples.at[k].work <= min_work; k++)
+      run->stored = m->samples.at[k].stored;
   } else if (m->block != NULL) {
     options->summary->merge(options->visitor, m->block);
   }
 }
 
+/* Rank i makes run i, and rank 0 collects them. */
+static void search_on_ranks(struct swarm *s) {
+  const struct swarm_wave *wave = s->wave;
+  const uint32_t me = wave->ranks->me;
+  if (me < wave->n) {
+    const struct search_result *result = &s->run[me].result;
+    make_run(s, me);
+    swarm_announce(wave, (struct swarm_news){
+                             .min_work = swarm_is_ended_by(result) ? result->work : UINT64_MAX,
+                             .is_interrupted = result->ended_by == SEARCH_INTERRUPTED});
+    listen_to_ranks(s, true);
+  }
+  for (uint32_t i = 1; i < wave->n; i++) {
+    struct member *m = &s->member[i];
+    swarm_collect(wave, i, &s->run[i].result,
+                  (struct swarm_extra){&m->samples, sizeof m->samples},
+                  (struct swarm_extra){m->block, block_bytes(s)});
+  }
+}
+
+/* False if memory ran out. */
+static bool make_runs(struct swarm *s, bool is_ready) {
+  const struct swarm_wave *wave = s->wave;
+  if (wave->ranks != NULL) {
+    uint8_t has_failed = !is_ready;
+    wave->ranks->merge(wave->ranks, &has_failed, sizeof has_failed);
+    if (!has_failed)
+      search_on_ranks(s);
+    return !has_failed;
+  }
+  if (is_ready)
+    pool_run(s->pool, make_run, s, POOL_LONG);
+  return is_ready;
+}
+
 void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
+  const struct pool_threads threads = {wave->ranks == NULL ? wave->n : 1,
+                                       wave->options->parallel.stack_bytes, NULL};
   struct swarm s = {.wave = wave,
                     .run = run,
+                    .pool = pool_open(wave->n, threads, wave->budget),
                     .min_work = UINT64_MAX,
                     .began = clock_now(),
                     .caller = pthread_self(),
                     .lock = PTHREAD_MUTEX_INITIALIZER};
-  const struct pool_threads threads = {wave->n, wave->options->parallel.stack_bytes, NULL};
-  struct pool *pool = pool_open(wave->n, threads, wave->budget);
   s.member = budget_alloc(wave->budget, BUDGET_OTHER, wave->n * sizeof *s.member);
-  if (pool != NULL && s.member != NULL && open_members(&s)) {
-    pool_run(pool, make_run, &s, POOL_LONG);
-    for (uint32_t i = 0; i < wave->n; i++)
+  const bool has_run =
+      make_runs(&s, run != NULL && s.pool != NULL && s.member != NULL && open_members(&s));
+  for (uint32_t i = 0; i < wave->n && (wave->ranks == NULL || wave->ranks->me == 0); i++)
+    if (has_run)
       finish_run(&s, i);
-  } else {
-    for (uint32_t i = 0; i < wave->n; i++)
-      run[i] =
-          (struct swarm_run){.result = {.verdict = SEARCH_INCONCLUSIVE,
-                                        .guarantee = SEARCH_PARTIAL,
-                                        .limit = SEARCH_MEMORY,
-                                        .ended_by = SEARCH_MEMORY,
-                                        .error = {.index = TS_NONE, .trail.initial = TS_NONE},
-                                        .store = wave->options->store.kind,
-                                        .budget = wave->budget}};
-  }
-  pool_close(pool);
+    else
+      run[i] = (struct swarm_run){.result = swarm_without_memory(wave)};
+  pool_close(s.pool);
   close_members(&s);
   pthread_mutex_destroy(&s.lock);
 }

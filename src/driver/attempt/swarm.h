@@ -6,12 +6,13 @@
 #include "search/search.h"
 
 /* The runs that execute at the same time, each with a thread and an equal share of the
- * budget. */
+ * budget, or each in a rank. */
 struct swarm_wave {
   const struct ts *ts;
   const struct search_options *options; /* of run 0; any visitor is a struct visitor */
   struct budget *budget;
-  uint32_t first, n; /* index of the first run; number of runs */
+  uint32_t first, n;   /* index of the first run; number of runs */
+  struct ranks *ranks; /* or NULL */
 };
 
 struct swarm_run {
@@ -25,9 +26,19 @@ struct swarm_run {
 /* How many runs fit into the budget at once: from 1 to `threads`. */
 uint32_t swarm_width(const struct search_options *, const struct budget *, uint32_t threads);
 /* Executes the wave. If there is no memory to start it, every result reports the memory
- * limit. */
+ * limit. With ranks it is collective, and only rank 0 gets the runs. */
 void swarm_search(const struct swarm_wave *, struct swarm_run *);
 /* True if a run with this result makes further runs needless. */
 bool swarm_is_ended_by(const struct search_result *);
+
+static inline struct search_result swarm_without_memory(const struct swarm_wave *wave) {
+  return (struct search_result){.verdict = SEARCH_INCONCLUSIVE,
+                                .guarantee = SEARCH_PARTIAL,
+                                .limit = SEARCH_MEMORY,
+                                .ended_by = SEARCH_MEMORY,
+                                .error = {.index = TS_NONE, .trail.initial = TS_NONE},
+                                .store = wave->options->store.kind,
+                                .budget = wave->budget};
+}
 
 #endif

@@ -39,7 +39,7 @@ enum format {
   UNSCOPED_SET = 27, /* the last without IR_REVISION_3 and paths; 26 is its single-file form */
   IDLE_ACCEPT_SET = 29, /* the last without IR_REVISION_4; 28 is its single-file form */
   FORMAT = 30,
-  SET_FORMAT = 31 /* FORMAT, written by several ranks */
+  SET_FORMAT = 31 /* FORMAT, written under --mpi */
 };
 
 /* Versions of the automatic plan. The first searches bit stores breadth-first. */
@@ -193,51 +193,63 @@ static bool write_whole(struct checkpoint *c, struct search *search) {
     search_save(search, c->sink);
   }
   const bool fine = sink_commit(c->sink);
-  c->bytes = fine ? sink_bytes(c->sink) : c->bytes;
+  if (fine) {
+    c->bytes = sink_bytes(c->sink);
+    checkpoint_set_remove(&c->own, c->write); /* that it was resumed from */
+    c->own.id = 0;
+  }
   report_failure(c, sink_why(c->sink));
   return fine;
 }
 
-/* Writes this rank's part. Returns the total size of all parts. */
+/* Writes the parts of this rank. Returns the total size of all parts. `members` are the ranks
+ * of the search, or NULL if rank 0 makes it alone. */
 static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *set,
-                            struct search *search, struct cluster_failure *failure) {
-  struct ranks *ranks = c->ranks;
-  c->part = checkpoint_set_path(set, c->write, ranks->me);
-  if (sink_create(c->sink, c->part.at, SET_FORMAT)) {
-    checkpoint_set_serialize_part(set, ranks->me, c->sink);
-    search_save(search, c->sink);
+                            struct search *search, struct ranks *members,
+                            struct cluster_failure *failure) {
+  uint64_t own = 0, all = 0;
+  for (uint32_t i = 0; i < set->n_parts && failure->status == 0; i++) {
+    if (!search_has_partition(search, i))
+      continue;
+    c->part = checkpoint_set_path(set, c->write, i);
+    if (sink_create(c->sink, c->part.at, SET_FORMAT)) {
+      checkpoint_set_serialize_part(set, i, c->sink);
+      search_save_partition(search, i, c->sink);
+    }
+    if (!sink_commit(c->sink))
+      cluster_fail(failure, 3, sink_why(c->sink));
+    own += sink_bytes(c->sink);
   }
-  if (!sink_commit(c->sink))
-    cluster_fail(failure, 3, sink_why(c->sink));
-  if (!c->is_collective || !cluster_agree(ranks, failure))
-    return sink_bytes(c->sink);
-  uint64_t all = 0;
-  for (uint32_t i = 0; i < ranks->n; i++) {
-    uint64_t bytes = sink_bytes(c->sink);
-    ranks_broadcast(ranks, i, &bytes, sizeof bytes);
+  if (members == NULL || !cluster_agree(members, failure))
+    return own;
+  for (uint32_t i = 0; i < members->n; i++) {
+    uint64_t bytes = own;
+    ranks_broadcast(members, i, &bytes, sizeof bytes);
     all += bytes;
   }
   return all;
 }
 
 /* No other rank gets past the next broadcast before rank 0 has removed the parts that are now
- * unused. Unless c->is_collective, rank 0 is searching alone. */
+ * unused. */
 static bool write_set(struct checkpoint *c, struct search *search) {
+  const struct search_parallel_options *parallel = &search_options_of(search)->parallel;
   struct cluster_failure failure = {0};
   struct checkpoint_set set = checkpoint_set_next(&c->own, c->write);
-  if (c->is_collective)
-    ranks_broadcast(c->ranks, 0, &set, sizeof set);
-  const uint64_t bytes = write_parts(c, &set, search, &failure);
+  set.n_parts = parallel->partitions > 0 ? parallel->partitions : 1;
+  if (parallel->ranks != NULL)
+    ranks_broadcast(parallel->ranks, 0, &set, sizeof set);
+  const uint64_t bytes = write_parts(c, &set, search, parallel->ranks, &failure);
   if (c->ranks->me > 0)
     return failure.status == 0;
   if (failure.status == 0 && sink_create(c->sink, c->write, SET_FORMAT)) {
-    checkpoint_set_serialize_manifest(&set, c->ranks, c->sink);
+    checkpoint_set_serialize_manifest(&set, c->sink);
     put_head(c, c->sink);
   }
   if (failure.status == 0 && !sink_commit(c->sink))
     cluster_fail(&failure, 3, sink_why(c->sink));
   const bool fine = failure.status == 0;
-  checkpoint_set_remove(fine ? &c->own : &set, c->write, c->ranks->n);
+  checkpoint_set_remove(fine ? &c->own : &set, c->write);
   if (fine) {
     c->own = set;
     c->bytes = bytes + sink_bytes(c->sink);
@@ -246,27 +258,10 @@ static bool write_set(struct checkpoint *c, struct search *search) {
   return fine;
 }
 
-/* Called between two expansions when a checkpoint is due. A failed write does not end the
- * search. */
-static bool write_file(void *context, struct search *search) {
-  struct checkpoint *c = context;
-  double began = clock_now();
-  c->stage.c_memory =
-      c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
-  c->written += c->ranks == NULL ? write_whole(c, search) : write_set(c, search);
-  c->last = clock_now();
-  c->seconds += c->last - began;
-  return true;
-}
-
-/* The second name is FILE.N. A hard link leaves the file in place until this search has a
- * checkpoint of its own. */
-const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena) {
+/* Gives the file the second name FILE.N, and says that it holds `what`. A hard link leaves the
+ * file in place until it is replaced. False, with errno set, on failure. */
+static bool keep_as_other(const struct checkpoint *c, const char *what) {
   struct stat info;
-  if (c->write == NULL || stat(c->write, &info) != 0 || info.st_size == 0 ||
-      outfile_holds_other(c->write, &outfile_checkpoint) ||
-      (c->resume != NULL && source_same_file(c->write, c->resume)))
-    return NULL;
   char *path = staged_resolve(c->write), name[PATH_MAX + 16];
   bool kept = false;
   for (uint32_t i = 1; path != NULL && !kept; i++) {
@@ -280,17 +275,45 @@ const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena)
   }
   const int why = errno;
   free(path);
-  if (!kept)
-    return arena_printf(arena,
-                        "%s holds a checkpoint that cannot be kept under another name (%s): "
-                        "add --resume to continue from it, or name another file",
-                        c->write, strerror(why));
-  fprintf(
-      c->typed->messages,
-      "warning: %s holds the checkpoint of an earlier search; it is kept as %s, which --resume "
-      "can continue\n",
-      c->write, name);
-  return NULL;
+  if (kept)
+    fprintf(c->typed->messages,
+            "warning: %s holds the checkpoint of %s; it is kept as %s, which --resume can "
+            "continue\n",
+            c->write, what, name);
+  errno = why;
+  return kept;
+}
+
+/* Called between two expansions when a checkpoint is due. A failed write does not end the
+ * search. */
+static bool write_file(void *context, struct search *search) {
+  struct checkpoint *c = context;
+  double began = clock_now();
+  c->stage.c_memory =
+      c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
+  if (c->has_exhausted && keep_as_other(c, "a search that ran out of memory"))
+    c->own.id = 0;
+  c->has_exhausted = false;
+  if (c->ranks == NULL ? write_whole(c, search) : write_set(c, search)) {
+    c->written++;
+    c->has_current = true;
+  }
+  c->last = clock_now();
+  c->seconds += c->last - began;
+  return true;
+}
+
+const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena) {
+  struct stat info;
+  if (c->write == NULL || stat(c->write, &info) != 0 || info.st_size == 0 ||
+      outfile_holds_other(c->write, &outfile_checkpoint) ||
+      (c->resume != NULL && source_same_file(c->write, c->resume)) ||
+      keep_as_other(c, "an earlier search"))
+    return NULL;
+  return arena_printf(arena,
+                      "%s holds a checkpoint that cannot be kept under another name (%s): "
+                      "add --resume to continue from it, or name another file",
+                      c->write, strerror(errno));
 }
 
 /* ---- the options ---- */
@@ -340,7 +363,7 @@ static uint32_t read_file(struct sink *sink, const char *path) {
  * its manifest a second name. */
 static void take_manifest(struct checkpoint *c) {
   struct stat info;
-  checkpoint_set_serialize_manifest(&c->resumed, c->ranks, c->sink);
+  checkpoint_set_serialize_manifest(&c->resumed, c->sink);
   if (c->write != NULL && source_same_file(c->write, c->resume) && stat(c->write, &info) == 0 &&
       info.st_nlink == 1)
     c->own = c->resumed;
@@ -365,9 +388,9 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
   c->format = read_file(c->sink, c->resume);
   if (c->format >= UNNAMED_SET && c->format % 2 == SET_FORMAT % 2)
     take_manifest(c);
-  else if (c->ranks != NULL)
-    sink_refuse(c->sink, "was written without --mpi: resume it without");
-  return sink_is_ok(c->sink) ? take_head(c, l) : sink_why(c->sink);
+  why = sink_is_ok(c->sink) ? take_head(c, l) : sink_why(c->sink);
+  c->identity = sink_checksum(c->sink);
+  return why;
 }
 
 /* This and take_layout() read the end of what put_head() wrote. */
@@ -385,13 +408,23 @@ static void take_layout(struct checkpoint *c, const struct ts_shape *shape) {
       *c->extra[i] = sink_take_number(c->sink);
 }
 
-/* Switches from the manifest to this rank's part. Only rank 0 reads the manifest to its end. */
-static void open_part(struct checkpoint *c) {
-  if (c->ranks->me == 0 && !sink_commit(c->sink))
-    return;
-  c->part = checkpoint_set_path(&c->resumed, c->resume, c->ranks->me);
+static void read_part(void *checkpoint, uint32_t part) {
+  struct checkpoint *c = checkpoint;
+  c->part = checkpoint_set_path(&c->resumed, c->resume, part);
   if (read_file(c->sink, c->part.at) != 0)
-    checkpoint_set_serialize_part(&c->resumed, c->ranks->me, c->sink);
+    checkpoint_set_serialize_part(&c->resumed, part, c->sink);
+}
+
+/* Switches from the manifest to the parts. Only rank 0 reads the manifest to its end. */
+static void turn_to_parts(struct checkpoint *c, bool has_read_all,
+                          struct search_options *search) {
+  if (has_read_all && !sink_commit(c->sink))
+    return;
+  search->checkpoint.context = c;
+  if (search->parallel.partitions > 0)
+    search->checkpoint.read_partition = read_part;
+  else
+    read_part(c, 0);
 }
 
 /* ---- searches that an earlier version may have got wrong ---- */
@@ -455,7 +488,7 @@ static bool has_other_group(const struct checkpoint *c, const struct ts_shape *s
 const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
                              const struct ts_shape *shape, struct search_options *search) {
   struct search_checkpoint_options *options = &search->checkpoint;
-  c->is_collective = search->parallel.ranks != NULL;
+  c->has_current = false;
   c->shape = shape;
   c->searched = l->ts;
   if (c->write != NULL)
@@ -475,8 +508,9 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
     options->resume = c->sink;
     if (reads_head)
       take_layout(c, shape);
-    if (c->ranks != NULL)
-      open_part(c);
+    if (c->resumed.id != 0)
+      turn_to_parts(c, reads_head, search);
+    c->has_current = c->write != NULL && source_same_file(c->write, c->resume);
   }
   if (!sink_is_ok(c->sink))
     return sink_why(c->sink);

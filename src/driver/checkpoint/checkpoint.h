@@ -57,7 +57,9 @@ struct checkpoint {
   double seconds;                     /* total time spent writing */
   char failure[600];                  /* why the last write failed, or "" */
   struct ranks *ranks;                /* of --mpi, set before checkpoint_open(); or NULL */
-  bool is_collective;                 /* all ranks take part in the current search */
+  uint64_t identity;                  /* tells the resumed file from others */
+  bool has_current;                   /* `write` holds the current search */
+  bool has_exhausted;                 /* it holds one that has since run out of memory */
   struct checkpoint_set resumed, own; /* `own` is replaced by the next set written */
   struct checkpoint_path part;        /* the file that the sink has open */
 };
@@ -74,6 +76,11 @@ const char *checkpoint_mismatch(const struct checkpoint *, struct arena *, const
 /* If this search would overwrite the checkpoint of another, gives that file a second name and
  * warns. Returns an error message, or NULL. */
 const char *checkpoint_keep_old(const struct checkpoint *, struct arena *);
+/* The current search has run out of memory. Its checkpoint will not be overwritten, but get a
+ * second name. */
+static inline void checkpoint_note_exhausted(struct checkpoint *c) {
+  c->has_exhausted |= c->has_current;
+}
 /* True until the search in the resumed file has begun. */
 static inline bool checkpoint_is_pending(const struct checkpoint *c) {
   return c->resume != NULL && !c->is_resumed;

@@ -42,47 +42,39 @@ struct checkpoint_set checkpoint_set_next(const struct checkpoint_set *last,
 
 /* The stem, a letter for the slot, and ".rankN", beside the manifest. */
 struct checkpoint_path checkpoint_set_path(const struct checkpoint_set *set,
-                                           const char *manifest, uint32_t rank) {
+                                           const char *manifest, uint32_t part) {
   struct checkpoint_path path;
   char *resolved = staged_resolve(manifest);
   const char *file = resolved != NULL ? resolved : manifest;
   snprintf(path.at, sizeof path.at, "%.*s%s%c.rank%u", (int)(source_base_name(file) - file),
-           file, set->stem, set->slot ? 'a' : 'b', rank);
+           file, set->stem, set->slot ? 'a' : 'b', part);
   free(resolved);
   return path;
 }
 
-void checkpoint_set_serialize_manifest(struct checkpoint_set *set, const struct ranks *ranks,
-                                       struct sink *sink) {
-  uint64_t n = ranks == NULL ? 0 : ranks->n;
-  char what[120];
+void checkpoint_set_serialize_manifest(struct checkpoint_set *set, struct sink *sink) {
   sink_section(sink, "ranks");
   sink_expect(sink, MANIFEST,
               "is the part of one rank: resume from the file that --checkpoint named");
-  sink_pass_count(sink, &n, UINT32_MAX);
+  sink_pass_count(sink, &set->n_parts, UINT32_MAX);
   record_serialize(RECORD(set_fields, 240), set, sink);
-  snprintf(what, sizeof what,
-           "was written by %u rank%s: resume it with mpirun -np %u and --mpi", (unsigned)n,
-           n == 1 ? "" : "s", (unsigned)n);
-  if (ranks == NULL || n != ranks->n)
-    sink_refuse(sink, what);
   if (memchr(set->stem, '\0', sizeof set->stem) == NULL || strchr(set->stem, '/') != NULL ||
       set->slot > 1)
     sink_refuse(sink, "is damaged");
 }
 
-void checkpoint_set_serialize_part(const struct checkpoint_set *set, uint32_t rank,
+void checkpoint_set_serialize_part(const struct checkpoint_set *set, uint32_t part,
                                    struct sink *sink) {
   static const char other[] = "belongs to another checkpoint";
   sink_section(sink, "ranks");
   sink_expect(sink, PART, other);
   sink_expect(sink, set->id, other);
-  sink_expect(sink, rank, "was written by another rank");
+  sink_expect(sink, part, "is another part of the checkpoint");
 }
 
-void checkpoint_set_remove(const struct checkpoint_set *set, const char *manifest, uint32_t n) {
-  for (uint32_t rank = 0; rank < n && set->id != 0; rank++) {
-    const struct checkpoint_path path = checkpoint_set_path(set, manifest, rank);
+void checkpoint_set_remove(const struct checkpoint_set *set, const char *manifest) {
+  for (uint32_t part = 0; part < set->n_parts && set->id != 0; part++) {
+    const struct checkpoint_path path = checkpoint_set_path(set, manifest, part);
     unlink(path.at);
   }
 }

@@ -23,37 +23,24 @@ void cluster_fail(struct cluster_failure *failure, uint32_t status, const char *
   snprintf(failure->why, sizeof failure->why, "%s", why);
 }
 
-/* Collective: the lowest rank in which `holds` is true, or UINT32_MAX. merge() is a bitwise OR
- * over all ranks, so the number is determined bit by bit, from the most significant: a bit is 0
- * if any remaining candidate has 0 there, and the others drop out. */
-static uint32_t lowest(struct ranks *ranks, bool holds) {
-  uint8_t any = holds;
-  uint32_t found = 0;
-  ranks->merge(ranks, &any, 1);
-  for (uint32_t bit = UINT32_C(1) << 31; any && bit > 0; bit >>= 1) {
-    uint8_t has_zero = holds && !(ranks->me & bit);
-    if (bit >= ranks->n)
-      continue;
-    ranks->merge(ranks, &has_zero, 1);
-    found |= has_zero ? 0 : bit;
-    holds &= (ranks->me & bit) == (found & bit);
-  }
-  return any ? found : UINT32_MAX;
-}
-
 bool cluster_agree(struct ranks *ranks, struct cluster_failure *failure) {
-  const uint32_t rank = lowest(ranks, failure->status != 0);
-  if (rank == UINT32_MAX)
+  uint8_t has_any = failure->status != 0;
+  ranks->merge(ranks, &has_any, sizeof has_any);
+  if (!has_any)
     return true;
+  const uint32_t rank =
+      (uint32_t)ranks_least(ranks, failure->status != 0 ? ranks->me : ranks->n);
+  const struct ranks_member *failed = &ranks->member[rank];
   struct cluster_failure first = *failure;
   ranks_broadcast(ranks, rank, &first, sizeof first);
   *failure = first;
-  if (rank > 0)
-    snprintf(failure->why, sizeof failure->why, "rank %u: %.570s", rank, first.why);
+  if (failed->number > 0)
+    snprintf(failure->why, sizeof failure->why, "rank %u: %.500s (host %s)", failed->number,
+             first.why, failed->host_name);
   return false;
 }
 
-static uint64_t hash_program(void) {
+uint64_t cluster_build(void) {
   uint64_t hash = XXH3_64bits(CAIRN_VERSION, sizeof CAIRN_VERSION);
   char block[1 << 14], path[PATH_MAX];
   FILE *file = system_own_path(path) ? fopen(path, "rbe") : NULL;
@@ -90,7 +77,7 @@ static uint64_t hash_model(const struct loaded *l, uint64_t headers) {
 
 struct cluster_identity cluster_identify(const struct loaded *l, uint64_t headers,
                                          uint64_t set) {
-  return (struct cluster_identity){hash_program(), hash_options(l), hash_model(l, headers),
+  return (struct cluster_identity){cluster_build(), hash_options(l), hash_model(l, headers),
                                    set};
 }
 

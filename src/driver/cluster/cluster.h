@@ -6,15 +6,23 @@
 #ifndef CAIRN_DRIVER_CLUSTER_CLUSTER_H
 #define CAIRN_DRIVER_CLUSTER_CLUSTER_H
 
+#include "driver/cluster/division.h"
 #include "driver/load/variants.h"
 
-#include "transport/ranks.h"
+struct cluster { /* what the launch has found out */
+  struct ranks *ranks;
+  uint64_t memory; /* the budget of this rank */
+  bool has_host;   /* it is rank 0, and may use the memory that the others on its host do not */
+  bool sees_folder; /* its working directory is that of rank 0 */
+  uint64_t latency; /* as in struct search_parallel_options */
+};
 
 enum cluster_verb {
   CLUSTER_DISMISS,
   CLUSTER_COMPARE, /* all call cluster_agree() */
   CLUSTER_PREPARE, /* open an attempt; there is no reply */
-  CLUSTER_SEARCH   /* all call cluster_agree(); on success they search and call it again */
+  CLUSTER_SEARCH,  /* all call attempt_search_on_ranks() */
+  CLUSTER_WAVE     /* all call cluster_agree(), and on success swarm_search() */
 };
 
 struct cluster_identity { /* hashes of what all ranks must have in common */
@@ -23,13 +31,21 @@ struct cluster_identity { /* hashes of what all ranks must have in common */
 
 struct cluster_command {
   uint32_t verb;
-  struct cluster_identity identity; /* for CLUSTER_COMPARE; the rest is for CLUSTER_PREPARE */
+  struct cluster_identity identity; /* for CLUSTER_COMPARE */
+  struct cluster_wave {
+    uint32_t first, n;
+    uint32_t store_parameter;
+    double seconds;
+  } wave; /* for CLUSTER_WAVE; the rest is for CLUSTER_PREPARE */
   uint32_t task, stage;
+  struct division division;
+  uint64_t patience; /* as in struct search_parallel_options */
   struct variant_key key;
   uint64_t riders, watched;     /* as for sharing_attach() */
   double seconds;               /* time left; 0: there is no limit */
   uint32_t distrusted;          /* as in job.h, */
   bool is_unreduced, has_cycle; /* like these */
+  bool allows_lossy;            /* as in struct search_store_options */
   bool resumes;                 /* the search is the one in the checkpoint */
   bool retires_first;           /* no main search needs the first variant any more */
 };
@@ -46,9 +62,11 @@ void cluster_send(struct ranks *, enum cluster_verb);
 
 void cluster_fail(struct cluster_failure *, uint32_t status, const char *why);
 /* Collective: true if no rank has failed. Otherwise all ranks get the failure of the lowest
- * failed rank, prefixed with its number unless that is 0. */
+ * failed rank, with its number and its host unless that is rank 0. */
 bool cluster_agree(struct ranks *, struct cluster_failure *);
 
+/* A hash of the program. */
+uint64_t cluster_build(void);
 /* The identity of this rank. The model must be compiled; `headers` is its headers_hash(), and
  * `set` the id of the resumed checkpoint. */
 struct cluster_identity cluster_identify(const struct loaded *, uint64_t headers, uint64_t set);

@@ -5,13 +5,35 @@
  */
 #include "driver/cluster/follow.h"
 
+#include "driver/attempt/swarm.h"
 #include "driver/job/job_file.h"
 #include "driver/job/sharing.h"
 
 #include "base/clock.h"
 
+#include <stdlib.h>
+
+/* The messages of this rank are not shown, so the failure has the first error in the model. */
 static void fail_as_blank(const struct job *job, struct cluster_failure *failure) {
+  const struct diag *diag = job->plan->loaded->diag;
+  char *text = NULL;
+  size_t size = 0;
+  FILE *out = diag == NULL ? NULL : open_memstream(&text, &size);
+  if (out != NULL) {
+    diag_print_lines(diag, out);
+    fclose(out);
+  }
   cluster_fail(failure, job->blank.verdict == OUTCOME_REJECTED ? 2 : 3, job->blank.reason);
+  for (char *rest = text, *line;
+       text != NULL && (line = strtok_r(rest, "\n", &rest)) != NULL;) {
+    const char *mark = strstr(line, "error: ");
+    if (mark != NULL) {
+      snprintf(failure->why, sizeof failure->why, "%.*s%s", (int)(mark - line), line,
+               mark + strlen("error: "));
+      break;
+    }
+  }
+  free(text);
 }
 
 /* Compares this rank's identity with that of rank 0 (`first`). `own` is NULL if loading
@@ -33,7 +55,8 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   const struct job_request request = {.task = command->task,
                                       .stage = (enum plan_stage)command->stage,
                                       .role = ATTEMPT_FOLLOWING,
-                                      .partitions = job->plan->ranks->n};
+                                      .partitions = command->division.partitions,
+                                      .lenders = command->division.lenders};
   job->deadline = command->seconds > 0 ? clock_now() + command->seconds + FOLLOW_DELAY : 0;
   job->is_unreduced = command->is_unreduced;
   job->distrusted = command->distrusted;
@@ -50,6 +73,8 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   } else if (!sharing_attach(job, a, command->riders, command->watched)) {
     cluster_fail(failure, 3, LOADED_NO_MEMORY);
   } else {
+    a->search.parallel.patience = command->patience;
+    a->search.store.allow_lossy = command->allows_lossy;
     const char *why = job_file_begin(job, a);
     if (why != NULL)
       cluster_fail(failure, 2, why);
@@ -64,41 +89,59 @@ static void prepare(struct job *job, const struct cluster_command *command,
   jmp_buf *const before = arena_guard_fallback(arena, &spent);
   job_unwind(job, NULL);
   failure->status = 0;
-  if (setjmp(spent) == 0)
-    open_attempt(job, command, failure);
-  else
+  if (setjmp(spent) != 0)
     cluster_fail(failure, 3, LOADED_NO_MEMORY);
+  else if (command->division.partitions == 0 ||
+           division_includes(job->plan->ranks, command->division, job->plan->ranks->me))
+    open_attempt(job, command, failure);
   arena_guard_fallback(arena, before);
 }
 
-/* Executes CLUSTER_SEARCH, if every rank could prepare. A variant with too few process slots is
- * retired, since no further search will use it. */
-static void search(struct job *job, struct cluster_failure *failure) {
-  struct ranks *ranks = job->plan->ranks;
+/* Executes CLUSTER_SEARCH. A variant with too few process slots is retired, since no further
+ * search will use it. */
+static void search(struct job *job, struct division division, struct cluster_failure *failure) {
   struct attempt *a = job->active;
-  if (cluster_agree(ranks, failure)) {
-    if (job->deadline > 0)
-      a->search.limit.seconds = search_seconds_until(job->deadline);
-    search_run_once(a->system.ts, &a->search, a->variant->loaded->budget, &a->result);
-    a->has_result = true;
-    attempt_agree(a, &a->result);
-    if (a->result.limit == SEARCH_PROCESS_SLOTS && loaded_is_compiled(a->variant->loaded))
-      variants_retire(&job->variants, a->variant);
-  }
+  if (a != NULL && job->deadline > 0)
+    a->search.limit.seconds = search_seconds_until(job->deadline);
+  struct search_result result = {.budget = job->plan->loaded->budget};
+  attempt_search_on_ranks(job->plan->ranks, division, a, failure, &result);
+  if (result.limit == SEARCH_PROCESS_SLOTS && loaded_is_compiled(a->variant->loaded))
+    variants_retire(&job->variants, a->variant);
+  search_result_free(&result);
   job_unwind(job, NULL);
   budget_trim();
+}
+
+/* Executes CLUSTER_WAVE. The attempt stays open for the next. */
+static void make_run(struct job *job, const struct cluster_wave *command,
+                     struct cluster_failure *failure) {
+  struct attempt *a = job->active;
+  if (!cluster_agree(job->plan->ranks, failure))
+    return;
+  a->search.store.parameter = command->store_parameter;
+  a->search.limit.seconds = command->seconds;
+  const struct swarm_wave wave = {a->system.ts,   &a->search, a->variant->loaded->budget,
+                                  command->first, command->n, job->plan->ranks};
+  struct swarm_run *run = budget_alloc(wave.budget, BUDGET_OTHER, wave.n * sizeof *run);
+  swarm_search(&wave, run);
+  budget_free(wave.budget, BUDGET_OTHER, run, wave.n * sizeof *run);
 }
 
 void follow_run(struct job *job, const struct cluster_identity *own) {
   struct cluster_command command = {0};
   struct cluster_failure failure = {0};
+  struct division division = {0};
   do {
     cluster_broadcast(job->plan->ranks, &command);
-    if (command.verb == CLUSTER_COMPARE)
+    if (command.verb == CLUSTER_COMPARE) {
       compare(job, own, &command.identity);
-    else if (command.verb == CLUSTER_PREPARE)
+    } else if (command.verb == CLUSTER_PREPARE) {
+      division = command.division;
       prepare(job, &command, &failure);
-    else if (command.verb == CLUSTER_SEARCH)
-      search(job, &failure);
+    } else if (command.verb == CLUSTER_SEARCH) {
+      search(job, division, &failure);
+    } else if (command.verb == CLUSTER_WAVE) {
+      make_run(job, &command.wave, &failure);
+    }
   } while (command.verb != CLUSTER_DISMISS);
 }

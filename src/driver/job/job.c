@@ -236,6 +236,15 @@ bool job_reduces(const struct job *job, uint32_t task) {
   return !job->is_unreduced && (r->of_model != 0 || r->kind != NULL);
 }
 
+bool job_has_more_ranks(const struct job *job, const struct job_request *request) {
+  const struct plan *plan = job->plan;
+  const struct division division = {request->partitions, request->lenders};
+  return !threads_have_all_memory(plan) && request->role == ATTEMPT_LEADING &&
+         request->stage == PLAN_MAIN && !job->is_tied &&
+         plan_required_partitions(plan, &plan->task[request->task]) > 0 &&
+         division_members(plan->ranks, division) < plan->ranks->n;
+}
+
 bool job_allows_restart(const struct job *job) {
   const struct option_value *v = job->plan->o->value;
   return v[OPTION_RUNS].number == 1 && job->plan->methods.pilot.stage == PILOT_NONE &&

@@ -57,6 +57,7 @@ struct job_task {
   struct stages_reductions reductions; /* of its later stages */
   bool will_cover;                     /* its main search finds every safety error */
   uint32_t partitions;                 /* of its main search; 0: sequential */
+  bool needs_all_ranks;                /* that search has run out of memory on fewer */
   struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
   const char *failure;                 /* why a search could not begin, or NULL */
   struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
@@ -163,6 +164,7 @@ struct job {
   bool has_failed_fast; /* a property is violated under --fail-fast */
   bool has_news;        /* a violation may not have been announced */
   bool has_suspended;   /* some search has been suspended */
+  bool is_tied;         /* as in struct search_result */
   bool suspends_none;   /* a search has run out of memory beside suspended ones */
 };
 
@@ -176,6 +178,7 @@ struct job_request {
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
   uint32_t partitions;           /* for job_begin(); job_run_begin() chooses them */
+  uint32_t lenders;              /* likewise, under --mpi (cluster/division.h) */
   uint32_t spare_cores;          /* that a leader with automatic threads leaves to others */
   enum search_siblings siblings; /* of a probe */
   uint64_t seed;                 /* likewise; a new one adds it to --seed */
@@ -229,6 +232,9 @@ uint32_t job_count_open(const struct job *);
 uint32_t job_helped_shares(const struct job *, uint32_t task);
 /* True if the task's later stages have reductions that its first one lacks. */
 bool job_reduces(const struct job *, uint32_t task);
+
+/* True if the request is for a main search that would have more memory on all ranks. */
+bool job_has_more_ranks(const struct job *, const struct job_request *);
 
 /* True if the options let a search be abandoned and begun again. */
 bool job_allows_restart(const struct job *);
@@ -290,6 +296,9 @@ struct variant_key job_variant_key(const struct job *, uint32_t task, enum plan_
 /* Lets the attempt's search report its progress and its errors to the job, stop the job's
  * compiler and, if it leads, use the disk. */
 void job_connect(struct job *, struct attempt *);
+/* Two options of the request's search (search/options.h). */
+bool job_allows_lossy(const struct job *, const struct job_request *);
+uint64_t job_patience(const struct job *, const struct job_request *);
 /* Opens an attempt without searching, and makes it the active one; NULL on failure, which
  * job_fail() records unless the request is optional. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);

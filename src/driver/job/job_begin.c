@@ -2,10 +2,13 @@
  * first search, main search or probe. See job.h. */
 #include "driver/job/job.h"
 
+#include "driver/plan/threads.h"
+
 #include "base/clock.h"
 #include "base/system/system.h"
 #include "report/format/number.h"
 #include "search/rules_traits.h"
+#include "ts/memory.h"
 #include "ts/product/product.h"
 
 #include <assert.h>
@@ -140,6 +143,24 @@ static struct profile *profile_of(const struct job *job, const struct job_reques
   return *profile;
 }
 
+/* One thread, or all ranks, may still fit an exact store, so only that retry may become lossy.
+ */
+bool job_allows_lossy(const struct job *job, const struct job_request *request) {
+  const struct plan *plan = job->plan;
+  const bool may_retry = (request->partitions > 0 && plan->threads.is_automatic &&
+                          threads_have_all_memory(plan)) ||
+                         job_has_more_ranks(job, request);
+  return plan->search.store.allow_lossy &&
+         (!may_retry || checkpoint_is_pending(job->checkpoint));
+}
+
+uint64_t job_patience(const struct job *job, const struct job_request *request) {
+  const struct job_task *task = &job->task[request->task];
+  const bool may_give_up = request->partitions > 0 && job->plan->threads.is_automatic &&
+                           request->role == ATTEMPT_LEADING && !task->needs_all_ranks;
+  return may_give_up ? task->effort.patience : 0;
+}
+
 /* Sets the search options for the attempt's stage. */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
@@ -159,12 +180,10 @@ static void choose_methods(struct job *job, const struct job_request *request,
   job_connect(job, a);
   search->earlier_cost = job->cost;
   search->parallel.control = &job->threads;
-  /* One thread may still fit an exact store, so only the sequential retry may become lossy. */
-  if (request->partitions > 0 && plan->threads.is_automatic &&
-      !checkpoint_is_pending(job->checkpoint))
-    search->store.allow_lossy = false;
-  if (request->partitions > 0 && plan->threads.is_automatic && a->role == ATTEMPT_LEADING)
-    search->parallel.patience = task->effort.patience;
+  search->store.allow_lossy = job_allows_lossy(job, request);
+  search->parallel.patience = job_patience(job, request);
+  if (search->parallel.ranks != NULL && a->variant->loaded->ts->memory != NULL)
+    a->variant->loaded->ts->memory->seeks_addresses = true;
   if (request->partitions > 0)
     search->parallel.lent_bytes = job_suspended_bytes(job);
   if (a->stage != PLAN_FIRST && job_reduces(job, request->task))
@@ -214,6 +233,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                         .stage = request->stage,
                         .role = request->role,
                         .variant = variant,
+                        .division = {request->partitions, request->lenders},
                         .outcome = job->blank,
                         .numbered = {.rerun = job->rerun, .is_wanted = job->writes_trail}};
   a->replay =

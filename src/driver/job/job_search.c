@@ -7,7 +7,9 @@
 #include "driver/job/sharing.h"
 #include "driver/nets/widen.h"
 #include "driver/plan/scale.h"
+#include "driver/plan/threads.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "search/parallel/pace.h"
 #include "ts/memory.h"
@@ -17,22 +19,44 @@
 
 /* ---- before a search ---- */
 
-/* The automatic plan keeps first searches, probes and turns sequential. So is any nested search
- * under --mpi, because the other ranks are inside the leader's search. */
-static uint32_t partitions_of(const struct job *job, const struct job_request *request) {
-  if (request->role == ATTEMPT_LEADING && checkpoint_is_pending(job->checkpoint))
-    return job->checkpoint->partitions;
-  if (request->role == ATTEMPT_NESTED && job->plan->ranks != NULL)
-    return 0;
-  const bool is_main = request->stage == PLAN_MAIN && request->role == ATTEMPT_LEADING;
+/* A search that is saved has partitions even on one rank, so that it can resume on more. Beside
+ * the racers, few ranks look for cycles as few threads do. */
+static void divide_ranks(const struct job *job, struct job_request *request) {
+  const struct plan *plan = job->plan;
+  const bool is_saved = job->checkpoint->write != NULL;
+  if (!job->task[request->task].needs_all_ranks)
+    request->lenders = division_lenders(plan->ranks, plan->threads.n, request->spare_cores);
+  const uint32_t members = plan->ranks->n - request->lenders;
+  const bool finds_cycles = plan_methods(plan, &plan->task[request->task], 2).engine != NULL;
+  const bool are_too_few =
+      finds_cycles ? members < THREADS_FOR_CYCLES : members == 1 && !is_saved;
+  if (request->lenders == 0 || !are_too_few)
+    request->partitions = division_partitions(members, is_saved);
+}
+
+/* Sets the partitions and the lenders. The automatic plan keeps first searches, probes and
+ * turns sequential. So is any nested search under --mpi, because the other ranks are inside the
+ * leader's search. */
+static void divide(const struct job *job, struct job_request *request) {
+  const struct plan *plan = job->plan;
+  const bool leads = request->role == ATTEMPT_LEADING;
   const uint32_t partitions = job->task[request->task].partitions;
-  if (partitions == 0 || (job->plan->is_automatic && !is_main))
-    return 0;
-  if (request->spare_cores == 0)
-    return partitions;
-  assert(request->spare_cores < job->plan->threads.n);
-  const uint32_t own_cores = job->plan->threads.n - request->spare_cores;
-  return partitions < own_cores ? partitions : own_cores; /* a checkpoint may have had fewer */
+  request->partitions = request->lenders = 0;
+  if (leads && checkpoint_is_pending(job->checkpoint)) {
+    request->partitions = job->checkpoint->partitions;
+    return;
+  }
+  if (partitions == 0 || (plan->is_automatic && !(leads && request->stage == PLAN_MAIN)))
+    return;
+  if (plan->ranks != NULL) {
+    if (leads && !job->is_tied)
+      divide_ranks(job, request);
+  } else if (request->spare_cores == 0) {
+    request->partitions = partitions;
+  } else { /* a checkpoint may have had fewer */
+    assert(request->spare_cores < plan->threads.n);
+    request->partitions = bits_min32(partitions, plan->threads.n - request->spare_cores);
+  }
 }
 
 /* A resumed search keeps the riders with which it began, since they decide what it reduces. The
@@ -54,6 +78,9 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
   struct cluster_command command = {.verb = CLUSTER_PREPARE,
                                     .task = request->task,
                                     .stage = request->stage,
+                                    .division = {request->partitions, request->lenders},
+                                    .patience = job_patience(job, request),
+                                    .allows_lossy = job_allows_lossy(job, request),
                                     .key = *key,
                                     .riders = riders,
                                     .watched = sharing_remaining(job, request->task, riders),
@@ -63,7 +90,8 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
                                     .resumes = checkpoint_is_pending(job->checkpoint),
                                     .retires_first = job->variants.first.is_retired};
   command.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  if (job->plan->ranks != NULL && request->partitions > 0)
+  const bool is_swarm = job->plan->threads.is_swarm && request->role == ATTEMPT_LEADING;
+  if (job->plan->ranks != NULL && (request->partitions > 0 || is_swarm))
     cluster_broadcast(job->plan->ranks, &command);
 }
 
@@ -184,7 +212,7 @@ bool job_run_begin(struct job *job, struct job_run *run) {
     job_show_progress(job, job->symbolic);
   }
   const struct variant_key key = job_variant_key(job, request->task, request->stage);
-  request->partitions = partitions_of(job, request);
+  divide(job, request);
   if (leads && request->partitions > 0)
     grant_patience(job, request->task);
   struct attempt *a = take_suspended(job, request, &key);
@@ -299,6 +327,8 @@ static void conclude(struct job *job, const struct job_request *request, struct 
   if (a->role == ATTEMPT_LEADING && ends_job(request, a->result.ended_by))
     job->ended_by = a->result.ended_by;
   bool decides = is_decisive(job, request, a);
+  if (a->role == ATTEMPT_LEADING && a->result.ended_by == SEARCH_MEMORY)
+    checkpoint_note_exhausted(job->checkpoint);
   if (decides && a->riders.view != NULL && a->result.limit != SEARCH_NO_LIMIT &&
       a->result.error.kind == SEARCH_NO_ERROR) {
     /* Each task may be reduced enough on its own to stay within the limit. */

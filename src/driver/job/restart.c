@@ -3,6 +3,7 @@
 
 #include "driver/attempt/judge.h"
 #include "driver/nets/widen.h"
+#include "driver/plan/threads.h"
 
 #include "search/parallel/pace.h"
 
@@ -39,7 +40,12 @@ static const char *why_unmerged(const struct attempt *a) {
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
                                const struct attempt *a) {
   return request->partitions > 0 && !request->is_tentative && job->plan->threads.is_automatic &&
-         a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY;
+         threads_have_all_memory(job->plan) && a->search.checkpoint.resume == NULL &&
+         a->result.limit == SEARCH_MEMORY;
+}
+
+static uint32_t count_lanes(const struct plan *plan) {
+  return plan->ranks != NULL ? plan->ranks->n : plan->threads.n;
 }
 
 /* Narrow levels may be only the beginning of a large model. The work becomes the patience of
@@ -51,9 +57,10 @@ bool restart_wants_threads(const struct job *job, const struct search_stats *sta
   const struct attempt *a = job->leader;
   const struct job_effort *effort = &job->task[a->task - job->plan->task].effort;
   return effort->slow_threads > 0 && job->plan->threads.is_automatic &&
-         job->plan->threads.n > 1 && a->stage == PLAN_MAIN && a->search.engine == NULL &&
+         count_lanes(job->plan) > 1 && a->stage == PLAN_MAIN && a->search.engine == NULL &&
          work / 4 >= effort->patience &&
-         pace_is_wide(job->plan->threads.n, stats->level.begun, work);
+         pace_is_wide(count_lanes(job->plan), a->search.parallel.latency, stats->level.begun,
+                      work);
 }
 
 /* The reasons that concern only the leading search of an open task. Suspended searches are
@@ -66,6 +73,10 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
     return RESTART_NONE;
   if (r->is_slow)
     return RESTART_SLOW_THREADS;
+  if (r->ended_by == SEARCH_ABANDONED && !job->has_failed_fast && a->wants_more_ranks)
+    return RESTART_MORE_RANKS;
+  if (r->limit == SEARCH_MEMORY && !request->is_tentative && job_has_more_ranks(job, request))
+    return RESTART_ALL_RANKS;
   if (r->ended_by == SEARCH_ABANDONED && !job->has_failed_fast &&
       restart_wants_threads(job, &r->stats, r->work))
     return RESTART_THREADS_AGAIN;
@@ -79,6 +90,8 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
  * pilot's guesses. */
 enum restart restart_reason(const struct job *job, const struct job_request *request,
                             const struct attempt *a, bool is_valid) {
+  if (a->result.is_tied)
+    return RESTART_ONE_RANK;
   if (may_have_unfair_cycle(a) || closure_has_failed(a))
     return RESTART_EXACT;
   if (!is_valid)
@@ -109,15 +122,41 @@ static void repeat_pilot(struct pilot *pilot) {
 static void change_threads(struct job *job, struct job_task *task, const struct attempt *a) {
   assert(a == job->leader);
   const struct options *o = job->plan->o;
-  const uint32_t slow = a->search.parallel.partitions;
+  const struct search_parallel *parallel = &a->result.parallel;
+  const uint32_t slow = parallel->ranks > 0 ? parallel->ranks : parallel->partitions;
   task->effort.slow_threads = slow;
-  task->partitions = slow > 0 ? 0 : job->plan->threads.n;
+  task->partitions = slow > 0 ? 0 : count_lanes(job->plan);
   if (slow == 0)
     task->effort.patience = a->result.work;
   else if (!job->plan->is_automatic && !o->value[OPTION_QUIET].given) {
     progress_end(&job->progress);
     fprintf(o->messages, "note: searching again on one thread: %u made poor progress\n", slow);
   }
+}
+
+static void note_restart(struct job *job, const char *how) {
+  progress_end(&job->progress);
+  if (!job->plan->o->value[OPTION_QUIET].given)
+    fprintf(job->plan->o->messages, "note: searching again %s\n", how);
+}
+
+static void use_all_ranks(struct job *job, struct job_task *task) {
+  task->partitions = job->plan->ranks->n;
+  task->needs_all_ranks = true;
+  task->effort.slow_threads = 0;
+  note_restart(job, "on all ranks: memory ran out on fewer");
+}
+
+/* The attempt is reported if one thread gets less far. */
+static void use_one_thread(struct job *job, struct job_task *task, struct attempt *a) {
+  char how[80];
+  snprintf(how, sizeof how, "on one thread: memory ran out with %u",
+           a->search.parallel.partitions);
+  task->partitions = 0;
+  note_restart(job, how);
+  checkpoint_note_exhausted(job->checkpoint);
+  job_keep(job, a, false);
+  budget_trim();
 }
 
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
@@ -128,8 +167,17 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   struct job_task *task = &job->task[a->task - job->plan->task];
   switch (reason) {
   case RESTART_NONE:
-  case RESTART_PILOT: /* pilot_search() has advanced its stage */
-  case RESTART_AUDIT: /* job_distrust() has ruled out the reduction */
+  case RESTART_PILOT:      /* pilot_search() has advanced its stage */
+  case RESTART_AUDIT:      /* job_distrust() has ruled out the reduction */
+  case RESTART_MORE_RANKS: /* the next division has them */
+    break;
+  case RESTART_ALL_RANKS:
+    use_all_ranks(job, task);
+    break;
+  case RESTART_ONE_RANK:
+    job->is_tied = true;
+    note_restart(job,
+                 "on one rank: embedded C keeps pointers in the state, or data outside it");
     break;
   case RESTART_EXACT:
     /* The task's later searches respect fairness and run the claim itself. */
@@ -157,13 +205,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     change_threads(job, task, a);
     break;
   case RESTART_ONE_THREAD:
-    task->partitions = 0;
-    progress_end(&job->progress);
-    if (!o->value[OPTION_QUIET].given)
-      fprintf(o->messages, "note: searching again on one thread: memory ran out with %u\n",
-              a->search.parallel.partitions);
-    job_keep(job, a, false); /* it is reported if one thread gets less far */
-    budget_trim();
+    use_one_thread(job, task, a);
     return;
   }
   /* No later search uses a variant that assumes a pilot's invariants or has too few process

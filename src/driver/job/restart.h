@@ -11,6 +11,7 @@
 /* If several apply, the first is taken. */
 enum restart {
   RESTART_NONE,
+  RESTART_ONE_RANK,       /* embedded C has tied the states to one process */
   RESTART_EXACT,          /* a search that admitted more runs may have found a spurious error */
   RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
@@ -18,7 +19,9 @@ enum restart {
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
   RESTART_MORE_MEMORY,    /* memory ran out while suspended searches held some */
   RESTART_ONE_THREAD,     /* automatic threads ran out of memory */
-  RESTART_SLOW_THREADS,   /* automatic threads made poor progress */
+  RESTART_ALL_RANKS,      /* some of the ranks ran out of memory */
+  RESTART_MORE_RANKS,     /* the symbolic engine has ended, and needs no more lenders */
+  RESTART_SLOW_THREADS,   /* automatic threads, or ranks, made poor progress */
   RESTART_THREADS_AGAIN,  /* the sequential search that replaced them has found wide levels */
   RESTART_AUDIT           /* one of its reductions has failed an audit; job_audit() says so */
 };

@@ -38,8 +38,6 @@ void loaded_print_diag(const struct loaded *l, const struct diag *diag) {
 bool loaded_color(const struct options *o, FILE *stream) {
   if (o->value[OPTION_COLOR].number != OPTIONS_COLOR_AUTO)
     return o->value[OPTION_COLOR].number == OPTIONS_COLOR_ALWAYS;
-  if (o->value[OPTION_MPI].given) /* Open MPI makes any standard output a terminal */
-    return false;
   const char *none = getenv("NO_COLOR"), *term = getenv("TERM");
   return terminal_is(stream) && (none == NULL || *none == '\0') && term != NULL &&
          strcmp(term, "dumb") != 0;

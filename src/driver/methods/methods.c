@@ -308,7 +308,7 @@ static const char *explicit_option(const struct options *o, const struct loaded 
       OPTION_PROGRESS,    OPTION_NO_PARENTS, OPTION_MOVE_AFTER, OPTION_RUNS,
       OPTION_ALLOW_LOSSY, OPTION_KEEP_GOING, OPTION_MAX_STATES, OPTION_MAX_DEPTH,
       OPTION_MAX_VISITS,  OPTION_MAX_ERRORS, OPTION_ALL_TRAILS, OPTION_CHECK,
-      OPTION_SELF_CHECK,  OPTION_CHECKPOINT, OPTION_RESUME,     OPTION_MPI};
+      OPTION_SELF_CHECK,  OPTION_CHECKPOINT, OPTION_RESUME};
   for (uint32_t i = 0; i < sizeof own / sizeof *own; i++)
     if (o->value[own[i]].given)
       return options_entry(own[i])->name;

@@ -21,9 +21,9 @@ bool plan_needs_components(const struct plan *p, const struct plan_task *task) {
 }
 
 bool plan_may_reduce_net(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_MPI,   OPTION_CHECKPOINT, OPTION_RESUME,
-                                         OPTION_STORE, OPTION_FORGET,     OPTION_RUNS,
-                                         OPTION_CHECK, OPTION_SELF_CHECK};
+  static const enum option prevents[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_STORE,
+                                         OPTION_FORGET,     OPTION_RUNS,   OPTION_CHECK,
+                                         OPTION_SELF_CHECK};
   return !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
          loaded_net(p->loaded) != NULL && plan_chooses_methods(p);
 }

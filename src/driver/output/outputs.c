@@ -225,3 +225,22 @@ bool outputs_write_reports(const struct loaded *l, const struct outcome *outcome
   const bool fine = write_report(&reports[0], l, outcome);
   return write_report(&reports[1], l, outcome) && fine;
 }
+
+/* --force is ignored, since the files that the model includes are not known here. */
+void outputs_write_lost(const struct options *o, const char *reason) {
+  const struct outcome lost = {.version = CAIRN_VERSION,
+                               .model = o->operand[0],
+                               .verdict = OUTCOME_INCONCLUSIVE,
+                               .reason = reason};
+  for (const struct report *r = reports; r < reports + sizeof reports / sizeof *reports; r++) {
+    const struct target target = {r->option, o->value[r->option].text, r->kind, false};
+    char why[TARGET_MESSAGE_SIZE];
+    struct outfile out;
+    if (target.path == NULL || target_refused(&target, NULL, why) ||
+        !outfile_open(&out, target.path))
+      continue;
+    r->write(&lost, out.file);
+    if (out.file != stdout)
+      outfile_commit(&out);
+  }
+}

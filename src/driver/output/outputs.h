@@ -32,4 +32,8 @@ bool outputs_save_trail(const char *path, const struct trailfile *, const struct
 const char *outputs_offer_trail(const struct loaded *, const struct trailfile *,
                                 const struct ts *, struct rerun *);
 
+/* Writes the reports of a check that cannot go on, with nothing but the reason. Any thread may
+ * call it. */
+void outputs_write_lost(const struct options *, const char *reason);
+
 #endif

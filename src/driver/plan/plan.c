@@ -153,9 +153,17 @@ bool plan_counts_deadlocks(const struct plan *p, const struct plan_task *task,
          (shape->deadlock_is_error && !v[OPTION_NO_DEADLOCK].given && !task->is_implied);
 }
 
+/* Under the plan, rank 0 makes the searches that ranks cannot share. */
+static bool stays_in_rank(const struct plan *p, const struct plan_task *task) {
+  return p->ranks != NULL &&
+         (options_are_symbolic(p->o) ||
+          (p->is_automatic &&
+           (plan_needs_components(p, task) || (p->methods.combination.asked & RULES_SERIAL))));
+}
+
 uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *task) {
   const bool is_sequential = forces_dfs(p) || (p->is_automatic && plan_needs_fairness(p, task));
-  if (is_sequential || p->o->value[OPTION_RUNS].number > 1)
+  if (is_sequential || stays_in_rank(p, task) || p->o->value[OPTION_RUNS].number > 1)
     return 0;
   return p->ranks != NULL ? p->ranks->n : methods_threads(p->o);
 }
@@ -192,7 +200,11 @@ struct search_options plan_methods(const struct plan *p, const struct plan_task 
   const struct rules_case judged = plan_case(p, task, &search);
   search.parallel.partitions = partitions;
   search.parallel.threads = partitions < p->threads.n ? partitions : p->threads.n;
-  search.parallel.ranks = partitions > 0 ? p->ranks : NULL;
+  if (p->cluster != NULL) {
+    search.parallel.ranks = partitions > 0 ? p->ranks : NULL;
+    search.parallel.latency = p->cluster->latency;
+    search.parallel.own_bytes = p->cluster->has_host ? p->cluster->memory : 0;
+  }
   search.engine = plan_needs_components(p, task)
                       ? &engine_terminal
                       : engine_of(p, plan_claim(p, task), partitions);

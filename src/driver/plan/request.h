@@ -2,11 +2,11 @@
 #ifndef CAIRN_DRIVER_PLAN_REQUEST_H
 #define CAIRN_DRIVER_PLAN_REQUEST_H
 
+#include "driver/cluster/cluster.h"
 #include "driver/methods/methods.h"
 #include "driver/mode.h"
 
 #include "net/query.h"
-#include "transport/ranks.h"
 
 struct net_samples;
 struct outcome_answer;
@@ -37,7 +37,8 @@ struct plan {
   bool is_automatic;             /* tasks go through the stages of stages.h */
   bool sets_are_inline;          /* the symbolic engine gets no thread */
   struct plan_threads threads;
-  struct ranks *ranks; /* of --mpi, or NULL */
+  const struct cluster *cluster; /* of --mpi, or NULL */
+  struct ranks *ranks;           /* its ranks, or NULL */
   /* From methods_read(). plan_methods() completes them for a task. */
   struct methods methods;
   struct search_options search;

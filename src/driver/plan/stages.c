@@ -32,7 +32,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
   if (loaded_is_manual(o))
     return false;
   if ((methods_need_components(o) || o->value[OPTION_QUERIES].given) &&
-      (o->value[OPTION_MPI].given || o->value[OPTION_CHECKPOINT].given))
+      o->value[OPTION_CHECKPOINT].given)
     return false;
   return strcmp(l->language->name, "promela") == 0 ||
          ((loaded_is_compiled(l) || loaded_net(l) != NULL) &&
@@ -54,7 +54,7 @@ enum option stages_displaced_by(const struct options *o, const struct loaded *l)
 bool stages_may_use_sets(const struct plan *p) {
   static const enum option prevents[] = {OPTION_STORE,      OPTION_FORGET,    OPTION_MOVE_AFTER,
                                          OPTION_MAX_STATES, OPTION_MAX_DEPTH, OPTION_MAX_VISITS,
-                                         OPTION_STATS,      OPTION_MPI};
+                                         OPTION_STATS};
   const struct ts_stepper *stepper = p->loaded->ts->stepper;
   return p->o->value[OPTION_ENGINE].number == OPTIONS_ENGINE_AUTO && plan_chooses_methods(p) &&
          !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&

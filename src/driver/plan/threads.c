@@ -7,8 +7,10 @@
 
 #include "driver/plan/scale.h"
 
+#include "base/bits.h"
 #include "base/machine.h"
 #include "base/thread.h"
+#include "ts/memory.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -17,19 +19,49 @@
 static const uint64_t WORKER_BYTES = UINT64_C(64) << 20;
 
 /* CAIRN_CPUS makes automatic threads independent of the machine. */
-static uint64_t count_cpus(void) {
+static uint64_t count_cpus(uint32_t of_machine) {
   const char *text = getenv("CAIRN_CPUS");
   char *end = NULL;
   const long long n = text == NULL ? 0 : strtoll(text, &end, 10);
-  return n > 0 && *end == '\0' ? (uint64_t)n : machine_cpus("");
+  return n > 0 && *end == '\0' ? (uint64_t)n : of_machine;
 }
 
-uint32_t threads_automatic(uint64_t memory) {
+static uint32_t fit_workers(uint64_t cpus, uint64_t memory) {
   assert(options_entry(OPTION_THREADS)->high == THREADS_MAX);
-  const uint64_t max = THREADS_MAX, cpus = count_cpus();
+  const uint64_t max = THREADS_MAX;
   uint64_t n = memory / scale_threshold(WORKER_BYTES);
   n = n < cpus ? n : cpus;
   return (uint32_t)(n < 1 ? 1 : n < max ? n : max);
+}
+
+uint32_t threads_automatic(uint64_t memory) {
+  return fit_workers(count_cpus(machine_cpus("")), memory);
+}
+
+/* True if each rank can have its own copy of what keeps threads from sharing the model. Whether
+ * embedded C keeps to the state shows only during the search (search_result.is_tied). */
+static bool suits_ranks(const struct loaded *l) {
+  const struct ts *ts = l->ts;
+  return l->model != NULL && ts->stateful == NULL && ts_trail_requests(ts) == NULL &&
+         (ts->memory == NULL || !ts->memory->is_incomplete);
+}
+
+/* The scheduler has a core for each rank on its host, and one more if the job may use it. */
+static struct plan_threads threads_of_ranks(const struct plan *p) {
+  const struct option_value *v = p->o->value;
+  struct plan_threads t = {.n = 1, .is_swarm = v[OPTION_RUNS].number > 1};
+  if (!p->is_automatic || v[OPTION_THREADS].number == 1)
+    return t;
+  t.is_automatic = t.are_wanted = true;
+  t.n =
+      bits_min32(ranks_on_host(p->ranks, 0) + 1,
+                 fit_workers(count_cpus(machine_job_cpus()), budget_limit(p->loaded->budget)));
+  return t;
+}
+
+bool threads_have_all_memory(const struct plan *p) {
+  return p->ranks == NULL ||
+         (p->cluster->has_host && ranks_on_host(p->ranks, 0) == p->ranks->n);
 }
 
 /* True if a swarm breaks no further rule. */
@@ -46,9 +78,10 @@ static bool allows_swarm(const struct plan *p) {
 void threads_choose(struct plan *p) {
   const struct option_value *v = p->o->value, *asked = &v[OPTION_THREADS];
   struct plan_threads *t = &p->threads;
-  p->methods.combination.asked |= p->loaded->ts->is_serial ? RULES_SERIAL : 0u;
+  if (p->loaded->ts->is_serial && !(p->ranks != NULL && suits_ranks(p->loaded)))
+    p->methods.combination.asked |= RULES_SERIAL;
   if (p->ranks != NULL) {
-    *t = (struct plan_threads){.n = 1};
+    *t = threads_of_ranks(p);
     return;
   }
   t->is_automatic = asked->number == 0;
@@ -58,7 +91,7 @@ void threads_choose(struct plan *p) {
     t->n = threads_automatic(budget_limit(p->loaded->budget));
   if (t->is_automatic && t->are_wanted && p->mode.max_cores > 0) {
     t->n = t->n < p->mode.max_cores ? t->n : p->mode.max_cores;
-    atomic_store(p->mode.is_short_of_cores, t->n < count_cpus());
+    atomic_store(p->mode.is_short_of_cores, t->n < count_cpus(machine_cpus("")));
   }
   t->is_swarm = v[OPTION_RUNS].number > 1 && asked->given && t->are_wanted && allows_swarm(p);
 }

@@ -20,4 +20,8 @@ bool threads_are_allowed(const struct plan *, const struct plan_task *);
 /* The stack that a thread needs to search this model. */
 size_t threads_stack_bytes(const struct loaded *);
 
+/* True if one thread can use all the memory that the command has; among ranks it mostly cannot.
+ */
+bool threads_have_all_memory(const struct plan *);
+
 #endif

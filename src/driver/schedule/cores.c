@@ -4,6 +4,7 @@
 #include "driver/plan/threads.h"
 #include "driver/schedule/beside.h"
 #include "driver/schedule/cpu.h"
+#include "driver/symbolic/session.h"
 
 #include "base/bits.h"
 
@@ -15,13 +16,38 @@ enum { PROBES_FROM = 8 };
 
 /* A waiting task gets a core for its turns. The leader keeps half of all, and enough for a
  * parallel search of cycles. */
-uint32_t cores_to_spare(const struct job *job, uint32_t waiting_tasks) {
+static uint32_t cores_for_waiting(const struct job *job, uint32_t waiting_tasks) {
   const struct plan *plan = job->plan;
   const uint32_t all = plan->threads.n;
   if (!plan->is_automatic || !plan->threads.is_automatic || all <= THREADS_FOR_CYCLES)
     return 0;
   const uint32_t wanted = waiting_tasks + (all >= PROBES_FROM ? 1 : 0);
   return bits_min32(wanted, bits_min32(all / 2, all - THREADS_FOR_CYCLES));
+}
+
+/* Threads give cores to the racers in the middle of a search, but ranks cannot. An engine that
+ * is yet to start will want one at least. */
+uint32_t cores_to_spare(const struct job *job, uint32_t waiting_tasks) {
+  const struct plan *plan = job->plan;
+  const uint32_t for_waiting = cores_for_waiting(job, waiting_tasks);
+  if (plan->ranks == NULL)
+    return for_waiting;
+  const bool may_start =
+      job->sets.state == SETS_UNTRIED && stages_may_use_sets(plan) && session_is_needed(job);
+  return for_waiting + bits_min32(may_start ? 1 : cores_wanted(job), plan->threads.n / 2);
+}
+
+/* The racers have the lenders' cores. If there are none, they compete with a rank for one. */
+static struct job_cores divide_beside_ranks(const struct job *job, uint32_t racers) {
+  const uint32_t all = job->plan->threads.n;
+  const uint32_t members =
+      job->leader == NULL ? 1 : division_near_members(job->plan->ranks, job->leader->division);
+  const uint32_t others = all > members ? all - members : 0;
+  struct job_cores cores = {
+      .racers = bits_min32(racers, bits_min32(others > 0 ? others : 1, all / 2))};
+  cores.leader = bits_min32(members, all - cores.racers);
+  cores.spare = all - cores.leader - cores.racers;
+  return cores;
 }
 
 struct job_cores cores_divide(uint32_t all, uint32_t partitions, uint32_t racers) {
@@ -60,7 +86,10 @@ static void note_busy(struct job *job, uint32_t searching) {
 }
 
 void cores_assign(struct job *job) {
-  job->cores = cores_divide(job->plan->threads.n, leader_partitions(job), cores_wanted(job));
+  const uint32_t wanted = cores_wanted(job);
+  job->cores = job->plan->ranks != NULL
+                   ? divide_beside_ranks(job, wanted)
+                   : cores_divide(job->plan->threads.n, leader_partitions(job), wanted);
   note_busy(job, job->cores.leader);
   uint32_t left = job->cores.racers;
   for (const struct activity_row *row = activities; row->activity != NULL; row++) {

@@ -10,6 +10,7 @@
 #include "driver/job/restart.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
+#include "driver/plan/threads.h"
 #include "driver/schedule/cores.h"
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/rounds.h"
@@ -28,7 +29,8 @@ enum {
   /* A slice on a spare core lasts for this part of the leader's work so far, which bounds how
    * late its answer comes, or for the cost if that is more. */
   SPARE_PART = 8,
-  SPARE_COST = 20000000
+  SPARE_COST = 20000000,
+  FREED_PART = 4 /* of all ranks, for which a leader begins again */
 };
 
 void schedule_open(struct job *job) {
@@ -56,6 +58,7 @@ void schedule_abandon(struct job *job) {
 struct leader {
   struct job *job;
   uint32_t task;
+  uint32_t waiting;   /* the other tasks, when it began */
   double overtime;    /* when it begins; 0: never, or it has been */
   bool has_rounds;    /* one has been held */
   bool lacks_memory;  /* a pause ran out of memory, so none follow */
@@ -70,14 +73,15 @@ static struct job_effort *effort_of(const struct leader *l) {
   return &l->job->task[l->task].effort;
 }
 
-/* Along its critical path. Its work is that of one partition, but its statistics are sums. */
+/* Along its critical path. Its work is that of one partition or rank, but its statistics are
+ * sums. */
 static uint64_t cost_so_far(const struct leader *l) {
   const struct attempt *a = l->job->leader;
-  const uint32_t partitions = a->search.parallel.partitions;
+  const uint32_t lanes = search_lanes(&a->search.parallel);
   struct search_stats stats = *l->stats;
-  if (partitions > 0) {
-    stats.inner.steps /= partitions;
-    stats.inner.iterations /= partitions;
+  if (lanes > 0) {
+    stats.inner.steps /= lanes;
+    stats.inner.iterations /= lanes;
   }
   return search_cost(a->system.ts->shape, &stats, l->work);
 }
@@ -161,6 +165,22 @@ static void hold_overtime(struct leader *l) {
   slices_collect(l->job, UINT64_MAX);
 }
 
+/* True if the symbolic engine has ended by itself, and so many lenders are free that it pays to
+ * begin again with them. */
+static bool wants_more_ranks(const struct leader *l) {
+  const struct job *job = l->job;
+  const struct plan *plan = job->plan;
+  const struct attempt *a = job->leader;
+  const bool has_ended = job->sets.state == SETS_GIVEN_UP || job->sets.state == SETS_ANSWERED;
+  if (a->division.lenders == 0 || !has_ended || !job_is_open(job, l->task) ||
+      (a->search.engine != NULL && plan->ranks->n < THREADS_FOR_CYCLES))
+    return false;
+  const uint32_t needed =
+      division_lenders(plan->ranks, plan->threads.n, cores_to_spare(job, l->waiting));
+  return a->division.lenders > needed &&
+         (a->division.lenders - needed) * FREED_PART >= plan->ranks->n;
+}
+
 static void work_in_pause(struct leader *l) {
   struct job *job = l->job;
   if (shared_results_confirm(job))
@@ -168,6 +188,7 @@ static void work_in_pause(struct leader *l) {
   if (l->work >= l->due)
     plan_ahead(l);
   cores_update(job);
+  job->leader->wants_more_ranks = wants_more_ranks(l);
   if (is_overtime(l))
     hold_overtime(l);
   cores_start_slices(job, false);
@@ -206,7 +227,7 @@ static bool pause_leader(void *leader, const struct search_stats *stats, uint64_
   guarded(l, work_in_pause);
   *due = l->due;
   return !job->has_failed_fast && waiting_needs_leader(job) && !l->wants_threads &&
-         !job_distrusts(job, job->leader);
+         !job->leader->wants_more_ranks && !job_distrusts(job, job->leader);
 }
 
 /* The pause callback of a leader beside which nothing can run. */
@@ -252,7 +273,10 @@ void schedule_lead(struct job *job, uint32_t task, double seconds) {
   assert(job->active == NULL && job->beside == NULL);
   assert(seconds == 0 || job->deadline > 0);
   const uint32_t waiting = count_waiting(job, task);
-  struct leader l = {.job = job, .task = task, .overtime = overtime_of(job, task, waiting)};
+  struct leader l = {.job = job,
+                     .task = task,
+                     .waiting = waiting,
+                     .overtime = overtime_of(job, task, waiting)};
   struct job_run run = {
       .request = {
           .task = task, .stage = PLAN_MAIN, .role = ATTEMPT_LEADING, .seconds = seconds}};
@@ -271,6 +295,8 @@ void schedule_lead(struct job *job, uint32_t task, double seconds) {
     cpu_charge(job, JOB_OTHER);
     if (job_run_end(job, &run))
       break;
+    if (job->plan->ranks != NULL && run.request.spare_cores > 0)
+      run.request.spare_cores = cores_to_spare(job, waiting);
   }
   cores_update(job);
 }

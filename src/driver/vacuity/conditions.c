@@ -290,7 +290,9 @@ static bool search_reduced(struct tests *t) {
     if (!open_view(t))
       return false;
   }
-  for (uint32_t i = 0; i < plan->n_tasks && plan->ranks == NULL; i++)
+  const bool has_threads =
+      plan->ranks == NULL || (plan->threads.n > 1 && !t->model.ts->is_serial);
+  for (uint32_t i = 0; i < plan->n_tasks && has_threads; i++)
     if (job->task[i].attempt != NULL && job->task[i].attempt->result.parallel.partitions > 0)
       options.parallel =
           (struct search_parallel_options){.partitions = plan->threads.n,

@@ -272,15 +272,19 @@ static void print_states(const struct outcome *run, bool all, FILE *out) {
 static void print_threads(const struct outcome *run, bool all, FILE *out) {
   const struct search_parallel *p = &run->result->parallel;
   if (run->runs_at_once > 1)
-    fprintf(out, "threads     %u, each with a run of its own\n", run->runs_at_once);
+    fprintf(out, "%-12s%u, each with a run of its own\n",
+            run->runs_on_ranks ? "ranks" : "threads", run->runs_at_once);
   if (p->partitions == 0)
     return;
   if (p->ranks > 0)
     fprintf(out, "ranks       %u", p->ranks);
   else
     fprintf(out, "threads     %u", p->threads);
-  if (p->ranks == 0 && p->partitions != p->threads)
+  if (p->partitions != (p->ranks > 0 ? p->ranks : p->threads))
     fprintf(out, ", for %u partitions", p->partitions);
+  if (run->exhausted.host != NULL)
+    fprintf(out, "; rank %u (host %s) has used up its budget of %s", run->exhausted.number,
+            run->exhausted.host, number_bytes(run->exhausted.memory).at);
   fputc('\n', out);
   if (!all)
     return;

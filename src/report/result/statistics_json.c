@@ -415,7 +415,8 @@ static void write_checkpoints(struct json *json, const struct outcome_checkpoint
   json_close_object(json);
 }
 
-static void write_parallel(struct json *json, const struct search_result *r) {
+static void write_parallel(struct json *json, const struct outcome *run) {
+  const struct search_result *r = run->result;
   if (r == NULL || r->parallel.partitions == 0) {
     json_put_null(json, "parallel");
     return;
@@ -431,6 +432,13 @@ static void write_parallel(struct json *json, const struct search_result *r) {
   json_put_unsigned(json, "largest_partition", p->largest);
   json_put_unsigned(json, "work", p->work);
   json_put_unsigned(json, "critical_work", p->critical);
+  if (run->exhausted.host != NULL) {
+    json_open_object(json, "out_of_memory", true);
+    json_put_unsigned(json, "rank", run->exhausted.number);
+    json_put_string(json, "host", run->exhausted.host);
+    json_put_unsigned(json, "budget", run->exhausted.memory);
+    json_close_object(json);
+  }
   json_close_object(json);
 }
 
@@ -481,7 +489,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   json_put_string(&json, "store", run->store);
   write_stores(&json, r);
   write_checkpoints(&json, &run->checkpoints);
-  write_parallel(&json, r);
+  write_parallel(&json, run);
   json_put_string(&json, "compiler", run->compiler);
   json_put_string(&json, "trail", run->trail_file);
   json_close_object(&json);

@@ -35,47 +35,41 @@ static uint64_t narrow(struct team *t) {
   return left;
 }
 
-struct link {
-  struct lineage_step step;
-  uint64_t again;
-};
-
-/* Collective: the predecessor of a state, and whether the state was queried before. Here a
- * lineage_step also names a state, by `partition` and its number in `parent`. */
-static struct link link_of(struct team *t, struct lineage_step state) {
-  struct partition *p = team_partition(t, state.partition);
-  struct link link = {0};
-  bool again = false;
-  if (p != NULL)
-    link.step = sweep_link(p, state.parent, &again);
-  link.again = again;
-  transport_merge(&t->transport, &link, sizeof link);
-  return link;
+/* Collective: replaces a state by its predecessor, and says whether the state was queried
+ * before. Here a lineage_step also names a state, by `partition` and its number in `parent`.
+ * False if time ran out. */
+static bool step_back(struct team *t, struct lineage_step *state, bool *again) {
+  struct partition *p = team_partition(t, state->partition);
+  *again = false;
+  *state = p == NULL ? (struct lineage_step){0} : sweep_link(p, state->parent, again);
+  return trace_share(t, state, again);
 }
 
-/* Collective: follows the links from a state of the set in this partition, and returns a state
- * on a cycle. */
-static struct lineage_step find_cycle(struct team *t, uint32_t partition) {
+/* Collective: follows the links from a state of the set in this partition, to a state on a
+ * cycle. False if time ran out. */
+static bool find_cycle(struct team *t, uint32_t partition, struct lineage_step *at) {
   const struct partition *p = team_partition(t, partition);
   uint64_t first = p == NULL ? 0 : sweep_first(p);
   transport_merge(&t->transport, &first, sizeof first);
-  struct lineage_step at = {first, partition, 0};
-  while (at.parent != STORE_NONE) {
-    const struct link link = link_of(t, at);
-    if (link.again)
-      break;
-    at = link.step;
+  *at = (struct lineage_step){first, partition, 0};
+  for (bool again = false; at->parent != STORE_NONE && !again;) {
+    struct lineage_step before = *at;
+    if (!step_back(t, &before, &again))
+      return false;
+    *at = again ? *at : before;
   }
-  return at;
+  return true;
 }
 
-/* Collective: returns the length of the cycle. Unless `end` is NULL, writes its events so that
- * they end there. */
+/* Collective: returns the length of the cycle, or 0 if time ran out. Unless `end` is NULL,
+ * writes its events so that they end there. */
 static uint64_t trace_cycle(struct team *t, struct lineage_step start, struct ts_event *end) {
   struct lineage_step at = start;
   uint64_t n = 0;
   do {
-    at = link_of(t, at).step;
+    bool again;
+    if (!step_back(t, &at, &again))
+      return 0;
     n++;
     if (end != NULL)
       *--end = (struct ts_event){TS_NONE, at.nth};
@@ -83,24 +77,33 @@ static uint64_t trace_cycle(struct team *t, struct lineage_step start, struct ts
   return n;
 }
 
+/* Collective: the path to a cycle and round it. Returns the cycle's length, or 0 if memory or
+ * time ran out. */
+static uint64_t trace_lasso(struct team *t, struct lineage_step start,
+                            struct team_route *path) {
+  const uint64_t n = trace_cycle(t, start, NULL);
+  if (n == 0 || !trace_stem(t, start.partition, start.parent, n, path))
+    return 0;
+  path->n += n;
+  return trace_cycle(t, start, path->event + path->n);
+}
+
 /* Records a cycle in the stable set. False if memory ran out, or if the set remained only
  * because a counter overflowed. The counterexample is built only if parent links are kept
- * (`parents`) and no other error was found (sum.error). */
+ * (`parents`) and no other error was found (sum.error). If time runs out meanwhile, the
+ * result has an internal error, and so is inconclusive. */
 static bool note_cycle(struct team *t, uint32_t partition) {
   struct team_route path = {0};
+  struct lineage_step start;
   uint64_t n = 0;
   run_pass(t, sweep_begin_link);
   if (t->stop)
     return true;
-  const struct lineage_step start = find_cycle(t, partition);
-  bool fine = start.parent != STORE_NONE;
-  if (fine && t->whole.options->parents && t->sum.error == 0) {
-    n = trace_cycle(t, start, NULL);
-    fine = trace_stem(t, start.partition, start.parent, n, &path);
-  }
-  if (fine && n > 0) {
-    path.n += n;
-    trace_cycle(t, start, path.event + path.n);
+  const bool has_time = find_cycle(t, partition, &start);
+  bool fine = !has_time || start.parent != STORE_NONE;
+  if (has_time && fine && t->whole.options->parents && t->sum.error == 0) {
+    n = trace_lasso(t, start, &path);
+    fine = n > 0 || !transport_all(&t->transport, t->whole.result->internal_error == NULL);
   }
   if (fine) {
     const bool is_shown = n > 0 && t->transport.first == 0 && trace_follow(t, &path);

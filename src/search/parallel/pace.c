@@ -2,7 +2,7 @@
 #include "search/parallel/pace.h"
 
 enum {
-  ROUND_WORK = 4,     /* what a round costs for each partition, and for the coordinator */
+  ROUND_WORK = 4,     /* what a round costs for each lane, and for the coordinator */
   NARROW_WORK = 64,   /* a round with less work than this keeps no second thread busy */
   NARROW_SAMPLE = 64, /* the width is judged after one round for this much patience */
   SAFETY_LOSS = 2,    /* a search is slow if it takes this multiple of the explored work, */
@@ -12,20 +12,20 @@ enum {
   WIDE_MARGIN = 8
 };
 
-static uint64_t round_work(uint32_t partitions) {
-  return ROUND_WORK * ((uint64_t)partitions + 1);
+static uint64_t round_work(uint32_t lanes, uint64_t latency) {
+  return ROUND_WORK * ((uint64_t)lanes + 1) + latency;
 }
 
 /* Starting again discards the explored work. So a search gives up either while that is little,
  * or when it has already lost more than that. */
 bool pace_is_slow(const struct pace *p, uint64_t patience) {
-  const uint64_t elapsed = p->rounds * round_work(p->partitions) + p->work / p->partitions;
+  const uint64_t elapsed = p->rounds * round_work(p->lanes, p->latency) + p->work / p->lanes;
   const uint64_t loss = p->finds_cycles ? CYCLES_LOSS : SAFETY_LOSS;
   if (p->rounds == patience / NARROW_SAMPLE && p->work < p->rounds * NARROW_WORK)
     return true;
   return elapsed > loss * p->explored + patience;
 }
 
-bool pace_is_wide(uint32_t partitions, uint64_t levels, uint64_t work) {
-  return work / WIDE_MARGIN / (NARROW_WORK + round_work(partitions)) > levels;
+bool pace_is_wide(uint32_t lanes, uint64_t latency, uint64_t levels, uint64_t work) {
+  return work / WIDE_MARGIN / (NARROW_WORK + round_work(lanes, latency)) > levels;
 }

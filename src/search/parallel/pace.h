@@ -14,7 +14,8 @@
 enum { PACE_PATIENCE = 500000 };
 
 struct pace {
-  uint32_t partitions;
+  uint32_t lanes;   /* search_lanes() */
+  uint64_t latency; /* as in struct search_parallel_options */
   bool finds_cycles;
   uint64_t rounds;
   uint64_t work;     /* of all partitions, with the passes of OWCTY */
@@ -25,6 +26,6 @@ struct pace {
 bool pace_is_slow(const struct pace *, uint64_t patience);
 /* True if the levels of a sequential breadth-first search are so wide that a parallel one would
  * be far from slow. */
-bool pace_is_wide(uint32_t partitions, uint64_t levels, uint64_t work);
+bool pace_is_wide(uint32_t lanes, uint64_t latency, uint64_t levels, uint64_t work);
 
 #endif

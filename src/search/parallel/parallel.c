@@ -14,11 +14,8 @@
 #include "search/save.h"
 
 #include "base/array.h"
-#include "base/clock.h"
-#include "base/guard.h"
 #include "base/machine.h"
-#include "base/record.h"
-#include "store/arrays/save.h"
+#include "ts/memory.h"
 
 enum {
   ROUND_MAX = 4 << 20,  /* bytes that one partition sends in a round, at most */
@@ -34,46 +31,6 @@ enum {
   CACHE_PART = 16         /* of the cache that the tree leaves free is expanded per round */
 };
 
-/* ---- saving ---- */
-
-#define FIELD(...) RECORD_FIELD(struct team_progress, __VA_ARGS__)
-static const struct record_field progress_fields[] = {
-    FIELD("room", box_bytes, 0),           FIELD("window", window, 8),
-    FIELD("levels", levels, 16),           FIELD("look", next_cycle_check, 24),
-    FIELD("peak_stored", peak_stored, 32), FIELD("peak_open", peak_open, 40),
-    FIELD("peak_nodes", peak_nodes, 48),
-};
-#undef FIELD
-
-/* Saves or loads the coordinator's part. */
-static bool serialize_whole(struct team *t, struct sink *sink) {
-  struct search *s = &t->whole;
-  double seconds = s->before + (clock_now() - s->began);
-  void *ends = t->level_end;
-  sink_section(sink, "team");
-  sink_expect(sink, t->transport.n, "was written for another number of partitions");
-  sink_expect(sink, t->is_packed, "was written for another transport");
-  record_serialize(RECORD(progress_fields, 56), &t->at, sink);
-  search_parallel_serialize(&t->at.stats, sink);
-  sink_pass(sink, &seconds, sizeof seconds);
-  s->before = sink_is_reading(sink) ? seconds : s->before;
-  search_serialize_migrations(s->result, sink);
-  if (t->mask != NULL)
-    sink_pass(sink, t->mask, ts_stride(s->shape));
-  const bool fine = array_serialize(sink, s->budget, BUDGET_OPEN, &ends, &t->ends_capacity,
-                                    &t->n_ends, sizeof *t->level_end);
-  t->level_end = ends;
-  return fine;
-}
-
-/* Writes a checkpoint. `whole` is the first member of its team. */
-static void save(struct search *whole, struct sink *sink) {
-  struct team *t = (struct team *)(void *)whole;
-  serialize_whole(t, sink);
-  for (uint32_t i = 0; i < t->transport.n_local; i++)
-    partition_save(t->partition[i], sink);
-}
-
 /* ---- opening ---- */
 
 /* The memory to divide among the partitions, whether or not the C compiler is running now. It
@@ -83,29 +40,30 @@ static uint64_t memory_left(const struct search *s) {
   const struct budget *budget = s->budget;
   const uint64_t nominal = budget_left_nominal(budget);
   const uint64_t real = budget_left(budget) + budget_used(budget, BUDGET_CODE);
-  return s->options->parallel.lent_bytes +
-         (nominal > 0 ? smaller(nominal, real) : budget_left(budget));
+  const uint64_t left = s->options->parallel.lent_bytes +
+                        (nominal > 0 ? smaller(nominal, real) : budget_left(budget));
+  const uint64_t own = s->options->parallel.own_bytes;
+  return own > 0 ? smaller(left, own) : left;
 }
 
 /* Chooses the sizes of the boxes and of the ring of waiters, which takes about as much memory
- * as a partition's n boxes. All ranks take those of rank 0: the others pass zeros to
- * transport_merge(). */
+ * as a partition's n boxes. They must suit the rank with the least memory. */
 static void choose_sizes(struct team *t) {
   const struct search_options *options = t->whole.options;
   const uint64_t n = t->transport.n;
-  const uint64_t max = memory_left(&t->whole) / t->transport.n_local / ROUND_PART;
+  const uint64_t max =
+      transport_least(&t->transport, memory_left(&t->whole) / t->transport.n_local) /
+      ROUND_PART;
   const uint64_t smallest = WIRE_HEAD + 2 * wire_row_bytes(t);
-  const uint64_t round =
-      larger(smaller(ROUND_MAX, ROUND_ALL / t->transport.n_local), ROUND_MIN);
+  const uint64_t most_local =
+      t->transport.ranks == NULL ? n : transport_first_of(&t->transport, 1);
+  const uint64_t round = larger(smaller(ROUND_MAX, ROUND_ALL / most_local), ROUND_MIN);
   uint64_t capacity = smaller(larger(round / n, BOX_BYTES), max / n);
   capacity = options->parallel.box_bytes > 0 ? options->parallel.box_bytes : capacity;
   t->at.box_bytes = larger(capacity, smallest);
   t->at.next_cycle_check = CYCLE_CHECK_GROWTH;
   if (options->reduce.kind != NULL || t->keeps_nodes)
     t->at.window = UINT64_C(1) << bits_for(2 + n * t->at.box_bytes / waiting_bytes(t));
-  if (t->transport.first != 0)
-    t->at = (struct team_progress){0};
-  transport_merge(&t->transport, &t->at, sizeof t->at);
 }
 
 static size_t table_bytes(const struct team *t) {
@@ -130,13 +88,6 @@ static bool open_tables(struct team *t) {
   return true;
 }
 
-/* Opening a partition with a reduction can take long, so a limit aborts the opening. If a
- * checkpoint is wanted, two partitions are opened regardless. */
-static bool is_abandoned(struct team *t, uint32_t opened) {
-  const bool saves = t->whole.options->checkpoint.write != NULL;
-  return worker_is_overdue(&t->worker) && (opened >= 2 || !saves);
-}
-
 /* The local partitions from `from` on that are being opened together. */
 struct wave {
   struct team *team;
@@ -148,21 +99,18 @@ static void open_in_wave(void *context, uint32_t i) {
   if (i < wave->from || i >= wave->to)
     return;
   struct partition *p = wave->team->partition[i];
-  const struct guard_stop outer =
-      guard_stop_by((struct guard_stop){worker_must_stop, &p->worker});
   p->is_open = partition_open(p);
-  guard_stop_by(outer);
 }
 
 /* Each partition repeats the analyses of a reduction, so one is opened on each CPU at a time.
- * A checkpoint is read in order. */
+ */
 static bool open_in_waves(struct team *t) {
   const struct search_options *options = t->whole.options;
-  const bool is_serial = options->checkpoint.resume != NULL || options->reduce.kind == NULL;
+  const bool is_serial = options->reduce.kind == NULL;
   const uint64_t size = is_serial ? 1 : smaller(pool_size(t->transport.pool), machine_cpus(""));
   for (struct wave wave = {t, 0, 0}; wave.from < t->transport.n_local; wave.from = wave.to) {
     wave.to = (uint32_t)smaller(wave.from + size, t->transport.n_local);
-    if (is_abandoned(t, wave.from))
+    if (partition_is_too_late(t, wave.from))
       return false;
     for (uint32_t i = wave.from; i < wave.to; i++)
       if (!partition_create(t, t->transport.first + i))
@@ -178,19 +126,22 @@ static bool open_in_waves(struct team *t) {
   return true;
 }
 
-/* Divides the memory among this process's partitions and opens them, from a checkpoint if the
- * search is resumed. */
-static bool open_partitions(struct team *t) {
-  struct sink *resume = t->whole.options->checkpoint.resume;
-  if (!(resume != NULL ? serialize_whole(t, resume) : team_open_halves(t)) ||
-      !transport_make_boxes(&t->transport, t->at.box_bytes))
+/* Divides the memory among this process's partitions. False if it does not suffice. */
+static bool divide_memory(struct team *t) {
+  if (!transport_make_boxes(&t->transport, t->at.box_bytes))
     return false;
   const uint64_t left = memory_left(&t->whole);
   t->share = (left - left / RESERVE_PART) / t->transport.n_local;
   if (t->whole.store_kind->sized || t->keeps_nodes ||
-      resume != NULL) /* these allocate much at once */
+      t->whole.options->checkpoint.resume != NULL) /* these allocate much at once */
     search_await_memory(&t->whole, left - left / 4);
-  return open_in_waves(t) && (resume == NULL || sink_commit(resume));
+  return true;
+}
+
+/* Collective: true if this has succeeded in every rank. */
+static bool has_opened(struct team *t, bool fine) {
+  t->whole.result->lacks_memory_here |= !fine;
+  return transport_all(&t->transport, fine);
 }
 
 /* Sets up the transport and the partitions; all ranks fail together. Cycles are left to
@@ -200,7 +151,7 @@ static bool open_team(struct team *t) {
   struct search *s = &t->whole;
   const struct search_parallel_options *asked = &s->options->parallel;
   const bool is_resumed = s->options->checkpoint.resume != NULL;
-  s->save = save;
+  s->saving = &team_saving;
   t->finds_cycles = (t->worker.engine->needs & ENGINE_CYCLES) != 0;
   t->worker.engine = engines[0];
   t->keeps_nodes = s->options->forget.kind != NULL;
@@ -211,12 +162,13 @@ static bool open_team(struct team *t) {
       transport_open(&t->transport, asked->partitions, threads, asked->ranks, s->budget) &&
       s->hash != NULL && open_tables(t) && search_open_notes(s->result, s->shape) &&
       worker_open_walk(&t->worker);
-  if (!transport_all(&t->transport, fine))
+  if (!has_opened(t, fine))
     return false;
-  if (!is_resumed)
-    choose_sizes(t);
-  return transport_all(&t->transport, open_partitions(t)) &&
-         (is_resumed || t->mask == NULL || transport_all(&t->transport, locality_choose(t)));
+  if (is_resumed)
+    return has_opened(t, team_load_partitions(t, team_load_whole(t) && divide_memory(t)));
+  choose_sizes(t);
+  return has_opened(t, team_open_halves(t) && divide_memory(t) && open_in_waves(t)) &&
+         (t->mask == NULL || has_opened(t, locality_choose(t)));
 }
 
 static void close_team(struct team *t) {
@@ -224,6 +176,7 @@ static void close_team(struct team *t) {
   for (uint32_t i = 0; t->status != NULL && i < t->transport.n_local; i++)
     partition_close(t->partition[i]);
   transport_close(&t->transport);
+  budget_return(budget, BUDGET_OTHER, t->host_bytes);
   if (t->status != NULL)
     budget_unmap(budget, BUDGET_OTHER, t->status, table_bytes(t));
   array_free(budget, BUDGET_OPEN, t->level_end, t->ends_capacity * sizeof *t->level_end);
@@ -319,10 +272,14 @@ static void finish(struct team *t) {
   const bool may_be_nearer = t->sum.error > t->at.levels && t->at.levels > 0;
   if (team_is_decided(t) && !t->stop && options->deadlock_is_error && may_be_nearer)
     team_each(t, round_finish_level, t->sum.left);
-  if (t->sum.error != 0)
+  team_check_ties(t);
+  if (t->sum.error != 0 && !t->whole.result->is_tied)
     trace_error(t);
-  if (t->finds_cycles && !t->stop && !team_is_decided(t) && !owcty_check(t))
+  if (t->finds_cycles && !t->stop && !team_is_decided(t) && !owcty_check(t)) {
+    if (options->checkpoint.write != NULL && !t->stop)
+      worker_write_checkpoint(&t->worker);
     search_limit(&t->whole, SEARCH_MEMORY);
+  }
   if (options->summary != NULL && t->whole.result->limit != SEARCH_ANSWERED)
     stats_merge_summaries(t);
   stats_finish(t);
@@ -334,6 +291,7 @@ void parallel_run(const struct ts *ts, const struct search_options *options,
   struct team t = {0};
   search_begin(&t.whole, &t.worker, ts, options, budget, result);
   if (open_team(&t)) {
+    ts_memory_request(ts, TS_MEMORY_RESET);
     search(&t);
     finish(&t);
   } else {

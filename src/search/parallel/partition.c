@@ -12,6 +12,7 @@
 
 #include "base/array.h"
 #include "base/clock.h"
+#include "base/guard.h"
 #include "base/record.h"
 #include "store/arrays/save.h"
 
@@ -147,7 +148,7 @@ static bool serialize_words(struct partition *p, struct sink *sink, enum budget_
 /* Saves or loads what a partition has beyond a sequential search. */
 static bool serialize_own(struct partition *p, struct sink *sink) {
   sink_section(sink, "partition");
-  sink_expect(sink, p->me, "belongs to another rank");
+  sink_expect(sink, p->me, "holds another partition");
   serialize_boxes(p, sink);
   waiting_serialize(p, sink);
   if (p->team->summaries != NULL)
@@ -204,7 +205,7 @@ static bool open_rows(struct partition *p) {
  * answered (waiting.c).
  *
  * p->lineage replaces the sequential search's way of rebuilding paths. */
-bool partition_open(struct partition *p) {
+static bool open_parts(struct partition *p) {
   const struct team *t = p->team;
   const struct search_options *whole = t->whole.options;
   struct worker *w = &p->worker;
@@ -237,6 +238,20 @@ bool partition_open(struct partition *p) {
     whole->summary->begin(whole->visitor, summary_of(p));
   p->at.is_partial = true; /* the root is still to be fired */
   return whole->checkpoint.resume == NULL || serialize_own(p, whole->checkpoint.resume);
+}
+
+bool partition_open(struct partition *p) {
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){worker_must_stop, &p->worker});
+  const bool fine = open_parts(p);
+  guard_stop_by(outer);
+  return fine;
+}
+
+/* If a checkpoint is wanted, two partitions are opened regardless, or the few of a rank. */
+bool partition_is_too_late(struct team *t, uint32_t opened) {
+  const bool saves = t->whole.options->checkpoint.write != NULL;
+  return worker_is_overdue(&t->worker) && (!saves || (opened >= 2 && t->transport.ranks == NULL));
 }
 
 bool partition_create(struct team *t, uint32_t i) {

@@ -13,6 +13,7 @@
 
 #include "base/clock.h"
 #include "base/guard.h"
+#include "ts/memory.h"
 
 #include <string.h>
 
@@ -43,6 +44,7 @@ static void describe(struct partition *p) {
              (p->has_news ? STATUS_NEWS : 0) | (p->has_uncovered ? STATUS_UNCOVERED : 0);
   if (p->search.codec != NULL && codec_phase(p->search.codec) == CODEC_ABANDONED)
     s->flags |= STATUS_ABANDONED;
+  s->is_short = p->options.checkpoint.write != NULL && search_is_short_of_memory(&p->search);
   s->n_migrations = (uint8_t)p->result.n_migrations;
   s->store = s->n_migrations == 0 ? 0 : (uint8_t)store_position(p->search.store_kind);
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
@@ -99,6 +101,9 @@ static void add(struct status *sum, const struct status *s) {
   sum->refuted |= s->refuted;
   sum->flags |= s->flags;
   sum->stopped |= s->stopped;
+  sum->host_bytes += s->host_bytes;
+  sum->is_short |= s->is_short;
+  sum->is_tied |= s->is_tied;
   if (s->n_migrations > sum->n_migrations) {
     sum->n_migrations = s->n_migrations;
     sum->store = s->store;
@@ -126,14 +131,40 @@ static void update_stats(struct team *t, uint64_t critical) {
   f->depth = t->at.levels - (t->at.levels > 0);
   t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
   t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
-  t->worker.clock.work = sum->work / larger(t->transport.n, 1);
+  t->worker.clock.work = sum->work / search_lanes(&t->whole.options->parallel);
   while (result->n_migrations < sum->n_migrations)
     result->migration[result->n_migrations++] = (struct search_migration){
         store_kinds[sum->store], sum->stored, clock_now() - t->whole.began};
 }
 
-/* Collective: gathers and sums the statuses, and applies the limits that they report.
- * transport_merge() is a bitwise OR, so the statuses of other ranks are zeroed first. */
+/* Completes the statuses of this rank, and zeroes the others, since transport_merge() is a
+ * bitwise OR. A pointer must not reach another rank, so that ends the search at once. */
+static void describe_rank(struct team *t) {
+  const struct transport *transport = &t->transport;
+  const struct ranks *ranks = transport->ranks;
+  const struct ts_memory *memory = t->whole.ts->memory;
+  struct status *own = &t->status[transport->first];
+  if (ranks->me > 0 && ranks->member[ranks->me].host == ranks->member[0].host)
+    own->host_bytes = budget_used_all(t->whole.budget);
+  own->is_tied =
+      ranks->n > 1 && memory != NULL && (memory->has_addresses || memory->has_changed);
+  for (uint32_t i = 0; i < transport->n; i++)
+    if (!transport_is_local(transport, i))
+      t->status[i] = (struct status){0};
+    else if (t->status[i].limit == SEARCH_MEMORY && t->whole.result->limit != SEARCH_MEMORY)
+      t->whole.result->lacks_memory_here = true;
+}
+
+/* So the caller, which shares the budget, sees how much the host has left. */
+static void charge_host(struct team *t) {
+  struct budget *budget = t->whole.budget;
+  budget_return(budget, BUDGET_OTHER, t->host_bytes);
+  t->host_bytes = smaller(t->sum.host_bytes, budget_left(budget));
+  if (!budget_claim(budget, BUDGET_OTHER, t->host_bytes))
+    t->host_bytes = 0;
+}
+
+/* Collective: gathers and sums the statuses, and applies the limits that they report. */
 static void tally(struct team *t) {
   const struct transport *transport = &t->transport;
   struct status *own = &t->status[transport->first];
@@ -142,9 +173,8 @@ static void tally(struct team *t) {
   if (own->ended_by == SEARCH_NO_LIMIT)
     own->ended_by = (uint8_t)t->whole.result->ended_by;
   own->flags |= t->whole.stop ? STATUS_STOP : 0;
-  for (uint32_t i = 0; i < transport->n && transport->ranks != NULL; i++)
-    if (i != transport->first)
-      t->status[i] = (struct status){0};
+  if (transport->ranks != NULL)
+    describe_rank(t);
   transport_merge(transport, t->status, transport->n * sizeof *t->status);
   t->sum = (struct status){0};
   for (uint32_t i = 0; i < transport->n; i++) {
@@ -157,7 +187,12 @@ static void tally(struct team *t) {
     if (t->status[i].ended_by != SEARCH_NO_LIMIT)
       search_limit(&t->whole, (enum search_limit)t->status[i].ended_by);
   }
-  t->stop = t->whole.stop = (t->sum.flags & STATUS_STOP) != 0;
+  t->whole.result->is_tied = t->sum.is_tied != 0;
+  if (t->sum.is_tied)
+    search_limit(&t->whole, SEARCH_ABANDONED);
+  t->stop = t->whole.stop = (t->sum.flags & STATUS_STOP) != 0 || t->sum.is_tied;
+  if (t->whole.options->parallel.own_bytes > 0)
+    charge_host(t);
   update_stats(t, critical);
 }
 
@@ -227,6 +262,8 @@ static void housekeeping(struct team *t) {
     worker_check_limits(w);
     await_memory(t);
     choose_halves_if_due(t);
+    if (t->transport.ranks != NULL && !ts_memory_is_large(t->whole.ts))
+      ts_memory_request(t->whole.ts, TS_MEMORY_COMPARE);
   }
   if (is_time || w->clock.work >= w->clock.due)
     worker_pause(w);
@@ -236,12 +273,25 @@ static void housekeeping(struct team *t) {
   own->ending = own->ending != SEARCH_NO_LIMIT ? own->ending : (uint8_t)w->clock.ending;
 }
 
+void team_check_ties(struct team *t) {
+  const struct transport *transport = &t->transport;
+  if (transport->ranks == NULL || transport->ranks->n == 1 || t->whole.ts->memory == NULL ||
+      transport_all(transport, !ts_memory_has_changed(t->whole.ts)))
+    return;
+  search_limit(&t->whole, SEARCH_ABANDONED);
+  t->stop = t->whole.result->is_tied = true;
+}
+
 /* A checkpoint is also written if a limit is ending the search, but never while a state is
  * partly expanded. */
 void team_save_if_due(struct team *t) {
   const struct status *sum = &t->sum;
-  if ((!(sum->flags & STATUS_SAVE) && sum->ending == SEARCH_NO_LIMIT) || t->stop ||
-      team_is_decided(t) || (sum->flags & STATUS_PARTIAL))
+  const bool is_due = (sum->flags & STATUS_SAVE) || sum->ending != SEARCH_NO_LIMIT ||
+                      (sum->is_short && worker_has_outgrown_checkpoint(&t->worker));
+  if (!is_due || t->stop || team_is_decided(t) || (sum->flags & STATUS_PARTIAL))
+    return;
+  team_check_ties(t);
+  if (t->stop)
     return;
   t->worker.clock.ending = (enum search_limit)sum->ending;
   worker_write_checkpoint(&t->worker);
@@ -252,9 +302,14 @@ void team_save_if_due(struct team *t) {
 
 /* Abandons a search that a sequential one would outrun, if the options allow that. */
 static void check_pace(struct team *t) {
-  const uint64_t patience = t->whole.options->parallel.patience;
-  const struct pace pace = {t->transport.n, t->finds_cycles, t->at.stats.rounds, t->sum.work,
-                            t->sum.visited + t->sum.events};
+  const struct search_parallel_options *parallel = &t->whole.options->parallel;
+  const uint64_t patience = parallel->patience;
+  const struct pace pace = {.lanes = search_lanes(parallel),
+                            .latency = parallel->latency,
+                            .finds_cycles = t->finds_cycles,
+                            .rounds = t->at.stats.rounds,
+                            .work = t->sum.work,
+                            .explored = t->sum.visited + t->sum.events};
   if (patience == 0 || t->stop || t->sum.error != 0 || t->sum.ending != SEARCH_NO_LIMIT ||
       !pace_is_slow(&pace, patience))
     return;
@@ -278,6 +333,7 @@ void team_round(struct team *t, team_job *job, uint64_t work) {
 }
 
 bool team_agree(struct team *t, bool fine) {
+  t->whole.result->lacks_memory_here |= !fine;
   if (transport_all(&t->transport, fine))
     return true;
   search_limit(&t->whole, SEARCH_MEMORY);

@@ -6,7 +6,8 @@
  * agree without a master, and a run does not depend on timing. A collective function must be
  * called by all ranks.
  *
- *   parallel.c   opens and saves the team, and directs the breadth-first search
+ *   parallel.c   opens the team, and directs the breadth-first search
+ *   saved.c      saves the team, and loads it on any number of threads or ranks
  *   team.c       one round, with the limits, pauses and checkpoints between rounds
  *   partition.c  opening, saving and closing a partition
  *   round.c      its work in a round: stores what has arrived, expands states
@@ -42,13 +43,16 @@ struct status {
   uint64_t count;         /* what a phase of OWCTY counts */
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
   uint64_t refuted;       /* the observer's conditions for which it has a witness */
+  uint64_t host_bytes;    /* that its rank uses, if that is another on the host of rank 0 */
   uint32_t limit_fault;   /* see struct search_result */
   uint8_t limit, ending;  /* enum search_limit; `ending` applies after a checkpoint */
   uint8_t ended_by;       /* as in struct search_result */
   uint8_t flags;          /* enum status_flag */
   uint8_t stopped;        /* strategies that the cost model stopped, 1 << strategy */
   uint8_t n_migrations, store; /* migrations, and the index of its store's kind */
-  uint8_t padding[21];         /* padding against false sharing */
+  uint8_t is_short;            /* of memory: search_is_short_of_memory() */
+  uint8_t is_tied;             /* as in struct search_result */
+  uint8_t padding[11];         /* padding against false sharing */
 };
 
 enum status_flag {
@@ -71,7 +75,7 @@ struct round_orders {
   uint32_t only;     /* under a state limit, the one partition that stores; else TS_NONE */
 };
 
-/* The part of a team that a checkpoint holds, by the table in parallel.c. */
+/* The part of a team that a checkpoint holds, by the table in saved.c. */
 struct team_progress {
   uint64_t box_bytes; /* bytes of a box */
   uint64_t window;    /* size of the ring of waiters, a power of two; 0: no state waits */
@@ -95,6 +99,7 @@ struct team {
   bool is_sweeping; /* the boxes hold OWCTY's rows, which are not saved */
   bool finds_cycles, keeps_nodes, is_packed;
   uint64_t share;      /* of the budget, for each partition */
+  uint64_t host_bytes; /* that the budget has been charged for other ranks */
   uint64_t *level_end; /* by level: the sum of status.level_end */
   uint64_t n_ends, ends_capacity;
   uint64_t *mask;     /* of the bits of a row that decide its owner; NULL: all do */
@@ -207,6 +212,9 @@ void team_save_if_due(struct team *);
 /* Collective: if `fine` is false in some rank, ends the search for lack of memory. */
 bool team_agree(struct team *, bool fine);
 
+/* Collective: ends the search if its states mean something only in one process. */
+void team_check_ties(struct team *);
+
 static inline bool team_is_decided(const struct team *t) {
   return (t->sum.error != 0 && !t->whole.options->keep_going) || t->cycles > 0;
 }
@@ -221,6 +229,15 @@ static inline size_t team_summary_bytes(const struct team *t) {
   return summary == NULL ? 0 : summary->bytes / 64 * 64 + 128;
 }
 
+/* saved.c */
+
+extern const struct search_saving team_saving;
+/* Collective: loads the coordinator's part. False if memory ran out or the sink refused. */
+bool team_load_whole(struct team *);
+/* Collective: creates and loads the local partitions, unless `is_ready` is false. Returns as
+ * team_load_whole() does. */
+bool team_load_partitions(struct team *, bool is_ready);
+
 /* partition.c */
 
 /* Creates partition i; false if memory ran out. */
@@ -228,6 +245,9 @@ bool partition_create(struct team *, uint32_t i);
 /* Opens its search, and loads it if the search is resumed. False if memory ran out or the sink
  * refused; it must still be closed. New partitions may be opened side by side. */
 bool partition_open(struct partition *);
+/* Opening a partition with a reduction can take long. True if a limit forbids that, after so
+ * many have been opened. */
+bool partition_is_too_late(struct team *, uint32_t opened);
 void partition_close(struct partition *);
 void partition_save(struct partition *, struct sink *);
 
@@ -344,8 +364,11 @@ struct team_route {
   uint64_t n, capacity;
 };
 
+/* Collective: as transport_merge(), for one step of a path. False in all ranks, with an
+ * internal error, if a limit leaves no time for more steps. */
+bool trace_share(struct team *, struct lineage_step *, bool *flag);
 /* Collective: fills a route with the path to a state, leaving space for `more` events. False if
- * memory ran out. The route must be closed in either case. */
+ * memory or time ran out. The route must be closed in either case. */
 bool trace_stem(struct team *, uint32_t partition, uint64_t number, uint64_t more,
                 struct team_route *);
 /* In rank 0: replaces the indices by real events. False, with an internal error, if the path

@@ -11,34 +11,57 @@
 
 #include <string.h>
 
-/* Collective: the parent link of a state. Only the owner fills it in, and transport_merge()
- * gives it to the others. */
-static struct lineage_step step_to(const struct team *t, uint32_t partition, uint64_t number) {
-  const struct partition *p = team_partition(t, partition);
-  struct lineage_step step = {0};
-  if (p != NULL)
-    step = lineage_get(&p->lineage, number);
-  transport_merge(&t->transport, &step, sizeof step);
-  return step;
+/* Each step is a collective operation, so a long path can take minutes on a network. */
+bool trace_share(struct team *t, struct lineage_step *step, bool *flag) {
+  if (t->transport.ranks == NULL)
+    return true;
+  struct {
+    struct lineage_step step;
+    uint32_t flag, is_overdue;
+  } shared = {*step, *flag, guard_must_stop() && guard_tick_overdue(NULL)};
+  transport_merge(&t->transport, &shared, sizeof shared);
+  *step = shared.step;
+  *flag = shared.flag != 0;
+  if (shared.is_overdue)
+    t->whole.result->internal_error = search_replay_stopped;
+  return !shared.is_overdue;
 }
 
-/* Walks the links twice, to count and to write. */
+static bool reserve(struct team *t, struct team_route *path, uint64_t n) {
+  const size_t item = sizeof *path->event;
+  if (n <= path->capacity)
+    return true;
+  const uint64_t capacity = n + n / 4;
+  struct ts_event *event = n >= TS_NONE
+                               ? NULL
+                               : budget_realloc(t->whole.budget, BUDGET_OTHER, path->event,
+                                                path->capacity * item, capacity * item);
+  if (event == NULL)
+    return false;
+  path->event = event;
+  path->capacity = capacity;
+  return true;
+}
+
+/* Only a state's owner knows its parent link. */
 bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t more,
                 struct team_route *path) {
-  const struct lineage_step end = {number, partition, 0};
   *path = (struct team_route){0};
-  for (struct lineage_step at = end; at.parent != STORE_NONE; path->n++)
-    at = step_to(t, at.partition, at.parent);
-  path->capacity = path->n + more;
-  if (path->capacity < TS_NONE)
-    path->event =
-        budget_alloc(t->whole.budget, BUDGET_OTHER, path->capacity * sizeof *path->event);
-  if (!transport_all(&t->transport, path->event != NULL))
+  bool lacks_memory = !reserve(t, path, more + 1);
+  for (struct lineage_step at = {number, partition, 0}; at.parent != STORE_NONE;) {
+    const struct partition *p = team_partition(t, at.partition);
+    at = p == NULL ? (struct lineage_step){0} : lineage_get(&p->lineage, at.parent);
+    lacks_memory = lacks_memory || !reserve(t, path, path->n + 1 + more);
+    if (!trace_share(t, &at, &lacks_memory) || lacks_memory)
+      return false;
+    path->event[path->n++] = (struct ts_event){TS_NONE, at.nth};
+  }
+  if (!transport_all(&t->transport, !lacks_memory))
     return false;
-  struct lineage_step at = end;
-  for (uint64_t i = path->n; i-- > 0;) {
-    at = step_to(t, at.partition, at.parent);
-    path->event[i] = (struct ts_event){TS_NONE, at.nth};
+  for (uint64_t i = 0; i < path->n / 2; i++) {
+    const struct ts_event later = path->event[i];
+    path->event[i] = path->event[path->n - 1 - i];
+    path->event[path->n - 1 - i] = later;
   }
   return true;
 }
@@ -49,7 +72,8 @@ bool trace_follow(struct team *t, struct team_route *path) {
   const uint8_t *row = worker_walk_initial(w, path->event[0].choice, &length);
   w->walk.tick = guard_tick_overdue;
   for (uint64_t i = 1; i < path->n; i++)
-    if (!worker_follow(w, row, &length, TS_NONE, path->event[i].choice, &path->event[i])) {
+    if (guard_ends_replay((uint32_t)i) ||
+        !worker_follow(w, row, &length, TS_NONE, path->event[i].choice, &path->event[i])) {
       t->whole.result->internal_error =
           guard_is_overdue() ? search_replay_stopped : search_no_replay;
       return false;
@@ -111,15 +135,16 @@ void trace_error(struct team *t) {
                                                  .trail.initial = TS_NONE};
   if (!t->whole.options->parents)
     return;
-  if (trace_stem(t, has_arrived ? f.at.event.action : f.partition, f.at.number, 1, &path) &&
-      t->transport.first == 0) {
+  const bool has_stem =
+      trace_stem(t, has_arrived ? f.at.event.action : f.partition, f.at.number, 1, &path);
+  if (has_stem && t->transport.first == 0) {
     path.event[path.n] = f.at.event;
     path.n += has_arrived;
     if (trace_follow(t, &path)) {
       path.n += f.in_last_event;
       hand_over(t, &path);
     }
-  } else if (path.event == NULL) {
+  } else if (!has_stem && t->whole.result->internal_error == NULL) {
     search_limit(&t->whole, SEARCH_MEMORY);
   }
   trace_close(t, &path);
