@@ -60,12 +60,13 @@ install: configure
 SHARED_SUFFIXES = $(if $(filter Darwin,$(shell uname -s)),dylib 1.dylib,so so.1)
 INSTALLED = bin/cairn include/cairn/cairn.h include/cairn/model.h $(addprefix lib/libcairn.,$(SHARED_SUFFIXES)) lib/libcairn.a \
   lib/cairn/cairn-mpi.so lib/cairn/bin/spin lib/pkgconfig/cairn.pc share/man/man1/cairn.1 share/bash-completion/completions/cairn.bash \
-  share/zsh/site-functions/_cairn share/fish/vendor_completions.d/cairn.fish
+  share/zsh/site-functions/_cairn share/fish/vendor_completions.d/cairn.fish share/cairn/mpi/mpi.c share/cairn/mpi/ranks.h
 
 uninstall:
 	@rm -f $(foreach file,$(INSTALLED),"$(DESTDIR)$(prefix)/$(file)")
 	@rm -rf "$(DESTDIR)$(prefix)/share/doc/cairn"
-	@rmdir "$(DESTDIR)$(prefix)/lib/cairn/bin" "$(DESTDIR)$(prefix)/lib/cairn" 2>/dev/null || true
+	@rmdir "$(DESTDIR)$(prefix)/lib/cairn/bin" "$(DESTDIR)$(prefix)/lib/cairn" \
+	  "$(DESTDIR)$(prefix)/share/cairn/mpi" "$(DESTDIR)$(prefix)/share/cairn" 2>/dev/null || true
 
 clean:
 	rm -rf build build-sanitize build-race build-arm build-macos build-posix build-web

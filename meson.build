@@ -102,6 +102,9 @@ if mpi.found()
     include_directories: include, dependencies: mpi, install: true, install_dir: 'lib/cairn')
 endif
 
+# A site compiles the module for its own MPI library from these.
+install_data('src/transport/mpi.c', 'src/transport/ranks.h', install_dir: get_option('datadir') / 'cairn/mpi')
+
 install_data('README.md', 'LICENSE', 'NOTICE', install_dir: get_option('datadir') / 'doc/cairn')
 install_subdir('docs', install_dir: get_option('datadir') / 'doc/cairn',
   exclude_directories: 'internals', exclude_files: 'architecture.md')

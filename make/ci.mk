@@ -7,13 +7,14 @@
 #   make sanitize       units, faults and other seeds under AddressSanitizer and UndefinedBehaviorSanitizer
 #   make race           the tests of threads under ThreadSanitizer
 #   make fuzz           every fuzz target for FUZZ_SECONDS over its corpus
+#   make check-cluster  --mpi on hosts in network namespaces, with Open MPI, MPICH and Slurm; needs root
 #   make check-all      what CI runs and what it leaves out: long tests, the linters on every file, more fuzzing, platforms
 
 FUZZ_SECONDS ?= 30
 # Line numbers are all the debug information that a sanitizer's report uses.
 LINE_NUMBERS = -Ddebug=false -Dc_args=-g1
 
-.PHONY: check-full style lint lint-base sanitize race fuzz check-all configure-sanitize
+.PHONY: check-full style lint lint-base sanitize race fuzz check-cluster check-all configure-sanitize
 
 check-full: setup
 	@$(MAKE) --no-print-directory configure
@@ -50,8 +51,13 @@ race: setup
 fuzz: configure-sanitize
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)
 
+check-cluster:
+	@if unshare -n -u -m true 2>/dev/null && test "$$(id -u)" -eq 0; then \
+	  scripts/setup cluster && $(MAKE) --no-print-directory all && tests/cluster/run.py --cairn build/cairn --source .; \
+	else echo "SKIPPED: make check-cluster needs root, and network namespaces"; fi
+
 check-all: setup
-	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz check-web-all
+	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz check-web-all check-cluster
 	@tools/check.py build --suite long
 	@tools/check.py build-sanitize --suite unit --suite quick --no-suite sanitize --no-suite structure
 	@tools/lint.py cppcheck-all

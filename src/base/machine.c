@@ -2,6 +2,7 @@
 #include "base/machine.h"
 
 #include <stdlib.h>
+#include <sys/resource.h>
 
 static uint64_t smaller(uint64_t a, uint64_t b) {
   return a < b ? a : b;
@@ -19,8 +20,20 @@ struct grant { /* UINT64_MAX: no limit */
   uint64_t cpus, bytes;
 };
 
-/* Slurm sets SLURM_CPUS_ON_NODE only on the hosts of a job. It counts memory in MiB, and 0
- * stands for all. */
+/* Linux does not enforce this limit, but Slurm sets it to the memory of the step on its host.
+ */
+static uint64_t resident_limit(void) {
+#ifdef RLIMIT_RSS
+  struct rlimit limit;
+  if (getrlimit(RLIMIT_RSS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY &&
+      limit.rlim_cur > 0)
+    return limit.rlim_cur;
+#endif
+  return UINT64_MAX;
+}
+
+/* Slurm sets SLURM_CPUS_ON_NODE only on the hosts of a job. It counts memory in MiB, where 0
+ * stands for all, and does not name it if srun has made the allocation. */
 static struct grant grant_to_job(void) {
   const uint64_t cpus = number_in("SLURM_CPUS_ON_NODE");
   if (cpus == 0)
@@ -28,7 +41,8 @@ static struct grant grant_to_job(void) {
   uint64_t mib = number_in("SLURM_MEM_PER_NODE");
   if (mib == 0)
     mib = cpus * number_in("SLURM_MEM_PER_CPU");
-  return (struct grant){cpus, mib == 0 || mib > UINT32_MAX ? UINT64_MAX : mib << 20};
+  const uint64_t named = mib == 0 || mib > UINT32_MAX ? UINT64_MAX : mib << 20;
+  return (struct grant){cpus, smaller(named, resident_limit())};
 }
 
 /* A batch script, and the only task of a step, have all that the job has on their host. One of

@@ -88,16 +88,23 @@ static void rest(double waited) {
     nanosleep(&(struct timespec){.tv_nsec = (long)(seconds * 1e9)}, NULL);
 }
 
-/* NOLINTBEGIN(clang-analyzer-optin.mpi.MPI-Checker): it does not know MPI_Testall() */
+/* NOLINTBEGIN(clang-analyzer-optin.mpi.MPI-Checker): it does not know MPI_Test() */
 
+/* Testing one request advances them all. */
 static void wait_for(MPI_Request *request, int n) {
   const double began = now();
-  for (int is_done = 0;; rest(now() - began)) {
+  for (int n_done = 0;; rest(now() - began)) {
     lock();
-    for (int i = 0; i < POLLS && !is_done; i++)
-      MPI_Testall(n, request, &is_done, MPI_STATUSES_IGNORE);
+    for (int polls = 0; polls < POLLS && n_done < n;) {
+      int is_done = 0;
+      MPI_Test(&request[n_done], &is_done, MPI_STATUS_IGNORE);
+      if (is_done)
+        n_done++;
+      else
+        polls++;
+    }
     unlock();
-    if (is_done)
+    if (n_done == n)
       return;
   }
 }

@@ -120,6 +120,33 @@ def check_time_limit_while_a_checkpoint_is_read(t):
 
 
 @large
+def check_sigusr1_stops_a_check_and_saves_it(t):
+    process = t.start("check", t.file("m.dve", ENDLESS), "--checkpoint", "c,0.02", text=True)
+    wait_until(process, (t.folder / "c").exists)
+    process.send_signal(signal.SIGUSR1)
+    out, err = process.communicate(timeout=HANG_SECONDS)
+    assert process.returncode == 3 and "interrupted" in out and "--resume c" in err, (out, err)
+
+
+@large
+def check_a_search_is_saved_before_memory_runs_out(t):
+    t.file("m.dve", MIXED)
+    for words in [[], ["--store", "full"], ["--store", "tree"], ["--store", "collapse"], ["--store", "compact"],
+                  ["--order", "dfs"], ["--threads", "3"]]:
+        done = t.run("check", "m.dve", *words, "--memory", t.room(20), "--checkpoint", "c", "--json", "-", status=3)
+        reached = json.loads(done.stdout)["states"]["stored"]
+        saved = t.check("m.dve", "--resume", "c", "--max-visits", "1", status=3)["states"]["stored"]
+        assert "shortly before memory ran out" in done.stderr and saved > 0.7 * reached, (words, saved, reached)
+        (t.folder / "c").unlink()
+
+
+def check_slurms_grant_is_kept(t):
+    del t.environment["CAIRN_CPUS"]
+    t.environment.update(SLURM_CPUS_ON_NODE="4", SLURM_MEM_PER_CPU="500", SLURM_STEP_NUM_TASKS="4", SLURM_PROCID="1")
+    answer = t.check(t.file("m.pml", "active proctype p() { skip }"))
+    assert answer["cpu"]["cores"] == 1 and 400 << 20 < answer["memory"]["budget"] <= 500 << 20, answer
+
+
 def check_a_first_search_leaves_time_for_the_second(t):
     t.file("m.dve", ENDLESS)
     for way in ["in-degree", "pseudo-root:pilot"]:

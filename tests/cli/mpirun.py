@@ -23,19 +23,21 @@ MPIRUN = ["env", *LOOPBACK, QUIET, "mpirun", "--allow-run-as-root", "--oversubsc
 
 
 def skip_without_mpi():
-    cairn = Path(sys.argv[sys.argv.index("--cairn") + 1])
+    cairn = Path(sys.argv[sys.argv.index("--cairn") + 1] if "--cairn" in sys.argv else "build/cairn")
     if not (cairn.parent / "cairn-mpi.so").exists() or shutil.which("mpirun") is None:
         print("SKIPPED: there is no cairn-mpi.so or no mpirun (install openmpi-bin and libopenmpi-dev)")
         sys.exit(77)
 
 
-def start(t, *groups, tcp=False):
-    """Each group is a number of ranks and their arguments of `check`; a Path in front replaces the program."""
-    command = [*MPIRUN, "--mca", "btl", "self,tcp" if tcp else "self,vader"]
+def start(t, *groups, tcp=False, command="check"):
+    """Each group is a number of ranks and their arguments. In front of these, a Path replaces the program, and a
+    dictionary has options of mpirun."""
+    line = [*MPIRUN, "--mca", "btl", "self,tcp" if tcp else "self,vader"]
     for n, *words in groups:
         program = words.pop(0) if isinstance(words[0], Path) else t.cairn
-        command += ["-np", str(n), str(program), "check", "--mpi", *words, ":"]
-    t.started.append(subprocess.Popen(command[:-1], cwd=t.folder, env=t.environment, stdin=subprocess.DEVNULL,
+        options = [word for pair in words.pop(0).items() for word in pair] if isinstance(words[0], dict) else []
+        line += ["-np", str(n), *options, str(program), command, "--mpi", *words, ":"]
+    t.started.append(subprocess.Popen(line[:-1], cwd=t.folder, env=t.environment, stdin=subprocess.DEVNULL,
                                       stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
     return t.started[-1]
 
@@ -67,6 +69,15 @@ def pid_of(process, rank):
         if f"OMPI_COMM_WORLD_RANK={rank}".encode() in Path(f"/proc/{child}/environ").read_bytes().split(b"\0"):
             return int(child)
     raise ProcessLookupError(f"rank {rank} is not running")
+
+
+def children_of(process, rank):
+    """Empty also if the rank has yet to start."""
+    try:
+        pid = pid_of(process, rank)
+        return Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+    except (ProcessLookupError, FileNotFoundError):
+        return []
 
 
 def signal_rank(process, rank, number):

@@ -165,8 +165,8 @@ def check_a_stored_set_resumes(t):
     """Stopped after 400 visits of a 13 x 11 x 7 grid."""
     for file in Path(t.source, "tests/compat/golden/checkpoint17").glob("*.xz"):
         (t.folder / file.stem).write_bytes(lzma.decompress(file.read_bytes()))
-    answer = check(t, 2, "grid.dve", "--resume", "set")
-    assert (answer["states"]["stored"], answer["events"], answer["verdict"]) == (1001, 3003, "verified"), answer
+    for answer in t.check("grid.dve", "--resume", "set"), *(check(t, n, "grid.dve", "--resume", "set") for n in (1, 2, 3)):
+        assert (answer["states"]["stored"], answer["events"], answer["verdict"]) == (1001, 3003, "verified"), answer
 
 
 def check_the_thread_level_is_checked(t):
@@ -223,14 +223,15 @@ def check_the_module_and_the_build(t):
     built, t.cairn = t.cairn, shutil.copy(t.cairn, t.folder / "bin")
     t.error("check", "m.dve", "--mpi", says="openmpi-bin and libopenmpi-dev")
     for words in [["--order", "dfs"], ["--store", "comback"], ["--reduce", "edge-lean"], ["--forget", "in-degree"],
-                  ["--self-check"], ["--threads", "2"], ["--store", "compact", "--runs", "2"]]:
+                  ["--self-check"], ["--threads", "2"]]:
         assert "libopenmpi" not in t.error("check", "m.dve", "--mpi", *words, says="--mpi").stderr
-    t.error("check", "m.dve", "m.dve", "--mpi", says="one model")
+    t.error("check", "m.dve", "m.dve", "--mpi", says="openmpi-bin and libopenmpi-dev")
     shutil.copy(built + "-mpi.so", t.folder / "lib/cairn")
     with open(t.cairn, "ab") as program:
         program.write(b"\0")
     t.cairn = built
     refused(t, "rank 1: its build", [1, "m.dve"], [1, t.folder / "bin/cairn", "m.dve"])
+    refused(t, "rank 1: its build", [1, "m.dve", "m.dve"], [1, t.folder / "bin/cairn", "m.dve", "m.dve"])
 
 
 # ---- checkpoints --------------------------------------------------------------------------
@@ -241,10 +242,9 @@ def check_checkpoints(t):
     check(t, 2, "m.dve", "--store", "tree", *STOP, status=3)
     old = next(t.folder.glob("c.*.rank1")).read_bytes()
     check(t, 2, "m.dve", "--resume", "c", "--checkpoint", "c,0.000001", "--max-visits", "700", status=3)
-    _, part = sorted(t.folder.glob("c.*"))
+    part, = t.folder.glob("c.*.rank1")
     assert counts(check(t, 2, "m.dve", "--resume", "c", tcp=True)) == counts(t.check("m.dve"))
-    refused(t, "written by 2 ranks", [3, "m.dve", "--resume", "c"])
-    t.error("check", "m.dve", "--resume", "c", says="mpirun -np 2")
+    assert counts(check(t, 3, "m.dve", "--resume", "c")) == counts(t.check("m.dve", "--resume", "c"))
     t.error("check", "m.dve", "--resume", part.name, says="part of one rank")
     whole = part.read_bytes()
     for content, says in [(old, "another checkpoint"), (whole[:-1], "truncated"), (None, "cannot be read")]:
@@ -253,7 +253,7 @@ def check_checkpoints(t):
             part.write_bytes(content)
         refused(t, says, [2, "m.dve", "--resume", "c"])
     t.run("check", "m.dve", *STOP, status=3)
-    refused(t, "without --mpi", [2, "m.dve", "--resume", "c"])
+    assert counts(check(t, 2, "m.dve", "--resume", "c")) == counts(t.check("m.dve"))
 
 
 def check_a_first_stage_is_saved_and_an_old_set_is_kept(t):
@@ -261,7 +261,7 @@ def check_a_first_stage_is_saved_and_an_old_set_is_kept(t):
     check(t, 2, *words, "--plan", "auto", "--plan-after", "1000000000", status=3)
     assert len(list(t.folder.glob("c.*.rank*"))) == 1, t.files()
     check(t, 2, *words, status=3)
-    assert len(list(t.folder.glob("c.*.rank*"))) == 3, t.files()
+    assert len(list(t.folder.glob("c.*.rank*"))) == 1 + 12, t.files()
     assert check(t, 2, "m.dve", "--resume", "c.1", "--time", "0.05", status=3)["parallel"] is None
 
 

@@ -13,6 +13,7 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -152,6 +153,16 @@ void system_set_name(const char *name) {
 
 bool system_own_path(char path[PATH_MAX]) {
   return read_link("/proc/self/exe", path);
+}
+
+bool system_process_name(pid_t process, char name[16]) {
+  char path[40];
+  snprintf(path, sizeof path, "/proc/%ld/comm", (long)process);
+  FILE *file = fopen(path, "re");
+  const bool is_known = file != NULL && fgets(name, 16, file) != NULL;
+  if (file != NULL)
+    fclose(file);
+  return is_known;
 }
 
 int system_pipe(int ends[2]) {

@@ -82,6 +82,12 @@ void system_set_name(const char *name) {
   own_name = name;
 }
 
+bool system_process_name(pid_t process, char name[16]) {
+  (void)process;
+  *name = '\0';
+  return false;
+}
+
 bool system_own_path(char path[PATH_MAX]) {
   char name[PATH_MAX];
 #ifdef __APPLE__

@@ -66,6 +66,8 @@ bool system_path_of(int file, char path[PATH_MAX]);
  * passes to system_set_name(). */
 bool system_own_path(char path[PATH_MAX]);
 void system_set_name(const char *name);
+/* The start of the name under which another process was started. False if it is not known. */
+bool system_process_name(pid_t, char name[16]);
 
 /* As pipe(), but programs that are started do not inherit the ends. */
 int system_pipe(int ends[2]);

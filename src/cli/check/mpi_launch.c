@@ -12,23 +12,48 @@
 #include "driver/output/outputs.h"
 
 #include "base/clock.h"
+#include "base/system/system.h"
 #include "transport/heartbeat.h"
 
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <termios.h>
+#include <time.h>
 #include <unistd.h>
 
-enum { ENDING_SECONDS = 5 }; /* after which a rank stops waiting for MPI to shut down */
+enum { ABORT_SECONDS = 5 }; /* after which a rank stops waiting for MPI to end the job */
+static const struct timespec FORWARDING_TIME = {.tv_nsec = 300000000}; /* of a rank's output */
 
 /* ---- ending ---- */
 
-static _Noreturn void abort_job(struct ranks *ranks, int status) {
+static void await_output(void) {
   fflush(NULL);
-  alarm(ENDING_SECONDS);
+  nanosleep(&FORWARDING_TIME, NULL);
+}
+
+static _Noreturn void abort_job(struct ranks *ranks, int status) {
+  alarm(ABORT_SECONDS);
+  await_output();
   ranks->abort(ranks, status);
   _exit(status);
+}
+
+/* The launchers of Open MPI and MPICH wait for ever for a host that they cannot reach, even
+ * after MPI_Abort(). Slurm has a timeout of its own. */
+static void kill_launcher(void) {
+  static const char *const launchers[] = {"mpirun",  "mpiexec", "orterun",        "orted",
+                                          "prterun", "prted",   "hydra_pmi_proxy"};
+  const pid_t parent = getppid();
+  char name[16];
+  alarm(ABORT_SECONDS);
+  await_output();
+  for (size_t i = 0; i < sizeof launchers / sizeof *launchers; i++)
+    if (system_process_name(parent, name) &&
+        strncmp(name, launchers[i], strlen(launchers[i])) == 0) {
+      kill(parent, SIGKILL);
+      _exit(3);
+    }
 }
 
 /* The search may be stuck anywhere, so the reports have nothing but the reason. One rank speaks
@@ -43,6 +68,8 @@ static void on_silence(void *launch, uint32_t rank, uint32_t seconds) {
     fprintf(stderr, "error: %s, so the job ends: check that host and its network\n", why);
   if (ranks->me == 0 && !l->spreads_checks)
     outputs_write_lost(&l->options, why);
+  if (ranks->member[rank].host != ranks->member[ranks->me].host)
+    kill_launcher();
   abort_job(ranks, 3);
 }
 
@@ -57,9 +84,13 @@ void mpi_launch_dismiss(const struct mpi_launch *l) {
   heartbeat_stop(l->heartbeat);
 }
 
-/* MPI libraries do not free their memory, so no leak checker may run at the exit. */
+/* MPI libraries do not free their memory, so no leak checker may run at the exit. Hydra, the
+ * launcher of MPICH, ignores the ranks' statuses once it has forwarded a signal. */
 void launched_exit(const struct mpi_launch *l, int status) {
   struct ranks *ranks = l->cluster.ranks;
+  const bool is_under_hydra = getenv("MPI_LOCALNRANKS") != NULL;
+  if (ranks != NULL && status != 0 && is_under_hydra && clock_stop_requested())
+    abort_job(ranks, status);
   fflush(NULL);
   if (ranks != NULL)
     ranks->close(ranks);
@@ -92,18 +123,32 @@ void mpi_launch_warn(const struct options *o) {
         n);
 }
 
+/* Open MPI then ends the process with status 1, unless it was built for Slurm's older PMI. */
+static void warn_of_bare_srun(const struct options *o) {
+  long me = 0;
+  if (mpi_host_count_launched(&me) > 0 && me == 0 && getenv("OMPI_COMM_WORLD_SIZE") == NULL &&
+      getenv("PMI_SIZE") == NULL && getenv("PMIX_RANK") == NULL)
+    fputs(
+        "warning: srun has started this without support for MPI; if that fails, add --mpi=pmix "
+        "to srun for Open MPI, or --mpi=pmi2 for MPICH\n",
+        o->messages);
+}
+
 /* Each of the processes that should have been ranks finds this, and the first one says it. */
-static void check_connection(const struct ranks *ranks, struct options *o) {
+static void check_connection(struct ranks *ranks, struct options *o) {
   long me = 0;
   const long launched = mpi_host_count_launched(&me);
   if (launched <= (long)ranks->n)
     return;
+  if (me > 0 && ranks->n == 1) {
+    ranks->close(ranks);
+    _exit(0);
+  }
   o->problem[0] = '\0';
   options_fail(
       o,
       "the %ld processes cannot reach each other: start them with the mpirun of the MPI "
-      "library that Cairn's module was built with, or with an option of srun that it "
-      "supports, such as --mpi=pmix or --mpi=pmi2",
+      "library that Cairn's module was built with, or with an --mpi of srun that suits it",
       launched);
 }
 
@@ -183,6 +228,7 @@ void mpi_launch_begin(struct mpi_launch *l, const struct options *given,
   setenv("NO_COLOR", "1", 1); /* Open MPI makes any standard output a terminal */
   if (o->problem[0] == '\0' && !has_several_checks(o) && strcmp(o->operand[0], "-") == 0)
     options_fail(o, "--mpi needs a file that every rank can read, not standard input");
+  warn_of_bare_srun(o);
   struct ranks *ranks = ranks_open(l->no_ranks, sizeof l->no_ranks);
   clock_watch_signals();
   const bool is_follower = ranks != NULL && ranks->me > 0;

@@ -350,7 +350,10 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   search->store.allow_lossy = o->value[OPTION_ALLOW_LOSSY].given;
   search->limit.visits = o->value[OPTION_MAX_VISITS].number;
   search->limit.visits_per_state = o->value[OPTION_MAX_VISITS].given ? 0 : METHODS_MAX_VISITS;
-  search->parallel.partitions = o->value[OPTION_RUNS].number > 1 ? 0 : methods_threads(o);
+  /* The plan may leave a search for components to rank 0. */
+  const bool may_be_sequential = o->value[OPTION_RUNS].number > 1 ||
+                                 (o->value[OPTION_MPI].given && methods_need_components(o));
+  search->parallel.partitions = may_be_sequential ? 0 : methods_threads(o);
   const char *why = read_all(m, o, l, search);
   if (why != NULL)
     return why;

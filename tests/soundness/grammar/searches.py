@@ -53,9 +53,12 @@ class Searches:
             file.write(model.text)
         return "m" + model.suffix
 
+    def program(self, command):
+        return [self.cairn, command]
+
     def run(self, model, command, options):
         try:
-            done = subprocess.run([self.cairn, command, self.file_of(model), *options], cwd=self.folder,
+            done = subprocess.run([*self.program(command), self.file_of(model), *options], cwd=self.folder,
                                   errors="replace", capture_output=True, timeout=SECONDS, check=False,
                                   env=self.environment())
         except subprocess.TimeoutExpired:
