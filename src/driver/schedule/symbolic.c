@@ -14,6 +14,7 @@
 
 #include <assert.h>
 #include <math.h>
+#include <time.h>
 
 enum {
   /* Before the explicit searches have had this cost, they are likely to end before the engine
@@ -42,6 +43,7 @@ enum {
   EARLY_WORK = 1 << 21,
   LEADING_WORK = 1 << 25
 };
+static const struct timespec CATCH_UP_WAIT = {.tv_nsec = 2000000};
 
 static bool has_own_core(const struct job *job) {
   return job->plan->threads.n > 1 && !job->plan->sets_are_inline;
@@ -275,6 +277,15 @@ static void share_with_leader(struct job *job) {
     borrow_cores(job);
 }
 
+/* While the critical path is measured, the threads may have fewer real cores than planned.
+ * Racers with a core each would keep up with the leader, so it waits for them. That takes no
+ * CPU time, and so does not lengthen the path. */
+static void let_racers_catch_up(struct job *job) {
+  while (job->cores.racers > 1 && note_cpu(job) < cpu_path(job) &&
+         !symbolic_has_paused(job->symbolic) && job_stop_reason(job) == SEARCH_NO_LIMIT)
+    nanosleep(&CATCH_UP_WAIT, NULL);
+}
+
 /* Each step may change the state for the next. */
 static void update(struct job *job) {
   if (job->sets.state == SETS_UNTRIED && starts_early(job)) {
@@ -282,9 +293,12 @@ static void update(struct job *job) {
     if (!has_own_core(job))
       work_for(job, scale_threshold(EARLY_SLICE));
   }
-  if (job->sets.state == SETS_BESIDE && !session_is_forced("last") &&
-      symbolic_has_paused(job->symbolic))
-    take_answers(job);
+  if (job->sets.state == SETS_BESIDE && !session_is_forced("last")) {
+    if (job->threads.measures_path && job->leader != NULL)
+      let_racers_catch_up(job);
+    if (symbolic_has_paused(job->symbolic))
+      take_answers(job);
+  }
   if (is_under_way(job) && job->leader != NULL)
     share_with_leader(job);
   if (is_under_way(job) && has_own_core(job))
