@@ -117,10 +117,6 @@ static uint64_t fill_spare(const struct leader *l) {
   if (l->job->plan->threads.n == 1 || !l->has_rounds || l->work == 0)
     return UINT64_MAX;
   struct leader_position at = position_of(l);
-  const uint32_t partitions = l->job->leader->search.parallel.partitions;
-  if (partitions >
-      l->job->cores.leader) /* some of its threads have two, and take twice as long */
-    at.rate *= 2;
   const uint64_t least = (uint64_t)((double)scale_threshold(SPARE_COST) / at.rate) + 1;
   const uint64_t part = l->work / SPARE_PART;
   at.latest = bits_min(at.latest, l->work + (part > least ? part : least));
