@@ -6,7 +6,7 @@
 Each check of hard.py that takes over three seconds is planned for each number of cores (CAIRN_CPUS). Cairn then adds
 up the CPU time of its threads between their synchronisations to a critical path (CAIRN_PATH). That leaves out memory
 bandwidth and shared caches. To check the method, the estimate for two cores is made on one, and compared with the time
-on two.
+on two. That time is by the wall clock, so on a busy machine, compare the estimates with each other.
 
 A check that is not decided gets no time, but its busy cores: all CPU time over the critical path.
 """
@@ -56,18 +56,21 @@ def measure(args: argparse.Namespace, check: hard.Check, planned: int, real: int
                sum(answer["cpu"]["seconds"].values()))
 
 
+def describe(ratios: list[float]) -> str:
+    return f"{statistics.geometric_mean(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})" if ratios else ""
+
+
 def summarise(real: dict[hard.Check, Run], estimates: dict[int, dict[hard.Check, Run]]) -> None:
-    print("\n| Cores | Checks | Time over that on two real cores | Range | Busy cores if undecided |")
+    print("\n| Cores | Checks | Time over that on two real cores | Over the estimate for two | Busy if undecided |")
     print("| ---: | ---: | ---: | ---: | --- |")
+    two = {check: run for check, run in estimates.get(2, {}).items() if run.is_decided()}
     for cores, runs in estimates.items():
-        ratios = [run.path / real[check].seconds for check, run in runs.items()
-                  if run.is_decided() and real[check].is_decided()]
+        paths = {check: run.path for check, run in runs.items() if run.is_decided() and real[check].is_decided()}
+        over_real = describe([path / real[check].seconds for check, path in paths.items()])
+        over_two = describe([path / two[check].path for check, path in paths.items() if check in two])
         busy = ", ".join(f"{Path(check.file).stem} {run.cpu / run.path:.1f}" for check, run in runs.items()
                          if not real[check].is_decided())
-        figures = " | "
-        if ratios:
-            figures = f"{statistics.geometric_mean(ratios):.2f} | {min(ratios):.2f} to {max(ratios):.2f}"
-        print(f"| {cores} | {len(ratios)} | {figures} | {busy} |")
+        print(f"| {cores} | {len(paths)} | {over_real} | {over_two} | {busy} |")
 
 
 def parse_arguments() -> argparse.Namespace:
