@@ -277,12 +277,19 @@ static void share_with_leader(struct job *job) {
     borrow_cores(job);
 }
 
-/* While the critical path is measured, the threads may have fewer real cores than planned.
- * Racers with a core each would keep up with the leader, so it waits for them. That takes no
- * CPU time, and so does not lengthen the path. */
+/* True if the racers are behind on the critical path, and have not had their cores' time. */
+static bool racers_lag(struct job *job) {
+  const double path = cpu_path(job);
+  return job->cores.racers > 1 && note_cpu(job) < path &&
+         job->sets.timing.cpu.all < job->cores.racers * path;
+}
+
+/* While the critical path is measured, the threads may have fewer real cores than planned. On
+ * cores of their own, the racers would keep up with the leader, so it waits for them. That
+ * takes no CPU time, and so does not lengthen the path. */
 static void let_racers_catch_up(struct job *job) {
-  while (job->cores.racers > 1 && note_cpu(job) < cpu_path(job) &&
-         !symbolic_has_paused(job->symbolic) && job_stop_reason(job) == SEARCH_NO_LIMIT)
+  while (racers_lag(job) && !symbolic_has_paused(job->symbolic) &&
+         job_stop_reason(job) == SEARCH_NO_LIMIT)
     nanosleep(&CATCH_UP_WAIT, NULL);
 }
 
