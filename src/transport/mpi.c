@@ -213,6 +213,40 @@ static bool fetch(struct ranks *ranks, enum ranks_channel channel, double second
 
 /* ---- groups ---- */
 
+#if defined(MPICH_NUMVERSION) && MPICH_NUMVERSION < 40200000
+enum { FINALIZE_PAUSE_NANOSECONDS = 100000000, FINALIZE_SECONDS = 30 };
+
+static void *end_stuck_rank(void *unused) {
+  (void)unused;
+  for (const double began = now(); now() - began < FINALIZE_SECONDS;)
+    nanosleep(&(struct timespec){.tv_sec = 1}, NULL);
+  fputs("error: MPI_Finalize() hangs; the report stands, but use MPICH 4.2 or later\n", stderr);
+  _Exit(3);
+}
+
+/* In MPI_Finalize() over UCX, a rank flushes its connections, and then stops answering. Another
+ * rank whose own flush comes later waits forever. So none may answer before it has begun to
+ * finalise: they meet twice, which ends at nearly the same time, and then pause. */
+static void prepare_to_finalize(struct ranks *world) {
+  bool has_other_host = false;
+  for (uint32_t i = 0; i < world->n; i++)
+    has_other_host |= world->member[i].host != 0;
+  if (!has_other_host)
+    return;
+  uint8_t nothing = 0;
+  merge(world, &nothing, sizeof nothing);
+  merge(world, &nothing, sizeof nothing);
+  nanosleep(&(struct timespec){.tv_nsec = FINALIZE_PAUSE_NANOSECONDS}, NULL);
+  pthread_t watchdog;
+  if (pthread_create(&watchdog, NULL, end_stuck_rank, NULL) == 0)
+    pthread_detach(watchdog);
+}
+#else
+static void prepare_to_finalize(struct ranks *world) {
+  (void)world;
+}
+#endif
+
 static void close_group(struct ranks *ranks) {
   struct group *g = group_of(ranks);
   for (struct posted *message = g->posted, *next; message != NULL; message = next) {
@@ -220,6 +254,8 @@ static void close_group(struct ranks *ranks) {
     wait_for(&message->request, 1);
     free(message);
   }
+  if (g->comm == MPI_COMM_WORLD)
+    prepare_to_finalize(ranks);
   lock();
   if (g->comm == MPI_COMM_WORLD)
     MPI_Finalize();
