@@ -203,10 +203,10 @@ def check_an_interrupted_search_does_not_succeed(t):
 def check_slurm_gives_cores_and_memory(t):
     with hosts(t, 3, "mpich") as lab:
         lab.start_slurm()
-        answer = json.loads(lab.run("srun -c1 --mem=100M cairn check ranks-nine-valves.pml --json -"))
+        answer = json.loads(lab.run("srun -c1 --mem=100M cairn check ranks-nine-valves.pml --json - 2>&-"))
         assert answer["cpu"]["cores"] == 1 and answer["memory"]["budget"] <= 100 << 20, answer
         check = f"cairn check {WHEELS.format(20)} --mpi --json -"
-        answer = json.loads(lab.run(f"srun --mpi=pmi2 -N2 --ntasks-per-node=2 --mem=400M {check}"))
+        answer = json.loads(lab.run(f"srun --mpi=pmi2 -N2 --ntasks-per-node=2 --mem=400M {check} 2>&-"))
         assert answer["parallel"]["ranks"] == 4 and answer["memory"]["budget"] <= 200 << 20, answer
         assert lab.run(f"srun -N2 {check}", [2]).count("error: the 2 processes cannot reach each other") == 1
         assert "add --mpi" in lab.run(f"srun -N2 cairn check {WHEELS.format(20)}")

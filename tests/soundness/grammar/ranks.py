@@ -22,6 +22,8 @@ from loopback import confined  # noqa: E402
 RANKS = [1, 2, 3, 8]
 CORES = [1, 2, 3, 8, 8]  # of rank 0's host, of which the plan lends some
 WAYS = ["", "last", "first"]  # for CAIRN_SYMBOLIC
+# Scaled down, the plan soon leaves such small models to rank 0. The other methods keep them on all ranks.
+METHODS = [[], [], ["--plan-after", "1"], ["--reduce", "auto"]]
 MIN_SHARES = {"decided on ranks": 0.1, "lenders": 0.01, "won by sets": 0.05, "counted": 0.5, "resumed": 0.3}
 
 
@@ -51,8 +53,8 @@ class Ranks(engines.Engines):
         finally:
             self.ranks, self.plan = 0, {}
 
-    def compare_plan(self, plain, common, safety):
-        answer = self.symbolic(common, safety, engine=())
+    def compare_plan(self, plain, common, safety, method):
+        answer = self.symbolic(common, safety, engine=method)
         self.compare_claims(common, answer["claims"], plain["claims"])
         self.notes |= {"won by sets"} if answer["engine"] == "symbolic" else set()
         if answer["parallel"]:
@@ -65,7 +67,10 @@ class Ranks(engines.Engines):
                     "CAIRN_CPUS": str(CORES[(seed // 2 + i) % len(CORES)]),
                     "CAIRN_SYMBOLIC": WAYS[(seed // 3 + i) % len(WAYS)]}
             plan |= {"CAIRN_WINNER": "main"} if (seed // 5 + i) % 2 == 0 else {}
-            self.on(ranks, plan, self.compare_plan, plain, common, safety)
+            method = METHODS[(seed + seed // 4 + i) % len(METHODS)]
+            if "--plan-after" in method:
+                del plan["CAIRN_SCALE"]
+            self.on(ranks, plan, self.compare_plan, plain, common, safety, method)
 
     def compare_counts(self, seed):
         plain = self.all_errors()
