@@ -194,11 +194,11 @@ bool source_was_read(struct arena *arena, const char *path) {
   struct stat status;
   if (stat(path, &status) != 0 || !S_ISREG(status.st_mode))
     return false;
-  const struct source *source = *arena_sources(arena);
-  while (source != NULL &&
-         (source->device != (uint64_t)status.st_dev || source->inode != status.st_ino))
-    source = source->earlier;
-  return source != NULL;
+  for (const struct source *s = *arena_sources(arena); s != NULL; s = s->earlier)
+    if (s->inode == 0 ? source_same_file(s->name, path)
+                      : s->device == (uint64_t)status.st_dev && s->inode == status.st_ino)
+      return true;
+  return false;
 }
 
 bool span_same_file(struct span a, struct span b) {

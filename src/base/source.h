@@ -59,7 +59,8 @@ const char *source_base_name(const char *path);
 /* True if two paths name the same regular file, or would once it is created, or are equal. */
 bool source_same_file(const char *a, const char *b);
 
-/* True if the file exists and was read into this arena, under any name. */
+/* True if the file exists and was read into this arena under any name, or a text there stands
+ * in for it. */
 bool source_was_read(struct arena *, const char *path);
 
 uint32_t source_line(const struct source *, uint32_t offset);   /* from 1 */

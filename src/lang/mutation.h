@@ -11,23 +11,29 @@
 #include "ir/ir.h"
 
 enum mutation_kind {
-  MUTATION_REMOVE,   /* an assignment, a send or the call of an inline */
+  MUTATION_REMOVE,   /* an assignment, a send, or the call of an inline or a macro */
   MUTATION_WEAKEN,   /* a guard becomes true */
   MUTATION_BOUNDARY, /* < and <= are exchanged, or > and >= */
   MUTATION_SPLIT,    /* a sequence is no longer atomic */
   MUTATION_SWAP,     /* two neighbouring statements */
+  MUTATION_DROP,     /* an operand of && or || */
   MUTATION_KINDS
 };
+
+/* How a guard changes when it loses an operand. */
+enum mutation_direction { MUTATION_STRONGER = -1, MUTATION_EITHER = 0, MUTATION_WEAKER = 1 };
 
 struct mutation {
   enum mutation_kind kind;
   struct span span;
   const char *text; /* replaces the span */
-  /* A replacement of `subject` that behaves like the mutant, but raises a fault wherever that
+  /* A replacement of `detected` that behaves like the mutant, but raises a fault wherever that
    * differs from the model; or NULL. */
   const char *detector;
+  struct span detected;
   struct span subject; /* the text that reports quote */
-  struct span other;   /* likewise, the second statement of a swap */
+  struct span other;   /* likewise, the second statement of a swap, or the operator of a drop */
+  enum mutation_direction direction;
   /* The edges of this use, by ir_edge.token. In a swap, the second statement starts at
    * `middle`. */
   uint32_t first, middle, end;
@@ -37,13 +43,19 @@ struct mutation {
   bool changes_control; /* in a way that the guards and effects of its edges do not show */
   bool is_property;     /* this use is part of a property, so the span must not change */
   bool is_incidental;   /* this use changes only if another one does, as in an initialiser */
+  bool is_macro_call;
   struct mutation *next_use; /* after mutation_select() */
 };
 
 struct mutations {
   struct mutation *at;
   uint32_t n, capacity;
-  struct pair_map checks; /* (token, 0) for each guard that is part of a property */
+  struct pair_map guards; /* (token, enum mutation_guard) */
+};
+
+enum mutation_guard {
+  MUTATION_GUARD_CHECKS, /* it is part of a property */
+  MUTATION_GUARD_PRINTS  /* it only chooses what is printed */
 };
 
 /* The mutation of the comparison operator in this span. */
@@ -51,11 +63,18 @@ struct mutation mutation_of_comparison(struct span);
 /* The mutation that exchanges two spans of one file, and puts `separator` after each. */
 struct mutation mutation_of_swap(struct arena *, struct span, struct span,
                                  const char *separator);
+/* The mutation that deletes an operand and the && or || beside it, in `span`. `chain` has all
+ * operands that the same operator joins, or no source. */
+struct mutation mutation_of_drop(struct arena *, struct span span, struct span sign,
+                                 struct span chain, bool is_and);
 /* The text of a span, in the arena. */
 const char *mutation_text(struct arena *, struct span);
 
-/* Leaves one entry for each mutation, in the order of the text. It drops those that change a
- * property or the command line, and swaps of statements without a shared variable. */
+/* Orders mutations as in the text. 0 for two uses of the same one. */
+int mutation_compare(const struct mutation *, const struct mutation *);
+/* Leaves one entry for each mutation of a file, in that order. It has `is_property` if any use
+ * has, and `is_incidental` if it is not worth a check, like a swap of statements without a
+ * shared variable. */
 void mutation_select(struct mutations *, const struct ir_model *);
 
 /* ---- mutation_impact.c ---- */
@@ -67,6 +86,7 @@ enum mutation_impact {
   MUTATION_UNREAD,      /* it changes only globals that nothing depends on */
   MUTATION_RESTRICTS,   /* processes wait longer, or forever, but do nothing new */
   MUTATION_BOOKKEEPING, /* it changes only data that properties read */
+  MUTATION_PRINTS,      /* it changes only what is printed */
   MUTATION_NO_EFFECT
 };
 

@@ -10,7 +10,7 @@
 #include "ir/operators.h"
 
 /* Where a value can arrive. */
-enum { SYSTEM = 1, PROPERTY = 2, GLOBAL = 4 };
+enum { SYSTEM = 1, PROPERTY = 2, GLOBAL = 4, PRINT = 8 };
 enum { MAX_IDLE_STEPS = 8 }; /* of a loop that is recognised as busy waiting */
 enum { MAX_WORK = 4000000 }; /* edges that are scanned for one mutation */
 
@@ -29,7 +29,9 @@ struct taint {
 
 struct analysis {
   const struct ir_model *model;
-  const struct pair_map *checks;
+  const struct pair_map *guards;
+  bool has_remote_references;
+  bool waiting_enables; /* a process that waits can enable others */
   struct arena *arena;
   struct pair_map seen;
   struct {
@@ -85,11 +87,15 @@ static bool is_scalar(const struct ir_expr *e, const struct ir_variable *v) {
   return e != NULL && e->kind == IR_VARIABLE && e->variable == v;
 }
 
-static bool effect_reads(const struct ir_effect *e, const struct ir_variable *v) {
+static bool effect_mentions(const struct ir_effect *e, const struct ir_variable *v) {
   bool reads = mentions(e->value, v) || (e->target != NULL && mentions(e->target->a, v));
   for (uint32_t i = 0; i < e->n_arguments; i++)
     reads |= mentions(e->argument[i], v);
-  return reads && e->kind != IR_PRINT;
+  return reads;
+}
+
+static bool effect_reads(const struct ir_effect *e, const struct ir_variable *v) {
+  return e->kind != IR_PRINT && effect_mentions(e, v);
 }
 
 static bool operation_reads(const struct ir_edge *edge, const struct ir_variable *v) {
@@ -115,8 +121,17 @@ static bool continues(struct place at) {
          (at.process->location[at.edge->to].flags & IR_IN_DSTEP);
 }
 
-static bool is_shared(const struct ir_edge *edge) {
-  bool is = communicates(edge) || mentions(edge->guard, NULL);
+static bool waits_for_others(const struct ir_edge *e) {
+  return communicates(e) || mentions(e->guard, NULL);
+}
+
+/* An else reads what the other options of its location read. */
+static bool is_shared(struct place at) {
+  const struct ir_edge *edge = at.edge;
+  const bool is_else = edge->guard != NULL && edge->guard->kind == IR_ELSE;
+  bool is = waits_for_others(edge);
+  for (uint32_t i = 0; is_else && i < at.process->n_edges; i++)
+    is |= at.process->edge[i].from == edge->from && waits_for_others(&at.process->edge[i]);
   for (uint32_t i = 0; i < edge->n_effects; i++)
     is |= edge->effect[i].kind >= IR_RUN || mentions(edge->effect[i].target, NULL) ||
           effect_reads(&edge->effect[i], NULL);
@@ -126,13 +141,14 @@ static bool is_shared(const struct ir_edge *edge) {
 struct pair_map mutation_shared_tokens(const struct ir_model *m) {
   struct pair_map shared = {0};
   for (struct place at = {0}; next_edge(m, 0, UINT32_MAX, &at);)
-    if (is_shared(at.edge) && pair_map_find(&shared, at.edge->token, 0) == PAIR_MAP_NONE)
+    if (is_shared(at) && pair_map_find(&shared, at.edge->token, 0) == PAIR_MAP_NONE)
       pair_map_add(m->arena, &shared, at.edge->token, 0, 0);
   return shared;
 }
 
 /* The readers of a variable that the edges which are followed do not show. */
-static unsigned outside_readers(const struct ir_model *model, const struct ir_variable *v) {
+static unsigned outside_readers(const struct analysis *a, const struct ir_variable *v) {
+  const struct ir_model *model = a->model;
   struct mention observed = {v, false}, used = {v, false};
   ir_visit_observers(model, &(struct ir_visitor){note_mention, &observed});
   for (uint32_t i = 0; i < model->n_processes; i++) {
@@ -140,7 +156,7 @@ static unsigned outside_readers(const struct ir_model *model, const struct ir_va
     used.is_found |= mentions(p->provided, v);
     for (uint32_t k = 0; v->owner == NULL && k < p->n_starts; k++)
       used.is_found |= effect_reads(&p->start[k], v);
-    if (v->owner != NULL && (v->owner != p || ir_model_uses(model, IR_FOREIGN)))
+    if (v->owner != NULL && (v->owner != p || a->has_remote_references))
       ir_visit_process(p,
                        &(struct ir_visitor){note_mention, p->is_property ? &observed : &used});
   }
@@ -160,17 +176,17 @@ static bool is_new(struct analysis *a, const void *x, const void *y) {
  * sequences is followed like a local. */
 static void taint_effect(struct analysis *a, struct place at, uint32_t i) {
   const struct ir_effect *e = &at.edge->effect[i];
-  if (e->kind == IR_PRINT || !is_new(a, e, NULL))
+  if (!is_new(a, e, NULL))
     return;
   if (e->kind != IR_ASSIGN || e->target->kind == IR_FOREIGN || at.edge->late) {
-    a->readers |= e->kind == IR_ASSERT ? PROPERTY : SYSTEM;
+    a->readers |= e->kind == IR_ASSERT ? PROPERTY : e->kind == IR_PRINT ? PRINT : SYSTEM;
     return;
   }
   const struct ir_variable *v = e->target->variable;
   if (--*a->scans < 0)
     return;
   if (is_new(a, v, NULL))
-    a->readers |= outside_readers(a->model, v);
+    a->readers |= outside_readers(a, v);
   if (v->owner != NULL || (e->value->kind == IR_CONST && e->value->value == 0 &&
                            a->model->has_instances && !ir_is_carried(a->model, v))) {
     *ARENA_PUSH(a->arena, &a->work) = (struct taint){v, at, i + 1, true};
@@ -181,14 +197,19 @@ static void taint_effect(struct analysis *a, struct place at, uint32_t i) {
   }
 }
 
-static bool is_check(const struct analysis *a, struct place at) {
-  return at.process->is_property ||
-         pair_map_find(a->checks, at.edge->token, 0) != PAIR_MAP_NONE;
+/* What depends on the guard of this edge. */
+static unsigned guard_reader(const struct analysis *a, struct place at) {
+  if (at.process->is_property ||
+      pair_map_find(a->guards, at.edge->token, MUTATION_GUARD_CHECKS) != PAIR_MAP_NONE)
+    return PROPERTY;
+  return pair_map_find(a->guards, at.edge->token, MUTATION_GUARD_PRINTS) != PAIR_MAP_NONE
+             ? PRINT
+             : SYSTEM;
 }
 
 static void note_guard(struct analysis *a, struct place at) {
   if (at.edge->token < a->inner_first || at.edge->token >= a->inner_end)
-    a->readers |= is_check(a, at) ? PROPERTY : SYSTEM;
+    a->readers |= guard_reader(a, at);
 }
 
 static void propagate(struct analysis *a, struct taint t) {
@@ -200,7 +221,7 @@ static void propagate(struct analysis *a, struct taint t) {
     if (is_scalar(o.value[i], t.variable))
       return;
   for (uint32_t i = t.effect; i < edge->n_effects; i++) {
-    if (effect_reads(&edge->effect[i], t.variable))
+    if (effect_mentions(&edge->effect[i], t.variable))
       taint_effect(a, t.at, i);
     if (is_scalar(edge->effect[i].target, t.variable))
       return;
@@ -230,6 +251,7 @@ static enum mutation_impact impact_of_values(struct analysis a, uint32_t first, 
   arena_close(a.arena);
   return a.readers & SYSTEM     ? MUTATION_MATTERS
          : a.readers & PROPERTY ? MUTATION_BOOKKEEPING
+         : a.readers & PRINT    ? MUTATION_PRINTS
          : a.readers & GLOBAL   ? MUTATION_UNREAD
                                 : MUTATION_NO_EFFECT;
 }
@@ -298,7 +320,7 @@ static bool never_becomes(const struct ir_expr *e, struct change c, bool value) 
  * lock. */
 static bool only_enables(const struct analysis *a, const struct ir_effect *e) {
   if (e->kind != IR_ASSIGN || e->target->kind == IR_FOREIGN || e->value->kind != IR_CONST ||
-      (outside_readers(a->model, e->target->variable) & SYSTEM))
+      (outside_readers(a, e->target->variable) & SYSTEM))
     return false;
   const struct ir_variable *v = e->target->variable;
   for (struct place at = {0}; next_edge(a->model, 0, UINT32_MAX, &at);) {
@@ -308,7 +330,7 @@ static bool only_enables(const struct analysis *a, const struct ir_effect *e) {
     if (operation_reads(at.edge, v))
       return false;
     const bool waits = mentions(at.edge->guard, v) && is_idle(at.process, at.edge);
-    if (mentions(at.edge->guard, v) && !is_check(a, at) &&
+    if (mentions(at.edge->guard, v) && guard_reader(a, at) == SYSTEM &&
         !(never_becomes(at.edge->guard, (struct change){.removed = e}, !waits) &&
           (waits || may_disable(at))))
       return false;
@@ -320,6 +342,9 @@ static bool restricts(const struct analysis *a, const struct mutation *m, struct
   const struct ir_edge *edge = at.edge;
   if (m->kind == MUTATION_WEAKEN)
     return is_idle(at.process, edge);
+  if (m->kind == MUTATION_DROP)
+    return is_idle(at.process, edge) ? m->direction == MUTATION_WEAKER
+                                     : m->direction == MUTATION_STRONGER && may_disable(at);
   if (m->kind == MUTATION_BOUNDARY) {
     const bool is_less = *m->text == '<', was_strict = m->text[1] == '=';
     const struct change c = {.comparison = is_less      ? (was_strict ? IR_LT : IR_LE)
@@ -365,7 +390,7 @@ static bool has_two_accesses(struct analysis a, const struct mutation *m,
       const bool is_after =
           pair_map_find(&a.seen, (uintptr_t)&location[e->from], 0) != PAIR_MAP_NONE;
       const enum mutation_impact own = impact_of_values(empty, e->token, e->token + 1, 0);
-      const bool accesses = own <= most && (is_shared(e) || ir_model_uses(a.model, IR_FOREIGN));
+      const bool accesses = own <= most && (is_shared(at) || a.has_remote_references);
       has = (accesses && is_after) || (m->is_deterministic && is_option(m, at));
       if ((accesses || is_after) && continues(at))
         grows |= is_new(&a, &location[e->to], NULL);
@@ -383,8 +408,8 @@ static bool is_in_bookkeeping(struct analysis a, const struct mutation *m) {
   for (struct place at = {0}; next_edge(a.model, m->atomic_first, m->atomic_end, &at);) {
     const struct ir_edge *e = at.edge;
     const bool leaves = !continues(at);
-    if (--*a.scans < 0 || communicates(e) || mentions(e->guard, NULL) ||
-        (may_block(e) && !is_option(m, at)) || (leaves && exit != TS_NONE && exit != e->to))
+    if (--*a.scans < 0 || waits_for_others(e) || (may_block(e) && !is_option(m, at)) ||
+        (leaves && exit != TS_NONE && exit != e->to))
       return false;
     exit = leaves ? e->to : exit;
   }
@@ -414,26 +439,34 @@ static bool has_update(const struct analysis *a, const struct mutation *m) {
   return false;
 }
 
+static enum mutation_impact impact_of_split(struct analysis a, const struct mutation *m) {
+  if (has_update(&a, m) || has_two_accesses(a, m, MUTATION_UNREAD))
+    return MUTATION_MATTERS;
+  if (!has_two_accesses(a, m, MUTATION_NO_EFFECT))
+    return MUTATION_NO_EFFECT;
+  return has_two_accesses(a, m, MUTATION_PRINTS) &&
+                 !has_two_accesses(a, m, MUTATION_BOOKKEEPING)
+             ? MUTATION_PRINTS
+             : MUTATION_BOOKKEEPING;
+}
+
 static enum mutation_impact impact_of_use(struct analysis a, const struct mutation *m) {
   if (m->changes_control || m->is_incidental)
     return MUTATION_MATTERS;
   if (m->kind == MUTATION_SPLIT)
-    return has_update(&a, m) || has_two_accesses(a, m, MUTATION_UNREAD) ? MUTATION_MATTERS
-           : has_two_accesses(a, m, MUTATION_NO_EFFECT)                 ? MUTATION_BOOKKEEPING
-                                                                        : MUTATION_NO_EFFECT;
+    return impact_of_split(a, m);
   if (m->kind == MUTATION_SWAP) {
     const enum mutation_impact x = impact_of_values(a, m->first, m->middle, 0),
                                y = impact_of_values(a, m->middle, m->end, 0);
     return x == MUTATION_BOOKKEEPING || y == MUTATION_BOOKKEEPING ? MUTATION_BOOKKEEPING
+           : x == MUTATION_PRINTS || y == MUTATION_PRINTS         ? MUTATION_PRINTS
            : x == y                                               ? x
                                                                   : MUTATION_MATTERS;
   }
   const enum mutation_impact impact = impact_of_values(a, m->first, m->end, m->effect);
   if (impact == MUTATION_MATTERS && is_in_bookkeeping(a, m))
     return MUTATION_BOOKKEEPING;
-  /* With these features, a process that waits can enable others. */
-  if (impact != MUTATION_MATTERS || m->is_deterministic || a.model->uses_priority ||
-      ir_model_uses(a.model, IR_TIMEOUT) || ir_model_uses(a.model, IR_ENABLED))
+  if (impact != MUTATION_MATTERS || m->is_deterministic || a.waiting_enables)
     return impact;
   for (struct place at = {0}; next_edge(a.model, m->first, m->end, &at);)
     if (--*a.scans < 0 || !restricts(&a, m, at))
@@ -448,9 +481,15 @@ enum mutation_impact mutation_impact(const struct mutations *list, const struct 
   for (uint32_t i = 0; i < model->n_processes; i++)
     n_edges += model->process[i]->n_edges;
   int64_t scans = MAX_WORK / n_edges;
+  const struct analysis a = {.model = model,
+                             .guards = &list->guards,
+                             .has_remote_references = ir_model_uses(model, IR_FOREIGN),
+                             .waiting_enables = model->uses_priority ||
+                                                ir_model_uses(model, IR_TIMEOUT) ||
+                                                ir_model_uses(model, IR_ENABLED),
+                             .scans = &scans};
   for (; m != NULL && impact != MUTATION_MATTERS; m = m->next_use) {
-    const enum mutation_impact own = impact_of_use(
-        (struct analysis){.model = model, .checks = &list->checks, .scans = &scans}, m);
+    const enum mutation_impact own = impact_of_use(a, m);
     impact = scans < 0 ? MUTATION_MATTERS : own < impact ? own : impact;
   }
   return impact;

@@ -12,9 +12,9 @@
 /* ---- files ---- */
 
 /* The options that name an output file, or "-" for standard output. */
-static const enum option output_options[] = {OPTION_TRAIL,   OPTION_JSON,  OPTION_OUTPUT,
-                                             OPTION_RESULTS, OPTION_CHART, OPTION_SVG,
-                                             OPTION_HTML,    OPTION_JUNIT};
+static const enum option output_options[] = {
+    OPTION_TRAIL, OPTION_JSON, OPTION_OUTPUT, OPTION_RESULTS,       OPTION_CHART,
+    OPTION_SVG,   OPTION_HTML, OPTION_JUNIT,  OPTION_WRITE_BASELINE};
 
 /* No two outputs may name the same file. */
 static bool check_targets(struct options *o) {
@@ -54,6 +54,11 @@ static bool check_files(struct options *o) {
         o, "--trail needs a file; standard output shows the counterexample anyway");
   if (options_to_stdout(o, OPTION_JUNIT))
     return options_fail(o, "--junit needs a file; standard output shows the verdict");
+  if (options_to_stdout(o, OPTION_WRITE_BASELINE))
+    return options_fail(o, "--write-baseline needs a file; standard output shows the report");
+  if (o->command == COMMAND_MUTATE && o->value[OPTION_OUTPUT].given &&
+      !o->value[OPTION_MUTANT].given)
+    return options_fail(o, "--output writes one mutant: name it with --mutant N");
   if (!check_targets(o) || !check_stdout(o))
     return false;
   for (uint32_t i = 0; i < sizeof output_options / sizeof output_options[0]; i++)
@@ -198,6 +203,10 @@ static bool check_conflicts(struct options *o) {
       {COMMAND_CHECK, OPTION_QUERIES, OPTION_FAIL_FAST, "queries are answered, not verified"},
       {COMMAND_CHECK, OPTION_VARY_ALL, OPTION_TRAIL, "each size gets a trail of its own"},
       {COMMAND_MUTATE, OPTION_MUTANT, OPTION_TRAIL, "write the mutant with -o, and check that"},
+      {COMMAND_MUTATE, OPTION_WRITE_BASELINE, OPTION_KNOWN, "all findings are written"},
+      {COMMAND_MUTATE, OPTION_WRITE_BASELINE, OPTION_MUTANT, "a baseline needs all mutants"},
+      {COMMAND_MUTATE, OPTION_WRITE_BASELINE, OPTION_FAIL_FAST, "a baseline needs all mutants"},
+      {COMMAND_MUTATE, OPTION_OUTPUT, OPTION_KNOWN, "the mutant is written, and not checked"},
       {COMMAND_MUTATE, OPTION_QUIET, OPTION_VERBOSE, "only the last line is printed"},
       {COMMAND_MUTATE, OPTION_OUTPUT, OPTION_JSON, "the mutant is written, and not checked"},
       {COMMAND_TRAIL, OPTION_SEQUENCE, OPTION_FULL, "a chart does not show states"},

@@ -279,6 +279,9 @@ const char *outcome_remark(const struct outcome *);
 #define OUTCOME_DEADLOCK " (deadlock)"
 /* For a verdict without the line "not checked": notes the deadlocks that it does not cover. */
 void outcome_note_deadlocks(const struct outcome *, const char *prefix, FILE *);
+/* True if deadlocks are errors in this model, but only claims were searched for. Those searches
+ * ignore end states. */
+bool outcome_skips_deadlocks(const struct outcome *);
 /* A table with a row for each property, and the row of the totals that goes under it. */
 void outcome_print_properties(const struct outcome *, FILE *, bool color);
 void outcome_print_totals(const struct outcome *, FILE *);

@@ -20,6 +20,7 @@ active [2] proctype P() {
 }
 """
 COUNTING = LOCK.replace("  assert(inside == 1);", "  served++; assert(inside == 1);")
+BASELINE = "cairn mutate baseline 1\nunnoticed\tm.pml\tP\tremove\t0bedc5a2\tserved++\n"  # as users have stored it
 # Without its guard, this has more states than any search can visit.
 EXPLODES = """int x = 1, y = 2; bool go;
 active proctype P() { end: go -> do :: c_code { now.x = now.x * 69069u + now.y; }
@@ -85,10 +86,11 @@ init { byte a[2], x1, y1;
   wait(x1 == 0); LOW(y1) }""")
     assert [(m["file"], m["line"], m["description"]) for m in found] == [
         ("m.pml", 2, "remove 'x##n = y##n' in the macro BUMP"), ("m.pml", 3, "weaken 'c' to true in the inline wait"),
+        ("m.pml", 5, "remove 'SET(x1, 1)'"), ("m.pml", 5, "remove 'SET(CELL(0), 2)'"),
         ("m.pml", 6, "remove 'CELL(1) = CELL(0)'"), ("m.pml", 7, "remove 'wait(x1 == 0)'"),
         ("m.pml", 7, "weaken 'LOW(y1)' to true"), ("set.h", 1, "remove 'v = e' in the macro SET"),
         ("set.h", 4, "move the boundary of 'v < 5' to '<=' in the macro LOW")], found
-    assert found[5]["after"] == "#define SET(v, e) skip \\\n" and all(m["result"] != "invalid" for m in found)
+    assert found[7]["after"] == "#define SET(v, e) skip \\\n" and all(m["result"] != "invalid" for m in found)
 
 
 def check_properties_never_change(t):
@@ -103,8 +105,14 @@ active proctype M() { if :: x <= 2 :: else -> assert(false) fi; end: atomic { x 
 ltl b { [] B }
 never { do :: !C -> break :: else od }
 """
-    assert list(results(t, model, "--invariant", "D")) == ["weaken 'A && B && C && D' to true"]
-    assert len(results(t, model)) == 2
+    assert list(results(t, model, "--invariant", "D")) == [
+        "weaken 'A && B && C && D' to true", *(f"drop the operand '{name}' of '&&'" for name in "ABCD")]
+    assert len(results(t, model)) == 6
+    model = "#define A x < 5 || x\nbyte x; init { A; %s }\n%s"
+    assert len(results(t, model % ("", ""))) == 4
+    for uses in ("assert(A)", ""), ("", "ltl a { [] (A) }"), ("", "never { do :: A od }"):
+        assert list(results(t, model % uses)) == ["weaken 'A' to true"], uses
+    assert len(results(t, "// cairn test: --invariant A\n// cairn test: -D B\n" + model % ("", ""))) == 1
 
 
 def check_groups(t):
@@ -157,6 +165,166 @@ def check_every_use_of_a_comparison_counts(t):
                           ("provided (x || LOW(x)) { bool d, ok", "unnoticed"),
                           ('{ bool d, ok = x < 2; printf("%d", LOW(x)); set(d, LOW(x))', "no-effect")]:
         assert [m["result"] for m in mutants(t, model % start) if "<=" in m["after"]] == [result], start
+
+
+def check_operands_are_dropped(t):
+    def drops(text, **more):
+        return [(m["after"].strip(), m["result"]) for m in mutants(t, text, **more) if m["kind"] == "drop"]
+
+    model = "bit a, b, c; byte n; init { select(a : 0 .. 1); select(b : 0 .. 1); end: do ::\n%s\n-> n = 1 - n od }"
+    assert drops(model % "a || b && !c") == [("b && !c", "restricts"), ("a", "restricts"), ("a || !c", "unnoticed"),
+                                             ("a || b", "no-effect")]
+    assert drops(model % "!(a || (b))") == [("!((b))", "unnoticed"), ("!(a)", "unnoticed")]
+    assert drops(model % "!(a && b)") == [("!(b)", "restricts"), ("!(a)", "restricts")]
+    assert [result for _, result in drops(model % "(a || b) == c")] == ["unnoticed"] * 2
+    assert [result for _, result in drops(model % "a || b -> skip :: else")] == ["unnoticed"] * 2
+    assert [text for text, _ in drops(model % "c = (a && b -> 1 : a || b)")] == [
+        "c = (b -> 1 : a || b)", "c = (a -> 1 : a || b)", "c = (a && b -> 1 : b)", "c = (a && b -> 1 : a)"]
+    assert [text for text, _ in drops("#define BOTH(x, y) (x && y)\n" + model % "BOTH(a, b)")] == [
+        "#define BOTH(x, y) (y)", "#define BOTH(x, y) (x)"]
+    dve = "byte a, b = 1, c; process P { state s; init s; trans s -> s { effect a = 1; },\ns -> s { guard %s;\n" \
+        "effect c = 1 - c; }; } system async;"
+    assert drops(dve % "a and (b or c)", name="m.dve") == [
+        ("s -> s { guard (b or c);", "unnoticed"), ("s -> s { guard a;", "no-effect"),
+        ("s -> s { guard a and (c);", "restricts"), ("s -> s { guard a and (b);", "no-effect")]
+
+
+def check_one_call_of_a_macro_is_removed(t):
+    found = mutants(t, """#define TWO(v) v++; v--;
+#define BOTH TWO(x) TWO(y)
+#define LOG printf("x")
+#define CHECKED x = 0; assert(!x)
+#define NEW(n) byte n; n = 1
+#define ONCE(s) atomic { s }
+byte x, y;
+init {
+  BOTH LOG; CHECKED; NEW(z);
+  ONCE(TWO(z));
+  TWO(x) TWO(y)
+}""")
+    assert [(m["line"], m["after"].strip()) for m in found if m["kind"] == "remove" and "T" in m["description"][:12]
+            or m["description"] == "remove 'ONCE(TWO(z))'"] == [
+        (2, "#define BOTH skip; TWO(y)"), (2, "#define BOTH TWO(x) skip;"), (9, "skip; LOG; CHECKED; NEW(z);"),
+        (10, "skip;"), (10, "ONCE(skip;);"), (11, "skip; TWO(y)"), (11, "TWO(x) skip;")], found
+    assert not [m for m in found if m["result"] == "invalid" or re.match("remove '(LOG|CHECKED|NEW)", m["description"])]
+
+
+def check_no_effect_has_its_reason(t):
+    found = mutants(t, """byte x, n; init { byte own; own = 1; x = 0; x == 0; d_step { n++ };
+  if :: x -> n++ :: else fi; n || x }""")
+    assert [m["reason"] for m in found if m["result"] == "no-effect"] == [
+        "nothing reads a value that it changes", "the variable has this value whenever the statement runs",
+        "the guard holds whenever a process gets there", "no path through the sequence has two shared accesses",
+        "the statement never runs", "the guard holds whenever a process gets there",
+        "the operand never decides the condition"], found
+    assert "(mutant 1)\n    nothing reads a value" in t.run("mutate", "m.pml", status=1).stdout
+
+
+def check_printing_is_set_apart(t):
+    model = """byte n, x; inline tell() { if :: x > 0 && n -> printf("%%d", n) %s fi }
+active [2] proctype P() { n++; x = 1; tell() }"""
+    assert set(results(t, model % ":: else", status=0).values()) == {"printing"}
+    assert results(t, model % "", status=1)["weaken 'x > 0 && n' to true in the inline tell"] == "no-effect"
+    assert results(t, model % ":: else -> x = 2")["remove 'n++'"] == "unnoticed"
+
+
+def check_a_new_deadlock_is_noticed_under_a_formula(t):
+    model, formula = t.file("m.pml", LOCK), ["--ltl", "[] (inside <= 1)"]
+    assert "so a new one counts as noticed" in t.run("mutate", model, *formula).stdout
+    assert [m["property"] for m in mutants(t, LOCK, *formula) if m["line"] == 7] == ["deadlocks"]
+    assert results(t, LOCK, *formula, "--property", "safety", "--no-deadlock")["remove 'busy = false'"] == "restricts"
+    stuck = LOCK + "active proctype Q() { false }"
+    assert results(t, stuck, *formula)["remove 'busy = false'"] == "restricts"
+    assert "new deadlocks are not looked for" in t.run("mutate", model, *formula).stderr and t.files() == ["m.pml"]
+
+
+def check_test_lines_give_the_properties(t):
+    bare = "#ifndef N\n#define N 1\n#endif\n" + LOCK.replace("assert(inside == 1)", "skip").replace("[2]", "[N]")
+    lines = "// cairn test: --reachable busy\n// cairn test: --vary N=1..2 --invariant 'inside <= 1'\n"
+    change = "split the atomic sequence"
+    assert results(t, lines + bare, status=0)[change] == "noticed" and t.files() == ["m.pml"]
+    answer = json.loads(t.run("mutate", "m.pml", "--json", "-").stdout)
+    assert answer["test_lines"] == ["--reachable busy", *(f"--vary N=1..2 --invariant 'inside <= 1' (N={n})"
+                                                          for n in (1, 2))], answer
+    for options in ["-D", "N=1"], ["--property", "safety"]:
+        assert results(t, lines + bare, *options)[change] == "unnoticed"
+    assert results(t, bare, "--vary", "N=1..2", "--invariant", "inside <= 1")[change] == "noticed"
+    only_fixed = "// cairn test: --expect violated\n// cairn test: -D FIXED\n#ifndef FIXED\n#define atomic\n#endif\n"
+    assert results(t, only_fixed + LOCK, status=0)[change] == "noticed"
+
+
+def check_a_failing_test_line_is_left_out(t):
+    for line, why in ("--invariant 'inside < 1'", "the model is violated"), ("--invariant nobody", "is rejected"), \
+            ("--nonsense", "--nonsense"):
+        done = t.run("mutate", t.file("m.pml", f"// cairn test: {line}\n{LOCK}"))
+        assert re.fullmatch(f"m.pml:1: warning: this test line is left out: .*{why}.*\n", done.stderr), done
+        assert "0 unnoticed, 7 noticed" in done.stdout, done
+    t.file("m.pml", f"// cairn test: --max-states 2\n{LOCK}")
+    t.error("mutate", "m.pml", status=3, says="must pass its test lines")
+
+
+def check_a_harness_is_skipped(t):
+    t.file("count.h", "inline count() { served++ }\n")
+    model = '#include "count.h"\n' + COUNTING.replace("served++", "count()") + "byte own; init { own++ }\n"
+
+    def skipped(text, *names, status):
+        found = mutants(t, text, *(word for name in names for word in ("--skip", name)), status=status)
+        return [m["description"] for m in found if m["result"] == "skipped"]
+
+    assert skipped(model, "count.h", status=1) == skipped(model, "count", status=1) == [
+        "remove 'served++' in the inline count"]
+    assert skipped(model, "init", status=1) == ["remove 'own++'"]
+    assert len(skipped(model, "m.pml", "./count.h", status=0)) == len(mutants(t, model))
+    marked = model.replace("count();", "/* cairn mutate: off */ count(); /* cairn mutate: on */")
+    assert skipped(marked.replace("init", "// cairn mutate: off\ninit"), "count", status=0)[1:] == [
+        "remove 'count()'", "remove 'own++'"]
+    t.error("mutate", "m.pml", "--skip", "nobody", says="--skip nobody: name a file")
+    assert t.run("mutate", t.file("m.pml", LOCK + "// cairn mutate: of")).stderr.count("has no effect") == 1
+
+
+def check_a_baseline_survives_edits(t):
+    def new(text, status):
+        found = mutants(t, text, "--baseline", "known", status=status)
+        return [(m["line"], m["description"]) for m in found if m["result"] == "unnoticed"]
+
+    t.run("mutate", t.file("m.pml", COUNTING), "--write-baseline", "known")
+    assert (t.folder / "known").read_text() == BASELINE
+    assert new(COUNTING, 0) == []
+    assert "1 in the baseline" in t.run("mutate", "m.pml", "--baseline", "known", "--fail-fast", "-q").stdout
+    assert new("/* a lock */\nbyte spare;\n" + COUNTING.replace("served++; ", "\nserved ++ /* all */;\n"), 0) == []
+    assert new(COUNTING.replace("  atomic", "  served++;\n  atomic"), 1)[0] == (3, "remove 'served++'")
+    assert (3, "split the atomic sequence") in new(COUNTING.replace("inside == 1", "inside >= 1"), 1)
+    assert "has 1 finding that this run does not" in t.run("mutate", t.file("m.pml", LOCK), "--baseline", "known").stderr
+    t.file("known", BASELINE.replace("\n", "\r\n\r\n# by hand\n").replace("unnoticed", "undecided"))
+    assert new(COUNTING, 0) == []
+
+
+def check_an_entry_that_is_mended_excuses_no_other(t):
+    model = "byte x, y; init {\nx++;\ny = x; x = 0;\nskip;\nx++;\nif :: x || y -> skip :: else fi;\nassert(%s) }"
+    t.run("mutate", t.file("m.pml", model % "x"), "--write-baseline", "known")
+    found = mutants(t, model % "y", "--baseline", "known", status=1)
+    assert [m["result"] for m in found if m["description"] == "remove 'x++'"] == ["noticed", "unnoticed"], found
+
+
+def check_a_baseline_has_undecided_mutants(t):
+    words = ["mutate", t.file("m.pml", EXPLODES), "--allow-c", "--max-states", "100"]
+    t.run(*words, "--write-baseline", "known")
+    assert "\nundecided\tm.pml\tP\tweaken\t" in (t.folder / "known").read_text()
+    assert "undecided: " in t.run(*words, "--baseline", "known", "--verbose").stdout
+
+
+def check_wrong_baselines(t):
+    model = t.file("m.pml", COUNTING)
+    for text, says in ("", "is no baseline"), ("cairn mutate baseline 2\n", "later version"), \
+            (BASELINE.replace("\t", " "), "known:2: this is no entry"), (BASELINE + "<<<<<<< HEAD\n", "known:3: "):
+        t.error("mutate", model, "--baseline", t.file("known", text), says=says)
+    t.error("mutate", model, "--baseline", "none", says="--write-baseline makes")
+    t.error("mutate", model, "--write-baseline", t.file("notes", "mine"), says="--force")
+    t.error("mutate", model, "--write-baseline", model, "--force", says="names the model")
+    t.file("m.pml", EXPLODES.replace("od }", "od; x++ }"))
+    t.error("mutate", model, "--allow-c", "--time", "0.05", "--threads", "1", "--write-baseline", "known", status=3,
+            says="was not written")
+    assert (t.folder / "known").read_text().endswith("HEAD\n")
 
 
 def check_force_spares_an_unread_include(t):
@@ -222,7 +390,7 @@ def check_a_model_must_pass_first(t):
     t.error("mutate", t.file("m.pml", LOCK), "--max-states", "2", status=3, says="must pass")
     answer = json.loads(t.error("mutate", t.file("bad.pml", "init { x++ }"), "--json", "-", says="bad.pml:1:8").stdout)
     assert (answer["verdict"], answer["mutants"]) == ("rejected", [])
-    t.error("mutate", "m.pml", "--vary", "N=1,2", says="one value")
+    t.error("mutate", "m.pml", "--vary", "N=2..1", says="--vary")
     t.error("mutate", "m.pml", "--json", "no/such/folder", says="--json")
     t.error("mutate", "m.pml", "--keep-going", says="no effect")
 
@@ -234,9 +402,11 @@ def check_a_limit_leaves_a_mutant_undecided(t):
 
 @large
 def check_later_rounds_get_more_time(t):
-    model = "int n; bool go; init { end: go -> do :: c_code { now.n++; }; assert(n < 1000000) od }"
-    assert list(results(t, model, "--allow-c", "--plan", "none", "--time", "1.2", status=3).values()) == ["undecided"]
-    assert list(results(t, model, "--allow-c", "--plan", "none", status=0).values()) == ["noticed"]
+    model = """int m, n; bool go;
+init { end: go -> do :: c_code { now.m++; } :: c_code { now.n++; }; assert(n < 1200) od }"""
+    options = ["--allow-c", "--plan", "none", "--order", "bfs"]
+    assert list(results(t, model, *options, "--time", "1.2", status=3).values()) == ["undecided"]
+    assert list(results(t, model, *options, status=0).values()) == ["noticed"]
 
 
 @large

@@ -83,6 +83,7 @@ static struct child_head head_of(const struct outcome *outcome) {
                             .was_stopped = clock_stop_requested(),
                             .resident = outcome->peak_resident,
                             .seconds = outcome->totals.search_seconds};
+  head.skips_deadlocks = outcome_skips_deadlocks(outcome);
   head.stored = head.largest = head.searched ? outcome->result->stats.stored : 0;
   head.states = head.stored == UINT64_MAX ? outcome_states(&outcome->result->stats)
                                           : number_grouped(head.stored);
@@ -129,14 +130,16 @@ static void take_share(const struct child_share *share, struct options *o) {
   *disk = (struct option_value){.given = true, .text = "0"}; /* it would rather run alone */
 }
 
-/* Says what a pass does not show. A listed test has chosen its properties on purpose. */
+/* Says what a pass does not show. A listed test has chosen its properties on purpose, and
+ * `cairn mutate` adds a search for deadlocks. */
 static void print_remarks(const struct child *c, const struct outcome *outcome,
                           const struct texts *texts) {
   const bool quiet = c->o->value[OPTION_QUIET].given;
   if (quiet)
     vacuous_print(outcome, "warning: ", false, texts->file[CHILD_MESSAGES]);
   vacuous_print(outcome, "    ", loaded_color(c->o, stdout), texts->file[CHILD_REMARKS]);
-  if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given)
+  if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given &&
+      !(c->hooks != NULL && outcome_skips_deadlocks(outcome)))
     outcome_note_deadlocks(outcome, quiet ? "" : "    ",
                            texts->file[quiet ? CHILD_MESSAGES : CHILD_REMARKS]);
 }
@@ -158,6 +161,8 @@ static void print_texts(const struct child *c, const struct options *o, struct d
     if (outcome.claim[i].witness_command != NULL)
       fprintf(texts->file[CHILD_WITNESSES], "    %s\n", outcome.claim[i].witness_command);
   print_remarks(c, &outcome, texts);
+  if (c->hooks != NULL)
+    return;
   profile_print(&outcome, texts->file[CHILD_PROFILE]);
   profile_print_advice(&outcome, texts->file[CHILD_PROFILE]);
   if (c->wants_json)

@@ -109,6 +109,7 @@ static void pass_request(struct stream *s, struct child *c, struct options *o) {
   pass_text(s, &c->test_suffix);
   pass(s, &c->wants_json, sizeof c->wants_json);
   pass(s, &c->skips_shortening, sizeof c->skips_shortening);
+  pass(s, &c->wants_trail, sizeof c->wants_trail);
   pass(s, &c->share, sizeof c->share);
   pass(s, &c->n_hints, sizeof c->n_hints);
   const char **hint = pass_block(s, c->hint, c->n_hints * sizeof *hint);

@@ -115,11 +115,20 @@ static uint32_t group_of(const struct option_entry *e) {
   return g;
 }
 
+static void help_option_of(enum command command, enum option option, bool all, FILE *out) {
+  struct option_entry e = *options_entry(option);
+  if (option == OPTION_VARY && command != COMMAND_CHECK && command != COMMAND_MUTATE) {
+    e.argument = "NAME=VALUE";
+    e.help = "replace the model's #define; repeatable";
+  }
+  help_option(&e, all, out);
+}
+
 static void help_options(enum command command, bool all, FILE *out) {
   const bool crowded = all ? command == COMMAND_CHECK : is_crowded(command);
   for (enum option i = 0; i < OPTIONS; i++)
     if (takes(command, i) && !(crowded && (options_entry(i)->commands & OPTIONS_RARE)))
-      help_option(options_entry(i), all, out);
+      help_option_of(command, i, all, out);
   if (crowded && !all)
     help_rare(command, out);
   for (uint32_t g = 0; g < GROUPS && crowded && all; g++) {

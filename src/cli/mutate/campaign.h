@@ -1,7 +1,8 @@
-/* campaign.h - the state of `cairn mutate`: a model, its mutants and their results.
+/* campaign.h - the state of `cairn mutate`: a model, its checks, its mutants and their results.
  *
- * A mutant (lang/mutation.h) is *noticed* if its check finds a violation. Every check runs in a
- * child process (cli/check/child.h), which gets the changed text in memory.
+ * The *suite* is the checks that the model passes: that of the command, or those of the model's
+ * test lines. A mutant (lang/mutation.h) is *noticed* if one of them finds a violation. Every
+ * check runs in a child process (cli/check/child.h), which gets the changed text in memory.
  */
 #ifndef CAIRN_CLI_MUTATE_CAMPAIGN_H
 #define CAIRN_CLI_MUTATE_CAMPAIGN_H
@@ -12,6 +13,34 @@
 #include "lang/mutation.h"
 #include "lang/symbols.h"
 
+/* The model under the options of one check, since they may define macros. */
+struct parsed_model {
+  struct options options;
+  struct loaded loaded; /* not compiled */
+  struct mutations mutations;
+  struct symbols symbols;
+  struct parsed_model *earlier; /* in the list of all that must be closed */
+};
+
+enum { SUITE_TRAILS = 16 }; /* the counterexamples of a check that are kept for replay */
+
+struct suite_check {
+  struct options options;   /* those of `cairn check` */
+  struct options detecting; /* likewise for detectors: faults only, but in all states */
+  struct parsed_model *parsed;
+  const char *line;      /* "FILE:LINE" of its test line, or NULL */
+  const char *words;     /* the options on that line, and the values of the command's --vary */
+  bool is_for_deadlocks; /* it follows a check of formulas, which ignores them */
+  struct child model;    /* its run on the model itself */
+  char *trail[SUITE_TRAILS]; /* from malloc(), as in files, the latest first */
+  uint32_t n_trails;
+};
+
+struct suite {
+  struct suite_check *at;
+  uint32_t n, capacity;
+};
+
 /* In the order of the report. */
 enum mutant_result {
   MUTANT_UNNOTICED,
@@ -19,42 +48,57 @@ enum mutant_result {
   MUTANT_UNDECIDED,
   MUTANT_RESTRICTS,
   MUTANT_BOOKKEEPING,
+  MUTANT_PRINTING,
   MUTANT_NO_EFFECT,
   MUTANT_ACCEPTED,
+  MUTANT_KNOWN,
+  MUTANT_SKIPPED,
   MUTANT_INVALID,
   MUTANT_RESULTS
 };
 
+/* One search that a mutant needs: a check of the suite on the mutant, or on its detector. */
+struct mutant_stage {
+  double seconds; /* that it was last given */
+  bool is_done;
+};
+
 struct mutant {
   const struct mutation *change;
-  uint32_t number; /* from 1 */
+  const struct parsed_model *parsed; /* that lists `change` */
+  const struct mutation **in_check;  /* the same for each check; NULL where it is not listed */
+  uint32_t number;                   /* from 1 */
   enum mutant_result result;
   enum mutation_impact impact; /* if it was verified */
+  struct mutant_stage *stage;  /* those of the checks, then those of the detectors */
   bool is_accepted;            /* by a comment */
+  bool may_be_known;           /* the baseline has a change with this text */
+  bool is_known_undecided;     /* and says that this very one was undecided */
   bool is_replayed;            /* an earlier counterexample has noticed it */
-  bool is_verified;            /* so further checks are those of its detector */
-  bool lacks_time;             /* it awaits a first check, or a longer one */
-  bool lacks_memory;           /* it awaits a check with all the memory */
-  double seconds;              /* that its last check was given */
+  bool is_verified;            /* so further stages are those of its detector */
+  bool is_same;                /* its detector is verified too */
+  bool lacks_time;             /* it awaits a first round, or a longer one */
+  bool lacks_memory;           /* it awaits a round with all the memory */
   const char *property;        /* that has noticed it, or NULL */
   const char *reason;          /* why its last check was inconclusive, or NULL */
   const char *report;          /* of its check, with --mutant; or NULL */
 };
 
-enum { CAMPAIGN_TRAILS = 16 }; /* the counterexamples that are kept for replay */
+struct baseline {
+  struct baseline_entry *at;
+  uint32_t n, capacity;
+};
 
 struct campaign {
   const struct options *o;
-  struct options checking;  /* those of `cairn check` for the model */
-  struct options detecting; /* likewise for detectors: faults only, but in all states */
-  struct loaded loaded;     /* parsed, but not compiled */
-  struct mutations mutations;
+  struct loaded loaded; /* not parsed: for the arena, the budget and the errors */
+  jmp_buf *on_exhausted;
+  struct parsed_model *parsed; /* the latest */
+  struct suite suite;
+  enum outcome_verdict verdict; /* of the model */
   struct mutant *mutant;
   uint32_t n;
-  struct child model;                 /* the check of the model itself */
-  const char *trail[CAMPAIGN_TRAILS]; /* as in files, the latest first */
-  uint32_t n_trails;
-  struct symbols symbols;
+  struct baseline baseline;
   double began;
 };
 
@@ -65,6 +109,29 @@ static inline uint32_t campaign_count(const struct campaign *c, enum mutant_resu
   return n;
 }
 
+/* All functions here that return false have printed why, unless they say otherwise. */
+
+/* ---- suite.c ---- */
+
+/* Lists the checks, and parses the model for each. */
+bool suite_read(struct campaign *);
+/* Runs them on the model. It may add checks, and leave test lines out. */
+bool suite_verify(struct campaign *);
+void suite_close(struct campaign *);
+
+/* ---- mutants.c ---- */
+
+/* Lists the mutants of the suite, and applies --mutant, --skip and the model's comments. It may
+ * be repeated when the suite has changed. */
+bool mutants_list(struct campaign *);
+/* The innermost process, inline or macro around the change; or NULL. */
+const struct symbol *mutant_scope(const struct mutant *);
+
+/* ---- comments.c ---- */
+
+/* Reads the comments that accept or skip mutants. */
+bool comments_read(struct campaign *, bool warns);
+
 /* ---- texts.c ---- */
 
 const char *mutant_kind_name(enum mutation_kind);
@@ -72,32 +139,43 @@ const char *mutant_kind_name(enum mutation_kind);
 const char *mutant_edit(struct arena *, struct span whole, struct span part, const char *text);
 /* The whole lines that a span touches, without the last line end. */
 struct span mutant_lines(struct span);
+/* The span on one line of at most `width` bytes, without comments. */
+const char *mutant_quote(struct arena *, struct span, uint32_t width);
+/* The subject of a change, or for a comparison operator, that with its operands. */
+struct span mutant_quoted_span(const struct mutation *);
+/* Such as "remove 'x++' in the macro INC". */
+const char *mutant_description(struct arena *, const struct mutant *);
 /* Gives the options all files of the model as they were read, with the span replaced if it has
  * a source. The list is made in the arena. */
-void campaign_give_files(const struct campaign *, struct arena *, struct options *, struct span,
-                         const char *text);
-/* Reads the comments that accept mutants. False after a message. */
-bool campaign_read_comments(struct campaign *);
+void mutant_give_files(const struct parsed_model *, struct arena *, struct options *,
+                       struct span, const char *text);
 
-/* ---- checks.c ---- */
-
-/* One check of a mutant, or of its detector. */
-struct mutant_check {
-  struct child child;
-  struct options options;
-  struct mutant *mutant; /* NULL: none is running */
-};
+/* ---- hooks.c ---- */
 
 /* For the check of the model: they list the properties in CHILD_PROPERTIES, one to a line. */
 extern const struct child_hooks model_hooks;
-/* For a mutant_check. They first replay the hints, which are earlier counterexamples. They name
- * the violated property in CHILD_PROPERTIES, and write its trail. */
+/* For a mutant or its detector. They first replay the hints, which are earlier counterexamples.
+ * They name the violated property in CHILD_PROPERTIES, and write its trail if that is wanted.
+ */
 extern const struct child_hooks mutant_hooks;
+#define PROPERTY_DEADLOCKS    "deadlocks"
+#define PROPERTY_MODEL_ERRORS "model errors"
 
 /* ---- rounds.c ---- */
 
-/* Checks the mutants. False, with errno set, if no process could be started. */
+/* Checks the mutants. False, with errno set and no message, if no process could be started. */
 bool campaign_run(struct campaign *);
+
+/* ---- baseline.c ---- */
+
+extern const struct outfile_kind baseline_kind;
+/* Reads the file of --baseline, if that is given. */
+bool baseline_read(struct campaign *);
+/* Before the checks, this sets `may_be_known` and `is_known_undecided`. */
+void baseline_mark(struct campaign *);
+/* After them, this makes the findings that it has MUTANT_KNOWN. */
+void baseline_match(struct campaign *);
+void baseline_write(void *campaign, FILE *);
 
 /* ---- findings.c ---- */
 

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-enum { QUOTE_WIDTH = 60, LINE_WIDTH = 400 }; /* bytes of a statement, and of a line */
+enum { LINE_WIDTH = 400 }; /* bytes that are quoted */
 
 static const struct {
   const char *name, *words, *explanation;
@@ -24,11 +24,11 @@ static const struct {
      "property, or --reachable"},
     {"bookkeeping", "in bookkeeping",
      "only properties read this data; if it is the model's result, they are too weak"},
-    {"no-effect", "without effect",
-     "the value is not used, the step never runs or never changes anything, or the sequence "
-     "has only one "
-     "shared access"},
+    {"printing", "only in printing", "they change what the model prints, and nothing else"},
+    {"no-effect", "without effect", "the model behaves as before"},
     {"accepted", "accepted", "by a comment in the model"},
+    {"known", "in the baseline", "they are unnoticed or undecided, but not new"},
+    {"skipped", "skipped", "by --skip, or a comment in the model"},
     {"invalid", "invalid", "the changed text is no model, or the options do not apply to it"}};
 
 static const char *meaning_of(const struct mutant *m) {
@@ -37,65 +37,33 @@ static const char *meaning_of(const struct mutant *m) {
       "a property about what it prevents is missing, or the guard is not needed",
       "a property about the bound is missing, or the exact bound does not matter",
       "a property about the interleavings is missing, or the steps need not be atomic",
-      "a property about the order is missing, or either order works"};
+      "a property about the order is missing, or either order works",
+      "a property about this operand is missing, or it is not needed"};
+  if (m->impact == MUTATION_BOOKKEEPING)
+    return "only properties read this data, and they have noticed no change at all: make them "
+           "stronger";
   return m->impact == MUTATION_UNREAD ? "no guard or property depends on this value: check it "
                                         "in a property, or delete it"
                                       : meaning[m->change->kind];
 }
 
-/* The span on one line, without comments and the backslashes that continue a macro. */
-static const char *quote(struct arena *arena, struct span span, uint32_t width) {
-  const uint32_t n = span.end - span.begin;
-  char *text = arena_text(arena, span.source->text + span.begin, n);
-  for (uint32_t i = 0; i < n; i++)
-    if (text[i] == '\\' && (i + 1 == n || text[i + 1] == '\n'))
-      text[i] = ' ';
-  return source_squeeze(arena, (struct span){source_make(arena, "", text, n), 0, n}, width);
-}
-
-/* A comparison operator with its operands, as far as they are on its line. */
-static struct span with_operands(struct span s) {
-  const char *text = s.source->text, *const stops = "&|;:,{}=<>\n";
-  for (int depth = 0; s.begin > 0 && (depth > 0 || strchr(stops, text[s.begin - 1]) == NULL);
-       s.begin--)
-    if ((depth += (text[s.begin - 1] == ')') - (text[s.begin - 1] == '(')) < 0)
-      break;
-  for (int depth = 0; text[s.end] != '\0' && (depth > 0 || strchr(stops, text[s.end]) == NULL);
-       s.end++)
-    if ((depth += (text[s.end] == '(') - (text[s.end] == ')')) < 0 ||
-        strncmp(text + s.end, "->", 2) == 0)
-      break;
-  return s;
-}
-
-/* Such as "remove 'x++' in the macro INC". */
-static const char *description_of(const struct campaign *c, const struct mutation *m) {
-  struct arena *arena = c->loaded.arena;
-  const char *subject = quote(arena, m->subject, QUOTE_WIDTH), *within = "";
-  for (uint32_t i = 0; i < c->symbols.declared.n; i++) {
-    const struct symbol *s = c->symbols.declared.at[i];
-    if ((s->kind == SYMBOL_MACRO || s->kind == SYMBOL_INLINE) &&
-        span_contains(s->extent, m->subject))
-      within = arena_printf(arena, " in the %s %s",
-                            s->kind == SYMBOL_MACRO ? "macro" : "inline", s->name);
-  }
-  switch (m->kind) {
-  case MUTATION_REMOVE:
-    return arena_printf(arena, "remove '%s'%s", subject, within);
-  case MUTATION_WEAKEN:
-    return arena_printf(arena, "weaken '%s' to true%s", subject, within);
-  case MUTATION_BOUNDARY:
-    return arena_printf(arena, "move the boundary of '%s' to '%s'%s",
-                        quote(arena, with_operands(m->subject), QUOTE_WIDTH), m->text, within);
-  case MUTATION_SPLIT:
-    return arena_printf(arena,
-                        c->loaded.model->has_instances ? "split the %s sequence%s"
-                                                       : "split at the committed state '%s'%s",
-                        subject, within);
-  default:
-    return arena_printf(arena, "swap '%s' and '%s'%s", subject,
-                        quote(arena, m->other, QUOTE_WIDTH), within);
-  }
+/* Why a mutant has no effect, or is not decided; otherwise NULL. */
+static const char *reason_of(const struct mutant *m) {
+  const enum mutation_kind kind = m->change->kind;
+  if (m->result != MUTANT_NO_EFFECT)
+    return m->is_verified || m->result == MUTANT_NOTICED || m->result == MUTANT_INVALID
+               ? NULL
+               : m->reason;
+  if (!m->is_same)
+    return kind == MUTATION_SPLIT ? "no path through the sequence has two shared accesses"
+                                  : "nothing reads a value that it changes";
+  if (kind == MUTATION_WEAKEN)
+    return "the guard holds whenever a process gets there";
+  if (kind == MUTATION_DROP)
+    return "the operand never decides the condition";
+  return strstr(m->change->detector, "assert(false)") == m->change->detector
+             ? "the statement never runs"
+             : "the variable has this value whenever the statement runs";
 }
 
 /* ---- properties ---- */
@@ -119,9 +87,10 @@ static struct score *score_of(struct arena *arena, struct scores *all, const cha
 static struct scores scores_of(const struct campaign *c) {
   struct arena *arena = c->loaded.arena;
   struct scores all = {0};
-  for (const char *at = c->model.text[CHILD_PROPERTIES]; at != NULL && *at != '\0';
-       at = strchr(at, '\n') + 1)
-    score_of(arena, &all, arena_text(arena, at, strcspn(at, "\n")));
+  for (uint32_t i = 0; i < c->suite.n; i++)
+    for (const char *at = c->suite.at[i].model.text[CHILD_PROPERTIES];
+         at != NULL && *at != '\0'; at = strchr(at, '\n') + 1)
+      score_of(arena, &all, arena_text(arena, at, strcspn(at, "\n")));
   for (uint32_t i = 0; i < c->n; i++)
     if (c->mutant[i].property != NULL)
       score_of(arena, &all, c->mutant[i].property)->noticed++;
@@ -135,7 +104,7 @@ static void print_lines(const struct campaign *c, char sign, const char *text) {
   const struct source *s = source_make(c->loaded.arena, "", text, (uint32_t)strlen(text));
   for (uint32_t i = 0; i < s->n_lines; i++) {
     const struct span line = mutant_lines((struct span){s, s->line[i], s->line[i]});
-    const char *code = quote(c->loaded.arena, line, LINE_WIDTH);
+    const char *code = mutant_quote(c->loaded.arena, line, LINE_WIDTH);
     if (*code == '\0' && i > 0)
       continue;
     printf("    %s%c ", style_on(color, sign == '-' ? STYLE_DIM : STYLE_NAME), sign);
@@ -149,10 +118,10 @@ static void print_mutant(const struct campaign *c, const struct mutant *m, bool 
   const struct span span = m->change->span;
   const struct ts_position at = ir_position(m->change->subject);
   fail_print_clean(stdout, arena_printf(arena, "  %s:%u: %s (mutant %u)", at.file, at.line,
-                                        description_of(c, m->change), m->number));
+                                        mutant_description(c->loaded.arena, m), m->number));
   putchar('\n');
-  if (m->result == MUTANT_UNDECIDED && m->reason != NULL)
-    printf("    %s\n", m->reason);
+  if (reason_of(m) != NULL)
+    printf("    %s%s\n", m->result > MUTANT_NO_EFFECT ? "undecided: " : "", reason_of(m));
   if (!shows_lines)
     return;
   struct span lines = mutant_lines(span);
@@ -189,7 +158,10 @@ static void print_group(const struct campaign *c, enum mutant_result r) {
          is_single && r == MUTANT_NOTICED ? c->mutant->property : results[r].explanation);
   if (has_scores)
     print_scores(c);
-  for (const struct mutant *m = c->mutant; m < c->mutant + c->n && !has_scores; m++)
+  const bool is_listed = r == MUTANT_KNOWN || r == MUTANT_SKIPPED
+                             ? is_single || c->o->value[OPTION_VERBOSE].given
+                             : !has_scores;
+  for (const struct mutant *m = c->mutant; m < c->mutant + c->n && is_listed; m++)
     if (m->result == r)
       print_mutant(c, m, is_single || r == MUTANT_UNNOTICED);
   putchar('\n');
@@ -217,7 +189,7 @@ void campaign_print_diagnostics(struct campaign *c) {
       continue;
     diag_add(diag, m->result == MUTANT_UNNOTICED ? DIAG_WARNING : DIAG_REMARK,
              m->change->subject, "%s: %s (mutant %u)", results[m->result].words,
-             description_of(c, m->change), m->number);
+             mutant_description(c->loaded.arena, m), m->number);
     loaded_print_diag(&c->loaded, diag);
   }
 }
@@ -235,8 +207,9 @@ static void write_mutant(const struct campaign *c, const struct mutant *m, struc
   json_put_string(json, "kind", mutant_kind_name(change->kind));
   json_put_string(json, "result", results[m->result].name);
   json_put_string(json, "property", m->property);
+  json_put_string(json, "reason", reason_of(m));
   json_put_bool(json, "replayed", m->is_replayed);
-  json_put_string(json, "description", description_of(c, change));
+  json_put_string(json, "description", mutant_description(arena, m));
   json_put_unsigned(json, "first_line", ir_position(lines).line);
   json_put_string(json, "before", mutation_text(arena, lines));
   json_put_string(json, "after", mutant_edit(arena, lines, change->span, change->text));
@@ -253,8 +226,13 @@ void campaign_write_json(void *campaign, FILE *out) {
   json_put_unsigned(&json, "format", 1);
   json_put_string(&json, "cairn", CAIRN_VERSION);
   json_put_string(&json, "model", c->o->operand[0]);
-  json_put_string(&json, "verdict", outcome_verdict_name(c->model.head.verdict));
+  json_put_string(&json, "verdict", outcome_verdict_name(c->verdict));
   json_put_real(&json, "seconds", clock_now() - c->began);
+  json_open_array(&json, "test_lines", true);
+  for (uint32_t i = 0; i < c->suite.n; i++)
+    if (c->suite.at[i].line != NULL && !c->suite.at[i].is_for_deadlocks)
+      json_put_string(&json, NULL, c->suite.at[i].words);
+  json_close_array(&json);
   json_open_array(&json, "properties", false);
   for (uint32_t i = 0; i < all.n; i++) {
     json_open_object(&json, NULL, true);

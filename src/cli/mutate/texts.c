@@ -1,13 +1,13 @@
-/* texts.c - the texts of mutants, and the comments that accept them. See campaign.h. */
+/* texts.c - the texts of mutants, and the words for them. See campaign.h. */
 #include "cli/mutate/campaign.h"
 
 #include <string.h>
 
-static const char marker[] = "cairn mutate: accept";
+enum { QUOTE_WIDTH = 60 }; /* bytes of a statement in a description */
 
 const char *mutant_kind_name(enum mutation_kind kind) {
-  static const char *const name[MUTATION_KINDS] = {"remove", "weaken", "boundary", "split",
-                                                   "swap"};
+  static const char *const name[MUTATION_KINDS] = {"remove", "weaken", "boundary",
+                                                   "split",  "swap",   "drop"};
   return name[kind];
 }
 
@@ -29,13 +29,13 @@ struct span mutant_lines(struct span span) {
   return span;
 }
 
-void campaign_give_files(const struct campaign *c, struct arena *arena, struct options *o,
-                         struct span span, const char *text) {
+void mutant_give_files(const struct parsed_model *p, struct arena *arena, struct options *o,
+                       struct span span, const char *text) {
   struct {
     struct given_file *at;
     uint32_t n, capacity;
   } files = {0};
-  for (const struct source *s = *arena_sources(c->loaded.arena); s != NULL; s = s->earlier) {
+  for (const struct source *s = *arena_sources(p->loaded.arena); s != NULL; s = s->earlier) {
     struct given_file *file = ARENA_PUSH(arena, &files);
     *file = (struct given_file){s->name, s->text, s->length};
     if (span.source != NULL && source_same_file(s->name, span.source->name)) {
@@ -47,78 +47,60 @@ void campaign_give_files(const struct campaign *c, struct arena *arena, struct o
   o->n_files = files.n;
 }
 
-/* Reads the words after the marker, as a bit for each kind. 0 after an error. */
-static unsigned read_kinds(const struct source *s, const char *at, struct diag *diag) {
-  unsigned kinds = 0;
-  for (size_t n; at += strspn(at, " \t,"), (n = strcspn(at, " \t,:*\n")) > 0; at += n) {
-    enum mutation_kind k = 0;
-    while (k < MUTATION_KINDS &&
-           (strlen(mutant_kind_name(k)) != n || strncmp(at, mutant_kind_name(k), n) != 0))
-      k++;
-    if (k == MUTATION_KINDS) {
-      const struct span word = {s, (uint32_t)(at - s->text), (uint32_t)(at + n - s->text)};
-      diag_error(diag, word, "expected remove, weaken, boundary, split or swap");
-      diag_hint(diag, "a reason goes after a colon, as in /* %s swap: either order works */",
-                marker);
-      return 0;
-    }
-    kinds |= 1u << k;
+/* The backslashes that continue a macro go too. */
+const char *mutant_quote(struct arena *arena, struct span span, uint32_t width) {
+  const uint32_t n = span.end - span.begin;
+  char *text = arena_text(arena, span.source->text + span.begin, n);
+  for (uint32_t i = 0; i < n; i++)
+    if (text[i] == '\\' && (i + 1 == n || text[i + 1] == '\n'))
+      text[i] = ' ';
+  return source_squeeze(arena, (struct span){source_make(arena, "", text, n), 0, n}, width);
+}
+
+/* A comparison operator with its operands, as far as they are on its line. */
+static struct span with_operands(struct span s) {
+  const char *text = s.source->text, *const stops = "&|;:,{}=<>\n";
+  for (int depth = 0; s.begin > 0 && (depth > 0 || strchr(stops, text[s.begin - 1]) == NULL);
+       s.begin--)
+    if ((depth += (text[s.begin - 1] == ')') - (text[s.begin - 1] == '(')) < 0)
+      break;
+  for (int depth = 0; text[s.end] != '\0' && (depth > 0 || strchr(stops, text[s.end]) == NULL);
+       s.end++)
+    if ((depth += (text[s.end] == '(') - (text[s.end] == ')')) < 0 ||
+        strncmp(text + s.end, "->", 2) == 0)
+      break;
+  return s;
+}
+
+struct span mutant_quoted_span(const struct mutation *m) {
+  return m->kind == MUTATION_BOUNDARY ? with_operands(m->subject) : m->subject;
+}
+
+const char *mutant_description(struct arena *arena, const struct mutant *mutant) {
+  const struct mutation *m = mutant->change;
+  const struct symbol *scope = mutant_scope(mutant);
+  const char *subject = mutant_quote(arena, mutant_quoted_span(m), QUOTE_WIDTH), *within = "";
+  if (scope != NULL && scope->kind != SYMBOL_PROCESS)
+    within = arena_printf(arena, " in the %s %s",
+                          scope->kind == SYMBOL_MACRO ? "macro" : "inline", scope->name);
+  switch (m->kind) {
+  case MUTATION_REMOVE:
+    return arena_printf(arena, "remove '%s'%s", subject, within);
+  case MUTATION_WEAKEN:
+    return arena_printf(arena, "weaken '%s' to true%s", subject, within);
+  case MUTATION_BOUNDARY:
+    return arena_printf(arena, "move the boundary of '%s' to '%s'%s", subject, m->text, within);
+  case MUTATION_SPLIT:
+    return arena_printf(arena,
+                        mutant->parsed->loaded.model->has_instances
+                            ? "split the %s sequence%s"
+                            : "split at the committed state '%s'%s",
+                        subject, within);
+  case MUTATION_DROP:
+    return arena_printf(arena, "drop the operand '%s' of '%s'%s", subject,
+                        mutation_text(arena, m->other), within);
+  default:
+    return arena_printf(arena, "swap '%s' and '%s'%s", subject,
+                        mutant_quote(arena, m->other, QUOTE_WIDTH), within);
   }
-  return kinds == 0 ? ~0u : kinds;
-}
-
-/* The end of the comment that begins here, or NULL if none does. */
-static const char *comment_end(const char *at) {
-  if (at[0] != '/' || (at[1] != '/' && at[1] != '*'))
-    return NULL;
-  const char *end = at[1] == '*' ? strstr(at + 2, "*/") : NULL;
-  return end != NULL ? end + 2 : at + strcspn(at, "\n");
-}
-
-/* The end of a character of code, or of the literal that it begins. */
-static const char *code_end(const char *at) {
-  const char quote = *at++;
-  if (quote != '"' && quote != '\'')
-    return at;
-  while (*at != quote && *at != '\n' && *at != '\0')
-    at += *at == '\\' && at[1] != '\0' ? 2 : 1;
-  return at + (*at == quote);
-}
-
-static void accept_line(struct campaign *c, const struct source *s, const char *at,
-                        unsigned kinds) {
-  const struct span line =
-      mutant_lines((struct span){s, (uint32_t)(at - s->text), (uint32_t)(at - s->text)});
-  for (struct mutant *m = c->mutant; m < c->mutant + c->n; m++) {
-    const struct span own = m->change->subject;
-    m->is_accepted |= (kinds >> m->change->kind & 1) &&
-                      span_contains(line, (struct span){own.source, own.begin, own.begin});
-  }
-}
-
-/* A comment with no code before it on its line applies to the code that follows. */
-static void read_comments(struct campaign *c, const struct source *s, struct diag *diag) {
-  unsigned kinds = 0;
-  bool has_code = false;
-  for (const char *at = s->text; *at != '\0';) {
-    const char *end = comment_end(at);
-    const char *mark =
-        end == NULL ? NULL : memmem(at, (size_t)(end - at), marker, strlen(marker));
-    if (mark != NULL)
-      kinds |= read_kinds(s, mark + strlen(marker), diag);
-    has_code = *at != '\n' && (has_code || (end == NULL && strchr(" \t\\", *at) == NULL));
-    if (has_code && kinds != 0) {
-      accept_line(c, s, at, kinds);
-      kinds = 0;
-    }
-    at = end != NULL ? end : code_end(at);
-  }
-}
-
-bool campaign_read_comments(struct campaign *c) {
-  struct diag *diag = diag_open(c->loaded.arena);
-  for (const struct source *s = *arena_sources(c->loaded.arena); s != NULL; s = s->earlier)
-    read_comments(c, s, diag);
-  loaded_print_diag(&c->loaded, diag);
-  return diag_errors(diag) == 0;
 }

@@ -123,7 +123,8 @@ const char *applicable_to_language(struct loaded *l) {
   for (uint32_t i = l->how.n_defines - l->how.n_fixed; i < l->how.n_defines; i++)
     if (strchr(l->how.define[i], '=') == NULL || strchr(l->how.define[i], ',') != NULL ||
         strstr(l->how.define[i], "..") != NULL)
-      return "only `cairn check` runs several sizes: give --vary one value, as in N=3";
+      return "only `cairn check` and `cairn mutate` run several sizes: give --vary one value, "
+             "as in N=3";
   return NULL;
 }
 

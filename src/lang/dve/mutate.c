@@ -27,6 +27,34 @@ static void add_comparisons(struct lister l, struct span span) {
       add(l, mutation_of_comparison((struct span){span.source, t.begin, t.end}));
 }
 
+static void add_drop(struct lister l, const struct dve_expr *chain, uint32_t i,
+                     enum mutation_direction direction) {
+  const struct span left = chain->items.at[i > 0 ? i - 1 : 0]->span,
+                    own = chain->items.at[i]->span;
+  struct dve_lexer lexer = {own.source, diag_open(l.arena), .at = left.end};
+  const struct dve_token sign = dve_lex(&lexer);
+  const struct span span = {own.source, i > 0 ? sign.begin : own.begin,
+                            i > 0 ? own.end : sign.end};
+  struct mutation m =
+      mutation_of_drop(l.arena, span, (struct span){own.source, sign.begin, sign.end},
+                       chain->span, chain->op == IR_AND);
+  m.direction = chain->op == IR_AND ? direction : -direction;
+  add(l, m);
+}
+
+/* `direction` is how the guard changes if the expression becomes weaker. */
+static void add_drops(struct lister l, const struct dve_expr *e,
+                      enum mutation_direction direction) {
+  for (uint32_t i = 0; e->form == DVE_FORM_CHAIN && i < e->items.n; i++) {
+    add_drop(l, e, i, direction);
+    add_drops(l, e->items.at[i], direction);
+  }
+  if (e->form == DVE_FORM_UNARY || e->form == DVE_FORM_BINARY)
+    add_drops(l, e->a, e->op == IR_NOT ? -direction : MUTATION_EITHER);
+  if (e->form == DVE_FORM_BINARY)
+    add_drops(l, e->b, MUTATION_EITHER);
+}
+
 /* What to delete for an item of a list: itself and a comma, or the whole part if it is alone.
  */
 static struct span with_comma(struct span item, const struct span *before,
@@ -43,9 +71,11 @@ static void list_transition(struct lister l, const struct dve_transition *t) {
     const char *detector = t->guard.n > 1 ? NULL
                                           : arena_printf(l.arena, "1 / ((%s) != 0)",
                                                          mutation_text(l.arena, t->guard_span));
-    add(l, (struct mutation){MUTATION_WEAKEN, t->guard_span, "true", detector,
+    add(l, (struct mutation){MUTATION_WEAKEN, t->guard_span, "true", detector, t->guard_span,
                              .subject = t->guard_span});
     add_comparisons(l, t->guard_span);
+    for (uint32_t i = 0; i < t->guard.n; i++)
+      add_drops(l, t->guard.at[i], MUTATION_WEAKER);
   }
   if (t->sync == IR_SEND) {
     const struct span s = t->sync_span;
@@ -60,8 +90,9 @@ static void list_transition(struct lister l, const struct dve_transition *t) {
     const char *target = mutation_text(l.arena, a->target->span);
     const char *detector = arena_printf(l.arena, "%s = %s / (%s == (%s))", target, target,
                                         target, mutation_text(l.arena, a->value_span));
-    add(l, (struct mutation){MUTATION_REMOVE, span, "", detector, .subject = a->span});
+    add(l, (struct mutation){MUTATION_REMOVE, span, "", detector, a->span, .subject = a->span});
     add_comparisons(l, a->span);
+    add_drops(l, a->value, MUTATION_EITHER);
   }
 }
 

@@ -2,15 +2,19 @@
  */
 #include "lang/promela/mutate.h"
 
+#include "lang/promela/mutate_operators.h"
 #include "lang/promela/text/origin.h"
+
+enum { MAX_STATEMENTS = 256 }; /* of a macro whose calls are removed */
 
 struct lister {
   struct arena *arena;
   const struct promela_token *token; /* all that the parser has consumed */
   struct mutations *out;
   bool *is_analysed; /* by token: in a print, an inline's call, or a statement with listed
-                        comparisons */
+                        operators */
   bool is_property, is_init, is_incidental;
+  bool only_prints;
   const struct promela_stmt *atomic; /* the outermost atomic or d_step, or NULL */
 };
 
@@ -33,14 +37,24 @@ static void add(struct lister l, struct mutation m, uint32_t first, uint32_t end
     m.is_deterministic = l.atomic->kind == PROMELA_D_STEP;
   }
   m.is_property = l.is_property;
-  m.is_incidental = l.is_incidental;
+  m.is_incidental |= l.is_incidental;
   *ARENA_PUSH(l.arena, l.out) = m;
 }
 
-static void add_comparisons(struct lister l, uint32_t first, uint32_t end) {
-  for (uint32_t i = first; i < end; i++)
-    if (l.token[i].kind >= PROMELA_T_LT && l.token[i].kind <= PROMELA_T_GE)
-      add(l, mutation_of_comparison(origin_spelling(&l.token[i])), first, end);
+/* An assignment or a send has expressions before and after its `sign`; or else that is NULL. */
+static void add_operators(struct lister l, uint32_t first, uint32_t end,
+                          const struct promela_token *sign, bool is_guard) {
+  struct mutations found = {0};
+  if (l.is_property || l.is_incidental) {
+    mutate_operators_in_place(l.arena, l.token + first, l.token + end, &found);
+  } else if (sign == NULL) {
+    mutate_operators(l.arena, l.token + first, l.token + end, is_guard, &found);
+  } else {
+    mutate_operators(l.arena, l.token + first, sign, false, &found);
+    mutate_operators(l.arena, sign + 1, l.token + end, false, &found);
+  }
+  for (uint32_t i = 0; i < found.n; i++)
+    add(l, found.at[i], first, end);
 }
 
 /* The statement's first token with a kind in this range, or NULL. */
@@ -83,16 +97,26 @@ static bool is_guard(struct lister l, const struct promela_stmt *s) {
   return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST && !has(l, s, PROMELA_T_RUN);
 }
 
+static struct mutation removal_of(struct span span, bool separates) {
+  return (struct mutation){MUTATION_REMOVE,
+                           span,
+                           separates ? "skip;" : "skip",
+                           separates ? "assert(false);" : "assert(false)",
+                           span,
+                           .subject = span};
+}
+
+static bool jumps(struct lister l, const struct promela_stmt *s) {
+  return has(l, s, PROMELA_T_GOTO) || has(l, s, PROMELA_T_BREAK) || has(l, s, PROMELA_T_DO);
+}
+
 static void add_removal(struct lister l, const struct promela_stmt *s,
                         const struct promela_token *anchor) {
   const struct span span = text_of(l, s, anchor);
-  const bool separates = lacks_separator(l, s);
-  struct mutation m = {MUTATION_REMOVE, span, separates ? "skip;" : "skip",
-                       separates ? "assert(false);" : "assert(false)", .subject = span};
+  struct mutation m = removal_of(span, lacks_separator(l, s));
   if (span.source == NULL)
     return;
-  m.changes_control =
-      has(l, s, PROMELA_T_GOTO) || has(l, s, PROMELA_T_BREAK) || has(l, s, PROMELA_T_DO);
+  m.changes_control = jumps(l, s);
   if (s->kind == PROMELA_ASSIGN && anchor != NULL &&
       span_contains(span, origin_spelling(anchor))) {
     const struct span sign = origin_spelling(anchor);
@@ -111,7 +135,7 @@ static void add_weakening(struct lister l, const struct promela_stmt *s) {
     add(l,
         (struct mutation){MUTATION_WEAKEN, span, "true",
                           arena_printf(l.arena, "assert(%s)", mutation_text(l.arena, span)),
-                          .subject = span},
+                          span, .subject = span},
         s->first_token, s->end_token);
 }
 
@@ -136,12 +160,7 @@ static void add_swap(struct lister l, const struct promela_stmt *s,
   const struct span a = text_of(l, s, NULL), b = text_of(l, next, NULL);
   if (a.source == NULL || a.source != b.source || a.end > b.begin)
     return;
-  struct promela_lexer lexer = {.source = a.source,
-                                .arena = l.arena,
-                                .diag = diag_open(l.arena),
-                                .at = a.end,
-                                .last_end = a.end,
-                                .skipping = true};
+  struct promela_lexer lexer = origin_lexer(l.arena, a.source, a.end);
   struct promela_token after = promela_lex(&lexer);
   while (after.kind == PROMELA_T_SEMICOLON || after.kind == PROMELA_T_ARROW)
     after = promela_lex(&lexer);
@@ -177,6 +196,71 @@ static bool is_check(struct lister l, const struct promela_sequence *q, uint32_t
          q->at[i]->a->value == 0;
 }
 
+static bool is_skip(const struct promela_stmt *s) {
+  return s->kind == PROMELA_EXPR && s->a->kind == PROMELA_CONST && s->a->value != 0;
+}
+
+/* True if the statement never blocks, and does nothing but choose what to print. */
+static bool only_prints(struct lister l, const struct promela_stmt *s) {
+  bool may_block = s->kind == PROMELA_IF;
+  for (uint32_t i = 0; i <= s->options.n; i++) {
+    const bool is_option = i < s->options.n;
+    const struct promela_sequence *q = is_option ? s->options.at[i] : s->body;
+    for (uint32_t k = 0; q != NULL && k < q->n; k++) {
+      const struct promela_stmt *inner = q->at[k];
+      if (inner->labels.n > 0 ||
+          !(only_prints(l, inner) || (is_option && k == 0 && is_guard(l, inner))))
+        return false;
+      may_block &= k > 0 || is_guard(l, inner);
+    }
+  }
+  return is_skip(s) || s->kind == PROMELA_ELSE || s->kind == PROMELA_PRINTF ||
+         s->kind == PROMELA_PRINTM || (s->kind == PROMELA_IF && !may_block) ||
+         (s->kind >= PROMELA_ATOMIC && s->kind <= PROMELA_BLOCK);
+}
+
+/* The call of a macro that expands to the statements from `first` to `last`. It may have the
+ * separator after them. */
+static struct mutation removal_of_call(struct lister l, const struct promela_stmt *first,
+                                       const struct promela_stmt *last) {
+  const struct promela_token *next = &l.token[last->end_token],
+                             *end = last->inlined != NULL
+                                        ? find(l, last, PROMELA_T_LBRACE, PROMELA_T_LBRACE)
+                                        : next;
+  const struct span span = origin_find_call(l.arena, &l.token[first->first_token], end - 1);
+  if (span.source == NULL)
+    return (struct mutation){0};
+  struct promela_lexer lexer = origin_lexer(l.arena, span.source, span.end);
+  const enum promela_token_kind written = promela_lex(&lexer).kind;
+  return removal_of(span, written != PROMELA_T_SEMICOLON && written != PROMELA_T_ARROW &&
+                              next->kind != PROMELA_T_UNLESS);
+}
+
+/* Adds the macro calls that begin with statement i. A lone guard is weakened instead. Later
+ * statements may need a declaration or a label. */
+static void add_calls(struct lister l, const struct promela_sequence *q, uint32_t i,
+                      const bool *has_property) {
+  bool is_idle = true, changes_control = false;
+  if (l.token[q->at[i]->first_token].origin == NULL || q->at[i]->kind == PROMELA_ELSE)
+    return;
+  for (uint32_t k = i; k < q->n && k < i + MAX_STATEMENTS; k++) {
+    const struct promela_stmt *s = q->at[k];
+    if (s->kind == PROMELA_DECLARE || s->kind == PROMELA_EXCLUSIVE || s->is_implied ||
+        (k > i && s->labels.n > 0))
+      return;
+    l.is_property |= has_property[k];
+    is_idle &= only_prints(l, s);
+    changes_control |= jumps(l, s);
+    struct mutation m = removal_of_call(l, q->at[i], s);
+    m.changes_control = changes_control;
+    m.is_macro_call = true;
+    m.is_incidental =
+        is_idle || (k == i && s->kind == PROMELA_EXPR && !has(l, s, PROMELA_T_RUN));
+    if (m.span.source != NULL)
+      add(l, m, q->at[i]->first_token, s->end_token);
+  }
+}
+
 static bool list_sequence(struct lister, const struct promela_sequence *, bool is_option);
 
 /* This and the next return true if there is an assertion or a label of a property within. */
@@ -184,6 +268,8 @@ static bool list_statement(struct lister l, const struct promela_stmt *s) {
   struct lister inner = l;
   if (l.atomic == NULL && (s->kind == PROMELA_ATOMIC || s->kind == PROMELA_D_STEP))
     inner.atomic = s;
+  inner.only_prints |= s->kind == PROMELA_IF && only_prints(l, s) &&
+                       find(l, s, PROMELA_T_PRINTF, PROMELA_T_PRINTM) != NULL;
   bool has_property = list_sequence(inner, s->body, false);
   has_property |= list_sequence(inner, s->escape, true);
   for (uint32_t i = 0; i < s->options.n; i++)
@@ -193,12 +279,15 @@ static bool list_statement(struct lister l, const struct promela_stmt *s) {
       !(l.is_init && has(l, s, PROMELA_T_RUN))) /* which sets the system up */
     add_split(inner, s);
   l.is_property |= has_property;
+  const struct promela_token *sign = s->kind >= PROMELA_ASSIGN && s->kind <= PROMELA_DECREMENT
+                                         ? find(l, s, PROMELA_T_ASSIGN, PROMELA_T_DECREMENT)
+                                     : s->kind == PROMELA_SEND
+                                         ? find(l, s, PROMELA_T_SEND, PROMELA_T_SORTED_SEND)
+                                         : NULL;
   if (s->inlined != NULL)
     add_removal(l, s, &l.token[s->first_token]);
-  else if (is_assignment(s))
-    add_removal(l, s, find(l, s, PROMELA_T_ASSIGN, PROMELA_T_DECREMENT));
-  else if (s->kind == PROMELA_SEND)
-    add_removal(l, s, find(l, s, PROMELA_T_SEND, PROMELA_T_SORTED_SEND));
+  else if (is_assignment(s) || s->kind == PROMELA_SEND)
+    add_removal(l, s, sign);
   else if (is_guard(l, s))
     add_weakening(l, s);
   const uint32_t end =
@@ -208,7 +297,7 @@ static bool list_statement(struct lister l, const struct promela_stmt *s) {
   for (uint32_t i = s->first_token; i < end; i++)
     l.is_analysed[i] = true;
   if (s->kind <= PROMELA_ASSERT || s->kind == PROMELA_SEND)
-    add_comparisons(l, s->first_token, s->end_token);
+    add_operators(l, s->first_token, s->end_token, sign, is_guard(l, s));
   for (uint32_t i = 0; i < s->labels.n; i++)
     has_property |= s->labels.at[i]->is_accept || s->labels.at[i]->is_progress;
   return has_property;
@@ -216,30 +305,37 @@ static bool list_statement(struct lister l, const struct promela_stmt *s) {
 
 /* The guard of an option stays first. */
 static bool list_sequence(struct lister l, const struct promela_sequence *q, bool is_option) {
-  bool has_property = false;
-  for (uint32_t i = 0; q != NULL && i < q->n; i++) {
+  if (q == NULL)
+    return false;
+  bool has_any = false, *has_property = ARENA_ARRAY(l.arena, q->n + 1, bool);
+  for (uint32_t i = 0; i < q->n; i++) {
     const struct promela_stmt *s = q->at[i];
     struct lister own = l;
     own.is_property = l.is_property || is_check(l, q, i);
-    if (own.is_property && (is_guard(l, s) || s->kind == PROMELA_ELSE))
-      pair_map_add(l.arena, &l.out->checks, s->first_token, 0, 0);
-    has_property |= list_statement(own, s);
+    if ((own.is_property || l.only_prints) && (is_guard(l, s) || s->kind == PROMELA_ELSE))
+      pair_map_add(l.arena, &l.out->guards, s->first_token,
+                   own.is_property ? MUTATION_GUARD_CHECKS : MUTATION_GUARD_PRINTS, 0);
+    const bool is_within = list_statement(own, s);
+    has_any |= is_within;
+    has_property[i] = is_within || own.is_property;
     const bool may_block = i > 1 || !is_option;
     if (i > 0 && l.atomic == NULL && is_access(l, q->at[i - 1], may_block) &&
         is_access(l, s, true))
       add_swap(own, q->at[i - 1], s);
   }
-  return has_property;
+  for (uint32_t i = 0; i < q->n; i++)
+    add_calls(l, q, i, has_property);
+  return has_any;
 }
 
-/* A macro's comparison also changes in declarations, receives, `provided` clauses and the heads
+/* A macro's operator also changes in declarations, receives, `provided` clauses and the heads
  * of `for` and `select`. */
 static void list_incidental(struct lister l, uint32_t n_tokens) {
   l.is_property = false;
   l.is_incidental = true;
   for (uint32_t i = 0; i < n_tokens; i++)
     if (!l.is_analysed[i])
-      add_comparisons(l, i, i + 1);
+      add_operators(l, i, i + 1, NULL, false);
 }
 
 void promela_mutate(const struct promela_parser *p, const struct promela_tokens *later,
@@ -257,6 +353,7 @@ void promela_mutate(const struct promela_parser *p, const struct promela_tokens 
   for (uint32_t i = 0; i <= p->formulas.n; i++) {
     const struct promela_tokens *formula = i < p->formulas.n ? &p->formulas.at[i] : later;
     l.token = formula->at;
-    add_comparisons(l, 0, formula->n);
+    if (formula->n > 0)
+      add_operators(l, 0, formula->n, NULL, false);
   }
 }

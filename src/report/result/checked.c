@@ -145,11 +145,9 @@ static void add_claims(const struct outcome *run, struct list *list) {
   add_rest(list, named);
 }
 
-/* True if deadlocks are errors in this model, but only claims were searched for. Those searches
- * ignore end states. */
-static bool skips_end_states(const struct outcome *run) {
-  return run->system->deadlock_is_error && !run->ends_are_errors && run->n_claims > 0 &&
-         !has_safety_search(run);
+bool outcome_skips_deadlocks(const struct outcome *run) {
+  return run->system != NULL && run->system->deadlock_is_error && !run->ends_are_errors &&
+         run->n_claims > 0 && !has_safety_search(run);
 }
 
 /* Adds the model's accept and progress labels, if no search looked at them. */
@@ -179,14 +177,14 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
     fputs(list.n++ > 0 ? " and " : list.head, out);
     fputs("model errors in states that no claim reaches (--property safety)", out);
   }
-  if (!run->ends_are_errors && deadlocks > 0 && !skips_end_states(run)) {
+  if (!run->ends_are_errors && deadlocks > 0 && !outcome_skips_deadlocks(run)) {
     begin_item(&list);
     fprintf(out, "%s deadlock%s (%s)",
             run->abstracted != NULL ? "possible" : number_count(deadlocks).at,
             run->abstracted != NULL ? "s" : number_plural(deadlocks),
             run->system->has_end_states ? "without --no-deadlock" : "--property deadlock");
   }
-  if (skips_end_states(run))
+  if (outcome_skips_deadlocks(run))
     add_item(&list, "deadlocks (--property safety)");
   add_claims(run, &list);
   add_labels(run, &list);
@@ -214,7 +212,7 @@ void outcome_note_deadlocks(const struct outcome *run, const char *prefix, FILE 
   if (run->verdict != OUTCOME_VERIFIED || run->result == NULL || run->system == NULL ||
       run->n_answers > 0 || run->ends_are_errors)
     return;
-  if (skips_end_states(run))
+  if (outcome_skips_deadlocks(run))
     fprintf(out, "%snote: deadlocks were not checked; add --property safety\n", prefix);
   else if (outcome_deadlocks(run, &n) && n > 0 && run->components == NULL)
     fprintf(out, "%snote: the model %s deadlock; --property deadlock makes that an error\n",

@@ -34,6 +34,12 @@ def check(args, folder, words, states):
     return cairn(args, folder, "check", *words, "--plan", "none", "--max-states", str(states), "--time", "5").returncode
 
 
+def count_states(args, folder, words):
+    words = [word for i, word in enumerate(words) if not {word, words[i - 1]} & {"--ltl", "--property"}]
+    done = cairn(args, folder, "check", *words, "--plan", "none", "--property", "safety", "--json", "-")
+    return json.loads(done.stdout)["states"]["stored"]
+
+
 def compare(args, folder, words, mutant):
     path = Path(folder, mutant["file"])
     text = path.read_text(errors="replace")
@@ -42,7 +48,11 @@ def compare(args, folder, words, mutant):
     assert mutant["before"].count("\n") == mutant["after"].count("\n"), mutant
     path.write_text("\n".join([*head, mutant["after"] + rest[len(mutant["before"]):]]))
     status = check(args, folder, words, 40 * MOST_STATES)
+    is_same = mutant["reason"] == "the operand never decides the condition"
+    own = is_same and count_states(args, folder, words)
     path.write_text(text)
+    if is_same and own != count_states(args, folder, words):
+        status = "0 with other states"
     if status == 3 or mutant["result"] == "undecided":
         return "left out"
     if status == STATUS.get(mutant["result"], 0):
@@ -69,6 +79,9 @@ def compare_all(args, folder, words, counts):
             more += true_properties(args, folder, words + more)
             answer = json.loads(cairn(args, folder, "mutate", *words, *more, "--json", "-", "--time", "10").stdout)
             assert answer["verdict"] == "verified", (words, answer)
+            names = [p["name"] for p in answer["properties"]]
+            if "--ltl" in more and words[0].endswith(".pml") and "deadlocks" in names:
+                more += ["--property", "safety"]
             for mutant in answer["mutants"]:
                 counts.update([compare(args, folder, words + more, mutant), mutant["result"], mutant["kind"]])
                 counts["replayed"] += mutant["replayed"]

@@ -163,6 +163,19 @@ static void release_arguments(struct promela_preprocessor *pp,
   }
 }
 
+/* The expansion replaces the call from `first` to `last`. */
+static void note_origins(struct promela_preprocessor *pp, struct promela_tokens *out,
+                         const struct promela_token *first, const struct promela_token *last) {
+  struct promela_token *const end = &out->at[out->n - 1], *before = end;
+  while (before > out->at &&
+         (before->kind == PROMELA_T_SEMICOLON || before->kind == PROMELA_T_ARROW))
+    before--;
+  origin_inherit_call(pp->options.origins, out->at, first, ORIGIN_BEGIN);
+  origin_inherit_call(pp->options.origins, end, last, ORIGIN_END);
+  if (before < end)
+    origin_inherit_call(pp->options.origins, before, last, ORIGIN_BEFORE_END);
+}
+
 /* Pushes the expansion of a macro call. Returns false after an error, or if the name of a
  * function-like macro is not followed by a parenthesis. pp->depth counts calls within
  * arguments, which recurse on the C stack; contexts do not, so they have a looser limit. */
@@ -187,8 +200,7 @@ static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *ma
   if (out.n > 0) {
     out.at[0].space = use->space;
     out.at[0].newline = use->newline;
-    origin_inherit(pp->options.origins, &out.at[0], use, ORIGIN_BEGIN);
-    origin_inherit(pp->options.origins, &out.at[out.n - 1], &last, ORIGIN_END);
+    note_origins(pp, &out, use, &last);
   }
   push(pp, out.at, out.n, macro, false);
   pp->contexts.at[pp->contexts.n - 1].owned = out.at;

@@ -9,6 +9,7 @@ struct promela_origin {
   struct span span;
   bool is_in_macro;
   enum origin_side side;
+  bool is_call; /* of a macro */
 };
 
 struct origin_list {
@@ -18,41 +19,59 @@ struct origin_list {
 
 static struct promela_origin origin_of(const struct promela_token *token,
                                        enum origin_side side) {
-  return (struct promela_origin){NULL, token->origin, origin_spelling(token),
-                                 token->position.spelled.source != NULL, side};
+  return (struct promela_origin){
+      NULL, token->origin, origin_spelling(token), token->position.spelled.source != NULL,
+      side, false};
 }
 
-void origin_inherit(struct arena *arena, struct promela_token *token,
-                    const struct promela_token *replaced, enum origin_side side) {
+static void inherit(struct arena *arena, struct promela_token *token,
+                    const struct promela_token *replaced, enum origin_side side, bool is_call) {
   if (arena == NULL)
     return;
   struct promela_origin *origin = ARENA_NEW(arena, struct promela_origin);
   *origin = origin_of(replaced, side);
+  origin->is_call = is_call;
   origin->earlier = token->origin;
   token->origin = origin;
 }
 
-/* The innermost come first. */
+void origin_inherit(struct arena *arena, struct promela_token *token,
+                    const struct promela_token *replaced, enum origin_side side) {
+  inherit(arena, token, replaced, side, false);
+}
+
+void origin_inherit_call(struct arena *arena, struct promela_token *token,
+                         const struct promela_token *replaced, enum origin_side side) {
+  inherit(arena, token, replaced, side, true);
+}
+
+/* The innermost come first. ORIGIN_BEFORE_END includes ORIGIN_END. */
 static void collect(const struct promela_origin *o, enum origin_side side,
                     struct origin_list *list) {
   if (o == NULL)
     return;
   collect(o->earlier, side, list);
-  if (o->side == side && list->n < MAX_ORIGINS) {
+  const bool fits = o->side == side || (o->side == ORIGIN_END && side == ORIGIN_BEFORE_END);
+  if (fits && list->n < MAX_ORIGINS) {
     list->at[list->n++] = *o;
     collect(o->outer, side, list);
   }
 }
 
+struct promela_lexer origin_lexer(struct arena *arena, const struct source *source,
+                                  uint32_t at) {
+  return (struct promela_lexer){.source = source,
+                                .arena = arena,
+                                .diag = diag_open(arena),
+                                .at = at,
+                                .last_end = at,
+                                .skipping = true};
+}
+
 /* True if the brackets in the span are balanced, and it neither enters nor leaves a directive.
  */
 static bool is_whole(struct arena *arena, struct span span, bool is_in_macro) {
-  struct promela_lexer lexer = {.source = span.source,
-                                .arena = arena,
-                                .diag = diag_open(arena),
-                                .at = span.begin,
-                                .last_end = span.begin,
-                                .skipping = true};
+  struct promela_lexer lexer = origin_lexer(arena, span.source, span.begin);
   for (int depth = 0; depth >= 0;) {
     const struct promela_token t = promela_lex(&lexer);
     if (t.kind == PROMELA_T_END || t.position.span.begin >= span.end)
@@ -66,18 +85,33 @@ static bool is_whole(struct arena *arena, struct span span, bool is_in_macro) {
   return false;
 }
 
-struct span origin_find(struct arena *arena, const struct promela_token *first,
-                        const struct promela_token *last, const struct promela_token *anchor) {
+/* True if the span is one word, with at most one list in parentheses after it. */
+static bool is_one_call(struct arena *arena, struct span span) {
+  struct promela_lexer lexer = origin_lexer(arena, span.source, span.begin);
+  struct promela_token t = promela_lex(&lexer);
+  for (int depth = 0; t.kind != PROMELA_T_END && t.position.span.end < span.end;) {
+    t = promela_lex(&lexer);
+    depth += (t.kind == PROMELA_T_LPAREN) - (t.kind == PROMELA_T_RPAREN);
+    if (depth == 0)
+      return t.kind == PROMELA_T_RPAREN && t.position.span.end == span.end;
+  }
+  return t.position.span.end == span.end;
+}
+
+static struct span find(struct arena *arena, const struct promela_token *first,
+                        const struct promela_token *last, const struct promela_token *anchor,
+                        bool wants_call) {
   const struct promela_origin begin = origin_of(first, ORIGIN_BEGIN),
                               end = origin_of(last, ORIGIN_END);
   struct origin_list begins = {.n = 0}, ends = {.n = 0};
   struct span found = {0};
   collect(&begin, ORIGIN_BEGIN, &begins);
-  collect(&end, ORIGIN_END, &ends);
+  collect(&end, wants_call ? ORIGIN_BEFORE_END : ORIGIN_END, &ends);
   for (const struct promela_origin *b = begins.at; b < begins.at + begins.n; b++)
     for (const struct promela_origin *e = ends.at; e < ends.at + ends.n; e++) {
       const struct span span = {b->span.source, b->span.begin, e->span.end};
       if (e->span.source != span.source || span.begin >= span.end ||
+          (wants_call && !(b->is_call && e->is_call && is_one_call(arena, span))) ||
           b->is_in_macro != e->is_in_macro || !is_whole(arena, span, b->is_in_macro))
         continue;
       found = span;
@@ -85,4 +119,14 @@ struct span origin_find(struct arena *arena, const struct promela_token *first,
         return span;
     }
   return found;
+}
+
+struct span origin_find(struct arena *arena, const struct promela_token *first,
+                        const struct promela_token *last, const struct promela_token *anchor) {
+  return find(arena, first, last, anchor, false);
+}
+
+struct span origin_find_call(struct arena *arena, const struct promela_token *first,
+                             const struct promela_token *last) {
+  return find(arena, first, last, NULL, true);
 }

@@ -10,11 +10,18 @@
 
 #include "lang/promela/text/token.h"
 
-enum origin_side { ORIGIN_BEGIN, ORIGIN_END };
+enum origin_side {
+  ORIGIN_BEGIN,
+  ORIGIN_END,
+  ORIGIN_BEFORE_END /* only separators follow, which the parser may never see */
+};
 
 /* Notes that a token has that side of `replaced`. Does nothing if the arena is NULL. */
 void origin_inherit(struct arena *, struct promela_token *,
                     const struct promela_token *replaced, enum origin_side);
+/* Likewise, if `replaced` is the first or last token of a macro call. */
+void origin_inherit_call(struct arena *, struct promela_token *,
+                         const struct promela_token *replaced, enum origin_side);
 
 /* Where the token itself is written. */
 static inline struct span origin_spelling(const struct promela_token *token) {
@@ -26,5 +33,12 @@ static inline struct span origin_spelling(const struct promela_token *token) {
  * written, or else the outermost. `anchor` may be NULL. It has no source if there is none. */
 struct span origin_find(struct arena *, const struct promela_token *first,
                         const struct promela_token *last, const struct promela_token *anchor);
+/* Likewise, the outermost text that is one call of a macro. It may also expand to separators
+ * after `last`. */
+struct span origin_find_call(struct arena *, const struct promela_token *first,
+                             const struct promela_token *last);
+
+/* Reads the tokens of such a text as they are written, from an offset on. */
+struct promela_lexer origin_lexer(struct arena *, const struct source *, uint32_t at);
 
 #endif

@@ -1,4 +1,4 @@
-/* checks.c - what the child processes of `cairn mutate` do beside a check. See campaign.h.
+/* hooks.c - what the child processes of `cairn mutate` do beside a check. See campaign.h.
  *
  * A counterexample to one mutant often fits another. It is followed by the names of its
  * statements and validated in the new mutant, like a trail after an edit, so a replay is as
@@ -48,14 +48,14 @@ static void put_violated(const struct ts_shape *model, const struct ts_shape *sh
                          const struct search_error *e, FILE *out) {
   const bool is_of_state = e->kind == SEARCH_ASSERTION || e->kind == SEARCH_INVARIANT;
   if (e->kind == SEARCH_DEADLOCK || e->kind == SEARCH_INVALID_END)
-    fputs("deadlocks\n", out);
+    fputs(PROPERTY_DEADLOCKS "\n", out);
   else if (e->kind == SEARCH_ASSERTION && e->in_last_event && e->index < model->n_faults)
     put_assertion(model->fault[e->index].position, model->fault[e->index].message, out);
   else if (is_of_state && !e->in_last_event && e->index < model->n_properties)
     put_property(&model->property[e->index], out);
   else if (shape->product_of == NULL || e->kind == SEARCH_MODEL_ERROR ||
            e->kind == SEARCH_EXCLUSIVE)
-    fputs("model errors\n", out);
+    fputs(PROPERTY_MODEL_ERRORS "\n", out);
   else
     put_line("", shape->product_of->description, out);
 }
@@ -82,7 +82,7 @@ static void describe_model(const struct child *child, struct driver *d, FILE *co
     if (outcome->claim[i].name != NULL)
       put_line("", outcome->claim[i].description, out);
   if (outcome->ends_are_errors)
-    fputs("deadlocks\n", out);
+    fputs(PROPERTY_DEADLOCKS "\n", out);
 }
 
 const struct child_hooks model_hooks = {.describe = describe_model};
@@ -114,7 +114,8 @@ static void describe_mutant(const struct child *child, struct driver *d, FILE *c
     return;
   put_violated(model_of(outcome), outcome->shape, &outcome->result->error,
                text[CHILD_PROPERTIES]);
-  if (outcome->replayed != NULL && outcome->result->error.trail.n_events <= MAX_EVENTS)
+  if (child->wants_trail && outcome->replayed != NULL &&
+      outcome->result->error.trail.n_events <= MAX_EVENTS)
     put_trail(outcome, text[CHILD_TRAIL]);
 }
 
