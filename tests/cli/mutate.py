@@ -294,7 +294,8 @@ def check_a_baseline_survives_edits(t):
     assert new("/* a lock */\nbyte spare;\n" + COUNTING.replace("served++; ", "\nserved ++ /* all */;\n"), 0) == []
     assert new(COUNTING.replace("  atomic", "  served++;\n  atomic"), 1)[0] == (3, "remove 'served++'")
     assert (3, "split the atomic sequence") in new(COUNTING.replace("inside == 1", "inside >= 1"), 1)
-    assert "has 1 finding that this run does not" in t.run("mutate", t.file("m.pml", LOCK), "--baseline", "known").stderr
+    t.file("m.pml", LOCK)
+    assert "has 1 finding that this run does not" in t.run("mutate", "m.pml", "--baseline", "known").stderr
     t.file("known", BASELINE.replace("\n", "\r\n\r\n# by hand\n").replace("unnoticed", "undecided"))
     assert new(COUNTING, 0) == []
 

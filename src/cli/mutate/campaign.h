@@ -36,7 +36,7 @@ struct suite_check {
   uint32_t n_trails;
 };
 
-struct suite {
+struct check_suite {
   struct suite_check *at;
   uint32_t n, capacity;
 };
@@ -94,7 +94,7 @@ struct campaign {
   struct loaded loaded; /* not parsed: for the arena, the budget and the errors */
   jmp_buf *on_exhausted;
   struct parsed_model *parsed; /* the latest */
-  struct suite suite;
+  struct check_suite suite;
   enum outcome_verdict verdict; /* of the model */
   struct mutant *mutant;
   uint32_t n;
@@ -124,8 +124,6 @@ void suite_close(struct campaign *);
 /* Lists the mutants of the suite, and applies --mutant, --skip and the model's comments. It may
  * be repeated when the suite has changed. */
 bool mutants_list(struct campaign *);
-/* The innermost process, inline or macro around the change; or NULL. */
-const struct symbol *mutant_scope(const struct mutant *);
 
 /* ---- comments.c ---- */
 
@@ -143,6 +141,10 @@ struct span mutant_lines(struct span);
 const char *mutant_quote(struct arena *, struct span, uint32_t width);
 /* The subject of a change, or for a comparison operator, that with its operands. */
 struct span mutant_quoted_span(const struct mutation *);
+/* True if the symbol is a process, inline or macro in which the change is written. */
+bool mutant_is_in(const struct mutant *, const struct symbol *);
+/* The innermost such symbol, or NULL. */
+const struct symbol *mutant_scope(const struct mutant *);
 /* Such as "remove 'x++' in the macro INC". */
 const char *mutant_description(struct arena *, const struct mutant *);
 /* Gives the options all files of the model as they were read, with the span replaced if it has

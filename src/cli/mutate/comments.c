@@ -116,7 +116,7 @@ static void read_file(struct reader r) {
 }
 
 /* True if a check before the n-th has read a file of this name. */
-static bool is_repeated(const struct suite *suite, uint32_t n, const char *name) {
+static bool is_repeated(const struct check_suite *suite, uint32_t n, const char *name) {
   for (uint32_t i = 0; i < n; i++)
     if (source_of_name(suite->at[i].parsed->loaded.arena, name) != NULL)
       return true;

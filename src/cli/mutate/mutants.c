@@ -3,22 +3,7 @@
 
 #include <string.h>
 
-static bool is_around(const struct symbol *s, const struct mutant *m) {
-  return (s->kind == SYMBOL_PROCESS || s->kind == SYMBOL_INLINE || s->kind == SYMBOL_MACRO) &&
-         span_contains(s->extent, m->change->subject);
-}
-
-const struct symbol *mutant_scope(const struct mutant *m) {
-  const struct symbol *scope = NULL;
-  for (uint32_t i = 0; i < m->parsed->symbols.declared.n; i++) {
-    const struct symbol *s = m->parsed->symbols.declared.at[i];
-    if (is_around(s, m) && (scope == NULL || span_contains(scope->extent, s->extent)))
-      scope = s;
-  }
-  return scope;
-}
-
-/* ---- --skip ---- */
+/* ---- skipping ---- */
 
 static bool names_file(const char *name, const char *path) {
   return strcmp(name, source_base_name(path)) == 0 || source_same_file(name, path);
@@ -39,7 +24,7 @@ static bool is_named(const struct parsed_model *p, const char *name) {
 static bool is_within(const struct mutant *m, const char *name) {
   for (uint32_t i = 0; i < m->parsed->symbols.declared.n; i++) {
     const struct symbol *s = m->parsed->symbols.declared.at[i];
-    if (is_around(s, m) && strcmp(s->name, name) == 0)
+    if (mutant_is_in(m, s) && strcmp(s->name, name) == 0)
       return true;
   }
   return names_file(name, m->change->span.source->name);
@@ -60,7 +45,7 @@ static bool skip(struct campaign *c, const char *name) {
 /* ---- the list ---- */
 
 /* The first mutation that some check has from its position in `next` on, or NULL. */
-static const struct mutation *first_of(const struct suite *suite, const uint32_t *next) {
+static const struct mutation *first_of(const struct check_suite *suite, const uint32_t *next) {
   const struct mutation *first = NULL;
   for (uint32_t i = 0; i < suite->n; i++) {
     const struct mutations *list = &suite->at[i].parsed->mutations;

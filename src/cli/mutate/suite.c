@@ -243,7 +243,7 @@ static bool run(struct campaign *c, struct child *child, struct options o, doubl
 }
 
 /* A mutant's deadlock is new only if the model has none. */
-static bool add_deadlocks(struct campaign *c, struct suite *passed) {
+static bool add_deadlocks(struct campaign *c, struct check_suite *passed) {
   struct suite_check k = passed->at[passed->n - 1];
   const double all = c->o->value[OPTION_TIME].seconds,
                seconds = fmax(DEADLOCK_SECONDS, DEADLOCK_FACTOR * k.model.head.elapsed);
@@ -276,7 +276,7 @@ static void print_title(const struct suite_check *k) {
 }
 
 /* Most warnings concern the model, whatever the check. */
-static void show_messages(const struct suite_check *k, const struct suite *passed) {
+static void show_messages(const struct suite_check *k, const struct check_suite *passed) {
   for (uint32_t i = 0; i < passed->n; i++)
     if (strcmp(passed->at[i].model.text[CHILD_MESSAGES], k->model.text[CHILD_MESSAGES]) == 0)
       return;
@@ -299,7 +299,7 @@ static bool fail(struct campaign *c, const struct suite_check *k) {
 }
 
 /* Appends the check to `passed`, unless it is that of a test line that fails. */
-static bool verify(struct campaign *c, struct suite_check k, struct suite *passed) {
+static bool verify(struct campaign *c, struct suite_check k, struct check_suite *passed) {
   k.model =
       (struct child){.hooks = &model_hooks, .test_suffix = k.line == NULL ? NULL : ".test"};
   if (!run(c, &k.model, k.options, 0))
@@ -325,7 +325,7 @@ static bool verify(struct campaign *c, struct suite_check k, struct suite *passe
 }
 
 bool suite_verify(struct campaign *c) {
-  struct suite passed = {0};
+  struct check_suite passed = {0};
   for (uint32_t i = 0; i < c->suite.n; i++)
     if (!verify(c, c->suite.at[i], &passed))
       return false;

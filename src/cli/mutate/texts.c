@@ -76,6 +76,21 @@ struct span mutant_quoted_span(const struct mutation *m) {
   return m->kind == MUTATION_BOUNDARY ? with_operands(m->subject) : m->subject;
 }
 
+bool mutant_is_in(const struct mutant *m, const struct symbol *s) {
+  return (s->kind == SYMBOL_PROCESS || s->kind == SYMBOL_INLINE || s->kind == SYMBOL_MACRO) &&
+         span_contains(s->extent, m->change->subject);
+}
+
+const struct symbol *mutant_scope(const struct mutant *m) {
+  const struct symbol *scope = NULL;
+  for (uint32_t i = 0; i < m->parsed->symbols.declared.n; i++) {
+    const struct symbol *s = m->parsed->symbols.declared.at[i];
+    if (mutant_is_in(m, s) && (scope == NULL || span_contains(scope->extent, s->extent)))
+      scope = s;
+  }
+  return scope;
+}
+
 const char *mutant_description(struct arena *arena, const struct mutant *mutant) {
   const struct mutation *m = mutant->change;
   const struct symbol *scope = mutant_scope(mutant);
