@@ -24,6 +24,15 @@ static enum search_limit limit_of(const struct job *job, const struct job_task *
   return task->failure != NULL ? SEARCH_MEMORY : SEARCH_TIME;
 }
 
+/* A parallel search may find its error in the round in which it is abandoned. */
+static enum search_limit why_abandoned(const struct job *job, const struct job_task *task) {
+  if (job_count_open(job) == 0 && job->plan->queries.n > 0)
+    return SEARCH_ANSWERED;
+  const bool has_ended = task->is_done && task->attempt->result.error.kind != SEARCH_NO_ERROR &&
+                         !options_keep_going(job->plan->o);
+  return has_ended ? SEARCH_NO_LIMIT : limit_of(job, task);
+}
+
 static const char *why_unsearched(const struct job *job, const struct job_task *task) {
   return task->failure != NULL ? task->failure : search_limit_text(limit_of(job, task));
 }
@@ -52,9 +61,7 @@ static void answer_all(struct summary *s, struct job *job) {
       continue;
     }
     if (a->result.limit == SEARCH_ABANDONED)
-      a->result.limit = a->result.ended_by = job_count_open(job) == 0 && plan->queries.n > 0
-                                                 ? SEARCH_ANSWERED
-                                                 : limit_of(job, task);
+      a->result.limit = a->result.ended_by = why_abandoned(job, task);
     if (!task->is_done)
       attempt_judge(a);
     if (job->audit.has_disagreement && a->result.error.kind == SEARCH_NO_ERROR &&

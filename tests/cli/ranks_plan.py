@@ -52,6 +52,17 @@ def check_racers_get_the_cores_of_lenders(t):
     assert check(t, 2, *words)["engine"] == check(t, 2, *words, "--engine", "symbolic")["engine"] == "symbolic"
 
 
+def check_an_error_in_the_last_round_leaves_no_limit(t):
+    """The scheduler abandons the search in the round in which it finds the deadlock."""
+    t.environment["CAIRN_SCALE"] = "40000"
+    sender = "process P%d { state a, b; init a; trans a -> a { sync q%d!1; }, a -> b {}; }\n"
+    model = ("byte g; channel {byte} q0[0], q1[0], q2[0];\n" + "".join(sender % (i, i) for i in range(3))
+             + "process Q { state a, b, c; init a; trans a -> b { sync q1?g; }, a -> c {}; } system async;")
+    answer = check(t, 1, t.file("m.dve", model), "--reduce", "auto", "--property", "deadlock", "--ltl", "<> (g < 1)",
+                   status=1)
+    assert answer["limit"] is None, answer
+
+
 def check_all_ranks_search_when_fewer_run_out_of_memory(t):
     """The first levels are narrow, so the ranks give up, and rank 0 is too small for the rest."""
     t.file("m.pml", """int n; byte a, b, c; int pad[9];

@@ -58,7 +58,7 @@ bool restart_wants_threads(const struct job *job, const struct search_stats *sta
   const struct job_effort *effort = &job->task[a->task - job->plan->task].effort;
   return effort->slow_threads > 0 && job->plan->threads.is_automatic &&
          count_lanes(job->plan) > 1 && a->stage == PLAN_MAIN && a->search.engine == NULL &&
-         work / 4 >= effort->patience &&
+         a->result.error.kind == SEARCH_NO_ERROR && work / 4 >= effort->patience &&
          pace_is_wide(count_lanes(job->plan), a->search.parallel.latency, stats->level.begun,
                       work);
 }

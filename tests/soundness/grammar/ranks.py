@@ -68,6 +68,8 @@ class Ranks(engines.Engines):
                     "CAIRN_SYMBOLIC": WAYS[(seed // 3 + i) % len(WAYS)]}
             plan |= {"CAIRN_WINNER": "main"} if (seed // 5 + i) % 2 == 0 else {}
             method = METHODS[(seed + seed // 4 + i) % len(METHODS)]
+            if "--reduce" in method and "--fairness" in self.model.options:  # which only the plan leaves to rank 0
+                method = []
             if "--plan-after" in method:
                 del plan["CAIRN_SCALE"]
             self.on(ranks, plan, self.compare_plan, plain, common, safety, method)
