@@ -14,13 +14,14 @@
 #   make bench-hard     the plain command on large real models, on one and two cores and beside Spin, 60 s each
 #   make bench-large    the plain command on models of 10^7 states and more, in 2 GiB and 30 s each
 #   make bench-scaling  the plain command on the same models, estimated for 4, 16 and 64 cores
+#   make bench-ranks    the same on two ranks against two threads, and the cost of a message
 #   make bench-audit    what the audit adds to the time of the plain command
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
 .PHONY: bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
-.PHONY: bench-events bench-audit bench-hard bench-large bench-scaling bench-prepare bench-timing papers papers-full paper-tools
+.PHONY: bench-events bench-audit bench-hard bench-large bench-scaling bench-ranks bench-prepare bench-timing papers papers-full paper-tools
 
 bench: all
 	@bench/run.py --cairn build/cairn
@@ -66,6 +67,9 @@ bench-large: all
 
 bench-scaling: all
 	@bench/scaling.py --cairn build/cairn
+
+bench-ranks: all
+	@bench/ranks.py --cairn build/cairn
 
 bench-threads: all
 	@bench/threads.py --cairn build/cairn
