@@ -29,11 +29,15 @@ static bool is_gap(char c) {
   return strchr(" \t\r\n\\", c) != NULL;
 }
 
-/* The detector divides by zero if only the operand makes the chain false, or true for ||. */
+/* The detector divides by zero if only the operand makes the chain false, or true for ||. It
+ * needs a guard, where nothing but the truth of the remaining operands counts. */
 struct mutation mutation_of_drop(struct arena *arena, struct span span, struct span sign,
-                                 struct span chain, bool is_and) {
+                                 struct span chain, bool is_and,
+                                 enum mutation_direction weakened) {
   const char *text = span.source->text;
-  struct mutation m = {MUTATION_DROP, span, "", .subject = span, .other = sign};
+  struct mutation m = {
+      MUTATION_DROP,   span,          "",
+      .subject = span, .other = sign, .direction = is_and ? weakened : -weakened};
   if (span.begin == sign.begin) {
     m.subject.begin = sign.end;
     while (is_gap(text[m.subject.begin]))
@@ -47,7 +51,7 @@ struct mutation mutation_of_drop(struct arena *arena, struct span span, struct s
       m.subject.end--;
     m.span.end += (uint32_t)strspn(text + span.end, " ");
   }
-  if (!span_contains(chain, span))
+  if (weakened == MUTATION_EITHER || !span_contains(chain, span))
     return m;
   m.detected = chain;
   m.detector = arena_printf(

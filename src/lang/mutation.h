@@ -32,7 +32,8 @@ struct mutation {
   const char *detector;
   struct span detected;
   struct span subject; /* the text that reports quote */
-  struct span other;   /* likewise, the second statement of a swap, or the operator of a drop */
+  struct span other;   /* likewise, the second statement of a swap, the operator of a drop, or
+ the whole sequence of a split */
   enum mutation_direction direction;
   /* The edges of this use, by ir_edge.token. In a swap, the second statement starts at
    * `middle`. */
@@ -64,9 +65,11 @@ struct mutation mutation_of_comparison(struct span);
 struct mutation mutation_of_swap(struct arena *, struct span, struct span,
                                  const char *separator);
 /* The mutation that deletes an operand and the && or || beside it, in `span`. `chain` has all
- * operands that the same operator joins, or no source. */
+ * operands that the same operator joins, or no source. `weakened` is how the guard changes if
+ * the chain becomes weaker. */
 struct mutation mutation_of_drop(struct arena *, struct span span, struct span sign,
-                                 struct span chain, bool is_and);
+                                 struct span chain, bool is_and,
+                                 enum mutation_direction weakened);
 /* The text of a span, in the arena. */
 const char *mutation_text(struct arena *, struct span);
 

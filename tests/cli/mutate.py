@@ -177,6 +177,7 @@ def check_operands_are_dropped(t):
     assert drops(model % "!(a || (b))") == [("!((b))", "unnoticed"), ("!(a)", "unnoticed")]
     assert drops(model % "!(a && b)") == [("!(b)", "restricts"), ("!(a)", "restricts")]
     assert [result for _, result in drops(model % "(a || b) == c")] == ["unnoticed"] * 2
+    assert drops("byte n = 2; init { n = n && 1; if :: n == 1 :: else fi }")[1][1] == "unnoticed"
     assert [result for _, result in drops(model % "a || b -> skip :: else")] == ["unnoticed"] * 2
     assert [text for text, _ in drops(model % "c = (a && b -> 1 : a || b)")] == [
         "c = (b -> 1 : a || b)", "c = (a -> 1 : a || b)", "c = (a && b -> 1 : b)", "c = (a && b -> 1 : a)"]
@@ -255,7 +256,7 @@ def check_test_lines_give_the_properties(t):
 
 def check_a_failing_test_line_is_left_out(t):
     for line, why in ("--invariant 'inside < 1'", "the model is violated"), ("--invariant nobody", "is rejected"), \
-            ("--nonsense", "--nonsense"):
+            ("--nonsense", "--nonsense"), ("--expect safety=violated", "only some of its properties"):
         done = t.run("mutate", t.file("m.pml", f"// cairn test: {line}\n{LOCK}"))
         assert re.fullmatch(f"m.pml:1: warning: this test line is left out: .*{why}.*\n", done.stderr), done
         assert "0 unnoticed, 7 noticed" in done.stdout, done
@@ -279,7 +280,7 @@ def check_a_harness_is_skipped(t):
     assert skipped(marked.replace("init", "// cairn mutate: off\ninit"), "count", status=0)[1:] == [
         "remove 'count()'", "remove 'own++'"]
     t.error("mutate", "m.pml", "--skip", "nobody", says="--skip nobody: name a file")
-    assert t.run("mutate", t.file("m.pml", LOCK + "// cairn mutate: of")).stderr.count("has no effect") == 1
+    assert t.run("mutate", t.file("m.pml", LOCK + "// cairn mutate: off-by-one")).stderr.count("has no effect") == 1
 
 
 def check_a_baseline_survives_edits(t):
@@ -288,7 +289,7 @@ def check_a_baseline_survives_edits(t):
         return [(m["line"], m["description"]) for m in found if m["result"] == "unnoticed"]
 
     t.run("mutate", t.file("m.pml", COUNTING), "--write-baseline", "known")
-    assert (t.folder / "known").read_text() == BASELINE
+    assert (t.folder / "known").read_text().startswith(BASELINE + "\n# The other changes")
     assert new(COUNTING, 0) == []
     assert "1 in the baseline" in t.run("mutate", "m.pml", "--baseline", "known", "--fail-fast", "-q").stdout
     assert new("/* a lock */\nbyte spare;\n" + COUNTING.replace("served++; ", "\nserved ++ /* all */;\n"), 0) == []
@@ -305,6 +306,32 @@ def check_an_entry_that_is_mended_excuses_no_other(t):
     t.run("mutate", t.file("m.pml", model % "x"), "--write-baseline", "known")
     found = mutants(t, model % "y", "--baseline", "known", status=1)
     assert [m["result"] for m in found if m["description"] == "remove 'x++'"] == ["noticed", "unnoticed"], found
+
+
+def check_a_noticed_change_must_stay_noticed(t):
+    model = LOCK.replace("  inside--;", "  inside--; a--; b++; assert(%s);").replace("bool busy;", "bool busy; short a, b;")
+    for options, weaker in ([], []), (["--ltl", "<> (b == 2)"], ["--ltl", "<> (b >= 0)"]):
+        strong = "b >= 0" if options else "a + b == 0"
+        t.run("mutate", t.file("m.pml", model % strong), *options, "--write-baseline", "known")
+        assert results(t, model % strong, *options, "--baseline", "known", status=0)["remove 'b++'"] == "noticed"
+        assert results(t, model % "b >= 0 && a <= 0", *weaker)["remove 'b++'"] == "bookkeeping"
+        done = t.run("mutate", "m.pml", *weaker, "--baseline", "known", status=1)
+        assert re.search(r"remove 'b\+\+'.*\n.*\n.*\n    the baseline has this change as noticed", done.stdout), done
+
+
+def check_a_rewritten_sequence_is_a_new_finding(t):
+    model = "byte x, y; active [2] proctype P() { atomic { %s } }"
+    t.run("mutate", t.file("m.pml", model % "x++; y++"), "--write-baseline", "known")
+    for body, result in ("x++;\n y++", "known"), ("y = x; x = y + 1", "unnoticed"):
+        assert results(t, model % body, "--baseline", "known")["split the atomic sequence"] == result
+
+
+def check_numbers_do_not_depend_on_verdicts(t):
+    model = "// cairn test: -D BUG\n%sbyte x, y; init {\n#ifdef BUG\ny = 1;\n#endif\nx = 1; assert(x && !y) }"
+    for line in "// cairn test: -D FINE\n", "":
+        (number,) = [m["number"] for m in mutants(t, model % line)]
+        assert "\nskip; assert" in t.run("mutate", "m.pml", "--mutant", str(number), "-o", "-").stdout
+    t.error("mutate", "m.pml", "--write-baseline", "known", says="m.pml:1: a baseline needs this test line to pass")
 
 
 def check_a_baseline_has_undecided_mutants(t):

@@ -1,4 +1,4 @@
-/* baseline.c - the findings that a project has put up with. See campaign.h, and
+/* baseline.c - the results that a project has put up with. See campaign.h, and
  * docs/internals/formats.md for the file.
  *
  * An entry has no line number, so that edits elsewhere leave it valid. Where several changes
@@ -24,8 +24,8 @@ const struct outfile_kind baseline_kind = {"a baseline", {HEAD_WORDS}};
 struct baseline_entry {
   uint64_t key;     /* a hash of the file, scope, kind and text */
   uint32_t context; /* 16 bits each of the hashes of its own line, and of those beside it */
-  bool is_undecided;
-  bool is_taken; /* by a mutant */
+  enum mutant_result result;
+  bool is_paired; /* an entry of the file with that of a mutant */
 };
 
 /* Blanks do not count. */
@@ -36,12 +36,14 @@ static uint64_t hash_text(uint64_t hash, const char *text) {
   return XXH3_64bits_withSeed(text, 1, hash);
 }
 
+/* Its result is MUTANT_RESULTS if the field names none. */
 static struct baseline_entry entry_of(const char *const *field) {
-  uint64_t key = 0;
+  struct baseline_entry e = {.context = (uint32_t)strtoul(field[CONTEXT], NULL, 16)};
   for (enum field f = FILE_NAME; f < FIELDS; f++)
-    key = f == CONTEXT ? key : hash_text(key, field[f]);
-  return (struct baseline_entry){key, (uint32_t)strtoul(field[CONTEXT], NULL, 16),
-                                 strcmp(field[RESULT], "undecided") == 0, false};
+    e.key = f == CONTEXT ? e.key : hash_text(e.key, field[f]);
+  while (e.result < MUTANT_RESULTS && strcmp(field[RESULT], mutant_result_name(e.result)) != 0)
+    e.result++;
+  return e;
 }
 
 /* ---- the entry of a mutant ---- */
@@ -79,7 +81,9 @@ static void describe(struct arena *arena, const struct mutant *m, const char **f
     text = arena_printf(arena, "%s; %s", text, mutant_quote(arena, change->other, TEXT_WIDTH));
   if (change->kind == MUTATION_DROP)
     text = arena_printf(arena, "%s %s", mutation_text(arena, change->other), text);
-  field[RESULT] = m->result == MUTANT_UNDECIDED ? "undecided" : "unnoticed";
+  if (change->kind == MUTATION_SPLIT && change->other.source != NULL)
+    text = mutant_quote(arena, change->other, TEXT_WIDTH);
+  field[RESULT] = mutant_result_name(m->result);
   field[FILE_NAME] = on_one_line(arena, source_base_name(change->span.source->name));
   field[SCOPE] = scope == NULL ? "-" : scope->name;
   field[KIND] = mutant_kind_name(change->kind);
@@ -87,21 +91,26 @@ static void describe(struct arena *arena, const struct mutant *m, const char **f
   field[TEXT] = on_one_line(arena, text);
 }
 
-static bool is_finding(const struct mutant *m) {
-  return m->result == MUTANT_UNNOTICED || m->result == MUTANT_UNDECIDED;
+static bool is_finding(enum mutant_result result) {
+  return result == MUTANT_UNNOTICED || result == MUTANT_UNDECIDED;
 }
 
-void baseline_write(void *campaign, FILE *out) {
-  const struct campaign *c = campaign;
+static void write_entries(const struct campaign *c, bool findings, FILE *out) {
   const char *field[FIELDS];
-  fputs(HEAD, out);
   for (const struct mutant *m = c->mutant; m < c->mutant + c->n; m++) {
-    if (!is_finding(m))
+    if (is_finding(m->result) != findings || m->result == MUTANT_SKIPPED)
       continue;
     describe(c->loaded.arena, m, field);
     for (enum field f = 0; f < FIELDS; f++)
       fprintf(out, "%s%c", field[f], f + 1 < FIELDS ? '\t' : '\n');
   }
+}
+
+void baseline_write(void *campaign, FILE *out) {
+  fputs(HEAD, out);
+  write_entries(campaign, true, out);
+  fputs("\n# The other changes. Those that are noticed must stay so.\n", out);
+  write_entries(campaign, false, out);
 }
 
 /* ---- reading ---- */
@@ -124,9 +133,10 @@ static bool read_entry(struct campaign *c, char *line) {
     *line++ = '\0';
   }
   field[TEXT] = line;
-  *ARENA_PUSH(c->loaded.arena, &c->baseline) = entry_of(field);
-  return (strcmp(field[RESULT], "unnoticed") == 0 || strcmp(field[RESULT], "undecided") == 0) &&
-         is_kind(field[KIND]) && strlen(field[CONTEXT]) == CONTEXT_DIGITS &&
+  const struct baseline_entry e = entry_of(field);
+  *ARENA_PUSH(c->loaded.arena, &c->baseline) = e;
+  return e.result < MUTANT_RESULTS && is_kind(field[KIND]) &&
+         strlen(field[CONTEXT]) == CONTEXT_DIGITS &&
          strspn(field[CONTEXT], "0123456789abcdef") == CONTEXT_DIGITS;
 }
 
@@ -179,29 +189,40 @@ void baseline_mark(struct campaign *c) {
   for (uint32_t i = 0; i < c->n; i++)
     for (uint32_t k = 0; k < c->baseline.n; k++) {
       const struct baseline_entry *e = &c->baseline.at[k];
-      c->mutant[i].may_be_known |= e->key == own[i].key;
+      c->mutant[i].may_be_known |= e->key == own[i].key && is_finding(e->result);
       c->mutant[i].is_known_undecided |=
-          e->key == own[i].key && e->context == own[i].context && e->is_undecided;
+          e->key == own[i].key && e->context == own[i].context && e->result == MUTANT_UNDECIDED;
     }
 }
 
-/* Gives each of the findings, or of the other mutants, at most one entry with its text and with
- * these bits of its context. */
-static void pair(struct campaign *c, struct baseline_entry *own, uint32_t mask, bool findings) {
-  for (uint32_t i = 0; i < c->n; i++) {
-    struct mutant *m = &c->mutant[i];
-    for (uint32_t k = 0; k < c->baseline.n && !own[i].is_taken && is_finding(m) == findings;
-         k++) {
-      struct baseline_entry *e = &c->baseline.at[k];
-      if (e->is_taken || e->key != own[i].key || ((e->context ^ own[i].context) & mask) != 0)
-        continue;
-      e->is_taken = own[i].is_taken = true;
-      m->result = findings ? MUTANT_KNOWN : m->result;
-    }
+/* A property has got weaker if it has noticed a change that now seems harmless. */
+static void compare(struct mutant *m, enum mutant_result before) {
+  if (is_finding(m->result) && is_finding(before)) {
+    m->result = MUTANT_KNOWN;
+  } else if (before == MUTANT_NOTICED) {
+    m->was_noticed = true;
+    if (m->result >= MUTANT_RESTRICTS && m->result <= MUTANT_PRINTING)
+      m->result = m->is_accepted ? MUTANT_ACCEPTED : MUTANT_UNNOTICED;
   }
 }
 
-/* An entry whose change is no longer a finding must not excuse another with the same text. */
+/* Pairs mutants with entries that have their text and these bits of their context. */
+static void pair(struct campaign *c, struct baseline_entry *own, uint32_t mask,
+                 bool needs_result) {
+  for (uint32_t i = 0; i < c->n; i++)
+    for (uint32_t k = 0; k < c->baseline.n && !own[i].is_paired; k++) {
+      struct baseline_entry *e = &c->baseline.at[k];
+      const bool has_result =
+          e->result == own[i].result || (is_finding(e->result) && is_finding(own[i].result));
+      if (e->is_paired || e->key != own[i].key || ((e->context ^ own[i].context) & mask) != 0 ||
+          (needs_result && !has_result))
+        continue;
+      e->is_paired = own[i].is_paired = true;
+      compare(&c->mutant[i], e->result);
+    }
+}
+
+/* All mutants are paired, so that the entry of one excuses no other with the same text. */
 void baseline_match(struct campaign *c) {
   static const uint32_t closest_first[] = {0xffffffff, 0xffff0000, 0};
   if (c->baseline.n == 0)
@@ -211,7 +232,10 @@ void baseline_match(struct campaign *c) {
     pair(c, own, closest_first[i], true);
     pair(c, own, closest_first[i], false);
   }
-  const uint32_t stale = c->baseline.n - campaign_count(c, MUTANT_KNOWN);
+  uint32_t n_findings = 0;
+  for (uint32_t k = 0; k < c->baseline.n; k++)
+    n_findings += is_finding(c->baseline.at[k].result) ? 1 : 0;
+  const uint32_t stale = n_findings - campaign_count(c, MUTANT_KNOWN);
   if (stale > 0 && !c->o->value[OPTION_MUTANT].given)
     fprintf(c->o->messages,
             "note: %s has %u finding%s that this run does not; --write-baseline renews it\n",

@@ -18,8 +18,9 @@ struct parsed_model {
   struct options options;
   struct loaded loaded; /* not compiled */
   struct mutations mutations;
+  uint32_t next; /* of those, for mutants_list() */
   struct symbols symbols;
-  struct parsed_model *earlier; /* in the list of all that must be closed */
+  struct parsed_model *earlier; /* in the list of all, also those without a check */
 };
 
 enum { SUITE_TRAILS = 16 }; /* the counterexamples of a check that are kept for replay */
@@ -72,8 +73,9 @@ struct mutant {
   enum mutation_impact impact; /* if it was verified */
   struct mutant_stage *stage;  /* those of the checks, then those of the detectors */
   bool is_accepted;            /* by a comment */
-  bool may_be_known;           /* the baseline has a change with this text */
+  bool may_be_known;           /* the baseline has a finding with this text */
   bool is_known_undecided;     /* and says that this very one was undecided */
+  bool was_noticed;            /* according to the baseline */
   bool is_replayed;            /* an earlier counterexample has noticed it */
   bool is_verified;            /* so further stages are those of its detector */
   bool is_same;                /* its detector is verified too */
@@ -133,6 +135,7 @@ bool comments_read(struct campaign *, bool warns);
 /* ---- texts.c ---- */
 
 const char *mutant_kind_name(enum mutation_kind);
+const char *mutant_result_name(enum mutant_result);
 /* The text of `whole`, with `part` of it replaced. It keeps its number of lines. */
 const char *mutant_edit(struct arena *, struct span whole, struct span part, const char *text);
 /* The whole lines that a span touches, without the last line end. */
@@ -175,7 +178,8 @@ extern const struct outfile_kind baseline_kind;
 bool baseline_read(struct campaign *);
 /* Before the checks, this sets `may_be_known` and `is_known_undecided`. */
 void baseline_mark(struct campaign *);
-/* After them, this makes the findings that it has MUTANT_KNOWN. */
+/* After them, this makes the findings that it has MUTANT_KNOWN, and makes findings of the
+ * changes that are no longer noticed. */
 void baseline_match(struct campaign *);
 void baseline_write(void *campaign, FILE *);
 

@@ -1,7 +1,6 @@
 /* comments.c - the comments in a model that accept or skip mutants. See campaign.h. */
 #include "cli/mutate/campaign.h"
 
-#include <ctype.h>
 #include <string.h>
 
 static const char marker[] = "cairn mutate:";
@@ -73,7 +72,7 @@ struct reader {
 };
 
 static bool begins_with(const char *at, const char *word) {
-  return strncmp(at, word, strlen(word)) == 0 && !isalnum((unsigned char)at[strlen(word)]);
+  return strncmp(at, word, strlen(word)) == 0 && strchr(" \t\r\n:,*", at[strlen(word)]) != NULL;
 }
 
 /* `at` follows the marker. */
@@ -81,7 +80,7 @@ static void read_request(struct reader *r, const char *at) {
   const struct source *s = r->source;
   at += strspn(at, " \t");
   const uint32_t offset = (uint32_t)(at - s->text);
-  if (begins_with(at, "accept")) {
+  if (strncmp(at, "accept", strlen("accept")) == 0) {
     r->kinds |= read_kinds(s, at + strlen("accept"), r->diag);
   } else if (begins_with(at, "off")) {
     r->off = r->off.source != NULL ? r->off : (struct span){s, offset, s->length};

@@ -12,24 +12,24 @@
 enum { LINE_WIDTH = 400 }; /* bytes that are quoted */
 
 static const struct {
-  const char *name, *words, *explanation;
+  const char *words, *explanation;
 } results[MUTANT_RESULTS] = {
-    {"unnoticed", "unnoticed", "every property still holds"},
-    {"noticed", "noticed", "each counts for the first property that was found to fail"},
-    {"undecided", "undecided",
+    {"unnoticed", "every property still holds"},
+    {"noticed", "each counts for the first property that was found to fail"},
+    {"undecided",
      "their checks were cut short or not begun; raise the limits, or check one alone with "
      "--mutant N"},
-    {"restricts", "only taking behaviour away",
+    {"only taking behaviour away",
      "processes wait longer or forever, which no safety property notices; add a liveness "
      "property, or --reachable"},
-    {"bookkeeping", "in bookkeeping",
+    {"in bookkeeping",
      "only properties read this data; if it is the model's result, they are too weak"},
-    {"printing", "only in printing", "they change what the model prints, and nothing else"},
-    {"no-effect", "without effect", "the model behaves as before"},
-    {"accepted", "accepted", "by a comment in the model"},
-    {"known", "in the baseline", "they are unnoticed or undecided, but not new"},
-    {"skipped", "skipped", "by --skip, or a comment in the model"},
-    {"invalid", "invalid", "the changed text is no model, or the options do not apply to it"}};
+    {"only in printing", "they change what the model prints, and nothing else"},
+    {"without effect", "the model behaves as before"},
+    {"accepted", "by a comment in the model"},
+    {"in the baseline", "they are unnoticed or undecided, but not new"},
+    {"skipped", "by --skip, or a comment in the model"},
+    {"invalid", "the changed text is no model, or the options do not apply to it"}};
 
 static const char *meaning_of(const struct mutant *m) {
   static const char *const meaning[MUTATION_KINDS] = {
@@ -39,6 +39,9 @@ static const char *meaning_of(const struct mutant *m) {
       "a property about the interleavings is missing, or the steps need not be atomic",
       "a property about the order is missing, or either order works",
       "a property about this operand is missing, or it is not needed"};
+  if (m->was_noticed)
+    return "the baseline has this change as noticed, so a property has become weaker, or the "
+           "code needless";
   if (m->impact == MUTATION_BOOKKEEPING)
     return "only properties read this data, and they have noticed no change at all: make them "
            "stronger";
@@ -183,7 +186,8 @@ void campaign_print(struct campaign *c) {
 
 /* Each has a list of its own, since a list keeps only its first few messages. */
 void campaign_print_diagnostics(struct campaign *c) {
-  for (const struct mutant *m = c->mutant; m < c->mutant + c->n; m++) {
+  for (uint32_t i = 0; i < c->n; i++) {
+    const struct mutant *m = &c->mutant[i];
     struct diag *diag = diag_open(c->loaded.arena);
     if (m->result == MUTANT_NOTICED || m->result > MUTANT_RESTRICTS)
       continue;
@@ -205,7 +209,7 @@ static void write_mutant(const struct campaign *c, const struct mutant *m, struc
   json_put_unsigned(json, "line", at.line);
   json_put_unsigned(json, "column", at.column);
   json_put_string(json, "kind", mutant_kind_name(change->kind));
-  json_put_string(json, "result", results[m->result].name);
+  json_put_string(json, "result", mutant_result_name(m->result));
   json_put_string(json, "property", m->property);
   json_put_string(json, "reason", reason_of(m));
   json_put_bool(json, "replayed", m->is_replayed);

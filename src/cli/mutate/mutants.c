@@ -44,51 +44,70 @@ static bool skip(struct campaign *c, const char *name) {
 
 /* ---- the list ---- */
 
-/* The first mutation that some check has from its position in `next` on, or NULL. */
-static const struct mutation *first_of(const struct check_suite *suite, const uint32_t *next) {
+/* The first mutation that some model has from its `next` on, or NULL. */
+static const struct mutation *first_of(const struct campaign *c) {
   const struct mutation *first = NULL;
-  for (uint32_t i = 0; i < suite->n; i++) {
-    const struct mutations *list = &suite->at[i].parsed->mutations;
-    if (next[i] < list->n && (first == NULL || mutation_compare(&list->at[next[i]], first) < 0))
-      first = &list->at[next[i]];
-  }
+  for (const struct parsed_model *p = c->parsed; p != NULL; p = p->earlier)
+    if (p->next < p->mutations.n &&
+        (first == NULL || mutation_compare(&p->mutations.at[p->next], first) < 0))
+      first = &p->mutations.at[p->next];
   return first;
 }
 
-/* Moves each check past this mutation. It gives no `change` if it is part of a property in some
- * check, or is wanted in none. */
-static struct mutant take(struct campaign *c, const struct mutation *change, uint32_t *next) {
-  struct arena *arena = c->loaded.arena;
-  struct mutant m = {.in_check = ARENA_ARRAY(arena, c->suite.n, const struct mutation *),
+/* The model's own entry for the mutation, if that comes next; or NULL. */
+static const struct mutation *next_if(const struct parsed_model *p,
+                                      const struct mutation *change) {
+  const bool has =
+      p->next < p->mutations.n && mutation_compare(&p->mutations.at[p->next], change) == 0;
+  return has ? &p->mutations.at[p->next] : NULL;
+}
+
+/* It has no `change` if no check of the suite wants it. */
+static struct mutant mutant_of(struct campaign *c, const struct mutation *change) {
+  struct mutant m = {.in_check =
+                         ARENA_ARRAY(c->loaded.arena, c->suite.n, const struct mutation *),
                      .result = MUTANT_UNDECIDED};
-  bool is_property = false;
   for (uint32_t i = 0; i < c->suite.n; i++) {
-    const struct parsed_model *p = c->suite.at[i].parsed;
-    if (next[i] == p->mutations.n || mutation_compare(&p->mutations.at[next[i]], change) != 0)
-      continue;
-    const struct mutation *own = m.in_check[i] = &p->mutations.at[next[i]++];
-    is_property |= own->is_property;
-    if (m.change == NULL && !own->is_incidental) {
-      m.change = own;
-      m.parsed = p;
+    m.in_check[i] = next_if(c->suite.at[i].parsed, change);
+    if (m.change == NULL && m.in_check[i] != NULL && !m.in_check[i]->is_incidental) {
+      m.change = m.in_check[i];
+      m.parsed = c->suite.at[i].parsed;
     }
   }
-  m.change = is_property ? NULL : m.change;
   return m;
 }
 
+/* Moves all models past the mutation. True if one wants it, and it is a property in none. */
+static bool pass(struct campaign *c, const struct mutation *change) {
+  bool is_wanted = false, is_property = false;
+  for (struct parsed_model *p = c->parsed; p != NULL; p = p->earlier) {
+    const struct mutation *own = next_if(p, change);
+    if (own == NULL)
+      continue;
+    is_wanted |= !own->is_incidental;
+    is_property |= own->is_property;
+    p->next++;
+  }
+  return is_wanted && !is_property;
+}
+
+/* The numbers are those among all parsed models, so they do not depend on any verdict. */
 bool mutants_list(struct campaign *c) {
   struct arena *arena = c->loaded.arena;
   const uint64_t only = c->o->value[OPTION_MUTANT].number;
   const bool is_first = c->mutant == NULL;
-  uint32_t *next = ARENA_ARRAY(arena, c->suite.n, uint32_t), n = 0, cursor = 0;
+  uint32_t n = 0, cursor = 0;
   struct {
     struct mutant *at;
     uint32_t n, capacity;
   } all = {ARENA_NEW(arena, struct mutant), 0, 1};
-  for (const struct mutation *change; (change = first_of(&c->suite, next)) != NULL;) {
-    struct mutant m = take(c, change, next);
-    m.number = m.change == NULL ? 0 : ++n;
+  for (struct parsed_model *p = c->parsed; p != NULL; p = p->earlier)
+    p->next = 0;
+  for (const struct mutation *change; (change = first_of(c)) != NULL;) {
+    struct mutant m = mutant_of(c, change);
+    if (!pass(c, change))
+      continue;
+    m.number = ++n;
     if (m.change != NULL && (only == 0 || only == n))
       *ARENA_PUSH(arena, &all) = m;
   }
@@ -97,6 +116,10 @@ bool mutants_list(struct campaign *c) {
   if (only > n)
     return loaded_fail(&c->loaded, 2, "--mutant %llu: with these options, the model has %u",
                        (unsigned long long)only, n);
+  if (only > 0 && c->n == 0)
+    return loaded_fail(&c->loaded, 2,
+                       "--mutant %llu is in code that no test line in use has: name a property",
+                       (unsigned long long)only);
   for (const char *name; (name = options_next(c->o, OPTION_SKIP, &cursor)) != NULL;)
     if (!skip(c, name))
       return false;

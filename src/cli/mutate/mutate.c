@@ -28,9 +28,6 @@ static bool spares_inputs(struct campaign *c, enum option option) {
 /* Like write_option_file(), but true without the option. */
 static bool write_file(struct campaign *c, enum option option, const struct outfile_kind *kind,
                        void (*write)(void *campaign, FILE *)) {
-  c->loaded.is_parsed = c->parsed != NULL;
-  for (const struct parsed_model *p = c->parsed; p != NULL; p = p->earlier)
-    c->loaded.is_parsed &= p->loaded.is_parsed;
   return !c->o->value[option].given ||
          (spares_inputs(c, option) && write_option_file(&c->loaded, option, kind, write, c));
 }
@@ -68,7 +65,7 @@ static int write_baseline(struct campaign *c) {
 
 /* The mutants are listed twice, since wrong options should not wait for a search. */
 static bool check_mutants(struct campaign *c) {
-  if (!baseline_read(c) || !spares_inputs(c, OPTION_TRAIL) ||
+  if (!spares_inputs(c, OPTION_TRAIL) ||
       !write_file(c, OPTION_WRITE_BASELINE, &baseline_kind, NULL) || !suite_verify(c) ||
       !mutants_list(c))
     return false;
@@ -82,9 +79,10 @@ static bool check_mutants(struct campaign *c) {
 static int mutate(struct campaign *c) {
   struct loaded *l = &c->loaded;
   const struct option_value *v = c->o->value;
-  bool ok = strcmp(l->path, "-") == 0
-                ? loaded_fail(l, 2, "standard input cannot be mutated: name a file")
-                : suite_read(c) && mutants_list(c);
+  bool ok = strcmp(l->path, "-") != 0 ||
+            loaded_fail(l, 2, "standard input cannot be mutated: name a file");
+  l->is_parsed = ok && baseline_read(c) && suite_read(c);
+  ok = l->is_parsed && mutants_list(c);
   if (ok && v[OPTION_OUTPUT].given)
     return write_file(c, OPTION_OUTPUT, &mutant_file, write_mutant) ? 0 : l->status;
   if (!write_file(c, OPTION_JSON, &outfile_json, NULL))

@@ -139,8 +139,10 @@ static bool add_check(struct campaign *c, const struct options *o, const char *l
   struct parsed_model *p = ARENA_NEW(arena, struct parsed_model);
   *p = (struct parsed_model){.options = *o, .earlier = c->parsed};
   c->parsed = p;
-  if (!parse(c, p, line == NULL))
+  if (!parse(c, p, line == NULL)) {
+    p->mutations.n = 0;
     return false;
+  }
   struct loaded *l = &p->loaded;
   mutation_select(&p->mutations, l->model);
   if (l->language->index != NULL)
@@ -151,12 +153,14 @@ static bool add_check(struct campaign *c, const struct options *o, const char *l
   return true;
 }
 
-static bool expects_proof(const struct options *o) {
+/* A value of --expect that is not for a proof, or NULL. */
+static const char *other_expectation(const struct options *o) {
   uint32_t cursor = 0;
-  for (const char *text; (text = options_next(o, OPTION_EXPECT, &cursor)) != NULL;)
-    if (strcmp(options_expected_verdict(text), "verified") != 0)
-      return false;
-  return true;
+  const char *text = NULL;
+  while ((text = options_next(o, OPTION_EXPECT, &cursor)) != NULL &&
+         strcmp(options_expected_verdict(text), "verified") == 0)
+    continue;
+  return text;
 }
 
 /* A pipe could not be read a second time. */
@@ -173,9 +177,16 @@ static struct children read_lines(struct campaign *c) {
   return lines;
 }
 
-static void warn_left_out(const struct campaign *c, const char *line, const char *why) {
+/* False, after an error, if there is a baseline: a gate must not get weaker unseen. */
+static bool leave_out(struct campaign *c, const char *line, const char *why, bool is_wrong) {
+  if (is_wrong && (c->o->value[OPTION_KNOWN].given || c->o->value[OPTION_WRITE_BASELINE].given))
+    return loaded_fail(&c->loaded, 2, "%s: a baseline needs this test line to pass: %s", line,
+                       why);
   fprintf(c->o->messages, "%s: warning: this test line is left out: %s\n", line, why);
+  return true;
 }
+
+static const char partly_proved[] = "it expects a proof of only some of its properties";
 
 /* Adds the checks of the lines, or without lines that of the command, for each size. The lines
  * with which the model is rejected get a `problem`. */
@@ -194,9 +205,12 @@ static bool add_checks(struct campaign *c, const struct children *lines, const c
       return false;
     for (uint32_t i = 0; lines != NULL && i < lines->n; i++) {
       const struct child *line = &lines->at[i];
+      const char *other = other_expectation(line->o);
       if (line->o->problem[0] != '\0') {
         problem[i] = line->o->problem;
-      } else if (expects_proof(line->o)) {
+      } else if (other != NULL) {
+        problem[i] = strchr(other, '=') == NULL ? NULL : partly_proved;
+      } else {
         const struct options o = with_line(arena, &command, line->o);
         const char *words =
             sizes.n > 1 ? arena_printf(arena, "%s (%s)", line->words, values) : line->words;
@@ -208,14 +222,29 @@ static bool add_checks(struct campaign *c, const struct children *lines, const c
   return true;
 }
 
+/* The command's own check takes over if all lines fail, so its mutants need numbers too. */
+static void parse_without_lines(struct campaign *c) {
+  const uint32_t n = c->suite.n;
+  const char *problem = NULL;
+  const struct options none = {.given = ARENA_NEW(c->loaded.arena, struct option_given)};
+  struct child empty = {.o = &none, .label = "", .words = ""};
+  add_checks(c, &(struct children){&empty, 1, 1}, &problem);
+  c->suite.n = n;
+}
+
 bool suite_read(struct campaign *c) {
   const struct children lines = read_lines(c);
   const char **problem = ARENA_ARRAY(c->loaded.arena, lines.n + 1, const char *);
-  if (!add_checks(c, &lines, problem) || (c->suite.n == 0 && !add_checks(c, NULL, NULL)))
+  if (!add_checks(c, &lines, problem))
+    return false;
+  if (c->suite.n > 0)
+    parse_without_lines(c);
+  else if (!add_checks(c, NULL, NULL))
     return false;
   for (uint32_t i = 0; i < lines.n; i++)
-    if (problem[i] != NULL)
-      warn_left_out(c, lines.at[i].label, problem[i]);
+    if (problem[i] != NULL &&
+        !leave_out(c, lines.at[i].label, problem[i], problem[i] != partly_proved))
+      return false;
   return true;
 }
 
@@ -305,12 +334,11 @@ static bool verify(struct campaign *c, struct suite_check k, struct check_suite 
   if (!run(c, &k.model, k.options, 0))
     return false;
   const enum outcome_verdict verdict = c->verdict = k.model.head.verdict;
-  if (k.line != NULL && (verdict == OUTCOME_VIOLATED || verdict == OUTCOME_REJECTED)) {
-    warn_left_out(c, k.line,
-                  arena_printf(c->loaded.arena, "the model is %s: %s",
-                               outcome_verdict_name(verdict), k.model.text[CHILD_SENTENCE]));
-    return true;
-  }
+  if (k.line != NULL && (verdict == OUTCOME_VIOLATED || verdict == OUTCOME_REJECTED))
+    return leave_out(c, k.line,
+                     arena_printf(c->loaded.arena, "the model is %s: %s",
+                                  outcome_verdict_name(verdict), k.model.text[CHILD_SENTENCE]),
+                     true);
   show_messages(&k, passed);
   if (shows_verdicts(c) && verdict == OUTCOME_VERIFIED) {
     print_title(&k);

@@ -11,6 +11,13 @@ const char *mutant_kind_name(enum mutation_kind kind) {
   return name[kind];
 }
 
+const char *mutant_result_name(enum mutant_result result) {
+  static const char *const name[MUTANT_RESULTS] = {
+      "unnoticed", "noticed",  "undecided", "restricts", "bookkeeping", "printing",
+      "no-effect", "accepted", "known",     "skipped",   "invalid"};
+  return name[result];
+}
+
 /* Within a macro, the line ends keep their backslashes. */
 const char *mutant_edit(struct arena *arena, struct span whole, struct span part,
                         const char *text) {

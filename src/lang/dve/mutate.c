@@ -35,11 +35,8 @@ static void add_drop(struct lister l, const struct dve_expr *chain, uint32_t i,
   const struct dve_token sign = dve_lex(&lexer);
   const struct span span = {own.source, i > 0 ? sign.begin : own.begin,
                             i > 0 ? own.end : sign.end};
-  struct mutation m =
-      mutation_of_drop(l.arena, span, (struct span){own.source, sign.begin, sign.end},
-                       chain->span, chain->op == IR_AND);
-  m.direction = chain->op == IR_AND ? direction : -direction;
-  add(l, m);
+  add(l, mutation_of_drop(l.arena, span, (struct span){own.source, sign.begin, sign.end},
+                          chain->span, chain->op == IR_AND, direction));
 }
 
 /* `direction` is how the guard changes if the expression becomes weaker. */

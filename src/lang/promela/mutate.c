@@ -142,6 +142,7 @@ static void add_weakening(struct lister l, const struct promela_stmt *s) {
 static void add_split(struct lister l, const struct promela_stmt *s) {
   const struct span keyword = origin_spelling(&l.token[s->first_token]);
   struct mutation m = {MUTATION_SPLIT, keyword, "", .subject = keyword};
+  m.other = text_of(l, s, &l.token[s->first_token]);
   m.span.end += keyword.source->text[keyword.end] == ' ';
   add(l, m, s->first_token, s->end_token);
 }

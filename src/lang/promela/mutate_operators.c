@@ -61,11 +61,9 @@ static void add_drop(struct splitter s, struct range chain, struct range operand
     add_in_place(s, sign, is_right);
     return;
   }
-  const bool is_and = sign->kind == PROMELA_T_AND;
-  struct mutation m = mutation_of_drop(
-      s.arena, span, spelling, origin_find(s.arena, chain.first, chain.end - 1, sign), is_and);
-  m.direction = is_and ? direction : -direction;
-  *ARENA_PUSH(s.arena, s.out) = m;
+  const struct span whole = origin_find(s.arena, chain.first, chain.end - 1, sign);
+  *ARENA_PUSH(s.arena, s.out) =
+      mutation_of_drop(s.arena, span, spelling, whole, sign->kind == PROMELA_T_AND, direction);
 }
 
 static void split(struct splitter, struct range, enum mutation_direction);
