@@ -250,6 +250,10 @@ def check_test_lines_give_the_properties(t):
     for options in ["-D", "N=1"], ["--property", "safety"]:
         assert results(t, lines + bare, *options)[change] == "unnoticed"
     assert results(t, bare, "--vary", "N=1..2", "--invariant", "inside <= 1")[change] == "noticed"
+    formula = "// cairn test: --ltl '[] (inside <= 1)'\n// cairn test: -D N=2 --reachable busy\n"
+    for options in ["--no-deadlock"], ["--fairness", "weak"]:
+        done = t.run("mutate", t.file("m.pml", formula + bare), "-D", "N=2", *options)
+        assert done.stdout.count("cairn test:") == 2 and "left out" not in done.stderr, done
     only_fixed = "// cairn test: --expect violated\n// cairn test: -D FIXED\n#ifndef FIXED\n#define atomic\n#endif\n"
     assert results(t, only_fixed + LOCK, status=0)[change] == "noticed"
 

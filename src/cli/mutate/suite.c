@@ -78,7 +78,7 @@ static bool overrides(const struct options *command, const struct option_given *
 static struct options with_line(struct arena *arena, const struct options *command,
                                 const struct options *line) {
   struct options o = *command;
-  o.given = ARENA_ARRAY(arena, command->n_given + line->n_given + 1, struct option_given);
+  o.given = ARENA_ARRAY(arena, command->n_given + line->n_given + 2, struct option_given);
   for (uint32_t i = 0; i < command->n_given; i++)
     o.given[i] = command->given[i];
   for (const struct option_given *g = line->given; g < line->given + line->n_given; g++) {
@@ -87,6 +87,11 @@ static struct options with_line(struct arena *arena, const struct options *comma
       options_add(&o, arena_printf(arena, "--%s%s%s", e->name, g->text == NULL ? "" : "=",
                                    g->text == NULL ? "" : g->text));
   }
+  /* A check of formulas alone refuses the options about end states. */
+  const struct option_value *v = o.value;
+  if ((v[OPTION_NO_DEADLOCK].given || v[OPTION_END_QUEUES].given) &&
+      (v[OPTION_LTL].given || v[OPTION_CLAIM].given || v[OPTION_PROPERTY].given))
+    options_add(&o, "--property=safety");
   return o;
 }
 
@@ -271,6 +276,17 @@ static bool run(struct campaign *c, struct child *child, struct options o, doubl
          loaded_fail(&c->loaded, 3, "no process could be started: %s", strerror(errno));
 }
 
+/* True unless the deadlocks of the last check's model are errors that no check looks for. */
+static bool covers_deadlocks(struct arena *arena, const struct check_suite *passed) {
+  const struct options own = for_safety(arena, passed->at[passed->n - 1].options);
+  for (const struct suite_check *k = passed->at; k < passed->at + passed->n; k++) {
+    const struct options other = for_safety(arena, k->options);
+    if (!k->model.head.skips_deadlocks && are_same(&own, &other))
+      return true;
+  }
+  return false;
+}
+
 /* A mutant's deadlock is new only if the model has none. */
 static bool add_deadlocks(struct campaign *c, struct check_suite *passed) {
   struct suite_check k = passed->at[passed->n - 1];
@@ -349,7 +365,7 @@ static bool verify(struct campaign *c, struct suite_check k, struct check_suite 
   if (k.model.head.status != 0)
     return fail(c, &k);
   *ARENA_PUSH(c->loaded.arena, passed) = k;
-  return !k.model.head.skips_deadlocks || add_deadlocks(c, passed);
+  return covers_deadlocks(c->loaded.arena, passed) || add_deadlocks(c, passed);
 }
 
 bool suite_verify(struct campaign *c) {
