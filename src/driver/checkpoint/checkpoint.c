@@ -6,6 +6,7 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 
+#include "driver/checkpoint/keep.h"
 #include "driver/checkpoint/unsound.h"
 #include "driver/cluster/cluster.h"
 #include "options/settings.h"
@@ -14,18 +15,15 @@
 #include "base/clock.h"
 #include "base/record.h"
 #include "base/source.h"
-#include "base/staged.h"
 #include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
 #include "ts/symmetry.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 /* Versions of the file format. From UNNAMED_SET on, every other one is that of a set. */
 enum format {
@@ -258,32 +256,6 @@ static bool write_set(struct checkpoint *c, struct search *search) {
   return fine;
 }
 
-/* Gives the file the second name FILE.N, and says that it holds `what`. A hard link leaves the
- * file in place until it is replaced. False, with errno set, on failure. */
-static bool keep_as_other(const struct checkpoint *c, const char *what) {
-  struct stat info;
-  char *path = staged_resolve(c->write), name[PATH_MAX + 16];
-  bool kept = false;
-  for (uint32_t i = 1; path != NULL && !kept; i++) {
-    snprintf(name, sizeof name, "%s.%u", path, i);
-    if (lstat(name, &info) == 0)
-      kept = S_ISREG(info.st_mode) && source_same_file(path, name);
-    else if (link(path, name) == 0 || (errno != EEXIST && rename(path, name) == 0))
-      kept = true;
-    else
-      break;
-  }
-  const int why = errno;
-  free(path);
-  if (kept)
-    fprintf(c->typed->messages,
-            "warning: %s holds the checkpoint of %s; it is kept as %s, which --resume can "
-            "continue\n",
-            c->write, what, name);
-  errno = why;
-  return kept;
-}
-
 /* Called between two expansions when a checkpoint is due. A failed write does not end the
  * search. */
 static bool write_file(void *context, struct search *search) {
@@ -291,7 +263,8 @@ static bool write_file(void *context, struct search *search) {
   double began = clock_now();
   c->stage.c_memory =
       c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
-  if (c->has_exhausted && keep_as_other(c, "a search that ran out of memory"))
+  if (c->has_exhausted &&
+      keep_checkpoint(c->write, "a search that ran out of memory", c->typed->messages))
     c->own.id = 0;
   c->has_exhausted = false;
   if (c->ranks == NULL ? write_whole(c, search) : write_set(c, search)) {
@@ -308,7 +281,7 @@ const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena)
   if (c->write == NULL || stat(c->write, &info) != 0 || info.st_size == 0 ||
       outfile_holds_other(c->write, &outfile_checkpoint) ||
       (c->resume != NULL && source_same_file(c->write, c->resume)) ||
-      keep_as_other(c, "an earlier search"))
+      keep_checkpoint(c->write, "an earlier search", c->typed->messages))
     return NULL;
   return arena_printf(arena,
                       "%s holds a checkpoint that cannot be kept under another name (%s): "
