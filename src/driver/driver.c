@@ -418,8 +418,19 @@ bool driver_write_reports(struct driver *d) {
   return fine;
 }
 
+/* A search that has run out of memory does not count if another has decided its task. */
+static bool has_lacked_memory(const struct job *job) {
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (job->task[i].attempt != NULL && job->task[i].attempt->result.ended_by == SEARCH_MEMORY)
+      return true;
+  return false;
+}
+
 void driver_print_resume(const struct driver *d) {
-  rerun_print_resume(&d->rerun, &d->checkpoint, d->job.ended_by);
+  enum search_limit limit = d->job.ended_by;
+  if (limit == SEARCH_NO_LIMIT && d->checkpoint.has_exhausted && has_lacked_memory(&d->job))
+    limit = SEARCH_MEMORY;
+  rerun_print_resume(&d->rerun, &d->checkpoint, limit);
 }
 
 void driver_close(struct driver *d) {

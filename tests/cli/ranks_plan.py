@@ -189,6 +189,33 @@ def check_more_ranks_resume_a_search_that_ran_out_of_memory(t):
     assert check(t, 4, *words[:-2], "--resume", "c")["states"]["stored"] == 100 ** 3
 
 
+def check_ranks_of_one_host_leave_a_checkpoint_for_more_hosts(t):
+    """Without --checkpoint, rank 0 would search again alone, with the memory of the host."""
+    t.environment.update(SLURM_CPUS_ON_NODE="2", SLURM_MEM_PER_NODE="120", CAIRN_CPUS="2")
+    words = [t.file("m.dve", MIXED), "--plan", "auto", "--reduce", "none", "--store", "full", "--json", "-"]
+    assert "searching again on one thread" in finish(start(t, [2, *words]), 3)[1]
+    _, err = finish(start(t, [2, *words, "--checkpoint", "c"]), 3)
+    assert "searching again" not in err and "more hosts" in err, err
+    del t.environment["SLURM_MEM_PER_NODE"]
+    assert members(check(t, 3, "m.dve", "--resume", "c", "--max-visits", "1", status=3)) == 3
+
+
+def check_a_resumed_search_that_gives_way_to_all_ranks_is_kept(t):
+    words = [t.file("m.dve", WIDE), "--store", "full", "--checkpoint", "c,0.2"]
+    err = t.run("check", *words, "--memory", t.room(20), status=3).stderr
+    assert "more memory" in err and "more hosts" not in err, err
+    _, err = run(t, 4, "check", *words, "--memory", t.room(39), "--resume", "c")
+    assert "on all ranks" in err and "kept as c.1" in err and "shortly before" not in err, err
+    assert t.check("m.dve", "--resume", "c.1")["states"]["stored"] == 100 ** 3
+
+
+def check_embedded_c_of_ranks_resumes_only_on_ranks(t):
+    words = [str(inputs(t) / "ranks-c-steps-a-dial.pml"), "--allow-c", "--plan", "none"]
+    check(t, 2, *words, *STOP[:3], "3", status=3)
+    t.error("check", *words, "--resume", "c", says="resume it with --mpi")
+    assert counts(check(t, 1, *words, "--resume", "c")) == counts(t.check(*words))
+
+
 def check_the_rank_that_lacks_memory_is_named(t):
     """A larger budget of the other rank must not cost it states."""
     words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]

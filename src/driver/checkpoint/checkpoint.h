@@ -60,6 +60,7 @@ struct checkpoint {
   uint64_t identity;                  /* tells the resumed file from others */
   bool has_current;                   /* `write` holds the current search */
   bool has_exhausted;                 /* it holds one that has since run out of memory */
+  bool is_divided;                    /* that one has partitions, so more hosts can resume it */
   struct checkpoint_set resumed, own; /* `own` is replaced by the next set written */
   struct checkpoint_path part;        /* the file that the sink has open */
 };
@@ -78,8 +79,12 @@ const char *checkpoint_mismatch(const struct checkpoint *, struct arena *, const
 const char *checkpoint_keep_old(const struct checkpoint *, struct arena *);
 /* The current search has run out of memory. Its checkpoint will not be overwritten, but get a
  * second name. */
-static inline void checkpoint_note_exhausted(struct checkpoint *c) {
-  c->has_exhausted |= c->has_current;
+static inline void checkpoint_note_exhausted(struct checkpoint *c,
+                                             const struct search_options *search) {
+  if (!c->has_current)
+    return;
+  c->has_exhausted = true;
+  c->is_divided = search->parallel.partitions > 0;
 }
 /* True until the search in the resumed file has begun. */
 static inline bool checkpoint_is_pending(const struct checkpoint *c) {

@@ -245,6 +245,15 @@ bool job_has_more_ranks(const struct job *job, const struct job_request *request
          division_members(plan->ranks, division) < plan->ranks->n;
 }
 
+/* Ranks that are saved do not give way: the search that replaced theirs in the checkpoint could
+ * not resume on more hosts. */
+bool job_may_use_one_thread(const struct job *job, const struct job_request *request) {
+  const struct plan *plan = job->plan;
+  return request->partitions > 0 && plan->threads.is_automatic &&
+         threads_have_all_memory(plan) &&
+         (plan->ranks == NULL || job->checkpoint->write == NULL);
+}
+
 bool job_allows_restart(const struct job *job) {
   const struct option_value *v = job->plan->o->value;
   return v[OPTION_RUNS].number == 1 && job->plan->methods.pilot.stage == PILOT_NONE &&

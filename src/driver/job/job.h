@@ -235,6 +235,8 @@ bool job_reduces(const struct job *, uint32_t task);
 
 /* True if the request is for a main search that would have more memory on all ranks. */
 bool job_has_more_ranks(const struct job *, const struct job_request *);
+/* True if it is for a parallel search that one thread may repeat when memory runs out. */
+bool job_may_use_one_thread(const struct job *, const struct job_request *);
 
 /* True if the options let a search be abandoned and begun again. */
 bool job_allows_restart(const struct job *);

@@ -2,8 +2,6 @@
  * first search, main search or probe. See job.h. */
 #include "driver/job/job.h"
 
-#include "driver/plan/threads.h"
-
 #include "base/clock.h"
 #include "base/system/system.h"
 #include "report/format/number.h"
@@ -146,11 +144,9 @@ static struct profile *profile_of(const struct job *job, const struct job_reques
 /* One thread, or all ranks, may still fit an exact store, so only that retry may become lossy.
  */
 bool job_allows_lossy(const struct job *job, const struct job_request *request) {
-  const struct plan *plan = job->plan;
-  const bool may_retry = (request->partitions > 0 && plan->threads.is_automatic &&
-                          threads_have_all_memory(plan)) ||
-                         job_has_more_ranks(job, request);
-  return plan->search.store.allow_lossy &&
+  const bool may_retry =
+      job_may_use_one_thread(job, request) || job_has_more_ranks(job, request);
+  return job->plan->search.store.allow_lossy &&
          (!may_retry || checkpoint_is_pending(job->checkpoint));
 }
 

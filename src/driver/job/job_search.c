@@ -328,7 +328,7 @@ static void conclude(struct job *job, const struct job_request *request, struct 
     job->ended_by = a->result.ended_by;
   bool decides = is_decisive(job, request, a);
   if (a->role == ATTEMPT_LEADING && a->result.ended_by == SEARCH_MEMORY)
-    checkpoint_note_exhausted(job->checkpoint);
+    checkpoint_note_exhausted(job->checkpoint, &a->search);
   if (decides && a->riders.view != NULL && a->result.limit != SEARCH_NO_LIMIT &&
       a->result.error.kind == SEARCH_NO_ERROR) {
     /* Each task may be reduced enough on its own to stay within the limit. */

@@ -3,7 +3,6 @@
 
 #include "driver/attempt/judge.h"
 #include "driver/nets/widen.h"
-#include "driver/plan/threads.h"
 
 #include "search/parallel/pace.h"
 
@@ -39,9 +38,8 @@ static const char *why_unmerged(const struct attempt *a) {
  * is a tentative one, which may be abandoned anyway. */
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
                                const struct attempt *a) {
-  return request->partitions > 0 && !request->is_tentative && job->plan->threads.is_automatic &&
-         threads_have_all_memory(job->plan) && a->search.checkpoint.resume == NULL &&
-         a->result.limit == SEARCH_MEMORY;
+  return job_may_use_one_thread(job, request) && !request->is_tentative &&
+         a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY;
 }
 
 static uint32_t count_lanes(const struct plan *plan) {
@@ -140,11 +138,12 @@ static void note_restart(struct job *job, const char *how) {
     fprintf(job->plan->o->messages, "note: searching again %s\n", how);
 }
 
-static void use_all_ranks(struct job *job, struct job_task *task) {
+static void use_all_ranks(struct job *job, struct job_task *task, const struct attempt *a) {
   task->partitions = job->plan->ranks->n;
   task->needs_all_ranks = true;
   task->effort.slow_threads = 0;
   note_restart(job, "on all ranks: memory ran out on fewer");
+  checkpoint_note_exhausted(job->checkpoint, &a->search);
 }
 
 /* The attempt is reported if one thread gets less far. */
@@ -154,7 +153,7 @@ static void use_one_thread(struct job *job, struct job_task *task, struct attemp
            a->search.parallel.partitions);
   task->partitions = 0;
   note_restart(job, how);
-  checkpoint_note_exhausted(job->checkpoint);
+  checkpoint_note_exhausted(job->checkpoint, &a->search);
   job_keep(job, a, false);
   budget_trim();
 }
@@ -172,7 +171,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   case RESTART_MORE_RANKS: /* the next division has them */
     break;
   case RESTART_ALL_RANKS:
-    use_all_ranks(job, task);
+    use_all_ranks(job, task, a);
     break;
   case RESTART_ONE_RANK:
     job->is_tied = true;

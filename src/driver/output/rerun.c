@@ -102,11 +102,11 @@ void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
   const char *command = p->written > 0 ? r->from_write : r->from_resume;
   const bool stopped = limit == SEARCH_INTERRUPTED ||
                        (limit == SEARCH_TIME && !r->loaded->o->value[OPTION_QUIET].given);
-  if (!stopped && p->has_exhausted && !r->loaded->o->value[OPTION_QUIET].given)
+  if (limit == SEARCH_MEMORY && p->has_exhausted && !r->loaded->o->value[OPTION_QUIET].given)
     fprintf(r->loaded->o->messages,
             "note: %s holds the search as it was shortly before memory ran out; resume it with "
-            "more memory or more hosts\n",
-            p->write);
+            "more memory%s\n",
+            p->write, p->is_divided ? " or more hosts" : "");
   if (!stopped || p->typed == NULL)
     return;
   if (command == NULL)

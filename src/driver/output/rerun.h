@@ -33,7 +33,8 @@ bool rerun_name(struct rerun *, const char *property, uint32_t number);
 /* Picks another file name if the default one holds the trail of another model. */
 void rerun_choose(struct rerun *, const struct trailfile *);
 void rerun_print_trail(const struct rerun *, FILE *);
-/* After an interrupt or the time limit, prints the command that resumes from the checkpoint. */
+/* After an interrupt or the time limit, prints the command that resumes from the checkpoint.
+ * After the memory limit, says what that holds. */
 void rerun_print_resume(const struct rerun *, const struct checkpoint *, enum search_limit);
 
 #endif

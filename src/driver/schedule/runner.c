@@ -69,6 +69,17 @@ static void search_all_main(struct job *job) {
   }
 }
 
+/* Why this command cannot run the partitions of the saved search, or NULL. */
+static const char *why_undivided(const struct job *job, uint32_t task) {
+  const struct plan *plan = job->plan;
+  if (job->checkpoint->partitions == 0 || threads_are_allowed(plan, &plan->task[task]))
+    return NULL;
+  if (plan->ranks == NULL && job->checkpoint->resumed.id != 0)
+    return "the checkpoint holds a search of ranks, and threads cannot share this model: "
+           "resume it with --mpi";
+  return "the checkpoint holds a parallel search, which this model does not allow";
+}
+
 /* The search in the checkpoint comes before all others: if it cannot begin, the job ends. */
 static void resume(struct job *job) {
   uint32_t task;
@@ -80,13 +91,10 @@ static void resume(struct job *job) {
     if (why != NULL)
       job_refuse(job, why);
   } else if (job_file_take(job, &task, &stage)) {
-    const uint32_t partitions = job->checkpoint->partitions;
-    const bool fits = partitions == 0 || threads_are_allowed(job->plan, &job->plan->task[task]);
-    const char *why =
-        fits ? resume_compare(job->checkpoint, job->plan)
-             : "the checkpoint holds a parallel search, which this model does not allow";
+    const char *why = why_undivided(job, task);
+    why = why != NULL ? why : resume_compare(job->checkpoint, job->plan);
     if (stage == PLAN_MAIN)
-      job->task[task].partitions = partitions;
+      job->task[task].partitions = job->checkpoint->partitions;
     if (why != NULL)
       job_refuse(job, why);
     else if (stage == PLAN_FIRST)
