@@ -3,17 +3,7 @@
 #ifndef CAIRN_DRIVER_ATTEMPT_SWARM_H
 #define CAIRN_DRIVER_ATTEMPT_SWARM_H
 
-#include "search/search.h"
-
-/* The runs that execute at the same time, each with a thread and an equal share of the
- * budget, or each in a rank. */
-struct swarm_wave {
-  const struct ts *ts;
-  const struct search_options *options; /* of run 0; any visitor is a struct visitor */
-  struct budget *budget;
-  uint32_t first, n;   /* index of the first run; number of runs */
-  struct ranks *ranks; /* or NULL */
-};
+#include "driver/attempt/swarm_wave.h"
 
 struct swarm_run {
   struct search_result result;
@@ -30,15 +20,5 @@ uint32_t swarm_width(const struct search_options *, const struct budget *, uint3
 void swarm_search(const struct swarm_wave *, struct swarm_run *);
 /* True if a run with this result makes further runs needless. */
 bool swarm_is_ended_by(const struct search_result *);
-
-static inline struct search_result swarm_without_memory(const struct swarm_wave *wave) {
-  return (struct search_result){.verdict = SEARCH_INCONCLUSIVE,
-                                .guarantee = SEARCH_PARTIAL,
-                                .limit = SEARCH_MEMORY,
-                                .ended_by = SEARCH_MEMORY,
-                                .error = {.index = TS_NONE, .trail.initial = TS_NONE},
-                                .store = wave->options->store.kind,
-                                .budget = wave->budget};
-}
 
 #endif

@@ -2,7 +2,7 @@
 #ifndef CAIRN_DRIVER_ATTEMPT_SWARM_RANKS_H
 #define CAIRN_DRIVER_ATTEMPT_SWARM_RANKS_H
 
-#include "driver/attempt/swarm.h"
+#include "driver/attempt/swarm_wave.h"
 
 /* What the runs of a wave know of each other. */
 struct swarm_news {
