@@ -13,6 +13,8 @@
 #   hosts.sh delay 10               whole ms on each link: 20 ms from host to host
 #   hosts.sh cut node2              drops its packets; `mend` ends all cuts
 #   hosts.sh down                   ends every process in the hosts
+
+# shellcheck disable=SC2016 # the scripts in single quotes expand their own arguments
 set -eu
 : "${LAB:?name a folder for the hosts}"
 
@@ -67,6 +69,7 @@ mend)
 down)
   for n in $(nodes) switch; do
     holder=/proc/$(cat "$LAB/$n.pid")/ns/net
+    # shellcheck disable=SC2046 # a list of numbers
     [ "$holder" -ef /proc/self/ns/net ] ||
       kill -KILL $(for p in /proc/[0-9]*; do [ "$p/ns/net" -ef "$holder" ] && echo "${p#/proc/}"; done) || :
     rm -rf "$LAB/$n.pid" "$LAB/$n.vde"
