@@ -22,8 +22,8 @@ MPIRUN = ["env", *LOOPBACK, QUIET, "mpirun", "--allow-run-as-root", "--oversubsc
           "--mca", "mtl", "^ofi,psm,psm2", "--mca", "osc", "sm", "--mca", "odls_base_sigkill_timeout", "0"]
 
 
-def skip_without_mpi():
-    cairn = Path(sys.argv[sys.argv.index("--cairn") + 1] if "--cairn" in sys.argv else "build/cairn")
+def skip_without_mpi(cairn=None):
+    cairn = cairn or Path(sys.argv[sys.argv.index("--cairn") + 1] if "--cairn" in sys.argv else "build/cairn")
     if not (cairn.parent / "cairn-mpi.so").exists() or shutil.which("mpirun") is None:
         print("SKIPPED: there is no cairn-mpi.so or no mpirun (install openmpi-bin and libopenmpi-dev)")
         sys.exit(77)

@@ -19,6 +19,9 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / "cli"))
+from mpirun import skip_without_mpi  # noqa: E402
+
 STAMP = operator.attrgetter("st_mtime_ns", "st_size", "st_mode")
 
 
@@ -66,6 +69,8 @@ def main():
                 if any(word in row["command"] for word in args.words)]
     if rows and not (rows := [row for row in rows if args.part in (None, row.get("part") or "quick")]):
         return 77
+    if rows and all("ranks-on-loopback.sh" in row["command"] for row in rows):
+        skip_without_mpi(args.cairn)
     os.environ["CAIRN_CLOCK"] = "work"
     with tempfile.TemporaryDirectory() as stock:
         results = [passes(row, args.cairn.resolve(), stock) for row in rows]
