@@ -19,6 +19,7 @@ const char *input_open(struct input *in, const char *path) {
   /* Without O_NONBLOCK, opening a pipe that has no writer would block. */
   const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
   struct stat status;
+  in->ignores_stop = false;
   in->is_standard = strcmp(path, "-") == 0;
   in->file = in->is_standard ? STDIN_FILENO : open(path, flags);
   if (in->file < 0 || fstat(in->file, &status) != 0)
@@ -41,7 +42,7 @@ void input_close(const struct input *in) {
  * request is noticed even if it arrives just before the wait. */
 const char *input_read(const struct input *in, char *to, size_t capacity, size_t *n) {
   *n = 0;
-  while (!clock_stop_requested()) {
+  while (in->ignores_stop || !clock_stop_requested()) {
     if (!system_await_input(in->file, 100))
       continue;
     const ssize_t got = read(in->file, to, capacity);

@@ -10,6 +10,7 @@
 struct input {
   int file;
   bool is_standard, is_regular;
+  bool ignores_stop; /* the caller may set it after input_open() */
   uint64_t device, inode, size;
 };
 

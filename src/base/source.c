@@ -49,10 +49,11 @@ struct source *source_make(struct arena *arena, const char *name, const char *te
 
 /* Reads to the end of the file, or returns why not. The buffer doubles, because the size of a
  * pipe or a growing file is not known in advance. */
-static const char *read_all(struct arena *arena, const struct input *in, struct clean_text *t) {
+static const char *read_all(struct arena *arena, struct input *in, struct clean_text *t) {
   static const char too_large[] = "it is larger than 256 MiB";
   if (in->is_regular && in->size > SOURCE_MAX)
     return too_large;
+  in->ignores_stop = in->is_regular;
   /* One byte more than the file, so that its end is seen without growing. */
   size_t capacity = in->is_regular ? (size_t)in->size + 1 : (size_t)64 << 10;
   t->at = arena_alloc(arena, capacity + 2);

@@ -41,7 +41,8 @@ struct source *source_make(struct arena *, const char *name, const char *text, u
 
 /* Reads a file ("-" for standard input) into the arena. Returns NULL, with an arena-owned
  * message in *why, if it is unreadable, not a text file or too long. A source that the outer
- * arena has already read is reused, since the file may have changed or been a pipe. */
+ * arena has already read is reused, since the file may have changed or been a pipe. A request
+ * to stop does not end the reading of a regular file. */
 struct source *source_read(struct arena *, const char *path, const char **why);
 /* source_read() cleans the text (clean.h). With `exact` the bytes are kept, for trails and
  * checkpoints that hold a hash of them. */

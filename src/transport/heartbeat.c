@@ -15,7 +15,7 @@ enum {
 };
 static const double LAST_POLL_SECONDS = 0.01; /* while the last beats are awaited */
 
-enum beat { BEAT, LAST_BEAT };
+enum beat { BEAT, STOP_BEAT, LAST_BEAT };
 
 struct partner {
   uint32_t silent_ticks;
@@ -45,7 +45,10 @@ static void send_beats(const struct heartbeat *h, enum beat beat) {
 static void take_beats(struct heartbeat *h, double seconds) {
   struct ranks_message message;
   while (h->n_awaited > 0 && h->ranks->fetch(h->ranks, RANKS_HEARTBEAT, seconds, &message)) {
-    const bool is_last = *(const uint8_t *)message.bytes == LAST_BEAT;
+    const uint8_t beat = *(const uint8_t *)message.bytes;
+    const bool is_last = beat == LAST_BEAT;
+    if (beat == STOP_BEAT)
+      clock_request_stop();
     h->partner[message.from] = (struct partner){.is_awaited = !is_last};
     h->n_awaited -= is_last ? 1 : 0;
     free(message.bytes);
@@ -77,7 +80,7 @@ static void *beat(void *heartbeat) {
   if (h->n_awaited == 0)
     return NULL;
   while (!thread_latch_wait(&h->must_end, tick)) {
-    send_beats(h, BEAT);
+    send_beats(h, h->ranks->me > 0 && clock_stop_requested() ? STOP_BEAT : BEAT);
     take_beats(h, 0);
     count_tick(h);
   }

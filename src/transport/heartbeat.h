@@ -4,6 +4,9 @@
  * A rank may rightly work for hours without a message, so a thread of its own sends the beats:
  * between rank 0 and each other rank. It counts its own ticks and not the time, so a job that
  * is suspended as a whole loses no rank.
+ *
+ * The beats also pass a request to stop on to rank 0, since a rank that has no work would not
+ * act on it.
  */
 #ifndef CAIRN_TRANSPORT_HEARTBEAT_H
 #define CAIRN_TRANSPORT_HEARTBEAT_H

@@ -5,6 +5,7 @@
 """
 
 import json
+import os
 import re
 import shutil
 import signal
@@ -32,6 +33,11 @@ def inputs(t):
 
 def run(t, n, command, *words, status=0):
     return finish(start(t, [n, *words], command=command), status)
+
+
+def cpu_seconds(pid):
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 def members(answer):
@@ -147,6 +153,16 @@ def check_another_rank_runs_checks_and_other_files_do_not_count(t):
     assert all("interrupt" in model["reason"] for model in json.loads(finish(process, 3)[0])["models"])
 
 
+def check_an_interrupt_keeps_what_other_ranks_have_found(t):
+    words = [t.file("a.dve", ENDLESS), t.file("b.dve", ENDLESS), "--invariant", "P0.n < 1", "--keep-going"]
+    process = start(t, [2, *words, "--json", "-"])
+    for rank in 0, 1:
+        wait_until(process, lambda: any(cpu_seconds(child) > 0.3 for child in mpirun.children_of(process, rank)))
+    signal_rank(process, 0, signal.SIGUSR1)
+    out, _ = finish(process, 1)
+    assert [model["verdict"] for model in json.loads(out)["models"]] == ["violated"] * 2, out
+
+
 def check_mutate(t):
     words = [str(Path(t.source, "models", "lock.pml").resolve()), "-D", "FIXED", "--json", "-"]
     alone = t.run("mutate", *words, status=None)
@@ -223,6 +239,15 @@ def check_the_rank_that_lacks_memory_is_named(t):
     even = answer_of(start(t, [2, *words, t.room(35)]), 3)
     assert uneven["parallel"]["out_of_memory"]["rank"] == 1, uneven
     assert uneven["states"]["stored"] > 0.9 * even["states"]["stored"], (uneven, even)
+
+
+def check_a_signal_to_an_idle_rank_stops_the_job(t):
+    """Rank 0 searches alone, because of --fairness."""
+    words = [t.file("m.dve", ENDLESS), "--ltl", "[]<>(P0.n < 251)", "--fairness", "weak", "--plan", "auto"]
+    process = start(t, [2, *words, "--engine", "explicit", "--checkpoint", "c,0.02", "--json", "-"])
+    wait_until(process, (t.folder / "c").exists)
+    signal_rank(process, 1, signal.SIGUSR1)
+    assert "interrupt" in answer_of(process, 3)["limit"]
 
 
 def check_a_silent_rank_ends_the_job(t):
