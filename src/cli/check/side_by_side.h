@@ -3,7 +3,7 @@
  *
  * A check that shares the machine has a part of the cores and of the memory. It is repeated
  * alone if it runs out of that memory, or is slow for lack of cores, so the verdicts are those
- * of checks that run one after the other.
+ * of checks that run one after the other. Under --mpi, a check has a rank instead.
  */
 #ifndef CAIRN_CLI_CHECK_SIDE_BY_SIDE_H
 #define CAIRN_CLI_CHECK_SIDE_BY_SIDE_H

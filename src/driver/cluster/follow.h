@@ -1,5 +1,5 @@
-/* follow.h - the ranks other than 0, which take part in parallel searches but keep no
- * results. */
+/* follow.h - the ranks other than 0, which take part in parallel searches and make the runs of
+ * a swarm, but keep no results. */
 #ifndef CAIRN_DRIVER_CLUSTER_FOLLOW_H
 #define CAIRN_DRIVER_CLUSTER_FOLLOW_H
 

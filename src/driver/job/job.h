@@ -177,9 +177,10 @@ struct job_request {
   bool is_optional;  /* the task is not affected if it cannot begin */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
-  uint32_t partitions;           /* for job_begin(); job_run_begin() chooses them */
-  uint32_t lenders;              /* likewise, under --mpi (cluster/division.h) */
-  uint32_t spare_cores;          /* that a leader with automatic threads leaves to others */
+  /* job_run_begin() sets these two. A restored search has the partitions of its checkpoint, and
+   * a following one the division of rank 0 (cluster/division.h). */
+  uint32_t partitions, lenders;
+  uint32_t spare_cores; /* that a leader with automatic threads, or ranks, leaves to others */
   enum search_siblings siblings; /* of a probe */
   uint64_t seed;                 /* likewise; a new one adds it to --seed */
   bool is_short;                 /* likewise */

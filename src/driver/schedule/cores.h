@@ -4,6 +4,10 @@
  * up to half of all cores: first half of the leader's, whose threads then have two partitions
  * each, and then spare ones. If no core is spare, a slice borrows one more from the leader. If
  * that has only one left, slices run in its pauses.
+ *
+ * Under --mpi, the leader owns a core for each of its ranks on this host, and cannot give one
+ * away during a search. So those for the racers are left spare from its start
+ * (cluster/division.h).
  */
 #ifndef CAIRN_DRIVER_SCHEDULE_CORES_H
 #define CAIRN_DRIVER_SCHEDULE_CORES_H
