@@ -165,7 +165,8 @@ def check_a_stored_set_resumes(t):
     """Stopped after 400 visits of a 13 x 11 x 7 grid."""
     for file in Path(t.source, "tests/compat/golden/checkpoint17").glob("*.xz"):
         (t.folder / file.stem).write_bytes(lzma.decompress(file.read_bytes()))
-    for answer in t.check("grid.dve", "--resume", "set"), *(check(t, n, "grid.dve", "--resume", "set") for n in (1, 2, 3)):
+    words = ["grid.dve", "--resume", "set"]
+    for answer in t.check(*words), *(check(t, n, *words) for n in (1, 2, 3)):
         assert (answer["states"]["stored"], answer["events"], answer["verdict"]) == (1001, 3003, "verified"), answer
 
 

@@ -251,7 +251,8 @@ bool partition_open(struct partition *p) {
 /* If a checkpoint is wanted, two partitions are opened regardless, or the few of a rank. */
 bool partition_is_too_late(struct team *t, uint32_t opened) {
   const bool saves = t->whole.options->checkpoint.write != NULL;
-  return worker_is_overdue(&t->worker) && (!saves || (opened >= 2 && t->transport.ranks == NULL));
+  return worker_is_overdue(&t->worker) &&
+         (!saves || (opened >= 2 && t->transport.ranks == NULL));
 }
 
 bool partition_create(struct team *t, uint32_t i) {
