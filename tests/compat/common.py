@@ -68,8 +68,8 @@ def all_cases(every=1):
 
 
 def one_engine(arguments):
-    """With several threads the plan's engines race, and the counts are the winner's."""
-    return " --engine explicit" * ("--plan auto" in arguments and bool(re.search("--threads [2-9]", arguments)))
+    """With several threads or ranks the plan's engines race, and the counts are the winner's."""
+    return " --engine explicit" * ("--plan auto" in arguments and bool(re.search("--threads [2-9]|--mpi", arguments)))
 
 
 def stored(path):
