@@ -1,5 +1,6 @@
 /* browser.c - what the program in WebAssembly has in place of some commands, and for web/. */
 #include "cli/command.h"
+#include "cli/mutate/campaign.h"
 #include "options/errors.h"
 
 #include "base/system/system.h"
@@ -31,6 +32,8 @@ int command_dap(const struct options *o) {
 int command_lsp(const struct options *o) {
   return refuse(o);
 }
+
+const struct child_hooks mutant_hooks = {0}; /* main() names them */
 
 int command_mutate(const struct options *o) {
   return refuse(o);
