@@ -105,7 +105,8 @@ static void search(struct job *job, struct division division, struct cluster_fai
     a->search.limit.seconds = search_seconds_until(job->deadline);
   struct search_result result = {.budget = job->plan->loaded->budget};
   attempt_search_on_ranks(job->plan->ranks, division, a, failure, &result);
-  if (result.limit == SEARCH_PROCESS_SLOTS && loaded_is_compiled(a->variant->loaded))
+  if (a != NULL && result.limit == SEARCH_PROCESS_SLOTS &&
+      loaded_is_compiled(a->variant->loaded))
     variants_retire(&job->variants, a->variant);
   search_result_free(&result);
   job_unwind(job, NULL);
