@@ -234,9 +234,10 @@ static bool make_runs(struct swarm *s, bool is_ready) {
   if (wave->ranks != NULL) {
     uint8_t has_failed = !is_ready;
     wave->ranks->merge(wave->ranks, &has_failed, sizeof has_failed);
-    if (!has_failed)
-      search_on_ranks(s);
-    return !has_failed;
+    if (!is_ready || has_failed)
+      return false;
+    search_on_ranks(s);
+    return true;
   }
   if (is_ready)
     pool_run(s->pool, make_run, s, POOL_LONG);
@@ -256,7 +257,8 @@ void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
   s.member = budget_alloc(wave->budget, BUDGET_OTHER, wave->n * sizeof *s.member);
   const bool has_run =
       make_runs(&s, run != NULL && s.pool != NULL && s.member != NULL && open_members(&s));
-  for (uint32_t i = 0; i < wave->n && (wave->ranks == NULL || wave->ranks->me == 0); i++)
+  const bool gets_runs = run != NULL && (wave->ranks == NULL || wave->ranks->me == 0);
+  for (uint32_t i = 0; i < wave->n && gets_runs; i++)
     if (has_run)
       finish_run(&s, i);
     else

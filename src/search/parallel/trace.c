@@ -52,7 +52,8 @@ bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t mo
     const struct partition *p = team_partition(t, at.partition);
     at = p == NULL ? (struct lineage_step){0} : lineage_get(&p->lineage, at.parent);
     lacks_memory = lacks_memory || !reserve(t, path, path->n + 1 + more);
-    if (!trace_share(t, &at, &lacks_memory) || lacks_memory)
+    bool any_lacks_memory = lacks_memory;
+    if (!trace_share(t, &at, &any_lacks_memory) || lacks_memory || any_lacks_memory)
       return false;
     path->event[path->n++] = (struct ts_event){TS_NONE, at.nth};
   }
