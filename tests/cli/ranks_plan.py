@@ -5,6 +5,7 @@
 """
 
 import json
+import os
 import re
 import shutil
 import signal
@@ -32,6 +33,11 @@ def inputs(t):
 
 def run(t, n, command, *words, status=0):
     return finish(start(t, [n, *words], command=command), status)
+
+
+def cpu_seconds(pid):
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 def members(answer):
@@ -158,6 +164,16 @@ def check_another_rank_runs_checks_and_other_files_do_not_count(t):
     assert all("interrupt" in model["reason"] for model in json.loads(finish(process, 3)[0])["models"])
 
 
+def check_an_interrupt_keeps_what_other_ranks_have_found(t):
+    words = [t.file("a.dve", ENDLESS), t.file("b.dve", ENDLESS), "--invariant", "P0.n < 1", "--keep-going"]
+    process = start(t, [2, *words, "--json", "-"])
+    for rank in 0, 1:
+        wait_until(process, lambda: any(cpu_seconds(child) > 0.3 for child in mpirun.children_of(process, rank)))
+    signal_rank(process, 0, signal.SIGUSR1)
+    out, _ = finish(process, 1)
+    assert [model["verdict"] for model in json.loads(out)["models"]] == ["violated"] * 2, out
+
+
 def check_mutate(t):
     words = [str(Path(t.source, "models", "lock.pml").resolve()), "-D", "FIXED", "--json", "-"]
     alone = t.run("mutate", *words, status=None)
@@ -200,6 +216,33 @@ def check_more_ranks_resume_a_search_that_ran_out_of_memory(t):
     assert check(t, 4, *words[:-2], "--resume", "c")["states"]["stored"] == 100 ** 3
 
 
+def check_ranks_of_one_host_leave_a_checkpoint_for_more_hosts(t):
+    """Without --checkpoint, rank 0 would search again alone, with the memory of the host."""
+    t.environment.update(SLURM_CPUS_ON_NODE="2", SLURM_MEM_PER_NODE="120", CAIRN_CPUS="2")
+    words = [t.file("m.dve", MIXED), "--plan", "auto", "--reduce", "none", "--store", "full", "--json", "-"]
+    assert "searching again on one thread" in finish(start(t, [2, *words]), 3)[1]
+    _, err = finish(start(t, [2, *words, "--checkpoint", "c"]), 3)
+    assert "searching again" not in err and "more hosts" in err, err
+    del t.environment["SLURM_MEM_PER_NODE"]
+    assert members(check(t, 3, "m.dve", "--resume", "c", "--max-visits", "1", status=3)) == 3
+
+
+def check_a_resumed_search_that_gives_way_to_all_ranks_is_kept(t):
+    words = [t.file("m.dve", WIDE), "--store", "full", "--checkpoint", "c,0.2"]
+    err = t.run("check", *words, "--memory", t.room(20), status=3).stderr
+    assert "more memory" in err and "more hosts" not in err, err
+    _, err = run(t, 4, "check", *words, "--memory", t.room(39), "--resume", "c")
+    assert "on all ranks" in err and "kept as c.1" in err and "shortly before" not in err, err
+    assert t.check("m.dve", "--resume", "c.1")["states"]["stored"] == 100 ** 3
+
+
+def check_embedded_c_of_ranks_resumes_only_on_ranks(t):
+    words = [str(inputs(t) / "ranks-c-steps-a-dial.pml"), "--allow-c", "--plan", "none"]
+    check(t, 2, *words, *STOP[:3], "3", status=3)
+    t.error("check", *words, "--resume", "c", says="resume it with --mpi")
+    assert counts(check(t, 1, *words, "--resume", "c")) == counts(t.check(*words))
+
+
 def check_the_rank_that_lacks_memory_is_named(t):
     """A larger budget of the other rank must not cost it states."""
     words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]
@@ -207,6 +250,15 @@ def check_the_rank_that_lacks_memory_is_named(t):
     even = answer_of(start(t, [2, *words, t.room(35)]), 3)
     assert uneven["parallel"]["out_of_memory"]["rank"] == 1, uneven
     assert uneven["states"]["stored"] > 0.9 * even["states"]["stored"], (uneven, even)
+
+
+def check_a_signal_to_an_idle_rank_stops_the_job(t):
+    """Rank 0 searches alone, because of --fairness."""
+    words = [t.file("m.dve", ENDLESS), "--ltl", "[]<>(P0.n < 251)", "--fairness", "weak", "--plan", "auto"]
+    process = start(t, [2, *words, "--engine", "explicit", "--checkpoint", "c,0.02", "--json", "-"])
+    wait_until(process, (t.folder / "c").exists)
+    signal_rank(process, 1, signal.SIGUSR1)
+    assert "interrupt" in answer_of(process, 3)["limit"]
 
 
 def check_a_silent_rank_ends_the_job(t):
