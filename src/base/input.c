@@ -3,6 +3,7 @@
 
 #include "base/clean.h"
 #include "base/clock.h"
+#include "base/guard.h"
 #include "base/system/system.h"
 #include "base/text.h"
 
@@ -13,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { BLOCK_BYTES = 1 << 16, MAX_LINE_BYTES = 16 << 20 };
+enum { BLOCK_BYTES = 1 << 16, MAX_LINE_BYTES = 16 << 20, POLL_MS = 100 };
 
 const char *input_open(struct input *in, const char *path) {
   /* Without O_NONBLOCK, opening a pipe that has no writer would block. */
@@ -42,7 +43,7 @@ void input_close(const struct input *in) {
 const char *input_read(const struct input *in, char *to, size_t capacity, size_t *n) {
   *n = 0;
   while (!clock_stop_requested()) {
-    if (!system_await_input(in->file, 100))
+    if (!system_await_input(in->file, POLL_MS))
       continue;
     const ssize_t got = read(in->file, to, capacity);
     if (got >= 0) {
@@ -81,10 +82,37 @@ static void close_reader(void *reader) {
     iconv_close(r->converter);
 }
 
+static void await_block(const struct reader *r) {
+  do {
+    if (guard_must_stop())
+      arena_fail(r->arena);
+  } while (!system_await_input(r->input.file, POLL_MS));
+}
+
+/* The message if the first block is that of a compressed file, or NULL. */
+static const char *why_compressed(const struct reader *r) {
+  static const struct {
+    const char *magic, *program;
+  } format[] = {{"\x1F\x8B", "gzip"},
+                {"\xFD"
+                 "7zX",
+                 "xz"},
+                {"\x28\xB5\x2F\xFD", "zstd"},
+                {"BZh91AY&SY", "bzip2"}};
+  for (size_t i = 0; i < sizeof format / sizeof *format; i++) {
+    const size_t n = strlen(format[i].magic);
+    if (r->n_bytes >= n && memcmp(r->block, format[i].magic, n) == 0)
+      return arena_printf(r->arena, "it is compressed; unpack it with %s -dc",
+                          format[i].program);
+  }
+  return NULL;
+}
+
 /* Reads at least once, and enough for a character of any encoding unless the input ends. */
 static bool fill(struct reader *r) {
   do {
     size_t n;
+    await_block(r);
     r->why = input_read(&r->input, r->block + r->n_bytes, BLOCK_BYTES - r->n_bytes, &n);
     r->n_bytes += n;
     r->has_ended = n == 0;
@@ -160,6 +188,9 @@ const char *input_each_line(struct arena *arena, const char *path,
   arena_at_close(arena, close_reader, r);
   r->why = input_open(&r->input, path);
   if (r->why != NULL || !fill(r))
+    return r->why;
+  r->why = why_compressed(r);
+  if (r->why != NULL)
     return r->why;
   r->encoding = clean_encoding(&(struct clean_text){r->block, r->n_bytes});
   if (r->encoding != NULL)

@@ -27,7 +27,8 @@ struct input_line {
 };
 
 /* Calls `take` with each line, until that returns false. The encodings are those of clean.h. A
- * line ends with LF after any number of CRs, or with a CR alone. */
+ * line ends with LF after any number of CRs, or with a CR alone. Once guard_must_stop() holds,
+ * it jumps to the arena's guard, also while it waits for a pipe. */
 const char *input_each_line(struct arena *, const char *path,
                             bool (*take)(void *context, const struct input_line *),
                             void *context);

@@ -8,6 +8,7 @@
  */
 #include "cli/command.h"
 #include "cli/common/expand.h"
+#include "driver/load/headers.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "driver/single_claim.h"
@@ -365,6 +366,8 @@ static bool write_file(struct explore *e) {
                                 e->o->value[OPTION_FORCE].given};
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
+  if (target.force)
+    headers_read(&e->loaded);
   if (target_refused(&target, e->loaded.arena, why))
     return loaded_fail(&e->loaded, 2, "%s", why);
   if (!outfile_open(&out, target.path))

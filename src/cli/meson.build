@@ -1,9 +1,10 @@
 # These commands need child processes, a compiler, Jansson or the files of a real program.
 installed_only = is_browser ? files('browser.c') : files(
   'bench.c',
-  'conform/conform.c', 'conform/log.c', 'conform/match.c', 'conform/mismatch.c', 'conform/report.c', 'conform/spool.c', 'conform/stretches.c',
+  'conform/bindings.c', 'conform/conform.c', 'conform/cuts.c', 'conform/fields.c', 'conform/log.c', 'conform/match.c',
+  'conform/mismatch.c', 'conform/report.c', 'conform/spool.c', 'conform/stretches.c',
   'cover/choice.c', 'cover/collect.c', 'cover/cover.c', 'cover/files.c', 'cover/goals.c',
-  'runs/lines.c', 'runs/runs.c', 'runs/search.c',
+  'runs/invariants.c', 'runs/lines.c', 'runs/runs.c', 'runs/search.c',
   'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/includers.c', 'editor/lsp.c',
   'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
   'editor/workspace.c',

@@ -376,7 +376,7 @@ struct arena *driver_inputs(struct driver *d) {
     return NULL;
   }
   arena_guard(l->arena, &out_of_memory);
-  (void)headers_hash(l); /* reads them */
+  headers_read(l);
   arena_guard(l->arena, NULL);
   return l->arena;
 }

@@ -22,7 +22,7 @@ static int32_t restricted_successors(const struct ts *ts, const uint8_t *state, 
   const struct restricted *r = forward_of(ts);
   const struct ts *inner = r->forward.inner;
   const uint32_t from = out->n;
-  if (r->to.is_last != NULL && r->to.is_last(r->to.context, state))
+  if (r->to.is_last != NULL && r->to.is_last(r->to.context, state, length))
     return TS_DONE;
   const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, out);
   for (uint32_t i = from; i < out->n && status != TS_STOPPED; i++) {

@@ -22,7 +22,7 @@ struct restriction {
   struct restricted_starts starts; /* if there are any, they replace the initial states */
   bool stops_at_assertions;        /* an event that fails one has no successor */
   /* True for a state that is to have no events; or NULL. Only visible steps may change that. */
-  bool (*is_last)(const void *context, const uint8_t *state);
+  bool (*is_last)(const void *context, const uint8_t *state, uint32_t length);
   const void *context;
 };
 

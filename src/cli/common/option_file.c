@@ -1,6 +1,7 @@
 /* option_file.c - writes the output file that an option names. See option_file.h. */
 #include "cli/common/option_file.h"
 
+#include "driver/load/headers.h"
 #include "driver/output/target.h"
 
 #include <errno.h>
@@ -13,6 +14,8 @@ bool write_option_file(struct loaded *l, enum option option, const struct outfil
                                 l->o->value[OPTION_FORCE].given && l->is_parsed};
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
+  if (target.force)
+    headers_read(l);
   if (target_refused(&target, l->arena, why))
     return loaded_fail(l, 2, "%s", why);
   if (!outfile_open(&out, path))

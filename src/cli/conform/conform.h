@@ -1,4 +1,5 @@
-/* conform.h - the check of one log, shared by the files of `cairn conform`.
+/* conform.h - the check of one log, which under --merge has several files. It is shared by the
+ * files of `cairn conform`.
  *
  * The log is a monitor of the model's output, which counts the lines that a run has printed and
  * rejects any other. docs/internals/proofs-model.md says why the reductions preserve that.
@@ -6,10 +7,13 @@
 #ifndef CAIRN_CLI_CONFORM_CONFORM_H
 #define CAIRN_CLI_CONFORM_CONFORM_H
 
-#include "cli/conform/spool.h"
+#include "cli/conform/cuts.h"
+#include "cli/conform/fields.h"
 #include "cli/runs/runs.h"
 
 #include "ts/describe/explain.h"
+
+#include <string.h>
 
 /* Of several logs, the highest decides the exit status. */
 enum conform_verdict {
@@ -38,15 +42,30 @@ struct obstacle {
   struct ts_blocked blocked;
 };
 
+/* The first line of a file that is not explained, or else its last. */
+struct next_line {
+  const char *log;
+  uint32_t number;             /* 0: no line of the file counts */
+  const char *text, *compared; /* as in the file, and after --fields and --ignore */
+  bool is_explained;
+  bool may_be_cut; /* it lacks its newline, and the model can print a line that begins so */
+};
+
+struct bound_match {
+  const char *text, *number;
+};
+
 /* Its texts are in the model's arena. */
 struct conformance {
-  const char *log;
+  const char *log; /* the names of its files */
+  bool is_merged;  /* there are several */
   enum conform_verdict verdict;
   const char *message;
   uint32_t n_lines, n_skipped; /* that count, and the others that are not blank */
   uint32_t n_explained;
-  uint32_t line;     /* the number of the first that is not explained; 0: there is none */
-  const char *text;  /* of that line */
+  struct next_line *next; /* by file; none if it conforms, or was not searched */
+  struct bound_match *bound;
+  uint32_t n_next, n_bound;
   const char *error; /* a model error that ends a run there, or NULL */
   uint64_t visited;
   struct alternative alternative[CONFORM_LISTED]; /* nearest first */
@@ -57,16 +76,27 @@ struct conformance {
   const char *trail; /* the file, or NULL */
 };
 
+/* How the lines of all logs are read. */
+struct log_format {
+  struct fields *fields; /* or NULL */
+  struct line_patterns bound;
+};
+
 struct log_check {
   struct runs *runs;
   struct arena *arena; /* closed after this log */
-  struct spool *spool;
-  int32_t n; /* lines that count */
+  const struct log_format *format;
+  struct log_file *file;
+  uint32_t n_files;
+  struct bindings *bindings;
+  struct cuts *cuts; /* the chosen one has `furthest` lines */
+  int32_t n;         /* lines that count, in all files */
   size_t longest;
-  bool must_end;      /* --complete */
-  bool lacks_newline; /* after the last of those lines */
-  int32_t furthest;   /* the most lines that a run has printed */
-  /* Lines and beginnings of lines that the reader has rejected, with all those at `furthest`.
+  bool must_end;         /* --complete */
+  bool may_lack_newline; /* line n is the last of the log, and not of a beginning of it */
+  int32_t furthest;      /* the most lines that a run has printed */
+  /* Lines and beginnings of lines that the reader has rejected, with all those at the chosen
+   * cut.
    */
   struct refusals {
     struct arena *arena; /* or NULL */
@@ -84,20 +114,26 @@ struct log_check {
   uint32_t path_start;
   /* The run to show. Its `ts` is NULL if there is none. */
   struct event_list run;
-  struct ts_edge fault; /* in which it ends, if that is the verdict */
-  struct remarks remarks;
+  /* What it ends in, if that is the verdict: one or none of these. */
+  struct ts_edge fault;
+  struct invariant_failure violation;
+  struct remarks remarks;  /* one for each line that it prints */
+  const uint32_t *file_of; /* by those lines */
+  uint32_t binding;        /* under which it prints them */
   struct conformance *result;
 };
 
-/* What counts of line i, as from spool_get(); NULL after the last. */
-static inline const char *log_text(const struct log_check *c, int32_t i) {
-  return i < c->n ? spool_get(c->spool, i).text : NULL;
+static inline const char *log_name(const char *path) {
+  return strcmp(path, "-") == 0 ? "<stdin>" : path;
 }
 
-/* log.c: reads the lines that count. False after a message. */
-bool log_read(struct log_check *, const char *path);
-/* Line i as it is in the file. */
-const char *log_printable(const struct log_check *, int32_t i, struct arena *);
+/* log.c: reads the lines that count, from this operand on. False after a message. */
+bool log_read(struct log_check *, uint32_t first);
+/* Prints a message of this kind, "warning" or "note". */
+void log_warn(const struct runs *, const char *kind, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* True if a run with this cursor has come to the chosen cut. */
+bool log_is_furthest(const struct log_check *, struct line_cursor);
 /* A reader that accepts the log's lines, and updates `furthest` and `refused`. */
 struct line_reader log_reader(struct log_check *);
 /* True if a run that has come to the view's state has printed the whole log. First it ends the
@@ -106,15 +142,15 @@ struct line_reader log_reader(struct log_check *);
 bool log_is_done(struct log_check *, struct runs_view *, struct line_position *at);
 
 /* stretches.c: chooses the view, order and size of a query, and searches with this reader. */
-enum runs_outcome log_search(struct log_check *, struct line_reader, struct runs_query);
+enum exploration_outcome log_search(struct log_check *, struct line_reader, struct runs_query);
 /* For the query's `take`: sets `path`, which is whole once log_search() has returned. */
 void log_keep_path(struct log_check *, const struct search_trail *);
 
 /* match.c: decides the verdict, and finds the run. */
 void match_log(struct log_check *);
 
-/* mismatch.c: searches again, for the alternatives and obstacles at `furthest`. Sets `path` to
- * the state that shows them best. False if a limit has prevented that. */
+/* mismatch.c: searches again, for the alternatives and obstacles at the chosen cut. Sets `path`
+ * to the state that shows them best. False if a limit has prevented that. */
 bool mismatch_explain(struct log_check *);
 
 /* report.c */

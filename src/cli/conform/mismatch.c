@@ -21,11 +21,19 @@ struct approach {    /* of a control location to the nearest print that fits */
   uint32_t print;    /* its statement */
 };
 
+struct expected {    /* the next line of a file */
+  const char *text;  /* with the numbers of the binding */
+  const char *shape; /* with a number for each unbound match too */
+  struct next_line *shown;
+  bool lacks_newline;
+};
+
 struct explanation {
   struct log_check *c;
   struct line_reader log;
-  const char *expected; /* NULL: the end */
-  const char *nearest;  /* alternative, or NULL */
+  struct expected *expected;
+  uint32_t n_expected; /* 0: the end */
+  const char *nearest; /* alternative, or NULL */
   enum score score, best;
   bool seeks_obstacles;
   bool *fits, *is_tried;     /* by statement */
@@ -40,8 +48,10 @@ struct explanation {
 
 /* ---- alternatives ---- */
 
-static size_t token_length(const char *text) {
-  size_t n = *text == '-' && isdigit((unsigned char)text[1]);
+/* A hyphen within a name, as in worker-1, is no minus sign. */
+static size_t token_length(const char *line, const char *text) {
+  const bool follows_word = text > line && isalnum((unsigned char)text[-1]);
+  size_t n = *text == '-' && isdigit((unsigned char)text[1]) && !follows_word ? 1 : 0;
   while (isalnum((unsigned char)text[n]) || text[n] == '_' || (unsigned char)text[n] > 127)
     n++;
   return n > 0 ? n : 1;
@@ -51,10 +61,10 @@ static size_t token_length(const char *text) {
  */
 static const char *difference(struct arena *arena, const char *own, const char *log,
                               bool is_whole, bool fits) {
-  const char *list = NULL;
+  const char *list = NULL, *const own_line = own, *const log_line = log;
   for (size_t n, m; *own != '\0' && *log != '\0'; own += n, log += m) {
-    n = token_length(own);
-    m = token_length(log);
+    n = token_length(own_line, own);
+    m = token_length(log_line, log);
     if (n == m && memcmp(own, log, n) == 0)
       continue;
     if (!fits && (strspn(own, "-0123456789") < n || strspn(log, "-0123456789") < m))
@@ -65,20 +75,34 @@ static const char *difference(struct arena *arena, const char *own, const char *
   return *own == '\0' && (*log == '\0' || !is_whole) ? list : NULL;
 }
 
-/* Those that differ only in values come first. */
+/* Those that differ only in values are nearer than all others. */
+static struct alternative compare(const struct explanation *e, const char *text,
+                                  struct refusal refusal, const char *expected) {
+  const bool fits = refusal.statement != TS_NONE && e->fits[refusal.statement];
+  struct alternative a = {.text = text,
+                          .is_whole = refusal.is_whole,
+                          .difference =
+                              difference(e->c->arena, text, expected, refusal.is_whole, fits),
+                          .distance = diag_distance(text, expected)};
+  a.distance += a.difference == NULL ? DIAG_COMPARED + 1 : 0;
+  return a;
+}
+
+/* It is compared with the nearest of the next lines. */
 static void add_alternative(struct explanation *e, struct conformance *r, const char *text,
                             struct refusal refusal) {
-  const char *expected = e->expected == NULL ? "" : e->expected;
-  const bool has_print = refusal.statement != TS_NONE;
-  struct alternative a = {text, refusal.is_whole,
-                          difference(e->c->arena, text, expected, refusal.is_whole,
-                                     has_print && e->fits[refusal.statement]),
-                          .distance = diag_distance(text, expected)};
-  if (has_print) {
+  struct alternative a = compare(e, text, refusal, e->n_expected == 0 ? "" : e->expected->text);
+  for (const struct expected *x = e->expected; x < e->expected + e->n_expected; x++) {
+    const struct alternative other = compare(e, text, refusal, x->text);
+    if (other.distance < a.distance)
+      a = other;
+    if (x->lacks_newline && strncmp(text, x->text, strlen(x->text)) == 0)
+      x->shown->may_be_cut = true;
+  }
+  if (refusal.statement != TS_NONE) {
     a.position = e->c->runs->notes->statement[refusal.statement].position;
     e->is_tried[refusal.statement] = true;
   }
-  a.distance += a.difference == NULL ? DIAG_COMPARED + 1 : 0;
   uint32_t i = r->n_alternatives;
   r->has_more |= i == CONFORM_LISTED;
   for (; i > 0 && r->alternative[i - 1].distance > a.distance; i--)
@@ -98,16 +122,16 @@ static void list_alternatives(struct explanation *e) {
       add_alternative(e, &r, refused->texts.at[i / 2], refused->at[i]);
   e->nearest = r.alternative->text;
   for (struct alternative *a = r.alternative; a < r.alternative + r.n_alternatives; a++) {
-    a->text = lines_printable(arena, a->text, strlen(a->text));
+    a->text = lines_printable(arena, a->text);
     if (a->difference != NULL)
-      a->difference = lines_printable(arena, a->difference, strlen(a->difference));
+      a->difference = lines_printable(arena, a->difference);
   }
   *e->c->result = r;
 }
 
 /* ---- obstacles ---- */
 
-/* True if a line of the format has a word, and fits the log's line or its beginning. Since
+/* True if a line of the format has a word, and fits a next line or its beginning. Since
  * --ignore may remove parts of the format, the line is also tried as it is in the file. */
 static bool fits_line(const struct explanation *e, const char *format) {
   char *pattern = arena_alloc(e->c->arena, 5 * strlen(format) + 3);
@@ -122,9 +146,10 @@ static bool fits_line(const struct explanation *e, const char *format) {
         to = stpcpy(to, (char[]){'\\', *format, '\0'});
       }
     stpcpy(to, strchr(format, '\n') == NULL ? "*" : "");
-    if (has_word &&
-        (fnmatch(pattern, e->expected, 0) == 0 || fnmatch(pattern, e->c->result->text, 0) == 0))
-      return true;
+    for (const struct expected *x = e->expected; has_word && x < e->expected + e->n_expected;
+         x++)
+      if (fnmatch(pattern, x->shape, 0) == 0 || fnmatch(pattern, x->shown->text, 0) == 0)
+        return true;
   }
   return false;
 }
@@ -137,7 +162,7 @@ static bool is_silent(const struct explanation *e, const struct ts_statement *s)
 /* A backward breadth-first search from the prints that fit. */
 static void find_approaches(struct explanation *e) {
   const struct ts_notes *notes = e->c->runs->notes;
-  for (uint32_t i = 0; i < notes->n_statements && e->expected != NULL; i++) {
+  for (uint32_t i = 0; i < notes->n_statements && e->n_expected > 0; i++) {
     const struct ts_statement *s = &notes->statement[i];
     if ((e->fits[i] = s->format != NULL && fits_line(e, s->format)))
       e->approach[s->from] = (struct approach){1, i};
@@ -195,6 +220,10 @@ static void visit_location(struct explanation *e, const struct ts_owner *owner,
   }
 }
 
+static bool is_furthest(const struct explanation *e, struct line_position at) {
+  return log_is_furthest(e->c, lines_cursor(&e->c->runs->lines, at));
+}
+
 /* Only the steps after the last explained line count. */
 static void trace_event(struct explanation *e, struct ts_event event, struct line_position at) {
   struct runs *r = e->c->runs;
@@ -203,7 +232,7 @@ static void trace_event(struct explanation *e, struct ts_event event, struct lin
   for (uint32_t k = 0; k < in->n_steps; k++, e->traced++) {
     const uint32_t action = inside_action(in, k);
     const struct ts_mover *m = in->shape->action[action].mover;
-    if (at.count == e->c->furthest && !e->waiting[action].is_executed) {
+    if (is_furthest(e, at) && !e->waiting[action].is_executed) {
       e->waiting[action].is_executed = e->is_tried[m->statement] = true;
       visit_location(e, m->owner, m->location, k);
     }
@@ -211,8 +240,8 @@ static void trace_event(struct explanation *e, struct ts_event event, struct lin
       if (note.kind == TS_TRACE_PRINT)
         lines_feed(&r->lines, &at, inside_text(in, &note, ""), TS_NONE);
   }
-  if (at.count == e->c->furthest && e->c->result->error == NULL &&
-      in->edge.kind == TS_MODEL_ERROR && !in->shape->fault[in->edge.fault].is_rejection)
+  if (is_furthest(e, at) && e->c->result->error == NULL && in->edge.kind == TS_MODEL_ERROR &&
+      !in->shape->fault[in->edge.fault].is_rejection)
     e->c->result->error = runs_fault_text(r, r->reduced.ts, &in->edge);
 }
 
@@ -224,7 +253,7 @@ static void trace_state(struct explanation *e, struct line_position at) {
     trace_event(e, events->edge[i].event, at);
   for (const struct ts_variable *x = shape->variable; x < shape->variable + shape->n_variables;
        x++)
-    if (x->is_location && at.count == e->c->furthest &&
+    if (x->is_location && is_furthest(e, at) &&
         ts_slot_exists(shape, x->first_slot, v->state)) {
       visit_location(e, x->scope.owner,
                      (uint32_t)ts_value(&shape->slot[x->first_slot], v->state), 0);
@@ -294,11 +323,11 @@ static void raise_score(struct explanation *e, enum score score) {
   e->score = score > e->score ? score : e->score;
 }
 
-static bool read_line(void *explanation, int32_t *count, const char *text, bool is_whole,
-                      uint32_t statement) {
+static bool read_line(void *explanation, struct line_cursor *at, const char *text,
+                      bool is_whole, uint32_t statement) {
   struct explanation *e = explanation;
-  const bool fits = e->log.read(e->c, count, text, is_whole, statement);
-  if (*count == e->c->furthest) {
+  const bool fits = e->log.read(e->c, at, text, is_whole, statement);
+  if (log_is_furthest(e->c, *at)) {
     e->c->runs->lines.is_uncached = true;
     raise_score(e, !fits && e->nearest != NULL && strcmp(text, e->nearest) == 0 ? HAS_NEAREST
                                                                                 : BEFORE_LINE);
@@ -317,11 +346,11 @@ static bool wants(void *explanation) {
   struct runs *r = e->c->runs;
   const struct line_position at = runs_position(r);
   struct line_position after = at;
-  e->score = at.count == e->c->furthest ? AT_LINE : NO_SCORE;
+  e->score = is_furthest(e, at) ? AT_LINE : NO_SCORE;
   log_is_done(e->c, &r->reduced, &after);
-  if (!runs_fire_all(&r->reduced, NULL) && after.count == e->c->furthest) {
+  if (!runs_fire_all(&r->reduced, NULL) && is_furthest(e, after)) {
     raise_score(e, STUCK);
-    if (e->expected == NULL && e->c->result->n_obstacles == 0)
+    if (e->n_expected == 0 && e->c->result->n_obstacles == 0)
       list_unfinished(e);
   }
   if (e->score != NO_SCORE && e->traced++ < MAX_TRACED && e->seeks_obstacles)
@@ -339,25 +368,43 @@ static bool take(void *explanation, const struct search_trail *path) {
   return !is_enough(e);
 }
 
+static void list_expected(struct explanation *e) {
+  struct log_check *c = e->c;
+  const struct cut cut = cuts_chosen(c->cuts);
+  for (uint32_t i = 0; i < c->n_files; i++) {
+    const struct log_file *file = &c->file[i];
+    if (cut.next[i] == file->n)
+      continue;
+    const char *pattern = spool_get(file->spool, cut.next[i]).text;
+    struct expected *x = &e->expected[e->n_expected++];
+    x->text =
+        arena_printf(c->arena, "%s", bindings_expand(c->bindings, cut.binding, pattern, NULL));
+    x->shape =
+        arena_printf(c->arena, "%s", bindings_expand(c->bindings, cut.binding, pattern, "0"));
+    x->shown = &c->result->next[i];
+    x->lacks_newline = file->lacks_newline && cut.next[i] == file->n - 1;
+  }
+}
+
 bool mismatch_explain(struct log_check *c) {
   struct runs *r = c->runs;
-  const char *expected = log_text(c, c->furthest);
   struct explanation e = {
-      c,
-      log_reader(c),
-      expected == NULL ? NULL : arena_text(c->arena, expected, strlen(expected)),
+      .c = c,
+      .log = log_reader(c),
+      .expected = ARENA_ARRAY(c->arena, c->n_files, struct expected),
       .seeks_obstacles = c->furthest == c->n || r->has_met_fault,
       .fits = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
       .is_tried = ARENA_ARRAY(c->arena, r->notes->n_statements, bool),
       .approach = ARENA_ARRAY(c->arena, r->notes->n_locations, struct approach),
       .waiting = ARENA_ARRAY(c->arena, r->model->shape->n_actions, struct waiting)};
+  list_expected(&e);
   find_approaches(&e);
   list_alternatives(&e);
-  const enum runs_outcome outcome =
+  const enum exploration_outcome outcome =
       log_search(c, (struct line_reader){read_line, &e, e.log.last, e.log.longest},
                  (struct runs_query){.wants = wants, .take = take, .context = &e});
   lines_begin(&r->lines, e.log);
-  c->result->is_explained = outcome == RUNS_COMPLETE && e.traced < MAX_TRACED;
+  c->result->is_explained = outcome == EXPLORATION_COMPLETE && e.traced < MAX_TRACED;
   list_obstacles(&e);
   return e.best != NO_SCORE;
 }

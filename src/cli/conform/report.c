@@ -6,8 +6,51 @@
 #include "report/format/style.h"
 #include "report/trail/steps_label.h"
 
+#include <string.h>
+
+enum { LISTED_MATCHES = 20 }; /* of a binding, in the text */
+
 static const char *const word[] = {"conforms", "inconclusive", "violated", "mismatch",
                                    "rejected"};
+
+/* The one line that the verdict names, or NULL. */
+static const struct next_line *named_line(const struct conformance *c) {
+  return c->n_next == 1 ? c->next : NULL;
+}
+
+/* True if the options or a colour code have changed more than the blanks around a line. */
+static bool is_changed(const struct next_line *line) {
+  const char *text = line->text + strspn(line->text, " ");
+  const size_t n = strlen(line->compared);
+  return strncmp(text, line->compared, n) != 0 || text[n + strspn(text + n, " ")] != '\0';
+}
+
+static void print_next_line(const struct conformance *c, const struct next_line *line) {
+  fputs("  ", stdout);
+  if (c->is_merged) {
+    fail_print_clean(stdout, line->log);
+    if (line->is_explained) {
+      puts(" has no further line");
+      return;
+    }
+    printf(":%u: ", line->number);
+  }
+  puts(line->text);
+  if (is_changed(line))
+    printf("    compared as: %s\n", line->compared);
+  if (line->may_be_cut)
+    puts("    it has no newline and may be cut off: the model can print a line that begins so");
+}
+
+static void print_binding(const struct conformance *c) {
+  if (c->n_bound > 0)
+    printf("%sbinding\n", c->n_next > 0 ? "\nunder the " : "under the ");
+  for (uint32_t i = 0; i < c->n_bound && i < LISTED_MATCHES; i++)
+    printf("  %s = %s\n", c->bound[i].text, c->bound[i].number);
+  if (c->n_bound > LISTED_MATCHES)
+    printf("  and %s more, which --json lists\n",
+           number_grouped(c->n_bound - LISTED_MATCHES).at);
+}
 
 static void print_alternatives(const struct conformance *c) {
   if (c->n_alternatives == 0)
@@ -54,16 +97,19 @@ void conformance_print(const struct runs *r, const struct conformance *c) {
   const bool color = loaded_color(r->o, stdout);
   printf("%s%s%s: ", style_on(color, style[c->verdict]), word[c->verdict], style_off(color));
   fail_print_clean(stdout, c->log);
-  if (c->line > 0)
-    printf(":%u", c->line);
+  if (named_line(c) != NULL)
+    printf(":%u", named_line(c)->number);
   printf(": %s", c->message);
   if (c->verdict == CONFORM_YES && c->n_skipped > 0)
     printf("; %s more did not count", number_grouped(c->n_skipped).at);
   putchar('\n');
   if (r->o->value[OPTION_QUIET].given)
     return;
-  if (c->line > 0)
-    printf("  %s\n", c->text);
+  if (c->is_merged && c->n_next > 0)
+    puts("\nafter the furthest run, the next lines are");
+  for (uint32_t i = 0; i < c->n_next; i++)
+    print_next_line(c, &c->next[i]);
+  print_binding(c);
   if (c->verdict == CONFORM_MISMATCH) {
     print_alternatives(c);
     print_obstacles(c);
@@ -71,11 +117,42 @@ void conformance_print(const struct runs *r, const struct conformance *c) {
       printf("\na run stops there, in %s\n", c->error);
   }
   if (c->trail != NULL) {
-    fputs(c->line > 0 ? "\nthe run up to there was " : "the run was ", stdout);
+    fputs(c->n_next > 0 ? "\nthe run up to there was " : "the run was ", stdout);
     rerun_print_trail(&r->rerun, stdout);
   } else if (c->verdict >= CONFORM_VIOLATED && !r->o->value[OPTION_TRAIL].given) {
     puts("\nno trail was written; it may need more --memory or --time");
   }
+}
+
+/* Writes the keys of a line, which may be NULL. */
+static void write_line(const struct next_line *line, struct json *json) {
+  if (line != NULL)
+    json_put_unsigned(json, "line", line->number);
+  else
+    json_put_null(json, "line");
+  json_put_string(json, "text", line == NULL ? NULL : line->text);
+  json_put_string(json, "compared", line == NULL ? NULL : line->compared);
+  json_put_bool(json, "cut_off", line != NULL && line->may_be_cut);
+}
+
+static void write_cut(const struct conformance *c, struct json *json) {
+  write_line(named_line(c), json);
+  json_open_array(json, "next", false);
+  for (uint32_t i = 0; i < c->n_next; i++) {
+    json_open_object(json, NULL, true);
+    json_put_string(json, "log", c->next[i].log);
+    write_line(c->next[i].is_explained ? NULL : &c->next[i], json);
+    json_close_object(json);
+  }
+  json_close_array(json);
+  json_open_array(json, "binding", false);
+  for (uint32_t i = 0; i < c->n_bound; i++) {
+    json_open_object(json, NULL, true);
+    json_put_string(json, "match", c->bound[i].text);
+    json_put_string(json, "number", c->bound[i].number);
+    json_close_object(json);
+  }
+  json_close_array(json);
 }
 
 void conformance_write(const struct conformance *c, struct json *json) {
@@ -86,11 +163,7 @@ void conformance_write(const struct conformance *c, struct json *json) {
   json_put_unsigned(json, "lines", c->n_lines);
   json_put_unsigned(json, "skipped", c->n_skipped);
   json_put_unsigned(json, "explained", c->n_explained);
-  if (c->line > 0)
-    json_put_unsigned(json, "line", c->line);
-  else
-    json_put_null(json, "line");
-  json_put_string(json, "text", c->text);
+  write_cut(c, json);
   json_put_string(json, "error", c->error);
   json_open_array(json, "instead", false);
   for (const struct alternative *a = c->alternative; a < c->alternative + c->n_alternatives;

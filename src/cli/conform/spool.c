@@ -15,7 +15,8 @@ static const uint64_t MAX_BYTES = UINT64_C(4) << 30;
 struct page {
   uint32_t number;
   uint32_t start[PAGE_LINES]; /* of each line in `bytes` */
-  struct text bytes;          /* for each line its number and both texts */
+  struct text
+      bytes; /* for each line its number and both texts; an empty original is the text */
 };
 
 struct spool {
@@ -32,7 +33,6 @@ struct spool {
     uint32_t n, capacity;
   } pages;
   uint32_t n_lines, n_written; /* the latter counts pages */
-  bool has_room;               /* in the last page */
   struct page cache[CACHED_PAGES];
 };
 
@@ -87,19 +87,26 @@ static void begin_page(struct spool *s) {
   ARENA_PUSH(s->arena, &s->pages)->first = s->n_lines;
 }
 
+static bool has_room(const struct spool *s) {
+  if (s->pages.n == 0)
+    return false;
+  const struct page_place *last = &s->pages.at[s->pages.n - 1];
+  return s->n_lines - last->first < PAGE_LINES && last->size < PAGE_BYTES;
+}
+
 void spool_add(struct spool *s, struct log_line line) {
-  if (!s->has_room)
+  const char *original = strcmp(line.original, line.text) == 0 ? "" : line.original;
+  if (!has_room(s))
     begin_page(s);
   struct page *p = &s->cache[(s->pages.n - 1) % CACHED_PAGES];
   struct page_place *place = &s->pages.at[p->number];
   p->start[s->n_lines++ - place->first] = place->size;
   text_add(&p->bytes, (const char *)&line.number, sizeof line.number);
   text_add(&p->bytes, line.text, strlen(line.text) + 1);
-  text_add(&p->bytes, line.original, strlen(line.original) + 1);
+  text_add(&p->bytes, original, strlen(original) + 1);
   if (p->bytes.failed)
     arena_fail(s->arena);
   place->size = (uint32_t)p->bytes.length;
-  s->has_room = s->n_lines - place->first < PAGE_LINES && place->size < PAGE_BYTES;
 }
 
 void spool_finish(struct spool *s) {
@@ -136,5 +143,7 @@ struct log_line spool_get(struct spool *s, int32_t i) {
   memcpy(&line.number, at, sizeof line.number);
   line.text = at + sizeof line.number;
   line.original = line.text + strlen(line.text) + 1;
+  if (*line.original == '\0')
+    line.original = line.text;
   return line;
 }

@@ -31,7 +31,7 @@ struct stretch {
 struct sweeping {
   struct log_check *c;
   const struct runs_query *query;
-  struct variant_key key;
+  uint32_t restarts; /* of the exploration, when the first stretch began */
   struct stretch *now, *next;
   const struct restricted_start *target; /* of a repetition, or NULL */
   uint64_t n_states;
@@ -52,14 +52,15 @@ static bool is_large(const struct sweeping *s) {
          (used > SEARCH_BYTES || used > budget_limit(budget) / BUDGET_PART);
 }
 
-static bool is_beyond(const void *sweeping, const uint8_t *state) {
+static bool is_beyond(const void *sweeping, const uint8_t *state, uint32_t length) {
   const struct sweeping *s = sweeping;
+  (void)length;
   return runs_position_in(s->c->runs, state).count >= s->end;
 }
 
 /* runs_search() may drop reductions, and that changes the events of earlier stretches. */
 static bool is_outdated(const struct sweeping *s) {
-  return s->key.reductions != s->c->runs->key.reductions;
+  return s->restarts != s->c->runs->exploration.restarts;
 }
 
 /* Gives the unfinished line in the view's state its number in the next stretch. */
@@ -107,15 +108,17 @@ static bool take(void *sweeping, const struct search_trail *path) {
 }
 
 /* A repetition visits the same states, since the end is fixed after as many of them. */
-static enum runs_outcome sweep(struct sweeping *s, struct stretch *stretch) {
+static enum exploration_outcome sweep(struct sweeping *s, struct stretch *stretch) {
   const struct runs_query query = {
-      &s->c->runs->reduced,
-      {stretch->starts, s->query->restriction.stops_at_assertions, is_beyond, s},
-      RUNS_SWEEP,
-      0,
-      s->query->is_proof && s->target == NULL,
-      wants,
-      take,
+      .view = &s->c->runs->reduced,
+      .restriction = {.starts = stretch->starts,
+                      .stops_at_assertions = s->query->restriction.stops_at_assertions,
+                      .is_last = is_beyond,
+                      .context = s},
+      .order = EXPLORATION_SWEEP,
+      .is_proof = s->query->is_proof && s->target == NULL,
+      .wants = wants,
+      .take = take,
       .context = s};
   s->c->stretch = s->now = stretch;
   s->n_states = 0;
@@ -126,10 +129,10 @@ static enum runs_outcome sweep(struct sweeping *s, struct stretch *stretch) {
 }
 
 /* A limit of the monitor cuts only some runs, and is reported again by the last stretch. */
-static enum runs_outcome sweep_all(struct sweeping *s) {
+static enum exploration_outcome sweep_all(struct sweeping *s) {
   struct log_check *c = s->c;
-  enum runs_outcome outcome;
-  s->key = c->runs->key;
+  enum exploration_outcome outcome;
+  s->restarts = c->runs->exploration.restarts;
   s->next = ARENA_NEW(c->arena, struct stretch);
   do {
     struct stretch *stretch = s->next;
@@ -137,22 +140,26 @@ static enum runs_outcome sweep_all(struct sweeping *s) {
     outcome = sweep(s, stretch);
     s->next->before = stretch;
     s->next->first = s->end;
-  } while (outcome != RUNS_ANSWERED && c->runs->limit == c->runs->lines.limit &&
+  } while (outcome != EXPLORATION_ANSWERED && c->runs->limit == c->runs->lines.limit &&
            s->next->starts.n > 0);
-  return is_outdated(s) && outcome == RUNS_ANSWERED ? sweep_all(s) : outcome;
+  return is_outdated(s) && outcome == EXPLORATION_ANSWERED ? sweep_all(s) : outcome;
 }
 
-enum runs_outcome log_search(struct log_check *c, struct line_reader reader,
-                             struct runs_query query) {
+enum exploration_outcome log_search(struct log_check *c, struct line_reader reader,
+                                    struct runs_query query) {
   struct runs *r = c->runs;
   struct sweeping s = {c, .query = &query};
   query.view = &r->reduced;
-  query.order = RUNS_FURTHEST;
+  /* Unless an option selects lines, the unfinished ones are beginnings of the log's, and the
+   * longer ones are numbered later. */
+  const bool selects = r->o->value[OPTION_ONLY_LINES].given || r->o->value[OPTION_IGNORE].given;
+  query.order = selects ? EXPLORATION_FURTHEST : EXPLORATION_LATEST;
+  cuts_record(c->cuts, false);
   query.max_states = SEARCH_BYTES / (ts_stride(r->model->shape) + NODE_BYTES);
   c->stretch = c->path_stretch = NULL;
   lines_begin(&r->lines, reader);
-  enum runs_outcome outcome = runs_search(r, &query);
-  if (outcome != RUNS_TOO_LARGE)
+  enum exploration_outcome outcome = runs_search(r, &query);
+  if (outcome != EXPLORATION_TOO_LARGE)
     return outcome;
   lines_begin(&r->lines, reader);
   outcome = sweep_all(&s);
@@ -160,7 +167,7 @@ enum runs_outcome log_search(struct log_check *c, struct line_reader reader,
     s.next = t;
     s.target = &t->starts.at[c->path_start];
     /* Only a limit can make it differ. */
-    if (sweep(&s, t->before) != RUNS_ANSWERED)
+    if (sweep(&s, t->before) != EXPLORATION_ANSWERED)
       arena_fail(c->arena);
   }
   return outcome;

@@ -101,27 +101,33 @@ static bool find_end(struct cover *c, struct cover_run *run, uint32_t n_needed) 
   struct ending e = {c, run, .n_needed = n_needed};
   struct cover_run needed = {.events = run->events};
   needed.events.n = n_needed;
+  if (run->end == COVER_UNFINISHED)
+    run->events.n = n_needed;
+  if (runs_must_stop(r))
+    return false;
   replay(c, &needed);
   c->active = NULL;
   struct restricted_start start = {
       memcpy(arena_alloc(c->arena, r->plain.length), r->plain.state, r->plain.length),
       r->plain.length};
-  struct runs_query query = {&r->plain, {{&start, .n = 1}, .stops_at_assertions = true},
-                             RUNS_BFS,  NEAR_STATES,
-                             false,     wants,
-                             take,      .context = &e};
-  if (run->end == COVER_UNFINISHED)
-    run->events.n = n_needed;
-  if (needed.last.kind != TS_FINE || runs_must_stop(r))
+  struct runs_query query = {
+      .view = &r->plain,
+      .restriction = {.starts = {.at = &start, .n = 1}, .stops_at_assertions = true},
+      .order = EXPLORATION_BFS,
+      .max_states = NEAR_STATES,
+      .wants = wants,
+      .take = take,
+      .context = &e};
+  if (needed.last.kind != TS_FINE)
     return false;
-  enum runs_outcome outcome = runs_search(r, &query);
-  if (outcome == RUNS_TOO_LARGE && run->end != COVER_VALID_END) {
-    query.order = RUNS_DFS;
+  enum exploration_outcome outcome = runs_search(r, &query);
+  if (outcome == EXPLORATION_TOO_LARGE && run->end != COVER_VALID_END) {
+    query.order = EXPLORATION_DFS;
     query.max_states = FAR_STATES;
     e.is_shortest = true;
     outcome = runs_search(r, &query);
   }
-  return outcome == RUNS_COMPLETE && run->end == COVER_UNFINISHED;
+  return outcome == EXPLORATION_COMPLETE && run->end == COVER_UNFINISHED;
 }
 
 /* Later runs may have made an earlier one needless, or a part of it. */

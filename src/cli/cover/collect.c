@@ -18,7 +18,8 @@
 enum {
   PATIENCE = 150,         /* random runs in a row that meet no new goal */
   RANDOM_WORK = 20000000, /* events and inner steps of all random runs */
-  SMALL_STATES = 100000
+  SMALL_STATES = 100000,
+  MANY_LISTED = 16 * RUNS_LISTED /* paths of an action, for a goal that the first ones miss */
 };
 
 struct collection {
@@ -107,7 +108,8 @@ static bool wants(void *collection) {
   c->has_news = false;
   c->stamp++;
   runs_fire_all(&c->runs->reduced, k->reached);
-  if (c->runs->reduced.has_fault && c->by_lines && (c->runs->key.reductions & REDUCE_JOIN))
+  if (c->runs->reduced.has_fault && c->by_lines &&
+      (c->runs->exploration.reductions & REDUCE_JOIN))
     return k->must_repeat = true;
   if (c->runs->reduced.has_fault) {
     read_events(c, false);
@@ -142,31 +144,61 @@ static bool try_event(struct cover *c, struct ts_event event) {
   return false;
 }
 
-/* Makes a run for each event after the path that meets a new goal, first those without faults.
- */
+/* True if the search has met a goal that no run covers. */
+static bool lacks_run(const struct cover *c) {
+  for (uint32_t i = 0; i < c->goals.n; i++)
+    if (c->goals.at[i].status == COVER_SEEN)
+      return true;
+  return false;
+}
+
+static void follow_prefix(struct cover *c, struct cover_run *run,
+                          const struct event_list *prefix) {
+  const struct search_trail trail = runs_trail(prefix);
+  *run = (struct cover_run){.events = {.ts = prefix->ts, .paths = prefix->paths}};
+  runs_append(&run->events, &trail, c->arena);
+  cover_follow(c, run);
+}
+
+/* Makes a run for each event after the prefix that meets a new goal, first those without
+ * faults. `run` is active and at the end of the prefix, before and after. True if the state has
+ * more than `most` events of some action. */
+static bool branch(struct collection *k, struct cover_run *run, const struct event_list *prefix,
+                   uint32_t most) {
+  struct cover *c = k->c;
+  const struct ts_batch *listed = runs_list(c->runs, &c->runs->plain, most);
+  const bool is_cut = c->runs->plain.is_cut;
+  const uint32_t n = listed->n;
+  struct arena *scratch = arena_open_nested(c->arena);
+  struct ts_edge *edge = ARENA_ARRAY(scratch, n + 1, struct ts_edge);
+  memcpy(edge, listed->edge, n * sizeof *edge);
+  for (int round = 0; round < 2; round++)
+    for (uint32_t i = 0; i < n; i++) {
+      if ((edge[i].kind == TS_FINE) != (round == 0) || !try_event(c, edge[i].event))
+        continue;
+      runs_advance(&c->runs->plain);
+      finish_run(k);
+      follow_prefix(c, run, prefix);
+      if (most > RUNS_LISTED && (!lacks_run(c) || runs_must_stop(c->runs)))
+        break;
+    }
+  arena_close(scratch);
+  return is_cut;
+}
+
 static bool take(void *collection, const struct search_trail *path) {
   struct collection *k = collection;
   struct cover *c = k->c;
+  struct cover_run run;
   if (k->must_repeat)
     return false;
-  const struct event_list prefix = runs_translate(c->runs, path, c->arena);
-  const struct search_trail trail = runs_trail(&prefix);
-  for (bool is_found = true; is_found;) {
-    struct cover_run run = {.events = {prefix.ts, .paths = prefix.paths}};
-    runs_append(&run.events, &trail, c->arena);
-    cover_follow(c, &run);
-    const struct ts_batch *next = cover_next(c);
-    is_found = false;
-    for (int fails = 0; next != NULL && fails < 2; fails++)
-      for (uint32_t i = 0; i < next->n && !is_found; i++)
-        is_found =
-            (next->edge[i].kind != TS_FINE) == fails && try_event(c, next->edge[i].event);
-    if (is_found)
-      runs_advance(&c->runs->plain);
-    if (is_found || next == NULL)
-      finish_run(k);
-    c->active = NULL;
-  }
+  const struct event_list prefix = runs_translate(c->runs, path, true, c->arena);
+  follow_prefix(c, &run, &prefix);
+  if (cover_next(c) == NULL)
+    finish_run(k);
+  else if (branch(k, &run, &prefix, RUNS_LISTED) && lacks_run(c))
+    branch(k, &run, &prefix, MANY_LISTED);
+  c->active = NULL;
   return is_open(c);
 }
 
@@ -190,7 +222,8 @@ static void verify(struct cover *c) {
   o.value[OPTION_PROPERTY] = (struct option_value){true, "safety", .number = OPTIONS_SAFETY};
   o.value[OPTION_NO_DEADLOCK].given = true;
   o.value[OPTION_WARN].number |= OPTIONS_WARN_NO_VACUITY;
-  o.value[OPTION_TIME].seconds = r->deadline > 0 ? search_seconds_until(r->deadline) / 2 : 0;
+  const double deadline = r->exploration.deadline;
+  o.value[OPTION_TIME].seconds = deadline > 0 ? search_seconds_until(deadline) / 2 : 0;
   o.messages = fopen("/dev/null", "w");
   if (o.messages == NULL)
     return;
@@ -207,13 +240,19 @@ static void verify(struct cover *c) {
 static void search(struct collection *k) {
   struct cover *c = k->c;
   struct runs *r = c->runs;
-  struct runs_query query = {
-      &r->reduced, {.stops_at_assertions = true}, RUNS_BFS, SMALL_STATES, true, wants, take, k,
-      k->reached};
-  enum runs_outcome outcome = runs_search(r, &query);
+  struct runs_query query = {.view = &r->reduced,
+                             .restriction.stops_at_assertions = true,
+                             .order = EXPLORATION_BFS,
+                             .max_states = SMALL_STATES,
+                             .is_proof = true,
+                             .keeps_all_runs = true,
+                             .wants = wants,
+                             .take = take,
+                             .context = k};
+  enum exploration_outcome outcome = runs_search(r, &query);
   c->active = NULL;
-  if (outcome == RUNS_TOO_LARGE) {
-    if (!r->o->value[OPTION_QUIET].given && r->deadline == 0)
+  if (outcome == EXPLORATION_TOO_LARGE) {
+    if (!r->o->value[OPTION_QUIET].given && r->exploration.deadline == 0)
       fputs("note: the rest needs a large search; --time or an interrupt ends it, and keeps "
             "the runs\n",
             r->o->messages);
@@ -221,12 +260,12 @@ static void search(struct collection *k) {
     if (!c->by_lines && can_reread && !r->o->value[OPTION_NO_REDUCE].given)
       verify(c);
     query.max_states = 0;
-    outcome = is_open(c) ? runs_search(r, &query) : RUNS_ANSWERED;
+    outcome = is_open(c) ? runs_search(r, &query) : EXPLORATION_ANSWERED;
   }
   c->active = NULL;
-  if (outcome == RUNS_COMPLETE && !k->may_lack_guards)
+  if (outcome == EXPLORATION_COMPLETE && !k->may_lack_guards)
     exclude(c, k->reached);
-  else if (outcome != RUNS_ANSWERED)
+  else if (outcome != EXPLORATION_ANSWERED)
     c->limit = r->limit;
 }
 
@@ -235,14 +274,14 @@ void cover_collect(struct cover *c) {
   struct collection *k = ARENA_NEW(c->arena, struct collection);
   *k = (struct collection){c, .reached = arena_alloc(c->arena, n),
                            .known = arena_alloc(c->arena, n)};
-  c->runs->key.reductions &= ~(uint32_t)REDUCE_MERGE; /* take() tries single events */
+  c->runs->exploration.reductions &= ~(uint32_t)REDUCE_MERGE; /* take() tries single events */
   run_randomly(k);
   if (is_open(c))
     search(k);
   if (k->must_repeat) {
     k->must_repeat = false;
     memcpy(k->reached, k->known, n); /* the last state has not been read */
-    c->runs->key.reductions &= ~(uint32_t)REDUCE_JOIN;
+    c->runs->exploration.reductions &= ~(uint32_t)REDUCE_JOIN;
     search(k);
   }
 }

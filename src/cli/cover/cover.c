@@ -28,7 +28,7 @@ static void print_goals(const struct cover *c, enum cover_status status, const c
   for (uint32_t i = 0; i < c->goals.n; i++) {
     const char *line = i < c->n_statements ? NULL : c->lines.at[i - c->n_statements];
     if (has_status(c, i, status) && line != NULL)
-      printf("  %s\n", lines_printable(c->arena, line, strlen(line)));
+      printf("  %s\n", lines_printable(c->arena, line));
     else if (has_status(c, i, status))
       unreached_print_statement(c->goals.at[i].statement, stdout);
   }
@@ -38,11 +38,15 @@ static void print_summary(const struct cover *c) {
   static const char *const end[] = {"no end was found", "it cannot end", "ends in a deadlock",
                                     "ends in ", "ends properly"};
   const uint32_t covered = count(c, COVER_COVERED);
-  printf("%u run%s in %s: %s %s%s covered, %s%s proved unreachable, %s undecided%s\n",
+  printf("%u run%s in %s: %s %s%s covered, %s%s proved unreachable, %s undecided%s%s\n",
          c->found.n, number_plural(c->found.n), c->runs->o->value[OPTION_FOLDER].text,
          number_grouped(covered).at, c->by_lines ? "line" : "statement", number_plural(covered),
          number_grouped(count(c, COVER_UNREACHABLE)).at, c->by_lines ? " printf" : "",
-         number_grouped(count(c, COVER_OPEN)).at, audit_summary_caveat(&c->runs->audit));
+         number_grouped(count(c, COVER_OPEN)).at,
+         c->runs->has_met_fault && count(c, COVER_UNREACHABLE) > 0
+             ? "; but the model has an error, and runs end there"
+             : "",
+         audit_summary_caveat(&c->runs->exploration.job.audit));
   if (c->limit != NULL)
     printf("%s: %s\n", c->by_lines ? "there may be further lines" : "incomplete", c->limit);
   if (c->runs->o->value[OPTION_QUIET].given)
@@ -74,6 +78,7 @@ static void write_json(void *cover, FILE *out) {
   runs_begin_json(c->runs, &json, out);
   json_put_unsigned(&json, "seed", c->runs->o->value[OPTION_SEED].number);
   json_put_string(&json, "limit", c->limit);
+  json_put_bool(&json, "met_error", c->runs->has_met_fault);
   json_put_unsigned(&json, "random_runs", c->n_random);
   json_put_unsigned(&json, "visited", c->runs->visited);
   json_open_array(&json, "runs", false);
@@ -86,7 +91,7 @@ static void write_json(void *cover, FILE *out) {
   write_goals(c, COVER_COVERED, "covered", &json);
   write_goals(c, COVER_UNREACHABLE, "unreachable", &json);
   write_goals(c, COVER_OPEN, "undecided", &json);
-  audit_summary_write(&c->runs->audit, &json);
+  audit_summary_write(&c->runs->exploration.job.audit, &json);
   json_close_object(&json);
   json_end(&json);
 }

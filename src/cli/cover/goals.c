@@ -46,11 +46,10 @@ void cover_meet_unfinished(struct cover *c, struct line_position at) {
     meet_line(c, text);
 }
 
-/* NOLINTNEXTLINE(readability-non-const-parameter): as in struct line_reader */
-static bool read_line(void *cover, int32_t *count, const char *text, bool is_whole,
+static bool read_line(void *cover, struct line_cursor *at, const char *text, bool is_whole,
                       uint32_t statement) {
   struct cover *c = cover;
-  (void)count;
+  (void)at;
   (void)statement;
   if (is_whole && (c->active != NULL || c->looking != COVER_BLIND))
     meet_line(c, text);

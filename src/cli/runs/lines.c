@@ -44,23 +44,38 @@ uint32_t line_set_add(struct line_set *set, struct arena *arena, const char *tex
   return set->n - 1;
 }
 
-const char *lines_printable(struct arena *arena, const char *text, size_t length) {
-  char *copy = arena_text(arena, text, length);
-  for (char *c = copy; *c != '\0'; c++)
+char *lines_make_printable(char *text) {
+  for (char *c = text; *c != '\0'; c++)
     if (iscntrl((unsigned char)*c))
       *c = isspace((unsigned char)*c) ? ' ' : '?';
-  return copy;
+  return text;
+}
+
+const char *lines_printable(struct arena *arena, const char *text) {
+  return lines_make_printable(arena_text(arena, text, strlen(text)));
 }
 
 /* ---- selection ---- */
 
-/* Removes a terminal's colour codes, even an unfinished one, and replaces no-break spaces. */
+/* The length of the colour code at the start of a text, even an unfinished one; or 0. Some
+ * programs also erase the rest of the line, and `tput sgr0` also selects ASCII in one of two
+ * ways. */
+static size_t code_length(const char *text) {
+  if (*text != '\033')
+    return *text == '\017' ? 1 : 0;
+  const bool is_charset = text[1] == '(';
+  const size_t n = is_charset ? 2 : 1 + strspn(text + 1, "[0123456789;:");
+  if (text[n] == '\0')
+    return n;
+  return strchr(is_charset ? "B" : "mK", text[n]) != NULL ? n + 1 : 0;
+}
+
+/* Removes a terminal's colour codes, and replaces no-break spaces. */
 static char *make_plain(char *text) {
   char *to = text;
   for (const char *c = text; *c != '\0';) {
-    const char *end = *c == '\033' ? c + 1 + strspn(c + 1, "[0123456789;") : NULL;
-    if (end != NULL && (*end == 'm' || *end == '\0')) {
-      c = end + (*end == 'm');
+    if (code_length(c) > 0) {
+      c += code_length(c);
     } else if (c[0] == '\xC2' && (c[1] == '\xA0' || c[1] == '\0')) {
       c += c[1] == '\0' ? 1 : 2;
       *to++ = ' ';
@@ -96,10 +111,11 @@ static void remove_matches(const regex_t *regex, char *at) {
   }
 }
 
-static char *join(struct lines *l, struct text *to, const char *head, const char *tail,
+/* The unfinished line of an entry of `partial`, followed by n bytes. */
+static char *join(struct lines *l, struct text *to, const char *entry, const char *tail,
                   size_t n) {
   to->length = 0;
-  text_puts(to, head);
+  text_add(to, entry, strcspn(entry, "\n"));
   text_add(to, tail, n);
   text_add(to, "", 1);
   if (to->failed)
@@ -110,37 +126,71 @@ static char *join(struct lines *l, struct text *to, const char *head, const char
 const char *lines_select(struct lines *l, const char *text, size_t length) {
   char *line = trim(make_plain(join(l, &l->selected, "", text, length)));
   const bool was_wanted = is_wanted(l, line);
+  const size_t before = strlen(line);
   for (uint32_t i = 0; i < l->ignore.n; i++) {
     remove_matches(&l->ignore.at[i], line);
     line = trim(line);
   }
-  return *line != '\0' && (was_wanted || (l->ignore.n > 0 && is_wanted(l, line))) ? line : NULL;
+  const bool counts = was_wanted || (l->ignore.n > 0 && is_wanted(l, line));
+  l->has_ignored = counts && strlen(line) < before;
+  return counts && *line != '\0' ? line : NULL;
 }
 
 const char *lines_unfinished(struct lines *l, struct line_position at) {
-  return lines_select(l, l->partial.at[at.partial], strlen(l->partial.at[at.partial]));
+  const char *entry = l->partial.at[at.partial];
+  return lines_select(l, entry, strcspn(entry, "\n"));
+}
+
+bool lines_has_begun(const struct lines *l, struct line_position at) {
+  return strcspn(l->partial.at[at.partial], "\n") > 0;
+}
+
+struct line_cursor lines_cursor(const struct lines *l, struct line_position at) {
+  const char *separator = strchr(l->partial.at[at.partial], '\n');
+  return (struct line_cursor){.count = at.count,
+                              .memory = separator == NULL ? "" : separator + 1};
 }
 
 /* ---- the monitor ---- */
+
+static struct line_position position_of(struct lines *l, struct line_cursor cursor,
+                                        const char *unfinished) {
+  const char *entry = unfinished;
+  if (*cursor.memory != '\0') {
+    l->entry.length = 0;
+    text_puts(&l->entry, unfinished);
+    text_puts(&l->entry, "\n");
+    text_puts(&l->entry, cursor.memory);
+    if (l->entry.failed)
+      arena_fail(l->arena);
+    entry = l->entry.at;
+  }
+  const uint32_t partial =
+      *entry == '\0' ? 0 : line_set_add(&l->partial, l->partial_arena, entry);
+  return (struct line_position){.count = cursor.count, .partial = (int32_t)partial};
+}
 
 bool lines_feed(struct lines *l, struct line_position *at, const char *text,
                 uint32_t statement) {
   const struct line_reader *r = &l->reader;
   while (*text != '\0' && at->count != r->last) {
-    text += at->partial == 0 ? strspn(text, " \t") : 0;
+    struct line_cursor cursor = lines_cursor(l, *at);
+    text += lines_has_begun(l, *at) ? 0 : strspn(text, " \t");
     const size_t n = strcspn(text, "\r\n");
     const bool is_whole = text[n] != '\0';
     const char *line = join(l, &l->line, l->partial.at[at->partial], text, n);
     const char *selected =
         is_whole || l->only.n + l->ignore.n == 0 ? lines_select(l, line, strlen(line)) : NULL;
-    if (selected != NULL && !r->read(r->context, &at->count, selected, is_whole, statement))
+    if (is_whole && l->has_ignored && l->shortened.length == 0)
+      text_puts(&l->shortened, line);
+    if (selected != NULL && !r->read(r->context, &cursor, selected, is_whole, statement))
       return false;
     if (!is_whole && strlen(line) > r->longest + SPARE_BYTES) {
       l->limit = "the model prints over 4,096 bytes without a newline";
       return false;
     }
-    at->partial = is_whole ? 0 : (int32_t)line_set_add(&l->partial, l->partial_arena, line);
-    text += n + is_whole;
+    *at = position_of(l, cursor, is_whole ? "" : line);
+    text += is_whole ? n + 1 : n;
   }
   return true;
 }
@@ -183,22 +233,22 @@ static int32_t read_print(void *lines, int32_t state[2], uint32_t statement,
 void lines_begin(struct lines *l, struct line_reader reader) {
   l->reader = reader;
   l->limit = NULL;
+  l->shortened.length = 0;
   lines_restore(l, &(struct line_set){0});
 }
 
 void lines_restore(struct lines *l, const struct line_set *kept) {
-  if (l->unfinished_copy != NULL)
-    arena_close(l->unfinished_copy);
-  l->unfinished_copy = NULL;
-  struct arena *fresh = l->unfinished_copy = arena_open_nested(l->arena);
+  struct arena *stale = l->spare_arena;
+  l->spare_arena = NULL;
+  arena_close(stale); /* if memory ran out in the last call */
+  l->spare_arena = arena_open_nested(l->arena);
   struct line_set copy = {0};
-  line_set_add(&copy, fresh, "");
+  line_set_add(&copy, l->spare_arena, "");
   for (uint32_t i = 1; i < kept->n; i++)
-    line_set_add(&copy, fresh, kept->at[i]);
-  if (l->partial_arena != NULL)
-    arena_close(l->partial_arena);
-  l->unfinished_copy = NULL;
-  l->partial_arena = fresh;
+    line_set_add(&copy, l->spare_arena, kept->at[i]);
+  arena_close(l->partial_arena);
+  l->partial_arena = l->spare_arena;
+  l->spare_arena = NULL;
   l->partial = copy;
   memset(l->cache, 0, CACHE_ENTRIES * sizeof *l->cache);
 }
@@ -218,12 +268,16 @@ void lines_keep_only(struct lines *l, struct line_position *at) {
 
 /* ---- opening ---- */
 
+static void close_patterns(void *patterns) {
+  struct line_patterns *p = patterns;
+  for (uint32_t i = 0; i < p->n; i++)
+    regfree(&p->at[i]);
+}
+
 static void close_lines(void *lines) {
   struct lines *l = lines;
-  while (l->only.n > 0)
-    regfree(&l->only.at[--l->only.n]);
-  while (l->ignore.n > 0)
-    regfree(&l->ignore.at[--l->ignore.n]);
+  text_free(&l->shortened);
+  text_free(&l->entry);
   text_free(&l->line);
   text_free(&l->selected);
   if (l->inside.row != NULL)
@@ -231,11 +285,12 @@ static void close_lines(void *lines) {
 }
 
 /* POSIX leaves an escaped letter undefined, and C libraries differ: some take \d for a d. */
-static bool compile(struct loaded *l, enum option option, regex_t **list, uint32_t *n) {
+bool lines_compile(struct loaded *l, enum option option, struct line_patterns *list) {
   const char *name = options_entry(option)->name;
   uint32_t cursor = 0;
-  *list = ARENA_ARRAY(l->arena, l->o->n_given + 1, regex_t);
-  for (const char *text; (text = options_next(l->o, option, &cursor)) != NULL; ++*n) {
+  *list = (struct line_patterns){.at = ARENA_ARRAY(l->arena, l->o->n_given + 1, regex_t)};
+  arena_at_close(l->arena, close_patterns, list);
+  for (const char *text; (text = options_next(l->o, option, &cursor)) != NULL; list->n++) {
     char why[120];
     for (const char *c = text; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
       if (isalpha((unsigned char)c[1]))
@@ -244,9 +299,9 @@ static bool compile(struct loaded *l, enum option option, regex_t **list, uint32
             "--%s '%.200s': POSIX regular expressions have no \\%c; write a class "
             "such as [0-9], [[:space:]] or [[:alnum:]_]",
             name, text, c[1]);
-    const int error = regcomp(&(*list)[*n], text, REG_EXTENDED);
+    const int error = regcomp(&list->at[list->n], text, REG_EXTENDED);
     if (error != 0) {
-      regerror(error, &(*list)[*n], why, sizeof why);
+      regerror(error, &list->at[list->n], why, sizeof why);
       return loaded_fail(l, 2, "--%s '%.200s' is no regular expression: %s", name, text, why);
     }
   }
@@ -257,10 +312,12 @@ bool lines_open(struct lines *l, struct loaded *loaded) {
   *l = (struct lines){.monitor = {read_print, l}, .arena = loaded->arena};
   text_init(&l->line, loaded->budget, BUDGET_OTHER);
   text_init(&l->selected, loaded->budget, BUDGET_OTHER);
+  text_init(&l->entry, loaded->budget, BUDGET_OTHER);
+  text_init(&l->shortened, loaded->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_lines, l);
   l->cache = ARENA_ARRAY(l->arena, CACHE_ENTRIES, struct line_answer);
   if (!inside_open(&l->inside, loaded->ts, loaded->budget))
     arena_fail(l->arena);
-  return compile(loaded, OPTION_ONLY_LINES, &l->only.at, &l->only.n) &&
-         compile(loaded, OPTION_IGNORE, &l->ignore.at, &l->ignore.n);
+  return lines_compile(loaded, OPTION_ONLY_LINES, &l->only) &&
+         lines_compile(loaded, OPTION_IGNORE, &l->ignore);
 }

@@ -24,40 +24,53 @@ uint32_t line_set_add(struct line_set *, struct arena *, const char *);
 /* The state of the monitor. */
 struct line_position {
   int32_t count;   /* of accepted lines; only the reader changes it */
-  int32_t partial; /* the unfinished line, as an index into lines.partial; 0 is empty */
+  int32_t partial; /* the unfinished line and the reader's memory, as an index into
+                      lines.partial; 0 if both are empty */
+};
+
+/* The reader's part of that state. */
+struct line_cursor {
+  int32_t count;
+  const char *memory; /* any text; a new one must last until the reader's next call */
 };
 
 struct line_reader {
   /* Gets each line that counts, and the statement that ended it. If no option selects lines, it
    * also gets their beginnings, for which `is_whole` is false. False rejects the run. */
-  bool (*read)(void *context, int32_t *count, const char *text, bool is_whole,
+  bool (*read)(void *context, struct line_cursor *, const char *text, bool is_whole,
                uint32_t statement);
   void *context;
   int32_t last;   /* nothing is read once the count is this */
   size_t longest; /* bytes of the longest line that it expects */
 };
 
+struct line_patterns {
+  regex_t *at;
+  uint32_t n;
+};
+
 struct lines {
   struct ts_monitor monitor;
-  struct line_set partial;
+  struct line_set partial; /* a newline separates a memory from the unfinished line */
   /* The monitor caches the reader's answers, unless the reader sets this during the call. */
   bool is_uncached;
-  const char *limit; /* why a run was rejected without the reader, or NULL */
+  const char *limit;     /* why a run was rejected without the reader, or NULL */
+  struct text shortened; /* the first line since lines_begin() that --ignore has changed */
   /* Private: */
   struct line_reader reader;
-  struct arena *arena, *partial_arena;
-  struct arena *unfinished_copy; /* that a lack of memory has left, or NULL */
-  struct {
-    regex_t *at;
-    uint32_t n;
-  } only, ignore;
-  struct text line, selected;
+  struct arena *arena;
+  struct arena *partial_arena, *spare_arena; /* `partial` is rebuilt in the second */
+  struct line_patterns only, ignore;
+  struct text line, selected, entry;
+  bool has_ignored; /* the latest lines_select() has removed something for --ignore */
   struct inside inside;
   struct line_answer *cache;
 };
 
 /* Compiles --only and --ignore. False after a message. It is closed with the model's arena. */
 bool lines_open(struct lines *, struct loaded *);
+/* Likewise for the regular expressions of another option. */
+bool lines_compile(struct loaded *, enum option, struct line_patterns *);
 /* Sets the reader. All positions become invalid. */
 void lines_begin(struct lines *, struct line_reader);
 /* Replaces `partial` by a copy of this set, whose first text, if any, is empty. */
@@ -70,11 +83,16 @@ void lines_keep_only(struct lines *, struct line_position *);
 const char *lines_select(struct lines *, const char *text, size_t length);
 /* Likewise for the unfinished line. */
 const char *lines_unfinished(struct lines *, struct line_position);
+/* True if the unfinished line is not empty. */
+bool lines_has_begun(const struct lines *, struct line_position);
+/* Its memory is valid as long as the position. */
+struct line_cursor lines_cursor(const struct lines *, struct line_position);
 
 /* Passes printed text to the reader. False if the run is rejected. */
 bool lines_feed(struct lines *, struct line_position *, const char *text, uint32_t statement);
 
-/* A copy in which control characters are blanks or question marks. */
-const char *lines_printable(struct arena *, const char *text, size_t length);
+/* Replaces control characters by blanks or question marks: in the text, or in a copy. */
+char *lines_make_printable(char *text);
+const char *lines_printable(struct arena *, const char *text);
 
 #endif

@@ -13,12 +13,16 @@
 enum { ROWS = 64 }; /* of one batch */
 
 /* Symmetry would rename the processes, but not what they print. */
-enum { REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS };
+enum {
+  REDUCTIONS =
+      REDUCE_POR | REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN | REDUCE_CALLS
+};
 
 static bool is_time_up(void *runs) {
   const struct runs *r = runs;
+  const double deadline = r->exploration.deadline;
   return !r->is_replaying &&
-         (clock_stop_requested() || (r->deadline > 0 && clock_now() >= r->deadline));
+         (clock_stop_requested() || (deadline > 0 && clock_now() >= deadline));
 }
 
 bool runs_must_stop(struct runs *r) {
@@ -132,7 +136,9 @@ void runs_append(struct event_list *list, const struct search_trail *path,
 struct trailfile runs_trailfile(const struct runs *r, const struct event_list *run,
                                 const struct ts_edge *last, const char *purpose) {
   const struct outcome outcome = {.shape = run->ts->shape, .paths = run->paths};
-  struct trailfile file = outputs_trail(&(struct plan){0}, &r->loaded, &r->rerun, &outcome);
+  const struct plan plan = {.invariant = r->invariants.text,
+                            .n_invariants = r->invariants.n_texts};
+  struct trailfile file = outputs_trail(&plan, &r->loaded, &r->rerun, &outcome);
   file.error.index = TS_NONE;
   if (last->kind != TS_FINE)
     file.error = (struct search_error){search_fault_error(outcome.shape, last), last->fault,
@@ -177,7 +183,7 @@ bool runs_grow(struct runs *r) {
   struct variant *larger =
       variants_take(&r->variants, (struct variant_key){.layout_size = slots}, NULL);
   if (larger != NULL) {
-    r->key.layout_size = slots;
+    r->exploration.layout_size = slots;
     r->unreduced = larger;
     r->model = larger->loaded->ts;
     return true;
@@ -200,7 +206,8 @@ static bool load(struct runs *r, bool reads_output) {
   const char *command = options_command(r->o->command)->name;
   l->how.skips_claims = true;
   l->how.allow_c = true; /* it is refused below, before it can run */
-  if (!loaded_parse(l, NULL, 0))
+  r->invariants.text = loaded_invariants(l, r->o, &r->invariants.n_texts);
+  if (!loaded_parse(l, r->invariants.text, r->invariants.n_texts))
     return false;
   if (l->model == NULL || !l->model->has_instances || l->model->embedded != NULL)
     return loaded_fail(l, 2, "%s: cairn %s needs a Promela model without embedded C", l->path,
@@ -213,15 +220,17 @@ static bool load(struct runs *r, bool reads_output) {
   if (reads_output && r->notes->n_prints == 0)
     return loaded_fail(
         l, 2, "%s prints nothing: add a printf for each line that the program logs", l->path);
-  r->origin = *l;
+  if (!invariants_choose(&r->invariants, l))
+    return false;
   variants_open(&r->variants, l);
-  variants_open(&r->searched, &r->origin);
-  r->origin.monitor = reads_output ? &r->lines.monitor : NULL;
-  r->origin.ts = reads_output ? NULL : l->ts;
   r->unreduced = &r->variants.first;
-  r->key = r->unreduced->key;
-  r->key.control = !r->o->value[OPTION_NO_REDUCE].given;
-  r->key.reductions = r->key.control ? REDUCTIONS : 0;
+  struct exploration *x = &r->exploration;
+  x->original = l;
+  x->monitor = reads_output ? &r->lines.monitor : NULL;
+  x->claim = r->invariants.claims.at;
+  x->n_claims = r->invariants.claims.n;
+  x->reductions = r->o->value[OPTION_NO_REDUCE].given ? 0 : REDUCTIONS;
+  x->layout_size = r->unreduced->key.layout_size;
   close_replay(r);
   rerun_prepare(&r->rerun, l, &(struct checkpoint){0});
   return can_start(r) && lines_open(&r->lines, l) &&
@@ -241,7 +250,7 @@ static int work_guarded(struct runs *r, bool reads_output, int (*work)(struct ru
 
 int runs_main(const struct options *o, bool reads_output, int (*work)(struct runs *)) {
   const double seconds = o->value[OPTION_TIME].seconds;
-  struct runs r = {o, .deadline = seconds > 0 ? clock_now() + seconds : 0};
+  struct runs r = {.o = o, .exploration.deadline = seconds > 0 ? clock_now() + seconds : 0};
   clock_watch_signals();
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, &r});
   const int status =
@@ -250,7 +259,7 @@ int runs_main(const struct options *o, bool reads_output, int (*work)(struct run
   close_view(&r.plain);
   close_view(&r.reduced);
   close_replay(&r);
-  variants_close(&r.searched);
+  exploration_close(&r.exploration);
   variants_close(&r.variants);
   loaded_close(&r.loaded);
   return status;

@@ -6,13 +6,12 @@
 #ifndef CAIRN_CLI_RUNS_RUNS_H
 #define CAIRN_CLI_RUNS_RUNS_H
 
+#include "cli/runs/invariants.h"
 #include "cli/runs/lines.h"
-#include "driver/attempt/replay.h"
+#include "driver/exploration.h"
 #include "driver/output/rerun.h"
 
-#include "report/result/audit.h"
 #include "ts/list.h"
-#include "ts/restricted.h"
 
 /* A sequence of events from the initial state. */
 struct event_list {
@@ -39,24 +38,20 @@ struct runs {
   struct loaded loaded;
   const struct ts_notes *notes;
   struct lines lines;
+  struct invariants invariants;
   const struct ts *model;   /* without reductions and monitor */
   struct runs_view plain;   /* of that, or of the system of a translated run */
   struct runs_view reduced; /* of the searched model, once there was a search */
   const char *limit;        /* why the latest search was cut short, or NULL */
   bool lacks_slots;         /* an event needed more process slots */
   bool has_met_fault;       /* a search has had an event without a successor */
-  bool is_searching;        /* so the monitor must keep all positions */
   bool is_replaying;        /* known events, which neither --time nor an interrupt ends */
-  bool is_auditing;         /* the monitor may be reading what no run prints */
   uint64_t visited;         /* by all searches */
-  struct audit_summary audit;
   struct rerun rerun;
-  double deadline;        /* or 0 */
-  struct variant_key key; /* of the model to search */
+  struct exploration exploration;
 
   /* Private: */
-  struct loaded origin; /* of the searched variants */
-  struct variants variants, searched;
+  struct variants variants; /* in which runs are shown */
   struct variant *unreduced;
   struct replay replay;
 };
@@ -76,43 +71,30 @@ const char *runs_why_jumped(struct runs *);
 
 /* ---- searching (search.c) ---- */
 
-enum runs_order {
-  RUNS_BFS,
-  RUNS_DFS,
-  RUNS_FURTHEST, /* best-first, by the monitor's count */
-  RUNS_SWEEP     /* with that count as the progress of the sweep-line */
-};
-
+/* The members without a comment are as in struct exploration_query. */
 struct runs_query {
   struct runs_view *view; /* `plain` or `reduced`: the system to search */
+  /* If it stops at assertions, the states that violate an invariant are left out too. */
   struct restriction restriction;
-  enum runs_order order;
-  uint64_t max_states; /* or 0 */
-  bool is_proof;       /* a complete search is audited, and repeated unreduced if that fails */
-  /* Called with each new state in the view. If it is true, `take` gets the path to that state,
-   * and returns whether the search is to go on. */
-  bool (*wants)(void *context);
+  enum exploration_order order;
+  uint64_t max_states;
+  bool is_proof, keeps_all_runs;
+  bool (*wants)(void *context); /* the state is in the view */
   bool (*take)(void *context, const struct search_trail *);
   void *context;
-  const uint8_t *reached; /* NULL, or the statements that `wants` has marked, for the audit */
 };
 
-enum runs_outcome {
-  RUNS_ANSWERED, /* `take` has ended it */
-  RUNS_COMPLETE,
-  RUNS_TOO_LARGE, /* for max_states, or for the memory */
-  RUNS_STOPPED    /* by another limit */
-};
-
-enum runs_outcome runs_search(struct runs *, const struct runs_query *);
+enum exploration_outcome runs_search(struct runs *, const struct runs_query *);
 /* The monitor's state in a state of the reduced model, and in that of its view. */
 struct line_position runs_position_in(const struct runs *, const uint8_t *state);
 static inline struct line_position runs_position(const struct runs *r) {
   return runs_position_in(r, r->reduced.state);
 }
 void runs_set_position(const struct runs *, uint8_t *state, struct line_position);
-/* Turns a path of the reduced model into a run of the unreduced one. */
-struct event_list runs_translate(struct runs *, const struct search_trail *, struct arena *);
+/* Turns a path of the reduced model into a run of the unreduced one. Except during a search,
+ * that may make all positions of the monitor invalid. */
+struct event_list runs_translate(struct runs *, const struct search_trail *, bool is_searching,
+                                 struct arena *);
 
 /* ---- single runs ---- */
 

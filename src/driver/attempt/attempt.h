@@ -46,6 +46,7 @@ struct attempt {
   bool wants_more_ranks;    /* the scheduler has abandoned it for that reason */
   bool drops_fairness;      /* the search ignores --fairness */
   bool uses_closure;        /* it runs the stutter closure of the claim (ts/claim.h) */
+  bool is_restricted;       /* it covers only some runs of the model (ts/restricted.h) */
   /* Set by attempt_open() and later calls. */
   struct system system;
   struct search_result result;

@@ -110,7 +110,7 @@ void job_distrust(struct job *job, const struct attempt *a, enum check_fact fact
 
 /* The statements outside of which, by this result, nothing is executed; or NULL. */
 static const uint8_t *all_reached(const struct attempt *a) {
-  if (a->task->claim != TS_NONE || a->result.verdict != SEARCH_VERIFIED ||
+  if (a->task->claim != TS_NONE || a->is_restricted || a->result.verdict != SEARCH_VERIFIED ||
       a->result.reached == NULL)
     return NULL;
   if (a->system.quotient != NULL)
@@ -187,7 +187,7 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
       .is_error_free = a->system.base->shape->product_of == NULL &&
                        r->verdict == SEARCH_VERIFIED && !a->search.ignores_assertions,
       .reached = all_reached(a),
-      .is_deadlock_free = r->guarantee == SEARCH_EXACT &&
+      .is_deadlock_free = r->guarantee == SEARCH_EXACT && !a->is_restricted &&
                           (a->search.deadlock_is_error || r->stats.deadlocks == 0),
       .credit = credit_of(job, a, BASE_COST + (planned < PLAN_COST ? planned : PLAN_COST)),
       .stepper_credit = is_interpreted(job, a) ? credit_of(job, a, STEPPER_COST) : 0,

@@ -114,8 +114,7 @@ static struct disk disk_of(const struct options *o) {
   if (SYSTEM_IS_BROWSER || o->is_for_spin || (size->given && size->number == 0) ||
       o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given)
     return (struct disk){0};
-  return (struct disk){.folder = named->given && *named->text != '\0' ? named->text
-                                                                      : disk_default_folder(),
+  return (struct disk){.folder = named->given ? named->text : disk_default_folder(),
                        .limit = size->given ? size->number : 0};
 }
 

@@ -10,4 +10,9 @@
 /* A hash of their contents; 0 if there are none. The model must be parsed. */
 uint64_t headers_hash(const struct loaded *);
 
+/* Makes them sources of the model's arena, so that no output replaces one (output/target.h). */
+static inline void headers_read(const struct loaded *l) {
+  (void)headers_hash(l);
+}
+
 #endif

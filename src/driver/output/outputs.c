@@ -1,6 +1,7 @@
 /* outputs.c - the JSON, JUnit and trail files of a verification. See outputs.h. */
 #include "driver/output/outputs.h"
 
+#include "driver/load/headers.h"
 #include "driver/output/target.h"
 
 #include "base/source.h"
@@ -82,6 +83,8 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
       {OPTION_TRAIL, o->value[OPTION_TRAIL].text, &outfile_trail, o->value[OPTION_FORCE].given},
       {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, o->value[OPTION_FORCE].given}};
   char why[TARGET_MESSAGE_SIZE];
+  if (o->value[OPTION_FORCE].given)
+    headers_read(l);
   bool refused = clashes(target, 4, o->value[OPTION_RESUME].text, why);
   for (uint32_t i = 0; i < 4 && !refused; i++)
     refused = target[i].path != NULL && target_refused(&target[i], l->arena, why);

@@ -1,0 +1,197 @@
+/* fields.c - parses the templates, and fills them from records. See fields.h. */
+#include "cli/conform/fields.h"
+
+#include "base/text.h"
+
+#include <ctype.h>
+#include <jansson.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct piece {
+  const char *literal;
+  const char *path; /* of the field after it; NULL in the last piece */
+  bool was_found;
+};
+
+struct template {
+  struct piece *at;
+  uint32_t n, capacity;
+};
+
+struct fields {
+  struct arena *arena;
+  struct {
+    struct template *at;
+    uint32_t n, capacity;
+  } templates;
+  struct text quoted, line;
+  json_error_t error;
+  uint32_t n_reported; /* by fields_next_missing() */
+};
+
+/* ---- templates ---- */
+
+/* template := (character | "{{" | "}}" | "{" path "}")*, with at least one path */
+static bool parse(struct loaded *l, const char *text, struct template *t) {
+  char *literal = arena_alloc(l->arena, strlen(text) + 1);
+  char *to = literal;
+  for (const char *c = text; *c != '\0';) {
+    const size_t n = strcspn(c + 1, "{}");
+    if (*c != '{' && *c != '}') {
+      *to++ = *c++;
+    } else if (c[1] == *c) {
+      *to++ = *c;
+      c += 2;
+    } else if (*c == '{' && n > 0 && c[n + 1] == '}') {
+      *ARENA_PUSH(l->arena, t) =
+          (struct piece){.literal = literal, .path = arena_text(l->arena, c + 1, n)};
+      literal = ++to;
+      c += n + 2;
+    } else {
+      return loaded_fail(l, 2,
+                         "--fields '%.200s': the brace in column %zu encloses no key; write "
+                         "{KEY} for a field, and {{ or }} for a brace",
+                         text, (size_t)(c - text) + 1);
+    }
+  }
+  *ARENA_PUSH(l->arena, t) = (struct piece){.literal = literal};
+  return t->n > 1 ||
+         loaded_fail(l, 2,
+                     "--fields '%.200s' has no field; put each key in braces, as in {event}",
+                     text);
+}
+
+static void close_fields(void *fields) {
+  struct fields *f = fields;
+  text_free(&f->quoted);
+  text_free(&f->line);
+}
+
+struct fields *fields_open(struct loaded *l) {
+  struct fields *f = ARENA_NEW(l->arena, struct fields);
+  uint32_t cursor = 0;
+  f->arena = l->arena;
+  text_init(&f->quoted, l->budget, BUDGET_OTHER);
+  text_init(&f->line, l->budget, BUDGET_OTHER);
+  arena_at_close(l->arena, close_fields, f);
+  for (const char *text; (text = options_next(l->o, OPTION_FIELDS, &cursor)) != NULL;)
+    if (!parse(l, text, ARENA_PUSH(l->arena, &f->templates)))
+      return NULL;
+  return f;
+}
+
+const char *fields_next_missing(struct fields *f) {
+  uint32_t n = 0;
+  for (struct template *t = f->templates.at; t < f->templates.at + f->templates.n; t++)
+    for (const struct piece *p = t->at; p->path != NULL; p++)
+      if (!p->was_found && n++ == f->n_reported) {
+        f->n_reported++;
+        return p->path;
+      }
+  f->n_reported = 0;
+  for (struct template *t = f->templates.at; t < f->templates.at + f->templates.n; t++)
+    for (struct piece *p = t->at; p->path != NULL; p++)
+      p->was_found = false;
+  return NULL;
+}
+
+/* ---- records ---- */
+
+bool fields_is_record(const char *line) {
+  return line[strspn(line, " \t")] == '{';
+}
+
+/* Makes a string of each number. Jansson would refuse or round an id of 64 bits. */
+static void quote_numbers(struct text *to, const char *record) {
+  to->length = 0;
+  for (const char *c = record, *end; *c != '\0'; c = end) {
+    const bool is_number = *c == '-' || isdigit((unsigned char)*c);
+    if (*c == '"') {
+      for (end = c + 1; *end != '\0' && *end != '"';)
+        end += *end == '\\' && end[1] != '\0' ? 2 : 1;
+      end += *end == '"' ? 1 : 0;
+    } else {
+      end = c + (is_number ? strspn(c, "+-.0123456789Ee") : strcspn(c, "\"-0123456789"));
+    }
+    text_puts(to, is_number ? "\"" : "");
+    text_add(to, c, (size_t)(end - c));
+    text_puts(to, is_number ? "\"" : "");
+  }
+}
+
+static json_t *member(json_t *value, const char *key, size_t length) {
+  if (json_is_array(value) && length > 0 && strspn(key, "0123456789") == length)
+    return json_array_get(value, strtoul(key, NULL, 10));
+  return json_object_getn(value, key, length);
+}
+
+/* A dot may also be part of a key, as in "log.level". NULL if the field is missing or null. */
+static json_t *look_up(json_t *value, const char *path) {
+  json_t *found = member(value, path, strlen(path));
+  for (const char *dot = strchr(path, '.'); dot != NULL && found == NULL;
+       dot = strchr(dot + 1, '.')) {
+    json_t *inner = member(value, path, (size_t)(dot - path));
+    found = inner == NULL ? NULL : look_up(inner, dot + 1);
+  }
+  return json_is_null(found) ? NULL : found;
+}
+
+/* The first template whose fields the record has, or else the last. */
+static const struct template *choose(struct fields *f, json_t *record) {
+  const struct template *chosen = NULL;
+  for (struct template *t = f->templates.at; t < f->templates.at + f->templates.n; t++) {
+    bool has_all = true;
+    for (struct piece *p = t->at; p->path != NULL; p++)
+      if (look_up(record, p->path) != NULL)
+        p->was_found = true;
+      else
+        has_all = false;
+    if (has_all && chosen == NULL)
+      chosen = t;
+  }
+  return chosen != NULL ? chosen : &f->templates.at[f->templates.n - 1];
+}
+
+/* A missing field between two blanks takes one with it. Returns the path of a nested field, or
+ * NULL. */
+static const char *fill(struct text *line, const struct template *t, json_t *record) {
+  line->length = 0;
+  for (const struct piece *p = t->at; p < t->at + t->n; p++) {
+    text_puts(line, p->literal);
+    json_t *value = p->path == NULL ? NULL : look_up(record, p->path);
+    if (json_is_string(value))
+      text_puts(line, json_string_value(value));
+    else if (json_is_boolean(value))
+      text_puts(line, json_is_true(value) ? "true" : "false");
+    else if (value != NULL)
+      return p->path;
+    else if (p->path != NULL && *p[1].literal == ' ' && line->length > 0 &&
+             line->at[line->length - 1] == ' ')
+      line->length--;
+  }
+  text_add(line, "", 1);
+  return NULL;
+}
+
+enum fields_status fields_build(struct fields *f, const char *record, const char **text) {
+  quote_numbers(&f->quoted, record);
+  if (f->quoted.failed)
+    arena_fail(f->arena);
+  json_t *value = json_loadb(f->quoted.at, f->quoted.length, 0, &f->error);
+  if (value == NULL && json_error_code(&f->error) == json_error_out_of_memory)
+    arena_fail(f->arena);
+  *text = f->error.text;
+  if (value == NULL)
+    return FIELDS_INVALID;
+  *text = fill(&f->line, choose(f, value), value);
+  json_decref(value);
+  if (*text != NULL)
+    return FIELDS_NESTED;
+  if (f->line.failed)
+    arena_fail(f->arena);
+  for (char *c = f->line.at; (c = strpbrk(c, "\r\n")) != NULL;)
+    *c = ' ';
+  *text = f->line.at;
+  return FIELDS_FINE;
+}

@@ -1,0 +1,298 @@
+/* exploration.c - runs a client's query as attempts of a job. See exploration.h. */
+#include "driver/exploration.h"
+
+#include "driver/job/restart.h"
+#include "driver/methods/reductions.h"
+
+#include "base/clock.h"
+#include "search/forget/forget.h"
+#include "search/forget/strategy.h"
+#include "search/frontier/frontier.h"
+#include "search/gate.h"
+#include "search/measure/measure.h"
+#include "ts/product/invariant.h"
+
+#include <assert.h>
+
+/* One search, and what its options point to. */
+struct asking {
+  struct exploration *x;
+  const struct exploration_query *query;
+  struct exploration_result *result;
+  bool is_answered, lacks_memory;
+  struct search_observer observer;
+  struct measure measure;
+  struct strategy strategy;
+};
+
+/* ---- the client's callbacks ---- */
+
+/* Calls `take`, or without a trail `wants`. A search cannot be left by a jump. */
+static bool call(struct asking *k, const uint8_t *state, uint32_t length,
+                 const struct search_trail *trail) {
+  const struct exploration_query *q = k->query;
+  jmp_buf on_exhausted;
+  jmp_buf *const outer = arena_guard_fallback(k->x->original->arena, &on_exhausted);
+  volatile bool answer = false;
+  if (setjmp(on_exhausted) != 0)
+    k->lacks_memory = true;
+  else if (!k->is_answered && !k->lacks_memory)
+    answer = trail == NULL ? q->wants(q->context, state, length) : q->take(q->context, trail);
+  arena_guard_fallback(k->x->original->arena, outer);
+  return answer;
+}
+
+static uint64_t test(const void *asking, uint64_t conditions, const uint8_t *state,
+                     uint32_t length) {
+  return call((struct asking *)(uintptr_t)asking, state, length, NULL) ? conditions : 0;
+}
+
+static void report(void *asking, uint32_t condition, const struct search_trail *trail,
+                   const struct search_stats *stats) {
+  struct asking *k = asking;
+  (void)condition;
+  (void)stats;
+  if (trail->initial == TS_NONE)
+    k->lacks_memory = true;
+  if (!call(k, NULL, 0, trail) && !k->lacks_memory)
+    k->is_answered = true;
+}
+
+static bool goes_on(void *asking, const struct search_visited *visited) {
+  const struct asking *k = asking;
+  (void)visited;
+  return !k->is_answered && !k->lacks_memory;
+}
+
+/* ---- the methods ---- */
+
+static void set_methods(struct asking *k, const struct ts *ts, struct search_options *search) {
+  const struct exploration_query *q = k->query;
+  k->observer = (struct search_observer){
+      .watched = 1, .test = test, .report = report, .context = k, .repeats = true};
+  search->observer = &k->observer;
+  search->visit = goes_on;
+  search->visitor = k;
+  search->order.kind = frontier_by_name(q->order == EXPLORATION_DFS ? "dfs" : "bfs");
+  search->store = (struct search_store_options){.kind = store_kinds[0],
+                                                .migrates = q->order == EXPLORATION_BFS};
+  search->disk = (struct disk){0};
+  search->profile = NULL;
+  search->deadlock_is_error = false;
+  search->first_property = ts->shape->n_properties;
+  search->ignores_assertions = search->keep_going = search->parents = search->as_found = true;
+  search->limit.states = k->x->original->o->value[OPTION_MAX_STATES].number;
+  if (q->max_states > 0 && (search->limit.states == 0 || q->max_states < search->limit.states))
+    search->limit.states = q->max_states;
+  if (k->x->deadline > 0)
+    search->limit.seconds = search_seconds_until(k->x->deadline);
+}
+
+/* For the orders that follow the monitor. */
+static void set_measure(struct asking *k, struct attempt *a) {
+  const enum exploration_order order = k->query->order;
+  const uint32_t slot = a->variant->loaded->model->monitor->state.first_slot;
+  const char *why = NULL;
+  k->measure = (struct measure){.ts = a->system.ts};
+  measure_add_slot(&k->measure, slot, order != EXPLORATION_SWEEP);
+  if (order == EXPLORATION_LATEST)
+    measure_add_slot(&k->measure, slot + 1, true);
+  if (order != EXPLORATION_SWEEP) {
+    a->search.order =
+        (struct search_order_options){.kind = frontier_by_name("best"), .measure = &k->measure};
+  } else if (strategy_parse(&k->strategy, STRATEGY_DEFAULT, &why)) {
+    a->search.forget = (struct search_forget_options){.kind = forget_by_name("sweep-line"),
+                                                      .strategy = &k->strategy,
+                                                      .progress = &k->measure};
+    a->search.limit.visits_per_state = 2; /* no state is visited twice until memory is short */
+  }
+}
+
+/* The client's claims are riders for partial order reduction and for its audit. */
+static void show_claims(const struct exploration *x, struct attempt *a) {
+  const struct loaded *l = a->variant->loaded;
+  if (x->n_claims == 0 || a->search.reduce.kind == NULL)
+    return;
+  const struct claim **claim = ARENA_ARRAY(l->arena, x->n_claims, const struct claim *);
+  for (uint32_t i = 0; i < x->n_claims; i++) {
+    claim[i] = &l->ts->shape->claim[x->claim[i]];
+    if (i < SEARCH_MAX_OBSERVED)
+      a->riders.claim[i] = claim[i];
+  }
+  a->riders.view = invariant_view_atoms(l->ts, l->ts->shape, claim, x->n_claims, l->budget);
+  if (a->riders.view == NULL)
+    arena_fail(l->arena);
+  a->system.ts = a->riders.view;
+}
+
+/* ---- the result ---- */
+
+/* Notes the figures of a search, and the limit that has cut it short. */
+static void record(const struct asking *k, const struct ts *ts, const struct search_result *r) {
+  struct exploration_result *result = k->result;
+  enum search_limit limit = r->limit;
+  if (k->lacks_memory || limit == SEARCH_REVISITS || limit == SEARCH_TREE)
+    limit = SEARCH_MEMORY;
+  if (limit == SEARCH_NO_LIMIT) /* a stop may have cut the client's own work short */
+    limit = job_stop_reason(&k->x->job);
+  result->visited += r->stats.visited;
+  result->has_failed_event |= r->has_failed_event;
+  result->lacks_slots = limit == SEARCH_PROCESS_SLOTS;
+  result->outcome = limit == SEARCH_MEMORY || limit == SEARCH_MAX_STATES ? EXPLORATION_TOO_LARGE
+                                                                         : EXPLORATION_STOPPED;
+  result->limit = NULL;
+  if (k->is_answered)
+    result->outcome = EXPLORATION_ANSWERED;
+  else if (limit == SEARCH_STEP_LIMIT)
+    result->limit = ts->shape->fault[r->limit_fault].message;
+  else if (limit != SEARCH_NO_LIMIT)
+    result->limit = search_limit_text(limit);
+  else if (k->query->cut != NULL)
+    result->limit = *k->query->cut;
+}
+
+static bool has_seen_all(const struct asking *k) {
+  return !k->is_answered && k->result->limit == NULL;
+}
+
+/* For a search that has seen all its states. `audited` is the evidence of its audit. */
+static void judge(const struct asking *k, const struct search_result *r, unsigned audited) {
+  unsigned evidence = GATE_COMPLETE | audited;
+  if (r->guarantee == SEARCH_EXACT)
+    evidence |= GATE_EXACT;
+  if (k->x->job.audit.has_disagreement)
+    evidence |= GATE_DOUBTED;
+  if (gate_verdict(evidence) == SEARCH_VERIFIED)
+    k->result->outcome = EXPLORATION_COMPLETE;
+  else if (evidence & GATE_DOUBTED)
+    k->result->limit = "the interpreter and the compiled model disagree";
+  else
+    k->result->limit = "the search may have missed states";
+}
+
+/* Why an attempt that has seen all its states is no proof. */
+static enum restart vouch(const struct asking *k, const struct job_request *request,
+                          struct attempt *a) {
+  struct exploration *x = k->x;
+  const enum restart reason = restart_reason(&x->job, request, a, true);
+  if (reason != RESTART_NONE)
+    return reason;
+  a->is_restricted = !k->query->keeps_all_runs || a->result.has_failed_event;
+  a->result.verdict = SEARCH_VERIFIED; /* errors of the model are not what was asked */
+  x->is_auditing = true;
+  const bool stands = job_vouch(&x->job, a);
+  x->is_auditing = false;
+  return stands ? RESTART_NONE : RESTART_AUDIT;
+}
+
+/* ---- the searches ---- */
+
+static bool is_uninterrupted(void *context, const struct search_stats *stats) {
+  (void)context;
+  (void)stats;
+  return !clock_stop_requested();
+}
+
+/* No audit is due for the client's own system, which is not reduced. */
+static void search_system(struct asking *k) {
+  const struct loaded *l = k->x->original;
+  const struct ts *ts = restricted_open(k->query->system, k->query->restriction, l->arena);
+  struct search_options search = {.progress = is_uninterrupted};
+  struct search_result r;
+  assert(!k->query->is_proof && k->query->order <= EXPLORATION_DFS);
+  set_methods(k, ts, &search);
+  search_run_once(ts, &search, l->budget, &r);
+  record(k, ts, &r);
+  if (has_seen_all(k))
+    judge(k, &r, GATE_AUDITED);
+  search_result_free(&r);
+}
+
+/* False if the search must be repeated. More process slots are the client's matter, since its
+ * own states and runs need them too. */
+static bool search_model(struct asking *k) {
+  struct exploration *x = k->x;
+  const struct exploration_query *q = k->query;
+  const struct job_request request = {
+      .stage = PLAN_FIRST, .role = ATTEMPT_LEADING, .is_tentative = true};
+  struct variant_key key = job_variant_key(&x->job, request.task, request.stage);
+  key.reductions &= x->reductions;
+  key.layout_size = x->layout_size;
+  struct attempt *a = job_begin(&x->job, &request, &key);
+  if (a == NULL) {
+    k->result->outcome = EXPLORATION_STOPPED;
+    k->result->limit = job_is_refused(&x->job) ? x->job.blank.reason : x->job.task->failure;
+    return true;
+  }
+  q->begins(q->context, a->variant);
+  show_claims(x, a);
+  a->system.ts =
+      (struct ts *)(uintptr_t)restricted_open(a->system.ts, q->restriction, x->original->arena);
+  set_methods(k, a->system.ts, &a->search);
+  if (q->order > EXPLORATION_DFS)
+    set_measure(k, a);
+  a->search.reduce.is_audited &= q->is_proof;
+  attempt_search(a, true);
+  record(k, a->system.ts, &a->result);
+  const enum restart reason =
+      q->is_proof && has_seen_all(k) ? vouch(k, &request, a) : RESTART_NONE;
+  if (reason != RESTART_NONE) {
+    restart_prepare(&x->job, reason, a);
+    return false;
+  }
+  if (has_seen_all(k))
+    judge(k, &a->result, q->is_proof ? a->outcome.evidence : GATE_AUDITED);
+  job_drop(&x->job, a);
+  return true;
+}
+
+/* Compiles the reduced model, which some commands never need. False after a failure. */
+static bool open_job(struct exploration *x) {
+  struct loaded *l = &x->loaded;
+  loaded_close_copy(l); /* of an earlier failure */
+  if (!loaded_copy(l, x->original, false))
+    return false;
+  l->monitor = x->monitor;
+  l->reductions = x->reductions & ~(unsigned)REDUCE_POR;
+  l->wants_control = (x->reductions & REDUCE_POR) != 0;
+  l->process_slots = x->layout_size;
+  if (!loaded_compile(l, l->o, false))
+    return false;
+  x->options = *l->o;
+  x->options.value[OPTION_QUIET].given = true; /* the job's notes are for `cairn check` */
+  x->task = (struct plan_task){.claim = TS_NONE};
+  x->plan = (struct plan){.o = &x->options,
+                          .loaded = l,
+                          .threads.n = 1,
+                          .search.store.kind = store_kinds[0],
+                          .task = &x->task,
+                          .n_tasks = 1};
+  if (l->ts->shape->control != NULL)
+    x->plan.search.reduce.kind = reductions_automatic();
+  x->job.plan = &x->plan;
+  x->job.checkpoint = &x->checkpoint;
+  job_open(&x->job);
+  return true;
+}
+
+struct exploration_result exploration_search(struct exploration *x,
+                                             const struct exploration_query *q) {
+  struct exploration_result result = {.outcome = EXPLORATION_STOPPED};
+  x->job.deadline = x->deadline;
+  x->is_auditing = false;
+  job_unwind(&x->job, NULL); /* after a jump to the guard */
+  if (q->system != NULL)
+    search_system(&(struct asking){.x = x, .query = q, .result = &result});
+  else if (x->job.executed == NULL && !open_job(x))
+    result.limit = x->loaded.why;
+  else
+    while (!search_model(&(struct asking){.x = x, .query = q, .result = &result}))
+      x->restarts++;
+  return result;
+}
+
+void exploration_close(struct exploration *x) {
+  if (x->job.plan != NULL)
+    job_close(&x->job);
+  loaded_close_copy(&x->loaded);
+}
