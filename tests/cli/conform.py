@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 """`cairn conform`: its verdicts, how it reads logs, what it says of a mismatch, and its limits."""
 
+import gzip
 import json
 import re
+import signal
+import subprocess
 import sys
 
 import browser
 from harness import ROUND, large, main
+from readiness import HANG_SECONDS, has_grown_to, wait_until
 
 LOCK = r"""bool busy; byte n;
 active [2] proctype P() {
@@ -45,7 +49,7 @@ YES = ("conforms", None)
 def check_forms_of_a_log(t):
     forms = [LOG, LOG[:-1], LOG.replace("\n", "\r\n"), "\ufeff" + LOG, LOG.encode("utf-16"),
              LOG.replace(" ", "\u00a0"), LOG.replace("of", "\x1b[1;31mof\x1b[0m"),
-             LOG.replace("\n", "\r"), LOG.replace("\n", " \n\n\t")]
+             LOG.replace("of", "of\x1b(B\x1b[m\x0f\x1b[K"), LOG.replace("\n", "\r"), LOG.replace("\n", " \n\n\t")]
     names = [t.file(f"{i}.log", form) for i, form in enumerate(forms)]
     out = t.run("conform", t.file("m.pml", LOCK), *names, "-", "--complete", give=LOG).stdout
     assert out.count("prints its 5 lines and ends\n") == len(forms) + 1 and "conforms: <stdin>: " in out, out
@@ -147,6 +151,58 @@ def check_faults(t):
     twice = one(r'assert(x); printf("a\n"); atomic { printf("b\n"); x = 1 / x }')
     assert verdict(t, twice, "a\nb\n") == ("violated", 1)
     assert "division by zero" in conform(t, one(r'printf("a\n"); x = 1 / x; printf("b\n")'), "a\nb\n")["error"]
+
+
+def check_invariants(t):
+    model = one(r'printf("a\n"); x = 1; x = 0; printf("b\n"); atomic { x = 2; printf("c\n") }')
+    model += "ltl small { [] (x < 2) } ltl zero { [] (x == 0) } ltl live { <> (x == 2) }"
+    assert verdict(t, model, "a\nb\nc\n") == YES
+    for options, line in [(["--invariant", "x < 2"], 3), (["--claim", "small"], 3), (["--ltl", "[] (x != 1)"], 2),
+                          (["--claim", "small", "--claim", "zero"], 2), (["--invariant", "x > 0"], 1)]:
+        assert verdict(t, model, "a\nb\nc\n", *options) == ("violated", line), options
+    assert "violates the invariant x > 0" in t.run("trail", "m.pml", "m.log.trail").stdout
+    assert verdict(t, model, "a\n", "--claim", "zero") == YES
+    assert verdict(t, model, "a\nc\n", "--claim", "zero") == ("mismatch", 2)
+    assert verdict(t, one(r'if :: x = 1 :: skip; skip fi; x = 0; printf("a\n")'), "a\n", "--ltl", "[] !x") == YES
+    words = ["conform", t.file("m.pml", model), t.file("a.log", "a\n")]
+    t.error(*words, "--claim", "live", says="ltl live cannot be checked along a log")
+    t.error(*words, "--claim", "other", says="it has small, zero, live")
+
+
+def check_unchecked_claims_are_named(t):
+    model = one(r'printf("a\n")') + "ltl p { [] (x < 2) } ltl q { <> x } never { skip }"
+    words = ["conform", t.file("m.pml", model), t.file("a.log", "a\n")]
+    assert "not checked: the model's claims p, q, never_0;" in t.run(*words, "--quiet").stderr
+    assert json.loads(t.run(*words, "--claim", "p", "--json", "-").stdout)["unchecked"] == ["q", "never_0"]
+    t.file("m.pml", one(r'printf("a\n")') + "ltl p { [] (x < 2) }")
+    assert t.run(*words, "--claim", "p").stderr == ""
+
+
+def check_a_last_line_that_is_cut_off(t):
+    assert conform(t, LOCK, "enter 1\nleave 1 o")["cut_off"]
+    assert not conform(t, LOCK, "enter 1\nleave 1 o\n")["cut_off"] and not conform(t, LOCK, "enter 1\nsec")["cut_off"]
+    t.error("conform", "m.pml", t.file("a.gz", gzip.compress(LOG.encode())), says="gzip -dc")
+
+
+def check_a_silent_pipe(t):
+    """The pipe stays open, so only the limit can end the command."""
+    t.use_real_time()
+    process = t.start("conform", t.file("m.pml", LOCK), "-", "--time", "0.3", stdin=subprocess.PIPE)
+    assert process.wait(timeout=HANG_SECONDS) == 3
+    assert b"time limit" in process.stdout.read() + process.stderr.read()
+
+
+@large
+def check_an_interrupt(t):
+    """Without the signal, the search would go on until its memory is full, and say that."""
+    model = 'int a, b; active proctype P() { do :: a++ :: b++ :: a == b + 2000000000 -> printf("far\\n") od }'
+    for number in signal.SIGINT, signal.SIGTERM:
+        process = t.start("conform", t.file("m.pml", model), t.file("a.log", "far\n"), "--memory", t.room(1000),
+                          "--compiler", "tcc", "--json", "-")
+        wait_until(process, lambda: has_grown_to(process, float(t.room(60).rstrip("M"))))
+        process.send_signal(number)
+        result, = json.loads(process.communicate(timeout=HANG_SECONDS)[0])["logs"]
+        assert process.returncode == 3 and "interrupt" in result["message"], result
 
 
 def check_atomic_sequences(t):

@@ -2,10 +2,12 @@
 """`cairn cover`: what its runs cover, how they end, and its files."""
 
 import json
+import signal
 import sys
 
 import harness
 from harness import large, main
+from readiness import HANG_SECONDS, has_grown_to, wait_until
 
 BRANCHES = r"""byte x, n;
 active proctype P() {
@@ -96,6 +98,25 @@ def check_slow_runs_are_saved_after_the_time_limit(t):
       do :: atomic { for (i : 1 .. 3000) { skip }; n++; printf("%d\n", n) } od }"""
     assert "1 run in o" in t.run("cover", t.file("m.pml", model), "-o", "o", "--lines", "--time", "2", status=3).stdout
     assert (t.folder / "o/run-1.txt").read_text().startswith("1\n2\n")
+
+
+@large
+def check_an_interrupt_keeps_the_runs(t):
+    """Without the signal, the search would go on until its memory is full, and say that."""
+    model = "int a, b; active proctype P() { do :: a++ :: b++ :: a == b + 2000000000 -> a = 0 od }"
+    process = t.start("cover", t.file("m.pml", model), "-o", "o", "--steps", "20", "--no-reduce", "--memory",
+                      t.room(1000), "--compiler", "tcc", "--json", "-")
+    wait_until(process, lambda: has_grown_to(process, float(t.room(60).rstrip("M"))))
+    process.send_signal(signal.SIGINT)
+    answer = json.loads(process.communicate(timeout=HANG_SECONDS)[0])
+    assert process.returncode == 3 and "interrupt" in answer["limit"], answer
+    t.run("trail", "m.pml", "o/run-1.trail")
+
+
+def check_a_late_path(t):
+    model = r"""short i; active proctype P() {
+      atomic { select (i : 0 .. 600); if :: i == 443 -> printf("a\n") :: i == 555 -> printf("b\n") :: else fi } }"""
+    assert sorted(cover(t, model, "--lines")["covered"]) == ["a", "b"]
 
 
 def check_the_same_seed(t):

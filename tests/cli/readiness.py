@@ -34,6 +34,11 @@ def ignores(process, number):
     return bool(int(status(process, "SigIgn"), 16) >> (number - 1) & 1)
 
 
+def has_grown_to(process, mib):
+    """Whether the process has had so much resident memory, which a long search takes."""
+    return int(status(process, "VmHWM")) >= mib * 1024
+
+
 def is_blocked(process):
     return status(process, "State") == "S"
 

@@ -191,7 +191,7 @@ class Case:
         assert self.conform(self.plain, texts) <= {"conforms", *["violated"] * may_fail}, ("Spin", texts)
 
 
-def main():
+def main(kind, least):
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
     parser.add_argument("--count", type=int, default=200)
@@ -202,7 +202,7 @@ def main():
     counts, failed = Counter(), 0
     for seed in range(args.first, args.first + args.count):
         with tempfile.TemporaryDirectory() as folder:
-            case = Case(args.cairn, Path(folder), seed, counts)
+            case = kind(args.cairn, Path(folder), seed, counts)
             try:
                 (case.compare_with_spin if args.spin else case.compare)()
             except AssertionError as problem:
@@ -211,7 +211,7 @@ def main():
                 if args.keep:
                     shutil.copytree(folder, args.keep / str(seed), dirs_exist_ok=True)
     print(", ".join(f"{name}: {n}" for name, n in sorted(counts.items())))
-    least = {"conforms": 100} if args.spin else LEAST
+    least = {"conforms": 100} if args.spin else least
     if rare := [name for name, n in least.items() if counts[name] < max(1, n * args.count // 100)]:
         print(f"FAIL: too few comparisons of {', '.join(rare)}")
     print(f"{args.count - failed} passed, {failed} failed")
@@ -219,4 +219,4 @@ def main():
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(Case, LEAST))

@@ -1,0 +1,2 @@
+#include "printer-count.h"
+active proctype P() { printf("%d pages\n", PAGES); assert(false) }
