@@ -24,8 +24,8 @@ static void require(bool holds, const char *what) {
 
 /* `leader` is 0 if the event has none. */
 static void log_event(FILE *log, const char *event, pid_t leader) {
-  fprintf(log, "{\"time\": %lld, \"ctx\": {\"pid\": %ld}, \"event\": \"%s\"", (long long)time(NULL),
-          (long)getpid(), event);
+  fprintf(log, "{\"time\": %lld, \"ctx\": {\"pid\": %ld}, \"event\": \"%s\"",
+          (long long)time(NULL), (long)getpid(), event);
   if (leader != 0)
     fprintf(log, ", \"leader\": %ld", (long)leader);
   fputs("}\n", log);

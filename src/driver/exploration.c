@@ -252,21 +252,20 @@ static bool open_job(struct exploration *x) {
   loaded_close_copy(l); /* of an earlier failure */
   if (!loaded_copy(l, x->original, false))
     return false;
+  x->options = *l->o;
+  x->options.value[OPTION_QUIET].given = true; /* the job's notes are for `cairn check` */
+  x->task = (struct plan_task){.claim = TS_NONE};
+  x->plan = (struct plan){
+      .o = &x->options, .loaded = l, .threads.n = 1, .task = &x->task, .n_tasks = 1};
+  const char *why = methods_read(&x->plan.methods, &x->options, l, &x->plan.search);
+  if (why != NULL)
+    return loaded_fail(l, 2, "%s", why);
   l->monitor = x->monitor;
   l->reductions = x->reductions & ~(unsigned)REDUCE_POR;
   l->wants_control = (x->reductions & REDUCE_POR) != 0;
   l->process_slots = x->layout_size;
   if (!loaded_compile(l, l->o, false))
     return false;
-  x->options = *l->o;
-  x->options.value[OPTION_QUIET].given = true; /* the job's notes are for `cairn check` */
-  x->task = (struct plan_task){.claim = TS_NONE};
-  x->plan = (struct plan){.o = &x->options,
-                          .loaded = l,
-                          .threads.n = 1,
-                          .search.store.kind = store_kinds[0],
-                          .task = &x->task,
-                          .n_tasks = 1};
   if (l->ts->shape->control != NULL)
     x->plan.search.reduce.kind = reductions_automatic();
   x->job.plan = &x->plan;

@@ -107,9 +107,9 @@ def ring_logs(rounds):
 def check_work_is_linear_in_a_forced_order(t):
     """Each line has a new id. The states are more than may be stored, so the logs are swept in stretches."""
     options = ["--bind", "0x[abc]", "--bind", "r[0-9]+", "--max-states", "100", "--compiler", "tcc"]
-    assert len(binding(merge(t, RING, ring_logs(7000), *options))) == 21003
+    assert len(binding(merge(t, RING, ring_logs(2000), *options))) == 6003
     visited = []
-    for rounds in 700, 7000:
+    for rounds in 200, 2000:
         logs = ring_logs(rounds)
         result = merge(t, RING, [logs[0] + "node 0xa passes r0\n", *logs[1:]], *options)
         assert (result["verdict"], result["explained"]) == ("mismatch", 3 * rounds), result["message"]

@@ -84,8 +84,9 @@ def check_a_guard_that_is_a_model_error(t):
 
 @large
 def check_faults_among_many_paths(t):
-    model = "short i; bit x; active proctype P() { atomic { select (i : 0 .. 1000); %s } }"
-    answer = cover(t, model % "if :: i == 500 -> 1 / x :: else fi", status=3)
+    model = "short i; bit x; active proctype P() { atomic { select (i : 0 .. 4600); %s } }"
+    assert "1 / x" in [s["text"] for s in cover(t, model % "if :: i == 500 -> 1 / x :: else fi")["covered"]]
+    answer = cover(t, model % "if :: i == 4500 -> 1 / x :: else fi", status=3)
     assert "1 / x" in [s["text"] for s in answer["undecided"]] and not answer["unreachable"]
     assert cover(t, model % r'printf("a\n"); assert(i == 500)', "--lines", status=3)["undecided"] == ["a"]
     beside = model % "skip" + r' active proctype Q() { atomic { printf("a\n"); assert(i == 3) } }'

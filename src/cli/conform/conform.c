@@ -176,7 +176,10 @@ static bool open_format(struct loaded *l, struct log_format *format) {
 /* Says what the verdicts leave open, even under --quiet. */
 static void note_omissions(const struct all_logs *all) {
   const struct runs *r = all->runs;
+  const struct fields *fields = all->format.fields;
   const char *names = "";
+  for (uint32_t i = 0; fields != NULL && fields_missing(fields, i) != NULL; i++)
+    log_warn(r, "note", "no record has the field {%s}", fields_missing(fields, i));
   if (all->n > 1)
     log_warn(r, "note",
              "each log was checked alone; if they are parts of one run, add --merge");

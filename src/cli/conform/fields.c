@@ -27,7 +27,7 @@ struct fields {
   } templates;
   struct text quoted, line;
   json_error_t error;
-  uint32_t n_reported; /* by fields_next_missing() */
+  bool has_record;
 };
 
 /* ---- templates ---- */
@@ -81,18 +81,12 @@ struct fields *fields_open(struct loaded *l) {
   return f;
 }
 
-const char *fields_next_missing(struct fields *f) {
+const char *fields_missing(const struct fields *f, uint32_t i) {
   uint32_t n = 0;
-  for (struct template *t = f->templates.at; t < f->templates.at + f->templates.n; t++)
-    for (const struct piece *p = t->at; p->path != NULL; p++)
-      if (!p->was_found && n++ == f->n_reported) {
-        f->n_reported++;
+  for (uint32_t k = 0; k < f->templates.n && f->has_record; k++)
+    for (const struct piece *p = f->templates.at[k].at; p->path != NULL; p++)
+      if (!p->was_found && n++ == i)
         return p->path;
-      }
-  f->n_reported = 0;
-  for (struct template *t = f->templates.at; t < f->templates.at + f->templates.n; t++)
-    for (struct piece *p = t->at; p->path != NULL; p++)
-      p->was_found = false;
   return NULL;
 }
 
@@ -140,6 +134,7 @@ static json_t *look_up(json_t *value, const char *path) {
 /* The first template whose fields the record has, or else the last. */
 static const struct template *choose(struct fields *f, json_t *record) {
   const struct template *chosen = NULL;
+  f->has_record = true;
   for (struct template *t = f->templates.at; t < f->templates.at + f->templates.n; t++) {
     bool has_all = true;
     for (struct piece *p = t->at; p->path != NULL; p++)

@@ -19,8 +19,8 @@ enum fields_status {
 /* The text is valid until the next call. */
 enum fields_status fields_build(struct fields *, const char *record, const char **text);
 
-/* Returns a field that no record has had, and then the next one. NULL after the last, and the
- * records so far are then forgotten. */
-const char *fields_next_missing(struct fields *);
+/* Field number i among those that no record has had, or NULL. There are none before the first
+ * record. */
+const char *fields_missing(const struct fields *, uint32_t i);
 
 #endif

@@ -127,14 +127,9 @@ bool log_read(struct log_check *c, uint32_t first) {
   struct fields *fields = c->format->fields;
   c->file = ARENA_ARRAY(c->arena, c->n_files, struct log_file);
   c->bindings = bindings_open(c->arena, &c->format->bound);
-  bool fine = true;
-  for (uint32_t i = 0; i < c->n_files && fine; i++)
-    fine = read_file(c, &c->file[i], options_operand(l->o, first + i));
-  for (const char *path; fields != NULL && (path = fields_next_missing(fields)) != NULL;)
-    if (fine && (c->n > 0 || c->result->n_skipped > 0))
-      log_warn(c->runs, "warning", "%s: no record has the field {%s}", c->result->log, path);
-  if (!fine)
-    return false;
+  for (uint32_t i = 0; i < c->n_files; i++)
+    if (!read_file(c, &c->file[i], options_operand(l->o, first + i)))
+      return false;
   warn_of_options(c);
   c->cuts = cuts_open(c->arena, c->bindings, c->file, c->n_files);
   c->may_lack_newline = true;

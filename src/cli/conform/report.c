@@ -44,7 +44,7 @@ static void print_next_line(const struct conformance *c, const struct next_line 
 
 static void print_binding(const struct conformance *c) {
   if (c->n_bound > 0)
-    printf("%sbinding\n", c->n_next > 0 ? "\nunder the " : "under the ");
+    puts(c->n_next > 0 ? "\nunder the binding" : "under the binding");
   for (uint32_t i = 0; i < c->n_bound && i < LISTED_MATCHES; i++)
     printf("  %s = %s\n", c->bound[i].text, c->bound[i].number);
   if (c->n_bound > LISTED_MATCHES)

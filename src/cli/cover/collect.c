@@ -144,11 +144,11 @@ static bool try_event(struct cover *c, struct ts_event event) {
   return false;
 }
 
-/* True if the search has met a goal that no run covers. */
-static bool lacks_run(const struct cover *c) {
+/* True if the search has met a goal that no run covers, and there is time to look for one. */
+static bool seeks_more(const struct cover *c) {
   for (uint32_t i = 0; i < c->goals.n; i++)
     if (c->goals.at[i].status == COVER_SEEN)
-      return true;
+      return !runs_must_stop(c->runs);
   return false;
 }
 
@@ -173,14 +173,12 @@ static bool branch(struct collection *k, struct cover_run *run, const struct eve
   struct ts_edge *edge = ARENA_ARRAY(scratch, n + 1, struct ts_edge);
   memcpy(edge, listed->edge, n * sizeof *edge);
   for (int round = 0; round < 2; round++)
-    for (uint32_t i = 0; i < n; i++) {
+    for (uint32_t i = 0; i < n && (most == RUNS_LISTED || seeks_more(c)); i++) {
       if ((edge[i].kind == TS_FINE) != (round == 0) || !try_event(c, edge[i].event))
         continue;
       runs_advance(&c->runs->plain);
       finish_run(k);
       follow_prefix(c, run, prefix);
-      if (most > RUNS_LISTED && (!lacks_run(c) || runs_must_stop(c->runs)))
-        break;
     }
   arena_close(scratch);
   return is_cut;
@@ -196,7 +194,7 @@ static bool take(void *collection, const struct search_trail *path) {
   follow_prefix(c, &run, &prefix);
   if (cover_next(c) == NULL)
     finish_run(k);
-  else if (branch(k, &run, &prefix, RUNS_LISTED) && lacks_run(c))
+  else if (branch(k, &run, &prefix, RUNS_LISTED) && seeks_more(c))
     branch(k, &run, &prefix, MANY_LISTED);
   c->active = NULL;
   return is_open(c);
