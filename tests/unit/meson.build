@@ -20,7 +20,7 @@ unit_tests = [
   ['symbolic', [search_lib, store_lib, ts_lib, base_lib]],
   ['step', [lang_lib, foreign_lib, native_lib, ir_lib, ts_lib, base_lib]],
   ['inside', [lang_lib, foreign_lib, native_lib, ir_lib, ts_lib, base_lib]],
-  ['schedule', [driver_lib, base_lib]],
+  ['schedule', [driver_lib, transport_lib, base_lib]],
   ['invariants', [driver_lib, search_lib, ts_lib, base_lib]],
   ['curve', [search_lib, store_lib, ts_lib, base_lib]],
   ['move', [search_lib, store_lib, ts_lib, base_lib],
