@@ -13,6 +13,7 @@
 #include "ts/product/invariant.h"
 
 #include <assert.h>
+#include <string.h>
 
 /* One search, and what its options point to. */
 struct asking {
@@ -177,7 +178,9 @@ static enum restart vouch(const struct asking *k, const struct job_request *requ
   const enum restart reason = restart_reason(&x->job, request, a, true);
   if (reason != RESTART_NONE)
     return reason;
-  a->is_restricted = !k->query->keeps_all_runs || a->result.has_failed_event;
+  a->is_restricted = k->query->reached == NULL || a->result.has_failed_event;
+  if (!a->is_restricted && a->result.reached != NULL)
+    memcpy(a->result.reached, k->query->reached, a->result.n_statements);
   a->result.verdict = SEARCH_VERIFIED; /* errors of the model are not what was asked */
   x->is_auditing = true;
   const bool stands = job_vouch(&x->job, a);

@@ -48,7 +48,9 @@ struct exploration_query {
   enum exploration_order order;
   uint64_t max_states; /* or 0 */
   bool is_proof;       /* a verdict rests on its being complete, so it is audited */
-  bool keeps_all_runs; /* up to their first faults, so the audit can compare their statements */
+  /* By statement: those that `wants` has seen executed, for the audit to compare. NULL unless
+   * the search keeps all runs up to their first faults. */
+  const uint8_t *reached;
   /* Called before each search of the reduced model, since a repetition has other states. */
   void (*begins)(void *context, const struct variant *);
   /* Called with each new state. If it is true, `take` gets the path to that state, and returns

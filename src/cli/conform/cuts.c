@@ -177,9 +177,9 @@ bool cuts_has_chosen(const struct cuts *c, struct line_cursor at) {
   return strstr(set_of(c, at), c->chosen) != NULL;
 }
 
-struct cut cuts_chosen(struct cuts *c) {
-  const struct cut cut = {.binding = get_word(c->chosen, BINDING_WORD),
-                          .next = ARENA_ARRAY(c->arena, c->n_files, int32_t)};
+struct log_cut cuts_chosen(struct cuts *c) {
+  const struct log_cut cut = {.binding = get_word(c->chosen, BINDING_WORD),
+                              .next = ARENA_ARRAY(c->arena, c->n_files, int32_t)};
   for (uint32_t i = 0; i < c->n_files; i++)
     cut.next[i] = (int32_t)get_word(c->chosen, FILE_WORDS + i);
   return cut;

@@ -19,7 +19,7 @@ struct log_file {
   bool lacks_newline;  /* after the last of those */
 };
 
-struct cut {
+struct log_cut {
   uint32_t binding;
   int32_t *next; /* by file: the index of its next line */
 };
@@ -37,7 +37,7 @@ bool cuts_ends_with(struct cuts *, struct line_cursor, const char *text);
 void cuts_choose(struct cuts *, struct line_cursor);
 /* For a cursor with as many lines as the chosen cut: true if it has that cut. */
 bool cuts_has_chosen(const struct cuts *, struct line_cursor);
-struct cut cuts_chosen(struct cuts *);
+struct log_cut cuts_chosen(struct cuts *);
 
 /* Call it with true before one run is read from its start, and with false before a search. */
 void cuts_record(struct cuts *, bool records);

@@ -190,7 +190,7 @@ static void list_next_lines(const struct log_check *c, const int32_t *next) {
   c->result->n_next = c->n_files;
 }
 
-static void conclude(struct log_check *c, enum conform_verdict verdict, struct cut cut,
+static void conclude(struct log_check *c, enum conform_verdict verdict, struct log_cut cut,
                      const char *message) {
   struct conformance *result = c->result;
   const struct audit_summary *audit = &c->runs->exploration.job.audit;
@@ -209,9 +209,9 @@ static void conclude(struct log_check *c, enum conform_verdict verdict, struct c
 }
 
 /* The cut after the first n lines that the run prints. */
-static struct cut cut_of_run(const struct log_check *c, int32_t n) {
-  const struct cut cut = {.binding = c->binding,
-                          .next = ARENA_ARRAY(c->arena, c->n_files, int32_t)};
+static struct log_cut cut_of_run(const struct log_check *c, int32_t n) {
+  const struct log_cut cut = {.binding = c->binding,
+                              .next = ARENA_ARRAY(c->arena, c->n_files, int32_t)};
   for (int32_t i = 0; i < n; i++)
     cut.next[c->file_of[i]]++;
   return cut;
@@ -267,7 +267,7 @@ static void conclude_violated(struct matching *m) {
 /* In one file, the line to name is the first that no run without an error has printed. */
 static void conclude_limited(const struct matching *m, bool has_fault) {
   struct log_check *c = m->c;
-  const struct cut cut = cuts_chosen(c->cuts);
+  const struct log_cut cut = cuts_chosen(c->cuts);
   if (has_fault && c->n_files == 1)
     cut.next[0] = m->reached;
   conclude(c, CONFORM_INCONCLUSIVE, cut,
@@ -293,7 +293,7 @@ static const char *mismatch_text(const struct log_check *c) {
  * runs out. True if the whole log is printed, but within an event that is a model error. */
 static bool explain(struct log_check *c) {
   const bool is_mismatch = c->furthest < c->n || c->must_end;
-  const struct cut cut = cuts_chosen(c->cuts);
+  const struct log_cut cut = cuts_chosen(c->cuts);
   if (!is_mismatch && c->n_files == 1)
     cut.next[0]--;
   if (is_mismatch)

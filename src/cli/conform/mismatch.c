@@ -370,7 +370,7 @@ static bool take(void *explanation, const struct search_trail *path) {
 
 static void list_expected(struct explanation *e) {
   struct log_check *c = e->c;
-  const struct cut cut = cuts_chosen(c->cuts);
+  const struct log_cut cut = cuts_chosen(c->cuts);
   for (uint32_t i = 0; i < c->n_files; i++) {
     const struct log_file *file = &c->file[i];
     if (cut.next[i] == file->n)

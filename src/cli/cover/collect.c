@@ -243,7 +243,7 @@ static void search(struct collection *k) {
                              .order = EXPLORATION_BFS,
                              .max_states = SMALL_STATES,
                              .is_proof = true,
-                             .keeps_all_runs = true,
+                             .reached = k->reached,
                              .wants = wants,
                              .take = take,
                              .context = k};

@@ -78,7 +78,8 @@ struct runs_query {
   struct restriction restriction;
   enum exploration_order order;
   uint64_t max_states;
-  bool is_proof, keeps_all_runs;
+  bool is_proof;
+  const uint8_t *reached;
   bool (*wants)(void *context); /* the state is in the view */
   bool (*take)(void *context, const struct search_trail *);
   void *context;

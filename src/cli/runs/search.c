@@ -67,7 +67,7 @@ enum exploration_outcome runs_search(struct runs *r, const struct runs_query *q)
                                     .order = q->order,
                                     .max_states = q->max_states,
                                     .is_proof = q->is_proof,
-                                    .keeps_all_runs = q->keeps_all_runs,
+                                    .reached = q->reached,
                                     .begins = begins,
                                     .wants = wants,
                                     .take = take,

@@ -130,7 +130,8 @@ class MergedCase(Case):
 
         def accepts(enumeration):
             return enumeration.ends if complete else enumeration.prints_all
-        verdict = "conforms" if any(map(accepts, faultless)) else "violated" if any(map(accepts, failing)) else "mismatch"
+        is_printed = any(map(accepts, failing))
+        verdict = "conforms" if any(map(accepts, faultless)) else "violated" if is_printed else "mismatch"
         found = failing if verdict == "mismatch" else faultless
         explained = max(sum(cut) for enumeration in found for cut in enumeration.cuts)
         assert (answer["verdict"], answer["explained"]) == (verdict, explained), (verdict, explained, files, answer)
