@@ -221,6 +221,8 @@ static bool search_model(struct asking *k) {
   struct variant_key key = job_variant_key(&x->job, request.task, request.stage);
   key.reductions &= x->reductions;
   key.layout_size = x->layout_size;
+  if (x->job.distrusted & REDUCE_POR)
+    key.control = 0;
   struct attempt *a = job_begin(&x->job, &request, &key);
   if (a == NULL) {
     k->result->outcome = EXPLORATION_STOPPED;
