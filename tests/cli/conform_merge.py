@@ -47,6 +47,7 @@ def check_fields(t):
     assert verdict(t, LOCK, "panic\n" + log, *options, "--only", "^(enter|leave)") == YES
     assert built(t, '{"a": 18446744073709551615, "b": -1.50e3, "c": true}', "{a} {b} {c}") == \
         "18446744073709551615 -1.50e3 true"
+    assert built(t, '{"a": 30.00, "b": 3.05, "c": NaN, "d": -Infinity}', "{a} {b} {c} {d}") == "30 3.05 NaN -Infinity"
     assert built(t, r'{"a": "x\"1\\", "b": "\u00e9\n2"}', "{{{a}}} {b}") == '{x"1\\} \u00e9 2'
     assert built(t, '{"log.level": "i", "x": {"a.b": [5, {"c": 6}]}}', "{log.level} {x.a.b.0} {x.a.b.1.c}") == "i 5 6"
     assert built(t, '{"a": 1, "b": null, "d": 4}', "{a} {b} {c} {d}") == "1 4"

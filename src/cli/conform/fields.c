@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 
-#include <ctype.h>
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
@@ -96,21 +95,30 @@ bool fields_is_record(const char *line) {
   return line[strspn(line, " \t")] == '{';
 }
 
-/* Makes a string of each number. Jansson would refuse or round an id of 64 bits. */
+static size_t string_length(const char *text) {
+  size_t n = 1;
+  while (text[n] != '\0' && text[n] != '"')
+    n += text[n] == '\\' && text[n + 1] != '\0' ? 2 : 1;
+  return text[n] == '"' ? n + 1 : n;
+}
+
+/* Makes a string of each number, and 3 of 3.0. Jansson would refuse or round an id of 64 bits,
+ * and refuse the NaN and Infinity that some loggers write. */
 static void quote_numbers(struct text *to, const char *record) {
   to->length = 0;
-  for (const char *c = record, *end; *c != '\0'; c = end) {
-    const bool is_number = *c == '-' || isdigit((unsigned char)*c);
-    if (*c == '"') {
-      for (end = c + 1; *end != '\0' && *end != '"';)
-        end += *end == '\\' && end[1] != '\0' ? 2 : 1;
-      end += *end == '"' ? 1 : 0;
-    } else {
-      end = c + (is_number ? strspn(c, "+-.0123456789Ee") : strcspn(c, "\"-0123456789"));
+  for (size_t n; *record != '\0'; record += n) {
+    n = *record == '"' ? string_length(record) : strcspn(record, "\"-0123456789NI");
+    if (n > 0) {
+      text_add(to, record, n);
+      continue;
     }
-    text_puts(to, is_number ? "\"" : "");
-    text_add(to, c, (size_t)(end - c));
-    text_puts(to, is_number ? "\"" : "");
+    n = strspn(record, "+-.0123456789EeNaInfity");
+    const size_t whole = strspn(record, "-0123456789");
+    const bool is_whole =
+        record[whole] == '.' && whole + 1 + strspn(record + whole + 1, "0") == n;
+    text_puts(to, "\"");
+    text_add(to, record, is_whole ? whole : n);
+    text_puts(to, "\"");
   }
 }
 
