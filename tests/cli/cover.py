@@ -2,10 +2,12 @@
 """`cairn cover`: what its runs cover, how they end, and its files."""
 
 import json
+import signal
 import sys
 
 import harness
 from harness import large, main
+from readiness import HANG_SECONDS, has_grown_to, wait_until
 
 BRANCHES = r"""byte x, n;
 active proctype P() {
@@ -82,8 +84,9 @@ def check_a_guard_that_is_a_model_error(t):
 
 @large
 def check_faults_among_many_paths(t):
-    model = "short i; bit x; active proctype P() { atomic { select (i : 0 .. 1000); %s } }"
-    answer = cover(t, model % "if :: i == 500 -> 1 / x :: else fi", status=3)
+    model = "short i; bit x; active proctype P() { atomic { select (i : 0 .. 4600); %s } }"
+    assert "1 / x" in [s["text"] for s in cover(t, model % "if :: i == 500 -> 1 / x :: else fi")["covered"]]
+    answer = cover(t, model % "if :: i == 4500 -> 1 / x :: else fi", status=3)
     assert "1 / x" in [s["text"] for s in answer["undecided"]] and not answer["unreachable"]
     assert cover(t, model % r'printf("a\n"); assert(i == 500)', "--lines", status=3)["undecided"] == ["a"]
     beside = model % "skip" + r' active proctype Q() { atomic { printf("a\n"); assert(i == 3) } }'
@@ -96,6 +99,25 @@ def check_slow_runs_are_saved_after_the_time_limit(t):
       do :: atomic { for (i : 1 .. 3000) { skip }; n++; printf("%d\n", n) } od }"""
     assert "1 run in o" in t.run("cover", t.file("m.pml", model), "-o", "o", "--lines", "--time", "2", status=3).stdout
     assert (t.folder / "o/run-1.txt").read_text().startswith("1\n2\n")
+
+
+@large
+def check_an_interrupt_keeps_the_runs(t):
+    """Without the signal, the search would go on until its memory is full, and say that."""
+    model = "int a, b; active proctype P() { do :: a++ :: b++ :: a == b + 2000000000 -> a = 0 od }"
+    process = t.start("cover", t.file("m.pml", model), "-o", "o", "--steps", "20", "--no-reduce", "--memory",
+                      t.room(1000), "--compiler", "tcc", "--json", "-")
+    wait_until(process, lambda: has_grown_to(process, float(t.room(60).rstrip("M"))))
+    process.send_signal(signal.SIGINT)
+    answer = json.loads(process.communicate(timeout=HANG_SECONDS)[0])
+    assert process.returncode == 3 and "interrupt" in answer["limit"], answer
+    t.run("trail", "m.pml", "o/run-1.trail")
+
+
+def check_a_late_path(t):
+    model = r"""short i; active proctype P() {
+      atomic { select (i : 0 .. 600); if :: i == 443 -> printf("a\n") :: i == 555 -> printf("b\n") :: else fi } }"""
+    assert sorted(cover(t, model, "--lines")["covered"]) == ["a", "b"]
 
 
 def check_the_same_seed(t):
