@@ -235,7 +235,7 @@ static void print_excerpt(FILE *out, struct span span, const struct style *style
     at = line_end(source, line);
   const struct window window = window_around(source, line, at, width_for(out));
   const char *text = source->text;
-  fprintf(out, "%5u | %s", line, window.cut_before ? "…" : "");
+  fprintf(out, "%5u | %s", source->n_omitted + line, window.cut_before ? "…" : "");
   print_clean(out, text + window.begin, window.end - window.begin);
   fprintf(out, "%s\n      | %s", window.cut_after ? "…" : "", window.cut_before ? " " : "");
   print_marks(out, ' ', text + window.begin, at - window.begin);
@@ -257,7 +257,7 @@ static void print_message(FILE *out, const struct message *message, const struct
     if (span.begin > span.source->length)
       span.begin = span.source->length;
     print_clean(out, span.source->name, strlen(span.source->name));
-    fprintf(out, ":%u:%u: ", source_line(span.source, span.begin),
+    fprintf(out, ":%u:%u: ", span.source->n_omitted + source_line(span.source, span.begin),
             source_column(span.source, span.begin));
   }
   fprintf(out, "%s%s:%s ", style->severity[message->severity], name[message->severity],

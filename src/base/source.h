@@ -14,7 +14,7 @@ struct source {
   uint32_t length;
   const uint32_t *line; /* start of each line; line[0] is that of line 1 */
   uint32_t n_lines;
-  uint32_t n_omitted; /* lines of the file before an excerpt, which diag_each() adds */
+  uint32_t n_omitted;           /* lines of the file before an excerpt, which diagnostics add */
   const struct source *earlier; /* the previous source read into the same arena */
   /* original bytes of a pipe or standard input, which cannot be reread */
   const struct source *uncleaned;

@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/terminal.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -222,6 +223,7 @@ static void finish(struct rounds *r, struct mutant_check *k) {
       [MUTATION_RESTRICTS] = MUTANT_RESTRICTS, [MUTATION_BOOKKEEPING] = MUTANT_BOOKKEEPING,
       [MUTATION_PRINTS] = MUTANT_PRINTING,     [MUTATION_NO_EFFECT] = MUTANT_NO_EFFECT};
   struct mutant *m = k->mutant;
+  assert(m != NULL);
   struct arena *reply = arena_open_nested(r->c->loaded.arena);
   child_finish(&k->child, reply);
   const struct child_head *head = &k->child.head;
