@@ -1,5 +1,6 @@
 /* bench.c - `cairn bench`: runs a suite of models and methods, and shows the results. */
 #include "cli/command.h"
+#include "cli/common/model_reads.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "options/errors.h"
@@ -112,6 +113,28 @@ static bool is_model(const struct bench *b, const char *path) {
   return false;
 }
 
+/* True if the check of some row reads `path`. */
+static bool is_included(const struct bench *b, const char *path) {
+  for (uint32_t i = 0; i < b->plan->rows.n; i++) {
+    const struct plan_row *row = &b->plan->rows.at[i];
+    struct {
+      char **at;
+      uint32_t n, capacity;
+    } words = {0};
+    struct options o;
+    *ARENA_PUSH(b->arena, &words) = arena_printf(b->arena, "cairn");
+    *ARENA_PUSH(b->arena, &words) = arena_printf(b->arena, "check");
+    for (char **word = row->argv; word != NULL && *word != NULL; word++)
+      *ARENA_PUSH(b->arena, &words) = *word;
+    *ARENA_PUSH(b->arena, &words) = arena_printf(b->arena, "%s", row->model);
+    if (options_read(&o, (int)words.n, words.at,
+                     ARENA_ARRAY(b->arena, words.n + 1, struct option_given)) &&
+        model_reads(&o, path) == MODEL_READS_FILE)
+      return true;
+  }
+  return false;
+}
+
 /* True if the results file has lines, but none of them is a result. */
 static bool holds_no_results(const struct bench *b) {
   const struct results *results = results_read(b->arena, b->results, false);
@@ -132,7 +155,10 @@ static int check_targets(const struct bench *b) {
       continue;
     if (target_refused(&target[i], b->arena, why))
       return fail_with(2, "%s", why);
-    if (is_model(b, target[i].path))
+    const bool may_be_other = target[i].option == OPTION_RESULTS
+                                  ? holds_no_results(b)
+                                  : access(target[i].path, F_OK) == 0;
+    if (is_model(b, target[i].path) || (may_be_other && is_included(b, target[i].path)))
       return fail_with(2, "--%s %s would overwrite a model of the suite: name another file",
                        options_entry(target[i].option)->name, target[i].path);
   }

@@ -67,6 +67,28 @@ def check_bad_fields(t):
         t.error(*words[:2], t.file("a.log", log), "--fields", "{e}", says=says)
 
 
+def check_only_an_unfinished_record_is_cut_off(t):
+    words, first = ["conform", t.file("m.pml", LOCK), "a.log", "--fields", "{e}"], '{"e": "enter 1"}\n'
+    for last in '{"e": "bad"}{"e": "bad"}', '{"e": "bad",}', '{"e": "}"} {':
+        t.file("a.log", first + last)
+        t.error(*words, says="a.log:2 is no JSON record")
+    t.file("a.log", first)
+    assert "b.log:1 is not checked" in t.run(*words, t.file("b.log", '{"o": {}, "e": "}'), "--merge").stderr
+
+
+def check_escapes_that_are_no_text(t):
+    words = ["conform", t.file("m.pml", LOCK), "a.log", "--fields", "{e}"]
+    for text in r"a\u0000b", r"\udcff", r"\ud83d", r"\ud83d\ude00\ud83d", r"\\u0000":
+        for event, status in (r"\u0065nter 1", 0), ("enter 1" + text, 1):
+            t.file("a.log", f'{{"e": "{event}", "other": "{text}"}}')
+            t.run(*words, status=status)
+
+
+def check_only_may_leave_no_line_of_the_model(t):
+    words = ["conform", t.file("m.pml", LOCK), t.file("a.log", "enter #7\n"), "--bind", "#[0-9]+"]
+    assert "--only also selects the model's lines" in t.run(*words, "--only", "#", status=1).stderr
+
+
 def check_bind(t):
     log = "enter 0xb\nleave 0xb of 1\nenter 0xa\nsecond\nleave 0xa of 2\n"
     bind = ["--bind", "0x[a-f0-9]+"]

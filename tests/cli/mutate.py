@@ -236,7 +236,8 @@ def check_a_new_deadlock_is_noticed_under_a_formula(t):
     assert results(t, LOCK, *formula, "--property", "safety", "--no-deadlock")["remove 'busy = false'"] == "restricts"
     stuck = LOCK + "active proctype Q() { false }"
     assert results(t, stuck, *formula)["remove 'busy = false'"] == "restricts"
-    assert "new deadlocks are not looked for" in t.run("mutate", model, *formula).stderr and t.files() == ["m.pml"]
+    note = t.run("mutate", model, *formula).stderr
+    assert re.search("deadlocks are not looked for, .* violated: invalid end", note) and t.files() == ["m.pml"], note
 
 
 def check_test_lines_give_the_properties(t):
@@ -366,6 +367,28 @@ def check_force_spares_an_unread_include(t):
     assert (t.folder / "late.h").read_text() == "byte x;\n"
     t.run("mutate", t.file("m.pml", "init { assert(false) }"), "--json", "late.h", "--force", status=2)
     assert json.loads((t.folder / "late.h").read_text())["verdict"] == "violated"
+
+
+def check_force_replaces_other_files(t):
+    for options in ["--json"], ["--write-baseline"], ["--mutant", "1", "-o"]:
+        t.run("mutate", t.file("m.pml", LOCK), *options, t.file("notes", "mine"), "--force")
+        assert (t.folder / "notes").read_text() != "mine"
+
+
+def check_no_command_with_several_checks_overwrites_an_include(t):
+    header = "#define K 2\n"
+    t.file("other.pml", "init { skip }")
+    t.file("m.pml", '// cairn test: -D N=2\n#if N != 1\n#include "k.h"\n#endif\ninit { false }')
+    t.file("wrong.pml", '#include "none.h"\n#include "k.h"\n')
+    several = ["test", "m.pml"], ["check", "other.pml", "m.pml"], ["check", "other.pml", "wrong.pml"]
+    sizes = ["m.pml", "--vary", "N=1..2"]
+    for words in [*([*command, option] for command in several for option in ("--json", "--junit")),
+                  *([command, *sizes, option] for command in ("check", "mutate") for option in ("--json", "--trail")),
+                  *(["bench", "m.pml", option] for option in ("-o", "--chart", "--results"))]:
+        t.error(*words, t.file("k.h", header), "--force", says="name another file")
+        assert (t.folder / "k.h").read_text() == header, words
+    t.run("check", "other.pml", "m.pml", "--json", t.file("notes", "mine"), "--force", status=1)
+    assert json.loads((t.folder / "notes").read_text())["verdict"] == "violated"
 
 
 def check_the_report(t):

@@ -9,6 +9,7 @@
 #include "cli/check/batch_table.h"
 #include "cli/check/side_by_side.h"
 #include "cli/check/test_comments.h"
+#include "cli/common/model_reads.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "options/errors.h"
@@ -134,6 +135,24 @@ static const struct report {
                {OPTION_JUNIT, &outfile_junit, write_suites}};
 enum { N_REPORTS = sizeof reports / sizeof *reports };
 
+/* Refuses a file that only --force would replace, if a check may include it. Returns 0, or the
+ * exit status. */
+static int spare_includes(const struct batch *s, enum option option,
+                          const struct outfile_kind *kind) {
+  const char *path = s->o->value[option].text;
+  if (path == NULL || !s->o->value[OPTION_FORCE].given || !outfile_holds_other(path, kind))
+    return 0;
+  for (const struct child *c = s->reply; c < s->reply + s->n_all; c++) {
+    const enum model_reads reads =
+        c->o->problem[0] != '\0' ? MODEL_READS_NOT : model_reads(c->o, path);
+    if (reads != MODEL_READS_NOT)
+      return fail_with(2, "--%s %s is not written, since %s %s it: name another file",
+                       options_entry(option)->name, path, c->title,
+                       reads == MODEL_READS_FILE ? "reads" : "is rejected, and may include");
+  }
+  return 0;
+}
+
 /* Opens a report's file, if it was requested; refuses to overwrite a model. Returns 0, or the
  * exit status. */
 static int open_report(const struct batch *s, const struct report *report,
@@ -150,6 +169,8 @@ static int open_report(const struct batch *s, const struct report *report,
       return fail_with(2, "--%s names the model %s itself", name, path);
   if (target_refused(&target, NULL, why))
     return fail_with(2, "%s", why);
+  if (spare_includes(s, report->option, report->kind) != 0)
+    return 2;
   return outfile_open(out, path) ? 0 : fail_with(2, "--%s %s: %s", name, path, strerror(errno));
 }
 
@@ -270,6 +291,8 @@ static int check_all(struct batch *s) {
     status = list_tests(s);
   else
     list_checks(s);
+  if (status == 0)
+    status = spare_includes(s, OPTION_TRAIL, &outfile_trail);
   for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
     status = open_report(s, &reports[i], &out[i]);
   if (status == 0)

@@ -2,21 +2,16 @@
 #include "cli/common/option_file.h"
 
 #include "driver/load/headers.h"
-#include "driver/output/target.h"
 
 #include <errno.h>
 #include <string.h>
 
-bool write_option_file(struct loaded *l, enum option option, const struct outfile_kind *kind,
-                       void (*write)(void *context, FILE *), void *context) {
-  const char *path = l->o->value[option].text, *name = options_entry(option)->name;
-  const struct target target = {option, path, kind,
-                                l->o->value[OPTION_FORCE].given && l->is_parsed};
+bool write_target(struct loaded *l, const struct target *target,
+                  void (*write)(void *context, FILE *), void *context) {
+  const char *path = target->path, *name = options_entry(target->option)->name;
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
-  if (target.force)
-    headers_read(l);
-  if (target_refused(&target, l->arena, why))
+  if (target_refused(target, l->arena, why))
     return loaded_fail(l, 2, "%s", why);
   if (!outfile_open(&out, path))
     return loaded_fail(l, 2, "--%s %s: %s", name, path, strerror(errno));
@@ -28,4 +23,13 @@ bool write_option_file(struct loaded *l, enum option option, const struct outfil
   if (out.file != stdout && !outfile_commit(&out))
     return loaded_fail(l, 3, "--%s %s: %s", name, path, strerror(errno));
   return true;
+}
+
+bool write_option_file(struct loaded *l, enum option option, const struct outfile_kind *kind,
+                       void (*write)(void *context, FILE *), void *context) {
+  const struct target target = {option, l->o->value[option].text, kind,
+                                l->o->value[OPTION_FORCE].given && l->is_parsed};
+  if (target.force)
+    headers_read(l);
+  return write_target(l, &target, write, context);
 }

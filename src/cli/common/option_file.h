@@ -3,6 +3,7 @@
 #define CAIRN_CLI_COMMON_OPTION_FILE_H
 
 #include "driver/load/loader.h"
+#include "driver/output/target.h"
 
 #include "report/format/outfile.h"
 
@@ -14,5 +15,8 @@
  * include. */
 bool write_option_file(struct loaded *, enum option, const struct outfile_kind *,
                        void (*write)(void *context, FILE *), void *context);
+/* Likewise, but the caller has decided on --force. The model need not be parsed. */
+bool write_target(struct loaded *, const struct target *, void (*write)(void *context, FILE *),
+                  void *context);
 
 #endif

@@ -102,6 +102,43 @@ static size_t string_length(const char *text) {
   return text[n] == '"' ? n + 1 : n;
 }
 
+/* The code of the escape \uXXXX at the start of a text, or -1. */
+static long escaped_code(const char *text) {
+  char digits[5] = "";
+  if (strncmp(text, "\\u", 2) != 0 || strspn(text + 2, "0123456789abcdefABCDEF") < 4)
+    return -1;
+  memcpy(digits, text + 2, 4);
+  return strtol(digits, NULL, 16);
+}
+
+/* Jansson would refuse a NUL and half a surrogate pair, so they become U+FFFD. */
+static void add_string(struct text *to, const char *text, size_t length) {
+  enum { ESCAPE = 6, HIGH = 0xd800, LOW = 0xdc00, HALF_MASK = ~0x3ff };
+  for (size_t i = 0, n; i < length; i += n) {
+    const long code = escaped_code(text + i), half = code & HALF_MASK;
+    const bool is_pair = half == HIGH && (escaped_code(text + i + ESCAPE) & HALF_MASK) == LOW;
+    if (is_pair || code >= 0)
+      n = is_pair ? 2 * ESCAPE : ESCAPE;
+    else
+      n = text[i] == '\\' && i + 1 < length ? 2 : 1;
+    if (!is_pair && (code == 0 || half == HIGH || half == LOW))
+      text_puts(to, "\\ufffd");
+    else
+      text_add(to, text + i, n);
+  }
+}
+
+/* True if the line ends before the record's first brace is closed. */
+static bool is_unfinished(const char *record) {
+  int depth = 0;
+  for (const char *c = record; *c != '\0'; c += *c == '"' ? string_length(c) : 1) {
+    depth += (*c == '{') - (*c == '}');
+    if (depth == 0 && *c == '}')
+      return false;
+  }
+  return true;
+}
+
 /* Makes a string of each number, and 3 of 3.0. Jansson would refuse or round an id of 64 bits,
  * and refuse the NaN and Infinity that some loggers write. */
 static void quote_numbers(struct text *to, const char *record) {
@@ -109,7 +146,10 @@ static void quote_numbers(struct text *to, const char *record) {
   for (size_t n; *record != '\0'; record += n) {
     n = *record == '"' ? string_length(record) : strcspn(record, "\"-0123456789NI");
     if (n > 0) {
-      text_add(to, record, n);
+      if (*record == '"' && memchr(record, '\\', n) != NULL)
+        add_string(to, record, n);
+      else
+        text_add(to, record, n);
       continue;
     }
     n = strspn(record, "+-.0123456789EeNaInfity");
@@ -186,7 +226,7 @@ enum fields_status fields_build(struct fields *f, const char *record, const char
     arena_fail(f->arena);
   *text = f->error.text;
   if (value == NULL)
-    return FIELDS_INVALID;
+    return is_unfinished(record) ? FIELDS_UNFINISHED : FIELDS_INVALID;
   *text = fill(&f->line, choose(f, value), value);
   json_decref(value);
   if (*text != NULL)

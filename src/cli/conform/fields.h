@@ -11,9 +11,10 @@ struct fields *fields_open(struct loaded *);
 bool fields_is_record(const char *line);
 
 enum fields_status {
-  FIELDS_FINE,    /* *text is the line that was built */
-  FIELDS_INVALID, /* it says what is wrong with the JSON */
-  FIELDS_NESTED   /* it names a field that is an object or an array */
+  FIELDS_FINE,       /* *text is the line that was built */
+  FIELDS_INVALID,    /* it says what is wrong with the JSON */
+  FIELDS_UNFINISHED, /* likewise, and the line ends within the record */
+  FIELDS_NESTED      /* it names a field that is an object or an array */
 };
 
 /* The text is valid until the next call. */

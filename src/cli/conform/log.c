@@ -35,12 +35,12 @@ static const char *build_line(struct reading *r, const struct input_line *line) 
   r->n_records++;
   if (status == FIELDS_FINE)
     return text;
-  if (status == FIELDS_INVALID && !line->has_newline && r->n_records > 1) {
+  if (status == FIELDS_UNFINISHED && !line->has_newline) {
     log_warn(runs, "warning", "%s:%u is not checked: the log is cut off within this record",
              r->file->name, line->number);
     return "";
   }
-  if (status == FIELDS_INVALID)
+  if (status != FIELDS_NESTED)
     loaded_fail(&runs->loaded, 2,
                 "%s:%u is no JSON record: %s; --fields needs one whole object on each line",
                 r->file->name, line->number, text);

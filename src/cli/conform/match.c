@@ -306,6 +306,11 @@ static bool explain(struct log_check *c) {
                           c->n_files > 1 ? "their last" : "this"));
   const bool fails = mismatch_explain(c) && add_last_event(c, translate(c));
   forget_error(c);
+  if (is_mismatch && c->furthest == 0 && c->result->n_alternatives == 0 &&
+      c->runs->o->value[OPTION_ONLY_LINES].given)
+    log_warn(c->runs, "note",
+             "%s: --only also selects the model's lines, and may have left none",
+             c->result->log);
   return fails && !is_mismatch;
 }
 

@@ -97,6 +97,7 @@ struct campaign {
   jmp_buf *on_exhausted;
   struct parsed_model *parsed; /* the latest */
   struct check_suite suite;
+  bool is_read;                 /* the suite, so that the model's files are known */
   enum outcome_verdict verdict; /* of the model */
   struct mutant *mutant;
   uint32_t n;

@@ -3,6 +3,7 @@
 #include "cli/command.h"
 #include "cli/common/option_file.h"
 #include "cli/mutate/campaign.h"
+#include "driver/load/headers.h"
 #include "driver/output/target.h"
 #include "options/errors.h"
 
@@ -19,17 +20,24 @@ static const struct outfile_kind mutant_file = {"a mutant", {NULL}};
 static bool spares_inputs(struct campaign *c, enum option option) {
   const struct target target = {option, c->o->value[option].text, NULL, false};
   char why[TARGET_MESSAGE_SIZE];
-  for (const struct parsed_model *p = c->parsed; p != NULL; p = p->earlier)
-    if (c->o->value[option].given && target_refused(&target, p->loaded.arena, why))
+  for (const struct parsed_model *p = c->parsed; p != NULL && target.path != NULL;
+       p = p->earlier) {
+    if (p->loaded.is_parsed && c->o->value[OPTION_FORCE].given)
+      headers_read(&p->loaded);
+    if (target_refused(&target, p->loaded.arena, why))
       return loaded_fail(&c->loaded, 2, "%s", why);
+  }
   return true;
 }
 
 /* Like write_option_file(), but true without the option. */
 static bool write_file(struct campaign *c, enum option option, const struct outfile_kind *kind,
                        void (*write)(void *campaign, FILE *)) {
-  return !c->o->value[option].given ||
-         (spares_inputs(c, option) && write_option_file(&c->loaded, option, kind, write, c));
+  if (!c->o->value[option].given)
+    return true;
+  const struct target target = {option, c->o->value[option].text, kind,
+                                c->o->value[OPTION_FORCE].given && c->is_read};
+  return spares_inputs(c, option) && write_target(&c->loaded, &target, write, c);
 }
 
 static void write_mutant(void *campaign, FILE *out) {
@@ -81,8 +89,8 @@ static int mutate(struct campaign *c) {
   const struct option_value *v = c->o->value;
   bool ok = strcmp(l->path, "-") != 0 ||
             loaded_fail(l, 2, "standard input cannot be mutated: name a file");
-  l->is_parsed = ok && baseline_read(c) && suite_read(c);
-  ok = l->is_parsed && mutants_list(c);
+  c->is_read = ok && baseline_read(c) && suite_read(c);
+  ok = c->is_read && mutants_list(c);
   if (ok && v[OPTION_OUTPUT].given)
     return write_file(c, OPTION_OUTPUT, &mutant_file, write_mutant) ? 0 : l->status;
   if (!write_file(c, OPTION_JSON, &outfile_json, NULL))

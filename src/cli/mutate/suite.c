@@ -302,7 +302,7 @@ static bool add_deadlocks(struct campaign *c, struct check_suite *passed) {
   if (k.model.head.verdict != OUTCOME_VERIFIED) {
     fprintf(c->o->messages,
             "note: new deadlocks are not looked for, since with --property safety the model is "
-            "%s%s\n",
+            "%s: %s\n",
             outcome_verdict_name(k.model.head.verdict), k.model.text[CHILD_SENTENCE]);
     return true;
   }
