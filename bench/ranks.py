@@ -52,7 +52,8 @@ def check_text(args: argparse.Namespace, launcher: list[str], text: str,
 def print_message_cost(args: argparse.Namespace) -> None:
     chain = check_text(args, MPIRUN + OVER_TCP, CHAIN, ["--plan", "none"])[1]
     wide = check_text(args, [], WIDE, ["--plan", "none", "--order", "bfs", "--threads", "1"])[1]
-    message, event = chain["seconds"]["search"] / chain["parallel"]["rounds"], wide["seconds"]["search"] / wide["events"]
+    message = chain["seconds"]["search"] / chain["parallel"]["rounds"]
+    event = wide["seconds"]["search"] / wide["events"]
     print(f"a message over TCP takes {message * 1e6:.1f} µs, as long as {message / event:.0f} events")
 
 

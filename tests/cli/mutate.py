@@ -314,7 +314,7 @@ def check_an_entry_that_is_mended_excuses_no_other(t):
 
 
 def check_a_noticed_change_must_stay_noticed(t):
-    model = LOCK.replace("  inside--;", "  inside--; a--; b++; assert(%s);").replace("bool busy;", "bool busy; short a, b;")
+    model = "short a, b; " + LOCK.replace("  inside--;", "  inside--; a--; b++; assert(%s);")
     for options, weaker in ([], []), (["--ltl", "<> (b == 2)"], ["--ltl", "<> (b >= 0)"]):
         strong = "b >= 0" if options else "a + b == 0"
         t.run("mutate", t.file("m.pml", model % strong), *options, "--write-baseline", "known")
