@@ -135,9 +135,11 @@ bool guard_is_overdue(void) {
   return mine.overdue_at > 0 && clock_now() >= mine.overdue_at;
 }
 
+/* On the work clock, only a replay that is late takes time. */
 bool guard_ends_replay(uint32_t i) {
   enum { ALWAYS_REPLAYED = 10000, POLLED_EVENTS = 256 };
-  return i >= ALWAYS_REPLAYED && i % POLLED_EVENTS == 0 && guard_tick_overdue(NULL);
+  return i >= ALWAYS_REPLAYED && i % POLLED_EVENTS == 0 && !mine.stop.spares_replays &&
+         (mine.overdue_at > 0 || guard_must_stop()) && guard_tick_overdue(NULL);
 }
 
 bool guard_must_stop(void) {

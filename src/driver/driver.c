@@ -354,7 +354,8 @@ struct driver *driver_run(const struct driver_request *request) {
                         .deadline = seconds > 0 ? began + seconds : 0};
   d->result.outcome = d->outcome = &d->job.blank;
   set_options(d, o);
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = d});
   if (is_follower(d))
     follow(d);
   else if (o->problem[0] != '\0')
@@ -386,7 +387,8 @@ const struct driver_result *driver_result(const struct driver *d) {
 }
 
 void driver_print(struct driver *d, FILE *out) {
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = d});
   if (d->outcome->verdict != OUTCOME_REJECTED) {
     print_report(&d->loaded, d->outcome,
                  d->summary.shown == NULL ? NULL : &d->summary.shown->rerun, out);
@@ -396,7 +398,8 @@ void driver_print(struct driver *d, FILE *out) {
 }
 
 void driver_print_json(struct driver *d, FILE *out) {
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = d});
   outcome_write_json(d->outcome, out);
   guard_stop_by(outer);
 }
@@ -412,7 +415,8 @@ void driver_write_trail(struct driver *d) {
 }
 
 bool driver_write_reports(struct driver *d) {
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = d});
   const bool fine = d->has_run && outputs_write_reports(&d->loaded, d->outcome);
   guard_stop_by(outer);
   return fine;

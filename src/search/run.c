@@ -43,7 +43,7 @@ static bool open_search(struct search *s) {
  * code (base/guard.h). Afterwards, only model code that has terminated before is run again. */
 static void run_engine(struct search *s, bool is_open) {
   const struct guard_stop outer =
-      guard_stop_by((struct guard_stop){worker_must_stop, s->worker});
+      guard_stop_by((struct guard_stop){.must_stop = worker_must_stop, .context = s->worker});
   if (is_open || open_search(s))
     s->worker->engine->run(s->worker);
   guard_stop_by(outer);

@@ -98,15 +98,14 @@ def check_time_limit_while_a_counterexample_is_shortened(t):
 
 @large
 def check_time_limit_while_a_long_trail_is_replayed(t):
-    """The search takes half a second on the work clock, and each pass over the trail over a second."""
-    t.file("m.pml", "int n; active proctype p() { int t; do :: t = n; n = t + 1; assert(n < 150000) od }")
+    """The searches go on until the limit. After it, each pass over the trail takes over a second of the work clock."""
+    t.file("m.pml", "int n; active proctype p() { int t; do :: t = n; n = t + 1; assert(n != 150000) od }")
     words = ["m.pml", "--reduce", "auto", "--order", "dfs", "--force"]
-    assert t.check(*words, status=1)["totals"]["seconds"] > 12
-    answer = json.loads(t.run("check", *words, "--time", "1", "--json", "-", status=3).stdout)
+    answer = json.loads(t.run("check", *words, "--keep-going", "--time", "1", "--json", "-", status=3).stdout)
     assert "stopped before it was replayed" in answer["reason"] and answer["totals"]["seconds"] < 2.1, answer
-    _, answer = t.timed(8, *words, status=1)
-    assert answer["totals"]["seconds"] < 9.1 and answer["counterexample"]["cut_short"], answer["totals"]
-    t.run("trail", "m.pml", "m.trail", "--quiet")
+    _, answer = t.timed(2, *words, "--ltl", "<> (n < 0)", "--property", "safety", status=1)
+    assert answer["totals"]["seconds"] < 3.1 and answer["counterexample"]["cut_short"], answer["totals"]
+    t.run("trail", "m.pml", answer["trail"], "--quiet")
 
 
 def check_time_limit_while_a_checkpoint_is_read(t):

@@ -112,6 +112,7 @@ never { do :: !C -> break :: else od }
     assert len(results(t, model % ("", ""))) == 4
     for uses in ("assert(A)", ""), ("", "ltl a { [] (A) }"), ("", "never { do :: A od }"):
         assert list(results(t, model % uses)) == ["weaken 'A' to true"], uses
+    assert list(results(t, model % ("", "#if A\n#endif\n"))) == ["weaken 'A' to true"]
     assert len(results(t, "// cairn test: --invariant A\n// cairn test: -D B\n" + model % ("", ""))) == 1
 
 

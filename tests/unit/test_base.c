@@ -409,7 +409,8 @@ static bool is_cut_while_allocating(struct arena *arena) {
 static void test_phase(void **state) {
   struct arena *arena = arena_open(((struct world *)*state)->budget, BUDGET_MODEL);
   bool stop = true;
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_set, &stop});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = is_set, .context = &stop});
   assert_false(is_cut_while_allocating(arena));
   phase_begin(1e9);
   assert_false(is_cut_while_allocating(arena));

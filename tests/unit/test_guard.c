@@ -110,7 +110,8 @@ static void *crash_often(void *argument) {
 
 static void *stop_twice(void *argument) {
   struct task *t = argument;
-  const struct guard_stop before = guard_stop_by((struct guard_stop){asks_at_once, &t->asked});
+  const struct guard_stop before =
+      guard_stop_by((struct guard_stop){.must_stop = asks_at_once, .context = &t->asked});
   for (unsigned i = 0; i < 2; i++) {
     guard_open();
     t->wrong += guard_call(i == 0 ? never_return : wait_for_ever, NULL) != GUARD_STOPPED;
@@ -215,7 +216,7 @@ static void *stay(void *argument) {
   atomic_store(&stage, 1);
   wait_for(2);
   guard_open();
-  guard_stop_by((struct guard_stop){asks_at_once, &t->asked});
+  guard_stop_by((struct guard_stop){.must_stop = asks_at_once, .context = &t->asked});
   t->wrong += guard_call(never_return, NULL) != GUARD_STOPPED;
   guard_close();
   return NULL;

@@ -97,7 +97,9 @@ static uint32_t follow(struct log_check *c, struct line_position *at, int32_t bo
     const bool has_fault = r->plain.inside.edge.kind != TS_FINE;
     if (at->count <= bound && (has_fault || (was_safe && violation.kind != NULL))) {
       c->fault = r->plain.inside.edge;
-      c->violation = has_fault ? (struct invariant_failure){0} : violation;
+      c->violation = violation;
+      if (has_fault)
+        c->violation = (struct invariant_failure){0};
       failed = i + 1;
     }
     was_safe = violation.kind == NULL;

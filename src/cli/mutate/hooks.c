@@ -157,7 +157,8 @@ static bool replay(struct child *child, FILE *const *text) {
   o.messages = text[CHILD_MESSAGES];
   o.value[OPTION_COMPILER].number = OPTIONS_NO_COMPILER;
   double deadline = clock_now() + REPLAY_PART * o.value[OPTION_TIME].seconds;
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_past, &deadline});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = is_past, .context = &deadline});
   if (loaded_start(l, &o)) {
     arena_guard_fallback(l->arena, &on_exhausted);
     if (setjmp(on_exhausted) == 0)

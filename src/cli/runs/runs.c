@@ -252,7 +252,8 @@ int runs_main(const struct options *o, bool reads_output, int (*work)(struct run
   const double seconds = o->value[OPTION_TIME].seconds;
   struct runs r = {.o = o, .exploration.deadline = seconds > 0 ? clock_now() + seconds : 0};
   clock_watch_signals();
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, &r});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = &r});
   const int status =
       loaded_start(&r.loaded, o) ? work_guarded(&r, reads_output, work) : r.loaded.status;
   guard_stop_by(outer);

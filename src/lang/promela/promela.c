@@ -157,20 +157,24 @@ static const char *later_texts(struct arena *arena, const struct language_option
   return join_texts(arena, text, o->goal, o->n_goals);
 }
 
-/* The command line is expanded behind the model, to see which macros its properties use. */
+/* The command line is expanded behind the model, to see which macros its properties use.
+ * Those in an #if count too, since it may decide which properties there are. */
 static void list_mutations(struct promela_parser *p, struct promela_pp_options options,
                            struct mutations *out) {
   const struct source *later =
       source_make(p->arena, "", options.later, (uint32_t)strlen(options.later));
-  struct promela_tokens all = {0};
+  struct promela_tokens all = {0}, fixed = {0};
   struct arena *tokens;
+  options.conditions = &fixed;
   options.appended = &later;
   options.n_appended = 1;
   options.macros = NULL;
   promela_preprocess(p->tree, diag_open(p->tree), p->model->source, options, &all, &tokens);
   for (; all.n > 0 && all.at->position.span.source != later; all.n--)
     all.at++;
-  promela_mutate(p, &all, out);
+  for (uint32_t i = 0; i < all.n; i++)
+    *ARENA_PUSH(p->tree, &fixed) = all.at[i];
+  promela_mutate(p, &fixed, out);
   arena_close(tokens);
 }
 

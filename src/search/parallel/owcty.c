@@ -41,7 +41,10 @@ static uint64_t narrow(struct team *t) {
 static bool step_back(struct team *t, struct lineage_step *state, bool *again) {
   struct partition *p = team_partition(t, state->partition);
   *again = false;
-  *state = p == NULL ? (struct lineage_step){0} : sweep_link(p, state->parent, again);
+  if (p != NULL)
+    *state = sweep_link(p, state->parent, again);
+  else
+    *state = (struct lineage_step){0};
   return trace_share(t, state, again);
 }
 

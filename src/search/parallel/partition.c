@@ -242,7 +242,7 @@ static bool open_parts(struct partition *p) {
 
 bool partition_open(struct partition *p) {
   const struct guard_stop outer =
-      guard_stop_by((struct guard_stop){worker_must_stop, &p->worker});
+      guard_stop_by((struct guard_stop){.must_stop = worker_must_stop, .context = &p->worker});
   const bool fine = open_parts(p);
   guard_stop_by(outer);
   return fine;

@@ -67,7 +67,7 @@ static void run_task(void *context, uint32_t i) {
   const struct task *task = context;
   struct partition *p = task->team->partition[i];
   const struct guard_stop outer =
-      guard_stop_by((struct guard_stop){worker_must_stop, &p->worker});
+      guard_stop_by((struct guard_stop){.must_stop = worker_must_stop, .context = &p->worker});
   memset(p->status, 0, offsetof(struct status, padding));
   if (task->job != NULL)
     task->job(p);

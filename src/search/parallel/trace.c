@@ -50,7 +50,10 @@ bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t mo
   bool lacks_memory = !reserve(t, path, more + 1);
   for (struct lineage_step at = {number, partition, 0}; at.parent != STORE_NONE;) {
     const struct partition *p = team_partition(t, at.partition);
-    at = p == NULL ? (struct lineage_step){0} : lineage_get(&p->lineage, at.parent);
+    if (p != NULL)
+      at = lineage_get(&p->lineage, at.parent);
+    else
+      at = (struct lineage_step){0};
     lacks_memory = lacks_memory || !reserve(t, path, path->n + 1 + more);
     bool any_lacks_memory = lacks_memory;
     if (!trace_share(t, &at, &any_lacks_memory) || lacks_memory || any_lacks_memory)

@@ -315,7 +315,8 @@ void search_shorten_trail(struct search *s) {
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
   const size_t events = trail->n_events * sizeof *d.event;
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){always_stop, NULL});
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){.must_stop = always_stop, .spares_replays = true});
   worker_ration_time(s->worker, TIME_SHARE);
   d.event = budget_alloc(s->budget, BUDGET_OTHER, events);
   if (d.event != NULL)

@@ -285,6 +285,8 @@ bool promela_pp_condition(struct promela_preprocessor *pp, const struct promela_
   promela_pp_expand(pp, replaced.at, replaced.n, &line);
   if (pp->failed)
     return false;
+  for (uint32_t i = 0; pp->options.conditions != NULL && i < line.n; i++)
+    *ARENA_PUSH(pp->options.origins, pp->options.conditions) = line.at[i];
   struct reader r = {pp, line.at, line.n == 0 ? line.at : line.at + line.n, where, 0};
   const struct value value = read_conditional(&r, true);
   if (r.at < r.end)

@@ -229,6 +229,7 @@ struct promela_pp_options {  /* what the command line adds to the text */
   void (*defined)(void *context, const struct promela_macro *); /* or NULL */
   void *context;
   struct arena *origins; /* for those of the tokens (origin.h); NULL: they are not kept */
+  struct promela_tokens *conditions; /* gets those of each #if, in that arena; or NULL */
 };
 
 /* Runs the preprocessor; returns false after an error. The last token is PROMELA_T_END. The
