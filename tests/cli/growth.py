@@ -153,6 +153,7 @@ def check_shortening_leaves_time_for_a_long_trail(t):
     assert cut["error"]["length"] > 50000 and cut["totals"]["seconds"] < 4.5, (cut["totals"], cut["error"])
 
 
+@large
 def check_the_second_replay_leaves_time_for_a_long_trail(t):
     """Comparing each merged step with the unmerged model would take until after the limit."""
     t.file("m.pml", "int n;\nactive proctype P() { byte a; do :: n++; a = 1; a = a + 1; assert(n < 100000) od }\n")

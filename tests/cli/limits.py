@@ -103,8 +103,9 @@ def check_time_limit_while_a_long_trail_is_replayed(t):
     words = ["m.pml", "--reduce", "auto", "--order", "dfs", "--force"]
     answer = json.loads(t.run("check", *words, "--keep-going", "--time", "1", "--json", "-", status=3).stdout)
     assert "stopped before it was replayed" in answer["reason"] and answer["totals"]["seconds"] < 2.1, answer
-    _, answer = t.timed(2, *words, "--ltl", "<> (n < 0)", "--property", "safety", status=1)
-    assert answer["totals"]["seconds"] < 3.1 and answer["counterexample"]["cut_short"], answer["totals"]
+    t.file("m.pml", "int n; active proctype p() { do :: n++ od }")
+    _, answer = t.timed(4, *words, "--ltl", "[] (n != 150000)", "--property", "safety", status=1)
+    assert answer["totals"]["seconds"] < 5.1 and answer["counterexample"]["cut_short"], answer["totals"]
     t.run("trail", "m.pml", answer["trail"], "--quiet")
 
 

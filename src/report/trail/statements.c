@@ -62,7 +62,10 @@ const struct statement *statements_find(const struct statements *s, uint32_t act
 
 /* ---- listing ---- */
 
-enum { ALWAYS_LISTED = 50000 }; /* steps, also within events, whatever the time */
+enum {
+  ALWAYS_LISTED = 50000, /* steps, also within events, whatever the time */
+  POLLED_STEPS = 500     /* between two looks at the limits */
+};
 
 struct listing {
   const struct ts *ts;
@@ -73,6 +76,7 @@ struct listing {
   struct statements list;
   uint32_t n_steps;
   uint64_t capacity; /* of list.step, which is taken from the budget */
+  uint32_t polled;   /* n_steps at the last look at the limits */
 };
 
 static void close_listing(void *context) {
@@ -87,8 +91,11 @@ static void close_listing(void *context) {
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct listing *l = context;
-  if (l->n_steps >= ALWAYS_LISTED && guard_must_stop())
-    return false;
+  if (l->n_steps >= ALWAYS_LISTED && l->n_steps - l->polled >= POLLED_STEPS) {
+    l->polled = l->n_steps;
+    if (guard_must_stop())
+      return false;
+  }
   if (edge != NULL) {
     while (l->capacity < (uint64_t)l->n_steps + STEPS_INNER) {
       uint32_t *step = l->n_steps > INT32_MAX
