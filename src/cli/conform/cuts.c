@@ -72,8 +72,10 @@ struct cuts *cuts_open(struct arena *arena, struct bindings *bindings,
   text_init(&c->set, arena_budget(arena), BUDGET_OTHER);
   arena_at_close(arena, close_cuts, c);
   c->candidate = arena_alloc(arena, candidate_size(c));
-  c->implied = memset(arena_alloc(arena, c->width + 1), '0', c->width);
+  c->implied = arena_alloc(arena, c->width + 1);
   *c->implied = ';';
+  for (uint32_t i = 0; i < FILE_WORDS + n; i++)
+    set_word(c->implied, i, 0);
   c->chosen = arena_text(arena, c->implied, c->width);
   return c;
 }

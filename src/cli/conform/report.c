@@ -97,8 +97,8 @@ void conformance_print(const struct runs *r, const struct conformance *c) {
   const bool color = loaded_color(r->o, stdout);
   printf("%s%s%s: ", style_on(color, style[c->verdict]), word[c->verdict], style_off(color));
   fail_print_clean(stdout, c->log);
-  if (named_line(c) != NULL)
-    printf(":%u", named_line(c)->number);
+  if (c->n_next == 1)
+    printf(":%u", c->next->number);
   printf(": %s", c->message);
   if (c->verdict == CONFORM_YES && c->n_skipped > 0)
     printf("; %s more did not count", number_grouped(c->n_skipped).at);

@@ -168,17 +168,22 @@ static const char *other_expectation(const struct options *o) {
   return text;
 }
 
+static struct options no_options(const struct campaign *c) {
+  return (struct options){.program = c->o->program,
+                          .given = ARENA_NEW(c->loaded.arena, struct option_given)};
+}
+
 /* A pipe could not be read a second time. */
 static struct children read_lines(struct campaign *c) {
   static const enum option properties[] = {OPTION_CLAIM,     OPTION_CLAIM_FILE,
                                            OPTION_LTL,       OPTION_REACHABLE,
                                            OPTION_INVARIANT, OPTION_PROPERTY};
+  const struct options none = no_options(c);
   struct children lines = {0};
   struct stat file;
   if (!options_any_given(c->o, properties, sizeof properties / sizeof *properties) &&
       stat(c->loaded.path, &file) == 0 && S_ISREG(file.st_mode))
-    test_comments_read(c->loaded.arena, &(struct options){.program = c->o->program},
-                       c->loaded.path, &lines);
+    test_comments_read(c->loaded.arena, &none, c->loaded.path, &lines);
   return lines;
 }
 
@@ -231,7 +236,7 @@ static bool add_checks(struct campaign *c, const struct children *lines, const c
 static void parse_without_lines(struct campaign *c) {
   const uint32_t n = c->suite.n;
   const char *problem = NULL;
-  const struct options none = {.given = ARENA_NEW(c->loaded.arena, struct option_given)};
+  const struct options none = no_options(c);
   struct child empty = {.o = &none, .label = "", .words = ""};
   add_checks(c, &(struct children){&empty, 1, 1}, &problem);
   c->suite.n = n;
