@@ -392,6 +392,18 @@ def check_no_command_with_several_checks_overwrites_an_include(t):
     assert json.loads((t.folder / "notes").read_text())["verdict"] == "violated"
 
 
+def check_a_default_trail_spares_the_include_of_another_check(t):
+    t.file("a.pml", "init { false }")
+    t.file("m.pml", '#if N != 1\n#include "a.trail"\n#include "m.trail"\n#endif\ninit { false }')
+    for name, words, status in ("a", ["check", "a.pml", "m.pml"], 1), ("m", ["mutate", "m.pml", "--vary", "N=1..2"], 2):
+        for stem in "am":
+            t.file(f"{stem}.trail", "#define K 2\n")
+        t.run(*words, "--force", status=status)
+        assert (t.folder / f"{name}.trail").read_text() == "#define K 2\n", words
+    t.run("check", "a.pml", t.file("m.pml", "init { skip }"), "--force", status=1)
+    assert (t.folder / "a.trail").read_text().startswith("cairn trail ")
+
+
 def check_the_report(t):
     done = t.run("mutate", t.file("m.pml", COUNTING), "--diagnostics", "gcc", status=1)
     assert re.search(r"1 unnoticed.*\n  m.pml:5: remove 'served\+\+' \(mutant 6\)\n    - served\+\+; .*\n"

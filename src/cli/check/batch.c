@@ -21,6 +21,7 @@
 #include "report/format/outfile.h"
 #include "report/result/junit.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -151,6 +152,36 @@ static int spare_includes(const struct batch *s, enum option option,
                        reads == MODEL_READS_FILE ? "reads" : "is rejected, and may include");
   }
   return 0;
+}
+
+/* True if a check includes a file that another might take for its default trail. */
+static bool includes_trail_name(const struct batch *s) {
+  DIR *folder = opendir(".");
+  bool includes = false;
+  if (folder == NULL)
+    return false;
+  for (const struct dirent *entry; !includes && (entry = readdir(folder)) != NULL;) {
+    if (!outfile_is_trail_name(entry->d_name) ||
+        !outfile_holds_other(entry->d_name, &outfile_trail))
+      continue;
+    for (const struct child *c = s->reply; !includes && c < s->reply + s->n_all; c++)
+      includes =
+          c->o->problem[0] == '\0' && model_reads(c->o, entry->d_name) == MODEL_READS_FILE;
+  }
+  closedir(folder);
+  return includes;
+}
+
+/* A check knows only its own includes, so then --force holds for the reports alone. */
+static void withhold_force(struct batch *s) {
+  if (!s->o->value[OPTION_FORCE].given || !includes_trail_name(s))
+    return;
+  for (struct child *c = s->reply; c < s->reply + s->n_all; c++) {
+    struct options *own = ARENA_NEW(s->arena, struct options);
+    *own = *c->o;
+    own->value[OPTION_FORCE].given = false;
+    c->o = own;
+  }
 }
 
 /* Opens a report's file, if it was requested; refuses to overwrite a model. Returns 0, or the
@@ -295,8 +326,10 @@ static int check_all(struct batch *s) {
     status = spare_includes(s, OPTION_TRAIL, &outfile_trail);
   for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
     status = open_report(s, &reports[i], &out[i]);
-  if (status == 0)
+  if (status == 0) {
+    withhold_force(s);
     status = take_replies(s);
+  }
   if (status == 0)
     return write_reports(s, out);
   for (uint32_t i = 0; i < N_REPORTS; i++)

@@ -6,6 +6,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "report/format/outfile.h"
 
 #include <errno.h>
 #include <math.h>
@@ -264,6 +265,16 @@ static bool shows_verdicts(const struct campaign *c) {
   return !options_to_stdout(c->o, OPTION_JSON) && !c->o->value[OPTION_QUIET].given;
 }
 
+/* True if one check includes a file that another might take for its default trail. */
+static bool includes_trail_name(const struct campaign *c) {
+  for (const struct parsed_model *p = c->parsed; p != NULL; p = p->earlier)
+    for (const struct source *s = p->loaded.is_parsed ? *arena_sources(p->loaded.arena) : NULL;
+         s != NULL; s = s->earlier)
+      if (outfile_is_trail_name(s->name))
+        return true;
+  return false;
+}
+
 /* `seconds` is a limit beside --time, or 0. The child has no options afterwards. */
 static bool run(struct campaign *c, struct child *child, struct options o, double seconds) {
   const double all = c->o->value[OPTION_TIME].seconds;
@@ -271,6 +282,7 @@ static bool run(struct campaign *c, struct child *child, struct options o, doubl
     seconds = fmin(seconds > 0 ? seconds : all, search_seconds_until(c->began + all));
   if (seconds > 0)
     o.value[OPTION_TIME] = (struct option_value){true, "", .seconds = seconds};
+  o.value[OPTION_FORCE].given &= !includes_trail_name(c);
   child->o = &o;
   child->title = child->label = c->loaded.path;
   const bool has_started = child_start(child, NULL);

@@ -24,6 +24,11 @@ const struct outfile_kind
                           {"\x89"
                            "cairn\n"}};
 
+bool outfile_is_trail_name(const char *name) {
+  const char *ending = strrchr(name, '.');
+  return ending != NULL && strcmp(ending, ".trail") == 0;
+}
+
 bool outfile_holds_other(const char *path, const struct outfile_kind *kind) {
   struct stat info;
   char head[64];

@@ -29,6 +29,9 @@ extern const struct outfile_kind outfile_trail, outfile_json, outfile_junit, out
 /* True if `path` is a nonempty regular file that is not of this kind. */
 bool outfile_holds_other(const char *path, const struct outfile_kind *);
 
+/* True if the name ends as that of a trail does by default. */
+bool outfile_is_trail_name(const char *name);
+
 /* False, with errno set, if the file cannot be created. */
 bool outfile_open(struct outfile *, const char *path);
 /* Flushes any stream. Returns 0, or the error number if something could not be written. */
