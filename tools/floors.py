@@ -51,7 +51,7 @@ MAY_INCLUDE = {
 # Subfolders, lowest first: each may use those before it. "." stands for the modules of the folder itself; without
 # it the folder may hold only headers, which are shared by all its subfolders.
 ORDER = {
-    "ir": ["model", "layout", "deps", "opt", "symmetry", "step", "explain", "values", "backward"],
+    "ir": ["model", "layout", "weak", "deps", "opt", "symmetry", "step", "explain", "values", "backward"],
     "net": [".", "decide"],
     "native/emit": ["common", "static", "dynamic", "backward", "."],
     "report": ["format", "trail", "graph", "result"],

@@ -113,7 +113,7 @@ static struct source *make_exact(struct arena *arena, const char *name, const ch
 static const struct source *find_known(struct arena *arena, const char *path, const char *name,
                                        bool exact) {
   struct arena *outer = arena_outer(arena);
-  const struct source *known = outer == NULL ? NULL : source_of_name(outer, path);
+  const struct source *known = outer == NULL ? NULL : source_of_name(outer, name);
   for (const struct source *s = outer == NULL ? NULL : *arena_sources(outer);
        known == NULL && s != NULL; s = s->earlier)
     known = s->inode == 0 && source_same_file(s->name, path) ? s : NULL;

@@ -12,6 +12,7 @@ void command_check_refused(const struct options *);
 /* In rank 0: one check with --mpi, or an invalid command line with that option. */
 struct mpi_launch;
 int command_check_launched(const struct mpi_launch *);
+int command_find_fences(const struct options *); /* `cairn check --find-fences` */
 int command_test(const struct options *);
 int command_mutate(const struct options *);
 int command_conform(const struct options *);

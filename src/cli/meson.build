@@ -8,6 +8,7 @@ installed_only = is_browser ? files('browser.c') : files(
   'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/includers.c', 'editor/lsp.c',
   'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
   'editor/workspace.c',
+  'fences/choice.c', 'fences/fences.c', 'fences/trials.c',
   'mutate/baseline.c', 'mutate/comments.c', 'mutate/findings.c', 'mutate/hooks.c', 'mutate/mutants.c',
   'mutate/mutate.c', 'mutate/rounds.c', 'mutate/suite.c', 'mutate/texts.c',
   'spin/automata.c', 'spin/c_names.c', 'spin/choice.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c', 'spin/listing.c',

@@ -1,6 +1,7 @@
 /* driver.c - one verification: load, plan, search, report. Read run() first. See driver.h. */
 #include "driver/driver.h"
 
+#include "driver/buffers.h"
 #include "driver/cluster/follow.h"
 #include "driver/load/headers.h"
 #include "driver/nets/flaws.h"
@@ -45,6 +46,15 @@ struct driver {
   bool has_run;
   const char *no_ranks;
   struct cluster_identity identity;
+  /* Under weak memory: */
+  struct buffers_options *pass_options; /* of this pass, or NULL */
+  struct {
+    FILE *file; /* NULL in the first pass */
+    char *text;
+    size_t size;
+  } discarded;                   /* messages */
+  struct buffers_pass next_pass; /* that rank 0 has asked for */
+  char *plain_sentence;          /* from malloc() */
 };
 
 /* Reserved for the buffers that MPI allocates after it has started: a fixed amount, and an
@@ -189,6 +199,16 @@ static bool load(struct driver *d) {
   return why == NULL || job_refuse(&d->job, why);
 }
 
+/* Like load(), but without the messages that an earlier pass has printed. */
+static bool load_again(struct driver *d) {
+  struct options *o = buffers_options_get(d->pass_options);
+  FILE *messages = o->messages;
+  o->messages = d->discarded.file != NULL ? d->discarded.file : messages;
+  const bool fine = load(d);
+  o->messages = messages;
+  return fine;
+}
+
 /* True if all ranks have the same build, options, model and checkpoint. */
 static bool compare_ranks(struct driver *d) {
   struct cluster_failure failure = {0};
@@ -233,7 +253,22 @@ static void record_costs(struct driver *d) {
   outcome->code_bytes = budget_used(budget, BUDGET_CODE);
 }
 
-/* After the searches: warnings, the counterexample, the costs and vacuity. */
+/* True if every property holds, at least up to the bound on the buffers. */
+static bool passes_within_bound(const struct driver *d) {
+  for (uint32_t i = 0; i < d->summary.n_answers; i++)
+    if (d->summary.answer[i].verdict != OUTCOME_VERIFIED && !d->summary.answer[i].is_bounded)
+      return false;
+  return d->outcome->is_bounded;
+}
+
+static void print_messages(struct driver *d) {
+  print_warnings(&d->job.variants, d->summary.shown->variant->loaded, d->outcome);
+  if (d->summary.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
+    fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
+}
+
+/* After the searches: warnings, the counterexample, the costs and vacuity. Of several passes,
+ * only the one that is reported prints its warnings, later. */
 static void finish(struct driver *d) {
   summary_make(&d->summary, &d->job);
   struct attempt *shown = d->summary.shown;
@@ -245,9 +280,9 @@ static void finish(struct driver *d) {
   d->result.outcome = d->outcome = &shown->outcome;
   d->result.property = d->summary.answer;
   d->result.n_properties = d->summary.n_answers;
-  print_warnings(&d->job.variants, shown->variant->loaded, d->outcome);
-  if (d->summary.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
-    fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
+  d->result.passes_within_bound = passes_within_bound(d);
+  if (d->pass_options == NULL)
+    print_messages(d);
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
     struct attempt *a = d->job.task[i].attempt;
     if (a == NULL)
@@ -297,7 +332,8 @@ static void run(struct driver *d) {
   if (setjmp(d->out_of_memory) != 0) {
     schedule_abandon(&d->job);
     record_out_of_memory(d);
-  } else if (load(d) && compare_ranks(d) && runner_run(&d->job)) {
+  } else if ((d->pass_options != NULL ? load_again(d) : load(d)) && compare_ranks(d) &&
+             runner_run(&d->job)) {
     finish(d);
   }
   progress_close(&d->job.progress);
@@ -329,15 +365,15 @@ static void follow(struct driver *d) {
   const bool is_open = open_to_follow(d);
   if (d->loaded.arena != NULL)
     arena_guard_fallback(d->loaded.arena, NULL);
-  follow_run(&d->job, is_open ? &d->identity : NULL);
+  d->next_pass = follow_run(&d->job, is_open ? &d->identity : NULL);
 }
 
-struct driver *driver_run(const struct driver_request *request) {
-  const struct options *o = request->options;
+/* `began` is the start of the whole check. NULL if memory ran out. */
+static struct driver *open_driver(const struct driver_request *request, double began) {
+  const double seconds = request->options->value[OPTION_TIME].seconds;
   struct driver *d = calloc(1, sizeof *d);
   if (d == NULL)
     return NULL;
-  const double began = clock_now(), seconds = o->value[OPTION_TIME].seconds;
   d->plan.loaded = &d->loaded;
   d->plan.mode = request->mode;
   d->plan.cluster = request->cluster;
@@ -353,19 +389,141 @@ struct driver *driver_run(const struct driver_request *request) {
                         .began = began,
                         .deadline = seconds > 0 ? began + seconds : 0};
   d->result.outcome = d->outcome = &d->job.blank;
-  set_options(d, o);
+  set_options(d, request->options);
+  return d;
+}
+
+static struct driver *drive(struct driver *d) {
+  if (d == NULL)
+    return NULL;
+  const struct options *o = d->plan.o;
   const struct guard_stop outer =
       guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = d});
   if (is_follower(d))
     follow(d);
   else if (o->problem[0] != '\0')
     d->outcome->reason = o->problem;
+  else if (o->value[OPTION_FIND_FENCES].given)
+    job_refuse(&d->job, "--find-fences works only on the command line, with one model");
   else if (outputs_probe(o, d->outcome))
     run(d);
   guard_stop_by(outer);
   d->outcome->peak_resident = budget_peak_resident();
   return d;
 }
+
+/* ---- weak memory ---- */
+
+/* The check without weak memory may take this long, or as long as the one with it did. */
+static const double PLAIN_SECONDS = 10;
+
+/* Opens the driver of a pass (buffers.h), after an earlier one or NULL. */
+static struct driver *open_pass(struct driver_request request, struct buffers_pass pass,
+                                const struct driver *earlier) {
+  struct buffers_options *options = buffers_options_open(
+      request.options, pass, earlier == NULL ? NULL : earlier->loaded.arena);
+  if (options == NULL)
+    return NULL;
+  const bool has_next =
+      pass.bound != 0 && buffers_next(request.options, pass, false).bound != 0;
+  request.options = buffers_options_get(options);
+  struct driver *d = open_driver(&request, earlier == NULL ? clock_now() : earlier->job.began);
+  if (d == NULL) {
+    buffers_options_close(options);
+    return NULL;
+  }
+  d->pass_options = options;
+  d->job.ends_at_overflow = has_next || earlier != NULL;
+  if (earlier != NULL)
+    d->discarded.file = open_memstream(&d->discarded.text, &d->discarded.size);
+  return d;
+}
+
+/* How much a pass has to say. Of equals, the later one is reported. */
+static int worth(const struct driver *d) {
+  if (d->outcome->verdict == OUTCOME_VERIFIED || d->outcome->verdict == OUTCOME_VIOLATED)
+    return 3;
+  if (d->result.passes_within_bound)
+    return 2;
+  return d->outcome->result != NULL && !d->job.has_overflowed ? 1 : 0;
+}
+
+static struct buffers_pass choose_next_pass(const struct options *o, const struct driver *d,
+                                            struct buffers_pass pass) {
+  const bool is_over = d->job.client_stops || clock_stop_requested() ||
+                       (d->job.deadline > 0 && clock_now() >= d->job.deadline);
+  if (is_over || d->outcome->verdict == OUTCOME_VERIFIED ||
+      !(d->job.has_overflowed || d->result.passes_within_bound))
+    return (struct buffers_pass){0, false};
+  return buffers_next(o, pass, d->outcome->verdict == OUTCOME_VIOLATED);
+}
+
+/* Runs the passes, and returns the driver of the one to report. */
+static struct driver *run_passes(const struct driver_request *request,
+                                 struct buffers_pass pass) {
+  struct driver *best = NULL;
+  while (pass.bound != 0) {
+    struct driver *d = open_pass(*request, pass, best);
+    if (d == NULL)
+      return best;
+    if (best != NULL && d->plan.ranks != NULL && !is_follower(d))
+      cluster_broadcast(d->plan.ranks,
+                        &(struct cluster_command){.verb = CLUSTER_PASS, .pass = pass});
+    drive(d);
+    pass = is_follower(d) ? d->next_pass : choose_next_pass(request->options, d, pass);
+    const bool is_better = best == NULL || worth(d) >= worth(best);
+    if (!is_better)
+      driver_print_resume(d);
+    driver_close(is_better ? best : d);
+    best = is_better ? d : best;
+  }
+  return best;
+}
+
+/* Finds out whether the model fails without weak memory too. It runs in this process alone. */
+static void check_plainly(const struct driver_request *request, struct driver *weak) {
+  const struct driver_request plain = {.options = request->options,
+                                       .mode.skips_cycles = request->mode.skips_cycles,
+                                       .mode.skips_shortening = true,
+                                       .mode.max_cores = request->mode.max_cores};
+  struct driver *d = open_pass(plain, (struct buffers_pass){0, false}, weak);
+  size_t size = 0;
+  if (d == NULL || d->discarded.file == NULL) {
+    driver_close(d);
+    return;
+  }
+  const double now = clock_now(), spent = now - weak->job.began;
+  const double deadline = now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS);
+  if (d->job.deadline == 0 || deadline < d->job.deadline)
+    d->job.deadline = deadline;
+  buffers_options_get(d->pass_options)->messages = d->discarded.file;
+  drive(d);
+  FILE *out = open_memstream(&weak->plain_sentence, &size);
+  if (out != NULL) {
+    outcome_print_sentence(d->outcome, out);
+    fclose(out);
+    weak->outcome->plain = (struct outcome_plain){weak->plain_sentence, d->outcome->verdict};
+  }
+  driver_close(d);
+}
+
+struct driver *driver_run(const struct driver_request *request) {
+  const struct buffers_pass first = buffers_first(request->options);
+  struct driver *d =
+      first.bound != 0 ? run_passes(request, first) : drive(open_driver(request, clock_now()));
+  if (d == NULL || is_follower(d) || d->summary.shown == NULL || d->outcome->result == NULL)
+    return d;
+  if (d->pass_options != NULL) {
+    print_messages(d);
+    d->outcome->totals.seconds = clock_now() - d->job.began;
+  }
+  if (d->outcome->verdict == OUTCOME_VIOLATED && options_have_weak_memory(request->options) &&
+      !request->mode.skips_plain_check && !request->options->value[OPTION_RESUME].given)
+    check_plainly(request, d);
+  return d;
+}
+
+/* ---- the results ---- */
 
 struct arena *driver_inputs(struct driver *d) {
   struct loaded *l = &d->loaded;
@@ -444,5 +602,10 @@ void driver_close(struct driver *d) {
   pilot_close(&d->plan.methods.pilot);
   checkpoint_close(&d->checkpoint);
   loaded_close(&d->loaded);
+  if (d->discarded.file != NULL)
+    fclose(d->discarded.file);
+  free(d->discarded.text);
+  free(d->plain_sentence);
+  buffers_options_close(d->pass_options);
   free(d);
 }

@@ -158,7 +158,9 @@ static bool has_seen_all(const struct asking *k) {
 
 /* For a search that has seen all its states. `audited` is the evidence of its audit. */
 static void judge(const struct asking *k, const struct search_result *r, unsigned audited) {
-  unsigned evidence = GATE_COMPLETE | audited;
+  const struct ts_weak *weak = ts_notes(k->x->job.plan->loaded->ts->shape)->weak;
+  const bool lacks_runs = weak != NULL && weak->lacks_runs;
+  unsigned evidence = (lacks_runs ? 0u : GATE_COMPLETE) | audited;
   if (r->guarantee == SEARCH_EXACT)
     evidence |= GATE_EXACT;
   if (k->x->job.audit.has_disagreement)
@@ -167,6 +169,8 @@ static void judge(const struct asking *k, const struct search_result *r, unsigne
     k->result->outcome = EXPLORATION_COMPLETE;
   else if (evidence & GATE_DOUBTED)
     k->result->limit = "the interpreter and the compiled model disagree";
+  else if (lacks_runs)
+    k->result->limit = "runs that exceed --buffer were left out; try --full-buffer stop";
   else
     k->result->limit = "the search may have missed states";
 }

@@ -14,6 +14,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
   bool omits_por;          /* the automatic plan keeps its other reductions */
   bool starts_with_por;    /* the plan uses it in its first search too */
   bool skips_shortening;   /* of counterexamples */
+  bool skips_plain_check;  /* after a violation under weak memory */
   bool needs_unreached;    /* as in struct loaded */
   bool ignores_assertions; /* as in struct search_options */
   /* The model is read without them too. An event reports only its first fault, so one that is

@@ -101,6 +101,7 @@ struct ir_model {
   struct ir_changes changes;
   const struct ir_trace *trace; /* with instances only; NULL: none */
   struct ir_monitor *monitor;   /* likewise */
+  const struct ts_weak *weak;   /* likewise; see weak/weak.h */
   struct ir_exclusives exclusives;
   struct ir_patch *patches;     /* what slicing has overwritten, latest first */
   struct ir_embedded *embedded; /* NULL: no embedded C */

@@ -8,7 +8,7 @@ ir_sources = [
   'deps/guards.c', 'deps/instance_sets.c', 'deps/sequence_access.c', 'deps/slot_set.c',
   'deps/static_access.c', 'deps/step_accesses.c', 'deps/steps.c', 'deps/visibility.c',
   'explain/channel_wait.c', 'explain/evaluate.c', 'explain/execute.c', 'explain/explain.c',
-  'explain/failing.c', 'explain/reason.c',
+  'explain/failing.c', 'explain/marks.c', 'explain/reason.c',
   'layout/channels.c', 'layout/frames.c', 'layout/globals.c', 'layout/instance_constants.c',
   'layout/largest.c', 'layout/layout.c', 'layout/process_slots.c', 'layout/spawn_bounds.c', 'layout/spawn_walk.c',
   'model/actions.c', 'model/atomic.c', 'model/expr_text.c', 'model/features.c', 'model/operators.c',
@@ -30,6 +30,9 @@ ir_sources = [
   'values/instance_steps.c', 'values/pairs.c', 'values/pairs_query.c', 'values/pairs_select.c',
   'values/partial_state.c', 'values/result_cache.c', 'values/small_steps.c', 'values/value_set.c',
   'values/bounds_layout.c', 'values/pairs_execute.c',
+
+  'weak/buffers.c', 'weak/build.c', 'weak/fairness.c', 'weak/graph.c', 'weak/loads.c', 'weak/places.c', 'weak/roles.c',
+  'weak/views.c', 'weak/weak.c',
 ]
 # backward/, step/ and values/ run during the search, the other folders only before it.
 ir_hot_sources = []

@@ -4,6 +4,7 @@
 #define CAIRN_IR_PROCESS_H
 
 #include "ir/types.h"
+#include "ts/weak.h"
 
 enum ir_location_flag {
   IR_COMMITTED = 1, /* while some process is here, only processes at such locations move */
@@ -46,6 +47,7 @@ enum ir_effect_kind {
 
 struct ir_effect {
   enum ir_effect_kind kind;
+  bool is_added; /* by the pass for weak memory */
   struct span span;
   struct ir_expr *target; /* VARIABLE, ELEMENT or FOREIGN */
   struct ir_expr *value;
@@ -76,6 +78,14 @@ enum ir_edge_flag {
   IR_ENDS = 2,          /* removes the process; executable only if it is the youngest */
 };
 
+/* Tells reports what an edge does with weak memory. It has no effect on the model. */
+struct ir_mark {
+  enum ts_mark_kind kind;
+  uint32_t effect; /* before which its expressions are evaluated; TS_NONE: with the guard */
+  const struct ir_expr *condition; /* NULL: true */
+  const struct ir_expr *reference, *value;
+};
+
 struct ir_edge {
   struct span span;      /* the whole transition */
   uint32_t from, to;     /* locations */
@@ -101,6 +111,14 @@ struct ir_edge {
   uint32_t escape;
   uint32_t n_effects;
   const struct ir_effect *effect;
+  /* For weak memory (weak/weak.h). The front end sets the first two. */
+  const struct ts_call *fence; /* the call of `fence` that it is part of, or NULL */
+  uint32_t sequence;    /* identifies the outermost atomic or d_step around it; 0: none */
+  uint32_t fence_place; /* as in struct ts_mover */
+  bool is_added;        /* it is no statement of the author's */
+  bool is_arrival;      /* as in struct ts_mover */
+  uint32_t n_marks;
+  const struct ir_mark *mark;
 };
 
 /* The operation of an edge, in the form of one on a channel value. */
@@ -118,6 +136,12 @@ struct ir_unreachable {
   struct span span;
   const struct ts_call *call;
   bool is_end, is_check;
+};
+
+/* The locals in which a process delays its stores to a global, for reports. */
+struct ir_buffer {
+  const struct ir_variable *of;
+  struct ir_variable *count, *newest;
 };
 
 /* A process template. */
@@ -143,6 +167,10 @@ struct ir_process {
   bool is_property;              /* a property automaton, which is not part of the system */
   bool is_exempt;                /* fairness does not apply to its instances */
   bool accepts;                  /* has an acceptance condition other than IR_ACCEPTING */
+  struct {
+    struct ir_buffer *at;
+    uint32_t n, capacity;
+  } buffers;
   /* filled by ir_layout(): */
   uint32_t component, location_offset, location_slot, location_bytes;
   /* With instances, offsets are relative to the frame, also those of local variables and
@@ -151,7 +179,8 @@ struct ir_process {
   uint32_t frame_bytes, frame_slot, frame_variable;
   uint32_t priority_offset; /* one byte, if the model uses priorities */
   uint32_t n_instances, n_own_channels;
-  bool can_end; /* an IR_ENDS edge is reachable in the control graph */
+  uint32_t max_instances; /* that are ever created; IR_MAX_LIVE stands for any number */
+  bool can_end;           /* an IR_ENDS edge is reachable in the control graph */
 };
 
 /* Edge i as it was before optimisation, for reports. */

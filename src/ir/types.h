@@ -41,6 +41,10 @@ struct ir_variable {
   const int32_t *original_initial; /* `initial` before optimisation, or NULL if unchanged */
   bool is_hidden;                  /* zero in every stored state; see ir_is_carried() */
   bool is_internal;                /* as in struct ts_variable */
+  bool is_unlisted;                /* no report shows it */
+  /* Under weak memory: the global whose delayed or old values it holds, or counts; else NULL.
+   * Messages name that instead. */
+  const struct ir_variable *copy_of;
   /* filled by ir_layout(): */
   uint32_t offset, first_slot, variable;
   uint32_t position; /* with instances: its index among the globals or its owner's variables */
@@ -164,6 +168,8 @@ struct ir_expr {
   bool is_argument : 1; /* of an inline, so the spans of enclosing expressions do not show it */
   bool is_in_macro : 1; /* so its span may be that of a whole call */
   bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/constants.c) */
+  bool is_load : 1;     /* a COND that stands for the variable or element c (weak/weak.h) */
+  bool is_capacity : 1; /* a CHECKED whose failure is that of a full buffer (likewise) */
   union {
     int32_t value;
     uint32_t location;
@@ -184,6 +190,11 @@ struct ir_expr {
 /* The third operand, or NULL. */
 static inline const struct ir_expr *ir_third(const struct ir_expr *e) {
   return e->kind == IR_COND ? e->c : NULL;
+}
+
+/* The expression that the author has written where this one stands. */
+static inline const struct ir_expr *ir_as_written(const struct ir_expr *e) {
+  return e != NULL && e->kind == IR_COND && e->is_load ? e->c : e;
 }
 
 /* The operation of a POLL, or NULL for other kinds. */

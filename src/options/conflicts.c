@@ -148,6 +148,31 @@ static bool check_numbering(struct options *o) {
   return true;
 }
 
+/* A trail or a checkpoint may supply the memory model. With an explicit `sc`, a script can run
+ * one command under all of them. */
+static bool check_weak_memory(struct options *o) {
+  static const enum option detail[] = {OPTION_FIND_FENCES, OPTION_FENCE,      OPTION_NO_FENCE,
+                                       OPTION_GHOST,       OPTION_STRONG,     OPTION_DELAYED,
+                                       OPTION_BUFFER,      OPTION_FULL_BUFFER};
+  static const enum option single[] = {OPTION_CHECKPOINT, OPTION_RESUME,    OPTION_MPI,
+                                       OPTION_JUNIT,      OPTION_EXPECT,    OPTION_STATS,
+                                       OPTION_ALL_TRAILS, OPTION_NO_PARENTS};
+  const struct option_value *v = o->value;
+  const bool may_have_model = v[OPTION_MEMORY_MODEL].given || o->command == COMMAND_TRAIL ||
+                              v[OPTION_RESUME].given || v[OPTION_FROM].given;
+  for (uint32_t i = 0; i < sizeof detail / sizeof *detail && !may_have_model; i++)
+    if (v[detail[i]].given)
+      return options_fail(o, "--%s has no effect without weak memory: add --memory-model tso",
+                          options_entry(detail[i])->name);
+  if (v[OPTION_FIND_FENCES].given && !options_have_weak_memory(o))
+    return options_fail(o, "--find-fences needs --memory-model tso, pso or ra");
+  for (uint32_t i = 0; i < sizeof single / sizeof *single && v[OPTION_FIND_FENCES].given; i++)
+    if (v[single[i]].given)
+      return options_fail(o, "--find-fences makes many checks: leave out --%s",
+                          options_entry(single[i])->name);
+  return true;
+}
+
 /* The names of properties are checked once the model is loaded (driver/plan/expect.c). */
 static bool check_expectations(struct options *o) {
   const char *overall = NULL;
@@ -222,7 +247,8 @@ static bool check_conflicts(struct options *o) {
       return options_fail(o, "--%s has no effect with --%s: %s",
                           options_entry(clash[i].b)->name, options_entry(clash[i].a)->name,
                           clash[i].why);
-  return check_files(o) && check_values(o) && check_numbering(o) && check_expectations(o);
+  return check_files(o) && check_values(o) && check_numbering(o) && check_weak_memory(o) &&
+         check_expectations(o);
 }
 
 bool options_parse(struct options *o, int argc, char **argv, struct option_given *buffer) {

@@ -93,6 +93,15 @@ struct options *options_copy(const struct options *o, struct arena *arena) {
   return copy;
 }
 
+void options_remove(struct options *o, enum option option) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < o->n_given; i++)
+    if (o->given[i].option != option)
+      o->given[n++] = o->given[i];
+  o->n_given = n;
+  o->value[option] = (struct option_value){0};
+}
+
 /* ---- look-ups ---- */
 
 const char *options_operand(const struct options *o, uint32_t i) {

@@ -54,6 +54,7 @@ enum options_diagnostics {
 };
 enum options_compiler { OPTIONS_TCC, OPTIONS_CC, OPTIONS_AUTO, OPTIONS_NO_COMPILER };
 enum options_send_full { OPTIONS_BLOCK, OPTIONS_LOSE };
+enum options_full_buffer { OPTIONS_COMMIT, OPTIONS_STOP };
 enum options_end_queues { OPTIONS_ANY, OPTIONS_EMPTY };
 enum options_warn {
   OPTIONS_TRUNCATION = 1,
@@ -146,6 +147,9 @@ const char *options_operand(const struct options *, uint32_t i);
 /* Parses one more argument, "--NAME=VALUE" or "--NAME". `given` must have a free entry. */
 bool options_add(struct options *, const char *word);
 
+/* Undoes an option that has no default other than 0. It changes `given` in place. */
+void options_remove(struct options *, enum option);
+
 /* Copies the options of one model, with their texts, into the arena. */
 struct options *options_copy(const struct options *, struct arena *);
 
@@ -229,6 +233,10 @@ static inline bool options_any_given(const struct options *o, const enum option 
 static inline bool options_keep_going(const struct options *o) {
   return o->value[OPTION_KEEP_GOING].given || o->value[OPTION_MAX_ERRORS].given ||
          o->value[OPTION_ALL_TRAILS].given;
+}
+
+static inline bool options_have_weak_memory(const struct options *o) {
+  return o->value[OPTION_MEMORY_MODEL].number != 0;
 }
 
 static inline bool options_warn_truncation(const struct options *o) {

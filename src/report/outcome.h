@@ -76,6 +76,7 @@ struct outcome_claim {
   bool is_implied;    /* a safety search added for the claims' sake; it ignores deadlocks */
   bool is_unsearched; /* a limit was reached before its search began */
   bool is_shared;     /* the search for another property answered it */
+  bool is_bounded;    /* as in struct outcome */
   bool has_trail;
   const char *witness_command; /* for a goal: shows its trail; or NULL */
   uint32_t length, n_cycle;    /* events in the trail and in its cycle */
@@ -134,6 +135,12 @@ struct outcome_totals {
   double search_seconds, seconds; /* the latter from the start to the verdict */
 };
 
+/* The check without weak memory that follows a violation under it. */
+struct outcome_plain {
+  const char *sentence; /* NULL: there was none */
+  enum outcome_verdict verdict;
+};
+
 struct outcome_cpu;
 
 struct outcome {
@@ -143,6 +150,9 @@ struct outcome {
   struct outcome_vacuity vacuity;
   struct outcome_expectations expectations;
   struct outcome_profile profile;
+  struct outcome_plain plain;
+  /* Under weak memory: the search found no error, but left out runs with larger buffers. */
+  bool is_bounded;
   const struct plan_report *plan; /* NULL: the automatic plan was not used */
   bool could_reduce;              /* --reduce auto would add a reduction */
   struct outcome_checkpoints checkpoints;

@@ -85,7 +85,7 @@ struct ts_variable { /* a variable, array, control location or channel part */
   uint32_t first_slot, n_slots;
   bool is_array, is_location;
   bool is_unit;     /* of a net: its value says which of the places in `values` has the token */
-  bool is_hidden;   /* omitted from reports, because the model prints its own states */
+  bool is_hidden;   /* omitted from reports, as where the model prints its own states */
   bool is_internal; /* the number of processes, the type of one, or the counter of a loop */
   /* The pattern for an element's name, with "[]" for each index ("r[].in.a[]"), and the number
    * of values of each index. If NULL, an element is written as the name with one index. */
@@ -128,15 +128,17 @@ enum ts_mover_role {
   TS_IMPLICIT     /* no statement of the text: it enters a d_step or ends an atomic sequence */
 };
 
-struct ts_mover {     /* one process's part of an action */
-  uint32_t component; /* the process that moves, or TS_NONE */
-  uint8_t role;       /* enum ts_mover_role */
-  bool may_meet;      /* an event that begins with it may have a rendezvous */
-  bool is_exempt;     /* fairness does not apply to its process */
-  uint16_t n_entered; /* how many of the calls around it begin with it */
-  uint32_t location;  /* the number of `from` */
-  bool is_merged;     /* the next step of its process is in the same event only by merging */
-  uint32_t statement; /* its index in ts_notes.statement, if there are any */
+struct ts_mover {       /* one process's part of an action */
+  uint32_t component;   /* the process that moves, or TS_NONE */
+  uint8_t role;         /* enum ts_mover_role */
+  bool may_meet;        /* an event that begins with it may have a rendezvous */
+  bool is_exempt;       /* fairness does not apply to its process, or to this step */
+  bool is_arrival;      /* under weak memory, a delayed store arrives; that is exempt */
+  uint16_t n_entered;   /* how many of the calls around it begin with it */
+  uint32_t location;    /* the number of `from` */
+  bool is_merged;       /* the next step of its process is in the same event only by merging */
+  uint32_t statement;   /* its index in ts_notes.statement, if there are any */
+  uint32_t fence_place; /* 1 + the place in struct ts_weak that comes right after it, or 0 */
   const struct ts_owner *owner; /* or NULL */
   const char *name;             /* of the process; NULL: use the component's name */
   const char *from, *to;        /* control locations, or NULL */
@@ -192,6 +194,7 @@ struct ts_fault {
   const struct ts_spin_text *spin_text; /* of an assertion, under --spin; else NULL */
   bool is_assertion;  /* even if the event never ends, and so has no successor */
   bool is_limit;      /* a limit of Cairn, not a mistake in the model */
+  bool is_overflow;   /* a limit: a buffer of weak memory is full */
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
   bool is_index;      /* a model error that an index out of range may cause */
@@ -272,6 +275,7 @@ struct ts_group;
 struct ts_shape;
 struct ts_stepper;
 struct ts_symmetry;
+struct ts_weak;
 
 /* Functions with which a model prints itself. Where one is NULL, reports use the names and
  * texts in the shape. Call them through describe/wording.h. */
@@ -291,6 +295,7 @@ struct ts_printer {
 struct ts_notes {
   const struct ts_printer *printer; /* or NULL */
   const struct ts_explain *explain; /* ts/describe/explain.h, or NULL */
+  const struct ts_weak *weak;       /* ts/weak.h; NULL under sequential consistency */
   const char *const *unselected;    /* names of claims in the text that were not loaded */
   uint32_t n_unselected;
   const char *const *exempt; /* names of the templates to which fairness does not apply */

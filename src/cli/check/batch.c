@@ -48,13 +48,17 @@ static enum option single_option(const struct options *o) {
   return OPTIONS;
 }
 
-/* A single size has a table too, unless that rules out the model or an option. */
-bool batch_is_requested(const struct options *o) {
+bool batch_has_several(const struct options *o) {
   bool has_several_sizes = false;
   uint32_t cursor = 0;
   for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;)
     has_several_sizes |= loaded_single_size(text) == 0;
-  return has_several_models(o) || has_several_sizes ||
+  return has_several_models(o) || has_several_sizes;
+}
+
+/* A single size has a table too, unless that rules out the model or an option. */
+bool batch_is_requested(const struct options *o) {
+  return batch_has_several(o) ||
          (o->value[OPTION_VARY].given && single_option(o) == OPTIONS &&
           !o->value[OPTION_MPI].given && strcmp(o->operand[0], "-") != 0);
 }

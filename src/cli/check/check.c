@@ -57,6 +57,9 @@ static int report(const struct options *o, struct driver *d) {
 
 /* Checks one model, or hands several models or a directory to batch_check(). */
 int command_check(const struct options *o) {
+  if (o->value[OPTION_FIND_FENCES].given)
+    return batch_has_several(o) ? fail_with(2, "--find-fences applies to one model at one size")
+                                : command_find_fences(o);
   if (batch_is_requested(o))
     return batch_check(o);
   const struct driver_request request = {

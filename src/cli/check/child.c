@@ -15,6 +15,7 @@
 #include "report/result/plan.h"
 #include "report/result/profile.h"
 #include "report/result/vacuous.h"
+#include "report/result/weak_memory.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -138,6 +139,8 @@ static void print_remarks(const struct child *c, const struct outcome *outcome,
   if (quiet)
     vacuous_print(outcome, "warning: ", false, texts->file[CHILD_MESSAGES]);
   vacuous_print(outcome, "    ", loaded_color(c->o, stdout), texts->file[CHILD_REMARKS]);
+  weak_memory_warn(outcome, quiet ? "warning: " : "    warning: ",
+                   texts->file[quiet ? CHILD_MESSAGES : CHILD_REMARKS]);
   if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given &&
       !(c->hooks != NULL && outcome_skips_deadlocks(outcome)))
     outcome_note_deadlocks(outcome, quiet ? "" : "    ",
@@ -198,7 +201,8 @@ static void check_one(struct child *c, int to) {
       .mode.max_cores = c->share.cores,
       .mode.is_short_of_cores = &is_short_of_cores,
       .mode.withheld_trail = c->share.withholds_trails ? &has_withheld_trail : NULL,
-      .writes_trail = hooks.prepare == NULL && c->test_suffix == NULL,
+      .writes_trail = hooks.prepare == NULL && c->test_suffix == NULL && !c->is_trial,
+      .mode.skips_plain_check = c->is_trial || c->skips_shortening,
       .mode.skips_shortening = c->skips_shortening,
       .mode.test_suffix = c->test_suffix};
   clock_watch_signals();

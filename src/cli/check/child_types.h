@@ -74,6 +74,8 @@ struct child {
    * check or NULL, and as in struct driver_mode. */
   const char *words, *command, *test_suffix;
   bool wants_json, skips_shortening;
+  bool
+      is_trial; /* of some fences: it writes no trail, and makes no check without weak memory */
   struct child_share share;        /* with one, it shows no progress */
   const struct child_hooks *hooks; /* or NULL */
   const char **hint;               /* texts for those */

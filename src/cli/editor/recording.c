@@ -128,9 +128,10 @@ json_t *recording_ending(const struct recording *r) {
 
 json_t *recording_cause(struct recording *r, struct arena *arena) {
   struct why why;
-  if (r->cycle_start == TS_NONE &&
-      why_find(r->run->ts, r->run->error, r->run->loaded->budget, arena, &why) && !why.is_stuck)
-    why_print(&why, &r->steps);
+  const bool is_wanted = r->cycle_start == TS_NONE || ts_notes(r->shape)->weak != NULL;
+  if (is_wanted && why_find(r->run->ts, r->run->error, r->run->loaded->budget, arena, &why))
+    (r->cycle_start == TS_NONE && !why.is_stuck ? why_print : why_print_reordering)(&why,
+                                                                                    &r->steps);
   return rpc_take_text(r->steps.out, &r->text);
 }
 

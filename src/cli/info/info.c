@@ -13,6 +13,7 @@
 #include "driver/load/loader.h"
 
 #include "report/format/json.h"
+#include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
 
 #include <string.h>
@@ -249,6 +250,7 @@ static void print_text(const struct facts *f) {
   symmetry_info_print(&f->renamings);
   for (uint32_t i = 0; i < model->n_unchecked; i++)
     printf("unchecked   %s\n", model->unchecked[i].text);
+  weak_memory_print(model->weak, stdout);
   print_processes(model);
   print_channels(model);
   print_components(shape);

@@ -210,6 +210,7 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .sentence = text == NULL ? "" : arena_text(l->arena, text, strlen(text)),
       .verdict = undecided ? OUTCOME_INCONCLUSIVE : outcome->verdict,
       .is_undecided = undecided,
+      .is_bounded = outcome->is_bounded,
       .covers = !outcome->is_partial,
       .trail_file = outcome->trail_file,
       .is_implied = task->is_implied,

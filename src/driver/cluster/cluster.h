@@ -6,6 +6,7 @@
 #ifndef CAIRN_DRIVER_CLUSTER_CLUSTER_H
 #define CAIRN_DRIVER_CLUSTER_CLUSTER_H
 
+#include "driver/buffers.h"
 #include "driver/cluster/division.h"
 #include "driver/load/variants.h"
 
@@ -22,7 +23,8 @@ enum cluster_verb {
   CLUSTER_COMPARE, /* all call cluster_agree() */
   CLUSTER_PREPARE, /* open an attempt; there is no reply */
   CLUSTER_SEARCH,  /* all call attempt_search_on_ranks() */
-  CLUSTER_WAVE     /* all call cluster_agree(), and on success swarm_search() */
+  CLUSTER_WAVE,    /* all call cluster_agree(), and on success swarm_search() */
+  CLUSTER_PASS     /* load the model again, for another pass under weak memory */
 };
 
 struct cluster_identity { /* hashes of what all ranks must have in common */
@@ -32,6 +34,7 @@ struct cluster_identity { /* hashes of what all ranks must have in common */
 struct cluster_command {
   uint32_t verb;
   struct cluster_identity identity; /* for CLUSTER_COMPARE */
+  struct buffers_pass pass;         /* for CLUSTER_PASS */
   struct cluster_wave {
     uint32_t first, n;
     uint32_t store_parameter;

@@ -128,7 +128,7 @@ static void make_run(struct job *job, const struct cluster_wave *command,
   budget_free(wave.budget, BUDGET_OTHER, run, wave.n * sizeof *run);
 }
 
-void follow_run(struct job *job, const struct cluster_identity *own) {
+struct buffers_pass follow_run(struct job *job, const struct cluster_identity *own) {
   struct cluster_command command = {0};
   struct cluster_failure failure = {0};
   struct division division = {0};
@@ -144,5 +144,6 @@ void follow_run(struct job *job, const struct cluster_identity *own) {
     } else if (command.verb == CLUSTER_WAVE) {
       make_run(job, &command.wave, &failure);
     }
-  } while (command.verb != CLUSTER_DISMISS);
+  } while (command.verb != CLUSTER_DISMISS && command.verb != CLUSTER_PASS);
+  return command.pass;
 }

@@ -122,6 +122,7 @@ struct job {
   const struct rerun *rerun;
   struct progress_client client;
   bool writes_trail;
+  bool ends_at_overflow;  /* since another job will follow (driver/buffers.h) */
   FILE *answers;          /* where queries are answered during the searches; or NULL */
   double began, deadline; /* deadline 0: there is none */
   struct outcome blank;   /* the outcome without a search, and the template for all others */
@@ -161,11 +162,13 @@ struct job {
   struct job_cpu cpu;
   double next_report; /* to the client */
   bool client_stops;
-  bool has_failed_fast; /* a property is violated under --fail-fast */
-  bool has_news;        /* a violation may not have been announced */
-  bool has_suspended;   /* some search has been suspended */
-  bool is_tied;         /* as in struct search_result */
-  bool suspends_none;   /* a search has run out of memory beside suspended ones */
+  /* A property is violated under --fail-fast, or `ends_at_overflow` has taken effect. */
+  bool has_failed_fast;
+  bool has_overflowed; /* a search has met a full buffer of weak memory */
+  bool has_news;       /* a violation may not have been announced */
+  bool has_suspended;  /* some search has been suspended */
+  bool is_tied;        /* as in struct search_result */
+  bool suspends_none;  /* a search has run out of memory beside suspended ones */
 };
 
 struct job_request {

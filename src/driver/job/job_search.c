@@ -322,10 +322,24 @@ static void end_if_overdue(struct job *job) {
     job->ended_by = job_stop_reason(job);
 }
 
+/* One search that meets a full buffer shows that the whole job cannot end in a proof. */
+static void note_overflow(struct job *job, const struct attempt *a) {
+  const struct ts_shape *shape = a->system.ts->shape;
+  const struct search_result *r = &a->result;
+  if (r->limit != SEARCH_STEP_LIMIT || r->limit_fault >= shape->n_faults ||
+      !shape->fault[r->limit_fault].is_overflow)
+    return;
+  job->has_overflowed = true;
+  job->has_failed_fast |= job->ends_at_overflow;
+  if (job->ends_at_overflow && job->ended_by == SEARCH_NO_LIMIT)
+    job->ended_by = SEARCH_FAILED_FAST;
+}
+
 /* Hands the last attempt of a search to the job, or suspends it. */
 static void conclude(struct job *job, const struct job_request *request, struct attempt *a) {
   if (a->role == ATTEMPT_LEADING && ends_job(request, a->result.ended_by))
     job->ended_by = a->result.ended_by;
+  note_overflow(job, a);
   bool decides = is_decisive(job, request, a);
   if (a->role == ATTEMPT_LEADING && a->result.ended_by == SEARCH_MEMORY)
     checkpoint_note_exhausted(job->checkpoint, &a->search);

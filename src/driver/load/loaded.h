@@ -6,9 +6,13 @@
 #include "options/options.h"
 
 #include "base/diag.h"
+#include "ir/weak/weak.h"
 #include "lang/lang.h"
 #include "native/native.h"
 #include "net/model.h"
+
+/* The stores in a buffer of weak memory, unless --buffer is given. */
+#define LOADED_BUFFER 4u
 
 struct loaded {
   const char *path;
@@ -24,6 +28,7 @@ struct loaded {
   uint32_t n_measures;         /* set before loaded_parse() */
   const char *const *exempt;   /* the names given with --unfair */
   uint32_t n_exempt;
+  struct weak_options weak;
   struct ir_model *model; /* NULL if the language builds its own transition system */
   atomic_bool *holds_cc;  /* as in struct native_options; all variants share it */
   struct native *native;  /* NULL until loaded_compile() */

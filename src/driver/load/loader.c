@@ -120,6 +120,35 @@ static const char **texts(struct loaded *l, const struct options *o, enum option
   return list;
 }
 
+/* The items of all values, which are lists with commas. */
+static struct weak_words words_of(struct loaded *l, const struct options *o,
+                                  enum option option) {
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } words = {0};
+  uint32_t cursor = 0;
+  for (const char *text; (text = options_next(o, option, &cursor)) != NULL;)
+    for (bool has_more = true; has_more; text += strcspn(text, ",") + 1) {
+      *ARENA_PUSH(l->arena, &words) = arena_text(l->arena, text, strcspn(text, ","));
+      has_more = strchr(text, ',') != NULL;
+    }
+  return (struct weak_words){words.at, words.n};
+}
+
+static struct weak_options weak_options_of(struct loaded *l, const struct options *o) {
+  const struct option_value *v = o->value;
+  return (struct weak_options){
+      .model = (enum ts_memory_model)v[OPTION_MEMORY_MODEL].number,
+      .bound = v[OPTION_BUFFER].given ? (uint32_t)v[OPTION_BUFFER].number : LOADED_BUFFER,
+      .stops_when_full = v[OPTION_FULL_BUFFER].number == OPTIONS_STOP,
+      .role = {[TS_DELAYED] = words_of(l, o, OPTION_DELAYED),
+               [TS_GHOST] = words_of(l, o, OPTION_GHOST),
+               [TS_STRONG] = words_of(l, o, OPTION_STRONG)},
+      .fence = words_of(l, o, OPTION_FENCE),
+      .no_fence = words_of(l, o, OPTION_NO_FENCE)};
+}
+
 static enum native_compiler compiler_of(const struct options *o) {
   static const enum native_compiler compiler[] = {[OPTIONS_TCC] = NATIVE_TCC,
                                                   [OPTIONS_CC] = NATIVE_CC,
@@ -185,6 +214,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.ignores_xr_xs = v[OPTION_NO_XR_XS].given;
   l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
   l->exempt = texts(l, o, OPTION_UNFAIR, &l->n_exempt);
+  l->weak = weak_options_of(l, o);
   l->how.skips_claims = may_skip_claims(o);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
   l->how.acceptance = (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0;

@@ -91,5 +91,7 @@ bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
     return false;
   /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
   language_analyse_claims(l->model, loaded_keeps_basic(l));
-  return true;
+  /* Mutations are judged by the statements as they are written. */
+  return l->weak.model == TS_SC || l->how.mutations != NULL ||
+         ir_add_weak_memory(l->model, &l->weak, l->diag);
 }

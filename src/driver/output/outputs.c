@@ -119,12 +119,13 @@ static bool is_regular_file(const char *path) {
 }
 
 /* Records the label checks that a replay must know of: checked labels stop statement merging,
- * and with --spin a claim counts as a process. */
+ * with --spin a claim counts as a process, and weak memory has more steps for liveness. */
 static void record_labels(const struct loaded *l, struct trailfile *trail) {
   const char *claim = trail->claim == NULL ? "" : trail->claim;
-  trail->acceptance = l->how.acceptance && trail->merges && strcmp(claim, "acceptance") != 0;
+  const bool matters = trail->merges || l->weak.model != TS_SC;
+  trail->acceptance = l->how.acceptance && matters && strcmp(claim, "acceptance") != 0;
   trail->progress =
-      l->how.progress && (trail->merges || l->how.as_spin) && strcmp(claim, "progress") != 0;
+      l->how.progress && (matters || l->how.as_spin) && strcmp(claim, "progress") != 0;
 }
 
 /* `is_revised` says that earlier rules of the language read this model differently. */

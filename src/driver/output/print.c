@@ -4,6 +4,7 @@
 #include "base/source.h"
 #include "base/terminal.h"
 #include "report/result/vacuous.h"
+#include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
 #include "report/trail/why.h"
 #include "ts/memory.h"
@@ -180,6 +181,7 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   print_verdict(l, outcome, out);
   vacuous_print(outcome, quiet ? "warning: " : "", !quiet && loaded_color(l->o, out),
                 quiet ? l->o->messages : out);
+  weak_memory_warn(outcome, "warning: ", quiet ? l->o->messages : out);
   if (quiet && outcome->n_claims > 1)
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
   if (quiet && !l->o->value[OPTION_NO_DEADLOCK].given)
@@ -197,6 +199,8 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   fputc('\n', out);
   print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
+  weak_memory_print(weak_memory_of(outcome), out);
+  weak_memory_print_plain(outcome, out);
   outcome_print_answer_notes(outcome, out);
   repeats_verdict |= outcome_print_unreached(outcome, all, out);
   repeats_verdict |= outcome->totals.search_seconds >= CHECK_LONG;

@@ -9,6 +9,7 @@
  */
 #include "ir/explain/execute.h"
 
+#include "ir/explain/marks.h"
 #include "ir/step/interpreter.h"
 
 #include <string.h>
@@ -225,8 +226,10 @@ static void watch_store(struct interpreter *in, const struct ir_expr *target, ui
                         int32_t value) {
   struct machine *m = machine_of(in);
   const struct ir_effect *f = m->effect;
-  const struct ir_type *type =
-      (target->kind == IR_FOREIGN ? target->b : target)->variable->type;
+  const struct ir_variable *v = (target->kind == IR_FOREIGN ? target->b : target)->variable;
+  const struct ir_type *type = v->type;
+  if (v->copy_of != NULL)
+    cell = v->copy_of->first_slot + m->e.shape->slot[cell].index;
   if (evaluate_slot(&m->e, target) == TS_NONE)
     forget(m, false);
   else if (f != NULL && f->kind == IR_ASSIGN && f->target == target)
@@ -257,10 +260,19 @@ static bool is_known_as(const struct machine *m, const struct ir_expr *x, bool t
   return value.known && (value.value != 0) == truth;
 }
 
+/* The initialisers of a new process are no effects of the edge. */
+static void report_marks(const struct machine *m, const struct ir_effect *effect) {
+  const struct ir_edge *edge = m->action == NULL ? NULL : m->action->move->edge;
+  for (uint32_t i = 0; edge != NULL && edge->n_marks > 0 && i < edge->n_effects; i++)
+    if (&edge->effect[i] == effect)
+      marks_report(&m->e, edge, i, m->step, m->request->observer);
+}
+
 /* The event goes on after a failed assertion or print, where the interpreter would stop. */
 static bool watch_effect(struct interpreter *in, const struct ir_effect *effect) {
   struct machine *m = machine_of(in);
   run_check(m, NULL, effect);
+  report_marks(m, effect);
   m->effect = effect;
   in->has_guessed = false;
   m->has_stopped |= effect->n_arguments > STEP_MAX_VALUES;
@@ -286,7 +298,7 @@ static bool has_alternative(const struct machine *m, const struct ir_move *move)
   while (e > p->edge && e[-1].from == e->from)
     e--;
   for (; e < p->edge + p->n_edges && e->from == move->edge->from; e++)
-    if (e != move->edge && e->operation == NULL &&
+    if (e != move->edge && e->operation == NULL && !e->is_arrival &&
         (e->guard == NULL || (e->guard->kind != IR_ELSE && is_known_as(m, e->guard, true))))
       return true;
   return false;
@@ -301,6 +313,8 @@ static void check_move(struct machine *m, const struct ir_move *move) {
     m->has_stopped |= m->in.self == NULL || m->in.self->process != move->process;
   }
   run_check(machine_of(&m->in), move, NULL);
+  if (!m->has_stopped)
+    marks_report(&m->e, edge, TS_NONE, m->step, m->request->observer);
   m->has_stopped |=
       (edge->sync != IR_NO_SYNC ? edge->channel->n_fields : ir_edge_operation(edge).n_values) >
       STEP_MAX_VALUES;

@@ -139,7 +139,7 @@ static bool is_loop_head(struct arena *arena, const struct ir_process *p, uint32
   bool *follows = ARENA_ARRAY(arena, p->n_locations, bool);
   bool *precedes = ARENA_ARRAY(arena, p->n_locations, bool);
   for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++)
-    if (e->from == at && !(e->flags & IR_ENDS))
+    if (e->from == at && !(e->flags & IR_ENDS) && !e->is_arrival)
       follows[e->to] = true;
   mark_reachable(p, follows, NULL);
   precedes[p->initial] = true;
@@ -161,7 +161,7 @@ static void add_process(struct arena *arena, const struct evaluation *e,
   out->is_at_loop = e->model->has_instances && is_loop_head(arena, p, at);
   out->only_receives = true;
   for (uint32_t i = 0; i < p->n_edges; i++)
-    if (p->edge[i].from == at) {
+    if (p->edge[i].from == at && !p->edge[i].is_arrival) {
       add_edge(&w, ir_original_edge(p, i));
       out->has_ended = (p->edge[i].flags & IR_ENDS) != 0;
       out->only_receives &= p->edge[i].operation != NULL && !p->edge[i].operation->is_send;

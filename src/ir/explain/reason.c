@@ -21,8 +21,7 @@ const char *reason_text(struct arena *arena, const struct evaluation *e,
 
 /* The type of a variable reference; NULL for other expressions. */
 static const struct ir_type *type_of(const struct ir_expr *x) {
-  if (x->kind == IR_FOREIGN)
-    x = x->b;
+  x = x->kind == IR_FOREIGN ? x->b : ir_as_written(x);
   return x->kind == IR_VARIABLE || x->kind == IR_ELEMENT ? x->variable->type : NULL;
 }
 
@@ -48,6 +47,7 @@ struct value_list {
 /* True for the terms that are listed with their values: variables, and queries of the state
  * such as len() or _pid. */
 static bool is_named(const struct ir_expr *x) {
+  x = ir_as_written(x);
   switch (x->kind) {
   case IR_VARIABLE:
     return !x->variable->is_const;
@@ -88,6 +88,7 @@ static void add_values(struct value_list *v, const struct ir_expr *x) {
     return;
   if (is_named(x))
     add_value(v, x);
+  x = ir_as_written(x);
   if (x->kind == IR_POLL || x->kind == IR_AT || x->kind == IR_COUNT)
     return;
   add_values(v, x->a);
@@ -113,6 +114,7 @@ static bool is_constant(const struct ir_expr *x) {
 static const char *parts(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *side) {
   struct value_list v = {.arena = arena, .e = e, .text = ""};
+  side = ir_as_written(side);
   if (is_named(side)) {
     add_values(&v, side->kind == IR_AT || side->kind == IR_COUNT ? NULL : side->a);
     if (side->kind == IR_FOREIGN)
@@ -138,7 +140,7 @@ static const char *explain_conjunct(struct arena *arena, const struct evaluation
                                     const struct ir_expr *x) {
   if (ir_is_comparison(x->kind) && is_constant(x->a) != is_constant(x->b))
     return compared(arena, e, x);
-  if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT)
+  if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT || ir_as_written(x) != x)
     return arena_printf(arena, "%s, is 0%s", reason_text(arena, e, x), parts(arena, e, x));
   if (x->kind == IR_ELSE)
     return "that no other statement here can be executed";

@@ -305,6 +305,8 @@ void ir_assign_slots(struct ir_model *m) {
   if (!m->legacy.keeps_slots && !m->legacy.is_basic && m->legacy.live_bound == IR_LIVE_TIGHT)
     narrow_large_templates(&l);
   m->live_varies = false;
-  for (uint32_t p = 0; p < n; p++)
+  for (uint32_t p = 0; p < n; p++) {
     m->live_varies |= l.instances[p] && (m->process[p]->can_end || l.run[p]);
+    m->process[p]->max_instances = l.instances[p];
+  }
 }

@@ -32,6 +32,7 @@ static bool has_argument(const struct ir_expr *e) {
 
 /* True if its span would not show it. A constant may keep the name of its macro. */
 static bool is_misquoted(const struct ir_expr *e) {
+  e = ir_as_written(e);
   if (e == NULL)
     return false;
   const bool is_term = e->kind != IR_CONST && !ir_is_operator(e->kind);
@@ -123,10 +124,11 @@ static void put_leaf(struct writer *w, const struct ir_expr *e) {
 
 /* The name of the constant that a variable is compared with, or NULL. */
 static const char *compared_name(const struct ir_expr *e) {
+  const struct ir_expr *a = ir_as_written(e->a);
   if ((e->kind != IR_EQ && e->kind != IR_NE) || e->b->kind != IR_CONST ||
-      (e->a->kind != IR_VARIABLE && e->a->kind != IR_ELEMENT))
+      (a->kind != IR_VARIABLE && a->kind != IR_ELEMENT))
     return NULL;
-  const struct ir_type *type = e->a->variable->type;
+  const struct ir_type *type = a->variable->type;
   return type->values != NULL && (uint32_t)e->b->value < type->n_values
              ? type->values[e->b->value]
              : NULL;
@@ -232,6 +234,7 @@ static void put_special(struct writer *w, const struct ir_expr *e) {
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;
+  e = ir_as_written(e);
   if (ir_is_special(e->kind)) {
     if (w->model == NULL || !is_misquoted(e) || !put_promela(w, e))
       put_special(w, e);

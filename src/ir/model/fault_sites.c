@@ -27,7 +27,8 @@ void sites_add(struct ir_faults *f, const struct fault_site *s, const char *form
       .position = ir_position(s->span),
       .spin_text = s->spin_text,
       .is_assertion = s->kind == SITE_ASSERTION || s->kind == SITE_TRACE,
-      .is_limit = s->kind == SITE_LIMIT,
+      .is_limit = s->kind == SITE_LIMIT || s->kind == SITE_OVERFLOW,
+      .is_overflow = s->kind == SITE_OVERFLOW,
       .is_trace = s->kind == SITE_TRACE,
       .is_rejection = s->kind == SITE_REJECTION,
       .is_exclusive = s->kind == SITE_EXCLUSIVE,
@@ -37,9 +38,11 @@ void sites_add(struct ir_faults *f, const struct fault_site *s, const char *form
 }
 
 static void bad_index(struct ir_faults *f, const struct ir_expr *x, enum site_kind kind) {
+  const struct ir_variable *v =
+      x->variable->copy_of != NULL ? x->variable->copy_of : x->variable;
   sites_add(f, SITE(x, x->span, kind), "%sindex of '%.80s' out of range (0 to %lld)",
-            kind == SITE_INDEX ? "" : "no such channel, or ", x->variable->name,
-            (long long)x->variable->length - 1);
+            kind == SITE_INDEX ? "" : "no such channel, or ", v->name,
+            (long long)v->length - 1);
 }
 
 void ir_add_operand_fault(struct ir_faults *f, const struct ir_expr *x) {
@@ -47,6 +50,9 @@ void ir_add_operand_fault(struct ir_faults *f, const struct ir_expr *x) {
     return;
   if (x->kind == IR_ELEMENT)
     bad_index(f, x, SITE_INDEX);
+  else if (x->kind == IR_CHECKED && x->is_capacity)
+    sites_add(f, SITE(x, x->span, SITE_OVERFLOW), "a store exceeds --buffer %u",
+              f->model->weak->bound);
   else if (x->kind == IR_CHECKED)
     sites_add(f, SITE(x, x->span, SITE_INDEX), "index out of range (0 to %d)",
               (int)x->value - 1);

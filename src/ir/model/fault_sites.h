@@ -14,7 +14,8 @@ enum site_kind {
   SITE_ASSERTION,
   SITE_TRACE,
   SITE_REJECTION,
-  SITE_LIMIT
+  SITE_LIMIT,
+  SITE_OVERFLOW
 };
 
 struct fault_site {

@@ -35,7 +35,7 @@ static void attach(const struct ir_model *m, const struct ir_edge *edge, uint32_
     struct ir_effect *e = (struct ir_effect *)(uintptr_t)&edge->effect[i];
     if (e->kind != IR_PRINT || e->text == NULL)
       continue;
-    assert(edge->n_effects == 1);
+    assert(edge->n_effects == 1 || m->weak != NULL);
     e->target = any_element(m);
     e->value = any_element(m);
     e->statement = statement;

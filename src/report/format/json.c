@@ -128,6 +128,11 @@ void json_put_bool(struct json *json, const char *key, bool value) {
   fputs(value ? "true" : "false", json->file);
 }
 
+void json_put_document(struct json *json, const char *key, const char *text) {
+  begin_value(json, key);
+  fputs(text, json->file);
+}
+
 void json_put_null(struct json *json, const char *key) {
   begin_value(json, key);
   fputs("null", json->file);

@@ -33,5 +33,7 @@ void json_put_signed(struct json *, const char *key, int64_t value);
 void json_put_real(struct json *, const char *key, double value);
 void json_put_bool(struct json *, const char *key, bool value);
 void json_put_null(struct json *, const char *key);
+/* Copies a whole JSON text as the value. */
+void json_put_document(struct json *, const char *key, const char *text);
 
 #endif

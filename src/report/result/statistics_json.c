@@ -15,6 +15,7 @@
 #include "report/result/symmetry.h"
 #include "report/result/unreached.h"
 #include "report/result/vacuous.h"
+#include "report/result/weak_memory.h"
 #include "report/trail/run_json.h"
 #include "report/trail/why.h"
 
@@ -61,6 +62,7 @@ static void write_reasons(struct json *json, const struct outcome *run) {
   for (uint32_t i = 0; run->shape != NULL && i < ts_notes(run->shape)->n_exempt; i++)
     json_put_string(json, NULL, ts_notes(run->shape)->exempt[i]);
   json_close_array(json);
+  weak_memory_write(run, json);
   why_write_json(run->why, json);
   writers_write_json(run->why == NULL ? NULL : &run->why->writers, json);
   cycle_write_json(run->why == NULL ? NULL : &run->why->cycle, json);

@@ -8,6 +8,7 @@
 #include "report/outcome.h"
 #include "report/result/abstracted.h"
 #include "report/result/expected.h"
+#include "report/result/weak_memory.h"
 #include "report/trail/why.h"
 
 #include "ts/claim.h"
@@ -58,12 +59,17 @@ static void judge_answers(struct outcome *run) {
     run->reason = "not all formulas were answered";
 }
 
+/* A run that is found under a bound on the buffers is real, but others may be missing. */
+static bool lacks_runs(const struct outcome *run) {
+  return weak_memory_of(run) != NULL && weak_memory_of(run)->lacks_runs;
+}
+
 enum search_verdict outcome_gate(const struct outcome *run) {
   const struct search_result *r = run->result;
   const bool is_stuck =
       run->search != NULL && run->search->deadlock_is_error && r->stats.deadlocks > 0;
   unsigned evidence = run->evidence;
-  if (r->verdict == SEARCH_VERIFIED && r->limit == SEARCH_NO_LIMIT)
+  if (r->verdict == SEARCH_VERIFIED && r->limit == SEARCH_NO_LIMIT && !lacks_runs(run))
     evidence |= GATE_COMPLETE;
   if (r->guarantee == SEARCH_EXACT)
     evidence |= GATE_EXACT;
@@ -90,6 +96,9 @@ void outcome_judge(struct outcome *run) {
   if (run->reason == NULL && outcome_has_witness(run) && ts_has_unchecked_start(run->shape))
     run->reason = "the goal was reached, but Spin's initial state may differ";
   const enum search_verdict verdict = outcome_gate(run);
+  run->is_bounded = lacks_runs(run) && run->reason == NULL &&
+                    run->result->verdict == SEARCH_VERIFIED &&
+                    run->result->limit == SEARCH_NO_LIMIT && (run->evidence & GATE_AUDITED);
   run->verdict = OUTCOME_INCONCLUSIVE;
   if (verdict == SEARCH_VIOLATED)
     run->verdict = outcome_has_witness(run) ? OUTCOME_VERIFIED : OUTCOME_VIOLATED;
@@ -98,7 +107,7 @@ void outcome_judge(struct outcome *run) {
   else if (run->reason == NULL)
     run->reason = run->result->internal_error;
   if (verdict != run->result->verdict && run->result->guarantee == SEARCH_EXACT &&
-      run->reason == NULL)
+      run->reason == NULL && !run->is_bounded)
     run->reason = "the evidence does not support the result: this is a fault in Cairn";
 }
 
@@ -314,6 +323,19 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
     fprintf(out, "; there was no room to move the states to the store %s", r->next_kind->name);
 }
 
+static void print_bounded(const struct outcome *run, FILE *out) {
+  const struct ts_weak *weak = weak_memory_of(run);
+  if (goal_of(run) != NULL)
+    fprintf(out, "'%s' holds in no state", goal_of(run));
+  else
+    fputs("no error", out);
+  fprintf(out,
+          weak->model == TS_RA ? " while no process is more than %u store%s behind"
+                               : " with buffers of up to %u store%s",
+          weak->bound, number_plural(weak->bound));
+  fputs(", but no proof beyond that bound", out);
+}
+
 /* A depth-limited search covers all states within the limit only if no other limit ended it,
  * and it is breadth-first and unreduced. Other searches may reach a state by a path that is not
  * the shortest. */
@@ -321,6 +343,10 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
   if (run->reason != NULL) { /* there may have been no search */
     fputs(run->reason, out);
+    return;
+  }
+  if (run->is_bounded) {
+    print_bounded(run, out);
     return;
   }
   const struct search_stats *f = &r->stats;
@@ -446,6 +472,8 @@ static void print_fairness(const struct outcome *run, FILE *out) {
 }
 
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
+  if (run->plain.sentence != NULL && run->plain.verdict == OUTCOME_VIOLATED)
+    fputs("the model also fails without weak memory; ", out);
   switch (run->verdict) {
   case OUTCOME_VERIFIED:
   case OUTCOME_VIOLATED:
@@ -466,6 +494,7 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
   if (run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
       run->result->error.kind == SEARCH_NO_ERROR)
     fputs(audit_summary_caveat(&run->audit), out);
+  weak_memory_print_assumption(run, out);
 }
 
 const char *outcome_remark(const struct outcome *run) {

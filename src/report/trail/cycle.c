@@ -43,12 +43,14 @@ static int32_t spend_tick(void *context) {
 
 static void note_move(void *context, const struct ts_mover *mover) {
   const struct analysis *f = context;
-  f->process[mover->component].moves = true;
+  f->process[mover->component].moves |= !mover->is_arrival;
 }
 
 static void note_enabled(void *context, const struct ts_mover *mover) {
   const struct analysis *f = context;
   struct process *p = &f->process[mover->component];
+  if (mover->is_arrival)
+    return;
   p->is_exempt = mover->is_exempt;
   p->enabled += p->counted != f->step;
   p->counted = f->step;

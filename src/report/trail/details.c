@@ -117,12 +117,20 @@ static void note_deed(void *context, uint32_t step, enum ts_deed deed, uint32_t 
   }
 }
 
+static void note_mark(void *context, const struct ts_mark *mark) {
+  struct details *d = context;
+  if (d->n_marks < DETAILS_MARKS && d->failed == TS_NONE)
+    d->mark[d->n_marks++] = *mark;
+  if (mark->kind != TS_MARK_COMMIT)
+    raise_rank(d, mark->step, DETAILS_FINAL_GLOBAL);
+}
+
 static void observe(struct details *d, const uint8_t *before,
                     const struct ts_event_prefix *steps) {
-  const struct ts_observer observer = {note_wrap, note_transfer, note_deed, d};
+  const struct ts_observer observer = {note_wrap, note_transfer, note_deed, note_mark, d};
   d->before = before;
   d->has_messages = d->is_obscure = false;
-  d->n_wraps = 0;
+  d->n_wraps = d->n_marks = 0;
   d->n_unlisted = 0;
   memset(d->transfer, 0, d->n_steps * sizeof *d->transfer);
   memset(d->rank, DETAILS_DULL, d->n_steps);
@@ -310,6 +318,73 @@ void details_write_wraps(const struct details *d, struct json *json, const char 
     json_put_signed(json, "stored", w->first.stored);
     json_put_unsigned(json, "count", w->count);
     steps_write_position(json, &w->first.position);
+    json_put_string(json, "message", text);
+    json_close_object(json);
+  }
+  json_close_array(json);
+}
+
+/* ---- weak memory ---- */
+
+/* Slot 0 of a product is the claim's. */
+static uint32_t slot_in(const struct ts_shape *shape, uint32_t slot) {
+  return shape->product_of != NULL ? slot + 1 : slot;
+}
+
+struct value_name details_cell_name(const struct ts_shape *shape, uint32_t slot) {
+  struct value_name name;
+  ts_slot_name(shape, slot_in(shape, slot), name.at, sizeof name.at);
+  return name;
+}
+
+static struct value_text cell_value(const struct details *d, uint32_t slot, int32_t value) {
+  const struct ts_shape *shape = d->ts->shape;
+  const struct ts_variable *v = &shape->variable[shape->slot[slot_in(shape, slot)].variable];
+  const struct ts_field field = {.n_values = v->n_values, .values = v->values};
+  return value_number(shape, &field, value, d->before);
+}
+
+static const char *process_name(const struct details *d, uint32_t pid) {
+  const struct ts_shape *shape = d->ts->shape;
+  for (const struct ts_variable *v = shape->variable; v < shape->variable + shape->n_variables;
+       v++)
+    if (v->scope.owner != NULL && v->scope.owner->pid == pid &&
+        ts_slot_exists(shape, v->first_slot, d->before))
+      return v->scope.owner->name;
+  return "another process";
+}
+
+void details_mark_text(const struct details *d, const struct ts_mark *mark,
+                       char text[DETAILS_TEXT]) {
+  const bool has_views = ts_notes(d->ts->shape)->weak->model == TS_RA;
+  const struct value_name name = details_cell_name(d->ts->shape, mark->slot);
+  const struct value_text value = cell_value(d, mark->slot, mark->value);
+  if (mark->kind == TS_MARK_DELAY)
+    snprintf(text, DETAILS_TEXT, "delayed: %s = %.100s %s", name.at, value.at,
+             has_views ? "has not reached the other processes" : "waits in the store buffer");
+  else if (mark->kind == TS_MARK_COMMIT)
+    snprintf(text, DETAILS_TEXT, "committed: %s = %.100s reaches %s", name.at, value.at,
+             has_views ? "this process" : "memory");
+  else
+    snprintf(text, DETAILS_TEXT,
+             "old value: %s is %.100s here; the %.100s of %.100s has not arrived", name.at,
+             value.at, cell_value(d, mark->slot, mark->newer).at,
+             has_views ? "a later store" : process_name(d, mark->writer));
+}
+
+void details_write_marks(const struct details *d, struct json *json) {
+  static const char *const kind[] = {
+      [TS_MARK_DELAY] = "delayed", [TS_MARK_COMMIT] = "committed", [TS_MARK_OLD_VALUE] = "old"};
+  if (ts_notes(d->ts->shape)->weak == NULL)
+    return;
+  json_open_array(json, "memory", true);
+  for (const struct ts_mark *mark = d->mark; mark < d->mark + d->n_marks; mark++) {
+    char text[DETAILS_TEXT];
+    details_mark_text(d, mark, text);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "kind", kind[mark->kind]);
+    json_put_string(json, "name", details_cell_name(d->ts->shape, mark->slot).at);
+    json_put_signed(json, "value", mark->value);
     json_put_string(json, "message", text);
     json_close_object(json);
   }

@@ -1,5 +1,5 @@
-/* details.h - what happens inside one event: its statements, what each does with messages, and
- * the values that wrap around. */
+/* details.h - what happens inside one event: its statements, what each does with messages and
+ * with weak memory, and the values that wrap around. */
 #ifndef CAIRN_REPORT_TRAIL_DETAILS_H
 #define CAIRN_REPORT_TRAIL_DETAILS_H
 
@@ -11,6 +11,8 @@
 
 /* Of one event, at most this many different wraps are listed. */
 #define DETAILS_WRAPS   16u
+/* Likewise for the marks of weak memory. */
+#define DETAILS_MARKS   64u
 /* Statements that are searched for wraps in the steps that a report leaves out. */
 #define DETAILS_SKIMMED 250000u
 
@@ -52,6 +54,8 @@ struct details {
   uint64_t n_unlisted;
   uint64_t n_skimmed; /* statements that details_skim() has examined */
   struct details_wrap wrap[DETAILS_WRAPS];
+  uint32_t n_marks;
+  struct ts_mark mark[DETAILS_MARKS];
 };
 
 /* NULL if the budget is exhausted. */
@@ -93,5 +97,12 @@ void details_wrap_text(const struct details_wrap *, char text[DETAILS_TEXT]);
 
 /* Writes the wraps as an array. */
 void details_write_wraps(const struct details *, struct json *, const char *key);
+
+/* The name of the variable or element in a mark's slot. */
+struct value_name details_cell_name(const struct ts_shape *, uint32_t slot);
+/* "delayed: x = 1 waits in the store buffer". */
+void details_mark_text(const struct details *, const struct ts_mark *, char text[DETAILS_TEXT]);
+/* Writes the marks as the array "memory", if the model runs under weak memory. */
+void details_write_marks(const struct details *, struct json *);
 
 #endif

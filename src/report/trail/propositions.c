@@ -6,7 +6,8 @@
 #include <string.h>
 
 uint32_t propositions_count(const struct ts *ts) {
-  return ts->shape->product_of == NULL ? 0 : ts->shape->product_of->n_atoms;
+  const struct claim *claim = ts->shape->product_of;
+  return claim == NULL ? 0 : claim->n_atoms - claim->n_added_atoms;
 }
 
 /* The model lists the atoms of all its claims together. */

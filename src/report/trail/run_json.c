@@ -206,6 +206,7 @@ static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
   if (w->form == RUN_JSON_PAGE)
     write_output(w);
   details_write_wraps(w->details, w->json, "wraps");
+  details_write_marks(w->details, w->json);
   write_changes(w, edge->kind == TS_MODEL_ERROR ? w->previous : state);
   write_custom_state(w->json, "state", w->ts->shape,
                      edge->kind == TS_MODEL_ERROR ? w->previous : state);

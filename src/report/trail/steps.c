@@ -225,6 +225,19 @@ static void print_wraps(const struct steps *steps) {
             number_grouped(d->n_unlisted).at);
 }
 
+/* Likewise its marks of weak memory. */
+static void print_marks(const struct steps *steps) {
+  const struct details *d = steps->details;
+  char text[DETAILS_TEXT];
+  for (uint32_t i = 0; i < d->n_marks; i++) {
+    details_mark_text(d, &d->mark[i], text);
+    fprintf(
+        steps->out, "%*s%s%s%s\n", steps_indent(steps), "",
+        style_on(steps->color, d->mark[i].kind == TS_MARK_OLD_VALUE ? STYLE_WARN : STYLE_DIM),
+        text, style_off(steps->color));
+  }
+}
+
 /* Prints the step that steps->details has read. `after` is NULL if it has no successor. */
 static void print_step(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
                        const uint8_t *after) {
@@ -240,6 +253,7 @@ static void print_step(const struct steps *steps, uint64_t number, const struct 
        i < remarks->n && remarks->at[i].step == number; i++)
     fprintf(steps->out, "%*s= %s\n", steps_indent(steps), "", remarks->at[i].text);
   print_wraps(steps);
+  print_marks(steps);
   print_fault(steps, edge);
   if (after == NULL)
     return;

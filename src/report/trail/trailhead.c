@@ -23,6 +23,15 @@ static bool starts_with(const char *line, const char *word) {
   return strncmp(line, word, strlen(word)) == 0;
 }
 
+/* The size of the buffers is chosen by the check. */
+static bool is_ignored(const char *option) {
+  static const char *const name[] = {"claim=", "ltl=", "unfair=", "buffer=", "full-buffer="};
+  for (uint32_t i = 0; i < sizeof name / sizeof *name; i++)
+    if (starts_with(option, name[i]))
+      return true;
+  return false;
+}
+
 /* The next line that identifies the model or its options, or NULL. */
 static const char *next_line(struct head *head) {
   while (getline(&head->line, &head->capacity, head->file) > 0) {
@@ -31,8 +40,7 @@ static const char *next_line(struct head *head) {
     if (starts_with(line, "initial "))
       return NULL;
     if (starts_with(line, "model ") ||
-        (starts_with(line, "option ") && !starts_with(line, "option claim=") &&
-         !starts_with(line, "option ltl=") && !starts_with(line, "option unfair=")))
+        (starts_with(line, "option ") && !is_ignored(line + strlen("option "))))
       return line;
   }
   return NULL;

@@ -136,8 +136,11 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   *why = (struct why){0};
   if (error->kind >= SEARCH_UNBOUNDED)
     return false;
+  if (error->kind != SEARCH_NO_ERROR)
+    why->reordering = reordering_find(ts, &error->trail, budget, arena);
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
-    return cycle_analyse(ts, &error->trail, budget, arena, true, &why->cycle);
+    return cycle_analyse(ts, &error->trail, budget, arena, true, &why->cycle) ||
+           why->reordering.rating != NULL;
   f.before = arena_alloc(arena, stride);
   f.last = arena_alloc(arena, stride);
   if (error->kind == SEARCH_NO_ERROR || error->trail.initial == TS_NONE ||
@@ -152,7 +155,8 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (f.details != NULL)
     explain_error(&f, error, why);
   close_scratch(s);
-  return why->is_stuck || why->is_deadlock || why->values != NULL || why->writers.n > 0;
+  return why->is_stuck || why->is_deadlock || why->values != NULL || why->writers.n > 0 ||
+         why->reordering.rating != NULL;
 }
 
 /* ---- text ---- */
@@ -214,8 +218,17 @@ static void hint_at_unstarted(const struct steps *steps) {
   }
 }
 
+void why_print_reordering(const struct why *why, const struct steps *steps) {
+  if (why == NULL || why->reordering.sentence == NULL)
+    return;
+  steps_gap(steps);
+  fprintf(steps->out, "%*s%sreordering:%s %s\n", steps->number_width + 2, "",
+          style_on(steps->color, STYLE_WARN), style_off(steps->color),
+          why->reordering.sentence);
+}
+
 /* steps->previous is the last state by then. */
-void why_print(const struct why *why, const struct steps *steps) {
+static void print_ending(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   if (why != NULL && why->values != NULL)
     fprintf(steps->out, "%*swhere %s\n", steps->number_width + 4, "", why->values);
@@ -247,6 +260,11 @@ void why_print(const struct why *why, const struct steps *steps) {
   hint_at_end_label(&why->waiters, steps);
   if (why->is_deadlock)
     hint_at_unstarted(steps);
+}
+
+void why_print(const struct why *why, const struct steps *steps) {
+  print_ending(why, steps);
+  why_print_reordering(why, steps);
 }
 
 /* ---- JSON ---- */

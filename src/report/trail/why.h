@@ -9,6 +9,7 @@
 #define CAIRN_REPORT_WHY_H
 
 #include "report/trail/cycle.h"
+#include "report/trail/reordering.h"
 #include "report/trail/writers.h"
 
 #include "search/search.h"
@@ -20,6 +21,7 @@ struct why {
   const char *values;        /* the values that caused a failure, or NULL */
   struct writers writers;    /* of those values */
   struct cycle cycle;
+  struct reordering reordering;
   bool is_deadlock;   /* a finite run ends with a process stuck outside a valid end */
   bool lacks_channel; /* the error is the use of a channel variable that holds none */
 };
@@ -32,6 +34,9 @@ bool why_find(const struct ts *, const struct search_error *, struct budget *, s
 /* Prints what follows the last step of a counterexample: the explanation, which may be NULL,
  * and the summary of the steps that were not shown. */
 void why_print(const struct why *, const struct steps *);
+
+/* The part of that which names the reordering under weak memory. */
+void why_print_reordering(const struct why *, const struct steps *);
 
 /* Writes the array "stuck", or null. The explanation may be NULL. */
 void why_write_json(const struct why *, struct json *);

@@ -8,7 +8,7 @@
 #ifndef CAIRN_TS_DESCRIBE_EXPLAIN_H
 #define CAIRN_TS_DESCRIBE_EXPLAIN_H
 
-#include "ts/ts.h"
+#include "ts/weak.h"
 
 #include "base/arena.h"
 
@@ -86,13 +86,13 @@ enum ts_deed {
 };
 
 /* Callbacks for what happens inside an event. `step` counts its inner steps from 0. `value` has
- * the fields of the message, or is NULL if they are unknown. `wrap` and `transfer` may be NULL.
- */
+ * the fields of the message, or is NULL if they are unknown. All but `deed` may be NULL. */
 struct ts_observer {
   void (*wrap)(void *context, const struct ts_wrap *);
   void (*transfer)(void *context, uint32_t step, const struct ts_transfer *,
                    const int32_t *value);
   void (*deed)(void *context, uint32_t step, enum ts_deed, uint32_t slot);
+  void (*mark)(void *context, const struct ts_mark *);
   void *context;
 };
 

@@ -98,6 +98,16 @@ static void mark_entry(const struct flow_sequence *s) {
 
 /* ---- atomic ---- */
 
+static void mark_sequence(struct flow_node *group, uint32_t sequence) {
+  group->sequence = sequence;
+  for (uint32_t i = 0; i < group->parts.n; i++) {
+    const struct flow_sequence *part = group->parts.at[i];
+    for (struct flow_node *node = part->first; node != NULL;
+         node = node == part->last ? NULL : node->next)
+      mark_sequence(node, sequence);
+  }
+}
+
 /* Builds an atomic sequence, d_step or plain block. In the first two, every step is marked as
  * keeping control (flow_mark_atomic()), and then the last one as releasing it
  * (flow_end_atomic()). */
@@ -110,6 +120,7 @@ static struct flow_node *build_group(struct flow *f, const struct promela_stmt *
   if (stmt->kind != PROMELA_BLOCK) {
     flow_mark_atomic(node->parts.at[0], kind == FLOW_DSTEP ? node : NULL);
     flow_end_atomic(node->parts.at[0]);
+    mark_sequence(node, stmt->first_token + 1);
   }
   return node;
 }

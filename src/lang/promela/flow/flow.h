@@ -79,6 +79,7 @@ struct flow_node {
   bool is_wrapped;               /* UNLESS: a GROUP was put around it to carry its label */
   struct flow_sequences escapes; /* the escape sequences that apply here, innermost first */
   struct flow_node *dstep;       /* the enclosing d_step, or NULL */
+  uint32_t sequence;             /* as in struct ir_edge */
   bool is_linked;
   bool is_executed;     /* by an edge of a reachable location */
   uint16_t n_entered;   /* calls of inlines that begin with it */

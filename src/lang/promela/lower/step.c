@@ -262,6 +262,14 @@ static enum ts_mover_role role_of(const struct flow_node *node) {
   return stmt->is_counting ? TS_BOOKKEEPING : TS_STATEMENT;
 }
 
+/* The outermost call of the inline named `fence`, or NULL. */
+static const struct ts_call *fence_around(const struct promela_call *call) {
+  const struct ts_call *fence = NULL;
+  for (; call != NULL; call = call->outer)
+    fence = strcmp(call->name, "fence") == 0 ? call->shown : fence;
+  return fence;
+}
+
 /* The texts are copied, since the tree is freed before the model. The statements of one macro
  * call share their key. */
 static void describe(struct promela_lower *l, const struct flow_node *node,
@@ -273,6 +281,8 @@ static void describe(struct promela_lower *l, const struct flow_node *node,
   edge->n_entered = node->n_entered;
   edge->has_arguments = stmt->has_arguments;
   edge->call = lower_shown_call(stmt->call);
+  edge->fence = node->kind == FLOW_STEP ? fence_around(stmt->call) : NULL;
+  edge->sequence = node->sequence;
   if (edge->role == TS_IMPLICIT)
     edge->shown = node->kind == FLOW_DSTEP ? "d_step"
                   : stmt->is_implied       ? "the process passes the label"

@@ -115,7 +115,7 @@ void emit_variable_name(struct text *t, const struct ir_variable *v) {
     text_printf(t, "p%u", v->owner->index);
   else
     text_puts(t, "g");
-  if (is_plain(v->name)) {
+  if (is_plain(v->name) && !v->is_unlisted) { /* whose name need not be unique */
     text_printf(t, "_%s", v->name);
   } else {
     text_printf(t, "x%u_", v->variable);

@@ -1,0 +1,185 @@
+/* fences.c - `cairn check --find-fences`: loads the model, has the fences chosen, and reports
+ * them. The exit status is that of the check with these fences. */
+#include "cli/fences/fences.h"
+
+#include "cli/command.h"
+#include "cli/common/option_file.h"
+#include "options/errors.h"
+#include "options/shell_quote.h"
+
+#include "base/clock.h"
+#include "report/result/weak_memory.h"
+
+#include <string.h>
+
+static bool is_added(const struct fence_search *s, uint32_t place) {
+  return s->need[place] != FENCE_ABSENT && s->weak->places.at[place].kind != TS_WRITTEN_FENCE;
+}
+
+static uint32_t count_added(const struct fence_search *s) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    n += is_added(s, i) ? 1 : 0;
+  return n;
+}
+
+/* The verdict line without its first word. */
+static const char *sentence_of(const struct fence_search *s) {
+  const char *result = s->result->child->text[CHILD_SENTENCE];
+  const uint32_t n = count_added(s);
+  if (s->result->verdict == OUTCOME_VIOLATED)
+    return arena_printf(s->arena, "no set of fences makes the model pass: %s", result);
+  if (n == 0)
+    return arena_printf(s->arena, "without more fences, %s", result);
+  return arena_printf(s->arena, "with %u more fence%s, %s", n, number_plural(n), result);
+}
+
+/* ---- text ---- */
+
+static void print_place(const struct fence_search *s, uint32_t i) {
+  static const char *const remark[] = {
+      [FENCE_ABSENT] = "",
+      [FENCE_NEEDED] = "",
+      [FENCE_FOR_PROOF] = "; without it there is no proof, but no error was found",
+      [FENCE_UNDECIDED] = "; whether it is needed is undecided",
+      [FENCE_UNNEEDED] = ""};
+  const struct ts_fence_place *place = &s->weak->places.at[i];
+  printf("  %s:%u  %s%s  (place %s%s)\n", place->position.file, place->position.line,
+         place->is_in_sequence ? "the atomic sequence with " : "", place->text, place->name,
+         remark[s->need[i]]);
+}
+
+static void print_added(const struct fence_search *s) {
+  uint32_t n_stores = 0;
+  const char *names = "";
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    n_stores += s->weak->places.at[i].kind == TS_AFTER_STORE ? 1 : 0;
+  printf("\nthe model has %u store%s; put fence() after:\n", n_stores, number_plural(n_stores));
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    if (is_added(s, i)) {
+      print_place(s, i);
+      names = arena_printf(s->arena, "%s%s%s", names, *names == '\0' ? "" : ",",
+                           s->weak->places.at[i].name);
+    }
+  printf("--fence %s adds %s without changing the text\n", shell_quote(s->arena, names),
+         count_added(s) == 1 ? "it" : "them");
+}
+
+static void print_written(const struct fence_search *s, bool are_unneeded) {
+  const char *heading = are_unneeded
+                            ? "\nthese fences are not needed under this memory model:\n"
+                            : "\nthese fences may not be needed:\n";
+  for (uint32_t i = 0; i < s->weak->places.n; i++) {
+    const enum fence_need need = s->need[i];
+    const bool is_listed = are_unneeded ? need == FENCE_UNNEEDED
+                                        : need == FENCE_FOR_PROOF || need == FENCE_UNDECIDED;
+    if (is_listed && !is_added(s, i)) {
+      fputs(heading, stdout);
+      heading = "";
+      print_place(s, i);
+    }
+  }
+}
+
+/* A violation is followed by the whole report, for the model with every fence. */
+static void print_result(const struct fence_search *s) {
+  const struct child *child = s->result->child;
+  const char *report = child->text[CHILD_REPORT];
+  outcome_print_word(s->result->verdict, stdout, loaded_color(s->o, stdout));
+  printf("%s\n", sentence_of(s));
+  fputs(child->text[CHILD_REMARKS], s->o->value[OPTION_QUIET].given ? stderr : stdout);
+  if (s->o->value[OPTION_QUIET].given)
+    return;
+  if (s->result->verdict == OUTCOME_VIOLATED) {
+    fputs(report + strcspn(report, "\n") + (*report != '\0' ? 1 : 0), stdout);
+    return;
+  }
+  if (count_added(s) > 0)
+    print_added(s);
+  print_written(s, true);
+  print_written(s, false);
+  printf("\nchecks      %u in %.2f s, and %u more decided by earlier counterexamples\n",
+         s->trials.n, clock_now() - s->began, s->n_skipped);
+  weak_memory_print(s->weak, stdout);
+}
+
+/* ---- JSON ---- */
+
+static void write_places(const struct fence_search *s, struct json *json, const char *key,
+                         bool are_added, unsigned needs) {
+  json_open_array(json, key, false);
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    if (is_added(s, i) == are_added && (needs >> s->need[i] & 1))
+      weak_memory_write_place(&s->weak->places.at[i], json);
+  json_close_array(json);
+}
+
+static void write_json(void *search, FILE *out) {
+  const unsigned doubtful = 1u << FENCE_FOR_PROOF | 1u << FENCE_UNDECIDED;
+  const struct fence_search *s = search;
+  struct json json;
+  json_begin(&json, out);
+  json_open_object(&json, NULL, false);
+  json_put_unsigned(&json, "format", 1);
+  json_put_string(&json, "cairn", CAIRN_VERSION);
+  json_put_string(&json, "model", s->loaded.path);
+  json_put_string(&json, "verdict", outcome_verdict_name(s->result->verdict));
+  json_put_string(&json, "message", sentence_of(s));
+  write_places(s, &json, "fences", true, 1u << FENCE_NEEDED | doubtful);
+  write_places(s, &json, "doubtful_fences", true, doubtful);
+  write_places(s, &json, "unneeded", false, 1u << FENCE_UNNEEDED);
+  write_places(s, &json, "maybe_unneeded", false, doubtful);
+  json_put_unsigned(&json, "checks", s->trials.n);
+  json_put_document(&json, "check", s->result->child->text[CHILD_JSON]);
+  json_close_object(&json);
+  json_end(&json);
+}
+
+/* ---- the command ---- */
+
+/* Without `write`, it only tests that the file can be written. */
+static bool write_json_file(struct fence_search *s, void (*write)(void *, FILE *)) {
+  return !s->o->value[OPTION_JSON].given ||
+         write_option_file(&s->loaded, OPTION_JSON, &outfile_json, write, s);
+}
+
+static int find_fences(struct fence_search *s) {
+  struct loaded *l = &s->loaded;
+  uint32_t n = 0;
+  const char *const *invariant = loaded_invariants(l, s->o, &n);
+  if (!loaded_parse(l, invariant, n) || !write_json_file(s, NULL))
+    return l->status;
+  s->weak = l->model->weak;
+  if (!fences_choose(s))
+    return l->status;
+  if (!options_to_stdout(s->o, OPTION_JSON))
+    print_result(s);
+  fflush(stdout);
+  if (!write_json_file(s, write_json))
+    return l->status;
+  return s->result->child->head.status;
+}
+
+static int find_guarded(struct fence_search *s) {
+  jmp_buf on_exhausted;
+  if (s->arena == NULL || setjmp(on_exhausted) != 0)
+    return fail_with(3, "the memory budget was reached");
+  arena_guard_fallback(s->loaded.arena, &on_exhausted);
+  arena_guard(s->arena, &on_exhausted);
+  const int status = find_fences(s);
+  arena_guard(s->arena, NULL);
+  arena_guard_fallback(s->loaded.arena, NULL);
+  return status;
+}
+
+int command_find_fences(const struct options *o) {
+  struct fence_search s = {.o = o, .began = clock_now()};
+  clock_watch_signals();
+  const bool has_started = loaded_start(&s.loaded, o);
+  s.arena = has_started ? arena_open(s.loaded.budget, BUDGET_OTHER) : NULL;
+  const int status = has_started ? find_guarded(&s) : s.loaded.status;
+  if (s.arena != NULL)
+    arena_close(s.arena);
+  loaded_close(&s.loaded);
+  return status;
+}

@@ -1,0 +1,142 @@
+/* trials.c - checks the model with given sets of fences. See fences.h. */
+#include "cli/fences/fences.h"
+
+#include "cli/check/side_by_side.h"
+#include "driver/driver.h"
+
+#include "base/clock.h"
+#include "report/result/weak_memory.h"
+#include "report/trail/why.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- in the child ---- */
+
+/* CHILD_PROPERTIES gets the strength, a blank, and a digit with the rating of each place. */
+static void describe(const struct child *child, struct driver *d, FILE *const *text) {
+  const struct driver_result *result = driver_result(d);
+  const struct outcome *outcome = result->outcome;
+  const struct ts_weak *weak = weak_memory_of(outcome);
+  const uint8_t *rating = outcome->why == NULL ? NULL : outcome->why->reordering.rating;
+  uint32_t strength = outcome->verdict == OUTCOME_VERIFIED ? FENCES_PROVED : 0;
+  if (result->passes_within_bound)
+    strength = weak->bound;
+  fprintf(text[CHILD_PROPERTIES], "%u ", strength);
+  for (uint32_t i = 0; rating != NULL && i < weak->places.n; i++)
+    fputc('0' + rating[i], text[CHILD_PROPERTIES]);
+  if (!child->is_trial)
+    driver_print(d, text[CHILD_REPORT]);
+  if (child->wants_json)
+    driver_print_json(d, text[CHILD_JSON]);
+}
+
+static const struct child_hooks hooks = {.describe = describe};
+
+/* ---- in the parent ---- */
+
+/* The children read the files as they were parsed, from the arena of the model. */
+static void give_files(struct fence_search *s, struct options *o) {
+  struct arena *arena = s->loaded.arena;
+  struct {
+    struct given_file *at;
+    uint32_t n, capacity;
+  } files = {0};
+  for (const struct source *f = *arena_sources(arena); f != NULL; f = f->earlier)
+    *ARENA_PUSH(arena, &files) = (struct given_file){f->name, f->text, f->length};
+  o->file = files.at;
+  o->n_files = files.n;
+}
+
+/* --time is for the whole command. A trial that comes too late gets a moment. */
+static const struct options *options_for(struct fence_search *s, const bool *set,
+                                         bool is_trial) {
+  static const double MOMENT = 0.001;
+  const struct ts_weak *weak = s->weak;
+  struct options *o = ARENA_NEW(s->arena, struct options);
+  *o = *s->o;
+  o->given =
+      ARENA_ARRAY(s->arena, o->n_given + (size_t)weak->places.n + 1, struct option_given);
+  memcpy(o->given, s->o->given, o->n_given * sizeof *o->given);
+  options_remove(o, OPTION_FIND_FENCES);
+  options_remove(o, OPTION_QUIET);
+  if (is_trial)
+    options_remove(o, OPTION_TRAIL);
+  if (!o->value[OPTION_FAIL_FAST].given)
+    options_add(o, "--fail-fast");
+  for (uint32_t i = 0; i < weak->places.n; i++)
+    if (set[i] != weak->places.at[i].is_fenced)
+      options_add(o, arena_printf(s->arena, "--%s=%s", set[i] ? "fence" : "no-fence",
+                                  weak->places.at[i].name));
+  struct option_value *time = &o->value[OPTION_TIME];
+  if (time->seconds > 0) {
+    time->seconds -= clock_now() - s->began;
+    time->seconds = time->seconds > MOMENT ? time->seconds : MOMENT;
+  }
+  give_files(s, o);
+  return o;
+}
+
+static struct child child_for(struct fence_search *s, const bool *set, bool is_trial) {
+  return (struct child){.o = options_for(s, set, is_trial),
+                        .title = s->loaded.path,
+                        .label = s->loaded.path,
+                        .hooks = &hooks,
+                        .is_trial = is_trial,
+                        .wants_json = s->o->value[OPTION_JSON].given};
+}
+
+/* NULL after a message. */
+static const struct fence_trial *read_reply(struct fence_search *s, const struct child *child,
+                                            const bool *set) {
+  if (child->head.verdict == OUTCOME_REJECTED) {
+    loaded_fail(&s->loaded, 2, "%s", child->text[CHILD_SENTENCE]);
+    return NULL;
+  }
+  struct fence_trial *trial = ARENA_NEW(s->arena, struct fence_trial);
+  char *digits = NULL;
+  *trial = (struct fence_trial){
+      .set = set,
+      .verdict = child->head.verdict,
+      .strength = (uint32_t)strtoul(child->text[CHILD_PROPERTIES], &digits, 10),
+      .child = child};
+  if (strlen(digits) == s->weak->places.n + (size_t)1) {
+    uint8_t *rating = ARENA_ARRAY(s->arena, s->weak->places.n + 1, uint8_t);
+    for (uint32_t i = 0; i < s->weak->places.n; i++)
+      rating[i] = (uint8_t)(digits[i + 1] - '0');
+    trial->rating = rating;
+  }
+  *ARENA_PUSH(s->arena, &s->trials) = trial;
+  return trial;
+}
+
+static bool run_all(struct fence_search *s, struct child *child, const bool *const *set,
+                    uint32_t n, const struct fence_trial **trial) {
+  struct side_by_side *checks =
+      side_by_side_open(s->o, (struct children){child, n, n}, SIDE_BY_SIDE_ALL, s->arena);
+  bool fine = true;
+  for (uint32_t i = 0; i < n && fine; i++) {
+    fine = side_by_side_next(checks) ||
+           loaded_fail(&s->loaded, 3, "no process could be started: %s", strerror(errno));
+    trial[i] = fine ? read_reply(s, &child[i], set[i]) : NULL;
+    fine = trial[i] != NULL;
+  }
+  side_by_side_close(checks);
+  return fine;
+}
+
+bool fences_try(struct fence_search *s, const bool *const *set, uint32_t n,
+                const struct fence_trial **trial) {
+  struct child *child = ARENA_ARRAY(s->arena, n + 1, struct child);
+  for (uint32_t i = 0; i < n; i++)
+    child[i] = child_for(s, set[i], true);
+  return run_all(s, child, set, n, trial);
+}
+
+const struct fence_trial *fences_show(struct fence_search *s, const bool *set) {
+  struct child *child = ARENA_NEW(s->arena, struct child);
+  const struct fence_trial *trial = NULL;
+  *child = child_for(s, set, false);
+  return run_all(s, child, &set, 1, &trial) ? trial : NULL;
+}

@@ -1,0 +1,466 @@
+/* buffers.c - store buffers, for total and partial store order.
+ *
+ * A process has a queue of delayed values for each cell that it stores, with the newest first.
+ * It loads its own newest value if there is one. An arrival commits the oldest value of a
+ * queue. Under TSO, one more queue lists the cells in the order of their stores, and only the
+ * first may be committed. Unused entries are zero.
+ *
+ * A data flow analysis bounds the queues at each location, so that no code is generated for
+ * entries that cannot be in use.
+ */
+#include "ir/weak/fairness.h"
+#include "ir/weak/graph.h"
+#include "ir/weak/loads.h"
+
+#include <string.h>
+
+/* Bounds on the delayed stores at one point of a process. */
+struct pending {
+  uint32_t total;
+  struct pending_cell {
+    uint32_t n;
+    struct span origin; /* of the stores; the variable's own if there may be several */
+  } * cell;
+};
+
+/* The queues of one variable's cells. Each member has the shape of that variable. */
+struct queues {
+  uint32_t depth;
+  struct ir_variable *count;
+  struct ir_variable **value; /* by age */
+};
+
+struct buffers {
+  struct weak *weak;
+  struct weak_process *process;
+  uint32_t bound;
+  bool is_ordered;                     /* TSO */
+  struct pending *at;                  /* by location */
+  struct pending now, largest;         /* within the edge that is being built; anywhere */
+  struct queues *queues;               /* by global */
+  struct ir_variable *order;           /* 1 + the cell of each store, the oldest first */
+  struct ir_variable *index, *is_full; /* scratch */
+  struct weak_watch watch;             /* without a phase unless liveness is checked */
+  struct weak_edges out;
+};
+
+static uint32_t min(uint32_t a, uint32_t b) {
+  return a < b ? a : b;
+}
+
+/* ---- the analysis ---- */
+
+static struct pending new_pending(const struct weak *w) {
+  return (struct pending){0, ARENA_ARRAY(w->arena, w->cells.n + 1, struct pending_cell)};
+}
+
+static void set_now(struct buffers *b, const struct pending *from) {
+  b->now.total = from == NULL ? 0 : from->total;
+  for (uint32_t c = 0; c < b->weak->cells.n; c++)
+    b->now.cell[c] = from == NULL ? (struct pending_cell){0} : from->cell[c];
+}
+
+/* True if that changes the origin. */
+static bool add_origin(const struct weak *w, struct pending *to, uint32_t c, struct span span) {
+  const struct span before = to->cell[c].origin;
+  const bool is_same = before.source == span.source && before.begin == span.begin;
+  to->cell[c].origin = to->cell[c].n == 0 || is_same ? span : w->cells.at[c].variable->span;
+  return to->cell[c].origin.source != before.source || to->cell[c].origin.begin != before.begin;
+}
+
+/* Raises `to` to `now`. True if that changes it. */
+static bool join_now(const struct buffers *b, struct pending *to) {
+  bool has_changed = b->now.total > to->total;
+  to->total = has_changed ? b->now.total : to->total;
+  for (uint32_t c = 0; c < b->weak->cells.n; c++) {
+    if (b->now.cell[c].n > 0)
+      has_changed |= add_origin(b->weak, to, c, b->now.cell[c].origin);
+    if (b->now.cell[c].n > to->cell[c].n) {
+      to->cell[c].n = b->now.cell[c].n;
+      has_changed = true;
+    }
+  }
+  return has_changed;
+}
+
+static void count_store(struct buffers *b, const struct ir_effect *store) {
+  const struct ts_range cells = weak_cells(b->weak, store->target);
+  b->now.total = min(b->now.total + 1, b->bound);
+  for (uint32_t c = cells.first; c < cells.first + cells.n; c++) {
+    add_origin(b->weak, &b->now, c, store->span);
+    b->now.cell[c].n = min(b->now.cell[c].n + 1, b->bound);
+  }
+}
+
+static bool empties_buffer(const struct weak *w, const struct weak_edge *e) {
+  for (uint32_t i = 0; i < e->edge.n_effects; i++)
+    if (e->edge.effect[i].kind == IR_RUN || weak_role(w, e->edge.effect[i].target) == TS_STRONG)
+      return true;
+  return e->is_fence || e->is_locked || e->edge.operation != NULL;
+}
+
+static bool is_delayed(const struct weak *w, const struct weak_edge *e, uint32_t effect) {
+  return !e->is_locked && weak_role(w, e->edge.effect[effect].target) == TS_DELAYED;
+}
+
+/* Arrivals only shorten the queues, so they need not be considered. */
+static void analyse(struct buffers *b) {
+  struct weak *w = b->weak;
+  const struct weak_process *p = b->process;
+  b->at = ARENA_ARRAY(w->arena, p->locations.n, struct pending);
+  for (uint32_t i = 0; i < p->locations.n; i++)
+    b->at[i] = new_pending(w);
+  b->now = new_pending(w);
+  b->largest = new_pending(w);
+  for (bool again = true; again;) {
+    again = false;
+    arena_poll(w->arena);
+    for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
+      set_now(b, empties_buffer(w, e) ? NULL : &b->at[e->edge.from]);
+      for (uint32_t i = 0; i < e->edge.n_effects; i++)
+        if (is_delayed(w, e, i))
+          count_store(b, &e->edge.effect[i]);
+      again |= join_now(b, &b->at[e->edge.to]);
+      join_now(b, &b->largest);
+    }
+  }
+}
+
+/* The bound on the queue of any cell that a reference may denote. */
+static uint32_t depth_of(const struct buffers *b, const struct pending *pending,
+                         const struct ir_expr *reference) {
+  const struct ts_range cells = weak_cells(b->weak, reference);
+  uint32_t depth = 0;
+  for (uint32_t c = cells.first; c < cells.first + cells.n; c++)
+    depth = pending->cell[c].n > depth ? pending->cell[c].n : depth;
+  return depth;
+}
+
+/* ---- variables ---- */
+
+static void add_queues(struct buffers *b, struct ir_variable *v) {
+  struct weak *w = b->weak;
+  struct ir_process *owner = b->process->process;
+  struct queues *q = &b->queues[v->position];
+  q->depth = depth_of(b, &b->largest, &(struct ir_expr){.kind = IR_VARIABLE, .variable = v});
+  if (q->depth == 0)
+    return;
+  q->count = weak_new_copy(w, owner, v, "delayed", weak_counter_type(w, q->depth));
+  q->value = ARENA_ARRAY(w->arena, q->depth, struct ir_variable *);
+  for (uint32_t age = 0; age < q->depth; age++)
+    q->value[age] = weak_new_copy(w, owner, v, arena_printf(w->arena, "store%u", age), NULL);
+  *ARENA_PUSH(w->arena, &owner->buffers) = (struct ir_buffer){v, q->count, q->value[0]};
+}
+
+static const struct queues *queues_of(const struct buffers *b, uint32_t cell) {
+  return &b->queues[b->weak->cells.at[cell].variable->position];
+}
+
+static struct ir_expr *count_of(const struct buffers *b, uint32_t cell) {
+  return weak_element(b->weak, queues_of(b, cell)->count, b->weak->cells.at[cell].index);
+}
+
+static struct ir_expr *value_of(const struct buffers *b, uint32_t cell, uint32_t age) {
+  return weak_element(b->weak, queues_of(b, cell)->value[age], b->weak->cells.at[cell].index);
+}
+
+static struct ir_expr *memory_of(const struct buffers *b, uint32_t cell) {
+  return weak_element(b->weak, b->weak->cells.at[cell].variable, b->weak->cells.at[cell].index);
+}
+
+static void add_variables(struct buffers *b, struct ir_variable *phases) {
+  struct weak *w = b->weak;
+  struct ir_process *owner = b->process->process;
+  b->queues = ARENA_ARRAY(w->arena, w->n_globals, struct queues);
+  for (uint32_t c = 0; c < w->cells.n; c++)
+    if (w->cells.at[c].index == 0)
+      add_queues(b, w->cells.at[c].variable);
+  if (b->is_ordered)
+    b->order = weak_new_counter(w, owner, "_order", w->cells.n, b->largest.total);
+  if (phases == NULL)
+    return;
+  b->watch.n_queues = b->is_ordered ? 1 : w->cells.n;
+  b->watch.length = ARENA_ARRAY(w->arena, b->watch.n_queues, struct ir_expr *);
+  for (uint32_t c = 0; c < b->watch.n_queues; c++)
+    if (b->is_ordered || b->largest.cell[c].n > 0)
+      b->watch.length[c] = b->is_ordered ? weak_element(w, b->order, 0) : count_of(b, c);
+  b->watch.phase = weak_at(w, phases, weak_node(w, (struct ir_expr){.kind = IR_SELF}));
+  weak_watch_open(w, &b->watch, owner);
+}
+
+/* ---- loads ---- */
+
+static struct ir_expr *load_own_store(void *buffers, struct ir_expr *reference,
+                                      bool is_locked) {
+  struct buffers *b = buffers;
+  struct weak *w = b->weak;
+  (void)is_locked;
+  if (depth_of(b, &b->now, reference) == 0)
+    return reference;
+  const struct queues *q = &b->queues[reference->variable->position];
+  return weak_load_if(w, weak_at(w, q->count, reference->a),
+                      weak_at(w, q->value[0], reference->a), reference);
+}
+
+/* Whether a load from memory misses a store depends on the other processes (explain/marks.c).
+ */
+static void mark_loads(struct weak_builder *e, const struct weak_loads *loads) {
+  struct weak *w = e->weak;
+  for (uint32_t i = 0; i < loads->n; i++) {
+    const struct weak_load *load = &loads->at[i];
+    if (weak_role(w, load->source) != TS_DELAYED)
+      continue;
+    struct ir_expr *is_from_memory =
+        load->value->is_load ? weak_with(w, IR_EQ, load->value->a, 0) : NULL;
+    weak_mark(e, (struct ir_mark){.kind = TS_MARK_OLD_VALUE,
+                                  .effect = load->effect == NULL ? TS_NONE : 0,
+                                  .condition = weak_and(w, load->condition, is_from_memory),
+                                  .reference = load->source,
+                                  .value = load->value});
+  }
+}
+
+/* ---- commits ---- */
+
+static void clear_if(struct weak_builder *e, struct ir_expr *condition,
+                     struct ir_expr *target) {
+  struct weak *w = e->weak;
+  weak_assign(e, target, weak_if(w, condition, weak_number(w, 0), weak_node(w, *target)));
+}
+
+/* Commits all stores of a cell at once, if the condition holds or is NULL. */
+static void commit_cell(struct buffers *b, struct weak_builder *e, uint32_t c,
+                        struct ir_expr *condition) {
+  struct weak *w = b->weak;
+  for (uint32_t age = b->now.cell[c].n; age-- > 0;)
+    weak_mark(e, (struct ir_mark){.kind = TS_MARK_COMMIT,
+                                  .condition = weak_and(
+                                      w, condition, weak_with(w, IR_GT, count_of(b, c), age)),
+                                  .reference = memory_of(b, c),
+                                  .value = value_of(b, c, age)});
+  weak_assign(
+      e, memory_of(b, c),
+      weak_if(w, weak_and(w, condition, count_of(b, c)), value_of(b, c, 0), memory_of(b, c)));
+  for (uint32_t age = 0; age < b->now.cell[c].n; age++)
+    clear_if(e, condition, value_of(b, c, age));
+  clear_if(e, condition, count_of(b, c));
+}
+
+/* Likewise for the whole buffer. */
+static void commit_all(struct buffers *b, struct weak_builder *e, struct ir_expr *condition) {
+  for (uint32_t c = 0; c < b->weak->cells.n; c++)
+    if (b->now.cell[c].n > 0)
+      commit_cell(b, e, c, condition);
+  for (uint32_t i = 0; b->is_ordered && i < b->now.total; i++)
+    clear_if(e, condition, weak_element(b->weak, b->order, i));
+}
+
+static void commit_oldest(struct buffers *b, struct weak_builder *e, uint32_t c) {
+  struct weak *w = b->weak;
+  const uint32_t depth = b->now.cell[c].n;
+  struct ir_expr *oldest = value_of(b, c, 0);
+  for (uint32_t age = 1; age < depth; age++)
+    oldest =
+        weak_if(w, weak_with(w, IR_EQ, count_of(b, c), age + 1), value_of(b, c, age), oldest);
+  weak_mark(e, (struct ir_mark){
+                   .kind = TS_MARK_COMMIT, .reference = memory_of(b, c), .value = oldest});
+  weak_assign(e, memory_of(b, c), oldest);
+  for (uint32_t age = 0; age < depth; age++)
+    clear_if(e, age + 1 == depth ? NULL : weak_with(w, IR_EQ, count_of(b, c), age + 1),
+             value_of(b, c, age));
+  weak_assign(e, count_of(b, c), weak_with(w, IR_SUB, count_of(b, c), 1));
+  for (uint32_t i = 0; b->is_ordered && i < b->now.total; i++)
+    weak_assign(e, weak_element(w, b->order, i),
+                i + 1 < b->now.total ? weak_element(w, b->order, i + 1) : weak_number(w, 0));
+}
+
+/* ---- stores ---- */
+
+static bool may_read_memory(const struct ir_expr *x, const void *weak) {
+  return weak_role(weak, x) == TS_DELAYED;
+}
+
+/* Stops at a full buffer or queue, or commits it. `index` is that of the store's target. */
+static void make_room(struct buffers *b, struct weak_builder *e, const struct ir_effect *store,
+                      struct ir_expr *index) {
+  struct weak *w = b->weak;
+  const struct queues *q = &b->queues[store->target->variable->position];
+  if ((b->is_ordered ? b->now.total : depth_of(b, &b->now, store->target)) < b->bound)
+    return;
+  struct ir_expr *used =
+      b->is_ordered ? weak_element(w, b->order, b->bound - 1) : weak_at(w, q->count, index);
+  const uint32_t limit = b->is_ordered ? 1 : b->bound;
+  if (w->options->stops_when_full) {
+    weak_assign(e, weak_node(w, *used), weak_below(w, used, limit, store->span));
+    return;
+  }
+  w->notes->lacks_runs = true;
+  if (b->is_full == NULL)
+    b->is_full = weak_new_counter(w, b->process->process, "_is_full", 1, 0);
+  weak_assign(e, weak_element(w, b->is_full, 0), weak_with(w, IR_GE, used, limit));
+  commit_all(b, e, weak_element(w, b->is_full, 0));
+  weak_set(e, weak_element(w, b->is_full, 0), 0);
+}
+
+/* Puts the cell into the first free entry of the order. */
+static void append_to_order(struct buffers *b, struct weak_builder *e, struct ir_expr *cell) {
+  struct weak *w = b->weak;
+  for (uint32_t i = b->now.total; i-- > 0;) {
+    struct ir_expr *is_first_free =
+        weak_and(w, weak_with(w, IR_EQ, weak_element(w, b->order, i), 0),
+                 i == 0 ? NULL : weak_element(w, b->order, i - 1));
+    weak_assign(
+        e, weak_element(w, b->order, i),
+        weak_if(w, is_first_free, weak_with(w, IR_ADD, cell, 1), weak_element(w, b->order, i)));
+  }
+}
+
+/* The stored value is evaluated after older ones have moved up. That leaves the newest and the
+ * count as they were, and so changes no load. An index that reads memory is evaluated once,
+ * since the store may change it. */
+static void delay_store(struct buffers *b, struct weak_builder *e, struct ir_effect store) {
+  struct weak *w = b->weak;
+  struct ir_variable *v = store.target->variable;
+  const struct queues *q = &b->queues[v->position];
+  struct ir_expr *index = v->is_array ? store.target->a : weak_number(w, 0);
+  const bool keeps_index = ir_any_subexpr(index, may_read_memory, w);
+  if (keeps_index) {
+    static const struct ir_type int_type = {.name = "int", .bits = 32, .is_signed = true};
+    if (b->index == NULL)
+      b->index = weak_new_scratch(w, b->process->process,
+                                  &(struct ir_variable){.name = "_index", .type = &int_type});
+    weak_assign(e, weak_element(w, b->index, 0), index);
+    index = weak_node(
+        w, (struct ir_expr){.kind = IR_VARIABLE, .variable = b->index, .span = index->span});
+  }
+  make_room(b, e, &store, index);
+  count_store(b, &store);
+  for (uint32_t age = depth_of(b, &b->now, store.target); age-- > 1;)
+    weak_assign(e, weak_at(w, q->value[age], index), weak_at(w, q->value[age - 1], index));
+  store.target = weak_at(w, q->value[0], index);
+  weak_keep(e, store);
+  weak_mark(e, (struct ir_mark){.kind = TS_MARK_DELAY,
+                                .reference = weak_at(w, v, index),
+                                .value = weak_at(w, q->value[0], index)});
+  weak_assign(e, weak_at(w, q->count, index),
+              weak_with(w, IR_ADD, weak_at(w, q->count, index), 1));
+  struct ir_expr *cell = weak_with(w, IR_ADD, index, w->global[v->position].first_cell);
+  if (b->is_ordered)
+    append_to_order(b, e, cell);
+  if (b->watch.phase != NULL)
+    weak_watch_store(e, &b->watch, cell);
+  if (keeps_index)
+    weak_set(e, weak_element(w, b->index, 0), 0);
+}
+
+/* ---- edges ---- */
+
+static void rewrite_edge(struct buffers *b, uint32_t i) {
+  struct weak *w = b->weak;
+  const struct weak_process *p = b->process;
+  const struct weak_edge *original = &p->edges.at[i];
+  struct weak_reader reader = {.weak = w, .replace = load_own_store, .context = b};
+  set_now(b, &b->at[original->edge.from]);
+  struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
+  mark_loads(&e, &reader.loads);
+  if (empties_buffer(w, original)) {
+    commit_all(b, &e, NULL);
+    set_now(b, NULL);
+  }
+  bool changes_buffer = e.effects.n > 0;
+  for (uint32_t k = 0; k < original->edge.n_effects; k++) {
+    const struct ir_effect effect = weak_read_effect(&reader, &original->edge.effect[k], false);
+    mark_loads(&e, &reader.loads);
+    changes_buffer |= is_delayed(w, original, k);
+    if (is_delayed(w, original, k))
+      delay_store(b, &e, effect);
+    else
+      weak_keep(&e, effect);
+  }
+  if (b->watch.phase != NULL && !weak_is_held(p, &e.edge) &&
+      (changes_buffer || !p->is_stored[e.edge.from]))
+    weak_watch_settle(&e, &b->watch);
+  weak_finish(&e, &b->out);
+}
+
+/* Adds the commits of the stores that `pending` allows, at a location, and leading to another.
+ */
+static bool add_arrivals(struct buffers *b, const struct pending *pending, uint32_t from,
+                         uint32_t to) {
+  struct weak *w = b->weak;
+  set_now(b, pending);
+  for (uint32_t c = 0; c < w->cells.n; c++) {
+    struct weak_builder e = {.weak = w};
+    if (pending->cell[c].n == 0)
+      continue;
+    if (!weak_begin_arrival(w, b->process, from, &e.edge))
+      return false;
+    e.edge.to = to;
+    e.edge.flags = to == from ? 0 : IR_KEEPS_CONTROL;
+    e.edge.span = pending->cell[c].origin;
+    e.edge.shown = arena_printf(w->arena, "commit %s", weak_cell_name(w, c));
+    e.edge.guard = b->is_ordered ? weak_with(w, IR_EQ, weak_element(w, b->order, 0), c + 1)
+                                 : weak_with(w, IR_NE, count_of(b, c), 0);
+    commit_oldest(b, &e, c);
+    if (b->watch.phase != NULL)
+      weak_watch_settle(&e, &b->watch);
+    weak_finish(&e, &b->out);
+  }
+  return true;
+}
+
+/* A process may be removed only once its buffer is empty, and the reductions expect nothing but
+ * that removal at its end. So it waits at another location, and whatever leads to the end first
+ * passes a test of the buffer, within the same event. */
+static bool drain_before(struct buffers *b, uint32_t end) {
+  struct weak *w = b->weak;
+  struct weak_process *p = b->process;
+  const uint32_t test = weak_add_location(w, p, end, IR_IN_DSTEP);
+  const uint32_t waiting = weak_add_location(w, p, end, p->locations.at[end].flags);
+  for (struct weak_edge *e = b->out.at; e < b->out.at + b->out.n; e++)
+    if (e->edge.to == end && e->edge.from != end && !weak_may_hand_over(w, &e->edge)) {
+      e->edge.to = test;
+      e->edge.flags |= IR_KEEPS_CONTROL;
+    }
+  struct weak_builder ends = {.weak = w,
+                              .edge = weak_implicit_edge(test, end, "all stores have arrived")};
+  for (uint32_t c = 0; c < w->cells.n; c++)
+    if (b->at[end].cell[c].n > 0)
+      ends.edge.guard = weak_and(w, ends.edge.guard, weak_with(w, IR_EQ, count_of(b, c), 0));
+  weak_finish(&ends, &b->out);
+  ARENA_PUSH(w->arena, &b->out)->edge = weak_implicit_edge(test, waiting, "a store is delayed");
+  return add_arrivals(b, &b->at[end], waiting, test);
+}
+
+/* A process that delays no store keeps its graph, and only gets the marks of its loads. */
+static bool rewrite_process(struct weak *w, struct weak_process *p,
+                            struct ir_variable *phases) {
+  struct buffers b = {.weak = w,
+                      .process = p,
+                      .bound = w->options->bound,
+                      .is_ordered = w->options->model == TS_TSO};
+  analyse(&b);
+  if (b.largest.total > 0) {
+    if (!weak_separate_sequences(w, p))
+      return false;
+    analyse(&b);
+    add_variables(&b, phases);
+  }
+  for (uint32_t i = 0; i < p->edges.n; i++)
+    rewrite_edge(&b, i);
+  for (uint32_t i = 0, n = p->locations.n; i < n; i++)
+    if (b.at[i].total > 0 && p->is_stored[i] &&
+        !(weak_is_end(p, i) ? drain_before(&b, i) : add_arrivals(&b, &b.at[i], i, i)))
+      return false;
+  p->edges = b.out;
+  return true;
+}
+
+bool weak_add_buffers(struct weak *w) {
+  struct ir_variable *phases =
+      w->checks_liveness ? weak_new_counter(w, NULL, "_phase", 2, w->model->max_slots) : NULL;
+  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    if (!p->is_direct && p->process->max_instances > 0 && !rewrite_process(w, p, phases))
+      return false;
+  return phases == NULL || weak_restrict_claims(w, phases);
+}

@@ -1,0 +1,44 @@
+/* graph.h - changes to a template's control graph that all memory models need.
+ *
+ * A store arrives through a self-loop, an *arrival*, at each location where the process may be
+ * in a stored state. Arrivals are the last edges there, so that an `else` does not see them.
+ */
+#ifndef CAIRN_IR_WEAK_GRAPH_H
+#define CAIRN_IR_WEAK_GRAPH_H
+
+#include "ir/weak/pass.h"
+
+/* Copies the template. A receive or a `run` that assigns a global gets scratch variables and
+ * assignments from these, so that every store is an IR_ASSIGN. */
+void weak_open_process(struct weak *, struct weak_process *, struct ir_process *);
+/* Gives the template its new locations and edges. */
+void weak_close_process(struct weak *, struct weak_process *);
+
+/* Sorts the edges by location, and keeps the order of those at one location. */
+void weak_sort_edges(struct weak *, struct weak_process *);
+
+/* Returns the number of a new location without a label, at the same text as another. */
+uint32_t weak_add_location(struct weak *, struct weak_process *, uint32_t beside,
+                           unsigned flags);
+
+/* True if the process keeps control after the edge. */
+static inline bool weak_is_held(const struct weak_process *p, const struct ir_edge *e) {
+  return (e->flags & IR_KEEPS_CONTROL) || (p->locations.at[e->to].flags & IR_IN_DSTEP);
+}
+
+/* True if the process can only be removed at this location. */
+bool weak_is_end(const struct weak_process *, uint32_t location);
+
+/* True unless the edge is known not to send on a rendezvous channel. */
+bool weak_may_hand_over(const struct weak *, const struct ir_edge *);
+
+/* Sets `is_stored`, after making sure that the process never has control at a location where it
+ * may also be stored, since an arrival there would end the atomic sequence. False after an
+ * error. */
+bool weak_separate_sequences(struct weak *, struct weak_process *);
+
+/* Begins an arrival. False after an error, if the location cannot have one. */
+bool weak_begin_arrival(struct weak *, const struct weak_process *, uint32_t location,
+                        struct ir_edge *);
+
+#endif

@@ -1,0 +1,162 @@
+/* loads.c - finds and replaces the loads of a statement. See loads.h. */
+#include "ir/weak/loads.h"
+
+#include "ir/weak/build.h"
+
+/* `context` below is a load that has all members but `source` and `value`. */
+static struct ir_expr *read_expr(struct weak_reader *, struct weak_load context,
+                                 struct ir_expr *);
+
+static bool is_reference(const struct ir_expr *x) {
+  return x->kind == IR_VARIABLE || x->kind == IR_ELEMENT;
+}
+
+static struct ir_expr *with_operands(struct weak *w, struct ir_expr *x, struct ir_expr *a,
+                                     struct ir_expr *b) {
+  if (a == x->a && b == x->b)
+    return x;
+  x = weak_node(w, *x);
+  x->a = a;
+  x->b = b;
+  return x;
+}
+
+/* Only the index of a target is read. */
+static struct ir_expr *read_target(struct weak_reader *r, struct weak_load context,
+                                   struct ir_expr *x) {
+  if (x == NULL)
+    return NULL;
+  struct ir_expr *a = read_expr(r, context, x->a);
+  return with_operands(r->weak, x, a, read_target(r, context, x->b));
+}
+
+static const struct ir_operation *read_operation(struct weak_reader *r,
+                                                 struct weak_load context,
+                                                 const struct ir_operation *o) {
+  if (o == NULL)
+    return NULL;
+  struct ir_operation *copy = ARENA_NEW(r->weak->arena, struct ir_operation);
+  struct ir_expr **value = ARENA_ARRAY(r->weak->arena, o->n_values + 1, struct ir_expr *);
+  *copy = *o;
+  copy->channel = read_expr(r, context, o->channel);
+  copy->value = value;
+  bool has_changed = copy->channel != o->channel;
+  for (uint32_t i = 0; i < o->n_values; i++) {
+    const bool is_target =
+        !o->is_send && (is_reference(o->value[i]) || o->value[i]->kind == IR_FOREIGN);
+    value[i] = (is_target ? read_target : read_expr)(r, context, o->value[i]);
+    has_changed |= value[i] != o->value[i];
+  }
+  return has_changed ? copy : o;
+}
+
+/* The context of an operand that is evaluated only if `test` is true, or only if it is false.
+ */
+static struct weak_load only_if(struct weak *w, struct weak_load context, struct ir_expr *test,
+                                bool truth) {
+  context.condition =
+      weak_and(w, context.condition, weak_with(w, truth ? IR_NE : IR_EQ, test, 0));
+  return context;
+}
+
+static struct ir_expr *read_operands(struct weak_reader *r, struct weak_load context,
+                                     struct ir_expr *x) {
+  struct weak *w = r->weak;
+  if (x->kind == IR_FOREIGN)
+    return read_target(r, context, x);
+  if (x->kind == IR_POLL) {
+    const struct ir_operation *o = read_operation(r, context, x->operation);
+    x = o == x->operation ? x : weak_node(w, *x);
+    x->operation = o;
+    return x;
+  }
+  struct ir_expr *a = read_expr(r, context, x->a);
+  if (x->kind == IR_AND || x->kind == IR_IMPLY || x->kind == IR_OR)
+    context = only_if(w, context, a, x->kind != IR_OR);
+  if (x->kind != IR_COND)
+    return with_operands(w, x, a, read_expr(r, context, x->b));
+  struct ir_expr *b = read_expr(r, only_if(w, context, a, true), x->b);
+  struct ir_expr *c = read_expr(r, only_if(w, context, a, false), x->c);
+  if (a == x->a && b == x->b && c == x->c)
+    return x;
+  struct ir_expr *copy = weak_if(w, a, b, c);
+  copy->span = x->span;
+  return copy;
+}
+
+static bool is_load(const struct ir_expr *x) {
+  if (is_reference(x))
+    return x->variable->owner == NULL && !x->variable->is_const;
+  return x->kind == IR_FOREIGN || x->kind == IR_LIVE || x->kind == IR_TIMEOUT ||
+         x->kind == IR_LENGTH || x->kind == IR_FREE_SPACE || x->kind == IR_POLL;
+}
+
+static struct ir_expr *read_expr(struct weak_reader *r, struct weak_load context,
+                                 struct ir_expr *x) {
+  if (x == NULL)
+    return NULL;
+  x = read_operands(r, context, x);
+  if (!is_load(x))
+    return x;
+  context.source = context.value = x;
+  if (r->replace != NULL && weak_role(r->weak, x) == TS_DELAYED)
+    context.value = r->replace(r->context, x, context.is_locked);
+  *ARENA_PUSH(r->weak->arena, &r->loads) = context;
+  return context.value;
+}
+
+/* An `else` is taken after the earlier options have been tested, and so is each option inside
+ * a d_step. */
+struct ir_edge weak_read_conditions(struct weak_reader *r, const struct weak_process *p,
+                                    uint32_t i) {
+  const struct weak_edge *all = p->edges.at;
+  struct ir_edge edge = all[i].edge;
+  const bool inherits = (edge.guard != NULL && edge.guard->kind == IR_ELSE) ||
+                        (p->locations.at[edge.from].flags & IR_IN_DSTEP);
+  uint32_t first = i;
+  while (inherits && first > 0 && all[first - 1].edge.from == edge.from)
+    first--;
+  r->loads.n = 0;
+  for (uint32_t k = first; k < i; k++)
+    read_expr(r, (struct weak_load){.is_locked = all[k].is_locked, .is_inherited = true},
+              all[k].edge.guard);
+  const struct weak_load context = {.is_locked = all[i].is_locked};
+  edge.guard = read_expr(r, context, edge.guard);
+  edge.operation = read_operation(r, context, edge.operation);
+  return edge;
+}
+
+static struct ir_effect read_effect(struct weak_reader *r, const struct ir_effect *original,
+                                    bool is_locked) {
+  const struct weak_load context = {.effect = original, .is_locked = is_locked};
+  struct ir_effect effect = *original;
+  struct ir_expr **argument =
+      ARENA_ARRAY(r->weak->arena, effect.n_arguments + 1, struct ir_expr *);
+  for (uint32_t i = 0; i < effect.n_arguments; i++)
+    argument[i] = read_expr(r, context, effect.argument[i]);
+  effect.argument = argument;
+  effect.value = read_expr(r, context, effect.value);
+  effect.target = read_target(r, context, effect.target);
+  return effect;
+}
+
+struct ir_effect weak_read_effect(struct weak_reader *r, const struct ir_effect *effect,
+                                  bool is_locked) {
+  r->loads.n = 0;
+  return read_effect(r, effect, is_locked);
+}
+
+struct weak_loads weak_edge_loads(struct weak *w, const struct weak_process *p, uint32_t i) {
+  struct weak_reader r = {.weak = w};
+  const struct ir_edge edge = weak_read_conditions(&r, p, i);
+  for (uint32_t k = 0; k < edge.n_effects; k++)
+    read_effect(&r, &edge.effect[k], p->edges.at[i].is_locked);
+  return r.loads;
+}
+
+struct weak_loads weak_start_loads(struct weak *w, const struct ir_process *p) {
+  struct weak_reader r = {.weak = w};
+  for (uint32_t k = 0; k < p->n_starts; k++)
+    read_effect(&r, &p->start[k], false);
+  return r.loads;
+}

@@ -1,0 +1,57 @@
+/* loads.h - finds what a statement reads outside its own process, and can replace its loads.
+ *
+ * Expressions are never changed in place. What is returned shares the unchanged parts.
+ */
+#ifndef CAIRN_IR_WEAK_LOADS_H
+#define CAIRN_IR_WEAK_LOADS_H
+
+#include "ir/weak/pass.h"
+
+struct weak_load {
+  /* A reference to a global, whose index is already rewritten; or an expression of the kind
+   * FOREIGN, LIVE, TIMEOUT, LENGTH, FREE_SPACE or POLL. */
+  struct ir_expr *source;
+  struct ir_expr *value;          /* what replaces it */
+  struct ir_expr *condition;      /* under which it is evaluated, as after &&; NULL: always */
+  const struct ir_effect *effect; /* the original that has it; NULL: a guard or a message */
+  bool is_locked;
+  bool is_inherited; /* from the guard of an earlier option, which an `else` tests too */
+};
+
+struct weak_loads {
+  struct weak_load *at;
+  uint32_t n, capacity;
+};
+
+struct weak_reader {
+  struct weak *weak;
+  /* Returns what stands for a load from memory. NULL: loads stay as they are. */
+  struct ir_expr *(*replace)(void *context, struct ir_expr *reference, bool is_locked);
+  void *context;
+  struct weak_loads loads; /* of the latest call below, in the order of evaluation */
+};
+
+/* Returns edge i with its guard and its channel operation rewritten. */
+struct ir_edge weak_read_conditions(struct weak_reader *, const struct weak_process *,
+                                    uint32_t i);
+/* Returns the effect with its expressions rewritten, including the index of its target. */
+struct ir_effect weak_read_effect(struct weak_reader *, const struct ir_effect *,
+                                  bool is_locked);
+
+/* All loads of edge i, as they are. */
+struct weak_loads weak_edge_loads(struct weak *, const struct weak_process *, uint32_t i);
+/* Those of a template's initialisers. */
+struct weak_loads weak_start_loads(struct weak *, const struct ir_process *);
+
+/* False for what an assertion or a print reads, which the modelled program does not load. */
+static inline bool weak_is_program_load(const struct weak_load *load) {
+  return load->effect == NULL ||
+         (load->effect->kind != IR_ASSERT && load->effect->kind != IR_PRINT);
+}
+
+static inline bool weak_is_channel_load(const struct weak_load *load) {
+  const enum ir_expr_kind kind = load->source->kind;
+  return kind == IR_LENGTH || kind == IR_FREE_SPACE || kind == IR_POLL;
+}
+
+#endif

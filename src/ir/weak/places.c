@@ -1,0 +1,258 @@
+/* places.c - lists the places of fences (ts/weak.h), and adds or removes fences there.
+ *
+ * An added fence is a step of its own, exactly as if the author had written it after the
+ * statement, or after the atomic sequence around that. Joined to a store, it would forbid more
+ * runs than a written one does.
+ */
+#include "ir/weak/graph.h"
+#include "ir/weak/loads.h"
+
+#include "base/system/sort.h"
+
+#include <string.h>
+
+/* An edge that belongs to a place. */
+struct site {
+  struct weak_process *process;
+  uint32_t edge;
+  struct ts_fence_place place;
+  const struct ts_call *context; /* the call of an inline in which it stands, or NULL */
+  /* The statements of one macro call share their position. `token` gives their order, and
+   * `rank` counts them within one context. */
+  uint32_t token, rank;
+  uint32_t number; /* of the place */
+};
+
+struct sites {
+  struct site *at;
+  uint32_t n, capacity;
+};
+
+/* ---- listing ---- */
+
+/* A locked step leaves nothing in a buffer. Under TS_RA it is no fence, and loads need fences
+ * too, since two processes may see the stores of others in different orders. */
+static bool find_kind(struct weak *w, const struct weak_process *p, uint32_t i,
+                      enum ts_place_kind *kind) {
+  const struct weak_edge *e = &p->edges.at[i];
+  const bool has_views = w->options->model == TS_RA;
+  *kind = e->is_fence ? TS_WRITTEN_FENCE : TS_AFTER_STORE;
+  if (e->is_fence)
+    return true;
+  for (uint32_t k = 0; k < e->edge.n_effects && (has_views || !e->is_locked); k++)
+    if (weak_role(w, e->edge.effect[k].target) == TS_DELAYED)
+      return true;
+  *kind = TS_AFTER_LOAD;
+  if (!has_views || e->edge.role == TS_IMPLICIT)
+    return false;
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  for (uint32_t k = 0; k < loads.n; k++)
+    if (weak_role(w, loads.at[k].source) == TS_DELAYED && weak_is_program_load(&loads.at[k]))
+      return true;
+  return false;
+}
+
+static struct site site_of(struct weak *w, struct weak_process *p, uint32_t i,
+                           enum ts_place_kind kind) {
+  const struct ir_edge *e = &p->edges.at[i].edge;
+  struct site s = {.process = p, .edge = i, .token = e->token, .context = e->call};
+  s.place = (struct ts_fence_place){
+      .position = ir_position(e->span), .kind = kind, .is_in_sequence = e->sequence != 0};
+  s.place.text = e->shown != NULL && !e->has_arguments
+                     ? e->shown
+                     : source_squeeze(w->arena, e->span, IR_TEXT_WIDTH);
+  if (kind == TS_WRITTEN_FENCE) {
+    s.context = e->fence->outer;
+    s.place = (struct ts_fence_place){
+        .text = e->fence->text, .position = e->fence->position, .kind = kind};
+  }
+  return s;
+}
+
+static int compare_numbers(uint64_t a, uint64_t b) {
+  return a < b ? -1 : a > b;
+}
+
+static int compare_positions(const struct site *a, const struct site *b) {
+  const struct ts_position *p = &a->place.position, *q = &b->place.position;
+  int order = strcmp(p->file, q->file);
+  order = order != 0 ? order : compare_numbers(p->line, q->line);
+  return order != 0 ? order : compare_numbers(p->column, q->column);
+}
+
+static int by_token(const void *x, const void *y) {
+  const struct site *a = x, *b = y;
+  const int order = compare_positions(a, b);
+  return order != 0 ? order : compare_numbers(a->token, b->token);
+}
+
+static int by_rank(const void *x, const void *y) {
+  const struct site *a = x, *b = y;
+  int order = compare_positions(a, b);
+  order = order != 0 ? order : compare_numbers(a->rank, b->rank);
+  return order != 0 ? order : compare_numbers(a->place.kind, b->place.kind);
+}
+
+/* The body of a fence may have several statements. */
+static bool is_same_statement(const struct site *a, const struct site *b) {
+  const struct ts_call *fence = a->process->edges.at[a->edge].edge.fence;
+  return fence != NULL ? fence == b->process->edges.at[b->edge].edge.fence
+                       : a->token == b->token;
+}
+
+static void rank_sites(struct sites *list) {
+  sort_items(list->at, list->n, sizeof *list->at, by_token);
+  for (uint32_t i = 1; i < list->n; i++) {
+    struct site *s = &list->at[i];
+    const struct site *before = s - 1;
+    if (compare_positions(before, s) == 0 && before->context == s->context &&
+        before->process == s->process)
+      s->rank = is_same_statement(before, s) ? before->rank : before->rank + 1;
+  }
+  sort_items(list->at, list->n, sizeof *list->at, by_rank);
+}
+
+static bool is_same_line(const struct ts_fence_place *a, const struct ts_fence_place *b) {
+  return a->position.line == b->position.line &&
+         strcmp(source_base_name(a->position.file), source_base_name(b->position.file)) == 0;
+}
+
+static void name_places(struct weak *w) {
+  struct ts_fence_place *all = w->notes->places.at;
+  for (uint32_t i = 0; i < w->notes->places.n; i++) {
+    const struct ts_position *at = &all[i].position;
+    uint32_t ordinal = 0, on_line = 0;
+    for (uint32_t k = 0; k < w->notes->places.n; k++)
+      if (is_same_line(&all[i], &all[k])) {
+        on_line++;
+        ordinal = k == i ? on_line : ordinal;
+      }
+    all[i].name = strcmp(at->file, w->model->source->name) == 0
+                      ? arena_printf(w->arena, "%u", at->line)
+                      : arena_printf(w->arena, "%s:%u", source_base_name(at->file), at->line);
+    if (on_line > 1)
+      all[i].name = arena_printf(w->arena, "%s.%u", all[i].name, ordinal);
+  }
+}
+
+static struct sites list_places(struct weak *w) {
+  struct sites list = {0};
+  enum ts_place_kind kind;
+  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (uint32_t i = 0; !p->is_direct && p->process->max_instances > 0 && i < p->edges.n; i++)
+      if (find_kind(w, p, i, &kind))
+        *ARENA_PUSH(w->arena, &list) = site_of(w, p, i, kind);
+  if (list.n > 0)
+    rank_sites(&list);
+  for (uint32_t i = 0; i < list.n; i++) {
+    struct site *s = &list.at[i];
+    s->place.is_fenced = s->place.kind == TS_WRITTEN_FENCE;
+    if (i == 0 || by_rank(s - 1, s) != 0)
+      *ARENA_PUSH(w->arena, &w->notes->places) = s->place;
+    s->number = w->notes->places.n - 1;
+  }
+  name_places(w);
+  return list;
+}
+
+/* ---- the options ---- */
+
+static void refuse_place(struct weak *w, const char *name, bool adds) {
+  enum { MAX_LENGTH = 160 };
+  const char *known = "";
+  for (uint32_t i = 0; i < w->notes->places.n && strlen(known) <= MAX_LENGTH; i++)
+    if ((w->notes->places.at[i].kind != TS_WRITTEN_FENCE) == adds)
+      known = arena_printf(w->arena, "%s%s%s", known, *known == '\0' ? "" : ", ",
+                           w->notes->places.at[i].name);
+  diag_error(w->diag, (struct span){0}, "%s %.80s: the model has no %s there",
+             adds ? "--fence" : "--no-fence", name, adds ? "delayed store" : "call of fence()");
+  if (*known != '\0')
+    diag_hint(w->diag, "the places are %s%s", known, strlen(known) > MAX_LENGTH ? ", ..." : "");
+}
+
+/* The name of a line stands for all its places. */
+static bool switch_fences(struct weak *w, struct weak_words names, bool adds) {
+  for (uint32_t i = 0; i < names.n; i++) {
+    const size_t length = strlen(names.at[i]);
+    const bool is_all = strcmp(names.at[i], "all") == 0;
+    bool is_known = is_all;
+    for (uint32_t k = 0; k < w->notes->places.n; k++) {
+      struct ts_fence_place *place = &w->notes->places.at[k];
+      const bool is_named = strncmp(place->name, names.at[i], length) == 0 &&
+                            (place->name[length] == '\0' || place->name[length] == '.');
+      if ((is_all || is_named) && (place->kind != TS_WRITTEN_FENCE) == adds) {
+        place->is_fenced = adds;
+        is_known = true;
+      }
+    }
+    if (!is_known) {
+      refuse_place(w, names.at[i], adds);
+      return false;
+    }
+  }
+  return true;
+}
+
+/* ---- the edges ---- */
+
+/* Notes the place in the edges that end its step. Of several places in one sequence, one that
+ * is fenced is noted, or else one after a store. */
+static void note_place(const struct weak *w, const struct site *s) {
+  struct weak_process *p = s->process;
+  const struct ts_fence_place *all = w->notes->places.at, *own = &all[s->number];
+  const uint32_t sequence = p->edges.at[s->edge].edge.sequence;
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    struct ir_edge *e = &p->edges.at[i].edge;
+    if (sequence == 0 ? i != s->edge : e->sequence != sequence || weak_is_held(p, e))
+      continue;
+    const struct ts_fence_place *other = e->fence_place == 0 ? NULL : &all[e->fence_place - 1];
+    if (other == NULL || (!other->is_fenced && (own->is_fenced || own->kind < other->kind)))
+      e->fence_place = s->number + 1;
+  }
+}
+
+/* The edges of one place that lead to one location share their fence. */
+static uint32_t fence_before(struct weak *w, struct weak_process *p, struct ir_edge after) {
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    if (e->is_added && e->to == after.to && e->token == after.fence_place)
+      return e->from;
+  }
+  const uint32_t location = weak_add_location(w, p, after.from, 0);
+  *ARENA_PUSH(w->arena, &p->edges) = (struct weak_edge){.edge = {.span = after.span,
+                                                                 .from = location,
+                                                                 .to = after.to,
+                                                                 .token = after.fence_place,
+                                                                 .shown = "fence(), added",
+                                                                 .call = after.call,
+                                                                 .is_added = true},
+                                                        .is_fence = true};
+  return location;
+}
+
+static void add_fences(struct weak *w, struct weak_process *p) {
+  for (uint32_t i = 0, n = p->edges.n; i < n; i++) {
+    const struct ir_edge e = p->edges.at[i].edge;
+    if (e.fence_place != 0 && w->notes->places.at[e.fence_place - 1].is_fenced) {
+      const uint32_t location = fence_before(w, p, e);
+      p->edges.at[i].edge.to = location;
+    }
+  }
+}
+
+bool weak_place_fences(struct weak *w) {
+  const struct sites list = list_places(w);
+  if (!switch_fences(w, w->options->fence, true) ||
+      !switch_fences(w, w->options->no_fence, false))
+    return false;
+  for (uint32_t i = 0; i < list.n; i++) {
+    const struct site *s = &list.at[i];
+    if (s->place.kind == TS_WRITTEN_FENCE)
+      s->process->edges.at[s->edge].is_fence = w->notes->places.at[s->number].is_fenced;
+    else
+      note_place(w, s);
+  }
+  for (uint32_t i = 0; i < w->model->n_processes; i++)
+    add_fences(w, &w->process[i]);
+  return true;
+}

@@ -1,0 +1,591 @@
+/* views.c - views and old values, for strong release/acquire.
+ *
+ * The model's own variable holds the newest value of a cell, which has the *age* 0. Older
+ * values are kept up to the bound. A *view* gives an age for each cell, and a process loads
+ * exactly the values in its own view. A store appends a value, together with the view of its
+ * process. An arrival lets a process *acquire* a newer value: its view becomes the minimum of
+ * the two. The fences share one more view.
+ *
+ * All views are rows of one table: first those of the processes, then that of the fences, and
+ * then those of each cell's values by age. At the end of an event, whatever no process can
+ * still load is erased, so that equivalent states are equal.
+ */
+#include "ir/weak/fairness.h"
+#include "ir/weak/graph.h"
+#include "ir/weak/loads.h"
+
+#include <string.h>
+
+/* What a process, or one that it starts, may still do with a cell. */
+enum need {
+  NEEDS_NOTHING,
+  NEEDS_NEWEST, /* load it in a locked step, which acquires the newest value */
+  NEEDS_VIEW    /* load it from its view */
+};
+
+struct views {
+  struct weak *weak;
+  uint32_t bound, n_cells, n_processes, n_rows;
+  struct ir_variable *age;       /* by row and cell */
+  struct ir_variable *need;      /* by process and cell */
+  struct ir_variable *depth;     /* by cell: the old values that some process may still load */
+  struct ir_variable ***old;     /* by global, and then by age - 1 */
+  struct ir_variable **previous; /* by global: scratch */
+  struct ir_variable *cell, *row, *kept; /* scratch */
+  uint8_t **needs;                       /* by template: enum need, by location and cell */
+  bool joins_ended;                      /* a process other than init reads _nr_pr */
+  struct weak_watch watch;               /* without a phase unless liveness is checked */
+  /* for the template that is being rewritten: */
+  struct weak_process *process;
+  uint32_t *eraser; /* by location: the one that erases before it, or 0 */
+  struct weak_edges out;
+};
+
+/* ---- what the processes need ---- */
+
+static uint8_t *needs_at(const struct views *v, const struct ir_process *p, uint32_t location) {
+  return v->needs[p->index] + (size_t)location * v->n_cells;
+}
+
+/* True if that changes `to`. */
+static bool raise_needs(const struct views *v, uint8_t *to, const uint8_t *from) {
+  bool has_changed = false;
+  for (uint32_t c = 0; c < v->n_cells; c++)
+    if (from[c] > to[c]) {
+      to[c] = from[c];
+      has_changed = true;
+    }
+  return has_changed;
+}
+
+/* By location and cell: what the edges from there load. */
+static uint8_t *find_loads(struct views *v, const struct weak_process *p) {
+  struct weak *w = v->weak;
+  uint8_t *all = ARENA_ARRAY(w->arena, (size_t)p->locations.n * v->n_cells, uint8_t);
+  for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
+    const struct weak_loads loads = weak_edge_loads(w, p, i);
+    uint8_t *need = all + (size_t)p->edges.at[i].edge.from * v->n_cells;
+    for (uint32_t k = 0; k < loads.n; k++) {
+      v->joins_ended |= loads.at[k].source->kind == IR_LIVE;
+      if (weak_role(w, loads.at[k].source) != TS_DELAYED)
+        continue;
+      const struct ts_range cells = weak_cells(w, loads.at[k].source);
+      for (uint32_t c = cells.first; c < cells.first + cells.n; c++)
+        need[c] = loads.at[k].is_locked && need[c] != NEEDS_VIEW ? NEEDS_NEWEST : NEEDS_VIEW;
+    }
+  }
+  return all;
+}
+
+/* A child begins with the view of its parent, so the parent needs what the child does. */
+static bool propagate_needs(struct views *v, const struct weak_process *p) {
+  bool has_changed = false;
+  for (uint32_t i = p->edges.n; i-- > 0 && !p->is_direct;) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    uint8_t *need = needs_at(v, p->process, e->from);
+    has_changed |= raise_needs(v, need, needs_at(v, p->process, e->to));
+    for (uint32_t k = 0; k < e->n_effects; k++) {
+      const struct ir_process *child = e->effect[k].process;
+      if (e->effect[k].kind == IR_RUN)
+        has_changed |= raise_needs(v, need, needs_at(v, child, child->initial));
+    }
+  }
+  return has_changed;
+}
+
+static void find_needs(struct views *v) {
+  struct weak *w = v->weak;
+  const uint32_t n = w->model->n_processes;
+  v->needs = ARENA_ARRAY(w->arena, n, uint8_t *);
+  for (uint32_t i = 0; i < n; i++)
+    v->needs[i] = find_loads(v, &w->process[i]);
+  for (bool again = true; again;) {
+    again = false;
+    arena_poll(w->arena);
+    for (uint32_t i = 0; i < n; i++)
+      again |= propagate_needs(v, &w->process[i]);
+  }
+}
+
+/* By location and cell: what the events that begin there load. */
+static const uint8_t *find_next_loads(struct views *v, const struct weak_process *p) {
+  uint8_t *all = find_loads(v, p);
+  for (bool again = true; again;) {
+    again = false;
+    for (uint32_t i = p->edges.n; i-- > 0;) {
+      const struct ir_edge *e = &p->edges.at[i].edge;
+      if (weak_is_held(p, e))
+        again |= raise_needs(v, all + (size_t)e->from * v->n_cells,
+                             all + (size_t)e->to * v->n_cells);
+    }
+  }
+  return all;
+}
+
+/* ---- the tables ---- */
+
+static struct ir_expr *own_row(const struct views *v) {
+  return weak_node(v->weak, (struct ir_expr){.kind = IR_SELF});
+}
+
+static struct ir_expr *fence_row(const struct views *v) {
+  return weak_number(v->weak, v->n_processes);
+}
+
+/* The view of a value can be acquired only while some process has an older one, so the oldest
+ * has no row. */
+static struct ir_expr *value_row(const struct views *v, struct ir_expr *cell, uint32_t age) {
+  return weak_with(v->weak, IR_ADD, weak_with(v->weak, IR_MUL, cell, v->bound),
+                   v->n_processes + 1 + age);
+}
+
+static struct ir_expr *entry(const struct views *v, struct ir_variable *table,
+                             struct ir_expr *row, struct ir_expr *cell) {
+  struct weak *w = v->weak;
+  return weak_at(w, table, weak_binary(w, IR_ADD, weak_with(w, IR_MUL, row, v->n_cells), cell));
+}
+
+static struct ir_expr *age_at(const struct views *v, struct ir_expr *row, uint32_t cell) {
+  return entry(v, v->age, row, weak_number(v->weak, cell));
+}
+
+static struct ir_expr *scratch(const struct views *v, struct ir_variable *variable) {
+  return weak_element(v->weak, variable, 0);
+}
+
+/* The cell of a reference. An index that is out of range is a model error. */
+static struct ir_expr *cell_of(const struct views *v, const struct ir_expr *reference) {
+  struct weak *w = v->weak;
+  const struct ts_range cells = weak_cells(w, reference);
+  if (reference->kind != IR_ELEMENT ||
+      (reference->a->kind == IR_CONST &&
+       (uint32_t)reference->a->value < reference->variable->length))
+    return weak_number(w, cells.first);
+  struct ir_expr *index = weak_node(w, (struct ir_expr){.kind = IR_CHECKED,
+                                                        .value = (int32_t)cells.n,
+                                                        .span = reference->span,
+                                                        .a = reference->a});
+  return weak_with(w, IR_ADD, index, cells.first);
+}
+
+static void add_history(struct views *v, const struct ir_variable *of) {
+  struct weak *w = v->weak;
+  struct ir_variable **old = ARENA_ARRAY(w->arena, v->bound, struct ir_variable *);
+  for (uint32_t i = 0; i < v->bound; i++)
+    old[i] = weak_new_copy(w, NULL, of, arena_printf(w->arena, "old%u", i + 1), NULL);
+  v->old[of->position] = old;
+  v->previous[of->position] = weak_new_scratch(w, NULL, of);
+}
+
+static void add_variables(struct views *v) {
+  struct weak *w = v->weak;
+  const struct ir_model *m = w->model;
+  v->age = weak_new_counter(w, NULL, "_age", v->bound, v->n_rows * v->n_cells);
+  v->need = weak_new_counter(w, NULL, "_need", NEEDS_VIEW, v->n_processes * v->n_cells);
+  v->depth = weak_new_counter(w, NULL, "_depth", v->bound, v->n_cells);
+  v->cell = weak_new_counter(w, NULL, "_cell", v->n_cells, 0);
+  v->row = weak_new_counter(w, NULL, "_row", v->n_rows, 0);
+  v->kept = weak_new_counter(w, NULL, "_kept", v->bound, 0);
+  v->old = ARENA_ARRAY(w->arena, w->n_globals, struct ir_variable **);
+  v->previous = ARENA_ARRAY(w->arena, w->n_globals, struct ir_variable *);
+  for (uint32_t c = 0; c < v->n_cells; c++)
+    if (w->cells.at[c].index == 0)
+      add_history(v, w->cells.at[c].variable);
+  int32_t *initial = ARENA_ARRAY(w->arena, v->need->length, int32_t);
+  for (uint32_t i = 0; i < m->n_active; i++)
+    for (uint32_t c = 0; c < v->n_cells; c++)
+      initial[i * v->n_cells + c] = needs_at(v, m->active[i], m->active[i]->initial)[c];
+  v->need->initial = initial;
+  if (!w->checks_liveness)
+    return;
+  v->watch.n_queues = v->n_cells;
+  v->watch.length = ARENA_ARRAY(w->arena, v->n_cells, struct ir_expr *);
+  for (uint32_t c = 0; c < v->n_cells; c++)
+    v->watch.length[c] = weak_element(w, v->depth, c);
+  v->watch.phase = weak_element(w, weak_new_counter(w, NULL, "_phase", 2, 1), 0);
+  weak_watch_open(w, &v->watch, NULL);
+}
+
+/* ---- acquiring ---- */
+
+static struct ir_expr *minimum(struct weak *w, struct ir_expr *a, struct ir_expr *b) {
+  return weak_if(w, weak_binary(w, IR_LT, a, b), a, b);
+}
+
+/* Lets one view acquire another, if the condition holds or is NULL. */
+static void acquire(const struct views *v, struct weak_builder *e, struct ir_expr *to,
+                    struct ir_expr *from, struct ir_expr *condition) {
+  struct weak *w = v->weak;
+  if (condition != NULL) { /* which the first assignment may falsify */
+    weak_assign(e, scratch(v, v->row), weak_if(w, condition, from, to));
+    from = scratch(v, v->row);
+  }
+  for (uint32_t c = 0; c < v->n_cells; c++)
+    weak_assign(e, age_at(v, to, c), minimum(w, age_at(v, from, c), age_at(v, to, c)));
+  if (condition != NULL)
+    weak_set(e, scratch(v, v->row), 0);
+}
+
+/* A NULL source is the view of init, which has the newest values. */
+static void copy_view(const struct views *v, struct weak_builder *e, struct ir_expr *to,
+                      struct ir_expr *from) {
+  for (uint32_t c = 0; c < v->n_cells; c++)
+    weak_assign(e, age_at(v, to, c),
+                from == NULL ? weak_number(v->weak, 0) : age_at(v, from, c));
+}
+
+static void fence(const struct views *v, struct weak_builder *e) {
+  if (!v->process->is_direct)
+    acquire(v, e, own_row(v), fence_row(v), NULL);
+  copy_view(v, e, fence_row(v), v->process->is_direct ? NULL : own_row(v));
+}
+
+/* ---- loads ---- */
+
+static struct ir_expr *load_from_view(void *views, struct ir_expr *reference, bool is_locked) {
+  const struct views *v = views;
+  struct weak *w = v->weak;
+  if (is_locked || v->process->is_direct)
+    return reference;
+  struct ir_variable **old = v->old[reference->variable->position];
+  struct ir_expr *age = entry(v, v->age, own_row(v), cell_of(v, reference));
+  struct ir_expr *value = weak_at(w, old[0], reference->a);
+  for (uint32_t i = 1; i < v->bound; i++)
+    value =
+        weak_if(w, weak_with(w, IR_EQ, age, i + 1), weak_at(w, old[i], reference->a), value);
+  return weak_load_if(w, age, value, reference);
+}
+
+/* Waiting for other processes to end is joining them. */
+static void acquire_ended(const struct views *v, struct weak_builder *e) {
+  struct weak *w = v->weak;
+  for (uint32_t i = 0; i < v->n_processes; i++)
+    acquire(v, e, own_row(v), weak_number(w, i),
+            weak_with(w, IR_LE, weak_node(w, (struct ir_expr){.kind = IR_LIVE}), i));
+}
+
+/* Channels and strong variables are written with a fence, so their readers acquire that. */
+static void follow_load(const struct views *v, struct weak_builder *e,
+                        const struct weak_load *load) {
+  struct weak *w = v->weak;
+  const enum ts_weak_role role = weak_role(w, load->source);
+  if (role == TS_DELAYED && !load->is_locked)
+    weak_mark(e, (struct ir_mark){.kind = TS_MARK_OLD_VALUE,
+                                  .effect = load->effect == NULL ? TS_NONE : 0,
+                                  .condition = load->condition,
+                                  .reference = load->source,
+                                  .value = load->value});
+  if (!weak_is_program_load(load))
+    return;
+  if (role == TS_DELAYED && load->is_locked) {
+    struct ir_expr *cell = cell_of(v, load->source);
+    acquire(v, e, own_row(v), value_row(v, cell, 0),
+            weak_and(w, load->condition, entry(v, v->age, own_row(v), cell)));
+  } else if (role == TS_STRONG || weak_is_channel_load(load)) {
+    acquire(v, e, own_row(v), fence_row(v), load->condition);
+  } else if (load->source->kind == IR_LIVE) {
+    acquire_ended(v, e);
+  } else if (load->source->kind == IR_TIMEOUT && !load->is_inherited) {
+    struct ir_expr *has_expired = weak_and(w, load->condition, load->source);
+    for (uint32_t c = 0; c < v->n_cells; c++)
+      weak_assign(e, age_at(v, own_row(v), c),
+                  weak_if(w, has_expired, weak_number(w, 0), age_at(v, own_row(v), c)));
+  }
+}
+
+static void follow_loads(const struct views *v, struct weak_builder *e,
+                         const struct weak_loads *loads) {
+  for (uint32_t i = 0; i < loads->n && !v->process->is_direct; i++)
+    follow_load(v, e, &loads->at[i]);
+}
+
+/* ---- stores ---- */
+
+/* Stops if another process may still load the oldest value, or lets it acquire the next. */
+static void make_room(const struct views *v, struct weak_builder *e, struct ir_expr *cell,
+                      struct span span) {
+  struct weak *w = v->weak;
+  for (uint32_t i = 0; i < v->n_processes; i++) {
+    struct ir_expr *row = weak_number(w, i), *age = entry(v, v->age, row, cell);
+    struct ir_expr *may_load =
+        weak_and(w, weak_with(w, IR_NE, own_row(v), i),
+                 weak_with(w, IR_EQ, entry(v, v->need, row, cell), NEEDS_VIEW));
+    if (w->options->stops_when_full)
+      weak_assign(e, weak_node(w, *age),
+                  weak_if(w, may_load, weak_below(w, age, v->bound, span), age));
+    else
+      acquire(v, e, row, value_row(v, cell, v->bound - 1),
+              weak_and(w, may_load, weak_with(w, IR_EQ, age, v->bound)));
+  }
+  w->notes->lacks_runs = !w->options->stops_when_full;
+}
+
+/* Makes all values of the cell older by one, and gives the newest the view of the process. */
+static void append_view(const struct views *v, struct weak_builder *e, struct ir_expr *cell) {
+  struct weak *w = v->weak;
+  for (uint32_t age = v->bound; age-- > 1;)
+    copy_view(v, e, value_row(v, cell, age), value_row(v, cell, age - 1));
+  for (uint32_t i = 0; i < v->n_rows; i++) {
+    struct ir_expr *age = entry(v, v->age, weak_number(w, i), cell);
+    weak_assign(
+        e, weak_node(w, *age),
+        weak_if(w, weak_with(w, IR_LT, age, v->bound), weak_with(w, IR_ADD, age, 1), age));
+  }
+  weak_set(e, entry(v, v->age, own_row(v), cell), 0);
+  copy_view(v, e, value_row(v, cell, 0), own_row(v));
+}
+
+/* The author's assignment comes before all changes of the tables, which its loads read. */
+static void append_store(const struct views *v, struct weak_builder *e,
+                         struct ir_effect store) {
+  struct weak *w = v->weak;
+  struct ir_variable *of = store.target->variable, **old = v->old[of->position];
+  struct ir_variable *previous = v->previous[of->position];
+  struct ir_expr *cell = cell_of(v, store.target);
+  const bool is_computed = cell->kind != IR_CONST;
+  const uint32_t first = w->global[of->position].first_cell;
+  weak_assign(e, scratch(v, previous), weak_node(w, *store.target));
+  if (is_computed) {
+    weak_assign(e, scratch(v, v->cell), cell);
+    cell = scratch(v, v->cell);
+  }
+  struct ir_expr *index = is_computed ? weak_with(w, IR_SUB, cell, first)
+                                      : weak_number(w, (uint32_t)cell->value - first);
+  weak_keep(e, store);
+  weak_mark(e, (struct ir_mark){.kind = TS_MARK_DELAY,
+                                .reference = weak_at(w, of, index),
+                                .value = weak_at(w, of, index)});
+  make_room(v, e, cell, store.span);
+  for (uint32_t i = v->bound; i-- > 0;)
+    weak_assign(e, weak_at(w, old[i], index),
+                i == 0 ? scratch(v, previous) : weak_at(w, old[i - 1], index));
+  append_view(v, e, cell);
+  if (v->watch.phase != NULL)
+    weak_watch_store(e, &v->watch, cell);
+  weak_set(e, scratch(v, previous), 0);
+  if (is_computed)
+    weak_set(e, scratch(v, v->cell), 0);
+}
+
+/* ---- erasing ---- */
+
+/* One round of the loop over the cells. It keeps the ages up to that of the oldest value that a
+ * process may load. For a locked step it matters only whether the age is 0. */
+static void erase_views(const struct views *v, struct weak_builder *e) {
+  struct weak *w = v->weak;
+  struct ir_expr *cell = scratch(v, v->cell), *kept = scratch(v, v->kept);
+  for (enum need need = NEEDS_VIEW; need > NEEDS_NOTHING; need--) {
+    for (uint32_t i = 0; i < v->n_processes; i++) {
+      struct ir_expr *row = weak_number(w, i), *age = entry(v, v->age, row, cell);
+      age = need == NEEDS_VIEW ? age : weak_with(w, IR_NE, age, 0);
+      struct ir_expr *is_older =
+          weak_and(w, weak_with(w, IR_EQ, entry(v, v->need, row, cell), need),
+                   weak_binary(w, IR_GT, age, kept));
+      weak_assign(e, scratch(v, v->kept), weak_if(w, is_older, age, kept));
+    }
+    if (need == NEEDS_VIEW)
+      weak_assign(e, weak_at(w, v->depth, cell), kept);
+  }
+  for (uint32_t i = 0; i < v->n_rows; i++) {
+    struct ir_expr *age = entry(v, v->age, weak_number(w, i), cell);
+    weak_assign(e, weak_node(w, *age), minimum(w, age, kept));
+  }
+  for (uint32_t age = 0; age < v->bound; age++)
+    for (uint32_t c = 0; c < v->n_cells; c++)
+      weak_assign(e, age_at(v, value_row(v, cell, age), c),
+                  weak_if(w, weak_with(w, IR_GT, kept, age),
+                          age_at(v, value_row(v, cell, age), c), weak_number(w, 0)));
+  weak_set(e, scratch(v, v->kept), 0);
+  weak_assign(e, scratch(v, v->cell), weak_with(w, IR_ADD, cell, 1));
+}
+
+static void erase_values(const struct views *v, struct weak_builder *e) {
+  struct weak *w = v->weak;
+  weak_set(e, scratch(v, v->cell), 0);
+  for (uint32_t c = 0; c < v->n_cells; c++) {
+    const struct weak_cell *cell = &w->cells.at[c];
+    for (uint32_t i = 0; i < v->bound; i++) {
+      struct ir_expr *value = weak_element(w, v->old[cell->variable->position][i], cell->index);
+      weak_assign(e, weak_node(w, *value),
+                  weak_if(w, weak_with(w, IR_GT, weak_element(w, v->depth, c), i), value,
+                          weak_number(w, 0)));
+    }
+  }
+  if (v->watch.phase != NULL)
+    weak_watch_settle(e, &v->watch);
+}
+
+/* Finishes an edge that ends an event, and leads it through the loop that erases. */
+static void finish_with_erasing(struct views *v, struct weak_builder *e) {
+  struct weak *w = v->weak;
+  const uint32_t to = e->edge.to;
+  if (v->eraser[to] == 0) {
+    const uint32_t at = v->eraser[to] = weak_add_location(w, v->process, to, IR_IN_DSTEP);
+    struct weak_builder round = {.weak = w,
+                                 .edge = weak_implicit_edge(at, at, "views are erased")};
+    struct weak_builder last = {.weak = w,
+                                .edge = weak_implicit_edge(at, to, "old values are erased")};
+    round.edge.guard = weak_with(w, IR_LT, scratch(v, v->cell), v->n_cells);
+    round.edge.flags = IR_KEEPS_CONTROL;
+    erase_views(v, &round);
+    erase_values(v, &last);
+    weak_finish(&round, &v->out);
+    weak_finish(&last, &v->out);
+  }
+  e->edge.to = v->eraser[to];
+  e->edge.flags |= IR_KEEPS_CONTROL;
+  weak_finish(e, &v->out);
+}
+
+/* ---- edges ---- */
+
+/* The child gets the next free number. */
+static void prepare_child(const struct views *v, struct weak_builder *e,
+                          const struct ir_process *child) {
+  struct weak *w = v->weak;
+  struct ir_expr *row = weak_node(w, (struct ir_expr){.kind = IR_LIVE});
+  copy_view(v, e, row, v->process->is_direct ? NULL : own_row(v));
+  for (uint32_t c = 0; c < v->n_cells; c++)
+    weak_set(e, entry(v, v->need, row, weak_number(w, c)),
+             needs_at(v, child, child->initial)[c]);
+}
+
+/* The view of an ended process becomes the oldest, like those of unused process slots. */
+static void update_needs(const struct views *v, struct weak_builder *e) {
+  struct weak *w = v->weak;
+  const struct weak_process *p = v->process;
+  const uint8_t *before = needs_at(v, p->process, e->edge.from);
+  const uint8_t *after = needs_at(v, p->process, e->edge.to);
+  const bool forgets = weak_is_end(p, e->edge.to) && !v->joins_ended && !p->is_direct;
+  for (uint32_t c = 0; c < v->n_cells && !(e->edge.flags & IR_ENDS); c++) {
+    if (after[c] != before[c])
+      weak_set(e, entry(v, v->need, own_row(v), weak_number(w, c)), after[c]);
+    if (forgets)
+      weak_set(e, age_at(v, own_row(v), c), v->bound);
+  }
+}
+
+/* A sender cannot go on after a rendezvous, so there the receiver erases. */
+static void rewrite_edge(struct views *v, uint32_t i) {
+  struct weak *w = v->weak;
+  const struct weak_process *p = v->process;
+  const struct weak_edge *original = &p->edges.at[i];
+  struct weak_reader reader = {.weak = w, .replace = load_from_view, .context = v};
+  struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
+  follow_loads(v, &e, &reader.loads);
+  if (original->is_fence || e.edge.operation != NULL)
+    fence(v, &e);
+  for (uint32_t k = 0; k < original->edge.n_effects; k++) {
+    const struct ir_effect effect =
+        weak_read_effect(&reader, &original->edge.effect[k], original->is_locked);
+    follow_loads(v, &e, &reader.loads);
+    if (effect.kind == IR_RUN)
+      prepare_child(v, &e, effect.process);
+    if (weak_role(w, effect.target) == TS_DELAYED && !p->is_direct)
+      append_store(v, &e, effect);
+    else
+      weak_keep(&e, effect);
+    if (weak_role(w, effect.target) == TS_STRONG)
+      fence(v, &e);
+  }
+  update_needs(v, &e);
+  const bool ends_changes =
+      !weak_is_held(p, &e.edge) &&
+      (e.effects.n > original->edge.n_effects || !p->is_stored[e.edge.from]);
+  if (ends_changes && !weak_may_hand_over(w, &e.edge))
+    finish_with_erasing(v, &e);
+  else
+    weak_finish(&e, &v->out);
+}
+
+/* `condition` is a further guard, or NULL. */
+static bool add_arrival(struct views *v, uint32_t location, uint32_t c, uint32_t age,
+                        struct ir_expr *condition) {
+  struct weak *w = v->weak;
+  const struct weak_cell *cell = &w->cells.at[c];
+  struct ir_variable *holder =
+      age == 0 ? cell->variable : v->old[cell->variable->position][age - 1];
+  struct weak_builder e = {.weak = w};
+  if (!weak_begin_arrival(w, v->process, location, &e.edge))
+    return false;
+  e.edge.span = v->process->locations.at[location].span;
+  e.edge.shown = arena_printf(w->arena, "catch up on %s", weak_cell_name(w, c));
+  e.edge.guard = weak_and(w, weak_with(w, IR_GT, age_at(v, own_row(v), c), age), condition);
+  weak_mark(&e, (struct ir_mark){.kind = TS_MARK_COMMIT,
+                                 .reference = weak_element(w, cell->variable, cell->index),
+                                 .value = weak_element(w, holder, cell->index)});
+  acquire(v, &e, own_row(v), value_row(v, weak_number(w, c), age), NULL);
+  finish_with_erasing(v, &e);
+  return true;
+}
+
+/* It suffices to acquire a value just before it is loaded. For fairness, a process must also be
+ * able to catch up on a cell that it might load later, but never does. */
+static bool add_arrivals(struct views *v, uint32_t location, const uint8_t *next) {
+  struct weak *w = v->weak;
+  const uint8_t *later = needs_at(v, v->process->process, location);
+  for (uint32_t c = 0; c < v->n_cells; c++) {
+    for (uint32_t age = 0; next[c] == NEEDS_VIEW && age < v->bound; age++)
+      if (!add_arrival(v, location, c, age, NULL))
+        return false;
+    if (next[c] != NEEDS_VIEW && later[c] == NEEDS_VIEW && v->watch.phase != NULL &&
+        !add_arrival(v, location, c, 0,
+                     weak_with(w, IR_EQ, weak_watch_awaited(w, &v->watch), c)))
+      return false;
+  }
+  return true;
+}
+
+static bool rewrite_process(struct views *v, struct weak_process *p) {
+  const uint32_t n = p->locations.n;
+  const uint8_t *next = find_next_loads(v, p);
+  v->process = p;
+  v->eraser = ARENA_ARRAY(v->weak->arena, n, uint32_t);
+  v->out = (struct weak_edges){0};
+  for (uint32_t i = 0; i < p->edges.n; i++)
+    rewrite_edge(v, i);
+  for (uint32_t i = 0; i < n; i++)
+    if (p->is_stored[i] && !add_arrivals(v, i, next + (size_t)i * v->n_cells))
+      return false;
+  p->edges = v->out;
+  return true;
+}
+
+/* Initialisers read the newest values, which only the children of init are sure to have. */
+static bool check_children(struct weak *w, const struct weak_process *p) {
+  for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    for (uint32_t k = 0; k < e->n_effects; k++) {
+      if (e->effect[k].kind != IR_RUN)
+        continue;
+      const struct weak_loads loads = weak_start_loads(w, e->effect[k].process);
+      for (uint32_t j = 0; j < loads.n; j++)
+        if (weak_role(w, loads.at[j].source) == TS_DELAYED) {
+          diag_error(w->diag, loads.at[j].source->span,
+                     "under --memory-model ra, an initial value can load from memory only in a "
+                     "process that init starts");
+          diag_hint(w->diag, "assign the variable in a statement instead");
+          return false;
+        }
+    }
+  }
+  return true;
+}
+
+bool weak_add_views(struct weak *w) {
+  const uint32_t n = w->model->n_processes;
+  struct views v = {.weak = w,
+                    .bound = w->options->bound,
+                    .n_cells = w->cells.n,
+                    .n_processes = w->model->max_slots};
+  v.n_rows = v.n_processes + 1 + v.n_cells * v.bound;
+  for (uint32_t i = 0; i < n; i++)
+    if (!check_children(w, &w->process[i]) || !weak_separate_sequences(w, &w->process[i]))
+      return false;
+  find_needs(&v);
+  add_variables(&v);
+  for (uint32_t i = 0; i < n; i++)
+    if (w->model->process[i]->max_instances > 0 && !rewrite_process(&v, &w->process[i]))
+      return false;
+  return v.watch.phase == NULL || weak_restrict_claims(w, v.watch.phase->variable);
+}

@@ -1,0 +1,191 @@
+/* weak.c - the stages of the pass for weak memory, and the constructs that it refuses. See
+ * weak.h. */
+#include "ir/weak/weak.h"
+
+#include "ir/weak/graph.h"
+#include "ir/weak/loads.h"
+
+#include <assert.h>
+#include <string.h>
+#include <xxhash.h>
+
+/* ---- refusals ---- */
+
+static bool refuse(struct weak *w, struct span span, const char *what, const char *hint) {
+  diag_error(w->diag, span, "--memory-model cannot treat %s", what);
+  diag_hint(w->diag, "%s", hint);
+  return false;
+}
+
+/* Arrivals are steps of a process, so whatever observes or restricts those would affect them.
+ */
+static bool check_features(struct weak *w) {
+  const struct ir_model *m = w->model;
+  if (m->embedded != NULL)
+    return refuse(w, ir_feature_span(m, FEATURE_EMBEDDED_C), "embedded C",
+                  "write the accesses to shared variables in Promela");
+  if (m->uses_last)
+    return refuse(w, m->last_use, "_last", "record the process in a ghost variable instead");
+  if (m->status_use.source != NULL)
+    return refuse(w, m->status_use, "enabled() and pc_value()",
+                  "test a label or the condition itself instead");
+  for (uint32_t i = 0; i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    if (p->provided != NULL)
+      return refuse(w, p->provided->span.source != NULL ? p->provided->span : p->span,
+                    "'provided'", "put the condition into the statements of the process");
+    if (p->is_deterministic)
+      return refuse(w, p->span, "D_proctype", "write 'proctype' instead");
+  }
+  return true;
+}
+
+/* The priority that an effect gives a process other than init; 0 if it is not constant. */
+static int32_t priority_given(const struct ir_effect *f) {
+  return f->kind == IR_RUN && f->value != NULL && f->value->kind == IR_CONST ? f->value->value
+                                                                             : 0;
+}
+
+/* A process that waits for a higher one could not commit. Only init may differ, since it delays
+ * nothing, and then it must be the higher one. */
+static bool check_priorities(struct weak *w) {
+  static const char what[] = "processes with different priorities";
+  static const char hint[] = "give all processes the same; only that of init may be higher";
+  const struct ir_model *m = w->model;
+  int32_t common = 0, of_init = INT32_MAX;
+  for (uint32_t i = 0; i < m->n_active && m->uses_priority; i++) {
+    const struct ir_process *p = m->active[i];
+    if (w->process[p->index].is_direct)
+      of_init = p->priority;
+    else if (common != 0 && common != p->priority)
+      return refuse(w, p->span, what, hint);
+    else
+      common = p->priority;
+  }
+  for (uint32_t i = 0; i < m->n_processes && m->uses_priority; i++)
+    for (uint32_t k = 0; k < m->process[i]->n_edges; k++) {
+      const struct ir_edge *e = &m->process[i]->edge[k];
+      if (e->n_effects == 0 ||
+          (e->effect->kind != IR_RUN && e->effect->kind != IR_SET_PRIORITY))
+        continue;
+      common = common == 0 ? priority_given(e->effect) : common;
+      if (common == 0 || priority_given(e->effect) != common)
+        return refuse(w, e->span, what, hint);
+    }
+  return of_init >= common || refuse(w, m->priority_use, what, hint);
+}
+
+/* A variable that another process names is shared, but has no role. */
+static bool check_remote_variables(struct weak *w, const struct weak_process *p) {
+  static const char what[] = "a remote reference to a variable, except in a property";
+  static const char hint[] = "make the variable global";
+  for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    const struct weak_loads loads = weak_edge_loads(w, p, i);
+    for (uint32_t k = 0; k < loads.n; k++)
+      if (loads.at[k].source->kind == IR_FOREIGN && weak_is_program_load(&loads.at[k]))
+        return refuse(w, e->span, what, hint);
+    for (uint32_t k = 0; k < e->n_effects; k++)
+      if (e->effect[k].target != NULL && e->effect[k].target->kind == IR_FOREIGN)
+        return refuse(w, e->span, what, hint);
+    for (uint32_t k = 0; e->operation != NULL && k < e->operation->n_values; k++)
+      if (e->operation->value[k]->kind == IR_FOREIGN)
+        return refuse(w, e->span, what, hint);
+  }
+  return true;
+}
+
+static bool is_memory(const struct ir_expr *x, const void *weak) {
+  return weak_role(weak, x) == TS_DELAYED;
+}
+
+/* The checks of `xr` and `xs` are attached to channel expressions, which must stay as they are.
+ */
+static bool check_exclusive_uses(struct weak *w) {
+  const struct ir_exclusives *x = &w->model->exclusives;
+  for (uint32_t i = 0; i < x->use.n && x->claim.n > 0; i++)
+    if (ir_any_subexpr(x->use.at[i].channel, is_memory, w))
+      return refuse(w, x->use.at[i].channel->span,
+                    "a channel that memory selects, in a model with xr or xs",
+                    "load the index into a local first, or add --no-xr-xs");
+  return true;
+}
+
+/* The first `run` of the text, or else the last proctype. */
+static struct span span_of_processes(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    for (uint32_t k = 0; k < m->process[i]->n_edges; k++)
+      if (m->process[i]->edge[k].n_effects > 0 && m->process[i]->edge[k].effect->kind == IR_RUN)
+        return m->process[i]->edge[k].span;
+  return m->process[m->n_processes - 1]->span;
+}
+
+static bool check_process_count(struct weak *w) {
+  const bool has_views = w->options->model == TS_RA;
+  if (w->model->max_slots <= WEAK_MAX_PROCESSES || !(has_views || w->checks_liveness))
+    return true;
+  diag_error(w->diag, span_of_processes(w->model),
+             "%s is for at most %u processes, and this model may have more",
+             has_views ? "--memory-model ra" : "liveness under --memory-model",
+             (unsigned)WEAK_MAX_PROCESSES);
+  diag_hint(w->diag, "start a small, fixed number of processes%s",
+            has_views ? "" : ", or add --property safety");
+  return false;
+}
+
+/* ---- the pass ---- */
+
+static uint64_t hash_words(struct weak_words words, uint64_t hash) {
+  for (uint32_t i = 0; i < words.n; i++)
+    hash = XXH3_64bits_withSeed(words.at[i], strlen(words.at[i]) + 1, hash);
+  return XXH3_64bits_withSeed(&words.n, sizeof words.n, hash);
+}
+
+/* Ties trails and checkpoints to the rewritten model. */
+static uint64_t hash_options(const struct weak *w, uint64_t hash) {
+  const struct weak_options *o = w->options;
+  const uint32_t numbers[] = {o->model, o->bound, o->stops_when_full, w->checks_liveness};
+  for (enum ts_weak_role role = 0; role < TS_PRIVATE; role++)
+    hash = hash_words(o->role[role], hash);
+  hash = hash_words(o->no_fence, hash_words(o->fence, hash));
+  return XXH3_64bits_withSeed(numbers, sizeof numbers, hash);
+}
+
+static bool rewrite(struct weak *w) {
+  for (uint32_t i = 0; i < w->model->n_processes; i++)
+    if (!check_remote_variables(w, &w->process[i]))
+      return false;
+  if (!check_features(w) || !check_priorities(w) || !weak_assign_roles(w) ||
+      !check_exclusive_uses(w) || !weak_place_fences(w))
+    return false;
+  if (w->cells.n == 0)
+    return true;
+  return check_process_count(w) &&
+         (w->options->model == TS_RA ? weak_add_views(w) : weak_add_buffers(w));
+}
+
+bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct diag *diag) {
+  assert(m->has_instances && m->weak == NULL);
+  assert(o->model != TS_SC && o->bound > 0);
+  struct weak w = {.model = m,
+                   .arena = m->arena,
+                   .diag = diag,
+                   .options = o,
+                   .notes = ARENA_NEW(m->arena, struct ts_weak),
+                   .process = ARENA_ARRAY(m->arena, m->n_processes, struct weak_process),
+                   .n_globals = m->n_globals,
+                   .global = ARENA_ARRAY(m->arena, m->n_globals + 1, struct weak_global)};
+  *w.notes = (struct ts_weak){.model = o->model, .bound = o->bound};
+  for (uint32_t i = 0; i < m->claims.n; i++)
+    w.checks_liveness |= m->claims.at[i].has_cycles;
+  ir_assign_slots(m);
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    weak_open_process(&w, &w.process[i], m->process[i]);
+  if (!rewrite(&w))
+    return false;
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    weak_close_process(&w, &w.process[i]);
+  m->weak = w.notes;
+  m->hash = hash_options(&w, m->hash);
+  return true;
+}

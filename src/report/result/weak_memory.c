@@ -1,0 +1,217 @@
+/* weak_memory.c - the memory model, the roles and the locked steps in a report. See
+ * weak_memory.h. */
+#include "report/result/weak_memory.h"
+
+#include "report/trail/why.h"
+
+#include <string.h>
+
+static const struct {
+  const char *option, *name;
+  const char *allows, *omits;
+} models[] = {
+    [TS_TSO] = {"tso", "TSO", "a load may overtake earlier stores, as on x86",
+                "Arm also reorders stores with stores, and loads with loads"},
+    [TS_PSO] = {"pso", "PSO", "a load or a store may overtake earlier stores",
+                "Arm also reorders loads with later loads and stores"},
+    [TS_RA] =
+        {"ra", "release/acquire", "every store is a release, and every load an acquire",
+         "relaxed accesses, and stores that overtake others to their variable, are left out"},
+};
+
+static const char *const role_name[TS_ROLES] = {[TS_DELAYED] = "delayed",
+                                                [TS_GHOST] = "ghost",
+                                                [TS_STRONG] = "strong",
+                                                [TS_PRIVATE] = "private"};
+
+static const char *const lock_name[] = {[TS_LOCK_EXCHANGE] = "exchange",
+                                        [TS_LOCK_SEQUENCE] = "sequence",
+                                        [TS_LOCK_UPDATE] = "update",
+                                        [TS_LOCK_INIT] = "init"};
+
+const struct ts_weak *weak_memory_of(const struct outcome *run) {
+  return run->shape == NULL ? NULL : ts_notes(run->shape)->weak;
+}
+
+const char *weak_memory_name(enum ts_memory_model model) {
+  return models[model].name;
+}
+
+/* ---- text ---- */
+
+void weak_memory_print_assumption(const struct outcome *run, FILE *out) {
+  const struct ts_weak *weak = weak_memory_of(run);
+  if (weak == NULL)
+    return;
+  fprintf(out, "; under %s", models[weak->model].name);
+  if (run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run))
+    fputs(weak->model == TS_RA ? " for every access, so no proof for plain accesses on Arm"
+                               : ", so no proof for Arm",
+          out);
+}
+
+static bool is_alike(const struct ts_locked_step *a, const struct ts_locked_step *b) {
+  return a->reason == b->reason && strcmp(a->text, b->text) == 0;
+}
+
+/* Prints step i with the positions of all that are like it, unless an earlier one is. */
+static void print_locked(const struct ts_weak *weak, uint32_t i, FILE *out) {
+  static const char *const remark[] = {
+      [TS_LOCK_EXCHANGE] = "in an atomic sequence that tests it",
+      [TS_LOCK_SEQUENCE] = "guessed: in an atomic sequence that reads shared data",
+      [TS_LOCK_UPDATE] = "guessed: others store it too",
+      [TS_LOCK_INIT] = "guessed: init acts directly on memory"};
+  const struct ts_locked_step *all = weak->locked.at;
+  const char *file = NULL;
+  for (uint32_t k = 0; k < i; k++)
+    if (is_alike(&all[k], &all[i]))
+      return;
+  fprintf(out, "%-12s%s (", i == 0 ? "locked" : "", all[i].text);
+  for (uint32_t k = i; k < weak->locked.n; k++) {
+    if (!is_alike(&all[k], &all[i]))
+      continue;
+    fputs(k > i ? ", " : "", out);
+    if (file == NULL || strcmp(file, all[k].position.file) != 0)
+      fprintf(out, "%s:", all[k].position.file);
+    file = all[k].position.file;
+    fprintf(out, "%u", all[k].position.line);
+  }
+  fprintf(out, "), %s\n", remark[all[i].reason]);
+}
+
+static void print_fences(const struct ts_weak *weak, FILE *out) {
+  uint32_t written = 0, added = 0, ignored = 0;
+  for (uint32_t i = 0; i < weak->places.n; i++) {
+    const struct ts_fence_place *place = &weak->places.at[i];
+    if (place->kind == TS_WRITTEN_FENCE)
+      ++*(place->is_fenced ? &written : &ignored);
+    else if (place->is_fenced)
+      added++;
+  }
+  fprintf(out, "fences      %u call%s of the inline fence()", written, number_plural(written));
+  if (ignored > 0)
+    fprintf(out, ", %u more ignored", ignored);
+  if (added > 0)
+    fprintf(out, ", %u added", added);
+  fputc('\n', out);
+}
+
+void weak_memory_print(const struct ts_weak *weak, FILE *out) {
+  if (weak == NULL)
+    return;
+  fprintf(out, "ordering    %s: %s\n%12s%s\n", models[weak->model].name,
+          models[weak->model].allows, "", models[weak->model].omits);
+  for (enum ts_weak_role role = 0; role < TS_ROLES; role++) {
+    const struct ts_weak_names *members = &weak->role[role];
+    if (members->n == 0 && role != TS_DELAYED)
+      continue;
+    fprintf(out, "%-12s%s", role_name[role], members->n == 0 ? "no variable" : "");
+    for (uint32_t i = 0; i < members->n; i++)
+      fprintf(out, "%s%s", i > 0 ? ", " : "", members->at[i]);
+    fputc('\n', out);
+  }
+  if (weak->locked.n == 0)
+    fputs("locked      no step\n", out);
+  for (uint32_t i = 0; i < weak->locked.n; i++)
+    print_locked(weak, i, out);
+  print_fences(weak, out);
+}
+
+void weak_memory_print_plain(const struct outcome *run, FILE *out) {
+  if (run->plain.sentence != NULL)
+    fprintf(out, "without it  %s: %s\n", outcome_verdict_name(run->plain.verdict),
+            run->plain.sentence);
+}
+
+static bool has_passed(const struct outcome *run) {
+  bool passes = (run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run)) ||
+                run->is_bounded || outcome_is_unreachable(run);
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    passes |=
+        run->claim[i].verdict == OUTCOME_VERIFIED && run->claim[i].witness_command == NULL;
+  return passes;
+}
+
+/* The number of guessed steps on which a pass may rest, and the first of them. */
+static uint32_t count_guesses(const struct outcome *run, const struct ts_locked_step **first) {
+  const struct ts_weak *weak = weak_memory_of(run);
+  uint32_t n = 0;
+  for (uint32_t i = 0; weak != NULL && has_passed(run) && i < weak->locked.n; i++)
+    if (ts_lock_is_guess(&weak->locked.at[i]) && n++ == 0)
+      *first = &weak->locked.at[i];
+  return n;
+}
+
+void weak_memory_warn(const struct outcome *run, const char *prefix, FILE *out) {
+  const struct ts_locked_step *first = NULL;
+  const uint32_t n = count_guesses(run, &first);
+  if (first == NULL)
+    return;
+  fprintf(out, "%sthe pass may rest on '%s' (%s:%u)", prefix, first->text, first->position.file,
+          first->position.line);
+  if (n > 1)
+    fprintf(out, " and %u more step%s", n - 1, number_plural(n - 1));
+  fprintf(
+      out, ", only guessed to be locked; %s\n",
+      first->reason == TS_LOCK_INIT
+          ? "if init is a thread of the program, make it a proctype"
+          : "name bookkeeping with --ghost, and split a plain update into a load and a store");
+}
+
+/* ---- JSON ---- */
+
+void weak_memory_write_place(const struct ts_fence_place *place, struct json *json) {
+  static const char *const kind[] = {
+      [TS_AFTER_STORE] = "store", [TS_AFTER_LOAD] = "load", [TS_WRITTEN_FENCE] = "fence"};
+  json_open_object(json, NULL, true);
+  json_put_string(json, "place", place->name);
+  json_put_string(json, "kind", kind[place->kind]);
+  json_put_string(json, "statement", place->text);
+  steps_write_position(json, &place->position);
+  json_put_bool(json, "fenced", place->is_fenced);
+  json_close_object(json);
+}
+
+static void write_locked(const struct ts_weak *weak, struct json *json) {
+  json_open_array(json, "locked", false);
+  for (uint32_t i = 0; i < weak->locked.n; i++) {
+    const struct ts_locked_step *step = &weak->locked.at[i];
+    json_open_object(json, NULL, true);
+    json_put_string(json, "statement", step->text);
+    steps_write_position(json, &step->position);
+    json_put_string(json, "reason", lock_name[step->reason]);
+    json_put_bool(json, "guessed", ts_lock_is_guess(step));
+    json_close_object(json);
+  }
+  json_close_array(json);
+}
+
+void weak_memory_write(const struct outcome *run, struct json *json) {
+  const struct ts_weak *weak = weak_memory_of(run);
+  const struct ts_locked_step *guess = NULL;
+  if (weak == NULL) {
+    json_put_null(json, "memory_model");
+    return;
+  }
+  json_open_object(json, "memory_model", false);
+  json_put_string(json, "name", models[weak->model].option);
+  json_put_unsigned(json, "buffer", weak->bound);
+  json_put_bool(json, "bounded", run->is_bounded);
+  for (enum ts_weak_role role = 0; role < TS_ROLES; role++) {
+    json_open_array(json, role_name[role], true);
+    for (uint32_t i = 0; i < weak->role[role].n; i++)
+      json_put_string(json, NULL, weak->role[role].at[i]);
+    json_close_array(json);
+  }
+  write_locked(weak, json);
+  json_put_bool(json, "rests_on_guess", count_guesses(run, &guess) > 0);
+  json_open_array(json, "places", false);
+  for (uint32_t i = 0; i < weak->places.n; i++)
+    weak_memory_write_place(&weak->places.at[i], json);
+  json_close_array(json);
+  json_put_string(json, "reordering", run->why == NULL ? NULL : run->why->reordering.sentence);
+  json_put_string(json, "without",
+                  run->plain.sentence == NULL ? NULL
+                                              : outcome_verdict_name(run->plain.verdict));
+  json_close_object(json);
+}

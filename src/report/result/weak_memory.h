@@ -1,0 +1,30 @@
+/* weak_memory.h - what a report says about the memory model, the roles and the locked steps.
+ * Under sequential consistency, nothing is printed. */
+#ifndef CAIRN_REPORT_RESULT_WEAK_MEMORY_H
+#define CAIRN_REPORT_RESULT_WEAK_MEMORY_H
+
+#include "report/format/json.h"
+#include "report/outcome.h"
+#include "ts/weak.h"
+
+/* NULL under sequential consistency, or if no model was loaded. */
+const struct ts_weak *weak_memory_of(const struct outcome *);
+
+/* "TSO" and so on. */
+const char *weak_memory_name(enum ts_memory_model);
+
+/* Prints the end of the verdict's sentence, which names the memory model. */
+void weak_memory_print_assumption(const struct outcome *, FILE *);
+/* Prints the lines about the memory model, the roles, the locked steps and the fences. */
+void weak_memory_print(const struct ts_weak *, FILE *);
+/* Prints the result of the check without weak memory, if there was one. */
+void weak_memory_print_plain(const struct outcome *, FILE *);
+/* Warns if a pass may rest on a step that was only guessed to be locked. */
+void weak_memory_warn(const struct outcome *, const char *prefix, FILE *);
+
+/* Writes the object "memory_model", or null. */
+void weak_memory_write(const struct outcome *, struct json *);
+/* Writes a place of a fence as an element of an array. */
+void weak_memory_write_place(const struct ts_fence_place *, struct json *);
+
+#endif

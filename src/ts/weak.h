@@ -1,0 +1,85 @@
+/* weak.h - what reports need to know of a model that runs under weak memory.
+ *
+ * The front end has built the memory model into the transition system (ir/weak/weak.h), so no
+ * search reads this. docs/architecture.md defines the terms.
+ */
+#ifndef CAIRN_TS_WEAK_H
+#define CAIRN_TS_WEAK_H
+
+#include "ts/ts.h"
+
+/* In the order of the choices of --memory-model. */
+enum ts_memory_model { TS_SC, TS_TSO, TS_PSO, TS_RA };
+
+enum ts_weak_role {
+  TS_DELAYED, /* memory: its stores reach other processes later */
+  TS_GHOST,   /* seen at once, and never a fence */
+  TS_STRONG,  /* seen at once, and each store is a fence */
+  TS_PRIVATE, /* only one process uses it */
+  TS_ROLES
+};
+
+struct ts_weak_names {
+  const char **at; /* names of globals and their fields */
+  uint32_t n, capacity;
+};
+
+/* A step that reads and writes memory directly. */
+struct ts_locked_step {
+  struct ts_position position; /* of its first store */
+  const char *text;            /* likewise */
+  enum ts_lock_reason {
+    TS_LOCK_EXCHANGE, /* an atomic sequence that tests or copies a variable, and stores it */
+    TS_LOCK_SEQUENCE, /* any other one that stores, and loads what others may store */
+    TS_LOCK_UPDATE,   /* x = f(x), where others store x too */
+    TS_LOCK_INIT      /* a store of init while others may run */
+  } reason;
+};
+
+/* True unless the text can hardly mean anything but a locked instruction. */
+static inline bool ts_lock_is_guess(const struct ts_locked_step *step) {
+  return step->reason != TS_LOCK_EXCHANGE;
+}
+
+/* A statement after which a fence can be added, or a fence of the text. All calls of an inline
+ * share its places. */
+struct ts_fence_place {
+  const char *name; /* for --fence and --no-fence: "12", "12.2" or "lock.h:12" */
+  const char *text;
+  struct ts_position position;
+  enum ts_place_kind { TS_AFTER_STORE, TS_AFTER_LOAD, TS_WRITTEN_FENCE } kind;
+  bool is_in_sequence; /* the fence comes after the whole atomic sequence */
+  bool is_fenced;
+};
+
+struct ts_weak {
+  enum ts_memory_model model;
+  uint32_t bound; /* the stores in a buffer; under TS_RA, the old values of a variable */
+  /* Some store may commit a full buffer, so the model lacks runs that a larger bound has. */
+  bool lacks_runs;
+  struct ts_weak_names role[TS_ROLES];
+  struct {
+    struct ts_locked_step *at;
+    uint32_t n, capacity;
+  } locked;
+  struct {
+    struct ts_fence_place *at;
+    uint32_t n, capacity;
+  } places;
+};
+
+/* What a statement does with memory, as a counterexample marks it. */
+enum ts_mark_kind { TS_MARK_DELAY, TS_MARK_COMMIT, TS_MARK_OLD_VALUE };
+
+struct ts_mark {
+  enum ts_mark_kind kind;
+  uint32_t step; /* within the event, from 0 */
+  uint32_t slot; /* of the variable or element, in the model without a claim */
+  int32_t value; /* that is stored, committed or loaded */
+  /* For TS_MARK_OLD_VALUE: the value that has not arrived, and the number of the process in
+   * whose buffer it waits. Under TS_RA that is TS_NONE. */
+  int32_t newer;
+  uint32_t writer;
+};
+
+#endif
