@@ -22,7 +22,8 @@ struct ir_location {
 };
 
 /* The effects of an edge run in order. With instances they follow its channel operation, and
- * the process moves last. The sender of a rendezvous moves before the receive is evaluated.
+ * the process moves last. The sender of a rendezvous moves before the receive is evaluated, and
+ * has no effects but those that set variables to zero.
  *
  * Without instances, a process moves before its effects. A rendezvous then evaluates both
  * guards, the sender's first, and then all sent values in the old state. It assigns them to the

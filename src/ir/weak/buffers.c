@@ -355,7 +355,43 @@ static void delay_store(struct buffers *b, struct weak_builder *e, struct ir_eff
 
 /* ---- edges ---- */
 
-static void rewrite_edge(struct buffers *b, uint32_t i) {
+/* The sender of a rendezvous can have no effects, so it waits for its buffer instead of
+ * emptying it. That would show where waiting enables an `else` or ends an atomic sequence. */
+static bool check_rendezvous(const struct buffers *b, const struct ir_edge *send) {
+  const struct weak_process *p = b->process;
+  bool may_wait = p->is_stored[send->from];
+  for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
+    if (e->edge.from == send->from && e->edge.guard != NULL && e->edge.guard->kind == IR_ELSE)
+      may_wait = false;
+  if (may_wait)
+    return true;
+  diag_error(b->weak->diag, send->span,
+             "--memory-model cannot treat a rendezvous beside 'else' or inside an atomic "
+             "sequence, while a store may be delayed");
+  diag_hint(b->weak->diag, "call fence() before it");
+  return false;
+}
+
+static struct ir_expr *is_empty(const struct buffers *b, const struct pending *pending) {
+  struct weak *w = b->weak;
+  struct ir_expr *all = NULL;
+  for (uint32_t c = 0; c < w->cells.n; c++)
+    if (pending->cell[c].n > 0)
+      all = weak_and(w, all, weak_with(w, IR_EQ, count_of(b, c), 0));
+  return all;
+}
+
+/* True if the event may end with this edge, or with a rendezvous right after it. */
+static bool may_end_event(const struct buffers *b, const struct ir_edge *edge) {
+  const struct weak_process *p = b->process;
+  bool ends = !weak_is_held(p, edge);
+  for (uint32_t i = 0; i < p->edges.n && !ends; i++)
+    ends = p->edges.at[i].edge.from == edge->to &&
+           weak_may_hand_over(b->weak, &p->edges.at[i].edge);
+  return ends;
+}
+
+static bool rewrite_edge(struct buffers *b, uint32_t i) {
   struct weak *w = b->weak;
   const struct weak_process *p = b->process;
   const struct weak_edge *original = &p->edges.at[i];
@@ -363,6 +399,11 @@ static void rewrite_edge(struct buffers *b, uint32_t i) {
   set_now(b, &b->at[original->edge.from]);
   struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
   mark_loads(&e, &reader.loads);
+  if (weak_may_hand_over(w, &e.edge)) {
+    e.edge.guard = weak_and(w, is_empty(b, &b->now), e.edge.guard);
+    weak_finish(&e, &b->out);
+    return b->now.total == 0 || check_rendezvous(b, &original->edge);
+  }
   if (empties_buffer(w, original)) {
     commit_all(b, &e, NULL);
     set_now(b, NULL);
@@ -377,10 +418,11 @@ static void rewrite_edge(struct buffers *b, uint32_t i) {
     else
       weak_keep(&e, effect);
   }
-  if (b->watch.phase != NULL && !weak_is_held(p, &e.edge) &&
-      (changes_buffer || !p->is_stored[e.edge.from]))
+  if (b->watch.phase != NULL && (changes_buffer || !p->is_stored[e.edge.from]) &&
+      may_end_event(b, &e.edge))
     weak_watch_settle(&e, &b->watch);
   weak_finish(&e, &b->out);
+  return true;
 }
 
 /* Adds the commits of the stores that `pending` allows, at a location, and leading to another.
@@ -402,6 +444,9 @@ static bool add_arrivals(struct buffers *b, const struct pending *pending, uint3
     e.edge.guard = b->is_ordered ? weak_with(w, IR_EQ, weak_element(w, b->order, 0), c + 1)
                                  : weak_with(w, IR_NE, count_of(b, c), 0);
     commit_oldest(b, &e, c);
+    /* This makes the phase follow the length of the buffer, so that it adds few states. */
+    if (b->watch.phase != NULL && b->is_ordered)
+      weak_watch_store(&e, &b->watch, weak_number(w, 0));
     if (b->watch.phase != NULL)
       weak_watch_settle(&e, &b->watch);
     weak_finish(&e, &b->out);
@@ -424,9 +469,7 @@ static bool drain_before(struct buffers *b, uint32_t end) {
     }
   struct weak_builder ends = {.weak = w,
                               .edge = weak_implicit_edge(test, end, "all stores have arrived")};
-  for (uint32_t c = 0; c < w->cells.n; c++)
-    if (b->at[end].cell[c].n > 0)
-      ends.edge.guard = weak_and(w, ends.edge.guard, weak_with(w, IR_EQ, count_of(b, c), 0));
+  ends.edge.guard = is_empty(b, &b->at[end]);
   weak_finish(&ends, &b->out);
   ARENA_PUSH(w->arena, &b->out)->edge = weak_implicit_edge(test, waiting, "a store is delayed");
   return add_arrivals(b, &b->at[end], waiting, test);
@@ -447,7 +490,8 @@ static bool rewrite_process(struct weak *w, struct weak_process *p,
     add_variables(&b, phases);
   }
   for (uint32_t i = 0; i < p->edges.n; i++)
-    rewrite_edge(&b, i);
+    if (!rewrite_edge(&b, i))
+      return false;
   for (uint32_t i = 0, n = p->locations.n; i < n; i++)
     if (b.at[i].total > 0 && p->is_stored[i] &&
         !(weak_is_end(p, i) ? drain_before(&b, i) : add_arrivals(&b, &b.at[i], i, i)))

@@ -37,6 +37,7 @@ struct weak_process {
 struct weak_global {
   enum ts_weak_role role;
   uint32_t first_cell;
+  bool is_shared; /* several processes use it, and init counts */
 };
 
 struct weak_cell {

@@ -1,8 +1,9 @@
 /* places.c - lists the places of fences (ts/weak.h), and adds or removes fences there.
  *
- * An added fence is a step of its own, exactly as if the author had written it after the
- * statement, or after the atomic sequence around that. Joined to a store, it would forbid more
- * runs than a written one does.
+ * An added fence is a statement of its own, exactly as if the author had written it. Under TSO
+ * it follows its store even inside an atomic sequence. Under the other models it follows the
+ * whole sequence: in one event with the store, it would also keep that from overtaking earlier
+ * ones, which no real fence does.
  */
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
@@ -56,8 +57,10 @@ static struct site site_of(struct weak *w, struct weak_process *p, uint32_t i,
                            enum ts_place_kind kind) {
   const struct ir_edge *e = &p->edges.at[i].edge;
   struct site s = {.process = p, .edge = i, .token = e->token, .context = e->call};
-  s.place = (struct ts_fence_place){
-      .position = ir_position(e->span), .kind = kind, .is_in_sequence = e->sequence != 0};
+  s.place = (struct ts_fence_place){.position = ir_position(e->span),
+                                    .kind = kind,
+                                    .is_in_sequence =
+                                        e->sequence != 0 && w->options->model != TS_TSO};
   s.place.text = e->shown != NULL && !e->has_arguments
                      ? e->shown
                      : source_squeeze(w->arena, e->span, IR_TEXT_WIDTH);
@@ -200,7 +203,7 @@ static bool switch_fences(struct weak *w, struct weak_words names, bool adds) {
 static void note_place(const struct weak *w, const struct site *s) {
   struct weak_process *p = s->process;
   const struct ts_fence_place *all = w->notes->places.at, *own = &all[s->number];
-  const uint32_t sequence = p->edges.at[s->edge].edge.sequence;
+  const uint32_t sequence = own->is_in_sequence ? p->edges.at[s->edge].edge.sequence : 0;
   for (uint32_t i = 0; i < p->edges.n; i++) {
     struct ir_edge *e = &p->edges.at[i].edge;
     if (sequence == 0 ? i != s->edge : e->sequence != sequence || weak_is_held(p, e))
@@ -211,32 +214,57 @@ static void note_place(const struct weak *w, const struct site *s) {
   }
 }
 
-/* The edges of one place that lead to one location share their fence. */
-static uint32_t fence_before(struct weak *w, struct weak_process *p, struct ir_edge after) {
+/* Adds the fence that follows an edge, and returns its location. The edges of one place that
+ * end alike share it. */
+static uint32_t fence_after(struct weak *w, struct weak_process *p, struct ir_edge edge,
+                            unsigned location_flags) {
   for (uint32_t i = 0; i < p->edges.n; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
-    if (e->is_added && e->to == after.to && e->token == after.fence_place)
+    if (e->is_added && e->to == edge.to && e->flags == edge.flags &&
+        e->token == edge.fence_place && p->locations.at[e->from].flags == location_flags)
       return e->from;
   }
-  const uint32_t location = weak_add_location(w, p, after.from, 0);
-  *ARENA_PUSH(w->arena, &p->edges) = (struct weak_edge){.edge = {.span = after.span,
-                                                                 .from = location,
-                                                                 .to = after.to,
-                                                                 .token = after.fence_place,
-                                                                 .shown = "fence(), added",
-                                                                 .call = after.call,
-                                                                 .is_added = true},
-                                                        .is_fence = true};
-  return location;
+  const struct ir_edge fence = {.span = edge.span,
+                                .from = weak_add_location(w, p, edge.from, location_flags),
+                                .to = edge.to,
+                                .flags = edge.flags,
+                                .token = edge.fence_place,
+                                .shown = "fence(), added",
+                                .call = edge.call,
+                                .is_added = true};
+  *ARENA_PUSH(w->arena, &p->edges) = (struct weak_edge){.edge = fence, .is_fence = true};
+  return fence.from;
+}
+
+static bool is_constant_or_own(const struct weak *w, const struct ir_expr *x) {
+  return (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT) &&
+         !w->global[x->variable->position].is_shared;
+}
+
+/* True if the fence may be in the event of edge i. Under TSO, a store that reads nothing shared
+ * might as well run at the moment of its commit, unless a label shows where its process is.
+ * That saves the states between the two. */
+static bool joins_fence(struct weak *w, const struct weak_process *p, uint32_t i) {
+  const struct ir_edge *e = &p->edges.at[i].edge;
+  if (w->options->model != TS_TSO || e->sequence != 0)
+    return w->options->model == TS_TSO;
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  for (uint32_t k = 0; k < loads.n; k++)
+    if (!is_constant_or_own(w, loads.at[k].source))
+      return false;
+  return e->operation == NULL && p->locations.at[e->from].kind != TS_LABELLED &&
+         p->locations.at[e->to].kind != TS_LABELLED;
 }
 
 static void add_fences(struct weak *w, struct weak_process *p) {
   for (uint32_t i = 0, n = p->edges.n; i < n; i++) {
     const struct ir_edge e = p->edges.at[i].edge;
-    if (e.fence_place != 0 && w->notes->places.at[e.fence_place - 1].is_fenced) {
-      const uint32_t location = fence_before(w, p, e);
-      p->edges.at[i].edge.to = location;
-    }
+    if (e.fence_place == 0 || !w->notes->places.at[e.fence_place - 1].is_fenced)
+      continue;
+    const bool is_joined = joins_fence(w, p, i);
+    const uint32_t location = fence_after(w, p, e, is_joined ? IR_IN_DSTEP : 0);
+    p->edges.at[i].edge.to = location;
+    p->edges.at[i].edge.flags |= is_joined ? IR_KEEPS_CONTROL : 0;
   }
 }
 

@@ -23,6 +23,7 @@ struct usage {
   bool is_loaded;              /* by the program, other than in its own update */
   bool is_asserted, is_updated;
   bool is_read_by_others; /* than init */
+  bool is_set_by_init;
 };
 
 /* What one template does with a global. */
@@ -77,12 +78,14 @@ static void note_edge(struct roles *r, const struct weak_process *p, uint32_t i)
   const struct ir_edge *e = &p->edges.at[i].edge;
   const struct weak_loads loads = weak_edge_loads(r->weak, p, i);
   note_loads(r, p, loads);
-  for (uint32_t k = 0; k < e->n_effects && !p->is_direct; k++) {
+  for (uint32_t k = 0; k < e->n_effects; k++) {
     const uint32_t v = global_of(e->effect[k].target);
     bool updates = false;
     for (uint32_t j = 0; j < loads.n; j++)
       updates |= loads.at[j].effect == &e->effect[k] && is_update(&loads.at[j]);
-    if (v != TS_NONE)
+    if (v != TS_NONE && p->is_direct)
+      r->usage[v].is_set_by_init = true;
+    else if (v != TS_NONE)
       r->access[p->process->index][v] |= updates ? WRITES : WRITES | STORES;
   }
 }
@@ -189,7 +192,8 @@ static bool choose_roles(struct roles *r) {
   const enum ts_weak_role *given = read_given_roles(w);
   for (uint32_t i = 0; given != NULL && i < w->n_globals; i++) {
     struct ir_variable *v = w->model->global[i];
-    w->global[i].role = TS_PRIVATE;
+    w->global[i] = (struct weak_global){
+        .role = TS_PRIVATE, .is_shared = r->usage[i].n_users > 1 || r->usage[i].is_set_by_init};
     if (r->usage[i].n_writers == 0 || v->is_hidden)
       continue;
     const enum ts_weak_role role =

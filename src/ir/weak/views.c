@@ -465,7 +465,6 @@ static void update_needs(const struct views *v, struct weak_builder *e) {
   }
 }
 
-/* A sender cannot go on after a rendezvous, so there the receiver erases. */
 static void rewrite_edge(struct views *v, uint32_t i) {
   struct weak *w = v->weak;
   const struct weak_process *p = v->process;
@@ -492,7 +491,7 @@ static void rewrite_edge(struct views *v, uint32_t i) {
   const bool ends_changes =
       !weak_is_held(p, &e.edge) &&
       (e.effects.n > original->edge.n_effects || !p->is_stored[e.edge.from]);
-  if (ends_changes && !weak_may_hand_over(w, &e.edge))
+  if (ends_changes)
     finish_with_erasing(v, &e);
   else
     weak_finish(&e, &v->out);
@@ -572,6 +571,18 @@ static bool check_children(struct weak *w, const struct weak_process *p) {
   return true;
 }
 
+/* The sender of a rendezvous can have no effects, and so no fence. */
+static bool check_sends(struct weak *w, const struct weak_process *p) {
+  for (uint32_t i = 0; i < p->edges.n; i++)
+    if (weak_may_hand_over(w, &p->edges.at[i].edge)) {
+      diag_error(w->diag, p->edges.at[i].edge.span,
+                 "--memory-model ra cannot treat a rendezvous");
+      diag_hint(w->diag, "use a channel with a buffer");
+      return false;
+    }
+  return true;
+}
+
 bool weak_add_views(struct weak *w) {
   const uint32_t n = w->model->n_processes;
   struct views v = {.weak = w,
@@ -580,7 +591,8 @@ bool weak_add_views(struct weak *w) {
                     .n_processes = w->model->max_slots};
   v.n_rows = v.n_processes + 1 + v.n_cells * v.bound;
   for (uint32_t i = 0; i < n; i++)
-    if (!check_children(w, &w->process[i]) || !weak_separate_sequences(w, &w->process[i]))
+    if (!check_children(w, &w->process[i]) || !check_sends(w, &w->process[i]) ||
+        !weak_separate_sequences(w, &w->process[i]))
       return false;
   find_needs(&v);
   add_variables(&v);
