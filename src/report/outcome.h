@@ -232,6 +232,9 @@ void outcome_judge(struct outcome *);
 /* "verified" and so on. */
 const char *outcome_verdict_name(enum outcome_verdict);
 
+/* NULL under sequential consistency, or if no model was loaded. */
+const struct ts_weak *outcome_weak_memory(const struct outcome *);
+
 /* True if the search was for a goal of --reachable, and found a state in which it holds. */
 bool outcome_has_witness(const struct outcome *);
 /* True if it showed that there is none. */

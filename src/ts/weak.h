@@ -11,6 +11,14 @@
 /* In the order of the choices of --memory-model. */
 enum ts_memory_model { TS_SC, TS_TSO, TS_PSO, TS_RA };
 
+static inline const char *ts_memory_model_name(enum ts_memory_model model) {
+  static const char *const name[] = {[TS_SC] = "sequential consistency",
+                                     [TS_TSO] = "TSO",
+                                     [TS_PSO] = "PSO",
+                                     [TS_RA] = "release/acquire"};
+  return name[model];
+}
+
 enum ts_weak_role {
   TS_DELAYED, /* memory: its stores reach other processes later */
   TS_GHOST,   /* seen at once, and never a fence */

@@ -100,7 +100,7 @@ def json_complaints(command, text):
     if not text.startswith("{") or command not in WRITES_JSON:
         return []
     answer = json.loads(text)
-    return schema.complaints(answer, "several" if "models" in answer else command)
+    return schema.complaints(answer, "several" if "models" in answer else "fences" if "fences" in answer else command)
 
 
 class Skipped(Exception):

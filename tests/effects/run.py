@@ -42,6 +42,8 @@ ELSEWHERE = {
     "--warn": "tests/cli/verdicts.py", "--claim": "tests/cli/files.py", "--compiler auto": "tests/unit/test_native.c",
     "--plan": "tests/cli/plan.py", "--plan-after": "tests/cli/plan.py", "--junit": "tests/cli/properties.py",
     "--shortcuts": "tests/cli/check_large_nets.py", "--define": "it is -D", "--diagnostics": "tests/cli/trails.py",
+    **dict.fromkeys(["--memory-model", "--find-fences", "--fence", "--no-fence", "--ghost", "--strong", "--delayed",
+                     "--buffer", "--full-buffer"], "tests/cli/weak_memory.py"),
 }
 THAN = re.compile(r"(?:([0-9.]+) \* )?(?:([a-z][a-z._]*) )?with(?: (.*))?$")
 

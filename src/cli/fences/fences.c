@@ -98,8 +98,10 @@ static void print_result(const struct fence_search *s) {
     print_added(s);
   print_written(s, true);
   print_written(s, false);
-  printf("\nchecks      %u in %.2f s, and %u more decided by earlier counterexamples\n",
-         s->trials.n, clock_now() - s->began, s->n_skipped);
+  printf("\nchecks      %u in %.2f s", s->trials.n, clock_now() - s->began);
+  if (s->n_skipped > 0)
+    printf(", and %u more decided by earlier counterexamples", s->n_skipped);
+  putchar('\n');
   weak_memory_print(s->weak, stdout);
 }
 

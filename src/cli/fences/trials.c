@@ -18,7 +18,7 @@
 static void describe(const struct child *child, struct driver *d, FILE *const *text) {
   const struct driver_result *result = driver_result(d);
   const struct outcome *outcome = result->outcome;
-  const struct ts_weak *weak = weak_memory_of(outcome);
+  const struct ts_weak *weak = outcome_weak_memory(outcome);
   const uint8_t *rating = outcome->why == NULL ? NULL : outcome->why->reordering.rating;
   uint32_t strength = outcome->verdict == OUTCOME_VERIFIED ? FENCES_PROVED : 0;
   if (result->passes_within_bound)

@@ -199,7 +199,7 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   fputc('\n', out);
   print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
-  weak_memory_print(weak_memory_of(outcome), out);
+  weak_memory_print(outcome_weak_memory(outcome), out);
   weak_memory_print_plain(outcome, out);
   outcome_print_answer_notes(outcome, out);
   repeats_verdict |= outcome_print_unreached(outcome, all, out);

@@ -73,7 +73,8 @@ void weak_open_process(struct weak *w, struct weak_process *p, struct ir_process
     copy_edge(w, p, &process->edge[i]);
 }
 
-void weak_sort_edges(struct weak *w, struct weak_process *p) {
+/* Sorts the edges by location, and keeps the order of those at one location. */
+static void sort_edges(struct weak *w, struct weak_process *p) {
   uint32_t *next = ARENA_ARRAY(w->arena, p->locations.n + 1, uint32_t);
   struct weak_edge *sorted = ARENA_ARRAY(w->arena, p->edges.n + 1, struct weak_edge);
   for (uint32_t i = 0; i < p->edges.n; i++)
@@ -87,7 +88,7 @@ void weak_sort_edges(struct weak *w, struct weak_process *p) {
 
 void weak_close_process(struct weak *w, struct weak_process *p) {
   struct ir_edge *edge = ARENA_ARRAY(w->arena, p->edges.n + 1, struct ir_edge);
-  weak_sort_edges(w, p);
+  sort_edges(w, p);
   for (uint32_t i = 0; i < p->edges.n; i++)
     edge[i] = p->edges.at[i].edge;
   p->process->edge = edge;
@@ -216,7 +217,7 @@ bool weak_separate_sequences(struct weak *w, struct weak_process *p) {
       e->to = twin[e->to];
   }
   p->is_stored = find_stored(w, p);
-  weak_sort_edges(w, p);
+  sort_edges(w, p);
   return true;
 }
 

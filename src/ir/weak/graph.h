@@ -14,9 +14,6 @@ void weak_open_process(struct weak *, struct weak_process *, struct ir_process *
 /* Gives the template its new locations and edges. */
 void weak_close_process(struct weak *, struct weak_process *);
 
-/* Sorts the edges by location, and keeps the order of those at one location. */
-void weak_sort_edges(struct weak *, struct weak_process *);
-
 /* Returns the number of a new location without a label, at the same text as another. */
 uint32_t weak_add_location(struct weak *, struct weak_process *, uint32_t beside,
                            unsigned flags);

@@ -6,7 +6,10 @@
 #ifndef CAIRN_IR_WEAK_PASS_H
 #define CAIRN_IR_WEAK_PASS_H
 
-#include "ir/weak/weak.h"
+#include "ir/ir.h"
+#include "ir/weak/options.h"
+
+#include "base/diag.h"
 
 /* The limit on the processes that are alive at once, under TS_RA or with liveness claims. Each
  * takes two of a claim's 64 atoms. */

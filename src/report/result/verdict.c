@@ -8,11 +8,11 @@
 #include "report/outcome.h"
 #include "report/result/abstracted.h"
 #include "report/result/expected.h"
-#include "report/result/weak_memory.h"
 #include "report/trail/why.h"
 
 #include "ts/claim.h"
 #include "ts/describe/explain.h"
+#include "ts/weak.h"
 
 #include <math.h>
 #include <string.h>
@@ -59,9 +59,13 @@ static void judge_answers(struct outcome *run) {
     run->reason = "not all formulas were answered";
 }
 
+const struct ts_weak *outcome_weak_memory(const struct outcome *run) {
+  return run->shape == NULL ? NULL : ts_notes(run->shape)->weak;
+}
+
 /* A run that is found under a bound on the buffers is real, but others may be missing. */
 static bool lacks_runs(const struct outcome *run) {
-  return weak_memory_of(run) != NULL && weak_memory_of(run)->lacks_runs;
+  return outcome_weak_memory(run) != NULL && outcome_weak_memory(run)->lacks_runs;
 }
 
 enum search_verdict outcome_gate(const struct outcome *run) {
@@ -324,7 +328,7 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
 }
 
 static void print_bounded(const struct outcome *run, FILE *out) {
-  const struct ts_weak *weak = weak_memory_of(run);
+  const struct ts_weak *weak = outcome_weak_memory(run);
   if (goal_of(run) != NULL)
     fprintf(out, "'%s' holds in no state", goal_of(run));
   else
@@ -471,6 +475,19 @@ static void print_fairness(const struct outcome *run, FILE *out) {
     fprintf(out, "%s%s", i == 0 ? " except for " : ", ", notes->exempt[i]);
 }
 
+static void print_memory_model(const struct outcome *run, FILE *out) {
+  const struct ts_weak *weak = outcome_weak_memory(run);
+  if (weak == NULL)
+    return;
+  const bool is_proof = run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run);
+  fprintf(out, "%c under %s", run->verdict == OUTCOME_VIOLATED ? ',' : ';',
+          ts_memory_model_name(weak->model));
+  if (is_proof)
+    fputs(weak->model == TS_RA ? " for every access, so no proof for plain accesses on Arm"
+                               : ", so no proof for Arm",
+          out);
+}
+
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
   if (run->plain.sentence != NULL && run->plain.verdict == OUTCOME_VIOLATED)
     fputs("the model also fails without weak memory; ", out);
@@ -494,7 +511,7 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
   if (run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
       run->result->error.kind == SEARCH_NO_ERROR)
     fputs(audit_summary_caveat(&run->audit), out);
-  weak_memory_print_assumption(run, out);
+  print_memory_model(run, out);
 }
 
 const char *outcome_remark(const struct outcome *run) {

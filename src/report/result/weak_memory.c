@@ -7,15 +7,15 @@
 #include <string.h>
 
 static const struct {
-  const char *option, *name;
+  const char *option;
   const char *allows, *omits;
 } models[] = {
-    [TS_TSO] = {"tso", "TSO", "a load may overtake earlier stores, as on x86",
+    [TS_TSO] = {"tso", "a load may overtake earlier stores, as on x86",
                 "Arm also reorders stores with stores, and loads with loads"},
-    [TS_PSO] = {"pso", "PSO", "a load or a store may overtake earlier stores",
+    [TS_PSO] = {"pso", "a load or a store may overtake earlier stores",
                 "Arm also reorders loads with later loads and stores"},
     [TS_RA] =
-        {"ra", "release/acquire", "every store is a release, and every load an acquire",
+        {"ra", "every store is a release, and every load an acquire",
          "relaxed accesses, and stores that overtake others to their variable, are left out"},
 };
 
@@ -29,26 +29,7 @@ static const char *const lock_name[] = {[TS_LOCK_EXCHANGE] = "exchange",
                                         [TS_LOCK_UPDATE] = "update",
                                         [TS_LOCK_INIT] = "init"};
 
-const struct ts_weak *weak_memory_of(const struct outcome *run) {
-  return run->shape == NULL ? NULL : ts_notes(run->shape)->weak;
-}
-
-const char *weak_memory_name(enum ts_memory_model model) {
-  return models[model].name;
-}
-
 /* ---- text ---- */
-
-void weak_memory_print_assumption(const struct outcome *run, FILE *out) {
-  const struct ts_weak *weak = weak_memory_of(run);
-  if (weak == NULL)
-    return;
-  fprintf(out, "; under %s", models[weak->model].name);
-  if (run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run))
-    fputs(weak->model == TS_RA ? " for every access, so no proof for plain accesses on Arm"
-                               : ", so no proof for Arm",
-          out);
-}
 
 static bool is_alike(const struct ts_locked_step *a, const struct ts_locked_step *b) {
   return a->reason == b->reason && strcmp(a->text, b->text) == 0;
@@ -99,7 +80,7 @@ static void print_fences(const struct ts_weak *weak, FILE *out) {
 void weak_memory_print(const struct ts_weak *weak, FILE *out) {
   if (weak == NULL)
     return;
-  fprintf(out, "ordering    %s: %s\n%12s%s\n", models[weak->model].name,
+  fprintf(out, "ordering    %s: %s\n%12s%s\n", ts_memory_model_name(weak->model),
           models[weak->model].allows, "", models[weak->model].omits);
   for (enum ts_weak_role role = 0; role < TS_ROLES; role++) {
     const struct ts_weak_names *members = &weak->role[role];
@@ -134,7 +115,7 @@ static bool has_passed(const struct outcome *run) {
 
 /* The number of guessed steps on which a pass may rest, and the first of them. */
 static uint32_t count_guesses(const struct outcome *run, const struct ts_locked_step **first) {
-  const struct ts_weak *weak = weak_memory_of(run);
+  const struct ts_weak *weak = outcome_weak_memory(run);
   uint32_t n = 0;
   for (uint32_t i = 0; weak != NULL && has_passed(run) && i < weak->locked.n; i++)
     if (ts_lock_is_guess(&weak->locked.at[i]) && n++ == 0)
@@ -187,7 +168,7 @@ static void write_locked(const struct ts_weak *weak, struct json *json) {
 }
 
 void weak_memory_write(const struct outcome *run, struct json *json) {
-  const struct ts_weak *weak = weak_memory_of(run);
+  const struct ts_weak *weak = outcome_weak_memory(run);
   const struct ts_locked_step *guess = NULL;
   if (weak == NULL) {
     json_put_null(json, "memory_model");

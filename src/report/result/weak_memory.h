@@ -7,14 +7,6 @@
 #include "report/outcome.h"
 #include "ts/weak.h"
 
-/* NULL under sequential consistency, or if no model was loaded. */
-const struct ts_weak *weak_memory_of(const struct outcome *);
-
-/* "TSO" and so on. */
-const char *weak_memory_name(enum ts_memory_model);
-
-/* Prints the end of the verdict's sentence, which names the memory model. */
-void weak_memory_print_assumption(const struct outcome *, FILE *);
 /* Prints the lines about the memory model, the roles, the locked steps and the fences. */
 void weak_memory_print(const struct ts_weak *, FILE *);
 /* Prints the result of the check without weak memory, if there was one. */

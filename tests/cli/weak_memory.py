@@ -1,0 +1,350 @@
+#!/usr/bin/env python3
+"""The command line, end to end: --memory-model and --find-fences. tests/weak/ compares the semantics with oracles.
+
+    weak_memory.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import re
+import sys
+from pathlib import Path
+
+from harness import large, main
+
+TSO, PSO, RA = (["--memory-model", name] for name in ("tso", "pso", "ra"))
+FENCE = "inline fence() { skip }\n"
+# Store buffering: both threads can load 0 only if a load overtakes a store.
+CROSSED = FENCE + """bit x, y, a, b, ended[2];
+active proctype P() { x = 1; FIRST; a = y; ended[0] = 1 }
+active proctype Q() { y = 1; SECOND; b = x; ended[1] = 1 }
+"""
+BOTH_ZERO = ["--invariant", "!(ended[0] && ended[1] && !a && !b)", "--ghost", "a,b,ended"]
+MESSAGE = FENCE + """byte data; bit flag;
+active proctype Writer() {
+  data = 7;
+  flag = 1
+}
+active proctype Reader() { flag; assert(data == 7) }
+"""
+# The counter is taken for memory because a guard reads it, and so its update for a locked instruction.
+COUNTED = """bit flag[2]; byte tries, inside;
+active [2] proctype P() {
+  flag[_pid] = 1;
+  tries++;
+  if
+  :: !flag[1 - _pid] && tries < 9 -> inside++; assert(inside == 1); inside--
+  :: else
+  fi
+}
+"""
+ENDLESS_STORES = """bit x;
+active proctype Writer() { do :: x = 1; x = 0 od }
+active proctype Reader() { do :: x -> skip :: else od }
+"""
+
+
+def crossed(t, first="skip", second="skip"):
+    return t.file("m.pml", CROSSED.replace("FIRST", first).replace("SECOND", second))
+
+
+def example(t, name):
+    return t.file(name, (Path(t.source) / "models" / name).read_text())
+
+
+def burst(t, stores):
+    """The error needs all these stores in one buffer."""
+    return t.file("m.pml", "byte x, inside; bit y;\n"
+                  f"active proctype P() {{ byte i; do :: i < {stores} -> i++; x = i :: else -> break od;\n"
+                  "  if :: !y -> inside++ :: else fi }\n"
+                  "inline fence() { skip }\n"
+                  "active proctype Q() { y = 1; fence(); if :: !x -> inside++ :: else fi; assert(inside < 2) }\n")
+
+
+def find(t, *words, status=0):
+    return json.loads(t.run("check", "--find-fences", "--json", "-", *words, status=status).stdout)
+
+
+def places(listed):
+    return [place["place"] for place in listed]
+
+
+# ---- verdicts -----------------------------------------------------------------------------
+
+
+def check_each_model_allows_its_reorderings(t):
+    t.file("message.pml", MESSAGE)
+    for model, crossing, message in ((["--memory-model", "sc"], 0, 0), (TSO, 1, 0), (PSO, 1, 1), (RA, 1, 0)):
+        t.check(crossed(t), *(BOTH_ZERO if crossing else BOTH_ZERO[:2]), *model, status=crossing)
+        t.check("message.pml", *model, status=message)
+    for model in (TSO, PSO, RA):
+        t.check(crossed(t, "fence()", "fence()"), *BOTH_ZERO, *model)
+        t.check(crossed(t, "fence()"), *BOTH_ZERO, *model, status=1)
+
+
+def check_a_proof_names_the_model_and_what_it_leaves_out(t):
+    example(t, "wakeup.pml")
+    for model, says in ((TSO, "under TSO, so no proof for Arm"), (PSO, "under PSO, so no proof for Arm"),
+                        (RA, "under release/acquire for every access, so no proof for plain accesses on Arm")):
+        assert t.run("check", "wakeup.pml", "-D", "FENCED", "-q", *model).stdout.endswith(says + "\n")
+    assert t.check("wakeup.pml")["memory_model"] is None
+
+
+def check_buffers_grow_until_they_suffice(t):
+    answer = t.check(burst(t, 6), *TSO, status=1)
+    assert answer["memory_model"]["buffer"] == 8 and answer["memory_model"]["without"] == "verified"
+    answer = t.check("m.pml", *TSO, "--buffer", "5", status=3)
+    assert answer["memory_model"]["bounded"] and answer["memory_model"]["buffer"] == 5
+    t.check("m.pml", *TSO, "--buffer", "6", status=1)
+    t.file("m.pml", (t.folder / "m.pml").read_text().replace("break od;", "break od; fence();")
+           .replace("inline fence() { skip }\n", "").replace("byte x,", FENCE + "byte x,"))
+    assert t.check("m.pml", *TSO)["memory_model"]["buffer"] == 8
+    assert t.check("m.pml", *TSO, "--buffer", "5", "--full-buffer", "stop", status=3)["error"] is None
+
+
+def check_a_buffer_that_fills_is_never_a_proof(t):
+    t.file("m.pml", ENDLESS_STORES)
+    for model, says in ((TSO, "with buffers of up to 4 stores"), (PSO, "with buffers of up to 4 stores"),
+                        (RA, "while no process is more than 2 stores behind")):
+        said = t.run("check", "m.pml", "-q", *model, status=3).stdout
+        assert said.startswith(f"inconclusive: no error {says}, but no proof beyond that bound"), said
+    for engine in ("explicit", "symbolic"):
+        for full in ("commit", "stop"):
+            t.check("m.pml", *TSO, "--buffer", "2", "--full-buffer", full, "--engine", engine, status=3)
+
+
+def check_stores_arrive_in_the_end(t):
+    t.file("m.pml", "bit x, y;\nactive proctype P() { y = 1; x = 1 }\nactive proctype Q() { x == 1; y == 1 }\n")
+    t.file("spin.pml", "bit x, seen;\nactive proctype P() { x = 1; do :: skip od }\n"
+                       "active proctype Q() { x; seen = 1 }\n")
+    for model in (TSO, PSO, RA):
+        for engine in ("explicit", "symbolic"):
+            fair = [*model, "--engine", engine, "--fairness", "weak"]
+            t.check("m.pml", *fair, "--ltl", "[] <> (x == 1)")
+            t.check("spin.pml", *fair, "--ltl", "<> seen")
+        t.check("spin.pml", *model, "--ltl", "<> seen", status=1)
+
+
+def check_a_rendezvous_is_a_fence_for_both(t):
+    t.file("m.pml", "byte x, y; chan v = [0] of { byte };\n"
+                    "active proctype P() { byte r; x = 1; v!1; r = y; assert(r == 1) }\n"
+                    "active proctype Q() { byte r; y = 1; v?r; r = x; assert(r == 1) }\n")
+    for model in (TSO, PSO):
+        for compiler in ("auto", "none"):
+            t.check("m.pml", *model, "--compiler", compiler)
+
+
+def check_a_model_that_fails_anyway_says_so_first(t):
+    said = t.run("check", example(t, "lock.pml"), *TSO, status=1).stdout
+    assert said.startswith("violated: the model also fails without weak memory; assertion"), said
+    assert t.check("lock.pml", *TSO, "--force", status=1)["memory_model"]["without"] == "violated"
+    assert t.files() == ["lock.pml", "lock.trail"]
+
+
+# ---- roles --------------------------------------------------------------------------------
+
+
+def check_roles_are_inferred_listed_and_corrected(t):
+    t.file("m.pml", "bit lock, flag; byte data, inside, own;\n"
+                    "active [2] proctype P() { atomic { !lock -> lock = 1 }; inside++; assert(inside == 1);\n"
+                    "  inside--; lock = 0 }\n"
+                    "active proctype W() { own = 1; own; data = 7; flag = 1 }\n"
+                    "active proctype R() { flag; assert(data == 7) }\n")
+    found = t.check("m.pml", *TSO)["memory_model"]
+    assert [found[role] for role in ("delayed", "ghost", "strong", "private")] == [
+        ["lock", "flag", "data"], ["inside"], [], ["own"]], found
+    assert [(step["statement"], step["line"], step["reason"]) for step in found["locked"]] == [
+        ("lock = 1", 2, "exchange")] and not found["rests_on_guess"]
+    said = t.run("check", "m.pml", *TSO).stdout
+    assert "delayed     lock, flag, data\nghost       inside\nprivate     own\nlocked      lock = 1 (m.pml:2)" in said
+    t.check("m.pml", *PSO, status=1)
+    assert t.check("m.pml", *PSO, "--strong", "flag")["memory_model"]["strong"] == ["flag"]
+    t.error("check", "m.pml", *TSO, "--ghost", "insde", says="did you mean 'inside'?")
+    t.error("check", "m.pml", *TSO, "--ghost", "flag", "--strong", "flag", says="both name 'flag'")
+
+
+def check_a_proof_that_rests_on_a_guess_warns(t):
+    done = t.run("check", t.file("m.pml", COUNTED), *TSO, "-q")
+    assert "the pass may rest on 'tries++' (m.pml:4), only guessed to be locked" in done.stdout + done.stderr
+    assert t.check("m.pml", *TSO)["memory_model"]["rests_on_guess"]
+    assert not t.check("m.pml", *TSO, "--ghost", "tries", status=1)["memory_model"]["rests_on_guess"]
+
+
+def check_init_as_a_thread_warns(t):
+    t.file("m.pml", "byte data; bit flag;\nactive proctype R() { flag; assert(data == 7) }\n"
+                    "init { data = 7; flag = 1 }\n")
+    done = t.run("check", "m.pml", *PSO, "-q")
+    assert "if init is a thread of the program, make it a proctype" in done.stdout + done.stderr
+
+
+# ---- refusals -----------------------------------------------------------------------------
+
+OTHER = "\nactive proctype Q() { x }\n"
+REFUSED = [
+    (TSO, "bit x;\nactive proctype P() { x = 1; _last == 0 }", "_last"),
+    (TSO, "bit x;\nactive proctype P() { x = 1; enabled(1) }", "enabled()"),
+    (TSO, "bit x;\nactive proctype P() provided (!x) { x = 1 }", "'provided'"),
+    (TSO, "bit x;\nactive D_proctype P() { x = 1 }", "D_proctype"),
+    (TSO, "bit x;\nactive proctype P() { x = 1; c_code { now.x = 0; } }", "embedded C"),
+    (TSO, "bit x;\nactive proctype P() { x = 1; { skip; skip } unless { !x } }", "unless"),
+    (TSO, "bit x; active proctype R() { bit r; skip }\nactive proctype P() { x = R[0]:r }", "remote reference"),
+    (TSO, "bit x; chan c = [0] of { bit }; active proctype R() { c?_ }\n"
+          "active proctype P() { x = 1; if :: c!1 :: else fi }", "rendezvous beside 'else'"),
+    (RA, "bit x; chan c = [0] of { bit }; active proctype R() { c?_ }\n"
+         "active proctype P() { x = 1; c!1 }", "cannot treat a rendezvous"),
+    (TSO, "bit x; chan c = [1] of { bit }; active proctype R() { skip }\n"
+          "chan d; active [2] proctype P() { d = c; d!1 }", "--strong d"),
+    (RA, "bit x;\nbit a[49]; active [2] proctype P() { a[_pid] = 1; a[0] }", "more than 48"),
+    (TSO, "bit x;\nbit a[257]; active [2] proctype P() { a[_pid] = 1; a[0] }", "more than 256"),
+]
+
+
+def check_what_the_pass_cannot_treat_is_refused_at_its_line(t):
+    for model, text, says in REFUSED:
+        done = t.error("check", t.file("m.pml", text + OTHER), *model, says=says)
+        assert re.search(r"(?m)^m\.pml:2:\d+: error:", done.stderr), (text, done.stderr)
+    t.file("m.pml", "bit x;\nactive [2] proctype P() priority 2 { x = 1 }" + OTHER)
+    t.error("check", "m.pml", *TSO, says="different priorities")
+    t.error("check", t.file("m.pml", "bit x;\nactive [17] proctype P() { x = 1; x }\n"), *RA, says="at most 16")
+
+
+def check_misplaced_options_are_refused(t):
+    t.file("m.dve", "process P { state a; init a; }\nsystem async;\n")
+    t.error("check", "m.dve", *TSO, says="Promela")
+    example(t, "peterson.pml")
+    for words in (["--find-fences"], ["--fence", "21"], ["--ghost", "inside"], ["--buffer", "2"]):
+        t.error("check", "peterson.pml", *words, says="--memory-model")
+    t.error("check", "peterson.pml", *TSO, "--fence", "22", says="the places are 20, 21, 29")
+    t.error("check", "peterson.pml", *TSO, "--no-fence", "21", says="no call of fence()")
+    t.error("check", "peterson.pml", *TSO, "--buffer", "65", says="64")
+    t.error("check", "peterson.pml", *TSO, "--find-fences", "--checkpoint", "c", says="--find-fences")
+    t.error("check", "peterson.pml", "peterson.pml", *TSO, "--find-fences", says="--find-fences")
+
+
+# ---- counterexamples ----------------------------------------------------------------------
+
+
+def check_the_counterexample_marks_delays_commits_and_old_values(t):
+    t.file("m.pml", MESSAGE)
+    answer = t.check("m.pml", *PSO, status=1)
+    marks = [(mark["kind"], mark["name"], mark["value"])
+             for step in answer["counterexample"]["steps"] for mark in step["memory"]]
+    assert marks == [("delayed", "data", 7), ("delayed", "flag", 1), ("committed", "flag", 1), ("old", "data", 0)]
+    sentence = answer["memory_model"]["reordering"]
+    assert sentence == ("the store 'data = 7' of Writer[0] (m.pml:4, step 1) had not arrived when Reader[1] loaded "
+                        "data (m.pml:7, step 5)"), sentence
+    shown = t.run("trail", "m.pml", "m.trail").stdout
+    t.run("trail", "m.pml", "m.trail", "--html", "m.html")
+    page = (t.folder / "m.html").read_text()
+    for says in ("delayed: data = 7 waits in the store buffer", "committed: flag = 1 reaches memory",
+                 "old value: data is 0 here; the 7 of Writer[0] has not arrived", "had not arrived when Reader[1]"):
+        assert says in shown and says in page, says
+    assert not re.search(r"_order|_phase|store0|\.delayed", shown), shown
+
+
+def check_trails_replay_under_every_model_and_after_an_edit(t):
+    for model in (TSO, PSO, RA):
+        text = (Path(t.source) / "models/peterson.pml").read_text()
+        first = t.run("check", t.file("m.pml", text), *model, "--fence", "20", "-q", "--force", status=1).stdout
+        assert t.run("trail", "m.pml", "m.trail").stdout.startswith(first)
+        t.file("m.pml", text.replace("only for the assertion", "a ghost"))
+        assert "reordering: the store 'turn = 1 - _pid'" in t.run("trail", "m.pml", "m.trail").stdout
+
+
+# ---- the other commands -------------------------------------------------------------------
+
+
+def check_the_other_commands_take_the_option(t):
+    example(t, "wakeup.pml")
+    assert "4 checks" in t.run("test", "wakeup.pml").stdout
+    run = json.loads(t.run("sim", "wakeup.pml", *TSO, "-D", "FENCED", "--seed", "1", "--json", "-").stdout)
+    assert sum(mark["kind"] == "committed" for step in run["run"]["steps"] for mark in step["memory"]) == 2
+    sizes = [json.loads(t.run("info", "wakeup.pml", *more, "--json", "-").stdout)["packed_bits"] for more in ([], TSO)]
+    assert sizes[0] < sizes[1]
+    assert "commit work" in t.run("graph", "wakeup.pml", *TSO).stdout
+    text = (t.folder / "wakeup.pml").read_text()
+    assert t.run("check", "/dev/stdin", *RA, "-q", "--trail", "s.trail", give=text, status=1).stdout.startswith(
+        "violated: invalid end state")
+
+
+def check_mutate_notices_a_removed_fence(t):
+    t.file("m.pml", re.sub(r"(?m)^ \* cairn test.*\n", "", (Path(t.source) / "models/wakeup.pml").read_text()))
+    for model, result in (([], "no-effect"), (TSO, "noticed")):
+        answer = json.loads(t.run("mutate", "m.pml", "-D", "FENCED", *model, "--json", "-", status=None).stdout)
+        results = [m["result"] for m in answer["mutants"] if m["kind"] == "remove" and "fence()" in m["before"]]
+        assert results == [result] * 2, answer
+
+
+def check_conform_explains_a_log_that_only_weak_memory_gives(t):
+    t.file("m.pml", 'bit x, y;\nactive proctype P() { bit r; x = 1; r = y; printf("p %d\\n", r) }\n'
+                    'active proctype Q() { bit r; y = 1; r = x; printf("q %d\\n", r) }\n')
+    t.file("log", "p 0\nq 0\n")
+    t.run("conform", "m.pml", "log", status=1)
+    t.run("conform", "m.pml", "log", *TSO, "--delayed", "x,y")
+
+
+def check_a_checkpoint_resumes_its_pass(t):
+    words = [example(t, "peterson.pml"), *TSO, "-D", "FENCED", "--plan", "none"]
+    whole = t.check(*words)
+    t.check(*words, "--checkpoint", "c", "--max-visits", "50", status=3)
+    resumed = t.check("peterson.pml", "--resume", "c")
+    assert resumed["states"]["stored"] == whole["states"]["stored"]
+    assert resumed["memory_model"] == whole["memory_model"]
+
+
+# ---- fences -------------------------------------------------------------------------------
+
+
+def check_the_fences_suffice_and_none_can_go(t):
+    for name, model, wanted, status in (("peterson.pml", TSO, ["21"], 0), ("peterson.pml", PSO, ["20", "21"], 0),
+                                        ("peterson.pml", RA, ["20", "21"], 3), ("wakeup.pml", RA, ["18", "30"], 0)):
+        answer = find(t, example(t, name), *model, status=status)
+        assert places(answer["fences"]) == wanted and answer["doubtful_fences"] == [], answer["fences"]
+        assert t.files() == sorted({name, "peterson.pml"})
+        t.check(name, *model, "--fence", ",".join(wanted), status=status)
+        for place in wanted:
+            rest = [word for other in wanted if other != place for word in ("--fence", other)]
+            t.check(name, *model, *rest, "--trail", "none", status=1)
+
+
+def check_needless_fences_are_named(t):
+    t.file("m.pml", MESSAGE.replace("data = 7;", "data = 7;\n  fence();").replace("flag = 1\n", "flag = 1;\n  fence()\n"))
+    assert places(find(t, "m.pml", *TSO)["unneeded"]) == ["5", "7"]
+    answer = find(t, "m.pml", *PSO)
+    assert places(answer["unneeded"]) == ["7"] and answer["fences"] == []
+    said = t.run("check", "m.pml", *PSO, "--find-fences").stdout
+    assert "these fences are not needed under this memory model:\n  m.pml:7  fence()" in said, said
+    t.check("m.pml", *PSO, "--no-fence", "7")
+    t.check("m.pml", *PSO, "--no-fence", "5", status=1)
+
+
+def check_no_fence_mends_a_wrong_model(t):
+    answer = find(t, example(t, "lock.pml"), *TSO, status=1)
+    assert answer["message"].startswith("no set of fences makes the model pass") and answer["fences"] == []
+    assert "lock.trail" in t.files()
+
+
+def check_an_undecided_search_is_no_pass(t):
+    example(t, "peterson.pml")
+    answer = find(t, "peterson.pml", *TSO, "--max-states", "20", status=3)
+    assert answer["verdict"] == "inconclusive" and answer["unneeded"] == []
+    # The proof with both fences fits into the limit, and the larger ones without them do not.
+    t.file("m.pml", FENCE + "byte x, y;\n"
+                    "active proctype P() { x = 1; fence(); x = 2; x = 3; x = 4 }\n"
+                    "active proctype Q() { y = 1; fence(); y = 2; y = 3; y = x }\nactive proctype R() { y < 9 }\n")
+    words = ["m.pml", *TSO, "--plan", "none"]
+    needed = t.check(*words)["states"]["stored"]
+    assert places(find(t, *words)["unneeded"]) == ["3", "4"]
+    answer = find(t, *words, "--max-states", str(needed + 1))
+    assert answer["unneeded"] == [] and places(answer["maybe_unneeded"]) == ["3", "4"], answer
+
+
+@large
+def check_the_fences_are_the_same_on_any_number_of_cores(t):
+    example(t, "peterson.pml")
+    for cores in ("1", "2", "4"):
+        t.environment["CAIRN_CPUS"] = cores
+        assert places(find(t, "peterson.pml", *PSO)["fences"]) == ["20", "21"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
