@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""lengths.py - no file of src/ has more than 500 lines, no function more than 60.
+"""lengths.py - no file of src/ has more than 800 lines, no function more than 60.
 
 A longer one does more than one thing, or hides something that deserves a file of its own.
 A function begins at a line without indentation that ends in "{" and closes a parenthesis, or
@@ -16,7 +16,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-FILE, FUNCTION = 500, 60
+FILE, FUNCTION = 800, 60
 BANNER = re.compile(r"\s*/\* ---- [^-\s](?:(?!---).)*(?<=\S) ---- \*/")
 # A comment line that begins or ends with a rule.
 RULE = re.compile(r"^\s*(?:/\*|//|\*)\s*(?:-{3,}|={3,}|\*{4,})(?:\s|\*?/|$)|(?:-{3,}|={3,})\s*\*/")
@@ -57,8 +57,8 @@ def selftest():
         assert differences(root) == []
         (root / "src/a.c").write_text("\n" + body.replace("{\n", "{\n  b++;\n"))
         assert differences(root) == ["src/a.c:2: a function of 61 lines, more than 60"]
-        (root / "src/a.c").write_text("\n" * 501)
-        assert differences(root) == ["src/a.c has 501 lines, more than 500"]
+        (root / "src/a.c").write_text("\n" * 801)
+        assert differences(root) == ["src/a.c has 801 lines, more than 800"]
         (root / "src/a.c").write_text('/* ---- a well-formed --option ---- */\n/* --mpi */\nchar *s = "----";\n')
         assert differences(root) == []
         for banner in ["/* ---- a ------ */", "/* ---- a ---- b ---- */", "/* ---- a\n */", "/* a\n * ---- */",

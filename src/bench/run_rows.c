@@ -1,5 +1,5 @@
-/* run_rows.c - executes the runs of a plan that have no result yet. A run is one repetition of
- * a row.
+/* run_rows.c - executes the runs of a plan that have no result yet: hashes their inputs, starts
+ * them, and reads their output. A run is one repetition of a row.
  *
  * Runs leave their files (builds, verifiers, trails) in one temporary directory. A child
  * inherits the parent's peak memory, so measurements are not kept here but reread for the
@@ -7,19 +7,23 @@
  */
 #include "bench/run_rows.h"
 
-#include "bench/fingerprint.h"
-#include "bench/run_output.h"
-#include "driver/methods/methods.h"
+#include "bench/formula.h"
+#include "bench/plan.h"
 
 #include "base/system/system.h"
+#include "driver/methods/methods.h"
 
 #include <errno.h>
 #include <ftw.h>
+#include <regex.h>
 #include <signal.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <xxhash.h>
 
 extern char **environ;
 
@@ -42,6 +46,198 @@ struct worker {
   uint32_t repeat;
   bool shown, failed;
 };
+
+/* ---- hashes of a run's inputs ---- */
+
+static bool hash_file(XXH3_state_t *state, const char *path) {
+  char block[1 << 16];
+  FILE *file = fopen(path, "r");
+  if (file == NULL)
+    return false;
+  for (size_t n; (n = fread(block, 1, sizeof block, file)) > 0;)
+    XXH3_64bits_update(state, block, n);
+  bool ok = !ferror(file);
+  fclose(file);
+  return ok;
+}
+
+/* Hashes the contents of a file. False if it cannot be read. */
+static bool fingerprint_file(const char *path, uint64_t *hash) {
+  XXH3_state_t *state = XXH3_createState();
+  if (state == NULL)
+    return false;
+  XXH3_64bits_reset(state);
+  bool ok = hash_file(state, path);
+  *hash = XXH3_64bits_digest(state);
+  XXH3_freeState(state);
+  return ok;
+}
+
+static void hash_text(XXH3_state_t *state, const char *text) {
+  if (text != NULL)
+    XXH3_64bits_update(state, text, strlen(text) + 1);
+}
+
+/* A hash of what a run depends on, except included files; 0 if its model cannot be read.
+ * `program_hash` is that of the executable being measured. Hashes the limits, the model's
+ * file and the row's arguments or commands. A run of Cairn also depends on Cairn's
+ * executable, and a run of another tool on the `figure` lines that extract its measurements.
+ * A valid hash has its lowest bit set. */
+static uint64_t fingerprint_row(const struct suite *suite, const struct plan_row *row,
+                                uint64_t program_hash) {
+  XXH3_state_t *state = XXH3_createState();
+  if (state == NULL)
+    return 0;
+  XXH3_64bits_reset(state);
+  XXH3_64bits_update(state, &suite->seconds, sizeof suite->seconds);
+  XXH3_64bits_update(state, &suite->memory, sizeof suite->memory);
+  bool ok = hash_file(state, row->model);
+  if (row->line->kind == SUITE_RUN)
+    XXH3_64bits_update(state, &program_hash, sizeof program_hash);
+  for (char **word = row->argv; word != NULL && *word != NULL; word++)
+    hash_text(state, *word);
+  for (char **word = row->environment; word != NULL && *word != NULL; word++)
+    hash_text(state, *word);
+  hash_text(state, row->build);
+  hash_text(state, row->command);
+  for (uint32_t i = 0; row->line->kind == SUITE_TOOL && i < suite->lines.n; i++) {
+    const struct suite_line *line = &suite->lines.at[i];
+    for (uint32_t j = 0; line->kind == SUITE_FIGURE && j < line->cells.n; j++)
+      hash_text(state, line->cells.at[j].text);
+  }
+  uint64_t hash = XXH3_64bits_digest(state);
+  XXH3_freeState(state);
+  return ok ? hash | 1 : 0;
+}
+
+/* ---- the output of a run ---- */
+
+#define BENCH_MAX_OUTPUT ((size_t)64 << 20) /* bytes of a run's output that are read */
+
+/* The NUL-terminated contents, which the caller frees; NULL if the file cannot be read. */
+static char *run_output_read(const char *path, size_t *length) {
+  FILE *file = fopen(path, "r");
+  struct stat info;
+  if (file == NULL)
+    return NULL;
+  char *text = NULL;
+  *length = 0;
+  if (fstat(fileno(file), &info) == 0 && S_ISREG(info.st_mode)) {
+    size_t size =
+        (size_t)info.st_size < BENCH_MAX_OUTPUT ? (size_t)info.st_size : BENCH_MAX_OUTPUT;
+    text = malloc(size + 1);
+    if (text != NULL) {
+      *length = fread(text, 1, size, file);
+      text[*length] = '\0';
+    }
+  }
+  fclose(file);
+  return text;
+}
+
+/* Like run_output_read(), without final blanks. */
+static char *read_trimmed(const char *path, size_t *length) {
+  char *text = run_output_read(path, length);
+  while (text != NULL && *length > 0 && (text[*length - 1] == '\n' || text[*length - 1] == ' '))
+    text[--*length] = '\0';
+  return text;
+}
+
+/* Copies the last nonblank line of a file, cut to fit; "" if there is none. */
+static void run_output_last_line(const char *path, char *to, size_t size) {
+  size_t length;
+  char *text = read_trimmed(path, &length);
+  const char *line = text == NULL ? NULL : strrchr(text, '\n');
+  snprintf(to, size, "%s", line != NULL ? line + 1 : text != NULL ? text : "");
+  free(text);
+}
+
+/* Copies the whole text of a failed run's file, without its final blanks. If that does not fit,
+ * it copies whole lines from the first error on, or else the last ones. */
+static void run_output_failure(const char *path, char *to, size_t size) {
+  size_t length;
+  char *text = read_trimmed(path, &length);
+  const char *from = text == NULL ? "" : text;
+  if (text != NULL && length >= size) {
+    const char *error = strstr(text, "error: "), *tail = strchr(text + length - size, '\n');
+    while (error != NULL && error > text && error[-1] != '\n')
+      error--;
+    from = error != NULL ? error : tail != NULL ? tail + 1 : text + length - size + 1;
+  }
+  if ((size_t)snprintf(to, size, "%s", from) >= size && strrchr(to, '\n') != NULL)
+    *strrchr(to, '\n') = '\0';
+  free(text);
+}
+
+/* ---- measurements of other tools ---- */
+
+struct found { /* the scope of a `figure` line's formula: `value` and the row's labels */
+  const struct plan_row *row;
+  double value;
+};
+
+static struct formula_value lookup_match(const struct formula_scope *scope, const char *name,
+                                         size_t length) {
+  const struct found *found = scope->data;
+  if (length == 5 && memcmp(name, "value", 5) == 0)
+    return (struct formula_value){.kind = FORMULA_NUMBER, .number = found->value};
+  const char *label = plan_label(found->row, name, length);
+  if (label == NULL)
+    return (struct formula_value){0};
+  return formula_value_of(label, strlen(label));
+}
+
+/* Applies a `figure` line to a tool's output. Its cells are a name, a regular expression whose
+ * first group matches the number, and optionally a formula that converts it. False if it yields
+ * no number. */
+static bool extract_stat(const struct plan_row *row, const struct suite_line *line,
+                         const char *text, double *number) {
+  regex_t regex;
+  regmatch_t match[2];
+  if (regcomp(&regex, line->cells.at[1].text, REG_EXTENDED | REG_NEWLINE) != 0)
+    return false;
+  bool found = regexec(&regex, text, 2, match, 0) == 0 && match[1].rm_so >= 0;
+  regfree(&regex);
+  if (!found)
+    return false;
+  struct formula_value v =
+      formula_value_of(text + match[1].rm_so, (size_t)(match[1].rm_eo - match[1].rm_so));
+  struct found what = {row, v.number};
+  struct formula_scope scope = {.lookup = lookup_match, .data = &what, .repeats = 1};
+  if (v.kind == FORMULA_NUMBER && line->cells.n > 2)
+    v = formula_evaluate(line->cells.at[2].text, &scope);
+  *number = v.number;
+  return v.kind == FORMULA_NUMBER;
+}
+
+/* The measurements that the suite's `figure` lines find in a tool's output, as JSON that the
+ * caller frees. NULL or empty if the file cannot be read. */
+static char *run_output_stats(const struct suite *suite, const struct plan_row *row,
+                              const char *path) {
+  size_t length, size = 0;
+  char *text = run_output_read(path, &length), *json = NULL;
+  FILE *out = open_memstream(&json, &size);
+  if (out == NULL || text == NULL) {
+    free(text);
+    if (out != NULL)
+      fclose(out);
+    return json;
+  }
+  const char *comma = "";
+  fputc('{', out);
+  for (uint32_t i = 0; i < suite->lines.n; i++) {
+    double number;
+    if (suite->lines.at[i].kind != SUITE_FIGURE ||
+        !extract_stat(row, &suite->lines.at[i], text, &number))
+      continue;
+    fprintf(out, "%s\"%s\": %.15g", comma, suite->lines.at[i].cells.at[0].text, number);
+    comma = ", ";
+  }
+  fputc('}', out);
+  free(text);
+  fclose(out);
+  return json;
+}
 
 /* ---- files ---- */
 

@@ -1,13 +1,14 @@
-/* formula.c - turns LTL formulas and HOA automata into claims, for any language.
+/* formula.c - turns LTL formulas, with their macros, and HOA automata into claims, for any
+ * language.
  *
  * A language supplies a callback that turns one of its expressions into an atom (struct
  * language_atoms). All IR languages share one.
  */
 #include "lang/conditions.h"
-#include "lang/formula_macros.h"
 #include "lang/lang.h"
 #include "lang/ltl/claim.h"
 #include "lang/ltl/hoa.h"
+#include "lang/ltl/lexer.h"
 #include "lang/ltl/parse.h"
 #include "lang/ltl/short_circuit.h"
 
@@ -26,6 +27,72 @@ struct atom_reader {
   uint32_t n;
   const char *text[LTL_ATOMS];
 };
+
+/* ---- macros ---- */
+
+/* The macros in a formula of the command line.
+ *
+ * Macros are replaced as text, as they are in the model. That matters if one holds a temporal
+ * operator, or a logical one outside parentheses. Any other is left to the parser of
+ * propositions, so that reports show its name.
+ */
+
+struct expansion {
+  const struct language *language;
+  struct ir_model *model;
+  bool is_needed;
+};
+
+static uint32_t count_temporal(const struct source *source) {
+  uint32_t n = 0;
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
+       t = ltl_token_at(source, t.end))
+    n += t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL);
+  return n;
+}
+
+static bool has_open_operator(const struct source *source) {
+  int depth = 0;
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
+       t = ltl_token_at(source, t.end)) {
+    depth += t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
+    depth -= t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET;
+    if (depth == 0 && t.kind == LTL_T_BINARY)
+      return true;
+  }
+  return false;
+}
+
+/* A reader of atoms that only looks at their expansions. */
+static bool examine(void *context, struct diag *diag, struct span span, uint32_t *number) {
+  struct expansion *e = context;
+  const char *text = source_squeeze(e->model->arena, span, UINT32_MAX);
+  const struct source *own = NULL;
+  (void)diag;
+  *number = 0;
+  if (!e->is_needed)
+    own = e->language->expand(e->model,
+                              source_make(e->model->arena, "", text, (uint32_t)strlen(text)));
+  e->is_needed |= own != NULL && has_open_operator(own);
+  return true;
+}
+
+/* The formula with its macros expanded, if one of them is more than a proposition; otherwise
+ * NULL. An expansion that is no formula is not used: a variable in it may be named U or V. */
+static const struct source *formula_expand(const struct language *language,
+                                           struct ir_model *model,
+                                           const struct source *source) {
+  const struct source *text = language->expand == NULL ? NULL : language->expand(model, source);
+  if (text == NULL)
+    return NULL;
+  struct expansion e = {language, model, count_temporal(text) > count_temporal(source)};
+  const struct ltl_reader reader = {.atom = examine, .context = &e};
+  struct diag *ignored = diag_open(model->arena);
+  ltl_parse(model->arena, ignored, source, &reader);
+  return e.is_needed && ltl_parse(model->arena, ignored, text, &reader) != NULL ? text : NULL;
+}
+
+/* ---- claims ---- */
 
 /* Numbers the atoms of a formula. Equal texts share a number; a new one is added to the model.
  * The language parses a copy of the text, so diag_relocate() moves its messages back to the

@@ -15,7 +15,6 @@
  *   pump.c      firing sequences that prove a place unbounded
  *   terminal.c  soundness, liveness and reversibility
  *   backward.c  the predecessors of a marking
- *   sums.c      rules out unreachable predecessors
  *   stepper.c   transitions for the symbolic engine, and in conditions.c terms
  *   decide/     answers questions without a search of all markings, and audits that; CTL
  *

@@ -1,20 +1,241 @@
-/* rules.c - the table of option combinations that are refused. See rules.h.
+/* rules.c - the option combinations that are refused: their conditions, their table, and its
+ * look-up. See rules.h.
  *
  * Messages may hold placeholders in braces, which rules_text.c fills in: {store} is the name of
  * the chosen store, and {stores that forget} is a list of all stores that satisfy a condition.
+ *
+ * Each condition is true if its rule is broken. A name in "_without_use" means that an option
+ * would have no effect.
  */
 #include "search/rules.h"
 
-#include "search/rules_cycles.h"
-#include "search/rules_forget.h"
-#include "search/rules_symmetry.h"
-#include "search/rules_threads.h"
+#include "search/engine.h"
 #include "search/rules_traits.h"
 
-/* ---- conditions ---- */
+/* ---- conditions on searches for cycles ---- */
 
-/* Each condition is true if its rule is broken. A name in "_without_use" means that an option
- * would have no effect. More conditions are in the rules_*.h that this file includes. */
+static unsigned engine_needs(const struct rules_case *c) {
+  return c->search->engine == NULL ? 0 : c->search->engine->needs;
+}
+
+static bool looks_for_cycles(const struct rules_case *c) {
+  return (engine_needs(c) & ENGINE_CYCLES) != 0;
+}
+
+static bool cycles_without_liveness(const struct rules_case *c) {
+  return (c->asked & RULES_CYCLES) && (c->asked & RULES_SAFETY_ONLY);
+}
+
+static bool cycles_without_path(const struct rules_case *c) {
+  return (engine_needs(c) & ENGINE_PATH) && !rules_is_path(c->search->order.kind);
+}
+
+static bool cycles_out_of_order(const struct rules_case *c) {
+  return (engine_needs(c) & ENGINE_AFTER) && !rules_is_numbered(c->search->order.kind);
+}
+
+static bool cycles_without_bits(const struct rules_case *c) {
+  return (engine_needs(c) & ENGINE_BITS) && !rules_keeps_bits(c->search->store.kind);
+}
+
+static bool cycles_without_states(const struct rules_case *c) {
+  return (engine_needs(c) & ENGINE_GETS) && !(c->search->store.kind->has & STORE_GETS);
+}
+
+static bool cycles_without_numbers(const struct rules_case *c) {
+  return (engine_needs(c) & ENGINE_NUMBERS) && !rules_numbers(c->search->store.kind);
+}
+
+static bool fairness_unsupported(const struct rules_case *c) {
+  return looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
+         !(engine_needs(c) & ENGINE_FAIR);
+}
+
+static bool cycles_and_forgets(const struct rules_case *c) {
+  return looks_for_cycles(c) && c->search->forget.kind != NULL;
+}
+
+static bool cycles_and_reduces(const struct rules_case *c) {
+  return looks_for_cycles(c) && rules_by_discovery(&c->search->reduce) != NULL;
+}
+
+static bool fairness_and_reduces(const struct rules_case *c) {
+  const enum search_fairness fairness = c->search->fairness;
+  return looks_for_cycles(c) && c->search->reduce.kind != NULL &&
+         (fairness == SEARCH_STRONG || (fairness == SEARCH_WEAK && (c->asked & RULES_BASIC)));
+}
+
+static bool components_with_reduction(const struct rules_case *c) {
+  return (c->asked & RULES_COMPONENTS) &&
+         (c->search->reduce.kind != NULL || c->search->forget.kind != NULL);
+}
+
+static bool components_out_of_order(const struct rules_case *c) {
+  return (c->asked & RULES_COMPONENTS) && !rules_is_numbered(c->search->order.kind);
+}
+
+static bool components_without_numbers(const struct rules_case *c) {
+  return (c->asked & RULES_COMPONENTS) &&
+         (!rules_numbers(c->search->store.kind) || c->search->store.allow_lossy);
+}
+
+/* ---- conditions on forgetting states ---- */
+
+static bool forgets_in_lossy(const struct rules_case *c) {
+  return c->search->forget.kind != NULL && !(c->search->store.kind->has & STORE_EXACT);
+}
+
+static bool forgets_in_fixed(const struct rules_case *c) {
+  return c->search->forget.kind != NULL && !forgets_in_lossy(c) &&
+         !rules_can_cache(c->search->store.kind);
+}
+
+static bool forgets_in_rebuilding(const struct rules_case *c) {
+  return c->search->forget.kind != NULL && (c->search->store.kind->has & STORE_REBUILDS);
+}
+
+static bool forgets_ancestors(const struct rules_case *c) {
+  return forgets_in_rebuilding(c) &&
+         (!rules_evicts(c->search->forget.kind) || rules_by_progress(c->search->forget.kind));
+}
+
+static bool forgets_in_variant(const struct rules_case *c) {
+  return forgets_in_rebuilding(c) && (c->search->store.rebuild.variants &
+                                      (STORE_SHORTENS | STORE_ACTIONS | STORE_BACKWARD));
+}
+
+static bool sweeps_without_progress(const struct rules_case *c) {
+  return c->search->forget.kind != NULL && rules_by_progress(c->search->forget.kind) &&
+         c->search->forget.progress == NULL;
+}
+
+static bool forgets_without_predecessors(const struct rules_case *c) {
+  return c->search->forget.kind != NULL && rules_uses_predecessors(c->search->forget.kind) &&
+         (c->asked & RULES_NO_PREDECESSORS);
+}
+
+static bool pilots_and_saves(const struct rules_case *c) {
+  return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKPOINT);
+}
+
+static bool pilots_and_checks(const struct rules_case *c) {
+  return (c->asked & RULES_PILOT) && (c->asked & (RULES_CHECKED | RULES_CHECKS_POR));
+}
+
+static bool rebuilds_without_predecessors(const struct rules_case *c) {
+  return (c->search->store.rebuild.variants & STORE_BACKWARD) &&
+         (c->asked & RULES_NO_PREDECESSORS);
+}
+
+static bool progress_without_use(const struct rules_case *c) {
+  return c->search->forget.progress != NULL &&
+         (c->search->forget.kind == NULL || !rules_by_progress(c->search->forget.kind));
+}
+
+static bool chains_without_use(const struct rules_case *c) {
+  const struct forget_kind *kind = c->search->forget.kind;
+  return c->search->forget.chain && (kind == NULL || !rules_evicts(kind));
+}
+
+/* ---- conditions on symmetry reduction ---- */
+
+static bool renames(const struct rules_case *c) {
+  return (c->asked & RULES_SYMMETRY) != 0;
+}
+
+/* Exempt processes may be renamed. Whether the group moves others is known only later. */
+static bool renames_under_fairness(const struct rules_case *c) {
+  return renames(c) && looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
+         !(c->asked & RULES_EXEMPT);
+}
+
+/* These methods remember actions, compute predecessors, or expect a measure to change little
+ * from a state to its successor. */
+static bool renames_related_states(const struct rules_case *c) {
+  const struct search_options *s = c->search;
+  return renames(c) && (rules_by_discovery(&s->reduce) != NULL || s->forget.progress != NULL ||
+                        (s->order.kind->traits & FRONTIER_MEASURED) ||
+                        (s->store.rebuild.variants & STORE_BACKWARD) ||
+                        (s->forget.kind != NULL && rules_uses_predecessors(s->forget.kind)));
+}
+
+static bool renames_and_checks(const struct rules_case *c) {
+  return renames(c) && (c->asked & (RULES_CHECKED | RULES_CHECKS_POR)) &&
+         !(c->asked & RULES_CHECKS_SYMMETRY);
+}
+
+/* ---- conditions on threads and ranks ---- */
+
+static bool is_partitioned(const struct rules_case *c) {
+  return c->search->parallel.partitions > 0;
+}
+
+/* Several threads call the model. */
+static bool has_threads(const struct rules_case *c) {
+  return is_partitioned(c) || (c->asked & RULES_SWARM);
+}
+
+static bool ranks_and_threads(const struct rules_case *c) {
+  return (c->asked & RULES_RANKS) && (c->asked & RULES_THREADS);
+}
+
+static bool threads_and_serial(const struct rules_case *c) {
+  return has_threads(c) && (c->asked & RULES_SERIAL);
+}
+
+static bool threads_and_checks(const struct rules_case *c) {
+  const unsigned serial = RULES_CHECKED | RULES_EACH_ERROR |
+                          (c->asked & (RULES_RANKS | RULES_SWARM) ? RULES_CHECKS_POR : 0u);
+  return has_threads(c) && (c->asked & serial);
+}
+
+static bool threads_and_fairness(const struct rules_case *c) {
+  return is_partitioned(c) && looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR;
+}
+
+static bool threads_and_path(const struct rules_case *c) {
+  return is_partitioned(c) && (engine_needs(c) & ENGINE_PATH);
+}
+
+static bool threads_without_levels(const struct rules_case *c) {
+  return is_partitioned(c) && !rules_has_levels(c->search->order.kind);
+}
+
+static bool threads_and_whole_store(const struct rules_case *c) {
+  return is_partitioned(c) && !rules_splits(c->search->store.kind);
+}
+
+static bool threads_without_numbers(const struct rules_case *c) {
+  return is_partitioned(c) && cycles_without_numbers(c);
+}
+
+static bool threads_and_discovery(const struct rules_case *c) {
+  return is_partitioned(c) && rules_by_discovery(&c->search->reduce) != NULL;
+}
+
+static bool threads_and_forgets(const struct rules_case *c) {
+  const struct forget_kind *kind = c->search->forget.kind;
+  return is_partitioned(c) && kind != NULL && (!rules_evicts(kind) || rules_by_progress(kind));
+}
+
+static bool threads_and_chains(const struct rules_case *c) {
+  return is_partitioned(c) && c->search->forget.chain;
+}
+
+static bool components_in_partitions(const struct rules_case *c) {
+  return is_partitioned(c) && (c->asked & RULES_COMPONENTS);
+}
+
+static bool sets_and_option(const struct rules_case *c) {
+  return c->explicit_option != NULL;
+}
+
+static bool sets_and_model(const struct rules_case *c) {
+  return c->why_not_symbolic != NULL;
+}
+
+/* ---- other conditions ---- */
+
 static bool no_method(const struct rules_case *c) {
   return c->search->order.kind == NULL || c->search->store.kind == NULL;
 }
@@ -484,3 +705,23 @@ const struct rule rules[] = {
     {0}};
 
 _Static_assert(sizeof rules / sizeof *rules <= RULES_MAX, "a bit for each");
+
+/* ---- finding the broken rules ---- */
+
+rules_set rules_all_broken(const struct rules_case *c) {
+  rules_set broken = 0;
+  for (uint32_t i = 0; rules[i].name != NULL; i++)
+    broken |= (rules_set)rules[i].broken(c) << i;
+  return broken;
+}
+
+const struct rule *rules_broken(const struct rules_case *c) {
+  for (const struct rule *rule = rules; rule->name != NULL; rule++)
+    if (rule->broken(c))
+      return rule;
+  return NULL;
+}
+
+const struct rule *search_refusal(const struct search_options *options) {
+  return rules_broken(&(struct rules_case){.search = options});
+}

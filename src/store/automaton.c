@@ -21,10 +21,49 @@
  * first, because the suffix sets that follow different values then tend to become equal. The
  * store has no ids or handles, so the search keeps the open states itself.
  */
-#include "store/automaton_lifecycle.h"
+#include "store/automaton_nodes.h"
+#include "store/parts/parts.h"
+#include "store/store.h"
+
+#define AUTOMATON_DIGITS 6u /* the most digits of a letter */
+
+struct store {
+  struct budget *budget;
+  struct parts parts;
+  struct automaton_nodes nodes;
+  uint64_t states;
+  uint32_t root;
+  uint32_t length;  /* letters of a word */
+  uint32_t *order;  /* [length]: the component of each letter */
+  uint32_t *column; /* [length]: each letter's offset in parts_work.id */
+  void *block;
+  size_t size;         /* of the block */
+  uint64_t work_bytes; /* of all workers, except what the parts count */
+};
+
+struct automaton_worker {
+  struct store_work base;
+  struct parts_work parts;
+  uint32_t valid;    /* letters of `word` that the automaton follows; all: it is stored */
+  uint32_t known;    /* nodes that exist for the digits of the next letter */
+  uint32_t unshared; /* nodes before this index of `path` are used by no other word */
+  bool has_previous; /* `word` belongs to the row just before the current batch */
+  uint32_t *word;    /* [length] */
+  /* [length * AUTOMATON_DIGITS + 1]: the node before each digit, then the end */
+  uint32_t *path;
+  /* Per row: the first and last letter that differ from the previous row. */
+  uint32_t first[PARTS_BATCH], last[PARTS_BATCH];
+  uint32_t block[];
+};
+
+static inline struct automaton_worker *worker_of(struct store_work *work) {
+  return (struct automaton_worker *)(void *)work;
+}
 
 #define PLAIN      128u /* letters below this take one digit; a multiple of 8 */
 #define DIGIT_BITS 6u   /* of each digit but the first */
+
+/* ---- looking up and adding words ---- */
 
 /* Splits a letter into digits, most significant first, and returns their number. The code is
  * prefix-free and preserves the order of letters. The first digit tells how many follow: one
@@ -303,6 +342,149 @@ static const char *automaton_check(struct store_work *work) {
   if (!broken && words != s->states)
     broken = "automaton: it accepts another number of words than were stored";
   return broken ? broken : check_path(worker_of(work));
+}
+
+/* ---- opening, measuring, saving and loading ---- */
+
+/* A worker is followed by its `word` and `path`. */
+static size_t worker_bytes(const struct store *s) {
+  return sizeof(struct automaton_worker) +
+         ((1 + AUTOMATON_DIGITS) * (size_t)s->length + 1) * sizeof(uint32_t);
+}
+
+static void automaton_close(struct store *s) {
+  if (!s)
+    return;
+  automaton_nodes_close(&s->nodes);
+  budget_free(s->budget, BUDGET_STORE, s->block, s->size);
+  if (s->parts.block)
+    parts_close(&s->parts);
+  budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
+}
+
+/* Enters the component values of the sample states into the tables (`parts`), so that the size
+ * of each component's table shows how much it varies. */
+static bool number_sample(struct store *s, const struct ts_batch *sample) {
+  struct parts_work parts;
+  bool ok = parts_begin(&parts, &s->parts);
+  if (!ok)
+    return false;
+  for (uint32_t from = 0, n; ok && from < sample->n; from += n) {
+    n = sample->n - from < PARTS_BATCH ? sample->n - from : PARTS_BATCH;
+    parts_cut(&parts, sample, from, n);
+    ok = parts_number(&parts, n, true) == n;
+  }
+  parts_end(&parts);
+  return true; /* if memory ran out, part of the sample will do */
+}
+
+/* The number of values seen for a component. */
+static uint64_t values_of(const struct store *s, uint32_t top) {
+  return s->parts.position[s->parts.top[top]].nodes.n;
+}
+
+/* Sorts the components by their number of values, descending and stably. The + 1 in column[d]
+ * skips the entry for the row before the batch. */
+static void choose_order(struct store *s) {
+  for (uint32_t i = 0; i < s->length; i++) {
+    uint32_t at = i;
+    for (; at > 0 && values_of(s, s->order[at - 1]) < values_of(s, i); at--)
+      s->order[at] = s->order[at - 1];
+    s->order[at] = i;
+  }
+  for (uint32_t d = 0; d < s->length; d++)
+    s->column[d] = s->parts.top[s->order[d]] * PARTS_COLUMN + 1;
+}
+
+static bool allocate_block(struct store *s) {
+  size_t n = s->length;
+  s->size = 2 * n * sizeof(uint32_t);
+  s->block = budget_alloc(s->budget, BUDGET_STORE, s->size);
+  if (!s->block)
+    return false;
+  s->order = s->block;
+  s->column = s->order + n;
+  return true;
+}
+
+static struct store *automaton_open(const struct store_config *config) {
+  struct store *s = budget_alloc(config->budget, BUDGET_STORE, sizeof *s);
+  const bool is_bytes = (config->rebuild.variants & STORE_BYTES) != 0;
+  uint32_t bits = config->hash_bits;
+  if (!s)
+    return NULL;
+  s->budget = config->budget;
+  if (!parts_open(&s->parts, config, is_bytes ? PARTS_BYTES : PARTS_COMPONENTS)) {
+    automaton_close(s);
+    return NULL;
+  }
+  s->length = s->parts.tops;
+  if (!allocate_block(s) ||
+      !automaton_nodes_open(&s->nodes, s->budget,
+                            bits > 0 && bits < 32 ? (1u << bits) - 1 : UINT32_MAX)) {
+    automaton_close(s);
+    return NULL;
+  }
+  /* Without a sample, bytes keep their order, in which those of a component are adjacent. */
+  if (config->sample && !is_bytes && !number_sample(s, config->sample)) {
+    automaton_close(s);
+    return NULL;
+  }
+  choose_order(s);
+  return s;
+}
+
+static struct store_work *automaton_begin(struct store *s) {
+  struct automaton_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
+  if (worker && !parts_begin(&worker->parts, &s->parts)) {
+    budget_free(s->budget, BUDGET_STORE, worker, worker_bytes(s));
+    worker = NULL;
+  }
+  if (!worker)
+    return NULL;
+  worker->base.store = s;
+  worker->word = worker->block;
+  worker->path = worker->word + s->length;
+  s->work_bytes += worker_bytes(s);
+  return &worker->base;
+}
+
+static void automaton_end(struct store_work *work) {
+  struct store *s = work->store;
+  parts_end(&worker_of(work)->parts);
+  s->work_bytes -= worker_bytes(s);
+  budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
+}
+
+static void automaton_usage(const struct store *s, struct store_usage *usage) {
+  uint64_t rest = sizeof *s + s->size + s->work_bytes;
+  *usage = (struct store_usage){.states = s->states};
+  usage->index_bytes = automaton_nodes_reserved(&s->nodes);
+  usage->vector_bytes = parts_reserved(&s->parts);
+  usage->reserved = usage->index_bytes + usage->vector_bytes + rest;
+  usage->bytes = automaton_nodes_used(&s->nodes) + parts_used(&s->parts) + rest;
+}
+
+/* Saves the order of the components, or checks it when loading. It depends on the sample with
+ * which the store was opened. */
+static void serialize_order(const struct store *s, struct sink *sink) {
+  for (uint32_t d = 0; d < s->length; d++)
+    sink_expect(sink, s->order[d], "has the components of states in another order");
+}
+
+static void automaton_save(const struct store *s, struct sink *sink) {
+  sink_put_number(sink, s->states);
+  sink_put_number(sink, s->root);
+  serialize_order(s, sink);
+  parts_save(&s->parts, sink);
+  automaton_nodes_save(&s->nodes, sink);
+}
+
+static bool automaton_load(struct store *s, struct sink *sink) {
+  s->states = sink_take_number(sink);
+  s->root = (uint32_t)sink_take_count(sink, UINT32_MAX);
+  serialize_order(s, sink);
+  return parts_load(&s->parts, sink) && automaton_nodes_load(&s->nodes, sink);
 }
 
 const struct store_kind store_automaton = {

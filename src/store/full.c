@@ -1,6 +1,6 @@
 /* full.c - the default store: every state is kept in packed form and found by a hash index.
  *
- * With a codec, most states are encoded instead of packed, which is shorter (full_forms.c).
+ * With a codec, most states are encoded instead of packed, which is shorter.
  *
  * It consists of the packed states by id (arrays/vectors.h), the index from hashes to ids
  * (index/index.h), and two arrays that exist only if the search needs them: the opaque bits and
@@ -15,12 +15,172 @@
  * The match hook serves the methods of --forget that delete a state once no further event can
  * lead to it: their removals free entries for the new rows of the same batch.
  */
-#include "store/full_lifecycle.h"
+#include "store/arrays/encoded.h"
+#include "store/arrays/extra.h"
+#include "store/arrays/packer.h"
+#include "store/arrays/vacant.h"
+#include "store/arrays/vectors.h"
+#include "store/index/batch_probe.h"
+#include "store/store.h"
 
 #include "base/prefetch.h"
+#include "ts/pack.h"
 
 #include <assert.h>
 #include <string.h>
+
+#define FULL_BATCH BATCH_PROBE_ROWS /* the most rows that are handled at once */
+
+struct store {
+  struct budget *budget;
+  /* The shape if rows are packed by patching their parents, otherwise NULL. Patching requires
+   * that entries are never reused. */
+  const struct ts_shape *patched;
+  struct pack *pack;
+  struct index index;
+  struct vectors vectors;
+  /* The states with the ids from `first_encoded` on are in `encoded`, as far as that goes. The
+   * others, before and after them, are in `vectors`. */
+  struct encoded *encoded; /* NULL without a codec */
+  uint64_t first_encoded, n_encoded;
+  struct codec *codec;
+  struct full_worker *worker; /* the only one, if there is a codec */
+  bool shares_codec;
+  bool encodes;               /* new states go into `encoded` */
+  uint64_t review_at;         /* the number of states at which that is decided again */
+  uint64_t states, hash_mask; /* states currently stored; the mask for store_hash() */
+  struct extra extra;         /* opaque bits */
+  struct vacant removed;
+  uint32_t row_bytes;  /* buffer bytes per packed row */
+  uint32_t rows;       /* rows that are packed at once */
+  bool draining;       /* the index has been freed, and perhaps the first states */
+  uint64_t work_bytes; /* of all workers */
+};
+
+struct full_worker {
+  struct store_work base;
+  struct packer packer;
+  uint8_t *scratch; /* with a codec: two rows */
+  uint8_t packed[]; /* [rows * row_bytes] */
+};
+
+static inline struct full_worker *worker_of(struct store_work *work) {
+  return (struct full_worker *)(void *)work;
+}
+
+/* The number of ids that were given out. */
+static inline uint64_t full_ids(const struct store *s) {
+  return s->vectors.n + s->n_encoded;
+}
+
+static inline bool full_is_encoded(const struct store *s, uint64_t id) {
+  return id - s->first_encoded < s->n_encoded;
+}
+
+/* The index in `vectors` of a state that is not encoded. */
+static inline uint64_t full_vector_of(const struct store *s, uint64_t id) {
+  return id < s->first_encoded ? id : id - s->n_encoded;
+}
+
+/* Tells the packer where to find parents, once no further state is encoded. */
+static inline void full_note_gap(struct full_worker *worker) {
+  worker->packer.gap = worker->base.store->first_encoded;
+  worker->packer.gap_ids = worker->base.store->n_encoded;
+}
+
+enum { FULL_FIRST_REVIEW = 2 * CODEC_SAMPLE };
+
+/* ---- packed or encoded ---- */
+
+/* Decides whether the default store packs its states or encodes them.
+ *
+ * A packed state has the bits of its types (ts/pack.h), and an encoded one only those that have
+ * been seen to vary (ts/codec.h). A store with a codec packs its first states, learns from
+ * them, and then encodes. It returns to packing, for good, if the encoding outgrows the packed
+ * form, which can omit the zeros of a single state. Stored states keep their form.
+ */
+
+enum {
+  REVIEW_EVERY = 4096, /* states */
+  REVIEW_SAMPLE = 16   /* states whose packed size is measured */
+};
+
+/* Writes a stored state to a row, and returns its length. */
+static uint32_t full_restore(const struct store *s, uint64_t id, uint8_t *row) {
+  if (full_is_encoded(s, id))
+    return codec_decode(s->codec, encoded_at(s->encoded, id - s->first_encoded), row);
+  return pack_unrow(s->pack, vectors_at(&s->vectors, full_vector_of(s, id)), row);
+}
+
+/* Whether a stored state equals one that is in the other form: packed if it is encoded, and
+ * encoded if it is packed. */
+static bool full_same_across(struct full_worker *worker, uint64_t id,
+                             struct codec_state sought) {
+  const struct store *s = worker->base.store;
+  uint8_t *stored = worker->scratch, *row = stored + pack_stride(s->pack);
+  const uint32_t length = full_is_encoded(s, id) ? pack_unrow(s->pack, sought.at, row)
+                                                 : codec_decode(s->codec, sought, row);
+  return full_restore(s, id, stored) == length && memcmp(stored, row, length) == 0;
+}
+
+static void stop_encoding(struct full_worker *worker) {
+  struct store *s = worker->base.store;
+  codec_abandon(s->codec);
+  s->encodes = false;
+  s->review_at = UINT64_MAX;
+  full_note_gap(worker);
+}
+
+/* True unless the latest states would be clearly shorter if they were packed. */
+static bool encoding_pays(struct full_worker *worker) {
+  const struct store *s = worker->base.store;
+  uint64_t n = 0, bytes = 0;
+  for (; n < REVIEW_SAMPLE && n < full_ids(s); n++) {
+    const uint32_t length = full_restore(s, full_ids(s) - 1 - n, worker->scratch);
+    bytes += pack_row(s->pack, worker->scratch, length, worker->packed);
+  }
+  return n * codec_bytes(s->codec) <= bytes + bytes / 4;
+}
+
+/* The first states are left out: they show processes being started and data being set up. */
+static void learn(struct full_worker *worker) {
+  const struct store *s = worker->base.store;
+  for (uint64_t id = full_ids(s) - CODEC_SAMPLE; id < full_ids(s); id++)
+    codec_observe(s->codec, worker->scratch, full_restore(s, id, worker->scratch));
+  codec_extend(s->codec);
+}
+
+/* Decides in which form to store the next states. `is_offered`: they arrive encoded. */
+static void full_review(struct full_worker *worker, bool is_offered) {
+  struct store *s = worker->base.store;
+  if (!s->encodes && s->shares_codec && !is_offered && codec_phase(s->codec) != CODEC_ABANDONED)
+    return;
+  if (codec_phase(s->codec) == CODEC_LEARNING)
+    learn(worker);
+  if (codec_phase(s->codec) == CODEC_ABANDONED || !encoding_pays(worker)) {
+    stop_encoding(worker);
+    return;
+  }
+  if (!s->encodes)
+    s->first_encoded = full_ids(s);
+  s->encodes = true;
+  s->review_at = full_ids(s) + REVIEW_EVERY;
+}
+
+/* Extends the codec, so that it covers this row. If that is impossible, returns false, and the
+ * store goes on without it. */
+static bool full_cover(struct full_worker *worker, const uint8_t *row, uint32_t length) {
+  const struct store *s = worker->base.store;
+  if (!s->shares_codec) {
+    codec_observe(s->codec, row, length);
+    if (codec_extend(s->codec))
+      return true;
+  }
+  stop_encoding(worker);
+  return false;
+}
+
+/* ---- operations on rows ---- */
 
 static inline uint64_t masked_hash(const struct store *s, uint64_t hash) {
   return store_hash(s->hash_mask, hash);
@@ -408,6 +568,190 @@ static void full_release(struct store_work *work, uint64_t cursor, uint32_t n) {
   else if (cursor > 0 && cursor < full_ids(s))
     vectors_release(&s->vectors, full_vector_of(s, cursor));
   s->states -= n;
+}
+
+/* ---- opening, measuring, checking, saving and loading ---- */
+
+#define FULL_PACKED (32u << 10) /* the most bytes of the rows that are packed at once */
+
+static size_t packed_bytes(const struct store *s) {
+  return (size_t)s->rows * s->row_bytes;
+}
+
+static size_t worker_bytes(const struct store *s) {
+  return sizeof(struct full_worker) + packed_bytes(s) +
+         (s->codec == NULL ? 0 : 2 * (size_t)pack_stride(s->pack));
+}
+
+static void full_close(struct store *s) {
+  if (!s)
+    return;
+  vacant_close(&s->removed);
+  extra_free(&s->extra);
+  vectors_free(&s->vectors);
+  if (s->encoded != NULL)
+    encoded_free(s->encoded);
+  budget_free(s->budget, BUDGET_STORE, s->encoded, sizeof *s->encoded);
+  index_close(&s->index);
+  pack_close(s->pack);
+  budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
+}
+
+static bool take_codec(struct store *s, const struct store_config *config) {
+  s->review_at = UINT64_MAX;
+  if (config->codec == NULL)
+    return true;
+  s->encoded = budget_alloc(s->budget, BUDGET_STORE, sizeof *s->encoded);
+  if (s->encoded == NULL)
+    return false;
+  s->codec = config->codec;
+  s->shares_codec = config->shares_codec;
+  s->review_at = s->shares_codec ? 0 : FULL_FIRST_REVIEW;
+  encoded_init(s->encoded, codec_max_bytes(s->codec), s->budget);
+  return true;
+}
+
+/* Patching is unsafe if the entries of removed states are reused (`recycles`). */
+static struct store *full_open(const struct store_config *config) {
+  struct pack *pack = pack_open_sparse(config->shape, config->budget);
+  uint32_t row_bytes = pack ? pack_spacing(pack) : 1, rows = FULL_PACKED / row_bytes;
+  rows = rows < 1 ? 1 : rows > FULL_BATCH ? FULL_BATCH : rows;
+  struct store *s = pack ? budget_alloc(config->budget, BUDGET_STORE, sizeof *s) : NULL;
+  if (s && !index_open(&s->index, config->budget, BUDGET_STORE, config->hash_bits != 0)) {
+    budget_free(config->budget, BUDGET_STORE, s, sizeof *s);
+    s = NULL;
+  }
+  if (!s) {
+    pack_close(pack);
+    return NULL;
+  }
+  s->budget = config->budget;
+  s->index.ample = config->ample;
+  s->pack = pack;
+  s->row_bytes = row_bytes;
+  s->rows = rows;
+  s->hash_mask = store_hash_mask(config);
+  if (!config->recycles && patch_is_useful(pack, config->shape))
+    s->patched = config->shape;
+  vectors_init(&s->vectors, pack, s->budget);
+  extra_init(&s->extra, s->budget, config->bits);
+  if (!vacant_open(&s->removed, &s->vectors, s->budget, config->recycles) ||
+      !take_codec(s, config)) {
+    full_close(s);
+    return NULL;
+  }
+  return s;
+}
+
+static void full_end(struct store_work *work) {
+  struct store *s = work->store;
+  packer_close(&worker_of(work)->packer);
+  s->work_bytes -= worker_bytes(s) + packer_bytes(s->pack, s->patched);
+  budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
+}
+
+static struct store_work *full_begin(struct store *s) {
+  struct full_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
+  if (!worker)
+    return NULL;
+  worker->base.store = s;
+  worker->scratch = worker->packed + packed_bytes(s);
+  s->worker = worker;
+  s->work_bytes += worker_bytes(s) + packer_bytes(s->pack, s->patched);
+  if (packer_open(&worker->packer, &s->vectors, s->patched, s->budget))
+    return &worker->base;
+  full_end(&worker->base);
+  return NULL;
+}
+
+static void full_usage(const struct store *s, struct store_usage *usage) {
+  uint64_t rest = sizeof *s + s->work_bytes + vacant_bytes(&s->removed);
+  *usage = (struct store_usage){.states = s->states, .index = &s->index};
+  usage->index_bytes = s->draining ? 0 : index_reserved(&s->index);
+  usage->vector_bytes = vectors_reserved(&s->vectors);
+  usage->bytes = usage->index_bytes + vectors_used(&s->vectors) + rest +
+                 extra_used(&s->extra, full_ids(s));
+  if (s->encoded != NULL) {
+    usage->vector_bytes += sizeof *s->encoded + encoded_reserved(s->encoded);
+    usage->bytes += sizeof *s->encoded + encoded_used(s->encoded);
+  }
+  usage->reserved = usage->index_bytes + usage->vector_bytes + extra_reserved(&s->extra) + rest;
+}
+
+struct index_audit {
+  const struct store *store;
+  uint64_t *found; /* bitmap of the ids found so far */
+  const char *broken;
+};
+
+static bool check_entry(void *context, uint64_t id) {
+  struct index_audit *c = context;
+  uint64_t bit = UINT64_C(1) << (id % 64);
+  if (id >= full_ids(c->store))
+    c->broken = "full: the index leads to a state that does not exist";
+  else if (vacant_has(&c->store->removed, id))
+    c->broken = "full: the index leads to a removed state";
+  else if (c->found[id / 64] & bit)
+    c->broken = "full: the index leads to a state twice";
+  else
+    c->found[id / 64] |= bit;
+  return !c->broken;
+}
+
+/* The index must lead to each stored state exactly once, except for the entries that it `lost`
+ * when memory ran out while it grew. */
+static const char *full_check(struct store_work *work) {
+  const struct store *s = work->store;
+  if (s->draining)
+    return NULL;
+  const char *broken = index_check(&s->index);
+  if (broken)
+    return broken;
+  if (s->index.entries + s->index.lost != s->states)
+    return "full: the index and the number of states differ";
+  size_t size = full_ids(s) / 64 * 8 + 8;
+  struct index_audit audit = {s, budget_alloc(s->budget, BUDGET_OTHER, size), NULL};
+  if (audit.found)
+    index_each(&s->index, check_entry, &audit);
+  budget_free(s->budget, BUDGET_OTHER, audit.found, size);
+  return audit.broken ? audit.broken : vacant_check(&s->removed);
+}
+
+/* A codec that is still learning is not saved, and neither is this part. */
+static bool saves_encoded(const struct store *s) {
+  return s->codec != NULL && codec_phase(s->codec) != CODEC_LEARNING;
+}
+
+static bool load_encoded(struct store *s, struct sink *sink) {
+  s->first_encoded = sink_take_count(sink, s->vectors.n);
+  s->encodes = sink_take_count(sink, 1) != 0;
+  s->review_at = sink_take_number(sink);
+  if (!encoded_load(s->encoded, codec_max_bytes(s->codec), sink))
+    return false;
+  s->n_encoded = s->encoded->n;
+  full_note_gap(s->worker);
+  return true;
+}
+
+static void full_save(const struct store *s, struct sink *sink) {
+  sink_put_number(sink, s->states);
+  vectors_save(&s->vectors, sink);
+  if (saves_encoded(s)) {
+    sink_put_number(sink, s->first_encoded);
+    sink_put_number(sink, s->encodes);
+    sink_put_number(sink, s->review_at);
+    encoded_save(s->encoded, sink);
+  }
+  index_save(&s->index, sink);
+  extra_save(&s->extra, sink, full_ids(s));
+  vacant_save(&s->removed, sink);
+}
+
+static bool full_load(struct store *s, struct sink *sink) {
+  s->states = sink_take_number(sink);
+  return vectors_load(&s->vectors, sink) && (!saves_encoded(s) || load_encoded(s, sink)) &&
+         index_load(&s->index, sink) && extra_load(&s->extra, sink, full_ids(s)) &&
+         vacant_load(&s->removed, sink);
 }
 
 const struct store_kind store_full = {

@@ -6,9 +6,6 @@ foreach line : fs.read('kinds.def').split('\n')
   endif
 endforeach
 store_sources += files('automaton_nodes.c', 'rows.c', 'store.c')
-store_sources += files('automaton_lifecycle.c')
-store_sources += files('comback_lifecycle.c')
-store_sources += files('full_forms.c', 'full_lifecycle.c')
 foreach room : ['back', 'bits', 'cleary', 'index', 'parts', 'arrays', 'values']
   subdir(room)
 endforeach

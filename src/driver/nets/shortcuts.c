@@ -1,5 +1,6 @@
 /* shortcuts.c - what the automatic plan tries on a net that has outgrown its first search, as
- * activities: walks, place invariants, the state equation and, for soundness, reduction rules.
+ * activities: walks, local searches for CTL and LTL, place invariants, the state equation and,
+ * for soundness, reduction rules.
  *
  * They work on queries, so the invariants and the deadlock check of a safety task are restated
  * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks,
@@ -14,6 +15,8 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "net/decide/local.h"
+#include "net/decide/smtlib.h"
 
 enum {
   FIRST_WALKS =
@@ -25,6 +28,183 @@ enum {
   FEW_STATES = 10000, /* of a reduced net, which is searched before longer walks */
   WALK_WORK = 1 << 22 /* of one walk, so that limits are noticed */
 };
+
+/* ---- proofs that goals are unreachable ---- */
+
+enum {
+  NANOSECONDS_PER_UNIT = 200, /* of Z3's resource count */
+  GROUP_GOALS = 8             /* of a query about all places or transitions, in a round */
+};
+
+/* Settles the queries that the place invariants decide. */
+static void proofs_by_invariants(struct shortcuts *s) {
+  struct goal goal;
+  for (uint32_t i = 0; i < s->queries.n && (s->allowed & OPTIONS_INVARIANTS); i++)
+    for (uint32_t k = 0; k < goals_count(&s->goals, i); k++) {
+      goals_get(&s->goals, i, k, &goal);
+      if (goal.is_provable && invariants_refute(s->invariants, goal.term) &&
+          audits_accept(s, &goal))
+        goals_settle(&s->goals, &goal, NET_BY_INVARIANTS);
+    }
+}
+
+static void add_goals(struct shortcuts *s, uint32_t query) {
+  struct equation *e = &s->equation;
+  struct query_progress *progress = &s->progress[query];
+  const uint32_t count = goals_count(&s->goals, query);
+  if (progress->solved_at != s->queries.known->of[query].number)
+    progress->next_group = 0;
+  progress->solved_at = s->queries.known->of[query].number;
+  for (uint32_t k = 0, first = e->n;
+       k < count && e->n < first + GROUP_GOALS && e->n < PROOF_GOALS; k++) {
+    struct goal *goal = &s->goal[e->n];
+    goals_get(&s->goals, query, k, goal);
+    if (goal->group >= progress->next_group && smtlib_supports(e->facts->net, goal->term))
+      s->term[e->n++] = goal->term;
+  }
+}
+
+/* Starts the solver on the open goals, with about `cost` nanoseconds for all of them, and at
+ * most until `deadline` unless that is 0. False if it has nothing to do. */
+static bool proofs_start(struct shortcuts *s, uint64_t cost, double deadline) {
+  struct equation *e = &s->equation;
+  *e = (struct equation){.facts = &s->facts, .term = s->term};
+  if (!(s->allowed & OPTIONS_EQUATION) || s->lacks_solver)
+    return false;
+  for (uint32_t i = 0; i < s->queries.n && e->n < PROOF_GOALS; i++) {
+    add_goals(s, s->next_query);
+    s->next_query = (s->next_query + 1) % s->queries.n;
+  }
+  if (s->needs_bound)
+    s->term[e->n++] = NULL;
+  if (e->n == 0)
+    return false;
+  /* Most goals take far less than their share, so each may take several. */
+  const double share = e->n < 3 ? 1.0 / e->n : 1.0 / 3;
+  e->effort = (uint64_t)(share * (double)cost / NANOSECONDS_PER_UNIT);
+  e->seconds = deadline > 0 ? share * search_seconds_until(deadline) : 0;
+  return equation_start(e);
+}
+
+/* A job gets one such note. */
+static void note_failure(struct shortcuts *s, const struct solver *solver) {
+  const struct options *o = s->job->plan->o;
+  bool is_silent = o->value[OPTION_QUIET].given;
+  for (const struct shortcuts *each = s->job->shortcuts; each != NULL; each = each->next)
+    is_silent |= each->has_solver_failed;
+  s->has_solver_failed = true;
+  s->lacks_solver = solver->is_missing;
+  if (is_silent)
+    return;
+  progress_end(&s->job->progress);
+  fprintf(o->messages,
+          solver->is_missing
+              ? "note: the state equation is not used, because Z3 could not be loaded: %s\n"
+                "note: install it (Debian: libz3-dev), or set CAIRN_Z3 to its library\n"
+              : "note: Z3 has failed, so the state equation may decide less: %s\n",
+          solver->failure);
+}
+
+/* Stops it, and settles the queries that it has decided. */
+static void proofs_collect(struct shortcuts *s) {
+  struct equation *e = &s->equation;
+  uint32_t unfinished = TS_NONE;
+  solver_stop(&e->solver);
+  if (e->solver.is_missing || e->solver.failure[0] != '\0')
+    note_failure(s, &e->solver);
+  audits_traps(s);
+  for (uint32_t i = 0; i < e->n; i++) {
+    const enum equation_result result = equation_result(e, i);
+    const bool is_refuted = result == EQUATION_BY_INVARIANTS || result == EQUATION_BY_EQUATION;
+    if (s->term[i] == NULL) {
+      s->needs_bound = !is_refuted || !audits_accept(s, NULL);
+      s->allowed &= result == EQUATION_SOLVED ? OPTIONS_WALKS : ~0u;
+    } else if (is_refuted && s->goal[i].is_provable) {
+      if (audits_accept(s, &s->goal[i]))
+        goals_settle(&s->goals, &s->goal[i],
+                     result == EQUATION_BY_EQUATION ? NET_BY_EQUATION : NET_BY_INVARIANTS);
+    } else if (result == EQUATION_OPEN) {
+      unfinished = s->goal[i].query;
+    } else if (unfinished != s->goal[i].query) {
+      s->progress[s->goal[i].query].next_group = s->goal[i].group + 1;
+    }
+  }
+}
+
+/* ---- local searches for CTL and LTL ---- */
+
+/* Tries bounded on-the-fly searches (net/decide/local.h) on the open CTL and LTL queries, round
+ * robin.
+ *
+ * Each search starts afresh. Its work limit doubles in the first rounds, and then varies like
+ * 1, 2, 1, 4, 1, 2, 1, 8, so that each limit gets an equal share of the work.
+ */
+
+enum {
+  MIN_WORK = 1 << 12,
+  MAX_WORK = 1 << 24,
+  CTL_DOUBLINGS = 8, /* nested searches need more work than a lasso */
+  LTL_DOUBLINGS = 2,
+  BYTES_PER_WORK = 128 /* of the memory that is left; a search takes under a third of that */
+};
+
+/* The formulas that these shortcuts have yet to decide. */
+static uint32_t temporal_count_open(const struct shortcuts *s) {
+  const struct net_queries *q = &s->job->plan->queries;
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < q->n && s->simplifier != NULL; i++)
+    n += net_query_is_open_formula(&q->query[i]);
+  return n;
+}
+
+/* The parts under the outermost Boolean operators are decided one at a time. */
+static void search_ctl(struct shortcuts *s, struct net_query *query, struct near *near,
+                       uint64_t work) {
+  const struct net_ctl *part = query->ctl;
+  while (part->a != NULL && part->kind < CTL_EX)
+    part = part->b != NULL && bits_next_random(&s->random) & 1 ? part->b : part->a;
+  const enum near_truth truth = local_ctl(near, part, 0, work);
+  if (truth != NEAR_MAYBE)
+    simplify_given(s->simplifier, query, part, truth == NEAR_YES);
+}
+
+/* An accepted run rests on no proof, but need not be fair. */
+static void search_ltl(struct shortcuts *s, struct net_query *query, struct near *near,
+                       uint64_t work) {
+  struct plan *plan = s->job->plan;
+  const enum near_truth truth =
+      local_ltl(near, query, simplify_useful(s->simplifier, query), work);
+  if (truth == NEAR_NO)
+    net_queries_answer_ltl(&plan->queries, query, false, query->proof);
+  else if (truth == NEAR_YES && plan->search.fairness == SEARCH_UNFAIR)
+    net_queries_answer_ltl(&plan->queries, query, true, NET_BY_WALK);
+}
+
+/* Makes a local search for one of them. Returns its cost. */
+static uint64_t temporal_search(struct shortcuts *s) {
+  struct net_queries *q = &s->job->plan->queries;
+  while (!net_query_is_open_formula(&q->query[s->n_searches % q->n]))
+    s->n_searches++;
+  struct net_query *query = &q->query[s->n_searches % q->n];
+  const uint64_t round = s->n_searches++ / q->n + 1;
+  const uint64_t fits = budget_left(arena_budget(s->arena)) / BYTES_PER_WORK;
+  const uint64_t usual = query->kind == NET_CTL ? CTL_DOUBLINGS : LTL_DOUBLINGS;
+  uint64_t work = (MIN_WORK + 4 * (uint64_t)q->model->net->n_transitions)
+                  << (round <= usual ? round - 1 : usual + (uint64_t)__builtin_ctzll(round));
+  work = work < MAX_WORK ? work : MAX_WORK;
+  struct arena *scratch = arena_open_nested(s->arena);
+  struct near *near = near_open(s->queries.model->fire, s->queries.initial,
+                                bits_next_random(&s->random), scratch);
+  (query->kind == NET_CTL ? search_ctl : search_ltl)(s, query, near, work < fits ? work : fits);
+  work = near_work(near);
+  arena_close(scratch);
+  answers_collect(s->job);
+  const uint64_t cost = WALKER_NANOSECONDS * (work + MIN_WORK / 16);
+  clock_spend(cost);
+  return cost;
+}
+
+/* ---- open queries ---- */
 
 static uint32_t count_open(const struct shortcuts *s) {
   uint32_t n = 0;

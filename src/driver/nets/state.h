@@ -79,23 +79,6 @@ bool audits_rules(struct shortcuts *, const struct workflow *, const struct net_
 /* Gives the withdrawn queries back to the shared search, unless that is under way. */
 void audits_reopen(struct job *);
 
-/* proofs.c */
-
-/* Settles the queries that the place invariants decide. */
-void proofs_by_invariants(struct shortcuts *);
-/* Starts the solver on the open goals, with about `cost` nanoseconds for all of them, and at
- * most until `deadline` unless that is 0. False if it has nothing to do. */
-bool proofs_start(struct shortcuts *, uint64_t cost, double deadline);
-/* Stops it, and settles the queries that it has decided. */
-void proofs_collect(struct shortcuts *);
-
-/* temporal.c */
-
-/* The formulas that these shortcuts have yet to decide. */
-uint32_t temporal_count_open(const struct shortcuts *);
-/* Makes a local search for one of them. Returns its cost. */
-uint64_t temporal_search(struct shortcuts *);
-
 /* soundness.c */
 
 /* Decides the task, if it is to check soundness and reduction rules make the net smaller.

@@ -1,4 +1,5 @@
-/* predecessors.c - the interpreter that computes the events leading into a state.
+/* predecessors.c - computes the events that lead into a state, by an interpreter or by calling
+ * compiled code.
  *
  * An action is undone on one row, a small step (small_steps.h) at a time, last first. Undoing a
  * store makes its slot an *unknown*, and the stored value constrains the step that computed it.
@@ -20,6 +21,41 @@
 #include "base/bits.h"
 
 #include <string.h>
+
+/* ---- calls of compiled code ---- */
+
+/* Lists predecessors by calling compiled code (native/emit/backward/predecessors.c).
+ *
+ * Its rows are reported through the same functions as the interpreter's, so batches, cursors
+ * and limits behave alike. In a model with instances each row is fired forward, because only
+ * that gives the numbers of its events.
+ */
+
+/* Called by the compiled code for each row. Returns nonzero to stop it. */
+static int32_t found(void *context, uint8_t *row, uint32_t action) {
+  struct walk *w = context;
+  uint8_t *const state = w->row.at;
+  if (!undo_may_fire(w))
+    return 1;
+  w->row.at = row;
+  w->action = action;
+  w->event = (struct ts_event){action, 0};
+  if (w->u->instances != NULL)
+    undo_fire_instances(w);
+  else
+    undo_found(w);
+  w->row.at = state;
+  return undo_is_stopped(w);
+}
+
+/* Lists the predecessors through an action by calling compiled code. The compiled code
+ * returns TS_NONE if it did not finish; unless a full batch was the cause, the result is
+ * then unknown. */
+static void undo_list_compiled(struct walk *w, uint32_t action) {
+  const struct ts_lister lister = {found, w};
+  if (ts_code(w->ts)->list_compiled(w->row.at, action, &lister) == TS_NONE && !w->full)
+    w->gave_up = true;
+}
 
 /* ---- undoing ---- */
 

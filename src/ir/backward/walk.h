@@ -167,9 +167,6 @@ void undo_fire(struct walk *);
 /* Call when all steps are undone: fills the remaining unknowns and reports the predecessors. */
 void undo_event_start(struct walk *);
 
-/* Lists the predecessors through an action by calling compiled code. */
-void undo_list_compiled(struct walk *, uint32_t action);
-
 typedef void undo_resume(struct walk *, uint32_t k, uint32_t argument);
 /* Picks an unknown that the expression depends on, and calls `resume` with each of its possible
  * values, passing on k and `argument`. Gives up if they are too many. */

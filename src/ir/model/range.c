@@ -178,8 +178,7 @@ static struct wide checked_index(const struct ir_expr *e, struct ir_range r) {
 }
 
 /* The bounds of an expression before its outermost operator wraps to 32 bits. A restored
- * expression stands for the variable in its operand a (opt/constants.c), and keeps that
- * range. */
+ * expression stands for the variable in its operand a (opt/slice.c), and keeps that range. */
 static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
   struct ir_range r, other;
   e = e->is_restored ? e->a : e;

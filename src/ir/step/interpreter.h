@@ -217,12 +217,6 @@ uint32_t step_find_message(struct interpreter *, const struct ir_operation *,
 /* Whether an operation on a buffer is executable. */
 bool step_is_ready(struct interpreter *, const struct ir_operation *, struct step_queue);
 
-/* sums.c */
-
-/* True if the path should get the expression as a total (ts/stepper.h). */
-bool step_is_long_sum(const struct interpreter *, const struct ir_expr *);
-int32_t step_long_sum(struct interpreter *, const struct ir_expr *);
-
 /* effects.c */
 
 void step_store(struct interpreter *, const struct ir_expr *target, int32_t value);

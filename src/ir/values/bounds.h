@@ -47,11 +47,6 @@ static inline uint32_t bounds_any_location(const struct bounds *b, uint32_t slot
   return b->first[slot + 1] - 1;
 }
 
-/* Finds the writers of the slots, and allocates their sets with the values of the initial
- * state. */
-struct bounds *bounds_open(const struct ir_model *, const struct ir_actions *,
-                           const struct ts_shape *, const struct small_steps *steps);
-
 /* Runs the analysis in the model's arena. `steps` has an entry for each action. `assumed`, if
  * not NULL, limits for each slot the values that it may have after any action. */
 const struct bounds *bounds_find(const struct ir_model *, const struct ir_actions *,

@@ -1,1 +1,1 @@
-lang_sources += files('language.c', 'unused.c')
+lang_sources += files('language.c')

@@ -78,9 +78,8 @@ bool dve_at_variables(const struct dve_parser *);
 void dve_parse_variables(struct dve_parser *, struct dve_variables *);
 void dve_parse_channels(struct dve_parser *, struct dve_channels *);
 
-/* ---- transitions (parse_trans.c), processes (parse_process.c), files (parse_file.c) ---- */
+/* ---- processes (parse_process.c), files (parse_file.c) ---- */
 
-void dve_parse_transitions(struct dve_parser *, struct dve_transitions *);
 void dve_parse_process(struct dve_parser *, struct dve_processes *);
 
 /* Parses a whole model. The result is valid only if no error was reported. */

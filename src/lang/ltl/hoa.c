@@ -11,13 +11,58 @@
  */
 #include "lang/ltl/hoa.h"
 
-#include "lang/ltl/hoa_acceptance.h"
-#include "lang/ltl/hoa_label.h"
+#include "lang/ltl/acceptance.h"
+#include "lang/ltl/hoa_token.h"
+#include "lang/ltl/label.h"
 #include "lang/ltl/remove_fin.h"
 #include "lang/ltl/stutter.h"
 
 #include <ctype.h>
 #include <string.h>
+
+/* An expression and its negation, so that negating is just a swap. */
+struct hoa_label {
+  struct label positive, negative;
+};
+
+struct hoa_alias {
+  struct hoa_token name;
+  struct hoa_label label;
+};
+
+struct hoa_aliases {
+  struct hoa_alias *at;
+  uint32_t n, capacity;
+};
+
+struct hoa_label_reader {
+  struct arena *arena;
+  struct hoa_text *text; /* advanced by reading */
+  const struct hoa_aliases *aliases;
+  uint32_t n_atoms;
+  uint32_t depth;
+};
+
+/* The condition is over marks: one for each set or complemented set that it names. */
+struct hoa_acceptance {
+  uint32_t n_sets;   /* as declared */
+  uint32_t n_marks;  /* at most 64 */
+  uint32_t set[64];  /* [mark]: its set */
+  uint64_t inverted; /* the marks that stand for complemented sets */
+  struct acceptance condition;
+};
+
+struct hoa_acceptance_reader {
+  struct arena *arena;
+  struct hoa_text *text; /* advanced by reading */
+  struct hoa_acceptance *out;
+  uint32_t depth;
+};
+
+/* The marks of an edge. `in` is the union of hoa_acceptance_in() over the edge's sets. */
+static inline uint64_t hoa_acceptance_marks(const struct hoa_acceptance *a, uint64_t in) {
+  return in ^ a->inverted;
+}
 
 /* The most atoms with implicit labels, where a state has an edge for every letter. */
 #define IMPLICIT_ATOMS 16u
@@ -42,6 +87,269 @@ struct reader {
   struct hoa_token stutter; /* where the file declares stutter invariance */
   bool has_acceptance, has_atoms;
 };
+
+/* ---- labels ---- */
+
+/* Label expressions of the Hanoi omega-automata format.
+ *
+ *   label  and {"|" and}
+ *   and    unary {"&" unary}
+ *   unary  "!" unary | "(" label ")" | t | f | NUMBER | ALIAS
+ *
+ * NUMBER is an atom, and ALIAS a label that the header has named.
+ */
+
+#define LABEL_DEPTH 500u
+
+/* The most cubes that a conjunction may have before it is minimised. */
+#define LABEL_PRODUCT 1024u
+
+static bool label_read_or(struct hoa_label_reader *r, struct hoa_label *out);
+
+static bool is_small(struct hoa_label l) {
+  return l.positive.n <= LABEL_CUBES && l.negative.n <= LABEL_CUBES;
+}
+
+/* Computes a & b. Each label is kept together with its negation, so the caller gets a | b by De
+ * Morgan's law. */
+static bool conjoin(struct hoa_label_reader *r, struct hoa_label a, struct hoa_label b,
+                    struct hoa_label *out) {
+  if (a.positive.n * b.positive.n > LABEL_PRODUCT)
+    return hoa_text_error(r->text, "this label is too complex");
+  out->positive = label_and(r->arena, a.positive, b.positive);
+  out->negative = label_or(r->arena, a.negative, b.negative);
+  return is_small(*out) || hoa_text_error(r->text, "this label is too complex");
+}
+
+static struct hoa_label negated(struct hoa_label a) {
+  return (struct hoa_label){a.negative, a.positive};
+}
+
+static bool label_read_alias(struct hoa_label_reader *r, struct hoa_label *out) {
+  const struct hoa_token t = r->text->token;
+  for (uint32_t i = 0; i < r->aliases->n; i++) {
+    const struct hoa_token name = r->aliases->at[i].name;
+    if (name.end - name.begin == t.end - t.begin &&
+        memcmp(r->text->source->text + name.begin, r->text->source->text + t.begin,
+               t.end - t.begin) == 0) {
+      *out = r->aliases->at[i].label;
+      hoa_text_take(r->text);
+      return true;
+    }
+  }
+  return hoa_text_error(r->text, "this alias is not defined before");
+}
+
+static bool read_atom(struct hoa_label_reader *r, struct hoa_label *out) {
+  if (r->text->token.value >= r->n_atoms)
+    return hoa_text_error(r->text, "there are not as many atomic propositions (AP:)");
+  const uint64_t bit = UINT64_C(1) << r->text->token.value;
+  out->positive = label_of_cube(r->arena, (struct label_cube){bit, 0});
+  out->negative = label_of_cube(r->arena, (struct label_cube){0, bit});
+  hoa_text_take(r->text);
+  return true;
+}
+
+static bool label_read_unary(struct hoa_label_reader *r, struct hoa_label *out) {
+  const bool is_true = hoa_text_at(r->text, "t");
+  if (is_true || hoa_text_at(r->text, "f")) {
+    *out = (struct hoa_label){0};
+    *(is_true ? &out->positive : &out->negative) = label_true;
+    hoa_text_take(r->text);
+    return true;
+  }
+  if (r->text->token.kind == HOA_T_NUMBER)
+    return read_atom(r, out);
+  if (r->text->token.kind == HOA_T_ALIAS)
+    return label_read_alias(r, out);
+  if (hoa_text_at_punct(r->text, '!')) {
+    hoa_text_take(r->text);
+    if (r->depth++ > LABEL_DEPTH)
+      return hoa_text_error(r->text, "this label is nested too deeply");
+    if (!label_read_unary(r, out))
+      return false;
+    r->depth--;
+    *out = negated(*out);
+    return true;
+  }
+  if (!hoa_text_at_punct(r->text, '('))
+    return hoa_text_error(r->text,
+                          "a label is expected here: t, f, !, (, the number of an atomic "
+                          "proposition, or an alias");
+  hoa_text_take(r->text);
+  if (!label_read_or(r, out))
+    return false;
+  if (!hoa_text_at_punct(r->text, ')'))
+    return hoa_text_error(r->text, "'&', '|' or ')' is expected here");
+  hoa_text_take(r->text);
+  return true;
+}
+
+static bool label_read_and(struct hoa_label_reader *r, struct hoa_label *out) {
+  if (!label_read_unary(r, out))
+    return false;
+  while (hoa_text_at_punct(r->text, '&')) {
+    struct hoa_label right = {0};
+    hoa_text_take(r->text);
+    if (!label_read_unary(r, &right) || !conjoin(r, *out, right, out))
+      return false;
+  }
+  return true;
+}
+
+static bool label_read_or(struct hoa_label_reader *r, struct hoa_label *out) {
+  if (r->depth++ > LABEL_DEPTH)
+    return hoa_text_error(r->text, "this label is nested too deeply");
+  if (!label_read_and(r, out))
+    return false;
+  while (hoa_text_at_punct(r->text, '|')) {
+    struct hoa_label right = {0};
+    struct hoa_label both = {0};
+    hoa_text_take(r->text);
+    if (!label_read_and(r, &right) || !conjoin(r, negated(*out), negated(right), &both))
+      return false;
+    *out = negated(both);
+  }
+  r->depth--;
+  return true;
+}
+
+/* Reads an expression. Returns false after reporting one error. */
+static bool hoa_label_read(struct hoa_label_reader *r, struct hoa_label *out) {
+  r->depth = 0;
+  return label_read_or(r, out);
+}
+
+/* ---- acceptance conditions ---- */
+
+/* Acceptance conditions in the Hanoi omega-automata format.
+ *
+ *   acceptance  NUMBER or
+ *   or          and {"|" and}
+ *   and         unary {"&" unary}
+ *   unary       "(" or ")" | t | f | ("Inf" | "Fin") "(" ["!"] NUMBER ")"
+ */
+
+#define CONDITION_DEPTH 500u
+
+static bool acceptance_read_or(struct hoa_acceptance_reader *r, struct acceptance *out);
+
+static bool too_many(struct hoa_acceptance_reader *r) {
+  return hoa_text_error(
+      r->text, arena_printf(r->arena,
+                            "this condition has more than %u alternatives when it is "
+                            "multiplied out: let another tool rewrite it to fewer, or to "
+                            "Büchi acceptance",
+                            ACCEPTANCE_ALTERNATIVES));
+}
+
+/* Returns the mark of a set or of its complement, adding it if it is new, or 64 if there are
+ * too many. */
+static uint32_t mark_of(struct hoa_acceptance *a, uint32_t set, bool inverted) {
+  for (uint32_t m = 0; m < a->n_marks; m++)
+    if (a->set[m] == set && (a->inverted >> m & 1) == (uint64_t)inverted)
+      return m;
+  if (a->n_marks == 64)
+    return 64;
+  a->set[a->n_marks] = set;
+  a->inverted |= (uint64_t)inverted << a->n_marks;
+  return a->n_marks++;
+}
+
+/* Reads the parenthesised set after Inf or Fin. */
+static bool read_set(struct hoa_acceptance_reader *r, bool is_inf, struct acceptance *out) {
+  static const char *const wrong =
+      "the number of a set is expected here, in parentheses, as Inf(0), and below the number "
+      "of sets";
+  if (!hoa_text_take_punct(r->text, '('))
+    return hoa_text_error(r->text, wrong);
+  const bool inverted = hoa_text_take_punct(r->text, '!');
+  if (r->text->token.kind != HOA_T_NUMBER || r->text->token.value >= r->out->n_sets)
+    return hoa_text_error(r->text, wrong);
+  const uint32_t mark = mark_of(r->out, r->text->token.value, inverted);
+  if (mark == 64)
+    return hoa_text_error(r->text,
+                          "a condition over more than 64 acceptance sets cannot be read");
+  hoa_text_take(r->text);
+  const uint64_t bit = UINT64_C(1) << mark;
+  *out = acceptance_of(r->arena, is_inf ? (struct acceptance_alternative){bit, 0}
+                                        : (struct acceptance_alternative){0, bit});
+  return hoa_text_take_punct(r->text, ')') || hoa_text_error(r->text, "')' is expected here");
+}
+
+static bool acceptance_read_unary(struct hoa_acceptance_reader *r, struct acceptance *out) {
+  const struct hoa_token word = r->text->token;
+  if (hoa_text_take_punct(r->text, '('))
+    return acceptance_read_or(r, out) &&
+           (hoa_text_take_punct(r->text, ')') ||
+            hoa_text_error(r->text, "'&', '|' or ')' is expected here"));
+  hoa_text_take(r->text);
+  if (hoa_token_is(r->text->source, word, "t")) {
+    *out = acceptance_of(r->arena, (struct acceptance_alternative){0, 0});
+    return true;
+  }
+  if (hoa_token_is(r->text->source, word, "f")) {
+    *out = (struct acceptance){0};
+    return true;
+  }
+  const bool is_inf = hoa_token_is(r->text->source, word, "Inf");
+  if (is_inf || hoa_token_is(r->text->source, word, "Fin"))
+    return read_set(r, is_inf, out);
+  r->text->token = word;
+  return hoa_text_error(r->text,
+                        "an acceptance condition is expected here: Inf, Fin, t, f or '('");
+}
+
+static bool acceptance_read_and(struct hoa_acceptance_reader *r, struct acceptance *out) {
+  if (!acceptance_read_unary(r, out))
+    return false;
+  while (hoa_text_take_punct(r->text, '&')) {
+    struct acceptance right = {0};
+    if (!acceptance_read_unary(r, &right))
+      return false;
+    if (!acceptance_and(r->arena, out, &right))
+      return too_many(r);
+  }
+  return true;
+}
+
+static bool acceptance_read_or(struct hoa_acceptance_reader *r, struct acceptance *out) {
+  if (r->depth++ > CONDITION_DEPTH)
+    return hoa_text_error(r->text, "this condition is nested too deeply");
+  if (!acceptance_read_and(r, out))
+    return false;
+  while (hoa_text_take_punct(r->text, '|')) {
+    struct acceptance right = {0};
+    if (!acceptance_read_and(r, &right))
+      return false;
+    if (!acceptance_or(r->arena, out, &right))
+      return too_many(r);
+  }
+  r->depth--;
+  return true;
+}
+
+/* Reads the number of sets and the condition. Returns false after reporting one error. */
+static bool hoa_acceptance_read(struct hoa_acceptance_reader *r) {
+  *r->out = (struct hoa_acceptance){0};
+  r->depth = 0;
+  if (r->text->token.kind != HOA_T_NUMBER || r->text->token.value == UINT32_MAX)
+    return hoa_text_error(r->text, "the number of acceptance sets is expected here");
+  r->out->n_sets = r->text->token.value;
+  hoa_text_take(r->text);
+  return acceptance_read_or(r, &r->out->condition);
+}
+
+/* Returns the marks that refer to `set`, complemented or not. */
+static uint64_t hoa_acceptance_in(const struct hoa_acceptance *a, uint32_t set) {
+  uint64_t in = 0;
+  for (uint32_t m = 0; m < a->n_marks; m++)
+    if (a->set[m] == set)
+      in |= UINT64_C(1) << m;
+  return in;
+}
+
+/* ---- tokens ---- */
 
 static bool expect_punct(struct reader *r, char punct, const char *what) {
   return hoa_text_take_punct(&r->text, punct) || hoa_text_error(&r->text, what);

@@ -1,6 +1,6 @@
 /* dialects.c - the table of the names that net editors use. See dialects.h.
  *
- * A name without a row is reported to the user and judged by unknown.c, so a row with
+ * A name without a row is reported to the user and judged by audit.c, so a row with
  * MEANS_NOTHING asserts that the name has no influence on which transitions can fire. Rates and
  * probabilities have none.
  *

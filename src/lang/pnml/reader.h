@@ -1,8 +1,8 @@
 /* reader.h - the state that the parts of the PNML reader share: declarations and their ids.
  *
- * read.c walks the pages; sorts.c, terms.c and conditions.c read declarations, inscriptions and
- * guards. Each function reports its errors and returns false or NULL. The caller continues with
- * the rest, so that one run shows several mistakes.
+ * read.c walks the pages and reads the guards; sorts.c and terms.c read declarations and
+ * inscriptions. Each function reports its errors and returns false or NULL. The caller
+ * continues with the rest, so that one run shows several mistakes.
  */
 #ifndef CAIRN_LANG_PNML_READER_H
 #define CAIRN_LANG_PNML_READER_H
@@ -75,8 +75,5 @@ const struct xml_node *reader_operand(const struct xml_node *);
  * a transition. False after an error. */
 bool reader_sum(struct reader *, const struct xml_node *term, struct symmetric_transition *,
                 const struct symmetric_sort *sort, struct symmetric_sum *);
-/* Reads the guard of a transition. NULL after an error. */
-const struct symmetric_condition *reader_condition(struct reader *, const struct xml_node *,
-                                                   struct symmetric_transition *);
 
 #endif

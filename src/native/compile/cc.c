@@ -1,4 +1,4 @@
-/* cc.c - finds and runs the system compiler.
+/* cc.c - finds and runs the system compiler, without a shell.
  *
  * The compiler runs at the priority of the search, which its code will speed up, and with
  * limits on time, memory and file size. Its memory is claimed from the budget while it runs,
@@ -15,11 +15,16 @@
 #include "native/compile/cc.h"
 
 #include "native/compile/file.h"
-#include "native/compile/run.h"
 
+#include "base/clock.h"
+#include "base/process.h"
 #include "base/system/object.h"
 
 #include <fcntl.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -75,6 +80,54 @@ struct cc_limits cc_limits_for(size_t text_bytes) {
 
 double cc_seconds_for(size_t text_bytes) {
   return 4e-6 * (double)text_bytes;
+}
+
+/* ---- running a program with limits ---- */
+
+struct run_request {
+  char *const *argument;    /* NULL-terminated; argument[0] is the program's path */
+  char *const *environment; /* NULL-terminated */
+  int output;               /* descriptor for its stdout and stderr */
+  uint32_t cpu_seconds;     /* per process */
+  uint64_t memory_bytes;    /* address space per process */
+  uint64_t file_bytes;      /* maximum file size */
+  double seconds;           /* wall-clock limit for the whole run */
+  bool (*stop)(void *context, double wait); /* waits up to `wait` seconds; true: give up */
+  void *context;
+};
+
+enum run_result { RUN_DONE, RUN_FAILED, RUN_NOT_STARTED, RUN_TOO_LONG, RUN_STOPPED };
+
+#define RUN_SLICE 0.01 /* seconds between two polls of the child */
+
+/* Polls until the child ends, its time is up or the caller cancels. */
+static enum run_result wait_for(const struct run_request *request, pid_t child) {
+  double end = clock_real() + request->seconds;
+  while (!process_has_ended(child)) {
+    if (clock_real() >= end)
+      return RUN_TOO_LONG;
+    if (request->stop(request->context, RUN_SLICE))
+      return RUN_STOPPED;
+  }
+  return RUN_DONE;
+}
+
+/* Runs the program in its own process group, and waits for it. None of
+ * its processes is left when this returns. */
+static enum run_result run_program(const struct run_request *request) {
+  const struct process_program program = {.argument = request->argument,
+                                          .environment = request->environment,
+                                          .stream = {-1, request->output, request->output},
+                                          .has_group = true,
+                                          .cpu_seconds = request->cpu_seconds,
+                                          .memory_bytes = request->memory_bytes,
+                                          .file_bytes = request->file_bytes};
+  const pid_t child = process_start(&program);
+  if (child < 0)
+    return RUN_NOT_STARTED;
+  enum run_result result = wait_for(request, child);
+  kill(-child, SIGKILL);
+  return process_wait(child, NULL) != 0 && result == RUN_DONE ? RUN_FAILED : result;
 }
 
 /* ---- finding ---- */

@@ -1,4 +1,5 @@
-/* instant.c - compiles C to machine code in memory with libtcc.
+/* instant.c - compiles C to machine code in memory with libtcc, if need be in a thread that the
+ * caller can abandon.
  *
  * Generated code uses no standard library and no headers, so only Cairn itself has to be
  * installed. Any diagnostic about generated code, even a warning, is an internal error.
@@ -9,12 +10,16 @@
  */
 #include "native/compile/instant.h"
 
-#include "native/compile/apart.h"
 #include "native/compile/arm.h"
 
 #include "base/guard.h"
+#include "base/phase.h"
+#include "base/thread.h"
+
+#include <stdlib.h>
 
 #ifdef CAIRN_WITHOUT_TCC
+
 bool instant_exists(void) {
   return false;
 }
@@ -45,6 +50,88 @@ void instant_free(struct instant_code *code, struct budget *budget) {
 #include <sys/mman.h>
 #include <unistd.h>
 
+/* ---- uninterruptible calls ---- */
+
+/* Runs an uninterruptible call in a thread, so that the caller can abandon it.
+ *
+ * The thread sets `begun` after the long call and waits for `released`, which the caller sets
+ * as its last access to the job. So the thread is always the one to free it.
+ */
+
+#define APART_STACK THREAD_STACK_MAIN /* the thread's stack size, for the caller to budget */
+
+/* `begin` and `end` may outlive the caller, so `context` must own all that they use. */
+struct apart_calls {
+  void (*begin)(void *context); /* the long call */
+  void (*use)(void *context);   /* in the caller's thread, unless the call was abandoned */
+  void (*end)(void *context);   /* in the thread of `begin`, always */
+};
+
+#define POLL_SECONDS        0.02
+
+struct apart_job {
+  struct apart_calls calls;
+  void *context;
+  struct thread_latch begun, released;
+};
+
+static void close_job(struct apart_job *job) {
+  thread_latch_free(&job->begun);
+  thread_latch_free(&job->released);
+  free(job);
+}
+
+static void *work(void *argument) {
+  struct apart_job *job = argument;
+  job->calls.begin(job->context);
+  thread_latch_set(&job->begun);
+  while (!thread_latch_wait(&job->released, 1))
+    continue;
+  job->calls.end(job->context);
+  close_job(job);
+  return NULL;
+}
+
+/* NULL if the thread cannot be started. */
+static struct apart_job *start(const struct apart_calls *calls, void *context,
+                               pthread_t *thread) {
+  struct apart_job *job = malloc(sizeof *job);
+  if (job == NULL)
+    return NULL;
+  *job = (struct apart_job){*calls, context, THREAD_LATCH, THREAD_LATCH};
+  if (thread_start(thread, APART_STACK, THREAD_NO_SIGNALS, work, job))
+    return job;
+  close_job(job);
+  return NULL;
+}
+
+/* Makes the three calls in this order. False if the phase was cut short (base/phase.h); `begin`
+ * then continues in the background. If no thread can be started, the calls run to completion in
+ * the caller's thread. */
+static bool apart_run(const struct apart_calls *calls, void *context) {
+  pthread_t thread;
+  struct apart_job *job = start(calls, context, &thread);
+  if (job == NULL) {
+    calls->begin(context);
+    calls->use(context);
+    calls->end(context);
+    return true;
+  }
+  bool done = false;
+  while (!done && !phase_must_end())
+    done = thread_latch_wait(&job->begun, POLL_SECONDS);
+  if (done)
+    calls->use(context);
+  thread_latch_set(&job->released);
+  if (done)
+    pthread_join(thread, NULL);
+  else
+    pthread_detach(thread);
+  return done;
+}
+
+/* ---- compiling ---- */
+
 /* libtcc keeps its state in global variables. */
 static pthread_mutex_t instant_mutex = PTHREAD_MUTEX_INITIALIZER;
 static atomic_bool is_retired;
@@ -54,7 +141,7 @@ static atomic_bool is_retired;
 #define INSTANT_BASE_BYTES  ((size_t)512 << 10)
 #define INSTANT_TEXT_FACTOR 6
 
-/* Longer generated texts are compiled in a thread that can be abandoned (apart.h). */
+/* Longer generated texts are compiled in a thread that can be abandoned. */
 #define INSTANT_LONG_TEXT   ((size_t)4 << 20)
 
 /* The generated code is known to be free of warnings only under libtcc 0.9.27. A warning that a

@@ -1,3 +1,3 @@
 search_sources += files(
-  'colours.c', 'fairness.c', 'ndfs.c', 'owcty.c', 'region.c', 'round_robin.c', 'scc.c', 'terminal.c',
+  'fairness.c', 'ndfs.c', 'owcty.c', 'region.c', 'round_robin.c', 'scc.c', 'terminal.c',
 )

@@ -25,16 +25,58 @@
  * one with only accepting events, the event that closes a cycle is accepting, so it needs no
  * second search.
  */
+#include "search/core.h"
 #include "search/engine.h"
-
-#include "search/cycles/colours.h"
 #include "search/error/errors.h"
 #include "search/error/trail.h"
 #include "search/fire.h"
+#include "search/migration/migration.h"
 #include "search/polling.h"
+#include "search/stack/on_stack.h"
 #include "search/stack/stack.h"
+
+#include "base/array.h"
+#include "store/arrays/save.h"
 #include "ts/product/claim_sccs.h"
 #include "ts/product/product.h"
+
+enum dfs_colour {
+  COLOUR_CYAN, /* on the path; 0, so that a newly stored state is cyan */
+  COLOUR_BLUE, /* the first search has backtracked from it */
+  COLOUR_RED   /* the same, and excluded from further nested searches */
+};
+
+#define COLOURING_BITS 2u
+
+/* Flags of a state on the path. They have their own array, because a ref may use all 64
+ * bits. */
+enum colouring_flags {
+  COLOURING_ACCEPTING = 1, /* it was entered by an accepting event */
+  COLOURING_SAME_SCC = 2,  /* its parent is in the same component of the claim */
+  COLOURING_ALL_RED = 4    /* all successors so far are red or in other components */
+};
+
+struct dfs_colouring {
+  struct worker *worker;
+  bool in_store;
+  uint64_t *path, n, capacity; /* refs of the states on the path; hashes unless in_store */
+  uint8_t *flags;              /* enum colouring_flags of each */
+  uint64_t flags_capacity;
+  uint64_t n_migrated; /* entries of `path` that a migration has updated */
+  struct path cyan;    /* the path's hashes, unless in_store */
+  const struct store_kind *red_kind;
+  struct store *red;
+  struct store_work *red_work;
+  struct rows probe; /* one row */
+};
+
+/* Records that the top state has a successor that is not red. */
+static inline void colouring_clear_all_red(struct dfs_colouring *c) {
+  c->flags[c->n - 1] &= (uint8_t)~COLOURING_ALL_RED;
+}
+static inline bool colouring_is_all_red(const struct dfs_colouring *c) {
+  return (c->flags[c->n - 1] & COLOURING_ALL_RED) != 0;
+}
 
 struct ndfs {
   struct worker *worker;
@@ -56,6 +98,211 @@ static bool is_accepting(const struct ndfs *d, const struct open *top, struct ts
 static struct claim_scc part_of(const struct ndfs *d, const uint8_t *state) {
   return d->part == NULL ? (struct claim_scc){0, CLAIM_SCC_SOME}
                          : d->part[ts_product_state(state)];
+}
+
+/* ---- colours ---- */
+
+/* The state colours of nested depth-first search, and its stack of cyan states.
+ *
+ * If the store keeps bits per state, the colours are there. With any other store, lossy ones
+ * included, cyan states are recognised by their hashes, and a second store of the same kind
+ * holds the red ones. A colour is thus as reliable as the store itself. A migration to such a
+ * store converts the colours.
+ */
+
+/* What identifies row i's state on the path: its ref, or else its hash. */
+static uint64_t path_key(const struct dfs_colouring *c, const struct rows *rows, uint32_t i) {
+  return c->in_store ? rows->ref[i] : rows->raw[i];
+}
+
+static bool open_red_store(struct dfs_colouring *c, const struct store_kind *kind) {
+  struct search *s = c->worker->search;
+  const struct store_config config = {.parameter = s->options->store.parameter,
+                                      .size = s->options->store.size,
+                                      .hash_bits = s->options->store.hash_bits,
+                                      .rebuild = s->options->store.rebuild};
+  const struct store_config of_search = s->store_config;
+  c->red_kind = kind;
+  const bool fine = rows_open(&c->probe, s->shape, s->budget, 1) &&
+                    search_open_store(c->worker, kind, &config, &c->red, &c->red_work);
+  s->store_config = of_search;
+  return fine;
+}
+
+static void close_red_store(struct dfs_colouring *c) {
+  path_free(&c->cyan);
+  rows_close(&c->probe, c->worker->search->budget);
+  if (c->red != NULL) {
+    c->red_kind->end(c->red_work);
+    c->red_kind->close(c->red);
+  }
+  c->red = NULL;
+}
+
+/* False if memory ran out; colouring_close() works even then. */
+static bool colouring_open(struct dfs_colouring *c, struct worker *w) {
+  struct search *s = w->search;
+  *c = (struct dfs_colouring){.worker = w,
+                              .in_store = (s->store_kind->has & STORE_KEEPS_BITS) != 0,
+                              .cyan.budget = s->budget};
+  return c->in_store || open_red_store(c, s->store_kind);
+}
+
+static void colouring_close(struct dfs_colouring *c) {
+  struct search *s = c->worker->search;
+  array_free(s->budget, BUDGET_OPEN, c->path, c->capacity * sizeof *c->path);
+  array_free(s->budget, BUDGET_OPEN, c->flags, c->flags_capacity);
+  if (!c->in_store)
+    close_red_store(c);
+}
+
+/* Saves the colours, or loads them after colouring_open(). False if memory ran out or the
+ * file was refused. Colours in the store's bits are saved with the store. */
+static bool colouring_serialize(struct dfs_colouring *c, struct sink *sink) {
+  struct search *s = c->worker->search;
+  void *path = c->path, *flags = c->flags;
+  uint64_t n = c->n;
+  const bool fine =
+      array_serialize(sink, s->budget, BUDGET_OPEN, &path, &c->capacity, &c->n,
+                      sizeof *c->path) &&
+      array_serialize(sink, s->budget, BUDGET_OPEN, &flags, &c->flags_capacity, &n, 1);
+  c->path = path;
+  c->flags = flags;
+  if (!fine || c->in_store)
+    return fine;
+  if (!path_serialize(&c->cyan, sink))
+    return false;
+  if (sink_is_reading(sink))
+    return c->red_kind->load(c->red, sink);
+  c->red_kind->save(c->red, sink);
+  return true;
+}
+
+/* ---- colours in a migration to another store ---- */
+
+/* Fills `cyan` with the hashes of the path, while the old store can still return its states. */
+static bool hash_path(struct dfs_colouring *c) {
+  struct search *s = c->worker->search;
+  uint8_t *row = rows_at(&c->probe, 0);
+  for (uint64_t i = 0; i < c->n; i++) {
+    const uint32_t length = s->store_kind->get(c->worker->store, c->path[i], row);
+    if (!path_push(&c->cyan, hash_raw(s->hash, row, length)))
+      return false;
+  }
+  return true;
+}
+
+/* The engine's migration callbacks. Colours in store bits either stay there or move to a second
+ * store. Once there is a second store, migration is refused. */
+static bool colouring_begin_migration(struct dfs_colouring *c, const struct store_kind *to) {
+  const unsigned has = c->worker->search->store_kind->has;
+  c->n_migrated = 0;
+  if (!c->in_store)
+    return false;
+  if (to->has & STORE_KEEPS_BITS)
+    return (has & STORE_IDS) != 0;
+  if (!(has & STORE_GETS) || !open_red_store(c, to) || !hash_path(c)) {
+    close_red_store(c);
+    return false;
+  }
+  c->in_store = false;
+  for (uint64_t i = 0; i < c->n; i++) {
+    c->path[i] = c->cyan.at[i];
+    c->flags[i] &= (uint8_t)~COLOURING_ALL_RED;
+  }
+  return true;
+}
+
+static bool colouring_set_red(struct dfs_colouring *c, uint64_t ref, const uint8_t *row,
+                              uint32_t length);
+
+/* States migrate in order of insertion, which is also their order on the path. */
+static bool colouring_state_migrated(struct dfs_colouring *c,
+                                     const struct engine_migrated *state) {
+  if (c->in_store) {
+    if (c->n_migrated < c->n && c->path[c->n_migrated] == state->old_ref)
+      c->path[c->n_migrated++] = state->ref;
+    return true;
+  }
+  return state->bits != COLOUR_RED ||
+         colouring_set_red(c, state->ref, state->row, state->length);
+}
+
+static bool grow_path(struct dfs_colouring *c) {
+  struct budget *budget = c->worker->search->budget;
+  if (c->n == c->capacity) {
+    uint64_t *more = array_grow(budget, BUDGET_OPEN, c->path, &c->capacity, sizeof *c->path);
+    if (more == NULL)
+      return false;
+    c->path = more;
+  }
+  if (c->n == c->flags_capacity) {
+    uint8_t *more = array_grow(budget, BUDGET_OPEN, c->flags, &c->flags_capacity, 1);
+    if (more == NULL)
+      return false;
+    c->flags = more;
+  }
+  return true;
+}
+
+/* Pushes the newly stored state in row i onto the path. False if memory ran out. */
+static bool colouring_push(struct dfs_colouring *c, const struct rows *rows, uint32_t i,
+                           unsigned flags) {
+  while ((c->n == c->capacity || c->n == c->flags_capacity) && !grow_path(c))
+    if (!worker_reclaim(c->worker))
+      return false;
+  c->path[c->n] = path_key(c, rows, i);
+  c->flags[c->n++] = (uint8_t)(c->in_store ? flags : flags & ~(unsigned)COLOURING_ALL_RED);
+  return c->in_store || path_push(&c->cyan, rows->raw[i]);
+}
+
+/* Pops the top state and sets *ref to its entry in `path`. It becomes red if it has
+ * COLOURING_ALL_RED, which only in_store allows, and otherwise blue. Returns its flags. */
+static unsigned colouring_pop(struct dfs_colouring *c, uint64_t *ref) {
+  const struct store_kind *kind = c->worker->search->store_kind;
+  const unsigned flags = c->flags[--c->n];
+  *ref = c->path[c->n];
+  if (c->in_store)
+    kind->set_bits(c->worker->store, *ref,
+                   (flags & COLOURING_ALL_RED) != 0 ? COLOUR_RED : COLOUR_BLUE);
+  else
+    path_pop(&c->cyan);
+  return flags;
+}
+
+/* The colour of row i, which must be stored and have its ref filled in. */
+static enum dfs_colour colouring_get(struct dfs_colouring *c, const struct rows *rows,
+                                     uint32_t i) {
+  const struct store_kind *kind = c->worker->search->store_kind;
+  if (c->in_store)
+    return (enum dfs_colour)kind->bits(c->worker->store, rows->ref[i]);
+  if (path_has(&c->cyan, rows->raw[i]))
+    return COLOUR_CYAN;
+  rows_set(&c->probe, rows_at(rows, i), rows->batch.edge[i].length, rows->raw[i]);
+  c->red_kind->find(c->red_work, &c->probe, 0, 1);
+  return c->probe.answer[0] == STORE_OLD ? COLOUR_RED : COLOUR_BLUE;
+}
+
+/* The position of the cyan row i on the path; the initial state has 0. */
+static uint64_t colouring_position(const struct dfs_colouring *c, const struct rows *rows,
+                                   uint32_t i) {
+  const uint64_t key = path_key(c, rows, i);
+  uint64_t at = c->n - 1;
+  while (at > 0 && c->path[at] != key)
+    at--;
+  return at;
+}
+
+/* Turns a blue state red. False if memory ran out. */
+static bool colouring_set_red(struct dfs_colouring *c, uint64_t ref, const uint8_t *row,
+                              uint32_t length) {
+  struct search *s = c->worker->search;
+  if (c->in_store) {
+    s->store_kind->set_bits(c->worker->store, ref, COLOUR_RED);
+    return true;
+  }
+  rows_set(&c->probe, row, length, hash_raw(s->hash, row, length));
+  return c->red_kind->put(c->red_work, &c->probe, 0, 1) == 1;
 }
 
 /* ---- reporting a cycle ---- */

@@ -5,9 +5,9 @@
  *
  * Parashkevov and Yantchev, "Space efficient reachability analysis through use of pseudo-root
  * states" (1997), section 5.2, ask for an order that lets --forget pseudo-root delete the most
- * states. search/forget/gain.c computes the gain of expanding each open state. Gains are small
- * numbers, so a bucket queue (search/nodes/buckets.h) updates one in constant time. Ties go to
- * the state that has waited longest.
+ * states. search/forget/pseudo_root.c computes the gain of expanding each open state. Gains are
+ * small numbers, so a bucket queue (search/nodes/buckets.h) updates one in constant time. Ties
+ * go to the state that has waited longest.
  */
 #include "search/frontier/priority.h"
 

@@ -84,7 +84,7 @@ enum frontier_traits {
   FRONTIER_NUMBERED = 128, /* without a tree, the open states are a range of numbers */
   FRONTIER_MIGRATES = 256, /* allows migration to another store */
   FRONTIER_LEVELS = 512,   /* counts levels */
-  FRONTIER_COUNTED = 1024, /* sorts by the pseudo-root gain (forget/gain.c) */
+  FRONTIER_COUNTED = 1024, /* sorts by the gain of forget/pseudo_root.c */
   FRONTIER_REFIRES = 2048  /* drops rows that do not fit and fires them again later */
 };
 
@@ -147,7 +147,7 @@ struct frontier_kind {
   uint64_t (*path)(const struct frontier *, struct ts_event *event);
 
   /* With FRONTIER_COUNTED: adds `more` to the gain of a waiting node, which starts at 0
-   * (forget/gain.c). */
+   * (forget/pseudo_root.c). */
   void (*counted)(struct frontier *, uint32_t node, int32_t more);
 
   /* These four go with FRONTIER_MIGRATES. The first returns the bytes that the order would need

@@ -1,9 +1,9 @@
 /* buckets.h - a bucket queue of open nodes, by a small key that may change while they wait.
  *
- * The order best:pseudo-root uses it, with the negated gain (forget/gain.c) as the key. Each
- * key has a doubly linked list, threaded through an array indexed by node, so adding, moving
- * and taking a node take constant time. The lowest key comes first, and within it the node that
- * has had this key longest.
+ * The order best:pseudo-root uses it, with the negated gain (forget/pseudo_root.c) as the key.
+ * Each key has a doubly linked list, threaded through an array indexed by node, so adding,
+ * moving and taking a node take constant time. The lowest key comes first, and within it the
+ * node that has had this key longest.
  */
 #ifndef CAIRN_SEARCH_NODES_BUCKETS_H
 #define CAIRN_SEARCH_NODES_BUCKETS_H

@@ -1,2 +1,2 @@
-search_sources += files('caching.c', 'codecs.c', 'statistics.c', 'lineage.c', 'locality.c', 'owcty.c', 'pace.c', 'parallel.c',
-  'partition.c', 'round.c', 'saved.c', 'sweep.c', 'team.c', 'trace.c', 'waiting.c', 'wire.c')
+search_sources += files('caching.c', 'statistics.c', 'lineage.c', 'locality.c', 'owcty.c', 'pace.c', 'parallel.c',
+  'partition.c', 'round.c', 'saved.c', 'team.c', 'trace.c', 'waiting.c', 'wire.c')

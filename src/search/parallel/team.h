@@ -8,14 +8,13 @@
  *
  *   parallel.c   opens the team, and directs the breadth-first search
  *   saved.c      saves the team, and loads it on any number of threads or ranks
- *   team.c       one round, with the limits, pauses and checkpoints between rounds
+ *   team.c       one round, with the limits, pauses and checkpoints between rounds; the codecs
  *   partition.c  opening, saving and closing a partition
  *   round.c      its work in a round: stores what has arrived, expands states
  *   wire.c       the encoding of rows and notes (short messages) in boxes
- *   codecs.c     keeps the partitions' encodings of states equal
  *   waiting.c    expanded states that wait for answers: the proviso, references to nodes
  *   caching.c    state caching; locality.c chooses its partition function
- *   owcty.c      accepting cycles; sweep.c is a partition's work for it
+ *   owcty.c      accepting cycles
  *   trace.c      counterexamples; lineage.c keeps the parents
  *   statistics.c sums the statistics
  */
@@ -305,11 +304,6 @@ void wire_end(struct partition *, uint64_t newest);
 void wire_receive(struct partition *,
                   void (*noted)(struct partition *, enum wire_note, uint64_t),
                   void (*take)(struct partition *));
-
-/* codecs.c */
-
-/* Collective, after a round: starts, extends or abandons the codecs of all partitions. */
-void codecs_update(struct team *);
 
 /* waiting.c */
 

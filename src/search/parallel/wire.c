@@ -6,7 +6,7 @@
  * state is packed between ranks and if rows are long. Otherwise it is copied as it is, preceded
  * by its length if lengths vary.
  *
- * Once the partitions have a codec (codecs.c), the state is encoded instead, after its size in
+ * Once the partitions have a codec (team.c), the state is encoded instead, after its size in
  * two bytes, and its owner stores these bytes without decoding them. The size 0 precedes a
  * state that the codec does not cover yet. A bit beside the number of notes marks such a box.
  *

@@ -124,9 +124,8 @@ struct diagrams {
 bool dd_open(struct diagrams *);
 void dd_close(struct diagrams *);
 
-/* A description of the first broken invariant of all nodes, or of one; or NULL. */
+/* A description of the first broken invariant of all nodes, or NULL. */
 const char *dd_check(const struct diagrams *);
-const char *dd_check_node(const struct diagrams *, enum dd_kind, dd);
 /* Calls the step until it returns. Calls must not be nested. */
 enum dd_status dd_run(struct diagrams *, void (*step)(void *context), void *context);
 /* Within a step that makes no nodes itself, and so is never repeated: runs another one. No node

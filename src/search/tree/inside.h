@@ -23,10 +23,6 @@ bool tree_begin_forgetting(struct tree *);
  * exhausted. */
 bool once_listen(struct tree *);
 
-/* chain.c: called when all successors of a node have been fired. With exactly one, it belongs
- * to a chain; otherwise it ends the chain of its ancestors. False if memory ran out. */
-bool chain_fired(struct tree *, uint32_t node);
-
 /* late.c: whether building the tree can be deferred; deferring it; and building it if that is
  * due. While the order has pending rows, late_build() only asks to be called again. */
 bool late_is_possible(const struct worker *);

@@ -1,18 +1,54 @@
-/* keep.c - maintains the tree of open states during the search, and enforces the cache size.
+/* keep.c - maintains the tree of open states during the search, reduces its chains, and
+ * enforces the cache size.
  *
  * These are the lines that figure 3 of Evangelista and Kristensen ("Search-order independent
  * state caching") adds to the search loop, written as a watch: new states become nodes,
  * and states are evicted when space is needed.
  */
-#include "search/tree/inside.h"
-
 #include "search/error/paths.h"
 #include "search/nodes/rebuilt.h"
 #include "search/tree/distinct.h"
+#include "search/tree/inside.h"
 #include "search/tree/unfired.h"
 
 /* 1/RESERVE of the budget is held back for the tree, because a store never returns memory. */
 enum { RESERVE = 8 };
+
+/* ---- chain reduction ---- */
+
+/* Chain reduction: states with one successor may be evicted while still in the tree.
+ *
+ * Evangelista and Kristensen, "Search-order independent state caching", section 4.1,
+ * after Behrmann, Larsen and Pelánek, "To store or not to store". A cycle is still detected if
+ * the state that ends each chain is kept. So once the search has left a chain, its states may
+ * be evicted; their nodes stay, for counterexamples. docs/internals/proofs-memory.md proves
+ * termination.
+ */
+
+/* Makes the states of the chain that ends at `node` candidates for eviction. They are unpinned,
+ * so that they are not listed again. */
+static bool release(struct tdtree *nodes, uint32_t node) {
+  for (; node != TDTREE_NONE; node = tdtree_at(nodes, node)->pred) {
+    const struct tdtree_node *at = tdtree_at(nodes, node);
+    if (!(at->flags & TDTREE_SINGLE) || tdtree_ref(nodes, node) == STORE_NONE)
+      return true;
+    if (at->flags & TDTREE_PERSISTENT)
+      continue;
+    if (!nodes->hooks.leaves(nodes->hooks.context, node))
+      return false;
+    tdtree_unpin(nodes, node);
+  }
+  return true;
+}
+
+/* Called when all successors of a node have been fired. With exactly one, it belongs to a
+ * chain; otherwise it ends the chain of its ancestors. False if memory ran out. */
+static bool chain_fired(struct tree *tree, uint32_t node) {
+  struct tdtree_node *at = tdtree_at(&tree->nodes, node);
+  if (at->degree == 1)
+    at->flags |= TDTREE_SINGLE;
+  return (at->flags & TDTREE_SINGLE) || release(&tree->nodes, at->pred);
+}
 
 /* ---- the watch ---- */
 

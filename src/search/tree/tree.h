@@ -6,9 +6,9 @@
  * each, and states that have left it may be deleted. Only this folder decides whether and from
  * when there is a tree; the functions here also do the right thing without one.
  *
- * keep.c maintains the tree, late.c and graft.c build it in mid-search, and chain.c releases
- * chains of states. Methods that delete only states that cannot be reached again (FORGET_ONCE)
- * need no tree; once.c drives them.
+ * keep.c maintains the tree and releases chains of states; late.c and graft.c build it in
+ * mid-search. Methods that delete only states that cannot be reached again (FORGET_ONCE) need
+ * no tree; once.c drives them.
  */
 #ifndef CAIRN_SEARCH_TREE_TREE_H
 #define CAIRN_SEARCH_TREE_TREE_H

@@ -26,6 +26,7 @@
  */
 #include "store/cleary/cleary.h"
 
+#include "store/arrays/save.h"
 #include "store/cleary/grow.h"
 #include "store/cleary/settle.h"
 #include "store/cleary/slots.h"
@@ -33,6 +34,8 @@
 #include "base/prefetch.h"
 
 #include <assert.h>
+
+/* ---- the table ---- */
 
 uint64_t cleary_reserved(const struct cleary *set) {
   return slots_bytes(set->layout.homes) - set->freed_bytes +
@@ -233,4 +236,121 @@ const char *cleary_check(const struct cleary *set) {
       return "cleary: a stray has a place within reach";
   }
   return found == set->entries ? NULL : "cleary: the number of entries is wrong";
+}
+
+/* ---- draining ---- */
+
+/* Drains a Cleary set, from its last bucket to its first.
+ *
+ * States migrate to another store when memory is short, so the set frees its memory as its
+ * entries are taken out.
+ */
+
+/* Bytes freed at once. This is small, because the target store is growing meanwhile. */
+#define TAKE_BYTES (4 * SLOTS_PAGE)
+
+/* Frees the released buckets at the end, once they amount to TAKE_BYTES. */
+static void shrink(struct cleary *set) {
+  uint64_t all = slots_bytes(set->layout.homes), has = all - set->freed_bytes;
+  uint64_t needs = all - set->released * SLOTS_BUCKET;
+  if (has - needs < TAKE_BYTES)
+    return;
+  needs = (needs + SLOTS_PAGE - 1) / SLOTS_PAGE * SLOTS_PAGE;
+  if (needs >= has)
+    return;
+  set->memory = budget_remap(set->budget, set->purpose, set->memory, has, needs, false);
+  set->freed_bytes = all - needs;
+}
+
+/* *cursor counts the buckets done, from the last one down, and then the overflow entries. */
+uint32_t cleary_list(const struct cleary *set, uint64_t *cursor, struct cleary_entry *entry) {
+  assert(*cursor >= set->released);
+  assert(set->layout.slots <= CLEARY_LISTED);
+  uint32_t n = 0;
+  uint64_t buckets = slots_buckets(&set->layout);
+  while (n == 0 && *cursor < buckets) {
+    uint64_t p = buckets - ++*cursor;
+    uint32_t used = slots_used(&set->layout, slots_bucket(set, p));
+    for (; n < used; n++)
+      entry[n] = slots_entry(set, p, n);
+  }
+  for (; n < CLEARY_LISTED && *cursor >= buckets && *cursor - buckets < set->n_overflow; n++)
+    entry[n] = set->overflow[(*cursor)++ - buckets];
+  return n;
+}
+
+void cleary_release(struct cleary *set, uint64_t cursor, uint32_t n) {
+  assert(cursor >= set->released);
+  assert(n <= set->entries);
+  uint64_t buckets = slots_buckets(&set->layout);
+  set->released = cursor < buckets ? cursor : buckets;
+  set->entries -= n;
+  shrink(set);
+}
+
+/* ---- saving and loading ---- */
+
+void cleary_save(const struct cleary *set, struct sink *sink) {
+  sink_section(sink, "cleary");
+  sink_put_number(sink, set->layout.homes);
+  sink_put_number(sink, set->layout.a_bits);
+  sink_put_number(sink, set->layout.b_bits);
+  sink_put_number(sink, set->entries);
+  sink_put_number(sink, set->grow_at);
+  sink_put_number(sink, set->lost);
+  sink_put_number(sink, set->n_overflow);
+  sink_put_number(sink, set->overflow_capacity);
+  sink_put(sink, set->overflow, set->n_overflow * sizeof *set->overflow);
+  sink_put(sink, set->memory, slots_bytes(set->layout.homes));
+}
+
+/* Resizes the table for this layout, without moving entries. */
+static bool resize_table(struct cleary *set, const struct cleary_layout *layout) {
+  uint64_t bytes = slots_bytes(layout->homes);
+  uint8_t *memory = budget_remap(set->budget, set->purpose, set->memory,
+                                 slots_bytes(set->layout.homes), bytes, bytes >= BUDGET_HUGE);
+  if (!memory)
+    return false;
+  set->memory = memory;
+  set->layout = *layout;
+  return true;
+}
+
+static bool load_overflow(struct cleary *set, struct sink *sink) {
+  uint64_t n = sink_take_count(sink, SAVE_MAX_COUNT),
+           capacity = sink_take_count(sink, SAVE_MAX_COUNT);
+  if (capacity < n)
+    sink_refuse(sink, "has more entries in a set than there is room for");
+  if (!sink_is_ok(sink))
+    return false;
+  if (capacity > 0) {
+    set->overflow = budget_alloc(set->budget, set->purpose, capacity * sizeof *set->overflow);
+    if (!set->overflow)
+      return false;
+    set->overflow_capacity = capacity;
+  }
+  set->n_overflow = n;
+  sink_take(sink, set->overflow, n * sizeof *set->overflow);
+  return sink_is_ok(sink);
+}
+
+bool cleary_load(struct cleary *set, struct sink *sink) {
+  sink_section(sink, "cleary");
+  uint64_t homes = sink_take_count(sink, SAVE_MAX_COUNT);
+  uint32_t a_bits = (uint32_t)sink_take_count(sink, 32);
+  uint32_t b_bits = (uint32_t)sink_take_count(sink, 33);
+  if (homes < set->layout.homes)
+    sink_refuse(sink, "has a set without a table");
+  if (!sink_is_ok(sink))
+    return false;
+  struct cleary_layout layout = slots_layout(set, homes, a_bits, b_bits);
+  if (!resize_table(set, &layout))
+    return false;
+  set->entries = sink_take_number(sink);
+  set->grow_at = sink_take_number(sink);
+  set->lost = sink_take_number(sink);
+  if (!load_overflow(set, sink))
+    return false;
+  sink_take(sink, set->memory, slots_bytes(homes));
+  return sink_is_ok(sink);
 }

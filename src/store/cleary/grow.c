@@ -1,7 +1,7 @@
 /* grow.c - grows a Cleary set, or widens its slots, in place.
  *
  * One sweep moves the entries from the last bucket down, into a window of new buckets whose
- * used slots are counted in a ring. index/grow.c explains why only buckets that have been read
+ * used slots are counted in a ring. index/index.c explains why only buckets that have been read
  * are overwritten. An entry that cannot be placed at once goes to the overflow list. A sweep
  * cannot be undone half-way, so a dry run first counts these entries and the list is reserved.
  * If it is still too short it grows, and if that fails the entry is lost and all later

@@ -1,1 +1,1 @@
-store_sources += files('cleary.c', 'grow.c', 'save.c', 'settle.c', 'take.c')
+store_sources += files('cleary.c', 'grow.c', 'settle.c')

@@ -1,1 +1,1 @@
-store_sources += files('save.c', 'grow.c', 'index.c', 'place.c')
+store_sources += files('index.c', 'place.c')

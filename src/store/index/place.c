@@ -8,10 +8,10 @@
  * bucket. The entry then goes to the overflow list, which a lookup scans when all buckets
  * within reach are full.
  *
- * The sweep of grow.c also puts entries that it cannot place at once (about one in a million)
- * on that list, and places them at the end. The list is reserved before anything moves; for
- * skewed hashes, a dry run counts how long it must be. If it is still too short it grows, and
- * if that fails the entry is lost and all later insertions fail.
+ * The sweep that grows the index (index.c) also puts entries that it cannot place at once
+ * (about one in a million) on that list, and places them at the end. The list is reserved
+ * before anything moves; for skewed hashes, a dry run counts how long it must be. If it is
+ * still too short it grows, and if that fails the entry is lost and all later insertions fail.
  */
 #include "store/index/place.h"
 

@@ -1,7 +1,7 @@
 /* place.h - the layout of the hash index, and the placement of entries in full buckets.
  *
- * This is the layer below index.h, which stores use, and grow.c. The top of index.c explains
- * the arithmetic, the invariants and H, the kept hash bits, which the code calls `top`.
+ * This is the layer below index.h, which stores use. The top of index.c explains the
+ * arithmetic, the invariants and H, the kept hash bits, which the code calls `top`.
  */
 #ifndef CAIRN_STORE_INDEX_PLACE_H
 #define CAIRN_STORE_INDEX_PLACE_H

@@ -1,4 +1,5 @@
-/* audit.c - divides the credit of an audit among its samples, and runs the tests. See audit.h.
+/* audit.c - divides the credit of an audit among its samples, and runs the tests within it. See
+ * audit.h.
  *
  * Samples are taken by rank, and within a rank the latest first, since those are the rare ones.
  * Each is tested itself. What is left of its share goes into two walks: one outside its reduced
@@ -7,17 +8,33 @@
  */
 #include "ts/check/audit.h"
 
+#include "ts/check/checker.h"
 #include "ts/check/diamond.h"
 #include "ts/check/fingerprints.h"
 #include "ts/check/lockstep.h"
 #include "ts/check/merge_dead.h"
-#include "ts/check/meter.h"
 #include "ts/check/symmetry_check.h"
+#include "ts/forward.h"
 #include "ts/product/shape.h"
 
 #include "base/bits.h"
 
 #include <stdio.h>
+
+struct meter {
+  uint64_t work;  /* expansions, events and steps of atomic sequences */
+  uint64_t limit; /* of that, for the current test */
+  /* The test has exceeded its limit, or has met a limit of Cairn, beyond which the model's
+   * successors prove nothing. */
+  bool is_stopped;
+  bool errors_are_limits; /* as the overflows of a net are */
+  struct ts_batch batch;  /* only its tick is set */
+};
+
+struct metered {
+  struct forward forward;
+  struct meter *meter;
+};
 
 enum {
   LIST = 8,
@@ -82,6 +99,65 @@ static void note_state(struct audit *a, enum check_fact fact, const char *what, 
 
 static void note_assumptions(struct audit *a) {
   note(a, ts_facts_failed(a->assumptions), ts_facts_complaint(a->assumptions));
+}
+
+/* ---- bounding the work ---- */
+
+/* Bounds the work of self-checks, by counting what they ask of a model.
+ *
+ * The checks get `batch` in place of a search's, and the models as meter_wrap() returns them.
+ * Once the meter has stopped, their lists fail as if the search had been interrupted.
+ */
+
+enum { STEPS_PER_TICK = 4096 /* of a long event, as compiled models count them */ };
+
+static int32_t has_stopped(void *meter) {
+  return ((const struct meter *)meter)->is_stopped;
+}
+
+/* Begins a test that may raise the work to `limit`. */
+static void meter_begin(struct meter *m, uint64_t limit) {
+  m->limit = limit;
+  m->is_stopped = false;
+  m->batch = (struct ts_batch){.tick = has_stopped, .context = m};
+}
+
+/* Counts down the ticks that one call may take. */
+static int32_t count_tick(void *left) {
+  return --*(int64_t *)left < 0;
+}
+
+/* A caller without a tick fires a single event, and cannot be stopped. */
+static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
+                          struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
+  const struct metered *own = forward_of(ts);
+  const struct ts *inner = own->forward.inner;
+  struct meter *m = own->meter;
+  struct ts_effort effort = {0};
+  struct ts_batch batch = *out;
+  int64_t ticks = m->limit > m->work ? (int64_t)((m->limit - m->work) / STEPS_PER_TICK) : 0;
+  batch.tick = out->tick == NULL ? NULL : count_tick;
+  batch.context = &ticks;
+  batch.effort = &effort;
+  batch.defers_removals = 1;
+  const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, &batch);
+  m->work += 1 + (batch.n - out->n) + effort.steps + effort.iterations / 2;
+  m->is_stopped |= status == TS_STOPPED || m->work > m->limit;
+  for (const struct ts_edge *e = batch.edge + out->n; e < batch.edge + batch.n; e++)
+    if (e->kind == TS_MODEL_ERROR && (m->errors_are_limits || check_is_limit(ts->shape, e)))
+      m->is_stopped = true;
+  out->n = batch.n;
+  return m->is_stopped && out->tick != NULL && out->tick(out->context) != 0 ? TS_STOPPED
+                                                                            : status;
+}
+
+/* The model, in which removals have no priority (ts_batch.defers_removals). */
+static const struct ts *meter_wrap(struct meter *m, struct metered *own,
+                                   const struct ts *model) {
+  forward_open(&own->forward, model);
+  own->forward.code.successors = successors;
+  own->meter = m;
+  return &own->forward.ts;
 }
 
 /* ---- the walk in the full model ---- */

@@ -92,21 +92,13 @@ const char *check_slot_name(const struct check *, uint32_t slot, char name[160])
 bool check_fill(struct check *, struct list *, const uint8_t *state, uint32_t length,
                 const uint64_t *skip);
 
-/* Tests that actions behave the same when slots outside their read sets are altered. The
- * state's successors must be in check->original. False after a complaint, or if memory ran
- * out. */
-bool check_reads(struct check *, const uint8_t *state, uint32_t length);
 /* Compares the state's successors and conditions, and the static sets, with the stepper's
- * paths. Otherwise like check_reads(). */
+ * paths. The state's successors must be in check->original. False after a complaint, or if
+ * memory ran out. */
 bool check_real_sets(struct check *, const uint8_t *state, uint32_t length);
 /* False if the budget is exhausted; it may then still be closed. */
 bool check_real_sets_open(struct check *);
 void check_real_sets_close(struct check *);
-/* Tests that the state is a predecessor of each of its successors, if the model computes
- * predecessors. Otherwise like check_reads(). */
-bool check_backward(struct check *, const uint8_t *state, uint32_t length);
-/* Offers a state to the sample, in which every state seen so far is equally likely to be. */
-void check_sample(struct check *, const uint8_t *state, uint32_t length);
 
 static inline int check_compare(struct ts_event a, struct ts_event b) {
   if (a.action != b.action)

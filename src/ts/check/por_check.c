@@ -1,20 +1,31 @@
-/* por_check.c - hands the expansions of a search to the tests of --check por, and words the
- * first failure. See por_check.h. */
+/* por_check.c - the tests of --check por: of the reduced sets (persistence.h), of the proviso,
+ * and that the claim cannot count steps. Words the first failure. See por_check.h. */
 #include "ts/check/por_check.h"
 
 #include "ts/check/checker.h"
+#include "ts/check/fingerprints.h"
 #include "ts/check/persistence.h"
-#include "ts/check/reduced_graph.h"
-#include "ts/check/stutter_check.h"
+#include "ts/claim.h"
+#include "ts/list.h"
+#include "ts/product/claim_steps.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
 
+#include "base/array.h"
 #include "base/bits.h"
 
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 #include <xxhash.h>
+
+enum { STUTTER_CHECK_LETTERS = 16 };
+
+/* The first distinct letters of a search. All zero: there are none yet. */
+struct stutter_check {
+  uint64_t letter[STUTTER_CHECK_LETTERS];
+  uint32_t n;
+};
 
 struct por_check {
   const struct ts *system;
@@ -32,6 +43,291 @@ struct por_check {
   struct por_check_report report;
   char complaint[CHECK_SENTENCE];
 };
+
+/* ---- the graph of the reduced sets ---- */
+
+/* The events of all reduced sets of a search, as a graph, to test that no other event is
+ * postponed forever (the ignoring problem).
+ *
+ * A state may be expanded more than once, and then has the edges of all its reduced sets.
+ *
+ * The proviso for safety properties requires that a fully expanded state can be reached; the
+ * one for cycles, that every cycle has one.
+ *
+ * A state without a reduced expansion is safe. For safety properties, so is one that was also
+ * expanded fully or has one safe successor. For the cycle condition, all its successors must be
+ * safe. Any state that is left over violates the proviso.
+ */
+
+struct reduced_graph;
+
+/* Nodes and arcs are numbered from 1, so that 0 means none. */
+struct node {
+  uint64_t set;      /* id of its last reduced set, or 0 */
+  uint32_t action;   /* one of that set */
+  uint32_t first_in; /* the list of arcs into it */
+  uint32_t n_out;
+  uint32_t missing;   /* successors that have yet to become safe */
+  uint32_t next_safe; /* the list of safe nodes whose predecessors were not updated yet */
+  bool is_full;
+};
+
+struct arc {
+  uint32_t from, next_in;
+};
+
+struct reduced_graph {
+  struct budget *budget;
+  struct fingerprints numbers;
+  struct node *node;
+  struct arc *arc;
+  uint64_t node_capacity, arc_capacity;
+  uint32_t n_nodes, n_arcs;
+};
+
+/* NULL if the budget is exhausted. */
+static struct reduced_graph *reduced_graph_open(struct budget *budget) {
+  struct reduced_graph *g = budget_alloc(budget, BUDGET_OTHER, sizeof *g);
+  if (g != NULL)
+    g->budget = g->numbers.budget = budget;
+  return g;
+}
+
+/* accepts NULL */
+static void reduced_graph_close(struct reduced_graph *g) {
+  if (g == NULL)
+    return;
+  fingerprints_clear(&g->numbers);
+  array_free(g->budget, BUDGET_OTHER, g->node, g->node_capacity * sizeof *g->node);
+  array_free(g->budget, BUDGET_OTHER, g->arc, g->arc_capacity * sizeof *g->arc);
+  budget_free(g->budget, BUDGET_OTHER, g, sizeof *g);
+}
+
+/* The array, grown so that it has an item after the n-th. NULL if that is impossible. */
+static void *reserve(struct budget *budget, void *array, uint32_t n, uint64_t *capacity,
+                     size_t item) {
+  if (n == UINT32_MAX)
+    return NULL;
+  return n + 1 < *capacity ? array : array_grow(budget, BUDGET_OTHER, array, capacity, item);
+}
+
+/* The node of a state, which is added if need be. 0 if the budget is exhausted. */
+static uint32_t node_of(struct reduced_graph *g, const uint8_t *state, uint32_t length) {
+  uint32_t *number = fingerprints_at(&g->numbers, state, length, 0);
+  if (number == NULL)
+    return 0;
+  if (*number == 0) {
+    struct node *node =
+        reserve(g->budget, g->node, g->n_nodes, &g->node_capacity, sizeof *node);
+    if (node == NULL)
+      return 0;
+    g->node = node;
+    *number = ++g->n_nodes;
+  }
+  return *number;
+}
+
+static bool add_arc(struct reduced_graph *g, uint32_t from, uint32_t to) {
+  struct arc *arc = reserve(g->budget, g->arc, g->n_arcs, &g->arc_capacity, sizeof *arc);
+  if (arc == NULL)
+    return false;
+  g->arc = arc;
+  arc[++g->n_arcs] = (struct arc){from, g->node[to].first_in};
+  g->node[to].first_in = g->n_arcs;
+  g->node[from].n_out++;
+  return true;
+}
+
+/* Add an expansion: with the reduced set `id` (not 0), which has these successors, or a full
+ * one. False if the budget is exhausted; the graph is then incomplete. */
+static bool reduced_graph_add(struct reduced_graph *g, const uint8_t *state, uint32_t length,
+                              uint64_t id, const struct list *successors) {
+  const uint32_t from = node_of(g, state, length);
+  if (from == 0)
+    return false;
+  g->node[from].set = id;
+  for (uint32_t i = 0; i < successors->batch.n; i++) {
+    const struct ts_edge *edge = &successors->batch.edge[i];
+    if (edge->kind == TS_MODEL_ERROR)
+      continue;
+    const uint32_t to = node_of(g, list_row(successors, i), edge->length);
+    if (to == 0 || !add_arc(g, from, to))
+      return false;
+    g->node[from].action = edge->event.action;
+  }
+  return true;
+}
+
+static bool reduced_graph_add_full(struct reduced_graph *g, const uint8_t *state,
+                                   uint32_t length) {
+  const uint32_t node = node_of(g, state, length);
+  if (node != 0)
+    g->node[node].is_full = true;
+  return node != 0;
+}
+
+/* The id of the reduced set that was last added for a state, or 0. */
+static uint64_t reduced_graph_set(struct reduced_graph *g, const uint8_t *state,
+                                  uint32_t length) {
+  const uint32_t node = node_of(g, state, length);
+  return node == 0 ? 0 : g->node[node].set;
+}
+
+static void push_safe(struct reduced_graph *g, uint32_t node, uint32_t *first) {
+  g->node[node].next_safe = *first;
+  *first = node;
+}
+
+/* Looks for a state that reaches no fully expanded or unexpanded state, or with `every_cycle`,
+ * for one that reaches a cycle of reduced expansions. Returns an action of its reduced set, or
+ * TS_NONE if there is no such state. */
+static uint32_t reduced_graph_find_ignoring(struct reduced_graph *g, bool every_cycle) {
+  uint32_t first = 0;
+  for (uint32_t i = g->n_nodes; i > 0; i--) {
+    struct node *node = &g->node[i];
+    node->missing = every_cycle ? node->n_out : (uint32_t)(node->n_out > 0 && !node->is_full);
+    if (node->missing == 0)
+      push_safe(g, i, &first);
+  }
+  while (first != 0) {
+    const struct node *safe = &g->node[first];
+    first = safe->next_safe;
+    for (uint32_t a = safe->first_in; a != 0; a = g->arc[a].next_in) {
+      struct node *from = &g->node[g->arc[a].from];
+      if (from->missing > 0 && --from->missing == 0)
+        push_safe(g, g->arc[a].from, &first);
+    }
+  }
+  for (uint32_t i = g->n_nodes; i > 0; i--) /* the latest state is likely to be on the cycle */
+    if (g->node[i].missing > 0)
+      return g->node[i].action;
+  return TS_NONE;
+}
+
+/* ---- stutter invariance ---- */
+
+/* Tests that a claim cannot count steps, on words of the letters that occur in a search.
+ *
+ * Partial order reduction changes how many invisible steps lie between visible ones, so a claim
+ * must not notice that. This is the part of --check por that does not trust the front end's
+ * proof of stutter invariance, nor its construction of a stutter closure.
+ *
+ * It collects the letters that occur in the search. Then it runs the claim's edges on pairs of
+ * random words u v v v..., which differ only in how often each letter is repeated.
+ *
+ * A set of the claim's states is one word. An edge with a mark is accepting.
+ */
+
+enum {
+  MAX_STATES = 64,
+  PAIRS = 500,
+  MAX_BLOCKS = 3, /* in u, and in v */
+  MAX_REPEATS = 3 /* of the letter of a block */
+};
+
+struct word {
+  uint64_t letter[MAX_BLOCKS * MAX_REPEATS];
+  uint32_t n;
+};
+
+/* Where runs of the claim are: all of them, and those that have passed a mark. */
+struct runs {
+  uint64_t at, marked;
+  bool has_failed; /* one has reached an error */
+};
+
+/* Records the claim's letter in a state of the system. */
+static void stutter_check_add(struct stutter_check *c, const struct ts *system,
+                              const struct claim *claim, const uint8_t *state,
+                              uint32_t length) {
+  uint32_t fault = TS_NONE, i = 0;
+  if (c->n == STUTTER_CHECK_LETTERS || claim->n_atoms == 0)
+    return;
+  c->letter[c->n] = claim_letter(system, claim, state, length, &fault);
+  while (c->letter[i] != c->letter[c->n])
+    i++;
+  c->n += i == c->n && fault == TS_NONE;
+}
+
+static struct runs read_word(const struct claim *c, uint64_t from, const struct word *w) {
+  struct runs r = {.at = from};
+  for (uint32_t i = 0; i < w->n; i++) {
+    const struct runs old = r;
+    r.at = r.marked = 0;
+    for (const struct claim_edge *e = c->edge; e < c->edge + c->first[c->n_states]; e++) {
+      if (!(old.at >> e->from & 1) || !product_edge_enabled(e, w->letter[i]))
+        continue;
+      r.at |= UINT64_C(1) << e->to;
+      r.marked |= ((old.marked >> e->from | e->marks) & 1) << e->to;
+      r.has_failed |= e->fault != 0 || (c->is_error != NULL && c->is_error[e->to]);
+    }
+  }
+  return r;
+}
+
+/* Adds the states that repetitions of v lead to. */
+static struct runs repeat_word(const struct claim *c, struct runs r, const struct word *v) {
+  for (uint64_t fresh = r.at; fresh != 0;) {
+    const struct runs next = read_word(c, fresh, v);
+    fresh = next.at & ~r.at;
+    r.at |= fresh;
+    r.has_failed |= next.has_failed;
+  }
+  return r;
+}
+
+/* Bit 0: the claim follows u. Bit 1: u v v v... violates it, by an error or by a cycle through
+ * a mark. */
+static unsigned outcome(const struct claim *c, const struct word *u, const struct word *v) {
+  const struct runs stem = read_word(c, UINT64_C(1) << c->initial, u);
+  const struct runs all = repeat_word(c, stem, v);
+  if (all.has_failed || (c->is_error != NULL && c->is_error[c->initial]))
+    return 3;
+  for (uint32_t s = 0; s < c->n_states && c->has_cycles; s++) {
+    const struct runs lap = {.at = read_word(c, all.at & UINT64_C(1) << s, v).marked};
+    if (repeat_word(c, lap, v).at >> s & 1)
+      return 3;
+  }
+  return stem.at != 0;
+}
+
+/* Makes two random words that differ only in repetitions. */
+static void make_pair(const struct stutter_check *c, uint64_t *seed, struct word pair[2]) {
+  pair[0].n = pair[1].n = 0;
+  for (uint64_t blocks = 1 + bits_next_random(seed) % MAX_BLOCKS; blocks > 0; blocks--) {
+    const uint64_t letter = c->letter[bits_next_random(seed) % c->n];
+    for (struct word *w = pair; w < pair + 2; w++)
+      for (uint64_t n = 1 + bits_next_random(seed) % MAX_REPEATS; n > 0; n--)
+        w->letter[w->n++] = letter;
+  }
+}
+
+/* Excludes claims with several acceptance sets, and those that take several edges in one step
+ * (through transient states). */
+static bool is_testable(const struct claim *c) {
+  return c->n_states <= MAX_STATES && c->n_marks <= 1 && c->first_transient == 0;
+}
+
+/* False if the claim rejects a word, or stops following it, although the same word with
+ * other repetitions violates it or is followed. For a stutter closure, the latter is asked
+ * of the original claim. Claims of more than 64 states or several marks are not tested. The
+ * converse is not required, since a closure may accept more. */
+static bool stutter_check_passes(const struct stutter_check *c, const struct claim *claim) {
+  const struct claim *original = claim->original != NULL ? claim->original : claim;
+  uint64_t seed = 1;
+  if (c->n < 2 || !is_testable(claim) || !is_testable(original))
+    return true;
+  for (uint32_t i = 0; i < PAIRS; i++) {
+    struct word u[2], v[2];
+    make_pair(c, &seed, u);
+    make_pair(c, &seed, v);
+    if (outcome(original, &u[0], &v[0]) & ~outcome(claim, &u[1], &v[1]))
+      return false;
+  }
+  return true;
+}
+
+/* ---- opening and closing ---- */
 
 struct por_check *por_check_open_for(const struct commutation_subject *subject,
                                      struct budget *budget) {

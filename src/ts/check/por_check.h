@@ -4,8 +4,8 @@
  * successor function alone, so a mistake in the static analysis shows even where the verdict
  * happens to be right:
  *   - each reduced set is persistent, and its events are invisible (persistence.h);
- *   - no event is postponed forever (reduced_graph.h);
- *   - the claim cannot count steps (stutter_check.h);
+ *   - no event is postponed forever;
+ *   - the claim cannot count steps;
  *   - under weak fairness, no fair run is hidden (fair_check.h).
  * Of a product, the states of the system are tested, and the atoms of the claim are visible.
  * The method and its limits: docs/internals/proofs-por.md.

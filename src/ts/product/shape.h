@@ -16,11 +16,6 @@
  * variables it is PRODUCT_PATHS. */
 uint32_t product_max_edges(const struct claim *);
 
-/* control.c: the product's facts for partial order reduction. NULL if the system has none, the
- * atoms' accesses are unknown, or the claim is not stutter-invariant. */
-const struct ts_control *product_control(struct arena *, const struct ts_shape *system,
-                                         const struct claim *);
-
 /* cycle_proviso.c: sets TS_STEP_CLOSES_CYCLE in enough steps to cut every cycle. `step` is a
  * writable copy of the control's steps, and `is_basic` is that of the claim. */
 struct ts_control;

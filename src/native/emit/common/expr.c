@@ -1,4 +1,5 @@
-/* expr.c - translates expressions of the model to C.
+/* expr.c - translates expressions of the model to C, with the run-time checks of their
+ * operands.
  *
  * Values are int32_t. Overflow must wrap, so arithmetic whose range may exceed 32 bits is
  * unsigned. An expression with only one possible value becomes a constant. Checks become
@@ -8,8 +9,6 @@
  * temporary, so that no compiler has to nest hundreds of parentheses. The kinds that only
  * models with instances have are printed by emit.special, which calls back for their operands.
  */
-#include "native/emit/common/operand_checks.h"
-#include "native/emit/common/state_refs.h"
 #include "native/emit/emit.h"
 
 #include <assert.h>
@@ -31,6 +30,120 @@ static void put_number(struct emit *e, int32_t value) {
     put(e, "(-2147483647 - 1)");
   else
     text_printf(&e->expr, value < 0 ? "(%d)" : "%d", (int)value);
+}
+
+/* ---- checks of operands ---- */
+
+/* Run-time checks of array indices, divisors and shift counts.
+ *
+ * The operand has just been appended to `expr`, at `from`. If its range requires a check, these
+ * functions print one, replace the operand by a temporary or a constant, and return true.
+ *
+ * A check that always fails leaves a harmless constant as the operand, so that the text still
+ * compiles.
+ */
+
+static const char *spilled(const struct emit *e, size_t from) {
+  return e->expr.at && from < e->expr.length ? e->expr.at + from : "0";
+}
+
+static void check_fault(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
+                        const char *condition) {
+  emit_check(e, in, emit_operand_fault(e, x), "%s", condition);
+}
+
+/* Checks the index of an array element against the bounds. */
+static bool emit_check_index(struct emit *e, const struct emit_context *in,
+                             const struct ir_expr *x, size_t from) {
+  if (!ir_node_may_fail(x))
+    return false;
+  struct ir_range r = ir_range(x->a);
+  int64_t n = x->variable->length;
+  char condition[64];
+  if (r.low >= n || r.high < 0) {
+    emit_drop(e, from);
+    check_fault(e, in, x, "1");
+    text_puts(&e->expr, "0");
+    return true;
+  }
+  emit_spill(e, from);
+  if (r.low >= 0)
+    snprintf(condition, sizeof condition, "%s >= %lld", spilled(e, from), (long long)n);
+  else if (r.high < n)
+    snprintf(condition, sizeof condition, "%s < 0", spilled(e, from));
+  else
+    snprintf(condition, sizeof condition, "(uint32_t)%s >= %lldu", spilled(e, from),
+             (long long)n);
+  check_fault(e, in, x, condition);
+  return true;
+}
+
+/* Checks the right operand of an operator. */
+static bool emit_check_operand(struct emit *e, const struct emit_context *in,
+                               const struct ir_expr *x, size_t from) {
+  const struct ir_failure *f = ir_operators[x->kind].failure;
+  if (!ir_node_may_fail(x))
+    return false;
+  if (ir_fails_for_all(x->kind, ir_range(x->b))) {
+    emit_drop(e, from);
+    check_fault(e, in, x, "1");
+    text_puts(&e->expr, "1");
+    return true;
+  }
+  char condition[64];
+  emit_spill(e, from);
+  if (f->is_inside && f->low == f->high)
+    snprintf(condition, sizeof condition, "%s == %d", spilled(e, from), (int)f->low);
+  else
+    snprintf(condition, sizeof condition, "(uint32_t)%s%s %s %uu", spilled(e, from),
+             f->low == 0 ? "" : arena_printf(e->arena, " - %uu", (uint32_t)f->low),
+             f->is_inside ? "<=" : ">", (uint32_t)f->high - (uint32_t)f->low);
+  check_fault(e, in, x, condition);
+  return true;
+}
+
+/* ---- the state vector ---- */
+
+/* A variable's offset. In models with instances, locals are relative to a frame. */
+static void emit_variable_offset(struct emit *e, const struct emit_context *in,
+                                 const struct ir_variable *v) {
+  if (e->by_offset) {
+    text_printf(&e->expr, "%u", v->offset);
+    return;
+  }
+  if (v->owner && e->has_frames)
+    text_printf(&e->expr, "%s + ", in->frame);
+  emit_variable_ref(e, &e->expr, v);
+}
+
+/* An IR_AT: whether a process is at a control location. */
+static void emit_location_test(struct emit *e, const struct emit_context *in,
+                               const struct ir_expr *x) {
+  const struct ir_process *p = x->process;
+  text_puts(&e->expr, "(");
+  emit_cell(&e->expr, emit_base(e, in, p->location_slot), p->location_bytes, false);
+  if (e->by_offset)
+    text_printf(&e->expr, "%u", p->location_offset);
+  else
+    emit_location_name(&e->expr, p);
+  text_puts(&e->expr, emit_cell_end(p->location_bytes, false));
+  text_printf(&e->expr, " == %u)", x->location);
+}
+
+/* An IR_COUNT: the number of messages in a channel. A rendezvous channel counts as empty. */
+static void emit_message_count(struct emit *e, const struct emit_context *in,
+                               const struct ir_expr *x) {
+  const struct ir_channel *c = x->channel;
+  if (!c->capacity) {
+    text_puts(&e->expr, "0");
+    return;
+  }
+  emit_cell(&e->expr, emit_base(e, in, c->count_slot), c->count_bytes, false);
+  if (e->by_offset)
+    text_printf(&e->expr, "%u", c->count_offset);
+  else
+    emit_count_name(&e->expr, c);
+  text_puts(&e->expr, emit_cell_end(c->count_bytes, false));
 }
 
 /* ---- references ---- */

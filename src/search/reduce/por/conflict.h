@@ -17,7 +17,7 @@ struct conflict {
   const struct ts_control *control;
   struct budget *budget;
   /* By location: its bit in the sets. Locations of a process that are in the same sets, such as
-   * those of a cycle, share a bit (location_sets.h). */
+   * those of a cycle, share a bit (coarse_sets.c). */
   uint32_t *bit;
   uint32_t visible_bit; /* the last bit: the step is visible to a property, or closes a cycle */
   uint32_t words;       /* of a set */
