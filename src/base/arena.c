@@ -7,6 +7,7 @@
  */
 #include "base/arena.h"
 
+#include "base/exit_status.h"
 #include "base/phase.h"
 
 #include <stdio.h>
@@ -127,7 +128,7 @@ _Noreturn void arena_fail(struct arena *arena) {
   if (at != NULL)
     longjmp(*at, 1);
   fputs("cairn: the memory budget is exhausted\n", stderr);
-  exit(3);
+  exit(EXIT_INCONCLUSIVE);
 }
 
 void arena_poll(struct arena *arena) {

@@ -10,6 +10,7 @@
 #include "bench/formula.h"
 #include "bench/plan.h"
 
+#include "base/exit_status.h"
 #include "base/system/system.h"
 #include "driver/methods/methods.h"
 
@@ -392,14 +393,14 @@ static bool build(struct worker *w, const struct plan_row *row, struct paths *p)
   return *state == BUILD_DONE;
 }
 
-/* True if the run ended properly. Cairn's exit statuses 0, 1 and 3 are verdicts; 2 means that
- * there was no search. */
+/* True if the run ended properly: another tool with success, and Cairn with any verdict. */
 static bool is_good(const struct plan_row *row, const struct launch_result *result) {
   if (result->end != LAUNCH_EXITED)
     return false;
-  return row->line->kind == SUITE_TOOL
-             ? result->status == 0
-             : result->status >= 0 && result->status <= 3 && result->status != 2;
+  if (row->line->kind == SUITE_TOOL)
+    return result->status == 0;
+  return result->status == EXIT_OK || result->status == EXIT_VIOLATED ||
+         result->status == EXIT_INCONCLUSIVE;
 }
 
 static double load_now(void) {

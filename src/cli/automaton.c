@@ -6,6 +6,7 @@
 #include "cli/command.h"
 #include "driver/load/loader.h"
 
+#include "base/exit_status.h"
 #include "lang/ltl/format.h"
 #include "lang/ltl/hoa.h"
 #include "lang/ltl/parse.h"
@@ -24,7 +25,7 @@ struct translation {
 
 static bool fail_with_messages(struct translation *w) {
   loaded_print_diag(&w->loaded, w->loaded.diag);
-  w->loaded.status = 2;
+  w->loaded.status = EXIT_INVALID;
   return false;
 }
 
@@ -80,7 +81,7 @@ static bool from_formula(struct translation *w) {
   const char *text = w->o->operand[0];
   const char *why = NULL;
   if (strlen(text) > SOURCE_MAX)
-    return loaded_fail(l, 2, "the formula is too long");
+    return loaded_fail(l, EXIT_INVALID, "the formula is too long");
   const struct source *source = source_make(l->arena, "formula", text, (uint32_t)strlen(text));
   const struct ltl_formula *f = ltl_parse_as(mode_of(w->o), l->arena, l->diag, source, NULL);
   if (f == NULL)
@@ -88,7 +89,7 @@ static bool from_formula(struct translation *w) {
   loaded_print_diag(l, l->diag);
   a->buchi = translate(l->arena, f->root, &w->how, &why);
   if (a->buchi == NULL)
-    return loaded_fail(l, 2, "the automaton of this formula is too large: %s", why);
+    return loaded_fail(l, EXIT_INVALID, "the automaton of this formula is too large: %s", why);
   a->formula = source_squeeze(l->arena, (struct span){source, 0, source->length}, UINT32_MAX);
   if (w->how.negated)
     a->formula = arena_printf(l->arena, "!(%s)", a->formula);
@@ -105,10 +106,11 @@ static bool from_file(struct translation *w) {
   struct loaded *l = &w->loaded;
   const char *why = NULL;
   if (w->how.negated)
-    return loaded_fail(l, 2, "--negate needs a formula: automata cannot be complemented");
+    return loaded_fail(l, EXIT_INVALID,
+                       "--negate needs a formula: automata cannot be complemented");
   const struct source *source = source_read(l->arena, w->o->operand[0], &why);
   if (source == NULL)
-    return loaded_fail(l, 2, "%s: %s", w->o->operand[0], why);
+    return loaded_fail(l, EXIT_INVALID, "%s: %s", w->o->operand[0], why);
   const struct hoa *hoa = hoa_read(l->arena, l->diag, source);
   if (hoa == NULL)
     return fail_with_messages(w);
@@ -149,7 +151,7 @@ static bool run(struct translation *w) {
   jmp_buf at;
   if (setjmp(at) != 0) {
     arena_guard(w->loaded.arena, NULL);
-    return loaded_fail(&w->loaded, 3, "the memory budget was reached");
+    return loaded_fail(&w->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
   }
   arena_guard(w->loaded.arena, &at);
   w->how = how(w->o);

@@ -5,6 +5,7 @@
 #include "driver/output/target.h"
 #include "options/errors.h"
 
+#include "base/exit_status.h"
 #include "base/source.h"
 #include "bench/model_suite.h"
 #include "bench/run_rows.h"
@@ -59,7 +60,7 @@ static bool has_run(const struct bench *b, const char *name) {
       return true;
   }
   closest = diag_closest(name, names, b->plan->rows.n);
-  fail_with(2,
+  fail_with(EXIT_INVALID,
             closest == NULL ? "there is no run named '%.80s'"
                             : "there is no run named '%.80s'; did you mean '%s'?",
             name, closest);
@@ -73,16 +74,18 @@ static int prepare(struct bench *b) {
   const bool has_models = model_suite_is_requested(b->o);
   const enum option misplaced = has_models ? OPTIONS : model_suite_option(b->o);
   if (misplaced != OPTIONS)
-    return fail_with(2, "--%s applies only to models: a suite specifies its own search options",
+    return fail_with(EXIT_INVALID,
+                     "--%s applies only to models: a suite specifies its own search options",
                      options_entry(misplaced)->name);
   if (!has_models && b->o->n_operands > 1)
-    return fail_with(2, "unexpected '%s': a suite must be the only operand", b->o->operand[1]);
+    return fail_with(EXIT_INVALID, "unexpected '%s': a suite must be the only operand",
+                     b->o->operand[1]);
   const struct source *source =
       has_models ? model_suite_make(b->arena, b->o, &why) : source_read(b->arena, path, &why);
   if (source == NULL && has_models)
-    return fail_with(2, "%s", why);
+    return fail_with(EXIT_INVALID, "%s", why);
   if (source == NULL)
-    return fail_with(2, "%s cannot be read: %s", path, why);
+    return fail_with(EXIT_INVALID, "%s cannot be read: %s", path, why);
   struct diag *diag = diag_open(b->arena);
   only = ARENA_ARRAY(b->arena, b->o->n_given + 1, const char *);
   while ((only[n_only] = options_next(b->o, OPTION_ONLY, &cursor)) != NULL)
@@ -92,17 +95,18 @@ static int prepare(struct bench *b) {
   b->plan = plan;
   diag_print(diag, stderr, loaded_color(b->o, stderr));
   if (diag_errors(diag) > 0)
-    return 2;
+    return EXIT_INVALID;
   if (plan->rows.n == 0)
-    return fail_with(
-        2, n_only > 0 ? "%s: no row matches --only" : "%s: there is nothing to run", path);
+    return fail_with(EXIT_INVALID,
+                     n_only > 0 ? "%s: no row matches --only" : "%s: there is nothing to run",
+                     path);
   const struct option_value *value = b->o->value;
   b->results = value[OPTION_RESULTS].given ? value[OPTION_RESULTS].text
                                            : default_results(b->arena, path);
   b->baseline = value[OPTION_BASELINE].given ? value[OPTION_BASELINE].text : b->suite->baseline;
   b->repeat =
       value[OPTION_REPEAT].given ? (uint32_t)value[OPTION_REPEAT].number : b->suite->repeat;
-  return b->baseline == NULL || has_run(b, b->baseline) ? 0 : 2;
+  return b->baseline == NULL || has_run(b, b->baseline) ? EXIT_OK : EXIT_INVALID;
 }
 
 /* True if `path` is the model of some row. */
@@ -154,20 +158,21 @@ static int check_targets(const struct bench *b) {
     if (target[i].path == NULL)
       continue;
     if (target_refused(&target[i], b->arena, why))
-      return fail_with(2, "%s", why);
+      return fail_with(EXIT_INVALID, "%s", why);
     const bool may_be_other = target[i].option == OPTION_RESULTS
                                   ? holds_no_results(b)
                                   : access(target[i].path, F_OK) == 0;
     if (is_model(b, target[i].path) || (may_be_other && is_included(b, target[i].path)))
-      return fail_with(2, "--%s %s would overwrite a model of the suite: name another file",
+      return fail_with(EXIT_INVALID,
+                       "--%s %s would overwrite a model of the suite: name another file",
                        options_entry(target[i].option)->name, target[i].path);
   }
   if (!v[OPTION_FORCE].given && holds_no_results(b))
-    return fail_with(2,
+    return fail_with(EXIT_INVALID,
                      "--results %s exists and is not a results file: name another file, or "
                      "append to it with --force",
                      b->results);
-  return 0;
+  return EXIT_OK;
 }
 
 static int list_rows(const struct bench *b) {
@@ -182,42 +187,45 @@ static int list_rows(const struct bench *b) {
       printf(" %s", *word);
     printf(row->command != NULL ? "\n" : " %s\n", row->model);
   }
-  return 0;
+  return EXIT_OK;
 }
 
 static int write_tables(const struct bench *b, const struct show *show) {
   const char *path = b->o->value[OPTION_OUTPUT].given ? b->o->value[OPTION_OUTPUT].text : "-";
   struct outfile out;
   if (!outfile_open(&out, path))
-    return fail_with(3, "%s cannot be written: %s", path, strerror(errno));
+    return fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
   show_tables(show, (enum table_format)b->o->value[OPTION_TABLE].number, out.file);
-  return outfile_commit(&out) ? 0
-                              : fail_with(3, "%s cannot be written: %s", path, strerror(errno));
+  return outfile_commit(&out)
+             ? 0
+             : fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
 }
 
 static int write_chart(const struct bench *b, const struct show *show) {
   const char *path = b->o->value[OPTION_CHART].text;
   struct outfile out;
   if (!b->o->value[OPTION_CHART].given)
-    return 0;
+    return EXIT_OK;
   if (!outfile_open(&out, path))
-    return fail_with(3, "%s cannot be written: %s", path, strerror(errno));
+    return fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
   enum chart_status status = show_charts(show, out.file);
   if (status != CHART_DONE) {
     outfile_abandon(&out);
     return fail_with(
-        3, status == CHART_NO_GNUPLOT
-               ? "no chart was drawn: gnuplot is not installed (the tables are complete)"
-               : "no chart was drawn: gnuplot failed (the tables are complete)");
+        EXIT_INCONCLUSIVE,
+        status == CHART_NO_GNUPLOT
+            ? "no chart was drawn: gnuplot is not installed (the tables are complete)"
+            : "no chart was drawn: gnuplot failed (the tables are complete)");
   }
-  return outfile_commit(&out) ? 0
-                              : fail_with(3, "%s cannot be written: %s", path, strerror(errno));
+  return outfile_commit(&out)
+             ? 0
+             : fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
 }
 
 static int show_all(const struct bench *b) {
   const struct results *results = results_read(b->arena, b->results, true);
   if (results == NULL)
-    return fail_with(3, "%s cannot be read: %s", b->results, strerror(errno));
+    return fail_with(EXIT_INCONCLUSIVE, "%s cannot be read: %s", b->results, strerror(errno));
   if (results->damaged > 0)
     fprintf(stderr, "warning: %s: %u damaged line%s left out\n", b->results, results->damaged,
             results->damaged == 1 ? "" : "s");
@@ -226,18 +234,22 @@ static int show_all(const struct bench *b) {
   uint32_t failed = show_failed_expectations(show), incomplete = show_count_incomplete(show);
   if (incomplete > 0)
     fprintf(stderr, "%u of %u rows lack successful runs\n", incomplete, b->plan->rows.n);
-  return tables != 0 ? tables : chart != 0 ? chart : failed > 0 || incomplete > 0 ? 1 : 0;
+  if (tables != EXIT_OK)
+    return tables;
+  if (chart != EXIT_OK)
+    return chart;
+  return failed > 0 || incomplete > 0 ? EXIT_VIOLATED : EXIT_OK;
 }
 
 static int run_bench(struct bench *b) {
   const struct option_value *value = b->o->value;
   int status = prepare(b);
-  if (status != 0 || b->plan == NULL)
+  if (status != EXIT_OK || b->plan == NULL)
     return status;
   if (value[OPTION_LIST].given)
     return list_rows(b);
   status = check_targets(b);
-  if (status != 0)
+  if (status != EXIT_OK)
     return status;
   if (!value[OPTION_SHOW].given) {
     struct bench_job job = {b->plan,
@@ -248,9 +260,10 @@ static int run_bench(struct bench *b) {
                             isatty(STDERR_FILENO) == 1};
     enum bench_status end = run_rows(&job);
     if (end == BENCH_STOPPED)
-      return 3;
+      return EXIT_INCONCLUSIVE;
     if (end == BENCH_INTERRUPTED)
-      return fail_with(3, "interrupted; run the same command again to continue");
+      return fail_with(EXIT_INCONCLUSIVE,
+                       "interrupted; run the same command again to continue");
   }
   return show_all(b);
 }
@@ -258,17 +271,17 @@ static int run_bench(struct bench *b) {
 int command_bench(const struct options *o) {
   struct bench b = {.o = o, .budget = budget_open(0)};
   jmp_buf on_exhausted;
-  int status = 3;
+  int status = EXIT_INCONCLUSIVE;
   b.arena = b.budget == NULL ? NULL : arena_open(b.budget, BUDGET_OTHER);
   if (b.arena == NULL) {
     budget_close(b.budget);
-    return fail_with(3, "out of memory");
+    return fail_with(EXIT_INCONCLUSIVE, "out of memory");
   }
   if (setjmp(on_exhausted) == 0) {
     arena_guard(b.arena, &on_exhausted);
     status = run_bench(&b);
   } else {
-    fail_with(3, "out of memory");
+    fail_with(EXIT_INCONCLUSIVE, "out of memory");
   }
   arena_guard(b.arena, NULL);
   arena_close(b.arena);

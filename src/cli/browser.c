@@ -3,13 +3,14 @@
 #include "cli/mutate/campaign.h"
 #include "options/errors.h"
 
+#include "base/exit_status.h"
 #include "base/system/system.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 static int refuse(const struct options *o) {
-  return fail_with(2, "the browser has no 'cairn %s': " SYSTEM_BROWSER_HINT,
+  return fail_with(EXIT_INVALID, "the browser has no 'cairn %s': " SYSTEM_BROWSER_HINT,
                    options_command(o->command)->name);
 }
 
@@ -67,5 +68,5 @@ int browser_print_options(const char *command, char *lines) {
   }
   free(buffer);
   free(word);
-  return is_read ? 0 : fail_with(2, "%s", n > 0 ? o.problem : "out of memory");
+  return is_read ? EXIT_OK : fail_with(EXIT_INVALID, "%s", n > 0 ? o.problem : "out of memory");
 }

@@ -14,6 +14,7 @@
 #include "driver/single_claim.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "report/format/number.h"
 #include "report/format/outfile.h"
 #include "report/graph/graph.h"
@@ -58,7 +59,7 @@ struct explore {
 };
 
 static bool out_of_memory(struct explore *e) {
-  return loaded_fail(&e->loaded, 3, "the memory budget was reached");
+  return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
 }
 
 static uint64_t hash_of(const struct explore *e, const uint8_t *row, uint32_t length) {
@@ -91,17 +92,17 @@ static bool too_many(struct explore *e) {
   struct number most = number_grouped(e->limit);
   char part[120] = "";
   if (!is_picture(e))
-    return loaded_fail(&e->loaded, 3,
+    return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE,
                        "the model has more than %s states; --max-states allows more", most.at);
   if (e->has_depth || e->is_around)
-    return loaded_fail(&e->loaded, 3,
+    return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE,
                        "more than %s states are within %llu events, too many for a readable "
                        "picture: try a smaller --depth; --max-states allows more",
                        most.at, (unsigned long long)e->depth);
   if (e->readable_depth > 0)
     snprintf(part, sizeof part, "--depth %llu shows the first %llu, ",
              (unsigned long long)e->readable_depth, (unsigned long long)e->n_readable);
-  return loaded_fail(&e->loaded, 3,
+  return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE,
                      "the model has more than %s states, too many for a readable picture: "
                      "%s--around STATE those near a state, by its number; --max-states allows "
                      "more, and --format aut writes all of them for other tools",
@@ -138,7 +139,7 @@ static bool expand_id(struct explore *e, uint64_t id, uint32_t *length) {
   *length = e->kind->get(e->work, id, e->row);
   const bool is_expanded = expand_state(&e->expand, e->row, *length);
   if (clock_stop_requested())
-    return loaded_fail(&e->loaded, 3, "interrupted");
+    return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE, "interrupted");
   return is_expanded || out_of_memory(e);
 }
 
@@ -254,7 +255,7 @@ static bool choose_states(struct explore *e) {
   const uint32_t n_initial = e->graph.ts->shape->n_initial;
   const uint64_t n = e->n_found;
   if (e->is_around && e->around >= n)
-    return loaded_fail(&e->loaded, 2,
+    return loaded_fail(&e->loaded, EXIT_INVALID,
                        "--around %llu: the model has %s states, which are numbered from 0",
                        (unsigned long long)e->around, number_grouped(n).at);
   if (e->is_around && !measure_distances(e))
@@ -369,9 +370,9 @@ static bool write_file(struct explore *e) {
   if (target.force)
     headers_read(&e->loaded);
   if (target_refused(&target, e->loaded.arena, why))
-    return loaded_fail(&e->loaded, 2, "%s", why);
+    return loaded_fail(&e->loaded, EXIT_INVALID, "%s", why);
   if (!outfile_open(&out, target.path))
-    return loaded_fail(&e->loaded, 2, "%s: %s", path, strerror(errno));
+    return loaded_fail(&e->loaded, EXIT_INVALID, "%s: %s", path, strerror(errno));
   warn_if_large(e);
   e->graph.out = out.file;
   if (!write_graph(e, format[e->o->value[OPTION_FORMAT].number])) {
@@ -380,7 +381,7 @@ static bool write_file(struct explore *e) {
   }
   /* main() flushes standard output and checks it for errors. */
   if (out.file != stdout && !outfile_commit(&out))
-    return loaded_fail(&e->loaded, 3, "%s: %s", path, strerror(errno));
+    return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE, "%s: %s", path, strerror(errno));
   return true;
 }
 

@@ -7,6 +7,7 @@
 #include "cli/mutate/campaign.h"
 #include "options/spin_words.h"
 
+#include "base/exit_status.h"
 #include "base/system/system.h"
 #include "base/terminal.h"
 #include "report/format/outfile.h"
@@ -122,7 +123,7 @@ int main(int argc, char **argv) {
   struct option_given *buffer = calloc((size_t)argc + 1, sizeof *buffer);
   if (buffer == NULL) {
     fputs("error: out of memory\n", stderr);
-    return 3;
+    return EXIT_INCONCLUSIVE;
   }
   int status;
   const bool all = !spin_words_is_link(argc, argv) && rewrite_help(argc, argv);
@@ -139,13 +140,13 @@ int main(int argc, char **argv) {
       options_help(COMMAND_NONE, false, stderr);
     if (options.command == COMMAND_CHECK)
       command_check_refused(&options);
-    status = finish(2);
+    status = finish(EXIT_INVALID);
   } else if (options.wants_help) {
     if (options.help_about != OPTIONS)
       options_help_names(options.help_about, stdout);
     else
       options_help(options.command, all, stdout);
-    status = finish(0);
+    status = finish(EXIT_OK);
   } else {
     if (may_use_mpi)
       mpi_launch_warn(&options);

@@ -5,6 +5,7 @@
 #include "driver/methods/reductions.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "search/forget/forget.h"
 #include "search/forget/strategy.h"
 #include "search/frontier/frontier.h"
@@ -264,7 +265,7 @@ static bool open_job(struct exploration *x) {
       .o = &x->options, .loaded = l, .threads.n = 1, .task = &x->task, .n_tasks = 1};
   const char *why = methods_read(&x->plan.methods, &x->options, l, &x->plan.search);
   if (why != NULL)
-    return loaded_fail(l, 2, "%s", why);
+    return loaded_fail(l, EXIT_INVALID, "%s", why);
   l->monitor = x->monitor;
   l->reductions = x->reductions & ~(unsigned)REDUCE_POR;
   l->wants_control = (x->reductions & REDUCE_POR) != 0;

@@ -3,6 +3,7 @@
 
 #include "driver/load/claim_names.h"
 
+#include "base/exit_status.h"
 #include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "store/store.h"
@@ -26,7 +27,7 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
   *product = NULL;
   why = claim_names_unknown(l->arena, shape, o);
   if (why != NULL)
-    return loaded_fail(l, 2, "%s", why);
+    return loaded_fail(l, EXIT_INVALID, "%s", why);
   for (uint32_t i = 0; i < shape->n_claims; i++) {
     if (!shape->claim[i].is_requested && !claim_names_given(o, &shape->claim[i]))
       continue;
@@ -36,15 +37,15 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
       continue;
     }
     if (claim != NULL)
-      return loaded_fail(l, 2,
+      return loaded_fail(l, EXIT_INVALID,
                          "only one claim at a time can run with the model: leave out --%s",
                          shape->claim[i].is_requested ? "ltl" : "claim");
     claim = &shape->claim[i];
   }
   if (claim == NULL)
-    return !requests_claim(o) || loaded_fail(l, 2, "the model has no such claim");
+    return !requests_claim(o) || loaded_fail(l, EXIT_INVALID, "the model has no such claim");
   *product = ts_product_open(l->ts, claim, l->budget, &why);
-  return *product != NULL || loaded_fail(l, 3, "%s", why);
+  return *product != NULL || loaded_fail(l, EXIT_INCONCLUSIVE, "%s", why);
 }
 
 /* Uses strongly connected components if the claim can accept cycles, and otherwise

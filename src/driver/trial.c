@@ -62,11 +62,11 @@ static bool is_against(struct trial *t) {
   s->fired.tick = tick;
   s->fired.context = t;
   for (uint32_t i = 0; i < queue->n && !pays(t); i++) {
-    struct survey_events e = {s->ts, &s->fired, queue->rows + i * queue->stride,
-                              .length = queue->edge[i].length};
+    struct ts_events e =
+        ts_events_of(s->ts, queue->rows + i * queue->stride, queue->edge[i].length, &s->fired);
     while (queue->n < s->limit && survey_next(&e))
       add_state(t, e.row, e.edge);
-    events += e.fired;
+    events += e.n_fired;
     if (t->ticks > MAX_TICKS || queue->n == s->limit || events / EVENTS_PER_STATE > s->limit)
       return !pays(t) && 4 * t->renamed >= s->limit;
   }

@@ -58,7 +58,8 @@ static const char *text_of(struct cairn *c, enum library_text kind,
     library_fail(c, "out of memory");
     return NULL;
   }
-  return c->output[kind] = text;
+  c->output[kind] = text;
+  return text;
 }
 
 const char *cairn_sentence(struct cairn *c) {

@@ -61,21 +61,20 @@ void library_free_steps(struct cairn *c) {
   budget_free(s->budget, BUDGET_OTHER, s, sizeof *s);
 }
 
-/* Called by the replay for each state. Index 0 is the initial state, which has no edge, and
- * event[n] leads to state n. */
-static bool store_step(void *context, uint32_t n, const struct ts_edge *edge,
-                       const uint8_t *state, uint32_t length) {
-  struct library_steps *s = context;
-  if (n >= s->capacity)
-    return false;
-  if (edge != NULL)
-    s->event[n] = edge->event;
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    ts_copy(s->ts->shape, s->state + (size_t)n * s->stride, state, length);
-    s->length[n] = length;
+/* Replays the trail into the arrays. Index 0 is the initial state, and event[n] leads to state
+ * n. False if the replay fails. */
+static bool store_steps(struct library_steps *s, const struct search_trail *trail) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, s->ts, trail, s->budget); search_walk_next(&walk);) {
+    if (walk.edge != NULL)
+      s->event[walk.n] = walk.edge->event;
+    if (walk.edge == NULL || walk.edge->kind != TS_MODEL_ERROR) {
+      ts_copy(s->ts->shape, s->state + (size_t)walk.n * s->stride, walk.state, walk.length);
+      s->length[walk.n] = walk.length;
+    }
+    s->n = walk.n + 1;
   }
-  s->n = n + 1;
-  return true;
+  return search_walk_close(&walk);
 }
 
 /* Replays the counterexample on first use. NULL if there is none or memory ran out. One step
@@ -97,8 +96,8 @@ static struct library_steps *steps_of(struct cairn *c) {
   s->state = budget_alloc(budget, BUDGET_OTHER, (size_t)s->capacity * s->stride);
   s->length = budget_alloc(budget, BUDGET_OTHER, s->capacity * sizeof *s->length);
   s->event = budget_alloc(budget, BUDGET_OTHER, s->capacity * sizeof *s->event);
-  const bool fine = s->state != NULL && s->length != NULL && s->event != NULL &&
-                    search_replay(s->ts, trail, budget, store_step, s);
+  const bool fine =
+      s->state != NULL && s->length != NULL && s->event != NULL && store_steps(s, trail);
   s->has_inside = fine && ts_notes(s->ts->shape)->n_statements > 0 &&
                   inside_open(&s->inside, s->ts, budget);
   if (fine)

@@ -171,9 +171,45 @@ bool search_result_copy(struct search_result *to, const struct search_result *fr
 void search_result_trim(struct search_result *);
 void search_result_free(struct search_result *);
 
-/* Replays a trail, and calls `step` with each state in turn; the edge of the initial state is
- * NULL. Returns false if an event is not enabled or the budget is exhausted. If `step` returns
- * false, the replay stops and returns true. */
+/* An iterator over the states of a trail, which fires its events one by one:
+ *
+ *   for (search_walk_open(&walk, ts, trail, budget); search_walk_next(&walk);)
+ *     use(walk.n, walk.edge, walk.state);
+ *   return search_walk_close(&walk);
+ */
+struct search_walk {
+  /* These are set by search_walk_next(). */
+  uint32_t n;                 /* events fired so far */
+  const struct ts_edge *edge; /* the last of them; NULL in the initial state */
+  const uint8_t *state;       /* a whole row; invalid if the edge is a model error */
+  const uint8_t *before;      /* the state in which the edge was fired */
+  uint32_t length, before_length;
+  /* An event is not enabled, or follows a model error; or a limit has ended the replay. */
+  bool has_failed;
+  /* Private. */
+  const struct ts *ts;
+  const struct search_trail *trail;
+  uint8_t *row[2]; /* the state after n events is in row[n % 2] */
+  size_t stride;
+  struct ts_edge last;
+  struct budget *budget; /* NULL: the rows are borrowed (error/walk.h) */
+  struct ts_batch own;
+  size_t own_bytes;
+};
+
+/* If the budget is exhausted, the walk has failed and has no states. The memory of embedded C
+ * is marked before each event, so that the caller can fire that again. */
+void search_walk_open(struct search_walk *, const struct ts *, const struct search_trail *,
+                      struct budget *);
+/* Moves to the initial state, and then to each further one. False after the last, or if the
+ * walk has failed. */
+bool search_walk_next(struct search_walk *);
+/* False if the walk has failed. To leave it before its end is no failure. */
+bool search_walk_close(struct search_walk *);
+
+/* A walk with a callback: calls `step` with each state in turn; the edge of the initial state
+ * is NULL. Returns false if an event is not enabled or the budget is exhausted. If `step`
+ * returns false, the replay stops and returns true. */
 bool search_replay(const struct ts *, const struct search_trail *, struct budget *,
                    bool (*step)(void *context, uint32_t n, const struct ts_edge *edge,
                                 const uint8_t *state, uint32_t length),

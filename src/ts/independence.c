@@ -202,7 +202,8 @@ const uint64_t *independence_of(struct independence *ind, uint32_t action) {
   uint64_t *row = allocate_row(ind, action);
   if (row != NULL)
     fill_row(ind, action, row);
-  return ind->row[action] = row;
+  ind->row[action] = row;
+  return row;
 }
 
 const uint64_t *independence_before(struct independence *ind, uint32_t action) {

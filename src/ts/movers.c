@@ -5,6 +5,8 @@
  */
 #include "ts/movers.h"
 
+#include "ts/events.h"
+
 enum {
   TRACE_WORDS = 65536,
   MAX_STEPS = 256,
@@ -119,26 +121,23 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
                            .capacity = ROWS,
                            .tick = m->tick,
                            .context = m->context};
-  struct ts_event cursor = {0, 0};
-  int32_t more = TS_MORE;
-  for (uint32_t n = 1; more == TS_MORE; n++) {
-    if (n % BATCHES_PER_POLL == 0 && m->tick != NULL && m->tick(m->context))
-      return false;
-    batch.n = 0;
-    more = ts_code(m->ts)->successors(m->ts, state, length, &cursor, NULL, &batch);
-    for (uint32_t i = 0; more != TS_STOPPED && i < batch.n; i++) {
+  struct ts_events events = ts_events_of(m->ts, state, length, &batch);
+  for (uint32_t n_batches = 1; ts_events_next_batch(&events); n_batches++) {
+
+    for (uint32_t i = 0; i < batch.n; i++) {
       if (needs_trace(m, edge[i].event.action) && !may_trace(m, edge[i].event))
         return false;
       movers_of_event(m, state, length, edge[i].event, visit, context);
     }
-    if (more == TS_MORE && batch.n > 0 &&
-        batch.edge[batch.n - 1].event.action == cursor.action &&
-        !needs_trace(m, cursor.action) && !lists_steps(m->ts)) {
-      cursor = (struct ts_event){cursor.action + 1, 0};
-      more = cursor.action < m->ts->shape->n_actions;
-    }
+    const uint32_t action = events.cursor.action;
+    if (events.status == TS_MORE && batch.n > 0 && edge[batch.n - 1].event.action == action &&
+        !needs_trace(m, action) && !lists_steps(m->ts))
+      ts_events_skip_outcomes(&events);
+    const bool polls_next = (n_batches + 1) % BATCHES_PER_POLL == 0;
+    if (events.status == TS_MORE && polls_next && m->tick != NULL && m->tick(m->context))
+      return false;
   }
-  return more == TS_DONE;
+  return !ts_events_are_stopped(&events);
 }
 
 void movers_allow_stop(struct movers *m, int32_t (*tick)(void *), void *context) {

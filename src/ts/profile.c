@@ -11,6 +11,7 @@
  */
 #include "ts/profile.h"
 
+#include "ts/events.h"
 #include "ts/list.h"
 #include "ts/sets.h"
 
@@ -327,9 +328,8 @@ static void walk(struct profile *p, const struct ts *ts, struct list *next, uint
   for (; p->steps < most && (p->steps < MIN_WALK || p->steps < share); p->steps++) {
     if (length == 0)
       length = ts_code(ts)->initial(ts, 0, memset(state, 0, batch->stride));
-    batch->n = 0;
-    if (ts_code(ts)->successors(ts, state, length, &(struct ts_event){0, 0}, NULL, batch) ==
-        TS_STOPPED)
+    struct ts_events events = ts_events_of(ts, state, length, batch);
+    if (!ts_events_next_batch(&events))
       return;
     const uint32_t k = batch->n == 0 ? 0 : (uint32_t)(bits_next_random(&random) % batch->n);
     length = batch->n == 0 || batch->edge[k].kind != TS_FINE ? 0 : batch->edge[k].length;

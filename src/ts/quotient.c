@@ -8,6 +8,7 @@
 
 #include "base/guard.h"
 #include "ts/control.h"
+#include "ts/events.h"
 #include "ts/forward.h"
 #include "ts/list.h"
 
@@ -137,11 +138,8 @@ static bool has_symmetric_start(const struct ts *model, const struct ts_group *g
   list.batch.reached = reached;
   list.batch.tick = guard_tick;
   for (uint32_t i = 0; is_single && !symmetry_applies(group, state); i++) {
-    struct ts_event cursor = {0, 0};
-    list.batch.n = 0;
-    is_single = i < MAX_SETUP &&
-                ts_code(model)->successors(model, state, length, &cursor, NULL, &list.batch) ==
-                    TS_DONE &&
+    struct ts_events events = ts_events_of(model, state, length, &list.batch);
+    is_single = i < MAX_SETUP && ts_events_next_batch(&events) && events.status == TS_DONE &&
                 list.batch.n == 1 && list.batch.edge->kind != TS_MODEL_ERROR;
     if (is_single) {
       length = list.batch.edge->length;

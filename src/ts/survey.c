@@ -3,26 +3,11 @@
 
 #include <string.h>
 
-static void fire_batch(struct survey_events *e) {
-  e->batch->n = 0;
-  const int32_t status =
-      ts_code(e->ts)->successors(e->ts, e->state, e->length, &e->cursor, NULL, e->batch);
-  e->left = status == TS_STOPPED ? 0 : e->batch->n;
-  e->fired += e->left;
-  e->is_last_batch = status != TS_MORE || e->fired >= SURVEY_EVENTS;
-}
-
-bool survey_next(struct survey_events *e) {
-  do {
-    while (e->left == 0 && !e->is_last_batch)
-      fire_batch(e);
-    if (e->left == 0)
-      return false;
-    const uint32_t i = e->batch->n - e->left--;
-    e->edge = &e->batch->edge[i];
-    e->row = e->batch->rows + i * e->batch->stride;
-  } while (e->edge->kind == TS_MODEL_ERROR);
-  return true;
+bool survey_next(struct ts_events *e) {
+  while ((e->n_left > 0 || e->n_fired < SURVEY_EVENTS) && ts_events_next(e))
+    if (e->edge->kind != TS_MODEL_ERROR)
+      return true;
+  return false;
 }
 
 /* The hash is made odd because 0 marks a free slot. Its high half selects the first slot. */
@@ -58,10 +43,8 @@ void survey_search(struct survey *s) {
     survey_add(s, row, &(struct ts_edge){.length = ts_code(s->ts)->initial(s->ts, which, row)});
   }
   for (uint32_t i = 0; i < states->n && survey_continues(s); i++) {
-    struct survey_events e = {.ts = s->ts,
-                              .batch = &s->fired,
-                              .state = states->rows + i * states->stride,
-                              .length = states->edge[i].length};
+    struct ts_events e = ts_events_of(s->ts, states->rows + i * states->stride,
+                                      states->edge[i].length, &s->fired);
     while (states->n < s->limit && survey_next(&e))
       survey_add(s, e.row, e.edge);
   }

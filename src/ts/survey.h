@@ -6,26 +6,14 @@
 #ifndef CAIRN_TS_SURVEY_H
 #define CAIRN_TS_SURVEY_H
 
+#include "ts/events.h"
 #include "ts/hash.h"
 
 /* A state can have billions of events. No further batch is fired after this many. */
 enum { SURVEY_EVENTS = 4096 };
 
-/* An iterator over the events of a state. Set the first four members and zero the others. */
-struct survey_events {
-  const struct ts *ts;
-  struct ts_batch *batch; /* scratch; its tick may end the iteration */
-  const uint8_t *state;
-  uint32_t length;
-  const struct ts_edge *edge; /* the current event */
-  const uint8_t *row;         /* its successor */
-  uint32_t fired, left;       /* events so far, model errors too; unread rows of the batch */
-  struct ts_event cursor;
-  bool is_last_batch;
-};
-
-/* Advances to the next event that has a successor. False if there is none. */
-bool survey_next(struct survey_events *);
+/* Like ts_events_next(), but within that limit, and only for the events with a successor. */
+bool survey_next(struct ts_events *);
 
 struct survey_seen {
   const struct hash *hash;

@@ -211,11 +211,11 @@ WRAP(void, symbolic_close, struct symbolic *s) {
 }
 
 /* CAIRN_REPLAYS has each replay reported. */
-WRAP(bool, walk_replay, const struct ts *ts, const struct search_trail *trail,
-     struct ts_batch *walk, walk_step *step, void *context) {
+WRAP(void, walk_begin, struct search_walk *walk, const struct ts *ts,
+     const struct search_trail *trail, const struct ts_batch *rows) {
   if (getenv("CAIRN_REPLAYS") != NULL)
     fputs("a trail is replayed\n", stderr);
-  return __real_walk_replay(ts, trail, walk, step, context);
+  __real_walk_begin(walk, ts, trail, rows);
 }
 
 /* CAIRN_SAVE_AFTER has a checkpoint written when a worker has made that many visits.

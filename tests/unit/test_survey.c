@@ -116,14 +116,13 @@ static void obeys_the_tick(void **state) {
 static void bounds_the_events_of_a_state(void **state) {
   struct fixture *f = *state;
   const uint8_t zero[8] = {0};
-  struct survey_events e = {
-      .ts = &f->ts, .batch = &f->survey.fired, .state = zero, .length = 8};
+  struct ts_events e = ts_events_of(&f->ts, zero, 8, &f->survey.fired);
   uint32_t n = 0;
   f->n_events = UINT32_MAX;
   while (survey_next(&e))
     assert_int_equal(e.edge->event.action, ++n);
   assert_int_equal(n, SURVEY_EVENTS - 1);
-  assert_int_equal(e.fired, SURVEY_EVENTS);
+  assert_int_equal(e.n_fired, SURVEY_EVENTS);
 }
 
 int main(void) {

@@ -1,6 +1,7 @@
 /* option_file.c - writes the output file that an option names. See option_file.h. */
 #include "cli/common/option_file.h"
 
+#include "base/exit_status.h"
 #include "driver/load/headers.h"
 
 #include <errno.h>
@@ -12,16 +13,16 @@ bool write_target(struct loaded *l, const struct target *target,
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
   if (target_refused(target, l->arena, why))
-    return loaded_fail(l, 2, "%s", why);
+    return loaded_fail(l, EXIT_INVALID, "%s", why);
   if (!outfile_open(&out, path))
-    return loaded_fail(l, 2, "--%s %s: %s", name, path, strerror(errno));
+    return loaded_fail(l, EXIT_INVALID, "--%s %s: %s", name, path, strerror(errno));
   if (write == NULL) {
     outfile_abandon(&out);
     return true;
   }
   write(context, out.file);
   if (out.file != stdout && !outfile_commit(&out))
-    return loaded_fail(l, 3, "--%s %s: %s", name, path, strerror(errno));
+    return loaded_fail(l, EXIT_INCONCLUSIVE, "--%s %s: %s", name, path, strerror(errno));
   return true;
 }
 

@@ -5,6 +5,7 @@
 #include "cli/common/option_file.h"
 #include "driver/output/outputs.h"
 
+#include "base/exit_status.h"
 #include "report/format/number.h"
 
 #include <string.h>
@@ -130,7 +131,7 @@ static void check_guarded(const struct all_logs *all, uint32_t i) {
   arena_close(arena);
   result->visited = r->visited;
   if (l->status != 0) {
-    result->verdict = l->status == 2 ? CONFORM_REJECTED : CONFORM_INCONCLUSIVE;
+    result->verdict = l->status == EXIT_INVALID ? CONFORM_REJECTED : CONFORM_INCONCLUSIVE;
     result->message = arena_printf(l->arena, "%s", l->why);
   } else if (!options_to_stdout(r->o, OPTION_JSON)) {
     conformance_print(r, result);
@@ -164,8 +165,8 @@ static bool open_format(struct loaded *l, struct log_format *format) {
   for (uint32_t i = 0; i < format->bound.n; i++) {
     const char *text = options_next(l->o, OPTION_BIND, &cursor);
     if (regexec(&format->bound.at[i], "", 0, NULL, 0) == 0)
-      return loaded_fail(l, 2, "--bind '%.200s' matches the empty text; write + in place of *",
-                         text);
+      return loaded_fail(l, EXIT_INVALID,
+                         "--bind '%.200s' matches the empty text; write + in place of *", text);
   }
   if (!l->o->value[OPTION_FIELDS].given)
     return true;
@@ -194,10 +195,10 @@ static void note_omissions(const struct all_logs *all) {
 }
 
 static int conform(struct runs *r) {
-  static const int status[] = {[CONFORM_INCONCLUSIVE] = 3,
-                               [CONFORM_VIOLATED] = 1,
-                               [CONFORM_MISMATCH] = 1,
-                               [CONFORM_REJECTED] = 2};
+  static const int status[] = {[CONFORM_INCONCLUSIVE] = EXIT_INCONCLUSIVE,
+                               [CONFORM_VIOLATED] = EXIT_VIOLATED,
+                               [CONFORM_MISMATCH] = EXIT_VIOLATED,
+                               [CONFORM_REJECTED] = EXIT_INVALID};
   const uint32_t n_files = r->o->n_operands - 1;
   const bool merges = r->o->value[OPTION_MERGE_LOGS].given;
   struct all_logs *all = ARENA_NEW(r->loaded.arena, struct all_logs);

@@ -1,6 +1,7 @@
 /* fields.c - parses the templates, and fills them from records. See fields.h. */
 #include "cli/conform/fields.h"
 
+#include "base/exit_status.h"
 #include "base/text.h"
 
 #include <jansson.h>
@@ -48,7 +49,7 @@ static bool parse(struct loaded *l, const char *text, struct template *t) {
       literal = ++to;
       c += n + 2;
     } else {
-      return loaded_fail(l, 2,
+      return loaded_fail(l, EXIT_INVALID,
                          "--fields '%.200s': the brace in column %zu encloses no key; write "
                          "{KEY} for a field, and {{ or }} for a brace",
                          text, (size_t)(c - text) + 1);
@@ -56,7 +57,7 @@ static bool parse(struct loaded *l, const char *text, struct template *t) {
   }
   *ARENA_PUSH(l->arena, t) = (struct piece){.literal = literal};
   return t->n > 1 ||
-         loaded_fail(l, 2,
+         loaded_fail(l, EXIT_INVALID,
                      "--fields '%.200s' has no field; put each key in braces, as in {event}",
                      text);
 }

@@ -3,6 +3,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/input.h"
 
 #include <string.h>
@@ -41,11 +42,11 @@ static const char *build_line(struct reading *r, const struct input_line *line) 
     return "";
   }
   if (status != FIELDS_NESTED)
-    loaded_fail(&runs->loaded, 2,
+    loaded_fail(&runs->loaded, EXIT_INVALID,
                 "%s:%u is no JSON record: %s; --fields needs one whole object on each line",
                 r->file->name, line->number, text);
   else
-    loaded_fail(&runs->loaded, 2,
+    loaded_fail(&runs->loaded, EXIT_INVALID,
                 "%s:%u: {%s} is an object or an array; name a value within it, as in {%s.KEY}",
                 r->file->name, line->number, text, text);
   return NULL;
@@ -57,7 +58,7 @@ static bool select_line(void *reading, const struct input_line *line) {
   struct loaded *l = &c->runs->loaded;
   const char *text = line->text;
   if (strlen(text) < line->length)
-    return loaded_fail(l, 2, "%s:%u has a null byte, but a log must be plain text",
+    return loaded_fail(l, EXIT_INVALID, "%s:%u has a null byte, but a log must be plain text",
                        r->file->name, line->number);
   if (c->format->fields != NULL && fields_is_record(text))
     text = build_line(r, line);
@@ -71,12 +72,13 @@ static bool select_line(void *reading, const struct input_line *line) {
     return true;
   }
   if (c->format->bound.n > 0 && !bindings_mark(c->bindings, text, &text))
-    return loaded_fail(l, 2,
+    return loaded_fail(l, EXIT_INVALID,
                        "%s:%u: a digit or another match follows '%.100s', so its number would "
                        "have no end; let --bind match the whole id",
                        r->file->name, line->number, text);
   if (c->n == INT32_MAX - 1)
-    return loaded_fail(l, 3, "%s: the logs have more than two billion lines", r->file->name);
+    return loaded_fail(l, EXIT_INCONCLUSIVE, "%s: the logs have more than two billion lines",
+                       r->file->name);
   spool_add(r->file->spool,
             (struct log_line){.number = line->number, .text = text, .original = line->text});
   r->file->n++;
@@ -98,7 +100,7 @@ static bool read_file(struct log_check *c, struct log_file *file, const char *pa
   if (l->status != 0)
     return false;
   if (c->format->fields != NULL && r.n_records == 0 && (file->n > 0 || r.n_skipped > 0))
-    return loaded_fail(l, 2,
+    return loaded_fail(l, EXIT_INVALID,
                        "%s: no line is a JSON record; --fields needs one object on each line",
                        file->name);
   spool_finish(file->spool);
@@ -135,7 +137,7 @@ bool log_read(struct log_check *c, uint32_t first) {
   c->may_lack_newline = true;
   if (c->n > 0)
     return true;
-  return loaded_fail(l, 2, "%s: %s, so there is nothing to check", c->result->log,
+  return loaded_fail(l, EXIT_INVALID, "%s: %s, so there is nothing to check", c->result->log,
                      c->result->n_skipped == 0 ? "the log is empty"
                      : fields != NULL ? "--fields, --only and --ignore leave none of its lines"
                                       : "--only and --ignore leave none of its lines");

@@ -2,6 +2,7 @@
 #include "cli/conform/spool.h"
 
 #include "base/disk.h"
+#include "base/exit_status.h"
 #include "base/text.h"
 
 #include <assert.h>
@@ -60,10 +61,10 @@ static void check_disk(const struct spool *s) {
   if (s->disk.error == 0)
     return;
   if (s->disk.error == DISK_AT_LIMIT)
-    loaded_fail(s->loaded, 3, "%s: its lines need more than 4 GiB; check a beginning of it",
-                s->log);
+    loaded_fail(s->loaded, EXIT_INCONCLUSIVE,
+                "%s: its lines need more than 4 GiB; check a beginning of it", s->log);
   else if (s->loaded->status == 0)
-    loaded_fail(s->loaded, 3,
+    loaded_fail(s->loaded, EXIT_INCONCLUSIVE,
                 "%s: cannot keep its lines in %s: %s; set TMPDIR to another folder", s->log,
                 s->disk.folder, strerror(s->disk.error));
   arena_fail(s->arena);

@@ -4,6 +4,7 @@
 #include "cli/command.h"
 #include "cli/common/option_file.h"
 
+#include "base/exit_status.h"
 #include "report/format/number.h"
 #include "report/result/unreached.h"
 
@@ -117,7 +118,9 @@ static int cover(struct runs *r) {
     print_summary(c);
   if (r->o->value[OPTION_JSON].given)
     write_option_file(&r->loaded, OPTION_JSON, &outfile_json, write_json, c);
-  return r->loaded.status != 0 ? r->loaded.status : c->limit != NULL ? 3 : 0;
+  if (r->loaded.status != EXIT_OK)
+    return r->loaded.status;
+  return c->limit != NULL ? EXIT_INCONCLUSIVE : EXIT_OK;
 }
 
 int command_cover(const struct options *o) {

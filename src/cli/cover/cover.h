@@ -15,9 +15,13 @@ struct cover_goal {
     COVER_COVERED,
     COVER_UNREACHABLE
   } status;
-  bool is_doubtful; /* excused in a state whose unlisted paths may print it without a fault */
-  uint32_t stamp;   /* of the latest run that has met it, or state that has excused it */
-  uint32_t chosen;  /* how many of the chosen runs meet it */
+  /* Lines only: a failing event has printed it, in a state with too many events to list. One of
+   * the others may print it without a fault. */
+  bool is_doubtful;
+  /* Equal to cover.stamp if the goal is to be passed over: the active run has met it already,
+   * or a failing event of the search's state prints it. */
+  uint32_t stamp;
+  uint32_t chosen; /* how many of the chosen runs meet it */
 };
 
 enum cover_end {
@@ -41,6 +45,13 @@ struct cover_run {
   enum cover_end end;
 };
 
+/* What a line means that the monitor reads during a search. */
+enum cover_line_use {
+  COVER_IGNORE_LINES, /* nothing: the search itself is firing events */
+  COVER_MEET_LINES,   /* its goal is met, unless it is to be passed over */
+  COVER_SKIP_LINES    /* a failing event prints it, so its goal is passed over in this state */
+};
+
 struct cover {
   struct runs *runs;
   struct arena *arena;
@@ -56,13 +67,11 @@ struct cover {
     struct cover_run *at;
     uint32_t n, capacity;
   } found;
-  uint32_t n_random;        /* of those */
-  struct cover_run *active; /* the run that is being followed in runs->plain, or NULL */
-  uint32_t stamp;           /* of that run, or of the search's state */
-  /* What a search does with the lines of the events that it tries. An excused line is from a
-   * step that fails, and is passed over in this state. */
-  enum cover_looking { COVER_BLIND, COVER_MEETS, COVER_EXCUSES } looking;
-  bool has_news; /* one of those events has met an open goal */
+  uint32_t n_random;            /* of those */
+  struct cover_run *active;     /* the run that is being followed in runs->plain, or NULL */
+  uint32_t stamp;               /* of that run, or of the search's state */
+  enum cover_line_use line_use; /* while no run is active */
+  bool has_news;                /* an event of the search's state has met an open goal */
   uint64_t random;
   const char *limit; /* why goals may be undecided, or NULL */
 };

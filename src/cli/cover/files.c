@@ -4,6 +4,7 @@
 #include "driver/output/outputs.h"
 #include "driver/output/target.h"
 
+#include "base/exit_status.h"
 #include "report/result/unreached.h"
 #include "report/trail/run_json.h"
 
@@ -33,7 +34,8 @@ bool cover_make_folder(struct runs *r) {
     ok = mkdir(path, 0777) == 0 || errno == EEXIST;
   }
   return (ok && access(name, W_OK) == 0 && access(path, X_OK) == 0) ||
-         loaded_fail(&r->loaded, 2, "-o %s: %s; name a folder in which files can be made", name,
+         loaded_fail(&r->loaded, EXIT_INVALID,
+                     "-o %s: %s; name a folder in which files can be made", name,
                      strerror(errno));
 }
 
@@ -117,9 +119,10 @@ bool cover_save(struct cover *c) {
       const struct target target = {OPTIONS, path_of(c, n, file), kind[file],
                                     l->o->value[OPTION_FORCE].given || is_saved(c, n)};
       if (summary != NULL && source_same_file(summary, target.path))
-        return loaded_fail(l, 2, "--json %s is the file of a run; name another", summary);
+        return loaded_fail(l, EXIT_INVALID, "--json %s is the file of a run; name another",
+                           summary);
       if (target_refused(&target, l->arena, why))
-        return loaded_fail(l, 2, "%s", why);
+        return loaded_fail(l, EXIT_INVALID, "%s", why);
     }
   if (c->found.n == 0 && c->limit != NULL && n > 0) {
     fputs("note: no run was found, so those of an earlier command stay in the folder\n",
@@ -130,7 +133,7 @@ bool cover_save(struct cover *c) {
     for (enum run_file file = 0; file < RUN_FILES; file++) {
       const char *path = path_of(c, i, file);
       if (i < c->found.n ? !save(c, i, file) : remove(path) != 0 && errno != ENOENT)
-        return loaded_fail(l, 3, "%s: %s", path, strerror(errno));
+        return loaded_fail(l, EXIT_INCONCLUSIVE, "%s: %s", path, strerror(errno));
     }
   return true;
 }

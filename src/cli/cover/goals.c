@@ -30,7 +30,7 @@ static void meet_line(struct cover *c, const char *text) {
   const uint32_t goal = c->n_statements + line_set_add(&c->lines, c->arena, text);
   while (c->goals.n <= goal)
     ARENA_PUSH(c->arena, &c->goals)->status = COVER_OPEN;
-  if (c->looking == COVER_EXCUSES) {
+  if (c->line_use == COVER_SKIP_LINES) {
     c->goals.at[goal].stamp = c->stamp;
     c->goals.at[goal].is_doubtful |= c->runs->reduced.is_cut;
   }
@@ -51,7 +51,7 @@ static bool read_line(void *cover, struct line_cursor *at, const char *text, boo
   struct cover *c = cover;
   (void)at;
   (void)statement;
-  if (is_whole && (c->active != NULL || c->looking != COVER_BLIND))
+  if (is_whole && (c->active != NULL || c->line_use != COVER_IGNORE_LINES))
     meet_line(c, text);
   else
     c->runs->lines.is_uncached |= is_whole;
@@ -113,7 +113,7 @@ void cover_follow(struct cover *c, struct cover_run *run) {
   *run = (struct cover_run){run->events, .hits = run->hits};
   run->events.n = run->hits.n = 0;
   c->active = run;
-  c->looking = COVER_BLIND;
+  c->line_use = COVER_IGNORE_LINES;
   c->stamp++;
   runs_begin(c->runs, &c->runs->plain, run->events.ts);
   for (uint32_t i = 0; i < n; i++) {

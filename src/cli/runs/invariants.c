@@ -3,6 +3,7 @@
 
 #include "driver/load/claim_names.h"
 
+#include "base/exit_status.h"
 #include "ts/product/invariant.h"
 
 /* True if the claim is violated exactly where invariant_wait() finds no edge. */
@@ -11,7 +12,7 @@ static bool is_invariant(const struct ts_shape *shape, const struct claim *claim
 }
 
 static bool refuse(struct loaded *l, const char *claim) {
-  return loaded_fail(l, 2,
+  return loaded_fail(l, EXIT_INVALID,
                      "%.300s cannot be checked along a log, since it is no formula [] p with a "
                      "condition p on one state; check it on the model with cairn check",
                      claim);
@@ -22,7 +23,7 @@ bool invariants_choose(struct invariants *all, struct loaded *l) {
   const struct ts_notes *notes = ts_notes(shape);
   const char *unknown = claim_names_unknown(l->arena, shape, l->o);
   if (unknown != NULL)
-    return loaded_fail(l, 2, "%s", unknown);
+    return loaded_fail(l, EXIT_INVALID, "%s", unknown);
   for (uint32_t i = 0; i < shape->n_claims; i++) {
     const struct claim *claim = &shape->claim[i];
     if (!claim->is_requested && !claim_names_given(l->o, claim))

@@ -1,6 +1,8 @@
 /* lines.c - splits a model's output into lines, and selects those that count. See lines.h. */
 #include "cli/runs/lines.h"
 
+#include "base/exit_status.h"
+
 #include <ctype.h>
 #include <string.h>
 #include <xxhash.h>
@@ -295,14 +297,15 @@ bool lines_compile(struct loaded *l, enum option option, struct line_patterns *l
     for (const char *c = text; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
       if (isalpha((unsigned char)c[1]))
         return loaded_fail(
-            l, 2,
+            l, EXIT_INVALID,
             "--%s '%.200s': POSIX regular expressions have no \\%c; write a class "
             "such as [0-9], [[:space:]] or [[:alnum:]_]",
             name, text, c[1]);
     const int error = regcomp(&list->at[list->n], text, REG_EXTENDED);
     if (error != 0) {
       regerror(error, &list->at[list->n], why, sizeof why);
-      return loaded_fail(l, 2, "--%s '%.200s' is no regular expression: %s", name, text, why);
+      return loaded_fail(l, EXIT_INVALID, "--%s '%.200s' is no regular expression: %s", name,
+                         text, why);
     }
   }
   return true;

@@ -5,8 +5,10 @@
 #include "driver/output/outputs.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/guard.h"
 #include "report/trail/steps_label.h"
+#include "ts/events.h"
 
 #include <string.h>
 
@@ -64,24 +66,27 @@ void runs_begin(struct runs *r, struct runs_view *v, const struct ts *ts) {
 const struct ts_batch *runs_list(struct runs *r, struct runs_view *v, uint32_t most) {
   const struct ts_shape *shape = v->ts->shape;
   struct ts_batch *all = &v->events.batch;
-  struct ts_event cursor = {0, 0};
+  /* The batch puts its edges after those that are listed. Its rows are not kept. */
+  struct ts_batch some = {
+      .stride = all->stride, .capacity = ROWS, .tick = guard_tick, .effort = all->effort};
+  struct ts_events events = ts_events_of(v->ts, v->state, v->length, &some);
   all->n = 0;
   v->is_cut = false;
-  for (int32_t status = TS_MORE; status == TS_MORE;) {
+  while (events.status == TS_MORE) {
     if (all->n + ROWS > all->capacity && !list_grow(&v->events))
       arena_fail(r->loaded.arena);
-    struct ts_batch some = {all->edge + all->n, all->rows,          all->stride,
-                            .capacity = ROWS,   .tick = guard_tick, .effort = all->effort};
-    status = ts_code(v->ts)->successors(v->ts, v->state, v->length, &cursor, NULL, &some);
-    for (const struct ts_edge *e = some.edge; e < some.edge + some.n && status != TS_STOPPED;
-         e++)
+    some.edge = all->edge + all->n;
+    some.rows = all->rows;
+    (void)ts_events_next_batch(&events);
+    for (const struct ts_edge *e = some.edge; e < some.edge + some.n; e++)
       if (e->kind == TS_MODEL_ERROR && e->fault + 1 == shape->no_slot_fault)
         r->lacks_slots = true;
       else if (e->kind != TS_MODEL_ERROR || !shape->fault[e->fault].is_limit)
         all->edge[all->n++] = *e;
-    v->is_cut |= cursor.choice >= most;
-    if (cursor.choice >= most)
-      cursor = (struct ts_event){cursor.action + 1, 0};
+    if (events.cursor.choice >= most) {
+      v->is_cut = true;
+      ts_events_skip_outcomes(&events);
+    }
   }
   return all;
 }
@@ -89,19 +94,19 @@ const struct ts_batch *runs_list(struct runs *r, struct runs_view *v, uint32_t m
 bool runs_fire_all(struct runs_view *v, uint8_t *reached) {
   const uint32_t n = ts_notes(v->ts->shape)->n_statements;
   struct ts_batch batch = v->events.batch;
-  struct ts_event cursor = {0, 0};
-  bool goes_on = v->has_fault = false;
   batch.reached = reached;
   batch.endless = memset(v->endless, 0, n);
   batch.tick = guard_tick;
-  for (int32_t status = TS_MORE; status == TS_MORE && !(goes_on && guard_must_stop());) {
-    batch.n = 0;
-    status = ts_code(v->ts)->successors(v->ts, v->state, v->length, &cursor, NULL, &batch);
-    goes_on |= batch.n > 0 || status == TS_STOPPED;
+  v->has_fault = false;
+  struct ts_events events = ts_events_of(v->ts, v->state, v->length, &batch);
+  while (ts_events_next_batch(&events)) {
     for (uint32_t i = 0; i < batch.n; i++)
       v->has_fault |= batch.edge[i].kind != TS_FINE;
+    if (events.status == TS_MORE && events.n_fired > 0 && guard_must_stop())
+      break;
   }
-  return goes_on || memchr(v->endless, 1, n) != NULL;
+  return events.n_fired > 0 || ts_events_are_stopped(&events) ||
+         memchr(v->endless, 1, n) != NULL;
 }
 
 const char *runs_output(struct runs *r, struct runs_view *v, struct ts_event event) {
@@ -120,7 +125,7 @@ void runs_advance(struct runs_view *v) {
 
 void runs_fail_replay(struct runs *r) {
   loaded_fail(
-      &r->loaded, 3,
+      &r->loaded, EXIT_INCONCLUSIVE,
       "a run of the reduced model does not replay, which is a fault in Cairn: try --no-reduce");
   arena_fail(r->loaded.arena);
 }
@@ -197,8 +202,9 @@ static bool can_start(struct runs *r) {
   struct ts_edge start = {.kind = TS_MODEL_ERROR, .fault = TS_NONE};
   runs_begin(r, &r->plain, r->model);
   ts_code(r->model)->violated(r->model, r->plain.state, r->plain.length, 0, &start.fault);
-  return start.fault == TS_NONE || loaded_fail(&r->loaded, 2, "the model cannot start: %s",
-                                               runs_fault_text(r, r->model, &start));
+  return start.fault == TS_NONE ||
+         loaded_fail(&r->loaded, EXIT_INVALID, "the model cannot start: %s",
+                     runs_fault_text(r, r->model, &start));
 }
 
 static bool load(struct runs *r, bool reads_output) {
@@ -210,16 +216,17 @@ static bool load(struct runs *r, bool reads_output) {
   if (!loaded_parse(l, r->invariants.text, r->invariants.n_texts))
     return false;
   if (l->model == NULL || !l->model->has_instances || l->model->embedded != NULL)
-    return loaded_fail(l, 2, "%s: cairn %s needs a Promela model without embedded C", l->path,
-                       command);
+    return loaded_fail(l, EXIT_INVALID, "%s: cairn %s needs a Promela model without embedded C",
+                       l->path, command);
   l->how.allow_c = false;
   if (!loaded_compile(l, r->o, false))
     return false;
   r->model = l->ts;
   r->notes = ts_notes(l->ts->shape);
   if (reads_output && r->notes->n_prints == 0)
-    return loaded_fail(
-        l, 2, "%s prints nothing: add a printf for each line that the program logs", l->path);
+    return loaded_fail(l, EXIT_INVALID,
+                       "%s prints nothing: add a printf for each line that the program logs",
+                       l->path);
   if (!invariants_choose(&r->invariants, l))
     return false;
   variants_open(&r->variants, l);
@@ -244,7 +251,7 @@ static int work_guarded(struct runs *r, bool reads_output, int (*work)(struct ru
   if (setjmp(on_exhausted) == 0)
     return load(r, reads_output) ? work(r) : r->loaded.status;
   if (r->loaded.status == 0)
-    loaded_fail(&r->loaded, 3, "%s", runs_why_jumped(r));
+    loaded_fail(&r->loaded, EXIT_INCONCLUSIVE, "%s", runs_why_jumped(r));
   return r->loaded.status;
 }
 

@@ -13,6 +13,7 @@
 #include "options/errors.h"
 
 #include "base/bits.h"
+#include "base/exit_status.h"
 #include "report/trail/details.h"
 #include "report/trail/steps.h"
 #include "ts/drawn.h"
@@ -214,10 +215,10 @@ static void show_until_failure(struct run *r, const struct ts_edge *edge,
   memcpy(r->steps.previous, state, ts_stride(r->ts->shape));
 }
 
-/* A step function for search_replay(). */
-static bool show_step(void *context, uint32_t n, const struct ts_edge *edge,
+/* Shows the state after n events, and the last of these. False if the run is to end here. */
+static bool show_step(struct run *r, uint32_t n, const struct ts_edge *edge,
                       const uint8_t *state, uint32_t length) {
-  struct run *r = context;
+
   if (edge != NULL && r->stops_inside && r->trail != NULL && n == r->trail->n_events) {
     show_until_failure(r, edge, state);
     return true;
@@ -272,6 +273,15 @@ static void add_chart(struct spin *s, struct spin_words *words) {
 
 /* ---- replay ---- */
 
+/* False if the replay fails. */
+static bool show_steps(struct run *r, struct budget *budget) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, r->ts, r->trail, budget); search_walk_next(&walk);)
+    if (!show_step(r, walk.n, walk.edge, walk.state, walk.length))
+      break;
+  return search_walk_close(&walk);
+}
+
 /* Prints a trail that `cairn trail` has confirmed, then its error and the final state. */
 static bool show_trail(const struct display *shown) {
   const struct search_error *error = shown->error;
@@ -279,8 +289,7 @@ static bool show_trail(const struct display *shown) {
   r.is_pan = spin_has(r.s, SPIN_PAN) || spin_has(r.s, SPIN_ONLY_PRINTF);
   r.stops_inside = r.is_pan && error->in_last_event;
   struct budget *budget = shown->loaded->budget;
-  const bool fine = begin(&r, shown->ts, shown->loaded) &&
-                    search_replay(r.ts, r.trail, budget, show_step, &r);
+  const bool fine = begin(&r, shown->ts, shown->loaded) && show_steps(&r, budget);
   if (fine && r.step < r.max_steps && !error->in_last_event && error->kind == SEARCH_CLAIM) {
     const struct ts_property *p = &r.ts->shape->property[error->index];
     const bool is_formula = p->kind == TS_PROPERTY_FORMULA;
@@ -299,7 +308,7 @@ static bool show_trail(const struct display *shown) {
   if (fine)
     print_end(&r);
   steps_close(&r.steps, budget);
-  return fine || loaded_fail(shown->loaded, 3, "the memory budget was reached");
+  return fine || loaded_fail(shown->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
 }
 
 /* pan writes to the current directory, and Spin looks beside the model. */
@@ -432,7 +441,7 @@ static int simulate(struct spin *s, const struct options *o, uint64_t seed, bool
     *fine = (sim_events_open(&events, &l, (struct sim_events_config){l.ts, seed, 0, false}) &&
              begin(&r, events.model, &l) && expand_open(&events.expand, r.ts, l.budget) &&
              walk(&r, &events, seed, &has_failed)) ||
-            loaded_fail(&l, 3, "the memory budget was reached");
+            loaded_fail(&l, EXIT_INCONCLUSIVE, "the memory budget was reached");
     steps_close(&r.steps, l.budget);
     sim_events_close(&events);
   }

@@ -4,6 +4,7 @@
  */
 #include "driver/nets/flaws.h"
 
+#include "base/exit_status.h"
 #include "base/guard.h"
 #include "base/system/system.h"
 #include "net/conditions.h"
@@ -23,7 +24,7 @@ bool flaws_accept_net(struct loaded *l) {
   const struct net *net = loaded_net(l) == NULL ? NULL : loaded_net(l)->net;
   if (net == NULL || net->unmodelled == NULL || l->o->value[OPTION_UNDERLYING_NET].given)
     return true;
-  l->status = 3;
+  l->status = EXIT_INCONCLUSIVE;
   l->why = arena_printf(l->arena,
                         "the net has %s (%s:%u), which Cairn does not model: add "
                         "--underlying-net to check the net without such features",
@@ -91,44 +92,29 @@ void flaws_name_dead(const struct terminal_unseen *dead, const struct loaded *l,
 
 /* ---- in a trail ---- */
 
-/* The replay of a pump (net/pump.h). `low` and `high` are the markings at its start and end,
- * and `before` is the one before the current event. */
-struct replay {
-  const struct net_model *net;
-  uint32_t n_prefix; /* number of events before the repeated part */
-  uint8_t *low, *before;
-  const uint8_t *high;
-  bool repeats;
-};
-
-/* Called for each step of the replay: checks that the events after the prefix can be
- * repeated. */
-static bool step(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                 uint32_t length) {
-  struct replay *r = context;
-  if (n == r->n_prefix)
-    memcpy(r->low, state, length);
-  if (n > r->n_prefix)
-    r->repeats = r->repeats && edge->kind == TS_FINE &&
-                 pump_repeats(r->net, (const uint8_t *const[]){r->low, r->high}, r->before,
-                              edge->event.action);
-  memcpy(r->before, state, length);
-  return r->repeats;
-}
-
-/* True if the last part of the trail can repeat forever, adding tokens to the reported place.
+/* True if the last part of the trail is a pump (net/pump.h): it can repeat forever, and adds
+ * tokens to the reported place. `last` is the marking at its end, and `low` that at its start.
  */
 static bool is_pump(const struct loaded *l, const struct search_error *error,
                     const uint8_t *last) {
+  const struct net_model *net = loaded_net(l);
   const size_t bytes = ts_stride(l->ts->shape) + 8u;
-  struct replay r = {.net = loaded_net(l),
-                     .n_prefix = error->trail.n_events - error->trail.n_cycle,
-                     .low = arena_alloc(l->arena, bytes),
-                     .before = arena_alloc(l->arena, bytes),
-                     .high = last,
-                     .repeats = true};
-  return search_replay(l->ts, &error->trail, l->budget, step, &r) && r.repeats &&
-         pump_growth(r.net, r.low, last) == error->index / TS_FLAWS;
+  const uint32_t n_prefix = error->trail.n_events - error->trail.n_cycle;
+  uint8_t *low = arena_alloc(l->arena, bytes), *before = arena_alloc(l->arena, bytes);
+  bool repeats = true;
+  struct search_walk walk;
+  search_walk_open(&walk, l->ts, &error->trail, l->budget);
+  while (repeats && search_walk_next(&walk)) {
+    if (walk.n == n_prefix)
+      memcpy(low, walk.state, walk.length);
+    if (walk.n > n_prefix)
+      repeats =
+          walk.edge->kind == TS_FINE && pump_repeats(net, (const uint8_t *const[]){low, last},
+                                                     before, walk.edge->event.action);
+    memcpy(before, walk.state, walk.length);
+  }
+  return search_walk_close(&walk) && repeats &&
+         pump_growth(net, low, last) == error->index / TS_FLAWS;
 }
 
 /* The net with the last marking of a trail as its initial marking. */
@@ -266,19 +252,14 @@ bool flaws_confirm(const struct loaded *l, const struct search_error *error,
   return confirm(l, error, last, false);
 }
 
-static bool keep_last(void *row, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                      uint32_t length) {
-  (void)n;
-  if (edge == NULL || edge->kind == TS_FINE)
-    memcpy(row, state, length);
-  return true;
-}
-
 const char *flaws_replay(const struct loaded *l, struct search_result *r) {
   uint8_t *last = arena_alloc(l->arena, ts_stride(l->ts->shape) + 8u);
   if (r->error.trail.initial == TS_NONE)
     return NULL;
-  r->is_replayed = search_replay(l->ts, &r->error.trail, l->budget, keep_last, last) &&
-                   confirm(l, &r->error, last, true);
+  struct search_walk walk;
+  for (search_walk_open(&walk, l->ts, &r->error.trail, l->budget); search_walk_next(&walk);)
+    if (walk.edge == NULL || walk.edge->kind == TS_FINE)
+      memcpy(last, walk.state, walk.length);
+  r->is_replayed = search_walk_close(&walk) && confirm(l, &r->error, last, true);
   return r->is_replayed ? NULL : "an error was found, but its replay does not confirm it";
 }

@@ -10,6 +10,7 @@
  */
 #include "driver/nets/queries.h"
 
+#include "base/exit_status.h"
 #include "lang/pnml/queries.h"
 #include "net/decide/slice.h"
 
@@ -23,12 +24,12 @@ static bool read_one(struct loaded *l, const char *text, struct queries_list *li
   const char *why = NULL;
   const struct source *source = source_read(l->arena, text, &why);
   if (source == NULL)
-    return loaded_fail(l, 2, "--queries %s: %s", text, why);
+    return loaded_fail(l, EXIT_INVALID, "--queries %s: %s", text, why);
   struct diag *diag = diag_open(l->arena);
   bool fine = queries_read(list, net, diag, source);
   loaded_print_diag(l, diag);
   if (!fine) {
-    l->status = 2;
+    l->status = EXIT_INVALID;
     l->why = "the formulas have errors";
   }
   return fine;
@@ -39,12 +40,12 @@ static bool read_all(struct plan *p) {
   struct queries_list list = {.n = 0};
   uint32_t cursor = 0;
   if (loaded_net(l) == NULL)
-    return loaded_fail(l, 2, "--queries is for Petri nets, and %s is none", l->path);
+    return loaded_fail(l, EXIT_INVALID, "--queries is for Petri nets, and %s is none", l->path);
   for (const char *text; (text = options_next(l->o, OPTION_QUERIES, &cursor)) != NULL;)
     if (!read_one(l, text, &list))
       return false;
   if (list.n == 0)
-    return loaded_fail(l, 2, "--queries: there is no formula in it");
+    return loaded_fail(l, EXIT_INVALID, "--queries: there is no formula in it");
   for (struct net_query *query = list.at; query < list.at + list.n; query++)
     if (query->kind == NET_LTL) {
       query->claim_number = l->ts->shape->n_claims;
@@ -71,34 +72,55 @@ bool queries_load(struct plan *p) {
 /* ---- tasks ---- */
 
 bool queries_lacks_witness(const struct plan *p, const struct net_query *query) {
-  return p->o->value[OPTION_TRAIL].given && !query->has_witness && query->kind <= NET_ALWAYS &&
-         query->answer == (query->kind == NET_POSSIBLE ? NET_TRUE : NET_FALSE);
+  const bool is_decided_by_marking =
+      (query->kind == NET_POSSIBLE && query->answer == NET_TRUE) ||
+      (query->kind == NET_ALWAYS && query->answer == NET_FALSE);
+  return is_decided_by_marking && p->o->value[OPTION_TRAIL].given && !query->has_witness;
+}
+
+static bool has_withdrawn_answer(const struct net_queries *q) {
+  for (uint32_t i = 0; i < q->n; i++)
+    if (q->query[i].is_withdrawn)
+      return true;
+  return false;
+}
+
+/* True if one query is open, and the search of a slice can answer it. */
+static bool is_left_to_slice(const struct plan *p) {
+  const struct net_queries *q = &p->queries;
+  if (q->known->n_open != 1 || p->distrusts_slices)
+    return false;
+  for (uint32_t i = 0; i < q->n; i++)
+    if (q->query[i].has_own_search && q->query[i].answer == NET_UNKNOWN)
+      return true;
+  return false;
+}
+
+/* A shared search that is under way has not evaluated a withdrawn query in the markings so far,
+ * so it must end (audits_reopen()). Otherwise a small net is always searched. */
+static bool needs_shared_task(const struct plan *p, bool is_large) {
+  if (has_withdrawn_answer(&p->queries))
+    return false;
+  return !is_large || (p->queries.known->n_open > 0 && !is_left_to_slice(p));
 }
 
 bool queries_need(const struct plan *p, const struct plan_task *task, bool is_large) {
-  const struct net_queries *q = &p->queries;
   if (task->claim != TS_NONE)
     return task->formula == NULL || task->formula->answer == NET_UNKNOWN;
   if (task->query != NULL)
     return !p->distrusts_slices &&
            (task->query->answer == NET_UNKNOWN || queries_lacks_witness(p, task->query));
-  for (uint32_t i = 0; i < q->n; i++)
-    if (q->query[i].is_withdrawn)
-      return false;
-  for (uint32_t i = 0; i < q->n && q->known->n_open == 1; i++)
-    if (q->query[i].has_own_search && !p->distrusts_slices && q->query[i].answer == NET_UNKNOWN)
-      return !is_large;
-  return q->known->n_open > 0 || !is_large;
+  return needs_shared_task(p, is_large);
 }
 
 struct net_queries *queries_of_slice(const struct net_query *query,
-                                     const struct net_model *slice, struct net_queries *own) {
+                                     const struct net_model *slice, struct net_queries *bound) {
   if (query == NULL || query->kind != NET_BOUND)
     return NULL;
-  struct net_query *bound = ARENA_NEW(slice->net->arena, struct net_query);
-  *bound = (struct net_query){.kind = NET_BOUND, .term = slice_term(query, slice)};
-  net_queries_begin(own, slice, bound, 1);
-  return own;
+  struct net_query *restated = ARENA_NEW(slice->net->arena, struct net_query);
+  *restated = (struct net_query){.kind = NET_BOUND, .term = slice_term(query, slice)};
+  net_queries_begin(bound, slice, restated, 1);
+  return bound;
 }
 
 /* ---- answers ---- */
@@ -113,7 +135,7 @@ static bool is_accepted(const struct outcome *outcome) {
 /* `stats` holds the numbers of markings and edges, and the most tokens in a place and in a
  * marking. */
 void queries_record(struct net_queries *q, const struct plan_task *task,
-                    const struct outcome *outcome, const struct net_queries *own,
+                    const struct outcome *outcome, const struct net_queries *bound,
                     bool is_live) {
   const struct search_result *r = outcome->result;
   const bool complete = outcome_gate(outcome) == SEARCH_VERIFIED;
@@ -129,8 +151,8 @@ void queries_record(struct net_queries *q, const struct plan_task *task,
   } else if (complete && task->query == NULL) {
     net_queries_end(q, stats, is_live);
   } else if (complete && task->query->answer == NET_UNKNOWN) {
-    if (own->n > 0)
-      q->known->of[task->query - q->query].number = own->known->of[0].number;
+    if (bound->n > 0)
+      q->known->of[task->query - q->query].number = bound->known->of[0].number;
     net_queries_settle(q, (uint32_t)(task->query - q->query), NET_BY_SEARCH);
   }
 }
@@ -170,9 +192,10 @@ struct outcome_answer queries_answer(const struct plan *p, const struct audit_su
   }
   a.technique = queries_technique(query->technique);
   snprintf(query->digits, sizeof query->digits, "%" PRId64, query->number);
-  a.answer = query->answer == NET_NUMBER ? (query->count != NULL ? query->count : query->digits)
-             : query->answer == NET_TRUE ? "TRUE"
-                                         : "FALSE";
+  if (query->answer == NET_NUMBER)
+    a.answer = query->count != NULL ? query->count : query->digits;
+  else
+    a.answer = query->answer == NET_TRUE ? "TRUE" : "FALSE";
   return a;
 }
 

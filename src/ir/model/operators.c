@@ -32,7 +32,10 @@ bool ir_fold(enum ir_expr_kind kind, int32_t a, int32_t b, int32_t *value) {
 #define FAILURE(...)
 #define OPERATOR(id, spelling, arity, precedence, failure, ...)                                \
   case IR_##id:                                                                                \
-    return (arity) < 3 && !fails(FAILS_##failure, b) && (*value = apply_##id(a, b), true);
+    if ((arity) == 3 || fails(FAILS_##failure, b))                                             \
+      return false;                                                                            \
+    *value = apply_##id(a, b);                                                                 \
+    return true;
 #include "ir/operators.def"
   default:
     return false;

@@ -138,7 +138,8 @@ static uint32_t node_vertex(struct encoding *e, uint32_t process, uint32_t locat
   for (uint32_t i = a->first_edge[location]; i < a->first_edge[location + 1]; i++)
     is_end |= (a->edge[i]->flags & IR_ENDS) != 0;
   const uint64_t label = label_of(VERTEX_NODE, is_end, a->process->location[location].flags);
-  return e->of_node[process][location] = add_base(e, label, mark, process, location);
+  e->of_node[process][location] = add_base(e, label, mark, process, location);
+  return e->of_node[process][location];
 }
 
 /* The vertex of a cell's i-th value. The values of a location are its nodes, and TS_NONE where

@@ -102,10 +102,13 @@ static uint32_t meeting_of(struct builder *b, uint32_t location) {
   for (uint32_t k = 0; k < n; k++)
     for (uint32_t i = a->first_edge[b->order[k]]; i < a->first_edge[b->order[k] + 1]; i++) {
       explore(b, location, a->edge[i]->to, b->queue, &leaves);
-      if (!leaves)
-        return b->meeting[location] = a->edge[i]->to;
+      if (!leaves) {
+        b->meeting[location] = a->edge[i]->to;
+        return a->edge[i]->to;
+      }
     }
-  return b->meeting[location] = TS_NONE;
+  b->meeting[location] = TS_NONE;
+  return TS_NONE;
 }
 
 /* ---- sequences: passing through a sequence ---- */

@@ -156,7 +156,8 @@ static struct value_list values_of(struct closure *c, uint32_t term) {
   struct value_list list = {0};
   add_all(c, &list, compute(c, x));
   c->round[term] = c->current;
-  return c->of_term[term] = list.is_any ? whole_range(c, x.range) : list;
+  c->of_term[term] = list.is_any ? whole_range(c, x.range) : list;
+  return c->of_term[term];
 }
 
 /* ---- steps ---- */

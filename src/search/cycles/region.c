@@ -5,6 +5,7 @@
 #include "search/polling.h"
 
 #include "base/array.h"
+#include "ts/events.h"
 
 bool region_open(struct region *r, struct worker *w) {
   struct search *s = w->search;
@@ -27,16 +28,12 @@ void region_close(struct region *r) {
 bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *context) {
   struct worker *w = r->worker;
   struct search *s = w->search;
-  const struct ts_code *code = ts_code(s->ts);
   const uint32_t length = s->store_kind->get(w->store, r->ref(r->context, i), r->row);
-  struct ts_event cursor = {0, 0};
+  struct ts_events events = ts_events_of(s->ts, r->row, length, &r->rows.batch);
   r->rows.batch.tick = worker_tick;
   r->rows.batch.context = w;
-  for (int32_t left = TS_MORE; left == TS_MORE;) {
-    r->rows.batch.n = 0;
-    left = code->successors(s->ts, r->row, length, &cursor, NULL, &r->rows.batch);
-    if (left == TS_STOPPED)
-      break;
+  while (ts_events_next_batch(&events)) {
+
     worker_find(w, &r->rows, r->row, length);
     w->clock.work += r->rows.batch.n + 1;
     for (uint32_t k = 0; k < r->rows.batch.n; k++) {

@@ -8,6 +8,7 @@
 #include "search/polling.h"
 
 #include "base/bits.h"
+#include "ts/events.h"
 
 #include <string.h>
 
@@ -61,29 +62,24 @@ static uint64_t rank_of(const struct probe *p, struct ts_event event) {
   return bits_next_random(&key);
 }
 
-/* Refills the batch with successors. Returns 0 if these were the last, 1 if more follow, and 2,
- * with an empty batch, if the search must stop. */
-static int32_t fire(struct probe *p, struct state from, struct ts_event *cursor,
-                    struct ts_batch *batch) {
-  batch->n = 0;
+/* Fires the next batch of events, and counts the work. False if no batch follows this one. */
+static bool fire(struct probe *p, struct ts_events *events) {
+  struct ts_batch *batch = events->batch;
   batch->tick = worker_tick;
   batch->context = p->region->worker;
-  const int32_t more =
-      ts_code(p->ts)->successors(p->ts, from.row, from.length, cursor, NULL, batch);
-  if (more == TS_STOPPED)
-    batch->n = 0;
+  (void)ts_events_next_batch(events);
   p->fired += batch->n + 1;
   p->region->worker->clock.work += batch->n + 1;
-  return more;
+  return events->status == TS_MORE;
 }
 
 /* False if the claim rejects the state. */
 static bool has_successor(struct probe *p, struct state state) {
   struct ts_edge edge;
-  struct ts_event cursor = {0, 0};
   struct ts_batch one = {
       .edge = &edge, .rows = p->spare, .stride = ts_stride(p->ts->shape), .capacity = 1};
-  (void)fire(p, state, &cursor, &one);
+  struct ts_events events = ts_events_of(p->ts, state.row, state.length, &one);
+  (void)fire(p, &events);
   return one.n > 0;
 }
 
@@ -92,9 +88,9 @@ static struct choice choose(struct probe *p, uint64_t *enabled) {
   struct rows *rows = &p->region->rows;
   struct ts_batch batch = rows->batch;
   struct choice best = {.distance = NO_CHOICE};
-  struct ts_event cursor = {0, 0};
-  for (int32_t more = TS_MORE; more == TS_MORE;) {
-    more = fire(p, p->now, &cursor, &batch);
+  struct ts_events events = ts_events_of(p->ts, p->now.row, p->now.length, &batch);
+  for (bool more = true; more;) {
+    more = fire(p, &events);
     for (uint32_t i = 0; i < batch.n; i++) {
       const struct ts_edge *edge = &batch.edge[i];
       const struct state to = {rows_at(rows, i), edge->length};

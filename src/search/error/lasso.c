@@ -13,17 +13,6 @@
 
 #include <string.h>
 
-struct walk {
-  const struct ts *ts;
-  uint32_t n_stem; /* the number of events before the cycle */
-  uint32_t n;
-  uint64_t marks;          /* of the cycle's events so far */
-  uint8_t *start, *before; /* the cycle's first state; the state before the next event */
-  uint32_t start_length, before_length;
-  size_t stride;
-  bool ignores_inert, closes;
-};
-
 /* Zeroes the inert slots: the data that has no effect on anything else. A cycle that changes
  * only such data can be repeated forever. */
 static void clear_inert(const struct ts_shape *shape, uint8_t *state) {
@@ -32,46 +21,35 @@ static void clear_inert(const struct ts_shape *shape, uint8_t *state) {
       memset(state + shape->slot[i].offset, 0, shape->slot[i].bytes);
 }
 
-/* The callback of the replay, with the state after n events. Collects the cycle's marks, and
- * notes whether the last state equals the cycle's first. */
-static bool step(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                 uint32_t length) {
-  struct walk *k = context;
-  if (edge != NULL && edge->kind == TS_MODEL_ERROR)
-    return false;
-  if (n > k->n_stem && edge != NULL)
-    k->marks |= ts_code(k->ts)->marks(k->ts, k->before, k->before_length, edge->event);
-  memcpy(k->before, state, k->stride);
-  k->before_length = length;
-  if (n == k->n_stem) {
-    memcpy(k->start, state, k->stride);
-    k->start_length = length;
-  }
-  if (n == k->n && k->ignores_inert) {
-    clear_inert(k->ts->shape, k->start);
-    clear_inert(k->ts->shape, k->before);
-  }
-  k->closes = n == k->n && n > k->n_stem && length == k->start_length &&
-              memcmp(k->start, k->before, length) == 0;
-  return true;
-}
-
 /* True if the trail replays and its cycle closes with all marks. Overwrites the batch's
  * rows. */
 static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
                       struct ts_batch *rows, bool ignores_inert) {
-  const uint32_t n_marks = ts->shape->n_marks;
-  const uint64_t all = bits_lowest(n_marks);
-  if (n_marks == 0 || trail->n_cycle > trail->n_events)
+  if (ts->shape->n_marks == 0 || trail->n_cycle > trail->n_events)
     return false;
-  struct walk k = {.ts = ts,
-                   .n_stem = trail->n_events - trail->n_cycle,
-                   .n = trail->n_events,
-                   .start = walk_row(rows, 0),
-                   .before = walk_row(rows, 1),
-                   .stride = rows->stride,
-                   .ignores_inert = ignores_inert};
-  return walk_replay(ts, trail, rows, step, &k) && k.closes && (k.marks & all) == all;
+  const uint32_t n_stem = trail->n_events - trail->n_cycle;
+  uint64_t missing = bits_lowest(ts->shape->n_marks);
+  uint8_t *start = walk_row(rows, 0), *end = walk_row(rows, 1); /* of the cycle */
+  uint32_t start_length = 0;
+  struct search_walk walk;
+  for (walk_begin(&walk, ts, trail, rows); search_walk_next(&walk);) {
+    if (walk.edge != NULL && walk.edge->kind == TS_MODEL_ERROR)
+      return false;
+    if (walk.edge != NULL && walk.n > n_stem)
+      missing &= ~ts_code(ts)->marks(ts, walk.before, walk.before_length, walk.edge->event);
+    if (walk.n == n_stem) {
+      memcpy(start, walk.state, rows->stride);
+      start_length = walk.length;
+    }
+  }
+  if (walk.has_failed || trail->n_cycle == 0 || missing != 0 || walk.length != start_length)
+    return false;
+  memcpy(end, walk.state, rows->stride);
+  if (ignores_inert) {
+    clear_inert(ts->shape, start);
+    clear_inert(ts->shape, end);
+  }
+  return memcmp(start, end, start_length) == 0;
 }
 
 /* The trail may come from a search of the sliced model, which lacks the inert data, so that

@@ -10,6 +10,7 @@
 #include "search/reduce/choose.h"
 
 #include "base/guard.h"
+#include "ts/events.h"
 #include "ts/memory.h"
 
 #include <string.h>
@@ -38,7 +39,6 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
   const struct ts *ts = w->search->ts;
   struct ts_batch *walk = &w->walk;
   uint8_t *parent = walk_row(walk, WALK_PARENT);
-  struct ts_event cursor = {0, 0};
   struct open open = {.by = {by, 0}};
   if (row != parent)
     memcpy(parent, row, walk->stride);
@@ -49,18 +49,15 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
   else if (note != 0)
     skip = worker_choose_again(w, parent, *length, note);
   nth /= w->reducer.uses_por ? POR_NOTE_MAX + 1 : 1;
-  for (int32_t status = TS_MORE; status == TS_MORE;) {
-    walk->n = 0;
-    status = ts_code(ts)->successors(ts, parent, *length, &cursor, skip, walk);
-    for (uint32_t i = 0; status != TS_STOPPED && i < walk->n; i++) {
-      const struct ts_edge *edge = &walk->edge[i];
-      if (edge->kind == TS_MODEL_ERROR || nth-- > 0)
-        continue;
-      *event = edge->event;
-      *length = edge->length;
-      memcpy(parent, walk_row(walk, i), walk->stride);
-      return true;
-    }
+  struct ts_events events = ts_events_of(ts, parent, *length, walk);
+  events.skip = skip;
+  while (ts_events_next(&events)) {
+    if (events.edge->kind == TS_MODEL_ERROR || nth-- > 0)
+      continue;
+    *event = events.edge->event;
+    *length = events.edge->length;
+    memcpy(parent, events.row, walk->stride);
+    return true;
   }
   return false;
 }
@@ -129,12 +126,9 @@ bool worker_is_error_state(struct worker *w, const uint8_t *row, uint32_t length
   if (error->kind >= SEARCH_UNBOUNDED) /* a flaw of a net, which no single state shows */
     return true;
   if (error->kind == SEARCH_DEADLOCK || error->kind == SEARCH_INVALID_END) {
-    struct ts_event cursor = {0, 0};
-    w->walk.n = 0;
-    if (ts_is_valid_end(ts, row, length))
-      return false;
-    return code->successors(ts, row, length, &cursor, NULL, &w->walk) == TS_DONE &&
-           w->walk.n == 0;
+    struct ts_events events = ts_events_of(ts, row, length, &w->walk);
+    return !ts_is_valid_end(ts, row, length) && !ts_events_next(&events) &&
+           !ts_events_are_stopped(&events);
   }
   for (uint32_t from = 0; from < ts->shape->n_properties; from++) {
     uint32_t fault = TS_NONE;
@@ -159,44 +153,36 @@ bool search_stops_in(const struct search *s, const uint8_t *row, uint32_t length
          ts_code(s->ts)->violated(s->ts, row, length, s->options->first_property, &fault) < n;
 }
 
-struct confirmation {
-  struct search *search;
-  bool holds;
-};
-
-/* The callback of the replay: after the last event, checks that the error is there. A run ends
- * at its first failed assertion, which then becomes the error. A lasso may pass one that the
- * search had not reached. */
-static bool confirm_step(void *context, uint32_t n, const struct ts_edge *edge,
-                         const uint8_t *state, uint32_t length) {
-  struct confirmation *c = context;
-  struct search *s = c->search;
-  struct search_error *error = &s->result->error;
-  const bool is_last = n == error->trail.n_events && error->trail.n_cycle == 0;
-  if (!is_last && edge != NULL && edge->kind == TS_ASSERTION && !s->options->keep_going &&
-      search_ends_run(s, edge)) {
-    *error = (struct search_error){search_fault_error(s->shape, edge),
-                                   edge->fault,
-                                   true,
-                                   {error->trail.initial, n, 0, error->trail.event}};
-    c->holds = true;
-  } else if (is_last && error->in_last_event) {
-    c->holds = edge != NULL && worker_is_error_edge(s->worker, edge);
-  } else if (is_last) {
-    c->holds = (edge == NULL || edge->kind != TS_MODEL_ERROR) &&
-               worker_is_error_state(s->worker, state, length);
-  }
-  return !c->holds;
+/* Whether the last event or state of a trail has the recorded error. */
+static bool ends_in_error(struct search *s, const struct search_walk *end) {
+  if (s->result->error.in_last_event)
+    return end->edge != NULL && worker_is_error_edge(s->worker, end->edge);
+  return (end->edge == NULL || end->edge->kind != TS_MODEL_ERROR) &&
+         worker_is_error_state(s->worker, end->state, end->length);
 }
 
+/* Replays the trail, and checks that the error is there. A run ends at its first failed
+ * assertion, which then becomes the error. A lasso may pass one that the search had not
+ * reached. */
 static bool shows_error(struct search *s) {
-  const struct search_error *error = &s->result->error;
-  const struct claim *claim = s->shape->product_of;
-  struct confirmation c = {s, false};
-  if (!walk_replay(s->ts, &error->trail, &s->worker->walk, confirm_step, &c))
-    return false;
-  return c.holds || (error->trail.n_cycle > 0 && error->kind == search_cycle_error(claim) &&
-                     worker_trail_cycles(s->worker, &error->trail));
+  struct search_error *error = &s->result->error;
+  struct search_trail *trail = &error->trail;
+  struct search_walk walk;
+  for (walk_begin(&walk, s->ts, trail, &s->worker->walk); search_walk_next(&walk);) {
+    const struct ts_edge *edge = walk.edge;
+    if (walk.n == trail->n_events && trail->n_cycle == 0)
+      return ends_in_error(s, &walk);
+    if (edge != NULL && edge->kind == TS_ASSERTION && !s->options->keep_going &&
+        search_ends_run(s, edge)) {
+      *error = (struct search_error){search_fault_error(s->shape, edge),
+                                     edge->fault,
+                                     true,
+                                     {trail->initial, walk.n, 0, trail->event}};
+      return true;
+    }
+  }
+  return !walk.has_failed && error->kind == search_cycle_error(s->shape->product_of) &&
+         worker_trail_cycles(s->worker, trail);
 }
 
 /* A trail that does not end in the error is recorded as an internal error, so that no violation

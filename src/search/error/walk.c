@@ -34,51 +34,84 @@ void worker_close_walk(struct worker *w) {
   walk_close(&w->walk, w->walk_bytes, w->search->budget);
 }
 
-/* A model error has no successor, so it must come last. The memory of embedded C code is reset
- * first. With `marks`, it is marked before each event so that `step` can fire it again. */
-static bool replay(const struct ts *ts, const struct search_trail *trail, struct ts_batch *walk,
-                   bool marks, walk_step *step, void *context) {
-  uint8_t *row = walk_row(walk, WALK_PARENT), *next = walk_row(walk, WALK_CHILD);
-  if (trail->initial >= ts->shape->n_initial)
-    return false;
-  ts_memory_request(ts, TS_MEMORY_RESET);
-  memset(row, 0, walk->stride);
-  uint32_t length = ts_code(ts)->initial(ts, trail->initial, row);
-  if (!step(context, 0, NULL, row, length))
-    return true;
-  for (uint32_t i = 0; i < trail->n_events; i++) {
-    struct ts_edge edge;
-    if (guard_ends_replay(i) ||
-        (ts_memory_is_large(ts) && guard_must_stop() && guard_tick_overdue(NULL)))
-      return false;
-    if (marks)
-      ts_memory_request(ts, TS_MEMORY_MARK);
-    if (!ts_fire_traced(ts, row, length, trail->event[i], &edge, next, NULL))
-      return false;
-    if (!step(context, i + 1, &edge, next, edge.length))
-      return true;
-    if (edge.kind == TS_MODEL_ERROR)
-      return i + 1 == trail->n_events;
-    uint8_t *old = row;
-    row = next;
-    next = old;
-    length = edge.length;
+void walk_begin(struct search_walk *w, const struct ts *ts, const struct search_trail *trail,
+                const struct ts_batch *rows) {
+  *w = (struct search_walk){.ts = ts,
+                            .trail = trail,
+                            .row = {walk_row(rows, WALK_PARENT), walk_row(rows, WALK_CHILD)},
+                            .stride = rows->stride,
+                            .has_failed = trail->initial >= ts->shape->n_initial};
+}
+
+void search_walk_open(struct search_walk *w, const struct ts *ts,
+                      const struct search_trail *trail, struct budget *budget) {
+  struct ts_batch rows;
+  size_t bytes;
+  if (!walk_open(&rows, &bytes, ts->shape, budget)) {
+    *w = (struct search_walk){.has_failed = true};
+    return;
   }
+  walk_begin(w, ts, trail, &rows);
+  w->budget = budget;
+  w->own = rows;
+  w->own_bytes = bytes;
+}
+
+bool search_walk_close(struct search_walk *w) {
+  walk_close(&w->own, w->own_bytes, w->budget);
+  return !w->has_failed;
+}
+
+/* The memory of embedded C is reset first. */
+static void enter_initial(struct search_walk *w) {
+  ts_memory_request(w->ts, TS_MEMORY_RESET);
+  memset(w->row[0], 0, w->stride);
+  w->length = ts_code(w->ts)->initial(w->ts, w->trail->initial, w->row[0]);
+  w->state = w->row[0];
+}
+
+/* A model error has no successor, so it must come last. */
+static bool fire_next(struct search_walk *w) {
+  const struct ts *ts = w->ts;
+  uint8_t *next = w->row[(w->n + 1) % 2];
+  if (w->edge != NULL && w->edge->kind == TS_MODEL_ERROR)
+    return false;
+  if (guard_ends_replay(w->n) ||
+      (ts_memory_is_large(ts) && guard_must_stop() && guard_tick_overdue(NULL)))
+    return false;
+  if (w->budget != NULL)
+    ts_memory_request(ts, TS_MEMORY_MARK);
+  if (!ts_fire_traced(ts, w->state, w->length, w->trail->event[w->n], &w->last, next, NULL))
+    return false;
+  w->n++;
+  w->edge = &w->last;
+  w->before = w->state;
+  w->before_length = w->length;
+  w->state = next;
+  w->length = w->last.length;
   return true;
 }
 
-bool walk_replay(const struct ts *ts, const struct search_trail *trail, struct ts_batch *walk,
-                 walk_step *step, void *context) {
-  return replay(ts, trail, walk, false, step, context);
+bool search_walk_next(struct search_walk *w) {
+  if (w->has_failed)
+    return false;
+  if (w->state == NULL) {
+    enter_initial(w);
+    return true;
+  }
+  if (w->n == w->trail->n_events)
+    return false;
+  w->has_failed = !fire_next(w);
+  return !w->has_failed;
 }
 
 bool search_replay(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
-                   walk_step *step, void *context) {
-  struct ts_batch walk;
-  size_t bytes;
-  if (!walk_open(&walk, &bytes, ts->shape, budget))
-    return false;
-  bool done = replay(ts, trail, &walk, true, step, context);
-  walk_close(&walk, bytes, budget);
-  return done;
+                   bool (*step)(void *context, uint32_t n, const struct ts_edge *edge,
+                                const uint8_t *state, uint32_t length),
+                   void *context) {
+  struct search_walk w;
+  for (search_walk_open(&w, ts, trail, budget); search_walk_next(&w);)
+    if (!step(context, w.n, w.edge, w.state, w.length))
+      break;
+  return search_walk_close(&w);
 }

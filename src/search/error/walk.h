@@ -11,9 +11,6 @@ static inline uint8_t *walk_row(const struct ts_batch *walk, uint32_t i) {
   return walk->rows + i * walk->stride;
 }
 
-/* Called with each state of a replay; see search_replay(). */
-typedef bool walk_step(void *, uint32_t, const struct ts_edge *, const uint8_t *, uint32_t);
-
 /* Allocates the batch and the two extra rows. False if the budget is exhausted. */
 bool walk_open(struct ts_batch *walk, size_t *bytes, const struct ts_shape *, struct budget *);
 void walk_close(struct ts_batch *walk, size_t bytes, struct budget *);
@@ -21,9 +18,9 @@ void walk_close(struct ts_batch *walk, size_t bytes, struct budget *);
 bool worker_open_walk(struct worker *);
 void worker_close_walk(struct worker *);
 
-/* Like search_replay(), but uses the two extra rows of an existing batch, and does not mark the
- * memory of embedded C. */
-bool walk_replay(const struct ts *, const struct search_trail *, struct ts_batch *walk,
-                 walk_step *, void *context);
+/* Like search_walk_open(), but borrows the two extra rows of a batch, and does not mark the
+ * memory of embedded C. The walk need not be closed. */
+void walk_begin(struct search_walk *, const struct ts *, const struct search_trail *,
+                const struct ts_batch *rows);
 
 #endif

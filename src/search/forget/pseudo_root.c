@@ -26,6 +26,7 @@
 #include "search/frontier/frontier.h"
 
 #include "base/bits.h"
+#include "ts/events.h"
 
 struct gain {
   const struct once *once;
@@ -212,17 +213,15 @@ static void gain_closed(struct gain *g, uint64_t ref) {
   const struct forget_config *config = &g->once->config;
   const struct ts *ts = config->ts;
   struct rows *rows = &g->successors;
-  struct ts_event cursor = {0, 0};
   uint8_t *row = g->once->row;
   const uint32_t length = config->store_kind->get(config->work, ref, row);
   const uint64_t bits = once_bits(g->once, ref);
   once_set_bits(g->once, ref, bits | SHORTAGE_CLOSED);
   g->node = node_of(g, bits);
   update_gains(g, ref, row, length);
-  for (int32_t left = TS_MORE; left == TS_MORE;) {
-    rows->batch.n = 0;
-    left = ts_code(ts)->successors(ts, row, length, &cursor, NULL, &rows->batch);
-    find(g, rows, left);
+  struct ts_events events = ts_events_of(ts, row, length, &rows->batch);
+  while (ts_events_next_batch(&events)) {
+    find(g, rows, events.status);
     for (uint32_t i = 0; i < rows->batch.n; i++)
       if (rows->answer[i] == STORE_OLD && rows->ref[i] != ref && !is_repeated(rows, i))
         update_gains(g, rows->ref[i], rows_at(rows, i), rows->batch.edge[i].length);

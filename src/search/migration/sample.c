@@ -66,8 +66,7 @@ void search_close_sample(struct search *s, struct ts_batch *rows, size_t bytes) 
  * scales 32 random bits r to [0, n). */
 static bool random_step(struct survey *s, uint64_t *random, const uint8_t *state,
                         struct ts_edge *edge, uint8_t *row) {
-  struct survey_events e = {
-      .ts = s->ts, .batch = &s->fired, .state = state, .length = edge->length};
+  struct ts_events e = ts_events_of(s->ts, state, edge->length, &s->fired);
   uint64_t count = 0;
   while (survey_next(&e))
     if ((bits_next_random(random) >> 32) * ++count >> 32 == 0) {

@@ -49,12 +49,11 @@ static void count_changes(struct choice *c) {
   batch.context = w;
   for (uint32_t i = 0; i < c->sample.n && !worker_is_overdue(w); i++) {
     const uint8_t *row = c->sample.rows + i * c->sample.stride;
-    struct survey_events e = {
-        .ts = ts, .batch = &batch, .state = row, .length = c->sample.edge[i].length};
+    struct ts_events e = ts_events_of(ts, row, c->sample.edge[i].length, &batch);
     while (survey_next(&e))
       for (size_t b = 0; b < batch.stride; b++)
         c->changes[b] += row[b] != e.row[b];
-    c->events += e.fired;
+    c->events += e.n_fired;
   }
 }
 

@@ -11,6 +11,8 @@
 #include "search/reduce/apply.h"
 #include "search/reduce/skip_set.h"
 
+#include "ts/events.h"
+
 /* The overhead of an attempt to reduce, in units of one step examined. */
 enum { COST_LOCAL = 40, COST_CHOICE = 60, COST_PER_EVENT = 30 };
 
@@ -113,8 +115,6 @@ static void sample_walk(struct worker *w, const struct open *open) {
  * their owners do not confirm it (parallel/waiting.c). A model whose only possible errors are
  * deadlocks needs no proviso. docs/internals/proofs-por.md has the proofs, which also cover
  * searches that delete states.
- *
- * Only choose.c includes this, so that its per-state code is one translation unit.
  */
 
 static bool looks_up(const struct worker *w) {
@@ -503,13 +503,10 @@ const uint64_t *worker_choose_again(struct worker *w, const uint8_t *row, uint32
   const struct reduction_kind *kind = w->reducer.kind;
   const struct ts *ts = w->search->ts;
   struct ts_batch *walk = &w->walk;
-  struct ts_event cursor = {0, 0};
+  struct ts_events events = ts_events_of(ts, row, length, walk);
   kind->enter_state(w->reducer.reduction, row, length);
-  for (bool more = true; more;) {
-    walk->n = 0;
-    more = ts_code(ts)->successors(ts, row, length, &cursor, NULL, walk) != TS_DONE;
+  while (ts_events_next_batch(&events))
     kind->add_enabled(w->reducer.reduction, walk->edge, walk->n);
-  }
   walk->n = 0;
   uint64_t work = 0;
   /* cppcheck-suppress returnDanglingLifetime; what comes back is the reduction's own */

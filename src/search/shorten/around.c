@@ -130,17 +130,20 @@ static int32_t spend_tick(void *around) {
   return worker_tick_overdue(a->worker) || is_spent(a);
 }
 
-int32_t around_list(struct around *a, uint32_t length, struct ts_event *cursor,
-                    const uint64_t *skip) {
-  const struct ts *ts = a->worker->search->ts;
+struct ts_events around_events(struct around *a, uint32_t length) {
   struct ts_batch *batch = &a->rows.batch;
-  batch->n = 0;
   batch->effort = &a->stats.inner;
   batch->tick = spend_tick;
   batch->context = a;
-  if ((cursor->action | cursor->choice) != 0 && (is_spent(a) || worker_is_overdue(a->worker)))
-    return TS_STOPPED;
-  return ts_code(ts)->successors(ts, a->row, length, cursor, skip, batch);
+  return ts_events_of(a->worker->search->ts, a->row, length, batch);
+}
+
+bool around_next_batch(struct around *a, struct ts_events *events) {
+  const bool is_resumed =
+      events->status == TS_MORE && (events->cursor.action | events->cursor.choice) != 0;
+  if (is_resumed && (is_spent(a) || worker_is_overdue(a->worker)))
+    events->status = TS_STOPPED;
+  return ts_events_next_batch(events);
 }
 
 /* Removes the rows of events at which a run ends. */
@@ -162,18 +165,17 @@ static void drop_faults(struct around *a) {
 
 /* Fires all events of the next state to expand, whose number is a->fired. */
 static bool fire(struct around *a) {
-  struct ts_event cursor = {0, 0};
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
-  for (int32_t left = search_stops_in(a->worker->search, a->row, length) ? TS_DONE : TS_MORE;
-       left == TS_MORE;) {
-    left = around_list(a, length, &cursor, a->skip);
-    if (left == TS_STOPPED)
-      return false;
+  if (search_stops_in(a->worker->search, a->row, length))
+    return true;
+  struct ts_events events = around_events(a, length);
+  events.skip = a->skip;
+  while (around_next_batch(a, &events)) {
     drop_faults(a);
     if (!add_rows(a, length))
       return false;
   }
-  return true;
+  return !ts_events_are_stopped(&events);
 }
 
 uint64_t around_cost(const struct around *a) {

@@ -8,6 +8,8 @@
 
 #include "search/core.h"
 
+#include "ts/events.h"
+
 #define AROUND_NONE   UINT32_MAX
 #define AROUND_MARKED UINT32_C(0x80000000)
 
@@ -60,10 +62,11 @@ uint32_t around_find(struct around *, const uint8_t *state, uint32_t length);
 /* Continues the breadth-first expansion from the added states, until `fired` states are
  * expanded, or all others are at least `levels` - 1 events away. */
 void around_explore(struct around *, uint64_t fired, uint32_t levels);
-/* Lists further events of a state in a->rows, and returns as successors() does. It stops after
- * twice a->max_cost, since one state can have millions. */
-int32_t around_list(struct around *, uint32_t length, struct ts_event *cursor,
-                    const uint64_t *skip);
+/* An iterator over the events of the state in a->row, with a->rows as its batch. */
+struct ts_events around_events(struct around *, uint32_t length);
+/* Like ts_events_next_batch(), but it also stops after twice a->max_cost, since one state can
+ * have millions of events. */
+bool around_next_batch(struct around *, struct ts_events *);
 /* Of the exploration so far, as by search_cost(). */
 uint64_t around_cost(const struct around *);
 /* True if all states nearer than that have been expanded. */

@@ -90,38 +90,44 @@ static void close_around(struct shorten *d) {
 
 /* ---- along the lasso ---- */
 
-/* Adds the initial state to the graph, and ends the replay there. */
-static bool add_initial(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct shorten *d = context;
-  (void)n;
-  (void)edge;
-  d->around.stopped |= around_add(&d->around, state, length) == AROUND_NONE;
-  return false;
+/* The states with which an exploration begins. */
+enum roots { INITIAL_STATE, WHOLE_TRAIL };
+
+static void begin_replay(struct shorten *d, struct search_walk *walk) {
+  walk_begin(walk, d->search->ts, d->trail, &d->search->worker->walk);
 }
 
-/* Adds every state of the trail to the graph. */
-static bool add_state(void *context, uint32_t n, const struct ts_edge *edge,
-                      const uint8_t *state, uint32_t length) {
-  struct shorten *d = context;
-  (void)add_initial(context, n, edge, state, length);
-  d->around.stopped |= n % POLL_EVENTS == 0 && worker_is_overdue(d->search->worker);
-  return !d->around.stopped;
+static void charge_replay(struct shorten *d) {
+  d->n_replayed += REPLAY_FACTOR * (uint64_t)d->trail->n_events;
 }
 
-/* Notes the graph's numbers of the cycle's states in d->state. */
-static bool find_state(void *context, uint32_t n, const struct ts_edge *edge,
-                       const uint8_t *state, uint32_t length) {
-  struct shorten *d = context;
-  (void)edge;
-  if (n >= stem_length(d))
-    d->state[n - stem_length(d)] = around_find(&d->around, state, length);
-  return true;
+/* Adds states of the trail to the graph, until that is stopped. False if the replay fails. */
+static bool add_roots(struct shorten *d, enum roots roots) {
+  struct around *a = &d->around;
+  struct search_walk walk;
+  if (roots == WHOLE_TRAIL)
+    charge_replay(d);
+  for (begin_replay(d, &walk); search_walk_next(&walk);) {
+    if (walk.edge != NULL && walk.edge->kind == TS_MODEL_ERROR) /* it has no successor */
+      break;
+    a->stopped |= around_add(a, walk.state, walk.length) == AROUND_NONE;
+    if (roots == INITIAL_STATE)
+      break;
+    a->stopped |= walk.n % POLL_EVENTS == 0 && worker_is_overdue(d->search->worker);
+    if (a->stopped)
+      break;
+  }
+  return !walk.has_failed;
 }
 
-static bool replay(struct shorten *d, walk_step *step) {
-  d->n_replayed += step == add_initial ? 0 : REPLAY_FACTOR * (uint64_t)d->trail->n_events;
-  return walk_replay(d->search->ts, d->trail, &d->search->worker->walk, step, d);
+/* Notes the graph's numbers of the cycle's states in d->state. False if the replay fails. */
+static bool find_cycle_states(struct shorten *d) {
+  struct search_walk walk;
+  charge_replay(d);
+  for (begin_replay(d, &walk); search_walk_next(&walk);)
+    if (walk.n >= stem_length(d))
+      d->state[walk.n - stem_length(d)] = around_find(&d->around, walk.state, walk.length);
+  return !walk.has_failed;
 }
 
 /* ---- searching the graph ---- */
@@ -145,7 +151,7 @@ static void improve_stem(struct shorten *d) {
   const struct ts_event *cycle = trail->event + stem_length(d);
   const uint32_t n = trail->n_cycle;
   uint32_t which;
-  if (!replay(d, find_state) || !nearest_stem(&d->around, d->state, n, &lasso, &which))
+  if (!find_cycle_states(d) || !nearest_stem(&d->around, d->state, n, &lasso, &which))
     return;
   for (uint32_t i = 0; i < n; i++)
     lasso.event[lasso.n + i] = cycle[(which + i) % n];
@@ -153,19 +159,19 @@ static void improve_stem(struct shorten *d) {
   memcpy(trail->event, lasso.event, trail->n_events * sizeof *lasso.event);
 }
 
-/* Explores the product from the states that `add` supplies: the initial one, or all of the
- * lasso. True if every useful state was explored. */
-static bool explore_and_improve(struct shorten *d, walk_step *add, const uint64_t *skip) {
+/* Explores the product from these states of the lasso. True if every useful state was
+ * explored. */
+static bool explore_and_improve(struct shorten *d, enum roots roots, const uint64_t *skip) {
   struct around *a = &d->around;
   bool is_done = false;
   const struct ts_shape *shape = d->search->shape;
   const enum search_fairness fairness = d->search->options->fairness;
-  const bool is_open = open_around(d, add == add_initial ? 2 : ROUND_PART);
+  const bool is_open = open_around(d, roots == INITIAL_STATE ? 2 : ROUND_PART);
   a->skip = skip;
   if (fairness != SEARCH_UNFAIR && shape->n_marks + fair_processes(shape) <= FAIR_GOALS)
     a->fair = fair_open(a->worker, fairness, worker_tick_overdue);
   a->has_goals = !d->plain && (fairness == SEARCH_UNFAIR || a->fair != NULL);
-  if (is_open && replay(d, add) && a->n > 0)
+  if (is_open && add_roots(d, roots) && a->n > 0)
     for (uint64_t most = FIRST_SEARCH; !a->stopped && !is_done; most *= GROWTH) {
       around_explore(a, most, d->trail->n_events);
       if (d->plain || a->has_goals)
@@ -189,12 +195,11 @@ static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) 
   struct around *a = &d->around;
   struct ts_batch *batch = &a->rows.batch;
   const uint32_t length = a->kind->get(a->work, state, a->row);
-  struct ts_event cursor = {0, 0};
   if (!d->search->result->error.in_last_event)
     return worker_is_error_state(a->worker, a->row, length);
-  for (int32_t left = TS_MORE; left == TS_MORE;) {
-    left = around_list(a, length, &cursor, NULL);
-    for (uint32_t i = 0; left != TS_STOPPED && i < batch->n; i++)
+  struct ts_events events = around_events(a, length);
+  while (around_next_batch(a, &events)) {
+    for (uint32_t i = 0; i < batch->n; i++)
       if (worker_is_error_edge(a->worker, &batch->edge[i])) {
         *last = batch->edge[i].event;
         return true;
@@ -212,13 +217,6 @@ static bool is_candidate(const struct shorten *d, uint64_t state) {
   return state < a->fired || !error->in_last_event;
 }
 
-/* The last event may have no successor. */
-static bool add_path_state(void *context, uint32_t n, const struct ts_edge *edge,
-                           const uint8_t *state, uint32_t length) {
-  return (edge == NULL || edge->kind != TS_MODEL_ERROR) &&
-         add_state(context, n, edge, state, length);
-}
-
 /* Explores around the trail, and replaces it by the shortest path to a state with the same
  * error. `failing` is 1 if the error is in an event, which is then appended. */
 static void improve_path(struct shorten *d, const uint64_t *skip) {
@@ -228,7 +226,7 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
   struct nearest_lasso path = {.event = d->event, .most = trail->n_events - failing};
   struct ts_event last = {0, 0};
   uint32_t n = 0, which;
-  if (open_around(d, ROUND_PART) && replay(d, add_path_state) && !a->stopped) {
+  if (open_around(d, ROUND_PART) && add_roots(d, WHOLE_TRAIL) && !a->stopped) {
     const uint64_t on_trail = a->n;
     a->skip = skip;
     around_explore(a, UINT64_MAX, trail->n_events + 1);
@@ -257,7 +255,7 @@ static void slice(struct shorten *d) {
 
 static void improve(struct shorten *d, const uint64_t *skip) {
   if (d->trail->n_cycle > 0)
-    explore_and_improve(d, add_state, skip);
+    explore_and_improve(d, WHOLE_TRAIL, skip);
   else
     improve_path(d, skip);
 }
@@ -269,7 +267,7 @@ static void shorten(struct shorten *d) {
   uint64_t *skip = budget_alloc(d->search->budget, BUDGET_OTHER, actions);
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
   const bool is_done = d->state == NULL || skip == NULL || trail->n_events == 1 ||
-                       (trail->n_cycle > 0 && explore_and_improve(d, add_initial, NULL));
+                       (trail->n_cycle > 0 && explore_and_improve(d, INITIAL_STATE, NULL));
   for (uint32_t before = UINT32_MAX;
        !is_done && trail->n_events < before - before / GAIN_PART &&
        d->cost_left >= MIN_COST / 4 && !worker_is_overdue(d->search->worker);) {

@@ -30,17 +30,16 @@ struct slice {
   uint64_t left;         /* events that may still be fired */
 };
 
-/* The callback of the replay: saves the state after n events, so that each trial can start in
- * the middle. */
-static bool keep_state(void *context, uint32_t n, const struct ts_edge *edge,
-                       const uint8_t *state, uint32_t length) {
-  struct slice *d = context;
-  (void)edge;
-  if (n >= d->first && n < d->trail->n_events) {
-    memcpy(d->rows + (n - d->first) * d->stride, state, d->stride);
-    d->length[n - d->first] = length;
-  }
-  return true;
+/* Replays the trail and saves its states, so that each trial can start in the middle. */
+static bool keep_states(struct slice *d) {
+  struct search_walk walk;
+  for (walk_begin(&walk, d->worker->search->ts, d->trail, &d->worker->walk);
+       search_walk_next(&walk);)
+    if (walk.n >= d->first && walk.n < d->trail->n_events) {
+      memcpy(d->rows + (walk.n - d->first) * d->stride, walk.state, d->stride);
+      d->length[walk.n - d->first] = walk.length;
+    }
+  return !walk.has_failed;
 }
 
 /* Where the events end that may be left out. */
@@ -104,8 +103,7 @@ static uint32_t try_without(struct slice *d, uint32_t from, uint32_t to) {
 
 static void remove_blocks(struct slice *d, uint32_t size) {
   struct search_trail *trail = d->trail;
-  if (end_of_stem(trail) <= d->first ||
-      !walk_replay(d->worker->search->ts, trail, &d->worker->walk, keep_state, d))
+  if (end_of_stem(trail) <= d->first || !keep_states(d))
     return;
   d->left -= d->left < trail->n_events ? d->left : trail->n_events;
   d->cycle_start = d->rows + (end_of_stem(trail) - d->first) * d->stride;

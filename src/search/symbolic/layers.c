@@ -13,7 +13,8 @@ enum {
 };
 
 static uint32_t *reserve_words(struct diagrams *d, struct layer_words *w, uint64_t n) {
-  return w->at = dd_reserve(d, w->at, &w->capacity, n, sizeof *w->at);
+  w->at = dd_reserve(d, w->at, &w->capacity, n, sizeof *w->at);
+  return w->at;
 }
 
 static uint32_t count_edges(const struct layer *l) {

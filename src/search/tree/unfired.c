@@ -20,6 +20,7 @@
 #include "search/reduce/apply.h"
 
 #include "base/bits.h"
+#include "ts/events.h"
 
 enum { GATHERED = 256 }; /* the most gathered rows that are searched for a target */
 
@@ -106,17 +107,13 @@ void unfired_subtract(struct tree *tree, const struct open *open, uint32_t from)
   const struct ts *ts = w->search->ts;
   struct unfired *u = tree->unfired;
   struct rows *rows = &u->rows;
-  struct ts_event cursor = {0, 0};
   if (open_is_noted(open) || w->stats.forgetting.caches || !note_fired(u, w, open, from))
     return;
   rows->batch.tick = open->into->batch.tick;
   rows->batch.context = open->into->batch.context;
-  for (int32_t left = TS_MORE; left == TS_MORE;) {
-    rows->batch.n = 0;
-    left =
-        ts_code(ts)->successors(ts, open->row, open->length, &cursor, u->fired, &rows->batch);
-    if (left == TS_STOPPED || rows->batch.n == 0)
-      return;
+  struct ts_events events = ts_events_of(ts, open->row, open->length, &rows->batch);
+  events.skip = u->fired;
+  while (ts_events_next_batch(&events) && rows->batch.n > 0) {
     worker_find(w, rows, open->row, open->length);
     for (uint32_t i = 0; i < rows->batch.n; i++)
       if (rows->answer[i] == STORE_OLD)

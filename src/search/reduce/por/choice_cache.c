@@ -273,7 +273,8 @@ const struct reduction_choice *choice_cache_find(struct choice_cache *r,
 static uint32_t add_node(struct choice_cache *r, uint32_t *list, uint32_t query,
                          uint32_t answer) {
   r->node[r->n_nodes] = (struct decision_node){query, answer, *list, 0};
-  return *list = ++r->n_nodes;
+  *list = ++r->n_nodes;
+  return r->n_nodes;
 }
 
 /* Finds or adds the child of node `at` for this answer, or the root if `at` is 0. */
