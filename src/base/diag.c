@@ -83,7 +83,7 @@ __attribute__((format(printf, 2, 0))) static const char *format_text(struct aren
     size_t end = DIAG_TEXT;
     while (end > 0 && !utf8_begins(text[end - 1]))
       end--;
-    strcpy(text + end - (end > 0 && (unsigned char)text[end - 1] >= 0xC0), "…");
+    strcpy(text + end - (end > 0 && (unsigned char)text[end - 1] >= 0xC0 ? 1 : 0), "…");
   }
   return arena_text(arena, text, strlen(text));
 }
@@ -96,7 +96,7 @@ static void hint_at_lookalike(struct diag *diag, struct span span) {
   if (span.source == NULL || span.begin >= span.source->length || span.end - span.begin > MOST)
     return;
   uint32_t end = span.end < span.source->length ? span.end : span.source->length;
-  for (end += end == span.begin;
+  for (end += end == span.begin ? 1 : 0;
        end < span.source->length && !utf8_begins(span.source->text[end]);)
     end++;
   const char *sentence = clean_lookalike(span.source->text + span.begin, end - span.begin);
@@ -341,7 +341,7 @@ uint32_t diag_distance(const char *a, const char *b) {
   for (size_t i = 1; i <= n; i++) {
     row[0] = (uint32_t)i;
     for (size_t j = 1; j <= m; j++) {
-      uint32_t best = above[j - 1] + (a[i - 1] != b[j - 1]);
+      uint32_t best = above[j - 1] + (a[i - 1] != b[j - 1] ? 1 : 0);
       best = above[j] + 1 < best ? above[j] + 1 : best;
       best = row[j - 1] + 1 < best ? row[j - 1] + 1 : best;
       if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])

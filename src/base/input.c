@@ -154,7 +154,7 @@ static bool split(struct reader *r, const char *at, const char *end) {
     r->n_crs = at < end && *at == '\r';
     if (at < end && !end_line(r, true))
       return false;
-    at += at < end;
+    at += at < end ? 1 : 0;
   }
   return true;
 }

@@ -20,7 +20,7 @@ static const char *next_line(const char *at, const char *end) {
     at++;
   if (at == end)
     return NULL;
-  return at + 1 + (*at == '\r' && at + 1 < end && at[1] == '\n');
+  return at + 1 + (*at == '\r' && at + 1 < end && at[1] == '\n' ? 1 : 0);
 }
 
 static uint32_t count_lines(const char *text, uint32_t length) {
@@ -92,7 +92,7 @@ static struct source *make_clean(struct arena *arena, const char *name, struct c
 struct source *source_make_clean(struct arena *arena, const char *name, const char *text,
                                  uint32_t length, const char **why) {
   char *copy = memcpy(arena_alloc(arena, (size_t)length + 2), text, length);
-  return make_clean(arena, name, (struct clean_text){copy, .length = length}, why);
+  return make_clean(arena, name, (struct clean_text){.at = copy, .length = length}, why);
 }
 
 struct source *source_read(struct arena *arena, const char *path, const char **why) {

@@ -73,7 +73,7 @@ static uint32_t width_of(const char *text, size_t n) {
   uint32_t width = 0;
   for (size_t i = 0; i < n;) {
     const size_t skipped = invisible(text + i, n - i);
-    width += skipped == 0 && utf8_begins(text[i]);
+    width += skipped == 0 && utf8_begins(text[i]) ? 1 : 0;
     i += skipped > 0 ? skipped : 1;
   }
   return width;
@@ -166,13 +166,14 @@ static ssize_t fold_write(void *cookie, const char *text, size_t n) {
     } else if (!put_line(fold, text + i, length)) {
       return 0;
     }
-    i += length + (newline != NULL);
+    i += length + (newline != NULL ? 1 : 0);
   }
   return (ssize_t)n;
 }
 
 void terminal_fold(struct terminal_fold *fold, FILE *stream, uint32_t columns) {
-  *fold = (struct terminal_fold){{fold_write}, .to = file_of(stream), .columns = columns};
+  *fold =
+      (struct terminal_fold){.filter = {fold_write}, .to = file_of(stream), .columns = columns};
   fflush(stream);
   system_filter_stream(stream, &fold->filter);
 }

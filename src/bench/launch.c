@@ -56,9 +56,12 @@ bool launch_stop_requested(void) {
 static pid_t start(const struct launch *l) {
   const int flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC;
   const int out = open(l->out, flags, 0666), err = out < 0 ? -1 : open(l->err, flags, 0666);
-  const struct process_program program = {l->argv,           l->environment,
-                                          l->folder,         {-1, out, err},
-                                          .has_group = true, .memory_bytes = l->memory};
+  const struct process_program program = {.argument = l->argv,
+                                          .environment = l->environment,
+                                          .folder = l->folder,
+                                          .stream = {-1, out, err},
+                                          .has_group = true,
+                                          .memory_bytes = l->memory};
   const pid_t pid = err < 0 ? -1 : process_start(&program);
   if (out >= 0)
     close(out);

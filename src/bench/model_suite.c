@@ -50,7 +50,7 @@ static void add_values(struct text *text, const struct options *o, const struct 
     return;
   text_printf(text, "each\t%s", v->name);
   for (const char *list; (list = options_next(o, v->list, &cursor)) != NULL;)
-    for (const char *at = list; *at != '\0'; at += *at == ',') {
+    for (const char *at = list; *at != '\0'; at += *at == ',' ? 1 : 0) {
       const size_t n = value_length(v, at);
       if (n > 0)
         text_printf(text, "\t%.*s", (int)n, at);
@@ -99,7 +99,7 @@ static const char *check_values(struct arena *arena, const struct options *o,
                                 const struct varied *v) {
   uint32_t cursor = 0;
   for (const char *list; (list = options_next(o, v->list, &cursor)) != NULL;)
-    for (const char *at = list; *at != '\0'; at += *at == ',') {
+    for (const char *at = list; *at != '\0'; at += *at == ',' ? 1 : 0) {
       const size_t n = value_length(v, at);
       char *argv[] = {arena_text(arena, "cairn", 5), arena_text(arena, "check", 5),
                       arena_printf(arena, "--%s=%.*s", v->name, (int)n, at),

@@ -37,9 +37,10 @@ static void add_fields(struct arena *arena, json_t *object, const char *prefix,
   json_object_foreach(object, key, member) {
     const char *name = arena_printf(arena, "%s%s", prefix, key), *text = text_of(arena, member);
     struct formula_value value = {
-        FORMULA_NUMBER, .number = json_is_true(member) ? 1 : json_number_value(member)};
+        .kind = FORMULA_NUMBER, .number = json_is_true(member) ? 1 : json_number_value(member)};
     if (text != NULL)
-      value = (struct formula_value){FORMULA_TEXT, .text = text, .length = strlen(text)};
+      value =
+          (struct formula_value){.kind = FORMULA_TEXT, .text = text, .length = strlen(text)};
     if (json_is_object(member))
       add_fields(arena, member,
                  strcmp(name, "figures") == 0 ? "" : arena_printf(arena, "%s.", name), run);
@@ -79,7 +80,7 @@ struct results *results_read(struct arena *arena, const char *path, bool fields)
   while ((length = getline(&line, &capacity, file)) > 0) {
     const struct results_run run = read_run(arena, line, (size_t)length, fields);
     if (run.key == NULL)
-      results->damaged += length > 1;
+      results->damaged += length > 1 ? 1 : 0;
     else
       *ARENA_PUSH(arena, &results->runs) = run;
   }

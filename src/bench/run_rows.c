@@ -496,7 +496,8 @@ static enum bench_status run_all(struct worker *w) {
   const struct bench_plan *plan = w->job->plan;
   for (uint32_t repeat = 0; repeat < w->job->repeat; repeat++)
     for (uint32_t i = 0; i < plan->rows.n; i++)
-      w->n_all += !is_done(w, i, repeat);
+      if (!is_done(w, i, repeat))
+        w->n_all++;
   for (w->repeat = 0; w->repeat < w->job->repeat; w->repeat++)
     for (uint32_t i = 0; i < plan->rows.n; i++) {
       w->row = &plan->rows.at[i];

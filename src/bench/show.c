@@ -121,7 +121,8 @@ struct show *show_open(struct arena *arena, const struct bench_plan *plan,
 uint32_t show_count_incomplete(const struct show *s) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < s->plan->rows.n; i++)
-    n += s->entry[i].n < s->repeat;
+    if (s->entry[i].n < s->repeat)
+      n++;
   return n;
 }
 
@@ -188,7 +189,7 @@ static const char *tuple_of(const struct entry *e, const char *names, const char
     const char *label = plan_label(e->row, at, n);
     tuple = arena_printf(e->show->arena, "%s%s%s", tuple, at == names ? "" : between,
                          label == NULL ? "" : label);
-    at += n + (at[n] == ',');
+    at += n + (at[n] == ',' ? 1 : 0);
   }
   return tuple;
 }
@@ -249,7 +250,7 @@ static void put_headers(const struct grid *g, struct table *table) {
   for (const char *at = g->rows; *at != '\0';) {
     size_t n = strcspn(at, ",");
     table_column(table, arena_text(arena, at, n));
-    at += n + (at[n] == ',');
+    at += n + (at[n] == ',' ? 1 : 0);
   }
   for (uint32_t i = 0; i < g->column.n; i++)
     for (uint32_t j = 0; j < g->show.n; j++)
@@ -290,7 +291,8 @@ static void put_means(const struct grid *g, struct table *table) {
       for (uint32_t row = 0; row < g->row.n; row++) {
         struct formula_value v = cell_value(g, row, i, j);
         sum += v.kind == FORMULA_NUMBER ? v.number : 0;
-        n += v.kind == FORMULA_NUMBER;
+        if (v.kind == FORMULA_NUMBER)
+          n++;
       }
       if (n > 0)
         table_number(table, sum / n);
@@ -337,7 +339,8 @@ void show_tables(const struct show *s, enum table_format format, FILE *out) {
   const struct suite *suite = s->plan->suite;
   uint32_t n = 0;
   for (uint32_t i = 0; i < suite->lines.n; i++)
-    n += suite->lines.at[i].kind == SUITE_TABLE;
+    if (suite->lines.at[i].kind == SUITE_TABLE)
+      n++;
   uint32_t all = n;
   if (format == TABLE_JSON)
     fputs("[\n", out);
@@ -410,7 +413,8 @@ uint32_t show_failed_expectations(const struct show *s) {
       if (!ok)
         fprintf(stderr, "differs: %s: %s does not hold\n", one.row->key,
                 suite->lines.at[i].cells.at[0].text);
-      n += !ok;
+      if (!ok)
+        n++;
     }
   return n;
 }

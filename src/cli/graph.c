@@ -157,8 +157,10 @@ static bool find_next(struct explore *e, uint64_t from) {
     const bool fails = e->expand.batch.edge[i].kind == TS_MODEL_ERROR;
     if (!fails && !id_of(e, i, &id))
       return false;
-    e->graph.n_failed += shows_all(e) && fails;
-    e->graph.n_edges += shows_all(e);
+    if (shows_all(e) && fails)
+      e->graph.n_failed++;
+    if (shows_all(e))
+      e->graph.n_edges++;
   }
   return true;
 }
@@ -243,8 +245,10 @@ static bool count_edges(struct explore *e, uint64_t from) {
     const bool fails = e->expand.batch.edge[i].kind == TS_MODEL_ERROR;
     if (!fails && !id_of(e, i, &id))
       return false;
-    e->graph.n_failed += fails;
-    e->graph.n_edges += fails || is_shown(e, id);
+    if (fails)
+      e->graph.n_failed++;
+    if (fails || is_shown(e, id))
+      e->graph.n_edges++;
   }
   return true;
 }

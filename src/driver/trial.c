@@ -39,7 +39,8 @@ static void add_state(struct trial *t, const uint8_t *state, const struct ts_edg
   memcpy(scratch, state, queue->stride);
   symmetry_represent(t->group, scratch, edge->length, NULL);
   t->renamed++;
-  t->representatives += survey_mark(&t->seen, scratch, edge->length);
+  if (survey_mark(&t->seen, scratch, edge->length))
+    t->representatives++;
 }
 
 /* True if the group saves a sixth of the states so far. It saves more in deeper levels. */

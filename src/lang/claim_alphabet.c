@@ -111,7 +111,8 @@ static uint32_t find_variables(struct graph *g) {
                                                right->uses == 1;
   }
   for (uint32_t i = g->nodes.n; i-- > 0;) {
-    n += at[i].is_needed && at[i].is_free;
+    if (at[i].is_needed && at[i].is_free)
+      n++;
     if (at[i].is_needed && !at[i].is_free && at[i].kind == IR_AND)
       at[at[i].left / 2].is_needed = at[at[i].right / 2].is_needed = true;
   }

@@ -31,7 +31,8 @@ static struct label label_of(struct arena *arena, const struct claim_edge *e,
     cube[n] = (struct label_cube){e->cube[k].positive, e->cube[k].negative};
     while (a < alphabet->n && !label_cube_has(cube[n], alphabet->letter[a]))
       a++;
-    n += a < alphabet->n;
+    if (a < alphabet->n)
+      n++;
   }
   return (struct label){cube, n};
 }

@@ -117,8 +117,12 @@ static struct walk walk_formula(struct arena *arena, const struct ltl_node *form
 static const char *text_of(struct arena *arena, const struct ltl_node *f) {
   const char *text = f->text != NULL ? f->text : source_squeeze(arena, f->span, TEXT_WIDTH);
   size_t end = 0;
-  for (int depth = text[0] == '('; depth > 0 && text[++end] != '\0';)
-    depth += (text[end] == '(') - (text[end] == ')');
+  for (int depth = text[0] == '(' ? 1 : 0; depth > 0 && text[++end] != '\0';) {
+    if (text[end] == '(')
+      depth++;
+    else if (text[end] == ')')
+      depth--;
+  }
   return end > 0 && text[end] == ')' && text[end + 1] == '\0'
              ? arena_text(arena, text + 1, end - 1)
              : text;

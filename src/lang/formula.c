@@ -47,7 +47,7 @@ static uint32_t count_temporal(const struct source *source) {
   uint32_t n = 0;
   for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
        t = ltl_token_at(source, t.end))
-    n += t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL);
+    n += t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL) ? 1 : 0;
   return n;
 }
 
@@ -55,8 +55,10 @@ static bool has_open_operator(const struct source *source) {
   int depth = 0;
   for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
        t = ltl_token_at(source, t.end)) {
-    depth += t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
-    depth -= t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET;
+    if (t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET)
+      depth++;
+    if (t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET)
+      depth--;
     if (depth == 0 && t.kind == LTL_T_BINARY)
       return true;
   }

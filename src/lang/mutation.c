@@ -13,7 +13,8 @@ const char *mutation_text(struct arena *arena, struct span span) {
 struct mutation mutation_of_comparison(struct span span) {
   static const char *const moved[2][2] = {{"<=", "<"}, {">=", ">"}};
   const char *text = moved[span.source->text[span.begin] == '>'][span.end - span.begin > 1];
-  return (struct mutation){MUTATION_BOUNDARY, span, text, .subject = span};
+  return (struct mutation){
+      .kind = MUTATION_BOUNDARY, .span = span, .text = text, .subject = span};
 }
 
 struct mutation mutation_of_swap(struct arena *arena, struct span a, struct span b,
@@ -21,8 +22,11 @@ struct mutation mutation_of_swap(struct arena *arena, struct span a, struct span
   const char *gap = mutation_text(arena, (struct span){a.source, a.end, b.begin});
   const char *text = arena_printf(arena, "%s%s%s%s%s", mutation_text(arena, b), separator, gap,
                                   mutation_text(arena, a), separator);
-  return (struct mutation){
-      MUTATION_SWAP, {a.source, a.begin, b.end}, text, .subject = a, .other = b};
+  return (struct mutation){.kind = MUTATION_SWAP,
+                           .span = {a.source, a.begin, b.end},
+                           .text = text,
+                           .subject = a,
+                           .other = b};
 }
 
 static bool is_gap(char c) {
@@ -35,9 +39,12 @@ struct mutation mutation_of_drop(struct arena *arena, struct span span, struct s
                                  struct span chain, bool is_and,
                                  enum mutation_direction weakened) {
   const char *text = span.source->text;
-  struct mutation m = {
-      MUTATION_DROP,   span,          "",
-      .subject = span, .other = sign, .direction = is_and ? weakened : -weakened};
+  struct mutation m = {.kind = MUTATION_DROP,
+                       .span = span,
+                       .text = "",
+                       .subject = span,
+                       .other = sign,
+                       .direction = is_and ? weakened : -weakened};
   if (span.begin == sign.begin) {
     m.subject.begin = sign.end;
     while (is_gap(text[m.subject.begin]))
@@ -65,7 +72,7 @@ struct mutation mutation_of_drop(struct arena *arena, struct span span, struct s
 /* A drop is known by its operator and its side, since a use in a property shows no more. */
 static uint64_t place_of(const struct mutation *m) {
   if (m->kind == MUTATION_DROP)
-    return 2 * (uint64_t)m->other.begin + (m->subject.begin > m->other.begin);
+    return 2 * (uint64_t)m->other.begin + (m->subject.begin > m->other.begin ? 1 : 0);
   return 2 * (uint64_t)m->subject.begin;
 }
 

@@ -170,7 +170,8 @@ static bool compile_with_hidden(const struct ir_model *model,
     return true;
   for (uint32_t i = 0; i < n; i++) {
     first[i].is_apart |= first[i].is_doubtful;
-    n_doubtful += first[i].is_doubtful;
+    if (first[i].is_doubtful)
+      n_doubtful++;
   }
   if (!p->separates_c && (n_doubtful == 0 || why->is_limit))
     return false;

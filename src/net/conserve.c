@@ -91,12 +91,14 @@ static bool is_unbalanced(const struct conserve *c, uint32_t t) {
 /* Updates a transition's balance when the entry's place joins (`add`) or leaves the set. */
 static void count_change(struct conserve *c, const struct change *change, bool add) {
   uint32_t t = change->transition;
-  c->n_unbalanced -= is_unbalanced(c, t);
+  if (is_unbalanced(c, t))
+    c->n_unbalanced--;
   if (change->by > 0)
     c->puts[t] += (uint64_t)(add ? change->by : -change->by);
   else
     c->takes[t] += (uint64_t)(add ? -change->by : change->by);
-  c->n_unbalanced += is_unbalanced(c, t);
+  if (is_unbalanced(c, t))
+    c->n_unbalanced++;
   c->work++;
 }
 

@@ -70,7 +70,8 @@ static void merge_access(struct control_builder *m, uint32_t place, unsigned kin
   uint32_t i = m->first_own;
   while (i < m->n_accesses && m->access[i].item != place)
     i++;
-  m->n_accesses += i == m->n_accesses;
+  if (i == m->n_accesses)
+    m->n_accesses++;
   m->access[i].item = place;
   m->access[i].kinds |= (uint16_t)kinds;
   m->access[i].guard |= (uint16_t)guard;

@@ -26,10 +26,12 @@ static uint32_t count_blocking(const struct net_explainer *m, uint32_t t,
   const struct net_arcs *in = &m->net->in;
   uint32_t n = 0;
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++)
-    n += net_tokens(m->layout, in->at[i].place, state) < in->at[i].weight;
+    if (net_tokens(m->layout, in->at[i].place, state) < in->at[i].weight)
+      n++;
   const struct net_arcs *below = &m->net->inhibitor;
   for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++)
-    n += net_tokens(m->layout, below->at[i].place, state) >= below->at[i].weight;
+    if (net_tokens(m->layout, below->at[i].place, state) >= below->at[i].weight)
+      n++;
   return n;
 }
 

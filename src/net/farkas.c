@@ -149,8 +149,10 @@ static uint32_t next_transition(struct farkas *f) {
   for (uint32_t t = f->net->n_places; t < f->width; t++) {
     uint64_t grow = 0, shrink = 0;
     for (uint32_t i = 0; i < f->n; i++) {
-      grow += f->ray[i].value[t] > 0;
-      shrink += f->ray[i].value[t] < 0;
+      if (f->ray[i].value[t] > 0)
+        grow++;
+      if (f->ray[i].value[t] < 0)
+        shrink++;
     }
     if (grow > 0 && grow * shrink < fewest) {
       fewest = grow * shrink;

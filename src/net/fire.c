@@ -139,9 +139,12 @@ static uint32_t count_range(const struct firing *w, uint32_t a, uint32_t b) {
   const struct fire *f = w->f;
   for (uint32_t i = a; i < b; i++) {
     const struct fire_action *action = &f->action[i];
-    *w->counted += guards_hold(f, action, w->state) &&
-                   (action->n_limits == 0 || first_overflow(f, action, w->state) == NULL) &&
-                   (w->skip == NULL || !bits_test(w->skip, i));
+    *w->counted +=
+        guards_hold(f, action, w->state) &&
+                (action->n_limits == 0 || first_overflow(f, action, w->state) == NULL) &&
+                (w->skip == NULL || !bits_test(w->skip, i))
+            ? 1
+            : 0;
   }
   return b;
 }

@@ -151,7 +151,8 @@ static uint32_t add_special(const struct shape_builder *s, const struct net_arcs
     while (i < n && set[i] != slot)
       i++;
     set[i] = slot;
-    n += i == n;
+    if (i == n)
+      n++;
   }
   return n;
 }
@@ -415,7 +416,8 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
                             .layout = layout,
                             .shape = ARENA_NEW(net->arena, struct ts_shape),
                             .component_words = (layout->bytes / 8 + 62) / 63};
-  s.component_words += s.component_words == 0;
+  if (s.component_words == 0)
+    s.component_words++;
   make_shape(&s, options);
   model->net = net;
   model->layout = layout;

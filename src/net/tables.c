@@ -205,14 +205,18 @@ static void add_guard(struct tables *t, struct fire_action *a, const struct slot
   if (slot->bytes > 1) {
     *ARENA_PUSH(t->net->arena, &t->wide_guard) =
         (struct fire_wide){slot->offset, slot->bytes, access->low, access->max, 0};
-    a->n_wide_guards += !is_watch;
-    a->wide_guard += is_watch;
+    if (!is_watch)
+      a->n_wide_guards++;
+    if (is_watch)
+      a->wide_guard++;
   } else {
     uint32_t span = slot->is_unit ? 0 : (access->is_capped ? access->max : 255) - access->low;
     *ARENA_PUSH(t->net->arena, &t->guard) =
         (struct fire_guard){(uint16_t)slot->offset, (uint8_t)access->low, (uint8_t)span};
-    a->n_guards += !is_watch;
-    a->guard += is_watch;
+    if (!is_watch)
+      a->n_guards++;
+    if (is_watch)
+      a->guard++;
   }
 }
 
@@ -304,7 +308,8 @@ static void range_units(struct tables *t, uint32_t *at) {
       break; /* only one-byte counters follow */
     if (!watches(t, i, *at))
       continue;
-    f->n_wide += slot->bytes > 1;
+    if (slot->bytes > 1)
+      f->n_wide++;
     uint32_t values = slot->is_unit ? slot->n_places : 2;
     unit[n++] =
         (struct fire_unit){slot->offset, slot->bytes, t->range.n, values, !slot->is_unit};

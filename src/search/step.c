@@ -252,7 +252,7 @@ bool step_fire(struct worker *w, struct open *open) {
   set_parents(rows, from, open->number, rows->has_parents ? tree_ref(s, open) : STORE_NONE);
   if ((w->watches.events & WATCH_FIRED) && !watches_fired(&w->watches, open, from, more))
     search_limit(s, SEARCH_MEMORY);
-  w->stats.visited += !root && !more && !open_is_noted(open);
+  w->stats.visited += !root && !more && !open_is_noted(open) ? 1 : 0;
   w->clock.work += n - from + 1;
   return more;
 }
@@ -440,7 +440,7 @@ static void look_up(struct worker *w, struct open_range *range) {
   for (uint32_t i = range->to; i-- > from;) {
     bool is_old = rows->answer[i] == STORE_OLD;
     first = is_old ? first : i;
-    old += is_old;
+    old += is_old ? 1 : 0;
   }
   range->first = first;
   if (range->request == OPEN_SKIP_OLD) {
@@ -458,7 +458,11 @@ static void look_up(struct worker *w, struct open_range *range) {
 /* Puts the first new row, unless the search has to stop. */
 static void put_first(struct worker *w, struct open_range *range) {
   uint32_t first = range->first;
-  struct open_range one = {range->rows, first, first + 1, OPEN_PUT, .depth = range->depth};
+  struct open_range one = {.rows = range->rows,
+                           .from = first,
+                           .to = first + 1,
+                           .request = OPEN_PUT,
+                           .depth = range->depth};
   if (first == range->to)
     return;
   if (w->search->stop)

@@ -178,7 +178,7 @@ INDEX_INLINE uint32_t put_rows(struct collapse_worker *w, struct rows *rows,
   match_candidates(w, rows, probe, from, n, wide);
   for (uint32_t k = 0; k < n; k++) {
     rest[n_rest] = from + k;
-    n_rest += answer[from + k] == STORE_NEW;
+    n_rest += answer[from + k] == STORE_NEW ? 1 : 0;
   }
   for (uint32_t k = 0; k < n_rest; k++) {
     uint32_t i = rest[k];
@@ -192,7 +192,7 @@ INDEX_INLINE uint32_t put_rows(struct collapse_worker *w, struct rows *rows,
 INDEX_WIDE static uint32_t put_wide(struct collapse_worker *w, struct rows *rows,
                                     struct batch_probe *probe, uint32_t from, uint32_t n) {
   if (n == 1)
-    return from + put_row(w, rows, from, probe->hash[0], true);
+    return from + (put_row(w, rows, from, probe->hash[0], true) ? 1 : 0);
   return put_rows(w, rows, probe, from, n, true);
 }
 

@@ -104,7 +104,7 @@ static struct ts_event event_of(struct comback_worker *worker, const struct rows
     if (rows->parent[k] != rows->parent[i] || other.action != event.action ||
         other.choice != left - 1)
       break;
-    before += index_top(store_hash(s->hash_mask, rows->hash[k])) == index_top(hash);
+    before += index_top(store_hash(s->hash_mask, rows->hash[k])) == index_top(hash) ? 1 : 0;
   }
   event.choice = left;
   if (left > 1) {

@@ -408,7 +408,7 @@ INDEX_INLINE uint32_t put_rest(struct store *s, const struct chunk *w, uint32_t 
   uint32_t rest[FULL_BATCH] = {0}, n_rest = 0;
   for (uint32_t i = 0; i < n; i++) {
     rest[n_rest] = i;
-    n_rest += answer[from + i] == STORE_NEW;
+    n_rest += answer[from + i] == STORE_NEW ? 1 : 0;
   }
   for (uint32_t k = 0; k < n_rest; k++) {
     uint32_t i = from + rest[k];

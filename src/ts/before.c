@@ -68,7 +68,7 @@ static bool count_distinct(const struct list *list, uint32_t *n) {
     uint64_t at = hash_of(row, batch->stride) & (size - 1);
     while (table[at] != 0 && memcmp(list_row(list, table[at] - 1), row, batch->stride) != 0)
       at = (at + 1) & (size - 1);
-    *n += table[at] == 0;
+    *n += table[at] == 0 ? 1 : 0;
     table[at] = i + 1;
   }
   if (table == NULL)

@@ -101,7 +101,7 @@ static bool list_value(struct observed *o, uint32_t slot, int32_t value) {
   if (is_new && position < OBSERVED_VALUES) {
     it->value[position] = value;
     it->with[position] = allocate(o, o->n_listed, sizeof(uint64_t));
-    it->n += it->with[position] != NULL;
+    it->n += it->with[position] != NULL ? 1 : 0;
   }
   it->has_many = position == it->n;
   o->bit[slot] = it->has_many ? 0 : UINT64_C(1) << position;
@@ -193,7 +193,7 @@ uint32_t observed_count(const struct observed *o, const uint8_t *state,
   for (uint32_t i = 0; i < o->n_listed; i++)
     known[i] = bit_of(o, i, state);
   for (uint32_t i = 0; i < batch->n; i++)
-    n += allows(o, state, known, batch->rows + i * batch->stride);
+    n += allows(o, state, known, batch->rows + i * batch->stride) ? 1 : 0;
   return n;
 }
 

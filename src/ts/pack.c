@@ -99,7 +99,7 @@ static struct pack *open_form(const struct ts_shape *shape, struct budget *budge
                               bool sparse) {
   size_t words = ts_stride(shape) / 8, narrow = 0;
   for (uint32_t i = 0; i < shape->n_slots; i++)
-    narrow += is_narrow(&shape->slot[i]);
+    narrow += is_narrow(&shape->slot[i]) ? 1 : 0;
   size_t size = sizeof(struct pack) +
                 words * (sizeof(struct pack_word) + sizeof(struct pack_moves)) +
                 narrow * sizeof(struct pack_narrow) + (words + 1) * sizeof(uint32_t);

@@ -151,7 +151,7 @@ static bool open_rows(struct profile *p, uint64_t allowed) {
     }
     p->part[i].row = p->n_rows - 1;
     p->row[p->n_rows - 1].instances++;
-    n += needs_sketch(p, &p->part[i]) && p->tally[p->n_rows - 1].n++ == 0;
+    n += needs_sketch(p, &p->part[i]) && p->tally[p->n_rows - 1].n++ == 0 ? 1 : 0;
   }
   p->sketch_bytes = (n * SKETCH + 1) * sizeof *p->sketches;
   if (p->sketch_bytes <= allowed)
@@ -225,7 +225,7 @@ static void insert(struct tally *t, uint32_t hash) {
   }
   if (low < t->n && t->hash[low] == hash)
     return;
-  t->n += t->n < SKETCH;
+  t->n += t->n < SKETCH ? 1 : 0;
   memmove(t->hash + low + 1, t->hash + low, (t->n - 1 - low) * sizeof *t->hash);
   t->hash[low] = hash;
 }
@@ -406,7 +406,7 @@ static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
 static int suspicion(const struct profile_row *row) {
   if (row->trend < PROFILE_EXHAUSTED)
     return 0;
-  return row->is_counter ? 2 + (row->kind == PROFILE_VARIABLE) : 1;
+  return row->is_counter ? 2 + (row->kind == PROFILE_VARIABLE ? 1 : 0) : 1;
 }
 
 static int compare_rows(const void *a, const void *b) {

@@ -107,10 +107,11 @@ bool ts_fire_traced(const struct ts *ts, const uint8_t *state, uint32_t length,
                     struct ts_event event, struct ts_edge *edge, uint8_t *row,
                     struct ts_trace *trace) {
   return fire(ts, state, length, event,
-              &(struct ts_batch){edge, row, .trace = trace, .tick = guard_tick_overdue});
+              &(struct ts_batch){
+                  .edge = edge, .rows = row, .trace = trace, .tick = guard_tick_overdue});
 }
 
 bool ts_fire(const struct ts *ts, const uint8_t *state, uint32_t length, struct ts_event event,
              struct ts_edge *edge, uint8_t *row) {
-  return fire(ts, state, length, event, &(struct ts_batch){edge, .rows = row});
+  return fire(ts, state, length, event, &(struct ts_batch){.edge = edge, .rows = row});
 }

@@ -191,8 +191,13 @@ void system_timer_start(struct system_timer *timer, int number, long ms, bool co
   struct ticker *t = timer->handle = malloc(sizeof *t);
   if (t == NULL)
     return;
-  *t = (struct ticker){timer,    number,         (double)ms / 1000,    counts_cpu,
-                       getpid(), pthread_self(), .ended = THREAD_LATCH};
+  *t = (struct ticker){.timer = timer,
+                       .number = number,
+                       .seconds = (double)ms / 1000,
+                       .counts_cpu = counts_cpu,
+                       .process = getpid(),
+                       .target = pthread_self(),
+                       .ended = THREAD_LATCH};
   /* The browser has no pthread_kill(), so tick() must not be linked there. */
   timer->is_running = !SYSTEM_IS_BROWSER &&
                       thread_start(&t->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, tick, t);

@@ -133,7 +133,10 @@ static void add_string(struct text *to, const char *text, size_t length) {
 static bool is_unfinished(const char *record) {
   int depth = 0;
   for (const char *c = record; *c != '\0'; c += *c == '"' ? string_length(c) : 1) {
-    depth += (*c == '{') - (*c == '}');
+    if (*c == '{')
+      depth++;
+    else if (*c == '}')
+      depth--;
     if (depth == 0 && *c == '}')
       return false;
   }

@@ -149,7 +149,7 @@ static void note_refusal(struct log_check *c, const char *text, struct refusal r
   struct refusals *r = &c->refused;
   if (r->arena == NULL)
     r->arena = arena_open_nested(c->arena);
-  const uint32_t i = 2 * line_set_add(&r->texts, r->arena, text) + refusal.is_whole;
+  const uint32_t i = 2 * line_set_add(&r->texts, r->arena, text) + (refusal.is_whole ? 1 : 0);
   while (r->n <= i)
     ARENA_PUSH(r->arena, r)->count = -1;
   if (r->at[i].count < refusal.count)

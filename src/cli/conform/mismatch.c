@@ -110,7 +110,8 @@ static void add_alternative(struct explanation *e, struct conformance *r, const 
       r->alternative[i] = r->alternative[i - 1];
   if (i < CONFORM_LISTED)
     r->alternative[i] = a;
-  r->n_alternatives += !r->has_more;
+  if (!r->has_more)
+    r->n_alternatives++;
 }
 
 static void list_alternatives(struct explanation *e) {
@@ -212,7 +213,9 @@ static void visit_location(struct explanation *e, const struct ts_owner *owner,
       continue;
     uint32_t *step = ARENA_ARRAY(e->c->arena, n_steps + 1, uint32_t);
     const struct ts_event_prefix steps = {
-        step, n_steps, .after = arena_alloc(e->c->arena, ts_stride(v->ts->shape))};
+        .action = step,
+        .n = n_steps,
+        .after = arena_alloc(e->c->arena, ts_stride(v->ts->shape))};
     for (uint32_t i = 0; i < n_steps; i++)
       step[i] = inside_action(&v->inside, i);
     if (n_steps == 0 || ts_explain_event(v->ts, v->state, &steps, NULL, v->inside.budget))

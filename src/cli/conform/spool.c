@@ -49,7 +49,7 @@ struct spool *spool_open(struct loaded *l, struct arena *arena, const char *log)
   s->loaded = l;
   s->arena = arena;
   s->log = log;
-  s->disk = (struct disk){disk_default_folder(), .limit = MAX_BYTES};
+  s->disk = (struct disk){.folder = disk_default_folder(), .limit = MAX_BYTES};
   s->file.disk = &s->disk;
   for (uint32_t i = 0; i < CACHED_PAGES; i++)
     text_init(&s->cache[i].bytes, l->budget, BUDGET_OTHER);

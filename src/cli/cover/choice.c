@@ -98,7 +98,7 @@ static void replay(struct cover *c, struct cover_run *run) {
  * is no end at all. */
 static bool find_end(struct cover *c, struct cover_run *run, uint32_t n_needed) {
   struct runs *r = c->runs;
-  struct ending e = {c, run, .n_needed = n_needed};
+  struct ending e = {.c = c, .run = run, .n_needed = n_needed};
   struct cover_run needed = {.events = run->events};
   needed.events.n = n_needed;
   if (run->end == COVER_UNFINISHED)

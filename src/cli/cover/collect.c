@@ -286,7 +286,8 @@ static void check_for_unreachable(struct cover *c) {
   struct options o = *r->o;
   o.command = COMMAND_CHECK;
   o.value[OPTION_JSON] = (struct option_value){0};
-  o.value[OPTION_PROPERTY] = (struct option_value){true, "safety", .number = OPTIONS_SAFETY};
+  o.value[OPTION_PROPERTY] =
+      (struct option_value){.given = true, .text = "safety", .number = OPTIONS_SAFETY};
   o.value[OPTION_NO_DEADLOCK].given = true;
   o.value[OPTION_WARN].number |= OPTIONS_WARN_NO_VACUITY;
   const double deadline = r->exploration.deadline;
@@ -295,7 +296,7 @@ static void check_for_unreachable(struct cover *c) {
   if (o.messages == NULL)
     return;
   struct driver *d = driver_run(&(struct driver_request){
-      &o, .mode = {.skips_shortening = true, .needs_unreached = true}});
+      .options = &o, .mode = {.skips_shortening = true, .needs_unreached = true}});
   const struct outcome *outcome = d == NULL ? NULL : driver_result(d)->outcome;
   if (outcome != NULL && outcome->verdict == OUTCOME_VERIFIED && unreached_is_known(outcome) &&
       outcome->shape->model_hash == r->model->shape->model_hash)

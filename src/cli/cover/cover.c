@@ -19,7 +19,8 @@ static bool has_status(const struct cover *c, uint32_t goal, enum cover_status s
 static uint32_t count(const struct cover *c, enum cover_status status) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < c->goals.n; i++)
-    n += has_status(c, i, status);
+    if (has_status(c, i, status))
+      n++;
   return n;
 }
 

@@ -87,7 +87,7 @@ static void write_text(const struct cover *c, uint32_t i, FILE *out) {
   const struct cover_run *run = &c->found.at[i];
   struct runs *r = c->runs;
   runs_begin(r, &r->plain, run->events.ts);
-  for (uint32_t k = 0; k + (run->end == COVER_ERROR) < run->events.n; k++) {
+  for (uint32_t k = 0; k + (run->end == COVER_ERROR ? 1 : 0) < run->events.n; k++) {
     fputs(runs_output(r, &r->plain, run->events.at[k]), out);
     runs_advance(&r->plain);
   }

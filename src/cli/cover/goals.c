@@ -67,7 +67,9 @@ static int by_position(const void *a, const void *b) {
 void cover_open(struct cover *c, struct runs *r) {
   const struct ts_shape *shape = r->model->shape;
   const struct ts_statement *all = r->notes->statement;
-  *c = (struct cover){r, r->loaded.arena, r->o->value[OPTION_LINES].given,
+  *c = (struct cover){.runs = r,
+                      .arena = r->loaded.arena,
+                      .by_lines = r->o->value[OPTION_LINES].given,
                       .random = r->o->value[OPTION_SEED].number};
   c->goal_of = ARENA_ARRAY(c->arena, r->notes->n_statements, uint32_t);
   for (uint32_t a = 0; a < shape->n_actions; a++)
@@ -78,7 +80,8 @@ void cover_open(struct cover *c, struct runs *r) {
       c->goal_of[i] = TS_NONE;
     else if (c->goal_of[i] != TS_NONE)
       *ARENA_PUSH(c->arena, &c->goals) = (struct cover_goal){
-          &all[i], .status = all[i].from == TS_NONE ? COVER_UNREACHABLE : COVER_OPEN};
+          .statement = &all[i],
+          .status = all[i].from == TS_NONE ? COVER_UNREACHABLE : COVER_OPEN};
   if (c->goals.n > 0)
     sort_items(c->goals.at, c->goals.n, sizeof *c->goals.at, by_position);
   for (uint32_t i = 0; i < c->goals.n; i++) {
@@ -91,7 +94,7 @@ void cover_open(struct cover *c, struct runs *r) {
     c->goal_of[g.statement - all] = c->n_statements - 1;
   }
   c->goals.n = c->n_statements;
-  lines_begin(&r->lines, (struct line_reader){read_line, c, .last = -1});
+  lines_begin(&r->lines, (struct line_reader){.read = read_line, .context = c, .last = -1});
 }
 
 /* ---- runs ---- */
@@ -110,7 +113,7 @@ void cover_append(struct cover *c, struct ts_event event) {
 
 void cover_follow(struct cover *c, struct cover_run *run) {
   const uint32_t n = run->events.n;
-  *run = (struct cover_run){run->events, .hits = run->hits};
+  *run = (struct cover_run){.events = run->events, .hits = run->hits};
   run->events.n = run->hits.n = 0;
   c->active = run;
   c->line_use = COVER_IGNORE_LINES;

@@ -224,7 +224,7 @@ static int32_t read_print(void *lines, int32_t state[2], uint32_t statement,
     q.argument[i] = argument[i];
   struct line_answer *a = &l->cache[XXH3_64bits(&q, sizeof q) % CACHE_ENTRIES];
   if (!a->is_valid || memcmp(&a->question, &q, sizeof q) != 0) {
-    *a = (struct line_answer){q, .to = q.from};
+    *a = (struct line_answer){.question = q, .to = q.from};
     answer(l, a, &(struct inside_note){.n_values = n, .value = argument, .unknown = unknown});
   }
   state[0] = a->to.count;
@@ -262,7 +262,7 @@ void lines_keep_only(struct lines *l, struct line_position *at) {
   jmp_buf on_exhausted;
   jmp_buf *const outer = arena_guard_fallback(l->arena, &on_exhausted);
   if (setjmp(on_exhausted) == 0) {
-    lines_restore(l, &(struct line_set){kept, .n = 2});
+    lines_restore(l, &(struct line_set){.at = kept, .n = 2});
     at->partial = at->partial != 0;
   }
   arena_guard_fallback(l->arena, outer);

@@ -146,7 +146,8 @@ struct trailfile runs_trailfile(const struct runs *r, const struct event_list *r
   struct trailfile file = outputs_trail(&plan, &r->loaded, &r->rerun, &outcome);
   file.error.index = TS_NONE;
   if (last->kind != TS_FINE)
-    file.error = (struct search_error){search_fault_error(outcome.shape, last), last->fault,
+    file.error = (struct search_error){.kind = search_fault_error(outcome.shape, last),
+                                       .index = last->fault,
                                        .in_last_event = true};
   file.error.trail = runs_trail(run);
   file.purpose = purpose;

@@ -145,7 +145,7 @@ static bool write_preprocessed(const struct loaded *l, const char *text) {
     return !fail_with(SPIN_FAILED,
                       PREPROCESSED_FILE " is a part of the model: rename that file");
   if (outfile_open(&out, PREPROCESSED_FILE)) {
-    fprintf(out.file, "%s\n", text + (*text == '\n'));
+    fprintf(out.file, "%s\n", text + (*text == '\n' ? 1 : 0));
     if (outfile_commit(&out))
       return true;
   }

@@ -62,7 +62,8 @@ struct listing {
 static uint32_t count_statements(const struct listing *l, const struct ts_statement *end) {
   uint32_t n = 0;
   for (const struct ts_statement *s = l->notes->statement; s < end; s++)
-    n += strcmp(s->process, l->process) == 0;
+    if (strcmp(s->process, l->process) == 0)
+      n++;
   return n;
 }
 
@@ -164,7 +165,7 @@ static void print_stats(const struct spin *s, const struct spin_result *result) 
   printf("\nState-vector %u byte, depth reached %llu, errors: %llu\n",
          outcome->shape->max_bytes, (unsigned long long)f->depth,
          (unsigned long long)f->errors +
-             (result->is_too_deep && spin_has(s, SPIN_DEPTH_IS_ERROR)));
+             (result->is_too_deep && spin_has(s, SPIN_DEPTH_IS_ERROR) ? 1 : 0));
   if (f->sets.is_used && outcome->digits != NULL)
     printf("%9s states, stored\n%9d states, matched\n%9s transitions (= stored+matched)\n",
            outcome->digits, 0, outcome->digits);

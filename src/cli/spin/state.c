@@ -113,7 +113,8 @@ static struct location location_of(const struct ts_shape *shape, const struct ts
 static uint32_t count_alive(const struct ts_shape *shape, const uint8_t *state) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_variables; i++)
-    n += spin_is_alive(shape, i, state);
+    if (spin_is_alive(shape, i, state))
+      n++;
   return n;
 }
 

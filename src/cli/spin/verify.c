@@ -56,7 +56,8 @@ static uint32_t warn_unchecked(struct verification *v, const struct ir_model *mo
   uint32_t n = 0;
   for (uint32_t i = 0; i < model->n_unchecked; i++) {
     const bool is_claim = model->unchecked[i].kind == TS_UNCHECKED_CLAIM;
-    n += is_claim;
+    if (is_claim)
+      n++;
     if (is_claim && !needs_claims)
       continue;
     printf("warning: Cairn cannot check %s\n", model->unchecked[i].text);
@@ -87,7 +88,8 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
     v->has_accept_labels |= c->kind == CLAIM_ACCEPTANCE;
     v->any_accepts |= c->kind == CLAIM_ACCEPTANCE || c->kind == CLAIM_FORMULA ||
                       (c->kind == CLAIM_NEVER && c->has_cycles);
-    n += !claim_is_label(c);
+    if (!claim_is_label(c))
+      n++;
   }
   v->has_claims = n > 0;
   if (has_none)

@@ -218,14 +218,15 @@ static const char *read_order(struct methods *m, struct loaded *l, const char *t
     return unknown_value(l, OPTION_ORDER, text);
   const char *rest = text + strlen(kind->name);
   search->order.kind = kind;
-  rest += *rest == ':';
+  if (*rest == ':')
+    rest++;
   if (kind->traits & FRONTIER_MEASURED) {
     if (*rest != '\0')
       add_expression(l, rest, strlen(rest), &m->order_expression);
     search->order.measure = *rest != '\0' ? &m->order_measure : NULL;
     return NULL;
   }
-  for (uint32_t i = 0; i < kind->n_parameters; i++, rest += *rest == ',')
+  for (uint32_t i = 0; i < kind->n_parameters; i++, rest += *rest == ',' ? 1 : 0)
     if (!number(&rest, ",", &search->order.parameter[i]))
       return arena_printf(l->arena,
                           "--order %.60s: write %s:%s, with numbers for the capital letters",
@@ -360,8 +361,10 @@ static const char *read_progress(struct methods *m, struct loaded *l, const char
   }
   m->first_progress = l->n_measures;
   for (const char *c = text;; c++) {
-    depth += *c == '(' || *c == '[';
-    depth -= (*c == ')' || *c == ']') && depth > 0;
+    if (*c == '(' || *c == '[')
+      depth++;
+    if ((*c == ')' || *c == ']') && depth > 0)
+      depth--;
     if (*c != '\0' && (*c != ',' || depth > 0))
       continue;
     if (!add_expression(l, begin, (size_t)(c - begin), &which))

@@ -154,7 +154,8 @@ static const char *read_word(struct loaded *l, const char *word, const char *end
 static bool has_with_others(const char *list, const char *word) {
   size_t n = strlen(word);
   for (const char *at = list; at != NULL; at = strchr(at, ',')) {
-    at += *at == ',';
+    if (*at == ',')
+      at++;
     if (strncmp(at, word, n) == 0 && (at[n] == ',' || at[n] == '\0'))
       return strcmp(list, word) != 0;
   }

@@ -189,8 +189,8 @@ static enum finding search_sets(struct future *f, const struct loaded *l, bool i
                                              ? net_condition_final(c)
                                              : net_condition_enabled(c, f->index / TS_FLAWS));
   }
-  const struct symbolic_options options = {question,
-                                           2,
+  const struct symbolic_options options = {.question = question,
+                                           .n_questions = 2,
                                            .ignores_properties = true,
                                            .is_for_claims = true,
                                            .errors_are_limits = true,

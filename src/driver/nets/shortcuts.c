@@ -153,7 +153,8 @@ static uint32_t temporal_count_open(const struct shortcuts *s) {
   const struct net_queries *q = &s->job->plan->queries;
   uint32_t n = 0;
   for (uint32_t i = 0; i < q->n && s->simplifier != NULL; i++)
-    n += net_query_is_open_formula(&q->query[i]);
+    if (net_query_is_open_formula(&q->query[i]))
+      n++;
   return n;
 }
 
@@ -211,9 +212,10 @@ static uint32_t count_open(const struct shortcuts *s) {
   if (s->simplifier != NULL)
     return temporal_count_open(s);
   for (uint32_t i = 0; i < s->queries.n; i++)
-    n += goals_count(&s->goals, i) > 0;
+    if (goals_count(&s->goals, i) > 0)
+      n++;
   return shortcuts_have_queries(s) || job_is_open(s->job, s->task)
-             ? n + (n == 0 && s->needs_bound)
+             ? n + (n == 0 && s->needs_bound ? 1 : 0)
              : 0;
 }
 

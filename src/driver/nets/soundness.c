@@ -70,7 +70,8 @@ static struct terminal_unseen find_dead(const struct reduced *r) {
   struct terminal_unseen dead = {ARENA_ARRAY(r->arena, net->n_transition_groups, uint32_t), 0};
   for (uint32_t t = 0, k = 0; t < n; t++) {
     is_enabled[t] = k == unseen->n || unseen->group[k] != t;
-    k += !is_enabled[t];
+    if (!is_enabled[t])
+      k++;
   }
   workflow_live_groups(r->workflow, is_enabled, is_live);
   for (uint32_t i = 0; i < net->n_transition_groups; i++)
@@ -129,7 +130,10 @@ bool soundness_by_rules(struct shortcuts *s, uint64_t max_states) {
     return true;
   struct arena *arena = arena_open_nested(s->arena);
   struct reduced *r = ARENA_NEW(arena, struct reduced);
-  *r = (struct reduced){s, s->job, s->task, arena,
+  *r = (struct reduced){.shortcuts = s,
+                        .job = s->job,
+                        .task = s->task,
+                        .arena = arena,
                         .workflow = workflow_reduce(whole->net, arena)};
   const struct net_options options = {.n_properties = 1, .property = whole->property};
   if (r->workflow != NULL)

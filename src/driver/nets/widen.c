@@ -52,7 +52,8 @@ static void report(struct attempt *a, const struct pump *pump) {
                                    .index = TS_FLAWS * pump->place + TS_UNBOUNDED,
                                    .trail = {0, pump->n_events, pump->n_repeated, pump->event}};
   r->verdict = SEARCH_VIOLATED;
-  r->stats.errors += r->stats.errors == 0;
+  if (r->stats.errors == 0)
+    r->stats.errors++;
   if (a->system.product == NULL)
     return;
   system_close(&a->system);

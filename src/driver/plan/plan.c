@@ -336,7 +336,8 @@ static const char *choose_tasks(struct plan *p) {
       ARENA_ARRAY(p->loaded->arena, shape->n_claims + 2u + p->queries.n, struct plan_task);
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    n += is_chosen(p->o, &shape->claim[i]) && shape->claim[i].goal == NULL;
+    if (is_chosen(p->o, &shape->claim[i]) && shape->claim[i].goal == NULL)
+      n++;
   const bool states = requests_safety(p, n);
   p->task = task;
   p->n_tasks = 0;
@@ -369,7 +370,7 @@ static const char *choose_tasks(struct plan *p) {
   if (why == NULL && plan_may_reduce_net(p) && !p->o->value[OPTION_NO_AUDIT].given)
     p->samples = net_samples_open(loaded_net(p->loaded)->net, loaded_net(p->loaded)->layout);
   const bool is_implied = why == NULL && !states && implies_safety(p);
-  p->n_saved = p->n_tasks + is_implied;
+  p->n_saved = p->n_tasks + (is_implied ? 1 : 0);
   if (is_implied || p->expects_safety)
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .is_implied = true};
   return why;

@@ -42,7 +42,8 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
 static double share_of(const struct job *job, uint32_t task) {
   uint32_t waiting = 0;
   for (uint32_t i = task; i < job->plan->n_tasks; i++)
-    waiting += job_is_pending(job, i);
+    if (job_is_pending(job, i))
+      waiting++;
   if (job->deadline == 0 || waiting < 2 || job_allows_nesting(job) ||
       job->checkpoint->write != NULL)
     return 0;

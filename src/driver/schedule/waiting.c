@@ -53,8 +53,9 @@ uint32_t waiting_count(const struct job *job, uint32_t first) {
 }
 
 uint32_t waiting_shares(const struct job *job, uint32_t task) {
-  return task != leading_task(job) ? waiting_includes(job, task)
-                                   : job_is_open(job, task) + bits_count(passive_riders(job));
+  return task != leading_task(job)
+             ? waiting_includes(job, task)
+             : (job_is_open(job, task) ? 1 : 0) + bits_count(passive_riders(job));
 }
 
 bool waiting_is_enlarged(const struct job *job, uint32_t task) {

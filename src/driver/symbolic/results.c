@@ -54,7 +54,8 @@ static void take_flaw(struct job *job, uint32_t task, const struct symbolic_answ
   a->result.store = a->search.store.kind;
   a->result.stats = job->sets.stats;
   a->observers.flaws.terminal.model = NULL;
-  if (!answers_refute(job, a, (struct search_error){search_flaw_error(flaw), .index = flaw},
+  if (!answers_refute(job, a,
+                      (struct search_error){.kind = search_flaw_error(flaw), .index = flaw},
                       run_of(job, answer)))
     return;
   a->outcome.result = &a->result;
@@ -170,10 +171,13 @@ static void make_result(struct job *job, struct symbolic_report *report,
   search_result_trim(r);
   if (tests && (c.has_missed || r->error.kind != SEARCH_NO_ERROR))
     report->complaint = "the explicit search leaves the set of states, or meets an error in it";
-  job->audit.audits += tests;
-  job->audit.partial += tests;
+  if (tests)
+    job->audit.audits++;
+  if (tests)
+    job->audit.partial++;
   const bool has_run = r->limit != SEARCH_STEP_LIMIT && r->stats.stored > 1;
-  job->audit.missed += tests && report->audited == 0 && !has_run;
+  if (tests && report->audited == 0 && !has_run)
+    job->audit.missed++;
   job->audit.sampled += tests ? report->audited + (has_run ? r->stats.stored : 0) : 0;
   for (uint32_t i = 0; i < r->n_statements && r->reached != NULL && r->endless != NULL; i++) {
     r->reached[i] = report->reached != NULL && report->reached[i];

@@ -133,7 +133,8 @@ static void nets_add_queries(struct job *job, struct session *s) {
     if (!nets_may_answer(job, query))
       continue;
     const struct symbolic_question question = {
-        kind_of(query), .condition = of_query(conditions_of(s), q, i),
+        .kind = kind_of(query),
+        .condition = of_query(conditions_of(s), q, i),
         .omits_path = query->kind > NET_ALWAYS || !job->plan->o->value[OPTION_TRAIL].given};
     if (question.condition != NULL || query->kind != NET_BOUND)
       session_add(s, question,
@@ -162,13 +163,14 @@ static void nets_add_flaws(struct job *job, struct session *s, uint32_t task) {
                                   : NULL;
   list = property & OPTIONS_LIVE ? may_fire(c, false, list) : list;
   list = property & OPTIONS_SOUND ? before(possibly(c, net_condition_final(c)), list) : list;
-  session_add(s, (struct symbolic_question){SYMBOLIC_CONDITIONS, .condition = list},
+  session_add(s, (struct symbolic_question){.kind = SYMBOLIC_CONDITIONS, .condition = list},
               (struct session_purpose){.task = task});
   if (property & OPTIONS_SOUND)
     session_add(s,
-                (struct symbolic_question){SYMBOLIC_CONDITIONS,
+                (struct symbolic_question){.kind = SYMBOLIC_CONDITIONS,
                                            .condition = may_fire(c, true, NULL),
-                                           .omits_path = true, .lists_all = true},
+                                           .omits_path = true,
+                                           .lists_all = true},
                 (struct session_purpose){.task = task});
 }
 
@@ -305,14 +307,17 @@ static void add_claim(struct job *job, struct session *s, uint32_t task) {
   const struct loaded *l = s->variant->loaded;
   const struct plan_task *t = &plan->task[task];
   struct net_query *query = t->formula;
-  struct symbolic_question q = {SYMBOLIC_INVARIANT, .claim = &l->ts->shape->claim[t->claim]};
+  struct symbolic_question q = {.kind = SYMBOLIC_INVARIANT,
+                                .claim = &l->ts->shape->claim[t->claim]};
   if (query != NULL || !session_is_invariant(l->ts->shape, q.claim))
-    q = (struct symbolic_question){SYMBOLIC_CLAIM,
-                                   plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
-                                   .omits_path = query != NULL};
-  session_add(
-      s, q,
-      (struct session_purpose){task, query, .is_negated = query != NULL && query->inverted});
+    q = (struct symbolic_question){
+        .kind = SYMBOLIC_CLAIM,
+        .claim = plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
+        .omits_path = query != NULL};
+  session_add(s, q,
+              (struct session_purpose){.task = task,
+                                       .query = query,
+                                       .is_negated = query != NULL && query->inverted});
 }
 
 /* A task of safety that is not needed yet still takes a violation. */
@@ -421,7 +426,7 @@ static bool juggle(void *waiting) {
 }
 
 void session_wait(struct job *job, struct symbolic *s, double deadline) {
-  struct waiting w = {job, s, deadline, .random = job->cost};
+  struct waiting w = {.job = job, .symbolic = s, .deadline = deadline, .random = job->cost};
   if (session_is_forced("juggle"))
     symbolic_wait(s, JUGGLING_SECONDS, juggle, &w);
   else

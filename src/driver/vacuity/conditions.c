@@ -329,8 +329,10 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
   options.order = job->sets.stats.sets.is_used ? job->sets.stats.sets.order + 1 : 0;
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])
-      open[options.n_questions++] = (struct symbolic_question){
-          SYMBOLIC_INVARIANT, &t->model.ts->shape->claim[i], .omits_path = true};
+      open[options.n_questions++] =
+          (struct symbolic_question){.kind = SYMBOLIC_INVARIANT,
+                                     .claim = &t->model.ts->shape->claim[i],
+                                     .omits_path = true};
   struct symbolic *s = symbolic_open(t->model.ts, &options, t->model.budget);
   if (s == NULL)
     return false;

@@ -114,7 +114,8 @@ static void find_assertions(struct findings *f, uint32_t task) {
     return;
   f->out->is_complete &= !a->outcome.may_omit_unreached;
   for (uint32_t i = 0; i < notes->n_statements; i++)
-    n += is_assertion(&notes->statement[i]);
+    if (is_assertion(&notes->statement[i]))
+      n++;
   struct assertion *list = ARENA_ARRAY(f->l->arena, n + 1, struct assertion);
   n = 0;
   for (uint32_t i = 0; i < notes->n_statements; i++)

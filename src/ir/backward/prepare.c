@@ -69,7 +69,7 @@ static const uint32_t *sort_joint(const struct undo *u, uint32_t *start) {
     p++;
   for (uint32_t i = 0; i < n; i++) {
     order[i] = u->actions->n - 1;
-    start[i + 1] = start[i] + (i >= u->first[p] && i < u->first[p + 1]);
+    start[i + 1] = start[i] + (i >= u->first[p] && i < u->first[p + 1] ? 1 : 0);
   }
   return order;
 }
@@ -120,7 +120,7 @@ void undo_interpret_all(struct undo *u) {
 uint32_t undo_n_compiled(const struct undo *u) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < u->actions->n; i++)
-    n += u->compiled[i];
+    n += u->compiled[i] ? 1 : 0;
   return n;
 }
 
@@ -145,7 +145,8 @@ static const struct undo *make_unfiltered(const struct undo *u, const struct ir_
 static void open_plain(struct undo *u, const struct ir_model *m,
                        const struct ir_actions *actions) {
   const struct ts_shape *shape = u->shape;
-  const struct ir_actions moving = {actions->n - m->synchronous, actions->at, actions->first};
+  const struct ir_actions moving = {actions->n - (m->synchronous ? 1 : 0), actions->at,
+                                    actions->first};
   struct small_steps *steps = ARENA_ARRAY(m->arena, actions->n + (size_t)1, struct small_steps);
   for (uint32_t i = 0; i < moving.n; i++)
     steps[i] = small_steps_of(m, &actions->at[i]);

@@ -143,7 +143,9 @@ static uint32_t choice_of(const struct walk *w, const struct chosen *chosen) {
       if (e == chosen->move->edge)
         choice += weight * enabled;
       enabled += e->from == chosen->move->edge->from &&
-                 (e->guard == NULL || partial_evaluate(&w->row, e->guard).value != 0);
+                         (e->guard == NULL || partial_evaluate(&w->row, e->guard).value != 0)
+                     ? 1
+                     : 0;
     }
     weight *= enabled;
   }

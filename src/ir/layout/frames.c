@@ -266,7 +266,7 @@ static void place_own_channel(struct frames *f, struct ir_channel *c, uint64_t b
  * fields. */
 static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, bool first) {
   const struct ir_model *m = f->model;
-  f->offset = base + m->has_tags;
+  f->offset = base + (m->has_tags ? 1 : 0);
   uint32_t frame_slot = f->slots.n, frame_variable = f->variables.n;
   if (m->uses_priority) {
     p->priority_offset = m->has_tags; /* the same in all frames */
@@ -423,7 +423,8 @@ bool ir_frames(struct ir_model *m, struct ir_frames *out) {
   for (uint32_t p = 0; p < m->n_processes; p++) {
     m->process[p]->n_own_channels = 0;
     for (uint32_t i = 0; i < m->n_channels; i++)
-      m->process[p]->n_own_channels += m->channel[i]->owner == m->process[p];
+      if (m->channel[i]->owner == m->process[p])
+        m->process[p]->n_own_channels++;
   }
   place_globals(&f);
   place_global_channels(&f);

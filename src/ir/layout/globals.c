@@ -95,7 +95,8 @@ static void note_start(const struct scan *s, const struct ir_process *p,
 bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < m->n_active; i++)
-    n += m->active[i] == p;
+    if (m->active[i] == p)
+      n++;
   for (uint32_t k = 0; k < m->n_processes; k++)
     for (uint32_t i = 0; i < m->process[k]->n_edges; i++)
       for (uint32_t j = 0; j < m->process[k]->edge[i].n_effects; j++)

@@ -39,10 +39,12 @@ static uint32_t copies_of(const struct ranking *r, const struct ir_process *p) {
   if (p == NULL || !m->has_instances)
     return 1;
   for (uint32_t i = 0; r->n_slots == 0 && i < m->n_active; i++)
-    n += m->active[i] == p;
+    if (m->active[i] == p)
+      n++;
   for (uint32_t i = 0; i < r->n_slots; i++)
     for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
-      n += m->slot[i].instance[k].process == p;
+      if (m->slot[i].instance[k].process == p)
+        n++;
   return n == 0 && r->n_slots == 0 ? 1 : n;
 }
 

@@ -43,7 +43,8 @@ static void count_instances(struct census *l) {
     for (uint32_t q = 0; q < n; q++) {
       uint64_t made = 0;
       for (uint32_t i = 0; i < m->n_active; i++)
-        made += m->active[i]->index == q;
+        if (m->active[i]->index == q)
+          made++;
       for (uint32_t p = 0; p < n; p++) {
         uint64_t runs = l->spawns[p]->max_instances[q];
         l->run[q] |= runs > 0 && l->instances[p] > 0;
@@ -191,7 +192,8 @@ static bool mark_slots(const struct census *l, uint32_t runner,
         may_end |= m->process[q]->can_end;
         high += count_descendants(l, q);
       }
-    low += !may_end;
+    if (!may_end)
+      low++;
     high++;
   }
   return !f->gave_up;

@@ -42,7 +42,8 @@ static const struct ir_edge **in_order(const struct ir_model *m, const struct co
 static uint32_t runs_on(const struct ir_edge *e, const struct ir_process *child) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < e->n_effects; i++)
-    n += e->effect[i].kind == IR_RUN && (child == NULL || e->effect[i].process == child);
+    if (e->effect[i].kind == IR_RUN && (child == NULL || e->effect[i].process == child))
+      n++;
   return n;
 }
 

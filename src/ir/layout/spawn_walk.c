@@ -436,9 +436,9 @@ static void follow_nodes(struct walk *w) {
       if (may_block(w, &w->nodes.at[i]))
         w->nodes.at[i].interleaved = true;
       struct node n = w->nodes.at[i];
-      if (n.done == n.interleaved + 1u)
+      if (n.done == (n.interleaved ? 1 : 0) + 1u)
         continue;
-      w->nodes.at[i].done = n.interleaved + 1u;
+      w->nodes.at[i].done = (n.interleaved ? 1 : 0) + 1u;
       again = true;
       for (uint32_t k = w->control->first[n.location]; k < w->control->first[n.location + 1];
            k++)
@@ -454,7 +454,8 @@ static void bound_runs(struct spawns *f, const struct ir_model *m) {
   for (uint32_t q = 0; q < m->n_processes; q++) {
     uint32_t seen = 0;
     for (uint32_t k = 0; k < IR_MAX_LIVE; k++)
-      seen += f->run[k].may_be != NULL && f->run[k].may_be[q];
+      if (f->run[k].may_be != NULL && f->run[k].may_be[q])
+        seen++;
     f->max_instances[q] = f->control->max_runs[q];
     if (m->legacy.live_bound != IR_LIVE_TIGHT && f->max_instances[q] > 0)
       f->max_instances[q] = IR_MAX_LIVE;

@@ -104,7 +104,7 @@ static bool add_all(struct builder *b, const struct ir_edge ***sorted, uint32_t 
     first[p] = (uint32_t)b->n_actions;
     for (uint32_t i = 0; !m->process[p]->is_property && i < m->process[p]->n_edges; i++) {
       add_edge(b, m->process[p], sorted[p][i]);
-      if (b->n_actions + m->synchronous > IR_MAX_ACTIONS)
+      if (b->n_actions + (m->synchronous ? 1 : 0) > IR_MAX_ACTIONS)
         return false;
     }
   }

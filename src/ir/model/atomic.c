@@ -16,7 +16,7 @@ uint32_t atomic_select_test(const struct ir_edge *const *edge, const uint32_t *f
                             uint32_t location) {
   if (first[location + 1] - first[location] != 2)
     return TS_NONE;
-  const uint32_t test = first[location] + is_unconditional(edge[first[location]]);
+  const uint32_t test = first[location] + (is_unconditional(edge[first[location]]) ? 1 : 0);
   const struct ir_edge *e = edge[test], *exit = edge[2 * first[location] + 1 - test];
   return is_unconditional(exit) && exit->to != location && exit->to != e->to &&
                  e->guard != NULL && e->guard->kind == IR_LT && e->operation == NULL &&

@@ -70,7 +70,8 @@ static void put_declared(struct writer *w, const struct ir_expr *e) {
                                            : arena_printf(w->arena, "%s[]", v->name);
   uint32_t n = 0, k = 0;
   for (const char *at = name; *at != '\0'; at++)
-    n += *at == '[';
+    if (*at == '[')
+      n++;
   for (const char *at = name; *at != '\0'; at++) {
     if (*at == ':')
       at += strspn(at + 1, "0123456789");

@@ -93,14 +93,16 @@ static void use_as_channel(struct calls *c, const struct ir_expr *e) {
     return;
   }
   const struct ir_variable *v = e->variable;
-  c->other_uses -= v->owner != NULL;
+  if (v->owner != NULL)
+    c->other_uses--;
   for (uint32_t k = 0; v->initial != NULL && k < v->length; k++)
     c->is_noticed |= (uint32_t)v->initial[k] > c->n_global_channels;
 }
 
 static void count_use(void *context, struct ir_expr *e) {
   struct calls *c = context;
-  c->other_uses += is_channel_variable(e) && e->variable->owner != NULL;
+  if (is_channel_variable(e) && e->variable->owner != NULL)
+    c->other_uses++;
   if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE)
     use_as_channel(c, e->a);
   if (e->kind == IR_POLL)
@@ -142,7 +144,8 @@ static void use_channels(struct calls *c, const struct ir_process *p) {
 static bool channels_stay_local(struct calls *c) {
   const struct ir_model *m = c->model;
   for (uint32_t i = 0; i < m->n_channels; i++)
-    c->n_global_channels += m->channel[i]->owner == NULL;
+    if (m->channel[i]->owner == NULL)
+      c->n_global_channels++;
   ir_visit_model(m, &(struct ir_visitor){count_use, c});
   for (uint32_t i = 0; i < m->n_processes; i++)
     use_channels(c, m->process[i]);
@@ -212,7 +215,8 @@ bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape)
 static bool may_reach_limit(const struct ir_model *m) {
   uint32_t channels = 0;
   for (uint32_t i = 0; i < m->n_channels; i++)
-    channels += m->channel[i]->owner == NULL;
+    if (m->channel[i]->owner == NULL)
+      channels++;
   for (uint32_t i = 0; i < m->n_slots; i++) {
     uint32_t most = 0;
     for (uint32_t k = 0; k < m->slot[i].n_instances; k++)

@@ -42,7 +42,8 @@ static bool is_run(const struct ir_model *m, const struct ir_process *p) {
 static bool lives_once(const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < m->n_active; i++)
-    n += m->active[i] == p;
+    if (m->active[i] == p)
+      n++;
   return !m->has_instances || (n == 1 && !is_run(m, p));
 }
 

@@ -336,7 +336,8 @@ static const struct ir_edge *entry_of(const struct graph *g, const struct ir_edg
   const struct ir_edge *entry = NULL;
   uint32_t n = 0;
   for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++) {
-    n += e->to == test->from || e->to == test->to;
+    if (e->to == test->from || e->to == test->to)
+      n++;
     entry = e->to == test->from && e->from != test->to ? e : entry;
   }
   if (n != 3 || entry == NULL || entry->operation != NULL || p->initial == test->from ||
@@ -423,7 +424,8 @@ static uint32_t merge_process(const struct merge *m, struct ir_process *p,
     model->merges_selects |= is_select[l];
   }
   for (uint32_t k = 0; k < p->n_edges; k++)
-    n += is_merged(m->model, &g, &p->edge[k]);
+    if (is_merged(m->model, &g, &p->edge[k]))
+      n++;
   if (n == 0)
     return 0;
   add_facts(m, &g);

@@ -100,7 +100,8 @@ static bool for_alias(struct relevance *r, struct alias alias, channel_fn *f, vo
     f(r, alias.one, context);
   for (uint32_t i = 0; alias.one == NULL && i < r->model->n_channels; i++) {
     const struct ir_channel *c = r->model->channel[i];
-    number += c->owner == NULL;
+    if (c->owner == NULL)
+      number++;
     if (alias_includes(&alias, c, number))
       f(r, c, context);
   }

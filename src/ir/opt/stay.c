@@ -25,7 +25,7 @@ static struct ir_expr *make(const struct stay *s, struct ir_expr x) {
 }
 
 static void count_timeout(void *count, struct ir_expr *x) {
-  *(uint64_t *)count += x->kind == IR_TIMEOUT;
+  *(uint64_t *)count += x->kind == IR_TIMEOUT ? 1 : 0;
 }
 
 /* Elsewhere, a step may have changed `is_pending` by the time that it reads `timeout`. */

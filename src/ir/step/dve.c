@@ -10,8 +10,8 @@ static bool is_committed(const struct ir_process *p, uint32_t location) {
 }
 
 static void move(struct interpreter *in, const struct ir_move *m) {
-  const int32_t change =
-      is_committed(m->process, m->edge->to) - is_committed(m->process, m->edge->from);
+  const int32_t change = (is_committed(m->process, m->edge->to) ? 1 : 0) -
+                         (is_committed(m->process, m->edge->from) ? 1 : 0);
   step_write(in, m->process->location_slot, (int32_t)m->edge->to + 1);
   if (change != 0 && in->watcher == NULL && in->log == NULL)
     in->path->add(in->path, stepper_control_cell(&in->m->stepper), change);

@@ -49,7 +49,8 @@ static bool may_probe(const struct ir_expr *x) {
 /* False unless the table has the term's value on the interpreter's path. */
 static bool tabulate(struct interpreter *in, const struct ir_expr *x, int32_t sign,
                      struct stepper_term *t) {
-  struct probe p = {{.read = read_cell, .is_at_least = is_at_least}, TS_NONE, .high = -1};
+  struct probe p = {
+      .path = {.read = read_cell, .is_at_least = is_at_least}, .cell = TS_NONE, .high = -1};
   struct interpreter trial = *in;
   trial.path = &p.path;
   for (t->n = 0; t->n < STEPPER_PIECES && p.high < INT32_MAX; t->n++) {
@@ -328,8 +329,8 @@ static bool compare(struct interpreter *in, const struct ir_expr *x) {
     return (reaches(in, left, right) && !reaches(in, left, right + 1)) == (x->kind == IR_EQ);
   const bool is_strict = !ir_operator_is(x->kind, IR_EQUAL);
   const bool asks_greater = ir_operator_is(x->kind, IR_GREATER) != is_swapped;
-  return asks_greater ? reaches(in, left, right + is_strict)
-                      : !reaches(in, left, right + !is_strict);
+  return asks_greater ? reaches(in, left, right + (is_strict ? 1 : 0))
+                      : !reaches(in, left, right + (is_strict ? 0 : 1));
 }
 
 bool step_holds(struct interpreter *in, const struct ir_expr *x) {

@@ -187,7 +187,7 @@ struct step_scan step_scan_begin(const struct interpreter *in, uint32_t location
   const struct step_template *t = in->self->tables;
   const bool is_inside = (in->self->process->location[location].flags & IR_IN_DSTEP) != 0;
   return (struct step_scan){.k = t->first[location],
-                            .end = t->first[location + !is_inside],
+                            .end = t->first[location + (is_inside ? 0 : 1)],
                             .flags = t->flags[location]};
 }
 

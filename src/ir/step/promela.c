@@ -247,7 +247,7 @@ static bool go_on(struct interpreter *in, uint32_t at) {
   in->timeout = false;
   for (uint32_t steps = 0, choices = 0; step_may_move(in, at); steps++) {
     struct options options = list_options(in, at, 0);
-    const uint32_t n = options.n + !options.is_sure;
+    const uint32_t n = options.n + (options.is_sure ? 0 : 1);
     if (options.n == 0 || in->has_failed)
       break;
     if (steps == MAX_STEPS || (n > 1 && choices++ == MAX_CHOICES)) {

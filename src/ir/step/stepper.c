@@ -13,7 +13,7 @@ static const struct step_channel *list_channels(const struct ir_model *m,
                                                 const struct ir_process *owner, uint32_t *n) {
   *n = 0;
   for (uint32_t i = 0; i < m->n_channels; i++)
-    *n += m->channel[i]->owner == owner;
+    *n += m->channel[i]->owner == owner ? 1 : 0;
   struct step_channel *list = ARENA_ARRAY(m->arena, *n + (size_t)1, struct step_channel);
   for (uint32_t i = 0, k = 0; i < m->n_channels; i++) {
     const struct ir_channel *c = m->channel[i];
@@ -173,7 +173,7 @@ static uint32_t level_of_enabled(const struct ir_expr *x) {
   const uint32_t a = level_of_enabled(x->a), b = level_of_enabled(x->b),
                  c = level_of_enabled(ir_third(x));
   const uint32_t deepest = a > b && a > c ? a : b > c ? b : c;
-  return deepest + (deepest > 0 || x->kind == IR_ENABLED);
+  return deepest + (deepest > 0 || x->kind == IR_ENABLED ? 1 : 0);
 }
 
 static void note_level(void *context, struct ir_expr *x) {
@@ -304,7 +304,7 @@ static int32_t count_committed(const struct ts_stepper *stepper, const int32_t *
   int32_t n = 0;
   for (uint32_t i = 0; i < stepper->n_processes; i++) {
     const struct step_process *p = &model_of(stepper)->process[i];
-    n += (p->process->location[cells[p->location] - 1].flags & IR_COMMITTED) != 0;
+    n += (p->process->location[cells[p->location] - 1].flags & IR_COMMITTED) != 0 ? 1 : 0;
   }
   return n;
 }

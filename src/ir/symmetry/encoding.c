@@ -63,7 +63,7 @@ void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {
     e->of_node[i] = nothing(n->arena, p->n_locations);
     add_base(
         e,
-        label_of(VERTEX_PROCESS, p->is_deterministic + 2u * is_higher,
+        label_of(VERTEX_PROCESS, (p->is_deterministic ? 1u : 0u) | (is_higher ? 2u : 0u),
                  removal_rank(n, i) << 40 | (uint64_t)p->location_bytes << 32 | p->n_locations),
         0, i, 0);
   }
@@ -173,7 +173,8 @@ static uint32_t push_inverse(struct encoding *e, const struct term *table, uint3
   for (uint32_t i = 0; i < table->n; i++) {
     const uint32_t value =
         table->arg[i] == number ? value_vertex(e, (uint32_t)table->value, i) : TS_NONE;
-    count += table->arg[i] == number;
+    if (table->arg[i] == number)
+      count++;
     if (value != TS_NONE)
       encoding_push(e, ROLE_OPERAND, 0, value);
   }

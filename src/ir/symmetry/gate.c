@@ -82,7 +82,8 @@ static void cover_private(struct network *n, struct actor *a) {
 static uint32_t count_covered(const struct actor *a) {
   uint32_t count = 0;
   for (uint32_t l = 0; l < a->process->n_locations; l++)
-    count += a->node[l].is_covered;
+    if (a->node[l].is_covered)
+      count++;
   return count;
 }
 

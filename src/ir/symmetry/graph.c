@@ -117,7 +117,8 @@ static uint32_t list_colours(struct coloured_graph *g, const uint64_t *colour,
     if (other != NULL && other[v] == colour[v])
       continue;
     const uint32_t i = entry_of(g, colour[v]);
-    count += g->key[i] == 0;
+    if (g->key[i] == 0)
+      count++;
     g->key[i] = colour[v] | 1;
     g->next[v] = g->head[i];
     g->head[i] = v;

@@ -94,7 +94,8 @@ static void add_class_roles(struct keys *k, const struct ts_class *c, uint32_t f
     uint32_t count = 0;
     terms_spend(&k->network->terms, 1 + c->n / 8);
     for (uint32_t j = 0; j < c->n; j++)
-      count += root[j] == root[i];
+      if (root[j] == root[i])
+        count++;
     if (count > most || (count == most && root[i] > usual)) {
       most = count;
       usual = root[i];
@@ -160,7 +161,8 @@ static uint32_t implied_value(struct keys *k, uint32_t cell) {
   for (uint32_t i = 0; i < n; i++) {
     uint32_t count = 0;
     for (uint32_t j = 0; j < n; j++)
-      count += orbit[j] == orbit[i];
+      if (orbit[j] == orbit[i])
+        count++;
     if (orbit[i] == TS_NONE)
       return TS_NONE;
     if (count == 1 && (best == TS_NONE || orbit[i] < orbit[best]))

@@ -472,7 +472,8 @@ static void add_node(struct builder *b, uint32_t location) {
     const struct ir_edge *e = a->edge[i];
     const bool is_else = !in_dstep && e->guard != NULL && e->guard->kind == IR_ELSE;
     const uint32_t before = a->step.n;
-    struct step s = {.from = location, .edge = i, .rank = rank + is_else, .match = TERM_TRUE};
+    struct step s = {
+        .from = location, .edge = i, .rank = rank + (is_else ? 1 : 0), .match = TERM_TRUE};
     s.flags = (is_else ? STEP_ELSE : 0u) | (has_escapes && e->escape != 0 ? STEP_ESCAPE : 0u);
     if (has_escapes && i > first && a->edge[i - 1]->escape == e->escape)
       s.flags |= STEP_SAME_ESCAPE;

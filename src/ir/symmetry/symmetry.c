@@ -151,8 +151,11 @@ static struct ts_group *find_shared_group(struct analysis *a, struct group *own)
   const uint32_t n_claims = a->network.model->claims.n;
   struct ts_group **out = &a->out->group[n_claims];
   uint32_t n_shared = 0;
-  for (uint32_t i = 0; i < n_claims; i++)
-    n_shared += a->has_claim[i] = own->class.n > 0 && may_share(a, i);
+  for (uint32_t i = 0; i < n_claims; i++) {
+    a->has_claim[i] = own->class.n > 0 && may_share(a, i);
+    if (a->has_claim[i])
+      n_shared++;
+  }
   struct group *fixing = n_shared > 0 ? find_group(a, NULL) : own;
   *out = complete(a, fixing); /* in case the work runs out below */
   if (n_shared < 2 || n_claims > MAX_EXCHANGED || group_size(fixing) >= group_size(own))

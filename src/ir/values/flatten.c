@@ -70,7 +70,7 @@ static struct ir_expr *live_count(const struct flattener *m, const struct ir_exp
 static struct ir_channel *own_channel(const struct flattener *m, const struct ir_channel *c) {
   uint32_t k = 0;
   for (uint32_t i = 0; i < c->index; i++)
-    k += m->original->channel[i]->owner == c->owner;
+    k += m->original->channel[i]->owner == c->owner ? 1 : 0;
   return c->owner != NULL ? m->channel[k] : m->original->channel[c->index];
 }
 
@@ -321,7 +321,7 @@ static const struct ir_channel *instance_channel(const struct flat_model *a, uin
                                                  const struct ir_channel *c) {
   uint32_t k = 0;
   for (uint32_t i = 0; c->owner != NULL && i < c->index; i++)
-    k += a->original->channel[i]->owner == c->owner;
+    k += a->original->channel[i]->owner == c->owner ? 1 : 0;
   return c->owner == NULL ? c : a->instance[instance].channel[k];
 }
 

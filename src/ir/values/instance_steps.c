@@ -25,7 +25,7 @@ static bool may_use(const struct flat_model *a, uint32_t action, bool buffered) 
     return (a->constant[action]->capacity > 0) == buffered;
   int32_t number = 0;
   for (uint32_t i = 0; i < m->n_channels; i++) {
-    number += m->channel[i]->owner == NULL;
+    number += m->channel[i]->owner == NULL ? 1 : 0;
     if ((m->channel[i]->capacity > 0) == buffered &&
         alias_includes(&a->which[action], m->channel[i], number))
       return true;

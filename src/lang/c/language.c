@@ -140,8 +140,10 @@ static void add_expressions(struct c_reader *r, const struct language_expression
       *ARENA_PUSH(r->arena, &r->texts) = expression[i].source;
       if (side == 0)
         add_hash(r, expression[i].source);
-      r->properties.n_invariants += side == 0;
-      r->properties.n_measures += side == 1;
+      if (side == 0)
+        r->properties.n_invariants++;
+      if (side == 1)
+        r->properties.n_measures++;
     }
 }
 

@@ -21,7 +21,8 @@ static void add(struct lister l, struct mutation m) {
 }
 
 static void add_comparisons(struct lister l, struct span span) {
-  struct dve_lexer lexer = {span.source, diag_open(l.arena), .at = span.begin};
+  struct dve_lexer lexer = {
+      .source = span.source, .diag = diag_open(l.arena), .at = span.begin};
   for (struct dve_token t; (t = dve_lex(&lexer)).begin < span.end;)
     if (t.kind >= DVE_LT && t.kind <= DVE_GE)
       add(l, mutation_of_comparison((struct span){span.source, t.begin, t.end}));
@@ -31,7 +32,7 @@ static void add_drop(struct lister l, const struct dve_expr *chain, uint32_t i,
                      enum mutation_direction direction) {
   const struct span left = chain->items.at[i > 0 ? i - 1 : 0]->span,
                     own = chain->items.at[i]->span;
-  struct dve_lexer lexer = {own.source, diag_open(l.arena), .at = left.end};
+  struct dve_lexer lexer = {.source = own.source, .diag = diag_open(l.arena), .at = left.end};
   const struct dve_token sign = dve_lex(&lexer);
   const struct span span = {own.source, i > 0 ? sign.begin : own.begin,
                             i > 0 ? own.end : sign.end};
@@ -68,7 +69,11 @@ static void list_transition(struct lister l, const struct dve_transition *t) {
     const char *detector = t->guard.n > 1 ? NULL
                                           : arena_printf(l.arena, "1 / ((%s) != 0)",
                                                          mutation_text(l.arena, t->guard_span));
-    add(l, (struct mutation){MUTATION_WEAKEN, t->guard_span, "true", detector, t->guard_span,
+    add(l, (struct mutation){.kind = MUTATION_WEAKEN,
+                             .span = t->guard_span,
+                             .text = "true",
+                             .detector = detector,
+                             .detected = t->guard_span,
                              .subject = t->guard_span});
     add_comparisons(l, t->guard_span);
     for (uint32_t i = 0; i < t->guard.n; i++)
@@ -76,8 +81,10 @@ static void list_transition(struct lister l, const struct dve_transition *t) {
   }
   if (t->sync == IR_SEND) {
     const struct span s = t->sync_span;
-    add(l,
-        (struct mutation){MUTATION_REMOVE, {s.source, s.begin, s.end + 1}, "", .subject = s});
+    add(l, (struct mutation){.kind = MUTATION_REMOVE,
+                             .span = {s.source, s.begin, s.end + 1},
+                             .text = "",
+                             .subject = s});
   }
   for (l.effect = 1; l.effect <= t->effects.n; l.effect++) {
     const struct dve_assignment *a = &t->effects.at[l.effect - 1];
@@ -87,7 +94,12 @@ static void list_transition(struct lister l, const struct dve_transition *t) {
     const char *target = mutation_text(l.arena, a->target->span);
     const char *detector = arena_printf(l.arena, "%s = %s / (%s == (%s))", target, target,
                                         target, mutation_text(l.arena, a->value_span));
-    add(l, (struct mutation){MUTATION_REMOVE, span, "", detector, a->span, .subject = a->span});
+    add(l, (struct mutation){.kind = MUTATION_REMOVE,
+                             .span = span,
+                             .text = "",
+                             .detector = detector,
+                             .detected = a->span,
+                             .subject = a->span});
     add_comparisons(l, a->span);
     add_drops(l, a->value, MUTATION_EITHER);
   }
@@ -113,11 +125,13 @@ void dve_mutate(const struct dve_file *file, const struct ir_model *model,
       continue;
     for (uint32_t k = 0; k < p->commits.n; k++) {
       const struct span *name = &p->commits.at[k];
-      add(l,
-          (struct mutation){MUTATION_SPLIT,
-                            with_comma(*name, k > 0 ? name - 1 : NULL,
-                                       k + 1 < p->commits.n ? name + 1 : NULL, p->commit_span),
-                            "", .subject = *name, .changes_control = true});
+      add(l, (struct mutation){.kind = MUTATION_SPLIT,
+                               .span = with_comma(*name, k > 0 ? name - 1 : NULL,
+                                                  k + 1 < p->commits.n ? name + 1 : NULL,
+                                                  p->commit_span),
+                               .text = "",
+                               .subject = *name,
+                               .changes_control = true});
     }
     for (uint32_t k = 0; k < p->transitions.n; k++) {
       const struct dve_transition *t = &p->transitions.at[k];

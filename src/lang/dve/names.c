@@ -30,7 +30,7 @@ struct dve_names *dve_names_open(struct arena *arena) {
 
 static uint32_t hash_name(const struct ir_process *scope, bool location, const char *text,
                           size_t length) {
-  uint64_t seed = (uint64_t)(uintptr_t)scope * 2 + location;
+  uint64_t seed = (uint64_t)(uintptr_t)scope * 2 + (location ? 1 : 0);
   return (uint32_t)XXH64(text, length, seed);
 }
 

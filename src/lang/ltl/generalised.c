@@ -93,7 +93,8 @@ static struct alternating_moves idle_moves(struct build *b, uint32_t q) {
 static uint32_t count_always_eventually(const struct alternating *a, const uint64_t *set) {
   uint32_t n = 0;
   for (uint32_t q = 0; q < a->n; q++)
-    n += bits_test(set, q) && is_always_eventually(a, q);
+    if (bits_test(set, q) && is_always_eventually(a, q))
+      n++;
   return n;
 }
 

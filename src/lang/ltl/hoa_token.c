@@ -13,8 +13,10 @@ static uint32_t skip_comment(const struct source *s, uint32_t from) {
     const bool closes = s->text[i] == '*' && s->text[i + 1] == '/';
     if (!opens && !closes)
       continue;
-    depth += opens;
-    depth -= closes;
+    if (opens)
+      depth++;
+    if (closes)
+      depth--;
     i++;
     if (depth == 0)
       return i + 1;

@@ -140,8 +140,10 @@ static bool skip_group(struct parser *p, bool may_be_formula, struct ltl_token *
       diag_error(p->diag, span_of(p, open.begin, open.end), "this bracket is not closed");
       return false;
     }
-    depth += t->kind == LTL_T_OPEN || t->kind == LTL_T_LBRACKET;
-    depth -= t->kind == LTL_T_CLOSE || t->kind == LTL_T_RBRACKET;
+    if (t->kind == LTL_T_OPEN || t->kind == LTL_T_LBRACKET)
+      depth++;
+    if (t->kind == LTL_T_CLOSE || t->kind == LTL_T_RBRACKET)
+      depth--;
     if (depth == 0)
       return true;
   }
@@ -248,8 +250,10 @@ static bool is_enclosed_atom(const struct parser *p, struct ltl_token t,
         (is_brace ? is_temporal(t) && !trusts_reader(p) : makes_formula(p, t)))
       return false;
     has_logic |= t.kind == LTL_T_NOT || t.kind == LTL_T_BINARY;
-    depth += t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
-    depth -= t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET;
+    if (t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET)
+      depth++;
+    if (t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET)
+      depth--;
   }
   *close = t;
   return ltl_token_is(p->source, t, is_brace ? "}" : ")") && (is_brace || has_logic) &&
@@ -344,8 +348,10 @@ static bool is_conditional(const struct parser *p, struct ltl_token t) {
   struct ltl_token last = t;
   bool arrow = false;
   for (uint32_t depth = 0;; last = t, t = token_after(p, t)) {
-    depth += t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
-    depth -= t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET;
+    if (t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET)
+      depth++;
+    if (t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET)
+      depth--;
     if (depth == 0)
       return false;
     if (depth > 1)

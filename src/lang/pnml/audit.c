@@ -499,7 +499,8 @@ static bool is_malformed(const struct xml_node *node) {
     return first != NULL;
   for (const struct xml_node *at = first; at != NULL; at = at->next) {
     const struct xml_node *operand = reader_operand(at);
-    n_numbers += operand != NULL && xml_is(operand, "numberconstant");
+    if (operand != NULL && xml_is(operand, "numberconstant"))
+      n_numbers++;
     if (dialect_lists("|cyclicenumeration|finiteenumeration|", node->name) &&
         !xml_is(at, "feconstant"))
       return true;

@@ -45,7 +45,7 @@ struct pnml_label labels_find(const struct xml_node *element, unsigned where,
     if (label.text == NULL)
       continue;
     label.is_standard =
-        label.is_standard && strcmp(row->name + (row->name[0] == '@'),
+        label.is_standard && strcmp(row->name + (row->name[0] == '@' ? 1 : 0),
                                     dialect_next(NULL, where, meaning)->name) == 0;
     return label;
   }
@@ -87,7 +87,7 @@ static bool is_list(const char *text) {
 static const char *next_item(struct labels *l, const char **text) {
   const char *from = *text + strspn(*text, " ");
   const size_t length = strcspn(from, ",");
-  *text = from + length + (from[length] == ',');
+  *text = from + length + (from[length] == ',' ? 1 : 0);
   return arena_text(l->reader->arena, from, length);
 }
 

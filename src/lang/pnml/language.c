@@ -130,7 +130,8 @@ static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct
                                     lang_options == NULL ? 0 : lang_options->token_bits,
                                 .backward = lang_options != NULL && lang_options->backward};
   net_trim(net);
-  net->hash = hash_of(source, expression, n, options.counter_bits + coloured->is_revised);
+  net->hash =
+      hash_of(source, expression, n, options.counter_bits + (coloured->is_revised ? 1 : 0));
   options.is_widened = lang_options != NULL && lang_options->widened > 0;
   if (options.is_widened)
     options.counter_bits = lang_options->widened;

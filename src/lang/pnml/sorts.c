@@ -58,7 +58,8 @@ static struct symmetric_sort *make_basic(struct reader *r, uint32_t n) {
 static uint32_t count(const struct xml_node *node, const char *name) {
   uint32_t n = 0;
   for (const struct xml_node *at = node->child; at != NULL; at = at->next)
-    n += xml_is(at, name);
+    if (xml_is(at, name))
+      n++;
   return n;
 }
 

@@ -61,13 +61,13 @@ static char *skip(char *at) {
   char *end = at + 1;
   if (at[0] == '/' && (at[1] == '*' || at[1] == '/')) {
     end = strstr(at + 2, at[1] == '*' ? "*/" : "\n");
-    return end != NULL ? end + 1 + (*end == '*') : at + strlen(at);
+    return end != NULL ? end + 1 + (*end == '*' ? 1 : 0) : at + strlen(at);
   }
   if (*at != '"' && *at != '\'')
     return end;
   while (*end != '\0' && *end != '\n' && *end != *at)
     end += *end == '\\' && end[1] != '\0' ? 2 : 1;
-  return end + (*end == *at);
+  return end + (*end == *at ? 1 : 0);
 }
 
 void arm_sign_constants(char *text) {

@@ -155,7 +155,8 @@ static bool search_path(char found[static CC_PATH], const char *name, struct sta
         return true;
     }
     path += length;
-    path += *path == ':';
+    if (*path == ':')
+      path++;
   }
   return false;
 }

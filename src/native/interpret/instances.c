@@ -304,14 +304,16 @@ static const struct step_process *process_in(const struct run *run, const uint8_
 }
 
 static uint32_t move(struct run *run, const uint8_t *s, uint32_t n, uint32_t number) {
-  struct visit t = {run, s, process_in(run, s, number), .next = NEXT_LOCATION};
+  struct visit t = {
+      .run = run, .state = s, .self = process_in(run, s, number), .next = NEXT_LOCATION};
   while (t.next == NEXT_LOCATION)
     n = visit_location(&t, n);
   return n;
 }
 
 static uint32_t receive(struct run *run, const uint8_t *s, uint32_t n, uint32_t number) {
-  struct visit t = {run, s, process_in(run, s, number), .is_passive = true};
+  struct visit t = {
+      .run = run, .state = s, .self = process_in(run, s, number), .is_passive = true};
   return t.self->tables->n_passive > 0 ? visit_location(&t, n) : n;
 }
 

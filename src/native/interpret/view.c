@@ -28,7 +28,7 @@ static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
   }
   const bool is_byte = slot->bytes == 1 && !slot->is_signed;
   return (is_byte ? v->row[slot->offset] : (int32_t)ts_value(slot, v->row)) +
-         variable->is_location;
+         (variable->is_location ? 1 : 0);
 }
 
 static bool is_at_least(struct stepper_path *path, uint32_t cell, int64_t bound) {
@@ -40,7 +40,7 @@ static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) 
   const struct ts_slot *slot = &v->slot[cell];
   const struct ts_variable *variable = &v->variable[slot->variable];
   ts_write(v->row + slot->offset, slot->bytes,
-           (uint32_t)(value - (variable->is_location && value > 0)));
+           (uint32_t)(value - (variable->is_location && value > 0 ? 1 : 0)));
   v->changed |= UINT64_C(1) << (variable->component < 63 ? variable->component : 63);
   if (cell == v->in.m->model->live_slot)
     v->length = length_of(v->in.m, v->row);

@@ -102,7 +102,8 @@ static bool replay_step(struct net_audit *a, struct replay *r, uint32_t t) {
   a->counts.cost += STEP_COST + r->model->layout->bytes / BYTES_PER_COST;
   if (!fire_apply(r->model->fire, r->model->fire->number[t], before, r->next))
     return false;
-  a->counts.walked += r == &a->replay;
+  if (r == &a->replay)
+    a->counts.walked++;
   r->state = r->next;
   r->next = before;
   return true;

@@ -20,10 +20,11 @@ static uint64_t to_fireable(const struct fire *f, const struct net_term *term, b
   for (uint32_t i = 0; i < term->n && !(wanted && enabled > 0); i++) {
     const uint32_t action = f->number[term->item[i]];
     const uint64_t missing = action == TS_NONE ? FAR : missing_tokens(f, term->item[i], state);
-    enabled += missing == 0 && fire_enabled(f, action, state);
+    if (missing == 0 && fire_enabled(f, action, state))
+      enabled++;
     nearest = missing < nearest ? missing : nearest;
   }
-  return !wanted ? enabled : enabled > 0 ? 0 : nearest + (nearest == 0);
+  return !wanted ? enabled : enabled > 0 ? 0 : nearest + (nearest == 0 ? 1 : 0);
 }
 
 static uint64_t to_comparison(const struct fire *f, const struct net_term *term, bool wanted,

@@ -48,7 +48,7 @@ uint32_t goals_count(const struct goals *g, uint32_t query) {
   const enum net_query_kind kind = q->query[query].kind;
   if (kind > NET_LIVE || q->query[query].answer != NET_UNKNOWN)
     return 0;
-  return q->known->of[query].n_left + (kind != NET_QUASI_LIVE && kind != NET_STABLE);
+  return q->known->of[query].n_left + (kind != NET_QUASI_LIVE && kind != NET_STABLE ? 1 : 0);
 }
 
 /* Fills node[1] and node[2], and returns the root of the goal of a query about all places or

@@ -68,7 +68,7 @@ enum near_truth local_ctl(struct near *near, const struct net_ctl *f, uint32_t m
     return negation(local_ctl(near, f->a, marking, work));
   if (f->kind == CTL_AND || f->kind == CTL_OR)
     return junction(near, f, marking, work);
-  struct near_question question = {near, f, .work = work};
+  struct near_question question = {.near = near, .key = f, .work = work};
   question.enter = f->kind == CTL_EX ? enter_next : f->kind == CTL_EU ? enter_some : enter_all;
   const enum near_truth found = near_seek(&question, (struct near_node){marking, 0});
   return f->kind == CTL_AU ? negation(found) : found;
@@ -99,6 +99,8 @@ static enum near_truth enter_claim(const struct near_question *q, struct near_no
 
 enum near_truth local_ltl(struct near *near, const struct net_query *query,
                           const bool *is_useful, uint64_t work) {
-  return near_seek(&(struct near_question){near, query, is_useful, enter_claim, .work = work},
-                   (struct near_node){0, query->claim->initial});
+  return near_seek(
+      &(struct near_question){
+          .near = near, .key = query, .context = is_useful, .enter = enter_claim, .work = work},
+      (struct near_node){0, query->claim->initial});
 }

@@ -145,8 +145,8 @@ static bool arrive(struct near *p, struct seeker *s, struct near_node node, uint
   const uint64_t drawn = bits_next_random(&p->random);
   s->order = drawn & p->patience ? s->order : bits_next_random(&p->random);
   p->visit.at[visit] = (struct visit){s->number, p->frame.n, false};
-  *ARENA_PUSH(p->arena, &p->frame) =
-      (struct frame){node, visit, marks, p->move.n, .order = s->order};
+  *ARENA_PUSH(p->arena, &p->frame) = (struct frame){
+      .node = node, .visit = visit, .marks = marks, .first_move = p->move.n, .order = s->order};
   const enum near_truth truth = s->question->enter(s->question, node);
   s->is_partial |= truth == NEAR_MAYBE;
   return truth == NEAR_YES;
@@ -174,7 +174,8 @@ static bool advance(struct near *p, struct seeker *s) {
     return false;
   }
   const uint32_t marking = f->action == TS_NONE ? f->node.marking : number_of(p, p->row);
-  return arrive(p, s, (struct near_node){marking, move.state}, f->marks + move.is_marked);
+  return arrive(p, s, (struct near_node){marking, move.state},
+                f->marks + (move.is_marked ? 1 : 0));
 }
 
 enum near_truth near_seek(struct near_question *question, struct near_node start) {

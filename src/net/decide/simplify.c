@@ -219,9 +219,12 @@ void simplify_all(struct simplifier *s) {
 struct simplifier *simplify_open(struct net_queries *formulas, struct net_queries *conditions,
                                  const struct net_model *model, struct arena *arena) {
   struct simplifier *s = ARENA_NEW(arena, struct simplifier);
-  *s = (struct simplifier){formulas, conditions,
-                           model,    net_initial(model),
-                           arena,    .pruned = ARENA_ARRAY(arena, formulas->n, struct pruned)};
+  *s = (struct simplifier){.formulas = formulas,
+                           .conditions = conditions,
+                           .model = model,
+                           .initial = net_initial(model),
+                           .arena = arena,
+                           .pruned = ARENA_ARRAY(arena, formulas->n, struct pruned)};
   condition_of(s, &alive);
   need_all(s);
   s->is_needed = ARENA_ARRAY(arena, s->condition.n, bool);

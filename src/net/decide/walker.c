@@ -218,7 +218,8 @@ static uint32_t choose(struct walker *w, enum strategy strategy) {
 static uint64_t next_length(struct walker *w) {
   const uint64_t length = w->luby_v * (MIN_LENGTH + w->net->n_places / 4);
   const bool restarts = (w->luby_u & (0 - w->luby_u)) == w->luby_v;
-  w->luby_u += restarts;
+  if (restarts)
+    w->luby_u++;
   w->luby_v = restarts ? 1 : 2 * w->luby_v;
   return length < MAX_LENGTH ? length : MAX_LENGTH;
 }
@@ -268,7 +269,8 @@ struct net_walk walker_run(struct walker *w, const struct goal *goal, const uint
       break;
     const uint32_t t = w->path.n < length && w->work < work ? choose(w, strategy) : TS_NONE;
     goes_on = t != TS_NONE && step(w, t);
-    w->distance += strategy != GUIDED && w->distance == 0;
+    if (strategy != GUIDED && w->distance == 0)
+      w->distance++;
   }
   return (struct net_walk){w->path.at, w->path.n, w->work};
 }

@@ -263,7 +263,8 @@ static void make_net(struct workflow *w) {
   }
   for (uint32_t p = 0; p < net->n_places; p++) {
     keeps_place[p] = !w->place[p].is_removed;
-    net->place[p].initial *= keeps_place[p]; /* or net_keep() would count them as constant */
+    if (!keeps_place[p])
+      net->place[p].initial = 0; /* or net_keep() would count them as constant */
   }
   net->in = arcs_of(w, true);
   net->out = arcs_of(w, false);
@@ -298,13 +299,18 @@ struct workflow *workflow_reduce(const struct net *net, struct arena *arena) {
       w->place[group->first + k].is_final = true;
   }
   for (uint32_t t = 0; t < net->n_transitions; t++)
-    add_step(w, (struct step){row_of(&net->in, t), row_of(&net->out, t), TS_NONE, TS_NONE, 1,
+    add_step(w, (struct step){.in = row_of(&net->in, t),
+                              .out = row_of(&net->out, t),
+                              .first = TS_NONE,
+                              .second = TS_NONE,
+                              .length = 1,
                               .is_removed = false});
   uint64_t applied = 0;
   for (uint64_t before = UINT64_MAX; before != applied;) {
     before = applied;
     for (uint32_t p = 0; p < net->n_places && w->work++ < MAX_WORK; p++)
-      applied += !w->place[p].is_removed && apply_rules(w, p);
+      if (!w->place[p].is_removed && apply_rules(w, p))
+        applied++;
   }
   if (applied == 0)
     return NULL;

@@ -49,7 +49,7 @@ struct fair {
 uint32_t fair_processes(const struct ts_shape *shape) {
   uint32_t n = 0;
   for (uint32_t c = 0; c < shape->n_components; c++)
-    n += movers_is_fair(shape, c);
+    n += movers_is_fair(shape, c) ? 1 : 0;
   return n;
 }
 

@@ -38,8 +38,8 @@ static struct ts_event *make_trail(struct search *s, const struct search_found *
   ts_memory_request(s->ts, TS_MEMORY_REWIND);
   event[n] = found->event;
   if (is_complete)
-    *trail =
-        (struct search_trail){event[0].choice, (uint32_t)(n + has_event - 1), 0, event + 1};
+    *trail = (struct search_trail){event[0].choice, (uint32_t)(n + (has_event ? 1 : 0) - 1), 0,
+                                   event + 1};
   return event;
 }
 

@@ -84,16 +84,17 @@ void worker_note_faults(struct worker *w, const struct open *open, uint32_t from
     else if (lost && is_limit(w->search->shape, edge->fault))
       stop_at_limit(w->search, edge->fault);
     else if (edge->kind != TS_FINE && !known)
-      record_error(w, &(struct finding){.kind = search_fault_error(w->search->shape, edge),
-                                        .index = edge->fault,
-                                        .in_last_event = true,
-                                        .at = {.number = open->number,
-                                               .event = edge->event,
-                                               .length = open->depth + 1,
-                                               .order = 2 * (w->rows_settled + kept) + !lost}});
+      record_error(
+          w, &(struct finding){.kind = search_fault_error(w->search->shape, edge),
+                               .index = edge->fault,
+                               .in_last_event = true,
+                               .at = {.number = open->number,
+                                      .event = edge->event,
+                                      .length = open->depth + 1,
+                                      .order = 2 * (w->rows_settled + kept) + (lost ? 0 : 1)}});
     if (lost) {
-      w->lost += !known;
-      w->stats.events += !known;
+      w->lost += known ? 0 : 1;
+      w->stats.events += known ? 0 : 1;
       continue;
     }
     if (kept < i) {

@@ -69,8 +69,8 @@ static bool flush(struct parents_file *f, void *array, uint64_t used) {
 
 static bool flush_both(struct parents *p) {
   const bool is_written =
-      flush(&p->spilled[BITS], p->bit, (p->end - p->first_bit - (p->end > 0)) / 8) &&
-      flush(&p->spilled[NTHS], p->nth, p->n - p->first_nth - (p->n > 0));
+      flush(&p->spilled[BITS], p->bit, (p->end - p->first_bit - (p->end > 0 ? 1 : 0)) / 8) &&
+      flush(&p->spilled[NTHS], p->nth, p->n - p->first_nth - (p->n > 0 ? 1 : 0));
   p->first_bit = 8 * p->spilled[BITS].file.size;
   p->first_nth = p->spilled[NTHS].file.size;
   return is_written;

@@ -89,7 +89,7 @@ static bool make_trail(struct search *s) {
     return true; /* only the engine knew the lasso, and it kept none */
   bool has_event = found->number == STORE_NONE || found->event.action != TS_NONE;
   uint64_t n = s->path_source.path(s, found->number, NULL);
-  if (!allocate_trail(s, n + has_event - 1))
+  if (!allocate_trail(s, n + (has_event ? 1 : 0) - 1))
     return true;
   if (s->path_source.path(s, found->number, trail->event) == PATH_BROKEN)
     return false;

@@ -123,7 +123,7 @@ uint64_t cache_evict(struct cache *c, uint64_t n) {
         strategy->counter_bits > 0 ? strategy_recount(strategy, rank, count_of(c, ref)) : rank;
     if (now > rank && candidates_add(c->candidates, now, ref))
       continue;
-    dropped += cache_forget(c, ref);
+    dropped += cache_forget(c, ref) ? 1 : 0;
   }
   return dropped;
 }

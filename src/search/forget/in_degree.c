@@ -58,7 +58,7 @@ static struct forget *open_method(const struct forget_config *config) {
 static void arrive(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t hash = rows->hash[i];
   bool counted = counters_decrement(f->counters, hash);
-  f->uncounted += !counted; /* even if stored: the saturated counter hides later ones */
+  f->uncounted += counted ? 0 : 1; /* even if stored: the saturated counter hides later ones */
   if (rows->answer[i] == STORE_OLD && counted && counters_is_zero(f->counters, hash) &&
       (once_bits(&f->once, rows->ref[i]) & CLOSED))
     once_forget(&f->once, rows->ref[i], hash);

@@ -315,16 +315,16 @@ static uint64_t count_predecessors(struct forget *f, const struct rows *rows, ui
 static uint64_t initial_counter(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t n = count_predecessors(f, rows, i);
   if (f->initial == NULL)
-    n += rows->pred[i] == STORE_NONE;
+    n += rows->pred[i] == STORE_NONE ? 1 : 0;
   for (uint32_t k = 0; f->initial != NULL && k < f->once.config.shape->n_initial; k++)
-    n += f->initial[k] == rows->hash[i];
+    n += f->initial[k] == rows->hash[i] ? 1 : 0;
   return n == 0 || n > f->full ? f->full : n - 1;
 }
 
 static void begin_counting(struct forget *f, const struct rows *rows, uint32_t i) {
   const uint64_t counter = initial_counter(f, rows, i);
   uint64_t bits = ONE * counter | shortage_bits(&f->shortage, rows->number[i]);
-  f->n_saturated += counter == f->full;
+  f->n_saturated += counter == f->full ? 1 : 0;
   if (f->counted && rows->number[i] != STORE_NONE)
     bits |= rows->number[i] << f->shift;
   once_set_bits(&f->once, rows->ref[i], bits);

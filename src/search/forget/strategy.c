@@ -94,7 +94,7 @@ static bool is_used(const struct strategy *s, enum strategy_criterion criterion)
 /* Adds the one criterion in [text, end). False if it is unknown, malformed or repeated. */
 static bool parse_part(struct strategy *s, const char *text, const char *end) {
   bool reversed = *text == '-';
-  text += reversed;
+  text += reversed ? 1 : 0;
   size_t length = strcspn(text, "+,/");
   if (text + length > end || s->n == sizeof s->part / sizeof *s->part)
     return false;
@@ -131,7 +131,7 @@ bool strategy_parse(struct strategy *s, const char *text, const char **why) {
   for (const char *end; *text != '\0' && *text != ','; text = end) {
     end = text + strcspn(text, "+,");
     bool fine = parse_part(s, text, end);
-    end += *end == '+';
+    end += *end == '+' ? 1 : 0;
     if (!fine || (end[-1] == '+' && (*end == '\0' || *end == ','))) {
       *why = "a strategy is a list of criteria joined by +: in-degree, frequency, out-degree, "
              "near, far, entry, stratified/PERIOD/OFFSET, share/N, age and random. A - in "

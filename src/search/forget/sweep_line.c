@@ -149,7 +149,7 @@ static bool begin_round(struct forget *f) {
     if (!heap_add(&f->later, measure_of(config->progress, f->cache.row, length), node))
       return false;
   }
-  f->rounds += f->roots.n > 0;
+  f->rounds += f->roots.n > 0 ? 1 : 0;
   f->roots.n = 0;
   return true;
 }
@@ -158,7 +158,7 @@ static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t
                                   void *context) {
   end_class(f);
   /* The first call starts the first round, from the initial states. */
-  f->rounds += !f->began;
+  f->rounds += f->began ? 0 : 1;
   f->began = true;
   if (f->later.n == 0 && !begin_round(f))
     return FORGET_NO_MEMORY;

@@ -108,7 +108,7 @@ static bool bfs_ready(struct frontier *f, bool flush, struct open_range *range) 
   uint32_t n = f->rows.batch.n;
   if (n == 0 || !(n >= f->batch_size || f->expanded == f->level_end || f->partial || flush))
     return false;
-  *range = (struct open_range){&f->rows, 0, n, .depth = f->levels};
+  *range = (struct open_range){.rows = &f->rows, .from = 0, .to = n, .depth = f->levels};
   return true;
 }
 
@@ -171,7 +171,7 @@ static void count_back_edges(struct frontier *f, const struct open_range *range)
   uint64_t back = 0, least = UINT64_MAX, end = f->level_end;
   /* New states have refs beyond the level, so the answers need no test. */
   for (uint32_t i = range->from; i < range->to; i++) {
-    back += ref[i] < end;
+    back += ref[i] < end ? 1 : 0;
     least = ref[i] < least ? ref[i] : least;
   }
   f->back_edges += back;
@@ -421,7 +421,7 @@ static void bfs_report(const struct frontier *f, struct search_stats *stats) {
   if (!stats->level.known)
     return;
   uint64_t found = found_so_far(stats);
-  stats->level.n = f->levels + (found > f->level_end);
+  stats->level.n = f->levels + (found > f->level_end ? 1 : 0);
   stats->depth = stats->level.n == 0 ? 0 : stats->level.n - 1;
   uint64_t widest = 0;
   for (uint64_t i = 0; i < stats->level.n; i++) {

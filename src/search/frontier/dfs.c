@@ -88,7 +88,7 @@ static uint64_t depth_of_top(const struct frontier *f) {
 /* The number of frames, not counting the root's. */
 static uint64_t frames_of_states(const struct frontier *f) {
   bool root = f->base == UINT64_MAX && f->stack.frames > 0;
-  return f->stack.frames - root;
+  return f->stack.frames - (root ? 1 : 0);
 }
 
 /* Pushes a frame for the state in f->top and makes it the next to expand. */
@@ -147,7 +147,10 @@ static struct frontier *dfs_open(const struct frontier_config *config) {
 
 /* Schedules rows [from, n) for look-up. */
 static void schedule_lookup(struct frontier *f, struct rows *rows, uint32_t from) {
-  f->range = (struct open_range){rows, from, rows->batch.n, .request = OPEN_FIRST,
+  f->range = (struct open_range){.rows = rows,
+                                 .from = from,
+                                 .to = rows->batch.n,
+                                 .request = OPEN_FIRST,
                                  .depth = depth_of_top(f) + 1};
   f->likely = UINT32_MAX;
   f->phase = from < rows->batch.n ? LOOKUP : BACKTRACK;
@@ -225,7 +228,7 @@ static __attribute__((noinline)) void backtrack(struct frontier *f) {
            !begin_added(f))
     f->phase = FAILED;
   if (f->phase == FAILED)
-    f->range = (struct open_range){&f->taken, 0, 0, .request = OPEN_PUT};
+    f->range = (struct open_range){.rows = &f->taken, .from = 0, .to = 0, .request = OPEN_PUT};
 }
 
 static bool dfs_ready(struct frontier *f, bool flush, struct open_range *range) {

@@ -115,14 +115,16 @@ bool levels_ready(struct frontier *f, bool flush, struct open_range *range) {
   uint32_t n = f->rows.batch.n;
   if (f->skipping) {
     f->skip_end = n - f->looked_up < CHUNK ? n : f->looked_up + CHUNK;
-    *range = (struct open_range){&f->rows, f->looked_up, f->skip_end, .request = OPEN_SKIP_OLD};
+    *range = (struct open_range){
+        .rows = &f->rows, .from = f->looked_up, .to = f->skip_end, .request = OPEN_SKIP_OLD};
     return true;
   }
   if (n == 0 || (n < f->batch_size && !flush && can_fire(f)))
     return false;
   uint64_t space = next_level_space(f), left = n - f->looked_up;
   uint32_t to = space < left ? f->looked_up + (uint32_t)space : n;
-  *range = (struct open_range){&f->rows, f->looked_up, to, .request = OPEN_PUT};
+  *range = (struct open_range){
+      .rows = &f->rows, .from = f->looked_up, .to = to, .request = OPEN_PUT};
   return true;
 }
 

@@ -60,13 +60,13 @@ bool origins_add(struct origins *o, const struct open_range *range, uint64_t hea
     uint32_t *at = o->at;
     for (uint32_t i = range->from; i < range->to; i++) {
       at[end & mask] = encode(&edge[i], ORIGINS_WIDE);
-      end += rows->answer[i] == STORE_NEW;
+      end += rows->answer[i] == STORE_NEW ? 1 : 0;
     }
   } else {
     uint16_t *at = o->at;
     for (uint32_t i = range->from; i < range->to; i++) {
       at[end & mask] = (uint16_t)encode(&edge[i], ORIGINS_NARROW);
-      end += rows->answer[i] == STORE_NEW;
+      end += rows->answer[i] == STORE_NEW ? 1 : 0;
     }
   }
   o->end = end;

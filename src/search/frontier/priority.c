@@ -55,7 +55,8 @@ struct frontier *priority_open(const struct frontier_config *config, enum priori
 
 bool priority_ready(struct frontier *f, bool flush, struct open_range *range) {
   (void)flush;
-  *range = (struct open_range){&f->rows, 0, f->rows.batch.n, .request = OPEN_PUT};
+  *range = (struct open_range){
+      .rows = &f->rows, .from = 0, .to = f->rows.batch.n, .request = OPEN_PUT};
   return f->rows.batch.n > 0;
 }
 

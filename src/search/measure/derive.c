@@ -57,7 +57,7 @@ struct sampler {
 /* Allocates the arrays in one block. sampler_close() is needed even on failure. */
 static bool sampler_open(struct sampler *p, const struct ts *ts, struct budget *budget) {
   const struct ts_shape *shape = ts->shape;
-  uint32_t stride = ts_stride(shape), slots = shape->n_slots + (shape->n_slots == 0);
+  uint32_t stride = ts_stride(shape), slots = shape->n_slots + (shape->n_slots == 0 ? 1 : 0);
   uint32_t capacity = slots > MAX_CELLS / MAX_EDGES ? MAX_CELLS / slots : MAX_EDGES;
   size_t table = SEEN * sizeof(uint64_t);
   uint32_t aside = ASIDE / stride + 16;
@@ -190,8 +190,8 @@ static struct effect effect_of(const struct sampler *p, uint32_t slot, bool desc
   struct effect effect = {0, 0};
   for (uint32_t i = 0; i < p->n; i++) {
     int rise = p->decided[i] ? 0 : p->rises[(size_t)i * p->n_slots + slot];
-    effect.forward += rise > 0;
-    effect.back += rise < 0;
+    effect.forward += rise > 0 ? 1 : 0;
+    effect.back += rise < 0 ? 1 : 0;
   }
   return descending ? (struct effect){effect.back, effect.forward} : effect;
 }

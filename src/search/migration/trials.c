@@ -69,7 +69,7 @@ static void run_trials(const struct ts *ts, const struct search_options *options
   if (!out_of_memory || states < TRIAL_MIN_STATES)
     return;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
-    left += !store_kinds[i]->sized;
+    left += store_kinds[i]->sized ? 0 : 1;
   result->n_estimates = 0;
   for (uint32_t i = 0; store_kinds[i] != NULL && !guard_must_stop(); i++) {
     const double seconds = end - clock_now();

@@ -34,7 +34,7 @@ void heap_take(struct heap *heap) {
   struct heap_item item = heap->at[--heap->n];
   uint64_t i = 0;
   for (uint64_t child; (child = 2 * i + 1) < heap->n; i = child) {
-    child += child + 1 < heap->n && precedes(heap->at[child + 1], heap->at[child]);
+    child += child + 1 < heap->n && precedes(heap->at[child + 1], heap->at[child]) ? 1 : 0;
     if (precedes(item, heap->at[child]))
       break;
     heap->at[i] = heap->at[child];

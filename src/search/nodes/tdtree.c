@@ -214,7 +214,7 @@ static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
         fine = tree->hooks.leaves(tree->hooks.context, node[i]) && fine;
       if (tree->partition != NULL && pred == TDTREE_NONE && at->event.action != TS_NONE)
         fine = tree->remote_leaves(tree->partition, at->event) && fine;
-      tree->pinned -= tdtree_ref(tree, node[i]) != STORE_NONE;
+      tree->pinned -= tdtree_ref(tree, node[i]) != STORE_NONE ? 1 : 0;
       tree->n--;
       free_node(tree, node[i]);
       if (pred != TDTREE_NONE && unref(tree, pred))
@@ -253,7 +253,7 @@ bool tdtree_release(struct tdtree *tree, uint32_t node) {
 uint64_t tdtree_unpin(struct tdtree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(tree, node);
   uint64_t ref = tdtree_ref(tree, node);
-  tree->pinned -= ref != STORE_NONE;
+  tree->pinned -= ref != STORE_NONE ? 1 : 0;
   if (tree->rebuilds)
     at->flags |= TDTREE_UNPINNED;
   else
@@ -339,7 +339,7 @@ const char *tdtree_check(const struct tdtree *tree) {
     if (is_free(tree, i))
       continue;
     const struct tdtree_node *at = tdtree_at(tree, i);
-    refs[i] += !(at->flags & TDTREE_CLOSED);
+    refs[i] += !(at->flags & TDTREE_CLOSED) ? 1 : 0;
     if (at->pred != TDTREE_NONE && is_free(tree, at->pred))
       broken = "tree: a node comes from one that is free";
     else if (at->pred != TDTREE_NONE)

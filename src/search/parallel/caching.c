@@ -45,7 +45,7 @@ static uint64_t share_of_size(const struct partition *p) {
   if (size == 0 || t->sum.stored + t->sum.rows <= size)
     return UINT64_MAX;
   const uint64_t spare = size > t->sum.nodes ? size - t->sum.nodes : 0;
-  return tree_nodes(&p->search)->n + spare / n + (p->me < spare % n);
+  return tree_nodes(&p->search)->n + spare / n + (p->me < spare % n ? 1 : 0);
 }
 
 void caching_set_capacity(struct partition *p) {

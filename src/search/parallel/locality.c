@@ -52,7 +52,7 @@ static void count_changes(struct choice *c) {
     struct ts_events e = ts_events_of(ts, row, c->sample.edge[i].length, &batch);
     while (survey_next(&e))
       for (size_t b = 0; b < batch.stride; b++)
-        c->changes[b] += row[b] != e.row[b];
+        c->changes[b] += row[b] != e.row[b] ? 1 : 0;
     c->events += e.n_fired;
   }
 }
@@ -93,7 +93,7 @@ static uint32_t take_half(struct choice *c, bool is_front) {
     c->key[i] = wire_key(t, c->sample.rows + i * c->sample.stride);
   sort_items(c->key, c->sample.n, sizeof *c->key, compare);
   for (uint32_t i = 0; i < c->sample.n; i++)
-    n += i == 0 || c->key[i] != c->key[i - 1];
+    n += i == 0 || c->key[i] != c->key[i - 1] ? 1 : 0;
   return n;
 }
 

@@ -170,8 +170,8 @@ static void arrive(struct sweep *s, uint32_t i, const struct ts_edge *edge, uint
   union entry *entry = &s->entry[i];
   const bool accepts = (edge->note & WIRE_ACCEPTING) != 0;
   if (s->pass == TRIM) {
-    entry->accepting -= accepts && entry->accepting != UINT32_MAX;
-    entry->arcs -= entry->arcs != UINT32_MAX;
+    entry->accepting -= accepts && entry->accepting != UINT32_MAX ? 1 : 0;
+    entry->arcs -= entry->arcs != UINT32_MAX ? 1 : 0;
     if (entry->arcs == 0) {
       bits_clear(s->inside, i);
       s->queue[s->tail++] = i;
@@ -179,8 +179,8 @@ static void arrive(struct sweep *s, uint32_t i, const struct ts_edge *edge, uint
     return;
   }
   if (s->pass == REACH) {
-    entry->accepting += accepts && entry->accepting != UINT32_MAX;
-    entry->arcs += entry->arcs != UINT32_MAX;
+    entry->accepting += accepts && entry->accepting != UINT32_MAX ? 1 : 0;
+    entry->arcs += entry->arcs != UINT32_MAX ? 1 : 0;
   } else if (entry->parent == UINT32_MAX && (accepts || !bits_test(s->start, i))) {
     *entry = (union entry){.parent = (uint32_t)parent, .nth = edge->event.choice};
     s->sender[i] = (uint16_t)edge->event.action;
@@ -251,7 +251,7 @@ static void sweep_round(struct partition *p) {
       worker_check_limits(w);
   }
   wire_end(p, UINT32_MAX);
-  p->status->count = s->tail - s->head + s->is_partial + p->fired.batch.n;
+  p->status->count = s->tail - s->head + (s->is_partial ? 1 : 0) + p->fired.batch.n;
 }
 
 /* The first state of the set in this partition, which must have one. */

@@ -221,7 +221,7 @@ static void make_round(struct team *t, bool begins_level) {
                         (begins_level ? sum->rows + sum->found - sum->level_end : sum->left);
   const bool takes_turns = max > 0 && sum->stored + sum->rows > max;
   t->orders = orders_of(t, begins_level);
-  t->at.levels += begins_level;
+  t->at.levels += begins_level ? 1 : 0;
   transport_exchange(&t->transport);
   for (uint32_t i = 0; takes_turns && i < t->transport.n; i++) {
     t->orders.only = i;

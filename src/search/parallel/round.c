@@ -42,7 +42,7 @@ static void look_up(struct partition *p, uint64_t depth) {
       continue;
     }
     stats->matched++;
-    stats->events += depth > 0;
+    stats->events += depth > 0 ? 1 : 0;
   }
 }
 
@@ -66,7 +66,11 @@ static bool note_targets(struct partition *p) {
 /* Inserts the arrived rows into the store, checks them, and queues the new states. */
 static void put(struct partition *p, uint64_t depth) {
   struct worker *w = &p->worker;
-  struct open_range range = {&p->arrived, 0, p->arrived.batch.n, OPEN_PUT, .depth = depth};
+  struct open_range range = {.rows = &p->arrived,
+                             .from = 0,
+                             .to = p->arrived.batch.n,
+                             .request = OPEN_PUT,
+                             .depth = depth};
   step_submit(w, &range);
   if (p->result.migration_failed)
     return;
@@ -84,7 +88,7 @@ static void take(struct partition *p) {
   const struct team *t = p->team;
   struct worker *w = &p->worker;
   struct search *s = &p->search;
-  const uint64_t depth = t->at.levels - t->orders.begins_level;
+  const uint64_t depth = t->at.levels - (t->orders.begins_level ? 1 : 0);
   if (depth == 0)
     make_initial(&p->arrived);
   (p->refuses == SEARCH_NO_LIMIT ? put : look_up)(p, depth);
@@ -107,7 +111,7 @@ static void set_limits(struct partition *p) {
   const uint64_t left = limit->states > t->sum.stored ? limit->states - t->sum.stored : 0;
   p->options.limit.states = limit->states == 0 ? 0 : p->worker.stats.stored + left;
   p->refuses = limit->states > 0 && left == 0 ? SEARCH_MAX_STATES : SEARCH_NO_LIMIT;
-  if (limit->depth > 0 && t->at.levels - t->orders.begins_level > limit->depth)
+  if (limit->depth > 0 && t->at.levels - (t->orders.begins_level ? 1 : 0) > limit->depth)
     p->refuses = SEARCH_MAX_DEPTH;
 }
 
@@ -187,7 +191,7 @@ static void fire_next(struct partition *p) {
   if (!w->order->push(w->frontier, &open, 0, !more))
     search_limit(&p->search, SEARCH_MEMORY);
   p->at.is_partial = more;
-  p->at.taken += !more && !is_root;
+  p->at.taken += !more && !is_root ? 1 : 0;
 }
 
 static bool may_continue(const struct partition *p) {
@@ -205,7 +209,7 @@ static bool is_late(const struct worker *w) {
 static uint64_t round_end(const struct partition *p) {
   const struct team *t = p->team;
   const uint64_t n = t->transport.n, visits = t->orders.expands ? t->orders.visits : 0;
-  const uint64_t share = visits / n + ((p->me + t->at.stats.rounds) % n < visits % n);
+  const uint64_t share = visits / n + ((p->me + t->at.stats.rounds) % n < visits % n ? 1 : 0);
   return share < p->at.level_end - p->at.taken ? p->at.taken + share : p->at.level_end;
 }
 

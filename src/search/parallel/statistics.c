@@ -89,7 +89,7 @@ static void count_levels(const struct team *t, struct search_stats *f) {
   uint64_t n = t->n_ends + 1;
   while (n > 0 && width_of(t, n - 1) == 0)
     n--;
-  f->depth = n - (n > 0);
+  f->depth = n - (n > 0 ? 1 : 0);
   f->level.known = !t->keeps_nodes;
   f->level.n = f->level.known ? n : 0;
   for (uint64_t i = 0; i < f->level.n; i++)

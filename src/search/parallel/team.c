@@ -186,7 +186,7 @@ static void update_stats(struct team *t, uint64_t critical) {
   f->inner.steps = sum->steps;
   f->inner.iterations = sum->iterations;
   f->open = sum->found - sum->level_end + sum->left;
-  f->depth = t->at.levels - (t->at.levels > 0);
+  f->depth = t->at.levels - (t->at.levels > 0 ? 1 : 0);
   t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
   t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
   t->worker.clock.work = sum->work / search_lanes(&t->whole.options->parallel);

@@ -143,7 +143,7 @@ void trace_error(struct team *t) {
       trace_stem(t, has_arrived ? f.at.event.action : f.partition, f.at.number, 1, &path);
   if (has_stem && t->transport.first == 0) {
     path.event[path.n] = f.at.event;
-    path.n += has_arrived;
+    path.n += has_arrived ? 1 : 0;
     if (trace_follow(t, &path)) {
       path.n += f.in_last_event;
       hand_over(t, &path);

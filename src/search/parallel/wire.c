@@ -187,7 +187,7 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
       at += bytes;
     }
     out->at = at;
-    crossed += to != me;
+    crossed += to != me ? 1 : 0;
   }
   p->at.rows += i - p->at.sent;
   p->status->crossed += crossed;
@@ -346,7 +346,7 @@ void wire_receive(struct partition *p,
         in->at + (transport->ranks == NULL ? 0 : (in->end - in->at) / EARLY_PART);
     while (in->at < early && !p->search.stop)
       read_batch(p, in, take);
-    n += in->at < in->end;
+    n += in->at < in->end ? 1 : 0;
   }
   while (n > 0 && !p->search.stop) {
     uint32_t kept = 0;

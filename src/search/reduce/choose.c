@@ -306,8 +306,8 @@ static void apply_choice(struct worker *w, const struct open *open, struct expan
            saved = 0; /* rows that edge-lean or sleep sets skip anyway are no saving */
   for (uint32_t i = f->from; i < rows->batch.n; i++) {
     bool is_dropped = is_skipped(rows, f->from, i, skipped);
-    n_skipped += is_dropped;
-    saved += is_dropped && !has_skipped_action(rows, i, w->reducer.skipped);
+    n_skipped += is_dropped ? 1 : 0;
+    saved += is_dropped && !has_skipped_action(rows, i, w->reducer.skipped) ? 1 : 0;
   }
   if (cost_model_won(&w->reducer.cost_model, strategy, saved)) {
     ensure_hashed(w, open, f);

@@ -56,7 +56,7 @@ uint32_t around_add(struct around *a, const uint8_t *state, uint32_t length) {
   set_row(a, state, length);
   if (a->n >= AROUND_MARKED / 2 || a->kind->put(a->work, &a->rows, 0, 1) == 0)
     return AROUND_NONE;
-  a->n += a->rows.answer[0] == STORE_NEW;
+  a->n += a->rows.answer[0] == STORE_NEW ? 1 : 0;
   a->level_end = a->n;
   return (uint32_t)a->rows.ref[0];
 }
@@ -99,7 +99,7 @@ static bool add_rows(struct around *a, uint32_t length) {
   worker_hash_states(a->worker, rows, a->row, length);
   const uint32_t n = rows->batch.n, put = a->kind->put(a->work, rows, 0, n);
   for (uint32_t i = 0; i < put; i++) /* counted first, in case the arcs do not fit */
-    a->n += rows->answer[i] == STORE_NEW;
+    a->n += rows->answer[i] == STORE_NEW ? 1 : 0;
   for (uint32_t i = 0; i < put; i++) {
     const struct ts_event event = rows->batch.edge[i].event;
     if (a->n_arcs == a->arcs_capacity) {

@@ -154,7 +154,7 @@ static uint32_t find_return(struct nearest *d, uint32_t u, uint32_t v, uint32_t 
     const uint32_t at = d->queue[k];
     for (uint64_t i = around_first(a, at); i < around_first(a, at + UINT64_C(1)); i++) {
       const uint32_t to = around_to(a, i);
-      d->effort -= d->effort > 0;
+      d->effort -= d->effort > 0 ? 1 : 0;
       if (d->part[to] != d->part[u] || d->step[to].stamp == d->stamp)
         continue;
       d->step[to] = (struct step){d->stamp, at, (uint32_t)i};
@@ -243,7 +243,7 @@ static void try_cycle_through(struct nearest *d, uint32_t start) {
       const uint32_t to = around_to(a, i);
       const bool marked = vertex >= layer || (a->arc[i].to & AROUND_MARKED) != 0;
       const uint32_t next = to + (marked ? layer : 0);
-      d->effort -= d->effort > 0;
+      d->effort -= d->effort > 0 ? 1 : 0;
       if (d->part[to] != d->part[start] || d->step[next].stamp == d->stamp)
         continue;
       if (marked && to == start) {
@@ -269,7 +269,7 @@ static uint32_t find_leg(struct nearest *d, uint32_t *from, uint64_t wanted, uin
     const uint32_t at = *from = d->queue[k];
     for (uint64_t i = around_first(a, at); i < around_first(a, at + UINT64_C(1)); i++) {
       const uint32_t to = around_to(a, i);
-      d->effort -= d->effort > 0;
+      d->effort -= d->effort > 0 ? 1 : 0;
       if (d->part[to] != d->part[start])
         continue;
       if (wanted != 0 ? (a->goals[i].met & wanted) != 0 : to == start)

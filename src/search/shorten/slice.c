@@ -57,7 +57,7 @@ static bool closes_from(struct slice *d, uint8_t *row, uint8_t *next, uint32_t l
     return memcmp(row, d->cycle_start, d->stride) == 0;
   for (uint32_t i = end_of_stem(d->trail); i < d->trail->n_events; i++) {
     const uint32_t before = edge.length;
-    d->left -= d->left > 0;
+    d->left -= d->left > 0 ? 1 : 0;
     if (!ts_fire_traced(ts, row, before, d->trail->event[i], &edge, next, NULL) ||
         edge.kind != TS_FINE)
       return false;
@@ -117,8 +117,11 @@ static void remove_blocks(struct slice *d, uint32_t size) {
 }
 
 uint64_t search_slice_trail(struct search *s, struct ts_event *scratch, uint64_t max_fired) {
-  struct slice d = {s->worker, &s->result->error.trail, .stride = s->worker->walk.stride,
-                    .rest = scratch, .left = max_fired};
+  struct slice d = {.worker = s->worker,
+                    .trail = &s->result->error.trail,
+                    .stride = s->worker->walk.stride,
+                    .rest = scratch,
+                    .left = max_fired};
   const size_t n =
       d.trail->n_events < MAX_BYTES / d.stride ? d.trail->n_events : MAX_BYTES / d.stride;
   if (n < 2)

@@ -257,8 +257,14 @@ bool abstract_path_has_guessed(const struct ts_stepper *stepper) {
 const struct ts_stepper *abstract_path_stepper(struct abstraction *a, struct arena *arena) {
   struct abstract_stepper *s = ARENA_NEW(arena, struct abstract_stepper);
   struct abstract_path *p = s->path = ARENA_NEW(arena, struct abstract_path);
-  p->path = (struct stepper_path){read_cell, is_at_least, write_cell, add,
-                                  choose,    execute,     total,      .transfer = transfer};
+  p->path = (struct stepper_path){.read = read_cell,
+                                  .is_at_least = is_at_least,
+                                  .write = write_cell,
+                                  .add = add,
+                                  .choose = choose,
+                                  .execute = execute,
+                                  .total = total,
+                                  .transfer = transfer};
   p->abstraction = a;
   p->of = ARENA_ARRAY(arena, stepper_cells(a->stepper), struct knowledge);
   p->listed = ARENA_ARRAY(arena, stepper_cells(a->stepper), uint32_t);

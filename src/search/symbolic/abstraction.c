@@ -61,7 +61,7 @@ void abstraction_add_message(struct abstraction *a, struct abstract_buffer *b,
  * own. */
 static void open_counter(struct abstraction *a, uint32_t cell) {
   const struct ts_slot *s = &a->stepper->shape->slot[cell];
-  const int64_t end = INT64_C(1) << (s->bits - s->is_signed);
+  const int64_t end = INT64_C(1) << (s->bits - (s->is_signed ? 1 : 0));
   const int64_t cut[] = {
       0, 1, a->initial[cell], a->initial[cell] + INT64_C(1), s->is_signed ? -end : 0, end};
   a->cell[cell].counter = ARENA_NEW(a->arena, struct abstract_counter);
@@ -77,7 +77,9 @@ static void update_counter(struct abstraction *a, uint32_t cell, bool is_wanted)
     return;
   is_wanted &= !c->counter->needs_values;
   a->has_new_cuts |= is_wanted != c->is_abstract;
-  a->n_counters += c->is_abstract = is_wanted;
+  c->is_abstract = is_wanted;
+  if (is_wanted)
+    a->n_counters++;
   c->counter->n_cuts = c->counter->n_found;
 }
 
@@ -87,7 +89,7 @@ static bool update_buffer(struct abstraction *a, struct abstract_buffer *b,
   const struct ts_channel *channel = b->channel;
   kept = b->needed > kept ? b->needed : kept;
   kept = kept == KEEPS_FRONT && channel->capacity == 1 ? KEEPS_ALL : kept;
-  a->n_buffers += kept != KEEPS_ALL;
+  a->n_buffers += kept != KEEPS_ALL ? 1 : 0;
   if (kept == b->kept)
     return false;
   b->kept = kept;
@@ -119,8 +121,8 @@ bool abstraction_update(struct abstraction *a, struct precision p,
 static void open_buffer(struct abstraction *a, struct abstract_buffer *b,
                         const struct ts_channel *c) {
   const bool is_empty_buffer = c->capacity > 0 && a->initial[c->count] == 0;
-  *b = (struct abstract_buffer){c, KEEPS_ALL,
-                                .needed = is_empty_buffer ? KEEPS_NOTHING : KEEPS_ALL};
+  *b = (struct abstract_buffer){
+      .channel = c, .kept = KEEPS_ALL, .needed = is_empty_buffer ? KEEPS_NOTHING : KEEPS_ALL};
   if (c->capacity > 0)
     a->cell[c->count] = (struct abstract_cell){.buffer = b, .field = TS_NONE};
   for (uint32_t i = 0; i < c->capacity; i++)
@@ -133,7 +135,10 @@ struct abstraction *abstraction_open(const struct ts_stepper *stepper, const int
   const struct ts_notes *notes = ts_notes(stepper->shape);
   struct abstraction *a = ARENA_NEW(arena, struct abstraction);
   *a = (struct abstraction){
-      stepper, initial, arena, ARENA_ARRAY(arena, stepper_cells(stepper), struct abstract_cell),
+      .stepper = stepper,
+      .initial = initial,
+      .arena = arena,
+      .cell = ARENA_ARRAY(arena, stepper_cells(stepper), struct abstract_cell),
       .buffer = ARENA_ARRAY(arena, notes->n_channels + 1u, struct abstract_buffer)};
   for (uint32_t i = 0; i < notes->n_channels; i++)
     open_buffer(a, &a->buffer[i], &notes->channel[i]);

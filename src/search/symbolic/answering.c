@@ -39,7 +39,7 @@ static uint32_t count_questions(const struct race *r,
                                 bool (*counts)(const struct race *, uint32_t)) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < r->options->n_questions; i++)
-    n += counts(r, i);
+    n += counts(r, i) ? 1 : 0;
   return n;
 }
 
@@ -63,13 +63,14 @@ struct late {
 };
 
 static void check_claim(struct late *l) {
-  struct pair_sets p = {&l->space->graph, l->question->claim,
+  struct pair_sets p = {.graph = &l->space->graph,
+                        .claim = l->question->claim,
                         .fairness = l->space->options->fairness};
   pairs_explore(&p);
   const bool has_error = !pairs_are_empty(&p, p.failing);
   dd *goal = has_error ? p.failing : p.claim->has_cycles ? cycles_find(&p) : NULL;
-  l->answer = (struct symbolic_answer){goal == NULL ? SYMBOLIC_HOLDS : SYMBOLIC_FAILS,
-                                       .is_of_product = true};
+  l->answer = (struct symbolic_answer){
+      .verdict = goal == NULL ? SYMBOLIC_HOLDS : SYMBOLIC_FAILS, .is_of_product = true};
   if (goal != NULL && !l->question->omits_path)
     l->answer.path = lasso_make(&p, goal, !has_error);
 }
@@ -210,7 +211,7 @@ bool answering_needs(const struct racer *helper) {
   const struct race *r = helper->race;
   uint32_t n_busy = 0;
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    n_busy += x->space != NULL || x->step != STEP_NONE;
+    n_busy += x->space != NULL || x->step != STEP_NONE ? 1 : 0;
   return helper->space != NULL || helper->step != STEP_NONE ||
          count_questions(r, is_wanted) > n_busy;
 }

@@ -72,7 +72,7 @@ static void test_state(struct audit *a) {
   a->n_events = 0;
   a->n_tried++;
   const struct oracle_findings found = oracle_examine(o, ORACLE_BOUNDED, test_successor, a);
-  r->audited += !found.meets_limit;
+  r->audited += found.meets_limit ? 0 : 1;
   if (r->samples != NULL && !found.meets_limit)
     samples_offer(r->samples, o->row, o->length, &o->batch, 0, false);
   if (found.has_fault || found.needs_layout || found.violates)
@@ -125,7 +125,7 @@ static void run(void *audit) {
 }
 
 enum dd_status symbolic_audit(struct space *s, struct symbolic_report *report) {
-  struct audit a = {s, .report = report};
+  struct audit a = {.space = s, .report = report};
   samples_close(report->samples, s->d.budget); /* of an audit that was cut short */
   report->samples = samples_open(s->ts->shape, s->d.budget);
   return dd_run(&s->d, run, &a);
@@ -133,7 +133,7 @@ enum dd_status symbolic_audit(struct space *s, struct symbolic_report *report) {
 
 enum dd_status symbolic_audit_coarse(struct space *s, const bool *holds,
                                      struct symbolic_report *report) {
-  struct audit a = {s, report, .holds = holds};
+  struct audit a = {.space = s, .report = report, .holds = holds};
   const enum dd_status status = dd_run(&s->d, run, &a);
   memset(s->oracle.batch.endless, 0, ts_notes(s->ts->shape)->n_statements);
   a.is_from_start = true;

@@ -108,7 +108,7 @@ static enum dd_status enter(struct racer *x) {
     x->state = RACER_WAITING;
     return DD_FINE;
   }
-  r->report.stats.sets.coarse_runs += abstracts_something(r->coarse.abstraction);
+  r->report.stats.sets.coarse_runs += abstracts_something(r->coarse.abstraction) ? 1 : 0;
   enum dd_status status = x->cell == NULL ? racer_make_order(x, ORDER_SHORT) : DD_FINE;
   if (status == DD_FINE)
     status = racer_open(x, NULL);
@@ -202,7 +202,7 @@ static void publish(struct racer *x, struct symbolic_report *proof) {
         gate_verdict(evidence | (c->holds[i] ? 0u : GATE_ERROR)) != SEARCH_VERIFIED)
       continue;
     if (i > 0 || !r->options->deadlock_is_error || s->deadlocks == DD_EMPTY)
-      agenda_answer(r, i, (struct symbolic_answer){SYMBOLIC_HOLDS, .proof = proof});
+      agenda_answer(r, i, (struct symbolic_answer){.verdict = SYMBOLIC_HOLDS, .proof = proof});
     else if (r->report.faultless == NULL)
       r->report.faultless = proof;
   }

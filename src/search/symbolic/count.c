@@ -63,8 +63,8 @@ bool count_states(struct diagrams *d, dd set, struct count *c) {
       return false;
     paths[0] = set == DD_FULL;
     is_done = add_paths(d, c, paths, words);
-    is_kept =
-        is_done && keep_result(d->budget, paths + (nodes - (nodes > 0)) * words, words, c);
+    is_kept = is_done &&
+              keep_result(d->budget, paths + (nodes - (nodes > 0 ? 1 : 0)) * words, words, c);
     array_free(d->budget, BUDGET_OTHER, paths, bytes);
   }
   c->nodes = is_kept ? nodes : c->nodes;

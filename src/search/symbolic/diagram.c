@@ -483,7 +483,7 @@ static const char *dd_check_node(const struct diagrams *d, enum dd_kind kind, dd
     const dd child = h->word[node + DD_HEAD + i * h->edge_words - 1];
     if (child != DD_FULL && (child < DD_FIRST || child >= node))
       return "diagram: a child is empty, or does not precede its parent";
-    if (dd_level(d, kind, child) < level + !adds_paths)
+    if (dd_level(d, kind, child) < level + (adds_paths ? 0 : 1))
       return "diagram: a child is not on a lower level";
   }
   return adds_paths ? NULL : kind == DD_SET ? check_set(d, node) : check_relation(d, node);
@@ -504,7 +504,7 @@ static const char *check_heap(const struct diagrams *d, enum dd_kind kind) {
     node += DD_HEAD + words;
   }
   for (uint32_t i = 0; i < h->n_slots; i++)
-    entries += h->table[i].node != DD_EMPTY;
+    entries += h->table[i].node != DD_EMPTY ? 1 : 0;
   return nodes == h->n_nodes && entries == nodes ? NULL : "diagram: the nodes are miscounted";
 }
 

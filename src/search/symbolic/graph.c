@@ -118,7 +118,12 @@ static dd reach_within(const struct learner *l, enum direction direction, uint32
   struct edges own, all;
   edges_open(&own, d, set, level);
   const uint32_t n = edges_open(&all, d, within, level);
-  struct node node = {l, direction, all.at, .level = level, .n = n, .time = 1};
+  struct node node = {.learner = l,
+                      .direction = direction,
+                      .within = all.at,
+                      .level = level,
+                      .n = n,
+                      .time = 1};
   const struct dd_edge *x = own.at, *end = own.end;
   node.part = dd_push(d, node.n * (uint32_t)(sizeof *node.part / sizeof *d->stack));
   for (uint32_t i = 0; i < node.n; i++)
@@ -157,7 +162,7 @@ static void combine(void *call) {
 }
 
 static dd combined(struct graph *g, dd (*operation)(struct diagrams *, dd, dd), dd a, dd b) {
-  struct call c = {g, a, b, .combine = operation};
+  struct call c = {.graph = g, .set = a, .within = b, .combine = operation};
   dd_call(g->d, combine, &c);
   return c.result;
 }
@@ -180,7 +185,7 @@ static void make_state(void *call) {
 }
 
 dd graph_state(struct graph *g, const int32_t *state) {
-  struct call c = {g, .subject = state};
+  struct call c = {.graph = g, .subject = state};
   dd_call(g->d, make_state, &c);
   return c.result;
 }
@@ -228,7 +233,7 @@ static void audit_edges(const struct call *c, dd source, dd given) {
   struct graph *g = c->graph;
   const bool is_forward = c->direction == FORWARD;
   for (uint32_t i = 0; i < SAMPLES && draw_sample(g, is_forward ? source : c->within); i++) {
-    struct sample s = {c, .target = is_forward ? c->within : source};
+    struct sample s = {.call = c, .target = is_forward ? c->within : source};
     if (oracle_examine(g->oracle, ORACLE_BOUNDED, test_event, &s).is_partial)
       continue;
     require(g,
@@ -280,7 +285,8 @@ static void step(void *call) {
 }
 
 dd graph_step(struct graph *g, enum direction direction, dd set, dd within, uint32_t mover) {
-  struct call c = {g, set, within, direction, .mover = mover};
+  struct call c = {
+      .graph = g, .set = set, .within = within, .direction = direction, .mover = mover};
   if (set == DD_EMPTY || within == DD_EMPTY)
     return DD_EMPTY;
   dd_call(g->d, step, &c);
@@ -294,7 +300,7 @@ static void find_inner(void *call) {
 }
 
 dd graph_inner_before(struct graph *g, dd set) {
-  struct call c = {g, .set = set};
+  struct call c = {.graph = g, .set = set};
   dd_call(g->d, find_inner, &c);
   return c.result;
 }
@@ -313,7 +319,8 @@ static void reach(void *call) {
 }
 
 dd graph_reach(struct graph *g, enum direction direction, dd set, dd within) {
-  struct call c = {g, set, within, direction, .mover = TS_NONE};
+  struct call c = {
+      .graph = g, .set = set, .within = within, .direction = direction, .mover = TS_NONE};
   if (set == DD_EMPTY || within == DD_EMPTY || set == within)
     return set;
   dd_call(g->d, reach, &c);
@@ -330,7 +337,7 @@ static void select_states(void *call) {
 
 dd graph_select(struct graph *g, dd set, const struct ts_condition *condition) {
   const struct ts_stepper *stepper = g->questions->learner->stepper;
-  struct call c = {g, set, .subject = condition};
+  struct call c = {.graph = g, .set = set, .subject = condition};
   dd_call(g->d, select_states, &c);
   for (uint32_t i = 0;
        i < SAMPLES && condition->origin != NULL && draw_sample(g, i == 0 ? c.result : set); i++)
@@ -356,7 +363,7 @@ static void read_claim(void *call) {
 void graph_read(struct graph *g, const struct claim *claim, dd *enabling, dd *undefined) {
   const struct oracle *o = g->oracle;
   const uint32_t n = claim->first[claim->n_states];
-  struct call c = {g, .subject = claim, .enabling = enabling, .undefined = undefined};
+  struct call c = {.graph = g, .subject = claim, .enabling = enabling, .undefined = undefined};
   dd_call(g->d, read_claim, &c);
   for (uint32_t i = 0; i < SAMPLES * n; i++) {
     uint32_t fault;

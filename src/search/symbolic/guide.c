@@ -122,7 +122,7 @@ bool guide_seek(struct oracle *o, guide_test *test, uint32_t n_before_fault,
        i++)
     is_taken = fire(&g, i % n, i >= n) && !visit(context, o->batch.edge, o->batch.rows);
   arena_close(g.arena);
-  o->path.n -= !is_taken;
+  o->path.n -= is_taken ? 0 : 1;
   return is_taken;
 }
 
@@ -131,7 +131,7 @@ void guide_hand_over(struct oracle *o, struct symbolic_answer *a, uint32_t scale
   a->paths = paths_copy(paths_of(o), arena);
   for (uint32_t i = 0; i < a->path.n_events && a->paths.n > 0; i++) {
     struct ts_event *e = &a->path.event[i];
-    e->choice += (e->choice / scale + (e->action >= ORACLE_GUIDED)) * scale;
+    e->choice += (e->choice / scale + (e->action >= ORACLE_GUIDED ? 1 : 0)) * scale;
     e->action &= ~ORACLE_GUIDED;
   }
   o->path.n = o->step.n = 0;

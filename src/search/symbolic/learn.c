@@ -130,8 +130,10 @@ static int32_t totals_add(struct totals *all, struct diagrams *d, struct recorde
     if (level[t->cell] == TS_NONE || a->is_set || a->by != 0 || a->low == a->high)
       known += value_at(t, r->path.read(&r->path, t->cell));
     else
-      *ARENA_PUSH(d->arena, all) = (struct total_term){
-          *t, level[t->cell], .sum = value_at(t, r->sample(r, t->cell, RECORDER_EXACT))};
+      *ARENA_PUSH(d->arena, all) =
+          (struct total_term){.table = *t,
+                              .level = level[t->cell],
+                              .sum = value_at(t, r->sample(r, t->cell, RECORDER_EXACT))};
   }
   d->work += n;
   if (all->n == first)
@@ -590,7 +592,8 @@ static void add_process(struct learner *l, uint32_t process, bool timeout) {
   select_group(l, group);
   own->list = own->level = l->d->n_levels - 1;
   if (!l->stepper->is_static || !list_paths(l))
-    relations_add(l->d, &l->relations, stage_relation(l, group, own->list + timeout), NULL, 0);
+    relations_add(l->d, &l->relations, stage_relation(l, group, own->list + (timeout ? 1 : 0)),
+                  NULL, 0);
 }
 
 /* It makes no nodes, so its step is not repeated. */

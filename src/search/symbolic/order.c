@@ -70,7 +70,7 @@ static void open_graph(struct graph *g, const struct supports *s, bool holds_pro
     for (uint32_t k = 0; k < g->edge[i].n; k++)
       g->of[adjacency_place(g->first, g->edge[i].cell[k])] = i;
   for (uint32_t i = 0; i < g->n_cells; i++)
-    g->n += degree(g, i) > 0;
+    g->n += degree(g, i) > 0 ? 1 : 0;
 }
 
 static uint32_t *as_declared(const struct graph *g) {
@@ -161,7 +161,7 @@ static void sweep(struct graph *g, uint32_t *cell, uint32_t start) {
       const struct support *e = &g->edge[g->of[k]];
       const uint32_t n = ++placed[g->of[k]];
       for (uint32_t m = 0; (n == 1 || n + 1 == e->n) && m < e->n; m++)
-        pull[e->cell[m]] += (double)e->weight * ((n == 1) + (n + 1 == e->n));
+        pull[e->cell[m]] += (double)e->weight * ((n == 1 ? 1 : 0) + (n + 1 == e->n ? 1 : 0));
     }
     double most = -1;
     for (uint32_t k = next = i + 1; k < g->n; k++)
@@ -206,8 +206,8 @@ static void take_out(struct sifter *s, uint32_t c) {
     s->work += e->n;
     if (x.top > x.bottom)
       continue;
-    s->below[x.top - (x.top > at)] += e->weight;
-    s->above[x.bottom - (x.bottom > at) + 1] += e->weight;
+    s->below[x.top - (x.top > at ? 1 : 0)] += e->weight;
+    s->above[x.bottom - (x.bottom > at ? 1 : 0) + 1] += e->weight;
   }
   for (uint32_t i = 1; i < g->n; i++) {
     s->above[i] += s->above[i - 1];
@@ -228,7 +228,7 @@ static bool sift_cell(struct sifter *s, uint32_t c) {
   take_out(s, c);
   for (uint32_t i = 0; i < g->n; stretch -= s->below[i++]) {
     stretch += s->above[i];
-    if (stretch + s->cut[i] < least + (i == was && least < INT64_MAX)) {
+    if (stretch + s->cut[i] < least + (i == was && least < INT64_MAX ? 1 : 0)) {
       least = stretch + s->cut[i];
       best = i;
     }
@@ -327,13 +327,13 @@ static void lower_shared(const struct orders *o, uint32_t *cell, uint32_t n) {
   uint32_t *last = ARENA_ARRAY(g.arena, s->stepper->n_processes + 1u, uint32_t), n_active = 0;
   double *key = ARENA_ARRAY(g.arena, g.n_cells, double);
   for (uint32_t i = 0; i < s->n; i++) {
-    n_active += last[s->at[i].process] == 0;
+    n_active += last[s->at[i].process] == 0 ? 1 : 0;
     last[s->at[i].process] = TS_NONE;
   }
   for (uint32_t i = 0; i < n; i++) {
     uint32_t users = 0;
     for (uint32_t k = g.first[cell[i]]; k < g.first[cell[i] + 1]; k++) {
-      users += last[g.edge[g.of[k]].process] != i + 1;
+      users += last[g.edge[g.of[k]].process] != i + 1 ? 1 : 0;
       last[g.edge[g.of[k]].process] = i + 1;
     }
     key[cell[i]] = i + (users > 2 && 2 * users > n_active ? n : 0);
@@ -363,6 +363,6 @@ const uint32_t *order_make(struct orders *o, enum order_kind kind, uint32_t *n_l
   else if (kind != ORDER_SHORT)
     reverse(cell, n);
   cell[n] = control;
-  *n_levels = n + (s->is_variable[control] || n == 0);
+  *n_levels = n + (s->is_variable[control] || n == 0 ? 1 : 0);
   return cell;
 }

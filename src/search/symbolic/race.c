@@ -17,7 +17,7 @@
 static uint32_t count_live(const struct race *r) {
   uint32_t n = 0;
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    n += (x->state == RACER_LEAVING ? x->next_state : x->state) != RACER_OUT;
+    n += (x->state == RACER_LEAVING ? x->next_state : x->state) != RACER_OUT ? 1 : 0;
   return n;
 }
 

@@ -208,10 +208,10 @@ static enum dd_status reorder(struct racer *x) {
   uint32_t *cell = ARENA_ARRAY(x->arena, s->d.n_levels, uint32_t);
   const uint64_t share =
       (s->d.work - x->run.sifted.work) / SIFTING_PART / (1 + x->run.sifted.failures);
-  struct sifting job = {&s->d,
-                        &x->supports,
-                        s->learner.cell,
-                        s->reached,
+  struct sifting job = {.d = &s->d,
+                        .supports = &x->supports,
+                        .cell = s->learner.cell,
+                        .set = s->reached,
                         .work = share + s->d.n_levels * (uint64_t)2,
                         .shuffles = is_forced};
   racer_unlock(x);
@@ -303,7 +303,7 @@ void racer_leave(struct racer *x) {
   pthread_mutex_lock(&r->lock); /* racer_lock() would read the space */
   x->is_unlocked = false;
   x->space = keeps ? s : NULL;
-  r->n_closed += s != NULL;
+  r->n_closed += s != NULL ? 1 : 0;
   enter_next_state(x);
 }
 

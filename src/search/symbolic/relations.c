@@ -53,8 +53,8 @@ dd relation_union(struct diagrams *d, dd a, dd b) {
     const int order = i == x.n ? 1 : k == y.n ? -1 : compare_arcs(&x.at[i], &y.at[k]);
     const struct dd_arc arc = order <= 0 ? x.at[i] : y.at[k];
     push_arc(d, arc, order == 0 ? relation_union(d, arc.child, y.at[k].child) : arc.child);
-    i += order <= 0;
-    k += order >= 0;
+    i += order <= 0 ? 1 : 0;
+    k += order >= 0 ? 1 : 0;
   }
   return dd_remember(d, a, b, DD_UNITE_RELATIONS, pop_relation(d, level, base));
 }
@@ -65,7 +65,7 @@ dd relation_union(struct diagrams *d, dd a, dd b) {
 static int compare_at(const struct dd_relations *r, const struct cube *a, const struct cube *b,
                       uint32_t depth) {
   if (depth == a->n || depth == b->n)
-    return (depth == a->n) - (depth == b->n);
+    return (depth == a->n ? 1 : 0) - (depth == b->n ? 1 : 0);
   const struct dd_arc *x = &r->literal[a->first + depth], *y = &r->literal[b->first + depth];
   return x->child != y->child ? order_of(x->child, y->child) : compare_arcs(x, y);
 }

@@ -53,7 +53,7 @@ static void push(struct saturation *s, dd start, bool is_on_path) {
 }
 
 static void make_pending(struct frame *f, uint32_t i) {
-  f->n_pending += !f->is_pending[i];
+  f->n_pending += f->is_pending[i] ? 0 : 1;
   f->is_pending[i] = true;
 }
 
@@ -67,7 +67,7 @@ static void insert_edge(struct diagrams *d, struct frame *f, uint32_t i, int32_t
   if (i < f->n) {
     memmove(f->edge + i + 1, f->edge + i, (f->n - i) * sizeof *f->edge);
     memmove(f->is_pending + i + 1, f->is_pending + i, (f->n - i) * sizeof(bool));
-    f->at += i <= f->at;
+    f->at += i <= f->at ? 1 : 0;
   }
   f->edge[i].value = value;
   f->is_pending[i] = false;

@@ -160,7 +160,7 @@ static void explore(struct sifter *s, bool is_upward, double rest, struct place 
       return;
     rest += is_upward ? passed->size * l->under - s->layer[level].size * l->over
                       : passed->size * l->over - s->layer[level].size * l->under;
-    now.cost = rest + cost_of_block(s, block, level + !is_upward);
+    now.cost = rest + cost_of_block(s, block, level + (is_upward ? 0 : 1));
     least = fmin(least, now.cost);
     *best = now.cost < best->cost ? now : *best;
   }
@@ -239,7 +239,7 @@ static void run(void *sifter) {
   struct sifting *job = s->job;
   const struct ts_stepper *stepper = job->supports->stepper;
   s->n = job->d->n_levels;
-  s->n_movable = s->n - (job->cell[s->n - 1] == stepper_control_cell(stepper));
+  s->n_movable = s->n - (job->cell[s->n - 1] == stepper_control_cell(stepper) ? 1 : 0);
   if (s->n_movable < 2 || !layers_copy(&job->layers, job->d, job->set, job->cell, MAX_BLOCK + 1,
                                        job->d->work + job->work))
     return;

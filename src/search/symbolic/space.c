@@ -25,9 +25,12 @@ static void open_parts(void *space) {
   s->oracle.errors_are_limits = s->options->errors_are_limits;
   s->oracle.ignores_properties = s->questions.ignores_properties =
       s->options->ignores_properties;
-  s->graph =
-      (struct graph){&s->d,       &s->questions,     &s->oracle,
-                     &s->reached, &s->route.initial, .is_audited = s->options->is_audited};
+  s->graph = (struct graph){.d = &s->d,
+                            .questions = &s->questions,
+                            .oracle = &s->oracle,
+                            .reached = &s->reached,
+                            .initial = &s->route.initial,
+                            .is_audited = s->options->is_audited};
   s->state = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
   s->count.width = ARENA_ARRAY(s->d.arena, s->d.n_levels, uint32_t);
   s->count.omits_inner = s->learner.stepper->has_inner_states &&

@@ -115,7 +115,7 @@ static void walk(struct walker *w, const atomic_bool *stop) {
         return;
       const bool has_moved = take_step(w, idle >= patience);
       idle = has_moved ? 0 : idle + 1;
-      left -= has_moved;
+      left -= has_moved ? 1 : 0;
     }
   }
 }

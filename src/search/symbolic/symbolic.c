@@ -56,7 +56,7 @@ static void unlock(struct symbolic *s) {
 
 /* The answers, also a partial one. */
 static uint32_t count_news(const struct symbolic *s) {
-  return s->race.report.n_answered + (s->race.report.faultless != NULL);
+  return s->race.report.n_answered + (s->race.report.faultless != NULL ? 1 : 0);
 }
 
 static bool has_news(const struct symbolic *s) {
@@ -244,8 +244,11 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
   if (s == NULL)
     return NULL;
   *s = (struct symbolic){
-      .race = {ts, options, .whole = budget, .lock = PTHREAD_MUTEX_INITIALIZER},
-      .crew = {&s->race, stack, goes_on, .context = s},
+      .race = {.ts = ts,
+               .options = options,
+               .whole = budget,
+               .lock = PTHREAD_MUTEX_INITIALIZER},
+      .crew = {.race = &s->race, .stack_bytes = stack, .goes_on = goes_on, .context = s},
       .bytes = bytes};
   struct race *r = &s->race;
   r->path_capacity = (uint64_t *)(s + 1);

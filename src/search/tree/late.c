@@ -99,7 +99,7 @@ static void mark_parents(struct conversion *m) {
       propagate_share(m, id, parent);
     else if (parent != UINT64_MAX && !marked(m, parent)) {
       m->mark[parent / 64] |= UINT64_C(1) << (parent % 64);
-      m->n_closed += parent < m->head;
+      m->n_closed += parent < m->head ? 1 : 0;
     }
   }
 }
@@ -107,7 +107,7 @@ static void mark_parents(struct conversion *m) {
 /* The node of a marked state. Successive calls must not ask for lower numbers. */
 static uint32_t node_of(struct conversion *m, uint64_t parent) {
   for (; m->at < parent; m->at++)
-    m->rank += marked(m, m->at);
+    m->rank += marked(m, m->at) ? 1 : 0;
   return m->nodes.at[m->rank];
 }
 

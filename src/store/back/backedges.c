@@ -170,7 +170,7 @@ void backedges_add(struct backedges *b, struct backedge edge, bool whole) {
   put(block, i, code_of(b->n, edge.parent), edge.event);
   if (whole)
     bits_set(block->whole, i);
-  b->whole += whole;
+  b->whole += whole ? 1 : 0;
   b->n++;
 }
 
@@ -199,7 +199,7 @@ const char *backedges_check(const struct backedges *b) {
       return "backedges: a state without a backedge is not kept whole";
     if (edge.parent != BACKEDGES_NONE && edge.parent >= b->n)
       return "backedges: a backedge leads to a state that does not exist";
-    whole += backedges_is_whole(b, state);
+    whole += backedges_is_whole(b, state) ? 1 : 0;
   }
   return whole == b->whole ? NULL : "backedges: the whole states are miscounted";
 }

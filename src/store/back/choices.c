@@ -37,7 +37,9 @@ uint32_t choices_before(struct back *b, const uint8_t *state, uint32_t length,
   uint32_t n = 0;
   while (fire_next(b, state, length, &next, &edge, row) && edge.event.choice < event.choice)
     n += edge.kind != TS_MODEL_ERROR &&
-         index_top(hash_of(b, row, edge.length)) == index_top(hash);
+                 index_top(hash_of(b, row, edge.length)) == index_top(hash)
+             ? 1
+             : 0;
   return n;
 }
 

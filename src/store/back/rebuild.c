@@ -282,7 +282,7 @@ bool rebuild_add(struct rebuild *r, uint64_t state, uint32_t row) {
 /* Links a node to its parent. All its children must be linked already. */
 static void link_node(struct rebuild *r, uint32_t i) {
   struct rebuild_node *node = &r->node[i];
-  node->requested += node->request != REBUILD_NONE;
+  node->requested += node->request != REBUILD_NONE ? 1 : 0;
   if (node->parent == REBUILD_NONE)
     return;
   struct rebuild_node *parent = &r->node[node->parent];

@@ -283,7 +283,7 @@ CUT_NATIVE static void gather(const struct cut *c, struct cut_previous *b,
     else
       gather_first(piece, (uint32_t)(end - piece), row, batch->stride, n, key);
     for (piece += 2; piece < end; piece += 2)
-      gather_two(piece - (piece + 1 == end), row, batch->stride, n, key);
+      gather_two(piece - (piece + 1 == end ? 1 : 0), row, batch->stride, n, key);
     for (uint32_t i = 0; i < n && k == 0 && !c->fixed; i++)
       key[i] |= batch->edge[from + i].length;
     differs[k] = compare_keys(key, b->leaf[k], n);

@@ -144,7 +144,7 @@ bool nodes_sweep(struct nodes *t, struct budget *budget, enum budget_purpose pur
 const char *nodes_check(const struct nodes *t) {
   uint64_t used = 0, free = 0;
   for (uint64_t i = 0; i < t->slots; i++)
-    used += t->slot[i] != 0;
+    used += t->slot[i] != 0 ? 1 : 0;
   if (used != t->n - t->n_free)
     return "nodes: the index has more or fewer entries than there are keys";
   for (uint64_t id = 0; id < t->n; id++) {

@@ -35,7 +35,7 @@ static void find_affected(struct relative_tables *t, const struct ts_shape *shap
   }
   if (!shape->fixed_length) { /* the first top holds the length */
     t->affected[0].from = 0;
-    t->affected[0].to += t->affected[0].to == 0;
+    t->affected[0].to += t->affected[0].to == 0 ? 1 : 0;
     t->always = 1;
   }
   for (uint32_t i = 0; i < RELATIVE_BITS; i++)

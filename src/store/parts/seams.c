@@ -173,7 +173,7 @@ static uint32_t count_distinct(const uint64_t *number, uint64_t flip, const uint
     uint64_t value = (number[i] ^ (other[i] & flip)) | 1, at = value >> 32;
     while (set[at % SAMPLE_SET] != 0 && set[at % SAMPLE_SET] != value)
       at++;
-    count += set[at % SAMPLE_SET] == 0;
+    count += set[at % SAMPLE_SET] == 0 ? 1 : 0;
     set[at % SAMPLE_SET] = value;
   }
   return count;

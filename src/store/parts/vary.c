@@ -94,7 +94,7 @@ uint32_t vary_count(const struct vary *v, const uint64_t *sum, uint32_t rows) {
     uint32_t at = (uint32_t)(value >> 32) & mask;
     while (v->set[at] != 0 && v->set[at] != value)
       at = (at + 1) & mask;
-    count += v->set[at] == 0;
+    count += v->set[at] == 0 ? 1 : 0;
     v->set[at] = value;
   }
   return count;

@@ -290,7 +290,7 @@ static bool walk(struct audit *a, uint32_t length, uint32_t n, uint64_t ends) {
     if (is_new) {
       fine = fingerprints_at(&a->visited, state, length, 0) != NULL &&
              test_state(a, state, length);
-      a->result->walked += fine;
+      a->result->walked += fine ? 1 : 0;
     } else {
       fine = expand(a, state, length);
     }
@@ -436,7 +436,7 @@ static bool test_samples(struct audit *a) {
       a->share_ends = began + (t->credit - began) * served / (weights + 1);
       const bool is_tested = test_sample(a, &s);
       are_tested &= is_tested;
-      a->result->sampled += is_tested;
+      a->result->sampled += is_tested ? 1 : 0;
     }
   return are_tested;
 }

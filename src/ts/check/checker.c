@@ -96,7 +96,7 @@ bool check_find_unreached(const struct ts_notes *notes, const uint8_t *executed,
 
 /* The numbers of these faults differ between the variants of a model. */
 static uint64_t add_label(uint64_t hash, uint64_t value, uint32_t fault) {
-  const uint64_t label = 2 * value + (fault != TS_NONE);
+  const uint64_t label = 2 * value + (fault != TS_NONE ? 1 : 0);
   return XXH3_64bits_withSeed(&label, sizeof label, hash);
 }
 

@@ -118,7 +118,7 @@ void ts_diamond_test(struct ts *ts, const uint8_t *state, uint32_t length,
   list_poll_begin(&d->poll, batch);
   d->here.poll = d->then.poll = d->other.poll = &d->poll;
   check_state(d, state, length);
-  d->untested += d->short_of_memory && !d->poll.is_stopped;
+  d->untested += d->short_of_memory && !d->poll.is_stopped ? 1 : 0;
 }
 
 /* The model's successors(), preceded by the test in the first call for a state (cursor {0,

@@ -49,7 +49,7 @@ uint32_t *fingerprints_at(struct fingerprints *map, const uint8_t *state, uint32
     return NULL;
   const uint64_t hash = hash_of(state, length, seed);
   struct fingerprint *entry = probe(map, hash);
-  map->n += entry->hash == 0;
+  map->n += entry->hash == 0 ? 1 : 0;
   entry->hash = hash;
   return &entry->value;
 }

@@ -107,7 +107,7 @@ static void compare(struct join_check *c, const struct side *own, const struct s
 
 static void check_state(struct join_check *c, const uint8_t *state, uint32_t length) {
   if (!fill(c, &c->all, state, length) || !fill(c, &c->joined, state, length)) {
-    c->report.untested += !c->poll.is_stopped;
+    c->report.untested += c->poll.is_stopped ? 0 : 1;
     return;
   }
   c->report.events += c->all.list.batch.n;

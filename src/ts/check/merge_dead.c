@@ -412,7 +412,7 @@ static void check_dead(struct facts *f, const uint8_t *state, uint32_t length,
 
 static void check_constants(struct facts *f, const uint8_t *state, uint32_t length) {
   ts_copy(f->shape, f->left, state, length);
-  f->tested += f->facts->n_constants > 0;
+  f->tested += f->facts->n_constants > 0 ? 1 : 0;
   if (!facts_has_constants(f->shape, f->facts, f->left))
     complain(f, CHECK_DATA, "a variable that is said to be constant has another value", TS_NONE,
              state);
@@ -429,7 +429,7 @@ static void check_removal(struct facts *f, const uint8_t *state, uint32_t length
                               !f->facts->removes_at_once,
                               f->facts->joined_length};
   const enum removal_result result = removal_compare(&walk);
-  f->tested += result != REMOVAL_UNTESTED;
+  f->tested += result != REMOVAL_UNTESTED ? 1 : 0;
   f->short_of_memory |= result == REMOVAL_UNTESTED;
   if (result == REMOVAL_DIFFERS)
     complain(f, CHECK_REMOVALS, "it makes a difference when an ended process is removed",
@@ -475,7 +475,7 @@ static int32_t facts_successors(const struct ts *ts, const uint8_t *state, uint3
   if (cursor->action == 0 && cursor->choice == 0 && f->failed == CHECK_NOTHING) {
     ts_facts_begin(&f->forward.ts, out);
     check_state(f, state, length);
-    f->untested += f->short_of_memory && !f->poll.is_stopped;
+    f->untested += f->short_of_memory && !f->poll.is_stopped ? 1 : 0;
   }
   return ts_code(inner)->successors(inner, state, length, cursor, skip, out);
 }

@@ -246,7 +246,7 @@ static void stutter_check_add(struct stutter_check *c, const struct ts *system,
   c->letter[c->n] = claim_letter(system, claim, state, length, &fault);
   while (c->letter[i] != c->letter[c->n])
     i++;
-  c->n += i == c->n && fault == TS_NONE;
+  c->n += i == c->n && fault == TS_NONE ? 1 : 0;
 }
 
 static struct runs read_word(const struct claim *c, uint64_t from, const struct word *w) {
@@ -389,7 +389,7 @@ static void test_persistence(struct por_check *c, const struct por_check_expansi
                                         &c->poll,       c->fair, c->set,   e->credit};
   const struct persistence_result result = persistence_test(c->persistence, &task);
   c->report.sets++;
-  c->report.bounded += result.is_bounded;
+  c->report.bounded += result.is_bounded ? 1 : 0;
   c->report.outside += result.states;
   c->report.lacked_memory |= result.has_failed && !c->poll.is_stopped;
   if (result.fault.what != NULL)

@@ -70,7 +70,9 @@ static bool check_list(struct check *check, const uint8_t *state, uint32_t lengt
     for (uint32_t i = 0; i < batch->n; i++, n++) {
       const struct ts_edge *back = &batch->edge[i];
       found += check_compare(back->event, edge->event) == 0 && back->length == length &&
-               memcmp(list_row(&check->other, i), state, length) == 0;
+                       memcmp(list_row(&check->other, i), state, length) == 0
+                   ? 1
+                   : 0;
       if (!leads_to(check, i, to))
         return false;
     }
@@ -199,8 +201,8 @@ static bool compare_lists(struct check *check, const uint8_t *state, uint32_t ac
       return complain_enabled(check, event, slot);
     if (matters && !check_effect(check, state, i, j))
       return false;
-    i += order <= 0;
-    j += order >= 0;
+    i += order <= 0 ? 1 : 0;
+    j += order >= 0 ? 1 : 0;
   }
   return true;
 }

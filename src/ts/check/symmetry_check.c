@@ -57,7 +57,7 @@ static uint32_t count_violated(const struct ts *ts, const uint8_t *state, uint32
   uint32_t count = 0, fault = TS_NONE;
   for (uint32_t i = 0; i < ts->shape->n_properties; i++) {
     i = ts_code(ts)->violated(ts, state, length, i, &fault);
-    count += i < ts->shape->n_properties;
+    count += i < ts->shape->n_properties ? 1 : 0;
   }
   return count;
 }
@@ -151,7 +151,7 @@ static void test(struct symmetry_check *c, const struct ts_class *class, uint32_
     return;
   if (!list_fill(&c->own, ts, ts_code(ts), state, length, NULL) ||
       !list_fill(&c->renamed, ts, ts_code(ts), image, length, NULL)) {
-    c->report.untested += !c->poll.is_stopped;
+    c->report.untested += c->poll.is_stopped ? 0 : 1;
     return;
   }
   const char *what = difference(c, &class->renaming[k], state, image, length);

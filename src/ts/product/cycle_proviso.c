@@ -219,8 +219,8 @@ static void rank_steps(struct loop_cuts *g, uint32_t initial) {
   for (uint32_t l = g->base; l < g->base + g->n_locations; l++)
     walk(g, l, PENDING);
   for (uint32_t s = g->first; s < g->end; s++)
-    g->to[s - g->first] =
-        2u * is_shared(g, s) + (g->order[g->step[s].to] >= g->order[g->step[s].from]);
+    g->to[s - g->first] = (is_shared(g, s) ? 2u : 0u) +
+                          (g->order[g->step[s].to] >= g->order[g->step[s].from] ? 1u : 0u);
 }
 
 /* Cuts steps until only counting ones close cycles; drop_bounded() may yet remove those. If
@@ -403,7 +403,7 @@ void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct 
       d.covered[p] = is_covered(&d, p);
       if (d.covered[p])
         find_uncovered(&d);
-      left -= d.covered[p];
+      left -= d.covered[p] ? 1 : 0;
       last = d.covered[p] ? last : p;
     }
     if (left < before || last == TS_NONE)

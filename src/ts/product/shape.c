@@ -181,7 +181,7 @@ static void make_actions(struct arena *arena, struct ts_shape *p, const struct t
     struct ts_mover *mover = ARENA_ARRAY(arena, s->action[i].n_movers + 1u, struct ts_mover);
     for (uint32_t k = 0; k < s->action[i].n_movers; k++) {
       mover[k] = s->action[i].mover[k];
-      mover[k].component += mover[k].component != TS_NONE;
+      mover[k].component += mover[k].component != TS_NONE ? 1 : 0;
     }
     action[i] = (struct ts_action){s->action[i].n_movers, mover};
   }
@@ -210,7 +210,7 @@ static void make_groups(struct arena *arena, struct ts_shape *p, const struct ts
   start[s->n_groups + 2] = n + 1 + n_own;
   p->group = group;
   p->group_start = start;
-  p->n_groups = s->n_groups + 1 + (n_own > 0);
+  p->n_groups = s->n_groups + 1 + (n_own > 0 ? 1 : 0);
 }
 
 static struct ts_rows all_slots(struct arena *arena, const struct ts_shape *p) {

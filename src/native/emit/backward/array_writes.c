@@ -201,7 +201,8 @@ struct pred_slot *pred_find_alias(struct pred_gen *b, const struct ir_variable *
     struct pred_slot *c = &b->changed.at[i];
     if (c->slot < v->first_slot || c->slot >= v->first_slot + v->length)
       continue;
-    n_unknown += c->array != NULL;
+    if (c->array != NULL)
+      n_unknown++;
     print_number(other, c->array == NULL,
                  c->array == NULL ? c->slot - v->first_slot : c->index);
     const enum pred_relation relation = relate(c, v, index, element);

@@ -74,7 +74,8 @@ static void call(struct pred_gen *b, uint32_t action, bool committed) {
   uint32_t n = 0;
   char other[96] = "", alone[48] = "";
   for (uint32_t i = 0; i < a->n_moves; i++)
-    n += is_committed(a->move[i].process, a->move[i].edge->to);
+    if (is_committed(a->move[i].process, a->move[i].edge->to))
+      n++;
   if (a->n_moves == 2)
     snprintf(other, sizeof other, "if (%.48s == %u) ",
              pred_cell_of(b, a->move[1].process->location_slot).at, a->move[1].edge->to);

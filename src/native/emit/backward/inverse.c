@@ -57,8 +57,10 @@ static struct inverse invert(const struct values *values, const struct ir_expr *
     from[n] = (int32_t)v;
     const struct ir_value value = value_of(e, leaf, &from[n]);
     result[n] = (uint8_t)values_truncate_one(values_truncate_one(value.value, first), second);
-    found.start[result[n]] += value.known;
-    n += value.known;
+    if (value.known)
+      found.start[result[n]]++;
+    if (value.known)
+      n++;
   }
   /* start[i] becomes the end of the values of result i */
   for (uint32_t i = 1; i <= RESULTS; i++)

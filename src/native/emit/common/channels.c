@@ -299,7 +299,8 @@ static void can_receive(struct emit *e, const struct emit_context *in,
   emit_line(e, "int32_t %s = 0;", at);
   if (is_lazy)
     emit_line(e, "if (%s > 0) {", number);
-  e->depth += is_lazy;
+  if (is_lazy)
+    e->depth++;
   const char **value = match_values(e, in, o, n);
   size_t from = e->expr.length;
   text_puts(&e->expr, "1");
@@ -308,7 +309,8 @@ static void can_receive(struct emit *e, const struct emit_context *in,
   snprintf(head, sizeof head, "while (%s < %s && !(", at, number);
   emit_statement(e, head, from, "))");
   emit_line(e, "  %s++;", at);
-  e->depth -= is_lazy;
+  if (is_lazy)
+    e->depth--;
   if (is_lazy)
     emit_line(e, "}");
   text_printf(&e->expr, "(%s < %s)", at, number);

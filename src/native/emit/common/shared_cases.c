@@ -115,7 +115,8 @@ static void put_number(struct emit_fold *f, const char *text, size_t length) {
   while (digits < length && is_digit(text[digits]))
     digits++;
   uint64_t value = read_digits(text, digits);
-  if (digits + is_unsigned != length || value > (is_unsigned ? UINT32_MAX - 1 : INT32_MAX)) {
+  if (digits + (is_unsigned ? 1 : 0) != length ||
+      value > (is_unsigned ? UINT32_MAX - 1 : INT32_MAX)) {
     put(f, text, length);
     return;
   }

@@ -183,7 +183,8 @@ static void label_options(struct labels *l, uint32_t at, bool rendezvous, bool h
   const uint32_t first = l->first[at], end = l->first[at + 1];
   uint32_t receives = 0;
   for (uint32_t k = first; k < end; k++)
-    receives += is_receive(l->edge[k]);
+    if (is_receive(l->edge[k]))
+      receives++;
   for (uint32_t k = first; k < end; k++) {
     const bool meets = rendezvous && is_receive(l->edge[k]);
     if (l->is_choice[at] || (meets && (receives > 1 || hands_over)))

@@ -186,9 +186,11 @@ static void print_all_moves(struct emit *e, bool has_first) {
   for (uint32_t i = m->n_slots; i-- > 0;) {
     if (has_first)
       emit_line(e, "case %u:", i + 1);
-    e->depth += has_first;
+    if (has_first)
+      e->depth++;
     print_call(e, i, "process", "&run", "state", NULL);
-    e->depth -= has_first;
+    if (has_first)
+      e->depth--;
     if (has_first)
       emit_line(e, "  /* fall through */");
   }

@@ -47,7 +47,8 @@ static void find_listener(struct emit *e, uint32_t i, uint32_t channel) {
   uint32_t n = 0, at = slot->offset + p->location_offset;
   for (uint32_t k = 0; k < slot->n_instances; k++)
     for (uint32_t j = 0; j < slot->instance[k].process->n_edges; j++)
-      n += listens(e, &slot->instance[k].process->edge[j], channel);
+      if (listens(e, &slot->instance[k].process->edge[j], channel))
+        n++;
   if (n == 0)
     return;
   if (slot->n_instances > 1 || p->location_bytes > 1 || n > 8) {

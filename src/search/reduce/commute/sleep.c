@@ -109,7 +109,7 @@ static bool push(struct reduction *r, const struct open *open) {
  * sleep_fired() drops the rows. */
 static const uint64_t *sleep_skip(struct reduction *r, const struct open *open) {
   bool begins = open_is_unfired(open);
-  uint64_t keep = open->depth + !begins;
+  uint64_t keep = open->depth + (begins ? 0 : 1);
   while (r->path.n > keep)
     path_pop(&r->path);
   if (r->out_of_memory)

@@ -174,7 +174,7 @@ static const uint64_t *find_skipped(struct reduction *r) {
  * is fired for the first time. Returns the actions to skip there. */
 static const uint64_t *tnf_skip(struct reduction *r, const struct open *open) {
   bool begins = open_is_unfired(open);
-  uint64_t keep = open->depth + !begins;
+  uint64_t keep = open->depth + (begins ? 0 : 1);
   while (r->path.n > keep)
     pop(r);
   if (r->out_of_memory)

@@ -124,7 +124,7 @@ static void clear_cache(struct choice_cache *r) {
 /* Counts a lookup. Switches that part off for good if fewer than half of a period's lookups
  * hit. */
 static void count(struct hit_rate *rate, bool is_hit) {
-  rate->hits += is_hit;
+  rate->hits += is_hit ? 1 : 0;
   if (++rate->lookups < RATE_PERIOD)
     return;
   rate->off = 2 * rate->hits < rate->lookups;

@@ -89,14 +89,14 @@ static void keep_note(struct cost_model *m, uint32_t by, uint64_t raw) {
 void cost_model_note(struct cost_model *m, enum por_strategy strategy, uint64_t raw,
                      bool is_stored) {
   m->strategy[strategy].noted++;
-  m->strategy[strategy].unreached += !is_stored;
+  m->strategy[strategy].unreached += is_stored ? 0 : 1;
   if (!is_stored)
     keep_note(m, strategy, raw);
 }
 
 void cost_model_note_walk(struct cost_model *m, uint64_t raw, bool is_stored) {
   m->walks++;
-  m->lost += !is_stored;
+  m->lost += is_stored ? 0 : 1;
   if (!is_stored)
     keep_note(m, POR_STRATEGIES, raw);
 }

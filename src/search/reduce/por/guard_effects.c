@@ -148,7 +148,7 @@ static int value_of(const struct guard_effects *a, const int32_t *value) {
       k++;
     if (k == a->n)
       return -1;
-    n -= element;
+    n -= element ? 1 : 0;
     stack[n++] = value[k];
   }
   return stack[0] != 0;

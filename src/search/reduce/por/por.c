@@ -325,7 +325,7 @@ static void insert_set(struct reduction *r, uint64_t set, uint32_t events) {
       r->choice[at] = r->choice[at - 1];
   if (at < CHOICES)
     r->choice[at] = (struct choice){events, set};
-  r->n_choices += r->n_choices < CHOICES;
+  r->n_choices += r->n_choices < CHOICES ? 1 : 0;
 }
 
 /* Finds the best closures of the processes that have an event. With `best_only`, it skips a
@@ -347,7 +347,10 @@ static void find_sets(struct reduction *r, bool best_only) {
     uint64_t set = close_set(r, i, failed, closed);
     uint32_t events = set == 0 ? all : count_events(r, set);
     r->need[i].closure = set;
-    *(set == 0 ? &failed : &closed) |= UINT64_C(1) << i;
+    if (set == 0)
+      failed |= UINT64_C(1) << i;
+    else
+      closed |= UINT64_C(1) << i;
     if (events < all)
       insert_set(r, set, events);
     fewest = events < fewest ? events : fewest;

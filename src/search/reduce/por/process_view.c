@@ -262,7 +262,7 @@ void process_view_add_events(struct process_view *p, const struct ts_edge *edge,
       uint32_t process_bit =
           p->is_wide ? p->process_bit[step->location_bit] : step->location_bit;
       p->enabled[step->step] = p->stamp;
-      process[step->process].count += step->process != previous;
+      process[step->process].count += step->process != previous ? 1 : 0;
       process[step->process].steps |= step->bit;
       active |= UINT64_C(1) << process_bit % PROCESS_BITS;
       previous = step->process;

@@ -365,7 +365,7 @@ static void begin_state(struct stubborn *s) {
 static void keep_set(struct stubborn *s) {
   size_t row = s->words;
   s->n_best = s->n_enabled;
-  s->n_found += s->n_found < SETS;
+  s->n_found += s->n_found < SETS ? 1 : 0;
   memmove(s->found + row, s->found, (s->n_found - 1) * row * sizeof *s->absent);
   for (uint32_t w = 0; w < row; w++)
     s->found[w] = s->enabled[w] & s->reachable[w] & ~s->absent[w];

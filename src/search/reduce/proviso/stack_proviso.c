@@ -26,7 +26,7 @@ void stack_proviso_pop(struct stack_proviso *s) {
     path_pop(&s->rest);
   else
     s->n_first--;
-  s->n -= --last->n == 0;
+  s->n -= --last->n == 0 ? 1 : 0;
   s->end = s->n == 0 ? 0 : s->segment[s->n - 1].depth + s->segment[s->n - 1].n;
 }
 
