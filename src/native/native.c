@@ -1,7 +1,8 @@
 /* native.c - turns the IR into a ts: layout, actions, analyses, C text and machine code.
  *
  * The passes over the model allocate in its arena and run first. Resources that must be
- * released explicitly are acquired only afterwards.
+ * released explicitly are acquired only afterwards. With assertions, the model is checked after
+ * each pass (ir/model/invariants.h).
  */
 #include "native/native.h"
 
@@ -12,12 +13,14 @@
 
 #include "base/clock.h"
 #include "ir/backward/predecessors.h"
+#include "ir/model/invariants.h"
 #include "ir/opt/opt.h"
 #include "ir/symmetry/symmetry.h"
 #include "ts/memory.h"
 #include "ts/symmetry.h"
 #include "ts/unmatched.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* `emit` is the time in seconds that printing the C text took. */
@@ -181,6 +184,7 @@ static const char *symmetry_obstacle(const struct native_options *options) {
 static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *shape,
                                        const struct native_options *options, const char **why) {
   unsigned wanted = model->reductions;
+  assert(ir_is_well_formed(model, shape, NULL, "the layout and the checks of xr and xs"));
   if (model->wants_backward)
     wanted &= ~(unsigned)(REDUCE_SLICE | REDUCE_CALLS | REDUCE_SYMMETRY);
   if (wanted & REDUCE_MERGE) {
@@ -188,6 +192,7 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
     if (unmerged == NULL)
       return NULL;
     ir_merge(model, unmerged, shape);
+    assert(ir_is_well_formed(model, shape, NULL, "merging"));
   }
   model->removes_ended = (wanted & REDUCE_CALLS) && ir_may_remove_ended(model, shape);
   const bool stays = (wanted & REDUCE_STAY) && ir_may_let_stay(model, shape);
@@ -195,13 +200,21 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
     ir_slice(model, shape);
   else if (model->claims.n > 0) /* for the lassos of a sliced search */
     ir_mark_inert(model, shape);
-  if (wanted & REDUCE_DEAD)
+  assert(ir_is_well_formed(model, shape, NULL, "slicing"));
+  if (wanted & REDUCE_DEAD) {
     ir_clear_dead(model, shape);
-  if (stays)
+    assert(ir_is_well_formed(model, shape, NULL, "clearing dead variables"));
+  }
+  if (stays) {
     ir_let_stay(model);
+    assert(ir_is_well_formed(model, shape, NULL, "postponing removals"));
+  }
   const struct ir_actions *actions = ir_actions(model, why);
-  if (actions != NULL && (wanted & REDUCE_SYMMETRY))
+  assert(ir_is_well_formed(model, shape, actions, "listing the actions"));
+  if (actions != NULL && (wanted & REDUCE_SYMMETRY)) {
     ir_find_symmetry(model, shape, symmetry_obstacle(options));
+    assert(ir_is_well_formed(model, shape, actions, "the search for symmetry"));
+  }
   model->applied |= (model->n_merged > 0 ? REDUCE_MERGE : 0u) |
                     (model->n_cleared > 0 ? REDUCE_DEAD : 0u) |
                     (model->removes_ended ? REDUCE_CALLS : 0u);
@@ -252,7 +265,9 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
                                  struct budget *budget, struct native_failure *failure) {
   *failure = (struct native_failure){0};
   model->wanted_slots = options->process_slots;
+  assert(ir_is_well_formed(model, NULL, NULL, "the front end"));
   ir_unreduce(model);
+  assert(ir_is_well_formed(model, NULL, NULL, "undoing the reductions"));
   if (!native_prepare(model, options, budget, failure))
     return NULL;
   struct ts_shape *shape = ir_layout(model, &failure->why);
@@ -272,6 +287,7 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
     ir_control(model, actions, shape);
   if (model->removes_ended)
     ir_guard_removals(model, shape->control);
+  assert(ir_is_well_formed(model, shape, actions, "the analyses"));
   const char *no_predecessors = NULL;
   struct native_options all = *options;
   all.undo =

@@ -11,6 +11,7 @@
  */
 #include "net/net.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Maximum number of rounds. Each takes linear time, and few nets need three. */
@@ -220,7 +221,25 @@ struct net *net_copy(const struct net *from, struct arena *arena) {
   return net;
 }
 
+#ifndef NDEBUG
+/* True if each row has places of the net, ascending, as struct net_arcs promises. */
+static bool are_rows_sorted(const struct net *net, const struct net_arcs *arcs) {
+  for (uint32_t t = 0; t < net->n_transitions; t++)
+    for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++)
+      if (arcs->at[k].place >= net->n_places ||
+          (k > arcs->start[t] && arcs->at[k - 1].place >= arcs->at[k].place))
+        return false;
+  return true;
+}
+
+static bool has_proper_arcs(const struct net *net) {
+  return are_rows_sorted(net, &net->in) && are_rows_sorted(net, &net->out) &&
+         are_rows_sorted(net, &net->inhibitor) && are_rows_sorted(net, &net->reset);
+}
+#endif
+
 void net_trim(struct net *net) {
+  assert(has_proper_arcs(net)); /* checks the unfolding */
   struct arena *arena = net->arena;
   uint32_t arcs = net->in.start[net->n_transitions];
   struct trim t = {.net = net};
@@ -243,4 +262,5 @@ void net_trim(struct net *net) {
   for (uint32_t i = 0; i < net->n_transitions; i++)
     t.live[i] = t.live[i] && !disabled[i];
   net_keep(net, t.changes, t.live, ARENA_ARRAY(arena, net->n_places, uint32_t));
+  assert(has_proper_arcs(net));
 }

@@ -6,6 +6,7 @@
 #include "ir_random.h"
 
 #include "base/bits.h"
+#include "ir/model/invariants.h"
 #include "ts/sets.h"
 
 #include <setjmp.h>
@@ -252,6 +253,46 @@ static void test_actions(void **unused) {
 }
 
 /* A committed sender never meets a receiver that is not. */
+static void assert_broken(const struct sample *s, const char *words) {
+  const char *broken = ir_broken_invariant(&s->model, NULL, NULL);
+  assert_non_null(broken);
+  assert_non_null(strstr(broken, words));
+}
+
+static void test_invariants(void **unused) {
+  (void)unused;
+  struct opened o = open_arena();
+  struct sample s;
+  const char *why = NULL;
+  make_sample(&s, o.arena);
+  const struct ts_shape *shape = ir_layout(&s.model, &why);
+  const struct ir_actions *actions = ir_actions(&s.model, &why);
+  assert_null(ir_broken_invariant(&s.model, shape, actions));
+
+  struct ir_edge copy[2] = {s.p_edges[0], s.p_edges[1]};
+  s.p.original = s.p.edge;
+  s.p.edge = copy;
+  copy[0].flags |= IR_KEEPS_CONTROL;
+  assert_null(ir_broken_invariant(&s.model, shape, NULL));
+  assert_non_null(ir_broken_invariant(&s.model, shape, actions)); /* they are outdated */
+  copy[0].to = 0;
+  assert_broken(&s, "keeps the control graph");
+
+  make_sample(&s, o.arena);
+  s.p_edges[0].to = 2;
+  assert_broken(&s, "connects locations");
+  make_sample(&s, o.arena);
+  s.at_b.variable = &s.k;
+  assert_broken(&s, "an assignment");
+  make_sample(&s, o.arena);
+  s.equal.b = NULL;
+  assert_broken(&s, "arity");
+  make_sample(&s, o.arena);
+  s.b.initial = (const int32_t[]){256};
+  assert_broken(&s, "fits its type");
+  close_arena(o);
+}
+
 static void test_committed(void **unused) {
   (void)unused;
   struct opened o = open_arena();
@@ -418,7 +459,7 @@ int main(void) {
       cmocka_unit_test(test_too_long),  cmocka_unit_test(test_actions),
       cmocka_unit_test(test_committed), cmocka_unit_test(test_too_many_actions),
       cmocka_unit_test(test_ranges),    cmocka_unit_test(test_text),
-      cmocka_unit_test(test_fold),
+      cmocka_unit_test(test_fold),      cmocka_unit_test(test_invariants),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -16,6 +16,8 @@
 #include "ts/facts.h"
 #include "ts/symmetry.h"
 
+#include <assert.h>
+
 struct calls {
   const struct ir_model *model;
   bool *is_run; /* by template */
@@ -274,6 +276,8 @@ void ir_guard_removals(const struct ir_model *m, const struct ts_control *contro
     finishes[i] = finishing_edges(m, m->process[i]);
   for (uint32_t i = 0; i < control->n_steps; i++) {
     const struct ts_process *p = &control->process[step[i].process];
+    assert(p->tag >= 1 && p->tag <= m->n_processes);
+    assert(i - control->first_step[p->first] < m->process[p->tag - 1]->n_edges);
     /* The tag is 1 + the index of the template, and a process's steps are in the order of its
      * edges. */
     if (control->starts.start[i + 1] > control->starts.start[i] ||

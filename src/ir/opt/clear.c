@@ -9,6 +9,7 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- forwards: what is dirty ---- */
@@ -106,6 +107,7 @@ static struct ir_expr *constant(struct arena *arena, uint32_t value, struct span
 /* The effect `v = 0`, or `v[element] = 0`. */
 static struct ir_effect cleared(struct arena *arena, struct ir_variable *v, uint32_t element,
                                 struct span span) {
+  assert(!v->is_const && element < v->length);
   struct ir_expr *target = ARENA_NEW(arena, struct ir_expr);
   *target = (struct ir_expr){.kind = IR_VARIABLE, .variable = v, .span = span};
   if (v->is_array) {
@@ -151,6 +153,16 @@ static void clear_initial(const struct dead *d, struct ir_process *p) {
   p->n_cleared = add_effects(d, &p->start, &p->n_starts, p->span);
 }
 
+#ifndef NDEBUG
+/* True if d->set has a variable that may still be read after the edge. */
+static bool clears_live(const struct dead *d, const struct ir_edge *e) {
+  for (uint32_t w = 0; w < d->words; w++)
+    if ((d->set[w] & dead_at(d, d->live, e->to)[w]) != 0)
+      return true;
+  return false;
+}
+#endif
+
 /* Replaces the edges by copies that clear variables, and keeps the originals so that this can
  * be undone. Returns the number of effects added to edges. */
 static uint32_t clear_process(struct dead *d, struct ir_process *p) {
@@ -162,6 +174,7 @@ static uint32_t clear_process(struct dead *d, struct ir_process *p) {
   for (uint32_t k = 0; k < p->n_edges; k++) {
     edge[k] = p->edge[k];
     clear_at(d, &p->edge[k], after);
+    assert(!clears_live(d, &p->edge[k]));
     n += add_effects(d, &edge[k].effect, &edge[k].n_effects, edge[k].span);
   }
   if (n > 0) {
@@ -172,6 +185,7 @@ static uint32_t clear_process(struct dead *d, struct ir_process *p) {
 }
 
 void ir_clear_dead(struct ir_model *m, struct ts_shape *shape) {
+  assert(m->n_cleared == 0); /* ir_unreduce() can undo only one call */
   struct dead d;
   dead_open(&d, m, shape);
   for (uint32_t i = 0; i < m->n_processes; i++) {

@@ -18,6 +18,7 @@
 #include "base/bits.h"
 #include "ts/facts.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Longer arrays are never cleared, since that would cost more time than it saves. */
@@ -260,6 +261,33 @@ void dead_open(struct dead *d, const struct ir_model *m, const struct ts_shape *
                      .bit = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, uint32_t)};
 }
 
+#ifndef NDEBUG
+struct guard_reads {
+  const struct dead *dead;
+  const uint64_t *live;
+};
+
+static bool is_dead_read(const struct ir_expr *e, const void *guard_reads) {
+  const struct guard_reads *g = guard_reads;
+  if ((e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) || e->variable->is_const)
+    return false;
+  const uint32_t bit = g->dead->bit[e->variable->variable];
+  return bit > 0 && g->dead->variable[bit - 1] == e->variable && !bits_test(g->live, bit - 1);
+}
+
+/* True if all that a guard reads is live before its edge, so that clearing the other variables
+ * changes no guard. */
+static bool are_guards_live(const struct dead *d) {
+  for (uint32_t k = 0; k < d->process->n_edges; k++) {
+    const struct ir_edge *e = &d->process->edge[k];
+    const struct guard_reads reads = {d, dead_at(d, d->live, e->from)};
+    if (ir_any_subexpr(e->guard, is_dead_read, &reads))
+      return false;
+  }
+  return true;
+}
+#endif
+
 bool dead_begin(struct dead *d, const struct ir_process *p) {
   const struct ir_model *m = d->model;
   d->process = p;
@@ -273,6 +301,7 @@ bool dead_begin(struct dead *d, const struct ir_process *p) {
   d->dirty = ARENA_ARRAY(d->arena, words, uint64_t);
   d->set = ARENA_ARRAY(d->arena, d->words, uint64_t);
   find_live(d);
+  assert(are_guards_live(d));
   return true;
 }
 

@@ -24,6 +24,8 @@
 #include "ts/control.h"
 #include "ts/facts.h"
 
+#include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* A location is merged only if at most this many paths of merged steps start there. */
@@ -406,6 +408,27 @@ static void add_facts(const struct merge *m, const struct graph *g) {
     }
 }
 
+#ifndef NDEBUG
+/* True if no reachable cycle consists of local locations, which would postpone the other
+ * processes forever. The postorder of cut_cycles() is the witness: each edge between two local
+ * locations leads to an earlier one. */
+static bool are_cycles_cut(const struct graph *g) {
+  bool *is_earlier = calloc(g->process->n_locations, sizeof *is_earlier);
+  bool holds = true;
+  for (uint32_t k = 0; is_earlier != NULL && k < g->n_order; k++) {
+    const uint32_t l = g->order[k];
+    for (uint32_t i = g->first[l]; g->local[l] && i < g->first[l + 1]; i++) {
+      const struct ir_edge *e = g->edge[i];
+      if (!(e->flags & IR_ENDS) && g->local[e->to] && !is_earlier[e->to])
+        holds = false;
+    }
+    is_earlier[l] = true;
+  }
+  free(is_earlier);
+  return holds;
+}
+#endif
+
 /* Sets IR_KEEPS_CONTROL on a template's edges to local locations, and returns their number. The
  * original edges are kept, so that this can be undone. */
 static uint32_t merge_process(const struct merge *m, struct ir_process *p,
@@ -417,6 +440,7 @@ static uint32_t merge_process(const struct merge *m, struct ir_process *p,
   model->merges_unfairly |= apply_rule(m, &g);
   const bool *is_select = find_selects(m, &g);
   cut_cycles(&g, m->model->arena);
+  assert(are_cycles_cut(&g));
   cut_sequences(&g, m->scratch);
   bound_paths(&g);
   for (uint32_t l = 0; l < p->n_locations; l++) {
@@ -466,6 +490,8 @@ static bool open_merge(struct merge *m, struct ir_model *model,
 
 bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
               struct ts_shape *shape) {
+  /* Counterexamples are replayed with merging alone, so no other pass may have run. */
+  assert(model->n_merged == 0 && model->n_cleared == 0 && model->patches == NULL);
   struct merge m;
   if (!open_merge(&m, model, actions, shape))
     return false;

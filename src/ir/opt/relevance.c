@@ -17,6 +17,8 @@
 #include "ir/model/visit.h"
 #include "ts/ts.h"
 
+#include <assert.h>
+
 #define ALL UINT32_MAX
 
 struct flow {
@@ -380,6 +382,7 @@ static struct relevance *allocate(const struct ir_model *m, const struct ts_shap
 }
 
 struct relevance *relevance_find(const struct ir_model *m, const struct ts_shape *shape) {
+  assert(m->embedded == NULL); /* C may read any variable */
   struct relevance *r = allocate(m, shape);
   for (uint32_t i = 0; i < m->n_processes; i++) {
     r->process = m->process[i];

@@ -18,6 +18,8 @@
 
 #include "ts/facts.h"
 
+#include <assert.h>
+
 struct slicer {
   struct ir_model *model;
   const struct relevance *relevance;
@@ -453,11 +455,48 @@ static void add_facts(struct ir_model *m, const struct relevance *r, struct ts_s
     constants_facts(m, r, facts);
 }
 
+#ifndef NDEBUG
+static bool is_irrelevant_read(const struct ir_expr *e, const void *relevance) {
+  if ((e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) || e->variable->is_const)
+    return false;
+  uint32_t elements;
+  const struct ir_variable *v = relevance_target(e, &elements);
+  return (elements & ~relevance_of(relevance, v)) != 0;
+}
+
+static bool reads_irrelevant(const struct relevance *relevance, const struct ir_expr *e) {
+  return ir_any_subexpr(e, is_irrelevant_read, relevance);
+}
+
+/* True if no guard, assertion or property reads an element that is about to become zero. */
+static bool keeps_conditions(const struct ir_model *m, const struct relevance *relevance) {
+  for (uint32_t i = 0; i < m->n_properties; i++)
+    if (reads_irrelevant(relevance, m->property[i].condition))
+      return false;
+  for (uint32_t i = 0; i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    if (p->is_property || (m->has_instances && p->n_instances == 0))
+      continue;
+    for (uint32_t k = 0; k < p->n_edges; k++) {
+      const struct ir_edge *e = &p->edge[k];
+      if (reads_irrelevant(relevance, e->guard))
+        return false;
+      for (uint32_t j = 0; j < e->n_effects; j++)
+        if (e->effect[j].kind == IR_ASSERT && reads_irrelevant(relevance, e->effect[j].value))
+          return false;
+    }
+  }
+  return true;
+}
+#endif
+
 void ir_slice(struct ir_model *m, struct ts_shape *shape) {
   if (ir_excludes(m, REDUCE_SLICE))
     return;
   struct relevance *relevance = relevance_find(m, shape);
   const struct slicer s = {m, relevance};
+  assert(m->n_cleared == 0); /* ir_clear_dead() comes later */
+  assert(keeps_conditions(m, relevance));
   add_facts(m, relevance, shape);
   if (m->has_instances)
     constants_replace(m, relevance);

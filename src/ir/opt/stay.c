@@ -12,6 +12,8 @@
 
 #include "ir/model/visit.h"
 
+#include <assert.h>
+
 struct stay {
   struct ir_model *model;
   struct ir_expr *timeout;
@@ -62,6 +64,7 @@ static void postpone(struct stay *s, struct ir_process *p, const struct ir_edge 
       s->is_pending == NULL
           ? has_ended
           : make(s, (struct ir_expr){.kind = IR_OR, .a = s->is_pending, .b = has_ended});
+  assert(removal->guard == NULL); /* see ir_ends_quietly(); it would be lost */
   ((struct ir_edge *)ir_patch(s->model, removal, sizeof *removal))->guard = s->timeout;
 }
 
@@ -78,6 +81,7 @@ static void await_removals(void *stay, struct ir_expr *x) {
 /* `is_pending` does not see whether `provided` holds a removal back. So if that is needed, a
  * template with such a clause is removed at any time. */
 void ir_let_stay(struct ir_model *m) {
+  assert(m->has_instances && !(m->applied & REDUCE_STAY));
   const bool has_timeout = ir_model_uses(m, IR_TIMEOUT);
   struct stay s = {.model = m};
   if (!timeouts_are_guards(m))

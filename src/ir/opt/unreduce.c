@@ -7,6 +7,7 @@
 #include "ir/ir.h"
 #include "ir/opt/opt.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct ir_patch {
@@ -44,6 +45,7 @@ void ir_unreduce(struct ir_model *m) {
     if (p->original != NULL)
       p->edge = p->original;
     p->original = NULL;
+    assert(p->n_cleared <= p->n_starts);
     p->n_starts -= p->n_cleared;
     p->n_cleared = 0;
   }

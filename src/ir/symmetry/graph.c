@@ -8,6 +8,7 @@
 
 #include "base/system/sort.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MAX_GUESSES = 24, FEW_ARCS = 12 };
@@ -41,6 +42,7 @@ static void sort_arcs(struct arc *arc, uint32_t n) {
 }
 
 void graph_push(struct coloured_graph *g, uint64_t label, uint32_t to) {
+  assert(to < g->vertex.n); /* the graph is acyclic */
   *ARENA_PUSH(g->terms->arena, &g->pending) = (struct arc){label, to};
 }
 

@@ -13,6 +13,8 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -222,6 +224,48 @@ uint32_t group_size(const struct group *g) {
   return size;
 }
 
+#ifndef NDEBUG
+/* True if the map is a permutation of the vertices that keeps their labels and degrees. The
+ * graph has verified its arcs. */
+static bool is_permutation(const struct coloured_graph *graph, const uint32_t *map) {
+  bool *is_image = calloc(graph->n, sizeof *is_image);
+  bool holds = true;
+  for (uint32_t v = 0; is_image != NULL && holds && v < graph->n; v++) {
+    const struct vertex *at = graph->vertex.at;
+    holds = map[v] < graph->n && !is_image[map[v]] && at[map[v]].label == at[v].label &&
+            at[map[v]].n == at[v].n;
+    if (holds)
+      is_image[map[v]] = true;
+  }
+  free(is_image);
+  return holds;
+}
+
+static uint32_t count_memberships(const struct group *g, uint32_t process) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < g->class.n; i++)
+    for (uint32_t k = 0; k < g->class.at[i].n; k++)
+      if (g->class.at[i].member[k] == process)
+        n++;
+  return n;
+}
+
+/* Asserts that the classes are disjoint, so that each can be sorted by itself, and that their
+ * maps are permutations. Returns true, so that the call can be an assertion too. */
+static bool has_proper_classes(const struct group *g) {
+  for (uint32_t i = 0; i < g->class.n; i++) {
+    const struct class *c = &g->class.at[i];
+    assert(c->n >= 2);
+    for (uint32_t k = 0; k < c->n; k++)
+      assert(c->member[k] < g->encoding.network->n_actors &&
+             count_memberships(g, c->member[k]) == 1);
+    for (uint32_t k = 0; k + 1 < c->n; k++)
+      assert(is_permutation(&g->encoding.graph, c->map[k]));
+  }
+  return true;
+}
+#endif
+
 void group_find(struct group *g) {
   struct network *n = g->encoding.network;
   struct coloured_graph *graph = &g->encoding.graph;
@@ -237,4 +281,5 @@ void group_find(struct group *g) {
   for (uint32_t i = 0; i < n->n_actors; i++)
     if (list_family(&f, i) && !find_swaps(&f) && f.n > 2)
       find_ring(&f);
+  assert(has_proper_classes(g));
 }

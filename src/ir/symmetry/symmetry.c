@@ -11,6 +11,7 @@
 #include "ir/symmetry/group.h"
 #include "ts/product/invariant.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Work is counted in units of some nanoseconds. */
@@ -260,6 +261,9 @@ void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *ob
     if (a->out->group[i] == NULL)
       a->out->group[i] = i < m->claims.n && shares_group(a, i) ? a->out->group[m->claims.n]
                                                                : no_group(a, a->obstacle);
+  /* Tasks that share a search must have the same representatives. */
+  for (uint32_t i = 0; i < m->claims.n; i++)
+    assert(!shares_group(a, i) || a->out->group[i] == a->out->group[m->claims.n]);
   keep_ended_processes(a);
   shape->symmetry = a->out;
   arena_close(arena);

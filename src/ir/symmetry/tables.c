@@ -7,6 +7,8 @@
 
 #include "base/system/sort.h"
 
+#include <assert.h>
+
 /* One renaming under construction. */
 struct table {
   struct encoding *encoding;
@@ -260,7 +262,23 @@ static struct ts_replica make_replica(const struct network *n, const struct acto
                              .is_covered = is_always ? NULL : is_covered};
 }
 
+#ifndef NDEBUG
+/* True if the renaming reads and writes only bytes of the state. */
+static bool stays_within(const struct ts_renaming *r, uint32_t bytes) {
+  for (uint32_t i = 0; i < r->n_copies; i++)
+    if (r->copy[i].from + r->copy[i].bytes > bytes || r->copy[i].to + r->copy[i].bytes > bytes)
+      return false;
+  for (uint32_t i = 0; i < r->n_moves; i++) {
+    const struct ts_move *move = &r->move[i];
+    if (move->from.offset + move->from.bytes > bytes || move->to + move->from.bytes > bytes)
+      return false;
+  }
+  return true;
+}
+#endif
+
 struct ts_group *group_tables(struct group *g) {
+  assert(g->class.n > 0 && g->encoding.network->n_actors <= TS_MAX_MEMBERS);
   const struct network *n = g->encoding.network;
   const struct ir_model *m = n->model;
   struct ts_group *out = ARENA_NEW(m->arena, struct ts_group);
@@ -289,6 +307,7 @@ struct ts_group *group_tables(struct group *g) {
     }
     for (uint32_t k = 0; k + 1 < c->n; k++) {
       renaming[k] = make_renaming(&g->encoding, c->map[k]);
+      assert(stays_within(&renaming[k], n->shape->max_bytes));
       out->hash = hash_renaming(out->hash, &renaming[k]);
     }
   }

@@ -3,6 +3,7 @@
 
 #include "base/system/sort.h"
 
+#include <assert.h>
 #include <string.h>
 
 static int by_ends(const void *a, const void *b) {
@@ -82,6 +83,20 @@ static uint32_t prefer_marks(struct arena *arena, struct buchi_edge *edge, uint3
   return kept;
 }
 
+#ifndef NDEBUG
+/* What struct buchi promises of edge i. Every pass over automata ends in buchi_make(), so this
+ * checks each of them. */
+static bool is_proper_edge(const struct buchi *b, uint32_t i) {
+  const struct buchi_edge *e = &b->edge[i];
+  if (e->from >= b->n_states || e->to >= b->n_states || (e->marks & ~buchi_all_marks(b)) != 0)
+    return false;
+  if (i == 0 || b->edge[i - 1].from < e->from)
+    return true;
+  return b->edge[i - 1].from == e->from &&
+         (!b->state_marks || b->edge[i - 1].marks == e->marks);
+}
+#endif
+
 struct buchi *buchi_make(const struct buchi *like, uint32_t n_states, uint32_t initial,
                          struct buchi_edges *edges) {
   struct buchi *b = ARENA_NEW(like->arena, struct buchi);
@@ -94,8 +109,11 @@ struct buchi *buchi_make(const struct buchi *like, uint32_t n_states, uint32_t i
   b->n_edges = merge_parallel(b->arena, edges->at, edges->n);
   b->n_edges = prefer_marks(b->arena, edges->at, b->n_edges);
   b->edge = edges->at;
-  for (uint32_t i = 0; i < b->n_edges; i++)
+  assert(initial < n_states && b->n_marks <= 64);
+  for (uint32_t i = 0; i < b->n_edges; i++) {
+    assert(is_proper_edge(b, i));
     first[b->edge[i].from + 1]++;
+  }
   for (uint32_t s = 0; s < n_states; s++)
     first[s + 1] += first[s];
   b->first = first;

@@ -12,6 +12,8 @@
 #include "lang/ltl/stutter.h"
 #include "lang/ltl/translate.h"
 
+#include <assert.h>
+
 static const struct claim_cube *copy_cubes(struct arena *arena, struct label label) {
   struct claim_cube *cube = ARENA_ARRAY(arena, label.n, struct claim_cube);
   for (uint32_t i = 0; i < label.n; i++)
@@ -58,6 +60,7 @@ static bool fill(const struct buchi *b, struct claim *claim) {
   const struct buchi_edge **order = in_order(b, c);
   for (uint32_t i = 0; i < b->n_edges; i++) {
     const struct buchi_edge *e = order[i];
+    assert(b->first[e->from] <= i && i < b->first[e->from + 1]); /* the claim shares `first` */
     edge[i] = (struct claim_edge){.from = e->from,
                                   .to = e->to,
                                   .marks = marks_of(c, e, weak),
@@ -99,6 +102,7 @@ bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct 
   claim->kind = CLAIM_FORMULA;
   claim->stutter_invariant = stutter_is_obvious(formula);
   const bool weak = fill(b, claim);
+  assert(claim->n_marks == 1);
   const struct translate_options more = {
       .negated = true, .steps = TRANSLATE_ALL, .acceptance = TRANSLATE_GENERALISED};
   if (!weak)

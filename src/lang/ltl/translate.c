@@ -13,6 +13,8 @@
 #include "lang/ltl/rewrite.h"
 #include "lang/ltl/simulation.h"
 
+#include <assert.h>
+
 /* How many orders of the marks degeneralisation tries. Six covers all orders of three marks. */
 #define TRANSLATE_ORDERS 6u
 
@@ -81,6 +83,8 @@ struct buchi *translate_reduce(const struct buchi *b, const struct translate_opt
     b = reduce(clean_marks(b), o->steps);
   if (o->acceptance != TRANSLATE_GENERALISED)
     b = with_one_mark(b, o);
+  assert(o->acceptance == TRANSLATE_GENERALISED || b->n_marks <= 1);
+  assert(o->acceptance != TRANSLATE_STATES || b->state_marks);
   return (struct buchi *)b;
 }
 

@@ -13,6 +13,8 @@
 
 #include "ts/events.h"
 
+#include <assert.h>
+
 /* The overhead of an attempt to reduce, in units of one step examined. */
 enum { COST_LOCAL = 40, COST_CHOICE = 60, COST_PER_EVENT = 30 };
 
@@ -309,6 +311,7 @@ static void apply_choice(struct worker *w, const struct open *open, struct expan
     n_skipped += is_dropped ? 1 : 0;
     saved += is_dropped && !has_skipped_action(rows, i, w->reducer.skipped) ? 1 : 0;
   }
+  assert(n_skipped < rows->batch.n - f->from); /* an empty set would look like a deadlock */
   if (cost_model_won(&w->reducer.cost_model, strategy, saved)) {
     ensure_hashed(w, open, f);
     sample_skipped(w, open, strategy, f->from, skipped);
@@ -415,6 +418,7 @@ static enum try_result fire_and_reduce(struct worker *w, const struct open *open
  * choice. The note of a set is 1 + strategy * POR_SETS_EACH + its index among the sets of that
  * strategy; 0 means none. */
 static void tag_rows(struct ts_batch *batch, uint32_t from, uint32_t note) {
+  assert(note >= 1 && note <= POR_NOTE_MAX);
   for (uint32_t i = from; i < batch->n; i++)
     batch->edge[i].note = (uint16_t)(note | OPEN_REDUCED);
 }
@@ -466,6 +470,9 @@ bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_ev
     if (result == TRY_ACCEPTED)
       w->reducer.outcome = POR_REDUCED + (note - 1) / POR_SETS_EACH;
   }
+  /* A reduced set is fired whole, has an event, and has no fault. */
+  assert(result != TRY_ACCEPTED ||
+         (!more && batch->n > from && worker_faults(batch, from) == TS_FINE));
   record_expansion(w, open, result != TRY_ACCEPTED);
   if (result == TRY_ACCEPTED)
     tag_rows(batch, from, note);

@@ -62,6 +62,8 @@ void *dd_reserve(struct diagrams *d, void *array, uint64_t *capacity, uint64_t n
 
 /* ---- nodes ---- */
 
+static const char *dd_check_node(const struct diagrams *, enum dd_kind, dd);
+
 static uint32_t size_of(const struct dd_heap *h, dd node) {
   return DD_HEAD + (h->word[node] & DD_MAX) * h->edge_words;
 }

@@ -87,6 +87,7 @@ static void inherit(struct reduction *r, uint64_t depth, uint32_t action) {
   const uint64_t *removed = set_of(r, depth - 1, REMOVED);
   for (uint32_t w = 0; w < r->words; w++)
     asleep[w] = inheritable[w] & ~removed[w] & ((slept[w] & independent[w]) | smaller[w]);
+  assert(!bits_test(asleep, action)); /* it would lose its own second execution */
   if (!r->removes)
     memcpy(set_of(r, depth, INHERITABLE), asleep, r->words * sizeof *asleep);
 }

@@ -32,6 +32,7 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum {
@@ -246,6 +247,7 @@ static struct need *need_of(struct reduction *r, uint32_t bit) {
   need->lower = process_view_at(&r->view, bounds.lower);
   need->upper = process_view_at(&r->view, bounds.upper);
   need->undecided = bounds.undecided;
+  assert((need->lower & ~need->upper) == 0);
   return need;
 }
 
@@ -300,6 +302,7 @@ static uint32_t count_events(const struct reduction *r, uint64_t set) {
 
 /* The actions in which no process of the set takes part. */
 static const uint64_t *other_actions(struct reduction *r, uint64_t set) {
+  assert((set & r->view.active) != 0 && (set & r->view.visible) == 0);
   const uint64_t *one = r->others + (size_t)r->view.process_of[__builtin_ctzll(set)] * r->words;
   if ((set & (set - 1)) == 0)
     return one;
@@ -345,6 +348,8 @@ static void find_sets(struct reduction *r, bool best_only) {
     if (best_only && r->view.process[r->view.process_of[i]].count >= fewest)
       continue;
     uint64_t set = close_set(r, i, failed, closed);
+    /* A set contains its process, no visible step, and nothing whose closure has failed. */
+    assert(set == 0 || ((set >> i & 1) && (set & failed) == 0));
     uint32_t events = set == 0 ? all : count_events(r, set);
     r->need[i].closure = set;
     if (set == 0)

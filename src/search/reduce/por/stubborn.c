@@ -18,6 +18,7 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum {
@@ -363,6 +364,7 @@ static void begin_state(struct stubborn *s) {
 
 /* Puts the finished closure in front of the earlier, larger sets. */
 static void keep_set(struct stubborn *s) {
+  assert(s->n_enabled > 0 && s->n_enabled < s->n_best);
   size_t row = s->words;
   s->n_best = s->n_enabled;
   s->n_found += s->n_found < SETS ? 1 : 0;
@@ -397,11 +399,15 @@ uint32_t stubborn_find(struct stubborn *s, const struct stubborn_state *state, u
 }
 
 void stubborn_keep(const struct stubborn *s, uint32_t which, uint64_t *skip) {
+  assert(which < s->n_found);
   const uint64_t *found = s->found + which * (size_t)s->words;
   const struct relations *r = s->relations;
   for (uint32_t w = 0; w < s->words; w++)
     for (uint64_t rest = found[w]; rest != 0; rest &= rest - 1) {
       uint32_t i = 64 * w + (uint32_t)__builtin_ctzll(rest);
+      /* These steps are never in a reduced set (ts/control.h). */
+      assert(!(s->control->step[i].flags &
+               (TS_STEP_GLOBAL | TS_STEP_ENABLES | TS_STEP_CLOSES_CYCLE)));
       for (uint32_t k = r->first_action[i]; k < r->first_action[i + 1]; k++)
         bits_clear(skip, r->action[k]);
     }

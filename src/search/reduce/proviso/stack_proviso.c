@@ -3,6 +3,8 @@
 
 #include "base/array.h"
 
+#include <assert.h>
+
 /* The states of each segment whose hashes are in s->first. */
 enum { FIRST = 16 };
 
@@ -21,12 +23,15 @@ void stack_proviso_free(struct stack_proviso *s) {
 }
 
 void stack_proviso_pop(struct stack_proviso *s) {
+  assert(s->n > 0);
   struct reduced_segment *last = &s->segment[s->n - 1];
   if (last->n > FIRST)
     path_pop(&s->rest);
   else
     s->n_first--;
-  s->n -= --last->n == 0 ? 1 : 0;
+  last->n--;
+  if (last->n == 0)
+    s->n--;
   s->end = s->n == 0 ? 0 : s->segment[s->n - 1].depth + s->segment[s->n - 1].n;
 }
 
@@ -36,6 +41,7 @@ static bool extends_top(const struct stack_proviso *s, uint64_t depth) {
 }
 
 bool stack_proviso_has(const struct stack_proviso *s, uint64_t depth, uint64_t raw) {
+  assert(s->end <= depth); /* the states that have left the stack are popped */
   if (!extends_top(s, depth))
     return false;
   const struct reduced_segment *last = &s->segment[s->n - 1];
