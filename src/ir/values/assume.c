@@ -58,12 +58,8 @@ static void fill(struct pairs *p, const struct observed *observed, uint32_t a, u
   }
 }
 
-/* NULL if no useful table fits. */
-const struct pairs *pairs_assumed(const struct ir_model *m, const struct ts_shape *shape,
-                                  const struct bounds *bounds, const bool *tracked) {
-  struct pairs *p = pairs_open(m, shape, bounds, tracked);
-  for (uint32_t a = 0; p != NULL && a < p->n; a++)
+void pairs_assume(struct pairs *p, const struct observed *observed) {
+  for (uint32_t a = 0; a < p->n; a++)
     for (uint32_t b = 0; b < p->n; b++)
-      fill(p, m->assumed, a, b);
-  return p;
+      fill(p, observed, a, b);
 }

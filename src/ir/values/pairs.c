@@ -145,8 +145,10 @@ static struct pairs *number_slots(struct arena *arena, const struct values *valu
   return p;
 }
 
-struct pairs *pairs_open(const struct ir_model *m, const struct ts_shape *shape,
-                         const struct bounds *bounds, const bool *tracked) {
+/* Selects the slots to track and allocates an empty table. Returns NULL if no useful table fits
+ * the size limit. */
+static struct pairs *pairs_open(const struct ir_model *m, const struct ts_shape *shape,
+                                const struct bounds *bounds, const bool *tracked) {
   return number_slots(m->arena, values_of_slots(m, shape, bounds, tracked), shape->n_slots);
 }
 
@@ -645,8 +647,12 @@ static bool find_all(struct pairs_search *s, const struct ir_actions *actions,
 const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions *actions,
                                const struct ts_shape *shape, const struct small_steps *steps,
                                const struct bounds *bounds, const bool *tracked) {
-  if (m->assumed != NULL)
-    return pairs_assumed(m, shape, bounds, tracked);
+  if (m->assumed != NULL) {
+    struct pairs *assumed = pairs_open(m, shape, bounds, tracked);
+    if (assumed != NULL)
+      pairs_assume(assumed, m->assumed);
+    return assumed;
+  }
   struct arena *arena = m->arena;
   struct pairs_search s = {.model = m, .shape = shape};
   s.p = pairs_open(m, shape, bounds, tracked);

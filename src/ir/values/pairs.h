@@ -59,11 +59,6 @@ static inline uint32_t pairs_index(const struct pairs *p, uint32_t number, int32
                                      : p->index[VALUES_BITS * number + (uint32_t)at];
 }
 
-/* Selects the slots to track and allocates an empty table. Returns NULL if no useful table fits
- * the size limit. */
-struct pairs *pairs_open(const struct ir_model *, const struct ts_shape *,
-                         const struct bounds *, const bool *tracked);
-
 /* Runs the analysis in the model's arena. Returns NULL if it would take too much time or
  * memory. tracked[p] says whether the slots of process p may be tracked; they are zero while it
  * does not exist. If `tracked` is NULL, all may be, and all processes always exist. */
@@ -71,10 +66,9 @@ const struct pairs *pairs_find(const struct ir_model *, const struct ir_actions 
                                const struct ts_shape *, const struct small_steps *steps,
                                const struct bounds *, const bool *tracked);
 
-/* The table of the pairs that a pilot search observed. pairs_find() returns it if the model has
- * `assumed`. */
-const struct pairs *pairs_assumed(const struct ir_model *, const struct ts_shape *,
-                                  const struct bounds *, const bool *tracked);
+/* Fills an empty table with the pairs that a pilot search observed. pairs_find() does this if
+ * the model has `assumed`. */
+void pairs_assume(struct pairs *, const struct observed *);
 
 /* Sets now[number] to the index of each tracked slot's value in the state. */
 void pairs_read(const struct pairs *, const struct partial_state *, uint8_t *now);

@@ -84,16 +84,13 @@ static uint32_t prefer_marks(struct arena *arena, struct buchi_edge *edge, uint3
 }
 
 #ifndef NDEBUG
-/* What struct buchi promises of edge i. Every pass over automata ends in buchi_make(), so this
- * checks each of them. */
+/* True if edge i is within the automaton and in order. Every pass over automata ends in
+ * buchi_make(), so this checks each of them. */
 static bool is_proper_edge(const struct buchi *b, uint32_t i) {
   const struct buchi_edge *e = &b->edge[i];
   if (e->from >= b->n_states || e->to >= b->n_states || (e->marks & ~buchi_all_marks(b)) != 0)
     return false;
-  if (i == 0 || b->edge[i - 1].from < e->from)
-    return true;
-  return b->edge[i - 1].from == e->from &&
-         (!b->state_marks || b->edge[i - 1].marks == e->marks);
+  return i == 0 || b->edge[i - 1].from <= e->from;
 }
 #endif
 

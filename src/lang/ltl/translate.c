@@ -77,6 +77,16 @@ static const struct buchi *with_one_mark(const struct buchi *b,
   return best;
 }
 
+#ifndef NDEBUG
+/* True if all edges of a state have the same marks, as a never claim needs. */
+static bool has_marks_on_states(const struct buchi *b) {
+  for (uint32_t i = 1; i < b->n_edges; i++)
+    if (b->edge[i].from == b->edge[i - 1].from && b->edge[i].marks != b->edge[i - 1].marks)
+      return false;
+  return b->state_marks;
+}
+#endif
+
 struct buchi *translate_reduce(const struct buchi *b, const struct translate_options *o) {
   b = reduce(b, o->steps);
   if (o->steps & TRANSLATE_CLEAN)
@@ -84,7 +94,7 @@ struct buchi *translate_reduce(const struct buchi *b, const struct translate_opt
   if (o->acceptance != TRANSLATE_GENERALISED)
     b = with_one_mark(b, o);
   assert(o->acceptance == TRANSLATE_GENERALISED || b->n_marks <= 1);
-  assert(o->acceptance != TRANSLATE_STATES || b->state_marks);
+  assert(o->acceptance != TRANSLATE_STATES || has_marks_on_states(b));
   return (struct buchi *)b;
 }
 
