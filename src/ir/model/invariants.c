@@ -36,8 +36,9 @@ static void check_variable(struct inspection *in, const struct ir_variable *v,
   require(in, v->owner == owner, "a variable is listed by its owner");
   require(in, v->is_array ? v->length > 0 : v->length == 1,
           "a scalar has one element, and an array at least one");
-  if (!require(in, v->type != NULL && v->type->bits >= 1 && v->type->bits <= 32,
-               "a variable has a type of 1 to 32 bits"))
+  const bool has_type = v->type != NULL && v->type->bits >= 1 && v->type->bits <= 32;
+  require(in, has_type, "a variable has a type of 1 to 32 bits");
+  if (!has_type)
     return;
   for (uint32_t i = 0; v->initial != NULL && i < v->length; i++)
     require(in, v->initial[i] == ir_truncate(v->initial[i], v->type->bits, v->type->is_signed),

@@ -93,7 +93,7 @@ static struct reduced_graph *reduced_graph_open(struct budget *budget) {
   return g;
 }
 
-/* accepts NULL */
+/* Accepts NULL. */
 static void reduced_graph_close(struct reduced_graph *g) {
   if (g == NULL)
     return;
