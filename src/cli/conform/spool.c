@@ -2,6 +2,7 @@
 #include "cli/conform/spool.h"
 
 #include "base/disk.h"
+#include "base/exit_status.h"
 #include "base/text.h"
 
 #include <assert.h>
@@ -48,7 +49,7 @@ struct spool *spool_open(struct loaded *l, struct arena *arena, const char *log)
   s->loaded = l;
   s->arena = arena;
   s->log = log;
-  s->disk = (struct disk){disk_default_folder(), .limit = MAX_BYTES};
+  s->disk = (struct disk){.folder = disk_default_folder(), .limit = MAX_BYTES};
   s->file.disk = &s->disk;
   for (uint32_t i = 0; i < CACHED_PAGES; i++)
     text_init(&s->cache[i].bytes, l->budget, BUDGET_OTHER);
@@ -60,10 +61,10 @@ static void check_disk(const struct spool *s) {
   if (s->disk.error == 0)
     return;
   if (s->disk.error == DISK_AT_LIMIT)
-    loaded_fail(s->loaded, 3, "%s: its lines need more than 4 GiB; check a beginning of it",
-                s->log);
+    loaded_fail(s->loaded, EXIT_INCONCLUSIVE,
+                "%s: its lines need more than 4 GiB; check a beginning of it", s->log);
   else if (s->loaded->status == 0)
-    loaded_fail(s->loaded, 3,
+    loaded_fail(s->loaded, EXIT_INCONCLUSIVE,
                 "%s: cannot keep its lines in %s: %s; set TMPDIR to another folder", s->log,
                 s->disk.folder, strerror(s->disk.error));
   arena_fail(s->arena);

@@ -4,6 +4,7 @@
 #include "cli/command.h"
 #include "cli/common/option_file.h"
 
+#include "base/exit_status.h"
 #include "report/format/number.h"
 #include "report/result/unreached.h"
 
@@ -18,7 +19,8 @@ static bool has_status(const struct cover *c, uint32_t goal, enum cover_status s
 static uint32_t count(const struct cover *c, enum cover_status status) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < c->goals.n; i++)
-    n += has_status(c, i, status);
+    if (has_status(c, i, status))
+      n++;
   return n;
 }
 
@@ -117,7 +119,9 @@ static int cover(struct runs *r) {
     print_summary(c);
   if (r->o->value[OPTION_JSON].given)
     write_option_file(&r->loaded, OPTION_JSON, &outfile_json, write_json, c);
-  return r->loaded.status != 0 ? r->loaded.status : c->limit != NULL ? 3 : 0;
+  if (r->loaded.status != EXIT_OK)
+    return r->loaded.status;
+  return c->limit != NULL ? EXIT_INCONCLUSIVE : EXIT_OK;
 }
 
 int command_cover(const struct options *o) {

@@ -1,6 +1,8 @@
 /* lines.c - splits a model's output into lines, and selects those that count. See lines.h. */
 #include "cli/runs/lines.h"
 
+#include "base/exit_status.h"
+
 #include <ctype.h>
 #include <string.h>
 #include <xxhash.h>
@@ -222,7 +224,7 @@ static int32_t read_print(void *lines, int32_t state[2], uint32_t statement,
     q.argument[i] = argument[i];
   struct line_answer *a = &l->cache[XXH3_64bits(&q, sizeof q) % CACHE_ENTRIES];
   if (!a->is_valid || memcmp(&a->question, &q, sizeof q) != 0) {
-    *a = (struct line_answer){q, .to = q.from};
+    *a = (struct line_answer){.question = q, .to = q.from};
     answer(l, a, &(struct inside_note){.n_values = n, .value = argument, .unknown = unknown});
   }
   state[0] = a->to.count;
@@ -260,7 +262,7 @@ void lines_keep_only(struct lines *l, struct line_position *at) {
   jmp_buf on_exhausted;
   jmp_buf *const outer = arena_guard_fallback(l->arena, &on_exhausted);
   if (setjmp(on_exhausted) == 0) {
-    lines_restore(l, &(struct line_set){kept, .n = 2});
+    lines_restore(l, &(struct line_set){.at = kept, .n = 2});
     at->partial = at->partial != 0;
   }
   arena_guard_fallback(l->arena, outer);
@@ -295,14 +297,15 @@ bool lines_compile(struct loaded *l, enum option option, struct line_patterns *l
     for (const char *c = text; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
       if (isalpha((unsigned char)c[1]))
         return loaded_fail(
-            l, 2,
+            l, EXIT_INVALID,
             "--%s '%.200s': POSIX regular expressions have no \\%c; write a class "
             "such as [0-9], [[:space:]] or [[:alnum:]_]",
             name, text, c[1]);
     const int error = regcomp(&list->at[list->n], text, REG_EXTENDED);
     if (error != 0) {
       regerror(error, &list->at[list->n], why, sizeof why);
-      return loaded_fail(l, 2, "--%s '%.200s' is no regular expression: %s", name, text, why);
+      return loaded_fail(l, EXIT_INVALID, "--%s '%.200s' is no regular expression: %s", name,
+                         text, why);
     }
   }
   return true;

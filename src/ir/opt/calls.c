@@ -16,6 +16,8 @@
 #include "ts/facts.h"
 #include "ts/symmetry.h"
 
+#include <assert.h>
+
 struct calls {
   const struct ir_model *model;
   bool *is_run; /* by template */
@@ -93,14 +95,16 @@ static void use_as_channel(struct calls *c, const struct ir_expr *e) {
     return;
   }
   const struct ir_variable *v = e->variable;
-  c->other_uses -= v->owner != NULL;
+  if (v->owner != NULL)
+    c->other_uses--;
   for (uint32_t k = 0; v->initial != NULL && k < v->length; k++)
     c->is_noticed |= (uint32_t)v->initial[k] > c->n_global_channels;
 }
 
 static void count_use(void *context, struct ir_expr *e) {
   struct calls *c = context;
-  c->other_uses += is_channel_variable(e) && e->variable->owner != NULL;
+  if (is_channel_variable(e) && e->variable->owner != NULL)
+    c->other_uses++;
   if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE)
     use_as_channel(c, e->a);
   if (e->kind == IR_POLL)
@@ -142,7 +146,8 @@ static void use_channels(struct calls *c, const struct ir_process *p) {
 static bool channels_stay_local(struct calls *c) {
   const struct ir_model *m = c->model;
   for (uint32_t i = 0; i < m->n_channels; i++)
-    c->n_global_channels += m->channel[i]->owner == NULL;
+    if (m->channel[i]->owner == NULL)
+      c->n_global_channels++;
   ir_visit_model(m, &(struct ir_visitor){count_use, c});
   for (uint32_t i = 0; i < m->n_processes; i++)
     use_channels(c, m->process[i]);
@@ -212,7 +217,8 @@ bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape)
 static bool may_reach_limit(const struct ir_model *m) {
   uint32_t channels = 0;
   for (uint32_t i = 0; i < m->n_channels; i++)
-    channels += m->channel[i]->owner == NULL;
+    if (m->channel[i]->owner == NULL)
+      channels++;
   for (uint32_t i = 0; i < m->n_slots; i++) {
     uint32_t most = 0;
     for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
@@ -270,6 +276,8 @@ void ir_guard_removals(const struct ir_model *m, const struct ts_control *contro
     finishes[i] = finishing_edges(m, m->process[i]);
   for (uint32_t i = 0; i < control->n_steps; i++) {
     const struct ts_process *p = &control->process[step[i].process];
+    assert(p->tag >= 1 && p->tag <= m->n_processes);
+    assert(i - control->first_step[p->first] < m->process[p->tag - 1]->n_edges);
     /* The tag is 1 + the index of the template, and a process's steps are in the order of its
      * edges. */
     if (control->starts.start[i + 1] > control->starts.start[i] ||

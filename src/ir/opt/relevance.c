@@ -17,6 +17,8 @@
 #include "ir/model/visit.h"
 #include "ts/ts.h"
 
+#include <assert.h>
+
 #define ALL UINT32_MAX
 
 struct flow {
@@ -100,7 +102,8 @@ static bool for_alias(struct relevance *r, struct alias alias, channel_fn *f, vo
     f(r, alias.one, context);
   for (uint32_t i = 0; alias.one == NULL && i < r->model->n_channels; i++) {
     const struct ir_channel *c = r->model->channel[i];
-    number += c->owner == NULL;
+    if (c->owner == NULL)
+      number++;
     if (alias_includes(&alias, c, number))
       f(r, c, context);
   }
@@ -379,6 +382,7 @@ static struct relevance *allocate(const struct ir_model *m, const struct ts_shap
 }
 
 struct relevance *relevance_find(const struct ir_model *m, const struct ts_shape *shape) {
+  assert(m->embedded == NULL); /* C may read any variable */
   struct relevance *r = allocate(m, shape);
   for (uint32_t i = 0; i < m->n_processes; i++) {
     r->process = m->process[i];

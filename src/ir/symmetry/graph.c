@@ -8,6 +8,7 @@
 
 #include "base/system/sort.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MAX_GUESSES = 24, FEW_ARCS = 12 };
@@ -41,6 +42,7 @@ static void sort_arcs(struct arc *arc, uint32_t n) {
 }
 
 void graph_push(struct coloured_graph *g, uint64_t label, uint32_t to) {
+  assert(to < g->vertex.n); /* the graph is acyclic */
   *ARENA_PUSH(g->terms->arena, &g->pending) = (struct arc){label, to};
 }
 
@@ -117,7 +119,8 @@ static uint32_t list_colours(struct coloured_graph *g, const uint64_t *colour,
     if (other != NULL && other[v] == colour[v])
       continue;
     const uint32_t i = entry_of(g, colour[v]);
-    count += g->key[i] == 0;
+    if (g->key[i] == 0)
+      count++;
     g->key[i] = colour[v] | 1;
     g->next[v] = g->head[i];
     g->head[i] = v;

@@ -11,6 +11,7 @@
 #include "ir/symmetry/group.h"
 #include "ts/product/invariant.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Work is counted in units of some nanoseconds. */
@@ -151,8 +152,11 @@ static struct ts_group *find_shared_group(struct analysis *a, struct group *own)
   const uint32_t n_claims = a->network.model->claims.n;
   struct ts_group **out = &a->out->group[n_claims];
   uint32_t n_shared = 0;
-  for (uint32_t i = 0; i < n_claims; i++)
-    n_shared += a->has_claim[i] = own->class.n > 0 && may_share(a, i);
+  for (uint32_t i = 0; i < n_claims; i++) {
+    a->has_claim[i] = own->class.n > 0 && may_share(a, i);
+    if (a->has_claim[i])
+      n_shared++;
+  }
   struct group *fixing = n_shared > 0 ? find_group(a, NULL) : own;
   *out = complete(a, fixing); /* in case the work runs out below */
   if (n_shared < 2 || n_claims > MAX_EXCHANGED || group_size(fixing) >= group_size(own))
@@ -257,6 +261,9 @@ void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *ob
     if (a->out->group[i] == NULL)
       a->out->group[i] = i < m->claims.n && shares_group(a, i) ? a->out->group[m->claims.n]
                                                                : no_group(a, a->obstacle);
+  /* Tasks that share a search must have the same representatives. */
+  for (uint32_t i = 0; i < m->claims.n; i++)
+    assert(!shares_group(a, i) || a->out->group[i] == a->out->group[m->claims.n]);
   keep_ended_processes(a);
   shape->symmetry = a->out;
   arena_close(arena);

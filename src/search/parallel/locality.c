@@ -49,12 +49,11 @@ static void count_changes(struct choice *c) {
   batch.context = w;
   for (uint32_t i = 0; i < c->sample.n && !worker_is_overdue(w); i++) {
     const uint8_t *row = c->sample.rows + i * c->sample.stride;
-    struct survey_events e = {
-        .ts = ts, .batch = &batch, .state = row, .length = c->sample.edge[i].length};
+    struct ts_events e = ts_events_of(ts, row, c->sample.edge[i].length, &batch);
     while (survey_next(&e))
       for (size_t b = 0; b < batch.stride; b++)
-        c->changes[b] += row[b] != e.row[b];
-    c->events += e.fired;
+        c->changes[b] += row[b] != e.row[b] ? 1 : 0;
+    c->events += e.n_fired;
   }
 }
 
@@ -94,7 +93,7 @@ static uint32_t take_half(struct choice *c, bool is_front) {
     c->key[i] = wire_key(t, c->sample.rows + i * c->sample.stride);
   sort_items(c->key, c->sample.n, sizeof *c->key, compare);
   for (uint32_t i = 0; i < c->sample.n; i++)
-    n += i == 0 || c->key[i] != c->key[i - 1];
+    n += i == 0 || c->key[i] != c->key[i - 1] ? 1 : 0;
   return n;
 }
 

@@ -6,7 +6,7 @@
  * state is packed between ranks and if rows are long. Otherwise it is copied as it is, preceded
  * by its length if lengths vary.
  *
- * Once the partitions have a codec (codecs.c), the state is encoded instead, after its size in
+ * Once the partitions have a codec (team.c), the state is encoded instead, after its size in
  * two bytes, and its owner stores these bytes without decoding them. The size 0 precedes a
  * state that the codec does not cover yet. A bit beside the number of notes marks such a box.
  *
@@ -187,7 +187,7 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
       at += bytes;
     }
     out->at = at;
-    crossed += to != me;
+    crossed += to != me ? 1 : 0;
   }
   p->at.rows += i - p->at.sent;
   p->status->crossed += crossed;
@@ -346,7 +346,7 @@ void wire_receive(struct partition *p,
         in->at + (transport->ranks == NULL ? 0 : (in->end - in->at) / EARLY_PART);
     while (in->at < early && !p->search.stop)
       read_batch(p, in, take);
-    n += in->at < in->end;
+    n += in->at < in->end ? 1 : 0;
   }
   while (n > 0 && !p->search.stop) {
     uint32_t kept = 0;

@@ -87,6 +87,7 @@ static void inherit(struct reduction *r, uint64_t depth, uint32_t action) {
   const uint64_t *removed = set_of(r, depth - 1, REMOVED);
   for (uint32_t w = 0; w < r->words; w++)
     asleep[w] = inheritable[w] & ~removed[w] & ((slept[w] & independent[w]) | smaller[w]);
+  assert(!bits_test(asleep, action)); /* it would lose its own second execution */
   if (!r->removes)
     memcpy(set_of(r, depth, INHERITABLE), asleep, r->words * sizeof *asleep);
 }
@@ -109,7 +110,7 @@ static bool push(struct reduction *r, const struct open *open) {
  * sleep_fired() drops the rows. */
 static const uint64_t *sleep_skip(struct reduction *r, const struct open *open) {
   bool begins = open_is_unfired(open);
-  uint64_t keep = open->depth + !begins;
+  uint64_t keep = open->depth + (begins ? 0 : 1);
   while (r->path.n > keep)
     path_pop(&r->path);
   if (r->out_of_memory)

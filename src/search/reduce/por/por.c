@@ -32,6 +32,7 @@
 
 #include "base/bits.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum {
@@ -246,6 +247,7 @@ static struct need *need_of(struct reduction *r, uint32_t bit) {
   need->lower = process_view_at(&r->view, bounds.lower);
   need->upper = process_view_at(&r->view, bounds.upper);
   need->undecided = bounds.undecided;
+  assert((need->lower & ~need->upper) == 0);
   return need;
 }
 
@@ -300,6 +302,7 @@ static uint32_t count_events(const struct reduction *r, uint64_t set) {
 
 /* The actions in which no process of the set takes part. */
 static const uint64_t *other_actions(struct reduction *r, uint64_t set) {
+  assert((set & r->view.active) != 0 && (set & r->view.visible) == 0);
   const uint64_t *one = r->others + (size_t)r->view.process_of[__builtin_ctzll(set)] * r->words;
   if ((set & (set - 1)) == 0)
     return one;
@@ -325,7 +328,7 @@ static void insert_set(struct reduction *r, uint64_t set, uint32_t events) {
       r->choice[at] = r->choice[at - 1];
   if (at < CHOICES)
     r->choice[at] = (struct choice){events, set};
-  r->n_choices += r->n_choices < CHOICES;
+  r->n_choices += r->n_choices < CHOICES ? 1 : 0;
 }
 
 /* Finds the best closures of the processes that have an event. With `best_only`, it skips a
@@ -345,9 +348,14 @@ static void find_sets(struct reduction *r, bool best_only) {
     if (best_only && r->view.process[r->view.process_of[i]].count >= fewest)
       continue;
     uint64_t set = close_set(r, i, failed, closed);
+    /* A set contains its process, no visible step, and nothing whose closure has failed. */
+    assert(set == 0 || ((set >> i & 1) && (set & failed) == 0));
     uint32_t events = set == 0 ? all : count_events(r, set);
     r->need[i].closure = set;
-    *(set == 0 ? &failed : &closed) |= UINT64_C(1) << i;
+    if (set == 0)
+      failed |= UINT64_C(1) << i;
+    else
+      closed |= UINT64_C(1) << i;
     if (events < all)
       insert_set(r, set, events);
     fewest = events < fewest ? events : fewest;
