@@ -47,6 +47,18 @@ def members(answer):
 # ---- the plan -----------------------------------------------------------------------------
 
 
+def check_ranks_follow_the_passes_of_weak_memory(t):
+    t.file("m.pml", "byte x, inside; bit y; inline fence() { skip }\n"
+                    "active proctype P() { byte i; do :: i < 6 -> i++; x = i :: else -> break od;\n"
+                    "  if :: !y -> inside++ :: else fi }\n"
+                    "active proctype Q() { y = 1; fence(); if :: !x -> inside++ :: else fi; assert(inside < LIMIT) }\n")
+    for limit, status in (("2", 1), ("3", 0)):
+        words = ["m.pml", "-D", "LIMIT=" + limit, "--memory-model", "tso", "--plan", "none"]
+        answer = check(t, 2, *words, status=status)
+        assert members(answer) == 2 and answer["memory_model"]["buffer"] == 8, answer
+    assert answer["states"]["stored"] == t.check(*words)["states"]["stored"]
+
+
 def check_racers_get_the_cores_of_lenders(t):
     t.environment.update(CAIRN_CPUS="4", CAIRN_SCALE="100", CAIRN_SYMBOLIC="last", CAIRN_WINNER="main")
     words = [t.file("m.dve", GRID), "--invariant", "n0 + n1 + n2 < 99"]

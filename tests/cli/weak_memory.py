@@ -209,7 +209,7 @@ def check_what_the_pass_cannot_treat_is_refused_at_its_line(t):
 
 def check_misplaced_options_are_refused(t):
     t.file("m.dve", "process P { state a; init a; }\nsystem async;\n")
-    t.error("check", "m.dve", *TSO, says="Promela")
+    t.error("check", "m.dve", *TSO, says="has no effect in models of the language dve")
     example(t, "peterson.pml")
     for words in (["--find-fences"], ["--fence", "21"], ["--ghost", "inside"], ["--buffer", "2"]):
         t.error("check", "peterson.pml", *words, says="--memory-model")
@@ -242,12 +242,13 @@ def check_the_counterexample_marks_delays_commits_and_old_values(t):
 
 
 def check_trails_replay_under_every_model_and_after_an_edit(t):
-    for model in (TSO, PSO, RA):
+    for model, store in ((TSO, "turn = 1 - _pid"), (PSO, "turn = 1 - _pid"), (RA, "flag[_pid] = true")):
         text = (Path(t.source) / "models/peterson.pml").read_text()
-        first = t.run("check", t.file("m.pml", text), *model, "--fence", "20", "-q", "--force", status=1).stdout
+        words = [t.file("m.pml", text), *model, "--fence", "20", "-q", "--trail", "m.trail"]
+        first = t.run("check", *words, status=1).stdout
         assert t.run("trail", "m.pml", "m.trail").stdout.startswith(first)
         t.file("m.pml", text.replace("only for the assertion", "a ghost"))
-        assert "reordering: the store 'turn = 1 - _pid'" in t.run("trail", "m.pml", "m.trail").stdout
+        assert f"reordering: the store '{store}'" in t.run("trail", "m.pml", "m.trail").stdout
 
 
 # ---- the other commands -------------------------------------------------------------------
@@ -285,7 +286,7 @@ def check_conform_explains_a_log_that_only_weak_memory_gives(t):
 def check_a_checkpoint_resumes_its_pass(t):
     words = [example(t, "peterson.pml"), *TSO, "-D", "FENCED", "--plan", "none"]
     whole = t.check(*words)
-    t.check(*words, "--checkpoint", "c", "--max-visits", "50", status=3)
+    t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "50", status=3)
     resumed = t.check("peterson.pml", "--resume", "c")
     assert resumed["states"]["stored"] == whole["states"]["stored"]
     assert resumed["memory_model"] == whole["memory_model"]
@@ -299,11 +300,11 @@ def check_the_fences_suffice_and_none_can_go(t):
                                         ("peterson.pml", RA, ["20", "21"], 3), ("wakeup.pml", RA, ["18", "30"], 0)):
         answer = find(t, example(t, name), *model, status=status)
         assert places(answer["fences"]) == wanted and answer["doubtful_fences"] == [], answer["fences"]
-        assert t.files() == sorted({name, "peterson.pml"})
+        assert not [file for file in t.files() if file.endswith(".trail")]
         t.check(name, *model, "--fence", ",".join(wanted), status=status)
         for place in wanted:
             rest = [word for other in wanted if other != place for word in ("--fence", other)]
-            t.check(name, *model, *rest, "--trail", "none", status=1)
+            t.check(name, *model, *rest, "--trail", "t", status=1)
 
 
 def check_needless_fences_are_named(t):
@@ -333,9 +334,9 @@ def check_an_undecided_search_is_no_pass(t):
                     "active proctype Q() { y = 1; fence(); y = 2; y = 3; y = x }\nactive proctype R() { y < 9 }\n")
     words = ["m.pml", *TSO, "--plan", "none"]
     needed = t.check(*words)["states"]["stored"]
-    assert places(find(t, *words)["unneeded"]) == ["3", "4"]
+    assert places(find(t, *words)["unneeded"]) == ["3.2", "4.2"]
     answer = find(t, *words, "--max-states", str(needed + 1))
-    assert answer["unneeded"] == [] and places(answer["maybe_unneeded"]) == ["3", "4"], answer
+    assert answer["unneeded"] == [] and places(answer["maybe_unneeded"]) == ["3.2", "4.2"], answer
 
 
 @large

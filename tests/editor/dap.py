@@ -68,6 +68,19 @@ def check_it_stops_at_the_error_and_steps_back(t):
     d.end()
 
 
+def check_weak_memory_is_marked(t):
+    text = "byte data; bit flag;\nactive proctype W() {\n  data = 7;\n  flag = 1\n}\n" \
+           "active proctype R() { flag; assert(data == 7) }\n"
+    d = checked(t, text, "m.pml", "--memory-model", "pso")
+    assert d.launch(model="m.pml") == ("exception", "R[1] after step 5 of 5", 6)
+    said = d.output()
+    for mark in ("delayed: data = 7 waits", "committed: flag = 1 reaches memory", "old value: data is 0 here",
+                 "reordering: the store 'data = 7' of W[0] (m.pml:3, step 1) had not arrived"):
+        assert mark in said, said
+    assert d.scope("Globals") == {"data": "0", "flag": "1"} and d.scope("Locals") == {}
+    d.end()
+
+
 def check_breakpoints_in_both_directions(t):
     d = checked(t, RELAY)
     assert d.launch([3, 10, 12], model="m.pml") == ("breakpoint", "Receiver[1] after step 1 of 4", 10)

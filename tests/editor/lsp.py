@@ -277,6 +277,16 @@ def check_settings(t):
     e.end()
 
 
+def check_weak_memory_in_the_settings(t):
+    text = "byte data; bit flag;\nactive proctype W() { data = 7; flag = 1 }\n" \
+           "active proctype R() { flag; assert(data == 7) }\n"
+    for model, verdict in (("tso", "verified"), ("pso", "violated")):
+        e = Editor(t, arguments=["--memory-model", model])
+        assert e.open("m.pml", text) == [] and e.check("m.pml") == verdict
+        assert "cannot treat _last" in e.open("last.pml", text.replace("flag;\n", "flag;\ninit { _last }\n"))[0][2]
+        e.end()
+
+
 def check_editing_runs_no_c_and_writes_nothing(t):
     t.file("cc", '#!/bin/sh\ntouch "$0.ran"\n')
     os.chmod(t.folder / "cc", 0o755)
