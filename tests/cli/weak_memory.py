@@ -37,6 +37,11 @@ active [2] proctype P() {
   fi
 }
 """
+# The error needs all six stores in one buffer.
+BURST = FENCE + """byte x, inside; bit y;
+active proctype P() { byte i; do :: i < 6 -> i++; x = i :: else -> break od; if :: !y -> inside++ :: else fi }
+active proctype Q() { y = 1; fence(); if :: !x -> inside++ :: else fi; assert(inside < 2) }
+"""
 ENDLESS_STORES = """bit x;
 active proctype Writer() { do :: x = 1; x = 0 od }
 active proctype Reader() { do :: x -> skip :: else od }
@@ -49,15 +54,6 @@ def crossed(t, first="skip", second="skip"):
 
 def example(t, name):
     return t.file(name, (Path(t.source) / "models" / name).read_text())
-
-
-def burst(t, stores):
-    """The error needs all these stores in one buffer."""
-    return t.file("m.pml", "byte x, inside; bit y;\n"
-                  f"active proctype P() {{ byte i; do :: i < {stores} -> i++; x = i :: else -> break od;\n"
-                  "  if :: !y -> inside++ :: else fi }\n"
-                  "inline fence() { skip }\n"
-                  "active proctype Q() { y = 1; fence(); if :: !x -> inside++ :: else fi; assert(inside < 2) }\n")
 
 
 def find(t, *words, status=0):
@@ -90,13 +86,12 @@ def check_a_proof_names_the_model_and_what_it_leaves_out(t):
 
 
 def check_buffers_grow_until_they_suffice(t):
-    answer = t.check(burst(t, 6), *TSO, status=1)
+    answer = t.check(t.file("m.pml", BURST), *TSO, status=1)
     assert answer["memory_model"]["buffer"] == 8 and answer["memory_model"]["without"] == "verified"
     answer = t.check("m.pml", *TSO, "--buffer", "5", status=3)
     assert answer["memory_model"]["bounded"] and answer["memory_model"]["buffer"] == 5
     t.check("m.pml", *TSO, "--buffer", "6", status=1)
-    t.file("m.pml", (t.folder / "m.pml").read_text().replace("break od;", "break od; fence();")
-           .replace("inline fence() { skip }\n", "").replace("byte x,", FENCE + "byte x,"))
+    t.file("m.pml", BURST.replace("break od;", "break od; fence();"))
     assert t.check("m.pml", *TSO)["memory_model"]["buffer"] == 8
     assert t.check("m.pml", *TSO, "--buffer", "5", "--full-buffer", "stop", status=3)["error"] is None
 
@@ -308,7 +303,8 @@ def check_the_fences_suffice_and_none_can_go(t):
 
 
 def check_needless_fences_are_named(t):
-    t.file("m.pml", MESSAGE.replace("data = 7;", "data = 7;\n  fence();").replace("flag = 1\n", "flag = 1;\n  fence()\n"))
+    fenced = MESSAGE.replace("data = 7;", "data = 7;\n  fence();")
+    t.file("m.pml", fenced.replace("flag = 1\n", "flag = 1;\n  fence()\n"))
     assert places(find(t, "m.pml", *TSO)["unneeded"]) == ["5", "7"]
     answer = find(t, "m.pml", *PSO)
     assert places(answer["unneeded"]) == ["7"] and answer["fences"] == []
@@ -329,9 +325,11 @@ def check_an_undecided_search_is_no_pass(t):
     answer = find(t, "peterson.pml", *TSO, "--max-states", "20", status=3)
     assert answer["verdict"] == "inconclusive" and answer["unneeded"] == []
     # The proof with both fences fits into the limit, and the larger ones without them do not.
-    t.file("m.pml", FENCE + "byte x, y;\n"
-                    "active proctype P() { x = 1; fence(); x = 2; x = 3; x = 4 }\n"
-                    "active proctype Q() { y = 1; fence(); y = 2; y = 3; y = x }\nactive proctype R() { y < 9 }\n")
+    t.file("m.pml", FENCE + """byte x, y;
+active proctype P() { x = 1; fence(); x = 2; x = 3; x = 4 }
+active proctype Q() { y = 1; fence(); y = 2; y = 3; y = x }
+active proctype R() { y < 9 }
+""")
     words = ["m.pml", *TSO, "--plan", "none"]
     needed = t.check(*words)["states"]["stored"]
     assert places(find(t, *words)["unneeded"]) == ["3.2", "4.2"]
