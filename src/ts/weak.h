@@ -37,9 +37,10 @@ struct ts_locked_step {
   struct ts_position position; /* of its first store */
   const char *text;            /* likewise */
   enum ts_lock_reason {
-    TS_LOCK_EXCHANGE, /* an atomic sequence that tests or copies a variable, and stores it */
+    TS_LOCK_EXCHANGE, /* an atomic sequence that tests or copies a scalar, and stores it */
     TS_LOCK_SEQUENCE, /* any other one that stores, and loads what others may store */
     TS_LOCK_UPDATE,   /* x = f(x), where others store x too */
+    TS_LOCK_FENCE,    /* a store that a fence follows within its atomic sequence */
     TS_LOCK_INIT      /* a store of init while others may run */
   } reason;
 };

@@ -119,6 +119,23 @@ def check_stores_arrive_in_the_end(t):
         t.check("spin.pml", *model, "--ltl", "<> seen", status=1)
 
 
+def check_claims_keep_their_sequentially_consistent_counterexamples(t):
+    rest = "byte x, y; bit ghost;\nactive proctype Q() { end: x + y == 3 }\n"
+    for body, claim in (("x = 1; y = 1", "never { x == 0; x == 1 }"),
+                        ("atomic { x = 1; y = 1 }", "ltl p { <> (x != y) }"),
+                        ("d_step { x = 1; ghost = 1 }; y = 1", "ltl p { <> (ghost && !x) }"),
+                        ("atomic { x = 1; y = 1; x == 2 }", "ltl p { <> (x != y) }"),
+                        ("x = 1; L: y = 1", "ltl p { <> (P@L && x == 0) }")):
+        t.file("m.pml", rest + "active proctype P() { " + body + " }\n" + claim)
+        for model in ([], TSO, PSO, RA):
+            words = ["m.pml", *model, "--no-deadlock", "--trail", "m.trail"]
+            if model == RA and claim.startswith("never"):
+                t.error("check", *words, says="m.pml:4:9: error: --memory-model ra cannot treat never claim")
+                continue
+            for engine in ("explicit", "symbolic"):
+                t.check(*words, "--engine", engine, status=1)
+
+
 def check_a_rendezvous_is_a_fence_for_both(t):
     t.file("m.pml", "byte x, y; chan v = [0] of { byte };\n"
                     "active proctype P() { byte r; x = 1; v!1; r = y; assert(r == 1) }\n"
@@ -164,11 +181,40 @@ def check_a_proof_that_rests_on_a_guess_warns(t):
     assert not t.check("m.pml", *TSO, "--ghost", "tries", status=1)["memory_model"]["rests_on_guess"]
 
 
-def check_init_as_a_thread_warns(t):
-    t.file("m.pml", "byte data; bit flag;\nactive proctype R() { flag; assert(data == 7) }\n"
-                    "init { data = 7; flag = 1 }\n")
-    done = t.run("check", "m.pml", *PSO, "-q")
-    assert "if init is a thread of the program, make it a proctype" in done.stdout + done.stderr
+def guesses(t, text, *words):
+    found = t.check(t.file("m.pml", text), *words)["memory_model"]
+    reasons = {step["reason"] for step in found["locked"] if step["guessed"]}
+    assert found["rests_on_guess"] == bool(reasons)
+    return reasons
+
+
+def check_init_as_a_thread_is_a_guess(t):
+    reader = "byte data; bit flag, go;\nproctype R() { go = 1; flag; assert(data == 7) }\n"
+    assert guesses(t, reader + "init { run R(); data = 7; flag = 1 }", *PSO) == {"init"}
+    assert guesses(t, reader + "init { atomic { run R(); go; data = 7; flag = 1 } }", *PSO) == {"init"}
+    assert not guesses(t, reader + "init { byte i; atomic { run R(); i == 0; data = 7; flag = 1 } }", *PSO)
+
+
+def check_a_fence_in_the_sequence_of_its_store_is_a_guess(t):
+    for body, model, wanted in (("flag = 1; fence()", PSO, {"fence"}), ("flag = 1; fence()", RA, {"fence"}),
+                                ("flag = 1; fence()", TSO, set()), ("fence(); flag = 1", PSO, set())):
+        assert guesses(t, MESSAGE.replace("flag = 1", "atomic { " + body + " }"), *model) == wanted, (body, model)
+
+
+def check_a_test_and_store_of_an_array_is_no_sure_lock(t):
+    text = """bit flag[2]; byte inside;
+active [2] proctype P() {
+  byte me = _pid;
+  atomic { !flag[me] -> flag[me] = 1 };
+  if :: !flag[1 - me] -> inside++; assert(inside == 1) :: else fi
+}
+"""
+    assert guesses(t, text, *TSO) == {"sequence"}
+    t.check(t.file("m.pml", text.replace("[me]", "[_pid]")), *TSO, status=1)
+
+
+def check_a_payload_may_be_updated(t):
+    t.check(t.file("m.pml", MESSAGE.replace("data = 7", "data = data + 7")), *PSO, status=1)
 
 
 # ---- refusals -----------------------------------------------------------------------------
@@ -318,6 +364,8 @@ def check_no_fence_mends_a_wrong_model(t):
     answer = find(t, example(t, "lock.pml"), *TSO, status=1)
     assert answer["message"].startswith("no set of fences makes the model pass") and answer["fences"] == []
     assert "lock.trail" in t.files()
+    t.file("m.pml", MESSAGE.replace("data = 7;", "atomic { data = 7;").replace("flag = 1", "flag = 1 }"))
+    assert find(t, "m.pml", *PSO, status=1)["message"].startswith("no set of fences outside atomic sequences")
 
 
 def check_an_undecided_search_is_no_pass(t):

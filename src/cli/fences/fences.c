@@ -23,12 +23,21 @@ static uint32_t count_added(const struct fence_search *s) {
   return n;
 }
 
+/* True if some place lies in an atomic sequence, where no fence was tried. */
+static bool skips_sequences(const struct fence_search *s) {
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    if (s->weak->places.at[i].is_in_sequence)
+      return true;
+  return false;
+}
+
 /* The verdict line without its first word. */
 static const char *sentence_of(const struct fence_search *s) {
   const char *result = s->result->child->text[CHILD_SENTENCE];
   const uint32_t n = count_added(s);
   if (s->result->verdict == OUTCOME_VIOLATED)
-    return arena_printf(s->arena, "no set of fences makes the model pass: %s", result);
+    return arena_printf(s->arena, "no set of fences%s makes the model pass: %s",
+                        skips_sequences(s) ? " outside atomic sequences" : "", result);
   if (n == 0)
     return arena_printf(s->arena, "without more fences, %s", result);
   return arena_printf(s->arena, "with %u more fence%s, %s", n, number_plural(n), result);

@@ -41,6 +41,7 @@ struct buffers {
   struct ir_variable *order;           /* 1 + the cell of each store, the oldest first */
   struct ir_variable *index, *is_full; /* scratch */
   struct weak_watch watch;             /* without a phase unless liveness is checked */
+  uint32_t *offer;                     /* by location: that of offer_commit() before it, or 0 */
   struct weak_edges out;
 };
 
@@ -391,6 +392,38 @@ static bool may_end_event(const struct buffers *b, const struct ir_edge *edge) {
   return ends;
 }
 
+/* True if a claim could tell an event that ends with this edge, and then the commits of its
+ * stores, from the same event under sequential consistency. */
+static bool may_show_commit(const struct buffers *b, const struct ir_edge *e, bool delays) {
+  const struct weak_process *p = b->process;
+  if (!b->weak->has_claims || b->now.total == 0 || weak_is_held(p, e))
+    return false;
+  if (!p->is_stored[e->from])
+    return true;
+  return delays && (b->weak->counts_steps || e->operation != NULL || e->n_effects > 1 ||
+                    p->locations.at[e->from].kind == TS_LABELLED ||
+                    p->locations.at[e->to].kind == TS_LABELLED);
+}
+
+/* Lets the event go on to a choice, which may commit the whole buffer at once. */
+static void offer_commit(struct buffers *b, struct ir_edge *e) {
+  struct weak *w = b->weak;
+  if (b->offer[e->to] == 0) {
+    const uint32_t at = b->offer[e->to] = weak_add_location(w, b->process, e->to, 0);
+    struct weak_builder commits = {
+        .weak = w, .edge = weak_implicit_edge(at, e->to, "all stores arrive at once")};
+    ARENA_PUSH(w->arena, &b->out)->edge = weak_implicit_edge(at, e->to, "stores stay delayed");
+    set_now(b, &b->at[e->to]);
+    commits.edge.guard = weak_with(w, IR_EQ, is_empty(b, &b->now), 0);
+    commit_all(b, &commits, NULL);
+    if (b->watch.phase != NULL)
+      weak_watch_settle(&commits, &b->watch);
+    weak_finish(&commits, &b->out);
+  }
+  e->to = b->offer[e->to];
+  e->flags |= IR_KEEPS_CONTROL;
+}
+
 static bool rewrite_edge(struct buffers *b, uint32_t i) {
   struct weak *w = b->weak;
   const struct weak_process *p = b->process;
@@ -408,19 +441,22 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
     commit_all(b, &e, NULL);
     set_now(b, NULL);
   }
-  bool changes_buffer = e.effects.n > 0;
+  const bool commits = e.effects.n > 0;
+  bool delays = false;
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
     const struct ir_effect effect = weak_read_effect(&reader, &original->edge.effect[k], false);
     mark_loads(&e, &reader.loads);
-    changes_buffer |= is_delayed(w, original, k);
+    delays |= is_delayed(w, original, k);
     if (is_delayed(w, original, k))
       delay_store(b, &e, effect);
     else
       weak_keep(&e, effect);
   }
-  if (b->watch.phase != NULL && (changes_buffer || !p->is_stored[e.edge.from]) &&
+  if (b->watch.phase != NULL && (commits || delays || !p->is_stored[e.edge.from]) &&
       may_end_event(b, &e.edge))
     weak_watch_settle(&e, &b->watch);
+  if (may_show_commit(b, &original->edge, delays))
+    offer_commit(b, &e.edge);
   weak_finish(&e, &b->out);
   return true;
 }
@@ -489,10 +525,12 @@ static bool rewrite_process(struct weak *w, struct weak_process *p,
     analyse(&b);
     add_variables(&b, phases);
   }
+  const uint32_t n = p->locations.n;
+  b.offer = ARENA_ARRAY(w->arena, n, uint32_t);
   for (uint32_t i = 0; i < p->edges.n; i++)
     if (!rewrite_edge(&b, i))
       return false;
-  for (uint32_t i = 0, n = p->locations.n; i < n; i++)
+  for (uint32_t i = 0; i < n; i++)
     if (b.at[i].total > 0 && p->is_stored[i] &&
         !(weak_is_end(p, i) ? drain_before(&b, i) : add_arrivals(&b, &b.at[i], i, i)))
       return false;

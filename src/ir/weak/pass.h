@@ -61,7 +61,9 @@ struct weak {
     struct weak_cell *at;
     uint32_t n, capacity;
   } cells;
-  bool checks_liveness; /* some claim needs fair commits */
+  bool has_claims;      /* other than goals, which test single states */
+  bool counts_steps;    /* one of them is not known to ignore stuttering */
+  bool checks_liveness; /* one of them needs fair commits */
 };
 
 /* The role of what a reference names. Locals, the variables of this pass and expressions of

@@ -2,8 +2,9 @@
  *
  * A global that several processes use is memory, unless it looks like bookkeeping for a
  * property: no process loads it, except to assert it, to print it or to update it. It is memory
- * even then if it looks like data: it is plainly stored and then asserted, as the payload of a
- * message is, or several proctypes plainly store it, so that the order of their stores shows.
+ * even then if it looks like data: it is asserted, as the payload of a message is, and is no
+ * counter of several processes; or several proctypes plainly store it, so that the order of
+ * their stores shows.
  *
  * The roles depend on the processes alone, and so are the same for every property.
  */
@@ -24,6 +25,7 @@ struct usage {
   bool is_asserted, is_updated;
   bool is_read_by_others; /* than init */
   bool is_set_by_init;
+  bool shares_elements; /* some store has another index than _pid, or none */
 };
 
 /* What one template does with a global. */
@@ -57,6 +59,14 @@ static bool is_update(const struct weak_load *load) {
   return load->effect != NULL && is_same(load->effect->target, load->source);
 }
 
+/* True of a[_pid]. */
+static bool is_own_element(const struct ir_expr *reference) {
+  const struct ir_expr *index = reference->kind == IR_ELEMENT ? reference->a : NULL;
+  while (index != NULL && index->kind == IR_CHECKED)
+    index = index->a;
+  return index != NULL && index->kind == IR_SELF;
+}
+
 /* ---- roles ---- */
 
 static void note_loads(struct roles *r, const struct weak_process *p, struct weak_loads loads) {
@@ -83,10 +93,12 @@ static void note_edge(struct roles *r, const struct weak_process *p, uint32_t i)
     bool updates = false;
     for (uint32_t j = 0; j < loads.n; j++)
       updates |= loads.at[j].effect == &e->effect[k] && is_update(&loads.at[j]);
-    if (v != TS_NONE && p->is_direct)
+    if (v != TS_NONE && p->is_direct) {
       r->usage[v].is_set_by_init = true;
-    else if (v != TS_NONE)
+    } else if (v != TS_NONE) {
       r->access[p->process->index][v] |= updates ? WRITES : WRITES | STORES;
+      r->usage[v].shares_elements |= !is_own_element(e->effect[k].target);
+    }
   }
 }
 
@@ -110,7 +122,8 @@ static void note_process(struct roles *r, const struct weak_process *p) {
 static enum ts_weak_role inferred_role(const struct usage *u) {
   if (u->n_users <= 1)
     return u->is_loaded ? TS_PRIVATE : TS_GHOST;
-  const bool is_data = !u->is_updated && (u->is_asserted || u->n_storing > 1);
+  const bool is_counter = u->is_updated && u->n_writers > 1;
+  const bool is_data = !is_counter && (u->is_asserted || u->n_storing > 1);
   return u->is_loaded || is_data ? TS_DELAYED : TS_GHOST;
 }
 
@@ -215,7 +228,11 @@ struct step_summary {
   bool loads_foreign, updates_foreign, uses_channel;
 };
 
-static bool has_other_writers(const struct roles *r, const struct weak_process *p, uint32_t v) {
+static bool has_other_writers(const struct roles *r, const struct weak_process *p,
+                              const struct ir_expr *reference) {
+  const uint32_t v = global_of(reference);
+  if (!r->usage[v].shares_elements && is_own_element(reference))
+    return false;
   const bool writes = (r->access[p->process->index][v] & WRITES) != 0;
   return r->usage[v].n_writers > (writes ? 1u : 0u);
 }
@@ -231,7 +248,7 @@ static void summarise(const struct roles *r, const struct weak_process *p, uint3
       continue;
     s->uses_channel |= weak_is_channel_load(load);
     if (weak_role(r->weak, load->source) != TS_DELAYED ||
-        !has_other_writers(r, p, global_of(load->source)))
+        !has_other_writers(r, p, load->source))
       continue;
     s->loads_foreign = true;
     s->updates_foreign |= is_update(load);
@@ -274,6 +291,36 @@ static bool is_in_step(const struct weak_process *p, uint32_t first, uint32_t i)
   return i == first || (sequence != 0 && p->edges.at[i].edge.sequence == sequence);
 }
 
+/* True if the edge is a fence of the text, or has the effect of one. */
+static bool acts_as_fence(const struct weak *w, const struct ir_edge *e) {
+  for (uint32_t k = 0; k < e->n_effects; k++)
+    if (e->effect[k].kind == IR_RUN || weak_role(w, e->effect[k].target) == TS_STRONG)
+      return true;
+  return e->fence != NULL;
+}
+
+/* True if a fence may follow a store within the event of a sequence. Both then take effect at
+ * once, so the store cannot overtake earlier ones. Under TSO it never could. */
+static bool fences_its_store(struct weak *w, const struct weak_process *p, uint32_t first) {
+  bool *follows_store = ARENA_ARRAY(w->arena, p->locations.n, bool);
+  for (bool again = w->options->model != TS_TSO; again;) {
+    again = false;
+    for (uint32_t i = first; i < p->edges.n; i++) {
+      const struct ir_edge *e = &p->edges.at[i].edge;
+      if (!is_in_step(p, first, i))
+        continue;
+      bool has_stored = follows_store[e->from];
+      if (has_stored && acts_as_fence(w, e))
+        return true;
+      for (uint32_t k = 0; k < e->n_effects; k++)
+        has_stored |= weak_role(w, e->effect[k].target) == TS_DELAYED;
+      if (has_stored && weak_is_held(p, e) && !follows_store[e->to])
+        again = follows_store[e->to] = true;
+    }
+  }
+  return false;
+}
+
 /* Decides for the step whose first edge is given, and marks its edges as done. */
 static void find_lock(const struct roles *r, struct weak_process *p, uint32_t first,
                       bool *is_done) {
@@ -287,11 +334,18 @@ static void find_lock(const struct roles *r, struct weak_process *p, uint32_t fi
       summarise(r, p, i, &s);
       is_done[i] = true;
     }
-  if (s.store == NULL || !(is_sequence ? s.loads_foreign || s.uses_channel : s.updates_foreign))
+  if (s.store == NULL)
     return;
+  if (!(is_sequence ? s.loads_foreign || s.uses_channel : s.updates_foreign)) {
+    if (is_sequence && fences_its_store(w, p, first))
+      list_locked(w, s.store, TS_LOCK_FENCE);
+    return;
+  }
+  /* The elements of an array that are tested and stored may differ, or have no other writer. */
   enum ts_lock_reason reason = is_sequence ? TS_LOCK_SEQUENCE : TS_LOCK_UPDATE;
   for (uint32_t v = 0; is_sequence && v < w->n_globals; v++)
-    reason = s.is_stored[v] && s.is_tested[v] ? TS_LOCK_EXCHANGE : reason;
+    if (s.is_stored[v] && s.is_tested[v] && w->model->global[v]->length == 1)
+      reason = TS_LOCK_EXCHANGE;
   list_locked(w, s.store, reason);
   for (uint32_t i = first; i < end; i++)
     p->edges.at[i].is_locked |= is_in_step(p, first, i);
@@ -308,10 +362,21 @@ static bool has_highest_priority(const struct ir_model *m, const struct ir_proce
   return true;
 }
 
+/* True if edge i of init may block until another process has moved. */
+static bool may_wait(const struct roles *r, const struct weak_process *p, uint32_t i) {
+  const struct weak_loads loads = weak_edge_loads(r->weak, p, i);
+  for (uint32_t k = 0; k < loads.n; k++) {
+    const uint32_t v = global_of(loads.at[k].source);
+    if (loads.at[k].effect == NULL && (v == TS_NONE || r->usage[v].n_writers > 0))
+      return true;
+  }
+  return p->edges.at[i].edge.operation != NULL;
+}
+
 /* By location of init: whether other processes may have moved. */
-static const uint8_t *find_company(struct weak *w, const struct weak_process *p) {
+static const uint8_t *find_company(const struct roles *r, const struct weak_process *p) {
+  struct weak *w = r->weak;
   uint8_t *company = ARENA_ARRAY(w->arena, p->locations.n, uint8_t);
-  const bool waits_first = w->model->n_active > 1;
   company[p->process->initial] =
       has_highest_priority(w->model, p->process) ? ALONE : IN_COMPANY;
   for (bool again = true; again;) {
@@ -321,8 +386,8 @@ static const uint8_t *find_company(struct weak *w, const struct weak_process *p)
       uint8_t after = company[e->from];
       for (uint32_t k = 0; k < e->n_effects && after == ALONE; k++)
         after = e->effect[k].kind == IR_RUN ? HAS_STARTED : ALONE;
-      const bool may_wait = waits_first && (e->guard != NULL || e->operation != NULL);
-      if (may_wait || (after == HAS_STARTED && !weak_is_held(p, e)))
+      const bool has_others = w->model->n_active > 1 || after == HAS_STARTED;
+      if ((has_others && may_wait(r, p, i)) || (after == HAS_STARTED && !weak_is_held(p, e)))
         after = IN_COMPANY;
       again |= after > company[e->to];
       company[e->to] = after > company[e->to] ? after : company[e->to];
@@ -333,7 +398,7 @@ static const uint8_t *find_company(struct weak *w, const struct weak_process *p)
 
 /* If init is a thread of the program, and no harness, its direct stores may hide an error. */
 static void list_stores_of_init(const struct roles *r, const struct weak_process *p) {
-  const uint8_t *company = find_company(r->weak, p);
+  const uint8_t *company = find_company(r, p);
   for (uint32_t i = 0; i < p->edges.n; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
     for (uint32_t k = 0; k < e->n_effects && company[e->from] == IN_COMPANY; k++) {

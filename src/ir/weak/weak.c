@@ -5,6 +5,8 @@
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
 
+#include "ts/claim.h"
+
 #include <assert.h>
 #include <string.h>
 #include <xxhash.h>
@@ -133,6 +135,33 @@ static bool check_process_count(struct weak *w) {
   return false;
 }
 
+/* That of its first condition. */
+static struct span span_of_claim(const struct ir_model *m, const struct claim *c) {
+  if (c->n_atoms == 0)
+    return (struct span){0};
+  return m->atoms.at[c->first_atom].span;
+}
+
+/* A run under sequential consistency must remain a run, as far as a claim can tell. Under TS_RA
+ * it gets more steps, since a process acquires a value before it loads that. */
+static bool check_claims(struct weak *w) {
+  for (uint32_t i = 0; i < w->model->claims.n; i++) {
+    const struct claim *c = &w->model->claims.at[i];
+    if (c->goal != NULL)
+      continue;
+    w->has_claims = true;
+    w->counts_steps |= !c->stutter_invariant;
+    w->checks_liveness |= c->has_cycles;
+    if (!c->stutter_invariant && w->options->model == TS_RA) {
+      diag_error(w->diag, span_of_claim(w->model, c),
+                 "--memory-model ra cannot treat %s, which may count steps", c->description);
+      diag_hint(w->diag, "state it as a formula without X, or leave it out");
+      return false;
+    }
+  }
+  return true;
+}
+
 /* ---- the pass ---- */
 
 static uint64_t hash_words(struct weak_words words, uint64_t hash) {
@@ -155,7 +184,7 @@ static bool rewrite(struct weak *w) {
   for (uint32_t i = 0; i < w->model->n_processes; i++)
     if (!check_remote_variables(w, &w->process[i]))
       return false;
-  if (!check_features(w) || !check_priorities(w) || !weak_assign_roles(w) ||
+  if (!check_features(w) || !check_priorities(w) || !check_claims(w) || !weak_assign_roles(w) ||
       !check_exclusive_uses(w) || !weak_place_fences(w))
     return false;
   if (w->cells.n == 0)
@@ -176,8 +205,6 @@ bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct
                    .n_globals = m->n_globals,
                    .global = ARENA_ARRAY(m->arena, m->n_globals + 1, struct weak_global)};
   *w.notes = (struct ts_weak){.model = o->model, .bound = o->bound};
-  for (uint32_t i = 0; i < m->claims.n; i++)
-    w.checks_liveness |= m->claims.at[i].has_cycles;
   ir_assign_slots(m);
   for (uint32_t i = 0; i < m->n_processes; i++)
     weak_open_process(&w, &w.process[i], m->process[i]);

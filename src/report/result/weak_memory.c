@@ -27,6 +27,7 @@ static const char *const role_name[TS_ROLES] = {[TS_DELAYED] = "delayed",
 static const char *const lock_name[] = {[TS_LOCK_EXCHANGE] = "exchange",
                                         [TS_LOCK_SEQUENCE] = "sequence",
                                         [TS_LOCK_UPDATE] = "update",
+                                        [TS_LOCK_FENCE] = "fence",
                                         [TS_LOCK_INIT] = "init"};
 
 /* ---- text ---- */
@@ -41,6 +42,7 @@ static void print_locked(const struct ts_weak *weak, uint32_t i, FILE *out) {
       [TS_LOCK_EXCHANGE] = "in an atomic sequence that tests it",
       [TS_LOCK_SEQUENCE] = "guessed: in an atomic sequence that reads shared data",
       [TS_LOCK_UPDATE] = "guessed: others store it too",
+      [TS_LOCK_FENCE] = "guessed: a fence follows it in its atomic sequence",
       [TS_LOCK_INIT] = "guessed: init acts directly on memory"};
   const struct ts_locked_step *all = weak->locked.at;
   const char *file = NULL;
@@ -124,6 +126,13 @@ static uint32_t count_guesses(const struct outcome *run, const struct ts_locked_
 }
 
 void weak_memory_warn(const struct outcome *run, const char *prefix, FILE *out) {
+  static const char *const remedy[] = {
+      [TS_LOCK_SEQUENCE] =
+          "name bookkeeping with --ghost, and take plain accesses out of 'atomic'",
+      [TS_LOCK_UPDATE] =
+          "name bookkeeping with --ghost, and split a plain update into a load and a store",
+      [TS_LOCK_FENCE] = "if it is a plain store, put the fence after the atomic sequence",
+      [TS_LOCK_INIT] = "if init is a thread of the program, make it a proctype"};
   const struct ts_locked_step *first = NULL;
   const uint32_t n = count_guesses(run, &first);
   if (first == NULL)
@@ -132,11 +141,7 @@ void weak_memory_warn(const struct outcome *run, const char *prefix, FILE *out) 
           first->position.line);
   if (n > 1)
     fprintf(out, " and %u more step%s", n - 1, number_plural(n - 1));
-  fprintf(
-      out, ", only guessed to be locked; %s\n",
-      first->reason == TS_LOCK_INIT
-          ? "if init is a thread of the program, make it a proctype"
-          : "name bookkeeping with --ghost, and split a plain update into a load and a store");
+  fprintf(out, ", only guessed to be locked; %s\n", remedy[first->reason]);
 }
 
 /* ---- JSON ---- */
