@@ -360,6 +360,14 @@ def check_needless_fences_are_named(t):
     t.check("m.pml", *PSO, "--no-fence", "5", status=1)
 
 
+def check_a_fence_that_prevents_a_refusal_stays(t):
+    t.file("m.pml", FENCE + "byte x; chan c = [0] of { bit };\n"
+           "active proctype P() { x = 1; fence(); if :: c!1 :: else fi }\n"
+           "active proctype Q() { end: c?_; assert(x == 1) }\n")
+    answer = find(t, "m.pml", *TSO)
+    assert answer["unneeded"] == [] and places(answer["maybe_unneeded"]) == ["3.2"]
+
+
 def check_no_fence_mends_a_wrong_model(t):
     answer = find(t, example(t, "lock.pml"), *TSO, status=1)
     assert answer["message"].startswith("no set of fences makes the model pass") and answer["fences"] == []

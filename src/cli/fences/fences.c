@@ -8,6 +8,7 @@
 #include "options/shell_quote.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "report/result/weak_memory.h"
 
 #include <string.h>
@@ -174,7 +175,7 @@ static int find_fences(struct fence_search *s) {
 static int find_guarded(struct fence_search *s) {
   jmp_buf on_exhausted;
   if (s->arena == NULL || setjmp(on_exhausted) != 0)
-    return fail_with(3, "the memory budget was reached");
+    return fail_with(EXIT_INCONCLUSIVE, "the memory budget was reached");
   arena_guard_fallback(s->loaded.arena, &on_exhausted);
   arena_guard(s->arena, &on_exhausted);
   const int status = find_fences(s);

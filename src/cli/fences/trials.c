@@ -5,6 +5,7 @@
 #include "driver/driver.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/why.h"
 
@@ -87,11 +88,19 @@ static struct child child_for(struct fence_search *s, const bool *set, bool is_t
                         .wants_json = s->o->value[OPTION_JSON].given};
 }
 
-/* NULL after a message. */
+static bool omits_written_fence(const struct fence_search *s, const bool *set) {
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    if (s->weak->places.at[i].is_fenced && !set[i])
+      return true;
+  return false;
+}
+
+/* NULL after a message. Some constructs are refused unless a fence comes before them, and a
+ * trial without that fence is only undecided. */
 static const struct fence_trial *read_reply(struct fence_search *s, const struct child *child,
                                             const bool *set) {
-  if (child->head.verdict == OUTCOME_REJECTED) {
-    loaded_fail(&s->loaded, 2, "%s", child->text[CHILD_SENTENCE]);
+  if (child->head.verdict == OUTCOME_REJECTED && !omits_written_fence(s, set)) {
+    loaded_fail(&s->loaded, EXIT_INVALID, "%s", child->text[CHILD_SENTENCE]);
     return NULL;
   }
   struct fence_trial *trial = ARENA_NEW(s->arena, struct fence_trial);
@@ -118,7 +127,8 @@ static bool run_all(struct fence_search *s, struct child *child, const bool *con
   bool fine = true;
   for (uint32_t i = 0; i < n && fine; i++) {
     fine = side_by_side_next(checks) ||
-           loaded_fail(&s->loaded, 3, "no process could be started: %s", strerror(errno));
+           loaded_fail(&s->loaded, EXIT_INCONCLUSIVE, "no process could be started: %s",
+                       strerror(errno));
     trial[i] = fine ? read_reply(s, &child[i], set[i]) : NULL;
     fine = trial[i] != NULL;
   }
