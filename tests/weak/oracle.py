@@ -1,0 +1,333 @@
+"""The operational semantics of sc, tso, pso and ra for the programs of programs.py. It shares nothing with Cairn.
+
+tso   x86-TSO (Owens, Sarkar and Sewell, 2009): an unbounded FIFO of stores for each thread.
+pso   The same, but only stores to one cell keep their order. A cell is a scalar or an element of an array.
+ra    Strong release/acquire (Lahav, Giannarakis and Vafeiadis, 2016), with timestamps and views. A store adds a message
+      with the next timestamp of its cell and the view of its thread. A load takes any message that is not older than
+      the thread's view, and joins the message's view into that.
+
+Promela needs three decisions under ra. An indivisible step reads all its cells from one view. A guard that blocks is a
+spin loop, so a load that fails still moves the view. And a locked step acquires only the cells that it really reads.
+"""
+import itertools
+import operator
+from collections import namedtuple
+
+from programs import BLOCKS, CHOICES, REGISTERS, Global, leaves, loads, stores, walk
+
+OPERATORS = {"+": operator.add, "-": operator.sub, "*": operator.mul, "&": operator.and_, "==": operator.eq,
+             "!=": operator.ne, "<": operator.lt, "&&": lambda a, b: bool(a and b), "||": lambda a, b: bool(a or b)}
+TRUNCATE = {"bit": lambda v: v & 1, "byte": lambda v: v & 255, "short": lambda v: (v + 32768) % 65536 - 32768,
+            "int": int}
+START, END, UNBORN = 0, 1, 2  # places of a thread
+
+Edge = namedtuple("Edge", "statement target is_locked")
+Thread = namedtuple("Thread", "place registers buffer view")
+Message = namedtuple("Message", "value view")  # its timestamp is its position among the messages of its cell
+# Under ra, `memory` has the newest values, and `fenced` is the view of the last update of the fences' hidden cell.
+State = namedtuple("State", "threads memory channels messages fenced")
+# `movers` are the threads that executed a statement. `arrived` has a pair (thread, cell) for each store that arrived.
+Move = namedtuple("Move", "state movers arrived")
+
+
+class TooLarge(Exception):
+    pass
+
+
+class Ambiguous(Exception):
+    """Whether a step is locked depends on how well an analysis tells the elements of an array apart."""
+
+
+def join(a, b):
+    return tuple(map(max, a, b))
+
+
+def put(values, position, value):
+    return values[:position] + (value,) + values[position + 1:]
+
+
+class Code:
+    """The control flow graph of one thread."""
+
+    def __init__(self, system, me):
+        self.system, self.me = system, me
+        self.edges, self.inside = [[], [], []], set()
+        self.add(system.threads[me].body, START, END, None, None)
+        self.reads = [sorted(self.plain_reads(place)) for place in range(len(self.edges))]
+
+    def add(self, body, place, end, loop_end, is_locked):
+        """`is_locked` is None outside blocks."""
+        for position, statement in enumerate(body):
+            kind, target = statement[0], end
+            if position + 1 < len(body):
+                target = len(self.edges)
+                self.edges.append([])
+                if is_locked is not None:
+                    self.inside.add(target)
+            if kind in CHOICES:
+                for option in statement[1:]:
+                    self.add(option, place, *((target, loop_end) if kind == "if" else (place, target)), is_locked)
+            else:
+                locked = self.system.is_locked(self.me, statement) if is_locked is None else is_locked
+                if kind in BLOCKS:
+                    self.add(statement[1], place, target, loop_end, locked)
+                else:
+                    self.edges[place].append(Edge(statement, loop_end if kind == "break" else target, locked))
+            place = target
+
+    def plain_reads(self, place):
+        """The cells that a step from this place may load without being locked."""
+        cells = set()
+        for edge in self.edges[place]:
+            if not edge.is_locked:
+                cells |= self.system.cells_of(self.me, loads([edge.statement]))
+                cells |= self.plain_reads(edge.target) if edge.target in self.inside else set()
+        return cells
+
+
+class Step:
+    """A copy of a state, which one thread changes during an indivisible step."""
+
+    def __init__(self, system, state, me, timeout=False):
+        self.system, self.me, self.timeout = system, me, timeout
+        self.threads, self.memory, self.channels, self.messages, self.fenced = state
+        self.place, self.registers, self.buffer, self.view = self.threads[me]
+        self.arrived = ()
+
+    def state(self):
+        me = Thread(self.place, self.registers, self.buffer, self.view)
+        return State(put(self.threads, self.me, me), self.memory, self.channels, self.messages, self.fenced)
+
+    def copy(self):
+        other = Step(self.system, self.state(), self.me, self.timeout)
+        other.arrived = self.arrived
+        return other
+
+    def cell(self, name, is_locked):
+        return self.system.first[name.name] + (0 if name.index is None else self.value(name.index, is_locked))
+
+    def value(self, expression, is_locked=False):
+        if isinstance(expression, int):
+            return expression
+        if isinstance(expression, str):
+            if expression in REGISTERS:
+                return self.registers[REGISTERS.index(expression)]
+            return self.me + 1 if expression == "_pid" else self.timeout
+        if isinstance(expression, Global):
+            return self.load(self.cell(expression, is_locked), is_locked)
+        sign, left, right = expression
+        return int(OPERATORS[sign](self.value(left, is_locked), self.value(right, is_locked)))
+
+    def load(self, cell, is_locked):
+        if self.system.model == "ra" and self.system.cells[cell].role == "memory":
+            message = self.messages[cell][-1 if is_locked else self.view[cell]]
+            if is_locked:
+                self.view = join(self.view, message.view)
+            return message.value
+        for buffered, value in reversed(self.buffer):
+            if buffered == cell:
+                return value
+        return self.memory[cell]
+
+    def store(self, cell, value, is_locked):
+        variable, model = self.system.cells[cell], self.system.model
+        value = TRUNCATE[variable.type](value)
+        if variable.role == "strong":
+            self.fence()
+        if variable.role == "memory" and model in ("tso", "pso") and not is_locked:
+            self.buffer += ((cell, value),)
+            if model == "pso":  # the order between cells means nothing
+                self.buffer = tuple(sorted(self.buffer, key=operator.itemgetter(0)))
+            return
+        self.memory = put(self.memory, cell, value)
+        if variable.role == "memory" and model == "ra":
+            self.view = put(self.view, cell, len(self.messages[cell]))
+            self.messages = put(self.messages, cell, self.messages[cell] + (Message(value, self.view),))
+
+    def commit(self, position):
+        cell, value = self.buffer[position]
+        self.buffer = self.buffer[:position] + self.buffer[position + 1:]
+        self.memory = put(self.memory, cell, value)
+        self.arrived += ((self.me, cell),)
+
+    def drain(self):
+        while self.buffer:
+            self.commit(0)
+
+    def fence(self):
+        self.drain()
+        self.view = self.fenced = join(self.view, self.fenced)
+
+    def assign(self, register, value):
+        self.registers = put(self.registers, REGISTERS.index(register), TRUNCATE["short"](value))
+
+    def is_executable(self, edge):
+        """A rendezvous is not, since it takes two threads."""
+        kind, *parts = edge.statement
+        if kind == "wait":
+            return (self.copy() if edge.is_locked else self).value(parts[0], edge.is_locked)
+        if kind in ("send", "receive"):
+            length = len(self.channels[self.system.channel[parts[0]]])
+            return length > 0 if kind == "receive" else length < self.system.program.channels[parts[0]]
+        return kind != "else"
+
+    def execute(self, edge):
+        (kind, *parts), is_locked = edge.statement, edge.is_locked
+        if is_locked or kind in ("send", "receive", "run"):
+            self.drain()
+        if kind == "set" and isinstance(parts[0], Global):
+            self.store(self.cell(parts[0], is_locked), self.value(parts[1], is_locked), is_locked)
+        elif kind == "set":
+            self.assign(parts[0], self.value(parts[1], is_locked))
+        elif kind in ("wait", "else") and is_locked:
+            for tried in [edge] if kind == "wait" else self.system.code[self.me].edges[self.place]:
+                if tried.statement[0] == "wait":
+                    self.value(tried.statement[1], True)
+        elif kind == "fence":
+            self.fence()
+        elif kind == "run":
+            child = [p.name for p in self.system.threads].index(parts[0])
+            self.threads = put(self.threads, child, self.threads[child]._replace(place=START, view=self.view))
+        elif kind in ("send", "receive"):
+            channel = self.system.channel[parts[0]]
+            queue = self.channels[channel]
+            if kind == "receive":
+                self.assign(parts[1], queue[0])
+            queue = queue[1:] if kind == "receive" else queue + (self.value(parts[1]),)
+            self.channels = put(self.channels, channel, queue)
+        self.place = edge.target
+
+    def run(self):
+        """The ends of the indivisible steps from here. A block goes on until it ends or blocks. This uses up self."""
+        code, ends = self.system.code[self.me], []
+        edges = code.edges[self.place]
+        edges = [e for e in edges if self.is_executable(e)] or [e for e in edges if e.statement[0] == "else"]
+        for edge in edges:
+            after = self if edge is edges[-1] else self.copy()
+            after.execute(edge)
+            ends += (after.place in code.inside and after.run()) or [after]
+        return ends
+
+
+class System:
+    def __init__(self, program, model):
+        assert model != "ra" or not (program.channels or program.with_role("strong")), "these have no meaning here"
+        self.program, self.model, self.threads = program, model, program.threads()
+        self.cells, self.names, self.first = [], [], {}
+        for name, variable in program.variables.items():
+            self.first[name] = len(self.cells)
+            for index in range(variable.length) if variable.length else [None]:
+                self.cells.append(variable)
+                self.names.append(Global(name, index))
+        self.channel = {name: number for number, name in enumerate(program.channels)}
+        self.code = [Code(self, me) for me in range(len(self.threads))]
+        self.zero = (0,) * len(self.cells) if model == "ra" else ()
+        memory = tuple(variable.initial for variable in self.cells)
+        threads = [Thread(UNBORN if p.is_child else START, (0,) * len(REGISTERS), (), self.zero) for p in self.threads]
+        messages = tuple((Message(value, self.zero),) for value in memory) if model == "ra" else ()
+        self.initial = State(tuple(threads), memory, ((),) * len(self.channel), messages, self.zero)
+
+    def cells_of(self, me, names, is_exact=True):
+        """The cells of memory that these Globals may denote in a thread."""
+        def constant(e):
+            if isinstance(e, tuple):
+                return OPERATORS[e[0]](constant(e[1]), constant(e[2]))
+            return me + 1 if e == "_pid" else e or 0
+        cells = set()
+        for name, index in names:
+            variable = self.program.variables[name]
+            if variable.role == "memory":
+                is_known = is_exact and all(leaf == "_pid" or isinstance(leaf, int) for leaf in leaves(index))
+                offsets = [constant(index)] if is_known else range(variable.length or 1)
+                cells |= {self.first[name] + offset for offset in offsets}
+        return cells
+
+    def is_locked(self, me, statement):
+        def decide(me, is_exact):
+            others = set().union(*(self.cells_of(other, stores(p.body), is_exact)
+                                   for other, p in enumerate(self.threads) if other != me))
+            read, written = (self.cells_of(me, f([statement]), is_exact) for f in (loads, stores))
+            if statement[0] == "set":
+                return bool(read & written & others) and (not is_exact or statement[1] in loads([statement]))
+            uses_channel = any(s[0] in ("send", "receive") for s in walk([statement]))
+            return bool(written and (read & others or uses_channel))
+        answers = {decide(twin, is_exact) for twin, p in enumerate(self.threads) if p is self.threads[me]
+                   for is_exact in (False, True)}
+        if len(answers) > 1:
+            raise Ambiguous
+        return answers.pop()
+
+    def views(self, state, me):
+        """The views that a thread may have after it has taken a message for each cell that it is about to load."""
+        thread = state.threads[me]
+        views = {thread.view}
+        for cell in self.code[me].reads[thread.place] if self.model == "ra" else ():
+            views = {join(view, message.view) for view in views for message in state.messages[cell][view[cell]:]}
+        return views
+
+    def rendezvous(self, state):
+        for sender, receiver in itertools.permutations(range(len(self.threads)), 2):
+            for send, receive in itertools.product(*(self.code[t].edges[state.threads[t].place]
+                                                     for t in (sender, receiver))):
+                if (send.statement[0] == "send" and receive.statement[:2] == ("receive", send.statement[1])
+                        and self.program.channels[send.statement[1]] == 0):
+                    first = Step(self, state, sender)
+                    first.drain()
+                    first.place = send.target
+                    second = Step(self, first.state(), receiver)
+                    second.drain()
+                    second.assign(receive.statement[2], first.value(send.statement[2]))
+                    second.place = receive.target
+                    yield Move(second.state(), (sender, receiver), first.arrived + second.arrived)
+
+    def moves(self, state, timeout=False):
+        moves = list(self.rendezvous(state)) if 0 in self.program.channels.values() else []
+        for me, thread in enumerate(state.threads):
+            for view in self.views(state, me) if thread.place not in (END, UNBORN) else ():
+                step = Step(self, state, me, timeout)
+                step.view = view
+                ends = step.run()
+                moves += [Move(end.state(), (me,), end.arrived) for end in ends]
+                if not ends and view != thread.view:
+                    moves.append(Move(step.state(), (), ()))
+            for position, (cell, _) in enumerate(thread.buffer):
+                if position == 0 or self.model == "pso" and thread.buffer[position - 1][0] != cell:
+                    step = Step(self, state, me)
+                    step.commit(position)
+                    moves.append(Move(step.state(), (), step.arrived))
+        return moves if moves or timeout else self.moves(state, True)
+
+    def forget(self, state):
+        """Drops the messages that no running thread can load any more, and renumbers the others."""
+        if self.model != "ra":
+            return state
+        newest = tuple(len(messages) - 1 for messages in state.messages)
+        oldest = tuple(map(min, newest, newest, *(t.view for t in state.threads if t.place not in (END, UNBORN))))
+        threads = tuple(t._replace(view=self.zero) if t.place == END else t for t in state.threads)
+        if oldest == self.zero:
+            return state._replace(threads=threads)
+
+        def shift(view):
+            return tuple(map(operator.sub, join(view, oldest), oldest))
+        messages = tuple(tuple(Message(m.value, shift(m.view)) for m in messages[first:])
+                         for messages, first in zip(state.messages, oldest))
+        return State(tuple(t._replace(view=shift(t.view)) for t in threads), state.memory, state.channels, messages,
+                     shift(state.fenced))
+
+    def outcomes(self, most_states=10**6):
+        """The contents of memory with which the program can end, and whether it can deadlock."""
+        seen, todo, outcomes, can_deadlock = {self.initial}, [self.initial], set(), False
+        while todo:
+            state = todo.pop()
+            moves = self.moves(state)
+            if not moves and all(thread.place in (END, UNBORN) for thread in state.threads):
+                outcomes.add(state.memory)
+            elif not moves:
+                can_deadlock = True
+            for move in moves:
+                if (after := self.forget(move.state)) not in seen:
+                    seen.add(after)
+                    todo.append(after)
+            if len(seen) > most_states:
+                raise TooLarge
+        return outcomes, can_deadlock
