@@ -23,7 +23,8 @@ WAYS = {"plain": [], "reduced": ["--plan-after", "1"], "symbolic": ["--engine", 
 
 
 def draw(model, seed):
-    """A small program and its results. One that behaves as under sequential consistency is kept only by chance."""
+    """A small program and its results. One that behaves as under sequential consistency is kept only by chance,
+    which is higher if a barrier may be the reason."""
     for attempt in itertools.count():
         generator = Generator(f"{model}.{seed}.{attempt}", model)
         program = generator.program()
@@ -33,7 +34,8 @@ def draw(model, seed):
             continue
         strong = System(program, "sc").outcomes()
         assert strong[0] <= weak[0], promela(program, True)
-        if len(weak[0]) <= MOST_OUTCOMES and (weak != strong or generator.rng.random() < 0.35):
+        chance = 0.8 if generator.features & {"fences", "barriers", "strong"} else 0.25
+        if len(weak[0]) <= MOST_OUTCOMES and (weak != strong or generator.rng.random() < chance):
             return program, weak, strong
 
 

@@ -10,7 +10,7 @@ from programs import (BLOCKS, BREAK, CHOICES, ELSE, FENCE, SKIP, Global, Proctyp
                       stores, walk)
 
 FEATURES = ["arrays", "narrow", "fences", "branches", "guards", "locked", "increments", "blocks", "loops", "twins",
-            "expressions", "counter", "child", "ghost"]
+            "expressions", "counter", "child", "ghost", "barriers"]
 OF_BUFFERS = ["buffered", "rendezvous", "timeout", "strong"]  # without a meaning under ra
 
 
@@ -109,8 +109,15 @@ class Generator:
             timeout=[("if", [wait, one], [("wait", "timeout"), ("set", register, ("+", cell, 2))])])
 
     def noise(self, first):
-        if self.has("fences", 0.6):
+        """What stands between a thread's two accesses, and may keep them in order."""
+        if self.has("fences", 0.75):
             return [FENCE]
+        if self.has("barriers", 0.85):
+            self.variables["lock"], lock = Variable(), Global("lock")
+            return [self.rng.choice([("set", lock, ("+", lock, 1)), FENCE, *self.updates(lock, "t")[:3]])]
+        if self.has("strong", 0.6):
+            self.variables["event"] = Variable(role="strong")
+            return [self.rng.choice([("set", Global("event"), 1)] * 3 + [("set", "t", Global("event"))])]
         if self.has("counter", 0.7):
             return [("set", Global("count"), ("+", Global("count"), 1))]
         return self.rng.choice([[], [], [], [], [self.simple()], [("set", "t", first)]])
@@ -135,6 +142,9 @@ class Generator:
     def guarded(body):
         return [SKIP] * (body[0][0] in CHOICES) + body
 
+    def insert(self, body, statement):
+        body.insert(self.rng.choice([1, self.rng.randint(0, len(body))]), statement)
+
     def communicate(self, bodies):
         rng = self.rng
         for channel, capacity in self.channels.items():
@@ -145,7 +155,7 @@ class Generator:
             if rng.random() < 0.3:
                 send, receive = ("if", [send], [SKIP]), ("if", [receive], [ELSE if capacity else SKIP])
             for body, statement in zip(rng.sample(bodies, 2) if len(bodies) > 1 else bodies * 2, (send, receive)):
-                body.insert(rng.randint(0, len(body)), statement)
+                self.insert(body, statement)
 
     def report(self, name, body, instances):
         """The last step of a thread. The sums of twins do not depend on their order."""
@@ -161,7 +171,7 @@ class Generator:
         return [("d_step", steps)] if steps else []
 
     def program(self):
-        rng, count = self.rng, self.rng.choice([2, 2, 3])
+        rng, count = self.rng, self.rng.choice([2, 3, 3] if "child" in self.features else [2, 2, 3])
         cycle = rng.sample(self.cells, min(count, len(self.cells)))
         if "twins" in self.features:
             bodies = [self.twins()] + [[self.simple()]] * (rng.random() < 0.25)
@@ -172,14 +182,14 @@ class Generator:
                      and not any("_pid" in leaves(part) for s in walk(bodies[-1]) if s[0] in ("set", "wait", "send")
                                  for part in s[1:]))
         if has_child:
-            bodies[0].insert(rng.randint(0, len(bodies[0])), ("run", "PQR"[len(bodies) - 1]))
+            self.insert(bodies[0], ("run", "PQR"[len(bodies) - 1]))
         used = {name.name for body in bodies for name in loads(body) + stores(body)}
         self.variables = {name: variable for name, variable in self.variables.items() if name in used}
         in_blocks = {name.name for body in bodies for s in walk(body) if s[0] in BLOCKS
                      for name in loads([s]) + stores([s])}
         for role in ("ghost", "strong"):
             names = [name for name in self.variables if role == "ghost" or name not in in_blocks]
-            if role in self.features and names:
+            if names and self.has(role, 0.7):
                 name = rng.choice(names)
                 self.variables[name] = self.variables[name]._replace(role=role)
         if "count" in used:
