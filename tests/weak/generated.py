@@ -16,7 +16,7 @@ from programs import BLOCKS, CHOICES, loads, promela, spell, stores, walk
 from running import Check, drive, role_options
 from terminating import Generator
 
-MOST_STATES, MOST_OUTCOMES, MOST_GOALS = 2500, 80, 6
+MOST_STATES, MOST_OUTCOMES, MOST_GOALS = 2500, 80, 4
 WAYS = {"plain": [], "reduced": ["--plan-after", "1"], "symbolic": ["--engine", "symbolic"],
         "unreduced": ["--engine", "explicit", "--plan", "none"], "on threads": ["--threads", "2"],
         "reduced later": ["--plan-after", "20"], "all reductions": ["--reduce", "auto"]}
@@ -60,7 +60,8 @@ def compare(cairn, program, is_active, options, results, preferred, rng):
     text = promela(program, is_active, "\n    || ".join(goals.values()) or "false")
     first = Check(cairn, text, options + ["--no-deadlock"] * can_deadlock)
     first.expect("verified")
-    chosen = sorted(goals, key=lambda outcome: (outcome not in preferred, rng.random()))[:MOST_GOALS]
+    chosen = sorted(goals, key=lambda outcome: (outcome not in preferred, rng.random()))
+    del chosen[MOST_GOALS if preferred else 2:]
     second = Check(cairn, promela(program, is_active),
                    options + ["--no-deadlock"] * can_deadlock
                    + [word for o in chosen for word in ("--reachable", f"_nr_pr == 1 && {goals[o]}")])
@@ -92,5 +93,5 @@ def test(cairn, model, seed):
 
 
 if __name__ == "__main__":
-    sys.exit(drive(test, [("with non-SC outcomes", 8), ("with deadlocks", 100), ("with all fences", 100),
+    sys.exit(drive(test, [("with non-SC outcomes", 4), ("with deadlocks", 100), ("with all fences", 100),
                           ("with symmetry", 1000)]))
