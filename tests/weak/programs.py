@@ -8,8 +8,9 @@ A statement is one of these, where a BODY is a list of statements:
     ("atomic", BODY)                ("d_step", BODY)            ("run", PROCTYPE)
     ("send", CHANNEL, EXPRESSION)   ("receive", CHANNEL, REGISTER)
 
-A loop never comes first in an option or a block. A d_step is deterministic, and can block only at its start. A
-rendezvous is in no block and beside no `else`. A proctype that a thread runs has one instance, which ignores its _pid.
+A loop never comes first in an option or a block, nor an `if` in an option, even within a block. A d_step is
+deterministic, and can block only at its start. A rendezvous is in no block and beside no `else`. A proctype that a
+thread runs has one instance, which ignores its _pid.
 """
 from collections import namedtuple
 from dataclasses import dataclass, field

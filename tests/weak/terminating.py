@@ -140,7 +140,8 @@ class Generator:
 
     @staticmethod
     def guarded(body):
-        return [SKIP] * (body[0][0] in CHOICES) + body
+        """The body as an option, which must not begin with an `else` of its own."""
+        return [SKIP] * any(s[0] in CHOICES for s in walk(body[:1])) + body
 
     def insert(self, body, statement):
         body.insert(self.rng.choice([1, self.rng.randint(0, len(body))]), statement)
