@@ -93,5 +93,5 @@ def test(cairn, model, seed):
 
 
 if __name__ == "__main__":
-    sys.exit(drive(test, [("with non-SC outcomes", 4), ("with deadlocks", 100), ("with all fences", 100),
+    sys.exit(drive(test, [("with non-SC outcomes", 15), ("with deadlocks", 100), ("with all fences", 100),
                           ("with symmetry", 1000)]))
