@@ -29,12 +29,16 @@ static struct buffers_pass following(const struct options *o, struct buffers_pas
   const struct buffers_pass fixed[] = {{given, true}, {given, false}, {0, false}};
   const struct buffers_pass *pass =
       o->value[OPTION_MEMORY_MODEL].number == TS_RA ? with_views : with_buffers;
-  pass = o->value[OPTION_BUFFER].given ? fixed : pass;
-  for (bool is_past = previous.bound == 0; pass->bound != 0; pass++) {
-    if (is_past && is_allowed(o, *pass))
-      break;
-    is_past |= pass->bound == previous.bound && pass->stops == previous.stops;
+  if (o->value[OPTION_BUFFER].given)
+    pass = fixed;
+  if (previous.bound != 0) {
+    while (pass->bound != 0 && (pass->bound != previous.bound || pass->stops != previous.stops))
+      pass++;
+    if (pass->bound != 0)
+      pass++;
   }
+  while (pass->bound != 0 && !is_allowed(o, *pass))
+    pass++;
   return *pass;
 }
 

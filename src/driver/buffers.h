@@ -13,7 +13,7 @@
 
 struct buffers_pass {
   uint32_t bound; /* 0: there is no such pass */
-  uint32_t stops; /* at a full buffer */
+  uint32_t stops; /* at a full buffer; no bool, since ranks send the struct as bytes */
 };
 
 /* The first pass. There is none if the options leave nothing to choose. */

@@ -37,7 +37,7 @@ struct ts_locked_step {
   struct ts_position position; /* of its first store */
   const char *text;            /* likewise */
   enum ts_lock_reason {
-    TS_LOCK_EXCHANGE, /* an atomic sequence that tests or copies a scalar, and stores it */
+    TS_LOCK_EXCHANGE, /* an atomic sequence that is clearly a test-and-set or the like */
     TS_LOCK_SEQUENCE, /* any other one that stores, and loads what others may store */
     TS_LOCK_UPDATE,   /* x = f(x), where others store x too */
     TS_LOCK_FENCE,    /* a store that a fence follows within its atomic sequence */
@@ -66,6 +66,7 @@ struct ts_weak {
   uint32_t bound; /* the stores in a buffer; under TS_RA, the old values of a variable */
   /* Some store may commit a full buffer, so the model lacks runs that a larger bound has. */
   bool lacks_runs;
+  bool has_channel_fences; /* some process other than init sends or receives */
   struct ts_weak_names role[TS_ROLES];
   struct {
     struct ts_locked_step *at;

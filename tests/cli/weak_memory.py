@@ -125,6 +125,7 @@ def check_claims_keep_their_sequentially_consistent_counterexamples(t):
                         ("atomic { x = 1; y = 1 }", "ltl p { <> (x != y) }"),
                         ("d_step { x = 1; ghost = 1 }; y = 1", "ltl p { <> (ghost && !x) }"),
                         ("atomic { x = 1; y = 1; x == 2 }", "ltl p { <> (x != y) }"),
+                        ("x = 1; { L: y = 1 }", "ltl p { <> (P@L && x == 0) }"),
                         ("x = 1; L: y = 1", "ltl p { <> (P@L && x == 0) }")):
         t.file("m.pml", rest + "active proctype P() { " + body + " }\n" + claim)
         for model in ([], TSO, PSO, RA):
@@ -134,6 +135,17 @@ def check_claims_keep_their_sequentially_consistent_counterexamples(t):
                 continue
             for engine in ("explicit", "symbolic"):
                 t.check(*words, "--engine", engine, status=1)
+
+
+def check_a_receive_drains_the_buffer_and_a_child_has_its_parents_view(t):
+    t.file("m.pml", CROSSED.replace("FIRST", "c?_").replace("SECOND", "c?_").replace("bit x,", "chan c = [2] of { bit }; bit x,")
+           + "init { c!0; c!0 }")
+    for model in (TSO, PSO, RA):
+        t.check("m.pml", *BOTH_ZERO, *model)
+    t.file("m.pml", "bit x, ghost;\nproctype Child() { assert(x) }\nactive proctype W() { x = 1; ghost = 1 }\n"
+                    "active proctype Parent() { AWAITED; run Child() }\n")
+    t.check("m.pml", *RA, "--ghost", "ghost", "-D", "AWAITED=x")
+    t.check("m.pml", *RA, "--ghost", "ghost", "-D", "AWAITED=ghost", status=1)
 
 
 def check_a_rendezvous_is_a_fence_for_both(t):
@@ -147,7 +159,7 @@ def check_a_rendezvous_is_a_fence_for_both(t):
 
 def check_a_model_that_fails_anyway_says_so_first(t):
     said = t.run("check", example(t, "lock.pml"), *TSO, status=1).stdout
-    assert said.startswith("violated: the model also fails without weak memory; assertion"), said
+    assert said.startswith("violated: the model also fails without weak memory; with it, assertion"), said
     assert t.check("lock.pml", *TSO, "--force", status=1)["memory_model"]["without"] == "violated"
     assert t.files() == ["lock.pml", "lock.trail"]
 
@@ -176,7 +188,7 @@ def check_roles_are_inferred_listed_and_corrected(t):
 
 def check_a_proof_that_rests_on_a_guess_warns(t):
     done = t.run("check", t.file("m.pml", COUNTED), *TSO, "-q")
-    assert "the pass may rest on 'tries++' (m.pml:4), only guessed to be locked" in done.stdout + done.stderr
+    assert "the result may rest on 'tries++' (m.pml:4), only guessed to be locked" in done.stdout + done.stderr
     assert t.check("m.pml", *TSO)["memory_model"]["rests_on_guess"]
     assert not t.check("m.pml", *TSO, "--ghost", "tries", status=1)["memory_model"]["rests_on_guess"]
 
@@ -213,6 +225,23 @@ active [2] proctype P() {
     t.check(t.file("m.pml", text.replace("[me]", "[_pid]")), *TSO, status=1)
 
 
+def check_only_a_clear_exchange_is_a_sure_lock(t):
+    text = "byte lock, other;\nactive [2] proctype P() { byte r; atomic { STEP }; AFTER }\n"
+    for step, after, wanted in (("!lock -> lock = 1", "lock = 0", set()), ("r = lock; lock = 1", "lock = 0", set()),
+                                ("lock = 1; r = lock", "lock = 0", {"sequence"}),
+                                ("!lock -> lock = 1; other = 1", "lock = 0; r = other", {"sequence"}),
+                                ("lock < 5 -> lock++", "skip", {"sequence"})):
+        assert guesses(t, text.replace("STEP", step).replace("AFTER", after), *TSO) == wanted, step
+
+
+def check_a_role_without_effect_warns_and_channels_are_listed_as_fences(t):
+    t.file("m.pml", "bit x, y; chan log = [2] of { bit };\nactive [2] proctype P() { x = 1; log!y; x }\n")
+    done = t.run("check", "m.pml", *TSO, "--ghost", "log", "--delayed", "y")
+    assert "--ghost log has no effect: sends and receives are always fences" in done.stderr, done.stderr
+    assert "--delayed y has no effect: no process but init stores it" in done.stderr
+    assert "fence(); and every send and receive\n" in done.stdout
+
+
 def check_a_payload_may_be_updated(t):
     t.check(t.file("m.pml", MESSAGE.replace("data = 7", "data = data + 7")), *PSO, status=1)
 
@@ -234,6 +263,7 @@ REFUSED = [
          "active proctype P() { x = 1; c!1 }", "cannot treat a rendezvous"),
     (TSO, "bit x; chan c = [1] of { bit }; active proctype R() { skip }\n"
           "chan d; active [2] proctype P() { d = c; d!1 }", "--strong d"),
+    (TSO, "bit x; proctype P() { x = 1 }\ninit priority 2 { run P() priority 1; x }", "different priorities"),
     (RA, "bit x;\nbit a[49]; active [2] proctype P() { a[_pid] = 1; a[0] }", "more than 48"),
     (TSO, "bit x;\nbit a[257]; active [2] proctype P() { a[_pid] = 1; a[0] }", "more than 256"),
 ]
@@ -292,6 +322,17 @@ def check_trails_replay_under_every_model_and_after_an_edit(t):
         assert f"reordering: the store '{store}'" in t.run("trail", "m.pml", "m.trail").stdout
 
 
+def check_each_trail_of_several_properties_replays(t):
+    t.file("m.pml", "byte x, y;\nactive proctype P() { atomic { x = 1; y = 1 }; { L: x = 2 } }\n"
+                    "active proctype Q() { y == 1; x == 0 }\n")
+    words = ["--ltl", "[] <> (x == 0)", "--ltl", "[] (P@L -> x == 0)", "--ltl", "X (y == 0)", "--reachable", "x == 2"]
+    answer = t.check("m.pml", *TSO, "--fence", "all", "--property", "safety", *words, status=1)
+    trails = {claim["trail"] for claim in answer["claims"]} - {None}
+    assert len(trails) >= 4, answer["claims"]
+    for trail in trails:
+        assert "changed" not in t.run("trail", "m.pml", trail).stderr
+
+
 # ---- the other commands -------------------------------------------------------------------
 
 
@@ -346,6 +387,20 @@ def check_the_fences_suffice_and_none_can_go(t):
         for place in wanted:
             rest = [word for other in wanted if other != place for word in ("--fence", other)]
             t.check(name, *model, *rest, "--trail", "t", status=1)
+
+
+def check_an_added_fence_is_like_a_written_one(t):
+    text = FENCE + "byte x;\nactive proctype P() { { L: x = 1 }; skip }\nactive proctype Q() { end: x == 2 }\n"
+    words = [*TSO, "--invariant", "P@L || x == 1"]
+    t.check(t.file("m.pml", text.replace("x = 1", "x = 1; fence()")), *words, status=1)
+    t.check(t.file("m.pml", text), *words, "--fence", "3", status=1)
+
+
+def check_places_in_included_files_have_whole_names(t):
+    t.file("lock.h", "inline set() { x = 1 }\n")
+    t.file("m.pml", '#include "lock.h"\nbit x;\nactive [2] proctype P() { set(); x }\n')
+    assert [p["fenced"] for p in t.check("m.pml", *TSO, "--fence", "lock.h:1")["memory_model"]["places"]] == [True]
+    t.error("check", "m.pml", *TSO, "--fence", "lock", says="the places are lock.h:1")
 
 
 def check_needless_fences_are_named(t):

@@ -56,7 +56,9 @@ static uint32_t best_remedy(const struct fence_search *s, const struct fence_tri
   uint32_t best = TS_NONE, best_score = 0;
   for (uint32_t i = 0; i < count_places(s); i++) {
     uint32_t score = 0;
-    for (uint32_t k = 0; k < s->trials.n && is_remedy(s, latest, i); k++) {
+    if (!is_remedy(s, latest, i))
+      continue;
+    for (uint32_t k = 0; k < s->trials.n; k++) {
       const struct fence_trial *t = s->trials.at[k];
       score += t->rating != NULL && is_remedy(s, t, i) ? t->rating[i] : 0;
     }
@@ -68,6 +70,7 @@ static uint32_t best_remedy(const struct fence_search *s, const struct fence_tri
   return best;
 }
 
+/* While the set grows, all trials have failed. */
 static bool remedies_all(const struct fence_search *s, const bool *set) {
   for (uint32_t k = 0; k < s->trials.n; k++) {
     bool has_remedy = false;
@@ -89,10 +92,13 @@ static const bool *next_set(struct fence_search *s, const struct fence_trial *fa
     return memcmp(set, failed->set, count_places(s)) == 0 ? NULL : set;
   }
   set[best_remedy(s, failed)] = true;
-  for (uint32_t i = 0; i < count_places(s) && s->trials.n < count_places(s); i++)
+  if (s->trials.n >= count_places(s))
+    return set;
+  for (uint32_t i = 0; i < count_places(s); i++)
     if (may_add(s, i) && failed->set[i]) {
       set[i] = false;
-      set[i] = !remedies_all(s, set);
+      if (!remedies_all(s, set))
+        set[i] = true;
     }
   return set;
 }
@@ -190,14 +196,24 @@ static const struct fence_trial *shrink(struct fence_search *s,
  * listed first, and so are the first to go. */
 static struct doubtful list_doubtful(struct fence_search *s, bool are_written) {
   struct doubtful d = {ARENA_ARRAY(s->arena, count_places(s) + 1, uint32_t), 0};
-  for (int kind = TS_WRITTEN_FENCE; kind >= TS_AFTER_STORE; kind--)
+  static const enum ts_place_kind kinds[] = {TS_WRITTEN_FENCE, TS_AFTER_LOAD, TS_AFTER_STORE};
+  for (uint32_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
     for (uint32_t i = 0; i < count_places(s); i++)
-      if (s->result->set[i] && (int)s->weak->places.at[i].kind == kind &&
-          (are_written ? kind == TS_WRITTEN_FENCE : may_add(s, i))) {
+      if (s->result->set[i] && s->weak->places.at[i].kind == kinds[k] &&
+          (are_written ? kinds[k] == TS_WRITTEN_FENCE : may_add(s, i))) {
         d.place[d.n++] = i;
         s->need[i] = FENCE_UNDECIDED;
       }
   return d;
+}
+
+/* Repeats the failed check for its report and its trail. If a limit or an interrupt ends that,
+ * the violation stands without them. */
+static bool show_failure(struct fence_search *s) {
+  const struct fence_trial *shown = fences_show(s, s->result->set);
+  if (shown != NULL && shown->verdict == OUTCOME_VIOLATED)
+    s->result = shown;
+  return shown != NULL;
 }
 
 /* Only a proof can show that a fence of the text is not needed. */
@@ -206,7 +222,7 @@ bool fences_choose(struct fence_search *s) {
   if (!grow(s))
     return false;
   if (s->result->verdict == OUTCOME_VIOLATED)
-    return (s->result = fences_show(s, s->result->set)) != NULL;
+    return show_failure(s);
   const struct doubtful added = list_doubtful(s, false);
   if (s->result->strength == 0)
     return true;

@@ -17,6 +17,18 @@ static bool is_added(const struct fence_search *s, uint32_t place) {
   return s->need[place] != FENCE_ABSENT && s->weak->places.at[place].kind != TS_WRITTEN_FENCE;
 }
 
+static bool is_doubtful(enum fence_need need) {
+  return need == FENCE_FOR_PROOF || need == FENCE_UNDECIDED;
+}
+
+static bool is_unneeded(enum fence_need need) {
+  return need == FENCE_UNNEEDED;
+}
+
+static bool is_present(enum fence_need need) {
+  return need != FENCE_ABSENT;
+}
+
 static uint32_t count_added(const struct fence_search *s) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < s->weak->places.n; i++)
@@ -75,39 +87,41 @@ static void print_added(const struct fence_search *s) {
          count_added(s) == 1 ? "it" : "them");
 }
 
-static void print_written(const struct fence_search *s, bool are_unneeded) {
-  const char *heading = are_unneeded
-                            ? "\nthese fences are not needed under this memory model:\n"
-                            : "\nthese fences may not be needed:\n";
-  for (uint32_t i = 0; i < s->weak->places.n; i++) {
-    const enum fence_need need = s->need[i];
-    const bool is_listed = are_unneeded ? need == FENCE_UNNEEDED
-                                        : need == FENCE_FOR_PROOF || need == FENCE_UNDECIDED;
-    if (is_listed && !is_added(s, i)) {
+/* Prints the fences of the text that have such a need. */
+static void print_written(const struct fence_search *s, const char *heading,
+                          bool (*is_listed)(enum fence_need)) {
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    if (is_listed(s->need[i]) && !is_added(s, i)) {
       fputs(heading, stdout);
       heading = "";
       print_place(s, i);
     }
-  }
+}
+
+static const char *after_first_line(const char *text) {
+  const char *end = strchr(text, '\n');
+  return end == NULL ? "" : end + 1;
 }
 
 /* A violation is followed by the whole report, for the model with every fence. */
 static void print_result(const struct fence_search *s) {
   const struct child *child = s->result->child;
-  const char *report = child->text[CHILD_REPORT];
   outcome_print_word(s->result->verdict, stdout, loaded_color(s->o, stdout));
   printf("%s\n", sentence_of(s));
   fputs(child->text[CHILD_REMARKS], s->o->value[OPTION_QUIET].given ? stderr : stdout);
   if (s->o->value[OPTION_QUIET].given)
     return;
   if (s->result->verdict == OUTCOME_VIOLATED) {
-    fputs(report + strcspn(report, "\n") + (*report != '\0' ? 1 : 0), stdout);
+    fputs(after_first_line(child->text[CHILD_REPORT]), stdout);
     return;
   }
   if (count_added(s) > 0)
     print_added(s);
-  print_written(s, true);
-  print_written(s, false);
+  print_written(s, "\nthese fences are not needed under this memory model:\n", is_unneeded);
+  print_written(s, "\nthese fences may not be needed:\n", is_doubtful);
+  if (s->result->strength != 0 && s->result->strength != FENCES_PROVED)
+    fputs("\nfences that only keep the buffers short may give a proof: try --fence all\n",
+          stdout);
   printf("\nchecks      %u in %.2f s", s->trials.n, clock_now() - s->began);
   if (s->n_skipped > 0)
     printf(", and %u more decided by earlier counterexamples", s->n_skipped);
@@ -118,16 +132,15 @@ static void print_result(const struct fence_search *s) {
 /* ---- JSON ---- */
 
 static void write_places(const struct fence_search *s, struct json *json, const char *key,
-                         bool are_added, unsigned needs) {
+                         bool are_added, bool (*is_listed)(enum fence_need)) {
   json_open_array(json, key, false);
   for (uint32_t i = 0; i < s->weak->places.n; i++)
-    if (is_added(s, i) == are_added && (needs >> s->need[i] & 1))
+    if (is_added(s, i) == are_added && is_listed(s->need[i]))
       weak_memory_write_place(&s->weak->places.at[i], json);
   json_close_array(json);
 }
 
 static void write_json(void *search, FILE *out) {
-  const unsigned doubtful = 1u << FENCE_FOR_PROOF | 1u << FENCE_UNDECIDED;
   const struct fence_search *s = search;
   struct json json;
   json_begin(&json, out);
@@ -137,10 +150,10 @@ static void write_json(void *search, FILE *out) {
   json_put_string(&json, "model", s->loaded.path);
   json_put_string(&json, "verdict", outcome_verdict_name(s->result->verdict));
   json_put_string(&json, "message", sentence_of(s));
-  write_places(s, &json, "fences", true, 1u << FENCE_NEEDED | doubtful);
-  write_places(s, &json, "doubtful_fences", true, doubtful);
-  write_places(s, &json, "unneeded", false, 1u << FENCE_UNNEEDED);
-  write_places(s, &json, "maybe_unneeded", false, doubtful);
+  write_places(s, &json, "fences", true, is_present);
+  write_places(s, &json, "doubtful_fences", true, is_doubtful);
+  write_places(s, &json, "unneeded", false, is_unneeded);
+  write_places(s, &json, "maybe_unneeded", false, is_doubtful);
   json_put_unsigned(&json, "checks", s->trials.n);
   json_put_document(&json, "check", s->result->child->text[CHILD_JSON]);
   json_close_object(&json);

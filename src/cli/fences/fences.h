@@ -33,7 +33,7 @@ struct fence_search {
   const struct options *o;
   struct loaded loaded; /* parsed, but not compiled */
   const struct ts_weak *weak;
-  struct arena *arena; /* for the trials; their children free it */
+  struct arena *arena; /* for the trials; a child process frees its copy */
   double began;
   struct {
     const struct fence_trial **at;

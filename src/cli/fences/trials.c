@@ -57,8 +57,8 @@ static const struct options *options_for(struct fence_search *s, const bool *set
   const struct ts_weak *weak = s->weak;
   struct options *o = ARENA_NEW(s->arena, struct options);
   *o = *s->o;
-  o->given =
-      ARENA_ARRAY(s->arena, o->n_given + (size_t)weak->places.n + 1, struct option_given);
+  const size_t most_added = (size_t)weak->places.n + 1; /* with --fail-fast */
+  o->given = ARENA_ARRAY(s->arena, o->n_given + most_added, struct option_given);
   memcpy(o->given, s->o->given, o->n_given * sizeof *o->given);
   options_remove(o, OPTION_FIND_FENCES);
   options_remove(o, OPTION_QUIET);
@@ -88,7 +88,7 @@ static struct child child_for(struct fence_search *s, const bool *set, bool is_t
                         .wants_json = s->o->value[OPTION_JSON].given};
 }
 
-static bool omits_written_fence(const struct fence_search *s, const bool *set) {
+static bool omits_initial_fence(const struct fence_search *s, const bool *set) {
   for (uint32_t i = 0; i < s->weak->places.n; i++)
     if (s->weak->places.at[i].is_fenced && !set[i])
       return true;
@@ -99,7 +99,7 @@ static bool omits_written_fence(const struct fence_search *s, const bool *set) {
  * trial without that fence is only undecided. */
 static const struct fence_trial *read_reply(struct fence_search *s, const struct child *child,
                                             const bool *set) {
-  if (child->head.verdict == OUTCOME_REJECTED && !omits_written_fence(s, set)) {
+  if (child->head.verdict == OUTCOME_REJECTED && !omits_initial_fence(s, set)) {
     loaded_fail(&s->loaded, EXIT_INVALID, "%s", child->text[CHILD_SENTENCE]);
     return NULL;
   }
@@ -126,10 +126,12 @@ static bool run_all(struct fence_search *s, struct child *child, const bool *con
       side_by_side_open(s->o, (struct children){child, n, n}, SIDE_BY_SIDE_ALL, s->arena);
   bool fine = true;
   for (uint32_t i = 0; i < n && fine; i++) {
-    fine = side_by_side_next(checks) ||
-           loaded_fail(&s->loaded, EXIT_INCONCLUSIVE, "no process could be started: %s",
-                       strerror(errno));
-    trial[i] = fine ? read_reply(s, &child[i], set[i]) : NULL;
+    trial[i] = NULL;
+    if (side_by_side_next(checks))
+      trial[i] = read_reply(s, &child[i], set[i]);
+    else
+      loaded_fail(&s->loaded, EXIT_INCONCLUSIVE, "no process could be started: %s",
+                  strerror(errno));
     fine = trial[i] != NULL;
   }
   side_by_side_close(checks);

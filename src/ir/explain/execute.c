@@ -65,8 +65,11 @@ static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) 
   struct machine *m = (struct machine *)path;
   const struct ts_slot *s = &m->e.shape->slot[cell];
   const bool is_biased = value != 0 && m->e.shape->variable[s->variable].is_location;
-  if (is_data(m, cell, true) && !m->is_obscure)
-    tell(m, stepper_cell(m->e.shape, cell, m->state) == value ? TS_REWRITES : TS_CHANGES, cell);
+  const bool changes = stepper_cell(m->e.shape, cell, m->state) != value;
+  /* The code for weak memory assigns a variable to itself if no store is due. */
+  const bool is_idle = !changes && m->effect != NULL && m->effect->is_added;
+  if (is_data(m, cell, true) && !m->is_obscure && !is_idle)
+    tell(m, changes ? TS_CHANGES : TS_REWRITES, cell);
   ts_write(m->state + s->offset, s->bytes, (uint32_t)(value - is_biased));
   m->is_unknown[cell] = m->in.has_guessed && is_data(m, cell, true);
 }

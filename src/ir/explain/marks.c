@@ -33,7 +33,9 @@ static void find_delayed(const struct evaluation *e, const struct ir_variable *l
 
 void marks_report(const struct evaluation *e, const struct ir_edge *edge, uint32_t effect,
                   uint32_t step, const struct ts_observer *observer) {
-  for (uint32_t i = 0; observer != NULL && observer->mark != NULL && i < edge->n_marks; i++) {
+  if (observer == NULL || observer->mark == NULL)
+    return;
+  for (uint32_t i = 0; i < edge->n_marks; i++) {
     const struct ir_mark *m = &edge->mark[i];
     if (m->effect != effect)
       continue;

@@ -96,6 +96,10 @@ static struct ts_group *no_group(const struct analysis *a, struct ts_obstacle ob
 /* Runs out of work by itself, since the lack of a group is certain by now. */
 static struct ts_group *explain(struct analysis *a) {
   struct terms *t = &a->network.terms;
+  if (a->network.model->weak != NULL) /* whose code has no statement to blame */
+    return no_group(
+        a, (struct ts_obstacle){
+               .cause = "the processes differ, or the code for their delayed stores does"});
   struct ts_group *out = no_group(
       a, (struct ts_obstacle){"the processes differ, and are too large to say where", {0}});
   jmp_buf *const outer = t->exhausted;

@@ -6,7 +6,8 @@
  * first may be committed. Unused entries are zero.
  *
  * A data flow analysis bounds the queues at each location, so that no code is generated for
- * entries that cannot be in use.
+ * entries that cannot be in use. rewrite_edge() follows the same rules as that analysis, in the
+ * same order, so that `now` always bounds the queues at the effect that is being added.
  */
 #include "ir/weak/fairness.h"
 #include "ir/weak/graph.h"
@@ -94,10 +95,8 @@ static void count_store(struct buffers *b, const struct ir_effect *store) {
 }
 
 static bool empties_buffer(const struct weak *w, const struct weak_edge *e) {
-  for (uint32_t i = 0; i < e->edge.n_effects; i++)
-    if (e->edge.effect[i].kind == IR_RUN || weak_role(w, e->edge.effect[i].target) == TS_STRONG)
-      return true;
-  return e->is_fence || e->is_locked || e->edge.operation != NULL;
+  return e->is_fence || e->is_locked || e->edge.operation != NULL ||
+         weak_has_fencing_effect(w, &e->edge);
 }
 
 static bool is_delayed(const struct weak *w, const struct weak_edge *e, uint32_t effect) {
@@ -213,11 +212,11 @@ static void mark_loads(struct weak_builder *e, const struct weak_loads *loads) {
       continue;
     struct ir_expr *is_from_memory =
         load->value->is_load ? weak_with(w, IR_EQ, load->value->a, 0) : NULL;
-    weak_mark(e, (struct ir_mark){.kind = TS_MARK_OLD_VALUE,
-                                  .effect = load->effect == NULL ? TS_NONE : 0,
-                                  .condition = weak_and(w, load->condition, is_from_memory),
-                                  .reference = load->source,
-                                  .value = load->value});
+    weak_mark_load(e,
+                   (struct ir_mark){.condition = weak_and(w, load->condition, is_from_memory),
+                                    .reference = load->source,
+                                    .value = load->value},
+                   load->effect == NULL);
   }
 }
 
@@ -285,14 +284,18 @@ static bool may_read_memory(const struct ir_expr *x, const void *weak) {
 static void make_room(struct buffers *b, struct weak_builder *e, const struct ir_effect *store,
                       struct ir_expr *index) {
   struct weak *w = b->weak;
-  const struct queues *q = &b->queues[store->target->variable->position];
-  if ((b->is_ordered ? b->now.total : depth_of(b, &b->now, store->target)) < b->bound)
+  const uint32_t most = b->is_ordered ? b->now.total : depth_of(b, &b->now, store->target);
+  if (most < b->bound)
     return;
-  struct ir_expr *used =
-      b->is_ordered ? weak_element(w, b->order, b->bound - 1) : weak_at(w, q->count, index);
-  const uint32_t limit = b->is_ordered ? 1 : b->bound;
+  /* There is room while `used` is below `limit`. */
+  struct ir_expr *used = weak_at(w, b->queues[store->target->variable->position].count, index);
+  uint32_t limit = b->bound;
+  if (b->is_ordered) { /* the last entry of the order must be free */
+    used = weak_element(w, b->order, b->bound - 1);
+    limit = 1;
+  }
   if (w->options->stops_when_full) {
-    weak_assign(e, weak_node(w, *used), weak_below(w, used, limit, store->span));
+    weak_update(e, used, weak_below(w, used, limit, store->span)); /* only for the check */
     return;
   }
   w->notes->lacks_runs = true;
@@ -349,7 +352,7 @@ static void delay_store(struct buffers *b, struct weak_builder *e, struct ir_eff
   if (b->is_ordered)
     append_to_order(b, e, cell);
   if (b->watch.phase != NULL)
-    weak_watch_store(e, &b->watch, cell);
+    weak_watch_progress(e, &b->watch, cell);
   if (keeps_index)
     weak_set(e, weak_element(w, b->index, 0), 0);
 }
@@ -393,23 +396,24 @@ static bool may_end_event(const struct buffers *b, const struct ir_edge *edge) {
 }
 
 /* True if a claim could tell an event that ends with this edge, and then the commits of its
- * stores, from the same event under sequential consistency. */
+ * stores, from the same event under sequential consistency. A lone store shows only when it is
+ * committed, but not if something else changes with it. */
 static bool may_show_commit(const struct buffers *b, const struct ir_edge *e, bool delays) {
   const struct weak_process *p = b->process;
   if (!b->weak->has_claims || b->now.total == 0 || weak_is_held(p, e))
     return false;
-  if (!p->is_stored[e->from])
-    return true;
-  return delays && (b->weak->counts_steps || e->operation != NULL || e->n_effects > 1 ||
-                    p->locations.at[e->from].kind == TS_LABELLED ||
-                    p->locations.at[e->to].kind == TS_LABELLED);
+  const bool ends_sequence = !p->is_stored[e->from];
+  const bool changes_more = e->operation != NULL || e->n_effects > 1 || weak_is_observed(p, e);
+  return ends_sequence || (delays && (changes_more || b->weak->counts_steps));
 }
 
-/* Lets the event go on to a choice, which may commit the whole buffer at once. */
+/* Lets the event go on to a choice, which may commit the whole buffer at once. Changes `now`.
+ */
 static void offer_commit(struct buffers *b, struct ir_edge *e) {
   struct weak *w = b->weak;
   if (b->offer[e->to] == 0) {
-    const uint32_t at = b->offer[e->to] = weak_add_location(w, b->process, e->to, 0);
+    const uint32_t at = weak_add_location(w, b->process, e->to, 0);
+    b->offer[e->to] = at;
     struct weak_builder commits = {
         .weak = w, .edge = weak_implicit_edge(at, e->to, "all stores arrive at once")};
     ARENA_PUSH(w->arena, &b->out)->edge = weak_implicit_edge(at, e->to, "stores stay delayed");
@@ -437,11 +441,11 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
     weak_finish(&e, &b->out);
     return b->now.total == 0 || check_rendezvous(b, &original->edge);
   }
-  if (empties_buffer(w, original)) {
+  const bool commits = empties_buffer(w, original) && b->now.total > 0;
+  if (commits) {
     commit_all(b, &e, NULL);
     set_now(b, NULL);
   }
-  const bool commits = e.effects.n > 0;
   bool delays = false;
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
     const struct ir_effect effect = weak_read_effect(&reader, &original->edge.effect[k], false);
@@ -452,6 +456,7 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
     else
       weak_keep(&e, effect);
   }
+  /* An edge inside a sequence answers for the earlier ones of its event. */
   if (b->watch.phase != NULL && (commits || delays || !p->is_stored[e.edge.from]) &&
       may_end_event(b, &e.edge))
     weak_watch_settle(&e, &b->watch);
@@ -482,7 +487,7 @@ static bool add_arrivals(struct buffers *b, const struct pending *pending, uint3
     commit_oldest(b, &e, c);
     /* This makes the phase follow the length of the buffer, so that it adds few states. */
     if (b->watch.phase != NULL && b->is_ordered)
-      weak_watch_store(&e, &b->watch, weak_number(w, 0));
+      weak_watch_progress(&e, &b->watch, weak_number(w, 0));
     if (b->watch.phase != NULL)
       weak_watch_settle(&e, &b->watch);
     weak_finish(&e, &b->out);
@@ -522,7 +527,7 @@ static bool rewrite_process(struct weak *w, struct weak_process *p,
   if (b.largest.total > 0) {
     if (!weak_separate_sequences(w, p))
       return false;
-    analyse(&b);
+    analyse(&b); /* for the added locations */
     add_variables(&b, phases);
   }
   const uint32_t n = p->locations.n;

@@ -1,6 +1,7 @@
 /* build.c - constructors for what the pass adds. See build.h. */
 #include "ir/weak/build.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- variables ---- */
@@ -110,6 +111,7 @@ struct ir_expr *weak_if(struct weak *w, struct ir_expr *condition, struct ir_exp
 
 struct ir_expr *weak_load_if(struct weak *w, struct ir_expr *condition, struct ir_expr *value,
                              struct ir_expr *reference) {
+  assert(condition != NULL);
   struct ir_expr *load = weak_if(w, condition, value, reference);
   load->is_load = true;
   load->span = reference->span;
@@ -158,13 +160,23 @@ void weak_assign(struct weak_builder *b, struct ir_expr *target, struct ir_expr 
                    .kind = IR_ASSIGN, .is_added = true, .target = target, .value = value});
 }
 
+void weak_update(struct weak_builder *b, const struct ir_expr *reference,
+                 struct ir_expr *value) {
+  weak_assign(b, weak_node(b->weak, *reference), value);
+}
+
 void weak_set(struct weak_builder *b, struct ir_expr *target, uint32_t value) {
   weak_assign(b, target, weak_number(b->weak, value));
 }
 
 void weak_mark(struct weak_builder *b, struct ir_mark mark) {
-  if (mark.effect != TS_NONE)
-    mark.effect = b->effects.n;
+  mark.effect = b->effects.n;
+  *ARENA_PUSH(b->weak->arena, &b->marks) = mark;
+}
+
+void weak_mark_load(struct weak_builder *b, struct ir_mark mark, bool is_in_guard) {
+  mark.kind = TS_MARK_OLD_VALUE;
+  mark.effect = is_in_guard ? TS_NONE : b->effects.n;
   *ARENA_PUSH(b->weak->arena, &b->marks) = mark;
 }
 

@@ -69,9 +69,14 @@ struct ir_edge weak_implicit_edge(uint32_t from, uint32_t to, const char *text);
 void weak_keep(struct weak_builder *, struct ir_effect);
 /* Appends an assignment of the pass. */
 void weak_assign(struct weak_builder *, struct ir_expr *target, struct ir_expr *value);
+/* Likewise, if the reference is also a part of the value. A target must be a node of its own.
+ */
+void weak_update(struct weak_builder *, const struct ir_expr *reference, struct ir_expr *value);
 void weak_set(struct weak_builder *, struct ir_expr *target, uint32_t value);
-/* Adds a mark, which is evaluated before the next effect unless it belongs to the guard. */
+/* Adds a mark, which is evaluated before the next effect. */
 void weak_mark(struct weak_builder *, struct ir_mark);
+/* Adds the mark of a load that may get an old value, in the guard or in the next effect. */
+void weak_mark_load(struct weak_builder *, struct ir_mark, bool is_in_guard);
 /* Appends the finished edge to a list. */
 void weak_finish(const struct weak_builder *, struct weak_edges *);
 

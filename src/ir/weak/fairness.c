@@ -11,24 +11,29 @@ void weak_watch_open(struct weak *w, struct weak_watch *watch, struct ir_process
     watch->turn = weak_new_counter(w, owner, "_watch_turn", watch->n_queues, 0);
 }
 
-/* The first pass finds the lowest queue, and the second overrides it with one from the turn on.
- */
-struct ir_expr *weak_watch_awaited(struct weak *w, const struct weak_watch *watch) {
-  struct ir_expr *awaited = weak_number(w, watch->n_queues);
-  for (uint32_t pass = 0; pass < (watch->turn == NULL ? 1u : 2u); pass++)
-    for (uint32_t q = watch->n_queues; q-- > 0;) {
-      if (watch->length[q] == NULL)
-        continue;
-      struct ir_expr *is_next = weak_with(w, IR_NE, watch->length[q], 0);
-      if (pass == 1)
-        is_next = weak_and(w, weak_with(w, IR_LE, weak_element(w, watch->turn, 0), q), is_next);
-      awaited = weak_if(w, is_next, weak_number(w, q), awaited);
-    }
-  return awaited;
+/* The lowest queue that is not empty, or else `otherwise`. With `from_turn`, those before the
+ * turn do not count. */
+static struct ir_expr *lowest_busy(struct weak *w, const struct weak_watch *watch,
+                                   bool from_turn, struct ir_expr *otherwise) {
+  struct ir_expr *lowest = otherwise;
+  for (uint32_t q = watch->n_queues; q-- > 0;) {
+    if (watch->length[q] == NULL)
+      continue;
+    struct ir_expr *counts = weak_with(w, IR_NE, watch->length[q], 0);
+    if (from_turn)
+      counts = weak_and(w, weak_with(w, IR_LE, weak_element(w, watch->turn, 0), q), counts);
+    lowest = weak_if(w, counts, weak_number(w, q), lowest);
+  }
+  return lowest;
 }
 
-void weak_watch_store(struct weak_builder *b, const struct weak_watch *watch,
-                      struct ir_expr *queue) {
+struct ir_expr *weak_watch_awaited(struct weak *w, const struct weak_watch *watch) {
+  struct ir_expr *lowest = lowest_busy(w, watch, false, weak_number(w, watch->n_queues));
+  return watch->turn == NULL ? lowest : lowest_busy(w, watch, true, lowest);
+}
+
+void weak_watch_progress(struct weak_builder *b, const struct weak_watch *watch,
+                         struct ir_expr *queue) {
   struct weak *w = b->weak;
   struct ir_expr *has_moved = weak_element(w, watch->has_moved, 0);
   if (watch->turn == NULL) {
@@ -53,7 +58,7 @@ void weak_watch_settle(struct weak_builder *b, const struct weak_watch *watch) {
   struct ir_expr *is_one = weak_with(w, IR_EQ, watch->phase, 1);
   struct ir_expr *is_two = weak_with(w, IR_EQ, watch->phase, 2);
   struct ir_expr *becomes_two = weak_if(w, has_moved, is_one, is_two);
-  weak_assign(b, weak_node(w, *watch->phase),
+  weak_update(b, watch->phase,
               weak_if(w, is_idle, weak_number(w, 0),
                       weak_if(w, becomes_two, weak_number(w, 2), weak_number(w, 1))));
   weak_set(b, weak_element(w, watch->has_moved, 0), 0);
@@ -165,15 +170,17 @@ static void restrict_claim(struct weak *w, struct claim *c, struct ir_variable *
     const struct ir_property atom = m->atoms.at[c->first_atom + i];
     *ARENA_PUSH(w->arena, &m->atoms) = atom;
   }
-  for (uint32_t i = 0; i < n_conditions; i++)
-    ir_add_atom(m, "stores arrive", (struct span){0},
-                weak_with(w, IR_NE, weak_element(w, phases, i / 2), 1 + i % 2));
+  for (uint32_t i = 0; i < phases->length; i++)
+    for (uint32_t busy = 1; busy <= 2; busy++)
+      ir_add_atom(m, "stores arrive", (struct span){0},
+                  weak_with(w, IR_NE, weak_element(w, phases, i), busy));
   *c = restricted(w->arena, c, first_atom, n_conditions);
   if (c->closure == NULL)
     return;
   struct claim *closure = ARENA_NEW(w->arena, struct claim);
   *closure = restricted(w->arena, c->closure, first_atom, n_conditions);
-  closure->edge = shares_edges ? c->edge : closure->edge;
+  if (shares_edges) /* which is how claim_counts_only_errors() knows such a closure */
+    closure->edge = c->edge;
   c->closure = closure;
 }
 

@@ -26,8 +26,10 @@ struct weak_watch {
 void weak_watch_open(struct weak *, struct weak_watch *, struct ir_process *owner);
 /* The number of the queue that is awaited, or n_queues. */
 struct ir_expr *weak_watch_awaited(struct weak *, const struct weak_watch *);
-/* Adds the effects that follow a store to the queue. */
-void weak_watch_store(struct weak_builder *, const struct weak_watch *, struct ir_expr *queue);
+/* Adds the effects that follow a store to the queue. They may follow a commit too, since that
+ * is progress all the more. */
+void weak_watch_progress(struct weak_builder *, const struct weak_watch *,
+                         struct ir_expr *queue);
 /* Adds those that must end each event that may have changed a queue. */
 void weak_watch_settle(struct weak_builder *, const struct weak_watch *);
 

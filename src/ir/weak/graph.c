@@ -1,6 +1,7 @@
 /* graph.c - changes to a template's control graph. See graph.h. */
 #include "ir/weak/graph.h"
 
+#include "ir/model/visit.h"
 #include "ir/weak/build.h"
 
 #include <string.h>
@@ -8,8 +9,7 @@
 /* ---- stores that are no assignments ---- */
 
 static bool is_global(const struct ir_expr *x) {
-  return x != NULL && (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT) &&
-         x->variable->owner == NULL;
+  return weak_global_of(x) != TS_NONE;
 }
 
 /* Returns a scratch variable that replaces the target, and adds the effects that copy it. */
@@ -64,6 +64,17 @@ static void copy_edge(struct weak *w, struct weak_process *p, const struct ir_ed
 
 /* ---- locations and edges ---- */
 
+struct label_search {
+  const struct ir_process *process;
+  bool *is_tested;
+};
+
+static void note_label(void *search, struct ir_expr *x) {
+  const struct label_search *s = search;
+  if (x->kind == IR_LOCATED && x->process == s->process)
+    s->is_tested[x->location] = true;
+}
+
 void weak_open_process(struct weak *w, struct weak_process *p, struct ir_process *process) {
   *p = (struct weak_process){.process = process,
                              .is_direct = strcmp(process->name, ":init:") == 0};
@@ -71,6 +82,9 @@ void weak_open_process(struct weak *w, struct weak_process *p, struct ir_process
     *ARENA_PUSH(w->arena, &p->locations) = process->location[i];
   for (uint32_t i = 0; i < process->n_edges; i++)
     copy_edge(w, p, &process->edge[i]);
+  struct label_search s = {process, ARENA_ARRAY(w->arena, process->n_locations, bool)};
+  ir_visit_model(w->model, &(struct ir_visitor){note_label, &s});
+  p->is_tested = s.is_tested;
 }
 
 /* Sorts the edges by location, and keeps the order of those at one location. */
@@ -114,6 +128,21 @@ bool weak_is_end(const struct weak_process *p, uint32_t location) {
   return false;
 }
 
+static bool is_observed(const struct weak_process *p, uint32_t location) {
+  return p->locations.at[location].kind == TS_LABELLED ||
+         (location < p->process->n_locations && p->is_tested[location]);
+}
+
+bool weak_is_observed(const struct weak_process *p, const struct ir_edge *e) {
+  return is_observed(p, e->from) || is_observed(p, e->to);
+}
+
+const char *weak_statement(struct weak *w, const struct ir_edge *e) {
+  if (e->shown != NULL && !e->has_arguments)
+    return e->shown;
+  return source_squeeze(w->arena, e->span, IR_TEXT_WIDTH);
+}
+
 /* ---- atomic sequences ---- */
 
 struct channel_choice {
@@ -126,7 +155,7 @@ static struct channel_choice channels_of_send(const struct ir_model *m,
   if (e->operation == NULL || !e->operation->is_send)
     return choice;
   const struct ir_expr *x = e->operation->channel;
-  const int32_t fixed = ir_fixed_channel(m, x);
+  const int32_t fixed = ir_fixed_channel(m, x); /* channels count from 1; 0: unknown */
   const struct ir_variable *table =
       x->kind == IR_ELEMENT && x->variable->is_const ? x->variable : NULL;
   for (uint32_t i = 0; i < m->n_channels; i++) {
@@ -201,16 +230,20 @@ bool weak_separate_sequences(struct weak *w, struct weak_process *p) {
     return false;
   const uint32_t n = p->locations.n;
   const bool *is_stored = find_stored(w, p);
-  bool *is_entered = ARENA_ARRAY(w->arena, n, bool), *goes_on = ARENA_ARRAY(w->arena, n, bool);
+  bool *has_control = ARENA_ARRAY(w->arena, n, bool); /* on some way there */
+  bool *can_go_on = ARENA_ARRAY(w->arena, n, bool);   /* in every state */
   uint32_t *twin = ARENA_ARRAY(w->arena, n, uint32_t);
   for (uint32_t i = 0; i < p->edges.n; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
-    is_entered[e->to] |= weak_is_held(p, e) && !(p->locations.at[e->to].flags & IR_IN_DSTEP);
-    goes_on[e->from] |= never_blocks(e);
+    has_control[e->to] |= weak_is_held(p, e) && !(p->locations.at[e->to].flags & IR_IN_DSTEP);
+    can_go_on[e->from] |= never_blocks(e);
   }
-  for (uint32_t i = 0; i < n; i++)
-    twin[i] =
-        is_entered[i] && (is_stored[i] || !goes_on[i]) ? add_twin(w, p, i, !goes_on[i]) : i;
+  for (uint32_t i = 0; i < n; i++) {
+    const bool may_be_stored = is_stored[i] || !can_go_on[i];
+    twin[i] = i;
+    if (has_control[i] && may_be_stored)
+      twin[i] = add_twin(w, p, i, !can_go_on[i]);
+  }
   for (uint32_t i = 0; i < p->edges.n; i++) {
     struct ir_edge *e = &p->edges.at[i].edge;
     if (weak_is_held(p, e))

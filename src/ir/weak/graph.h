@@ -26,6 +26,12 @@ static inline bool weak_is_held(const struct weak_process *p, const struct ir_ed
 /* True if the process can only be removed at this location. */
 bool weak_is_end(const struct weak_process *, uint32_t location);
 
+/* True if a label may show that the process has taken the edge. */
+bool weak_is_observed(const struct weak_process *, const struct ir_edge *);
+
+/* The statement as the author has written it, which is the same for all calls of an inline. */
+const char *weak_statement(struct weak *, const struct ir_edge *);
+
 /* True unless the edge is known not to send on a rendezvous channel. */
 bool weak_may_hand_over(const struct weak *, const struct ir_edge *);
 

@@ -44,7 +44,10 @@ static const struct ir_operation *read_operation(struct weak_reader *r,
   for (uint32_t i = 0; i < o->n_values; i++) {
     const bool is_target =
         !o->is_send && (is_reference(o->value[i]) || o->value[i]->kind == IR_FOREIGN);
-    value[i] = (is_target ? read_target : read_expr)(r, context, o->value[i]);
+    if (is_target)
+      value[i] = read_target(r, context, o->value[i]);
+    else
+      value[i] = read_expr(r, context, o->value[i]);
     has_changed |= value[i] != o->value[i];
   }
   return has_changed ? copy : o;
@@ -66,7 +69,9 @@ static struct ir_expr *read_operands(struct weak_reader *r, struct weak_load con
     return read_target(r, context, x);
   if (x->kind == IR_POLL) {
     const struct ir_operation *o = read_operation(r, context, x->operation);
-    x = o == x->operation ? x : weak_node(w, *x);
+    if (o == x->operation)
+      return x;
+    x = weak_node(w, *x);
     x->operation = o;
     return x;
   }
@@ -159,4 +164,38 @@ struct weak_loads weak_start_loads(struct weak *w, const struct ir_process *p) {
   for (uint32_t k = 0; k < p->n_starts; k++)
     read_effect(&r, &p->start[k], false);
   return r.loads;
+}
+
+/* ---- questions ---- */
+
+static bool is_same(const struct ir_expr *a, const struct ir_expr *b) {
+  if (a == NULL || b == NULL || a->kind != b->kind)
+    return a == b;
+  if (a->kind == IR_VARIABLE || a->kind == IR_ELEMENT)
+    return a->variable == b->variable && is_same(a->a, b->a);
+  if (a->kind == IR_CONST || a->kind == IR_CHECKED)
+    return a->value == b->value && is_same(a->a, b->a);
+  return a->kind == IR_SELF || (ir_is_operator(a->kind) && is_same(a->a, b->a) &&
+                                is_same(a->b, b->b) && is_same(ir_third(a), ir_third(b)));
+}
+
+bool weak_is_update(const struct weak_load *load) {
+  return load->effect != NULL && is_same(load->effect->target, load->source);
+}
+
+bool weak_is_own_element(const struct ir_expr *reference) {
+  const struct ir_expr *index = reference->kind == IR_ELEMENT ? reference->a : NULL;
+  while (index != NULL && index->kind == IR_CHECKED)
+    index = index->a;
+  return index != NULL && index->kind == IR_SELF;
+}
+
+bool weak_may_wait(struct weak *w, const struct weak_process *p, uint32_t i) {
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  for (uint32_t k = 0; k < loads.n; k++) {
+    const uint32_t v = weak_global_of(loads.at[k].source);
+    if (loads.at[k].effect == NULL && (v == TS_NONE || w->global[v].n_writers > 0))
+      return true;
+  }
+  return p->edges.at[i].edge.operation != NULL;
 }

@@ -43,6 +43,13 @@ struct weak_loads weak_edge_loads(struct weak *, const struct weak_process *, ui
 /* Those of a template's initialisers. */
 struct weak_loads weak_start_loads(struct weak *, const struct ir_process *);
 
+/* True of the x on the right of x = f(x). */
+bool weak_is_update(const struct weak_load *);
+/* True of a[_pid]. */
+bool weak_is_own_element(const struct ir_expr *reference);
+/* True if edge i may block until another process has moved. The roles must be assigned. */
+bool weak_may_wait(struct weak *, const struct weak_process *, uint32_t i);
+
 /* False for what an assertion or a print reads, which the modelled program does not load. */
 static inline bool weak_is_program_load(const struct weak_load *load) {
   return load->effect == NULL ||

@@ -18,6 +18,7 @@ enum { WEAK_MAX_PROCESSES = 16 };
 struct weak_edge {
   struct ir_edge edge;
   bool is_locked, is_fence;
+  uint32_t added_for; /* of an added fence: the `fence_place` of the edges before it; or 0 */
 };
 
 struct weak_edges {
@@ -34,13 +35,20 @@ struct weak_process {
     struct ir_location *at;
     uint32_t n, capacity;
   } locations;
-  const bool *is_stored; /* by location: the process may be there in a stored state */
+  const bool *is_stored; /* by location: it may be there in a stored state; see graph.h */
+  const bool *is_tested; /* by original location: a remote reference to a label names it */
+  bool *writes;          /* by global; for init, none counts */
 };
 
+/* Its writers are counted by instances, and without init. */
 struct weak_global {
   enum ts_weak_role role;
   uint32_t first_cell;
-  bool is_shared; /* several processes use it, and init counts */
+  uint32_t n_writers;
+  uint32_t n_stores;      /* effects of the writers' templates */
+  bool is_shared;         /* several processes use it, and init counts */
+  bool is_read_by_others; /* than init */
+  bool shares_elements;   /* some store has another index than _pid, or none */
 };
 
 struct weak_cell {
@@ -76,6 +84,27 @@ static inline enum ts_weak_role weak_role(const struct weak *w, const struct ir_
                                                                 : TS_PRIVATE;
 }
 
+/* The position of the global that an expression refers to, or TS_NONE. */
+static inline uint32_t weak_global_of(const struct ir_expr *x) {
+  const bool is_reference = x != NULL && (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT);
+  return is_reference && x->variable->owner == NULL ? x->variable->position : TS_NONE;
+}
+
+static inline bool weak_stores_to_memory(const struct weak *w, const struct ir_edge *e) {
+  for (uint32_t i = 0; i < e->n_effects; i++)
+    if (weak_role(w, e->effect[i].target) == TS_DELAYED)
+      return true;
+  return false;
+}
+
+/* True if the edge starts a process or stores a strong variable. */
+static inline bool weak_has_fencing_effect(const struct weak *w, const struct ir_edge *e) {
+  for (uint32_t i = 0; i < e->n_effects; i++)
+    if (e->effect[i].kind == IR_RUN || weak_role(w, e->effect[i].target) == TS_STRONG)
+      return true;
+  return false;
+}
+
 /* The cells that a reference to memory may denote. */
 static inline struct ts_range weak_cells(const struct weak *w, const struct ir_expr *x) {
   const uint32_t first = w->global[x->variable->position].first_cell;
@@ -87,8 +116,10 @@ static inline struct ts_range weak_cells(const struct weak *w, const struct ir_e
 
 /* The stages, in their order. Those that return false have reported an error. */
 
-/* roles.c: gives each global its role, numbers the cells and marks the locked steps. */
+/* roles.c: gives each global its role, and numbers the cells. */
 bool weak_assign_roles(struct weak *);
+/* locks.c: marks and lists the locked steps. */
+void weak_find_locks(struct weak *);
 /* places.c: lists the places of fences, and applies --fence and --no-fence. */
 bool weak_place_fences(struct weak *);
 /* buffers.c and views.c: rewrite the edges for TS_TSO or TS_PSO, and for TS_RA. */

@@ -31,26 +31,30 @@ struct sites {
 
 /* ---- listing ---- */
 
-/* A locked step leaves nothing in a buffer. Under TS_RA it is no fence, and loads need fences
- * too, since two processes may see the stores of others in different orders. */
-static bool find_kind(struct weak *w, const struct weak_process *p, uint32_t i,
-                      enum ts_place_kind *kind) {
-  const struct weak_edge *e = &p->edges.at[i];
-  const bool has_views = w->options->model == TS_RA;
-  *kind = e->is_fence ? TS_WRITTEN_FENCE : TS_AFTER_STORE;
-  if (e->is_fence)
-    return true;
-  for (uint32_t k = 0; k < e->edge.n_effects && (has_views || !e->is_locked); k++)
-    if (weak_role(w, e->edge.effect[k].target) == TS_DELAYED)
-      return true;
-  *kind = TS_AFTER_LOAD;
-  if (!has_views || e->edge.role == TS_IMPLICIT)
-    return false;
+static bool loads_from_memory(struct weak *w, const struct weak_process *p, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, p, i);
   for (uint32_t k = 0; k < loads.n; k++)
     if (weak_role(w, loads.at[k].source) == TS_DELAYED && weak_is_program_load(&loads.at[k]))
       return true;
   return false;
+}
+
+/* False if edge i is no place. A locked step leaves nothing in a buffer. Under TS_RA it is no
+ * fence, and loads need fences too, since two processes may see the stores of others in
+ * different orders. */
+static bool find_kind(struct weak *w, const struct weak_process *p, uint32_t i,
+                      enum ts_place_kind *kind) {
+  const struct weak_edge *e = &p->edges.at[i];
+  const bool has_views = w->options->model == TS_RA;
+  if (e->is_fence)
+    *kind = TS_WRITTEN_FENCE;
+  else if (weak_stores_to_memory(w, &e->edge) && (has_views || !e->is_locked))
+    *kind = TS_AFTER_STORE;
+  else if (has_views && e->edge.role != TS_IMPLICIT && loads_from_memory(w, p, i))
+    *kind = TS_AFTER_LOAD;
+  else
+    return false;
+  return true;
 }
 
 static struct site site_of(struct weak *w, struct weak_process *p, uint32_t i,
@@ -61,9 +65,7 @@ static struct site site_of(struct weak *w, struct weak_process *p, uint32_t i,
                                     .kind = kind,
                                     .is_in_sequence =
                                         e->sequence != 0 && w->options->model != TS_TSO};
-  s.place.text = e->shown != NULL && !e->has_arguments
-                     ? e->shown
-                     : source_squeeze(w->arena, e->span, IR_TEXT_WIDTH);
+  s.place.text = weak_statement(w, e);
   if (kind == TS_WRITTEN_FENCE) {
     s.context = e->fence->outer;
     s.place = (struct ts_fence_place){
@@ -163,27 +165,39 @@ static struct sites list_places(struct weak *w) {
 static void refuse_place(struct weak *w, const char *name, bool adds) {
   enum { MAX_LENGTH = 160 };
   const char *known = "";
-  for (uint32_t i = 0; i < w->notes->places.n && strlen(known) <= MAX_LENGTH; i++)
-    if ((w->notes->places.at[i].kind != TS_WRITTEN_FENCE) == adds)
-      known = arena_printf(w->arena, "%s%s%s", known, *known == '\0' ? "" : ", ",
-                           w->notes->places.at[i].name);
+  for (uint32_t i = 0; i < w->notes->places.n; i++) {
+    const struct ts_fence_place *place = &w->notes->places.at[i];
+    if ((place->kind != TS_WRITTEN_FENCE) != adds)
+      continue;
+    const bool is_full = strlen(known) > MAX_LENGTH;
+    known = arena_printf(w->arena, "%s%s%s", known, *known == '\0' ? "" : ", ",
+                         is_full ? "..." : place->name);
+    if (is_full)
+      break;
+  }
   diag_error(w->diag, (struct span){0}, "%s %.80s: the model has no %s there",
              adds ? "--fence" : "--no-fence", name, adds ? "delayed store" : "call of fence()");
   if (*known != '\0')
-    diag_hint(w->diag, "the places are %s%s", known, strlen(known) > MAX_LENGTH ? ", ..." : "");
+    diag_hint(w->diag, "the places are %s", known);
 }
 
-/* The name of a line stands for all its places. */
+/* The name of a line stands for all its places, whose names add a dot and a number. */
+static bool is_named(const struct ts_fence_place *place, const char *name) {
+  const size_t length = strlen(name);
+  if (strncmp(place->name, name, length) != 0)
+    return false;
+  const char *rest = place->name + length;
+  return *rest == '\0' || (*rest == '.' && rest[1 + strspn(rest + 1, "0123456789")] == '\0');
+}
+
 static bool switch_fences(struct weak *w, struct weak_words names, bool adds) {
   for (uint32_t i = 0; i < names.n; i++) {
-    const size_t length = strlen(names.at[i]);
     const bool is_all = strcmp(names.at[i], "all") == 0;
     bool is_known = is_all;
     for (uint32_t k = 0; k < w->notes->places.n; k++) {
       struct ts_fence_place *place = &w->notes->places.at[k];
-      const bool is_named = strncmp(place->name, names.at[i], length) == 0 &&
-                            (place->name[length] == '\0' || place->name[length] == '.');
-      if ((is_all || is_named) && (place->kind != TS_WRITTEN_FENCE) == adds) {
+      if ((is_all || is_named(place, names.at[i])) &&
+          (place->kind != TS_WRITTEN_FENCE) == adds) {
         place->is_fenced = adds;
         is_known = true;
       }
@@ -198,18 +212,28 @@ static bool switch_fences(struct weak *w, struct weak_words names, bool adds) {
 
 /* ---- the edges ---- */
 
-/* Notes the place in the edges that end its step. Of several places in one sequence, one that
- * is fenced is noted, or else one after a store. */
+/* Of several places in one sequence, one that is fenced counts, or else one after a store. */
+static bool is_preferred(const struct ts_fence_place *a, const struct ts_fence_place *to) {
+  return !to->is_fenced &&
+         (a->is_fenced || (a->kind == TS_AFTER_STORE && to->kind == TS_AFTER_LOAD));
+}
+
+/* True if the fence of the site comes right after edge i. */
+static bool leads_to_fence(const struct site *s, uint32_t i) {
+  const struct weak_process *p = s->process;
+  const struct ir_edge *e = &p->edges.at[i].edge;
+  if (!s->place.is_in_sequence)
+    return i == s->edge;
+  return e->sequence == p->edges.at[s->edge].edge.sequence && !weak_is_held(p, e);
+}
+
+/* Sets `fence_place` of those edges, which is 1 + the number of the place. */
 static void note_place(const struct weak *w, const struct site *s) {
-  struct weak_process *p = s->process;
-  const struct ts_fence_place *all = w->notes->places.at, *own = &all[s->number];
-  const uint32_t sequence = own->is_in_sequence ? p->edges.at[s->edge].edge.sequence : 0;
-  for (uint32_t i = 0; i < p->edges.n; i++) {
-    struct ir_edge *e = &p->edges.at[i].edge;
-    if (sequence == 0 ? i != s->edge : e->sequence != sequence || weak_is_held(p, e))
-      continue;
-    const struct ts_fence_place *other = e->fence_place == 0 ? NULL : &all[e->fence_place - 1];
-    if (other == NULL || (!other->is_fenced && (own->is_fenced || own->kind < other->kind)))
+  const struct ts_fence_place *all = w->notes->places.at;
+  for (uint32_t i = 0; i < s->process->edges.n; i++) {
+    struct ir_edge *e = &s->process->edges.at[i].edge;
+    if (leads_to_fence(s, i) &&
+        (e->fence_place == 0 || is_preferred(&all[s->number], &all[e->fence_place - 1])))
       e->fence_place = s->number + 1;
   }
 }
@@ -218,21 +242,20 @@ static void note_place(const struct weak *w, const struct site *s) {
  * end alike share it. */
 static uint32_t fence_after(struct weak *w, struct weak_process *p, struct ir_edge edge,
                             unsigned location_flags) {
-  for (uint32_t i = 0; i < p->edges.n; i++) {
-    const struct ir_edge *e = &p->edges.at[i].edge;
-    if (e->is_added && e->to == edge.to && e->flags == edge.flags &&
-        e->token == edge.fence_place && p->locations.at[e->from].flags == location_flags)
-      return e->from;
-  }
+  for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
+    if (e->added_for == edge.fence_place && e->edge.to == edge.to &&
+        e->edge.flags == edge.flags && p->locations.at[e->edge.from].flags == location_flags)
+      return e->edge.from;
   const struct ir_edge fence = {.span = edge.span,
                                 .from = weak_add_location(w, p, edge.from, location_flags),
                                 .to = edge.to,
                                 .flags = edge.flags,
-                                .token = edge.fence_place,
+                                .token = edge.token,
                                 .shown = "fence(), added",
                                 .call = edge.call,
                                 .is_added = true};
-  *ARENA_PUSH(w->arena, &p->edges) = (struct weak_edge){.edge = fence, .is_fence = true};
+  *ARENA_PUSH(w->arena, &p->edges) =
+      (struct weak_edge){.edge = fence, .is_fence = true, .added_for = edge.fence_place};
   return fence.from;
 }
 
@@ -246,14 +269,15 @@ static bool is_constant_or_own(const struct weak *w, const struct ir_expr *x) {
  * That saves the states between the two. */
 static bool joins_fence(struct weak *w, const struct weak_process *p, uint32_t i) {
   const struct ir_edge *e = &p->edges.at[i].edge;
-  if (w->options->model != TS_TSO || e->sequence != 0)
-    return w->options->model == TS_TSO;
+  if (w->options->model != TS_TSO)
+    return false;
+  if (e->sequence != 0)
+    return true;
   const struct weak_loads loads = weak_edge_loads(w, p, i);
   for (uint32_t k = 0; k < loads.n; k++)
     if (!is_constant_or_own(w, loads.at[k].source))
       return false;
-  return e->operation == NULL && p->locations.at[e->from].kind != TS_LABELLED &&
-         p->locations.at[e->to].kind != TS_LABELLED;
+  return e->operation == NULL && !weak_is_observed(p, e);
 }
 
 static void add_fences(struct weak *w, struct weak_process *p) {

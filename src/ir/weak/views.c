@@ -8,7 +8,8 @@
  *
  * All views are rows of one table: first those of the processes, then that of the fences, and
  * then those of each cell's values by age. At the end of an event, whatever no process can
- * still load is erased, so that equivalent states are equal.
+ * still load is erased, so that equivalent states are equal. Scratch variables are 0 whenever
+ * no function here is using them.
  */
 #include "ir/weak/fairness.h"
 #include "ir/weak/graph.h"
@@ -66,7 +67,6 @@ static uint8_t *find_loads(struct views *v, const struct weak_process *p) {
     const struct weak_loads loads = weak_edge_loads(w, p, i);
     uint8_t *need = all + (size_t)p->edges.at[i].edge.from * v->n_cells;
     for (uint32_t k = 0; k < loads.n; k++) {
-      v->joins_ended |= loads.at[k].source->kind == IR_LIVE;
       if (weak_role(w, loads.at[k].source) != TS_DELAYED)
         continue;
       const struct ts_range cells = weak_cells(w, loads.at[k].source);
@@ -93,12 +93,24 @@ static bool propagate_needs(struct views *v, const struct weak_process *p) {
   return has_changed;
 }
 
+static bool counts_processes(struct weak *w, const struct weak_process *p) {
+  for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
+    const struct weak_loads loads = weak_edge_loads(w, p, i);
+    for (uint32_t k = 0; k < loads.n; k++)
+      if (loads.at[k].source->kind == IR_LIVE)
+        return true;
+  }
+  return false;
+}
+
 static void find_needs(struct views *v) {
   struct weak *w = v->weak;
   const uint32_t n = w->model->n_processes;
   v->needs = ARENA_ARRAY(w->arena, n, uint8_t *);
-  for (uint32_t i = 0; i < n; i++)
+  for (uint32_t i = 0; i < n; i++) {
     v->needs[i] = find_loads(v, &w->process[i]);
+    v->joins_ended |= counts_processes(w, &w->process[i]);
+  }
   for (bool again = true; again;) {
     again = false;
     arena_poll(w->arena);
@@ -256,7 +268,7 @@ static struct ir_expr *load_from_view(void *views, struct ir_expr *reference, bo
   return weak_load_if(w, age, value, reference);
 }
 
-/* Waiting for other processes to end is joining them. */
+/* Waiting for other processes to end is joining them. Process i is gone if _nr_pr <= i. */
 static void acquire_ended(const struct views *v, struct weak_builder *e) {
   struct weak *w = v->weak;
   for (uint32_t i = 0; i < v->n_processes; i++)
@@ -264,17 +276,18 @@ static void acquire_ended(const struct views *v, struct weak_builder *e) {
             weak_with(w, IR_LE, weak_node(w, (struct ir_expr){.kind = IR_LIVE}), i));
 }
 
-/* Channels and strong variables are written with a fence, so their readers acquire that. */
+/* Channels and strong variables are written with a fence, so their readers acquire that. A
+ * timeout takes so long that every store arrives. */
 static void follow_load(const struct views *v, struct weak_builder *e,
                         const struct weak_load *load) {
   struct weak *w = v->weak;
   const enum ts_weak_role role = weak_role(w, load->source);
   if (role == TS_DELAYED && !load->is_locked)
-    weak_mark(e, (struct ir_mark){.kind = TS_MARK_OLD_VALUE,
-                                  .effect = load->effect == NULL ? TS_NONE : 0,
-                                  .condition = load->condition,
-                                  .reference = load->source,
-                                  .value = load->value});
+    weak_mark_load(e,
+                   (struct ir_mark){.condition = load->condition,
+                                    .reference = load->source,
+                                    .value = load->value},
+                   load->effect == NULL);
   if (!weak_is_program_load(load))
     return;
   if (role == TS_DELAYED && load->is_locked) {
@@ -311,8 +324,7 @@ static void make_room(const struct views *v, struct weak_builder *e, struct ir_e
         weak_and(w, weak_with(w, IR_NE, own_row(v), i),
                  weak_with(w, IR_EQ, entry(v, v->need, row, cell), NEEDS_VIEW));
     if (w->options->stops_when_full)
-      weak_assign(e, weak_node(w, *age),
-                  weak_if(w, may_load, weak_below(w, age, v->bound, span), age));
+      weak_update(e, age, weak_if(w, may_load, weak_below(w, age, v->bound, span), age));
     else
       acquire(v, e, row, value_row(v, cell, v->bound - 1),
               weak_and(w, may_load, weak_with(w, IR_EQ, age, v->bound)));
@@ -320,15 +332,17 @@ static void make_room(const struct views *v, struct weak_builder *e, struct ir_e
   w->notes->lacks_runs = !w->options->stops_when_full;
 }
 
-/* Makes all values of the cell older by one, and gives the newest the view of the process. */
+/* Makes all values of the cell older by one, and gives the newest the view of the process. An
+ * age stays at the bound. After make_room(), no process loads the cell from such a view, and
+ * acquiring it changes no view that is still loaded from. */
 static void append_view(const struct views *v, struct weak_builder *e, struct ir_expr *cell) {
   struct weak *w = v->weak;
   for (uint32_t age = v->bound; age-- > 1;)
     copy_view(v, e, value_row(v, cell, age), value_row(v, cell, age - 1));
   for (uint32_t i = 0; i < v->n_rows; i++) {
     struct ir_expr *age = entry(v, v->age, weak_number(w, i), cell);
-    weak_assign(
-        e, weak_node(w, *age),
+    weak_update(
+        e, age,
         weak_if(w, weak_with(w, IR_LT, age, v->bound), weak_with(w, IR_ADD, age, 1), age));
   }
   weak_set(e, entry(v, v->age, own_row(v), cell), 0);
@@ -361,7 +375,7 @@ static void append_store(const struct views *v, struct weak_builder *e,
                 i == 0 ? scratch(v, previous) : weak_at(w, old[i - 1], index));
   append_view(v, e, cell);
   if (v->watch.phase != NULL)
-    weak_watch_store(e, &v->watch, cell);
+    weak_watch_progress(e, &v->watch, cell);
   weak_set(e, scratch(v, previous), 0);
   if (is_computed)
     weak_set(e, scratch(v, v->cell), 0);
@@ -369,36 +383,50 @@ static void append_store(const struct views *v, struct weak_builder *e,
 
 /* ---- erasing ---- */
 
-/* One round of the loop over the cells. It keeps the ages up to that of the oldest value that a
- * process may load. For a locked step it matters only whether the age is 0. */
-static void erase_views(const struct views *v, struct weak_builder *e) {
+/* The next three functions are one round of a loop over `cell`. */
+
+/* Raises `kept` to the age that each process with this need has. For a locked step it matters
+ * only whether that is 0. */
+static void keep_ages(const struct views *v, struct weak_builder *e, enum need need) {
   struct weak *w = v->weak;
   struct ir_expr *cell = scratch(v, v->cell), *kept = scratch(v, v->kept);
-  for (enum need need = NEEDS_VIEW; need > NEEDS_NOTHING; need--) {
-    for (uint32_t i = 0; i < v->n_processes; i++) {
-      struct ir_expr *row = weak_number(w, i), *age = entry(v, v->age, row, cell);
-      age = need == NEEDS_VIEW ? age : weak_with(w, IR_NE, age, 0);
-      struct ir_expr *is_older =
-          weak_and(w, weak_with(w, IR_EQ, entry(v, v->need, row, cell), need),
-                   weak_binary(w, IR_GT, age, kept));
-      weak_assign(e, scratch(v, v->kept), weak_if(w, is_older, age, kept));
-    }
-    if (need == NEEDS_VIEW)
-      weak_assign(e, weak_at(w, v->depth, cell), kept);
+  for (uint32_t i = 0; i < v->n_processes; i++) {
+    struct ir_expr *row = weak_number(w, i), *age = entry(v, v->age, row, cell);
+    struct ir_expr *wanted = need == NEEDS_VIEW ? age : weak_with(w, IR_NE, age, 0);
+    struct ir_expr *has_need = weak_with(w, IR_EQ, entry(v, v->need, row, cell), need);
+    struct ir_expr *raises = weak_and(w, has_need, weak_binary(w, IR_GT, wanted, kept));
+    weak_update(e, kept, weak_if(w, raises, wanted, kept));
   }
-  for (uint32_t i = 0; i < v->n_rows; i++) {
-    struct ir_expr *age = entry(v, v->age, weak_number(w, i), cell);
-    weak_assign(e, weak_node(w, *age), minimum(w, age, kept));
-  }
-  for (uint32_t age = 0; age < v->bound; age++)
-    for (uint32_t c = 0; c < v->n_cells; c++)
-      weak_assign(e, age_at(v, value_row(v, cell, age), c),
-                  weak_if(w, weak_with(w, IR_GT, kept, age),
-                          age_at(v, value_row(v, cell, age), c), weak_number(w, 0)));
-  weak_set(e, scratch(v, v->kept), 0);
-  weak_assign(e, scratch(v, v->cell), weak_with(w, IR_ADD, cell, 1));
 }
 
+/* No view is older than `kept` afterwards, and the views of the values from that age on are 0.
+ */
+static void erase_beyond_kept(const struct views *v, struct weak_builder *e) {
+  struct weak *w = v->weak;
+  struct ir_expr *cell = scratch(v, v->cell), *kept = scratch(v, v->kept);
+  for (uint32_t i = 0; i < v->n_rows; i++) {
+    struct ir_expr *age = entry(v, v->age, weak_number(w, i), cell);
+    weak_update(e, age, minimum(w, age, kept));
+  }
+  for (uint32_t age = 0; age < v->bound; age++)
+    for (uint32_t c = 0; c < v->n_cells; c++) {
+      struct ir_expr *seen = age_at(v, value_row(v, cell, age), c);
+      weak_update(e, seen, weak_if(w, weak_with(w, IR_GT, kept, age), seen, weak_number(w, 0)));
+    }
+}
+
+static void erase_views(const struct views *v, struct weak_builder *e) {
+  struct weak *w = v->weak;
+  struct ir_expr *cell = scratch(v, v->cell);
+  keep_ages(v, e, NEEDS_VIEW);
+  weak_assign(e, weak_at(w, v->depth, cell), scratch(v, v->kept));
+  keep_ages(v, e, NEEDS_NEWEST);
+  erase_beyond_kept(v, e);
+  weak_set(e, scratch(v, v->kept), 0);
+  weak_update(e, cell, weak_with(w, IR_ADD, cell, 1));
+}
+
+/* Follows that loop. */
 static void erase_values(const struct views *v, struct weak_builder *e) {
   struct weak *w = v->weak;
   weak_set(e, scratch(v, v->cell), 0);
@@ -406,7 +434,7 @@ static void erase_values(const struct views *v, struct weak_builder *e) {
     const struct weak_cell *cell = &w->cells.at[c];
     for (uint32_t i = 0; i < v->bound; i++) {
       struct ir_expr *value = weak_element(w, v->old[cell->variable->position][i], cell->index);
-      weak_assign(e, weak_node(w, *value),
+      weak_update(e, value,
                   weak_if(w, weak_with(w, IR_GT, weak_element(w, v->depth, c), i), value,
                           weak_number(w, 0)));
     }
@@ -420,7 +448,8 @@ static void finish_with_erasing(struct views *v, struct weak_builder *e) {
   struct weak *w = v->weak;
   const uint32_t to = e->edge.to;
   if (v->eraser[to] == 0) {
-    const uint32_t at = v->eraser[to] = weak_add_location(w, v->process, to, IR_IN_DSTEP);
+    const uint32_t at = weak_add_location(w, v->process, to, IR_IN_DSTEP);
+    v->eraser[to] = at;
     struct weak_builder round = {.weak = w,
                                  .edge = weak_implicit_edge(at, at, "views are erased")};
     struct weak_builder last = {.weak = w,
@@ -488,10 +517,10 @@ static void rewrite_edge(struct views *v, uint32_t i) {
       fence(v, &e);
   }
   update_needs(v, &e);
-  const bool ends_changes =
-      !weak_is_held(p, &e.edge) &&
-      (e.effects.n > original->edge.n_effects || !p->is_stored[e.edge.from]);
-  if (ends_changes)
+  /* Only added effects change the tables. An edge inside a sequence answers for the earlier
+   * ones of its event. */
+  const bool has_added_effects = e.effects.n > original->edge.n_effects;
+  if (!weak_is_held(p, &e.edge) && (has_added_effects || !p->is_stored[e.edge.from]))
     finish_with_erasing(v, &e);
   else
     weak_finish(&e, &v->out);

@@ -42,39 +42,59 @@ static bool check_features(struct weak *w) {
   return true;
 }
 
-/* The priority that an effect gives a process other than init; 0 if it is not constant. */
-static int32_t priority_given(const struct ir_effect *f) {
-  return f->kind == IR_RUN && f->value != NULL && f->value->kind == IR_CONST ? f->value->value
-                                                                             : 0;
+static bool refuse_priority(struct weak *w, struct span span) {
+  return refuse(w, span, "processes with different priorities",
+                "give all processes the same; only that of an init which never waits may be "
+                "higher");
 }
 
-/* A process that waits for a higher one could not commit. Only init may differ, since it delays
- * nothing, and then it must be the higher one. */
+/* Notes one more priority of a process other than init. `common` is 0 before the first. */
+static bool is_common(int32_t *common, int32_t priority) {
+  if (*common == 0)
+    *common = priority;
+  return *common == priority;
+}
+
+static bool check_given_priorities(struct weak *w, const struct weak_process *p,
+                                   int32_t *common) {
+  for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
+    for (uint32_t k = 0; k < e->edge.n_effects; k++) {
+      const struct ir_effect *f = &e->edge.effect[k];
+      if (f->kind != IR_RUN && f->kind != IR_SET_PRIORITY)
+        continue;
+      const bool is_known = f->kind == IR_RUN && f->value != NULL && f->value->kind == IR_CONST;
+      if (!is_known || !is_common(common, f->value->value))
+        return refuse_priority(w, e->edge.span);
+    }
+  return true;
+}
+
+/* A process that waits for a higher one could not commit. Only init may be higher, if it runs
+ * to its end before the others begin. */
 static bool check_priorities(struct weak *w) {
-  static const char what[] = "processes with different priorities";
-  static const char hint[] = "give all processes the same; only that of init may be higher";
   const struct ir_model *m = w->model;
-  int32_t common = 0, of_init = INT32_MAX;
-  for (uint32_t i = 0; i < m->n_active && m->uses_priority; i++) {
+  const struct weak_process *init = NULL;
+  int32_t common = 0;
+  if (!m->uses_priority)
+    return true;
+  for (uint32_t i = 0; i < m->n_active; i++) {
     const struct ir_process *p = m->active[i];
     if (w->process[p->index].is_direct)
-      of_init = p->priority;
-    else if (common != 0 && common != p->priority)
-      return refuse(w, p->span, what, hint);
-    else
-      common = p->priority;
+      init = &w->process[p->index];
+    else if (!is_common(&common, p->priority))
+      return refuse_priority(w, p->span);
   }
-  for (uint32_t i = 0; i < m->n_processes && m->uses_priority; i++)
-    for (uint32_t k = 0; k < m->process[i]->n_edges; k++) {
-      const struct ir_edge *e = &m->process[i]->edge[k];
-      if (e->n_effects == 0 ||
-          (e->effect->kind != IR_RUN && e->effect->kind != IR_SET_PRIORITY))
-        continue;
-      common = common == 0 ? priority_given(e->effect) : common;
-      if (common == 0 || priority_given(e->effect) != common)
-        return refuse(w, e->span, what, hint);
-    }
-  return of_init >= common || refuse(w, m->priority_use, what, hint);
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    if (!check_given_priorities(w, &w->process[i], &common))
+      return false;
+  if (init == NULL || common == 0 || init->process->priority == common)
+    return true;
+  if (init->process->priority < common)
+    return refuse_priority(w, m->priority_use);
+  for (uint32_t i = 0; i < init->edges.n; i++)
+    if (weak_may_wait(w, init, i))
+      return refuse_priority(w, init->edges.at[i].edge.span);
+  return true;
 }
 
 /* A variable that another process names is shared, but has no role. */
@@ -147,12 +167,7 @@ static struct span span_of_claim(const struct ir_model *m, const struct claim *c
 static bool check_claims(struct weak *w) {
   for (uint32_t i = 0; i < w->model->claims.n; i++) {
     const struct claim *c = &w->model->claims.at[i];
-    if (c->goal != NULL)
-      continue;
-    w->has_claims = true;
-    w->counts_steps |= !c->stutter_invariant;
-    w->checks_liveness |= c->has_cycles;
-    if (!c->stutter_invariant && w->options->model == TS_RA) {
+    if (c->goal == NULL && !c->stutter_invariant && w->options->model == TS_RA) {
       diag_error(w->diag, span_of_claim(w->model, c),
                  "--memory-model ra cannot treat %s, which may count steps", c->description);
       diag_hint(w->diag, "state it as a formula without X, or leave it out");
@@ -164,6 +179,17 @@ static bool check_claims(struct weak *w) {
 
 /* ---- the pass ---- */
 
+static void classify_claims(struct weak *w) {
+  for (uint32_t i = 0; i < w->model->claims.n; i++) {
+    const struct claim *c = &w->model->claims.at[i];
+    if (c->goal != NULL)
+      continue;
+    w->has_claims = true;
+    w->counts_steps |= !c->stutter_invariant;
+    w->checks_liveness |= c->has_cycles;
+  }
+}
+
 static uint64_t hash_words(struct weak_words words, uint64_t hash) {
   for (uint32_t i = 0; i < words.n; i++)
     hash = XXH3_64bits_withSeed(words.at[i], strlen(words.at[i]) + 1, hash);
@@ -173,7 +199,8 @@ static uint64_t hash_words(struct weak_words words, uint64_t hash) {
 /* Ties trails and checkpoints to the rewritten model. */
 static uint64_t hash_options(const struct weak *w, uint64_t hash) {
   const struct weak_options *o = w->options;
-  const uint32_t numbers[] = {o->model, o->bound, o->stops_when_full, w->checks_liveness};
+  const uint32_t numbers[] = {o->model,      o->bound,        o->stops_when_full,
+                              w->has_claims, w->counts_steps, w->checks_liveness};
   for (enum ts_weak_role role = 0; role < TS_PRIVATE; role++)
     hash = hash_words(o->role[role], hash);
   hash = hash_words(o->no_fence, hash_words(o->fence, hash));
@@ -184,8 +211,11 @@ static bool rewrite(struct weak *w) {
   for (uint32_t i = 0; i < w->model->n_processes; i++)
     if (!check_remote_variables(w, &w->process[i]))
       return false;
-  if (!check_features(w) || !check_priorities(w) || !check_claims(w) || !weak_assign_roles(w) ||
-      !check_exclusive_uses(w) || !weak_place_fences(w))
+  if (!check_features(w) || !check_claims(w) || !weak_assign_roles(w) || !check_priorities(w) ||
+      !check_exclusive_uses(w))
+    return false;
+  weak_find_locks(w);
+  if (!weak_place_fences(w))
     return false;
   if (w->cells.n == 0)
     return true;
@@ -205,6 +235,7 @@ bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct
                    .n_globals = m->n_globals,
                    .global = ARENA_ARRAY(m->arena, m->n_globals + 1, struct weak_global)};
   *w.notes = (struct ts_weak){.model = o->model, .bound = o->bound};
+  classify_claims(&w);
   ir_assign_slots(m);
   for (uint32_t i = 0; i < m->n_processes; i++)
     weak_open_process(&w, &w.process[i], m->process[i]);

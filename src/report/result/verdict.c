@@ -490,7 +490,7 @@ static void print_memory_model(const struct outcome *run, FILE *out) {
 
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
   if (run->plain.sentence != NULL && run->plain.verdict == OUTCOME_VIOLATED)
-    fputs("the model also fails without weak memory; ", out);
+    fputs("the model also fails without weak memory; with it, ", out);
   switch (run->verdict) {
   case OUTCOME_VERIFIED:
   case OUTCOME_VIOLATED:

@@ -24,11 +24,23 @@ static const char *const role_name[TS_ROLES] = {[TS_DELAYED] = "delayed",
                                                 [TS_STRONG] = "strong",
                                                 [TS_PRIVATE] = "private"};
 
-static const char *const lock_name[] = {[TS_LOCK_EXCHANGE] = "exchange",
-                                        [TS_LOCK_SEQUENCE] = "sequence",
-                                        [TS_LOCK_UPDATE] = "update",
-                                        [TS_LOCK_FENCE] = "fence",
-                                        [TS_LOCK_INIT] = "init"};
+static const struct {
+  const char *name; /* in JSON */
+  const char *remark;
+  const char *remedy; /* if it is a guess */
+} locks[] = {
+    [TS_LOCK_EXCHANGE] = {"exchange", "in an atomic sequence that tests it", NULL},
+    [TS_LOCK_SEQUENCE] =
+        {"sequence", "guessed: in an atomic sequence that reads shared data",
+         "name bookkeeping with --ghost, and take plain accesses out of 'atomic'"},
+    [TS_LOCK_UPDATE] =
+        {"update", "guessed: others store it too",
+         "name bookkeeping with --ghost, and split a plain update into a load and a store"},
+    [TS_LOCK_FENCE] = {"fence", "guessed: a fence follows it in its atomic sequence",
+                       "if it is a plain store, put the fence after the atomic sequence"},
+    [TS_LOCK_INIT] = {"init", "guessed: init acts directly on memory",
+                      "if init is a thread of the program, make it a proctype"},
+};
 
 /* ---- text ---- */
 
@@ -38,12 +50,6 @@ static bool is_alike(const struct ts_locked_step *a, const struct ts_locked_step
 
 /* Prints step i with the positions of all that are like it, unless an earlier one is. */
 static void print_locked(const struct ts_weak *weak, uint32_t i, FILE *out) {
-  static const char *const remark[] = {
-      [TS_LOCK_EXCHANGE] = "in an atomic sequence that tests it",
-      [TS_LOCK_SEQUENCE] = "guessed: in an atomic sequence that reads shared data",
-      [TS_LOCK_UPDATE] = "guessed: others store it too",
-      [TS_LOCK_FENCE] = "guessed: a fence follows it in its atomic sequence",
-      [TS_LOCK_INIT] = "guessed: init acts directly on memory"};
   const struct ts_locked_step *all = weak->locked.at;
   const char *file = NULL;
   for (uint32_t k = 0; k < i; k++)
@@ -59,15 +65,17 @@ static void print_locked(const struct ts_weak *weak, uint32_t i, FILE *out) {
     file = all[k].position.file;
     fprintf(out, "%u", all[k].position.line);
   }
-  fprintf(out, "), %s\n", remark[all[i].reason]);
+  fprintf(out, "), %s\n", locks[all[i].reason].remark);
 }
 
 static void print_fences(const struct ts_weak *weak, FILE *out) {
   uint32_t written = 0, added = 0, ignored = 0;
   for (uint32_t i = 0; i < weak->places.n; i++) {
     const struct ts_fence_place *place = &weak->places.at[i];
-    if (place->kind == TS_WRITTEN_FENCE)
-      ++*(place->is_fenced ? &written : &ignored);
+    if (place->kind == TS_WRITTEN_FENCE && place->is_fenced)
+      written++;
+    else if (place->kind == TS_WRITTEN_FENCE)
+      ignored++;
     else if (place->is_fenced)
       added++;
   }
@@ -76,7 +84,7 @@ static void print_fences(const struct ts_weak *weak, FILE *out) {
     fprintf(out, ", %u more ignored", ignored);
   if (added > 0)
     fprintf(out, ", %u added", added);
-  fputc('\n', out);
+  fputs(weak->has_channel_fences ? "; and every send and receive\n" : "\n", out);
 }
 
 void weak_memory_print(const struct ts_weak *weak, FILE *out) {
@@ -106,7 +114,7 @@ void weak_memory_print_plain(const struct outcome *run, FILE *out) {
             run->plain.sentence);
 }
 
-static bool has_passed(const struct outcome *run) {
+static bool finds_no_error(const struct outcome *run) {
   bool passes = (run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run)) ||
                 run->is_bounded || outcome_is_unreachable(run);
   for (uint32_t i = 0; i < run->n_claims; i++)
@@ -115,33 +123,30 @@ static bool has_passed(const struct outcome *run) {
   return passes;
 }
 
-/* The number of guessed steps on which a pass may rest, and the first of them. */
+/* The number of guessed steps on which a result without an error may rest, and the first of
+ * them. */
 static uint32_t count_guesses(const struct outcome *run, const struct ts_locked_step **first) {
   const struct ts_weak *weak = outcome_weak_memory(run);
   uint32_t n = 0;
-  for (uint32_t i = 0; weak != NULL && has_passed(run) && i < weak->locked.n; i++)
-    if (ts_lock_is_guess(&weak->locked.at[i]) && n++ == 0)
-      *first = &weak->locked.at[i];
+  for (uint32_t i = 0; weak != NULL && finds_no_error(run) && i < weak->locked.n; i++)
+    if (ts_lock_is_guess(&weak->locked.at[i])) {
+      if (n == 0)
+        *first = &weak->locked.at[i];
+      n++;
+    }
   return n;
 }
 
 void weak_memory_warn(const struct outcome *run, const char *prefix, FILE *out) {
-  static const char *const remedy[] = {
-      [TS_LOCK_SEQUENCE] =
-          "name bookkeeping with --ghost, and take plain accesses out of 'atomic'",
-      [TS_LOCK_UPDATE] =
-          "name bookkeeping with --ghost, and split a plain update into a load and a store",
-      [TS_LOCK_FENCE] = "if it is a plain store, put the fence after the atomic sequence",
-      [TS_LOCK_INIT] = "if init is a thread of the program, make it a proctype"};
   const struct ts_locked_step *first = NULL;
   const uint32_t n = count_guesses(run, &first);
   if (first == NULL)
     return;
-  fprintf(out, "%sthe pass may rest on '%s' (%s:%u)", prefix, first->text, first->position.file,
-          first->position.line);
+  fprintf(out, "%sthe result may rest on '%s' (%s:%u)", prefix, first->text,
+          first->position.file, first->position.line);
   if (n > 1)
     fprintf(out, " and %u more step%s", n - 1, number_plural(n - 1));
-  fprintf(out, ", only guessed to be locked; %s\n", remedy[first->reason]);
+  fprintf(out, ", only guessed to be locked; %s\n", locks[first->reason].remedy);
 }
 
 /* ---- JSON ---- */
@@ -165,7 +170,7 @@ static void write_locked(const struct ts_weak *weak, struct json *json) {
     json_open_object(json, NULL, true);
     json_put_string(json, "statement", step->text);
     steps_write_position(json, &step->position);
-    json_put_string(json, "reason", lock_name[step->reason]);
+    json_put_string(json, "reason", locks[step->reason].name);
     json_put_bool(json, "guessed", ts_lock_is_guess(step));
     json_close_object(json);
   }

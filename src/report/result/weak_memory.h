@@ -11,7 +11,7 @@
 void weak_memory_print(const struct ts_weak *, FILE *);
 /* Prints the result of the check without weak memory, if there was one. */
 void weak_memory_print_plain(const struct outcome *, FILE *);
-/* Warns if a pass may rest on a step that was only guessed to be locked. */
+/* Warns if a result without an error may rest on a step that was only guessed to be locked. */
 void weak_memory_warn(const struct outcome *, const char *prefix, FILE *);
 
 /* Writes the object "memory_model", or null. */

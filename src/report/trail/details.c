@@ -117,9 +117,17 @@ static void note_deed(void *context, uint32_t step, enum ts_deed deed, uint32_t 
   }
 }
 
+/* True if the statement has just loaded the same old value. */
+static bool repeats_mark(const struct details *d, const struct ts_mark *mark) {
+  if (d->n_marks == 0 || mark->kind != TS_MARK_OLD_VALUE)
+    return false;
+  const struct ts_mark *last = &d->mark[d->n_marks - 1];
+  return last->kind == mark->kind && last->step == mark->step && last->slot == mark->slot;
+}
+
 static void note_mark(void *context, const struct ts_mark *mark) {
   struct details *d = context;
-  if (d->n_marks < DETAILS_MARKS && d->failed == TS_NONE)
+  if (d->n_marks < DETAILS_MARKS && d->failed == TS_NONE && !repeats_mark(d, mark))
     d->mark[d->n_marks++] = *mark;
   if (mark->kind != TS_MARK_COMMIT)
     raise_rank(d, mark->step, DETAILS_FINAL_GLOBAL);
@@ -369,7 +377,7 @@ void details_mark_text(const struct details *d, const struct ts_mark *mark,
     snprintf(text, DETAILS_TEXT,
              "old value: %s is %.100s here; the %.100s of %.100s has not arrived", name.at,
              value.at, cell_value(d, mark->slot, mark->newer).at,
-             has_views ? "a later store" : process_name(d, mark->writer));
+             has_views ? "the newest store" : process_name(d, mark->writer));
 }
 
 void details_write_marks(const struct details *d, struct json *json) {
