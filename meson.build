@@ -1,5 +1,5 @@
 project('cairn', 'c',
-  version: '0.4.0',
+  version: '1.0.0',
   license: 'MIT',
   meson_version: '>=1.0.0',
   default_options: ['c_std=gnu17', 'buildtype=release', 'warning_level=2', 'b_ndebug=if-release'])
@@ -105,7 +105,7 @@ endif
 # A site compiles the module for its own MPI library from these.
 install_data('src/transport/mpi.c', 'src/transport/ranks.h', install_dir: get_option('datadir') / 'cairn/mpi')
 
-install_data('README.md', 'LICENSE', 'NOTICE', install_dir: get_option('datadir') / 'doc/cairn')
+install_data('README.md', 'CHANGELOG.md', 'LICENSE', 'NOTICE', install_dir: get_option('datadir') / 'doc/cairn')
 install_subdir('docs', install_dir: get_option('datadir') / 'doc/cairn',
   exclude_directories: 'internals', exclude_files: 'architecture.md')
 meson.add_install_script('tools/manual.py', get_option('datadir') / 'doc/cairn')

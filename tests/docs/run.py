@@ -280,7 +280,7 @@ def main():
     parser.add_argument("page", nargs="*")
     args = parser.parse_args()
     root = args.source.resolve()
-    pages = args.page or ["README.md", "CONTRIBUTING.md"] + sorted(
+    pages = args.page or ["README.md", "CHANGELOG.md", "CONTRIBUTING.md"] + sorted(
         str(p.relative_to(root)) for p in (root / "docs").rglob("*.md"))
     with tempfile.TemporaryDirectory() as folder:
         checked = Checked(args.cairn.resolve(), root, Path(folder), args.verbose)
