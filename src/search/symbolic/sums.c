@@ -3,28 +3,45 @@
 
 #include "base/system/sort.h"
 
+#include <assert.h>
+
 enum operation { LARGEST, NEGATED_SMALLEST, AT_MOST, OPERATIONS };
+
+struct term { /* a struct ts_summand, with the level of its cell */
+  uint32_t level;
+  int32_t value, weight;
+};
 
 struct weights {
   struct diagrams *d;
-  const struct ts_summand *at; /* with levels in place of the cells; sorted by both keys */
-  uint32_t n, key;             /* the latter plus an operation is the third key of the cache */
+  const struct term *at; /* sorted by level, and then by value */
+  uint32_t n;
+  uint32_t
+      key; /* `key + operation` identifies an operation on this sum in the diagrams' cache */
   int64_t constant;
-  bool is_largest;
+  bool is_largest; /* the terms are combined by their maximum, and not added */
 };
 
 static int compare(const void *left, const void *right) {
-  const struct ts_summand *a = left, *b = right;
-  return a->cell != b->cell ? (a->cell > b->cell) - (a->cell < b->cell)
-                            : (a->value > b->value) - (a->value < b->value);
+  const struct term *a = left, *b = right;
+  if (a->level != b->level)
+    return a->level < b->level ? -1 : 1;
+  if (a->value != b->value)
+    return a->value < b->value ? -1 : 1;
+  return 0;
 }
 
 static int64_t combine(const struct weights *w, int64_t a, int64_t b) {
-  return !w->is_largest ? a + b : a > b ? a : b;
+  if (w->is_largest)
+    return a > b ? a : b;
+  return a + b;
 }
 
-static int64_t term_of(const struct ts_summand *s, int32_t value) {
-  return (int64_t)s->weight * (s->value == TS_ANY_VALUE ? value : s->value == value);
+/* What a term contributes if its cell has this value. */
+static int64_t evaluate(const struct term *t, int32_t value) {
+  if (t->value == TS_ANY_VALUE)
+    return (int64_t)t->weight * value;
+  return t->value == value ? t->weight : 0;
 }
 
 static int32_t narrow(const struct weights *w, int64_t value) {
@@ -33,26 +50,34 @@ static int32_t narrow(const struct weights *w, int64_t value) {
   return (int32_t)value;
 }
 
-/* The summands are kept on the stack. */
+/* The terms are kept on the diagrams' stack. A cell without a level never changes, so it goes
+ * into the constant. */
 static struct weights weights_of(struct learner *l, const struct ts_sum *sum) {
-  struct ts_summand *at = dd_push(l->d, sum->n * (uint32_t)(sizeof *at / sizeof *l->d->stack));
-  struct weights w = {l->d,           at, 0, DD_TAG | dd_stamp(l->d, OPERATIONS), sum->constant,
-                      sum->is_largest};
-  for (const struct ts_summand *s = sum->at; s != NULL && s < sum->at + sum->n; s++)
-    if (l->level[s->cell] == TS_NONE)
-      w.constant = combine(&w, w.constant, narrow(&w, term_of(s, l->initial[s->cell])));
+  struct term *at = dd_push(l->d, sum->n * (uint32_t)(sizeof *at / sizeof *l->d->stack));
+  struct weights w = {.d = l->d,
+                      .at = at,
+                      .key = DD_TAG | dd_stamp(l->d, OPERATIONS),
+                      .constant = sum->constant,
+                      .is_largest = sum->is_largest};
+  for (uint32_t i = 0; i < sum->n; i++) {
+    const struct ts_summand *s = &sum->at[i];
+    const struct term t = {.level = l->level[s->cell], .value = s->value, .weight = s->weight};
+    if (t.level == TS_NONE)
+      w.constant = combine(&w, w.constant, narrow(&w, evaluate(&t, l->initial[s->cell])));
     else
-      at[w.n++] = (struct ts_summand){l->level[s->cell], s->value, s->weight};
+      at[w.n++] = t;
+  }
   sort_items(at, w.n, sizeof *at, compare);
   return w;
 }
 
-/* The first summand that does not come before this level and value. */
+/* The first term that does not come before this level and value. */
 static uint32_t find(const struct weights *w, uint32_t level, int32_t value) {
+  const struct term wanted = {.level = level, .value = value};
   uint32_t i = 0;
   for (uint32_t end = w->n; i < end;) {
     const uint32_t middle = (i + end) / 2;
-    if (compare(&w->at[middle], &(struct ts_summand){level, value, 0}) < 0)
+    if (compare(&w->at[middle], &wanted) < 0)
       i = middle + 1;
     else
       end = middle;
@@ -60,24 +85,37 @@ static uint32_t find(const struct weights *w, uint32_t level, int32_t value) {
   return i;
 }
 
-/* The summands of a level either all have a value, or none has. */
+static bool is_term(const struct weights *w, uint32_t i, uint32_t level, int32_t value) {
+  return i < w->n && w->at[i].level == level && w->at[i].value == value;
+}
+
+/* What the cell of a level contributes if it has this value. Either all terms of the level are
+ * linear in the cell, or each is the weight of one value. */
 static int64_t weight_of(const struct weights *w, uint32_t level, int32_t value) {
+  int32_t wanted = TS_ANY_VALUE;
+  uint32_t i = find(w, level, wanted); /* the level's first term, as other values are > 0 */
+  const bool is_by_value =
+      i < w->n && w->at[i].level == level && w->at[i].value != TS_ANY_VALUE;
+  if (is_by_value) {
+    wanted = value;
+    i = find(w, level, wanted);
+  }
   int64_t sum = 0;
-  uint32_t i = find(w, level, TS_ANY_VALUE);
-  if (i < w->n && w->at[i].cell == level && w->at[i].value != TS_ANY_VALUE)
-    i = find(w, level, value);
-  for (; i < w->n && w->at[i].cell == level && w->at[i].value <= value; i++)
-    sum = combine(w, sum, narrow(w, term_of(&w->at[i], value)));
+  for (; is_term(w, i, level, wanted); i++)
+    sum = combine(w, sum, narrow(w, evaluate(&w->at[i], value)));
   return sum;
 }
 
+/* The largest value of the terms in a set, or the negated smallest one, without the constant.
+ */
 static int32_t extreme(const struct weights *w, dd set, enum operation operation) {
   struct diagrams *d = w->d;
   const uint32_t level = dd_level(d, DD_SET, set);
-  dd known = 0;
-  if (w->n == 0 || level > w->at[w->n - 1].cell ||
-      dd_recall(d, set, 0, w->key + operation, &known))
-    return (int32_t)known;
+  if (w->n == 0 || level > w->at[w->n - 1].level)
+    return 0;
+  uint32_t cached; /* the bits of a signed number */
+  if (dd_recall(d, set, 0, w->key + operation, &cached))
+    return (int32_t)cached;
   int64_t best = INT64_MIN;
   for (const struct dd_edge *x = dd_edges(d, set), *end = x + dd_width(d, DD_SET, set); x < end;
        x++) {
@@ -88,6 +126,7 @@ static int32_t extreme(const struct weights *w, dd set, enum operation operation
   return (int32_t)dd_remember(d, set, 0, w->key + operation, (uint32_t)narrow(w, best));
 }
 
+/* The states of a set in which the terms add up to at most `bound`. */
 static dd at_most(const struct weights *w, dd set, int64_t bound) {
   struct diagrams *d = w->d;
   dd result = set;
@@ -112,6 +151,7 @@ int64_t sums_maximum(struct learner *l, dd set, const struct ts_sum *sum) {
 }
 
 dd sums_not_positive(struct learner *l, dd set, const struct ts_sum *sum) {
+  assert(!sum->is_largest);
   const uint32_t base = l->d->top;
   const struct weights w = weights_of(l, sum);
   set = at_most(&w, set, -w.constant);
