@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 
+#include <assert.h>
 #include <string.h>
 
 static void close_guard(void *unused) {
@@ -15,7 +16,7 @@ static void close_guard(void *unused) {
 struct initial_states {
   const struct foreign *f;
   uint8_t *row;
-  volatile uint32_t at;
+  volatile uint32_t at; /* the current state; volatile, since it is read after a crash */
 };
 
 static void compute_initial_states(void *context) {
@@ -98,9 +99,11 @@ static const struct cairn_model *take_functions(struct diag *diag,
 /* Copies a model into the current struct. Members that its version lacks are zero. */
 static const struct cairn_model *upgrade_model(struct arena *arena,
                                                const struct cairn_model *model) {
-  static const size_t bytes[] = {[FOREIGN_OLDEST_ABI] =
-                                     offsetof(struct cairn_model, print_state),
-                                 [CAIRN_MODEL_ABI] = sizeof *model};
+  static const size_t bytes[] = {
+      [1] = offsetof(struct cairn_model, print_state), [2] = sizeof *model};
+  _Static_assert(sizeof bytes / sizeof *bytes == CAIRN_MODEL_ABI + 1,
+                 "a new version needs a row, and the previous one the size that it had");
+  assert(bytes[abi_of(model)] > 0);
   struct cairn_model *all = ARENA_NEW(arena, struct cairn_model);
   memcpy(all, model, bytes[abi_of(model)]);
   return all;
