@@ -82,7 +82,11 @@ static void remove_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
 
 /* Adds a range to the watched memory, or with add == 0 excludes it. */
 static void note_region(void *untracked, const void *at, size_t bytes, int add) {
-  (add ? add_region : remove_region)(untracked, (uintptr_t)at, (uintptr_t)at + bytes);
+  const uintptr_t begin = (uintptr_t)at;
+  if (add)
+    add_region(untracked, begin, begin + bytes);
+  else
+    remove_region(untracked, begin, begin + bytes);
 }
 
 /* Starts with all writable data of the compiled code: a shared object from the system compiler
@@ -165,13 +169,18 @@ void untracked_after_call(struct untracked *u, uint32_t fragment) {
 
 /* ---- addresses ---- */
 
+/* True if a - b, modulo 2^64, is at least -reach and less than reach. */
+static bool is_near(uint64_t a, uint64_t b, uint64_t reach) {
+  return a - b + reach < 2 * reach;
+}
+
 /* Whether the number lies within 64 GiB of the code's variables, the heap, the C library or the
  * stack. Where those have low addresses, as on a 32-bit system, any number may be one. */
 static bool may_be_address(const struct untracked *u, uintptr_t value) {
   const void *const known[] = {users_symbol(u->code), u, stdout, &value};
   const uint64_t reach = UINT64_C(1) << 36;
   for (size_t i = 0; value >= CHUNK_BYTES && i < sizeof known / sizeof *known; i++)
-    if ((uint64_t)value - (uintptr_t)known[i] + reach < 2 * reach)
+    if (is_near(value, (uintptr_t)known[i], reach))
       return true;
   return false;
 }
@@ -221,6 +230,7 @@ static bool mark(struct untracked *u) {
   return true;
 }
 
+/* Exchanges the mark with the contents that are set aside, and restores the new mark. */
 static void swap_aside(struct untracked *u) {
   for (uint32_t i = 0; i < u->chunks.n; i++) {
     struct chunk *c = &u->chunks.at[i];
@@ -229,6 +239,23 @@ static void swap_aside(struct untracked *u) {
     c->aside = marked;
   }
   restore(u);
+}
+
+/* The contents are saved as a mark, which is then moved aside. No mark is left, so the memory
+ * returns to its initial contents. If the budget is exhausted, it stays as it is. */
+static void set_aside(struct untracked *u) {
+  u->memory.is_aside = mark(u);
+  if (u->memory.is_aside)
+    swap_aside(u);
+  forget_mark(u);
+}
+
+/* The saved contents replace the other search's mark, and are freed once they are restored. */
+static void take_back(struct untracked *u) {
+  forget_mark(u);
+  swap_aside(u);
+  forget_mark(u);
+  u->memory.is_aside = false;
 }
 
 static void request(struct ts_memory *memory, enum ts_memory_request what) {
@@ -242,20 +269,15 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
     forget_mark(u);
     restore(u);
   } else if (what == TS_MEMORY_MARK) {
-    u->has_mark = u->is_at_mark = mark(u);
+    u->has_mark = mark(u);
+    u->is_at_mark = u->has_mark;
   } else if (what == TS_MEMORY_REWIND && u->has_mark) {
     restore(u);
     u->is_at_mark = true;
   } else if (what == TS_MEMORY_SET_ASIDE) {
-    memory->is_aside = mark(u);
-    if (memory->is_aside)
-      swap_aside(u);
-    forget_mark(u);
+    set_aside(u);
   } else if (what == TS_MEMORY_TAKE_BACK && memory->is_aside) {
-    forget_mark(u);
-    swap_aside(u);
-    forget_mark(u);
-    memory->is_aside = false;
+    take_back(u);
   }
 }
 
@@ -276,13 +298,20 @@ struct untracked *untracked_open(const struct ir_model *model, const struct user
 void untracked_reload(struct untracked *u) {
   forget_mark(u);
   u->chunks = u->loaded;
-  u->memory.has_changed = true;
+  u->memory.has_changed = true; /* or restore() would do nothing */
   restore(u);
 }
 
 void untracked_close(struct untracked *u) {
-  if (u != NULL)
-    forget_mark(u);
+  if (u == NULL)
+    return;
+  forget_mark(u);
+  for (uint32_t i = 0; i < u->chunks.n; i++) {
+    struct chunk *c = &u->chunks.at[i];
+    if (c->aside != NULL)
+      budget_free(u->budget, BUDGET_OTHER, c->aside, c->bytes);
+    c->aside = NULL;
+  }
 }
 
 struct ts_memory *untracked_interface(struct untracked *u) {

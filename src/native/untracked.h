@@ -19,7 +19,7 @@ struct untracked *untracked_open(const struct ir_model *, const struct users_cod
                                  untracked_regions *, struct budget *);
 /* Replaces the initial contents by the current ones, and forgets that there was a change. */
 void untracked_snapshot(struct untracked *);
-/* Restores the contents that untracked_open() found. */
+/* Restores the contents that untracked_open() found. untracked_snapshot() must follow. */
 void untracked_reload(struct untracked *);
 void untracked_close(struct untracked *);
 
