@@ -43,21 +43,30 @@ static bool is_enabled(const struct net_model *m, struct stepper_path *path, uin
   return true;
 }
 
+/* False if the place, or another one of its cell, would get a second token. */
+static bool put_flag(struct stepper_path *path, struct ts_flag at, uint32_t tokens) {
+  if (tokens > 1 || path->is_at_least(path, at.cell, 1))
+    return false;
+  path->write(path, at.cell, at.value);
+  return true;
+}
+
 /* False if the cell overflows. It holds at most INT32_MAX. */
+static bool put_counter(const struct net_model *m, struct stepper_path *path, uint32_t cell,
+                        uint32_t tokens) {
+  const struct net_slot *slot = &m->layout->slot[cell];
+  const int64_t max = slot->max < INT32_MAX ? slot->max : INT32_MAX;
+  const bool may_overflow = !slot->is_bounded || slot->max > max;
+  if (tokens > INT32_MAX || (may_overflow && path->is_at_least(path, cell, max - tokens + 1)))
+    return false;
+  path->add(path, cell, (int32_t)tokens);
+  return true;
+}
+
 static bool put(const struct net_model *m, struct stepper_path *path, struct net_arc arc) {
   const struct ts_flag at = net_cell(m, arc.place);
-  const struct net_slot *slot = &m->layout->slot[at.cell];
-  const int64_t max = slot->max < INT32_MAX ? slot->max : INT32_MAX;
-  if (at.value != 0 && (arc.weight > 1 || path->is_at_least(path, at.cell, 1)))
-    return false;
-  if (at.value != 0)
-    path->write(path, at.cell, at.value);
-  else if (arc.weight > INT32_MAX || ((!slot->is_bounded || slot->max > max) &&
-                                      path->is_at_least(path, at.cell, max - arc.weight + 1)))
-    return false;
-  else
-    path->add(path, at.cell, (int32_t)arc.weight);
-  return true;
+  return at.value != 0 ? put_flag(path, at, arc.weight)
+                       : put_counter(m, path, at.cell, arc.weight);
 }
 
 static enum stepper_end follow(const struct ts_stepper *stepper, uint32_t action, bool timeout,
@@ -92,10 +101,12 @@ static uint32_t read_tokens(const struct net_model *m, struct stepper_path *path
   return at.value != 0 ? holds(m, path, place, 1) : (uint32_t)path->read(path, at.cell);
 }
 
+/* Not inlined, so that the large row stays out of the frames of the recursive value_of(). The
+ * cell of a unit is 1 more than its slot (net_cell()). */
 __attribute__((noinline)) static int64_t value_in_marking(const struct net_model *m,
                                                           struct stepper_path *path,
                                                           const struct net_term *term) {
-  uint8_t row[TS_MAX_BYTES + 8];
+  uint8_t row[TS_MAX_BYTES + sizeof(uint64_t)]; /* rows are read in whole words */
   for (uint32_t i = 0; i < m->layout->n_slots; i++) {
     const struct net_slot *slot = &m->layout->slot[i];
     ts_write(row + slot->offset, slot->bytes,
@@ -107,13 +118,17 @@ __attribute__((noinline)) static int64_t value_in_marking(const struct net_model
   return net_evaluate(m->fire, term, row);
 }
 
+static bool needs_marking(enum net_term_kind kind) {
+  return kind == NET_FIREABLE || kind == NET_BOUNDED || kind == NET_DEAD || kind == NET_PROPER;
+}
+
 /* Arithmetic reads only its places, and anything else the whole marking. */
 static int64_t value_of(const struct net_model *m, struct stepper_path *path,
                         const struct net_term *term) {
-  if (term->kind >= NET_FIREABLE && term->kind <= NET_PROPER)
+  if (needs_marking(term->kind))
     return value_in_marking(m, path, term);
   struct net_term a = {.kind = NET_CONST}, b = a, applied = *term;
-  if (term->kind <= NET_TOKENS) {
+  if (term->kind == NET_CONST || term->kind == NET_TOKENS) {
     uint64_t sum = (uint64_t)term->value;
     for (uint32_t i = 0; term->kind == NET_TOKENS && i < term->n; i++)
       sum += read_tokens(m, path, term->item[i]);
@@ -126,15 +141,20 @@ static int64_t value_of(const struct net_model *m, struct stepper_path *path,
   return net_evaluate(m->fire, &applied, NULL);
 }
 
+/* conditions.h describes the three kinds of leaf. */
+static bool leaf_holds(const struct net_model *m, struct stepper_path *path,
+                       const struct ts_condition *leaf) {
+  const struct net_term *term = leaf->subject;
+  if (term == NULL)
+    return is_enabled(m, path, leaf->index);
+  if (leaf->index != TS_NONE)
+    return holds(m, path, leaf->index, (uint32_t)term->value + 1);
+  return value_of(m, path, term) != 0;
+}
+
 static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_condition *leaf,
                              struct stepper_path *path) {
-  const struct net_model *m = model_of(stepper);
-  const struct net_term *term = leaf->subject;
-  const bool is_true = term == NULL ? is_enabled(m, path, leaf->index)
-                       : leaf->index == TS_NONE
-                           ? value_of(m, path, term) != 0
-                           : holds(m, path, leaf->index, (uint32_t)term->value + 1);
-  return is_true ? TS_PASSED : TS_BLOCKED;
+  return leaf_holds(model_of(stepper), path, leaf) ? TS_PASSED : TS_BLOCKED;
 }
 
 static struct ts_condition *condition(const struct ts_stepper *stepper, enum ts_condition_of of,
@@ -184,7 +204,9 @@ static const struct ts_flag *find_flags(const struct net_model *m, bool trusts_u
     flag[slot] = (struct ts_flag){slot, 0};
     if (i == 0 || set[i].n_places < 2 || set[i].tokens > 1)
       continue;
-    set[i].last.cell = set[i].last.value++ == 0 ? slot : set[i].last.cell;
+    if (set[i].last.value == 0) /* the first place gives the set its cell */
+      set[i].last.cell = slot;
+    set[i].last.value++;
     flag[slot] = set[i].last;
     has_flags = true;
   }

@@ -1,11 +1,13 @@
 /* names.c - the names of verdicts, guarantees, errors and limits, and the classification of
  * errors.
  *
- * The names are those of the machine-readable output. Each table is in the order of its enum.
+ * The names are those of the machine-readable output.
  */
 #include "search/search.h"
 
 #include "base/system/system.h"
+
+#include <assert.h>
 
 const char *search_verdict_name(enum search_verdict verdict) {
   static const char *const name[] = {"verified", "violated", "inconclusive"};
@@ -18,20 +20,23 @@ const char *search_guarantee_name(enum search_guarantee guarantee) {
 }
 
 const char *search_error_name(enum search_error_kind kind) {
-  static const char *const name[] = {"none",
-                                     "assertion",
-                                     "deadlock",
-                                     "invariant",
-                                     "model-error",
-                                     "invalid-end-state",
-                                     "claim-violated",
-                                     "acceptance-cycle",
-                                     "nonprogress-cycle",
-                                     "exclusive-channel",
-                                     "unbounded",
-                                     "unsound",
-                                     "not-live",
-                                     "not-reversible"};
+  static const char *const name[] = {
+      [SEARCH_NO_ERROR] = "none",
+      [SEARCH_ASSERTION] = "assertion",
+      [SEARCH_DEADLOCK] = "deadlock",
+      [SEARCH_INVARIANT] = "invariant",
+      [SEARCH_MODEL_ERROR] = "model-error",
+      [SEARCH_INVALID_END] = "invalid-end-state",
+      [SEARCH_CLAIM] = "claim-violated",
+      [SEARCH_ACCEPTANCE] = "acceptance-cycle",
+      [SEARCH_NONPROGRESS] = "nonprogress-cycle",
+      [SEARCH_EXCLUSIVE] = "exclusive-channel",
+      [SEARCH_UNBOUNDED] = "unbounded",
+      [SEARCH_UNSOUND] = "unsound",
+      [SEARCH_NOT_LIVE] = "not-live",
+      [SEARCH_NOT_REVERSIBLE] = "not-reversible",
+  };
+  assert(kind < sizeof name / sizeof *name && name[kind] != NULL);
   return name[kind];
 }
 
@@ -55,6 +60,8 @@ enum search_error_kind search_flaw_error(uint32_t index) {
   return kind[index % TS_FLAWS];
 }
 
+/* The kind of the edge mostly tells a model error from an assertion. The fault overrides it: a
+ * model error may have a successor, and an assertion in an endless event has none. */
 enum search_error_kind search_fault_error(const struct ts_shape *shape,
                                           const struct ts_edge *edge) {
   const struct ts_fault none = {0};
@@ -67,26 +74,30 @@ enum search_error_kind search_fault_error(const struct ts_shape *shape,
 
 const char *search_limit_text(enum search_limit limit) {
   static const char *const text[] = {
-      "no limit was reached",
-      "the memory budget was reached",
-      "the time limit was reached",
-      "the limit on stored states was reached",
-      "the depth limit left states out",
-      "the search was interrupted",
-      "the tree of open states no longer fits the cache",
-      "the limit on visits was reached",
-      "more processes live than there are places for",
-      "states were visited too often",
-      "the search to be resumed could not be read",
-      "all questions were answered",
-      "an event led back to the stack, where this reduction may lose states",
-      "the search gave way to another one",
-      "the limit on errors was reached",
-      "a step exceeds a limit of Cairn",
-      SYSTEM_IS_BROWSER
-          ? "the symbolic engine's limit of 1,500 variables, or 65,535 values, was reached"
-          : "the symbolic engine's limit of 65,535 variables, or values of one, was reached",
-      "--fail-fast stopped the search"};
+      [SEARCH_NO_LIMIT] = "no limit was reached",
+      [SEARCH_MEMORY] = "the memory budget was reached",
+      [SEARCH_TIME] = "the time limit was reached",
+      [SEARCH_MAX_STATES] = "the limit on stored states was reached",
+      [SEARCH_MAX_DEPTH] = "the depth limit left states out",
+      [SEARCH_INTERRUPTED] = "the search was interrupted",
+      [SEARCH_TREE] = "the tree of open states no longer fits the cache",
+      [SEARCH_MAX_VISITS] = "the limit on visits was reached",
+      [SEARCH_PROCESS_SLOTS] = "more processes live than there are places for",
+      [SEARCH_REVISITS] = "states were visited too often",
+      [SEARCH_UNREADABLE] = "the search to be resumed could not be read",
+      [SEARCH_ANSWERED] = "all questions were answered",
+      [SEARCH_CYCLE] = "an event led back to the stack, where this reduction may lose states",
+      [SEARCH_ABANDONED] = "the search gave way to another one",
+      [SEARCH_MAX_ERRORS] = "the limit on errors was reached",
+      [SEARCH_STEP_LIMIT] = "a step exceeds a limit of Cairn",
+      [SEARCH_TOO_WIDE] =
+          SYSTEM_IS_BROWSER
+              ? "the symbolic engine's limit of 1,500 variables, or 65,535 values, was reached"
+              : "the symbolic engine's limit of 65,535 variables, or values of one, was "
+                "reached",
+      [SEARCH_FAILED_FAST] = "--fail-fast stopped the search",
+  };
+  assert(limit < sizeof text / sizeof *text && text[limit] != NULL);
   return text[limit];
 }
 

@@ -36,12 +36,17 @@ struct object {
   struct dl_phdr_info info;
 };
 
+static bool is_within(uintptr_t address, uintptr_t begin, size_t bytes) {
+  return address >= begin && address - begin < bytes;
+}
+
 static int find_object(struct dl_phdr_info *info, size_t size, void *context) {
   struct object *object = context;
   (void)size;
   for (uint32_t i = 0; i < info->dlpi_phnum; i++) {
     const ElfW(Phdr) *h = &info->dlpi_phdr[i];
-    if (h->p_type == PT_LOAD && object->symbol - (info->dlpi_addr + h->p_vaddr) < h->p_memsz) {
+    if (h->p_type == PT_LOAD &&
+        is_within(object->symbol, info->dlpi_addr + h->p_vaddr, h->p_memsz)) {
       object->info = *info;
       return 1;
     }
@@ -49,7 +54,8 @@ static int find_object(struct dl_phdr_info *info, size_t size, void *context) {
   return 0;
 }
 
-/* Adds the writable segments of a shared object, except what is read-only after relocation. */
+/* Adds the writable segments of a shared object, except what is read-only after relocation.
+ * This assumes that PT_GNU_RELRO is listed after the PT_LOAD that contains it. */
 void object_variables(const void *symbol, object_region *report, void *context) {
   struct object object = {.symbol = (uintptr_t)symbol};
   dl_iterate_phdr(find_object, &object);

@@ -25,7 +25,8 @@ typedef void object_region(void *context, const void *at, size_t bytes, int add)
 void object_variables(const void *symbol, object_region *, void *context);
 
 /* Changes the image of an executable so that dlopen() accepts it; false if that is impossible.
- * Sets *is_dynamic if it uses shared libraries. object_base() is then its address, or 0. */
+ * Sets *is_dynamic, which the caller must have cleared, if it uses shared libraries.
+ * object_base() is then its address, or 0. */
 bool object_make_library(char *image, size_t size, bool *is_dynamic);
 uintptr_t object_base(void *handle);
 

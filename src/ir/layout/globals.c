@@ -53,11 +53,14 @@ static void note_write(const struct scan *s, const struct ir_process *p,
 
 /* Embedded C may write any variable that it names (its views). */
 static void note_fragment(const struct scan *s, const struct ir_process *p,
-                          const struct ir_fragment *fragment) {
+                          const struct ir_fragment *fragment, bool is_start) {
   for (uint32_t i = 0; i < fragment->n_views; i++) {
     const struct ir_expr target = {.kind = IR_VARIABLE,
                                    .variable = fragment->view[i]->variable};
+    struct writers *w = writers_of(s, &target);
     note_write(s, p, &target, NULL);
+    if (w != NULL && is_start)
+      w->several = true;
   }
 }
 
@@ -67,7 +70,7 @@ static void note_edge(const struct scan *s, const struct ir_process *p,
     note_write(s, p, e->effect[i].target,
                e->effect[i].kind == IR_ASSIGN ? e->effect[i].value : NULL);
     if (e->effect[i].kind == IR_C_CODE)
-      note_fragment(s, p, e->effect[i].fragment);
+      note_fragment(s, p, e->effect[i].fragment, false);
   }
   for (uint32_t i = 0; e->sync == IR_RECEIVE && i < e->n_values; i++)
     note_write(s, p, e->value[i], NULL);
@@ -82,8 +85,7 @@ static void note_start(const struct scan *s, const struct ir_process *p,
   if (e->kind == IR_C_CODE) {
     for (uint32_t i = 0; i < s->model->n_globals; i++)
       s->writer[i].by_start = true;
-    note_fragment(s, NULL, e->fragment);
-    note_fragment(s, p, e->fragment);
+    note_fragment(s, p, e->fragment, true);
   }
   struct writers *w = writers_of(s, e->target);
   note_write(s, p, e->target, NULL);
@@ -91,7 +93,6 @@ static void note_start(const struct scan *s, const struct ir_process *p,
     w->by_start = true;
 }
 
-/* A `run` counts as 2, which rules out a total of 1. */
 bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < m->n_active; i++)
@@ -100,7 +101,8 @@ bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   for (uint32_t k = 0; k < m->n_processes; k++)
     for (uint32_t i = 0; i < m->process[k]->n_edges; i++)
       for (uint32_t j = 0; j < m->process[k]->edge[i].n_effects; j++)
-        n += m->process[k]->edge[i].effect[j].process == p ? 2 : 0;
+        if (m->process[k]->edge[i].effect[j].process == p)
+          return false; /* a `run` may start any number */
   return n == 1;
 }
 
@@ -119,6 +121,39 @@ static void note_process(const struct scan *s, const struct ir_process *p) {
     note_start(s, p, &p->start[i]);
 }
 
+/* The initial value of such a global depends on the search. */
+static bool is_set_by_claim_start(const struct ir_model *m, const struct ir_variable *v) {
+  return m->claim_start != 0 && m->changes.at[m->claim_start - 1].effect->target->variable == v;
+}
+
+/* True if all writes store the same constant, and that fits the type. */
+static bool is_settled(const struct writers *w, const struct ir_variable *v) {
+  const struct ir_range fits = ir_type_range(v->type);
+  return !w->varies && w->value >= fits.low && w->value <= fits.high && !v->is_hidden;
+}
+
+/* Describes a global as constant, private, settled or shared. False if it is none of these.
+ * `is_single` is by template, and `creator` is NULL unless it is single. */
+static bool classify(const struct writers *w, const bool *is_single,
+                     const struct ir_process *creator, struct spawn_global *global) {
+  if (!w->written) {
+    global->is_constant = true;
+    return true;
+  }
+  if (!w->several && is_single[w->only->index] && (creator == NULL || w->only == creator)) {
+    global->owner = w->only;
+    return true;
+  }
+  if (is_settled(w, global->variable))
+    return true;
+  if (creator == NULL || w->by_start)
+    return false;
+  global->owner = creator;
+  global->is_shared = true;
+  global->is_contested = w->by_initial;
+  return true;
+}
+
 /* A hidden variable is zeroed between events, but never read before it is written again. */
 static struct spawn_globals *find_globals(const struct ir_model *m, bool is_precise,
                                           const struct ir_process *creator) {
@@ -133,27 +168,13 @@ static struct spawn_globals *find_globals(const struct ir_model *m, bool is_prec
   const bool has_creator = creator != NULL && is_single[creator->index];
   for (uint32_t i = 0; i < m->n_globals; i++) {
     struct ir_variable *v = m->global[i];
-    if (m->claim_start != 0 && m->changes.at[m->claim_start - 1].effect->target->variable == v)
-      continue; /* its initial value depends on the search */
     const struct writers *w = &s.writer[i];
-    const struct ir_range fits = ir_type_range(v->type);
-    if ((!w->written && !is_precise) || !is_plain_scalar(m, v) ||
+    if (is_set_by_claim_start(m, v) || (!w->written && !is_precise) || !is_plain_scalar(m, v) ||
         (v->is_hidden && !has_creator))
       continue;
-    const bool is_alone = w->written && !w->several && is_single[w->only->index];
     struct spawn_global global = {.variable = v};
-    if (!w->written)
-      global.is_constant = true;
-    else if (is_alone && (!has_creator || w->only == creator))
-      global.owner = w->only;
-    else if (!w->varies && w->value >= fits.low && w->value <= fits.high && !v->is_hidden)
-      global.owner = NULL;
-    else if (has_creator && !w->by_start)
-      global = (struct spawn_global){
-          .variable = v, .owner = creator, .is_shared = true, .is_contested = w->by_initial};
-    else
-      continue;
-    *ARENA_PUSH(m->arena, found) = global;
+    if (classify(w, is_single, has_creator ? creator : NULL, &global))
+      *ARENA_PUSH(m->arena, found) = global;
   }
   return found;
 }

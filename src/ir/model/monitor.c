@@ -8,6 +8,8 @@
 
 #include <assert.h>
 
+enum { WORDS = 2 }; /* of the state, as in struct ts_monitor and struct ir_monitor */
+
 static struct ir_expr *node(const struct ir_model *m, struct ir_expr e) {
   struct ir_expr *copy = ARENA_NEW(m->arena, struct ir_expr);
   *copy = e;
@@ -27,9 +29,11 @@ static struct ir_expr *element(const struct ir_model *m, struct ir_expr *index) 
 static struct ir_expr *any_element(const struct ir_model *m) {
   return element(m, node(m, (struct ir_expr){.kind = IR_BAND,
                                              .a = element(m, constant(m, 0)),
-                                             .b = constant(m, 1)}));
+                                             .b = constant(m, WORDS - 1)}));
 }
 
+/* The effects are in the model's arena, so they may be changed. A print is identified by its
+ * edge, where it is the only effect unless weak memory has added others. */
 static void attach(const struct ir_model *m, const struct ir_edge *edge, uint32_t statement) {
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     struct ir_effect *e = (struct ir_effect *)(uintptr_t)&edge->effect[i];
@@ -49,9 +53,10 @@ void ir_add_monitor(struct ir_model *m, const struct ts_monitor *code) {
   m->monitor = ARENA_NEW(m->arena, struct ir_monitor);
   *m->monitor = (struct ir_monitor){
       code,
-      {.name = name, .type = &word, .length = 2, .is_array = true, .is_internal = true},
+      {.name = name, .type = &word, .length = WORDS, .is_array = true, .is_internal = true},
       {element(m, constant(m, 0)), element(m, constant(m, 1))}};
   ir_add_variable(m, &m->monitor->state, NULL);
+  /* This always holds, since a monitor's numbers are never negative. */
   ir_add_invariant(
       m, source_make(m->arena, name, name, sizeof name - 1),
       node(m, (struct ir_expr){.kind = IR_GE, .a = any_element(m), .b = constant(m, 0)}));

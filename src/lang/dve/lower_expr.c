@@ -135,14 +135,18 @@ static void report_unknown(struct dve_lower *l, const struct dve_expr *e) {
     dve_suggest(l, DVE_SYMBOL_VARIABLE, l->scope, name);
 }
 
-/* An unqualified name: a local variable, or else a global one. */
+/* An unqualified name is that of a local symbol, or else of a global one. */
+static const struct dve_symbol *find_unqualified(struct dve_lower *l,
+                                                 const struct dve_expr *e) {
+  const struct span name = dve_span_in(e, e->name);
+  const struct dve_symbol *local =
+      l->scope != NULL ? dve_names_find(l->names, l->scope, false, name) : NULL;
+  return local != NULL ? local : dve_names_find(l->names, NULL, false, name);
+}
+
 static struct ir_expr *lower_name(struct dve_lower *l, const struct dve_expr *e) {
   const struct span name = dve_span_in(e, e->name);
-  const struct dve_symbol *s = NULL;
-  if (l->scope != NULL)
-    s = dve_names_find(l->names, l->scope, false, name);
-  if (s == NULL)
-    s = dve_names_find(l->names, NULL, false, name);
+  const struct dve_symbol *s = find_unqualified(l, e);
   if (s == NULL) {
     report_unknown(l, e);
     return NULL;
@@ -277,7 +281,8 @@ static struct ir_expr *lower_chain(struct dve_lower *l, const struct dve_expr *e
   return right == NULL ? NULL : dve_lower_binary(l, e->op, left, right, span);
 }
 
-static bool is_chain(const struct dve_expr *e) {
+/* True for `a < b < c`. */
+static bool is_comparison_chain(const struct dve_expr *e) {
   return ir_is_order(e->op) && e->a->form == DVE_FORM_BINARY && ir_is_order(e->a->op);
 }
 
@@ -288,15 +293,22 @@ static void warn_of_comparison(struct dve_lower *l, const struct dve_expr *e,
   const bool is_in_property = l->in_assertion || l->scope == NULL || l->scope->is_property;
   if (l->model->no_suspects)
     return;
-  if (is_chain(e))
+  if (is_comparison_chain(e))
     comparison_warn_chain(l->diag, e->span, "and");
-  if (e == l->first_link || number->kind != IR_CONST ||
-      (other->kind != IR_VARIABLE && other->kind != IR_ELEMENT) ||
-      (ir_is_order(e->op) && !is_in_property))
+  if (e == l->first_link) /* the warning about its chain covers it */
+    return;
+  if (number->kind != IR_CONST || (other->kind != IR_VARIABLE && other->kind != IR_ELEMENT))
+    return;
+  if (ir_is_order(e->op) && !is_in_property)
     return;
   const struct ir_variable *v = other->variable;
-  const struct comparison c = {
-      e->span, e->op, v->name, v->type->bits, v->type->is_signed, number->value, number == a};
+  const struct comparison c = {.span = e->span,
+                               .op = e->op,
+                               .variable = v->name,
+                               .bits = v->type->bits,
+                               .is_signed = v->type->is_signed,
+                               .constant = number->value,
+                               .is_constant_first = number == a};
   if (comparison_is_constant(&c))
     comparison_warn_constant(l->diag, &c);
 }
@@ -317,7 +329,7 @@ struct ir_expr *dve_lower_expr(struct dve_lower *l, const struct dve_expr *e) {
   case DVE_FORM_BINARY:
     break;
   }
-  l->first_link = is_chain(e) ? e->a : l->first_link;
+  l->first_link = is_comparison_chain(e) ? e->a : l->first_link;
   struct ir_expr *a = lower_operand(l, e->a);
   struct ir_expr *b = a == NULL ? NULL : lower_operand(l, e->b);
   if (b != NULL && ir_is_comparison(e->op))
@@ -330,12 +342,7 @@ struct ir_expr *dve_lower_expr(struct dve_lower *l, const struct dve_expr *e) {
 /* The symbol that a target names. It is looked up before lowering, which would fold a constant
  * away. */
 static const struct dve_symbol *target_symbol(struct dve_lower *l, const struct dve_expr *e) {
-  const struct dve_symbol *s = NULL;
-  if (e->form != DVE_FORM_NAME)
-    return NULL;
-  if (l->scope != NULL)
-    s = dve_names_find(l->names, l->scope, false, dve_span_in(e, e->name));
-  return s != NULL ? s : dve_names_find(l->names, NULL, false, dve_span_in(e, e->name));
+  return e->form == DVE_FORM_NAME ? find_unqualified(l, e) : NULL;
 }
 
 /* The target must be an own or global variable. */

@@ -10,7 +10,7 @@ struct components {
   uint32_t *of;            /* [state]: its component; edges never lead to a higher number */
   bool *cyclic;            /* [component]: has an internal edge */
   bool *accepting;         /* [component]: is cyclic, and each mark is on an internal edge */
-  bool *all_cycles_accept; /* [component]: every cycle passes all marks */
+  bool *all_cycles_accept; /* [component]: every cycle passes all marks; true without cycles */
 };
 
 /* The result is in the automaton's arena. Unreachable states are included. */

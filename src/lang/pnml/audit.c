@@ -75,7 +75,7 @@ enum {
 };
 
 /* Parts of names that affect firing, and their values without effect. Short ones must be whole
- * words. */
+ * words. A list that begins with "||" includes the empty value. */
 static const struct firing_word {
   const char *part;
   unsigned where;
@@ -208,7 +208,9 @@ static bool is_prose(unsigned where, const char *name, const char *value) {
 
 enum judgement { HARMLESS, MATTERS, IS_REMARK, DEPENDS_ON_CONTENTS };
 
-/* `value` is NULL for an element that has more than a plain value. */
+/* The first rule that applies decides: a value that describes an arc, a name of layout, a name
+ * in `firing`, a remark, a special type, an ordinary type or prose. `value` is NULL for an
+ * element that has more than a plain value. */
 static enum judgement judge(unsigned where, const char *name, const char *value) {
   if (value != NULL && (where & IN_ARC) && describes_arc(name, value))
     return MATTERS;
@@ -408,11 +410,17 @@ static bool agree(enum dialect_meaning meaning, const char *a, const char *b) {
                                                          : *a != '\0' && strcmp(a, b) == 0;
 }
 
+/* True for the labels whose value affects the behaviour of a net. */
+static bool is_firing_label(enum dialect_meaning meaning) {
+  return meaning == MEANS_TOKENS || meaning == MEANS_FINAL_TOKENS ||
+         meaning == MEANS_CAPACITY || meaning == MEANS_WEIGHT || meaning == MEANS_TYPE ||
+         meaning == MEANS_TIMED || meaning == MEANS_PRIORITY;
+}
+
 /* Of the spellings of a label in a node or arc, the first is read. */
 static void audit_spellings(struct labels *l, const struct xml_node *node, unsigned where,
                             const struct dialect *row) {
-  if (row->meaning < MEANS_TOKENS || row->meaning > MEANS_PRIORITY ||
-      row == dialect_next(NULL, where, row->meaning))
+  if (!is_firing_label(row->meaning) || row == dialect_next(NULL, where, row->meaning))
     return;
   const struct pnml_label own = labels_spelled(node, row),
                           read = labels_find(node, where, row->meaning);
@@ -476,8 +484,8 @@ static void audit_tool(struct labels *l, const struct xml_node *node, const char
     const char *key = xml_attribute(at, "key");
     const struct dialect *row = dialect_find(IN_TOOL, key == NULL ? at->name : key);
     const bool matters = has_owner && unknown_element_matters(owner | IN_TOOL, at);
-    if (row == NULL || (key == NULL && row->meaning != MEANS_NOTHING) ||
-        (matters && owner == IN_ARC))
+    const bool is_known = row != NULL && (key != NULL || row->meaning == MEANS_NOTHING);
+    if (!is_known || (matters && owner == IN_ARC))
       report_unknown(l,
                      (struct ignored){at, key == NULL ? "element" : "property",
                                       key == NULL ? at->name : key, node->name},
@@ -540,7 +548,8 @@ static bool is_repeated(struct labels *l, const struct xml_node *parent,
               is_net ? "only the first net is read"
                      : arena_printf(arena, "only the first <%s> in <%s> is read", node->name,
                                     parent->name));
-  if (is_net ? has_node(node) : owner != NO_OWNER && !is_copy(first, node))
+  const bool matters = is_net ? has_node(node) : owner != NO_OWNER && !is_copy(first, node);
+  if (matters)
     labels_omit(l, node, arena_printf(arena, "a second <%s>", node->name));
   return true;
 }
@@ -578,7 +587,8 @@ static void audit_known(struct labels *l, const struct xml_node *parent,
 static void audit_child(struct labels *l, const struct xml_node *parent,
                         const struct xml_node *node, unsigned where, unsigned owner) {
   const struct dialect *row = dialect_find(where, node->name);
-  if (row == NULL ? xml_attribute(node, "source") != NULL : row->meaning == MEANS_REFUSED) {
+  const bool is_unknown_arc = row == NULL && xml_attribute(node, "source") != NULL;
+  if (is_unknown_arc || (row != NULL && row->meaning == MEANS_REFUSED)) {
     reader_fail(l->reader, node, "'%s' is not supported in a net", node->name);
     return;
   }
@@ -613,12 +623,10 @@ static void audit(struct labels *l, const struct xml_node *node, unsigned where,
 
 /* Places that declare no sort get plain tokens, or an enumeration of PIPE's token classes if
  * several are in use. */
-void audit_net(struct labels *l, const struct xml_node *root) {
-  struct arena *arena = l->warned.arena = l->colour.arena = l->reader->arena;
-  audit(l, root, IN_ROOT, IN_ROOT);
-  l->sort = l->reader->dot;
+static const struct symmetric_sort *choose_sort(const struct labels *l) {
+  struct arena *arena = l->reader->arena;
   if (l->colour_name.n < 2)
-    return;
+    return l->reader->dot;
   struct symmetric_sort *sort = ARENA_NEW(arena, struct symmetric_sort);
   const struct symmetric_sort **cell = ARENA_ARRAY(arena, 1, const struct symmetric_sort *);
   *sort = (struct symmetric_sort){.id = "token",
@@ -628,5 +636,13 @@ void audit_net(struct labels *l, const struct xml_node *root) {
                                   .value = l->colour_name.at,
                                   .n_cells = 1,
                                   .cell = cell};
-  l->sort = cell[0] = sort;
+  cell[0] = sort;
+  return sort;
+}
+
+void audit_net(struct labels *l, const struct xml_node *root) {
+  l->warned.arena = l->reader->arena;
+  l->colour.arena = l->reader->arena;
+  audit(l, root, IN_ROOT, IN_ROOT);
+  l->sort = choose_sort(l);
 }

@@ -14,6 +14,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+enum {
+  NAME_RESERVE = 32, /* bytes of a path that are kept for the name of the temporary folder */
+  MAX_DEPTH = 8      /* of the folders within it that are removed */
+};
+
 static bool write_all(int fd, const char *bytes, size_t n) {
   while (n > 0) {
     ssize_t done = write(fd, bytes, n);
@@ -62,7 +67,7 @@ bool file_read(int fd, size_t max_bytes, struct text *out) {
 bool file_make_folder(struct text *path) {
   const char *parent = getenv("TMPDIR");
   char name[4096];
-  if (parent == NULL || parent[0] != '/' || strlen(parent) > sizeof name - 32)
+  if (parent == NULL || parent[0] != '/' || strlen(parent) > sizeof name - NAME_RESERVE)
     parent = "/tmp";
   strcpy(name, parent);
   strcat(name, "/cairn-XXXXXX");
@@ -97,6 +102,6 @@ static void remove_inside(int folder, int depth) {
 void file_remove_folder(const char *path) {
   int folder = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
   if (folder >= 0)
-    remove_inside(folder, 8);
+    remove_inside(folder, MAX_DEPTH);
   rmdir(path);
 }

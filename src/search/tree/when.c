@@ -1,14 +1,17 @@
 /* when.c - decides whether a search has a tree of open states, and from when.
  *
- * The tree exists from the start if a method needs it, and is otherwise built in mid-search
- * (late.c, graft.c).
+ * The tree exists from the start if a method needs it, and is otherwise built in mid-search.
+ * A late tree (late.c) has all ancestors of the open states. A graft (graft.c) has the open
+ * states as its roots, since their ancestors may have been deleted.
  */
 #include "search/tree/inside.h"
 
 #include "search/nodes/rebuilt.h"
 
 /* True if a FORGET_ONCE method needs a tree from the start: it falls back to eviction, and the
- * tree cannot be grafted then. */
+ * tree cannot be grafted then. That matters if the user has set a cache size, the checkpoint
+ * has a tree, or the order lacks FRONTIER_NUMBERED. Otherwise only parent links are missing
+ * (due_may_graft()), and the search does without a tree. */
 static bool needs_tree_for_fallback(const struct worker *w) {
   const struct search_options *options = w->search->options;
   return tree_forgets_once(w) && (options->forget.kind->traits & FORGET_EVICTS) &&
