@@ -128,12 +128,15 @@ static void analyse(const struct ir_model *m, struct claim *claim) {
 static uint32_t list_live(struct arena *arena, const struct claim *c, uint32_t *live) {
   bool *is_listed = ARENA_ARRAY(arena, c->n_states, bool);
   uint32_t n = 1;
-  is_listed[live[0] = c->initial] = true;
+  live[0] = c->initial;
+  is_listed[c->initial] = true;
   for (uint32_t i = 0; i < n; i++)
     for (uint32_t k = c->first[live[i]]; k < c->first[live[i] + 1]; k++) {
       const struct claim_edge *e = &c->edge[k];
-      if (e->fault == 0 && !c->is_error[e->to] && !is_listed[e->to])
-        is_listed[live[n++] = e->to] = true;
+      if (e->fault == 0 && !c->is_error[e->to] && !is_listed[e->to]) {
+        live[n++] = e->to;
+        is_listed[e->to] = true;
+      }
     }
   return n;
 }

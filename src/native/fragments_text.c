@@ -49,7 +49,9 @@ static const char *cell_type(const struct ir_type *t) {
   const uint32_t bytes = ir_type_bytes(t);
   if (bytes == 1)
     return "uchar";
-  return bytes == 2 ? t->is_signed ? "short" : "unsigned short" : "int";
+  if (bytes == 2)
+    return t->is_signed ? "short" : "unsigned short";
+  return "int";
 }
 
 /* Here and below, `in` selects the direction: from the row to C if true, otherwise back. */

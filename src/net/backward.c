@@ -79,9 +79,11 @@ static int largest_first(const void *a, const void *b) {
 /* Whether the weights are small enough that the sum cannot overflow. */
 static bool cannot_overflow(const struct net *net, const int64_t *weight) {
   int64_t all = 0;
-  for (uint32_t i = 0; i < net->n_places; i++)
-    if (weight[i] > INT32_MAX || (all += weight[i]) > INT32_MAX)
+  for (uint32_t i = 0; i < net->n_places; i++) {
+    if (weight[i] > INT32_MAX || all + weight[i] > INT32_MAX)
       return false;
+    all += weight[i];
+  }
   return true;
 }
 

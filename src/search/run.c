@@ -94,7 +94,9 @@ static void run_suspendable(const struct ts *ts, const struct search_options *op
   struct search_suspended *held = *options->pause.suspended;
   const bool continues = held != NULL;
   *options->pause.suspended = NULL;
-  if (!continues && (held = budget_alloc(budget, BUDGET_OTHER, sizeof *held)) == NULL) {
+  if (!continues)
+    held = budget_alloc(budget, BUDGET_OTHER, sizeof *held);
+  if (held == NULL) {
     run(ts, options, budget, result);
     return;
   }

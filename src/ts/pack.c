@@ -305,7 +305,10 @@ void pack_rows(const struct pack *p, const struct ts_batch *batch, uint32_t from
                uint8_t *packed, uint32_t *bytes) {
   assert(from <= to);
   assert(batch->stride >= p->stride);
-  (p->native ? pack_all_native : pack_all_portable)(p, batch, from, to, packed, bytes);
+  if (p->native)
+    pack_all_native(p, batch, from, to, packed, bytes);
+  else
+    pack_all_portable(p, batch, from, to, packed, bytes);
 }
 
 /* Packs a single row. For dense rows of a few words everything fits into registers, which keeps

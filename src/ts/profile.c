@@ -406,7 +406,9 @@ static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
 static int suspicion(const struct profile_row *row) {
   if (row->trend < PROFILE_EXHAUSTED)
     return 0;
-  return row->is_counter ? 2 + (row->kind == PROFILE_VARIABLE ? 1 : 0) : 1;
+  if (!row->is_counter)
+    return 1;
+  return row->kind == PROFILE_VARIABLE ? 3 : 2;
 }
 
 static int compare_rows(const void *a, const void *b) {

@@ -82,7 +82,10 @@ uint32_t ts_find_channel(const struct ts_shape *shape, int64_t number, const uin
     const struct ts_channel *c = &ts_notes(shape)->channel[i];
     int64_t value = c->exists_max == 0 ? 0 : ts_value(&shape->slot[c->exists_slot], state);
     bool exists = c->exists_max == 0 || (value >= c->exists_min && value <= c->exists_max);
-    if (exists && --number == 0)
+    if (!exists)
+      continue;
+    number--;
+    if (number == 0)
       return i;
   }
   return TS_NONE;

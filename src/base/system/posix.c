@@ -147,7 +147,8 @@ pid_t system_spawn(void (*start)(void *), void *context) {
   pid_t child = -1;
   pthread_mutex_lock(&forking);
   if (open_pipe(ends) == 0) {
-    if ((child = fork()) == 0)
+    child = fork();
+    if (child == 0)
       start(context);
     close(ends[1]);
     while (read(ends[0], &(char){0}, 1) < 0 && errno == EINTR)

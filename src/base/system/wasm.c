@@ -43,7 +43,8 @@ void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
   char *at = realloc_in_place(old, bytes);
   (void)huge;
   if (at == NULL) {
-    if ((at = aligned_alloc(ALIGNMENT, bytes)) == NULL)
+    at = aligned_alloc(ALIGNMENT, bytes);
+    if (at == NULL)
       return NULL;
     memcpy(at, old, old_bytes);
     free(old);

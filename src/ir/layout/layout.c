@@ -297,7 +297,7 @@ static bool too_long(const struct layout *l) {
 struct ts_shape *ir_layout(struct ir_model *m, const char **why) {
   struct layout l = {.model = m, .arena = m->arena};
   uint64_t slots, variables, components;
-  bool fits;
+  bool fits = false;
   for (uint32_t i = 0; i < m->n_channels; i++)
     ir_arrange_columns(m->arena, m->channel[i]);
   if (m->has_instances) {
@@ -310,7 +310,7 @@ struct ts_shape *ir_layout(struct ir_model *m, const char **why) {
     l.variables = frames.n_variables;
     l.slots = frames.n_slots;
     l.components = frames.n_components;
-  } else if ((fits = count_all(m, &slots, &variables, &components) && variables <= slots)) {
+  } else if (count_all(m, &slots, &variables, &components) && variables <= slots) {
     l.variable = ARENA_ARRAY(l.arena, variables, struct ts_variable);
     l.slot = ARENA_ARRAY(l.arena, slots, struct ts_slot);
     l.component = ARENA_ARRAY(l.arena, components, struct ts_component);

@@ -80,8 +80,11 @@ static bool may_be_rendezvous(const struct ir_model *m, const struct ir_edge *e)
   bool any = false;
   int32_t number = 0;
   for (uint32_t i = 0; i < m->n_channels; i++) {
-    if (m->channel[i]->owner == NULL && c->kind == IR_CONST && ++number == c->value)
-      return m->channel[i]->capacity == 0;
+    if (m->channel[i]->owner == NULL && c->kind == IR_CONST) {
+      number++;
+      if (number == c->value)
+        return m->channel[i]->capacity == 0;
+    }
     any |= m->channel[i]->capacity == 0;
   }
   return any;

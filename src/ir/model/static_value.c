@@ -44,8 +44,10 @@ struct ir_value value_of(const struct ir_expr *e,
   if (!ir_is_operator(e->kind))
     return leaf(context, e);
   struct ir_value a = value_of(e->a, leaf, context), b;
+  if (e->kind == IR_COND && !a.known)
+    return ir_unknown;
   if (e->kind == IR_COND)
-    return a.known ? value_of(a.value ? e->b : e->c, leaf, context) : ir_unknown;
+    return value_of(a.value ? e->b : e->c, leaf, context);
   if (ir_arity(e->kind) == 1)
     return a.known ? folded(e->kind, a.value, 0) : ir_unknown;
   b = value_of(e->b, leaf, context);

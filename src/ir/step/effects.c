@@ -280,8 +280,11 @@ void step_observe(struct interpreter *in, bool is_send, int32_t channel, const i
   const uint32_t at = (uint32_t)step_read(in, t->location->first_slot);
   uint32_t found = 0, to = t->end;
   for (uint32_t i = 0; i < t->n_edges; i++)
-    if (t->edge[i].from == at && fits(in, &t->edge[i], is_send, channel, value) && found++ == 0)
-      to = t->edge[i].to;
+    if (t->edge[i].from == at && fits(in, &t->edge[i], is_send, channel, value)) {
+      if (found == 0)
+        to = t->edge[i].to;
+      found++;
+    }
   if (t->negated ? found > 0 && to == t->end : found == 0)
     step_break(in, t);
   else if (found > 1)

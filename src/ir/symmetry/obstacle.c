@@ -125,7 +125,10 @@ static uint32_t find_culprit(struct diagnosis *d) {
     uint32_t bad = d->item.n;
     while (bad - good > 1) {
       const uint32_t middle = (good + bad) / 2;
-      *(is_symmetric(d, middle, TS_NONE) ? &good : &bad) = middle;
+      if (is_symmetric(d, middle, TS_NONE))
+        good = middle;
+      else
+        bad = middle;
     }
     const uint32_t found = good, stride = 1 + (d->item.n - bad) / (2 * LOOK_AHEAD);
     for (uint32_t i = 1; i <= LOOK_AHEAD && bad + i * stride < d->item.n && good == found; i++)
@@ -143,7 +146,10 @@ static uint32_t find_accomplice(struct diagnosis *d, uint32_t culprit) {
     return culprit;
   while (bad - good > 1) {
     const uint32_t middle = (good + bad) / 2;
-    *(is_symmetric(d, middle, culprit) ? &good : &bad) = middle;
+    if (is_symmetric(d, middle, culprit))
+      good = middle;
+    else
+      bad = middle;
   }
   return good;
 }

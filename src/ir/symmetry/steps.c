@@ -139,8 +139,11 @@ static bool is_deterministic(struct builder *b, uint32_t location) {
                                  : machine_ready(b->m, a->edge[i], b->assumed);
     const struct faults faults = machine_take_faults(b->m);
     may_fail |= has_faults(&faults); /* an event beside those of the other edges, also `else` */
-    if (own != TERM_FALSE && n++ < 2)
-      guard[n - 1] = own;
+    if (own == TERM_FALSE)
+      continue;
+    if (n < 2)
+      guard[n] = own;
+    n++;
   }
   b->m->faults = before;
   return !may_fail && n <= 2 && guard[1] == term_not(b->t, guard[0]) && n > 0;
@@ -234,9 +237,11 @@ static bool branch_at(struct builder *b, struct position *at, uint32_t index,
 static bool choose(struct builder *b, struct position *at, uint32_t index, uint32_t stop) {
   const uint32_t end = b->a->first_edge[at->location + 1];
   uint32_t condition = TERM_FALSE;
-  while (index < end &&
-         (condition = machine_ready(b->m, b->a->edge[index], b->assumed)) == TERM_FALSE)
-    index++;
+  for (; index < end; index++) {
+    condition = machine_ready(b->m, b->a->edge[index], b->assumed);
+    if (condition != TERM_FALSE)
+      break;
+  }
   if (index == end)
     return false;
   if (condition != TERM_TRUE && index + 1 < end) {

@@ -56,9 +56,9 @@ static struct span next_word(const struct source *source, uint32_t *at) {
 
 static bool has_word(const struct source *source, const char *name) {
   const size_t length = strlen(name);
-  struct span word;
   uint32_t at = 0;
-  while (word = next_word(source, &at), word.end > word.begin)
+  for (struct span word = next_word(source, &at); word.end > word.begin;
+       word = next_word(source, &at))
     if (word.end - word.begin == length && memcmp(source->text + word.begin, name, length) == 0)
       return true;
   return false;
@@ -81,9 +81,9 @@ static const char *closest(struct arena *arena, const struct source *source, con
     const char **at;
     uint32_t n, capacity;
   } names = {0};
-  struct span word;
   uint32_t at = 0;
-  while (word = next_word(source, &at), word.end > word.begin) {
+  for (struct span word = next_word(source, &at); word.end > word.begin;
+       word = next_word(source, &at)) {
     const char *line = source->text + source->line[source_line(source, word.begin) - 1];
     while (*line == ' ' || *line == '\t')
       line++;

@@ -153,7 +153,8 @@ static void add_steps(struct property *p, const struct copy *own, uint32_t level
   const uint64_t marks = p->condition.marks[e->from];
   const bool passes = own->part.n == 0 || (marks & own->part.clause[level]) != 0;
   const bool last = level + 1 == own->n_levels;
-  const uint32_t next = passes ? (last ? 0 : level + 1) : level;
+  const uint32_t following = last ? 0 : level + 1;
+  const uint32_t next = passes ? following : level;
   struct claim_edge edge = {.from = state_of(p, own->first_level + level, e->from),
                             .change = change};
   for (uint32_t k = 1; own == p->copies.at && k < p->copies.n; k++)

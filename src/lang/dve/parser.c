@@ -146,8 +146,11 @@ static void recover(struct dve_parser *p, bool is_part) {
   p->panic = false;
   p->depth = 0;
   while (!dve_at(p, DVE_END) && !dve_at_section(p)) {
-    if (dve_at(p, DVE_CLOSE_BLOCK) && blocks-- == 0)
-      return;
+    if (dve_at(p, DVE_CLOSE_BLOCK)) {
+      if (blocks == 0)
+        return;
+      blocks--;
+    }
     if (is_part && blocks == 0 && at_part(p))
       return;
     if (dve_at(p, DVE_OPEN_BLOCK))

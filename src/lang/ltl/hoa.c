@@ -154,7 +154,10 @@ static bool label_read_unary(struct hoa_label_reader *r, struct hoa_label *out) 
   const bool is_true = hoa_text_at(r->text, "t");
   if (is_true || hoa_text_at(r->text, "f")) {
     *out = (struct hoa_label){0};
-    *(is_true ? &out->positive : &out->negative) = label_true;
+    if (is_true)
+      out->positive = label_true;
+    else
+      out->negative = label_true;
     hoa_text_take(r->text);
     return true;
   }

@@ -194,14 +194,15 @@ static const struct net_term *node_named(struct parse *p, const char *from, cons
   const struct net_group *group = is_place ? net->place_group : net->transition_group;
   const char *colour = strchr(name, '<'), *key = NULL;
   uint32_t i = only_node(p, from, name, by_id, is_place);
-  if (i != NAMES_NONE)
+  if (i != NAMES_NONE) {
     key = group[i].id;
-  else if (colour != NULL && diag_errors(p->scope->diag) == 0 &&
-           (i = only_node(p, from, name_to(p, name, colour), by_id, is_place)) != NAMES_NONE)
-    key = arena_printf(p->scope->arena, "%s%s",
-                       (is_place ? net->places_by_id : net->transitions_by_id) ? group[i].id
-                                                                               : group[i].name,
-                       colour);
+  } else if (colour != NULL && diag_errors(p->scope->diag) == 0) {
+    const bool is_named_by_id = is_place ? net->places_by_id : net->transitions_by_id;
+    i = only_node(p, from, name_to(p, name, colour), by_id, is_place);
+    if (i != NAMES_NONE)
+      key = arena_printf(p->scope->arena, "%s%s", is_named_by_id ? group[i].id : group[i].name,
+                         colour);
+  }
   const struct net_term *term =
       key == NULL ? NULL : (is_place ? net_scope_tokens : net_scope_fireable)(p->scope, key);
   if (term != NULL || diag_errors(p->scope->diag) > 0)

@@ -72,9 +72,11 @@ static void units_read(struct symmetric_net *net, const struct xml_node *tool) {
     if (net->place[p].sort->n_cells == 0)
       names_add(&places, net->place[p].id, p);
   uint32_t *of_place = ARENA_ARRAY(net->arena, net->n_places, uint32_t);
-  for (const struct xml_node *at = first; at != NULL; at = at->next)
-    if (!own(&places, xml_child(at, "places"), of_place, ++n))
+  for (const struct xml_node *at = first; at != NULL; at = at->next) {
+    n++;
+    if (!own(&places, xml_child(at, "places"), of_place, n))
       return;
+  }
   net->n_nested_units = n;
   for (uint32_t p = 0; p < net->n_places; p++)
     net->place[p].nested_unit = of_place[p];

@@ -206,9 +206,13 @@ static const struct symmetric_sort *read_partition(struct reader *r,
   uint32_t *part = ARENA_ARRAY(r->arena, of->n_values, uint32_t);
   memset(part, 0xFF, of->n_values * sizeof *part);
   uint32_t number = 0;
-  for (const struct xml_node *at = base->next; at != NULL; at = at->next)
-    if (xml_is(at, "partitionelement") && !read_part(r, at, number++, of, part))
+  for (const struct xml_node *at = base->next; at != NULL; at = at->next) {
+    if (!xml_is(at, "partitionelement"))
+      continue;
+    if (!read_part(r, at, number, of, part))
       return NULL;
+    number++;
+  }
   for (uint32_t i = 0; i < of->n_values; i++)
     if (part[i] == NAMES_NONE) {
       reader_fail(r, node, "a value of the sort is in no part: value %u", i + 1);

@@ -61,7 +61,9 @@ static char *skip(char *at) {
   char *end = at + 1;
   if (at[0] == '/' && (at[1] == '*' || at[1] == '/')) {
     end = strstr(at + 2, at[1] == '*' ? "*/" : "\n");
-    return end != NULL ? end + 1 + (*end == '*' ? 1 : 0) : at + strlen(at);
+    if (end == NULL)
+      return at + strlen(at);
+    return end + (*end == '*' ? 2 : 1);
   }
   if (*at != '"' && *at != '\'')
     return end;

@@ -256,8 +256,10 @@ static uint32_t choose_untested(struct net_audit *a) {
 const char *net_audit_transitions(struct net_audit *a, uint64_t cost) {
   const uint64_t end = a->counts.cost + cost;
   const char *complaint = NULL;
-  for (uint32_t t;
-       complaint == NULL && (t = choose_untested(a)) != TS_NONE && a->counts.cost < end;) {
+  while (complaint == NULL) {
+    const uint32_t t = choose_untested(a);
+    if (t == TS_NONE || a->counts.cost >= end)
+      break;
     const struct net_term enabled = {.kind = NET_FIREABLE, .n = 1, .item = &t};
     struct pursuit *p = wide(a);
     const struct net_walk walk = pursue(a, p, &enabled, end);
@@ -337,11 +339,14 @@ const char *net_audit_slice(struct net_audit *a, const struct net_query *query,
 static bool have_same_marking(struct net_audit *a) {
   const struct net_model *whole = a->replay.model, *part = a->other.model;
   a->counts.cost += (uint64_t)PLACE_COST * a->net->n_places;
-  for (uint32_t p = 0, q = 0; p < a->net->n_places && q < part->net->n_places; p++)
-    if (a->net->place[p].name == part->net->place[q].name &&
-        net_tokens(whole->layout, p, a->replay.state) !=
-            net_tokens(part->layout, q++, a->other.state))
+  for (uint32_t p = 0, q = 0; p < a->net->n_places && q < part->net->n_places; p++) {
+    if (a->net->place[p].name != part->net->place[q].name)
+      continue;
+    if (net_tokens(whole->layout, p, a->replay.state) !=
+        net_tokens(part->layout, q, a->other.state))
       return false;
+    q++;
+  }
   return final_is_reached(a->net, whole->layout, a->replay.state) ==
              final_is_reached(part->net, part->layout, a->other.state) &&
          final_is_exceeded(a->net, whole->layout, a->replay.state) ==

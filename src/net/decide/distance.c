@@ -50,7 +50,9 @@ uint64_t distance_to(const struct fire *f, const struct net_term *term, bool wan
   const bool needs_both = (term->kind == NET_AND) == wanted;
   const uint64_t a = distance_to(f, term->a, wanted, state);
   const uint64_t b = a == 0 && !needs_both ? 0 : distance_to(f, term->b, wanted, state);
-  return needs_both ? (a + b < FAR ? a + b : FAR) : a < b ? a : b;
+  if (needs_both)
+    return a + b < FAR ? a + b : FAR;
+  return a < b ? a : b;
 }
 
 uint64_t distance_cost(const struct net *net, const struct net_term *term) {

@@ -171,8 +171,9 @@ static void try_equation(struct child *c, uint32_t i) {
   enum equation_result result = check(c, EQUATION_BY_EQUATION, 1);
   while (result == EQUATION_SOLVED && term != NULL) {
     read_values(c, 'x', row + 1, c->net->n_transitions);
-    if (n_traps++ == MAX_TRAPS || !add_trap(c))
+    if (n_traps == MAX_TRAPS || !add_trap(c))
       break;
+    n_traps++;
     result = check(c, EQUATION_BY_EQUATION, 4);
   }
   row[0] = result;

@@ -56,15 +56,18 @@ static bool load(struct solver_session *s) {
                                : object_open_library("libz3", ".4", RTLD_LAZY | RTLD_LOCAL);
   if (handle == NULL)
     record(s->failure, dlerror());
-  if (handle == NULL &&
-      (given != NULL || (handle = object_open_library("libz3", "", RTLD_LAZY)) == NULL))
+  if (handle == NULL && given == NULL)
+    handle = object_open_library("libz3", "", RTLD_LAZY);
+  if (handle == NULL)
     return false;
   s->failure[0] = '\0';
-  for (size_t i = 0; i < sizeof name / sizeof *name; i++)
-    if ((s->function[i] = dlsym(handle, name[i])) == NULL) {
+  for (size_t i = 0; i < sizeof name / sizeof *name; i++) {
+    s->function[i] = dlsym(handle, name[i]);
+    if (s->function[i] == NULL) {
       record(s->failure, dlerror());
       return false;
     }
+  }
   return true;
 }
 

@@ -301,11 +301,18 @@ static uint64_t count_predecessors(struct forget *f, const struct rows *rows, ui
   const struct ts_code *code = ts_code(f->ts);
   const struct ts_edge *edge = &rows->batch.edge[i];
   uint8_t *overflows = &f->overflows[edge->event.action % ACTIONS];
-  if (code->n_predecessors == NULL ||
-      (*overflows >= PATIENCE && ++*overflows < PATIENCE + SAMPLE_PERIOD))
+  if (code->n_predecessors == NULL)
     return TS_NONE;
+  if (*overflows >= PATIENCE) {
+    ++*overflows;
+    if (*overflows < PATIENCE + SAMPLE_PERIOD)
+      return TS_NONE;
+  }
   const uint64_t n = code->n_predecessors(f->ts, rows_at(rows, i), edge->length);
-  *overflows = n <= f->full ? 0 : *overflows < PATIENCE ? (uint8_t)(*overflows + 1) : PATIENCE;
+  if (n <= f->full)
+    *overflows = 0;
+  else
+    *overflows = *overflows < PATIENCE ? (uint8_t)(*overflows + 1) : PATIENCE;
   return n;
 }
 

@@ -317,7 +317,9 @@ static uint64_t bfs_migration_bytes(const struct frontier *f, const struct store
   uint64_t slack = bytes < QUEUE_SLACK ? bytes + QUEUE_SLACK / 32 : QUEUE_SLACK;
   if (f->queue.file.disk != NULL)
     bytes = 0;
-  return becomes_packed(f, to) ? (bytes > freed ? bytes - freed : 0) + slack : 0;
+  if (!becomes_packed(f, to))
+    return 0;
+  return (bytes > freed ? bytes - freed : 0) + slack;
 }
 
 /* Replaces the queued refs by packed states, while the old store can still be read. */

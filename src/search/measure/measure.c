@@ -26,7 +26,7 @@ bool measure_add_expression(struct measure *m, uint32_t which) {
 bool measure_add_slot(struct measure *m, uint32_t slot, bool descending) {
   const struct ts_slot *s = &m->ts->shape->slot[slot];
   int64_t span = s->bits == 0 ? 0 : (int64_t)(UINT64_MAX >> (64 - s->bits));
-  int64_t least = s->is_signed ? -(span / 2) - (span > 0 ? 1 : 0) : 0;
+  int64_t least = s->is_signed && span > 0 ? -(span / 2) - 1 : 0;
   return measure_add_range(m, slot, descending, least, least + span);
 }
 

@@ -68,11 +68,13 @@ static bool random_step(struct survey *s, uint64_t *random, const uint8_t *state
                         struct ts_edge *edge, uint8_t *row) {
   struct ts_events e = ts_events_of(s->ts, state, edge->length, &s->fired);
   uint64_t count = 0;
-  while (survey_next(&e))
-    if ((bits_next_random(random) >> 32) * ++count >> 32 == 0) {
+  while (survey_next(&e)) {
+    count++;
+    if ((bits_next_random(random) >> 32) * count >> 32 == 0) { /* with probability 1 / count */
       memcpy(row, e.row, s->fired.stride);
       *edge = *e.edge;
     }
+  }
   return count > 0;
 }
 

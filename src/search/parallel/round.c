@@ -18,7 +18,10 @@
 /* ---- storing ---- */
 
 static void receive_note(struct partition *p, enum wire_note kind, uint64_t value) {
-  (kind < WIRE_KEEPS ? waiting_receive : caching_receive)(p, kind, value);
+  if (kind < WIRE_KEEPS)
+    waiting_receive(p, kind, value);
+  else
+    caching_receive(p, kind, value);
 }
 
 /* Marks the rows as initial states, which have no parent. */
@@ -91,7 +94,10 @@ static void take(struct partition *p) {
   const uint64_t depth = t->at.levels - (t->orders.begins_level ? 1 : 0);
   if (depth == 0)
     make_initial(&p->arrived);
-  (p->refuses == SEARCH_NO_LIMIT ? put : look_up)(p, depth);
+  if (p->refuses == SEARCH_NO_LIMIT)
+    put(p, depth);
+  else
+    look_up(p, depth);
   if (s->stop)
     return;
   if (w->reducer.proviso_uses_store)

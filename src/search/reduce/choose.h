@@ -21,8 +21,8 @@ static inline void worker_count_choice(struct worker *w, uint32_t outcome, uint3
     choice->untried++;
   else if (outcome >= POR_REDUCED)
     choice->reduced[outcome - POR_REDUCED]++;
-  else
-    choice->refused += outcome == POR_REFUSED;
+  else if (outcome == POR_REFUSED)
+    choice->refused++;
   cost_model_count(&w->reducer.cost_model, outcome < POR_REDUCED, events);
 }
 static inline void worker_check_choice(struct worker *w, const struct open *open,

@@ -82,7 +82,9 @@ static void assign_cores(struct crew *c, struct crew_worker *caller) {
     struct crew_worker *w = x->step == STEP_PARKED                    ? find_worker(c, x)
                             : caller != NULL && caller->racer == NULL ? caller
                                                                       : find_worker(c, NULL);
-    if (w == NULL && (w = add_worker(c)) == NULL)
+    if (w == NULL)
+      w = add_worker(c);
+    if (w == NULL)
       continue;
     race_give_core(x, w == caller && x->step == STEP_NONE ? w->time : c->race->report.work);
     w->racer = x;

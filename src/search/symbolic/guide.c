@@ -65,9 +65,12 @@ static bool advance(struct guide *g, uint32_t process, bool timeout) {
     if (accept_path(g, stepper->follow(stepper, process, timeout, &g->recorder.path)))
       return true;
     g->oracle->step.n = n_steps;
-    while (g->choice.n > 0 &&
-           ++g->choice.at[g->choice.n - 1].taken == g->choice.at[g->choice.n - 1].n)
-      g->choice.n--;
+    for (; g->choice.n > 0; g->choice.n--) {
+      const uint32_t last = g->choice.n - 1;
+      g->choice.at[last].taken++;
+      if (g->choice.at[last].taken != g->choice.at[last].n)
+        break;
+    }
   } while (g->choice.n > 0);
   return false;
 }

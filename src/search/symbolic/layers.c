@@ -67,8 +67,10 @@ static uint32_t copy_level(struct layers *s, struct diagrams *d, uint32_t level,
     const uint32_t width = edges_open(&e, d, set[l->n], level);
     for (const struct dd_edge *x = e.at; x < e.end; x++) {
       uint32_t *at = &s->table.at[x->child == DD_FULL ? 0 : 1 + dd_rank(d, x->child)];
-      if (*at >= n_children || child[*at] != x->child)
-        child[ *at = n_children++] = x->child;
+      if (*at >= n_children || child[*at] != x->child) {
+        *at = n_children++;
+        child[*at] = x->child;
+      }
       *out++ = (struct dd_edge){x->value, *at};
     }
     append(l, width);

@@ -267,11 +267,12 @@ static void add_move(struct learner *l, bool timeout, uint32_t level) {
   const uint32_t n = make_cube(l, true);
   for (uint32_t i = 0; i < n; i++)
     changes |= literal[i].sets || literal[i].by != 0;
-  add_cube(l,
-           timeout   ? LEARNED_TIMEOUT_MOVES
-           : changes ? LEARNED_MOVES + (literal->child < level ? literal->child : level)
-                     : LEARNED_LOOPS,
-           n);
+  if (timeout)
+    add_cube(l, LEARNED_TIMEOUT_MOVES, n);
+  else if (changes)
+    add_cube(l, LEARNED_MOVES + (literal->child < level ? literal->child : level), n);
+  else
+    add_cube(l, LEARNED_LOOPS, n);
   for (uint32_t i = 0; i < l->own->label.n; i++)
     add_cube(l, learned_label(l, l->own->label.at[i], timeout), n);
 }
@@ -578,8 +579,11 @@ static bool list_paths(struct learner *l) {
 
 dd learn_leaves(struct learner *l, dd set, const struct ts_condition **leaf) {
   forget_condition(l);
-  for (; (l->own->leaf = *leaf) != NULL && (*leaf)->kind == TS_LEAF && list_paths(l);)
+  l->own->leaf = *leaf;
+  while (*leaf != NULL && (*leaf)->kind == TS_LEAF && list_paths(l)) {
     *leaf = (*leaf)->next;
+    l->own->leaf = *leaf;
+  }
   relations_update(l->d, &l->relations);
   return set_accepted(l->d, set, learned(l, LEARNED_TRUE));
 }

@@ -121,7 +121,9 @@ const bool *oracle_movers(struct oracle *o, struct ts_event event) {
     arena_at_close(d->arena, close_movers, o);
     o->moves = ARENA_ARRAY(d->arena, n, bool);
   }
-  if (o->movers == NULL && (o->movers = movers_open(o->ts, d->budget)) == NULL)
+  if (o->movers == NULL)
+    o->movers = movers_open(o->ts, d->budget);
+  if (o->movers == NULL)
     dd_leave(d, DD_NO_MEMORY);
   memset(o->moves, 0, n * sizeof *o->moves);
   const struct ts_path *path = event.action & ORACLE_GUIDED ? &o->path.at[event.choice] : NULL;

@@ -116,7 +116,9 @@ static int64_t total_span(struct graph *g, const uint32_t *cell) {
 static int by_key(const void *a, const void *b, void *keys) {
   const uint32_t i = *(const uint32_t *)a, k = *(const uint32_t *)b;
   const double *key = keys;
-  return key[i] != key[k] ? (key[i] < key[k] ? -1 : 1) : (i > k) - (i < k);
+  if (key[i] != key[k])
+    return key[i] < key[k] ? -1 : 1;
+  return (i > k) - (i < k);
 }
 
 static uint32_t *by_force(struct graph *g) {

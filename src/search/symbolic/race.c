@@ -210,7 +210,9 @@ static void take_arena_failure(struct racer *x) {
 
 static void work(struct racer *x) {
   jmp_buf out_of_memory;
-  if (x->arena == NULL && (x->arena = arena_open(x->race->budget, BUDGET_STORE)) == NULL) {
+  if (x->arena == NULL)
+    x->arena = arena_open(x->race->budget, BUDGET_STORE);
+  if (x->arena == NULL) {
     take_arena_failure(x);
     return;
   }

@@ -319,7 +319,10 @@ void racers_end(struct race *r, enum symbolic_end end) {
       end == SYMBOLIC_POOR || end == SYMBOLIC_TOO_WIDE || end == SYMBOLIC_NO_MEMORY;
   assert(end != SYMBOLIC_RUNNING && r->report.end == SYMBOLIC_RUNNING);
   assert(!gives_up || r->exact_end == SYMBOLIC_RUNNING);
-  *(gives_up ? &r->exact_end : &r->report.end) = end;
+  if (gives_up)
+    r->exact_end = end;
+  else
+    r->report.end = end;
   for (uint32_t i = 0; i < (gives_up ? ORDER_KINDS : RACERS); i++)
     racer_dismiss(&r->racer[i], RACER_OUT);
 }

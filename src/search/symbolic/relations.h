@@ -28,7 +28,8 @@ static inline void arcs_open(struct arcs *a, const struct diagrams *d, dd relati
   } else {
     a->skipping = (struct dd_arc){.low = INT32_MIN, .high = INT32_MAX, .child = relation};
     a->at = &a->skipping;
-    a->n = a->n_ranges = relation != DD_EMPTY;
+    a->n_ranges = relation != DD_EMPTY ? 1 : 0;
+    a->n = a->n_ranges;
   }
 }
 

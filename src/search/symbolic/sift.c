@@ -190,8 +190,9 @@ static bool has_varied(const struct layer *l) {
 
 static int by_promise(const void *left, const void *right) {
   const struct candidate *a = left, *b = right;
-  return a->promise != b->promise ? (a->promise < b->promise ? 1 : -1)
-                                  : (a->first > b->first) - (a->first < b->first);
+  if (a->promise != b->promise)
+    return a->promise < b->promise ? 1 : -1;
+  return (a->first > b->first) - (a->first < b->first);
 }
 
 /* Single levels come first, by how much their paths part or meet. */

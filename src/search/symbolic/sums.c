@@ -50,8 +50,8 @@ static int32_t narrow(const struct weights *w, int64_t value) {
   return (int32_t)value;
 }
 
-/* The terms are kept on the diagrams' stack. A cell without a level never changes, so it goes
- * into the constant. */
+/* The terms are kept on the diagrams' stack. A cell without a level has its initial value, so
+ * it goes into the constant. */
 static struct weights weights_of(struct learner *l, const struct ts_sum *sum) {
   struct term *at = dd_push(l->d, sum->n * (uint32_t)(sizeof *at / sizeof *l->d->stack));
   struct weights w = {.d = l->d,

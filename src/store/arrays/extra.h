@@ -19,7 +19,7 @@ struct extra {
 static inline void extra_init(struct extra *e, struct budget *budget, uint32_t bits) {
   assert(bits <= 64);
   e->bits = bits;
-  segments_init(&e->segments, budget, BUDGET_STORE, (bits + 7) / 8 + (bits == 0), 1024);
+  segments_init(&e->segments, budget, BUDGET_STORE, bits == 0 ? 1 : (bits + 7) / 8, 1024);
 }
 
 static inline void extra_free(struct extra *e) {

@@ -105,9 +105,11 @@ bool vacant_load(struct vacant *v, struct sink *sink) {
   sink_section(sink, "vacant");
   v->n = sink_take_count(sink, SAVE_MAX_COUNT);
   v->top = sink_take_count(sink, SAVE_MAX_COUNT);
-  for (uint32_t i = 0; i < v->levels; i++)
-    if (!segments_load(v->level[i], sink, words = (words + 63) / 64))
+  for (uint32_t i = 0; i < v->levels; i++) {
+    words = (words + 63) / 64;
+    if (!segments_load(v->level[i], sink, words))
       return false;
+  }
   sink_expect(sink, v->classes, "has places of other sizes");
   sink_take(sink, v->head, v->classes * sizeof *v->head);
   return sink_is_ok(sink);

@@ -33,9 +33,9 @@ INDEX_INLINE void batch_probe_at(const struct index *index, struct batch_probe *
     uint64_t id = index_peek(index, probe->hash[i], reach, wide, &further);
     probe->likely[likely] = i;
     probe->id[likely] = id;
-    likely += id != INDEX_NONE;
+    likely += id != INDEX_NONE ? 1 : 0;
     probe->pending[pending] = i;
-    pending += further;
+    pending += further ? 1 : 0;
   }
   probe->n_likely = likely;
   probe->n_pending = pending;

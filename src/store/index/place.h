@@ -76,7 +76,7 @@ static inline uint64_t index_home(const struct index *index, uint64_t top) {
 static inline uint32_t index_used(const uint64_t *bucket) {
   uint32_t used = bucket[3] != 0 ? 4 : 0;
   used += bucket[used + 1] != 0 ? 2 : 0;
-  return used + (bucket[used] != 0);
+  return used + (bucket[used] != 0 ? 1 : 0);
 }
 
 static inline uint64_t place_bytes(uint64_t homes) {

@@ -304,7 +304,10 @@ void cut_rows(const struct cut *c, struct cut_previous *b, const struct ts_batch
   }
 #endif
   memset(differs, 0, c->leaves * sizeof *differs);
-  (c->native ? all_native : all_portable)(c, b, batch, from, n, key, differs);
+  if (c->native)
+    all_native(c, b, batch, from, n, key, differs);
+  else
+    all_portable(c, b, batch, from, n, key, differs);
 }
 
 /* A portable pdep: deposits the low bits where the mask has ones. It works by runs of ones,
@@ -353,5 +356,8 @@ CUT_NATIVE static void join_native(const struct cut *c, const uint64_t *leaf, ui
 #endif
 
 void cut_join(const struct cut *c, const uint64_t *leaf, uint8_t *row) {
-  (c->native ? join_native : join_portable)(c, leaf, row);
+  if (c->native)
+    join_native(c, leaf, row);
+  else
+    join_portable(c, leaf, row);
 }

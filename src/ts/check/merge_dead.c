@@ -198,9 +198,9 @@ static bool same_events(const struct facts *f, struct ts_range local) {
        x++)
     if (is_among(local, x)) {
       const struct ts_edge *y = &f->then.batch.edge[k];
-      if (k++ == f->then.batch.n || check_compare(x->event, y->event) != 0 ||
-          x->kind != y->kind)
+      if (k == f->then.batch.n || check_compare(x->event, y->event) != 0 || x->kind != y->kind)
         return false;
+      k++;
     }
   return k == f->then.batch.n;
 }

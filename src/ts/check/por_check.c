@@ -194,7 +194,10 @@ static uint32_t reduced_graph_find_ignoring(struct reduced_graph *g, bool every_
     first = safe->next_safe;
     for (uint32_t a = safe->first_in; a != 0; a = g->arc[a].next_in) {
       struct node *from = &g->node[g->arc[a].from];
-      if (from->missing > 0 && --from->missing == 0)
+      if (from->missing == 0)
+        continue;
+      from->missing--;
+      if (from->missing == 0)
         push_safe(g, g->arc[a].from, &first);
     }
   }

@@ -56,10 +56,13 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
 
 /* Advances the last choice that has another alternative. False if there is none. */
 static bool next_path(struct real_sets *r) {
-  r->n_fixed = r->n_chosen;
-  while (r->n_fixed > 0 && ++r->choice[r->n_fixed - 1] == r->limit[r->n_fixed - 1])
-    r->n_fixed--;
-  return r->n_fixed > 0;
+  for (r->n_fixed = r->n_chosen; r->n_fixed > 0; r->n_fixed--) {
+    const uint32_t last = r->n_fixed - 1;
+    r->choice[last]++;
+    if (r->choice[last] != r->limit[last])
+      return true;
+  }
+  return false;
 }
 
 /* Hidden variables have no bits, and are in no set. The stepper reads a location also to learn
@@ -252,8 +255,10 @@ bool check_real_sets_open(struct check *check) {
   if (stepper == NULL || stepper->obstacle != NULL)
     return true;
   check->real = budget_alloc(check->budget, BUDGET_OTHER, sizeof *check->real);
-  if (check->real == NULL ||
-      (check->real->arena = arena_open(check->budget, BUDGET_OTHER)) == NULL)
+  if (check->real == NULL)
+    return false;
+  check->real->arena = arena_open(check->budget, BUDGET_OTHER);
+  if (check->real->arena == NULL)
     return false;
   jmp_buf out_of_memory;
   arena_guard(check->real->arena, &out_of_memory);

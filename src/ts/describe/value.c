@@ -25,7 +25,9 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
 
 void value_advance(const struct ts_shape *shape, struct value_cursor *at) {
   const struct ts_variable *v = &shape->variable[shape->slot[at->slot].variable];
-  if (!v->is_unit || ++at->place == v->n_values)
+  if (v->is_unit && at->place + 1 != v->n_values)
+    at->place++;
+  else
     *at = (struct value_cursor){at->slot + 1, 0};
 }
 
