@@ -20,7 +20,8 @@ struct tarjan {
 
 static void enter(struct tarjan *t, uint64_t state) {
   const struct scc_cut *c = t->cut;
-  t->number[state] = t->low[state] = ++t->count;
+  t->low[state] = ++t->count;
+  t->number[state] = t->low[state];
   t->stack[t->n++] = state;
   t->frame[t->depth++] =
       (struct visit){state, c->first(c->context, state), c->first(c->context, state + 1)};

@@ -336,8 +336,10 @@ uint32_t diag_distance(const char *a, const char *b) {
   const size_t n = strnlen(a, DIAG_COMPARED), m = strnlen(b, DIAG_COMPARED);
   uint32_t rows[3][DIAG_COMPARED + 1];
   uint32_t *before = rows[0], *above = rows[1], *row = rows[2];
-  for (size_t j = 0; j <= m; j++)
-    above[j] = before[j] = (uint32_t)j;
+  for (size_t j = 0; j <= m; j++) {
+    above[j] = (uint32_t)j;
+    before[j] = (uint32_t)j;
+  }
   for (size_t i = 1; i <= n; i++) {
     row[0] = (uint32_t)i;
     for (size_t j = 1; j <= m; j++) {

@@ -27,6 +27,7 @@ void phase_cut(void) {
 
 bool phase_end(void) {
   const bool was_cut = phase.is_cut;
-  phase.is_active = phase.is_cut = false;
+  phase.is_active = false;
+  phase.is_cut = false;
   return was_cut;
 }

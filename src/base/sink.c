@@ -109,11 +109,16 @@ static void begin(struct sink *sink, const char *path, enum direction direction)
   drop(sink);
   sink->path = path;
   sink->direction = direction;
-  sink->failed = sink->is_unnamed = sink->is_stopped = false;
+  sink->failed = false;
+  sink->is_unnamed = false;
+  sink->is_stopped = false;
   sink->stops = NULL;
   sink->why[0] = '\0';
-  sink->done = sink->before = 0;
-  sink->serial = sink->at = sink->end = 0;
+  sink->done = 0;
+  sink->before = 0;
+  sink->serial = 0;
+  sink->at = 0;
+  sink->end = 0;
 }
 
 static void write_all(struct sink *sink, const void *bytes, size_t n) {
@@ -229,7 +234,8 @@ static void write_block(struct sink *sink) {
 static bool read_block(struct sink *sink) {
   struct block block;
   sink->before += sink->end;
-  sink->at = sink->end = 0;
+  sink->at = 0;
+  sink->end = 0;
   if (!sink->failed && sink->stops != NULL && sink->stops(sink->context)) {
     sink->is_stopped = true;
     fail(sink, "%.300s was not read to its end", sink->path);

@@ -47,7 +47,8 @@ static void append(struct successor_call *g, struct ts_event event, enum ts_faul
   if (is_before(event, g->from) || (g->skip != NULL && bits_test(g->skip, event.action)))
     return;
   if (batch->n == batch->capacity) {
-    g->is_full = g->is_done = true;
+    g->is_full = true;
+    g->is_done = true;
     g->from = event;
     return;
   }

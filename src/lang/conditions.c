@@ -69,7 +69,8 @@ static void visit_boolean(struct walk *w, const struct ltl_node *f, struct conte
     left.role = is_temporal(f->b) ? DECISIVE : OPTIONAL;
     right.role = is_temporal(f->a) ? DECISIVE : OPTIONAL;
   } else {
-    left.role = right.role = REQUIRED;
+    left.role = REQUIRED;
+    right.role = REQUIRED;
   }
   if (f->op == LTL_IMPLIES) {
     left.is_negated = !c.is_negated;
@@ -277,7 +278,8 @@ void conditions_add_unknown(struct arena *arena, struct language_claims *out) {
       .node = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0}), .value = true};
   struct claim claim =
       claim_for(arena, &(struct claim){0}, (struct claim_condition){NULL, TS_NONE});
-  claim.name = claim.description = "unknown";
+  claim.name = "unknown";
+  claim.description = "unknown";
   add_formula(arena, &never, claim, out);
 }
 

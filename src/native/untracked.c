@@ -110,7 +110,8 @@ void untracked_snapshot(struct untracked *u) {
                                  .has_addresses = u->memory.has_addresses,
                                  .is_incomplete = u->model->embedded->has_library_state};
   memset(&u->chunks, 0, sizeof u->chunks);
-  u->bytes = u->unchecked_calls = 0;
+  u->bytes = 0;
+  u->unchecked_calls = 0;
   for (uint32_t i = 0; i < u->model->embedded->fragments.n; i++)
     u->credit[i] = EAGER_BYTES;
   for (uint32_t i = 0; i < u->regions.n; i++) {
@@ -212,7 +213,8 @@ static void forget_mark(struct untracked *u) {
       budget_free(u->budget, BUDGET_OTHER, c->marked, c->bytes);
     c->marked = NULL;
   }
-  u->has_mark = u->is_at_mark = false;
+  u->has_mark = false;
+  u->is_at_mark = false;
 }
 
 /* Saves the current contents for TS_MEMORY_REWIND. False if the budget is exhausted. */

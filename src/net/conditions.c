@@ -158,8 +158,10 @@ struct ts_condition *net_condition_safe(struct net_conditions c) {
   const struct net *net = c.model->net;
   struct ts_condition *first = net_condition(c, &safe), *last = first;
   for (uint32_t i = 0; i < net->n_place_groups; i++)
-    if (net->place_group[i].n + net->place_group[i].constant > 1)
-      last = last->next = net_condition_at_most(c, i, 1);
+    if (net->place_group[i].n + net->place_group[i].constant > 1) {
+      last->next = net_condition_at_most(c, i, 1);
+      last = last->next;
+    }
   return stepper_join(c.arena, TS_AND, first);
 }
 

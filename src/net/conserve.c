@@ -204,7 +204,8 @@ void conserve_reset_work(struct conserve *c) {
 uint32_t conserve_find(struct conserve *c, uint32_t place, const struct conserve_goal *goal,
                        const uint32_t **place_out, uint64_t *tokens) {
   c->goal = goal;
-  c->n_choices = c->n_open = 0;
+  c->n_choices = 0;
+  c->n_open = 0;
   c->has_reached_max = false;
   const bool is_plain = !goal->exact && goal->excluded == NULL;
   c->work = is_plain ? c->wasted[place] : 0;

@@ -136,7 +136,9 @@ static void add_processes(const struct net *net, struct ts_control *c, uint32_t 
     number[i] = i;
   }
   number[n] = n;
-  c->n_processes = c->n_locations = c->n_steps = n;
+  c->n_processes = n;
+  c->n_locations = n;
+  c->n_steps = n;
   c->process = process;
   c->step = step;
   c->first_step = number;

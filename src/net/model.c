@@ -94,7 +94,8 @@ static void add_slots(struct shape_builder *s) {
   struct ts_slot *slot = ARENA_ARRAY(s->net->arena, n, struct ts_slot);
   for (uint32_t i = 0; i < n; i++)
     add_variable(s, i, &variable[i], &slot[i]);
-  s->shape->n_variables = s->shape->n_slots = n;
+  s->shape->n_variables = n;
+  s->shape->n_slots = n;
   s->shape->variable = variable;
   s->shape->slot = slot;
 }

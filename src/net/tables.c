@@ -84,7 +84,8 @@ static bool add_input(struct tables *t, const struct net_arc *arc) {
   if (slot->is_unit) {
     if (arc->weight > 1 || access->is_input)
       return false;
-    access->low = access->max = spot.value;
+    access->low = spot.value;
+    access->max = spot.value;
     access->by -= spot.value;
   } else {
     if (arc->weight > slot->max)

@@ -108,15 +108,19 @@ static bool disable_blocked(struct trim *t, bool *disabled) {
   for (uint32_t i = 0; i < net->n_transitions; i++)
     for (uint32_t k = net->in.start[i]; t->live[i] && k < net->in.start[i + 1]; k++) {
       const struct net_arc *arc = &net->in.at[k];
-      if (!t->changes[arc->place] && net->place[arc->place].initial < arc->weight)
-        disabled[i] = any = true;
+      if (!t->changes[arc->place] && net->place[arc->place].initial < arc->weight) {
+        disabled[i] = true;
+        any = true;
+      }
     }
   for (uint32_t i = 0; i < net->n_transitions; i++)
     for (uint32_t k = net->inhibitor.start[i]; t->live[i] && k < net->inhibitor.start[i + 1];
          k++) {
       const struct net_arc *arc = &net->inhibitor.at[k];
-      if ((t->changes[arc->place] ? 0 : net->place[arc->place].initial) >= arc->weight)
-        any = disabled[i] = true;
+      if ((t->changes[arc->place] ? 0 : net->place[arc->place].initial) >= arc->weight) {
+        any = true;
+        disabled[i] = true;
+      }
     }
   return any;
 }
@@ -197,8 +201,10 @@ static void *copy_array(struct arena *arena, const void *from, size_t n, size_t 
 static struct net_group *copy_groups(struct arena *arena, const struct net_group *from,
                                      uint32_t n) {
   struct net_group *group = copy_array(arena, from, n, sizeof *from);
-  for (uint32_t i = 0; i < n; i++)
-    group[i].first = group[i].n = 0;
+  for (uint32_t i = 0; i < n; i++) {
+    group[i].first = 0;
+    group[i].n = 0;
+  }
   return group;
 }
 

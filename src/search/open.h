@@ -37,12 +37,18 @@ struct open {
  * because compilers zero a whole struct with a string instruction that takes longer than the
  * rest of handing out a state. */
 static inline void open_clear(struct open *open, struct rows *into) {
-  open->number = open->ref = 0;
+  open->number = 0;
+  open->ref = 0;
   open->row = NULL;
   open->length = 0;
-  open->raw = open->depth = 0;
-  open->hashed = open->by_reduced = open->ahead = false;
-  open->cursor = open->noted = open->by = (struct ts_event){0, 0};
+  open->raw = 0;
+  open->depth = 0;
+  open->hashed = false;
+  open->by_reduced = false;
+  open->ahead = false;
+  open->cursor = (struct ts_event){0, 0};
+  open->noted = (struct ts_event){0, 0};
+  open->by = (struct ts_event){0, 0};
   open->into = into;
 }
 

@@ -31,7 +31,8 @@ void worker_begin_clock(struct worker *w) {
   struct worker_clock *clock = &w->clock;
   clock->checked = clock_now();
   clock->next_progress = clock->checked + PROGRESS_SECONDS;
-  clock->step = clock->next = FIRST_STEP;
+  clock->step = FIRST_STEP;
+  clock->next = FIRST_STEP;
   clock->due = options->pause.call == NULL ? UINT64_MAX : 0;
   clock->next_checkpoint =
       clock->checked + options->checkpoint.seconds - options->checkpoint.elapsed;

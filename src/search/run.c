@@ -78,7 +78,8 @@ static bool suspend(struct search_suspended *held, struct search_result *result)
 /* Undoes the stop of a suspended search. A depth limit that it has hit remains. */
 static void wake(struct search_suspended *held) {
   struct search *s = &held->search;
-  s->stop = held->worker.clock.is_between = false;
+  s->stop = false;
+  held->worker.clock.is_between = false;
   s->began = clock_now();
   held->result.ended_by = SEARCH_NO_LIMIT;
   if (held->result.limit == SEARCH_ABANDONED)

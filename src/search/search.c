@@ -107,8 +107,10 @@ bool search_open_parts(struct search *s) {
       !reducer_open(&w->reducer, s->shape, s->options, s->budget))
     return false;
   w->stats.por.is_used = w->reducer.uses_por;
-  if (s->options->reduce.is_audited || s->resumes_samples)
-    w->samples = s->result->samples = samples_open(s->shape, s->budget);
+  if (s->options->reduce.is_audited || s->resumes_samples) {
+    s->result->samples = samples_open(s->shape, s->budget);
+    w->samples = s->result->samples;
+  }
   if (engine->open != NULL && !engine->open(w))
     return false;
   if ((engine->needs & ENGINE_ORDER) && !worker_open_order(w, false))
@@ -262,7 +264,8 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
                   struct search_result *result) {
   *result = (struct search_result){.budget = budget,
                                    .n_statements = ts_notes(ts->shape)->n_statements};
-  result->error.index = result->error.trail.initial = TS_NONE;
+  result->error.index = TS_NONE;
+  result->error.trail.initial = TS_NONE;
   result->next_trail = options->trails.of_errors;
   *s = (struct search){.ts = ts,
                        .shape = ts->shape,
@@ -346,6 +349,7 @@ void search_result_free(struct search_result *result) {
   if (result->endless != NULL)
     budget_free(budget, BUDGET_OTHER, result->endless, result->n_statements);
   result->truncated = NULL;
-  result->reached = result->endless = NULL;
+  result->reached = NULL;
+  result->endless = NULL;
   result->error.trail = (struct search_trail){.initial = TS_NONE};
 }

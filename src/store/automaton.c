@@ -159,7 +159,8 @@ static bool walk(struct automaton_worker *w, uint32_t i) {
   if (s->root == AUTOMATON_DEAD)
     return read_word(w, 0, i);
   for (uint32_t *node = nodes_of(w, d); d < s->length; d++, node += AUTOMATON_DIGITS) {
-    uint32_t letter = w->word[d] = letter_at(w, d, i), to;
+    uint32_t letter = letter_at(w, d, i), to;
+    w->word[d] = letter;
     if (letter < PLAIN)
       to = automaton_follow(automaton_node(&s->nodes, *node), letter);
     else

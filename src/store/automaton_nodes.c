@@ -173,7 +173,8 @@ void automaton_change(struct automaton_change *c, const struct automaton_node *o
     before = old->edge[at].child;
     to = at + 1;
   } else {
-    at = to = 0;
+    at = 0;
+    to = 0;
   }
   c->old = old;
   c->n_added = 0;

@@ -201,7 +201,8 @@ static void compact_usage(const struct store *s, struct store_usage *usage) {
   usage->omission_chance = (double)s->values.entries * s->value_chance;
   usage->kept_bits = s->values.layout.width;
   usage->index_bytes = (s->values.bytes + 4095) & ~(uint64_t)4095;
-  usage->reserved = usage->bytes = usage->index_bytes + sizeof *s;
+  usage->bytes = usage->index_bytes + sizeof *s;
+  usage->reserved = usage->bytes;
 }
 
 static const char *compact_check(struct store_work *work) {

@@ -153,7 +153,8 @@ PACK_INLINE void hash_long(const struct hash *h, const struct hash_parent *paren
   for (uint32_t i = from; i < batch->n; i++, row += batch->stride) {
     const struct ts_edge *edge = &batch->edge[i];
     if (edge->kind == TS_MODEL_ERROR) {
-      raw[i] = hash[i] = 0;
+      raw[i] = 0;
+      hash[i] = 0;
       continue;
     }
     uint64_t sum = h->fixed ? parent->raw : parent->raw ^ parent->length ^ edge->length;

@@ -89,8 +89,10 @@ struct ts *quotient_open(const struct ts *inner, const struct ts_group *group,
   code->initial = initial;
   code->successors = successors;
   code->undo = NULL;
-  code->predecessors = code->all_predecessors = NULL;
-  code->n_predecessors = code->n_compiled = NULL;
+  code->predecessors = NULL;
+  code->all_predecessors = NULL;
+  code->n_predecessors = NULL;
+  code->n_compiled = NULL;
   code->n_sources = NULL;
   code->list_compiled = NULL;
   q->group = group;

@@ -20,8 +20,10 @@ static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
   struct recorder_access *a = &r->access[cell];
   if (a->is_set || !r->is_variable[cell])
     return recorder_result(a, r->cells[cell]);
-  if (a->low != a->high)
-    a->low = a->high = sample(r, cell, RECORDER_EXACT);
+  if (a->low != a->high) {
+    a->high = sample(r, cell, RECORDER_EXACT);
+    a->low = a->high;
+  }
   return recorder_result(touch(r, cell), a->low);
 }
 

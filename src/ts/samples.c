@@ -50,7 +50,8 @@ struct samples *samples_open(const struct ts_shape *shape, struct budget *budget
   s->budget = budget;
   s->stride = ts_stride(shape);
   s->n_actions = shape->n_actions;
-  s->n_statements = s->end_unseen = n_statements;
+  s->n_statements = n_statements;
+  s->end_unseen = n_statements;
   s->max_bytes = part < MAX_BYTES ? part : MAX_BYTES;
   s->seen = (uint8_t *)s->uses + counter_bytes(s->n_actions);
   return s;

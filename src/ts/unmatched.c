@@ -336,7 +336,8 @@ struct ts *unmatched_open(const struct ts *inner, const struct ts_range *range, 
 void unmatched_reset(struct ts *ts, bool depth_first) {
   struct unmatched *u = unmatched_of(ts);
   memset(u->bucket, 0, u->n_buckets * sizeof *u->bucket);
-  u->used = u->n = 0;
+  u->used = 0;
+  u->n = 0;
   if (u->lacked_memory)
     clock_stop_by(u->previous_stop);
   u->lacked_memory = false;

@@ -189,7 +189,8 @@ static void *tick(void *ticker) {
 }
 
 void system_timer_start(struct system_timer *timer, int number, long ms, bool counts_cpu) {
-  struct ticker *t = timer->handle = malloc(sizeof *t);
+  struct ticker *t = malloc(sizeof *t);
+  timer->handle = t;
   if (t == NULL)
     return;
   *t = (struct ticker){.timer = timer,

@@ -14,7 +14,9 @@
 
 void boxes_open(struct boxes *b, const struct ts_shape *shape) {
   b->shape = shape;
-  b->n = b->n_sets = b->work = 0;
+  b->n = 0;
+  b->n_sets = 0;
+  b->work = 0;
   b->words = (uint32_t)(ts_stride(shape) / 8);
   b->full = false;
 }

@@ -103,7 +103,9 @@ void undo_nested(struct walk *w, const struct small_steps *steps) {
 }
 
 void undo_last(struct walk *w, uint32_t action) {
-  w->n_path = w->work = w->n_temporaries = 0;
+  w->n_path = 0;
+  w->work = 0;
+  w->n_temporaries = 0;
   w->then = extend_chain;
   w->offer.channel = NULL;
   if (!w->u->instances->never_last[action])

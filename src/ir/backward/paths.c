@@ -293,8 +293,10 @@ struct undo_paths undo_paths(const struct undo *u, uint32_t action) {
 /* ---- groups of actions (union-find) ---- */
 
 static uint32_t find_root(uint32_t *group, uint32_t action) {
-  while (group[action] != action)
-    action = group[action] = group[group[action]];
+  while (group[action] != action) {
+    group[action] = group[group[action]];
+    action = group[action];
+  }
   return action;
 }
 

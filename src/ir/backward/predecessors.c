@@ -269,7 +269,8 @@ static void forget_temporaries(struct walk *w) {
 static void undo_action(struct walk *w, uint32_t action) {
   const struct ir_action *a = &w->u->actions->at[action];
   w->n_candidates = 0;
-  w->filled = w->tried = 0;
+  w->filled = 0;
+  w->tried = 0;
   if (w->u->lists && w->u->compiled[action] && w->out != NULL) {
     undo_list_compiled(w, action);
     return;

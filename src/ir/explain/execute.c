@@ -341,7 +341,9 @@ static void run_action(struct machine *m, uint32_t action) {
     check_move(m, &m->action->move[k]);
   if (m->has_stopped || m->action->n_moves == 0)
     return;
-  m->in.has_guessed = m->in.has_failed = m->is_obscure = false;
+  m->in.has_guessed = false;
+  m->in.has_failed = false;
+  m->is_obscure = false;
   if (m->e.model->has_instances)
     step_repeat_edge(&m->in, action, &m->offer);
   else

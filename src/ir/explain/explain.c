@@ -128,8 +128,10 @@ static void mark_reachable(const struct ir_process *p, bool *is_reached, const b
     has_changed = false;
     for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++)
       if (is_reached[e->from] && !is_reached[e->to] && !(e->flags & IR_ENDS) &&
-          (stops == NULL || !stops[e->from]))
-        has_changed = is_reached[e->to] = true;
+          (stops == NULL || !stops[e->from])) {
+        has_changed = true;
+        is_reached[e->to] = true;
+      }
   }
 }
 

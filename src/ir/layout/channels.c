@@ -39,7 +39,8 @@ static const struct ts_field *fields_of(struct listing *l, const struct ir_chann
 static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t shift,
                        struct ts_channel *out) {
   uint32_t *cells = ARENA_ARRAY(l->model->arena, c->n_fields, uint32_t);
-  out->count = out->first = c->count_slot + shift;
+  out->first = c->count_slot + shift;
+  out->count = out->first;
   for (uint32_t i = 0; i < c->n_fields; i++) {
     cells[i] = ir_channel_cell(c, 0, i).slot + shift;
     if (cells[i] < out->first)

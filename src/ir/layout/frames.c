@@ -141,7 +141,8 @@ static void place_channel(struct frames *f, const struct ir_channel *c) {
 
 /* The size of the channel's widest slot. Also sets c->count_bytes. */
 static uint32_t channel_alignment(struct ir_channel *c) {
-  uint32_t max = c->count_bytes = bytes_of(bits_for((uint64_t)c->capacity + 1));
+  uint32_t max = bytes_of(bits_for((uint64_t)c->capacity + 1));
+  c->count_bytes = max;
   for (uint32_t k = 0; k < c->n_fields; k++)
     if (ir_type_bytes(c->field[k]) > max)
       max = ir_type_bytes(c->field[k]);
@@ -166,7 +167,8 @@ static void place_globals(struct frames *f) {
   struct ir_model *m = f->model;
   const struct span nowhere = {0};
   bool any = m->live_varies || m->uses_last;
-  m->live_slot = m->last_slot = TS_NONE;
+  m->live_slot = TS_NONE;
+  m->last_slot = TS_NONE;
   for (uint32_t i = 0; i < m->n_globals; i++)
     any |= in_vector(m->global[i]);
   if (!any)
@@ -311,7 +313,8 @@ static void place_tag(struct frames *f, struct ir_slot *slot, uint32_t number) {
   names[0] = "none";
   for (uint32_t i = 0; i < m->n_processes; i++)
     names[i + 1] = m->process[i]->name;
-  f->exists_min = f->exists_max = 0;
+  f->exists_min = 0;
+  f->exists_max = 0;
   slot->tag_slot = f->slots.n;
   struct ts_variable *v = place(f, arena_printf(f->arena, "process %u", number), &tag_type,
                                 bits_for(m->n_processes + 1u), 1, (struct span){0});
@@ -343,19 +346,23 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
     instance->first_variable = f->variables.n;
     if (slot->n_instances > 1) {
       f->exists_slot = slot->tag_slot;
-      f->exists_min = f->exists_max = p->index + 1;
+      f->exists_max = p->index + 1;
+      f->exists_min = f->exists_max;
     } else if (m->live_varies) {
       f->exists_slot = m->live_slot;
       f->exists_min = number + 1;
       f->exists_max = m->n_slots;
     }
-    f->owner = instance->owner = new_owner(f->arena, p, number);
+    instance->owner = new_owner(f->arena, p, number);
+    f->owner = instance->owner;
     place_frame(f, p, base, !seen[p->index]);
     seen[p->index] = true;
     end = f->offset > end ? f->offset : end;
   }
   f->owner = NULL;
-  f->exists_min = f->exists_max = f->exists_slot = 0;
+  f->exists_min = 0;
+  f->exists_max = 0;
+  f->exists_slot = 0;
   f->offset = end;
   slot->bytes = (uint32_t)(end - base);
   close_component(f,
@@ -393,7 +400,8 @@ static bool place_slots(struct frames *f) {
     f->variables.n = before.variables.n;
     f->components.n = before.components.n;
     f->offset = before.offset;
-    m->n_slots = m->max_slots = i;
+    m->n_slots = i;
+    m->max_slots = i;
   }
   return true;
 }

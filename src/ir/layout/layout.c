@@ -52,7 +52,8 @@ static uint32_t bytes_of_bits(uint32_t bits) {
 /* Counts the slots, variables and components. False if no state vector can hold them. */
 static bool count_all(const struct ir_model *m, uint64_t *slots, uint64_t *variables,
                       uint64_t *components) {
-  *slots = *variables = 0;
+  *slots = 0;
+  *variables = 0;
   *components = m->n_globals > 0;
   for (uint32_t i = 0; i < m->n_globals; i++)
     if (in_vector(m->global[i]))
@@ -170,12 +171,14 @@ static void place_component(struct layout *l, struct ir_process *p, const char *
 static void place_channel(struct layout *l, struct ir_channel *c) {
   assert(c->capacity > 0);
   static const struct ir_type count_type = {.name = "count", .bits = 32, .is_signed = false};
-  uint32_t largest = c->count_bytes = bytes_of_bits(count_bits(c)), first = l->slots;
+  c->count_bytes = bytes_of_bits(count_bits(c));
+  uint32_t largest = c->count_bytes, first = l->slots;
   for (uint32_t f = 0; f < c->n_fields; f++)
     if (ir_type_bytes(c->field[f]) > largest)
       largest = ir_type_bytes(c->field[f]);
   open_component(l, largest);
-  uint32_t offset = c->data_offset = (uint32_t)l->offset;
+  uint32_t offset = (uint32_t)l->offset;
+  c->data_offset = offset;
   c->data_slot = l->slots;
   for (uint32_t bytes = 4; bytes; bytes /= 2) {
     for (uint32_t f = 0; f < c->n_fields; f++) {

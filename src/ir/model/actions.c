@@ -99,7 +99,8 @@ const uint32_t *ir_edges_first(struct arena *arena, const struct ir_process *p) 
 /* Counts the actions, and also stores them if b->action is set. False if there are too many. */
 static bool add_all(struct builder *b, const struct ir_edge ***sorted, uint32_t *first) {
   const struct ir_model *m = b->model;
-  b->n_actions = b->n_moves = 0;
+  b->n_actions = 0;
+  b->n_moves = 0;
   for (uint32_t p = 0; p < m->n_processes; p++) {
     first[p] = (uint32_t)b->n_actions;
     for (uint32_t i = 0; !m->process[p]->is_property && i < m->process[p]->n_edges; i++) {

@@ -256,8 +256,11 @@ static const bool *finishing_edges(const struct ir_model *m, const struct ir_pro
     for (uint32_t i = 0; i < p->n_edges; i++) {
       const struct ir_edge *e = edge[i];
       if (!finishes[i] && !(e->flags & IR_ENDS) &&
-          (is_last[e->to] || (leads_there[e->to] && atomic_continues(p, e))))
-        again = finishes[i] = leads_there[e->from] = true;
+          (is_last[e->to] || (leads_there[e->to] && atomic_continues(p, e)))) {
+        again = true;
+        finishes[i] = true;
+        leads_there[e->from] = true;
+      }
     }
   }
   return finishes;

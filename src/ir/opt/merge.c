@@ -373,7 +373,8 @@ static bool *find_selects(const struct merge *m, struct graph *g) {
     if (entry == NULL)
       continue;
     g->local[entry->from] = false;
-    is_select[l] = is_select[g->edge[test]->to] = true;
+    is_select[l] = true;
+    is_select[g->edge[test]->to] = true;
   }
   return is_select;
 }

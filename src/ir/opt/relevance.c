@@ -58,8 +58,10 @@ static struct node *node_of(const struct relevance *r, const struct ir_variable 
 
 static uint32_t root_of(const struct relevance *r, const struct ir_channel *c) {
   uint32_t i = c->index;
-  while (r->parent[i] != i)
-    i = r->parent[i] = r->parent[r->parent[i]];
+  while (r->parent[i] != i) {
+    r->parent[i] = r->parent[r->parent[i]];
+    i = r->parent[i];
+  }
   return i;
 }
 

@@ -34,8 +34,12 @@ static void restore(struct ir_variable *v) {
 
 /* Also removes the xr/xs checks, which depend on the layout. */
 void ir_unreduce(struct ir_model *m) {
-  m->n_merged = m->n_cleared = m->applied = 0;
-  m->merges_unfairly = m->merges_selects = m->removes_ended = false;
+  m->n_merged = 0;
+  m->n_cleared = 0;
+  m->applied = 0;
+  m->merges_unfairly = false;
+  m->merges_selects = false;
+  m->removes_ended = false;
   for (uint32_t i = 0; i < m->n_globals; i++)
     restore(m->global[i]);
   for (uint32_t i = 0; i < m->n_processes; i++) {

@@ -100,7 +100,8 @@ static bool step_is_long_sum(const struct interpreter *in, const struct ir_expr 
 
 static int32_t step_long_sum(struct interpreter *in, const struct ir_expr *x) {
   struct terms t;
-  t.n = t.rest = 0;
+  t.n = 0;
+  t.rest = 0;
   in->is_summing = true;
   collect(in, x, 1, &t);
   in->is_summing = false;

@@ -243,7 +243,8 @@ static uint32_t take_common(struct terms *t, uint32_t *a, uint32_t *b) {
     x[side] = term_is_operator(t, whole[side], IR_ADD)
                   ? term_at(t, whole[side])
                   : (struct term){.n = 1, .arg = &whole[side]};
-  *a = *b = TERM_FALSE;
+  *a = TERM_FALSE;
+  *b = TERM_FALSE;
   while (i < x[0].n || k < x[1].n)
     if (k == x[1].n || (i < x[0].n && x[0].arg[i] < x[1].arg[k])) {
       *a = add(t, *a, x[0].arg[i++]);

@@ -3,7 +3,8 @@
 
 uint32_t machine_channels(struct machine *m, const struct ir_edge *e, uint32_t *first,
                           uint32_t *end) {
-  *first = *end = 0;
+  *first = 0;
+  *end = 0;
   if (e->sync != IR_NO_SYNC) {
     *first = e->channel->index;
     *end = *first + 1;

@@ -34,10 +34,14 @@ static bool *look_ahead(struct network *n, struct actor *a) {
     terms_spend(&n->terms, a->step.n);
     for (uint32_t i = a->step.n; i-- > 0;) {
       const struct step *s = &a->step.at[i];
-      if (!a->node[s->from].is_early && ((s->flags & STEP_RUNS) || a->node[s->to].is_early))
-        again = a->node[s->from].is_early = true;
-      if (!may_halt[s->from] && may_halt[s->to])
-        again = may_halt[s->from] = true;
+      if (!a->node[s->from].is_early && ((s->flags & STEP_RUNS) || a->node[s->to].is_early)) {
+        again = true;
+        a->node[s->from].is_early = true;
+      }
+      if (!may_halt[s->from] && may_halt[s->to]) {
+        again = true;
+        may_halt[s->from] = true;
+      }
     }
   }
   return may_halt;
@@ -50,8 +54,10 @@ static void cover_successors(struct network *n, struct actor *a) {
     terms_spend(&n->terms, a->step.n);
     for (uint32_t i = 0; i < a->step.n; i++) {
       const struct step *s = &a->step.at[i];
-      if (a->node[s->from].is_covered && !a->node[s->to].is_covered)
-        again = a->node[s->to].is_covered = true;
+      if (a->node[s->from].is_covered && !a->node[s->to].is_covered) {
+        again = true;
+        a->node[s->to].is_covered = true;
+      }
     }
   }
 }

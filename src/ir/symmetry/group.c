@@ -202,7 +202,8 @@ static void find_ring(struct finder *f) {
 /* Lists the family whose first member is `first`. False if it has no other member. */
 static bool list_family(struct finder *f, uint32_t first) {
   const uint64_t *colour = f->base.of;
-  f->n = f->n_fixed = 0;
+  f->n = 0;
+  f->n_fixed = 0;
   for (uint32_t i = 0; i < f->network->n_actors; i++) {
     if (colour[i] != colour[first])
       continue;

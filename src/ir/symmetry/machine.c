@@ -27,7 +27,8 @@ void machine_begin(struct machine *m, const struct actor *self, const struct ir_
   m->known = known;
   m->faults = no_faults;
   m->index.key = TERM_NONE;
-  m->is_shared = m->has_message = false;
+  m->is_shared = false;
+  m->has_message = false;
 }
 
 /* ---- cells and faults ---- */

@@ -339,7 +339,8 @@ static void add_channel_cells(struct network *n, uint32_t index) {
 }
 
 static void pin(struct cell *c) {
-  c->is_pinned = c->values.is_any = true;
+  c->is_pinned = true;
+  c->values.is_any = true;
 }
 
 /* The variables of claims are pinned, since the product updates them after the renaming. */

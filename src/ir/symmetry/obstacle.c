@@ -198,8 +198,10 @@ static bool has_id(const struct reading *r, const struct ir_expr *e) {
 
 static void mark(struct reading *r, bool *set, const struct ir_expr *e) {
   e = e != NULL && e->is_restored ? e->a : e;
-  if (e != NULL && is_variable(e) && !set[e->variable->variable])
-    r->has_grown = set[e->variable->variable] = true;
+  if (e != NULL && is_variable(e) && !set[e->variable->variable]) {
+    r->has_grown = true;
+    set[e->variable->variable] = true;
+  }
 }
 
 static void spread_in(void *context, struct ir_expr *e) {

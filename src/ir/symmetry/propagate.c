@@ -80,8 +80,10 @@ void network_propagate(struct machine *m, struct actor *a) {
       is_due[l] = false;
       for (uint32_t i = a->first_edge[l]; visits && i < a->first_edge[l + 1]; i++) {
         machine_begin(m, a, a->node[l].known);
-        if (follow(m, a->edge[i]) && arrive(m, &a->node[a->edge[i]->to]))
-          again = is_due[a->edge[i]->to] = true;
+        if (follow(m, a->edge[i]) && arrive(m, &a->node[a->edge[i]->to])) {
+          again = true;
+          is_due[a->edge[i]->to] = true;
+        }
       }
     }
   }

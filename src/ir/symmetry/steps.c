@@ -412,7 +412,8 @@ static void add_step(struct builder *b, struct step s) {
   b->forks_left = MAX_FORKS;
   b->assumed = s.guard;
   s.to = s.from;
-  s.faults[PHASE_MESSAGE] = s.faults[PHASE_EFFECT] = no_faults;
+  s.faults[PHASE_MESSAGE] = no_faults;
+  s.faults[PHASE_EFFECT] = no_faults;
   if (s.guard == TERM_FALSE) {
     push_step(b, s);
     return;

@@ -193,7 +193,8 @@ static void follow_guarded(struct closure *c, const struct step *s) {
   c->assumed[1] = term_not(c->terms, s->faults[PHASE_EFFECT].of[FAULT_ERROR]);
   c->current++;
   follow(c, s);
-  c->assumed[0] = c->assumed[1] = TERM_TRUE;
+  c->assumed[0] = TERM_TRUE;
+  c->assumed[1] = TERM_TRUE;
   c->current++;
 }
 

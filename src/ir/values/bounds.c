@@ -534,7 +534,8 @@ const struct bounds *bounds_of_types(const struct ir_model *m, const struct ts_s
     for (uint32_t i = 0; m->channel[c]->capacity > 0 && i < m->channel[c]->n_fields; i++)
       set[ir_channel_cell(m->channel[c], 0, i).slot] = values_of_type(m->channel[c]->field[i]);
   *b = (struct bounds){.model = m, .shape = shape, .writer = writer, .first = first};
-  b->set = b->ever = set;
+  b->set = set;
+  b->ever = set;
   b->own = arena_array(m->arena, m->n_processes + (size_t)1, sizeof *b->own);
   return b;
 }

@@ -219,7 +219,8 @@ static void add_pairs(struct pairs_search *s, uint32_t bit, const uint64_t *set)
     for (with[w] |= fresh; fresh != 0; fresh &= fresh - 1, s->work++) {
       const uint32_t other = 64 * w + (uint32_t)__builtin_ctzll(fresh);
       bits_set(&s->p->with[other * words], bit);
-      s->grew[bit] = s->grew[other] = s->round;
+      s->grew[bit] = s->round;
+      s->grew[other] = s->round;
     }
   }
 }

@@ -710,7 +710,8 @@ struct hoa *hoa_read(struct arena *arena, struct diag *diag, const struct source
   struct hoa *first = NULL, **link = &first;
   do {
     struct reader r = {.arena = arena, .text = text, .n_states = UINT32_MAX};
-    *link = r.hoa = ARENA_NEW(arena, struct hoa);
+    r.hoa = ARENA_NEW(arena, struct hoa);
+    *link = r.hoa;
     r.hoa->name = "";
     if (!read_header(&r) || !read_body(&r) || !finish(&r))
       return NULL;

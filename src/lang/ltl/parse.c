@@ -321,8 +321,10 @@ static struct ltl_node *parse_formula(struct parser *p) {
     const struct ltl_node *right = parse_binary(p, precedence(p, LTL_UNTIL));
     left = right == NULL ? NULL : make_operator(p, last, left, right, begin);
   }
-  if (left != NULL && is_regrouped)
-    left->is_regrouped = p->has_regrouped = true;
+  if (left != NULL && is_regrouped) {
+    left->is_regrouped = true;
+    p->has_regrouped = true;
+  }
   return left;
 }
 

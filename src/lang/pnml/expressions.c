@@ -17,8 +17,11 @@ static void add_names(struct names *names, const struct net_group *group, uint32
 
 void net_scope_open(struct net_scope *a, const struct net *net, struct diag *diag) {
   *a = (struct net_scope){.arena = net->arena, .net = net, .diag = diag};
-  a->place.arena = a->dropped.arena = a->place_group.arena = net->arena;
-  a->transition.arena = a->transition_group.arena = net->arena;
+  a->place.arena = net->arena;
+  a->dropped.arena = net->arena;
+  a->place_group.arena = net->arena;
+  a->transition.arena = net->arena;
+  a->transition_group.arena = net->arena;
   add_names(&a->place_group, net->place_group, net->n_place_groups);
   add_names(&a->transition_group, net->transition_group, net->n_transition_groups);
   for (uint32_t i = 0; i < net->n_places; i++)

@@ -641,7 +641,9 @@ struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,
       .id = "dot", .name = "dot", .cell = ARENA_ARRAY(arena, 0, const struct symmetric_sort *)};
   struct net_reader *p = ARENA_NEW(arena, struct net_reader);
   p->reader = (struct reader){.arena = arena, .diag = diag, .source = source, .dot = dot};
-  p->reader.sort_id.arena = p->reader.variable_id.arena = p->reader.constant_id.arena = arena;
+  p->reader.sort_id.arena = arena;
+  p->reader.variable_id.arena = arena;
+  p->reader.constant_id.arena = arena;
   p->node_id.arena = arena;
   p->net = ARENA_NEW(arena, struct symmetric_net);
   *p->net = (struct symmetric_net){.arena = arena, .name = source->name, .source = source};

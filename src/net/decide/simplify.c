@@ -172,8 +172,10 @@ static void prune(const struct claim *c, uint64_t ones, uint64_t zeros, bool *is
       has_grown = false;
       for (const struct claim_edge *e = c->edge; e < c->edge + c->first[c->n_states]; e++)
         if (!reaches[e->from] && (reaches[e->to] || (e->marks != 0 && is_useful[e->to])) &&
-            simplify_may_take(e, ones, zeros))
-          reaches[e->from] = has_grown = true;
+            simplify_may_take(e, ones, zeros)) {
+          reaches[e->from] = true;
+          has_grown = true;
+        }
     }
     has_lost = memcmp(is_useful, reaches, c->n_states) != 0;
   }

@@ -78,7 +78,8 @@ void slice_find(struct slice *s, const struct net_term *term) {
   const struct net *net = s->net;
   memset(s->place, 0, net->n_places * sizeof *s->place);
   memset(s->rank, 0xFF, net->n_transitions * sizeof *s->rank);
-  s->n_read = s->n_transitions = 0;
+  s->n_read = 0;
+  s->n_transitions = 0;
   net_term_reads(net, term, s->place);
   for (uint32_t p = 0; p < net->n_places; p++)
     if (s->place[p]) {

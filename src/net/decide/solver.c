@@ -168,5 +168,6 @@ void solver_close(struct solver *s) {
   solver_stop(s);
   if (s->shared != NULL)
     munmap(s->shared, s->shared_bytes);
-  s->shared = s->failure = NULL;
+  s->shared = NULL;
+  s->failure = NULL;
 }

@@ -278,8 +278,8 @@ struct net_walk walker_run(struct walker *w, const struct goal *goal, const uint
 static void index_readers(struct walker *w) {
   const struct net *net = w->net;
   const struct net_arcs *const arcs[] = {&net->in, &net->inhibitor};
-  uint32_t *start = w->readers.start =
-      ARENA_ARRAY(w->arena, net->n_places + (size_t)2, uint32_t);
+  uint32_t *start = ARENA_ARRAY(w->arena, net->n_places + (size_t)2, uint32_t);
+  w->readers.start = start;
   for (uint32_t a = 0; a < 2; a++)
     for (uint32_t k = 0; k < net_count_arcs(net, arcs[a]); k++)
       adjacency_count(start, arcs[a]->at[k].place);

@@ -117,7 +117,8 @@ static bool remove_self_loops(struct workflow *w, uint32_t p) {
     struct step *loop = &w->step.at[place->consumers.at[i]];
     if (!is_single(loop->in, p) || !is_single(loop->out, p))
       continue;
-    loop->is_removed = any = true;
+    loop->is_removed = true;
+    any = true;
     for (uint32_t k = 0; k < place->producers.n; k++, w->work++)
       if (!w->step.at[place->producers.at[k]].is_removed)
         push(w, &w->step.at[place->producers.at[k]].implies, place->consumers.at[i]);
@@ -173,7 +174,8 @@ static void fuse(struct workflow *w, uint32_t p) {
   for (uint32_t i = 0; i < producers.n; i++)
     for (uint32_t k = 0; k < consumers.n; k++) {
       struct step *first = &w->step.at[producers.at[i]], *second = &w->step.at[consumers.at[k]];
-      first->is_removed = second->is_removed = true;
+      first->is_removed = true;
+      second->is_removed = true;
       add_unless_duplicate(w, (struct step){.in = first->in,
                                             .out = merge(w, first->out, second->out, p),
                                             .first = producers.at[i],
@@ -247,11 +249,14 @@ static struct net_arcs arcs_of(struct workflow *w, bool is_input) {
 }
 
 static void make_net(struct workflow *w) {
-  struct net *net = w->reduced = net_copy(w->original, w->arena);
+  struct net *net = net_copy(w->original, w->arena);
+  w->reduced = net;
   for (uint32_t i = 0; i < w->step.n; i++)
     if (!w->step.at[i].is_removed)
       push(w, &w->kept, i);
-  const uint32_t n = net->n_transitions = net->n_transition_groups = w->kept.n;
+  const uint32_t n = w->kept.n;
+  net->n_transitions = n;
+  net->n_transition_groups = n;
   bool *keeps_place = ARENA_ARRAY(w->arena, net->n_places, bool);
   bool *keeps_transition = ARENA_ARRAY(w->arena, n, bool);
   net->transition = ARENA_ARRAY(w->arena, n, struct net_transition);

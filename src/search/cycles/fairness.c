@@ -185,7 +185,8 @@ void fair_release(struct fair *f, struct region *r) {
   array_free(budget, BUDGET_OTHER, f->arc, f->arcs_capacity * sizeof *f->arc);
   f->arc = NULL;
   f->arcs_capacity = 0;
-  f->first = f->enabled = NULL;
+  f->first = NULL;
+  f->enabled = NULL;
   f->outside = NULL;
   r->goals = NULL;
   r->outside = NULL;

@@ -179,7 +179,8 @@ static void free_work(struct owcty *d) {
   budget_free(budget, BUDGET_OTHER, d->queue, (d->states + 1) * sizeof *d->queue);
   budget_free(budget, BUDGET_OTHER, d->in_degree, (d->states + 1) * sizeof *d->in_degree);
   d->seen = NULL;
-  d->queue = d->in_degree = NULL;
+  d->queue = NULL;
+  d->in_degree = NULL;
 }
 
 static void free_sets(struct owcty *d) {
@@ -324,7 +325,8 @@ static void run_owcty(struct worker *w) {
   engine_explore_run(w);
   if (w->search->stop || search_is_decided(w->search))
     return;
-  d->states = d->known = w->stats.stored;
+  d->states = w->stats.stored;
+  d->known = w->stats.stored;
   while (!begin_arcs(d, d->states) || !make_sets(d)) {
     free_sets(d);
     if (search_migrate(w->search, NULL, 0, 0))

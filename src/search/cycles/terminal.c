@@ -86,7 +86,8 @@ static bool enter(struct analysis *a, uint32_t state) {
   }
   if (!push(a, &a->live, state))
     return false;
-  const uint32_t rank = a->rank[state] = (uint32_t)a->live.n;
+  const uint32_t rank = (uint32_t)a->live.n;
+  a->rank[state] = rank;
   a->frame[a->depth++] = (struct frame){a->targets.n, rank, rank, false};
   return region_expand(&a->region, state, note_target, a);
 }

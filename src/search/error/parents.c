@@ -91,7 +91,8 @@ bool parents_spill(struct parents *p, struct disk *disk) {
   p->spilled = budget_alloc(p->budget, BUDGET_PARENTS, FILES * sizeof *p->spilled);
   if (p->spilled == NULL)
     return false;
-  p->spilled[BITS].file.disk = p->spilled[NTHS].file.disk = disk;
+  p->spilled[BITS].file.disk = disk;
+  p->spilled[NTHS].file.disk = disk;
   if (!flush_both(p))
     return false;
   p->bit = shrink(p->budget, p->bit, &p->capacity, 8);

@@ -89,7 +89,9 @@ static struct forget *open_method(const struct forget_config *config) {
   struct forget *f = budget_alloc(budget, BUDGET_STORE, sizeof *f);
   if (f == NULL)
     return NULL;
-  f->later.budget = f->roots.budget = f->closed.budget = budget;
+  f->later.budget = budget;
+  f->roots.budget = budget;
+  f->closed.budget = budget;
   segments_init(&f->position, budget, BUDGET_OPEN, sizeof(uint32_t), 1024);
   if (!cache_begin(&f->cache, config)) {
     close_method(f);

@@ -83,7 +83,8 @@ static struct frontier *bfs_open(const struct frontier_config *config) {
   f->config = *config;
   f->batch_size = batch_size_for(config);
   f->root_done = config->skips_root;
-  f->done.budget = f->next.budget = budget;
+  f->done.budget = budget;
+  f->next.budget = budget;
   f->row = budget_alloc(budget, BUDGET_OPEN, ts_stride(config->shape));
   f->spare = budget_alloc(budget, BUDGET_OPEN, ts_stride(config->shape));
   f->pack = pack_open(config->shape, budget);
@@ -325,7 +326,8 @@ static uint64_t bfs_migration_bytes(const struct frontier *f, const struct store
 /* Replaces the queued refs by packed states, while the old store can still be read. */
 static void pack_all(struct frontier *f) {
   struct open open;
-  f->next.head = f->next.tail = f->queue.head;
+  f->next.head = f->queue.head;
+  f->next.tail = f->queue.head;
   while (!queue_is_empty(&f->queue) && !f->failed) {
     f->failed = !queue_prepare(&f->queue);
     if (f->failed)
@@ -343,7 +345,8 @@ static bool bfs_begin_migration(struct frontier *f, const struct store_kind *to)
     return false;
   if (!queue_open_for(&f->next, to, c->shape, c->budget))
     return false;
-  f->next.head = f->next.tail = f->queue.head;
+  f->next.head = f->queue.head;
+  f->next.tail = f->queue.head;
   f->next.file.disk = f->queue.file.disk;
   if (f->queue.keeps == QUEUE_REFS)
     pack_all(f);

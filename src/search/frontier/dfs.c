@@ -71,7 +71,9 @@ static void dfs_close(struct frontier *f) {
 }
 
 static void set_has_parents(struct frontier *f, bool has_parents) {
-  f->batches[0].has_parents = f->batches[1].has_parents = f->taken.has_parents = has_parents;
+  f->batches[0].has_parents = has_parents;
+  f->batches[1].has_parents = has_parents;
+  f->taken.has_parents = has_parents;
 }
 
 /* The top state's number: its node if there is a tree, and otherwise OPEN_UNKNOWN; STORE_NONE
@@ -205,10 +207,13 @@ static void take_waiting(struct frontier *f) {
 static bool begin_added(struct frontier *f) {
   struct open *top = &f->top;
   uint32_t node = f->added.at[f->n_started++];
-  if (f->n_started == f->added.n)
-    f->added.n = f->n_started = 0;
+  if (f->n_started == f->added.n) {
+    f->added.n = 0;
+    f->n_started = 0;
+  }
   frontier_open_node(f->config.tree, node, f->taken.batch.rows, top);
-  top->hashed = top->ahead = false;
+  top->hashed = false;
+  top->ahead = false;
   f->node = node;
   f->base = top->depth;
   const struct ts_edge edge = {

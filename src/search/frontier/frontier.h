@@ -231,7 +231,8 @@ static inline void frontier_open_node(const struct tdtree *tree, uint32_t node, 
 
 /* For orders: fills in the virtual root, to be fired from `cursor` on. */
 static inline void frontier_open_root(struct open *open, struct ts_event cursor) {
-  open->number = open->ref = STORE_NONE;
+  open->number = STORE_NONE;
+  open->ref = STORE_NONE;
   open->depth = UINT64_MAX;
   open->cursor = cursor;
 }

@@ -160,7 +160,8 @@ static void enter_level(struct frontier *f) {
 
 /* Pops the top level, which is finished and has no open successors. */
 static void leave_level(struct frontier *f) {
-  f->items.n = f->next_begin = top(f)->begin;
+  f->next_begin = top(f)->begin;
+  f->items.n = f->next_begin;
   f->n_levels--;
   f->fired = f->n_levels > 0 ? top(f)->head : 0;
 }
@@ -187,7 +188,8 @@ static bool close_until(struct frontier *f, uint64_t end) {
   bool fine = tdtree_close_nodes(f->config.tree, f->items.at + level->head, n);
   f->open -= n;
   level->head = end;
-  level->cursor = level->noted = (struct ts_event){0, 0};
+  level->cursor = (struct ts_event){0, 0};
+  level->noted = (struct ts_event){0, 0};
   return fine;
 }
 
@@ -216,8 +218,10 @@ static bool finish(struct frontier *f, uint32_t done) {
     fine = close_until(f, f->fired);
   if (f->partial && done == n)
     top(f)->cursor = f->part_end;
-  f->partial = f->skipping = false;
-  f->rows.batch.n = f->looked_up = 0;
+  f->partial = false;
+  f->skipping = false;
+  f->rows.batch.n = 0;
+  f->looked_up = 0;
   if (full)
     enter_level(f);
   return fine;
@@ -346,5 +350,6 @@ bool levels_serialize(struct frontier *f, struct sink *sink) {
 
 void levels_report(const struct frontier *f, struct search_stats *stats) {
   stats->open = f->open;
-  stats->level.known = stats->level.back_edges_known = false;
+  stats->level.known = false;
+  stats->level.back_edges_known = false;
 }

@@ -67,7 +67,8 @@ void queue_read(struct queue *, uint8_t *row, struct open *);
  * *open. Its number is its node, or else its sequence number. */
 static inline void queue_take(struct queue *q, uint8_t *row, struct open *open) {
   uint64_t number = q->head++;
-  open->number = open->ref = number;
+  open->number = number;
+  open->ref = number;
   open->row = row;
   if (q->keeps == QUEUE_NOTHING)
     open->length = q->kind->get(q->store, number, row);

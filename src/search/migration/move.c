@@ -97,7 +97,8 @@ void search_choose_next_store(struct search *s) {
  * refs. */
 bool search_open_migration(struct search *s) {
   struct search_migration_state *migration = &s->migration;
-  s->migration.at = s->migration.check_at = UINT64_MAX;
+  s->migration.at = UINT64_MAX;
+  s->migration.check_at = UINT64_MAX;
   if (!s->options->store.migrates || !(s->worker->order->traits & FRONTIER_MIGRATES) ||
       tree_holds_refs(s))
     return true;

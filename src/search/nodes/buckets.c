@@ -8,8 +8,10 @@
 
 void buckets_init(struct buckets *b, struct budget *budget) {
   *b = (struct buckets){.budget = budget};
-  for (uint32_t i = 0; i < BUCKETS; i++)
-    b->first[i] = b->last[i] = TDTREE_NONE;
+  for (uint32_t i = 0; i < BUCKETS; i++) {
+    b->first[i] = TDTREE_NONE;
+    b->last[i] = TDTREE_NONE;
+  }
 }
 
 void buckets_free(struct buckets *b) {

@@ -7,7 +7,8 @@
 void heap_free(struct heap *heap) {
   array_free(heap->budget, BUDGET_OPEN, heap->at, heap->capacity * sizeof *heap->at);
   heap->at = NULL;
-  heap->n = heap->capacity = 0;
+  heap->n = 0;
+  heap->capacity = 0;
 }
 
 static bool precedes(struct heap_item a, struct heap_item b) {

@@ -411,7 +411,8 @@ static void rebuilt_save(const struct store *s, struct sink *sink) {
 static bool rebuilt_load(struct store *s, struct sink *sink) {
   const uint64_t nodes = sink_take_count(sink, TDTREE_NONE);
   s->fired = sink_take_number(sink);
-  s->left = s->reserve = sink_take_number(sink);
+  s->reserve = sink_take_number(sink);
+  s->left = s->reserve;
   return segments_load(&s->anchors, sink, n_anchors(s, nodes)) &&
          vectors_load(&s->full, sink) && vacant_load(&s->removed, sink) &&
          index_load(&s->index, sink) && extra_load(&s->extra, sink, n_refs(s, nodes));

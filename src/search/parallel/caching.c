@@ -33,7 +33,8 @@ void caching_open(struct partition *p) {
   struct tdtree *nodes = tree_nodes(&p->search);
   nodes->remote_leaves = queue_unref;
   nodes->partition = p;
-  p->at.capacity = p->at.max_capacity = UINT64_MAX;
+  p->at.capacity = UINT64_MAX;
+  p->at.max_capacity = UINT64_MAX;
 }
 
 /* The partition's share of the cache size. Nothing is evicted while all arriving rows fit.

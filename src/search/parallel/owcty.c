@@ -116,7 +116,8 @@ static void sweep_close(struct partition *p) {
 static void begin_at_starts(struct partition *p, enum pass pass) {
   struct sweep *s = p->sweep;
   s->pass = pass;
-  s->head = s->tail = 0;
+  s->head = 0;
+  s->tail = 0;
   memcpy(s->seen, s->start, set_bytes(s->known));
   for (uint64_t i = 0; i < s->known; i++)
     if (bits_test(s->start, i))
@@ -142,7 +143,8 @@ static void sweep_begin_trim(struct partition *p) {
   struct sweep *s = p->sweep;
   const uint64_t reached = s->tail;
   s->pass = TRIM;
-  s->head = s->tail = 0;
+  s->head = 0;
+  s->tail = 0;
   memcpy(s->inside, s->seen, set_bytes(s->known));
   for (uint64_t k = 0; k < reached; k++)
     if (s->entry[s->queue[k]].arcs == 0) {

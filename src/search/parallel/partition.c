@@ -58,7 +58,8 @@ static bool has_new_state(struct worker *w, const struct open *open, uint32_t fr
 
 /* A state's parent may be in another partition, and all partitions begin a level together. */
 static void configure_order(struct frontier_config *config) {
-  config->uses_parents = config->needs_origins = false;
+  config->uses_parents = false;
+  config->needs_origins = false;
   config->external_levels = true;
 }
 
@@ -80,7 +81,8 @@ static struct search_options options_of(struct partition *p) {
   options.store.size = (whole->store.size + n - 1) / n;
   options.store.migrate_after = (whole->store.migrate_after + n - 1) / n;
   options.forget.cache_size = 0;
-  options.limit.states = options.limit.visits = 0;
+  options.limit.states = 0;
+  options.limit.visits = 0;
   options.limit.deep.allows = NULL;
   options.parents = false;
   options.pause = (struct search_pause_options){0};
@@ -118,8 +120,11 @@ static void serialize_boxes(struct partition *p, struct sink *sink) {
   struct partition_progress at = p->at;
   const bool is_empty = p->team->is_sweeping;
   struct rows fired = p->fired;
-  if (is_empty)
-    at.rows = at.sent = fired.batch.n = 0;
+  if (is_empty) {
+    at.rows = 0;
+    at.sent = 0;
+    fired.batch.n = 0;
+  }
   record_serialize(RECORD(progress_fields, 112), &at, sink);
   rows_serialize(&fired, sink);
   for (uint32_t i = 0; i < transport->n; i++) {
@@ -267,7 +272,8 @@ bool partition_create(struct team *t, uint32_t i) {
   p->team = t;
   p->me = i;
   p->status = &t->status[i];
-  p->budget = p->lineage.budget = budget;
+  p->budget = budget;
+  p->lineage.budget = budget;
   p->options = options_of(p);
   search_begin(&p->search, &p->worker, t->whole.ts, &p->options, budget, &p->result);
   return true;

@@ -27,7 +27,8 @@ static void receive_note(struct partition *p, enum wire_note kind, uint64_t valu
 /* Marks the rows as initial states, which have no parent. */
 static void make_initial(struct rows *rows) {
   for (uint32_t i = 0; i < rows->batch.n; i++) {
-    rows->pred[i] = rows->parent[i] = STORE_NONE;
+    rows->pred[i] = STORE_NONE;
+    rows->parent[i] = STORE_NONE;
     rows->batch.edge[i].event.action = TS_NONE;
   }
 }

@@ -67,7 +67,8 @@ static bool load_whole_with(struct team *t, uint32_t partition) {
   array_free(t->whole.budget, BUDGET_OPEN, t->level_end,
              t->ends_capacity * sizeof *t->level_end);
   t->level_end = NULL;
-  t->n_ends = t->ends_capacity = 0;
+  t->n_ends = 0;
+  t->ends_capacity = 0;
   checkpoint->read_partition(checkpoint->context, partition);
   return serialize_whole(t, checkpoint->resume);
 }

@@ -124,7 +124,9 @@ void stats_gather(struct team *t) {
       .forgetting.is_used = t->keeps_nodes,
       .level.back_edges_known = true,
       .memory = {.open = w->stats.memory.open, .parents = w->stats.memory.parents}};
-  w->found = w->lost = t->at.stats.largest = 0;
+  w->found = 0;
+  w->lost = 0;
+  t->at.stats.largest = 0;
   for (uint32_t i = 0; i < transport->n; i++) {
     add(&sum, &report[i].stats, transport->n);
     w->found += report[i].found;
@@ -207,7 +209,8 @@ static void hand_over_widths(struct team *t) {
   t->worker.stats.level.width = t->level_end;
   t->whole.result->level_bytes = t->ends_capacity * sizeof *t->level_end;
   t->level_end = NULL;
-  t->n_ends = t->ends_capacity = 0;
+  t->n_ends = 0;
+  t->ends_capacity = 0;
 }
 
 void stats_finish(struct team *t) {

@@ -248,7 +248,8 @@ static void tally(struct team *t) {
   t->whole.result->is_tied = t->sum.is_tied != 0;
   if (t->sum.is_tied)
     search_limit(&t->whole, SEARCH_ABANDONED);
-  t->stop = t->whole.stop = (t->sum.flags & STATUS_STOP) != 0 || t->sum.is_tied;
+  t->whole.stop = (t->sum.flags & STATUS_STOP) != 0 || t->sum.is_tied;
+  t->stop = t->whole.stop;
   if (t->whole.options->parallel.own_bytes > 0)
     charge_host(t);
   update_stats(t, critical);
@@ -337,7 +338,8 @@ void team_check_ties(struct team *t) {
       transport_all(transport, !ts_memory_has_changed(t->whole.ts)))
     return;
   search_limit(&t->whole, SEARCH_ABANDONED);
-  t->stop = t->whole.result->is_tied = true;
+  t->stop = true;
+  t->whole.result->is_tied = true;
 }
 
 /* A checkpoint is also written if a limit is ending the search, but never while a state is
@@ -353,7 +355,8 @@ void team_save_if_due(struct team *t) {
     return;
   t->worker.clock.ending = (enum search_limit)sum->ending;
   worker_write_checkpoint(&t->worker);
-  t->stop = t->whole.stop = !transport_all(&t->transport, !t->whole.stop);
+  t->whole.stop = !transport_all(&t->transport, !t->whole.stop);
+  t->stop = t->whole.stop;
   if (t->stop)
     search_limit(&t->whole, SEARCH_INTERRUPTED);
 }
@@ -372,7 +375,8 @@ static void check_pace(struct team *t) {
       !pace_is_slow(&pace, patience))
     return;
   search_limit(&t->whole, SEARCH_ABANDONED);
-  t->stop = t->whole.result->is_slow = true;
+  t->stop = true;
+  t->whole.result->is_slow = true;
 }
 
 void team_round(struct team *t, team_job *job, uint64_t work) {

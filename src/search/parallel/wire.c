@@ -88,7 +88,8 @@ uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
 /* Forgets the boxes of the last round. */
 void wire_begin(struct partition *p) {
   const struct codec *codec = p->search.codec;
-  p->at.rows = p->at.unrefs = 0;
+  p->at.rows = 0;
+  p->at.unrefs = 0;
   p->encodes = codec != NULL && codec_phase(codec) == CODEC_READY;
   while (p->n_opened > 0)
     p->out[p->opened[--p->n_opened]] = (struct outbox){0};

@@ -83,7 +83,8 @@ static void sample_walk(struct worker *w, const struct open *open) {
   uint32_t n_steps = MIN_STEPS + (uint32_t)(seed >> 20) % EXTRA_STEPS;
   for (; steps < n_steps && at + 1 < batch->capacity; steps++) {
     struct ts_event cursor = {0, 0};
-    uint32_t from = batch->n = at + 1;
+    uint32_t from = at + 1;
+    batch->n = from;
     if (worker_fire(w, &here, &cursor, NULL) || batch->n == from ||
         worker_faults(batch, from) != TS_FINE)
       break;

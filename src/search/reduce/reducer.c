@@ -57,7 +57,8 @@ void reducer_close(struct reducer *r, struct budget *budget) {
     r->kind->close(r->reduction);
   if (r->secondary != NULL)
     r->secondary_kind->close(r->secondary);
-  r->reduction = r->secondary = NULL;
+  r->reduction = NULL;
+  r->secondary = NULL;
   stack_proviso_free(&r->stack_proviso);
   queue_proviso_free(&r->queue_proviso, budget);
 }

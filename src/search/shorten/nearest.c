@@ -119,7 +119,8 @@ bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
   if (open_paths(&d, a, stem))
     for (uint32_t i = 0; i < n; i++)
       if (state[i] != AROUND_NONE && d.node[state[i]].depth < stem->most) {
-        stem->n = stem->most = d.node[state[i]].depth;
+        stem->most = d.node[state[i]].depth;
+        stem->n = stem->most;
         *which = i;
         found = true;
       }
@@ -177,7 +178,8 @@ static void write_lasso(struct nearest *d, uint32_t u, uint64_t arc, uint32_t ba
                         uint32_t start) {
   struct nearest_lasso *lasso = d->lasso;
   const uint32_t depth = d->node[u].depth;
-  lasso->n = lasso->most = depth + 1 + back;
+  lasso->most = depth + 1 + back;
+  lasso->n = lasso->most;
   lasso->n_cycle = lasso->n - d->node[start].depth;
   write_path(d, u);
   lasso->event[depth] = d->around->arc[arc].event;
@@ -215,7 +217,8 @@ static void try_accepting_arcs(struct nearest *d) {
 static void write_cycle(struct nearest *d, uint32_t start, uint32_t last, uint64_t arc,
                         uint32_t n) {
   struct nearest_lasso *lasso = d->lasso;
-  lasso->n = lasso->most = n;
+  lasso->n = n;
+  lasso->most = n;
   lasso->n_cycle = n - d->node[start].depth;
   write_path(d, start);
   lasso->event[n - 1] = d->around->arc[arc].event;
@@ -266,7 +269,8 @@ static uint32_t find_leg(struct nearest *d, uint32_t *from, uint64_t wanted, uin
   d->step[*from].stamp = ++d->stamp;
   d->queue[n++] = *from;
   for (uint32_t k = 0; k < n && d->effort > 0; k++) {
-    const uint32_t at = *from = d->queue[k];
+    const uint32_t at = d->queue[k];
+    *from = at;
     for (uint64_t i = around_first(a, at); i < around_first(a, at + UINT64_C(1)); i++) {
       const uint32_t to = around_to(a, i);
       d->effort -= d->effort > 0 ? 1 : 0;
@@ -304,7 +308,8 @@ static void try_tour_from(struct nearest *d, uint32_t start) {
   }
   write_path(d, start);
   memcpy(d->lasso->event + stem, d->tour, n * sizeof *d->tour);
-  d->lasso->n = d->lasso->most = stem + n;
+  d->lasso->most = stem + n;
+  d->lasso->n = d->lasso->most;
   d->lasso->n_cycle = n;
   d->found = true;
 }

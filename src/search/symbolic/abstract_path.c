@@ -63,7 +63,8 @@ static void assume(struct abstract_path *p, uint32_t cell, struct interval value
   struct knowledge *k = &p->of[cell];
   if (!k->is_listed)
     p->listed[p->n_listed++] = cell;
-  k->is_listed = k->is_valid = true;
+  k->is_listed = true;
+  k->is_valid = true;
   k->value = value;
 }
 
@@ -256,7 +257,8 @@ bool abstract_path_has_guessed(const struct ts_stepper *stepper) {
 
 const struct ts_stepper *abstract_path_stepper(struct abstraction *a, struct arena *arena) {
   struct abstract_stepper *s = ARENA_NEW(arena, struct abstract_stepper);
-  struct abstract_path *p = s->path = ARENA_NEW(arena, struct abstract_path);
+  struct abstract_path *p = ARENA_NEW(arena, struct abstract_path);
+  s->path = p;
   p->path = (struct stepper_path){.read = read_cell,
                                   .is_at_least = is_at_least,
                                   .write = write_cell,

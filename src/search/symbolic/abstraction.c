@@ -34,7 +34,8 @@ bool abstraction_add_cut(struct abstraction *a, uint32_t cell, int64_t bound) {
   for (uint32_t i = 0; i < c->n_found; i++)
     if (c->cut[i] == bound)
       return i < c->n_cuts;
-  a->is_stale = a->has_new_cuts = true;
+  a->is_stale = true;
+  a->has_new_cuts = true;
   if (c->n_found == ABSTRACTION_CUTS)
     c->needs_values = true;
   else
@@ -104,17 +105,21 @@ static bool update_buffer(struct abstraction *a, struct abstract_buffer *b,
 /* Under another abstraction, the messages so far may never be sent. */
 bool abstraction_update(struct abstraction *a, struct precision p,
                         const struct cell_usage *usage) {
-  a->n_counters = a->n_buffers = 0;
+  a->n_counters = 0;
+  a->n_buffers = 0;
   for (uint32_t i = 0; i < a->stepper->shape->n_slots; i++)
     if (a->cell[i].buffer == NULL)
       update_counter(a, i, cell_usage_counts(&usage[i], p.values));
   bool differs = a->has_new_cuts;
   for (struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
     differs |= update_buffer(a, b, p.kept);
-  for (struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
-    b->n_messages = b->n_found = differs ? 0 : b->n_found;
+  for (struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++) {
+    b->n_found = differs ? 0 : b->n_found;
+    b->n_messages = b->n_found;
+  }
   differs |= a->is_stale;
-  a->is_stale = a->has_new_cuts = false;
+  a->is_stale = false;
+  a->has_new_cuts = false;
   return differs;
 }
 

@@ -108,7 +108,8 @@ static void measure(void *late) {
                                              : count_states(&s->d, s->graph.stored, &count)))
     dd_leave(&s->d, DD_NO_MEMORY);
   count_free(s->d.budget, &s->count);
-  l->answer.digits = s->count.digits = count.digits;
+  l->answer.digits = count.digits;
+  s->count.digits = count.digits;
   s->count.bytes = count.bytes;
 }
 

@@ -181,7 +181,8 @@ static void describe(const struct racer *x, struct symbolic_report *proof) {
   proof->stats = r->report.stats;
   space_describe(s, &proof->stats);
   proof->stats.sets.reorderings = x->run.n_reorderings;
-  proof->stats.sets.work = proof->work = r->report.work;
+  proof->stats.sets.work = r->report.work;
+  proof->work = r->report.work;
   proof->digits = arena_printf(x->arena, "%s", s->count.digits);
   proof->reached = copy_marks(x, s->learner.reached);
   proof->endless = copy_marks(x, s->oracle.batch.endless);

@@ -411,7 +411,8 @@ bool dd_open(struct diagrams *d) {
         !resize(d, &h->marks, 0, count_entries(FIRST_WORDS), sizeof *h->marks) ||
         !resize(d, &h->table, 0, FIRST_SLOTS, sizeof *h->table))
       return false;
-    h->word[DD_EMPTY] = h->word[DD_FULL] = d->n_levels << 16;
+    h->word[DD_FULL] = d->n_levels << 16;
+    h->word[DD_EMPTY] = h->word[DD_FULL];
   }
   dd_note_closed(d, DD_FULL, d->n_levels);
   d->stamp = DD_LEVEL_KEYS;

@@ -85,7 +85,8 @@ static bool fire(struct guide *g, uint32_t process, bool timeout) {
   const struct ts_stepper *stepper = o->learner->stepper;
   struct ts_path *path = &o->path.at[o->path.n - 1];
   stepper_encode(stepper, o->row, g->cells);
-  g->n_paths = o->batch.n = 0;
+  g->n_paths = 0;
+  o->batch.n = 0;
   o->step.n = path->first;
   bool has_moved = advance(g, process, timeout);
   while (has_moved && stepper_is_inner(stepper, g->cells))
@@ -137,5 +138,6 @@ void guide_hand_over(struct oracle *o, struct symbolic_answer *a, uint32_t scale
     e->choice += (e->choice / scale + (e->action >= ORACLE_GUIDED ? 1 : 0)) * scale;
     e->action &= ~ORACLE_GUIDED;
   }
-  o->path.n = o->step.n = 0;
+  o->path.n = 0;
+  o->step.n = 0;
 }

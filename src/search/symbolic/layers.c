@@ -28,7 +28,8 @@ static void clear(struct diagrams *d, struct layer *l, uint32_t cell, uint64_t n
   reserve_words(d, &l->first, nodes + 1)[0] = 0;
   l->edge = dd_reserve(d, l->edge, &l->capacity, edges, sizeof *l->edge);
   l->cell = cell;
-  l->n = l->size = 0;
+  l->n = 0;
+  l->size = 0;
 }
 
 /* Makes a node of the n edges after the last one's. */

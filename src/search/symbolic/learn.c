@@ -252,8 +252,10 @@ static void note_changes(struct learner *l) {
     if (!r->access[cell].is_set && r->access[cell].by != 0)
       cell_usage_note_counter(&l->usage[cell]);
     if (l->level[cell] == TS_NONE &&
-        recorder_result(&r->access[cell], l->initial[cell]) != l->initial[cell])
-      has_changed = l->is_variable[cell] = true;
+        recorder_result(&r->access[cell], l->initial[cell]) != l->initial[cell]) {
+      has_changed = true;
+      l->is_variable[cell] = true;
+    }
   }
   if (has_changed)
     dd_leave(l->d, DD_CANCELLED);
@@ -403,7 +405,9 @@ static int follow(struct learner *l, bool is_new) {
   recorder_clear(&l->recorder);
   own->is_new = is_new;
   own->is_enabled = false;
-  own->n_chosen = own->label.n = own->totals.n = 0;
+  own->n_chosen = 0;
+  own->label.n = 0;
+  own->totals.n = 0;
   own->totals.hash = 0;
   own->top_read = TS_NONE;
   if (setjmp(own->abandon) != 0)
@@ -594,7 +598,8 @@ static void add_process(struct learner *l, uint32_t process, bool timeout) {
   const uint32_t group = own->group.n;
   *ARENA_PUSH(l->d->arena, &own->group) = (struct group){process, TS_NONE, 0, 0, timeout};
   select_group(l, group);
-  own->list = own->level = l->d->n_levels - 1;
+  own->level = l->d->n_levels - 1;
+  own->list = own->level;
   if (!l->stepper->is_static || !list_paths(l))
     relations_add(l->d, &l->relations, stage_relation(l, group, own->list + (timeout ? 1 : 0)),
                   NULL, 0);
@@ -604,7 +609,8 @@ static void add_process(struct learner *l, uint32_t process, bool timeout) {
 void learner_open(struct learner *l) {
   struct arena *arena = l->d->arena;
   const uint32_t n_levels = l->d->n_levels, n_cells = stepper_cells(l->stepper);
-  struct learning *own = l->own = ARENA_NEW(arena, struct learning);
+  struct learning *own = ARENA_NEW(arena, struct learning);
+  l->own = own;
   bool *has_level = ARENA_ARRAY(arena, n_cells, bool);
   l->level = ARENA_ARRAY(arena, n_cells, uint32_t);
   l->reached = ARENA_ARRAY(arena, ts_notes(l->stepper->shape)->n_statements + 1u, uint8_t);
@@ -617,7 +623,8 @@ void learner_open(struct learner *l) {
   for (uint32_t i = 0; i < n_levels; i++) {
     l->level[l->cell[i]] = i;
     has_level[l->cell[i]] = true;
-    own->first[i] = own->first[i + 1] = TS_NONE;
+    own->first[i] = TS_NONE;
+    own->first[i + 1] = TS_NONE;
   }
   l->recorder =
       (struct recorder){.path = {.choose = choose, .execute = execute, .total = total},

@@ -86,7 +86,8 @@ void pairs_reach(struct pair_sets *p, enum direction direction, dd *set, const d
         const dd start =
             direction == FORWARD ? graph_intersection(g, set[q], p->looping[q]) : set[q];
         const dd loop = graph_intersection(g, within[q], p->looping[q]);
-        grown[q] = set[q] = graph_union(g, set[q], graph_reach(g, direction, start, loop));
+        set[q] = graph_union(g, set[q], graph_reach(g, direction, start, loop));
+        grown[q] = set[q];
       }
       open[q] = set[q] == within[q] ? DD_EMPTY : within[q];
     }

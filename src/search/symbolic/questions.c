@@ -129,7 +129,8 @@ dd questions_undefined(struct diagrams *d, const struct claim *claim, uint32_t a
 dd questions_unsafe(struct questions *q, dd set, const struct claim *claim) {
   struct diagrams *d = q->learner->d;
   struct truth atom[64] = {{DD_EMPTY, DD_EMPTY}};
-  dd blocked = set = questions_stored(q, set);
+  set = questions_stored(q, set);
+  dd blocked = set;
   questions_atoms(q, set, claim, atom);
   /* In the condition of a test for vacuity, an undefined atom counts as false. */
   dd unsafe =

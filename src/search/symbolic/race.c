@@ -46,7 +46,8 @@ static enum dd_status prepare(struct racer *x) {
   int32_t *initial = ARENA_ARRAY(x->arena, stepper_cells(ts->stepper), int32_t);
   const uint32_t length = ts_code(ts)->initial(ts, 0, row);
   uint32_t fault;
-  r->report.stats.stored = r->report.stats.peak.stored = 1;
+  r->report.stats.stored = 1;
+  r->report.stats.peak.stored = 1;
   if (!r->options->ignores_properties &&
       ts_code(ts)->violated(ts, row, length, 0, &fault) < ts->shape->n_properties) {
     agenda_fail_all(r,
@@ -94,7 +95,8 @@ static enum dd_status enter(struct racer *x) {
 /* A ring cannot be cut short, so its score is corrected for the work beyond the lap. */
 static enum dd_status widen(struct racer *x) {
   const enum dd_status status = agenda_widen(x);
-  const uint64_t work = x->run.counted = x->space->d.work;
+  const uint64_t work = x->space->d.work;
+  x->run.counted = work;
   for (; work >= ranking_lap(x); x->laps.n++)
     x->laps.score[x->laps.n] =
         (double)x->space->route.n_rings / 2 - log2((double)work / (double)ranking_lap(x));
@@ -274,7 +276,8 @@ void race_open(struct race *r) {
     x->question = TS_NONE;
   }
   r->racer->state = RACER_PREPARING;
-  r->cores = r->most_cores = 1;
+  r->cores = 1;
+  r->most_cores = 1;
   r->report.stats.sets.is_used = true;
 }
 

@@ -161,7 +161,8 @@ void racer_report(struct racer *x) {
   if (s->count.digits == NULL)
     return;
   count_free(r->budget, &r->count);
-  r->report.digits = r->count.digits = s->count.digits;
+  r->report.digits = s->count.digits;
+  r->count.digits = s->count.digits;
   r->count.bytes = s->count.bytes;
   s->count.digits = NULL;
 }
@@ -194,7 +195,8 @@ static enum dd_status move_to_new_space(struct racer *x, struct layers *set, uin
   for (uint32_t i = 0; i < set->n; i++)
     cell[i] = set->at[i].cell;
   x->cell = cell;
-  x->run.counted = x->run.sifted.failures = 0;
+  x->run.counted = 0;
+  x->run.sifted.failures = 0;
   x->run.n_reorderings++;
   r->best = r->best == x ? NULL : r->best;
   racer_unlock(x);
@@ -293,8 +295,10 @@ void racer_leave(struct racer *x) {
   assert(keeps || x != r->winner || r->report.end == SYMBOLIC_STOPPED);
   charge(x);
   r->best = r->best == x ? NULL : r->best;
-  if (x == r->winner && !keeps)
-    r->report.reached = r->report.endless = NULL;
+  if (x == r->winner && !keeps) {
+    r->report.reached = NULL;
+    r->report.endless = NULL;
+  }
   racer_unlock(x);
   if (samples)
     symbolic_sample(s);

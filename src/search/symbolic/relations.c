@@ -111,7 +111,8 @@ void relations_update(struct diagrams *d, struct dd_relations *r) {
     r->at[cube->target] =
         relation_union(d, r->at[cube->target], unite_cubes(d, r, cube, next, 0));
   }
-  r->n_cubes = r->n_literals = 0;
+  r->n_cubes = 0;
+  r->n_literals = 0;
 }
 
 void relations_add(struct diagrams *d, struct dd_relations *r, uint32_t target,

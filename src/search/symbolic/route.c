@@ -79,7 +79,8 @@ enum dd_status route_by_rings(struct route *p, uint64_t work, bool keeps_rings) 
   else if (status == DD_NO_MEMORY || status == DD_TOO_WIDE)
     status = DD_FINE;
   p->n_rings = 0;
-  p->seen = p->moves = DD_EMPTY;
+  p->seen = DD_EMPTY;
+  p->moves = DD_EMPTY;
   return status;
 }
 
@@ -169,7 +170,8 @@ enum dd_status route_retrace(struct route *p, uint64_t until) {
     status = retrace_from(p, 0, p->initial);
   p->is_found &= status != DD_POSTPONED;
   p->again.n_log = 0;
-  p->again.stuck = p->again.result = DD_EMPTY;
+  p->again.stuck = DD_EMPTY;
+  p->again.result = DD_EMPTY;
   return status;
 }
 

@@ -44,10 +44,14 @@ static void push(struct saturation *s, dd start, bool is_on_path) {
   assert(s->base + s->depth < s->learner->d->n_levels);
   struct frame *f = &s->frame[s->base + s->depth++];
   f->phase = MERGING;
-  f->start = f->added = start;
+  f->start = start;
+  f->added = start;
   f->moves = DD_EMPTY;
   f->first_log = s->n_log;
-  f->n = f->n_pending = f->at = f->next = 0;
+  f->n = 0;
+  f->n_pending = 0;
+  f->at = 0;
+  f->next = 0;
   f->is_on_path = is_on_path;
   f->is_timeout = false;
 }
@@ -127,7 +131,8 @@ static void extend(struct saturation *s, struct frame *f, dd states, struct grow
     cell_usage_note_values(&s->learner->usage[s->learner->cell[top_level(s)]], f->n);
   }
   const dd closure = recall_closure(d, top_level(s) + 1, g.before);
-  f->edge[i].child = g.after = closure != DD_EMPTY ? closure : g.before;
+  g.after = closure != DD_EMPTY ? closure : g.before;
+  f->edge[i].child = g.after;
   f->child = i;
   make_pending(f, i);
   const bool is_on_path = f->is_on_path && note_growth(s, g);

@@ -217,7 +217,8 @@ static void sift_all(struct sifter *s) {
   struct sifting *job = s->job;
   struct candidate *list = ARENA_ARRAY(s->arena, 2 * (size_t)s->n, struct candidate);
   const uint64_t began = job->d->work;
-  const double before = s->cost = select_block(s, 0, 0);
+  const double before = select_block(s, 0, 0);
+  s->cost = before;
   double last = INFINITY;
   s->until = began + job->work;
   while (s->cost * MIN_ROUND_GAIN < last && job->d->work < s->until) {

@@ -23,8 +23,8 @@ static void open_parts(void *space) {
   if (s->options->guides_always && s->learner.stepper->has_inner_states)
     s->oracle.max_listed = 1;
   s->oracle.errors_are_limits = s->options->errors_are_limits;
-  s->oracle.ignores_properties = s->questions.ignores_properties =
-      s->options->ignores_properties;
+  s->oracle.ignores_properties = s->options->ignores_properties;
+  s->questions.ignores_properties = s->options->ignores_properties;
   s->graph = (struct graph){.d = &s->d,
                             .questions = &s->questions,
                             .oracle = &s->oracle,
@@ -66,7 +66,8 @@ enum dd_status space_open(struct space *s) {
   s->d.roots = list_roots;
   s->d.context = s;
   s->learner.d = &s->d;
-  s->questions.learner = s->route.learner = &s->learner;
+  s->questions.learner = &s->learner;
+  s->route.learner = &s->learner;
   const enum dd_status status = dd_open(&s->d) ? dd_run(&s->d, open_parts, s) : DD_NO_MEMORY;
   return status == DD_FINE ? dd_run(&s->d, begin, s) : status;
 }
@@ -130,7 +131,8 @@ static void note_level(struct search_sets *sets, struct search_wide level) {
 }
 
 void space_describe(const struct space *s, struct search_stats *stats) {
-  stats->stored = stats->peak.stored = s->count.states;
+  stats->stored = s->count.states;
+  stats->peak.stored = s->count.states;
   stats->deadlocks = s->n_deadlocks;
   stats->sets = (struct search_sets){.is_used = true,
                                      .log2 = s->count.log2,

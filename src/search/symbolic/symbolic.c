@@ -252,7 +252,8 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
       .bytes = bytes};
   struct race *r = &s->race;
   r->path_capacity = (uint64_t *)(s + 1);
-  r->report.answer = r->answer = (struct symbolic_answer *)(r->path_capacity + n);
+  r->answer = (struct symbolic_answer *)(r->path_capacity + n);
+  r->report.answer = r->answer;
   r->report.queue = (uint32_t *)(r->answer + n);
   s->cells = (int32_t *)(r->report.queue + n);
   r->is_withdrawn = (atomic_bool *)(s->cells + 2 * cells);

@@ -83,7 +83,8 @@ static void seek_fault(struct witness *w, struct oracle_findings *found) {
 
 static void take_stored(struct witness *w, const int32_t *state) {
   struct oracle *o = &w->space->oracle;
-  const bool is_last = w->has_event = w->successor == NULL;
+  const bool is_last = w->successor == NULL;
+  w->has_event = is_last;
   if (is_last)
     w->successor = ARENA_ARRAY(w->space->d.arena, w->space->d.n_levels, int32_t);
   struct oracle_findings found = oracle_examine(o, ORACLE_BOUNDED, leads_on, w);

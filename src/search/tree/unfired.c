@@ -48,7 +48,8 @@ bool unfired_open(struct tree *tree) {
       !is_final(tree->worker, kind))
     return true;
   const uint32_t words = BITS_WORDS(s->shape->n_actions);
-  struct unfired *u = tree->unfired = budget_alloc(s->budget, BUDGET_OTHER, size_of(words));
+  struct unfired *u = budget_alloc(s->budget, BUDGET_OTHER, size_of(words));
+  tree->unfired = u;
   if (u == NULL)
     return false;
   u->words = words;

@@ -42,7 +42,8 @@ bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
   const struct search_options *options = s->options;
   if (!is_needed(w))
     return true;
-  struct tree *tree = s->tree = budget_alloc(s->budget, BUDGET_OTHER, sizeof *tree);
+  struct tree *tree = budget_alloc(s->budget, BUDGET_OTHER, sizeof *tree);
+  s->tree = tree;
   if (tree == NULL)
     return false;
   tree->worker = w;

@@ -24,7 +24,8 @@ bool back_open(struct back *b, const struct ts_shape *shape, const struct ts *ts
     return false;
   vectors_init(&b->whole, b->pack, budget);
   vectors_init(&b->window, b->pack, budget);
-  b->window.data.purpose = b->window.offsets.purpose = BUDGET_OPEN;
+  b->window.data.purpose = BUDGET_OPEN;
+  b->window.offsets.purpose = BUDGET_OPEN;
   return true;
 }
 
@@ -93,8 +94,10 @@ void back_add(struct back *b, const struct back_next *next, const uint8_t *packe
 
 void back_shed(struct back *b, uint64_t first) {
   enum { BEFORE = 512 };
-  if (b->window_first == UINT64_MAX)
-    b->window_first = b->window_from = b->edges.n;
+  if (b->window_first == UINT64_MAX) {
+    b->window_first = b->edges.n;
+    b->window_from = b->edges.n;
+  }
   uint64_t before = BEFORE + b->edges.n / pack_bytes(b->pack); /* about a byte per state */
   first = first > before ? first - before : 0;
   if (first <= b->window_first)

@@ -397,7 +397,8 @@ void rebuild_all(struct rebuild *r,
       walk_down(&w, i);
     }
   drop_nodes(r, 0);
-  r->n_requests = r->n_paths = 0;
+  r->n_requests = 0;
+  r->n_paths = 0;
   if (r->was_full)
     grow(r);
 }

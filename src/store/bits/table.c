@@ -113,7 +113,8 @@ void bits_usage(const struct bits_table *t, double chance, struct store_usage *u
   usage->set_bits = t->k;
   usage->table_bits = t->bits;
   usage->index_bytes = (t->bytes + 4095) & ~(uint64_t)4095;
-  usage->reserved = usage->bytes = usage->index_bytes + t->store_bytes;
+  usage->bytes = usage->index_bytes + t->store_bytes;
+  usage->reserved = usage->bytes;
 }
 
 const char *bits_check(struct store_work *work) {

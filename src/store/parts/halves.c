@@ -214,8 +214,10 @@ static void cluster(struct arrange *a, uint32_t *order) {
     a->size[i] = 1;
     a->next[i] = UINT32_MAX;
     a->last[i] = i;
-    for (uint32_t j = 0; j < i; j++)
-      a->linkage[i * a->n + j] = a->linkage[j * a->n + i] = dependence(a, i, j);
+    for (uint32_t j = 0; j < i; j++) {
+      a->linkage[j * a->n + i] = dependence(a, i, j);
+      a->linkage[i * a->n + j] = a->linkage[j * a->n + i];
+    }
   }
   for (uint32_t x = 0, y = 0; nearest(a, &x, &y);)
     join(a, x, y);

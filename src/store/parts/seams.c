@@ -53,7 +53,8 @@ static void place_bytes(struct seams *m, const uint8_t *width, uint32_t stride,
     before[i] = at[back];
     at[back] += width[i];
   }
-  m->bits = before[stride] = m->front == NULL ? at[0] : at[1];
+  before[stride] = m->front == NULL ? at[0] : at[1];
+  m->bits = before[stride];
 }
 
 /* Marks where a component starts, in each half. */

@@ -58,13 +58,15 @@ CUT_INLINE uint32_t single_number(struct parts *p, uint32_t *down, const struct 
   uint32_t number = NODES_NONE;
   for (uint32_t k = span->leaf; k < span->leaf_end; k++) {
     uint64_t leaf = cut_leaf(&p->cut, k, row->row, row->length, native);
-    number = down[k] = single_key(p, k, leaf, add);
+    down[k] = single_key(p, k, leaf, add);
+    number = down[k];
     if (number == NODES_NONE)
       return NODES_NONE;
   }
   for (uint32_t k = span->inner; k <= p->top[top] && k >= p->leaves; k++) {
     uint64_t pair = down[p->position[k].left] | (uint64_t)down[p->position[k].right] << 32;
-    number = down[k] = single_key(p, k, pair, add);
+    down[k] = single_key(p, k, pair, add);
+    number = down[k];
     if (number == NODES_NONE)
       return NODES_NONE;
   }

@@ -448,7 +448,8 @@ static bool open_checks(struct audit *a) {
   struct budget *budget = a->budget;
   struct commutation_subject subject = t->subject;
   a->facts = a->shape->facts != NULL ? a->shape->facts : &no_facts;
-  a->reduced = subject.system = meter_wrap(&a->meter, &a->views[0], t->subject.system);
+  subject.system = meter_wrap(&a->meter, &a->views[0], t->subject.system);
+  a->reduced = subject.system;
   a->full = t->unreduced == NULL ? NULL : meter_wrap(&a->meter, &a->views[1], t->unreduced);
   bool fine = list_open(&a->successors, a->shape, LIST, budget) &&
               list_open(&a->rows, a->shape, 2, budget) &&
@@ -506,7 +507,8 @@ void audit_run(const struct audit_task *t, struct budget *budget, struct audit_r
     return;
   a->task = t;
   a->result = result;
-  a->budget = a->visited.budget = budget;
+  a->budget = budget;
+  a->visited.budget = budget;
   a->shape = shape;
   a->executed = (uint8_t *)a->uses + uses;
   a->meter.errors_are_limits = t->errors_are_limits;

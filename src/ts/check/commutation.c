@@ -51,7 +51,9 @@ struct commutation *commutation_open(const struct commutation_subject *subject,
     return NULL;
   }
   c->others = c->set + c->words;
-  c->chosen.poll = c->outside.poll = c->second.poll = poll;
+  c->chosen.poll = poll;
+  c->outside.poll = poll;
+  c->second.poll = poll;
   return c;
 }
 

@@ -116,7 +116,9 @@ void ts_diamond_test(struct ts *ts, const uint8_t *state, uint32_t length,
   struct diamond *d = diamond_of(ts);
   d->short_of_memory = false;
   list_poll_begin(&d->poll, batch);
-  d->here.poll = d->then.poll = d->other.poll = &d->poll;
+  d->here.poll = &d->poll;
+  d->then.poll = &d->poll;
+  d->other.poll = &d->poll;
   check_state(d, state, length);
   d->untested += d->short_of_memory && !d->poll.is_stopped ? 1 : 0;
 }

@@ -63,7 +63,8 @@ struct fair_check *fair_check_open(const struct ts *ts, struct list_poll *poll,
     fair_check_close(c);
     return NULL;
   }
-  c->before.poll = c->after.poll = poll;
+  c->before.poll = poll;
+  c->after.poll = poll;
   return c;
 }
 

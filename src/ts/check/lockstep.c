@@ -145,7 +145,8 @@ static struct lockstep_result compare_events(struct lockstep *l, const uint8_t *
   const struct ts_batch *own = &l->reduced.batch;
   const bool *removes = l->m.facts->removes;
   struct lockstep_result r = {.action = TS_NONE};
-  l->first = l->end = 0;
+  l->first = 0;
+  l->end = 0;
   for (uint32_t i = 0; i < full->batch.n && !full->poll->is_stopped; i++) {
     const struct ts_edge *edge = &full->batch.edge[i];
     const uint32_t action = edge->event.action;
@@ -173,7 +174,8 @@ struct lockstep_result lockstep_test(struct lockstep *l, const uint8_t *state, u
   const struct ts *full = l->m.full, *reduced = l->m.reduced;
   const uint8_t *own = cleared(l, state, length);
   struct ts_batch *batch = &l->reduced.batch;
-  l->reduced.poll = l->next.poll = successors->poll;
+  l->reduced.poll = successors->poll;
+  l->next.poll = successors->poll;
   if (check_labels(full, state, length) != check_labels(reduced, own, length) ||
       (successors->batch.n == 0 &&
        ts_is_valid_end(full, state, length) != ts_is_valid_end(reduced, own, length)))

@@ -496,7 +496,9 @@ struct ts *ts_facts_open(const struct ts *inner, const struct ts_facts *facts,
       list_open(&f->here, shape, LIST, budget) && list_open(&f->then, shape, LIST, budget) &&
       list_open(&f->other, shape, LIST, budget)) {
     f->right = f->left + ts_stride(shape);
-    f->here.poll = f->then.poll = f->other.poll = &f->poll;
+    f->here.poll = &f->poll;
+    f->then.poll = &f->poll;
+    f->other.poll = &f->poll;
     return &f->forward.ts;
   }
   ts_facts_close(&f->forward.ts);

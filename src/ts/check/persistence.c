@@ -159,7 +159,8 @@ struct persistence_result persistence_test(struct persistence *p,
     fingerprints_clear(&p->uses);
   }
   p->test = p->test % (TESTED - 1) + 1;
-  p->head = p->tail = 0;
+  p->head = 0;
+  p->tail = 0;
   p->credit = task->credit > 0 ? task->credit : p->credit + CREDIT_PER_TEST;
   result->has_failed = !push(p, task->id, task->state, task->length);
   const uint64_t began = task->poll->work;

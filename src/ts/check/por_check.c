@@ -88,8 +88,10 @@ struct reduced_graph {
 /* NULL if the budget is exhausted. */
 static struct reduced_graph *reduced_graph_open(struct budget *budget) {
   struct reduced_graph *g = budget_alloc(budget, BUDGET_OTHER, sizeof *g);
-  if (g != NULL)
-    g->budget = g->numbers.budget = budget;
+  if (g != NULL) {
+    g->budget = budget;
+    g->numbers.budget = budget;
+  }
   return g;
 }
 
@@ -256,7 +258,8 @@ static struct runs read_word(const struct claim *c, uint64_t from, const struct 
   struct runs r = {.at = from};
   for (uint32_t i = 0; i < w->n; i++) {
     const struct runs old = r;
-    r.at = r.marked = 0;
+    r.at = 0;
+    r.marked = 0;
     for (const struct claim_edge *e = c->edge; e < c->edge + c->first[c->n_states]; e++) {
       if (!(old.at >> e->from & 1) || !product_edge_enabled(e, w->letter[i]))
         continue;
@@ -296,7 +299,8 @@ static unsigned outcome(const struct claim *c, const struct word *u, const struc
 
 /* Makes two random words that differ only in repetitions. */
 static void make_pair(const struct stutter_check *c, uint64_t *seed, struct word pair[2]) {
-  pair[0].n = pair[1].n = 0;
+  pair[0].n = 0;
+  pair[1].n = 0;
   for (uint64_t blocks = 1 + bits_next_random(seed) % MAX_BLOCKS; blocks > 0; blocks--) {
     const uint64_t letter = c->letter[bits_next_random(seed) % c->n];
     for (struct word *w = pair; w < pair + 2; w++)

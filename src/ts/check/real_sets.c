@@ -104,8 +104,10 @@ static bool find_successor(struct check *check) {
   stepper_decode(stepper, r->after, r->row);
   spend(r, (stepper_cells(stepper) + all->n) / CELLS_PER_WORK);
   for (uint32_t i = 0; i < all->n; i++)
-    if (memcmp(r->row, list_row(&check->original, i), all->stride) == 0)
-      r->is_found[i] = is_found = true;
+    if (memcmp(r->row, list_row(&check->original, i), all->stride) == 0) {
+      r->is_found[i] = true;
+      is_found = true;
+    }
   return is_found || check_complain(check, &(struct ts_event){r->action, 0},
                                     "interpreted, it leads to a state that is no successor");
 }
@@ -177,7 +179,8 @@ static bool compare(struct check *check, const uint8_t *state, uint32_t length) 
   spend(r, stepper_cells(stepper) / CELLS_PER_WORK);
   memset(r->is_found, 0, all->n);
   r->n_paths = 0;
-  r->has_moved = r->is_partial = false;
+  r->has_moved = false;
+  r->is_partial = false;
   for (uint32_t pass = 0;
        pass < (stepper->has_timeout ? 2u : 1u) && !r->has_moved && !r->is_partial; pass++)
     for (uint32_t i = 0; i < stepper->n_processes; i++)

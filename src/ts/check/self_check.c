@@ -497,7 +497,8 @@ static int32_t check_successors(const struct ts *ts, const uint8_t *state, uint3
   pthread_mutex_lock(&check->mutex);
   check->inner_code = code;
   list_poll_begin(&check->poll, out);
-  check->original.poll = check->other.poll = &check->poll;
+  check->original.poll = &check->poll;
+  check->other.poll = &check->poll;
   if (more != TS_STOPPED && check->complaint[0] == '\0' &&
       check_state(check, NULL, state, length) &&
       check_fill(check, &check->original, state, length, NULL) &&

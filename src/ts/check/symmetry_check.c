@@ -208,7 +208,8 @@ struct ts *symmetry_check_open(const struct ts *inner, const struct ts_group *gr
   bool fine = list_open(&c->own, inner->shape, LIST, budget);
   fine &= list_open(&c->renamed, inner->shape, LIST, budget);
   fine &= list_open(&c->states, inner->shape, 2, budget);
-  c->own.poll = c->renamed.poll = &c->poll;
+  c->own.poll = &c->poll;
+  c->renamed.poll = &c->poll;
   if (fine)
     return &c->forward.ts;
   symmetry_check_close(&c->forward.ts);

@@ -313,7 +313,9 @@ struct ts_shape *product_shape(struct arena *arena, const struct ts_shape *syste
   p->n_marks = a->n_marks;
   p->claim_scc = scc;
   p->product_of = a;
-  p->n_claims = p->n_atoms = p->n_changes = 0;
+  p->n_claims = 0;
+  p->n_atoms = 0;
+  p->n_changes = 0;
   p->max_bytes += PRODUCT_BYTES;
   p->deadlock_is_error = false;
   p->facts = NULL;

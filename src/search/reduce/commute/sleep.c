@@ -60,7 +60,8 @@ static struct reduction *sleep_open(const struct reduction_config *config) {
   struct reduction *r = budget_alloc(config->budget, BUDGET_OTHER, sizeof *r);
   if (r == NULL)
     return NULL;
-  r->budget = r->path.budget = config->budget;
+  r->budget = config->budget;
+  r->path.budget = config->budget;
   r->words = BITS_WORDS(config->shape->n_actions);
   if (r->words == 0)
     r->words = 1; /* avoids empty arrays in a model without actions */

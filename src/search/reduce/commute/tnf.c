@@ -71,7 +71,8 @@ static struct reduction *tnf_open(const struct reduction_config *config) {
   struct reduction *r = budget_alloc(budget, BUDGET_OTHER, sizeof *r);
   if (r == NULL)
     return NULL;
-  r->budget = r->path.budget = budget;
+  r->budget = budget;
+  r->path.budget = budget;
   r->n_actions = config->shape->n_actions;
   r->by_rank = config->rank != NULL;
   r->last = END;

@@ -113,8 +113,13 @@ void choice_cache_close(struct choice_cache *r) {
 
 /* Empties the cache when some table is full. */
 static void clear_cache(struct choice_cache *r) {
-  r->n_controls = r->n_events = r->n_nodes = r->n_choices = r->n_pooled = 0;
-  r->this_control = r->this_events = 0;
+  r->n_controls = 0;
+  r->n_events = 0;
+  r->n_nodes = 0;
+  r->n_choices = 0;
+  r->n_pooled = 0;
+  r->this_control = 0;
+  r->this_events = 0;
   memset(r->control_table, 0, CONTROLS * sizeof *r->control_table);
   memset(r->events_table, 0, EVENTS * sizeof *r->events_table);
 }
@@ -128,7 +133,8 @@ static void count(struct hit_rate *rate, bool is_hit) {
   if (++rate->lookups < RATE_PERIOD)
     return;
   rate->off = 2 * rate->hits < rate->lookups;
-  rate->lookups = rate->hits = 0;
+  rate->lookups = 0;
+  rate->hits = 0;
 }
 
 /* ---- controls ---- */
@@ -161,8 +167,10 @@ static inline bool is_same_key(const uint64_t *key, const uint64_t *now, uint32_
 void choice_cache_begin(struct choice_cache *r, uint32_t length) {
   uint64_t now[MAX_WORDS], sum = 0;
   const uint32_t n = r->n_words;
-  r->this_control = r->this_events = 0;
-  r->has_events = r->guards->is_logging = false;
+  r->this_control = 0;
+  r->this_events = 0;
+  r->has_events = false;
+  r->guards->is_logging = false;
   if (r->rate[0].off)
     return;
   for (uint32_t i = 0; i < n; i++) {
@@ -234,7 +242,8 @@ static void find_events(struct choice_cache *r, const struct ts_edge *edge, uint
   *it = (struct cached_events){*first, r->this_control, n, r->n_pooled, {0}};
   for (uint32_t i = 0; i < n; i++)
     r->pool[r->n_pooled++] = edge[i].event.action;
-  r->this_events = *first = ++r->n_events;
+  *first = ++r->n_events;
+  r->this_events = *first;
 }
 
 /* ---- decision trees ---- */

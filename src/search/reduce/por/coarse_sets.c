@@ -145,7 +145,8 @@ static bool conflict_with_all(struct conflict *c) {
   const size_t bytes = c->words * sizeof *c->set;
   budget_free(c->budget, BUDGET_OTHER, c->set, c->capacity * bytes);
   c->set = budget_alloc(c->budget, BUDGET_OTHER, 2 * bytes);
-  c->n_sets = c->capacity = c->set == NULL ? 0 : 2;
+  c->capacity = c->set == NULL ? 0 : 2;
+  c->n_sets = c->capacity;
   if (c->set == NULL)
     return false;
   memset(c->set + c->words, 0xFF, bytes);

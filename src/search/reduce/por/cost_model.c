@@ -54,8 +54,10 @@ void cost_model_open(struct cost_model *m, const struct search_reduce_options *o
 void cost_model_tried(struct cost_model *m, enum por_strategy strategy, uint64_t work) {
   struct strategy_cost *g = &m->strategy[strategy];
   g->work += work;
-  if (g->work > EXPENSIVE + EXPENSIVE_PER_STATE * m->judged && !m->always && !m->follows)
-    m->judge_at = m->next_update = m->expanded; /* at once */
+  if (g->work > EXPENSIVE + EXPENSIVE_PER_STATE * m->judged && !m->always && !m->follows) {
+    m->judge_at = m->expanded; /* at once */
+    m->next_update = m->expanded;
+  }
   if (++g->tried >= RECENT) {
     g->tried /= 2;
     g->won /= 2;
@@ -189,9 +191,16 @@ static void judge(struct cost_model *m) {
                   !cuts_off_much(m, strategy, skipped);
     g->noted_before = DECAY * (g->noted_before + (double)g->noted);
     g->unreached_before = DECAY * (g->unreached_before + (double)g->unreached);
-    g->wins = g->skipped = g->work = g->noted = g->unreached = g->nothing = 0;
+    g->wins = 0;
+    g->skipped = 0;
+    g->work = 0;
+    g->noted = 0;
+    g->unreached = 0;
+    g->nothing = 0;
   }
-  m->n_notes = m->walks = m->lost = 0;
+  m->n_notes = 0;
+  m->walks = 0;
+  m->lost = 0;
   m->judged = m->expanded;
   memset(m->filter, 0, sizeof m->filter);
   uint64_t more = 3 * m->expanded < NEXT_JUDGE ? 3 * m->expanded : NEXT_JUDGE;

@@ -118,7 +118,8 @@ void guard_effects_open(struct guard_effects *a) {
   struct operand stack[TS_TERM_DEPTH] = {{OPERAND_KNOWN, 0}};
   uint32_t n = 0;
   *a->work += OPEN_WORK + 2 * (uint64_t)a->guard->n_terms;
-  a->n = a->n_consts = 0;
+  a->n = 0;
+  a->n_consts = 0;
   a->is_simple = true;
   a->is_analysed = add_const(a, 0);
   for (uint32_t i = 0; i < a->guard->n_terms && a->is_analysed; i++)
@@ -211,7 +212,8 @@ static void add_values(const struct guard_effects *a, int32_t *value, uint32_t *
 static void make_trial(const struct guard_effects *a, uint32_t slot, enum write_kind written,
                        const struct ts_access *access, struct trial *t) {
   const int32_t *known = known_value(a, slot);
-  t->n_before = t->n_after = 0;
+  t->n_before = 0;
+  t->n_after = 0;
   if (known != NULL)
     t->before[t->n_before++] = *known;
   else
@@ -231,7 +233,8 @@ static bool try_from(const struct guard_effects *a, const struct trial *trial, u
     return is != !to && was != to;
   }
   for (uint32_t i = 0; i < trial[k].n_before; i++) {
-    before[k] = after[k] = trial[k].before[i];
+    after[k] = trial[k].before[i];
+    before[k] = after[k];
     if (try_from(a, trial, k + 1, before, after, to))
       return true;
     for (uint32_t j = 0; j < trial[k].n_after; j++) {

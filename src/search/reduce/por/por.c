@@ -131,7 +131,8 @@ static bool respect_fairness(struct reduction *r) {
     r->fair_step[s] = c->step[s];
   r->fair = *c;
   r->fair.step = r->fair_step;
-  r->renumbered.control = r->control = &r->fair;
+  r->renumbered.control = &r->fair;
+  r->control = &r->fair;
   return fair_steps_mark(r->shape, r->fair_step, r->budget);
 }
 
@@ -179,8 +180,11 @@ static void ensure_view(struct reduction *r) {
 /* Also lists the processes that have only local steps. Each state gets a new stamp, which
  * outdates all cached values; they are cleared only when it wraps around. */
 static uint64_t por_enter_state(struct reduction *r, const uint8_t *row, uint32_t length) {
-  r->has_sets = r->has_stubborn = r->has_view = false;
-  r->next = r->n_local = 0;
+  r->has_sets = false;
+  r->has_stubborn = false;
+  r->has_view = false;
+  r->next = 0;
+  r->n_local = 0;
   r->has_facts = r->control != NULL &&
                  (!r->control->has_priorities || ts_control_applies(r->shape, r->control, row));
   if (!r->has_facts)

@@ -214,12 +214,14 @@ static void read_narrow(struct process_view *p, const uint8_t *row) {
       *local++ = i;
   }
   p->n_local = (uint32_t)(local - p->local);
-  p->occupied[0] = p->all = all;
+  p->occupied[0] = all;
+  p->all = all;
 }
 
 static void read_wide(struct process_view *p, const uint8_t *row) {
   memset(p->occupied, 0, p->conflict->words * sizeof *p->occupied);
-  p->n_live = p->n_local = 0;
+  p->n_live = 0;
+  p->n_local = 0;
   for (uint32_t k = p->n_readers; k-- > 0;) {
     const uint32_t at = read_location(p, &p->reader[k], row), i = p->reader[k].process;
     p->location[i] = at;
