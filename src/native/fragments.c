@@ -19,22 +19,22 @@
 #include <assert.h>
 #include <string.h>
 
-/* The loaded C code of a model. In names, a "piece" is a fragment. */
-struct pieces {
+/* The loaded C code of a model. */
+struct fragments {
   struct ts_fragments entry; /* must be first: call() casts it back */
   const struct ir_model *model;
   bool separates_c; /* as in struct legacy, when the code was compiled */
   struct budget *budget;
   struct users_code code;
   struct untracked *untracked; /* NULL if the code has no memory of its own */
-  const struct pieces_table *table;
+  const struct fragments_table *table;
   char *aborted; /* message of the latest abort */
 };
 
 /* ---- calls ---- */
 
 struct call_args {
-  const struct pieces_table *table;
+  const struct fragments_table *table;
   uint8_t *row;
   uint32_t fragment, frame, self, live;
   int32_t *value;
@@ -47,7 +47,7 @@ static void call_fragment(void *context) {
 }
 
 /* Only c_state and c_track have room for a pointer. */
-static void find_addresses(const struct pieces *p, const uint8_t *row, uint32_t live) {
+static void find_addresses(const struct fragments *p, const uint8_t *row, uint32_t live) {
   const struct ir_slot *last = &p->model->slot[live > 0 ? live - 1 : 0];
   if (p->model->embedded->c_states.n > 0)
     untracked_find_addresses(p->untracked, row, last->offset + (live > 0 ? last->bytes : 0));
@@ -57,7 +57,7 @@ static void find_addresses(const struct pieces *p, const uint8_t *row, uint32_t 
  * TS_FRAGMENT_REFUSED if the precondition is false. */
 static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_t *row,
                      uint32_t frame, uint32_t self, uint32_t live, int32_t *value) {
-  const struct pieces *p = (const struct pieces *)(const void *)entry;
+  const struct fragments *p = (const struct fragments *)(const void *)entry;
   struct call_args c = {.table = p->table,
                         .row = row,
                         .fragment = fragment,
@@ -79,8 +79,8 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
 
 /* ---- opening ---- */
 
-static void pieces_close(void *context) {
-  struct pieces *p = context;
+static void fragments_close(void *context) {
+  struct fragments *p = context;
   guard_close();
   untracked_close(p->untracked);
   users_free(&p->code, p->budget);
@@ -89,7 +89,7 @@ static void pieces_close(void *context) {
 /* The text may define a name of pan's headers, such as `link` or `time`, so after an error it
  * is compiled without them. If that fails too, the later of the two errors is the user's. */
 static bool build(struct arena *arena, struct unit unit, enum native_compiler compiler,
-                  struct pieces *p, struct reason *why) {
+                  struct fragments *p, struct reason *why) {
   uint32_t line, other_line;
   if (users_build(&p->code, &unit, compiler, p->budget, why))
     return true;
@@ -99,7 +99,7 @@ static bool build(struct arena *arena, struct unit unit, enum native_compiler co
   const char *first = arena_text(arena, why->text.at, why->text.length);
   reason_free(why);
   reason_init(why, p->budget);
-  unit.text += strlen(pieces_pan_headers);
+  unit.text += strlen(fragments_pan_headers);
   if (users_build(&p->code, &unit, compiler, p->budget, why))
     return true;
   users_sentence(arena, why, &other_line);
@@ -111,11 +111,11 @@ static bool build(struct arena *arena, struct unit unit, enum native_compiler co
 }
 
 static bool compile(const struct ir_model *model, const struct native_options *options,
-                    struct pieces *p, struct reason *why) {
+                    struct fragments *p, struct reason *why) {
   const struct ir_embedded *c = model->embedded;
   struct text text;
   text_init(&text, p->budget, BUDGET_CODE);
-  pieces_text(model, &text);
+  fragments_text(model, &text);
   bool done = false;
   if (text.failed) {
     reason_limit(why, "the memory budget has no room for the text");
@@ -127,7 +127,7 @@ static bool compile(const struct ir_model *model, const struct native_options *o
     const char *directory = users_folder(model->arena, model->name);
     const struct unit unit = {.text = text.at,
                               .symbol = "cairn_pieces",
-                              .abi = PIECES_VERSION,
+                              .abi = FRAGMENTS_VERSION,
                               .is_user_code = true,
                               .folder = {directory},
                               .argument = c->arguments.at,
@@ -142,8 +142,8 @@ static bool compile(const struct ir_model *model, const struct native_options *o
 /* Replaces the compiled code if the text compiles as well with this hidden global as a variable
  * of C. False if a limit prevents the answer. */
 static bool join_hidden(const struct ir_model *model, const struct native_options *options,
-                        struct pieces *p, struct ir_c_hidden *hidden, struct reason *why) {
-  struct pieces trial = {.budget = p->budget, .code.cc = LOAD_NONE};
+                        struct fragments *p, struct ir_c_hidden *hidden, struct reason *why) {
+  struct fragments trial = {.budget = p->budget, .code.cc = LOAD_NONE};
   hidden->is_apart = false;
   if (compile(model, options, &trial, why)) {
     users_free(&p->code, p->budget);
@@ -161,7 +161,7 @@ static bool join_hidden(const struct ir_model *model, const struct native_option
 /* Compiles the text so that it sees every hidden global that the compiler allows. Usually that
  * is all of them. Otherwise the doubtful ones are left out, and then tried one by one. */
 static bool compile_with_hidden(const struct ir_model *model,
-                                const struct native_options *options, struct pieces *p,
+                                const struct native_options *options, struct fragments *p,
                                 struct reason *why) {
   struct ir_c_hidden *const first = model->embedded->hidden.at;
   const uint32_t n = model->embedded->hidden.n;
@@ -198,7 +198,7 @@ static void fail(struct ir_model *model, const struct reason *why,
 
 struct init_args {
   struct ir_model *model;
-  const struct pieces_table *table;
+  const struct fragments_table *table;
   const char *why;
 };
 
@@ -262,7 +262,7 @@ static void size_opaque_views(struct ir_embedded *c) {
 }
 
 /* Runs the initialisers under a guard. On failure, returns false and fills *failure. */
-static bool initialise(struct ir_model *model, struct pieces *p,
+static bool initialise(struct ir_model *model, struct fragments *p,
                        struct native_failure *failure) {
   struct init_args b = {model, p->table, NULL};
   const enum guard_crash crash = guard_call(run_initialisers, &b);
@@ -280,21 +280,21 @@ static bool initialise(struct ir_model *model, struct pieces *p,
   return false;
 }
 
-bool pieces_open(struct ir_model *model, const struct native_options *options,
-                 struct budget *budget, struct native_failure *failure) {
-  const struct pieces *earlier = model->embedded->loaded;
+bool fragments_open(struct ir_model *model, const struct native_options *options,
+                    struct budget *budget, struct native_failure *failure) {
+  const struct fragments *earlier = model->embedded->loaded;
   if (earlier != NULL && earlier->separates_c == model->legacy.separates_c)
     return true;
-  struct pieces *p = ARENA_NEW(model->arena, struct pieces);
-  *p = (struct pieces){.entry.call = call,
-                       .model = model,
-                       .separates_c = model->legacy.separates_c,
-                       .budget = budget,
-                       .code.cc = LOAD_NONE};
+  struct fragments *p = ARENA_NEW(model->arena, struct fragments);
+  *p = (struct fragments){.entry.call = call,
+                          .model = model,
+                          .separates_c = model->legacy.separates_c,
+                          .budget = budget,
+                          .code.cc = LOAD_NONE};
   struct reason why;
   reason_init(&why, budget);
   guard_open();
-  arena_at_close(model->arena, pieces_close, p);
+  arena_at_close(model->arena, fragments_close, p);
   const bool done = compile_with_hidden(model, options, p, &why);
   if (!done)
     fail(model, &why, failure);
@@ -314,9 +314,9 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
   return true;
 }
 
-void pieces_set_offsets(struct ir_model *model) {
+void fragments_set_offsets(struct ir_model *model) {
   const struct ir_embedded *c = model->embedded;
-  struct pieces *p = c->loaded;
+  struct fragments *p = c->loaded;
   p->entry.first = NULL;
   for (uint32_t i = 0; i < c->views.n; i++) {
     const struct ir_view *v = c->views.at[i];
@@ -334,8 +334,8 @@ void pieces_set_offsets(struct ir_model *model) {
 }
 
 /* A model may be laid out again, so the memory is first taken back to before any start. */
-uint32_t pieces_start(const struct ir_model *model, const struct ts *ts) {
-  struct pieces *p = model->embedded->loaded;
+uint32_t fragments_start(const struct ir_model *model, const struct ts *ts) {
+  struct fragments *p = model->embedded->loaded;
   uint8_t *row = (uint8_t *)ARENA_ARRAY(model->arena, ts_stride(ts->shape) / 8 + 1, uint64_t);
   assert(p->entry.first == NULL);
   if (p->untracked != NULL) {
@@ -352,7 +352,7 @@ uint32_t pieces_start(const struct ir_model *model, const struct ts *ts) {
   return fault;
 }
 
-const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *n) {
+const struct ts_range *fragments_unmatched(const struct ir_model *model, uint32_t *n) {
   const struct ir_embedded *c = model->embedded;
   struct ts_range *range =
       ARENA_ARRAY(model->arena, c->c_states.n + (size_t)1, struct ts_range);
@@ -366,8 +366,8 @@ const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *
 }
 
 /* A counterexample is replayed before it is shown, so the latest uerror() call is its own. */
-void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
-  const struct pieces *p = model->embedded->loaded;
+void fragments_name_faults(const struct ir_model *model, struct ts_shape *shape) {
+  const struct fragments *p = model->embedded->loaded;
   struct ts_fault *fault = ARENA_ARRAY(model->arena, shape->n_faults + 1, struct ts_fault);
   for (uint32_t i = 0; i < shape->n_faults; i++) {
     fault[i] = shape->fault[i];
@@ -377,11 +377,11 @@ void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
   shape->fault = fault;
 }
 
-const struct ts_fragments *pieces_entry(const struct ir_model *model) {
-  return &((const struct pieces *)model->embedded->loaded)->entry;
+const struct ts_fragments *fragments_entry(const struct ir_model *model) {
+  return &((const struct fragments *)model->embedded->loaded)->entry;
 }
 
-struct ts_memory *pieces_memory(const struct ir_model *model) {
-  const struct pieces *p = model->embedded->loaded;
+struct ts_memory *fragments_memory(const struct ir_model *model) {
+  const struct fragments *p = model->embedded->loaded;
   return p->untracked == NULL ? NULL : untracked_interface(p->untracked);
 }

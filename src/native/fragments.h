@@ -9,25 +9,25 @@
 /* Call before the layout. Compiles the embedded C, unless that was done before, and sets the
  * length and initial values of the byte arrays that c_state and c_track add to the state. The
  * code lives as long as the model's arena. False if compilation or initialisation fails. */
-bool pieces_open(struct ir_model *, const struct native_options *, struct budget *,
-                 struct native_failure *);
+bool fragments_open(struct ir_model *, const struct native_options *, struct budget *,
+                    struct native_failure *);
 /* Call after the layout. Passes the offsets of variables and frames to the compiled code. */
-void pieces_set_offsets(struct ir_model *);
+void fragments_set_offsets(struct ir_model *);
 /* Call once the model is compiled. Starts the initial processes, whose C runs only this once:
  * searches begin with the state and the untracked memory that it leaves. Returns the fault in
  * their initial values, or TS_NONE. */
-uint32_t pieces_start(const struct ir_model *, const struct ts *);
+uint32_t fragments_start(const struct ir_model *, const struct ts *);
 /* The slot ranges that state matching ignores, in the model's arena. NULL if there are none. */
-const struct ts_range *pieces_unmatched(const struct ir_model *, uint32_t *n);
+const struct ts_range *fragments_unmatched(const struct ir_model *, uint32_t *n);
 /* Call once the shape has its faults. Makes aborts show the latest uerror() message. */
-void pieces_name_faults(const struct ir_model *, struct ts_shape *);
+void fragments_name_faults(const struct ir_model *, struct ts_shape *);
 /* The entry point through which generated code calls the fragments. */
-const struct ts_fragments *pieces_entry(const struct ir_model *);
+const struct ts_fragments *fragments_entry(const struct ir_model *);
 /* NULL if the embedded C has no memory of its own. */
-struct ts_memory *pieces_memory(const struct ir_model *);
+struct ts_memory *fragments_memory(const struct ir_model *);
 
 /* What the compiled embedded C exports, as `cairn_pieces`. */
-struct pieces_table {
+struct fragments_table {
   uint32_t version;
   uint32_t *offset;    /* offsets of the views, then of the C states, then of the claim count */
   uint32_t *size;      /* bytes of each C state (c_state or c_track) */
@@ -47,11 +47,11 @@ struct pieces_table {
   volatile long *is_running; /* 0 during initialisation */
   struct pan_names *pan;
 };
-#define PIECES_VERSION 4u
+#define FRAGMENTS_VERSION 4u
 /* Prints the translation unit for the embedded C (fragments_text.c). */
-void pieces_text(const struct ir_model *, struct text *);
+void fragments_text(const struct ir_model *, struct text *);
 /* Its first lines, which may be left out: the headers of Spin's verifier that it does not need.
  */
-extern const char pieces_pan_headers[];
+extern const char fragments_pan_headers[];
 
 #endif

@@ -11,7 +11,7 @@
 
 #include "ir/embedded.h"
 
-const char pieces_pan_headers[] =
+const char fragments_pan_headers[] =
     "#include <stdio.h>\n"
     "#include <assert.h>\n#undef assert\n#include <fcntl.h>\n#include <signal.h>\n"
     "#include <stdarg.h>\n#include <sys/stat.h>\n#include <sys/times.h>\n"
@@ -278,7 +278,7 @@ static void put_fragment(struct text *t, const struct ir_model *m,
 
 /* ---- c_state and c_track ---- */
 
-/* Prints `begin` and `initial` of struct pieces_table. */
+/* Prints `begin` and `initial` of struct fragments_table. */
 static void put_begin(struct text *t, const struct ir_model *m) {
   const struct ir_embedded *c = m->embedded;
   text_puts(t, "static void cairn_begin(void) {\n");
@@ -311,7 +311,7 @@ static void put_begin(struct text *t, const struct ir_model *m) {
   text_puts(t, "  default: break;\n  }\n}\n");
 }
 
-/* Prints `elements` of struct pieces_table. */
+/* Prints `elements` of struct fragments_table. */
 static void put_elements(struct text *t, const struct ir_embedded *c) {
   text_puts(t, "static void cairn_elements(unsigned cairn_k, int *cairn_out) {\n"
                "  unsigned cairn_i;\n  switch (cairn_k) {\n");
@@ -326,7 +326,7 @@ static void put_elements(struct text *t, const struct ir_embedded *c) {
   text_puts(t, "  default: break;\n  }\n}\n");
 }
 
-/* Prints `regions` of struct pieces_table. */
+/* Prints `regions` of struct fragments_table. */
 static void put_regions(struct text *t, const struct ir_model *m) {
   static const char *const own[] = {"now",        "cairn_pid", "cairn_at",
                                     "cairn_slot", "cairn_pan", "cairn_running"};
@@ -352,9 +352,9 @@ static void put_regions(struct text *t, const struct ir_model *m) {
   text_puts(t, "}\n");
 }
 
-void pieces_text(const struct ir_model *model, struct text *t) {
+void fragments_text(const struct ir_model *model, struct text *t) {
   const struct ir_embedded *c = model->embedded;
-  text_puts(t, pieces_pan_headers);
+  text_puts(t, fragments_pan_headers);
   text_puts(t, "#define CAIRN_RESTORES_HEAP\n");
   if (c->names_random && !c->defines_random)
     text_puts(t, "#define CAIRN_RESTORES_RANDOM\n");
@@ -397,5 +397,5 @@ void pieces_text(const struct ir_model *model, struct text *t) {
               "} cairn_pieces = {%u, cairn_at, cairn_size, cairn_begin, cairn_initial,\n"
               "  cairn_elements, cairn_call, cairn_slot, cairn_regions, &cairn_is_running,\n"
               "  &cairn_pan};\n",
-              PIECES_VERSION);
+              FRAGMENTS_VERSION);
 }

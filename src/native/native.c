@@ -139,9 +139,9 @@ static struct native *open_shape(struct ir_model *model, const struct ts_stepper
     native->emit = clock_now() - begin;
     native->ts.shape = shape;
     if (model->embedded != NULL)
-      pieces_name_faults(model, shape);
-    native->ts.fragments = model->embedded != NULL ? pieces_entry(model) : NULL;
-    native->ts.memory = model->embedded != NULL ? pieces_memory(model) : NULL;
+      fragments_name_faults(model, shape);
+    native->ts.fragments = model->embedded != NULL ? fragments_entry(model) : NULL;
+    native->ts.memory = model->embedded != NULL ? fragments_memory(model) : NULL;
     native->ts.monitor = model->monitor != NULL ? model->monitor->code : NULL;
     native->ts.is_serial = model->embedded != NULL || model->monitor != NULL;
     native->ts.self = native;
@@ -157,7 +157,8 @@ static struct native *open_shape(struct ir_model *model, const struct ts_stepper
 /* Adds the decorator for UnMatched data, if there is any. False if the budget is exhausted. */
 static bool wrap_unmatched(const struct ir_model *model, struct native *native) {
   uint32_t n = 0;
-  const struct ts_range *range = model->embedded == NULL ? NULL : pieces_unmatched(model, &n);
+  const struct ts_range *range =
+      model->embedded == NULL ? NULL : fragments_unmatched(model, &n);
   if (range != NULL)
     native->outer = unmatched_open(&native->ts, range, n, native->budget);
   return range == NULL || native->outer != NULL;
@@ -165,7 +166,7 @@ static bool wrap_unmatched(const struct ir_model *model, struct native *native) 
 
 bool native_prepare(struct ir_model *model, const struct native_options *options,
                     struct budget *budget, struct native_failure *failure) {
-  return model->embedded == NULL || pieces_open(model, options, budget, failure);
+  return model->embedded == NULL || fragments_open(model, options, budget, failure);
 }
 
 static const char *symmetry_obstacle(const struct native_options *options) {
@@ -244,7 +245,7 @@ static void add_facts(struct ir_model *model, const struct ir_actions *actions,
                       struct ts_shape *shape) {
   const unsigned checked = model->checked & ~model->reductions;
   if (checked & (REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_CALLS)) {
-    shape->facts = NULL; /* those of applied reductions do not speak of this model */
+    shape->facts = NULL; /* those of applied reductions do not hold in this model */
     ir_facts(model, shape);
   }
   if (checked & REDUCE_MERGE)
@@ -274,7 +275,7 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   if (shape == NULL)
     return NULL;
   if (model->embedded != NULL)
-    pieces_set_offsets(model);
+    fragments_set_offsets(model);
   ir_add_exclusive_checks(model);
   const struct ir_actions *actions = reduce(model, shape, options, &failure->why);
   if (actions == NULL)
@@ -312,7 +313,7 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
 /* The model error in the initial values of the initial processes, or TS_NONE. */
 static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts) {
   if (model->embedded != NULL)
-    return pieces_start(model, ts);
+    return fragments_start(model, ts);
   uint64_t row[TS_MAX_BYTES / 8];
   bool may_fail = false;
   for (uint32_t i = 0; i < model->n_active && model->has_instances; i++)

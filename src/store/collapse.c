@@ -29,7 +29,7 @@ struct store {
   struct relative_tables tables;
   struct index index;
   uint64_t hash_mask; /* for tests; 0: all bits */
-  bool wide;          /* the processor has the instructions for INDEX_WIDE and CUT_NATIVE */
+  bool simd;          /* the processor has the instructions for INDEX_SIMD and CUT_NATIVE */
   struct extra extra; /* opaque bits */
 
   uint64_t work_bytes; /* of all workers, except what the parts count */
@@ -64,7 +64,7 @@ static struct store *collapse_open(const struct store_config *config) {
   s->hash_mask = store_hash_mask(config);
   if (relative_open(&s->tables, config) &&
       index_open(&s->index, s->budget, BUDGET_STORE, config->hash_bits != 0)) {
-    s->wide = s->index.wide && s->tables.parts.cut.native;
+    s->simd = s->index.simd && s->tables.parts.cut.native;
     return s;
   }
   collapse_close(s);
@@ -131,15 +131,15 @@ static bool insert(struct collapse_worker *w, enum relative_result numbered, uin
 /* Looks a row up by the numbers of its parts, and stores it if it is new. False if memory ran
  * out. */
 INDEX_INLINE bool put_row(struct collapse_worker *w, struct rows *rows, uint32_t i,
-                          uint64_t hash, bool wide) {
+                          uint64_t hash, bool simd) {
   struct store *s = w->base.store;
   struct single row = relative_select(&s->tables, &w->row, rows, i);
-  enum relative_result numbered = relative_number(&s->tables, &w->row, &row, true, wide);
+  enum relative_result numbered = relative_number(&s->tables, &w->row, &row, true, simd);
   uint64_t *end = NULL, id = INDEX_NONE;
   if (numbered == RELATIVE_NONE)
     return false;
   if (numbered == RELATIVE_FITS)
-    id = index_find(&s->index, hash, is_same_tuple, &w->row, wide, &end);
+    id = index_find(&s->index, hash, is_same_tuple, &w->row, simd, &end);
   rows->answer[i] = id == INDEX_NONE ? STORE_NEW : STORE_OLD;
   rows->ref[i] = id == INDEX_NONE ? s->tables.tuples.n : id;
   return id != INDEX_NONE || insert(w, numbered, hash, end);
@@ -150,18 +150,18 @@ INDEX_INLINE bool put_row(struct collapse_worker *w, struct rows *rows, uint32_t
  * marked new. */
 INDEX_INLINE void match_candidates(struct collapse_worker *w, struct rows *rows,
                                    struct batch_probe *probe, uint32_t from, uint32_t n,
-                                   bool wide) {
+                                   bool simd) {
   const struct store *s = w->base.store;
   uint8_t *answer = rows->answer;
   uint64_t *ref = rows->ref;
   memset(answer + from, STORE_NEW, n);
-  batch_probe_rows(&s->index, n, probe, wide);
+  batch_probe_rows(&s->index, n, probe, simd);
   for (uint32_t k = 0; k < probe->n_likely; k++)
     tuples_prefetch(&s->tables.tuples, probe->id[k]);
   for (uint32_t k = 0; k < probe->n_likely; k++) {
     uint32_t i = from + probe->likely[k];
     struct single row = relative_select(&s->tables, &w->row, rows, i);
-    if (__builtin_expect(relative_matches(&s->tables, &w->row, &row, probe->id[k], wide), 1)) {
+    if (__builtin_expect(relative_matches(&s->tables, &w->row, &row, probe->id[k], simd), 1)) {
       answer[i] = STORE_OLD;
       ref[i] = probe->id[k];
     }
@@ -172,24 +172,24 @@ INDEX_INLINE void match_candidates(struct collapse_worker *w, struct rows *rows,
  * unanswered row. */
 INDEX_INLINE uint32_t put_rows(struct collapse_worker *w, struct rows *rows,
                                struct batch_probe *probe, uint32_t from, uint32_t n,
-                               bool wide) {
+                               bool simd) {
   uint32_t rest[BATCH_PROBE_ROWS] = {0}, n_rest = 0;
   const uint8_t *answer = rows->answer;
-  match_candidates(w, rows, probe, from, n, wide);
+  match_candidates(w, rows, probe, from, n, simd);
   for (uint32_t k = 0; k < n; k++) {
     rest[n_rest] = from + k;
     n_rest += answer[from + k] == STORE_NEW ? 1 : 0;
   }
   for (uint32_t k = 0; k < n_rest; k++) {
     uint32_t i = rest[k];
-    if (!put_row(w, rows, i, probe->hash[i - from], wide))
+    if (!put_row(w, rows, i, probe->hash[i - from], simd))
       return i;
   }
   return from + n;
 }
 
-/* The "wide" variants here and below are the same code, compiled for vector instructions. */
-INDEX_WIDE static uint32_t put_wide(struct collapse_worker *w, struct rows *rows,
+/* The SIMD variants here and below are the same code, compiled for vector instructions. */
+INDEX_SIMD static uint32_t put_simd(struct collapse_worker *w, struct rows *rows,
                                     struct batch_probe *probe, uint32_t from, uint32_t n) {
   if (n == 1)
     return from + (put_row(w, rows, from, probe->hash[0], true) ? 1 : 0);
@@ -210,7 +210,7 @@ static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_
     uint32_t n = to - from < BATCH_PROBE_ROWS ? to - from : BATCH_PROBE_ROWS;
     for (uint32_t i = 0; i < n; i++)
       probe.hash[i] = masked_hash(s, rows->hash[from + i]);
-    uint32_t done = (s->wide ? put_wide : put_plain)(w, rows, &probe, from, n);
+    uint32_t done = (s->simd ? put_simd : put_plain)(w, rows, &probe, from, n);
     if (done < from + n)
       return done;
     from = done;
@@ -220,15 +220,15 @@ static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_
 
 /* Also prefetches the tuple of each likely state. */
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
-                            uint64_t *ref, bool wide) {
+                            uint64_t *ref, bool simd) {
   for (uint32_t i = 0; i < n; i++) {
-    ref[i] = batch_probe_one(&s->index, masked_hash(s, hash[i]), wide);
+    ref[i] = batch_probe_one(&s->index, masked_hash(s, hash[i]), simd);
     if (ref[i] != STORE_NONE)
       tuples_prefetch(&s->tables.tuples, ref[i]);
   }
 }
 
-INDEX_WIDE static void guess_wide(const struct store *s, const uint64_t *hash, uint32_t n,
+INDEX_SIMD static void guess_simd(const struct store *s, const uint64_t *hash, uint32_t n,
                                   uint64_t *ref) {
   guess_all(s, hash, n, ref, true);
 }
@@ -239,27 +239,27 @@ static void collapse_guess(struct store_work *work, struct rows *rows, uint32_t 
   const uint64_t *hash = rows->hash + from;
   uint64_t *ref = rows->ref + from;
   uint32_t n = to - from;
-  if (s->wide)
-    guess_wide(s, hash, n, ref);
+  if (s->simd)
+    guess_simd(s, hash, n, ref);
   else
     guess_all(s, hash, n, ref, false);
 }
 
 /* The id of the current row, found by the numbers of its parts, or STORE_NONE. */
 INDEX_INLINE uint64_t find_row(struct collapse_worker *w, const struct single *row,
-                               uint64_t hash, bool wide) {
+                               uint64_t hash, bool simd) {
   struct store *s = w->base.store;
   uint64_t *end;
   if (s->tables.tuples.n == 0 ||
-      relative_number(&s->tables, &w->row, row, false, wide) != RELATIVE_FITS)
+      relative_number(&s->tables, &w->row, row, false, simd) != RELATIVE_FITS)
     return STORE_NONE;
-  return index_find(&s->index, masked_hash(s, hash), is_same_tuple, &w->row, wide, &end);
+  return index_find(&s->index, masked_hash(s, hash), is_same_tuple, &w->row, simd, &end);
 }
 
 /* Guessing skips the index's overflow list, so a row without a guess is certainly new only if
  * that list is empty. */
 INDEX_INLINE void confirm_all(struct collapse_worker *w, struct rows *rows, uint32_t from,
-                              uint32_t to, bool wide) {
+                              uint32_t to, bool simd) {
   struct store *s = w->base.store;
   uint8_t *answer = rows->answer;
   uint64_t *ref = rows->ref;
@@ -268,13 +268,13 @@ INDEX_INLINE void confirm_all(struct collapse_worker *w, struct rows *rows, uint
     if (ref[i] == STORE_NONE && s->index.n_overflow == 0)
       continue;
     struct single row = relative_select(&s->tables, &w->row, rows, i);
-    if (ref[i] == STORE_NONE || !relative_matches(&s->tables, &w->row, &row, ref[i], wide))
-      ref[i] = find_row(w, &row, rows->hash[i], wide);
+    if (ref[i] == STORE_NONE || !relative_matches(&s->tables, &w->row, &row, ref[i], simd))
+      ref[i] = find_row(w, &row, rows->hash[i], simd);
     answer[i] = ref[i] == STORE_NONE ? STORE_NEW : STORE_OLD;
   }
 }
 
-INDEX_WIDE static void confirm_wide(struct collapse_worker *w, struct rows *rows, uint32_t from,
+INDEX_SIMD static void confirm_simd(struct collapse_worker *w, struct rows *rows, uint32_t from,
                                     uint32_t to) {
   confirm_all(w, rows, from, to, true);
 }
@@ -282,8 +282,8 @@ INDEX_WIDE static void confirm_wide(struct collapse_worker *w, struct rows *rows
 static void collapse_confirm(struct store_work *work, struct rows *rows, uint32_t from,
                              uint32_t to) {
   struct collapse_worker *w = worker_of(work);
-  if (work->store->wide)
-    confirm_wide(w, rows, from, to);
+  if (work->store->simd)
+    confirm_simd(w, rows, from, to);
   else
     confirm_all(w, rows, from, to, false);
 }

@@ -290,14 +290,14 @@ static inline void prefetch_vector(const struct store *s, uint64_t id) {
 }
 
 INDEX_INLINE void probe_all(const struct store *s, uint32_t n, struct batch_probe *probe,
-                            bool wide) {
-  batch_probe_rows(&s->index, n, probe, wide);
+                            bool simd) {
+  batch_probe_rows(&s->index, n, probe, simd);
   for (uint32_t k = 0; k < probe->n_likely; k++)
     prefetch_vector(s, probe->id[k]);
 }
 
-/* The "wide" variants here and below are the same code, compiled for vector instructions. */
-INDEX_WIDE static void probe_wide(const struct store *s, uint32_t n,
+/* The SIMD variants here and below are the same code, compiled for vector instructions. */
+INDEX_SIMD static void probe_simd(const struct store *s, uint32_t n,
                                   struct batch_probe *probe) {
   probe_all(s, n, probe, true);
 }
@@ -373,8 +373,8 @@ INDEX_INLINE bool insert(struct store *s, uint64_t hash, const struct sought *so
 
 /* Looks up one packed row and inserts it if it is new. False if memory ran out. */
 INDEX_INLINE bool put_row(struct store *s, uint64_t hash, const struct sought *sought,
-                          uint8_t *answer, uint64_t *ref, bool wide) {
-  uint64_t *end, id = index_find(&s->index, hash, is_same, sought, wide, &end);
+                          uint8_t *answer, uint64_t *ref, bool simd) {
+  uint64_t *end, id = index_find(&s->index, hash, is_same, sought, simd, &end);
   *answer = id == INDEX_NONE ? STORE_NEW : STORE_OLD;
   *ref = id;
   return id != INDEX_NONE || insert(s, hash, sought, end, ref);
@@ -382,7 +382,7 @@ INDEX_INLINE bool put_row(struct store *s, uint64_t hash, const struct sought *s
 
 /* Puts a single row, as depth-first search does. */
 INDEX_INLINE bool put_alone(struct full_worker *worker, struct rows *rows, uint32_t i,
-                            bool wide) {
+                            bool simd) {
   struct store *s = worker->base.store;
   struct sought sought = pack_sought(worker, rows, i);
   if (__builtin_expect(sought.is_encoded != s->encodes, 0)) {
@@ -390,10 +390,10 @@ INDEX_INLINE bool put_alone(struct full_worker *worker, struct rows *rows, uint3
     sought = pack_sought(worker, rows, i);
   }
   return put_row(s, masked_hash(s, rows->hash[i]), &sought, &rows->answer[i], &rows->ref[i],
-                 wide);
+                 simd);
 }
 
-INDEX_WIDE static bool put_alone_wide(struct full_worker *worker, struct rows *rows,
+INDEX_SIMD static bool put_alone_simd(struct full_worker *worker, struct rows *rows,
                                       uint32_t i) {
   return put_alone(worker, rows, i, true);
 }
@@ -404,7 +404,7 @@ static bool put_alone_plain(struct full_worker *worker, struct rows *rows, uint3
 
 /* Puts the rows that are marked new. Returns the first unanswered row. */
 INDEX_INLINE uint32_t put_rest(struct store *s, const struct chunk *w, uint32_t from,
-                               uint32_t n, uint8_t *answer, uint64_t *ref, bool wide) {
+                               uint32_t n, uint8_t *answer, uint64_t *ref, bool simd) {
   uint32_t rest[FULL_BATCH] = {0}, n_rest = 0;
   for (uint32_t i = 0; i < n; i++) {
     rest[n_rest] = i;
@@ -413,13 +413,13 @@ INDEX_INLINE uint32_t put_rest(struct store *s, const struct chunk *w, uint32_t 
   for (uint32_t k = 0; k < n_rest; k++) {
     uint32_t i = from + rest[k];
     struct sought sought = packed_row(w, rest[k]);
-    if (!put_row(s, w->probe.hash[rest[k]], &sought, &answer[i], &ref[i], wide))
+    if (!put_row(s, w->probe.hash[rest[k]], &sought, &answer[i], &ref[i], simd))
       return i;
   }
   return from + n;
 }
 
-INDEX_WIDE static uint32_t put_rest_wide(struct store *s, const struct chunk *w, uint32_t from,
+INDEX_SIMD static uint32_t put_rest_simd(struct store *s, const struct chunk *w, uint32_t from,
                                          uint32_t n, uint8_t *answer, uint64_t *ref) {
   return put_rest(s, w, from, n, answer, ref, true);
 }
@@ -436,14 +436,14 @@ static uint32_t put_many(struct full_worker *worker, struct rows *rows, uint32_t
     uint32_t n = to - from < s->rows ? to - from : s->rows;
     for (uint32_t i = 0; i < n; i++)
       w.probe.hash[i] = masked_hash(s, rows->hash[from + i]);
-    if (s->index.wide)
-      probe_wide(s, n, &w.probe);
+    if (s->index.simd)
+      probe_simd(s, n, &w.probe);
     else
       probe_all(s, n, &w.probe, false);
     pack_chunk(&w, rows, from, n);
     match_candidates(from, &w, n, answer, ref);
     rows_notify_matches(rows, from, from + n);
-    uint32_t done = s->index.wide ? put_rest_wide(s, &w, from, n, answer, ref)
+    uint32_t done = s->index.simd ? put_rest_simd(s, &w, from, n, answer, ref)
                                   : put_rest(s, &w, from, n, answer, ref, false);
     if (done < from + n)
       return done;
@@ -459,21 +459,21 @@ static uint32_t full_put(struct store_work *work, struct rows *rows, uint32_t fr
     full_review(worker, rows_is_encoded(rows, from));
   if (to - from != 1)
     return put_many(worker, rows, from, to);
-  bool ok = (work->store->index.wide ? put_alone_wide : put_alone_plain)(worker, rows, from);
+  bool ok = (work->store->index.simd ? put_alone_simd : put_alone_plain)(worker, rows, from);
   return ok ? to : from;
 }
 
 /* Also prefetches each likely state. */
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
-                            uint64_t *ref, bool wide) {
+                            uint64_t *ref, bool simd) {
   for (uint32_t i = 0; i < n; i++) {
-    ref[i] = batch_probe_one(&s->index, masked_hash(s, hash[i]), wide);
+    ref[i] = batch_probe_one(&s->index, masked_hash(s, hash[i]), simd);
     if (ref[i] != STORE_NONE)
       prefetch_vector(s, ref[i]);
   }
 }
 
-INDEX_WIDE static void guess_wide(const struct store *s, const uint64_t *hash, uint32_t n,
+INDEX_SIMD static void guess_simd(const struct store *s, const uint64_t *hash, uint32_t n,
                                   uint64_t *ref) {
   guess_all(s, hash, n, ref, true);
 }
@@ -481,8 +481,8 @@ INDEX_WIDE static void guess_wide(const struct store *s, const uint64_t *hash, u
 static void full_guess(struct store_work *work, struct rows *rows, uint32_t from, uint32_t to) {
   const struct store *s = work->store;
   const uint64_t *hash = rows->hash + from;
-  if (s->index.wide)
-    guess_wide(s, hash, to - from, rows->ref + from);
+  if (s->index.simd)
+    guess_simd(s, hash, to - from, rows->ref + from);
   else
     guess_all(s, hash, to - from, rows->ref + from, false);
 }

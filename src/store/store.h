@@ -99,7 +99,7 @@ struct store_config {
   const struct ts_batch *sample;
   struct store_halves *halves; /* for STORE_PAIRS, or NULL */
   /* For STORE_ENCODES, or NULL. Such a store has one worker, and no state is removed from it.
-   * It teaches the codec and extends it, unless the caller does that (`shares_codec`). Then it
+   * It trains the codec and extends it, unless the caller does that (`shares_codec`). Then it
    * begins to use the codec when it is first given an encoded row. */
   struct codec *codec;
   bool shares_codec;

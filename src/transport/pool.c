@@ -1,7 +1,7 @@
 /* pool.c - threads that run numbered jobs side by side. See pool.h.
  *
  * Thread i takes job i first, so that a job's data stays in one core's cache, and then any job
- * that is still unclaimed. A thread that wakes late therefore delays nobody. Waiting threads
+ * that is still unclaimed. A thread that wakes late therefore delays no other. Waiting threads
  * spin for a moment and then sleep; with more threads than cores they sleep at once.
  *
  * In a pass, each job runs once, and the caller takes part as thread 0.

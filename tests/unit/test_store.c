@@ -900,7 +900,7 @@ static void fill_index(struct index *index, struct budget *budget, uint64_t n) {
     assert_true(index_insert(index, mixed(id), id));
 }
 
-INDEX_WIDE static uint64_t find_wide(const struct index *index, uint64_t id, uint64_t *peeked) {
+INDEX_SIMD static uint64_t find_simd(const struct index *index, uint64_t id, uint64_t *peeked) {
   uint64_t *end, hash = mixed(id);
   bool further = true;
   for (uint32_t reach = 0; further && reach < INDEX_REACH; reach++)
@@ -908,16 +908,16 @@ INDEX_WIDE static uint64_t find_wide(const struct index *index, uint64_t id, uin
   return index_find(index, hash, is_it, &id, true, &end);
 }
 
-/* Entry `id` is found, with and without wide instructions. */
+/* Entry `id` is found, with and without SIMD instructions. */
 static void expect_entry(const struct index *index, uint64_t id) {
   uint64_t *end, plain = INDEX_NONE, wide = INDEX_NONE, hash = mixed(id);
   bool further = true;
   assert_int_equal(index_find(index, hash, is_it, &id, false, &end), id);
   for (uint32_t reach = 0; further && reach < INDEX_REACH; reach++)
     plain = index_peek(index, hash, reach, false, &further);
-  if (!index->wide)
+  if (!index->simd)
     return;
-  assert_int_equal(find_wide(index, id, &wide), id);
+  assert_int_equal(find_simd(index, id, &wide), id);
   assert_int_equal(wide, plain);
 }
 

@@ -21,7 +21,7 @@
 #define LARGE_RATIO 4u    /* and this many times that of another */
 #define MIN_SAVING  1024u /* bytes in all slots that justify renumbering the actions */
 
-struct census {
+struct instance_counts {
   struct ir_model *model;
   struct spawns **spawns; /* by template */
   uint32_t *instances;    /* by template: bound on the instances ever created */
@@ -34,7 +34,7 @@ static uint32_t bounded_add(uint64_t a, uint64_t b) {
 }
 
 /* Iterates the bounds on instances to a fixed point. They saturate at IR_MAX_LIVE. */
-static void count_instances(struct census *l) {
+static void count_instances(struct instance_counts *l) {
   struct ir_model *m = l->model;
   uint32_t n = m->n_processes;
   for (bool again = true; again;) {
@@ -73,7 +73,7 @@ static void add_instance(struct ir_model *m, uint32_t slot, struct ir_process *p
 
 /* The template of the only instance that runs others, provided that no process can end before
  * its last `run`. Its k-th `run` then fills slot n_active + k. UINT32_MAX if there is none. */
-static uint32_t only_runner(const struct census *l) {
+static uint32_t only_runner(const struct instance_counts *l) {
   const struct ir_model *m = l->model;
   uint32_t runner = UINT32_MAX, instances = 0, slot = 0;
   for (uint32_t p = 0; p < m->n_processes; p++)
@@ -98,7 +98,7 @@ static uint32_t only_runner(const struct census *l) {
 }
 
 /* True if other processes may move between two `run`s. */
-static bool runs_interleave(const struct census *l) {
+static bool runs_interleave(const struct instance_counts *l) {
   uint32_t bursts = 0;
   for (uint32_t p = 0; p < l->model->n_processes; p++)
     if (l->spawns[p]->any)
@@ -107,7 +107,7 @@ static bool runs_interleave(const struct census *l) {
 }
 
 /* The k-th `run` of the only runner fills process slot n_active + k. */
-static void assign_in_order(const struct census *l, uint32_t runner) {
+static void assign_in_order(const struct instance_counts *l, uint32_t runner) {
   struct ir_model *m = l->model;
   const struct spawns *f = l->spawns[runner];
   for (uint32_t i = 0; i < m->n_active; i++)
@@ -119,7 +119,7 @@ static void assign_in_order(const struct census *l, uint32_t runner) {
 }
 
 /* The arguments on which all `run`s of template q agree, or NULL if nothing is known. */
-static const struct ir_value *common_arguments(const struct census *l, uint32_t q) {
+static const struct ir_value *common_arguments(const struct instance_counts *l, uint32_t q) {
   const struct ir_model *m = l->model;
   struct ir_value *all = NULL;
   for (uint32_t p = 0; p < m->n_processes; p++) {
@@ -137,7 +137,7 @@ static const struct ir_value *common_arguments(const struct census *l, uint32_t 
 
 /* Lets each template that is ever run occupy every process slot from `fixed` on. Slot 0 is
  * excluded, since the process that executes a `run` has a lower number than the new one. */
-static void assign_anywhere(const struct census *l) {
+static void assign_anywhere(const struct instance_counts *l) {
   struct ir_model *m = l->model;
   uint32_t fixed = 0;
   for (uint32_t i = 0; i < m->n_active; i++) {
@@ -166,7 +166,7 @@ static uint64_t data_bytes(const struct ir_model *m, const struct ir_process *p)
 }
 
 /* Bounds the descendants of one instance. Beyond its children, they count as unbounded. */
-static uint32_t count_descendants(const struct census *l, uint32_t p) {
+static uint32_t count_descendants(const struct instance_counts *l, uint32_t p) {
   uint32_t n = 0;
   for (uint32_t q = 0; q < l->model->n_processes; q++)
     if (l->spawns[p]->max_instances[q] > 0)
@@ -176,7 +176,7 @@ static uint32_t count_descendants(const struct census *l, uint32_t p) {
 
 /* Marks the slots into which initial process `runner` may run the goal. A `run` fills the slot
  * after the live processes, whose number is between `low` and `high`. False if unknown. */
-static bool mark_slots(const struct census *l, uint32_t runner,
+static bool mark_slots(const struct instance_counts *l, uint32_t runner,
                        const struct spawn_globals *globals, bool *fits) {
   const struct ir_model *m = l->model;
   const struct spawns *f = spawn_analyse(m, m->active[runner], globals);
@@ -200,7 +200,7 @@ static bool mark_slots(const struct census *l, uint32_t runner,
 }
 
 /* Marks the slots that the goal may occupy. False unless only initial processes run it. */
-static bool find_slots(const struct census *l, const struct spawn_globals *globals,
+static bool find_slots(const struct instance_counts *l, const struct spawn_globals *globals,
                        bool *fits) {
   const struct ir_model *m = l->model;
   const uint32_t goal = globals->goal->index;
@@ -227,7 +227,7 @@ static void remove_instance(struct ir_model *m, struct ir_slot *s, struct ir_pro
   s->n_instances = n;
 }
 
-static void narrow_large_templates(const struct census *l) {
+static void narrow_large_templates(const struct instance_counts *l) {
   struct ir_model *m = l->model;
   struct spawn_globals *globals = NULL;
   uint64_t least = UINT32_MAX;
@@ -271,10 +271,10 @@ static void number_variables(const struct ir_model *m) {
 void ir_assign_slots(struct ir_model *m) {
   number_variables(m);
   uint32_t n = m->n_processes;
-  struct census l = {.model = m,
-                     .spawns = ARENA_ARRAY(m->arena, n, struct spawns *),
-                     .instances = ARENA_ARRAY(m->arena, n, uint32_t),
-                     .run = ARENA_ARRAY(m->arena, n, uint8_t)};
+  struct instance_counts l = {.model = m,
+                              .spawns = ARENA_ARRAY(m->arena, n, struct spawns *),
+                              .instances = ARENA_ARRAY(m->arena, n, uint32_t),
+                              .run = ARENA_ARRAY(m->arena, n, uint8_t)};
   const struct spawn_globals *globals = m->legacy.live_bound == IR_LIVE_TIGHT
                                             ? spawn_globals(m, false)
                                             : ARENA_NEW(m->arena, struct spawn_globals);

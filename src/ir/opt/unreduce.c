@@ -2,7 +2,7 @@
  *
  * These passes replace edges and initial values, but keep the originals, and record what they
  * change in place as patches. Reports need the originals, and so does a model that is compiled
- * again with other reductions or room for more processes.
+ * again with other reductions or more process slots.
  */
 #include "ir/ir.h"
 #include "ir/opt/opt.h"

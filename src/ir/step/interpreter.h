@@ -187,7 +187,7 @@ const struct step_process *step_instance(const struct step_model *, uint32_t num
 /* The location of a live process. */
 uint32_t step_location(struct interpreter *, const struct step_process *);
 bool step_is_at(struct interpreter *, const struct step_process *, uint32_t location);
-/* The number of the first channel of a process, all of whose elders are live. */
+/* The number of the first channel of a process. All older processes must be live. */
 uint32_t step_first_channel(struct interpreter *, uint32_t number);
 /* `of` is NULL if no channel has this number. */
 struct step_queue step_find_channel(struct interpreter *, int32_t number);
@@ -221,7 +221,7 @@ bool step_is_ready(struct interpreter *, const struct ir_operation *, struct ste
 
 void step_store(struct interpreter *, const struct ir_expr *target, int32_t value);
 void step_effects(struct interpreter *, const struct ir_effect *, uint32_t n);
-/* Creates a process, all of whose elders are live. */
+/* Creates a process. All older processes must be live. */
 void step_start(struct interpreter *, const struct step_process *, const int32_t *argument,
                 uint32_t n_arguments, int32_t priority);
 /* Adds a message, whose values need not be truncated. False if the buffer is full. */
@@ -271,9 +271,9 @@ bool step_accepts(struct interpreter *, const struct ir_operation *, const struc
 uint32_t step_listeners(const struct interpreter *, int32_t channel, uint32_t which,
                         const struct step_process **);
 /* Likewise the edges with which that process accepts what in->self offers on `edge`. */
-uint32_t step_takers(struct interpreter *, const struct step_process *,
-                     const struct ir_edge *edge, const struct step_offer *, uint32_t which,
-                     uint32_t *k);
+uint32_t step_matching_receives(struct interpreter *, const struct step_process *,
+                                const struct ir_edge *edge, const struct step_offer *,
+                                uint32_t which, uint32_t *k);
 bool step_has_partner(struct interpreter *, const struct ir_edge *);
 bool step_is_enabled(struct interpreter *, const struct step_process *);
 bool step_is_stuck(struct interpreter *);

@@ -130,8 +130,8 @@ bool step_accepts(struct interpreter *in, const struct ir_operation *o,
 }
 
 /* A model error in `provided` counts only if the process listens on the channel. */
-static uint32_t find_takers(struct interpreter *in, const struct step_offer *offer,
-                            uint32_t which, uint32_t *found) {
+static uint32_t find_matching_receives(struct interpreter *in, const struct step_offer *offer,
+                                       uint32_t which, uint32_t *found) {
   const uint32_t at = listening_at(in, offer->channel);
   struct interpreter clause = *in;
   if (at == TS_NONE ||
@@ -159,14 +159,14 @@ static uint32_t find_takers(struct interpreter *in, const struct step_offer *off
   return scan.n_ready;
 }
 
-uint32_t step_takers(struct interpreter *in, const struct step_process *p,
-                     const struct ir_edge *edge, const struct step_offer *offer, uint32_t which,
-                     uint32_t *k) {
+uint32_t step_matching_receives(struct interpreter *in, const struct step_process *p,
+                                const struct ir_edge *edge, const struct step_offer *offer,
+                                uint32_t which, uint32_t *k) {
   struct interpreter receiver = *in;
   receiver.self = p;
   receiver.sender = in->self;
   receiver.sender_at = edge->to;
-  const uint32_t n = find_takers(&receiver, offer, which, k);
+  const uint32_t n = find_matching_receives(&receiver, offer, which, k);
   return receiver.has_failed ? (uint32_t)step_fail(in, NULL) : n;
 }
 
@@ -176,7 +176,7 @@ bool step_has_partner(struct interpreter *in, const struct ir_edge *edge) {
   const bool offers = step_compose(in, edge, &offer);
   for (uint32_t i = 0; offers && i < in->m->stepper.n_processes && !in->has_failed; i++)
     if (is_listener(in, &in->m->process[i], offer.channel) &&
-        step_takers(in, &in->m->process[i], edge, &offer, 0, &k) > 0)
+        step_matching_receives(in, &in->m->process[i], edge, &offer, 0, &k) > 0)
       return true;
   return false;
 }

@@ -161,11 +161,11 @@ static const struct ir_edge *handshake(struct interpreter *in, uint32_t k,
   if (listeners == 0 || in->has_failed)
     return NULL;
   step_listeners(in, offer->channel, step_choose(in, listeners), &p);
-  const uint32_t takers = step_takers(in, p, edge, offer, 0, &taken);
-  if (takers == 0)
+  const uint32_t n_matching = step_matching_receives(in, p, edge, offer, 0, &taken);
+  if (n_matching == 0)
     return NULL;
-  if (takers > 1)
-    step_takers(in, p, edge, offer, step_choose(in, takers), &taken);
+  if (n_matching > 1)
+    step_matching_receives(in, p, edge, offer, step_choose(in, n_matching), &taken);
   step_hand_over(in, k);
   in->self = p;
   return step_take_over(in, taken, offer);

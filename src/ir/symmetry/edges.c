@@ -54,9 +54,9 @@ static void operate(struct machine *m, const struct ir_edge *e, struct step *s) 
   const struct faults before = machine_take_faults(m);
   s->n_fields = c->declared->n_fields;
   s->field = ARENA_ARRAY(m->network->arena, s->n_fields, uint32_t);
-  s->flags |= o.n_values != s->n_fields ? STEP_MISFIT : 0u;
+  s->flags |= o.n_values != s->n_fields ? STEP_BAD_ARITY : 0u;
   /* In DVE, such a message would leave the receiver's variables as they are. */
-  if (e->sync == IR_SEND && (s->flags & STEP_MISFIT))
+  if (e->sync == IR_SEND && (s->flags & STEP_BAD_ARITY))
     network_refuse(m->network, "a message lacks the values of its channel", e->span);
   if (o.is_send)
     send(m, &o, s);

@@ -4,7 +4,8 @@
  * any value. The orbits of the pairs of a fact and a member are the roles. So if a renaming
  * takes one member to another, the first has the same key before it as the second has after it.
  *
- * Most members have the same role in a fact, as bystanders, and that role is left out.
+ * Most members have the same role in a fact, since it does not concern them, and that role is
+ * left out.
  */
 #include "ir/symmetry/group.h"
 
@@ -84,8 +85,8 @@ static void find_roles(struct keys *k) {
       unite_pairs(k, &k->out->class[i], j, k -> group -> class.at[i].map[j]);
 }
 
-/* Appends the roles of one class in a fact. A ring has no bystanders, so there one role stands
- * for all. */
+/* Appends the roles of one class in a fact. The most common one is left out, except
+ * that in a ring one role stands for all. */
 static void add_class_roles(struct keys *k, const struct ts_class *c, uint32_t first_pair) {
   uint32_t root[TS_MAX_MEMBERS], usual = TS_NONE, most = 0, least = TS_NONE;
   for (uint32_t i = 0; i < c->n; i++)

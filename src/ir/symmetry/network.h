@@ -40,10 +40,10 @@ enum step_flag {
   STEP_RECEIVES = 32,
   STEP_SORTED = 64,
   STEP_RANDOM = 128,
-  STEP_KEEPS = 256,   /* the message stays in the channel */
-  STEP_LATE = 512,    /* the channel operation follows the effects */
-  STEP_MISFIT = 1024, /* the number of values is not that of the channel's fields */
-  STEP_RUNS = 2048    /* it starts a process, which cannot happen behind the gate */
+  STEP_KEEPS = 256,      /* the message stays in the channel */
+  STEP_LATE = 512,       /* the channel operation follows the effects */
+  STEP_BAD_ARITY = 1024, /* the number of values is not that of the channel's fields */
+  STEP_RUNS = 2048       /* it starts a process, which cannot happen behind the gate */
 };
 
 /* A term for a cell, or for an edge. */

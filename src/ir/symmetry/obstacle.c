@@ -140,7 +140,7 @@ static uint32_t find_culprit(struct diagnosis *d) {
 
 /* The earlier item with which the culprit conflicts, as a use of an id does with a scan over
  * the ids. The culprit itself if it needs no other. */
-static uint32_t find_accomplice(struct diagnosis *d, uint32_t culprit) {
+static uint32_t find_conflicting(struct diagnosis *d, uint32_t culprit) {
   uint32_t good = 0, bad = culprit;
   if (culprit == 0 || !is_symmetric(d, 0, culprit))
     return culprit;
@@ -419,7 +419,7 @@ static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
   find_ids(&r);
   read_node(d, &r, d->item.at[culprit]);
   if (r.cause < CAUSE_SCAN)
-    read_node(d, &r, d->item.at[find_accomplice(d, culprit)]);
+    read_node(d, &r, d->item.at[find_conflicting(d, culprit)]);
   if (r.reads_wide)
     find_counting(&r);
   return (struct ts_obstacle){text[r.cause], ir_position(r.span)};

@@ -12,7 +12,7 @@ struct flattener {
   const struct ir_model *original;
   struct arena *arena;
   /* the values that stay constant from an instance's creation on */
-  struct instance_constants *births;
+  struct instance_constants *constants;
   /* only reachable states matter, so a variable that is never assigned has its initial value */
   bool reachable_only;
   struct ir_variable *live; /* the number of live processes; NULL if constant */
@@ -77,8 +77,8 @@ static struct ir_channel *own_channel(const struct flattener *m, const struct ir
 /* Rewrites len() or the free capacity of a constant channel in terms of its message count.
  * Returns e if the channel is not constant. */
 static struct ir_expr *specialise_length(const struct flattener *m, struct ir_expr *e) {
-  const struct alias w =
-      alias_of(m->original, m->births, m->reachable_only ? m->instance : NULL, m->number, e->a);
+  const struct alias w = alias_of(m->original, m->constants,
+                                  m->reachable_only ? m->instance : NULL, m->number, e->a);
   if (w.one == NULL)
     return e;
   struct ir_expr *count = ARENA_NEW(m->arena, struct ir_expr);
@@ -253,7 +253,7 @@ static bool keeps_handle(const struct flattener *m, const struct ir_channel *c) 
   for (uint32_t i = 0; i < p->n_starts; i++)
     if (p->start[i].target != NULL && ir_is_read(p->start[i].target, c->handle))
       return false;
-  return value_own_channel(m->births, m->instance, m->number, &handle) == c;
+  return value_own_channel(m->constants, m->instance, m->number, &handle) == c;
 }
 
 /* Makes `process` the instance's own copy of its template, and describes it in *as. */
@@ -337,7 +337,7 @@ static void find_channels(struct flat_model *a, const struct flattener *m,
     const uint32_t instance = a->actions->at[i].move->process->index;
     if (o == NULL)
       continue;
-    which[i] = alias_of(a->original, m->births,
+    which[i] = alias_of(a->original, m->constants,
                         m->reachable_only ? a->instance[instance].instance : NULL, move->number,
                         o->channel);
     if (which[i].one != NULL)
@@ -402,7 +402,7 @@ const struct flat_model *flatten_model(const struct ir_model *m,
   struct flat_instance *instance = ARENA_ARRAY(arena, n + (size_t)1, struct flat_instance);
   struct flattener builder = {.original = m,
                               .arena = arena,
-                              .births = instance_constants(m),
+                              .constants = instance_constants(m),
                               .reachable_only = reachable_only,
                               .live = live_variable(m)};
   *plain = *m;

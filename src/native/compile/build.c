@@ -293,9 +293,9 @@ static bool open_auto(struct build *build, const struct build_parts *parts,
                        fall_back(build, parts, why);
   const bool is_interpreted = build->stats.is_interpreted;
   const bool is_final = is_interpreted && !may_replace_interpreter(build);
-  const bool is_surprise = is_interpreted && why->text.length > 0 &&
-                           (is_final || strstr(why->text.at, "internal error") != NULL);
-  if (has_compiler && is_surprise)
+  const bool is_unexpected = is_interpreted && why->text.length > 0 &&
+                             (is_final || strstr(why->text.at, "internal error") != NULL);
+  if (has_compiler && is_unexpected)
     text_printf(&build->note.text, "%s%sthe model was interpreted",
                 build->note.text.length > 0 ? "; " : "", why->text.at);
   if (!has_compiler)

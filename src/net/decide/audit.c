@@ -21,7 +21,7 @@ enum {
   SEED = 1
 };
 
-struct pursuit { /* walks towards a term */
+struct guided_walks { /* walks towards a term */
   struct net_queries queries;
   struct net_query query;
   struct walker *walker; /* NULL: not opened yet */
@@ -38,7 +38,7 @@ struct net_audit {
   const struct net_model *model;
   struct arena *arena;
   struct net_audit_counts counts;
-  struct pursuit wide;
+  struct guided_walks wide;
   struct replay replay, other; /* in the net; in a slice or the reduced net */
   bool *has_fired;             /* [transition] */
   uint8_t *tests;              /* [transition]: of the marking after it, on walks */
@@ -109,16 +109,16 @@ static bool replay_step(struct net_audit *a, struct replay *r, uint32_t t) {
   return true;
 }
 
-static void pursuit_open(struct pursuit *p, const struct net_model *model,
-                         struct arena *arena) {
+static void guided_walks_open(struct guided_walks *p, const struct net_model *model,
+                              struct arena *arena) {
   p->query = (struct net_query){.kind = NET_POSSIBLE, .term = &never};
   net_queries_begin(&p->queries, model, &p->query, 1);
   p->walker = walker_open(&p->queries, SEED, arena);
 }
 
 /* Makes one walk, which ends when the audit's cost is `end`, or where the term holds. */
-static struct net_walk pursue(struct net_audit *a, struct pursuit *p,
-                              const struct net_term *term, uint64_t end) {
+static struct net_walk walk_towards(struct net_audit *a, struct guided_walks *p,
+                                    const struct net_term *term, uint64_t end) {
   net_queries_withdraw(&p->queries, 0);
   net_queries_reopen(&p->queries);
   p->query.term = term;
@@ -129,7 +129,7 @@ static struct net_walk pursue(struct net_audit *a, struct pursuit *p,
 }
 
 /* With wide counters, a marking may be too long. */
-static struct pursuit *wide(struct net_audit *a) {
+static struct guided_walks *wide(struct net_audit *a) {
   const struct net_model *m = a->model, *wider = NULL;
   const char *why = NULL;
   if (a->wide.walker != NULL)
@@ -137,7 +137,7 @@ static struct pursuit *wide(struct net_audit *a) {
   for (uint32_t bits = 32; m->shape->n_faults > 0 && bits > m->counter_bits && wider == NULL;
        bits /= 2)
     wider = net_widen(m, bits, &why);
-  pursuit_open(&a->wide, wider != NULL ? wider : m, a->arena);
+  guided_walks_open(&a->wide, wider != NULL ? wider : m, a->arena);
   return &a->wide;
 }
 
@@ -261,8 +261,8 @@ const char *net_audit_transitions(struct net_audit *a, uint64_t cost) {
     if (t == TS_NONE || a->counts.cost >= end)
       break;
     const struct net_term enabled = {.kind = NET_FIREABLE, .n = 1, .item = &t};
-    struct pursuit *p = wide(a);
-    const struct net_walk walk = pursue(a, p, &enabled, end);
+    struct guided_walks *p = wide(a);
+    const struct net_walk walk = walk_towards(a, p, &enabled, end);
     complaint =
         test_run(a, p->queries.model, walk, p->query.answer == NET_TRUE ? t : TS_NONE, end);
   }
@@ -284,7 +284,7 @@ const char *net_audit_trap(struct net_audit *a, const uint64_t *trap) {
 const char *net_audit_unreachable(struct net_audit *a, const struct net_term *term,
                                   uint64_t cost) {
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {
-    const struct net_walk walk = pursue(a, wide(a), term, end);
+    const struct net_walk walk = walk_towards(a, wide(a), term, end);
     a->counts.walked += walk.n;
     if (a->wide.query.answer == NET_TRUE)
       return arena_printf(a->arena, "%u steps reach a marking that is said to be unreachable",
@@ -314,7 +314,7 @@ const char *net_audit_slice(struct net_audit *a, const struct net_query *query,
   const struct net_model *whole = wide(a)->queries.model;
   const uint64_t term_cost = WALKER_NANOSECONDS * distance_cost(a->net, query->term);
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {
-    const struct net_walk walk = pursue(a, &a->wide, &never, end);
+    const struct net_walk walk = walk_towards(a, &a->wide, &never, end);
     replay_begin(&a->replay, whole);
     replay_begin(&a->other, slice);
     for (uint32_t i = 0; i < walk.n && a->counts.cost < end; i++) {
@@ -374,15 +374,15 @@ static bool follows_walk(struct net_audit *a, const struct workflow *w, struct n
 
 const char *net_audit_rules(struct net_audit *a, const struct workflow *w,
                             const struct net_model *reduced, uint64_t cost) {
-  struct pursuit p;
+  struct guided_walks p;
   uint32_t longest = 0;
   for (uint32_t t = 0; t < reduced->net->n_transitions; t++)
     if (workflow_expand(w, t, NULL) > longest)
       longest = workflow_expand(w, t, NULL);
   uint32_t *run = ARENA_ARRAY(reduced->net->arena, longest, uint32_t);
-  pursuit_open(&p, reduced, reduced->net->arena);
+  guided_walks_open(&p, reduced, reduced->net->arena);
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {
-    const struct net_walk walk = pursue(a, &p, &never, end);
+    const struct net_walk walk = walk_towards(a, &p, &never, end);
     replay_begin(&a->replay, wide(a)->queries.model);
     replay_begin(&a->other, reduced);
     if (!follows_walk(a, w, walk, run, end))

@@ -36,7 +36,7 @@ struct frame {
   uint32_t rank, action, moves_left;
 };
 
-struct seeker {
+struct local_search {
   const struct near_question *question;
   uint32_t number;
   uint64_t end, order;
@@ -127,7 +127,8 @@ static bool next_action(struct near *p, struct frame *f) {
 /* ---- the search ---- */
 
 /* A node that an earlier search has left undecided is entered again. True for a witness. */
-static bool arrive(struct near *p, struct seeker *s, struct near_node node, uint32_t marks) {
+static bool arrive(struct near *p, struct local_search *s, struct near_node node,
+                   uint32_t marks) {
   const uint64_t key = (uintptr_t)s->question->key,
                  id = (uint64_t)node.state << 32 | node.marking;
   uint32_t visit = pair_map_find(&p->visit_index, key, id);
@@ -154,7 +155,7 @@ static bool arrive(struct near *p, struct seeker *s, struct near_node node, uint
 
 /* Takes the next step from the top of the stack, or pops that. One order in four does not begin
  * with the first move. True for a witness. */
-static bool advance(struct near *p, struct seeker *s) {
+static bool advance(struct near *p, struct local_search *s) {
   struct frame *f = &p->frame.at[p->frame.n - 1];
   const uint32_t n = p->move.n - f->first_move;
   s->is_partial |= n > 0 && p->work >= s->end;
@@ -181,10 +182,10 @@ static bool advance(struct near *p, struct seeker *s) {
 enum near_truth near_seek(struct near_question *question, struct near_node start) {
   struct near *p = question->near;
   question->inner_work = question->work >> p->shift;
-  struct seeker s = {.question = question,
-                     .number = p->is_refuted.n,
-                     .end = p->work + question->work,
-                     .order = bits_next_random(&p->random)};
+  struct local_search s = {.question = question,
+                           .number = p->is_refuted.n,
+                           .end = p->work + question->work,
+                           .order = bits_next_random(&p->random)};
   const uint32_t first_frame = p->frame.n, first_move = p->move.n;
   *ARENA_PUSH(p->arena, &p->is_refuted) = false;
   bool is_found = arrive(p, &s, start, 0);

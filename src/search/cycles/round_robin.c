@@ -1,7 +1,8 @@
 /* round_robin.c - a probe for fair cycles. See round_robin.h.
  *
  * A process always prefers the same of its events, so a run soon repeats. Brent's algorithm
- * notices that: it compares each state with an anchor, which moves on at doubling distances.
+ * notices that: it compares each state with an earlier one, the tortoise, which moves on at
+ * doubling distances.
  */
 #include "search/cycles/round_robin.h"
 
@@ -17,9 +18,9 @@ struct state {
   uint32_t length;
 };
 
-/* What the run has met since the anchor. The masks are sets of goals (fairness.h). `enabled`
+/* What the run has met since the tortoise. The masks are sets of goals (fairness.h). `enabled`
  * and `disabled` mean in some state. */
-struct lap {
+struct segment {
   uint64_t length, goals, enabled, disabled;
 };
 
@@ -38,10 +39,10 @@ struct probe {
   const struct ts *ts;
   uint64_t seed, fired;
   uint32_t scheduled,
-      anchor_scheduled; /* the scheduled process, as a goal bit; the same at the anchor */
-  struct state now, next, anchor;
+      tortoise_scheduled; /* the scheduled process, as a goal bit; the same at the tortoise */
+  struct state now, next, tortoise;
   uint8_t *spare; /* a row */
-  struct lap lap;
+  struct segment segment;
 };
 
 /* The cyclic distance from bit p->scheduled up to the next bit of `movers`, the processes that
@@ -120,10 +121,10 @@ static bool step(struct probe *p, struct region_path *path) {
     worker_check_limits(w);
   if (c.distance == NO_CHOICE || w->search->stop || !region_add(p->region, path, c.event))
     return false;
-  p->lap.length++;
-  p->lap.goals |= c.movers | ts_code(p->ts)->marks(p->ts, from.row, from.length, c.event);
-  p->lap.enabled |= enabled;
-  p->lap.disabled |= ~enabled;
+  p->segment.length++;
+  p->segment.goals |= c.movers | ts_code(p->ts)->marks(p->ts, from.row, from.length, c.event);
+  p->segment.enabled |= enabled;
+  p->segment.disabled |= ~enabled;
   if (c.movers != 0)
     p->scheduled = (p->scheduled + c.distance + 1) % FAIR_GOALS;
   p->now = p->next;
@@ -131,35 +132,35 @@ static bool step(struct probe *p, struct region_path *path) {
   return true;
 }
 
-/* True if the lap has all marks, and each process moved or is excused: under weak fairness by
- * being disabled somewhere, under strong fairness by never being enabled. */
+/* True if the segment has all marks, and each process moved or is excused: under weak fairness
+ * by being disabled somewhere, under strong fairness by never being enabled. */
 static bool is_fair(const struct probe *p) {
   const bool weak = p->region->worker->search->options->fairness == SEARCH_WEAK;
-  const uint64_t excused = weak ? p->lap.disabled : ~p->lap.enabled;
+  const uint64_t excused = weak ? p->segment.disabled : ~p->segment.enabled;
   const uint64_t marks = bits_lowest(p->ts->shape->n_marks);
-  return (fair_goals(p->fair) & ~p->lap.goals & (marks | ~excused)) == 0;
+  return (fair_goals(p->fair) & ~p->segment.goals & (marks | ~excused)) == 0;
 }
 
-static void set_anchor(struct probe *p) {
-  memcpy(p->anchor.row, p->now.row, p->now.length);
-  p->anchor.length = p->now.length;
-  p->anchor_scheduled = p->scheduled;
-  p->lap = (struct lap){0};
+static void set_tortoise(struct probe *p) {
+  memcpy(p->tortoise.row, p->now.row, p->now.length);
+  p->tortoise.length = p->now.length;
+  p->tortoise_scheduled = p->scheduled;
+  p->segment = (struct segment){0};
 }
 
-/* Returns the length of the fair accepting cycle that the run closes, or 0. Back at the anchor
- * with the same process scheduled, the run would only repeat itself. */
+/* Returns the length of the fair accepting cycle that the run closes, or 0. Back at the
+ * tortoise with the same process scheduled, the run would only repeat itself. */
 static uint64_t follow(struct probe *p, uint64_t events, struct region_path *path) {
-  set_anchor(p);
+  set_tortoise(p);
   for (uint64_t most = 2; p->fired < events && step(p, path);) {
-    const bool is_back = p->now.length == p->anchor.length &&
-                         memcmp(p->now.row, p->anchor.row, p->now.length) == 0;
+    const bool is_back = p->now.length == p->tortoise.length &&
+                         memcmp(p->now.row, p->tortoise.row, p->now.length) == 0;
     if (is_back && is_fair(p))
-      return p->lap.length;
-    if (is_back && p->scheduled == p->anchor_scheduled)
+      return p->segment.length;
+    if (is_back && p->scheduled == p->tortoise_scheduled)
       break;
-    if (p->lap.length == most) {
-      set_anchor(p);
+    if (p->segment.length == most) {
+      set_tortoise(p);
       most *= 2;
     }
   }
@@ -182,7 +183,7 @@ uint64_t round_robin_probe(struct fair *fair, struct region *r, uint64_t seed, u
                     .seed = seed,
                     .now.row = rows,
                     .next.row = rows + stride,
-                    .anchor.row = rows + 2 * stride,
+                    .tortoise.row = rows + 2 * stride,
                     .spare = rows + 3 * stride};
   p.now.length = s->store_kind->get(r->worker->store, r->ref(r->context, 0), rows);
   const uint64_t length = follow(&p, *events, path);

@@ -47,10 +47,10 @@ struct forget {
   uint64_t *initial; /* finished hashes of the initial states, if there are several; or NULL */
   uint64_t full;     /* the value of a saturated counter */
   uint32_t shift;    /* of the node, above the counter */
-  bool counted;      /* the order needs the gains of open states */
+  bool has_gains;    /* the order needs the gains of open states */
   uint64_t n_saturated;       /* states with saturated counters */
   uint8_t overflows[ACTIONS]; /* overflows in a row; above PATIENCE, the states skipped since */
-  struct gain gain;           /* if counted */
+  struct gain gain;           /* with has_gains */
 };
 
 /* ONE is a count of 1 at the counter's position in a state's bits. */
@@ -128,7 +128,7 @@ static bool is_new(const struct gain *g, uint64_t bits) {
 /* Adds `more` to the gain of the open state with these bits. */
 static void add(const struct gain *g, uint64_t bits, int32_t more) {
   const struct forget_config *config = &g->once->config;
-  config->order->counted(*config->frontier, node_of(g, bits), more);
+  config->order->add_gain(*config->frontier, node_of(g, bits), more);
 }
 
 /* Hashes and looks up the rows, dropping model errors. `left` is the result of the model's call
@@ -240,7 +240,7 @@ static uint32_t counter_bits(const struct ts_shape *shape) {
 }
 
 /* True if the order is best:pseudo-root, which sorts by gain. */
-static bool is_counted(const struct frontier_kind *order) {
+static bool needs_gains(const struct frontier_kind *order) {
   return (order->traits & FRONTIER_COUNTED) != 0;
 }
 
@@ -282,9 +282,9 @@ static struct forget *open_method(const struct forget_config *config) {
   f->ts = config->ts;
   f->full = (UINT64_C(1) << bits) - 1;
   f->shift = SHORTAGE_SHIFT + bits;
-  f->counted = is_counted(config->order);
+  f->has_gains = needs_gains(config->order);
   if (once_begin(&f->once, config) && note_initial(f) &&
-      (!f->counted || gain_begin(&f->gain, &f->once, f->full)) &&
+      (!f->has_gains || gain_begin(&f->gain, &f->once, f->full)) &&
       shortage_begin(&f->shortage, &f->once, f->full))
     return f;
   close_method(f);
@@ -332,7 +332,7 @@ static void begin_counting(struct forget *f, const struct rows *rows, uint32_t i
   const uint64_t counter = initial_counter(f, rows, i);
   uint64_t bits = ONE * counter | shortage_bits(&f->shortage, rows->number[i]);
   f->n_saturated += counter == f->full ? 1 : 0;
-  if (f->counted && rows->number[i] != STORE_NONE)
+  if (f->has_gains && rows->number[i] != STORE_NONE)
     bits |= rows->number[i] << f->shift;
   once_set_bits(&f->once, rows->ref[i], bits);
 }
@@ -374,7 +374,7 @@ static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t
 /* Deletes the state if no event is left to arrive, unless a lack of memory has forced a
  * fallback to state caching. */
 static void closed(struct forget *f, uint64_t ref, const uint8_t *row, uint32_t length) {
-  if (f->counted)
+  if (f->has_gains)
     gain_closed(&f->gain, ref);
   uint64_t bits = once_bits(&f->once, ref);
   if (counter_of(f, bits) == 0 && !shortage_is_caching(&f->shortage))
@@ -401,7 +401,7 @@ static uint64_t evict(struct forget *f, uint64_t n) {
 
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
   return SHORTAGE_SHIFT + counter_bits(shape) +
-         (is_counted(options->order.kind) ? NODE_BITS : 0u);
+         (needs_gains(options->order.kind) ? NODE_BITS : 0u);
 }
 
 static bool serialize(struct forget *f, struct sink *sink) {

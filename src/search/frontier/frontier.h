@@ -148,7 +148,7 @@ struct frontier_kind {
 
   /* With FRONTIER_COUNTED: adds `more` to the gain of a waiting node, which starts at 0
    * (forget/pseudo_root.c). */
-  void (*counted)(struct frontier *, uint32_t node, int32_t more);
+  void (*add_gain)(struct frontier *, uint32_t node, int32_t more);
 
   /* These four go with FRONTIER_MIGRATES. The first returns the bytes that the order would need
    * for a migration to this kind of store. */

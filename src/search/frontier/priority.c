@@ -17,7 +17,7 @@ struct frontier {
   struct frontier_config config;
   struct rows rows;
   struct heap heap;
-  struct buckets buckets; /* replaces the heap for PRIORITY_COUNTED */
+  struct buckets buckets; /* replaces the heap for PRIORITY_GAIN */
   uint32_t node;          /* being expanded, or TDTREE_NONE */
   bool done;              /* all of its events were fired */
   struct ts_event cursor; /* otherwise the first unfired event */
@@ -61,7 +61,7 @@ bool priority_ready(struct frontier *f, bool flush, struct open_range *range) {
 }
 
 static uint64_t n_open(const struct frontier *f) {
-  return f->keys == PRIORITY_COUNTED ? f->buckets.n : f->heap.n;
+  return f->keys == PRIORITY_GAIN ? f->buckets.n : f->heap.n;
 }
 
 static bool add(struct frontier *f, uint32_t node, const uint8_t *row, uint32_t length) {
@@ -70,14 +70,14 @@ static bool add(struct frontier *f, uint32_t node, const uint8_t *row, uint32_t 
     return heap_add(&f->heap, measure_of(f->config.measure, row, length), node);
   case PRIORITY_RANDOM:
     return heap_add(&f->heap, bits_next_random(&f->random), node);
-  case PRIORITY_COUNTED:
+  case PRIORITY_GAIN:
     return buckets_add(&f->buckets, node);
   }
   return false;
 }
 
 static uint32_t take(struct frontier *f) {
-  if (f->keys == PRIORITY_COUNTED)
+  if (f->keys == PRIORITY_GAIN)
     return buckets_take(&f->buckets);
   uint32_t node = heap_first(&f->heap).node;
   heap_take(&f->heap);
@@ -161,8 +161,8 @@ bool priority_can_save(const struct frontier *f) {
 bool priority_serialize(struct frontier *f, struct sink *sink) {
   sink_pass(sink, &f->random, sizeof f->random);
   f->root_done = true;
-  return f->keys == PRIORITY_COUNTED ? buckets_serialize(&f->buckets, sink)
-                                     : heap_serialize(&f->heap, sink);
+  return f->keys == PRIORITY_GAIN ? buckets_serialize(&f->buckets, sink)
+                                  : heap_serialize(&f->heap, sink);
 }
 
 void priority_report(const struct frontier *f, struct search_stats *stats) {

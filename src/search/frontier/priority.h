@@ -6,7 +6,7 @@
 #include "search/frontier/frontier.h"
 
 /* The source of a state's key: the user's measure, a random number, or the pseudo-root gain. */
-enum priority_key { PRIORITY_MEASURED, PRIORITY_RANDOM, PRIORITY_COUNTED };
+enum priority_key { PRIORITY_MEASURED, PRIORITY_RANDOM, PRIORITY_GAIN };
 
 /* As in struct frontier_kind. */
 struct frontier *priority_open(const struct frontier_config *, enum priority_key);
@@ -21,7 +21,7 @@ bool priority_can_save(const struct frontier *);
 bool priority_serialize(struct frontier *, struct sink *);
 void priority_report(const struct frontier *, struct search_stats *);
 
-/* Initialises all functions of a frontier_kind except open and counted. */
+/* Initialises all functions of a frontier_kind except open and add_gain. */
 #define PRIORITY_FUNCTIONS                                                                     \
   .close = priority_close, .ready = priority_ready, .settled = priority_settled,               \
   .next = priority_next, .push = priority_push, .add = priority_add,                           \

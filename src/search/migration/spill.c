@@ -2,7 +2,7 @@
  *
  * The queue is read in order and the links only for a counterexample, so that costs little
  * time. It happens once, when memory runs out and no migration helps, or when one needs the
- * room.
+ * memory.
  */
 #include "search/migration/migration.h"
 

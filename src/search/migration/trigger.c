@@ -69,10 +69,10 @@ static bool is_memory_short(struct search *s) {
   /* The real free memory decides only if the program is much larger than its allowance. */
   const uint64_t nominal = budget_left_nominal(s->budget), real = budget_left(s->budget);
   /* A copy also replaces the refs in the queue, which may be longer than packed states. */
-  const uint64_t at_stake =
+  const uint64_t affected =
       usage.reserved +
       (search_must_copy(s, s->migration.next) ? budget_used(s->budget, BUDGET_OPEN) : 0);
-  return at_stake > limit / TRIGGER_MIN_STORE &&
+  return affected > limit / TRIGGER_MIN_STORE &&
          ((nominal <= limit / 2 && nominal <= needed + margin) ||
           (real <= limit / 2 && real <= needed + margin / 2));
 }

@@ -1,2 +1,3 @@
-search_sources += files('caching.c', 'statistics.c', 'lineage.c', 'locality.c', 'owcty.c', 'pace.c', 'parallel.c',
-  'partition.c', 'round.c', 'saved.c', 'team.c', 'trace.c', 'waiting.c', 'wire.c')
+search_sources += files('caching.c', 'statistics.c', 'parent_log.c', 'locality.c', 'owcty.c',
+  'pace.c', 'parallel.c', 'partition.c', 'round.c', 'saved.c', 'team.c', 'trace.c', 'waiting.c',
+  'wire.c')

@@ -267,13 +267,13 @@ static uint64_t sweep_first(const struct partition *p) {
 /* The predecessor of a state; its parent is STORE_NONE if there is none. Sets *again if this
  * state was queried before. LINK has left all of the set in `seen`, and each query removes
  * one. */
-static struct lineage_step sweep_link(struct partition *p, uint64_t number, bool *again) {
+static struct parent_link sweep_link(struct partition *p, uint64_t number, bool *again) {
   struct sweep *s = p->sweep;
   const union entry entry = s->entry[number];
   *again = !bits_test(s->seen, number);
   bits_clear(s->seen, number);
-  return (struct lineage_step){entry.parent == UINT32_MAX ? STORE_NONE : entry.parent,
-                               s->sender[number], entry.nth};
+  return (struct parent_link){entry.parent == UINT32_MAX ? STORE_NONE : entry.parent,
+                              s->sender[number], entry.nth};
 }
 
 /* ---- the passes ---- */
@@ -305,27 +305,27 @@ static uint64_t narrow(struct team *t) {
 }
 
 /* Collective: replaces a state by its predecessor, and says whether the state was queried
- * before. Here a lineage_step also names a state, by `partition` and its number in `parent`.
+ * before. Here a parent_link also names a state, by `partition` and its number in `parent`.
  * False if time ran out. */
-static bool step_back(struct team *t, struct lineage_step *state, bool *again) {
+static bool step_back(struct team *t, struct parent_link *state, bool *again) {
   struct partition *p = team_partition(t, state->partition);
   *again = false;
   if (p != NULL)
     *state = sweep_link(p, state->parent, again);
   else
-    *state = (struct lineage_step){0};
+    *state = (struct parent_link){0};
   return trace_share(t, state, again);
 }
 
 /* Collective: follows the links from a state of the set in this partition, to a state on a
  * cycle. False if time ran out. */
-static bool find_cycle(struct team *t, uint32_t partition, struct lineage_step *at) {
+static bool find_cycle(struct team *t, uint32_t partition, struct parent_link *at) {
   const struct partition *p = team_partition(t, partition);
   uint64_t first = p == NULL ? 0 : sweep_first(p);
   transport_merge(&t->transport, &first, sizeof first);
-  *at = (struct lineage_step){first, partition, 0};
+  *at = (struct parent_link){first, partition, 0};
   for (bool again = false; at->parent != STORE_NONE && !again;) {
-    struct lineage_step before = *at;
+    struct parent_link before = *at;
     if (!step_back(t, &before, &again))
       return false;
     *at = again ? *at : before;
@@ -335,8 +335,8 @@ static bool find_cycle(struct team *t, uint32_t partition, struct lineage_step *
 
 /* Collective: returns the length of the cycle, or 0 if time ran out. Unless `end` is NULL,
  * writes its events so that they end there. */
-static uint64_t trace_cycle(struct team *t, struct lineage_step start, struct ts_event *end) {
-  struct lineage_step at = start;
+static uint64_t trace_cycle(struct team *t, struct parent_link start, struct ts_event *end) {
+  struct parent_link at = start;
   uint64_t n = 0;
   do {
     bool again;
@@ -351,8 +351,7 @@ static uint64_t trace_cycle(struct team *t, struct lineage_step start, struct ts
 
 /* Collective: the path to a cycle and round it. Returns the cycle's length, or 0 if memory or
  * time ran out. */
-static uint64_t trace_lasso(struct team *t, struct lineage_step start,
-                            struct team_route *path) {
+static uint64_t trace_lasso(struct team *t, struct parent_link start, struct team_route *path) {
   const uint64_t n = trace_cycle(t, start, NULL);
   if (n == 0 || !trace_stem(t, start.partition, start.parent, n, path))
     return 0;
@@ -366,7 +365,7 @@ static uint64_t trace_lasso(struct team *t, struct lineage_step start,
  * result has an internal error, and so is inconclusive. */
 static bool note_cycle(struct team *t, uint32_t partition) {
   struct team_route path = {0};
-  struct lineage_step start;
+  struct parent_link start;
   uint64_t n = 0;
   run_pass(t, sweep_begin_link);
   if (t->stop)

@@ -68,7 +68,7 @@ static void configure_order(struct frontier_config *config) {
 static uint32_t keep_parents(void *partition, struct rows *rows, uint32_t from, uint32_t to,
                              bool put) {
   struct partition *p = partition;
-  return !put || lineage_add(&p->lineage, rows, from, to) ? to : from;
+  return !put || parent_log_add(&p->parent_log, rows, from, to) ? to : from;
 }
 
 /* The options of the whole, with the store's sizes divided among the partitions. What concerns
@@ -158,7 +158,7 @@ static bool serialize_own(struct partition *p, struct sink *sink) {
   waiting_serialize(p, sink);
   if (p->team->summaries != NULL)
     sink_pass(sink, summary_of(p), team_summary_bytes(p->team));
-  return lineage_serialize(&p->lineage, sink) &&
+  return parent_log_serialize(&p->parent_log, sink) &&
          serialize_words(p, sink, BUDGET_OPEN, &p->unref, &p->unref_capacity, &p->n_unrefs) &&
          serialize_words(p, sink, BUDGET_OTHER, &p->targets, &p->target_capacity,
                          &p->n_targets);
@@ -209,7 +209,7 @@ static bool open_rows(struct partition *p) {
 /* The proviso of partial order reduction is deferred until the owners of the successors have
  * answered (waiting.c).
  *
- * p->lineage replaces the sequential search's way of rebuilding paths. */
+ * p->parent_log replaces the sequential search's way of rebuilding paths. */
 static bool open_parts(struct partition *p) {
   const struct team *t = p->team;
   const struct search_options *whole = t->whole.options;
@@ -273,7 +273,7 @@ bool partition_create(struct team *t, uint32_t i) {
   p->me = i;
   p->status = &t->status[i];
   p->budget = budget;
-  p->lineage.budget = budget;
+  p->parent_log.budget = budget;
   p->options = options_of(p);
   search_begin(&p->search, &p->worker, t->whole.ts, &p->options, budget, &p->result);
   return true;
@@ -289,7 +289,7 @@ void partition_close(struct partition *p) {
   rows_close(&p->arrived, budget);
   pack_close(p->pack);
   waiting_close(p);
-  lineage_free(&p->lineage);
+  parent_log_free(&p->parent_log);
   budget_free(budget, BUDGET_OPEN, p->out, cursor_bytes(p));
   array_free(budget, BUDGET_OPEN, p->unref, p->unref_capacity * sizeof *p->unref);
   array_free(budget, BUDGET_OTHER, p->targets, p->target_capacity * sizeof *p->targets);

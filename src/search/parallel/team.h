@@ -15,14 +15,14 @@
  *   waiting.c    expanded states that wait for answers: the proviso, references to nodes
  *   caching.c    state caching; locality.c chooses its partition function
  *   owcty.c      accepting cycles
- *   trace.c      counterexamples; lineage.c keeps the parents
+ *   trace.c      counterexamples; parent_log.c has the parents
  *   statistics.c sums the statistics
  */
 #ifndef CAIRN_SEARCH_PARALLEL_TEAM_H
 #define CAIRN_SEARCH_PARALLEL_TEAM_H
 
 #include "search/core.h"
-#include "search/parallel/lineage.h"
+#include "search/parallel/parent_log.h"
 
 #include "transport/transport.h"
 #include "ts/pack.h"
@@ -176,7 +176,7 @@ struct partition {
   bool encodes;               /* those boxes hold encoded states */
   bool has_uncovered;         /* its codec has observed a state that it cannot encode */
   struct pack *pack;          /* if rows travel packed */
-  struct lineage lineage;
+  struct parent_log parent_log;
   uint8_t *waiting; /* the ring of waiters */
   uint64_t *unref;  /* queued unref messages: partition << 32 | node */
   uint64_t n_unrefs, unref_capacity;
@@ -360,7 +360,7 @@ struct team_route {
 
 /* Collective: as transport_merge(), for one step of a path. False in all ranks, with an
  * internal error, if a limit leaves no time for more steps. */
-bool trace_share(struct team *, struct lineage_step *, bool *flag);
+bool trace_share(struct team *, struct parent_link *, bool *flag);
 /* Collective: fills a route with the path to a state, leaving space for `more` events. False if
  * memory or time ran out. The route must be closed in either case. */
 bool trace_stem(struct team *, uint32_t partition, uint64_t number, uint64_t more,

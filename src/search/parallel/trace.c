@@ -12,11 +12,11 @@
 #include <string.h>
 
 /* Each step is a collective operation, so a long path can take minutes on a network. */
-bool trace_share(struct team *t, struct lineage_step *step, bool *flag) {
+bool trace_share(struct team *t, struct parent_link *step, bool *flag) {
   if (t->transport.ranks == NULL)
     return true;
   struct {
-    struct lineage_step step;
+    struct parent_link step;
     uint32_t flag, is_overdue;
   } shared = {*step, *flag, guard_must_stop() && guard_tick_overdue(NULL)};
   transport_merge(&t->transport, &shared, sizeof shared);
@@ -48,12 +48,12 @@ bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t mo
                 struct team_route *path) {
   *path = (struct team_route){0};
   bool lacks_memory = !reserve(t, path, more + 1);
-  for (struct lineage_step at = {number, partition, 0}; at.parent != STORE_NONE;) {
+  for (struct parent_link at = {number, partition, 0}; at.parent != STORE_NONE;) {
     const struct partition *p = team_partition(t, at.partition);
     if (p != NULL)
-      at = lineage_get(&p->lineage, at.parent);
+      at = parent_log_get(&p->parent_log, at.parent);
     else
-      at = (struct lineage_step){0};
+      at = (struct parent_link){0};
     lacks_memory = lacks_memory || !reserve(t, path, path->n + 1 + more);
     bool any_lacks_memory = lacks_memory;
     if (!trace_share(t, &at, &any_lacks_memory) || lacks_memory || any_lacks_memory)

@@ -116,7 +116,7 @@ static enum dd_status audit(struct racer *x) {
   return status;
 }
 
-static void crown(struct racer *x) {
+static void declare_winner(struct racer *x) {
   struct race *r = x->race;
   assert(r->winner == NULL && x->space->is_audited);
   r->winner = x;
@@ -142,7 +142,7 @@ static enum dd_status conclude(struct racer *x) {
   status = ask_all(x, GATE_PROOF);
   if (status == DD_FINE && r->error_lap == 0 &&
       (x->state != RACER_LEAVING || r->report.end == SYMBOLIC_ANSWERED))
-    crown(x);
+    declare_winner(x);
   return status;
 }
 

@@ -2,8 +2,9 @@
  * the answers.
  *
  * Until a racer has won, only the examiner (state.h) calls these. The answers that rest on a
- * complete set are published together with its racer's victory, under one hold of the lock. The
- * functions that return a status release the lock meanwhile, and fail as racer_lock() does.
+ * complete set are published together with the choice of the winner, under one hold of the
+ * lock. The functions that return a status release the lock meanwhile, and fail as racer_lock()
+ * does.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_AGENDA_H
 #define CAIRN_SEARCH_SYMBOLIC_AGENDA_H

@@ -18,9 +18,9 @@
 #include <string.h>
 
 enum {
-  FIRST_ALLOWANCE = 1 << 20,
-  CROWDED_ALLOWANCE = 1 << 8,
-  ALLOWANCE_FACTOR = 4,
+  FIRST_WORK_LIMIT = 1 << 20,
+  CROWDED_WORK_LIMIT = 1 << 8,
+  WORK_LIMIT_FACTOR = 4,
   /* A tentative race declines a question after this much more work for each state. An explicit
    * search has then answered it, or soon will. */
   WORK_PER_STATE = 32
@@ -50,7 +50,7 @@ static bool has_racer(const struct race *r, uint32_t question, enum racer_step s
   return false;
 }
 
-static bool is_unattended(const struct race *r, uint32_t question) {
+static bool lacks_running_racer(const struct race *r, uint32_t question) {
   return is_open_late(r, question) && !has_racer(r, question, STEP_RUNNING);
 }
 
@@ -173,7 +173,7 @@ static void poll_question(void *racer) {
 static uint64_t most_work(const struct racer *x) {
   return (uint64_t)fmin(0x1p62,
                         x->race->options->is_tentative
-                            ? FIRST_ALLOWANCE + WORK_PER_STATE * (double)x->space->count.states
+                            ? FIRST_WORK_LIMIT + WORK_PER_STATE * (double)x->space->count.states
                             : INFINITY);
 }
 
@@ -252,7 +252,7 @@ static void help(struct racer *x) {
   const uint32_t n = r->options->n_questions;
   for (uint32_t k = n - 1; k > 0 && x->question == TS_NONE; k--) {
     const uint32_t i = (r->late.turn + k) % n;
-    if (is_wanted(r, i) && is_unattended(r, i) && !has_racer(r, i, STEP_PARKED))
+    if (is_wanted(r, i) && lacks_running_racer(r, i) && !has_racer(r, i, STEP_PARKED))
       x->question = i;
   }
   if (x->question != TS_NONE)
@@ -275,15 +275,15 @@ void answering_begin(struct racer *x) {
   assert(x == r->winner && count_questions(r, is_open_late) > 0);
   dismiss_others(x);
   x->state = RACER_WON;
-  r->late.allowance =
-      r->options->is_crowded ? CROWDED_ALLOWANCE : FIRST_ALLOWANCE + x->space->d.work / 2;
+  r->late.work_limit =
+      r->options->is_crowded ? CROWDED_WORK_LIMIT : FIRST_WORK_LIMIT + x->space->d.work / 2;
 }
 
 /* It is cancelled if the copy would cost as much as a turn. */
 static void copy_set(void *racer) {
   const struct racer *x = racer;
   struct space *s = x->space;
-  const uint64_t until = s->d.work + FIRST_ALLOWANCE + s->d.work / 2;
+  const uint64_t until = s->d.work + FIRST_WORK_LIMIT + s->d.work / 2;
   if (!layers_copy(&x->race->late.copy, &s->d, s->reached, x->cell, 0, until))
     dd_leave(&s->d, DD_CANCELLED);
 }
@@ -308,11 +308,11 @@ static bool has_helpers(const struct race *r) {
 /* Goes on to the next open question; if possible, to one that no helper is working on. */
 static uint32_t pass_turn(struct race *r) {
   bool (*suits)(const struct race *, uint32_t) =
-      count_questions(r, is_unattended) > 0 ? is_unattended : is_open_late;
+      count_questions(r, lacks_running_racer) > 0 ? lacks_running_racer : is_open_late;
   do {
     r->late.turn = r->late.turn + 1 < r->options->n_questions ? r->late.turn + 1 : 0;
-    if (r->late.turn == 0 && r->late.allowance < UINT64_MAX >> 8)
-      r->late.allowance *= ALLOWANCE_FACTOR;
+    if (r->late.turn == 0 && r->late.work_limit < UINT64_MAX >> 8)
+      r->late.work_limit *= WORK_LIMIT_FACTOR;
   } while (!suits(r, r->late.turn));
   return r->late.turn;
 }
@@ -328,8 +328,9 @@ static void take_turn(struct racer *x) {
   x->question = pass_turn(r);
   const bool takes_turns =
       count_questions(r, is_open_late) > 1 || symbolic_must_yield(r->options);
-  const bool is_last_try = !takes_turns || r->late.allowance >= most_work(x);
-  const enum dd_status status = try_question(x, is_last_try ? most_work(x) : r->late.allowance);
+  const bool is_last_try = !takes_turns || r->late.work_limit >= most_work(x);
+  const enum dd_status status =
+      try_question(x, is_last_try ? most_work(x) : r->late.work_limit);
   if (status == DD_NO_MEMORY && r->late.stage == COPY_MADE)
     dismiss_others(x);
   else if (status != DD_STOPPED && (status != DD_POSTPONED || is_last_try))
@@ -343,8 +344,7 @@ void answering_step(struct racer *x) {
     copy(x);
   else if (x->state == RACER_HELPING)
     help(x);
-  else if (r->late.stage == COPY_UNMADE && r->most_cores > 1 &&
-           count_questions(r, is_wanted) > 1)
+  else if (r->late.stage == COPY_NONE && r->most_cores > 1 && count_questions(r, is_wanted) > 1)
     call_helpers(x);
   else
     take_turn(x);

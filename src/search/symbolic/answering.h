@@ -2,10 +2,10 @@
  * bounds, in its complete set.
  *
  * These differ in cost by orders of magnitude, so the winner takes them round robin. Each turn
- * has a work limit, the *allowance*, which grows after each round. A question that exceeds it
- * is aborted. It restarts in the next round, and finds many of its intermediate results in the
- * operation cache (diagram.h). With allowances of 1, 4 and 16, a question that needs 3 is thus
- * answered by the second round, even behind one that needs 1000.
+ * has a work limit, which grows after each round. A question that exceeds it is aborted. It
+ * restarts in the next round, and finds many of its intermediate results in the operation cache
+ * (diagram.h). With limits of 1, 4 and 16, a question that needs 3 is thus answered by the
+ * second round, even behind one that needs 1000.
  *
  * On spare cores the other exact racers become *helpers*. Each rebuilds the set in a space of
  * its own, and then stays with one question until that is answered. The winner passes over a

@@ -108,7 +108,7 @@ static enum dd_status search(struct racer *x) {
   struct race *r = x->race;
   const struct space *s = x->space;
   const uint64_t lap = ranking_lap(x);
-  if (r->options->is_tentative && ranking_is_hopeless(x) &&
+  if (r->options->is_tentative && ranking_should_give_up(x) &&
       !has_state(r, ORDER_KINDS, RACER_PRESENTING)) {
     racers_end(r, SYMBOLIC_POOR);
     return DD_FINE;
@@ -145,7 +145,7 @@ static void restart(struct racer *x) {
   begin_laps(r);
 }
 
-/* A wide counter is wide in most orders. But a racer that only had a spare core does not speak
+/* A wide counter is wide in most orders. But a racer that only had a spare core does not decide
  * for the others, and none does for one that presents its set. */
 static void take_too_wide(struct racer *x) {
   struct race *r = x->race;

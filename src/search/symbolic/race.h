@@ -2,8 +2,8 @@
  * orders or with an abstraction (coarse.h).
  *
  * This module runs their steps, and decides what follows from a failure. state.h has their
- * states, and says which thread owns what. ranking.h chooses the racers that run, crew.h gives
- * them threads, and agenda.h checks the states that they reach.
+ * states, and says which thread owns what. ranking.h chooses the racers that run, thread_pool.h
+ * gives them threads, and agenda.h checks the states that they reach.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_RACE_H
 #define CAIRN_SEARCH_SYMBOLIC_RACE_H

@@ -41,7 +41,7 @@ static bool runs_alone(const struct racer *x) {
   return true;
 }
 
-/* Steps that run side by side advance the report's work only as far as the foremost of them. */
+/* Steps that run side by side advance the report's work only as far as the furthest of them. */
 static void charge(struct racer *x) {
   struct symbolic_report *report = &x->race->report;
   if (x->space == NULL)
@@ -257,8 +257,9 @@ static void enter_next_state(struct racer *x) {
   atomic_store(&x->stop, false);
 }
 
-/* `stop` also interrupts a garbage collection, which ruins the space. The answers need the
- * winner's, so unless the caller stops the race, that racer goes on to its next poll. */
+/* `stop` also interrupts a garbage collection, which leaves the space unusable. The answers
+ * need the winner's, so unless the caller stops the race, that racer goes on to its next poll.
+ */
 void racer_dismiss(struct racer *x, enum racer_state next) {
   assert(next == RACER_OUT || next == RACER_NEW || next == RACER_YIELDED);
   assert(next == RACER_OUT || x != x->race->winner);

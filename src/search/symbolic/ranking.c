@@ -7,18 +7,18 @@
 #include <math.h>
 
 enum {
-  /* The handicap of a racer that has as many states as its best rival had after the same lap.
+  /* The penalty of a racer that has as many states as its best rival had after the same lap.
    * Otherwise it is multiplied by the square of the ratio of their states. */
-  HANDICAP = 24,
-  MAX_HANDICAP = 64,
-  RING_PART = 4,     /* divides the laps and HANDICAP in a breadth-first race, which is short */
+  PENALTY = 24,
+  MAX_PENALTY = 64,
+  RING_PART = 4,     /* divides the laps and PENALTY in a breadth-first race, which is short */
   FORCED_PART = 256, /* divides the laps, when tests ask for short ones */
   /* After this lap, a favourite is poor if it exceeds WORK_PER_STATE. The others then get a
-   * lower handicap. If none overtakes it, a tentative race ends: it is unlikely to finish. But
+   * lower penalty. If none overtakes it, a tentative race ends: it is unlikely to finish. But
    * it goes on while a state costs the explicit search even more. */
   JUDGED_LAP = 1 << 23,
   WORK_PER_STATE = 16,
-  POOR_HANDICAP = 12,
+  POOR_PENALTY = 12,
   STALLED_WORK =
       128, /* per state, as on a wide counter: the others then run their first laps */
   /* Spare steps end once the race uses this part of its memory, or the job has this part left.
@@ -64,9 +64,9 @@ struct racer *ranking_worst(struct race *r) {
   return found;
 }
 
-static double handicap_of(const struct racer *x) {
+static double penalty_of(const struct racer *x) {
   const struct race *r = x->race;
-  const double even = r->options->is_breadth_first ? HANDICAP / (double)RING_PART : HANDICAP;
+  const double even = r->options->is_breadth_first ? PENALTY / (double)RING_PART : PENALTY;
   double best = -INFINITY;
   if (x->laps.n == 0)
     return even;
@@ -91,7 +91,7 @@ static double due_of(const struct racer *x, const struct racer *favourite) {
   if (x->laps.n == 0 && work_per_state(favourite) > STALLED_WORK)
     return 0;
   return (double)ranking_lap(x) *
-         fmin(is_poor(favourite) ? POOR_HANDICAP : MAX_HANDICAP, handicap_of(x));
+         fmin(is_poor(favourite) ? POOR_PENALTY : MAX_PENALTY, penalty_of(x));
 }
 
 /* Whose turn it is on one core. */
@@ -108,7 +108,7 @@ static const struct racer *next_racer(const struct race *r, const struct racer *
   return next;
 }
 
-bool ranking_is_hopeless(const struct racer *x) {
+bool ranking_should_give_up(const struct racer *x) {
   const struct race *r = x->race;
   return x == ranking_favourite(r) && is_poor(x) && x == next_racer(r, x) &&
          work_per_state(x) > (double)atomic_load(&r->rival_work);
@@ -118,20 +118,21 @@ bool ranking_is_hopeless(const struct racer *x) {
 
 struct standings {
   const struct racer *favourite, *next;
-  const struct racer *destined; /* to win, by a test; or NULL */
-  bool has_cores, has_memory;   /* for spare steps */
-  bool is_clearing;             /* some racer is leaving, and no step may begin before it has */
+  const struct racer *forced_winner; /* chosen by a test; or NULL */
+  bool has_cores, has_memory;        /* for spare steps */
+  bool is_clearing; /* some racer is leaving, and no step may begin before it has */
 };
 
-static const struct racer *find_destined(const struct race *r) {
+static const struct racer *find_forced_winner(const struct race *r) {
   const struct racer *x = r->options->winner == 0 ? NULL : &r->racer[r->options->winner - 1];
   return x != NULL && competes(x) && (!racer_is_coarse(x) || coarse_is_due(r)) ? x : NULL;
 }
 
 static struct standings survey(const struct race *r, uint32_t cores) {
-  struct standings s = {
-      .favourite = ranking_favourite(r), .destined = find_destined(r), .has_cores = cores > 1};
-  s.next = s.destined != NULL ? s.destined : next_racer(r, s.favourite);
+  struct standings s = {.favourite = ranking_favourite(r),
+                        .forced_winner = find_forced_winner(r),
+                        .has_cores = cores > 1};
+  s.next = s.forced_winner != NULL ? s.forced_winner : next_racer(r, s.favourite);
   s.has_memory = r->options->is_crowded ||
                  (budget_used_all(r->budget) < budget_limit(r->budget) / SPARE_PART &&
                   budget_left(r->whole) > budget_limit(r->whole) / LEFT_PART);
@@ -145,7 +146,7 @@ static bool may_begin(const struct racer *x, const struct standings *s) {
       x->state == RACER_YIELDED)
     return false;
   return !racer_examines(x) ||
-         (x->race->examiner == NULL && (s->destined == NULL || s->destined == x));
+         (x->race->examiner == NULL && (s->forced_winner == NULL || s->forced_winner == x));
 }
 
 /* As due_of(), for any racer; INFINITY if it should take no spare step. */
@@ -174,7 +175,10 @@ static struct rank rank_of(const struct racer *x, const struct standings *s) {
   if (x == s->next)
     return (struct rank){.class = RANK_DUE};
   const double due = s->has_cores && s->has_memory ? spare_due_of(x, s) : INFINITY;
-  return (struct rank){due < INFINITY ? RANK_SPARE : has_begun ? RANK_SHELVED : RANK_NONE, due};
+  return (struct rank){due < INFINITY ? RANK_SPARE
+                       : has_begun    ? RANK_SUSPENDED
+                                      : RANK_NONE,
+                       due};
 }
 
 /* The first lap has one core, so that a small model needs no more threads, and its results

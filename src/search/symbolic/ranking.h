@@ -2,11 +2,11 @@
  *
  * An exact racer runs in *laps*, each of which doubles its total work. The *favourite* is the
  * one that has found the most states. On one core, any other gets about 1/h of the favourite's
- * work, where its *handicap* h grows with how far it was behind its best rival at equal work.
+ * work, where its penalty h grows with how far it was behind its best rival at equal work.
  * With h = 24, it runs its first lap, to work 1, before the favourite goes from 16 to 32.
  *
- * A racer that has not run yet has a handicap too, so the first order runs alone for a while.
- * Handicaps are bounded, so no order starves while memory lasts. On one core, the order of the
+ * A racer that has not run yet has a penalty too, so the first order runs alone for a while.
+ * Penalties are bounded, so no order starves while memory lasts. On one core, the order of the
  * laps depends only on counts, and is reproducible.
  *
  * With more cores the favourite keeps one. The others take *spare* steps ahead of their turns,
@@ -28,7 +28,7 @@ const struct racer *ranking_favourite(const struct race *);
 /* The exact racer in RACER_SEARCHING that has the lowest score; or NULL. */
 struct racer *ranking_worst(struct race *);
 /* True if it is the favourite, makes poor progress, and all others have had their chance. */
-bool ranking_is_hopeless(const struct racer *);
+bool ranking_should_give_up(const struct racer *);
 
 /* Sets the rank of each racer, and returns how many may run at once. */
 uint32_t ranking_update(struct race *);

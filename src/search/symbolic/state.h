@@ -1,9 +1,11 @@
 /* state.h - the data of the race (race.h) and of its racers, and which thread owns what.
  *
- * A racer works in *steps*. One thread of the crew (crew.h) runs a step from beginning to end,
- * and is the racer's *owner* meanwhile. The owner holds the race's lock, except between
+ * A racer works in *steps*. One thread of the pool (thread_pool.h) runs a step from beginning
+ * to end, and is the racer's *owner* meanwhile. The owner holds the race's lock, except between
  * racer_unlock() and racer_lock(), where it does all the long work on its own space. So the
  * functions that take a race or a racer are called with the lock, unless they say otherwise.
+ *
+ * ranking.h defines laps and the favourite, and answering.h turns and helpers.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_STATE_H
 #define CAIRN_SEARCH_SYMBOLIC_STATE_H
@@ -53,7 +55,7 @@ struct rank { /* a racer's claim to a core (ranking.h); the lower, the better */
     RANK_COARSE,    /* it has had less than its share */
     RANK_DUE,       /* the next lap is its own */
     RANK_SPARE,     /* it would not run if there were one core */
-    RANK_SHELVED,   /* a spare step for which there is no longer a core or memory */
+    RANK_SUSPENDED, /* a spare step for which there is no longer a core or memory */
     RANK_NONE
   } class;
   double due; /* within its class */
@@ -145,9 +147,9 @@ struct race {
   struct count count;          /* the largest so far */
   bool is_count_final;
   struct {
-    uint64_t allowance; /* the work of a turn of the winner */
-    uint32_t turn;      /* the question of its last one */
-    enum { COPY_UNMADE, COPY_MADE, COPY_GONE } stage;
+    uint64_t work_limit; /* the work of a turn of the winner */
+    uint32_t turn;       /* the question of its last one */
+    enum { COPY_NONE, COPY_MADE, COPY_GONE } stage;
     struct layers copy; /* of its set; constant while it is COPY_MADE */
   } late;
 };

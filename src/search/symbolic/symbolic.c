@@ -3,16 +3,16 @@
  *   paused --start--> running --wait--> awaited --> held --> paused
  *
  * An awaited race is held at its next answer, and any at its limit of work or its end. It has
- * paused once its crew (crew.h) has parked all steps. An inline race has no stack of its own to
- * pause on, so it first completes its step.
+ * paused once its pool (thread_pool.h) has parked all steps. An inline race has no stack of its
+ * own to pause on, so it first completes its step.
  */
 #include "search/symbolic/symbolic.h"
 
-#include "search/symbolic/crew.h"
 #include "search/symbolic/race.h"
 #include "search/symbolic/racer.h"
 #include "search/symbolic/ranking.h"
 #include "search/symbolic/sets.h"
+#include "search/symbolic/thread_pool.h"
 
 #include "base/clock.h"
 #include "base/thread.h"
@@ -29,7 +29,7 @@ static const double NEWS_SECONDS = 0.01;
 
 struct symbolic {
   struct race race;
-  struct crew crew;
+  struct thread_pool pool;
   /* The caller's. */
   size_t bytes;
   int32_t *cells; /* for symbolic_contains(), which must not disturb a parked step */
@@ -112,10 +112,10 @@ void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
   struct symbolic_report *r = &s->race.report;
   lock(s);
   s->until = work < UINT64_MAX - r->work ? r->work + work : UINT64_MAX;
-  if (crew_is_paused(&s->crew) && r->end == SYMBOLIC_RUNNING && !has_news(s)) {
+  if (thread_pool_is_paused(&s->pool) && r->end == SYMBOLIC_RUNNING && !has_news(s)) {
     s->is_awaited = is_awaited;
     s->clocked = clock_now();
-    if (!crew_resume(&s->crew))
+    if (!thread_pool_resume(&s->pool))
       r->end = SYMBOLIC_NO_MEMORY;
   }
   unlock(s);
@@ -129,9 +129,9 @@ static bool wait_for(struct symbolic *s, double seconds) {
     seconds = seconds > 0 ? seconds : NEWS_SECONDS;
   }
   const struct timespec end = thread_deadline(seconds);
-  if (!crew_is_paused(&s->crew) && seconds > 0)
-    pthread_cond_timedwait(&s->crew.has_paused, &s->race.lock, &end);
-  const bool has_paused = crew_is_paused(&s->crew);
+  if (!thread_pool_is_paused(&s->pool) && seconds > 0)
+    pthread_cond_timedwait(&s->pool.has_paused, &s->race.lock, &end);
+  const bool has_paused = thread_pool_is_paused(&s->pool);
   s->n_seen = has_paused ? count_news(s) : s->n_seen;
   unlock(s);
   return has_paused;
@@ -142,7 +142,7 @@ static void work_inline(struct symbolic *s, struct waiter waiter) {
   s->waiter = waiter;
   s->is_awaited = true;
   s->clocked = clock_now();
-  crew_work_inline(&s->crew);
+  thread_pool_work_inline(&s->pool);
   s->waiter.goes_on = NULL;
   unlock(s);
 }
@@ -177,10 +177,10 @@ void symbolic_compete(struct symbolic *s, uint64_t work) {
 
 void symbolic_stop(struct symbolic *s) {
   lock(s);
-  if (crew_is_paused(&s->crew))
+  if (thread_pool_is_paused(&s->pool))
     s->clocked = clock_now();
   stop_racers(s);
-  crew_close(&s->crew);
+  thread_pool_close(&s->pool);
   unlock(s);
 }
 
@@ -197,13 +197,13 @@ void symbolic_set_cores(struct symbolic *s, uint32_t cores) {
   lock(s);
   r->cores = r->options->is_inline ? 1 : cores;
   r->most_cores = r->cores > r->most_cores ? r->cores : r->most_cores;
-  crew_reassign(&s->crew);
+  thread_pool_reassign(&s->pool);
   unlock(s);
 }
 
 uint32_t symbolic_wanted_cores(struct symbolic *s) {
   lock(s);
-  const uint32_t ready = ranking_count_ready(&s->race), most = s->crew.max_workers;
+  const uint32_t ready = ranking_count_ready(&s->race), most = s->pool.max_workers;
   unlock(s);
   return ready == 0 || most == 0 ? 1 : ready < most ? ready : most;
 }
@@ -248,7 +248,7 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
                .options = options,
                .whole = budget,
                .lock = PTHREAD_MUTEX_INITIALIZER},
-      .crew = {.race = &s->race, .stack_bytes = stack, .goes_on = goes_on, .context = s},
+      .pool = {.race = &s->race, .stack_bytes = stack, .goes_on = goes_on, .context = s},
       .bytes = bytes};
   struct race *r = &s->race;
   r->path_capacity = (uint64_t *)(s + 1);
@@ -260,7 +260,7 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
   r->is_proved = (bool *)(r->is_withdrawn + n);
   r->budget = budget_share(budget, options->max_bytes);
   race_open(r);
-  if (r->budget != NULL && crew_open(&s->crew))
+  if (r->budget != NULL && thread_pool_open(&s->pool))
     return s;
   budget_close(r->budget);
   budget_free(budget, BUDGET_OTHER, s, bytes);

@@ -31,7 +31,7 @@ struct symbolic_options {
   uint32_t n_questions;
   enum search_fairness fairness;
   bool deadlock_is_error, ignores_properties;
-  bool is_for_claims;     /* nobody asks about safety, unless an error comes before a claim's */
+  bool is_for_claims;     /* safety is not wanted, unless an error comes before a claim's */
   bool errors_are_limits; /* model errors are overflows of a net's counters, which may widen */
   bool is_tentative;      /* it gives up if it makes poor progress */
   bool is_audited;

@@ -35,7 +35,7 @@ struct conversion {
 };
 
 /* True if the tree can be deferred. The method must accept candidates from a conversion, the
- * strategy use only the criteria in `known`, and no observer need to hear of closed states.
+ * strategy use only the criteria in `known`, and no observer need closed states.
  * Half of the cache must hold a batch of rows, since the conversion happens only between
  * batches. */
 bool late_is_possible(const struct worker *w) {

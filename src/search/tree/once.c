@@ -106,8 +106,9 @@ bool once_listen(struct tree *tree) {
   if (!unfired_open(tree))
     return false;
   w->on_match = (struct rows_match_hook){met, tree, 0};
-  unsigned hears = WATCH_FIRED | WATCH_ANSWERED | WATCH_LOOKED_UP | (nodes ? WATCH_CLOSED : 0u);
-  watches_add(&w->watches, (struct watch){.events = hears,
+  unsigned events =
+      WATCH_FIRED | WATCH_ANSWERED | WATCH_LOOKED_UP | (nodes ? WATCH_CLOSED : 0u);
+  watches_add(&w->watches, (struct watch){.events = events,
                                           .context = tree,
                                           .fired = fired,
                                           .answered = answered,

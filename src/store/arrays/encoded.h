@@ -33,13 +33,13 @@ void encoded_free(struct encoded *);
 /* Slow path of encoded_reserve(): starts a block, or widens the last one. */
 bool encoded_extend(struct encoded *, uint32_t bytes);
 
-/* Makes room for a state of this size. False if memory ran out. */
+/* Reserves space for a state of this size. False if memory ran out. */
 static inline bool encoded_reserve(struct encoded *e, uint32_t bytes) {
   return __builtin_expect(e->n % ENCODED_BLOCK != 0 && bytes <= e->bytes, 1) ||
          encoded_extend(e, bytes);
 }
 
-/* Appends a state for which room was made. */
+/* Appends a state for which space was reserved. */
 static inline void encoded_add(struct encoded *e, struct codec_state state) {
   assert(e->at != NULL && state.bytes <= e->bytes);
   uint8_t *at = e->at + e->n++ % ENCODED_BLOCK * e->bytes;

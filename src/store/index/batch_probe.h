@@ -25,12 +25,12 @@ struct batch_probe {
  * `row` is NULL. Rows whose tag is there are added to `likely`. The others become `pending` if
  * the bucket is full. */
 INDEX_INLINE void batch_probe_at(const struct index *index, struct batch_probe *probe,
-                                 const uint32_t *row, uint32_t n, uint32_t reach, bool wide) {
+                                 const uint32_t *row, uint32_t n, uint32_t reach, bool simd) {
   uint32_t likely = probe->n_likely, pending = 0;
   for (uint32_t k = 0; k < n; k++) {
     uint32_t i = row ? row[k] : k;
     bool further;
-    uint64_t id = index_peek(index, probe->hash[i], reach, wide, &further);
+    uint64_t id = index_peek(index, probe->hash[i], reach, simd, &further);
     probe->likely[likely] = i;
     probe->id[likely] = id;
     likely += id != INDEX_NONE ? 1 : 0;
@@ -43,24 +43,24 @@ INDEX_INLINE void batch_probe_at(const struct index *index, struct batch_probe *
 
 /* Probes the first n rows, in all buckets within reach. */
 INDEX_INLINE void batch_probe_rows(const struct index *index, uint32_t n,
-                                   struct batch_probe *probe, bool wide) {
+                                   struct batch_probe *probe, bool simd) {
   probe->n_likely = 0;
-  batch_probe_at(index, probe, NULL, n, 0, wide);
+  batch_probe_at(index, probe, NULL, n, 0, simd);
   for (uint32_t reach = 1; probe->n_pending > 0 && reach < INDEX_REACH; reach++) {
     for (uint32_t k = 0; k < probe->n_pending; k++)
       index_prefetch_at(index, probe->hash[probe->pending[k]], reach);
-    batch_probe_at(index, probe, probe->pending, probe->n_pending, reach, wide);
+    batch_probe_at(index, probe, probe->pending, probe->n_pending, reach, simd);
   }
 }
 
 /* The first entry with the tag of this hash, or INDEX_NONE. This version uses branches, so that
  * the processor can speculate into the next rows while it waits for a bucket. That suits the
  * few rows of a depth-first search, where no other loads are in flight. */
-INDEX_INLINE uint64_t batch_probe_one(const struct index *index, uint64_t hash, bool wide) {
+INDEX_INLINE uint64_t batch_probe_one(const struct index *index, uint64_t hash, bool simd) {
   bool further = true;
   uint64_t id = INDEX_NONE;
   for (uint32_t reach = 0; further && id == INDEX_NONE && reach < INDEX_REACH; reach++)
-    id = index_peek(index, hash, reach, wide, &further);
+    id = index_peek(index, hash, reach, simd, &further);
   return id;
 }
 

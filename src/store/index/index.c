@@ -243,7 +243,7 @@ bool index_open(struct index *index, struct budget *budget, enum budget_purpose 
                 bool skewed) {
   *index = (struct index){.budget = budget, .purpose = purpose, .skewed = skewed};
 #if defined(__x86_64__)
-  index->wide = __builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi") &&
+  index->simd = __builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi") &&
                 __builtin_cpu_supports("bmi2");
 #endif
   index->bucket = budget_map(budget, purpose, INDEX_PAGE, false);

@@ -15,12 +15,12 @@
 #include <assert.h>
 
 /* Marks functions that compare a whole bucket with vector instructions. They may be called only
- * if index->wide is set. */
+ * if index->simd is set. */
 #if defined(__x86_64__)
 #include <immintrin.h>
-#define INDEX_WIDE __attribute__((target("avx2,bmi,bmi2")))
+#define INDEX_SIMD __attribute__((target("avx2,bmi,bmi2")))
 #else
-#define INDEX_WIDE
+#define INDEX_SIMD
 #endif
 
 #define INDEX_INLINE static inline __attribute__((always_inline))
@@ -71,7 +71,7 @@ static inline void index_prefetch(const struct index *index, uint64_t hash) {
 
 #if defined(__x86_64__)
 /* Bit i is set if slot i has the tag of `want`, or is free and that tag is 0. */
-INDEX_WIDE static inline uint32_t index_hits_wide(const uint64_t *bucket, uint64_t want,
+INDEX_SIMD static inline uint32_t index_hits_simd(const uint64_t *bucket, uint64_t want,
                                                   uint32_t id_bits) {
   const __m256i wanted = _mm256_set1_epi64x((long long)want), zero = _mm256_setzero_si256();
   const __m128i shift = _mm_cvtsi32_si128((int)id_bits);
@@ -85,15 +85,15 @@ INDEX_WIDE static inline uint32_t index_hits_wide(const uint64_t *bucket, uint64
 #endif
 
 /* A bit for each slot of the bucket that may hold an entry with the tag of `want`. Free slots
- * may be included; they follow the used ones and yield the id INDEX_NONE. `wide` must be a
+ * may be included; they follow the used ones and yield the id INDEX_NONE. `simd` must be a
  * constant; it selects the vector version. */
 INDEX_INLINE uint32_t index_hits(const uint64_t *bucket, uint64_t want, uint32_t id_bits,
-                                 bool wide) {
+                                 bool simd) {
 #if defined(__x86_64__)
-  if (wide)
-    return index_hits_wide(bucket, want, id_bits);
+  if (simd)
+    return index_hits_simd(bucket, want, id_bits);
 #endif
-  (void)wide;
+  (void)simd;
   uint32_t hits = 0;
   for (uint32_t i = 0; i < INDEX_SLOTS; i++)
     hits |= (uint32_t)((bucket[i] ^ want) >> id_bits == 0) << i;
@@ -103,10 +103,10 @@ INDEX_INLINE uint32_t index_hits(const uint64_t *bucket, uint64_t want, uint32_t
 /* The first id with this hash's tag in the bucket `reach` after the home, or INDEX_NONE. Sets
  * *further if the search must continue in the next bucket. It is branch-free. */
 INDEX_INLINE uint64_t index_peek(const struct index *index, uint64_t hash, uint32_t reach,
-                                 bool wide, bool *further) {
+                                 bool simd, bool *further) {
   uint64_t top = index_top(hash), want = top << index->id_bits;
   const uint64_t *bucket = index->bucket[index_home(index, top) + reach];
-  uint32_t hits = index_hits(bucket, want, index->id_bits, wide);
+  uint32_t hits = index_hits(bucket, want, index->id_bits, simd);
   uint32_t first = (uint32_t)__builtin_ctz(hits | 1u << INDEX_SLOTS) % INDEX_SLOTS;
   *further = !hits & (bucket[INDEX_SLOTS - 1] != 0);
   return hits ? (bucket[first] ^ want) - 1 : INDEX_NONE;
@@ -116,13 +116,13 @@ INDEX_INLINE uint64_t index_peek(const struct index *index, uint64_t hash, uint3
  * is the first bucket within reach that is not full, or NULL if there is none. */
 INDEX_INLINE uint64_t index_find(const struct index *index, uint64_t hash,
                                  bool (*same)(const void *, uint64_t id), const void *context,
-                                 bool wide, uint64_t **end) {
+                                 bool simd, uint64_t **end) {
   uint64_t top = index_top(hash), home = index_home(index, top);
   uint64_t want = top << index->id_bits;
   *end = NULL;
   for (uint32_t reach = 0; reach < INDEX_REACH; reach++) {
     uint64_t *bucket = index->bucket[home + reach];
-    for (uint32_t hits = index_hits(bucket, want, index->id_bits, wide); hits;
+    for (uint32_t hits = index_hits(bucket, want, index->id_bits, simd); hits;
          hits &= hits - 1) {
       uint64_t id = (bucket[__builtin_ctz(hits)] ^ want) - 1;
       if (__builtin_expect(id != INDEX_NONE && same(context, id), 1))

@@ -25,7 +25,7 @@ struct index {
   uint64_t (*bucket)[INDEX_SLOTS]; /* `homes` of them, and INDEX_REACH - 1 spare ones */
   uint64_t homes;
   uint32_t id_bits; /* low bits of a slot: id + 1, 0 if free; above them the tag */
-  bool wide;        /* the processor has the instructions for INDEX_WIDE */
+  bool simd;        /* the processor has the instructions for INDEX_SIMD */
   bool skewed;      /* the hashes may be far from uniform */
   uint64_t ample;   /* double while smaller than this: more memory, less work */
   bool tight;       /* grow by only a sixth at a time: less memory, more work */

@@ -1,3 +1,3 @@
 store_sources += files(
-  'cut.c', 'halves.c', 'nodes.c', 'parts.c', 'relative.c', 'seams.c', 'tuples.c',
+  'cut.c', 'halves.c', 'nodes.c', 'parts.c', 'relative.c', 'boundaries.c', 'tuples.c',
   'vary.c', 'work.c')

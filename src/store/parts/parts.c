@@ -1,7 +1,7 @@
 /* parts.c - builds, saves and loads the trees over the leaves of a state, which all workers
  * share. See parts.h.
  *
- * seams.c decides where states are cut. This file builds a balanced tree over each half or
+ * boundaries.c decides where states are cut. This file builds a balanced tree over each half or
  * component, and gives each position a table.
  *
  * Varying lengths need no special case: a packed state starts with its length, which is thus in
@@ -10,7 +10,7 @@
 #include "store/parts/parts.h"
 
 #include "store/arrays/save.h"
-#include "store/parts/seams.h"
+#include "store/parts/boundaries.h"
 #include "store/parts/tuples.h"
 
 #include <assert.h>
@@ -34,19 +34,19 @@ static void build_top(struct parts *p, uint32_t from, uint32_t to) {
   p->top[p->tops++] = build(p, from, to);
 }
 
-static void build_components(struct parts *p, const struct seams *m) {
+static void build_components(struct parts *p, const struct boundaries *m) {
   for (uint32_t from = 0, to; from < p->leaves; from = to) {
-    uint32_t end = seams_component_end(m, p->position[from].left);
+    uint32_t end = boundaries_component_end(m, p->position[from].left);
     for (to = from + 1; to < p->leaves && p->position[to].left < end;)
       to++;
     build_top(p, from, to);
   }
 }
 
-static void build_trees(struct parts *p, const struct seams *m) {
+static void build_trees(struct parts *p, const struct boundaries *m) {
   uint32_t at = 0;
   for (uint32_t i = 0; i < p->leaves; i++) {
-    uint32_t end = seams_next(m, at);
+    uint32_t end = boundaries_next(m, at);
     assert(end - at <= 64);
     p->position[i] = (struct parts_position){.left = at, .right = end - at};
     at = end;
@@ -99,10 +99,10 @@ static bool open_cut(struct parts *p, const struct ts_shape *shape, const uint64
 }
 
 static bool open_trees(struct parts *p, const struct store_config *config,
-                       const struct seams *m) {
+                       const struct boundaries *m) {
   uint32_t bits = config->hash_bits;
   p->bits = m->bits;
-  p->leaves = seams_count(m);
+  p->leaves = boundaries_count(m);
   if (!allocate_block(p))
     return false;
   build_trees(p, m);
@@ -112,12 +112,12 @@ static bool open_trees(struct parts *p, const struct store_config *config,
 }
 
 bool parts_open(struct parts *p, const struct store_config *config, enum parts_form form) {
-  struct seams seams = {0};
+  struct boundaries boundaries = {0};
   *p = (struct parts){.budget = config->budget};
   p->pack = pack_open(config->shape, config->budget);
-  bool opened = p->pack && seams_open(&seams, config, pack_header(p->pack), form) &&
-                open_trees(p, config, &seams);
-  seams_close(&seams, config->budget);
+  bool opened = p->pack && boundaries_open(&boundaries, config, pack_header(p->pack), form) &&
+                open_trees(p, config, &boundaries);
+  boundaries_close(&boundaries, config->budget);
   if (!opened)
     parts_close(p);
   return opened;

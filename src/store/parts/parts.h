@@ -9,9 +9,9 @@
 #ifndef CAIRN_STORE_PARTS_PARTS_H
 #define CAIRN_STORE_PARTS_PARTS_H
 
+#include "store/parts/boundaries.h"
 #include "store/parts/cut.h"
 #include "store/parts/nodes.h"
-#include "store/parts/seams.h"
 #include "store/store.h"
 
 #include "base/sink.h"

@@ -107,7 +107,7 @@ static inline void relative_list(const struct relative_tables *s, struct relativ
 
 /* relative_matches() for tuples that fit in registers. */
 CUT_INLINE bool relative_matches_pair(const struct relative_tables *s, const struct relative *w,
-                                      const struct single *row, uint64_t id, bool wide) {
+                                      const struct single *row, uint64_t id, bool simd) {
   const struct tuples_field *field = s->tuples.field;
   const struct tuples_ones *ones = s->tuples.ones;
   tuples_pair stored = tuples_load_pair(&s->tuples, id, w->stored);
@@ -118,7 +118,7 @@ CUT_INLINE bool relative_matches_pair(const struct relative_tables *s, const str
     struct relative_range range = relative_tops(s, all, bits);
     for (uint32_t k = range.from; k < range.to; k++) {
       differs &= ~tuples_as_pair(ones[k].word);
-      if (!single_matches(&s->parts, down, row, k, tuples_pair_get(stored, field[k]), wide))
+      if (!single_matches(&s->parts, down, row, k, tuples_pair_get(stored, field[k]), simd))
         return false;
     }
   }
@@ -127,7 +127,7 @@ CUT_INLINE bool relative_matches_pair(const struct relative_tables *s, const str
 
 /* relative_matches() for tuples of any length. */
 CUT_INLINE bool relative_matches_long(const struct relative_tables *s, const struct relative *w,
-                                      const struct single *row, uint64_t id, bool wide) {
+                                      const struct single *row, uint64_t id, bool simd) {
   const struct tuples *t = &s->tuples;
   const struct tuples_field *field = t->field;
   uint64_t *stored = w->stored, *differs = w->differs, *base = w->from, all_words = 0;
@@ -140,7 +140,7 @@ CUT_INLINE bool relative_matches_long(const struct relative_tables *s, const str
     struct relative_range range = relative_tops(s, all, bits);
     for (uint32_t k = range.from; k < range.to; k++) {
       tuples_clear(differs, field[k]);
-      if (!single_matches(&s->parts, down, row, k, tuples_get(stored, field[k]), wide))
+      if (!single_matches(&s->parts, down, row, k, tuples_get(stored, field[k]), simd))
         return false;
     }
   }
@@ -151,9 +151,9 @@ CUT_INLINE bool relative_matches_long(const struct relative_tables *s, const str
 
 /* Whether the current row equals the stored state `id`. */
 CUT_INLINE bool relative_matches(const struct relative_tables *s, const struct relative *w,
-                                 const struct single *row, uint64_t id, bool wide) {
-  return s->tuples.words <= TUPLES_PAIR ? relative_matches_pair(s, w, row, id, wide)
-                                        : relative_matches_long(s, w, row, id, wide);
+                                 const struct single *row, uint64_t id, bool simd) {
+  return s->tuples.words <= TUPLES_PAIR ? relative_matches_pair(s, w, row, id, simd)
+                                        : relative_matches_long(s, w, row, id, simd);
 }
 
 enum relative_result { RELATIVE_FITS, RELATIVE_WIDE, RELATIVE_NONE };
@@ -163,7 +163,7 @@ enum relative_result { RELATIVE_FITS, RELATIVE_WIDE, RELATIVE_NONE };
  * but one does not fit its field. RELATIVE_NONE: a part is unknown or, with `add`, memory ran
  * out. */
 CUT_INLINE enum relative_result relative_number(struct relative_tables *s, struct relative *w,
-                                                const struct single *row, bool add, bool wide) {
+                                                const struct single *row, bool add, bool simd) {
   enum relative_result result = RELATIVE_FITS;
   uint64_t *tuple = w->tuple, *base = w->from;
   uint32_t *changed = w->changed, *down = w->parts.down, *numbers = w->number;
@@ -171,7 +171,7 @@ CUT_INLINE enum relative_result relative_number(struct relative_tables *s, struc
   for (uint32_t i = 0; i < s->tuples.words; i++)
     tuple[i] = base[i];
   for (uint32_t i = 0, n = w->n_changed; i < n; i++) {
-    uint32_t k = changed[i], number = single_number(&s->parts, down, row, k, add, wide);
+    uint32_t k = changed[i], number = single_number(&s->parts, down, row, k, add, simd);
     struct tuples_field field = s->tuples.field[k];
     if (number == NODES_NONE)
       return RELATIVE_NONE;

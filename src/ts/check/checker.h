@@ -31,7 +31,7 @@ bool check_find_unreached(const struct ts_notes *, const uint8_t *executed,
                           const uint8_t *reached, char text[CHECK_SENTENCE]);
 /* A hash of the values of all properties and atoms in a state, and of which fail. */
 uint64_t check_labels(const struct ts *, const uint8_t *state, uint32_t length);
-/* True if a model error is a limit of Cairn, or a lack of room for processes or channels. */
+/* True if a model error is a limit of Cairn, or a lack of slots for processes or channels. */
 bool check_is_limit(const struct ts_shape *, const struct ts_edge *);
 
 /* A bitmap that makes successors() skip all actions but a range. */

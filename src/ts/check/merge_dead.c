@@ -79,7 +79,7 @@ struct removal_walk {
   const bool *removes; /* by action: it removes an ended process */
   struct removal_side late, early;
   uint64_t *random;
-  bool is_omitted;        /* the reduction leaves removals out, and does not only hasten them */
+  bool is_omitted;        /* the reduction leaves removals out, rather than doing them early */
   uint32_t joined_length; /* as in struct ts_facts; the walk ends at such a removal */
 };
 
@@ -120,9 +120,9 @@ static enum removal_result settle(const struct removal_walk *w, struct removal_s
   return REMOVAL_UNTESTED;
 }
 
-/* Whether the late side has an error that ended processes may cause. They take up room, and the
- * reduction need not preserve a lack of it. They also keep their `xr` and `xs`, as they do in a
- * model that omits removals. */
+/* Whether the late side has an error that ended processes may cause. They take up slots, and
+ * the reduction need not preserve a lack of them. They also keep their `xr` and `xs`, as they
+ * do in a model that omits removals. */
 static bool has_error_of_ended(const struct removal_walk *w) {
   const struct ts_shape *shape = w->ts->shape;
   const struct ts_batch *late = &w->late.list->batch;

@@ -411,16 +411,16 @@ static void add_steps(struct conflict_builder *m, uint32_t step, const struct st
 
 /* Computes a step's set from matrix row `number`, and stores the set's number in *set. The
  * step's own process is left out, since it is in the process set anyway. Bit n_locations says
- * that the step is visible or otherwise barred from reduced sets. Fails as intern_row() does.
+ * that the step is visible or otherwise excluded from reduced sets. Fails as intern_row() does.
  *
- * A step is barred if the proviso relies on it to close a cycle (CLOSES_CYCLE), or if it may
+ * A step is excluded if the proviso relies on it to close a cycle (CLOSES_CYCLE), or if it may
  * enable a process that a weakly fair run starves (ENABLES). An enabled timeout or GLOBAL step
  * is taken to conflict with every other process. */
 static bool make_row(struct conflict_builder *m, uint32_t step, enum step_state state,
                      uint32_t number, uint32_t *set) {
   const struct ts_control *c = m->control;
   const struct relations *r = m->relations;
-  const unsigned barred = TS_STEP_CLOSES_CYCLE | TS_STEP_ENABLES;
+  const unsigned excluded = TS_STEP_CLOSES_CYCLE | TS_STEP_ENABLES;
   bool all = state == ENABLED && (c->step[step].flags & (TS_STEP_TIMEOUT | TS_STEP_GLOBAL));
   memset(m->row, all ? 0xFF : 0, m->conflict->words * sizeof *m->row);
   if (!(c->step[step].flags & TS_STEP_TIMEOUT)) {
@@ -433,7 +433,7 @@ static bool make_row(struct conflict_builder *m, uint32_t step, enum step_state 
                                     : &r->mismatch_enablers,
                 number);
     clear_own_process(m, step);
-    if (state == ENABLED && (is_visible(c, step) || (c->step[step].flags & barred)))
+    if (state == ENABLED && (is_visible(c, step) || (c->step[step].flags & excluded)))
       bits_set(m->row, c->n_locations);
   }
   return intern_row(m, set);

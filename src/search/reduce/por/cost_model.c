@@ -21,14 +21,14 @@ enum {
    * Without the latter, late periods would be too short to collect notes. */
   EXPENSIVE = 1 << 24,
   EXPENSIVE_PER_STATE = 1024,
-  EVENT = 110,         /* examined steps that take as long as an event */
-  OFTEN = 32,          /* success in fewer than one of this many tries is rare */
-  STATES = 10,         /* states saved for each skipped state that stays unreached */
-  STATES_STUBBORN = 4, /* the same for stubborn sets */
-  MIN_LOST = 3,        /* unreached ends of walks that may_pay() assumes at least */
-  RARE_FACTOR = 10,    /* factor on the states saved if success is rare */
-  CHEAP = EVENT / 2,   /* examined steps per state that are tolerated if success is rare */
-  MAX_THINNING = 16    /* the sampling interval grows by at most this factor */
+  EVENT = 110,           /* examined steps that take as long as an event */
+  OFTEN = 32,            /* success in fewer than one of this many tries is rare */
+  STATES = 10,           /* states saved for each skipped state that stays unreached */
+  STATES_STUBBORN = 4,   /* the same for stubborn sets */
+  MIN_LOST = 3,          /* unreached ends of walks that may_pay() assumes at least */
+  RARE_FACTOR = 10,      /* factor on the states saved if success is rare */
+  CHEAP = EVENT / 2,     /* examined steps per state that are tolerated if success is rare */
+  MAX_SAMPLE_GROWTH = 16 /* the sampling interval grows by at most this factor */
 };
 
 /* The weight that a note keeps at each judgement. The notes of one period are too few: repeated
@@ -44,7 +44,7 @@ void cost_model_open(struct cost_model *m, const struct search_reduce_options *o
   m->min_tries = m->judge_at / 32;
   m->min_notes = 1 + m->judge_at / STATES_PER_NOTE;
   m->sample = 1 + m->judge_at / 256;
-  m->max_sample = MAX_THINNING * m->sample;
+  m->max_sample = MAX_SAMPLE_GROWTH * m->sample;
   for (uint32_t i = 0; i < POR_STRATEGIES; i++)
     m->strategy[i].stopped = options->disabled >> i & 1;
   cost_model_update(m);

@@ -98,8 +98,8 @@ static void watch_unstable(struct fair_steps *f) {
 /* True if an event that goes through the step may end at an AVOIDED location or, with
  * `timeouts`, end its process. An event continues after a step that keeps control, as in an
  * atomic sequence. */
-static bool may_end_badly(const struct fair_steps *f, const struct ts_step *step,
-                          bool timeouts) {
+static bool may_end_avoided(const struct fair_steps *f, const struct ts_step *step,
+                            bool timeouts) {
   return (f->location[step->to] & (step->keeps_control ? AVOIDED | LEADS_THERE : AVOIDED)) ||
          (timeouts && (step->flags & TS_STEP_ENDS));
 }
@@ -115,7 +115,7 @@ static void find_avoided(struct fair_steps *f, bool timeouts) {
     again = false;
     for (uint32_t i = 0; i < c->n_steps; i++) {
       const struct ts_step *step = &c->step[is_up ? i : c->n_steps - 1 - i];
-      if (!(f->location[step->from] & LEADS_THERE) && may_end_badly(f, step, timeouts)) {
+      if (!(f->location[step->from] & LEADS_THERE) && may_end_avoided(f, step, timeouts)) {
         f->location[step->from] |= LEADS_THERE;
         again = true;
       }
@@ -141,8 +141,8 @@ static void mark_steps(struct fair_steps *f, struct ts_step *step) {
   const bool timeouts = timeouts_matter(f);
   find_avoided(f, timeouts);
   for (uint32_t s = 0; s < c->n_steps; s++)
-    if ((f->location[step[s].from] & HAS_RENDEZVOUS) || may_end_badly(f, &step[s], timeouts) ||
-        changes_watched(f, s))
+    if ((f->location[step[s].from] & HAS_RENDEZVOUS) ||
+        may_end_avoided(f, &step[s], timeouts) || changes_watched(f, s))
       step[s].flags |= TS_STEP_ENABLES;
 }
 

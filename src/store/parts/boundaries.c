@@ -1,6 +1,6 @@
-/* seams.c - decides where packed states are cut into leaves, and into two halves.
+/* boundaries.c - decides where packed states are cut into leaves, and into two halves.
  *
- * A part deserves its own table if few of its possible values occur. So leaves end at the
+ * A part gains from its own table if few of its possible values occur. So leaves end at the
  * boundary of a component, or at least of a slot. The two halves of a pair should vary equally,
  * because the half with more distinct values dominates the cost of a state. How much a slot
  * varies is measured on a sample of states if there is one, and otherwise guessed from its type
@@ -10,7 +10,7 @@
  * state is then the front bits of all words, followed by the other bits of all words. Nothing
  * else changes.
  */
-#include "store/parts/seams.h"
+#include "store/parts/boundaries.h"
 
 #include "store/parts/halves.h"
 
@@ -20,7 +20,7 @@
 
 #include <string.h>
 
-#define SEAMS_LEAF 64u /* the most bits in a leaf */
+#define MAX_LEAF_BITS 64u
 
 /* Computes how many bits of each byte of a row are packed. */
 static void count_bits(const struct ts_shape *shape, uint8_t *width) {
@@ -35,13 +35,13 @@ static void count_bits(const struct ts_shape *shape, uint8_t *width) {
 }
 
 /* Whether a byte of a row belongs to the back half. */
-static bool is_back(const struct seams *m, uint32_t byte) {
+static bool is_back(const struct boundaries *m, uint32_t byte) {
   return m->front != NULL && (m->front[byte / 8] >> byte % 8 * 8 & 0xFF) == 0;
 }
 
 /* Sets before[i] to the bit offset of the row's byte i in the packed state, and before[stride]
  * to the total. */
-static void place_bytes(struct seams *m, const uint8_t *width, uint32_t stride,
+static void place_bytes(struct boundaries *m, const uint8_t *width, uint32_t stride,
                         uint32_t *before) {
   uint32_t at[2] = {m->header, m->header};
   for (uint32_t i = 0; i < stride; i++)
@@ -58,8 +58,8 @@ static void place_bytes(struct seams *m, const uint8_t *width, uint32_t stride,
 }
 
 /* Marks where a component starts, in each half. */
-static void mark_component(struct seams *m, const struct ts_component *c, const uint8_t *width,
-                           const uint32_t *before) {
+static void mark_component(struct boundaries *m, const struct ts_component *c,
+                           const uint8_t *width, const uint32_t *before) {
   bool marked[2] = {false, false};
   for (uint32_t i = c->offset; i < c->offset + c->bytes; i++) {
     bool back = is_back(m, i);
@@ -70,8 +70,8 @@ static void mark_component(struct seams *m, const struct ts_component *c, const 
 }
 
 /* Fills the bitmaps m->slot and m->component with the packed offsets at which these start. */
-static void find_seams(const struct ts_shape *shape, const uint8_t *width,
-                       const uint32_t *before, struct seams *m) {
+static void find_boundaries(const struct ts_shape *shape, const uint8_t *width,
+                            const uint32_t *before, struct boundaries *m) {
   memset(m->slot, 0, m->marks);
   memset(m->component, 0, m->marks);
   for (uint32_t i = 0; i < shape->n_slots; i++)
@@ -85,7 +85,7 @@ static void find_seams(const struct ts_shape *shape, const uint8_t *width,
 
 /* The marked bit in [least, most] that is closest to `target`; `target` if there is none. */
 static uint32_t nearest(const uint64_t *marks, uint32_t least, uint32_t most, uint32_t target) {
-  for (uint32_t d = 0; d <= SEAMS_LEAF; d++) {
+  for (uint32_t d = 0; d <= MAX_LEAF_BITS; d++) {
     if (target + d <= most && bits_test(marks, target + d))
       return target + d;
     if (target >= least + d && bits_test(marks, target - d))
@@ -94,7 +94,7 @@ static uint32_t nearest(const uint64_t *marks, uint32_t least, uint32_t most, ui
   return target;
 }
 
-uint32_t seams_component_end(const struct seams *m, uint32_t from) {
+uint32_t boundaries_component_end(const struct boundaries *m, uint32_t from) {
   uint32_t end = from < m->header ? m->header + 1 : from + 1;
   while (end < m->bits && !bits_test(m->component, end))
     end++;
@@ -105,13 +105,13 @@ uint32_t seams_component_end(const struct seams *m, uint32_t from) {
  * as few leaves as possible, of about equal size. They end at a component boundary if possible,
  * and otherwise at a slot boundary. An end before `least` would leave more bits than the other
  * leaves can hold. */
-static uint32_t leaf_end(const struct seams *m, uint32_t from, uint32_t limit) {
-  uint32_t rest = limit - from, parts = (rest + SEAMS_LEAF - 1) / SEAMS_LEAF;
+static uint32_t leaf_end(const struct boundaries *m, uint32_t from, uint32_t limit) {
+  uint32_t rest = limit - from, parts = (rest + MAX_LEAF_BITS - 1) / MAX_LEAF_BITS;
   if (parts <= 1)
     return limit;
-  uint32_t target = from + rest / parts, most = from + SEAMS_LEAF, least = from + 1;
-  if (rest > (parts - 1) * SEAMS_LEAF)
-    least = limit - (parts - 1) * SEAMS_LEAF;
+  uint32_t target = from + rest / parts, most = from + MAX_LEAF_BITS, least = from + 1;
+  if (rest > (parts - 1) * MAX_LEAF_BITS)
+    least = limit - (parts - 1) * MAX_LEAF_BITS;
   if (most >= limit)
     most = limit - 1;
   uint32_t end = nearest(m->component, least, most, target);
@@ -140,7 +140,7 @@ static void weigh_slots(const struct ts_shape *shape, uint32_t *weight) {
 
 /* The slot boundary that best balances the weights of the two halves. */
 static uint32_t middle_by_weight(const struct ts_shape *shape, const uint32_t *before,
-                                 const struct seams *m, uint32_t *weight) {
+                                 const struct boundaries *m, uint32_t *weight) {
   uint64_t sum = 0, front = 0, best = UINT64_MAX;
   uint32_t middle = m->bits / 2;
   weigh_slots(shape, weight);
@@ -196,7 +196,7 @@ static void add_slot(const struct ts_shape *shape, const struct ts_batch *sample
  * then of the other. A cut in the middle compresses poorly if nearly all the variation is in
  * one half. A small sample is enough to find the boundary. */
 static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *before,
-                                 const struct seams *m, const struct ts_batch *sample) {
+                                 const struct boundaries *m, const struct ts_batch *sample) {
   uint64_t set[SAMPLE_SET], front[SAMPLE_FIRST] = {0}, all[SAMPLE_FIRST] = {0};
   uint32_t n = sample->n < SAMPLE_FIRST ? sample->n : SAMPLE_FIRST;
   uint64_t best = UINT64_MAX;
@@ -222,24 +222,24 @@ static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *b
 
 /* No leaf crosses the end of a component or, for a pair, m->middle. A pair of less than 64 bits
  * is one leaf. */
-uint32_t seams_next(const struct seams *m, uint32_t from) {
+uint32_t boundaries_next(const struct boundaries *m, uint32_t from) {
   if (m->form != PARTS_PAIR)
-    return leaf_end(m, from, seams_component_end(m, from));
-  if (m->bits < SEAMS_LEAF)
+    return leaf_end(m, from, boundaries_component_end(m, from));
+  if (m->bits < MAX_LEAF_BITS)
     return m->bits;
   return leaf_end(m, from, from < m->middle ? m->middle : m->bits);
 }
 
-uint32_t seams_count(const struct seams *m) {
+uint32_t boundaries_count(const struct boundaries *m) {
   uint32_t n = 1, at = 0;
-  while ((at = seams_next(m, at)) < m->bits)
+  while ((at = boundaries_next(m, at)) < m->bits)
     n++;
   return n;
 }
 
 /* Starts from the cut at the middle, and sets m->front if halves_choose() finds a better
  * split. */
-static void choose_halves(struct seams *m, const struct store_config *config,
+static void choose_halves(struct boundaries *m, const struct store_config *config,
                           const uint32_t *before, uint64_t *front) {
   const struct ts_shape *shape = config->shape;
   for (uint32_t i = 0; i < ts_stride(shape); i++)
@@ -250,8 +250,8 @@ static void choose_halves(struct seams *m, const struct store_config *config,
 }
 
 /* One block holds the two bitmaps, `front`, `before`, `weight` and `width`. */
-bool seams_open(struct seams *m, const struct store_config *config, uint32_t header,
-                enum parts_form form) {
+bool boundaries_open(struct boundaries *m, const struct store_config *config, uint32_t header,
+                     enum parts_form form) {
   const struct ts_shape *shape = config->shape;
   size_t stride = ts_stride(shape), marks = (stride * 8 + 8 * header) / 64 * 8 + 8;
   size_t size = 2 * marks + stride + (stride + 1 + shape->n_slots) * sizeof(uint32_t) + stride;
@@ -261,7 +261,7 @@ bool seams_open(struct seams *m, const struct store_config *config, uint32_t hea
   uint64_t *front = block + 2 * marks / sizeof *block;
   uint32_t *before = (uint32_t *)(front + stride / 8), *weight = before + stride + 1;
   uint8_t *width = (uint8_t *)(weight + shape->n_slots);
-  *m = (struct seams){.form = form, .header = 8 * header, .slot = block, .size = size};
+  *m = (struct boundaries){.form = form, .header = 8 * header, .slot = block, .size = size};
   m->component = block + marks / sizeof *block;
   m->marks = marks;
   count_bits(shape, width);
@@ -274,7 +274,7 @@ bool seams_open(struct seams *m, const struct store_config *config, uint32_t hea
     bool sampled = config->sample && config->sample->n > 16;
     m->middle = sampled ? middle_by_sample(shape, before, m, config->sample)
                         : middle_by_weight(shape, before, m, weight);
-    if (sampled && form == PARTS_PAIR && m->bits >= SEAMS_LEAF)
+    if (sampled && form == PARTS_PAIR && m->bits >= MAX_LEAF_BITS)
       choose_halves(m, config, before, front);
   }
   if (halves != NULL) {
@@ -284,11 +284,11 @@ bool seams_open(struct seams *m, const struct store_config *config, uint32_t hea
   }
   if (m->front != NULL)
     place_bytes(m, width, (uint32_t)stride, before);
-  find_seams(shape, width, before, m);
+  find_boundaries(shape, width, before, m);
   return true;
 }
 
-void seams_close(struct seams *m, struct budget *budget) {
+void boundaries_close(struct boundaries *m, struct budget *budget) {
   budget_free(budget, BUDGET_OTHER, m->slot, m->size);
-  *m = (struct seams){0};
+  *m = (struct boundaries){0};
 }

@@ -1,21 +1,21 @@
-/* lineage.h - how each state of a partition was first reached, in one or two bytes.
+/* parent_log.h - how each state of a partition was first reached, in one or two bytes.
  *
  * The parent is a state of any partition, so the bit string of error/parents.h does not apply.
  */
-#ifndef CAIRN_SEARCH_PARALLEL_LINEAGE_H
-#define CAIRN_SEARCH_PARALLEL_LINEAGE_H
+#ifndef CAIRN_SEARCH_PARALLEL_PARENT_LOG_H
+#define CAIRN_SEARCH_PARALLEL_PARENT_LOG_H
 
 #include "store/rows.h"
 
-struct lineage_step {
+struct parent_link {
   uint64_t parent;    /* its number in its partition; STORE_NONE: this is an initial state */
   uint32_t partition; /* of the parent */
   uint32_t nth;       /* as worker_follow() takes it, or which initial state */
 };
 
-struct lineage {
-  uint64_t n;               /* states */
-  struct lineage_step last; /* the last entry */
+struct parent_log {
+  uint64_t n;              /* states */
+  struct parent_link last; /* the last entry */
   uint8_t *code;
   uint64_t used, capacity;
   uint64_t *block; /* where in `code` each block of states begins */
@@ -25,10 +25,10 @@ struct lineage {
 
 /* Adds the new states among rows [from, to): `pred` is the parent, and the event of the edge
  * holds the partition and nth. False, and nothing is added, if the budget is exhausted. */
-bool lineage_add(struct lineage *, const struct rows *, uint32_t from, uint32_t to);
-struct lineage_step lineage_get(const struct lineage *, uint64_t number);
+bool parent_log_add(struct parent_log *, const struct rows *, uint32_t from, uint32_t to);
+struct parent_link parent_log_get(const struct parent_log *, uint64_t number);
 /* Saves the log, or loads it into an empty one. False if memory ran out or the sink refused. */
-bool lineage_serialize(struct lineage *, struct sink *);
-void lineage_free(struct lineage *);
+bool parent_log_serialize(struct parent_log *, struct sink *);
+void parent_log_free(struct parent_log *);
 
 #endif

@@ -1,6 +1,6 @@
-/* seams.h - chooses the seams: the bit offsets at which packed states are cut. See seams.c. */
-#ifndef CAIRN_STORE_PARTS_SEAMS_H
-#define CAIRN_STORE_PARTS_SEAMS_H
+/* boundaries.h - chooses the bit offsets at which packed states are cut. See boundaries.c. */
+#ifndef CAIRN_STORE_PARTS_BOUNDARIES_H
+#define CAIRN_STORE_PARTS_BOUNDARIES_H
 
 #include "store/store.h"
 
@@ -12,7 +12,7 @@ enum parts_form {
 
 /* `slot` and `component` are bitmaps over the packed state, of the offsets at which a slot or a
  * component starts. */
-struct seams {
+struct boundaries {
   enum parts_form form;
   uint32_t bits, header; /* bits of a packed state, and of the length that it starts with */
   uint32_t middle;       /* where the second tree of a pair begins */
@@ -24,17 +24,19 @@ struct seams {
   size_t size;
 };
 
-/* Finds the seams of packed states that start with `header` bytes of length. The split is
+/* Finds the boundaries of packed states that start with `header` bytes of length. The split is
  * recorded in config->halves, or taken from there if it is fixed. False if the budget is
  * exhausted; there is then nothing to close. */
-bool seams_open(struct seams *, const struct store_config *, uint32_t header, enum parts_form);
-void seams_close(struct seams *, struct budget *);
+bool boundaries_open(struct boundaries *, const struct store_config *, uint32_t header,
+                     enum parts_form);
+void boundaries_close(struct boundaries *, struct budget *);
 
-/* The end of the leaf that starts at bit `from`. seams_count() gives the number of leaves. */
-uint32_t seams_next(const struct seams *, uint32_t from);
-uint32_t seams_count(const struct seams *);
+/* The end of the leaf that starts at bit `from`. boundaries_count() gives the number of leaves.
+ */
+uint32_t boundaries_next(const struct boundaries *, uint32_t from);
+uint32_t boundaries_count(const struct boundaries *);
 /* The end of the component that contains bit `from`. The header belongs to the first
  * component. */
-uint32_t seams_component_end(const struct seams *, uint32_t from);
+uint32_t boundaries_component_end(const struct boundaries *, uint32_t from);
 
 #endif

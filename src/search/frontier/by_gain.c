@@ -1,7 +1,6 @@
-/* counted.c - the order best:pseudo-root, which expands the state that frees the most memory.
+/* by_gain.c - the order best:pseudo-root, which expands the state that frees the most memory.
  *
- * A state's gain weighs the states that expanding it deletes against those that it adds;
- * "counted" in the names below means ordered by gain.
+ * A state's gain weighs the states that expanding it deletes against those that it adds.
  *
  * Parashkevov and Yantchev, "Space efficient reachability analysis through use of pseudo-root
  * states" (1997), section 5.2, ask for an order that lets --forget pseudo-root delete the most
@@ -11,16 +10,16 @@
  */
 #include "search/frontier/priority.h"
 
-static struct frontier *counted_open(const struct frontier_config *config) {
-  return priority_open(config, PRIORITY_COUNTED);
+static struct frontier *by_gain_open(const struct frontier_config *config) {
+  return priority_open(config, PRIORITY_GAIN);
 }
 
-const struct frontier_kind frontier_counted = {
+const struct frontier_kind frontier_by_gain = {
     .name = "best:pseudo-root",
     .summary =
         "best-first search: expand the state that frees the most states and adds the fewest",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_COUNTED,
-    .open = counted_open,
-    .counted = priority_add_gain,
+    .open = by_gain_open,
+    .add_gain = priority_add_gain,
     PRIORITY_FUNCTIONS,
 };

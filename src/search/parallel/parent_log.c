@@ -1,4 +1,4 @@
-/* lineage.c - a delta-coded log of parent links. See lineage.h.
+/* parent_log.c - a delta-coded log of parent links. See parent_log.h.
  *
  * Entry k belongs to the partition's state number k.
  *
@@ -8,7 +8,7 @@
  * partition plus one and then the parent itself. Each block starts with the second form, so a
  * lookup decodes at most one block.
  */
-#include "search/parallel/lineage.h"
+#include "search/parallel/parent_log.h"
 
 #include "base/array.h"
 #include "base/record.h"
@@ -38,7 +38,7 @@ static uint64_t take_number(const uint8_t **at) {
 }
 
 /* Grows by only an eighth, because a larger step would fail near the end of the budget. */
-static bool reserve(struct lineage *l, uint32_t states) {
+static bool reserve(struct parent_log *l, uint32_t states) {
   const uint64_t needed = l->used + (uint64_t)states * MAX_ENTRY_BYTES;
   if (needed > l->capacity) {
     const uint64_t capacity = array_size(needed + l->capacity / 8);
@@ -61,7 +61,7 @@ static bool reserve(struct lineage *l, uint32_t states) {
 /* Encodes one link. `follows` means that its parent is given relative to the previous link's,
  * `ahead` states further on in the same partition. An absolute parent is written plus one, so
  * that STORE_NONE becomes 0. */
-static inline uint8_t *put_step(uint8_t *at, struct lineage_step step, bool follows,
+static inline uint8_t *put_step(uint8_t *at, struct parent_link step, bool follows,
                                 uint64_t ahead) {
   const bool is_near = follows && ahead < ESCAPE;
   *at++ = (uint8_t)((is_near ? ahead : ESCAPE) << 4 | (step.nth < ESCAPE ? step.nth : ESCAPE));
@@ -73,13 +73,13 @@ static inline uint8_t *put_step(uint8_t *at, struct lineage_step step, bool foll
 }
 
 /* Logs the rows with the n indices in `row`. */
-static void add_listed(struct lineage *l, const struct rows *rows, const uint32_t *row,
+static void add_listed(struct parent_log *l, const struct rows *rows, const uint32_t *row,
                        uint32_t n) {
-  struct lineage_step last = l->last;
+  struct parent_link last = l->last;
   uint8_t *at = l->code + l->used;
   for (uint32_t k = 0; k < n; k++) {
     const struct ts_event event = rows->batch.edge[row[k]].event;
-    const struct lineage_step step = {rows->pred[row[k]], event.action, event.choice};
+    const struct parent_link step = {rows->pred[row[k]], event.action, event.choice};
     const bool begins = (l->n + k) % BLOCK == 0;
     if (begins)
       l->block[l->n_blocks++] = (uint64_t)(at - l->code);
@@ -94,7 +94,7 @@ static void add_listed(struct lineage *l, const struct rows *rows, const uint32_
 }
 
 /* An answer is 1 for a new state and 0 otherwise. */
-bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint32_t to) {
+bool parent_log_add(struct parent_log *l, const struct rows *rows, uint32_t from, uint32_t to) {
   uint32_t fresh[CHUNK] = {0};
   if (!reserve(l, to - from))
     return false;
@@ -109,9 +109,9 @@ bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint
   return true;
 }
 
-struct lineage_step lineage_get(const struct lineage *l, uint64_t number) {
+struct parent_link parent_log_get(const struct parent_log *l, uint64_t number) {
   const uint8_t *at = l->code + l->block[number / BLOCK];
-  struct lineage_step step = {0};
+  struct parent_link step = {0};
   for (uint64_t left = number % BLOCK + 1; left > 0; left--) {
     const uint8_t byte = *at++;
     const uint64_t code = byte >> 4 == ESCAPE ? take_number(&at) : 2 * (uint64_t)(byte >> 4);
@@ -126,7 +126,7 @@ struct lineage_step lineage_get(const struct lineage *l, uint64_t number) {
   return step;
 }
 
-#define FIELD(...) RECORD_FIELD(struct lineage_step, __VA_ARGS__)
+#define FIELD(...) RECORD_FIELD(struct parent_link, __VA_ARGS__)
 static const struct record_field step_fields[] = {
     FIELD("parent", parent, 0),
     FIELD("partition", partition, 8),
@@ -134,7 +134,7 @@ static const struct record_field step_fields[] = {
 };
 #undef FIELD
 
-bool lineage_serialize(struct lineage *l, struct sink *sink) {
+bool parent_log_serialize(struct parent_log *l, struct sink *sink) {
   void *code = l->code, *block = l->block;
   sink_section(sink, "lineage");
   sink_pass_number(sink, &l->n);
@@ -148,8 +148,8 @@ bool lineage_serialize(struct lineage *l, struct sink *sink) {
   return fine;
 }
 
-void lineage_free(struct lineage *l) {
+void parent_log_free(struct parent_log *l) {
   array_free(l->budget, BUDGET_PARENTS, l->code, l->capacity);
   array_free(l->budget, BUDGET_PARENTS, l->block, l->block_capacity * sizeof *l->block);
-  *l = (struct lineage){.budget = l->budget};
+  *l = (struct parent_log){.budget = l->budget};
 }
