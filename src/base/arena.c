@@ -156,7 +156,8 @@ static void *own_chunk(struct arena *arena, size_t bytes) {
 void *arena_alloc(struct arena *arena, size_t bytes) {
   if (bytes > SIZE_MAX / 2)
     arena_fail(arena);
-  if (++arena->allocations % ARENA_POLL == 0)
+  arena->allocations++;
+  if (arena->allocations % ARENA_POLL == 0)
     arena_poll(arena);
   bytes = ((bytes == 0 ? 1 : bytes) + ARENA_ALIGN - 1) & ~(ARENA_ALIGN - 1);
   if (bytes > arena->available) {

@@ -292,7 +292,8 @@ static void close_last(void) {
 
 void guard_open(void) {
   pthread_mutex_lock(&lock);
-  if (opened++ == 0)
+  opened++;
+  if (opened == 1)
     open_first();
   pthread_mutex_unlock(&lock);
 }

@@ -175,7 +175,11 @@ void language_analyse_claims(struct ir_model *m, bool is_basic) {
     struct claim *claim = &m->claims.at[i];
     claim->is_basic = is_basic;
     const bool errors_depend = claim->n_readings > 0 && find_guarded(m, claim);
-    if (!is_basic && !claim->stutter_invariant && m->embedded == NULL)
-      (errors_depend ? analyse_strict_copy : analyse)(m, claim);
+    if (is_basic || claim->stutter_invariant || m->embedded != NULL)
+      continue;
+    if (errors_depend)
+      analyse_strict_copy(m, claim);
+    else
+      analyse(m, claim);
   }
 }

@@ -183,7 +183,8 @@ static void taint_effect(struct analysis *a, struct place at, uint32_t i) {
     return;
   }
   const struct ir_variable *v = e->target->variable;
-  if (--*a->scans < 0)
+  --*a->scans;
+  if (*a->scans < 0)
     return;
   if (is_new(a, v, NULL))
     a->readers |= outside_readers(a, v);
@@ -236,7 +237,8 @@ static void propagate(struct analysis *a, struct taint t) {
 /* The impact of changing the values that these edges assign. `effect` is as in a mutation. */
 static enum mutation_impact impact_of_values(struct analysis a, uint32_t first, uint32_t end,
                                              uint32_t effect) {
-  if (--*a.scans < 0)
+  --*a.scans;
+  if (*a.scans < 0)
     return MUTATION_MATTERS;
   a.arena = arena_open_nested(a.model->arena);
   for (struct place at = {0}; next_edge(a.model, first, end, &at);) {
@@ -408,7 +410,8 @@ static bool is_in_bookkeeping(struct analysis a, const struct mutation *m) {
   for (struct place at = {0}; next_edge(a.model, m->atomic_first, m->atomic_end, &at);) {
     const struct ir_edge *e = at.edge;
     const bool leaves = !continues(at);
-    if (--*a.scans < 0 || waits_for_others(e) || (may_block(e) && !is_option(m, at)) ||
+    --*a.scans;
+    if (*a.scans < 0 || waits_for_others(e) || (may_block(e) && !is_option(m, at)) ||
         (leaves && exit != TS_NONE && exit != e->to))
       return false;
     exit = leaves ? e->to : exit;

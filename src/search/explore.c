@@ -117,7 +117,8 @@ static void finish_first_error(struct worker *w) {
          open.depth < s->found.length) {
     if (!tree_has_dropped(s, &open))
       step_check_deadlock(w, &open);
-    if (++w->clock.work >= w->clock.next)
+    w->clock.work++;
+    if (w->clock.work >= w->clock.next)
       worker_check_limits(w);
     if (!order->push(w->frontier, &open, 0, true))
       return;

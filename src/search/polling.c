@@ -169,7 +169,8 @@ int32_t worker_tick(void *worker) {
   struct worker *w = worker;
   clock_spend(CLOCK_TICK_NANOSECONDS);
   worker_check_limits(w);
-  if (++w->clock.ticks == w->search->options->pause.ticks && w->clock.ending == SEARCH_NO_LIMIT)
+  w->clock.ticks++;
+  if (w->clock.ticks == w->search->options->pause.ticks && w->clock.ending == SEARCH_NO_LIMIT)
     search_limit(w->search, SEARCH_ABANDONED);
   return w->search->stop;
 }

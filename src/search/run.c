@@ -134,8 +134,10 @@ void search_run_once(const struct ts *ts, const struct search_options *options,
   if (!first_is_needed(options)) {
     if (options->parallel.partitions > 0)
       parallel_run(ts, options, budget, result);
+    else if (options->pause.suspended != NULL)
+      run_suspendable(ts, options, budget, result);
     else
-      (options->pause.suspended != NULL ? run_suspendable : run)(ts, options, budget, result);
+      run(ts, options, budget, result);
     return;
   }
   if (first_begin(&first, options, budget)) {

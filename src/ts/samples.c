@@ -127,7 +127,8 @@ void samples_offer(struct samples *s, const uint8_t *state, uint32_t length,
       hash = (hash + edge[i].event.action + 1) * 0x9E3779B1u;
     ranks |= use(&s->uses[2 * (size_t)s->n_actions + (hash >> 16) % SET_COUNTERS]);
   }
-  if (++s->expansions > ALL_EXPANSIONS && ranks == 0) {
+  s->expansions++;
+  if (s->expansions > ALL_EXPANSIONS && ranks == 0) {
     s->has_gaps = true;
     return;
   }

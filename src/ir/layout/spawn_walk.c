@@ -289,7 +289,8 @@ static void note_run(struct walk *w, struct node *n, const struct ir_effect *e) 
   }
   run->may_be[e->process->index] = true;
   note_arguments(w, n, e);
-  if (++n->runs > w->out->max_runs)
+  n->runs++;
+  if (n->runs > w->out->max_runs)
     w->out->max_runs = n->runs;
 }
 

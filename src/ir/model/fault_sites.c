@@ -151,7 +151,8 @@ static void operands(struct ir_faults *f, const struct ir_expr *x) {
 }
 
 void sites_expr(struct ir_faults *f, const struct ir_expr *x) {
-  if (++f->n_visits % 4096 == 0)
+  f->n_visits++;
+  if (f->n_visits % 4096 == 0)
     arena_poll(f->model->arena);
   if (x == NULL || (x->kind == IR_ELEMENT && x->variable->length == 0) ||
       (x->kind == IR_PRIORITY && !f->model->uses_priority))
@@ -266,7 +267,10 @@ void sites_effects(struct ir_faults *f, const struct ir_effect *e, uint32_t n) {
       sites_expr(f, e->value);
       break;
     case IR_PRINT:
-      (e->text != NULL ? print : discard)(f, e);
+      if (e->text != NULL)
+        print(f, e);
+      else
+        discard(f, e);
       break;
     case IR_RUN:
       run(f, e);

@@ -53,7 +53,8 @@ static struct dve_expr *check_height(struct dve_parser *p, struct dve_expr *e) {
 /* Counts one level of nesting, which the caller undoes. Returns false after an error if it is
  * too deep. */
 static bool enter(struct dve_parser *p) {
-  if (++p->depth <= DVE_MAX_DEPTH)
+  p->depth++;
+  if (p->depth <= DVE_MAX_DEPTH)
     return true;
   (void)DVE_PARSE_ERROR(p, dve_token_span(p), "expressions may nest %u deep, not deeper",
                         DVE_MAX_DEPTH);

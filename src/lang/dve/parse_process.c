@@ -204,7 +204,8 @@ static void recover_transition(struct dve_parser *p) {
     if (dve_at(p, DVE_OPEN_BLOCK))
       blocks++;
     if (dve_take(p, DVE_CLOSE_BLOCK)) {
-      if (--blocks == 0)
+      blocks--;
+      if (blocks == 0)
         return;
       continue;
     }

@@ -208,8 +208,10 @@ static void expand_state(struct build *b, const struct core *f, struct alternati
     return;
   case CORE_TRUE:
   case CORE_LITERAL:
-    if (f->op == CORE_LITERAL)
-      *(f->negated ? &move.cube.no : &move.cube.yes) = UINT64_C(1) << f->atom;
+    if (f->op == CORE_LITERAL && f->negated)
+      move.cube.no = UINT64_C(1) << f->atom;
+    else if (f->op == CORE_LITERAL)
+      move.cube.yes = UINT64_C(1) << f->atom;
     add(b->a, out, move);
     return;
   case CORE_NEXT:

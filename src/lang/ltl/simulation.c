@@ -64,7 +64,8 @@ static bool edge_matched(const struct relation *r, const struct buchi_edge *e, u
 static bool state_matched(struct relation *r, uint32_t s, uint32_t t) {
   const struct buchi *b = r->b;
   for (uint32_t i = b->first[s]; i < b->first[s + 1]; i++) {
-    if (++r->work % SIMULATION_POLL == 0)
+    r->work++;
+    if (r->work % SIMULATION_POLL == 0)
       arena_poll(b->arena);
     if (!edge_matched(r, &b->edge[i], t))
       return false;

@@ -390,7 +390,8 @@ static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint
  * take long without allocating, so arena_poll() regularly jumps out if loading must stop. */
 static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                      uint64_t bound) {
-  if (++u->tries % 1024 == 0) {
+  u->tries++;
+  if (u->tries % 1024 == 0) {
     clock_spend(CLOCK_TICK_NANOSECONDS);
     arena_poll(u->net->arena);
   }
@@ -432,7 +433,8 @@ static void activate(struct unfolding *u, uint32_t number) {
   uint32_t k = number < u->first_waiter.n ? u->first_waiter.at[number] : 0;
   for (; k != 0; k = u->waiter.at[k - 1].next) {
     uint32_t t = u->waiter.at[k - 1].transition;
-    if (--u->n_missing[t] == 0)
+    u->n_missing[t]--;
+    if (u->n_missing[t] == 0)
       instances_transition(&u->build, &u->colours, t, u->binding);
   }
 }

@@ -94,7 +94,8 @@ static bool enter(struct analysis *a, uint32_t state) {
 
 static const uint8_t *state_of(struct analysis *a, uint64_t state) {
   struct worker *w = a->worker;
-  if (++w->clock.work >= w->clock.next)
+  w->clock.work++;
+  if (w->clock.work >= w->clock.next)
     worker_check_limits(w);
   w->search->store_kind->get(w->store, state, a->region.row);
   return a->region.row;

@@ -15,7 +15,8 @@ bool worker_count_error(struct worker *w) {
   const uint64_t most = w->search->options->max_errors;
   if (most != 0 && w->stats.errors >= most)
     return false;
-  if (++w->stats.errors == most)
+  w->stats.errors++;
+  if (w->stats.errors == most)
     search_limit(w->search, SEARCH_MAX_ERRORS);
   return true;
 }

@@ -108,7 +108,8 @@ bool candidates_add(struct candidates *c, uint32_t rank, uint64_t ref) {
 
 static void take_first(struct candidates *c, struct queue *q) {
   q->n--;
-  if (++q->from == BLOCK) {
+  q->from++;
+  if (q->from == BLOCK) {
     free_block(c, q->block[q->first]);
     q->first = (q->first + 1) % q->capacity;
     q->from = 0;

@@ -115,7 +115,8 @@ static bool added(struct forget *f, uint32_t node, uint32_t pred, const uint8_t 
     return heap_add(&f->later, key, node);
   if (key == f->now) {
     *later = false;
-    if (++f->members > f->widest)
+    f->members++;
+    if (f->members > f->widest)
       f->widest = f->members;
     return true;
   }

@@ -172,7 +172,8 @@ static bool append(struct frontier *f, uint32_t node) {
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
   if (!reserve_level(f) || !node_list_add(&f->items, node))
     return false;
-  if (++f->open > stats->peak.open)
+  f->open++;
+  if (f->open > stats->peak.open)
     stats->peak.open = f->open;
   if (depth > stats->depth)
     stats->depth = depth;

@@ -186,7 +186,8 @@ static void free_node(struct tdtree *tree, uint32_t node) {
   uint32_t offset = node % TDTREE_GROUP;
   struct tdtree_group *group = group_at(tree, node - offset);
   group->free |= UINT64_C(1) << offset;
-  if (++group->n_free >= tree->min_free && !group->listed)
+  group->n_free++;
+  if (group->n_free >= tree->min_free && !group->listed)
     list_group(tree, group, node - offset);
 }
 
@@ -194,7 +195,8 @@ static void free_node(struct tdtree *tree, uint32_t node) {
  * true. */
 static inline bool unref(const struct tdtree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(tree, node);
-  if (--at->refs > 0)
+  at->refs--;
+  if (at->refs > 0)
     return false;
   if (at->pred != TDTREE_NONE)
     prefetch_write(tdtree_at(tree, at->pred));

@@ -308,7 +308,8 @@ void round_finish_level(struct partition *p) {
     open.number = own;
     if (!w->order->push(w->frontier, &open, 0, true))
       search_limit(&p->search, SEARCH_MEMORY);
-    if (++w->clock.work >= w->clock.next)
+    w->clock.work++;
+    if (w->clock.work >= w->clock.next)
       worker_check_limits(w);
   }
 }

@@ -79,7 +79,8 @@ static void fill_table(struct diagrams *d, struct dd_heap *h) {
     while (h->table[i].node != DD_EMPTY)
       i = (i + 1) & (h->n_slots - 1);
     h->table[i] = (struct dd_slot){hash, node};
-    if (++h->n_nodes % POLL_WORK == 0)
+    h->n_nodes++;
+    if (h->n_nodes % POLL_WORK == 0)
       check_stop(d);
   }
 }
@@ -222,7 +223,8 @@ static void slide(struct diagrams *d, enum dd_kind kind) {
       h->word[to + 1] = is_marked(h, closure) ? rank_of(h, closure) : 0;
     to += size;
     node = next_marked(h, node + size);
-    if (++moved % POLL_WORK == 0)
+    moved++;
+    if (moved % POLL_WORK == 0)
       check_stop(d);
   }
   h->used = to;

@@ -387,7 +387,8 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
       add_label(l, l->stepper->is_static ? action : a->mover[i].component);
   if (statement != TS_NONE)
     l->reached[statement] = 1;
-  if (++l->n_steps % TICK_STEPS == 0)
+  l->n_steps++;
+  if (l->n_steps % TICK_STEPS == 0)
     clock_spend(CLOCK_TICK_NANOSECONDS);
   enable(l);
   dd_spend(l->d, 1);

@@ -203,7 +203,8 @@ static void finish(struct saturation *s, const struct frame *f, dd closure) {
   assert(f->n_pending == 0 || f->moves == DD_EMPTY);
   remember_closure(s->learner->d, top_level(s), f->start, closure);
   s->n_log = f->first_log;
-  if (--s->depth == 0) {
+  s->depth--;
+  if (s->depth == 0) {
     s->result = closure;
     return;
   }

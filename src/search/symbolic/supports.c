@@ -73,7 +73,8 @@ static void execute(struct stepper_path *path, uint32_t action, uint32_t stateme
   struct walker *w = (struct walker *)path;
   (void)statement;
   w->action = w->action == TS_NONE ? action : w->action;
-  if (++w->work > 2 * (uint64_t)MAX_WORK)
+  w->work++;
+  if (w->work > 2 * (uint64_t)MAX_WORK)
     longjmp(w->out_of_work, 1);
 }
 

@@ -61,7 +61,8 @@ uint32_t choices_fire(struct back *b, uint64_t reached, const uint8_t *state, ui
         index_find(b->index, hash_of(b, row, edge.length), is_number, &reached, false, &end) ==
             INDEX_NONE)
       continue;
-    if (--left == 0)
+    left--;
+    if (left == 0)
       return edge.length;
   }
   return 0;

@@ -130,7 +130,8 @@ static void clear_cache(struct choice_cache *r) {
  * hit. */
 static void count(struct hit_rate *rate, bool is_hit) {
   rate->hits += is_hit ? 1 : 0;
-  if (++rate->lookups < RATE_PERIOD)
+  rate->lookups++;
+  if (rate->lookups < RATE_PERIOD)
     return;
   rate->off = 2 * rate->hits < rate->lookups;
   rate->lookups = 0;

@@ -58,7 +58,8 @@ void cost_model_tried(struct cost_model *m, enum por_strategy strategy, uint64_t
     m->judge_at = m->expanded; /* at once */
     m->next_update = m->expanded;
   }
-  if (++g->tried >= RECENT) {
+  g->tried++;
+  if (g->tried >= RECENT) {
     g->tried /= 2;
     g->won /= 2;
   }

@@ -117,7 +117,8 @@ void cost_model_update(struct cost_model *);
 static inline void cost_model_count(struct cost_model *m, bool in_full, uint64_t events) {
   m->full_states += in_full;
   m->full_events += in_full ? events : 0;
-  if (++m->expanded >= m->next_update)
+  m->expanded++;
+  if (m->expanded >= m->next_update)
     cost_model_update(m);
 }
 /* Records that the search has reached the state with this raw hash. */

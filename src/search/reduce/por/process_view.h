@@ -76,7 +76,8 @@ void process_view_close(struct process_view *); /* accepts a zeroed view */
 /* Begins a new state, which invalidates all stamps. True if the stamp has wrapped around; the
  * caller must then zero its own copies of earlier stamps. A valid stamp is never 0. */
 static inline bool process_view_begin(struct process_view *p) {
-  if (++p->stamp != 0)
+  p->stamp++;
+  if (p->stamp != 0)
     return false;
   memset(p->enabled, 0, p->control->n_steps * sizeof *p->enabled);
   p->stamp = 1;
