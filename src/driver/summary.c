@@ -83,7 +83,9 @@ static void answer_all(struct summary *s, struct job *job) {
 }
 
 static int severity(const struct attempt *a) {
-  return a->outcome.verdict == OUTCOME_VIOLATED ? 2 : a->outcome.verdict != OUTCOME_VERIFIED;
+  return a->outcome.verdict == OUTCOME_VIOLATED   ? 2
+         : a->outcome.verdict != OUTCOME_VERIFIED ? 1
+                                                  : 0;
 }
 
 /* Chooses the first counterexample found, else the first goal that is not reachable, else the
@@ -178,7 +180,8 @@ static void report_plan(struct summary *s, const struct job *job) {
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
     const struct job_task *task = &job->task[i];
     const struct attempt *b = task->attempt;
-    report->n_shared += task->effort.is_shared != 0;
+    if (task->effort.is_shared != 0)
+      report->n_shared++;
     if (b == NULL ||
         (task->effort.first == 0 && b->stage != PLAN_PROBE && b->result.stats.stored <= small))
       continue;
@@ -260,7 +263,7 @@ void summary_make(struct summary *s, struct job *job) {
   if (plan->queries.n > 0) {
     outcome->n_claims = plan->beside_queries != NULL; /* the first task or the second */
     outcome->claim =
-        s->answer + (plan->beside_queries == plan->task + 1 && is_reported(job, 0));
+        s->answer + (plan->beside_queries == plan->task + 1 && is_reported(job, 0) ? 1 : 0);
     queries_report(plan, &job->audit, outcome);
     outcome_judge(outcome);
   } else if (s->n_answers > 1 || plan->task[0].claim != TS_NONE) {

@@ -30,7 +30,8 @@ static bool unknown_option(struct options *o, const char *name, int length) {
     const bool negates = strncmp(e->name, "no-", 3) == 0;
     if (!(e->commands >> o->command & 1))
       continue;
-    if (strncmp(word, "no", 2) == 0 && strcmp(word + 2 + (word[2] == '-'), e->name) == 0)
+    if (strncmp(word, "no", 2) == 0 &&
+        strcmp(word + 2 + (word[2] == '-' ? 1 : 0), e->name) == 0)
       return e->kind == OPTION_FLAG
                  ? options_fail(o, "unknown option '--%.40s'; that is the default", word)
                  : options_fail(o, "unknown option '--%.40s'; did you mean '--%s %s'?", word,

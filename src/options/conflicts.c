@@ -72,7 +72,8 @@ static bool check_files(struct options *o) {
                                                         : "model");
   uint32_t n_piped = 0;
   for (uint32_t k = 0; k < o->n_operands && (o->command == COMMAND_TRAIL || has_logs); k++)
-    n_piped += strcmp(options_operand(o, k), "-") == 0;
+    if (strcmp(options_operand(o, k), "-") == 0)
+      n_piped++;
   if (n_piped > 1)
     return options_fail(o, "only one of MODEL and %s can come from standard input",
                         o->command == COMMAND_TRAIL ? "FILE" : "the logs");

@@ -89,7 +89,7 @@ static struct option_given next_option(const char **text, struct arena *arena) {
       end++;
     given.text = arena_text(arena, value, (size_t)(end - value));
   }
-  *text = end + (*end == ' ');
+  *text = end + (*end == ' ' ? 1 : 0);
   return given;
 }
 

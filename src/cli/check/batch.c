@@ -235,7 +235,8 @@ static int list_tests(struct batch *s) {
     const char *why = test_comments_read(s->arena, s->o, path, &all);
     if (why != NULL)
       return fail_with(2, "%s: %s", path, why);
-    s->n_unlisted += all.n == before;
+    if (all.n == before)
+      s->n_unlisted++;
     for (uint32_t k = 0; all.n == before && k < s->o->n_operands; k++)
       if (options_operand(s->o, k) == path)
         return fail_with(2, "%s lists no check: %s", path, how_to_list);

@@ -12,14 +12,16 @@
 static uint32_t count_vacuous(const struct batch *s) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < s->n; i++)
-    n += s->reply[i].head.is_vacuous;
+    if (s->reply[i].head.is_vacuous)
+      n++;
   return n;
 }
 
 static uint32_t count_failed(const struct batch *s) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < s->n; i++)
-    n += s->reply[i].head.status != 0;
+    if (s->reply[i].head.status != 0)
+      n++;
   return n;
 }
 
@@ -75,7 +77,7 @@ static void print_details(const struct batch *s, uint32_t i) {
        *line != '\0' && (fails || !batch_is_test(s));) {
     const int n = (int)strcspn(line, "\n");
     printf("    %.*s\n", n, line);
-    line += n + (line[n] == '\n');
+    line += n + (line[n] == '\n' ? 1 : 0);
   }
 }
 
@@ -100,7 +102,8 @@ static void print_counts(const struct batch *s) {
   for (uint32_t k = 0; k < sizeof all / sizeof *all; k++) {
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->n; i++)
-      n += s->reply[i].head.verdict == all[k];
+      if (s->reply[i].head.verdict == all[k])
+        n++;
     if (n > 0) {
       printf("%s%u %s", mark, n, outcome_verdict_name(all[k]));
       mark = ", ";

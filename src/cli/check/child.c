@@ -361,7 +361,7 @@ void child_show_messages(const struct child *reply) {
           strncmp(line + strlen(kind[i]), reply->title, strlen(reply->title)) != 0)
         fprintf(stderr, "%s: ", reply->title);
     fprintf(stderr, "%.*s\n", (int)n, line);
-    line += n + (line[n] == '\n');
+    line += n + (line[n] == '\n' ? 1 : 0);
   }
 }
 

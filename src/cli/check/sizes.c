@@ -76,7 +76,8 @@ static const char *read_words(struct arena *arena, const char *text, struct size
     while (i < m->n && strcmp(m->word[i], word) != 0)
       i++;
     m->word[i] = word;
-    m->n += i == m->n;
+    if (i == m->n)
+      m->n++;
   }
   return NULL;
 }
@@ -239,7 +240,8 @@ static bool extrapolate(const struct point *p, uint32_t n, double x, struct esti
     first++;
   if (first + 1 >= n)
     return false;
-  alike += first + 2 < n && p[first + 2].head->is_reduced == p[first].head->is_reduced;
+  if (first + 2 < n && p[first + 2].head->is_reduced == p[first].head->is_reduced)
+    alike++;
   const double factor = fmax(1, growth(p + first, alike, p->x, x));
   const struct child_head *last = p[0].head, *before = first == 0 ? p[1].head : NULL;
   e->states = factor * (double)last->largest;
@@ -260,10 +262,12 @@ static bool estimate(const struct sizes *s, const struct child *child, uint32_t 
     if (child[i].head.is_abstract || (i + 1 < n && child[i].head.verdict != OUTCOME_VERIFIED))
       return false;
   struct point *point = ARENA_ARRAY(s->arena, n, struct point);
-  n -= last != OUTCOME_VERIFIED;
+  if (last != OUTCOME_VERIFIED)
+    n--;
   for (uint32_t i = 0; i < s->n_macros; i++) {
     e->size = s->size[n < s->n ? n : n - 1];
-    e->size.rank[i] += n == s->n;
+    if (n == s->n)
+      e->size.rank[i]++;
     if (s->macro[i].word == NULL &&
         extrapolate(point, list_points(s, child, n, e->size, i, point),
                     (double)value_of(&s->macro[i], e->size.rank[i]), e))

@@ -52,7 +52,7 @@ static const char *find_options(const char *line, const char *at, const char *en
     const bool begins = before == line || **closer == '?' || ends_with(line, before, "*") ||
                         ends_with(line, before, "//");
     if (begins && (*after == ':' || *after == '-'))
-      return after + (*after == ':');
+      return after + (*after == ':' ? 1 : 0);
   }
   return NULL;
 }
@@ -71,9 +71,11 @@ static char *take_options(struct arena *arena, const char **at, const char *end,
 static bool is_continued(const char *end) {
   if (*end == '\0')
     return false;
-  end += strncmp(end, "\r\n", 2) == 0;
+  if (strncmp(end, "\r\n", 2) == 0)
+    end++;
   end += 1 + strspn(end + 1, " \t*/");
-  end += strncmp(end, "--", 2) == 0;
+  if (strncmp(end, "--", 2) == 0)
+    end++;
   return end[0] == '-' && isalpha((unsigned char)end[1]);
 }
 

@@ -179,11 +179,11 @@ void checks_start(struct checks *c, json_t *id, const json_t *params) {
     workspace_refuse(w, id, WORKSPACE_FAILED, "no process could be started for the check");
     return;
   }
-  *c = (struct checks){w,
-                       child,
-                       {.in = ends[0], .out = -1},
-                       json_incref(id),
-                       json_incref(d->uri),
+  *c = (struct checks){.workspace = w,
+                       .child = child,
+                       .from = {.in = ends[0], .out = -1},
+                       .id = json_incref(id),
+                       .uri = json_incref(d->uri),
                        .hash = d->hash};
   ask_for_progress(c, params);
 }

@@ -123,10 +123,18 @@ static bool find(struct hunt h, const struct document *inner) {
 static bool seek(struct workspace *w, struct document *d, includers_parse *parse) {
   uint32_t parses = 0;
   d->is_skipped = false;
-  const bool found =
-      find((struct hunt){w, d, parse, &parses, .takes_failing = false}, d) ||
-      (parses > 0 &&
-       find((struct hunt){w, d, parse, &(uint32_t){0}, .takes_failing = true}, d));
+  const bool found = find((struct hunt){.workspace = w,
+                                        .part = d,
+                                        .parse = parse,
+                                        .parses = &parses,
+                                        .takes_failing = false},
+                          d) ||
+                     (parses > 0 && find((struct hunt){.workspace = w,
+                                                       .part = d,
+                                                       .parse = parse,
+                                                       .parses = &(uint32_t){0},
+                                                       .takes_failing = true},
+                                         d));
   d->is_skipped &= !found;
   d->has_no_includer = !found && !d->is_skipped;
   return found;

@@ -150,8 +150,10 @@ static const struct symbol *receiver_before(const struct query *q, uint32_t at) 
   const char *text = q->cursor.source->text;
   const struct symbol_use *use;
   for (uint32_t depth = 0; at > 0 && (depth > 0 || text[at - 1] == ']'); at--) {
-    depth += text[at - 1] == ']';
-    depth -= text[at - 1] == '[';
+    if (text[at - 1] == ']')
+      depth++;
+    if (text[at - 1] == '[')
+      depth--;
   }
   return at > 0 && is_word(text[at - 1]) && query_uses_at(q, at, &use) > 0 ? use->symbol : NULL;
 }

@@ -70,7 +70,7 @@ static void work(void *run, struct arena *arena) {
 json_t *query_run(struct workspace *w, struct document *d, const json_t *params,
                   query_fn *answer) {
   struct run r = {
-      {.workspace = w, .document = d, .root = workspace_root(w, d), .params = params},
+      .query = {.workspace = w, .document = d, .root = workspace_root(w, d), .params = params},
       .answer = answer};
   workspace_limited(work, &r);
   return r.query.result;

@@ -36,7 +36,7 @@ static bool keep_failure(struct recording *r) {
   const struct ts_edge *edge = &r->edge[r->n_steps];
   uint8_t *state = r->states + (r->n_steps + (size_t)1) * r->stride;
   const bool is_claim = edge->kind != TS_FINE && details_blames_claim(r->shape, edge->fault);
-  memcpy(state, recording_state(r, r->n_steps - is_claim), r->stride);
+  memcpy(state, recording_state(r, r->n_steps - (is_claim ? 1 : 0)), r->stride);
   if (edge->kind == TS_FINE || is_claim || r->steps.inside == NULL)
     return true;
   const struct details *d = recording_details(r, r->n_steps);

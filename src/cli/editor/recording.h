@@ -40,7 +40,7 @@ static inline const uint8_t *recording_state(const struct recording *r, uint32_t
 
 /* Likewise, but a last step that fails is executed only up to there. */
 static inline const uint8_t *recording_values(const struct recording *r, uint32_t position) {
-  return recording_state(r, position + (position == r->n_steps));
+  return recording_state(r, position == r->n_steps ? position + 1 : position);
 }
 
 /* The first process that moves in the step to a position from 1 on; NULL if none does. */

@@ -133,7 +133,7 @@ static struct frame top_frame(struct debug_view *v, const struct ts_waiter *p) {
   const struct ts_mover *mover = focused_mover(v);
   const uint32_t fault = v->position == r->n_steps ? r->edge[v->position].fault : TS_NONE;
   if (mover != NULL && strcmp(steps_mover(r->shape, mover), p->process) != 0)
-    mover = part_of(v->recording, p->process, v->position + (v->position < r->n_steps));
+    mover = part_of(v->recording, p->process, v->position + (v->position < r->n_steps ? 1 : 0));
   else if (mover != NULL && mover->call == NULL && fault < r->shape->n_faults &&
            r->shape->fault[fault].position.file != NULL)
     return (struct frame){p->process, r->shape->fault[fault].position, NULL};
@@ -371,7 +371,7 @@ static bool is_selected(const struct debug_view *v, const char *begin, const cha
     return at > begin && (at[-1] == '.' || at[-1] == '@');
   at--;
   for (uint32_t depth = 0; at > begin && (depth > 0 || at[-1] == ']'); at--)
-    depth = depth + (at[-1] == ']') - (at[-1] == '[');
+    depth = depth + (at[-1] == ']' ? 1 : 0) - (at[-1] == '[' ? 1 : 0);
   while (at > begin && word_length(at - 1) > 0)
     at--;
   const size_t n = word_length(at);

@@ -146,7 +146,8 @@ struct document *workspace_add(struct workspace *w, const json_t *item) {
                          .diagnostics = json_object(),
                          .findings = json_object(),
                          .violations = json_array()};
-  return w->documents = d;
+  w->documents = d;
+  return d;
 }
 
 void workspace_open(struct workspace *w, const json_t *params) {

@@ -77,7 +77,7 @@ static void add_values(struct table *t, uint32_t dim) {
     const char *name = arena_text(t->arena, c, n);
     if (strcmp(name, "auto") != 0) /* auto only picks one of the other values */
       add_value(t, dim, name, arena_printf(t->arena, "--%s %s", e->name, name));
-    c += n + (c[n] == '|');
+    c += n + (c[n] == '|' ? 1 : 0);
   }
 }
 
@@ -122,7 +122,8 @@ static rules_set judge_choice(struct table *t, const uint32_t *choice) {
 static void try_choice(struct table *t, const uint32_t *choice) {
   rules_set broken = judge_choice(t, choice);
   t->n_all++;
-  t->n_allowed += broken == 0;
+  if (broken == 0)
+    t->n_allowed++;
   for (uint32_t a = 0; a < DIMENSIONS; a++)
     for (uint32_t b = 0; b < DIMENSIONS; b++) {
       /* At most one rule is broken. */
@@ -139,7 +140,8 @@ static void count_unexplained(struct table *t, const uint32_t *choice) {
   for (uint32_t a = 0; a < DIMENSIONS; a++)
     for (uint32_t b = a + 1; b < DIMENSIONS; b++)
       pairs &= t->allowed[a][choice[a]][b][choice[b]];
-  t->n_unexplained += pairs && judge_choice(t, choice) != 0;
+  if (pairs && judge_choice(t, choice) != 0)
+    t->n_unexplained++;
 }
 
 /* ---- the page ---- */

@@ -22,7 +22,7 @@ static bool put_values(uint32_t option, const char *separator, FILE *out) {
     for (bool first = true; *c != '\0'; first = false) {
       const size_t n = strcspn(c, "|");
       fprintf(out, "%s%.*s", first ? "" : separator, (int)n, c);
-      c += n + (c[n] == '|');
+      c += n + (c[n] == '|' ? 1 : 0);
     }
     return true;
   }

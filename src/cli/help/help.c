@@ -43,7 +43,8 @@ static bool help_left(const struct option_entry *e, FILE *out) {
 static bool is_crowded(enum command command) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < OPTIONS; i++)
-    n += takes(command, i);
+    if (takes(command, i))
+      n++;
   return n > HELP_MAX_OPTIONS;
 }
 
@@ -73,7 +74,7 @@ static void help_wrapped(const char *text, int left, int *column, FILE *out) {
       *column = left;
     }
     *column += fprintf(out, "%s%.*s", *column > left ? " " : "", n, text);
-    text += n + (text[n] == ' ');
+    text += n + (text[n] == ' ' ? 1 : 0);
   }
 }
 

@@ -108,7 +108,8 @@ struct campaign {
 static inline uint32_t campaign_count(const struct campaign *c, enum mutant_result result) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < c->n; i++)
-    n += c->mutant[i].result == result;
+    if (c->mutant[i].result == result)
+      n++;
   return n;
 }
 

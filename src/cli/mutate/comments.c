@@ -41,7 +41,7 @@ static const char *code_end(const char *at) {
     return at;
   while (*at != quote && *at != '\n' && *at != '\0')
     at += *at == '\\' && at[1] != '\0' ? 2 : 1;
-  return at + (*at == quote);
+  return at + (*at == quote ? 1 : 0);
 }
 
 static void accept_line(struct campaign *c, const struct source *s, const char *at,

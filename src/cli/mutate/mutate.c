@@ -126,7 +126,7 @@ static int mutate_guarded(struct campaign *c) {
 int command_mutate(const struct options *o) {
   struct options reading = *o;
   reading.command = COMMAND_CHECK;
-  struct campaign c = {o, .verdict = OUTCOME_REJECTED, .began = clock_now()};
+  struct campaign c = {.o = o, .verdict = OUTCOME_REJECTED, .began = clock_now()};
   clock_watch_signals();
   const int status = loaded_start(&c.loaded, &reading) ? mutate_guarded(&c) : c.loaded.status;
   suite_close(&c);

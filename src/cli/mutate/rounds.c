@@ -77,14 +77,14 @@ static void set_options(const struct rounds *r, struct options *o, double second
   v[OPTION_FAIL_FAST].given = true;
   v[OPTION_WARN].number =
       OPTIONS_WARN_NO_SPIN | OPTIONS_WARN_NO_VACUITY | OPTIONS_WARN_NO_SUSPECT;
-  v[OPTION_TIME] = (struct option_value){true, "", .seconds = seconds};
+  v[OPTION_TIME] = (struct option_value){.given = true, .text = "", .seconds = seconds};
   const struct cluster *cluster = r->c->o->cluster;
   v[OPTION_MEMORY].number =
       cluster != NULL && r->width > 1 ? cluster->memory : r->memory / r->width;
   if (v[OPTION_DISK].given)
     v[OPTION_DISK].number /= r->width;
   if (r->width > 1)
-    v[OPTION_THREADS] = (struct option_value){true, "1", .number = 1};
+    v[OPTION_THREADS] = (struct option_value){.given = true, .text = "1", .number = 1};
   if (!v[OPTION_PLAN_AFTER].given && !r->c->o->value[OPTION_MUTANT].given)
     v[OPTION_PLAN_AFTER].number = FIRST_STATES;
 }
@@ -137,7 +137,8 @@ static void start(struct rounds *r, struct mutant_check *k, struct mutant *m, ui
   while (stage < end && (m->stage[stage].is_done || !start_stage(r, k, m, stage)))
     stage++;
   k->mutant = stage < end ? m : NULL;
-  r->running += stage < end;
+  if (stage < end)
+    r->running++;
 }
 
 static void keep_trail(struct suite_check *own, const char *text) {
@@ -327,8 +328,8 @@ static uint32_t count_cores(const struct campaign *c, uint64_t memory) {
 
 bool campaign_run(struct campaign *c) {
   struct arena *arena = c->loaded.arena;
-  struct rounds r = {c, .memory = budget_limit(c->loaded.budget), .factor = 1,
-                     .allowed = INFINITY};
+  struct rounds r = {
+      .c = c, .memory = budget_limit(c->loaded.budget), .factor = 1, .allowed = INFINITY};
   r.cores = count_cores(c, r.memory);
   r.check = ARENA_ARRAY(arena, r.cores, struct mutant_check);
   r.awaited = ARENA_ARRAY(arena, r.cores, struct child *);

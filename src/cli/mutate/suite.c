@@ -36,7 +36,8 @@ static struct options for_safety(struct arena *arena, struct options o) {
                                        OPTION_REACHABLE, OPTION_FAIRNESS,   OPTION_UNFAIR,
                                        OPTION_CYCLES,    OPTION_PROPERTY,   OPTIONS};
   drop_options(arena, &o, claims);
-  o.value[OPTION_PROPERTY] = (struct option_value){true, "safety", .number = OPTIONS_SAFETY};
+  o.value[OPTION_PROPERTY] =
+      (struct option_value){.given = true, .text = "safety", .number = OPTIONS_SAFETY};
   return o;
 }
 
@@ -281,7 +282,7 @@ static bool run(struct campaign *c, struct child *child, struct options o, doubl
   if (all > 0)
     seconds = fmin(seconds > 0 ? seconds : all, search_seconds_until(c->began + all));
   if (seconds > 0)
-    o.value[OPTION_TIME] = (struct option_value){true, "", .seconds = seconds};
+    o.value[OPTION_TIME] = (struct option_value){.given = true, .text = "", .seconds = seconds};
   o.value[OPTION_FORCE].given &= !includes_trail_name(c);
   child->o = &o;
   child->title = child->label = c->loaded.path;

@@ -64,18 +64,25 @@ const char *mutant_quote(struct arena *arena, struct span span, uint32_t width) 
   return source_squeeze(arena, (struct span){source_make(arena, "", text, n), 0, n}, width);
 }
 
+static int nesting_of(char c) {
+  return c == '(' ? 1 : c == ')' ? -1 : 0;
+}
+
 /* A comparison operator with its operands, as far as they are on its line. */
 static struct span with_operands(struct span s) {
   const char *text = s.source->text, *const stops = "&|;:,{}=<>\n";
   for (int depth = 0; s.begin > 0 && (depth > 0 || strchr(stops, text[s.begin - 1]) == NULL);
-       s.begin--)
-    if ((depth += (text[s.begin - 1] == ')') - (text[s.begin - 1] == '(')) < 0)
+       s.begin--) {
+    depth -= nesting_of(text[s.begin - 1]);
+    if (depth < 0)
       break;
+  }
   for (int depth = 0; text[s.end] != '\0' && (depth > 0 || strchr(stops, text[s.end]) == NULL);
-       s.end++)
-    if ((depth += (text[s.end] == '(') - (text[s.end] == ')')) < 0 ||
-        strncmp(text + s.end, "->", 2) == 0)
+       s.end++) {
+    depth += nesting_of(text[s.end]);
+    if (depth < 0 || strncmp(text + s.end, "->", 2) == 0)
       break;
+  }
   return s;
 }
 

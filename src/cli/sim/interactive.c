@@ -17,8 +17,8 @@ enum user_choice { CHOICE_EVENT, CHOICE_UNDO, CHOICE_QUIT };
 
 static void list_events(struct sim *s) {
   const struct ts_batch *b = &s->events.expand.batch;
-  const struct steps_label_options how = {s->steps.inside, s->entry[s->n - 1].length,
-                                          .statements = false};
+  const struct steps_label_options how = {
+      .inside = s->steps.inside, .length = s->entry[s->n - 1].length, .statements = false};
   char label[400];
   for (uint32_t i = 0; i < b->n && i < MAX_LISTED; i++) {
     steps_label(s->ts, &how, sim_state(s, s->n - 1), b->edge[i].event, label, sizeof label);
@@ -46,7 +46,8 @@ static void print_predecessors(struct sim *s, const struct list *list,
                                   : "without those known to be unreachable");
   for (uint32_t i = 0; i < list->batch.n && i < MAX_LISTED; i++) {
     const struct ts_edge *edge = &list->batch.edge[i];
-    const struct steps_label_options how = {s->steps.inside, edge->length, .statements = false};
+    const struct steps_label_options how = {
+        .inside = s->steps.inside, .length = edge->length, .statements = false};
     steps_label(s->ts, &how, list_row(list, i), edge->event, label, sizeof label);
     printf("       %s\n", label);
     steps_state(&s->steps, list_row(list, i), false);
@@ -165,7 +166,8 @@ static enum user_choice prompt(struct sim *s, uint32_t *event) {
 
 /* Discards the event and any error of a step that is no longer part of the run. */
 static void discard_step(struct sim *s) {
-  s->n_events -= s->keeps_events;
+  if (s->keeps_events)
+    s->n_events--;
   if (s->error_step > s->n_steps)
     s->error[0] = '\0';
 }

@@ -34,8 +34,8 @@ static void add_entries(const struct sim *s, struct ts_event event, struct entri
 static void write_event(const struct sim *s, const struct ts_edge *edge,
                         struct entries *enabled, struct json *json) {
   const struct ts_shape *shape = s->ts->shape;
-  const struct steps_label_options how = {s->steps.inside, s->entry[s->n - 1].length,
-                                          .statements = false};
+  const struct steps_label_options how = {
+      .inside = s->steps.inside, .length = s->entry[s->n - 1].length, .statements = false};
   const struct ts_position nowhere = {0};
   const uint32_t first = enabled->n;
   const bool fails = edge->kind != TS_FINE && edge->fault < shape->n_faults;
@@ -80,7 +80,8 @@ static void write_blocked(const struct sim *s, const struct entries *enabled,
     for (uint32_t k = 0; k < w->n_blocked; k++)
       if (!is_among(s->ts->shape, enabled, w->process, &w->blocked[k]))
         blocked[kept[n].n_blocked++] = w->blocked[k];
-    n += kept[n].n_blocked > 0 || w->n_blocked == 0 || w->n_more > 0;
+    if (kept[n].n_blocked > 0 || w->n_blocked == 0 || w->n_more > 0)
+      n++;
   }
   waiters_write_json(&(struct ts_waiters){.n = n, .at = kept}, json, "blocked");
 }

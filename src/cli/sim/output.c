@@ -84,7 +84,11 @@ static bool hand_over(struct sim *s, bool (*show)(const struct display *)) {
                                        : arena_printf(s->loaded.arena, " (--seed %llu)",
                                                       (unsigned long long)s->seed);
   return show(&(struct display){
-      &s->loaded, s->ts, &run, .context = s->context, .has_error = s->has_error,
+      .loaded = &s->loaded,
+      .ts = s->ts,
+      .error = &run,
+      .context = s->context,
+      .has_error = s->has_error,
       .ending = arena_printf(s->loaded.arena, "%s%s%s", error, end[s->end], seed)});
 }
 

@@ -186,8 +186,14 @@ static void try_event(struct follower *f, const struct node *from, const struct 
   const bool is_in_cycle = from->position >= f->cycle;
   if (!is_in_cycle && to > f->cycle)
     return;
-  struct node next = {from, *edge,       from->n_events + 1,     from->n_cycle + is_in_cycle,
-                      to,   from->event, .anchor = from->anchor, .marks = from->marks};
+  struct node next = {.parent = from,
+                      .edge = *edge,
+                      .n_events = from->n_events + 1,
+                      .n_cycle = from->n_cycle + (is_in_cycle ? 1 : 0),
+                      .position = to,
+                      .event = from->event,
+                      .anchor = from->anchor,
+                      .marks = from->marks};
   if (is_in_cycle && ts_code(ts)->marks != NULL)
     next.marks |= ts_code(ts)->marks(ts, from->state, from->edge.length, edge->event);
   push(f, next);
@@ -313,7 +319,11 @@ struct follow_result follow_trail(const struct follow_request *r, struct arena *
       outer, file->statements.first[file->error.trail.n_events] + (size_t)1, struct ts_event);
   struct arena *arena = arena_open_nested(outer);
   struct follower *f = ARENA_NEW(arena, struct follower);
-  *f = (struct follower){r, &file->statements, arena, .instead = TS_NONE, .fault = TS_NONE};
+  *f = (struct follower){.request = r,
+                         .recorded = &file->statements,
+                         .arena = arena,
+                         .instead = TS_NONE,
+                         .fault = TS_NONE};
   f->row = arena_alloc(arena, ts_stride(ts->shape) + 8u);
   arena_at_close(arena, close_inside, &f->inside);
   if (!inside_open(&f->inside, ts, arena_budget(arena)))

@@ -10,13 +10,17 @@ int command_trail_with(const struct options *o, bool (*show)(const struct displa
   const bool is_text = show == display_print && !o->value[OPTION_QUIET].given &&
                        !o->is_for_spin && !options_to_stdout(o, OPTION_JSON) &&
                        !options_to_stdout(o, OPTION_SVG) && !options_to_stdout(o, OPTION_HTML);
-  const bool ok =
-      loaded_start(&loaded, o) &&
-      (is_text ? open_trail_or_show : open_trail)(&trail, &loaded,
-                                                  o->n_operands > 1 ? o->operand[1] : NULL) &&
-      show(&(struct display){&loaded, trail.ts, &trail.file.error, trail.path,
-                             trail.file.fairness, .context = context,
-                             .purpose = trail.file.purpose, .remarks = trail.file.remarks});
+  const bool ok = loaded_start(&loaded, o) &&
+                  (is_text ? open_trail_or_show : open_trail)(
+                      &trail, &loaded, o->n_operands > 1 ? o->operand[1] : NULL) &&
+                  show(&(struct display){.loaded = &loaded,
+                                         .ts = trail.ts,
+                                         .error = &trail.file.error,
+                                         .trail = trail.path,
+                                         .fairness = trail.file.fairness,
+                                         .context = context,
+                                         .purpose = trail.file.purpose,
+                                         .remarks = trail.file.remarks});
   open_trail_close(&trail);
   loaded_close(&loaded);
   return ok ? 0 : loaded.status;

@@ -115,7 +115,8 @@ static void renumber_claim_fault(struct open_trail *s) {
       s->edge.fault < s->loaded->ts->shape->n_faults)
     return;
   for (uint32_t i = 0; i < shape->n_faults; i++)
-    late += shape->fault[i].is_late;
+    if (shape->fault[i].is_late)
+      late++;
   if (error->index + late == s->edge.fault)
     error->index = s->edge.fault;
 }

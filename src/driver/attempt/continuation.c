@@ -95,7 +95,8 @@ bool continuation_search(const struct attempt *a, struct search_trail *witness,
     witness->n_events++;
     r->verdict = SEARCH_VIOLATED;
     r->guarantee = SEARCH_EXACT;
-    r->error = (struct search_error){search_fault_error(ts->shape, &last), last.fault,
+    r->error = (struct search_error){.kind = search_fault_error(ts->shape, &last),
+                                     .index = last.fault,
                                      .in_last_event = true};
   }
   if (view != NULL)

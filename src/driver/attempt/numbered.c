@@ -61,7 +61,8 @@ static bool write_file(struct numbered *n, const char *path, const struct ts *ts
   else
     claim_end_trim(ts, &trail.error, n->loaded->budget);
   const bool repeats = is_repeated(n, &trail);
-  n->n_repeated += repeats;
+  if (repeats)
+    n->n_repeated++;
   if (repeats || outputs_save_trail(path, &trail, ts, n->loaded->budget))
     return true;
   snprintf(why, TARGET_MESSAGE_SIZE, "%.400s: %s", path, strerror(errno));

@@ -60,7 +60,8 @@ bool replay_is_needed(const struct replay *r) {
 
 static int32_t spend_tick(void *context) {
   struct pass *p = context;
-  p->ticks -= p->ticks > 0;
+  if (p->ticks > 0)
+    p->ticks--;
   clock_spend(CLOCK_TICK_NANOSECONDS);
   if (clock_stop_requested() || clock_now() > p->deadline)
     p->ticks = 0;
@@ -194,7 +195,8 @@ static uint32_t split_events(const struct replay *r, struct ts_event *event,
     const struct ts_path *whole = e->choice == 0 ? NULL : &r->paths.at[e->choice / 2];
     if (whole == NULL && event != NULL)
       event[n] = *e;
-    n += whole == NULL;
+    if (whole == NULL)
+      n++;
     for (uint32_t from = 0, k = 1; whole != NULL && k <= whole->n; k++) {
       if (k < whole->n &&
           !ends_event(r->searched->loaded->ts->shape, action + whole->first + k - 1))

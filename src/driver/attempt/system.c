@@ -273,7 +273,8 @@ void system_judge(const struct system *s, const struct options *o, struct outcom
   untested += judge_reductions(s, o, reason);
   untested += judge_joins(s, o, reason);
   untested += judge_renamings(s, o, reason);
-  untested += judge_por(s, o, outcome);
+  if (judge_por(s, o, outcome))
+    untested++;
   if (untested > 0 && *reason == NULL)
     *reason = "memory ran out while facts about the model were tested: not all were";
 }

@@ -164,9 +164,9 @@ enum replay_status unmerged_replay(const struct replay *r, const struct ts *ts,
   r->variants->ignores_deadline = ignored;
   if (full == NULL)
     return REPLAY_NO_MEMORY;
-  struct walk w = {ts,
-                   full->loaded->ts,
-                   (ts->shape->product_of == NULL ? ts : ts_product_model(ts))->shape,
+  struct walk w = {.ts = ts,
+                   .full = full->loaded->ts,
+                   .model = (ts->shape->product_of == NULL ? ts : ts_product_model(ts))->shape,
                    .prefix = ts->shape->product_of == NULL ? 0 : PRODUCT_BYTES,
                    .n_events = trail->n_events,
                    .samples_from = r->samples_from};

@@ -78,14 +78,16 @@ void job_reopen(struct job *job, uint32_t task) {
   t->effort.is_shared = 0;
   job->n_done--;
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    job->task[i].rank -= job->task[i].rank > t->rank;
+    if (job->task[i].rank > t->rank)
+      job->task[i].rank--;
 }
 
 void job_drop_witness(struct job *job, uint32_t task) {
   struct job_task *t = &job->task[task];
   assert(t->witness == NULL || job->n_witnesses > 0);
   witness_free(job->plan->loaded->budget, t->witness);
-  job->n_witnesses -= t->witness != NULL;
+  if (t->witness != NULL)
+    job->n_witnesses--;
   t->witness = NULL;
 }
 
@@ -195,7 +197,8 @@ uint32_t job_helped_shares(const struct job *job, uint32_t task) {
 uint32_t job_count_open(const struct job *job) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    n += job_is_open(job, i);
+    if (job_is_open(job, i))
+      n++;
   return n;
 }
 
@@ -209,11 +212,14 @@ void job_show_progress(struct job *job, struct symbolic *engine) {
   if (plan->threads.n > 1 && (plan->is_automatic || engine != NULL))
     all.cores = job->busy;
   for (uint32_t i = 0; i < plan->queries.n; i++)
-    all.decided += plan->queries.query[i].answer != NET_UNKNOWN;
+    if (plan->queries.query[i].answer != NET_UNKNOWN)
+      all.decided++;
   for (uint32_t i = 0; i < plan->n_tasks && plan->queries.n == 0; i++) {
     const struct job_task *task = &job->task[i];
-    all.properties += task->is_done || job_is_open(job, i);
-    all.decided += task->is_done && task->attempt->outcome.verdict != OUTCOME_INCONCLUSIVE;
+    if (task->is_done || job_is_open(job, i))
+      all.properties++;
+    if (task->is_done && task->attempt->outcome.verdict != OUTCOME_INCONCLUSIVE)
+      all.decided++;
   }
   const struct search_stats sets = engine != NULL ? symbolic_progress(engine) : job->sets.stats;
   progress_show(&job->progress, all, engine != NULL ? &sets : NULL);

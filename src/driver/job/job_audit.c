@@ -207,7 +207,8 @@ static void run_audit(struct job *job, const struct attempt *a, struct audit_res
                        : NULL;
   task.unreduced = full != NULL ? full->loaded->ts : changes_model(l) ? NULL : l->ts;
   audit_run(&task, l->budget, result);
-  job->audit.missed += task.unreduced == NULL;
+  if (task.unreduced == NULL)
+    job->audit.missed++;
   variants_release(&job->variants, full);
 }
 
@@ -262,15 +263,18 @@ static void audit_search(struct job *job, const struct attempt *a) {
                         a->system.quotient == NULL && !task_of(job, a).skips_commuting;
   if (is_plain)
     audit_plain(job, a, &result);
-  sum->missed += !is_plain && loaded_runs_c(job->plan->loaded) &&
-                 !job->plan->o->value[OPTION_NO_AUDIT].given;
+  if (!is_plain && loaded_runs_c(job->plan->loaded) &&
+      !job->plan->o->value[OPTION_NO_AUDIT].given)
+    sum->missed++;
   if (is_plain ? result.failed == CHECK_NOTHING : !a->search.reduce.is_audited)
     return;
   if (!is_plain && (a->result.samples != NULL || a->role == ATTEMPT_RESTORED))
     run_audit(job, a, &result);
-  sum->missed += result.sampled == 0 && result.failed == CHECK_NOTHING;
+  if (result.sampled == 0 && result.failed == CHECK_NOTHING)
+    sum->missed++;
   sum->audits++;
-  sum->partial += !result.is_whole;
+  if (!result.is_whole)
+    sum->partial++;
   sum->sampled += result.sampled;
   sum->walked += result.walked;
   if (result.failed != CHECK_NOTHING)

@@ -46,7 +46,8 @@ const char *job_check(const struct job *job) {
     const char *broken = check_task(job, i);
     if (broken != NULL)
       return broken;
-    witnesses += job->task[i].witness != NULL;
+    if (job->task[i].witness != NULL)
+      witnesses++;
   }
   return witnesses == job->n_witnesses ? check_sets(job) : "job: the witnesses are miscounted";
 }

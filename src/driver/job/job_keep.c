@@ -127,7 +127,8 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   task->attempt = a;
   task->is_done = is_decisive;
   task->rank = job->n_done;
-  job->n_done += is_decisive;
+  if (is_decisive)
+    job->n_done++;
   job->has_news |= is_decisive && a->outcome.verdict == OUTCOME_VIOLATED;
   if (is_decisive && job->violation == NULL && attempt_has_error(a))
     job->violation = a;
@@ -149,7 +150,8 @@ void job_write_witnesses(struct job *job) {
   for (uint32_t i = 0, number = 0; i < plan->n_tasks; i++) {
     struct attempt *a = job->task[i].attempt;
     const uint32_t claim = plan->task[i].claim;
-    number += claim != TS_NONE && plan->loaded->ts->shape->claim[claim].goal != NULL;
+    if (claim != TS_NONE && plan->loaded->ts->shape->claim[claim].goal != NULL)
+      number++;
     if (!job->task[i].is_done || !attempt_has_witness(a))
       continue;
     a->rerun = *job->rerun;

@@ -70,7 +70,7 @@ static void shorten_again(struct attempt *a) {
 
 static void take_path(struct attempt *a, const struct variant *v, struct search_trail path) {
   struct search_result r = {.budget = a->result.budget};
-  struct replay replay = {a->replay.variants, v, .claim = TS_NONE};
+  struct replay replay = {.variants = a->replay.variants, .searched = v, .claim = TS_NONE};
   if (replay_translate(&replay, v->loaded->ts, &path) == REPLAY_FINE && replay.paths.n == 0 &&
       continuation_search(a, &replay.trail, false, &r))
     take_error(a, &r, false);

@@ -79,7 +79,7 @@ static void add_shared_stats(struct search_result *r, const struct search_stats 
   all->events += own.events;
   all->matched += own.matched;
   all->peak.stored = all->stored > all->peak.stored ? all->stored : all->peak.stored;
-  const uint64_t depth = r->error.trail.n_events - r->error.in_last_event;
+  const uint64_t depth = r->error.trail.n_events - (r->error.in_last_event ? 1 : 0);
   all->depth = depth > all->depth ? depth : all->depth;
   all->deadlocks = 0;
   all->level.known = false;
@@ -107,8 +107,8 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   r->verdict = SEARCH_VIOLATED;
   r->guarantee = SEARCH_EXACT;
   r->store = a->search.store.kind;
-  r->error =
-      (struct search_error){search_cycle_error(product->shape->product_of), .index = TS_NONE};
+  r->error = (struct search_error){.kind = search_cycle_error(product->shape->product_of),
+                                   .index = TS_NONE};
   struct cycle cycle = {.excluded_by = SEARCH_UNFAIR};
   const bool is_checked =
       continuation_prepend(r, &w->trail) && continuation_adopt(a, r, w->paths.n == 0) &&

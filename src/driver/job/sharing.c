@@ -198,7 +198,8 @@ static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
   if (a->system.product != NULL)
     return r->all;
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    n += is_exchanged[i];
+    if (is_exchanged[i])
+      n++;
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if ((r->all >> i & 1) && is_exchanged[r->claim[i] - shape->claim])
       r->exchanged |= UINT64_C(1) << i;
@@ -225,7 +226,9 @@ bool sharing_attach(struct job *job, struct attempt *a, uint64_t all, uint64_t w
   r->job = job;
   const uint64_t lost = find_exchanged(a, r);
   set_alone(job, carrier, lost);
-  r->observer = (struct search_observer){watched & r->all & ~lost, find_refuted, note_refuted,
+  r->observer = (struct search_observer){.watched = watched & r->all & ~lost,
+                                         .test = find_refuted,
+                                         .report = note_refuted,
                                          .context = a};
   a->search.observer = &r->observer;
   if (a->search.reduce.kind == NULL || a->system.ts->shape->control == NULL)

@@ -30,7 +30,8 @@ const char *reason_value(struct arena *arena, const struct evaluation *e,
   const struct ir_type *type = type_of(x);
   struct ts_field field = {0};
   if (type != NULL)
-    field = (struct ts_field){type->n_values, type->values, .is_channel = type->is_channel};
+    field = (struct ts_field){
+        .n_values = type->n_values, .values = type->values, .is_channel = type->is_channel};
   return arena_printf(arena, "%s", value_number(e->shape, &field, value, e->state).at);
 }
 

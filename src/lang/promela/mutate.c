@@ -98,11 +98,11 @@ static bool is_guard(struct lister l, const struct promela_stmt *s) {
 }
 
 static struct mutation removal_of(struct span span, bool separates) {
-  return (struct mutation){MUTATION_REMOVE,
-                           span,
-                           separates ? "skip;" : "skip",
-                           separates ? "assert(false);" : "assert(false)",
-                           span,
+  return (struct mutation){.kind = MUTATION_REMOVE,
+                           .span = span,
+                           .text = separates ? "skip;" : "skip",
+                           .detector = separates ? "assert(false);" : "assert(false)",
+                           .detected = span,
                            .subject = span};
 }
 
@@ -133,17 +133,22 @@ static void add_weakening(struct lister l, const struct promela_stmt *s) {
   const struct span span = text_of(l, s, NULL);
   if (span.source != NULL)
     add(l,
-        (struct mutation){MUTATION_WEAKEN, span, "true",
-                          arena_printf(l.arena, "assert(%s)", mutation_text(l.arena, span)),
-                          span, .subject = span},
+        (struct mutation){.kind = MUTATION_WEAKEN,
+                          .span = span,
+                          .text = "true",
+                          .detector =
+                              arena_printf(l.arena, "assert(%s)", mutation_text(l.arena, span)),
+                          .detected = span,
+                          .subject = span},
         s->first_token, s->end_token);
 }
 
 static void add_split(struct lister l, const struct promela_stmt *s) {
   const struct span keyword = origin_spelling(&l.token[s->first_token]);
-  struct mutation m = {MUTATION_SPLIT, keyword, "", .subject = keyword};
+  struct mutation m = {.kind = MUTATION_SPLIT, .span = keyword, .text = "", .subject = keyword};
   m.other = text_of(l, s, &l.token[s->first_token]);
-  m.span.end += keyword.source->text[keyword.end] == ' ';
+  if (keyword.source->text[keyword.end] == ' ')
+    m.span.end++;
   add(l, m, s->first_token, s->end_token);
 }
 
@@ -342,7 +347,9 @@ static void list_incidental(struct lister l, uint32_t n_tokens) {
 void promela_mutate(const struct promela_parser *p, const struct promela_tokens *later,
                     struct mutations *out) {
   const struct promela_tokens *tokens = p->observer;
-  struct lister l = {p->arena, tokens->at, out,
+  struct lister l = {.arena = p->arena,
+                     .token = tokens->at,
+                     .out = out,
                      .is_analysed = ARENA_ARRAY(p->arena, tokens->n + 1, bool)};
   for (uint32_t i = 0; i < p->model->proctypes.n; i++) {
     l.is_property = p->model->proctypes.at[i]->kind >= PROMELA_NEVER;

@@ -21,8 +21,8 @@ static bool is_comparison(const struct promela_token *t) {
 }
 
 static int nesting_of(const struct promela_token *t) {
-  return (t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACKET) -
-         (t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACKET);
+  return (t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACKET ? 1 : 0) -
+         (t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACKET ? 1 : 0);
 }
 
 /* The first token of a kind outside brackets, or the end. */
@@ -42,9 +42,12 @@ static const struct promela_token *find_closing(struct range r) {
 static void add_in_place(struct splitter s, const struct promela_token *token, bool is_right) {
   const struct span sign = origin_spelling(token);
   const uint32_t at = is_right ? sign.end : sign.begin;
-  *ARENA_PUSH(s.arena, s.out) = (struct mutation){
-      MUTATION_DROP,        sign, "", .subject = {sign.source, at, at}, .other = sign,
-      .is_incidental = true};
+  *ARENA_PUSH(s.arena, s.out) = (struct mutation){.kind = MUTATION_DROP,
+                                                  .span = sign,
+                                                  .text = "",
+                                                  .subject = {sign.source, at, at},
+                                                  .other = sign,
+                                                  .is_incidental = true};
 }
 
 /* An operand can be dropped only if it is written in the same text as its operator. */

@@ -142,8 +142,8 @@ enum chart_status chart_write(const struct chart_plot *plot, uint32_t n, bool re
   int end[2];
   if (fflush(out) != 0 || system_pipe(end) != 0)
     return CHART_FAILED;
-  pid_t pid = process_start(
-      &(struct process_program){argv, .stream = {end[0], fileno(out), STDERR_FILENO}});
+  pid_t pid = process_start(&(struct process_program){
+      .argument = argv, .stream = {end[0], fileno(out), STDERR_FILENO}});
   bool missing = pid < 0 && errno == ENOENT;
   close(end[0]);
   FILE *to = fdopen(end[1], "w");

@@ -12,13 +12,13 @@ static uint64_t failed_state(const struct state_graph *g) {
 }
 
 static uint64_t root_state(const struct state_graph *g) {
-  return g->n_states + (g->n_failed > 0);
+  return g->n_states + (g->n_failed > 0 ? 1 : 0);
 }
 
 /* Writes the header: the initial state, and the numbers of edges and states. */
 static void aut_begin(const struct state_graph *g) {
   bool root = g->ts->shape->n_initial != 1;
-  uint64_t states = root_state(g) + root;
+  uint64_t states = root_state(g) + (root ? 1 : 0);
   fprintf(g->out, "des (%llu, %llu, %llu)\n", root ? (unsigned long long)root_state(g) : 0,
           (unsigned long long)g->n_edges, (unsigned long long)states);
 }
@@ -38,7 +38,8 @@ static void aut_state(const struct state_graph *g, uint64_t number, const uint8_
 static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200];
-  const struct steps_label_options how = {g->inside, length, false, .is_stable = true};
+  const struct steps_label_options how = {
+      .inside = g->inside, .length = length, .statements = false, .is_stable = true};
   const struct ts_shape *shape = g->ts->shape;
   if (ts_notes(shape)->label != NULL && shape->product_of == NULL)
     snprintf(label, sizeof label, "%s", ts_notes(shape)->label[edge->event.action]);

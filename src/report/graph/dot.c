@@ -120,7 +120,8 @@ static bool is_marked(const struct state_graph *g, uint64_t from, struct ts_even
 static void dot_edge(const struct state_graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200], text[DOT_LABEL + 8];
-  const struct steps_label_options how = {g->inside, length, .statements = true, .edge = edge};
+  const struct steps_label_options how = {
+      .inside = g->inside, .length = length, .statements = true, .edge = edge};
   steps_label(g->ts, &how, before, edge->event, label, sizeof label);
   shorten(label, text, sizeof text);
   unsigned long long a = from;

@@ -33,7 +33,8 @@ void outcome_print_answer_notes(const struct outcome *run, FILE *out) {
               reason);
       n = 0;
     }
-    n += next != NULL;
+    if (next != NULL)
+      n++;
     reason = next != NULL ? next : reason;
   }
   for (uint32_t i = 0; i < run->n_answers; i++)

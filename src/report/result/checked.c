@@ -71,7 +71,8 @@ static bool is_covered(const struct outcome *run) {
 static uint32_t count_invariants(const struct ts_shape *shape) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_properties; i++)
-    n += shape->property[i].kind == TS_PROPERTY_INVARIANT;
+    if (shape->property[i].kind == TS_PROPERTY_INVARIANT)
+      n++;
   return n;
 }
 

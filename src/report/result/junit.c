@@ -154,7 +154,7 @@ static struct test test_of(const struct outcome *run, uint32_t i, const char *se
 void junit_write_suite(const struct outcome *run, FILE *out) {
   const uint32_t n = tests_expectations(run)
                          ? run->expectations.n
-                         : run->n_claims + run->n_answers + needs_overall(run);
+                         : run->n_claims + run->n_answers + (needs_overall(run) ? 1 : 0);
   uint32_t failures = 0, errors = 0;
   char *sentence = NULL;
   size_t size = 0;
@@ -165,8 +165,10 @@ void junit_write_suite(const struct outcome *run, FILE *out) {
   }
   for (uint32_t i = 0; i < n; i++) {
     const struct test test = test_of(run, i, "");
-    failures += fails(run, &test);
-    errors += test.verdict != OUTCOME_VIOLATED && test.verdict != OUTCOME_VERIFIED;
+    if (fails(run, &test))
+      failures++;
+    if (test.verdict != OUTCOME_VIOLATED && test.verdict != OUTCOME_VERIFIED)
+      errors++;
   }
   fputs("  <testsuite", out);
   write_attribute("name", run->model, out);

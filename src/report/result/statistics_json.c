@@ -125,7 +125,7 @@ static void write_head(struct json *json, const struct outcome *run) {
   if (r == NULL)
     json_put_null(json, "errors");
   else
-    json_put_unsigned(json, "errors", r->stats.errors + outcome_is_unreachable(run));
+    json_put_unsigned(json, "errors", r->stats.errors + (outcome_is_unreachable(run) ? 1 : 0));
   json_open_array(json, "unchecked", true);
   for (uint32_t i = 0; run->shape != NULL && i < run->shape->n_unchecked; i++)
     json_put_string(json, NULL, run->shape->unchecked[i].text);

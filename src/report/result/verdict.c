@@ -50,7 +50,8 @@ static void judge_answers(struct outcome *run) {
   if (run->n_claims > 0 && run->claim->verdict != OUTCOME_VERIFIED && run->reason == NULL)
     run->reason = run->claim->sentence;
   for (uint32_t i = 0; i < run->n_answers; i++)
-    n += run->answer[i].answer != NULL;
+    if (run->answer[i].answer != NULL)
+      n++;
   const unsigned evidence =
       (n == run->n_answers ? GATE_PROOF : 0u) | (run->reason != NULL ? GATE_DOUBTED : 0u);
   run->verdict =

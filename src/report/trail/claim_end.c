@@ -24,8 +24,8 @@ static bool cut(struct trimming t, struct search_error *error, struct budget *bu
     search_replay(t.ts, &error->trail, budget, replay_step, &t);
   if (t.found == TS_NONE)
     return false;
-  *error =
-      (struct search_error){SEARCH_CLAIM, t.ts->shape->n_properties - 1, .trail = error->trail};
+  *error = (struct search_error){
+      .kind = SEARCH_CLAIM, .index = t.ts->shape->n_properties - 1, .trail = error->trail};
   error->trail.n_events = t.found;
   return true;
 }
@@ -38,6 +38,7 @@ void claim_end_trim(const struct ts *ts, struct search_error *error, struct budg
 
 bool claim_end_blame(const struct ts *ts, struct search_error *error, bool may_be_merged,
                      struct budget *budget) {
-  const uint32_t last = error->trail.n_events - (error->in_last_event && !may_be_merged);
+  const uint32_t last =
+      error->trail.n_events - (error->in_last_event && !may_be_merged ? 1 : 0);
   return cut((struct trimming){ts, 0, last, TS_NONE}, error, budget);
 }

@@ -37,7 +37,8 @@ enum { DESCRIPTION_TICKS = 1024 };
 
 static int32_t spend_tick(void *context) {
   struct analysis *f = context;
-  f->ticks -= f->ticks > 0;
+  if (f->ticks > 0)
+    f->ticks--;
   return f->ticks == 0 || guard_tick(NULL);
 }
 
@@ -52,7 +53,8 @@ static void note_enabled(void *context, const struct ts_mover *mover) {
   if (mover->is_arrival)
     return;
   p->is_exempt = mover->is_exempt;
-  p->enabled += p->counted != f->step;
+  if (p->counted != f->step)
+    p->enabled++;
   p->counted = f->step;
 }
 
@@ -113,7 +115,8 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
     const struct cycle_idler idler = {.name = instance_name(shape, c, f->state),
                                       .enabled = f->process[c].enabled,
                                       .is_exempt = f->process[c].is_exempt};
-    cycle->n_moving += f->process[c].moves;
+    if (f->process[c].moves)
+      cycle->n_moving++;
     if (f->process[c].moves || idler.name == NULL)
       continue;
     idle[cycle->n_idle++] = idler;

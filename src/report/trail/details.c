@@ -96,7 +96,7 @@ static void raise_rank(struct details *d, uint32_t step, enum details_rank rank)
 
 /* Slot 0 of a product is the claim's. */
 static bool is_local(const struct ts_shape *shape, uint32_t slot) {
-  const uint32_t variable = shape->slot[slot + (shape->product_of != NULL)].variable;
+  const uint32_t variable = shape->slot[slot + (shape->product_of != NULL ? 1 : 0)].variable;
   return shape->variable[variable].scope.owner != NULL;
 }
 
@@ -180,7 +180,8 @@ static void select_rank(struct details *d, struct selection *s, int rank, uint32
   for (uint32_t i = 0; i < d->n_steps && s->n < DETAILS_STATEMENTS; i++) {
     uint32_t n = 0;
     for (uint32_t k = 0; d->rank[i] == rank && k < s->n; k++)
-      n += s->action[k] == d->action[i];
+      if (s->action[k] == d->action[i])
+        n++;
     if (d->rank[i] == rank && n < repeats) {
       s->action[s->n++] = d->action[i];
       d->rank[i] = DETAILS_SHOWN;
@@ -195,7 +196,8 @@ static void select_steps(struct details *d, const struct inside *inside) {
   for (uint32_t i = 0, n = 0; i < d->n_steps && i < inside->n_steps && n < STEPS_INNER; i++) {
     const bool has_notes = inside_next(inside, i, &(struct inside_note){0});
     d->rank[i] = has_notes ? DETAILS_SHOWN : d->rank[i];
-    n += has_notes;
+    if (has_notes)
+      n++;
   }
   for (uint32_t i = 0; i < shape->n_slots; i++)
     if (d->changer[i] > 0)
@@ -232,7 +234,8 @@ uint32_t details_abridge(struct details *d, const struct inside *inside, bool sh
     const bool is_written = !steps_is_implicit(d->ts->shape, d->action[i]);
     if (i == first || i == d->failed || (is_written && !is_long))
       d->rank[i] = DETAILS_SHOWN;
-    n_left_out += is_written && d->rank[i] != DETAILS_SHOWN;
+    if (is_written && d->rank[i] != DETAILS_SHOWN)
+      n_left_out++;
   }
   return n_left_out;
 }
@@ -274,7 +277,8 @@ const struct ts_mover *details_culprit(const struct details *d, const struct ts_
 bool details_failing_state(const struct details *d, uint8_t *row) {
   const struct ts_shape *shape = d->ts->shape;
   const struct ts_event_prefix prefix = {
-      d->action, d->failed != TS_NONE ? d->failed : d->n_steps,
+      .action = d->action,
+      .n = d->failed != TS_NONE ? d->failed : d->n_steps,
       .after = row + (shape->product_of != NULL ? ts_product_system(row) - row : 0)};
   memcpy(row, d->before, ts_stride(shape));
   return ts_explain_event(d->ts, d->before, &prefix, NULL, d->budget);

@@ -228,7 +228,8 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
   else
     is_searched = details_skim(w->details, w->inside, w->previous, w->length, edge->event);
   w->n_wraps += is_searched ? details_count_wraps(w->details) : 0;
-  w->n_unsearched += !is_searched;
+  if (!is_searched)
+    w->n_unsearched++;
   if (edge == NULL) {
     write_state(w, "initial", state, write_text);
     if (w->form == RUN_JSON_PAGE)

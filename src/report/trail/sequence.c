@@ -219,7 +219,7 @@ static void drop_destroyed(struct sequence *s, const uint8_t *state) {
 static void add_action(struct sequence *s, const struct ts_edge *edge, uint32_t i) {
   const struct details *d = s->details;
   const struct ts_action *action = &s->ts->shape->action[d->action[i]];
-  struct operation op = {s, d->transfer[i], .column = column_of(s, action, 0)};
+  struct operation op = {.s = s, .transfer = d->transfer[i], .column = column_of(s, action, 0)};
   if (op.column == TS_NONE)
     return;
   s->channel = details_channel(d, i);

@@ -154,7 +154,7 @@ static void print_notes(const struct steps *steps, uint32_t i) {
     do {
       const size_t n = strcspn(text, "\n");
       fprintf(steps->out, "%*s> %.*s\n", steps_indent(steps), "", (int)n, text);
-      text += n + (text[n] != '\0');
+      text += n + (text[n] != '\0' ? 1 : 0);
     } while (*text != '\0');
   }
 }

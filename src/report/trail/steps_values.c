@@ -106,7 +106,8 @@ static int64_t usual_number(const struct ts_shape *shape, const struct ts_variab
     lead = ts_value(&slot[i], state) == usual ? lead + 1 : lead - 1;
   }
   for (uint32_t i = 0; i < v->n_slots; i++)
-    n += ts_value(&slot[i], state) == usual;
+    if (ts_value(&slot[i], state) == usual)
+      n++;
   return n >= MIN_FOLDED && n > v->n_slots / 2 ? usual : 0;
 }
 

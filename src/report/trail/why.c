@@ -45,8 +45,10 @@ static const char *fault_values(struct analysis *f, uint32_t index) {
   if (index >= shape->n_faults || f->n == 0)
     return NULL;
   details_read(f->details, f->inside, f->before, f->before_length, f->edge.event);
-  const struct ts_event_prefix part = {f->details->action, f->details->n_steps,
-                                       shape->fault[index].position, .reads = &f->reads};
+  const struct ts_event_prefix part = {.action = f->details->action,
+                                       .n = f->details->n_steps,
+                                       .position = shape->fault[index].position,
+                                       .reads = &f->reads};
   return ts_explain_fault(f->ts, f->before, &part, f->arena);
 }
 
@@ -65,7 +67,10 @@ static uint32_t undefined_property(const struct analysis *f) {
 
 static void explain_values(struct analysis *f, const struct search_error *error,
                            struct why *why) {
-  struct writers_request request = {&error->trail, f->details, f->inside, &f->reads,
+  struct writers_request request = {.trail = &error->trail,
+                                    .details = f->details,
+                                    .inside = f->inside,
+                                    .reads = &f->reads,
                                     .last = f->last};
   if (error->in_last_event && details_blames_claim(f->ts->shape, error->index)) {
     request.is_claim = true;
@@ -175,7 +180,8 @@ static void hint_at_end_label(const struct ts_waiters *waiters, const struct ste
       return;
     idle = idle == NULL ? w : idle;
     n++;
-    n_receiving += w->only_receives;
+    if (w->only_receives)
+      n_receiving++;
   }
   if (n == 0 || (n > 1 && n_receiving < n))
     return;

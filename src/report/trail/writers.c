@@ -35,7 +35,8 @@ static void note_deed(void *context, uint32_t inner, enum ts_deed deed, uint32_t
       w->mover = NULL;
     else if (w->step <= f->step &&
              (deed == TS_OBSCURES ||
-              (slot != TS_NONE && w->at.slot == slot + (f->ts->shape->product_of != NULL))))
+              (slot != TS_NONE &&
+               w->at.slot == slot + (f->ts->shape->product_of != NULL ? 1 : 0))))
       set_writer(f, w, inner);
 }
 
@@ -98,8 +99,8 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
 struct writers writers_find(const struct writers_request *r, struct arena *arena) {
   const struct details *d = r->details;
   const struct ts_shape *shape = d->ts->shape;
-  struct finder f = {r,
-                     d->ts,
+  struct finder f = {.request = r,
+                     .ts = d->ts,
                      .list.shape = shape,
                      .list.has_more = r->reads->has_more,
                      .list.is_claim = r->is_claim,
@@ -108,7 +109,7 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
   for (uint32_t i = 0; i < r->reads->n; i++) {
     struct last_write *w = &f.list.at[f.list.n];
     struct value value;
-    w->at = (struct value_cursor){r->reads->slot[i] + (shape->product_of != NULL),
+    w->at = (struct value_cursor){r->reads->slot[i] + (shape->product_of != NULL ? 1 : 0),
                                   r->reads->place[i]};
     const struct ts_variable *v = &shape->variable[shape->slot[w->at.slot].variable];
     w->scope = &v->scope;
@@ -118,7 +119,8 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
                           : ts_notes(shape)->channel[v->channel - 1].name);
     else
       ts_slot_name(shape, w->at.slot, w->name, sizeof w->name);
-    f.list.n += !(value_read_at(shape, w->at, r->last, &value) && value.is_own_channel);
+    if (!(value_read_at(shape, w->at, r->last, &value) && value.is_own_channel))
+      f.list.n++;
   }
   f.is_second = f.list.n > 0 && search_replay(f.ts, r->trail, d->budget, replay_step, &f);
   if (!f.is_second || !search_replay(f.ts, r->trail, d->budget, replay_step, &f))
@@ -126,7 +128,9 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
   const struct ts_observer observer = {.deed = note_deed, .context = &f};
   if (r->fault != NULL)
     ts_explain_fault(f.ts, f.previous,
-                     &(struct ts_event_prefix){d->action, d->n_steps, r->fault->position,
+                     &(struct ts_event_prefix){.action = d->action,
+                                               .n = d->n_steps,
+                                               .position = r->fault->position,
                                                .observer = &observer},
                      arena);
   for (struct last_write *w = f.list.at; w < f.list.at + f.list.n; w++)
@@ -156,8 +160,10 @@ void writers_print(const struct writers *list, const struct steps *steps) {
     const struct last_write *w = &list->at[i];
     uint32_t n_later = 0;
     for (uint32_t k = 0; k < list->n; k++)
-      n_later += list->at[k].step + (k < i) > w->step;
-    n_earlier += w->step > 0 && n_later >= WRITERS_LINES;
+      if (list->at[k].step > w->step || (list->at[k].step == w->step && k < i))
+        n_later++;
+    if (w->step > 0 && n_later >= WRITERS_LINES)
+      n_earlier++;
     if (w->step == 0 || n_later >= WRITERS_LINES)
       continue;
     fprintf(steps->out, "%*s%s was %swritten in step %u", indent, "",

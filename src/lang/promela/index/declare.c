@@ -61,7 +61,8 @@ struct symbol *index_declare(struct symbol_index *x, struct symbol symbol) {
   s->extent = span_contains(symbol.extent, symbol.span) ? symbol.extent : symbol.span;
   hash_table_add(x->arena, &x->by_name, XXH3_64bits(s->name, strlen(s->name)),
                  x->out->declared.n);
-  return *ARENA_PUSH(x->arena, &x->out->declared) = s;
+  *ARENA_PUSH(x->arena, &x->out->declared) = s;
+  return s;
 }
 
 /* ---- macros and inlines ---- */

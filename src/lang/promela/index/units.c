@@ -24,7 +24,8 @@ static const struct promela_token *find(struct part part, enum promela_token_kin
 static const struct promela_token *closing(struct part part) {
   const struct promela_token *t = find(part, PROMELA_T_LBRACE);
   for (uint32_t depth = 0; t < part.end; t++) {
-    depth += t->kind == PROMELA_T_LBRACE;
+    if (t->kind == PROMELA_T_LBRACE)
+      depth++;
     if (t->kind == PROMELA_T_RBRACE && --depth == 0)
       break;
   }
@@ -74,8 +75,9 @@ static const char *default_name(const struct symbol_index *x, enum promela_token
   if (unit_kind(keyword) != SYMBOL_CLAIM)
     return word;
   for (uint32_t i = 0; i < x->units.n; i++)
-    n += x->units.at[i]->kind == SYMBOL_CLAIM && x->units.at[i]->declaration[0] == word[0] &&
-         (x->units.at[i]->is_unnamed || keyword == PROMELA_T_NEVER);
+    if (x->units.at[i]->kind == SYMBOL_CLAIM && x->units.at[i]->declaration[0] == word[0] &&
+        (x->units.at[i]->is_unnamed || keyword == PROMELA_T_NEVER))
+      n++;
   return arena_printf(x->arena, "%s_%u", word, n);
 }
 
@@ -101,7 +103,7 @@ static void declare_unit(struct symbol_index *x, struct part part) {
   const bool is_named = word + 1 < brace && kind_of(word + 1) == PROMELA_T_NAME;
   const enum symbol_kind kind = unit_kind(kind_of(word));
   const bool shows_body = kind == SYMBOL_TYPE || kind_of(word) == PROMELA_T_LTL;
-  const struct promela_token *shown = !shows_body ? brace : last + (last < part.end);
+  const struct promela_token *shown = !shows_body ? brace : last + (last < part.end ? 1 : 0);
   const char *head = promela_join(x->arena, part.begin, (uint32_t)(shown - part.begin), false);
   const struct source *text = source_make(x->arena, "", head, (uint32_t)strlen(head));
   struct symbol unit = {

@@ -29,7 +29,8 @@ static const struct symbol **receiver_of(struct path *path) {
 static void follow(struct path *path, enum promela_token_kind kind,
                    const struct symbol *named) {
   const bool selects = kind == PROMELA_T_DOT || kind == PROMELA_T_AT || kind == PROMELA_T_COLON;
-  path->depth += kind == PROMELA_T_LBRACKET;
+  if (kind == PROMELA_T_LBRACKET)
+    path->depth++;
   if (kind == PROMELA_T_RBRACKET && path->depth > 0)
     path->depth--;
   else if (!selects)

@@ -103,15 +103,18 @@ static bool is_local(const struct reader *r, const struct embedded_name *name) {
 static void read_sign(struct reader *r, char c) {
   struct level *v = &r->level[r->depth];
   if (c == '{' && v->open == 0 && v->part != INITIALISER && r->depth + 1 < MAX_DEPTH) {
-    r->depth += !v->is_enum;
+    if (!v->is_enum)
+      r->depth++;
     if (!v->is_enum)
       begin_block(r);
   } else if (c == '(' || c == '[' || c == '{') {
     v->open++;
   } else if (v->open > 0) {
-    v->open -= c == ')' || c == ']' || c == '}';
+    if (c == ')' || c == ']' || c == '}')
+      v->open--;
   } else if (c == '}' || c == ';') {
-    r->depth -= c == '}' && !v->is_enum && r->depth > r->outermost;
+    if (c == '}' && !v->is_enum && r->depth > r->outermost)
+      r->depth--;
     begin_statement(r);
   } else if (c == '=' && v->part == DECLARATOR) {
     v->part = INITIALISER;
@@ -198,7 +201,7 @@ static const char *read_directive(struct promela_lower *l, const char *at) {
     embedded_name_of(l, &w)->is_replaced = true;
   while (embedded_next_word(&w) && w.at < body);
   if (body < end)
-    read_text(l, body + (*body == ')'), end, IN_MACRO);
+    read_text(l, body + (*body == ')' ? 1 : 0), end, IN_MACRO);
   return end;
 }
 
@@ -217,7 +220,7 @@ static void read_text(struct promela_lower *l, const char *at, const char *end,
     } else if (!embedded_is_letter(*at)) {
       const bool is_arrow = strncmp(at, "->", 2) == 0;
       read_sign(&r, is_arrow ? ARROW : *at);
-      at += 1 + (is_arrow || strncmp(at, "--", 2) == 0);
+      at += 1 + (is_arrow || strncmp(at, "--", 2) == 0 ? 1 : 0);
     } else if (embedded_next_word(&w)) {
       read_word(&r, &w);
       r.last = w;

@@ -40,7 +40,10 @@ static const char *line_end(const char *at) {
 /* The end of a declarator with its initialiser, or of a function's body. */
 static const char *definition_end(const char *at) {
   for (int depth = 0; *(at = embedded_skip(at)) != '\0'; at++) {
-    depth += (strchr("({[", *at) != NULL) - (strchr(")}]", *at) != NULL);
+    if (strchr("({[", *at) != NULL)
+      depth++;
+    if (strchr(")}]", *at) != NULL)
+      depth--;
     if (depth <= 0 && strchr(";,}", *at) != NULL)
       break;
   }

@@ -72,7 +72,10 @@ static const char *declarator_end(const char *at) {
   for (int depth = 0; *(at = embedded_skip(at)) != '\0'; at++) {
     if (depth == 0 && (*at == ',' || *at == ';'))
       break;
-    depth += (strchr("([{", *at) != NULL) - (strchr(")]}", *at) != NULL);
+    if (strchr("([{", *at) != NULL)
+      depth++;
+    if (strchr(")]}", *at) != NULL)
+      depth--;
   }
   return at;
 }
@@ -87,7 +90,10 @@ static bool is_plain_declarator(struct promela_lower *l, const char *at, const c
     struct embedded_word w = {.at = at};
     if (*at == '[' || *at == '(')
       return depth == 0 && (*at == '[' ? has_name : at[1] == '*');
-    depth += (*at == '{') - (*at == '}');
+    if (*at == '{')
+      depth++;
+    if (*at == '}')
+      depth--;
     if (depth == 0 && *at == ':')
       return false;
     if (depth == 0 && *at == '}') {
@@ -109,7 +115,7 @@ static bool has_word(const char *text) {
 }
 
 static bool is_plain(struct promela_lower *l, const char *text) {
-  for (const char *at = text, *end; has_word(at); at = end + (*end != '\0')) {
+  for (const char *at = text, *end; has_word(at); at = end + (*end != '\0' ? 1 : 0)) {
     end = declarator_end(at);
     if (!is_plain_declarator(l, at, end, at > text && at[-1] == ','))
       return false;

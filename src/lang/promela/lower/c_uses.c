@@ -76,7 +76,9 @@ static void visit_this(struct promela_lower *l, struct embedded_word w,
                        const struct embedded_word last[static 3], const struct visitor *n) {
   const struct embedded_word *type = last,
                              *first = last + (last[1].next == type->at &&
-                                              embedded_is_word(&last[1], "struct"));
+                                                      embedded_is_word(&last[1], "struct")
+                                                  ? 1
+                                                  : 0);
   char *end = NULL;
   const unsigned long k = type->at[0] == 'P' ? strtoul(type->at + 1, &end, 10) : 0;
   const bool is_type =
@@ -89,7 +91,7 @@ static void visit_this(struct promela_lower *l, struct embedded_word w,
   uint32_t closed = 0;
   while (embedded_skip_signs(&w.next, ")"))
     closed++;
-  const bool is_plain = is_type && first->opened >= 2u + is_called && closed == 1 &&
+  const bool is_plain = is_type && first->opened >= 2u + (is_called ? 1 : 0) && closed == 1 &&
                         embedded_skip_signs(&cast, "*)") && cast == w.at;
   struct embedded_word member;
   if (n->fragment != NULL && is_type && l->frame[k].process != n->fragment->process &&
@@ -282,7 +284,8 @@ static bool resolve_fragments(struct promela_lower *l, uint32_t first) {
   struct views common = {0};
   uint32_t escapes = 0;
   for (uint32_t i = 0; i < c->views.n; i++) {
-    escapes += c->views.at[i]->escapes;
+    if (c->views.at[i]->escapes)
+      escapes++;
     if (c->views.at[i]->escapes || c->views.at[i]->always_copied)
       *ARENA_PUSH(l->arena, &common) = c->views.at[i];
   }
@@ -302,7 +305,8 @@ static bool resolve_fragments(struct promela_lower *l, uint32_t first) {
     fragment->n_views = marker.named.n;
   }
   for (uint32_t i = 0; i < c->views.n; i++)
-    escapes -= c->views.at[i]->escapes;
+    if (c->views.at[i]->escapes)
+      escapes--;
   return escapes != 0;
 }
 

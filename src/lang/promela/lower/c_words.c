@@ -28,10 +28,15 @@ static const char *skip_literal(const char *at) {
 const char *embedded_skip(const char *at) {
   for (;;) {
     const char *end = skip_literal(at);
-    if (end == at && *at == '\\')
-      end += 1 + (at[1] == '\r') + (at[1 + (at[1] == '\r')] == '\n');
-    else if (end == at && *at != '\n' && isspace((unsigned char)*at))
+    if (end == at && *at == '\\') {
       end++;
+      if (*end == '\r')
+        end++;
+      if (*end == '\n')
+        end++;
+    } else if (end == at && *at != '\n' && isspace((unsigned char)*at)) {
+      end++;
+    }
     if (end == at)
       return at;
     at = end;
@@ -77,7 +82,7 @@ bool embedded_is_word(const struct embedded_word *w, const char *name) {
 }
 
 bool embedded_is_among(const struct embedded_word *w, const char *names) {
-  for (size_t n; *names != '\0'; names += n + (names[n] == ' ')) {
+  for (size_t n; *names != '\0'; names += n + (names[n] == ' ' ? 1 : 0)) {
     n = strcspn(names, " ");
     if (n == w->length && memcmp(names, w->at, n) == 0)
       return true;
@@ -87,7 +92,7 @@ bool embedded_is_among(const struct embedded_word *w, const char *names) {
 
 bool embedded_is_pasted(const struct embedded_word *w) {
   const char *at = embedded_skip(w->next);
-  return (*at == '#' && at[1 + (at[1] == '\\')] == '#') || strncmp(at, "%:%:", 4) == 0;
+  return (*at == '#' && at[1 + (at[1] == '\\' ? 1 : 0)] == '#') || strncmp(at, "%:%:", 4) == 0;
 }
 
 bool embedded_has_name(const char *text) {

@@ -69,7 +69,10 @@ static bool is_same_span(struct span a, struct span b) {
 static bool is_balanced(const char *text) {
   int depth = 0;
   for (; *text != '\0' && depth >= 0; text++)
-    depth += (*text == '(') - (*text == ')');
+    if (*text == '(')
+      depth++;
+    else if (*text == ')')
+      depth--;
   return depth == 0;
 }
 

@@ -98,7 +98,8 @@ static void check_active(struct promela_lower *l) {
 static void check_templates(struct promela_lower *l) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
-    n += l->frame[i].process != NULL;
+    if (l->frame[i].process != NULL)
+      n++;
     if (l->frame[i].process != NULL && n == IR_MAX_TEMPLATES + 1)
       diag_error(l->diag, l->model->proctypes.at[i]->span,
                  "there are more than %u proctypes (init counts as one)", IR_MAX_TEMPLATES);
@@ -110,9 +111,11 @@ static bool check_channels(struct promela_lower *l) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < l->channels.n; i++) {
     const struct ir_process *owner = l->channels.at[i]->owner;
-    n += owner == NULL;
+    if (owner == NULL)
+      n++;
     for (uint32_t k = 0; owner != NULL && k < l->ir.n_active; k++)
-      n += l->ir.active[k] == owner;
+      if (l->ir.active[k] == owner)
+        n++;
   }
   if (n > IR_MAX_CHANNELS)
     diag_error(l->diag, (struct span){l->model->source, 0, 0},

@@ -222,7 +222,8 @@ static void refuse_second_else(struct process_builder *m, const struct flow_node
   uint32_t n = 0;
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_edge *e = &node->edges.at[i];
-    n += is_else(e);
+    if (is_else(e))
+      n++;
     if (is_else(e) && n == 2) {
       diag_error(
           m->l->diag, e->origin->stmt->span,

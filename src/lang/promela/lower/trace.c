@@ -212,7 +212,8 @@ static const char *make_trace(struct promela_lower *l, struct lower_frame *frame
   if (uses_locals(f))
     return "it uses variables of its own";
   for (uint32_t i = 0; i < l->channels.n; i++)
-    t.n_channels += l->channels.at[i]->owner == NULL;
+    if (l->channels.at[i]->owner == NULL)
+      t.n_channels++;
   t.watched = ARENA_ARRAY(l->arena, t.n_channels, uint8_t);
   watch(&t, f);
   uint32_t end = f->n_locations;

@@ -194,7 +194,8 @@ static bool claim_exists(const struct promela_parser *p, const char *name) {
 static void parse_never(struct promela_parser *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < p->model->proctypes.n; i++)
-    n += p->model->proctypes.at[i]->kind == PROMELA_NEVER;
+    if (p->model->proctypes.at[i]->kind == PROMELA_NEVER)
+      n++;
   const char *unnamed = arena_printf(p->arena, "never_%u", n);
   struct promela_proctype *proctype = new_proctype(p, PROMELA_NEVER, unnamed);
   enter_proctype(p, proctype);

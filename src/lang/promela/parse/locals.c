@@ -6,7 +6,7 @@
 #include <string.h>
 
 static uint32_t distance(const struct promela_variable *v) {
-  return v->call != NULL ? 2 : v->depth > 1;
+  return v->call != NULL ? 2 : v->depth > 1 ? 1 : 0;
 }
 
 struct promela_variable *promela_local_named(struct promela_model *model,

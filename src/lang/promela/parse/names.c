@@ -175,8 +175,10 @@ static const char *later_owner(const struct promela_parser *p, const char *name)
     declares = type || (declares && is_in_declaration(kind));
     if (owner != NULL && declares && (type || last == PROMELA_T_COMMA) && token_is(at, name))
       return arena_text(p->arena, owner->text, owner->length);
-    depth += kind == PROMELA_T_LBRACE;
-    depth -= kind == PROMELA_T_RBRACE && depth > 0;
+    if (kind == PROMELA_T_LBRACE)
+      depth++;
+    if (kind == PROMELA_T_RBRACE && depth > 0)
+      depth--;
     if (kind == PROMELA_T_RBRACE && depth == 0)
       owner = NULL;
     last = kind;
@@ -207,7 +209,8 @@ static bool is_declared_later(const struct promela_parser *p, const char *name) 
       return true;
     in_other |= last == PROMELA_T_TYPEDEF || last == PROMELA_T_INLINE ||
                 kind == PROMELA_T_INIT || kind == PROMELA_T_NEVER;
-    depth += in_other && kind == PROMELA_T_LBRACE;
+    if (in_other && kind == PROMELA_T_LBRACE)
+      depth++;
     if (depth > 0 && kind == PROMELA_T_RBRACE)
       in_other = --depth > 0;
     in_parentheses = kind == PROMELA_T_LPAREN || (in_parentheses && kind != PROMELA_T_RPAREN);

@@ -112,9 +112,11 @@ void promela_recover(struct promela_parser *p) {
         (ends_sequence(kind) || kind == PROMELA_T_RBRACE || kind == PROMELA_T_SEMICOLON ||
          (kind == PROMELA_T_ARROW && p->parentheses == 0)))
       break;
-    blocks += kind == PROMELA_T_LBRACE || kind == PROMELA_T_IF || kind == PROMELA_T_DO;
-    blocks -= blocks > 0 &&
-              (kind == PROMELA_T_RBRACE || kind == PROMELA_T_FI || kind == PROMELA_T_OD);
+    if (kind == PROMELA_T_LBRACE || kind == PROMELA_T_IF || kind == PROMELA_T_DO)
+      blocks++;
+    if (blocks > 0 &&
+        (kind == PROMELA_T_RBRACE || kind == PROMELA_T_FI || kind == PROMELA_T_OD))
+      blocks--;
     promela_advance(p);
   }
   p->panic = p->stopped;
@@ -128,8 +130,10 @@ void promela_recover_unit(struct promela_parser *p) {
     const enum promela_token_kind kind = p->token.kind;
     if (kind == PROMELA_T_SEMICOLON && blocks == 0)
       break;
-    blocks += kind == PROMELA_T_LBRACE;
-    blocks -= blocks > 0 && kind == PROMELA_T_RBRACE;
+    if (kind == PROMELA_T_LBRACE)
+      blocks++;
+    if (blocks > 0 && kind == PROMELA_T_RBRACE)
+      blocks--;
     promela_advance(p);
   }
   p->panic = p->stopped;

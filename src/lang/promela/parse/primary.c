@@ -39,11 +39,11 @@ static struct promela_expr *parse_number(struct promela_parser *p) {
 static struct promela_expr *parse_character(struct promela_parser *p) {
   const struct promela_token token = p->token;
   const bool is_escape = token.length > 1 && token.text[1] == '\\';
-  if (token.length != 3u + is_escape) {
+  if (token.length != 3u + (is_escape ? 1 : 0)) {
     promela_error(p, token.position, "expected one character between quotes");
     return NULL;
   }
-  char c = token.text[1 + is_escape];
+  char c = token.text[1 + (is_escape ? 1 : 0)];
   static const char escapes[] = "n\nr\rt\tf\f";
   for (size_t i = 0; is_escape && i + 1 < sizeof escapes; i += 2)
     if (escapes[i] == token.text[2]) {

@@ -116,7 +116,8 @@ uint32_t promela_home(struct promela_parser *p, struct promela_name *name) {
     if (p->scopes.at[i].block == name->home)
       return name->home;
   name->home_owner = p->proctype;
-  return name->home = p->scopes.at[p->scopes.n - 1].block;
+  name->home = p->scopes.at[p->scopes.n - 1].block;
+  return name->home;
 }
 
 /* Spin takes the last label with the goto's home, or else the first whose home encloses the

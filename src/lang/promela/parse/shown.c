@@ -85,7 +85,7 @@ static size_t lexeme_length(const char *text) {
   if (*text == '"' || *text == '\'') {
     while (text[n] != '\0' && text[n] != *text)
       n += text[n] == '\\' && text[n + 1] != '\0' ? 2 : 1;
-    return n + (text[n] != '\0');
+    return n + (text[n] != '\0' ? 1 : 0);
   }
   while (is_letter(*text) && is_letter(text[n]))
     n++;

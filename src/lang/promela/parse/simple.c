@@ -45,8 +45,10 @@ static bool parse_break(struct promela_parser *p, struct promela_stmt *stmt) {
 static const char *logged_inside(const struct promela_parser *p, uint32_t begin) {
   uint32_t open = 0, i = begin;
   for (; i < p->log.n; i++) {
-    open += p->log.at[i].kind == PROMELA_T_LPAREN;
-    open -= open > 0 && p->log.at[i].kind == PROMELA_T_RPAREN;
+    if (p->log.at[i].kind == PROMELA_T_LPAREN)
+      open++;
+    if (open > 0 && p->log.at[i].kind == PROMELA_T_RPAREN)
+      open--;
     if (open == 0)
       break;
   }
@@ -75,7 +77,8 @@ static void check_format(struct promela_parser *p, const struct promela_stmt *st
       diag_hint(p->diag, "there are %%c, %%d, %%e, %%o, %%u, %%x and %%%%");
       return;
     }
-    wanted += at[1] != '%';
+    if (at[1] != '%')
+      wanted++;
     at += 2;
   }
   if (wanted != stmt->arguments.n)
@@ -210,14 +213,16 @@ static bool read_arguments(struct promela_parser *p, struct promela_tokens *list
       promela_unexpected(p, "an expression as the argument of an inline");
       return false;
     }
-    parentheses += promela_at(p, PROMELA_T_LPAREN);
-    parentheses -= promela_at(p, PROMELA_T_RPAREN);
+    if (promela_at(p, PROMELA_T_LPAREN))
+      parentheses++;
+    if (promela_at(p, PROMELA_T_RPAREN))
+      parentheses--;
     const bool ends = parentheses == 0;
     struct promela_tokens *argument = *n < capacity ? &list[*n] : &surplus;
     if (ends || (parentheses == 1 && promela_at(p, PROMELA_T_COMMA))) {
       if (argument->n == 0 && !(ends && *n == 0 && surplus.n == 0))
         return promela_unexpected(p, "an argument");
-      *n += argument->n > 0;
+      *n += argument->n > 0 ? 1 : 0;
       if (ends)
         return true;
       surplus.n = 0;

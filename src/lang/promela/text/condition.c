@@ -262,7 +262,7 @@ static void replace_defined(struct promela_preprocessor *pp, const struct promel
     struct promela_token token = at[i];
     if (token.kind == PROMELA_T_NAME && promela_token_is(&token, "defined")) {
       const bool open = i + 1 < n && at[i + 1].kind == PROMELA_T_LPAREN;
-      const uint32_t name = i + 1 + open;
+      const uint32_t name = i + 1 + (open ? 1 : 0);
       if (name >= n || at[name].kind != PROMELA_T_NAME ||
           (open && (name + 1 >= n || at[name + 1].kind != PROMELA_T_RPAREN))) {
         promela_pp_fail(pp, token.position.span, "'defined' needs the name of a macro");
@@ -271,7 +271,7 @@ static void replace_defined(struct promela_preprocessor *pp, const struct promel
       token.kind = PROMELA_T_NUMBER;
       token.text = promela_pp_is_defined(pp, &at[name]) ? "1" : "0";
       token.length = 1;
-      i = name + open;
+      i = name + (open ? 1 : 0);
     }
     *ARENA_PUSH(pp->arena, out) = token;
   }

@@ -80,7 +80,7 @@ static uint32_t skip_splices(const struct promela_lexer *x, uint32_t at) {
       end++;
     if (end == length || !is_line_end(text[end]))
       break;
-    at = end + 1 + (text[end] == '\r' && end + 1 < length && text[end + 1] == '\n');
+    at = end + 1 + (text[end] == '\r' && end + 1 < length && text[end + 1] == '\n' ? 1 : 0);
   }
   return at;
 }

@@ -114,8 +114,10 @@ static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
       pp->terminator = token;
       return token.kind;
     }
-    depth += token.kind == PROMELA_T_LPAREN;
-    depth -= token.kind == PROMELA_T_RPAREN;
+    if (token.kind == PROMELA_T_LPAREN)
+      depth++;
+    if (token.kind == PROMELA_T_RPAREN)
+      depth--;
     const struct promela_macro *macro = macro_of(pp, &token);
     token.no_expand |= macro != NULL && macro->is_busy;
     token.space |= token.newline;

@@ -79,8 +79,10 @@ static bool is_whole(struct arena *arena, struct span span, bool is_in_macro) {
     if (t.newline && t.position.span.begin > span.begin &&
         (is_in_macro || t.kind == PROMELA_T_HASH))
       break;
-    depth += (t.kind == PROMELA_T_LPAREN || t.kind == PROMELA_T_LBRACE) -
-             (t.kind == PROMELA_T_RPAREN || t.kind == PROMELA_T_RBRACE);
+    if (t.kind == PROMELA_T_LPAREN || t.kind == PROMELA_T_LBRACE)
+      depth++;
+    else if (t.kind == PROMELA_T_RPAREN || t.kind == PROMELA_T_RBRACE)
+      depth--;
   }
   return false;
 }
@@ -91,7 +93,10 @@ static bool is_one_call(struct arena *arena, struct span span) {
   struct promela_token t = promela_lex(&lexer);
   for (int depth = 0; t.kind != PROMELA_T_END && t.position.span.end < span.end;) {
     t = promela_lex(&lexer);
-    depth += (t.kind == PROMELA_T_LPAREN) - (t.kind == PROMELA_T_RPAREN);
+    if (t.kind == PROMELA_T_LPAREN)
+      depth++;
+    else if (t.kind == PROMELA_T_RPAREN)
+      depth--;
     if (depth == 0)
       return t.kind == PROMELA_T_RPAREN && t.position.span.end == span.end;
   }

@@ -190,8 +190,10 @@ static uint32_t va_opt_end(const struct promela_macro *macro, uint32_t i) {
     return 0;
   int depth = 0;
   for (uint32_t k = i + 1; k < macro->body.n; k++) {
-    depth += macro->body.at[k].kind == PROMELA_T_LPAREN;
-    depth -= macro->body.at[k].kind == PROMELA_T_RPAREN;
+    if (macro->body.at[k].kind == PROMELA_T_LPAREN)
+      depth++;
+    if (macro->body.at[k].kind == PROMELA_T_RPAREN)
+      depth--;
     if (depth <= 0)
       return k > i + 1 ? k : 0;
   }

@@ -363,8 +363,10 @@ static bool collect(struct promela_parser *p, enum promela_token_kind open,
       promela_error(p, position, "the embedded C that begins here is never closed");
       return promela_stop(p);
     }
-    depth += token.kind == open;
-    depth -= token.kind == close;
+    if (token.kind == open)
+      depth++;
+    if (token.kind == close)
+      depth--;
     if (depth == 0)
       return true;
     *ARENA_PUSH(p->arena, out) = token;
@@ -416,8 +418,10 @@ bool promela_skip_block(struct promela_parser *p, const struct promela_token **b
       promela_error(p, position, "the braces after this are never closed by '}'");
       return promela_stop(p);
     }
-    depth += frame->at->kind == PROMELA_T_LBRACE;
-    depth -= frame->at->kind == PROMELA_T_RBRACE;
+    if (frame->at->kind == PROMELA_T_LBRACE)
+      depth++;
+    if (frame->at->kind == PROMELA_T_RBRACE)
+      depth--;
     frame->at++;
   } while (depth > 0);
   *end = frame->at;
