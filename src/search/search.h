@@ -207,14 +207,6 @@ bool search_walk_next(struct search_walk *);
 /* False if the walk has failed. To leave it before its end is no failure. */
 bool search_walk_close(struct search_walk *);
 
-/* A walk with a callback: calls `step` with each state in turn; the edge of the initial state
- * is NULL. Returns false if an event is not enabled or the budget is exhausted. If `step`
- * returns false, the replay stops and returns true. */
-bool search_replay(const struct ts *, const struct search_trail *, struct budget *,
-                   bool (*step)(void *context, uint32_t n, const struct ts_edge *edge,
-                                const uint8_t *state, uint32_t length),
-                   void *context);
-
 /* Whether a lasso can be replayed, and its cycle closes and has all acceptance marks. */
 bool search_trail_cycles(const struct ts *, const struct search_trail *, struct budget *);
 

@@ -102,18 +102,13 @@ static void search(const struct graph *g, const struct how *how, struct budget *
 /* Of searches that count all errors. One that gave up has shown nothing. */
 static struct { uint32_t searches, gave_up; } tally;
 
-struct walk {
-  uint32_t n;
-};
-
-static bool walk_step(void *context, uint32_t n, const struct ts_edge *edge,
-                      const uint8_t *state, uint32_t length) {
-  struct walk *walk = context;
-  (void)edge;
-  (void)state;
-  (void)length;
-  assert_int_equal(n, walk->n++);
-  return true;
+static bool can_replay(const struct graph *g, const struct search_trail *trail,
+                       struct budget *budget) {
+  uint32_t n = 0;
+  struct search_walk walk;
+  for (search_walk_open(&walk, &g->ts, trail, budget); search_walk_next(&walk);)
+    assert_int_equal(walk.n, n++);
+  return search_walk_close(&walk);
 }
 
 /* One search that counts all errors, and one that stops at the first. */
@@ -158,8 +153,7 @@ static void compare(const struct graph *g, struct how how) {
   if (complete && toy.errors > 0)
     assert_int_equal(result.verdict, SEARCH_VIOLATED);
   if (result.error.kind != SEARCH_NO_ERROR) {
-    struct walk walk = {0};
-    assert_true(search_replay(&g->ts, &result.error.trail, budget, walk_step, &walk));
+    assert_true(can_replay(g, &result.error.trail, budget));
     if (complete && strcmp(how.order, "bfs") == 0 && how.forget != NULL &&
         strcmp(how.forget, "cache") == 0)
       assert_int_equal(result.error.trail.n_events, toy.shortest);

@@ -92,14 +92,11 @@ static struct search_options options_of(const char *order, bool lossy, bool keep
                                  .seed = 1};
 }
 
-static bool go_on(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *row,
-                  uint32_t length) {
-  (void)context;
-  (void)n;
-  (void)edge;
-  (void)row;
-  (void)length;
-  return true;
+static bool can_replay(const struct search_trail *trail) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, &world.graph.ts, trail, world.budget); search_walk_next(&walk);)
+    continue;
+  return search_walk_close(&walk);
 }
 
 static void judge(const struct search_options *options, const struct search_result *r) {
@@ -123,7 +120,7 @@ static void judge(const struct search_options *options, const struct search_resu
   }
   assert_true(world.n <= world.toy.states);
   if (found && r->error.trail.initial != TS_NONE)
-    assert_true(search_replay(&world.graph.ts, &r->error.trail, world.budget, go_on, NULL));
+    assert_true(can_replay(&r->error.trail));
   seen.partial += partial;
   seen.errors += found;
   seen.probable += r->guarantee == SEARCH_PROBABLE;

@@ -34,24 +34,6 @@ static struct search_options options_for(const char *order, const struct store_k
                                  .keep_going = true};
 }
 
-struct walk {
-  const struct graph *g;
-  uint32_t last, n;
-  bool lost;
-};
-
-static bool walk_step(void *context, uint32_t n, const struct ts_edge *edge,
-                      const uint8_t *state, uint32_t length) {
-  struct walk *walk = context;
-  (void)length;
-  assert_true(n == walk->n++);
-  assert_true((n == 0) == (edge == NULL));
-  walk->lost = edge != NULL && edge->kind == TS_MODEL_ERROR;
-  if (!walk->lost)
-    walk->last = graph_node(walk->g, state);
-  return true;
-}
-
 /* What must hold of any finished search, and of the trail if there is an error. */
 static void check_result(const struct graph *g, const struct search_result *result,
                          uint64_t lost, bool has_trail) {
@@ -64,14 +46,25 @@ static void check_result(const struct graph *g, const struct search_result *resu
     return;
   assert_int_equal(result->verdict, SEARCH_VIOLATED);
   struct budget *budget = budget_open(0);
-  struct walk walk = {.g = g};
   assert_true(result->error.trail.initial < g->shape.n_initial);
-  assert_true(search_replay(&g->ts, &result->error.trail, budget, walk_step, &walk));
-  assert_int_equal(walk.n, result->error.trail.n_events + 1);
-  assert_true(walk.lost ==
+  uint32_t n = 0, last = 0;
+  bool is_lost = false;
+  struct search_walk walk;
+  for (search_walk_open(&walk, &g->ts, &result->error.trail, budget);
+       search_walk_next(&walk);) {
+    assert_int_equal(walk.n, n);
+    assert_true((n == 0) == (walk.edge == NULL));
+    n++;
+    is_lost = walk.edge != NULL && walk.edge->kind == TS_MODEL_ERROR;
+    if (!is_lost)
+      last = graph_node(g, walk.state);
+  }
+  assert_true(search_walk_close(&walk));
+  assert_int_equal(n, result->error.trail.n_events + 1);
+  assert_true(is_lost ==
               (result->error.kind == SEARCH_MODEL_ERROR && result->error.in_last_event));
   if (result->error.kind == SEARCH_DEADLOCK)
-    assert_int_equal(graph_degree(g, walk.last), 0);
+    assert_int_equal(graph_degree(g, last), 0);
   budget_close(budget);
 }
 

@@ -21,15 +21,20 @@ static size_t edges_bytes(const struct recording *r) {
 }
 
 /* A model error has no successor, so the state before it stays. */
-static bool keep(void *recording, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                 uint32_t length) {
-  struct recording *r = recording;
-  const bool stays = edge != NULL && edge->kind == TS_MODEL_ERROR;
-  r->edge[n] = edge != NULL ? *edge : (struct ts_edge){0};
-  r->edge[n].length = stays ? r->edge[n - 1].length : length;
-  ts_copy(r->shape, r->states + n * r->stride, stays ? recording_state(r, n - 1) : state,
-          r->edge[n].length);
-  return true;
+static bool keep_states(struct recording *r, const struct search_trail *trail,
+                        struct budget *budget) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, r->run->ts, trail, budget); search_walk_next(&walk);) {
+    const bool stays = walk.edge != NULL && walk.edge->kind == TS_MODEL_ERROR;
+    struct ts_edge *edge = &r->edge[walk.n];
+    *edge = (struct ts_edge){0};
+    if (walk.edge != NULL)
+      *edge = *walk.edge;
+    edge->length = stays ? walk.before_length : walk.length;
+    ts_copy(r->shape, r->states + walk.n * r->stride, stays ? walk.before : walk.state,
+            edge->length);
+  }
+  return search_walk_close(&walk);
 }
 
 static bool keep_failure(struct recording *r) {
@@ -60,8 +65,7 @@ bool recording_open(struct recording *r, const struct display *run) {
   r->edge = budget_alloc(budget, BUDGET_OTHER, edges_bytes(r));
   FILE *out = open_memstream(&r->text, &r->size);
   return (out != NULL && steps_open(&r->steps, run->ts, out, budget) && r->states != NULL &&
-          r->edge != NULL && search_replay(run->ts, trail, budget, keep, r) &&
-          keep_failure(r)) ||
+          r->edge != NULL && keep_states(r, trail, budget) && keep_failure(r)) ||
          loaded_fail(run->loaded, 3, "the states of the run do not fit into the memory budget");
 }
 

@@ -13,6 +13,7 @@
 
 #include "base/bits.h"
 #include "ts/drawn.h"
+#include "ts/events.h"
 #include "ts/memory.h"
 #include "ts/product/product.h"
 #include "ts/sets.h"
@@ -112,23 +113,19 @@ static int32_t count_tick(void *events) {
 /* The number of events, or TS_NONE if they are to be drawn. The batch holds them if they fit.
  */
 static uint32_t count_events(struct sim_events *e, const uint8_t *state, uint32_t length) {
-  const struct ts *ts = e->expand.ts;
   const uint32_t n_statements = ts_notes(e->model->shape)->n_statements;
   struct ts_batch batch = e->expand.batch;
-  struct ts_event cursor = {0, 0};
-  uint32_t n = 0;
-  int32_t status = TS_MORE;
   batch.endless = memset(e->endless, 0, n_statements);
   batch.tick = count_tick;
   batch.context = e;
-  for (e->ticks = 0; status == TS_MORE && n <= MAX_EVENTS; n += batch.n) {
-    batch.n = 0;
-    status = ts_code(ts)->successors(ts, state, length, &cursor, NULL, &batch);
-  }
+  e->ticks = 0;
+  struct ts_events events = ts_events_of(e->expand.ts, state, length, &batch);
+  while (events.n_fired <= MAX_EVENTS && ts_events_next_batch(&events))
+    continue;
   e->expand.batch.n = batch.n;
-  return status == TS_DONE && n <= MAX_EVENTS && memchr(e->endless, 1, n_statements) == NULL
-             ? n
-             : TS_NONE;
+  const bool are_all = events.status == TS_DONE && events.n_fired <= MAX_EVENTS;
+  return are_all && memchr(e->endless, 1, n_statements) == NULL ? (uint32_t)events.n_fired
+                                                                : TS_NONE;
 }
 
 /* Leaves only the holder's events in the batch, unless it has none. */

@@ -42,18 +42,17 @@ static void print_heading(const struct printer *s) {
   fputc('\n', stdout);
 }
 
-/* A step function for search_replay() that shows only what the model prints. */
-static bool replay_quietly(void *context, uint32_t n, const struct ts_edge *edge,
-                           const uint8_t *state, uint32_t length) {
-  struct steps *steps = context;
-  (void)n;
-  if (edge != NULL)
-    steps_output(steps, edge->event, steps->previous, steps->previous_length);
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    ts_copy(steps->ts->shape, steps->previous, state, length);
-    steps->previous_length = length;
+/* Shows only what the model prints. */
+static void replay_quietly(struct steps *steps, const struct search_trail *trail,
+                           struct budget *budget) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, steps->ts, trail, budget); search_walk_next(&walk);) {
+    if (walk.edge != NULL)
+      steps_output(steps, walk.edge->event, walk.before, walk.before_length);
+    if (ferror(steps->out))
+      break;
   }
-  return !ferror(steps->out);
+  search_walk_close(&walk);
 }
 
 static bool print_steps(struct printer *s) {
@@ -69,12 +68,13 @@ static bool print_steps(struct printer *s) {
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
   steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
-  const bool quiet = s->o->value[OPTION_QUIET].given;
-  if (!quiet)
+  if (s->o->value[OPTION_QUIET].given) {
+    replay_quietly(&steps, trail, budget);
+  } else {
     print_heading(s);
-  search_replay(s->run->ts, trail, budget, quiet ? replay_quietly : steps_replay, &steps);
-  if (!quiet)
+    steps_replay(&steps, trail, budget);
     why_print(s->outcome.why, &steps);
+  }
   steps_close(&steps, budget);
   return true;
 }

@@ -13,6 +13,7 @@
 #include "base/hash_table.h"
 #include "report/trail/cause.h"
 #include "report/trail/steps_label.h"
+#include "ts/events.h"
 #include "ts/memory.h"
 
 #include <stdlib.h>
@@ -207,20 +208,18 @@ static int32_t tick(void *follower) {
 
 static void try_action(struct follower *f, const struct node *from, uint32_t action) {
   const struct ts *ts = f->request->ts;
-  struct ts_event cursor = {action, 0};
-  for (int32_t status = TS_MORE;
-       status == TS_MORE && cursor.action == action && f->work-- > 0;) {
-    struct ts_edge edge;
-    struct ts_batch one = {.edge = &edge,
-                           .rows = f->row,
-                           .stride = ts_stride(ts->shape),
-                           .capacity = 1,
-                           .tick = tick,
-                           .context = f};
-    status = ts_code(ts)->successors(ts, from->state, from->edge.length, &cursor, NULL, &one);
-    if (status != TS_STOPPED && one.n == 1 && edge.event.action == action)
+  struct ts_edge edge = {0};
+  struct ts_batch one = {.edge = &edge,
+                         .rows = f->row,
+                         .stride = ts_stride(ts->shape),
+                         .capacity = 1,
+                         .tick = tick,
+                         .context = f};
+  struct ts_events events = ts_events_of(ts, from->state, from->edge.length, &one);
+  events.cursor.action = action;
+  while (events.status == TS_MORE && events.cursor.action == action && f->work-- > 0)
+    if (ts_events_next_batch(&events) && one.n == 1 && edge.event.action == action)
       try_event(f, from, &edge);
-  }
 }
 
 /* The model error of a `provided` clause is an event of whichever action of its process comes

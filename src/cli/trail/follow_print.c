@@ -92,7 +92,7 @@ void follow_print(struct loaded *l, const struct follow_result *r, const char *w
   const bool color = steps->color = loaded_color(l->o, stdout);
   steps->full = l->o->value[OPTION_FULL].given;
   steps->n_events = r->run.n_events;
-  search_replay(l->ts, &r->run, l->budget, steps_replay, steps);
+  steps_replay(steps, &r->run, l->budget);
   printf("\n%s", style_on(color, STYLE_WARN));
   if (r->wanted == NULL) {
     printf("every step is still possible%s, but ", style_off(color));

@@ -10,19 +10,20 @@
 #include "ts/memory.h"
 #include "ts/product/product.h"
 
-/* Called for each step of the replay: keeps the last edge and the last state. */
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct open_trail *s = context;
-  s->n_events = n;
-  if (edge != NULL)
-    s->edge = *edge;
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    ts_copy(s->ts->shape, s->state, state, length);
-    s->length = length;
-    return true;
+/* Keeps the last edge and the last state. False if a step cannot be taken. */
+static bool replay(struct open_trail *s) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, s->ts, &s->file.error.trail, s->loaded->budget);
+       search_walk_next(&walk);) {
+    s->n_events = walk.n;
+    if (walk.edge != NULL)
+      s->edge = *walk.edge;
+    if (walk.edge == NULL || walk.edge->kind != TS_MODEL_ERROR) {
+      ts_copy(s->ts->shape, s->state, walk.state, walk.length);
+      s->length = walk.length;
+    }
   }
-  return n == s->file.error.trail.n_events; /* nothing follows a model error */
+  return search_walk_close(&walk);
 }
 
 static bool is_deadlock(struct open_trail *s) {
@@ -187,8 +188,7 @@ const char *open_trail_validate(struct open_trail *s) {
       return arena_printf(arena, "step %u: the model has no action %u", i + 1,
                           trail->event[i].action);
   s->state = arena_alloc(arena, ts_stride(shape) + 8u);
-  if (!search_replay(s->ts, trail, s->loaded->budget, replay_step, s) ||
-      s->n_events != trail->n_events)
+  if (!replay(s))
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
   renumber_claim_fault(s);
   adopt_shifted_fault(s);

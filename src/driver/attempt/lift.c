@@ -14,6 +14,7 @@
 #include "base/array.h"
 #include "base/bits.h"
 #include "base/guard.h"
+#include "ts/events.h"
 #include "ts/list.h"
 #include "ts/movers.h"
 #include "ts/product/claim_steps.h"
@@ -129,17 +130,14 @@ static uint32_t fit_of(const struct walk *w, const struct ts_edge *stored,
 
 /* Finds the event of the real state that fits best. False if none does. */
 static bool find_event(struct walk *w, const struct ts_edge *stored, struct ts_event *event) {
-  struct ts_batch *batch = &w->successors.batch;
-  struct ts_event cursor = {0, 0};
+  struct ts_events events =
+      ts_events_of(w->ts, row_of(w, REAL), w->length, &w->successors.batch);
   uint32_t best = 0;
-  for (int32_t status = TS_MORE; status == TS_MORE && best < 3;) {
-    batch->n = 0;
-    status =
-        ts_code(w->ts)->successors(w->ts, row_of(w, REAL), w->length, &cursor, NULL, batch);
-    for (uint32_t i = 0; status != TS_STOPPED && i < batch->n && best < 3; i++) {
-      const uint32_t fit = fit_of(w, stored, &batch->edge[i], list_row(&w->successors, i));
-      *event = fit > best ? batch->edge[i].event : *event;
-      best = fit > best ? fit : best;
+  while (best < 3 && ts_events_next(&events)) {
+    const uint32_t fit = fit_of(w, stored, events.edge, events.row);
+    if (fit > best) {
+      best = fit;
+      *event = events.edge->event;
     }
   }
   return best > 0;
@@ -252,18 +250,15 @@ static void find_violation(struct walk *w) {
 
 /* True if the error that the run is to show is a deadlock. */
 static bool is_deadlocked(struct walk *w) {
-  struct ts_batch *batch = &w->successors.batch;
-  struct ts_event cursor = {0, 0};
-  batch->n = 0;
   if (w->lift->found != NULL)
     return w->lift->found->kind == SEARCH_DEADLOCK ||
            w->lift->found->kind == SEARCH_INVALID_END;
+  struct ts_events events =
+      ts_events_of(w->ts, row_of(w, REAL), w->length, &w->successors.batch);
   return w->ts == w->model && w->lift->of_event.kind == SEARCH_NO_ERROR &&
          w->lift->of_state.kind == SEARCH_NO_ERROR &&
-         !ts_is_valid_end(w->ts, row_of(w, REAL), w->length) &&
-         ts_code(w->ts)->successors(w->ts, row_of(w, REAL), w->length, &cursor, NULL, batch) ==
-             TS_DONE &&
-         batch->n == 0;
+         !ts_is_valid_end(w->ts, row_of(w, REAL), w->length) && !ts_events_next(&events) &&
+         !ts_events_are_stopped(&events);
 }
 
 /* Lists the removals that are pending in the last state, which has no other event. */

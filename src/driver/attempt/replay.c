@@ -20,6 +20,7 @@
 #include "base/clock.h"
 #include "base/guard.h"
 #include "ts/describe/inside.h"
+#include "ts/events.h"
 #include "ts/list.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
@@ -253,18 +254,15 @@ static bool find_fault(struct pass *p, const struct ts *model, const uint8_t *st
                        uint32_t length, struct ts_path *path) {
   const struct ts_edge *last = &p->r->last;
   struct ts_batch batch = limited_batch(p);
-  struct ts_event cursor = {last->event.action, 0};
-  for (int32_t status = TS_MORE; status == TS_MORE && cursor.action == last->event.action;) {
-    batch.n = 0;
-    status = ts_code(model)->successors(model, state, length, &cursor, NULL, &batch);
-    for (const struct ts_edge *e = batch.edge; e < batch.edge + batch.n && status != TS_STOPPED;
-         e++)
+  struct ts_events events = ts_events_of(model, state, length, &batch);
+  events.cursor.action = last->event.action;
+  while (events.cursor.action == last->event.action && ts_events_next_batch(&events))
+    for (const struct ts_edge *e = batch.edge; e < batch.edge + batch.n; e++)
       if (e->event.action == last->event.action && e->kind == TS_MODEL_ERROR &&
           e->fault == last->fault) {
         path->choice = e->event.choice;
         return true;
       }
-  }
   return false;
 }
 
@@ -292,13 +290,10 @@ static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *
 /* True if the current state has few enough events for a report to list them. */
 static bool can_list(struct pass *p) {
   struct ts_batch batch = limited_batch(p);
-  struct ts_event cursor = {0, 0};
-  int32_t status = TS_MORE;
-  for (uint32_t n = 0; status == TS_MORE && n < MAX_LISTED; n += batch.n) {
-    batch.n = 0;
-    status = ts_code(p->ts)->successors(p->ts, p->state, p->length, &cursor, NULL, &batch);
-  }
-  return status == TS_DONE;
+  struct ts_events events = ts_events_of(p->ts, p->state, p->length, &batch);
+  while (events.n_fired < MAX_LISTED && ts_events_next_batch(&events))
+    continue;
+  return events.status == TS_DONE;
 }
 
 /* Finds each path's choice: among the events with its steps if `is_alone`, and otherwise among

@@ -5,26 +5,26 @@
 #include "base/clock.h"
 #include "base/guard.h"
 #include "ts/describe/inside.h"
+#include "ts/events.h"
 #include "ts/list.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
 
 #include <string.h>
 
-enum { ALWAYS_COMPARED = 1000 }; /* events at the start of a trail, whatever the time */
-enum { SUCCESSOR, CURRENT, SOURCE, ROWS }; /* only SOURCE is a state of `ts` */
+enum { ALWAYS_COMPARED = 1000 };   /* events at the start of a trail, whatever the time */
+enum { SUCCESSOR, CURRENT, ROWS }; /* states of the full model */
 
 struct walk {
   const struct ts *ts, *full;
   const struct ts_shape *model; /* in `ts` */
   struct inside inside;
   struct list rows;
-  uint32_t prefix, source_length; /* bytes before the model's state, and with them */
-  uint32_t n_events;              /* of the trail */
-  uint64_t *compared;             /* a bit for each action of the model */
+  uint32_t prefix;    /* bytes before the model's state */
+  uint32_t n_events;  /* of the trail */
+  uint64_t *compared; /* a bit for each action of the model */
   double samples_from;
   bool samples; /* since that time, or since a signal */
-  enum replay_status status;
 };
 
 static uint8_t *row_of(const struct walk *w, uint32_t which) {
@@ -64,18 +64,15 @@ static bool fire_first(struct walk *w, uint32_t length, const struct ts_paths *p
  */
 static bool fails_unguided(struct walk *w, uint32_t length, uint32_t action,
                            const struct ts_edge *merged) {
+  if (merged->kind != TS_MODEL_ERROR)
+    return false;
   struct ts_batch one = w->rows.batch;
-  struct ts_event cursor = {action, 0};
-  int32_t status = merged->kind == TS_MODEL_ERROR ? TS_MORE : TS_DONE;
   one.capacity = 1;
-  while (status == TS_MORE && cursor.action == action) {
-    one.n = 0;
-    status =
-        ts_code(w->full)->successors(w->full, row_of(w, CURRENT), length, &cursor, NULL, &one);
-    if (status != TS_STOPPED && one.n > 0 && one.edge->event.action == action &&
-        has_fault(w, merged))
+  struct ts_events events = ts_events_of(w->full, row_of(w, CURRENT), length, &one);
+  events.cursor.action = action;
+  while (events.cursor.action == action && ts_events_next_batch(&events))
+    if (one.n > 0 && one.edge->event.action == action && has_fault(w, merged))
       return true;
-  }
   return false;
 }
 
@@ -89,12 +86,12 @@ static uint64_t letter_of(const struct walk *w, const uint8_t *state, uint32_t l
 }
 
 /* True if the steps lead to the same fault of the model, or else to the same state. */
-static bool has_run(struct walk *w, const struct ts_paths *paths, const struct ts_edge *merged,
-                    const uint8_t *target) {
-  const struct ts_edge *edge = w->rows.batch.edge;
+static bool has_run(struct walk *w, const struct ts_paths *paths,
+                    const struct search_walk *step) {
+  const struct ts_edge *edge = w->rows.batch.edge, *merged = step->edge;
   const bool fails = merged->kind != TS_FINE && merged->fault < w->model->n_faults;
-  uint32_t length = w->source_length - w->prefix;
-  ts_copy(w->full->shape, row_of(w, CURRENT), row_of(w, SOURCE) + w->prefix, length);
+  uint32_t length = step->before_length - w->prefix;
+  ts_copy(w->full->shape, row_of(w, CURRENT), step->before + w->prefix, length);
   for (struct ts_path path = {0}; path.first < w->inside.n_steps; path.first += path.n) {
     path = (struct ts_path){path.first, w->inside.n_steps - path.first, 0};
     if (!fire_first(w, length, paths, &path, merged))
@@ -108,13 +105,12 @@ static bool has_run(struct walk *w, const struct ts_paths *paths, const struct t
     memcpy(row_of(w, CURRENT), row_of(w, SUCCESSOR), w->rows.batch.stride);
   }
   return !fails && length + w->prefix == merged->length &&
-         memcmp(row_of(w, CURRENT), target + w->prefix, length) == 0;
+         memcmp(row_of(w, CURRENT), step->state + w->prefix, length) == 0;
 }
 
-static enum replay_status compare(struct walk *w, const struct ts_edge *edge,
-                                  const uint8_t *target) {
+static enum replay_status compare(struct walk *w, const struct search_walk *step) {
   struct inside *in = &w->inside;
-  if (!inside_read(in, w->ts, row_of(w, SOURCE), w->source_length, edge->event) ||
+  if (!inside_read(in, w->ts, step->before, step->before_length, step->edge->event) ||
       in->n_steps < 2)
     return REPLAY_FINE;
   const size_t bytes = in->n_steps * sizeof(uint32_t);
@@ -123,7 +119,7 @@ static enum replay_status compare(struct walk *w, const struct ts_edge *edge,
     return REPLAY_NO_MEMORY;
   for (uint32_t i = 0; i < in->n_steps; i++)
     paths.action[i] = inside_action(in, i);
-  const bool is_run = has_run(w, &paths, edge, target);
+  const bool is_run = has_run(w, &paths, step);
   budget_free(in->budget, BUDGET_OTHER, paths.action, bytes);
   return is_run ? REPLAY_FINE : REPLAY_BROKEN;
 }
@@ -141,16 +137,20 @@ static bool is_due(struct walk *w, uint32_t n, uint32_t action) {
 }
 
 /* The model does not move in a stutter step, or at a model error of the claim. */
-static bool visit(void *walk, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                  uint32_t length) {
-  struct walk *w = walk;
-  if (n > 0 && edge->event.action < w->model->n_actions &&
-      (edge->kind != TS_MODEL_ERROR || edge->fault < w->model->n_faults) &&
-      is_due(w, n, edge->event.action))
-    w->status = compare(w, edge, state);
-  memcpy(row_of(w, SOURCE), state, w->rows.batch.stride);
-  w->source_length = length;
-  return w->status == REPLAY_FINE;
+static bool moves_model(const struct walk *w, const struct ts_edge *edge) {
+  return edge != NULL && edge->event.action < w->model->n_actions &&
+         (edge->kind != TS_MODEL_ERROR || edge->fault < w->model->n_faults);
+}
+
+static enum replay_status compare_all(struct walk *w, const struct search_trail *trail,
+                                      struct budget *budget) {
+  enum replay_status status = REPLAY_FINE;
+  struct search_walk step;
+  search_walk_open(&step, w->ts, trail, budget);
+  while (status == REPLAY_FINE && search_walk_next(&step))
+    if (moves_model(w, step.edge) && is_due(w, step.n, step.edge->event.action))
+      status = compare(w, &step);
+  return search_walk_close(&step) ? status : REPLAY_NO_MEMORY;
 }
 
 enum replay_status unmerged_replay(const struct replay *r, const struct ts *ts,
@@ -175,11 +175,11 @@ enum replay_status unmerged_replay(const struct replay *r, const struct ts *ts,
   const bool is_open = w.compared != NULL && list_open(&w.rows, ts->shape, ROWS, l->budget) &&
                        inside_open(&w.inside, ts, l->budget);
   w.rows.batch.tick = guard_tick_overdue;
-  if (!is_open || !search_replay(ts, trail, l->budget, visit, &w))
-    w.status = REPLAY_NO_MEMORY;
+  const enum replay_status status =
+      is_open ? compare_all(&w, trail, l->budget) : REPLAY_NO_MEMORY;
   inside_close(&w.inside);
   list_free(&w.rows);
   budget_free(l->budget, BUDGET_OTHER, w.compared, bytes);
   variants_release(r->variants, full);
-  return w.status;
+  return status;
 }

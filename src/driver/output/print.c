@@ -32,7 +32,7 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
   steps.grows = outcome->result->error.kind == SEARCH_UNBOUNDED;
-  if (!search_replay(outcome->replayed, trail, l->budget, steps_replay, &steps))
+  if (!steps_replay(&steps, trail, l->budget))
     fputs("warning: a limit was reached before all steps were shown\n", l->o->messages);
   why_print(outcome->why, &steps);
   if (outcome->trail_file != NULL) {

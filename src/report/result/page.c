@@ -49,29 +49,24 @@ void page_mark_ending(const struct outcome *run, struct arena *arena,
   pen->is_witness = outcome_has_witness(run);
 }
 
-struct last_state {
-  const struct ts_shape *shape;
-  uint8_t *state;
-};
-
-static bool keep_state(void *context, uint32_t n, const struct ts_edge *edge,
-                       const uint8_t *state, uint32_t length) {
-  const struct last_state *last = context;
-  (void)n;
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR)
-    ts_copy(last->shape, last->state, state, length);
-  return true;
+/* Copies the last state of the run to `last`. False if the replay fails. */
+static bool find_last_state(const struct outcome *run, uint8_t *last) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, run->replayed, &run->result->error.trail, run->budget);
+       search_walk_next(&walk);)
+    if (walk.edge == NULL || walk.edge->kind != TS_MODEL_ERROR)
+      ts_copy(run->replayed->shape, last, walk.state, walk.length);
+  return search_walk_close(&walk);
 }
 
 /* Where the processes are after the run. Until then, their later steps show that. */
 static void write_processes(const struct page *page, struct arena *arena, struct json *json) {
   const struct outcome *run = page->outcome;
   const struct ts *ts = run->replayed;
-  struct last_state last = {ts->shape, arena_alloc(arena, ts_stride(ts->shape) + 8u)};
+  uint8_t *last = arena_alloc(arena, ts_stride(ts->shape) + 8u);
   struct ts_waiters processes = {0};
-  if (page->has_locations &&
-      search_replay(ts, &run->result->error.trail, run->budget, keep_state, &last))
-    ts_explain_waiters(ts, last.state, arena, &processes);
+  if (page->has_locations && find_last_state(run, last))
+    ts_explain_waiters(ts, last, arena, &processes);
   waiters_write_json(&processes, json, "processes");
 }
 

@@ -58,25 +58,32 @@ static void note_enabled(void *context, const struct ts_mover *mover) {
   p->counted = f->step;
 }
 
-/* The callback for search_replay(). It ignores the steps before the cycle. */
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct analysis *f = context;
-  f->step = n;
-  if (n < f->cycle_start)
-    return true;
-  const struct propositions values = propositions_read(f->ts, state, length);
-  if (n == f->cycle_start) {
+/* Ignores the steps before the cycle. */
+static void note_step(struct analysis *f, const struct search_walk *walk) {
+  f->step = walk->n;
+  if (walk->n < f->cycle_start)
+    return;
+  const struct propositions values = propositions_read(f->ts, walk->state, walk->length);
+  if (walk->n == f->cycle_start) {
     f->cycle->values = values;
   } else {
     f->cycle->constant &= ~propositions_changed(f->cycle->values, values);
-    f->cycle->is_deadlock = steps_is_deadlocked(f->ts, edge, state, length);
-    movers_of_event(f->movers, f->state, f->length, edge->event, note_move, f);
+    f->cycle->is_deadlock = steps_is_deadlocked(f->ts, walk->edge, walk->state, walk->length);
+    movers_of_event(f->movers, f->state, f->length, walk->edge->event, note_move, f);
     f->is_stopped = !movers_of_state(f->movers, f->state, f->length, note_enabled, f);
   }
-  ts_copy(f->ts->shape, f->state, state, length);
-  f->length = length;
-  return !f->is_stopped;
+  ts_copy(f->ts->shape, f->state, walk->state, walk->length);
+  f->length = walk->length;
+}
+
+/* False if the replay fails, or the ticks are used up. */
+static bool replay(struct analysis *f, const struct search_trail *trail,
+                   struct budget *budget) {
+  struct search_walk walk;
+  search_walk_open(&walk, f->ts, trail, budget);
+  while (!f->is_stopped && search_walk_next(&walk))
+    note_step(f, &walk);
+  return search_walk_close(&walk) && !f->is_stopped;
 }
 
 /* The name of the instance that occupies a process slot in `state`; NULL if the slot is
@@ -161,8 +168,7 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
   f.movers = movers_open(ts, budget);
   if (f.movers != NULL)
     movers_allow_stop(f.movers, spend_tick, &f);
-  const bool ok =
-      f.movers != NULL && search_replay(ts, trail, budget, replay_step, &f) && !f.is_stopped;
+  const bool ok = f.movers != NULL && replay(&f, trail, budget);
   movers_close(f.movers);
   if (!ok)
     return false;

@@ -114,19 +114,26 @@ static void note_event(struct follower *f, uint32_t time) {
   }
 }
 
-static bool follow_step(void *follower, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct follower *f = follower;
-  if (edge != NULL) {
-    if (!details_skim(f->details, &f->inside, f->before, f->length, edge->event))
+static bool follow_step(struct follower *f, const struct search_walk *walk) {
+  if (walk->edge != NULL) {
+    if (!details_skim(f->details, &f->inside, f->before, f->length, walk->edge->event))
       return false;
-    note_event(f, n);
+    note_event(f, walk->n);
   }
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    ts_copy(f->ts->shape, f->before, state, length);
-    f->length = length;
+  if (walk->edge == NULL || walk->edge->kind != TS_MODEL_ERROR) {
+    ts_copy(f->ts->shape, f->before, walk->state, walk->length);
+    f->length = walk->length;
   }
   return true;
+}
+
+static bool follow(struct follower *f, const struct search_trail *trail,
+                   struct budget *budget) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, f->ts, trail, budget); search_walk_next(&walk);)
+    if (!follow_step(f, &walk))
+      break;
+  return search_walk_close(&walk);
 }
 
 /* ---- the sentence ---- */
@@ -235,8 +242,8 @@ struct reordering reordering_find(const struct ts *ts, const struct search_trail
                          .before = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
   arena_at_close(arena, close_follower, f);
   f->details = details_open(ts, budget);
-  const bool is_whole = f->details != NULL && inside_open(&f->inside, ts, budget) &&
-                        search_replay(ts, trail, budget, follow_step, f);
+  const bool is_whole =
+      f->details != NULL && inside_open(&f->inside, ts, budget) && follow(f, trail, budget);
   close_follower(f);
   if (!is_whole)
     return (struct reordering){0};

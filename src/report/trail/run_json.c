@@ -216,44 +216,48 @@ static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
   json_close_object(w->json);
 }
 
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct writer *w = context;
-  const bool is_shown = n < w->skip_from || n >= w->skip_to;
+static void write_walked(struct writer *w, const struct search_walk *walk) {
+  const bool is_shown = walk->n < w->skip_from || walk->n >= w->skip_to;
   bool is_searched = true;
-  if (edge == NULL)
-    details_read_initial(w->details, state);
+  if (walk->edge == NULL)
+    details_read_initial(w->details, walk->state);
   else if (is_shown)
-    details_read(w->details, w->inside, w->previous, w->length, edge->event);
+    details_read(w->details, w->inside, w->previous, w->length, walk->edge->event);
   else
-    is_searched = details_skim(w->details, w->inside, w->previous, w->length, edge->event);
+    is_searched =
+        details_skim(w->details, w->inside, w->previous, w->length, walk->edge->event);
   w->n_wraps += is_searched ? details_count_wraps(w->details) : 0;
   if (!is_searched)
     w->n_unsearched++;
-  if (edge == NULL) {
-    write_state(w, "initial", state, write_text);
+  if (walk->edge == NULL) {
+    write_state(w, "initial", walk->state, write_text);
     if (w->form == RUN_JSON_PAGE)
-      write_state(w, "initial_marks", state, write_mark);
-    write_custom_state(w->json, "initial_state", w->ts->shape, state);
+      write_state(w, "initial_marks", walk->state, write_mark);
+    write_custom_state(w->json, "initial_state", w->ts->shape, walk->state);
     details_write_wraps(w->details, w->json, "initial_wraps");
     write_propositions(w);
-    write_values(w, "initial_propositions", state, length);
+    write_values(w, "initial_propositions", walk->state, walk->length);
     json_open_array(w->json, "steps", false);
   } else if (is_shown) {
-    write_step(w, n, edge, state);
+    write_step(w, walk->n, walk->edge, walk->state);
   }
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    ts_copy(w->ts->shape, w->previous, state, length);
-    w->length = length;
+  if (walk->edge == NULL || walk->edge->kind != TS_MODEL_ERROR) {
+    ts_copy(w->ts->shape, w->previous, walk->state, walk->length);
+    w->length = walk->length;
   }
-  return !ferror(w->json->file);
 }
 
-/* The trail must be a run of the model, because replay_step() opens the array "steps" at the
+/* The trail must be a run of the model, because write_walked() opens the array "steps" at the
  * initial state. */
 static void write_run(struct writer *w, const struct search_trail *trail,
                       struct budget *budget) {
-  const bool is_whole = search_replay(w->ts, trail, budget, replay_step, w);
+  struct search_walk walk;
+  for (search_walk_open(&walk, w->ts, trail, budget); search_walk_next(&walk);) {
+    write_walked(w, &walk);
+    if (ferror(w->json->file))
+      break;
+  }
+  const bool is_whole = search_walk_close(&walk);
   json_close_array(w->json);
   if (!is_whole)
     json_put_bool(w->json, "cut_short", true);

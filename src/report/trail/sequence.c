@@ -323,27 +323,25 @@ static void end_cycle(struct sequence *s) {
 
 /* ---- the chart ---- */
 
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct sequence *s = context;
-  const uint8_t *after = edge != NULL && edge->kind == TS_MODEL_ERROR ? NULL : state;
-  s->step = n;
-  if (edge != NULL)
-    add_event(s, edge, after);
+static void add_step(struct sequence *s, const struct search_walk *walk) {
+  const uint8_t *after =
+      walk->edge != NULL && walk->edge->kind == TS_MODEL_ERROR ? NULL : walk->state;
+  s->step = walk->n;
+  if (walk->edge != NULL)
+    add_event(s, walk->edge, after);
   else
-    details_read_initial(s->details, state);
+    details_read_initial(s->details, walk->state);
   add_wraps(s);
-  add_fault(s, edge);
+  add_fault(s, walk->edge);
   if (after != NULL) {
-    drop_destroyed(s, state);
-    ts_copy(s->ts->shape, s->previous, state, length);
-    s->length = length;
+    drop_destroyed(s, walk->state);
+    ts_copy(s->ts->shape, s->previous, walk->state, walk->length);
+    s->length = walk->length;
   }
-  if (s->trail->n_cycle > 0 && n == s->trail->n_events - s->trail->n_cycle)
+  if (s->trail->n_cycle > 0 && walk->n == s->trail->n_events - s->trail->n_cycle)
     begin_cycle(s);
-  if (s->trail->n_cycle > 0 && n == s->trail->n_events)
+  if (s->trail->n_cycle > 0 && walk->n == s->trail->n_events)
     end_cycle(s);
-  return true;
 }
 
 /* Removes the rows that are not shown, and the columns that only they use. A message that loses
@@ -435,7 +433,10 @@ void sequence_draw(const struct ts *ts, const struct search_trail *trail, struct
     s->inside = inside;
   if (s->details == NULL || (s->inside != NULL && !inside_open(inside, ts, budget)))
     arena_fail(arena);
-  search_replay(ts, trail, budget, replay_step, s);
+  struct search_walk walk;
+  for (search_walk_open(&walk, ts, trail, budget); search_walk_next(&walk);)
+    add_step(s, &walk);
+  search_walk_close(&walk);
   if (pen->ending != NULL)
     add_row(s, pen->is_witness ? SEQUENCE_GOAL : SEQUENCE_ERROR, TS_NONE, pen->ending);
   if (s->filter != NULL)

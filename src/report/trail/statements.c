@@ -71,8 +71,6 @@ struct listing {
   const struct ts *ts;
   struct arena *arena;
   struct inside inside;
-  uint8_t *previous;
-  uint32_t length, n_events;
   struct statements list;
   uint32_t n_steps;
   uint64_t capacity; /* of list.step, which is taken from the budget */
@@ -88,36 +86,40 @@ static void close_listing(void *context) {
 }
 
 /* Allocates nothing in the arena, since a jump would leak the buffers of the replay. */
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct listing *l = context;
-  if (l->n_steps >= ALWAYS_LISTED && l->n_steps - l->polled >= POLLED_STEPS) {
-    l->polled = l->n_steps;
-    if (guard_must_stop())
+static bool list_event(struct listing *l, const struct search_walk *walk) {
+  while (l->capacity < (uint64_t)l->n_steps + STEPS_INNER) {
+    uint32_t *step = l->n_steps > INT32_MAX
+                         ? NULL
+                         : array_grow(arena_budget(l->arena), BUDGET_OTHER, l->list.step,
+                                      &l->capacity, sizeof *step);
+    if (step == NULL)
       return false;
+    l->list.step = step;
   }
-  if (edge != NULL) {
-    while (l->capacity < (uint64_t)l->n_steps + STEPS_INNER) {
-      uint32_t *step = l->n_steps > INT32_MAX
-                           ? NULL
-                           : array_grow(arena_budget(l->arena), BUDGET_OTHER, l->list.step,
-                                        &l->capacity, sizeof *step);
-      if (step == NULL)
-        return false;
-      l->list.step = step;
-    }
-    uint32_t *step = l->list.step + l->n_steps;
-    const uint32_t n_inner =
-        steps_inner(l->ts, &l->inside, l->previous, l->length, edge->event, step);
-    step[0] = edge->event.action;
-    l->list.first[n] = l->n_steps += n_inner > 0 ? n_inner : 1;
-    l->n_events = n;
-  }
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    ts_copy(l->ts->shape, l->previous, state, length);
-    l->length = length;
-  }
+  uint32_t *step = l->list.step + l->n_steps;
+  const uint32_t n_inner = steps_inner(l->ts, &l->inside, walk->before, walk->before_length,
+                                       walk->edge->event, step);
+  step[0] = walk->edge->event.action;
+  l->n_steps += n_inner > 0 ? n_inner : 1;
+  l->list.first[walk->n] = l->n_steps;
   return true;
+}
+
+static bool must_stop(struct listing *l) {
+  if (l->n_steps < ALWAYS_LISTED || l->n_steps - l->polled < POLLED_STEPS)
+    return false;
+  l->polled = l->n_steps;
+  return guard_must_stop();
+}
+
+/* False unless all events of the trail were listed. */
+static bool list_events(struct listing *l, const struct search_trail *trail) {
+  bool ok = true;
+  struct search_walk walk;
+  search_walk_open(&walk, l->ts, trail, arena_budget(l->arena));
+  while (ok && search_walk_next(&walk))
+    ok = walk.edge == NULL || (!must_stop(l) && list_event(l, &walk));
+  return search_walk_close(&walk) && ok;
 }
 
 static struct statements list_all(const struct ts *ts, const struct search_trail *trail,
@@ -125,12 +127,9 @@ static struct statements list_all(const struct ts *ts, const struct search_trail
   const struct ts_shape *shape = ts->shape;
   struct listing *l = ARENA_NEW(arena, struct listing);
   *l = (struct listing){.ts = ts, .arena = arena};
-  l->previous = arena_alloc(arena, ts_stride(shape) + 8u);
   l->list.first = ARENA_ARRAY(arena, trail->n_events + (size_t)1, uint32_t);
   arena_at_close(arena, close_listing, l);
-  if (!inside_open(&l->inside, ts, arena_budget(arena)) ||
-      !search_replay(ts, trail, arena_budget(arena), replay_step, l) ||
-      l->n_events != trail->n_events)
+  if (!inside_open(&l->inside, ts, arena_budget(arena)) || !list_events(l, trail))
     return (struct statements){0};
   const uint32_t *rank = statements_ranks(arena, shape);
   bool *is_used = ARENA_ARRAY(arena, shape->n_actions + 1u, bool);

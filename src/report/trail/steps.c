@@ -360,23 +360,32 @@ void steps_print_hidden(const struct steps *steps) {
             number_grouped(steps->n_hidden_wraps).at);
 }
 
-bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                  uint32_t length) {
-  struct steps *steps = context;
-  const uint8_t *after = edge != NULL && edge->kind == TS_MODEL_ERROR ? NULL : state;
-  if (edge == NULL) {
+static void print_walked(struct steps *steps, const struct search_walk *walk) {
+  const uint8_t *after =
+      walk->edge != NULL && walk->edge->kind == TS_MODEL_ERROR ? NULL : walk->state;
+  if (walk->edge == NULL) {
     fprintf(steps->out, "%*u  initial state\n", steps->number_width, 0);
-    details_read_initial(steps->details, state);
+    details_read_initial(steps->details, walk->state);
     print_wraps(steps);
-    steps_initial_state(steps, state);
+    steps_initial_state(steps, walk->state);
   }
-  const bool is_shown = edge == NULL || replay_event(steps, n, edge, after);
+  const bool is_shown = walk->edge == NULL || replay_event(steps, walk->n, walk->edge, after);
   if (after != NULL) {
     if (is_shown)
-      print_propositions(steps, n, state, length);
-    ts_copy(steps->ts->shape, steps->previous, state, length);
-    steps->previous_length = length;
+      print_propositions(steps, walk->n, walk->state, walk->length);
+    ts_copy(steps->ts->shape, steps->previous, walk->state, walk->length);
+    steps->previous_length = walk->length;
   }
-  print_cycle(steps, n);
-  return !ferror(steps->out);
+  print_cycle(steps, walk->n);
+}
+
+bool steps_replay(struct steps *steps, const struct search_trail *trail,
+                  struct budget *budget) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, steps->ts, trail, budget); search_walk_next(&walk);) {
+    print_walked(steps, &walk);
+    if (ferror(steps->out))
+      break;
+  }
+  return search_walk_close(&walk);
 }

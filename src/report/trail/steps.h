@@ -11,6 +11,7 @@
 #include "report/trail/propositions.h"
 #include "report/trail/remarks.h"
 #include "report/trail/steps_label.h"
+#include "search/search.h"
 #include "ts/describe/inside.h"
 
 #include "ts/ts.h"
@@ -88,9 +89,9 @@ int steps_columns(FILE *);
 /* Prints an empty line, except on a terminal, where it would push a step out of view. */
 void steps_gap(const struct steps *);
 
-/* A step function for search_replay(); the context is the struct steps. */
-bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                  uint32_t length);
+/* Prints the initial state and the steps of a trail, until the stream has an error. False if
+ * the replay fails (search_walk_close()). */
+bool steps_replay(struct steps *, const struct search_trail *, struct budget *);
 
 /* Sums up the steps that steps_replay() has not printed, if there are any. */
 void steps_print_hidden(const struct steps *);

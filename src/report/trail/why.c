@@ -21,20 +21,22 @@ struct analysis {
   struct ts_reads reads;
 };
 
-/* The callback for search_replay(): keeps the last event and the states around it. */
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct analysis *f = context;
-  f->n = n;
-  if (edge != NULL)
-    f->edge = *edge;
-  memcpy(f->before, f->last, ts_stride(f->ts->shape));
-  f->before_length = f->last_length;
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    ts_copy(f->ts->shape, f->last, state, length);
-    f->last_length = length;
+/* Keeps the last event of the trail and the states around it. False if the replay fails. */
+static bool find_end(struct analysis *f, const struct search_trail *trail,
+                     struct budget *budget) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, f->ts, trail, budget); search_walk_next(&walk);) {
+    f->n = walk.n;
+    if (walk.edge != NULL)
+      f->edge = *walk.edge;
+    memcpy(f->before, f->last, ts_stride(f->ts->shape));
+    f->before_length = f->last_length;
+    if (walk.edge == NULL || walk.edge->kind != TS_MODEL_ERROR) {
+      ts_copy(f->ts->shape, f->last, walk.state, walk.length);
+      f->last_length = walk.length;
+    }
   }
-  return true;
+  return search_walk_close(&walk);
 }
 
 /* The values involved in fault `index` of the last event, as text, or NULL. The event may be a
@@ -149,8 +151,7 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   f.before = arena_alloc(arena, stride);
   f.last = arena_alloc(arena, stride);
   if (error->kind == SEARCH_NO_ERROR || error->trail.initial == TS_NONE ||
-      !search_replay(ts, &error->trail, budget, replay_step, &f) ||
-      f.n != error->trail.n_events)
+      !find_end(&f, &error->trail, budget))
     return false;
   struct scratch *s = ARENA_NEW(arena, struct scratch);
   arena_at_close(arena, close_scratch, s);

@@ -77,23 +77,29 @@ static void note_writes(struct finder *f, struct ts_event event) {
                    &(struct ts_observer){.deed = note_deed, .context = f}, d->budget);
 }
 
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct finder *f = context;
+static void note_step(struct finder *f, const struct search_walk *walk) {
   const struct writers_request *r = f->request;
-  f->step = n;
-  if (edge != NULL && (r->fault != NULL || r->is_claim) && n == r->trail->n_events) {
+  f->step = walk->n;
+  if (walk->edge != NULL && (r->fault != NULL || r->is_claim) &&
+      walk->n == r->trail->n_events) {
     if (f->is_second)
-      details_read(r->details, r->inside, f->previous, f->length, edge->event);
-    return true;
+      details_read(r->details, r->inside, f->previous, f->length, walk->edge->event);
+    return;
   }
-  if (edge != NULL && f->is_second)
-    note_writes(f, edge->event);
-  else if (edge != NULL)
-    note_changes(f, state);
-  ts_copy(f->ts->shape, f->previous, state, length);
-  f->length = length;
-  return true;
+  if (walk->edge != NULL && f->is_second)
+    note_writes(f, walk->edge->event);
+  else if (walk->edge != NULL)
+    note_changes(f, walk->state);
+  ts_copy(f->ts->shape, f->previous, walk->state, walk->length);
+  f->length = walk->length;
+}
+
+static bool replay(struct finder *f) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, f->ts, f->request->trail, f->request->details->budget);
+       search_walk_next(&walk);)
+    note_step(f, &walk);
+  return search_walk_close(&walk);
 }
 
 struct writers writers_find(const struct writers_request *r, struct arena *arena) {
@@ -122,8 +128,8 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
     if (!(value_read_at(shape, w->at, r->last, &value) && value.is_own_channel))
       f.list.n++;
   }
-  f.is_second = f.list.n > 0 && search_replay(f.ts, r->trail, d->budget, replay_step, &f);
-  if (!f.is_second || !search_replay(f.ts, r->trail, d->budget, replay_step, &f))
+  f.is_second = f.list.n > 0 && replay(&f);
+  if (!f.is_second || !replay(&f))
     return (struct writers){0};
   const struct ts_observer observer = {.deed = note_deed, .context = &f};
   if (r->fault != NULL)

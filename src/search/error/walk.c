@@ -104,14 +104,3 @@ bool search_walk_next(struct search_walk *w) {
   w->has_failed = !fire_next(w);
   return !w->has_failed;
 }
-
-bool search_replay(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
-                   bool (*step)(void *context, uint32_t n, const struct ts_edge *edge,
-                                const uint8_t *state, uint32_t length),
-                   void *context) {
-  struct search_walk w;
-  for (search_walk_open(&w, ts, trail, budget); search_walk_next(&w);)
-    if (!step(context, w.n, w.edge, w.state, w.length))
-      break;
-  return search_walk_close(&w);
-}
