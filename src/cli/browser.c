@@ -32,7 +32,7 @@ int command_dap(const struct options *o) {
 
 int command_find_fences(const struct options *o) {
   (void)o;
-  return fail_with(2, "the browser has no --find-fences: " SYSTEM_BROWSER_HINT);
+  return fail_with(EXIT_INVALID, "the browser has no --find-fences: " SYSTEM_BROWSER_HINT);
 }
 
 int command_lsp(const struct options *o) {

@@ -79,7 +79,7 @@ static int finish(int status) {
   if (error == EPIPE || (poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0))
     return status;
   fprintf(stderr, "error: standard output cannot be written: %s\n", strerror(error));
-  return status != 0 ? status : 3;
+  return status != 0 ? status : EXIT_INCONCLUSIVE;
 }
 
 static _Noreturn void run_with_mpi(const struct options *o) {

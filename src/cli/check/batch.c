@@ -15,6 +15,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/source.h"
 #include "base/system/system.h"
 #include "report/format/json.h"
@@ -78,12 +79,12 @@ static enum outcome_verdict verdict_of_all(const struct batch *s) {
 
 /* Likewise for the statuses. */
 static int status_of_all(const struct batch *s) {
-  static const int order[] = {2, 1, 3};
+  static const int order[] = {EXIT_INVALID, EXIT_VIOLATED, EXIT_INCONCLUSIVE};
   for (uint32_t k = 0; k < sizeof order / sizeof *order; k++)
     for (uint32_t i = 0; i < s->n; i++)
       if (s->reply[i].head.status == order[k])
         return order[k];
-  return s->n < s->n_all ? 3 : 0;
+  return s->n < s->n_all ? EXIT_INCONCLUSIVE : EXIT_OK;
 }
 
 /* Writes the member "checks", with a comma. It has an entry for each element of "models". */
@@ -151,7 +152,8 @@ static int spare_includes(const struct batch *s, enum option option,
     const enum model_reads reads =
         c->o->problem[0] != '\0' ? MODEL_READS_NOT : model_reads(c->o, path);
     if (reads != MODEL_READS_NOT)
-      return fail_with(2, "--%s %s is not written, since %s %s it: name another file",
+      return fail_with(EXIT_INVALID,
+                       "--%s %s is not written, since %s %s it: name another file",
                        options_entry(option)->name, path, c->title,
                        reads == MODEL_READS_FILE ? "reads" : "is rejected, and may include");
   }
@@ -201,12 +203,14 @@ static int open_report(const struct batch *s, const struct report *report,
     return 0;
   for (uint32_t i = 0; i < s->paths.n; i++)
     if (source_same_file(path, s->paths.at[i]))
-      return fail_with(2, "--%s names the model %s itself", name, path);
+      return fail_with(EXIT_INVALID, "--%s names the model %s itself", name, path);
   if (target_refused(&target, NULL, why))
-    return fail_with(2, "%s", why);
+    return fail_with(EXIT_INVALID, "%s", why);
   if (spare_includes(s, report->option, report->kind) != 0)
-    return 2;
-  return outfile_open(out, path) ? 0 : fail_with(2, "--%s %s: %s", name, path, strerror(errno));
+    return EXIT_INVALID;
+  return outfile_open(out, path)
+             ? 0
+             : fail_with(EXIT_INVALID, "--%s %s: %s", name, path, strerror(errno));
 }
 
 static int write_reports(struct batch *s, struct outfile *out) {
@@ -219,9 +223,9 @@ static int write_reports(struct batch *s, struct outfile *out) {
     reports[i].write(s, out[i].file);
     if (out[i].file == stdout || outfile_commit(&out[i]))
       continue;
-    fail_with(2, "--%s %s: %s", options_entry(reports[i].option)->name,
+    fail_with(EXIT_INVALID, "--%s %s: %s", options_entry(reports[i].option)->name,
               s->o->value[reports[i].option].text, strerror(errno));
-    status = status == 0 ? 3 : status;
+    status = status == 0 ? EXIT_INCONCLUSIVE : status;
   }
   return status;
 }
@@ -234,16 +238,18 @@ static int list_tests(struct batch *s) {
     const uint32_t before = all.n;
     const char *why = test_comments_read(s->arena, s->o, path, &all);
     if (why != NULL)
-      return fail_with(2, "%s: %s", path, why);
+      return fail_with(EXIT_INVALID, "%s: %s", path, why);
     if (all.n == before)
       s->n_unlisted++;
     for (uint32_t k = 0; all.n == before && k < s->o->n_operands; k++)
       if (options_operand(s->o, k) == path)
-        return fail_with(2, "%s lists no check: %s", path, how_to_list);
+        return fail_with(EXIT_INVALID, "%s lists no check: %s", path, how_to_list);
   }
   s->reply = all.at;
   s->n_all = all.n;
-  return all.n > 0 ? 0 : fail_with(2, "none of these models lists a check: %s", how_to_list);
+  return all.n > 0
+             ? 0
+             : fail_with(EXIT_INVALID, "none of these models lists a check: %s", how_to_list);
 }
 
 /* Lists the checks of `cairn check`, each with its own options. */
@@ -296,7 +302,7 @@ static bool goes_on(const struct batch *s, const struct side_by_side *checks) {
       (v[OPTION_EXPECT].given ? last->status != 0 : last->verdict != OUTCOME_VERIFIED))
     return false;
   return !v[OPTION_FAIL_FAST].given ||
-         (batch_is_test(s) ? last->status == 0 : last->status != 1);
+         (batch_is_test(s) ? last->status == 0 : last->status != EXIT_VIOLATED);
 }
 
 static enum side_by_side_end end_of(const struct batch *s) {
@@ -315,7 +321,7 @@ static int take_replies(struct batch *s) {
   clock_watch_signals();
   while (status == 0 && goes_on(s, checks))
     if (!check_next(s, checks))
-      status = fail_with(3, "no process could be started: %s", strerror(errno));
+      status = fail_with(EXIT_INCONCLUSIVE, "no process could be started: %s", strerror(errno));
   side_by_side_close(checks);
   return status;
 }
@@ -350,17 +356,18 @@ static int find_models(struct batch *s) {
     const char *path = s->o->n_operands == 0 ? "." : options_operand(s->o, i);
     const uint32_t before = s->paths.n;
     if (strcmp(path, "-") == 0)
-      return fail_with(2, "standard input cannot be %s: name a file",
+      return fail_with(EXIT_INVALID, "standard input cannot be %s: name a file",
                        batch_is_test(s)       ? "tested"
                        : s->o->n_operands > 1 ? "one of several models"
                                               : "read for each size");
     if (!is_folder(path))
       *ARENA_PUSH(s->arena, &s->paths) = path;
     else if (!folder_models(s->arena, path, &s->paths))
-      return fail_with(2, "%s: %s", path, strerror(errno));
+      return fail_with(EXIT_INVALID, "%s: %s", path, strerror(errno));
     else if (s->paths.n == before)
       return fail_with(
-          2, "%s: this directory has no models: expected files ending in .pml, .dve or .pnml",
+          EXIT_INVALID,
+          "%s: this directory has no models: expected files ending in .pml, .dve or .pnml",
           path);
   }
   for (uint32_t i = 0; s->o->n_operands == 0 && i < s->paths.n; i++)
@@ -374,13 +381,14 @@ static int check_options(struct batch *s) {
   const char *why = sizes_read(&s->sizes, s->o, s->arena);
   const enum option single = single_option(s->o);
   if (why != NULL)
-    return fail_with(2, "%s", why);
+    return fail_with(EXIT_INVALID, "%s", why);
   if (has_several_models(s->o) && s->sizes.n > 1)
-    return fail_with(2, "--vary applies to a single model: name one file, or give one value");
+    return fail_with(EXIT_INVALID,
+                     "--vary applies to a single model: name one file, or give one value");
   s->sizes.n = has_several_models(s->o) ? 0 : s->sizes.n;
   if (single == OPTIONS)
     return 0;
-  return fail_with(2,
+  return fail_with(EXIT_INVALID,
                    s->sizes.n > 0
                        ? "--%s applies to a single size: leave it out, or give --vary one value"
                        : "--%s applies to a single model: leave it out, or check this "
@@ -391,11 +399,12 @@ static int check_options(struct batch *s) {
 int batch_check(const struct options *o) {
   if (SYSTEM_IS_BROWSER)
     return fail_with(
-        2, "the browser checks one model at one size; for more, " SYSTEM_BROWSER_HINT);
+        EXIT_INVALID,
+        "the browser checks one model at one size; for more, " SYSTEM_BROWSER_HINT);
   struct budget *budget = budget_open(0);
   struct batch s = {.o = o, .arena = budget == NULL ? NULL : arena_open(budget, BUDGET_OTHER)};
   jmp_buf on_exhausted;
-  int status = 3;
+  int status = EXIT_INCONCLUSIVE;
   if (s.arena != NULL && setjmp(on_exhausted) == 0) {
     arena_guard(s.arena, &on_exhausted);
     status = check_options(&s);
@@ -404,7 +413,8 @@ int batch_check(const struct options *o) {
     if (status == 0)
       status = check_all(&s);
   } else {
-    status = fail_with(3, "out of memory"); /* replaces any status set before the jump */
+    status = fail_with(EXIT_INCONCLUSIVE,
+                       "out of memory"); /* replaces any status set before the jump */
   }
   if (s.arena != NULL) {
     arena_guard(s.arena, NULL);

@@ -11,6 +11,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/source.h"
 #include "report/format/outfile.h"
 
@@ -43,12 +44,12 @@ void command_check_refused(const struct options *o) {
 /* Prints and writes the reports, closes the driver, and returns the exit status. */
 static int report(const struct options *o, struct driver *d) {
   if (d == NULL)
-    return fail_with(3, "out of memory");
+    return fail_with(EXIT_INCONCLUSIVE, "out of memory");
   if (!options_to_stdout(o, OPTION_JSON))
     driver_print(d, stdout);
   int status = outcome_status(driver_result(d)->outcome);
   if (!driver_write_reports(d) && status == 0)
-    status = 3;
+    status = EXIT_INCONCLUSIVE;
   fflush(stdout);
   driver_print_resume(d);
   driver_close(d);
@@ -58,8 +59,9 @@ static int report(const struct options *o, struct driver *d) {
 /* Checks one model, or hands several models or a directory to batch_check(). */
 int command_check(const struct options *o) {
   if (o->value[OPTION_FIND_FENCES].given)
-    return batch_has_several(o) ? fail_with(2, "--find-fences applies to one model at one size")
-                                : command_find_fences(o);
+    return batch_has_several(o)
+               ? fail_with(EXIT_INVALID, "--find-fences applies to one model at one size")
+               : command_find_fences(o);
   if (batch_is_requested(o))
     return batch_check(o);
   const struct driver_request request = {
@@ -85,5 +87,5 @@ int command_check_launched(const struct mpi_launch *l) {
   fprintf(stderr, "error: %s\n", o->problem);
   if (o->command == COMMAND_CHECK)
     command_check_refused(o);
-  return 2;
+  return EXIT_INVALID;
 }

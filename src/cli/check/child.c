@@ -8,6 +8,7 @@
 #include "driver/plan/threads.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/process.h"
 #include "base/terminal.h"
 #include "report/result/expected.h"
@@ -185,7 +186,8 @@ static void check_one(struct child *c, int to) {
     return;
   const struct child_hooks hooks = c->hooks != NULL ? *c->hooks : (struct child_hooks){0};
   if (hooks.prepare != NULL && hooks.prepare(c, texts.file)) {
-    send_reply(to, &(struct child_head){.verdict = OUTCOME_VIOLATED, .status = 1}, &texts);
+    send_reply(to, &(struct child_head){.verdict = OUTCOME_VIOLATED, .status = EXIT_VIOLATED},
+               &texts);
     return;
   }
   struct options o = *c->o;
@@ -326,7 +328,7 @@ static bool receive(struct arena *arena, int from, struct child *reply) {
 /* Fills in the reply of a child that ended without sending one. */
 static void set_missing_reply(struct arena *arena, struct child *reply, int status) {
   reply->head = (struct child_head){
-      .verdict = OUTCOME_INCONCLUSIVE, .status = 3, .may_lack_memory = true};
+      .verdict = OUTCOME_INCONCLUSIVE, .status = EXIT_INCONCLUSIVE, .may_lack_memory = true};
   for (uint32_t i = 0; i < CHILD_TEXTS; i++)
     reply->text[i] = "";
   reply->text[CHILD_SENTENCE] =
@@ -386,7 +388,7 @@ static pid_t start_child(void) {
 static struct child *detach(const struct child *c, struct arena *batch) {
   struct arena *own = arena_open(arena_budget(batch), BUDGET_OTHER);
   if (own == NULL)
-    _exit(3);
+    _exit(EXIT_INCONCLUSIVE);
   struct child *copy = ARENA_NEW(own, struct child);
   *copy = *c;
   copy->o = options_copy(c->o, own);

@@ -12,6 +12,7 @@
 #include "driver/output/outputs.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/system/system.h"
 #include "transport/heartbeat.h"
 
@@ -52,7 +53,7 @@ static void kill_launcher(void) {
     if (system_process_name(parent, name) &&
         strncmp(name, launchers[i], strlen(launchers[i])) == 0) {
       kill(parent, SIGKILL);
-      _exit(3);
+      _exit(EXIT_INCONCLUSIVE);
     }
 }
 
@@ -171,7 +172,7 @@ static bool agree_to_spread(struct ranks *ranks, struct options *o) {
   struct cluster_failure failure = {0};
   ranks_broadcast(ranks, 0, &first, sizeof first);
   if (cluster_difference(&own, &first) != NULL)
-    cluster_fail(&failure, 2, cluster_difference(&own, &first));
+    cluster_fail(&failure, EXIT_INVALID, cluster_difference(&own, &first));
   if (cluster_agree(ranks, &failure))
     return true;
   return options_fail(o, "%s", failure.why);

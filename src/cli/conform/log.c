@@ -96,7 +96,8 @@ static bool read_file(struct log_check *c, struct log_file *file, const char *pa
   const char *why = input_each_line(c->arena, path, select_line, &r);
   c->result->n_skipped += r.n_skipped;
   if (why != NULL)
-    loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", file->name, why);
+    loaded_fail(l, clock_stop_requested() ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s",
+                file->name, why);
   if (l->status != 0)
     return false;
   if (c->format->fields != NULL && r.n_records == 0 && (file->n > 0 || r.n_skipped > 0))

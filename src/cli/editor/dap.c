@@ -10,6 +10,8 @@
 #include "cli/editor/rpc.h"
 #include "cli/editor/view.h"
 
+#include "base/exit_status.h"
+
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -376,7 +378,7 @@ int command_dap(const struct options *o) {
   (void)o;
   if (!rpc_open_standard(&a.rpc) ||
       (a.messages = open_memstream(&a.message_text, &a.message_size)) == NULL)
-    return 3;
+    return EXIT_INCONCLUSIVE;
   a.breakpoints = json_object();
   for (serve(&a); a.pending != NULL; serve(&a))
     launch(&a);

@@ -5,6 +5,8 @@
 #include "cli/editor/includers.h"
 #include "cli/editor/places.h"
 
+#include "base/exit_status.h"
+
 #include <string.h>
 #include <xxhash.h>
 
@@ -122,7 +124,7 @@ static void parse(void *reading, struct arena *arena) {
     diag_each(l->diag, add_item, r);
     r->hash = hash_texts(r);
   }
-  if (l->status == 3)
+  if (l->status == EXIT_INCONCLUSIVE)
     add_limit(r);
   else if (l->status != 0 && (l->diag == NULL || diag_errors(l->diag) == 0))
     add_general(r, EDITOR_ERROR, l->why);

@@ -8,6 +8,8 @@
 #include "cli/editor/diagnostics.h"
 #include "cli/editor/navigation.h"
 
+#include "base/exit_status.h"
+
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -157,7 +159,7 @@ int command_lsp(const struct options *o) {
   const pid_t client = (pid_t)o->value[OPTION_CLIENT].number;
   const int patience = exists(client) ? 1000 : -1; /* milliseconds */
   if (!rpc_open_standard(&s.workspace.rpc))
-    return 3;
+    return EXIT_INCONCLUSIVE;
   while (!s.has_ended && (patience < 0 || exists(client))) {
     struct pollfd input[2] = {
         {.fd = s.workspace.rpc.in, .events = POLLIN},
@@ -171,5 +173,5 @@ int command_lsp(const struct options *o) {
   }
   checks_close(&s.checks);
   workspace_free(&s.workspace);
-  return s.is_shut_down ? 0 : 1;
+  return s.is_shut_down ? EXIT_OK : EXIT_VIOLATED;
 }

@@ -6,6 +6,7 @@
 
 #include "cli/editor/rpc.h"
 
+#include "base/exit_status.h"
 #include "report/trail/why.h"
 #include "ts/product/product.h"
 
@@ -66,7 +67,8 @@ bool recording_open(struct recording *r, const struct display *run) {
   FILE *out = open_memstream(&r->text, &r->size);
   return (out != NULL && steps_open(&r->steps, run->ts, out, budget) && r->states != NULL &&
           r->edge != NULL && keep_states(r, trail, budget) && keep_failure(r)) ||
-         loaded_fail(run->loaded, 3, "the states of the run do not fit into the memory budget");
+         loaded_fail(run->loaded, EXIT_INCONCLUSIVE,
+                     "the states of the run do not fit into the memory budget");
 }
 
 static void forget(struct recording_expression *e) {
@@ -170,7 +172,7 @@ static json_t *compile(const struct recording *r, struct recording_expression *e
   original.n_measures = 1;
   original.is_brief = !loaded_runs_c(&original);
   const bool is_parsed = loaded_copy(&e->model, &original, true);
-  if (!is_parsed && e->model.status == 3 && e->model.diag != original.diag)
+  if (!is_parsed && e->model.status == EXIT_INCONCLUSIVE && e->model.diag != original.diag)
     diag_each(e->model.diag, take_error, &why);
   if (why == NULL && !(is_parsed && loaded_compile(&e->model, original.o, false)))
     why = rpc_text("%s", e->model.why);

@@ -12,6 +12,7 @@
  */
 #include "cli/help/combinations.h"
 
+#include "base/exit_status.h"
 #include "driver/methods/methods.h"
 #include "options/method_names.h"
 #include "ts/reductions.h"
@@ -274,5 +275,5 @@ int combinations_print(FILE *out) {
   }
   if (budget != NULL)
     budget_close(budget);
-  return arena == NULL ? 3 : 0;
+  return arena == NULL ? EXIT_INCONCLUSIVE : EXIT_OK;
 }

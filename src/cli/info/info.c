@@ -12,6 +12,7 @@
 #include "cli/info/symmetry_info.h"
 #include "driver/load/loader.h"
 
+#include "base/exit_status.h"
 #include "report/format/json.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
@@ -80,7 +81,7 @@ static bool analyse(struct facts *f) {
     backward_info_analyse(&f->undone, l, f->actions, f->shape, f->laid_out);
   arena_guard(l->arena, NULL);
   if (f->shape == NULL || (l->model != NULL && f->actions == NULL))
-    return loaded_fail(l, 2, "%s: %s", l->path, why);
+    return loaded_fail(l, EXIT_INVALID, "%s: %s", l->path, why);
   count_bits(f);
   return true;
 }
@@ -452,7 +453,7 @@ static void write_object(void *context, FILE *file) {
 static bool print_code(struct facts *f) {
   if (f->actions == NULL)
     return loaded_fail(
-        &f->loaded, 2,
+        &f->loaded, EXIT_INVALID,
         "%s: models of this language are not compiled, so there is no code to show",
         f->loaded.path);
   struct text text;

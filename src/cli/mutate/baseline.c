@@ -6,6 +6,7 @@
  */
 #include "cli/mutate/campaign.h"
 
+#include "base/exit_status.h"
 #include "report/format/outfile.h"
 #include "report/format/style.h"
 
@@ -147,20 +148,20 @@ bool baseline_read(struct campaign *c) {
     return true;
   const struct source *s = source_read(l->arena, path, &why);
   if (s == NULL)
-    return loaded_fail(l, 2, "--baseline %s: %s; --write-baseline makes such a file", path,
-                       why);
+    return loaded_fail(l, EXIT_INVALID, "--baseline %s: %s; --write-baseline makes such a file",
+                       path, why);
   for (uint32_t i = 0; i == 0 || i < s->n_lines; i++) {
     const char *start = s->text + (i == 0 ? 0 : s->line[i]);
     char *line = arena_text(l->arena, start, strcspn(start, "\r\n"));
     if (i == 0 && strcmp(arena_printf(l->arena, "%s\n", line), HEAD) != 0)
-      return loaded_fail(l, 2, "--baseline %s is %s", path,
+      return loaded_fail(l, EXIT_INVALID, "--baseline %s is %s", path,
                          strncmp(line, HEAD_WORDS, strlen(HEAD_WORDS)) == 0
                              ? "from a later version of Cairn: upgrade, or write it again"
                              : "no baseline: --write-baseline makes one");
     line += strspn(line, " \t");
     if (i > 0 && *line != '\0' && *line != '#' && !read_entry(c, line))
       return loaded_fail(
-          l, 2,
+          l, EXIT_INVALID,
           "%s:%u: this is no entry of a baseline, which has %d fields with tabs between "
           "them: delete the line, or write the file again",
           path, i + 1, FIELDS);

@@ -1,6 +1,8 @@
 /* mutants.c - makes one list of the mutations that the checks see. See campaign.h. */
 #include "cli/mutate/campaign.h"
 
+#include "base/exit_status.h"
+
 #include <string.h>
 
 /* ---- skipping ---- */
@@ -38,7 +40,7 @@ static bool skip(struct campaign *c, const char *name) {
     if (is_within(m, name))
       m->result = MUTANT_SKIPPED;
   return exists ||
-         loaded_fail(&c->loaded, 2,
+         loaded_fail(&c->loaded, EXIT_INVALID,
                      "--skip %s: name a file, process, inline or macro of the model", name);
 }
 
@@ -114,10 +116,11 @@ bool mutants_list(struct campaign *c) {
   c->mutant = all.at;
   c->n = all.n;
   if (only > n)
-    return loaded_fail(&c->loaded, 2, "--mutant %llu: with these options, the model has %u",
+    return loaded_fail(&c->loaded, EXIT_INVALID,
+                       "--mutant %llu: with these options, the model has %u",
                        (unsigned long long)only, n);
   if (only > 0 && c->n == 0)
-    return loaded_fail(&c->loaded, 2,
+    return loaded_fail(&c->loaded, EXIT_INVALID,
                        "--mutant %llu is in code that no test line in use has: name a property",
                        (unsigned long long)only);
   for (const char *name; (name = options_next(c->o, OPTION_SKIP, &cursor)) != NULL;)

@@ -8,6 +8,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "report/format/style.h"
 
 #include <errno.h>
@@ -25,7 +26,7 @@ static bool spares_inputs(struct campaign *c, enum option option) {
     if (p->loaded.is_parsed && c->o->value[OPTION_FORCE].given)
       headers_read(&p->loaded);
     if (target_refused(&target, p->loaded.arena, why))
-      return loaded_fail(&c->loaded, 2, "%s", why);
+      return loaded_fail(&c->loaded, EXIT_INVALID, "%s", why);
   }
   return true;
 }
@@ -63,7 +64,7 @@ static int write_baseline(struct campaign *c) {
   fflush(stdout);
   if (is_cut_short)
     loaded_fail(
-        l, 3,
+        l, EXIT_INCONCLUSIVE,
         "--write-baseline %s was not written, since the run was cut short: give it more time",
         path);
   else if (write_file(c, OPTION_WRITE_BASELINE, &baseline_kind, baseline_write))
@@ -79,7 +80,8 @@ static bool check_mutants(struct campaign *c) {
     return false;
   baseline_mark(c);
   if (!campaign_run(c))
-    return loaded_fail(&c->loaded, 3, "no process could be started: %s", strerror(errno));
+    return loaded_fail(&c->loaded, EXIT_INCONCLUSIVE, "no process could be started: %s",
+                       strerror(errno));
   baseline_match(c);
   return true;
 }
@@ -88,7 +90,7 @@ static int mutate(struct campaign *c) {
   struct loaded *l = &c->loaded;
   const struct option_value *v = c->o->value;
   bool ok = strcmp(l->path, "-") != 0 ||
-            loaded_fail(l, 2, "standard input cannot be mutated: name a file");
+            loaded_fail(l, EXIT_INVALID, "standard input cannot be mutated: name a file");
   c->is_read = ok && baseline_read(c) && suite_read(c);
   ok = c->is_read && mutants_list(c);
   if (ok && v[OPTION_OUTPUT].given)
@@ -103,18 +105,18 @@ static int mutate(struct campaign *c) {
     campaign_print(c);
   ok &= write_file(c, OPTION_JSON, &outfile_json, campaign_write_json);
   if (!ok)
-    return l->status != 0 ? l->status : 2;
+    return l->status != 0 ? l->status : EXIT_INVALID;
   if (v[OPTION_WRITE_BASELINE].given)
     return write_baseline(c);
-  return campaign_count(c, MUTANT_UNNOTICED) > 0   ? 1
-         : campaign_count(c, MUTANT_UNDECIDED) > 0 ? 3
-                                                   : 0;
+  return campaign_count(c, MUTANT_UNNOTICED) > 0   ? EXIT_VIOLATED
+         : campaign_count(c, MUTANT_UNDECIDED) > 0 ? EXIT_INCONCLUSIVE
+                                                   : EXIT_OK;
 }
 
 static int mutate_guarded(struct campaign *c) {
   jmp_buf on_exhausted;
   if (setjmp(on_exhausted) != 0)
-    return fail_with(3, "the memory budget was reached");
+    return fail_with(EXIT_INCONCLUSIVE, "the memory budget was reached");
   c->on_exhausted = &on_exhausted;
   arena_guard_fallback(c->loaded.arena, &on_exhausted);
   const int status = mutate(c);

@@ -6,6 +6,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "report/format/outfile.h"
 
 #include <errno.h>
@@ -124,7 +125,8 @@ static bool parse(struct campaign *c, struct parsed_model *p, bool shows_errors)
     const char *const *invariant = loaded_invariants(l, l->o, &n);
     ok = loaded_parse(l, invariant, n) &&
          (l->model != NULL ||
-          loaded_fail(l, 2, "%s: only models in Promela and DVE can be mutated", l->path));
+          loaded_fail(l, EXIT_INVALID, "%s: only models in Promela and DVE can be mutated",
+                      l->path));
   }
   fclose(p->options.messages);
   p->options.messages = c->o->messages;
@@ -192,8 +194,8 @@ static struct children read_lines(struct campaign *c) {
 /* False, after an error, if there is a baseline: a gate must not get weaker unseen. */
 static bool leave_out(struct campaign *c, const char *line, const char *why, bool is_wrong) {
   if (is_wrong && (c->o->value[OPTION_KNOWN].given || c->o->value[OPTION_WRITE_BASELINE].given))
-    return loaded_fail(&c->loaded, 2, "%s: a baseline needs this test line to pass: %s", line,
-                       why);
+    return loaded_fail(&c->loaded, EXIT_INVALID,
+                       "%s: a baseline needs this test line to pass: %s", line, why);
   fprintf(c->o->messages, "%s: warning: this test line is left out: %s\n", line, why);
   return true;
 }
@@ -207,7 +209,7 @@ static bool add_checks(struct campaign *c, const struct children *lines, const c
   struct sizes sizes = {0};
   const char *why = sizes_read(&sizes, c->loaded.o, arena);
   if (why != NULL)
-    return loaded_fail(&c->loaded, 2, "%s", why);
+    return loaded_fail(&c->loaded, EXIT_INVALID, "%s", why);
   for (uint32_t size = 0; size == 0 || size < sizes.n; size++) {
     struct options command = *c->loaded.o;
     const char *values = sizes.n > 1 ? sizes_label(&sizes, size) : "";
@@ -290,8 +292,8 @@ static bool run(struct campaign *c, struct child *child, struct options o, doubl
   if (has_started)
     child_finish(child, c->loaded.arena);
   child->o = NULL;
-  return has_started ||
-         loaded_fail(&c->loaded, 3, "no process could be started: %s", strerror(errno));
+  return has_started || loaded_fail(&c->loaded, EXIT_INCONCLUSIVE,
+                                    "no process could be started: %s", strerror(errno));
 }
 
 /* True unless the deadlocks of the last check's model are errors that no check looks for. */
@@ -353,9 +355,9 @@ static bool fail(struct campaign *c, const struct suite_check *k) {
     fputs(k->model.text[CHILD_REPORT], stdout);
   }
   fflush(stdout);
-  c->loaded.status = 2;
-  return status != 2 &&
-         loaded_fail(&c->loaded, status == 3 ? 3 : 2,
+  c->loaded.status = EXIT_INVALID;
+  return status != EXIT_INVALID &&
+         loaded_fail(&c->loaded, status == EXIT_INCONCLUSIVE ? EXIT_INCONCLUSIVE : EXIT_INVALID,
                      "%s must pass %s before it can be mutated%s", c->loaded.path,
                      k->line == NULL ? "cairn check" : "its test lines",
                      k->line == NULL ? "" : "; to do without them, name a property");

@@ -10,6 +10,7 @@
 
 #include "driver/load/claim_names.h"
 
+#include "base/exit_status.h"
 #include "ts/paths.h"
 #include "ts/product/shape.h"
 
@@ -126,7 +127,7 @@ static bool open_prefix(struct sim *s) {
   const char *path = split(l->arena, s->o->value[OPTION_FROM].text, &step);
   if (s->o->value[OPTION_INVARIANT].given)
     return loaded_fail(
-        l, 2,
+        l, EXIT_INVALID,
         "--invariant cannot be combined with --from, which checks the invariants "
         "of the trail: leave it out");
   l->o = without_claims(l->arena, s->o);
@@ -134,11 +135,12 @@ static bool open_prefix(struct sim *s) {
     return false;
   s->prefix = s->trail.file.error.trail;
   if (step != UINT64_MAX && step > s->prefix.n_events)
-    return loaded_fail(l, 2, "--from: %s has only %u step%s", path, s->prefix.n_events,
-                       s->prefix.n_events == 1 ? "" : "s");
+    return loaded_fail(l, EXIT_INVALID, "--from: %s has only %u step%s", path,
+                       s->prefix.n_events, s->prefix.n_events == 1 ? "" : "s");
   if (sim_has_claim(s->o) && !names_own_claim(s))
-    return loaded_fail(
-        l, 2, "--from: %s was not found with this claim: leave out --claim and --ltl", path);
+    return loaded_fail(l, EXIT_INVALID,
+                       "--from: %s was not found with this claim: leave out --claim and --ltl",
+                       path);
   s->prefix.n_events = step == UINT64_MAX ? s->prefix.n_events : (uint32_t)step;
   if (s->trail.product != NULL && !sim_has_claim(s->o))
     drop_claim(s);

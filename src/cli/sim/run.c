@@ -8,6 +8,7 @@
 
 #include "base/array.h"
 #include "base/bits.h"
+#include "base/exit_status.h"
 
 #include <string.h>
 
@@ -150,8 +151,8 @@ static bool follow_prefix(struct sim *s) {
   for (uint32_t i = 0; i < s->prefix.n_events; i++, s->n_steps++) {
     if (!ts_fire(s->ts, sim_state(s, s->n - 1), s->entry[s->n - 1].length, s->prefix.event[i],
                  &edge, row))
-      return loaded_fail(&s->loaded, 2, "%s: step %u cannot be taken in a simulation",
-                         s->trail.path, i + 1);
+      return loaded_fail(&s->loaded, EXIT_INVALID,
+                         "%s: step %u cannot be taken in a simulation", s->trail.path, i + 1);
     if (edge.kind == TS_MODEL_ERROR)
       break;
     if (!keep_event(s, edge.event) ||

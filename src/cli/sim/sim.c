@@ -10,6 +10,7 @@
 #include "base/array.h"
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "ts/product/product.h"
 
 #include <time.h>
@@ -75,7 +76,7 @@ static bool open_product(struct sim *s) {
   if (!sim_has_claim(s->o))
     return true;
   s->product = ts_product_open(s->events.model, &s->trail.claim, l->budget, &why);
-  return s->product != NULL || loaded_fail(l, 3, "%s", why);
+  return s->product != NULL || loaded_fail(l, EXIT_INCONCLUSIVE, "%s", why);
 }
 
 /* Sets s->ts. False after a message. */
@@ -88,7 +89,7 @@ static bool open_system(struct sim *s) {
     if (s->prefix.event[i].choice > config.max_choice)
       config.max_choice = s->prefix.event[i].choice;
   if (!sim_events_open(&s->events, &s->loaded, config))
-    return loaded_fail(&s->loaded, 3, "the memory budget was reached");
+    return loaded_fail(&s->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
   if (!open_product(s))
     return false;
   s->ts = s->product != NULL ? s->product : s->events.model;
@@ -109,7 +110,8 @@ static bool run(struct sim *s) {
   s->steps.color = loaded_color(s->o, stdout);
   ok = ok && sim_begin(s) && (s->is_interactive ? sim_run_interactive(s) : run_random(s));
   if (!ok)
-    return s->loaded.status == 0 && loaded_fail(&s->loaded, 3, "the memory budget was reached");
+    return s->loaded.status == 0 &&
+           loaded_fail(&s->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
   return sim_show(s);
 }
 
@@ -156,7 +158,6 @@ int command_sim_with(const struct options *o, bool (*show)(const struct display 
   loaded_close(&s.loaded);
   if (!ok)
     return s.loaded.status;
-  return s.has_error && !s.is_interactive
-             ? 1
-             : 0; /* in an interactive run, the user has seen the error */
+  /* In an interactive run, the user has seen the error. */
+  return s.has_error && !s.is_interactive ? EXIT_VIOLATED : EXIT_OK;
 }

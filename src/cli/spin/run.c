@@ -469,7 +469,7 @@ int spin_simulate(struct spin *s) {
   if (o == NULL)
     return SPIN_FAILED;
   spin_messages_hold(&messages, o);
-  bool fine = !(is_interactive || draws) || command_sim(o) <= 1;
+  bool fine = !(is_interactive || draws) || command_sim(o) <= EXIT_VIOLATED;
   const int status = is_interactive || draws ? !fine : simulate(s, o, seed, &fine);
   spin_messages_release(&messages, fine, spin_has(s, SPIN_VERBOSE));
   if (fine && spin_has(s, SPIN_SHOW_SEED))

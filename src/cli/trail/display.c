@@ -7,6 +7,7 @@
 
 #include "cli/common/option_file.h"
 
+#include "base/exit_status.h"
 #include "report/result/page.h"
 #include "report/trail/sequence.h"
 #include "report/trail/sequence_pen.h"
@@ -60,7 +61,7 @@ static bool print_steps(struct printer *s) {
   const struct search_trail *trail = &s->run->error->trail;
   struct steps steps;
   if (!steps_open(&steps, s->run->ts, stdout, budget))
-    return loaded_fail(s->run->loaded, 3, "the memory budget was reached");
+    return loaded_fail(s->run->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
   steps.color = loaded_color(s->o, stdout);
   steps.full = s->o->value[OPTION_FULL].given;
   steps.filter = s->filter;
@@ -148,14 +149,15 @@ static bool read_filter(struct printer *s) {
     return true;
   const bool has_picture = v[OPTION_HTML].given || v[OPTION_SVG].given;
   if (!has_picture && v[OPTION_QUIET].given)
-    return loaded_fail(
-        l, 2, "--%s has no effect with --quiet: only the model's own output is shown", given);
-  if (!has_picture && options_to_stdout(s->o, OPTION_JSON))
-    return loaded_fail(l, 2, "--%s has no effect with --json -: it always has the whole run",
+    return loaded_fail(l, EXIT_INVALID,
+                       "--%s has no effect with --quiet: only the model's own output is shown",
                        given);
+  if (!has_picture && options_to_stdout(s->o, OPTION_JSON))
+    return loaded_fail(l, EXIT_INVALID,
+                       "--%s has no effect with --json -: it always has the whole run", given);
   const char *refusal = filter_refusal(filter, s->run->ts->shape, l->arena);
   s->filter = filter;
-  return refusal == NULL || loaded_fail(l, 2, "%s", refusal);
+  return refusal == NULL || loaded_fail(l, EXIT_INVALID, "%s", refusal);
 }
 
 static bool print_all(struct printer *s) {
@@ -164,7 +166,7 @@ static bool print_all(struct printer *s) {
   bool ok = true;
   if (s->run->error->kind == SEARCH_NO_ERROR && s->run->purpose == NULL &&
       (json || page || svg))
-    return loaded_fail(s->run->loaded, 2,
+    return loaded_fail(s->run->loaded, EXIT_INVALID,
                        "%s was %s and has no error to report: leave out "
                        "--json, --html and --svg",
                        s->run->trail, origin_of(s));

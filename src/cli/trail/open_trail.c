@@ -17,6 +17,7 @@
 #include "driver/output/rerun.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "report/trail/cause.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
@@ -34,7 +35,7 @@ static bool find_file(struct open_trail *s) {
   const char *spin_name = arena_printf(l->arena, "%s.trail", source_base_name(l->path));
   s->path = access(own, F_OK) == 0 ? own : spin_name;
   return access(s->path, F_OK) == 0 ||
-         loaded_fail(l, 2,
+         loaded_fail(l, EXIT_INVALID,
                      "FILE is missing, and there is no %s in this directory: name the trail, "
                      "or run cairn check first",
                      own);
@@ -45,17 +46,18 @@ static bool read_file(struct open_trail *s) {
   const char *path = s->path, *why = NULL;
   const struct source *source = source_read(l->arena, path, &why);
   if (source == NULL)
-    return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", path, why);
+    return loaded_fail(l, clock_stop_requested() ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s",
+                       path, why);
   struct diag *diag = diag_open(l->arena);
   if (trailfile_read(l->arena, diag, source, &s->file))
     return true;
   loaded_print_diag(l, diag);
-  l->status = 2;
+  l->status = EXIT_INVALID;
   return false;
 }
 
 static bool out_of_memory(struct open_trail *s) {
-  return loaded_fail(s->loaded, 3, "the memory budget was reached");
+  return loaded_fail(s->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
 }
 
 static bool is_given(const struct options *o, const char *word) {
@@ -90,8 +92,8 @@ static bool take_options(struct open_trail *s) {
     const char *word = s->file.option[i];
     if (!is_model_option(word) ||
         (!is_given(o, word) && !options_add(&s->merged, arena_printf(arena, "--%s", word))))
-      return loaded_fail(s->loaded, 2, "%s: this version has no option '%.60s' for a model",
-                         s->path, word);
+      return loaded_fail(s->loaded, EXIT_INVALID,
+                         "%s: this version has no option '%.60s' for a model", s->path, word);
   }
   loaded_read_options(s->loaded, &s->merged);
   const char *claim = s->file.claim == NULL ? "" : s->file.claim;
@@ -135,7 +137,7 @@ static bool fail_wrong_model(struct open_trail *s, const char *why) {
   else if (own != NULL)
     remedy = arena_printf(l->arena,
                           "; or leave out --%s, since the trail records its own options", own);
-  return loaded_fail(l, 2,
+  return loaded_fail(l, EXIT_INVALID,
                      "%s is not a trail of %s: it belongs to another model, or to another "
                      "version of '%s'%s%s%s%s",
                      s->path, l->path, s->file.model, why == NULL ? "" : " (",
@@ -266,11 +268,12 @@ static bool open_product(struct open_trail *s) {
     return true;
   const struct claim *claim = find_claim(s, s->n_claims_tried);
   if (claim == NULL)
-    return loaded_fail(s->loaded, 2, "%s: the model has no claim '%.60s'%s", s->path,
+    return loaded_fail(s->loaded, EXIT_INVALID, "%s: the model has no claim '%.60s'%s", s->path,
                        s->file.claim, s->file.is_generalised ? " with several marks" : "");
   s->claim = s->file.is_generalised ? claim_generalised(claim) : *claim;
   s->ts = s->product = ts_product_open(s->ts, &s->claim, s->loaded->budget, &why);
-  return s->product != NULL || loaded_fail(s->loaded, 3, "%s: %s", s->path, why);
+  return s->product != NULL ||
+         loaded_fail(s->loaded, EXIT_INCONCLUSIVE, "%s: %s", s->path, why);
 }
 
 /* ---- confirmation ---- */
@@ -321,7 +324,7 @@ static bool fail_edited(struct open_trail *s, const char *why) {
   if (s->shows_part)
     follow_print(l, &part, why);
   return loaded_fail(
-      l, 2,
+      l, EXIT_INVALID,
       "%s is not a trail of %s since the model has changed: %s; run cairn check to "
       "look for other counterexamples",
       s->path, l->path, why);
@@ -373,7 +376,7 @@ static bool trail_holds(struct open_trail *s) {
   if (s->is_edited)
     return fail_wrong_model(s, why);
   return loaded_fail(
-      s->loaded, 2, "%s: %s%s", s->path, why,
+      s->loaded, EXIT_INVALID, "%s: %s%s", s->path, why,
       s->file.format < 3
           ? "; the version that wrote it may have misread the model: run cairn check again"
           : "");

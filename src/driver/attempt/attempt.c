@@ -9,6 +9,7 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/guard.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
@@ -191,7 +192,7 @@ void attempt_search_on_ranks(struct ranks *ranks, struct division division, stru
     find_exhausted(a, members, result);
     a->search.parallel.ranks = ranks;
     if (result->limit == SEARCH_UNREADABLE)
-      cluster_fail(failure, 2, sink_why(a->search.checkpoint.resume));
+      cluster_fail(failure, EXIT_INVALID, sink_why(a->search.checkpoint.resume));
   }
   if (members != NULL && !are_all)
     members->close(members);

@@ -13,6 +13,7 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/record.h"
 #include "base/source.h"
 #include "report/format/outfile.h"
@@ -215,7 +216,7 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
       search_save_partition(search, i, c->sink);
     }
     if (!sink_commit(c->sink))
-      cluster_fail(failure, 3, sink_why(c->sink));
+      cluster_fail(failure, EXIT_INCONCLUSIVE, sink_why(c->sink));
     own += sink_bytes(c->sink);
   }
   if (members == NULL || !cluster_agree(members, failure))
@@ -245,7 +246,7 @@ static bool write_set(struct checkpoint *c, struct search *search) {
     put_head(c, c->sink);
   }
   if (failure.status == 0 && !sink_commit(c->sink))
-    cluster_fail(&failure, 3, sink_why(c->sink));
+    cluster_fail(&failure, EXIT_INCONCLUSIVE, sink_why(c->sink));
   const bool fine = failure.status == 0;
   checkpoint_set_remove(fine ? &c->own : &set, c->write);
   if (fine) {

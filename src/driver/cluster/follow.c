@@ -10,6 +10,7 @@
 #include "driver/job/sharing.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 
 #include <stdlib.h>
 
@@ -23,7 +24,9 @@ static void fail_as_blank(const struct job *job, struct cluster_failure *failure
     diag_print_lines(diag, out);
     fclose(out);
   }
-  cluster_fail(failure, job->blank.verdict == OUTCOME_REJECTED ? 2 : 3, job->blank.reason);
+  cluster_fail(failure,
+               job->blank.verdict == OUTCOME_REJECTED ? EXIT_INVALID : EXIT_INCONCLUSIVE,
+               job->blank.reason);
   for (char *rest = text, *line;
        text != NULL && (line = strtok_r(rest, "\n", &rest)) != NULL;) {
     const char *mark = strstr(line, "error: ");
@@ -44,7 +47,7 @@ static void compare(const struct job *job, const struct cluster_identity *own,
   if (own == NULL)
     fail_as_blank(job, &failure);
   else if (cluster_difference(own, first) != NULL)
-    cluster_fail(&failure, 2, cluster_difference(own, first));
+    cluster_fail(&failure, EXIT_INVALID, cluster_difference(own, first));
   cluster_agree(job->plan->ranks, &failure);
 }
 
@@ -67,17 +70,17 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
     variants_retire(&job->variants, &job->variants.first);
   struct attempt *a = job_begin(job, &request, &command->key);
   if (a == NULL && task->failure != NULL) {
-    cluster_fail(failure, 3, task->failure);
+    cluster_fail(failure, EXIT_INCONCLUSIVE, task->failure);
   } else if (a == NULL) {
     fail_as_blank(job, failure);
   } else if (!sharing_attach(job, a, command->riders, command->watched)) {
-    cluster_fail(failure, 3, LOADED_NO_MEMORY);
+    cluster_fail(failure, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   } else {
     a->search.parallel.patience = command->patience;
     a->search.store.allow_lossy = command->allows_lossy;
     const char *why = job_file_begin(job, a);
     if (why != NULL)
-      cluster_fail(failure, 2, why);
+      cluster_fail(failure, EXIT_INVALID, why);
   }
 }
 
@@ -90,7 +93,7 @@ static void prepare(struct job *job, const struct cluster_command *command,
   job_unwind(job, NULL);
   failure->status = 0;
   if (setjmp(spent) != 0)
-    cluster_fail(failure, 3, LOADED_NO_MEMORY);
+    cluster_fail(failure, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   else if (command->division.partitions == 0 ||
            division_includes(job->plan->ranks, command->division, job->plan->ranks->me))
     open_attempt(job, command, failure);

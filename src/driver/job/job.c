@@ -7,6 +7,7 @@
 #include "driver/plan/threads.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "ts/memory.h"
 
 #include <assert.h>
@@ -132,7 +133,7 @@ struct attempt *job_fail(struct job *job, uint32_t task, int status, const char 
   if (job->leader != NULL)
     return NULL;
   why = arena_printf(job->plan->loaded->arena, "%s", why);
-  if (status == 3)
+  if (status == EXIT_INCONCLUSIVE)
     job->task[task].failure = why;
   else
     job_refuse(job, why);

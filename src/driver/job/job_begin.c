@@ -3,6 +3,7 @@
 #include "driver/job/job.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/system/system.h"
 #include "report/format/number.h"
 #include "search/rules_traits.h"
@@ -221,7 +222,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
   const char *refusal = NULL;
   if (a == NULL) {
     variants_release(&job->variants, variant);
-    return fail(job, request, 3, LOADED_NO_MEMORY);
+    return fail(job, request, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   }
   *a = (struct attempt){.plan = job->plan,
                         .task = &job->plan->task[request->task],
@@ -239,9 +240,11 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
     return a;
   }
   if (job_stop_reason(job) != SEARCH_NO_LIMIT)
-    fail(job, request, 3, search_limit_text(job_stop_reason(job)));
+    fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(job_stop_reason(job)));
   else
-    fail(job, request, refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? 3 : 2,
+    fail(job, request,
+         refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? EXIT_INCONCLUSIVE
+                                                               : EXIT_INVALID,
          refusal == NULL ? LOADED_NO_MEMORY : refusal);
   job_drop(job, a);
   return NULL;

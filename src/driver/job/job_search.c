@@ -11,6 +11,7 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "search/parallel/pace.h"
 #include "ts/memory.h"
 
@@ -111,7 +112,7 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
       sharing_attach(job, a, riders, sharing_remaining(job, request->task, riders)))
     return a;
   job_drop(job, a);
-  return job_fail(job, request->task, 3, LOADED_NO_MEMORY);
+  return job_fail(job, request->task, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
 }
 
 /* A leader continues the turns of its task if it is sequential, as they are. One that writes

@@ -11,6 +11,7 @@
 
 #include "base/clock.h"
 #include "base/disk.h"
+#include "base/exit_status.h"
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/system/system.h"
@@ -64,7 +65,7 @@ bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
 #define LOADED_GRACE 0.5
 
 static bool fail_cut(struct loaded *l) {
-  return loaded_fail(l, 3, "%s before the model could run",
+  return loaded_fail(l, EXIT_INCONCLUSIVE, "%s before the model could run",
                      clock_stop_requested() ? "interrupted" : "the time limit was reached");
 }
 
@@ -72,7 +73,7 @@ static bool fail_cut(struct loaded *l) {
 bool loaded_exhausted(struct loaded *l) {
   if (l->arena != NULL)
     arena_guard(l->arena, NULL);
-  return phase_end() ? fail_cut(l) : loaded_fail(l, 3, LOADED_NO_MEMORY);
+  return phase_end() ? fail_cut(l) : loaded_fail(l, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
 }
 
 /* Checks --memory, since exceeding the machine's memory gets the process killed without a
@@ -81,8 +82,8 @@ bool loaded_exhausted(struct loaded *l) {
 static bool check_memory(struct loaded *l, uint64_t wanted) {
   uint64_t available = machine_free_memory(""), all = machine_total_memory("");
   if (wanted > all)
-    return loaded_fail(l, 2, "--memory is %s, but this machine has %s", number_bytes(wanted).at,
-                       number_bytes(all).at);
+    return loaded_fail(l, EXIT_INVALID, "--memory is %s, but this machine has %s",
+                       number_bytes(wanted).at, number_bytes(all).at);
   if (wanted > available && !SYSTEM_IS_BROWSER) /* which does not tell */
     fprintf(l->o->messages, "warning: --memory is %s, but only %s are free\n",
             number_bytes(wanted).at, number_bytes(available).at);
@@ -249,8 +250,9 @@ static bool check_folder(struct loaded *l, const char *folder) {
   (void)disk_append(&file, NULL, 0);
   disk_close(&file);
   return disk.error == 0 ||
-         loaded_fail(l, 2, "--disk-folder %s: %s; name a folder in which files can be made",
-                     folder, strerror(disk.error));
+         loaded_fail(l, EXIT_INVALID,
+                     "--disk-folder %s: %s; name a folder in which files can be made", folder,
+                     strerror(disk.error));
 }
 
 bool loaded_start(struct loaded *l, const struct options *o) {
@@ -292,16 +294,18 @@ static bool read_source(struct loaded *l) {
     l->source = l->how.legacy.is_verbatim
                     ? source_make(l->arena, l->path, text, given->length)
                     : source_make_clean(l->arena, l->path, text, given->length, &why);
-    return l->source != NULL || loaded_fail(l, 2, "%s: %s", l->path, why);
+    return l->source != NULL || loaded_fail(l, EXIT_INVALID, "%s: %s", l->path, why);
   }
   l->source = source_read_as(l->arena, l->path, l->how.legacy.is_verbatim, &why);
   if (l->source == NULL)
-    return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", l->path, why);
+    return loaded_fail(l, clock_stop_requested() ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s",
+                       l->path, why);
   l->language = language_of_file(l->o->is_for_spin ? "model.pml" : l->path);
   const char *format = l->language == NULL ? dialect_other_format(l->source) : NULL;
   if (format != NULL)
     return loaded_fail(
-        l, 2, "%s is a net in the format of %s, which Cairn does not read: export it as PNML",
+        l, EXIT_INVALID,
+        "%s is a net in the format of %s, which Cairn does not read: export it as PNML",
         l->path, format);
   if (l->language == NULL)
     l->language = language_of_text(l->source);
@@ -313,14 +317,15 @@ static bool read_source(struct loaded *l) {
   for (uint32_t i = 0; languages[i] != NULL; i++)
     snprintf(known + strlen(known), sizeof known - strlen(known), "%s%s", i > 0 ? ", " : "",
              languages[i]->extensions);
-  return loaded_fail(l, 2, "%s: unknown file extension; the known extensions are: %s", l->path,
+  return loaded_fail(l, EXIT_INVALID,
+                     "%s: unknown file extension; the known extensions are: %s", l->path,
                      known);
 }
 
 static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n) {
   const char *unreadable = NULL;
   return parse_model(l, invariant, n, &unreadable) ||
-         (unreadable != NULL && loaded_fail(l, 2, "%s", unreadable));
+         (unreadable != NULL && loaded_fail(l, EXIT_INVALID, "%s", unreadable));
 }
 
 bool loaded_reopen(struct loaded *l, const char *const *invariant, uint32_t n) {
@@ -337,7 +342,7 @@ bool loaded_reopen(struct loaded *l, const char *const *invariant, uint32_t n) {
 }
 
 static bool accepts(struct loaded *l, const char *refusal) {
-  return refusal == NULL || loaded_fail(l, 2, "%s", refusal);
+  return refusal == NULL || loaded_fail(l, EXIT_INVALID, "%s", refusal);
 }
 
 bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
@@ -355,7 +360,7 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
     fine = fine && accepts(l, refusal);
     loaded_print_diag(l, l->diag);
     if (!fine && l->why == NULL) {
-      l->status = 2;
+      l->status = EXIT_INVALID;
       l->why = "the model has errors";
     }
   }
@@ -385,7 +390,8 @@ bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_d
   phase_end();
   arena_guard(l->arena, NULL);
   l->parse_seconds = clock_now() - begin;
-  return fine || loaded_fail(l, 3, "%s: a file that it includes no longer exists", l->path);
+  return fine || loaded_fail(l, EXIT_INCONCLUSIVE,
+                             "%s: a file that it includes no longer exists", l->path);
 }
 
 bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits,
@@ -406,7 +412,8 @@ bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits
                                          : net_widen(loaded_net(original), bits, &why);
   arena_guard(original->arena, before);
   l->ts = wide == NULL ? NULL : &wide->ts;
-  return wide != NULL || loaded_fail(l, 3, "with counters of %u bits, %s", bits, why);
+  return wide != NULL ||
+         loaded_fail(l, EXIT_INCONCLUSIVE, "with counters of %u bits, %s", bits, why);
 }
 
 void loaded_close_copy(struct loaded *l) {
@@ -482,7 +489,8 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   if (l->native == NULL && was_cut)
     fail_cut(l);
   else if (l->native == NULL)
-    loaded_fail(l, failure.is_limit ? 3 : 2, "%s: %s", l->path, failure.why);
+    loaded_fail(l, failure.is_limit ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s", l->path,
+                failure.why);
   arena_guard(l->arena, NULL);
   l->compile_seconds += clock_now() - begin;
   if (l->native == NULL)

@@ -1,6 +1,7 @@
 /* variants.c - a reference-counted list of the variants of one model. See variants.h. */
 #include "driver/load/variants.h"
 
+#include "base/exit_status.h"
 #include "net/query.h"
 #include "ts/profile.h"
 
@@ -50,7 +51,7 @@ static struct variant *add(struct variants *v, struct variant_key key,
                            const struct observed *assumed) {
   struct variant *variant =
       budget_alloc(v->first.loaded->budget, BUDGET_MODEL, sizeof *variant);
-  v->status = 3;
+  v->status = EXIT_INCONCLUSIVE;
   snprintf(v->why, sizeof v->why, "%s", LOADED_NO_MEMORY);
   if (variant == NULL)
     return NULL;

@@ -10,6 +10,7 @@
 #include "report/result/expected.h"
 #include "report/trail/why.h"
 
+#include "base/exit_status.h"
 #include "ts/claim.h"
 #include "ts/describe/explain.h"
 #include "ts/weak.h"
@@ -117,10 +118,10 @@ void outcome_judge(struct outcome *run) {
 }
 
 static int status_of(enum outcome_verdict verdict) {
-  static const int status[] = {[OUTCOME_VERIFIED] = 0,
-                               [OUTCOME_VIOLATED] = 1,
-                               [OUTCOME_REJECTED] = 2,
-                               [OUTCOME_INCONCLUSIVE] = 3};
+  static const int status[] = {[OUTCOME_VERIFIED] = EXIT_OK,
+                               [OUTCOME_VIOLATED] = EXIT_VIOLATED,
+                               [OUTCOME_REJECTED] = EXIT_INVALID,
+                               [OUTCOME_INCONCLUSIVE] = EXIT_INCONCLUSIVE};
   return status[verdict];
 }
 
