@@ -181,8 +181,9 @@ static bool load(struct driver *d) {
   d->outcome->shape = l->ts->shape;
   if (d->checkpoint.sink != NULL || d->plan.ranks != NULL)
     d->checkpoint.headers = headers_hash(l);
-  d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
-                                                      : stages_apply(d->plan.o, l);
+  d->plan.is_automatic = d->checkpoint.resume != NULL
+                             ? d->checkpoint.stage.plan != CHECKPOINT_NO_PLAN
+                             : stages_apply(d->plan.o, l);
   checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
   threads_choose(&d->plan);
   d->plan.sets_are_inline = SYSTEM_IS_BROWSER || session_is_forced("inline");

@@ -167,7 +167,7 @@ struct ir_expr {
   enum ir_expr_kind kind : 16;
   bool is_argument : 1; /* of an inline, so the spans of enclosing expressions do not show it */
   bool is_in_macro : 1; /* so its span may be that of a whole call */
-  bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/constants.c) */
+  bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/slice.c) */
   bool is_load : 1;     /* a COND that stands for the variable or element c (weak/weak.h) */
   bool is_capacity : 1; /* a CHECKED whose failure is that of a full buffer (likewise) */
   union {

@@ -41,16 +41,13 @@ enum format {
   SET_FORMAT = 31 /* FORMAT, written under --mpi */
 };
 
-/* Versions of the automatic plan. The first searches bit stores breadth-first. */
-enum { CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
-
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
 
 /* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct checkpoint_stage, __VA_ARGS__)
 static const struct record_field stage_fields[] = {
     FIELD("merging", merging, 0),
-    FIELD("is_automatic", is_automatic, 8),
+    FIELD("is_automatic", plan, 8),
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
@@ -111,10 +108,13 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 
 void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_automatic) {
   const struct legacy *old = &l->how.legacy;
-  const uint64_t plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
-  c->stage =
-      (struct checkpoint_stage){l->merging,         is_automatic ? plan : 0, old->is_basic,
-                                old->keeps_selects, old->keeps_slots,        C_MEMORY_KEPT};
+  const enum checkpoint_plan plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
+  c->stage = (struct checkpoint_stage){.merging = l->merging,
+                                       .plan = is_automatic ? plan : CHECKPOINT_NO_PLAN,
+                                       .is_basic = old->is_basic,
+                                       .reduces_less = old->keeps_selects,
+                                       .keeps_slots = old->keeps_slots,
+                                       .c_memory = C_MEMORY_KEPT};
 }
 
 static struct legacy legacy_of(const struct checkpoint *c) {
@@ -123,7 +123,7 @@ static struct legacy legacy_of(const struct checkpoint *c) {
                          .is_verbatim = is_oldest,
                          .is_basic = c->stage.is_basic != 0,
                          .lacks_symmetry = c->symmetry.is_lacking != 0,
-                         .keeps_bfs = c->stage.is_automatic == CHECKPOINT_PLAN_BFS,
+                         .keeps_bfs = c->stage.plan == CHECKPOINT_PLAN_BFS,
                          .keeps_slots = c->stage.keeps_slots != 0,
                          .keeps_selects = c->stage.reduces_less != 0,
                          .keeps_priorities = c->stage.reduces_less != 0};

@@ -15,10 +15,13 @@
 #include "base/sink.h"
 #include "search/search.h"
 
+/* The versions of the automatic plan. The first searches bit stores breadth-first. */
+enum checkpoint_plan { CHECKPOINT_NO_PLAN = 0, CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
+
 /* Settings that determine how the model is compiled and planned. Absent from format 14. */
 struct checkpoint_stage {
   uint64_t merging;                             /* enum ts_merging */
-  uint64_t is_automatic;                        /* 0, or the version of the automatic plan */
+  uint64_t plan;                                /* enum checkpoint_plan */
   uint64_t is_basic, reduces_less, keeps_slots; /* for struct legacy */
   uint64_t c_memory;                            /* enum c_memory */
 };
