@@ -5,28 +5,27 @@ installed_only = is_browser ? files('browser.c') : files(
   'conform/mismatch.c', 'conform/report.c', 'conform/spool.c', 'conform/stretches.c',
   'cover/choice.c', 'cover/collect.c', 'cover/cover.c', 'cover/files.c', 'cover/goals.c',
   'runs/invariants.c', 'runs/lines.c', 'runs/runs.c', 'runs/search.c',
-  'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/includers.c', 'editor/lsp.c',
+  'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/includers.c', 'editor/lsp.c',
   'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
   'editor/workspace.c',
   'fences/choice.c', 'fences/fences.c', 'fences/trials.c',
   'mutate/baseline.c', 'mutate/comments.c', 'mutate/findings.c', 'mutate/hooks.c', 'mutate/mutants.c',
   'mutate/mutate.c', 'mutate/rounds.c', 'mutate/suite.c', 'mutate/texts.c',
-  'spin/automata.c', 'spin/c_names.c', 'spin/choice.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c', 'spin/listing.c',
+  'spin/automata.c', 'spin/c_names.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c', 'spin/listing.c',
   'spin/log.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/search.c', 'spin/spin.c',
   'spin/state.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
 )
 # All but main(), which the top builds, so that the program is build/cairn.
 cli_lib = static_library('cli', installed_only, files(
   'automaton.c', 'graph.c',
-  'check/batch.c', 'check/batch_table.c', 'check/check.c', 'check/child.c', 'check/folder.c', 'check/mpi_host.c',
+  'check/batch.c', 'check/check.c', 'check/child.c',
   'check/mpi_launch.c', 'check/remote.c', 'check/serve.c', 'check/side_by_side.c',
   'check/sizes.c', 'check/test_comments.c',
   'common/expand.c', 'common/model_reads.c', 'common/option_file.c',
   'help/combinations.c', 'help/completion.c', 'help/help.c', 'help/manual.c',
-  'info/backward_info.c', 'info/info.c', 'info/set_names.c', 'info/symmetry_info.c',
-  'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/next.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
+  'info/info.c',
+  'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
   'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',
-  'trail/validate.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)
 
 # Not in bin, where it would shadow Spin: users put this directory on their PATH.

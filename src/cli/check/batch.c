@@ -6,20 +6,26 @@
  */
 #include "cli/check/batch.h"
 
-#include "cli/check/batch_table.h"
 #include "cli/check/side_by_side.h"
+#include "cli/check/sizes.h"
 #include "cli/check/test_comments.h"
 #include "cli/common/model_reads.h"
-#include "driver/load/loader.h"
-#include "driver/output/target.h"
-#include "options/errors.h"
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/source.h"
+#include "base/system/sort.h"
 #include "base/system/system.h"
+#include "base/utf8.h"
+#include "driver/load/loader.h"
+#include "driver/output/target.h"
+#include "lang/lang.h"
+#include "options/errors.h"
 #include "report/format/json.h"
+#include "report/format/number.h"
 #include "report/format/outfile.h"
+#include "report/format/style.h"
 #include "report/result/junit.h"
 
 #include <dirent.h>
@@ -27,7 +33,232 @@
 #include <string.h>
 #include <sys/stat.h>
 
+/* Paths of models, in the order in which they are checked. */
+struct several_paths {
+  const char **at;
+  uint32_t n, capacity;
+};
+
+struct batch {
+  const struct options *o;
+  struct arena *arena;
+  struct several_paths paths;
+  struct sizes sizes;  /* n is 0 unless they are the rows */
+  struct child *reply; /* n_all of them, of which the first n have run */
+  uint32_t n, n_all, n_printed;
+  uint32_t n_unlisted; /* models in which `cairn test` has found no check */
+  int width;           /* of the first column, once the heading is printed */
+};
+
+static inline bool batch_is_test(const struct batch *s) {
+  return s->o->command == COMMAND_TEST;
+}
+
 static const char how_to_list[] = "add a comment such as /* cairn test: --expect verified */";
+
+/* ---- the models in a directory ---- */
+
+/* The models in a directory.
+ *
+ * Models are recognised by their extension. C files and shared objects are skipped: few of them
+ * are models, and checking one means running it.
+ */
+
+static bool is_model(const char *name) {
+  const struct language *language = language_of_file(name);
+  return language != NULL && !(language->traits & LANGUAGE_IS_PROGRAM);
+}
+
+static int by_name(const void *a, const void *b) {
+  return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* Reads the names in a directory, sorted so that the report is reproducible. False, with errno
+ * set, on failure. */
+static bool read_names(struct arena *arena, const char *folder, struct several_paths *names) {
+  DIR *open = opendir(folder);
+  if (open == NULL)
+    return false;
+  errno = 0;
+  for (struct dirent *entry; (entry = readdir(open)) != NULL;)
+    if (entry->d_name[0] != '.')
+      *ARENA_PUSH(arena, names) = arena_text(arena, entry->d_name, strlen(entry->d_name));
+  const int failure = errno;
+  closedir(open);
+  errno = failure;
+  if (names->n > 0)
+    sort_items(names->at, names->n, sizeof *names->at, by_name);
+  return failure == 0;
+}
+
+/* Adds the models in a directory and its subdirectories, sorted by name. Skips
+ * hidden files, links to directories, and models that are programs, since those would be run.
+ * False, with errno set, if a directory cannot be read. */
+static bool folder_models(struct arena *arena, const char *folder,
+                          struct several_paths *paths) {
+  struct several_paths names = {0};
+  if (!read_names(arena, folder, &names))
+    return false;
+  const size_t length = strlen(folder);
+  const char *slash = length > 0 && folder[length - 1] == '/' ? "" : "/";
+  for (uint32_t i = 0; i < names.n; i++) {
+    const char *path = arena_printf(arena, "%s%s%s", folder, slash, names.at[i]);
+    struct stat info;
+    if (lstat(path, &info) == 0 && S_ISDIR(info.st_mode)) {
+      if (!folder_models(arena, path, paths))
+        return false;
+    } else if (is_model(path)) {
+      *ARENA_PUSH(arena, paths) = path;
+    }
+  }
+  return true;
+}
+
+/* ---- the table ---- */
+
+static uint32_t count_vacuous(const struct batch *s) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < s->n; i++)
+    if (s->reply[i].head.is_vacuous)
+      n++;
+  return n;
+}
+
+static uint32_t count_failed(const struct batch *s) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < s->n; i++)
+    if (s->reply[i].head.status != 0)
+      n++;
+  return n;
+}
+
+static void print_row(const struct batch *s, uint32_t i, int width) {
+  static const char *const style[] = {[OUTCOME_VERIFIED] = STYLE_GOOD,
+                                      [OUTCOME_VIOLATED] = STYLE_BAD,
+                                      [OUTCOME_INCONCLUSIVE] = STYLE_WARN,
+                                      [OUTCOME_REJECTED] = STYLE_BAD};
+  const struct child_head *head = &s->reply[i].head;
+  const bool color = loaded_color(s->o, stdout), varies = s->sizes.n > 0;
+  printf("%s%*s  ", s->reply[i].label, width - utf8_width(s->reply[i].label), "");
+  if (batch_is_test(s))
+    printf("%s%s%s  %-12s", style_on(color, head->status == 0 ? STYLE_GOOD : STYLE_BAD),
+           head->status == 0 ? "passed" : "FAILED", style_off(color),
+           outcome_verdict_name(head->verdict));
+  else
+    printf("%s%-12s%s", style_on(color, style[head->verdict]),
+           outcome_verdict_name(head->verdict), style_off(color));
+  if (head->searched)
+    printf("  %13s  %9s",
+           (varies && head->largest > head->stored ? number_count(head->largest) : head->states)
+               .at,
+           number_seconds(head->seconds).at);
+  else
+    printf("  %13s  %9s", "-", "-");
+  if (varies)
+    printf("  %10s%s", head->searched ? number_bytes(head->resident).at : "-",
+           head->is_reduced ? "  reduced" : "");
+  if (batch_is_test(s) && *s->reply[i].words != '\0')
+    printf("  %s", s->reply[i].words);
+  else if (!batch_is_test(s) && *s->reply[i].text[CHILD_UNMET] != '\0')
+    fputs("  unexpected", stdout);
+  puts(head->is_vacuous ? "  vacuous" : "");
+}
+
+/* Prints what stands under a row. What makes a pass vacuous is not repeated for each size. */
+static void print_details(const struct batch *s, uint32_t i) {
+  const struct child *reply = &s->reply[i];
+  const char *remarks = reply->text[CHILD_REMARKS];
+  const bool fails =
+      batch_is_test(s) ? reply->head.status != 0 : reply->head.verdict != OUTCOME_VERIFIED;
+  fputs(reply->text[CHILD_UNMET], stdout);
+  if (fails && reply->text[CHILD_SENTENCE][0] != '\0')
+    printf("    %s\n", reply->text[CHILD_SENTENCE]);
+  if (fails && reply->command != NULL)
+    printf("    %s\n", reply->command);
+  if (fails && reply->text[CHILD_TRAIL_COMMAND][0] != '\0')
+    printf("    %s\n", reply->text[CHILD_TRAIL_COMMAND]);
+  fputs(reply->text[CHILD_WITNESSES], stdout);
+  if (s->sizes.n == 0 || i == 0 || strcmp(remarks, reply[-1].text[CHILD_REMARKS]) != 0)
+    fputs(remarks, stdout);
+  for (const char *line = reply->text[CHILD_PROFILE];
+       *line != '\0' && (fails || !batch_is_test(s));) {
+    const int n = (int)strcspn(line, "\n");
+    printf("    %.*s\n", n, line);
+    line += n + (line[n] == '\n' ? 1 : 0);
+  }
+}
+
+static void print_test_counts(const struct batch *s) {
+  printf("\n%u check%s: %u passed", s->n_all, number_plural(s->n_all), s->n - count_failed(s));
+  if (count_failed(s) > 0)
+    printf(", %u failed", count_failed(s));
+  if (s->n < s->n_all)
+    printf(", %u not run", s->n_all - s->n);
+  if (count_vacuous(s) > 0)
+    printf("; %u with a vacuous pass", count_vacuous(s));
+  if (s->n_unlisted > 0)
+    printf("; %u model%s no check", s->n_unlisted, s->n_unlisted == 1 ? " lists" : "s list");
+  putchar('\n');
+}
+
+static void print_counts(const struct batch *s) {
+  static const enum outcome_verdict all[] = {OUTCOME_VERIFIED, OUTCOME_VIOLATED,
+                                             OUTCOME_INCONCLUSIVE, OUTCOME_REJECTED};
+  const char *mark = ": ";
+  printf("\n%u %s%s", s->n_all, s->sizes.n > 0 ? "size" : "model", number_plural(s->n_all));
+  for (uint32_t k = 0; k < sizeof all / sizeof *all; k++) {
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->n; i++)
+      if (s->reply[i].head.verdict == all[k])
+        n++;
+    if (n > 0) {
+      printf("%s%u %s", mark, n, outcome_verdict_name(all[k]));
+      mark = ", ";
+    }
+  }
+  if (s->n < s->n_all)
+    printf("%s%u not checked", mark, s->n_all - s->n);
+  if (count_vacuous(s) > 0)
+    printf("; %u with a vacuous pass", count_vacuous(s));
+  if (s->o->value[OPTION_EXPECT].given)
+    printf("; %u as expected", s->n - count_failed(s));
+  putchar('\n');
+}
+
+/* Prints the rows that are new, after the heading if they are the first. */
+static void batch_print_rows(struct batch *s) {
+  const bool varies = s->sizes.n > 0, is_test = batch_is_test(s);
+  if (s->width == 0) {
+    s->width = 5;
+    for (uint32_t i = 0; i < s->n_all; i++)
+      if (utf8_width(s->reply[i].label) > s->width)
+        s->width = utf8_width(s->reply[i].label);
+    printf("%s%-*s  %s%-12s  %13s  %9s%s\n", s->o->value[OPTION_STATS].given ? "\n" : "",
+           s->width,
+           varies    ? "size"
+           : is_test ? "check"
+                     : "model",
+           is_test ? "result  " : "", "verdict", "states", "time",
+           varies    ? "      memory"
+           : is_test ? "  options"
+                     : "");
+  }
+  for (; s->n_printed < s->n; s->n_printed++) {
+    print_row(s, s->n_printed, s->width);
+    if (!s->o->value[OPTION_QUIET].given)
+      print_details(s, s->n_printed);
+  }
+}
+
+/* Prints the remaining rows and the sums. */
+static void batch_print_table(struct batch *s) {
+  batch_print_rows(s);
+  if (s->sizes.n > 0)
+    sizes_print_estimate(&s->sizes, s->reply, s->n);
+  (batch_is_test(s) ? print_test_counts : print_counts)(s);
+}
+
+/* ---- the checks ---- */
 
 static bool is_folder(const char *path) {
   struct stat info;

@@ -17,7 +17,7 @@ struct checks {
   uint64_t hash;       /* the model's, when the check began */
   json_t *token;       /* of its progress, or NULL */
   json_int_t creation; /* the request for the token, until it is answered; or 0 */
-  json_t *report;      /* see findings.h */
+  json_t *report;      /* of the last check, for its findings */
   bool is_cancelled;
 };
 

@@ -7,17 +7,42 @@
  */
 #include "cli/command.h"
 #include "cli/common/option_file.h"
-#include "cli/info/backward_info.h"
-#include "cli/info/set_names.h"
-#include "cli/info/symmetry_info.h"
-#include "driver/load/loader.h"
 
 #include "base/exit_status.h"
+#include "driver/load/loader.h"
+#include "ir/backward/predecessors.h"
+#include "native/native.h"
 #include "report/format/json.h"
+#include "report/result/symmetry.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
+#include "ts/ts.h"
 
+#include <stdio.h>
 #include <string.h>
+
+/* An iterator over the names of slots, of whole arrays ("a[]"), and of groups that span more
+ * than one variable ("@3"). The members of such groups are listed once, separately. */
+struct set_names {
+  const struct ts_shape *shape;
+  const uint32_t *item, *end;
+  const struct ts_range *range, *range_end;
+  struct ts_range rest; /* what remains of the current range */
+};
+
+struct backward_info {
+  /* --backward was given; all actions are reversed exactly, without a table */
+  bool is_requested, all_exact;
+  bool has_claims;        /* predecessors are available only while no claim is checked */
+  const char *why_not;    /* why predecessors cannot be computed, or NULL */
+  struct undo *undo;      /* how each action is reversed; NULL if the model is not compiled */
+  uint32_t n_compiled, n; /* actions handled by compiled code, and all actions */
+};
+
+struct symmetry_info {
+  struct loaded copy;           /* of the model, with the reductions of the plan */
+  const struct ts_shape *shape; /* of the copy; NULL if the model is not compiled */
+};
 
 struct facts {
   const struct options *o;
@@ -30,6 +55,236 @@ struct facts {
   struct backward_info undone;
   struct symmetry_info renamings;
 };
+
+/* ---- the names in a set ---- */
+
+/* `rows` holds the read or write sets of all actions, and `row` is the action. */
+static void set_names_of_row(struct set_names *n, const struct ts_shape *shape,
+                             const struct ts_rows *rows, uint32_t row) {
+  *n = (struct set_names){.shape = shape,
+                          .item = rows->item + rows->start[row],
+                          .end = rows->item + rows->start[row + 1]};
+}
+
+static void set_names_of_group(struct set_names *n, const struct ts_shape *shape,
+                               uint32_t group) {
+  *n = (struct set_names){.shape = shape,
+                          .range = shape->group + shape->group_start[group],
+                          .range_end = shape->group + shape->group_start[group + 1]};
+}
+
+static const struct ts_variable *variable_at(const struct ts_shape *shape, uint32_t slot) {
+  return &shape->variable[shape->slot[slot].variable];
+}
+
+/* True if sets refer to the group as "@N" instead of listing its members. A group is a list
+ * of slot ranges. It is named "@N" unless it is one range within one variable. */
+static bool set_names_group_is_named(const struct ts_shape *shape, uint32_t group) {
+  const struct ts_range *r = &shape->group[shape->group_start[group]];
+  return shape->group_start[group] + 1 != shape->group_start[group + 1] ||
+         variable_at(shape, r->first) != variable_at(shape, r->first + r->n - 1);
+}
+
+/* Writes the first name of the remaining range, and removes its slots from the range. */
+static void take_name(struct set_names *n, char *name, size_t size) {
+  const struct ts_variable *v = variable_at(n->shape, n->rest.first);
+  uint32_t taken = 1;
+  if (v->is_array && n->rest.first == v->first_slot && n->rest.n >= v->n_slots) {
+    taken = v->n_slots;
+    snprintf(name, size, "%s[]", v->name);
+  } else {
+    ts_slot_name(n->shape, n->rest.first, name, size);
+  }
+  n->rest = (struct ts_range){n->rest.first + taken, n->rest.n - taken};
+}
+
+/* An item below n_slots is a slot; any other is the group numbered item - n_slots. */
+static bool set_names_next(struct set_names *n, char *name, size_t size) {
+  if (n->rest.n == 0 && n->range == n->range_end) {
+    if (n->item == n->end)
+      return false;
+    uint32_t item = *n->item++, group = item - n->shape->n_slots;
+    if (item >= n->shape->n_slots && set_names_group_is_named(n->shape, group)) {
+      snprintf(name, size, "@%u", group);
+      return true;
+    }
+    n->rest = item < n->shape->n_slots ? (struct ts_range){item, 1}
+                                       : n->shape->group[n->shape->group_start[group]];
+  } else if (n->rest.n == 0) {
+    n->rest = *n->range++;
+  }
+  take_name(n, name, size);
+  return true;
+}
+
+/* ---- predecessors ---- */
+
+/* `cairn info --backward`: how each action of a model is reversed to compute predecessors.
+ *
+ * Searches need predecessors for --forget pseudo-root and --store comback:backward.
+ *
+ * An action is undone exactly if its predecessor can be computed directly. Otherwise candidate
+ * states are tried, as for an assignment that overwrites a value. `all_exact` is for a model
+ * that is not compiled, such as a Petri net, and supplies its own predecessors.
+ */
+
+/* Which actions compiled code handles is known only after the code has been generated. */
+static void count_compiled(struct backward_info *u, struct loaded *l,
+                           const struct ir_actions *actions, struct ts_shape *shape) {
+  const struct native_options options = {.undo = u->undo};
+  struct text text;
+  text_init(&text, l->budget, BUDGET_CODE);
+  if (native_emit(l->model, actions, shape, &options, &text))
+    u->n_compiled = undo_n_compiled(u->undo);
+  u->n = actions->n;
+  text_free(&text);
+}
+
+/* Analyses the model. Without --backward it does nothing, and the functions below print
+ * nothing. `laid_out` is the shape, writable; it and the actions are NULL if the model is not
+ * compiled. */
+static void backward_info_analyse(struct backward_info *u, struct loaded *l,
+                                  const struct ir_actions *actions,
+                                  const struct ts_shape *shape, struct ts_shape *laid_out) {
+  u->is_requested = l->o->value[OPTION_BACKWARD].given;
+  u->has_claims = shape->n_claims > 0;
+  if (u->is_requested && actions != NULL) {
+    u->undo = undo_prepare(l->model, actions, shape, &u->why_not);
+    if (u->undo != NULL)
+      count_compiled(u, l, actions, laid_out);
+  } else if (u->is_requested) {
+    u->all_exact = ts_code(l->ts)->predecessors != NULL;
+    u->why_not = u->all_exact ? NULL : loaded_why_no_predecessors(l);
+  }
+}
+
+static struct undo_cost mode_of(const struct backward_info *u, uint32_t action) {
+  return u->all_exact ? (struct undo_cost){UNDO_EXACT, 1} : undo_cost(u->undo, action);
+}
+
+static void backward_info_print(const struct backward_info *u) {
+  if (u->is_requested && u->why_not == NULL)
+    printf("backward    yes%s\n",
+           u->has_claims ? ", but not while a claim is checked: --property safety leaves "
+                           "claims out"
+                         : "");
+  else if (u->is_requested)
+    printf("backward    no: %s\n", u->why_not);
+  if (u->undo != NULL)
+    printf("counted     %u of %u actions by compiled code\n", u->n_compiled, u->n);
+}
+
+static void backward_info_print_action(const struct backward_info *u, uint32_t action) {
+  if (!u->is_requested || u->why_not != NULL)
+    return;
+  const struct undo_cost mode = mode_of(u, action);
+  char number[32] = "very many";
+  if (mode.n_candidates < UINT64_MAX)
+    snprintf(number, sizeof number, "up to %llu", (unsigned long long)mode.n_candidates);
+  if (mode.kind == UNDO_EXACT)
+    puts("           undone exactly");
+  else if (mode.kind == UNDO_IMPOSSIBLE)
+    puts("           not undone: only assignments, run, process termination, and sends and "
+         "receives of up to 256 values can be reversed");
+  else
+    printf("           undone by trying %s states%s\n", number,
+           mode.kind == UNDO_LIMITED
+               ? "; if that is too many, the predecessors cannot be computed"
+               : "");
+}
+
+static void backward_info_json(const struct backward_info *u, struct json *json) {
+  if (!u->is_requested)
+    return;
+  json_open_object(json, "backward", true);
+  json_put_bool(json, "can", u->why_not == NULL);
+  json_put_bool(json, "only_without_claims", u->why_not == NULL && u->has_claims);
+  json_put_string(json, "why_not", u->why_not);
+  if (u->undo != NULL)
+    json_put_unsigned(json, "counted_by_code", u->n_compiled);
+  json_close_object(json);
+}
+
+static void backward_info_json_action(const struct backward_info *u, struct json *json,
+                                      uint32_t action) {
+  static const char *const names[] = {"exactly", "by-trying", "limited", "not"};
+  if (!u->is_requested || u->why_not != NULL)
+    return;
+  const struct undo_cost mode = mode_of(u, action);
+  json_open_object(json, "undone", true);
+  json_put_string(json, "how", names[mode.kind]);
+  if (mode.kind != UNDO_IMPOSSIBLE && mode.n_candidates < UINT64_MAX)
+    json_put_unsigned(json, "states", mode.n_candidates);
+  json_close_object(json);
+}
+
+/* ---- symmetry ---- */
+
+/* The part of `cairn info` that shows a model's symmetry.
+ *
+ * The reductions change the model, so they are applied to a copy, which is freed with the
+ * original.
+ */
+
+/* Analyses a parsed model. False after a failure, which is printed and recorded in the model.
+ */
+static bool symmetry_info_analyse(struct symmetry_info *r, struct loaded *l) {
+  struct loaded *copy = &r->copy;
+  jmp_buf at;
+  if (!loaded_is_compiled(l))
+    return true;
+  if (!loaded_copy(copy, l, true))
+    return loaded_fail(l, copy->status, "%s", copy->why);
+  if (setjmp(at) != 0)
+    return loaded_exhausted(l);
+  arena_guard(copy->arena, &at);
+  if (l->language->finish != NULL)
+    l->language->finish(copy->model);
+  r->shape = native_find_symmetry(copy->model);
+  arena_guard(copy->arena, NULL);
+  return true;
+}
+
+static const struct ts_group *group_of(const struct symmetry_info *r, uint32_t task) {
+  return r->shape == NULL ? NULL : r->shape->symmetry->group[task];
+}
+
+static uint32_t n_claims(const struct symmetry_info *r) {
+  return r->shape == NULL ? 0 : r->shape->symmetry->n_groups - 1;
+}
+
+/* Prints the group of the safety search, and those of the claims that differ from it. */
+static void symmetry_info_print(const struct symmetry_info *r) {
+  const struct ts_group *safety = group_of(r, n_claims(r));
+  if (safety == NULL)
+    return;
+  fputs("symmetry    ", stdout);
+  symmetry_print(safety, stdout);
+  putchar('\n');
+  for (uint32_t i = 0; i < n_claims(r); i++) {
+    const struct ts_group *own = group_of(r, i);
+    if (own->hash == safety->hash)
+      continue;
+    printf("            for %s: ", r->shape->claim[i].description);
+    symmetry_print(own, stdout);
+    putchar('\n');
+  }
+}
+
+/* Writes the keys "symmetry" and "claim_symmetry". */
+static void symmetry_info_json(const struct symmetry_info *r, struct json *json) {
+  symmetry_write(group_of(r, n_claims(r)), json);
+  json_open_array(json, "claim_symmetry", false);
+  for (uint32_t i = 0; i < n_claims(r); i++) {
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", r->shape->claim[i].name);
+    symmetry_write(group_of(r, i), json);
+    json_close_object(json);
+  }
+  json_close_array(json);
+}
+
+/* ---- the model ---- */
 
 /* Counts the bits of a packed state. Frames of different proctypes may overlap, so each bit is
  * counted once. */

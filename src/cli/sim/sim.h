@@ -93,10 +93,6 @@ void sim_report_end(struct sim *);
 /* Lets the user choose each event (interactive.c). False if memory ran out. */
 bool sim_run_interactive(struct sim *);
 
-/* Writes "next": the events that an interactive run has listed last, and the blocked statements
- * (next.c). The arena jumps to its guard if memory runs out. */
-void sim_write_next(const struct sim *, struct json *);
-
 /* After the run, writes the charts and JSON that the options request (output.c). False after
  * an error, which has been reported. */
 bool sim_show(struct sim *);

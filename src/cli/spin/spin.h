@@ -253,15 +253,6 @@ bool spin_take_files(struct spin *);
 
 int spin_verify(struct spin *);
 
-/* choice.c */
-
-struct steps;
-struct ts;
-struct ts_batch;
-
-/* spin -X -i: asks which event to take, unless there is only one. TS_NONE: the user quits. */
-uint32_t spin_ask(struct steps *, const struct ts *, const struct ts_batch *);
-
 /* run.c */
 
 int spin_replay(struct spin *);

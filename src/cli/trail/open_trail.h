@@ -45,13 +45,4 @@ bool open_trail_follow(struct open_trail *, struct loaded *, const struct trailf
 /* Call this before loaded_close(), also after a failure. A zeroed struct may be closed. */
 void open_trail_close(struct open_trail *);
 
-/* Private: why the loaded model does not confirm the trail, or NULL if it does. */
-const char *open_trail_validate(struct open_trail *);
-/* Private: likewise for a run of an edited model, in which the error may have another number.
- * `last` is the edge of its last event. If the result is NULL, the run replaces the trail's. */
-const char *open_trail_adopt(struct open_trail *, const struct search_trail *,
-                             const struct ts_edge *last);
-/* Private: true if the trail shows that an expression of --reachable can hold. */
-bool open_trail_is_witness(const struct open_trail *);
-
 #endif

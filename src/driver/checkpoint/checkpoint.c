@@ -6,25 +6,28 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 
-#include "driver/checkpoint/keep.h"
 #include "driver/checkpoint/unsound.h"
 #include "driver/cluster/cluster.h"
-#include "options/settings.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/record.h"
 #include "base/source.h"
+#include "base/staged.h"
+#include "options/settings.h"
 #include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
 #include "ts/symmetry.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 /* Versions of the file format. From UNNAMED_SET on, every other one is that of a set. */
 enum format {
@@ -59,6 +62,36 @@ static const struct record_field symmetry_fields[] = {
     RECORD_FIELD(struct checkpoint_symmetry, "is_lacking", is_lacking, 0),
     RECORD_FIELD(struct checkpoint_symmetry, "hash", hash, 8),
 };
+
+/* ---- the checkpoint of another search ---- */
+
+/* Gives the file the second name FILE.N, and warns that it holds `what`. False, with errno
+ * set, on failure. A hard link leaves the file in place until it is replaced. */
+static bool keep_checkpoint(const char *file, const char *what, FILE *messages) {
+  struct stat info;
+  char *path = staged_resolve(file), name[PATH_MAX + 16];
+  bool kept = false;
+  for (uint32_t i = 1; path != NULL && !kept; i++) {
+    snprintf(name, sizeof name, "%s.%u", path, i);
+    if (lstat(name, &info) == 0)
+      kept = S_ISREG(info.st_mode) && source_same_file(path, name);
+    else if (link(path, name) == 0 || (errno != EEXIST && rename(path, name) == 0))
+      kept = true;
+    else
+      break;
+  }
+  const int why = errno;
+  free(path);
+  if (kept)
+    fprintf(messages,
+            "warning: %s holds the checkpoint of %s; it is kept as %s, which --resume can "
+            "continue\n",
+            file, what, name);
+  errno = why;
+  return kept;
+}
+
+/* ---- the identity of a search ---- */
 
 uint64_t checkpoint_group(const struct ts_shape *shape, const struct ts_group *group) {
   const bool keeps_ended = shape->symmetry != NULL && shape->symmetry->removals != NULL;

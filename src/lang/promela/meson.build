@@ -1,4 +1,4 @@
-lang_sources += files('language.c', 'mutate.c', 'mutate_operators.c', 'promela.c', 'varied.c')
+lang_sources += files('language.c', 'mutate.c', 'promela.c')
 foreach room : ['flow', 'index', 'lower', 'parse', 'text']
   subdir(room)
 endforeach

@@ -64,13 +64,6 @@ const char *steps_file(const struct steps *, const char *file);
 /* Prints a state. Unless `full` is set, zero variables and empty channels are omitted, and the
  * equal elements of an array are listed as one. */
 void steps_state(const struct steps *, const uint8_t *state, bool full);
-/* The same with steps->full, but a long list is cut. */
-void steps_initial_state(const struct steps *, const uint8_t *state);
-
-/* Lists the values that differ, except the movers' own locations, which their statements
- * show. */
-void steps_changes(const struct steps *, const uint8_t *before, const uint8_t *after,
-                   const uint32_t *action, uint32_t n);
 
 /* Prints `label` and the values of the propositions in `which`, if there are any. */
 void steps_propositions(const struct steps *, const char *label, struct propositions,

@@ -1,4 +1,4 @@
-/* trailfile.c - reads trail files. See trailfile.h.
+/* trailfile.c - reads and writes trail files. See trailfile.h.
  *
  * The reader accepts exactly what the writer writes. A file that was truncated, concatenated or
  * edited by accident is refused at the position of the damage, instead of showing some other
@@ -6,6 +6,12 @@
  */
 #include "report/trail/trailfile.h"
 
+#include "report/trail/cause.h"
+#include "report/trail/cycle.h"
+
+#include "base/source.h"
+
+#include <stdlib.h>
 #include <string.h>
 
 struct reader {
@@ -21,6 +27,8 @@ struct reader {
     uint32_t n, capacity;
   } steps; /* becomes statements.step */
 };
+
+/* ---- reading ---- */
 
 static bool damaged(struct reader *r, const char *expected) {
   uint32_t begin = r->at < r->end ? r->at : r->end;
@@ -444,4 +452,214 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
     return false;
   r.end = source->length;
   return r.at == source->length || damaged(&r, "nothing after 'end'");
+}
+
+/* ---- writing ---- */
+
+static void write_escaped(FILE *out, const char *text) {
+  for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; c++)
+    if (*c < 32 || *c == 127 || *c == '\\')
+      fprintf(out, "\\x%02x", *c);
+    else
+      fputc(*c, out);
+}
+
+static void write_texts(FILE *out, const char *word, const char *const *text, uint32_t n) {
+  for (uint32_t i = 0; i < n; i++) {
+    fputs(word, out);
+    write_escaped(out, text[i]);
+    fputc('\n', out);
+  }
+}
+
+static bool has_fairness(const struct trailfile *trail) {
+  return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
+}
+
+/* The text of the line "cause", which may be in `buffer`; NULL if there is none. */
+static const char *cause_of(const struct trailfile *trail, char buffer[CAUSE_TEXT]) {
+  if (trail->cause != NULL || trail->shape == NULL)
+    return trail->cause;
+  return cause_text(trail->shape, &trail->error, buffer) ? buffer : NULL;
+}
+
+static int format_of(const struct trailfile *trail) {
+  const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
+  char buffer[CAUSE_TEXT];
+  if (trail->statements.first != NULL)
+    return trail->purpose != NULL ? 8 : 7;
+  if (cause_of(trail, buffer) != NULL)
+    return 6;
+  if (trail->paths.n > 0)
+    return 5;
+  return is_new || has_fairness(trail) || trail->acceptance || trail->progress ? 4 : 3;
+}
+
+/* Writes only the first lines: the format, the model and its options. The format is the
+ * oldest that can hold the trail, so that earlier releases can read it where possible. */
+static void trailfile_write_head(FILE *out, const struct trailfile *trail) {
+  fprintf(out, "cairn trail %d\nmodel %016llx ", format_of(trail),
+          (unsigned long long)trail->model_hash);
+  write_escaped(out, trail->model);
+  fputc('\n', out);
+  write_texts(out, "option ", trail->option, trail->n_options);
+}
+
+/* An event's choice counts the paths through its atomic sequence. If those are too many to
+ * number, the trail names events by their paths: a line lists the actions inside one, after a
+ * choice among the events that have these actions. */
+static void write_paths(FILE *out, const struct ts_paths *paths) {
+  for (uint32_t i = 0; i < paths->n; i++) {
+    fprintf(out, "path %u", paths->at[i].choice);
+    for (uint32_t k = 0; k < paths->at[i].n; k++)
+      fprintf(out, " %u", paths->action[paths->at[i].first + k]);
+    fputc('\n', out);
+  }
+}
+
+static void write_events(FILE *out, const struct trailfile *trail) {
+  const struct search_trail *run = &trail->error.trail;
+  const struct statements *s = &trail->statements;
+  for (uint32_t i = 0; i < s->n; i++) {
+    fprintf(out, "statement %u %u ", s->at[i].action, s->at[i].rank);
+    write_texts(out, "", &s->at[i].name, 1);
+  }
+  fprintf(out, "initial %u\nevents %u\n", run->initial, run->n_events);
+  for (uint32_t i = 0; i < run->n_events; i++) {
+    fprintf(out, "%u %u", run->event[i].action, run->event[i].choice);
+    for (uint32_t k = 1; s->first != NULL && s->first[i] + k < s->first[i + 1]; k++)
+      fprintf(out, " %u", s->step[s->first[i] + k]);
+    fputc('\n', out);
+  }
+}
+
+void trailfile_write(FILE *out, const struct trailfile *trail) {
+  const struct search_error *error = &trail->error;
+  char buffer[CAUSE_TEXT];
+  const char *cause = cause_of(trail, buffer);
+  trailfile_write_head(out, trail);
+  write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
+  if (trail->places > 0)
+    fprintf(out, "places %u\n", trail->places);
+  if (trail->merging == TS_MERGE_LEGACY && format_of(trail) >= 4)
+    fputs("legacy\n", out);
+  if (trail->merges)
+    fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n"
+          : trail->merges_selects         ? "merge select\n"
+                                          : "merge\n",
+          out);
+  if (trail->acceptance)
+    fputs("labels acceptance\n", out);
+  if (trail->progress)
+    fputs("labels progress\n", out);
+  if (trail->claim != NULL)
+    write_texts(out, "claim ", &trail->claim, 1);
+  if (trail->is_generalised)
+    fputs("general\n", out);
+  if (has_fairness(trail))
+    fprintf(out, "fairness %s\n", cycle_fairness_name(trail->fairness));
+  write_paths(out, &trail->paths);
+  write_events(out, trail);
+  if (error->trail.n_cycle > 0)
+    fprintf(out, "cycle %u\n", error->trail.n_cycle);
+  fprintf(out, "error %s ", search_error_name(error->kind));
+  if (error->index == TS_NONE)
+    fputc('-', out);
+  else
+    fprintf(out, "%u", error->index);
+  fprintf(out, " %s\n", error->in_last_event ? "in" : "after");
+  write_texts(out, "cause ", &cause, cause != NULL);
+  if (format_of(trail) >= 8) {
+    write_texts(out, "purpose ", &trail->purpose, 1);
+    for (uint32_t i = 0; i < trail->remarks.n; i++) {
+      fprintf(out, "remark %u ", trail->remarks.at[i].step);
+      write_texts(out, "", &trail->remarks.at[i].text, 1);
+    }
+  }
+  fputs("end\n", out);
+}
+
+/* ---- the trail of another model ---- */
+
+/* Decides whether an existing trail file belongs to another model.
+ *
+ * A trail of another model, or of the same one with other options, must not be overwritten,
+ * since the user may still need it. The comparison ignores the hash, because the model may have
+ * been edited, and the properties (invariants, claims, formulas and their fairness).
+ */
+
+/* A reader of a trail's head: the lines before "initial", such as "model HASH FILE" and "option
+ * NAME=VALUE". */
+struct head {
+  FILE *file;
+  char *line;
+  size_t capacity;
+};
+
+static bool starts_with(const char *line, const char *word) {
+  return strncmp(line, word, strlen(word)) == 0;
+}
+
+/* The size of the buffers is chosen by the check. */
+static bool is_ignored(const char *option) {
+  static const char *const name[] = {"claim=", "ltl=", "unfair=", "buffer=", "full-buffer="};
+  for (uint32_t i = 0; i < sizeof name / sizeof *name; i++)
+    if (starts_with(option, name[i]))
+      return true;
+  return false;
+}
+
+/* The next line that identifies the model or its options, or NULL. */
+static const char *next_head_line(struct head *head) {
+  while (getline(&head->line, &head->capacity, head->file) > 0) {
+    char *line = head->line;
+    line[strcspn(line, "\n")] = '\0';
+    if (starts_with(line, "initial "))
+      return NULL;
+    if (starts_with(line, "model ") ||
+        (starts_with(line, "option ") && !is_ignored(line + strlen("option "))))
+      return line;
+  }
+  return NULL;
+}
+
+/* Compares two "model" lines by file. Models from standard input are compared by hash. */
+static bool is_same_model(const char *a, const char *b) {
+  const size_t hash = strlen("model 0123456789abcdef ");
+  if (strlen(a) < hash || strlen(b) < hash || strcmp(a + hash, "<stdin>") == 0)
+    return strcmp(a, b) == 0;
+  return source_same_file(a + hash, b + hash);
+}
+
+static bool differ(struct head *a, struct head *b) {
+  for (;;) {
+    const char *one = next_head_line(a), *other = next_head_line(b);
+    if (one == NULL || other == NULL)
+      return one != other;
+    if (starts_with(one, "model ") ? !is_same_model(one, other) : strcmp(one, other) != 0)
+      return true;
+  }
+}
+
+bool trailfile_is_other(const char *path, const struct trailfile *trail) {
+  struct head existing = {.file = fopen(path, "r")}, own = {0};
+  char *text = NULL;
+  size_t size = 0;
+  FILE *to = existing.file == NULL ? NULL : open_memstream(&text, &size);
+  bool other = false;
+  if (to != NULL) {
+    trailfile_write_head(to, trail);
+    if (fclose(to) == 0)
+      own.file = fmemopen(text, size, "r");
+  }
+  if (own.file != NULL && getline(&existing.line, &existing.capacity, existing.file) > 0)
+    other = starts_with(existing.line, "cairn trail ") && differ(&existing, &own);
+  if (own.file != NULL)
+    fclose(own.file);
+  if (existing.file != NULL)
+    fclose(existing.file);
+  free(own.line);
+  free(existing.line);
+  free(text);
+  return other;
 }

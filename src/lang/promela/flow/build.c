@@ -4,15 +4,123 @@
  * parser would number them. The order matters where escape sequences have escapes themselves.
  */
 #include "lang/promela/flow/flow.h"
-
-#include "ir/ir.h"
 #include "lang/promela/lower/synthetic.h"
 #include "lang/promela/parse/remark.h"
+
+#include "ir/ir.h"
+
+#include <stddef.h>
+#include <string.h>
 
 static struct flow_sequence *build_sequence(struct flow *, const struct promela_sequence *);
 static struct flow_node *build_parts(struct flow *, struct flow_sequence *,
                                      const struct promela_stmt *);
+static void attach_escape(struct flow *, struct flow_sequence *to,
+                          struct flow_sequence *escape);
 static void add(struct flow *, struct flow_sequence *, struct flow_node *);
+
+/* ---- escapes of inner nodes ---- */
+
+/* Adds the escape to a node and its inner nodes. It does not enter a d_step, which cannot be
+ * interrupted. Of an unless only the body (part 0) is visited; its escape is reached through
+ * the body's nodes. */
+static void attach_node(struct flow *f, struct flow_node *node, struct flow_sequence *escape) {
+  for (uint32_t i = node->escapes.n; i-- > 0;)
+    if (node->escapes.at[i] == escape)
+      return;
+  arena_poll(f->arena);
+  /* An outer escape also applies inside the inner ones. */
+  for (uint32_t i = node->escapes.n; i-- > 0;)
+    attach_escape(f, node->escapes.at[i], escape);
+  *ARENA_PUSH(f->arena, &node->escapes) = escape;
+  uint32_t n = node->kind == FLOW_UNLESS ? 1 : node->kind == FLOW_DSTEP ? 0 : node->parts.n;
+  for (uint32_t i = 0; i < n; i++)
+    attach_escape(f, node->parts.at[i], escape);
+}
+
+/* Makes the escape apply to all nodes of the sequence, nested ones included. */
+static void attach_escape(struct flow *f, struct flow_sequence *to,
+                          struct flow_sequence *escape) {
+  for (struct flow_node *node = to->first; node != NULL; node = node->next) {
+    attach_node(f, node, escape);
+    if (node == to->extent)
+      break;
+  }
+}
+
+/* ---- atomicity of inner nodes ---- */
+
+/* Marks all nodes of the sequence as FLOW_ATOMIC and, if `dstep` is not NULL, as inside it. A
+ * d_step nested in another becomes a plain GROUP. */
+static void mark_atomic(struct flow_sequence *s, struct flow_node *dstep) {
+  for (struct flow_node *node = s->first;; node = node->next) {
+    node->status |= FLOW_ATOMIC;
+    if (dstep != NULL)
+      node->dstep = dstep;
+    if (node->kind == FLOW_DSTEP && dstep != NULL)
+      node->kind = FLOW_GROUP;
+    for (uint32_t i = 0; node->kind != FLOW_DSTEP && i < node->parts.n; i++)
+      mark_atomic(node->parts.at[i], dstep);
+    if (node == s->last)
+      break;
+  }
+}
+
+/* Makes the last step of an atomic sequence release control. */
+static void end_atomic(struct flow_sequence *s) {
+  struct flow_node *last = s->last;
+  if (last->kind == FLOW_GROUP) {
+    end_atomic(last->parts.at[0]);
+  } else {
+    last->status &= ~(unsigned)FLOW_ATOMIC;
+    last->status |= FLOW_LAST;
+  }
+}
+
+/* ---- the steps of a select ---- */
+
+/* Decides whether a Promela select statement is one step or a loop.
+ *
+ * By the language reference, a select over few values is one step. That is done here if both
+ * bounds are constants. Spin goes by the text instead: the bounds must be literals, the
+ * variable's name must have no underscore, and inside an inline it always makes a loop.
+ *
+ * The choice shapes the proctype's automaton, and so the number of states. Where Spin differs,
+ * the user gets a remark, or Spin's behaviour with --spin (`as_spin`).
+ */
+
+/* The largest number of values that one step chooses among. */
+#define SELECT_MAX 33
+
+/* Whether a SELECT is written so that Spin makes it one step, given few enough values. (Spin
+ * rejects an array element or field as its target.) */
+static bool is_plain_select(const struct promela_stmt *stmt) {
+  const struct promela_expr *target = stmt->target;
+  const bool is_name = target->kind == PROMELA_VARIABLE && target->a == NULL;
+  return stmt->has_literal_bounds && !(is_name && strchr(target->variable->name, '_') != NULL);
+}
+
+/* The number of values that a SELECT chooses among in one step, or 0 if it needs a loop.
+ * Reports a remark where Spin differs. */
+static uint32_t select_values(struct flow *f, const struct promela_stmt *stmt) {
+  if (stmt->a->kind != PROMELA_CONST || stmt->b->kind != PROMELA_CONST)
+    return 0;
+  const int64_t n = (int64_t)stmt->b->value - stmt->a->value + 1;
+  if (n < 1 || n > SELECT_MAX)
+    return 0;
+  if (is_plain_select(stmt))
+    return (uint32_t)n;
+  if (f->model->as_spin)
+    return 0;
+  promela_remark(
+      f->model, f->diag, stmt->span,
+      "this select is one step; Spin makes a loop of it, since it is not written with "
+      "plain numbers and a name without '_', or is in an inline",
+      "--spin does the same as Spin");
+  return (uint32_t)n;
+}
+
+/* ---- nodes ---- */
 
 static struct flow_node *new_node(struct flow *f, enum flow_kind kind,
                                   const struct promela_stmt *stmt) {
@@ -109,8 +217,8 @@ static void mark_sequence(struct flow_node *group, uint32_t sequence) {
 }
 
 /* Builds an atomic sequence, d_step or plain block. In the first two, every step is marked as
- * keeping control (flow_mark_atomic()), and then the last one as releasing it
- * (flow_end_atomic()). */
+ * keeping control (mark_atomic()), and then the last one as releasing it
+ * (end_atomic()). */
 static struct flow_node *build_group(struct flow *f, const struct promela_stmt *stmt) {
   enum flow_kind kind = stmt->kind == PROMELA_D_STEP ? FLOW_DSTEP : FLOW_GROUP;
   struct flow_node *node = new_node(f, kind, stmt);
@@ -118,8 +226,8 @@ static struct flow_node *build_group(struct flow *f, const struct promela_stmt *
   if (stmt->inlined != NULL)
     mark_entry(node->parts.at[0]);
   if (stmt->kind != PROMELA_BLOCK) {
-    flow_mark_atomic(node->parts.at[0], kind == FLOW_DSTEP ? node : NULL);
-    flow_end_atomic(node->parts.at[0]);
+    mark_atomic(node->parts.at[0], kind == FLOW_DSTEP ? node : NULL);
+    end_atomic(node->parts.at[0]);
     mark_sequence(node, stmt->first_token + 1);
   }
   return node;
@@ -202,7 +310,7 @@ static void add_unless(struct flow *f, struct flow_sequence *s, struct flow_node
   number(f, join);
   for (uint32_t i = 0; i < 2; i++)
     append(f, node->parts.at[i], join);
-  flow_attach_escape(f, node->parts.at[0], node->parts.at[1]);
+  attach_escape(f, node->parts.at[0], node->parts.at[1]);
   append(f, s, node);
   append(f, s, join);
 }
@@ -348,7 +456,7 @@ static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
   node->is_loop = true;
   push_part(f, &node->parts, build_exit(f, stmt, parts.otherwise));
   push_part(f, &node->parts, finish_sequence(iteration));
-  if (stmt->kind == PROMELA_SELECT && flow_is_plain_select(stmt)) {
+  if (stmt->kind == PROMELA_SELECT && is_plain_select(stmt)) {
     struct flow_sequence *first = node->parts.at[0];
     node->parts.at[0] = node->parts.at[1];
     node->parts.at[1] = first;
@@ -357,10 +465,10 @@ static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
 }
 
 /* A choice with one assignment for each of the n values from the lower bound, stmt->a, on. n is
- * 0 if the select cannot be one step (select.c), and it then becomes a counting loop. */
+ * 0 if the select cannot be one step, and it then becomes a counting loop. */
 static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
                                       const struct promela_stmt *stmt) {
-  const uint32_t n = flow_select_values(f, stmt);
+  const uint32_t n = select_values(f, stmt);
   if (n == 0)
     return build_for(f, s, stmt);
   struct flow_node *node = new_node(f, FLOW_CHOICE, stmt);

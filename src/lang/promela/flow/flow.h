@@ -184,19 +184,4 @@ static inline bool flow_is_assignment(const struct flow_node *node) {
 /* Whether the node is an expression statement with this constant value (1 for skip). */
 bool flow_is_constant(const struct flow_node *, int32_t value);
 
-/* Makes the escape apply to all nodes of the sequence, nested ones included. */
-void flow_attach_escape(struct flow *, struct flow_sequence *to, struct flow_sequence *escape);
-/* Marks all nodes of the sequence as FLOW_ATOMIC and, if `dstep` is not NULL, as inside it. A
- * d_step nested in another becomes a plain GROUP. */
-void flow_mark_atomic(struct flow_sequence *, struct flow_node *dstep);
-/* Makes the last step of an atomic sequence release control. */
-void flow_end_atomic(struct flow_sequence *);
-
-/* Whether a SELECT is written so that Spin makes it one step, given few enough values. (Spin
- * rejects an array element or field as its target.) */
-bool flow_is_plain_select(const struct promela_stmt *);
-/* The number of values that a SELECT chooses among in one step, or 0 if it needs a loop.
- * Reports a remark where Spin differs. */
-uint32_t flow_select_values(struct flow *, const struct promela_stmt *);
-
 #endif

@@ -1,1 +1,1 @@
-lang_sources += files('build.c', 'edges.c', 'labels.c', 'link.c', 'reach.c', 'select.c')
+lang_sources += files('build.c', 'edges.c', 'labels.c', 'link.c')

@@ -68,7 +68,7 @@ static enum symbol_kind unit_kind(enum promela_token_kind keyword) {
                                                                   : SYMBOL_PROCESS;
 }
 
-/* Unnamed claims are numbered as in lower/claim_names.c and parse/file.c. */
+/* Unnamed claims are numbered as in lower/claim_selection.c and parse/file.c. */
 static const char *default_name(const struct symbol_index *x, enum promela_token_kind keyword) {
   const char *word = promela_keyword_name(keyword);
   uint32_t n = 0;

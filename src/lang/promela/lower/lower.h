@@ -138,15 +138,12 @@ struct ir_expr *lower_any(struct promela_lower *, struct ir_expr *const *, uint3
 /* Records a use of a channel (a set of enum ir_use), for checking xr and xs. */
 void lower_use(struct promela_lower *, struct ir_expr *channel, unsigned use);
 
-/* ---- path.c ---- */
+/* ---- expr.c ---- */
 
 /* Appends one expression for each scalar element of a variable. */
 void lower_elements(struct promela_lower *, const struct lower_storage *, struct span,
                     struct lower_exprs *);
 struct lower_storage *lower_storage_of(struct promela_lower *, const struct promela_variable *);
-
-/* ---- expr.c ---- */
-
 struct ir_expr *lower_expr(struct promela_lower *, const struct promela_expr *);
 /* Lowers (a -> b : c), using `part` for the operands. */
 struct ir_expr *lower_conditional(struct promela_lower *, const struct promela_expr *,
@@ -185,11 +182,6 @@ struct ir_expr *lower_zero_unless_alive(struct promela_lower *, const struct pro
 /* For a use of _nr_pr: the variable to add to it, which is 1 in searches with a claim. NULL if
  * claims are not counted. */
 struct ir_variable *lower_claim_count(struct promela_lower *, struct span);
-
-/* ---- claim_names.c ---- */
-
-/* Gives the unnamed formulas their final names and aliases. */
-void lower_name_formulas(struct promela_lower *);
 
 /* ---- exclusive.c ---- */
 

@@ -343,7 +343,7 @@ bool promela_parse_declaration(struct promela_parser *, enum promela_decl_where,
                                struct promela_struct *, struct promela_variables *into);
 void promela_parse_typedef(struct promela_parser *);
 
-/* ---- stmt.c, loop.c, simple.c, message.c ---- */
+/* ---- stmt.c, simple.c, message.c ---- */
 
 /* Parses a sequence up to, but excluding, `}`, `fi`, `od` or `::`. */
 struct promela_sequence *promela_parse_sequence(struct promela_parser *);
@@ -361,9 +361,6 @@ static inline void promela_note_use(const struct promela_parser *p, struct span 
 }
 /* Completes a statement's span and texts. */
 void promela_end_stmt(struct promela_parser *, struct promela_stmt *);
-/* Parse `for` and `select`, starting at the keyword, into a fresh node. */
-bool promela_parse_for(struct promela_parser *, struct promela_stmt *);
-bool promela_parse_select(struct promela_parser *, struct promela_stmt *);
 /* Parses a call of an inline and returns its body as a BLOCK, or NULL after an error. */
 struct promela_stmt *promela_parse_call(struct promela_parser *, struct promela_inline *,
                                         struct promela_expr *target);

@@ -1,2 +1,2 @@
-lang_sources += files('condition.c', 'definitions.c', 'directive.c', 'lexer.c', 'macro.c', 'macros.c', 'paste.c', 'pool.c', 'preprocess.c',
+lang_sources += files('condition.c', 'definitions.c', 'directive.c', 'lexer.c', 'macro.c', 'macros.c', 'pool.c', 'preprocess.c',
   'origin.c', 'stream.c', 'words.c')

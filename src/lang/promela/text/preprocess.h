@@ -126,20 +126,6 @@ struct promela_token promela_pp_next(struct promela_preprocessor *);
 void promela_pp_expand(struct promela_preprocessor *, const struct promela_token *, uint32_t n,
                        struct promela_tokens *out);
 
-/* ---- paste.c ---- */
-
-struct promela_arguments {
-  bool omits_varargs; /* the call leaves out the variable arguments */
-  struct promela_tokens *raw, *expanded;
-  bool *is_expanded;
-};
-
-/* Appends the macro's body to `out`, with parameters replaced and # and ## applied. The body's
- * tokens get the position of `use`, the macro's name at the call. */
-void promela_pp_substitute(struct promela_preprocessor *, const struct promela_macro *,
-                           struct promela_arguments *, const struct promela_token *use,
-                           struct promela_tokens *out);
-
 /* ---- directive.c ---- */
 
 /* The next unexpanded token of the file. Executes any directives before it. */
