@@ -9,6 +9,7 @@
 
 #include "ir/ir.h"
 
+#include <assert.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -132,6 +133,7 @@ static struct flow_node *new_node(struct flow *f, enum flow_kind kind,
 }
 
 static void number(struct flow *f, struct flow_node *node) {
+  assert(node->number == 0);
   *ARENA_PUSH(f->arena, &f->nodes) = node;
   node->number = f->nodes.n;
 }
@@ -152,6 +154,7 @@ static void set_labels(struct flow *f, const struct promela_label_list *list,
                        struct flow_node *node) {
   for (uint32_t i = 0; i < list->n; i++) {
     struct flow_label *l = ARENA_PUSH(f->arena, &f->labels);
+    assert(list->at[i]->owner == f->proctype);
     l->label = list->at[i];
     list->at[i]->flow = f->labels.n;
     l->node = node;
@@ -183,6 +186,7 @@ static bool is_remote(const struct flow *f, const struct flow_node *node) {
 /* Appends a node. A goto is normally no location, so if it has an end, accept or progress
  * label, or one that a remote reference names, a skip is inserted to carry the labels. */
 static void append(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
+  assert(node->number != 0); /* later passes visit only numbered nodes */
   if (node->kind == FLOW_GOTO && (node->flags != 0 || is_remote(f, node))) {
     struct flow_node *skip = new_node(f, FLOW_STEP, synthetic_skip(f->arena, node->stmt));
     number(f, skip);
@@ -570,6 +574,7 @@ static struct flow_sequence *build_sequence(struct flow *f,
 
 /* Builds the nodes of the proctype's body, and an END node at its closing brace. */
 void flow_build(struct flow *f) {
+  assert(f->nodes.n == 0); /* labels keep their index in the flow, so it is built once */
   for (uint32_t i = 0; i < f->proctype->body.n; i++)
     add_statement(f, &f->body, f->proctype->body.at[i]);
   struct promela_stmt *brace = synthetic_skip(f->arena, NULL);

@@ -8,6 +8,7 @@
 
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* An option that can never be taken: it begins with the constant 0, and no escape applies to
@@ -81,6 +82,7 @@ static void find_edges(struct flow *f, struct flow_node *node) {
 }
 
 const struct flow_edges *flow_guards(const struct flow_node *dstep, struct flow_node **inside) {
+  assert(dstep->kind == FLOW_DSTEP && dstep->dstep == NULL); /* a nested one is a GROUP */
   struct flow_node *first = flow_start(dstep->parts.at[0]);
   *inside = first->edges.n == 1 ? NULL : first;
   return &first->edges;
@@ -182,6 +184,7 @@ static void push_reached(struct flow *f, struct flow_node *node) {
 static void reach_from(struct flow *f, const struct flow_node *node) {
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_node *origin = node->edges.at[i].origin;
+    assert(origin->is_linked && (origin->to == NULL) == (origin->kind == FLOW_END));
     f->nodes.at[origin->number - 1]->is_executed = true;
     push_reached(f, origin->to);
     struct flow_node *inside = NULL;
@@ -206,6 +209,7 @@ static void number_locations(struct flow *f) {
     node->location = n;
     f->location[n++] = node;
   }
+  assert(n == f->n_locations);
 }
 
 /* Collects edges and escapes, and finds the reachable locations breadth-first, with f->location

@@ -6,9 +6,12 @@
  */
 #include "lang/promela/flow/flow.h"
 
+#include <assert.h>
 #include <stddef.h>
 
 struct flow_node *flow_labelled(const struct flow *f, const struct promela_label *label) {
+  assert(label->flow == 0 ||
+         (label->flow <= f->labels.n && f->labels.at[label->flow - 1].label == label));
   return label->flow == 0 ? NULL : f->labels.at[label->flow - 1].node;
 }
 

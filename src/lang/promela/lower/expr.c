@@ -2,6 +2,7 @@
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- access paths ---- */
@@ -27,6 +28,8 @@ struct lower_path {
 
 struct lower_storage *lower_storage_of(struct promela_lower *l,
                                        const struct promela_variable *v) {
+  assert(v->owner == NULL ? l->model->globals.at[v->index] == v
+                          : v->owner->variables.at[v->index] == v);
   if (v->owner == NULL)
     return &l->global[v->index];
   return &l->frame[v->owner->index].storage[v->index];

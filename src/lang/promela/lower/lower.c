@@ -6,6 +6,7 @@
 
 #include "lang/lang.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct promela_lower *lower_of(struct ir_model *model) {
@@ -26,6 +27,7 @@ static void make_frames(struct promela_lower *l) {
   for (uint32_t i = 0; i < n; i++) {
     struct promela_proctype *p = l->model->proctypes.at[i];
     struct lower_frame *frame = &l->frame[i];
+    assert(p->index == i); /* run and remote references find the frame by it */
     frame->proctype = p;
     frame->flow =
         (struct flow){.arena = l->model->tree,

@@ -8,6 +8,8 @@
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
+
 struct edges {
   struct ir_edge *at;
   uint32_t n, capacity;
@@ -68,6 +70,7 @@ static void lower_locations(struct promela_lower *l, struct lower_frame *frame) 
   struct line_table table = {NULL, 0, 0};
   for (uint32_t i = 0; i < f->n_locations; i++) {
     const struct flow_node *node = f->location[i];
+    assert(node->location == i);
     location[i].name = location_name(l, node, &table);
     location[i].kind = location_kind(node);
     location[i].span = node->stmt->span;
@@ -92,6 +95,10 @@ static bool keeps_control(const struct flow_node *origin) {
 /* Adds an edge from location `from` that executes the step of the node `origin`. */
 static struct ir_edge *push_step(struct process_builder *m, uint32_t from,
                                  const struct flow_node *origin) {
+  /* Only the end has no target, and no step leads into another d_step. */
+  assert(origin->to != NULL ? origin->to->location < m->frame->flow.n_locations
+                            : origin->kind == FLOW_END);
+  assert(origin->to == NULL || origin->to->dstep == NULL || origin->to->dstep == origin->dstep);
   struct ir_edge edge = {.from = from, .to = from};
   m->used[origin->number] = true;
   lower_step(m->l, origin, &edge);
@@ -239,6 +246,7 @@ static void push_edges(struct process_builder *m, uint32_t from, const struct fl
     refuse_second_else(m, node);
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_edge *e = &node->edges.at[i];
+    assert(node->dstep == NULL || (e->origin->dstep == node->dstep && e->escape == 0));
     if (node->dstep != NULL)
       push_inside(m, from, e->origin);
     else if (e->origin->kind == FLOW_DSTEP)
@@ -297,6 +305,7 @@ static void lower_unreachable(struct process_builder *m) {
 }
 
 void lower_process(struct promela_lower *l, struct lower_frame *frame) {
+  assert(l->process == NULL && frame->flow.n_locations > 0); /* flow_make() has succeeded */
   struct process_builder m = {
       l, frame, {NULL, 0, 0}, ARENA_ARRAY(l->arena, frame->flow.nodes.n + (size_t)1, bool)};
   const struct promela_proctype *p = frame->proctype;

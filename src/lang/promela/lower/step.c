@@ -3,6 +3,7 @@
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
 #include <string.h>
 
 static struct ir_effect *new_effect(struct promela_lower *l, struct lower_effects *list,
@@ -15,6 +16,7 @@ static struct ir_effect *new_effect(struct promela_lower *l, struct lower_effect
 
 static void assign(struct promela_lower *l, struct lower_effects *list, struct span span,
                    struct ir_expr *target, struct ir_expr *value) {
+  assert(target->kind == IR_VARIABLE || target->kind == IR_ELEMENT); /* not folded */
   struct ir_effect *e = new_effect(l, list, IR_ASSIGN, span);
   e->target = target;
   e->value = value;
@@ -153,6 +155,7 @@ static void declare_struct(struct promela_lower *l, struct lower_effects *list,
  * variable. */
 static void declaration(struct promela_lower *l, struct lower_effects *list,
                         const struct promela_stmt *stmt) {
+  assert(stmt->variables.n == 1); /* the flow has a step for each variable */
   const struct promela_variable *v = stmt->variables.at[0];
   struct lower_exprs targets = {NULL, 0, 0};
   lower_elements(l, lower_storage_of(l, v), v->span, &targets);
@@ -248,6 +251,7 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
     set_priority(l, list, stmt, lower_expr(l, stmt->a), lower_expr(l, stmt->b));
     break;
   default:
+    assert(false); /* jumps and compound statements are other kinds of node */
     break;
   }
 }
@@ -304,6 +308,7 @@ static void describe(struct promela_lower *l, const struct flow_node *node,
 
 /* Only a FLOW_STEP has a statement to execute, and FLOW_END terminates the process. */
 void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir_edge *edge) {
+  assert(!flow_is_choice(node) && node->kind != FLOW_UNLESS); /* these have no step */
   struct lower_effects list = {NULL, 0, 0};
   describe(l, node, edge);
   if (node->kind == FLOW_END)

@@ -10,6 +10,7 @@
 
 #include "lang/ltl/mistakes.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- processes ---- */
@@ -34,6 +35,7 @@ static void enter_proctype(struct promela_parser *p, struct promela_proctype *pr
 
 /* Ends a proctype. All its labels are known now, so its gotos are resolved. */
 static void leave_proctype(struct promela_parser *p) {
+  assert(p->loop == NULL && p->d_step == NULL); /* restored after errors too */
   promela_resolve_jumps(p);
   promela_close_scope(p);
   p->proctype = NULL;

@@ -12,6 +12,7 @@
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
 #include <string.h>
 #include <xxhash.h>
 
@@ -44,9 +45,12 @@ void promela_open_scope(struct promela_parser *p) {
 
 /* Leaves the innermost scope, and restores the bindings that it shadowed. */
 void promela_close_scope(struct promela_parser *p) {
+  assert(p->scopes.n > 1); /* that of the globals stays */
   struct promela_scope *scope = &p->scopes.at[--p->scopes.n];
-  for (struct promela_binding *b = scope->first; b != NULL; b = b->sibling)
+  for (struct promela_binding *b = scope->first; b != NULL; b = b->sibling) {
+    assert(b->name->binding == b); /* or an inner declaration would stay visible */
     b->name->binding = b->shadowed;
+  }
 }
 
 static struct promela_binding *add_binding(struct promela_parser *p, struct promela_name *name,

@@ -10,6 +10,7 @@
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* The last label of that name in this proctype and inline call, or NULL. */
@@ -228,6 +229,7 @@ void promela_resolve_jumps(struct promela_parser *p) {
       continue;
     }
     label = choose_label(p, jump, label);
+    assert(jump->stmt->kind == PROMELA_GOTO && label->owner == p->proctype);
     label->is_used = true;
     jump->stmt->label = label;
     const struct promela_stmt *d_step = label->d_step;
