@@ -3,6 +3,7 @@
 #include "options/options.h"
 
 #include "base/arena.h"
+#include "base/source.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -132,4 +133,17 @@ bool options_has_value(const struct options *o, enum option option, const char *
 const char *options_expected_verdict(const char *value) {
   const char *equals = strrchr(value, '=');
   return equals == NULL ? value : equals + 1;
+}
+
+struct given_file *options_give_sources(struct options *o, struct arena *arena,
+                                        const struct source *latest) {
+  struct {
+    struct given_file *at;
+    uint32_t n, capacity;
+  } files = {0};
+  for (const struct source *s = latest; s != NULL; s = s->earlier)
+    *ARENA_PUSH(arena, &files) = (struct given_file){s->name, s->text, s->length};
+  o->file = files.at;
+  o->n_files = files.n;
+  return files.at;
 }

@@ -243,4 +243,12 @@ static inline bool options_warn_truncation(const struct options *o) {
   return (o->value[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0;
 }
 
+struct arena;
+struct source;
+
+/* Lets a source and all earlier ones stand in for their files, so that a child checks the texts
+ * that were parsed. Returns the list, in that order. The texts are not copied. */
+struct given_file *options_give_sources(struct options *, struct arena *,
+                                        const struct source *latest);
+
 #endif

@@ -38,20 +38,13 @@ struct span mutant_lines(struct span span) {
 
 void mutant_give_files(const struct parsed_model *p, struct arena *arena, struct options *o,
                        struct span span, const char *text) {
-  struct {
-    struct given_file *at;
-    uint32_t n, capacity;
-  } files = {0};
-  for (const struct source *s = *arena_sources(p->loaded.arena); s != NULL; s = s->earlier) {
-    struct given_file *file = ARENA_PUSH(arena, &files);
-    *file = (struct given_file){s->name, s->text, s->length};
+  const struct source *sources = *arena_sources(p->loaded.arena);
+  struct given_file *file = options_give_sources(o, arena, sources);
+  for (const struct source *s = sources; s != NULL; s = s->earlier, file++)
     if (span.source != NULL && source_same_file(s->name, span.source->name)) {
       file->text = mutant_edit(arena, (struct span){s, 0, s->length}, span, text);
       file->length = (uint32_t)strlen(file->text);
     }
-  }
-  o->file = files.at;
-  o->n_files = files.n;
 }
 
 /* The backslashes that continue a macro go too. */
