@@ -159,7 +159,7 @@ static bool has_seen_all(const struct asking *k) {
 
 /* For a search that has seen all its states. `audited` is the evidence of its audit. */
 static void judge(const struct asking *k, const struct search_result *r, unsigned audited) {
-  const struct ts_weak *weak = ts_notes(k->x->job.plan->loaded->ts->shape)->weak;
+  const struct ts_weak *weak = ts_notes(k->x->original->ts->shape)->weak;
   const bool lacks_runs = weak != NULL && weak->lacks_runs;
   unsigned evidence = (lacks_runs ? 0u : GATE_COMPLETE) | audited;
   if (r->guarantee == SEARCH_EXACT)
