@@ -281,7 +281,8 @@ def check_each_default_is_the_one_documented(t):
             (["m.dve"], "order", "bfs", "dfs"), (["m.dve"], "forget", "none", "cache,size=900"), (["m.dve"], "store", "auto", "compact:16"),
             (reduced, "action-order", "model", "reverse"), (["--order", "random", "m.dve"], "seed", "0", "7"),
             (["--store", "compact", "m.dve"], "runs", "1", None), (["m.pml"], "send-full", "block", "lose"),
-            (["l.dve"], "compiler", "auto", None), (["m.pml"], "end-queues", "any", None)]:
+            (["l.dve"], "compiler", "auto", None), (["m.pml"], "end-queues", "any", None),
+            (["m.pml"], "memory-model", "sc", None)]:
         plain = figures(t.check(*words, status=None))
         assert plain == figures(t.check(f"--{name}", default, *words, status=None)), name
         if other is not None:
@@ -306,7 +307,7 @@ def check_every_fallback_is_tested(t):
     manual = t.run("--man").stdout.replace("\\-", "-")
     defaults = dict(re.findall(r"\.B (?:-\w, )?--([a-z-]+).*?\n(?:(?!\.TP).*\n)*?(?:\.br\n)?Default: (.*)\.\n", manual))
     known = {"order": "bfs", "forget": "none", "store": "auto", "action-order": "model", "seed": "0", "runs": "1",
-             "send-full": "block", "compiler": "auto", "end-queues": "any",
+             "send-full": "block", "compiler": "auto", "end-queues": "any", "memory-model": "sc",
              # elsewhere: options.py (color), commands.py (steps, format), files.py (trail), trails.py (diagnostics), bench.py (the rest)
              "color": "auto", "steps": "100", "format": "dot", "trail": "MODEL.trail", "output": "stdout", "memory": "what is free",
              "results": "SUITE.jsonl", "repeat": "suite's", "baseline": "suite's", "table": "text", "warn": "spin",

@@ -204,6 +204,30 @@ def wrap(value):
     return (value + 32768) % 65536 - 32768
 
 
+def delayed(n, *options):
+    """One process stores to an array of n elements, and another loads from it."""
+    return {"m.pml": f"byte a[{n}];\nactive proctype P() {{ a[0] = 1 }}\nactive proctype Q() {{ assert(a[0] <= 1) }}\n",
+            "": ["--delayed", "a", *options]}
+
+
+def delayed_elements(n):
+    return delayed(n, "--memory-model", "tso")
+
+
+def delayed_elements_with_views(n):
+    return delayed(n, "--memory-model", "ra")
+
+
+def processes_with_views(n):
+    made = delayed(1, "--memory-model", "ra")
+    made["m.pml"] += f"active [{n - 2}] proctype Idle() {{ end: false }}\n"
+    return made
+
+
+def buffer_entries(n):
+    return delayed(1, "--memory-model", "tso", "--buffer", str(n))
+
+
 def place_tokens(n):
     return {"m.pnml": f'<pnml><net id="n"><place id="p"><initialMarking><text>{n - 1}</text></initialMarking></place>'
             '<place id="q"><initialMarking><text>1</text></initialMarking></place><transition id="t"/>'
