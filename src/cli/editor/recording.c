@@ -6,6 +6,7 @@
 
 #include "cli/editor/rpc.h"
 
+#include "base/exit_status.h"
 #include "report/trail/why.h"
 #include "ts/product/product.h"
 
@@ -21,22 +22,27 @@ static size_t edges_bytes(const struct recording *r) {
 }
 
 /* A model error has no successor, so the state before it stays. */
-static bool keep(void *recording, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                 uint32_t length) {
-  struct recording *r = recording;
-  const bool stays = edge != NULL && edge->kind == TS_MODEL_ERROR;
-  r->edge[n] = edge != NULL ? *edge : (struct ts_edge){0};
-  r->edge[n].length = stays ? r->edge[n - 1].length : length;
-  ts_copy(r->shape, r->states + n * r->stride, stays ? recording_state(r, n - 1) : state,
-          r->edge[n].length);
-  return true;
+static bool keep_states(struct recording *r, const struct search_trail *trail,
+                        struct budget *budget) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, r->run->ts, trail, budget); search_walk_next(&walk);) {
+    const bool stays = walk.edge != NULL && walk.edge->kind == TS_MODEL_ERROR;
+    struct ts_edge *edge = &r->edge[walk.n];
+    *edge = (struct ts_edge){0};
+    if (walk.edge != NULL)
+      *edge = *walk.edge;
+    edge->length = stays ? walk.before_length : walk.length;
+    ts_copy(r->shape, r->states + walk.n * r->stride, stays ? walk.before : walk.state,
+            edge->length);
+  }
+  return search_walk_close(&walk);
 }
 
 static bool keep_failure(struct recording *r) {
   const struct ts_edge *edge = &r->edge[r->n_steps];
   uint8_t *state = r->states + (r->n_steps + (size_t)1) * r->stride;
   const bool is_claim = edge->kind != TS_FINE && details_blames_claim(r->shape, edge->fault);
-  memcpy(state, recording_state(r, r->n_steps - is_claim), r->stride);
+  memcpy(state, recording_state(r, r->n_steps - (is_claim ? 1 : 0)), r->stride);
   if (edge->kind == TS_FINE || is_claim || r->steps.inside == NULL)
     return true;
   const struct details *d = recording_details(r, r->n_steps);
@@ -60,9 +66,9 @@ bool recording_open(struct recording *r, const struct display *run) {
   r->edge = budget_alloc(budget, BUDGET_OTHER, edges_bytes(r));
   FILE *out = open_memstream(&r->text, &r->size);
   return (out != NULL && steps_open(&r->steps, run->ts, out, budget) && r->states != NULL &&
-          r->edge != NULL && search_replay(run->ts, trail, budget, keep, r) &&
-          keep_failure(r)) ||
-         loaded_fail(run->loaded, 3, "the states of the run do not fit into the memory budget");
+          r->edge != NULL && keep_states(r, trail, budget) && keep_failure(r)) ||
+         loaded_fail(run->loaded, EXIT_INCONCLUSIVE,
+                     "the states of the run do not fit into the memory budget");
 }
 
 static void forget(struct recording_expression *e) {
@@ -166,7 +172,7 @@ static json_t *compile(const struct recording *r, struct recording_expression *e
   original.n_measures = 1;
   original.is_brief = !loaded_runs_c(&original);
   const bool is_parsed = loaded_copy(&e->model, &original, true);
-  if (!is_parsed && e->model.status == 3 && e->model.diag != original.diag)
+  if (!is_parsed && e->model.status == EXIT_INCONCLUSIVE && e->model.diag != original.diag)
     diag_each(e->model.diag, take_error, &why);
   if (why == NULL && !(is_parsed && loaded_compile(&e->model, original.o, false)))
     why = rpc_text("%s", e->model.why);

@@ -38,20 +38,13 @@ struct span mutant_lines(struct span span) {
 
 void mutant_give_files(const struct parsed_model *p, struct arena *arena, struct options *o,
                        struct span span, const char *text) {
-  struct {
-    struct given_file *at;
-    uint32_t n, capacity;
-  } files = {0};
-  for (const struct source *s = *arena_sources(p->loaded.arena); s != NULL; s = s->earlier) {
-    struct given_file *file = ARENA_PUSH(arena, &files);
-    *file = (struct given_file){s->name, s->text, s->length};
+  const struct source *sources = *arena_sources(p->loaded.arena);
+  struct given_file *file = options_give_sources(o, arena, sources);
+  for (const struct source *s = sources; s != NULL; s = s->earlier, file++)
     if (span.source != NULL && source_same_file(s->name, span.source->name)) {
       file->text = mutant_edit(arena, (struct span){s, 0, s->length}, span, text);
       file->length = (uint32_t)strlen(file->text);
     }
-  }
-  o->file = files.at;
-  o->n_files = files.n;
 }
 
 /* The backslashes that continue a macro go too. */
@@ -64,18 +57,25 @@ const char *mutant_quote(struct arena *arena, struct span span, uint32_t width) 
   return source_squeeze(arena, (struct span){source_make(arena, "", text, n), 0, n}, width);
 }
 
+static int nesting_of(char c) {
+  return c == '(' ? 1 : c == ')' ? -1 : 0;
+}
+
 /* A comparison operator with its operands, as far as they are on its line. */
 static struct span with_operands(struct span s) {
   const char *text = s.source->text, *const stops = "&|;:,{}=<>\n";
   for (int depth = 0; s.begin > 0 && (depth > 0 || strchr(stops, text[s.begin - 1]) == NULL);
-       s.begin--)
-    if ((depth += (text[s.begin - 1] == ')') - (text[s.begin - 1] == '(')) < 0)
+       s.begin--) {
+    depth -= nesting_of(text[s.begin - 1]);
+    if (depth < 0)
       break;
+  }
   for (int depth = 0; text[s.end] != '\0' && (depth > 0 || strchr(stops, text[s.end]) == NULL);
-       s.end++)
-    if ((depth += (text[s.end] == '(') - (text[s.end] == ')')) < 0 ||
-        strncmp(text + s.end, "->", 2) == 0)
+       s.end++) {
+    depth += nesting_of(text[s.end]);
+    if (depth < 0 || strncmp(text + s.end, "->", 2) == 0)
       break;
+  }
   return s;
 }
 

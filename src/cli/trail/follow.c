@@ -13,6 +13,7 @@
 #include "base/hash_table.h"
 #include "report/trail/cause.h"
 #include "report/trail/steps_label.h"
+#include "ts/events.h"
 #include "ts/memory.h"
 
 #include <stdlib.h>
@@ -186,8 +187,14 @@ static void try_event(struct follower *f, const struct node *from, const struct 
   const bool is_in_cycle = from->position >= f->cycle;
   if (!is_in_cycle && to > f->cycle)
     return;
-  struct node next = {from, *edge,       from->n_events + 1,     from->n_cycle + is_in_cycle,
-                      to,   from->event, .anchor = from->anchor, .marks = from->marks};
+  struct node next = {.parent = from,
+                      .edge = *edge,
+                      .n_events = from->n_events + 1,
+                      .n_cycle = from->n_cycle + (is_in_cycle ? 1 : 0),
+                      .position = to,
+                      .event = from->event,
+                      .anchor = from->anchor,
+                      .marks = from->marks};
   if (is_in_cycle && ts_code(ts)->marks != NULL)
     next.marks |= ts_code(ts)->marks(ts, from->state, from->edge.length, edge->event);
   push(f, next);
@@ -201,20 +208,18 @@ static int32_t tick(void *follower) {
 
 static void try_action(struct follower *f, const struct node *from, uint32_t action) {
   const struct ts *ts = f->request->ts;
-  struct ts_event cursor = {action, 0};
-  for (int32_t status = TS_MORE;
-       status == TS_MORE && cursor.action == action && f->work-- > 0;) {
-    struct ts_edge edge;
-    struct ts_batch one = {.edge = &edge,
-                           .rows = f->row,
-                           .stride = ts_stride(ts->shape),
-                           .capacity = 1,
-                           .tick = tick,
-                           .context = f};
-    status = ts_code(ts)->successors(ts, from->state, from->edge.length, &cursor, NULL, &one);
-    if (status != TS_STOPPED && one.n == 1 && edge.event.action == action)
+  struct ts_edge edge = {0};
+  struct ts_batch one = {.edge = &edge,
+                         .rows = f->row,
+                         .stride = ts_stride(ts->shape),
+                         .capacity = 1,
+                         .tick = tick,
+                         .context = f};
+  struct ts_events events = ts_events_of(ts, from->state, from->edge.length, &one);
+  events.cursor.action = action;
+  while (events.status == TS_MORE && events.cursor.action == action && f->work-- > 0)
+    if (ts_events_next_batch(&events) && one.n == 1 && edge.event.action == action)
       try_event(f, from, &edge);
-  }
 }
 
 /* The model error of a `provided` clause is an event of whichever action of its process comes
@@ -313,7 +318,11 @@ struct follow_result follow_trail(const struct follow_request *r, struct arena *
       outer, file->statements.first[file->error.trail.n_events] + (size_t)1, struct ts_event);
   struct arena *arena = arena_open_nested(outer);
   struct follower *f = ARENA_NEW(arena, struct follower);
-  *f = (struct follower){r, &file->statements, arena, .instead = TS_NONE, .fault = TS_NONE};
+  *f = (struct follower){.request = r,
+                         .recorded = &file->statements,
+                         .arena = arena,
+                         .instead = TS_NONE,
+                         .fault = TS_NONE};
   f->row = arena_alloc(arena, ts_stride(ts->shape) + 8u);
   arena_at_close(arena, close_inside, &f->inside);
   if (!inside_open(&f->inside, ts, arena_budget(arena)))

@@ -6,24 +6,28 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 
-#include "driver/checkpoint/keep.h"
 #include "driver/checkpoint/unsound.h"
 #include "driver/cluster/cluster.h"
-#include "options/settings.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/record.h"
 #include "base/source.h"
+#include "base/staged.h"
+#include "options/settings.h"
 #include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
 #include "ts/symmetry.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 /* Versions of the file format. From UNNAMED_SET on, every other one is that of a set. */
 enum format {
@@ -40,16 +44,13 @@ enum format {
   SET_FORMAT = 31 /* FORMAT, written under --mpi */
 };
 
-/* Versions of the automatic plan. The first searches bit stores breadth-first. */
-enum { CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
-
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
 
 /* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct checkpoint_stage, __VA_ARGS__)
 static const struct record_field stage_fields[] = {
     FIELD("merging", merging, 0),
-    FIELD("is_automatic", is_automatic, 8),
+    FIELD("is_automatic", plan, 8),
     FIELD("is_basic", is_basic, RECORD_ADDED),
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
@@ -61,6 +62,36 @@ static const struct record_field symmetry_fields[] = {
     RECORD_FIELD(struct checkpoint_symmetry, "is_lacking", is_lacking, 0),
     RECORD_FIELD(struct checkpoint_symmetry, "hash", hash, 8),
 };
+
+/* ---- the checkpoint of another search ---- */
+
+/* Gives the file the second name FILE.N, and warns that it holds `what`. False, with errno
+ * set, on failure. A hard link leaves the file in place until it is replaced. */
+static bool keep_checkpoint(const char *file, const char *what, FILE *messages) {
+  struct stat info;
+  char *path = staged_resolve(file), name[PATH_MAX + 16];
+  bool kept = false;
+  for (uint32_t i = 1; path != NULL && !kept; i++) {
+    snprintf(name, sizeof name, "%s.%u", path, i);
+    if (lstat(name, &info) == 0)
+      kept = S_ISREG(info.st_mode) && source_same_file(path, name);
+    else if (link(path, name) == 0 || (errno != EEXIST && rename(path, name) == 0))
+      kept = true;
+    else
+      break;
+  }
+  const int why = errno;
+  free(path);
+  if (kept)
+    fprintf(messages,
+            "warning: %s holds the checkpoint of %s; it is kept as %s, which --resume can "
+            "continue\n",
+            file, what, name);
+  errno = why;
+  return kept;
+}
+
+/* ---- the identity of a search ---- */
 
 uint64_t checkpoint_group(const struct ts_shape *shape, const struct ts_group *group) {
   const bool keeps_ended = shape->symmetry != NULL && shape->symmetry->removals != NULL;
@@ -110,10 +141,13 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 
 void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_automatic) {
   const struct legacy *old = &l->how.legacy;
-  const uint64_t plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
-  c->stage =
-      (struct checkpoint_stage){l->merging,         is_automatic ? plan : 0, old->is_basic,
-                                old->keeps_selects, old->keeps_slots,        C_MEMORY_KEPT};
+  const enum checkpoint_plan plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
+  c->stage = (struct checkpoint_stage){.merging = l->merging,
+                                       .plan = is_automatic ? plan : CHECKPOINT_NO_PLAN,
+                                       .is_basic = old->is_basic,
+                                       .reduces_less = old->keeps_selects,
+                                       .keeps_slots = old->keeps_slots,
+                                       .c_memory = C_MEMORY_KEPT};
 }
 
 static struct legacy legacy_of(const struct checkpoint *c) {
@@ -122,7 +156,7 @@ static struct legacy legacy_of(const struct checkpoint *c) {
                          .is_verbatim = is_oldest,
                          .is_basic = c->stage.is_basic != 0,
                          .lacks_symmetry = c->symmetry.is_lacking != 0,
-                         .keeps_bfs = c->stage.is_automatic == CHECKPOINT_PLAN_BFS,
+                         .keeps_bfs = c->stage.plan == CHECKPOINT_PLAN_BFS,
                          .keeps_slots = c->stage.keeps_slots != 0,
                          .keeps_selects = c->stage.reduces_less != 0,
                          .keeps_priorities = c->stage.reduces_less != 0};
@@ -215,7 +249,7 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
       search_save_partition(search, i, c->sink);
     }
     if (!sink_commit(c->sink))
-      cluster_fail(failure, 3, sink_why(c->sink));
+      cluster_fail(failure, EXIT_INCONCLUSIVE, sink_why(c->sink));
     own += sink_bytes(c->sink);
   }
   if (members == NULL || !cluster_agree(members, failure))
@@ -245,7 +279,7 @@ static bool write_set(struct checkpoint *c, struct search *search) {
     put_head(c, c->sink);
   }
   if (failure.status == 0 && !sink_commit(c->sink))
-    cluster_fail(&failure, 3, sink_why(c->sink));
+    cluster_fail(&failure, EXIT_INCONCLUSIVE, sink_why(c->sink));
   const bool fine = failure.status == 0;
   checkpoint_set_remove(fine ? &c->own : &set, c->write);
   if (fine) {

@@ -6,17 +6,20 @@
 #include "driver/load/loader.h"
 
 #include "driver/load/applicable.h"
-#include "driver/load/parse.h"
-#include "options/errors.h"
+#include "driver/load/claim_names.h"
+#include "driver/load/exempt.h"
+#include "driver/load/loaded.h"
 
 #include "base/clock.h"
 #include "base/disk.h"
+#include "base/exit_status.h"
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/system/system.h"
 #include "base/terminal.h"
 #include "lang/pnml/dialects.h"
 #include "net/decide/slice.h"
+#include "options/errors.h"
 #include "report/format/diagnostics.h"
 #include "report/format/number.h"
 #include "report/format/style.h"
@@ -24,6 +27,101 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <xxhash.h>
+
+/* ---- the front end ---- */
+
+/* Opens a model whose language builds the transition system itself. For a net, `process_slots`
+ * holds the bits per token counter that a trail or checkpoint recorded. */
+static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n) {
+  uint32_t all = n + l->n_measures;
+  struct language_expression *expression =
+      ARENA_ARRAY(l->arena, all, struct language_expression);
+  for (uint32_t i = 0; i < all; i++) {
+    const char *text = i < n ? invariant[i] : l->measure[i - n];
+    expression[i].is_measure = i >= n;
+    expression[i].source = source_make(l->arena, i < n ? "--invariant" : "expression", text,
+                                       (uint32_t)strlen(text));
+  }
+  if (l->process_slots > 0 && !l->o->value[OPTION_TOKEN_BITS].given && l->how.token_bits == 8)
+    l->how.widened = l->process_slots > 16 ? 32 : 16;
+  l->ts = l->language->open(l->arena, l->diag, l->source, &l->how, expression, all);
+  return l->ts != NULL;
+}
+
+/* Adds the included files, which are the sources read after the model, to its hash. */
+static uint64_t hash_included(const struct loaded *l, uint64_t hash) {
+  const struct source *source = *arena_sources(l->arena);
+  for (; source != NULL && source != l->source; source = source->earlier)
+    hash = XXH3_64bits_withSeed(source->text, source->length, hash);
+  return hash;
+}
+
+/* Adds the formulas of --ltl, the automaton files that --claim names, and the goals of
+ * --reachable. */
+static bool add_claims(struct loaded *l, const char **unreadable) {
+  const char *why = NULL;
+  for (uint32_t i = 0; i < l->how.n_formulas; i++) {
+    const char *text = l->how.formula[i];
+    if (!language_add_formula(l->language, l->model, l->diag,
+                              source_make(l->arena, "--ltl", text, (uint32_t)strlen(text)))) {
+      if (claim_names_has(l->model, text))
+        diag_hint(l->diag,
+                  "--ltl takes a formula; to check the claim of this name, write --claim %s",
+                  text);
+      return false;
+    }
+  }
+  for (uint32_t i = 0; i < l->how.n_claims; i++) {
+    if (!language_is_automaton(l->how.claim[i]))
+      continue;
+    const struct source *source =
+        source_read_as(l->arena, l->how.claim[i], l->how.legacy.is_verbatim, &why);
+    if (source == NULL)
+      *unreadable = arena_printf(l->arena, "%s: %s", l->how.claim[i], why);
+    if (source == NULL || !language_add_automaton(l->language, l->model, l->diag, source))
+      return false;
+  }
+  return language_add_goals(l->language, l->model, l->diag, &l->how);
+}
+
+/* Sets l->model, or l->ts if the language builds that itself. False after errors, which are in
+ * l->diag, or in *unreadable if they concern a file as a whole. The arena must be guarded. */
+static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
+                        const char **unreadable) {
+  if (!loaded_is_compiled(l))
+    return open_all(l, invariant, n);
+  if (n > 0) { /* otherwise keep those that a trail may have set */
+    l->how.condition = invariant;
+    l->how.n_conditions = n;
+  }
+  l->model = l->language->parse(l->arena, l->diag, l->source, &l->how);
+  bool fine = l->model != NULL;
+  if (fine) {
+    l->model->hash = hash_included(l, l->model->hash);
+    l->model->legacy = l->how.legacy;
+    exempt_mark(l);
+  }
+  for (uint32_t i = 0; fine && i < n; i++) {
+    struct source *text =
+        source_make(l->arena, "--invariant", invariant[i], (uint32_t)strlen(invariant[i]));
+    fine = language_add_invariant(l->language, l->model, l->diag, text);
+  }
+  for (uint32_t i = 0; fine && i < l->n_measures; i++) {
+    struct source *text =
+        source_make(l->arena, "expression", l->measure[i], (uint32_t)strlen(l->measure[i]));
+    fine = language_add_measure(l->language, l->model, l->diag, text);
+  }
+  if (!fine || !add_claims(l, unreadable) || diag_errors(l->diag) > 0)
+    return false;
+  /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
+  language_analyse_claims(l->model, loaded_keeps_basic(l));
+  /* Mutations are judged by the statements as they are written. */
+  return l->weak.model == TS_SC || l->how.mutations != NULL ||
+         ir_add_weak_memory(l->model, &l->weak, l->diag);
+}
+
+/* ---- loading ---- */
 
 void loaded_print_diag(const struct loaded *l, const struct diag *diag) {
   const uint64_t how = l->o->value[OPTION_DIAGNOSTICS].number;
@@ -64,7 +162,7 @@ bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
 #define LOADED_GRACE 0.5
 
 static bool fail_cut(struct loaded *l) {
-  return loaded_fail(l, 3, "%s before the model could run",
+  return loaded_fail(l, EXIT_INCONCLUSIVE, "%s before the model could run",
                      clock_stop_requested() ? "interrupted" : "the time limit was reached");
 }
 
@@ -72,7 +170,7 @@ static bool fail_cut(struct loaded *l) {
 bool loaded_exhausted(struct loaded *l) {
   if (l->arena != NULL)
     arena_guard(l->arena, NULL);
-  return phase_end() ? fail_cut(l) : loaded_fail(l, 3, LOADED_NO_MEMORY);
+  return phase_end() ? fail_cut(l) : loaded_fail(l, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
 }
 
 /* Checks --memory, since exceeding the machine's memory gets the process killed without a
@@ -81,8 +179,8 @@ bool loaded_exhausted(struct loaded *l) {
 static bool check_memory(struct loaded *l, uint64_t wanted) {
   uint64_t available = machine_free_memory(""), all = machine_total_memory("");
   if (wanted > all)
-    return loaded_fail(l, 2, "--memory is %s, but this machine has %s", number_bytes(wanted).at,
-                       number_bytes(all).at);
+    return loaded_fail(l, EXIT_INVALID, "--memory is %s, but this machine has %s",
+                       number_bytes(wanted).at, number_bytes(all).at);
   if (wanted > available && !SYSTEM_IS_BROWSER) /* which does not tell */
     fprintf(l->o->messages, "warning: --memory is %s, but only %s are free\n",
             number_bytes(wanted).at, number_bytes(available).at);
@@ -249,8 +347,9 @@ static bool check_folder(struct loaded *l, const char *folder) {
   (void)disk_append(&file, NULL, 0);
   disk_close(&file);
   return disk.error == 0 ||
-         loaded_fail(l, 2, "--disk-folder %s: %s; name a folder in which files can be made",
-                     folder, strerror(disk.error));
+         loaded_fail(l, EXIT_INVALID,
+                     "--disk-folder %s: %s; name a folder in which files can be made", folder,
+                     strerror(disk.error));
 }
 
 bool loaded_start(struct loaded *l, const struct options *o) {
@@ -292,16 +391,18 @@ static bool read_source(struct loaded *l) {
     l->source = l->how.legacy.is_verbatim
                     ? source_make(l->arena, l->path, text, given->length)
                     : source_make_clean(l->arena, l->path, text, given->length, &why);
-    return l->source != NULL || loaded_fail(l, 2, "%s: %s", l->path, why);
+    return l->source != NULL || loaded_fail(l, EXIT_INVALID, "%s: %s", l->path, why);
   }
   l->source = source_read_as(l->arena, l->path, l->how.legacy.is_verbatim, &why);
   if (l->source == NULL)
-    return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", l->path, why);
+    return loaded_fail(l, clock_stop_requested() ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s",
+                       l->path, why);
   l->language = language_of_file(l->o->is_for_spin ? "model.pml" : l->path);
   const char *format = l->language == NULL ? dialect_other_format(l->source) : NULL;
   if (format != NULL)
     return loaded_fail(
-        l, 2, "%s is a net in the format of %s, which Cairn does not read: export it as PNML",
+        l, EXIT_INVALID,
+        "%s is a net in the format of %s, which Cairn does not read: export it as PNML",
         l->path, format);
   if (l->language == NULL)
     l->language = language_of_text(l->source);
@@ -313,14 +414,15 @@ static bool read_source(struct loaded *l) {
   for (uint32_t i = 0; languages[i] != NULL; i++)
     snprintf(known + strlen(known), sizeof known - strlen(known), "%s%s", i > 0 ? ", " : "",
              languages[i]->extensions);
-  return loaded_fail(l, 2, "%s: unknown file extension; the known extensions are: %s", l->path,
+  return loaded_fail(l, EXIT_INVALID,
+                     "%s: unknown file extension; the known extensions are: %s", l->path,
                      known);
 }
 
 static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n) {
   const char *unreadable = NULL;
   return parse_model(l, invariant, n, &unreadable) ||
-         (unreadable != NULL && loaded_fail(l, 2, "%s", unreadable));
+         (unreadable != NULL && loaded_fail(l, EXIT_INVALID, "%s", unreadable));
 }
 
 bool loaded_reopen(struct loaded *l, const char *const *invariant, uint32_t n) {
@@ -337,7 +439,7 @@ bool loaded_reopen(struct loaded *l, const char *const *invariant, uint32_t n) {
 }
 
 static bool accepts(struct loaded *l, const char *refusal) {
-  return refusal == NULL || loaded_fail(l, 2, "%s", refusal);
+  return refusal == NULL || loaded_fail(l, EXIT_INVALID, "%s", refusal);
 }
 
 bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
@@ -355,7 +457,7 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
     fine = fine && accepts(l, refusal);
     loaded_print_diag(l, l->diag);
     if (!fine && l->why == NULL) {
-      l->status = 2;
+      l->status = EXIT_INVALID;
       l->why = "the model has errors";
     }
   }
@@ -385,7 +487,8 @@ bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_d
   phase_end();
   arena_guard(l->arena, NULL);
   l->parse_seconds = clock_now() - begin;
-  return fine || loaded_fail(l, 3, "%s: a file that it includes no longer exists", l->path);
+  return fine || loaded_fail(l, EXIT_INCONCLUSIVE,
+                             "%s: a file that it includes no longer exists", l->path);
 }
 
 bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits,
@@ -406,7 +509,8 @@ bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits
                                          : net_widen(loaded_net(original), bits, &why);
   arena_guard(original->arena, before);
   l->ts = wide == NULL ? NULL : &wide->ts;
-  return wide != NULL || loaded_fail(l, 3, "with counters of %u bits, %s", bits, why);
+  return wide != NULL ||
+         loaded_fail(l, EXIT_INCONCLUSIVE, "with counters of %u bits, %s", bits, why);
 }
 
 void loaded_close_copy(struct loaded *l) {
@@ -482,7 +586,8 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   if (l->native == NULL && was_cut)
     fail_cut(l);
   else if (l->native == NULL)
-    loaded_fail(l, failure.is_limit ? 3 : 2, "%s: %s", l->path, failure.why);
+    loaded_fail(l, failure.is_limit ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s", l->path,
+                failure.why);
   arena_guard(l->arena, NULL);
   l->compile_seconds += clock_now() - begin;
   if (l->native == NULL)

@@ -10,6 +10,7 @@
 #include "report/result/expected.h"
 #include "report/trail/why.h"
 
+#include "base/exit_status.h"
 #include "ts/claim.h"
 #include "ts/describe/explain.h"
 #include "ts/weak.h"
@@ -50,7 +51,8 @@ static void judge_answers(struct outcome *run) {
   if (run->n_claims > 0 && run->claim->verdict != OUTCOME_VERIFIED && run->reason == NULL)
     run->reason = run->claim->sentence;
   for (uint32_t i = 0; i < run->n_answers; i++)
-    n += run->answer[i].answer != NULL;
+    if (run->answer[i].answer != NULL)
+      n++;
   const unsigned evidence =
       (n == run->n_answers ? GATE_PROOF : 0u) | (run->reason != NULL ? GATE_DOUBTED : 0u);
   run->verdict =
@@ -116,10 +118,10 @@ void outcome_judge(struct outcome *run) {
 }
 
 static int status_of(enum outcome_verdict verdict) {
-  static const int status[] = {[OUTCOME_VERIFIED] = 0,
-                               [OUTCOME_VIOLATED] = 1,
-                               [OUTCOME_REJECTED] = 2,
-                               [OUTCOME_INCONCLUSIVE] = 3};
+  static const int status[] = {[OUTCOME_VERIFIED] = EXIT_OK,
+                               [OUTCOME_VIOLATED] = EXIT_VIOLATED,
+                               [OUTCOME_REJECTED] = EXIT_INVALID,
+                               [OUTCOME_INCONCLUSIVE] = EXIT_INCONCLUSIVE};
   return status[verdict];
 }
 

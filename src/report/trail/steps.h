@@ -11,6 +11,7 @@
 #include "report/trail/propositions.h"
 #include "report/trail/remarks.h"
 #include "report/trail/steps_label.h"
+#include "search/search.h"
 #include "ts/describe/inside.h"
 
 #include "ts/ts.h"
@@ -63,13 +64,6 @@ const char *steps_file(const struct steps *, const char *file);
 /* Prints a state. Unless `full` is set, zero variables and empty channels are omitted, and the
  * equal elements of an array are listed as one. */
 void steps_state(const struct steps *, const uint8_t *state, bool full);
-/* The same with steps->full, but a long list is cut. */
-void steps_initial_state(const struct steps *, const uint8_t *state);
-
-/* Lists the values that differ, except the movers' own locations, which their statements
- * show. */
-void steps_changes(const struct steps *, const uint8_t *before, const uint8_t *after,
-                   const uint32_t *action, uint32_t n);
 
 /* Prints `label` and the values of the propositions in `which`, if there are any. */
 void steps_propositions(const struct steps *, const char *label, struct propositions,
@@ -88,9 +82,9 @@ int steps_columns(FILE *);
 /* Prints an empty line, except on a terminal, where it would push a step out of view. */
 void steps_gap(const struct steps *);
 
-/* A step function for search_replay(); the context is the struct steps. */
-bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                  uint32_t length);
+/* Prints the initial state and the steps of a trail, until the stream has an error. False if
+ * the replay fails (search_walk_close()). */
+bool steps_replay(struct steps *, const struct search_trail *, struct budget *);
 
 /* Sums up the steps that steps_replay() has not printed, if there are any. */
 void steps_print_hidden(const struct steps *);

@@ -35,7 +35,8 @@ static void note_deed(void *context, uint32_t inner, enum ts_deed deed, uint32_t
       w->mover = NULL;
     else if (w->step <= f->step &&
              (deed == TS_OBSCURES ||
-              (slot != TS_NONE && w->at.slot == slot + (f->ts->shape->product_of != NULL))))
+              (slot != TS_NONE &&
+               w->at.slot == slot + (f->ts->shape->product_of != NULL ? 1 : 0))))
       set_writer(f, w, inner);
 }
 
@@ -76,30 +77,36 @@ static void note_writes(struct finder *f, struct ts_event event) {
                    &(struct ts_observer){.deed = note_deed, .context = f}, d->budget);
 }
 
-static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
-                        const uint8_t *state, uint32_t length) {
-  struct finder *f = context;
+static void note_step(struct finder *f, const struct search_walk *walk) {
   const struct writers_request *r = f->request;
-  f->step = n;
-  if (edge != NULL && (r->fault != NULL || r->is_claim) && n == r->trail->n_events) {
+  f->step = walk->n;
+  if (walk->edge != NULL && (r->fault != NULL || r->is_claim) &&
+      walk->n == r->trail->n_events) {
     if (f->is_second)
-      details_read(r->details, r->inside, f->previous, f->length, edge->event);
-    return true;
+      details_read(r->details, r->inside, f->previous, f->length, walk->edge->event);
+    return;
   }
-  if (edge != NULL && f->is_second)
-    note_writes(f, edge->event);
-  else if (edge != NULL)
-    note_changes(f, state);
-  ts_copy(f->ts->shape, f->previous, state, length);
-  f->length = length;
-  return true;
+  if (walk->edge != NULL && f->is_second)
+    note_writes(f, walk->edge->event);
+  else if (walk->edge != NULL)
+    note_changes(f, walk->state);
+  ts_copy(f->ts->shape, f->previous, walk->state, walk->length);
+  f->length = walk->length;
+}
+
+static bool replay(struct finder *f) {
+  struct search_walk walk;
+  for (search_walk_open(&walk, f->ts, f->request->trail, f->request->details->budget);
+       search_walk_next(&walk);)
+    note_step(f, &walk);
+  return search_walk_close(&walk);
 }
 
 struct writers writers_find(const struct writers_request *r, struct arena *arena) {
   const struct details *d = r->details;
   const struct ts_shape *shape = d->ts->shape;
-  struct finder f = {r,
-                     d->ts,
+  struct finder f = {.request = r,
+                     .ts = d->ts,
                      .list.shape = shape,
                      .list.has_more = r->reads->has_more,
                      .list.is_claim = r->is_claim,
@@ -108,7 +115,7 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
   for (uint32_t i = 0; i < r->reads->n; i++) {
     struct last_write *w = &f.list.at[f.list.n];
     struct value value;
-    w->at = (struct value_cursor){r->reads->slot[i] + (shape->product_of != NULL),
+    w->at = (struct value_cursor){r->reads->slot[i] + (shape->product_of != NULL ? 1 : 0),
                                   r->reads->place[i]};
     const struct ts_variable *v = &shape->variable[shape->slot[w->at.slot].variable];
     w->scope = &v->scope;
@@ -118,15 +125,18 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
                           : ts_notes(shape)->channel[v->channel - 1].name);
     else
       ts_slot_name(shape, w->at.slot, w->name, sizeof w->name);
-    f.list.n += !(value_read_at(shape, w->at, r->last, &value) && value.is_own_channel);
+    if (!(value_read_at(shape, w->at, r->last, &value) && value.is_own_channel))
+      f.list.n++;
   }
-  f.is_second = f.list.n > 0 && search_replay(f.ts, r->trail, d->budget, replay_step, &f);
-  if (!f.is_second || !search_replay(f.ts, r->trail, d->budget, replay_step, &f))
+  f.is_second = f.list.n > 0 && replay(&f);
+  if (!f.is_second || !replay(&f))
     return (struct writers){0};
   const struct ts_observer observer = {.deed = note_deed, .context = &f};
   if (r->fault != NULL)
     ts_explain_fault(f.ts, f.previous,
-                     &(struct ts_event_prefix){d->action, d->n_steps, r->fault->position,
+                     &(struct ts_event_prefix){.action = d->action,
+                                               .n = d->n_steps,
+                                               .position = r->fault->position,
                                                .observer = &observer},
                      arena);
   for (struct last_write *w = f.list.at; w < f.list.at + f.list.n; w++)
@@ -156,8 +166,10 @@ void writers_print(const struct writers *list, const struct steps *steps) {
     const struct last_write *w = &list->at[i];
     uint32_t n_later = 0;
     for (uint32_t k = 0; k < list->n; k++)
-      n_later += list->at[k].step + (k < i) > w->step;
-    n_earlier += w->step > 0 && n_later >= WRITERS_LINES;
+      if (list->at[k].step > w->step || (list->at[k].step == w->step && k < i))
+        n_later++;
+    if (w->step > 0 && n_later >= WRITERS_LINES)
+      n_earlier++;
     if (w->step == 0 || n_later >= WRITERS_LINES)
       continue;
     fprintf(steps->out, "%*s%s was %swritten in step %u", indent, "",

@@ -6,6 +6,7 @@
 
 #include "lang/lang.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct promela_lower *lower_of(struct ir_model *model) {
@@ -26,6 +27,7 @@ static void make_frames(struct promela_lower *l) {
   for (uint32_t i = 0; i < n; i++) {
     struct promela_proctype *p = l->model->proctypes.at[i];
     struct lower_frame *frame = &l->frame[i];
+    assert(p->index == i); /* run and remote references find the frame by it */
     frame->proctype = p;
     frame->flow =
         (struct flow){.arena = l->model->tree,
@@ -98,7 +100,8 @@ static void check_active(struct promela_lower *l) {
 static void check_templates(struct promela_lower *l) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
-    n += l->frame[i].process != NULL;
+    if (l->frame[i].process != NULL)
+      n++;
     if (l->frame[i].process != NULL && n == IR_MAX_TEMPLATES + 1)
       diag_error(l->diag, l->model->proctypes.at[i]->span,
                  "there are more than %u proctypes (init counts as one)", IR_MAX_TEMPLATES);
@@ -110,9 +113,11 @@ static bool check_channels(struct promela_lower *l) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < l->channels.n; i++) {
     const struct ir_process *owner = l->channels.at[i]->owner;
-    n += owner == NULL;
+    if (owner == NULL)
+      n++;
     for (uint32_t k = 0; owner != NULL && k < l->ir.n_active; k++)
-      n += l->ir.active[k] == owner;
+      if (l->ir.active[k] == owner)
+        n++;
   }
   if (n > IR_MAX_CHANNELS)
     diag_error(l->diag, (struct span){l->model->source, 0, 0},

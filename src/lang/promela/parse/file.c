@@ -10,6 +10,7 @@
 
 #include "lang/ltl/mistakes.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- processes ---- */
@@ -34,6 +35,7 @@ static void enter_proctype(struct promela_parser *p, struct promela_proctype *pr
 
 /* Ends a proctype. All its labels are known now, so its gotos are resolved. */
 static void leave_proctype(struct promela_parser *p) {
+  assert(p->loop == NULL && p->d_step == NULL); /* restored after errors too */
   promela_resolve_jumps(p);
   promela_close_scope(p);
   p->proctype = NULL;
@@ -194,7 +196,8 @@ static bool claim_exists(const struct promela_parser *p, const char *name) {
 static void parse_never(struct promela_parser *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < p->model->proctypes.n; i++)
-    n += p->model->proctypes.at[i]->kind == PROMELA_NEVER;
+    if (p->model->proctypes.at[i]->kind == PROMELA_NEVER)
+      n++;
   const char *unnamed = arena_printf(p->arena, "never_%u", n);
   struct promela_proctype *proctype = new_proctype(p, PROMELA_NEVER, unnamed);
   enter_proctype(p, proctype);

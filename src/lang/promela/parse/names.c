@@ -12,6 +12,7 @@
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
 #include <string.h>
 #include <xxhash.h>
 
@@ -44,9 +45,12 @@ void promela_open_scope(struct promela_parser *p) {
 
 /* Leaves the innermost scope, and restores the bindings that it shadowed. */
 void promela_close_scope(struct promela_parser *p) {
+  assert(p->scopes.n > 1); /* that of the globals stays */
   struct promela_scope *scope = &p->scopes.at[--p->scopes.n];
-  for (struct promela_binding *b = scope->first; b != NULL; b = b->sibling)
+  for (struct promela_binding *b = scope->first; b != NULL; b = b->sibling) {
+    assert(b->name->binding == b); /* or an inner declaration would stay visible */
     b->name->binding = b->shadowed;
+  }
 }
 
 static struct promela_binding *add_binding(struct promela_parser *p, struct promela_name *name,
@@ -175,8 +179,10 @@ static const char *later_owner(const struct promela_parser *p, const char *name)
     declares = type || (declares && is_in_declaration(kind));
     if (owner != NULL && declares && (type || last == PROMELA_T_COMMA) && token_is(at, name))
       return arena_text(p->arena, owner->text, owner->length);
-    depth += kind == PROMELA_T_LBRACE;
-    depth -= kind == PROMELA_T_RBRACE && depth > 0;
+    if (kind == PROMELA_T_LBRACE)
+      depth++;
+    if (kind == PROMELA_T_RBRACE && depth > 0)
+      depth--;
     if (kind == PROMELA_T_RBRACE && depth == 0)
       owner = NULL;
     last = kind;
@@ -207,7 +213,8 @@ static bool is_declared_later(const struct promela_parser *p, const char *name) 
       return true;
     in_other |= last == PROMELA_T_TYPEDEF || last == PROMELA_T_INLINE ||
                 kind == PROMELA_T_INIT || kind == PROMELA_T_NEVER;
-    depth += in_other && kind == PROMELA_T_LBRACE;
+    if (in_other && kind == PROMELA_T_LBRACE)
+      depth++;
     if (depth > 0 && kind == PROMELA_T_RBRACE)
       in_other = --depth > 0;
     in_parentheses = kind == PROMELA_T_LPAREN || (in_parentheses && kind != PROMELA_T_RPAREN);

@@ -10,6 +10,7 @@
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* The last label of that name in this proctype and inline call, or NULL. */
@@ -116,7 +117,8 @@ uint32_t promela_home(struct promela_parser *p, struct promela_name *name) {
     if (p->scopes.at[i].block == name->home)
       return name->home;
   name->home_owner = p->proctype;
-  return name->home = p->scopes.at[p->scopes.n - 1].block;
+  name->home = p->scopes.at[p->scopes.n - 1].block;
+  return name->home;
 }
 
 /* Spin takes the last label with the goto's home, or else the first whose home encloses the
@@ -227,6 +229,7 @@ void promela_resolve_jumps(struct promela_parser *p) {
       continue;
     }
     label = choose_label(p, jump, label);
+    assert(jump->stmt->kind == PROMELA_GOTO && label->owner == p->proctype);
     label->is_used = true;
     jump->stmt->label = label;
     const struct promela_stmt *d_step = label->d_step;
