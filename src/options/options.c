@@ -27,6 +27,7 @@
 #define IN_AUTOMATON (1u << COMMAND_AUTOMATON)
 #define IN_BENCH     (1u << COMMAND_BENCH)
 #define RARE         OPTIONS_RARE
+#define UNLISTED     (OPTIONS_RARE | OPTIONS_UNLISTED)
 #define MODEL        OPTIONS_MODEL
 
 static const struct option_entry option_table[OPTIONS] = {

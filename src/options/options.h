@@ -188,6 +188,10 @@ enum option_kind {
  * this one by name only. */
 #define OPTIONS_RARE (1u << 31)
 
+/* A flag in option_entry.commands, beside OPTIONS_RARE: only the long help has the option. It
+ * refines another one, or tests Cairn itself. */
+#define OPTIONS_UNLISTED (1u << 29)
+
 /* A flag in option_entry.commands: the option changes the model's meaning, so trails record
  * it. */
 #define OPTIONS_MODEL (1u << 30)
@@ -197,7 +201,7 @@ struct option_entry {
   char letter;
   enum option_kind kind;
   const char *argument;
-  unsigned commands; /* a bit per enum command, OPTIONS_RARE and OPTIONS_MODEL */
+  unsigned commands; /* a bit per enum command, and the flags above */
   const char *fallback;
   uint64_t low, high;
   const char *help, *more;

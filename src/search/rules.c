@@ -259,7 +259,7 @@ static bool order_without_expression(const struct rules_case *c) {
 
 static bool order_without_counters(const struct rules_case *c) {
   const struct forget_kind *kind = c->search->forget.kind;
-  return (c->search->order.kind->traits & FRONTIER_COUNTED) &&
+  return (c->search->order.kind->traits & FRONTIER_BY_GAIN) &&
          (kind == NULL || !rules_uses_predecessors(kind));
 }
 

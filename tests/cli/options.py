@@ -58,7 +58,10 @@ def check_the_formats_of_a_graph(t):
 def options_of(t, command):
     shown, _, named = t.run(command, "--help").stdout.partition(f"More, see cairn help {command}:")
     if command == "check":
-        named += " --check --no-audit --self-check"  # only in the long help
+        named += " --check --no-audit --self-check"  # only in the long help, like the next ones
+        named += " --vary-all --disk-folder --action-order --no-abstraction"
+    if "--memory-model" in named:
+        named += " --fence --no-fence --ghost --strong --delayed --buffer --full-buffer"
     return re.findall(r"--([a-z][a-z-]*)", "\n".join(
         line[:30] for line in shown.splitlines()[1:] if line.startswith("  ")) + named)
 

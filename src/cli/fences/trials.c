@@ -37,19 +37,6 @@ static const struct child_hooks hooks = {.describe = describe};
 
 /* ---- in the parent ---- */
 
-/* The children read the files as they were parsed, from the arena of the model. */
-static void give_files(struct fence_search *s, struct options *o) {
-  struct arena *arena = s->loaded.arena;
-  struct {
-    struct given_file *at;
-    uint32_t n, capacity;
-  } files = {0};
-  for (const struct source *f = *arena_sources(arena); f != NULL; f = f->earlier)
-    *ARENA_PUSH(arena, &files) = (struct given_file){f->name, f->text, f->length};
-  o->file = files.at;
-  o->n_files = files.n;
-}
-
 /* --time is for the whole command. A trial that comes too late gets a moment. */
 static const struct options *options_for(struct fence_search *s, const bool *set,
                                          bool is_trial) {
@@ -75,7 +62,7 @@ static const struct options *options_for(struct fence_search *s, const bool *set
     time->seconds -= clock_now() - s->began;
     time->seconds = time->seconds > MOMENT ? time->seconds : MOMENT;
   }
-  give_files(s, o);
+  options_give_sources(o, s->arena, *arena_sources(s->loaded.arena));
   return o;
 }
 

@@ -48,14 +48,12 @@ static bool is_crowded(enum command command) {
   return n > HELP_MAX_OPTIONS;
 }
 
-/* The options that test Cairn itself appear only in the long help. */
 static void help_rare(enum command command, FILE *out) {
   int column = fprintf(out, "More, see cairn help %s:", options_command(command)->name);
   for (uint32_t i = 0; i < OPTIONS; i++) {
     const struct option_entry *e = options_entry((enum option)i);
-    if (!takes(command, i) || !(e->commands & OPTIONS_RARE) || i == OPTION_HELP ||
-        i == OPTION_CHECK || i == OPTION_SELF_CHECK || i == OPTION_NO_AUDIT ||
-        strncmp(e->more, "For tests", 9) == 0)
+    if (!takes(command, i) || !(e->commands & OPTIONS_RARE) ||
+        (e->commands & OPTIONS_UNLISTED) || i == OPTION_HELP)
       continue;
     if (column + 3 + (int)strlen(e->name) > width_for(out))
       column = fprintf(out, "\n ") - 1;

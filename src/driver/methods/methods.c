@@ -379,7 +379,7 @@ static const char *read_progress(struct methods *m, struct loaded *l, const char
 /* True if a search that uses predecessors is likely to list them, not only count them. */
 static bool lists_often(const struct options *o, const struct search_options *search) {
   return search->forget.cache_size > 0 || o->value[OPTION_MEMORY].given ||
-         (search->order.kind->traits & FRONTIER_COUNTED) ||
+         (search->order.kind->traits & FRONTIER_BY_GAIN) ||
          (search->store.rebuild.variants & STORE_BACKWARD);
 }
 

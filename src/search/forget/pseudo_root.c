@@ -241,7 +241,7 @@ static uint32_t counter_bits(const struct ts_shape *shape) {
 
 /* True if the order is best:pseudo-root, which sorts by gain. */
 static bool needs_gains(const struct frontier_kind *order) {
-  return (order->traits & FRONTIER_COUNTED) != 0;
+  return (order->traits & FRONTIER_BY_GAIN) != 0;
 }
 
 static size_t initial_bytes(const struct forget *f) {

@@ -18,7 +18,7 @@ const struct frontier_kind frontier_by_gain = {
     .name = "best:pseudo-root",
     .summary =
         "best-first search: expand the state that frees the most states and adds the fewest",
-    .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_COUNTED,
+    .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_BY_GAIN,
     .open = by_gain_open,
     .add_gain = priority_add_gain,
     PRIORITY_FUNCTIONS,

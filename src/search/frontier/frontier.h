@@ -84,7 +84,7 @@ enum frontier_traits {
   FRONTIER_NUMBERED = 128, /* without a tree, the open states are a range of numbers */
   FRONTIER_MIGRATES = 256, /* allows migration to another store */
   FRONTIER_LEVELS = 512,   /* counts levels */
-  FRONTIER_COUNTED = 1024, /* sorts by the gain of forget/pseudo_root.c */
+  FRONTIER_BY_GAIN = 1024, /* sorts by the gain of forget/pseudo_root.c */
   FRONTIER_REFIRES = 2048  /* drops rows that do not fit and fires them again later */
 };
 
@@ -146,7 +146,7 @@ struct frontier_kind {
    * initial state. */
   uint64_t (*path)(const struct frontier *, struct ts_event *event);
 
-  /* With FRONTIER_COUNTED: adds `more` to the gain of a waiting node, which starts at 0
+  /* With FRONTIER_BY_GAIN: adds `more` to the gain of a waiting node, which starts at 0
    * (forget/pseudo_root.c). */
   void (*add_gain)(struct frontier *, uint32_t node, int32_t more);
 
