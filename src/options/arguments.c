@@ -195,9 +195,8 @@ static bool take_choices(struct options *o, const struct option_entry *e, const 
 
 /* Parses `text`, which is NULL for a flag, into the option's value. On failure, returns
  * false and sets `problem`. Only the kinds that take several values may be repeated. */
-static bool option_values_take(struct options *o, enum option option, const char *text) {
-  const struct option_entry *e = options_entry(option);
-  struct option_value *value = &o->value[option];
+static bool take_value(struct options *o, const struct option_entry *e, const char *text,
+                       struct option_value *value) {
   if (value->given && e->kind != OPTION_TEXTS && e->kind != OPTION_CHOICES &&
       e->kind != OPTION_SPECS)
     return options_fail(o, "--%s is given twice", e->name);
@@ -229,7 +228,7 @@ static bool option_values_take(struct options *o, enum option option, const char
 
 /* Fills in the defaults of choices, numbers and methods that were not given. `given` stays
  * false. */
-static void option_values_set_defaults(struct options *o) {
+static void set_defaults(struct options *o) {
   for (uint32_t i = 0; i < OPTIONS; i++) {
     const struct option_entry *e = options_entry((enum option)i);
     struct option_value *value = &o->value[i];
@@ -335,7 +334,7 @@ static bool take_option(struct options *o, int argc, char **argv, int *at) {
     equals = argv[++*at];
   }
   o->given[o->n_given++] = (struct option_given){option, equals};
-  return option_values_take(o, option, equals);
+  return take_value(o, e, equals, &o->value[option]);
 }
 
 static bool take_command(struct options *o, const char *word) {
@@ -427,7 +426,7 @@ bool options_read(struct options *o, int argc, char **argv, struct option_given 
     return false;
   if (o->command == COMMAND_NONE && o->n_given == 0)
     return options_fail(o, "a command is missing");
-  option_values_set_defaults(o);
+  set_defaults(o);
   const struct command_entry *command = options_command(o->command);
   if (o->n_operands < command->least) {
     const char *missing = command->operands;

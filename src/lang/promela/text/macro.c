@@ -124,7 +124,7 @@ static const struct promela_token *operand(struct builder *b, const struct prome
                                            bool as_written, uint32_t *n) {
   const uint32_t i = parameter_of(b->macro, token);
   *n = 1;
-  if (i == UINT32_MAX)
+  if (i == UINT32_MAX || b->arguments->raw == NULL) /* a macro without parentheses has none */
     return token;
   struct promela_tokens *raw = &b->arguments->raw[i];
   struct promela_tokens *expanded = &b->arguments->expanded[i];
