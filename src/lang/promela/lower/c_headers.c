@@ -31,8 +31,8 @@ bool embedded_is_include(const struct embedded_word *w) {
 
 /* The name between the quotes or angle brackets of a directive. NULL if a macro gives it. */
 static const char *file_name(struct promela_lower *l, const struct embedded_word *w) {
-  const char *at = embedded_skip(w->next);
-  at = *w->next == '"' ? w->next : at;
+  /* embedded_skip() would take a quoted name for a string, and skip it. */
+  const char *at = *w->next == '"' ? w->next : embedded_skip(w->next);
   if (*at != '"' && *at != '<')
     return NULL;
   return arena_text(l->arena, at + 1, strcspn(at + 1, "\">\n"));
@@ -64,9 +64,12 @@ static bool is_system_header(struct promela_lower *l, const char *name) {
          search(l, name) == NULL;
 }
 
+/* Before revision 3, only a quoted name counted. promela_revised() records that the revision
+ * affects this model, so it is called last. */
 bool embedded_includes_own_file(struct promela_lower *l, const struct embedded_word *w) {
-  return *w->next == '"' ||
-         (!is_system_header(l, file_name(l, w)) && promela_revised(l->model));
+  if (*w->next == '"')
+    return true;
+  return !is_system_header(l, file_name(l, w)) && promela_revised(l->model);
 }
 
 /* ---- reading ---- */
@@ -76,6 +79,28 @@ struct reader {
   bool is_global;
   void (*note)(struct promela_lower *, const char *, bool is_global);
 };
+
+/* The file that a directive names. */
+struct include {
+  const char *path; /* NULL for a system header, and if the file is not found */
+  bool is_beside;   /* its name is quoted, and it was found from the including file */
+  bool is_system;
+};
+
+static struct include resolve_include(struct promela_lower *l, const struct embedded_word *w,
+                                      const char *includer) {
+  const char *name = file_name(l, w);
+  if (name == NULL)
+    return (struct include){.path = NULL};
+  if (*w->next == '"') {
+    const char *path = path_beside(l, includer, name);
+    if (access(path, F_OK) == 0)
+      return (struct include){.path = path, .is_beside = true};
+  }
+  if (is_system_header(l, name))
+    return (struct include){.is_system = true};
+  return (struct include){.path = search(l, name)};
+}
 
 /* A file that is read so becomes a source of the model's arena, and so a part of its hash. It
  * is read as exact bytes or cleaned, like the others. NULL if there is no such file. */
@@ -106,32 +131,35 @@ static bool enter(struct promela_lower *l, const char *path) {
   return true;
 }
 
+/* Enters the file, and returns whether to read it. Each file is read once, except that one
+ * which was read unhashed is read again when it must become a part of the hash. */
+static bool must_read(struct promela_lower *l, const char *path, bool hashes) {
+  const bool is_new = enter(l, path);
+  const bool needs_hash_now = hashes && source_of_name(l->arena, path) == NULL;
+  return is_new || needs_hash_now;
+}
+
 /* A trail does not record -I, so the hash covers only the files that are reached from the model
  * through quoted names beside the including file (`is_hashed`). */
-static void read_included(const struct reader *r, const char *text, const char *beside,
+static void read_included(const struct reader *r, const char *text, const char *includer,
                           uint32_t depth, bool is_hashed) {
   struct promela_lower *l = r->l;
   for (struct embedded_word w = {.at = text}; embedded_next_word(&w);) {
     if (!embedded_is_include(&w))
       continue;
-    const char *name = file_name(l, &w), *path = NULL;
-    if (name != NULL && *w.next == '"')
-      path = path_beside(l, beside, name);
-    const bool is_beside = path != NULL && access(path, F_OK) == 0;
-    if (!is_beside && is_system_header(l, name))
+    const struct include file = resolve_include(l, &w, includer);
+    if (file.is_system)
       continue;
-    if (!is_beside && name != NULL)
-      path = search(l, name);
-    const bool hashes = is_hashed && is_beside && embedded_is_word(&w, "include");
-    if (path != NULL && !enter(l, path) && (!hashes || source_of_name(l->arena, path) != NULL))
+    const bool hashes = is_hashed && file.is_beside && embedded_is_word(&w, "include");
+    if (file.path != NULL && !must_read(l, file.path, hashes))
       continue;
-    const char *included = path == NULL || depth == MAX_DEPTH ? NULL
-                           : hashes                           ? read_hashed(l, path)
-                                                              : read_unhashed(l, path);
+    const char *included = NULL;
+    if (file.path != NULL && depth < MAX_DEPTH)
+      included = hashes ? read_hashed(l, file.path) : read_unhashed(l, file.path);
     l->has_unread_c |= included == NULL || embedded_is_word(&w, "include_next");
     if (included != NULL) {
       r->note(l, included, r->is_global);
-      read_included(r, included, path, depth + 1, hashes);
+      read_included(r, included, file.path, depth + 1, hashes);
     }
   }
 }

@@ -9,8 +9,11 @@
  * reach it through a pointer.
  *
  * C code works on a copy of the variables that it accesses, so each fragment needs a list of
- * them. A first scan marks the globals that C may assign, before IR variables are created; a
- * second one makes the lists.
+ * their *views* (struct ir_view), which describe them as C sees them. A first scan marks the
+ * globals that C may assign, before IR variables are created; a second one makes the lists.
+ *
+ * promela_revised() and lower_revised() record that a revision affects this model, so they are
+ * always the last operand of a condition.
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -37,6 +40,17 @@ static bool is_frame(const struct embedded_word *w, const struct lower_frame *f)
          memcmp(w->at + 1, name, w->length - 1) == 0;
 }
 
+/* If the word is Pn, Spin's name for the type of the locals of proctype n, that frame; else
+ * NULL. */
+static const struct lower_frame *frame_of_type(const struct promela_lower *l,
+                                               const struct embedded_word *w) {
+  if (w->length < 2 || w->at[0] != 'P')
+    return NULL;
+  char *end = NULL;
+  const unsigned long n = strtoul(w->at + 1, &end, 10);
+  return end == w->at + w->length && n < l->model->proctypes.n ? &l->frame[n] : NULL;
+}
+
 const char *embedded_frame_name(const struct lower_frame *f) {
   return f->proctype->kind == PROMELA_INIT ? "init" : f->proctype->name;
 }
@@ -57,57 +71,97 @@ static bool may_be_other(struct promela_lower *l, const struct embedded_word *w,
                              memchr(w->at, '\n', (size_t)(member->at - w->at)) != NULL);
 }
 
+/* Visits the member that follows `w` and `link`, or all members if there is none. Since
+ * revision 3, it also visits all if a macro may change the member, or if the address of _pid is
+ * taken. */
 static void visit_member(struct promela_lower *l, const struct visitor *n,
                          const struct embedded_word *w, const char *link,
                          const struct ir_process *process) {
   struct embedded_word member;
-  bool is_one = member_after(w, link, &member);
-  if (is_one && (may_be_other(l, w, &member) ||
-                 (w->after_ampersand && embedded_is_word(&member, "_pid"))))
-    is_one = !promela_revised(l->model);
+  if (!member_after(w, link, &member)) {
+    n->visit(n->context, process, NULL);
+    return;
+  }
+  const bool may_reach_others =
+      may_be_other(l, w, &member) || (w->after_ampersand && embedded_is_word(&member, "_pid"));
+  const bool visits_all = may_reach_others && promela_revised(l->model);
   member.after_ampersand = w->after_ampersand;
-  n->visit(n->context, process, is_one ? &member : NULL);
+  n->visit(n->context, process, visits_all ? NULL : &member);
 }
 
-/* `last` are the words before `_this`, latest first. Only in `((Pn *)_this)->x`, perhaps with
- * `struct`, is it certain that no more than x is used, and whether a & applies to it. The outer
- * parentheses must not be those of a call. */
-static void visit_this(struct promela_lower *l, struct embedded_word w,
-                       const struct embedded_word last[static 3], const struct visitor *n) {
-  const struct embedded_word *type = last,
-                             *first = last + (last[1].next == type->at &&
-                                                      embedded_is_word(&last[1], "struct")
-                                                  ? 1
-                                                  : 0);
-  char *end = NULL;
-  const unsigned long k = type->at[0] == 'P' ? strtoul(type->at + 1, &end, 10) : 0;
-  const bool is_type =
-      end == type->at + type->length && type->length > 1 && k < l->model->proctypes.n;
-  const bool is_called =
-      first->outer != '\0'
-          ? first->outer == ')' || first->outer == ']'
-          : first[1].length > 0 && !embedded_is_among(&first[1], "return else");
-  const char *cast = type->next;
+/* Whether the first of the opening parentheses before `w` may be that of a call. */
+static bool may_be_in_call(const struct embedded_word *w,
+                           const struct embedded_word *previous) {
+  if (w->outer != '\0')
+    return w->outer == ')' || w->outer == ']';
+  return previous->length > 0 && !embedded_is_among(previous, "return else");
+}
+
+/* A use of `_this`. It is *plain* in `((Pn *)_this)`, perhaps with `struct`, if the outer
+ * parentheses are not those of a call. Only then is it certain that no more than the member
+ * after it is used, and whether a & applies to that. */
+struct this_cast {
+  const struct lower_frame *frame; /* of the Pn before it, or NULL */
+  struct embedded_word whole;      /* `_this`, with `next` and `after_ampersand` of the cast */
+  bool is_plain;
+};
+
+/* `last` are the words before `_this`, latest first. */
+static struct this_cast parse_this_cast(const struct promela_lower *l, struct embedded_word w,
+                                        const struct embedded_word last[static 3]) {
+  const struct embedded_word *type = &last[0];
+  const bool has_struct = last[1].next == type->at && embedded_is_word(&last[1], "struct");
+  const struct embedded_word *first = has_struct ? &last[1] : type;
+  const struct embedded_word *previous = has_struct ? &last[2] : &last[1];
+  const uint32_t min_opened = may_be_in_call(first, previous) ? 3 : 2;
+  const struct lower_frame *frame = frame_of_type(l, type);
   uint32_t closed = 0;
   while (embedded_skip_signs(&w.next, ")"))
     closed++;
-  const bool is_plain = is_type && first->opened >= 2u + (is_called ? 1 : 0) && closed == 1 &&
-                        embedded_skip_signs(&cast, "*)") && cast == w.at;
-  struct embedded_word member;
-  if (n->fragment != NULL && is_type && l->frame[k].process != n->fragment->process &&
-      !(member_after(&w, "->", &member) && embedded_is_word(&member, "_pid")))
-    diag_error(l->diag, n->fragment->span,
-               "P%lu is the type of '%s'; in another process it has only _pid", k,
-               l->frame[k].proctype->name);
   w.after_ampersand = first->after_ampersand;
-  w.next = is_plain ? w.next : "";
-  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++)
-    if (f->process != NULL && (n->fragment == NULL || n->fragment->process == f->process))
-      visit_member(l, n, &w, "->", f->process);
+  const char *after_type = type->next;
+  const bool is_plain = frame != NULL && first->opened >= min_opened && closed == 1 &&
+                        embedded_skip_signs(&after_type, "*)") && after_type == w.at;
+  return (struct this_cast){.frame = frame, .whole = w, .is_plain = is_plain};
 }
 
-/* Calls the visitor for each use of a variable in the text. A file of the user and a pasted
- * word count as uses of all globals (i == 0) and of all locals of every proctype. */
+/* Reports a cast to the type of another process, unless only _pid is used. */
+static void check_this_cast(struct promela_lower *l, const struct this_cast *cast,
+                            const struct ir_fragment *fragment) {
+  if (fragment == NULL || cast->frame == NULL || cast->frame->process == fragment->process)
+    return;
+  struct embedded_word member;
+  if (member_after(&cast->whole, "->", &member) && embedded_is_word(&member, "_pid"))
+    return;
+  diag_error(l->diag, fragment->span,
+             "P%lu is the type of '%s'; in another process it has only _pid",
+             (unsigned long)(cast->frame - l->frame), cast->frame->proctype->name);
+}
+
+/* `_this` stands for the locals of each proctype that may run the text. */
+static void visit_this(struct promela_lower *l, struct embedded_word w,
+                       const struct embedded_word last[static 3], const struct visitor *n) {
+  const struct this_cast cast = parse_this_cast(l, w, last);
+  check_this_cast(l, &cast, n->fragment);
+  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++) {
+    if (f->process == NULL || (n->fragment != NULL && n->fragment->process != f->process))
+      continue;
+    if (cast.is_plain)
+      visit_member(l, n, &cast.whole, "->", f->process);
+    else
+      n->visit(n->context, f->process, NULL);
+  }
+}
+
+/* Visits all globals, and all locals of every proctype. */
+static void visit_all(const struct promela_lower *l, const struct visitor *n) {
+  n->visit(n->context, NULL, NULL);
+  for (uint32_t i = 0; i < l->model->proctypes.n; i++)
+    n->visit(n->context, l->frame[i].process, NULL);
+}
+
+/* Calls the visitor for each use of a variable in the text. A file of the user counts as a use
+ * of all variables, and since revision 3 so does a pasted word. */
 static void scan(struct promela_lower *l, const char *text, const struct visitor *n) {
   struct embedded_word w = {.at = text, .next = text}, last[3] = {w, w, w};
   for (; embedded_next_word(&w); last[2] = last[1], last[1] = last[0], last[0] = w) {
@@ -119,8 +173,7 @@ static void scan(struct promela_lower *l, const char *text, const struct visitor
       visit_this(l, w, last, n);
     if ((embedded_is_include(&w) && embedded_includes_own_file(l, &w)) ||
         (embedded_is_pasted(&w) && promela_revised(l->model)))
-      for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
-        n->visit(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
+      visit_all(l, n);
     const struct promela_variable *global = embedded_name_of(l, &w)->global;
     if (global != NULL && l->is_in_c[global->index])
       n->visit(n->context, NULL, &w);
@@ -135,17 +188,15 @@ static void scan(struct promela_lower *l, const char *text, const struct visitor
 /* If the word is Pn in `(Pn *)_this)->x`, where x is not _pid, the frame of that type. */
 static const struct lower_frame *cast_frame(const struct promela_lower *l,
                                             const struct embedded_word *w) {
-  char *end = NULL;
-  const unsigned long k = *w->at == 'P' ? strtoul(w->at + 1, &end, 10) : 0;
+  const struct lower_frame *frame = frame_of_type(l, w);
   struct embedded_word self = {.at = w->next}, member;
-  if (w->length < 2 || end != w->at + w->length || k >= l->model->proctypes.n ||
-      !embedded_skip_signs(&self.at, "*)") || !embedded_is_letter(*self.at) ||
+  if (frame == NULL || !embedded_skip_signs(&self.at, "*)") || !embedded_is_letter(*self.at) ||
       !embedded_next_word(&self) || !embedded_is_word(&self, "_this"))
     return NULL;
   const bool is_local = embedded_skip_signs(&self.next, ")") &&
                         member_after(&self, "->", &member) &&
                         !embedded_is_word(&member, "_pid");
-  return is_local && l->frame[k].process != NULL ? &l->frame[k] : NULL;
+  return is_local && frame->process != NULL ? frame : NULL;
 }
 
 static bool is_frame_of_pid(const struct promela_lower *l, const struct embedded_word *w) {
@@ -221,6 +272,7 @@ static bool may_escape(struct promela_lower *l, const struct ir_view *v,
   const char *array = strchr(v->path, '[');
   if (array != NULL && *member->next == '[')
     array = strchr(array + 1, '[');
+  /* Before revision 3, the view did not escape in these two cases. */
   return (array != NULL || l->hides_c_addresses) && promela_revised(l->model);
 }
 
@@ -246,32 +298,54 @@ static bool list_view(struct view_marker *n, struct ir_view *v) {
   return true;
 }
 
-/* A visitor that lists the mentioned views, or outside processes sets `always_copied`, and
- * records which of them escape. `claim_count` is the variable that adds a running claim to
- * now._nr_pr, or NULL. */
-static void mark_views(void *context, const struct ir_process *process,
-                       const struct embedded_word *member) {
-  struct view_marker *n = context;
-  struct ir_embedded *c = n->l->ir.embedded;
-  if (n->fragment != NULL && process != NULL && process != n->fragment->process)
+/* Lists a mentioned view, or outside processes sets `always_copied`, and records whether it
+ * escapes. Before revision 1, none did. */
+static void mark_view(struct view_marker *n, struct ir_view *v,
+                      const struct embedded_word *member) {
+  const struct ir_process *owner = v->variable->owner;
+  if (n->fragment == NULL) {
+    v->always_copied = true;
+  } else if (owner == NULL || owner == n->fragment->process) {
+    const bool is_new = list_view(n, v);
+    if (is_new && member != NULL)
+      warn_of_namesakes(n, v);
+  }
+  v->escapes |= may_escape(n->l, v, member) && lower_revised(n->l, IR_REVISION_1);
+}
+
+/* Rejects a fragment's mention of another proctype's locals. If it mentions now._nr_pr, creates
+ * the variable that adds a running claim to that. */
+static void note_mention(const struct view_marker *n, const struct ir_process *process,
+                         const struct embedded_word *member) {
+  if (process != NULL && process != n->fragment->process)
     diag_error(n->l->diag, n->fragment->span,
                "P%s is only known in steps of the process type %s", process->name,
                process->name);
-  if (process == NULL && member != NULL && embedded_is_word(member, "_nr_pr") &&
-      n->fragment != NULL)
-    c->claim_count = lower_claim_count(n->l, n->fragment->span);
+  if (process == NULL && member != NULL && embedded_is_word(member, "_nr_pr"))
+    n->l->ir.embedded->claim_count = lower_claim_count(n->l, n->fragment->span);
+}
+
+/* A visitor that marks the mentioned views. */
+static void mark_views(void *context, const struct ir_process *process,
+                       const struct embedded_word *member) {
+  struct view_marker *n = context;
+  const struct ir_embedded *c = n->l->ir.embedded;
+  if (n->fragment != NULL)
+    note_mention(n, process, member);
   const struct embedded_name *name = member == NULL ? NULL : embedded_name_of(n->l, member);
   for (uint32_t i = 0; i < (name == NULL ? c->views.n : name->views.n); i++) {
     struct ir_view *v = name == NULL ? c->views.at[i] : name->views.at[i];
-    if (v->variable->owner != process)
-      continue;
-    if (n->fragment == NULL)
-      v->always_copied = true;
-    else if ((process == NULL || process == n->fragment->process) && list_view(n, v) &&
-             member != NULL)
-      warn_of_namesakes(n, v);
-    v->escapes |= may_escape(n->l, v, member) && lower_revised(n->l, IR_REVISION_1);
+    if (v->variable->owner == process)
+      mark_view(n, v, member);
   }
+}
+
+static uint32_t count_escapes(const struct ir_embedded *c) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < c->views.n; i++)
+    if (c->views.at[i]->escapes)
+      n++;
+  return n;
 }
 
 /* Lists the views that each fragment from `first` on may access: all that escape, and those of
@@ -282,13 +356,10 @@ static bool resolve_fragments(struct promela_lower *l, uint32_t first) {
   const struct ir_fragment **named_by =
       ARENA_ARRAY(l->arena, c->views.n, const struct ir_fragment *);
   struct views common = {0};
-  uint32_t escapes = 0;
-  for (uint32_t i = 0; i < c->views.n; i++) {
-    if (c->views.at[i]->escapes)
-      escapes++;
+  const uint32_t escapes_before = count_escapes(c);
+  for (uint32_t i = 0; i < c->views.n; i++)
     if (c->views.at[i]->escapes || c->views.at[i]->always_copied)
       *ARENA_PUSH(l->arena, &common) = c->views.at[i];
-  }
   for (uint32_t k = first; k < c->fragments.n; k++) {
     struct ir_fragment *fragment = c->fragments.at[k];
     struct view_marker marker = {l, fragment, named_by, {0}};
@@ -304,10 +375,7 @@ static bool resolve_fragments(struct promela_lower *l, uint32_t first) {
     fragment->view = marker.named.at;
     fragment->n_views = marker.named.n;
   }
-  for (uint32_t i = 0; i < c->views.n; i++)
-    if (c->views.at[i]->escapes)
-      escapes--;
-  return escapes != 0;
+  return count_escapes(c) != escapes_before;
 }
 
 /* An address taken in a later fragment affects the earlier ones, so they are resolved again. */
@@ -326,10 +394,12 @@ void lower_resolve_c(struct promela_lower *l) {
 void embedded_mark_global_uses(struct promela_lower *l) {
   struct view_marker marker = {.l = l};
   const struct visitor names = {mark_views, &marker, NULL};
-  for (uint32_t i = 0; i < l->model->c_globals.n; i++)
-    for (uint32_t k = 0; k < 3; k++)
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
+    const size_t n_texts = sizeof l->model->c_globals.at->text / sizeof(const char *);
+    for (size_t k = 0; k < n_texts; k++)
       if (l->model->c_globals.at[i].text[k] != NULL)
         scan(l, l->model->c_globals.at[i].text[k], &names);
+  }
   if (l->c_options != NULL)
     scan(l, l->c_options, &names);
   for (uint32_t i = 0; l->ir.embedded->needs_cc && i < l->model->globals.n; i++) {

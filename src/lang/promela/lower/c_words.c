@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+/* True for each character of an identifier, so also for a digit. */
 bool embedded_is_letter(char c) {
   return isalnum((unsigned char)c) || c == '_';
 }
@@ -25,18 +26,21 @@ static const char *skip_literal(const char *at) {
   return *at == quote ? at + 1 : at;
 }
 
+/* Skips the backslash at `at`, and the end of the line if that follows it. */
+static const char *skip_line_splice(const char *at) {
+  at++;
+  if (*at == '\r')
+    at++;
+  return *at == '\n' ? at + 1 : at;
+}
+
 const char *embedded_skip(const char *at) {
   for (;;) {
     const char *end = skip_literal(at);
-    if (end == at && *at == '\\') {
-      end++;
-      if (*end == '\r')
-        end++;
-      if (*end == '\n')
-        end++;
-    } else if (end == at && *at != '\n' && isspace((unsigned char)*at)) {
-      end++;
-    }
+    if (*at == '\\')
+      end = skip_line_splice(at);
+    else if (*at != '\n' && isspace((unsigned char)*at))
+      end = at + 1;
     if (end == at)
       return at;
     at = end;
@@ -45,11 +49,10 @@ const char *embedded_skip(const char *at) {
 
 /* Advances to the next identifier or number outside comments and literals. */
 bool embedded_next_word(struct embedded_word *w) {
-  const char *at = w->at + w->length;
   w->before = w->outer = '\0';
   w->opened = 0;
   w->after_ampersand = false;
-  while (*(at = embedded_skip(at)) != '\0') {
+  for (const char *at = embedded_skip(w->at + w->length); *at != '\0'; at = embedded_skip(at)) {
     if (*at == '\n') { /* the line may be a directive that ends in a number, such as 1. */
       w->before = w->before == '.' ? '\0' : w->before;
       at++;
@@ -57,6 +60,7 @@ bool embedded_next_word(struct embedded_word *w) {
       w->before = *at++;
       w->opened++;
     } else if (!embedded_is_letter(*at)) {
+      /* The second & of && takes back the first. */
       w->after_ampersand = *at == '&' && !(w->after_ampersand && at[-1] == '&');
       w->before = w->outer = *at++;
       if (w->before == '%' && *at == ':') { /* the digraph of # */
@@ -82,17 +86,20 @@ bool embedded_is_word(const struct embedded_word *w, const char *name) {
 }
 
 bool embedded_is_among(const struct embedded_word *w, const char *names) {
-  for (size_t n; *names != '\0'; names += n + (names[n] == ' ' ? 1 : 0)) {
-    n = strcspn(names, " ");
+  while (*names != '\0') {
+    const size_t n = strcspn(names, " ");
     if (n == w->length && memcmp(names, w->at, n) == 0)
       return true;
+    names += names[n] == ' ' ? n + 1 : n;
   }
   return false;
 }
 
+/* The operator may also have a backslash between its signs, or be written as a digraph. */
 bool embedded_is_pasted(const struct embedded_word *w) {
   const char *at = embedded_skip(w->next);
-  return (*at == '#' && at[1 + (at[1] == '\\' ? 1 : 0)] == '#') || strncmp(at, "%:%:", 4) == 0;
+  return strncmp(at, "##", 2) == 0 || strncmp(at, "#\\#", 3) == 0 ||
+         strncmp(at, "%:%:", 4) == 0;
 }
 
 bool embedded_has_name(const char *text) {
