@@ -13,7 +13,6 @@
 /* The id of a frame is its thread's, plus THREADS for each frame above it. */
 enum { THREADS = 1 << 17 };
 
-/* A reference to variables is SCOPES * frame + scope. */
 enum scope {
   SCOPE_CHANGED,
   SCOPE_PARAMETERS,
@@ -23,6 +22,21 @@ enum scope {
   SCOPE_PROPOSITIONS,
   SCOPES
 };
+
+/* A reference to variables is SCOPES * frame + scope. The client may send any number for either
+ * a frame or a reference, so the masks keep the product from overflowing, and the remainder
+ * from being negative. */
+static json_int_t reference_of(json_int_t frame, enum scope scope) {
+  return SCOPES * (frame & INT32_MAX) + scope;
+}
+
+static enum scope referenced_scope(json_int_t reference) {
+  return (enum scope)((reference & INT64_MAX) % SCOPES);
+}
+
+static json_int_t referenced_frame(json_int_t reference) {
+  return reference / SCOPES;
+}
 
 /* The one thread of a state without processes. */
 static const struct ts_waiter whole_run = {.process = "run"};
@@ -128,18 +142,29 @@ struct frame {
   const struct ts_call *call; /* NULL in the body of the process */
 };
 
-static struct frame top_frame(struct debug_view *v, const struct ts_waiter *p) {
-  const struct recording *r = v->recording;
-  const struct ts_mover *mover = focused_mover(v);
-  const uint32_t fault = v->position == r->n_steps ? r->edge[v->position].fault : TS_NONE;
-  if (mover != NULL && strcmp(steps_mover(r->shape, mover), p->process) != 0)
-    mover = part_of(v->recording, p->process, v->position + (v->position < r->n_steps ? 1 : 0));
-  else if (mover != NULL && mover->call == NULL && fault < r->shape->n_faults &&
-           r->shape->fault[fault].position.file != NULL)
-    return (struct frame){p->process, r->shape->fault[fault].position, NULL};
+/* The frame at the mover's statement, or if it is NULL, where the process waits. */
+static struct frame frame_at(const struct ts_waiter *p, const struct ts_mover *mover) {
   if (mover == NULL)
     return (struct frame){p->process, p->position, p->n_blocked > 0 ? p->blocked->call : NULL};
   return (struct frame){p->process, mover->position, mover->call};
+}
+
+/* A process is shown at its statement in the step of focused_mover(), if it has one. At the end
+ * of the run, the focused process is shown at its fault, unless it is within a call. */
+static struct frame top_frame(struct debug_view *v, const struct ts_waiter *p) {
+  const struct recording *r = v->recording;
+  const struct ts_mover *focused = focused_mover(v);
+  if (focused == NULL)
+    return frame_at(p, NULL);
+  if (strcmp(steps_mover(r->shape, focused), p->process) != 0) {
+    const uint32_t step = v->position < r->n_steps ? v->position + 1 : v->position;
+    return frame_at(p, part_of(v->recording, p->process, step));
+  }
+  const uint32_t fault = v->position == r->n_steps ? r->edge[v->position].fault : TS_NONE;
+  if (focused->call == NULL && fault < r->shape->n_faults &&
+      r->shape->fault[fault].position.file != NULL)
+    return (struct frame){p->process, r->shape->fault[fault].position, NULL};
+  return frame_at(p, focused);
 }
 
 static struct frame caller_of(struct frame f) {
@@ -200,12 +225,12 @@ json_t *view_stack(struct debug_view *v, json_int_t thread, json_int_t first,
 /* ---- variables ---- */
 
 json_t *view_scopes(struct debug_view *v, json_int_t frame) {
-  static const char *const name[] = {"Changed by the last step",
-                                     "Parameters",
-                                     "Locals",
-                                     "Globals",
-                                     "Channels",
-                                     "Propositions"};
+  static const char *const name[SCOPES] = {[SCOPE_CHANGED] = "Changed by the last step",
+                                           [SCOPE_PARAMETERS] = "Parameters",
+                                           [SCOPE_LOCALS] = "Locals",
+                                           [SCOPE_GLOBALS] = "Globals",
+                                           [SCOPE_CHANNELS] = "Channels",
+                                           [SCOPE_PROPOSITIONS] = "Propositions"};
   const struct recording *r = v->recording;
   const char *caveat = v->position == r->n_steps && r->caveat != NULL ? r->caveat : "";
   json_t *scopes = json_array();
@@ -217,7 +242,7 @@ json_t *view_scopes(struct debug_view *v, json_int_t frame) {
       json_array_append_new(scopes,
                             json_pack("{ss+ sI sb}", "name", name[i],
                                       i == SCOPE_CHANGED ? "" : caveat, "variablesReference",
-                                      SCOPES * (frame & INT32_MAX) + i, "expensive", 0));
+                                      reference_of(frame, (enum scope)i), "expensive", 0));
   return json_pack("{so}", "scopes", scopes);
 }
 
@@ -291,9 +316,28 @@ static void add_parameters(struct debug_view *v, json_int_t frame, json_t *list)
   }
 }
 
+/* True if the scope lists this value of the state as it is. */
+static bool belongs_to(const struct debug_view *v, enum scope scope, const struct frame *f,
+                       const struct value *value, const char *label) {
+  switch (scope) {
+  case SCOPE_LOCALS:
+    return local_name(label, f->process) != NULL && is_within(f->call, value->variable->call);
+  case SCOPE_GLOBALS:
+    return value->channel == NULL && !is_local(v, label);
+  case SCOPE_CHANNELS:
+    return value->channel != NULL;
+  case SCOPE_CHANGED:
+  case SCOPE_PARAMETERS:
+  case SCOPE_PROPOSITIONS:
+  case SCOPES:
+    break;
+  }
+  return false;
+}
+
 json_t *view_variables(struct debug_view *v, json_int_t reference) {
-  const enum scope scope = (enum scope)((reference & INT64_MAX) % SCOPES);
-  const struct frame frame = frame_of(v, reference / SCOPES);
+  const enum scope scope = referenced_scope(reference);
+  const struct frame frame = frame_of(v, referenced_frame(reference));
   const char *process = frame.process;
   json_t *list = json_array();
   struct value value;
@@ -302,20 +346,16 @@ json_t *view_variables(struct debug_view *v, json_int_t reference) {
     if (!read_value(v, v->position, i, &value))
       continue;
     const struct value_name label = value_label(value.scope, value_name(&value).at);
-    const char *local = local_name(label.at, process);
     if (scope == SCOPE_CHANGED)
       add_change(v, i, &value, list);
-    else if (scope == SCOPE_LOCALS
-                 ? local != NULL && is_within(frame.call, value.variable->call)
-             : value.channel != NULL ? scope == SCOPE_CHANNELS
-                                     : scope == SCOPE_GLOBALS && !is_local(v, label.at))
-      add_variable(list, scope == SCOPE_LOCALS ? local : label.at,
+    else if (belongs_to(v, scope, &frame, &value, label.at))
+      add_variable(list, scope == SCOPE_LOCALS ? local_name(label.at, process) : label.at,
                    rpc_text("%s", value_text(&value).at));
   }
   if (scope == SCOPE_LOCALS && process_named(v, process) != NULL)
     add_waits(v, process_named(v, process), list);
   if (scope == SCOPE_PARAMETERS)
-    add_parameters(v, reference / SCOPES, list);
+    add_parameters(v, referenced_frame(reference), list);
   if (scope == SCOPE_PROPOSITIONS)
     add_propositions(v, list);
   return json_pack("{so}", "variables", list);
@@ -330,15 +370,18 @@ static size_t word_length(const char *at) {
   return n;
 }
 
+enum match { MATCH_NONE, MATCH_UNIQUE, MATCH_AMBIGUOUS };
+
 /* Finds the local of this name that the frame sees, preferring that of the innermost call.
- * Returns how many declarations are equally near, up to 2. Those that repeat a name are listed
- * as NAME:LINE. */
-static uint32_t find_local(const struct debug_view *v, const struct frame *f, const char *word,
-                           struct value *out) {
+ * Declarations that repeat a name are listed as NAME:LINE. Such a name is ambiguous if another
+ * declaration is equally near, or if it is an array or a structure, which print_local() cannot
+ * replace by one value. */
+static enum match find_local(const struct debug_view *v, const struct frame *f,
+                             const char *word, struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
   const struct ts_call *nearest = NULL;
   const size_t n = word_length(word);
-  uint32_t found = 0;
+  enum match found = MATCH_NONE;
   struct value value;
   for (struct value_cursor i = {0}; i.slot < shape->n_slots; value_advance(shape, &i)) {
     if (!read_value(v, v->position, i, &value))
@@ -350,8 +393,9 @@ static uint32_t find_local(const struct debug_view *v, const struct frame *f, co
         !is_within(f->call, call) || !is_within(call, nearest))
       continue;
     const bool is_repeated = value.scope->line > 0;
-    found =
-        is_repeated && ((found > 0 && call == nearest) || strpbrk(local, "[.") != NULL) ? 2 : 1;
+    const bool has_rival = found != MATCH_NONE && call == nearest;
+    const bool has_parts = strpbrk(local, "[.") != NULL;
+    found = is_repeated && (has_rival || has_parts) ? MATCH_AMBIGUOUS : MATCH_UNIQUE;
     nearest = call;
     *out = value;
   }
@@ -370,8 +414,12 @@ static bool is_selected(const struct debug_view *v, const char *begin, const cha
   if (at == begin || at[-1] != ':')
     return at > begin && (at[-1] == '.' || at[-1] == '@');
   at--;
-  for (uint32_t depth = 0; at > begin && (depth > 0 || at[-1] == ']'); at--)
-    depth = depth + (at[-1] == ']' ? 1 : 0) - (at[-1] == '[' ? 1 : 0);
+  for (uint32_t depth = 0; at > begin && (depth > 0 || at[-1] == ']'); at--) {
+    if (at[-1] == ']')
+      depth++;
+    else if (at[-1] == '[')
+      depth--;
+  }
   while (at > begin && word_length(at - 1) > 0)
     at--;
   const size_t n = word_length(at);
@@ -398,11 +446,13 @@ static const char *with_arguments(const struct debug_view *v, const struct ts_ca
 
 /* Writes the qualified form of a local whose declared name has n bytes. No expression can refer
  * to `init` or to a repeated name, so these scalars are replaced by their values. */
-static void print_local(const struct value *local, const char *process, size_t n, bool is_alone,
-                        FILE *out) {
+static void print_local(const struct value *local, const char *process, size_t n,
+                        bool is_whole_expression, FILE *out) {
   const struct value_name name = value_name(local);
   const char *end = name.at + strlen(process) + 1 + n;
-  if (local->scope->line > 0 || (*process == ':' && *end == '\0' && !is_alone))
+  const bool is_repeated = local->scope->line > 0;
+  const bool is_scalar_of_init = *process == ':' && *end == '\0'; /* its name is :init: */
+  if (is_repeated || (is_scalar_of_init && !is_whole_expression))
     fprintf(out, "(%s)", value_text(local).at);
   else
     fprintf(out, "%.*s", (int)(end - name.at), name.at);
@@ -416,12 +466,13 @@ static bool qualify(const struct debug_view *v, const struct frame *f, const cha
   struct value local;
   for (const char *at = text; *at != '\0';) {
     const size_t n = word_length(at);
-    const uint32_t found =
-        n > 0 && !is_selected(v, text, at) ? find_local(v, f, at, &local) : 0;
-    if (found > 1)
+    const bool is_whole_expression = text[n] == '\0'; /* the text is no longer than the word */
+    const enum match found =
+        n > 0 && !is_selected(v, text, at) ? find_local(v, f, at, &local) : MATCH_NONE;
+    if (found == MATCH_AMBIGUOUS)
       return false;
-    if (found > 0)
-      print_local(&local, f->process, n, text[n] == '\0', out);
+    if (found == MATCH_UNIQUE)
+      print_local(&local, f->process, n, is_whole_expression, out);
     else if (p != NULL && p->owner != NULL && n == 4 && memcmp(at, "_pid", n) == 0)
       fprintf(out, "%u", p->owner->pid);
     else
@@ -447,9 +498,12 @@ static json_t *value_named(const struct debug_view *v, const char *name) {
     const struct value_name own = value_name(&value);
     if (own.at[n] == '\0')
       return rpc_text("%s", value_text(&value).at);
-    if ((own.at[n] == '[' || own.at[n] == '.') && count++ < MAX_PARTS)
+    if (own.at[n] != '[' && own.at[n] != '.')
+      continue;
+    count++;
+    if (count <= MAX_PARTS)
       parts = arena_printf(v->arena, "%s, %s = %s", parts, own.at + n, value_text(&value).at);
-    else if (count > MAX_PARTS)
+    else
       parts = arena_printf(v->arena, "%s, …", parts);
   }
   return *parts == '\0' ? NULL : rpc_text("%s", parts + 2);
