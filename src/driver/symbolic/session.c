@@ -19,11 +19,34 @@
 #include <string.h>
 
 static const double PROGRESS_SECONDS = 0.05, JUGGLING_SECONDS = 0.0002;
-enum { RESERVE_PART = 16 }; /* of the budget, for confirming and auditing the answers */
+enum { RESERVE_PART = 16 };     /* of the budget, for confirming and auditing the answers */
+enum { SAFETY_QUESTION = 0 };   /* the engine requires that it comes first */
+enum { MAX_COUNTER_BITS = 32 }; /* a net's counters are not widened beyond this */
 
 /* ---- questions about a net ---- */
 
 enum { NETS_FLAW_QUESTIONS = 2 };
+
+/* How each kind of query becomes a question; of_query() makes its condition. The engine checks
+ * that conditions hold in all states. So a query for "some marking" or "some place" is asked in
+ * the negative: no marking satisfies the condition, or every place can change. */
+static const struct {
+  bool is_answerable;
+  bool has_path;   /* --trail asks the engine for a path */
+  bool is_negated; /* the query is true if the question fails */
+} query_traits[] = {
+    [NET_POSSIBLE] = {.is_answerable = true, .has_path = true, .is_negated = true},
+    [NET_ALWAYS] = {.is_answerable = true, .has_path = true},
+    [NET_BOUND] = {.is_answerable = true},
+    [NET_ONE_SAFE] = {.is_answerable = true},
+    [NET_QUASI_LIVE] = {.is_answerable = true},
+    [NET_STABLE] = {.is_answerable = true, .is_negated = true},
+    [NET_LIVE] = {.is_answerable = true},
+    [NET_STATISTIC] = {.is_answerable = true},
+    [NET_CTL] = {.is_answerable = true},
+    [NET_LTL] = {.is_answerable = false}, /* see add_claim() */
+    [NET_NOT_ANSWERED] = {.is_answerable = false},
+};
 
 /* True if the query is open, and has no claim, whose task would stand for it. An error, such
  * as an unbounded place, would end this engine too. */
@@ -32,26 +55,28 @@ static bool nets_may_answer(const struct job *job, const struct net_query *query
     if (plan_is_for_queries(job->plan, &job->plan->task[i]) && job->task[i].is_done &&
         job->task[i].attempt->result.error.kind != SEARCH_NO_ERROR)
       return false;
-  return query->kind < NET_LTL && query->answer == NET_UNKNOWN && !query->is_withdrawn;
+  return query_traits[query->kind].is_answerable && query->answer == NET_UNKNOWN &&
+         !query->is_withdrawn;
 }
 
 static struct net_conditions conditions_of(const struct session *s) {
   return (struct net_conditions){loaded_net(s->variant->loaded), s->variant->loaded->arena};
 }
 
-static struct ts_condition *before(struct ts_condition *first, struct ts_condition *rest) {
+static struct ts_condition *prepend(struct ts_condition *first, struct ts_condition *rest) {
   first->next = rest;
   return first;
 }
 
+/* E(true U goal): a TS_AND without operands is true. */
 static struct ts_condition *possibly(struct net_conditions c, struct ts_condition *goal) {
-  return stepper_join(c.arena, TS_UNTIL, before(stepper_join(c.arena, TS_AND, NULL), goal));
+  return stepper_join(c.arena, TS_UNTIL, prepend(stepper_join(c.arena, TS_AND, NULL), goal));
 }
 
 static struct ts_condition *initially(struct net_conditions c, struct ts_condition *holds) {
   struct ts_condition *later =
       stepper_join(c.arena, TS_NOT, stepper_join(c.arena, TS_INITIAL, NULL));
-  return stepper_join(c.arena, TS_OR, before(later, holds));
+  return stepper_join(c.arena, TS_OR, prepend(later, holds));
 }
 
 static struct ts_condition *of_formula(struct net_conditions c, const struct net_ctl *f) {
@@ -61,7 +86,7 @@ static struct ts_condition *of_formula(struct net_conditions c, const struct net
   if (f->kind == CTL_TERM)
     return net_condition(c, f->term);
   return stepper_join(c.arena, kind[f->kind],
-                      before(of_formula(c, f->a), f->b == NULL ? NULL : of_formula(c, f->b)));
+                      prepend(of_formula(c, f->a), f->b == NULL ? NULL : of_formula(c, f->b)));
 }
 
 /* For each declared transition, before `rest`: it can still fire, or at least can at first. */
@@ -69,7 +94,7 @@ static struct ts_condition *may_fire(struct net_conditions c, bool is_initial,
                                      struct ts_condition *rest) {
   for (uint32_t i = c.model->net->n_transition_groups; i-- > 0;) {
     struct ts_condition *fires = possibly(c, net_condition_enabled(c, i));
-    rest = before(is_initial ? initially(c, fires) : fires, rest);
+    rest = prepend(is_initial ? initially(c, fires) : fires, rest);
   }
   return rest;
 }
@@ -86,7 +111,7 @@ static struct ts_condition *decides_group(struct net_conditions c,
   struct ts_condition *more =
       stepper_join(c.arena, TS_NOT, net_condition_at_most(c, group, tokens));
   return stepper_join(c.arena, TS_OR,
-                      before(more, net_condition_at_most(c, group, tokens - 1)));
+                      prepend(more, net_condition_at_most(c, group, tokens - 1)));
 }
 
 /* NULL if there is none, or the query is not linear. */
@@ -109,21 +134,26 @@ static struct ts_condition *of_query(struct net_conditions c, const struct net_q
     return net_condition_tokens(c, query->statistic == NET_MAX_IN_PLACE);
   case NET_CTL:
     return initially(c, of_formula(c, query->ctl));
-  default:
+  case NET_QUASI_LIVE:
+  case NET_STABLE:
     for (uint32_t k = 0; k < q->known->of[i].n_left; k++) {
       const uint32_t group = net_queries_undecided(q, i)[k];
-      list = before(initially(c, possibly(c, decides_group(c, query, group))), list);
+      list = prepend(initially(c, possibly(c, decides_group(c, query, group))), list);
     }
     return list;
+  case NET_LTL:
+  case NET_NOT_ANSWERED:
+    break;
   }
+  return NULL;
 }
 
 static enum symbolic_kind kind_of(const struct net_query *query) {
   if (query->kind != NET_STATISTIC)
     return query->kind == NET_BOUND ? SYMBOLIC_MAXIMUM : SYMBOLIC_CONDITIONS;
-  return query->statistic == NET_MARKINGS  ? SYMBOLIC_STATES
-         : query->statistic == NET_FIRINGS ? SYMBOLIC_EVENTS
-                                           : SYMBOLIC_MAXIMUM;
+  if (query->statistic == NET_MARKINGS)
+    return SYMBOLIC_STATES;
+  return query->statistic == NET_FIRINGS ? SYMBOLIC_EVENTS : SYMBOLIC_MAXIMUM;
 }
 
 static void nets_add_queries(struct job *job, struct session *s) {
@@ -132,15 +162,19 @@ static void nets_add_queries(struct job *job, struct session *s) {
     struct net_query *query = &q->query[i];
     if (!nets_may_answer(job, query))
       continue;
-    const struct symbolic_question question = {
-        .kind = kind_of(query),
-        .condition = of_query(conditions_of(s), q, i),
-        .omits_path = query->kind > NET_ALWAYS || !job->plan->o->value[OPTION_TRAIL].given};
+    const struct symbolic_question question = {.kind = kind_of(query),
+                                               .condition = of_query(conditions_of(s), q, i),
+                                               .omits_path =
+                                                   !query_traits[query->kind].has_path ||
+                                                   !job->plan->o->value[OPTION_TRAIL].given};
     if (question.condition != NULL || query->kind != NET_BOUND)
-      session_add(s, question,
-                  (struct session_purpose){
-                      TS_NONE, query, query->kind == NET_STABLE || query->kind == NET_POSSIBLE,
-                      net_technique_is_proof(query->proof), query->ctl});
+      session_add(
+          s, question,
+          (struct session_purpose){.task = TS_NONE,
+                                   .query = query,
+                                   .is_negated = query_traits[query->kind].is_negated,
+                                   .is_simplified = net_technique_is_proof(query->proof),
+                                   .ctl = query->ctl});
   }
 }
 
@@ -162,7 +196,7 @@ static void nets_add_flaws(struct job *job, struct session *s, uint32_t task) {
                                   ? possibly(c, stepper_join(c.arena, TS_INITIAL, NULL))
                                   : NULL;
   list = property & OPTIONS_LIVE ? may_fire(c, false, list) : list;
-  list = property & OPTIONS_SOUND ? before(possibly(c, net_condition_final(c)), list) : list;
+  list = property & OPTIONS_SOUND ? prepend(possibly(c, net_condition_final(c)), list) : list;
   session_add(s, (struct symbolic_question){.kind = SYMBOLIC_CONDITIONS, .condition = list},
               (struct session_purpose){.task = task});
   if (property & OPTIONS_SOUND)
@@ -176,8 +210,9 @@ static void nets_add_flaws(struct job *job, struct session *s, uint32_t task) {
 
 /* ---- the session ---- */
 
+/* True if the claim changes variables, at its start or on an edge. */
 static bool has_variables(const struct ts_shape *shape, const struct claim *claim) {
-  bool changes = claim->first_transient != 0 || ts_notes(shape)->claim_start != 0;
+  bool changes = ts_notes(shape)->claim_start != 0;
   for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
     changes |= claim->edge[i].change != 0;
   return changes;
@@ -188,18 +223,30 @@ bool session_is_invariant(const struct ts_shape *shape, const struct claim *clai
   return !claim->has_cycles && invariant_is(shape, claim);
 }
 
+/* True if the engine can check the claim, as an invariant or as a plain automaton. */
+static bool can_check(const struct ts_shape *shape, const struct claim *claim) {
+  if (session_is_invariant(shape, claim))
+    return true;
+  const bool has_transient_states = claim->first_transient != 0;
+  return claim->goal == NULL && !has_transient_states && !has_variables(shape, claim);
+}
+
+/* True if an explicit search has ended the task for lack of memory, without an error. */
+static bool lacked_memory(const struct job_task *t) {
+  return t->is_done && t->attempt->result.limit == SEARCH_MEMORY &&
+         t->attempt->result.error.kind == SEARCH_NO_ERROR &&
+         !t->attempt->result.stats.sets.is_used;
+}
+
 bool session_may_answer(const struct job *job, uint32_t task) {
   const struct plan *plan = job->plan;
   const struct ts *ts = plan->loaded->ts;
-  const struct claim *claim = plan_claim(plan, &plan->task[task]);
-  const struct job_task *t = &job->task[task];
-  const bool lacked_memory = t->is_done && t->attempt->result.limit == SEARCH_MEMORY &&
-                             t->attempt->result.error.kind == SEARCH_NO_ERROR &&
-                             !t->attempt->result.stats.sets.is_used;
-  return (job_is_open(job, task) || lacked_memory) && ts->stepper != NULL &&
-         &plan->task[task] != plan->beside_queries && plan->task[task].query == NULL &&
-         (claim == NULL || session_is_invariant(ts->shape, claim) ||
-          (claim->goal == NULL && !has_variables(ts->shape, claim)));
+  const struct plan_task *t = &plan->task[task];
+  const struct claim *claim = plan_claim(plan, t);
+  const bool needs_answer = job_is_open(job, task) || lacked_memory(&job->task[task]);
+  const bool serves_queries = t == plan->beside_queries || t->query != NULL;
+  return needs_answer && !serves_queries && ts->stepper != NULL &&
+         (claim == NULL || can_check(ts->shape, claim));
 }
 
 bool session_is_needed(const struct job *job) {
@@ -233,7 +280,7 @@ struct attempt *session_begin(struct job *job, uint32_t task) {
 void session_inform(struct job *job) {
   struct session *s = job->session;
   symbolic_compete(job->symbolic, job->state_cost / SYMBOLIC_WORK_COST);
-  for (uint32_t i = 1; i < s->options.n_questions; i++) {
+  for (uint32_t i = SAFETY_QUESTION + 1; i < s->options.n_questions; i++) {
     const struct session_purpose *p = &s->purpose[i];
     if (p->query != NULL ? p->query->answer != NET_UNKNOWN
                          : p->task == TS_NONE || !session_may_answer(job, p->task))
@@ -320,39 +367,50 @@ static void add_claim(struct job *job, struct session *s, uint32_t task) {
                                        .is_negated = query != NULL && query->inverted});
 }
 
-/* A task of safety that is not needed yet still takes a violation. */
+/* Gives the safety question to a task without a claim, if that is not done or can be reopened.
+ * A task that is not needed yet still takes a violation, but the run remains `is_for_claims`:
+ * it need not decide safety. */
+static void add_safety(struct job *job, struct session *s, uint32_t task) {
+  const struct plan *plan = job->plan;
+  const struct plan_task *t = &plan->task[task];
+  const bool is_wanted = session_may_answer(job, task);
+  if (!is_wanted && job->task[task].is_done)
+    return;
+  s->purpose[SAFETY_QUESTION].task = task;
+  s->options.is_for_claims = !is_wanted;
+  s->options.deadlock_is_error = plan_counts_deadlocks(plan, t, s->variant->loaded->ts->shape);
+  if (plan_needs_components(plan, t))
+    nets_add_flaws(job, s, task);
+}
+
 static void add_questions(struct job *job, struct session *s) {
   const struct plan *plan = job->plan;
   const size_t n = (size_t)plan->n_tasks + plan->queries.n + NETS_FLAW_QUESTIONS + 1;
   s->options.question = s->question =
       ARENA_ARRAY(plan->loaded->arena, n, struct symbolic_question);
   s->purpose = ARENA_ARRAY(plan->loaded->arena, n, struct session_purpose);
-  s->options.is_for_claims = true;
+  s->options.is_for_claims = true; /* unless add_safety() finds that safety is wanted */
   s->options.ignores_properties = plan->queries.n > 0;
   session_add(s, (struct symbolic_question){.kind = SYMBOLIC_SAFETY},
               (struct session_purpose){.task = TS_NONE});
   nets_add_queries(job, s);
-  for (uint32_t i = 0; i < plan->n_tasks; i++)
-    if (session_may_answer(job, i) && plan->task[i].claim != TS_NONE) {
+  for (uint32_t i = 0; i < plan->n_tasks; i++) {
+    const bool has_claim = plan->task[i].claim != TS_NONE;
+    if (has_claim && session_may_answer(job, i))
       add_claim(job, s, i);
-    } else if (plan->task[i].claim == TS_NONE && plan->queries.n == 0 &&
-               (session_may_answer(job, i) || !job->task[i].is_done)) {
-      s->purpose[0].task = i;
-      s->options.is_for_claims = !session_may_answer(job, i);
-      s->options.deadlock_is_error =
-          plan_counts_deadlocks(plan, &plan->task[i], s->variant->loaded->ts->shape);
-      if (plan_needs_components(plan, &plan->task[i]))
-        nets_add_flaws(job, s, i);
-    }
+    else if (!has_claim && plan->queries.n == 0)
+      add_safety(job, s, i);
+  }
 }
 
 bool session_open(struct job *job) {
   const struct plan *plan = job->plan;
   const bool is_tentative = !options_are_symbolic(plan->o);
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
-  struct variant *v = s->variant = variants_take(&job->variants, key_of(job), NULL);
+  struct variant *v = variants_take(&job->variants, key_of(job), NULL);
   if (v == NULL)
     return false;
+  s->variant = v;
   const struct loaded *l = v->loaded;
   if (v->profile == NULL)
     v->profile = profile_open(l->ts->shape, l->budget, plan->o->value[OPTION_PROFILE].given);
@@ -361,7 +419,7 @@ bool session_open(struct job *job) {
   s->options = session_options(job, l);
   s->options.errors_are_limits = loaded_net(l) != NULL &&
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&
-                                 loaded_net(l)->counter_bits < 32;
+                                 loaded_net(l)->counter_bits < MAX_COUNTER_BITS;
   s->options.is_tentative = is_tentative;
   /* An abstraction may hide a vacuous pass. */
   s->options.abstracts = may_abstract(plan) && !plan->o->value[OPTION_FAIL_VACUOUS].given &&
