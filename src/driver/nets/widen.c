@@ -12,11 +12,13 @@ enum {
   FIRST_WORK = 1 << 14, /* for a pump before a search */
   MIN_WORK = 1 << 20,   /* for one after it, */
   WORK_FACTOR = 8,      /* plus this multiple of the search's work */
-  FEW_STATES = 1000     /* state limit of a search whose verdict is known */
+  FEW_STATES = 1000,    /* state limit of a search whose verdict is known */
+  FIRST_BITS = 8,       /* of a counter */
+  MAX_BITS = 32
 };
 
 /* The net, if a counter can overflow and --token-bits does not fix the width; else NULL. */
-static const struct net_model *may_overflow(const struct attempt *a) {
+static const struct net_model *net_to_widen(const struct attempt *a) {
   const struct net_model *net = loaded_net(a->variant->loaded);
   const bool is_fixed = a->plan->o->value[OPTION_TOKEN_BITS].given;
   return net != NULL && !is_fixed && net->shape->n_faults > 0 ? net : NULL;
@@ -43,7 +45,7 @@ static bool may_end_early(const struct attempt *a) {
 }
 
 /* Makes the pump the attempt's error. Its trail is a run of the net alone, even if a claim was
- * checked. */
+ * checked. The result takes over pump->event. */
 static void report(struct attempt *a, const struct pump *pump) {
   struct search_result *r = &a->result;
   budget_free(r->budget, BUDGET_OTHER, r->error.trail.event, r->trail_bytes);
@@ -61,30 +63,52 @@ static void report(struct attempt *a, const struct pump *pump) {
   a->outcome.shape = a->system.base->shape;
 }
 
-bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
-  const struct net_model *net = may_overflow(a);
+/* A pump is known, so the search gets only FEW_STATES to find another error, and that limit is
+ * never reported. Hands the pump's events to the result, or frees them. */
+static bool search_with_known_pump(struct attempt *a, bool is_tentative,
+                                   const struct pump *pump) {
   struct search_result *r = &a->result;
-  struct pump pump = {0};
-  const bool is_known =
-      net != NULL && may_end_early(a) && pump_find(net, FIRST_WORK, deadline, &pump);
-  if (is_known)
-    a->search.limit.states = FEW_STATES;
-  const bool counts = attempt_search(a, is_tentative);
-  if (is_known)
-    a->search.limit.states = 0;
-  if (is_known && r->limit == SEARCH_MAX_STATES)
+  a->search.limit.states = FEW_STATES;
+  const bool is_valid = attempt_search(a, is_tentative);
+  a->search.limit.states = 0;
+  if (r->limit == SEARCH_MAX_STATES)
     r->limit = r->ended_by = SEARCH_NO_LIMIT;
-  const bool is_open =
-      r->error.kind == SEARCH_NO_ERROR && (is_known || r->limit == SEARCH_MEMORY);
-  const bool needs_proof = net != NULL && counts && r->limit != SEARCH_ANSWERED &&
-                           (is_open || r->error.kind == SEARCH_MODEL_ERROR);
-  if (needs_proof &&
-      (is_known ||
-       pump_find(net, MIN_WORK + (is_open ? 0 : WORK_FACTOR * r->work), deadline, &pump)))
+  const bool has_other_error =
+      r->error.kind != SEARCH_NO_ERROR && r->error.kind != SEARCH_MODEL_ERROR;
+  if (is_valid && r->limit != SEARCH_ANSWERED && !has_other_error)
+    report(a, pump);
+  else
+    budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump->event, pump_bytes(pump));
+  return is_valid;
+}
+
+/* Looks for a pump if the search ended at an overflow or ran out of memory. After an overflow,
+ * a pump saves repeating the search with wider counters, so the effort grows with its work. */
+static void look_for_pump_after(struct attempt *a, const struct net_model *net,
+                                double deadline) {
+  const struct search_result *r = &a->result;
+  const bool overflowed = r->error.kind == SEARCH_MODEL_ERROR;
+  const bool lacked_memory = r->error.kind == SEARCH_NO_ERROR && r->limit == SEARCH_MEMORY;
+  if (r->limit == SEARCH_ANSWERED || (!overflowed && !lacked_memory))
+    return;
+  const uint64_t work = MIN_WORK + (overflowed ? WORK_FACTOR * r->work : 0);
+  struct pump pump = {0};
+  if (pump_find(net, work, deadline, &pump))
     report(a, &pump);
-  else if (is_known)
-    budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
-  return counts;
+}
+
+/* Returns whether the result is valid, as attempt_search() does. */
+bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
+  const struct net_model *net = net_to_widen(a);
+  if (net == NULL)
+    return attempt_search(a, is_tentative);
+  struct pump pump = {0};
+  if (may_end_early(a) && pump_find(net, FIRST_WORK, deadline, &pump))
+    return search_with_known_pump(a, is_tentative, &pump);
+  const bool is_valid = attempt_search(a, is_tentative);
+  if (is_valid)
+    look_for_pump_after(a, net, deadline);
+  return is_valid;
 }
 
 bool widen_is_unbounded(const struct net_model *net, uint64_t work, double deadline) {
@@ -99,15 +123,16 @@ bool widen_is_unbounded(const struct net_model *net, uint64_t work, double deadl
 static bool is_unbounded(const struct attempt *a, double deadline) {
   if (a->result.error.kind == SEARCH_UNBOUNDED || a->result.error.kind == SEARCH_MODEL_ERROR)
     return a->result.error.kind == SEARCH_UNBOUNDED;
-  return widen_is_unbounded(may_overflow(a), a->result.work, deadline);
+  return widen_is_unbounded(net_to_widen(a), a->result.work, deadline);
 }
 
-/* A layout size of 0 stands for the initial counters of 8 bits. */
+/* A layout size of 0 stands for counters of FIRST_BITS. */
 uint32_t widen_next_bits(const struct attempt *a) {
-  return a->variant->key.layout_size == 0 ? 16 : 2 * a->variant->key.layout_size;
+  const uint32_t bits = a->variant->key.layout_size;
+  return 2 * (bits == 0 ? FIRST_BITS : bits);
 }
 
 bool widen_is_needed(const struct attempt *a, double deadline) {
-  return may_overflow(a) != NULL && has_overflowed(a) && widen_next_bits(a) <= 32 &&
+  return net_to_widen(a) != NULL && has_overflowed(a) && widen_next_bits(a) <= MAX_BITS &&
          !is_unbounded(a, deadline);
 }
