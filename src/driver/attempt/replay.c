@@ -36,7 +36,9 @@ enum {
   STEPS_PER_TICK = 512,
   MAX_SECONDS = 1,
   MAX_LISTED = 2048, /* events of one state on a cycle; reports take time quadratic in them */
-  ROWS = 256
+  ROWS = 256,        /* scratch rows of a pass, */
+  FEW_ROWS = 8,      /* and if a row has more than LARGE_ROW bytes */
+  LARGE_ROW = 1024
 };
 
 /* One pass over a trail. */
@@ -59,6 +61,22 @@ bool replay_is_needed(const struct replay *r) {
   return r->searched->loaded->model != NULL && (r->searched->loaded->reductions & UNDONE);
 }
 
+/* From read_paths() until locate_paths() drops the paths, the model's choice in an event of
+ * r->trail is no real choice: it is paths_choice(i) for path i, or 0 if the event has no path.
+ * `scale` is as in struct pass. */
+static bool has_path(struct ts_event event, uint32_t scale) {
+  return event.choice >= scale;
+}
+
+static struct ts_path *path_of(const struct replay *r, struct ts_event event, uint32_t scale) {
+  return &r->paths.at[event.choice / scale / 2];
+}
+
+/* The choice of the event with the model's part replaced, and the claim's kept. */
+static uint64_t with_model_choice(struct ts_event event, uint64_t choice, uint32_t scale) {
+  return choice * scale + event.choice % scale;
+}
+
 static int32_t spend_tick(void *context) {
   struct pass *p = context;
   if (p->ticks > 0)
@@ -78,7 +96,7 @@ static bool open_pass(struct pass *p, struct replay *r, const struct ts *ts) {
                      .scale = claim == NULL ? 1 : product_max_edges(claim),
                      .ticks = TICKS + r->n_actions / STEPS_PER_TICK,
                      .deadline = clock_now() + MAX_SECONDS};
-  const uint32_t rows = ts_stride(ts->shape) <= 1024 ? ROWS : 8;
+  const uint32_t rows = ts_stride(ts->shape) <= LARGE_ROW ? ROWS : FEW_ROWS;
   if (!list_open(&p->list, ts->shape, rows + 1, budget_of(r)))
     return false;
   p->state = p->list.batch.rows + rows * p->list.batch.stride;
@@ -121,10 +139,27 @@ static bool add_path(struct replay *r, const struct inside *in) {
   return true;
 }
 
-/* Copies the searched trail, and repeats its cycle if the copy is longer. An event of several
- * steps gets the model's choice 2i + 1 (paths_choice()), where i is the index of its path; all
- * others have choice 0 in the model. inside_read() lists the steps. An action beyond the
- * model's is the product's stutter step. */
+/* If the event has several steps, or is not the model's first choice, records its path and
+ * makes the event refer to it. False if a capacity is exceeded: the 32 bits of a choice, or the
+ * memory for the path. A later choice whose steps cannot be read counts as that too. */
+static bool refer_to_path(struct pass *p, struct inside *in, struct ts_event *event) {
+  const uint64_t reference = with_model_choice(*event, paths_choice(p->r->paths.n), p->scale);
+  const bool is_first_choice = event->choice < p->scale;
+  const bool is_read = inside_read(in, p->ts, p->state, p->length, *event);
+  if (reference > UINT32_MAX)
+    return false;
+  if (!is_read)
+    return is_first_choice;
+  if (is_first_choice && in->n_steps <= 1)
+    return true;
+  if (!add_path(p->r, in))
+    return false;
+  event->choice = (uint32_t)reference;
+  return true;
+}
+
+/* Copies the searched trail with references to its paths, and repeats its cycle if the copy is
+ * longer. An action beyond the model's is the product's stutter step. */
 static enum replay_status read_paths(struct pass *p, struct inside *in,
                                      const struct search_trail *found) {
   struct replay *r = p->r;
@@ -132,15 +167,8 @@ static enum replay_status read_paths(struct pass *p, struct inside *in,
     struct ts_event *event = &r->trail.event[i];
     *event = found->event[i < found->n_events ? i : i - found->n_cycle];
     const struct ts_event searched = *event;
-    if (event->action < p->model->shape->n_actions) {
-      const uint64_t choice = paths_choice(r->paths.n) * p->scale + event->choice % p->scale;
-      const bool is_read = inside_read(in, p->ts, p->state, p->length, searched);
-      const bool has_path = is_read && (in->n_steps > 1 || event->choice >= p->scale);
-      if (choice > UINT32_MAX || (!is_read && event->choice >= p->scale) ||
-          (has_path && !add_path(r, in)))
-        return REPLAY_NO_MEMORY;
-      event->choice = has_path ? (uint32_t)choice : event->choice;
-    }
+    if (event->action < p->model->shape->n_actions && !refer_to_path(p, in, event))
+      return REPLAY_NO_MEMORY;
     if (guard_ends_replay(i) || !advance(p, searched))
       return REPLAY_BROKEN;
     r->last = *p->list.batch.edge;
@@ -181,26 +209,29 @@ static enum replay_status copy_trail(struct replay *r, const struct ts *ts,
 }
 
 /* True if only merging has joined this step of a path to the next one. */
-static bool ends_event(const struct ts_shape *shape, const uint32_t *step) {
+static bool is_joined_by_merging(const struct ts_shape *shape, const uint32_t *step) {
   const struct ts_mover *m = shape->action[step[0]].mover;
   return m->is_merged && m->owner == shape->action[step[1]].mover->owner;
 }
 
 /* Splits the events of the trail at those steps. Returns their new number, and writes them and
- * their paths unless `event` is NULL. */
+ * their paths unless `event` is NULL. Merging is undone only without a claim (replay.h). */
 static uint32_t split_events(const struct replay *r, struct ts_event *event,
                              struct ts_paths *paths) {
+  const struct ts_shape *shape = r->searched->loaded->ts->shape;
   const uint32_t *action = r->paths.action;
+  const uint32_t scale = 1;
   uint32_t n = 0;
   for (const struct ts_event *e = r->trail.event; e < r->trail.event + r->trail.n_events; e++) {
-    const struct ts_path *whole = e->choice == 0 ? NULL : &r->paths.at[e->choice / 2];
-    if (whole == NULL && event != NULL)
-      event[n] = *e;
-    if (whole == NULL)
+    if (!has_path(*e, scale)) {
+      if (event != NULL)
+        event[n] = *e;
       n++;
-    for (uint32_t from = 0, k = 1; whole != NULL && k <= whole->n; k++) {
-      if (k < whole->n &&
-          !ends_event(r->searched->loaded->ts->shape, action + whole->first + k - 1))
+      continue;
+    }
+    const struct ts_path *whole = path_of(r, *e, scale);
+    for (uint32_t from = 0, k = 1; k <= whole->n; k++) {
+      if (k < whole->n && !is_joined_by_merging(shape, action + whole->first + k - 1))
         continue;
       if (event != NULL) {
         event[n] =
@@ -231,7 +262,8 @@ static enum replay_status unmerge(struct replay *r) {
   budget_free(budget_of(r), BUDGET_OTHER, r->trail.event, r->trail_bytes);
   array_free(budget_of(r), BUDGET_OTHER, r->paths.at, r->path_capacity * sizeof *paths.at);
   r->trail.event = event;
-  r->path_capacity = r->trail.n_events = n;
+  r->trail.n_events = n;
+  r->path_capacity = n;
   r->trail_bytes = bytes;
   r->paths = paths;
   return REPLAY_FINE;
@@ -270,21 +302,21 @@ static bool find_fault(struct pass *p, const struct ts *model, const uint8_t *st
  * first such event from path->choice on. A model error and a successor may have the same steps,
  * and only the last event, whose original is r->last, can be a model error. */
 static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *path,
-                        bool is_alone, bool is_last) {
+                        bool keeps_paths, bool is_last) {
   const bool fails = is_last && p->r->last.kind == TS_MODEL_ERROR;
   const uint8_t *state = p->ts == p->model ? p->state : ts_product_system(p->state);
   const uint32_t length = p->length - (uint32_t)(state - p->state);
   struct ts_batch batch = limited_batch(p);
-  batch.tick = is_alone ? guard_tick_overdue : batch.tick;
+  batch.tick = keeps_paths ? guard_tick_overdue : batch.tick;
   path->choice = 0;
-  while (paths_fire(model, state, length, &p->r->paths, path, is_alone, &batch)) {
+  while (paths_fire(model, state, length, &p->r->paths, path, keeps_paths, &batch)) {
     path->choice = batch.edge->event.choice;
     if ((batch.edge->kind == TS_MODEL_ERROR) == fails &&
         (!fails || batch.edge->fault == p->r->last.fault))
       return true;
     path->choice++;
   }
-  return fails && !is_alone && find_fault(p, model, state, length, path);
+  return fails && !keeps_paths && find_fault(p, model, state, length, path);
 }
 
 /* True if the current state has few enough events for a report to list them. */
@@ -296,22 +328,27 @@ static bool can_list(struct pass *p) {
   return events.status == TS_DONE;
 }
 
-/* Finds each path's choice: among the events with its steps if `is_alone`, and otherwise among
- * all of its action. False if that is too much work, or the trail is no run. An event's choice
- * / scale is 2i + 1 for path i, or 0 if it has no path. */
-static bool find_choices(struct pass *p, bool is_alone) {
+/* Finds each path's choice: among the events with its steps if the trail `keeps_paths`, and
+ * otherwise among all of its action. False if that is too much work, or the trail is no run.
+ *
+ * Reports list the events of the states on a cycle. If the search joined paths and the trail
+ * does not keep them, those events may be too many, which also counts as too much work. */
+static bool find_choices(struct pass *p, bool keeps_paths) {
   struct replay *r = p->r;
-  const bool lists = !is_alone && (r->searched->loaded->model->applied & REDUCE_JOIN);
+  const bool may_have_too_many =
+      !keeps_paths && (r->searched->loaded->model->applied & REDUCE_JOIN);
   for (uint32_t i = 0; i < r->trail.n_events; i++) {
     struct ts_event event = r->trail.event[i];
-    if (lists && i >= r->trail.n_events - r->trail.n_cycle && !can_list(p))
+    const bool is_on_cycle = i >= r->trail.n_events - r->trail.n_cycle;
+    if (may_have_too_many && is_on_cycle && !can_list(p))
       return false;
-    if (event.choice >= p->scale) {
-      struct ts_path *path = &r->paths.at[event.choice / p->scale / 2];
-      if (!find_choice(p, r->variant->loaded->ts, path, is_alone, i + 1 == r->trail.n_events))
+    if (has_path(event, p->scale)) {
+      struct ts_path *path = path_of(r, event, p->scale);
+      if (!find_choice(p, r->variant->loaded->ts, path, keeps_paths,
+                       i + 1 == r->trail.n_events))
         return false;
-      if (!is_alone)
-        event.choice = path->choice * p->scale + event.choice % p->scale;
+      if (!keeps_paths)
+        event.choice = (uint32_t)with_model_choice(event, path->choice, p->scale);
     }
     if (guard_ends_replay(i) || !advance(p, event))
       return false;
@@ -348,6 +385,14 @@ static bool open_full(struct replay *r, const struct claim *searched, bool keeps
                            keeps_paths ? &r->paths : NULL) == NULL;
 }
 
+/* Replaces each reference to a path by the choice that was found for it. */
+static void drop_paths(struct replay *r, uint32_t scale) {
+  for (struct ts_event *e = r->trail.event; e < r->trail.event + r->trail.n_events; e++)
+    if (has_path(*e, scale))
+      e->choice = (uint32_t)with_model_choice(*e, path_of(r, *e, scale)->choice, scale);
+  r->paths.n = 0;
+}
+
 /* Finds the events of the paths in the full model. Unless `keeps_paths`, their choices replace
  * the references to paths in the trail, and the paths are dropped. */
 static enum replay_status locate_paths(struct replay *r, const struct claim *searched,
@@ -360,12 +405,8 @@ static enum replay_status locate_paths(struct replay *r, const struct claim *sea
   if (!open_pass(&p, r, r->system.base))
     return REPLAY_NO_MEMORY;
   const bool found = find_choices(&p, keeps_paths);
-  for (uint32_t i = 0; found && !keeps_paths && i < r->trail.n_events; i++) {
-    uint32_t *choice = &r->trail.event[i].choice;
-    if (*choice >= p.scale)
-      *choice = r->paths.at[*choice / p.scale / 2].choice * p.scale + *choice % p.scale;
-  }
-  r->paths.n = found && !keeps_paths ? 0 : r->paths.n;
+  if (found && !keeps_paths)
+    drop_paths(r, p.scale);
   list_free(&p.list);
   return found ? REPLAY_FINE : REPLAY_BROKEN;
 }
@@ -422,10 +463,11 @@ enum replay_status replay_translate(struct replay *r, const struct ts *ts,
                           .found = r->found};
   const enum lift_status lifted =
       r->lift.ts == NULL ? LIFT_NO_MEMORY : lift_trail(&r->lift, found);
-  const enum replay_status status = lifted == LIFT_FINE
-                                        ? translate_run(r, r->lift.ts, &r->lift.trail)
-                                    : lifted == LIFT_BROKEN ? REPLAY_BROKEN
-                                                            : REPLAY_NO_MEMORY;
+  enum replay_status status = REPLAY_NO_MEMORY;
+  if (lifted == LIFT_FINE)
+    status = translate_run(r, r->lift.ts, &r->lift.trail);
+  else if (lifted == LIFT_BROKEN)
+    status = REPLAY_BROKEN;
   lift_close(&r->lift);
   ts_product_close(product);
   return status;
