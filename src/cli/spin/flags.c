@@ -14,13 +14,20 @@
 #include <ctype.h>
 #include <string.h>
 
+enum { MAX_DIGITS = 18 }; /* any such number fits in an int64_t */
+
+/* The number of digits that begin the text; 0 if they are too many. */
 static size_t digits(const char *text) {
   const size_t n = strspn(text, "0123456789");
-  return n < 19 ? n : 0;
+  return n <= MAX_DIGITS ? n : 0;
 }
 
 static bool is_number(const char *text) {
   return digits(text) > 0 && text[digits(text)] == '\0';
+}
+
+static bool is_macro(const struct spin_flag *f) {
+  return f->form == FORM_MACRO || f->form == FORM_MACRO_TEXT || f->form == FORM_MACRO_NUMBER;
 }
 
 /* Given the text after a flag's name, returns its argument, "" if there is none, or NULL if the
@@ -56,13 +63,18 @@ static const char *argument_of(enum spin_form form, const char *rest) {
 static const struct spin_flag *find(const struct spin_flag *f, const char *word,
                                     const char **argument) {
   for (size_t n; f->names != NULL; f++)
-    for (const char *name = f->names; (n = spin_next_name(&name)) > 0; name += n)
-      if (strncmp(word, name, n) == 0 && (*argument = argument_of(f->form, word + n)) != NULL)
+    for (const char *name = f->names; (n = spin_next_name(&name)) > 0; name += n) {
+      if (strncmp(word, name, n) != 0)
+        continue;
+      *argument = argument_of(f->form, word + n);
+      if (*argument != NULL)
         return f;
+    }
   return NULL;
 }
 
-/* -U removes the earlier definitions of a macro. True if there were any. */
+/* -U removes the earlier definitions of a macro. True if there were any. strchr() also
+ * finds the terminator, and so accepts a definition without a value. */
 static bool undefine(struct spin_words *list, const char *option) {
   const size_t length = strlen(option);
   const uint32_t before = list->n;
@@ -146,18 +158,23 @@ static const char *cut_argument(struct spin *s, const char **rest) {
  * arguments that it can follow are accepted. False after a message. */
 static bool read_preprocessor(struct spin *s, const char *word) {
   const char *rest = word + 2, *argument = NULL;
-  if (word[1] == 'P' && !is_c_preprocessor(cut_argument(s, &rest)))
-    return !fail_with(SPIN_FAILED,
-                      "Cairn does not support spin's flag '%.60s': Cairn has its own "
-                      "preprocessor, which stands in for cpp, cc, gcc and clang",
-                      word);
-  for (const char *next; *(next = cut_argument(s, &rest)) != '\0';) {
+  if (word[1] == 'P' && !is_c_preprocessor(cut_argument(s, &rest))) {
+    fail_with(SPIN_FAILED,
+              "Cairn does not support spin's flag '%.60s': Cairn has its own "
+              "preprocessor, which stands in for cpp, cc, gcc and clang",
+              word);
+    return false;
+  }
+  for (const char *next = cut_argument(s, &rest); *next != '\0';
+       next = cut_argument(s, &rest)) {
     const struct spin_flag *f = find(spin_preprocessor_flags, next, &argument);
-    if (f == NULL)
-      return !fail_with(SPIN_FAILED,
-                        "Cairn does not support spin's flag '%.60s': Cairn has its own "
-                        "preprocessor, which does not take '%.60s'",
-                        word, next);
+    if (f == NULL) {
+      fail_with(SPIN_FAILED,
+                "Cairn does not support spin's flag '%.60s': Cairn has its own "
+                "preprocessor, which does not take '%.60s'",
+                word, next);
+      return false;
+    }
     take(s, f, argument);
   }
   return true;
@@ -173,7 +190,24 @@ static bool is_compiled_in(const struct spin_flag *f) {
   for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
     if (f->setting == settings[i])
       return true;
-  return f->form >= FORM_MACRO;
+  return is_macro(f);
+}
+
+static bool needs_number(const struct spin_flag *f, bool is_pan) {
+  return f->form == FORM_MACRO_NUMBER || (f->setting == SPIN_SEED && is_pan) ||
+         f->setting == SPIN_PAN;
+}
+
+/* Adds the words of a flag, from `first` to `last`, to the lists that keep them. */
+static void record_words(struct spin *s, const struct spin_flag *f, bool is_pan,
+                         char *const *first, char *const *last) {
+  if (is_macro(f))
+    spin_add(s, &s->pan_macros, "%s", *first + strlen("-D"));
+  const bool is_kept = is_pan ? is_compiled_in(f) : f->setting != SPIN_RUN;
+  if (!is_kept)
+    return;
+  for (char *const *w = first; w <= last; w++)
+    spin_add(s, is_pan ? &s->compiler_words : &s->own_words, "%s", *w);
 }
 
 /* Reads the flag at **at, and advances *at if it takes the next word. False after a message. */
@@ -182,28 +216,31 @@ static bool read_flag(struct spin *s, char ***at) {
   char **const first = *at;
   const char *word = *first, *argument = NULL;
   const struct spin_flag *f = find(is_pan ? spin_pan_flags : spin_own_flags, word, &argument);
-  if (f == NULL || f->setting == SPIN_REFUSED)
-    return !fail_with(SPIN_FAILED, "Cairn does not support %s's flag '%.60s': %s",
-                      is_pan ? "pan" : "spin", word,
-                      f == NULL ? "cairn spin -- lists those it does" : f->value);
-  if (f->form == FORM_NEXT && (*at)[1] == NULL)
-    return !fail_with(SPIN_FAILED, "%s needs an argument", word);
-  if (f->form == FORM_NEXT)
-    argument = *++*at;
-  if ((f->form == FORM_MACRO_NUMBER || (f->setting == SPIN_SEED && is_pan) ||
-       f->setting == SPIN_PAN) &&
-      !is_number(argument))
-    return !fail_with(SPIN_FAILED, "%s needs a number, not '%.60s'", f->names, argument);
+  if (f == NULL || f->setting == SPIN_REFUSED) {
+    fail_with(SPIN_FAILED, "Cairn does not support %s's flag '%.60s': %s",
+              is_pan ? "pan" : "spin", word,
+              f == NULL ? "cairn spin -- lists those it does" : f->value);
+    return false;
+  }
+  if (f->form == FORM_NEXT) {
+    argument = first[1];
+    if (argument == NULL) {
+      fail_with(SPIN_FAILED, "%s needs an argument", word);
+      return false;
+    }
+    *at = first + 1;
+  }
+  if (needs_number(f, is_pan) && !is_number(argument)) {
+    fail_with(SPIN_FAILED, "%s needs a number, not '%.60s'", f->names, argument);
+    return false;
+  }
   if (f->setting == SPIN_WARNED)
     printf("warning: %.*s has no effect on the search: %s\n", (int)strcspn(word, "="), word,
            f->value);
   if (f->setting == SPIN_PREPROCESSOR && !read_preprocessor(s, word))
     return false;
   take(s, f, argument);
-  if (f->form >= FORM_MACRO)
-    spin_add(s, &s->pan_macros, "%s", word + 2);
-  for (char **w = first; w <= *at && (is_pan ? is_compiled_in(f) : f->setting != SPIN_RUN); w++)
-    spin_add(s, is_pan ? &s->compiler_words : &s->own_words, "%s", *w);
+  record_words(s, f, is_pan, first, *at);
   return true;
 }
 
@@ -227,9 +264,10 @@ bool spin_read_flags(struct spin *s) {
       warn_of_ignored(*at, "is ignored: put flags before any other word");
     else if (**at != '-' && (spin_replays(s) || spin_has(s, SPIN_PROCESS)))
       s->set[SPIN_TRAIL] = *at;
-    else if ((have_ended = **at != '-'))
+    else if (**at != '-') {
+      have_ended = true;
       warn_of_ignored(*at, "is ignored: pan takes only flags");
-    else if (!read_flag(s, &at))
+    } else if (!read_flag(s, &at))
       return false;
   }
   return true;

@@ -4,8 +4,8 @@
 enum { MAX_ORIGINS = 32 }; /* of one side of a token; further ones are ignored */
 
 struct promela_origin {
-  const struct promela_origin *earlier,
-      *outer; /* those of the token, and of the one replaced */
+  const struct promela_origin *earlier; /* the origins that the token had before this one */
+  const struct promela_origin *outer;   /* those of the token that it replaced */
   struct span span;
   bool is_in_macro;
   enum origin_side side;
@@ -19,9 +19,10 @@ struct origin_list {
 
 static struct promela_origin origin_of(const struct promela_token *token,
                                        enum origin_side side) {
-  return (struct promela_origin){
-      NULL, token->origin, origin_spelling(token), token->position.spelled.source != NULL,
-      side, false};
+  return (struct promela_origin){.outer = token->origin,
+                                 .span = origin_spelling(token),
+                                 .is_in_macro = token->position.spelled.source != NULL,
+                                 .side = side};
 }
 
 static void inherit(struct arena *arena, struct promela_token *token,
@@ -68,8 +69,14 @@ struct promela_lexer origin_lexer(struct arena *arena, const struct source *sour
                                 .skipping = true};
 }
 
-/* True if the brackets in the span are balanced, and it neither enters nor leaves a directive.
- */
+static int nesting_change(const struct promela_token *t) {
+  if (t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACE)
+    return 1;
+  return t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACE ? -1 : 0;
+}
+
+/* True if the parentheses and braces in the span are balanced, and it neither enters nor leaves
+ * a directive. No ## may follow it, since its last token would be only a part of a word. */
 static bool is_whole(struct arena *arena, struct span span, bool is_in_macro) {
   struct promela_lexer lexer = origin_lexer(arena, span.source, span.begin);
   for (int depth = 0; depth >= 0;) {
@@ -79,10 +86,7 @@ static bool is_whole(struct arena *arena, struct span span, bool is_in_macro) {
     if (t.newline && t.position.span.begin > span.begin &&
         (is_in_macro || t.kind == PROMELA_T_HASH))
       break;
-    if (t.kind == PROMELA_T_LPAREN || t.kind == PROMELA_T_LBRACE)
-      depth++;
-    else if (t.kind == PROMELA_T_RPAREN || t.kind == PROMELA_T_RBRACE)
-      depth--;
+    depth += nesting_change(&t);
   }
   return false;
 }
@@ -103,6 +107,12 @@ static bool is_one_call(struct arena *arena, struct span span) {
   return t.position.span.end == span.end;
 }
 
+/* True if text lies from `b` to `e` in one source, and both or neither are in a macro. */
+static bool encloses_text(const struct promela_origin *b, const struct promela_origin *e) {
+  return b->span.source == e->span.source && b->span.begin < e->span.end &&
+         b->is_in_macro == e->is_in_macro;
+}
+
 static struct span find(struct arena *arena, const struct promela_token *first,
                         const struct promela_token *last, const struct promela_token *anchor,
                         bool wants_call) {
@@ -115,9 +125,11 @@ static struct span find(struct arena *arena, const struct promela_token *first,
   for (const struct promela_origin *b = begins.at; b < begins.at + begins.n; b++)
     for (const struct promela_origin *e = ends.at; e < ends.at + ends.n; e++) {
       const struct span span = {b->span.source, b->span.begin, e->span.end};
-      if (e->span.source != span.source || span.begin >= span.end ||
-          (wants_call && !(b->is_call && e->is_call && is_one_call(arena, span))) ||
-          b->is_in_macro != e->is_in_macro || !is_whole(arena, span, b->is_in_macro))
+      if (!encloses_text(b, e))
+        continue;
+      if (wants_call && !(b->is_call && e->is_call && is_one_call(arena, span)))
+        continue;
+      if (!is_whole(arena, span, b->is_in_macro))
         continue;
       found = span;
       if (anchor != NULL && span_contains(span, origin_spelling(anchor)))
