@@ -17,6 +17,7 @@
 #include "driver/symbolic/session.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/guard.h"
 #include "base/system/system.h"
 #include "base/terminal.h"
@@ -137,7 +138,8 @@ static void set_options(struct driver *d, const struct options *o) {
 
 static bool load_failed(struct driver *d) {
   d->outcome->reason = d->loaded.why;
-  d->outcome->verdict = d->loaded.status == 3 ? OUTCOME_INCONCLUSIVE : OUTCOME_REJECTED;
+  d->outcome->verdict =
+      d->loaded.status == EXIT_INCONCLUSIVE ? OUTCOME_INCONCLUSIVE : OUTCOME_REJECTED;
   return false;
 }
 

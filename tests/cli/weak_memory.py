@@ -138,8 +138,8 @@ def check_claims_keep_their_sequentially_consistent_counterexamples(t):
 
 
 def check_a_receive_drains_the_buffer_and_a_child_has_its_parents_view(t):
-    t.file("m.pml", CROSSED.replace("FIRST", "c?_").replace("SECOND", "c?_").replace("bit x,", "chan c = [2] of { bit }; bit x,")
-           + "init { c!0; c!0 }")
+    receiving = CROSSED.replace("FIRST", "c?_").replace("SECOND", "c?_")
+    t.file("m.pml", "chan c = [2] of { bit };\n" + receiving + "init { c!0; c!0 }")
     for model in (TSO, PSO, RA):
         t.check("m.pml", *BOTH_ZERO, *model)
     t.file("m.pml", "bit x, ghost;\nproctype Child() { assert(x) }\nactive proctype W() { x = 1; ghost = 1 }\n"

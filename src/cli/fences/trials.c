@@ -62,7 +62,8 @@ static const struct options *options_for(struct fence_search *s, const bool *set
     time->seconds -= clock_now() - s->began;
     time->seconds = time->seconds > MOMENT ? time->seconds : MOMENT;
   }
-  options_give_sources(o, s->arena, *arena_sources(s->loaded.arena));
+  /* A child copies its options, but not this list, before it frees s->arena. */
+  options_give_sources(o, s->loaded.arena, *arena_sources(s->loaded.arena));
   return o;
 }
 

@@ -57,9 +57,10 @@ static struct pending new_pending(const struct weak *w) {
 }
 
 static void set_now(struct buffers *b, const struct pending *from) {
+  static const struct pending_cell none = {0};
   b->now.total = from == NULL ? 0 : from->total;
   for (uint32_t c = 0; c < b->weak->cells.n; c++)
-    b->now.cell[c] = from == NULL ? (struct pending_cell){0} : from->cell[c];
+    b->now.cell[c] = from == NULL ? none : from->cell[c];
 }
 
 /* True if that changes the origin. */
