@@ -74,6 +74,16 @@ byte x;
 chan q = [1] of { byte };
 active proctype P() { accept: x = 1; q!1; q!2; do :: x = 1 - x od }
 """
+SHARING = """
+inline fence() { skip }
+byte x; bit seen;
+active proctype P() { x = 1; x = 2; fence(); x = 3; seen = 1 }
+active proctype Q() { accept: x > 0 }
+"""
+TSO = ["--memory-model", "tso"]
+# The options that refine --memory-model.
+WEAK = [["--fence", "all"], ["--no-fence", "all"], ["--ghost", "x"], ["--strong", "x"], ["--delayed", "seen"],
+        ["--buffer", "1"]]
 
 # An option: what to give, what beside it, and the model.
 CASES = {
@@ -138,6 +148,10 @@ CASES = {
     "--reachable": (["--reachable", "x == 99"], [], MODEL),
     "--profile": (["--profile"], [], MODEL),
     "--token-bits": (["--token-bits", "16"], [], MODEL),
+    "--memory-model": (TSO, [], SHARING),
+    "--find-fences": (["--find-fences"], TSO, SHARING),
+    "--full-buffer": (["--full-buffer", "stop"], [*TSO, "--buffer", "1"], SHARING),
+    **{words[0]: (words, TSO, SHARING) for words in WEAK},
 }
 UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--self-check": "says something of wrong facts only",
           "--expect": "tests/cli/expect.py", "--fail-fast": "tests/cli/expect.py",

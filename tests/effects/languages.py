@@ -13,7 +13,7 @@ import os
 import sys
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from engines import ask, options_of_check  # noqa: E402
+from engines import SHARING, TSO, WEAK, ask, options_of_check  # noqa: E402
 
 DVE = """byte x;
 channel c[1];
@@ -102,6 +102,7 @@ CASES = [
     (["--reachable", "x == 1"], SAFETY, MODELS),
     (["--engine", "symbolic"], SAFETY, {**MODELS, "pnml": STUCK["pnml"]}),
     (["--order", "best:x"], SAFETY + LESS, MODELS),
+    *((words + TSO, [], {**MODELS, "pml": SHARING}) for words in [[], *WEAK, ["--full-buffer", "stop"], ["--find-fences"]]),
 ]
 SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --max-errors --all-trails --keep-going --memory --time --checkpoint --resume
 --max-states --max-depth --trail --json --force --no-parents --seed --quiet --stats --diagnostics --color --help --progress --self-check
