@@ -11,7 +11,8 @@
 
 struct inspection {
   const struct ir_model *model;
-  const char *broken; /* the first broken invariant */
+  bool has_open_lengths; /* the C compiler has yet to give the sizes of `c_state` variables */
+  const char *broken;    /* the first broken invariant */
 };
 
 /* Returns `holds`. */
@@ -34,7 +35,7 @@ static bool has_channel(const struct ir_model *m, const struct ir_channel *c) {
 static void check_variable(struct inspection *in, const struct ir_variable *v,
                            const struct ir_process *owner) {
   require(in, v->owner == owner, "a variable is listed by its owner");
-  require(in, v->is_array ? v->length > 0 : v->length == 1,
+  require(in, v->is_array ? v->length > 0 || in->has_open_lengths : v->length == 1,
           "a scalar has one element, and an array at least one");
   const bool has_type = v->type != NULL && v->type->bits >= 1 && v->type->bits <= 32;
   require(in, has_type, "a variable has a type of 1 to 32 bits");
@@ -314,7 +315,7 @@ static void check_model(struct inspection *in) {
 
 const char *ir_broken_invariant(const struct ir_model *m, const struct ts_shape *shape,
                                 const struct ir_actions *actions) {
-  struct inspection in = {.model = m};
+  struct inspection in = {.model = m, .has_open_lengths = m->embedded != NULL && shape == NULL};
   check_model(&in);
   if (in.broken == NULL && shape != NULL)
     check_slots(&in, shape);
