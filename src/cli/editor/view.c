@@ -467,8 +467,8 @@ static bool qualify(const struct debug_view *v, const struct frame *f, const cha
   for (const char *at = text; *at != '\0';) {
     const size_t n = word_length(at);
     const bool is_whole_expression = text[n] == '\0'; /* the text is no longer than the word */
-    const enum match found =
-        n > 0 && !is_selected(v, text, at) ? find_local(v, f, at, &local) : MATCH_NONE;
+    const bool may_be_local = n > 0 && f->process != NULL && !is_selected(v, text, at);
+    const enum match found = may_be_local ? find_local(v, f, at, &local) : MATCH_NONE;
     if (found == MATCH_AMBIGUOUS)
       return false;
     if (found == MATCH_UNIQUE)
