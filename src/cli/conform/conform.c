@@ -2,6 +2,7 @@
 #include "cli/conform/conform.h"
 
 #include "cli/command.h"
+#include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 #include "driver/output/outputs.h"
 
@@ -143,7 +144,7 @@ static void check_guarded(const struct all_logs *all, uint32_t i) {
 static void write_json(void *context, FILE *out) {
   const struct all_logs *all = context;
   struct json json;
-  runs_begin_json(all->runs, &json, out);
+  json_begin_with_head(&json, out, all->runs->loaded.path);
   json_open_array(&json, "logs", false);
   for (uint32_t i = 1; i <= all->n; i++)
     conformance_write(&all->result[i], &json);

@@ -2,6 +2,7 @@
 #include "cli/cover/cover.h"
 
 #include "cli/command.h"
+#include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 
 #include "base/exit_status.h"
@@ -77,7 +78,7 @@ static void write_goals(const struct cover *c, enum cover_status status, const c
 static void write_json(void *cover, FILE *out) {
   const struct cover *c = cover;
   struct json json;
-  runs_begin_json(c->runs, &json, out);
+  json_begin_with_head(&json, out, c->runs->loaded.path);
   json_put_unsigned(&json, "seed", c->runs->o->value[OPTION_SEED].number);
   json_put_string(&json, "limit", c->limit);
   json_put_bool(&json, "met_error", c->runs->has_met_fault);

@@ -1,6 +1,7 @@
 /* files.c - saves each chosen run as a trail, as its output, and as JSON. See cover.h. */
 #include "cli/cover/cover.h"
 
+#include "cli/common/json_head.h"
 #include "driver/output/outputs.h"
 #include "driver/output/target.h"
 
@@ -70,7 +71,7 @@ static void write_json(const struct cover *c, uint32_t i, FILE *out) {
   const struct cover_run *run = &c->found.at[i];
   const struct search_trail trail = runs_trail(&run->events);
   struct json json;
-  runs_begin_json(c->runs, &json, out);
+  json_begin_with_head(&json, out, c->runs->loaded.path);
   cover_write_run(c, i, &json);
   json_open_array(&json, "covers", false);
   for (const struct cover_hit *hit = run->hits.at; hit < run->hits.at + run->hits.n; hit++)

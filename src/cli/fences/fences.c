@@ -3,6 +3,7 @@
 #include "cli/fences/fences.h"
 
 #include "cli/command.h"
+#include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 #include "options/errors.h"
 #include "options/shell_quote.h"
@@ -143,11 +144,7 @@ static void write_places(const struct fence_search *s, struct json *json, const 
 static void write_json(void *search, FILE *out) {
   const struct fence_search *s = search;
   struct json json;
-  json_begin(&json, out);
-  json_open_object(&json, NULL, false);
-  json_put_unsigned(&json, "format", 1);
-  json_put_string(&json, "cairn", CAIRN_VERSION);
-  json_put_string(&json, "model", s->loaded.path);
+  json_begin_with_head(&json, out, s->loaded.path);
   json_put_string(&json, "verdict", outcome_verdict_name(s->result->verdict));
   json_put_string(&json, "message", sentence_of(s));
   write_places(s, &json, "fences", true, is_present);

@@ -6,6 +6,7 @@
  * A group is a set of slots that read and write sets refer to as a whole.
  */
 #include "cli/command.h"
+#include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 
 #include "base/exit_status.h"
@@ -676,11 +677,7 @@ static void write_object(void *context, FILE *file) {
   struct json json;
   char hash[24];
   snprintf(hash, sizeof hash, "%016llx", (unsigned long long)model->hash);
-  json_begin(&json, file);
-  json_open_object(&json, NULL, false);
-  json_put_unsigned(&json, "format", 1);
-  json_put_string(&json, "cairn", CAIRN_VERSION);
-  json_put_string(&json, "model", f->o->operand[0]);
+  json_begin_with_head(&json, file, f->o->operand[0]);
   json_put_string(&json, "language", model->language);
   json_put_string(&json, "hash", hash);
   json_put_bool(&json, "synchronous", model->synchronous);

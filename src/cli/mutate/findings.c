@@ -1,6 +1,7 @@
 /* findings.c - the report of `cairn mutate`, as text, diagnostics and JSON. See campaign.h. */
 #include "cli/mutate/campaign.h"
 
+#include "cli/common/json_head.h"
 #include "options/errors.h"
 
 #include "base/clock.h"
@@ -225,11 +226,7 @@ void campaign_write_json(void *campaign, FILE *out) {
   const struct campaign *c = campaign;
   const struct scores all = scores_of(c);
   struct json json;
-  json_begin(&json, out);
-  json_open_object(&json, NULL, false);
-  json_put_unsigned(&json, "format", 1);
-  json_put_string(&json, "cairn", CAIRN_VERSION);
-  json_put_string(&json, "model", c->o->operand[0]);
+  json_begin_with_head(&json, out, c->o->operand[0]);
   json_put_string(&json, "verdict", outcome_verdict_name(c->verdict));
   json_put_real(&json, "seconds", clock_now() - c->began);
   json_open_array(&json, "test_lines", true);

@@ -164,14 +164,6 @@ const char *runs_fault_text(const struct runs *r, const struct ts *ts,
                                                  f->position.file, f->position.line);
 }
 
-void runs_begin_json(const struct runs *r, struct json *json, FILE *out) {
-  json_begin(json, out);
-  json_open_object(json, NULL, false);
-  json_put_unsigned(json, "format", 1);
-  json_put_string(json, "cairn", CAIRN_VERSION);
-  json_put_string(json, "model", r->loaded.path);
-}
-
 /* ---- the model ---- */
 
 static void close_replay(struct runs *r) {

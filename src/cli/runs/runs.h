@@ -128,7 +128,4 @@ struct trailfile runs_trailfile(const struct runs *, const struct event_list *,
 /* Describes the fault of an edge, in the model's arena. */
 const char *runs_fault_text(const struct runs *, const struct ts *, const struct ts_edge *);
 
-/* Opens a JSON file's object, with the keys that all have. */
-void runs_begin_json(const struct runs *, struct json *, FILE *);
-
 #endif

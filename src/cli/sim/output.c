@@ -1,5 +1,6 @@
 /* output.c - writes a finished run of `cairn sim` as a message sequence chart, a page or JSON,
  * by replaying its trail. */
+#include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 #include "cli/sim/sim.h"
 #include "cli/trail/display.h"
@@ -131,11 +132,7 @@ static void write_json(void *context, FILE *out) {
                                     [SIM_QUIT] = "quit"};
   const struct search_trail trail = trail_of(s);
   struct json json;
-  json_begin(&json, out);
-  json_open_object(&json, NULL, false);
-  json_put_unsigned(&json, "format", 1);
-  json_put_string(&json, "cairn", CAIRN_VERSION);
-  json_put_string(&json, "model", s->loaded.path);
+  json_begin_with_head(&json, out, s->loaded.path);
   if (s->is_interactive)
     json_put_null(&json, "seed");
   else
