@@ -1,4 +1,5 @@
 """Whole commands of Cairn and Spin, timed by the wall clock."""
+import json
 import os
 import re
 import shutil
@@ -7,6 +8,7 @@ import subprocess
 import tempfile
 import time
 from pathlib import Path
+from typing import Any
 
 
 def timed(command: list[str], model: Path, limit: float) -> tuple[float, int | None, str]:
@@ -30,6 +32,13 @@ def timed(command: list[str], model: Path, limit: float) -> tuple[float, int | N
             except subprocess.TimeoutExpired:
                 os.killpg(process.pid, signal.SIGKILL)
                 return limit, None, ""
+
+
+def answer_in(output: str) -> dict[str, Any] | None:
+    """Cairn's JSON object, among the warnings that it has printed too."""
+    start = output.find('{\n  "format"')
+    answer: dict[str, Any] | None = None if start < 0 else json.JSONDecoder().raw_decode(output, start)[0]
+    return answer
 
 
 def spin_status(output: str) -> int | None:

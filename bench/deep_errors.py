@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """How often the same bitstate and swarm command lines find a deep error, with Spin and with Cairn.
 
-    deep_errors.py [--cairn PROGRAM] [MODEL...]
+    deep_errors.py [--cairn PROGRAM] [--tsv FILE] [MODEL...]
 
 Each model has one error, and far more states than the bit tables hold. The table has, for each kind of command line,
 the runs that found the error with Spin and with Cairn. The exit status is 1 if Cairn finds fewer in all, for some
@@ -95,12 +95,14 @@ def found(model: str, kind: str, path: str) -> int:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--cairn", default="build/cairn")
+    parser.add_argument("--tsv", type=Path)
     parser.add_argument("models", nargs="*", metavar="MODEL", default=list(MODELS))
     args = parser.parse_args()
     if not shutil.which("spin") or not shutil.which("cc"):
         print("SKIP: spin or cc is not installed")
         return 77
     totals = {kind: [0, 0] for kind in KINDS}
+    rows = ["model\tkind\tsearches\tspin\tcairn\n"]
     print(f"{'Spin / Cairn':14}" + "".join(f"{f'{kind} ({len(KINDS[kind][1])})':>16}" for kind in KINDS))
     with tempfile.TemporaryDirectory() as own:
         os.symlink(os.path.abspath(args.cairn), Path(own, "spin"))
@@ -110,9 +112,12 @@ def main() -> int:
                 theirs, ours = (found(model, kind, prefix + os.environ["PATH"]) for prefix in ("", own + ":"))
                 total[0] += theirs
                 total[1] += ours
+                rows.append(f"{model}\t{kind}\t{len(KINDS[kind][1])}\t{theirs}\t{ours}\n")
                 line += f"{f'{theirs} / {ours}':>16}"
             print(line, flush=True)
     print(f"{'all':14}" + "".join(f"{f'{theirs} / {ours}':>16}" for theirs, ours in totals.values()))
+    if args.tsv is not None:
+        args.tsv.write_text("".join(rows), encoding="utf-8")
     return int(any(ours < theirs for theirs, ours in totals.values()))
 
 

@@ -8,8 +8,8 @@ the models in symbolic.tsv, and `more`, ten that take seconds. The tools are `tw
 and `pan`. Every command has limits on time and memory and an empty compiler cache, and is timed by the wall clock, so
 the machine should be idle. Memory is the peak of Cairn's own process, and the figure that pan reports.
 
-Spin checks one property in a run: the row's claim, or else safety. Its result is marked if Cairn has checked more. A
-verdict that contradicts a known one, or another tool's, fails the benchmark.
+A check is decided only if all its properties are. Spin takes one property in a run, so its runs share the time limit.
+A verdict that contradicts a known one, or another tool's, fails the benchmark.
 """
 import argparse
 import json
@@ -17,9 +17,10 @@ import os
 import re
 import shlex
 import statistics
+import subprocess
 import sys
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import commands
 import public
@@ -45,7 +46,8 @@ class Check(NamedTuple):
     known: str = ""  # a verdict
 
     def __str__(self) -> str:
-        return "/".join(Path(self.file).parts[-2:]) + (f" `{self.options}`" if self.options else "")
+        name = "/".join(Path(self.file).parts[-2:]).removeprefix("hard/").removeprefix("large/")
+        return name + (f" `{self.options}`" if self.options else "")
 
 
 class Result(NamedTuple):
@@ -55,9 +57,15 @@ class Result(NamedTuple):
     states: int = 0
     engine: str = ""
     properties: int = 1
+    undecided: int = 0  # of the properties
 
     def is_decided(self) -> bool:
-        return self.verdict in VERDICTS
+        return self.verdict in VERDICTS and self.undecided == 0
+
+    def outcome(self) -> str:
+        if self.verdict in VERDICTS and self.undecided > 0:
+            return f"{self.undecided} of {self.properties} undecided"
+        return "undecided" if self.verdict == "inconclusive" else self.verdict
 
 
 Results = dict[str, Result]  # by tool
@@ -72,6 +80,19 @@ def read_checks(name: str) -> list[Check]:
     return [check._replace(options=check.options + MORE_OPTIONS.get(check.file, "")) for check in checks]
 
 
+def verdicts_of(answer: dict[str, Any]) -> list[str]:
+    """One for each property in Cairn's JSON."""
+    return [part["verdict"] for part in answer.get("claims") or [answer]]
+
+
+def count_undecided(answer: dict[str, Any]) -> int:
+    return sum(verdict not in VERDICTS for verdict in verdicts_of(answer))
+
+
+def macros_of(options: str) -> list[str]:
+    return ["-D" + macro for macro in re.findall(r"-D ?(\S+)", options)]
+
+
 def run_cairn(args: argparse.Namespace, model: Path, options: str, tool: str) -> Result:
     cpus = ",".join(map(str, sorted(os.sched_getaffinity(0))[:1 if tool == "one" else args.cores]))
     command = ["taskset", "-c", cpus, str((args.before if tool == "before" else args.cairn).resolve()), "check",
@@ -79,26 +100,48 @@ def run_cairn(args: argparse.Namespace, model: Path, options: str, tool: str) ->
                *(["--engine", args.engine] if args.engine else []),
                *([] if model.suffix in (".dve", ".pnml") else ["-I", str(model.parent)]), "--quiet", "--json", "-"]
     seconds, status, output = commands.timed(command, model, args.seconds + 30)
-    start = output.find('{\n  "format"')
-    if status not in (0, 1, 3) or start < 0:
+    answer = commands.answer_in(output)
+    if status not in (0, 1, 3) or answer is None:
         print(f"{model}: status {status}\n{output[:1000]}", file=sys.stderr)
         return Result("failed", seconds)
-    answer = json.JSONDecoder().raw_decode(output, start)[0]
     return Result(answer["verdict"], seconds, round((answer["memory"]["peak_resident"] or 0) / 1e6),
                   int(answer["states"].get("digits") or answer["states"]["stored"] or 0), answer.get("engine") or "",
-                  len(answer.get("claims") or [None]))
+                  len(verdicts_of(answer)), count_undecided(answer))
+
+
+def properties_of(args: argparse.Namespace, model: Path, options: str) -> list[str]:
+    """The claims that a check asks for, with "none" for safety."""
+    if named := re.findall(r"--claim (\S+)", options):
+        return named
+    if "--property safety" in options:
+        return ["none"]
+    command = [args.cairn, "info", model, *macros_of(options), "-I", model.parent, "--json", "-"]
+    info = json.loads(subprocess.run(command, capture_output=True, check=True).stdout)
+    return ["none", *(claim["name"] for claim in info["claim_symmetry"])]
 
 
 def run_spin(args: argparse.Namespace, model: Path, options: str) -> Result:
+    """All properties in turn, until one is not decided."""
+    claims = properties_of(args, model, options)
+    runs: list[Result] = []
+    for claim in claims:
+        runs.append(run_pan(args, model, options, claim, args.seconds - sum(run.seconds for run in runs)))
+        if not runs[-1].is_decided():
+            break
+    is_violated = any(run.verdict == "violated" for run in runs)
+    return Result("violated" if is_violated else runs[-1].verdict, sum(run.seconds for run in runs),
+                  max(run.megabytes for run in runs), max(run.states for run in runs),
+                  properties=len(claims), undecided=len(claims) - sum(run.is_decided() for run in runs))
+
+
+def run_pan(args: argparse.Namespace, model: Path, options: str, claim: str, limit: float) -> Result:
     """A run that has ended for lack of depth or the like is repeated with more, and only the last one counts."""
-    claim = re.search(r"--claim (?!none\b)(\S+)", options)
-    command = ["spin", f"-E-I{model.parent}", *("-D" + macro for macro in re.findall(r"-D ?(\S+)", options)),
-               "-run", "-O2", f"-DMEMLIM={args.memory}", "-n",
-               *(["-a", "-ltl", claim[1]] if claim else ["-DNOCLAIM", "-DSAFETY"]),
+    command = ["spin", f"-E-I{model.parent}", *macros_of(options), "-run", "-O2", f"-DMEMLIM={args.memory}", "-n",
+               *(["-DNOCLAIM", "-DSAFETY"] if claim == "none" else ["-a", "-ltl", claim]),
                *["-f"] * ("--fairness weak" in options), *["-E"] * ("--no-deadlock" in options)]
     limits = {flag: first for _, flag, first, _ in PAN_LIMITS}
     while True:
-        seconds, status, output = commands.timed(command + [f"{f}{n}" for f, n in limits.items()], model, args.seconds)
+        seconds, status, output = commands.timed(command + [f"{f}{n}" for f, n in limits.items()], model, limit)
         verdict = {0: "verified", 1: "violated", None: "inconclusive"}[commands.spin_status(output)]
         lacking = [(flag, last) for text, flag, _, last in PAN_LIMITS
                    if text in output and (flag != "-m" or verdict != "violated")]
@@ -116,23 +159,18 @@ def run_spin(args: argparse.Namespace, model: Path, options: str) -> Result:
     return Result(verdict, seconds, round(figure("total actual memory") * 2**20 / 1e6), int(figure("states, stored")))
 
 
-def is_partial(check: Check, results: Results) -> bool:
-    """True if Spin has checked only safety, and Cairn claims too."""
-    return "--claim" not in check.options and any(result.properties > 1 for result in results.values())
-
-
-def print_table(measured: dict[Check, Results]) -> None:
+def table_of(measured: dict[Check, Results]) -> str:
     def figures(r: Result) -> str:
-        return f"{r.seconds:.1f} | {r.megabytes or ''}"
+        return " | " if r.verdict == "refused" else f"{r.seconds:.1f} | {r.megabytes or ''}"
 
-    print("\n| Check | Cairn | Engine | Seconds | MB | Spin | Seconds | MB |")
-    print("| --- | --- | --- | ---: | ---: | --- | ---: | ---: |")
+    lines = ["| Check | Cairn | Engine | Seconds | MB | Spin | Seconds | MB |",
+             "| --- | --- | --- | ---: | ---: | --- | ---: | ---: |"]
     for check, results in measured.items():
         own, pan = results.get("two") or results.get("one"), results.get("pan")
-        left = f"{own.verdict} | {own.engine * own.is_decided()} | {figures(own)}" if own else "| | |"
-        right = f"{pan.verdict}{' (safety)' * is_partial(check, results)} | {figures(pan)}" if pan else "| |"
-        print(f"| {check} | {left} | {right} |")
-    print()
+        left = f"{own.outcome()} | {own.engine if own.is_decided() else ''} | {figures(own)}" if own else "| | |"
+        right = f"{pan.outcome()} | {figures(pan)}" if pan else "| |"
+        lines.append(f"| {check} | {left} | {right} |")
+    return "\n".join(lines)
 
 
 def compare(measured: dict[Check, Results], tool: str, limit: float) -> None:
@@ -145,8 +183,7 @@ def compare(measured: dict[Check, Results], tool: str, limit: float) -> None:
               f"{len(ratios)} checks that take it over {SLOW_SECONDS} s and that either decides")
     for check, (own, other) in times.items():
         if tool == "pan" and own > other and measured[check][tool].is_decided():
-            print(f"Spin is sooner{' on safety alone' * is_partial(check, measured[check])}: {check}, "
-                  f"{other:.1f} s against {own:.1f}")
+            print(f"Spin is sooner: {check}, {other:.1f} s against {own:.1f}")
         elif own > 1.25 * other:
             print(f"over a quarter slower than {tool}: {check}, {own:.1f} s against {other:.1f}")
 
@@ -163,8 +200,7 @@ def summarise(measured: dict[Check, Results], tools: list[str], limit: float) ->
 
 
 def is_wrong(check: Check, results: Results) -> bool:
-    verdicts = {r.verdict for tool, r in results.items()
-                if (tool, r.verdict) not in [("before", "failed")] + [("pan", "verified")] * is_partial(check, results)}
+    verdicts = {r.verdict for tool, r in results.items() if (tool, r.verdict) != ("before", "failed")}
     return "failed" in verdicts or VERDICTS <= verdicts | {check.known}
 
 
@@ -216,7 +252,7 @@ def main(sets: list[str], tools: list[str], seconds: int, memory: str) -> int:
                 r = results[tool] = (run_spin(args, model, check.options) if tool == "pan"
                                      else run_cairn(args, model, check.options, tool))
                 write(check.file, check.options, tool, *r._replace(seconds=round(r.seconds, 2)))
-    print_table(measured)
+    print(f"\n{table_of(measured)}\n")
     summarise(measured, tools, args.seconds)
     wrong = [check for check, results in measured.items() if is_wrong(check, results)]
     for check in wrong:

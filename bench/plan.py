@@ -49,15 +49,16 @@ CASES = [
 ]
 
 
-def measure(args: argparse.Namespace, case: Case) -> tuple[float, float, float]:
-    """The seconds of the plan, of Spin and of the best manual choice."""
+def measure(args: argparse.Namespace, case: Case) -> tuple[str, float, float, float]:
+    """The verdict, and the seconds of the plan, of Spin and of the best manual choice."""
     model = Path(public.promela(case.file)).resolve()
     check = [str(Path(args.cairn).resolve()), "check", "--threads", "1", *case.asked[0]]
     plan, status, output = timed(check, model, args.seconds)
     if status not in (0, 1):
         sys.exit(f"{case.file}, {case.name}: no verdict\n{output}")
+    verdict = "verified" if status == 0 else "violated"
     if args.only_plan:
-        return plan, plan, plan
+        return verdict, plan, plan, plan
     spin, ended, output = timed(["spin", "-run", "-O2", f"-m{case.depth}", *case.asked[1]], model, args.seconds)
     if ended is not None and spin_status(output) != status:
         sys.exit(f"{case.file}, {case.name}: Cairn's status is {status}, but Spin says\n{output}")
@@ -65,7 +66,7 @@ def measure(args: argparse.Namespace, case: Case) -> tuple[float, float, float]:
     for options in MANUAL:
         seconds, ended, _ = timed(check + options, model, best)
         best = seconds if ended == status else best
-    return plan, spin, best
+    return verdict, plan, spin, best
 
 
 def main() -> None:
@@ -78,13 +79,14 @@ def main() -> None:
     args = parser.parse_args()
     public.require("models/promela")
     public.require_spin()
-    lines, rows = ["model\tproperty\tplan_s\tspin_s\tbest_manual_s\tspeedup"], []
+    lines, rows = ["model\tproperty\tverdict\tplan_s\tspin_s\tbest_manual_s\tspeedup"], []
     print(lines[0])
     for case in CASES:
         if any(name in case.file for name in args.models or [""]):
-            plan, spin, best = measure(args, case)
+            verdict, plan, spin, best = measure(args, case)
             rows.append((plan, spin, best))
-            lines.append(f"{case.file}\t{case.name}\t{plan:.2f}\t{spin:.2f}\t{best:.2f}\t{spin / plan:.1f}")
+            lines.append(f"{case.file}\t{case.name}\t{verdict}\t"
+                         f"{plan:.3f}\t{spin:.3f}\t{best:.3f}\t{spin / plan:.1f}")
             print(lines[-1], flush=True)
     if not rows:
         sys.exit("no model has such a name")

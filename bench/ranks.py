@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
 """The plain command on two ranks of one host against two threads, and the cost of a message over TCP.
 
-    bench/ranks.py [--cairn PROGRAM] [--seconds N] [--tsv FILE] [MODEL...]
+    bench/ranks.py [--cairn PROGRAM] [--seconds N] [--tsv FILE] [--message-tsv FILE] [MODEL...]
 
 The checks are those of hard.py that two threads decide within the limit. The launcher's start is the time that it adds
 to the check of a tiny model. A message's cost is the time of a round in a chain of states, where each of two ranks
 sends the other one message; it is given in events of a wide search without reduction. The machine should be idle.
 """
 import argparse
-import json
 import os
 import shlex
 import statistics
@@ -34,10 +33,10 @@ def check(args: argparse.Namespace, launcher: list[str], model: Path, options: l
     command = [*launcher, str(args.cairn.resolve()), "check", *options, *["--mpi"] * bool(launcher),
                "--time", str(limit), "-I", str(model.parent), "--quiet", "--json", "-"]
     seconds, status, output = commands.timed(command, model, limit + 30)
-    start = output.find('{\n  "format"')
-    if status not in (0, 1, 3) or start < 0:
+    answer = commands.answer_in(output)
+    if status not in (0, 1, 3) or answer is None:
         sys.exit(f"{model} {options}: status {status}\n{output[:1000]}")
-    return seconds, json.JSONDecoder().raw_decode(output, start)[0]
+    return seconds, answer
 
 
 def check_text(args: argparse.Namespace, launcher: list[str], text: str,
@@ -55,6 +54,8 @@ def print_message_cost(args: argparse.Namespace) -> None:
     message = chain["seconds"]["search"] / chain["parallel"]["rounds"]
     event = wide["seconds"]["search"] / wide["events"]
     print(f"a message over TCP takes {message * 1e6:.1f} µs, as long as {message / event:.0f} events")
+    if args.message_tsv is not None:
+        args.message_tsv.write_text(f"message_us\tevent_us\n{message * 1e6:.1f}\t{event * 1e6:.4f}\n", encoding="utf-8")
 
 
 def main() -> int:
@@ -62,6 +63,7 @@ def main() -> int:
     parser.add_argument("--cairn", type=Path, default="build/cairn")
     parser.add_argument("--seconds", type=int, default=20, help="limit for a check on two threads")
     parser.add_argument("--tsv", type=Path, help="gets a line after each check")
+    parser.add_argument("--message-tsv", type=Path, help="gets the cost of a message")
     parser.add_argument("models", nargs="*", help="parts of file names or options")
     args = parser.parse_args()
     print_message_cost(args)
@@ -78,7 +80,7 @@ def main() -> int:
             public.require(f"models/{row.file}")
             model, options = (public.SHARED / "models" / row.file).resolve(), shlex.split(row.options)
             threads, alone = check(args, [], model, options, args.seconds)
-            if alone["verdict"] not in hard.VERDICTS or threads >= args.seconds:
+            if hard.count_undecided(alone) > 0 or threads >= args.seconds:
                 continue
             ranks, answer = check(args, MPIRUN, model, options, 3 * args.seconds)
             if answer["verdict"] != alone["verdict"]:

@@ -11,7 +11,6 @@ on two. That time is by the wall clock, so on a busy machine, compare the estima
 A check that is not decided gets no time, but its busy cores: all CPU time over the critical path.
 """
 import argparse
-import json
 import os
 import shlex
 import statistics
@@ -47,22 +46,20 @@ def measure(args: argparse.Namespace, check: hard.Check, planned: int, real: int
                str(args.cairn.resolve()), "check", *shlex.split(check.options), "--time", str(limit),
                "--memory", f"{args.memory}M", "-I", str(model.parent), "--quiet", "--json", "-"]
     seconds, status, output = commands.timed(command, model, limit + 30)
-    start = output.find('{\n  "format"')
-    if status not in (0, 1, 3) or start < 0:
+    answer = commands.answer_in(output)
+    if status not in (0, 1, 3) or answer is None:
         sys.exit(f"{check}: status {status}\n{output[:1000]}")
-    answer = json.JSONDecoder().raw_decode(output, start)[0]
-    is_whole = all(claim["verdict"] in hard.VERDICTS for claim in answer["claims"] or [])
-    return Run(answer["verdict"] if is_whole else "inconclusive", seconds, answer["cpu"]["critical_path"] or seconds,
-               sum(answer["cpu"]["seconds"].values()))
+    verdict = answer["verdict"] if hard.count_undecided(answer) == 0 else "inconclusive"
+    return Run(verdict, seconds, answer["cpu"]["critical_path"] or seconds, sum(answer["cpu"]["seconds"].values()))
 
 
 def describe(ratios: list[float]) -> str:
     return f"{statistics.geometric_mean(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})" if ratios else ""
 
 
-def summarise(real: dict[hard.Check, Run], estimates: dict[int, dict[hard.Check, Run]]) -> None:
-    print("\n| Cores | Checks | Time over that on two real cores | Over the estimate for two | Busy if undecided |")
-    print("| ---: | ---: | ---: | ---: | --- |")
+def table_of(real: dict[hard.Check, Run], estimates: dict[int, dict[hard.Check, Run]]) -> str:
+    lines = ["| Cores | Checks | Time over that on two real cores | Over the estimate for two | Busy if undecided |",
+             "| ---: | ---: | ---: | ---: | --- |"]
     two = {check: run for check, run in estimates.get(2, {}).items() if run.is_decided()}
     for cores, runs in estimates.items():
         paths = {check: run.path for check, run in runs.items() if run.is_decided() and real[check].is_decided()}
@@ -70,7 +67,8 @@ def summarise(real: dict[hard.Check, Run], estimates: dict[int, dict[hard.Check,
         over_two = describe([path / two[check].path for check, path in paths.items() if check in two])
         busy = ", ".join(f"{Path(check.file).stem} {run.cpu / run.path:.1f}" for check, run in runs.items()
                          if not real[check].is_decided())
-        print(f"| {cores} | {len(paths)} | {over_real} | {over_two} | {busy} |")
+        lines.append(f"| {cores} | {len(paths)} | {over_real} | {over_two} | {busy} |")
+    return "\n".join(lines)
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -110,7 +108,7 @@ def main() -> int:
                 write(check.file, check.options, cores, used, *runs[check])
                 if {runs[check].verdict, real[check].verdict} == hard.VERDICTS:
                     sys.exit(f"{check}: the verdicts contradict each other")
-    summarise(real, estimates)
+    print(f"\n{table_of(real, estimates)}")
     return 0
 
 

@@ -1,5 +1,6 @@
 # Benchmarks. See docs/benchmarks/results.md.
 #
+#   make figures        measures all figures of the README and of that page, and writes their tables (an hour, idle)
 #   make papers-full    `make papers` with larger sizes and the tables on public models; continues if interrupted
 #   make bench          speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
@@ -20,8 +21,11 @@
 #   make bench-prepare  time and memory from the text of a model to its first state
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
-.PHONY: bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
+.PHONY: figures bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
 .PHONY: bench-events bench-audit bench-hard bench-large bench-scaling bench-ranks bench-prepare bench-timing papers papers-full paper-tools
+
+figures: has-models all
+	@bench/figures.py --cairn build/cairn
 
 bench: all
 	@bench/run.py --cairn build/cairn

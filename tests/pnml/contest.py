@@ -2,12 +2,12 @@
 """Asks the questions of tables/contest.tsv or contest-all.tsv, and reports how many are answered.
 
     contest.py [--cairn PROGRAM] [--table contest|contest-all] [--only ctl|large] [--examinations NAME,…]
-               [--time SECONDS] [--options WORDS] [--verbose] [NET…]
+               [--time SECONDS] [--options WORDS] [--verbose] [--tsv FILE] [NET…]
 
 Each examination of a large net gets the plain command with --time (default 5), and with --options if those are given.
 No answer may contradict the contest's verdict. The CTL formulas of contest.tsv are about small nets, have no time
 limit, and must all be answered. An examination is chosen by the beginning of its name, as in
---examinations CTL,StateSpace.
+--examinations CTL,StateSpace. --tsv gets the number of questions about large nets that each technique answered.
 """
 import collections
 import os
@@ -45,7 +45,7 @@ def chosen(args):
 
 
 def main():
-    args = arguments("nets", table="contest", only="", examinations="", time="5", options="")
+    args = arguments("nets", table="contest", only="", examinations="", time="5", options="", tsv="")
     passed, failed, large = 0, 0, collections.Counter()
     known, answered = collections.Counter(), collections.Counter()
     for (kind, instance, examination), verdicts in chosen(args).items():
@@ -70,6 +70,9 @@ def main():
     if large:
         n = sum(large.values())
         print("large nets: %d of %d questions answered: %s" % (n - large[OPEN], n, dict(large)))
+    if args.tsv:
+        with open(args.tsv, "w", encoding="utf-8") as tsv:
+            tsv.write("technique\tquestions\n" + "".join("%s\t%d\n" % row for row in large.most_common()))
     print("%d passed, %d failed" % (passed, failed))
     return 1 if failed or not passed else 0
 

@@ -1,0 +1,208 @@
+"""Turns the results of figures.py into the tables of the README and the manual.
+
+In a page, the lines between `<!-- figures:NAME -->` and `<!-- end -->` are the text that TABLES[NAME] returns.
+"""
+import re
+import sys
+from collections.abc import Callable, Iterable, Sequence
+from pathlib import Path
+from statistics import geometric_mean, median
+
+import hard
+import public
+import scaling
+
+HEAD = "# make figures: "  # begins the first line of a file of results, before the date and the conditions
+BLOCK = re.compile(r"^(<!-- figures:([\w-]+) -->\n).*?^(<!-- end -->)$", re.MULTILINE | re.DOTALL)
+PAGE = "docs/benchmarks/results.md"
+
+Row = dict[str, str]
+
+
+class Results:
+    """The files in a folder, which must all come from one run."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.head = self.head_of("hard")
+
+    def head_of(self, name: str) -> str:
+        return (self.folder / f"{name}.tsv").read_text(encoding="utf-8").partition("\n")[0]
+
+    def rows(self, name: str, **wanted: str) -> list[Row]:
+        if not self.head.startswith(HEAD) or self.head_of(name) != self.head:
+            sys.exit(f"error: {name}.tsv and hard.tsv in {self.folder} are not from one run: run `make figures`")
+        return [row for row in public.rows_of(self.folder / f"{name}.tsv") if wanted.items() <= row.items()]
+
+
+def column(rows: Iterable[Row], name: str) -> list[float]:
+    return [float(row[name]) for row in rows]
+
+
+def ratios(rows: Iterable[Row], numerator: str, denominator: str) -> list[float]:
+    return [float(row[numerator]) / float(row[denominator]) for row in rows]
+
+
+def short(number: float) -> str:
+    """Two significant digits, or the whole number if it has more."""
+    return f"{number:,.0f}" if number >= 9.95 else f"{number:#.2g}"
+
+
+def span(numbers: Sequence[float]) -> str:
+    return f"{short(min(numbers))} to {short(max(numbers))}"
+
+
+def table(head: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
+    """The first column is text, and the others are figures."""
+    rule = ["---"] + ["---:"] * (len(head) - 1)
+    return "\n".join("| " + " | ".join(map(str, cells)) + " |" for cells in [head, rule, *rows])
+
+
+def conditions(results: Results) -> str:
+    date, commit, machine, programs = results.head.removeprefix(HEAD).split("; ")
+    return f"This run is of {commit}, on {date}: {machine}; {programs}."
+
+
+def time_to_verdict(results: Results) -> str:
+    rows = results.rows("time-to-verdict")
+    return table([f"Median of {len(rows)} models", "Cairn, ms", "Spin, ms", "Speed-up"], [
+        [name, *(short(1000 * median(column(rows, f"{tool}_{clock}_s"))) for tool in ("cairn", "spin")),
+         short(median(ratios(rows, f"spin_{clock}_s", f"cairn_{clock}_s")))]
+        for name, clock in (("wall clock", "wall"), ("CPU", "cpu"))])
+
+
+def plan(results: Results) -> str:
+    def line(name: str, rows: list[Row]) -> list[object]:
+        speed_ups = ratios(rows, "spin_s", "plan_s")
+        loss = max(float(row["plan_s"]) - float(row["best_manual_s"]) for row in rows)
+        return [f"{len(rows)} {name}", short(geometric_mean(speed_ups)), span(speed_ups),
+                span(column(rows, "spin_s")), f"{max(loss, 0):.2f}"]
+
+    return table(["Cases", "Speed-up", "Range", "Spin, s", "Most lost to a manual choice, s"],
+                 [line("proofs", results.rows("plan", verdict="verified")),
+                  line("violations", results.rows("plan", verdict="violated"))])
+
+
+def hard_results(results: Results) -> dict[hard.Check, hard.Results]:
+    measured: dict[hard.Check, hard.Results] = {}
+    for row in results.rows("hard"):
+        measured.setdefault(hard.Check(row["model"], row["options"]), {})[row["tool"]] = hard.Result(
+            row["verdict"], float(row["seconds"]), int(row["megabytes"]), int(row["states"]), row["engine"],
+            int(row["properties"]), int(row["undecided"]))
+    return measured
+
+
+def hard_checks(results: Results, is_refused: bool) -> list[hard.Results]:
+    """Those whose model Spin refuses, or the others."""
+    return [check for check in hard_results(results).values() if (check["pan"].verdict == "refused") == is_refused]
+
+
+def decided(checks: list[hard.Results], tool: str) -> int:
+    return sum(check[tool].is_decided() for check in checks)
+
+
+def hard_summary(results: Results) -> str:
+    read, refused = hard_checks(results, False), hard_checks(results, True)
+    return table(["Checks", "Cairn decides", "Spin decides"],
+                 [[f"{len(read)} that both read", decided(read, "two"), decided(read, "pan")],
+                  [f"{len(refused)} that Spin refuses", decided(refused, "two"), ""]])
+
+
+def search_speed(results: Results) -> str:
+    def microseconds(search: str) -> list[float]:
+        return [1e6 * seconds for seconds in ratios(results.rows("speed-promela", search=search), "cpu_s", "events")]
+
+    def line(name: str, search: str) -> list[object]:
+        speed_ups = [theirs / own for theirs, own in zip(microseconds("spin"), microseconds(search))]
+        compared = ["", ""] if search == "spin" else [short(geometric_mean(speed_ups)), span(speed_ups)]
+        return [name, span(microseconds(search)), *compared,
+                span(column(results.rows("speed-promela", search=search), "bytes_per_state"))]
+
+    return table(["Search", "CPU per event, µs", "Speed-up", "Range", "Bytes per state"],
+                 [line("`pan`", "spin"), line("Cairn, `bfs`", "bfs"), line("Cairn, `dfs`", "dfs")])
+
+
+def event_rate(results: Results) -> str:
+    rows = results.rows("event-rate", mode="plan")
+    rates, worst = column(rows, "ratio"), min(rows, key=lambda row: float(row["ratio"]))
+    return table(["Checks", "Cairn's rate over `pan`'s", "Checks below 1", "Worst"],
+                 [[len(rows), short(geometric_mean(rates)), sum(rate < 1 for rate in rates),
+                   f"{worst['ratio']} ({Path(worst['check'].split()[0]).name})"]])
+
+
+def threads(results: Results) -> str:
+    groups = {f"2 threads over 1, `{method}`": results.rows("threads-speed", method=method)
+              for method in ("--store full", "--store tree", "--reduce auto")}
+    groups["2 ranks over 1 thread"] = results.rows("threads-ranks")
+    groups["2 threads over Spin on 2 cores"] = results.rows("threads-spin")
+    return table(["Speed-up of the search", "Models", "Median", "Range"],
+                 [[name, len(rows), short(median(column(rows, "ratio"))), span(column(rows, "ratio"))]
+                  for name, rows in groups.items()])
+
+
+def ranks(results: Results) -> str:
+    rows, [cost] = results.rows("ranks"), results.rows("ranks-message")
+    shares = [float(row["ranks"]) / (float(row["threads"]) + float(row["launcher"])) for row in rows]
+    events = int(float(f"{float(cost['message_us']) / float(cost['event_us']):.2g}"))
+    return table(["Two ranks on one host", ""], [
+        [f"time of {len(rows)} checks, over that of two threads plus the launcher's",
+         f"{short(geometric_mean(shares))} ({span(shares)})"],
+        ["the launcher's time, s", span(column(rows, "launcher"))],
+        ["a message over TCP, µs", short(float(cost["message_us"]))],
+        ["the same, in events of an unreduced search", f"{events:,}"]])
+
+
+def more_cores(results: Results) -> str:
+    real: dict[hard.Check, scaling.Run] = {}
+    estimates: dict[int, dict[hard.Check, scaling.Run]] = {}
+    for row in results.rows("scaling"):
+        runs = real if row["planned"] == row["real"] else estimates.setdefault(int(row["planned"]), {})
+        runs[hard.Check(row["model"], row["options"])] = scaling.Run(
+            row["verdict"], float(row["seconds"]), float(row["path"]), float(row["cpu"]))
+    return scaling.table_of(real, estimates)
+
+
+def deep_errors(results: Results) -> str:
+    names = {"bitstate": "`-DBITSTATE`", "random": "with `-DP_RAND -DT_RAND`", "swarm": "`-swarm` and `-biterate`"}
+    return table(["Command lines", "Searches", "Spin", "Cairn"], [
+        [name, *(sum(int(row[key]) for row in results.rows("deep-errors", kind=kind))
+                 for key in ("searches", "spin", "cairn"))]
+        for kind, name in names.items()])
+
+
+def fences(results: Results) -> str:
+    rows = results.rows("fences")
+    return table(["Model", "Fences", "Seconds"],
+                 [[Path(rows[0]["model"]).name, rows[0]["fences"], short(median(column(rows, "seconds")))]])
+
+
+def nets(results: Results) -> str:
+    questions = {row["technique"]: int(row["questions"]) for row in results.rows("contest")}
+    left_open = questions.pop("CANNOT_COMPUTE", 0)
+    return table(["Technique", "Questions"], [*([f"`{name}`", n] for name, n in questions.items()),
+                                              ["all answered", sum(questions.values())], ["left open", left_open]])
+
+
+def headlines(results: Results) -> str:
+    small, proofs = results.rows("time-to-verdict"), results.rows("plan", verdict="verified")
+    read, refused = hard_checks(results, False), hard_checks(results, True)
+    return table(["From the model's text to the answer, compilation included", "Cairn", "Spin"], [
+        [f"[{len(small)} small models]({PAGE}#time-to-a-verdict), median time",
+         *(f"{short(1000 * median(column(small, key)))} ms" for key in ("cairn_wall_s", "spin_wall_s"))],
+        [f"[{len(proofs)} proofs on medium models]({PAGE}#the-automatic-plan), relative time on one core",
+         1, short(geometric_mean(ratios(proofs, "spin_s", "plan_s")))],
+        [f"[{len(read)} checks of hard real models]({PAGE}#hard-models), decided within 60 s; Cairn uses two cores",
+         decided(read, "two"), decided(read, "pan")],
+        [f"{len(refused)} more, whose models Spin refuses", decided(refused, "two"), ""]])
+
+
+TABLES: dict[str, Callable[[Results], str]] = {
+    "conditions": conditions, "headlines": headlines, "time-to-verdict": time_to_verdict, "plan": plan,
+    "hard-summary": hard_summary, "hard": lambda results: hard.table_of(hard_results(results)),
+    "search-speed": search_speed, "event-rate": event_rate, "threads": threads, "ranks": ranks,
+    "more-cores": more_cores, "deep-errors": deep_errors, "fences": fences, "nets": nets}
+
+
+def fill(page: str, results: Results) -> str:
+    """The text of a page, with each of its tables made anew."""
+    return BLOCK.sub(lambda block: f"{block[1]}\n{TABLES[block[2]](results)}\n\n{block[3]}", page)

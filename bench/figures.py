@@ -1,0 +1,156 @@
+#!/usr/bin/env python3
+"""Measures every figure of README.md and docs/benchmarks/results.md, and writes their tables.
+
+    bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
+    bench/figures.py --tables | --check
+
+The benchmarks run one after another, for about an hour, and need an idle machine with two cores or more. The checkout
+must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
+interrupted run continues. They replace those in bench/results only when all are there.
+
+--tables only writes the tables from bench/results, and --check fails if that would change a page.
+"""
+import argparse
+import datetime
+import json
+import os
+import platform
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable, Iterable
+from pathlib import Path
+from typing import NamedTuple
+
+import commands
+import figure_tables
+import public
+
+RESULTS = public.ROOT / "bench/results"
+PAGES = [public.ROOT / "README.md", public.ROOT / "docs/benchmarks/results.md"]
+FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
+# Checks that take several seconds on two cores, and two that do not end.
+SCALING_CHECKS = ["qrcu-3-3", "ydb-queue", "agnocast", "wake_workers", "ertms", "quepaxa", "liveness4"]
+
+
+class Run(NamedTuple):
+    cairn: Path
+    folder: Path  # for the files of one benchmark
+
+    def script(self, name: str, *arguments: str) -> None:
+        command = [sys.executable, str(public.ROOT / name), "--cairn", str(self.cairn), *arguments]
+        if subprocess.run(command, cwd=self.folder, stdin=subprocess.DEVNULL, check=False).returncode != 0:
+            sys.exit(f"error: {name} has failed; the same command continues with it")
+
+    def write(self, name: str, rows: Iterable[Iterable[object]]) -> None:
+        lines = ("\t".join(f"{cell:.4g}" if isinstance(cell, float) else str(cell) for cell in row) for row in rows)
+        (self.folder / name).write_text("\n".join(lines) + "\n", encoding="utf-8")
+
+
+def promela(run: Run) -> None:
+    run.script("bench/promela.py", "--json", "promela.json")
+    measured = json.loads((run.folder / "promela.json").read_text(encoding="utf-8"))
+    if left_out := [row["model"] for row in measured["search"] if "left_out" in row]:
+        sys.exit(f"error: bench/promela.py has left out {', '.join(left_out)}")
+    searches = [(row["model"], search, row[search]) for row in measured["search"] for search in ("spin", "bfs", "dfs")]
+    run.write("speed-promela.tsv", [
+        ("model", "search", "states", "events", "cpu_s", "bytes_per_state"),
+        *((model, search, r["states"], r["events"], r["processor"], r["bytes_per_state"])
+          for model, search, r in searches)])
+    run.write("time-to-verdict.tsv", [
+        ("model", "states", "cairn_wall_s", "cairn_cpu_s", "spin_wall_s", "spin_cpu_s"),
+        *((row["model"], row["states"], *row["cairn"], *row["spin"]) for row in measured["verdict"])])
+
+
+def fences(run: Run) -> None:
+    command = [str(run.cairn), "check", "--memory-model", "tso", "--find-fences", "--quiet", "--json", "-"]
+    rows: list[tuple[object, ...]] = [("model", "fences", "seconds")]
+    for _ in range(FENCES_RUNS):
+        seconds, _, output = commands.timed(command, Path(public.promela(FENCES_MODEL)), 120)
+        answer = commands.answer_in(output)
+        if answer is None or answer["verdict"] != "verified":
+            sys.exit(f"error: --find-fences has not proved {FENCES_MODEL}\n{output[:1000]}")
+        rows.append((FENCES_MODEL, len(answer["fences"]), seconds))
+    run.write("fences.tsv", rows)
+
+
+# Each writes TSV files into the folder of its run. The shortest come first, so that a broken setup shows soon.
+BENCHMARKS: dict[str, Callable[[Run], None]] = {
+    "fences": fences,
+    "deep errors": lambda run: run.script("bench/deep_errors.py", "--tsv", "deep-errors.tsv"),
+    "nets": lambda run: run.script("tests/pnml/contest.py", "--only", "large", "--tsv", "contest.tsv"),
+    "plan": lambda run: run.script("bench/plan.py", "--tsv", "plan.tsv"),
+    "promela": promela,
+    "ranks": lambda run: run.script("bench/ranks.py", "--seconds", "5", "--tsv", "ranks.tsv",
+                                    "--message-tsv", "ranks-message.tsv"),
+    "threads": lambda run: run.script("bench/threads.py", "--repeat", "2", "--folder", ".", "speed", "ranks", "spin"),
+    "event rate": lambda run: run.script("bench/event_rate.py", "--mode", "plan", "--tsv", "event-rate.tsv"),
+    "scaling": lambda run: run.script("bench/scaling.py", "--seconds", "15", "--memory", "16G", "--tsv", "scaling.tsv",
+                                      *SCALING_CHECKS),
+    "hard": lambda run: run.script("bench/hard.py", "--tsv", "hard.tsv"),
+}
+
+
+def output_of(*command: str) -> str:
+    return subprocess.run(command, cwd=public.ROOT, capture_output=True, text=True, check=True).stdout.strip()
+
+
+def conditions() -> str:
+    """The commit, the machine and the other programs."""
+    if output_of("git", "status", "--porcelain"):
+        sys.exit("error: the figures name a commit: commit your changes first")
+    processor = re.search(r"^model name\s*: (.*)", Path("/proc/cpuinfo").read_text(encoding="utf-8"), re.MULTILINE)
+    memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
+    return (f"commit {output_of('git', 'rev-parse', '--short=8', 'HEAD')}; "
+            f"{processor[1] if processor else platform.machine()}, {len(os.sched_getaffinity(0))} cores, "
+            f"{memory:.0f} GiB, {platform.system()}; Spin {output_of('spin', '-V').split()[2]}, "
+            f"gcc {output_of('gcc', '-dumpfullversion')}")
+
+
+def measure(cairn: Path, folder: Path) -> None:
+    public.require()
+    public.require_spin()
+    head = conditions()
+    folder /= re.sub(r"\W+", "-", head)
+    folder.mkdir(parents=True, exist_ok=True)
+    for name, benchmark in BENCHMARKS.items():
+        if (folder / name).exists():
+            continue
+        print(f"== {name}", flush=True)
+        with tempfile.TemporaryDirectory(dir=folder) as unfinished:
+            run = Run(cairn, Path(unfinished, name))
+            run.folder.mkdir()
+            benchmark(run)
+            run.folder.rename(folder / name)
+    for file in (file for name in BENCHMARKS for file in (folder / name).glob("*.tsv")):
+        text = f"{figure_tables.HEAD}{datetime.date.today()}; {head}\n{file.read_text(encoding='utf-8')}"
+        (RESULTS / file.name).write_text(text, encoding="utf-8")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--cairn", type=Path, default="build/cairn")
+    parser.add_argument("--folder", type=Path, default="build/figures")
+    only = parser.add_mutually_exclusive_group()
+    only.add_argument("--tables", action="store_true")
+    only.add_argument("--check", action="store_true")
+    args = parser.parse_args()
+    if not args.tables and not args.check:
+        measure(args.cairn.resolve(), args.folder.resolve())
+    results = figure_tables.Results(RESULTS)
+    old = {page: page.read_text(encoding="utf-8") for page in PAGES}
+    new = {page: figure_tables.fill(text, results) for page, text in old.items()}
+    changed = [page for page in PAGES if new[page] != old[page]]
+    if args.check:
+        for page in changed:
+            print(f"FAILED {page.name} differs from bench/results: run bench/figures.py --tables")
+        print(f"{len(PAGES) - len(changed)} passed, {len(changed)} failed")
+        return 1 if changed else 0
+    for page in changed:
+        page.write_text(new[page], encoding="utf-8")
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
