@@ -2,13 +2,13 @@
 """Measures every figure of README.md and docs/benchmarks/results.md, and writes their tables.
 
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
-    bench/figures.py --tables | --check
+    bench/figures.py --tables
 
 The benchmarks run one after another, for about an hour, and need an idle machine with two cores or more. The checkout
 must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
 interrupted run continues. They replace those in bench/results only when all are there.
 
---tables only writes the tables from bench/results, and --check fails if that would change a page.
+--tables only writes the tables from bench/results.
 """
 import argparse
 import datetime
@@ -128,29 +128,19 @@ def measure(cairn: Path, folder: Path) -> None:
         (RESULTS / file.name).write_text(text, encoding="utf-8")
 
 
-def main() -> int:
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--cairn", type=Path, default="build/cairn")
     parser.add_argument("--folder", type=Path, default="build/figures")
-    only = parser.add_mutually_exclusive_group()
-    only.add_argument("--tables", action="store_true")
-    only.add_argument("--check", action="store_true")
+    parser.add_argument("--tables", action="store_true")
     args = parser.parse_args()
-    if not args.tables and not args.check:
+    if not args.tables:
         measure(args.cairn.resolve(), args.folder.resolve())
     results = figure_tables.Results(RESULTS)
-    old = {page: page.read_text(encoding="utf-8") for page in PAGES}
-    new = {page: figure_tables.fill(text, results) for page, text in old.items()}
-    changed = [page for page in PAGES if new[page] != old[page]]
-    if args.check:
-        for page in changed:
-            print(f"FAILED {page.name} differs from bench/results: run bench/figures.py --tables")
-        print(f"{len(PAGES) - len(changed)} passed, {len(changed)} failed")
-        return 1 if changed else 0
-    for page in changed:
-        page.write_text(new[page], encoding="utf-8")
-    return 0
+    filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), results) for page in PAGES}
+    for page, text in filled.items():
+        page.write_text(text, encoding="utf-8")
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""table.py - automata of published formulas compared with Spin's, for docs/benchmarks/results.md.
+"""table.py - automata of published formulas compared with Spin's.
 
     table.py --sizes build/tests/ltl/sizes [--spin spin] [--seconds 60] [FORMULAS]
 
