@@ -465,6 +465,8 @@ byte left = 40;
 proctype Q() { if :: left > 0 -> left--; run Q() :: else fi; end: false }
 active proctype P() { run Q(); timeout; assert(HOLDS) }
 """, "c_expr { n == 1 && PP->k == 1 }", "--compiler", "tcc")
+    # A simulation lays the model of the trail out again, for all processes. It must break the negated assertion too.
+    t.run("sim", "m.pml", "--allow-c", "--from", "m.trail,0", "--steps", "200", status=1)
 
 
 def check_an_initial_value_can_change_globals(t):

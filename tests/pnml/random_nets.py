@@ -248,7 +248,7 @@ class Net:
 def check(args, path, *more):
     p = subprocess.run([args.cairn, "check", path, "--keep-going", "--trail", os.devnull, "--json", "-", *more],
                        capture_output=True, text=True, timeout=120, check=False)
-    if "{" not in p.stdout or p.returncode not in (0, 1):
+    if "{" not in p.stdout or p.returncode not in (0, 1) or "the audit has found" in p.stderr:
         raise AssertionError("exit status %d: %s" % (p.returncode, p.stderr.strip()[:500]))
     return json.loads(p.stdout)
 

@@ -128,7 +128,7 @@ def ask(cairn, path, words):
     """(what must not depend on the reduction, the answer); raises if there is no complete answer."""
     done = subprocess.run([cairn, "check", path, "--compiler", "tcc", "--trail", os.devnull, "--json", "-", *words],
                           capture_output=True, text=True, timeout=120, check=False)
-    if done.returncode not in (0, 1, 3) or "internal error" in done.stderr:
+    if done.returncode not in (0, 1, 3) or "internal error" in done.stderr or "the audit has found" in done.stderr:
         raise RuntimeError("status %d: %s" % (done.returncode, done.stderr[-400:]))
     answer = json.loads(done.stdout)
     if answer["limit"]:

@@ -15,7 +15,8 @@ class Failure(Exception):
 
 def run(cairn, folder, statuses, *words):
     done = subprocess.run([cairn, *words], cwd=folder, capture_output=True, text=True, timeout=200, check=False)
-    if done.returncode not in statuses or "internal error" in done.stderr:
+    # The audit repairs the verdict of a wrong reduction, so the comparison alone would hide it.
+    if done.returncode not in statuses or "internal error" in done.stderr or "the audit has found" in done.stderr:
         raise Failure(f"{' '.join(words)}: status {done.returncode}\n{done.stderr}")
     return done
 

@@ -11,7 +11,7 @@ def ask(cairn, path, words, statuses):
     """The answer as JSON; None where a limit ended the search; a text that says what is wrong."""
     done = subprocess.run([cairn, "check", path, "--keep-going", "--compiler", "tcc", "--trail", os.devnull, "--json", "-", *words],
                           capture_output=True, text=True, timeout=120, check=False)
-    if "internal error" in done.stderr or done.returncode not in statuses:
+    if "internal error" in done.stderr or "the audit has found" in done.stderr or done.returncode not in statuses:
         return done.stderr.strip()[:300] or "exit status %d" % done.returncode
     answer = json.loads(done.stdout)
     return None if answer.get("limit") else answer

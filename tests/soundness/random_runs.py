@@ -189,7 +189,8 @@ def search(cairn, path, options):
     if done.returncode == 2:
         return None
     is_endless = done.returncode == 3 and "can stay in an atomic sequence forever" in done.stdout
-    if done.returncode not in (0, 1) and not is_endless or "internal error" in done.stderr:
+    is_faulty = "internal error" in done.stderr or "the audit has found" in done.stderr
+    if done.returncode not in (0, 1) and not is_endless or is_faulty:
         raise Failure(f"{' '.join(options)}: status {done.returncode}\n{done.stderr}")
     return json.loads(done.stdout)
 

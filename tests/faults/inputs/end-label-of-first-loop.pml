@@ -1,0 +1,3 @@
+/* The process waits in front of the block, which begins with a loop that has an end label. */
+bit b;
+active proctype P() { skip; { end: do :: b == 1 od } }
