@@ -10,6 +10,10 @@ import time
 from pathlib import Path
 from typing import Any
 
+# Two ranks on this host.
+MPIRUN = ["mpirun", "--allow-run-as-root", "--oversubscribe", "--mca", "oob_tcp_if_include", "lo",
+          "--mca", "btl_tcp_if_include", "lo", "-np", "2"]
+
 
 def timed(command: list[str], model: Path, limit: float) -> tuple[float, int | None, str]:
     """Seconds, exit status and output, in a copy of the model's folder and with an empty compiler cache.

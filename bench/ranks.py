@@ -19,9 +19,8 @@ from typing import Any
 import commands
 import hard
 import public
+from commands import MPIRUN
 
-MPIRUN = ["mpirun", "--allow-run-as-root", "--oversubscribe", "--mca", "oob_tcp_if_include", "lo",
-          "--mca", "btl_tcp_if_include", "lo", "-np", "2"]
 OVER_TCP = ["--mca", "btl", "self,tcp", "--mca", "pml", "ob1"]
 TINY = "init { skip }\n"
 CHAIN = "int n; active proctype p() { end: do :: d_step { n < 20000; n++ } od }\n"

@@ -30,6 +30,7 @@ from pathlib import Path
 from typing import Any
 
 import public
+from commands import MPIRUN
 
 LARGE = ("at.4", "bopdp.5", "elevator2.3", "iprotocol.4", "lifts.7", "lup.4", "needham.4", "rether.6", "train-gate.6")
 REDUCED = ("at.4", "bakery.6", "elevator2.3", "fischer.6", "iprotocol.5")
@@ -112,7 +113,7 @@ def overhead(bench: Bench) -> Iterator[Row]:
 def ranks(bench: Bench) -> Iterator[Row]:
     for name in LARGE:
         if name != "iprotocol.4":
-            yield compare(name, "2 ranks", *bench.best(dve(name), [], threads(1), ["mpirun", "-np", "2"]))
+            yield compare(name, "2 ranks", *bench.best(dve(name), [], threads(1), MPIRUN))
 
 
 def pan_seconds(model: Path, defines: list[str], arguments: list[str], expected: int) -> float:
@@ -136,6 +137,9 @@ def spin(bench: Bench) -> Iterator[Row]:
         model = Path(public.promela(f"beem/{name}.pm"))
         [ours] = bench.best(model, ["--no-deadlock"], threads(2))
         theirs = {f"{mode}_s": pan_seconds(model, *how, states(ours)) for mode, how in SPIN_MODES.items()}
+        if min(theirs.values()) >= SPIN_SECONDS:
+            print(f"SKIP {name}: neither of pan's modes has finished", flush=True)
+            continue
         yield {"model": name, "method": "2 cores", "states": states(ours), "cairn_s": seconds(ours), **theirs,
                "ratio": min(theirs.values()) / seconds(ours)}
 
