@@ -1,5 +1,5 @@
 /* peterson.c - Peterson's algorithm for N processes as a model in C, its memory accesses as
- * steps: how fast models in C are searched (docs/benchmarks/results.md).
+ * steps: how fast models in C are searched.
  *
  *   cairn check bench/peterson.c -D N=5 --store full --max-states 4000000
  */
