@@ -15,6 +15,11 @@ MPIRUN = ["mpirun", "--allow-run-as-root", "--oversubscribe", "--mca", "oob_tcp_
           "--mca", "btl_tcp_if_include", "lo", "-np", "2"]
 
 
+def on_cores(n: int) -> list[str]:
+    """The words that keep a command and its children to n cores."""
+    return ["taskset", "-c", ",".join(map(str, sorted(os.sched_getaffinity(0))[:n]))]
+
+
 def timed(command: list[str], model: Path, limit: float) -> tuple[float, int | None, str]:
     """Seconds, exit status and output, in a copy of the model's folder and with an empty compiler cache.
 

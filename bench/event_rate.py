@@ -123,7 +123,8 @@ def run_pan(pan: Path, check: Check, mode: str, seconds: float) -> Search | None
 
 def run_cairn(cairn: Path, check: Check, mode: str, states: int) -> Search | None:
     """None if it refuses the model."""
-    command = [str(cairn), "check", public.promela(check.file), *check.options, "--threads", "1", "--compiler", "cc",
+    options = ["never_0" if word == "never" else word for word in check.options]  # the claim without a name
+    command = [str(cairn), "check", public.promela(check.file), *options, "--threads", "1", "--compiler", "cc",
                "--max-states", str(states), "--time", "120", "--memory", "8G", "--trail", os.devnull, "--json", "-"]
     command += ["--plan", "auto", "--engine", "explicit"] if mode == "plan" else ["--plan", "none", "--keep-going"]
     if "--claim" not in check.options:

@@ -110,7 +110,7 @@ def hard_summary(results: Results) -> str:
 
 def search_speed(results: Results) -> str:
     def microseconds(search: str) -> list[float]:
-        return [1e6 * seconds for seconds in ratios(results.rows("speed-promela", search=search), "cpu_s", "events")]
+        return [1e6 * seconds for seconds in ratios(results.rows("speed-promela", search=search), "seconds", "events")]
 
     def line(name: str, search: str) -> list[object]:
         speed_ups = [theirs / own for theirs, own in zip(microseconds("spin"), microseconds(search))]
@@ -118,7 +118,7 @@ def search_speed(results: Results) -> str:
         return [name, span(microseconds(search)), *compared,
                 span(column(results.rows("speed-promela", search=search), "bytes_per_state"))]
 
-    return table(["Search", "CPU per event, µs", "Speed-up", "Range", "Bytes per state"],
+    return table([f"{len(microseconds('spin'))} models", "µs per event", "Speed-up", "Range", "Bytes per state"],
                  [line("`pan`", "spin"), line("Cairn, `bfs`", "bfs"), line("Cairn, `dfs`", "dfs")])
 
 
@@ -191,7 +191,7 @@ def headlines(results: Results) -> str:
          *(f"{short(1000 * median(column(small, key)))} ms" for key in ("cairn_wall_s", "spin_wall_s"))],
         [f"[{len(proofs)} proofs on medium models]({PAGE}#the-automatic-plan), relative time on one core",
          1, short(geometric_mean(ratios(proofs, "spin_s", "plan_s")))],
-        [f"[{len(read)} checks of hard real models]({PAGE}#hard-models), decided within 60 s; Cairn uses two cores",
+        [f"[{len(read)} checks of hard real models]({PAGE}#hard-models), decided within 60 s",
          decided(read, "two"), decided(read, "pan")],
         [f"{len(refused)} more, whose models Spin refuses", decided(refused, "two"), ""]])
 

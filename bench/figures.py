@@ -4,7 +4,7 @@
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
     bench/figures.py --tables
 
-The benchmarks run one after another, for about an hour, and need an idle machine with two cores or more. The checkout
+The benchmarks run in turn, for about 90 minutes, and need an idle machine with two cores or more. The checkout
 must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
 interrupted run continues. They replace those in bench/results only when all are there.
 
@@ -30,6 +30,7 @@ import public
 RESULTS = public.ROOT / "bench/results"
 PAGES = [public.ROOT / "README.md", public.ROOT / "docs/benchmarks/results.md"]
 FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
+LEAST_PAN_SECONDS = 0.2  # pan reports its time in hundredths of a second
 # Checks that take several seconds on two cores, and two that do not end.
 SCALING_CHECKS = ["qrcu-3-3", "ydb-queue", "agnocast", "wake_workers", "ertms", "quepaxa", "liveness4"]
 
@@ -53,10 +54,11 @@ def promela(run: Run) -> None:
     measured = json.loads((run.folder / "promela.json").read_text(encoding="utf-8"))
     if left_out := [row["model"] for row in measured["search"] if "left_out" in row]:
         sys.exit(f"error: bench/promela.py has left out {', '.join(left_out)}")
-    searches = [(row["model"], search, row[search]) for row in measured["search"] for search in ("spin", "bfs", "dfs")]
+    searches = [(row["model"], search, row[search]) for row in measured["search"] for search in ("spin", "bfs", "dfs")
+                if row["spin"]["seconds"] >= LEAST_PAN_SECONDS]
     run.write("speed-promela.tsv", [
-        ("model", "search", "states", "events", "cpu_s", "bytes_per_state"),
-        *((model, search, r["states"], r["events"], r["processor"], r["bytes_per_state"])
+        ("model", "search", "states", "events", "seconds", "bytes_per_state"),
+        *((model, search, r["states"], r["events"], r["seconds"], r["bytes_per_state"])
           for model, search, r in searches)])
     run.write("time-to-verdict.tsv", [
         ("model", "states", "cairn_wall_s", "cairn_cpu_s", "spin_wall_s", "spin_cpu_s"),
@@ -84,10 +86,10 @@ BENCHMARKS: dict[str, Callable[[Run], None]] = {
     "promela": promela,
     "ranks": lambda run: run.script("bench/ranks.py", "--seconds", "5", "--tsv", "ranks.tsv",
                                     "--message-tsv", "ranks-message.tsv"),
-    "threads": lambda run: run.script("bench/threads.py", "--repeat", "2", "--folder", ".", "speed", "ranks", "spin"),
+    "threads": lambda run: run.script("bench/threads.py", "--repeat", "1", "--folder", ".", "speed", "ranks", "spin"),
     "event rate": lambda run: run.script("bench/event_rate.py", "--mode", "plan", "--tsv", "event-rate.tsv"),
     "scaling": lambda run: run.script("bench/scaling.py", "--seconds", "15", "--memory", "16G", "--tsv", "scaling.tsv",
-                                      *SCALING_CHECKS),
+                                      "--cores", "2", "--cores", "4", "--cores", "16", *SCALING_CHECKS),
     "hard": lambda run: run.script("bench/hard.py", "--tsv", "hard.tsv"),
 }
 

@@ -94,8 +94,8 @@ def macros_of(options: str) -> list[str]:
 
 
 def run_cairn(args: argparse.Namespace, model: Path, options: str, tool: str) -> Result:
-    cpus = ",".join(map(str, sorted(os.sched_getaffinity(0))[:1 if tool == "one" else args.cores]))
-    command = ["taskset", "-c", cpus, str((args.before if tool == "before" else args.cairn).resolve()), "check",
+    program = args.before if tool == "before" else args.cairn
+    command = [*commands.on_cores(1 if tool == "one" else args.cores), str(program.resolve()), "check",
                *shlex.split(options), "--time", str(args.seconds), "--memory", f"{args.memory}M",
                *(["--engine", args.engine] if args.engine else []),
                *([] if model.suffix in (".dve", ".pnml") else ["-I", str(model.parent)]), "--quiet", "--json", "-"]

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Whole commands: the automatic plan on one thread, compared with `spin -run -O2` and with Cairn's manual choices.
+"""Whole commands: the automatic plan on one core, compared with `spin -run -O2` and with Cairn's manual choices.
 
     bench/plan.py [--cairn PROGRAM] [--seconds N] [--only-plan] [--tsv FILE] [MODEL...]
 
@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import public
-from commands import spin_status, timed
+from commands import on_cores, spin_status, timed
 
 MANUAL = (["--reduce", "auto"], ["--order", "dfs"], ["--plan", "none"])
 # What is asked: the options of Cairn and of Spin.
@@ -52,14 +52,15 @@ CASES = [
 def measure(args: argparse.Namespace, case: Case) -> tuple[str, float, float, float]:
     """The verdict, and the seconds of the plan, of Spin and of the best manual choice."""
     model = Path(public.promela(case.file)).resolve()
-    check = [str(Path(args.cairn).resolve()), "check", "--threads", "1", *case.asked[0]]
+    check = [*on_cores(1), str(Path(args.cairn).resolve()), "check", "--threads", "1", *case.asked[0]]
     plan, status, output = timed(check, model, args.seconds)
     if status not in (0, 1):
         sys.exit(f"{case.file}, {case.name}: no verdict\n{output}")
     verdict = "verified" if status == 0 else "violated"
     if args.only_plan:
         return verdict, plan, plan, plan
-    spin, ended, output = timed(["spin", "-run", "-O2", f"-m{case.depth}", *case.asked[1]], model, args.seconds)
+    run_spin = [*on_cores(1), "spin", "-run", "-O2", f"-m{case.depth}", *case.asked[1]]
+    spin, ended, output = timed(run_spin, model, args.seconds)
     if ended is not None and spin_status(output) != status:
         sys.exit(f"{case.file}, {case.name}: Cairn's status is {status}, but Spin says\n{output}")
     best = args.seconds

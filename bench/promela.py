@@ -8,7 +8,7 @@ search   Thirteen models, both sides with every state stored in full and without
          reduction. Spin: `spin -a -o1 -o2 -o3`, pan built by `gcc -O3 -DSAFETY -DNOREDUCE
          -DNOFAIR`. Cairn: --store full --compiler cc, bfs and dfs. States and transitions must be
          equal, or the run fails. Time per event is that of the search alone: of the clock
-         as both report it, and of the processor (user and system) less what the same
+         as both report it, and of the processor (user and system), for Cairn less what the same
          command takes to stop at its first state. On a busy machine only the latter can be compared.
 verdict  From the text of a small model to its verdict: `cairn check` (tcc, empty cache) beside
          spin -a, cc and ./pan, for some twenty reference models of under 10,000 states.

@@ -41,8 +41,7 @@ class Run(NamedTuple):
 
 def measure(args: argparse.Namespace, check: hard.Check, planned: int, real: int, limit: float) -> Run:
     model = (public.SHARED / "models" / check.file).resolve()
-    cpus = ",".join(map(str, sorted(os.sched_getaffinity(0))[:real]))
-    command = ["env", f"CAIRN_CPUS={planned}", *["CAIRN_PATH=1"] * (planned > real), "taskset", "-c", cpus,
+    command = ["env", f"CAIRN_CPUS={planned}", *["CAIRN_PATH=1"] * (planned > real), *commands.on_cores(real),
                str(args.cairn.resolve()), "check", *shlex.split(check.options), "--time", str(limit),
                "--memory", f"{args.memory}M", "-I", str(model.parent), "--quiet", "--json", "-"]
     seconds, status, output = commands.timed(command, model, limit + 30)

@@ -24,7 +24,6 @@ import statistics
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -117,18 +116,19 @@ def ranks(bench: Bench) -> Iterator[Row]:
 
 
 def pan_seconds(model: Path, defines: list[str], arguments: list[str], expected: int) -> float:
-    """The limit, if pan fails, is too slow, or stores under 99 % of the states."""
+    """pan's own figure for its search. The limit, if it fails, is too slow, or stores under 99 % of the states."""
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["spin", "-a", "-o1", "-o2", "-o3", str(model.resolve())], cwd=folder, check=True,
                        capture_output=True)
         subprocess.run(["cc", "-O2", "-w", "-DSAFETY", "-DNOREDUCE", "-DNOCLAIM", *defines, "-o", "pan", "pan.c"],
                        cwd=folder, check=True)
-        began = time.monotonic()
         done = subprocess.run(["timeout", "-s", "INT", "-k", "5", str(SPIN_SECONDS), "./pan", "-E", "-n", *arguments],
                               cwd=folder, check=False, capture_output=True, text=True, errors="replace")
-        taken = time.monotonic() - began
     stored = re.search(r"([\d.e+]+) states, stored", done.stdout)
-    return taken if stored is not None and float(stored[1]) > 0.99 * expected else SPIN_SECONDS
+    taken = re.search(r"elapsed time (\S+) seconds", done.stdout)
+    if stored is None or taken is None or float(stored[1]) < 0.99 * expected:
+        return SPIN_SECONDS
+    return float(taken[1])
 
 
 def spin(bench: Bench) -> Iterator[Row]:

@@ -1,6 +1,6 @@
 # Benchmarks. See docs/benchmarks/results.md.
 #
-#   make figures        measures all figures of the README and of that page, and writes their tables (an hour, idle)
+#   make figures        measures all figures of the README and of that page, and writes their tables (90 minutes, idle)
 #   make papers-full    `make papers` with larger sizes and the tables on public models; continues if interrupted
 #   make bench          speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
@@ -11,7 +11,7 @@
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
 #   make bench-events   events per second beside Spin on every large Promela model: the mean and the worst
-#   make bench-plan     the automatic plan on one thread, compared with spin -run on 26 cases
+#   make bench-plan     the automatic plan on one core, compared with spin -run on 26 cases
 #   make bench-hard     the plain command on large real models, on one and two cores and beside Spin, 60 s each
 #   make bench-large    the plain command on models of 10^7 states and more, in 2 GiB and 30 s each
 #   make bench-scaling  the plain command on the same models, estimated for 4, 16 and 64 cores
