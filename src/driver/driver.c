@@ -442,13 +442,17 @@ static struct driver *open_pass(struct driver_request request, struct buffers_pa
   return d;
 }
 
-/* How much a pass has to say. Of equals, the later one is reported. */
-static int worth(const struct driver *d) {
+/* How much a pass has to say, least first. Of equals, the later one is reported. */
+enum pass_rank { PASS_WITHOUT_RESULT, PASS_CUT_SHORT, PASS_WITHIN_BOUND, PASS_DECISIVE };
+
+static enum pass_rank rank_of_pass(const struct driver *d) {
   if (d->outcome->verdict == OUTCOME_VERIFIED || d->outcome->verdict == OUTCOME_VIOLATED)
-    return 3;
+    return PASS_DECISIVE;
   if (d->result.passes_within_bound)
-    return 2;
-  return d->outcome->result != NULL && !d->job.has_overflowed ? 1 : 0;
+    return PASS_WITHIN_BOUND;
+  if (d->outcome->result == NULL || d->job.has_overflowed)
+    return PASS_WITHOUT_RESULT;
+  return PASS_CUT_SHORT;
 }
 
 static struct buffers_pass choose_next_pass(const struct options *o, const struct driver *d,
@@ -474,7 +478,7 @@ static struct driver *run_passes(const struct driver_request *request,
                         &(struct cluster_command){.verb = CLUSTER_PASS, .pass = pass});
     drive(d);
     pass = is_follower(d) ? d->next_pass : choose_next_pass(request->options, d, pass);
-    const bool is_better = best == NULL || worth(d) >= worth(best);
+    const bool is_better = best == NULL || rank_of_pass(d) >= rank_of_pass(best);
     if (!is_better)
       driver_print_resume(d);
     driver_close(is_better ? best : d);

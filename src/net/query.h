@@ -9,6 +9,7 @@
 
 #include "net/model.h"
 
+/* The order matters: several users test ranges of kinds, and NET_NOT_ANSWERED ends tables. */
 enum net_query_kind {
   NET_POSSIBLE,    /* some marking satisfies the condition */
   NET_ALWAYS,      /* all markings satisfy it */

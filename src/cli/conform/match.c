@@ -242,9 +242,9 @@ static void conclude(struct log_check *c, enum conform_verdict verdict, struct l
                      const char *message) {
   struct conformance *result = c->result;
   const struct audit_summary *audit = &c->runs->exploration.job.audit;
-  result->message =
-      arena_printf(c->runs->loaded.arena, "%s%s", message,
-                   verdict >= CONFORM_VIOLATED ? audit_summary_caveat(audit) : "");
+  const bool is_negative = verdict != CONFORM_YES && verdict != CONFORM_INCONCLUSIVE;
+  result->message = arena_printf(c->runs->loaded.arena, "%s%s", message,
+                                 is_negative ? audit_summary_caveat(audit) : "");
   result->n_explained = 0;
   result->n_next = 0;
   for (uint32_t i = 0; i < c->n_files; i++)

@@ -122,7 +122,7 @@ json_int_t view_focus(struct debug_view *v) {
       mover == NULL ? NULL : process_named(v, steps_mover(v->recording->shape, mover));
   for (uint32_t i = 0; p == NULL && i < v->processes.n; i++)
     p = v->processes.at[i].is_at_end ? NULL : &v->processes.at[i];
-  json_decref(view_threads(v));
+  json_decref(view_threads(v)); /* assigns the ids, in the order of that list */
   return id_of(v, (p != NULL ? p : v->processes.at)->process);
 }
 

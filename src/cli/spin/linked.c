@@ -54,12 +54,13 @@ static bool links_files(const struct spin *s) {
 static bool do_without(const char *name, bool is_dynamic) {
   if (dlsym(RTLD_DEFAULT, name) == NULL)
     return true;
-  if (is_dynamic)
-    return !fail_with(
-        SPIN_FAILED,
-        "pan defines '%.60s', but cannot be loaded for embedded C: compile it with "
-        "-fPIE -pie and without thread-local variables, or name the file with -link",
-        name);
+  if (is_dynamic) {
+    fail_with(SPIN_FAILED,
+              "pan defines '%.60s', but cannot be loaded for embedded C: compile it with "
+              "-fPIE -pie and without thread-local variables, or name the file with -link",
+              name);
+    return false;
+  }
   printf("warning: embedded C does not get '%s' from pan: if a file of yours defines it, name "
          "that with -link\n",
          name);

@@ -141,15 +141,17 @@ static void print_sequence(const struct promela_sequence *sequence, int indent) 
 
 static bool write_preprocessed(const struct loaded *l, const char *text) {
   struct outfile out;
-  if (source_was_read(l->arena, PREPROCESSED_FILE))
-    return !fail_with(SPIN_FAILED,
-                      PREPROCESSED_FILE " is a part of the model: rename that file");
+  if (source_was_read(l->arena, PREPROCESSED_FILE)) {
+    fail_with(SPIN_FAILED, PREPROCESSED_FILE " is a part of the model: rename that file");
+    return false;
+  }
   if (outfile_open(&out, PREPROCESSED_FILE)) {
     fprintf(out.file, "%s\n", text + (*text == '\n' ? 1 : 0));
     if (outfile_commit(&out))
       return true;
   }
-  return !fail_with(SPIN_FAILED, "cannot write " PREPROCESSED_FILE ": %s", strerror(errno));
+  fail_with(SPIN_FAILED, "cannot write " PREPROCESSED_FILE ": %s", strerror(errno));
+  return false;
 }
 
 /* As in Spin, the listing has neither globals nor parameters. */

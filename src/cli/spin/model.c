@@ -24,7 +24,8 @@ static bool write_formula(struct spin *s) {
     if (outfile_commit(&out))
       return true;
   }
-  return !fail_with(SPIN_FAILED, "cannot write " SPIN_FORMULA_FILE ": %s", strerror(errno));
+  fail_with(SPIN_FAILED, "cannot write " SPIN_FORMULA_FILE ": %s", strerror(errno));
+  return false;
 }
 
 /* The formula of -f or -F is one more claim. Under pan, `spin -a` has already written its file.

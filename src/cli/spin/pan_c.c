@@ -216,14 +216,17 @@ static void put_program(FILE *out, struct spin *s, const struct loaded *l) {
 
 static bool write_program(struct spin *s, const struct loaded *l) {
   struct outfile out;
-  if (source_was_read(l->arena, "pan.c"))
-    return !fail_with(SPIN_FAILED, "pan.c is a part of the model: rename that file");
+  if (source_was_read(l->arena, "pan.c")) {
+    fail_with(SPIN_FAILED, "pan.c is a part of the model: rename that file");
+    return false;
+  }
   if (outfile_open(&out, "pan.c")) {
     put_program(out.file, s, l);
     if (outfile_commit(&out))
       return true;
   }
-  return !fail_with(SPIN_FAILED, "cannot write pan.c: %s", strerror(errno));
+  fail_with(SPIN_FAILED, "cannot write pan.c: %s", strerror(errno));
+  return false;
 }
 
 int spin_generate(struct spin *s) {
@@ -310,6 +313,7 @@ bool spin_take_files(struct spin *s) {
     if (fine && split_files(s, all + skipped, all + info.st_size))
       return true;
   }
-  return !fail_with(SPIN_FAILED,
-                    "pan did not hand over its model: repeat spin -a and compile pan.c again");
+  fail_with(SPIN_FAILED,
+            "pan did not hand over its model: repeat spin -a and compile pan.c again");
+  return false;
 }

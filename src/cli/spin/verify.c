@@ -78,11 +78,13 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
                                   : named_claim(l->model, name);
   const bool has_none = spin_has(s, SPIN_NO_CLAIM) || spin_has(s, SPIN_NP);
   uint32_t n = warn_unchecked(v, l->model, !has_none && named == NULL);
-  if (n > 0 && s->has_claim_number && !has_none)
-    return !fail_with(SPIN_FAILED,
-                      "-N%s: Cairn cannot check every claim of this model, so their "
-                      "numbers are uncertain: give a name",
-                      name);
+  if (n > 0 && s->has_claim_number && !has_none) {
+    fail_with(SPIN_FAILED,
+              "-N%s: Cairn cannot check every claim of this model, so their "
+              "numbers are uncertain: give a name",
+              name);
+    return false;
+  }
   for (uint32_t i = 0; i < l->model->claims.n; i++) {
     const struct claim *c = &l->model->claims.at[i];
     v->has_accept_labels |= c->kind == CLAIM_ACCEPTANCE;
@@ -98,10 +100,11 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
     claim = named;
   else if (s->has_claim_number && n > 1)
     v->lacks_claim = true;
-  else if (name != NULL && n > 1)
-    return !fail_with(SPIN_FAILED,
-                      "cannot find claim '%.200s': cairn spin -a lists the formulas", name);
-  else if (name != NULL)
+  else if (name != NULL && n > 1) {
+    fail_with(SPIN_FAILED, "cannot find claim '%.200s': cairn spin -a lists the formulas",
+              name);
+    return false;
+  } else if (name != NULL)
     fprintf(stderr, "warning: %s claim defined, -N ignored\n", n == 1 ? "only one" : "no");
   if (claim != NULL) {
     v->search.claim = arena_printf(s->arena, "%s", claim->name);
@@ -199,8 +202,10 @@ static bool choose_cycles(struct verification *v) {
                              (v->claim_has_cycles || spin_has(s, SPIN_NP) ||
                               (v->search.claim != NULL && v->has_accept_labels));
   const char *why = contradiction(s, &v->search);
-  if (why != NULL)
-    return !fail_with(SPIN_FAILED, "%s", why);
+  if (why != NULL) {
+    fail_with(SPIN_FAILED, "%s", why);
+    return false;
+  }
   if (spin_has(s, SPIN_NP) && spin_has(s, SPIN_ACCEPTANCE))
     fputs("warning: -a is disabled by -DNP, ignored\n", stderr);
   if (spin_has(s, SPIN_NP) && !v->search.progress)

@@ -13,8 +13,7 @@ enum {
   MIN_WORK = 1 << 20,   /* for one after it, */
   WORK_FACTOR = 8,      /* plus this multiple of the search's work */
   FEW_STATES = 1000,    /* state limit of a search whose verdict is known */
-  FIRST_BITS = 8,       /* of a counter */
-  MAX_BITS = 32
+  FIRST_BITS = 8        /* of a counter */
 };
 
 /* The net, if a counter can overflow and --token-bits does not fix the width; else NULL. */
@@ -133,6 +132,6 @@ uint32_t widen_next_bits(const struct attempt *a) {
 }
 
 bool widen_is_needed(const struct attempt *a, double deadline) {
-  return net_to_widen(a) != NULL && has_overflowed(a) && widen_next_bits(a) <= MAX_BITS &&
+  return net_to_widen(a) != NULL && has_overflowed(a) && widen_next_bits(a) <= WIDEN_MAX_BITS &&
          !is_unbounded(a, deadline);
 }

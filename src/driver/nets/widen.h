@@ -8,6 +8,8 @@
 
 #include "driver/attempt/attempt.h"
 
+enum { WIDEN_MAX_BITS = 32 }; /* of a counter */
+
 /* Calls attempt_search(). If that ends at an overflow or runs out of memory, and a firing
  * sequence proves a place unbounded, that proof becomes the result's error. */
 bool widen_search(struct attempt *, bool is_tentative, double deadline);

@@ -3,6 +3,7 @@
 #include "driver/symbolic/session.h"
 
 #include "driver/nets/queries.h"
+#include "driver/nets/widen.h"
 #include "driver/plan/plan.h"
 #include "driver/plan/threads.h"
 #include "driver/symbolic/state.h"
@@ -19,9 +20,8 @@
 #include <string.h>
 
 static const double PROGRESS_SECONDS = 0.05, JUGGLING_SECONDS = 0.0002;
-enum { RESERVE_PART = 16 };     /* of the budget, for confirming and auditing the answers */
-enum { SAFETY_QUESTION = 0 };   /* the engine requires that it comes first */
-enum { MAX_COUNTER_BITS = 32 }; /* a net's counters are not widened beyond this */
+enum { RESERVE_PART = 16 };   /* of the budget, for confirming and auditing the answers */
+enum { SAFETY_QUESTION = 0 }; /* the engine requires that it comes first */
 
 /* ---- questions about a net ---- */
 
@@ -419,7 +419,7 @@ bool session_open(struct job *job) {
   s->options = session_options(job, l);
   s->options.errors_are_limits = loaded_net(l) != NULL &&
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&
-                                 loaded_net(l)->counter_bits < MAX_COUNTER_BITS;
+                                 loaded_net(l)->counter_bits < WIDEN_MAX_BITS;
   s->options.is_tentative = is_tentative;
   /* An abstraction may hide a vacuous pass. */
   s->options.abstracts = may_abstract(plan) && !plan->o->value[OPTION_FAIL_VACUOUS].given &&

@@ -70,7 +70,7 @@ static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) 
   const bool is_idle = !changes && m->effect != NULL && m->effect->is_added;
   if (is_data(m, cell, true) && !m->is_obscure && !is_idle)
     tell(m, changes ? TS_CHANGES : TS_REWRITES, cell);
-  ts_write(m->state + s->offset, s->bytes, (uint32_t)(value - is_biased));
+  ts_write(m->state + s->offset, s->bytes, (uint32_t)(is_biased ? value - 1 : value));
   m->is_unknown[cell] = m->in.has_guessed && is_data(m, cell, true);
 }
 

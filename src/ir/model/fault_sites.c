@@ -15,7 +15,8 @@ static uint32_t number(struct ir_faults *f, const void *construct, enum ir_numbe
 }
 
 void sites_add(struct ir_faults *f, const struct fault_site *s, const char *format, ...) {
-  f->n_checks += !s->is_safe;
+  if (!s->is_safe)
+    f->n_checks++;
   if (number(f, s->construct, s->which, s->is_safe ? IR_NO_CHECK : f->list.n) != f->list.n)
     return;
   va_list list;

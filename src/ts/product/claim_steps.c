@@ -92,10 +92,11 @@ static bool fail(const struct walk *w, uint32_t fault) {
   return false;
 }
 
-/* Records a fault of the claim, counted from the end: 1 if the step never ends, 2 if it has too
- * many paths. */
-static bool fail_limit(const struct walk *w, uint32_t last) {
-  return fail(w, w->system->shape->n_faults + w->claim->n_faults - last);
+/* The last two faults of the claim, counted from the end. */
+enum limit_fault { ENDLESS_STEP = 1, TOO_MANY_PATHS = 2 };
+
+static bool fail_limit(const struct walk *w, enum limit_fault fault) {
+  return fail(w, w->system->shape->n_faults + w->claim->n_faults - (uint32_t)fault);
 }
 
 /* Executes an edge and extends the path *so_far with it. False after a fault. */
@@ -120,8 +121,10 @@ static bool finish_path(const struct walk *w, const struct claim_edge *so_far) {
   struct product_paths *paths = w->paths;
   if (so_far->to >= w->claim->first_transient)
     return false;
-  if (paths->n == PRODUCT_PATHS)
-    return !fail_limit(w, 2);
+  if (paths->n == PRODUCT_PATHS) {
+    fail_limit(w, TOO_MANY_PATHS);
+    return true;
+  }
   save_vars(w->vars, w->work, paths->value[paths->n]);
   paths->at[paths->n++] = *so_far;
   return true;
@@ -133,7 +136,10 @@ static bool letter_of(struct walk *w, uint32_t state, uint64_t *letter) {
   *letter = claim_letter_at(w->system, w->claim, state, w->work, w->length, &fault);
   if (fault != TS_NONE)
     return fail(w, fault);
-  return w->steps++ < MAX_STEPS || fail_limit(w, 1);
+  if (w->steps >= MAX_STEPS)
+    return fail_limit(w, ENDLESS_STEP);
+  w->steps++;
+  return true;
 }
 
 /* Records all complete paths that begin with `so_far`. An enabled edge is `pending` until
@@ -150,8 +156,10 @@ static void extend_path(struct walk *w, struct claim_edge so_far, uint32_t depth
         continue;
       if (pending != NULL) {
         struct claim_edge next = before;
-        if (depth == MAX_DEPTH && !fail_limit(w, 1))
+        if (depth == MAX_DEPTH) {
+          fail_limit(w, ENDLESS_STEP);
           return;
+        }
         if (!take_edge(w, pending, &next))
           return;
         if (!finish_path(w, &next))
