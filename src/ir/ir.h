@@ -243,7 +243,9 @@ const struct ir_edge **ir_edges_in_order(struct arena *, const struct ir_process
 const uint32_t *ir_edges_first(struct arena *, const struct ir_process *);
 
 /* Adds the actions to the shape: their texts, their read and write sets, and a bound on the
- * events of one state. An index that is not constant accesses the whole array. */
+ * events of one state. An index that is not constant accesses the whole array.
+ * Requires the layout, and the actions of the edges as they will run. The sets may be too
+ * large, but never too small: the reductions rely on that. */
 void ir_access(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
 /* The interpreter of the model (ts/stepper.h), in its arena. */
@@ -259,7 +261,8 @@ void ir_explain(const struct ir_model *, const struct ir_actions *, const struct
 const char *ir_edge_text(struct arena *, const struct ir_model *, const struct ir_edge *);
 
 /* Adds to the shape the control flow and accesses that partial order reduction needs
- * (ts/control.h). Adds nothing if a feature rules that out, or the analysis gives up. */
+ * (ts/control.h). Adds nothing if a feature rules that out, or the analysis gives up.
+ * Requires and promises the same as ir_access(). */
 void ir_control(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
 
 /* The features that the text of the model shows, as bits by enum model_feature. */

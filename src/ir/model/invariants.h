@@ -1,7 +1,7 @@
 /* invariants.h - checks that a model of the IR is well formed.
  *
  * The analyses and the code generator trust the invariants that ir.h, process.h and types.h
- * state, and a pass that breaks one may turn a violation into a proof. So native.c asserts them
+ * state, and a pass that breaks one may turn a violation into a proof. So they are asserted
  * for the front end's result, and again after each pass that changes the model.
  *
  * The checks allocate nothing, so a build with assertions uses the memory budget like any

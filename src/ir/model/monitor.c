@@ -5,6 +5,7 @@
  * arguments of prints as they do for any visible assignment.
  */
 #include "ir/ir.h"
+#include "ir/model/invariants.h"
 
 #include <assert.h>
 
@@ -50,6 +51,7 @@ void ir_add_monitor(struct ir_model *m, const struct ts_monitor *code) {
   static const struct ir_type word = {.name = "int", .bits = 32, .is_signed = true};
   static const char name[] = "_output";
   assert(m->has_instances && m->monitor == NULL);
+  assert(ir_is_well_formed(m, NULL, NULL, "the front end"));
   m->monitor = ARENA_NEW(m->arena, struct ir_monitor);
   *m->monitor = (struct ir_monitor){
       code,
@@ -63,4 +65,5 @@ void ir_add_monitor(struct ir_model *m, const struct ts_monitor *code) {
   for (uint32_t p = 0, statement = 0; p < m->n_processes; p++)
     for (uint32_t k = 0; k < m->process[p]->n_edges; k++)
       attach(m, &m->process[p]->edge[k], statement++);
+  assert(ir_is_well_formed(m, NULL, NULL, "adding the monitor"));
 }

@@ -6,7 +6,10 @@
 
 /* Sets shape->symmetry. If there is a group, the model may be changed so that ended processes
  * are not removed. Call after the other reductions and ir_actions(), since the proof is about
- * the edges that run. `obstacle` is NULL, or a reason not to look for a group. */
+ * the edges that run. `obstacle` is NULL, or a reason not to look for a group.
+ *
+ * Each renaming of the group maps steps to steps, and preserves the kinds of faults and the
+ * properties. docs/internals/proofs-model.md says in which states, and has the argument. */
 void ir_find_symmetry(struct ir_model *, struct ts_shape *, const char *obstacle);
 
 #endif

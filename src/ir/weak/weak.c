@@ -5,6 +5,7 @@
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
 
+#include "ir/model/invariants.h"
 #include "ts/claim.h"
 
 #include <assert.h>
@@ -226,6 +227,7 @@ static bool rewrite(struct weak *w) {
 bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct diag *diag) {
   assert(m->has_instances && m->weak == NULL);
   assert(o->model != TS_SC && o->bound > 0);
+  assert(ir_is_well_formed(m, NULL, NULL, "the front end"));
   struct weak w = {.model = m,
                    .arena = m->arena,
                    .diag = diag,
@@ -245,5 +247,6 @@ bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct
     weak_close_process(&w, &w.process[i]);
   m->weak = w.notes;
   m->hash = hash_options(&w, m->hash);
+  assert(ir_is_well_formed(m, NULL, NULL, "adding weak memory"));
   return true;
 }

@@ -6,7 +6,8 @@
 #include "net/net.h"
 
 /* Makes a place of each colour that a place may hold, and a transition of each binding that may
- * be enabled. NULL after an error, which is in the diag. */
+ * be enabled. Only what never occurs is left out, so both nets have the same firing sequences.
+ * net_trim() asserts the form of the result. NULL after an error, which is in the diag. */
 struct net *unfold(const struct symmetric_net *, struct diag *);
 
 #endif
