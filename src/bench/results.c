@@ -148,7 +148,7 @@ static void write_head(FILE *out, const struct results_line *l) {
   snprintf(fingerprint, sizeof fingerprint, "%016" PRIx64, l->fingerprint);
   json_begin(&json, out);
   json_open_object(&json, NULL, true);
-  json_put_unsigned(&json, "format", 1);
+  json_put_unsigned(&json, "format", JSON_FORMAT);
   json_put_string(&json, "key", l->key);
   json_put_unsigned(&json, "repeat", l->repeat);
   json_put_string(&json, "fingerprint", fingerprint);

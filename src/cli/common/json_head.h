@@ -8,7 +8,7 @@
 static inline void json_begin_with_head(struct json *json, FILE *out, const char *model) {
   json_begin(json, out);
   json_open_object(json, NULL, false);
-  json_put_unsigned(json, "format", 1);
+  json_put_unsigned(json, "format", JSON_FORMAT);
   json_put_string(json, "cairn", CAIRN_VERSION);
   json_put_string(json, "model", model);
 }

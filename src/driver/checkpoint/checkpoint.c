@@ -41,7 +41,7 @@ enum format {
   UNSCOPED_SET = 27, /* the last without IR_REVISION_3 and paths; 26 is its single-file form */
   IDLE_ACCEPT_SET = 29, /* the last without IR_REVISION_4; 28 is its single-file form */
   FORMAT = 30,
-  SET_FORMAT = 31 /* FORMAT, written under --mpi */
+  SET_FORMAT = FORMAT + 1 /* FORMAT, written under --mpi */
 };
 
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };

@@ -11,6 +11,9 @@
 #include <stdint.h>
 #include <stdio.h>
 
+/* The value of the key "format", in the output of all commands and in bench results. */
+enum { JSON_FORMAT = 1 };
+
 struct json {
   FILE *file;
   uint32_t depth;

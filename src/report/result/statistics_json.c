@@ -105,7 +105,7 @@ static void write_claims(struct json *json, const struct outcome *run) {
  * checked. */
 static void write_head(struct json *json, const struct outcome *run) {
   const struct search_result *r = run->result;
-  json_put_unsigned(json, "format", 1);
+  json_put_unsigned(json, "format", JSON_FORMAT);
   json_put_string(json, "cairn", run->version);
   json_put_string(json, "model", run->model);
   json_put_string(json, "verdict", outcome_verdict_name(run->verdict));
@@ -134,7 +134,7 @@ static void write_head(struct json *json, const struct outcome *run) {
 
 void outcome_write_run(const struct outcome *run, struct json *json, const char *key) {
   json_open_object(json, key, false);
-  json_put_unsigned(json, "format", 1);
+  json_put_unsigned(json, "format", JSON_FORMAT);
   json_put_string(json, "cairn", run->version);
   json_put_string(json, "model", run->model);
   json_put_string(json, "trail", run->trail_file);

@@ -11,8 +11,12 @@
 
 #include "base/source.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+
+enum { NEWEST_FORMAT = 8 };
+static_assert(NEWEST_FORMAT <= 9, "read_head() reads one digit");
 
 struct reader {
   struct arena *arena;
@@ -153,19 +157,18 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
     return false;
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
-  uint32_t at = r->at;
-  trail->merging = take_word(r, "4") || take_word(r, "5") || take_word(r, "6") ||
-                           take_word(r, "7") || take_word(r, "8")
-                       ? TS_MERGE_DEFAULT
-                       : TS_MERGE_LEGACY;
-  r->has_claims = trail->merging == TS_MERGE_DEFAULT || take_word(r, "3");
-  r->has_options = r->has_claims || take_word(r, "2");
-  if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
-    struct span span = {r->source, at, r->end};
-    diag_error(r->diag, span, "this version reads trails of formats 1 to 8 only");
+  const int format = r->source->text[r->at] - '0';
+  if (r->end - r->at != 1 || format < 1 || format > NEWEST_FORMAT) {
+    struct span span = {r->source, r->at, r->end};
+    diag_error(r->diag, span, "this version reads trails of formats 1 to %d only",
+               NEWEST_FORMAT);
     return false;
   }
-  trail->format = (uint32_t)(r->source->text[at] - '0');
+  r->at = r->end;
+  trail->format = (uint32_t)format;
+  r->has_options = trail->format >= 2;
+  r->has_claims = trail->format >= 3;
+  trail->merging = trail->format >= 4 ? TS_MERGE_DEFAULT : TS_MERGE_LEGACY;
   if (!finish_line(r) || !next_line(r, "'model'"))
     return false;
   if (!take_word(r, "model "))
@@ -498,6 +501,7 @@ static int format_of(const struct trailfile *trail) {
 /* Writes only the first lines: the format, the model and its options. The format is the
  * oldest that can hold the trail, so that earlier releases can read it where possible. */
 static void trailfile_write_head(FILE *out, const struct trailfile *trail) {
+  assert(format_of(trail) <= NEWEST_FORMAT);
   fprintf(out, "cairn trail %d\nmodel %016llx ", format_of(trail),
           (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
