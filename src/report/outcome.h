@@ -224,7 +224,7 @@ struct outcome {
   } exhausted; /* the rank that has run out of memory */
 };
 
-/* What the gate makes of the result, `evidence` and `reason`. */
+/* What gate_verdict() makes of the result, `evidence` and `reason`. */
 enum search_verdict outcome_gate(const struct outcome *);
 /* Sets the verdict from that and the unchecked properties, or from the answers to queries. */
 void outcome_judge(struct outcome *);

@@ -41,7 +41,7 @@ struct log_cut cuts_chosen(struct cuts *);
 
 /* Call it with true before one run is read from its start, and with false before a search. */
 void cuts_record(struct cuts *, bool records);
-/* For the last cursor of a recorded run: the file of each line, on a way to the chosen cut if
+/* For the last cursor of a recorded run: the file of each line, on a path to the chosen cut if
  * the cursor has it, and else to another. Sets the binding of that cut. */
 const uint32_t *cuts_trace(struct cuts *, struct line_cursor, uint32_t *binding);
 

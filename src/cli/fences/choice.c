@@ -2,8 +2,8 @@
  *
  * First the set grows. Each counterexample names the places at which a fence is likely to
  * exclude it, and the next set has one of those for every counterexample so far. Errors are
- * found much sooner than proofs, and this usually needs one proof. The ratings only guide the
- * choice.
+ * found much sooner than proofs, and this usually needs one proof. The ratings of the places
+ * (report/trail/reordering.h) only guide the choice.
  *
  * Then it shrinks. A fence is left out only if a trial without it passes as strongly as the
  * result does. A fence only removes runs, so a set that has failed decides all its subsets.

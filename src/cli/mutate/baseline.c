@@ -1,4 +1,4 @@
-/* baseline.c - the results that a project has put up with. See campaign.h, and
+/* baseline.c - the results that a project has accepted. See campaign.h, and
  * docs/internals/formats.md for the file.
  *
  * An entry has no line number, so that edits elsewhere leave it valid. Where several changes

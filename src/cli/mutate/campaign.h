@@ -1,7 +1,8 @@
 /* campaign.h - the state of `cairn mutate`: a model, its checks, its mutants and their results.
  *
  * The *suite* is the checks that the model passes: that of the command, or those of the model's
- * test lines. A mutant (lang/mutation.h) is *noticed* if one of them finds a violation. Every
+ * test lines. A mutant (lang/mutation.h) is *noticed* if one of them finds a violation. Its
+ * *detector* is a version of it that raises a fault wherever it differs from the model. Every
  * check runs in a child process (cli/check/child.h), which gets the changed text in memory.
  */
 #ifndef CAIRN_CLI_MUTATE_CAMPAIGN_H
@@ -144,7 +145,8 @@ const char *mutant_edit(struct arena *, struct span whole, struct span part, con
 struct span mutant_lines(struct span);
 /* The span on one line of at most `width` bytes, without comments. */
 const char *mutant_quote(struct arena *, struct span, uint32_t width);
-/* The subject of a change, or for a comparison operator, that with its operands. */
+/* The text that reports quote for a change, or for a comparison operator, that with its
+ * operands. */
 struct span mutant_quoted_span(const struct mutation *);
 /* True if the symbol is a process, inline or macro in which the change is written. */
 bool mutant_is_in(const struct mutant *, const struct symbol *);

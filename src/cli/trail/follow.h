@@ -18,7 +18,7 @@ struct follow_request {
 struct follow_result {
   struct search_trail run;
   bool is_accepted;
-  bool is_cut;        /* there were too many ways to try them all */
+  bool is_cut;        /* there were too many runs to try them all */
   const char *wanted; /* the name of the statement that could not follow; NULL: none is left */
   uint32_t action;    /* that has this name, or has replaced it; or TS_NONE */
   /* If that statement can be executed, what then goes wrong in its step; or TS_NONE. */

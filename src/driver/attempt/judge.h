@@ -10,7 +10,7 @@
  * NULL. */
 const char *judge_endless(const struct loaded *, const struct outcome *);
 /* Why the cycle found is no counterexample, or NULL. After a restart with more process slots,
- * the last processes may have no fairness goal. */
+ * there may be more processes than the search can track for fairness (FAIR_GOALS). */
 const char *judge_fairness(const struct loaded *, const struct ts *, const struct outcome *);
 /* True if the error may lie in a merged step that a never claim would not have followed. Such
  * claims block in order to exclude runs. */

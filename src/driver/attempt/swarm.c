@@ -1,9 +1,9 @@
 /* swarm.c - swarm verification. See swarm.h.
  *
- * The result does not depend on timing. Among the runs of a wave that find an error, the one
- * with the least work wins, and the lowest index breaks ties. So a run may be abandoned as soon
- * as its work exceeds that of a known error, and whatever it did beyond that point is
- * discarded.
+ * The result does not depend on timing. A *wave* is the runs that execute at the same time.
+ * Among those that find an error, the one with the least work wins, and the lowest index breaks
+ * ties. So a run may be abandoned as soon as its work exceeds that of a known error, and
+ * whatever it did beyond that point is discarded.
  */
 #include "driver/attempt/swarm.h"
 

@@ -15,8 +15,8 @@ struct swarm_run {
 
 /* How many runs fit into the budget at once: from 1 to `threads`. */
 uint32_t swarm_width(const struct search_options *, const struct budget *, uint32_t threads);
-/* Executes the wave. If there is no memory to start it, every result reports the memory
- * limit. With ranks it is collective, and only rank 0 gets the runs. */
+/* Executes one group of concurrent runs. If there is no memory to start it, every result
+ * reports the memory limit. With ranks it is collective, and only rank 0 gets the runs. */
 void swarm_search(const struct swarm_wave *, struct swarm_run *);
 /* True if a run with this result makes further runs needless. */
 bool swarm_is_ended_by(const struct search_result *);

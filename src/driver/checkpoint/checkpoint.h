@@ -15,7 +15,7 @@
 #include "base/sink.h"
 #include "search/search.h"
 
-/* The versions of the automatic plan. The first searches bit stores breadth-first. */
+/* The versions of the automatic plan. The first makes bitstate searches breadth-first. */
 enum checkpoint_plan { CHECKPOINT_NO_PLAN = 0, CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
 
 /* Settings that determine how the model is compiled and planned. Absent from format 14. */

@@ -43,7 +43,7 @@ struct job_effort {
   uint64_t slow_threads; /* the threads that it has given up as too slow; else 0 */
   uint64_t has_cycle;    /* 1: a search that admits more runs has found an error (restart.c) */
   uint64_t riders;       /* of its latest leading search (riders.h) */
-  uint64_t is_alone;     /* 1: it neither rides nor has riders any more */
+  uint64_t is_alone;     /* 1: it is no longer a rider or a carrier */
   uint64_t is_shared;    /* 1: it was answered as a rider */
   uint64_t is_unaudited; /* 1: it was answered under --no-audit */
   uint64_t paths;        /* only in a checkpoint: those that follow its result */
@@ -181,7 +181,7 @@ struct job_request {
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
   /* job_run_begin() sets these two. A restored search has the partitions of its checkpoint, and
-   * a following one the division of rank 0 (cluster/division.h). */
+   * one in another rank the division of rank 0 (cluster/division.h). */
   uint32_t partitions, lenders;
   uint32_t spare_cores; /* that a leader with automatic threads, or ranks, leaves to others */
   enum search_siblings siblings; /* of a probe */
@@ -196,7 +196,7 @@ struct job_request {
 struct job_spent {
   uint64_t work, cost;
   uint64_t stored; /* states at its end */
-  bool has_ended;  /* it had a slot, and yet cannot continue */
+  bool has_ended;  /* it was not suspended, although its request allowed that */
 };
 
 /* One attempt at a request, from job_run_begin() to job_run_end(). */

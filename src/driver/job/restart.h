@@ -11,7 +11,7 @@
 /* If several apply, the first is taken. */
 enum restart {
   RESTART_NONE,
-  RESTART_ONE_RANK,       /* embedded C has tied the states to one process */
+  RESTART_ONE_RANK,       /* embedded C has made the states valid in one rank only */
   RESTART_EXACT,          /* a search that admitted more runs may have found a spurious error */
   RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */

@@ -6,7 +6,7 @@
  *
  * A rider is refuted by the first state in which its claim does not simply wait
  * (ts/product/invariant.h). That is no verdict yet, and does not affect the search: the path to
- * the state is kept as the rider's witness, and the rider is alone from then on.
+ * the state is kept as the rider's witness, and the rider no longer shares a search.
  *
  * The symmetry group of safety may exchange riders. A representative then stands for states
  * that refute others than it does, so they ride only all together, and are refuted together.

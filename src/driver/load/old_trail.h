@@ -10,8 +10,9 @@
 bool old_trail_matches(const struct trailfile *, const struct loaded *);
 /* What the file itself says about that. */
 struct legacy old_trail_legacy(const struct trailfile *);
-/* For a trail that does not replay: adds one more habit of an earlier release that could change
- * this model's events. The caller compiles it again. False if none is left. */
+/* For a trail that does not replay: turns on one more behaviour of an earlier release (struct
+ * legacy) that could change this model's events. The caller compiles it again. False if none is
+ * left. */
 bool old_trail_loosen(const struct trailfile *, struct loaded *);
 
 #endif

@@ -1,9 +1,10 @@
 /* reductions.c - parses --reduce and --action-order. See reductions.h.
  *
- * `merge` and `dead` change the compiled model. `chain` lets a search that deletes states drop
- * those with a single successor. The other words name a struct reduction_kind, which selects
- * the transitions to fire: partial order reduction, sleep sets or edge-lean search. A strategy
- * is one way for partial order reduction to compute its sets.
+ * `merge`, `dead`, `slice`, `join`, `calls` and `symmetry` are reductions of the model. `chain`
+ * lets a search that deletes states drop those with a single successor. The other words name a
+ * struct reduction_kind, which selects the transitions to fire: partial order reduction, sleep
+ * sets or edge-lean search. A strategy is one way for partial order reduction to compute its
+ * sets.
  */
 #include "driver/methods/reductions.h"
 

@@ -1,5 +1,5 @@
-/* answers.h - results for a net that do not come straight from a search of it, and their way to
- * the user. */
+/* answers.h - results for a net that do not come straight from a search of it, and how they are
+ * reported. */
 #ifndef CAIRN_DRIVER_NETS_ANSWERS_H
 #define CAIRN_DRIVER_NETS_ANSWERS_H
 
@@ -20,7 +20,8 @@ void answers_witness(struct job *, struct net_run);
 /* Prints the new answers to queries, once the user has had to wait. */
 void answers_announce(struct job *);
 
-/* First takes those of the sets, which have no other occasion during walks and proofs. */
+/* Likewise, but first takes the symbolic engine's answers, which nothing else collects during
+ * walks and proofs. */
 static inline void answers_collect(struct job *job) {
   activity_symbolic.update(job);
   answers_announce(job);

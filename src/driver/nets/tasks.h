@@ -1,4 +1,5 @@
-/* tasks.h - what a net adds to the plan: tasks for its queries, and shortcuts (shortcuts.c). */
+/* tasks.h - what a net adds to the plan: tasks for its queries, and *shortcuts*, the techniques
+ * that decide it without a complete search (shortcuts.c). */
 #ifndef CAIRN_DRIVER_NETS_TASKS_H
 #define CAIRN_DRIVER_NETS_TASKS_H
 

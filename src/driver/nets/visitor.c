@@ -1,8 +1,8 @@
 /* visitor.c - observes each marking of a net. See visitor.h.
  *
- * A sequential search updates the survey and the queries directly. A partition, or a run of a
- * swarm, updates a private block that is merged later: the maximal token counts, followed by a
- * copy of the queries' findings.
+ * A sequential search updates the token counts (net/survey.h) and the queries directly. A
+ * partition, or a run of a swarm, updates a private block that is merged later: the maximal
+ * token counts, followed by a copy of the queries' findings.
  */
 #include "driver/nets/visitor.h"
 

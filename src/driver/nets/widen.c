@@ -1,8 +1,8 @@
 /* widen.c - handles places of a net that overflow their counters. See widen.h.
  *
  * A net with several unbounded places can fill the memory before any counter overflows. So a
- * short search for a pump (net/pump.h) comes first. If it succeeds and nothing else is
- * requested, the search ends early.
+ * short search for a *pump* comes first: a firing sequence that can repeat forever and adds
+ * tokens (net/pump.h). If it succeeds and nothing else is requested, the search ends early.
  */
 #include "driver/nets/widen.h"
 

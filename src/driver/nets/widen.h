@@ -18,7 +18,7 @@ bool widen_search(struct attempt *, bool is_tentative, double deadline);
 bool widen_is_needed(const struct attempt *, double deadline);
 /* The width of those counters, in bits. */
 uint32_t widen_next_bits(const struct attempt *);
-/* True if a pump is found, with an effort that suits a search of this much work. */
+/* True if a place is proved unbounded, with an effort that suits a search of this much work. */
 bool widen_is_unbounded(const struct net_model *, uint64_t work, double deadline);
 
 #endif

@@ -33,9 +33,9 @@ struct activity_slice {
 /* In place of a cost that was spent: the task gets no more slices from this row. */
 #define ACTIVITY_ENDED UINT64_MAX
 
-/* A row with phases needs `shares`. The opening and the closing have no leader, so they cannot
- * use waiting.h, and call `run`. The other phases call `choose` if there is one, and otherwise
- * `run`. All others may be NULL. */
+/* A row with phases needs `shares`. ACTIVITY_OPENING and ACTIVITY_CLOSING have no leader, so
+ * they cannot use waiting.h, and call `run`. The other phases call `choose` if there is one,
+ * and otherwise `run`. All others may be NULL. */
 struct activity {
   /* How many of the open tasks the slice would serve, by which its credit is multiplied; 0 if
    * it is not to run. Its cost is not set yet. */

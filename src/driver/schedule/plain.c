@@ -2,7 +2,7 @@
  *
  * It opens each task, and gives small models exact counts and shortest counterexamples. If it
  * is cut short, it continues in the rounds, to find the shallow errors that partial order
- * reduction buries.
+ * reduction reaches late.
  */
 #include "driver/schedule/plain.h"
 

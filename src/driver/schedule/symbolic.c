@@ -53,7 +53,7 @@ static bool is_under_way(const struct job *job) {
   return job->sets.state == SETS_PAUSED || job->sets.state == SETS_BESIDE;
 }
 
-/* True if the sets have this many bits more than the leader has states. */
+/* True if the engine has found about 2^bits times as many states as the leader, or more. */
 static bool leads_by(const struct job *job, const struct search_sets *sets, int bits) {
   return sets->log2 >= log2((double)job->shown.stored + 1) + bits;
 }

@@ -1,7 +1,7 @@
 /* results.c - turns the answers of the symbolic engine into attempts, and into the answers to
  * the queries of a net. See results.h.
  *
- * A violation becomes a witness (job/sharing.h), which a small explicit search completes and
+ * A violation becomes a witness (job/witness.h), which a small explicit search completes and
  * replays. A proof is audited once more: a short explicit search of the same variant must stay
  * within the set, and the facts of the reductions are tested in the engine's samples.
  */

@@ -22,7 +22,7 @@ struct cycle {
   uint32_t n_idle;
   const struct cycle_idler *idle;
   uint32_t start;            /* the steps before the cycle */
-  struct ts_waiters blocked; /* the idlers that are never enabled, in the cycle's first state */
+  struct ts_waiters blocked; /* idle processes that are never enabled, at the cycle's start */
   enum search_fairness
       excluded_by;            /* the weakest fairness that excludes it, or SEARCH_UNFAIR */
   struct propositions values; /* in the cycle's first state */

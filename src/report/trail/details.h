@@ -1,5 +1,5 @@
 /* details.h - what happens inside one event: its statements, what each does with messages and
- * with weak memory, and the values that wrap around. */
+ * with weak memory, and the values that wrap around (*wraps*). */
 #ifndef CAIRN_REPORT_TRAIL_DETAILS_H
 #define CAIRN_REPORT_TRAIL_DETAILS_H
 
@@ -11,7 +11,7 @@
 
 /* Of one event, at most this many different wraps are listed. */
 #define DETAILS_WRAPS   16u
-/* Likewise for the marks of weak memory. */
+/* Likewise for the *marks* of weak memory: delayed stores, commits and loads of old values. */
 #define DETAILS_MARKS   64u
 /* Statements that are searched for wraps in the steps that a report leaves out. */
 #define DETAILS_SKIMMED 250000u

@@ -1,4 +1,5 @@
-/* sequence.c - computes a message sequence chart from a run. Pens (sequence_pen.h) draw it.
+/* sequence.c - computes a message sequence chart from a run. A *pen* (sequence_pen.h) draws it
+ * in one output format.
  *
  * There is a row for each statement, and a column for each process that moves. A rendezvous is
  * one row. A buffered message has a number, a row for its send and one for its receipt. To pair

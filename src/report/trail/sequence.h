@@ -16,8 +16,8 @@ struct sequence_pen;
 void sequence_draw(const struct ts *, const struct search_trail *, struct budget *,
                    struct arena *, const struct sequence_pen *);
 
-/* The pens: text for a terminal, SVG with a one-line title, and the key "chart" for the HTML
- * page. */
+/* The output formats: text for a terminal, SVG with a one-line title, and the key "chart" for
+ * the HTML page. */
 struct sequence_pen sequence_text(FILE *);
 struct sequence_pen sequence_svg(FILE *, const char *title);
 struct sequence_pen sequence_json(struct json *);

@@ -57,7 +57,7 @@ struct embedded_name {
   struct {
     struct ir_view **at;
     uint32_t n, capacity;
-  } views; /* with this root */
+  } views; /* whose path of members begins with this name */
   struct {
     const char *definition; /* its initialiser, body or replacement; or NULL */
     bool is_type, is_c_state;
@@ -69,7 +69,7 @@ struct embedded_name {
 /* The one entry for this identifier, created on first use. */
 struct embedded_name *embedded_name_of(struct promela_lower *, const struct embedded_word *);
 struct embedded_name *embedded_name(struct promela_lower *, const char *);
-/* Numbers a view, and enters it in the model and under its root. */
+/* Numbers a view, and enters it in the model and under the first member of its path. */
 void embedded_list_view(struct promela_lower *, struct ir_view *);
 /* Records the identifiers of a text, which stands outside functions if `is_global`. */
 void embedded_note_names(struct promela_lower *, const char *text, bool is_global);

@@ -1,9 +1,9 @@
-/* exclusive.c - Promela's xr and xs: the channels that a process claims for exclusive use.
+/* exclusive.c - Promela's xr and xs: the channels that a process declares exclusive.
  *
- * A claim holds for the whole life of its process, wherever it is written. lower_use() records
- * the uses of channels while expressions are lowered. As in Spin, nempty counts as a receive
- * and nfull as a send; len, empty, full and polls count as both. ir/deps/exclusive.c evaluates
- * the claims and uses.
+ * A declaration holds for the whole life of its process, wherever it is written. lower_use()
+ * records the uses of channels while expressions are lowered. As in Spin, nempty counts as a
+ * receive and nfull as a send; len, empty, full and polls count as both. ir/deps/exclusive.c
+ * evaluates the declarations and uses.
  *
  * xr promises that no other process receives from a channel, and xs that none sends to it,
  * which allows more partial-order reduction.

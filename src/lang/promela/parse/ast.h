@@ -153,7 +153,7 @@ struct promela_stmt {
   const char *text, *precondition;
 };
 
-/* The text that is the statement's key, unless it has one in `display`. */
+/* The text that names the statement in trail files, unless there is a key in `display`. */
 static inline struct span promela_key_span(const struct promela_stmt *stmt) {
   return stmt->whole.source != NULL ? stmt->whole : stmt->span;
 }
