@@ -161,7 +161,7 @@ static bool reduce_value(uint32_t i, struct method_value *v) {
        "chain reduction: with --forget, do not keep states that have a single successor"},
       {"merge", "statement merging: join local steps to the preceding step and do not store "
                 "the states in between"},
-      {"dead", "dead variable elimination: reset local variables that will be written before "
+      {"dead", "dead variable elimination: reset variables that will be written before "
                "they are read again"},
       {"slice",
        "slicing: leave out the variables and message fields that cannot affect a verdict"},
