@@ -2,13 +2,13 @@
 """Measures every figure of README.md and docs/benchmarks/results.md, and writes their tables.
 
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
-    bench/figures.py --tables
+    bench/figures.py --tables | --check
 
 The benchmarks run in turn, for about 90 minutes, and need an idle machine with two cores or more. The checkout
 must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
 interrupted run continues. They replace those in bench/results only when all are there.
 
---tables only writes the tables from bench/results.
+--tables only writes the tables from bench/results, and --check fails if that would change a page.
 """
 import argparse
 import datetime
@@ -135,13 +135,17 @@ def main() -> None:
     parser.add_argument("--cairn", type=Path, default="build/cairn")
     parser.add_argument("--folder", type=Path, default="build/figures")
     parser.add_argument("--tables", action="store_true")
+    parser.add_argument("--check", action="store_true")
     args = parser.parse_args()
-    if not args.tables:
+    if not args.tables and not args.check:
         measure(args.cairn.resolve(), args.folder.resolve())
     results = figure_tables.Results(RESULTS)
     filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), results) for page in PAGES}
     for page, text in filled.items():
-        page.write_text(text, encoding="utf-8")
+        if not args.check:
+            page.write_text(text, encoding="utf-8")
+        elif text != page.read_text(encoding="utf-8"):
+            sys.exit(f"error: the tables of {page} differ from bench/results: run bench/figures.py --tables")
 
 
 if __name__ == "__main__":

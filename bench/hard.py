@@ -45,9 +45,11 @@ class Check(NamedTuple):
     options: str
     known: str = ""  # a verdict
 
+    def model_name(self) -> str:
+        return "/".join(Path(self.file).parts[-2:]).removeprefix("hard/").removeprefix("large/")
+
     def __str__(self) -> str:
-        name = "/".join(Path(self.file).parts[-2:]).removeprefix("hard/").removeprefix("large/")
-        return name + (f" `{self.options}`" if self.options else "")
+        return self.model_name() + (f" `{self.options}`" if self.options else "")
 
 
 class Result(NamedTuple):

@@ -64,7 +64,7 @@ def table_of(real: dict[hard.Check, Run], estimates: dict[int, dict[hard.Check, 
         paths = {check: run.path for check, run in runs.items() if run.is_decided() and real[check].is_decided()}
         over_real = describe([path / real[check].seconds for check, path in paths.items()])
         over_two = describe([path / two[check].path for check, path in paths.items() if check in two])
-        busy = ", ".join(f"{Path(check.file).stem} {run.cpu / run.path:.1f}" for check, run in runs.items()
+        busy = ", ".join(f"{check.model_name()} {run.cpu / run.path:.1f}" for check, run in runs.items()
                          if not real[check].is_decided())
         lines.append(f"| {cores} | {len(paths)} | {over_real} | {over_two} | {busy} |")
     return "\n".join(lines)
