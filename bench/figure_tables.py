@@ -15,6 +15,7 @@ import scaling
 HEAD = "# make figures: "  # begins the first line of a file of results, before the date and the conditions
 BLOCK = re.compile(r"^(<!-- figures:([\w-]+) -->\n).*?^(<!-- end -->)$", re.MULTILINE | re.DOTALL)
 PAGE = "docs/benchmarks/results.md"
+LEAST_PARALLEL_STATES = 1_000_000  # a smaller search mostly measures the start of its threads
 
 Row = dict[str, str]
 
@@ -131,13 +132,17 @@ def event_rate(results: Results) -> str:
 
 
 def threads(results: Results) -> str:
+    def line(name: str, rows: list[Row]) -> list[object]:
+        speed_ups = column((row for row in rows if int(row["states"]) >= LEAST_PARALLEL_STATES), "ratio")
+        figures = [short(median(speed_ups)), span(speed_ups)] if speed_ups else ["", ""]
+        return [name, len(speed_ups), *figures]
+
     groups = {f"2 threads over 1, `{method}`": results.rows("threads-speed", method=method)
               for method in ("--store full", "--store tree", "--reduce auto")}
     groups["2 ranks over 1 thread"] = results.rows("threads-ranks")
     groups["2 threads over Spin on 2 cores"] = results.rows("threads-spin")
     return table(["Speed-up of the search", "Models", "Median", "Range"],
-                 [[name, len(rows), short(median(column(rows, "ratio"))), span(column(rows, "ratio"))]
-                  for name, rows in groups.items()])
+                 [line(name, rows) for name, rows in groups.items()])
 
 
 def ranks(results: Results) -> str:

@@ -31,7 +31,7 @@ RESULTS = public.ROOT / "bench/results"
 PAGES = [public.ROOT / "README.md", public.ROOT / "docs/benchmarks/results.md"]
 FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
 LEAST_PAN_SECONDS = 0.2  # pan reports its time in hundredths of a second
-# Checks that take several seconds on two cores, and two that do not end.
+# Checks that take several seconds on two cores, or longer than their time limit.
 SCALING_CHECKS = ["qrcu-3-3", "ydb-queue", "agnocast", "wake_workers", "ertms", "quepaxa", "liveness4"]
 
 

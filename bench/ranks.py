@@ -19,7 +19,6 @@ from typing import Any
 import commands
 import hard
 import public
-from commands import MPIRUN
 
 OVER_TCP = ["--mca", "btl", "self,tcp", "--mca", "pml", "ob1"]
 TINY = "init { skip }\n"
@@ -48,7 +47,7 @@ def check_text(args: argparse.Namespace, launcher: list[str], text: str,
 
 
 def print_message_cost(args: argparse.Namespace) -> None:
-    chain = check_text(args, MPIRUN + OVER_TCP, CHAIN, ["--plan", "none"])[1]
+    chain = check_text(args, commands.MPIRUN + OVER_TCP, CHAIN, ["--plan", "none"])[1]
     wide = check_text(args, [], WIDE, ["--plan", "none", "--order", "bfs", "--threads", "1"])[1]
     message = chain["seconds"]["search"] / chain["parallel"]["rounds"]
     event = wide["seconds"]["search"] / wide["events"]
@@ -68,7 +67,7 @@ def main() -> int:
     print_message_cost(args)
     starts = {}  # Open MPI takes longer to end after a violation
     for verdict, text in ("verified", TINY), ("violated", TINY.replace("skip", "false")):
-        starts[verdict] = check_text(args, MPIRUN, text, [])[0] - check_text(args, [], text, [])[0]
+        starts[verdict] = check_text(args, commands.MPIRUN, text, [])[0] - check_text(args, [], text, [])[0]
         print(f"the launcher adds {starts[verdict]:.2f} s to a tiny model that is {verdict}")
     ratios = []
     with open(args.tsv or os.devnull, "w", encoding="utf-8") as tsv:
@@ -81,7 +80,7 @@ def main() -> int:
             threads, alone = check(args, [], model, options, args.seconds)
             if hard.count_undecided(alone) > 0 or threads >= args.seconds:
                 continue
-            ranks, answer = check(args, MPIRUN, model, options, 3 * args.seconds)
+            ranks, answer = check(args, commands.MPIRUN, model, options, 3 * args.seconds)
             if answer["verdict"] != alone["verdict"]:
                 sys.exit(f"{row}: {answer['verdict']} on ranks, but {alone['verdict']} on threads")
             start = starts[alone["verdict"]]

@@ -32,7 +32,7 @@ import public
 from commands import MPIRUN
 
 LARGE = ("at.4", "bopdp.5", "elevator2.3", "iprotocol.4", "lifts.7", "lup.4", "needham.4", "rether.6", "train-gate.6")
-REDUCED = ("at.4", "bakery.6", "elevator2.3", "fischer.6", "iprotocol.5")
+REDUCED = ("bakery.6", "elevator2.3", "iprotocol.5")
 HUGE = ("at.5", "szymanski.5", "lamport.7")
 PROMELA = ("at.4", "iprotocol.4", "szymanski.4")
 CACHED = ("at.2", "bakery.4", "bopdp.2", "firewire_tree.4", "gear.2", "iprotocol.2", "lamport_nonatomic.3",
