@@ -35,6 +35,7 @@ MORE_MODELS = {
 MORE_OPTIONS = {"promela/hard/awkernel-preemptive/preemptive.pml": " --no-deadlock"}
 VERDICTS = {"verified", "violated"}
 SLOW_SECONDS, SOON_SECONDS = 2, 20
+SPIN_REFUSAL = re.compile(r"^spin: .* Error: |^tl_spin: ", re.MULTILINE)
 # What pan may lack, the flag that gives it, its first value, and its last.
 PAN_LIMITS = [("depth too small", "-m", 2000000, 32000000), ("VECTORSZ", "-DVECTORSZ=", 4096, 65536),
               ("too many processes -- current", "-DNFAIR=", 4, 64)]
@@ -156,8 +157,14 @@ def run_pan(args: argparse.Namespace, model: Path, options: str, claim: str, lim
         found = re.search(r"([0-9.e+]+)\s+" + text, output)
         return 0 if found is None else float(found[1])
 
-    verdict = ("out of time" if status is None else "out of memory" if is_full else "inconclusive" if lacking else
-               verdict if "errors:" in output else "refused")
+    if status is None:
+        verdict = "out of time"
+    elif is_full:
+        verdict = "out of memory"
+    elif lacking:
+        verdict = "inconclusive"
+    elif "errors:" not in output:
+        verdict = "refused" if SPIN_REFUSAL.search(output) else "failed"
     return Result(verdict, seconds, round(figure("total actual memory") * 2**20 / 1e6), int(figure("states, stored")))
 
 
