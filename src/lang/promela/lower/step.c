@@ -6,8 +6,12 @@
 #include <assert.h>
 #include <string.h>
 
+/* The result is valid until the next effect is added. */
 static struct ir_effect *new_effect(struct promela_lower *l, struct lower_effects *list,
                                     enum ir_effect_kind kind, struct span span) {
+  /* Most steps have one effect, and ARENA_PUSH would reserve room for several. */
+  if (list->capacity == 0)
+    *list = (struct lower_effects){.at = ARENA_NEW(l->arena, struct ir_effect), .capacity = 1};
   struct ir_effect *e = ARENA_PUSH(l->arena, list);
   e->kind = kind;
   e->span = span;
