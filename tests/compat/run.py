@@ -47,6 +47,10 @@ RESTARTED_LAST = {
     "its rules of Promela": ["overlooked-meaning-*"],
     "partial order reduction with 'run' and a rendezvous in one step": ["overlooked-receiver"],
     "statement merging with priorities": ["overlooked-stall", "stall-violated"]}
+# With threads, the main search finds the violation of the third claim before the probe that found it in the release.
+# Its count is that of checkpoint24/shared-threads, and of a new command.
+CLAIMS_WITH_THREADS = {
+    ("24eb4b1c", "shared-threads"): [["verified", 1441], ["violated", 78], ["violated", 1432], ["verified", 1441]]}
 NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}
 
 
@@ -112,6 +116,9 @@ def check_checkpoint(w, golden, name, case, options):
             same(claims(answer)[0], case["claims"][0])
         elif features and not reduce and golden.name == "c9a53667":  # it keeps that release's merging
             same(answer["guarantee"], "exact")
+        elif "--threads" in arguments and (golden.name, name) in CLAIMS_WITH_THREADS:
+            same(summary(answer), expected["result"])
+            same(claims(answer), CLAIMS_WITH_THREADS[golden.name, name])
         else:
             same(summary(answer), expected["result"])
             same(claims(answer), expected.get("claims", claims(answer)))
