@@ -217,12 +217,19 @@ static void follow_prefix(struct cover *c, struct cover_run *run,
   cover_follow(c, run);
 }
 
+/* Which events of each action branch() tries. */
+enum breadth {
+  FIRST_EVENTS, /* RUNS_LISTED of them */
+  MANY_EVENTS   /* MANY_LISTED, but only while seeks_more() */
+};
+
 /* Makes a run for each event after the prefix that meets a new goal, first those without
- * faults. `run` is active and at the end of the prefix, before and after. Only `max_listed`
- * events of each action are tried; true if there are more. */
+ * faults. `run` is active and at the end of the prefix, before and after. True if an action has
+ * more events than were listed. */
 static bool branch(struct collection *k, struct cover_run *run, const struct event_list *prefix,
-                   uint32_t max_listed) {
+                   enum breadth breadth) {
   struct cover *c = k->cover;
+  const uint32_t max_listed = breadth == MANY_EVENTS ? MANY_LISTED : RUNS_LISTED;
   const struct ts_batch *listed = runs_list(c->runs, &c->runs->plain, max_listed);
   const bool has_more = c->runs->plain.is_cut;
   const uint32_t n = listed->n;
@@ -232,7 +239,7 @@ static bool branch(struct collection *k, struct cover_run *run, const struct eve
   memcpy(edge, listed->edge, n * sizeof *edge);
   for (enum which_events which = FINE_EVENTS; which <= FAILING_EVENTS; which++)
     for (uint32_t i = 0; i < n; i++) {
-      if (max_listed == MANY_LISTED && !seeks_more(c))
+      if (breadth == MANY_EVENTS && !seeks_more(c))
         break;
       if (class_of(&edge[i]) != which || !try_event(c, edge[i].event))
         continue;
@@ -256,9 +263,9 @@ static bool add_runs(void *collection, const struct search_trail *path) {
   if (cover_next(c) == NULL) {
     finish_run(k);
   } else {
-    const bool has_more = branch(k, &run, &prefix, RUNS_LISTED);
+    const bool has_more = branch(k, &run, &prefix, FIRST_EVENTS);
     if (has_more && seeks_more(c))
-      branch(k, &run, &prefix, MANY_LISTED);
+      branch(k, &run, &prefix, MANY_EVENTS);
   }
   c->active = NULL;
   return needs_search(c);

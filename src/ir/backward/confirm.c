@@ -124,8 +124,10 @@ static void fire_chains(struct walk *w) {
 
 static uint64_t hash_of(const uint64_t *record, uint32_t n) {
   uint64_t hash = 0;
-  for (uint32_t i = 0; i < n; i++)
-    hash = (hash ^ record[i]) * UINT64_C(0x9E3779B97F4A7C15), hash ^= hash >> 29;
+  for (uint32_t i = 0; i < n; i++) {
+    hash = (hash ^ record[i]) * UINT64_C(0x9E3779B97F4A7C15);
+    hash ^= hash >> 29;
+  }
   return hash;
 }
 

@@ -116,9 +116,12 @@ bool inside_next(const struct inside *in, uint32_t i, struct inside_note *note) 
     note->unknown = word[3 + --note->n_values];
     return true;
   }
-  uint32_t index = ts_find_channel(in->shape, note->number, note->state = in->before);
-  if (index == TS_NONE)
-    index = ts_find_channel(in->shape, note->number, note->state = in->row);
+  note->state = in->before;
+  uint32_t index = ts_find_channel(in->shape, note->number, note->state);
+  if (index == TS_NONE) {
+    note->state = in->row;
+    index = ts_find_channel(in->shape, note->number, note->state);
+  }
   note->channel = index == TS_NONE ? NULL : &ts_notes(in->shape)->channel[index];
   return true;
 }

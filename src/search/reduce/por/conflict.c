@@ -286,8 +286,10 @@ static bool open_builder(struct conflict_builder *m) {
 
 static uint32_t hash_of(const uint64_t *row, uint32_t words) {
   uint64_t sum = words;
-  for (uint32_t w = 0; w < words; w++)
-    sum = (sum ^ row[w]) * UINT64_C(0x9E3779B97F4A7C15), sum ^= sum >> 29;
+  for (uint32_t w = 0; w < words; w++) {
+    sum = (sum ^ row[w]) * UINT64_C(0x9E3779B97F4A7C15);
+    sum ^= sum >> 29;
+  }
   return (uint32_t)(sum >> 20);
 }
 
