@@ -6,7 +6,9 @@ tools = root / 'tools'
 # No result may depend on the machine's cores, its speed or an installed Spin.
 fixed = ['CAIRN_CPUS=1', 'CAIRN_CLOCK=work', 'CAIRN_SCALE=1', 'CAIRN_NO_SPIN=1', 'CAIRN_SOURCE=' + root]
 fixed += 'CAIRN_LAYER=' + system_layer
+# These limits only end a test that hangs. The largest samples of the part `long` take a slow machine over half an hour.
 hang_seconds = 1200
+long_hang_seconds = 3600
 test_program = {'include_directories': include, 'dependencies': external, 'override_options': cold}
 front_end = [lang_lib, foreign_lib, native_lib, ir_lib, net_lib, ts_lib, base_lib]
 back_end = [search_lib, store_lib, ts_lib, base_lib]
@@ -57,8 +59,8 @@ foreach line : fs.read('suite.txt').split('\n')
     needs = part in marks or row[2].contains('structure') ? product : []
     needs += part == 'full' and has_library ? standalone : []
     if is_wanted
-      test(row[0].strip(), program[0], args: args, env: env, suite: [part] + row[2].split(), timeout: hang_seconds,
-        depends: needs, priority: 1)
+      test(row[0].strip(), program[0], args: args, env: env, suite: [part] + row[2].split(),
+        timeout: part == 'long' ? long_hang_seconds : hang_seconds, depends: needs, priority: 1)
       seed += size == 'x' ? 0 : size.to_int()
     endif
   endforeach
