@@ -59,7 +59,9 @@ PADDINGS = [
     (LONG_SEQUENCE, []),
     ("byte u[9000]; short v; IDLE(2) u[v] = 0; R4(R512(skip)) }", []),  # conflicts by process
     (LONG_SEQUENCE, []),
-    ("byte u[60000]; int v; IDLE(2) u[v] = 0; R4(R512(skip)) }", ["--memory", "66M"]),  # all conflict
+    # All conflict. With over 64 processes, the table by process takes 8.2 MiB, more than a sixteenth of this budget.
+    ("byte u[60000]; int v; active [64] proctype More() { end: false } IDLE(2) u[v] = 0; R4(R512(skip)) }",
+     ["--memory", "100M"]),
     ("bit u; IDLE(1) atomic { R4(R512(u)) } }", []),  # no facts
 ]
 
