@@ -35,7 +35,7 @@ def check(args, folder, words, states):
 
 
 def count_states(args, folder, words):
-    words = [word for i, word in enumerate(words) if not {word, words[i - 1]} & {"--ltl", "--property"}]
+    words = [word for i, word in enumerate(words) if not {word, words[i - 1]} & {"--ltl", "--claim", "--property"}]
     done = cairn(args, folder, "check", *words, "--plan", "none", "--property", "safety", "--json", "-")
     return json.loads(done.stdout)["states"]["stored"]
 
@@ -72,6 +72,12 @@ def true_properties(args, folder, words):
     return [word for option in choices[:12] if check(args, folder, words + option, MOST_STATES) == 0 for word in option]
 
 
+def own_claims(args, folder, words):
+    """Options that name the model's claims, which `--property safety` would otherwise leave out."""
+    answer = json.loads(cairn(args, folder, "check", *words, "--plan", "none", "--json", "-").stdout)
+    return [word for claim in answer["claims"] or [] if claim["name"] for word in ("--claim", claim["name"])]
+
+
 def compare_all(args, folder, words, counts):
     """Most random models deadlock."""
     for more in [], ["--no-deadlock"]:
@@ -81,7 +87,7 @@ def compare_all(args, folder, words, counts):
             assert answer["verdict"] == "verified", (words, answer)
             names = [p["name"] for p in answer["properties"]]
             if "--ltl" in more and words[0].endswith(".pml") and "deadlocks" in names:
-                more += ["--property", "safety"]
+                more += ["--property", "safety", *own_claims(args, folder, words)]
             for mutant in answer["mutants"]:
                 counts.update([compare(args, folder, words + more, mutant), mutant["result"], mutant["kind"]])
                 counts["replayed"] += mutant["replayed"]
