@@ -51,6 +51,7 @@ NOISE = "active [12] proctype N() { bit b; if :: b = 1 :: skip fi; b = 0; end: f
 FAIRNESS = ("none", "weak", "strong")
 REPEAT = ("#define R4(s) s; s; s; s\n#define R32(s) R4(R4(s)); R4(R4(s))\n"
           "#define R512(s) R4(R4(R32(s)))\n#define IDLE(n) active [n] proctype Pad() { end: false;\n")
+MORE_IDLE = "#ifndef MORE\n#define MORE 1\n#endif\nactive [MORE] proctype More() { end: false }\n"
 # The fallback that each forces (docs/internals/compiling.md): (declarations, further options).
 LONG_SEQUENCE = "IDLE(1) atomic { R512(skip) } }"
 PADDINGS = [
@@ -60,8 +61,7 @@ PADDINGS = [
     ("byte u[9000]; short v; IDLE(2) u[v] = 0; R4(R512(skip)) }", []),  # conflicts by process
     (LONG_SEQUENCE, []),
     # All conflict. With over 64 processes, the table by process takes 8.2 MiB, more than a sixteenth of this budget.
-    ("byte u[60000]; int v; active [64] proctype More() { end: false } IDLE(2) u[v] = 0; R4(R512(skip)) }",
-     ["--memory", "100M"]),
+    (MORE_IDLE + "byte u[60000]; int v; IDLE(2) u[v] = 0; R4(R512(skip)) }", ["--memory", "100M", "-D", "MORE=64"]),
     ("bit u; IDLE(1) atomic { R4(R512(u)) } }", []),  # no facts
 ]
 
@@ -168,8 +168,8 @@ def compare(args, seed):
                 if args.plan and seed % 2 and name in ("safety", "ends", "ltl auto", "several"):
                     reduced, answer = ask(args.cairn, noisy.name, words + ["--plan-after", "400"])
                 elif "--memory" in other:
-                    # The budget that forces this fallback has no room for a second variant of the model, nor for
-                    # the reduction under fairness.
+                    # The budget that forces this fallback has no room for a second variant of the model, and
+                    # fairness does not allow so many processes.
                     is_fair = "weak" in words or "strong" in words
                     way = ["--reduce", args.reduce] if is_fair else ["--reduce", "por", *model.options]
                     reduced, answer = ask(args.cairn, file.name, words + way)
