@@ -30,8 +30,8 @@ ir_sources = [
   'values/instance_steps.c', 'values/pairs.c',
   'values/partial_state.c', 'values/result_cache.c', 'values/small_steps.c', 'values/value_set.c',
 
-  'weak/buffers.c', 'weak/build.c', 'weak/fairness.c', 'weak/graph.c', 'weak/loads.c', 'weak/locks.c',
-  'weak/places.c', 'weak/roles.c', 'weak/views.c', 'weak/weak.c',
+  'weak/buffers.c', 'weak/build.c', 'weak/claims.c', 'weak/fairness.c', 'weak/graph.c', 'weak/loads.c',
+  'weak/locks.c', 'weak/places.c', 'weak/roles.c', 'weak/views.c', 'weak/weak.c',
 ]
 # backward/, step/ and values/ run during the search, the other folders only before it.
 ir_hot_sources = []

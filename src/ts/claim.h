@@ -73,7 +73,7 @@ struct claim {
   const struct claim_edge *edge; /* sorted by source state */
   const uint32_t *first;         /* each state's first edge; n_states + 1 entries */
   uint32_t n_atoms, first_atom;  /* its range of shape->atom; at most 64 atoms */
-  uint32_t n_added_atoms;        /* the last of these, which say that delayed stores arrive */
+  uint32_t n_added_atoms;        /* the last of these, which weak memory has added */
   /* The atoms that it reads only under a condition, like the second one of `i < N && a[i] > 0`.
    * If there are any, a formula's `reads` gives the atoms that it reads in a letter, and a
    * never claim has readings instead. */

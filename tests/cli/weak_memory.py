@@ -107,6 +107,31 @@ def check_a_buffer_that_fills_is_never_a_proof(t):
             t.check("m.pml", *TSO, "--buffer", "2", "--full-buffer", full, "--engine", engine, status=3)
 
 
+def check_a_full_buffer_hides_no_state_from_a_claim(t):
+    """Each claim holds in every run, but fails if two stores arrive in one step."""
+    for models, body, claim in (
+            ((TSO, PSO), "do :: x = 1 - x od", "ltl p { [] <> x }"),
+            ((TSO, PSO), "x = 1; x = 2; x = 3", "ltl p { !x U x == 1 }"),
+            ((TSO,), "x = 1; y = 1; x = 2", "ltl p { !y W (x && !y) }"),
+            ((TSO, PSO), "x = 1; x = 2; x = 3", "never { do :: x == 0 :: x == 2 -> break od }")):
+        t.file("m.pml", "byte x, y;\nactive proctype P() { " + body + " }\n" + claim)
+        for model in models:
+            for engine in ("explicit", "symbolic"):
+                answer = t.check("m.pml", *model, "--delayed", "x,y", "--buffer", "2", "--engine", engine, status=3)
+                assert answer["memory_model"]["bounded"], answer
+    t.file("m.pml", "bit x, done;\nactive proctype P() { do :: x = 1 - x od }\nactive proctype Q() { x; done = 1 }\n")
+    t.check("m.pml", *TSO, "--buffer", "2", "--fairness", "strong", "--ltl", "<> done", status=3)
+
+
+def check_errors_are_found_beyond_a_full_buffer(t):
+    model = "byte x; bit done;\nactive proctype P() { atomic { x = 1; x = 2; x = 3 }; done = 1 }\n"
+    words = [*TSO, "--delayed", "x", "--buffer", "2", "--full-buffer", "commit"]
+    t.check(t.file("m.pml", model), *words, "--ltl", "[] !done", status=1)
+    t.check("m.pml", *words, "--ltl", "[] <> x", "--invariant", "x != 3", status=1)
+    claims = t.check("m.pml", *words, "--reachable", "x == 3", status=3)["claims"]
+    assert [claim["verdict"] for claim in claims if claim["name"]] == ["verified"], claims
+
+
 def check_stores_arrive_in_the_end(t):
     t.file("m.pml", "bit x, y;\nactive proctype P() { y = 1; x = 1 }\nactive proctype Q() { x == 1; y == 1 }\n")
     t.file("spin.pml", "bit x, seen;\nactive proctype P() { x = 1; do :: skip od }\n"

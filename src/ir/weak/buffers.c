@@ -9,6 +9,7 @@
  * entries that cannot be in use. rewrite_edge() follows the same rules as that analysis, in the
  * same order, so that `now` always bounds the queues at the effect that is being added.
  */
+#include "ir/weak/claims.h"
 #include "ir/weak/fairness.h"
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
@@ -281,6 +282,14 @@ static bool may_read_memory(const struct ir_expr *x, const void *weak) {
   return weak_role(weak, x) == TS_DELAYED;
 }
 
+static void record_full_buffer(struct weak_builder *e, struct ir_variable *is_full) {
+  struct weak *w = e->weak;
+  if (w->was_full == NULL)
+    w->was_full = weak_new_counter(w, NULL, "_was_full", 1, 0);
+  struct ir_expr *was_full = weak_element(w, w->was_full, 0);
+  weak_update(e, was_full, weak_binary(w, IR_OR, was_full, weak_element(w, is_full, 0)));
+}
+
 /* Stops at a full buffer or queue, or commits it. `index` is that of the store's target. */
 static void make_room(struct buffers *b, struct weak_builder *e, const struct ir_effect *store,
                       struct ir_expr *index) {
@@ -304,6 +313,8 @@ static void make_room(struct buffers *b, struct weak_builder *e, const struct ir
     b->is_full = weak_new_counter(w, b->process->process, "_is_full", 1, 0);
   weak_assign(e, weak_element(w, b->is_full, 0), weak_with(w, IR_GE, used, limit));
   commit_all(b, e, weak_element(w, b->is_full, 0));
+  if (w->claims_see_commits)
+    record_full_buffer(e, b->is_full);
   weak_set(e, weak_element(w, b->is_full, 0), 0);
 }
 
@@ -545,10 +556,11 @@ static bool rewrite_process(struct weak *w, struct weak_process *p,
 }
 
 bool weak_add_buffers(struct weak *w) {
+  w->claims_see_commits = weak_claims_see_commits(w);
   struct ir_variable *phases =
       w->checks_liveness ? weak_new_counter(w, NULL, "_phase", 2, w->model->max_slots) : NULL;
   for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
     if (!p->is_direct && p->process->max_instances > 0 && !rewrite_process(w, p, phases))
       return false;
-  return phases == NULL || weak_restrict_claims(w, phases);
+  return weak_restrict_claims(w, phases, w->was_full);
 }

@@ -1,4 +1,4 @@
-/* fairness.h - makes the claims ignore the runs in which a store never arrives.
+/* fairness.h - lets the claims recognise the runs in which a store never arrives.
  *
  * A *queue* holds stores that have yet to arrive, in order, and is bounded. So a run is unfair
  * exactly if, from some point on, some queue is never empty and never gets another store.
@@ -32,9 +32,5 @@ void weak_watch_progress(struct weak_builder *, const struct weak_watch *,
                          struct ir_expr *queue);
 /* Adds those that must end each event that may have changed a queue. */
 void weak_watch_settle(struct weak_builder *, const struct weak_watch *);
-
-/* Restricts the claims with cycles to the runs that are fair by all elements of `phases`. False
- * after an error. */
-bool weak_restrict_claims(struct weak *, struct ir_variable *phases);
 
 #endif

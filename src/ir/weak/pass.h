@@ -69,9 +69,12 @@ struct weak {
     struct weak_cell *at;
     uint32_t n, capacity;
   } cells;
-  bool has_claims;      /* other than goals, which test single states */
-  bool counts_steps;    /* one of them is not known to ignore stuttering */
-  bool checks_liveness; /* one of them needs fair commits */
+  bool has_claims;         /* other than goals, which test single states */
+  bool counts_steps;       /* one of them is not known to ignore stuttering */
+  bool checks_liveness;    /* one of them needs fair commits */
+  bool claims_see_commits; /* see claims.h; false under TS_RA */
+  /* If they do, and a store may commit a full buffer: a global that is 1 once one has. */
+  struct ir_variable *was_full;
 };
 
 /* The role of what a reference names. Locals, the variables of this pass and expressions of

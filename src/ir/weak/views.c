@@ -11,6 +11,7 @@
  * still load is erased, so that equivalent states are equal. Scratch variables are 0 whenever
  * no function here is using them.
  */
+#include "ir/weak/claims.h"
 #include "ir/weak/fairness.h"
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
@@ -628,5 +629,5 @@ bool weak_add_views(struct weak *w) {
   for (uint32_t i = 0; i < n; i++)
     if (w->model->process[i]->max_instances > 0 && !rewrite_process(&v, &w->process[i]))
       return false;
-  return v.watch.phase == NULL || weak_restrict_claims(w, v.watch.phase->variable);
+  return v.watch.phase == NULL || weak_restrict_claims(w, v.watch.phase->variable, NULL);
 }

@@ -1,0 +1,24 @@
+/* claims.h - restricts the claims to the runs of the memory model.
+ *
+ * The rewritten model has two other kinds of run. In an unfair one, some store never arrives
+ * (fairness.h). In the other, a store commits a full buffer. That takes one step instead of
+ * several, and so skips states of memory.
+ */
+#ifndef CAIRN_IR_WEAK_CLAIMS_H
+#define CAIRN_IR_WEAK_CLAIMS_H
+
+#include "ir/weak/pass.h"
+
+#include "ts/claim.h"
+
+/* True unless it is known that no claim can tell several commits in one step from the same
+ * commits in steps of their own. */
+bool weak_claims_see_commits(const struct weak *);
+
+/* Restricts the claims with cycles to the runs that are fair by all elements of `phases`, and
+ * those that can see commits to the states in which `was_full` is 0. Either may be NULL. False
+ * after an error. */
+bool weak_restrict_claims(struct weak *, struct ir_variable *phases,
+                          struct ir_variable *was_full);
+
+#endif
