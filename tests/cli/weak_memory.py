@@ -473,6 +473,21 @@ active proctype R() { y < 9 }
     assert answer["unneeded"] == [] and places(answer["maybe_unneeded"]) == ["3.2", "4.2"], answer
 
 
+def check_the_time_runs_out_in_the_search_for_fences(t):
+    words = ["m.pml", *PSO, "--plan", "none", "--time", "0.3"]
+    counter = "active proctype Counter() { int i; end: do :: WAIT; i++ od }\n"
+    # The error comes at once, but no trial can finish the proof.
+    t.file("m.pml", MESSAGE + counter.replace("WAIT", "flag"))
+    answer = find(t, *words, status=3)
+    assert "time limit" in answer["message"], answer
+    assert places(answer["fences"]) == places(answer["doubtful_fences"]) == ["4"], answer
+    # The proof comes at once, but the trial without the fence does not end.
+    fenced = FENCE + "byte data; bit flag;\nactive proctype Writer() { data = 7; fence(); flag = 1 }\n"
+    t.file("m.pml", fenced + counter.replace("WAIT", "flag && !data"))
+    answer = find(t, *words)
+    assert answer["unneeded"] == [] and places(answer["maybe_unneeded"]) == ["3.2"], answer
+
+
 @large
 def check_the_fences_are_the_same_on_any_number_of_cores(t):
     example(t, "peterson.pml")
