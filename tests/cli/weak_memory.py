@@ -113,8 +113,11 @@ def check_a_full_buffer_hides_no_state_from_a_claim(t):
             ((TSO, PSO), "do :: x = 1 - x od", "ltl p { [] <> x }"),
             ((TSO, PSO), "x = 1; x = 2; x = 3", "ltl p { !x U x == 1 }"),
             ((TSO,), "x = 1; y = 1; x = 2", "ltl p { !y W (x && !y) }"),
+            ((TSO, PSO), "x = 1; atomic { x = 2; x = 3; x = 4 }", "ltl p { !x U x == 1 }"),
+            ((TSO, PSO), "atomic { x = 1; x = 2; x = 3 }", "ltl p { !x U (x == 1 || x == 3) }"),
+            ((TSO, PSO), "x = 1; x = 2; x = 3", "ltl p { !a[x] U x == 1 }"),
             ((TSO, PSO), "x = 1; x = 2; x = 3", "never { do :: x == 0 :: x == 2 -> break od }")):
-        t.file("m.pml", "byte x, y;\nactive proctype P() { " + body + " }\n" + claim)
+        t.file("m.pml", "byte x, y, a[2];\nactive proctype P() { " + body + " }\n" + claim)
         for model in models:
             for engine in ("explicit", "symbolic"):
                 answer = t.check("m.pml", *model, "--delayed", "x,y", "--buffer", "2", "--engine", engine, status=3)
@@ -124,12 +127,38 @@ def check_a_full_buffer_hides_no_state_from_a_claim(t):
 
 
 def check_errors_are_found_beyond_a_full_buffer(t):
-    model = "byte x; bit done;\nactive proctype P() { atomic { x = 1; x = 2; x = 3 }; done = 1 }\n"
-    words = [*TSO, "--delayed", "x", "--buffer", "2", "--full-buffer", "commit"]
-    t.check(t.file("m.pml", model), *words, "--ltl", "[] !done", status=1)
-    t.check("m.pml", *words, "--ltl", "[] <> x", "--invariant", "x != 3", status=1)
-    claims = t.check("m.pml", *words, "--reachable", "x == 3", status=3)["claims"]
+    body = "atomic { x = 1; x = 2; x = 3 }"
+    words = ["m.pml", *TSO, "--delayed", "x", "--buffer", "2", "--full-buffer", "commit"]
+    # These runs are sequentially consistent, although one event fills the buffer.
+    for sequence in (body, body.replace("}", "; fence() }")):
+        t.file("m.pml", FENCE + "byte x; bit done;\nactive proctype P() { " + sequence + "; done = 1 }\n")
+        for formula in ("[] !done", "<> [] !done", "!done W x == 1"):
+            t.check(*words, "--ltl", formula, status=1)
+    # Here the error needs a store that stays delayed.
+    t.file("m.pml", "byte x; bit done;\nactive proctype P() { " + body + "; done = 1 }\n")
+    t.check(*words, "--ltl", "[] (done -> x == 3)", status=1)
+    t.check(*words, "--ltl", "[] <> x", "--invariant", "!done || x == 3", status=1)
+    claims = t.check(*words, "--reachable", "done && x != 3", status=3)["claims"]
     assert [claim["verdict"] for claim in claims if claim["name"]] == ["verified"], claims
+
+
+def check_an_invariant_is_checked_along_a_log_beyond_a_full_buffer(t):
+    t.file("m.pml", 'byte x;\nactive proctype P() { x = 1; x = 2; x = 3; printf("a\\n") }\n')
+    words = ["conform", "m.pml", t.file("m.log", "a\n"), *TSO, "--delayed", "x", "--buffer", "2"]
+    t.run(*words, "--ltl", "[] (x < 9)")
+
+
+def check_an_event_commits_only_its_own_stores_at_once(t):
+    for body, formula in (("x = 1; atomic { x = 2; skip }", "!x U x == 1"),
+                          ("x = 1; d_step { x = 2; x = 3 }", "!x U x == 1"),
+                          ("x = 1; x = 2", "[] (x == 0 -> X (x != 2))")):
+        t.file("m.pml", "byte x;\nactive proctype P() { " + body + " }\n")
+        for model in (TSO, PSO):
+            t.check("m.pml", *model, "--delayed", "x", "--ltl", formula)
+    # The fence leaves the second store alone in the buffer.
+    t.file("m.pml", FENCE + "byte x, y; bit done;\n"
+                            "active proctype P() { x = 1; done = 1; atomic { skip; fence(); y = 1; y = 2 } }\n")
+    t.check("m.pml", *TSO, "--delayed", "x,y", "--ltl", "[] (done && !x -> X !(y == 2))", status=1)
 
 
 def check_stores_arrive_in_the_end(t):

@@ -42,8 +42,9 @@ struct buffers {
   struct queues *queues;               /* by global */
   struct ir_variable *order;           /* 1 + the cell of each store, the oldest first */
   struct ir_variable *index, *is_full; /* scratch */
-  struct weak_watch watch;             /* without a phase unless liveness is checked */
-  uint32_t *offer;                     /* by location: that of offer_commit() before it, or 0 */
+  struct ir_variable *had_stores; /* scratch: earlier events left stores; only with claims */
+  struct weak_watch watch;        /* without a phase unless liveness is checked */
+  uint32_t *offer;                /* by location: that of offer_commit() before it, or 0 */
   struct weak_edges out;
 };
 
@@ -103,6 +104,13 @@ static bool empties_buffer(const struct weak *w, const struct weak_edge *e) {
 
 static bool is_delayed(const struct weak *w, const struct weak_edge *e, uint32_t effect) {
   return !e->is_locked && weak_role(w, e->edge.effect[effect].target) == TS_DELAYED;
+}
+
+static bool delays_store(const struct weak *w, const struct weak_edge *e) {
+  for (uint32_t i = 0; i < e->edge.n_effects; i++)
+    if (is_delayed(w, e, i))
+      return true;
+  return false;
 }
 
 /* Arrivals only shorten the queues, so they need not be considered. */
@@ -179,6 +187,8 @@ static void add_variables(struct buffers *b, struct ir_variable *phases) {
       add_queues(b, w->cells.at[c].variable);
   if (b->is_ordered)
     b->order = weak_new_counter(w, owner, "_order", w->cells.n, b->largest.total);
+  if (w->has_claims)
+    b->had_stores = weak_new_counter(w, owner, "_had_stores", 1, 0);
   if (phases == NULL)
     return;
   b->watch.n_queues = b->is_ordered ? 1 : w->cells.n;
@@ -282,14 +292,6 @@ static bool may_read_memory(const struct ir_expr *x, const void *weak) {
   return weak_role(weak, x) == TS_DELAYED;
 }
 
-static void record_full_buffer(struct weak_builder *e, struct ir_variable *is_full) {
-  struct weak *w = e->weak;
-  if (w->was_full == NULL)
-    w->was_full = weak_new_counter(w, NULL, "_was_full", 1, 0);
-  struct ir_expr *was_full = weak_element(w, w->was_full, 0);
-  weak_update(e, was_full, weak_binary(w, IR_OR, was_full, weak_element(w, is_full, 0)));
-}
-
 /* Stops at a full buffer or queue, or commits it. `index` is that of the store's target. */
 static void make_room(struct buffers *b, struct weak_builder *e, const struct ir_effect *store,
                       struct ir_expr *index) {
@@ -313,8 +315,10 @@ static void make_room(struct buffers *b, struct weak_builder *e, const struct ir
     b->is_full = weak_new_counter(w, b->process->process, "_is_full", 1, 0);
   weak_assign(e, weak_element(w, b->is_full, 0), weak_with(w, IR_GE, used, limit));
   commit_all(b, e, weak_element(w, b->is_full, 0));
-  if (w->claims_see_commits)
-    record_full_buffer(e, b->is_full);
+  if (w->was_full != NULL) {
+    struct ir_expr *was_full = weak_element(w, w->was_full, 0);
+    weak_update(e, was_full, weak_binary(w, IR_OR, was_full, weak_element(w, b->is_full, 0)));
+  }
   weak_set(e, weak_element(w, b->is_full, 0), 0);
 }
 
@@ -397,6 +401,11 @@ static struct ir_expr *is_empty(const struct buffers *b, const struct pending *p
   return all;
 }
 
+/* `now` must allow one. */
+static struct ir_expr *has_stores(const struct buffers *b) {
+  return weak_with(b->weak, IR_EQ, is_empty(b, &b->now), 0);
+}
+
 /* True if the event may end with this edge, or with a rendezvous right after it. */
 static bool may_end_event(const struct buffers *b, const struct ir_edge *edge) {
   const struct weak_process *p = b->process;
@@ -412,15 +421,25 @@ static bool may_end_event(const struct buffers *b, const struct ir_edge *edge) {
  * committed, but not if something else changes with it. */
 static bool may_show_commit(const struct buffers *b, const struct ir_edge *e, bool delays) {
   const struct weak_process *p = b->process;
-  if (!b->weak->has_claims || b->now.total == 0 || weak_is_held(p, e))
+  if (!b->weak->has_claims || (b->now.total == 0 && !delays) || weak_is_held(p, e))
     return false;
   const bool ends_sequence = !p->is_stored[e->from];
   const bool changes_more = e->operation != NULL || e->n_effects > 1 || weak_is_observed(p, e);
   return ends_sequence || (delays && (changes_more || b->weak->counts_steps));
 }
 
-/* Lets the event go on to a choice, which may commit the whole buffer at once. Changes `now`.
- */
+/* Follows the commit of the whole buffer later in an event. It no longer shows which stores
+ * were older, or that a full buffer has committed some of them first. */
+static void forget_earlier_stores(const struct buffers *b, struct weak_builder *e) {
+  struct weak *w = b->weak;
+  if (b->had_stores != NULL)
+    weak_set(e, weak_element(w, b->had_stores, 0), 0);
+  if (w->was_full != NULL)
+    weak_set(e, weak_element(w, w->was_full, 0), 0);
+}
+
+/* Lets the event go on to a choice, which may commit the whole buffer at once if all its stores
+ * are of this event. Changes `now`. */
 static void offer_commit(struct buffers *b, struct ir_edge *e) {
   struct weak *w = b->weak;
   if (b->offer[e->to] == 0) {
@@ -428,10 +447,15 @@ static void offer_commit(struct buffers *b, struct ir_edge *e) {
     b->offer[e->to] = at;
     struct weak_builder commits = {
         .weak = w, .edge = weak_implicit_edge(at, e->to, "all stores arrive at once")};
-    ARENA_PUSH(w->arena, &b->out)->edge = weak_implicit_edge(at, e->to, "stores stay delayed");
+    struct weak_builder stays = {.weak = w,
+                                 .edge = weak_implicit_edge(at, e->to, "stores stay delayed")};
+    weak_set(&stays, weak_element(w, b->had_stores, 0), 0);
+    weak_finish(&stays, &b->out);
     set_now(b, &b->at[e->to]);
-    commits.edge.guard = weak_with(w, IR_EQ, is_empty(b, &b->now), 0);
+    commits.edge.guard =
+        weak_and(w, weak_with(w, IR_EQ, weak_element(w, b->had_stores, 0), 0), has_stores(b));
     commit_all(b, &commits, NULL);
+    forget_earlier_stores(b, &commits);
     if (b->watch.phase != NULL)
       weak_watch_settle(&commits, &b->watch);
     weak_finish(&commits, &b->out);
@@ -454,25 +478,31 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
     return b->now.total == 0 || check_rendezvous(b, &original->edge);
   }
   const bool commits = empties_buffer(w, original) && b->now.total > 0;
+  const bool begins_event = p->is_stored == NULL || p->is_stored[e.edge.from];
   if (commits) {
     commit_all(b, &e, NULL);
     set_now(b, NULL);
   }
-  bool delays = false;
+  if (commits && !begins_event)
+    forget_earlier_stores(b, &e);
+  const bool delays = delays_store(w, original);
+  const bool offers = may_show_commit(b, &original->edge, delays);
+  const bool goes_on = offers || weak_is_held(p, &original->edge);
+  if (b->had_stores != NULL && begins_event && goes_on && b->now.total > 0)
+    weak_assign(&e, weak_element(w, b->had_stores, 0), has_stores(b));
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
     const struct ir_effect effect = weak_read_effect(&reader, &original->edge.effect[k], false);
     mark_loads(&e, &reader.loads);
-    delays |= is_delayed(w, original, k);
     if (is_delayed(w, original, k))
       delay_store(b, &e, effect);
     else
       weak_keep(&e, effect);
   }
   /* An edge inside a sequence answers for the earlier ones of its event. */
-  if (b->watch.phase != NULL && (commits || delays || !p->is_stored[e.edge.from]) &&
+  if (b->watch.phase != NULL && (commits || delays || !begins_event) &&
       may_end_event(b, &e.edge))
     weak_watch_settle(&e, &b->watch);
-  if (may_show_commit(b, &original->edge, delays))
+  if (offers)
     offer_commit(b, &e.edge);
   weak_finish(&e, &b->out);
   return true;
@@ -556,11 +586,12 @@ static bool rewrite_process(struct weak *w, struct weak_process *p,
 }
 
 bool weak_add_buffers(struct weak *w) {
-  w->claims_see_commits = weak_claims_see_commits(w);
+  if (!w->options->stops_when_full && weak_claims_see_commits(w))
+    w->was_full = weak_new_counter(w, NULL, "_was_full", 1, 0);
   struct ir_variable *phases =
       w->checks_liveness ? weak_new_counter(w, NULL, "_phase", 2, w->model->max_slots) : NULL;
   for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
     if (!p->is_direct && p->process->max_instances > 0 && !rewrite_process(w, p, phases))
       return false;
-  return weak_restrict_claims(w, phases, w->was_full);
+  return weak_restrict_claims(w, phases);
 }

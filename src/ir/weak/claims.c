@@ -3,32 +3,20 @@
 
 #include "ir/weak/build.h"
 
+#include "ts/product/invariant.h"
+
 /* ---- what a claim sees ---- */
 
-/* The operands of a poll are not examined. */
-static bool may_read_memory(const struct ir_expr *x, const void *weak) {
-  return x->kind == IR_POLL || weak_role(weak, x) == TS_DELAYED;
-}
-
-/* Whether a cycle is strongly fair depends on what is enabled in each state. An update of the
- * claim's own variables may read anything. */
-static bool sees_commits(const struct weak *w, const struct claim *c) {
-  if (c->goal != NULL || c->condition != NULL)
-    return false; /* it tests single states, and each of those is reachable */
-  if (!c->stutter_invariant || c->has_cycles)
-    return true;
-  for (uint32_t i = 0; i < c->first[c->n_states]; i++)
-    if (c->edge[i].change != 0)
-      return true;
-  for (uint32_t i = 0; i < c->n_atoms; i++)
-    if (ir_any_subexpr(w->model->atoms.at[c->first_atom + i].condition, may_read_memory, w))
-      return true;
-  return false;
+/* False if the claim only tests single states, since each of those is reachable. Otherwise it
+ * may notice a skipped state by its atoms, by counting, or through strong fairness. */
+static bool sees_commits(const struct claim *c) {
+  const bool is_invariant = invariant_has_form(c) && invariant_is_complete(c);
+  return c->goal == NULL && c->condition == NULL && !is_invariant;
 }
 
 bool weak_claims_see_commits(const struct weak *w) {
   for (uint32_t i = 0; i < w->model->claims.n; i++)
-    if (sees_commits(w, &w->model->claims.at[i]))
+    if (sees_commits(&w->model->claims.at[i]))
       return true;
   return false;
 }
@@ -143,11 +131,15 @@ static struct claim restricted(struct arena *arena, const struct claim *c,
 
 /* ---- all claims ---- */
 
+/* Where the claim stops, its own atoms are not evaluated, and so raise no model error. */
 static void add_atoms(struct weak *w, const struct claim *c, struct restriction how,
-                      struct ir_variable *phases, struct ir_variable *was_full) {
+                      struct ir_variable *phases) {
   struct ir_model *m = w->model;
   for (uint32_t i = 0; i < c->n_atoms; i++) {
-    const struct ir_property atom = m->atoms.at[c->first_atom + i];
+    struct ir_property atom = m->atoms.at[c->first_atom + i];
+    if (how.stops_at_full)
+      atom.condition =
+          weak_and(w, weak_with(w, IR_EQ, weak_element(w, w->was_full, 0), 0), atom.condition);
     *ARENA_PUSH(w->arena, &m->atoms) = atom;
   }
   for (uint32_t i = 0; i < how.n_conditions / 2; i++)
@@ -156,7 +148,7 @@ static void add_atoms(struct weak *w, const struct claim *c, struct restriction 
                   weak_with(w, IR_NE, weak_element(w, phases, i), busy));
   if (how.stops_at_full)
     ir_add_atom(m, "a buffer was full", (struct span){0},
-                weak_with(w, IR_NE, weak_element(w, was_full, 0), 0));
+                weak_with(w, IR_NE, weak_element(w, w->was_full, 0), 0));
 }
 
 /* Neither restriction depends on repetitions of a run's states, so a claim that cannot count
@@ -175,15 +167,14 @@ static void restrict_claim(struct weak *w, struct claim *c, struct restriction h
 
 /* A violation without a cycle needs no fairness, since every finite run has a fair
  * continuation. */
-bool weak_restrict_claims(struct weak *w, struct ir_variable *phases,
-                          struct ir_variable *was_full) {
+bool weak_restrict_claims(struct weak *w, struct ir_variable *phases) {
   enum { MAX_ATOMS = 64 };
   for (uint32_t i = 0; i < w->model->claims.n; i++) {
     struct claim *c = &w->model->claims.at[i];
     const struct restriction how = {
         .first_atom = w->model->atoms.n,
         .n_conditions = phases != NULL && c->has_cycles ? 2 * phases->length : 0,
-        .stops_at_full = was_full != NULL && sees_commits(w, c)};
+        .stops_at_full = w->was_full != NULL && sees_commits(c)};
     if (n_added_atoms(how) == 0)
       continue;
     if (c->n_atoms + n_added_atoms(how) > MAX_ATOMS) {
@@ -193,7 +184,7 @@ bool weak_restrict_claims(struct weak *w, struct ir_variable *phases,
           c->description, c->n_atoms, MAX_ATOMS - n_added_atoms(how));
       return false;
     }
-    add_atoms(w, c, how, phases, was_full);
+    add_atoms(w, c, how, phases);
     restrict_claim(w, c, how);
   }
   return true;

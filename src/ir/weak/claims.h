@@ -11,14 +11,13 @@
 
 #include "ts/claim.h"
 
-/* True unless it is known that no claim can tell several commits in one step from the same
- * commits in steps of their own. */
+/* True if some claim may tell several commits in one step from the same commits in steps of
+ * their own. */
 bool weak_claims_see_commits(const struct weak *);
 
 /* Restricts the claims with cycles to the runs that are fair by all elements of `phases`, and
- * those that can see commits to the states in which `was_full` is 0. Either may be NULL. False
- * after an error. */
-bool weak_restrict_claims(struct weak *, struct ir_variable *phases,
-                          struct ir_variable *was_full);
+ * those that see commits to the states in which weak.was_full is 0. Either variable may be
+ * NULL. False after an error. */
+bool weak_restrict_claims(struct weak *, struct ir_variable *phases);
 
 #endif

@@ -69,11 +69,11 @@ struct weak {
     struct weak_cell *at;
     uint32_t n, capacity;
   } cells;
-  bool has_claims;         /* other than goals, which test single states */
-  bool counts_steps;       /* one of them is not known to ignore stuttering */
-  bool checks_liveness;    /* one of them needs fair commits */
-  bool claims_see_commits; /* see claims.h; false under TS_RA */
-  /* If they do, and a store may commit a full buffer: a global that is 1 once one has. */
+  bool has_claims;      /* other than goals, which test single states */
+  bool counts_steps;    /* one of them is not known to ignore stuttering */
+  bool checks_liveness; /* one of them needs fair commits */
+  /* A global that is 1 after an event which has committed a full buffer and left stores
+   * delayed. Its later values do not matter. NULL if no claim needs it (claims.h). */
   struct ir_variable *was_full;
 };
 

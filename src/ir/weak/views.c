@@ -629,5 +629,5 @@ bool weak_add_views(struct weak *w) {
   for (uint32_t i = 0; i < n; i++)
     if (w->model->process[i]->max_instances > 0 && !rewrite_process(&v, &w->process[i]))
       return false;
-  return v.watch.phase == NULL || weak_restrict_claims(w, v.watch.phase->variable, NULL);
+  return v.watch.phase == NULL || weak_restrict_claims(w, v.watch.phase->variable);
 }

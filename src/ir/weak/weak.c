@@ -200,9 +200,9 @@ static uint64_t hash_words(struct weak_words words, uint64_t hash) {
 /* Ties trails and checkpoints to the rewritten model. */
 static uint64_t hash_options(const struct weak *w, uint64_t hash) {
   const struct weak_options *o = w->options;
-  const uint32_t numbers[] = {
-      o->model,        o->bound,           o->stops_when_full,   w->has_claims,
-      w->counts_steps, w->checks_liveness, w->claims_see_commits};
+  const uint32_t numbers[] = {o->model,           o->bound,        o->stops_when_full,
+                              w->has_claims,      w->counts_steps, w->checks_liveness,
+                              w->was_full != NULL};
   for (enum ts_weak_role role = 0; role < TS_PRIVATE; role++)
     hash = hash_words(o->role[role], hash);
   hash = hash_words(o->no_fence, hash_words(o->fence, hash));

@@ -45,11 +45,10 @@ static bool is_doomed(const struct claim *claim, const struct claim_edge *e) {
 
 /* All edges on which the claim does not wait must be doomed. Excluded are claims that may count
  * steps, that have variables, or that stand for accept or progress labels. */
-bool invariant_is(const struct ts_shape *model, const struct claim *claim) {
+bool invariant_has_form(const struct claim *claim) {
   bool waits = false;
   if (!claim->stutter_invariant || claim->first_transient != 0 || claim->n_marks == 0 ||
-      ts_notes(model)->claim_start != 0 || claim_is_label(claim) ||
-      (claim->is_error != NULL && claim->is_error[claim->initial]))
+      claim_is_label(claim) || (claim->is_error != NULL && claim->is_error[claim->initial]))
     return false;
   for (uint32_t i = claim->first[claim->initial]; i < claim->first[claim->initial + 1]; i++) {
     const struct claim_edge *e = &claim->edge[i];
@@ -58,6 +57,10 @@ bool invariant_is(const struct ts_shape *model, const struct claim *claim) {
     waits |= invariant_edge_waits(claim, e);
   }
   return waits;
+}
+
+bool invariant_is(const struct ts_shape *model, const struct claim *claim) {
+  return ts_notes(model)->claim_start == 0 && invariant_has_form(claim);
 }
 
 /* With many atoms, this is assumed only if the claim can wait unconditionally. */

@@ -12,7 +12,9 @@
 
 #include "base/budget.h"
 
-/* True if this claim of the model has that form, and is stutter-invariant. */
+/* True if the claim has that form, and is stutter-invariant. */
+bool invariant_has_form(const struct claim *);
+/* Likewise, if the model also lets its claims read the initial state. */
 bool invariant_is(const struct ts_shape *model, const struct claim *);
 /* True if such a claim has an edge for every letter, so that its product has all states of the
  * system unless it has an error. */
