@@ -401,7 +401,7 @@ static struct ir_expr *is_empty(const struct buffers *b, const struct pending *p
   return all;
 }
 
-/* `now` must allow one. */
+/* `now` must allow a delayed store. */
 static struct ir_expr *has_stores(const struct buffers *b) {
   return weak_with(b->weak, IR_EQ, is_empty(b, &b->now), 0);
 }
@@ -428,8 +428,9 @@ static bool may_show_commit(const struct buffers *b, const struct ir_edge *e, bo
   return ends_sequence || (delays && (changes_more || b->weak->counts_steps));
 }
 
-/* Follows the commit of the whole buffer later in an event. It no longer shows which stores
- * were older, or that a full buffer has committed some of them first. */
+/* For an edge that commits the whole buffer, and is not the first of its event. The order of
+ * the event's commits then shows in no state. If an earlier event has set `was_full`, the
+ * claims have already stopped. */
 static void forget_earlier_stores(const struct buffers *b, struct weak_builder *e) {
   struct weak *w = b->weak;
   if (b->had_stores != NULL)

@@ -72,8 +72,8 @@ struct weak {
   bool has_claims;      /* other than goals, which test single states */
   bool counts_steps;    /* one of them is not known to ignore stuttering */
   bool checks_liveness; /* one of them needs fair commits */
-  /* A global that is 1 after an event which has committed a full buffer and left stores
-   * delayed. Its later values do not matter. NULL if no claim needs it (claims.h). */
+  /* A global that is 1 after an event which has committed a full buffer, but not the stores
+   * that came next. Its later values do not matter. NULL if no claim needs it (claims.h). */
   struct ir_variable *was_full;
 };
 
