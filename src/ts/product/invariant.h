@@ -14,7 +14,7 @@
 
 /* True if the claim has that form, and is stutter-invariant. */
 bool invariant_has_form(const struct claim *);
-/* Likewise, if the model also lets its claims read the initial state. */
+/* Likewise, but false if a claim of the model changes the initial state. */
 bool invariant_is(const struct ts_shape *model, const struct claim *);
 /* True if such a claim has an edge for every letter, so that its product has all states of the
  * system unless it has an error. */
