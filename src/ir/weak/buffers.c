@@ -107,10 +107,7 @@ static bool is_delayed(const struct weak *w, const struct weak_edge *e, uint32_t
 }
 
 static bool delays_store(const struct weak *w, const struct weak_edge *e) {
-  for (uint32_t i = 0; i < e->edge.n_effects; i++)
-    if (is_delayed(w, e, i))
-      return true;
-  return false;
+  return !e->is_locked && weak_stores_to_memory(w, &e->edge);
 }
 
 /* Arrivals only shorten the queues, so they need not be considered. */
@@ -428,6 +425,12 @@ static bool may_show_commit(const struct buffers *b, const struct ir_edge *e, bo
   return ends_sequence || (delays && (changes_more || b->weak->counts_steps));
 }
 
+/* For the first edge of an event that has more edges. offer_commit() reads the result. */
+static void note_earlier_stores(const struct buffers *b, struct weak_builder *e) {
+  if (b->had_stores != NULL && b->now.total > 0)
+    weak_assign(e, weak_element(b->weak, b->had_stores, 0), has_stores(b));
+}
+
 /* For an edge that commits the whole buffer, and is not the first of its event. The order of
  * the event's commits then shows in no state. If an earlier event has set `was_full`, the
  * claims have already stopped. */
@@ -465,6 +468,18 @@ static void offer_commit(struct buffers *b, struct ir_edge *e) {
   e->flags |= IR_KEEPS_CONTROL;
 }
 
+static void rewrite_effects(struct buffers *b, struct weak_builder *e,
+                            struct weak_reader *reader, const struct weak_edge *original) {
+  for (uint32_t k = 0; k < original->edge.n_effects; k++) {
+    const struct ir_effect effect = weak_read_effect(reader, &original->edge.effect[k], false);
+    mark_loads(e, &reader->loads);
+    if (is_delayed(b->weak, original, k))
+      delay_store(b, e, effect);
+    else
+      weak_keep(e, effect);
+  }
+}
+
 static bool rewrite_edge(struct buffers *b, uint32_t i) {
   struct weak *w = b->weak;
   const struct weak_process *p = b->process;
@@ -483,22 +498,14 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
   if (commits) {
     commit_all(b, &e, NULL);
     set_now(b, NULL);
+    if (!begins_event)
+      forget_earlier_stores(b, &e);
   }
-  if (commits && !begins_event)
-    forget_earlier_stores(b, &e);
   const bool delays = delays_store(w, original);
   const bool offers = may_show_commit(b, &original->edge, delays);
-  const bool goes_on = offers || weak_is_held(p, &original->edge);
-  if (b->had_stores != NULL && begins_event && goes_on && b->now.total > 0)
-    weak_assign(&e, weak_element(w, b->had_stores, 0), has_stores(b));
-  for (uint32_t k = 0; k < original->edge.n_effects; k++) {
-    const struct ir_effect effect = weak_read_effect(&reader, &original->edge.effect[k], false);
-    mark_loads(&e, &reader.loads);
-    if (is_delayed(w, original, k))
-      delay_store(b, &e, effect);
-    else
-      weak_keep(&e, effect);
-  }
+  if (begins_event && (offers || weak_is_held(p, &original->edge)))
+    note_earlier_stores(b, &e);
+  rewrite_effects(b, &e, &reader, original);
   /* An edge inside a sequence answers for the earlier ones of its event. */
   if (b->watch.phase != NULL && (commits || delays || !begins_event) &&
       may_end_event(b, &e.edge))
