@@ -14,7 +14,7 @@ FUZZ_SECONDS ?= 30
 # Line numbers are all the debug information that a sanitizer's report uses.
 LINE_NUMBERS = -Ddebug=false -Dc_args=-g1
 
-.PHONY: check-full style lint lint-base sanitize race fuzz check-cluster check-all configure-sanitize
+.PHONY: check-full style lint lint-base sanitize race fuzz check-cluster check-all configure-sanitize compile-sanitize
 
 check-full: setup
 	@$(MAKE) --no-print-directory configure
@@ -38,6 +38,9 @@ lint-base: lint
 configure-sanitize build-sanitize/build.ninja: setup
 	@CC=clang scripts/configure build-sanitize --werror -Dfuzz=true -Doptimization=1 $(LINE_NUMBERS) -Db_ndebug=false \
 	  -Db_sanitize=address,undefined -Db_lundef=false -Dc_link_args=-no-pie
+
+compile-sanitize: configure-sanitize
+	@ninja -C build-sanitize cairn
 
 sanitize: configure-sanitize
 	@tools/check.py build-sanitize --suite sanitize
