@@ -40,7 +40,7 @@ static inline bool utf8_begins(char byte) {
 static inline int utf8_width(const char *text) {
   int n = 0;
   for (; *text != '\0'; text++)
-    n += utf8_begins(*text);
+    n += utf8_begins(*text) ? 1 : 0;
   return n;
 }
 

@@ -11,8 +11,10 @@ const char *mutation_text(struct arena *arena, struct span span) {
 }
 
 struct mutation mutation_of_comparison(struct span span) {
-  static const char *const moved[2][2] = {{"<=", "<"}, {">=", ">"}};
-  const char *text = moved[span.source->text[span.begin] == '>'][span.end - span.begin > 1];
+  const bool is_strict = span.end - span.begin <= 1;
+  const char *text = is_strict ? "<=" : "<";
+  if (span.source->text[span.begin] == '>')
+    text = is_strict ? ">=" : ">";
   return (struct mutation){
       .kind = MUTATION_BOUNDARY, .span = span, .text = text, .subject = span};
 }

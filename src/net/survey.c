@@ -98,7 +98,7 @@ static uint64_t survey_all(const struct net_survey *s, struct net_maxima *seen,
   enum { FEW = 64 };
   const struct net_layout *layout = s->model->layout;
   uint32_t from = layout->counter_begin, to = layout->counter_end;
-  uint32_t units = from - layout->unit_begin, max = units > 0;
+  uint32_t units = from - layout->unit_begin, max = units > 0 ? 1 : 0;
   bool wide = s->has_simd && to - from >= FEW;
   struct tally bytes = (wide ? tally_simd : tally_bytes)(state, from, to);
   max = bytes.max > max ? bytes.max : max;

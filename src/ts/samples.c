@@ -118,7 +118,7 @@ void samples_offer(struct samples *s, const uint8_t *state, uint32_t length,
   const struct ts_edge *edge = batch->edge + from;
   const uint32_t n = batch->n - from;
   uint32_t *uses = s->uses + (is_reduced ? s->n_actions : 0);
-  uint32_t ranks = has_new_statement(s, batch->reached); /* a bit for each */
+  uint32_t ranks = has_new_statement(s, batch->reached) ? 1 : 0; /* a bit for each */
   for (uint32_t i = 0; i < n; i++)
     ranks |= use(&uses[edge[i].event.action]);
   if (is_reduced && n > 1) {

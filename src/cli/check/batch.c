@@ -274,7 +274,7 @@ static bool has_several_models(const struct options *o) {
 static enum option single_option(const struct options *o) {
   static const enum option single[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
                                        OPTION_QUERIES, OPTION_ALL_TRAILS};
-  for (uint32_t i = !has_several_models(o); i < sizeof single / sizeof *single; i++)
+  for (uint32_t i = has_several_models(o) ? 0 : 1; i < sizeof single / sizeof *single; i++)
     if (o->value[single[i]].given)
       return single[i];
   return OPTIONS;

@@ -25,7 +25,8 @@ static bool read_number(const char **text, int64_t *value) {
   char *end;
   errno = 0;
   *value = strtoll(*text, &end, 10);
-  const bool is_number = isdigit((unsigned char)(*text)[**text == '-']) && errno == 0;
+  const char *digits = **text == '-' ? *text + 1 : *text;
+  const bool is_number = isdigit((unsigned char)*digits) && errno == 0;
   *text = end;
   return is_number && *value >= INT32_MIN && *value <= INT32_MAX;
 }

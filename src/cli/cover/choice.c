@@ -35,8 +35,9 @@ static void choose_greedily(struct cover *c) {
       const struct cover_run run = c->found.at[i];
       uint32_t length;
       const uint64_t gain = count_goals(c, &run, &length);
-      const uint64_t is_fine = run.end != COVER_ERROR || length < run.events.n;
-      const uint64_t rank = gain == 0 ? 0 : is_fine << 63 | gain << 32 | ~length;
+      const bool is_fine = run.end != COVER_ERROR || length < run.events.n;
+      const uint64_t preference = is_fine ? UINT64_C(1) << 63 : 0;
+      const uint64_t rank = gain == 0 ? 0 : preference | gain << 32 | ~length;
       if (rank > best) {
         best = rank;
         c->found.at[i] = c->found.at[n];

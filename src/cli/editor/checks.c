@@ -257,7 +257,7 @@ static json_t *verify(const struct workspace *w, const struct document *d, const
   const bool has_trail = workspace_command(w, d, arena, NULL, &c) &&
                          !c.options.value[OPTION_TRAIL].given && *d->path == '/';
   more[0] = has_trail ? trail_argument(arena, d) : NULL;
-  more[has_trail] = claim == NULL ? NULL : arena_printf(arena, "--claim=%s", claim);
+  more[has_trail ? 1 : 0] = claim == NULL ? NULL : arena_printf(arena, "--claim=%s", claim);
   workspace_command(w, d, arena, more, &c);
   c.options.messages = stderr;
   struct driver *driver = driver_run(&(struct driver_request){

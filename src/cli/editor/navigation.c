@@ -10,8 +10,11 @@
 
 /* The protocol's SymbolKind and CompletionItemKind, each with a substitute from the kinds 1 to
  * 18, which are all that a client without a valueSet knows. */
+struct protocol_kind {
+  int best, substitute;
+};
 static const struct {
-  int outline[2], completion[2];
+  struct protocol_kind outline, completion;
 } numbers[] = {[SYMBOL_VARIABLE] = {{13, 13}, {6, 6}},   [SYMBOL_FIELD] = {{8, 8}, {5, 5}},
                [SYMBOL_CONSTANT] = {{22, 14}, {20, 12}}, [SYMBOL_LABEL] = {{20, 14}, {18, 18}},
                [SYMBOL_PARAMETER] = {{13, 13}, {6, 6}},  [SYMBOL_TYPE] = {{23, 5}, {22, 7}},
@@ -22,6 +25,11 @@ enum { COMPLETION_KEYWORD = 14 };
 static bool lacks(const struct query *q, const char *capability) {
   return rpc_get(rpc_get(q->workspace->client, "capabilities.textDocument"), capability) ==
          NULL;
+}
+
+static int kind_for_client(const struct query *q, struct protocol_kind kind,
+                           const char *value_set) {
+  return lacks(q, value_set) ? kind.substitute : kind.best;
 }
 
 /* A macro of the settings has no file. */
@@ -99,7 +107,8 @@ static const struct symbol *parent_of(const struct symbol *s) {
 }
 
 static json_t *outline_entry(const struct query *q, const struct symbol *s, bool is_nested) {
-  const int kind = numbers[s->kind].outline[lacks(q, "documentSymbol.symbolKind.valueSet")];
+  const int kind =
+      kind_for_client(q, numbers[s->kind].outline, "documentSymbol.symbolKind.valueSet");
   if (is_nested)
     return json_pack("{so so si so so s[]}", "name", rpc_text("%s", s->name), "detail",
                      rpc_text("%s", s->declaration), "kind", kind, "range",
@@ -201,8 +210,8 @@ void navigation_completion(struct query *q) {
     return;
   for (uint32_t i = 0; i < q->symbols.declared.n; i++) {
     const struct symbol *s = q->symbols.declared.at[i];
-    const int kind =
-        numbers[s->kind].completion[lacks(q, "completion.completionItemKind.valueSet")];
+    const int kind = kind_for_client(q, numbers[s->kind].completion,
+                                     "completion.completionItemKind.valueSet");
     if (is_offered(q, c, s))
       json_array_append_new(q->result,
                             json_pack("{so si so}", "label", rpc_text("%s", s->name), "kind",

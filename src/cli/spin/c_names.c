@@ -63,7 +63,7 @@ static void scan_file(struct scan *scan, const struct source *file) {
       n++;
     if (n == 7 && strncmp(at, "include", 7) == 0)
       note_include(scan, file->name, at + n);
-    else if (n > 0 && isalpha((unsigned char)at[*at == '_']))
+    else if (n > 0 && isalpha((unsigned char)at[*at == '_' ? 1 : 0]))
       spin_add(scan->s, &scan->names, "%.*s", n, at);
     at += n > 0 ? n : 1;
   }

@@ -64,7 +64,7 @@ static void print_choice(struct steps *steps, const struct ts *ts, struct ts_eve
 /* spin -X -i: asks which event to take, unless there is only one. TS_NONE: the user quits. */
 static uint32_t spin_ask(struct steps *steps, const struct ts *ts,
                          const struct ts_batch *batch) {
-  unsigned long choice = batch->n == 1;
+  unsigned long choice = batch->n == 1 ? 1 : 0;
   for (char word[32]; choice < 1 || choice > batch->n; choice = strtoul(word, NULL, 10)) {
     puts("Select a statement");
     for (uint32_t i = 0; i < batch->n; i++) {

@@ -107,40 +107,43 @@ static const uint8_t *arranged(const struct walk *w, const uint8_t *row, uint32_
   return row_of(w, SCRATCH);
 }
 
-/* How well an event of the real state fits the stored one: 0 not at all, and 3 best. */
-static uint32_t fit_of(const struct walk *w, const struct ts_edge *stored,
+/* How well an event of the real state fits the stored one, from worst to best. */
+enum fit { FIT_NONE, FIT_OTHER_ERROR, FIT_SAME_ERROR, FIT_EXACT };
+
+static enum fit fit_of(const struct walk *w, const struct ts_edge *stored,
                        const struct ts_edge *edge, const uint8_t *row) {
   const struct ts_shape *shape = w->ts->shape;
   const uint32_t own_faults = w->model->shape->n_faults; /* those of the claim follow */
   if (edge->kind != stored->kind)
-    return 0;
+    return FIT_NONE;
   if (edge->kind != TS_MODEL_ERROR &&
       (edge->length != stored->length ||
        marks_of(w, REAL, edge) != marks_of(w, STORED, stored) ||
        memcmp(arranged(w, row, edge->length), row_of(w, NEXT_STORED), edge->length) != 0 ||
        !is_as_fair(w, stored->event, edge->event)))
-    return 0;
+    return FIT_NONE;
   if (edge->kind == TS_FINE || edge->fault == stored->fault)
-    return 3;
+    return FIT_EXACT;
   if (edge->fault >= own_faults || stored->fault >= own_faults ||
       shape->fault[edge->fault].is_limit)
-    return 0;
-  return search_fault_error(shape, edge) == search_fault_error(shape, stored) ? 2 : 1;
+    return FIT_NONE;
+  return search_fault_error(shape, edge) == search_fault_error(shape, stored) ? FIT_SAME_ERROR
+                                                                              : FIT_OTHER_ERROR;
 }
 
 /* Finds the event of the real state that fits best. False if none does. */
 static bool find_event(struct walk *w, const struct ts_edge *stored, struct ts_event *event) {
   struct ts_events events =
       ts_events_of(w->ts, row_of(w, REAL), w->length, &w->successors.batch);
-  uint32_t best = 0;
-  while (best < 3 && ts_events_next(&events)) {
-    const uint32_t fit = fit_of(w, stored, events.edge, events.row);
+  enum fit best = FIT_NONE;
+  while (best != FIT_EXACT && ts_events_next(&events)) {
+    const enum fit fit = fit_of(w, stored, events.edge, events.row);
     if (fit > best) {
       best = fit;
       *event = events.edge->event;
     }
   }
-  return best > 0;
+  return best != FIT_NONE;
 }
 
 static bool append(struct lift *l, struct ts_event event) {

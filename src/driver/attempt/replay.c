@@ -359,7 +359,7 @@ static bool find_choices(struct pass *p, bool keeps_paths) {
 /* Opens the system in the variant without reductions, other than merging and, if the trail
  * keeps its paths, joining. False if memory ran out. */
 static bool open_full(struct replay *r, const struct claim *searched, bool keeps_paths) {
-  struct variant **full = &r->full[keeps_paths];
+  struct variant **full = &r->full[keeps_paths ? 1 : 0];
   if (*full == NULL) {
     struct variant_key key = r->searched->key;
     key.reductions = (key.reductions & ~(uint32_t)UNDONE) | (keeps_paths ? REDUCE_JOIN : 0u);

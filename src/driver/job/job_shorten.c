@@ -168,14 +168,15 @@ void job_shorten_found(struct job *job, struct attempt *a) {
 
 static void search_sets(struct job *job, struct attempt *a, const struct variant *v) {
   const struct loaded *l = v->loaded;
-  const uint32_t last = a->task->claim != TS_NONE;
+  const bool has_claim = a->task->claim != TS_NONE;
   const struct symbolic_question question[] = {
       {.kind = SYMBOLIC_SAFETY},
-      {SYMBOLIC_INVARIANT, .claim = last == 0 ? NULL : &l->ts->shape->claim[a->task->claim]}};
+      {.kind = SYMBOLIC_INVARIANT,
+       .claim = has_claim ? &l->ts->shape->claim[a->task->claim] : NULL}};
   struct symbolic_options options = session_options(job, l);
   options.question = question;
-  options.n_questions = last + 1;
-  options.is_for_claims = last > 0;
+  options.n_questions = has_claim ? 2 : 1;
+  options.is_for_claims = has_claim;
   options.is_breadth_first = true;
   options.deadlock_is_error = a->search.deadlock_is_error;
   struct symbolic *s = symbolic_open(l->ts, &options, l->budget);
@@ -187,7 +188,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
   session_wait(job, s, end);
-  const struct symbolic_answer *answer = &symbolic_report(s)->answer[last];
+  const struct symbolic_answer *answer = &symbolic_report(s)->answer[options.n_questions - 1];
   if (answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0 &&
       answer->path.n_events < a->result.error.trail.n_events)
     take_path(a, v, answer->path);

@@ -232,7 +232,7 @@ static void finish(struct job *job) {
     technique = queries_technique(NET_BY_SETS);
   if (technique == NULL)
     return;
-  const uint32_t first = job->plan->beside_queries == job->plan->task;
+  const uint32_t first = job->plan->beside_queries == job->plan->task ? 1 : 0;
   job->task[first].is_done = false;
   struct attempt *a = answers_begin(job, first, technique);
   if (a == NULL)

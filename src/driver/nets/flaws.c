@@ -180,8 +180,8 @@ static bool goes_on(void *unused) {
 static enum finding search_sets(struct future *f, const struct loaded *l, bool is_tentative) {
   const struct ts_stepper *stepper = l->ts->stepper;
   const struct net_conditions c = {loaded_net(l), l->arena};
-  struct symbolic_question question[] = {{SYMBOLIC_SAFETY, .omits_path = true},
-                                         {SYMBOLIC_STATES, .omits_path = true}};
+  struct symbolic_question question[] = {{.kind = SYMBOLIC_SAFETY, .omits_path = true},
+                                         {.kind = SYMBOLIC_STATES, .omits_path = true}};
   if (f->index != TS_NOT_REVERSIBLE) {
     question[1].kind = SYMBOLIC_CONDITIONS;
     question[1].condition = stepper_join(l->arena, TS_NOT,

@@ -311,7 +311,7 @@ static uint64_t edge_candidates(const struct undo *u, const struct ir_edge *edge
   uint64_t candidates = 1;
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     const struct ts_range r = targets(&edge->effect[i]);
-    uint64_t n = r.n == 0;
+    uint64_t n = r.n == 0 ? 1 : 0;
     for (uint32_t slot = r.first; slot < r.first + r.n; slot++)
       n += values_count(bounds_ever(u->bounds, slot));
     candidates = undo_times(candidates, n);
@@ -322,7 +322,7 @@ static uint64_t edge_candidates(const struct undo *u, const struct ir_edge *edge
 uint64_t undo_joint_candidates(const struct undo *u) {
   uint64_t candidates = 1;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {
-    uint64_t n = u->model->process[p]->is_property;
+    uint64_t n = u->model->process[p]->is_property ? 1 : 0;
     for (uint32_t i = u->actions->first[p]; i < u->actions->first[p + 1]; i++)
       n = undo_plus(n, edge_candidates(u, u->actions->at[i].move->edge));
     candidates = undo_times(candidates, n);

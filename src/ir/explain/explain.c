@@ -279,7 +279,8 @@ static uint32_t count_distinct(struct spans *spans) {
   if (spans->n > 0)
     sort_items(spans->at, spans->n, sizeof *spans->at, by_position);
   for (uint32_t i = 0; i < spans->n; i++)
-    n += i == 0 || by_position(&spans->at[i - 1], &spans->at[i]) != 0;
+    if (i == 0 || by_position(&spans->at[i - 1], &spans->at[i]) != 0)
+      n++;
   return n;
 }
 
@@ -304,7 +305,8 @@ static void count_checks(const struct ir_model *m, struct ts_notes *notes) {
   notes->claim_start = m->claim_start;
   notes->n_asserts = count_distinct(&spans);
   for (uint32_t i = 0; i < m->n_properties; i++)
-    notes->n_asserts += m->property[i].is_assertion;
+    if (m->property[i].is_assertion)
+      notes->n_asserts++;
 }
 
 void ir_explain(const struct ir_model *m, const struct ir_actions *actions,

@@ -50,7 +50,7 @@ static void bound(const struct terms *t, uint32_t condition, int32_t cell, int64
     const struct term own = term_at(t, x.arg[i]), other = term_at(t, x.arg[1 - i]);
     if (own.kind != TERM_CELL || own.value != cell || other.kind != TERM_CONST)
       continue;
-    const int64_t limit = other.value, gap = !is_negated;
+    const int64_t limit = other.value, gap = is_negated ? 0 : 1;
     if ((i == 0) != is_negated)
       range[1] = limit - gap < range[1] ? limit - gap : range[1];
     else

@@ -232,8 +232,17 @@ static bool may_be_on(const struct action_builder *all, uint32_t action, uint32_
                         channel < a->n_global_channels ? (int32_t)channel + 1 : 0);
 }
 
-/* The action for an operation on buffered channel c. A send gets a SMALL_PUT and a receive a
- * SMALL_TAKE; a receive that keeps its message gets a SMALL_TAKE and then a SMALL_PUT. */
+/* Moves a message between the channel and the temporaries from `first` on. */
+static void transfer(struct step_builder *m, enum small_step_kind kind,
+                     const struct ir_operation *o, const struct ir_channel *c, uint32_t first) {
+  struct small_step *step = step_builder_add(m, kind);
+  step->channel = c;
+  step->temporary = first;
+  step->n = o->n_values;
+}
+
+/* The action for an operation on buffered channel c. A receive that keeps its message puts it
+ * back. */
 static void add_buffered(struct action_builder *all, uint32_t action,
                          const struct ir_channel *c) {
   const struct ir_move *move = all->a->actions->at[action].move;
@@ -243,12 +252,10 @@ static void add_buffered(struct action_builder *all, uint32_t action,
   move_to(&m, move);
   if (o->is_send)
     evaluate_sent(&m, o, c, first);
-  for (int32_t put = o->is_send; put <= (o->is_send || o->keep); put++) {
-    struct small_step *step = step_builder_add(&m, put ? SMALL_PUT : SMALL_TAKE);
-    step->channel = c;
-    step->temporary = first;
-    step->n = o->n_values;
-  }
+  else
+    transfer(&m, SMALL_TAKE, o, c, first);
+  if (o->is_send || o->keep)
+    transfer(&m, SMALL_PUT, o, c, first);
   if (!o->is_send)
     store_received(&m, o, first);
   effects(&m, all->a, move->edge->effect, move->edge->n_effects, &any_instance);

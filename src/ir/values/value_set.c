@@ -230,7 +230,7 @@ struct values values_related(enum ir_expr_kind kind, const struct values *values
     return values_intersect(values, other);
   if (kind == IR_NE)
     return other->low == other->high ? values_without(values, other->low) : *values;
-  const int64_t gap = !ir_operator_is(kind, IR_EQUAL);
+  const int64_t gap = ir_operator_is(kind, IR_EQUAL) ? 0 : 1;
   return ir_operator_is(kind, IR_LESS) ? values_within(values, INT32_MIN, other->high - gap)
                                        : values_within(values, other->low + gap, INT32_MAX);
 }

@@ -113,7 +113,7 @@ struct buchi *clean_marks(const struct buchi *b) {
   b = clean(b);
   const struct components *c = components_of(b);
   uint64_t *kept = ARENA_ARRAY(b->arena, c->n, uint64_t);
-  uint32_t most = has_rejecting_cycle(c) && b->n_marks > 0;
+  uint32_t most = has_rejecting_cycle(c) && b->n_marks > 0 ? 1 : 0;
   for (uint32_t i = 0; i < c->n; i++) {
     kept[i] = c->accepting[i] ? needed_marks(b, c, i) : 0;
     const uint32_t n = (uint32_t)__builtin_popcountll(kept[i]);

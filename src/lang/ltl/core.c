@@ -181,18 +181,19 @@ struct polarities {
 /* `n` is the polarity: 1 for the negation. */
 static const struct core *convert_boolean(struct core_set *set, enum ltl_op op, int n,
                                           struct polarities a, struct polarities b) {
+  const int opposite = 1 - n;
   switch (op) {
   case LTL_NOT:
-    return a.is[!n];
+    return a.is[opposite];
   case LTL_AND:
     return pair_of(set, n ? CORE_OR : CORE_AND, a.is[n], b.is[n]);
   case LTL_OR:
     return pair_of(set, n ? CORE_AND : CORE_OR, a.is[n], b.is[n]);
   case LTL_IMPLIES:
-    return pair_of(set, n ? CORE_AND : CORE_OR, a.is[!n], b.is[n]);
+    return pair_of(set, n ? CORE_AND : CORE_OR, a.is[opposite], b.is[n]);
   default: /* an equivalence */
     return pair_of(set, CORE_OR, pair_of(set, CORE_AND, a.is[0], b.is[n]),
-                   pair_of(set, CORE_AND, a.is[1], b.is[!n]));
+                   pair_of(set, CORE_AND, a.is[1], b.is[opposite]));
   }
 }
 
@@ -240,7 +241,7 @@ static struct polarities convert(struct core_set *set, const struct ltl_node *f)
 }
 
 const struct core *core_of(struct core_set *set, const struct ltl_node *f, bool negated) {
-  return convert(set, f).is[negated];
+  return convert(set, f).is[negated ? 1 : 0];
 }
 
 /* ---- negation ---- */

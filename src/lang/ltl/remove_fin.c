@@ -89,7 +89,7 @@ struct buchi *remove_fin(struct arena *arena, uint32_t n_states, uint32_t initia
                       .n_input_states = n_states,
                       .n_states = n_states,
                       .n_marks = count_marks(&parts)};
-  const uint32_t own = parts.n > 0 && parts.at[0].fin == 0;
+  const uint32_t own = parts.n > 0 && parts.at[0].fin == 0 ? 1 : 0;
   if ((uint64_t)(edges->n + n_states) * (parts.n - own) > REMOVE_FIN_EDGES)
     return NULL;
   for (uint32_t i = own; i < parts.n; i++)

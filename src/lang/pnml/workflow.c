@@ -61,9 +61,11 @@ static void mark_reachable(const struct symmetric_net *net, bool forward, bool *
     const struct symmetric_transition *at = &net->transition[t];
     for (uint32_t k = 0; k < at->in.n + at->out.n; k++) {
       const bool is_input = k < at->in.n;
-      const uint32_t ends[2] = {is_input ? at->in.at[k].place : at->out.at[k - at->in.n].place,
-                                net->n_places + t};
-      const uint32_t from = ends[is_input != forward], to = ends[is_input == forward];
+      const uint32_t place = is_input ? at->in.at[k].place : at->out.at[k - at->in.n].place;
+      const uint32_t transition = net->n_places + t;
+      const bool leaves_place = is_input == forward;
+      const uint32_t from = leaves_place ? place : transition;
+      const uint32_t to = leaves_place ? transition : place;
       *ARENA_PUSH(net->arena, &edges) = (struct edge){to, first[from]};
       first[from] = edges.n;
     }

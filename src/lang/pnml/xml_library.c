@@ -10,17 +10,16 @@
  * of the members that it uses. The library that matches the headers is preferred, unless MPI or
  * a client of libcairn has loaded the other: the two would call each other's functions. */
 static void *open_library(struct arena *arena, const char **why) {
-  static const char *const version[] = {".2", ".16"};
   const bool is_new = LIBXML_VERSION >= 21400;
-  void *handle =
-      object_open_library("libxml2", version[!is_new], RTLD_NOW | RTLD_LOCAL | RTLD_NOLOAD);
+  const char *matching = is_new ? ".16" : ".2", *other = is_new ? ".2" : ".16";
+  void *handle = object_open_library("libxml2", other, RTLD_NOW | RTLD_LOCAL | RTLD_NOLOAD);
   if (handle == NULL)
-    handle = object_open_library("libxml2", version[is_new], RTLD_NOW | RTLD_LOCAL);
+    handle = object_open_library("libxml2", matching, RTLD_NOW | RTLD_LOCAL);
   if (handle != NULL)
     return handle;
   const char *error = dlerror();
   *why = arena_printf(arena, "%s", error != NULL ? error : "not found");
-  return object_open_library("libxml2", version[!is_new], RTLD_NOW | RTLD_LOCAL);
+  return object_open_library("libxml2", other, RTLD_NOW | RTLD_LOCAL);
 }
 
 /* `library` is a struct of function pointers in the order of XML_LIBRARY_FUNCTIONS. The handle

@@ -33,8 +33,8 @@ struct simplifier {
 
 static const struct net_term numbers[] = {{.kind = NET_CONST}, {.kind = NET_CONST, .value = 1}},
                              dead = {.kind = NET_DEAD}, alive = {.kind = NET_NOT, .a = &dead};
-static const struct net_ctl constant[] = {{.kind = CTL_TERM, .term = &numbers[0]},
-                                          {.kind = CTL_TERM, .term = &numbers[1]}},
+static const struct net_ctl ctl_false = {.kind = CTL_TERM, .term = &numbers[0]},
+                            ctl_true = {.kind = CTL_TERM, .term = &numbers[1]},
                             can_move = {.kind = CTL_TERM, .term = &alive};
 
 /* ---- conditions ---- */
@@ -81,8 +81,12 @@ static bool is_proved(struct simplifier *s, const struct net_query *condition) {
 
 /* ---- CTL ---- */
 
+static const struct net_ctl *constant(bool value) {
+  return value ? &ctl_true : &ctl_false;
+}
+
 static bool is(const struct net_ctl *f, bool value) {
-  return f == &constant[value];
+  return f == constant(value);
 }
 
 static bool is_constant(const struct net_ctl *f) {
@@ -108,7 +112,7 @@ static const struct net_ctl *combine(struct simplifier *s, const struct net_ctl 
                                      const struct net_ctl *a, const struct net_ctl *b) {
   const bool is_or = f->kind == CTL_OR, is_until = f->kind > CTL_EX;
   if (f->kind == CTL_NOT && (is_constant(a) || a->kind == CTL_NOT))
-    return is_constant(a) ? &constant[is(a, false)] : a->a;
+    return is_constant(a) ? constant(is(a, false)) : a->a;
   if ((is_or || f->kind == CTL_AND) && (is_constant(a) || is_constant(b)))
     return is(a, is_or) || is(b, !is_or) ? a : b;
   if (f->kind == CTL_EX && is_constant(a))
@@ -128,12 +132,12 @@ static const struct net_ctl *combine(struct simplifier *s, const struct net_ctl 
 static const struct net_ctl *rewrite(struct simplifier *s, const struct net_ctl *f,
                                      bool is_initial) {
   if (f == NULL || (is_initial && f == s->given))
-    return f == NULL ? NULL : &constant[s->value];
+    return f == NULL ? NULL : constant(s->value);
   if (f->kind == CTL_TERM && f->term->kind == NET_CONST)
-    return &constant[f->term->value != 0];
+    return constant(f->term->value != 0);
   if (f->kind == CTL_TERM) {
     const struct net_query *c = condition_of(s, f->term);
-    return is_initial || is_proved(s, c) ? &constant[c->kind == NET_ALWAYS] : f;
+    return is_initial || is_proved(s, c) ? constant(c->kind == NET_ALWAYS) : f;
   }
   const bool stays = is_initial && f->kind < CTL_EX;
   const struct net_ctl *a = rewrite(s, f->a, stays), *b = rewrite(s, f->b, stays);
@@ -143,7 +147,7 @@ static const struct net_ctl *rewrite(struct simplifier *s, const struct net_ctl 
   if (!is_initial || f->kind <= CTL_EX)
     return f;
   if (f->kind == CTL_EU && is(f->a, true) && is_seen(s, f->b, true))
-    return &constant[true];
+    return constant(true);
   const bool is_now = (f->a->kind == CTL_TERM && is(rewrite(s, f->a, true), false)) ||
                       (f->b->kind == CTL_TERM && is(rewrite(s, f->b, true), true));
   return is_now ? rewrite(s, f->b, true) : f;

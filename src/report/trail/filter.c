@@ -62,8 +62,8 @@ static void each_name(const struct ts_shape *shape, enum filter_kind kind, name_
       if (*name != '\0' && strcmp(name, last) != 0)
         visit(context, last = name);
     }
-  for (uint32_t i = shape->product_of != NULL; kind == FILTER_VARIABLE && i < shape->n_slots;
-       i++) {
+  const uint32_t first = shape->product_of != NULL ? 1 : 0;
+  for (uint32_t i = first; kind == FILTER_VARIABLE && i < shape->n_slots; i++) {
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
     char name[VALUE_NAME];
     if (v->is_hidden)

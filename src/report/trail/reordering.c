@@ -138,14 +138,18 @@ static bool follow(struct follower *f, const struct search_trail *trail,
 
 /* ---- the sentence ---- */
 
+/* What became of a delayed store, from the least telling to the most. */
+enum interest { STORE_ARRIVED, STORE_PENDING, STORE_OVERTAKEN, STORE_MISSED, STORE_REORDERED };
+
 /* A load that misses a store is a reordering only if the writer has gone on. */
-static int interest_of(const struct delayed_store *s) {
+static enum interest interest_of(const struct delayed_store *s) {
   const bool is_overtaken = s->overtaker.mover != NULL;
   if (s->last_missed.mover != NULL)
-    return is_overtaken && s->overtaker.time < s->last_missed.time ? 4 : 3;
+    return is_overtaken && s->overtaker.time < s->last_missed.time ? STORE_REORDERED
+                                                                   : STORE_MISSED;
   if (is_overtaken)
-    return 2;
-  return s->committed == TS_NONE ? 1 : 0;
+    return STORE_OVERTAKEN;
+  return s->committed == TS_NONE ? STORE_PENDING : STORE_ARRIVED;
 }
 
 static const char *where(const struct follower *f, struct statement_run run) {
@@ -157,7 +161,7 @@ static const char *where(const struct follower *f, struct statement_run run) {
  * store that no load misses tells nothing. */
 static const char *describe(const struct follower *f) {
   const struct delayed_store *best = NULL;
-  const int least = f->weak->model == TS_RA ? 3 : 1;
+  const enum interest least = f->weak->model == TS_RA ? STORE_MISSED : STORE_PENDING;
   for (const struct delayed_store *s = f->stores.at;
        s != NULL && s < f->stores.at + f->stores.n; s++)
     if (interest_of(s) >= least &&

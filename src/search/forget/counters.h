@@ -50,7 +50,7 @@ static inline uint8_t *counters_of(const struct counters *c, uint64_t hash) {
 /* Counts an incoming event. */
 static inline void counters_increment(const struct counters *c, uint64_t hash) {
   uint8_t *at = counters_of(c, hash);
-  *at = (uint8_t)(*at + (*at < COUNTERS_SATURATED));
+  *at = (uint8_t)(*at + (*at < COUNTERS_SATURATED ? 1 : 0));
 }
 
 /* Subtracts an incoming event. If the counter was zero, saturates it and returns false. */
@@ -60,7 +60,7 @@ static inline bool counters_decrement(const struct counters *c, uint64_t hash) {
     *at = COUNTERS_SATURATED;
     return false;
   }
-  *at = (uint8_t)(*at - (*at < COUNTERS_SATURATED));
+  *at = (uint8_t)(*at - (*at < COUNTERS_SATURATED ? 1 : 0));
   return true;
 }
 

@@ -222,7 +222,7 @@ static bool is_candidate(const struct shorten *d, uint64_t state) {
 static void improve_path(struct shorten *d, const uint64_t *skip) {
   struct around *a = &d->around;
   struct search_trail *trail = d->trail;
-  const uint32_t failing = d->search->result->error.in_last_event;
+  const uint32_t failing = d->search->result->error.in_last_event ? 1 : 0;
   struct nearest_lasso path = {.event = d->event, .most = trail->n_events - failing};
   struct ts_event last = {0, 0};
   uint32_t n = 0, which;

@@ -196,7 +196,8 @@ static void draw_buffer(const struct abstract_buffer *b, int32_t *cells, uint64_
   const struct ts_channel *c = b->channel;
   if (b->kept == KEEPS_NOTHING)
     cells[c->count] = draw((struct interval){0, c->capacity}, random);
-  for (uint32_t i = b->kept == KEEPS_FRONT; i < (uint32_t)cells[c->count]; i++) {
+  const uint32_t n_kept = b->kept == KEEPS_FRONT ? 1 : 0;
+  for (uint32_t i = n_kept; i < (uint32_t)cells[c->count]; i++) {
     const int32_t *message =
         abstraction_message(b, (uint32_t)(bits_next_random(random) % b->n_messages));
     for (uint32_t f = 0; f < c->n_fields; f++)

@@ -18,7 +18,8 @@ void agenda_answer(struct race *r, uint32_t question, struct symbolic_answer a) 
   r->answer[question] = a;
   r->report.queue[r->report.n_answered++] = question;
   atomic_store(&r->is_withdrawn[question], true);
-  const uint32_t unasked = r->options->is_for_claims && r->answer->verdict == SYMBOLIC_OPEN;
+  const uint32_t unasked =
+      r->options->is_for_claims && r->answer->verdict == SYMBOLIC_OPEN ? 1 : 0;
   if (r->report.n_answered + unasked >= r->options->n_questions &&
       r->report.end == SYMBOLIC_RUNNING)
     racers_end(r, SYMBOLIC_ANSWERED);

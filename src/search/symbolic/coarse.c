@@ -42,7 +42,7 @@ static bool is_open(const struct race *r, uint32_t question) {
 
 /* True if an open question is of use to the caller, and holds unless that is NULL. */
 static bool may_prove(const struct race *r, const bool *holds) {
-  for (uint32_t i = r->options->is_for_claims; i < r->options->n_questions; i++)
+  for (uint32_t i = r->options->is_for_claims ? 1 : 0; i < r->options->n_questions; i++)
     if (is_open(r, i) && (holds == NULL || holds[i]))
       return true;
   return false;

@@ -122,8 +122,8 @@ bool guide_seek(struct oracle *o, guide_test *test, uint32_t n_before_fault,
   recorder_open(&g.recorder, stepper, g.arena);
   *ARENA_PUSH(d->arena, &o->path) = (struct ts_path){.first = o->step.n};
   bool is_taken = false;
-  for (uint32_t i = 0, n = stepper->n_processes; i < n << stepper->has_timeout && !is_taken;
-       i++)
+  const uint32_t n = stepper->n_processes, n_tries = stepper->has_timeout ? 2 * n : n;
+  for (uint32_t i = 0; i < n_tries && !is_taken; i++)
     is_taken = fire(&g, i % n, i >= n) && !visit(context, o->batch.edge, o->batch.rows);
   arena_close(g.arena);
   o->path.n -= is_taken ? 0 : 1;

@@ -92,7 +92,7 @@ static inline dd learned(const struct learner *l, uint32_t relation) {
 }
 
 static inline uint32_t learned_label(const struct learner *l, uint32_t label, bool timeout) {
-  return LEARNED_MOVES + l->d->n_levels + 2 * label + timeout;
+  return LEARNED_MOVES + l->d->n_levels + 2 * label + (timeout ? 1 : 0);
 }
 
 #endif

@@ -124,7 +124,7 @@ const char *bits_check(struct store_work *work) {
     ones += bits_ones(t->word + i * BITS_LINE_WORDS);
   if (ones != t->ones)
     return "bits: the table and the number of bits set differ";
-  if (ones > t->states * t->k || ones < (t->states > 0))
+  if (ones > t->states * t->k || (ones == 0 && t->states > 0))
     return "bits: N states do not set that many bits";
   return NULL;
 }

@@ -49,9 +49,9 @@ static void place_bytes(struct boundaries *m, const uint8_t *width, uint32_t str
   if (m->front != NULL)
     m->middle = at[1];
   for (uint32_t i = 0; i < stride; i++) {
-    bool back = is_back(m, i);
-    before[i] = at[back];
-    at[back] += width[i];
+    const uint32_t half = is_back(m, i) ? 1 : 0;
+    before[i] = at[half];
+    at[half] += width[i];
   }
   before[stride] = m->front == NULL ? at[0] : at[1];
   m->bits = before[stride];
@@ -62,10 +62,10 @@ static void mark_component(struct boundaries *m, const struct ts_component *c,
                            const uint8_t *width, const uint32_t *before) {
   bool marked[2] = {false, false};
   for (uint32_t i = c->offset; i < c->offset + c->bytes; i++) {
-    bool back = is_back(m, i);
-    if (width[i] > 0 && !marked[back])
+    const uint32_t half = is_back(m, i) ? 1 : 0;
+    if (width[i] > 0 && !marked[half])
       bits_set(m->component, before[i]);
-    marked[back] = marked[back] || width[i] > 0;
+    marked[half] = marked[half] || width[i] > 0;
   }
 }
 

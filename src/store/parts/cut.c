@@ -246,7 +246,7 @@ CUT_NATIVE static void gather_two(const struct cut_piece *piece, const uint8_t *
 CUT_NATIVE static void gather_first(const struct cut_piece *piece, uint32_t pieces,
                                     const uint8_t *row, size_t stride, uint32_t n,
                                     uint64_t *key) {
-  struct cut_piece two[2] = {piece[0], piece[pieces > 1]};
+  struct cut_piece two[2] = {piece[0], piece[pieces > 1 ? 1 : 0]};
   const uint8_t *a = row + 8 * two[0].word, *b = row + 8 * two[1].word;
   uint64_t a_mask = two[0].mask, b_mask = two[1].mask;
   uint32_t a_shift = two[0].shift, b_shift = two[1].shift;

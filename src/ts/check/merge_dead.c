@@ -156,7 +156,7 @@ static enum removal_result removal_compare(struct removal_walk *w) {
       return settled;
     if (is_joined(w, &w->early) || is_joined(w, &w->late) || has_error_of_ended(w))
       return REMOVAL_SAME;
-    const uint32_t skipped = late->n > 0 && is_removal(w, &late->edge[0]);
+    const uint32_t skipped = late->n > 0 && is_removal(w, &late->edge[0]) ? 1 : 0;
     if (late->n - skipped != early->n || check_labels(ts, w->late.state, w->late.length) !=
                                              check_labels(ts, w->early.state, w->early.length))
       return REMOVAL_DIFFERS;

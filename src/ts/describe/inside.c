@@ -152,7 +152,7 @@ static void append(struct inside *in, const char *more) {
 
 static void append_argument(struct inside *in, char conversion, int32_t value) {
   const struct ts_notes *notes = ts_notes(in->shape);
-  const struct ts_field field = {conversion == 'e' ? notes->n_symbols : 0,
+  const struct ts_field field = {.n_values = conversion == 'e' ? notes->n_symbols : 0,
                                  .values = notes->symbol};
   struct value_text text = {{(char)value}};
   if (conversion == 'u' || conversion == 'x' || conversion == 'o')

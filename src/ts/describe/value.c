@@ -14,7 +14,13 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
   if (v->is_hidden || !ts_slot_exists(shape, slot, state) || (c != NULL && slot != c->first))
     return false;
   const int64_t number = ts_value(&shape->slot[c != NULL ? c->count : slot], state);
-  *out = (struct value){shape, state, v, &v->scope, c, number, .slot = slot};
+  *out = (struct value){.shape = shape,
+                        .state = state,
+                        .variable = v,
+                        .scope = &v->scope,
+                        .channel = c,
+                        .number = number,
+                        .slot = slot};
   out->has_ended =
       v->is_location && v->scope.owner != NULL && v->scope.owner->kind[number] == TS_ENDED;
   const uint32_t held =
@@ -139,7 +145,8 @@ static struct value_text channel_text(const struct value *v) {
 }
 
 struct value_text value_text(const struct value *v) {
-  const struct ts_field field = {v->place > 0 ? 0 : v->variable->n_values, v->variable->values,
+  const struct ts_field field = {.n_values = v->place > 0 ? 0 : v->variable->n_values,
+                                 .values = v->variable->values,
                                  .is_channel = v->variable->is_channel};
   struct value_text text;
   if (v->channel != NULL)

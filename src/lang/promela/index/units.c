@@ -110,7 +110,7 @@ static void declare_unit(struct symbol_index *x, struct part part) {
       .kind = kind,
       .name = is_named ? arena_text(x->arena, word[1].text, word[1].length)
                        : default_name(x, kind_of(word)),
-      .span = word[is_named].position.span,
+      .span = word[is_named ? 1 : 0].position.span,
       .extent = reach(part.begin->position.span, end, last < part.end ? end.end : end.begin),
       .declaration = source_squeeze(x->arena, (struct span){text, 0, text->length}, HEAD_WIDTH),
       .is_unnamed = !is_named};

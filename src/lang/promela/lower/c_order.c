@@ -103,16 +103,20 @@ static bool may_write(const char *text) {
   return false;
 }
 
+static enum embedded_side other_side(const struct order *o) {
+  return o->side == EMBEDDED_GLOBALS ? EMBEDDED_LOCALS : EMBEDDED_GLOBALS;
+}
+
 static void use(struct order *o, struct embedded_name *name, bool writes) {
   o->has_any[o->side] = name->start.is_named[o->side] = true;
   name->start.is_written[o->side] |= writes;
-  o->conflicts |= o->has_all[!o->side] || name->start.is_written[!o->side] ||
-                  (writes && name->start.is_named[!o->side]);
+  o->conflicts |= o->has_all[other_side(o)] || name->start.is_written[other_side(o)] ||
+                  (writes && name->start.is_named[other_side(o)]);
 }
 
 static void use_all(struct order *o) {
   o->has_any[o->side] = o->has_all[o->side] = true;
-  o->conflicts |= o->has_any[!o->side];
+  o->conflicts |= o->has_any[other_side(o)];
 }
 
 /* A function counts as data if it may keep some. The generators of random numbers share it. */

@@ -71,7 +71,7 @@ static bool is_c_token(const char *text) {
   for (size_t i = 0; i < sizeof assignments / sizeof *assignments; i++)
     if (strcmp(text, assignments[i]) == 0)
       return true;
-  if (!isdigit((unsigned char)text[text[0] == '.']))
+  if (!isdigit((unsigned char)text[text[0] == '.' ? 1 : 0]))
     return false;
   while (isalnum((unsigned char)*text) || *text == '.')
     text++;

@@ -57,17 +57,16 @@ static void find_paths(struct printing *p) {
   exclude_groups(p);
 }
 
-/* The limit on code is doubled, by the shift, if lists are compiled too. */
 static void print_paths(struct printing *p) {
   const size_t begin = p->b->e->out->length;
+  const size_t limit = (size_t)MAX_TOTAL_CODE * (p->u->lists ? 2 : 1);
   uint32_t number = 0;
   for (uint32_t i = 0; i < p->u->actions->n; i++) {
     const struct undo_paths *paths = &p->paths[i];
     p->number[i] = number;
     for (uint32_t k = 0; k < paths->path.n && p->u->compiled[i]; k++) {
       const struct undo_path *path = &paths->path.at[k];
-      p->u->compiled[i] = p->b->e->out->length - begin < (size_t)MAX_TOTAL_CODE
-                                                             << p->u->lists &&
+      p->u->compiled[i] = p->b->e->out->length - begin < limit &&
                           pred_print(p->b, &path->action, &path->steps, path->first, number++);
     }
   }

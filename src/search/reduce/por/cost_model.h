@@ -115,7 +115,7 @@ void cost_model_note_nothing(struct cost_model *, enum por_strategy);
 void cost_model_update(struct cost_model *);
 /* Counts an expansion. This is the only overhead in a state where no strategy is tried. */
 static inline void cost_model_count(struct cost_model *m, bool in_full, uint64_t events) {
-  m->full_states += in_full;
+  m->full_states += in_full ? 1 : 0;
   m->full_events += in_full ? events : 0;
   m->expanded++;
   if (m->expanded >= m->next_update)

@@ -91,7 +91,7 @@ static inline uint32_t relations_first_guard(const struct ts_control *c, uint32_
 
 /* The number of rows for elements: the product of the arrays' lengths, or 0 without keys. */
 static inline uint32_t index_keys_rows(const struct index_keys *keys) {
-  uint32_t n = keys->n > 0;
+  uint32_t n = keys->n > 0 ? 1 : 0;
   for (uint32_t i = 0; i < keys->n; i++)
     n *= keys->key[i].length;
   return n;
