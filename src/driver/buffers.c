@@ -111,7 +111,7 @@ static void make_plain(struct options *o) {
   static const enum option omitted[] = {
       OPTION_MEMORY_MODEL, OPTION_TRAIL,      OPTION_CHECKPOINT, OPTION_MPI,
       OPTION_EXPECT,       OPTION_KEEP_GOING, OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
-      OPTION_FAIL_FAST,    OPTION_JSON,       OPTION_JUNIT};
+      OPTION_FAIL_FAST,    OPTION_JSON,       OPTION_JUNIT,      OPTION_RESUME};
   for (uint32_t i = 0; i < sizeof omitted / sizeof *omitted; i++)
     options_remove(o, omitted[i]);
   options_add(o, "--fail-fast");

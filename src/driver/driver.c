@@ -9,6 +9,7 @@
 #include "driver/output/outputs.h"
 #include "driver/output/print.h"
 #include "driver/plan/expect.h"
+#include "driver/plan/external.h"
 #include "driver/plan/threads.h"
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/runner.h"
@@ -24,6 +25,7 @@
 #include "report/result/expected.h"
 #include "report/trail/why.h"
 #include "search/frontier/frontier.h"
+#include "ts/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -168,6 +170,8 @@ static bool load(struct driver *d) {
     if (d->checkpoint.resume != NULL)
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
     l->how.ignores_assertions = d->plan.mode.omits_assertions;
+    l->reserve_slots = external_reserve_slots(&d->plan);
+    l->how.needs_defines = d->plan.mode.test_suffix != NULL;
     l->needs_unreached |= d->plan.mode.needs_unreached;
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;
@@ -270,20 +274,41 @@ static void print_messages(struct driver *d) {
     fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
 }
 
+/* Returns the attempt to report, or NULL if there is none. */
+static struct attempt *summarise(struct driver *d) {
+  d->summary = (struct summary){0};
+  summary_make(&d->summary, &d->job);
+  if (d->summary.shown == NULL)
+    return NULL;
+  d->result.outcome = d->outcome = &d->summary.shown->outcome;
+  d->result.property = d->summary.answer;
+  d->result.n_properties = d->summary.n_answers;
+  d->result.passes_within_bound = passes_within_bound(d);
+  d->result.is_unique = ts_memory_is_unique(d->loaded.ts->memory);
+  return d->summary.shown;
+}
+
+/* A failed audit in these tests withdraws proofs, and with them the findings about them. */
+static void test_vacuity(struct driver *d) {
+  const uint32_t failures = d->job.n_failures;
+  schedule_close(&d->job);
+  if (d->job.n_failures != failures) {
+    d->job.vacuity.n = 0;
+    summarise(d);
+    record_costs(d);
+  }
+  d->outcome->vacuity = d->job.vacuity;
+}
+
 /* After the searches: warnings, the counterexample, the costs and vacuity. Of several passes,
  * only the one that is reported prints its warnings, later. */
 static void finish(struct driver *d) {
-  summary_make(&d->summary, &d->job);
-  struct attempt *shown = d->summary.shown;
+  struct attempt *shown = summarise(d);
   if (shown == NULL) {
     loaded_fail(&d->loaded, 3, "%s", d->outcome->reason);
     expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
     return;
   }
-  d->result.outcome = d->outcome = &shown->outcome;
-  d->result.property = d->summary.answer;
-  d->result.n_properties = d->summary.n_answers;
-  d->result.passes_within_bound = passes_within_bound(d);
   if (d->pass_options == NULL)
     print_messages(d);
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
@@ -303,8 +328,7 @@ static void finish(struct driver *d) {
     d->outcome->budget = d->loaded.budget;
   }
   record_costs(d);
-  schedule_close(&d->job);
-  d->outcome->vacuity = d->job.vacuity;
+  test_vacuity(d);
   cpu_report(&d->job, &d->cpu);
   d->outcome->cpu = &d->cpu;
   expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
@@ -327,6 +351,8 @@ static void record_out_of_memory(struct driver *d) {
     queries_report(&d->plan, &d->job.audit, d->outcome);
 }
 
+static void confirm_old_rules(struct driver *);
+
 /* The progress line must not overwrite a model that is being typed. */
 static void run(struct driver *d) {
   const bool is_typed = strcmp(d->outcome->model, "-") == 0 && terminal_is(stdin);
@@ -337,6 +363,7 @@ static void run(struct driver *d) {
     record_out_of_memory(d);
   } else if ((d->pass_options != NULL ? load_again(d) : load(d)) && compare_ranks(d) &&
              runner_run(&d->job)) {
+    confirm_old_rules(d);
     finish(d);
   }
   progress_close(&d->job.progress);
@@ -415,7 +442,7 @@ static struct driver *drive(struct driver *d) {
   return d;
 }
 
-/* ---- weak memory ---- */
+/* ---- several drivers for one check ---- */
 
 /* The check without weak memory may take this long, or as long as the one with it did. */
 static const double PLAIN_SECONDS = 10;
@@ -487,24 +514,50 @@ static struct driver *run_passes(const struct driver_request *request,
   return best;
 }
 
-/* Finds out whether the model fails without weak memory too. It runs in this process alone. */
-static void check_plainly(const struct driver_request *request, struct driver *weak) {
-  const struct driver_request plain = {.options = request->options,
-                                       .mode.skips_cycles = request->mode.skips_cycles,
-                                       .mode.skips_shortening = true,
-                                       .mode.max_cores = request->mode.max_cores};
-  struct driver *d = open_pass(plain, (struct buffers_pass){0, false}, weak);
-  size_t size = 0;
+/* Checks the model of an earlier driver from its start, without weak memory and without output,
+ * in this process alone. `deadline` may be 0. NULL if memory ran out. */
+static struct driver *check_aside(const struct options *o, const struct driver *earlier,
+                                  double deadline) {
+  const struct driver_request request = {.options = o,
+                                         .mode.skips_cycles = earlier->plan.mode.skips_cycles,
+                                         .mode.skips_shortening = true,
+                                         .mode.max_cores = earlier->plan.mode.max_cores,
+                                         .mode.is_short_of_cores =
+                                             earlier->plan.mode.is_short_of_cores};
+  struct driver *d = open_pass(request, (struct buffers_pass){0, false}, earlier);
   if (d == NULL || d->discarded.file == NULL) {
     driver_close(d);
-    return;
+    return NULL;
   }
-  const double now = clock_now(), spent = now - weak->job.began;
-  const double deadline = now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS);
-  if (d->job.deadline == 0 || deadline < d->job.deadline)
+  if (d->job.deadline == 0 || (deadline > 0 && deadline < d->job.deadline))
     d->job.deadline = deadline;
   buffers_options_get(d->pass_options)->messages = d->discarded.file;
-  drive(d);
+  return drive(d);
+}
+
+/* A search from the oldest checkpoints goes on under rules that have been corrected since. Its
+ * proofs count only if a fresh check agrees. */
+static void confirm_old_rules(struct driver *d) {
+  const struct ir_model *model = d->loaded.model;
+  if (model == NULL || !(model->revised & model->legacy.unrevised) || d->job.n_done == 0)
+    return;
+  struct driver *fresh = check_aside(d->plan.o, d, 0);
+  if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)
+    for (uint32_t i = 0; i < d->plan.n_tasks; i++)
+      job_withdraw_proof(&d->job, i,
+                         "no error was found under the rules of the version that began the "
+                         "search, but today's do not confirm that: leave out --resume");
+  driver_close(fresh);
+}
+
+/* Finds out whether the model fails without weak memory too. */
+static void check_plainly(const struct driver_request *request, struct driver *weak) {
+  const double now = clock_now(), spent = now - weak->job.began;
+  struct driver *d = check_aside(request->options, weak,
+                                 now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS));
+  size_t size = 0;
+  if (d == NULL)
+    return;
   FILE *out = open_memstream(&weak->plain_sentence, &size);
   if (out != NULL) {
     outcome_print_sentence(d->outcome, out);

@@ -36,6 +36,7 @@ struct driver_result {
   const struct outcome *with_trail;
   const char *trail_command; /* replays that trail; or NULL */
   /* Under weak memory: the verdict is inconclusive only for the bound on the buffers. */
+  bool is_unique; /* ts_memory_is_unique() */
   bool passes_within_bound;
 };
 

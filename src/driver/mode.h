@@ -7,6 +7,13 @@
 
 #include <stdatomic.h>
 
+/* Whether a check gets the standard input of its command. */
+enum driver_input {
+  DRIVER_INPUT_OWN,
+  DRIVER_INPUT_SHARED, /* after other checks */
+  DRIVER_INPUT_MISSING /* it runs in another rank */
+};
+
 struct driver_mode { /* all zero: behave like `cairn check` */
   /* Claims are searched only for errors without a cycle. The outcome does not record this, so
    * the client must report it. */
@@ -37,6 +44,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
   void (*error_found)(void *context, const struct ts_shape *, const struct search_error *,
                       uint64_t depth);
   void (*trail_written)(void *context, const char *path);
+  enum driver_input input;
   uint32_t max_cores;             /* for automatic threads; 0: all */
   atomic_bool *is_short_of_cores; /* with that: is set if the plan would use more */
   bool *withheld_trail;           /* if not NULL, this is set instead of writing a trail */

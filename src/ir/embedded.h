@@ -107,15 +107,21 @@ struct ir_embedded {
   struct {
     const char **at;
     uint32_t n, capacity;
+  } words; /* that may name something outside the text */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
   } arguments;        /* for the system's compiler */
   bool needs_cc;      /* some arguments name code to link */
   unsigned uses, own; /* enum ir_pan_names: those to be provided; those that the text defines */
   bool has_this;      /* `_this` must point to the locals of the executing process */
   bool has_memory;    /* the text may have static variables or allocate memory */
   bool has_only_numbers; /* in fact all its data are small numbers in the state (c_numbers.c) */
-  bool has_library_state; /* it may depend on memory that the C library owns */
-  bool names_random;      /* it names a random number function of the C library */
-  bool defines_random;    /* it has its own definition of one */
+  bool has_other_words;  /* in a file that was not read, or pasted together */
+  bool calls_at_start;   /* the text of a c_state or c_track may call a function */
+  bool names_input_file; /* it has a path that may stand for the standard input */
+  bool names_random;     /* it names a random number function of the C library */
+  bool defines_random;   /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
   void *loaded; /* the compiled text (native/fragments.c), or NULL until then */
 };

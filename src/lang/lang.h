@@ -24,6 +24,7 @@ struct language_options {
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
   uint32_t n_fixed;              /* the last of them, which the model cannot redefine */
+  bool needs_defines;            /* it is an error if the model overrides one of the others */
   const char *const *include;    /* directories */
   const char *const *claim_file; /* read after the model */
   const char *const *link;       /* files and compiler arguments for embedded C */

@@ -11,12 +11,14 @@
 
 #include "native/compile/reason.h"
 #include "native/compile/users.h"
+#include "native/imports.h"
 
 #include "base/clock.h"
 #include "base/guard.h"
 #include "ir/embedded.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 /* The loaded C code of a model. */
@@ -27,6 +29,7 @@ struct fragments {
   struct budget *budget;
   struct users_code code;
   struct untracked *untracked; /* NULL if the code has no memory of its own */
+  struct journal *journal;     /* NULL if it has no external state */
   const struct fragments_table *table;
   char *aborted; /* message of the latest abort */
 };
@@ -46,11 +49,15 @@ static void call_fragment(void *context) {
   c->holds = c->table->call[c->fragment](c->row, c->frame, c->self, c->live, c->value);
 }
 
+static uint32_t state_length(const struct fragments *p, uint32_t live) {
+  const struct ir_slot *last = &p->model->slot[live > 0 ? live - 1 : 0];
+  return last->offset + (live > 0 ? last->bytes : 0);
+}
+
 /* Only c_state and c_track have room for a pointer. */
 static void find_addresses(const struct fragments *p, const uint8_t *row, uint32_t live) {
-  const struct ir_slot *last = &p->model->slot[live > 0 ? live - 1 : 0];
   if (p->model->embedded->c_states.n > 0)
-    untracked_find_addresses(p->untracked, row, last->offset + (live > 0 ? last->bytes : 0));
+    untracked_find_addresses(p->untracked, row, state_length(p, live));
 }
 
 /* Implements ts_fragments.call. Returns 0, the number of a crash, TS_FRAGMENT_STOPPED, or
@@ -75,6 +82,24 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
   if (crash == GUARD_STOPPED)
     return TS_FRAGMENT_STOPPED;
   return crash != GUARD_OK ? (uint32_t)crash : c.holds ? 0 : TS_FRAGMENT_REFUSED;
+}
+
+/* The same for code with external state, once the initial processes have started. */
+static uint32_t call_by_journal(const struct ts_fragments *entry, uint32_t fragment,
+                                uint8_t *row, uint32_t frame, uint32_t self, uint32_t live,
+                                int32_t *value) {
+  const struct fragments *p = (const struct fragments *)(const void *)entry;
+  struct journal_call c = {
+      .fragment = fragment, .self = self, .row = row, .length = state_length(p, live)};
+  if (!journal_recall(p->journal, &c)) {
+    c.status = call(entry, fragment, row, frame, self, live, &c.value);
+    c.message = c.status == GUARD_ABORT ? p->aborted : NULL;
+    journal_record(p->journal, &c);
+  } else if (c.message != NULL) {
+    snprintf(p->aborted, PAN_NAMES_TEXT, "%s", c.message);
+  }
+  *value = c.value;
+  return c.status;
 }
 
 /* ---- opening ---- */
@@ -280,6 +305,20 @@ static bool initialise(struct ir_model *model, struct fragments *p,
   return false;
 }
 
+static void open_memory(struct fragments *p, struct imports imports) {
+  const struct ir_embedded *c = p->model->embedded;
+  if (!c->has_memory && !c->needs_cc && imports.external == NULL && !imports.has_libraries)
+    return;
+  if (imports.external != NULL)
+    p->journal = journal_open(p->model->arena, imports.external);
+  p->untracked = untracked_open(p->model, &p->code, p->table->regions, p->journal, p->budget);
+  struct ts_memory *memory = untracked_interface(p->untracked);
+  memory->external = imports.external;
+  memory->has_libraries = imports.has_libraries;
+  if (c->uses & IR_PUTRAIL)
+    memory->requests = &p->table->pan->requests;
+}
+
 bool fragments_open(struct ir_model *model, const struct native_options *options,
                     struct budget *budget, struct native_failure *failure) {
   const struct fragments *earlier = model->embedded->loaded;
@@ -302,12 +341,10 @@ bool fragments_open(struct ir_model *model, const struct native_options *options
   if (!done)
     return false;
   p->table = users_symbol(&p->code);
+  const struct imports imports = imports_examine(model, &p->code);
   if (!initialise(model, p, failure))
     return false;
-  if (model->embedded->has_memory)
-    p->untracked = untracked_open(model, &p->code, p->table->regions, p->budget);
-  if (model->embedded->uses & IR_PUTRAIL)
-    untracked_interface(p->untracked)->requests = &p->table->pan->requests;
+  open_memory(p, imports);
   p->aborted = arena_alloc(model->arena, PAN_NAMES_TEXT);
   pan_names_take_error(p->table->pan, p->aborted);
   model->embedded->loaded = p;
@@ -317,7 +354,7 @@ bool fragments_open(struct ir_model *model, const struct native_options *options
 void fragments_set_offsets(struct ir_model *model) {
   const struct ir_embedded *c = model->embedded;
   struct fragments *p = c->loaded;
-  p->entry.first = NULL;
+  p->entry = (struct ts_fragments){.call = call};
   for (uint32_t i = 0; i < c->views.n; i++) {
     const struct ir_view *v = c->views.at[i];
     p->table->offset[i] = v->variable->offset + v->first * ir_type_bytes(v->variable->type);
@@ -349,6 +386,8 @@ uint32_t fragments_start(const struct ir_model *model, const struct ts *ts) {
   }
   if (fault == TS_NONE && !clock_stop_requested())
     p->entry.first = row;
+  if (p->journal != NULL && fault == TS_NONE)
+    p->entry.call = call_by_journal;
   return fault;
 }
 

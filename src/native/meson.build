@@ -8,11 +8,11 @@ endforeach
 embedded += custom_target('users_prologue_text', input: ['embed.py', 'compile/users.inc'], output: 'users_prologue_text.c',
   command: [python, '@INPUT0@', 'users_prologue', '@INPUT1@', '@OUTPUT@', 'native/compile/users.h'])
 # These run during the search. The interpreter reserves megabytes of stack in each call, and uses little of it.
-native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'untracked.c', 'interpret/fixed.c',
+native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'journal.c', 'untracked.c', 'interpret/fixed.c',
   'interpret/instances.c', 'interpret/interpret.c', 'interpret/view.c'), include_directories: include,
   c_args: cc.get_supported_arguments('-fno-stack-clash-protection', '-fno-stack-check', '-fno-strict-aliasing'),
   dependencies: external, build_by_default: false)
-native_sources = [files('pan_names.c', 'fragments_text.c'), embedded]
+native_sources = [files('imports.c', 'pan_names.c', 'fragments_text.c'), embedded]
 subdir('compile')
 subdir('emit')
 native_lib = static_library('native', native_sources, objects: native_hot.extract_all_objects(recursive: false),

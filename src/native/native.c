@@ -261,6 +261,24 @@ static void add_facts(struct ir_model *model, const struct ir_actions *actions,
     ir_removal_facts(model, actions, shape, at_once);
 }
 
+/* Takes as many of `options->reserve_slots` as fit into a state, if those apply. */
+static struct ts_shape *lay_out(struct ir_model *model, const struct native_options *options,
+                                const char **why) {
+  struct ts_shape *shape = ir_layout(model, why);
+  if (shape == NULL || model->embedded == NULL || model->n_slots == model->max_slots ||
+      !ts_memory_is_unique(fragments_memory(model)))
+    return shape;
+  for (uint32_t n = options->reserve_slots, least = model->n_slots; n > least; n /= 2) {
+    const char *ignored = NULL;
+    model->wanted_slots = n;
+    shape = ir_layout(model, &ignored);
+    if (shape != NULL)
+      return shape;
+  }
+  model->wanted_slots = options->process_slots;
+  return ir_layout(model, why);
+}
+
 /* Runs all passes in order. Reductions of an earlier call are undone first. */
 static struct native *open_model(struct ir_model *model, const struct native_options *options,
                                  struct budget *budget, struct native_failure *failure) {
@@ -271,7 +289,7 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   assert(ir_is_well_formed(model, NULL, NULL, "undoing the reductions"));
   if (!native_prepare(model, options, budget, failure))
     return NULL;
-  struct ts_shape *shape = ir_layout(model, &failure->why);
+  struct ts_shape *shape = lay_out(model, options, &failure->why);
   if (shape == NULL)
     return NULL;
   if (model->embedded != NULL)

@@ -30,6 +30,7 @@ struct native_options {
   bool report_truncation;      /* generated code records truncated values */
   const char *cache;           /* directory; NULL: the XDG default; "": no cache */
   uint32_t process_slots;      /* 0: the layout chooses the number */
+  uint32_t reserve_slots;      /* instead, if the model cannot be loaded again to get more */
   struct undo *undo;           /* predecessor rules to compile, or NULL; set by native_open() */
   struct numbering *numbering; /* receives that of the text, or NULL; likewise */
   uint32_t failed_start; /* 1 + the fault in the initial values, or 0; set by native_open() */

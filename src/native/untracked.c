@@ -48,6 +48,7 @@ struct untracked {
   const struct users_code *code;
   untracked_regions *list_regions;
   struct budget *budget;
+  struct journal *journal; /* or NULL */
   struct {
     struct region *at;
     uint32_t n, capacity;
@@ -105,10 +106,9 @@ void untracked_snapshot(struct untracked *u) {
   struct arena *arena = u->model->arena;
   assert(!u->has_mark);
   find_regions(u);
-  u->memory = (struct ts_memory){.request = u->memory.request,
-                                 .requests = u->memory.requests,
-                                 .has_addresses = u->memory.has_addresses,
-                                 .is_incomplete = u->model->embedded->has_library_state};
+  u->memory.has_changed = false;
+  u->memory.variable = NULL;
+  u->memory.position = (struct ts_position){0};
   memset(&u->chunks, 0, sizeof u->chunks);
   u->bytes = 0;
   u->unchecked_calls = 0;
@@ -262,12 +262,17 @@ static void take_back(struct untracked *u) {
 
 static void request(struct ts_memory *memory, enum ts_memory_request what) {
   struct untracked *u = (struct untracked *)(void *)memory;
+  const bool is_intercepted = u->journal != NULL && journal_intercept(u->journal, what);
+  if (what == TS_MEMORY_END || (is_intercepted && what != TS_MEMORY_COMPARE))
+    return;
+  if (what == TS_MEMORY_RETRACE)
+    what = TS_MEMORY_MARK;
   if (u->is_at_mark && (what == TS_MEMORY_MARK || what == TS_MEMORY_REWIND))
     return;
   if (memory->is_large && what != TS_MEMORY_COMPARE)
     clock_spend(u->bytes / BYTES_PER_NANOSECOND);
   compare(u);
-  if (what == TS_MEMORY_RESET) {
+  if (what == TS_MEMORY_BEGIN || what == TS_MEMORY_RESET) {
     forget_mark(u);
     restore(u);
   } else if (what == TS_MEMORY_MARK) {
@@ -284,12 +289,14 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
 }
 
 struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
-                                 untracked_regions *regions, struct budget *budget) {
+                                 untracked_regions *regions, struct journal *journal,
+                                 struct budget *budget) {
   struct untracked *u = ARENA_NEW(model->arena, struct untracked);
   *u = (struct untracked){.memory.request = request,
                           .model = model,
                           .code = code,
                           .list_regions = regions,
+                          .journal = journal,
                           .budget = budget};
   u->credit = ARENA_ARRAY(model->arena, model->embedded->fragments.n + (size_t)1, int64_t);
   untracked_snapshot(u);

@@ -3,6 +3,7 @@
 #define CAIRN_NATIVE_UNTRACKED_H
 
 #include "native/compile/users.h"
+#include "native/journal.h"
 
 #include "ts/memory.h"
 
@@ -14,9 +15,10 @@ typedef void untracked_regions(void (*report)(void *context, const void *at, siz
                                               int add),
                                void *context);
 
-/* Records the contents of the memory as the initial ones, in the model's arena. */
+/* Records the contents of the memory as the initial ones, in the model's arena. The journal may
+ * be NULL. */
 struct untracked *untracked_open(const struct ir_model *, const struct users_code *,
-                                 untracked_regions *, struct budget *);
+                                 untracked_regions *, struct journal *, struct budget *);
 /* Replaces the initial contents by the current ones, and forgets that there was a change. */
 void untracked_snapshot(struct untracked *);
 /* Restores the contents that untracked_open() found. untracked_snapshot() must follow. */

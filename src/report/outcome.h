@@ -99,7 +99,10 @@ struct outcome_vacuity {
   bool is_complete;  /* the verified properties have no further ones */
   bool lacks_memory; /* which may be why it is not complete */
   bool fails;        /* --fail-vacuous */
+  bool is_cut;       /* `fails` is set, and time or memory ran out: a pass has status 3 */
 };
+#define OUTCOME_VACUITY_CUT                                                                    \
+  "--fail-vacuous could not test every condition: raise --time or --memory"
 
 /* A verdict that --expect asks for, or implies. */
 struct outcome_expectation {
@@ -109,6 +112,8 @@ struct outcome_expectation {
   const char *trail_file;
   enum outcome_verdict expected, found;
   bool is_met;
+  /* An error that has ended the search for a property that should be violated; or NULL. */
+  const char *instead;
   bool is_implied; /* "verified", for a property that no --expect names */
 };
 
@@ -173,10 +178,12 @@ struct outcome {
   const char *technique;
   const char *const *dead; /* [n_dead]: all dead transitions, if the error is the first */
   uint32_t n_dead;
-  bool ends_are_errors; /* a deadlock or invalid end state is an error */
-  bool is_partial;      /* a claim may have kept this search from some states of the system */
-  bool counted_all;     /* --keep-going: the error count is meaningful */
-  const char *digits;   /* the number of states of a symbolic result, or NULL */
+  bool ends_are_errors;      /* a deadlock or invalid end state is an error */
+  const char *external;      /* ts_external.name, or NULL */
+  bool has_changed_c_memory; /* ts_memory.has_changed */
+  bool is_partial;    /* a claim may have kept this search from some states of the system */
+  bool counted_all;   /* --keep-going: the error count is meaningful */
+  const char *digits; /* the number of states of a symbolic result, or NULL */
   /* Unless this is NULL, the result is a proof by abstraction, and counts abstract states. */
   const struct search_abstracted *abstracted;
   /* Of an inconclusive result: the abstraction that leaves only deadlocks open; or NULL. */

@@ -71,7 +71,10 @@ struct search {
   struct budget *budget;
   struct search_result *result;
   struct hash *hash;
-  bool stop;         /* a limit was hit that ends the search */
+  bool stop;              /* a limit was hit that ends the search */
+  bool is_fresh_external; /* the model has external state, and the search has ended in no doubt
+                           */
+  uint64_t max_depth;     /* that of the options, or of their `deep` limit once it applies */
   bool is_partition; /* its store holds only some states; successors are sent to their owners */
   /* For the whole of a parallel search; otherwise NULL. */
   const struct search_saving *saving;

@@ -13,8 +13,8 @@ enum gate_evidence {
   GATE_EXACT = 2,    /* no method may have confused two states */
   GATE_AUDITED = 4,  /* the audits that were due have had their turn, and none has failed */
   GATE_ERROR = 8,    /* one was seen, confirmed or not */
-  /* Its trail is a run of the unreduced model with the claim, unless --no-parents or a lack of
-   * memory has left an explicit search without one. */
+  /* Its trail is a run of the unreduced model with the claim, unless --no-parents, a lack of
+   * memory or a full journal of embedded C has left an explicit search without one. */
   GATE_REPLAYED = 16,
   GATE_DOUBTED = 32, /* there is a reason not to take the result at face value */
   GATE_PROOF = GATE_COMPLETE | GATE_EXACT | GATE_AUDITED

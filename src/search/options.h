@@ -84,6 +84,7 @@ struct search_deep_limit {
    * clock. False ends the search with SEARCH_MAX_STATES. NULL: no limit. */
   bool (*allows)(void *context, uint64_t stored, uint64_t depth);
   void *context;
+  bool continues; /* instead of ending, a sequential search takes `depth` as its limit */
 };
 
 struct search_limit_options { /* 0: no limit */

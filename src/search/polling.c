@@ -123,8 +123,11 @@ bool search_check_deep(struct search *s, uint64_t stored, uint64_t depth) {
   const struct search_deep_limit *deep = &s->options->limit.deep;
   if (depth <= deep->depth || deep->allows(deep->context, stored, depth))
     return false;
-  search_limit(s, SEARCH_MAX_STATES);
-  return true;
+  if (deep->continues)
+    s->max_depth = deep->depth;
+  else
+    search_limit(s, SEARCH_MAX_STATES);
+  return !deep->continues;
 }
 
 /* Pauses are skipped while the search is waiting to write its last checkpoint. */

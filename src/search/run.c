@@ -17,6 +17,8 @@
 #include "ts/memory.h"
 #include "ts/unmatched.h"
 
+#include <assert.h>
+
 /* A sequential search that can outlive a call. Its parts point to these members. */
 struct search_suspended {
   struct search search;
@@ -33,10 +35,20 @@ static bool open_search(struct search *s) {
     search_give_up(s);
     return false;
   }
-  ts_memory_request(ts, TS_MEMORY_RESET);
+  ts_memory_request(ts, TS_MEMORY_BEGIN);
   if (ts->stateful != NULL)
     unmatched_reset(ts->stateful, s->worker->order != NULL && rules_is_path(s->worker->order));
   return true;
+}
+
+/* An error after two answers is left to its replay. */
+static void record_doubt(struct search *s) {
+  const struct ts_external *external = ts_external(s->ts);
+  ts_memory_request(s->ts, TS_MEMORY_END);
+  if (external != NULL &&
+      (external->doubt != TS_DOUBT_TWO_ANSWERS || s->result->error.kind == SEARCH_NO_ERROR))
+    s->result->doubt = external->doubt;
+  s->is_fresh_external = external != NULL && external->doubt == TS_DOUBT_NONE;
 }
 
 /* Runs the engine. Meanwhile, worker_must_stop() can abort a long call of the model's own C
@@ -44,8 +56,10 @@ static bool open_search(struct search *s) {
 static void run_engine(struct search *s, bool is_open) {
   const struct guard_stop outer =
       guard_stop_by((struct guard_stop){.must_stop = worker_must_stop, .context = s->worker});
-  if (is_open || open_search(s))
+  if (is_open || open_search(s)) {
     s->worker->engine->run(s->worker);
+    record_doubt(s);
+  }
   guard_stop_by(outer);
 }
 
@@ -131,6 +145,7 @@ void search_run_once(const struct ts *ts, const struct search_options *options,
                      struct budget *budget, struct search_result *result) {
   struct first first;
   struct search_result counted;
+  assert(options->parallel.partitions == 0 || ts_external(ts) == NULL);
   if (!first_is_needed(options)) {
     if (options->parallel.partitions > 0)
       parallel_run(ts, options, budget, result);

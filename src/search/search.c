@@ -186,7 +186,7 @@ static void judge(struct search *s) {
     result->guarantee = SEARCH_PARTIAL;
   else
     result->guarantee = s->store_kind->has & STORE_EXACT ? SEARCH_EXACT : SEARCH_PROBABLE;
-  if (result->internal_error != NULL)
+  if (result->internal_error != NULL || result->doubt != TS_DOUBT_NONE)
     result->verdict = SEARCH_INCONCLUSIVE;
   else if (result->error.kind != SEARCH_NO_ERROR)
     result->verdict = SEARCH_VIOLATED;
@@ -219,7 +219,8 @@ void search_conclude(struct search *s) {
   if (w->frontier != NULL && (w->order->traits & FRONTIER_LEVELS))
     result->stats.level.width = w->order->widths(w->frontier, &result->level_bytes);
   worker_close_order(w); /* the trail may need its memory */
-  const bool shortens = s->options->shortens && result->error.trail.n_cycle == 0;
+  const bool shortens =
+      s->options->shortens && result->error.trail.n_cycle == 0 && ts_external(s->ts) == NULL;
   if (shortens)
     search_confirm_trail(s);
   if (result->error.trail.n_cycle > 0 ||
@@ -274,6 +275,7 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
                        .result = result,
                        .store_kind = options->store.kind,
                        .worker = w,
+                       .max_depth = options->limit.depth,
                        .watched = options->observer == NULL ? 0 : options->observer->watched,
                        .requests = options->trails.write == NULL ? NULL : ts_trail_requests(ts),
                        .began = clock_now()};

@@ -10,6 +10,7 @@
 #include "search/options.h"
 #include "search/statistics.h"
 #include "store/store.h"
+#include "ts/memory.h"
 #include "ts/ts.h"
 
 #include "base/budget.h"
@@ -133,6 +134,7 @@ struct search_result {
   /* a message if the counterexample did not replay, which is a bug in Cairn and makes the
    * verdict inconclusive; or NULL */
   const char *internal_error;
+  enum ts_doubt doubt; /* if there is one, the verdict is inconclusive too */
   struct budget *budget;
   size_t truncated_bytes, level_bytes, trail_bytes; /* for search_result_free */
   uint32_t n_statements;

@@ -240,7 +240,7 @@ bool step_fire(struct worker *w, struct open *open) {
   bool root = open->number == STORE_NONE, more = false;
   if (__builtin_expect(s->options->limit.deep.allows != NULL, 0) && !root)
     search_check_deep(s, w->stats.stored, open->depth);
-  if (!root && s->options->limit.depth != 0 && open->depth >= s->options->limit.depth)
+  if (!root && s->max_depth != 0 && open->depth >= s->max_depth)
     more = fire_at_depth_limit(w, open);
   else
     more = root ? fire_root(w, open) : fire_state(w, open);

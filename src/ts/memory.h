@@ -1,6 +1,7 @@
 /* memory.h - memory that a model's code keeps outside the state vector.
  *
- * Searches and replays reset it, so that none sees what an earlier one left behind.
+ * Searches and replays reset it, so that none sees what an earlier one left behind. External
+ * state cannot be reset, and so a search that may have met used state is in doubt.
  */
 #ifndef CAIRN_TS_MEMORY_H
 #define CAIRN_TS_MEMORY_H
@@ -8,9 +9,12 @@
 #include "ts/ts.h"
 
 enum ts_memory_request {
+  TS_MEMORY_BEGIN,     /* reset, for a search or for the first replay of a trail file */
+  TS_MEMORY_END,       /* that is over */
   TS_MEMORY_RESET,     /* restore the initial contents and forget the mark */
   TS_MEMORY_MARK,      /* remember the current contents */
   TS_MEMORY_REWIND,    /* restore the marked contents, if any, to fire an event a second time */
+  TS_MEMORY_RETRACE,   /* mark, in a search that follows a path again until it rewinds */
   TS_MEMORY_COMPARE,   /* update `has_changed` */
   TS_MEMORY_SET_ASIDE, /* save the contents of a search that pauses for another, and reset */
   TS_MEMORY_TAKE_BACK  /* restore those */
@@ -26,6 +30,25 @@ struct ts_trail_requests {
   long number[TS_MAX_REQUESTS];
 };
 
+/* Why a search of a model with external state proves nothing. Only with the first two does an
+ * error count. */
+enum ts_doubt {
+  TS_DOUBT_NONE,
+  TS_DOUBT_TWO_ANSWERS,  /* the code had different results in one state */
+  TS_DOUBT_LATER_SEARCH, /* it made a call that is not in the journal */
+  TS_DOUBT_EARLIER_RUN,  /* the code had run before the first search, or in another load */
+  TS_DOUBT_SHARED_INPUT  /* another check may have taken the standard input */
+};
+
+struct ts_external {
+  const char *name; /* of something through which the code reaches such state */
+  bool reads_input;
+  enum ts_doubt doubt; /* since TS_MEMORY_BEGIN */
+  /* The driver may raise these before the first search: */
+  enum ts_doubt doubt_of_load; /* applies to every search */
+  bool has_later_searches;
+};
+
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
   bool has_changed;                   /* at some time since the model was loaded */
@@ -33,7 +56,8 @@ struct ts_memory {
   bool is_large;                      /* a request takes far longer than an ordinary event */
   bool seeks_addresses;               /* the caller wants `has_addresses` kept up to date */
   bool has_addresses;                 /* some state may hold a pointer */
-  bool is_incomplete;                 /* the code may also use memory that is not watched */
+  bool has_libraries;                 /* it includes the variables of shared libraries */
+  struct ts_external *external;       /* NULL: the model has no external state */
   const char *variable;               /* the first one seen to change; NULL: unknown */
   struct ts_position position;        /* of the code that changed it; file NULL: unknown */
   struct ts_trail_requests *requests; /* NULL: the code makes none */
@@ -46,6 +70,15 @@ static inline void ts_memory_request(const struct ts *ts, enum ts_memory_request
 
 static inline struct ts_trail_requests *ts_trail_requests(const struct ts *ts) {
   return ts->memory == NULL ? NULL : ts->memory->requests;
+}
+
+static inline struct ts_external *ts_external(const struct ts *ts) {
+  return ts->memory == NULL ? NULL : ts->memory->external;
+}
+
+/* True if a second load of the model, beside this one, would not start afresh. */
+static inline bool ts_memory_is_unique(const struct ts_memory *memory) {
+  return memory != NULL && (memory->external != NULL || memory->has_libraries);
 }
 
 static inline bool ts_memory_is_large(const struct ts *ts) {

@@ -272,8 +272,9 @@ def check_vacuity_is_audited(t):
     assert not check(t, "merged", *words, status=0)[0]["vacuity"]["findings"]
     # The audit of the property passes here, so only that of the later search can notice.
     assert check(t, "vacuity", *words, "--no-audit", status=1)[0]["vacuity"]["findings"]
-    answer, said = check(t, "vacuity", *words, status=None)
-    assert answer["audit"]["passed"] and not answer["vacuity"]["findings"] and "audit has found" in said, said
+    answer, said = check(t, "vacuity", *words, status=3)
+    assert not answer["vacuity"]["findings"] and is_caught(answer, said, "merge"), said
+    assert answer["verdict"] == answer["claims"][0]["verdict"] == "inconclusive" and "later audit" in answer["reason"]
 
 
 BUSY = "never counting { int k; do :: g != 7 -> k++ od }\n"

@@ -133,5 +133,29 @@ def check_same_as_the_command(t):
         assert a == b, (model, [(key, a[key], b.get(key)) for key in a if a[key] != b.get(key)])
 
 
+def check_embedded_c_in_several_runs(t):
+    """A shared library is fresh once the earlier handle is closed. The standard input never is."""
+    prefix, environment = install(t)
+    t.file("runs.c", """#include <cairn/cairn.h>
+        #include <stdio.h>
+        int main(int n, char **word) {
+          for (int i = 0; i < 3; i++) {
+            struct cairn *c = cairn_open();
+            cairn_model_file(c, word[1]);
+            cairn_set(c, "allow-c", NULL);
+            if (n > 2)
+              cairn_set(c, "link", word[2]);
+            printf("%d ", cairn_run(c));
+            if (i == 0)
+              cairn_close(c);
+          }
+        }""")
+    runs, inputs = build(t, prefix, environment, t.folder / "runs.c", "runs"), Path(t.source) / "tests/faults/inputs"
+    run(t, environment, "cc", "-shared", "-fPIC", "-o", "libpart.so", inputs / "port-opens-once.c")
+    assert run(t, environment, runs, inputs / "port-opens-once.pml", "./libpart.so").stdout == "1 1 3 "
+    piped = run(t, environment, "sh", "-c", 'echo 60 | "$0" "$1"', runs, inputs / "tank-size-from-input.pml")
+    assert piped.stdout == "1 3 3 ", piped
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -31,44 +31,6 @@ uint64_t machine_program_bytes(void) {
   return (uintptr_t)_end - (uintptr_t)__ehdr_start;
 }
 
-struct object {
-  uintptr_t symbol; /* an address inside it */
-  struct dl_phdr_info info;
-};
-
-static bool is_within(uintptr_t address, uintptr_t begin, size_t bytes) {
-  return address >= begin && address - begin < bytes;
-}
-
-static int find_object(struct dl_phdr_info *info, size_t size, void *context) {
-  struct object *object = context;
-  (void)size;
-  for (uint32_t i = 0; i < info->dlpi_phnum; i++) {
-    const ElfW(Phdr) *h = &info->dlpi_phdr[i];
-    if (h->p_type == PT_LOAD &&
-        is_within(object->symbol, info->dlpi_addr + h->p_vaddr, h->p_memsz)) {
-      object->info = *info;
-      return 1;
-    }
-  }
-  return 0;
-}
-
-/* Adds the writable segments of a shared object, except what is read-only after relocation.
- * This assumes that PT_GNU_RELRO is listed after the PT_LOAD that contains it. */
-void object_variables(const void *symbol, object_region *report, void *context) {
-  struct object object = {.symbol = (uintptr_t)symbol};
-  dl_iterate_phdr(find_object, &object);
-  for (uint32_t i = 0; i < object.info.dlpi_phnum; i++) {
-    const ElfW(Phdr) *h = &object.info.dlpi_phdr[i];
-    const uintptr_t begin = object.info.dlpi_addr + h->p_vaddr;
-    if (h->p_type == PT_LOAD && (h->p_flags & PF_W))
-      report(context, (const void *)begin, h->p_memsz, 1);
-    else if (h->p_type == PT_GNU_RELRO)
-      report(context, (const void *)begin, h->p_memsz, 0);
-  }
-}
-
 typedef ElfW(Ehdr) elf_header;
 typedef ElfW(Phdr) elf_segment;
 typedef ElfW(Dyn) elf_dynamic;

@@ -55,6 +55,12 @@ static void list_sections(const void *symbol, const char *name, object_region *r
   }
 }
 
+bool object_imports(void *handle, object_name *report, void *context,
+                    struct object_traits *traits) {
+  (void)handle, (void)report, (void)context, (void)traits;
+  return false;
+}
+
 void object_variables(const void *symbol, object_region *report, void *context) {
   list_sections(symbol, SEG_DATA, report, context);
 }

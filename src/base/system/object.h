@@ -19,10 +19,20 @@ const char *object_link_flag(bool is_user_code);
 /* dlopen() for an installed library, such as "libz3". `version` is "" or a suffix like ".4". */
 void *object_open_library(const char *name, const char *version, int mode);
 
-/* Reports the variables of the loaded object that contains `symbol`, as regions to add and to
- * remove again. */
+/* Reports the variables of the loaded object that contains `symbol`, and those of its own
+ * libraries (see below), as regions to add and to remove again. */
 typedef void object_region(void *context, const void *at, size_t bytes, int add);
 void object_variables(const void *symbol, object_region *, void *context);
+
+struct object_traits {
+  bool has_libraries; /* of its own: those that it needs and that were loaded with it */
+  bool has_constructors, has_thread_locals; /* in it or in them */
+};
+
+/* Reports the names that an object from dlopen() and its own libraries take from elsewhere.
+ * False if this system does not tell. */
+typedef void object_name(void *context, const char *name);
+bool object_imports(void *handle, object_name *, void *context, struct object_traits *);
 
 /* Changes the image of an executable so that dlopen() accepts it; false if that is impossible.
  * Sets *is_dynamic, which the caller must have cleared, if it uses shared libraries.

@@ -115,6 +115,12 @@ void *object_open_library(const char *name, const char *version, int mode) {
   return NULL;
 }
 
+bool object_imports(void *handle, object_name *report, void *context,
+                    struct object_traits *traits) {
+  (void)handle, (void)report, (void)context, (void)traits;
+  return false;
+}
+
 void object_variables(const void *symbol, object_region *report, void *context) {
   (void)symbol, (void)report, (void)context;
 }

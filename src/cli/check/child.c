@@ -200,6 +200,9 @@ static void check_one(struct child *c, int to) {
   const struct driver_request request = {
       .options = &o,
       .client.terminal = shows_progress ? stderr : NULL,
+      .mode.input = c->is_served  ? DRIVER_INPUT_MISSING
+                    : c->is_first ? DRIVER_INPUT_OWN
+                                  : DRIVER_INPUT_SHARED,
       .mode.max_cores = c->share.cores,
       .mode.is_short_of_cores = &is_short_of_cores,
       .mode.withheld_trail = c->share.withholds_trails ? &has_withheld_trail : NULL,

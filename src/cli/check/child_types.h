@@ -82,6 +82,8 @@ struct child {
   uint32_t n_hints;
   bool wants_trail; /* from those */
   bool lists_inputs;
+  bool is_first;  /* of its command, and alone: no other check has read the standard input */
+  bool is_served; /* it runs for another rank */
   struct ranks *ranks; /* needed unless `rank` is 0 */
   uint32_t rank;       /* that runs it, with one core and its own memory; 0: this process */
   struct ranks_message message; /* the reply of that rank, until child_finish() */

@@ -22,7 +22,7 @@ static bool run_check(const struct cluster *cluster, struct child *c, struct are
   c->share.cores = 1;
   c->share.memory = cluster->memory;
   c->share.withholds_trails |= !cluster->sees_folder;
-  c->lists_inputs = true;
+  c->lists_inputs = c->is_served = true;
   if (!child_start(c, NULL))
     return false;
   await_check(cluster->ranks, c);

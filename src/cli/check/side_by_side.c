@@ -244,6 +244,7 @@ static bool run_alone(struct side_by_side *s) {
   assert(s->n_running == 0);
   child->share = (struct child_share){0};
   child->rank = 0;
+  child->is_first = s->next == 0;
   if (!child_start(child, s->arena))
     return false;
   child_finish(child, s->arena);

@@ -234,7 +234,7 @@ static bool read_flag(struct spin *s, char ***at) {
     fail_with(SPIN_FAILED, "%s needs a number, not '%.60s'", f->names, argument);
     return false;
   }
-  if (f->setting == SPIN_WARNED)
+  if (f->setting == SPIN_WARNED || f->setting == SPIN_C_SET_UP)
     printf("warning: %.*s has no effect on the search: %s\n", (int)strcspn(word, "="), word,
            f->value);
   if (f->setting == SPIN_PREPROCESSOR && !read_preprocessor(s, word))

@@ -4,7 +4,7 @@
  * Their functions and variables are in the executable pan, which has replaced itself by Cairn.
  * It passes "-linked DESCRIPTOR,NAME=OFFSET,...": its own file, and where in it the names of
  * the embedded C are (pan_c.c). Cairn loads that file as a library, and the embedded C is
- * linked against the resulting addresses.
+ * linked against the resulting addresses. Each call loads another copy, with fresh variables.
  */
 #include "cli/spin/spin.h"
 
@@ -75,6 +75,7 @@ bool spin_take_linked(struct spin *s) {
   if (!spin_has(s, SPIN_LINKED))
     return true;
   const unsigned long file = strtoul(s->set[SPIN_LINKED], &at, 10);
+  s->linked.n = 0;
   const bool has_files = links_files(s);
   bool is_dynamic = false;
   const uintptr_t base =
@@ -86,13 +87,13 @@ bool spin_take_linked(struct spin *s) {
     if (base == 0 && !do_without(name, is_dynamic))
       return false;
     if (base != 0 && dlsym(RTLD_DEFAULT, name) != NULL) /* see native/compile/users.inc */
-      spin_add(s, &s->model_options, "--link=-Dcairn_linked_%s", name);
+      spin_add(s, &s->linked, "--link=-Dcairn_linked_%s", name);
     option = arena_printf(
         s->arena, "%s,--wrap=%s,--defsym=__wrap_%s=%#llx,--export-dynamic-symbol=__wrap_%s",
         option == NULL ? "--link=-Wl" : option, name, name, address, name);
   }
   if (base != 0 && option != NULL)
-    spin_add(s, &s->model_options, "%s", option);
+    spin_add(s, &s->linked, "%s", option);
   else
     s->set[SPIN_LINKED] = NULL;
   return true;

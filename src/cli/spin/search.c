@@ -8,6 +8,7 @@
  *     large, one with the bound follows.
  *   - A short search that has filled its bit table is repeated in other orders.
  *   - A store that cannot be combined with the other flags is replaced by the default one.
+ * Embedded C that cannot start afresh gets one search, which takes up the bound as it goes.
  */
 #include "cli/spin/verify.h"
 
@@ -29,7 +30,12 @@ enum {
   MIN_ALLOWANCE = 1000000,
   ALLOWANCE_PER_LEVEL = 2000,
   MAX_ALLOWANCE = 20000000,
-  /* And the steps of its trails, where a file counts as STEPS_PER_FILE more. */
+  /* Without -m, a script may count on pan's own bound to end an endless model. These states, or
+   * this depth, take a second or two. */
+  DEFAULT_ALLOWANCE = 2000000,
+  DEFAULT_REACH = 500000,
+  SMALL_MEGABYTES = 64, /* such a -DMEMLIM ends it about as soon, and is used up instead */
+  /* The steps of a deep search's trails, where a file counts as STEPS_PER_FILE more. */
   TRAIL_STEPS = 10000000,
   STEPS_PER_FILE = 1000,
   RETRY_FACTOR = 8, /* a depth-first search may also store that many times the bounded one */
@@ -52,6 +58,7 @@ struct round {
   bool is_bounded;
   bool merges;        /* statements, as its only reduction */
   uint64_t allowance; /* states beyond `depth`; 0: no limit */
+  uint64_t reach;     /* the depth that it may get to with them */
   atomic_bool has_given_up;
 };
 
@@ -192,6 +199,10 @@ static bool has_error(const struct spin_result *result) {
   return searched(result) != NULL && searched(result)->error.kind != SEARCH_NO_ERROR;
 }
 
+static bool is_only_search(const struct spin_result *result) {
+  return driver_result(result->driver)->is_unique;
+}
+
 void spin_result_close(struct spin_result *result) {
   driver_close(result->driver);
   free(result->messages);
@@ -201,7 +212,7 @@ void spin_result_close(struct spin_result *result) {
 /* The callback of struct search_deep_limit. The runs of a swarm call it concurrently. */
 static bool is_affordable(void *round, uint64_t stored, uint64_t depth) {
   struct round *r = round;
-  if (stored <= r->allowance &&
+  if (stored <= r->allowance && depth <= r->reach &&
       (!numbers_trails(r) || r->log->lines.n * (depth + STEPS_PER_FILE) <= TRAIL_STEPS))
     return true;
   r->has_given_up = true;
@@ -260,6 +271,8 @@ static struct spin_result search_once(struct round *r) {
       !spin_has(r->s, SPIN_STORE))
     return result;
   spin_result_close(&result);
+  if (!spin_take_linked(r->s))
+    return result;
   r->s->set[SPIN_STORE] = NULL;
   result = run_driver(r);
   if (searched(&result) != NULL)
@@ -279,10 +292,12 @@ static uint64_t at_most(uint64_t value, uint64_t limit) {
   return value < limit ? value : limit;
 }
 
-/* Without -m, only the memory limits a search. */
 static uint64_t first_allowance(const struct round *r) {
-  if (!spin_has(r->s, SPIN_DEPTH) || spin_has(r->s, SPIN_ANY_DEPTH))
+  if (spin_has(r->s, SPIN_ANY_DEPTH))
     return 0;
+  if (!spin_has(r->s, SPIN_DEPTH))
+    return spin_number(r->s, SPIN_MEGABYTES, UINT64_MAX) <= SMALL_MEGABYTES ? 0
+                                                                            : DEFAULT_ALLOWANCE;
   return at_most(MIN_ALLOWANCE + ALLOWANCE_PER_LEVEL * at_most(r->depth, MAX_ALLOWANCE),
                  MAX_ALLOWANCE);
 }
@@ -321,8 +336,9 @@ static struct spin_result choose(struct round *r, bool takes_earlier,
 static struct spin_result retry_unbounded(struct round *r, struct spin_result bounded) {
   struct spin_log aside;
   r->allowance = RETRY_FACTOR * searched(&bounded)->stats.stored;
-  if (r->allowance < 2 * first_allowance(r))
+  if (r->allowance < 2 * at_most(first_allowance(r), r->reach))
     return bounded;
+  r->reach = UINT64_MAX;
   spin_log_set_aside(r->log, &aside);
   const struct spin_result whole = search_once(r);
   const bool is_better = has_error(&whole) || (searched(&whole) != NULL && !r->has_given_up &&
@@ -348,20 +364,27 @@ static struct spin_result search_bounded(struct round *r) {
   return result;
 }
 
-/* A bounded search without an error replaces neither one with an error, nor one for which the
- * user gave no depth. */
+/* A bounded search without an error replaces neither one with an error, nor one that has
+ * filled its memory or table where the user gave no depth. */
 static struct spin_result search_to_depth(struct round *r) {
   struct spin_log aside;
   r->allowance = first_allowance(r);
-  const struct spin_result first = search_once(r);
+  r->reach = spin_has(r->s, SPIN_DEPTH) ? UINT64_MAX : DEFAULT_REACH;
+  struct spin_result first = search_once(r);
   if (!needs_bound(r, &first))
     return first;
-  const bool may_retry = r->has_given_up && is_depth_first(r);
+  if (is_only_search(&first)) {
+    first.is_too_deep = searched(&first)->limit == SEARCH_MAX_DEPTH;
+    return first;
+  }
+  const bool has_given_up = r->has_given_up;
+  const bool may_retry = has_given_up && is_depth_first(r);
   spin_log_set_aside(r->log, &aside);
   struct spin_result result = search_bounded(r);
   result.first_limit = searched(&first)->limit;
   const bool keeps_first =
-      !has_error(&result) && (has_error(&first) || !spin_has(r->s, SPIN_DEPTH));
+      !has_error(&result) &&
+      (has_error(&first) || (!spin_has(r->s, SPIN_DEPTH) && !has_given_up));
   result = choose(r, keeps_first, first, &aside, result);
   return may_retry && result.is_too_deep && !has_error(&result) && !clock_stop_requested()
              ? retry_unbounded(r, result)
@@ -403,7 +426,8 @@ static bool may_go_on(const struct round *r, const struct spin_result *result) {
 static struct spin_result search_round(struct round *r) {
   struct spin_result first = search_to_depth(r);
   if (!may_go_on(r, &first) || !has_full_table(&first) || !is_depth_first(r) ||
-      r->search->writes_trails || searched(&first)->stats.stored > SHORT_SEARCH)
+      is_only_search(&first) || r->search->writes_trails ||
+      searched(&first)->stats.stored > SHORT_SEARCH)
     return first;
   bool goes_on = true;
   for (uint64_t i = 1; i <= REPETITIONS && goes_on; i++) {
@@ -440,6 +464,8 @@ static struct spin_result search_swarm(struct round *r) {
     if (done == all || !may_go_on(r, &result))
       return result;
     spin_result_close(&result);
+    if (!spin_take_linked(s))
+      return result;
     r->seed += r->runs;
     r->siblings =
         done == 1 && r->siblings == SEARCH_AS_FIRED ? SEARCH_REVERSED : SEARCH_SHUFFLED;

@@ -25,6 +25,7 @@ enum spin_setting {
   SPIN_IGNORED,
   SPIN_REFUSED,
   SPIN_WARNED,
+  SPIN_C_SET_UP, /* likewise, and a search of embedded C is then not complete */
   /* Repeatable. */
   SPIN_MODEL_OPTION, /* an option of Cairn's, for every command that reads the model */
   SPIN_C_MACRO,      /* one for its embedded C, if it has any */
@@ -81,6 +82,7 @@ enum spin_setting {
   SPIN_NO_ASSERTIONS,
   SPIN_NO_ENDS,
   SPIN_EMPTY_ENDS,
+  SPIN_NO_BOUNDS,
   SPIN_NO_XR_XS,
   SPIN_ERRORS,
   SPIN_ALL_TRAILS,
@@ -127,6 +129,7 @@ struct spin {
   const char *set[SPIN_SETTINGS]; /* the last value given; "" for a plain flag; NULL if unset */
   bool has_claim_number;          /* SPIN_CLAIM is that of -N0, -N1 and so on */
   struct spin_words model_options, c_macros, hidden_queues;
+  struct spin_words linked;     /* the options from spin_take_linked() */
   struct spin_words pan_macros; /* "NAME" or "NAME=VALUE", of the macros that the table has */
   /* For the pan that spin -run leaves: the words before -run, and those for the compiler. */
   struct spin_words own_words, compiler_words;

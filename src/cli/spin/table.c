@@ -31,6 +31,7 @@ const struct spin_flag spin_own_flags[] = {
     {"-E -P", FORM_TEXT, SPIN_PREPROCESSOR, ""},
     {"-N", FORM_NEXT, SPIN_MODEL_OPTION, "--claim-file="},
     {"-m", FORM_LETTER, SPIN_MODEL_OPTION, "--send-full=lose"},
+    {"-O", FORM_LETTER, SPIN_MODEL_OPTION, "--define=__OLD_SCOPES__"},
     {"-o7", FORM_ALONE, SPIN_MODEL_OPTION, "--define=__EXPLICIT_SEMICOLONS__"},
     {"-p", FORM_LETTER, SPIN_STATEMENTS, ""},
     {"-g", FORM_LETTER, SPIN_GLOBALS, ""},
@@ -55,7 +56,7 @@ const struct spin_flag spin_own_flags[] = {
     {"-o2", FORM_ALONE, SPIN_NO_HIDING, ""},
     {"-o3", FORM_ALONE, SPIN_NO_MERGING, ""},
     {"-o", FORM_NUMBER, SPIN_IGNORED, ""},
-    {"-L -O -Y", FORM_LETTER, SPIN_IGNORED, ""},
+    {"-L -Y", FORM_LETTER, SPIN_IGNORED, ""},
     {"-E -P -Z", FORM_LETTER, SPIN_REFUSED, "Cairn has its own preprocessor"},
     {"-I", FORM_TEXT, SPIN_REFUSED, "write -E-IDIR to search DIR for included files"},
     {"-I", FORM_ALONE, SPIN_LISTING, ""},
@@ -106,6 +107,7 @@ const struct spin_flag spin_pan_flags[] = {
     {"-DSAFETY", FORM_MACRO, SPIN_SAFETY, ""},
     {"-DNP", FORM_MACRO, SPIN_NP, ""},
     {"-DNOCLAIM", FORM_MACRO, SPIN_NO_CLAIM, ""},
+    {"-DNOBOUNDCHECK", FORM_MACRO, SPIN_NO_BOUNDS, ""},
     {"-DXUSAFE", FORM_MACRO, SPIN_NO_XR_XS, ""},
     /* Errors and trails. */
     {"-c", FORM_LOOSE_NUMBER, SPIN_ERRORS, ""},
@@ -164,7 +166,7 @@ const struct spin_flag spin_pan_flags[] = {
     {"-O", FORM_LETTER, SPIN_IGNORED, ""},
     {"-u -z", FORM_LOOSE_NUMBER, SPIN_IGNORED, ""},
     {"-F", FORM_TEXT, SPIN_IGNORED, ""},
-    {"-DVECTORSZ -DMEMCNT -DNFAIR -DNOFAIR -DNOBOUNDCHECK -DREACH -DNIBIS -DPERMUTED "
+    {"-DVECTORSZ -DMEMCNT -DNFAIR -DNOFAIR -DREACH -DNIBIS -DPERMUTED "
      "-DNOCOMP -DNOVSZ -DNOFIX -DJOINPROCS -DSEPQS -DCOLLAPSE2 -DCOLLAPSE3 -DCOLLAPSE4 -DTRIX "
      "-DSPACE -DSHO -DLC -DSFH -DMURMUR -DHASH32 -DHASH64 -DZAPH -DAUTO_RESIZE -DNO_RESIZE "
      "-DCTL -DGLOB_ALPHA -DFREQ -DNO_FAST_C -DNO_CTX -DNO_HC -DBCS_NOFIX -DCYGWIN -DWIN32 "
@@ -200,8 +202,8 @@ const struct spin_flag spin_pan_flags[] = {
     {"-DCHECK -DDEBUG -DVERBOSE", FORM_MACRO, SPIN_WARNED, "Cairn prints no log of its search"},
     {"-DPEG -DVAR_RANGES", FORM_MACRO, SPIN_WARNED, "see cairn check --profile and --stats"},
     {"-DR_XPT -DW_XPT", FORM_MACRO, SPIN_WARNED, "see cairn check --checkpoint and --resume"},
-    {"-DC_INIT -DC_EXIT -DON_EXIT", FORM_MACRO, SPIN_WARNED,
-     "no C code runs before or after the search"},
+    {"-DC_INIT -DPROV", FORM_MACRO, SPIN_C_SET_UP, "run that code in the model's first c_code"},
+    {"-DC_EXIT -DON_EXIT", FORM_MACRO, SPIN_WARNED, "no C code runs after the search"},
     {"-D", FORM_TEXT, SPIN_C_MACRO, "--link=-D"},
     {"-U", FORM_TEXT, SPIN_C_UNDEFINE, ""},
     {0}};
@@ -218,6 +220,8 @@ enum { LINE_WIDTH = 78 };
 static bool is_listed(const struct spin_flag *f, enum spin_setting kind) {
   if (f->setting == SPIN_PAN || f->setting == SPIN_PROGRAM || f->setting == SPIN_LINKED)
     return false; /* only pan itself passes them */
+  if (f->setting == SPIN_C_SET_UP || f->setting == SPIN_NO_BOUNDS)
+    return kind == SPIN_WARNED;
   return f->setting == kind || (kind == SPIN_SETTINGS && f->setting > SPIN_WARNED);
 }
 

@@ -144,6 +144,7 @@ static bool read_model(struct verification *v) {
     v->search.has_trace = l.model->trace != NULL;
     v->trace_accepts = v->search.has_trace && l.model->trace->has_accept_label;
     v->search.writes_trails = c != NULL && (c->uses & IR_PUTRAIL);
+    v->search.has_unchecked |= c != NULL && spin_has(s, SPIN_C_SET_UP);
     pass_macros(s, &l);
   }
   loaded_close(&l);
@@ -276,9 +277,9 @@ static int report(const struct verification *v, const struct spin_result *result
   if (!spin_has(s, SPIN_ALL_TRAILS) && errors > 0 && r->stats.errors >= errors)
     driver_write_trail(result->driver);
   spin_log_print(log);
-  if (r->internal_error != NULL && spin_has(s, SPIN_LINKED))
-    puts("pan: the variables of files compiled with pan.c are not reset for a replay: name "
-         "these files with -link instead");
+  if (spin_has(s, SPIN_NO_BOUNDS) && r->error.kind == SEARCH_MODEL_ERROR &&
+      outcome->shape->fault[r->error.index].is_index)
+    puts("warning: -DNOBOUNDCHECK has no effect: an index out of range is always an error");
   if (result->is_too_deep && spin_has(s, SPIN_DEPTH_IS_ERROR))
     printf("pan:%llu: depth limit reached (at depth %llu)\n",
            (unsigned long long)r->stats.errors + 1, (unsigned long long)r->stats.depth);

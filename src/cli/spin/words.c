@@ -24,6 +24,8 @@ struct spin_words spin_command(struct spin *s, const char *command) {
     spin_add(s, &words, "--spin");
   for (uint32_t i = 0; i < s->model_options.n; i++)
     spin_add(s, &words, "%s", s->model_options.at[i]);
+  for (uint32_t i = 0; i < s->linked.n; i++)
+    spin_add(s, &words, "%s", s->linked.at[i]);
   for (uint32_t i = 0; i < s->c_macros.n; i++)
     spin_add(s, &words, "%s", s->c_macros.at[i]);
   return words;

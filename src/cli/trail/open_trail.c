@@ -200,7 +200,7 @@ static bool cause_holds(const struct open_trail *s) {
 }
 
 /* Why the loaded model does not confirm the trail, or NULL if it does. */
-static const char *open_trail_validate(struct open_trail *s) {
+static const char *validate(struct open_trail *s) {
   const struct search_trail *trail = &s->file.error.trail;
   const struct ts_shape *shape = s->ts->shape;
   struct arena *arena = s->loaded->arena;
@@ -225,6 +225,13 @@ static const char *open_trail_validate(struct open_trail *s) {
     return arena_printf(arena, "the run ends in another error than '%s'", s->file.cause);
   return fairness_holds(s) ? NULL
                            : "the cycle does not satisfy the fairness that the trail records";
+}
+
+static const char *open_trail_validate(struct open_trail *s) {
+  ts_memory_request(s->ts, TS_MEMORY_BEGIN);
+  const char *why = validate(s);
+  ts_memory_request(s->ts, TS_MEMORY_END);
+  return why;
 }
 
 /* The first number from `from` on that the recorded error may have now, or TS_NONE. Errors

@@ -5,6 +5,7 @@
 #include "driver/attempt/swarm.h"
 #include "driver/attempt/unmerged.h"
 #include "driver/nets/queries.h"
+#include "driver/plan/external.h"
 #include "driver/plan/threads.h"
 
 #include "base/bits.h"
@@ -13,6 +14,7 @@
 #include "base/guard.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
+#include "ts/memory.h"
 #include "ts/product/invariant.h"
 #include "ts/profile.h"
 
@@ -143,7 +145,7 @@ static void record_run(struct attempt *a, struct runs *runs, struct search_resul
   runs->n++;
   runs->are_done |= result->error.kind != SEARCH_NO_ERROR ||
                     result->limit == SEARCH_INTERRUPTED || !is_valid ||
-                    result->guarantee == SEARCH_EXACT;
+                    result->guarantee == SEARCH_EXACT || ts_external(a->system.ts) != NULL;
   choose_bits(&a->search, result);
   struct search_result worse = *result;
   if (!runs->has_result || !is_valid || is_better_result(result, &a->result)) {
@@ -263,7 +265,7 @@ static uint32_t width_of(const struct attempt *a, uint32_t all) {
 }
 
 /* The runs of --runs share one time limit, and each has its own hash function. They stop once
- * one finds an error or is exact. */
+ * one finds an error or is exact. A model with external state gets only one. */
 bool attempt_search(struct attempt *a, bool is_tentative) {
   const struct loaded *l = a->plan->loaded;
   const uint32_t all = (uint32_t)a->plan->o->value[OPTION_RUNS].number;
@@ -354,6 +356,8 @@ bool attempt_judge(struct attempt *a) {
   const struct loaded *l = a->variant->loaded;
   outcome->result = &a->result;
   outcome->search = &a->search;
+  outcome->external = ts_external(l->ts) == NULL ? NULL : ts_external(l->ts)->name;
+  outcome->has_changed_c_memory = ts_memory_has_changed(l->ts);
   a->search.fairness = plan->search.fairness; /* what holds on all runs holds on fair ones */
   if (l->model != NULL) {
     outcome->excluded = ir_excludes(l->model, REDUCE_MERGE) ? REDUCE_MERGE : 0;
@@ -362,7 +366,9 @@ bool attempt_judge(struct attempt *a) {
     outcome->merged = l->reductions & REDUCE_MERGE ? &a->n_merged : NULL;
     outcome->cleared = l->reductions & REDUCE_DEAD ? &a->n_cleared : NULL;
   }
-  outcome->reason = judge_limit(l, outcome);
+  outcome->reason = external_doubt(l, &a->result);
+  if (outcome->reason == NULL)
+    outcome->reason = judge_limit(l, outcome);
   if (outcome->reason == NULL)
     outcome->reason = judge_endless(l, outcome);
   if (outcome->reason == NULL)

@@ -14,10 +14,15 @@ void c_memory_watch(const struct ts *ts) {
 
 enum c_memory c_memory_update(enum c_memory so_far, const struct ts *ts, FILE *messages) {
   if (so_far == C_MEMORY_LOST || ts->memory == NULL ||
-      !(ts_memory_has_changed(ts) || ts->memory->has_addresses || ts->memory->is_incomplete))
+      !(ts_memory_has_changed(ts) || ts->memory->has_addresses || ts_external(ts) != NULL))
     return so_far;
   fprintf(messages, "warning: %s; --resume will start the search again\n", reason);
   return C_MEMORY_LOST;
+}
+
+bool c_memory_is_lost(enum c_memory saved, const struct ts *ts) {
+  return saved == C_MEMORY_LOST || ts_external(ts) != NULL ||
+         (saved != C_MEMORY_KEPT && ts->memory != NULL && ts->memory->has_libraries);
 }
 
 void c_memory_explain_restart(FILE *messages) {

@@ -457,7 +457,7 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
                            (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u) |
                            (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u);
-  const bool is_lost = c->resumed_memory == C_MEMORY_LOST;
+  const bool is_lost = c_memory_is_lost((enum c_memory)c->resumed_memory, l->ts);
   const char *feature = loaded_revisions(l) & lacking           ? "its rules of Promela"
                         : c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l)
                                                                 : NULL;

@@ -4,6 +4,7 @@
 
 #include "driver/job/witness.h"
 #include "driver/nets/queries.h"
+#include "driver/plan/external.h"
 #include "driver/plan/threads.h"
 
 #include "base/clock.h"
@@ -18,6 +19,7 @@ static const double REPORT_SECONDS = 0.1;
 void job_open(struct job *job) {
   struct plan *plan = job->plan;
   struct loaded *l = plan->loaded;
+  external_prepare(plan);
   variants_open(&job->variants, l);
   job->variants.query = plan->queries.query;
   job->layout_size = job->variants.first.key.layout_size;
@@ -264,7 +266,8 @@ bool job_may_use_one_thread(const struct job *job, const struct job_request *req
 bool job_allows_restart(const struct job *job) {
   const struct option_value *v = job->plan->o->value;
   return v[OPTION_RUNS].number == 1 && job->plan->methods.pilot.stage == PILOT_NONE &&
-         !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given;
+         !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given &&
+         ts_external(job->plan->loaded->ts) == NULL;
 }
 
 /* Nesting is impossible with methods that take all available memory or share state between

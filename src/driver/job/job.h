@@ -242,7 +242,7 @@ bool job_has_more_ranks(const struct job *, const struct job_request *);
 /* True if it is for a parallel search that one thread may repeat when memory runs out. */
 bool job_may_use_one_thread(const struct job *, const struct job_request *);
 
-/* True if the options let a search be abandoned and begun again. */
+/* True if the options and the model let a search be abandoned and begun again. */
 bool job_allows_restart(const struct job *);
 /* True if they also let searches run in the pauses of another. */
 bool job_allows_nesting(const struct job *);
@@ -329,6 +329,13 @@ void job_note_failure(struct job *, const char *complaint, const char *methods);
 void job_reopen_distrusted(struct job *);
 /* Does both for a fact of the attempt, and rules out the reductions that rely on it. */
 void job_distrust(struct job *, const struct attempt *, enum check_fact, const char *complaint);
+/* Those of the used reductions that a failure of this fact rules out. */
+unsigned job_blame(unsigned used, enum check_fact);
+/* For an audit that fails after the last search: reports it, and makes the proofs that are no
+ * longer trusted inconclusive. `methods` is NULL if the job has a disagreement. */
+void job_withdraw(struct job *, const char *complaint, const char *methods);
+/* Makes the task inconclusive if a complete search has decided it. */
+void job_withdraw_proof(struct job *, uint32_t task, const char *why);
 
 /* job_keep.c */
 

@@ -82,7 +82,7 @@ void job_reopen_distrusted(struct job *job) {
       job_reopen(job, i);
 }
 
-void job_note_failure(struct job *job, const char *complaint, const char *methods) {
+static void record_failure(struct job *job, const char *complaint, const char *methods) {
   struct arena *arena = job->plan->loaded->arena;
   struct audit_summary *audit = &job->audit;
   const bool is_first = audit->switched_off == NULL;
@@ -92,18 +92,46 @@ void job_note_failure(struct job *job, const char *complaint, const char *method
   if (audit->failure == NULL)
     audit->failure = arena_printf(arena, "%s", complaint);
   progress_end(&job->progress);
+}
+
+void job_note_failure(struct job *job, const char *complaint, const char *methods) {
+  record_failure(job, complaint, methods);
   audit_summary_warn(complaint, methods, job->plan->o->messages);
 }
 
 void job_distrust(struct job *job, const struct attempt *a, enum check_fact fact,
                   const char *complaint) {
-  const unsigned used = job_assumptions(a);
-  const unsigned blamed = used & relying[fact] ? used & relying[fact] : used;
+  const unsigned blamed = job_blame(job_assumptions(a), fact);
   const bool disagrees = fact == CHECK_MEANING;
   job->audit.has_disagreement |= disagrees;
   job->distrusted |= disagrees ? 0 : blamed;
   job_note_failure(job, complaint, disagrees ? NULL : ts_reductions_text(blamed, " and ").at);
   job_reopen_distrusted(job);
+}
+
+unsigned job_blame(unsigned used, enum check_fact fact) {
+  return used & relying[fact] ? used & relying[fact] : used;
+}
+
+void job_withdraw(struct job *job, const char *complaint, const char *methods) {
+  job->n_failures++;
+  job->audit.has_withdrawn = true;
+  record_failure(job, complaint, methods);
+  audit_summary_warn(complaint, NULL, job->plan->o->messages);
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (job->task[i].is_done && job_distrusts(job, job->task[i].attempt))
+      job_withdraw_proof(
+          job, i,
+          "no error was found, but a reduction of this search has failed a later "
+          "audit: check again with --plan none and without --reduce");
+}
+
+void job_withdraw_proof(struct job *job, uint32_t task, const char *why) {
+  struct attempt *a = job->task[task].attempt;
+  if (!job->task[task].is_done || a->result.verdict != SEARCH_VERIFIED)
+    return;
+  a->outcome.reason = why;
+  outcome_judge(&a->outcome);
 }
 
 /* ---- statements ---- */

@@ -171,6 +171,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->ignores_assertions = plan->mode.ignores_assertions;
   if (a->stage != PLAN_PROBE)
     search->limit.deep = plan->mode.deep;
+  search->limit.deep.continues = ts_memory_is_unique(plan->loaded->ts->memory);
   if (rules_is_path(methods.order.kind))
     search->order.siblings = plan->mode.siblings;
   job_connect(job, a);

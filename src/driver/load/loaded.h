@@ -45,6 +45,7 @@ struct loaded {
   bool merges_unless_counted; /* drop REDUCE_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */
   uint32_t process_slots;     /* set before loaded_compile(); 0: automatic */
+  uint32_t reserve_slots;     /* likewise; see struct native_options */
   double parse_seconds, compile_seconds;
   bool ignores_deadline; /* neither --time nor a signal cuts the compilation short */
   bool is_brief;         /* as in struct native_options */

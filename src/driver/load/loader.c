@@ -553,6 +553,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
                                    .cc_delay = cc_delay_of(l, o),
                                    .holds_cc = l->holds_cc,
                                    .process_slots = l->process_slots,
+                                   .reserve_slots = l->reserve_slots,
                                    .report_truncation = report_truncation};
   struct native_failure failure;
   const unsigned wanted = l->reductions;

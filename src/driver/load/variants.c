@@ -3,6 +3,7 @@
 
 #include "base/exit_status.h"
 #include "net/query.h"
+#include "ts/memory.h"
 #include "ts/profile.h"
 
 #include <string.h>
@@ -49,9 +50,15 @@ static void close_variant(struct variants *v, struct variant *variant) {
 /* Compiles and links in a new variant. NULL on failure, which v->status and v->why describe. */
 static struct variant *add(struct variants *v, struct variant_key key,
                            const struct observed *assumed) {
+  v->status = EXIT_INCONCLUSIVE;
+  if (ts_memory_is_unique(v->first.loaded->ts->memory)) {
+    snprintf(v->why, sizeof v->why,
+             "the search must start again%s, and its embedded C cannot be loaded afresh",
+             key.layout_size > v->first.key.layout_size ? " for more processes" : "");
+    return NULL;
+  }
   struct variant *variant =
       budget_alloc(v->first.loaded->budget, BUDGET_MODEL, sizeof *variant);
-  v->status = EXIT_INCONCLUSIVE;
   snprintf(v->why, sizeof v->why, "%s", LOADED_NO_MEMORY);
   if (variant == NULL)
     return NULL;

@@ -195,6 +195,11 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given &&
              outcome->result->error.kind != SEARCH_NO_ERROR) {
     fputs("(no counterexample: --no-parents)\n", out);
+  } else if (outcome->verdict == OUTCOME_VIOLATED && outcome->external != NULL &&
+             outcome->result->error.kind != SEARCH_NO_ERROR) {
+    fprintf(out,
+            "(no counterexample: embedded C that uses %s cannot be reset for the replay)\n",
+            outcome->external);
   }
   fputc('\n', out);
   print_stats(outcome, all, out);

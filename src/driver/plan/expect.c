@@ -136,6 +136,40 @@ static void add_implied(struct expectations *list, const struct outcome_claim *r
   }
 }
 
+/* True if the command names what it is about, and safety is not among that. */
+static bool names_target(const struct options *o) {
+  const struct option_value *v = o->value;
+  uint32_t cursor = 0;
+  for (const char *value; (value = options_next(o, OPTION_EXPECT, &cursor)) != NULL;)
+    if (names(value, OUTCOME_SAFETY_TITLE) && verdict_in(value) == OUTCOME_VIOLATED)
+      return false;
+  if (v[OPTION_PROPERTY].given)
+    return (v[OPTION_PROPERTY].number & OPTIONS_SAFETY) == 0;
+  return v[OPTION_LTL].given || v[OPTION_INVARIANT].given || v[OPTION_REACHABLE].given ||
+         v[OPTION_CLAIM_FILE].given ||
+         (v[OPTION_CLAIM].given && strcmp(v[OPTION_CLAIM].text, "none") != 0);
+}
+
+/* Looks at why a check that should be violated is so. A model error shows nothing about the
+ * named properties. A failed assertion is a violation of the check, but is pointed out. */
+static void examine_violation(struct outcome_expectation *e, const struct outcome_claim *result,
+                              uint32_t n) {
+  const struct outcome_claim *other = NULL;
+  for (const struct outcome_claim *c = result; c < result + n; c++) {
+    if (c->verdict != OUTCOME_VIOLATED && !c->is_undecided)
+      continue;
+    if (c->error != SEARCH_MODEL_ERROR && !c->is_undecided)
+      return;
+    if (other == NULL || c->error != SEARCH_MODEL_ERROR)
+      other = c;
+  }
+  if (other == NULL)
+    return;
+  e->instead = other->sentence;
+  if (other->error == SEARCH_MODEL_ERROR)
+    e->found = OUTCOME_INCONCLUSIVE;
+}
+
 /* An interrupted check does not count as the inconclusive one that was expected. */
 void expect_judge(const struct plan *p, const struct outcome_claim *result, uint32_t n,
                   struct outcome *outcome) {
@@ -150,6 +184,8 @@ void expect_judge(const struct plan *p, const struct outcome_claim *result, uint
                                                         .trail_file = outcome->trail_file,
                                                         .found = outcome->verdict};
     e->expected = verdict_in(value);
+    if (!has_name(value) && e->expected == OUTCOME_VIOLATED && names_target(p->o))
+      examine_violation(e, result, n);
     e->is_met = e->found == e->expected &&
                 !(e->found == OUTCOME_INCONCLUSIVE && clock_stop_requested());
     has_overall |= !has_name(value);

@@ -14,6 +14,7 @@
 #include "search/cycles/fairness.h"
 #include "search/engine.h"
 #include "search/frontier/frontier.h"
+#include "ts/memory.h"
 #include "ts/stepper.h"
 
 #include <string.h>
@@ -126,14 +127,15 @@ static bool forces_dfs(const struct plan *p) {
 }
 
 /* Without --order, chooses an order that the engine supports. The runs of a swarm differ most
- * if they are depth-first. */
+ * if they are depth-first. Where pan can make only one search, that has Spin's order. */
 static const struct frontier_kind *order_of(const struct plan *p, const struct engine *engine) {
   if (p->o->value[OPTION_ORDER].given)
     return p->search.order.kind;
   const bool varies = p->threads.is_swarm && !p->o->value[OPTION_NO_PARENTS].given &&
                       !p->o->value[OPTION_MAX_DEPTH].given;
-  return engine == NULL && (varies || forces_dfs(p)) ? frontier_by_name("dfs")
-                                                     : methods_order(engine);
+  const bool is_as_spin = p->o->is_for_spin && ts_external(p->loaded->ts) != NULL;
+  return engine == NULL && (varies || is_as_spin || forces_dfs(p)) ? frontier_by_name("dfs")
+                                                                   : methods_order(engine);
 }
 
 const struct claim *plan_claim(const struct plan *p, const struct plan_task *task) {

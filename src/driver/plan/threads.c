@@ -43,7 +43,7 @@ uint32_t threads_automatic(uint64_t memory) {
 static bool suits_ranks(const struct loaded *l) {
   const struct ts *ts = l->ts;
   return l->model != NULL && ts->stateful == NULL && ts_trail_requests(ts) == NULL &&
-         (ts->memory == NULL || !ts->memory->is_incomplete);
+         ts_external(ts) == NULL;
 }
 
 /* The scheduler has a core for each rank on its host, and one more if the job may use it. */

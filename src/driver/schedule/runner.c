@@ -11,6 +11,7 @@
 #include "driver/schedule/schedule.h"
 
 #include "base/clock.h"
+#include "ts/memory.h"
 
 /* If the reduced model does not compile within the memory budget, even with the memory of the
  * suspended searches, the plain one is searched. If time ran out instead, the first search is
@@ -45,19 +46,21 @@ static double share_of(const struct job *job, uint32_t task) {
     if (job_is_pending(job, i))
       waiting++;
   if (job->deadline == 0 || waiting < 2 || job_allows_nesting(job) ||
-      job->checkpoint->write != NULL)
+      job->checkpoint->write != NULL || ts_external(job->plan->loaded->ts) != NULL)
     return 0;
   const double left = job->deadline - clock_now();
   return left > 0 ? left / waiting : 0;
 }
 
 /* An implied safety task, one that the user did not ask for, is the last. It comes first if its
- * search can also check formulas of the form `[] p`, the set that sharing_choose() returns. A
- * task that used up its share is restarted if more time than that is left. */
+ * search can also check formulas of the form `[] p`, the set that sharing_choose() returns, or
+ * fills the journal of embedded C for the others. A task that used up its share is restarted if
+ * more time than that is left. */
 static void search_all_main(struct job *job) {
   const uint32_t last = job->plan->n_tasks - 1;
   if (job->plan->task[last].is_implied && job_is_pending(job, last) &&
-      !job_file_omits_last(job) && sharing_choose(job, last, PLAN_MAIN) != 0)
+      !job_file_omits_last(job) &&
+      (sharing_choose(job, last, PLAN_MAIN) != 0 || ts_external(job->plan->loaded->ts) != NULL))
     search_main(job, last, 0);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (job_is_pending(job, i))

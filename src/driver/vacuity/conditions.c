@@ -172,10 +172,31 @@ static unsigned audit(struct tests *t, const struct samples *samples, bool has_s
   close_copy(t->job, &t->unreduced);
   if (result.failed == CHECK_NOTHING)
     return GATE_AUDITED;
-  progress_end(&t->job->progress);
-  audit_summary_warn(result.complaint, NULL, t->job->plan->o->messages);
+  const unsigned blamed =
+      job_blame(t->model.reductions | (has_sets ? REDUCE_POR : 0u), result.failed);
+  t->job->distrusted |= blamed;
+  job_withdraw(t->job, result.complaint, ts_reductions_text(blamed, " and ").at);
   t->cost_left = 0;
   return 0;
+}
+
+/* False if one of the symbolic engine's own checks has failed. `proof` may be a coarse run's.
+ */
+static bool audit_sets(struct tests *t, const struct symbolic_report *r,
+                       const struct symbolic_report *proof) {
+  const char *of_abstraction =
+      r->coarse_complaint != NULL ? r->coarse_complaint : proof->complaint;
+  if (r->complaint != NULL) {
+    t->job->audit.has_disagreement = true;
+    job_withdraw(t->job, r->complaint, NULL);
+  } else if (of_abstraction != NULL) {
+    t->job->sets.distrusts_abstraction = true;
+    job_withdraw(t->job, of_abstraction, "abstraction");
+  } else {
+    return true;
+  }
+  t->cost_left = 0;
+  return false;
 }
 
 /* ---- searches ---- */
@@ -349,8 +370,9 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
     t->is_met[open[i].claim - t->model.ts->shape->claim] =
         r->answer[i].verdict != SYMBOLIC_HOLDS;
   }
-  is_complete = is_complete && gate_verdict(GATE_COMPLETE | GATE_EXACT |
-                                            audit(t, proof->samples, false)) == SEARCH_VERIFIED;
+  is_complete = audit_sets(t, r, proof) && is_complete &&
+                gate_verdict(GATE_COMPLETE | GATE_EXACT | audit(t, proof->samples, false)) ==
+                    SEARCH_VERIFIED;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
   job->vacuity.lacks_memory |= r->end == SYMBOLIC_NO_MEMORY;
   symbolic_close(s);

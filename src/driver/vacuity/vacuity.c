@@ -223,8 +223,8 @@ static void find_all(struct findings *f) {
     f->out->is_complete = false;
 }
 
-/* Changes no verdict, and leaves out what it lacks time or memory for. The findings are in the
- * model's arena, and name their property by its task. */
+/* Changes no verdict unless an audit fails, and leaves out what it lacks time or memory for.
+ * The findings are in the model's arena, and name their property by its task. */
 static uint64_t run(const struct activity_slice *s) {
   struct job *job = s->job;
   const struct options *o = job->plan->o;
@@ -244,7 +244,11 @@ static uint64_t run(const struct activity_slice *s) {
     out->lacks_memory = true;
   }
   arena_guard(job->plan->loaded->arena, NULL);
-  if (out->fails && !out->is_complete)
+  out->is_cut = out->fails && !out->is_complete &&
+                (out->lacks_memory || job_stop_reason(job) != SEARCH_NO_LIMIT);
+  if (out->is_cut)
+    fputs("note: " OUTCOME_VACUITY_CUT "\n", o->messages);
+  else if (out->fails && !out->is_complete)
     fputs("note: --fail-vacuous could not test every condition in every state\n", o->messages);
   return ACTIVITY_ENDED;
 }

@@ -38,6 +38,8 @@ void audit_summary_print(const struct audit_summary *s, FILE *out) {
   fputs("audit       ", out);
   if (s->has_disagreement)
     fputs("failed, so nothing is verified; tested ", out);
+  else if (s->has_withdrawn)
+    fprintf(out, "failed, so no proof with %s counts; tested ", s->switched_off);
   else if (s->failure != NULL)
     fprintf(out, "failed, so %s went unused; tested ", s->switched_off);
   else

@@ -15,6 +15,7 @@ struct audit_summary {
   uint32_t
       has_disagreement;    /* of the interpreter and the compiled model; nothing is verified */
   uint32_t lacks_compiled; /* a proof had no compiled model to compare the interpreter with */
+  bool has_withdrawn;      /* an audit has failed when no search could be repeated */
 };
 
 /* Warns that a fact has failed, and that the answer is sought again without these methods.

@@ -12,12 +12,16 @@ void expected_print_unmet(const struct outcome *run, const char *indent, bool co
                           FILE *out) {
   for (uint32_t i = 0; i < run->expectations.n; i++) {
     const struct outcome_expectation *e = &run->expectations.at[i];
+    if (e->is_met && e->instead != NULL)
+      fprintf(out, "%snote: the violation is not of a claim, but: %s\n", indent, e->instead);
     if (e->is_met)
       continue;
     fprintf(out, "%s%sunexpected%s: %s ", indent, style_on(color, STYLE_BAD), style_off(color),
             subject_of(e));
     if (e->found == e->expected)
       fputs("was interrupted\n", out);
+    else if (e->instead != NULL)
+      fputs("stops at a model error, but should violate a property that it names\n", out);
     else
       fprintf(out, "is %s, but should be %s%s\n", outcome_verdict_name(e->found),
               outcome_verdict_name(e->expected),

@@ -21,7 +21,8 @@ static inline enum outcome_verdict expected_verdict(const struct outcome *run) {
   return all;
 }
 
-/* Prints a line for each expectation that is not met, after `indent`. */
+/* Prints a line for each expectation that is not met, or met by another error, after `indent`.
+ */
 void expected_print_unmet(const struct outcome *, const char *indent, bool color, FILE *);
 /* Prints those lines, or one that says that all are met. Nothing without expectations. */
 void expected_print(const struct outcome *, bool color, FILE *);

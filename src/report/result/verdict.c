@@ -82,7 +82,7 @@ enum search_verdict outcome_gate(const struct outcome *run) {
   if (r->verdict == SEARCH_VIOLATED || r->error.kind != SEARCH_NO_ERROR ||
       r->stats.errors > 0 || is_stuck)
     evidence |= GATE_ERROR;
-  if (run->reason != NULL || r->internal_error != NULL)
+  if (run->reason != NULL || r->internal_error != NULL || r->doubt != TS_DOUBT_NONE)
     evidence |= GATE_DOUBTED;
   return gate_verdict(evidence);
 }
@@ -128,7 +128,10 @@ static int status_of(enum outcome_verdict verdict) {
 int outcome_status(const struct outcome *run) {
   const bool fails = run->vacuity.fails && run->vacuity.n > 0;
   const bool expects = run->expectations.n > 0 && run->verdict != OUTCOME_REJECTED;
-  return status_of(fails ? OUTCOME_VIOLATED : expects ? expected_verdict(run) : run->verdict);
+  const int status = status_of(fails     ? OUTCOME_VIOLATED
+                               : expects ? expected_verdict(run)
+                                         : run->verdict);
+  return status == EXIT_OK && run->vacuity.is_cut ? EXIT_INCONCLUSIVE : status;
 }
 
 /* Appends " (file:line)" if the position is known. */
@@ -511,8 +514,11 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
   }
   print_fairness(run, out);
   if (run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
-      run->result->error.kind == SEARCH_NO_ERROR)
+      run->result->error.kind == SEARCH_NO_ERROR) {
     fputs(audit_summary_caveat(&run->audit), out);
+    if (run->has_changed_c_memory || run->external != NULL)
+      fputs("; assuming that the state determines what its C code does", out);
+  }
   print_memory_model(run, out);
 }
 

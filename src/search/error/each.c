@@ -34,7 +34,7 @@ static struct ts_event *make_trail(struct search *s, const struct search_found *
   struct ts_event *event = n >= TS_NONE ? NULL : budget_alloc(s->budget, BUDGET_OTHER, *bytes);
   if (event == NULL)
     return NULL;
-  ts_memory_request(s->ts, TS_MEMORY_MARK);
+  ts_memory_request(s->ts, TS_MEMORY_RETRACE);
   const bool is_complete = s->path_source.path(s, found->number, event) != PATH_BROKEN;
   ts_memory_request(s->ts, TS_MEMORY_REWIND);
   event[n] = found->event;

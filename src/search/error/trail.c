@@ -186,7 +186,7 @@ static bool shows_error(struct search *s) {
 }
 
 /* A trail that does not end in the error is recorded as an internal error, so that no violation
- * is claimed. */
+ * is claimed. But if it has outrun the journal of embedded C, the error stands without it. */
 void search_confirm_trail(struct search *s) {
   struct search_result *result = s->result;
   bool found = true;
@@ -200,7 +200,10 @@ void search_confirm_trail(struct search *s) {
   if (found && result->error.trail.initial == TS_NONE)
     return;
   result->is_replayed = found && shows_error(s);
-  if (!result->is_replayed)
+  if (!result->is_replayed && s->is_fresh_external &&
+      ts_external(s->ts)->doubt == TS_DOUBT_LATER_SEARCH)
+    result->error.trail.initial = TS_NONE;
+  else if (!result->is_replayed)
     result->internal_error =
         guard_is_overdue() ? search_replay_stopped
         : ts_memory_has_changed(s->ts)

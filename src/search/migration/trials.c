@@ -66,7 +66,7 @@ static void run_trials(const struct ts *ts, const struct search_options *options
   const uint64_t states = f->forgetting.is_used ? f->forgetting.reached : f->stored;
   const double end = clock_now() + trial_seconds(options, began);
   uint32_t left = 0;
-  if (!out_of_memory || states < TRIAL_MIN_STATES)
+  if (!out_of_memory || states < TRIAL_MIN_STATES || ts_external(ts) != NULL)
     return;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
     left += store_kinds[i]->sized ? 0 : 1;

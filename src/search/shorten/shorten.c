@@ -296,10 +296,10 @@ static bool always_stop(void *context) {
 
 void search_shorten_trail(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
-  /* With unmatched variables or changed C memory, successors depend on the path taken, so a new
-   * exploration might not meet the same states. */
+  /* With unmatched variables, changed C memory or external state, successors depend on the path
+   * taken, so a new exploration might not meet the same states. */
   if (s->options->as_found || trail->n_events == 0 || s->ts->stateful != NULL ||
-      ts_memory_has_changed(s->ts))
+      ts_memory_has_changed(s->ts) || ts_external(s->ts) != NULL)
     return;
   const struct search_stats *stats = &s->result->stats;
   const uint64_t searched =

@@ -19,19 +19,18 @@ static bool is_definition(const struct embedded_word *w) {
   return *at == ')' && at[1 + strspn(at + 1, " \t\r\n")] == '{';
 }
 
-/* Records whether the text mentions or defines a random number function that
- * native/compile/users.inc can replace. The replacement keeps the generator's state where it
- * can be restored, like the C code's own static variables. */
+/* native/compile/users.inc can replace these functions. The replacement keeps the generator's
+ * state where it can be restored, like the C code's own static variables. */
+static bool is_random(const struct embedded_word *w) {
+  return embedded_is_among(w, "rand srand random srandom drand48 lrand48 mrand48 srand48");
+}
+
 static void note_random(struct ir_embedded *c, const char *text) {
-  static const char *const names[] = {"rand",    "srand",   "random",  "srandom",
-                                      "drand48", "lrand48", "mrand48", "srand48"};
-  struct embedded_word w = {.at = text};
-  while (embedded_next_word(&w))
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-      if (embedded_is_word(&w, names[i]) && w.before != '.') {
-        c->names_random = c->has_memory = true;
-        c->defines_random |= is_definition(&w);
-      }
+  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
+    if (is_random(&w) && w.before != '.') {
+      c->names_random = c->has_memory = true;
+      c->defines_random |= is_definition(&w);
+    }
 }
 
 /* The enum ir_pan_names of a word, or 0. */
@@ -59,24 +58,29 @@ static void note_pan(struct ir_embedded *c, const char *text) {
   }
 }
 
-/* Records whether the text calls a function that allocates memory, reads a file or keeps a
- * value in the C library. Changes there go unnoticed. */
-static void note_library(struct ir_embedded *c, const char *text) {
-  static const char names[] =
-      "aligned_alloc asprintf fgetc fgets fread fscanf getc getchar getdelim getline hsearch "
-      "memalign mmap posix_memalign putenv scanf setenv strdup strndup strtok tsearch unsetenv";
-  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
-    if (*w.next == '(' && w.before != '.' && embedded_is_among(&w, names))
-      c->has_library_state = c->has_memory = true;
+static void note_input_file(struct ir_embedded *c, const char *text) {
+  c->names_input_file |= strstr(text, "/dev/stdin") != NULL || strstr(text, "/fd/") != NULL;
+}
+
+static void list_word(struct promela_lower *l, const struct embedded_word *w) {
+  struct ir_embedded *c = l->ir.embedded;
+  struct embedded_name *name = embedded_name_of(l, w);
+  const bool is_only_member = !name->is_declared && !name->is_free && !name->is_own;
+  if (name->is_listed || is_only_member || (is_random(w) && !c->defines_random))
+    return;
+  name->is_listed = true;
+  *ARENA_PUSH(l->arena, &c->words) = name->text;
 }
 
 static void note_words(struct promela_lower *l, const char *text, bool is_global) {
   embedded_note_names(l, text, is_global);
   note_random(l->ir.embedded, text);
   note_pan(l->ir.embedded, text);
-  note_library(l->ir.embedded, text);
-  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
+  note_input_file(l->ir.embedded, text);
+  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);) {
     l->has_unread_c |= embedded_is_pasted(&w);
+    list_word(l, &w);
+  }
 }
 
 /* Functions that would start threads or processes, or disturb the search's signals or control
@@ -144,6 +148,7 @@ static void note_text(struct promela_lower *l, const char *text, struct span spa
   note_features(l, text);
   embedded_read_headers(l, text, is_global, note_words);
   embedded_note_globals(l, text);
+  l->ir.embedded->has_other_words = l->has_unread_c;
 }
 
 void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
@@ -172,10 +177,12 @@ static void read_linked(struct promela_lower *l, const char *path) {
   struct arena *scratch = arena_open_nested(l->arena);
   const char *why = NULL;
   const struct source *file = source_read(scratch, path, &why);
-  if (file == NULL)
+  if (file == NULL) {
     diag_error(l->diag, (struct span){0}, "cannot read '%.200s' to link it: %s", path, why);
-  else
+  } else {
     note_pan(l->ir.embedded, file->text);
+    note_input_file(l->ir.embedded, file->text);
+  }
   l->ir.embedded->has_memory = l->has_unread_c = true;
   arena_close(scratch);
 }
@@ -212,6 +219,15 @@ void lower_note_links(struct promela_lower *l, const struct language_options *o)
   }
 }
 
+/* A macro may hide a call, and so may an expression that ends in a bracket. */
+static bool may_call(struct promela_lower *l, const char *text) {
+  for (struct embedded_word w = {.at = text}; text != NULL && embedded_next_word(&w);)
+    if ((!embedded_is_word(&w, "sizeof") && w.next[strspn(w.next, ")[]0123456789 ")] == '(') ||
+        embedded_name_of(l, &w)->is_replaced)
+      return true;
+  return false;
+}
+
 /* Of a c_state, only a Hidden one is declared at file scope. */
 void lower_note_c_globals(struct promela_lower *l) {
   note_text(l, l->c_options, (struct span){0}, true);
@@ -221,6 +237,14 @@ void lower_note_c_globals(struct promela_lower *l) {
                                                          : part->kind != PROMELA_C_TRACK;
     for (uint32_t k = 0; k < 3; k++)
       note_text(l, part->text[k], part->span, is_global && k == 0);
+  }
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
+    const struct promela_c_global *part = &l->model->c_globals.at[i];
+    if (part->kind == PROMELA_C_STATE)
+      l->ir.embedded->calls_at_start |= may_call(l, part->text[2]);
+    else if (part->kind == PROMELA_C_TRACK)
+      l->ir.embedded->calls_at_start |=
+          may_call(l, part->text[0]) || may_call(l, part->text[1]);
   }
 }
 

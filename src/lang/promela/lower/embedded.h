@@ -49,6 +49,7 @@ struct embedded_name {
   bool is_own;      /* C has a macro, or something at file scope that is not extern */
   bool is_static;   /* some declaration at file scope says so */
   bool is_external; /* some does not */
+  bool is_listed;   /* in ir_embedded.words */
   struct {
     uint32_t depth, time; /* time 0: none */
     bool is_parameter;    /* it ends with its statement, and not with its block */

@@ -301,11 +301,28 @@ static struct promela_variable *visible_variable(struct promela_parser *p,
   return (b == name->binding || promela_revised(p->model) ? b : name->binding)->variable;
 }
 
+/* The current proctype's only local of this name, or NULL. Under its old rules, Spin refuses a
+ * second declaration. */
+static struct promela_variable *only_local(const struct promela_parser *p, const char *name) {
+  struct promela_variable *found = NULL;
+  for (uint32_t i = 0; p->proctype != NULL && i < p->proctype->variables.n; i++) {
+    if (strcmp(p->proctype->variables.at[i]->name, name) != 0)
+      continue;
+    if (found != NULL)
+      return NULL;
+    found = p->proctype->variables.at[i];
+  }
+  return found;
+}
+
 struct promela_variable *promela_find_variable(struct promela_parser *p,
                                                struct promela_name *name,
                                                struct promela_position position) {
   if (name->binding != NULL)
     return visible_variable(p, name, position);
+  struct promela_variable *local = p->has_old_scopes ? only_local(p, name->text) : NULL;
+  if (local != NULL)
+    return local;
   const char *meaning = other_meaning(name);
   const bool reported =
       meaning != NULL

@@ -148,6 +148,7 @@ struct promela_parser {
   bool has_statements;                /* a statement has been parsed in this proctype */
   bool has_labels;                    /* likewise a label */
   bool in_formula, in_assertion;
+  bool has_old_scopes;                 /* spin -O: a local is also known after its block */
   bool is_command_line;                /* the text is a command-line condition */
   const struct promela_tokens *c_text; /* so far, while embedded C is read; else NULL */
   bool allow_struct; /* a whole struct is allowed: in messages and arguments */

@@ -120,26 +120,51 @@ static bool same_tokens(const struct promela_tokens *a, const struct promela_tok
   return same;
 }
 
-/* Warns once if the macro redefines a -D macro differently, even after an #undef. Of several -D
- * options with the same name, the last one counts. */
-static void warn_of_override(struct promela_preprocessor *pp,
-                             const struct promela_macro *macro) {
+/* The last -D with this name, as an index of the options. False if there is none, or if nothing
+ * needs to be said about overriding it. */
+static bool find_given(const struct promela_preprocessor *pp, const struct promela_token *name,
+                       uint32_t *index) {
   for (uint32_t i = pp->command_line == NULL ? 0 : pp->options.n_defines; i-- > 0;) {
     const struct promela_macro *given = pp->command_line[i];
-    if (given == NULL || strcmp(given->name, macro->name) != 0)
-      continue;
-    if (given->is_fixed || given->is_overridden ||
-        (given->is_function == macro->is_function &&
-         same_tokens(&given->parameters, &macro->parameters) &&
-         same_tokens(&given->body, &macro->body)))
-      return;
-    pp->command_line[i]->is_overridden = true;
-    diag_warning(pp->diag, macro->definition, "'%s' is redefined: this overrides -D %.100s",
-                 macro->name, pp->options.define[i]);
-    diag_hint(pp->diag, "for a default, put the definition between #ifndef %s and #endif",
-              macro->name);
-    return;
+    if (given != NULL && promela_token_is(name, given->name)) {
+      *index = i;
+      return !given->is_fixed && !given->is_overridden;
+    }
   }
+  return false;
+}
+
+void promela_pp_report_override(struct promela_preprocessor *pp, uint32_t index,
+                                struct span span, const char *how) {
+  pp->command_line[index]->is_overridden = true;
+  pp->failed |= pp->options.needs_defines;
+  diag_add(pp->diag, pp->options.needs_defines ? DIAG_ERROR : DIAG_WARNING, span,
+           "'%s' is %s: this overrides -D %.100s", pp->command_line[index]->name, how,
+           pp->options.define[index]);
+}
+
+/* Reports once that the macro redefines a -D macro differently, even after an #undef. */
+static void check_override(struct promela_preprocessor *pp, const struct promela_token *name,
+                           const struct promela_macro *macro) {
+  uint32_t i;
+  if (!find_given(pp, name, &i))
+    return;
+  struct promela_macro *given = pp->command_line[i];
+  given->removal = (struct span){0};
+  if (given->is_function == macro->is_function &&
+      same_tokens(&given->parameters, &macro->parameters) &&
+      same_tokens(&given->body, &macro->body))
+    return;
+  promela_pp_report_override(pp, i, macro->definition, "redefined");
+  diag_hint(pp->diag, "for a default, put the definition between #ifndef %s and #endif",
+            macro->name);
+}
+
+static void read_undef(struct promela_preprocessor *pp, const struct promela_token *name) {
+  uint32_t i;
+  if (find_given(pp, name, &i) && !pp->command_line[i]->is_used)
+    pp->command_line[i]->removal = name->position.span;
+  promela_pp_undefine(pp, name);
 }
 
 void promela_pp_read_define(struct promela_preprocessor *pp, const struct promela_token *at,
@@ -158,7 +183,7 @@ void promela_pp_read_define(struct promela_preprocessor *pp, const struct promel
   for (; i < n; i++)
     *ARENA_PUSH(pp->arena, &macro->body) = at[i];
   if (check_body(pp, macro)) {
-    warn_of_override(pp, macro);
+    check_override(pp, &at[0], macro);
     promela_pp_undefine(pp, &at[0]);
     promela_pp_define(pp, macro);
     if (pp->options.defined != NULL)
@@ -368,7 +393,7 @@ static void do_other(struct promela_preprocessor *pp, const struct promela_token
     if (line->n == 0 || line->at[0].kind != PROMELA_T_NAME)
       promela_pp_fail(pp, where, "expected the name of a macro");
     else
-      promela_pp_undefine(pp, &line->at[0]);
+      read_undef(pp, &line->at[0]);
   } else if (promela_token_is(word, "include")) {
     read_include(pp, line, where);
   } else if (promela_token_is(word, "error")) {

@@ -145,11 +145,10 @@ static void add_input_buffer(struct promela_preprocessor *pp, struct promela_tok
   }
 }
 
-/* True if the command line defines the macro that switches off semicolons at line ends. As a
- * macro, the choice is part of a model's hash and of its trails. */
-static bool joins_lines(struct promela_preprocessor *pp) {
-  static const char name[] = "__EXPLICIT_SEMICOLONS__";
-  return promela_pp_find(pp, name, sizeof name - 1) != NULL;
+/* True if the command line defines this macro, which selects an older rule of the language. As
+ * a macro, the choice is part of a model's hash and of its trails. */
+static bool has_switch(struct promela_preprocessor *pp, const char *name) {
+  return promela_pp_find(pp, name, (uint32_t)strlen(name)) != NULL;
 }
 
 static bool preprocess(struct promela_preprocessor *pp, const struct source *source,
@@ -166,7 +165,9 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
   }
   /* From here on, a #define that overrides one of them gets a warning. */
   pp->command_line = given;
-  const bool joins = joins_lines(pp);
+  const bool joins = has_switch(pp, "__EXPLICIT_SEMICOLONS__");
+  if (has_switch(pp, "__OLD_SCOPES__") && options.has_old_scopes != NULL)
+    *options.has_old_scopes = true;
   promela_pp_enter(pp, source);
   while (!pp->failed) {
     struct promela_token token = promela_pp_next(pp);
@@ -183,8 +184,13 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
     if (token.kind != PROMELA_T_END)
       continue;
     mark_later_uses(pp);
-    for (uint32_t i = 0; i < options.n_defines; i++)
+    for (uint32_t i = 0; i < options.n_defines; i++) {
       warn_of_unused(pp, given[i], out);
+      if (given[i] != NULL && given[i]->removal.source != NULL) {
+        promela_pp_report_override(pp, i, given[i]->removal, "undefined before its first use");
+        diag_hint(pp->diag, "leave out the #undef");
+      }
+    }
     if (options.macros != NULL)
       *options.macros = promela_pp_definitions(pp);
     return !pp->failed;

@@ -18,8 +18,9 @@ struct promela_macro {
   bool is_function, is_variadic, is_busy; /* busy: being expanded */
   bool is_used;                           /* the text has referred to it */
   bool is_fixed;                          /* see promela_pp_options */
-  bool is_undefined;  /* by #undef; it stays in the table until it is replaced */
-  bool is_overridden; /* a -D macro that the text has redefined differently */
+  bool is_undefined;   /* by #undef; it stays in the table until it is replaced */
+  bool is_overridden;  /* a -D macro that the text has redefined differently */
+  struct span removal; /* the #undef that has left this -D without effect, if there is one */
   struct promela_tokens parameters, body;
 };
 
@@ -135,6 +136,9 @@ bool promela_pp_enter(struct promela_preprocessor *, const struct source *);
 /* Defines a macro from the tokens that follow #define. */
 void promela_pp_read_define(struct promela_preprocessor *, const struct promela_token *,
                             uint32_t n, struct span where);
+/* Reports that the text overrides this -D, as an error if the options need it. */
+void promela_pp_report_override(struct promela_preprocessor *, uint32_t index, struct span,
+                                const char *how);
 
 /* ---- condition.c ---- */
 

@@ -225,7 +225,9 @@ struct promela_pp_options {  /* what the command line adds to the text */
   const char *const *folder;            /* directories of -I */
   const struct source *const *appended; /* files read after the model */
   uint32_t n_folders, n_appended;
-  bool reads_input; /* `chan STDIN` gets a buffer, which the simulator fills */
+  bool *has_old_scopes; /* is set if the command line asks for those; or NULL */
+  bool needs_defines;   /* as in struct language_options */
+  bool reads_input;     /* `chan STDIN` gets a buffer, which the simulator fills */
   void (*defined)(void *context, const struct promela_macro *); /* or NULL */
   void *context;
   struct arena *origins; /* for those of the tokens (origin.h); NULL: they are not kept */
