@@ -260,6 +260,10 @@ static void test_machine(void **state) {
   put_file(root, "/sys/fs/cgroup/memory/memory.stat",
            "active_file 7\ntotal_inactive_file 50000\ntotal_active_file 450000\n");
   assert_int_equal(machine_free_memory(root), 400000);
+  /* The limit is that of a parent which the container does not see. */
+  put_file(root, "/sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
+  put_file(root, "/sys/fs/cgroup/memory/memory.stat", "hierarchical_memory_limit 900000\n");
+  assert_int_equal(machine_free_memory(root), 300000);
   put_file(root, "/proc/self/cgroup", "garbage\n:\n7:memory\n0::\n");
   assert_int_equal(machine_free_memory(root), 8000 * 1024);
   remove_tree(root);

@@ -3,7 +3,8 @@
  * A control group's usage includes file pages that the kernel drops under memory pressure. They
  * are subtracted, active or not, as for MemAvailable. Groups are nested and each
  * level may have a limit, so every level up to the root is read. A missing file means no limit,
- * since a container often sees only some of them.
+ * since a container often sees only some of them. In version 1, memory.stat also has the
+ * lowest limit of the levels that it does not see.
  */
 #include "base/machine.h"
 
@@ -19,9 +20,10 @@
 
 struct group_files { /* the files that describe a resource in one version of control groups */
   const char *mount, *limit, *usage;
-  const char *cache[2]; /* keys of memory.stat */
-  const char *throttle; /* a second limit, above which the group is slowed down; or NULL */
-  const char *period;   /* of a CPU quota; NULL: it follows the quota in the same file */
+  const char *cache[2];  /* keys of memory.stat */
+  const char *inherited; /* the key there for the lowest limit of all levels, or NULL */
+  const char *throttle;  /* a second limit, above which the group is slowed down; or NULL */
+  const char *period;    /* of a CPU quota; NULL: it follows the quota in the same file */
 };
 
 struct resource {
@@ -64,13 +66,17 @@ static bool group_number(const char *folder, const char *name, const char *key,
 }
 
 static uint64_t group_level_free(const char *folder, const struct group_files *files) {
-  uint64_t limit = UINT64_MAX, throttle = UINT64_MAX, usage = 0, cache[2] = {0};
+  uint64_t limit = UINT64_MAX, throttle = UINT64_MAX, inherited = UINT64_MAX;
+  uint64_t usage = 0, cache[2] = {0};
   group_number(folder, files->limit, "", &limit);
   if (files->throttle != NULL)
     group_number(folder, files->throttle, "", &throttle);
-  limit = smaller(limit, throttle);
-  if (limit == UINT64_MAX || !group_number(folder, files->usage, "", &usage))
+  if (files->inherited != NULL)
+    group_number(folder, "memory.stat", files->inherited, &inherited);
+  limit = smaller(limit, smaller(throttle, inherited));
+  if (limit == UINT64_MAX)
     return UINT64_MAX;
+  group_number(folder, files->usage, "", &usage);
   for (int i = 0; i < 2; i++)
     group_number(folder, "memory.stat", files->cache[i], &cache[i]);
   return left(limit, left(usage, cache[0] + cache[1]));
@@ -97,7 +103,8 @@ static const struct resource group_memory = {
     {.mount = "/sys/fs/cgroup/memory",
      .limit = "memory.limit_in_bytes",
      .usage = "memory.usage_in_bytes",
-     .cache = {"total_inactive_file", "total_active_file"}},
+     .cache = {"total_inactive_file", "total_active_file"},
+     .inherited = "hierarchical_memory_limit"},
     {.mount = "/sys/fs/cgroup",
      .limit = "memory.max",
      .usage = "memory.current",
