@@ -4,6 +4,7 @@
 #include "base/clean.h"
 #include "base/clock.h"
 #include "base/guard.h"
+#include "base/staged.h"
 #include "base/system/system.h"
 #include "base/text.h"
 
@@ -16,13 +17,22 @@
 
 enum { BLOCK_BYTES = 1 << 16, MAX_LINE_BYTES = 16 << 20, POLL_MS = 100 };
 
+int input_open_file(const char *path, int flags) {
+  const int file = open(path, O_RDONLY | O_CLOEXEC | flags), error = errno;
+  if (file >= 0 || (error != ENXIO && error != EACCES))
+    return file;
+  const int own = staged_descriptor(path);
+  errno = error;
+  return own < 0 ? -1 : fcntl(own, F_DUPFD_CLOEXEC, 0);
+}
+
 const char *input_open(struct input *in, const char *path) {
   /* Without O_NONBLOCK, opening a pipe that has no writer would block. */
-  const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
+  const int flags = O_NONBLOCK | O_NOCTTY;
   struct stat status;
   in->ignores_stop = false;
   in->is_standard = strcmp(path, "-") == 0;
-  in->file = in->is_standard ? STDIN_FILENO : open(path, flags);
+  in->file = in->is_standard ? STDIN_FILENO : input_open_file(path, flags);
   if (in->file < 0 || fstat(in->file, &status) != 0)
     return strerror(errno);
   in->is_regular = S_ISREG(status.st_mode);
@@ -31,7 +41,7 @@ const char *input_open(struct input *in, const char *path) {
   in->size = (uint64_t)status.st_size;
   if (S_ISDIR(status.st_mode))
     return "it is a directory";
-  return S_ISBLK(status.st_mode) || S_ISSOCK(status.st_mode) ? "it is not a text file" : NULL;
+  return S_ISBLK(status.st_mode) ? "it is not a text file" : NULL;
 }
 
 void input_close(const struct input *in) {

@@ -1,4 +1,4 @@
-/* input.h - reads a file, a pipe or a terminal, in a way that a request to stop can end.
+/* input.h - reads a file, a pipe, a socket or a terminal, until a request to stop.
  *
  * The functions return why they failed, or NULL. Copy that text before the next call.
  */
@@ -13,6 +13,10 @@ struct input {
   bool ignores_stop; /* the caller may set it after input_open() */
   uint64_t device, inode, size;
 };
+
+/* As open() for reading, with further flags. A path such as /dev/stdin may also stand for a
+ * socket or another user's pipe, which Linux does not open again. */
+int input_open_file(const char *path, int flags);
 
 /* "-" is standard input. It must be closed even after a failure. */
 const char *input_open(struct input *, const char *path);

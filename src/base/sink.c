@@ -10,6 +10,7 @@
  */
 #include "base/sink.h"
 
+#include "base/input.h"
 #include "base/staged.h"
 
 #include <assert.h>
@@ -193,7 +194,7 @@ bool sink_create(struct sink *sink, const char *path, uint32_t format) {
 bool sink_read(struct sink *sink, const char *path, uint32_t oldest, uint32_t *format) {
   struct header header = {0};
   begin(sink, path, READS);
-  sink->file = open(path, O_RDONLY | O_CLOEXEC);
+  sink->file = input_open_file(path, 0);
   if (sink->file < 0) {
     fail(sink, "%.300s cannot be read: %s", path, strerror(errno));
     return false;

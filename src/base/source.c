@@ -7,6 +7,7 @@
 
 #include "base/clean.h"
 #include "base/input.h"
+#include "base/pipes.h"
 #include "base/utf8.h"
 
 #include <stdio.h>
@@ -136,8 +137,9 @@ struct source *source_read_as(struct arena *arena, const char *path, bool exact,
   struct input in;
   struct clean_text t = {0};
   *why = input_open(&in, path);
+  const bool is_pipe = *why == NULL && (standard || !in.is_regular);
   if (*why == NULL)
-    *why = read_all(arena, &in, &t);
+    *why = is_pipe ? pipes_read(arena, &in, &t, read_all) : read_all(arena, &in, &t);
   input_close(&in);
   if (*why != NULL) {
     *why = arena_printf(arena, "%s", *why);
@@ -146,9 +148,8 @@ struct source *source_read_as(struct arena *arena, const char *path, bool exact,
   if (exact)
     return add_read(arena, make_exact(arena, name, t.at, t.length, &in));
   const struct source *uncleaned =
-      standard || !in.is_regular
-          ? make_exact(arena, name, arena_text(arena, t.at, t.length), t.length, &in)
-          : NULL;
+      is_pipe ? make_exact(arena, name, arena_text(arena, t.at, t.length), t.length, &in)
+              : NULL;
   struct source *source = make_clean(arena, name, t, why);
   if (source == NULL)
     return NULL;

@@ -8,6 +8,7 @@
 #include "options/spin_words.h"
 
 #include "base/exit_status.h"
+#include "base/pipes.h"
 #include "base/system/system.h"
 #include "base/terminal.h"
 #include "report/format/outfile.h"
@@ -131,6 +132,8 @@ int main(int argc, char **argv) {
       spin_words_take(&options, argc, argv) || options_parse(&options, argc, argv, buffer);
   fit_terminal(&options);
   options.messages = stderr;
+  if (!SYSTEM_IS_BROWSER && options.command != COMMAND_LSP && options.command != COMMAND_DAP)
+    pipes_keep_copies();
   const bool may_use_mpi = options_entry(OPTION_MPI)->commands >> options.command & 1;
   if (may_use_mpi && options.value[OPTION_MPI].given && !options.wants_help) {
     run_with_mpi(&options);

@@ -73,7 +73,6 @@ def check_what_is_for_one_model(t):
     files(t)
     for option in ("--trail", "--checkpoint", "--resume", "--queries"):
         t.error("check", "round.dve", "wrong.pml", option, "file", says=f"{option} applies to a single model")
-    t.error("check", "round.dve", "-", says="standard input cannot be one of several models")
     t.error("check", "round.dve", "wrong.pml", "--json", "wrong.pml", says="--json names the model itself")
     t.error("check", "all", "--json", "all/a.pml", says="--json names the model all/a.pml itself")
     assert (t.folder / "all" / "a.pml").read_text() == WRONG

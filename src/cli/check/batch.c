@@ -433,7 +433,7 @@ static int open_report(const struct batch *s, const struct report *report,
   if (path == NULL)
     return 0;
   for (uint32_t i = 0; i < s->paths.n; i++)
-    if (source_same_file(path, s->paths.at[i]))
+    if (strcmp(path, "-") != 0 && source_same_file(path, s->paths.at[i]))
       return fail_with(EXIT_INVALID, "--%s names the model %s itself", name, path);
   if (target_refused(&target, NULL, why))
     return fail_with(EXIT_INVALID, "%s", why);
@@ -586,11 +586,8 @@ static int find_models(struct batch *s) {
   for (uint32_t i = 0; i < s->o->n_operands || i == 0; i++) {
     const char *path = s->o->n_operands == 0 ? "." : options_operand(s->o, i);
     const uint32_t before = s->paths.n;
-    if (strcmp(path, "-") == 0)
-      return fail_with(EXIT_INVALID, "standard input cannot be %s: name a file",
-                       batch_is_test(s)       ? "tested"
-                       : s->o->n_operands > 1 ? "one of several models"
-                                              : "read for each size");
+    if (strcmp(path, "-") == 0 && s->o->value[OPTION_MPI].given)
+      return fail_with(EXIT_INVALID, "standard input cannot be read under --mpi: name a file");
     if (!is_folder(path))
       *ARENA_PUSH(s->arena, &s->paths) = path;
     else if (!folder_models(s->arena, path, &s->paths))

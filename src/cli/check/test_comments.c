@@ -141,7 +141,8 @@ static struct options *parse(struct arena *arena, const char *program, struct wo
   add_word(arena, &all, "check");
   for (uint32_t i = 0; i < words.n; i++)
     add_word(arena, &all, words.at[i]);
-  add_word(arena, &all, *path == '-' ? arena_printf(arena, "./%s", path) : path);
+  add_word(arena, &all,
+           *path == '-' && path[1] != '\0' ? arena_printf(arena, "./%s", path) : path);
   options_parse(o, (int)all.n, all.at, ARENA_ARRAY(arena, all.n + 1, struct option_given));
   return o;
 }

@@ -319,8 +319,7 @@ static void prepare_large_search(struct cover *c) {
     fputs("note: the rest needs a large search; --time or an interrupt ends it, and keeps "
           "the runs\n",
           r->o->messages);
-  const bool can_reread = r->loaded.source->uncleaned == NULL;
-  if (!c->by_lines && can_reread && !r->o->value[OPTION_NO_REDUCE].given)
+  if (!c->by_lines && !r->o->value[OPTION_NO_REDUCE].given)
     check_for_unreachable(c);
 }
 
