@@ -32,6 +32,7 @@ none = dependency('', required: false)
 xxhash = is_browser ? none : dependency('libxxhash')
 gmp = is_browser ? none : dependency('gmp')
 jansson = is_browser ? none : dependency('jansson', version: '>=2.14')
+pcre2 = is_browser ? none : dependency('libpcre2-8') # for the commands; libcairn does not use it
 threads = is_browser ? none : dependency('threads')
 dl = is_browser ? none : cc.find_library('dl', required: false)
 math = is_browser ? none : cc.find_library('m', required: false)
@@ -78,13 +79,13 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
 
 # The program of `make dist`: the same objects, with static libraries. Linking the layers would add the shared ones.
 static_libraries = []
-foreach name, shared : {'xxhash': xxhash, 'gmp': gmp, 'jansson': jansson}
+foreach name, shared : {'xxhash': xxhash, 'gmp': gmp, 'jansson': jansson, 'pcre2-8': pcre2}
   found = cc.find_library(name, static: true, required: false,
     dirs: '/' / shared.get_variable(pkgconfig: 'libdir', default_value: 'usr/lib'))
   static_libraries += found.found() ? [found] : []
 endforeach
 standalone = []
-if static_libraries.length() == 3
+if static_libraries.length() == 4
   objects = []
   foreach part : [cairn] + program_parts
     objects += part.extract_all_objects(recursive: true)

@@ -1,10 +1,11 @@
-# These commands need child processes, a compiler, Jansson or the files of a real program.
+# These commands need child processes, a compiler, Jansson, PCRE2 or the files of a real program.
 installed_only = is_browser ? files('browser.c') : files(
   'bench.c',
-  'conform/bindings.c', 'conform/conform.c', 'conform/cuts.c', 'conform/fields.c', 'conform/log.c', 'conform/match.c',
-  'conform/mismatch.c', 'conform/report.c', 'conform/spool.c', 'conform/stretches.c',
+  'conform/bindings.c', 'conform/conform.c', 'conform/cuts.c', 'conform/decide.c', 'conform/fields.c',
+  'conform/keys.c', 'conform/log.c', 'conform/match.c', 'conform/mismatch.c', 'conform/only.c', 'conform/reading.c',
+  'conform/report.c', 'conform/split.c', 'conform/spool.c', 'conform/stretches.c', 'conform/summary.c',
   'cover/choice.c', 'cover/collect.c', 'cover/cover.c', 'cover/files.c', 'cover/goals.c',
-  'runs/invariants.c', 'runs/lines.c', 'runs/runs.c', 'runs/search.c',
+  'runs/invariants.c', 'runs/lines.c', 'runs/patterns.c', 'runs/runs.c', 'runs/search.c',
   'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/includers.c', 'editor/lsp.c',
   'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
   'editor/workspace.c',
@@ -26,7 +27,8 @@ cli_lib = static_library('cli', installed_only, files(
   'info/info.c',
   'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
   'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',
-), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)
+), include_directories: include, c_args: [version_flag] + traced, dependencies: external + [pcre2],
+  override_options: cold)
 
 # Not in bin, where it would shadow Spin: users put this directory on their PATH.
 install_symlink('spin', pointing_to: '../../../bin/cairn', install_dir: 'lib/cairn/bin')

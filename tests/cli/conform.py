@@ -72,7 +72,7 @@ def check_bad_input(t):
     words = ["conform", t.file("m.pml", LOCK), t.file("a.log", LOG)]
     t.error(*words, "--only", "nothing", says="leave none of its lines")
     t.error(*words, "--only", "(", says="is no regular expression")
-    t.error(*words, "--ignore", r"\d+", says="[0-9]")
+    t.error(*words, "--ignore", r"\d+(", says="is no regular expression")
     t.error(*words, "--trail", "a.log", "--force", says="names the log itself")
     t.error(*words, "-", "-", says="standard input")
     t.error(*words[:2], t.file("blank.log", "\n \n"), says="the log is empty")

@@ -62,7 +62,7 @@ def check_bad_fields(t):
     assert "no record has the field {typo}" in t.error(*words, "--fields", "{typo}", says="leave none").stderr
     assert "a.log:2 is not checked: the log is cut off" in t.run(*words, "--fields", "{e}").stderr
     for log, says in [('{"e": "enter 1"}\n{"e": "lea\n', "a.log:2 is no JSON record"), ("enter 1\n", "no line is a"),
-                      ('{\n "e": "enter 1"\n}\n', "a.log:1 is no JSON record"), ('[{"e": "enter 1"}]', "no line is a"),
+                      ('{\n "e": "enter 1"\n}\n', "a.log:1 is no JSON record"), ('[{"e": "enter 1"}]', "is no JSON"),
                       ('{"e": "enter 1"} {"e": "enter 0"}\n', "a.log:1 is no JSON record")]:
         t.error(*words[:2], t.file("a.log", log), "--fields", "{e}", says=says)
 
@@ -85,7 +85,7 @@ def check_escapes_that_are_no_text(t):
 
 
 def check_only_may_leave_no_line_of_the_model(t):
-    words = ["conform", t.file("m.pml", LOCK), t.file("a.log", "enter #7\n"), "--bind", "#[0-9]+"]
+    words = ["conform", t.file("m.pml", LOCK), t.file("a.log", "enter #7\n")]
     assert "--only also selects the model's lines" in t.run(*words, "--only", "#", status=1).stderr
 
 

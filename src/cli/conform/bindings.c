@@ -19,26 +19,28 @@ struct node {
 
 struct bindings {
   struct arena *arena;
-  const struct line_patterns *expressions;
+  const struct patterns *expressions;
   struct line_set matches, numbers; /* each after the index of its expression and a blank */
   struct {
     struct node *at; /* the first is the empty trie */
     uint32_t n, capacity;
   } nodes;
   struct hash_table table; /* of the others */
-  struct text text, name;
+  struct text pattern, text, name;
 };
 
 static void close_bindings(void *bindings) {
   struct bindings *b = bindings;
+  text_free(&b->pattern);
   text_free(&b->text);
   text_free(&b->name);
 }
 
-struct bindings *bindings_open(struct arena *arena, const struct line_patterns *expressions) {
+struct bindings *bindings_open(struct arena *arena, const struct patterns *expressions) {
   struct bindings *b = ARENA_NEW(arena, struct bindings);
   b->arena = arena;
   b->expressions = expressions;
+  text_init(&b->pattern, arena_budget(arena), BUDGET_OTHER);
   text_init(&b->text, arena_budget(arena), BUDGET_OTHER);
   text_init(&b->name, arena_budget(arena), BUDGET_OTHER);
   arena_at_close(arena, close_bindings, b);
@@ -126,18 +128,18 @@ static bool assign(struct bindings *b, uint32_t *binding, uint32_t match, const 
 
 /* ---- patterns ---- */
 
-/* The leftmost match from `at` on, and of those the longest. Returns its expression, or
+/* The leftmost match from an offset on, and of those the longest. Returns its expression, or
  * TS_NONE.
  */
-static uint32_t find_match(const struct bindings *b, const char *at, int flags,
-                           regmatch_t *best) {
+static uint32_t find_match(const struct bindings *b, const char *line, size_t from,
+                           struct pattern_match *best) {
   uint32_t found = TS_NONE;
   for (uint32_t i = 0; i < b->expressions->n; i++) {
-    regmatch_t m;
-    if (regexec(&b->expressions->at[i], at, 1, &m, flags) != 0 || m.rm_so == m.rm_eo)
+    struct pattern_match m;
+    if (!pattern_find(b->expressions->at[i], line, from, &m))
       continue;
-    if (found == TS_NONE || m.rm_so < best->rm_so ||
-        (m.rm_so == best->rm_so && m.rm_eo > best->rm_eo)) {
+    if (found == TS_NONE || m.begin < best->begin ||
+        (m.begin == best->begin && m.end > best->end)) {
       *best = m;
       found = i;
     }
@@ -147,24 +149,25 @@ static uint32_t find_match(const struct bindings *b, const char *at, int flags,
 
 bool bindings_mark(struct bindings *b, const char *line, const char **text) {
   uint32_t match = TS_NONE;
-  b->text.length = 0;
+  size_t from = 0;
+  b->pattern.length = 0;
   for (;;) {
-    regmatch_t m = {0};
-    const uint32_t expression = find_match(b, line, match == TS_NONE ? 0 : REG_NOTBOL, &m);
+    struct pattern_match m = {0};
+    const uint32_t expression = find_match(b, line, from, &m);
     if (match != TS_NONE &&
-        (isdigit((unsigned char)*line) || (expression != TS_NONE && m.rm_so == 0))) {
+        (isdigit((unsigned char)line[from]) || (expression != TS_NONE && m.begin == from))) {
       *text = bindings_text(b, match);
       return false;
     }
     if (expression == TS_NONE)
       break;
-    match = intern(b, &b->matches, expression, line + m.rm_so, (size_t)(m.rm_eo - m.rm_so));
-    text_add(&b->text, line, (size_t)m.rm_so);
-    text_printf(&b->text, "\n%u\n", match);
-    line += m.rm_eo;
+    match = intern(b, &b->matches, expression, line + m.begin, m.end - m.begin);
+    text_add(&b->pattern, line + from, m.begin - from);
+    text_printf(&b->pattern, "\n%u\n", match);
+    from = m.end;
   }
-  text_puts(&b->text, line);
-  *text = finished(b, &b->text);
+  text_puts(&b->pattern, line + from);
+  *text = finished(b, &b->pattern);
   return true;
 }
 

@@ -12,10 +12,10 @@
 enum { BINDING_EMPTY = 0 };
 
 /* It is closed with the arena. Each expression has numbers of its own. */
-struct bindings *bindings_open(struct arena *, const struct line_patterns *);
+struct bindings *bindings_open(struct arena *, const struct patterns *);
 
 /* Sets *text to the pattern of a line. False if a digit or a match follows a match, so that the
- * end of its number would be unknown; *text is then that match. Valid until the next text. */
+ * end of its number would be unknown; *text is then that match. Valid until the next call. */
 bool bindings_mark(struct bindings *, const char *line, const char **text);
 
 /* True if a line of the model, or its beginning, can be the pattern. For a whole line, this
@@ -24,7 +24,7 @@ bool bindings_match(struct bindings *, uint32_t *binding, const char *pattern, c
                     bool is_whole);
 
 /* The pattern with the numbers of a binding. An unbound match becomes `other`, or if that is
- * NULL its own text. Valid until the next text. */
+ * NULL its own text. Valid until the next call. */
 const char *bindings_expand(struct bindings *, uint32_t binding, const char *pattern,
                             const char *other);
 

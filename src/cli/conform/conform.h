@@ -11,6 +11,7 @@
 
 #include "cli/conform/cuts.h"
 #include "cli/conform/fields.h"
+#include "cli/conform/keys.h"
 #include "cli/runs/runs.h"
 
 #include "ts/describe/explain.h"
@@ -23,7 +24,8 @@ enum conform_verdict {
   CONFORM_INCONCLUSIVE,
   CONFORM_VIOLATED, /* every run that prints the log has a fault */
   CONFORM_MISMATCH,
-  CONFORM_REJECTED /* the log cannot be used */
+  CONFORM_REJECTED, /* the log cannot be used */
+  CONFORM_VERDICTS
 };
 
 enum { CONFORM_LISTED = 8 }; /* alternatives, and obstacles */
@@ -48,6 +50,7 @@ struct obstacle {
 struct next_line {
   const char *log;
   uint32_t number;             /* 0: no line of the file counts */
+  uint32_t previous;           /* the number of the last explained line, or 0 */
   const char *text, *compared; /* as in the file, and after --fields and --ignore */
   bool is_explained;
   bool may_be_cut; /* it lacks its newline, and the model can print a line that begins so */
@@ -57,12 +60,28 @@ struct bound_match {
   const char *text, *number;
 };
 
+struct failed_key { /* one that does not conform, or is not known to */
+  const char *name;
+  enum conform_verdict verdict;
+  uint32_t line; /* that the verdict names, or 0 */
+};
+
 /* Its texts are in the model's arena. */
 struct conformance {
   const char *log; /* the names of its files */
   bool is_merged;  /* there are several */
   enum conform_verdict verdict;
   const char *message;
+  bool is_error;             /* the message was printed as an error */
+  bool selects_in_log_alone; /* --only was not applied to the model's lines */
+  const char *key; /* of --split, to which the message and the details belong; or NULL */
+  struct {
+    uint32_t n, n_checked;
+    struct {
+      struct failed_key *at;
+      uint32_t n, capacity;
+    } failed;
+  } keys;
   uint32_t n_lines, n_skipped; /* that count, and the others that are not blank */
   uint32_t n_explained;
   struct next_line *next; /* by file; none if it conforms, or was not searched */
@@ -70,6 +89,7 @@ struct conformance {
   uint32_t n_next, n_bound;
   const char *error; /* a model error that ends a run there, or NULL */
   uint64_t visited;
+  double seconds;
   struct alternative alternative[CONFORM_LISTED]; /* nearest first */
   struct obstacle obstacle[CONFORM_LISTED];
   uint32_t n_alternatives, n_obstacles;
@@ -81,15 +101,33 @@ struct conformance {
 /* How the lines of all logs are read. */
 struct log_format {
   struct fields *fields; /* or NULL */
-  struct line_patterns bound;
+  struct pattern *key;   /* of --split, unless that has a template; or NULL */
+  struct patterns bound;
+};
+
+struct log_place {
+  uint32_t file, number;
 };
 
 struct log_check {
   struct runs *runs;
   struct arena *arena; /* closed after this log */
   const struct log_format *format;
+  uint32_t number; /* of the log, from 1, and of the operand that names its first file */
+  enum conform_verdict least_shown; /* lower verdicts get no explanation, trail or note */
   struct log_file *file;
   uint32_t n_files;
+  struct keys *keys; /* NULL without --split */
+  bool is_cut_off;   /* a last record was left out */
+  /* --only selects some line by text that --ignore removes, or that --bind replaces. */
+  bool only_needs_ignored, only_needs_bound;
+  struct {
+    struct dropped_line { /* by --only */
+      struct log_place place;
+      uint64_t hash;
+    } * at;
+    uint32_t n, capacity;
+  } dropped;
   struct bindings *bindings;
   struct cuts *cuts; /* the chosen one has `furthest` lines */
   int32_t n;         /* lines that count, in all files */
@@ -129,8 +167,9 @@ static inline const char *log_name(const char *path) {
   return strcmp(path, "-") == 0 ? "<stdin>" : path;
 }
 
-/* log.c: reads the lines that count, from this operand on. False after a message. */
-bool log_read(struct log_check *, uint32_t first);
+/* log.c: replaces the line's text by its pattern (bindings.h). False after a message. */
+bool log_bind_line(struct log_check *, const struct log_file *, struct log_line *);
+void log_add_line(struct log_check *, struct log_file *, struct log_line, bool lacks_newline);
 /* Prints a message of this kind, "warning" or "note". */
 void log_warn(const struct runs *, const char *kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -155,8 +194,34 @@ void match_log(struct log_check *);
  * to the state that shows them best. False if a limit has prevented that. */
 bool mismatch_explain(struct log_check *);
 
+/* only.c: match_log(), with --only applied to the model's lines if it fits them. */
+void only_match_log(struct log_check *);
+/* Records a line that --only has dropped, if that is wanted. It destroys the line. */
+bool only_wants_dropped(const struct log_check *);
+void only_note_dropped(struct log_check *, struct log_place, const char *key, char *line);
+
+/* reading.c: reads the lines that count. False after a message. */
+bool log_read(struct log_check *);
+
+/* decide.c: checks the lines that were read, and writes the trail. */
+void log_decide(struct log_check *);
+/* Gives the check an arena for the time of `work`. A jump to the guard ends only that. */
+void log_guarded(struct log_check *, void (*work)(struct log_check *, void *), void *context);
+
+/* split.c: log_decide() for each key. */
+void split_check(struct log_check *);
+
 /* report.c */
+const char *conformance_word(enum conform_verdict);
+/* Prints "3 logs: 2 passed, 1 failed", without a newline. */
+void conformance_print_counts(const char *noun, uint32_t n,
+                              const uint32_t count[CONFORM_VERDICTS]);
 void conformance_print(const struct runs *, const struct conformance *);
 void conformance_write(const struct conformance *, struct json *);
+
+/* summary.c */
+void summary_print(const struct conformance *, uint32_t n);
+/* For junit_write_claims(), in the model's arena. */
+struct outcome *summary_tests(const struct runs *, const struct conformance *, uint32_t n);
 
 #endif

@@ -25,7 +25,8 @@ struct fields {
     struct template *at;
     uint32_t n, capacity;
   } templates;
-  struct text quoted, line;
+  struct template of_key; /* empty unless --split has one */
+  struct text closed, quoted, line, key;
   json_error_t error;
   bool has_record;
 };
@@ -33,7 +34,7 @@ struct fields {
 /* ---- templates ---- */
 
 /* template := (character | "{{" | "}}" | "{" path "}")*, with at least one path */
-static bool parse(struct loaded *l, const char *text, struct template *t) {
+static bool parse(struct loaded *l, enum option option, const char *text, struct template *t) {
   char *literal = arena_alloc(l->arena, strlen(text) + 1);
   char *to = literal;
   for (const char *c = text; *c != '\0';) {
@@ -50,22 +51,31 @@ static bool parse(struct loaded *l, const char *text, struct template *t) {
       c += n + 2;
     } else {
       return loaded_fail(l, EXIT_INVALID,
-                         "--fields '%.200s': the brace in column %zu encloses no key; write "
+                         "--%s '%.200s': the brace in column %zu encloses no key; write "
                          "{KEY} for a field, and {{ or }} for a brace",
-                         text, (size_t)(c - text) + 1);
+                         options_entry(option)->name, text, (size_t)(c - text) + 1);
     }
   }
   *ARENA_PUSH(l->arena, t) = (struct piece){.literal = literal};
   return t->n > 1 ||
          loaded_fail(l, EXIT_INVALID,
-                     "--fields '%.200s' has no field; put each key in braces, as in {event}",
-                     text);
+                     "--%s '%.200s' has no field; put each key in braces, as in {event}",
+                     options_entry(option)->name, text);
+}
+
+/* In a regular expression, a brace begins a count, follows an escape or is within brackets. */
+bool fields_have_key(const struct options *o) {
+  const struct option_value *split = &o->value[OPTION_SPLIT_LOG];
+  const char *brace = split->given ? strpbrk(split->text, "{\\") : NULL;
+  return brace != NULL && *brace == '{' && strchr("0123456789,\"]}", brace[1]) == NULL;
 }
 
 static void close_fields(void *fields) {
   struct fields *f = fields;
   text_free(&f->quoted);
+  text_free(&f->closed);
   text_free(&f->line);
+  text_free(&f->key);
 }
 
 struct fields *fields_open(struct loaded *l) {
@@ -73,11 +83,16 @@ struct fields *fields_open(struct loaded *l) {
   uint32_t cursor = 0;
   f->arena = l->arena;
   text_init(&f->quoted, l->budget, BUDGET_OTHER);
+  text_init(&f->closed, l->budget, BUDGET_OTHER);
   text_init(&f->line, l->budget, BUDGET_OTHER);
+  text_init(&f->key, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_fields, f);
   for (const char *text; (text = options_next(l->o, OPTION_FIELDS, &cursor)) != NULL;)
-    if (!parse(l, text, ARENA_PUSH(l->arena, &f->templates)))
+    if (!parse(l, OPTION_FIELDS, text, ARENA_PUSH(l->arena, &f->templates)))
       return NULL;
+  if (fields_have_key(l->o) &&
+      !parse(l, OPTION_SPLIT_LOG, l->o->value[OPTION_SPLIT_LOG].text, &f->of_key))
+    return NULL;
   return f;
 }
 
@@ -92,8 +107,38 @@ const char *fields_missing(const struct fields *f, uint32_t i) {
 
 /* ---- records ---- */
 
-bool fields_is_record(const char *line) {
-  return line[strspn(line, " \t")] == '{';
+/* True if the text has a key with which a path of the template begins. */
+static bool mentions(const struct template *t, const char *text) {
+  for (const char *quote = text; (quote = strchr(quote, '"')) != NULL; quote++)
+    for (const struct piece *p = t->at; p->path != NULL; p++) {
+      const size_t n = strcspn(p->path, ".");
+      if (strncmp(quote + 1, p->path, n) != 0)
+        continue;
+      const char *end = quote + 1 + n;
+      end += *end == '.' ? strcspn(end, "\"") : 0;
+      if (*end == '"' && end[1 + strspn(end + 1, " \t")] == ':')
+        return true;
+    }
+  return false;
+}
+
+bool fields_find_record(const struct fields *f, const char *line, struct record_place *at) {
+  const char *brace = strchr(line, '{');
+  while (brace != NULL && brace > line &&
+         strchr("\"", brace[1 + strspn(brace + 1, " \t")]) == NULL)
+    brace = strchr(brace + 1, '{');
+  if (brace == NULL)
+    return false;
+  const char *end = brace;
+  while (end > line && (end[-1] == ' ' || end[-1] == '\t'))
+    end--;
+  *at = (struct record_place){(size_t)(brace - line), end > line && end[-1] == '|'};
+  if (at->offset == 0 || at->follows_bar)
+    return true;
+  for (uint32_t i = 0; i < f->templates.n; i++)
+    if (mentions(&f->templates.at[i], brace))
+      return true;
+  return f->templates.n == 0 && mentions(&f->of_key, brace);
 }
 
 static size_t string_length(const char *text) {
@@ -129,17 +174,33 @@ static void add_string(struct text *to, const char *text, size_t length) {
   }
 }
 
-/* True if the line ends before the record's first brace is closed. */
-static bool is_unfinished(const char *record) {
-  int depth = 0;
-  for (const char *c = record; *c != '\0'; c += *c == '"' ? string_length(c) : 1) {
-    if (*c == '{')
-      depth++;
-    else if (*c == '}')
-      depth--;
-    if (depth == 0 && *c == '}')
+/* If the line ends before the record's first brace is closed, makes a record of the members
+ * that are whole, and returns true. */
+static bool close_record(struct text *to, const char *record) {
+  const char *end = record + 1;
+  int depth = 0, n_arrays = 0, end_depth = 1;
+  char before = '\0'; /* the last character outside strings that is no blank */
+  for (const char *c = record, *next; *c != '\0'; c = next) {
+    next = c + (*c == '"' ? string_length(c) : 1);
+    if (*c == '{' || *c == '}')
+      depth += *c == '{' ? 1 : -1;
+    if (*c == '[' || *c == ']')
+      n_arrays += *c == '[' ? 1 : -1;
+    if (depth == 0)
       return false;
+    const bool is_value =
+        *c == '"' && before == ':' && next - c > 1 && next[-1] == '"' && next[-2] != '\\';
+    if (n_arrays == 0 && (is_value || strchr(",]}", *c) != NULL)) {
+      end = *c == ',' ? c : next;
+      end_depth = depth;
+    }
+    if (*c != ' ')
+      before = *c;
   }
+  to->length = 0;
+  text_add(to, record, (size_t)(end - record));
+  for (; end_depth > 0; end_depth--)
+    text_puts(to, "}");
   return true;
 }
 
@@ -221,24 +282,76 @@ static const char *fill(struct text *line, const struct template *t, json_t *rec
   return NULL;
 }
 
-enum fields_status fields_build(struct fields *f, const char *record, const char **text) {
+static uint32_t count_found(const struct template *t, json_t *record) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i + 1 < t->n; i++)
+    if (look_up(record, t->at[i].path) != NULL)
+      n++;
+  return n;
+}
+
+static bool has_all_fields(const struct template *t, json_t *record) {
+  return count_found(t, record) + 1 >= t->n;
+}
+
+static bool is_foreign(const struct fields *f, json_t *record) {
+  for (uint32_t i = 0; i < f->templates.n; i++)
+    if (count_found(&f->templates.at[i], record) > 0)
+      return false;
+  return f->templates.n > 0;
+}
+
+/* True if further members could change neither the line nor the key. */
+static bool is_sufficient(const struct fields *f, json_t *record) {
+  return f->templates.n > 0 && has_all_fields(f->templates.at, record) &&
+         has_all_fields(&f->of_key, record);
+}
+
+/* NULL, with `error` set, if it is no JSON. */
+static json_t *load(struct fields *f, const char *record) {
   quote_numbers(&f->quoted, record);
   if (f->quoted.failed)
     arena_fail(f->arena);
   json_t *value = json_loadb(f->quoted.at, f->quoted.length, 0, &f->error);
   if (value == NULL && json_error_code(&f->error) == json_error_out_of_memory)
     arena_fail(f->arena);
-  *text = f->error.text;
-  if (value == NULL)
-    return is_unfinished(record) ? FIELDS_UNFINISHED : FIELDS_INVALID;
-  *text = fill(&f->line, choose(f, value), value);
-  json_decref(value);
-  if (*text != NULL)
+  return value;
+}
+
+/* The caller must check that the texts have not failed. */
+static enum fields_status build(struct fields *f, json_t *record, struct fields_line *line) {
+  if (f->of_key.n > 0 && has_all_fields(&f->of_key, record) &&
+      fill(&f->key, &f->of_key, record) == NULL && f->key.length > 1)
+    line->key = f->key.at;
+  if (f->templates.n == 0)
+    return FIELDS_FINE;
+  line->text = fill(&f->line, choose(f, record), record);
+  if (line->text != NULL)
     return FIELDS_NESTED;
-  if (f->line.failed)
-    arena_fail(f->arena);
-  for (char *c = f->line.at; (c = strpbrk(c, "\r\n")) != NULL;)
+  for (char *c = f->line.at; c != NULL && (c = strpbrk(c, "\r\n")) != NULL;)
     *c = ' ';
-  *text = f->line.at;
+  line->text = f->line.at;
   return FIELDS_FINE;
+}
+
+enum fields_status fields_build(struct fields *f, struct record_place at, bool may_be_cut,
+                                struct fields_line *line) {
+  const char *text = line->text + at.offset;
+  const bool is_cut = may_be_cut && close_record(&f->closed, text);
+  if (f->closed.failed)
+    arena_fail(f->arena);
+  json_t *record = load(f, is_cut ? f->closed.at : text);
+  enum fields_status status = FIELDS_INVALID;
+  if (record == NULL)
+    line->text = f->error.text;
+  else if (is_cut && !is_sufficient(f, record))
+    status = FIELDS_CUT_OFF;
+  else if (at.offset > 0 && !at.follows_bar && is_foreign(f, record))
+    status = FIELDS_FOREIGN;
+  else
+    status = build(f, record, line);
+  json_decref(record);
+  if (f->line.failed || f->key.failed)
+    arena_fail(f->arena);
+  return status;
 }

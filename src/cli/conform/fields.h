@@ -1,24 +1,42 @@
-/* fields.h - builds lines from JSON records, by the templates of --fields. */
+/* fields.h - builds lines and keys from JSON records, by the templates of --fields and --split.
+ */
 #ifndef CAIRN_CLI_CONFORM_FIELDS_H
 #define CAIRN_CLI_CONFORM_FIELDS_H
 
 #include "driver/load/loader.h"
 
+/* True if --split is given a template, and not a regular expression. */
+bool fields_have_key(const struct options *);
+
 /* NULL after a message. It is closed with the model's arena. */
 struct fields *fields_open(struct loaded *);
 
-/* True if the line begins like a record. */
-bool fields_is_record(const char *line);
-
-enum fields_status {
-  FIELDS_FINE,       /* *text is the line that was built */
-  FIELDS_INVALID,    /* it says what is wrong with the JSON */
-  FIELDS_UNFINISHED, /* likewise, and the line ends within the record */
-  FIELDS_NESTED      /* it names a field that is an object or an array */
+struct record_place {
+  size_t offset;    /* in the line; what comes before is its prefix */
+  bool follows_bar; /* as `docker compose` writes it */
 };
 
-/* The text is valid until the next call. */
-enum fields_status fields_build(struct fields *, const char *record, const char **text);
+/* True if a line may hold a record: it begins with a brace, or has an object that follows a bar
+ * or names a field of the templates. */
+bool fields_find_record(const struct fields *, const char *line, struct record_place *);
+
+struct fields_line {
+  const char *text;
+  const char *key; /* of --split, or NULL */
+};
+
+enum fields_status {
+  FIELDS_FINE,
+  FIELDS_FOREIGN, /* the line is plain text, which quotes an object without any field */
+  FIELDS_INVALID, /* the text says what is wrong with the JSON */
+  FIELDS_CUT_OFF, /* the line ends within the record, before a field that is needed */
+  FIELDS_NESTED   /* the text names a field that is an object or an array */
+};
+
+/* Replaces the text by the line that --fields builds, and sets the key. Both are valid until
+ * the next call. */
+enum fields_status fields_build(struct fields *, struct record_place, bool may_be_cut,
+                                struct fields_line *);
 
 /* Field number i among those that no record has had, or NULL. There are none before the first
  * record. */

@@ -201,9 +201,8 @@ static bool add_last_event(struct log_check *c, struct line_position from) {
 
 /* ---- verdicts ---- */
 
-static void list_binding(const struct log_check *c, uint32_t binding) {
+static void list_binding(const struct log_check *c, uint32_t binding, struct arena *arena) {
   struct conformance *result = c->result;
-  struct arena *arena = c->runs->loaded.arena;
   const uint32_t n = bindings_count(c->bindings);
   result->n_bound = 0;
   result->bound = ARENA_ARRAY(arena, n + 1, struct bound_match);
@@ -218,14 +217,15 @@ static void list_binding(const struct log_check *c, uint32_t binding) {
   }
 }
 
-static void list_next_lines(const struct log_check *c, const int32_t *next) {
-  struct arena *arena = c->runs->loaded.arena;
+static void list_next_lines(const struct log_check *c, const int32_t *next,
+                            struct arena *arena) {
   struct next_line *all = ARENA_ARRAY(arena, c->n_files, struct next_line);
   for (uint32_t i = 0; i < c->n_files; i++) {
     const struct log_file *file = &c->file[i];
     all[i] = (struct next_line){.log = file->name, .is_explained = next[i] == file->n};
     if (file->n == 0)
       continue;
+    all[i].previous = next[i] == 0 ? 0 : spool_get(file->spool, next[i] - 1).number;
     const struct log_line line =
         spool_get(file->spool, next[i] < file->n ? next[i] : file->n - 1);
     all[i].number = line.number;
@@ -237,21 +237,23 @@ static void list_next_lines(const struct log_check *c, const int32_t *next) {
   c->result->n_next = c->n_files;
 }
 
-/* Fills in the result. `cut` says how many lines of each file are explained. */
+/* Fills in the result. `cut` says how many lines of each file are explained. The texts of
+ * a verdict that is not shown last only as long as the check. */
 static void conclude(struct log_check *c, enum conform_verdict verdict, struct log_cut cut,
                      const char *message) {
   struct conformance *result = c->result;
   const struct audit_summary *audit = &c->runs->exploration.job.audit;
   const bool is_negative = verdict != CONFORM_YES && verdict != CONFORM_INCONCLUSIVE;
-  result->message = arena_printf(c->runs->loaded.arena, "%s%s", message,
-                                 is_negative ? audit_summary_caveat(audit) : "");
+  struct arena *arena = verdict >= c->least_shown ? c->runs->loaded.arena : c->arena;
+  result->message =
+      arena_printf(arena, "%s%s", message, is_negative ? audit_summary_caveat(audit) : "");
   result->n_explained = 0;
   result->n_next = 0;
   for (uint32_t i = 0; i < c->n_files; i++)
     result->n_explained += (uint32_t)cut.next[i];
   if (verdict != CONFORM_YES)
-    list_next_lines(c, cut.next);
-  list_binding(c, cut.binding);
+    list_next_lines(c, cut.next, arena);
+  list_binding(c, cut.binding, arena);
   result->verdict = verdict;
   if (verdict != CONFORM_VIOLATED)
     forget_error(c);
@@ -276,7 +278,7 @@ static void conclude_conforms(struct log_check *c) {
   const struct text *shortened = &c->runs->lines.shortened;
   if (has_error(c))
     runs_fail_replay(c->runs);
-  if (shortened->length > 0 && !shortened->failed)
+  if (shortened->length > 0 && !shortened->failed && c->least_shown == CONFORM_YES)
     log_warn(c->runs, "note",
              "%s: --ignore also shortens lines that the model prints, such as '%.200s'; what "
              "it removes is not compared",
@@ -360,12 +362,8 @@ static bool explain(struct log_check *c) {
 static void conclude_mismatch(struct log_check *c) {
   const struct log_cut cut = cuts_chosen(c->cuts);
   conclude(c, CONFORM_MISMATCH, cut, mismatch_text(c));
-  (void)explain(c);
-  if (c->furthest == 0 && c->result->n_alternatives == 0 &&
-      c->runs->o->value[OPTION_ONLY_LINES].given)
-    log_warn(c->runs, "note",
-             "%s: --only also selects the model's lines, and may have left none",
-             c->result->log);
+  if (c->least_shown <= CONFORM_MISMATCH)
+    (void)explain(c);
 }
 
 /* The monitor has read the whole log, but no event that prints its last line has a successor.

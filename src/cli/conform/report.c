@@ -9,9 +9,13 @@
 #include <string.h>
 
 enum { LISTED_MATCHES = 20 }; /* of a binding, in the text */
+enum { LISTED_KEYS = 20 };
 
-static const char *const word[] = {"conforms", "inconclusive", "violated", "mismatch",
-                                   "rejected"};
+const char *conformance_word(enum conform_verdict verdict) {
+  static const char *const word[] = {"conforms", "inconclusive", "violated", "mismatch",
+                                     "rejected"};
+  return word[verdict];
+}
 
 /* The one line that the verdict names, or NULL. */
 static const struct next_line *named_line(const struct conformance *c) {
@@ -92,19 +96,7 @@ static void print_obstacles(const struct conformance *c) {
     puts("  (judging by only some of the states at that line)");
 }
 
-void conformance_print(const struct runs *r, const struct conformance *c) {
-  static const char *const style[] = {STYLE_GOOD, STYLE_WARN, STYLE_BAD, STYLE_BAD, STYLE_BAD};
-  const bool color = loaded_color(r->o, stdout);
-  printf("%s%s%s: ", style_on(color, style[c->verdict]), word[c->verdict], style_off(color));
-  fail_print_clean(stdout, c->log);
-  if (c->n_next == 1)
-    printf(":%u", c->next->number);
-  printf(": %s", c->message);
-  if (c->verdict == CONFORM_YES && c->n_skipped > 0)
-    printf("; %s more did not count", number_grouped(c->n_skipped).at);
-  putchar('\n');
-  if (r->o->value[OPTION_QUIET].given)
-    return;
+static void print_details(const struct runs *r, const struct conformance *c) {
   if (c->is_merged && c->n_next > 0)
     puts("\nafter the furthest run, the next lines are");
   for (uint32_t i = 0; i < c->n_next; i++)
@@ -122,6 +114,61 @@ void conformance_print(const struct runs *r, const struct conformance *c) {
   } else if (c->verdict >= CONFORM_VIOLATED && !r->o->value[OPTION_TRAIL].given) {
     puts("\nno trail was written; it may need more --memory or --time");
   }
+}
+
+static void print_count(uint32_t n, const char *word) {
+  if (n > 0)
+    printf(", %s %s", number_grouped(n).at, word);
+}
+
+void conformance_print_counts(const char *noun, uint32_t n,
+                              const uint32_t count[CONFORM_VERDICTS]) {
+  printf("%s %s%s: %s passed", number_grouped(n).at, noun, number_plural(n),
+         number_grouped(count[CONFORM_YES]).at);
+  print_count(count[CONFORM_VIOLATED] + count[CONFORM_MISMATCH], "failed");
+  print_count(count[CONFORM_INCONCLUSIVE], "inconclusive");
+  print_count(count[CONFORM_REJECTED], "rejected");
+}
+
+static void print_keys(const struct conformance *c) {
+  const uint32_t n = c->keys.failed.n;
+  uint32_t count[CONFORM_VERDICTS] = {[CONFORM_YES] = c->keys.n_checked - n};
+  for (uint32_t i = 0; i < n; i++)
+    count[c->keys.failed.at[i].verdict]++;
+  putchar('\n');
+  for (uint32_t i = 0; i < n && i < LISTED_KEYS && n > 1; i++) {
+    const struct failed_key *key = &c->keys.failed.at[i];
+    printf("key %s: %s", key->name, conformance_word(key->verdict));
+    if (key->line > 0)
+      printf(" in line %u", key->line);
+    putchar('\n');
+  }
+  if (n > LISTED_KEYS)
+    printf("and %s more, which --json lists\n", number_grouped(n - LISTED_KEYS).at);
+  conformance_print_counts("key", c->keys.n, count);
+  print_count(c->keys.n - c->keys.n_checked, "not checked");
+  putchar('\n');
+}
+
+void conformance_print(const struct runs *r, const struct conformance *c) {
+  static const char *const style[] = {STYLE_GOOD, STYLE_WARN, STYLE_BAD, STYLE_BAD, STYLE_BAD};
+  const bool color = loaded_color(r->o, stdout);
+  printf("%s%s%s: ", style_on(color, style[c->verdict]), conformance_word(c->verdict),
+         style_off(color));
+  fail_print_clean(stdout, c->log);
+  if (c->n_next == 1)
+    printf(":%u", c->next->number);
+  if (c->key != NULL)
+    printf(": key %s", c->key);
+  printf(": %s", c->message);
+  if (c->verdict == CONFORM_YES && c->n_skipped > 0)
+    printf("; %s more did not count", number_grouped(c->n_skipped).at);
+  putchar('\n');
+  if (r->o->value[OPTION_QUIET].given)
+    return;
+  print_details(r, c);
+  if (c->keys.n > 0 && c->verdict != CONFORM_YES)
+    print_keys(c);
 }
 
 /* Writes the keys of a line, which may be NULL. */
@@ -155,14 +202,35 @@ static void write_cut(const struct conformance *c, struct json *json) {
   json_close_array(json);
 }
 
+static void write_keys(const struct conformance *c, struct json *json) {
+  json_put_string(json, "key", c->key);
+  json_put_unsigned(json, "keys", c->keys.n);
+  json_put_unsigned(json, "keys_checked", c->keys.n_checked);
+  json_open_array(json, "failed_keys", false);
+  for (uint32_t i = 0; i < c->keys.failed.n; i++) {
+    const struct failed_key *key = &c->keys.failed.at[i];
+    json_open_object(json, NULL, true);
+    json_put_string(json, "key", key->name);
+    json_put_string(json, "verdict", conformance_word(key->verdict));
+    if (key->line > 0)
+      json_put_unsigned(json, "line", key->line);
+    else
+      json_put_null(json, "line");
+    json_close_object(json);
+  }
+  json_close_array(json);
+}
+
 void conformance_write(const struct conformance *c, struct json *json) {
   json_open_object(json, NULL, false);
   json_put_string(json, "log", c->log);
-  json_put_string(json, "verdict", word[c->verdict]);
+  json_put_string(json, "verdict", conformance_word(c->verdict));
   json_put_string(json, "message", c->message);
   json_put_unsigned(json, "lines", c->n_lines);
   json_put_unsigned(json, "skipped", c->n_skipped);
   json_put_unsigned(json, "explained", c->n_explained);
+  if (c->keys.n > 0)
+    write_keys(c, json);
   write_cut(c, json);
   json_put_string(json, "error", c->error);
   json_open_array(json, "instead", false);

@@ -1,8 +1,6 @@
 /* lines.c - splits a model's output into lines, and selects those that count. See lines.h. */
 #include "cli/runs/lines.h"
 
-#include "base/exit_status.h"
-
 #include <ctype.h>
 #include <string.h>
 #include <xxhash.h>
@@ -59,20 +57,38 @@ const char *lines_printable(struct arena *arena, const char *text) {
 
 /* ---- selection ---- */
 
-/* The length of the colour code at the start of a text, even an unfinished one; or 0. Some
- * programs also erase the rest of the line, and `tput sgr0` also selects ASCII in one of two
- * ways. */
-static size_t code_length(const char *text) {
-  if (*text != '\033')
-    return *text == '\017' ? 1 : 0;
-  const bool is_charset = text[1] == '(';
-  const size_t n = is_charset ? 2 : 1 + strspn(text + 1, "[0123456789;:");
-  if (text[n] == '\0')
-    return n;
-  return strchr(is_charset ? "B" : "mK", text[n]) != NULL ? n + 1 : 0;
+static size_t count_between(const char *text, char low, char high) {
+  size_t n = 0;
+  while (text[n] >= low && text[n] <= high)
+    n++;
+  return n;
 }
 
-/* Removes a terminal's colour codes, and replaces no-break spaces. */
+/* The length of a terminal's code (ECMA-48) that begins with ESC, even an unfinished one; or 0.
+ * A title or a link must have its end, so that it cannot swallow the line. */
+static size_t escape_length(const char *text) {
+  if (text[1] == ']') {
+    const size_t end = 2 + strcspn(text + 2, "\a\033");
+    return text[end] == '\0' ? 0 : end + (text[end] == '\a' ? 1 : 0);
+  }
+  size_t n = text[1] == '[' ? 2 + count_between(text + 2, '0', '?') : 1;
+  n += count_between(text + n, ' ', '/');
+  if (text[n] == '\0')
+    return n;
+  return text[n] >= '0' && text[n] <= 'z' ? n + 1 : 0;
+}
+
+/* The length of a code or an invisible character at the start of a text, or 0. `tput sgr0` may
+ * write the byte 15. */
+static size_t code_length(const char *text) {
+  if (*text == '\033')
+    return escape_length(text);
+  if ((unsigned char)*text < 0x80)
+    return *text == '\017' ? 1 : 0;
+  return strncmp(text, "\uFEFF", 3) == 0 || strncmp(text, "\u200B", 3) == 0 ? 3 : 0;
+}
+
+/* Removes those, and replaces no-break spaces. */
 static char *make_plain(char *text) {
   char *to = text;
   for (const char *c = text; *c != '\0';) {
@@ -97,20 +113,29 @@ static char *trim(char *text) {
   return text;
 }
 
-static bool is_wanted(const struct lines *l, const char *text) {
+bool lines_is_wanted(const struct lines *l, const char *text) {
   for (uint32_t i = 0; i < l->only.n; i++)
-    if (regexec(&l->only.at[i], text, 0, NULL, 0) == 0)
+    if (pattern_matches(l->only.at[i], text))
       return true;
   return l->only.n == 0;
 }
 
-static void remove_matches(const regex_t *regex, char *at) {
-  regmatch_t m;
-  for (int flags = 0; *at != '\0' && regexec(regex, at, 1, &m, flags) == 0;
-       flags = REG_NOTBOL) {
-    memmove(at + m.rm_so, at + m.rm_eo, strlen(at + m.rm_eo) + 1);
-    at += m.rm_eo == 0 ? 1 : m.rm_so;
+/* True if --only selects a line. An expression must match it before or after --ignore, but an
+ * exclusion both times. */
+static bool apply_only(struct lines *l, const char *line, bool is_shortened) {
+  struct line_selection *s = &l->latest;
+  for (uint32_t i = 0; i < l->only.n; i++) {
+    struct pattern *p = l->only.at[i];
+    const bool is_exclusion = pattern_is_exclusion(p);
+    if (pattern_matches(p, s->rest) && (!is_exclusion || pattern_matches(p, line))) {
+      s->is_named |= !is_exclusion;
+      s->needs_ignored = false;
+      return true;
+    }
+    if (is_shortened && !is_exclusion && pattern_matches(p, line))
+      s->is_named = s->needs_ignored = true;
   }
+  return s->needs_ignored || l->only.n == 0;
 }
 
 /* The unfinished line of an entry of `partial`, followed by n bytes. */
@@ -125,17 +150,23 @@ static char *join(struct lines *l, struct text *to, const char *entry, const cha
   return to->at;
 }
 
+char *lines_plain(struct lines *l, struct text *to, const char *text, size_t length) {
+  return trim(make_plain(join(l, to, "", text, length)));
+}
+
 const char *lines_select(struct lines *l, const char *text, size_t length) {
-  char *line = trim(make_plain(join(l, &l->selected, "", text, length)));
-  const bool was_wanted = is_wanted(l, line);
-  const size_t before = strlen(line);
+  char *line = lines_plain(l, &l->plain, text, length);
+  char *rest = l->ignore.n == 0 ? line : join(l, &l->selected, "", line, strlen(line));
   for (uint32_t i = 0; i < l->ignore.n; i++) {
-    remove_matches(&l->ignore.at[i], line);
-    line = trim(line);
+    pattern_remove(l->ignore.at[i], rest);
+    rest = trim(rest);
   }
-  const bool counts = was_wanted || (l->ignore.n > 0 && is_wanted(l, line));
-  l->has_ignored = counts && strlen(line) < before;
-  return counts && *line != '\0' ? line : NULL;
+  l->latest = (struct line_selection){.rest = rest};
+  const bool is_shortened = strlen(rest) < strlen(line);
+  const bool is_wanted = apply_only(l, line, is_shortened), counts = is_wanted || l->takes_all;
+  l->has_wanted |= is_wanted;
+  l->latest.has_ignored = counts && is_shortened;
+  return counts && *rest != '\0' ? rest : NULL;
 }
 
 const char *lines_unfinished(struct lines *l, struct line_position at) {
@@ -183,7 +214,7 @@ bool lines_feed(struct lines *l, struct line_position *at, const char *text,
     const char *line = join(l, &l->line, l->partial.at[at->partial], text, n);
     const char *selected =
         is_whole || l->only.n + l->ignore.n == 0 ? lines_select(l, line, strlen(line)) : NULL;
-    if (is_whole && l->has_ignored && l->shortened.length == 0)
+    if (is_whole && l->latest.has_ignored && l->shortened.length == 0)
       text_puts(&l->shortened, line);
     if (selected != NULL && !r->read(r->context, &cursor, selected, is_whole, statement))
       return false;
@@ -270,50 +301,21 @@ void lines_keep_only(struct lines *l, struct line_position *at) {
 
 /* ---- opening ---- */
 
-static void close_patterns(void *patterns) {
-  struct line_patterns *p = patterns;
-  for (uint32_t i = 0; i < p->n; i++)
-    regfree(&p->at[i]);
-}
-
 static void close_lines(void *lines) {
   struct lines *l = lines;
   text_free(&l->shortened);
   text_free(&l->entry);
   text_free(&l->line);
+  text_free(&l->plain);
   text_free(&l->selected);
   if (l->inside.row != NULL)
     inside_close(&l->inside);
 }
 
-/* POSIX leaves an escaped letter undefined, and C libraries differ: some take \d for a d. */
-bool lines_compile(struct loaded *l, enum option option, struct line_patterns *list) {
-  const char *name = options_entry(option)->name;
-  uint32_t cursor = 0;
-  *list = (struct line_patterns){.at = ARENA_ARRAY(l->arena, l->o->n_given + 1, regex_t)};
-  arena_at_close(l->arena, close_patterns, list);
-  for (const char *text; (text = options_next(l->o, option, &cursor)) != NULL; list->n++) {
-    char why[120];
-    for (const char *c = text; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
-      if (isalpha((unsigned char)c[1]))
-        return loaded_fail(
-            l, EXIT_INVALID,
-            "--%s '%.200s': POSIX regular expressions have no \\%c; write a class "
-            "such as [0-9], [[:space:]] or [[:alnum:]_]",
-            name, text, c[1]);
-    const int error = regcomp(&list->at[list->n], text, REG_EXTENDED);
-    if (error != 0) {
-      regerror(error, &list->at[list->n], why, sizeof why);
-      return loaded_fail(l, EXIT_INVALID, "--%s '%.200s' is no regular expression: %s", name,
-                         text, why);
-    }
-  }
-  return true;
-}
-
 bool lines_open(struct lines *l, struct loaded *loaded) {
   *l = (struct lines){.monitor = {read_print, l}, .arena = loaded->arena};
   text_init(&l->line, loaded->budget, BUDGET_OTHER);
+  text_init(&l->plain, loaded->budget, BUDGET_OTHER);
   text_init(&l->selected, loaded->budget, BUDGET_OTHER);
   text_init(&l->entry, loaded->budget, BUDGET_OTHER);
   text_init(&l->shortened, loaded->budget, BUDGET_OTHER);
@@ -321,6 +323,6 @@ bool lines_open(struct lines *l, struct loaded *loaded) {
   l->cache = ARENA_ARRAY(l->arena, CACHE_ENTRIES, struct line_answer);
   if (!inside_open(&l->inside, loaded->ts, loaded->budget))
     arena_fail(l->arena);
-  return lines_compile(loaded, OPTION_ONLY_LINES, &l->only) &&
-         lines_compile(loaded, OPTION_IGNORE, &l->ignore);
+  return patterns_compile(loaded, OPTION_ONLY_LINES, &l->only) &&
+         patterns_compile(loaded, OPTION_IGNORE, &l->ignore);
 }

@@ -2,13 +2,11 @@
 #ifndef CAIRN_CLI_RUNS_LINES_H
 #define CAIRN_CLI_RUNS_LINES_H
 
-#include "driver/load/loader.h"
+#include "cli/runs/patterns.h"
 
 #include "base/hash_table.h"
 #include "base/text.h"
 #include "ts/describe/inside.h"
-
-#include <regex.h>
 
 struct line_set { /* distinct texts, numbered from 0 */
   const char **at;
@@ -44,33 +42,33 @@ struct line_reader {
   size_t longest; /* bytes of the longest line that it expects */
 };
 
-struct line_patterns {
-  regex_t *at;
-  uint32_t n;
-};
-
 struct lines {
   struct ts_monitor monitor;
   struct line_set partial; /* a newline separates a memory from the unfinished line */
   /* The monitor caches the reader's answers, unless the reader sets this during the call. */
   bool is_uncached;
-  const char *limit;     /* why a run was rejected without the reader, or NULL */
-  struct text shortened; /* the first line since lines_begin() that --ignore has changed */
+  const char *limit;      /* why a run was rejected without the reader, or NULL */
+  struct text shortened;  /* the first line since lines_begin() that --ignore has changed */
+  bool takes_all;         /* the caller may set it: lines count whatever --only says */
+  bool has_wanted;        /* --only has matched a line since the caller cleared this */
+  struct line_selection { /* by the latest lines_select() */
+    char *rest;           /* what --ignore has left, even if it does not count */
+    bool has_ignored;     /* it counts, and --ignore has removed something */
+    bool needs_ignored;   /* --only matches the line, but not the rest */
+    bool is_named;        /* an expression that is no exclusion matches */
+  } latest;
   /* Private: */
   struct line_reader reader;
   struct arena *arena;
   struct arena *partial_arena, *spare_arena; /* `partial` is rebuilt in the second */
-  struct line_patterns only, ignore;
-  struct text line, selected, entry;
-  bool has_ignored; /* the latest lines_select() has removed something for --ignore */
+  struct patterns only, ignore;
+  struct text line, plain, selected, entry;
   struct inside inside;
   struct line_answer *cache;
 };
 
 /* Compiles --only and --ignore. False after a message. It is closed with the model's arena. */
 bool lines_open(struct lines *, struct loaded *);
-/* Likewise for the regular expressions of another option. */
-bool lines_compile(struct loaded *, enum option, struct line_patterns *);
 /* Sets the reader. All positions become invalid. */
 void lines_begin(struct lines *, struct line_reader);
 /* Replaces `partial` by a copy of this set, whose first text, if any, is empty. */
@@ -79,6 +77,10 @@ void lines_restore(struct lines *, const struct line_set *);
  * jumps to the guard. */
 void lines_keep_only(struct lines *, struct line_position *);
 
+/* Copies a line without a terminal's codes, invisible characters and the blanks around it. */
+char *lines_plain(struct lines *, struct text *to, const char *text, size_t length);
+/* True if --only matches this very text, or is not given. */
+bool lines_is_wanted(const struct lines *, const char *text);
 /* What counts of a line, valid until the next call; NULL if nothing does. */
 const char *lines_select(struct lines *, const char *text, size_t length);
 /* Likewise for the unfinished line. */

@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/guard.h"
+#include "report/result/junit.h"
 #include "report/trail/steps_label.h"
 #include "ts/events.h"
 
@@ -238,6 +239,24 @@ static bool load(struct runs *r, bool reads_output) {
           write_option_file(l, OPTION_JSON, &outfile_json, NULL, NULL));
 }
 
+static void write_failure(void *loaded, FILE *out) {
+  const struct loaded *l = loaded;
+  const struct outcome failure = {.model = l->path,
+                                  .verdict = l->status == EXIT_INVALID ? OUTCOME_REJECTED
+                                                                       : OUTCOME_INCONCLUSIVE,
+                                  .reason = l->why};
+  junit_write(&failure, out);
+}
+
+/* Replaces the JUnit report of an earlier run, which would look like a success. */
+static void report_failure(struct loaded *l) {
+  const struct target junit = {OPTION_JUNIT, l->o->value[OPTION_JUNIT].text, &outfile_junit,
+                               false};
+  l->is_silent = true;
+  if (junit.path != NULL)
+    (void)write_target(l, &junit, write_failure, l);
+}
+
 static int work_guarded(struct runs *r, bool reads_output, int (*work)(struct runs *)) {
   jmp_buf on_exhausted;
   arena_guard_fallback(r->loaded.arena, &on_exhausted);
@@ -257,6 +276,8 @@ int runs_main(const struct options *o, bool reads_output, int (*work)(struct run
   const int status =
       loaded_start(&r.loaded, o) ? work_guarded(&r, reads_output, work) : r.loaded.status;
   guard_stop_by(outer);
+  if (r.loaded.status != 0)
+    report_failure(&r.loaded);
   close_view(&r.plain);
   close_view(&r.reduced);
   close_replay(&r);

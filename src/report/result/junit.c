@@ -151,18 +151,10 @@ static struct test test_of(const struct outcome *run, uint32_t i, const char *se
                        NULL};
 }
 
-void junit_write_suite(const struct outcome *run, FILE *out) {
-  const uint32_t n = tests_expectations(run)
-                         ? run->expectations.n
-                         : run->n_claims + run->n_answers + (needs_overall(run) ? 1 : 0);
+/* Writes the first n tests. */
+static void write_suite(const struct outcome *run, uint32_t n, const char *sentence,
+                        FILE *out) {
   uint32_t failures = 0, errors = 0;
-  char *sentence = NULL;
-  size_t size = 0;
-  FILE *text = open_memstream(&sentence, &size);
-  if (text != NULL) {
-    outcome_print_sentence(run, text);
-    fclose(text);
-  }
   for (uint32_t i = 0; i < n; i++) {
     const struct test test = test_of(run, i, "");
     if (fails(run, &test))
@@ -175,10 +167,24 @@ void junit_write_suite(const struct outcome *run, FILE *out) {
   fprintf(out, " tests=\"%u\" failures=\"%u\" errors=\"%u\" skipped=\"0\" time=\"%.3f\">\n", n,
           failures, errors, run->totals.seconds);
   for (uint32_t i = 0; i < n; i++) {
-    const struct test test = test_of(run, i, sentence == NULL ? "" : sentence);
+    const struct test test = test_of(run, i, sentence);
     write_test(run, &test, out);
   }
   fputs("  </testsuite>\n", out);
+}
+
+void junit_write_suite(const struct outcome *run, FILE *out) {
+  const uint32_t n = tests_expectations(run)
+                         ? run->expectations.n
+                         : run->n_claims + run->n_answers + (needs_overall(run) ? 1 : 0);
+  char *sentence = NULL;
+  size_t size = 0;
+  FILE *text = open_memstream(&sentence, &size);
+  if (text != NULL) {
+    outcome_print_sentence(run, text);
+    fclose(text);
+  }
+  write_suite(run, n, sentence == NULL ? "" : sentence, out);
   free(sentence);
 }
 
@@ -194,5 +200,11 @@ void junit_end(FILE *out) {
 void junit_write(const struct outcome *run, FILE *out) {
   junit_begin(out);
   junit_write_suite(run, out);
+  junit_end(out);
+}
+
+void junit_write_claims(const struct outcome *run, FILE *out) {
+  junit_begin(out);
+  write_suite(run, run->n_claims, "", out);
   junit_end(out);
 }

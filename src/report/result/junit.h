@@ -11,6 +11,8 @@
 
 /* Writes a complete file for one model. */
 void junit_write(const struct outcome *, FILE *);
+/* Likewise for an outcome that has nothing but a model, a time, and a claim for each test. */
+void junit_write_claims(const struct outcome *, FILE *);
 
 /* The parts of a file for several models. */
 void junit_begin(FILE *);

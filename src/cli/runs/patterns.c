@@ -1,0 +1,253 @@
+/* patterns.c - passes each expression to the C library or to PCRE2. See patterns.h.
+ *
+ * The two differ even on common syntax: for a|ab, POSIX takes the longest match and Perl the
+ * first. So PCRE2 gets only the expressions that POSIX does not define.
+ *
+ * PCRE2 reads a line as UTF-8, and as Latin-1 if it is none. Under PCRE2_MATCH_INVALID_UTF not
+ * even a dot would match an invalid byte, and --only would lose the line.
+ */
+#include "cli/runs/patterns.h"
+
+#include "base/exit_status.h"
+
+#define PCRE2_CODE_UNIT_WIDTH 8
+
+#include <ctype.h>
+#include <pcre2.h>
+#include <regex.h>
+#include <string.h>
+
+enum { HEAP_KIB = 16 << 10 }; /* that PCRE2 may take for one match */
+enum { WHY_BYTES = 160 };
+
+struct pattern {
+  struct loaded *loaded;
+  const char *option, *source;
+  bool is_posix, is_exclusion;
+  regex_t posix;
+  regmatch_t *posix_group;
+  pcre2_code *utf8, *latin1; /* one of them may be NULL */
+  pcre2_match_data *data;
+  pcre2_match_context *limits;
+  uint32_t n_groups;
+  struct pattern_match *group; /* of the latest match, after the whole one; empty if unused */
+  struct text rest;            /* for pattern_remove() */
+};
+
+/* ---- matching ---- */
+
+static _Noreturn void fail_match(const struct pattern *p, const char *line, const char *why) {
+  if (p->loaded->status == 0)
+    loaded_fail(p->loaded, EXIT_INCONCLUSIVE,
+                "--%s '%.100s' cannot be matched against '%.60s': %s; simplify the expression",
+                p->option, p->source, line, why);
+  arena_fail(p->loaded->arena);
+}
+
+/* Sets the first n entries of `group`. */
+static bool match_posix(struct pattern *p, const char *line, size_t from, uint32_t n) {
+  const int status =
+      regexec(&p->posix, line + from, n, p->posix_group, from > 0 ? REG_NOTBOL : 0);
+  if (status == REG_NOMATCH)
+    return false;
+  if (status != 0)
+    fail_match(p, line, "out of memory");
+  for (uint32_t i = 0; i < n; i++) {
+    const regmatch_t m = p->posix_group[i];
+    p->group[i] = (struct pattern_match){0};
+    if (m.rm_so >= 0)
+      p->group[i] = (struct pattern_match){from + (size_t)m.rm_so, from + (size_t)m.rm_eo};
+  }
+  return true;
+}
+
+static bool is_encoding_error(int status) {
+  return (status <= PCRE2_ERROR_UTF8_ERR1 && status >= PCRE2_ERROR_UTF8_ERR21) ||
+         status == PCRE2_ERROR_BADUTFOFFSET;
+}
+
+/* Sets all of `group`. */
+static bool match_perl(struct pattern *p, const char *line, size_t from, uint32_t flags) {
+  const size_t length = from + strlen(line + from);
+  int status = PCRE2_ERROR_UTF8_ERR1;
+  if (p->utf8 != NULL)
+    status = pcre2_match(p->utf8, (PCRE2_SPTR)line, length, from, flags, p->data, p->limits);
+  if (is_encoding_error(status) && p->latin1 != NULL)
+    status = pcre2_match(p->latin1, (PCRE2_SPTR)line, length, from, flags, p->data, p->limits);
+  if (status == PCRE2_ERROR_NOMATCH)
+    return false;
+  if (status < 0) {
+    PCRE2_UCHAR why[WHY_BYTES];
+    pcre2_get_error_message(status, why, sizeof why);
+    fail_match(p, line, (const char *)why);
+  }
+  const PCRE2_SIZE *offset = pcre2_get_ovector_pointer(p->data);
+  if (offset[0] < from || offset[1] < offset[0])
+    fail_match(p, line, "it has \\K within an assertion");
+  for (size_t i = 0; i <= p->n_groups; i++)
+    p->group[i] = (struct pattern_match){offset[2 * i], offset[2 * i + 1]};
+  return true;
+}
+
+/* Finds a match that is not empty, and sets at least the first n entries of `group`. */
+static bool find(struct pattern *p, const char *line, size_t from, uint32_t n) {
+  if (!p->is_posix)
+    return match_perl(p, line, from, PCRE2_NOTEMPTY);
+  for (; match_posix(p, line, from, n) && line[p->group->begin] != '\0';
+       from = p->group->end + 1)
+    if (p->group->end > p->group->begin)
+      return true;
+  return false;
+}
+
+bool pattern_matches(struct pattern *p, const char *line) {
+  return p->is_posix ? match_posix(p, line, 0, 0) : match_perl(p, line, 0, 0);
+}
+
+bool pattern_is_exclusion(const struct pattern *p) {
+  return p->is_exclusion;
+}
+
+bool pattern_find(struct pattern *p, const char *line, size_t from,
+                  struct pattern_match *match) {
+  const bool is_found = find(p, line, from, 1);
+  *match = *p->group;
+  return is_found;
+}
+
+/* The line changes only at the end, since a pattern may look behind. */
+void pattern_remove(struct pattern *p, char *line) {
+  size_t from = 0;
+  p->rest.length = 0;
+  for (; line[from] != '\0' && find(p, line, from, 1); from = p->group->end)
+    text_add(&p->rest, line + from, p->group->begin - from);
+  if (from == 0)
+    return;
+  text_add(&p->rest, line + from, strlen(line + from) + 1);
+  if (p->rest.failed)
+    arena_fail(p->loaded->arena);
+  memcpy(line, p->rest.at, p->rest.length);
+}
+
+void pattern_extract(struct pattern *p, const char *line, struct text *to) {
+  const char *separator = "";
+  if (!find(p, line, 0, p->n_groups + 1))
+    return;
+  for (uint32_t i = p->n_groups == 0 ? 0 : 1; i <= p->n_groups; i++)
+    if (p->group[i].end > p->group[i].begin) {
+      text_puts(to, separator);
+      text_add(to, line + p->group[i].begin, p->group[i].end - p->group[i].begin);
+      separator = " ";
+    }
+}
+
+/* ---- the syntax ---- */
+
+/* The bracket that closes a list of characters in POSIX, or else the source's last byte. */
+static const char *end_of_list(const char *open) {
+  const char *c = open + (open[1] == '^' ? 2 : 1);
+  for (c += *c == ']' ? 1 : 0; *c != '\0' && *c != ']'; c++) {
+    const bool is_class = c[0] == '[' && c[1] != '\0' && strchr(":.=", c[1]) != NULL;
+    const char *end = is_class ? strstr(c + 2, (char[]){c[1], ']', '\0'}) : NULL;
+    c = end != NULL ? end + 1 : c;
+  }
+  return *c == '\0' ? c - 1 : c;
+}
+
+/* For the end of a list. POSIX ends [^\]] at the escaped bracket, and leaves the other over. */
+static bool is_escaped_bracket(const char *end) {
+  const char *next = strpbrk(end + 1, "[]");
+  return next != NULL && *next == ']' && next[-1] != '\\' && end[-1] == '\\' && end[-2] != '\\';
+}
+
+/* True for Perl's constructs that a C library may accept with another meaning: \d, *?, ++, (?,
+ * (* and [^\]]. */
+static bool has_perl_syntax(const char *source) {
+  for (const char *c = source; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
+    if (isalpha((unsigned char)c[1]))
+      return true;
+  bool is_in_count = false;
+  for (const char *c = source; *c != '\0' && c[1] != '\0'; c++) {
+    const bool repeats = strchr("*+?", *c) != NULL || (*c == '}' && is_in_count);
+    if ((repeats && strchr("?+", c[1]) != NULL) || (*c == '(' && strchr("?*", c[1]) != NULL))
+      return true;
+    is_in_count = *c == '{' || (is_in_count && *c != '}');
+    if (*c == '\\') {
+      c++;
+    } else if (*c == '[') {
+      c = end_of_list(c);
+      if (is_escaped_bracket(c))
+        return true;
+    }
+  }
+  return false;
+}
+
+/* ---- compiling ---- */
+
+static void close_pattern(void *pattern) {
+  struct pattern *p = pattern;
+  if (p->is_posix)
+    regfree(&p->posix);
+  pcre2_match_context_free(p->limits);
+  pcre2_match_data_free(p->data);
+  pcre2_code_free(p->utf8);
+  pcre2_code_free(p->latin1);
+  text_free(&p->rest);
+}
+
+static bool compile_perl(struct pattern *p) {
+  PCRE2_SPTR source = (PCRE2_SPTR)p->source;
+  const size_t length = strlen(p->source);
+  int error;
+  PCRE2_SIZE offset;
+  p->latin1 = pcre2_compile(source, length, PCRE2_UCP, &error, &offset, NULL);
+  p->utf8 = pcre2_compile(source, length, PCRE2_UCP | PCRE2_UTF, &error, &offset, NULL);
+  if (p->utf8 == NULL && (p->latin1 == NULL || !is_encoding_error(error))) {
+    PCRE2_UCHAR why[WHY_BYTES];
+    pcre2_get_error_message(error, why, sizeof why);
+    return loaded_fail(p->loaded, EXIT_INVALID, "--%s '%.200s' is no regular expression: %s",
+                       p->option, p->source, (const char *)why);
+  }
+  pcre2_pattern_info(p->utf8 != NULL ? p->utf8 : p->latin1, PCRE2_INFO_CAPTURECOUNT,
+                     &p->n_groups);
+  p->data = pcre2_match_data_create(p->n_groups + 1, NULL);
+  p->limits = pcre2_match_context_create(NULL);
+  if (p->data == NULL || p->limits == NULL)
+    arena_fail(p->loaded->arena);
+  pcre2_set_heap_limit(p->limits, HEAP_KIB);
+  return true;
+}
+
+struct pattern *pattern_compile(struct loaded *l, enum option option, const char *source) {
+  struct pattern *p = ARENA_NEW(l->arena, struct pattern);
+  *p = (struct pattern){.loaded = l, .option = options_entry(option)->name, .source = source};
+  text_init(&p->rest, l->budget, BUDGET_OTHER);
+  arena_at_close(l->arena, close_pattern, p);
+  const int status =
+      has_perl_syntax(source) ? REG_BADPAT : regcomp(&p->posix, source, REG_EXTENDED);
+  if (status == REG_ESPACE)
+    arena_fail(l->arena);
+  p->is_posix = status == 0;
+  if (p->is_posix) {
+    p->n_groups = (uint32_t)p->posix.re_nsub;
+    p->posix_group = ARENA_ARRAY(l->arena, p->n_groups + 1, regmatch_t);
+  } else if (!compile_perl(p)) {
+    return NULL;
+  }
+  p->group = ARENA_ARRAY(l->arena, p->n_groups + 1, struct pattern_match);
+  p->is_exclusion = !p->is_posix && strstr(source, "(?!") != NULL && pattern_matches(p, "");
+  return p;
+}
+
+bool patterns_compile(struct loaded *l, enum option option, struct patterns *all) {
+  uint32_t cursor = 0;
+  *all = (struct patterns){0};
+  for (const char *source; (source = options_next(l->o, option, &cursor)) != NULL;) {
+    struct pattern *p = pattern_compile(l, option, source);
+    if (p == NULL)
+      return false;
+    *ARENA_PUSH(l->arena, all) = p;
+  }
+  return true;
+}

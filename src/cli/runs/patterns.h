@@ -1,0 +1,38 @@
+/* patterns.h - the regular expressions of an option, in POSIX's extended syntax or in Perl's.
+ *
+ * A match that cannot be decided is never taken for a failed one: the functions report it, and
+ * jump to the guard of the model's arena.
+ */
+#ifndef CAIRN_CLI_RUNS_PATTERNS_H
+#define CAIRN_CLI_RUNS_PATTERNS_H
+
+#include "driver/load/loader.h"
+
+#include "base/text.h"
+
+struct patterns {
+  struct pattern **at;
+  uint32_t n, capacity;
+};
+
+struct pattern_match {
+  size_t begin, end;
+};
+
+/* NULL after a message. It is closed with the model's arena. */
+struct pattern *pattern_compile(struct loaded *, enum option, const char *source);
+/* Likewise for all values of a repeatable option. False after a message. */
+bool patterns_compile(struct loaded *, enum option, struct patterns *);
+
+bool pattern_matches(struct pattern *, const char *line);
+/* True if it only says which lines do not match, as ^(?!DEBUG) does. */
+bool pattern_is_exclusion(const struct pattern *);
+/* The first match that is not empty, from an offset on. */
+bool pattern_find(struct pattern *, const char *line, size_t from, struct pattern_match *);
+/* Removes all matches from the line. */
+void pattern_remove(struct pattern *, char *line);
+/* Appends the groups of the first match that is not empty, separated by blanks; if the pattern
+ * has none, the whole match. */
+void pattern_extract(struct pattern *, const char *line, struct text *to);
+
+#endif

@@ -1,0 +1,162 @@
+#!/usr/bin/env python3
+"""`cairn conform` loses no line: decorated records, Perl's patterns, --only, --split, and the reports of many logs."""
+
+import random
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+from conform import YES, conform, one, verdict
+from conform_merge import merge, records
+from harness import large, main
+
+DOOR = one(r'end: do :: true -> printf("opened\n"); printf("closed\n") :: break od')
+ORDER = one(r'printf("0 opened\n"); if :: printf("0 paid\n") :: assert(x); printf("0 lost\n") fi')
+TRUCKS = ["--fields", "truck {id} {event}", "--bind", "[0-9]+", "--only", "^truck"]
+FIRST, SECOND = '{"id":71,"event":"enters"}\n', '{"id":72,"event":"enters"}'
+
+
+def sample(t, name):
+    return Path(t.source, "tests/faults/inputs", name).read_text()
+
+
+def verdicts(t, model, logs, *options):
+    """The headlines' verdicts, with the lines that they name."""
+    names = [t.file(f"{i}.log", log) for i, log in enumerate(logs)]
+    out = t.run("conform", t.file("m.pml", model), *names, "-q", *options, status=None).stdout
+    heads = [line.split(": ") for line in out.splitlines()[:-1]]
+    return [head[0] + head[1].partition(".log")[2] for head in heads]
+
+
+def check_nothing_hides_a_record(t):
+    model = sample(t, "one-forklift-in-aisle.pml")
+    assert verdict(t, model, sample(t, "forklift-warning-in-colour.log"), *TRUCKS) == ("mismatch", 2)
+    prefixes = ["\ufeff", "\u200b", "\u00a0", "\x1e", "\x1b[2K\x1b[1G\x1b[?25l", "\x1b]0;title\x1b\\", "web-1  | ",
+                "\x1b[36mtruck-1 |\x1b[0m ", "2027-01-02T10:00:00Z stdout F ", "host app[7]: ", "[{main}] "]
+    lines = [prefix + SECOND for prefix in prefixes] + [SECOND.replace(":", "\x1b[0m:\x1b[32m")]
+    assert verdicts(t, model, [f"{FIRST}{line}\n" for line in lines], *TRUCKS) == ["mismatch:2"] * len(lines)
+    assert verdicts(t, model, lines, *TRUCKS) == ["conforms"] * len(lines)
+    for line in f"web {SECOND} late", f"web {SECOND[:-4]}", 'web | {"lev', f"[{SECOND}]":
+        t.error("conform", "m.pml", t.file("a.log", f"{FIRST}{line}\n"), *TRUCKS, says="a.log:2 is no JSON record")
+    noise = 'settings {"port": 80} read\nusing {"db": {"id": 1}}\nset {a, b}\nDEBUG got {"id": 5} twice\n'
+    assert verdict(t, model, FIRST + noise, *TRUCKS, "--ignore", "^DEBUG.*") == YES
+    log = '{"t":1,"e":"opened"}\nweb{"t":2,"e":"opened"}\n'
+    assert verdict(t, DOOR, log, "--fields", "{t} {e}", "--ignore", r"^\S*\d\S*") == ("mismatch", 2)
+    assert verdict(t, DOOR, log, "--fields", "{e}", "--only", r"^\w+$") == ("mismatch", 2)
+    assert verdict(t, DOOR, "opened\n\ufeffopened\n", "--only", "^[oc]") == ("mismatch", 2)
+
+
+def check_a_record_that_is_cut_off(t):
+    logs = [FIRST + SECOND[:-1] + rest for rest in ("", ',"at":[1,', ',"at":{"a":1,"b')] + [FIRST + SECOND[:-3]]
+    assert verdicts(t, sample(t, "one-forklift-in-aisle.pml"), logs, *TRUCKS) == ["mismatch:2"] * 3 + ["conforms"]
+    log = records({"e": "opened"}, {"e": "closed"}) + '{"e": "op'
+    assert verdict(t, DOOR, log, "--fields", "{e}", "--complete") == ("inconclusive", None)
+
+
+def check_patterns(t):
+    lazy = [sample(t, "lazy-pattern-printer." + end) for end in ("pml", "log")]
+    assert verdict(t, *lazy, "--ignore", r"\[.*?\]") == ("mismatch", 2)
+    posix = [("a|ab", "abc", "c"), (r"[\.]", r"a\b.c", "abc"), (r"[\]", r"a\b", "ab"), ("[*?]|a|ab", "?abc", "c"),
+             (r"\*?a|ab", "abc", "c"), ("[[:digit:]+?]|a|ab", "1abc", "c"), ("x*", "axb", "ab")]
+    perl = [(r"\d+", "d12", "d"), ("(?i)A", "ab", "b"), ("(?<=a).", "aaab", "a"), (r"^\w", "\u00e9ab", "ab"),
+            (r"\[[^\]]*\]", "[a]b[c]", "b"), ("a.{1,3}?", "abcd", "cd"), (r"\s*", "a b", "ab"),
+            (r"n=\K\d", "n=1", "n=")]
+    for pattern, line, rest in posix + perl:
+        assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == rest, pattern
+    assert verdict(t, one(r'printf("n=3 7\n")'), "n=99 7\n", "--bind", r"(?<=n=)\d+") == YES
+
+
+def check_an_undecided_match_loses_no_line(t):
+    assert verdict(t, DOOR, b"opened\nop\xffened\n", "--only", r"^\w.*ed$") == ("mismatch", 2)
+    assert verdict(t, DOOR, b"opened\n\xff\n", "--only", r"ed|\x{100}") == ("inconclusive", None)
+    slow, line = r"(*LIMIT_MATCH=1000)^(\w+)+$", "a" * 30 + "!"
+    for model, log in (DOOR, f"opened\n{line}\n"), (one(rf'printf("{line}\nopened\n")'), "opened\n"):
+        result = conform(t, model, log, "--only", slow)
+        assert result["verdict"] == "inconclusive" and "match limit" in result["message"], result
+    t.run("cover", "m.pml", "-o", "runs", "--lines", "--only", slow, status=3)
+
+
+def check_only_by_text_that_the_model_lacks(t):
+    logs = [sample(t, "level-selects-lines.log"), "INFO opened\nDEBUG x\nINFO opened\n", "INFO closed\n"]
+    levels = one(r'printf("trace\nINFO opened\nDEBUG y\nINFO closed\n")')
+    values = "mtype = { INFO };" + one(r'printf("trace\n%e opened\n%e closed\n", INFO, INFO)')
+    for model, only in (DOOR, "INFO"), (DOOR, "^(?!DEBUG)"), (levels, "INFO"), (values, "INFO"):
+        found = verdicts(t, model, logs, "--only", only, "--ignore", "^[A-Z]+")
+        assert found == ["conforms", "mismatch:3", "mismatch:1"], (model, only, found)
+    assert verdict(t, DOOR, logs[0], "--only", "INFO|opened", "--ignore", "^INFO") == YES
+    t.error("conform", t.file("m.pml", DOOR), t.file("a.log", "INFO opened\nWARN closed\nINFO opened\n"),
+            "--only", "INFO", "--ignore", "^[A-Z]+", says="a.log:2: --only drops this line")
+    assert verdict(t, ORDER, "#7 opened\nnoise\n#7 paid\n", "--bind", "#[0-9]+", "--only", "#") == YES
+
+
+def junit(t):
+    return [(case.get("name"), case[0].tag) for case in ElementTree.parse(t.folder / "r.xml").iter("testcase")]
+
+
+def check_summary_and_junit(t):
+    words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), t.file("b.log", "<&\n"), "--junit", "r.xml"]
+    assert t.run(*words, status=1).stdout.endswith("\n2 logs: 1 passed, 1 failed; see b.log\n")
+    assert t.run(*words, "c.log", "-q", status=2).stdout.endswith("1 failed, 1 rejected; see b.log, c.log\n")
+    assert junit(t) == [("a.log", "system-out"), ("b.log", "failure"), ("c.log", "error")]
+    t.error(*words[:-1], "a.log", "--force", says="names the log itself")
+    t.file("m.pml", "wrong")
+    t.run(*words, status=2)
+    assert junit(t) == [("model", "error")]
+
+
+def failed(result):
+    return [(key["key"], key["verdict"], key["line"]) for key in result["failed_keys"]]
+
+
+def check_split(t):
+    log, bind = "11 opened\n12 opened\n12 paid\n13 opened\n11 paid\n", ["--bind", "[0-9]+"]
+    for key in "^[0-9]{2}", r"(\d+) \w+", r"\p{Nd}+":
+        result = conform(t, ORDER, log, *bind, "--split", key)
+        assert (result["verdict"], result["keys"], result["explained"]) == ("conforms", 3, 5), result
+    options = [*bind, "--split", "[0-9]+"]
+    assert failed(conform(t, ORDER, log, *options, "--complete")) == [("13", "mismatch", 4)]
+    result = conform(t, ORDER, log + "13 lost\n14 paid\n15 paid\n", *options, "--junit", "r.xml")
+    assert failed(result) == [("13", "violated", 6), ("14", "mismatch", 7), ("15", "mismatch", 8)], result
+    assert (result["key"], result["line"]) == ("14", 7) and junit(t)[-1] == ("a.log: key 15", "failure")
+    out = t.run("conform", "m.pml", "a.log", *options, status=1).stdout
+    assert out.startswith("mismatch: a.log:7: key 14: ") and out.endswith("5 keys: 2 passed, 3 failed\n"), out
+    t.error("conform", "m.pml", t.file("a.log", log + "panic\n"), *options, says="a.log:6 has no key")
+    assert failed(merge(t, ORDER, ["1 paid\n2 paid\n", "1 opened\n"], *options)) == [("2", "mismatch", None)]
+    endless = one(r'printf("0 opened\n"); do :: printf("........") od')
+    assert failed(conform(t, endless, "1 opened\n2 opened\n2 paid\n", *options, "--only", ".")) == \
+        [("2", "inconclusive", 3)]
+
+
+def check_split_by_fields(t):
+    log = records(*({"tx": {"id": key}, "e": e} for key, e in [(1, "opened"), ("b", "opened"), ("1", "opened")]))
+    options = ["--fields", "{e}", "--split", "{tx.id}"]
+    assert failed(conform(t, DOOR, log, *options)) == [("1", "mismatch", 3)]
+    t.error("conform", "m.pml", t.file("a.log", log + '{"e": "closed"}\n'), *options, says="a.log:4 has no key")
+    assert verdict(t, DOOR, 'a | {"e": "opened"}\nb | {"e": "opened"}\n', *options[:3], r"^(\w+) \|") == YES
+
+
+def check_split_agrees_with_separate_logs(t):
+    rng = random.Random(1)
+    lines = [f"{rng.randrange(30)} {rng.choice(['opened', 'opened', 'paid', 'lost'])}\n" for _ in range(60)]
+    keys = list(dict.fromkeys(line.split()[0] for line in lines))
+    logs = ["".join(line if line.split()[0] == key else "\n" for line in lines) for key in keys]
+    alone = zip(keys, verdicts(t, ORDER, logs, "--bind", "[0-9]+"))
+    together = failed(conform(t, ORDER, "".join(lines), "--bind", "[0-9]+", "--split", "[0-9]+"))
+    assert [(key, f"{word}:{line}") for key, word, line in together] == \
+        [pair for pair in alone if pair[1] != "conforms"]
+
+
+@large
+def check_equal_keys_share_a_search(t):
+    """The longer log does not fit in the spool's cache."""
+    visited = []
+    for n in 10, 10000:
+        log = "".join(f"{key} {event}\n" for event in ("opened", "paid") for key in range(n)) + "7 paid\n"
+        result = conform(t, ORDER, log, "--bind", "[0-9]+", "--split", "[0-9]+")
+        assert failed(result) == [("7", "mismatch", 2 * n + 1)], result
+        visited.append(result["visited"])
+    assert visited[0] == visited[1], visited
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
