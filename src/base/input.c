@@ -4,24 +4,35 @@
 #include "base/clean.h"
 #include "base/clock.h"
 #include "base/guard.h"
-#include "base/staged.h"
 #include "base/system/system.h"
 #include "base/text.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <iconv.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 enum { BLOCK_BYTES = 1 << 16, MAX_LINE_BYTES = 16 << 20, POLL_MS = 100 };
 
+/* The descriptor that is open on the same file as /dev/fd/N or /dev/stdin, or -1. A name that
+ * is no number yields 0, which is standard input. */
+static int own_descriptor(const char *path) {
+  const char *slash = strrchr(path, '/');
+  const int file = slash == NULL ? STDIN_FILENO : (int)strtol(slash + 1, NULL, 10);
+  struct stat named, own;
+  if (stat(path, &named) != 0 || fstat(file, &own) != 0)
+    return -1;
+  return named.st_dev == own.st_dev && named.st_ino == own.st_ino ? file : -1;
+}
+
 int input_open_file(const char *path, int flags) {
   const int file = open(path, O_RDONLY | O_CLOEXEC | flags), error = errno;
   if (file >= 0 || (error != ENXIO && error != EACCES))
     return file;
-  const int own = staged_descriptor(path);
+  const int own = own_descriptor(path);
   errno = error;
   return own < 0 ? -1 : fcntl(own, F_DUPFD_CLOEXEC, 0);
 }
