@@ -328,7 +328,7 @@ static enum fields_status build(struct fields *f, json_t *record, struct fields_
   line->text = fill(&f->line, choose(f, record), record);
   if (line->text != NULL)
     return FIELDS_NESTED;
-  for (char *c = f->line.at; c != NULL && (c = strpbrk(c, "\r\n")) != NULL;)
+  for (char *c = f->line.at; !f->line.failed && (c = strpbrk(c, "\r\n")) != NULL;)
     *c = ' ';
   line->text = f->line.at;
   return FIELDS_FINE;
