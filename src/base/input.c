@@ -10,19 +10,40 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <iconv.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 enum { BLOCK_BYTES = 1 << 16, MAX_LINE_BYTES = 16 << 20, POLL_MS = 100 };
 
+/* The descriptor that is open on the same file as /dev/fd/N or /dev/stdin, or -1. A name that
+ * is no number yields 0, which is standard input. */
+static int own_descriptor(const char *path) {
+  const char *slash = strrchr(path, '/');
+  const int file = slash == NULL ? STDIN_FILENO : (int)strtol(slash + 1, NULL, 10);
+  struct stat named, own;
+  if (stat(path, &named) != 0 || fstat(file, &own) != 0)
+    return -1;
+  return named.st_dev == own.st_dev && named.st_ino == own.st_ino ? file : -1;
+}
+
+int input_open_file(const char *path, int flags) {
+  const int file = open(path, O_RDONLY | O_CLOEXEC | flags), error = errno;
+  if (file >= 0 || (error != ENXIO && error != EACCES))
+    return file;
+  const int own = own_descriptor(path);
+  errno = error;
+  return own < 0 ? -1 : fcntl(own, F_DUPFD_CLOEXEC, 0);
+}
+
 const char *input_open(struct input *in, const char *path) {
   /* Without O_NONBLOCK, opening a pipe that has no writer would block. */
-  const int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
+  const int flags = O_NONBLOCK | O_NOCTTY;
   struct stat status;
   in->ignores_stop = false;
   in->is_standard = strcmp(path, "-") == 0;
-  in->file = in->is_standard ? STDIN_FILENO : open(path, flags);
+  in->file = in->is_standard ? STDIN_FILENO : input_open_file(path, flags);
   if (in->file < 0 || fstat(in->file, &status) != 0)
     return strerror(errno);
   in->is_regular = S_ISREG(status.st_mode);
@@ -31,7 +52,7 @@ const char *input_open(struct input *in, const char *path) {
   in->size = (uint64_t)status.st_size;
   if (S_ISDIR(status.st_mode))
     return "it is a directory";
-  return S_ISBLK(status.st_mode) || S_ISSOCK(status.st_mode) ? "it is not a text file" : NULL;
+  return S_ISBLK(status.st_mode) ? "it is not a text file" : NULL;
 }
 
 void input_close(const struct input *in) {
