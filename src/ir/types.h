@@ -161,12 +161,25 @@ struct ir_operation;
 struct ir_exclusion;
 struct ir_fragment;
 
+/* A term of the source text that is lowered to several nodes. All of them have its span, but
+ * only the outermost has its value, and that one is marked. */
+enum ir_term {
+  IR_NO_TERM,
+  IR_TERM_EMPTY,
+  IR_TERM_NEMPTY,
+  IR_TERM_FULL,
+  IR_TERM_NFULL,
+  IR_TERM_LABEL, /* P@label, an OR of the label's locations */
+  IR_TERM_LIVE   /* _nr_pr, which counts the claim */
+};
+
 /* Large models consist mostly of expressions, so members that no kind uses together share a
  * union. Read them only for a kind that has them. `a` and `b` are NULL where unused. */
 struct ir_expr {
   enum ir_expr_kind kind : 16;
+  enum ir_term term : 4;
   bool is_argument : 1; /* of an inline, so the spans of enclosing expressions do not show it */
-  bool is_in_macro : 1; /* so its span may be that of a whole call */
+  bool is_in_macro : 1; /* so its span may be that of a whole call, or of a whole struct */
   bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/slice.c) */
   bool is_load : 1;     /* a COND that stands for the variable or element c (weak/weak.h) */
   bool is_capacity : 1; /* a CHECKED whose failure is that of a full buffer (likewise) */
@@ -182,6 +195,7 @@ struct ir_expr {
     const struct ir_operation *operation;
     const struct ir_exclusion *exclusion;
     const struct ir_fragment *fragment;
+    const char *label; /* of an IR_TERM_LABEL */
     struct ir_expr *c;
   };
   struct ir_expr *a, *b;
@@ -195,6 +209,14 @@ static inline const struct ir_expr *ir_third(const struct ir_expr *e) {
 /* The expression that the author has written where this one stands. */
 static inline const struct ir_expr *ir_as_written(const struct ir_expr *e) {
   return e != NULL && e->kind == IR_COND && e->is_load ? e->c : e;
+}
+
+/* The LENGTH, LOCATED or LIVE on which a term is built. Any other expression is its own. */
+static inline const struct ir_expr *ir_term_base(const struct ir_expr *e) {
+  const bool is_term = e->term != IR_NO_TERM;
+  while (is_term && !ir_is_special(e->kind) && e->a != NULL)
+    e = e->a;
+  return e;
 }
 
 /* The operation of a POLL, or NULL for other kinds. */

@@ -218,5 +218,45 @@ def check_values_with_reductions(t):
             [w["waits"] for w in plain if w["process"] == "late[8]"], words
 
 
+TERMS = """typedef T { byte f[2] }; T u; byte x = 3;
+chan c = [3] of { byte }, one = [1] of { byte }, records = [1] of { T };
+inline wait() { L: end: x == 7 }
+inline when(q, v) { nfull(q) || q?[eval(v)] || enabled(v) }
+active proctype Q() { if :: x == 0 -> wait() :: else -> wait() fi }
+#define WAITS Q@L
+#define NEXT Q[0]:_pid + 1
+#define RANK get_priority(0) + 1
+active proctype P() { WAITS; c!7; c!7; one!1; records!u; u.f[1] = 4; %s }
+"""
+
+
+def check_a_shown_value_is_that_of_its_text(t):
+    def where(name, text, *options):
+        return re.search(r"\n +where (.*)", t.run("check", t.file(name, text), *options, status=1).stdout)[1]
+
+    for condition, values in [
+            ("full(c)", "full(c) = 0, len(c) = 2"), ("nfull(one)", "nfull(one) = 0, len(one) = 1"),
+            ("nempty(c) && empty(c)", "nempty(c) = 1, len(c) = 2, empty(c) = 0"),
+            ("NEXT == 0", "Q[0]:_pid = 0"),
+            ("!Q@L", "Q@L = 1"), ("!WAITS", "Q@L = 1"), ("RANK == (x)", "get_priority(0) = 1, x = 3")]:
+        assert where("m.pml", TERMS % f"assert({condition})") == values, condition
+    assert where("m.pml", "bit b; init { assert(_nr_pr == 1) } ltl { [] !b }", "--spin", "--claim", "ltl_0") == \
+        "_nr_pr = 2"
+    assert where("m.pml", "chan c;\n#define SEND c!1\ninit { SEND }") == "the operand is 0"
+    assert where("m.pml", "chan c; inline send(to) { to!1 }\ninit { send(c) }") == "c is 0"
+    process = "process %s { byte x = %d; state s; init s; assert s: %s; }\n"
+    assert where("m.dve", process % ("P", 1, "x > 0") + process % ("Q", 2, "P->x == x") + "system async;") == \
+        "Q.s = 1, P->x = 1, x = 2"
+
+
+def check_a_blocked_term_is_explained_as_written(t):
+    options = "if :: full(c) :: empty(c) :: when(one, x) :: records?eval(u) fi"
+    waiter = t.check(t.file("m.pml", TERMS % options), status=1)["stuck"][-1]
+    assert [w["needs"] for w in waiter["waits"]] == [
+        "full(c), with len(c) = 2", "empty(c), with len(c) = 2",
+        "nfull(one) || one?[eval(x)] || enabled(x), with nfull(one) = 0, len(one) = 1, one?[eval(x)] = 0, x = 3, "
+        "enabled(x) = 0", "such a message (u.f[0] = 0, u.f[1] = 4): the first in records is 0, 0"], waiter
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

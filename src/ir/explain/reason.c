@@ -64,17 +64,32 @@ static bool is_named(const struct ir_expr *x) {
   case IR_LENGTH:
   case IR_FREE_SPACE:
   case IR_POLL:
+  case IR_PC_VALUE:
+  case IR_ENABLED:
+  case IR_PRIORITY:
     return true;
   default:
-    return false;
+    return x->term != IR_NO_TERM;
   }
+}
+
+/* The text of such a term, without the parentheses around it. */
+static const char *name_of(const struct value_list *v, const struct ir_expr *x) {
+  const char *text = reason_text(v->arena, v->e, x);
+  size_t n = strlen(text);
+  while (n > 2 && text[0] == '(' && text[n - 1] == ')') {
+    const size_t opening = text[1] == ' ' ? 2 : 1;
+    n -= opening + (text[n - 2] == ' ' ? 2 : 1);
+    text += opening;
+  }
+  return arena_text(v->arena, text, n);
 }
 
 static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
   if (!value.known || v->n == REASON_MAX)
     return;
-  const char *name = reason_text(v->arena, v->e, x);
+  const char *name = name_of(v, x);
   for (uint32_t i = 0; i < v->n; i++)
     if (strcmp(v->name[i], name) == 0)
       return;
@@ -84,17 +99,36 @@ static void add_value(struct value_list *v, const struct ir_expr *x) {
   v->n++;
 }
 
+static void add_values(struct value_list *, const struct ir_expr *);
+
+/* The inner nodes of a term such as full(c) have its text but other values. The only one that
+ * is listed is the length, with a text of its own. */
+static void add_operands(struct value_list *v, const struct ir_expr *x) {
+  const bool is_term = x->term != IR_NO_TERM;
+  x = ir_term_base(ir_as_written(x));
+  if (is_term && x->kind == IR_LENGTH) {
+    struct ir_expr length = *x;
+    length.is_in_macro = true;
+    add_value(v, &length);
+  }
+  if (x->kind == IR_POLL) {
+    add_values(v, x->operation->channel);
+    for (uint32_t i = 0; i < x->operation->n_values; i++)
+      if (x->operation->value[i]->kind == IR_MATCH)
+        add_values(v, x->operation->value[i]);
+  } else if (x->kind != IR_AT && x->kind != IR_COUNT) {
+    add_values(v, x->a);
+    add_values(v, x->kind == IR_FOREIGN ? x->b->a : x->b);
+    add_values(v, ir_third(x));
+  }
+}
+
 static void add_values(struct value_list *v, const struct ir_expr *x) {
   if (x == NULL)
     return;
   if (is_named(x))
     add_value(v, x);
-  x = ir_as_written(x);
-  if (x->kind == IR_POLL || x->kind == IR_AT || x->kind == IR_COUNT)
-    return;
-  add_values(v, x->a);
-  add_values(v, x->kind == IR_FOREIGN ? x->b->a : x->b);
-  add_values(v, ir_third(x));
+  add_operands(v, x);
 }
 
 const char *reason_values(struct arena *arena, const struct evaluation *e,
@@ -110,20 +144,19 @@ static bool is_constant(const struct ir_expr *x) {
   return x->kind == IR_CONST || (x->kind == IR_VARIABLE && x->variable->is_const);
 }
 
+static const char *operands_of(struct arena *arena, const struct evaluation *e,
+                               const struct ir_expr *x) {
+  struct value_list v = {.arena = arena, .e = e, .text = ""};
+  add_operands(&v, x);
+  return v.text;
+}
+
 /* The values from which `side` is computed, such as " (right = 2)". Returns "" for a plain
  * variable. */
 static const char *parts(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *side) {
-  struct value_list v = {.arena = arena, .e = e, .text = ""};
-  side = ir_as_written(side);
-  if (is_named(side)) {
-    add_values(&v, side->kind == IR_AT || side->kind == IR_COUNT ? NULL : side->a);
-    if (side->kind == IR_FOREIGN)
-      add_values(&v, side->b->a);
-  } else {
-    add_values(&v, side);
-  }
-  return v.n == 0 ? "" : arena_printf(arena, " (%s)", v.text);
+  const char *values = operands_of(arena, e, side);
+  return *values == '\0' ? "" : arena_printf(arena, " (%s)", values);
 }
 
 /* Explains a comparison with a constant: "fork[right] == 0, is 1 (right = 2)". */
@@ -137,8 +170,20 @@ static const char *compared(struct arena *arena, const struct evaluation *e,
                       reason_value(arena, e, side, value.value), parts(arena, e, side));
 }
 
+/* True for a term that is true or false, rather than a number. */
+static bool is_condition(const struct ir_expr *x) {
+  return x->kind == IR_AT || x->kind == IR_LOCATED || x->kind == IR_POLL ||
+         x->kind == IR_ENABLED || (x->term != IR_NO_TERM && x->term != IR_TERM_LIVE);
+}
+
+static const char *with_values(struct arena *arena, const char *text, const char *values) {
+  return *values == '\0' ? text : arena_printf(arena, "%s, with %s", text, values);
+}
+
 static const char *explain_conjunct(struct arena *arena, const struct evaluation *e,
                                     const struct ir_expr *x) {
+  if (is_condition(x))
+    return with_values(arena, reason_text(arena, e, x), operands_of(arena, e, x));
   if (ir_is_comparison(x->kind) && is_constant(x->a) != is_constant(x->b))
     return compared(arena, e, x);
   if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT || ir_as_written(x) != x)
@@ -147,18 +192,14 @@ static const char *explain_conjunct(struct arena *arena, const struct evaluation
     return "that no other statement here can be executed";
   if (x->kind == IR_TIMEOUT || x->kind == IR_STUCK)
     return "that no statement at all can be executed";
-  const char *values = reason_values(arena, e, x);
-  const bool plain = x->kind == IR_AT || x->kind == IR_LOCATED || x->kind == IR_POLL;
-  if (plain || *values == '\0')
-    return reason_text(arena, e, x);
-  return arena_printf(arena, "%s, with %s", reason_text(arena, e, x), values);
+  return with_values(arena, reason_text(arena, e, x), reason_values(arena, e, x));
 }
 
 /* Explains the conjuncts that are false or unknown. An unknown one after a false one is left
  * out. */
 const char *reason_condition(struct arena *arena, const struct evaluation *e,
                              const struct ir_expr *x) {
-  if (x->kind != IR_AND)
+  if (x->kind != IR_AND || x->term != IR_NO_TERM)
     return explain_conjunct(arena, e, x);
   const struct ir_value a = evaluate(e, x->a), b = evaluate(e, x->b);
   const bool first = !a.known || a.value == 0, second = !b.known || b.value == 0;
@@ -177,6 +218,11 @@ const char *reason_number(struct arena *arena, const struct evaluation *e,
   const struct ir_value value = evaluate(e, x);
   if (!value.known)
     return NULL;
+  if (x->kind == IR_CONST && x->span.source != NULL) /* a macro's span may be a statement */
+    return arena_printf(arena, "%s is %d",
+                        x->is_in_macro ? "the operand"
+                                       : source_squeeze(arena, x->span, REASON_WIDTH),
+                        (int)value.value);
   return arena_printf(arena, "%s is %d%s", reason_text(arena, e, x), (int)value.value,
                       is_constant(x) ? "" : parts(arena, e, x));
 }

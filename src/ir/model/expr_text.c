@@ -35,7 +35,11 @@ static bool is_misquoted(const struct ir_expr *e) {
   e = ir_as_written(e);
   if (e == NULL)
     return false;
-  const bool is_term = e->kind != IR_CONST && !ir_is_operator(e->kind);
+  for (uint32_t i = 0; e->kind == IR_POLL && i < e->operation->n_values; i++)
+    if (is_misquoted(e->operation->value[i]))
+      return true;
+  const bool is_term =
+      e->term != IR_NO_TERM || (e->kind != IR_CONST && !ir_is_operator(e->kind));
   const struct ir_expr *a = e->kind == IR_POLL ? e->operation->channel : e->a;
   const bool is_count = e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE;
   return e->is_argument || (e->is_in_macro && is_term) || (is_count && a->is_in_macro) ||
@@ -175,18 +179,53 @@ static void put_channel(struct writer *w, const struct ir_expr *e) {
     put_expr(w, e, -1);
 }
 
+/* Prints "P[pid]", followed by the sign and the name. */
+static void put_remote(struct writer *w, const struct ir_expr *e, char sign, const char *name) {
+  put(w, e->process->name);
+  if (e->a != NULL) {
+    put(w, "[");
+    put_expr(w, e->a, -1);
+    put(w, "]");
+  }
+  put(w, arena_printf(w->arena, "%c%s", sign, name));
+}
+
+static void put_term(struct writer *w, const struct ir_expr *e) {
+  static const char *const test[] = {[IR_TERM_EMPTY] = "empty(",
+                                     [IR_TERM_NEMPTY] = "nempty(",
+                                     [IR_TERM_FULL] = "full(",
+                                     [IR_TERM_NFULL] = "nfull("};
+  if (e->term == IR_TERM_LABEL) {
+    put_remote(w, ir_term_base(e), '@', e->label);
+  } else if (e->term == IR_TERM_LIVE) {
+    put(w, "_nr_pr");
+  } else {
+    put(w, test[e->term]);
+    put_channel(w, ir_term_base(e)->a);
+    put(w, ")");
+  }
+}
+
 /* Rebuilds a Promela-only kind. False if only its source text can show it. */
 static bool put_promela(struct writer *w, const struct ir_expr *e) {
+  static const char *const variable[IR_EXPR_KINDS] = {
+      [IR_SELF] = "_pid",          [IR_LIVE] = "_nr_pr",     [IR_LAST] = "_last",
+      [IR_PRIORITY] = "_priority", [IR_TIMEOUT] = "timeout", [IR_STUCK] = "timeout",
+      [IR_NONPROGRESS] = "np_",    [IR_DROP] = "_"};
+  static const char *const function[IR_EXPR_KINDS] = {[IR_MATCH] = "eval",
+                                                      [IR_ENABLED] = "enabled",
+                                                      [IR_PC_VALUE] = "pc_value",
+                                                      [IR_PRIORITY] = "get_priority"};
   if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE) {
     put_expr(w, e->a, -1);
   } else if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE) {
     put(w, e->kind == IR_LENGTH ? "len(" : "room(");
     put_channel(w, e->a);
     put(w, ")");
-  } else if (e->kind == IR_MATCH) {
-    put_call(w, "eval", e->a);
-  } else if (e->kind == IR_SELF || e->kind == IR_LIVE || e->kind == IR_LAST) {
-    put(w, e->kind == IR_SELF ? "_pid" : e->kind == IR_LIVE ? "_nr_pr" : "_last");
+  } else if (function[e->kind] != NULL && e->a != NULL) {
+    put_call(w, function[e->kind], e->a);
+  } else if (variable[e->kind] != NULL) {
+    put(w, variable[e->kind]);
   } else if (e->kind == IR_POLL) {
     put_channel(w, e->operation->channel);
     put(w, e->operation->random ? "??[" : "?[");
@@ -195,16 +234,13 @@ static bool put_promela(struct writer *w, const struct ir_expr *e) {
       put_expr(w, e->operation->value[i], -1);
     }
     put(w, "]");
-  } else if (e->kind == IR_FOREIGN || e->kind == IR_LOCATED) {
-    put(w, e->process->name);
-    if (e->a != NULL)
-      put(w, arena_printf(w->arena, "[%s]", ir_expr_shown(w->arena, w->model, e->a, TEXT_MAX)));
-    if (e->kind == IR_LOCATED) {
-      put(w, arena_printf(w->arena, "@%s", e->process->location[e->location].name));
-    } else {
-      put(w, ":");
-      put_expr(w, e->b, -1);
-    }
+  } else if (e->kind == IR_LOCATED) {
+    put_remote(w, e, '@', e->process->location[e->location].name);
+  } else if (e->kind == IR_NUMBER) {
+    put_remote(w, e, ':', "_pid");
+  } else if (e->kind == IR_FOREIGN) {
+    put_remote(w, e, ':', "");
+    put_expr(w, e->b, -1);
   } else {
     return false;
   }
@@ -236,6 +272,10 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;
   e = ir_as_written(e);
+  if (w->model != NULL && e->term != IR_NO_TERM) {
+    put_term(w, e);
+    return;
+  }
   if (ir_is_special(e->kind)) {
     if (w->model == NULL || !is_misquoted(e) || !put_promela(w, e))
       put_special(w, e);

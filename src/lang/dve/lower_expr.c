@@ -20,12 +20,15 @@ static struct ir_expr **shared_leaf(struct dve_lower *l, const struct ir_variabl
   return &l->leaf[hash >> (32 - DVE_LEAVES_BITS)];
 }
 
-/* The node for scalar v, or for the constant `value` if v is NULL. */
+/* The node for scalar v, or for the constant `value` if v is NULL. P->x is not shared, since
+ * explanations quote the span, and the x of P's own text would name another variable. */
 static struct ir_expr *leaf(struct dve_lower *l, struct ir_variable *v, int32_t value,
                             struct span span) {
   const enum ir_expr_kind kind = v == NULL ? IR_CONST : IR_VARIABLE;
   struct ir_expr **shared = shared_leaf(l, v, value), *e = *shared;
-  if (l->in_operand && e != NULL && e->kind == kind &&
+  const bool may_share =
+      l->in_operand && (v == NULL || v->owner == NULL || v->owner == l->scope);
+  if (may_share && e != NULL && e->kind == kind &&
       (v == NULL ? e->value == value : e->variable == v))
     return e;
   e = new_expr(l, kind, span);
@@ -33,7 +36,7 @@ static struct ir_expr *leaf(struct dve_lower *l, struct ir_variable *v, int32_t 
     e->value = value;
   else
     e->variable = v;
-  if (l->in_operand)
+  if (may_share)
     *shared = e;
   return e;
 }

@@ -85,7 +85,9 @@ static struct ir_expr *lower_path_expr(struct promela_lower *l, const struct low
 static void lower_path_flatten(struct promela_lower *l, struct lower_path *path,
                                struct span span, struct lower_exprs *list) {
   if (path->storage->variable != NULL) {
-    *ARENA_PUSH(l->arena, list) = lower_path_expr(l, path, span);
+    struct ir_expr *scalar = lower_path_expr(l, path, span);
+    scalar->is_in_macro = true;
+    *ARENA_PUSH(l->arena, list) = scalar;
     return;
   }
   const struct lower_storage *storage = path->storage;
@@ -216,6 +218,11 @@ static struct ir_expr *with_operand(struct promela_lower *l, enum ir_expr_kind k
   struct ir_expr *result = lower_new(l, kind, e->span);
   result->a = lower_expr(l, e->a);
   return result;
+}
+
+static struct ir_expr *as_term(enum ir_term term, struct ir_expr *e) {
+  e->term = term;
+  return e;
 }
 
 /* ---- channels ---- */
@@ -371,8 +378,13 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
       if (flow_is_at(flow, flow->location[i], label))
         add_location(l, e, flow->location[i], &any);
   }
-  if (any.n > 0)
-    return lower_any(l, any.at, any.n);
+  if (any.n == 1)
+    return any.at[0];
+  if (any.n > 1) {
+    struct ir_expr *at_any = as_term(IR_TERM_LABEL, lower_any(l, any.at, any.n));
+    at_any->label = arena_printf(l->arena, "%s", e->label->name);
+    return at_any;
+  }
   lower_warn_of_dead_label(l, e);
   struct ir_expr *never = lower_constant(l, 0, e->span);
   struct ir_expr *number = e->a == NULL ? never : lower_expr(l, e->a);
@@ -423,7 +435,7 @@ static struct ir_expr *process_count(struct promela_lower *l, const struct prome
   sum->a = live;
   sum->b = lower_new(l, IR_VARIABLE, (struct span){0});
   sum->b->variable = count;
-  return sum;
+  return as_term(IR_TERM_LIVE, sum);
 }
 
 /* A command-line condition may contain the model's first embedded C. */
@@ -444,13 +456,13 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
   case PROMELA_LEN:
     return channel_query(l, IR_LENGTH, e);
   case PROMELA_EMPTY:
-    return channel_test(l, IR_LENGTH, IR_EQ, e);
+    return as_term(IR_TERM_EMPTY, channel_test(l, IR_LENGTH, IR_EQ, e));
   case PROMELA_NEMPTY:
-    return channel_test(l, IR_LENGTH, IR_GT, e);
+    return as_term(IR_TERM_NEMPTY, channel_test(l, IR_LENGTH, IR_GT, e));
   case PROMELA_FULL:
-    return is_full(l, e);
+    return as_term(IR_TERM_FULL, is_full(l, e));
   case PROMELA_NFULL:
-    return lower_unary(l, IR_NOT, is_full(l, e));
+    return as_term(IR_TERM_NFULL, lower_unary(l, IR_NOT, is_full(l, e)));
   case PROMELA_POLL:
     return poll(l, e);
   case PROMELA_ENABLED:
