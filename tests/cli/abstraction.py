@@ -184,5 +184,14 @@ def check_a_fair_cycle_has_its_removals(t):
     assert answer["engine"] == "symbolic" and "stay" not in answer["plan"]["reductions"], answer["plan"]
 
 
+def check_the_verdict_names_an_open_formula(t):
+    model = """int a, b; ltl low { [] (a < 1000000000) }
+    init { do :: d_step { a < 1000000000 && b < 1000000000 -> a++; b++ }
+              :: a == 1000000000 && b == 1000000000 -> break od; assert(a > 0) }"""
+    reason = forced(t, "ranges", model, "--time", "0.1", status=3)["reason"]
+    assert "; deadlocks are undecided, but assertions and invariants are proved" in reason, reason
+    assert reason.endswith("; also undecided: ltl low"), reason
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -342,6 +342,39 @@ static void print_bounded(const struct outcome *run, FILE *out) {
   fputs(", but no proof beyond that bound", out);
 }
 
+/* True if the property is undecided, and the search shown has a partial result, beyond "no
+ * error so far", that does not hold for it. */
+static bool is_also_open(const struct outcome *run, const struct outcome_claim *c) {
+  const enum search_limit limit = run->result->limit;
+  if (c->verdict != OUTCOME_INCONCLUSIVE)
+    return false;
+  if (run->faultless != NULL)
+    return c->faultless == NULL;
+  return (limit == SEARCH_NO_LIMIT || limit == SEARCH_MAX_DEPTH) &&
+         (c->limit != limit || c->is_bounded != run->is_bounded);
+}
+
+static uint32_t count_also_open(const struct outcome *run) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (is_also_open(run, &run->claim[i]))
+      n++;
+  return n;
+}
+
+static void print_also_open(const struct outcome *run, FILE *out) {
+  enum { MAX_NAMED = 3 };
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *c = &run->claim[i];
+    if (is_also_open(run, c) && n++ < MAX_NAMED)
+      fprintf(out, "%s%s", n == 1 ? "; also undecided: " : ", ",
+              c->name == NULL ? OUTCOME_SAFETY_TITLE : c->description);
+  }
+  if (n > MAX_NAMED)
+    fprintf(out, " and %u more", n - MAX_NAMED);
+}
+
 /* A depth-limited search covers all states within the limit only if no other limit ended it,
  * and it is breadth-first and unreduced. Other searches may reach a state by a path that is not
  * the shortest. */
@@ -353,6 +386,7 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
   }
   if (run->is_bounded) {
     print_bounded(run, out);
+    print_also_open(run, out);
     return;
   }
   const struct search_stats *f = &r->stats;
@@ -385,9 +419,13 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
     print_missed(run, out);
   print_failed_migration(r, out);
   if (run->faultless != NULL) {
-    fputs("; only deadlocks are undecided, since assertions and invariants are proved", out);
+    fputs(count_also_open(run) > 0 || unchecked_matters(run)
+              ? "; deadlocks are undecided, but assertions and invariants are proved"
+              : "; only deadlocks are undecided, since assertions and invariants are proved",
+          out);
     abstracted_print(run->faultless, out);
   }
+  print_also_open(run, out);
 }
 
 /* The search may be exact even though the number of states is an estimate. */
