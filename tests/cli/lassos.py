@@ -325,5 +325,28 @@ def check_shortening_avoids_other_errors(t):
     assert "assertion: !ready" not in t.run("trail", "m.pml", "m.trail").stdout
 
 
+def untaken(t, text, name="m.pml"):
+    cycle = t.check(t.file(name, text), "--ltl", "<> done", "--fairness", "strong", status=1)["cycle"]
+    return [(o["process"], o["line"], o["statement"]) for o in cycle.get("untaken", [])]
+
+
+def check_an_option_that_is_never_taken_is_named(t):
+    model = "bit done, a, b; chan c = [0] of { bit };\nactive proctype P() { do :: %s od }\n"
+    assert untaken(t, model % "a = 0 :: b = 1\n:: done = 1; break") == [("P[0]", 3, "done = 1")]
+    out = t.run("trail", "m.pml", status=None).stdout
+    assert "P[0] never takes the option at m.pml:3, although it could in every state:\n          done = 1\n" \
+        "      hint: fairness applies to processes, not to their options." in out, out
+    assert untaken(t, model % "atomic { a = 0; if :: skip\n:: !b -> done = 1 fi }") == [("P[0]", 3, "!b")]
+    assert untaken(t, model % "a = 0\n:: d_step { !b; done = 1 }") == [("P[0]", 3, "!b")]
+    assert untaken(t, model % "c?_\n:: c?done" + "init { do :: c!1 od }") == [("P[0]", 3, "c?done")]
+    assert untaken(t, model % "done = a && b :: a = 1 :: b = 1") == [("P[0]", 2, "a = 1"), ("P[0]", 2, "b = 1")]
+    dve = "byte done; process P { state s, t; init s; trans s -> s {},\ns -> t {}, t -> t { effect done = 1; }; }"
+    assert untaken(t, dve + "system async;", "m.dve") == [("P", 2, "s -> t")]
+
+
+def check_an_option_that_cannot_help_is_not_named(t):
+    assert untaken(t, "bit done, a, b; init { do :: a = 0 :: b = 1 :: a -> done = 1 od }") == []
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -186,16 +186,44 @@ const char *cycle_fairness_name(enum search_fairness fairness) {
   return fairness == SEARCH_WEAK ? "weak" : fairness == SEARCH_STRONG ? "strong" : NULL;
 }
 
+static void print_enabled(const struct cycle *cycle, uint32_t enabled, FILE *out) {
+  if (enabled == cycle->length)
+    fputs(", although it could in every state", out);
+  else
+    fprintf(out, ", although it could in %u of the %u states", enabled, cycle->length);
+}
+
+static void print_untaken(const struct cycle *cycle, const struct steps *steps) {
+  enum { MAX_SHOWN = 5 };
+  const int indent = steps->number_width + 2;
+  const uint32_t n = cycle->untaken.n;
+  for (uint32_t i = 0; i < n && i < MAX_SHOWN; i++) {
+    const struct untaken_option *o = &cycle->untaken.at[i];
+    fprintf(steps->out, "%*s%s%s%s never takes the option at %s:%u", indent + 2, "",
+            style_on(steps->color, STYLE_NAME), o->process, style_off(steps->color),
+            steps_file(steps, o->position.file), o->position.line);
+    print_enabled(cycle, o->enabled, steps->out);
+    fprintf(steps->out, ":\n%*s%s\n", indent + 4, "", o->statement);
+  }
+  if (n > MAX_SHOWN)
+    fprintf(steps->out, "%*sand %u more, which --json lists\n", indent + 2, "", n - MAX_SHOWN);
+  if (n > 0)
+    fprintf(
+        steps->out,
+        "%*shint: fairness applies to processes, not to their options. If this choice is fair "
+        "in\n"
+        "%*sreality, move the option to a process of its own, bound how often the others are\n"
+        "%*staken, or make its fairness a premise of the formula.\n",
+        indent, "", indent + 6, "", indent + 6, "");
+}
+
 static void print_idler(const struct cycle *cycle, const struct cycle_idler *idler,
                         const struct steps *steps) {
   fprintf(steps->out, "%*s%s%s%s %s", steps->number_width + 4, "",
           style_on(steps->color, STYLE_NAME), idler->name, style_off(steps->color),
           idler->has_ended ? VALUE_ENDED : "never moves");
-  if (idler->enabled == cycle->length)
-    fputs(", although it could in every state", steps->out);
-  else if (idler->enabled > 0)
-    fprintf(steps->out, ", although it could in %u of the %u states", idler->enabled,
-            cycle->length);
+  if (idler->enabled > 0)
+    print_enabled(cycle, idler->enabled, steps->out);
   else if (!idler->has_ended)
     fputs(", and cannot: it is blocked in every state", steps->out);
   fputs(idler->is_exempt ? "; --unfair permits that\n" : "\n", steps->out);
@@ -212,6 +240,7 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
     print_idler(cycle, &cycle->idle[i], steps);
   if (cycle->n_idle == 0 && cycle->n_moving > 0)
     fprintf(steps->out, "%*severy process moves\n", indent + 2, "");
+  print_untaken(cycle, steps);
   if (cycle->excluded_by != SEARCH_UNFAIR)
     fprintf(steps->out, "%*s%sthis run is %s%s: --fairness %s excludes it\n", indent, "",
             style_on(steps->color, STYLE_WARN),
@@ -221,6 +250,19 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
     fprintf(steps->out, "\n%*sblocked throughout, with the values after step %u:\n", indent, "",
             cycle->start);
   waiters_print(&cycle->blocked, steps);
+}
+
+static void write_untaken(const struct untaken *untaken, struct json *json) {
+  json_open_array(json, "untaken", false);
+  for (const struct untaken_option *o = untaken->at; o < untaken->at + untaken->n; o++) {
+    json_open_object(json, NULL, true);
+    json_put_string(json, "process", o->process);
+    steps_write_position(json, &o->position);
+    json_put_string(json, "statement", o->statement);
+    json_put_unsigned(json, "enabled", o->enabled);
+    json_close_object(json);
+  }
+  json_close_array(json);
 }
 
 void cycle_write_json(const struct cycle *cycle, struct json *json) {
@@ -242,6 +284,8 @@ void cycle_write_json(const struct cycle *cycle, struct json *json) {
   }
   json_close_array(json);
   waiters_write_json(&cycle->blocked, json, "blocked");
+  if (cycle->untaken.n > 0)
+    write_untaken(&cycle->untaken, json);
   json_put_string(json, "excluded_by", cycle_fairness_name(cycle->excluded_by));
   json_close_object(json);
 }

@@ -3,6 +3,7 @@
 #define CAIRN_REPORT_CYCLE_H
 
 #include "report/trail/steps.h"
+#include "report/trail/untaken.h"
 
 #include "base/arena.h"
 #include "search/search.h"
@@ -27,6 +28,7 @@ struct cycle {
       excluded_by;            /* the weakest fairness that excludes it, or SEARCH_UNFAIR */
   struct propositions values; /* in the cycle's first state */
   uint64_t constant;          /* a bit for each proposition that never changes */
+  struct untaken untaken;     /* left empty by cycle_analyse() */
 };
 
 /* Replays a lasso and analyses its cycle. The result lives in the arena, which jumps to its

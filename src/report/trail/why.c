@@ -134,6 +134,16 @@ static void close_scratch(void *context) {
   s->details = NULL;
 }
 
+/* Options are looked at only if no fairness excludes the cycle. */
+static bool explain_cycle(const struct ts *ts, const struct search_trail *trail,
+                          struct budget *budget, struct arena *arena, struct cycle *cycle) {
+  if (!cycle_analyse(ts, trail, budget, arena, true, cycle))
+    return false;
+  if (cycle->excluded_by == SEARCH_UNFAIR && cycle->n_moving > 0)
+    cycle->untaken = untaken_find(ts, trail, cycle->constant, budget, arena);
+  return true;
+}
+
 /* There is no explanation for the errors of Petri nets from SEARCH_UNBOUNDED on, or if no trail
  * was built. */
 bool why_find(const struct ts *ts, const struct search_error *error, struct budget *budget,
@@ -146,7 +156,7 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (error->kind != SEARCH_NO_ERROR)
     why->reordering = reordering_find(ts, &error->trail, budget, arena);
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
-    return cycle_analyse(ts, &error->trail, budget, arena, true, &why->cycle) ||
+    return explain_cycle(ts, &error->trail, budget, arena, &why->cycle) ||
            why->reordering.rating != NULL;
   f.before = arena_alloc(arena, stride);
   f.last = arena_alloc(arena, stride);

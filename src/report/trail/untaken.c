@@ -1,0 +1,313 @@
+/* untaken.c - finds the options that a cycle never takes. See untaken.h.
+ *
+ * A *candidate* is a statement that some event of a state in the cycle executes, at a location
+ * that the cycle only leaves by other statements. Many have nothing to do with the property, so
+ * short searches from the cycle select those that let a constant proposition change. They run
+ * in the model without its claim, and nothing here affects a verdict.
+ */
+#include "report/trail/untaken.h"
+
+#include "ts/events.h"
+#include "ts/list.h"
+#include "ts/product/product.h"
+
+#include "base/bits.h"
+#include "base/guard.h"
+#include "base/pair_map.h"
+
+#include <xxhash.h>
+
+enum {
+  ROWS = 32,            /* also the outcomes of one action that are looked at */
+  MAX_STATES = 5000,    /* that one search adds to those of the cycle */
+  NEAR_STATES = 1000,   /* of those, breadth-first */
+  MAX_BYTES = 1 << 22,  /* of all states */
+  MAX_WORK = 1 << 19,   /* steps of all events that are looked at */
+  WORK_PER_TICK = 4096, /* of a long event */
+  MAX_CANDIDATES = 64
+};
+
+struct visited {
+  uint8_t *state;
+  uint32_t length;
+};
+
+struct candidate {
+  const struct ts_mover *mover;
+  uint32_t enabled;
+};
+
+struct survey {
+  const struct ts *model;
+  const struct claim *claim;
+  struct arena *arena;
+  struct inside inside;
+  struct list next;
+  struct search_walk walk;
+  bool is_closed; /* these three */
+  uint64_t work, random;
+  uint64_t constant, letter;   /* the constant propositions, and their values */
+  struct pair_map taken, left; /* by the cycle: (process, statement) and (process, location) */
+  struct pair_map numbers;     /* of the candidates, by (process, statement) */
+  struct candidate candidate[MAX_CANDIDATES];
+  uint32_t n_candidates;
+  struct {
+    struct visited *at;
+    uint32_t n, capacity;
+  } states; /* those of the cycle, and then those of the latest search */
+  uint32_t n_cycle;
+  uint64_t executed; /* candidates, by the latest event */
+};
+
+/* ---- statements ---- */
+
+static bool has_statements(const struct survey *s) {
+  return ts_notes(s->model->shape)->n_statements > 0;
+}
+
+static uint64_t statement_of(const struct survey *s, const struct ts_mover *m) {
+  return has_statements(s) ? m->statement
+                           : (uint64_t)m->position.line << 32 | m->position.column;
+}
+
+static uint64_t location_of(const struct survey *s, const struct ts_mover *m) {
+  return has_statements(s) ? ts_notes(s->model->shape)->statement[m->statement].from
+                           : m->location;
+}
+
+static bool has(const struct pair_map *set, uint64_t a, uint64_t b) {
+  return pair_map_find(set, a, b) != PAIR_MAP_NONE;
+}
+
+static void add(struct arena *arena, struct pair_map *set, uint64_t a, uint64_t b) {
+  if (!has(set, a, b))
+    pair_map_add(arena, set, a, b, 0);
+}
+
+static void note_taken(struct survey *s, const struct ts_mover *m) {
+  add(s->arena, &s->taken, m->component, statement_of(s, m));
+  add(s->arena, &s->left, m->component, location_of(s, m));
+}
+
+static void note_executed(struct survey *s, const struct ts_mover *m) {
+  const uint32_t i = pair_map_find(&s->numbers, m->component, statement_of(s, m));
+  s->executed |= i == PAIR_MAP_NONE ? 0 : UINT64_C(1) << i;
+}
+
+static void note_enabled(struct survey *s, const struct ts_mover *m) {
+  const uint64_t statement = statement_of(s, m);
+  if (has(&s->left, m->component, location_of(s, m)) &&
+      !has(&s->taken, m->component, statement) && !has(&s->numbers, m->component, statement) &&
+      s->n_candidates < MAX_CANDIDATES) {
+    pair_map_add(s->arena, &s->numbers, m->component, statement, s->n_candidates);
+    s->candidate[s->n_candidates++].mover = m;
+  }
+  note_executed(s, m);
+}
+
+/* Visits the statements of an event of `ts`, which is the model or its product. Those that are
+ * exempt from fairness are left out. */
+static void visit_event(struct survey *s, const struct ts *ts, const uint8_t *state,
+                        uint32_t length, struct ts_event event,
+                        void (*visit)(struct survey *, const struct ts_mover *)) {
+  const struct ts_shape *shape = s->model->shape;
+  uint32_t action[STEPS_INNER];
+  const bool is_traced = inside_read(&s->inside, ts, state, length, event);
+  const uint32_t n =
+      is_traced ? s->inside.n_steps : steps_inner(ts, NULL, state, length, event, action);
+  s->work += n + event.choice + 1;
+  s->executed = 0;
+  for (uint32_t i = 0; i < n; i++) {
+    const uint32_t a = is_traced ? inside_action(&s->inside, i) : action[i];
+    for (uint32_t k = 0; a < shape->n_actions && k < shape->action[a].n_movers; k++) {
+      const struct ts_mover *m = &shape->action[a].mover[k];
+      if (m->component != TS_NONE && m->position.file != NULL && !m->is_exempt)
+        visit(s, m);
+    }
+  }
+}
+
+/* ---- states and events ---- */
+
+/* Stores state i, for which there may be a row already. False if there is no room. */
+static bool keep(struct survey *s, uint32_t i, const uint8_t *state, uint32_t length) {
+  const size_t stride = ts_stride(s->model->shape) + 8u;
+  if (i * (stride + sizeof(struct visited)) >
+      bits_min(MAX_BYTES, budget_left_nominal(s->next.budget) / 4))
+    return false;
+  if (i == s->states.n)
+    *ARENA_PUSH(s->arena, &s->states) = (struct visited){arena_alloc(s->arena, stride), 0};
+  ts_copy(s->model->shape, s->states.at[i].state, state, length);
+  s->states.at[i].length = length;
+  return true;
+}
+
+static int32_t tick(void *survey) {
+  struct survey *s = survey;
+  s->work = guard_tick(NULL) ? MAX_WORK : s->work + WORK_PER_TICK;
+  return s->work >= MAX_WORK;
+}
+
+/* Like ts_events_next(), but within the limits on outcomes and work. */
+static bool next_event(struct survey *s, struct ts_events *events) {
+  if (events->n_left == 0 && events->status == TS_MORE && events->cursor.choice >= ROWS)
+    ts_events_skip_outcomes(events);
+  return s->work++ < MAX_WORK && ts_events_next(events);
+}
+
+static uint64_t letter_of(const struct survey *s, const uint8_t *state, uint32_t length) {
+  uint32_t fault = TS_NONE;
+  return s->constant & ts_code(s->model)->letter(s->model, state, length, s->claim->first_atom,
+                                                 s->claim->n_atoms, &fault);
+}
+
+/* ---- the cycle ---- */
+
+static bool read_cycle(struct survey *s, const struct ts *product, uint32_t start) {
+  struct search_walk *walk = &s->walk;
+  while (search_walk_next(walk)) {
+    if (walk->n <= start)
+      continue;
+    const uint8_t *state = ts_product_system(walk->before);
+    visit_event(s, product, walk->before, walk->before_length, walk->edge->event, note_taken);
+    if (s->work >= MAX_WORK ||
+        !keep(s, s->n_cycle++, state, walk->before_length - (uint32_t)(state - walk->before)))
+      return false;
+  }
+  return !walk->has_failed;
+}
+
+static void find_candidates(struct survey *s) {
+  for (uint32_t i = 0; i < s->n_cycle; i++) {
+    const struct visited v = s->states.at[i];
+    struct ts_events events = ts_events_of(s->model, v.state, v.length, &s->next.batch);
+    uint64_t enabled = 0;
+    while (next_event(s, &events)) {
+      visit_event(s, s->model, v.state, v.length, events.edge->event, note_enabled);
+      enabled |= s->executed;
+    }
+    for (uint32_t k = 0; k < s->n_candidates; k++)
+      s->candidate[k].enabled += (uint32_t)(enabled >> k & 1);
+  }
+}
+
+/* ---- the candidates that matter ---- */
+
+/* Moves a random one of the states [first, end) to position i, so that it is expanded next. */
+static void dive(struct survey *s, uint32_t i, uint32_t first, uint32_t end) {
+  if (first >= end)
+    return;
+  struct visited *chosen = &s->states.at[first + bits_next_random(&s->random) % (end - first)];
+  const struct visited next = *chosen;
+  *chosen = s->states.at[i];
+  s->states.at[i] = next;
+}
+
+/* Breadth-first at first, and then along random paths. */
+static bool search_with(struct survey *s, uint64_t allowed, struct arena *scratch) {
+  struct pair_map seen = {0};
+  for (uint32_t i = 0; i < s->n_cycle; i++)
+    add(scratch, &seen, XXH3_64bits(s->states.at[i].state, s->states.at[i].length), 0);
+  for (uint32_t i = 0, n = s->n_cycle; i < n; i++) {
+    const struct visited v = s->states.at[i];
+    const uint32_t first = n;
+    struct ts_events events = ts_events_of(s->model, v.state, v.length, &s->next.batch);
+    while (next_event(s, &events)) {
+      const uint32_t length = events.edge->length;
+      if (events.edge->kind == TS_MODEL_ERROR || has(&seen, XXH3_64bits(events.row, length), 0))
+        continue;
+      visit_event(s, s->model, v.state, v.length, events.edge->event, note_executed);
+      if ((s->executed & ~allowed) != 0 || (i < s->n_cycle && s->executed == 0))
+        continue;
+      if (letter_of(s, events.row, length) != s->letter)
+        return true;
+      if (n == s->n_cycle + MAX_STATES || !keep(s, n++, events.row, length))
+        return false;
+      add(scratch, &seen, XXH3_64bits(events.row, length), 0);
+    }
+    if (i >= s->n_cycle && n > s->n_cycle + NEAR_STATES)
+      dive(s, i + 1, first, n);
+  }
+  return false;
+}
+
+/* True if a run is found that leaves the cycle by one of these candidates, executes no others,
+ * and changes a constant proposition. */
+static bool suffice(struct survey *s, uint64_t allowed) {
+  struct arena *scratch = arena_open_nested(s->arena);
+  const bool is_found = search_with(s, allowed, scratch);
+  arena_close(scratch);
+  return is_found;
+}
+
+/* Those that suffice alone, or else some that suffice together. If some propositions do change
+ * in the cycle, any candidate may matter by keeping them from that. Embedded C may have effects
+ * outside the state, so it is not run beyond the cycle. */
+static uint64_t select_candidates(struct survey *s, bool are_all_constant) {
+  uint64_t together = bits_lowest(s->n_candidates), alone = 0;
+  if (together == 0 || s->constant == 0 || s->model->fragments != NULL)
+    return together;
+  s->letter = letter_of(s, s->states.at[0].state, s->states.at[0].length);
+  const bool all_suffice = suffice(s, together);
+  for (uint32_t i = 0; i < s->n_candidates; i++)
+    alone |= suffice(s, UINT64_C(1) << i) ? UINT64_C(1) << i : 0;
+  if (alone != 0 || (!all_suffice && are_all_constant))
+    return alone;
+  for (uint32_t i = 0; i < s->n_candidates && all_suffice; i++)
+    if (suffice(s, together & ~(UINT64_C(1) << i)))
+      together &= ~(UINT64_C(1) << i);
+  return together;
+}
+
+static struct untaken describe(const struct survey *s, uint64_t selected) {
+  const struct ts_shape *shape = s->model->shape;
+  struct untaken all = {0};
+  for (uint32_t i = 0; i < s->n_candidates; i++) {
+    const struct ts_mover *m = s->candidate[i].mover;
+    char text[VALUE_TEXT];
+    if (!bits_test(&selected, i))
+      continue;
+    steps_mover_text(shape, m, steps_statement(shape, m), text, sizeof text);
+    *ARENA_PUSH(s->arena, &all) =
+        (struct untaken_option){steps_mover(shape, m), arena_printf(s->arena, "%s", text),
+                                m->position, s->candidate[i].enabled};
+  }
+  return all;
+}
+
+/* Also called when the arena closes, in case that it has jumped to its guard. */
+static void close_survey(void *survey) {
+  struct survey *s = survey;
+  if (s->is_closed)
+    return;
+  s->is_closed = true;
+  search_walk_close(&s->walk);
+  inside_close(&s->inside);
+  list_free(&s->next);
+}
+
+struct untaken untaken_find(const struct ts *product, const struct search_trail *trail,
+                            uint64_t constant, struct budget *budget, struct arena *arena) {
+  if (product->shape->product_of == NULL)
+    return (struct untaken){0};
+  struct survey *s = ARENA_NEW(arena, struct survey);
+  *s = (struct survey){.model = ts_product_model(product),
+                       .claim = product->shape->product_of,
+                       .arena = arena,
+                       .random = 1,
+                       .constant = constant};
+  arena_at_close(arena, close_survey, s);
+  search_walk_open(&s->walk, product, trail, budget);
+  uint64_t selected = 0;
+  if (list_open(&s->next, s->model->shape, ROWS, budget) &&
+      inside_open(&s->inside, product, budget) &&
+      read_cycle(s, product, trail->n_events - trail->n_cycle)) {
+    s->next.batch.tick = tick;
+    s->next.batch.context = s;
+    find_candidates(s);
+    if (s->work < MAX_WORK)
+      selected = select_candidates(s, constant == bits_lowest(propositions_count(product)));
+  }
+  close_survey(s);
+  return describe(s, selected);
+}

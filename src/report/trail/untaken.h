@@ -1,0 +1,29 @@
+/* untaken.h - the options that a process could take in the cycle of a lasso, and never does.
+ *
+ * Fairness applies to processes, so it does not exclude such a run.
+ */
+#ifndef CAIRN_REPORT_TRAIL_UNTAKEN_H
+#define CAIRN_REPORT_TRAIL_UNTAKEN_H
+
+#include "report/trail/steps.h"
+
+#include "base/arena.h"
+
+struct untaken_option {
+  const char *process, *statement;
+  struct ts_position position;
+  uint32_t enabled; /* the number of the cycle's states in which it is enabled */
+};
+
+struct untaken {
+  struct untaken_option *at;
+  uint32_t n, capacity;
+};
+
+/* `constant` has a bit for each proposition that never changes in the cycle. The result lives
+ * in the arena, which jumps to its guard if memory runs out. It is empty if the cycle takes too
+ * long to examine. */
+struct untaken untaken_find(const struct ts *product, const struct search_trail *,
+                            uint64_t constant, struct budget *, struct arena *);
+
+#endif
