@@ -11,6 +11,7 @@
  */
 #include "ts/profile.h"
 
+#include "ts/describe/explain.h"
 #include "ts/events.h"
 #include "ts/list.h"
 #include "ts/sets.h"
@@ -132,6 +133,8 @@ static struct profile_row row_of(const struct part *part) {
                                       : v->n_slots > 1      ? PROFILE_ARRAY
                                                             : PROFILE_VARIABLE,
                               .capacity = part->channel != NULL ? part->channel->capacity : 0,
+                              .has_names = v->values != NULL && !v->is_location &&
+                                           !v->is_unit && part->channel == NULL,
                               .low = INT64_MAX,
                               .high = INT64_MIN};
 }
@@ -254,6 +257,9 @@ static void add_part(struct profile *p, const struct part *part, const uint8_t *
     const int64_t value = ts_value(&slot[i], state);
     row->low = value < row->low ? value : row->low;
     row->high = value > row->high ? value : row->high;
+    row->has_names &= value >= 0 && value <= UINT8_MAX;
+    if (row->has_names)
+      bits_set(row->named, (uint64_t)value);
   }
   const uint32_t first = part->channel != NULL ? part->channel->first : v->first_slot;
   const uint32_t n = part->channel != NULL ? part->channel->n_slots : v->n_slots;
@@ -401,6 +407,29 @@ static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
   return 4 * now.values > 5 * then.values ? PROFILE_SPREADING : PROFILE_STEADY;
 }
 
+/* Read and write sets cannot tell a counter from a copy that is also tested, so the front end
+ * has the last word. The ranked rows must still be in the order of all rows. */
+static void find_copies(struct profile *p) {
+  const struct ts_explain *explain = ts_notes(p->shape)->explain;
+  struct ts_growth growth = {0};
+  uint32_t row[TS_MAX_GROWING];
+  for (uint32_t i = 0; i < p->n_rows && growth.n < TS_MAX_GROWING; i++)
+    if (p->ranked[i].trend >= PROFILE_EXHAUSTED && p->ranked[i].kind != PROFILE_CHANNEL) {
+      row[growth.n] = i;
+      growth.variable[growth.n++] = (uint32_t)(p->row[i].variable - p->shape->variable);
+    }
+  const uint32_t n = growth.n;
+  if (n == 0 || explain == NULL || explain->counters == NULL ||
+      !explain->counters(explain, &growth, p->budget))
+    return;
+  for (uint32_t i = 0; i < n; i++)
+    if (growth.counter[i] < n) {
+      p->ranked[row[i]].is_counter = growth.counter[i] == i;
+      p->ranked[row[i]].follows =
+          growth.counter[i] == i ? NULL : &p->row[row[growth.counter[i]]];
+    }
+}
+
 /* Counters without a bound come first, since all that copies them follows. Arrays and channels
  * that merely hold such values rank by their number. */
 static int suspicion(const struct profile_row *row) {
@@ -435,12 +464,18 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
     row.values = row.values < most ? row.values : most;
     row.is_estimate = p->tally[i].n == SKETCH;
     row.trend = trend_of(p, i);
+    row.has_names &= row.high < row.variable->n_values;
+    if (row.has_names && row.trend > PROFILE_SPREADING)
+      row.trend = PROFILE_SPREADING;
     work += row.trend >= PROFILE_EXHAUSTED ? p->shape->n_actions : 0;
     row.is_counter = row.trend >= PROFILE_EXHAUSTED && work < MAX_WORK &&
                      is_counter(p->shape, row.variable->first_slot);
-    if (row.values > 1)
-      p->ranked[n++] = row;
+    p->ranked[i] = row;
   }
+  find_copies(p);
+  for (uint32_t i = 0; i < p->n_rows; i++)
+    if (p->ranked[i].values > 1)
+      p->ranked[n++] = p->ranked[i];
   sort_items(p->ranked, n, sizeof *p->ranked, compare_rows);
   return (struct profile_table){p->ranked, n, p->samples, p->states};
 }

@@ -30,8 +30,11 @@ struct profile_row {
   uint32_t instances, capacity; /* the latter of a channel */
   uint64_t values;
   bool is_estimate; /* of the values in the sample; otherwise they are counted */
-  bool is_counter;  /* some action both reads and writes it */
+  bool is_counter;  /* its new values are computed from its old ones */
+  const struct profile_row *follows; /* the counter whose values it gets, or NULL */
   int64_t low, high;
+  bool has_names;    /* its values are symbolic constants, */
+  uint64_t named[4]; /* of which it has taken these */
 };
 
 struct profile_table {

@@ -149,5 +149,25 @@ def check_the_progress_line_names_the_property(t):
     assert re.search(rb"safety: [\d,]+ states, [\d,]+ open \(growing\)", shown), shown
 
 
+def check_symbolic_values_have_their_names(t):
+    model = t.file("m.pml", "mtype = { idle, lost, busy }; mtype:side = { left, right };\n"
+                   "mtype phase = idle; mtype:side at[2]; init { phase = busy; at[1] = left; assert(phase && at[1]) }")
+    rows = t.check(model, "--profile")["profile"]["rows"]
+    assert {r["name"]: r["names"] for r in rows if "names" in r} == {"phase": ["idle", "busy"], "at": ["left", "0"]}
+    out = t.run("check", model, "--profile").stdout
+    assert " 2 values in {idle, busy}\n" in out and " 2 contents of 2 elements in {left, 0}\n" in out, out
+
+
+def check_a_clock_comes_before_its_copies(t):
+    model = "int due, clock; chan c = [1] of { int };\ninit { do :: atomic { %s; assert(due + clock > 0) } od }"
+    for step in ["clock++; due = clock + 50", "clock++; due = clock; due = 2 * due",
+                 "clock++; c!clock * 2; c?due", "due = clock + 1; clock = due; clock++"]:
+        answer = t.check(t.file("m.pml", model % step), "--max-states", "2000", status=3)
+        assert [(r["name"], r.get("follows")) for r in answer["profile"]["rows"]] == \
+            [("clock", None), ("due", "clock")], step
+    out = t.run("check", "m.pml", "--max-states", "2000", status=3).stdout
+    assert "; still growing; follows clock\nadvice      clock has taken" in out, out
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

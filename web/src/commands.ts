@@ -28,6 +28,8 @@ export interface ProfileRow extends Place {
   estimated: boolean;
   low: number;
   high: number;
+  names?: string[];
+  follows?: string;
   trend: "steady" | "spreading" | "exhausted" | "growing";
 }
 

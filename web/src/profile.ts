@@ -6,8 +6,8 @@ import type { Editor } from "./editor";
 const TRENDS = { steady: "", spreading: "new ones keep appearing", exhausted: "fills its type", growing: "still growing" };
 const grouped = (n: number) => n.toLocaleString("en");
 
-function valuesOf({ kind, values, estimated, low, high }: ProfileRow): string {
-  const range = `from ${grouped(low)} to ${grouped(high)}`;
+function valuesOf({ kind, values, estimated, low, high, names }: ProfileRow): string {
+  const range = names ? `in {${names.join(", ")}}` : `from ${grouped(low)} to ${grouped(high)}`;
   const unit = 10 ** Math.max(String(values).length - 2, 0); // an estimate keeps two digits, as in the report
   const what = { variable: `values ${range}`, array: `contents, with elements ${range}`, channel: "contents", process: "control locations" };
   return `${estimated ? `about ${grouped(values - values % unit)}` : grouped(values)} ${what[kind]}`;
@@ -21,7 +21,8 @@ export function profileOf(check: Ended, editor: Editor): HTMLElement[] {
     .find(text => [profile.rows[0]?.name, "no declaration"].some(start => start && text.startsWith(`${start} `)));
   const rows = profile.rows.map(row => element("tr", {},
     element("th", { scope: "row" }, element("code", {}, row.name)), element("td", {}, editor.link(row)),
-    element("td", {}, valuesOf(row)), element("td", { className: "warning" }, TRENDS[row.trend])));
+    element("td", {}, valuesOf(row)),
+    element("td", { className: "warning" }, TRENDS[row.trend] + (row.follows ? `; follows ${row.follows}` : ""))));
   return [element("section", { id: "profile" }, element("h2", {}, "What makes the search large"), element("table", {}, ...rows),
     element("p", { className: "note" }, `Counted in ${grouped(profile.samples)} states.`), advice && element("p", {}, `Advice: ${advice}.`))];
 }

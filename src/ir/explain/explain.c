@@ -8,6 +8,7 @@
 #include "ir/explain/channel_wait.h"
 #include "ir/explain/execute.h"
 #include "ir/explain/failing.h"
+#include "ir/explain/growth.h"
 #include "ir/explain/reason.h"
 
 #include "ts/describe/explain.h"
@@ -320,7 +321,8 @@ void ir_explain(const struct ir_model *m, const struct ir_actions *actions,
                                  .property = property,
                                  .reads = reads,
                                  .fault = failing_values,
-                                 .event = event};
+                                 .event = event,
+                                 .counters = growth_find_counters};
   struct ts_notes *notes = ir_notes(m, shape);
   notes->explain = explain;
   count_checks(m, notes);

@@ -9,11 +9,12 @@
 #include "report/trail/steps_label.h"
 #include "ts/describe/value.h"
 
+#include "base/bits.h"
 #include "base/utf8.h"
 
 #include <string.h>
 
-enum { FIRST_ROWS = 5, MANY_VALUES = 100, MANY_STATES = 100000 };
+enum { FIRST_ROWS = 5, FIRST_NAMES = 6, MANY_VALUES = 100, MANY_STATES = 100000 };
 
 /* Instances that share a row lose their numbers: P[0]:x becomes P:x, and c[0] becomes c[]. */
 static struct value_name name_of(const struct profile_row *row, const char *first) {
@@ -52,7 +53,28 @@ static void print_signed(int64_t value, FILE *out) {
           number_grouped((uint64_t)(value < 0 ? -value : value)).at);
 }
 
+static struct value_text symbol_of(const struct profile_row *row, int64_t value) {
+  const struct ts_field field = {.n_values = row->variable->n_values,
+                                 .values = row->variable->values};
+  return value_number(NULL, &field, value, NULL);
+}
+
+/* Promela numbers the names of a declaration from the last to the first. */
+static void print_names(const struct profile_row *row, FILE *out) {
+  uint32_t n = 0;
+  for (int64_t value = row->high; value >= row->low; value--)
+    if (bits_test(row->named, (uint64_t)value) && n++ < FIRST_NAMES)
+      fprintf(out, "%s%s", n == 1 ? "in {" : ", ", symbol_of(row, value).at);
+  if (n > FIRST_NAMES)
+    fprintf(out, " and %u more", n - FIRST_NAMES);
+  fputc('}', out);
+}
+
 static void print_range(const struct profile_row *row, FILE *out) {
+  if (row->has_names) {
+    print_names(row, out);
+    return;
+  }
   fputs("from ", out);
   print_signed(row->low, out);
   fputs(" to ", out);
@@ -78,6 +100,8 @@ void profile_print_values(const struct outcome *run, const struct profile_row *r
   if (row->instances > 1)
     fprintf(out, ", in %u instances", row->instances);
   fputs(trend[trend_of(run, row)], out);
+  if (row->follows != NULL && trend_of(run, row) != PROFILE_STEADY)
+    fprintf(out, "; follows %s", label_of(row->follows).at);
 }
 
 static struct value_name place_of(const struct profile_row *row) {
@@ -171,6 +195,15 @@ static void write_row(const struct outcome *run, const struct profile_row *row,
   json_put_signed(json, "low", row->low);
   json_put_signed(json, "high", row->high);
   json_put_string(json, "trend", trend[trend_of(run, row)]);
+  if (row->follows != NULL && trend_of(run, row) != PROFILE_STEADY)
+    json_put_string(json, "follows", name_of(row->follows, row->follows->name).at);
+  if (row->has_names) {
+    json_open_array(json, "names", true);
+    for (int64_t value = row->high; value >= row->low; value--)
+      if (bits_test(row->named, (uint64_t)value))
+        json_put_string(json, NULL, symbol_of(row, value).at);
+    json_close_array(json);
+  }
   json_close_object(json);
 }
 

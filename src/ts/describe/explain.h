@@ -108,6 +108,13 @@ struct ts_reads {
 
 void ts_reads_add(struct ts_reads *, uint32_t slot, uint32_t place);
 
+/* Variables whose values grow, and the counters among them from which these values come. */
+enum { TS_MAX_GROWING = 64 };
+struct ts_growth {
+  uint32_t n, variable[TS_MAX_GROWING]; /* a local is given by its first instance */
+  uint32_t counter[TS_MAX_GROWING];     /* an index into `variable`; TS_NONE if unknown */
+};
+
 /* The functions that a front end provides in ts_notes.explain. Any of them may be NULL. */
 struct ts_explain {
   const void *model;
@@ -124,6 +131,8 @@ struct ts_explain {
                        const struct ts_event_prefix *, struct arena *);
   bool (*event)(const struct ts_explain *, const uint8_t *before,
                 const struct ts_event_prefix *, const struct ts_observer *, struct budget *);
+  /* Fills in the counters. False if the budget is exhausted. */
+  bool (*counters)(const struct ts_explain *, struct ts_growth *, struct budget *);
   /* Describes a net's error, given its index; see enum ts_flaw. */
   void (*flaw)(const struct ts_explain *, uint32_t index, char *text, size_t size);
 };
