@@ -469,5 +469,22 @@ def check_a_loop_over_channels_is_blamed(t):
     assert obstacle(t) == ("a loop visits the ids in a fixed order", 6), obstacle(t)
 
 
+def check_a_loop_over_received_ids_is_blamed(t):
+    model = """chan c = [%d] of { byte };
+active [3] proctype voter() { do :: c!_pid od }
+active proctype teller() { bool seen[3]; byte who, count, i; chan own = c;
+  do :: %s?who -> if :: !seen[who] -> seen[who] = true; count++ :: else fi
+     :: count == 3 -> count = 0;
+        %s
+  od }"""
+    for capacity, channel, reset in [
+            (2, "c", "for (i : 0 .. 2) { seen[i] = false }"), (0, "own", "for (i : 1 .. 3) { seen[i - 1] = false }"),
+            (1, "c", "who = 0; do :: who < 3 -> seen[who] = 0; who++ :: else -> break od")]:
+        t.file("m.pml", model % (capacity, channel, reset))
+        assert obstacle(t) == ("a loop visits the ids in a fixed order", 6), (reset, obstacle(t))
+    t.file("m.pml", model.replace("3", "2") % (1, "c", "who = 0; seen[who] = 0"))
+    assert obstacle(t) == ("an id is set to a constant", 6), obstacle(t)
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

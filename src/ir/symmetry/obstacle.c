@@ -8,6 +8,7 @@
 #include "ir/symmetry/group.h"
 
 #include "ir/model/atomic.h"
+#include "ir/model/channel_family.h"
 #include "ir/model/visit.h"
 
 enum {
@@ -16,12 +17,16 @@ enum {
 
 enum { MIN_COPY = 3 }; /* edges; smaller proctypes look alike by chance */
 
+enum { MAX_CONFLICTING = 3 }; /* items that are read beside the culprit */
+
 enum item_kind { ITEM_NODE, ITEM_PROPERTY, ITEM_CLAIM };
 
 /* For a node, `index` is the first of the similar processes, and it stands for all of them. */
 struct item {
   enum item_kind kind;
   uint32_t index, location;
+  const struct ir_edge *scan; /* with which the node counts an id or an index; or NULL */
+  bool is_in_conflict;        /* it is among those that together end the symmetry */
 };
 
 struct diagnosis {
@@ -45,7 +50,8 @@ static void add_nodes(struct diagnosis *d, uint32_t leader) {
     for (uint32_t i = leader; i < n->n_actors; i++)
       is_covered |= d->leader[i] == leader && n->actor[i].node[l].is_covered;
     if (is_covered)
-      *ARENA_PUSH(n->arena, &d->item) = (struct item){ITEM_NODE, leader, l};
+      *ARENA_PUSH(n->arena, &d->item) =
+          (struct item){.kind = ITEM_NODE, .index = leader, .location = l};
   }
 }
 
@@ -83,10 +89,10 @@ static void list_items(struct diagnosis *d, const bool *has_claim) {
       if (pass == 0 ? d->size[i] > 1 : d->size[i] == 1)
         add_nodes(d, i);
   for (uint32_t i = 0; i < n->model->n_properties; i++)
-    *ARENA_PUSH(n->arena, &d->item) = (struct item){ITEM_PROPERTY, i, 0};
+    *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_PROPERTY, .index = i};
   for (uint32_t i = 0; i < n->model->claims.n; i++)
     if (has_claim[i])
-      *ARENA_PUSH(n->arena, &d->item) = (struct item){ITEM_CLAIM, i, 0};
+      *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_CLAIM, .index = i};
 }
 
 static void encode_item(const struct diagnosis *d, struct encoding *e, struct item item) {
@@ -100,14 +106,14 @@ static void encode_item(const struct diagnosis *d, struct encoding *e, struct it
     encoding_add_claim(e, item.index);
 }
 
-/* True if two similar processes have the same colour with only the first `count` items, and the
- * one at `extra` unless that is TS_NONE. */
-static bool is_symmetric(struct diagnosis *d, uint32_t count, uint32_t extra) {
+/* True if two similar processes have the same colour with only the first `count` items, and
+ * those in conflict. */
+static bool is_symmetric(struct diagnosis *d, uint32_t count) {
   const struct network *n = d->network;
   struct encoding e;
   encoding_open(&e, d->machine, true);
   for (uint32_t i = 0; i < d->item.n; i++)
-    if (i < count || i == extra)
+    if (i < count || d->item.at[i].is_in_conflict)
       encode_item(d, &e, d->item.at[i]);
   graph_close(&e.graph);
   const struct colouring colour = graph_colour(&e.graph, NULL, NULL, 0);
@@ -125,28 +131,30 @@ static uint32_t find_culprit(struct diagnosis *d) {
     uint32_t bad = d->item.n;
     while (bad - good > 1) {
       const uint32_t middle = (good + bad) / 2;
-      if (is_symmetric(d, middle, TS_NONE))
+      if (is_symmetric(d, middle))
         good = middle;
       else
         bad = middle;
     }
     const uint32_t found = good, stride = 1 + (d->item.n - bad) / (2 * LOOK_AHEAD);
     for (uint32_t i = 1; i <= LOOK_AHEAD && bad + i * stride < d->item.n && good == found; i++)
-      good = is_symmetric(d, bad + i * stride, TS_NONE) ? bad + i * stride : good;
+      good = is_symmetric(d, bad + i * stride) ? bad + i * stride : good;
     if (good == found)
       return found;
   }
 }
 
 /* The earlier item with which the culprit conflicts, as a use of an id does with a scan over
- * the ids. The culprit itself if it needs no other. */
+ * the ids. The culprit itself if it needs no other. A call with the result gives the next one.
+ */
 static uint32_t find_conflicting(struct diagnosis *d, uint32_t culprit) {
   uint32_t good = 0, bad = culprit;
-  if (culprit == 0 || !is_symmetric(d, 0, culprit))
+  d->item.at[culprit].is_in_conflict = true;
+  if (culprit == 0 || !is_symmetric(d, 0))
     return culprit;
   while (bad - good > 1) {
     const uint32_t middle = (good + bad) / 2;
-    if (is_symmetric(d, middle, culprit))
+    if (is_symmetric(d, middle))
       good = middle;
     else
       bad = middle;
@@ -159,9 +167,12 @@ static uint32_t find_conflicting(struct diagnosis *d, uint32_t culprit) {
 /* Later causes are more specific. */
 enum cause {
   CAUSE_NONE,
+  CAUSE_OFFSET,
+  CAUSE_ASSIGNED,
   CAUSE_CONSTANT,
   CAUSE_INDEX,
   CAUSE_COPIES,
+  CAUSE_COUNTER, /* a statement uses an id that another one counts */
   CAUSE_ARITHMETIC,
   CAUSE_COUNTED,
   CAUSE_SCAN,
@@ -175,11 +186,14 @@ enum cause {
 
 struct reading {
   const struct network *network;
-  bool *is_id, *is_counted, *is_by_id; /* by variable of the shape */
+  bool *is_id, *is_counted, *is_by_id, *is_index; /* by variable of the shape */
+  uint64_t *id_fields; /* by family of channels: bit i % 64 if field i holds ids */
   bool has_grown;
   bool reads_wide; /* a statement reads an id from a variable with too many values to list */
   enum cause cause;
   struct span span;
+  const struct ir_process *process; /* whose edge */
+  const struct ir_edge *edge;       /* is being read */
 };
 
 static bool is_variable(const struct ir_expr *e) {
@@ -204,8 +218,15 @@ static void mark(struct reading *r, bool *set, const struct ir_expr *e) {
   }
 }
 
+/* The i of i + 1 or i - 1; any other expression itself. */
+static const struct ir_expr *without_offset(const struct ir_expr *e) {
+  return (e->kind == IR_ADD || e->kind == IR_SUB) && e->b->kind == IR_CONST ? e->a : e;
+}
+
 static void spread_in(void *context, struct ir_expr *e) {
   struct reading *r = context;
+  if (e->kind == IR_ELEMENT || e->kind == IR_CHECKED)
+    mark(r, r->is_index, without_offset(e->a));
   if ((e->kind == IR_EQ || e->kind == IR_NE) && (has_id(r, e->a) || has_id(r, e->b))) {
     mark(r, r->is_id, e->a);
     mark(r, r->is_id, e->b);
@@ -213,7 +234,7 @@ static void spread_in(void *context, struct ir_expr *e) {
   if (e->kind == IR_ELEMENT && has_id(r, e->a))
     mark(r, r->is_by_id, e);
   if (e->kind == IR_ELEMENT && is_variable(e) && r->is_by_id[e->variable->variable])
-    mark(r, r->is_id, e->a);
+    mark(r, r->is_id, without_offset(e->a));
 }
 
 static bool counts(const struct ir_effect *e) {
@@ -222,16 +243,39 @@ static bool counts(const struct ir_effect *e) {
          ir_is_read(e->value, e->target->variable);
 }
 
+/* A sum such as 10 * time + id is no id. */
+static bool mixes(const struct ir_expr *e) {
+  return e->kind == IR_ADD && e->a->kind == IR_MUL && e->b->kind != IR_CONST;
+}
+
 static void spread_by(struct reading *r, const struct ir_effect *effect, uint32_t count) {
   for (uint32_t i = 0; i < count; i++) {
     const struct ir_effect *e = &effect[i];
-    if (e->kind == IR_ASSIGN && has_id(r, e->value))
+    if (e->kind == IR_ASSIGN && has_id(r, e->value) && !mixes(e->value))
       mark(r, r->is_id, e->target);
     if (e->kind == IR_ASSIGN && has_id(r, e->target))
       mark(r, r->is_id, e->value);
     if (counts(e))
       mark(r, r->is_counted, e->target);
   }
+}
+
+static void spread_through_channel(struct reading *r, const struct ir_edge *edge) {
+  const struct ir_operation o = ir_edge_operation(edge);
+  if (o.n_values == 0)
+    return;
+  const struct channel_families families = channel_families_of(r->network->model, edge);
+  for (uint32_t i = 0; i < o.n_values; i++)
+    for (uint32_t k = 0; k < 2; k++) {
+      uint64_t *fields = &r->id_fields[o.is_send ? families.sends[k] : families.receives[k]];
+      const uint64_t bit = UINT64_C(1) << i % 64;
+      if (o.is_send && has_id(r, o.value[i])) {
+        r->has_grown |= (*fields & bit) == 0;
+        *fields |= bit;
+      } else if (!o.is_send && (*fields & bit) != 0) {
+        mark(r, r->is_id, o.value[i]->kind == IR_MATCH ? o.value[i]->a : o.value[i]);
+      }
+    }
 }
 
 static bool differ(const struct ir_expr *a, const struct ir_expr *b) {
@@ -255,6 +299,10 @@ static void compare_copies(struct reading *r, const struct ir_expr *a,
 }
 
 static void compare_edges(struct reading *r, const struct ir_edge *a, const struct ir_edge *b) {
+  const struct ir_operation x = ir_edge_operation(a), y = ir_edge_operation(b);
+  for (uint32_t i = 0; x.is_send && i < x.n_values && i < y.n_values; i++)
+    if (differ(x.value[i], y.value[i]))
+      r->id_fields[channel_families_of(r->network->model, a).sends[0]] |= UINT64_C(1) << i % 64;
   compare_copies(r, a->guard, b->guard);
   for (uint32_t i = 0; i < a->n_effects && i < b->n_effects; i++) {
     compare_copies(r, a->effect[i].target, b->effect[i].target);
@@ -290,8 +338,10 @@ static void find_ids(struct reading *r) {
         continue;
       ir_visit_process(p, &(struct ir_visitor){spread_in, r});
       spread_by(r, p->start, p->n_starts);
-      for (uint32_t k = 0; k < p->n_edges; k++)
+      for (uint32_t k = 0; k < p->n_edges; k++) {
         spread_by(r, p->edge[k].effect, p->edge[k].n_effects);
+        spread_through_channel(r, &p->edge[k]);
+      }
     }
   } while (r->has_grown);
 }
@@ -328,14 +378,37 @@ static void find_counting(struct reading *r) {
           suspect(r, CAUSE_COUNTED, e->span);
 }
 
+/* The next statement of the process that counts the variable, or else the one being read. */
+static struct span counting_of(const struct reading *r, const struct ir_variable *v) {
+  const struct ir_process *p = r->process;
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = &p->edge[((uint32_t)(r->edge - p->edge) + i) % p->n_edges];
+    for (uint32_t k = 0; k < e->n_effects; k++)
+      if (counts(&e->effect[k]) && e->effect[k].target->variable == v)
+        return e->effect[k].span;
+  }
+  return r->edge->span;
+}
+
+/* The effects that clear dead variables are not the author's. */
+static void read_effects(struct reading *r, const struct ir_edge *edge) {
+  edge = ir_original_edge(r->process, (uint32_t)(edge - r->process->edge));
+  for (uint32_t i = 0; i < edge->n_effects; i++) {
+    const struct ir_effect *e = &edge->effect[i];
+    if (e->kind == IR_ASSIGN && has_id(r, e->target) &&
+        (counts(e) || e->value->kind == IR_CONST))
+      suspect(r, counts(e) ? CAUSE_SCAN : CAUSE_ASSIGNED, edge->span);
+  }
+}
+
 static void read_expr(void *context, struct ir_expr *e) {
   struct reading *r = context;
   r->reads_wide |= is_wide_id(r, e);
   const bool a = has_id(r, e->a), b = has_id(r, e->b);
   const bool has_constant =
       (e->a != NULL && e->a->kind == IR_CONST) || (e->b != NULL && e->b->kind == IR_CONST);
-  if (is_counter(r, e))
-    suspect(r, CAUSE_SCAN, e->span);
+  if (is_counter(r, e) && r->cause < CAUSE_COUNTER)
+    suspect(r, CAUSE_COUNTER, counting_of(r, e->variable));
   if (e->kind == IR_ELEMENT && is_variable(e) && r->is_by_id[e->variable->variable] &&
       has_constant)
     suspect(r, CAUSE_INDEX, e->span);
@@ -346,7 +419,7 @@ static void read_expr(void *context, struct ir_expr *e) {
   if ((e->kind == IR_SHL || e->kind == IR_SHR) && b)
     suspect(r, CAUSE_BITS, e->span);
   if (ir_arity(e->kind) == 2 && !ir_operator_is(e->kind, IR_BOOLEAN))
-    suspect(r, CAUSE_ARITHMETIC, e->span);
+    suspect(r, without_offset(e) == e ? CAUSE_ARITHMETIC : CAUSE_OFFSET, e->span);
   if ((e->kind == IR_EQ || e->kind == IR_NE) && has_constant)
     suspect(r, CAUSE_CONSTANT, e->span);
 }
@@ -356,6 +429,9 @@ static void read_step(struct reading *r, const struct actor *a, const struct ste
     const struct ir_edge *e = a->edge[s->executes.at[i].key];
     const struct ir_process one = {.n_edges = 1, .edge = e};
     const enum cause before = r->cause;
+    r->process = a->process;
+    r->edge = e;
+    read_effects(r, e);
     ir_visit_process(&one, &(struct ir_visitor){read_expr, r});
     if (r->cause == CAUSE_SCAN && before < CAUSE_SCAN && s->executes.n > 2 &&
         (a->process->location[e->to].flags & IR_IN_DSTEP))
@@ -395,12 +471,66 @@ static void read_node(const struct diagnosis *d, struct reading *r, struct item 
   }
 }
 
-static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
+static struct reading open_reading(const struct network *n) {
+  const size_t size = n->shape->n_variables + (size_t)1;
+  bool *flags = ARENA_ARRAY(n->arena, 4 * size, bool);
+  struct reading r = {.network = n,
+                      .is_id = flags,
+                      .is_counted = flags + size,
+                      .is_by_id = flags + 2 * size,
+                      .is_index = flags + 3 * size,
+                      .id_fields =
+                          ARENA_ARRAY(n->arena, channel_families_count(n->model), uint64_t)};
+  find_ids(&r);
+  return r;
+}
+
+static bool is_scanning(const struct reading *r, const struct ir_effect *e) {
+  return counts(e) && (has_id(r, e->target) || r->is_index[e->target->variable->variable]);
+}
+
+static const struct ir_edge *scan_of(const struct reading *r, struct item item) {
+  const struct actor *a = &r->network->actor[item.index];
+  const struct node *node = &a->node[item.location];
+  for (uint32_t k = 0; k < node->n_steps; k++) {
+    const struct bindings *executes = &a->step.at[node->first_step + k].executes;
+    for (uint32_t i = 0; i < executes->n; i++) {
+      const struct ir_edge *edge = a->edge[executes->at[i].key];
+      for (uint32_t j = 0; j < edge->n_effects; j++)
+        if (is_scanning(r, &edge->effect[j]))
+          return edge;
+    }
+  }
+  return NULL;
+}
+
+/* A loop over the ids conflicts with each harmless use of them, and the later of the two would
+ * be the culprit. So these loops come after all other nodes. */
+static void defer_scans(struct diagnosis *d, const struct reading *r) {
+  struct item *scans = ARENA_ARRAY(d->network->arena, d->item.n + 1, struct item);
+  uint32_t n_scans = 0, n = 0;
+  for (uint32_t i = 0; i < d->item.n && d->item.at[i].kind == ITEM_NODE; i++) {
+    struct item item = d->item.at[i];
+    item.scan = scan_of(r, item);
+    if (item.scan != NULL)
+      scans[n_scans++] = item;
+    else
+      d->item.at[n++] = item;
+  }
+  for (uint32_t i = 0; i < n_scans; i++)
+    d->item.at[n + i] = scans[i];
+}
+
+static struct ts_obstacle describe_node(struct diagnosis *d, struct reading r,
+                                        uint32_t culprit) {
   static const char *const text[] = {
       [CAUSE_NONE] = "the processes are treated differently",
+      [CAUSE_OFFSET] = "ids are used in arithmetic",
+      [CAUSE_ASSIGNED] = "an id is set to a constant",
       [CAUSE_CONSTANT] = "an id is compared with a constant",
       [CAUSE_INDEX] = "an array of the processes has a constant index",
       [CAUSE_COPIES] = "the copies of a process differ in more than their ids",
+      [CAUSE_COUNTER] = "a loop visits the ids in a fixed order",
       [CAUSE_ARITHMETIC] = "ids are used in arithmetic",
       [CAUSE_COUNTED] = "a variable that holds ids is counted up or down",
       [CAUSE_SCAN] = "a loop visits the ids in a fixed order",
@@ -411,16 +541,17 @@ static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
       [CAUSE_BITS] = "ids select the bits of a mask",
       [CAUSE_ORDER] = "ids are compared with <, <=, > or >=",
       [CAUSE_SORTED] = "a sorted send orders messages by id"};
-  const struct network *n = d->network;
-  const size_t size = n->shape->n_variables + (size_t)1;
-  bool *flags = ARENA_ARRAY(n->arena, 3 * size, bool);
-  struct reading r = {
-      .network = n, .is_id = flags, .is_counted = flags + size, .is_by_id = flags + 2 * size};
-  find_ids(&r);
+  const struct ir_edge *scan = d->item.at[culprit].scan;
   read_node(d, &r, d->item.at[culprit]);
-  if (r.cause < CAUSE_SCAN)
-    read_node(d, &r, d->item.at[find_conflicting(d, culprit)]);
-  if (r.reads_wide)
+  if (scan != NULL && r.cause < CAUSE_CONSTANT)
+    suspect(&r, CAUSE_SCAN, scan->span);
+  for (uint32_t i = 0;
+       i < MAX_CONFLICTING && r.cause < CAUSE_SCAN && !d->item.at[culprit].is_in_conflict;
+       i++) {
+    culprit = find_conflicting(d, culprit);
+    read_node(d, &r, d->item.at[culprit]);
+  }
+  if (r.reads_wide && r.cause != CAUSE_COUNTER)
     find_counting(&r);
   return (struct ts_obstacle){text[r.cause], ir_position(r.span)};
 }
@@ -435,15 +566,17 @@ struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim
   list_items(&d, has_claim);
   if (!d.has_family)
     return (struct ts_obstacle){0};
-  if (is_symmetric(&d, d.item.n, TS_NONE))
+  if (is_symmetric(&d, d.item.n))
     return (struct ts_obstacle){"the processes can neither be swapped nor rotated", {0}};
-  if (n->joined != TS_NONE && !is_symmetric(&d, 0, TS_NONE))
+  if (n->joined != TS_NONE && !is_symmetric(&d, 0))
     return (struct ts_obstacle){"processes end in a fixed order, which _nr_pr can show",
                                 ir_position(n->join)};
+  const struct reading reading = open_reading(n);
+  defer_scans(&d, &reading);
   const uint32_t culprit = find_culprit(&d);
   const struct item item = d.item.at[culprit];
   if (item.kind == ITEM_NODE)
-    return describe_node(&d, culprit);
+    return describe_node(&d, reading, culprit);
   if (item.kind == ITEM_PROPERTY)
     return (struct ts_obstacle){"an invariant tells the processes apart",
                                 ir_position(m->property[item.index].span)};
