@@ -260,11 +260,18 @@ static enum mutation_impact impact_of_values(struct analysis a, uint32_t first, 
 
 /* ---- changes that only make processes wait ---- */
 
+static bool only_prints(const struct ir_edge *e) {
+  for (uint32_t i = 0; i < e->n_effects; i++)
+    if (e->effect[i].kind != IR_PRINT)
+      return false;
+  return !communicates(e);
+}
+
 /* True if the edge begins a loop of busy waiting, as `else -> skip` does in a `do`. A named
  * location on the way may mean something, such as a critical section. */
 static bool is_idle(const struct ir_process *p, const struct ir_edge *first) {
   const struct ir_edge *edge = first;
-  for (uint32_t i = 0; i < MAX_IDLE_STEPS && edge->n_effects == 0 && !communicates(edge); i++) {
+  for (uint32_t i = 0; i < MAX_IDLE_STEPS && only_prints(edge); i++) {
     uint32_t n = 0;
     const uint32_t to = edge->to;
     if (to == first->from)

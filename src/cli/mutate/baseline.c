@@ -2,9 +2,10 @@
  * docs/internals/formats.md for the file.
  *
  * An entry has no line number, so that edits elsewhere leave it valid. Where several changes
- * have its text, the lines around them tell them apart, as far as those are unchanged.
+ * have its text, the file and the lines around them tell them apart, as far as those are
+ * unchanged.
  */
-#include "cli/mutate/campaign.h"
+#include "cli/mutate/entry.h"
 
 #include "base/exit_status.h"
 #include "report/format/outfile.h"
@@ -12,116 +13,59 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <xxhash.h>
 
 #define HEAD_WORDS "cairn mutate baseline "
 #define HEAD       HEAD_WORDS "1\n"
 
 enum field { RESULT, FILE_NAME, SCOPE, KIND, CONTEXT, TEXT, FIELDS };
-enum { TEXT_WIDTH = 1000, CONTEXT_DIGITS = 8 };
+enum { CONTEXT_DIGITS = 8 };
 
 const struct outfile_kind baseline_kind = {"a baseline", {HEAD_WORDS}};
-
-struct baseline_entry {
-  uint64_t key;     /* a hash of the file, scope, kind and text */
-  uint32_t context; /* 16 bits each of the hashes of its own line, and of those beside it */
-  enum mutant_result result;
-  bool is_paired; /* an entry of the file with that of a mutant */
-};
-
-/* Blanks do not count. */
-static uint64_t hash_text(uint64_t hash, const char *text) {
-  for (; *text != '\0'; text++)
-    if (*text != ' ' && *text != '\t')
-      hash = XXH3_64bits_withSeed(text, 1, hash);
-  return XXH3_64bits_withSeed(text, 1, hash);
-}
-
-/* Its result is MUTANT_RESULTS if the field names none. */
-static struct baseline_entry entry_of(const char *const *field) {
-  struct baseline_entry e = {.context = (uint32_t)strtoul(field[CONTEXT], NULL, 16)};
-  for (enum field f = FILE_NAME; f < FIELDS; f++)
-    e.key = f == CONTEXT ? e.key : hash_text(e.key, field[f]);
-  while (e.result < MUTANT_RESULTS && strcmp(field[RESULT], mutant_result_name(e.result)) != 0)
-    e.result++;
-  return e;
-}
-
-/* ---- the entry of a mutant ---- */
-
-/* The first code from this line on, going up or down; or "". Lines count from 0. */
-static const char *code_from(struct arena *arena, const struct source *s, uint32_t line,
-                             int step) {
-  const char *code = "";
-  for (; line < s->n_lines && *code == '\0'; line += (uint32_t)step)
-    code = mutant_quote(arena, mutant_lines((struct span){s, s->line[line], s->line[line]}),
-                        TEXT_WIDTH);
-  return code;
-}
-
-static const char *context_of(struct arena *arena, struct span at) {
-  const uint32_t line = source_line(at.source, at.begin) - 1;
-  const uint64_t own = hash_text(0, code_from(arena, at.source, line, 1)),
-                 beside = hash_text(hash_text(0, code_from(arena, at.source, line - 1, -1)),
-                                    code_from(arena, at.source, line + 1, 1));
-  return arena_printf(arena, "%04x%04x", (unsigned)(own & 0xffff), (unsigned)(beside & 0xffff));
-}
-
-static const char *on_one_line(struct arena *arena, const char *text) {
-  char *copy = arena_printf(arena, "%s", text);
-  for (char *c = copy; *c != '\0'; c++)
-    *c = (unsigned char)*c < ' ' ? ' ' : *c;
-  return copy;
-}
-
-static void describe(struct arena *arena, const struct mutant *m, const char **field) {
-  const struct mutation *change = m->change;
-  const struct symbol *scope = mutant_scope(m);
-  const char *text = mutant_quote(arena, mutant_quoted_span(change), TEXT_WIDTH);
-  if (change->kind == MUTATION_SWAP)
-    text = arena_printf(arena, "%s; %s", text, mutant_quote(arena, change->other, TEXT_WIDTH));
-  if (change->kind == MUTATION_DROP)
-    text = arena_printf(arena, "%s %s", mutation_text(arena, change->other), text);
-  if (change->kind == MUTATION_SPLIT && change->other.source != NULL)
-    text = mutant_quote(arena, change->other, TEXT_WIDTH);
-  field[RESULT] = mutant_result_name(m->result);
-  field[FILE_NAME] = on_one_line(arena, source_base_name(change->span.source->name));
-  field[SCOPE] = scope == NULL ? "-" : scope->name;
-  field[KIND] = mutant_kind_name(change->kind);
-  field[CONTEXT] = context_of(arena, change->subject);
-  field[TEXT] = on_one_line(arena, text);
-}
 
 static bool is_finding(enum mutant_result result) {
   return result == MUTANT_UNNOTICED || result == MUTANT_UNDECIDED;
 }
 
-static void write_entries(const struct campaign *c, bool findings, FILE *out) {
-  const char *field[FIELDS];
-  for (const struct mutant *m = c->mutant; m < c->mutant + c->n; m++) {
-    if (is_finding(m->result) != findings || m->result == MUTANT_SKIPPED)
-      continue;
-    describe(c->loaded.arena, m, field);
-    for (enum field f = 0; f < FIELDS; f++)
-      fprintf(out, "%s%c", field[f], f + 1 < FIELDS ? '\t' : '\n');
-  }
+/* Entry i is that of mutant i. */
+static struct baseline own_entries(const struct campaign *c) {
+  struct baseline own = {ARENA_ARRAY(c->loaded.arena, c->n + 1, struct baseline_entry), c->n,
+                         c->n + 1};
+  for (uint32_t i = 0; i < c->n; i++)
+    own.at[i] = entry_of(c, &c->mutant[i]);
+  return own;
+}
+
+/* ---- writing ---- */
+
+static void write_entry(const struct baseline_entry *e, FILE *out) {
+  fprintf(out, "%s\t%s\t%s\t%s\t%08x\t%s\n", mutant_result_name(e->result), e->file, e->scope,
+          mutant_kind_name(e->kind), (unsigned)e->context, e->text);
+}
+
+static bool has_noticed_twin(const struct baseline *all, const struct baseline_entry *e) {
+  for (uint32_t i = 0; i < all->n; i++)
+    if (all->at[i].result == MUTANT_NOTICED && entry_is_alike(&all->at[i], e))
+      return true;
+  return false;
 }
 
 void baseline_write(void *campaign, FILE *out) {
+  struct baseline own = own_entries(campaign);
+  unchecked_list_twins(campaign, &own);
   fputs(HEAD, out);
-  write_entries(campaign, true, out);
+  for (uint32_t i = 0; i < own.n; i++)
+    if (is_finding(own.at[i].result))
+      write_entry(&own.at[i], out);
   fputs("\n# The other changes. Those that are noticed must stay so.\n", out);
-  write_entries(campaign, false, out);
+  for (uint32_t i = 0; i < own.n; i++)
+    if (!is_finding(own.at[i].result) && own.at[i].result != MUTANT_SKIPPED)
+      write_entry(&own.at[i], out);
+  for (uint32_t i = 0; i < own.n; i++)
+    if (own.at[i].result == MUTANT_SKIPPED && has_noticed_twin(&own, &own.at[i]))
+      write_entry(&own.at[i], out);
 }
 
 /* ---- reading ---- */
-
-static bool is_kind(const char *name) {
-  enum mutation_kind k = 0;
-  while (k < MUTATION_KINDS && strcmp(name, mutant_kind_name(k)) != 0)
-    k++;
-  return k < MUTATION_KINDS;
-}
 
 /* Splits the line in place. */
 static bool read_entry(struct campaign *c, char *line) {
@@ -134,9 +78,16 @@ static bool read_entry(struct campaign *c, char *line) {
     *line++ = '\0';
   }
   field[TEXT] = line;
-  const struct baseline_entry e = entry_of(field);
+  struct baseline_entry e = {.file = field[FILE_NAME],
+                             .scope = field[SCOPE],
+                             .text = field[TEXT],
+                             .context = (uint32_t)strtoul(field[CONTEXT], NULL, 16)};
+  while (e.result < MUTANT_RESULTS && strcmp(field[RESULT], mutant_result_name(e.result)) != 0)
+    e.result++;
+  while (e.kind < MUTATION_KINDS && strcmp(field[KIND], mutant_kind_name(e.kind)) != 0)
+    e.kind++;
   *ARENA_PUSH(c->loaded.arena, &c->baseline) = e;
-  return e.result < MUTANT_RESULTS && is_kind(field[KIND]) &&
+  return e.result < MUTANT_RESULTS && e.kind < MUTATION_KINDS &&
          strlen(field[CONTEXT]) == CONTEXT_DIGITS &&
          strspn(field[CONTEXT], "0123456789abcdef") == CONTEXT_DIGITS;
 }
@@ -171,73 +122,118 @@ bool baseline_read(struct campaign *c) {
 
 /* ---- matching ---- */
 
-static struct baseline_entry *own_entries(struct campaign *c) {
-  struct baseline_entry *own = ARENA_ARRAY(c->loaded.arena, c->n + 1, struct baseline_entry);
-  for (uint32_t i = 0; i < c->n; i++) {
-    struct arena *scratch = arena_open_nested(c->loaded.arena);
-    const char *field[FIELDS];
-    describe(scratch, &c->mutant[i], field);
-    own[i] = entry_of(field);
-    arena_close(scratch);
+/* The mutant that removes the only statement of the macro whose only call `call` removes; or
+ * NULL. Such a call is a mutant of its own only once the macro also prints. */
+static const struct mutant *same_removal(const struct campaign *c, const struct mutant *call) {
+  const struct mutant *found = NULL;
+  for (const struct mutant *m = c->mutant; call->change->is_macro_call && m < c->mutant + c->n;
+       m++) {
+    const struct mutation *inner = m->change;
+    if (m == call || m->parsed != call->parsed || inner->first < call->change->first ||
+        inner->end > call->change->end || inner->kind == MUTATION_BOUNDARY ||
+        inner->kind == MUTATION_DROP)
+      continue;
+    if (found != NULL || inner->kind != MUTATION_REMOVE || inner->next_use != NULL)
+      return NULL;
+    found = m;
   }
-  return own;
+  return found;
 }
 
 void baseline_mark(struct campaign *c) {
   if (c->baseline.n == 0)
     return;
-  const struct baseline_entry *own = own_entries(c);
-  for (uint32_t i = 0; i < c->n; i++)
-    for (uint32_t k = 0; k < c->baseline.n; k++) {
-      const struct baseline_entry *e = &c->baseline.at[k];
-      c->mutant[i].may_be_known |= e->key == own[i].key && is_finding(e->result);
-      c->mutant[i].is_known_undecided |=
-          e->key == own[i].key && e->context == own[i].context && e->result == MUTANT_UNDECIDED;
-    }
-}
-
-/* A property has got weaker if it has noticed a change that now seems harmless. */
-static void compare(struct mutant *m, enum mutant_result before) {
-  if (is_finding(m->result) && is_finding(before)) {
-    m->result = MUTANT_KNOWN;
-  } else if (before == MUTANT_NOTICED) {
-    m->was_noticed = true;
-    if (m->result >= MUTANT_RESTRICTS && m->result <= MUTANT_PRINTING)
-      m->result = m->is_accepted ? MUTANT_ACCEPTED : MUTANT_UNNOTICED;
+  const struct baseline_entry *own = own_entries(c).at;
+  for (struct baseline_entry *e = c->baseline.at; e < c->baseline.at + c->baseline.n; e++) {
+    entry_set_code(c, e);
+    for (uint32_t i = 0; i < c->n && is_finding(e->result); i++)
+      if (entry_is_alike(e, &own[i])) {
+        c->mutant[i].may_be_known = true;
+        c->mutant[i].is_known_undecided |=
+            e->context == own[i].context && e->result == MUTANT_UNDECIDED;
+      }
+  }
+  for (struct mutant *m = c->mutant; m < c->mutant + c->n; m++) {
+    const struct mutant *same = same_removal(c, m);
+    m->may_be_known |= same != NULL && same->may_be_known;
   }
 }
 
-/* Pairs mutants with entries that have their text and these bits of their context. */
-static void pair(struct campaign *c, struct baseline_entry *own, uint32_t mask,
-                 bool needs_result) {
+/* A check has got weaker if it has noticed a change that now seems harmless, or is not made. */
+static void compare(struct campaign *c, struct mutant *m, const struct baseline_entry *before) {
+  if (is_finding(m->result) && is_finding(before->result))
+    m->result = MUTANT_KNOWN;
+  if (before->result != MUTANT_NOTICED)
+    return;
+  m->was_noticed = true;
+  if (m->result >= MUTANT_RESTRICTS && m->result <= MUTANT_NO_EFFECT)
+    m->result = m->is_accepted ? MUTANT_ACCEPTED : MUTANT_UNNOTICED;
+  if (m->result == MUTANT_SKIPPED || m->result == MUTANT_INVALID)
+    *ARENA_PUSH(c->loaded.arena, &c->unchecked) = (struct unchecked_change){
+        m->change->subject, before->kind, before->text,
+        m->result == MUTANT_SKIPPED ? "it is skipped" : "the changed text is refused"};
+}
+
+/* What a mutant and an entry must share beside their scope, kind and code. */
+struct closeness {
+  uint32_t context; /* these bits of it */
+  bool file, result;
+  bool is_last; /* until then, a skipped mutant leaves a doubtful entry to the others */
+};
+
+static bool is_close(const struct baseline_entry *own, const struct baseline_entry *e,
+                     struct closeness how) {
+  const bool has_result =
+      e->result == own->result || (is_finding(e->result) && is_finding(own->result));
+  const bool waits =
+      own->result == MUTANT_SKIPPED && own->context != e->context && !how.is_last;
+  return ((e->context ^ own->context) & how.context) == 0 &&
+         (has_result || !(how.result || waits)) && entry_is_alike(own, e) &&
+         (!how.file || strcmp(own->file, e->file) == 0);
+}
+
+static void pair(struct campaign *c, struct baseline_entry *own, struct closeness how) {
   for (uint32_t i = 0; i < c->n; i++)
     for (uint32_t k = 0; k < c->baseline.n && !own[i].is_paired; k++) {
       struct baseline_entry *e = &c->baseline.at[k];
-      const bool has_result =
-          e->result == own[i].result || (is_finding(e->result) && is_finding(own[i].result));
-      if (e->is_paired || e->key != own[i].key || ((e->context ^ own[i].context) & mask) != 0 ||
-          (needs_result && !has_result))
+      if (e->is_paired || !is_close(&own[i], e, how))
         continue;
       e->is_paired = own[i].is_paired = true;
-      compare(&c->mutant[i], e->result);
+      e->has_moved = strcmp(own[i].file, e->file) != 0;
+      compare(c, &c->mutant[i], e);
     }
 }
 
 /* All mutants are paired, so that the entry of one excuses no other with the same text. */
+static void pair_all(struct campaign *c, struct baseline_entry *own) {
+  static const uint32_t closest_first[] = {ENTRY_OWN_LINE | ENTRY_BESIDE, ENTRY_OWN_LINE, 0};
+  for (uint32_t pass = 0; pass < 2; pass++)
+    for (size_t i = 0; i < sizeof closest_first / sizeof *closest_first; i++) {
+      pair(c, own,
+           (struct closeness){.context = closest_first[i], .file = pass == 0, .result = true});
+      pair(c, own, (struct closeness){.context = closest_first[i], .file = pass == 0});
+    }
+  pair(c, own, (struct closeness){.is_last = true});
+}
+
 void baseline_match(struct campaign *c) {
-  static const uint32_t closest_first[] = {0xffffffff, 0xffff0000, 0};
   if (c->baseline.n == 0)
     return;
-  struct baseline_entry *own = own_entries(c);
-  for (size_t i = 0; i < sizeof closest_first / sizeof *closest_first; i++) {
-    pair(c, own, closest_first[i], true);
-    pair(c, own, closest_first[i], false);
-  }
+  struct baseline_entry *own = own_entries(c).at;
+  pair_all(c, own);
   uint32_t n_findings = 0;
   for (uint32_t k = 0; k < c->baseline.n; k++)
     n_findings += is_finding(c->baseline.at[k].result) ? 1 : 0;
   const uint32_t stale = n_findings - campaign_count(c, MUTANT_KNOWN);
-  if (stale > 0 && !c->o->value[OPTION_MUTANT].given)
+  for (uint32_t i = 0; i < c->n; i++) {
+    const struct mutant *same = own[i].is_paired ? NULL : same_removal(c, &c->mutant[i]);
+    if (same != NULL && same->result == MUTANT_KNOWN && is_finding(own[i].result))
+      c->mutant[i].result = MUTANT_KNOWN;
+  }
+  if (c->o->value[OPTION_MUTANT].given)
+    return;
+  unchecked_find(c);
+  if (stale > 0)
     fprintf(c->o->messages,
             "note: %s has %u finding%s that this run does not; --write-baseline renews it\n",
             c->o->value[OPTION_KNOWN].text, stale, number_plural(stale));

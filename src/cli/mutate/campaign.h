@@ -92,6 +92,19 @@ struct baseline {
   uint32_t n, capacity;
 };
 
+/* A change that the baseline has as noticed, and that is not checked although its code is still
+ * there. */
+struct unchecked_change {
+  struct span span;
+  enum mutation_kind kind;
+  const char *text, *reason;
+};
+
+/* A test line that is invalid or violated. */
+struct failed_line {
+  const char *line, *definitions; /* "FILE:LINE"; its macros */
+};
+
 struct campaign {
   const struct options *o;
   struct loaded loaded; /* not parsed: for the arena, the budget and the errors */
@@ -103,6 +116,14 @@ struct campaign {
   struct mutant *mutant;
   uint32_t n;
   struct baseline baseline;
+  struct {
+    struct unchecked_change *at;
+    uint32_t n, capacity;
+  } unchecked;
+  struct {
+    struct failed_line *at;
+    uint32_t n, capacity;
+  } failed;
   double began;
 };
 
@@ -122,6 +143,8 @@ static inline uint32_t campaign_count(const struct campaign *c, enum mutant_resu
 bool suite_read(struct campaign *);
 /* Runs them on the model. It may add checks, and leave test lines out. */
 bool suite_verify(struct campaign *);
+/* False if a test line has failed, and no check has its macros. */
+bool suite_is_complete(struct campaign *);
 void suite_close(struct campaign *);
 
 /* ---- mutants.c ---- */
@@ -134,8 +157,14 @@ bool mutants_list(struct campaign *);
 
 /* Reads the comments that accept or skip mutants. */
 bool comments_read(struct campaign *, bool warns);
+/* The text with blanks in place of its comments. */
+const char *comments_blank(struct arena *, const struct source *);
+/* The end of a character of code, or of the literal that it begins. */
+const char *comments_code_end(const char *at);
 
 /* ---- texts.c ---- */
+
+enum { MUTANT_QUOTE_WIDTH = 60 }; /* bytes of a statement in a description */
 
 const char *mutant_kind_name(enum mutation_kind);
 const char *mutant_result_name(enum mutant_result);
@@ -182,8 +211,8 @@ extern const struct outfile_kind baseline_kind;
 bool baseline_read(struct campaign *);
 /* Before the checks, this sets `may_be_known` and `is_known_undecided`. */
 void baseline_mark(struct campaign *);
-/* After them, this makes the findings that it has MUTANT_KNOWN, and makes findings of the
- * changes that are no longer noticed. */
+/* After them, this makes the findings that it has MUTANT_KNOWN, makes findings of the
+ * changes that are no longer noticed, and lists those that are no longer checked. */
 void baseline_match(struct campaign *);
 void baseline_write(void *campaign, FILE *);
 

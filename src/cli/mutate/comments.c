@@ -34,14 +34,24 @@ static const char *comment_end(const char *at) {
   return end != NULL ? end + 2 : at + strcspn(at, "\n");
 }
 
-/* The end of a character of code, or of the literal that it begins. */
-static const char *code_end(const char *at) {
+const char *comments_code_end(const char *at) {
   const char quote = *at++;
   if (quote != '"' && quote != '\'')
     return at;
   while (*at != quote && *at != '\n' && *at != '\0')
     at += *at == '\\' && at[1] != '\0' ? 2 : 1;
   return at + (*at == quote ? 1 : 0);
+}
+
+const char *comments_blank(struct arena *arena, const struct source *s) {
+  char *text = arena_text(arena, s->text, s->length);
+  for (const char *at = s->text; *at != '\0';) {
+    const char *end = comment_end(at);
+    if (end != NULL)
+      memset(text + (at - s->text), ' ', (size_t)(end - at));
+    at = end != NULL ? end : comments_code_end(at);
+  }
+  return text;
 }
 
 static void accept_line(struct campaign *c, const struct source *s, const char *at,
@@ -108,7 +118,7 @@ static void read_file(struct reader r) {
       accept_line(r.c, r.source, at, r.kinds);
       r.kinds = 0;
     }
-    at = end != NULL ? end : code_end(at);
+    at = end != NULL ? end : comments_code_end(at);
   }
   if (r.off.source != NULL)
     skip_span(r.c, r.off);

@@ -40,6 +40,9 @@ static const char *meaning_of(const struct mutant *m) {
       "a property about the interleavings is missing, or the steps need not be atomic",
       "a property about the order is missing, or either order works",
       "a property about this operand is missing, or it is not needed"};
+  if (m->was_noticed && m->is_same)
+    return "the baseline has this change as noticed, but no check reaches a state in which it "
+           "makes a difference";
   if (m->was_noticed)
     return "the baseline has this change as noticed, so a property has become weaker, or the "
            "code needless";
@@ -173,13 +176,39 @@ static void print_group(const struct campaign *c, enum mutant_result r) {
     printf("%s\n", c->mutant->report);
 }
 
+static const char *describe_unchecked(struct arena *arena, const struct unchecked_change *u) {
+  const struct source *s = source_make(arena, "", u->text, (uint32_t)strlen(u->text));
+  return arena_printf(arena, "%s '%s': %s", mutant_kind_name(u->kind),
+                      mutant_quote(arena, (struct span){s, 0, s->length}, MUTANT_QUOTE_WIDTH),
+                      u->reason);
+}
+
+static void print_unchecked(const struct campaign *c) {
+  struct arena *arena = c->loaded.arena;
+  const bool color = loaded_color(c->o, stdout);
+  printf("%s%u no longer checked:%s the baseline has these changes as noticed; restore their "
+         "test line or options, delete the code, or write the baseline again\n",
+         style_on(color, STYLE_BAD), c->unchecked.n, style_off(color));
+  for (uint32_t i = 0; i < c->unchecked.n; i++) {
+    const struct ts_position at = ir_position(c->unchecked.at[i].span);
+    fail_print_clean(stdout, arena_printf(arena, "  %s:%u: %s", at.file, at.line,
+                                          describe_unchecked(arena, &c->unchecked.at[i])));
+    putchar('\n');
+  }
+  putchar('\n');
+}
+
 void campaign_print(struct campaign *c) {
+  if (c->unchecked.n > 0 && !c->o->value[OPTION_QUIET].given)
+    print_unchecked(c);
   for (enum mutant_result r = 0; r < MUTANT_RESULTS && !c->o->value[OPTION_QUIET].given; r++)
     print_group(c, r);
   printf("%u change%s", c->n, number_plural(c->n));
   for (enum mutant_result r = 0; r < MUTANT_RESULTS; r++)
     if (r <= MUTANT_NOTICED || campaign_count(c, r) > 0)
       printf("%s %u %s", r == 0 ? ":" : ",", campaign_count(c, r), results[r].words);
+  if (c->unchecked.n > 0)
+    printf("; %u of the baseline no longer checked", c->unchecked.n);
   putchar('\n');
 }
 
@@ -187,6 +216,12 @@ void campaign_print(struct campaign *c) {
 
 /* Each has a list of its own, since a list keeps only its first few messages. */
 void campaign_print_diagnostics(struct campaign *c) {
+  for (uint32_t i = 0; i < c->unchecked.n; i++) {
+    struct diag *diag = diag_open(c->loaded.arena);
+    diag_add(diag, DIAG_WARNING, c->unchecked.at[i].span, "no longer checked: %s",
+             describe_unchecked(c->loaded.arena, &c->unchecked.at[i]));
+    loaded_print_diag(&c->loaded, diag);
+  }
   for (uint32_t i = 0; i < c->n; i++) {
     const struct mutant *m = &c->mutant[i];
     struct diag *diag = diag_open(c->loaded.arena);
@@ -222,6 +257,17 @@ static void write_mutant(const struct campaign *c, const struct mutant *m, struc
   arena_close(arena);
 }
 
+static void write_unchecked(const struct unchecked_change *u, struct json *json) {
+  const struct ts_position at = ir_position(u->span);
+  json_open_object(json, NULL, true);
+  json_put_string(json, "file", at.file);
+  json_put_unsigned(json, "line", at.line);
+  json_put_string(json, "kind", mutant_kind_name(u->kind));
+  json_put_string(json, "text", u->text);
+  json_put_string(json, "reason", u->reason);
+  json_close_object(json);
+}
+
 void campaign_write_json(void *campaign, FILE *out) {
   const struct campaign *c = campaign;
   const struct scores all = scores_of(c);
@@ -245,6 +291,14 @@ void campaign_write_json(void *campaign, FILE *out) {
   json_open_array(&json, "mutants", false);
   for (uint32_t i = 0; i < c->n; i++)
     write_mutant(c, &c->mutant[i], &json);
+  json_close_array(&json);
+  json_open_array(&json, "unchecked", false);
+  for (uint32_t i = 0; i < c->unchecked.n; i++)
+    write_unchecked(&c->unchecked.at[i], &json);
+  json_close_array(&json);
+  json_open_array(&json, "failed_test_lines", true);
+  for (uint32_t i = 0; i < c->failed.n; i++)
+    json_put_string(&json, NULL, c->failed.at[i].line);
   json_close_array(&json);
   json_close_object(&json);
   json_end(&json);

@@ -108,9 +108,13 @@ static int mutate(struct campaign *c) {
     return l->status != 0 ? l->status : EXIT_INVALID;
   if (v[OPTION_WRITE_BASELINE].given)
     return write_baseline(c);
-  return campaign_count(c, MUTANT_UNNOTICED) > 0   ? EXIT_VIOLATED
-         : campaign_count(c, MUTANT_UNDECIDED) > 0 ? EXIT_INCONCLUSIVE
-                                                   : EXIT_OK;
+  if (campaign_count(c, MUTANT_UNNOTICED) > 0 || c->unchecked.n > 0)
+    return EXIT_VIOLATED;
+  fflush(stdout);
+  const bool is_noticed = v[OPTION_MUTANT].given && campaign_count(c, MUTANT_NOTICED) > 0;
+  return campaign_count(c, MUTANT_UNDECIDED) == 0 && (is_noticed || suite_is_complete(c))
+             ? EXIT_OK
+             : EXIT_INCONCLUSIVE;
 }
 
 static int mutate_guarded(struct campaign *c) {

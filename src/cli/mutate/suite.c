@@ -191,6 +191,28 @@ static struct children read_lines(struct campaign *c) {
   return lines;
 }
 
+static const char *definitions_of(struct arena *arena, const struct options *o) {
+  const char *text = "";
+  for (uint32_t i = 0; i < o->n_given; i++)
+    if (is_definition(o->given[i].option))
+      text = arena_printf(arena, "%s\n%s", text, o->given[i].text);
+  return text;
+}
+
+/* A line that cannot be read may have further macros after its mistake. */
+static void note_unusable(struct campaign *c, const struct child *line) {
+  struct arena *arena = c->loaded.arena;
+  const char *definitions = line->words;
+  if (line->o->problem[0] == '\0') {
+    const struct options o = with_line(arena, c->loaded.o, line->o);
+    definitions = definitions_of(arena, &o);
+  } else if (strstr(line->words, "-D") == NULL && strstr(line->words, "--define") == NULL &&
+             strstr(line->words, "--vary") == NULL) {
+    definitions = definitions_of(arena, c->loaded.o);
+  }
+  *ARENA_PUSH(arena, &c->failed) = (struct failed_line){line->label, definitions};
+}
+
 /* False, after an error, if there is a baseline: a gate must not get weaker unseen. */
 static bool leave_out(struct campaign *c, const char *line, const char *why, bool is_wrong) {
   if (is_wrong && (c->o->value[OPTION_KNOWN].given || c->o->value[OPTION_WRITE_BASELINE].given))
@@ -255,10 +277,13 @@ bool suite_read(struct campaign *c) {
     parse_without_lines(c);
   else if (!add_checks(c, NULL, NULL))
     return false;
-  for (uint32_t i = 0; i < lines.n; i++)
-    if (problem[i] != NULL &&
-        !leave_out(c, lines.at[i].label, problem[i], problem[i] != partly_proved))
+  for (uint32_t i = 0; i < lines.n; i++) {
+    const bool is_wrong = problem[i] != NULL && problem[i] != partly_proved;
+    if (is_wrong)
+      note_unusable(c, &lines.at[i]);
+    if (problem[i] != NULL && !leave_out(c, lines.at[i].label, problem[i], is_wrong))
       return false;
+  }
   return true;
 }
 
@@ -370,11 +395,14 @@ static bool verify(struct campaign *c, struct suite_check k, struct check_suite 
   if (!run(c, &k.model, k.options, 0))
     return false;
   const enum outcome_verdict verdict = c->verdict = k.model.head.verdict;
-  if (k.line != NULL && (verdict == OUTCOME_VIOLATED || verdict == OUTCOME_REJECTED))
+  if (k.line != NULL && (verdict == OUTCOME_VIOLATED || verdict == OUTCOME_REJECTED)) {
+    *ARENA_PUSH(c->loaded.arena, &c->failed) =
+        (struct failed_line){k.line, definitions_of(c->loaded.arena, &k.options)};
     return leave_out(c, k.line,
                      arena_printf(c->loaded.arena, "the model is %s: %s",
                                   outcome_verdict_name(verdict), k.model.text[CHILD_SENTENCE]),
                      true);
+  }
   show_messages(&k, passed);
   if (shows_verdicts(c) && verdict == OUTCOME_VERIFIED) {
     print_title(&k);
@@ -400,6 +428,22 @@ bool suite_verify(struct campaign *c) {
   if (shows_verdicts(c))
     putchar('\n');
   fflush(stdout);
+  return true;
+}
+
+/* Fewer properties cannot hide an unnoticed change, but other macros may select other code. */
+bool suite_is_complete(struct campaign *c) {
+  for (uint32_t i = 0; i < c->failed.n; i++) {
+    bool is_covered = false;
+    for (uint32_t k = 0; k < c->suite.n; k++)
+      is_covered |= strcmp(c->failed.at[i].definitions,
+                           definitions_of(c->loaded.arena, &c->suite.at[k].options)) == 0;
+    if (!is_covered)
+      return loaded_fail(&c->loaded, EXIT_INCONCLUSIVE,
+                         "%s: no change was checked with the macros of this test line: correct "
+                         "it, or name a property",
+                         c->failed.at[i].line);
+  }
   return true;
 }
 

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-enum { QUOTE_WIDTH = 60 }; /* bytes of a statement in a description */
-
 const char *mutant_kind_name(enum mutation_kind kind) {
   static const char *const name[MUTATION_KINDS] = {"remove", "weaken", "boundary",
                                                    "split",  "swap",   "drop"};
@@ -101,7 +99,8 @@ const struct symbol *mutant_scope(const struct mutant *m) {
 const char *mutant_description(struct arena *arena, const struct mutant *mutant) {
   const struct mutation *m = mutant->change;
   const struct symbol *scope = mutant_scope(mutant);
-  const char *subject = mutant_quote(arena, mutant_quoted_span(m), QUOTE_WIDTH), *within = "";
+  const char *subject = mutant_quote(arena, mutant_quoted_span(m), MUTANT_QUOTE_WIDTH),
+             *within = "";
   if (scope != NULL && scope->kind != SYMBOL_PROCESS)
     within = arena_printf(arena, " in the %s %s",
                           scope->kind == SYMBOL_MACRO ? "macro" : "inline", scope->name);
@@ -123,6 +122,6 @@ const char *mutant_description(struct arena *arena, const struct mutant *mutant)
                         mutation_text(arena, m->other), within);
   default:
     return arena_printf(arena, "swap '%s' and '%s'%s", subject,
-                        mutant_quote(arena, m->other, QUOTE_WIDTH), within);
+                        mutant_quote(arena, m->other, MUTANT_QUOTE_WIDTH), within);
   }
 }
