@@ -182,6 +182,9 @@ static const char *with_values(struct arena *arena, const char *text, const char
 
 static const char *explain_conjunct(struct arena *arena, const struct evaluation *e,
                                     const struct ir_expr *x) {
+  if (x->term == IR_TERM_NEMPTY) /* which says what the length is */
+    return arena_printf(arena, "%s, is 0%s", reason_text(arena, e, x),
+                        parts(arena, e, ir_term_base(x)));
   if (is_condition(x))
     return with_values(arena, reason_text(arena, e, x), operands_of(arena, e, x));
   if (ir_is_comparison(x->kind) && is_constant(x->a) != is_constant(x->b))
