@@ -9,8 +9,8 @@
 #include "report/format/number.h"
 #include "report/result/audit.h"
 #include "search/gate.h"
+#include "ts/describe/profile.h"
 #include "ts/paths.h"
-#include "ts/profile.h"
 
 struct diag;
 struct plan_report;

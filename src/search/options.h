@@ -264,7 +264,8 @@ struct search_options {
   uint64_t earlier_cost; /* of the searches before this one, which earns shortening more time */
   uint64_t seed;         /* of the hash function, and of SEARCH_SHUFFLED */
   struct curve *growth;  /* records the store's growth, for an estimate; or NULL */
-  struct profile *profile; /* gets a sample of the new states (ts/profile.h); or NULL */
+  struct profile
+      *profile; /* gets a sample of the new states (ts/describe/profile.h); or NULL */
   struct search_checkpoint_options checkpoint;
   struct search_pause_options pause;
   const struct search_observer *observer; /* or NULL */

@@ -17,8 +17,8 @@
 #include "search/shorten/trails.h"
 #include "search/tree/tree.h"
 
+#include "ts/describe/profile.h"
 #include "ts/memory.h"
-#include "ts/profile.h"
 #include "ts/samples.h"
 
 #include "base/array.h"

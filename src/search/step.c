@@ -9,8 +9,8 @@
 #include "search/tree/tree.h"
 
 #include "base/bits.h"
+#include "ts/describe/profile.h"
 #include "ts/product/product.h"
-#include "ts/profile.h"
 
 #include <assert.h>
 #include <string.h>

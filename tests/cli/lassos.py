@@ -333,9 +333,11 @@ def untaken(t, text, name="m.pml"):
 def check_an_option_that_is_never_taken_is_named(t):
     model = "bit done, a, b; chan c = [0] of { bit };\nactive proctype P() { do :: %s od }\n"
     assert untaken(t, model % "a = 0 :: b = 1\n:: done = 1; break") == [("P[0]", 3, "done = 1")]
-    out = t.run("trail", "m.pml", status=None).stdout
+    out = t.run("trail", "m.pml").stdout
     assert "P[0] never takes the option at m.pml:3, although it could in every state:\n          done = 1\n" \
         "      hint: fairness applies to processes, not to their options." in out, out
+    t.run("trail", "m.pml", "--html", "m.html")
+    assert '"untaken"' in (t.folder / "m.html").read_text()
     assert untaken(t, model % "atomic { a = 0; if :: skip\n:: !b -> done = 1 fi }") == [("P[0]", 3, "!b")]
     assert untaken(t, model % "a = 0\n:: d_step { !b; done = 1 }") == [("P[0]", 3, "!b")]
     assert untaken(t, model % "c?_\n:: c?done" + "init { do :: c!1 od }") == [("P[0]", 3, "c?done")]

@@ -13,8 +13,8 @@
 #include "base/guard.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
+#include "ts/describe/profile.h"
 #include "ts/product/invariant.h"
-#include "ts/profile.h"
 
 #include <assert.h>
 

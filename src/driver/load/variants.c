@@ -3,7 +3,7 @@
 
 #include "base/exit_status.h"
 #include "net/query.h"
-#include "ts/profile.h"
+#include "ts/describe/profile.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* profile.h - the profile of a state space (ts/profile.h) as text and as JSON. */
+/* profile.h - the profile of a state space (ts/describe/profile.h) as text and as JSON. */
 #ifndef CAIRN_REPORT_PROFILE_H
 #define CAIRN_REPORT_PROFILE_H
 

@@ -13,8 +13,8 @@
 #include "search/symbolic/sets.h"
 
 #include "base/bits.h"
+#include "ts/describe/profile.h"
 #include "ts/product/invariant.h"
-#include "ts/profile.h"
 #include "ts/samples.h"
 
 #include <string.h>

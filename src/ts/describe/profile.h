@@ -5,8 +5,8 @@
  * the control locations of a process. Its *range* is that of a scalar, of the elements of an
  * array, or of the length of a channel. Any number of searches and threads may add states.
  */
-#ifndef CAIRN_TS_PROFILE_H
-#define CAIRN_TS_PROFILE_H
+#ifndef CAIRN_TS_DESCRIBE_PROFILE_H
+#define CAIRN_TS_DESCRIBE_PROFILE_H
 
 #include "ts/ts.h"
 

@@ -9,7 +9,7 @@
  * have raised a counter only a few times by then. A short random walk, which goes much deeper,
  * tells that from a small variable.
  */
-#include "ts/profile.h"
+#include "ts/describe/profile.h"
 
 #include "ts/describe/explain.h"
 #include "ts/events.h"
