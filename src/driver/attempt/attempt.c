@@ -14,9 +14,9 @@
 #include "base/guard.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
+#include "ts/describe/profile.h"
 #include "ts/memory.h"
 #include "ts/product/invariant.h"
-#include "ts/profile.h"
 
 #include <assert.h>
 

@@ -3,8 +3,8 @@
 
 #include "base/exit_status.h"
 #include "net/query.h"
+#include "ts/describe/profile.h"
 #include "ts/memory.h"
-#include "ts/profile.h"
 
 #include <string.h>
 
