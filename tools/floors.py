@@ -66,7 +66,8 @@ UNORDERED_MODULES = {"search"}
 OPAQUE_TAGS = {"store"}
 TAG = re.compile(r"^(?:struct|union|enum) (\w+) \{", re.MULTILINE)
 # Folders that only these files may use from outside.
-PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/attempt/judge.c",
+PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/plan/external.c",
+                             "driver/attempt/judge.c",
                              "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"}}
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.

@@ -47,6 +47,7 @@ struct driver {
   struct progress_client client; /* the request's own */
   enum option displaces_plan;    /* until a note has said so; then OPTIONS */
   bool has_run;
+  bool keeps_formula_numbers; /* as in struct legacy */
   const char *no_ranks;
   struct cluster_identity identity;
   /* Under weak memory: */
@@ -171,6 +172,7 @@ static bool load(struct driver *d) {
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
     l->how.ignores_assertions = d->plan.mode.omits_assertions;
     l->reserve_slots = external_reserve_slots(&d->plan);
+    l->how.legacy.keeps_formula_numbers = d->keeps_formula_numbers;
     l->how.needs_defines = d->plan.mode.test_suffix != NULL;
     l->needs_unreached |= d->plan.mode.needs_unreached;
     d->outcome->strategy = d->plan.methods.strategy_text;
@@ -532,6 +534,7 @@ static struct driver *check_aside(const struct options *o, const struct driver *
   if (d->job.deadline == 0 || (deadline > 0 && deadline < d->job.deadline))
     d->job.deadline = deadline;
   buffers_options_get(d->pass_options)->messages = d->discarded.file;
+  d->keeps_formula_numbers = (earlier->loaded.how.legacy.unrevised & IR_REVISION_1) != 0;
   return drive(d);
 }
 

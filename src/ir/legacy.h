@@ -22,8 +22,9 @@ enum ir_revision {
 };
 
 struct legacy {
-  unsigned unrevised; /* enum ir_revision: those that do not apply */
-  bool is_verbatim;   /* files are read without cleaning (base/source.h) */
+  unsigned unrevised;         /* enum ir_revision: those that do not apply */
+  bool keeps_formula_numbers; /* of before revision 1, whose other parts apply */
+  bool is_verbatim;           /* files are read without cleaning (base/source.h) */
   /* How the number of processes is bounded. Trails of format 1 may need a looser bound. */
   enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;
   /* As up to checkpoint format 19: the layout assumes that priorities never interrupt an atomic

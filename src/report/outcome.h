@@ -325,4 +325,8 @@ void outcome_write_not_covered(const struct outcome *, struct json *);
 /* The whole JSON object. */
 void outcome_write_json(const struct outcome *, FILE *);
 
+static inline bool outcome_has_c_outside_state(const struct outcome *run) {
+  return run->has_changed_c_memory || run->external != NULL;
+}
+
 #endif

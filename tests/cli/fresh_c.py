@@ -32,7 +32,7 @@ def library(t, text):
 def check_input_is_read_once_for_all_properties(t):
     t.file("m.pml", TANKS)
     assert "violated: assertion" in t.run("check", "m.pml", *EARLY, give="5", status=1).stdout
-    assert "size = 5" in t.run("trail", "m.pml", "m.trail", "--allow-c", give="5").stdout
+    assert "size: 0 -> 5" in t.run("trail", "m.pml", "m.trail", "--allow-c", give="5").stdout
     assert ASSUMPTION in t.run("check", "m.pml", *EARLY, give="4").stdout
 
 

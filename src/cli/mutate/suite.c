@@ -13,7 +13,6 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 /* A formula may confine the search to a small part of the states, so the search for deadlocks
  * gets only this many times as long, or else this many seconds; and this part of --time. */
@@ -184,9 +183,7 @@ static struct children read_lines(struct campaign *c) {
                                            OPTION_INVARIANT, OPTION_PROPERTY};
   const struct options none = no_options(c);
   struct children lines = {0};
-  struct stat file;
-  if (!options_any_given(c->o, properties, sizeof properties / sizeof *properties) &&
-      stat(c->loaded.path, &file) == 0 && S_ISREG(file.st_mode))
+  if (!options_any_given(c->o, properties, sizeof properties / sizeof *properties))
     test_comments_read(c->loaded.arena, &none, c->loaded.path, &lines);
   return lines;
 }

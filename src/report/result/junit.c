@@ -119,7 +119,7 @@ static bool tests_expectations(const struct outcome *run) {
 }
 
 /* Test i: an expectation; or else a claim, a query, or, after those, the overall test. */
-static struct test test_of(const struct outcome *run, uint32_t i, const char *sentence) {
+static struct test result_of(const struct outcome *run, uint32_t i, const char *sentence) {
   if (tests_expectations(run)) {
     const struct outcome_expectation *e = &run->expectations.at[i];
     return (struct test){e->name != NULL ? e->name : "verdict",
@@ -149,6 +149,17 @@ static struct test test_of(const struct outcome *run, uint32_t i, const char *se
                        run->totals.search_seconds,
                        run->n_claims == 0 ? 0 : TS_NONE,
                        NULL};
+}
+
+/* A pass is an error if --fail-vacuous was cut short. */
+static struct test test_of(const struct outcome *run, uint32_t i, const char *sentence) {
+  struct test t = result_of(run, i, sentence);
+  if (run->vacuity.is_cut && t.verdict == OUTCOME_VERIFIED && !fails(run, &t)) {
+    t.verdict = OUTCOME_INCONCLUSIVE;
+    t.message = OUTCOME_VACUITY_CUT;
+    t.expectation = NULL;
+  }
+  return t;
 }
 
 /* Writes the first n tests. */

@@ -468,6 +468,8 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   char *reason = outcome_reason(run);
   json_put_string(&json, "reason", reason);
   free(reason);
+  if (outcome_has_c_outside_state(run))
+    json_put_bool(&json, "c_outside_state", true);
   diagnostics_write(&json, "diagnostics", run->diag);
   plan_report_write(run->plan, &json);
   audit_summary_write(&run->audit, &json);

@@ -554,7 +554,7 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
   if (run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
       run->result->error.kind == SEARCH_NO_ERROR) {
     fputs(audit_summary_caveat(&run->audit), out);
-    if (run->has_changed_c_memory || run->external != NULL)
+    if (outcome_has_c_outside_state(run))
       fputs("; assuming that the state determines what its C code does", out);
   }
   print_memory_model(run, out);

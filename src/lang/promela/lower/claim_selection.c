@@ -42,7 +42,8 @@ static void lower_name_formulas(struct promela_lower *l) {
     do
       name = arena_printf(l->arena, "ltl_%u", next++);
     while (is_declared(m, name));
-    if (strcmp(name, f->name) != 0 && lower_revised(l, IR_REVISION_1)) {
+    if (strcmp(name, f->name) != 0 && !l->ir.legacy.keeps_formula_numbers &&
+        lower_revised(l, IR_REVISION_1)) {
       f->alias = is_declared(m, f->name) ? NULL : f->name;
       f->name = name;
     }

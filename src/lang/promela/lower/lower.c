@@ -197,6 +197,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
   l->ir.legacy.unrevised = options->legacy.unrevised;
+  l->ir.legacy.keeps_formula_numbers = options->legacy.keeps_formula_numbers;
   l->is_as_spin = options->as_spin;
   l->ignores_assertions = options->ignores_assertions;
   l->lists_conditions = options->lists_conditions;
