@@ -154,7 +154,7 @@ static bool check_numbering(struct options *o) {
 static bool check_weak_memory(struct options *o) {
   static const enum option detail[] = {OPTION_FIND_FENCES, OPTION_FENCE,      OPTION_NO_FENCE,
                                        OPTION_GHOST,       OPTION_STRONG,     OPTION_DELAYED,
-                                       OPTION_BUFFER,      OPTION_FULL_BUFFER};
+                                       OPTION_BUFFER,      OPTION_FULL_BUFFER, OPTION_LOCKED, OPTION_BARRIER, OPTION_READING};
   static const enum option single[] = {OPTION_CHECKPOINT, OPTION_RESUME,    OPTION_MPI,
                                        OPTION_JUNIT,      OPTION_EXPECT,    OPTION_STATS,
                                        OPTION_ALL_TRAILS, OPTION_NO_PARENTS};

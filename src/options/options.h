@@ -54,7 +54,6 @@ enum options_diagnostics {
 };
 enum options_compiler { OPTIONS_TCC, OPTIONS_CC, OPTIONS_AUTO, OPTIONS_NO_COMPILER };
 enum options_send_full { OPTIONS_BLOCK, OPTIONS_LOSE };
-enum options_full_buffer { OPTIONS_COMMIT, OPTIONS_STOP };
 enum options_end_queues { OPTIONS_ANY, OPTIONS_EMPTY };
 enum options_warn {
   OPTIONS_TRUNCATION = 1,

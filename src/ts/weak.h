@@ -15,9 +15,20 @@ static inline const char *ts_memory_model_name(enum ts_memory_model model) {
   static const char *const name[] = {[TS_SC] = "sequential consistency",
                                      [TS_TSO] = "TSO",
                                      [TS_PSO] = "PSO",
-                                     [TS_RA] = "release/acquire"};
+                                     [TS_RA] = "strong release/acquire"};
   return name[model];
 }
+
+/* In the order of the choices of --reading. Each doubts more guesses than the one before. */
+enum ts_reading {
+  TS_READ_USUAL,
+  TS_READ_PLAIN, /* those about steps, channels and init */
+  TS_READ_WEAK,  /* and those about variables */
+  TS_READINGS
+};
+
+/* In the order of the choices of --full-buffer. */
+enum ts_full_buffer { TS_FULL_COMMITS, TS_FULL_STOPS, TS_FULL_MERGES };
 
 enum ts_weak_role {
   TS_DELAYED, /* memory: its stores reach other processes later */
@@ -37,18 +48,24 @@ struct ts_locked_step {
   struct ts_position position; /* of its first store */
   const char *text;            /* likewise */
   enum ts_lock_reason {
-    TS_LOCK_EXCHANGE, /* an atomic sequence that is clearly a test-and-set or the like */
-    TS_LOCK_SEQUENCE, /* any other one that stores, and loads what others may store */
+    TS_LOCK_EXCHANGE, /* an atomic sequence that loads one variable and then stores it */
+    TS_LOCK_STATED,   /* by --locked */
+    TS_LOCK_SEQUENCE, /* any other sequence that stores, and loads what others may store */
     TS_LOCK_UPDATE,   /* x = f(x), where others store x too */
     TS_LOCK_FENCE,    /* a store that a fence follows within its atomic sequence */
-    TS_LOCK_INIT      /* a store of init while others may run */
+    TS_LOCK_INIT,     /* a store of init while others may run */
+    TS_LOCK_CHANNEL   /* only in a guess: a send or receive is a fence */
   } reason;
+  bool is_guess;
 };
 
-/* True unless the text can hardly mean anything but a locked instruction. */
-static inline bool ts_lock_is_guess(const struct ts_locked_step *step) {
-  return step->reason != TS_LOCK_EXCHANGE;
-}
+struct ts_guess {
+  enum ts_reading reading;    /* the first that doubts it */
+  enum ts_lock_reason reason; /* unless it is about a variable */
+  struct ts_position position;
+  const char *text; /* the statement, or the name of the variable */
+  const char *name; /* states it, as a value of --locked or of --ghost */
+};
 
 /* A statement after which a fence can be added, or a fence of the text. All calls of an inline
  * share its places. */
@@ -58,6 +75,7 @@ struct ts_fence_place {
   struct ts_position position;
   enum ts_place_kind { TS_AFTER_STORE, TS_AFTER_LOAD, TS_WRITTEN_FENCE } kind;
   bool is_in_sequence; /* the fence comes after the whole atomic sequence */
+  bool is_doubted; /* it is a place only because of a guess */
   bool is_fenced;
 };
 
@@ -66,7 +84,13 @@ struct ts_weak {
   uint32_t bound; /* the stores in a buffer; under TS_RA, the old values of a variable */
   /* Some store may commit a full buffer, so the model lacks runs that a larger bound has. */
   bool lacks_runs;
-  bool has_channel_fences; /* some process other than init sends or receives */
+  bool adds_runs; /* old values are merged, so an error may be spurious */
+  bool has_channel_fences; /* by a guess */
+  enum ts_reading reading;
+  struct {
+    struct ts_guess *at;
+    uint32_t n, capacity;
+  } guesses; /* a statement may be there several times */
   struct ts_weak_names role[TS_ROLES];
   struct {
     struct ts_locked_step *at;
@@ -77,6 +101,15 @@ struct ts_weak {
     uint32_t n, capacity;
   } places;
 };
+
+/* The next reading that differs from this one, or TS_READINGS. */
+static inline enum ts_reading ts_next_reading(const struct ts_weak *weak, enum ts_reading after) {
+  enum ts_reading next = TS_READINGS;
+  for (uint32_t i = 0; i < weak->guesses.n; i++)
+    if (weak->guesses.at[i].reading > after && weak->guesses.at[i].reading < next)
+      next = weak->guesses.at[i].reading;
+  return next;
+}
 
 /* What a statement does with memory, as a counterexample marks it. */
 enum ts_mark_kind { TS_MARK_DELAY, TS_MARK_COMMIT, TS_MARK_OLD_VALUE };

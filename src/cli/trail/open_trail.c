@@ -398,14 +398,14 @@ enum fit { FIT_NONE, FIT_EDITED, FIT_SAME };
 
 /* Parses the model, and compares its hash with the trail's. An invariant that does not parse
  * means that the trail belongs to another model, so it is not reported as an error. With
- * formulas or automata, however, the invariants are parsed with the model, as in the search,
+ * formulas, automata or weak memory, however, the invariants are parsed with the model, as in the search,
  * because the hash covers them first. `places` is the trail's number of process slots, and
  * old_trail_matches() compares the hash of formats 1 and 2. */
 static bool parse_model(struct open_trail *s, enum fit *fit) {
   struct loaded *l = s->loaded;
   l->process_slots = s->file.places;
   const bool has_claims = l->how.n_formulas + l->how.n_claims + l->how.n_goals > 0;
-  const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
+  const uint32_t n_read = has_claims || l->weak.model != TS_SC ? s->file.n_invariants : 0;
   *fit = FIT_NONE;
   if (!loaded_parse(l, s->file.invariant, n_read))
     return false;

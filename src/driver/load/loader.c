@@ -239,7 +239,10 @@ static struct weak_options weak_options_of(struct loaded *l, const struct option
   return (struct weak_options){
       .model = (enum ts_memory_model)v[OPTION_MEMORY_MODEL].number,
       .bound = v[OPTION_BUFFER].given ? (uint32_t)v[OPTION_BUFFER].number : LOADED_BUFFER,
-      .stops_when_full = v[OPTION_FULL_BUFFER].number == OPTIONS_STOP,
+      .when_full = (enum ts_full_buffer)v[OPTION_FULL_BUFFER].number,
+.reading = (enum ts_reading)v[OPTION_READING].number,
+.locked = words_of(l, o, OPTION_LOCKED),
+.barrier = words_of(l, o, OPTION_BARRIER),
       .role = {[TS_DELAYED] = words_of(l, o, OPTION_DELAYED),
                [TS_GHOST] = words_of(l, o, OPTION_GHOST),
                [TS_STRONG] = words_of(l, o, OPTION_STRONG)},

@@ -37,6 +37,8 @@ struct buffers {
   struct weak_process *process;
   uint32_t bound;
   bool is_ordered;                     /* TSO */
+  const bool *empties; /* by edge: it commits the whole buffer */
+  bool has_committed; /* the edge that is being built */
   struct pending *at;                  /* by location */
   struct pending now, largest;         /* within the edge that is being built; anywhere */
   struct queues *queues;               /* by global */
@@ -97,17 +99,36 @@ static void count_store(struct buffers *b, const struct ir_effect *store) {
   }
 }
 
-static bool empties_buffer(const struct weak *w, const struct weak_edge *e) {
-  return e->is_fence || e->is_locked || e->edge.operation != NULL ||
-         weak_has_fencing_effect(w, &e->edge);
+/* True if edge i is part of a locked instruction. An `else` is, beside an exchange. */
+static bool is_locked(const struct buffers *b, uint32_t i) {
+  const struct weak_edge *e = &b->process->edges.at[i];
+  const struct weak_loads loads = weak_edge_loads(b->weak, b->process, i);
+  bool locks = e->locks_all;
+  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
+    locks |= l->is_locked && weak_is_program_load(l) && l->edge->exchanged.n > 0;
+  for (uint32_t k = 0; k < e->edge.n_effects; k++)
+    locks |= weak_locks(b->weak, e, e->edge.effect[k].target);
+  return locks;
 }
 
-static bool is_delayed(const struct weak *w, const struct weak_edge *e, uint32_t effect) {
-  return !e->is_locked && weak_role(w, e->edge.effect[effect].target) == TS_DELAYED;
+/* By edge. Under PSO, a locked instruction commits only its own cells. */
+static const bool *find_emptying(const struct buffers *b) {
+  struct weak *w = b->weak;
+  bool *empties = ARENA_ARRAY(w->arena, b->process->edges.n + 1, bool);
+  for (uint32_t i = 0; i < b->process->edges.n; i++) {
+    const struct weak_edge *e = &b->process->edges.at[i];
+    empties[i] = e->is_fence || e->is_channel_fence || weak_may_hand_over(w, &e->edge) ||
+                 weak_has_fencing_effect(w, &e->edge) ||
+                 (is_locked(b, i) && (b->is_ordered || !weak_revised(w)));
+  }
+  return empties;
 }
 
 static bool delays_store(const struct weak *w, const struct weak_edge *e) {
-  return !e->is_locked && weak_stores_to_memory(w, &e->edge);
+  for (uint32_t k = 0; k < e->edge.n_effects; k++)
+    if (weak_delays(w, e, k))
+      return true;
+  return false;
 }
 
 /* Arrivals only shorten the queues, so they need not be considered. */
@@ -117,15 +138,16 @@ static void analyse(struct buffers *b) {
   b->at = ARENA_ARRAY(w->arena, p->locations.n, struct pending);
   for (uint32_t i = 0; i < p->locations.n; i++)
     b->at[i] = new_pending(w);
+  b->empties = find_emptying(b);
   b->now = new_pending(w);
   b->largest = new_pending(w);
   for (bool again = true; again;) {
     again = false;
     arena_poll(w->arena);
     for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
-      set_now(b, empties_buffer(w, e) ? NULL : &b->at[e->edge.from]);
+      set_now(b, b->empties[e - p->edges.at] ? NULL : &b->at[e->edge.from]);
       for (uint32_t i = 0; i < e->edge.n_effects; i++)
-        if (is_delayed(w, e, i))
+        if (weak_delays(w, e, i))
           count_store(b, &e->edge.effect[i]);
       again |= join_now(b, &b->at[e->edge.to]);
       join_now(b, &b->largest);
@@ -199,11 +221,10 @@ static void add_variables(struct buffers *b, struct ir_variable *phases) {
 
 /* ---- loads ---- */
 
-static struct ir_expr *load_own_store(void *buffers, struct ir_expr *reference,
-                                      bool is_locked) {
+static struct ir_expr *load_own_store(void *buffers, const struct weak_load *load) {
   struct buffers *b = buffers;
   struct weak *w = b->weak;
-  (void)is_locked;
+  struct ir_expr *reference = load->source;
   if (depth_of(b, &b->now, reference) == 0)
     return reference;
   const struct queues *q = &b->queues[reference->variable->position];
@@ -303,7 +324,7 @@ static void make_room(struct buffers *b, struct weak_builder *e, const struct ir
     used = weak_element(w, b->order, b->bound - 1);
     limit = 1;
   }
-  if (w->options->stops_when_full) {
+  if (w->options->when_full != TS_FULL_COMMITS) {
     weak_update(e, used, weak_below(w, used, limit, store->span)); /* only for the check */
     return;
   }
@@ -468,12 +489,62 @@ static void offer_commit(struct buffers *b, struct ir_edge *e) {
   e->flags |= IR_KEEPS_CONTROL;
 }
 
+/* Stops the claims if the condition holds, which says that the edge is about to commit a store
+ * of an earlier event. They keep the run in which that store arrives just before. */
+static void note_forced(struct weak_builder *e, struct ir_expr *condition) {
+  struct weak *w = e->weak;
+  if (!weak_claims_see_commits(w) || !weak_revised(w))
+    return;
+  if (w->was_forced == NULL)
+    w->was_forced = weak_new_counter(w, NULL, "_was_forced", 1, 0);
+  struct ir_expr *was_forced = weak_element(w, w->was_forced, 0);
+  weak_update(e, was_forced, weak_binary(w, IR_OR, was_forced, condition));
+}
+
+static void empty_buffer(struct buffers *b, struct weak_builder *e, bool begins_event) {
+  if (b->had_stores != NULL)
+    note_forced(e, begins_event ? has_stores(b) : weak_element(b->weak, b->had_stores, 0));
+  commit_all(b, e, NULL);
+  set_now(b, NULL);
+  if (!begins_event)
+    forget_earlier_stores(b, e);
+  b->has_committed = true;
+}
+
+/* Commits the cell of a locked access, if the condition holds or is NULL. */
+static void commit_locked(struct buffers *b, struct weak_builder *e,
+                          const struct weak_edge *original, const struct ir_expr *reference,
+                          struct ir_expr *condition) {
+  struct weak *w = b->weak;
+  const struct ts_range cells = weak_cells(w, reference);
+  for (uint32_t c = cells.first; c < cells.first + cells.n && !b->is_ordered; c++) {
+    if (b->now.cell[c].n == 0)
+      continue;
+    struct ir_expr *is_meant = weak_and(
+        w, condition, cells.n == 1 ? NULL : weak_with(w, IR_EQ, reference->a, c - cells.first));
+    if (!original->follows_store)
+      note_forced(e, weak_and(w, is_meant, count_of(b, c)));
+    commit_cell(b, e, c, is_meant);
+    b->has_committed = true;
+  }
+}
+
+static void follow_loads(struct buffers *b, struct weak_builder *e,
+                         const struct weak_edge *original, const struct weak_loads *loads) {
+  mark_loads(e, loads);
+  for (const struct weak_load *l = loads->at; l != NULL && l < loads->at + loads->n; l++)
+    if (l->is_locked && weak_is_program_load(l) && (!l->is_inherited || l->edge->exchanged.n > 0))
+      commit_locked(b, e, original, l->source, l->condition);
+}
+
 static void rewrite_effects(struct buffers *b, struct weak_builder *e,
                             struct weak_reader *reader, const struct weak_edge *original) {
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
-    const struct ir_effect effect = weak_read_effect(reader, &original->edge.effect[k], false);
-    mark_loads(e, &reader->loads);
-    if (is_delayed(b->weak, original, k))
+    const struct ir_effect effect = weak_read_effect(reader, original, k);
+    follow_loads(b, e, original, &reader->loads);
+    if (weak_locks(b->weak, original, original->edge.effect[k].target))
+      commit_locked(b, e, original, effect.target, NULL);
+    if (weak_delays(b->weak, original, k))
       delay_store(b, e, effect);
     else
       weak_keep(e, effect);
@@ -487,27 +558,24 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
   struct weak_reader reader = {.weak = w, .replace = load_own_store, .context = b};
   set_now(b, &b->at[original->edge.from]);
   struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
-  mark_loads(&e, &reader.loads);
   if (weak_may_hand_over(w, &e.edge)) {
+    mark_loads(&e, &reader.loads);
     e.edge.guard = weak_and(w, is_empty(b, &b->now), e.edge.guard);
     weak_finish(&e, &b->out);
     return b->now.total == 0 || check_rendezvous(b, &original->edge);
   }
-  const bool commits = empties_buffer(w, original) && b->now.total > 0;
   const bool begins_event = p->is_stored == NULL || p->is_stored[e.edge.from];
-  if (commits) {
-    commit_all(b, &e, NULL);
-    set_now(b, NULL);
-    if (!begins_event)
-      forget_earlier_stores(b, &e);
-  }
+  b->has_committed = false;
+  if (b->empties[i] && b->now.total > 0)
+    empty_buffer(b, &e, begins_event);
+  follow_loads(b, &e, original, &reader.loads);
   const bool delays = delays_store(w, original);
   const bool offers = may_show_commit(b, &original->edge, delays);
   if (begins_event && (offers || weak_is_held(p, &original->edge)))
     note_earlier_stores(b, &e);
   rewrite_effects(b, &e, &reader, original);
   /* An edge inside a sequence answers for the earlier ones of its event. */
-  if (b->watch.phase != NULL && (commits || delays || !begins_event) &&
+  if (b->watch.phase != NULL && (b->has_committed || delays || !begins_event) &&
       may_end_event(b, &e.edge))
     weak_watch_settle(&e, &b->watch);
   if (offers)
@@ -594,7 +662,7 @@ static bool rewrite_process(struct weak *w, struct weak_process *p,
 }
 
 bool weak_add_buffers(struct weak *w) {
-  if (!w->options->stops_when_full && weak_claims_see_commits(w))
+  if (w->options->when_full == TS_FULL_COMMITS && weak_claims_see_commits(w))
     w->was_full = weak_new_counter(w, NULL, "_was_full", 1, 0);
   struct ir_variable *phases =
       w->checks_liveness ? weak_new_counter(w, NULL, "_phase", 2, w->model->max_slots) : NULL;

@@ -23,16 +23,16 @@ bool weak_claims_see_commits(const struct weak *w) {
 
 /* ---- the restricted automaton ---- */
 
-/* The atoms of a restricted claim are its own, then the conditions, then that of a full buffer.
+/* The atoms of a restricted claim are its own, then the conditions, then has_skipped().
  */
 struct restriction {
   uint32_t first_atom;
   uint32_t n_conditions; /* each must hold infinitely often */
-  bool stops_at_full;    /* no edge reads a state after the commit of a full buffer */
+  bool stops_at_skip;    /* no edge reads a state after skipped ones */
 };
 
 static uint32_t n_added_atoms(struct restriction how) {
-  return how.n_conditions + (how.stops_at_full ? 1 : 0);
+  return how.n_conditions + (how.stops_at_skip ? 1 : 0);
 }
 
 /* State q of the claim becomes the states q * n_levels + level. At level 0 it waits for a mark
@@ -105,7 +105,7 @@ static struct claim restricted(struct arena *arena, const struct claim *c,
                                struct restriction how) {
   struct restriction_builder r = {
       .arena = arena, .original = c, .n_levels = how.n_conditions + 1};
-  if (how.stops_at_full)
+  if (how.stops_at_skip)
     r.forbidden = UINT64_C(1) << (c->n_atoms + how.n_conditions);
   uint32_t *first = ARENA_ARRAY(arena, (size_t)c->n_states * r.n_levels + 1, uint32_t);
   for (uint32_t state = 0; state < c->n_states * r.n_levels; state++) {
@@ -131,24 +131,33 @@ static struct claim restricted(struct arena *arena, const struct claim *c,
 
 /* ---- all claims ---- */
 
+/* Not 0 in the states at which a claim that sees commits stops; NULL if there are none. */
+static struct ir_expr *has_skipped(struct weak *w) {
+  if (w->was_full != NULL && w->was_forced != NULL)
+    return weak_binary(w, IR_OR, weak_element(w, w->was_full, 0), weak_element(w, w->was_forced, 0));
+  if (w->was_full == NULL && w->was_forced == NULL)
+    return NULL;
+  return weak_element(w, w->was_full != NULL ? w->was_full : w->was_forced, 0);
+}
+
 /* Where the claim stops, its own atoms are not evaluated, and so raise no model error. */
 static void add_atoms(struct weak *w, const struct claim *c, struct restriction how,
                       struct ir_variable *phases) {
   struct ir_model *m = w->model;
   for (uint32_t i = 0; i < c->n_atoms; i++) {
     struct ir_property atom = m->atoms.at[c->first_atom + i];
-    if (how.stops_at_full)
+    if (how.stops_at_skip)
       atom.condition =
-          weak_and(w, weak_with(w, IR_EQ, weak_element(w, w->was_full, 0), 0), atom.condition);
+          weak_and(w, weak_with(w, IR_EQ, has_skipped(w), 0), atom.condition);
     *ARENA_PUSH(w->arena, &m->atoms) = atom;
   }
   for (uint32_t i = 0; i < how.n_conditions / 2; i++)
     for (uint32_t busy = 1; busy <= 2; busy++)
       ir_add_atom(m, "stores arrive", (struct span){0},
                   weak_with(w, IR_NE, weak_element(w, phases, i), busy));
-  if (how.stops_at_full)
+  if (how.stops_at_skip)
     ir_add_atom(m, "a buffer was full", (struct span){0},
-                weak_with(w, IR_NE, weak_element(w, w->was_full, 0), 0));
+                weak_with(w, IR_NE, has_skipped(w), 0));
 }
 
 /* Neither restriction depends on repetitions of a run's states, so a claim that cannot count
@@ -174,7 +183,7 @@ bool weak_restrict_claims(struct weak *w, struct ir_variable *phases) {
     const struct restriction how = {
         .first_atom = w->model->atoms.n,
         .n_conditions = phases != NULL && c->has_cycles ? 2 * phases->length : 0,
-        .stops_at_full = w->was_full != NULL && sees_commits(c)};
+        .stops_at_skip = has_skipped(w) != NULL && sees_commits(c)};
     if (n_added_atoms(how) == 0)
       continue;
     if (c->n_atoms + n_added_atoms(how) > MAX_ATOMS) {

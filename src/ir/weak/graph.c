@@ -4,6 +4,7 @@
 #include "ir/model/visit.h"
 #include "ir/weak/build.h"
 
+#include <ctype.h>
 #include <string.h>
 
 /* ---- stores that are no assignments ---- */
@@ -76,8 +77,8 @@ static void note_label(void *search, struct ir_expr *x) {
 }
 
 void weak_open_process(struct weak *w, struct weak_process *p, struct ir_process *process) {
-  *p = (struct weak_process){.process = process,
-                             .is_direct = strcmp(process->name, ":init:") == 0};
+  const bool is_init = strcmp(process->name, ":init:") == 0;
+  *p = (struct weak_process){.process = process, .is_init = is_init, .is_direct = is_init};
   for (uint32_t i = 0; i < process->n_locations; i++)
     *ARENA_PUSH(w->arena, &p->locations) = process->location[i];
   for (uint32_t i = 0; i < process->n_edges; i++)
@@ -143,17 +144,37 @@ const char *weak_statement(struct weak *w, const struct ir_edge *e) {
   return source_squeeze(w->arena, e->span, IR_TEXT_WIDTH);
 }
 
+static bool begins_with_word(const char *text, const char *word) {
+  const size_t n = strlen(word);
+  return n > 0 && strncmp(text, word, n) == 0 && !isalnum((unsigned char)text[n]) && text[n] != '_';
+}
+
+/* The statements of a macro have the span of its call, which is the name alone or with
+ * arguments. */
+const struct ts_call *weak_call_named(struct weak *w, const struct ir_edge *e,
+                                      const char *name) {
+  const struct ts_call *found = NULL;
+  for (const struct ts_call *call = e->call; call != NULL; call = call->outer)
+    found = begins_with_word(call->text, name) ? call : found;
+  if (found != NULL || e->span.source == NULL ||
+      !begins_with_word(e->span.source->text + e->span.begin, name))
+    return found;
+  const char *text = source_squeeze(w->arena, e->span, IR_TEXT_WIDTH);
+  if (!begins_with_word(text, name) || strchr("(", text[strlen(name)]) == NULL)
+    return NULL;
+  struct ts_call *macro = ARENA_NEW(w->arena, struct ts_call);
+  *macro = (struct ts_call){.text = text, .position = ir_position(e->span), .outer = e->call};
+  return macro;
+}
+
 /* ---- atomic sequences ---- */
 
 struct channel_choice {
   bool may_be_rendezvous, may_be_buffered;
 };
 
-static struct channel_choice channels_of_send(const struct ir_model *m,
-                                              const struct ir_edge *e) {
+static struct channel_choice channels_of(const struct ir_model *m, const struct ir_edge *e) {
   struct channel_choice choice = {false, false};
-  if (e->operation == NULL || !e->operation->is_send)
-    return choice;
   const struct ir_expr *x = e->operation->channel;
   const int32_t fixed = ir_fixed_channel(m, x); /* channels count from 1; 0: unknown */
   const struct ir_variable *table =
@@ -166,6 +187,17 @@ static struct channel_choice channels_of_send(const struct ir_model *m,
     choice.may_be_buffered |= may_be && m->channel[i]->capacity > 0;
   }
   return choice;
+}
+
+static struct channel_choice channels_of_send(const struct ir_model *m,
+                                              const struct ir_edge *e) {
+  if (e->operation == NULL || !e->operation->is_send)
+    return (struct channel_choice){false, false};
+  return channels_of(m, e);
+}
+
+bool weak_may_be_buffered(const struct weak *w, const struct ir_edge *e) {
+  return channels_of(w->model, e).may_be_buffered;
 }
 
 bool weak_may_hand_over(const struct weak *w, const struct ir_edge *e) {

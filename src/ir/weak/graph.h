@@ -32,6 +32,11 @@ bool weak_is_observed(const struct weak_process *, const struct ir_edge *);
 /* The statement as the author has written it, which is the same for all calls of an inline. */
 const char *weak_statement(struct weak *, const struct ir_edge *);
 
+/* The outermost call of this inline or macro that the edge is part of, or NULL. */
+const struct ts_call *weak_call_named(struct weak *, const struct ir_edge *, const char *name);
+
+/* True unless the channel of the edge's operation is known to be a rendezvous. */
+bool weak_may_be_buffered(const struct weak *, const struct ir_edge *);
 /* True unless the edge is known not to send on a rendezvous channel. */
 bool weak_may_hand_over(const struct weak *, const struct ir_edge *);
 

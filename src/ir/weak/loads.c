@@ -3,13 +3,9 @@
 
 #include "ir/weak/build.h"
 
-/* `context` below is a load that has all members but `source` and `value`. */
+/* `context` below is a load that has its condition, effect, edge and `is_inherited`. */
 static struct ir_expr *read_expr(struct weak_reader *, struct weak_load context,
                                  struct ir_expr *);
-
-static bool is_reference(const struct ir_expr *x) {
-  return x->kind == IR_VARIABLE || x->kind == IR_ELEMENT;
-}
 
 static struct ir_expr *with_operands(struct weak *w, struct ir_expr *x, struct ir_expr *a,
                                      struct ir_expr *b) {
@@ -43,7 +39,7 @@ static const struct ir_operation *read_operation(struct weak_reader *r,
   bool has_changed = copy->channel != o->channel;
   for (uint32_t i = 0; i < o->n_values; i++) {
     const bool is_target =
-        !o->is_send && (is_reference(o->value[i]) || o->value[i]->kind == IR_FOREIGN);
+        !o->is_send && (weak_is_reference(o->value[i]) || o->value[i]->kind == IR_FOREIGN);
     if (is_target)
       value[i] = read_target(r, context, o->value[i]);
     else
@@ -90,7 +86,7 @@ static struct ir_expr *read_operands(struct weak_reader *r, struct weak_load con
 }
 
 static bool is_load(const struct ir_expr *x) {
-  if (is_reference(x))
+  if (weak_is_reference(x))
     return x->variable->owner == NULL && !x->variable->is_const;
   return x->kind == IR_FOREIGN || x->kind == IR_LIVE || x->kind == IR_TIMEOUT ||
          x->kind == IR_LENGTH || x->kind == IR_FREE_SPACE || x->kind == IR_POLL;
@@ -100,12 +96,19 @@ static struct ir_expr *read_expr(struct weak_reader *r, struct weak_load context
                                  struct ir_expr *x) {
   if (x == NULL)
     return NULL;
+  const struct ir_expr *original = x;
   x = read_operands(r, context, x);
   if (!is_load(x))
     return x;
   context.source = context.value = x;
+  context.is_locked = context.edge != NULL && weak_locks(r->weak, context.edge, original);
+  if (context.is_locked && weak_is_among(context.edge->exchanged, original)) {
+    const uint32_t n = r->loads.n; /* looking ahead is no load */
+    context.locked_if = read_expr(r, (struct weak_load){0}, context.edge->stores_if);
+    r->loads.n = n;
+  }
   if (r->replace != NULL && weak_role(r->weak, x) == TS_DELAYED)
-    context.value = r->replace(r->context, x, context.is_locked);
+    context.value = r->replace(r->context, &context);
   *ARENA_PUSH(r->weak->arena, &r->loads) = context;
   return context.value;
 }
@@ -123,17 +126,17 @@ struct ir_edge weak_read_conditions(struct weak_reader *r, const struct weak_pro
     first--;
   r->loads.n = 0;
   for (uint32_t k = first; k < i; k++)
-    read_expr(r, (struct weak_load){.is_locked = all[k].is_locked, .is_inherited = true},
+    read_expr(r, (struct weak_load){.edge = &all[k], .is_inherited = true},
               all[k].edge.guard);
-  const struct weak_load context = {.is_locked = all[i].is_locked};
+  const struct weak_load context = {.edge = &all[i]};
   edge.guard = read_expr(r, context, edge.guard);
   edge.operation = read_operation(r, context, edge.operation);
   return edge;
 }
 
 static struct ir_effect read_effect(struct weak_reader *r, const struct ir_effect *original,
-                                    bool is_locked) {
-  const struct weak_load context = {.effect = original, .is_locked = is_locked};
+                                    const struct weak_edge *e) {
+  const struct weak_load context = {.effect = original, .edge = e};
   struct ir_effect effect = *original;
   struct ir_expr **argument =
       ARENA_ARRAY(r->weak->arena, effect.n_arguments + 1, struct ir_expr *);
@@ -145,42 +148,57 @@ static struct ir_effect read_effect(struct weak_reader *r, const struct ir_effec
   return effect;
 }
 
-struct ir_effect weak_read_effect(struct weak_reader *r, const struct ir_effect *effect,
-                                  bool is_locked) {
+struct ir_effect weak_read_effect(struct weak_reader *r, const struct weak_edge *e, uint32_t k) {
   r->loads.n = 0;
-  return read_effect(r, effect, is_locked);
+  return read_effect(r, &e->edge.effect[k], e);
 }
 
 struct weak_loads weak_edge_loads(struct weak *w, const struct weak_process *p, uint32_t i) {
   struct weak_reader r = {.weak = w};
   const struct ir_edge edge = weak_read_conditions(&r, p, i);
   for (uint32_t k = 0; k < edge.n_effects; k++)
-    read_effect(&r, &edge.effect[k], p->edges.at[i].is_locked);
+    read_effect(&r, &edge.effect[k], &p->edges.at[i]);
   return r.loads;
 }
 
 struct weak_loads weak_start_loads(struct weak *w, const struct ir_process *p) {
   struct weak_reader r = {.weak = w};
   for (uint32_t k = 0; k < p->n_starts; k++)
-    read_effect(&r, &p->start[k], false);
+    read_effect(&r, &p->start[k], NULL);
   return r.loads;
 }
 
 /* ---- questions ---- */
 
-static bool is_same(const struct ir_expr *a, const struct ir_expr *b) {
+bool weak_is_same(const struct ir_expr *a, const struct ir_expr *b) {
   if (a == NULL || b == NULL || a->kind != b->kind)
     return a == b;
   if (a->kind == IR_VARIABLE || a->kind == IR_ELEMENT)
-    return a->variable == b->variable && is_same(a->a, b->a);
+    return a->variable == b->variable && weak_is_same(a->a, b->a);
   if (a->kind == IR_CONST || a->kind == IR_CHECKED)
-    return a->value == b->value && is_same(a->a, b->a);
-  return a->kind == IR_SELF || (ir_is_operator(a->kind) && is_same(a->a, b->a) &&
-                                is_same(a->b, b->b) && is_same(ir_third(a), ir_third(b)));
+    return a->value == b->value && weak_is_same(a->a, b->a);
+  return a->kind == IR_SELF || (ir_is_operator(a->kind) && weak_is_same(a->a, b->a) &&
+                                weak_is_same(a->b, b->b) && weak_is_same(ir_third(a), ir_third(b)));
+}
+
+bool weak_is_among(struct weak_references all, const struct ir_expr *x) {
+  for (uint32_t i = 0; i < all.n; i++)
+    if (weak_is_same(all.at[i], x))
+      return true;
+  return false;
+}
+
+bool weak_locks(const struct weak *w, const struct weak_edge *e, const struct ir_expr *x) {
+  return weak_role(w, x) == TS_DELAYED && (e->locks_all || weak_is_among(e->exchanged, x));
+}
+
+bool weak_delays(const struct weak *w, const struct weak_edge *e, uint32_t k) {
+  const struct ir_expr *target = e->edge.effect[k].target;
+  return weak_role(w, target) == TS_DELAYED && !e->is_set_up && !weak_locks(w, e, target);
 }
 
 bool weak_is_update(const struct weak_load *load) {
-  return load->effect != NULL && is_same(load->effect->target, load->source);
+  return load->effect != NULL && weak_is_same(load->effect->target, load->source);
 }
 
 bool weak_is_own_element(const struct ir_expr *reference) {

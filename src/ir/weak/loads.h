@@ -14,7 +14,9 @@ struct weak_load {
   struct ir_expr *value;          /* what replaces it */
   struct ir_expr *condition;      /* under which it is evaluated, as after &&; NULL: always */
   const struct ir_effect *effect; /* the original that has it; NULL: a guard or a message */
+  const struct weak_edge *edge; /* that has it; NULL: it is plain */
   bool is_locked;
+  struct ir_expr *locked_if; /* the rewritten `stores_if` of a locked one, or NULL */
   bool is_inherited; /* from the guard of an earlier option, which an `else` tests too */
 };
 
@@ -26,7 +28,7 @@ struct weak_loads {
 struct weak_reader {
   struct weak *weak;
   /* Returns what stands for a load from memory. NULL: loads stay as they are. */
-  struct ir_expr *(*replace)(void *context, struct ir_expr *reference, bool is_locked);
+  struct ir_expr *(*replace)(void *context, const struct weak_load *);
   void *context;
   struct weak_loads loads; /* of the latest call below, in the order of evaluation */
 };
@@ -34,15 +36,21 @@ struct weak_reader {
 /* Returns edge i with its guard and its channel operation rewritten. */
 struct ir_edge weak_read_conditions(struct weak_reader *, const struct weak_process *,
                                     uint32_t i);
-/* Returns the effect with its expressions rewritten, including the index of its target. */
-struct ir_effect weak_read_effect(struct weak_reader *, const struct ir_effect *,
-                                  bool is_locked);
+/* Returns effect k with its expressions rewritten, including the index of its target. */
+struct ir_effect weak_read_effect(struct weak_reader *, const struct weak_edge *, uint32_t k);
 
 /* All loads of edge i, as they are. */
 struct weak_loads weak_edge_loads(struct weak *, const struct weak_process *, uint32_t i);
 /* Those of a template's initialisers. */
 struct weak_loads weak_start_loads(struct weak *, const struct ir_process *);
 
+/* True if two references, or other expressions, are written alike. */
+bool weak_is_same(const struct ir_expr *, const struct ir_expr *);
+bool weak_is_among(struct weak_references, const struct ir_expr *);
+/* True if the edge's accesses to this reference are locked. */
+bool weak_locks(const struct weak *, const struct weak_edge *, const struct ir_expr *);
+/* True if effect k is a plain store to memory. */
+bool weak_delays(const struct weak *, const struct weak_edge *, uint32_t k);
 /* True of the x on the right of x = f(x). */
 bool weak_is_update(const struct weak_load *);
 /* True of a[_pid]. */

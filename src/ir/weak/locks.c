@@ -1,210 +1,183 @@
-/* locks.c - finds the locked steps, and lists them for the report.
+/* locks.c - decides which accesses are locked in this reading, and which channel operations are
+ * fences. docs/guide/weak-memory.md has the rules, and steps.h the terms.
  *
- * A *step* is one statement, or one atomic sequence. Memory is *contended* for a process if
- * another one may store it. The reasons are those of struct ts_locked_step:
- *
- *   EXCHANGE, SEQUENCE  a sequence stores to memory, and reads a channel or contended memory
- *   UPDATE              a statement is x = f(x), and x is contended
- *   FENCE, INIT         the step is not marked, and its stores are treated like all others of
- *                       its process. It is listed because it hides reorderings all the same.
+ * weak_revised() records that the model depends on its answer, so it is asked last.
  */
 #include "ir/weak/graph.h"
+#include "ir/weak/guesses.h"
 #include "ir/weak/loads.h"
+#include "ir/weak/steps.h"
 
 #include <string.h>
 
-/* ---- the list ---- */
-
-/* Keeps the list sorted by line. A step in an inline is listed once. */
-static void list_step(struct weak *w, const struct ir_edge *store, enum ts_lock_reason reason) {
-  const struct ts_locked_step step = {
-      .position = ir_position(store->span), .text = weak_statement(w, store), .reason = reason};
-  uint32_t at = w->notes->locked.n;
-  for (uint32_t i = 0; i < w->notes->locked.n; i++) {
-    const struct ts_locked_step *other = &w->notes->locked.at[i];
-    const bool is_in_file = strcmp(other->position.file, step.position.file) == 0;
-    if (is_in_file && other->position.line == step.position.line && other->reason == reason &&
-        strcmp(other->text, step.text) == 0)
-      return;
-    if (is_in_file && other->position.line > step.position.line && i < at)
-      at = i;
-  }
-  (void)ARENA_PUSH(w->arena, &w->notes->locked);
-  memmove(&w->notes->locked.at[at + 1], &w->notes->locked.at[at],
-          (w->notes->locked.n - 1 - at) * sizeof step);
-  w->notes->locked.at[at] = step;
+/* True if the usual reading takes the whole step for one locked instruction. */
+static bool looks_locked(const struct weak_step *s) {
+  return s->store != NULL && !s->process->is_init &&
+         (s->is_sequence ? s->loads_contended || s->uses_channel : s->updates_contended);
 }
 
-/* ---- what a step does ---- */
+/* ---- --locked ---- */
 
-struct step {
-  struct {
-    uint32_t *at; /* indices into the edges of the process */
-    uint32_t n, capacity;
-  } edges;
-  bool is_sequence;
-  bool *follows_store; /* by location: the event may have stored to memory before it */
-
-  const struct ir_edge *store;      /* the first that stores to memory, or NULL */
-  const struct ir_variable *stored; /* what that stores */
-  uint32_t n_stores;                /* to memory */
-  bool stores_others;               /* than `stored` */
-  bool loads_contended, updates_contended, uses_channel;
-  bool tests_stored;      /* it loads `stored`, other than to update it */
-  bool loads_after_store; /* contended memory */
-  bool fences_after_store;
-};
-
-/* The step to which edge i belongs. Its edges are set in `is_done`. */
-static struct step step_at(struct weak *w, const struct weak_process *p, uint32_t i,
-                           bool *is_done) {
-  const uint32_t sequence = p->edges.at[i].edge.sequence;
-  struct step s = {.is_sequence = sequence != 0};
-  *ARENA_PUSH(w->arena, &s.edges) = i;
-  for (uint32_t k = i + 1; s.is_sequence && k < p->edges.n; k++)
-    if (p->edges.at[k].edge.sequence == sequence) {
-      *ARENA_PUSH(w->arena, &s.edges) = k;
-      is_done[k] = true;
-    }
-  return s;
-}
-
-static void note_stores(const struct weak *w, const struct weak_process *p, struct step *s) {
+static bool has_line(struct weak *w, const struct weak_step *s, const char *name) {
   for (uint32_t i = 0; i < s->edges.n; i++) {
-    const struct ir_edge *e = &p->edges.at[s->edges.at[i]].edge;
-    for (uint32_t k = 0; k < e->n_effects; k++) {
-      const struct ir_expr *target = e->effect[k].target;
-      if (weak_role(w, target) != TS_DELAYED)
-        continue;
-      s->n_stores++;
-      s->stores_others |= s->stored != NULL && s->stored != target->variable;
-      if (s->store == NULL || e->token < s->store->token) {
-        s->store = e;
-        s->stored = target->variable;
-      }
-    }
+    const struct span span = weak_step_edge(s, i)->edge.span;
+    if (span.source != NULL && strcmp(weak_line_name(w, ir_position(span)), name) == 0)
+      return true;
   }
+  return false;
 }
 
-static void find_what_follows_stores(struct weak *w, const struct weak_process *p,
-                                     struct step *s) {
-  s->follows_store = ARENA_ARRAY(w->arena, p->locations.n, bool);
-  for (bool again = true; again;) {
-    again = false;
-    for (uint32_t i = 0; i < s->edges.n; i++) {
-      const struct ir_edge *e = &p->edges.at[s->edges.at[i]].edge;
-      const bool has_stored = s->follows_store[e->from] || weak_stores_to_memory(w, e);
-      if (has_stored && weak_is_held(p, e) && !s->follows_store[e->to]) {
-        s->follows_store[e->to] = true;
-        again = true;
-      }
-    }
+/* How likely it is that a name means this step; 0 if it does not. */
+static uint32_t rank_for(struct weak *w, const struct weak_step *s, const char *name) {
+  if (s->shown == NULL || (!has_line(w, s, name) && weak_call_named(w, s->shown, name) == NULL))
+    return 0;
+  if ((looks_locked(s) && !s->is_exchange) || s->uses_channel)
+    return 3;
+  return s->is_sequence ? 2 : 1;
+}
+
+/* Of several steps with one name, only the likeliest are meant. */
+static bool state_steps(struct weak *w, struct weak_steps all, const char *name) {
+  uint32_t best = 0;
+  for (uint32_t i = 0; i < all.n; i++) {
+    const uint32_t rank = rank_for(w, &all.at[i], name);
+    best = rank > best ? rank : best;
   }
+  for (uint32_t i = 0; i < all.n && best > 0; i++)
+    all.at[i].is_stated |= rank_for(w, &all.at[i], name) == best;
+  if (best > 0 || strcmp(name, "all") == 0 || strcmp(name, "init") == 0)
+    return true;
+  diag_error(w->diag, (struct span){0},
+             "--locked %.80s: the model has no store to memory, send or receive there", name);
+  diag_hint(w->diag, "name the line of such a statement, also within 'atomic', or its inline");
+  return false;
 }
 
-static bool is_contended(const struct weak *w, const struct weak_process *p,
-                         const struct ir_expr *reference) {
-  const uint32_t v = reference->variable->position;
-  if (!w->global[v].shares_elements && weak_is_own_element(reference))
-    return false;
-  return w->global[v].n_writers > (p->writes[v] ? 1u : 0u);
-}
+/* ---- memory ---- */
 
-static void note_edge(struct weak *w, const struct weak_process *p, uint32_t i,
-                      struct step *s) {
-  const struct ir_edge *e = &p->edges.at[i].edge;
-  const struct weak_loads loads = weak_edge_loads(w, p, i);
-  const bool is_late = s->follows_store[e->from];
-  s->uses_channel |= e->operation != NULL;
-  s->fences_after_store |= is_late && (e->fence != NULL || weak_has_fencing_effect(w, e));
-  for (uint32_t k = 0; k < loads.n; k++) {
-    const struct weak_load *load = &loads.at[k];
-    if (load->is_inherited || !weak_is_program_load(load))
-      continue;
-    s->uses_channel |= weak_is_channel_load(load);
-    if (weak_role(w, load->source) != TS_DELAYED || !is_contended(w, p, load->source))
-      continue;
-    s->loads_contended = true;
-    s->loads_after_store |= is_late;
-    if (weak_is_update(load))
-      s->updates_contended = true;
-    else if (load->source->variable == s->stored)
-      s->tests_stored = true;
-  }
-}
-
-/* ---- deciding ---- */
-
-/* True of a test-and-set, a swap or a compare-and-swap. In an array, the element that is tested
- * may not be the one that is stored. A variable that no other step stores may be a bounded
- * counter that the program does not have. */
-static bool is_exchange(const struct weak *w, const struct step *s) {
-  return s->tests_stored && !s->stores_others && !s->loads_after_store &&
-         s->stored->length == 1 && w->global[s->stored->position].n_stores > s->n_stores;
-}
-
-static void lock(struct weak *w, struct weak_process *p, const struct step *s,
-                 enum ts_lock_reason reason) {
-  list_step(w, s->store, reason);
+static void lock_whole(const struct weak_step *s) {
   for (uint32_t i = 0; i < s->edges.n; i++)
-    p->edges.at[s->edges.at[i]].is_locked = true;
+    weak_step_edge(s, i)->locks_all = true;
 }
 
-/* A store and a later fence in one event take effect at once, so the store cannot overtake
- * earlier ones. Under TSO it never could. */
-static void decide(struct weak *w, struct weak_process *p, struct step *s) {
-  note_stores(w, p, s);
-  if (s->store == NULL)
-    return;
-  find_what_follows_stores(w, p, s);
+static void lock_exchanged(const struct weak_step *s) {
   for (uint32_t i = 0; i < s->edges.n; i++)
-    note_edge(w, p, s->edges.at[i], s);
-  if (s->is_sequence && (s->loads_contended || s->uses_channel))
-    lock(w, p, s, is_exchange(w, s) ? TS_LOCK_EXCHANGE : TS_LOCK_SEQUENCE);
-  else if (s->updates_contended)
-    lock(w, p, s, TS_LOCK_UPDATE);
-  else if (s->fences_after_store && w->options->model != TS_TSO)
-    list_step(w, s->store, TS_LOCK_FENCE);
+    weak_step_edge(s, i)->exchanged = s->exchanged;
 }
 
-/* ---- init ---- */
-
-/* What the other processes may have done when init is at a location. Where paths meet, the
- * later of these counts. */
-enum others { NONE_STARTED, STARTED_ONLY /* init still has control */, MAY_HAVE_MOVED };
-
-static bool has_highest_priority(const struct ir_model *m, const struct ir_process *init) {
-  for (uint32_t i = 0; i < m->n_active; i++)
-    if (m->active[i] != init && m->active[i]->priority >= init->priority)
+/* True if the first statement of the exchange accesses its reference, and nothing branches
+ * there. Locking the whole step, as before revision 5, then means the same. */
+static bool begins_with_access(struct weak *w, const struct weak_step *s) {
+  const struct weak_process *p = s->process;
+  uint32_t first = s->edges.at[0];
+  for (uint32_t i = 1; i < s->edges.n; i++)
+    if (weak_step_edge(s, i)->edge.token < p->edges.at[first].edge.token)
+      first = s->edges.at[i];
+  for (uint32_t i = 0; i < p->edges.n; i++)
+    if (i != first && p->edges.at[i].edge.token != p->edges.at[first].edge.token &&
+        p->edges.at[i].edge.from == p->edges.at[first].edge.from)
       return false;
+  const struct weak_loads loads = weak_edge_loads(w, p, first);
+  return loads.n > 0 && weak_role(w, loads.at[0].source) == TS_DELAYED;
+}
+
+static void decide(struct weak *w, const struct weak_step *s) {
+  const enum ts_lock_reason guessed = s->is_sequence ? TS_LOCK_SEQUENCE : TS_LOCK_UPDATE;
+  for (uint32_t i = 0; i < s->edges.n; i++) {
+    struct weak_edge *e = weak_step_edge(s, i);
+    e->looks_locked = looks_locked(s);
+    e->is_surely_locked = s->is_stated || (e->edge.n_effects == 1 && weak_is_among(s->exchanged, e->edge.effect->target));
+  }
+  if (s->is_stated) {
+    weak_list_locked(w, s->shown, TS_LOCK_STATED);
+    lock_whole(s);
+    if (s->is_exchange)
+      lock_exchanged(s);
+  } else if (s->is_exchange && !s->process->is_init &&
+             ((looks_locked(s) && !s->has_other_memory && begins_with_access(w, s)) ||
+              weak_revised(w))) {
+    weak_list_locked(w, s->shown, TS_LOCK_EXCHANGE);
+    lock_exchanged(s);
+  } else if (looks_locked(s) && weak_follows_guess(w, s->store, guessed)) {
+    lock_whole(s);
+  } else if (w->options->reading != TS_READ_USUAL) {
+    lock_exchanged(s);
+  }
+}
+
+/* ---- channels ---- */
+
+/* The role that the options give to the channel of an operation, or TS_ROLES. */
+static enum ts_weak_role role_of_channel(const struct weak *w, const struct ir_operation *o) {
+  const struct ir_expr *x = o->channel->kind == IR_EXCLUSIVE ? o->channel->a : o->channel;
+  const int32_t fixed = ir_fixed_channel(w->model, x);
+  for (uint32_t i = 0; i < w->n_globals; i++) {
+    const struct ir_variable *v = w->model->global[i];
+    if (!v->type->is_channel || w->global[i].n_writers > 0)
+      continue;
+    bool is_named = weak_global_of(x) == i;
+    for (uint32_t k = 0; fixed != 0 && k < v->length; k++)
+      is_named |= v->initial[k] == fixed;
+    if (is_named)
+      return w->global[i].given;
+  }
+  return TS_ROLES;
+}
+
+static bool is_channel_fence(struct weak *w, const struct weak_step *s,
+                             const struct ir_edge *e) {
+  const enum ts_weak_role role = role_of_channel(w, e->operation);
+  if (s->is_stated || role == TS_STRONG || !weak_may_be_buffered(w, e))
+    return true;
+  if (role == TS_GHOST && weak_revised(w))
+    return false;
+  return s->process->is_direct || weak_follows_guess(w, e, TS_LOCK_CHANNEL);
+}
+
+bool weak_find_locks(struct weak *w) {
+  const struct weak_steps all = weak_list_steps(w);
+  for (uint32_t i = 0; i < w->options->locked.n; i++)
+    if (!state_steps(w, all, w->options->locked.at[i]))
+      return false;
+  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    if (p->is_init)
+      weak_read_init(w, p);
+  for (uint32_t i = 0; i < all.n; i++) {
+    decide(w, &all.at[i]);
+    for (uint32_t k = 0; k < all.at[i].edges.n; k++) {
+      struct weak_edge *e = weak_step_edge(&all.at[i], k);
+      e->is_channel_fence = e->edge.operation != NULL && is_channel_fence(w, &all.at[i], &e->edge);
+    }
+  }
   return true;
 }
 
-static enum others others_after(struct weak *w, const struct weak_process *init, uint32_t i,
-                                enum others before) {
-  const struct ir_edge *e = &init->edges.at[i].edge;
-  enum others after = before;
-  for (uint32_t k = 0; k < e->n_effects; k++)
-    if (e->effect[k].kind == IR_RUN && after == NONE_STARTED)
-      after = STARTED_ONLY;
-  const bool has_others = w->model->n_active > 1 || after == STARTED_ONLY;
-  if (has_others && weak_may_wait(w, init, i))
-    return MAY_HAVE_MOVED;
-  return after == STARTED_ONLY && !weak_is_held(init, e) ? MAY_HAVE_MOVED : after;
+/* ---- fences within an event ---- */
+
+enum { SEVERAL = 2 };
+
+/* The delayed stores that an event may have made since its last fence. */
+struct made {
+  uint32_t n; /* up to SEVERAL */
+  const struct ir_edge *last;
+};
+
+static bool is_any_fence(const struct weak *w, const struct weak_edge *e) {
+  return e->is_fence || e->is_channel_fence || weak_has_fencing_effect(w, &e->edge);
 }
 
-/* By location of init. */
-static const enum others *find_others(struct weak *w, const struct weak_process *init) {
-  enum others *at = ARENA_ARRAY(w->arena, init->locations.n, enum others);
-  if (!has_highest_priority(w->model, init->process))
-    at[init->process->initial] = MAY_HAVE_MOVED;
+/* By location. */
+static const struct made *find_made(struct weak *w, const struct weak_process *p) {
+  struct made *at = ARENA_ARRAY(w->arena, p->locations.n, struct made);
   for (bool again = true; again;) {
     again = false;
-    for (uint32_t i = 0; i < init->edges.n; i++) {
-      const struct ir_edge *e = &init->edges.at[i].edge;
-      const enum others after = others_after(w, init, i, at[e->from]);
-      if (after > at[e->to]) {
-        at[e->to] = after;
+    for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
+      struct made after = is_any_fence(w, e) ? (struct made){0} : at[e->edge.from];
+      for (uint32_t k = 0; k < e->edge.n_effects; k++)
+        if (weak_delays(w, e, k))
+          after = (struct made){after.n < SEVERAL ? after.n + 1 : SEVERAL, &e->edge};
+      if (weak_is_held(p, &e->edge) && after.n > at[e->edge.to].n) {
+        at[e->edge.to] = after;
         again = true;
       }
     }
@@ -212,36 +185,22 @@ static const enum others *find_others(struct weak *w, const struct weak_process 
   return at;
 }
 
-/* If init is a thread of the program, and no harness, its direct stores may hide an error. */
-static void list_stores_of_init(struct weak *w, const struct weak_process *init) {
-  const enum others *others = find_others(w, init);
-  for (uint32_t i = 0; i < init->edges.n; i++) {
-    const struct ir_edge *e = &init->edges.at[i].edge;
-    for (uint32_t k = 0; k < e->n_effects && others[e->from] == MAY_HAVE_MOVED; k++) {
-      const uint32_t v = weak_global_of(e->effect[k].target);
-      const enum ts_weak_role role = weak_role(w, e->effect[k].target);
-      if (v != TS_NONE && w->global[v].is_read_by_others && role != TS_GHOST &&
-          role != TS_STRONG)
-        list_step(w, e, TS_LOCK_INIT);
-    }
-  }
+static void end_events_at(struct weak_process *p, uint32_t location) {
+  p->locations.at[location].flags &= ~(unsigned)IR_IN_DSTEP;
+  for (uint32_t i = 0; i < p->edges.n; i++)
+    if (p->edges.at[i].edge.to == location)
+      p->edges.at[i].edge.flags &= ~(unsigned)IR_KEEPS_CONTROL;
 }
 
-static void find_locks_of(struct weak *w, struct weak_process *p) {
-  bool *is_done = ARENA_ARRAY(w->arena, p->edges.n + 1, bool);
-  for (uint32_t i = 0; i < p->edges.n; i++) {
-    w->notes->has_channel_fences |= p->edges.at[i].edge.operation != NULL;
-    if (is_done[i])
-      continue;
-    struct step s = step_at(w, p, i, is_done);
-    decide(w, p, &s);
+/* Stores and a later fence in one event take effect at once. So none overtakes another, and no
+ * process sees only some of them. Under TSO, that matters only for several. */
+void weak_read_late_fences(struct weak *w, struct weak_process *p) {
+  const struct made *made = find_made(w, p);
+  for (struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
+    const struct made before = made[e->edge.from];
+    e->follows_store = before.n > 0;
+    if (is_any_fence(w, e) && before.n >= (w->options->model == TS_TSO ? SEVERAL : 1) &&
+        !weak_follows_guess(w, before.last, TS_LOCK_FENCE))
+      end_events_at(p, e->edge.from);
   }
-}
-
-void weak_find_locks(struct weak *w) {
-  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
-    if (p->is_direct)
-      list_stores_of_init(w, p);
-    else if (p->process->max_instances > 0)
-      find_locks_of(w, p);
 }

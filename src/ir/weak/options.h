@@ -4,17 +4,29 @@
 
 #include "ts/weak.h"
 
+#include <string.h>
+
 struct weak_words {
   const char *const *at;
   uint32_t n;
 };
 
+static inline bool weak_words_have(struct weak_words words, const char *word) {
+  for (uint32_t i = 0; i < words.n; i++)
+    if (strcmp(words.at[i], word) == 0)
+      return true;
+  return false;
+}
+
 struct weak_options {
   enum ts_memory_model model;
   uint32_t bound;       /* as in struct ts_weak; at least 1 */
-  bool stops_when_full; /* a store beyond the bound raises a fault with `is_overflow` */
+  enum ts_full_buffer when_full; /* to stop is to raise a fault with `is_overflow` */
+  enum ts_reading reading;
   struct weak_words role[TS_PRIVATE]; /* the variables that are given each other role */
   struct weak_words fence, no_fence;  /* names of places, or "all" */
+  struct weak_words locked; /* lines, inlines, "init" or "all" */
+  struct weak_words barrier; /* inlines and macros */
 };
 
 #endif

@@ -15,9 +15,22 @@
  * takes two of a claim's 64 atoms. */
 enum { WEAK_MAX_PROCESSES = 16 };
 
+struct weak_references {
+  const struct ir_expr **at;
+  uint32_t n, capacity;
+};
+
 struct weak_edge {
   struct ir_edge edge;
-  bool is_locked, is_fence;
+  bool locks_all;                   /* of its accesses to memory */
+  struct weak_references exchanged; /* these are locked in any case */
+  /* Under TS_RA: its loads of those are locked only if this holds (failing.c); NULL: always. */
+  struct ir_expr *stores_if;
+  bool looks_locked; /* by the usual guess, whatever this reading does */
+  bool is_surely_locked; /* its stores, in every reading */
+  bool is_fence, is_channel_fence;
+  bool is_set_up;     /* of init, before another process can move: its stores are not delayed */
+  bool follows_store; /* its event may have delayed one */
   uint32_t added_for; /* of an added fence: the `fence_place` of the edges before it; or 0 */
 };
 
@@ -29,7 +42,8 @@ struct weak_edges {
 /* A template while it is rewritten. Between the stages, its edges are sorted by location. */
 struct weak_process {
   struct ir_process *process;
-  bool is_direct; /* it is init, which acts directly on memory */
+  bool is_init;
+  bool is_direct; /* it is init, and acts directly on memory in this reading */
   struct weak_edges edges;
   struct {
     struct ir_location *at;
@@ -42,12 +56,12 @@ struct weak_process {
 
 /* Its writers are counted by instances, and without init. */
 struct weak_global {
-  enum ts_weak_role role;
+  enum ts_weak_role role[TS_READINGS];
+  enum ts_weak_role given; /* by an option; or TS_ROLES */
   uint32_t first_cell;
   uint32_t n_writers;
-  uint32_t n_stores;      /* effects of the writers' templates */
   bool is_shared;         /* several processes use it, and init counts */
-  bool is_read_by_others; /* than init */
+  bool is_loaded; /* by a process other than init, and not only in its own update */
   bool shares_elements;   /* some store has another index than _pid, or none */
 };
 
@@ -62,6 +76,7 @@ struct weak {
   struct diag *diag;
   const struct weak_options *options;
   struct ts_weak *notes;
+  enum ts_reading reading; /* of weak_role(): the usual one until weak_number_cells() */
   struct weak_process *process; /* by template */
   uint32_t n_globals;           /* of the original model */
   struct weak_global *global;   /* by ir_variable.position */
@@ -75,27 +90,49 @@ struct weak {
   /* A global that is 1 after an event which has committed a full buffer, but not the stores
    * that came next. Its later values do not matter. NULL if no claim needs it (claims.h). */
   struct ir_variable *was_full;
+  /* Likewise, after a fence or a locked step has committed a store of an earlier event. */
+  struct ir_variable *was_forced;
 };
+
+/* True unless an old trail asks for the rules before revision 5. Records that they matter. */
+static inline bool weak_revised(struct weak *w) {
+  w->model->revised |= IR_REVISION_5;
+  return !(w->model->legacy.unrevised & IR_REVISION_5);
+}
+
+static inline bool weak_is_reference(const struct ir_expr *x) {
+  return x != NULL && (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT);
+}
 
 /* The role of what a reference names. Locals, the variables of this pass and expressions of
  * other kinds count as TS_PRIVATE. */
-static inline enum ts_weak_role weak_role(const struct weak *w, const struct ir_expr *x) {
-  if (x == NULL || (x->kind != IR_VARIABLE && x->kind != IR_ELEMENT))
+static inline enum ts_weak_role weak_role_in(const struct weak *w, const struct ir_expr *x,
+                                             enum ts_reading reading) {
+  if (!weak_is_reference(x))
     return TS_PRIVATE;
   const uint32_t i = x->variable->position;
-  return i < w->n_globals && w->model->global[i] == x->variable ? w->global[i].role
+  return i < w->n_globals && w->model->global[i] == x->variable ? w->global[i].role[reading]
                                                                 : TS_PRIVATE;
+}
+
+static inline enum ts_weak_role weak_role(const struct weak *w, const struct ir_expr *x) {
+  return weak_role_in(w, x, w->reading);
+}
+
+/* True if some reading delays it. */
+static inline bool weak_may_be_memory(const struct weak *w, const struct ir_expr *x) {
+  return weak_role_in(w, x, TS_READ_WEAK) == TS_DELAYED;
 }
 
 /* The position of the global that an expression refers to, or TS_NONE. */
 static inline uint32_t weak_global_of(const struct ir_expr *x) {
-  const bool is_reference = x != NULL && (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT);
-  return is_reference && x->variable->owner == NULL ? x->variable->position : TS_NONE;
+  return weak_is_reference(x) && x->variable->owner == NULL ? x->variable->position : TS_NONE;
 }
 
-static inline bool weak_stores_to_memory(const struct weak *w, const struct ir_edge *e) {
+/* True if the edge stores to what is memory in this reading. */
+static inline bool weak_stores_in(const struct weak *w, const struct ir_edge *e, enum ts_reading reading) {
   for (uint32_t i = 0; i < e->n_effects; i++)
-    if (weak_role(w, e->effect[i].target) == TS_DELAYED)
+    if (weak_role_in(w, e->effect[i].target, reading) == TS_DELAYED)
       return true;
   return false;
 }
@@ -119,12 +156,24 @@ static inline struct ts_range weak_cells(const struct weak *w, const struct ir_e
 
 /* The stages, in their order. Those that return false have reported an error. */
 
-/* roles.c: gives each global its role, and numbers the cells. */
+/* places.c: makes fences of the calls that --barrier names. */
+bool weak_mark_barriers(struct weak *);
+/* roles.c: gives each global its role in each reading. It needs the next function. */
 bool weak_assign_roles(struct weak *);
-/* locks.c: marks and lists the locked steps. */
-void weak_find_locks(struct weak *);
+/* init.c: sets `is_set_up`, once the writers of each global are counted. */
+void weak_mark_set_up(struct weak *, struct weak_process *init);
+/* locks.c: marks and lists the locked steps. It needs the next function. */
+bool weak_find_locks(struct weak *);
+/* init.c: notes the guesses about init, and clears `is_direct` if this reading doubts them. */
+void weak_read_init(struct weak *, struct weak_process *init);
 /* places.c: lists the places of fences, and applies --fence and --no-fence. */
 bool weak_place_fences(struct weak *);
+/* roles.c: turns to the roles of this reading. */
+bool weak_number_cells(struct weak *);
+/* locks.c: sets `follows_store`, and reads the fences that have it. */
+void weak_read_late_fences(struct weak *, struct weak_process *);
+/* failing.c: sets `stores_if`. */
+void weak_find_failing(struct weak *, struct weak_process *);
 /* buffers.c and views.c: rewrite the edges for TS_TSO or TS_PSO, and for TS_RA. */
 bool weak_add_buffers(struct weak *);
 bool weak_add_views(struct weak *);

@@ -6,6 +6,7 @@
  * ones, which no real fence does.
  */
 #include "ir/weak/graph.h"
+#include "ir/weak/guesses.h"
 #include "ir/weak/loads.h"
 
 #include "base/system/sort.h"
@@ -29,28 +30,60 @@ struct sites {
   uint32_t n, capacity;
 };
 
+/* ---- barriers ---- */
+
+static bool mark_barrier(struct weak *w, const char *name) {
+  bool is_called = false;
+  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
+      const struct ts_call *call = weak_call_named(w, &e->edge, name);
+      if (call == NULL || e->edge.role == TS_IMPLICIT)
+        continue;
+      e->edge.fence = call;
+      e->is_fence = is_called = true;
+    }
+  if (is_called)
+    return true;
+  diag_error(w->diag, (struct span){0},
+             "--barrier %.80s: the model calls no inline or macro of this name", name);
+  diag_hint(w->diag, "it needs a statement as its body, such as skip");
+  return false;
+}
+
+bool weak_mark_barriers(struct weak *w) {
+  for (uint32_t i = 0; i < w->options->barrier.n; i++)
+    if (!mark_barrier(w, w->options->barrier.at[i]))
+      return false;
+  return true;
+}
+
 /* ---- listing ---- */
 
-static bool loads_from_memory(struct weak *w, const struct weak_process *p, uint32_t i) {
+static bool loads_in(struct weak *w, const struct weak_process *p, uint32_t i,
+                     enum ts_reading reading) {
   const struct weak_loads loads = weak_edge_loads(w, p, i);
   for (uint32_t k = 0; k < loads.n; k++)
-    if (weak_role(w, loads.at[k].source) == TS_DELAYED && weak_is_program_load(&loads.at[k]))
+    if (weak_role_in(w, loads.at[k].source, reading) == TS_DELAYED &&
+        weak_is_program_load(&loads.at[k]))
       return true;
   return false;
 }
 
-/* False if edge i is no place. A locked step leaves nothing in a buffer. Under TS_RA it is no
- * fence, and loads need fences too, since two processes may see the stores of others in
+/* False if edge i is no place in this reading. A locked store is not delayed. Under TS_RA it is
+ * no fence, and loads need fences too, since two processes may see the stores of others in
  * different orders. */
 static bool find_kind(struct weak *w, const struct weak_process *p, uint32_t i,
-                      enum ts_place_kind *kind) {
+                      enum ts_reading reading, enum ts_place_kind *kind) {
   const struct weak_edge *e = &p->edges.at[i];
-  const bool has_views = w->options->model == TS_RA;
+  const bool has_views = w->options->model == TS_RA, is_usual = reading == TS_READ_USUAL;
+  if (is_usual ? p->is_init : e->is_set_up)
+    return false;
   if (e->is_fence)
     *kind = TS_WRITTEN_FENCE;
-  else if (weak_stores_to_memory(w, &e->edge) && (has_views || !e->is_locked))
+  else if (weak_stores_in(w, &e->edge, reading) &&
+           (has_views || (is_usual ? !e->looks_locked : !e->is_surely_locked)))
     *kind = TS_AFTER_STORE;
-  else if (has_views && e->edge.role != TS_IMPLICIT && loads_from_memory(w, p, i))
+  else if (has_views && e->edge.role != TS_IMPLICIT && loads_in(w, p, i, reading))
     *kind = TS_AFTER_LOAD;
   else
     return false;
@@ -95,6 +128,7 @@ static int by_rank(const void *x, const void *y) {
   const struct site *a = x, *b = y;
   int order = compare_positions(a, b);
   order = order != 0 ? order : compare_numbers(a->rank, b->rank);
+  order = order != 0 ? order : compare_numbers(a->place.is_doubted, b->place.is_doubted);
   return order != 0 ? order : compare_numbers(a->place.kind, b->place.kind);
 }
 
@@ -122,31 +156,39 @@ static bool is_same_line(const struct ts_fence_place *a, const struct ts_fence_p
          strcmp(source_base_name(a->position.file), source_base_name(b->position.file)) == 0;
 }
 
+/* Doubted places are numbered apart, so that the properties, on which they depend, change no
+ * other name. */
 static void name_places(struct weak *w) {
   struct ts_fence_place *all = w->notes->places.at;
   for (uint32_t i = 0; i < w->notes->places.n; i++) {
-    const struct ts_position *at = &all[i].position;
-    uint32_t ordinal = 0, on_line = 0;
-    for (uint32_t k = 0; k < w->notes->places.n; k++)
-      if (is_same_line(&all[i], &all[k])) {
-        on_line++;
-        ordinal = k == i ? on_line : ordinal;
-      }
-    all[i].name = strcmp(at->file, w->model->source->name) == 0
-                      ? arena_printf(w->arena, "%u", at->line)
-                      : arena_printf(w->arena, "%s:%u", source_base_name(at->file), at->line);
-    if (on_line > 1)
+    uint32_t ordinal = 0, alike = 0, on_line = 0;
+    for (uint32_t k = 0; k < w->notes->places.n; k++) {
+      if (!is_same_line(&all[i], &all[k]))
+        continue;
+      on_line++;
+      alike += all[k].is_doubted == all[i].is_doubted ? 1 : 0;
+      ordinal = k == i ? alike : ordinal;
+    }
+    all[i].name = weak_line_name(w, all[i].position);
+    if (all[i].is_doubted && on_line > alike)
+      all[i].name = arena_printf(w->arena, "%s.w%u", all[i].name, ordinal);
+    else if (alike > 1)
       all[i].name = arena_printf(w->arena, "%s.%u", all[i].name, ordinal);
   }
 }
 
+/* The list is the same in all readings. */
 static struct sites list_places(struct weak *w) {
   struct sites list = {0};
   enum ts_place_kind kind;
   for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
-    for (uint32_t i = 0; !p->is_direct && p->process->max_instances > 0 && i < p->edges.n; i++)
-      if (find_kind(w, p, i, &kind))
-        *ARENA_PUSH(w->arena, &list) = site_of(w, p, i, kind);
+    for (uint32_t i = 0; p->process->max_instances > 0 && i < p->edges.n; i++) {
+      const bool is_doubted = !find_kind(w, p, i, TS_READ_USUAL, &kind);
+      if (is_doubted && !find_kind(w, p, i, TS_READ_WEAK, &kind))
+        continue;
+      *ARENA_PUSH(w->arena, &list) = site_of(w, p, i, kind);
+      list.at[list.n - 1].place.is_doubted = is_doubted;
+    }
   if (list.n > 0)
     rank_sites(&list);
   for (uint32_t i = 0; i < list.n; i++) {
@@ -167,7 +209,7 @@ static void refuse_place(struct weak *w, const char *name, bool adds) {
   const char *known = "";
   for (uint32_t i = 0; i < w->notes->places.n; i++) {
     const struct ts_fence_place *place = &w->notes->places.at[i];
-    if ((place->kind != TS_WRITTEN_FENCE) != adds)
+    if ((place->kind != TS_WRITTEN_FENCE) != adds || place->is_doubted)
       continue;
     const bool is_full = strlen(known) > MAX_LENGTH;
     known = arena_printf(w->arena, "%s%s%s", known, *known == '\0' ? "" : ", ",
@@ -197,7 +239,7 @@ static bool switch_fences(struct weak *w, struct weak_words names, bool adds) {
     for (uint32_t k = 0; k < w->notes->places.n; k++) {
       struct ts_fence_place *place = &w->notes->places.at[k];
       if ((is_all || is_named(place, names.at[i])) &&
-          (place->kind != TS_WRITTEN_FENCE) == adds) {
+          (place->kind != TS_WRITTEN_FENCE) == adds && (!place->is_doubted || weak_revised(w))) {
         place->is_fenced = adds;
         is_known = true;
       }

@@ -6,9 +6,12 @@
  * counter of several processes; or several proctypes plainly store it, so that the order of
  * their stores shows.
  *
- * The roles depend on the processes alone, and so are the same for every property.
+ * That is the usual reading. The plain one also counts the stores of init beside others. In the
+ * weak one, a global is memory whenever a property or another process can see it.
  */
 #include "ir/weak/loads.h"
+
+#include "ir/model/visit.h"
 
 #include <string.h>
 
@@ -22,7 +25,9 @@ struct usage {
   uint32_t n_storing; /* templates that store it other than by an update */
   bool is_loaded;     /* by the program, other than in its own update */
   bool is_asserted, is_updated;
-  bool is_set_by_init;
+  bool is_set_by_init, is_read_by_init;
+  bool is_stored_by_init; /* after its set-up */
+  bool is_observed; /* by an invariant or a claim */
 };
 
 /* What one template does with a global. */
@@ -47,10 +52,12 @@ static void note_loads(struct roles *r, const struct weak_process *p, struct wea
       continue;
     struct usage *u = &r->usage[v];
     r->access[v].reads = true;
-    r->weak->global[v].is_read_by_others |= !p->is_direct;
+    const bool is_loaded = weak_is_program_load(load) && !weak_is_update(load);
+    r->weak->global[v].is_loaded |= is_loaded && !p->is_init;
+    u->is_read_by_init |= p->is_init;
     u->is_asserted |= load->effect != NULL && load->effect->kind == IR_ASSERT;
-    u->is_updated |= weak_is_update(load) && !p->is_direct;
-    u->is_loaded |= weak_is_program_load(load) && !weak_is_update(load);
+    u->is_updated |= weak_is_update(load) && !p->is_init;
+    u->is_loaded |= is_loaded;
   }
 }
 
@@ -69,13 +76,12 @@ static void note_edge(struct roles *r, struct weak_process *p, uint32_t i) {
     const uint32_t v = weak_global_of(e->effect[k].target);
     if (v == TS_NONE)
       continue;
-    if (p->is_direct) {
+    if (p->is_init) {
       r->usage[v].is_set_by_init = true;
       continue;
     }
     p->writes[v] = true;
     r->access[v].stores_plainly |= !is_update(&e->effect[k], loads);
-    r->weak->global[v].n_stores++;
     r->weak->global[v].shares_elements |= !weak_is_own_element(e->effect[k].target);
   }
 }
@@ -98,6 +104,20 @@ static void note_process(struct roles *r, struct weak_process *p) {
     if (r->access[v].stores_plainly)
       r->usage[v].n_storing++;
   }
+}
+
+static void note_late_stores(struct roles *r, struct weak_process *init) {
+  weak_mark_set_up(r->weak, init);
+  for (const struct weak_edge *e = init->edges.at; e < init->edges.at + init->edges.n; e++)
+    for (uint32_t k = 0; k < e->edge.n_effects && !e->is_set_up; k++)
+      if (weak_global_of(e->edge.effect[k].target) != TS_NONE)
+        r->usage[weak_global_of(e->edge.effect[k].target)].is_stored_by_init = true;
+}
+
+static void note_observed(void *roles, struct ir_expr *x) {
+  const struct roles *r = roles;
+  if (weak_global_of(x) != TS_NONE)
+    r->usage[weak_global_of(x)].is_observed = true;
 }
 
 static enum ts_weak_role inferred_role(const struct usage *u, uint32_t n_writers) {
@@ -126,24 +146,26 @@ static void refuse_name(struct weak *w, enum ts_weak_role role, const char *name
     diag_hint(w->diag, "name a whole variable or a field, without indices: x or node.next");
 }
 
-/* A global that only init writes needs no role. A hidden one holds no value between steps. */
-static bool takes_role(const struct weak *w, uint32_t v) {
-  return w->global[v].n_writers > 0 && !w->model->global[v]->is_hidden;
+/* A global that only the set-up writes needs no role. A hidden one holds no value between
+ * steps. */
+static bool takes_role(const struct roles *r, uint32_t v) {
+  return (r->weak->global[v].n_writers > 0 || r->usage[v].is_stored_by_init) &&
+         !r->weak->model->global[v]->is_hidden;
 }
 
 static void warn_of_no_effect(struct weak *w, enum ts_weak_role role, const char *name,
                               const struct ir_variable *v) {
   const char *why = "no process but init stores it";
   if (v->type->is_channel)
-    why = "sends and receives are always fences";
+    why = "messages are never delayed";
   else if (v->is_hidden)
     why = "it is hidden";
   diag_warning(w->diag, v->span, "%s %.80s has no effect: %s", role_option[role], name, why);
 }
 
-/* The name of a struct stands for all its fields. `given` is TS_ROLES where none is given. */
-static bool give_role(struct weak *w, enum ts_weak_role role, const char *name,
-                      enum ts_weak_role *given) {
+/* The name of a struct stands for all its fields. */
+static bool give_role(const struct roles *r, enum ts_weak_role role, const char *name) {
+  struct weak *w = r->weak;
   const size_t length = strlen(name);
   const struct ir_variable *named = NULL;
   bool has_effect = false;
@@ -151,14 +173,14 @@ static bool give_role(struct weak *w, enum ts_weak_role role, const char *name,
     const char *own = w->model->global[v]->name;
     if (strncmp(own, name, length) != 0 || (own[length] != '\0' && own[length] != '.'))
       continue;
-    if (given[v] != TS_ROLES && given[v] != role) {
+    if (w->global[v].given != TS_ROLES && w->global[v].given != role) {
       diag_error(w->diag, (struct span){0}, "%s and %s both name '%s': leave out one",
-                 role_option[given[v]], role_option[role], own);
+                 role_option[w->global[v].given], role_option[role], own);
       return false;
     }
-    given[v] = role;
+    w->global[v].given = role;
     named = w->model->global[v];
-    has_effect |= takes_role(w, v);
+    has_effect |= takes_role(r, v) || (named->type->is_channel && role != TS_DELAYED);
   }
   if (named == NULL)
     refuse_name(w, role, name);
@@ -167,16 +189,15 @@ static bool give_role(struct weak *w, enum ts_weak_role role, const char *name,
   return named != NULL;
 }
 
-/* By global: the role that the options give it, or TS_ROLES. NULL after an error. */
-static const enum ts_weak_role *read_given_roles(struct weak *w) {
-  enum ts_weak_role *given = ARENA_ARRAY(w->arena, w->n_globals + 1, enum ts_weak_role);
+static bool read_given_roles(const struct roles *r) {
+  const struct weak *w = r->weak;
   for (uint32_t v = 0; v < w->n_globals; v++)
-    given[v] = TS_ROLES;
+    w->global[v].given = TS_ROLES;
   for (enum ts_weak_role role = 0; role < TS_PRIVATE; role++)
     for (uint32_t i = 0; i < w->options->role[role].n; i++)
-      if (!give_role(w, role, w->options->role[role].at[i], given))
-        return NULL;
-  return given;
+      if (!give_role(r, role, w->options->role[role].at[i]))
+        return false;
+  return true;
 }
 
 /* ---- assigning ---- */
@@ -203,24 +224,55 @@ static bool add_cells(struct weak *w, struct ir_variable *v) {
   return true;
 }
 
+/* What one reading delays, the later ones do too. */
+static void assign_roles(const struct roles *r, uint32_t i) {
+  struct weak *w = r->weak;
+  const struct ir_variable *v = w->model->global[i];
+  struct weak_global *g = &w->global[i];
+  struct usage u = r->usage[i];
+  const bool is_given = g->given != TS_ROLES;
+  enum ts_weak_role role = is_given ? g->given : inferred_role(&u, g->n_writers);
+  g->role[TS_READ_USUAL] = g->n_writers > 0 ? role : TS_PRIVATE;
+  if (u.is_stored_by_init && !u.is_read_by_init)
+    u.n_users++;
+  if (u.is_stored_by_init && !is_given && role != TS_DELAYED)
+    role = inferred_role(&u, g->n_writers);
+  g->role[TS_READ_PLAIN] = g->role[TS_READ_WEAK] = role;
+  if (is_given || role == TS_DELAYED || !(u.is_observed || (u.is_asserted && u.n_users > 1)))
+    return;
+  g->role[TS_READ_WEAK] = TS_DELAYED;
+  *ARENA_PUSH(w->arena, &w->notes->guesses) = (struct ts_guess){
+      .reading = TS_READ_WEAK, .position = ir_position(v->span), .text = v->name, .name = v->name};
+}
+
 bool weak_assign_roles(struct weak *w) {
   struct roles r = {.weak = w, .usage = ARENA_ARRAY(w->arena, w->n_globals + 1, struct usage)};
   for (uint32_t i = 0; i < w->model->n_processes; i++)
     note_process(&r, &w->process[i]);
-  const enum ts_weak_role *given = read_given_roles(w);
-  if (given == NULL)
+  for (uint32_t i = 0; i < w->model->n_processes; i++)
+    if (w->process[i].is_init)
+      note_late_stores(&r, &w->process[i]);
+  ir_visit_observers(w->model, &(struct ir_visitor){note_observed, &r});
+  if (!read_given_roles(&r))
     return false;
   for (uint32_t i = 0; i < w->n_globals; i++) {
-    struct ir_variable *v = w->model->global[i];
     struct weak_global *g = &w->global[i];
-    g->role = TS_PRIVATE;
+    const enum ts_reading reading = w->options->reading;
+    g->role[TS_READ_USUAL] = g->role[TS_READ_PLAIN] = g->role[TS_READ_WEAK] = TS_PRIVATE;
     g->is_shared = r.usage[i].n_users > 1 || r.usage[i].is_set_by_init;
-    if (!takes_role(w, i))
+    if (!takes_role(&r, i))
       continue;
-    g->role = given[i] != TS_ROLES ? given[i] : inferred_role(&r.usage[i], g->n_writers);
-    *ARENA_PUSH(w->arena, &w->notes->role[g->role]) = v->name;
-    if (g->role == TS_DELAYED && !add_cells(w, v))
-      return false;
+    assign_roles(&r, i);
+    if (g->n_writers > 0 || reading != TS_READ_USUAL)
+      *ARENA_PUSH(w->arena, &w->notes->role[g->role[reading]]) = w->model->global[i]->name;
   }
+  return true;
+}
+
+bool weak_number_cells(struct weak *w) {
+  w->reading = w->options->reading;
+  for (uint32_t i = 0; i < w->n_globals; i++)
+    if (w->global[i].role[w->reading] == TS_DELAYED && !add_cells(w, w->model->global[i]))
+      return false;
   return true;
 }

@@ -6,12 +6,13 @@
  * process. An arrival lets a process *acquire* a newer value: its view becomes the minimum of
  * the two. The fences share one more view.
  *
- * All views are rows of one table: first those of the processes, then that of the fences, and
- * then those of each cell's values by age. At the end of an event, whatever no process can
+ * All views are rows of one table: first those of the processes, then that of the fences,
+ * those of each cell's values by age, and those of the channels if some operation is no fence. At the end of an event, whatever no process can
  * still load is erased, so that equivalent states are equal. Scratch variables are 0 whenever
  * no function here is using them.
  */
 #include "ir/weak/claims.h"
+#include "ir/weak/dropped.h"
 #include "ir/weak/fairness.h"
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
@@ -32,6 +33,8 @@ struct views {
   struct ir_variable *need;      /* by process and cell */
   struct ir_variable *depth;     /* by cell: the old values that some process may still load */
   struct ir_variable ***old;     /* by global, and then by age - 1 */
+  struct weak_dropped *dropped; /* by global; NULL unless old values are merged */
+  uint32_t first_channel; /* the row of channel 1; 0: channels have none */
   struct ir_variable **previous; /* by global: scratch */
   struct ir_variable *cell, *row, *kept; /* scratch */
   uint8_t **needs;                       /* by template: enum need, by location and cell */
@@ -72,7 +75,7 @@ static uint8_t *find_loads(struct views *v, const struct weak_process *p) {
         continue;
       const struct ts_range cells = weak_cells(w, loads.at[k].source);
       for (uint32_t c = cells.first; c < cells.first + cells.n; c++)
-        need[c] = loads.at[k].is_locked && need[c] != NEEDS_VIEW ? NEEDS_NEWEST : NEEDS_VIEW;
+        need[c] = loads.at[k].is_locked && loads.at[k].locked_if == NULL && need[c] != NEEDS_VIEW ? NEEDS_NEWEST : NEEDS_VIEW;
     }
   }
   return all;
@@ -187,6 +190,8 @@ static void add_history(struct views *v, const struct ir_variable *of) {
   for (uint32_t i = 0; i < v->bound; i++)
     old[i] = weak_new_copy(w, NULL, of, arena_printf(w->arena, "old%u", i + 1), NULL);
   v->old[of->position] = old;
+  if (v->dropped != NULL)
+    v->dropped[of->position] = weak_dropped_open(w, of);
   v->previous[of->position] = weak_new_scratch(w, NULL, of);
 }
 
@@ -200,6 +205,9 @@ static void add_variables(struct views *v) {
   v->row = weak_new_counter(w, NULL, "_row", v->n_rows, 0);
   v->kept = weak_new_counter(w, NULL, "_kept", v->bound, 0);
   v->old = ARENA_ARRAY(w->arena, w->n_globals, struct ir_variable **);
+  w->notes->adds_runs = w->options->when_full == TS_FULL_MERGES;
+  if (w->notes->adds_runs)
+    v->dropped = ARENA_ARRAY(w->arena, w->n_globals, struct weak_dropped);
   v->previous = ARENA_ARRAY(w->arena, w->n_globals, struct ir_variable *);
   for (uint32_t c = 0; c < v->n_cells; c++)
     if (w->cells.at[c].index == 0)
@@ -253,12 +261,29 @@ static void fence(const struct views *v, struct weak_builder *e) {
   copy_view(v, e, fence_row(v), v->process->is_direct ? NULL : own_row(v));
 }
 
+static struct ir_expr *channel_row(const struct views *v, struct ir_expr *channel) {
+  channel = channel->kind == IR_EXCLUSIVE ? channel->a : channel;
+  return weak_with(v->weak, IR_ADD, channel, v->first_channel - 1);
+}
+
+/* A send releases the view of its process, and a receive acquires those of all sends. */
+static void use_channel(const struct views *v, struct weak_builder *e) {
+  struct ir_expr *row = channel_row(v, e->edge.operation->channel);
+  if (e->edge.operation->is_send && v->process->is_direct)
+    copy_view(v, e, row, NULL);
+  else if (e->edge.operation->is_send)
+    acquire(v, e, row, own_row(v), NULL);
+  else if (!v->process->is_direct)
+    acquire(v, e, own_row(v), row, NULL);
+}
+
 /* ---- loads ---- */
 
-static struct ir_expr *load_from_view(void *views, struct ir_expr *reference, bool is_locked) {
+static struct ir_expr *load_from_view(void *views, const struct weak_load *load) {
   const struct views *v = views;
   struct weak *w = v->weak;
-  if (is_locked || v->process->is_direct)
+  struct ir_expr *reference = load->source;
+  if ((load->is_locked && load->locked_if == NULL) || v->process->is_direct)
     return reference;
   struct ir_variable **old = v->old[reference->variable->position];
   struct ir_expr *age = entry(v, v->age, own_row(v), cell_of(v, reference));
@@ -266,7 +291,8 @@ static struct ir_expr *load_from_view(void *views, struct ir_expr *reference, bo
   for (uint32_t i = 1; i < v->bound; i++)
     value =
         weak_if(w, weak_with(w, IR_EQ, age, i + 1), weak_at(w, old[i], reference->a), value);
-  return weak_load_if(w, age, value, reference);
+  struct ir_expr *is_plain = load->is_locked ? weak_with(w, IR_EQ, load->locked_if, 0) : NULL;
+  return weak_load_if(w, weak_and(w, age, is_plain), value, reference);
 }
 
 /* Waiting for other processes to end is joining them. Process i is gone if _nr_pr <= i. */
@@ -277,13 +303,13 @@ static void acquire_ended(const struct views *v, struct weak_builder *e) {
             weak_with(w, IR_LE, weak_node(w, (struct ir_expr){.kind = IR_LIVE}), i));
 }
 
-/* Channels and strong variables are written with a fence, so their readers acquire that. A
+/* Strong variables, and channels without views, are written with a fence, so their readers acquire that. A
  * timeout takes so long that every store arrives. */
 static void follow_load(const struct views *v, struct weak_builder *e,
                         const struct weak_load *load) {
   struct weak *w = v->weak;
   const enum ts_weak_role role = weak_role(w, load->source);
-  if (role == TS_DELAYED && !load->is_locked)
+  if (role == TS_DELAYED && load->value->is_load)
     weak_mark_load(e,
                    (struct ir_mark){.condition = load->condition,
                                     .reference = load->source,
@@ -294,7 +320,10 @@ static void follow_load(const struct views *v, struct weak_builder *e,
   if (role == TS_DELAYED && load->is_locked) {
     struct ir_expr *cell = cell_of(v, load->source);
     acquire(v, e, own_row(v), value_row(v, cell, 0),
-            weak_and(w, load->condition, entry(v, v->age, own_row(v), cell)));
+            weak_and(w, weak_and(w, load->condition, entry(v, v->age, own_row(v), cell)), load->locked_if));
+  } else if (weak_is_channel_load(load) && v->first_channel != 0) {
+    const struct ir_expr *x = load->source;
+    acquire(v, e, own_row(v), channel_row(v, x->kind == IR_POLL ? x->operation->channel : x->a), load->condition);
   } else if (role == TS_STRONG || weak_is_channel_load(load)) {
     acquire(v, e, own_row(v), fence_row(v), load->condition);
   } else if (load->source->kind == IR_LIVE) {
@@ -324,18 +353,18 @@ static void make_room(const struct views *v, struct weak_builder *e, struct ir_e
     struct ir_expr *may_load =
         weak_and(w, weak_with(w, IR_NE, own_row(v), i),
                  weak_with(w, IR_EQ, entry(v, v->need, row, cell), NEEDS_VIEW));
-    if (w->options->stops_when_full)
+    if (w->options->when_full == TS_FULL_STOPS)
       weak_update(e, age, weak_if(w, may_load, weak_below(w, age, v->bound, span), age));
     else
       acquire(v, e, row, value_row(v, cell, v->bound - 1),
               weak_and(w, may_load, weak_with(w, IR_EQ, age, v->bound)));
   }
-  w->notes->lacks_runs = !w->options->stops_when_full;
+  w->notes->lacks_runs = w->options->when_full == TS_FULL_COMMITS;
 }
 
 /* Makes all values of the cell older by one, and gives the newest the view of the process. An
  * age stays at the bound. After make_room(), no process loads the cell from such a view, and
- * acquiring it changes no view that is still loaded from. */
+ * acquiring it changes no view that is still loaded from. If values are merged, that age stands for all older ones. */
 static void append_view(const struct views *v, struct weak_builder *e, struct ir_expr *cell) {
   struct weak *w = v->weak;
   for (uint32_t age = v->bound; age-- > 1;)
@@ -370,10 +399,13 @@ static void append_store(const struct views *v, struct weak_builder *e,
   weak_mark(e, (struct ir_mark){.kind = TS_MARK_DELAY,
                                 .reference = weak_at(w, of, index),
                                 .value = weak_at(w, of, index)});
+  if (v->dropped == NULL)
   make_room(v, e, cell, store.span);
   for (uint32_t i = v->bound; i-- > 0;)
     weak_assign(e, weak_at(w, old[i], index),
                 i == 0 ? scratch(v, previous) : weak_at(w, old[i - 1], index));
+  if (v->dropped != NULL)
+    weak_dropped_add(e, &v->dropped[of->position], index, weak_at(w, old[v->bound - 1], index), scratch(v, v->kept));
   append_view(v, e, cell);
   if (v->watch.phase != NULL)
     weak_watch_progress(e, &v->watch, cell);
@@ -433,6 +465,8 @@ static void erase_values(const struct views *v, struct weak_builder *e) {
   weak_set(e, scratch(v, v->cell), 0);
   for (uint32_t c = 0; c < v->n_cells; c++) {
     const struct weak_cell *cell = &w->cells.at[c];
+    if (v->dropped != NULL)
+      weak_dropped_keep_if(e, &v->dropped[cell->variable->position], cell->index, weak_with(w, IR_EQ, weak_element(w, v->depth, c), v->bound));
     for (uint32_t i = 0; i < v->bound; i++) {
       struct ir_expr *value = weak_element(w, v->old[cell->variable->position][i], cell->index);
       weak_update(e, value,
@@ -502,15 +536,17 @@ static void rewrite_edge(struct views *v, uint32_t i) {
   struct weak_reader reader = {.weak = w, .replace = load_from_view, .context = v};
   struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
   follow_loads(v, &e, &reader.loads);
-  if (original->is_fence || e.edge.operation != NULL)
+  if (original->is_fence || original->is_channel_fence)
     fence(v, &e);
+  if (e.edge.operation != NULL && v->first_channel != 0)
+    use_channel(v, &e);
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
     const struct ir_effect effect =
-        weak_read_effect(&reader, &original->edge.effect[k], original->is_locked);
+        weak_read_effect(&reader, original, k);
     follow_loads(v, &e, &reader.loads);
     if (effect.kind == IR_RUN)
       prepare_child(v, &e, effect.process);
-    if (weak_role(w, effect.target) == TS_DELAYED && !p->is_direct)
+    if (weak_role(w, effect.target) == TS_DELAYED && !p->is_direct && !original->is_set_up)
       append_store(v, &e, effect);
     else
       weak_keep(&e, effect);
@@ -548,6 +584,25 @@ static bool add_arrival(struct views *v, uint32_t location, uint32_t c, uint32_t
   return true;
 }
 
+/* Lets a process whose view is at the bound choose any merged value as the oldest. */
+static bool add_choices(struct views *v, uint32_t location, uint32_t c) {
+  struct weak *w = v->weak;
+  const struct weak_cell *cell = &w->cells.at[c];
+  const uint32_t global = cell->variable->position;
+  for (uint32_t k = 0; k < v->dropped[global].capacity; k++) {
+    struct weak_builder e = {.weak = w};
+    if (!weak_begin_arrival(w, v->process, location, &e.edge))
+      return false;
+    e.edge.span = v->process->locations.at[location].span;
+    e.edge.shown = arena_printf(w->arena, "see another old value of %s", weak_cell_name(w, c));
+    e.edge.guard = weak_with(w, IR_EQ, age_at(v, own_row(v), c), v->bound);
+    weak_dropped_choose(&e, &v->dropped[global], cell->index, k,
+                        weak_element(w, v->old[global][v->bound - 1], cell->index));
+    weak_finish(&e, &v->out);
+  }
+  return true;
+}
+
 /* It suffices to acquire a value just before it is loaded. For fairness, a process must also be
  * able to catch up on a cell that it might load later, but never does. */
 static bool add_arrivals(struct views *v, uint32_t location, const uint8_t *next) {
@@ -557,6 +612,8 @@ static bool add_arrivals(struct views *v, uint32_t location, const uint8_t *next
     for (uint32_t age = 0; next[c] == NEEDS_VIEW && age < v->bound; age++)
       if (!add_arrival(v, location, c, age, NULL))
         return false;
+    if (next[c] == NEEDS_VIEW && v->dropped != NULL && !add_choices(v, location, c))
+      return false;
     if (next[c] != NEEDS_VIEW && later[c] == NEEDS_VIEW && v->watch.phase != NULL &&
         !add_arrival(v, location, c, 0,
                      weak_with(w, IR_EQ, weak_watch_awaited(w, &v->watch), c)))
@@ -585,7 +642,7 @@ static bool check_children(struct weak *w, const struct weak_process *p) {
   for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
     for (uint32_t k = 0; k < e->n_effects; k++) {
-      if (e->effect[k].kind != IR_RUN)
+      if (e->effect[k].kind != IR_RUN || p->edges.at[i].is_set_up)
         continue;
       const struct weak_loads loads = weak_start_loads(w, e->effect[k].process);
       for (uint32_t j = 0; j < loads.n; j++)
@@ -613,6 +670,22 @@ static bool check_sends(struct weak *w, const struct weak_process *p) {
   return true;
 }
 
+static bool has_unfenced_channel(const struct weak *w) {
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (uint32_t i = 0; i < p->edges.n && p->process->max_instances > 0; i++)
+      if (p->edges.at[i].edge.operation != NULL && !p->edges.at[i].is_channel_fence)
+        return true;
+  return false;
+}
+
+/* A local channel exists once for each instance. */
+static uint32_t count_channels(const struct ir_model *m) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < m->n_channels; i++)
+    n += m->channel[i]->owner == NULL ? 1 : m->channel[i]->owner->max_instances;
+  return n;
+}
+
 bool weak_add_views(struct weak *w) {
   const uint32_t n = w->model->n_processes;
   struct views v = {.weak = w,
@@ -620,6 +693,10 @@ bool weak_add_views(struct weak *w) {
                     .n_cells = w->cells.n,
                     .n_processes = w->model->max_slots};
   v.n_rows = v.n_processes + 1 + v.n_cells * v.bound;
+  if (has_unfenced_channel(w)) {
+    v.first_channel = v.n_rows;
+    v.n_rows += count_channels(w->model);
+  }
   for (uint32_t i = 0; i < n; i++)
     if (!check_children(w, &w->process[i]) || !check_sends(w, &w->process[i]) ||
         !weak_separate_sequences(w, &w->process[i]))

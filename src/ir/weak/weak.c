@@ -200,25 +200,45 @@ static uint64_t hash_words(struct weak_words words, uint64_t hash) {
 /* Ties trails and checkpoints to the rewritten model. */
 static uint64_t hash_options(const struct weak *w, uint64_t hash) {
   const struct weak_options *o = w->options;
-  const uint32_t numbers[] = {o->model,           o->bound,        o->stops_when_full,
+  const uint32_t numbers[] = {o->model,           o->bound,        o->when_full,
                               w->has_claims,      w->counts_steps, w->checks_liveness,
                               w->was_full != NULL};
   for (enum ts_weak_role role = 0; role < TS_PRIVATE; role++)
     hash = hash_words(o->role[role], hash);
   hash = hash_words(o->no_fence, hash_words(o->fence, hash));
+  if (o->locked.n + o->barrier.n > 0 || o->reading != TS_READ_USUAL) /* older files lack these */
+    hash = hash_words(o->barrier, hash_words(o->locked, hash + o->reading));
   return XXH3_64bits_withSeed(numbers, sizeof numbers, hash);
+}
+
+/* Without memory, nothing depends on what is a fence. */
+static void drop_idle_guesses(struct weak *w) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < w->n_globals; i++)
+    if (w->global[i].role[TS_READ_PLAIN] == TS_DELAYED)
+      return;
+  for (uint32_t i = 0; i < w->notes->guesses.n; i++)
+    if (w->notes->guesses.at[i].reading != TS_READ_PLAIN)
+      w->notes->guesses.at[n++] = w->notes->guesses.at[i];
+  w->notes->guesses.n = n;
 }
 
 static bool rewrite(struct weak *w) {
   for (uint32_t i = 0; i < w->model->n_processes; i++)
     if (!check_remote_variables(w, &w->process[i]))
       return false;
-  if (!check_features(w) || !check_claims(w) || !weak_assign_roles(w) || !check_priorities(w) ||
-      !check_exclusive_uses(w))
+  if (!check_features(w) || !check_claims(w) || !weak_mark_barriers(w) || !weak_assign_roles(w) ||
+      !check_priorities(w) || !weak_find_locks(w) || !weak_place_fences(w) ||
+      !weak_number_cells(w) || !check_exclusive_uses(w))
     return false;
-  weak_find_locks(w);
-  if (!weak_place_fences(w))
-    return false;
+  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++) {
+    if (p->is_direct || p->process->max_instances == 0)
+      continue;
+    weak_read_late_fences(w, p);
+    if (w->options->model == TS_RA)
+      weak_find_failing(w, p);
+  }
+  drop_idle_guesses(w);
   if (w->cells.n == 0)
     return true;
   return check_process_count(w) &&
@@ -237,7 +257,7 @@ bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct
                    .process = ARENA_ARRAY(m->arena, m->n_processes, struct weak_process),
                    .n_globals = m->n_globals,
                    .global = ARENA_ARRAY(m->arena, m->n_globals + 1, struct weak_global)};
-  *w.notes = (struct ts_weak){.model = o->model, .bound = o->bound};
+  *w.notes = (struct ts_weak){.model = o->model, .bound = o->bound, .reading = o->reading};
   classify_claims(&w);
   ir_assign_slots(m);
   for (uint32_t i = 0; i < m->n_processes; i++)

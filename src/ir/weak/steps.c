@@ -1,0 +1,148 @@
+/* steps.c - see steps.h. */
+#include "ir/weak/steps.h"
+
+#include "ir/weak/graph.h"
+#include "ir/weak/loads.h"
+
+/* The step to which edge i belongs. Its edges are set in `is_done`. */
+static struct weak_step step_at(struct weak *w, struct weak_process *p, uint32_t i,
+                                bool *is_done) {
+  const uint32_t sequence = p->edges.at[i].edge.sequence;
+  struct weak_step s = {.process = p, .is_sequence = sequence != 0};
+  *ARENA_PUSH(w->arena, &s.edges) = i;
+  for (uint32_t k = i + 1; s.is_sequence && k < p->edges.n; k++)
+    if (p->edges.at[k].edge.sequence == sequence) {
+      *ARENA_PUSH(w->arena, &s.edges) = k;
+      is_done[k] = true;
+    }
+  return s;
+}
+
+static bool is_contended(const struct weak *w, const struct weak_process *p,
+                         const struct ir_expr *reference) {
+  const uint32_t v = reference->variable->position;
+  if (!w->global[v].shares_elements && weak_is_own_element(reference))
+    return false;
+  return w->global[v].n_writers > (p->writes[v] ? 1u : 0u);
+}
+
+static bool is_own_load(const struct weak_load *load) {
+  return !load->is_inherited && weak_is_program_load(load);
+}
+
+/* ---- exchanges ---- */
+
+static bool stores(const struct ir_edge *e, const struct ir_expr *reference) {
+  for (uint32_t k = 0; k < e->n_effects; k++)
+    if (weak_is_same(e->effect[k].target, reference))
+      return true;
+  return false;
+}
+
+static bool is_assigned_by(const struct ir_expr *x, const void *edge) {
+  const struct ir_edge *e = edge;
+  for (uint32_t k = 0; k < e->n_effects && weak_is_reference(x); k++)
+    if (weak_is_reference(e->effect[k].target) && e->effect[k].target->variable == x->variable)
+      return true;
+  return false;
+}
+
+/* True if the event may store the reference in this edge or later, with its index unchanged. */
+static bool may_go_on_to_store(const struct weak_step *s, const struct ir_edge *e,
+                               const struct ir_expr *reference, bool *is_seen) {
+  if (stores(e, reference))
+    return true;
+  if (!weak_is_held(s->process, e) || is_seen[e->to] ||
+      (reference->kind == IR_ELEMENT && ir_any_subexpr(reference->a, is_assigned_by, e)))
+    return false;
+  is_seen[e->to] = true;
+  for (uint32_t i = 0; i < s->edges.n; i++) {
+    const struct ir_edge *next = &weak_step_edge(s, i)->edge;
+    if (next->from == e->to && may_go_on_to_store(s, next, reference, is_seen))
+      return true;
+  }
+  return false;
+}
+
+/* True if the step accesses no memory but this reference and results. */
+static bool is_exchange_of(struct weak *w, struct weak_step *s,
+                           const struct ir_expr *reference) {
+  for (uint32_t i = 0; i < s->edges.n; i++) {
+    const struct ir_edge *e = &weak_step_edge(s, i)->edge;
+    const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
+    for (uint32_t k = 0; k < loads.n + e->n_effects; k++) {
+      const bool is_load = k < loads.n;
+      const struct ir_expr *x = is_load ? loads.at[k].source : e->effect[k - loads.n].target;
+      if (weak_role(w, x) != TS_DELAYED || weak_is_same(x, reference))
+        continue;
+      if (is_load ? is_own_load(&loads.at[k]) : w->global[x->variable->position].is_loaded)
+        return false;
+      s->has_other_memory = true;
+    }
+  }
+  return !s->uses_channel;
+}
+
+static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
+  const struct weak_process *p = s->process;
+  const struct weak_loads loads = weak_edge_loads(w, p, s->edges.at[i]);
+  for (uint32_t k = 0; k < loads.n; k++) {
+    const struct ir_expr *x = loads.at[k].source;
+    if (!is_own_load(&loads.at[k]) || !weak_may_be_memory(w, x) ||
+        weak_is_among(s->exchanged, x) ||
+        !may_go_on_to_store(s, &weak_step_edge(s, i)->edge, x,
+                            ARENA_ARRAY(w->arena, p->locations.n, bool)))
+      continue;
+    const bool is_memory = weak_role_in(w, x, TS_READ_PLAIN) == TS_DELAYED;
+    const bool is_exchange = is_memory && is_exchange_of(w, s, x);
+    s->is_exchange |= is_exchange;
+    if (is_exchange || is_contended(w, p, x))
+      *ARENA_PUSH(w->arena, &s->exchanged) = x;
+  }
+}
+
+/* ---- all steps ---- */
+
+static void keep_first(const struct ir_edge **first, const struct ir_edge *e) {
+  if (*first == NULL || e->token < (*first)->token)
+    *first = e;
+}
+
+static void note_accesses(struct weak *w, struct weak_step *s, uint32_t i) {
+  const struct ir_edge *e = &weak_step_edge(s, i)->edge;
+  const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
+  if (weak_stores_in(w, e, TS_READ_USUAL))
+    keep_first(&s->store, e);
+  if (weak_stores_in(w, e, TS_READ_WEAK) || e->operation != NULL)
+    keep_first(&s->shown, e);
+  s->uses_channel |= e->operation != NULL;
+  for (uint32_t k = 0; k < loads.n; k++) {
+    const struct weak_load *load = &loads.at[k];
+    if (!is_own_load(load))
+      continue;
+    s->uses_channel |= weak_is_channel_load(load);
+    if (weak_role(w, load->source) == TS_DELAYED && is_contended(w, s->process, load->source)) {
+      s->loads_contended = true;
+      s->updates_contended |= weak_is_update(load);
+    }
+  }
+}
+
+struct weak_steps weak_list_steps(struct weak *w) {
+  struct weak_steps all = {0};
+  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++) {
+    bool *is_done = ARENA_ARRAY(w->arena, p->edges.n + 1, bool);
+    for (uint32_t i = 0; i < p->edges.n && p->process->max_instances > 0; i++) {
+      if (is_done[i])
+        continue;
+      struct weak_step s = step_at(w, p, i, is_done);
+      for (uint32_t k = 0; k < s.edges.n; k++)
+        note_accesses(w, &s, k);
+      for (uint32_t k = 0; k < s.edges.n && s.is_sequence; k++)
+        note_exchanges(w, &s, k);
+      s.shown = s.store != NULL ? s.store : s.shown;
+      *ARENA_PUSH(w->arena, &all) = s;
+    }
+  }
+  return all;
+}
