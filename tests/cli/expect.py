@@ -179,6 +179,33 @@ def check_lines_name_no_files_or_programs(t):
         assert t.files() == ["m.pml"]
 
 
+def with_macro(t, macro, *lines):
+    return t.file("m.pml", "\n".join([f"// cairn test: -D {macro}", *lines, "init { skip }"]))
+
+
+def check_guarding_an_undef_is_no_use_of_a_macro(t):
+    for guard in "#ifdef N", "#if defined(N)\n#warning no N":
+        t.error("test", with_macro(t, "N", guard, "#undef N", "#endif"), says="undefined before its first use")
+    for rest in "#define M\n#endif", "#else\nbit b;\n#endif", "#endif\n#define N 1":
+        t.run("test", with_macro(t, "N", "#ifdef N", "#undef N", rest))
+    assert "warning" not in t.run("test", with_macro(t, "N", "#if N > 5", "#undef N", "#endif")).stderr
+
+
+def check_a_misspelt_macro_fails_a_test(t):
+    for test in "#ifndef SIZE", "#if SIZE > 2":
+        t.error("test", with_macro(t, "SIZ=5", test, "#endif"), says="did you mean 'SIZE'?")
+    t.run("check", "m.pml", "-D", "SIZ=5")
+    t.run("test", with_macro(t, "SIZ=5", "byte size;"))
+    t.run("test", with_macro(t, "BUG2", "#ifdef BUG1", "#ifdef BUG2", "#endif", "#endif"))
+
+
+def check_words_that_a_condition_cannot_tell_apart(t):
+    for test in "#if MODE == slow", "#if slow != (MODE)":
+        t.error("test", with_macro(t, "MODE=fast", test, "#endif"), says="'fast' is no macro")
+    assert "'slow' is no macro" in t.run("test", with_macro(t, "MODE=slow", "#if MODE == slow", "#endif")).stderr
+    t.run("test", with_macro(t, "MODE=fast", "#define fast 1", "#if MODE == slow", "#endif"))
+
+
 def check_embedded_c_needs_permission(t):
     t.file("m.pml", "// cairn test:\ninit { c_code { ; } }")
     t.error("test", says="--allow-c")

@@ -13,7 +13,7 @@
 
 struct reader {
   struct promela_preprocessor *pp;
-  const struct promela_token *at, *end;
+  const struct promela_token *begin, *at, *end;
   struct span where; /* the directive, for errors at the end of the line */
   uint32_t depth;
 };
@@ -88,17 +88,47 @@ static struct value apply_unary(enum promela_token_kind kind, struct value a) {
   }
 }
 
-/* Warns of a value of --vary that a condition cannot tell from the others. */
-static void warn_of_word(struct promela_preprocessor *pp, const struct promela_token *name) {
+/* The nearest token on one side that is no parenthesis, or NULL. */
+static const struct promela_token *neighbour(const struct reader *r,
+                                             const struct promela_token *t, int step) {
+  while (t != (step < 0 ? r->begin : r->end - 1)) {
+    t += step;
+    if (t->kind != PROMELA_T_LPAREN && t->kind != PROMELA_T_RPAREN)
+      return t;
+  }
+  return NULL;
+}
+
+/* True if the name is compared with a different one on this side, which is 0 as well. */
+static bool equals_other_word(const struct reader *r, const struct promela_token *name,
+                              int step) {
+  const struct promela_token *sign = neighbour(r, name, step);
+  if (sign == NULL || !ir_is_comparison(promela_binary_operator(sign->kind)))
+    return false;
+  const struct promela_token *other = neighbour(r, sign, step);
+  return other != NULL && other->kind == PROMELA_T_NAME &&
+         (other->length != name->length || memcmp(other->text, name->text, name->length) != 0);
+}
+
+/* Reports a value of --vary, or of a test's -D, that a condition cannot tell from other words.
+ * The test fails if that gives the wrong answer. */
+static void check_word(const struct reader *r, const struct promela_token *name,
+                       bool evaluated) {
+  struct promela_preprocessor *pp = r->pp;
+  *ARENA_PUSH(pp->arena, &pp->tested) = arena_text(pp->arena, name->text, name->length);
   for (uint32_t i = 0; i < pp->options.n_defines; i++) {
     const struct promela_macro *macro = pp->command_line[i];
-    if (macro == NULL || !macro->is_fixed ||
+    if (macro == NULL || !(macro->is_fixed || pp->options.needs_defines) ||
         macro->definition.source != name->position.spelled.source)
       continue;
-    diag_warning(pp->diag, name->position.span,
-                 "'%.*s' is no macro, so #if takes this value of %s as 0, like any other word",
-                 (int)name->length, name->text, macro->name);
-    diag_hint(pp->diag, "#define each word of --vary as a different number");
+    const bool is_error = pp->options.needs_defines && evaluated &&
+                          (equals_other_word(r, name, -1) || equals_other_word(r, name, 1));
+    pp->failed |= is_error;
+    diag_add(pp->diag, is_error ? DIAG_ERROR : DIAG_WARNING, name->position.span,
+             "'%.*s' is no macro, so #if takes this value of %s as 0, like any other word",
+             (int)name->length, name->text, macro->name);
+    diag_hint(pp->diag, "#define each word of %s as a different number",
+              macro->is_fixed ? "--vary" : "-D");
   }
 }
 
@@ -115,7 +145,8 @@ static struct value read_unary(struct reader *r, bool evaluated) {
   } else if (kind == PROMELA_T_CHAR) {
     value = character(r);
   } else if (kind == PROMELA_T_NAME) {
-    warn_of_word(r->pp, r->at++);
+    check_word(r, r->at, evaluated);
+    r->at++;
   } else if (kind == PROMELA_T_LPAREN) {
     r->at++;
     value = read_conditional(r, evaluated);
@@ -287,7 +318,7 @@ bool promela_pp_condition(struct promela_preprocessor *pp, const struct promela_
     return false;
   for (uint32_t i = 0; pp->options.conditions != NULL && i < line.n; i++)
     *ARENA_PUSH(pp->options.origins, pp->options.conditions) = line.at[i];
-  struct reader r = {pp, line.at, line.n == 0 ? line.at : line.at + line.n, where, 0};
+  struct reader r = {pp, line.at, line.at, line.n == 0 ? line.at : line.at + line.n, where, 0};
   const struct value value = read_conditional(&r, true);
   if (r.at < r.end)
     fail(&r, "this does not belong to the condition");

@@ -30,6 +30,7 @@ static void read_line(struct promela_preprocessor *pp, struct promela_tokens *li
       return;
     }
     struct promela_token token = promela_lex(x);
+    promela_pp_mention(pp, &token);
     *promela_pp_add(pp, line) = token;
   }
 }
@@ -412,6 +413,36 @@ static void do_other(struct promela_preprocessor *pp, const struct promela_token
   }
 }
 
+/* Reads a line, and returns the name of its directive; or else a token that is no name. */
+static struct promela_token skim_directive(struct promela_lexer *x,
+                                           struct promela_token *operand) {
+  if (promela_lex(x).kind != PROMELA_T_HASH)
+    return (struct promela_token){.kind = PROMELA_T_END, .text = ""};
+  const struct promela_token word = promela_lex(x);
+  *operand = word;
+  for (struct promela_lexer ahead = *x; !promela_lex(&ahead).newline;)
+    *operand = promela_lex(x);
+  return word;
+}
+
+/* The unused -D macro whose #undef is all that comes before the next #endif, apart from
+ * warnings; or NULL. A condition that guards only that is no use of the macro. */
+static struct promela_macro *only_undefined(struct promela_preprocessor *pp) {
+  struct promela_lexer ahead = top_file(pp)->lexer;
+  struct promela_macro *macro = NULL;
+  ahead.skipping = true;
+  for (;;) {
+    struct promela_token name = {0};
+    const struct promela_token word = skim_directive(&ahead, &name);
+    uint32_t i;
+    if (macro == NULL && promela_token_is(&word, "undef") && find_given(pp, &name, &i) &&
+        !pp->command_line[i]->is_used)
+      macro = pp->command_line[i];
+    else if (!promela_token_is(&word, "warning"))
+      return promela_token_is(&word, "endif") ? macro : NULL;
+  }
+}
+
 static void do_directive(struct promela_preprocessor *pp) {
   struct promela_tokens line = {0};
   read_line(pp, &line);
@@ -419,8 +450,13 @@ static void do_directive(struct promela_preprocessor *pp) {
     return;
   const struct promela_token word = line.at[0];
   struct promela_tokens rest = {.at = line.at + 1, .n = line.n - 1};
+  struct promela_macro *undefined =
+      promela_token_is(&word, "if") || promela_token_is(&word, "ifdef") ? only_undefined(pp)
+                                                                        : NULL;
   if (!do_conditional(pp, &word, &rest) && is_active(pp))
     do_other(pp, &word, &rest);
+  if (undefined != NULL && is_active(pp))
+    undefined->is_used = false;
   promela_pp_release(pp, line.at, line.capacity);
   pp->files.at[pp->files.n - 1].lexer.skipping = !is_active(pp);
 }
@@ -460,6 +496,7 @@ struct promela_token promela_pp_raw(struct promela_preprocessor *pp) {
     } else if (is_active(pp)) {
       return token;
     } else {
+      promela_pp_mention(pp, &token);
       newline |= token.newline;
     }
   }

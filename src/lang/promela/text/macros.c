@@ -45,6 +45,14 @@ struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, con
   return macro;
 }
 
+void promela_pp_mention(const struct promela_preprocessor *pp,
+                        const struct promela_token *token) {
+  struct promela_macro *macro =
+      token->kind == PROMELA_T_NAME ? lookup(pp, token->text, token->length) : NULL;
+  if (macro != NULL)
+    macro->is_mentioned = true;
+}
+
 bool promela_pp_is_defined(struct promela_preprocessor *pp, const struct promela_token *name) {
   *ARENA_PUSH(pp->arena, &pp->tested) = arena_text(pp->arena, name->text, name->length);
   return promela_pp_find(pp, name->text, name->length) != NULL;

@@ -70,13 +70,24 @@ static const char *option_for_pan_macro(const char *name) {
   return NULL;
 }
 
+/* The macro that a test probably means by an unused -D, or NULL. */
+static const char *intended_macro(struct promela_preprocessor *pp,
+                                  const struct promela_macro *macro) {
+  if (!pp->options.needs_defines || macro->is_mentioned ||
+      option_for_pan_macro(macro->name) != NULL)
+    return NULL;
+  return closest(pp, macro, &(struct promela_tokens){0});
+}
+
 static void warn_of_unused(struct promela_preprocessor *pp, const struct promela_macro *macro,
                            const struct promela_tokens *out) {
   if (macro == NULL || macro->is_used)
     return;
-  const char *other = closest(pp, macro, out);
-  pp->failed |= macro->is_fixed;
-  diag_add(pp->diag, macro->is_fixed ? DIAG_ERROR : DIAG_WARNING, (struct span){0},
+  const char *intended = intended_macro(pp, macro);
+  const char *other = intended != NULL ? intended : closest(pp, macro, out);
+  const bool is_error = macro->is_fixed || intended != NULL;
+  pp->failed |= is_error;
+  diag_add(pp->diag, is_error ? DIAG_ERROR : DIAG_WARNING, (struct span){0},
            "%s %s has no effect: the model never uses the name",
            macro->is_fixed ? "--vary" : "-D", macro->name);
   if (option_for_pan_macro(macro->name) != NULL)

@@ -17,6 +17,7 @@ struct promela_macro {
   struct span definition;                 /* the name in its #define */
   bool is_function, is_variadic, is_busy; /* busy: being expanded */
   bool is_used;                           /* the text has referred to it */
+  bool is_mentioned;                      /* by a directive or by skipped text */
   bool is_fixed;                          /* see promela_pp_options */
   bool is_undefined;   /* by #undef; it stays in the table until it is replaced */
   bool is_overridden;  /* a -D macro that the text has redefined differently */
@@ -84,7 +85,7 @@ struct promela_preprocessor {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } tested; /* names tested by #ifdef or `defined` */
+  } tested; /* names tested by conditions */
   struct {
     const char **at;
     uint32_t n, capacity;
@@ -111,6 +112,8 @@ struct promela_macro *promela_pp_find(const struct promela_preprocessor *, const
                                       uint32_t length);
 /* The test of #ifdef and `defined`. Records the name for spelling suggestions. */
 bool promela_pp_is_defined(struct promela_preprocessor *, const struct promela_token *name);
+/* Sets `is_mentioned` if the token names a macro. */
+void promela_pp_mention(const struct promela_preprocessor *, const struct promela_token *);
 void promela_pp_define(struct promela_preprocessor *, struct promela_macro *);
 void promela_pp_undefine(struct promela_preprocessor *, const struct promela_token *name);
 
