@@ -1,7 +1,7 @@
 # These commands need child processes, a compiler, Jansson, PCRE2 or the files of a real program.
 installed_only = is_browser ? files('browser.c') : files(
   'bench.c',
-  'conform/bindings.c', 'conform/conform.c', 'conform/cuts.c', 'conform/decide.c', 'conform/fields.c',
+  'conform/bindings.c', 'conform/conform.c', 'conform/cuts.c', 'conform/decide.c', 'conform/fields.c', 'conform/formats.c',
   'conform/keys.c', 'conform/log.c', 'conform/match.c', 'conform/mismatch.c', 'conform/only.c', 'conform/reading.c',
   'conform/report.c', 'conform/split.c', 'conform/spool.c', 'conform/stretches.c', 'conform/summary.c',
   'cover/choice.c', 'cover/collect.c', 'cover/cover.c', 'cover/files.c', 'cover/goals.c',
@@ -10,6 +10,7 @@ installed_only = is_browser ? files('browser.c') : files(
   'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
   'editor/workspace.c',
   'fences/choice.c', 'fences/fences.c', 'fences/trials.c',
+  'mutate/idle_code.c',
   'mutate/baseline.c', 'mutate/comments.c', 'mutate/findings.c', 'mutate/hooks.c', 'mutate/mutants.c',
   'mutate/mutate.c', 'mutate/rounds.c', 'mutate/suite.c', 'mutate/texts.c', 'mutate/entry.c', 'mutate/unchecked.c',
   'spin/automata.c', 'spin/c_names.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c', 'spin/listing.c',

@@ -21,6 +21,7 @@ struct asking {
   struct exploration *x;
   const struct exploration_query *query;
   struct exploration_result *result;
+  struct arena *arena; /* closed after the query */
   bool is_answered, lacks_memory;
   struct search_observer observer;
   struct measure measure;
@@ -204,7 +205,7 @@ static bool is_uninterrupted(void *context, const struct search_stats *stats) {
 /* No audit is due for the client's own system, which is not reduced. */
 static void search_system(struct asking *k) {
   const struct loaded *l = k->x->original;
-  const struct ts *ts = restricted_open(k->query->system, k->query->restriction, l->arena);
+  const struct ts *ts = restricted_open(k->query->system, k->query->restriction, k->arena);
   struct search_options search = {.progress = is_uninterrupted};
   struct search_result r;
   assert(!k->query->is_proof && k->query->order <= EXPLORATION_DFS);
@@ -237,7 +238,7 @@ static bool search_model(struct asking *k) {
   q->begins(q->context, a->variant);
   show_claims(x, a);
   a->system.ts =
-      (struct ts *)(uintptr_t)restricted_open(a->system.ts, q->restriction, x->original->arena);
+      (struct ts *)(uintptr_t)restricted_open(a->system.ts, q->restriction, k->arena);
   set_methods(k, a->system.ts, &a->search);
   if (q->order > EXPLORATION_DFS)
     set_measure(k, a);
@@ -290,13 +291,16 @@ struct exploration_result exploration_search(struct exploration *x,
   x->job.deadline = x->deadline;
   x->is_auditing = false;
   job_unwind(&x->job, NULL); /* after a jump to the guard */
+  struct arena *arena = arena_open_nested(x->original->arena);
   if (q->system != NULL)
-    search_system(&(struct asking){.x = x, .query = q, .result = &result});
+    search_system(&(struct asking){.x = x, .query = q, .result = &result, .arena = arena});
   else if (x->job.executed == NULL && !open_job(x))
     result.limit = x->loaded.why;
   else
-    while (!search_model(&(struct asking){.x = x, .query = q, .result = &result}))
+    while (
+        !search_model(&(struct asking){.x = x, .query = q, .result = &result, .arena = arena}))
       x->restarts++;
+  arena_close(arena);
   return result;
 }
 

@@ -75,6 +75,26 @@ def check_other_ways_to_leave_code_out(t):
     assert gate(t, TILL % ("", "byte own; own++")) == ["remove 'own++'"]
 
 
+def check_code_is_missed_whatever_its_line_looks_like(t):
+    write(t, TILL % ("", "x = 1;\nassert(x)"))
+    for body in 'x = 1; printf("a");\nprintf("b"); assert(x)', "x =\n1\nassert(x)", "if :: x = 1 fi":
+        assert gate(t, TILL % ("", f"skip;\n#if 0\n{body}\n#endif")) == [("m.pml", 6, "x = 1", ABSENT)], body
+    for rest, sum_ in ("skip", 1), ("x = 2", 3):
+        text = TILL % ("#define OPT(s) " + rest, f"OPT(x = 1); x++; assert(x == {sum_})")
+        assert gate(t, text) == [("m.pml", 4, "x = 1", ABSENT)], rest
+    others = "skip;\n#if 0\nbyte y, x = 1; x = 10; x = 1 + y; a.x = 1; xx = 1\n#endif"
+    assert gate(t, TILL % ("inline f() { x = 1 }", others)) == []
+
+
+def check_a_guard_is_missed_unless_it_was_rewritten(t):
+    body = "if :: (x > 0 && x < 5) -> x = 1 :: else fi;"
+    write(t, TILL % ("", body + "\nassert(!x)"))
+    noticed = [line.split("\t")[-1] for line in (t.folder / "known").read_text().splitlines() if line[:7] == "noticed"]
+    found = gate(t, TILL % ("", "skip;\n#if 0\n" + body.replace(" ", "\n") + "\n#endif"))
+    assert len(noticed) == 3 and [entry[2] for entry in found] == noticed, (found, noticed)
+    assert gate(t, TILL % ('#define LOG(e) printf("%d", e)', "LOG((x > 0 && x < 5)); assert(!(x > 0 && x < 5))")) == []
+
+
 def check_a_file_that_is_no_longer_included(t):
     (t.folder / "parts").mkdir()
     part, model = "active proctype P() { x++; assert(x) }\n", TILL % ('#ifdef PART\n#include "%s"\n#endif', "skip")
@@ -89,6 +109,9 @@ def check_a_file_that_is_no_longer_included(t):
 
 def check_code_that_was_never_checked_is_not_missed(t):
     model = TILL % ("", "%s;\nassert(x);\n#ifdef BUG\nx++;\n#endif\n// cairn mutate: off\nx++;")
+    write(t, model % "x++")
+    assert gate(t, model % "x = 1") == []
+    model = model.replace("BUG\nx++;", "BUG\nx--; x++;")
     write(t, model % "x++")
     assert gate(t, model % "x = 1") == []
     model = TILL % ("inline f() { x++ %s }", "f();\nassert(x)")

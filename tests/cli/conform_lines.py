@@ -32,8 +32,11 @@ def check_nothing_hides_a_record(t):
     model = sample(t, "one-forklift-in-aisle.pml")
     assert verdict(t, model, sample(t, "forklift-warning-in-colour.log"), *TRUCKS) == ("mismatch", 2)
     prefixes = ["\ufeff", "\u200b", "\u00a0", "\x1e", "\x1b[2K\x1b[1G\x1b[?25l", "\x1b]0;title\x1b\\", "web-1  | ",
-                "\x1b[36mtruck-1 |\x1b[0m ", "2027-01-02T10:00:00Z stdout F ", "host app[7]: ", "[{main}] "]
+                "\x1b[36mtruck-1 |\x1b[0m ", "2027-01-02T10:00:00Z stdout F ", "host app[7]: ", "[{main}] ",
+                "\x1b]0;unended"]
     lines = [prefix + SECOND for prefix in prefixes] + [SECOND.replace(":", "\x1b[0m:\x1b[32m")]
+    lines += ["web: " + SECOND.replace('"id"', f'{start}34m"id"{start}0m') for start in ("#033[", "\x9b", "^[[")]
+    lines += [f"\x1b]0;title{SECOND}{end}" for end in ("\x1b[0m", "\x1b]0;next\a")]
     assert verdicts(t, model, [f"{FIRST}{line}\n" for line in lines], *TRUCKS) == ["mismatch:2"] * len(lines)
     assert verdicts(t, model, lines, *TRUCKS) == ["conforms"] * len(lines)
     for line in f"web {SECOND} late", f"web {SECOND[:-4]}", 'web | {"lev', f"[{SECOND}]":
@@ -44,6 +47,45 @@ def check_nothing_hides_a_record(t):
     assert verdict(t, DOOR, log, "--fields", "{t} {e}", "--ignore", r"^\S*\d\S*") == ("mismatch", 2)
     assert verdict(t, DOOR, log, "--fields", "{e}", "--only", r"^\w+$") == ("mismatch", 2)
     assert verdict(t, DOOR, "opened\n\ufeffopened\n", "--only", "^[oc]") == ("mismatch", 2)
+
+
+def check_the_remains_of_a_record_are_refused(t):
+    words = ["conform", t.file("m.pml", sample(t, "one-forklift-in-aisle.pml")), "a.log", *TRUCKS]
+    for lines in (['{"ts":1,', SECOND[1:]], ["{", '"id":72,', '"event":"enters"'], [SECOND.replace('"', r'\"')],
+                  [SECOND.replace('"id"', r'\e[1m"id"\e[0m')]):
+        t.file("a.log", FIRST + "".join(f"web: {line}\n" for line in lines))
+        t.error(*words, says=f"a.log:{len(lines) + 1} is no JSON record")
+        t.run(*words, "--ignore", "^web.*")
+
+
+def check_a_message_may_quote_an_object(t):
+    model = sample(t, "one-forklift-in-aisle.pml")
+    noise = ['DEBUG cache {"id":7,"hit":true}\n', 'DEBUG got {"id":7} from peer\n', 'DEBUG | {"id":7}\n',
+             'DEBUG {\n"id": 7\n}\nDEBUG {\n"event": 1\n}\n']
+    assert verdicts(t, model, [line + FIRST + line for line in noise], *TRUCKS) == ["conforms"] * len(noise)
+    assert verdict(t, model, f'web: {FIRST}web: {{"id":7}}\n', *TRUCKS) == ("mismatch", 2)
+    t.file("a.log", f'web: {{"id":7}}\nweb: {FIRST}')
+    t.error("conform", "m.pml", "a.log", *TRUCKS, says="a.log:1 has only some")
+    log = '{"e":"opened","n":1}\nweb: {"e":"locked"}\n'
+    model = one(r'printf("opened 1\nclosed\nlocked\n")')
+    assert verdict(t, model, log, "--fields", "{e} {n}", "--only", "^[ocl]") == ("mismatch", 2)
+
+
+def check_a_file_or_a_record_that_the_options_lose(t):
+    words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--merge", "--only", "^[oc]"]
+    t.error(*words, t.file("b.log", "web | opened\n"), says="b.log:1: --only drops all lines")
+    t.run(*words, t.file("b.log", "DEBUG opened a socket\n"))
+    words = ["conform", "m.pml", "--fields", "{event}", "--fields", "{evnt}"]
+    t.error(*words, t.file("a.log", records({"event": "opened"}, {"evt": "opened"})), says='"evt" is dropped')
+    t.run(*words, t.file("a.log", records({"event": "opened"}, {"message": "evt"})))
+
+
+def check_an_anchor_of_gnu_never_becomes_a_character(t):
+    words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--only", "opened", "--only"]
+    for pattern in r"\<a\s", r"\d\>", r"\`\d":
+        t.error(*words, pattern, says="is ambiguous")
+    for pattern in r"\<a", r"[\<]\d", r"\\<\d":
+        t.run(*words, pattern)
 
 
 def check_a_record_that_is_cut_off(t):
@@ -60,7 +102,7 @@ def check_patterns(t):
              (r"\*?a|ab", "abc", "c"), ("[[:digit:]+?]|a|ab", "1abc", "c"), ("x*", "axb", "ab")]
     perl = [(r"\d+", "d12", "d"), ("(?i)A", "ab", "b"), ("(?<=a).", "aaab", "a"), (r"^\w", "\u00e9ab", "ab"),
             (r"\[[^\]]*\]", "[a]b[c]", "b"), ("a.{1,3}?", "abcd", "cd"), (r"\s*", "a b", "ab"),
-            (r"n=\K\d", "n=1", "n=")]
+            (r"n=\K\d", "n=1", "n="), (r"\<a.*?\>", "ba ab-c", "ba -c")]
     for pattern, line, rest in posix + perl:
         assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == rest, pattern
     assert verdict(t, one(r'printf("n=3 7\n")'), "n=99 7\n", "--bind", r"(?<=n=)\d+") == YES
@@ -133,6 +175,22 @@ def check_split_by_fields(t):
     assert failed(conform(t, DOOR, log, *options)) == [("1", "mismatch", 3)]
     t.error("conform", "m.pml", t.file("a.log", log + '{"e": "closed"}\n'), *options, says="a.log:4 has no key")
     assert verdict(t, DOOR, 'a | {"e": "opened"}\nb | {"e": "opened"}\n', *options[:3], r"^(\w+) \|") == YES
+
+
+def check_split_merges_no_keys(t):
+    words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "tx=1 opened\nid=1 closed\n"), "--ignore", ".*=1"]
+    for key, says in [("tx", "same key"), ("tx.id", "same key"), (r"^(tx)\b", "same key"),
+                      ("(tx|id)=[0-9]+", "only fixed words"), ("=([0-9])+", "repeats a group")]:
+        t.error(*words, "--split", key, says=says)
+    for key in r"tx=(\d+)|id=(\d+)", r"(?:tx|id)=(\d+)", "=(1|2)", "=(([0-9])+)":
+        t.run(*words, "--split", key)
+    for key, first, second, name in [(r"(\d*),(\d*)", "1,", ",1", '"" 1'), ("([0-9])?,([0-9])?", "1,", ",1", '"" 1'),
+                                     ("(.*),(.*):", "a b,c", "a,b c", 'a "b c"')]:
+        result = conform(t, DOOR, f"{first}: opened\n{second}: closed\n", "--split", key, "--ignore", ".*:")
+        assert failed(result) == [(name, "mismatch", 2)], result
+    log = records({"a": "1-", "b": "2", "e": "opened"}, {"a": "1", "b": "-2", "e": "closed"})
+    for key in "{a}{b}", "{a}-{b}":
+        assert verdict(t, DOOR, log, "--fields", "{e}", "--split", key) == ("mismatch", 2)
 
 
 def check_split_agrees_with_separate_logs(t):

@@ -103,7 +103,7 @@ static bool open_format(struct loaded *l, struct log_format *format) {
   }
   if (l->o->value[OPTION_SPLIT_LOG].given && !fields_have_key(l->o)) {
     format->key = pattern_compile(l, OPTION_SPLIT_LOG, l->o->value[OPTION_SPLIT_LOG].text);
-    if (format->key == NULL)
+    if (format->key == NULL || !pattern_use_for_keys(format->key))
       return false;
   }
   if (!l->o->value[OPTION_FIELDS].given && !fields_have_key(l->o))

@@ -200,6 +200,9 @@ void only_match_log(struct log_check *);
 bool only_wants_dropped(const struct log_check *);
 void only_note_dropped(struct log_check *, struct log_place, const char *key, char *line);
 
+/* formats.c: true if the line counts, and the model's formats do not rule it out. */
+bool formats_may_print(const struct log_check *, const char *line);
+
 /* reading.c: reads the lines that count. False after a message. */
 bool log_read(struct log_check *);
 

@@ -1,17 +1,25 @@
 /* fields.c - parses the templates, and fills them from records. See fields.h. */
 #include "cli/conform/fields.h"
 
+#include "cli/runs/patterns.h"
+
 #include "base/exit_status.h"
 #include "base/text.h"
 
+#include <ctype.h>
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
+
+enum { SHORTEST_TYPO = 4, LONGEST_TYPO = 40 }; /* bytes of a field's name */
 
 struct piece {
   const char *literal;
   const char *path; /* of the field after it; NULL in the last piece */
   bool was_found;
+  bool is_optional;     /* a line was built without it */
+  bool is_in_remains;   /* see fields_find_remains() */
+  const char *spelling; /* of a similar key in a dropped record, or NULL */
 };
 
 struct template {
@@ -29,6 +37,7 @@ struct fields {
   struct text closed, quoted, line, key;
   json_error_t error;
   bool has_record;
+  bool lacks_first; /* the latest line was built without its first field */
 };
 
 /* ---- templates ---- */
@@ -107,18 +116,44 @@ const char *fields_missing(const struct fields *f, uint32_t i) {
 
 /* ---- records ---- */
 
-/* True if the text has a key with which a path of the template begins. */
+/* True if the text has a key with which the path begins. Its quotes may be escaped, and an
+ * unknown code may come before its colon. */
+static bool has_key(const char *text, const char *path) {
+  const size_t n = strcspn(path, ".");
+  for (const char *quote = text; (quote = strchr(quote, '"')) != NULL; quote++) {
+    if (strncmp(quote + 1, path, n) != 0)
+      continue;
+    const char *end = quote + 1 + n;
+    end += *end == '.' ? strcspn(end, "\"") : strspn(end, "\\");
+    const int next = *end == '"' ? (unsigned char)end[1 + strspn(end + 1, " \t")] : 0;
+    if (next != 0 && (strchr(":\\#<", next) != NULL || !isprint(next)))
+      return true;
+  }
+  return false;
+}
+
 static bool mentions(const struct template *t, const char *text) {
-  for (const char *quote = text; (quote = strchr(quote, '"')) != NULL; quote++)
+  for (const struct piece *p = t->at; p->path != NULL; p++)
+    if (has_key(text, p->path))
+      return true;
+  return false;
+}
+
+/* True if the text names most fields of a template, or all that are not optional. NULL stands
+ * for the remains. */
+static bool resembles_record(const struct fields *f, const char *text) {
+  for (uint32_t i = 0; i < f->templates.n; i++) {
+    const struct template *t = &f->templates.at[i];
+    uint32_t n = 0, n_needed = 0, n_lacking = 0;
     for (const struct piece *p = t->at; p->path != NULL; p++) {
-      const size_t n = strcspn(p->path, ".");
-      if (strncmp(quote + 1, p->path, n) != 0)
-        continue;
-      const char *end = quote + 1 + n;
-      end += *end == '.' ? strcspn(end, "\"") : 0;
-      if (*end == '"' && end[1 + strspn(end + 1, " \t")] == ':')
-        return true;
+      const bool is_named = text == NULL ? p->is_in_remains : has_key(text, p->path);
+      n += is_named ? 1 : 0;
+      n_needed += p->is_optional ? 0 : 1;
+      n_lacking += is_named || p->is_optional ? 0 : 1;
     }
+    if (2 * n >= t->n || (n_needed > 0 && n_lacking == 0))
+      return true;
+  }
   return false;
 }
 
@@ -258,17 +293,25 @@ static const struct template *choose(struct fields *f, json_t *record) {
     if (has_all && chosen == NULL)
       chosen = t;
   }
-  return chosen != NULL ? chosen : &f->templates.at[f->templates.n - 1];
+  const struct template *last = &f->templates.at[f->templates.n - 1];
+  for (struct piece *p = last->at; chosen == NULL && p->path != NULL; p++)
+    p->is_optional |= look_up(record, p->path) == NULL;
+  f->lacks_first = chosen == NULL && look_up(record, last->at->path) == NULL;
+  return chosen != NULL ? chosen : last;
 }
 
 /* A missing field between two blanks takes one with it. Returns the path of a nested field, or
  * NULL. */
-static const char *fill(struct text *line, const struct template *t, json_t *record) {
+static const char *fill(struct text *line, const struct template *t, json_t *record,
+                        bool is_key) {
   line->length = 0;
   for (const struct piece *p = t->at; p < t->at + t->n; p++) {
     text_puts(line, p->literal);
     json_t *value = p->path == NULL ? NULL : look_up(record, p->path);
-    if (json_is_string(value))
+    if (json_is_string(value) && is_key && p[1].path != NULL)
+      pattern_add_part(line, json_string_value(value), json_string_length(value),
+                       *p[1].literal);
+    else if (json_is_string(value))
       text_puts(line, json_string_value(value));
     else if (json_is_boolean(value))
       text_puts(line, json_is_true(value) ? "true" : "false");
@@ -308,11 +351,11 @@ static bool is_sufficient(const struct fields *f, json_t *record) {
 }
 
 /* NULL, with `error` set, if it is no JSON. */
-static json_t *load(struct fields *f, const char *record) {
+static json_t *load(struct fields *f, const char *record, size_t flags) {
   quote_numbers(&f->quoted, record);
   if (f->quoted.failed)
     arena_fail(f->arena);
-  json_t *value = json_loadb(f->quoted.at, f->quoted.length, 0, &f->error);
+  json_t *value = json_loadb(f->quoted.at, f->quoted.length, flags, &f->error);
   if (value == NULL && json_error_code(&f->error) == json_error_out_of_memory)
     arena_fail(f->arena);
   return value;
@@ -321,11 +364,11 @@ static json_t *load(struct fields *f, const char *record) {
 /* The caller must check that the texts have not failed. */
 static enum fields_status build(struct fields *f, json_t *record, struct fields_line *line) {
   if (f->of_key.n > 0 && has_all_fields(&f->of_key, record) &&
-      fill(&f->key, &f->of_key, record) == NULL && f->key.length > 1)
+      fill(&f->key, &f->of_key, record, true) == NULL && f->key.length > 1)
     line->key = f->key.at;
   if (f->templates.n == 0)
     return FIELDS_FINE;
-  line->text = fill(&f->line, choose(f, record), record);
+  line->text = fill(&f->line, choose(f, record), record, false);
   if (line->text != NULL)
     return FIELDS_NESTED;
   for (char *c = f->line.at; !f->line.failed && (c = strpbrk(c, "\r\n")) != NULL;)
@@ -340,7 +383,7 @@ enum fields_status fields_build(struct fields *f, struct record_place at, bool m
   const bool is_cut = may_be_cut && close_record(&f->closed, text);
   if (f->closed.failed)
     arena_fail(f->arena);
-  json_t *record = load(f, is_cut ? f->closed.at : text);
+  json_t *record = load(f, is_cut ? f->closed.at : text, 0);
   enum fields_status status = FIELDS_INVALID;
   if (record == NULL)
     line->text = f->error.text;
@@ -354,4 +397,66 @@ enum fields_status fields_build(struct fields *f, struct record_place at, bool m
   if (f->line.failed || f->key.failed)
     arena_fail(f->arena);
   return status;
+}
+
+/* ---- doubtful lines ---- */
+
+bool fields_may_be_quoted(struct fields *f, const char *text, const char **built) {
+  if (f->templates.n == 0 || resembles_record(f, text) || close_record(&f->closed, text))
+    return false;
+  json_t *object = load(f, text, JSON_DISABLE_EOF_CHECK);
+  const struct template *last = &f->templates.at[f->templates.n - 1];
+  const bool is_built =
+      object != NULL && !is_foreign(f, object) && fill(&f->line, last, object, false) == NULL;
+  json_decref(object);
+  if (f->line.failed)
+    arena_fail(f->arena);
+  *built = is_built ? f->line.at : "";
+  return true;
+}
+
+bool fields_find_remains(struct fields *f, const char *line, int *depth) {
+  for (uint32_t i = 0; i < f->templates.n; i++)
+    for (struct piece *p = f->templates.at[i].at; p->path != NULL; p++)
+      p->is_in_remains = (*depth > 0 && p->is_in_remains) || has_key(line, p->path);
+  for (const char *c = line; *c != '\0'; c += *c == '"' ? string_length(c) : 1)
+    *depth += *c == '{' ? 1 : *c == '}' && *depth > 0 ? -1 : 0;
+  return resembles_record(f, NULL);
+}
+
+/* A key of the record that is one edit away from the end of the path, or NULL. */
+static const char *similar_key(struct arena *arena, const char *record, const char *path) {
+  const char *dot = strrchr(path, '.'), *name = dot == NULL ? path : dot + 1;
+  if (strlen(name) < SHORTEST_TYPO || strlen(name) > LONGEST_TYPO)
+    return NULL;
+  for (const char *c = record; (c = strchr(c, '"')) != NULL; c += string_length(c)) {
+    const size_t n = string_length(c);
+    char key[LONGEST_TYPO] = "";
+    if (n > sizeof key || c[n + strspn(c + n, " \t")] != ':')
+      continue;
+    memcpy(key, c + 1, n - 2);
+    if (strcmp(name, key) != 0 && diag_distance(name, key) <= 1)
+      return arena_text(arena, key, n - 2);
+  }
+  return NULL;
+}
+
+void fields_note_dropped(struct fields *f, const char *record) {
+  for (uint32_t i = 0; i < f->templates.n && f->lacks_first; i++)
+    for (struct piece *p = f->templates.at[i].at; p->path != NULL; p++)
+      if (!p->was_found && p->spelling == NULL)
+        p->spelling = similar_key(f->arena, record, p->path);
+}
+
+const char *fields_take_misspelt(struct fields *f, const char **spelling) {
+  const char *path = NULL;
+  for (uint32_t i = 0; i < f->templates.n; i++)
+    for (struct piece *p = f->templates.at[i].at; p->path != NULL; p++) {
+      if (!p->was_found && p->spelling != NULL) {
+        path = p->path;
+        *spelling = p->spelling;
+      }
+      p->spelling = NULL;
+    }
+  return path;
 }

@@ -20,6 +20,20 @@ struct record_place {
  * or names a field of the templates. */
 bool fields_find_record(const struct fields *, const char *line, struct record_place *);
 
+/* True if the text is a closed object with too few fields to be taken for a record by them
+ * alone. Sets `built` to the line that it would give, valid until the next call, or to "". */
+bool fields_may_be_quoted(struct fields *, const char *text, const char **built);
+
+/* For a line that was dropped as plain text. True if it has the fields of a record, alone or
+ * with the earlier lines of an open object. `depth` counts the open braces, from 0. */
+bool fields_find_remains(struct fields *, const char *line, int *depth);
+
+/* For the latest record, if it was dropped: notes the fields that it has in another spelling.
+ */
+void fields_note_dropped(struct fields *, const char *record);
+/* Such a field that no record has had, or NULL. It forgets the notes. */
+const char *fields_take_misspelt(struct fields *, const char **spelling);
+
 struct fields_line {
   const char *text;
   const char *key; /* of --split, or NULL */

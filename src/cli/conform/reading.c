@@ -5,7 +5,10 @@
 #include "base/exit_status.h"
 #include "base/input.h"
 
+#include <ctype.h>
 #include <string.h>
+
+enum { LONGEST_PREFIX = 200 }; /* bytes before an event in a plain line */
 
 struct reading {
   struct log_check *c;
@@ -13,6 +16,10 @@ struct reading {
   /* Of the current file: */
   struct log_file *file;
   uint32_t n_skipped, n_records;
+  uint32_t n_bare;       /* records without a prefix */
+  uint32_t quoting_line; /* the first that was dropped as text, but would count as a record */
+  uint32_t hiding_line;  /* the first that was dropped, but would count without its prefix */
+  int depth;             /* for fields_find_remains() */
   /* Of the current line: */
   struct text plain, trial, key;
 };
@@ -44,14 +51,46 @@ static bool is_meant_as_text(struct reading *r, const char *line, struct record_
          lines->latest.is_named;
 }
 
+/* True for a dropped message that quotes an object, such as DEBUG got {"id": 7}. Where most
+ * records have a prefix, it is one of them. */
+static bool only_quotes(struct reading *r, const char *line, struct record_place at,
+                        uint32_t number) {
+  struct lines *lines = &r->c->runs->lines;
+  const char *built;
+  if (at.offset == 0 || r->n_bare < r->n_records - r->n_bare ||
+      lines_select(lines, line, strlen(line)) != NULL ||
+      !fields_may_be_quoted(r->c->format->fields, line + at.offset, &built) ||
+      formats_may_print(r->c, built))
+    return false;
+  if (r->quoting_line == 0 && lines_select(lines, built, strlen(built)) != NULL)
+    r->quoting_line = number;
+  return true;
+}
+
+/* False, after a message, if --only drops a line with the remains of a record. */
+static bool check_plain_line(struct reading *r, const char *line, uint32_t number) {
+  struct lines *lines = &r->c->runs->lines;
+  if (lines_select(lines, line, strlen(line)) != NULL || *lines->latest.rest == '\0' ||
+      !fields_find_remains(r->c->format->fields, line, &r->depth))
+    return true;
+  return loaded_fail(
+      &r->c->runs->loaded, EXIT_INVALID,
+      "%s:%u is no JSON record, but has the fields of one; --fields needs one whole object on "
+      "each line; if it is no event, let --ignore remove the whole line",
+      r->file->name, number);
+}
+
 /* If the line holds a record, replaces its text and sets its key. False after an error. */
 static bool read_record(struct reading *r, const struct input_line *input,
                         struct fields_line *line) {
   struct runs *runs = r->c->runs;
   struct fields *fields = r->c->format->fields;
   struct record_place at;
-  if (fields == NULL || !fields_find_record(fields, line->text, &at) ||
-      is_meant_as_text(r, line->text, at))
+  if (fields == NULL)
+    return true;
+  if (!fields_find_record(fields, line->text, &at))
+    return check_plain_line(r, line->text, input->number);
+  if (is_meant_as_text(r, line->text, at) || only_quotes(r, line->text, at, input->number))
     return true;
   const enum fields_status status = fields_build(fields, at, !input->has_newline, line);
   if (status == FIELDS_INVALID)
@@ -73,6 +112,8 @@ static bool read_record(struct reading *r, const struct input_line *input,
   }
   if (status != FIELDS_FOREIGN)
     r->n_records++;
+  if (at.offset == 0)
+    r->n_bare++;
   return true;
 }
 
@@ -119,6 +160,14 @@ static bool keep_line(struct reading *r, const struct input_line *input, const c
   return true;
 }
 
+/* True if a line of the model follows a prefix. */
+static bool hides_event(const struct log_check *c, const char *line) {
+  for (size_t i = 0; i < LONGEST_PREFIX && line[i] != '\0'; i++)
+    if (!isalnum((unsigned char)line[i]) && formats_may_print(c, line + i + 1))
+      return true;
+  return false;
+}
+
 static bool take_line(void *reading, const struct input_line *input) {
   struct reading *r = reading;
   struct log_check *c = r->c;
@@ -140,9 +189,15 @@ static bool take_line(void *reading, const struct input_line *input) {
   }
   if (*plain != '\0')
     r->n_skipped++;
-  if (*lines->latest.rest != '\0' && only_wants_dropped(c))
+  if (line.text != plain)
+    fields_note_dropped(c->format->fields, plain);
+  if (*lines->latest.rest == '\0')
+    return true;
+  if (only_wants_dropped(c))
     only_note_dropped(c, (struct log_place){(uint32_t)(r->file - c->file), input->number},
                       key_of(r, line, plain), lines->latest.rest);
+  if (c->n_files > 1 && r->file->n == 0 && r->hiding_line == 0 && hides_event(c, line.text))
+    r->hiding_line = input->number;
   return true;
 }
 
@@ -152,7 +207,8 @@ static bool read_file(struct reading *r, struct log_file *file, const char *path
   struct log_check *c = r->c;
   struct loaded *l = &c->runs->loaded;
   r->file = file;
-  r->n_skipped = r->n_records = 0;
+  r->n_skipped = r->n_records = r->n_bare = r->quoting_line = r->hiding_line = 0;
+  r->depth = 0;
   file->name = log_name(path);
   file->spool = spool_open(l, c->arena, file->name);
   const char *why = input_each_line(c->arena, path, take_line, r);
@@ -167,6 +223,16 @@ static bool read_file(struct reading *r, struct log_file *file, const char *path
     return loaded_fail(l, EXIT_INVALID,
                        "%s: no line is a JSON record; --fields needs one object on each line",
                        file->name);
+  if (r->quoting_line > 0 && r->n_bare < r->n_records - r->n_bare)
+    return loaded_fail(l, EXIT_INVALID,
+                       "%s:%u has only some fields of a record; if it is no event, let "
+                       "--ignore remove the whole line",
+                       file->name, r->quoting_line);
+  if (r->hiding_line > 0 && file->n == 0)
+    return loaded_fail(l, EXIT_INVALID,
+                       "%s:%u: --only drops all lines of this file, but this one has an event "
+                       "behind a prefix; let --ignore remove the prefix, or the whole line",
+                       file->name, r->hiding_line);
   spool_finish(file->spool);
   return true;
 }
@@ -210,6 +276,14 @@ bool log_read(struct log_check *c) {
   for (uint32_t i = 0; i < c->n_files; i++)
     if (!read_file(r, &c->file[i], options_operand(l->o, c->number + i)))
       return false;
+  const char *spelling = NULL;
+  const char *field =
+      c->format->fields == NULL ? NULL : fields_take_misspelt(c->format->fields, &spelling);
+  if (field != NULL)
+    return loaded_fail(l, EXIT_INVALID,
+                       "%s: a record with the key \"%s\" is dropped, and none has {%s}; "
+                       "correct --fields, or add a template for that record",
+                       c->result->log, spelling, field);
   if (c->n > 0) {
     warn_of_options(r);
     return true;

@@ -3,24 +3,26 @@
  * An entry without a mutant is about code that was edited or deleted, which is fine, or about
  * code that is now left out: by an #if, or because its inline is not called or its file not
  * included. No parser sees such code, so it is looked for in the text, among the *idle* lines:
- * those in which no check lists a mutation.
+ * those in which no check lists a mutation. Code whose line has changed, or is idle only in
+ * part, is found by its tokens (idle_code.h), and then the context only tells copies apart.
  */
-#include "cli/mutate/entry.h"
+#include "cli/mutate/idle_code.h"
 
 #include <string.h>
 #include <sys/stat.h>
 #include <xxhash.h>
 
-struct idle_line {
+struct code_line {
   struct span span;
-  const char *code;
+  const char *code; /* "" unless the line is idle */
   uint32_t context;
   bool prints, is_in_sequence;
 };
 
 struct model_file {
   const struct source *source;
-  struct idle_line *at;
+  const struct idle_code *tokens;
+  struct code_line *at; /* all its lines */
   uint32_t n, capacity;
 };
 
@@ -67,15 +69,13 @@ static void list_lines(const struct finder *f, struct model_file *file) {
   const uint8_t *marks = marks_of(f, s);
   for (uint32_t i = 0; i < s->n_lines; i++) {
     const struct span span = mutant_lines((struct span){s, s->line[i], s->line[i]});
-    if (marks[i] & HAS_MUTATION)
-      continue;
     struct arena *scratch = arena_open_nested(f->arena);
     const char *line = arena_text(scratch, text + span.begin, span.end - span.begin);
-    const char *code = entry_code(f->c, scratch, line);
-    if (*code != '\0')
-      *ARENA_PUSH(f->arena, file) = (struct idle_line){
-          span, arena_printf(f->arena, "%s", code), entry_context(scratch, s, i),
-          strstr(line, "print") != NULL, (marks[i] & IN_SEQUENCE) != 0};
+    const char *code = marks[i] & HAS_MUTATION ? "" : entry_code(f->c, scratch, line);
+    const bool is_blank = line[strspn(line, " \t\r\n")] == '\0';
+    *ARENA_PUSH(f->arena, file) = (struct code_line){
+        span, arena_printf(f->arena, "%s", code), is_blank ? 0 : entry_context(scratch, s, i),
+        strstr(line, "print") != NULL, (marks[i] & IN_SEQUENCE) != 0};
     arena_close(scratch);
   }
 }
@@ -103,7 +103,7 @@ static bool has_name(const struct finder *f, const char *name) {
 static void add_source(struct finder *f, const struct source *s) {
   if (s == NULL || has_path(f, s->name))
     return;
-  struct model_file file = {.source = s};
+  struct model_file file = {.source = s, .tokens = idle_code_open(f->c, s)};
   list_lines(f, &file);
   *ARENA_PUSH(f->arena, &f->files) = file;
 }
@@ -156,7 +156,7 @@ static struct finder open_finder(const struct campaign *c) {
 
 /* The operator of a drop, the second statement of a swap and the end of any change may be on
  * other lines. */
-static bool has_code(const struct finder *f, const struct idle_line *line,
+static bool has_code(const struct finder *f, const struct code_line *line,
                      const struct baseline_entry *e) {
   const char *text = e->text + (e->kind == MUTATION_DROP ? strcspn(e->text, " ") : 0);
   const char *code = entry_code(f->c, f->arena, arena_text(f->arena, text, strcspn(text, ";")));
@@ -168,43 +168,58 @@ static bool has_code(const struct finder *f, const struct idle_line *line,
 
 /* A sequence that is now part of a larger one is split with that. A print may have been added
  * to the line. */
-static bool fits(const struct finder *f, const struct idle_line *line,
-                 const struct baseline_entry *e, uint32_t context) {
+static bool fits(const struct code_line *line, const struct baseline_entry *e,
+                 uint32_t context) {
   const uint32_t differs = line->context ^ e->context;
   return ((differs & context) == 0 || (line->prints && (differs & ENTRY_BESIDE) == 0)) &&
-         !(e->kind == MUTATION_SPLIT && line->is_in_sequence) && has_code(f, line, e);
+         !(e->kind == MUTATION_SPLIT && line->is_in_sequence);
 }
 
-/* An idle line that has the entry's code and these bits of its context, and that no like entry
- * has claimed; or NULL. Any file will do if its own is gone. */
-static const struct idle_line *claim(struct finder *f, const struct baseline_entry *e,
-                                     uint32_t context) {
+/* False if a like entry has claimed the line. */
+static bool claim_line(struct finder *f, const struct code_line *line,
+                       const struct baseline_entry *e) {
   const uint64_t change = XXH3_64bits_withSeed(e->code, strlen(e->code), e->kind);
+  if (pair_map_find(&f->claimed, (uintptr_t)line, change) != PAIR_MAP_NONE)
+    return false;
+  pair_map_add(f->arena, &f->claimed, (uintptr_t)line, change, 0);
+  return true;
+}
+
+/* Claims a line that has the entry's code unchecked, and these bits of its context; or returns
+ * NULL. Any file will do if its own is gone. */
+static const struct code_line *claim(struct finder *f, const struct baseline_entry *e,
+                                     uint32_t context) {
   const bool has_own = has_name(f, e->file);
   for (uint32_t i = 0; i < f->files.n; i++) {
     const struct model_file *file = &f->files.at[i];
-    const uint32_t n = !has_own || is_named(file, e->file) ? file->n : 0;
-    for (uint32_t k = 0; k < n; k++)
-      if (fits(f, &file->at[k], e, context) &&
-          pair_map_find(&f->claimed, (uintptr_t)&file->at[k], change) == PAIR_MAP_NONE) {
-        pair_map_add(f->arena, &f->claimed, (uintptr_t)&file->at[k], change, 0);
+    if (has_own && !is_named(file, e->file))
+      continue;
+    for (uint32_t k = 0; k < file->n && context != 0; k++)
+      if (fits(&file->at[k], e, context) && has_code(f, &file->at[k], e) &&
+          claim_line(f, &file->at[k], e))
         return &file->at[k];
-      }
+    for (uint32_t cursor = 0, k; (k = idle_code_next(file->tokens, e, &cursor)) > 0;)
+      if (fits(&file->at[k - 1], e, context) && claim_line(f, &file->at[k - 1], e))
+        return &file->at[k - 1];
   }
   return NULL;
 }
 
-void unchecked_list_twins(const struct campaign *c, struct baseline *all) {
-  struct finder f = open_finder(c);
+static void list_twins(struct finder *f, struct baseline *all, uint32_t context) {
   for (uint32_t i = 0; i < all->n; i++)
-    for (const struct idle_line *line;
-         all->at[i].result == MUTANT_NOTICED &&
-         (line = claim(&f, &all->at[i], ENTRY_OWN_LINE)) != NULL;) {
+    for (const struct code_line *line; all->at[i].result == MUTANT_NOTICED &&
+                                       (line = claim(f, &all->at[i], context)) != NULL;) {
       struct baseline_entry twin = all->at[i];
       twin.result = MUTANT_SKIPPED;
       twin.context = line->context;
-      *ARENA_PUSH(f.arena, all) = twin;
+      *ARENA_PUSH(f->arena, all) = twin;
     }
+}
+
+void unchecked_list_twins(const struct campaign *c, struct baseline *all) {
+  struct finder f = open_finder(c);
+  list_twins(&f, all, 0);
+  list_twins(&f, all, ENTRY_OWN_LINE);
 }
 
 /* A copy may have stayed behind under the old name. */
@@ -218,7 +233,7 @@ static bool is_renamed(const struct baseline *all, const char *file) {
 static void claim_all(struct finder *f, struct campaign *c, enum mutant_result result,
                       uint32_t context) {
   for (struct baseline_entry *e = c->baseline.at; e < c->baseline.at + c->baseline.n; e++) {
-    const struct idle_line *line =
+    const struct code_line *line =
         e->is_paired || e->result != result ? NULL : claim(f, e, context);
     e->is_paired |= line != NULL;
     if (line != NULL && result == MUTANT_NOTICED)
@@ -239,4 +254,6 @@ void unchecked_find(struct campaign *c) {
   claim_all(&f, c, MUTANT_NOTICED, ENTRY_OWN_LINE | ENTRY_BESIDE);
   claim_all(&f, c, MUTANT_SKIPPED, ENTRY_OWN_LINE);
   claim_all(&f, c, MUTANT_NOTICED, ENTRY_OWN_LINE);
+  claim_all(&f, c, MUTANT_SKIPPED, 0);
+  claim_all(&f, c, MUTANT_NOTICED, 0);
 }

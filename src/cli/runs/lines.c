@@ -65,11 +65,15 @@ static size_t count_between(const char *text, char low, char high) {
 }
 
 /* The length of a terminal's code (ECMA-48) that begins with ESC, even an unfinished one; or 0.
- * A title or a link must have its end, so that it cannot swallow the line. */
+ * A title or a link must have its end, and no record before that, so that it cannot swallow the
+ * line. */
 static size_t escape_length(const char *text) {
   if (text[1] == ']') {
     const size_t end = 2 + strcspn(text + 2, "\a\033");
-    return text[end] == '\0' ? 0 : end + (text[end] == '\a' ? 1 : 0);
+    const char *record = strstr(text, "{\"");
+    if (record != NULL && record < text + end)
+      return 0;
+    return text[end] == '\a' ? end + 1 : strncmp(text + end, "\033\\", 2) == 0 ? end + 2 : 0;
   }
   size_t n = text[1] == '[' ? 2 + count_between(text + 2, '0', '?') : 1;
   n += count_between(text + n, ' ', '/');
@@ -78,11 +82,27 @@ static size_t escape_length(const char *text) {
   return text[n] >= '0' && text[n] <= 'z' ? n + 1 : 0;
 }
 
+/* The length of a colour code that begins with the control character CSI, or whose ESC rsyslog
+ * or `cat -v` has spelled out; or 0. */
+static size_t colour_length(const char *text) {
+  static const char *const starts[] = {"\xC2\x9B", "#033[", "^[["};
+  for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
+    size_t n = strlen(starts[i]);
+    if (strncmp(text, starts[i], n) != 0)
+      continue;
+    n += count_between(text + n, '0', '?');
+    return isalpha((unsigned char)text[n]) ? n + 1 : 0;
+  }
+  return 0;
+}
+
 /* The length of a code or an invisible character at the start of a text, or 0. `tput sgr0` may
  * write the byte 15. */
 static size_t code_length(const char *text) {
   if (*text == '\033')
     return escape_length(text);
+  if (*text == '\xC2' || *text == '#' || *text == '^')
+    return colour_length(text);
   if ((unsigned char)*text < 0x80)
     return *text == '\017' ? 1 : 0;
   return strncmp(text, "\uFEFF", 3) == 0 || strncmp(text, "\u200B", 3) == 0 ? 3 : 0;

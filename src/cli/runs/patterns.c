@@ -30,8 +30,10 @@ struct pattern {
   pcre2_match_data *data;
   pcre2_match_context *limits;
   uint32_t n_groups;
-  struct pattern_match *group; /* of the latest match, after the whole one; empty if unused */
-  struct text rest;            /* for pattern_remove() */
+  struct pattern_match
+      *group;        /* of the latest match, after the whole one; PCRE2_UNSET if unused */
+  bool *is_optional; /* by group, for pattern_extract() */
+  struct text rest;  /* for pattern_remove() */
 };
 
 /* ---- matching ---- */
@@ -54,7 +56,7 @@ static bool match_posix(struct pattern *p, const char *line, size_t from, uint32
     fail_match(p, line, "out of memory");
   for (uint32_t i = 0; i < n; i++) {
     const regmatch_t m = p->posix_group[i];
-    p->group[i] = (struct pattern_match){0};
+    p->group[i] = (struct pattern_match){PCRE2_UNSET, PCRE2_UNSET};
     if (m.rm_so >= 0)
       p->group[i] = (struct pattern_match){from + (size_t)m.rm_so, from + (size_t)m.rm_eo};
   }
@@ -129,18 +131,6 @@ void pattern_remove(struct pattern *p, char *line) {
   memcpy(line, p->rest.at, p->rest.length);
 }
 
-void pattern_extract(struct pattern *p, const char *line, struct text *to) {
-  const char *separator = "";
-  if (!find(p, line, 0, p->n_groups + 1))
-    return;
-  for (uint32_t i = p->n_groups == 0 ? 0 : 1; i <= p->n_groups; i++)
-    if (p->group[i].end > p->group[i].begin) {
-      text_puts(to, separator);
-      text_add(to, line + p->group[i].begin, p->group[i].end - p->group[i].begin);
-      separator = " ";
-    }
-}
-
 /* ---- the syntax ---- */
 
 /* The bracket that closes a list of characters in POSIX, or else the source's last byte. */
@@ -160,12 +150,18 @@ static bool is_escaped_bracket(const char *end) {
   return next != NULL && *next == ']' && next[-1] != '\\' && end[-1] == '\\' && end[-2] != '\\';
 }
 
-/* True for Perl's constructs that a C library may accept with another meaning: \d, *?, ++, (?,
- * (* and [^\]]. */
-static bool has_perl_syntax(const char *source) {
+static bool has_escaped_letter(const char *source) {
   for (const char *c = source; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
     if (isalpha((unsigned char)c[1]))
       return true;
+  return false;
+}
+
+/* True for Perl's constructs that a C library may accept with another meaning: \d, *?, ++, (?,
+ * (* and [^\]]. */
+static bool has_perl_syntax(const char *source) {
+  if (has_escaped_letter(source))
+    return true;
   bool is_in_count = false;
   for (const char *c = source; *c != '\0' && c[1] != '\0'; c++) {
     const bool repeats = strchr("*+?", *c) != NULL || (*c == '}' && is_in_count);
@@ -183,6 +179,135 @@ static bool has_perl_syntax(const char *source) {
   return false;
 }
 
+/* The last character of the escape, list or single character that begins here. */
+static const char *end_of_item(const char *c) {
+  return *c == '[' ? end_of_list(c) : *c == '\\' && c[1] != '\0' ? c + 1 : c;
+}
+
+/* The first of GNU's anchors, such as \<, which are plain characters in Perl; or NULL. */
+static const char *find_gnu_anchor(const char *source) {
+  for (const char *c = source; *c != '\0'; c = end_of_item(c) + 1)
+    if (*c == '\\' && c[1] != '\0' && strchr("<>`'", c[1]) != NULL)
+      return c;
+  return NULL;
+}
+
+static const char *with_perl_anchors(struct arena *arena, const char *source) {
+  const char *done = "";
+  for (const char *c; (c = find_gnu_anchor(source)) != NULL; source = c + 2)
+    done = arena_printf(arena, "%s%.*s%s", done, (int)(c - source), source,
+                        c[1] == '<'   ? "[[:<:]]"
+                        : c[1] == '>' ? "[[:>:]]"
+                        : c[1] == '`' ? "^"
+                                      : "$");
+  return arena_printf(arena, "%s%s", done, source);
+}
+
+/* ---- keys ---- */
+
+enum variety { ONE_TEXT, LISTED_TEXTS, MANY_TEXTS };
+
+struct key_syntax {
+  struct pattern *pattern;
+  enum variety inside, outside; /* the key */
+  uint32_t n_groups;
+  bool repeats_group;
+};
+
+/* A dot within a name, as in tx.id, is taken for itself, and so are blanks. */
+static enum variety variety_of(const char *source, const char *c) {
+  if (*c == '\\')
+    return isalpha((unsigned char)c[1]) && strchr("AbBEKQstzZ", c[1]) == NULL ? MANY_TEXTS
+                                                                              : ONE_TEXT;
+  if (*c == '.')
+    return c > source && isalpha((unsigned char)c[-1]) && isalpha((unsigned char)c[1])
+               ? ONE_TEXT
+               : MANY_TEXTS;
+  return *c == '[' ? MANY_TEXTS : strchr("|?*+{", *c) != NULL ? LISTED_TEXTS : ONE_TEXT;
+}
+
+static bool captures(const char *open) {
+  if (open[1] != '?')
+    return open[1] != '*';
+  return open[2] == 'P' || open[2] == '\'' || (open[2] == '<' && strchr("=!", open[3]) == NULL);
+}
+
+/* Reads up to a closing parenthesis or the end, and returns what follows. */
+static const char *read_key_syntax(struct key_syntax *k, const char *c, bool is_in_key) {
+  enum variety *most = is_in_key ? &k->inside : &k->outside;
+  while (*c != '\0' && *c != ')') {
+    if (*c != '(') {
+      const enum variety own = variety_of(k->pattern->source, c);
+      *most = own > *most ? own : *most;
+      c = end_of_item(c) + 1;
+      continue;
+    }
+    const uint32_t first = k->n_groups + 1;
+    k->n_groups += captures(c) && first <= k->pattern->n_groups ? 1 : 0;
+    c = read_key_syntax(k, c + (c[1] == '?' ? 2 : 1), is_in_key || captures(c));
+    for (uint32_t i = first; i <= k->n_groups; i++) {
+      k->pattern->is_optional[i] |= *c == '?';
+      k->repeats_group |= !is_in_key && (*c == '*' || *c == '+' || *c == '{');
+    }
+  }
+  return *c == '\0' ? c : c + 1;
+}
+
+bool pattern_use_for_keys(struct pattern *p) {
+  struct key_syntax k = {.pattern = p};
+  const char *why = NULL;
+  p->is_optional = ARENA_ARRAY(p->loaded->arena, p->n_groups + 1, bool);
+  for (const char *c = p->source; *c != '\0';)
+    c = read_key_syntax(&k, c, p->n_groups == 0);
+  if (k.repeats_group)
+    why = "repeats a group, which keeps only its last match; put the whole key in parentheses";
+  else if (k.inside < MANY_TEXTS && k.outside == MANY_TEXTS)
+    why = "takes the key from its groups, which match only fixed words; put the id in "
+          "parentheses, or match nothing but the key";
+  else if (k.inside == ONE_TEXT && (p->n_groups <= 1 || k.outside == ONE_TEXT))
+    why = "gives every line the same key; write {KEY} for a field, or match the id, as in "
+          "id=([0-9]+)";
+  return why == NULL ||
+         loaded_fail(p->loaded, EXIT_INVALID, "--%s '%.100s' %s", p->option, p->source, why);
+}
+
+void pattern_add_part(struct text *to, const char *part, size_t length, char separator) {
+  if (length > 0 && separator != '\0' && *part != '"' &&
+      memchr(part, separator, length) == NULL) {
+    text_add(to, part, length);
+    return;
+  }
+  text_puts(to, "\"");
+  for (size_t i = 0; i < length; i++) {
+    text_puts(to, part[i] == '"' || part[i] == '\\' ? "\\" : "");
+    text_add(to, part + i, 1);
+  }
+  text_puts(to, "\"");
+}
+
+/* The groups of other alternatives are left out, so tx=(\d+)|id=(\d+) finds one key in two
+ * forms. */
+void pattern_extract(struct pattern *p, const char *line, struct text *to) {
+  const size_t start = to->length;
+  bool is_empty = true;
+  if (!find(p, line, 0, p->n_groups + 1))
+    return;
+  for (uint32_t i = p->n_groups == 0 ? 0 : 1; i <= p->n_groups; i++) {
+    const size_t n = p->group[i].end - p->group[i].begin;
+    const char *part = n == 0 ? "" : line + p->group[i].begin;
+    if (p->group[i].begin == PCRE2_UNSET && !p->is_optional[i])
+      continue;
+    is_empty &= n == 0;
+    text_puts(to, to->length > start ? " " : "");
+    if (p->n_groups > 1)
+      pattern_add_part(to, part, n, ' ');
+    else
+      text_add(to, part, n);
+  }
+  if (is_empty)
+    to->length = start;
+}
+
 /* ---- compiling ---- */
 
 static void close_pattern(void *pattern) {
@@ -197,8 +322,8 @@ static void close_pattern(void *pattern) {
 }
 
 static bool compile_perl(struct pattern *p) {
-  PCRE2_SPTR source = (PCRE2_SPTR)p->source;
-  const size_t length = strlen(p->source);
+  PCRE2_SPTR source = (PCRE2_SPTR)with_perl_anchors(p->loaded->arena, p->source);
+  const size_t length = strlen((const char *)source);
   int error;
   PCRE2_SIZE offset;
   p->latin1 = pcre2_compile(source, length, PCRE2_UCP, &error, &offset, NULL);
@@ -224,6 +349,7 @@ struct pattern *pattern_compile(struct loaded *l, enum option option, const char
   *p = (struct pattern){.loaded = l, .option = options_entry(option)->name, .source = source};
   text_init(&p->rest, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_pattern, p);
+  const char *anchor = find_gnu_anchor(source);
   const int status =
       has_perl_syntax(source) ? REG_BADPAT : regcomp(&p->posix, source, REG_EXTENDED);
   if (status == REG_ESPACE)
@@ -232,6 +358,12 @@ struct pattern *pattern_compile(struct loaded *l, enum option option, const char
   if (p->is_posix) {
     p->n_groups = (uint32_t)p->posix.re_nsub;
     p->posix_group = ARENA_ARRAY(l->arena, p->n_groups + 1, regmatch_t);
+  } else if (anchor != NULL && has_escaped_letter(source)) { /* \<\d+\> may mean <7> */
+    loaded_fail(l, EXIT_INVALID,
+                "--%s '%.200s' is no POSIX expression, so %.2s is ambiguous; write \\b, ^ or $ "
+                "for a boundary, or %c for the character",
+                p->option, source, anchor, anchor[1]);
+    return NULL;
   } else if (!compile_perl(p)) {
     return NULL;
   }

@@ -31,8 +31,12 @@ bool pattern_is_exclusion(const struct pattern *);
 bool pattern_find(struct pattern *, const char *line, size_t from, struct pattern_match *);
 /* Removes all matches from the line. */
 void pattern_remove(struct pattern *, char *line);
+/* Prepares for pattern_extract(). False, after a message, if that could not tell keys apart. */
+bool pattern_use_for_keys(struct pattern *);
+/* Appends a part of a key, in quotes unless the separator that follows shows where it ends. */
+void pattern_add_part(struct text *to, const char *part, size_t length, char separator);
 /* Appends the groups of the first match that is not empty, separated by blanks; if the pattern
- * has none, the whole match. */
+ * has none, the whole match. Nothing is appended if all groups are empty. */
 void pattern_extract(struct pattern *, const char *line, struct text *to);
 
 #endif
