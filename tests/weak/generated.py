@@ -6,6 +6,9 @@
 One check asserts that a program of terminating.py ends in one of the oracle's outcomes. A second must reach some of
 these, above all those that sequential consistency lacks. Cairn must find a deadlock exactly if the oracle does. With
 `--fence all`, a program whose steps access one cell each must have the outcomes and verdicts of the ordinary check.
+
+These checks state the guesses with `--locked all`. Without that, the first must be inconclusive exactly if the plain
+reading has a further outcome or deadlock.
 """
 import itertools
 import random
@@ -51,13 +54,30 @@ def has_single_accesses(program):
         for p in program.proctypes for s in walk(p.body) if s[0] not in CHOICES)
 
 
+def goals_and_text(program, is_active, outcomes):
+    """The condition for each outcome, and a model that asserts that one of them holds at its end."""
+    names = System(program, "sc").names
+    goals = {o: " && ".join(f"{spell(name)} == {value}" for name, value in zip(names, o)) for o in sorted(outcomes)}
+    return goals, promela(program, is_active, "\n    || ".join(goals.values()) or "false")
+
+
+def compare_guesses(cairn, program, model, is_active, results):
+    """Returns whether the results rest on a guess."""
+    outcomes, can_deadlock = results
+    plain = System(program, model, guesses=False).outcomes()
+    is_guess = not plain[0] <= outcomes or plain[1] > can_deadlock
+    check = Check(cairn, goals_and_text(program, is_active, outcomes)[1],
+                  ["--memory-model", model, *role_options(program, True)] + ["--no-deadlock"] * can_deadlock)
+    check.expect("inconclusive" if is_guess else "verified")
+    if check.answer["memory_model"]["rests_on_guess"] != is_guess:
+        check.fail(f"rests_on_guess must be {is_guess}")
+    return is_guess
+
+
 def compare(cairn, program, is_active, options, results, preferred, rng):
     """Returns the first check."""
     outcomes, can_deadlock = results
-    system = System(program, "sc")
-    goals = {o: " && ".join(f"{spell(name)} == {value}" for name, value in zip(system.names, o))
-             for o in sorted(outcomes)}
-    text = promela(program, is_active, "\n    || ".join(goals.values()) or "false")
+    goals, text = goals_and_text(program, is_active, outcomes)
     first = Check(cairn, text, options + ["--no-deadlock"] * can_deadlock)
     first.expect("verified")
     chosen = sorted(goals, key=lambda outcome: (outcome not in preferred, rng.random()))
@@ -80,10 +100,12 @@ def compare(cairn, program, is_active, options, results, preferred, rng):
 def test(cairn, model, seed):
     program, weak, strong = draw(model, seed)
     rng, way = random.Random(seed), list(WAYS)[seed % len(WAYS)]
-    is_active, options = rng.random() < 0.5, ["--memory-model", model, *role_options(program), *WAYS[way]]
+    is_active = rng.random() < 0.5
+    options = ["--memory-model", model, *role_options(program), "--locked", "all", *WAYS[way]]
     check = compare(cairn, program, is_active, options, weak, weak[0] - strong[0], rng)
     notes = {way: True, "with non-SC outcomes": weak[0] != strong[0], "with deadlocks": weak[1],
              "with only non-SC deadlocks": weak[1] > strong[1],
+             "that rest on a guess": compare_guesses(cairn, program, model, is_active, weak),
              "with symmetry": (check.answer.get("symmetry") or {}).get("classes")}
     if has_single_accesses(program) and (weak != strong or seed % 4 == 0):
         for words in ([*options, "--fence", "all"], WAYS[way]):
@@ -94,4 +116,4 @@ def test(cairn, model, seed):
 
 if __name__ == "__main__":
     sys.exit(drive(test, [("with non-SC outcomes", 15), ("with deadlocks", 100), ("with all fences", 100),
-                          ("with symmetry", 1000)]))
+                          ("that rest on a guess", 300), ("with symmetry", 1000)]))

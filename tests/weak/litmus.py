@@ -11,8 +11,8 @@ import re
 import sys
 
 import axioms
-from oracle import System
-from programs import FENCE, Global, Proctype, Program, Variable, promela
+from instructions import operational_outcomes, program_of
+from programs import promela
 from running import MODELS, Check, Failure, conclude
 from reference import SHARED, skips  # after `running`, which extends the path
 from public import rows_of
@@ -20,32 +20,31 @@ from public import rows_of
 TABLE = "reference/litmus.tsv"
 
 
-def program_of(row):
-    def statement(text):
+def threads_of(row):
+    def instruction(text):
         if text.strip() == "fence()":
-            return FENCE
+            return axioms.Instruction("fence")
         target, source = map(str.strip, text.split("="))
-        return "set", Global(target), int(source) if source.isdigit() else Global(source)
-    names = sorted(set(re.findall(r"\b(?:[xyz]|r\d\w+)\b", row["threads"])))
-    return Program({name: Variable(role="ghost" if name[0] == "r" else "memory") for name in names},
-                   [Proctype(f"P{number}", [statement(text) for text in thread.split(";")])
-                    for number, thread in enumerate(row["threads"].split("|"))])
+        if source.isdigit():
+            return axioms.Instruction("store", target, operand=int(source))
+        return axioms.Instruction("load", source, target)
+    return [[instruction(text) for text in thread.split(";")] for thread in row["threads"].split("|")]
 
 
-def is_possible(row, program, model):
-    outcomes, _ = System(program, model).outcomes()
-    if outcomes != axioms.outcomes(program, model):
+def is_possible(row, threads, model):
+    outcomes = axioms.outcomes(threads, model)
+    if outcomes != operational_outcomes(threads, model):
         raise Failure("the oracle and the axioms differ")
     wanted = {(name, int(value)) for name, value in re.findall(r"(\w+)==(\d+)", row["outcome"])}
-    possible = any(wanted <= set(zip(program.variables, outcome)) for outcome in outcomes)
+    possible = any(wanted <= set(outcome) for outcome in outcomes)
     if model in row and possible != (row[model] == "yes"):
         raise Failure("the oracle and the table differ")
     return possible
 
 
 def test(args, row, model):
-    program = program_of(row)
-    possible, options = is_possible(row, program, model), ["--memory-model", model]
+    threads = threads_of(row)
+    program, possible, options = program_of(threads), is_possible(row, threads, model), ["--memory-model", model]
     if args.oracle_only:
         return
     check = Check(args.cairn, promela(program, False, "!" + row["outcome"]), options)

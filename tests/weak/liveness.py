@@ -4,7 +4,8 @@
     liveness.py [--cairn PROGRAM] [--count N] [--first SEED] [--model NAME]
 
 In a fair run every store arrives, for each thread and cell, whatever --fairness says. An arrival is no step of a
-thread. Under ra, it is a thread's view passing a message, which may happen at any time.
+thread. Under ra, it is a thread's view passing a message, which may happen at any time. A fence or a locked step
+waits until the stores that it needs have arrived, so a formula sees each of them.
 
 The graph is cut where more than BOUND stores are pending in one buffer or cell. A cycle in the rest is real, so Cairn
 must find a violation. If a graph that was cut has none, Cairn must not find one with `--buffer BOUND`.
@@ -52,7 +53,12 @@ def draw_bodies(rng, x, y, z):
     finish, start = ("set", DONE, 1), ("set", x, 1)
     ping, pong = forever(flip(y), ("wait", ("==", z, y))), forever(("wait", ("!=", z, y)), flip(z))
     spin = ("atomic", [("wait", ("==", x, 0)), start])
+    strobe = [start, *[("set", y, 1)] * (rng.random() < 0.2), ("set", x, 0),
+              rng.choice([FENCE, FENCE, *(("atomic", [("set", "r", cell), ("set", cell, 0)]) for cell in (x, z))])]
     bodies = rng.choice([
+        [[forever(*strobe)], [until(x), finish]],
+        [[*strobe, flip(TICK)], [until(x), finish]],
+        [[forever(start, ("set", y, 1), FENCE, ("set", y, 0), ("set", x, 0), FENCE)], [until(y), until(x, 0), finish]],
         [[start, rng.choice([forever(flip(TICK)), until(y), forever(("set", "r", x))])], [until(x), finish]],
         [[start, ping], [pong]],
         [[start, ping], [pong], [until(x), finish]],
@@ -73,12 +79,14 @@ def draw_bodies(rng, x, y, z):
 
 
 class Graph:
-    def __init__(self, program, model):
+    def __init__(self, program, model, is_stepwise=True):
+        """Unless `is_stepwise`, a fence may commit several stores at once, which is wrong."""
         self.system = system = System(program, model)
         self.states, self.edges, self.is_cut = [system.initial], [], False
         self.enabled, self.pending, numbers = [], [], {system.initial: 0}
         for state in self.states:
-            moves = system.moves(state) + self.arrivals(state)
+            moves = [m for m in system.moves(state) if not (m.movers and m.arrived and is_stepwise)]
+            moves += self.arrivals(state)
             moves = [m._replace(arrived=m.arrived + self.passed(state, m.state)) for m in moves]
             self.enabled.append({me for me in range(len(state.threads)) if Step(system, state, me).run()})
             self.pending.append(self.pending_in(state))
@@ -182,6 +190,7 @@ def draw(model, seed):
                           [Proctype(name, body) for name, body in zip("PQR", bodies)])
         try:
             graph, plain = Graph(program, model), Graph(program, "sc")
+            hasty = graph if model == "ra" else Graph(program, model, False)
         except (Ambiguous, TooLarge):
             continue
         # Under ra, whether a thread is enabled again and again would depend on which old values it is shown.
@@ -196,10 +205,12 @@ def draw(model, seed):
             notes = {"verified" if holds else "violated": True, "cut": graph.is_cut,
                      "decided by arrival": holds != graph.holds(*question, False),
                      "decided by the memory model": holds != plain.holds(*question),
+                     "decided within a fence": holds != hasty.holds(*question),
                      "decided by fairness": holds != graph.holds(*question[:3], "none")}
             if holds and graph.is_cut and model == "ra":
                 continue  # the bounds cannot be compared
-            if notes["decided by arrival"] or notes["decided by the memory model"] or rng.random() < 0.15:
+            if (notes["decided by arrival"] or notes["decided by the memory model"] or notes["decided within a fence"]
+                    or rng.random() < 0.15):
                 return program, question, [note for note in notes if notes[note]]
 
 
@@ -207,7 +218,7 @@ def test(cairn, model, seed):
     program, (formula, p, q, fairness), notes = draw(model, seed)
     used = {name.name for proctype in program.proctypes for name in loads(proctype.body) + stores(proctype.body)}
     program.variables = {name: variable for name, variable in program.variables.items() if name in used}
-    options = ["--memory-model", model, *role_options(program), "--fairness", fairness,
+    options = ["--memory-model", model, *role_options(program), "--locked", "all", "--fairness", fairness,
                "--ltl", formula.format(p=spell(p), q=spell(q))]
     is_open = "cut" in notes and "verified" in notes
     for way in (list(WAYS)[seed % 2], list(WAYS)[2 + seed // 2 % 2]):
@@ -220,4 +231,5 @@ def test(cairn, model, seed):
 
 if __name__ == "__main__":
     sys.exit(drive(test, [("verified", 20), ("violated", 20), ("decided by arrival", 20),
-                          ("decided by the memory model", 100), ("decided by fairness", 100)]))
+                          ("decided by the memory model", 100), ("decided by fairness", 100),
+                          ("decided within a fence", 100, "tso", "pso")]))

@@ -6,6 +6,11 @@ ra    Strong release/acquire (Lahav, Giannarakis and Vafeiadis, 2016), with time
       with the next timestamp of its cell and the view of its thread. A load takes any message that is not older than
       the thread's view, and joins the message's view into that.
 
+A locked step acts directly on memory. Under tso it empties the buffer, and under pso it commits the cells that it
+accesses. An exchange is a block that loads a cell and then stores it, and touches nothing else that a thread loads. It
+is locked for that variable alone, and so is an `else` beside it. Under ra, one that stores nothing is a plain load. All
+other locked steps are guesses, and so are the fences of buffered channels: the plain reading has neither.
+
 Promela needs three decisions under ra. An indivisible step reads all its cells from one view. A guard that blocks is a
 spin loop, so a load that fails still moves the view. And a locked step acquires only the cells that it really reads.
 """
@@ -13,7 +18,7 @@ import itertools
 import operator
 from collections import namedtuple
 
-from programs import BLOCKS, CHOICES, REGISTERS, Global, leaves, loads, stores, walk
+from programs import BLOCKS, CHOICES, ELSE, REGISTERS, Global, leaves, loads, stores, walk
 
 OPERATORS = {"+": operator.add, "-": operator.sub, "*": operator.mul, "&": operator.and_, "==": operator.eq,
              "!=": operator.ne, "<": operator.lt, "&&": lambda a, b: bool(a and b), "||": lambda a, b: bool(a or b)}
@@ -21,7 +26,10 @@ TRUNCATE = {"bit": lambda v: v & 1, "byte": lambda v: v & 255, "short": lambda v
             "int": int}
 START, END, UNBORN = 0, 1, 2  # places of a thread
 
-Edge = namedtuple("Edge", "statement target is_locked")
+# `variables` are those that a step accesses directly.
+Lock = namedtuple("Lock", "variables is_exchange")
+PLAIN = Lock((), False)
+Edge = namedtuple("Edge", "statement target lock")
 Thread = namedtuple("Thread", "place registers buffer view")
 Message = namedtuple("Message", "value view")  # its timestamp is its position among the messages of its cell
 # Under ra, `memory` has the newest values, and `fenced` is the view of the last update of the fences' hidden cell.
@@ -53,33 +61,36 @@ class Code:
         self.system, self.me = system, me
         self.edges, self.inside = [[], [], []], set()
         self.add(system.threads[me].body, START, END, None, None)
+        for edges in self.edges:
+            exchanges = [edge.lock for edge in edges if edge.lock.is_exchange]
+            edges[:] = [e._replace(lock=exchanges[0]) if exchanges and e.statement == ELSE else e for e in edges]
         self.reads = [sorted(self.plain_reads(place)) for place in range(len(self.edges))]
 
-    def add(self, body, place, end, loop_end, is_locked):
-        """`is_locked` is None outside blocks."""
+    def add(self, body, place, end, loop_end, lock):
+        """`lock` is None outside blocks."""
         for position, statement in enumerate(body):
             kind, target = statement[0], end
             if position + 1 < len(body):
                 target = len(self.edges)
                 self.edges.append([])
-                if is_locked is not None:
+                if lock is not None:
                     self.inside.add(target)
             if kind in CHOICES:
                 for option in statement[1:]:
-                    self.add(option, place, *((target, loop_end) if kind == "if" else (place, target)), is_locked)
+                    self.add(option, place, *((target, loop_end) if kind == "if" else (place, target)), lock)
             else:
-                locked = self.system.is_locked(self.me, statement) if is_locked is None else is_locked
+                own = self.system.lock_of(self.me, statement) if lock is None else lock
                 if kind in BLOCKS:
-                    self.add(statement[1], place, target, loop_end, locked)
+                    self.add(statement[1], place, target, loop_end, own)
                 else:
-                    self.edges[place].append(Edge(statement, loop_end if kind == "break" else target, locked))
+                    self.edges[place].append(Edge(statement, loop_end if kind == "break" else target, own))
             place = target
 
     def plain_reads(self, place):
         """The cells that a step from this place may load without being locked."""
         cells = set()
         for edge in self.edges[place]:
-            if not edge.is_locked:
+            if edge.lock == PLAIN or edge.lock.is_exchange:
                 cells |= self.system.cells_of(self.me, loads([edge.statement]))
                 cells |= self.plain_reads(edge.target) if edge.target in self.inside else set()
         return cells
@@ -93,6 +104,7 @@ class Step:
         self.threads, self.memory, self.channels, self.messages, self.fenced = state
         self.place, self.registers, self.buffer, self.view = self.threads[me]
         self.arrived = ()
+        self.must_fail = self.has_swapped = False  # of an exchange
 
     def state(self):
         me = Thread(self.place, self.registers, self.buffer, self.view)
@@ -100,13 +112,13 @@ class Step:
 
     def copy(self):
         other = Step(self.system, self.state(), self.me, self.timeout)
-        other.arrived = self.arrived
+        other.arrived, other.must_fail, other.has_swapped = self.arrived, self.must_fail, self.has_swapped
         return other
 
-    def cell(self, name, is_locked):
-        return self.system.first[name.name] + (0 if name.index is None else self.value(name.index, is_locked))
+    def cell(self, name, lock):
+        return self.system.first[name.name] + (0 if name.index is None else self.value(name.index, lock))
 
-    def value(self, expression, is_locked=False):
+    def value(self, expression, lock=PLAIN):
         if isinstance(expression, int):
             return expression
         if isinstance(expression, str):
@@ -114,27 +126,33 @@ class Step:
                 return self.registers[REGISTERS.index(expression)]
             return self.me + 1 if expression == "_pid" else self.timeout
         if isinstance(expression, Global):
-            return self.load(self.cell(expression, is_locked), is_locked)
+            return self.load(self.cell(expression, lock), lock)
         sign, left, right = expression
-        return int(OPERATORS[sign](self.value(left, is_locked), self.value(right, is_locked)))
+        return int(OPERATORS[sign](self.value(left, lock), self.value(right, lock)))
 
-    def load(self, cell, is_locked):
+    def load(self, cell, lock):
+        is_locked = self.system.names[cell].name in lock.variables and not (lock.is_exchange and self.must_fail)
         if self.system.model == "ra" and self.system.cells[cell].role == "memory":
             message = self.messages[cell][-1 if is_locked else self.view[cell]]
             if is_locked:
                 self.view = join(self.view, message.view)
             return message.value
+        if is_locked:
+            self.commit_cell(cell)
         for buffered, value in reversed(self.buffer):
             if buffered == cell:
                 return value
         return self.memory[cell]
 
-    def store(self, cell, value, is_locked):
+    def store(self, cell, value, lock):
         variable, model = self.system.cells[cell], self.system.model
         value = TRUNCATE[variable.type](value)
         if variable.role == "strong":
             self.fence()
-        if variable.role == "memory" and model in ("tso", "pso") and not is_locked:
+        if self.system.names[cell].name in lock.variables:
+            self.commit_cell(cell)
+            self.has_swapped = True
+        elif variable.role == "memory" and model in ("tso", "pso"):
             self.buffer += ((cell, value),)
             if model == "pso":  # the order between cells means nothing
                 self.buffer = tuple(sorted(self.buffer, key=operator.itemgetter(0)))
@@ -149,6 +167,10 @@ class Step:
         self.buffer = self.buffer[:position] + self.buffer[position + 1:]
         self.memory = put(self.memory, cell, value)
         self.arrived += ((self.me, cell),)
+
+    def commit_cell(self, cell):
+        while cell in (cells := [buffered for buffered, _ in self.buffer]):
+            self.commit(cells.index(cell))
 
     def drain(self):
         while self.buffer:
@@ -165,24 +187,25 @@ class Step:
         """A rendezvous is not, since it takes two threads."""
         kind, *parts = edge.statement
         if kind == "wait":
-            return (self.copy() if edge.is_locked else self).value(parts[0], edge.is_locked)
+            return (self if edge.lock == PLAIN else self.copy()).value(parts[0], edge.lock)
         if kind in ("send", "receive"):
             length = len(self.channels[self.system.channel[parts[0]]])
             return length > 0 if kind == "receive" else length < self.system.program.channels[parts[0]]
         return kind != "else"
 
     def execute(self, edge):
-        (kind, *parts), is_locked = edge.statement, edge.is_locked
-        if is_locked or kind in ("send", "receive", "run"):
+        (kind, *parts), lock = edge.statement, edge.lock
+        if (lock != PLAIN and self.system.model == "tso" or kind == "run"
+                or kind in ("send", "receive") and self.system.guesses):
             self.drain()
         if kind == "set" and isinstance(parts[0], Global):
-            self.store(self.cell(parts[0], is_locked), self.value(parts[1], is_locked), is_locked)
+            self.store(self.cell(parts[0], lock), self.value(parts[1], lock), lock)
         elif kind == "set":
-            self.assign(parts[0], self.value(parts[1], is_locked))
-        elif kind in ("wait", "else") and is_locked:
+            self.assign(parts[0], self.value(parts[1], lock))
+        elif kind in ("wait", "else") and lock != PLAIN:
             for tried in [edge] if kind == "wait" else self.system.code[self.me].edges[self.place]:
                 if tried.statement[0] == "wait":
-                    self.value(tried.statement[1], True)
+                    self.value(tried.statement[1], lock)
         elif kind == "fence":
             self.fence()
         elif kind == "run":
@@ -208,11 +231,20 @@ class Step:
             ends += (after.place in code.inside and after.run()) or [after]
         return ends
 
+    def failures(self):
+        """Under ra, the ends of the exchanges from here that load from the view, and store nothing."""
+        edges = self.system.code[self.me].edges[self.place]
+        if self.system.model != "ra" or not any(edge.lock.is_exchange for edge in edges):
+            return []
+        step = self.copy()
+        step.must_fail = True
+        return [end for end in step.run() if not end.has_swapped]
+
 
 class System:
-    def __init__(self, program, model):
+    def __init__(self, program, model, guesses=True):
         assert model != "ra" or not (program.channels or program.with_role("strong")), "these have no meaning here"
-        self.program, self.model, self.threads = program, model, program.threads()
+        self.program, self.model, self.threads, self.guesses = program, model, program.threads(), guesses
         self.cells, self.names, self.first = [], [], {}
         for name, variable in program.variables.items():
             self.first[name] = len(self.cells)
@@ -242,7 +274,22 @@ class System:
                 cells |= {self.first[name] + offset for offset in offsets}
         return cells
 
-    def is_locked(self, me, statement):
+    def exchanged(self, statement):
+        """The variable of an exchange, or None."""
+        steps = [s for s in walk([statement]) if s[0] not in BLOCKS + CHOICES]
+        if statement[0] not in BLOCKS or any(s[0] in ("send", "receive") for s in steps):
+            return None
+        loaded = {name.name for p in self.threads for name in loads(p.body)} & set(self.program.with_role("memory"))
+        touched = {name for name in loads(steps) + stores(steps) if name.name in loaded}
+        updated = {name for n, s in enumerate(steps) for name in stores([s]) if name in loads(steps[:n + 1])}
+        return touched.pop().name if len(touched) == 1 and touched <= updated else None
+
+    def lock_of(self, me, statement):
+        if variable := self.exchanged(statement):
+            return Lock((variable,), True)
+        return Lock(tuple(self.first), False) if self.guesses and self.seems_locked(me, statement) else PLAIN
+
+    def seems_locked(self, me, statement):
         def decide(me, is_exact):
             others = set().union(*(self.cells_of(other, stores(p.body), is_exact)
                                    for other, p in enumerate(self.threads) if other != me))
@@ -286,7 +333,7 @@ class System:
             for view in self.views(state, me) if thread.place not in (END, UNBORN) else ():
                 step = Step(self, state, me, timeout)
                 step.view = view
-                ends = step.run()
+                ends = step.failures() + step.run()
                 moves += [Move(end.state(), (me,), end.arrived) for end in ends]
                 if not ends and view != thread.view:
                     moves.append(Move(step.state(), (), ()))

@@ -58,7 +58,7 @@ class Check:
 
 def drive(test, required):
     """test(cairn, model, seed) returns notes, which are counted. `required` has pairs of a note and a sample size: a
-    sample of at least that size fails if no program has the note."""
+    sample of at least that size fails if no program has the note. Memory models may follow, if it is only for those."""
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
     parser.add_argument("--count", type=int, default=100, help="programs for each memory model")
@@ -76,14 +76,14 @@ def drive(test, required):
                 print(f"FAIL {model}, seed {seed}: {failure}", flush=True)
                 failed += 1
         print(f"{model}: {args.count} programs; " + ", ".join(f"{notes[n]} {n}" for n in sorted(notes)), flush=True)
-        for note, size in required:
-            if args.count >= size and not notes[note]:
+        for note, size, *only in required:
+            if args.count >= size and model in (only or MODELS) and not notes[note]:
                 print(f"FAIL {model}: no program counts as '{note}'")
                 failed += 1
     return conclude(passed, failed, 0, 1)
 
 
-def role_options(program):
+def role_options(program, states_counters=False):
     """The options for the roles that do not follow from the program beyond doubt."""
     def is_loaded(name):
         """Other than by its own update."""
@@ -97,6 +97,6 @@ def role_options(program):
         return not is_loaded(name) and all(s[1] in loads([s]) for p in program.proctypes for s in walk(p.body)
                                            if s[0] == "set" and s[1] in stores([s]) and s[1].name == name)
     names = {"--delayed": [name for name in program.with_role("memory") if not (is_shared(name) and is_loaded(name))],
-             "--ghost": [name for name in program.with_role("ghost") if not is_counter(name)],
+             "--ghost": [name for name in program.with_role("ghost") if states_counters or not is_counter(name)],
              "--strong": program.with_role("strong")}
     return [word for option in names if names[option] for word in (option, ",".join(names[option]))]

@@ -74,7 +74,7 @@ class Generator:
                    (block, [load, ("if", [("wait", ("==", register, 0)), store], [ELSE, SKIP])]),
                    (block, [is_free, store]), (block, [load, ("set", cell, ("+", register, 1))]),
                    (block, [load, ("set", self.other(), ("+", register, 1))])]
-        return updates + [("if", [(block, [is_free, store])], [ELSE, success])] * (self.model != "ra")
+        return updates + [("if", [(block, [is_free, store])], [ELSE, success])]
 
     def store(self, cell):
         rng, cell = self.rng, self.spelled(cell)
