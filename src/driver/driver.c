@@ -9,7 +9,6 @@
 #include "driver/output/outputs.h"
 #include "driver/output/print.h"
 #include "driver/plan/expect.h"
-#include "driver/plan/external.h"
 #include "driver/plan/threads.h"
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/runner.h"
@@ -171,9 +170,10 @@ static bool load(struct driver *d) {
     if (d->checkpoint.resume != NULL)
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
     l->how.ignores_assertions = d->plan.mode.omits_assertions;
-    l->reserve_slots = external_reserve_slots(&d->plan);
+    l->reserve_slots = IR_MAX_LIVE;
     l->how.legacy.keeps_formula_numbers = d->keeps_formula_numbers;
-    l->how.needs_defines = d->plan.mode.test_suffix != NULL;
+    l->how.needs_defines =
+        d->plan.mode.test_suffix != NULL || d->plan.o->value[OPTION_EXPECT].given;
     l->needs_unreached |= d->plan.mode.needs_unreached;
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;

@@ -35,8 +35,8 @@ struct driver_result {
   /* A violation whose trail was written: `outcome`, unless a test expects that. Or NULL. */
   const struct outcome *with_trail;
   const char *trail_command; /* replays that trail; or NULL */
+  bool is_unique;            /* ts_memory_is_unique() */
   /* Under weak memory: the verdict is inconclusive only for the bound on the buffers. */
-  bool is_unique; /* ts_memory_is_unique() */
   bool passes_within_bound;
 };
 

@@ -21,7 +21,7 @@
 static const char stateless[] =
     " abort abs assert assert_fail atof atoi atol atoll bcmp bcopy bsearch bzero clock "
     "clock_gettime ctype_b_loc ctype_tolower_loc ctype_toupper_loc cxa_finalize difftime div "
-    "dprintf errno errno_location exit Exit fflush ffs fprintf fputc fputs free fwrite getenv "
+    "dprintf exit Exit fflush ffs fprintf fputc fputs free fwrite "
     "getpid gettimeofday htonl htons index isalnum isalpha isascii isblank iscntrl isdigit "
     "isgraph islower isprint ispunct isspace isupper isxdigit labs ldiv llabs lldiv memccpy "
     "memchr memcmp memcpy memmem memmove mempcpy memrchr memset nanosleep ntohl ntohs perror "
@@ -30,7 +30,7 @@ static const char stateless[] =
     "strcmp strcpy strcspn strerror strlen strncasecmp strncat strncmp strncpy strnlen strpbrk "
     "strrchr strsep strspn strstr strtod strtof strtok_r strtol strtold strtoll strtoul "
     "strtoull time times tolower toupper usleep vfprintf vprintf vsnprintf vsprintf vsscanf "
-    "write ";
+    "write setbuf setvbuf ";
 /* Likewise, also with the suffix f or l. */
 static const char mathematical[] =
     " acos acosh asin asinh atan atan2 atanh cbrt ceil copysign cos cosh erf erfc exp exp10 "
@@ -42,11 +42,11 @@ static const char mathematical[] =
 static const char replaced_allocators[] = " calloc malloc realloc ";
 static const char other_allocators[] =
     " aligned_alloc asprintf memalign posix_memalign strdup strndup vasprintf ";
-/* A second load meets the files as a second process would. */
+/* A second load meets the files and the environment as a child process would. */
 static const char for_files[] =
     " access clearerr close creat fclose feof ferror fgetc fgets fileno fopen fread fscanf "
-    "fseek fstat ftell getc getdelim getline lseek mkdir open remove rename rewind setbuf "
-    "setvbuf stat ungetc unlink ";
+    "fseek fstat ftell getc getdelim getenv getline lseek mkdir open remove rename rewind "
+    "stat ungetc unlink ";
 static const char for_input[] =
     " dlsym dup dup2 fdopen getchar gets getwchar read readv recv scanf stdin stdinp syscall "
     "vscanf wscanf ";

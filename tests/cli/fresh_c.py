@@ -80,6 +80,40 @@ def check_a_block_from_an_initial_value_is_external(t):
 
 
 @large
+def check_a_block_from_a_local_initialiser_is_external(t):
+    t.file("m.pml", 'c_code { char *text; int make(void) { text = strdup("\\5"); return 1; } }\n' +
+           TANKS.replace('c_code { scanf("%d", &now.size)',
+                         "byte ok = c_expr { (make)() }; c_code { now.size = *text; *text = 0"))
+    t.run("check", "m.pml", *EARLY, status=1)
+
+
+@large
+def check_the_environment_and_errno_are_external(t):
+    t.environment["SIZE"] = "5"
+    for code in ('now.size = atoi(getenv("SIZE")); *getenv("SIZE") = 0',
+                 'now.size = errno == ERANGE ? 0 : 5; errno = ERANGE'):
+        t.file("m.pml", "c_decl {\n\\#include <errno.h>\n}\n" + TANKS.replace('scanf("%d", &now.size)', code))
+        t.run("check", "m.pml", *EARLY, status=1)
+
+
+@large
+def check_a_store_takes_no_sample_of_the_input(t):
+    t.file("m.pml", TANKS)
+    for store in ("tree", "automaton", "collapse"):
+        assert "26 states" in t.run("check", "m.pml", "--allow-c", "--store", store, give="4").stdout
+        t.run("check", "m.pml", "--allow-c", "--store", store, give="5", status=1)
+
+
+@large
+def check_fairness_with_slots_in_reserve(t):
+    t.file("m.pml", "c_decl { int one(void); }\nbyte n; proctype W() { end: false }\nltl f { <> (n == 100) }\n"
+                    "init { c_code { one(); }; do :: n < N -> run W(); n++ :: else -> skip od }")
+    words = ["m.pml", "--allow-c", "--fairness", "weak", *library(t, "int one(void) { return 1; }")]
+    t.run("check", *words, "-D", "N=100")
+    t.run("check", *words, "-D", "N=3", status=1)
+
+
+@large
 def check_a_library_without_state_keeps_its_checkpoints(t):
     t.file("m.pml", PORT.replace("== 10", "== 999"))
     words = ["m.pml", "--allow-c", *library(t, "int size_once(void) { return 200; }")]

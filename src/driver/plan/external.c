@@ -1,17 +1,10 @@
 /* external.c - see external.h. */
 #include "driver/plan/external.h"
 
-#include "search/cycles/fairness.h"
 #include "ts/memory.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
-
-/* Under fairness each slot takes a goal, and so does each acceptance mark. */
-uint32_t external_reserve_slots(const struct plan *p) {
-  enum { MARKS = 8 };
-  return p->search.fairness == SEARCH_UNFAIR ? IR_MAX_LIVE : FAIR_GOALS - MARKS;
-}
 
 /* A terminal or /dev/null gives a later reader as much as the first. */
 static bool input_can_be_used_up(void) {

@@ -4,9 +4,6 @@
 
 #include "driver/plan/plan.h"
 
-/* For loaded.reserve_slots. */
-uint32_t external_reserve_slots(const struct plan *);
-
 /* Call once the tasks are chosen: tells the model what comes before and after its first search.
  */
 void external_prepare(const struct plan *);

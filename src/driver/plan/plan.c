@@ -104,10 +104,11 @@ const struct claim *plan_claim_for(const struct plan *p, const struct plan_task 
 }
 
 /* A fair cycle has one goal per process and one per acceptance mark. Returns a refusal if there
- * are too many, or NULL. */
+ * are too many, or NULL. Slots that are only in reserve are left to judge_fairness(). */
 static const char *refuse_fairness(const struct plan *p, const struct claim *claim) {
   const uint32_t n = fair_processes(p->loaded->ts->shape), max = FAIR_GOALS - claim->n_marks;
-  if (p->search.fairness == SEARCH_UNFAIR || !claim->has_cycles || n <= max)
+  if (p->search.fairness == SEARCH_UNFAIR || !claim->has_cycles || n <= max ||
+      ts_memory_is_unique(p->loaded->ts->memory))
     return NULL;
   return arena_printf(p->loaded->arena,
                       "--fairness is for at most %u processes, and the model has %u: leave it "

@@ -52,7 +52,8 @@ bool search_finish_copy(struct search *);
 
 /* Allocates search.halves if a store may need it. False if memory ran out. */
 bool search_open_halves(struct search *);
-/* Collects up to `max` reachable states; `max` is a power of two. False if memory ran out. */
+/* Collects up to `max` reachable states; `max` is a power of two. False if memory ran out, or
+ * if that would use up the external state of embedded C. */
 bool search_open_sample(struct search *, uint32_t max, struct ts_batch *, size_t *bytes);
 void search_close_sample(struct search *, struct ts_batch *, size_t bytes);
 /* Opens a store, giving it the shape, the budget and a sample of states. False if memory ran

@@ -14,6 +14,7 @@
 #include "search/migration/migration.h"
 #include "search/polling.h"
 
+#include "ts/memory.h"
 #include "ts/survey.h"
 
 #include "base/bits.h"
@@ -136,7 +137,7 @@ static void fill_rows(struct search *s, struct ts_batch *rows) {
 
 bool search_open_sample(struct search *s, uint32_t max, struct ts_batch *rows, size_t *bytes) {
   *rows = (struct ts_batch){.n = 0};
-  if (!open_rows(s, rows, max, bytes))
+  if (ts_external(s->ts) != NULL || !open_rows(s, rows, max, bytes))
     return false;
   fill_rows(s, rows);
   return true;

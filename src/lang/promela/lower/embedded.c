@@ -268,6 +268,7 @@ struct ir_fragment *lower_fragment(struct promela_lower *l, const char *text,
                                    .precondition = precondition,
                                    .is_expression = is_expression,
                                    .process = l->process};
+  c->calls_at_start |= l->created != NULL && (may_call(l, text) || may_call(l, precondition));
   if (l->created != NULL && promela_revised(l->model))
     fragment->process = l->created;
   *ARENA_PUSH(l->arena, &c->fragments) = fragment;
