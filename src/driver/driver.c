@@ -1,7 +1,6 @@
 /* driver.c - one verification: load, plan, search, report. Read run() first. See driver.h. */
 #include "driver/driver.h"
 
-#include "driver/buffers.h"
 #include "driver/cluster/follow.h"
 #include "driver/load/headers.h"
 #include "driver/nets/flaws.h"
@@ -13,7 +12,7 @@
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/runner.h"
 #include "driver/schedule/schedule.h"
-#include "driver/summary.h"
+#include "driver/state.h"
 #include "driver/symbolic/session.h"
 
 #include "base/clock.h"
@@ -28,37 +27,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-
-struct driver {
-  struct loaded loaded;
-  struct checkpoint checkpoint;
-  struct plan plan;
-  struct job job;
-  /* picks the search to report (`shown`), and has an answer per property */
-  struct summary summary;
-  struct outcome *outcome; /* the job's blank outcome, or that of the reported search */
-  /* the trail's file name, and the commands that replay or resume */
-  struct rerun rerun;
-  struct why why;
-  struct outcome_cpu cpu;
-  struct driver_result result;
-  jmp_buf out_of_memory; /* the outermost handler for an arena that runs out of memory */
-  struct progress_client client; /* the request's own */
-  enum option displaces_plan;    /* until a note has said so; then OPTIONS */
-  bool has_run;
-  bool keeps_formula_numbers; /* as in struct legacy */
-  const char *no_ranks;
-  struct cluster_identity identity;
-  /* Under weak memory: */
-  struct buffers_options *pass_options; /* of this pass, or NULL */
-  struct {
-    FILE *file; /* NULL in the first pass */
-    char *text;
-    size_t size;
-  } discarded;                   /* messages */
-  struct buffers_pass next_pass; /* that rank 0 has asked for */
-  char *plain_sentence;          /* from malloc() */
-};
 
 /* Reserved for the buffers that MPI allocates after it has started: a fixed amount, and an
  * amount per rank. */
@@ -94,10 +62,6 @@ static void watch_missing_plan(struct driver *d) {
   d->client = d->job.client;
   d->job.client.progress = note_missing_plan;
   d->job.client.context = d;
-}
-
-static bool is_follower(const struct driver *d) {
-  return d->plan.ranks != NULL && d->plan.ranks->me > 0;
 }
 
 /* Why --mpi cannot be used, or NULL. */
@@ -178,7 +142,7 @@ static bool load(struct driver *d) {
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;
     fine = loaded_parse(l, d->plan.invariant, d->plan.n_invariants) && queries_load(&d->plan);
-    why = fine && !is_follower(d) ? outputs_refusal(l, d->checkpoint.write) : NULL;
+    why = fine && !driver_is_follower(d) ? outputs_refusal(l, d->checkpoint.write) : NULL;
     if (why != NULL)
       return job_refuse(&d->job, why);
     fine = fine && (names_underlying || flaws_accept_net(l)) &&
@@ -193,6 +157,7 @@ static bool load(struct driver *d) {
                              ? d->checkpoint.stage.plan != CHECKPOINT_NO_PLAN
                              : stages_apply(d->plan.o, l);
   checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
+  d->job.tests_guesses = (d->checkpoint.stage.chosen & BUFFERS_CHOSE_READING) != 0;
   threads_choose(&d->plan);
   d->plan.sets_are_inline = SYSTEM_IS_BROWSER || session_is_forced("inline");
   watch_missing_plan(d);
@@ -203,7 +168,7 @@ static bool load(struct driver *d) {
   if (d->plan.ranks != NULL)
     d->identity = cluster_identify(l, d->checkpoint.headers, d->checkpoint.identity);
   why = why != NULL ? why : expect_refusal(&d->plan);
-  if (why == NULL && !is_follower(d))
+  if (why == NULL && !driver_is_follower(d))
     why = checkpoint_keep_old(&d->checkpoint, l->arena);
   return why == NULL || job_refuse(&d->job, why);
 }
@@ -270,7 +235,7 @@ static bool passes_within_bound(const struct driver *d) {
   return d->outcome->is_bounded;
 }
 
-static void print_messages(struct driver *d) {
+void driver_print_messages(struct driver *d) {
   print_warnings(&d->job.variants, d->summary.shown->variant->loaded, d->outcome);
   if (d->summary.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
     fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
@@ -311,8 +276,8 @@ static void finish(struct driver *d) {
     expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
     return;
   }
-  if (d->pass_options == NULL)
-    print_messages(d);
+  if (!options_have_weak_memory(d->plan.o))
+    driver_print_messages(d);
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
     struct attempt *a = d->job.task[i].attempt;
     if (a == NULL)
@@ -353,7 +318,39 @@ static void record_out_of_memory(struct driver *d) {
     queries_report(&d->plan, &d->job.audit, d->outcome);
 }
 
-static void confirm_old_rules(struct driver *);
+void driver_revise(struct driver *d, void (*change)(struct driver *, const struct driver *),
+                   const struct driver *other) {
+  if (setjmp(d->out_of_memory) != 0) {
+    record_out_of_memory(d);
+    d->summary = (struct summary){0};
+  } else {
+    arena_guard_fallback(d->loaded.arena, &d->out_of_memory);
+    change(d, other);
+    summarise(d);
+    record_costs(d);
+    d->outcome->vacuity = (struct outcome_vacuity){0};
+    d->outcome->cpu = &d->cpu;
+    expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
+  }
+  arena_guard_fallback(d->loaded.arena, NULL);
+  d->outcome->diag = d->loaded.diag;
+  d->outcome->peak_resident = budget_peak_resident();
+}
+
+/* A search from the oldest checkpoints goes on under rules that have been corrected since. Its
+ * proofs count only if a fresh check agrees. */
+static void confirm_old_rules(struct driver *d) {
+  const struct ir_model *model = d->loaded.model;
+  if (model == NULL || !(model->revised & model->legacy.unrevised) || d->job.n_done == 0)
+    return;
+  struct driver *fresh = passes_check_aside(d->plan.o, d, 0);
+  if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)
+    for (uint32_t i = 0; i < d->plan.n_tasks; i++)
+      job_withdraw_proof(&d->job, i,
+                         "no error was found under the rules of the version that began the "
+                         "search, but today's do not confirm that: leave out --resume");
+  driver_close(fresh);
+}
 
 /* The progress line must not overwrite a model that is being typed. */
 static void run(struct driver *d) {
@@ -400,8 +397,7 @@ static void follow(struct driver *d) {
   d->next_pass = follow_run(&d->job, is_open ? &d->identity : NULL);
 }
 
-/* `began` is the start of the whole check. NULL if memory ran out. */
-static struct driver *open_driver(const struct driver_request *request, double began) {
+struct driver *driver_open(const struct driver_request *request, double began) {
   const double seconds = request->options->value[OPTION_TIME].seconds;
   struct driver *d = calloc(1, sizeof *d);
   if (d == NULL)
@@ -425,13 +421,13 @@ static struct driver *open_driver(const struct driver_request *request, double b
   return d;
 }
 
-static struct driver *drive(struct driver *d) {
+struct driver *driver_drive(struct driver *d) {
   if (d == NULL)
     return NULL;
   const struct options *o = d->plan.o;
   const struct guard_stop outer =
       guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = d});
-  if (is_follower(d))
+  if (driver_is_follower(d))
     follow(d);
   else if (o->problem[0] != '\0')
     d->outcome->reason = o->problem;
@@ -441,148 +437,6 @@ static struct driver *drive(struct driver *d) {
     run(d);
   guard_stop_by(outer);
   d->outcome->peak_resident = budget_peak_resident();
-  return d;
-}
-
-/* ---- several drivers for one check ---- */
-
-/* The check without weak memory may take this long, or as long as the one with it did. */
-static const double PLAIN_SECONDS = 10;
-
-/* Opens the driver of a pass (buffers.h), after an earlier one or NULL. */
-static struct driver *open_pass(struct driver_request request, struct buffers_pass pass,
-                                const struct driver *earlier) {
-  struct buffers_options *options = buffers_options_open(
-      request.options, pass, earlier == NULL ? NULL : earlier->loaded.arena);
-  if (options == NULL)
-    return NULL;
-  const bool has_next =
-      pass.bound != 0 && buffers_next(request.options, pass, false).bound != 0;
-  request.options = buffers_options_get(options);
-  struct driver *d = open_driver(&request, earlier == NULL ? clock_now() : earlier->job.began);
-  if (d == NULL) {
-    buffers_options_close(options);
-    return NULL;
-  }
-  d->pass_options = options;
-  d->job.ends_at_overflow = has_next || earlier != NULL;
-  if (earlier != NULL)
-    d->discarded.file = open_memstream(&d->discarded.text, &d->discarded.size);
-  return d;
-}
-
-/* How much a pass has to say, least first. Of equals, the later one is reported. */
-enum pass_rank { PASS_WITHOUT_RESULT, PASS_CUT_SHORT, PASS_WITHIN_BOUND, PASS_DECISIVE };
-
-static enum pass_rank rank_of_pass(const struct driver *d) {
-  if (d->outcome->verdict == OUTCOME_VERIFIED || d->outcome->verdict == OUTCOME_VIOLATED)
-    return PASS_DECISIVE;
-  if (d->result.passes_within_bound)
-    return PASS_WITHIN_BOUND;
-  if (d->outcome->result == NULL || d->job.has_overflowed)
-    return PASS_WITHOUT_RESULT;
-  return PASS_CUT_SHORT;
-}
-
-static struct buffers_pass choose_next_pass(const struct options *o, const struct driver *d,
-                                            struct buffers_pass pass) {
-  const bool is_over = d->job.client_stops || clock_stop_requested() ||
-                       (d->job.deadline > 0 && clock_now() >= d->job.deadline);
-  if (is_over || d->outcome->verdict == OUTCOME_VERIFIED ||
-      !(d->job.has_overflowed || d->result.passes_within_bound))
-    return (struct buffers_pass){0, false};
-  return buffers_next(o, pass, d->outcome->verdict == OUTCOME_VIOLATED);
-}
-
-/* Runs the passes, and returns the driver of the one to report. */
-static struct driver *run_passes(const struct driver_request *request,
-                                 struct buffers_pass pass) {
-  struct driver *best = NULL;
-  while (pass.bound != 0) {
-    struct driver *d = open_pass(*request, pass, best);
-    if (d == NULL)
-      return best;
-    if (best != NULL && d->plan.ranks != NULL && !is_follower(d))
-      cluster_broadcast(d->plan.ranks,
-                        &(struct cluster_command){.verb = CLUSTER_PASS, .pass = pass});
-    drive(d);
-    pass = is_follower(d) ? d->next_pass : choose_next_pass(request->options, d, pass);
-    const bool is_better = best == NULL || rank_of_pass(d) >= rank_of_pass(best);
-    if (!is_better)
-      driver_print_resume(d);
-    driver_close(is_better ? best : d);
-    best = is_better ? d : best;
-  }
-  return best;
-}
-
-/* Checks the model of an earlier driver from its start, without weak memory and without output,
- * in this process alone. `deadline` may be 0. NULL if memory ran out. */
-static struct driver *check_aside(const struct options *o, const struct driver *earlier,
-                                  double deadline) {
-  const struct driver_request request = {.options = o,
-                                         .mode.skips_cycles = earlier->plan.mode.skips_cycles,
-                                         .mode.skips_shortening = true,
-                                         .mode.max_cores = earlier->plan.mode.max_cores,
-                                         .mode.is_short_of_cores =
-                                             earlier->plan.mode.is_short_of_cores};
-  struct driver *d = open_pass(request, (struct buffers_pass){0, false}, earlier);
-  if (d == NULL || d->discarded.file == NULL) {
-    driver_close(d);
-    return NULL;
-  }
-  if (d->job.deadline == 0 || (deadline > 0 && deadline < d->job.deadline))
-    d->job.deadline = deadline;
-  buffers_options_get(d->pass_options)->messages = d->discarded.file;
-  d->keeps_formula_numbers = (earlier->loaded.how.legacy.unrevised & IR_REVISION_1) != 0;
-  return drive(d);
-}
-
-/* A search from the oldest checkpoints goes on under rules that have been corrected since. Its
- * proofs count only if a fresh check agrees. */
-static void confirm_old_rules(struct driver *d) {
-  const struct ir_model *model = d->loaded.model;
-  if (model == NULL || !(model->revised & model->legacy.unrevised) || d->job.n_done == 0)
-    return;
-  struct driver *fresh = check_aside(d->plan.o, d, 0);
-  if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)
-    for (uint32_t i = 0; i < d->plan.n_tasks; i++)
-      job_withdraw_proof(&d->job, i,
-                         "no error was found under the rules of the version that began the "
-                         "search, but today's do not confirm that: leave out --resume");
-  driver_close(fresh);
-}
-
-/* Finds out whether the model fails without weak memory too. */
-static void check_plainly(const struct driver_request *request, struct driver *weak) {
-  const double now = clock_now(), spent = now - weak->job.began;
-  struct driver *d = check_aside(request->options, weak,
-                                 now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS));
-  size_t size = 0;
-  if (d == NULL)
-    return;
-  FILE *out = open_memstream(&weak->plain_sentence, &size);
-  if (out != NULL) {
-    outcome_print_sentence(d->outcome, out);
-    fclose(out);
-    weak->outcome->plain = (struct outcome_plain){weak->plain_sentence, d->outcome->verdict};
-  }
-  driver_close(d);
-}
-
-struct driver *driver_run(const struct driver_request *request) {
-  const struct buffers_pass first = buffers_first(request->options);
-  struct driver *d =
-      first.bound != 0 ? run_passes(request, first) : drive(open_driver(request, clock_now()));
-  if (d == NULL || is_follower(d) || d->summary.shown == NULL || d->outcome->result == NULL)
-    return d;
-  if (d->pass_options != NULL) {
-    print_messages(d);
-    d->outcome->totals.seconds = clock_now() - d->job.began;
-  }
-  if (d->outcome->verdict == OUTCOME_VIOLATED && options_have_weak_memory(request->options) &&
-      !request->mode.skips_plain_check && !request->options->value[OPTION_RESUME].given)
-    check_plainly(request, d);
   return d;
 }
 
@@ -670,5 +524,6 @@ void driver_close(struct driver *d) {
   free(d->discarded.text);
   free(d->plain_sentence);
   buffers_options_close(d->pass_options);
+  driver_close(d->resumed);
   free(d);
 }

@@ -1,5 +1,5 @@
 driver_lib = static_library('driver', files(
-  'buffers.c', 'driver.c', 'exploration.c', 'single_claim.c', 'summary.c', 'trial.c',
+  'buffers.c', 'driver.c', 'exploration.c', 'passes.c', 'readings.c', 'single_claim.c', 'summary.c', 'trial.c',
   'attempt/attempt.c', 'attempt/judge.c', 'attempt/lift.c', 'attempt/numbered.c', 'attempt/replay.c', 'attempt/swarm.c',
   'attempt/system.c', 'attempt/unmerged.c',
   'attempt/continuation.c', 'job/job_shorten.c',

@@ -149,15 +149,23 @@ static bool check_numbering(struct options *o) {
   return true;
 }
 
+static bool is_chosen(const struct options *o, enum option option, const char *choice) {
+  return o->value[option].given && strcmp(o->value[option].text, choice) == 0;
+}
+
+bool options_may_merge_values(const struct options *o) {
+  return is_chosen(o, OPTION_MEMORY_MODEL, "ra") && !is_chosen(o, OPTION_FAIRNESS, "strong");
+}
+
 /* A trail or a checkpoint may supply the memory model. With an explicit `sc`, a script can run
  * one command under all of them. */
 static bool check_weak_memory(struct options *o) {
-  static const enum option detail[] = {OPTION_FIND_FENCES, OPTION_FENCE,      OPTION_NO_FENCE,
-                                       OPTION_GHOST,       OPTION_STRONG,     OPTION_DELAYED,
-                                       OPTION_BUFFER,      OPTION_FULL_BUFFER, OPTION_LOCKED, OPTION_BARRIER, OPTION_READING};
-  static const enum option single[] = {OPTION_CHECKPOINT, OPTION_RESUME,    OPTION_MPI,
-                                       OPTION_JUNIT,      OPTION_EXPECT,    OPTION_STATS,
-                                       OPTION_ALL_TRAILS, OPTION_NO_PARENTS};
+  static const enum option detail[] = {OPTION_FIND_FENCES, OPTION_FENCE,       OPTION_NO_FENCE,
+                                       OPTION_GHOST,       OPTION_STRONG,      OPTION_DELAYED,
+                                       OPTION_BUFFER,      OPTION_FULL_BUFFER, OPTION_LOCKED,
+                                       OPTION_BARRIER,     OPTION_READING};
+  static const enum option single[] = {OPTION_CHECKPOINT, OPTION_RESUME,     OPTION_MPI,
+                                       OPTION_STATS,      OPTION_ALL_TRAILS, OPTION_NO_PARENTS};
   const struct option_value *v = o->value;
   const bool may_have_model = v[OPTION_MEMORY_MODEL].given || o->command == COMMAND_TRAIL ||
                               v[OPTION_RESUME].given || v[OPTION_FROM].given;
@@ -165,6 +173,11 @@ static bool check_weak_memory(struct options *o) {
     if (v[detail[i]].given)
       return options_fail(o, "--%s has no effect without weak memory: add --memory-model tso",
                           options_entry(detail[i])->name);
+  if (is_chosen(o, OPTION_FULL_BUFFER, "merge") && !v[OPTION_RESUME].given &&
+      (!options_may_merge_values(o) ||
+       !(options_entry(OPTION_EXPECT)->commands & 1u << o->command)))
+    return options_fail(o, "--full-buffer merge is for checks under --memory-model ra without "
+                           "strong fairness: leave it out");
   if (v[OPTION_FIND_FENCES].given && !options_have_weak_memory(o))
     return options_fail(o, "--find-fences needs --memory-model tso, pso or ra");
   for (uint32_t i = 0; i < sizeof single / sizeof *single && v[OPTION_FIND_FENCES].given; i++)

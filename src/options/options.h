@@ -242,6 +242,9 @@ static inline bool options_have_weak_memory(const struct options *o) {
   return o->value[OPTION_MEMORY_MODEL].number != 0;
 }
 
+/* True if a proof with --full-buffer merge would be valid. */
+bool options_may_merge_values(const struct options *);
+
 static inline bool options_warn_truncation(const struct options *o) {
   return (o->value[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0;
 }

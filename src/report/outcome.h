@@ -78,6 +78,7 @@ struct outcome_claim {
   bool is_shared;     /* the search for another property answered it */
   bool is_bounded;    /* as in struct outcome */
   bool has_trail;
+  const char *guess_option;    /* as in struct outcome */
   const char *witness_command; /* for a goal: shows its trail; or NULL */
   uint32_t length, n_cycle;    /* events in the trail and in its cycle */
   uint64_t stored, events, deadlocks;
@@ -158,6 +159,8 @@ struct outcome {
   struct outcome_plain plain;
   /* Under weak memory: the search found no error, but left out runs with larger buffers. */
   bool is_bounded;
+  /* Likewise: there is an error unless a guess is right, which this option states. Or NULL. */
+  const char *guess_option;
   const struct plan_report *plan; /* NULL: the automatic plan was not used */
   bool could_reduce;              /* --reduce auto would add a reduction */
   struct outcome_checkpoints checkpoints;

@@ -27,6 +27,10 @@ enum ts_reading {
   TS_READINGS
 };
 
+static inline const char *ts_reading_name(enum ts_reading reading) {
+  return reading == TS_READ_USUAL ? "usual" : reading == TS_READ_PLAIN ? "plain" : "weak";
+}
+
 /* In the order of the choices of --full-buffer. */
 enum ts_full_buffer { TS_FULL_COMMITS, TS_FULL_STOPS, TS_FULL_MERGES };
 
@@ -75,7 +79,7 @@ struct ts_fence_place {
   struct ts_position position;
   enum ts_place_kind { TS_AFTER_STORE, TS_AFTER_LOAD, TS_WRITTEN_FENCE } kind;
   bool is_in_sequence; /* the fence comes after the whole atomic sequence */
-  bool is_doubted; /* it is a place only because of a guess */
+  bool is_doubted;     /* it is a place only because of a guess */
   bool is_fenced;
 };
 
@@ -84,7 +88,7 @@ struct ts_weak {
   uint32_t bound; /* the stores in a buffer; under TS_RA, the old values of a variable */
   /* Some store may commit a full buffer, so the model lacks runs that a larger bound has. */
   bool lacks_runs;
-  bool adds_runs; /* old values are merged, so an error may be spurious */
+  bool adds_runs;          /* old values are merged, so an error may be spurious */
   bool has_channel_fences; /* by a guess */
   enum ts_reading reading;
   struct {
@@ -103,7 +107,8 @@ struct ts_weak {
 };
 
 /* The next reading that differs from this one, or TS_READINGS. */
-static inline enum ts_reading ts_next_reading(const struct ts_weak *weak, enum ts_reading after) {
+static inline enum ts_reading ts_next_reading(const struct ts_weak *weak,
+                                              enum ts_reading after) {
   enum ts_reading next = TS_READINGS;
   for (uint32_t i = 0; i < weak->guesses.n; i++)
     if (weak->guesses.at[i].reading > after && weak->guesses.at[i].reading < next)

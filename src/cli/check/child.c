@@ -16,7 +16,6 @@
 #include "report/result/plan.h"
 #include "report/result/profile.h"
 #include "report/result/vacuous.h"
-#include "report/result/weak_memory.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -140,8 +139,6 @@ static void print_remarks(const struct child *c, const struct outcome *outcome,
   if (quiet)
     vacuous_print(outcome, "warning: ", false, texts->file[CHILD_MESSAGES]);
   vacuous_print(outcome, "    ", loaded_color(c->o, stdout), texts->file[CHILD_REMARKS]);
-  weak_memory_warn(outcome, quiet ? "warning: " : "    warning: ",
-                   texts->file[quiet ? CHILD_MESSAGES : CHILD_REMARKS]);
   if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given &&
       !(c->hooks != NULL && outcome_skips_deadlocks(outcome)))
     outcome_note_deadlocks(outcome, quiet ? "" : "    ",
@@ -186,8 +183,7 @@ static void check_one(struct child *c, int to) {
     return;
   const struct child_hooks hooks = c->hooks != NULL ? *c->hooks : (struct child_hooks){0};
   if (hooks.prepare != NULL && hooks.prepare(c, texts.file)) {
-    send_reply(to, &(struct child_head){.verdict = OUTCOME_VIOLATED, .status = EXIT_VIOLATED},
-               &texts);
+    send_reply(to, &c->head, &texts);
     return;
   }
   struct options o = *c->o;

@@ -60,8 +60,8 @@ struct child_share { /* of the machine; all 0: the whole */
 struct child;
 
 struct child_hooks { /* run in the child before and after the check; either may be NULL */
-  /* True if it has found a violation itself. A child that has it shows no progress and writes
-   * no trail. */
+  /* True if it has replied itself, in `head` and the texts. A child that has it shows no
+   * progress and writes no trail. */
   bool (*prepare)(struct child *, FILE *const *text);
   void (*describe)(const struct child *, struct driver *, FILE *const *text);
 };

@@ -108,13 +108,15 @@ static bool names_pipe(const struct options *o) {
 
 /* --stats prints from the child, and --threads says how the cores are to be used. A check
  * cannot be repeated if its C code has effects. Another rank cannot read a pipe, and a check
- * that is stopped while it reads one leaves no copy. */
+ * that is stopped while it reads one leaves no copy. --find-fences shares the cores among its
+ * own checks. */
 static bool may_share(const struct side_by_side *s, uint32_t i) {
   const struct options *o = s->children.at[i].o;
   const bool is_the_only = i + 1 == s->children.n && s->n_running == 0;
   return s->cores > 1 && !s->rest_is_alone && !is_the_only && !o->value[OPTION_STATS].given &&
          o->value[OPTION_THREADS].number == 0 && (s->cluster != NULL || !takes_all_memory(o)) &&
-         !o->value[OPTION_ALLOW_C].given && !names_pipe(o);
+         !o->value[OPTION_ALLOW_C].given && !o->value[OPTION_FIND_FENCES].given &&
+         !names_pipe(o);
 }
 
 /* Trails are named after the part of the model's file name before its first dot, at least. */

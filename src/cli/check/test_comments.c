@@ -8,6 +8,7 @@
 #include "cli/check/test_comments.h"
 
 #include "cli/check/sizes.h"
+#include "cli/fences/fences.h"
 #include "options/shell_quote.h"
 
 #include "base/source.h"
@@ -196,6 +197,8 @@ static struct words complete(struct arena *arena, const struct options *line,
       applies &= g->option != own[i];
     if (g->option == OPTION_FAIL_VACUOUS) /* these lines do not look for vacuous passes */
       applies &= !(line->value[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY);
+    if (g->option == OPTION_STATS || g->option == OPTION_MPI)
+      applies &= !line->value[OPTION_FIND_FENCES].given;
     if (applies)
       add_option(arena, &words, g->option, g->text);
   }
@@ -230,6 +233,8 @@ static void add_check(struct arena *arena, struct child check, const char *size,
   check.title = printable(arena_printf(arena, "%s%s%s", check.o->operand[0],
                                        *check.words == '\0' ? "" : " ", check.words));
   check.command = check.o->problem[0] == '\0' ? command_of(arena, check.o) : NULL;
+  if (check.o->problem[0] == '\0' && check.o->value[OPTION_FIND_FENCES].given)
+    check.hooks = &fences_hooks;
   check.test_suffix = arena_printf(arena, ".test-%u", all->n + 1);
   *ARENA_PUSH(arena, all) = check;
 }

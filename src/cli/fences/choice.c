@@ -110,7 +110,7 @@ static bool grow(struct fence_search *s) {
   for (const bool *set = first; set != NULL;) {
     if (!fences_try(s, &set, 1, &s->result))
       return false;
-    set = s->result->verdict == OUTCOME_VIOLATED ? next_set(s, s->result) : NULL;
+    set = fences_has_failed(s->result) ? next_set(s, s->result) : NULL;
   }
   return true;
 }
@@ -161,6 +161,8 @@ static bool try_each(struct fence_search *s, const struct fence_trial *current,
       d->place[d->n++] = d->place[i];
     } else if (trial[i]->verdict == OUTCOME_VIOLATED) {
       s->need[d->place[i]] = FENCE_NEEDED;
+    } else if (trial[i]->rests_on_guess) {
+      s->need[d->place[i]] = FENCE_FOR_GUESS;
     } else if (trial[i]->strength > 0 && current->strength == FENCES_PROVED) {
       s->need[d->place[i]] = FENCE_FOR_PROOF;
     }
@@ -211,7 +213,7 @@ static struct doubtful list_doubtful(struct fence_search *s, bool are_written) {
  * the violation stands without them. */
 static bool show_failure(struct fence_search *s) {
   const struct fence_trial *shown = fences_show(s, s->result->set);
-  if (shown != NULL && shown->verdict == OUTCOME_VIOLATED)
+  if (shown != NULL && fences_has_failed(shown))
     s->result = shown;
   return shown != NULL;
 }
@@ -221,7 +223,7 @@ bool fences_choose(struct fence_search *s) {
   s->need = ARENA_ARRAY(s->arena, count_places(s) + 1, enum fence_need);
   if (!grow(s))
     return false;
-  if (s->result->verdict == OUTCOME_VIOLATED)
+  if (fences_has_failed(s->result))
     return show_failure(s);
   const struct doubtful added = list_doubtful(s, false);
   if (s->result->strength == 0)

@@ -16,14 +16,20 @@ struct fence_trial {
   const bool *set;
   enum outcome_verdict verdict;
   uint32_t strength;     /* 0 unless it has passed */
-  const uint8_t *rating; /* of a violation: enum reordering_rating, by place; or NULL */
+  const uint8_t *rating; /* of a failure: enum reordering_rating, by place; or NULL */
+  bool rests_on_guess;   /* it has an error only in a later reading */
   const struct child *child;
 };
+
+static inline bool fences_has_failed(const struct fence_trial *t) {
+  return t->verdict == OUTCOME_VIOLATED || t->rests_on_guess;
+}
 
 /* What is known of the fence at a place of the result. */
 enum fence_need {
   FENCE_ABSENT,
   FENCE_NEEDED,    /* there is a counterexample without it */
+  FENCE_FOR_GUESS, /* there is one only in a later reading */
   FENCE_FOR_PROOF, /* without it, the check passes only up to a bound */
   FENCE_UNDECIDED, /* without it, the check ends at a limit */
   FENCE_UNNEEDED   /* it is in the text, and the proof holds without all of these */
@@ -31,6 +37,8 @@ enum fence_need {
 
 struct fence_search {
   const struct options *o;
+  struct child *asked;  /* the child process that this search runs in, or NULL */
+  FILE *const *reply;   /* the texts of its reply */
   struct loaded loaded; /* parsed, but not compiled */
   const struct ts_weak *weak;
   struct arena *arena; /* for the trials; a child process frees its copy */
@@ -44,6 +52,12 @@ struct fence_search {
   const struct fence_trial *result;
   enum fence_need *need;
 };
+
+/* ---- fences.c ---- */
+
+/* They make a child search for fences. CHILD_REMARKS lists those, and CHILD_PROPERTIES has them
+ * as a value for --fence. */
+extern const struct child_hooks fences_hooks;
 
 /* ---- trials.c ---- */
 

@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/exit_status.h"
+#include "report/result/junit.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/why.h"
 
@@ -15,7 +16,8 @@
 
 /* ---- in the child ---- */
 
-/* CHILD_PROPERTIES gets the strength, a blank, and a digit with the rating of each place. */
+/* CHILD_PROPERTIES gets the strength, '?' if an error rests on a guess or else a blank, and a
+ * digit with the rating of each place. */
 static void describe(const struct child *child, struct driver *d, FILE *const *text) {
   const struct driver_result *result = driver_result(d);
   const struct outcome *outcome = result->outcome;
@@ -24,13 +26,16 @@ static void describe(const struct child *child, struct driver *d, FILE *const *t
   uint32_t strength = outcome->verdict == OUTCOME_VERIFIED ? FENCES_PROVED : 0;
   if (result->passes_within_bound)
     strength = weak->bound;
-  fprintf(text[CHILD_PROPERTIES], "%u ", strength);
+  fprintf(text[CHILD_PROPERTIES], "%u%c", strength, outcome->guess_option != NULL ? '?' : ' ');
   for (uint32_t i = 0; rating != NULL && i < weak->places.n; i++)
     fputc('0' + rating[i], text[CHILD_PROPERTIES]);
   if (!child->is_trial)
     driver_print(d, text[CHILD_REPORT]);
   if (child->wants_json)
     driver_print_json(d, text[CHILD_JSON]);
+  struct outcome titled = *outcome;
+  titled.model = child->title;
+  junit_write_suite(&titled, text[CHILD_JUNIT]);
 }
 
 static const struct child_hooks hooks = {.describe = describe};
@@ -49,9 +54,11 @@ static const struct options *options_for(struct fence_search *s, const bool *set
   memcpy(o->given, s->o->given, o->n_given * sizeof *o->given);
   options_remove(o, OPTION_FIND_FENCES);
   options_remove(o, OPTION_QUIET);
-  if (is_trial)
+  if (is_trial) {
     options_remove(o, OPTION_TRAIL);
-  if (!o->value[OPTION_FAIL_FAST].given)
+    options_remove(o, OPTION_EXPECT);
+  }
+  if (!o->value[OPTION_FAIL_FAST].given && !o->value[OPTION_EXPECT].given)
     options_add(o, "--fail-fast");
   for (uint32_t i = 0; i < weak->places.n; i++)
     if (set[i] != weak->places.at[i].is_fenced)
@@ -67,13 +74,24 @@ static const struct options *options_for(struct fence_search *s, const bool *set
   return o;
 }
 
+/* A pass in JUnit must not be taken for one of the model as it is. */
+static const char *title_for(const struct fence_search *s, const bool *set) {
+  const char *title = s->asked != NULL ? s->asked->title : s->loaded.path;
+  for (uint32_t i = 0; i < s->weak->places.n; i++)
+    if (set[i] && !s->weak->places.at[i].is_fenced)
+      title = arena_printf(s->arena, "%s --fence %s", title, s->weak->places.at[i].name);
+  return title;
+}
+
 static struct child child_for(struct fence_search *s, const bool *set, bool is_trial) {
-  return (struct child){.o = options_for(s, set, is_trial),
-                        .title = s->loaded.path,
-                        .label = s->loaded.path,
-                        .hooks = &hooks,
-                        .is_trial = is_trial,
-                        .wants_json = s->o->value[OPTION_JSON].given};
+  return (struct child){
+      .o = options_for(s, set, is_trial),
+      .title = title_for(s, set),
+      .label = s->loaded.path,
+      .hooks = &hooks,
+      .is_trial = is_trial,
+      .test_suffix = s->asked == NULL || is_trial ? NULL : s->asked->test_suffix,
+      .wants_json = s->asked != NULL ? s->asked->wants_json : s->o->value[OPTION_JSON].given};
 }
 
 static bool omits_initial_fence(const struct fence_search *s, const bool *set) {
@@ -98,6 +116,7 @@ static const struct fence_trial *read_reply(struct fence_search *s, const struct
       .verdict = child->head.verdict,
       .strength = (uint32_t)strtoul(child->text[CHILD_PROPERTIES], &digits, 10),
       .child = child};
+  trial->rests_on_guess = *digits == '?';
   if (strlen(digits) == s->weak->places.n + (size_t)1) {
     uint8_t *rating = ARENA_ARRAY(s->arena, s->weak->places.n + 1, uint8_t);
     for (uint32_t i = 0; i < s->weak->places.n; i++)

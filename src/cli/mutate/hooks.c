@@ -11,6 +11,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/guard.h"
 #include "report/trail/trailfile.h"
 
@@ -167,6 +168,8 @@ static bool replay(struct child *child, FILE *const *text) {
   guard_stop_by(outer);
   loaded_close(l);
   free(l);
+  if (fits)
+    child->head = (struct child_head){.verdict = OUTCOME_VIOLATED, .status = EXIT_VIOLATED};
   return fits;
 }
 

@@ -2,6 +2,7 @@
  */
 #include "cli/check/sizes.h"
 #include "cli/check/test_comments.h"
+#include "cli/fences/fences.h"
 #include "cli/mutate/campaign.h"
 #include "options/errors.h"
 
@@ -42,17 +43,21 @@ static struct options for_safety(struct arena *arena, struct options o) {
 }
 
 /* A method that the user has named may not allow threads within one search. */
-static void derive_options(struct arena *arena, struct suite_check *k) {
-  k->options = k->parsed->options;
+static void drop_own_options(struct arena *arena, struct options *o) {
   const enum option own[] = {OPTION_MUTANT,
                              OPTION_VERBOSE,
                              OPTION_JSON,
                              OPTION_SKIP,
                              OPTION_KNOWN,
                              OPTION_WRITE_BASELINE,
-                             loaded_is_manual(&k->options) ? OPTION_THREADS : OPTIONS,
+                             loaded_is_manual(o) ? OPTION_THREADS : OPTIONS,
                              OPTIONS};
-  drop_options(arena, &k->options, own);
+  drop_options(arena, o, own);
+}
+
+static void derive_options(struct arena *arena, struct suite_check *k) {
+  k->options = k->parsed->options;
+  drop_own_options(arena, &k->options);
   mutant_give_files(k->parsed, arena, &k->options, (struct span){0}, NULL);
   k->detecting = for_safety(arena, k->options);
   k->detecting.value[OPTION_NO_DEADLOCK].given = true;
@@ -103,6 +108,49 @@ static bool are_same(const struct options *a, const struct options *b) {
     same = a->given[i].option == b->given[i].option &&
            (a->given[i].text == NULL || strcmp(a->given[i].text, b->given[i].text) == 0);
   return same;
+}
+
+/* ---- child processes ---- */
+
+/* True if one check includes a file that another might take for its default trail. */
+static bool includes_trail_name(const struct campaign *c) {
+  for (const struct parsed_model *p = c->parsed; p != NULL; p = p->earlier)
+    for (const struct source *s = p->loaded.is_parsed ? *arena_sources(p->loaded.arena) : NULL;
+         s != NULL; s = s->earlier)
+      if (outfile_is_trail_name(s->name))
+        return true;
+  return false;
+}
+
+/* `seconds` is a limit beside --time, or 0. The child has no options afterwards. */
+static bool run(struct campaign *c, struct child *child, struct options o, double seconds) {
+  const double all = c->o->value[OPTION_TIME].seconds;
+  if (all > 0)
+    seconds = fmin(seconds > 0 ? seconds : all, search_seconds_until(c->began + all));
+  if (seconds > 0)
+    o.value[OPTION_TIME] = (struct option_value){.given = true, .text = "", .seconds = seconds};
+  o.value[OPTION_FORCE].given &= !includes_trail_name(c);
+  child->o = &o;
+  child->title = child->label = c->loaded.path;
+  const bool has_started = child_start(child, NULL);
+  if (has_started)
+    child_finish(child, c->loaded.arena);
+  child->o = NULL;
+  return has_started || loaded_fail(&c->loaded, EXIT_INCONCLUSIVE,
+                                    "no process could be started: %s", strerror(errno));
+}
+
+/* A line with --find-fences stands for the check with the fences that the model needs: new ones
+ * for each mutant would repair it. If the search fails, then so does that check. */
+static bool add_found_fences(struct campaign *c, struct options *o) {
+  struct child search = {.hooks = &fences_hooks, .test_suffix = ".test"};
+  struct options own = *o;
+  drop_own_options(c->loaded.arena, &own);
+  if (!run(c, &search, own, 0))
+    return false;
+  if (*search.text[CHILD_PROPERTIES] != '\0')
+    options_add(o, arena_printf(c->loaded.arena, "--fence=%s", search.text[CHILD_PROPERTIES]));
+  return true;
 }
 
 /* ---- listing ---- */
@@ -244,7 +292,10 @@ static bool add_checks(struct campaign *c, const struct children *lines, const c
       } else if (other != NULL) {
         problem[i] = strchr(other, '=') == NULL ? NULL : partly_proved;
       } else {
-        const struct options o = with_line(arena, &command, line->o);
+        struct options o = with_line(arena, &command, line->o);
+        if (line->o->value[OPTION_FIND_FENCES].given && options_have_weak_memory(&o) &&
+            !add_found_fences(c, &o))
+          return false;
         const char *words =
             sizes.n > 1 ? arena_printf(arena, "%s (%s)", line->words, values) : line->words;
         if (!add_check(c, &o, line->label, words))
@@ -288,34 +339,6 @@ bool suite_read(struct campaign *c) {
 
 static bool shows_verdicts(const struct campaign *c) {
   return !options_to_stdout(c->o, OPTION_JSON) && !c->o->value[OPTION_QUIET].given;
-}
-
-/* True if one check includes a file that another might take for its default trail. */
-static bool includes_trail_name(const struct campaign *c) {
-  for (const struct parsed_model *p = c->parsed; p != NULL; p = p->earlier)
-    for (const struct source *s = p->loaded.is_parsed ? *arena_sources(p->loaded.arena) : NULL;
-         s != NULL; s = s->earlier)
-      if (outfile_is_trail_name(s->name))
-        return true;
-  return false;
-}
-
-/* `seconds` is a limit beside --time, or 0. The child has no options afterwards. */
-static bool run(struct campaign *c, struct child *child, struct options o, double seconds) {
-  const double all = c->o->value[OPTION_TIME].seconds;
-  if (all > 0)
-    seconds = fmin(seconds > 0 ? seconds : all, search_seconds_until(c->began + all));
-  if (seconds > 0)
-    o.value[OPTION_TIME] = (struct option_value){.given = true, .text = "", .seconds = seconds};
-  o.value[OPTION_FORCE].given &= !includes_trail_name(c);
-  child->o = &o;
-  child->title = child->label = c->loaded.path;
-  const bool has_started = child_start(child, NULL);
-  if (has_started)
-    child_finish(child, c->loaded.arena);
-  child->o = NULL;
-  return has_started || loaded_fail(&c->loaded, EXIT_INCONCLUSIVE,
-                                    "no process could be started: %s", strerror(errno));
 }
 
 /* True unless the deadlocks of the last check's model are errors that no check looks for. */

@@ -398,9 +398,9 @@ enum fit { FIT_NONE, FIT_EDITED, FIT_SAME };
 
 /* Parses the model, and compares its hash with the trail's. An invariant that does not parse
  * means that the trail belongs to another model, so it is not reported as an error. With
- * formulas, automata or weak memory, however, the invariants are parsed with the model, as in the search,
- * because the hash covers them first. `places` is the trail's number of process slots, and
- * old_trail_matches() compares the hash of formats 1 and 2. */
+ * formulas, automata or weak memory, however, the invariants are parsed with the model, as in
+ * the search, because the hash covers them first. `places` is the trail's number of process
+ * slots, and old_trail_matches() compares the hash of formats 1 and 2. */
 static bool parse_model(struct open_trail *s, enum fit *fit) {
   struct loaded *l = s->loaded;
   l->process_slots = s->file.places;

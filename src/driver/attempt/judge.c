@@ -211,6 +211,7 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .verdict = undecided ? OUTCOME_INCONCLUSIVE : outcome->verdict,
       .is_undecided = undecided,
       .is_bounded = outcome->is_bounded,
+      .guess_option = outcome->guess_option,
       .covers = !outcome->is_partial,
       .trail_file = outcome->trail_file,
       .is_implied = task->is_implied,

@@ -6,6 +6,7 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 
+#include "driver/buffers.h"
 #include "driver/checkpoint/unsound.h"
 #include "driver/cluster/cluster.h"
 
@@ -55,6 +56,8 @@ static const struct record_field stage_fields[] = {
     FIELD("reduces_less", reduces_less, RECORD_ADDED),
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
     FIELD("c_memory", c_memory, RECORD_ADDED),
+    FIELD("has_readings", has_readings, RECORD_ADDED),
+    FIELD("chosen", chosen, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -147,7 +150,9 @@ void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_
                                        .is_basic = old->is_basic,
                                        .reduces_less = old->keeps_selects,
                                        .keeps_slots = old->keeps_slots,
-                                       .c_memory = C_MEMORY_KEPT};
+                                       .c_memory = C_MEMORY_KEPT,
+                                       .has_readings = true,
+                                       .chosen = c->stage.chosen};
 }
 
 static struct legacy legacy_of(const struct checkpoint *c) {
@@ -169,8 +174,11 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  c->stage = (struct checkpoint_stage){
-      .merging = TS_MERGE_LEGACY, .is_basic = true, .reduces_less = true, .keeps_slots = true};
+  c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY,
+                                       .is_basic = true,
+                                       .reduces_less = true,
+                                       .keeps_slots = true,
+                                       .chosen = BUFFERS_CHOSE_BOUND | BUFFERS_CHOSE_WHEN_FULL};
   c->has_job = c->format > OLDEST;
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
@@ -181,6 +189,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (c->has_groups)
     record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   l->how.legacy = legacy_of(c);
+  c->has_readings = c->stage.has_readings != 0;
   c->resumed_memory = c->stage.c_memory;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
@@ -456,7 +465,8 @@ static void report_distrust(const struct checkpoint *c) {
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
                            (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u) |
-                           (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u);
+                           (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u) |
+                           (c->has_readings ? 0u : IR_REVISION_5);
   const bool is_lost = c_memory_is_lost((enum c_memory)c->resumed_memory, l->ts);
   const char *feature = loaded_revisions(l) & lacking           ? "its rules of Promela"
                         : c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l)

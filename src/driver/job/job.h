@@ -122,6 +122,7 @@ struct job {
   const struct rerun *rerun;
   struct progress_client client;
   bool writes_trail;
+  bool tests_guesses;     /* of weak memory, so an error will not count as a violation */
   bool ends_at_overflow;  /* since another job will follow (driver/buffers.h) */
   FILE *answers;          /* where queries are answered during the searches; or NULL */
   double began, deadline; /* deadline 0: there is none */
@@ -164,7 +165,7 @@ struct job {
   bool client_stops;
   /* A property is violated under --fail-fast, or `ends_at_overflow` has taken effect. */
   bool has_failed_fast;
-  bool has_overflowed; /* a search has met a full buffer of weak memory */
+  bool has_overflowed; /* a search has met a full buffer, or an error with merged values */
   bool has_news;       /* a violation may not have been announced */
   bool has_suspended;  /* some search has been suspended */
   bool is_tied;        /* as in struct search_result */

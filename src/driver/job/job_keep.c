@@ -166,7 +166,8 @@ void job_write_witnesses(struct job *job) {
 
 void job_announce(struct job *job) {
   FILE *out = job->plan->o->messages;
-  const uint32_t left = job->has_failed_fast || !job->has_news ? 0 : job_count_open(job);
+  const uint32_t left =
+      job->has_failed_fast || job->tests_guesses || !job->has_news ? 0 : job_count_open(job);
   job->has_news &= left == 0;
   for (uint32_t i = 0; i < job->plan->n_tasks && left > 0; i++) {
     struct job_task *task = &job->task[i];

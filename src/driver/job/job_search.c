@@ -327,8 +327,12 @@ static void end_if_overdue(struct job *job) {
 static void note_overflow(struct job *job, const struct attempt *a) {
   const struct ts_shape *shape = a->system.ts->shape;
   const struct search_result *r = &a->result;
-  if (r->limit != SEARCH_STEP_LIMIT || r->limit_fault >= shape->n_faults ||
-      !shape->fault[r->limit_fault].is_overflow)
+  const struct ts_weak *weak = ts_notes(shape)->weak;
+  const bool is_full = r->limit == SEARCH_STEP_LIMIT && r->limit_fault < shape->n_faults &&
+                       shape->fault[r->limit_fault].is_overflow;
+  const bool may_be_spurious =
+      weak != NULL && weak->adds_runs && r->error.kind != SEARCH_NO_ERROR;
+  if (!is_full && !may_be_spurious)
     return;
   job->has_overflowed = true;
   job->has_failed_fast |= job->ends_at_overflow;

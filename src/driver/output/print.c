@@ -181,7 +181,6 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   print_verdict(l, outcome, out);
   vacuous_print(outcome, quiet ? "warning: " : "", !quiet && loaded_color(l->o, out),
                 quiet ? l->o->messages : out);
-  weak_memory_warn(outcome, "warning: ", quiet ? l->o->messages : out);
   if (quiet && outcome->n_claims > 1)
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
   if (quiet && !l->o->value[OPTION_NO_DEADLOCK].given)

@@ -37,8 +37,8 @@ struct buffers {
   struct weak_process *process;
   uint32_t bound;
   bool is_ordered;                     /* TSO */
-  const bool *empties; /* by edge: it commits the whole buffer */
-  bool has_committed; /* the edge that is being built */
+  const bool *empties;                 /* by edge: it commits the whole buffer */
+  bool has_committed;                  /* the edge that is being built */
   struct pending *at;                  /* by location */
   struct pending now, largest;         /* within the edge that is being built; anywhere */
   struct queues *queues;               /* by global */
@@ -533,7 +533,8 @@ static void follow_loads(struct buffers *b, struct weak_builder *e,
                          const struct weak_edge *original, const struct weak_loads *loads) {
   mark_loads(e, loads);
   for (const struct weak_load *l = loads->at; l != NULL && l < loads->at + loads->n; l++)
-    if (l->is_locked && weak_is_program_load(l) && (!l->is_inherited || l->edge->exchanged.n > 0))
+    if (l->is_locked && weak_is_program_load(l) &&
+        (!l->is_inherited || l->edge->exchanged.n > 0))
       commit_locked(b, e, original, l->source, l->condition);
 }
 

@@ -134,7 +134,8 @@ static struct claim restricted(struct arena *arena, const struct claim *c,
 /* Not 0 in the states at which a claim that sees commits stops; NULL if there are none. */
 static struct ir_expr *has_skipped(struct weak *w) {
   if (w->was_full != NULL && w->was_forced != NULL)
-    return weak_binary(w, IR_OR, weak_element(w, w->was_full, 0), weak_element(w, w->was_forced, 0));
+    return weak_binary(w, IR_OR, weak_element(w, w->was_full, 0),
+                       weak_element(w, w->was_forced, 0));
   if (w->was_full == NULL && w->was_forced == NULL)
     return NULL;
   return weak_element(w, w->was_full != NULL ? w->was_full : w->was_forced, 0);
@@ -147,8 +148,7 @@ static void add_atoms(struct weak *w, const struct claim *c, struct restriction 
   for (uint32_t i = 0; i < c->n_atoms; i++) {
     struct ir_property atom = m->atoms.at[c->first_atom + i];
     if (how.stops_at_skip)
-      atom.condition =
-          weak_and(w, weak_with(w, IR_EQ, has_skipped(w), 0), atom.condition);
+      atom.condition = weak_and(w, weak_with(w, IR_EQ, has_skipped(w), 0), atom.condition);
     *ARENA_PUSH(w->arena, &m->atoms) = atom;
   }
   for (uint32_t i = 0; i < how.n_conditions / 2; i++)

@@ -1,8 +1,8 @@
 /* claims.h - restricts the claims to the runs of the memory model.
  *
  * The rewritten model has two other kinds of run. In an unfair one, some store never arrives
- * (fairness.h). In the other, a fence, a locked step or a store to a full buffer commits earlier stores. That takes one step instead of
- * several, and so skips states of memory.
+ * (fairness.h). In the other, a fence, a locked step or a store to a full buffer commits
+ * earlier stores. That takes one step instead of several, and so skips states of memory.
  */
 #ifndef CAIRN_IR_WEAK_CLAIMS_H
 #define CAIRN_IR_WEAK_CLAIMS_H
@@ -16,8 +16,8 @@
 bool weak_claims_see_commits(const struct weak *);
 
 /* Restricts the claims with cycles to the runs that are fair by all elements of `phases`, and
- * those that see commits to the states in which weak.was_full and weak.was_forced are 0. Any variable may be
- * NULL. False after an error. */
+ * those that see commits to the states in which weak.was_full and weak.was_forced are 0. Any
+ * variable may be NULL. False after an error. */
 bool weak_restrict_claims(struct weak *, struct ir_variable *phases);
 
 #endif

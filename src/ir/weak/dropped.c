@@ -20,9 +20,10 @@ void weak_dropped_add(struct weak_builder *e, const struct weak_dropped *d,
   struct ir_expr *count = weak_at(w, d->count, index);
   struct ir_expr *is_absent = weak_with(w, IR_LE, count, d->capacity);
   for (uint32_t k = 0; k < d->capacity; k++)
-    is_absent = weak_and(w, is_absent,
-                         weak_binary(w, IR_OR, weak_with(w, IR_LE, count, k),
-                                     weak_binary(w, IR_NE, weak_at(w, d->value[k], index), value)));
+    is_absent =
+        weak_and(w, is_absent,
+                 weak_binary(w, IR_OR, weak_with(w, IR_LE, count, k),
+                             weak_binary(w, IR_NE, weak_at(w, d->value[k], index), value)));
   weak_update(e, is_new, is_absent);
   for (uint32_t k = d->capacity; k-- > 0;) {
     struct ir_expr *own = weak_at(w, d->value[k], index), *taken = value;

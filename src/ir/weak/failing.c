@@ -41,8 +41,9 @@ static bool may_fail(const struct ahead *a, uint32_t location, bool *is_seen) {
   for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
     if (e->edge.from != location || stores_locked(a->weak, e))
       continue;
-    if (e->edge.sequence != a->sequence ? is_else(&e->edge)
-                                        : !weak_is_held(p, &e->edge) || may_fail(a, e->edge.to, is_seen))
+    if (e->edge.sequence != a->sequence
+            ? is_else(&e->edge)
+            : !weak_is_held(p, &e->edge) || may_fail(a, e->edge.to, is_seen))
       return true;
   }
   return false;
@@ -55,7 +56,8 @@ static bool take_work(struct ahead *a) {
   return !a->is_unknown;
 }
 
-static struct ir_expr *truncated(struct weak *w, struct ir_expr *x, const struct ir_type *type) {
+static struct ir_expr *truncated(struct weak *w, struct ir_expr *x,
+                                 const struct ir_type *type) {
   if (type->bits >= 32)
     return x;
   const uint32_t sign = 1u << (type->bits - 1);
@@ -64,7 +66,8 @@ static struct ir_expr *truncated(struct weak *w, struct ir_expr *x, const struct
 }
 
 /* What `x` will be after the assignment. */
-static struct ir_expr *substitute(struct ahead *a, struct ir_expr *x, const struct ir_effect *f) {
+static struct ir_expr *substitute(struct ahead *a, struct ir_expr *x,
+                                  const struct ir_effect *f) {
   struct weak *w = a->weak;
   if (x == NULL || !take_work(a))
     return x;
@@ -77,14 +80,16 @@ static struct ir_expr *substitute(struct ahead *a, struct ir_expr *x, const stru
   if (!weak_is_reference(x) || x->variable != f->target->variable)
     return x;
   struct ir_expr *value = truncated(w, f->value, x->variable->type);
-  return x->kind == IR_VARIABLE ? value
-                                : weak_if(w, weak_binary(w, IR_EQ, x->a, f->target->a), value, x);
+  return x->kind == IR_VARIABLE
+             ? value
+             : weak_if(w, weak_binary(w, IR_EQ, x->a, f->target->a), value, x);
 }
 
 /* When the edge can be taken; NULL: always. */
 static struct ir_expr *enabling(struct ahead *a, const struct weak_edge *e) {
   const struct weak_process *p = a->process;
-  const bool comes_last = is_else(&e->edge) || (p->locations.at[e->edge.from].flags & IR_IN_DSTEP);
+  const bool comes_last =
+      is_else(&e->edge) || (p->locations.at[e->edge.from].flags & IR_IN_DSTEP);
   struct ir_expr *all = NULL;
   for (const struct weak_edge *o = p->edges.at; o < e && comes_last; o++) {
     if (o->edge.from != e->edge.from)
@@ -109,7 +114,8 @@ static struct ir_expr *stores_through(struct ahead *a, const struct weak_edge *e
   struct ir_expr *after = stores_from(a, e->edge.to, false);
   if (after == NULL)
     return NULL;
-  a->is_unknown |= e->is_fence || e->edge.operation != NULL || weak_has_fencing_effect(w, &e->edge);
+  a->is_unknown |=
+      e->is_fence || e->edge.operation != NULL || weak_has_fencing_effect(w, &e->edge);
   for (uint32_t k = e->edge.n_effects; k-- > 0;)
     if (e->edge.effect[k].kind == IR_ASSIGN)
       after = substitute(a, after, &e->edge.effect[k]);
@@ -122,7 +128,8 @@ static struct ir_expr *stores_from(struct ahead *a, uint32_t location, bool is_f
   const struct weak_process *p = a->process;
   struct ir_expr *any = NULL;
   bool may_skip = false;
-  if (!take_work(a) || !may_fail(a, location, ARENA_ARRAY(a->weak->arena, p->locations.n, bool)))
+  if (!take_work(a) ||
+      !may_fail(a, location, ARENA_ARRAY(a->weak->arena, p->locations.n, bool)))
     return weak_number(a->weak, 1);
   for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
     if (e->edge.from != location || e->edge.sequence != a->sequence)

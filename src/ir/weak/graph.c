@@ -146,7 +146,8 @@ const char *weak_statement(struct weak *w, const struct ir_edge *e) {
 
 static bool begins_with_word(const char *text, const char *word) {
   const size_t n = strlen(word);
-  return n > 0 && strncmp(text, word, n) == 0 && !isalnum((unsigned char)text[n]) && text[n] != '_';
+  return n > 0 && strncmp(text, word, n) == 0 && !isalnum((unsigned char)text[n]) &&
+         text[n] != '_';
 }
 
 /* The statements of a macro have the span of its call, which is the name alone or with

@@ -92,7 +92,8 @@ void weak_read_init(struct weak *w, struct weak_process *init) {
   for (uint32_t i = 0; i < init->edges.n; i++) {
     if (differs_in_thread(w, init, i, TS_READ_PLAIN))
       (void)weak_follows_guess(w, &init->edges.at[i].edge, TS_LOCK_INIT);
-    if (w->options->reading != TS_READ_USUAL && differs_in_thread(w, init, i, w->options->reading))
+    if (w->options->reading != TS_READ_USUAL &&
+        differs_in_thread(w, init, i, w->options->reading))
       init->is_direct = false;
   }
 }

@@ -126,8 +126,7 @@ struct ir_edge weak_read_conditions(struct weak_reader *r, const struct weak_pro
     first--;
   r->loads.n = 0;
   for (uint32_t k = first; k < i; k++)
-    read_expr(r, (struct weak_load){.edge = &all[k], .is_inherited = true},
-              all[k].edge.guard);
+    read_expr(r, (struct weak_load){.edge = &all[k], .is_inherited = true}, all[k].edge.guard);
   const struct weak_load context = {.edge = &all[i]};
   edge.guard = read_expr(r, context, edge.guard);
   edge.operation = read_operation(r, context, edge.operation);
@@ -148,7 +147,8 @@ static struct ir_effect read_effect(struct weak_reader *r, const struct ir_effec
   return effect;
 }
 
-struct ir_effect weak_read_effect(struct weak_reader *r, const struct weak_edge *e, uint32_t k) {
+struct ir_effect weak_read_effect(struct weak_reader *r, const struct weak_edge *e,
+                                  uint32_t k) {
   r->loads.n = 0;
   return read_effect(r, &e->edge.effect[k], e);
 }
@@ -177,8 +177,9 @@ bool weak_is_same(const struct ir_expr *a, const struct ir_expr *b) {
     return a->variable == b->variable && weak_is_same(a->a, b->a);
   if (a->kind == IR_CONST || a->kind == IR_CHECKED)
     return a->value == b->value && weak_is_same(a->a, b->a);
-  return a->kind == IR_SELF || (ir_is_operator(a->kind) && weak_is_same(a->a, b->a) &&
-                                weak_is_same(a->b, b->b) && weak_is_same(ir_third(a), ir_third(b)));
+  return a->kind == IR_SELF ||
+         (ir_is_operator(a->kind) && weak_is_same(a->a, b->a) && weak_is_same(a->b, b->b) &&
+          weak_is_same(ir_third(a), ir_third(b)));
 }
 
 bool weak_is_among(struct weak_references all, const struct ir_expr *x) {

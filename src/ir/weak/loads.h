@@ -14,7 +14,7 @@ struct weak_load {
   struct ir_expr *value;          /* what replaces it */
   struct ir_expr *condition;      /* under which it is evaluated, as after &&; NULL: always */
   const struct ir_effect *effect; /* the original that has it; NULL: a guard or a message */
-  const struct weak_edge *edge; /* that has it; NULL: it is plain */
+  const struct weak_edge *edge;   /* that has it; NULL: it is plain */
   bool is_locked;
   struct ir_expr *locked_if; /* the rewritten `stores_if` of a locked one, or NULL */
   bool is_inherited; /* from the guard of an earlier option, which an `else` tests too */

@@ -86,7 +86,8 @@ static void decide(struct weak *w, const struct weak_step *s) {
   for (uint32_t i = 0; i < s->edges.n; i++) {
     struct weak_edge *e = weak_step_edge(s, i);
     e->looks_locked = looks_locked(s);
-    e->is_surely_locked = s->is_stated || (e->edge.n_effects == 1 && weak_is_among(s->exchanged, e->edge.effect->target));
+    e->is_surely_locked = s->is_stated || (e->edge.n_effects == 1 &&
+                                           weak_is_among(s->exchanged, e->edge.effect->target));
   }
   if (s->is_stated) {
     weak_list_locked(w, s->shown, TS_LOCK_STATED);
@@ -146,7 +147,8 @@ bool weak_find_locks(struct weak *w) {
     decide(w, &all.at[i]);
     for (uint32_t k = 0; k < all.at[i].edges.n; k++) {
       struct weak_edge *e = weak_step_edge(&all.at[i], k);
-      e->is_channel_fence = e->edge.operation != NULL && is_channel_fence(w, &all.at[i], &e->edge);
+      e->is_channel_fence =
+          e->edge.operation != NULL && is_channel_fence(w, &all.at[i], &e->edge);
     }
   }
   return true;

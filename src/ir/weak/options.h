@@ -20,13 +20,13 @@ static inline bool weak_words_have(struct weak_words words, const char *word) {
 
 struct weak_options {
   enum ts_memory_model model;
-  uint32_t bound;       /* as in struct ts_weak; at least 1 */
+  uint32_t bound;                /* as in struct ts_weak; at least 1 */
   enum ts_full_buffer when_full; /* to stop is to raise a fault with `is_overflow` */
   enum ts_reading reading;
   struct weak_words role[TS_PRIVATE]; /* the variables that are given each other role */
   struct weak_words fence, no_fence;  /* names of places, or "all" */
-  struct weak_words locked; /* lines, inlines, "init" or "all" */
-  struct weak_words barrier; /* inlines and macros */
+  struct weak_words locked;           /* lines, inlines, "init" or "all" */
+  struct weak_words barrier;          /* inlines and macros */
 };
 
 #endif

@@ -26,7 +26,7 @@ struct weak_edge {
   struct weak_references exchanged; /* these are locked in any case */
   /* Under TS_RA: its loads of those are locked only if this holds (failing.c); NULL: always. */
   struct ir_expr *stores_if;
-  bool looks_locked; /* by the usual guess, whatever this reading does */
+  bool looks_locked;     /* by the usual guess, whatever this reading does */
   bool is_surely_locked; /* its stores, in every reading */
   bool is_fence, is_channel_fence;
   bool is_set_up;     /* of init, before another process can move: its stores are not delayed */
@@ -60,9 +60,9 @@ struct weak_global {
   enum ts_weak_role given; /* by an option; or TS_ROLES */
   uint32_t first_cell;
   uint32_t n_writers;
-  bool is_shared;         /* several processes use it, and init counts */
-  bool is_loaded; /* by a process other than init, and not only in its own update */
-  bool shares_elements;   /* some store has another index than _pid, or none */
+  bool is_shared;       /* several processes use it, and init counts */
+  bool is_loaded;       /* by a process other than init, and not only in its own update */
+  bool shares_elements; /* some store has another index than _pid, or none */
 };
 
 struct weak_cell {
@@ -76,7 +76,7 @@ struct weak {
   struct diag *diag;
   const struct weak_options *options;
   struct ts_weak *notes;
-  enum ts_reading reading; /* of weak_role(): the usual one until weak_number_cells() */
+  enum ts_reading reading;      /* of weak_role(): the usual one until weak_number_cells() */
   struct weak_process *process; /* by template */
   uint32_t n_globals;           /* of the original model */
   struct weak_global *global;   /* by ir_variable.position */
@@ -130,7 +130,8 @@ static inline uint32_t weak_global_of(const struct ir_expr *x) {
 }
 
 /* True if the edge stores to what is memory in this reading. */
-static inline bool weak_stores_in(const struct weak *w, const struct ir_edge *e, enum ts_reading reading) {
+static inline bool weak_stores_in(const struct weak *w, const struct ir_edge *e,
+                                  enum ts_reading reading) {
   for (uint32_t i = 0; i < e->n_effects; i++)
     if (weak_role_in(w, e->effect[i].target, reading) == TS_DELAYED)
       return true;

@@ -239,7 +239,8 @@ static bool switch_fences(struct weak *w, struct weak_words names, bool adds) {
     for (uint32_t k = 0; k < w->notes->places.n; k++) {
       struct ts_fence_place *place = &w->notes->places.at[k];
       if ((is_all || is_named(place, names.at[i])) &&
-          (place->kind != TS_WRITTEN_FENCE) == adds && (!place->is_doubted || weak_revised(w))) {
+          (place->kind != TS_WRITTEN_FENCE) == adds &&
+          (!place->is_doubted || weak_revised(w))) {
         place->is_fenced = adds;
         is_known = true;
       }

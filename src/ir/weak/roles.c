@@ -27,7 +27,7 @@ struct usage {
   bool is_asserted, is_updated;
   bool is_set_by_init, is_read_by_init;
   bool is_stored_by_init; /* after its set-up */
-  bool is_observed; /* by an invariant or a claim */
+  bool is_observed;       /* by an invariant or a claim */
 };
 
 /* What one template does with a global. */
@@ -241,8 +241,11 @@ static void assign_roles(const struct roles *r, uint32_t i) {
   if (is_given || role == TS_DELAYED || !(u.is_observed || (u.is_asserted && u.n_users > 1)))
     return;
   g->role[TS_READ_WEAK] = TS_DELAYED;
-  *ARENA_PUSH(w->arena, &w->notes->guesses) = (struct ts_guess){
-      .reading = TS_READ_WEAK, .position = ir_position(v->span), .text = v->name, .name = v->name};
+  *ARENA_PUSH(w->arena, &w->notes->guesses) =
+      (struct ts_guess){.reading = TS_READ_WEAK,
+                        .position = ir_position(v->span),
+                        .text = v->name,
+                        .name = v->name};
 }
 
 bool weak_assign_roles(struct weak *w) {

@@ -7,9 +7,9 @@
  * the two. The fences share one more view.
  *
  * All views are rows of one table: first those of the processes, then that of the fences,
- * those of each cell's values by age, and those of the channels if some operation is no fence. At the end of an event, whatever no process can
- * still load is erased, so that equivalent states are equal. Scratch variables are 0 whenever
- * no function here is using them.
+ * those of each cell's values by age, and those of the channels if some operation is no fence.
+ * At the end of an event, whatever no process can still load is erased, so that equivalent
+ * states are equal. Scratch variables are 0 whenever no function here is using them.
  */
 #include "ir/weak/claims.h"
 #include "ir/weak/dropped.h"
@@ -33,8 +33,8 @@ struct views {
   struct ir_variable *need;      /* by process and cell */
   struct ir_variable *depth;     /* by cell: the old values that some process may still load */
   struct ir_variable ***old;     /* by global, and then by age - 1 */
-  struct weak_dropped *dropped; /* by global; NULL unless old values are merged */
-  uint32_t first_channel; /* the row of channel 1; 0: channels have none */
+  struct weak_dropped *dropped;  /* by global; NULL unless old values are merged */
+  uint32_t first_channel;        /* the row of channel 1; 0: channels have none */
   struct ir_variable **previous; /* by global: scratch */
   struct ir_variable *cell, *row, *kept; /* scratch */
   uint8_t **needs;                       /* by template: enum need, by location and cell */
@@ -75,7 +75,10 @@ static uint8_t *find_loads(struct views *v, const struct weak_process *p) {
         continue;
       const struct ts_range cells = weak_cells(w, loads.at[k].source);
       for (uint32_t c = cells.first; c < cells.first + cells.n; c++)
-        need[c] = loads.at[k].is_locked && loads.at[k].locked_if == NULL && need[c] != NEEDS_VIEW ? NEEDS_NEWEST : NEEDS_VIEW;
+        need[c] =
+            loads.at[k].is_locked && loads.at[k].locked_if == NULL && need[c] != NEEDS_VIEW
+                ? NEEDS_NEWEST
+                : NEEDS_VIEW;
     }
   }
   return all;
@@ -303,8 +306,8 @@ static void acquire_ended(const struct views *v, struct weak_builder *e) {
             weak_with(w, IR_LE, weak_node(w, (struct ir_expr){.kind = IR_LIVE}), i));
 }
 
-/* Strong variables, and channels without views, are written with a fence, so their readers acquire that. A
- * timeout takes so long that every store arrives. */
+/* Strong variables, and channels without views, are written with a fence, so their readers
+ * acquire that. A timeout takes so long that every store arrives. */
 static void follow_load(const struct views *v, struct weak_builder *e,
                         const struct weak_load *load) {
   struct weak *w = v->weak;
@@ -320,10 +323,12 @@ static void follow_load(const struct views *v, struct weak_builder *e,
   if (role == TS_DELAYED && load->is_locked) {
     struct ir_expr *cell = cell_of(v, load->source);
     acquire(v, e, own_row(v), value_row(v, cell, 0),
-            weak_and(w, weak_and(w, load->condition, entry(v, v->age, own_row(v), cell)), load->locked_if));
+            weak_and(w, weak_and(w, load->condition, entry(v, v->age, own_row(v), cell)),
+                     load->locked_if));
   } else if (weak_is_channel_load(load) && v->first_channel != 0) {
     const struct ir_expr *x = load->source;
-    acquire(v, e, own_row(v), channel_row(v, x->kind == IR_POLL ? x->operation->channel : x->a), load->condition);
+    acquire(v, e, own_row(v), channel_row(v, x->kind == IR_POLL ? x->operation->channel : x->a),
+            load->condition);
   } else if (role == TS_STRONG || weak_is_channel_load(load)) {
     acquire(v, e, own_row(v), fence_row(v), load->condition);
   } else if (load->source->kind == IR_LIVE) {
@@ -364,7 +369,8 @@ static void make_room(const struct views *v, struct weak_builder *e, struct ir_e
 
 /* Makes all values of the cell older by one, and gives the newest the view of the process. An
  * age stays at the bound. After make_room(), no process loads the cell from such a view, and
- * acquiring it changes no view that is still loaded from. If values are merged, that age stands for all older ones. */
+ * acquiring it changes no view that is still loaded from. If values are merged, that age stands
+ * for all older ones. */
 static void append_view(const struct views *v, struct weak_builder *e, struct ir_expr *cell) {
   struct weak *w = v->weak;
   for (uint32_t age = v->bound; age-- > 1;)
@@ -400,12 +406,13 @@ static void append_store(const struct views *v, struct weak_builder *e,
                                 .reference = weak_at(w, of, index),
                                 .value = weak_at(w, of, index)});
   if (v->dropped == NULL)
-  make_room(v, e, cell, store.span);
+    make_room(v, e, cell, store.span);
   for (uint32_t i = v->bound; i-- > 0;)
     weak_assign(e, weak_at(w, old[i], index),
                 i == 0 ? scratch(v, previous) : weak_at(w, old[i - 1], index));
   if (v->dropped != NULL)
-    weak_dropped_add(e, &v->dropped[of->position], index, weak_at(w, old[v->bound - 1], index), scratch(v, v->kept));
+    weak_dropped_add(e, &v->dropped[of->position], index, weak_at(w, old[v->bound - 1], index),
+                     scratch(v, v->kept));
   append_view(v, e, cell);
   if (v->watch.phase != NULL)
     weak_watch_progress(e, &v->watch, cell);
@@ -466,7 +473,8 @@ static void erase_values(const struct views *v, struct weak_builder *e) {
   for (uint32_t c = 0; c < v->n_cells; c++) {
     const struct weak_cell *cell = &w->cells.at[c];
     if (v->dropped != NULL)
-      weak_dropped_keep_if(e, &v->dropped[cell->variable->position], cell->index, weak_with(w, IR_EQ, weak_element(w, v->depth, c), v->bound));
+      weak_dropped_keep_if(e, &v->dropped[cell->variable->position], cell->index,
+                           weak_with(w, IR_EQ, weak_element(w, v->depth, c), v->bound));
     for (uint32_t i = 0; i < v->bound; i++) {
       struct ir_expr *value = weak_element(w, v->old[cell->variable->position][i], cell->index);
       weak_update(e, value,
@@ -541,8 +549,7 @@ static void rewrite_edge(struct views *v, uint32_t i) {
   if (e.edge.operation != NULL && v->first_channel != 0)
     use_channel(v, &e);
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
-    const struct ir_effect effect =
-        weak_read_effect(&reader, original, k);
+    const struct ir_effect effect = weak_read_effect(&reader, original, k);
     follow_loads(v, &e, &reader.loads);
     if (effect.kind == IR_RUN)
       prepare_child(v, &e, effect.process);

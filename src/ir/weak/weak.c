@@ -206,7 +206,8 @@ static uint64_t hash_options(const struct weak *w, uint64_t hash) {
   for (enum ts_weak_role role = 0; role < TS_PRIVATE; role++)
     hash = hash_words(o->role[role], hash);
   hash = hash_words(o->no_fence, hash_words(o->fence, hash));
-  if (o->locked.n + o->barrier.n > 0 || o->reading != TS_READ_USUAL) /* older files lack these */
+  if (o->locked.n + o->barrier.n > 0 ||
+      o->reading != TS_READ_USUAL) /* older files lack these */
     hash = hash_words(o->barrier, hash_words(o->locked, hash + o->reading));
   return XXH3_64bits_withSeed(numbers, sizeof numbers, hash);
 }
@@ -227,9 +228,9 @@ static bool rewrite(struct weak *w) {
   for (uint32_t i = 0; i < w->model->n_processes; i++)
     if (!check_remote_variables(w, &w->process[i]))
       return false;
-  if (!check_features(w) || !check_claims(w) || !weak_mark_barriers(w) || !weak_assign_roles(w) ||
-      !check_priorities(w) || !weak_find_locks(w) || !weak_place_fences(w) ||
-      !weak_number_cells(w) || !check_exclusive_uses(w))
+  if (!check_features(w) || !check_claims(w) || !weak_mark_barriers(w) ||
+      !weak_assign_roles(w) || !check_priorities(w) || !weak_find_locks(w) ||
+      !weak_place_fences(w) || !weak_number_cells(w) || !check_exclusive_uses(w))
     return false;
   for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++) {
     if (p->is_direct || p->process->max_instances == 0)

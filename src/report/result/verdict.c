@@ -70,6 +70,10 @@ static bool lacks_runs(const struct outcome *run) {
   return outcome_weak_memory(run) != NULL && outcome_weak_memory(run)->lacks_runs;
 }
 
+static bool adds_runs(const struct outcome *run) {
+  return outcome_weak_memory(run) != NULL && outcome_weak_memory(run)->adds_runs;
+}
+
 enum search_verdict outcome_gate(const struct outcome *run) {
   const struct search_result *r = run->result;
   const bool is_stuck =
@@ -101,6 +105,9 @@ void outcome_judge(struct outcome *run) {
   }
   if (run->reason == NULL && outcome_has_witness(run) && ts_has_unchecked_start(run->shape))
     run->reason = "the goal was reached, but Spin's initial state may differ";
+  if (run->reason == NULL && adds_runs(run) && run->result->error.kind != SEARCH_NO_ERROR)
+    run->reason =
+        "a run was found only with merged old values, so it may not exist: raise --buffer";
   const enum search_verdict verdict = outcome_gate(run);
   run->is_bounded = lacks_runs(run) && run->reason == NULL &&
                     run->result->verdict == SEARCH_VERIFIED &&
@@ -525,10 +532,15 @@ static void print_memory_model(const struct outcome *run, FILE *out) {
   const bool is_proof = run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run);
   fprintf(out, "%c under %s", run->verdict == OUTCOME_VIOLATED ? ',' : ';',
           ts_memory_model_name(weak->model));
-  if (is_proof)
-    fputs(weak->model == TS_RA ? " for every access, so no proof for plain accesses on Arm"
-                               : ", so no proof for Arm",
-          out);
+  if (weak->reading != TS_READ_USUAL && run->guess_option == NULL)
+    fprintf(out, " in the %s reading", ts_reading_name(weak->reading));
+  if (!is_proof)
+    return;
+  fputs(weak->model == TS_RA ? " for every access, so no proof for C11 or Arm"
+                             : ", so no proof for Arm",
+        out);
+  if (weak->model == TS_RA && weak->role[TS_STRONG].n > 0)
+    fputs("; --strong orders more than seq_cst", out);
 }
 
 void outcome_print_sentence(const struct outcome *run, FILE *out) {

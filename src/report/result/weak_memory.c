@@ -14,9 +14,9 @@ static const struct {
                 "Arm also reorders stores with stores, and loads with loads"},
     [TS_PSO] = {"pso", "a load or a store may overtake earlier stores",
                 "Arm also reorders loads with later loads and stores"},
-    [TS_RA] =
-        {"ra", "every store is a release, and every load an acquire",
-         "relaxed accesses, and stores that overtake others to their variable, are left out"},
+    [TS_RA] = {"ra", "every store is a release, and every load an acquire",
+               "C11 allows more: relaxed accesses, and stores that overtake others to their "
+               "variable (2+2W)"},
 };
 
 static const char *const role_name[TS_ROLES] = {[TS_DELAYED] = "delayed",
@@ -27,20 +27,77 @@ static const char *const role_name[TS_ROLES] = {[TS_DELAYED] = "delayed",
 static const struct {
   const char *name; /* in JSON */
   const char *remark;
-  const char *remedy; /* if it is a guess */
+  const char *guess; /* what is guessed of the statement, or NULL */
 } locks[] = {
-    [TS_LOCK_EXCHANGE] = {"exchange", "in an atomic sequence that tests it", NULL},
-    [TS_LOCK_SEQUENCE] =
-        {"sequence", "guessed: in an atomic sequence that reads shared data",
-         "name bookkeeping with --ghost, and take plain accesses out of 'atomic'"},
-    [TS_LOCK_UPDATE] =
-        {"update", "guessed: others store it too",
-         "name bookkeeping with --ghost, and split a plain update into a load and a store"},
-    [TS_LOCK_FENCE] = {"fence", "guessed: a fence follows it in its atomic sequence",
-                       "if it is a plain store, put the fence after the atomic sequence"},
-    [TS_LOCK_INIT] = {"init", "guessed: init acts directly on memory",
-                      "if init is a thread of the program, make it a proctype"},
+    [TS_LOCK_EXCHANGE] = {"exchange", "in an atomic sequence that loads it first", NULL},
+    [TS_LOCK_STATED] = {"stated", "by --locked", NULL},
+    [TS_LOCK_SEQUENCE] = {"sequence", "in an atomic sequence that reads shared data",
+                          "is part of a locked instruction"},
+    [TS_LOCK_UPDATE] = {"update", "others store it too", "is a locked instruction"},
+    [TS_LOCK_FENCE] = {"fence", "a fence follows it in its atomic sequence",
+                       "is one instruction with the fence after it"},
+    [TS_LOCK_INIT] = {"init", "init acts directly on memory",
+                      "acts directly on memory, since init is no thread"},
+    [TS_LOCK_CHANNEL] = {"channel", "", "is a fence"},
 };
+
+/* ---- guesses ---- */
+
+static const char *const stating_option[TS_READINGS] = {
+    [TS_READ_PLAIN] = "--locked", [TS_READ_WEAK] = "--ghost"};
+
+static bool is_repeated(const struct ts_weak *weak, const struct ts_guess *guess) {
+  for (const struct ts_guess *g = weak->guesses.at; g < guess; g++)
+    if (g->reading == guess->reading && strcmp(g->name, guess->name) == 0)
+      return true;
+  return false;
+}
+
+static void print_stating_options(const struct ts_weak *weak, FILE *out) {
+  const char *gap = "";
+  for (enum ts_reading reading = TS_READ_PLAIN; reading < TS_READINGS; reading++)
+    for (uint32_t i = 0, n = 0; i < weak->guesses.n; i++) {
+      const struct ts_guess *g = &weak->guesses.at[i];
+      if (g->reading != reading || is_repeated(weak, g))
+        continue;
+      if (n++ == 0)
+        fprintf(out, "%s%s %s", gap, stating_option[reading], g->name);
+      else
+        fprintf(out, ",%s", g->name);
+      gap = " ";
+    }
+}
+
+const char *weak_memory_stating_options(const struct ts_weak *weak, struct arena *arena) {
+  size_t size = sizeof "--locked  --ghost ";
+  for (uint32_t i = 0; i < weak->guesses.n; i++)
+    size += strlen(weak->guesses.at[i].name) + 1;
+  char *text = arena_alloc(arena, size);
+  FILE *out = fmemopen(text, size, "w");
+  if (out == NULL)
+    return "--locked and --ghost";
+  print_stating_options(weak, out);
+  fclose(out);
+  return text;
+}
+
+void weak_memory_blame(struct outcome *run, const struct ts_guess *guess, struct arena *arena) {
+  char error[600] = "the goal is reached";
+  if (!outcome_has_witness(run))
+    outcome_error_text(run, error, sizeof error);
+  if (guess == NULL) {
+    run->guess_option = weak_memory_stating_options(outcome_weak_memory(run), arena);
+    run->reason = arena_printf(arena, "%s, unless the guesses are right, which %s would state",
+                               error, run->guess_option);
+    return;
+  }
+  run->guess_option = arena_printf(arena, "%s %s", stating_option[guess->reading], guess->name);
+  run->reason = arena_printf(arena, "%s, unless '%s' (%s:%u) %s; %s would state that guess",
+                             error, guess->text, guess->position.file, guess->position.line,
+                             guess->reading == TS_READ_WEAK ? "is only bookkeeping"
+                                                            : locks[guess->reason].guess,
+                             run->guess_option);
+}
 
 /* ---- text ---- */
 
@@ -65,7 +122,7 @@ static void print_locked(const struct ts_weak *weak, uint32_t i, FILE *out) {
     file = all[k].position.file;
     fprintf(out, "%u", all[k].position.line);
   }
-  fprintf(out, "), %s\n", locks[all[i].reason].remark);
+  fprintf(out, "), %s%s\n", all[i].is_guess ? "guessed: " : "", locks[all[i].reason].remark);
 }
 
 static void print_fences(const struct ts_weak *weak, FILE *out) {
@@ -106,47 +163,17 @@ void weak_memory_print(const struct ts_weak *weak, FILE *out) {
   for (uint32_t i = 0; i < weak->locked.n; i++)
     print_locked(weak, i, out);
   print_fences(weak, out);
+  if (weak->guesses.n > 0) {
+    fputs("guesses     ", out);
+    print_stating_options(weak, out);
+    fputs(" would state them\n", out);
+  }
 }
 
 void weak_memory_print_plain(const struct outcome *run, FILE *out) {
   if (run->plain.sentence != NULL)
     fprintf(out, "without it  %s: %s\n", outcome_verdict_name(run->plain.verdict),
             run->plain.sentence);
-}
-
-static bool finds_no_error(const struct outcome *run) {
-  bool passes = (run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run)) ||
-                run->is_bounded || outcome_is_unreachable(run);
-  for (uint32_t i = 0; i < run->n_claims; i++)
-    passes |=
-        run->claim[i].verdict == OUTCOME_VERIFIED && run->claim[i].witness_command == NULL;
-  return passes;
-}
-
-/* The number of guessed steps on which a result without an error may rest, and the first of
- * them. */
-static uint32_t count_guesses(const struct outcome *run, const struct ts_locked_step **first) {
-  const struct ts_weak *weak = outcome_weak_memory(run);
-  uint32_t n = 0;
-  for (uint32_t i = 0; weak != NULL && finds_no_error(run) && i < weak->locked.n; i++)
-    if (ts_lock_is_guess(&weak->locked.at[i])) {
-      if (n == 0)
-        *first = &weak->locked.at[i];
-      n++;
-    }
-  return n;
-}
-
-void weak_memory_warn(const struct outcome *run, const char *prefix, FILE *out) {
-  const struct ts_locked_step *first = NULL;
-  const uint32_t n = count_guesses(run, &first);
-  if (first == NULL)
-    return;
-  fprintf(out, "%sthe result may rest on '%s' (%s:%u)", prefix, first->text,
-          first->position.file, first->position.line);
-  if (n > 1)
-    fprintf(out, " and %u more step%s", n - 1, number_plural(n - 1));
-  fprintf(out, ", only guessed to be locked; %s\n", locks[first->reason].remedy);
 }
 
 /* ---- JSON ---- */
@@ -171,15 +198,22 @@ static void write_locked(const struct ts_weak *weak, struct json *json) {
     json_put_string(json, "statement", step->text);
     steps_write_position(json, &step->position);
     json_put_string(json, "reason", locks[step->reason].name);
-    json_put_bool(json, "guessed", ts_lock_is_guess(step));
+    json_put_bool(json, "guessed", step->is_guess);
     json_close_object(json);
   }
   json_close_array(json);
 }
 
+static void write_guess(const struct outcome *run, struct json *json) {
+  const char *option = run->guess_option;
+  for (uint32_t i = 0; i < run->n_claims && option == NULL; i++)
+    option = run->claim[i].guess_option;
+  json_put_bool(json, "rests_on_guess", option != NULL);
+  json_put_string(json, "guess_option", option);
+}
+
 void weak_memory_write(const struct outcome *run, struct json *json) {
   const struct ts_weak *weak = outcome_weak_memory(run);
-  const struct ts_locked_step *guess = NULL;
   if (weak == NULL) {
     json_put_null(json, "memory_model");
     return;
@@ -195,7 +229,8 @@ void weak_memory_write(const struct outcome *run, struct json *json) {
     json_close_array(json);
   }
   write_locked(weak, json);
-  json_put_bool(json, "rests_on_guess", count_guesses(run, &guess) > 0);
+  json_put_string(json, "reading", ts_reading_name(weak->reading));
+  write_guess(run, json);
   json_open_array(json, "places", false);
   for (uint32_t i = 0; i < weak->places.n; i++)
     weak_memory_write_place(&weak->places.at[i], json);

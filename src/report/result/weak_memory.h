@@ -11,8 +11,11 @@
 void weak_memory_print(const struct ts_weak *, FILE *);
 /* Prints the result of the check without weak memory, if there was one. */
 void weak_memory_print_plain(const struct outcome *, FILE *);
-/* Warns if a result without an error may rest on a step that was only guessed to be locked. */
-void weak_memory_warn(const struct outcome *, const char *prefix, FILE *);
+/* The options that would state all guesses. */
+const char *weak_memory_stating_options(const struct ts_weak *, struct arena *);
+/* Sets `reason` and `guess_option` of an error that only a later reading has. The guess is NULL
+ * if it is unknown. */
+void weak_memory_blame(struct outcome *, const struct ts_guess *, struct arena *);
 
 /* Writes the object "memory_model", or null. */
 void weak_memory_write(const struct outcome *, struct json *);

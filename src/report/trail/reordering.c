@@ -7,6 +7,8 @@
 
 #include "report/trail/details.h"
 
+#include <string.h>
+
 /* A store can be pending only among this many latest ones, as far as this analysis goes. That
  * bounds its time for each step. */
 enum { WINDOW = 256 };
@@ -24,7 +26,7 @@ struct delayed_store {
   struct statement_run last_missed; /* the last load that got an older value */
 };
 
-/* A process has passed the place of a fence. */
+/* A process has passed the place of a fence, or the line of a guess. */
 struct passage {
   uint32_t place, pid, time;
   uint32_t next;     /* the time of the process's next statement, or TS_NONE */
@@ -46,7 +48,7 @@ struct follower {
   struct {
     struct passage *at;
     uint32_t n, capacity;
-  } passages;
+  } passages, guessed;
 };
 
 static uint32_t pid_of(struct statement_run run) {
@@ -95,6 +97,19 @@ static void note_mark(struct follower *f, const struct ts_mark *mark,
     oldest->committed = run.time;
 }
 
+static void note_guesses(struct follower *f, struct statement_run run) {
+  const struct ts_position at = run.mover->position;
+  for (uint32_t i = 0; f->weak->reading == TS_READ_PLAIN && i < f->weak->guesses.n; i++) {
+    const struct ts_guess *g = &f->weak->guesses.at[i];
+    if (g->reading == TS_READ_PLAIN && g->position.line == at.line &&
+        strcmp(g->position.file, at.file) == 0) {
+      *ARENA_PUSH(f->arena, &f->guessed) =
+          (struct passage){i, pid_of(run), run.time, TS_NONE, f->stores.n};
+      return;
+    }
+  }
+}
+
 /* A statement that commits a store does not overtake it, so the marks come first. */
 static void note_event(struct follower *f, uint32_t time) {
   const struct details *d = f->details;
@@ -106,8 +121,10 @@ static void note_event(struct follower *f, uint32_t time) {
     const struct statement_run run = {action->mover, time};
     for (; mark < d->n_marks && d->mark[mark].step <= i; mark++)
       note_mark(f, &d->mark[mark], run);
-    if (!run.mover->is_arrival && run.mover->role != TS_IMPLICIT && *run.mover->text != '\0')
+    if (!run.mover->is_arrival && run.mover->role != TS_IMPLICIT && *run.mover->text != '\0') {
       note_statement(f, run);
+      note_guesses(f, run);
+    }
     if (run.mover->fence_place != 0)
       *ARENA_PUSH(f->arena, &f->passages) =
           (struct passage){run.mover->fence_place - 1, pid_of(run), time, TS_NONE, f->stores.n};
@@ -227,6 +244,58 @@ static const uint8_t *rate_places(const struct follower *f) {
   return all;
 }
 
+/* ---- the guess ---- */
+
+struct suspect {
+  const struct ts_guess *guess;
+  uint32_t weight;
+};
+
+static void suspect(struct suspect *best, const struct ts_guess *guess, uint32_t weight) {
+  if (best->guess == NULL || weight > best->weight)
+    *best = (struct suspect){guess, weight};
+}
+
+/* A locked step would have committed the stores of its process, and above all its own. */
+static const struct ts_guess *blame_step(const struct follower *f) {
+  struct suspect best = {0};
+  for (uint32_t i = 0; i < f->guessed.n; i++) {
+    const struct passage *p = &f->guessed.at[i];
+    const struct ts_guess *guess = &f->weak->guesses.at[p->place];
+    suspect(&best, guess, 0);
+    for (uint32_t k = window_start(p->n_stores); k < p->n_stores; k++) {
+      const struct delayed_store *s = &f->stores.at[k];
+      if (pid_of(s->at) == p->pid && s->committed > p->time)
+        suspect(&best, guess, 2 * interest_of(s) + (s->at.time == p->time ? 2 : 1));
+    }
+  }
+  return best.guess;
+}
+
+/* True if the names differ only in the indices of the first. */
+static bool is_cell_of(const char *cell, const char *variable) {
+  for (;; cell++, variable++) {
+    if (*cell == '[')
+      cell += strspn(cell, "[]0123456789");
+    if (*cell != *variable || *cell == '\0')
+      return *cell == *variable;
+  }
+}
+
+static const struct ts_guess *blame_variable(const struct follower *f) {
+  struct suspect best = {0};
+  for (uint32_t k = 0; k < f->stores.n; k++) {
+    const struct delayed_store *s = &f->stores.at[k];
+    for (uint32_t i = 0; i < f->weak->guesses.n; i++) {
+      const struct ts_guess *g = &f->weak->guesses.at[i];
+      if (g->reading == TS_READ_WEAK &&
+          is_cell_of(details_cell_name(f->ts->shape, s->slot).at, g->name))
+        suspect(&best, g, interest_of(s));
+    }
+  }
+  return best.guess;
+}
+
 /* Also called when the arena closes, in case that it has jumped to its guard. */
 static void close_follower(void *follower) {
   struct follower *f = follower;
@@ -251,5 +320,7 @@ struct reordering reordering_find(const struct ts *ts, const struct search_trail
   close_follower(f);
   if (!is_whole)
     return (struct reordering){0};
-  return (struct reordering){describe(f), rate_places(f)};
+  return (struct reordering){describe(f), rate_places(f),
+                             f->weak->reading == TS_READ_WEAK ? blame_variable(f)
+                                                              : blame_step(f)};
 }

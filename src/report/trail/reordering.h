@@ -4,6 +4,7 @@
 #define CAIRN_REPORT_TRAIL_REORDERING_H
 
 #include "search/search.h"
+#include "ts/weak.h"
 
 #include "base/arena.h"
 
@@ -21,6 +22,8 @@ struct reordering {
   /* Names the store that had not arrived, and the step that came too early; or NULL. */
   const char *sentence;
   const uint8_t *rating; /* enum reordering_rating, by place of a fence; or NULL */
+  /* Of the guesses that this reading is the first to doubt, the likeliest cause; or NULL. */
+  const struct ts_guess *guess;
 };
 
 /* Replays the trail. The result lives in the arena, and is empty under sequential consistency.

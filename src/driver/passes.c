@@ -1,0 +1,207 @@
+/* passes.c - runs the drivers of one check. Under weak memory, each reading has passes until
+ * one decides (buffers.h), and readings.c combines the readings. */
+#include "driver/state.h"
+
+#include "base/clock.h"
+
+/* The check without weak memory may take this long, or as long as the one with it did. */
+static const double PLAIN_SECONDS = 10;
+
+/* Opens the driver of a pass (buffers.h), after an earlier one or NULL. */
+static struct driver *open_pass(struct driver_request request, struct buffers_pass pass,
+                                const struct driver *earlier) {
+  struct buffers_options *options = buffers_options_open(
+      request.options, pass, earlier == NULL ? NULL : earlier->loaded.arena);
+  if (options == NULL)
+    return NULL;
+  const bool has_next =
+      pass.bound != 0 && buffers_next(request.options, pass, false).bound != 0;
+  const unsigned chosen = buffers_chosen(request.options, pass);
+  request.options = buffers_options_get(options);
+  request.writes_trail &= pass.omits_trails == 0;
+  struct driver *d = driver_open(&request, earlier == NULL ? clock_now() : earlier->job.began);
+  if (d == NULL) {
+    buffers_options_close(options);
+    return NULL;
+  }
+  d->pass_options = options;
+  d->checkpoint.stage.chosen = chosen;
+  d->job.ends_at_overflow =
+      has_next ||
+      (earlier != NULL && earlier->plan.o->value[OPTION_READING].number == pass.reading);
+  if (earlier != NULL)
+    d->discarded.file = open_memstream(&d->discarded.text, &d->discarded.size);
+  return d;
+}
+
+/* How much a pass has to say, least first. Of equals, the later one is reported. */
+enum pass_rank { PASS_WITHOUT_RESULT, PASS_CUT_SHORT, PASS_WITHIN_BOUND, PASS_DECISIVE };
+
+static enum pass_rank rank_of_pass(const struct driver *d) {
+  if (d->outcome->verdict == OUTCOME_VERIFIED || d->outcome->verdict == OUTCOME_VIOLATED)
+    return PASS_DECISIVE;
+  if (d->result.passes_within_bound)
+    return PASS_WITHIN_BOUND;
+  if (d->outcome->result == NULL || d->job.has_overflowed)
+    return PASS_WITHOUT_RESULT;
+  return PASS_CUT_SHORT;
+}
+
+static struct buffers_pass choose_next_pass(const struct options *o, const struct driver *d,
+                                            struct buffers_pass pass) {
+  const bool is_over = d->job.client_stops || clock_stop_requested() ||
+                       (d->job.deadline > 0 && clock_now() >= d->job.deadline);
+  if (is_over || d->outcome->verdict == OUTCOME_VERIFIED ||
+      !(d->job.has_overflowed || d->result.passes_within_bound))
+    return (struct buffers_pass){0};
+  return buffers_next(o, pass, d->outcome->verdict == OUTCOME_VIOLATED);
+}
+
+struct passes {
+  struct driver_request request; /* without the options that the passes choose */
+  struct driver *resumed;        /* stays open, since those options are in its arena; or NULL */
+};
+
+static void discard(const struct passes *p, struct driver *d) {
+  if (d != p->resumed)
+    driver_close(d);
+}
+
+static struct driver *run_pass(const struct passes *p, struct buffers_pass pass,
+                               const struct driver *earlier) {
+  struct driver *d = open_pass(p->request, pass, earlier);
+  if (d != NULL && earlier != NULL && d->plan.ranks != NULL && !driver_is_follower(d))
+    cluster_broadcast(d->plan.ranks,
+                      &(struct cluster_command){.verb = CLUSTER_PASS, .pass = pass});
+  return driver_drive(d);
+}
+
+static struct buffers_pass pass_after(const struct passes *p, const struct driver *d,
+                                      struct buffers_pass pass) {
+  return driver_is_follower(d) ? d->next_pass : choose_next_pass(p->request.options, d, pass);
+}
+
+/* Runs the passes that follow that of `best`, and returns the driver of the one to report.
+ * Ranks other than 0 serve all readings here. */
+static struct driver *finish_reading(const struct passes *p, struct driver *best,
+                                     struct buffers_pass pass) {
+  if (best == NULL)
+    return NULL;
+  for (pass = pass_after(p, best, pass); pass.bound != 0;) {
+    struct driver *d = run_pass(p, pass, best);
+    if (d == NULL)
+      break;
+    pass = pass_after(p, d, pass);
+    const bool is_better = rank_of_pass(d) >= rank_of_pass(best);
+    if (!is_better)
+      driver_print_resume(d);
+    discard(p, is_better ? best : d);
+    best = is_better ? d : best;
+  }
+  if (best->job.tests_guesses && readings_has_run(best))
+    readings_blame_guesses(best);
+  return best;
+}
+
+/* A checkpoint of a later reading stands for a proof in all earlier ones. */
+static struct driver *test_guesses(const struct passes *p, struct driver *d,
+                                   enum ts_reading reading) {
+  while (readings_have_work(d)) {
+    reading = ts_next_reading(d->loaded.model->weak, reading);
+    if (reading == TS_READINGS)
+      break;
+    struct buffers_pass pass = buffers_first(p->request.options);
+    pass.reading = reading;
+    pass.omits_trails = readings_has_run(d);
+    pass.omits_checkpoints = readings_has_run(d) || d->outcome->verdict != OUTCOME_VERIFIED;
+    struct driver *tested = finish_reading(p, run_pass(p, pass, d), pass);
+    struct driver *reported = readings_combine(d, tested);
+    discard(p, reported == d ? tested : d);
+    d = reported;
+  }
+  return d;
+}
+
+struct driver *passes_check_aside(const struct options *o, const struct driver *earlier,
+                                  double deadline) {
+  const struct driver_request request = {.options = o,
+                                         .mode.skips_cycles = earlier->plan.mode.skips_cycles,
+                                         .mode.skips_shortening = true,
+                                         .mode.max_cores = earlier->plan.mode.max_cores,
+                                         .mode.is_short_of_cores =
+                                             earlier->plan.mode.is_short_of_cores};
+  struct driver *d = open_pass(request, (struct buffers_pass){0}, earlier);
+  if (d == NULL || d->discarded.file == NULL) {
+    driver_close(d);
+    return NULL;
+  }
+  if (d->job.deadline == 0 || (deadline > 0 && deadline < d->job.deadline))
+    d->job.deadline = deadline;
+  buffers_options_get(d->pass_options)->messages = d->discarded.file;
+  d->keeps_formula_numbers = (earlier->loaded.how.legacy.unrevised & IR_REVISION_1) != 0;
+  return driver_drive(d);
+}
+
+/* Finds out whether the model fails without weak memory too. */
+static void check_plainly(const struct driver_request *request, struct driver *weak) {
+  const double now = clock_now(), spent = now - weak->job.began;
+  struct driver *d = passes_check_aside(request->options, weak,
+                                        now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS));
+  size_t size = 0;
+  if (d == NULL)
+    return;
+  FILE *out = open_memstream(&weak->plain_sentence, &size);
+  if (out != NULL) {
+    outcome_print_sentence(d->outcome, out);
+    fclose(out);
+    weak->outcome->plain = (struct outcome_plain){weak->plain_sentence, d->outcome->verdict};
+  }
+  driver_close(d);
+}
+
+/* Runs all that follows the first pass, and returns the driver to report. */
+static struct driver *finish_check(const struct passes *p, struct driver *first) {
+  const struct buffers_pass pass = buffers_pass_of(first->plan.o);
+  struct driver *d = finish_reading(p, first, pass);
+  if (p->request.options->value[OPTION_READING].number == TS_READ_USUAL)
+    d = test_guesses(p, d, (enum ts_reading)pass.reading);
+  if (d != p->resumed)
+    d->resumed = p->resumed;
+  if (d->summary.shown == NULL || d->outcome->result == NULL)
+    return d;
+  driver_print_messages(d);
+  if (d != p->resumed)
+    d->outcome->totals.seconds = clock_now() - d->job.began;
+  if (d->outcome->verdict == OUTCOME_VIOLATED && !p->request.mode.skips_plain_check &&
+      p->resumed == NULL)
+    check_plainly(&p->request, d);
+  return d;
+}
+
+/* A checkpoint holds the options of its pass, so only the load tells whether others follow. */
+static struct driver *resume(struct passes *p) {
+  p->resumed = driver_drive(driver_open(&p->request, clock_now()));
+  if (p->resumed == NULL || !options_have_weak_memory(p->resumed->plan.o))
+    return p->resumed;
+  struct buffers_options *typed = buffers_options_restore(
+      p->resumed->plan.o, (unsigned)p->resumed->checkpoint.stage.chosen);
+  if (typed == NULL) {
+    driver_close(p->resumed);
+    return NULL;
+  }
+  p->request.options = buffers_options_get(typed);
+  struct driver *d = finish_check(p, p->resumed);
+  buffers_options_close(typed);
+  return d;
+}
+
+struct driver *driver_run(const struct driver_request *request) {
+  const struct options *o = request->options;
+  struct passes p = {.request = *request};
+  if (o->value[OPTION_RESUME].given)
+    return resume(&p);
+  if (!options_have_weak_memory(o) || o->problem[0] != '\0')
+    return driver_drive(driver_open(request, clock_now()));
+  struct driver *first = run_pass(&p, buffers_first(o), NULL);
+  return first == NULL ? NULL : finish_check(&p, first);
+}

@@ -1,0 +1,80 @@
+/* state.h - what driver.c, passes.c and readings.c share. A check has one driver, or under weak
+ * memory one for each pass (buffers.h). */
+#ifndef CAIRN_DRIVER_STATE_H
+#define CAIRN_DRIVER_STATE_H
+
+#include "driver/buffers.h"
+#include "driver/cluster/cluster.h"
+#include "driver/driver.h"
+#include "driver/schedule/cpu.h"
+#include "driver/summary.h"
+
+#include "report/trail/why.h"
+
+struct driver {
+  struct loaded loaded;
+  struct checkpoint checkpoint;
+  struct plan plan;
+  struct job job;
+  /* picks the search to report (`shown`), and has an answer per property */
+  struct summary summary;
+  struct outcome *outcome; /* the job's blank outcome, or that of the reported search */
+  /* the trail's file name, and the commands that replay or resume */
+  struct rerun rerun;
+  struct why why;
+  struct outcome_cpu cpu;
+  struct driver_result result;
+  jmp_buf out_of_memory; /* the outermost handler for an arena that runs out of memory */
+  struct progress_client client; /* the request's own */
+  enum option displaces_plan;    /* until a note has said so; then OPTIONS */
+  bool has_run;
+  bool keeps_formula_numbers; /* as in struct legacy */
+  const char *no_ranks;
+  struct cluster_identity identity;
+  /* Under weak memory: */
+  struct buffers_options *pass_options; /* of this pass, or NULL */
+  struct {
+    FILE *file; /* NULL in the first pass */
+    char *text;
+    size_t size;
+  } discarded;                   /* messages */
+  struct buffers_pass next_pass; /* that rank 0 has asked for */
+  struct driver *resumed;        /* an earlier pass, whose arena holds the options; or NULL */
+  char *plain_sentence;          /* from malloc() */
+};
+
+static inline bool driver_is_follower(const struct driver *d) {
+  return d->plan.ranks != NULL && d->plan.ranks->me > 0;
+}
+
+/* driver.c */
+
+/* `began` is the start of the whole check. NULL if memory ran out. */
+struct driver *driver_open(const struct driver_request *, double began);
+/* Loads, searches and judges. Returns its argument, which may be NULL. */
+struct driver *driver_drive(struct driver *);
+void driver_print_messages(struct driver *);
+/* Lets `change` withdraw results of a driver that has searched, and sums them up again. */
+void driver_revise(struct driver *, void (*change)(struct driver *, const struct driver *),
+                   const struct driver *other);
+
+/* passes.c */
+
+/* Checks the model of an earlier driver from its start, without weak memory and without output,
+ * in this process alone. `deadline` may be 0. NULL if memory ran out. */
+struct driver *passes_check_aside(const struct options *, const struct driver *earlier,
+                                  double deadline);
+
+/* readings.c */
+
+/* True if some search has found no error, at least within the bound on the buffers. */
+bool readings_have_work(const struct driver *);
+/* True if some search has found an error or reached a goal. */
+bool readings_has_run(const struct driver *);
+/* Makes each error of a reading that tests guesses an inconclusive result that names one. */
+void readings_blame_guesses(struct driver *);
+/* Returns the one of the two to report, with only the proofs that both have. `tested` is of the
+ * later reading, or NULL if memory ran out. */
+struct driver *readings_combine(struct driver *earlier, struct driver *tested);
+
+#endif
