@@ -26,8 +26,9 @@ static const struct step with_buffers[] = {{4, TS_FULL_STOPS},
                                            {0}};
 /* Under release/acquire, each step and each state grows with the bound. */
 static const struct step with_views[] = {
-    {2, TS_FULL_STOPS},  {1, TS_FULL_COMMITS}, {1, TS_FULL_MERGES}, {2, TS_FULL_COMMITS},
-    {2, TS_FULL_MERGES}, {4, TS_FULL_STOPS},   {8, TS_FULL_STOPS},  {0}};
+    {2, TS_FULL_STOPS},   {1, TS_FULL_COMMITS}, {1, TS_FULL_MERGES},
+    {2, TS_FULL_COMMITS}, {2, TS_FULL_MERGES},  {4, TS_FULL_STOPS},
+    {4, TS_FULL_MERGES},  {8, TS_FULL_STOPS},   {0}};
 
 static bool is_allowed(const struct options *o, enum ts_full_buffer when_full) {
   const struct option_value *full = &o->value[OPTION_FULL_BUFFER];

@@ -11,8 +11,10 @@ static bool has_searched(const struct driver *d) {
   return d != NULL && d->summary.shown != NULL;
 }
 
+/* NULL unless the task has an attempt that was judged. */
 static struct attempt *attempt_of(const struct driver *d, uint32_t task) {
-  return has_searched(d) ? d->job.task[task].attempt : NULL;
+  struct attempt *a = has_searched(d) ? d->job.task[task].attempt : NULL;
+  return a != NULL && a->outcome.result != NULL ? a : NULL;
 }
 
 static bool has_run(const struct attempt *a) {

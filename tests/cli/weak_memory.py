@@ -80,7 +80,7 @@ def check_each_model_allows_its_reorderings(t):
 def check_a_proof_names_the_model_and_what_it_leaves_out(t):
     example(t, "wakeup.pml")
     for model, says in ((TSO, "under TSO, so no proof for Arm"), (PSO, "under PSO, so no proof for Arm"),
-                        (RA, "under release/acquire for every access, so no proof for plain accesses on Arm")):
+                        (RA, "under strong release/acquire for every access, so no proof for C11 or Arm")):
         assert t.run("check", "wakeup.pml", "-D", "FENCED", "-q", *model).stdout.endswith(says + "\n")
     assert t.check("wakeup.pml")["memory_model"] is None
 
@@ -99,7 +99,7 @@ def check_buffers_grow_until_they_suffice(t):
 def check_a_buffer_that_fills_is_never_a_proof(t):
     t.file("m.pml", ENDLESS_STORES)
     for model, says in ((TSO, "with buffers of up to 4 stores"), (PSO, "with buffers of up to 4 stores"),
-                        (RA, "while no process is more than 2 stores behind")):
+                        ([*RA, "--full-buffer", "commit"], "while no process is more than 2 stores behind")):
         said = t.run("check", "m.pml", "-q", *model, status=3).stdout
         assert said.startswith(f"inconclusive: no error {says}, but no proof beyond that bound"), said
     for engine in ("explicit", "symbolic"):
@@ -195,7 +195,8 @@ def check_a_receive_drains_the_buffer_and_a_child_has_its_parents_view(t):
     receiving = CROSSED.replace("FIRST", "c?_").replace("SECOND", "c?_")
     t.file("m.pml", "chan c = [2] of { bit };\n" + receiving + "init { c!0; c!0 }")
     for model in (TSO, PSO, RA):
-        t.check("m.pml", *BOTH_ZERO, *model)
+        t.check("m.pml", *BOTH_ZERO, *model, "--strong", "c")
+        t.check("m.pml", *BOTH_ZERO, *model, status=3)
     t.file("m.pml", "bit x, ghost;\nproctype Child() { assert(x) }\nactive proctype W() { x = 1; ghost = 1 }\n"
                     "active proctype Parent() { AWAITED; run Child() }\n")
     t.check("m.pml", *RA, "--ghost", "ghost", "-D", "AWAITED=x")
@@ -235,28 +236,33 @@ def check_roles_are_inferred_listed_and_corrected(t):
     said = t.run("check", "m.pml", *TSO).stdout
     assert "delayed     lock, flag, data\nghost       inside\nprivate     own\nlocked      lock = 1 (m.pml:2)" in said
     t.check("m.pml", *PSO, status=1)
-    assert t.check("m.pml", *PSO, "--strong", "flag")["memory_model"]["strong"] == ["flag"]
+    assert t.check("m.pml", *PSO, "--strong", "flag", "--ghost", "inside")["memory_model"]["strong"] == ["flag"]
     t.error("check", "m.pml", *TSO, "--ghost", "insde", says="did you mean 'inside'?")
     t.error("check", "m.pml", *TSO, "--ghost", "flag", "--strong", "flag", says="both name 'flag'")
 
 
-def check_a_proof_that_rests_on_a_guess_warns(t):
-    done = t.run("check", t.file("m.pml", COUNTED), *TSO, "-q")
-    assert "the result may rest on 'tries++' (m.pml:4), only guessed to be locked" in done.stdout + done.stderr
-    assert t.check("m.pml", *TSO)["memory_model"]["rests_on_guess"]
+def check_no_proof_rests_on_a_guess(t):
+    said = t.run("check", t.file("m.pml", COUNTED), *TSO, "--junit", "j.xml", status=3).stdout
+    for text in (said, (t.folder / "j.xml").read_text()):
+        assert "(m.pml:4) is a locked instruction; --locked 4 would state that guess" in text, text
+    assert "reordering: " in said and "reordering: " in t.run("trail", "m.pml", "m.trail").stdout
+    assert t.check("m.pml", *TSO, status=3)["memory_model"]["guess_option"] == "--locked 4"
+    assert t.run("check", "m.pml", *TSO, "--locked", "4", "-q").stderr == ""
+    t.check("m.pml", *TSO, "--reading", "plain", status=1)
+    answer = find(t, "m.pml", *TSO)
+    assert len(answer["fences"]) == 1 and answer["fences_for_guesses"] == answer["fences"], answer
     assert not t.check("m.pml", *TSO, "--ghost", "tries", status=1)["memory_model"]["rests_on_guess"]
 
 
 def guesses(t, text, *words):
-    found = t.check(t.file("m.pml", text), *words)["memory_model"]
-    reasons = {step["reason"] for step in found["locked"] if step["guessed"]}
-    assert found["rests_on_guess"] == bool(reasons)
-    return reasons
+    found = t.check(t.file("m.pml", text), *words, "--locked", "all")["memory_model"]
+    return {step["reason"] for step in found["locked"]} - {"exchange"}
 
 
 def check_init_as_a_thread_is_a_guess(t):
     reader = "byte data; bit flag, go;\nproctype R() { go = 1; flag; assert(data == 7) }\n"
     assert guesses(t, reader + "init { run R(); data = 7; flag = 1 }", *PSO) == {"init"}
+    assert t.check("m.pml", *PSO, status=3)["memory_model"]["guess_option"] == "--locked init"
     assert guesses(t, reader + "init { atomic { run R(); go; data = 7; flag = 1 } }", *PSO) == {"init"}
     assert not guesses(t, reader + "init { byte i; atomic { run R(); i == 0; data = 7; flag = 1 } }", *PSO)
 
@@ -265,9 +271,10 @@ def check_a_fence_in_the_sequence_of_its_store_is_a_guess(t):
     for body, model, wanted in (("flag = 1; fence()", PSO, {"fence"}), ("flag = 1; fence()", RA, {"fence"}),
                                 ("flag = 1; fence()", TSO, set()), ("fence(); flag = 1", PSO, set())):
         assert guesses(t, MESSAGE.replace("flag = 1", "atomic { " + body + " }"), *model) == wanted, (body, model)
+        t.check("m.pml", *model, status=3 if wanted and model == PSO else 0)
 
 
-def check_a_test_and_store_of_an_array_is_no_sure_lock(t):
+def check_an_exchange_by_the_only_writer_is_a_fence_under_tso(t):
     text = """bit flag[2]; byte inside;
 active [2] proctype P() {
   byte me = _pid;
@@ -275,8 +282,8 @@ active [2] proctype P() {
   if :: !flag[1 - me] -> inside++; assert(inside == 1) :: else fi
 }
 """
-    assert guesses(t, text, *TSO) == {"sequence"}
-    t.check(t.file("m.pml", text.replace("[me]", "[_pid]")), *TSO, status=1)
+    for index in ("[me]", "[_pid]"):
+        t.check(t.file("m.pml", text.replace("[me]", index)), *TSO)
 
 
 def check_only_a_clear_exchange_is_a_sure_lock(t):
@@ -284,14 +291,14 @@ def check_only_a_clear_exchange_is_a_sure_lock(t):
     for step, after, wanted in (("!lock -> lock = 1", "lock = 0", set()), ("r = lock; lock = 1", "lock = 0", set()),
                                 ("lock = 1; r = lock", "lock = 0", {"sequence"}),
                                 ("!lock -> lock = 1; other = 1", "lock = 0; r = other", {"sequence"}),
-                                ("lock < 5 -> lock++", "skip", {"sequence"})):
+                                ("lock < 5 -> lock++", "skip", set())):
         assert guesses(t, text.replace("STEP", step).replace("AFTER", after), *TSO) == wanted, step
 
 
 def check_a_role_without_effect_warns_and_channels_are_listed_as_fences(t):
     t.file("m.pml", "bit x, y; chan log = [2] of { bit };\nactive [2] proctype P() { x = 1; log!y; x }\n")
-    done = t.run("check", "m.pml", *TSO, "--ghost", "log", "--delayed", "y")
-    assert "--ghost log has no effect: sends and receives are always fences" in done.stderr, done.stderr
+    done = t.run("check", "m.pml", *TSO, "--delayed", "log,y")
+    assert "--delayed log has no effect: messages are never delayed" in done.stderr, done.stderr
     assert "--delayed y has no effect: no process but init stores it" in done.stderr
     assert "fence(); and every send and receive\n" in done.stdout
 
@@ -433,7 +440,8 @@ def check_a_checkpoint_resumes_its_pass(t):
 
 def check_the_fences_suffice_and_none_can_go(t):
     for name, model, wanted, status in (("peterson.pml", TSO, ["21"], 0), ("peterson.pml", PSO, ["20", "21"], 0),
-                                        ("peterson.pml", RA, ["20", "21"], 3), ("wakeup.pml", RA, ["18", "30"], 0)):
+                                        ("peterson.pml", RA, ["20", "21"], 0), ("wakeup.pml", RA, ["18", "30"], 0)):
+        model = model + ["--ghost", "inside"] * (model == PSO)
         answer = find(t, example(t, name), *model, status=status)
         assert places(answer["fences"]) == wanted and answer["doubtful_fences"] == [], answer["fences"]
         assert not [file for file in t.files() if file.endswith(".trail")]
@@ -522,7 +530,7 @@ def check_the_fences_are_the_same_on_any_number_of_cores(t):
     example(t, "peterson.pml")
     for cores in ("1", "2", "4"):
         t.environment["CAIRN_CPUS"] = cores
-        assert places(find(t, "peterson.pml", *PSO)["fences"]) == ["20", "21"]
+        assert places(find(t, "peterson.pml", *PSO, "--ghost", "inside")["fences"]) == ["20", "21"]
 
 
 if __name__ == "__main__":
