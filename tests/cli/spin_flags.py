@@ -375,7 +375,8 @@ def check_linked_file_replaces_the_c_library(t):
     assert "errors: 0" in shell(t, "cc -fPIE -no-pie -o pan pan.c && ./pan").stdout
     assert "cannot use files" in shell(t, "cc -fno-pie -no-pie -o pan pan.c lib.c && ./pan").stdout
     t.file("lib.c", "static int k; int rand(void) { return 7 + k++; }\nint getppid(void) { return 0; }\n")
-    assert "assertion violated (x!=7) (at depth 2)\npan: wrote" in shell(t, "cc -fPIE -pie -o pan pan.c lib.c && ./pan").stdout
+    said = shell(t, "cc -fPIE -pie -o pan pan.c lib.c && ./pan").stdout
+    assert "assertion violated (x!=7) (at depth 2)\npan: wrote" in said
 
 
 def check_macro_of_a_header_in_angle_brackets(t):
