@@ -18,6 +18,7 @@
 #include "ir/embedded.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -31,7 +32,8 @@ struct fragments {
   struct untracked *untracked; /* NULL if the code has no memory of its own */
   struct journal *journal;     /* NULL if it has no external state */
   const struct fragments_table *table;
-  char *aborted; /* message of the latest abort */
+  int *own_errno; /* as in struct imports */
+  char *aborted;  /* message of the latest abort */
 };
 
 /* ---- calls ---- */
@@ -41,12 +43,17 @@ struct call_args {
   uint8_t *row;
   uint32_t fragment, frame, self, live;
   int32_t *value;
+  int *own_errno;
   int holds;
 };
 
 static void call_fragment(void *context) {
   struct call_args *c = context;
+  if (c->own_errno != NULL)
+    errno = *c->own_errno;
   c->holds = c->table->call[c->fragment](c->row, c->frame, c->self, c->live, c->value);
+  if (c->own_errno != NULL)
+    *c->own_errno = errno;
 }
 
 static uint32_t state_length(const struct fragments *p, uint32_t live) {
@@ -71,7 +78,8 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
                         .frame = frame,
                         .self = self,
                         .live = live,
-                        .value = value};
+                        .value = value,
+                        .own_errno = p->own_errno};
   const enum guard_crash crash = guard_call(call_fragment, &c);
   if (p->untracked != NULL)
     untracked_after_call(p->untracked, fragment);
@@ -307,11 +315,14 @@ static bool initialise(struct ir_model *model, struct fragments *p,
 
 static void open_memory(struct fragments *p, struct imports imports) {
   const struct ir_embedded *c = p->model->embedded;
-  if (!c->has_memory && !c->needs_cc && imports.external == NULL && !imports.has_libraries)
+  if (!c->has_memory && !c->needs_cc && imports.external == NULL && !imports.has_libraries &&
+      imports.own_errno == NULL && imports.environment == NULL)
     return;
+  p->own_errno = imports.own_errno;
   if (imports.external != NULL)
     p->journal = journal_open(p->model->arena, imports.external);
-  p->untracked = untracked_open(p->model, &p->code, p->table->regions, p->journal, p->budget);
+  p->untracked =
+      untracked_open(p->model, &p->code, &imports, p->table->regions, p->journal, p->budget);
   struct ts_memory *memory = untracked_interface(p->untracked);
   memory->external = imports.external;
   memory->has_libraries = imports.has_libraries;

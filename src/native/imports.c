@@ -13,6 +13,9 @@
 #include <dlfcn.h>
 #include <stdio.h>
 #include <string.h>
+#include <xxhash.h>
+
+extern char **environ;
 
 /* Names in these lists are enclosed in spaces. */
 
@@ -42,10 +45,10 @@ static const char mathematical[] =
 static const char replaced_allocators[] = " calloc malloc realloc ";
 static const char other_allocators[] =
     " aligned_alloc asprintf memalign posix_memalign strdup strndup vasprintf ";
-/* A second load meets the files and the environment as a child process would. */
+/* A second load meets the files as a second process would. */
 static const char for_files[] =
     " access clearerr close creat fclose feof ferror fgetc fgets fileno fopen fread fscanf "
-    "fseek fstat ftell getc getdelim getenv getline lseek mkdir open remove rename rewind "
+    "fseek fstat ftell getc getdelim getline lseek mkdir open remove rename rewind "
     "stat ungetc unlink ";
 static const char for_input[] =
     " dlsym dup dup2 fdopen getchar gets getwchar read readv recv scanf stdin stdinp syscall "
@@ -55,12 +58,14 @@ static const char of_pan[] = "__wrap_";
 
 /* Some load in this process has used state that may outlast it. */
 static atomic_bool is_process_used;
+/* The open loads that call getenv, and a hash of the environment that the first has found. */
+static atomic_uint n_environments, first_environment;
 
 struct findings {
   const struct ir_model *model;
   const char *external;  /* the first name with external state, or NULL */
   const char *allocator; /* one whose blocks are not restored, or NULL */
-  bool outlasts_load, reads_input;
+  bool outlasts_load, reads_input, uses_errno, uses_environment;
 };
 
 struct name {
@@ -110,6 +115,10 @@ static void note_import(void *findings, const char *symbol) {
   const struct name name = plain_name(symbol);
   if (strncmp(symbol, of_pan, strlen(of_pan)) == 0) {
     note_external(f, symbol + strlen(of_pan));
+  } else if (is_in(" errno errno_location ", name)) {
+    f->uses_errno = true;
+  } else if (is_in(" getenv ", name)) {
+    f->uses_environment = true;
   } else if (is_in(replaced_allocators, name) || is_in(other_allocators, name)) {
     if (f->model->embedded->needs_cc || is_in(other_allocators, name))
       f->allocator = arena_printf(f->model->arena, "%s", name.at);
@@ -132,6 +141,33 @@ static void note_words(struct findings *f) {
   }
 }
 
+static void close_environment(void *environment) {
+  const struct environment *e = environment;
+  for (uint32_t i = 0; i < e->n; i++)
+    if (memcmp(e->at[i].text, e->at[i].saved, e->at[i].bytes) != 0)
+      memcpy(e->at[i].text, e->at[i].saved, e->at[i].bytes);
+  atomic_fetch_sub(&n_environments, 1);
+}
+
+/* NULL if another load that is still open may have changed it. */
+static struct environment *open_environment(struct arena *arena) {
+  struct environment *e = ARENA_NEW(arena, struct environment);
+  uint32_t hash = 0;
+  for (char **text = environ; text != NULL && *text != NULL; text++) {
+    const size_t n = strlen(*text);
+    const char *saved = arena_text(arena, *text, n);
+    *ARENA_PUSH(arena, e) = (struct environment_string){*text, saved, n + 1};
+    hash = XXH32(saved, n, hash);
+  }
+  if (atomic_load(&n_environments) == 0)
+    atomic_store(&first_environment, hash);
+  if (atomic_load(&first_environment) != hash)
+    return NULL;
+  atomic_fetch_add(&n_environments, 1);
+  arena_at_close(arena, close_environment, e);
+  return e;
+}
+
 /* A block that is allocated in a search is lost when the pointers to it are restored. One from
  * before the first snapshot would keep its contents. */
 struct imports imports_examine(const struct ir_model *model, const struct users_code *code) {
@@ -148,12 +184,18 @@ struct imports imports_examine(const struct ir_model *model, const struct users_
   const bool was_used =
       (f.outlasts_load || traits.has_libraries) && atomic_exchange(&is_process_used, true);
   struct imports imports = {.has_libraries = traits.has_libraries};
+  imports.own_errno = f.uses_errno ? ARENA_NEW(model->arena, int) : NULL;
+  imports.environment = f.uses_environment ? open_environment(model->arena) : NULL;
+  const bool is_dirty = f.uses_environment && imports.environment == NULL;
+  if (is_dirty)
+    note_external(&f, "getenv");
   if (f.external != NULL) {
     imports.external = ARENA_NEW(model->arena, struct ts_external);
     *imports.external = (struct ts_external){
         .name = f.external,
         .reads_input = f.reads_input,
-        .doubt_of_load = was_used && f.outlasts_load ? TS_DOUBT_EARLIER_RUN : TS_DOUBT_NONE};
+        .doubt_of_load =
+            is_dirty || (was_used && f.outlasts_load) ? TS_DOUBT_EARLIER_RUN : TS_DOUBT_NONE};
   }
   return imports;
 }

@@ -6,9 +6,22 @@
 
 #include "ts/memory.h"
 
+/* The strings of the environment, which the code can write to, as strtok_r(getenv(..)) does.
+ * They get their values back when the model's arena is closed. */
+struct environment {
+  struct environment_string {
+    char *text;
+    const char *saved;
+    size_t bytes;
+  } * at;
+  uint32_t n, capacity;
+};
+
 struct imports {
   struct ts_external *external; /* in the model's arena; NULL: the code has no such state */
   bool has_libraries;           /* that were loaded with it */
+  int *own_errno; /* the code's errno between its calls; NULL if it does not use errno */
+  struct environment *environment; /* NULL if it does not call getenv */
 };
 
 /* Call once for each load of the code. */

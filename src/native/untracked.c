@@ -10,6 +10,8 @@
  */
 #include "native/untracked.h"
 
+#include "native/imports.h"
+
 #include "ir/embedded.h"
 
 #include "base/clock.h"
@@ -46,6 +48,7 @@ struct untracked {
   struct ts_memory memory; /* must be first: request() casts it back */
   const struct ir_model *model;
   const struct users_code *code;
+  struct imports imports;
   untracked_regions *list_regions;
   struct budget *budget;
   struct journal *journal; /* or NULL */
@@ -98,6 +101,11 @@ static void find_regions(struct untracked *u) {
     object_variables(u->code->cc.symbol, note_region, u);
   else
     note_region(u, u->code->tcc.memory, u->code->tcc.bytes, 1);
+  if (u->imports.own_errno != NULL)
+    note_region(u, u->imports.own_errno, sizeof(int), 1);
+  const struct environment *e = u->imports.environment;
+  for (uint32_t i = 0; e != NULL && i < e->n; i++)
+    note_region(u, e->at[i].text, e->at[i].bytes, 1);
   u->list_regions(note_region, u);
 }
 
@@ -271,6 +279,8 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
     return;
   if (memory->is_large && what != TS_MEMORY_COMPARE)
     clock_spend(u->bytes / BYTES_PER_NANOSECOND);
+  if (u->imports.environment != NULL && (what == TS_MEMORY_BEGIN || what == TS_MEMORY_RESET))
+    u->unchecked_calls++; /* other loads share it */
   compare(u);
   if (what == TS_MEMORY_BEGIN || what == TS_MEMORY_RESET) {
     forget_mark(u);
@@ -289,12 +299,13 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
 }
 
 struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
-                                 untracked_regions *regions, struct journal *journal,
-                                 struct budget *budget) {
+                                 const struct imports *imports, untracked_regions *regions,
+                                 struct journal *journal, struct budget *budget) {
   struct untracked *u = ARENA_NEW(model->arena, struct untracked);
   *u = (struct untracked){.memory.request = request,
                           .model = model,
                           .code = code,
+                          .imports = *imports,
                           .list_regions = regions,
                           .journal = journal,
                           .budget = budget};

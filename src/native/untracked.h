@@ -7,6 +7,7 @@
 
 #include "ts/memory.h"
 
+struct imports;
 struct untracked;
 
 /* Reports memory to be watched besides the code's static variables, or with add == 0 memory to
@@ -18,7 +19,8 @@ typedef void untracked_regions(void (*report)(void *context, const void *at, siz
 /* Records the contents of the memory as the initial ones, in the model's arena. The journal may
  * be NULL. */
 struct untracked *untracked_open(const struct ir_model *, const struct users_code *,
-                                 untracked_regions *, struct journal *, struct budget *);
+                                 const struct imports *, untracked_regions *, struct journal *,
+                                 struct budget *);
 /* Replaces the initial contents by the current ones, and forgets that there was a change. */
 void untracked_snapshot(struct untracked *);
 /* Restores the contents that untracked_open() found. untracked_snapshot() must follow. */

@@ -88,12 +88,18 @@ def check_a_block_from_a_local_initialiser_is_external(t):
 
 
 @large
-def check_the_environment_and_errno_are_external(t):
+def check_the_environment_and_errno_are_reset(t):
     t.environment["SIZE"] = "5"
     for code in ('now.size = atoi(getenv("SIZE")); *getenv("SIZE") = 0',
                  'now.size = errno == ERANGE ? 0 : 5; errno = ERANGE'):
         t.file("m.pml", "c_decl {\n\\#include <errno.h>\n}\n" + TANKS.replace('scanf("%d", &now.size)', code))
         t.run("check", "m.pml", *EARLY, status=1)
+        t.file("twice.pml", '// cairn test: --expect violated\n' * 2 + '#include "m.pml"\n')
+        t.run("test", "twice.pml", "--allow-c")
+    for code in 'now.x = atoi(getenv("SIZE"))', 'errno = 0; now.x = strtol("5", 0, 10); if (errno) now.x = 0':
+        t.file("m.pml", "c_decl {\n\\#include <errno.h>\n}\nint x; init { c_code { %s; }; x++ }\n"
+                        "ltl a { <> c_expr { now.x == 6 } }" % code)
+        t.run("check", "m.pml", "--allow-c")
 
 
 @large
