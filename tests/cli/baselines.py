@@ -83,7 +83,23 @@ def check_code_is_missed_whatever_its_line_looks_like(t):
         text = TILL % ("#define OPT(s) " + rest, f"OPT(x = 1); x++; assert(x == {sum_})")
         assert gate(t, text) == [("m.pml", 4, "x = 1", ABSENT)], rest
     others = "skip;\n#if 0\nbyte y, x = 1; x = 10; x = 1 + y; a.x = 1; xx = 1\n#endif"
-    assert gate(t, TILL % ("inline f() { x = 1 }", others)) == []
+    assert gate(t, TILL % ("", others)) == []
+
+
+def check_code_is_missed_in_a_new_scope(t):
+    write(t, TILL % ("", "x = 1; assert(x)"))
+    assert gate(t, TILL % ("inline f() { x = 1; assert(x) }", "skip")) == [("m.pml", 2, "x = 1", ABSENT)]
+    renamed = TILL.replace("init", "active proctype Q()") % ("#define OPT(s) skip", "OPT(x = 1); assert(x < 2)")
+    assert gate(t, renamed) == [("m.pml", 4, "x = 1", ABSENT)]
+    write(t, TILL % ("inline f() { x = 1 }", "x = 1; assert(x)"))
+    assert gate(t, TILL % ("inline f() { x = 1 }", "assert(!x)")) == []
+
+
+def check_rewritten_code_with_a_copy_that_the_baseline_lacks(t):
+    model = TILL % ("", "%s;\nassert(x);\n#ifdef BUG\nx--; x++;\n#endif")
+    write(t, model % "x++")
+    t.file("known", (t.folder / "known").read_text().replace("\nskipped", "\n#"))
+    assert gate(t, model % "x = x + 1") == []
 
 
 def check_a_guard_is_missed_unless_it_was_rewritten(t):

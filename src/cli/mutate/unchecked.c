@@ -33,7 +33,8 @@ struct finder {
     struct model_file *at;
     uint32_t n, capacity;
   } files;
-  struct pair_map claimed; /* (line, hash of a change) */
+  struct pair_map claimed;      /* (line, hash of a change) */
+  const struct baseline *known; /* for idle_code_next() */
 };
 
 /* ---- idle lines ---- */
@@ -198,7 +199,7 @@ static const struct code_line *claim(struct finder *f, const struct baseline_ent
       if (fits(&file->at[k], e, context) && has_code(f, &file->at[k], e) &&
           claim_line(f, &file->at[k], e))
         return &file->at[k];
-    for (uint32_t cursor = 0, k; (k = idle_code_next(file->tokens, e, &cursor)) > 0;)
+    for (uint32_t cursor = 0, k; (k = idle_code_next(file->tokens, e, f->known, &cursor)) > 0;)
       if (fits(&file->at[k - 1], e, context) && claim_line(f, &file->at[k - 1], e))
         return &file->at[k - 1];
   }
@@ -230,13 +231,31 @@ static bool is_renamed(const struct baseline *all, const char *file) {
   return false;
 }
 
+/* True if new, noticed code stands between the entry's neighbours, and the line is elsewhere.
+ * Then that is a copy, which a baseline of release 1.0.0 does not list. */
+static bool was_rewritten(const struct campaign *c, const struct baseline_entry *e,
+                          const struct code_line *line) {
+  for (uint32_t i = 0; i < c->n && ((line->context ^ e->context) & ENTRY_BESIDE) != 0; i++) {
+    const struct mutant *m = &c->mutant[i];
+    if (m->result != MUTANT_NOTICED || m->was_noticed)
+      continue;
+    const struct baseline_entry own = entry_of(c, m);
+    if (own.kind == e->kind && strcmp(own.scope, e->scope) == 0 &&
+        ((own.context ^ e->context) & ENTRY_BESIDE) == 0)
+      return true;
+  }
+  return false;
+}
+
 static void claim_all(struct finder *f, struct campaign *c, enum mutant_result result,
                       uint32_t context) {
+  f->known = result == MUTANT_NOTICED ? &c->baseline : NULL;
   for (struct baseline_entry *e = c->baseline.at; e < c->baseline.at + c->baseline.n; e++) {
     const struct code_line *line =
         e->is_paired || e->result != result ? NULL : claim(f, e, context);
     e->is_paired |= line != NULL;
-    if (line != NULL && result == MUTANT_NOTICED)
+    if (line != NULL && result == MUTANT_NOTICED &&
+        (context != 0 || !was_rewritten(c, e, line)))
       *ARENA_PUSH(f->arena, &c->unchecked) = (struct unchecked_change){
           line->span, e->kind, e->text, "no check includes this code"};
   }
