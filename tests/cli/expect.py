@@ -191,12 +191,28 @@ def check_guarding_an_undef_is_no_use_of_a_macro(t):
     assert "warning" not in t.run("test", with_macro(t, "N", "#if N > 5", "#undef N", "#endif")).stderr
 
 
-def check_a_misspelt_macro_fails_a_test(t):
-    for test in "#ifndef SIZE", "#if SIZE > 2":
-        t.error("test", with_macro(t, "SIZ=5", test, "#endif"), says="did you mean 'SIZE'?")
-    t.run("check", "m.pml", "-D", "SIZ=5")
-    t.run("test", with_macro(t, "SIZ=5", "byte size;"))
-    t.run("test", with_macro(t, "BUG2", "#ifdef BUG1", "#ifdef BUG2", "#endif", "#endif"))
+def check_a_guard_of_several_undefs(t):
+    lines = ["#if defined(A) || defined(B)", "#undef A", "#undef B", "#endif"]
+    for macros in "A", "B", "A -D B":
+        assert "undefined before its first use" in t.run("test", with_macro(t, macros, *lines), status=2).stderr
+    t.run("test", with_macro(t, "A", "#define B", *lines))
+
+
+def check_only_a_macro_in_the_wrong_case_fails_a_test(t):
+    for test in "#ifndef N", "#if N > 2":
+        t.error("test", with_macro(t, "n=5", test, "#endif"), says="did you mean 'N'?")
+    t.run("check", "m.pml", "-D", "n=5")
+    t.run("test", with_macro(t, "N=5", "byte n;"))
+    t.run("test", with_macro(t, "bug", "#ifdef BUG", "#ifdef bug", "#endif", "#endif"))
+    assert "no effect" in t.run("test", with_macro(t, "ALGO1", "#ifdef ALGO2", "#endif")).stderr
+    t.run("check", "m.pml", "-D", "ALGO1", "--expect", "verified")
+
+
+def check_true_that_a_condition_takes_as_false(t):
+    for test in "#if BUG", "#if BUG == 1":
+        t.error("test", with_macro(t, "BUG=true", test, "#endif"), says="'true' is no macro")
+    t.run("test", with_macro(t, "BUG=false", "#if BUG", "#endif"))
+    t.run("test", with_macro(t, "BUG=true", "#if BUG == true", "#endif"))
 
 
 def check_words_that_a_condition_cannot_tell_apart(t):

@@ -99,15 +99,24 @@ static const struct promela_token *neighbour(const struct reader *r,
   return NULL;
 }
 
-/* True if the name is compared with a different one on this side, which is 0 as well. */
-static bool equals_other_word(const struct reader *r, const struct promela_token *name,
-                              int step) {
+/* The word with which the name is compared on this side, or NULL. */
+static const struct promela_token *compared_word(const struct reader *r,
+                                                 const struct promela_token *name, int step) {
   const struct promela_token *sign = neighbour(r, name, step);
   if (sign == NULL || !ir_is_comparison(promela_binary_operator(sign->kind)))
-    return false;
+    return NULL;
   const struct promela_token *other = neighbour(r, sign, step);
-  return other != NULL && other->kind == PROMELA_T_NAME &&
-         (other->length != name->length || memcmp(other->text, name->text, name->length) != 0);
+  return other != NULL && other->kind == PROMELA_T_NAME ? other : NULL;
+}
+
+/* True if taking the name as 0 makes it equal to a different word, or makes `true` false. */
+static bool is_misread(const struct reader *r, const struct promela_token *name) {
+  const struct promela_token *other = compared_word(r, name, -1);
+  if (other == NULL)
+    other = compared_word(r, name, 1);
+  if (other == NULL)
+    return promela_token_is(name, "true") || promela_token_is(name, "TRUE");
+  return other->length != name->length || memcmp(other->text, name->text, name->length) != 0;
 }
 
 /* Reports a value of --vary, or of a test's -D, that a condition cannot tell from other words.
@@ -121,8 +130,7 @@ static void check_word(const struct reader *r, const struct promela_token *name,
     if (macro == NULL || !(macro->is_fixed || pp->options.needs_defines) ||
         macro->definition.source != name->position.spelled.source)
       continue;
-    const bool is_error = pp->options.needs_defines && evaluated &&
-                          (equals_other_word(r, name, -1) || equals_other_word(r, name, 1));
+    const bool is_error = pp->options.needs_defines && evaluated && is_misread(r, name);
     pp->failed |= is_error;
     diag_add(pp->diag, is_error ? DIAG_ERROR : DIAG_WARNING, name->position.span,
              "'%.*s' is no macro, so #if takes this value of %s as 0, like any other word",

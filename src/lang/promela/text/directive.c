@@ -425,21 +425,33 @@ static struct promela_token skim_directive(struct promela_lexer *x,
   return word;
 }
 
-/* The unused -D macro whose #undef is all that comes before the next #endif, apart from
- * warnings; or NULL. A condition that guards only that is no use of the macro. */
-static struct promela_macro *only_undefined(struct promela_preprocessor *pp) {
-  struct promela_lexer ahead = top_file(pp)->lexer;
-  struct promela_macro *macro = NULL;
+/* True if nothing comes before the next #endif but warnings, and #undef of names that are
+ * unused -D macros or no macros. A condition that guards only that is no use of them. */
+static bool only_undefines(const struct promela_preprocessor *pp, struct promela_lexer ahead) {
   ahead.skipping = true;
   for (;;) {
     struct promela_token name = {0};
     const struct promela_token word = skim_directive(&ahead, &name);
     uint32_t i;
-    if (macro == NULL && promela_token_is(&word, "undef") && find_given(pp, &name, &i) &&
-        !pp->command_line[i]->is_used)
-      macro = pp->command_line[i];
-    else if (!promela_token_is(&word, "warning"))
-      return promela_token_is(&word, "endif") ? macro : NULL;
+    if (promela_token_is(&word, "warning"))
+      continue;
+    if (!promela_token_is(&word, "undef"))
+      return promela_token_is(&word, "endif");
+    if (find_given(pp, &name, &i) ? pp->command_line[i]->is_used
+                                  : promela_pp_names_macro(pp, &name))
+      return false;
+  }
+}
+
+/* Marks the macros that only_undefines() has seen as unused again. */
+static void forget_uses(struct promela_preprocessor *pp, struct promela_lexer ahead) {
+  ahead.skipping = true;
+  for (struct promela_token word = {.text = ""}, name = {0};
+       !promela_token_is(&word, "endif");) {
+    uint32_t i;
+    word = skim_directive(&ahead, &name);
+    if (promela_token_is(&word, "undef") && find_given(pp, &name, &i))
+      pp->command_line[i]->is_used = false;
   }
 }
 
@@ -450,13 +462,13 @@ static void do_directive(struct promela_preprocessor *pp) {
     return;
   const struct promela_token word = line.at[0];
   struct promela_tokens rest = {.at = line.at + 1, .n = line.n - 1};
-  struct promela_macro *undefined =
-      promela_token_is(&word, "if") || promela_token_is(&word, "ifdef") ? only_undefined(pp)
-                                                                        : NULL;
+  const struct promela_lexer ahead = top_file(pp)->lexer;
+  const bool is_guard = (promela_token_is(&word, "if") || promela_token_is(&word, "ifdef")) &&
+                        only_undefines(pp, ahead);
   if (!do_conditional(pp, &word, &rest) && is_active(pp))
     do_other(pp, &word, &rest);
-  if (undefined != NULL && is_active(pp))
-    undefined->is_used = false;
+  if (is_guard && is_active(pp))
+    forget_uses(pp, ahead);
   promela_pp_release(pp, line.at, line.capacity);
   pp->files.at[pp->files.n - 1].lexer.skipping = !is_active(pp);
 }

@@ -45,6 +45,11 @@ struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, con
   return macro;
 }
 
+bool promela_pp_names_macro(const struct promela_preprocessor *pp,
+                            const struct promela_token *name) {
+  return lookup(pp, name->text, name->length) != NULL;
+}
+
 void promela_pp_mention(const struct promela_preprocessor *pp,
                         const struct promela_token *token) {
   struct promela_macro *macro =

@@ -4,6 +4,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 /* Defines the macro of -D NAME or -D NAME=VALUE. Returns NULL after an error. */
 static struct promela_macro *define_from_option(struct promela_preprocessor *pp,
@@ -70,13 +71,24 @@ static const char *option_for_pan_macro(const char *name) {
   return NULL;
 }
 
-/* The macro that a test probably means by an unused -D, or NULL. */
+static bool is_given(const struct promela_preprocessor *pp, const char *name) {
+  for (uint32_t i = 0; i < pp->options.n_defines; i++)
+    if (pp->command_line[i] != NULL && strcmp(pp->command_line[i]->name, name) == 0)
+      return true;
+  return false;
+}
+
+/* The name in a condition that a test's unused -D has in the wrong case, or NULL. A name that
+ * is merely similar proves nothing: ALGO1 may stand for the #else of ALGO2. */
 static const char *intended_macro(struct promela_preprocessor *pp,
                                   const struct promela_macro *macro) {
   if (!pp->options.needs_defines || macro->is_mentioned ||
       option_for_pan_macro(macro->name) != NULL)
     return NULL;
-  return closest(pp, macro, &(struct promela_tokens){0});
+  for (uint32_t i = 0; i < pp->tested.n; i++)
+    if (strcasecmp(pp->tested.at[i], macro->name) == 0 && !is_given(pp, pp->tested.at[i]))
+      return pp->tested.at[i];
+  return NULL;
 }
 
 static void warn_of_unused(struct promela_preprocessor *pp, const struct promela_macro *macro,

@@ -112,6 +112,8 @@ struct promela_macro *promela_pp_find(const struct promela_preprocessor *, const
                                       uint32_t length);
 /* The test of #ifdef and `defined`. Records the name for spelling suggestions. */
 bool promela_pp_is_defined(struct promela_preprocessor *, const struct promela_token *name);
+/* The same test, which leaves no record and is no use of the macro. */
+bool promela_pp_names_macro(const struct promela_preprocessor *, const struct promela_token *);
 /* Sets `is_mentioned` if the token names a macro. */
 void promela_pp_mention(const struct promela_preprocessor *, const struct promela_token *);
 void promela_pp_define(struct promela_preprocessor *, struct promela_macro *);
