@@ -73,11 +73,32 @@ def check_a_message_may_quote_an_object(t):
 
 def check_a_file_or_a_record_that_the_options_lose(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--merge", "--only", "^[oc]"]
-    t.error(*words, t.file("b.log", "web | opened\n"), says="b.log:1: --only drops all lines")
-    t.run(*words, t.file("b.log", "DEBUG opened a socket\n"))
-    words = ["conform", "m.pml", "--fields", "{event}", "--fields", "{evnt}"]
-    t.error(*words, t.file("a.log", records({"event": "opened"}, {"evt": "opened"})), says='"evt" is dropped')
-    t.run(*words, t.file("a.log", records({"event": "opened"}, {"message": "evt"})))
+    assert "b.log:1 may have an event" in t.run(*words, t.file("b.log", "DEBUG socket closed\n")).stderr
+    assert "an event" not in t.run(*words, t.file("b.log", "DEBUG opened a socket\n")).stderr
+    words = ["conform", "m.pml", "a.log", "--fields", "{event} {error}", "--fields", "{event}"]
+    for other in {"errors": 0}, {"Event": "opened"}, {"log": records({"event": "opened"})}:
+        t.file("a.log", records({"event": "opened"}, other))
+        assert "a.log:2: a record without" in t.run(*words).stderr
+    t.file("a.log", records({"event": "opened"}) + 'WARN unknown column "event": ignored\n')
+    assert "a.log:2 is dropped as text" in t.run(*words, "--only", "^[oc]").stderr
+
+
+def check_a_short_record_behind_a_prefix(t):
+    model, options = one(r'printf("door opened 1\ndoor closed\n")'), ["--fields", "door {e} {n}", "--only", "^door"]
+    first, short, last = '{"e":"opened","n":1}\n', '{"e":"jammed"}\n', '{"e":"closed"}\n'
+    assert verdict(t, model, f"{first}web-1  | {short}{last}", *options) == ("mismatch", 2)
+    t.error("conform", "m.pml", t.file("a.log", f"{first}web: {short}{last}"), *options, says="a.log:2 has only some")
+    logs = [t.file("a.log", first + last), t.file("b.log", f"{first}DEBUG got {short}")]
+    for order in logs, logs[::-1]:
+        assert "b.log:2 is dropped as text" in t.run("conform", "m.pml", *order, *options).stderr
+
+
+def check_doubtful_keys_get_a_warning(t):
+    words = ["conform", t.file("m.pml", DOOR), "a.log", "--ignore", ".*:", "--split"]
+    t.file("a.log", "tx=1 left: opened\ntx=2 left: closed\n")
+    assert "all lines the same key" in t.run(*words, r"tx\s*=").stderr
+    t.file("a.log", "1 left: opened\n2 right: opened\n")
+    assert "only fixed words" in t.run(*words, r"^\d+ (left|right)").stderr
 
 
 def check_an_anchor_of_gnu_never_becomes_a_character(t):
@@ -180,7 +201,7 @@ def check_split_by_fields(t):
 def check_split_merges_no_keys(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "tx=1 opened\nid=1 closed\n"), "--ignore", ".*=1"]
     for key, says in [("tx", "same key"), ("tx.id", "same key"), (r"^(tx)\b", "same key"),
-                      ("(tx|id)=[0-9]+", "only fixed words"), ("=([0-9])+", "repeats a group")]:
+                      ("(tx)=[0-9]+", "same key"), ("=([0-9])+", "repeats a group")]:
         t.error(*words, "--split", key, says=says)
     for key in r"tx=(\d+)|id=(\d+)", r"(?:tx|id)=(\d+)", "=(1|2)", "=(([0-9])+)":
         t.run(*words, "--split", key)

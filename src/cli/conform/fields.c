@@ -11,15 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { SHORTEST_TYPO = 4, LONGEST_TYPO = 40 }; /* bytes of a field's name */
-
 struct piece {
   const char *literal;
   const char *path; /* of the field after it; NULL in the last piece */
   bool was_found;
-  bool is_optional;     /* a line was built without it */
-  bool is_in_remains;   /* see fields_find_remains() */
-  const char *spelling; /* of a similar key in a dropped record, or NULL */
+  bool is_optional;   /* a line of this file was built without it */
+  bool is_in_remains; /* see fields_find_remains() */
 };
 
 struct template {
@@ -380,6 +377,7 @@ static enum fields_status build(struct fields *f, json_t *record, struct fields_
 enum fields_status fields_build(struct fields *f, struct record_place at, bool may_be_cut,
                                 struct fields_line *line) {
   const char *text = line->text + at.offset;
+  f->lacks_first = false;
   const bool is_cut = may_be_cut && close_record(&f->closed, text);
   if (f->closed.failed)
     arena_fail(f->arena);
@@ -424,39 +422,12 @@ bool fields_find_remains(struct fields *f, const char *line, int *depth) {
   return resembles_record(f, NULL);
 }
 
-/* A key of the record that is one edit away from the end of the path, or NULL. */
-static const char *similar_key(struct arena *arena, const char *record, const char *path) {
-  const char *dot = strrchr(path, '.'), *name = dot == NULL ? path : dot + 1;
-  if (strlen(name) < SHORTEST_TYPO || strlen(name) > LONGEST_TYPO)
-    return NULL;
-  for (const char *c = record; (c = strchr(c, '"')) != NULL; c += string_length(c)) {
-    const size_t n = string_length(c);
-    char key[LONGEST_TYPO] = "";
-    if (n > sizeof key || c[n + strspn(c + n, " \t")] != ':')
-      continue;
-    memcpy(key, c + 1, n - 2);
-    if (strcmp(name, key) != 0 && diag_distance(name, key) <= 1)
-      return arena_text(arena, key, n - 2);
-  }
-  return NULL;
+bool fields_lack_first(const struct fields *f) {
+  return f->lacks_first;
 }
 
-void fields_note_dropped(struct fields *f, const char *record) {
-  for (uint32_t i = 0; i < f->templates.n && f->lacks_first; i++)
-    for (struct piece *p = f->templates.at[i].at; p->path != NULL; p++)
-      if (!p->was_found && p->spelling == NULL)
-        p->spelling = similar_key(f->arena, record, p->path);
-}
-
-const char *fields_take_misspelt(struct fields *f, const char **spelling) {
-  const char *path = NULL;
+void fields_begin_file(struct fields *f) {
   for (uint32_t i = 0; i < f->templates.n; i++)
-    for (struct piece *p = f->templates.at[i].at; p->path != NULL; p++) {
-      if (!p->was_found && p->spelling != NULL) {
-        path = p->path;
-        *spelling = p->spelling;
-      }
-      p->spelling = NULL;
-    }
-  return path;
+    for (struct piece *p = f->templates.at[i].at; p->path != NULL; p++)
+      p->is_optional = false;
 }

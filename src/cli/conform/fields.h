@@ -28,11 +28,11 @@ bool fields_may_be_quoted(struct fields *, const char *text, const char **built)
  * with the earlier lines of an open object. `depth` counts the open braces, from 0. */
 bool fields_find_remains(struct fields *, const char *line, int *depth);
 
-/* For the latest record, if it was dropped: notes the fields that it has in another spelling.
- */
-void fields_note_dropped(struct fields *, const char *record);
-/* Such a field that no record has had, or NULL. It forgets the notes. */
-const char *fields_take_misspelt(struct fields *, const char **spelling);
+/* True if the latest line was built without its template's first field. */
+bool fields_lack_first(const struct fields *);
+
+/* Forgets which fields the records have lacked. */
+void fields_begin_file(struct fields *);
 
 struct fields_line {
   const char *text;

@@ -18,8 +18,11 @@ struct reading {
   uint32_t n_skipped, n_records;
   uint32_t n_bare;       /* records without a prefix */
   uint32_t quoting_line; /* the first that was dropped as text, but would count as a record */
-  uint32_t hiding_line;  /* the first that was dropped, but would count without its prefix */
-  int depth;             /* for fields_find_remains() */
+  const char *quoted;    /* the object in that line */
+  uint32_t naming_line;  /* the first that was dropped, and has fields outside any object */
+  uint32_t lacking_line, n_lacking; /* records that were dropped, and lack the first field */
+  uint32_t hiding_line; /* the first that was dropped, but would count without its prefix */
+  int depth;            /* for fields_find_remains() */
   /* Of the current line: */
   struct text plain, trial, key;
 };
@@ -51,28 +54,45 @@ static bool is_meant_as_text(struct reading *r, const char *line, struct record_
          lines->latest.is_named;
 }
 
+/* True for the prefix of `docker compose`: a service, its number and a bar, as in web-1 |. */
+static bool follows_container(const char *line, struct record_place at) {
+  const size_t end = strcspn(line, " |");
+  size_t i = end;
+  while (i > 0 && isdigit((unsigned char)line[i - 1]))
+    i--;
+  return at.follows_bar && isalpha((unsigned char)*line) && i < end &&
+         strchr("-_", line[i - 1]) != NULL && end + strspn(line + end, " |") == at.offset;
+}
+
 /* True for a dropped message that quotes an object, such as DEBUG got {"id": 7}. Where most
  * records have a prefix, it is one of them. */
 static bool only_quotes(struct reading *r, const char *line, struct record_place at,
                         uint32_t number) {
   struct lines *lines = &r->c->runs->lines;
   const char *built;
-  if (at.offset == 0 || r->n_bare < r->n_records - r->n_bare ||
+  if (at.offset == 0 || follows_container(line, at) || r->n_bare < r->n_records - r->n_bare ||
       lines_select(lines, line, strlen(line)) != NULL ||
       !fields_may_be_quoted(r->c->format->fields, line + at.offset, &built) ||
       formats_may_print(r->c, built))
     return false;
-  if (r->quoting_line == 0 && lines_select(lines, built, strlen(built)) != NULL)
+  if (r->quoting_line == 0 && lines_select(lines, built, strlen(built)) != NULL) {
     r->quoting_line = number;
+    r->quoted = arena_printf(r->c->arena, "%s", line + at.offset);
+  }
   return true;
 }
 
 /* False, after a message, if --only drops a line with the remains of a record. */
 static bool check_plain_line(struct reading *r, const char *line, uint32_t number) {
   struct lines *lines = &r->c->runs->lines;
+  const bool is_in_object = r->depth > 0 || strpbrk(line, "{}") != NULL;
   if (lines_select(lines, line, strlen(line)) != NULL || *lines->latest.rest == '\0' ||
       !fields_find_remains(r->c->format->fields, line, &r->depth))
     return true;
+  if (!is_in_object) {
+    r->naming_line = r->naming_line == 0 ? number : r->naming_line;
+    return true;
+  }
   return loaded_fail(
       &r->c->runs->loaded, EXIT_INVALID,
       "%s:%u is no JSON record, but has the fields of one; --fields needs one whole object on "
@@ -189,8 +209,8 @@ static bool take_line(void *reading, const struct input_line *input) {
   }
   if (*plain != '\0')
     r->n_skipped++;
-  if (line.text != plain)
-    fields_note_dropped(c->format->fields, plain);
+  if (line.text != plain && fields_lack_first(c->format->fields) && r->n_lacking++ == 0)
+    r->lacking_line = input->number;
   if (*lines->latest.rest == '\0')
     return true;
   if (only_wants_dropped(c))
@@ -203,12 +223,43 @@ static bool take_line(void *reading, const struct input_line *input) {
 
 /* ---- files ---- */
 
+/* Names the dropped lines that may be events, but may as well be other messages. */
+static void warn_of_dropped(const struct reading *r) {
+  const struct runs *runs = r->c->runs;
+  const char *name = r->file->name;
+  if (r->quoting_line > 0)
+    log_warn(runs, "warning", "%s:%u is dropped as text, but has some fields of a record", name,
+             r->quoting_line);
+  if (r->naming_line > 0)
+    log_warn(runs, "warning", "%s:%u is dropped as text, but names the fields of a record",
+             name, r->naming_line);
+  if (r->n_lacking > 0)
+    log_warn(runs, "note",
+             "%s:%u: a record without the first field of --fields is dropped (%u in this file)",
+             name, r->lacking_line, r->n_lacking);
+  if (r->hiding_line > 0 && r->file->n == 0)
+    log_warn(runs, "warning",
+             "%s:%u may have an event behind a prefix; if so, let --ignore remove the prefix",
+             name, r->hiding_line);
+}
+
+/* True if later records have shown that only_quotes() was wrong. */
+static bool has_lost_record(const struct reading *r) {
+  const char *built;
+  return r->quoting_line > 0 &&
+         (r->n_bare < r->n_records - r->n_bare ||
+          !fields_may_be_quoted(r->c->format->fields, r->quoted, &built));
+}
+
 static bool read_file(struct reading *r, struct log_file *file, const char *path) {
   struct log_check *c = r->c;
   struct loaded *l = &c->runs->loaded;
   r->file = file;
   r->n_skipped = r->n_records = r->n_bare = r->quoting_line = r->hiding_line = 0;
+  r->naming_line = r->n_lacking = 0;
   r->depth = 0;
+  if (c->format->fields != NULL)
+    fields_begin_file(c->format->fields);
   file->name = log_name(path);
   file->spool = spool_open(l, c->arena, file->name);
   const char *why = input_each_line(c->arena, path, take_line, r);
@@ -223,16 +274,12 @@ static bool read_file(struct reading *r, struct log_file *file, const char *path
     return loaded_fail(l, EXIT_INVALID,
                        "%s: no line is a JSON record; --fields needs one object on each line",
                        file->name);
-  if (r->quoting_line > 0 && r->n_bare < r->n_records - r->n_bare)
+  if (has_lost_record(r))
     return loaded_fail(l, EXIT_INVALID,
                        "%s:%u has only some fields of a record; if it is no event, let "
                        "--ignore remove the whole line",
                        file->name, r->quoting_line);
-  if (r->hiding_line > 0 && file->n == 0)
-    return loaded_fail(l, EXIT_INVALID,
-                       "%s:%u: --only drops all lines of this file, but this one has an event "
-                       "behind a prefix; let --ignore remove the prefix, or the whole line",
-                       file->name, r->hiding_line);
+  warn_of_dropped(r);
   spool_finish(file->spool);
   return true;
 }
@@ -244,6 +291,8 @@ static void warn_of_options(const struct reading *r) {
   for (uint32_t i = 0; i < c->n_files; i++)
     if (c->file[i].n == 0)
       log_warn(c->runs, "warning", "%s: none of its lines counts", c->file[i].name);
+  if (c->keys != NULL && c->keys->chains.n == 1 && c->n > 1)
+    log_warn(c->runs, "warning", "%s: --split gives all lines the same key", c->result->log);
   for (uint32_t i = 0; i < c->format->bound.n; i++) {
     const char *expression = options_next(c->runs->o, OPTION_BIND, &cursor);
     if (!r->has_bound[i])
@@ -276,14 +325,6 @@ bool log_read(struct log_check *c) {
   for (uint32_t i = 0; i < c->n_files; i++)
     if (!read_file(r, &c->file[i], options_operand(l->o, c->number + i)))
       return false;
-  const char *spelling = NULL;
-  const char *field =
-      c->format->fields == NULL ? NULL : fields_take_misspelt(c->format->fields, &spelling);
-  if (field != NULL)
-    return loaded_fail(l, EXIT_INVALID,
-                       "%s: a record with the key \"%s\" is dropped, and none has {%s}; "
-                       "correct --fields, or add a template for that record",
-                       c->result->log, spelling, field);
   if (c->n > 0) {
     warn_of_options(r);
     return true;

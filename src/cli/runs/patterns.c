@@ -261,12 +261,14 @@ bool pattern_use_for_keys(struct pattern *p) {
     c = read_key_syntax(&k, c, p->n_groups == 0);
   if (k.repeats_group)
     why = "repeats a group, which keeps only its last match; put the whole key in parentheses";
-  else if (k.inside < MANY_TEXTS && k.outside == MANY_TEXTS)
-    why = "takes the key from its groups, which match only fixed words; put the id in "
-          "parentheses, or match nothing but the key";
   else if (k.inside == ONE_TEXT && (p->n_groups <= 1 || k.outside == ONE_TEXT))
     why = "gives every line the same key; write {KEY} for a field, or match the id, as in "
           "id=([0-9]+)";
+  else if (k.inside < MANY_TEXTS && k.outside == MANY_TEXTS)
+    fprintf(p->loaded->o->messages,
+            "warning: --%s takes the key from its groups, which match only fixed words; if an "
+            "id is meant, put that in parentheses\n",
+            p->option);
   return why == NULL ||
          loaded_fail(p->loaded, EXIT_INVALID, "--%s '%.100s' %s", p->option, p->source, why);
 }
