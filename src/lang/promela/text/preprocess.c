@@ -209,7 +209,7 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
     mark_later_uses(pp);
     for (uint32_t i = 0; i < options.n_defines; i++) {
       warn_of_unused(pp, given[i], out);
-      if (given[i] != NULL && given[i]->removal.source != NULL) {
+      if (options.needs_defines && given[i] != NULL && given[i]->removal.source != NULL) {
         promela_pp_report_override(pp, i, given[i]->removal, "undefined before its first use");
         diag_hint(pp->diag, "leave out the #undef");
       }
