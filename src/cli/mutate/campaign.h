@@ -21,6 +21,7 @@ struct parsed_model {
   struct mutations mutations;
   uint32_t next; /* of those, for mutants_list() */
   struct symbols symbols;
+  struct weak_marks marks;      /* after suite_verify(); empty if nothing is marked */
   struct parsed_model *earlier; /* in the list of all, also those without a check */
 };
 
@@ -152,6 +153,9 @@ void suite_close(struct campaign *);
 /* Lists the mutants of the suite, and applies --mutant, --skip and the model's comments. It may
  * be repeated when the suite has changed. */
 bool mutants_list(struct campaign *);
+/* The marks (ir/weak/options.h) of the model with one of its own mutations, or with NULL. They
+ * are also those of the detector. */
+const char *mutant_marks(struct arena *, const struct parsed_model *, const struct mutation *);
 
 /* ---- comments.c ---- */
 
@@ -193,7 +197,8 @@ void mutant_give_files(const struct parsed_model *, struct arena *, struct optio
 /* For the check of the model: they list the properties in CHILD_PROPERTIES, one to a line. */
 extern const struct child_hooks model_hooks;
 /* For a mutant or its detector. They first replay the hints, which are earlier counterexamples.
- * They name the violated property in CHILD_PROPERTIES, and write its trail if that is wanted.
+ * They name the violated property in CHILD_PROPERTIES, also if only a weak reading violates it,
+ * and write its trail if that is wanted.
  */
 extern const struct child_hooks mutant_hooks;
 #define PROPERTY_DEADLOCKS    "deadlocks"

@@ -107,10 +107,26 @@ static void put_trail(const struct outcome *outcome, FILE *out) {
   arena_close(arena);
 }
 
+/* Names the property that only a weak reading violates, if there is one. */
+static void put_doubted(const struct outcome *outcome, FILE *out) {
+  if (outcome->guess_option != NULL && outcome->result != NULL &&
+      outcome->result->error.kind != SEARCH_NO_ERROR) {
+    put_violated(model_of(outcome), outcome->shape, &outcome->result->error, out);
+    return;
+  }
+  bool is_doubted = outcome->guess_option != NULL;
+  for (uint32_t i = 0; i < outcome->n_claims; i++)
+    is_doubted |= outcome->claim[i].guess_option != NULL;
+  if (is_doubted)
+    fputs("a weak reading of the guesses\n", out);
+}
+
 static void describe_mutant(const struct child *child, struct driver *d, FILE *const *text) {
   const struct outcome *outcome = driver_result(d)->outcome;
   if (!child->skips_shortening)
     driver_print(d, text[CHILD_REPORT]);
+  if (outcome->verdict == OUTCOME_INCONCLUSIVE)
+    put_doubted(outcome, text[CHILD_PROPERTIES]);
   if (outcome->verdict != OUTCOME_VIOLATED)
     return;
   put_violated(model_of(outcome), outcome->shape, &outcome->result->error,

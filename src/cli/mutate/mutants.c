@@ -44,6 +44,80 @@ static bool skip(struct campaign *c, const char *name) {
                      "--skip %s: name a file, process, inline or macro of the model", name);
 }
 
+/* ---- marks ---- */
+
+/* The first use that begins at this token or later, or NULL. */
+static const struct mutation *use_from(const struct mutation *use, uint32_t token) {
+  const struct mutation *first = NULL;
+  for (; use != NULL; use = use->next_use)
+    if (use->first >= token && (first == NULL || use->first < first->first))
+      first = use;
+  return first;
+}
+
+/* The marks of a range of tokens. */
+static struct weak_marks marks_in(struct weak_marks all, uint32_t first, uint32_t end) {
+  for (; all.n > 0 && all.at->token < first; all.n--)
+    all.at++;
+  while (all.n > 0 && all.at[all.n - 1].token >= end)
+    all.n--;
+  return all;
+}
+
+static void append(struct arena *arena, struct weak_marks *to, struct weak_marks more) {
+  for (uint32_t i = 0; i < more.n; i++)
+    *ARENA_PUSH(arena, to) = more.at[i];
+}
+
+/* Removed code leaves one statement, which keeps all its marks. A lone jump has no mark to give
+ * the line, so its neighbours do. */
+static void append_removal(struct arena *arena, struct weak_marks *to, struct weak_marks all,
+                           const struct mutation *use) {
+  const struct weak_marks removed = marks_in(all, use->first, use->end),
+                          later = marks_in(all, use->end, UINT32_MAX);
+  struct weak_mark left = {.line = ir_position(use->span).line};
+  if (to->n > 0 && later.n > 0 && to->at[to->n - 1].line == later.at->line)
+    left.line = later.at->line;
+  for (uint32_t i = 0; i < removed.n; i++) {
+    left.line = removed.at->line;
+    left.bits |= removed.at[i].bits;
+  }
+  if (removed.n > 0 || use->changes_control)
+    *ARENA_PUSH(arena, to) = left;
+}
+
+static const char *text_of_marks(struct arena *arena, struct weak_marks all, bool has_lines) {
+  enum { WIDTH = sizeof " 4294967295 4294967295" };
+  char *const text = ARENA_ARRAY(arena, (size_t)all.n * WIDTH + 1, char), *at = text;
+  for (uint32_t i = 0; i < all.n; i++)
+    at += snprintf(at, WIDTH, " %u %u", has_lines ? all.at[i].line : 0, all.at[i].bits);
+  return text;
+}
+
+/* Without a jump or a loop, other code may become reachable or unreachable, so such a removal
+ * is matched line by line. */
+const char *mutant_marks(struct arena *arena, const struct parsed_model *p,
+                         const struct mutation *change) {
+  if (p->marks.n == 0 || change == NULL ||
+      (change->kind != MUTATION_REMOVE && change->kind != MUTATION_SWAP))
+    return text_of_marks(arena, p->marks, false);
+  struct weak_marks own = {0};
+  bool changes_control = false;
+  uint32_t token = 0;
+  for (const struct mutation *use; (use = use_from(change, token)) != NULL; token = use->end) {
+    append(arena, &own, marks_in(p->marks, token, use->first));
+    changes_control |= use->changes_control;
+    if (use->kind == MUTATION_REMOVE) {
+      append_removal(arena, &own, p->marks, use);
+    } else {
+      append(arena, &own, marks_in(p->marks, use->middle, use->end));
+      append(arena, &own, marks_in(p->marks, use->first, use->middle));
+    }
+  }
+  append(arena, &own, marks_in(p->marks, token, UINT32_MAX));
+  return text_of_marks(arena, own, changes_control);
+}
+
 /* ---- the list ---- */
 
 /* The first mutation that some model has from its `next` on, or NULL. */

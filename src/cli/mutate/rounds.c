@@ -98,12 +98,15 @@ static bool start_child(struct campaign *c, struct mutant_check *k) {
   struct arena *files = arena_open_nested(c->loaded.arena);
   mutant_give_files(own->parsed, files, &k->options, detects ? change->detected : change->span,
                     detects ? change->detector : change->text);
+  k->options.value[OPTION_MUTANT].text =
+      mutant_marks(files, own->parsed, k->mutant->in_check[i]);
   k->child.wants_trail = !detects && !loaded_runs_c(&own->parsed->loaded);
   k->child.hint = (const char **)own->trail;
   k->child.n_hints = k->child.wants_trail ? own->n_trails : 0;
   const bool has_started = child_start(&k->child, NULL);
   arena_close(files);
   k->options.n_files = 0;
+  k->options.value[OPTION_MUTANT].text = NULL;
   return has_started;
 }
 
@@ -227,7 +230,9 @@ static void finish(struct rounds *r, struct mutant_check *k) {
   assert(m != NULL);
   struct arena *reply = arena_open_nested(r->c->loaded.arena);
   child_finish(&k->child, reply);
-  const struct child_head *head = &k->child.head;
+  struct child_head *head = &k->child.head;
+  if (head->verdict == OUTCOME_INCONCLUSIVE && *k->child.text[CHILD_PROPERTIES] != '\0')
+    head->verdict = OUTCOME_VIOLATED; /* in a weak reading, which the model passes */
   r->running--;
   r->spent += head->elapsed;
   if (head->is_void) /* the round for memory runs in rank 0 */

@@ -408,6 +408,21 @@ static bool fail(struct campaign *c, const struct suite_check *k) {
                      k->line == NULL ? "" : "; to do without them, name a property");
 }
 
+/* The parsed model lacks weak memory, so a copy finds the statements that the options name. */
+static bool find_marks(struct campaign *c, struct parsed_model *p) {
+  struct loaded original = p->loaded, copy;
+  struct weak_marks marks = {0};
+  if (original.weak.fence.n + original.weak.no_fence.n + original.weak.locked.n == 0)
+    return true;
+  original.how.mutations = NULL;
+  original.weak.noted = &marks;
+  const bool ok = loaded_copy(&copy, &original, true);
+  for (uint32_t i = 0; ok && i < marks.n; i++)
+    *ARENA_PUSH(c->loaded.arena, &p->marks) = marks.at[i];
+  loaded_close_copy(&copy);
+  return ok || loaded_fail(&c->loaded, copy.status, "%s", copy.why);
+}
+
 /* Appends the check to `passed`, unless it is that of a test line that fails. */
 static bool verify(struct campaign *c, struct suite_check k, struct check_suite *passed) {
   k.model =
@@ -432,6 +447,8 @@ static bool verify(struct campaign *c, struct suite_check k, struct check_suite 
   }
   if (k.model.head.status != 0)
     return fail(c, &k);
+  if (!find_marks(c, k.parsed))
+    return false;
   *ARENA_PUSH(c->loaded.arena, passed) = k;
   return covers_deadlocks(c->loaded.arena, passed) || add_deadlocks(c, passed);
 }

@@ -234,6 +234,7 @@ static struct weak_words words_of(struct loaded *l, const struct options *o,
   return (struct weak_words){words.at, words.n};
 }
 
+/* The check of a mutant never has --mutant, whose text carries its marks instead. */
 static struct weak_options weak_options_of(struct loaded *l, const struct options *o) {
   const struct option_value *v = o->value;
   return (struct weak_options){
@@ -246,6 +247,7 @@ static struct weak_options weak_options_of(struct loaded *l, const struct option
       .role = {[TS_DELAYED] = words_of(l, o, OPTION_DELAYED),
                [TS_GHOST] = words_of(l, o, OPTION_GHOST),
                [TS_STRONG] = words_of(l, o, OPTION_STRONG)},
+      .inherited = v[OPTION_MUTANT].given ? NULL : v[OPTION_MUTANT].text,
       .fence = words_of(l, o, OPTION_FENCE),
       .no_fence = words_of(l, o, OPTION_NO_FENCE)};
 }

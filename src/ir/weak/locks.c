@@ -6,6 +6,7 @@
 #include "ir/weak/graph.h"
 #include "ir/weak/guesses.h"
 #include "ir/weak/loads.h"
+#include "ir/weak/places.h"
 #include "ir/weak/steps.h"
 
 #include <string.h>
@@ -38,6 +39,8 @@ static uint32_t rank_for(struct weak *w, const struct weak_step *s, const char *
 
 /* Of several steps with one name, only the likeliest are meant. */
 static bool state_steps(struct weak *w, struct weak_steps all, const char *name) {
+  if (w->options->inherited != NULL)
+    return weak_inherit_locks(w, all);
   uint32_t best = 0;
   for (uint32_t i = 0; i < all.n; i++) {
     const uint32_t rank = rank_for(w, &all.at[i], name);
@@ -45,6 +48,7 @@ static bool state_steps(struct weak *w, struct weak_steps all, const char *name)
   }
   for (uint32_t i = 0; i < all.n && best > 0; i++)
     all.at[i].is_stated |= rank_for(w, &all.at[i], name) == best;
+  weak_note_locks(w, all);
   if (best > 0 || strcmp(name, "all") == 0 || strcmp(name, "init") == 0)
     return true;
   diag_error(w->diag, (struct span){0},

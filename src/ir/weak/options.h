@@ -18,6 +18,19 @@ static inline bool weak_words_have(struct weak_words words, const char *word) {
   return false;
 }
 
+/* A *mark* says what --fence, --no-fence and --locked mean for one statement. Unlike names,
+ * marks can be carried into a mutant. */
+struct weak_mark {
+  uint32_t token;
+  uint32_t line; /* of the statement, or of the outermost call around it */
+  unsigned bits; /* private to places.c; 0 if no option concerns it */
+};
+
+struct weak_marks { /* of all reachable statements but jumps, by token */
+  struct weak_mark *at;
+  uint32_t n, capacity;
+};
+
 struct weak_options {
   enum ts_memory_model model;
   uint32_t bound;                /* as in struct ts_weak; at least 1 */
@@ -27,6 +40,11 @@ struct weak_options {
   struct weak_words fence, no_fence;  /* names of places, or "all" */
   struct weak_words locked;           /* lines, inlines, "init" or "all" */
   struct weak_words barrier;          /* inlines and macros */
+  struct weak_marks *noted;           /* receives the model's marks; or NULL */
+  /* NULL except in a mutant, where marks replace the names of statements, and a barrier need
+   * not be called. It has " LINE BITS" for each statement, or is empty. The statements of each
+   * line are matched in their order. If every LINE is 0, those of the whole model are. */
+  const char *inherited;
 };
 
 #endif

@@ -5,12 +5,15 @@
  * whole sequence: in one event with the store, it would also keep that from overtaking earlier
  * ones, which no real fence does.
  */
+#include "ir/weak/places.h"
+
 #include "ir/weak/graph.h"
 #include "ir/weak/guesses.h"
 #include "ir/weak/loads.h"
 
 #include "base/system/sort.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* An edge that belongs to a place. */
@@ -42,7 +45,7 @@ static bool mark_barrier(struct weak *w, const char *name) {
       e->edge.fence = call;
       e->is_fence = is_called = true;
     }
-  if (is_called)
+  if (is_called || w->options->inherited != NULL)
     return true;
   diag_error(w->diag, (struct span){0},
              "--barrier %.80s: the model calls no inline or macro of this name", name);
@@ -235,6 +238,8 @@ static bool is_named(const struct ts_fence_place *place, const char *name) {
 static bool switch_fences(struct weak *w, struct weak_words names, bool adds) {
   for (uint32_t i = 0; i < names.n; i++) {
     const bool is_all = strcmp(names.at[i], "all") == 0;
+    if (!is_all && w->options->inherited != NULL)
+      continue;
     bool is_known = is_all;
     for (uint32_t k = 0; k < w->notes->places.n; k++) {
       struct ts_fence_place *place = &w->notes->places.at[k];
@@ -335,6 +340,167 @@ static void add_fences(struct weak *w, struct weak_process *p) {
   }
 }
 
+/* ---- marks ---- */
+
+enum { WEAK_FENCED = 1, WEAK_UNFENCED = 2, WEAK_LOCKED = 4 };
+
+/* Whether a jump has an edge depends on the code around it. */
+static bool is_statement(struct weak *w, const struct ir_edge *e) {
+  if (e->role == TS_IMPLICIT || (e->flags & IR_ENDS) != 0)
+    return false;
+  const char *text = weak_statement(w, e);
+  return strcmp(text, "break") != 0 && strncmp(text, "goto ", strlen("goto ")) != 0;
+}
+
+static int compare_marks(const void *x, const void *y) {
+  const struct weak_mark *a = x, *b = y;
+  return compare_numbers(a->token, b->token);
+}
+
+static struct weak_mark empty_mark(const struct ir_edge *e) {
+  struct weak_mark mark = {.token = e->token, .line = ir_position(e->span).line};
+  for (const struct ts_call *call = e->call; call != NULL; call = call->outer)
+    mark.line = call->position.line;
+  return mark;
+}
+
+static struct weak_marks list_unmarked(struct weak *w) {
+  struct weak_marks all = {ARENA_NEW(w->arena, struct weak_mark), 0, 1};
+  uint32_t n = 0;
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (uint32_t i = 0; i < p->edges.n; i++)
+      if (is_statement(w, &p->edges.at[i].edge))
+        *ARENA_PUSH(w->arena, &all) = empty_mark(&p->edges.at[i].edge);
+  sort_items(all.at, all.n, sizeof *all.at, compare_marks);
+  for (uint32_t i = 0; i < all.n; i++)
+    if (n == 0 || all.at[i].token != all.at[n - 1].token)
+      all.at[n++] = all.at[i];
+  all.n = n;
+  return all;
+}
+
+/* NULL if the edge is no statement. */
+static struct weak_mark *mark_of(const struct weak_marks *all, const struct ir_edge *e) {
+  const struct weak_mark key = {.token = e->token};
+  if (e->role == TS_IMPLICIT || (e->flags & IR_ENDS) != 0)
+    return NULL;
+  return bsearch(&key, all->at, all->n, sizeof key, compare_marks);
+}
+
+static bool has_mark(const struct weak_marks *all, const struct ir_edge *e, unsigned bit) {
+  const struct weak_mark *mark = mark_of(all, e);
+  return mark != NULL && (mark->bits & bit) != 0;
+}
+
+static void note_mark(struct weak *w, const struct ir_edge *e, unsigned bit) {
+  struct weak_marks *all = w->options->noted;
+  if (all->n == 0)
+    *all = list_unmarked(w);
+  struct weak_mark *mark = mark_of(all, e);
+  if (mark != NULL)
+    mark->bits |= bit;
+}
+
+static struct weak_marks read_marks(struct weak *w, const char *text) {
+  struct weak_marks all = {0};
+  for (char *end = NULL; *text != '\0'; text = end) {
+    struct weak_mark *mark = ARENA_PUSH(w->arena, &all);
+    mark->line = (uint32_t)strtoul(text, &end, 10);
+    mark->bits = (unsigned)strtoul(end, &end, 10);
+  }
+  return all;
+}
+
+static bool is_on_line(const struct weak_mark *mark, uint32_t line) {
+  return line == 0 || mark->line == line;
+}
+
+/* False if the line has another number of statements, unless none is left. */
+static bool inherit_line(struct weak_marks own, struct weak_marks given, uint32_t line) {
+  for (uint32_t i = 0, k = 0, n = 0;; n++) {
+    while (i < own.n && !is_on_line(&own.at[i], line))
+      i++;
+    while (k < given.n && !is_on_line(&given.at[k], line))
+      k++;
+    if (i == own.n || k == given.n)
+      return i == own.n && (k == given.n || n == 0);
+    own.at[i++].bits = given.at[k++].bits;
+  }
+}
+
+static bool inherit_marks(struct weak *w, struct weak_marks *own) {
+  const struct weak_marks given = read_marks(w, w->options->inherited);
+  *own = list_unmarked(w);
+  for (uint32_t i = 0; i < given.n; i++)
+    if (given.at[i].bits != 0 && !inherit_line(*own, given, given.at[i].line)) {
+      diag_error(w->diag, (struct span){0},
+                 "the statements that the options name cannot be found in this mutant");
+      return false;
+    }
+  return true;
+}
+
+void weak_note_locks(struct weak *w, struct weak_steps all) {
+  for (uint32_t i = 0; w->options->noted != NULL && i < all.n; i++)
+    for (uint32_t k = 0; all.at[i].is_stated && k < all.at[i].edges.n; k++)
+      note_mark(w, &weak_step_edge(&all.at[i], k)->edge, WEAK_LOCKED);
+}
+
+bool weak_inherit_locks(struct weak *w, struct weak_steps all) {
+  struct weak_marks marks;
+  if (!inherit_marks(w, &marks))
+    return false;
+  for (uint32_t i = 0; i < all.n; i++)
+    all.at[i].is_stated =
+        all.at[i].shown != NULL && has_mark(&marks, all.at[i].shown, WEAK_LOCKED);
+  return true;
+}
+
+/* The fence after a sequence marks its last statements, and so stays there if that is split. */
+static void note_fence(struct weak *w, const struct site *s) {
+  const bool is_fenced = w->notes->places.at[s->number].is_fenced;
+  const struct ir_edge *own = &s->process->edges.at[s->edge].edge;
+  if (s->place.kind == TS_WRITTEN_FENCE) {
+    if (!is_fenced)
+      note_mark(w, own, WEAK_UNFENCED);
+    return;
+  }
+  for (uint32_t i = 0; is_fenced && i < s->process->edges.n; i++) {
+    const struct ir_edge *e = &s->process->edges.at[i].edge;
+    if (leads_to_fence(s, i))
+      note_mark(w, is_statement(w, e) ? e : own, WEAK_FENCED);
+  }
+}
+
+/* A fenced statement gets a place of its own, since it may no longer store anything. */
+static void inherit_fence(struct weak *w, struct weak_process *p, uint32_t i) {
+  struct site s = site_of(w, p, i, TS_AFTER_STORE);
+  const uint32_t known = p->edges.at[i].edge.fence_place;
+  if (known != 0 && w->notes->places.at[known - 1].is_fenced)
+    return;
+  s.place.name = weak_line_name(w, s.place.position);
+  s.place.is_fenced = true;
+  s.number = w->notes->places.n;
+  *ARENA_PUSH(w->arena, &w->notes->places) = s.place;
+  note_place(w, &s);
+}
+
+static bool inherit_fences(struct weak *w) {
+  struct weak_marks marks;
+  if (!inherit_marks(w, &marks))
+    return false;
+  for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (uint32_t i = 0; p->process->max_instances > 0 && i < p->edges.n; i++) {
+      if (has_mark(&marks, &p->edges.at[i].edge, WEAK_UNFENCED))
+        p->edges.at[i].is_fence = false;
+      if (has_mark(&marks, &p->edges.at[i].edge, WEAK_FENCED))
+        inherit_fence(w, p, i);
+    }
+  return true;
+}
+
+/* ---- all places ---- */
+
 bool weak_place_fences(struct weak *w) {
   const struct sites list = list_places(w);
   if (!switch_fences(w, w->options->fence, true) ||
@@ -346,7 +512,11 @@ bool weak_place_fences(struct weak *w) {
       s->process->edges.at[s->edge].is_fence = w->notes->places.at[s->number].is_fenced;
     else
       note_place(w, s);
+    if (w->options->noted != NULL)
+      note_fence(w, s);
   }
+  if (w->options->inherited != NULL && !inherit_fences(w))
+    return false;
   for (uint32_t i = 0; i < w->model->n_processes; i++)
     add_fences(w, &w->process[i]);
   return true;
