@@ -45,12 +45,19 @@ def beside_queries(a):
     return a["claims"][0]["verdict"] if a["claims"] else "verified"
 
 
+def rests_on_guess(a):
+    return (a.get("memory_model") or {}).get("rests_on_guess", False)
+
+
 def verdict_complaints(a):
     verdict, guarantee, error, limit = a["verdict"], a["guarantee"], a["error"], a["limit"]
     if is_answered(a):
         limit = None
     # With questions an error (a full place) is found on the way, and only leaves some open.
-    if (verdict == "violated") != (error is not None and (not a.get("queries") or beside_queries(a) == "violated")):
+    if rests_on_guess(a):
+        if verdict == "verified":
+            yield "verified by a guess"
+    elif (verdict == "violated") != (error is not None and (not a.get("queries") or beside_queries(a) == "violated")):
         yield "%s with the error %s" % (verdict, error)
     if (a["errors"] > 0) != (error is not None):
         yield "%d errors, and the error is %s" % (a["errors"], error)

@@ -52,7 +52,8 @@ static struct buffers_pass choose_next_pass(const struct options *o, const struc
   const bool is_over = d->job.client_stops || clock_stop_requested() ||
                        (d->job.deadline > 0 && clock_now() >= d->job.deadline);
   if (is_over || d->outcome->verdict == OUTCOME_VERIFIED ||
-      !(d->job.has_overflowed || d->result.passes_within_bound))
+      !(d->job.has_overflowed || d->result.passes_within_bound ||
+        pass.when_full == TS_FULL_MERGES))
     return (struct buffers_pass){0};
   return buffers_next(o, pass, d->outcome->verdict == OUTCOME_VIOLATED);
 }

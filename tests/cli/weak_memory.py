@@ -158,7 +158,9 @@ def check_an_event_commits_only_its_own_stores_at_once(t):
     # The fence leaves the second store alone in the buffer.
     t.file("m.pml", FENCE + "byte x, y; bit done;\n"
                             "active proctype P() { x = 1; done = 1; atomic { skip; fence(); y = 1; y = 2 } }\n")
-    t.check("m.pml", *TSO, "--delayed", "x,y", "--ltl", "[] (done && !x -> X !(y == 2))", status=1)
+    t.check("m.pml", *TSO, "--delayed", "x,y", "--ltl", "[] (done && x && !y -> X !(y == 2))", status=1)
+    # It skips no state: the first store arrives in a step of its own.
+    t.check("m.pml", *TSO, "--delayed", "x,y", "--ltl", "[] (done && !x -> X !(y == 2))")
 
 
 def check_stores_arrive_in_the_end(t):
@@ -261,10 +263,11 @@ def guesses(t, text, *words):
 
 def check_init_as_a_thread_is_a_guess(t):
     reader = "byte data; bit flag, go;\nproctype R() { go = 1; flag; assert(data == 7) }\n"
-    assert guesses(t, reader + "init { run R(); data = 7; flag = 1 }", *PSO) == {"init"}
-    assert t.check("m.pml", *PSO, status=3)["memory_model"]["guess_option"] == "--locked init"
-    assert guesses(t, reader + "init { atomic { run R(); go; data = 7; flag = 1 } }", *PSO) == {"init"}
-    assert not guesses(t, reader + "init { byte i; atomic { run R(); i == 0; data = 7; flag = 1 } }", *PSO)
+    for body in ("run R(); data = 7; flag = 1", "atomic { run R(); go; data = 7; flag = 1 }"):
+        t.file("m.pml", reader + "init { " + body + " }")
+        assert t.check("m.pml", *PSO, status=3)["memory_model"]["guess_option"] == "--locked init"
+        t.check("m.pml", *PSO, "--locked", "init")
+    t.check(t.file("m.pml", reader + "init { byte i; atomic { run R(); i == 0; data = 7; flag = 1 } }"), *PSO)
 
 
 def check_a_fence_in_the_sequence_of_its_store_is_a_guess(t):
@@ -301,6 +304,41 @@ def check_a_role_without_effect_warns_and_channels_are_listed_as_fences(t):
     assert "--delayed log has no effect: messages are never delayed" in done.stderr, done.stderr
     assert "--delayed y has no effect: no process but init stores it" in done.stderr
     assert "fence(); and every send and receive\n" in done.stdout
+
+
+def check_a_barrier_and_a_lock_are_named(t):
+    for barrier in ("inline mb() { skip }\n", "#define mb() skip\n"):
+        t.file("m.pml", barrier + CROSSED.replace("FIRST", "mb()").replace("SECOND", "mb()"))
+        t.check("m.pml", *TSO, *BOTH_ZERO, status=1)
+        t.check("m.pml", *TSO, *BOTH_ZERO, "--barrier", "mb")
+    t.check(crossed(t), *TSO, *BOTH_ZERO, "--locked", "3,4")
+    t.error("check", "m.pml", *TSO, "--locked", "1", says="no store to memory")
+    t.error("check", "m.pml", *TSO, "--barrier", "mb", says="mb")
+
+
+def check_merged_values_prove_but_find_no_error(t):
+    merged = [*RA, "--full-buffer", "merge", "--buffer", "1"]
+    t.check(t.file("m.pml", ENDLESS_STORES), *merged)
+    text = "byte x; bit done;\nactive proctype P() { x = 1; x = 2; x = 3; done = 1 }\n"
+    t.file("m.pml", text + "active proctype Q() { done; assert(x != 0) }")
+    assert "only with merged old values" in t.run("check", "m.pml", *merged, "--ghost", "done", status=3).stdout
+    for engine in ("explicit", "symbolic"):
+        t.check("m.pml", *RA, "--ghost", "done", "--engine", engine, status=1)
+    t.error("check", "m.pml", *merged, "--fairness", "strong", "--ltl", "<> done", says="without strong fairness")
+
+
+def check_a_resumed_proof_tests_its_guesses(t):
+    words = [t.file("m.pml", COUNTED), *TSO, "--plan", "none"]
+    t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "10", status=3)
+    assert t.check("m.pml", "--resume", "c", status=3)["memory_model"]["guess_option"] == "--locked 4"
+
+
+def check_buffers_grow_after_resuming(t):
+    words = [t.file("m.pml", BURST), *TSO, "--plan", "none"]
+    t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "10", status=3)
+    assert t.check("m.pml", "--resume", "c", status=1)["memory_model"]["buffer"] == 8
+    t.check(*words, "--buffer", "4", "--checkpoint", "d,0.000001", "--max-visits", "10", status=3)
+    assert t.check("m.pml", "--resume", "d", status=3)["memory_model"]["bounded"]
 
 
 def check_a_payload_may_be_updated(t):

@@ -31,6 +31,7 @@ SPELLINGS = {
             "BLOCK { if :: CELL == EXPECTED -> CELL = NEW; RESULT = EXPECTED :: else -> RESULT = CELL fi }"],
     "try": ["BLOCK { if :: CELL == EXPECTED -> CELL = NEW; RESULT = 1 :: else -> RESULT = 0 fi }",
             "BLOCK { if :: CELL == EXPECTED -> RESULT = 1; CELL = NEW :: CELL != EXPECTED fi }",
+            "BLOCK { if :: CELL != EXPECTED :: else -> CELL = NEW; RESULT = 1 fi }",
             "BLOCK { RESULT = (CELL == EXPECTED); if :: RESULT -> CELL = NEW :: else fi }",
             "BLOCK { old = CELL; if :: old == EXPECTED -> CELL = NEW :: else fi }; RESULT = (old == EXPECTED)",
             "if :: BLOCK { CELL == EXPECTED -> CELL = NEW }; RESULT = 1 :: else fi",

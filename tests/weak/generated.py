@@ -7,8 +7,8 @@ One check asserts that a program of terminating.py ends in one of the oracle's o
 these, above all those that sequential consistency lacks. Cairn must find a deadlock exactly if the oracle does. With
 `--fence all`, a program whose steps access one cell each must have the outcomes and verdicts of the ordinary check.
 
-These checks state the guesses with `--locked all`. Without that, the first must be inconclusive exactly if the plain
-reading has a further outcome or deadlock.
+These checks state the guesses with `--ghost` and `--locked all`. Without the latter, the first must be inconclusive
+exactly if the plain reading has a further outcome or deadlock.
 """
 import itertools
 import random
@@ -101,7 +101,7 @@ def test(cairn, model, seed):
     program, weak, strong = draw(model, seed)
     rng, way = random.Random(seed), list(WAYS)[seed % len(WAYS)]
     is_active = rng.random() < 0.5
-    options = ["--memory-model", model, *role_options(program), "--locked", "all", *WAYS[way]]
+    options = ["--memory-model", model, *role_options(program, True), "--locked", "all", *WAYS[way]]
     check = compare(cairn, program, is_active, options, weak, weak[0] - strong[0], rng)
     notes = {way: True, "with non-SC outcomes": weak[0] != strong[0], "with deadlocks": weak[1],
              "with only non-SC deadlocks": weak[1] > strong[1],

@@ -17,7 +17,7 @@ static bool looks_locked(const struct weak_step *s) {
          (s->is_sequence ? s->loads_contended || s->uses_channel : s->updates_contended);
 }
 
-/* ---- --locked ---- */
+/* ---- stated locks ---- */
 
 static bool has_line(struct weak *w, const struct weak_step *s, const char *name) {
   for (uint32_t i = 0; i < s->edges.n; i++) {

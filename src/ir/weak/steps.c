@@ -88,7 +88,10 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, p, s->edges.at[i]);
   for (uint32_t k = 0; k < loads.n; k++) {
     const struct ir_expr *x = loads.at[k].source;
-    if (!is_own_load(&loads.at[k]) || !weak_may_be_memory(w, x) ||
+    /* An `else` tests what the guards beside it load. */
+    const bool is_in_step =
+        loads.at[k].edge->edge.sequence == weak_step_edge(s, i)->edge.sequence;
+    if (!is_in_step || !weak_is_program_load(&loads.at[k]) || !weak_may_be_memory(w, x) ||
         weak_is_among(s->exchanged, x) ||
         !may_go_on_to_store(s, &weak_step_edge(s, i)->edge, x,
                             ARENA_ARRAY(w->arena, p->locations.n, bool)))
