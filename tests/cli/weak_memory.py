@@ -42,6 +42,7 @@ BURST = FENCE + """byte x, inside; bit y;
 active proctype P() { byte i; do :: i < 6 -> i++; x = i :: else -> break od; if :: !y -> inside++ :: else fi }
 active proctype Q() { y = 1; fence(); if :: !x -> inside++ :: else fi; assert(inside < 2) }
 """
+IDLERS = "active [3] proctype Idler() { skip; skip }\n"
 ENDLESS_STORES = """bit x;
 active proctype Writer() { do :: x = 1; x = 0 od }
 active proctype Reader() { do :: x -> skip :: else od }
@@ -328,16 +329,16 @@ def check_merged_values_prove_but_find_no_error(t):
 
 
 def check_a_resumed_proof_tests_its_guesses(t):
-    words = [t.file("m.pml", COUNTED), *TSO, "--plan", "none"]
-    t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "10", status=3)
+    words = [t.file("m.pml", COUNTED + IDLERS), *TSO, "--plan", "none"]
+    t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "100", status=3)
     assert t.check("m.pml", "--resume", "c", status=3)["memory_model"]["guess_option"] == "--locked 4"
 
 
 def check_buffers_grow_after_resuming(t):
-    words = [t.file("m.pml", BURST), *TSO, "--plan", "none"]
-    t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "10", status=3)
+    words = [t.file("m.pml", BURST + IDLERS), *TSO, "--plan", "none"]
+    t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "100", status=3)
     assert t.check("m.pml", "--resume", "c", status=1)["memory_model"]["buffer"] == 8
-    t.check(*words, "--buffer", "4", "--checkpoint", "d,0.000001", "--max-visits", "10", status=3)
+    t.check(*words, "--buffer", "4", "--checkpoint", "d,0.000001", "--max-visits", "100", status=3)
     assert t.check("m.pml", "--resume", "d", status=3)["memory_model"]["bounded"]
 
 

@@ -3,11 +3,14 @@
 
     axiomatic.py [--cairn PROGRAM] [--count N] [--first SEED] [--model NAME]
 
-The atomic instructions are spelled in many ways, and Cairn gets no options for roles. It must prove that a program ends
-in an allowed outcome, and reach each of these. Under ra, merging old values must not lose an outcome either.
+The atomic instructions are spelled in many ways, and Cairn gets no options for roles, except that under tso a
+variable of one thread is stated to be memory. It must prove that a program ends in an allowed outcome, and reach each
+of these. Under ra, merging old values must not lose an outcome either.
 """
 import random
+import re
 import sys
+from collections import Counter
 
 import axioms
 from instructions import UPDATES, draw
@@ -93,6 +96,8 @@ def test(cairn, model, seed):
     threads, allowed, notes = draw(model, seed, rng.sample(LAYOUTS[layout], 4))
     text, ends = Speller(rng, model).program(layout, threads), [condition(outcome) for outcome in sorted(allowed)]
     options = ["--memory-model", model, "--compiler", "none"]
+    users = Counter(name for thread in threads for name in {re.sub(r"\[\d]", "", i[1]) for i in thread if i[1]})
+    options += [f"--delayed={name}" for name in sorted(users) if users[name] == 1 and model == "tso"]
     check = Check(cairn, text, [*options, "--invariant", " || ".join(["_nr_pr > 0", *ends]),
                                 *(word for end in ends for word in ("--reachable", f"_nr_pr == 0 && {end}"))])
     for claim in check.answer["claims"]:

@@ -99,15 +99,22 @@ static void count_store(struct buffers *b, const struct ir_effect *store) {
   }
 }
 
+/* A variable that may be a ghost must not order the others. */
+static bool is_sure_memory(const struct weak *w, const struct ir_expr *reference) {
+  return weak_role_in(w, reference, TS_READ_PLAIN) == TS_DELAYED;
+}
+
 /* True if edge i is part of a locked instruction. An `else` is, beside an exchange. */
 static bool is_locked(const struct buffers *b, uint32_t i) {
   const struct weak_edge *e = &b->process->edges.at[i];
   const struct weak_loads loads = weak_edge_loads(b->weak, b->process, i);
   bool locks = e->locks_all;
   for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
-    locks |= l->is_locked && weak_is_program_load(l) && l->edge->exchanged.n > 0;
+    locks |= l->is_locked && weak_is_program_load(l) && l->edge->exchanged.n > 0 &&
+             is_sure_memory(b->weak, l->source);
   for (uint32_t k = 0; k < e->edge.n_effects; k++)
-    locks |= weak_locks(b->weak, e, e->edge.effect[k].target);
+    locks |= weak_locks(b->weak, e, e->edge.effect[k].target) &&
+             is_sure_memory(b->weak, e->edge.effect[k].target);
   return locks;
 }
 

@@ -102,7 +102,7 @@ static struct ir_expr *enabling(struct ahead *a, const struct weak_edge *e) {
   return weak_and(a->weak, all, is_else(&e->edge) ? NULL : e->edge.guard);
 }
 
-static struct ir_expr *stores_from(struct ahead *, uint32_t location, bool is_first);
+static struct ir_expr *stores_from(struct ahead *, uint32_t location);
 
 /* NULL if no path through the edge stores. */
 static struct ir_expr *stores_through(struct ahead *a, const struct weak_edge *e) {
@@ -111,7 +111,7 @@ static struct ir_expr *stores_through(struct ahead *a, const struct weak_edge *e
     return weak_and(w, enabling(a, e), weak_number(w, 1));
   if (!weak_is_held(a->process, &e->edge))
     return NULL;
-  struct ir_expr *after = stores_from(a, e->edge.to, false);
+  struct ir_expr *after = stores_from(a, e->edge.to);
   if (after == NULL)
     return NULL;
   a->is_unknown |=
@@ -122,12 +122,37 @@ static struct ir_expr *stores_through(struct ahead *a, const struct weak_edge *e
   return weak_and(w, enabling(a, e), after);
 }
 
-/* Likewise for a location. After the load, an option without a guard may fail for any value,
- * which no condition can foresee. */
-static struct ir_expr *stores_from(struct ahead *a, uint32_t location, bool is_first) {
+static bool negates(const struct ir_expr *x, const struct ir_expr *y) {
+  if (x->kind == IR_NOT)
+    return weak_is_same(x->a, y);
+  const bool is_opposite = (x->kind == IR_EQ && y->kind == IR_NE) ||
+                           (x->kind == IR_LT && y->kind == IR_GE) ||
+                           (x->kind == IR_LE && y->kind == IR_GT);
+  if (is_opposite)
+    return weak_is_same(x->a, y->a) && weak_is_same(x->b, y->b);
+  return x->kind == IR_EQ && y->kind == IR_EQ && weak_is_same(x->a, y->a) &&
+         x->b->kind == IR_CONST && y->b->kind == IR_CONST && x->b->value != y->b->value;
+}
+
+/* True unless the edge excludes the other options of its sequence. */
+static bool may_overlap(const struct weak_process *p, const struct ir_edge *e) {
+  if (is_else(e) || (p->locations.at[e->from].flags & IR_IN_DSTEP))
+    return false;
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const struct ir_edge *o = &p->edges.at[i].edge;
+    if (o == e || o->from != e->from || o->sequence != e->sequence || is_else(o))
+      continue;
+    if (e->guard == NULL || o->guard == NULL ||
+        !(negates(e->guard, o->guard) || negates(o->guard, e->guard)))
+      return true;
+  }
+  return false;
+}
+
+/* Like stores_through(), for a location. No condition can foresee a free choice. */
+static struct ir_expr *stores_from(struct ahead *a, uint32_t location) {
   const struct weak_process *p = a->process;
   struct ir_expr *any = NULL;
-  bool may_skip = false;
   if (!take_work(a) ||
       !may_fail(a, location, ARENA_ARRAY(a->weak->arena, p->locations.n, bool)))
     return weak_number(a->weak, 1);
@@ -135,12 +160,11 @@ static struct ir_expr *stores_from(struct ahead *a, uint32_t location, bool is_f
     if (e->edge.from != location || e->edge.sequence != a->sequence)
       continue;
     struct ir_expr *own = stores_through(a, e);
-    if (own != NULL)
-      any = any == NULL ? own : weak_binary(a->weak, IR_OR, any, own);
-    else if (!(p->locations.at[location].flags & IR_IN_DSTEP))
-      may_skip |= e->edge.guard == NULL || e->edge.guard->kind == IR_CONST;
+    if (own == NULL)
+      continue;
+    any = any == NULL ? own : weak_binary(a->weak, IR_OR, any, own);
+    a->is_unknown |= may_overlap(p, &e->edge);
   }
-  a->is_unknown |= may_skip && any != NULL && !is_first;
   return any;
 }
 
@@ -164,7 +188,7 @@ void weak_find_failing(struct weak *w, struct weak_process *p) {
         !may_fail(&a, e->edge.from, ARENA_ARRAY(w->arena, p->locations.n, bool)) ||
         !weak_revised(w))
       continue;
-    struct ir_expr *condition = stores_from(&a, e->edge.from, true);
+    struct ir_expr *condition = stores_from(&a, e->edge.from);
     if (!a.is_unknown)
       e->stores_if = condition != NULL ? condition : weak_number(w, 0);
     else if (!e->locks_all && !weak_follows_guess(w, &e->edge, TS_LOCK_SEQUENCE))

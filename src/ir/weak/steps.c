@@ -64,6 +64,41 @@ static bool may_go_on_to_store(const struct weak_step *s, const struct ir_edge *
   return false;
 }
 
+/* An `else` tests what the guards beside it load. */
+static bool is_load_of_step(const struct weak_step *s, const struct weak_load *load) {
+  return weak_is_program_load(load) &&
+         load->edge->edge.sequence == weak_step_edge(s, 0)->edge.sequence;
+}
+
+static uint32_t first_location(const struct weak_step *s) {
+  const struct ir_edge *first = &weak_step_edge(s, 0)->edge;
+  for (uint32_t i = 1; i < s->edges.n; i++)
+    if (weak_step_edge(s, i)->edge.token < first->token)
+      first = &weak_step_edge(s, i)->edge;
+  return first->from;
+}
+
+/* True if some path from the location stores the reference before it loads it. */
+static bool may_store_unloaded(struct weak *w, const struct weak_step *s, uint32_t location,
+                               const struct ir_expr *reference, bool *is_seen) {
+  is_seen[location] = true;
+  for (uint32_t i = 0; i < s->edges.n; i++) {
+    const struct ir_edge *e = &weak_step_edge(s, i)->edge;
+    if (e->from != location)
+      continue;
+    const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
+    bool is_loaded = false;
+    for (uint32_t k = 0; k < loads.n; k++)
+      is_loaded |=
+          is_load_of_step(s, &loads.at[k]) && weak_is_same(loads.at[k].source, reference);
+    if (!is_loaded &&
+        (stores(e, reference) ||
+         (!is_seen[e->to] && may_store_unloaded(w, s, e->to, reference, is_seen))))
+      return true;
+  }
+  return false;
+}
+
 /* True if the step accesses no memory but this reference and results. */
 static bool is_exchange_of(struct weak *w, struct weak_step *s,
                            const struct ir_expr *reference) {
@@ -88,13 +123,13 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, p, s->edges.at[i]);
   for (uint32_t k = 0; k < loads.n; k++) {
     const struct ir_expr *x = loads.at[k].source;
-    /* An `else` tests what the guards beside it load. */
-    const bool is_in_step =
-        loads.at[k].edge->edge.sequence == weak_step_edge(s, i)->edge.sequence;
-    if (!is_in_step || !weak_is_program_load(&loads.at[k]) || !weak_may_be_memory(w, x) ||
+    if (!is_load_of_step(s, &loads.at[k]) || !weak_may_be_memory(w, x) ||
         weak_is_among(s->exchanged, x) ||
         !may_go_on_to_store(s, &weak_step_edge(s, i)->edge, x,
                             ARENA_ARRAY(w->arena, p->locations.n, bool)))
+      continue;
+    if (may_store_unloaded(w, s, first_location(s), x,
+                           ARENA_ARRAY(w->arena, p->locations.n, bool)))
       continue;
     const bool is_memory = weak_role_in(w, x, TS_READ_PLAIN) == TS_DELAYED;
     const bool is_exchange = is_memory && is_exchange_of(w, s, x);

@@ -1,8 +1,8 @@
 /* steps.h - what the steps of a template do with memory, by the roles of the usual reading.
  *
  * A *step* is one statement, or one atomic sequence. Memory is *contended* for a process if
- * another one may store it. A sequence *exchanges* a reference if it loads that, and may then
- * store it.
+ * another one may store it. A sequence *exchanges* a reference if it may store that, and always
+ * loads it first.
  */
 #ifndef CAIRN_IR_WEAK_STEPS_H
 #define CAIRN_IR_WEAK_STEPS_H
