@@ -61,7 +61,7 @@ def options_of(t, command):
         named += " --check --no-audit --self-check"  # only in the long help, like the next ones
         named += " --vary-all --disk-folder --action-order --no-abstraction"
     if "--memory-model" in named:
-        named += " --fence --no-fence --ghost --strong --delayed --buffer --full-buffer"
+        named += " --fence --no-fence --ghost --strong --delayed --buffer --full-buffer --locked --barrier --reading"
     return re.findall(r"--([a-z][a-z-]*)", "\n".join(
         line[:30] for line in shown.splitlines()[1:] if line.startswith("  ")) + named)
 

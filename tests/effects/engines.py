@@ -77,13 +77,15 @@ active proctype P() { accept: x = 1; q!1; q!2; do :: x = 1 - x od }
 SHARING = """
 inline fence() { skip }
 byte x; bit seen;
-active proctype P() { x = 1; x = 2; fence(); x = 3; seen = 1 }
+inline first() { x = 1 }
+inline pause() { skip }
+active proctype P() { first(); pause(); x = 2; fence(); x = 3; seen = 1 }
 active proctype Q() { accept: x > 0 }
 """
 TSO = ["--memory-model", "tso"]
 # The options that refine --memory-model.
 WEAK = [["--fence", "all"], ["--no-fence", "all"], ["--ghost", "x"], ["--strong", "x"], ["--delayed", "seen"],
-        ["--buffer", "1"]]
+        ["--buffer", "1"], ["--locked", "first"], ["--barrier", "pause"], ["--reading", "plain"]]
 
 # An option: what to give, what beside it, and the model.
 CASES = {

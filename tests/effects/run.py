@@ -43,7 +43,7 @@ ELSEWHERE = {
     "--plan": "tests/cli/plan.py", "--plan-after": "tests/cli/plan.py", "--junit": "tests/cli/properties.py",
     "--shortcuts": "tests/cli/check_large_nets.py", "--define": "it is -D", "--diagnostics": "tests/cli/trails.py",
     **dict.fromkeys(["--memory-model", "--find-fences", "--fence", "--no-fence", "--ghost", "--strong", "--delayed",
-                     "--buffer", "--full-buffer"], "tests/cli/weak_memory.py"),
+                     "--buffer", "--full-buffer", "--locked", "--barrier", "--reading"], "tests/cli/weak_memory.py"),
 }
 THAN = re.compile(r"(?:([0-9.]+) \* )?(?:([a-z][a-z._]*) )?with(?: (.*))?$")
 

@@ -20,6 +20,7 @@ MODELS = Path(SHARED, "models", "promela")
 TSO, PSO, RA = (["--memory-model", name] for name in ("tso", "pso", "ra"))
 FAIR = ["--fairness", "weak", "--no-deadlock"]
 LOCKED = ["--locked", "all"]  # the code has atomic instructions there
+TCG_GHOSTS = ["--ghost", "done_cpu,in_cpu,done_exclusive,in_exclusive"]
 EXCLUSION = ["--invariant", "nCS <= 1"]
 AIO, EVENT = "field/qemu/aio_notify_bug.promela", "field/qemu/win32-qemu-event.promela"
 FUTEX = "field/urcu/futex-wakeup/"
@@ -44,14 +45,14 @@ ROWS = [
     Row("event-set", 1, event_that_starts_set, TSO, "96", "proof"),
     Row("event-set-ra", 1, event_that_starts_set, [*RA, "--strong", "event"], "84.2,96", "proof"),
     Row("aio", 1, AIO, [*TSO, *LOCKED, "-DCHECK_REQ", *FAIR], "39", "proof"),
-    Row("futex", 1, futex, [*TSO, "--claim-file", str(MODELS / FUTEX / "futex.ltl"), *FAIR], "68", "proof"),
+    Row("futex", 1, futex, [*TSO, "--claim-file", str(MODELS / FUTEX / "futex.ltl"), *FAIR], "68,88", "proof"),
     Row("dyntick", 1, "field/perfbook/dyntick/dyntickRCU-base-s.spin", [*TSO, "--ghost", "grace_period_state"], "179",
         "proof"),
     Row("mcs", 1, "field/promela-locks/mcs.pml", [*TSO, *EXCLUSION], "", "proof"),
-    Row("mcs-pso", 1, "field/promela-locks/mcs.pml", [*PSO, *EXCLUSION], "49", "proof"),
+    Row("mcs-pso", 1, "field/promela-locks/mcs.pml", [*PSO, *EXCLUSION], "39,49,104", "proof"),
     Row("ticket", 1, "field/promela-locks/ticket.pml", [*TSO, *EXCLUSION], "", "proof"),
     Row("qrcu", 10, "field/perfbook/qrcu.spin", TSO, "", "proof"),
-    Row("tcg", 10, "field/qemu/tcg-exclusive.promela", TSO, "192.1,196.1,208.2", "proof"),
+    Row("tcg", 10, "field/qemu/tcg-exclusive.promela", [*TSO, *TCG_GHOSTS], "192.1,196.1,208.2", "proof"),
     Row("gustedt", 10, "large/futex/gustedt_mutex2.pml", [*TSO, "-DNUM_THREADS=3"], "", "proof"),
     Row("aio-ra", 30, AIO, [*RA, *LOCKED, "--strong", "event", "-DCHECK_REQ", *FAIR], "39,85.1", "bounded"),
     Row("sddf-copy", 300, "large/sddf-copy.pml", TSO, "69,103,106,144,163", "proof"),

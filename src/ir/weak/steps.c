@@ -70,14 +70,6 @@ static bool is_load_of_step(const struct weak_step *s, const struct weak_load *l
          load->edge->edge.sequence == weak_step_edge(s, 0)->edge.sequence;
 }
 
-static uint32_t first_location(const struct weak_step *s) {
-  const struct ir_edge *first = &weak_step_edge(s, 0)->edge;
-  for (uint32_t i = 1; i < s->edges.n; i++)
-    if (weak_step_edge(s, i)->edge.token < first->token)
-      first = &weak_step_edge(s, i)->edge;
-  return first->from;
-}
-
 /* True if some path from the location stores the reference before it loads it. */
 static bool may_store_unloaded(struct weak *w, const struct weak_step *s, uint32_t location,
                                const struct ir_expr *reference, bool *is_seen) {
@@ -97,6 +89,20 @@ static bool may_store_unloaded(struct weak *w, const struct weak_step *s, uint32
       return true;
   }
   return false;
+}
+
+/* Likewise from wherever the sequence is entered. */
+static bool has_blind_store(struct weak *w, const struct weak_step *s,
+                            const struct ir_expr *reference) {
+  const struct weak_process *p = s->process;
+  bool *is_seen = ARENA_ARRAY(w->arena, p->locations.n, bool);
+  bool is_found = may_store_unloaded(w, s, p->process->initial, reference, is_seen);
+  for (uint32_t i = 0; i < p->edges.n && !is_found; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    if (e->sequence != weak_step_edge(s, 0)->edge.sequence && !is_seen[e->to])
+      is_found = may_store_unloaded(w, s, e->to, reference, is_seen);
+  }
+  return is_found;
 }
 
 /* True if the step accesses no memory but this reference and results. */
@@ -128,8 +134,7 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
         !may_go_on_to_store(s, &weak_step_edge(s, i)->edge, x,
                             ARENA_ARRAY(w->arena, p->locations.n, bool)))
       continue;
-    if (may_store_unloaded(w, s, first_location(s), x,
-                           ARENA_ARRAY(w->arena, p->locations.n, bool)))
+    if (has_blind_store(w, s, x))
       continue;
     const bool is_memory = weak_role_in(w, x, TS_READ_PLAIN) == TS_DELAYED;
     const bool is_exchange = is_memory && is_exchange_of(w, s, x);

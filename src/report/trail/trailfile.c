@@ -604,9 +604,10 @@ static bool starts_with(const char *line, const char *word) {
   return strncmp(line, word, strlen(word)) == 0;
 }
 
-/* The size of the buffers is chosen by the check. */
+/* The size of the buffers and the reading are chosen by the check. */
 static bool is_ignored(const char *option) {
-  static const char *const name[] = {"claim=", "ltl=", "unfair=", "buffer=", "full-buffer="};
+  static const char *const name[] = {
+      "claim=", "ltl=", "unfair=", "buffer=", "full-buffer=", "reading="};
   for (uint32_t i = 0; i < sizeof name / sizeof *name; i++)
     if (starts_with(option, name[i]))
       return true;
