@@ -66,7 +66,8 @@ def promela(run: Run) -> None:
 
 
 def fences(run: Run) -> None:
-    command = [str(run.cairn), "check", "--memory-model", "tso", "--find-fences", "--quiet", "--json", "-"]
+    command = [str(run.cairn), "check", "--memory-model", "tso", "--find-fences", "--quiet", "--json", "-",
+               "--ghost", "done_cpu,in_cpu,done_exclusive,in_exclusive", "--locked", "all"]
     rows: list[tuple[object, ...]] = [("model", "fences", "seconds")]
     for _ in range(FENCES_RUNS):
         seconds, _, output = commands.timed(command, Path(public.promela(FENCES_MODEL)), 120)

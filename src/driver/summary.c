@@ -34,6 +34,8 @@ static enum search_limit why_abandoned(const struct job *job, const struct job_t
 }
 
 static const char *why_unsearched(const struct job *job, const struct job_task *task) {
+  if (job->tests_guesses && job->violation != NULL && job->ended_by == SEARCH_NO_LIMIT)
+    return "another property rests on a guess";
   return task->failure != NULL ? task->failure : search_limit_text(limit_of(job, task));
 }
 

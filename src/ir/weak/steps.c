@@ -47,13 +47,16 @@ static bool is_assigned_by(const struct ir_expr *x, const void *edge) {
   return false;
 }
 
+static bool changes_index(const struct ir_edge *e, const struct ir_expr *reference) {
+  return reference->kind == IR_ELEMENT && ir_any_subexpr(reference->a, is_assigned_by, e);
+}
+
 /* True if the event may store the reference in this edge or later, with its index unchanged. */
 static bool may_go_on_to_store(const struct weak_step *s, const struct ir_edge *e,
                                const struct ir_expr *reference, bool *is_seen) {
   if (stores(e, reference))
     return true;
-  if (!weak_is_held(s->process, e) || is_seen[e->to] ||
-      (reference->kind == IR_ELEMENT && ir_any_subexpr(reference->a, is_assigned_by, e)))
+  if (!weak_is_held(s->process, e) || is_seen[e->to] || changes_index(e, reference))
     return false;
   is_seen[e->to] = true;
   for (uint32_t i = 0; i < s->edges.n; i++) {
@@ -70,37 +73,53 @@ static bool is_load_of_step(const struct weak_step *s, const struct weak_load *l
          load->edge->edge.sequence == weak_step_edge(s, 0)->edge.sequence;
 }
 
-/* True if some path from the location stores the reference before it loads it. */
-static bool may_store_unloaded(struct weak *w, const struct weak_step *s, uint32_t location,
-                               const struct ir_expr *reference, bool *is_seen) {
+enum loading { LOADS_NOT, LOADS_MAYBE, LOADS_SURELY };
+
+static enum loading loading_of(struct weak *w, const struct weak_step *s, uint32_t i,
+                               const struct ir_expr *reference) {
+  const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
+  enum loading most = LOADS_NOT;
+  for (uint32_t k = 0; k < loads.n && most != LOADS_SURELY; k++)
+    if (is_load_of_step(s, &loads.at[k]) && weak_is_same(loads.at[k].source, reference))
+      most = loads.at[k].condition == NULL ? LOADS_SURELY : LOADS_MAYBE;
+  return most;
+}
+
+/* True if, on some path from the location, the first access to the reference begins no
+ * exchange: it is a store, a load that may be skipped, or a load that no store can follow. */
+static bool has_plain_access_from(struct weak *w, const struct weak_step *s, uint32_t location,
+                                  const struct ir_expr *reference, bool *is_seen) {
+  bool loads = false, exchanges = false;
+  if (is_seen[location])
+    return false;
   is_seen[location] = true;
   for (uint32_t i = 0; i < s->edges.n; i++) {
     const struct ir_edge *e = &weak_step_edge(s, i)->edge;
     if (e->from != location)
       continue;
-    const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
-    bool is_loaded = false;
-    for (uint32_t k = 0; k < loads.n; k++)
-      is_loaded |=
-          is_load_of_step(s, &loads.at[k]) && weak_is_same(loads.at[k].source, reference);
-    if (!is_loaded &&
-        (stores(e, reference) ||
-         (!is_seen[e->to] && may_store_unloaded(w, s, e->to, reference, is_seen))))
+    const enum loading loading = loading_of(w, s, i, reference);
+    if (loading == LOADS_SURELY) {
+      loads = true;
+      exchanges |= may_go_on_to_store(s, e, reference,
+                                      ARENA_ARRAY(w->arena, s->process->locations.n, bool));
+    } else if (loading == LOADS_MAYBE || stores(e, reference) ||
+               has_plain_access_from(w, s, e->to, reference, is_seen)) {
       return true;
+    }
   }
-  return false;
+  return loads && !exchanges;
 }
 
-/* Likewise from wherever the sequence is entered. */
-static bool has_blind_store(struct weak *w, const struct weak_step *s,
-                            const struct ir_expr *reference) {
+/* Likewise from wherever the sequence is entered, or the index changes. */
+static bool has_plain_access(struct weak *w, const struct weak_step *s,
+                             const struct ir_expr *reference) {
   const struct weak_process *p = s->process;
   bool *is_seen = ARENA_ARRAY(w->arena, p->locations.n, bool);
-  bool is_found = may_store_unloaded(w, s, p->process->initial, reference, is_seen);
+  bool is_found = has_plain_access_from(w, s, p->process->initial, reference, is_seen);
   for (uint32_t i = 0; i < p->edges.n && !is_found; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
-    if (e->sequence != weak_step_edge(s, 0)->edge.sequence && !is_seen[e->to])
-      is_found = may_store_unloaded(w, s, e->to, reference, is_seen);
+    if (e->sequence != weak_step_edge(s, 0)->edge.sequence || changes_index(e, reference))
+      is_found = has_plain_access_from(w, s, e->to, reference, is_seen);
   }
   return is_found;
 }
@@ -134,7 +153,7 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
         !may_go_on_to_store(s, &weak_step_edge(s, i)->edge, x,
                             ARENA_ARRAY(w->arena, p->locations.n, bool)))
       continue;
-    if (has_blind_store(w, s, x))
+    if (has_plain_access(w, s, x))
       continue;
     const bool is_memory = weak_role_in(w, x, TS_READ_PLAIN) == TS_DELAYED;
     const bool is_exchange = is_memory && is_exchange_of(w, s, x);
