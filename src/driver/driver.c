@@ -337,21 +337,6 @@ void driver_revise(struct driver *d, void (*change)(struct driver *, const struc
   d->outcome->peak_resident = budget_peak_resident();
 }
 
-/* A search from the oldest checkpoints goes on under rules that have been corrected since. Its
- * proofs count only if a fresh check agrees. */
-static void confirm_old_rules(struct driver *d) {
-  const struct ir_model *model = d->loaded.model;
-  if (model == NULL || !(model->revised & model->legacy.unrevised) || d->job.n_done == 0)
-    return;
-  struct driver *fresh = passes_check_aside(d->plan.o, d, 0);
-  if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)
-    for (uint32_t i = 0; i < d->plan.n_tasks; i++)
-      job_withdraw_proof(&d->job, i,
-                         "no error was found under the rules of the version that began the "
-                         "search, but today's do not confirm that: leave out --resume");
-  driver_close(fresh);
-}
-
 /* The progress line must not overwrite a model that is being typed. */
 static void run(struct driver *d) {
   const bool is_typed = strcmp(d->outcome->model, "-") == 0 && terminal_is(stdin);
@@ -362,7 +347,6 @@ static void run(struct driver *d) {
     record_out_of_memory(d);
   } else if ((d->pass_options != NULL ? load_again(d) : load(d)) && compare_ranks(d) &&
              runner_run(&d->job)) {
-    confirm_old_rules(d);
     finish(d);
   }
   progress_close(&d->job.progress);

@@ -125,7 +125,9 @@ static struct driver *test_guesses(const struct passes *p, struct driver *d,
   return d;
 }
 
-struct driver *passes_check_aside(const struct options *o, const struct driver *earlier,
+/* Checks the model of an earlier driver from its start, without weak memory and without output,
+ * in this process alone. `deadline` may be 0. NULL if memory ran out. */
+static struct driver *check_aside(const struct options *o, const struct driver *earlier,
                                   double deadline) {
   const struct driver_request request = {.options = o,
                                          .mode.skips_cycles = earlier->plan.mode.skips_cycles,
@@ -148,8 +150,8 @@ struct driver *passes_check_aside(const struct options *o, const struct driver *
 /* Finds out whether the model fails without weak memory too. */
 static void check_plainly(const struct driver_request *request, struct driver *weak) {
   const double now = clock_now(), spent = now - weak->job.began;
-  struct driver *d = passes_check_aside(request->options, weak,
-                                        now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS));
+  struct driver *d = check_aside(request->options, weak,
+                                 now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS));
   size_t size = 0;
   if (d == NULL)
     return;
@@ -182,10 +184,34 @@ static struct driver *finish_check(const struct passes *p, struct driver *first)
   return d;
 }
 
+static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) {
+  (void)unused;
+  for (uint32_t i = 0; i < d->plan.n_tasks; i++)
+    job_withdraw_proof(&d->job, i,
+                       "no error was found under the rules of the version that began the "
+                       "search, but today's do not confirm that: leave out --resume");
+}
+
+/* A search from the oldest checkpoints goes on under rules that have been corrected since. Its
+ * proofs count only if a fresh check agrees. */
+static void confirm_old_rules(struct driver *d) {
+  const struct ir_model *model = d->loaded.model;
+  if (model == NULL || !(model->revised & model->legacy.unrevised) ||
+      d->summary.shown == NULL || d->job.n_done == 0)
+    return;
+  struct driver *fresh = check_aside(d->plan.o, d, 0);
+  if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)
+    driver_revise(d, withdraw_unconfirmed, NULL);
+  driver_close(fresh);
+}
+
 /* A checkpoint holds the options of its pass, so only the load tells whether others follow. */
 static struct driver *resume(struct passes *p) {
   p->resumed = driver_drive(driver_open(&p->request, clock_now()));
-  if (p->resumed == NULL || !options_have_weak_memory(p->resumed->plan.o))
+  if (p->resumed == NULL)
+    return NULL;
+  confirm_old_rules(p->resumed);
+  if (!options_have_weak_memory(p->resumed->plan.o))
     return p->resumed;
   struct buffers_options *typed = buffers_options_restore(
       p->resumed->plan.o, (unsigned)p->resumed->checkpoint.stage.chosen);

@@ -58,13 +58,6 @@ void driver_print_messages(struct driver *);
 void driver_revise(struct driver *, void (*change)(struct driver *, const struct driver *),
                    const struct driver *other);
 
-/* passes.c */
-
-/* Checks the model of an earlier driver from its start, without weak memory and without output,
- * in this process alone. `deadline` may be 0. NULL if memory ran out. */
-struct driver *passes_check_aside(const struct options *, const struct driver *earlier,
-                                  double deadline);
-
 /* readings.c */
 
 /* True if some search has found no error, at least within the bound on the buffers. */
