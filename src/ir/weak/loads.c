@@ -209,6 +209,12 @@ bool weak_is_own_element(const struct ir_expr *reference) {
   return index != NULL && index->kind == IR_SELF;
 }
 
+static bool tests_process(const struct ir_expr *x, const void *unused) {
+  (void)unused;
+  return x->kind == IR_AT || x->kind == IR_LOCATED || x->kind == IR_NUMBER ||
+         x->kind == IR_ALIVE;
+}
+
 bool weak_may_wait(struct weak *w, const struct weak_process *p, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, p, i);
   for (uint32_t k = 0; k < loads.n; k++) {
@@ -216,5 +222,7 @@ bool weak_may_wait(struct weak *w, const struct weak_process *p, uint32_t i) {
     if (loads.at[k].effect == NULL && (v == TS_NONE || w->global[v].n_writers > 0))
       return true;
   }
-  return p->edges.at[i].edge.operation != NULL;
+  const struct ir_edge *e = &p->edges.at[i].edge;
+  return e->operation != NULL ||
+         (e->guard != NULL && ir_any_subexpr(e->guard, tests_process, NULL));
 }

@@ -61,7 +61,7 @@ struct weak_global {
   uint32_t first_cell;
   uint32_t n_writers;
   bool is_shared;       /* several processes use it, and init counts */
-  bool is_loaded;       /* by a process other than init, and not only in its own update */
+  bool is_loaded;       /* by a process, and not only in its own update */
   bool shares_elements; /* some store has another index than _pid, or none */
 };
 

@@ -53,7 +53,7 @@ static void note_loads(struct roles *r, const struct weak_process *p, struct wea
     struct usage *u = &r->usage[v];
     r->access[v].reads = true;
     const bool is_loaded = weak_is_program_load(load) && !weak_is_update(load);
-    r->weak->global[v].is_loaded |= is_loaded && !p->is_init;
+    r->weak->global[v].is_loaded |= is_loaded;
     u->is_read_by_init |= p->is_init;
     u->is_asserted |= load->effect != NULL && load->effect->kind == IR_ASSERT;
     u->is_updated |= weak_is_update(load) && !p->is_init;

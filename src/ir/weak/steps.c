@@ -124,16 +124,30 @@ static bool has_plain_access(struct weak *w, const struct weak_step *s,
   return is_found;
 }
 
-/* True if the step accesses no memory but this reference and results. */
+/* True if the event may store the reference after this edge. */
+static bool precedes_store(struct weak *w, const struct weak_step *s, const struct ir_edge *e,
+                           const struct ir_expr *reference) {
+  struct ir_edge passage = *e;
+  passage.n_effects = 0;
+  return may_go_on_to_store(s, &passage, reference,
+                            ARENA_ARRAY(w->arena, s->process->locations.n, bool));
+}
+
+/* True if the step accesses no memory but this reference, which it stores once, and results. At
+ * most one of those comes first, since the exchange would commit several at once. */
 static bool is_exchange_of(struct weak *w, struct weak_step *s,
                            const struct ir_expr *reference) {
+  uint32_t n_earlier = 0;
   for (uint32_t i = 0; i < s->edges.n; i++) {
     const struct ir_edge *e = &weak_step_edge(s, i)->edge;
+    if (weak_stores_in(w, e, TS_READ_PLAIN) && precedes_store(w, s, e, reference) &&
+        (stores(e, reference) || ++n_earlier > 1))
+      return false;
     const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
     for (uint32_t k = 0; k < loads.n + e->n_effects; k++) {
       const bool is_load = k < loads.n;
       const struct ir_expr *x = is_load ? loads.at[k].source : e->effect[k - loads.n].target;
-      if (weak_role(w, x) != TS_DELAYED || weak_is_same(x, reference))
+      if (weak_role_in(w, x, TS_READ_PLAIN) != TS_DELAYED || weak_is_same(x, reference))
         continue;
       if (is_load ? is_own_load(&loads.at[k]) : w->global[x->variable->position].is_loaded)
         return false;
