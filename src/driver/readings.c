@@ -49,7 +49,10 @@ static bool claims_more_of_any(const struct driver *d, const struct driver *othe
 }
 
 bool readings_have_work(const struct driver *d) {
-  return claims_more_of_any(d, NULL);
+  for (uint32_t i = 0; i < d->plan.n_tasks; i++)
+    if (strength_of(d, i) > 0)
+      return true;
+  return false;
 }
 
 bool readings_has_run(const struct driver *d) {

@@ -109,8 +109,9 @@ static struct ir_expr *read_expr(struct weak_reader *r, struct weak_load context
   }
   if (r->replace != NULL && weak_role(r->weak, x) == TS_DELAYED)
     context.value = r->replace(r->context, &context);
-  *ARENA_PUSH(r->weak->arena, &r->loads) = context;
-  return context.value;
+  struct weak_load *load = ARENA_PUSH(r->weak->arena, &r->loads);
+  *load = context;
+  return load->value;
 }
 
 /* An `else` is taken after the earlier options have been tested, and so is each option inside

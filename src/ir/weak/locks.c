@@ -178,7 +178,9 @@ static const struct made *find_made(struct weak *w, const struct weak_process *p
   for (bool again = true; again;) {
     again = false;
     for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
-      struct made after = is_any_fence(w, e) ? (struct made){0} : at[e->edge.from];
+      struct made after = {0};
+      if (!is_any_fence(w, e))
+        after = at[e->edge.from];
       for (uint32_t k = 0; k < e->edge.n_effects; k++)
         if (weak_delays(w, e, k))
           after = (struct made){after.n < SEVERAL ? after.n + 1 : SEVERAL, &e->edge};
