@@ -233,6 +233,7 @@ struct init_args {
   struct ir_model *model;
   const struct fragments_table *table;
   const char *why;
+  int *own_errno;
 };
 
 /* Sizes the byte array of C state k, and fetches its initial value. */
@@ -276,7 +277,10 @@ static void read_globals(struct init_args *b) {
 
 static void run_initialisers(void *context) {
   struct init_args *b = context;
+  errno = 0;
   b->table->begin();
+  if (b->own_errno != NULL)
+    *b->own_errno = errno;
   read_globals(b);
   for (uint32_t k = 0; k < b->model->embedded->c_states.n; k++) {
     if (b->table->size[k] > PIECES_MAX_BYTES) {
@@ -297,7 +301,7 @@ static void size_opaque_views(struct ir_embedded *c) {
 /* Runs the initialisers under a guard. On failure, returns false and fills *failure. */
 static bool initialise(struct ir_model *model, struct fragments *p,
                        struct native_failure *failure) {
-  struct init_args b = {model, p->table, NULL};
+  struct init_args b = {model, p->table, NULL, p->own_errno};
   const enum guard_crash crash = guard_call(run_initialisers, &b);
   if (crash != GUARD_OK)
     b.why = crash == GUARD_STOPPED ? "the search was stopped" : guard_message[crash];
@@ -318,7 +322,6 @@ static void open_memory(struct fragments *p, struct imports imports) {
   if (!c->has_memory && !c->needs_cc && imports.external == NULL && !imports.has_libraries &&
       imports.own_errno == NULL && imports.environment == NULL)
     return;
-  p->own_errno = imports.own_errno;
   if (imports.external != NULL)
     p->journal = journal_open(p->model->arena, imports.external);
   p->untracked =
@@ -353,6 +356,7 @@ bool fragments_open(struct ir_model *model, const struct native_options *options
     return false;
   p->table = users_symbol(&p->code);
   const struct imports imports = imports_examine(model, &p->code);
+  p->own_errno = imports.own_errno;
   if (!initialise(model, p, failure))
     return false;
   open_memory(p, imports);

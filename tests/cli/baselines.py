@@ -31,7 +31,8 @@ def check_a_released_baseline_survives_prints_and_a_new_name(t):
     golden = GOLDEN / "shop.baseline"
     assert gate(t, SHOP, name="shop.pml", baseline=golden) == []
     t.run("mutate", "shop.pml", "--write-baseline", "known")
-    assert (t.folder / "known").read_text() == golden.read_text()
+    copies = "# Copies of noticed code that no check includes, if any.\n"
+    assert (t.folder / "known").read_text() == golden.read_text() + copies
     printing = SHOP.replace("made++;", 'LOG(1); made++ -> printf("; ) %d", made); tell();')
     printing = printing.replace("visits++", 'visits++; printf("v")').replace("0 fi", "0 -> printm(made) fi")
     printing = printing.replace("byte", '#define LOG(n) printf("%d", n)\ninline tell() { LOG(2) }\nbyte')
@@ -98,8 +99,15 @@ def check_code_is_missed_in_a_new_scope(t):
 def check_rewritten_code_with_a_copy_that_the_baseline_lacks(t):
     model = TILL % ("", "%s;\nassert(x);\n#ifdef BUG\nx--; x++;\n#endif")
     write(t, model % "x++")
-    t.file("known", (t.folder / "known").read_text().replace("\nskipped", "\n#"))
+    t.file("known", (t.folder / "known").read_text().partition("# Copies")[0])
     assert gate(t, model % "x = x + 1") == []
+    assert gate(t, TILL % ("inline unused() { x++; x-- }", "x = 1; assert(x == 1)")) == []
+
+
+def check_new_code_does_not_excuse_what_it_displaces(t):
+    model = TILL % ("#define OPT(s) skip", "%s;\nassert(x);\n%s")
+    write(t, model % ("x++", "skip"))
+    assert [entry[2] for entry in gate(t, model % ("x = 5", "OPT(x++)"))] == ["x++"]
 
 
 def check_a_guard_is_missed_unless_it_was_rewritten(t):

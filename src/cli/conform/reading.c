@@ -54,14 +54,16 @@ static bool is_meant_as_text(struct reading *r, const char *line, struct record_
          lines->latest.is_named;
 }
 
-/* True for the prefix of `docker compose`: a service, its number and a bar, as in web-1 |. */
+/* True for the prefix of `docker compose`: a service, its number and a bar, as in web-1 |, and
+ * perhaps a timestamp. */
 static bool follows_container(const char *line, struct record_place at) {
   const size_t end = strcspn(line, " |");
   size_t i = end;
   while (i > 0 && isdigit((unsigned char)line[i - 1]))
     i--;
-  return at.follows_bar && isalpha((unsigned char)*line) && i < end &&
-         strchr("-_", line[i - 1]) != NULL && end + strspn(line + end, " |") == at.offset;
+  return line[end + strspn(line + end, " ")] == '|' && isalpha((unsigned char)*line) &&
+         i < end && strchr("-_", line[i - 1]) != NULL &&
+         end + strspn(line + end, " |0123456789-:.+TZ") == at.offset;
 }
 
 /* True for a dropped message that quotes an object, such as DEBUG got {"id": 7}. Where most

@@ -16,6 +16,7 @@
 
 #define HEAD_WORDS "cairn mutate baseline "
 #define HEAD       HEAD_WORDS "1\n"
+#define COPIES     "# Copies of noticed code that no check includes, if any."
 
 enum field { RESULT, FILE_NAME, SCOPE, KIND, CONTEXT, TEXT, FIELDS };
 enum { CONTEXT_DIGITS = 8 };
@@ -28,8 +29,9 @@ static bool is_finding(enum mutant_result result) {
 
 /* Entry i is that of mutant i. */
 static struct baseline own_entries(const struct campaign *c) {
-  struct baseline own = {ARENA_ARRAY(c->loaded.arena, c->n + 1, struct baseline_entry), c->n,
-                         c->n + 1};
+  struct baseline own = {.at = ARENA_ARRAY(c->loaded.arena, c->n + 1, struct baseline_entry),
+                         .n = c->n,
+                         .capacity = c->n + 1};
   for (uint32_t i = 0; i < c->n; i++)
     own.at[i] = entry_of(c, &c->mutant[i]);
   return own;
@@ -60,6 +62,7 @@ void baseline_write(void *campaign, FILE *out) {
   for (uint32_t i = 0; i < own.n; i++)
     if (!is_finding(own.at[i].result) && own.at[i].result != MUTANT_SKIPPED)
       write_entry(&own.at[i], out);
+  fputs(COPIES "\n", out);
   for (uint32_t i = 0; i < own.n; i++)
     if (own.at[i].result == MUTANT_SKIPPED && has_noticed_twin(&own, &own.at[i]))
       write_entry(&own.at[i], out);
@@ -110,6 +113,7 @@ bool baseline_read(struct campaign *c) {
                              ? "from a later version of Cairn: upgrade, or write it again"
                              : "no baseline: --write-baseline makes one");
     line += strspn(line, " \t");
+    c->baseline.lists_copies |= strncmp(line, COPIES, strlen(COPIES)) == 0;
     if (i > 0 && *line != '\0' && *line != '#' && !read_entry(c, line))
       return loaded_fail(
           l, EXIT_INVALID,

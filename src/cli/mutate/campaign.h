@@ -91,6 +91,7 @@ struct mutant {
 struct baseline {
   struct baseline_entry *at;
   uint32_t n, capacity;
+  bool lists_copies; /* the unchecked ones of noticed code; release 1.0.0 does not */
 };
 
 /* A change that the baseline has as noticed, and that is not checked although its code is still

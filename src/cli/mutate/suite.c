@@ -434,8 +434,9 @@ static bool verify(struct campaign *c, struct suite_check k, struct check_suite 
     *ARENA_PUSH(c->loaded.arena, &c->failed) =
         (struct failed_line){k.line, definitions_of(c->loaded.arena, &k.options)};
     return leave_out(c, k.line,
-                     arena_printf(c->loaded.arena, "the model is %s: %s",
-                                  outcome_verdict_name(verdict), k.model.text[CHILD_SENTENCE]),
+                     arena_printf(c->loaded.arena, "the model is %s: %s%s",
+                                  outcome_verdict_name(verdict), k.model.text[CHILD_SENTENCE],
+                                  verdict == OUTCOME_REJECTED ? "; cairn test shows why" : ""),
                      true);
   }
   show_messages(&k, passed);

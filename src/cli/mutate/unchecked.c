@@ -255,7 +255,7 @@ static void claim_all(struct finder *f, struct campaign *c, enum mutant_result r
         e->is_paired || e->result != result ? NULL : claim(f, e, context);
     e->is_paired |= line != NULL;
     if (line != NULL && result == MUTANT_NOTICED &&
-        (context != 0 || !was_rewritten(c, e, line)))
+        (context != 0 || c->baseline.lists_copies || !was_rewritten(c, e, line)))
       *ARENA_PUSH(f->arena, &c->unchecked) = (struct unchecked_change){
           line->span, e->kind, e->text, "no check includes this code"};
   }

@@ -109,13 +109,24 @@ static const struct promela_token *compared_word(const struct reader *r,
   return other != NULL && other->kind == PROMELA_T_NAME ? other : NULL;
 }
 
+/* True if the condition itself spells out the word that a -D has put there. */
+static bool is_spelled_out(const struct reader *r, const struct promela_token *name) {
+  for (const struct promela_token *t = r->begin; t < r->end; t++)
+    if (t->position.spelled.source != name->position.spelled.source &&
+        t->length == name->length && memcmp(t->text, name->text, name->length) == 0)
+      return true;
+  return false;
+}
+
 /* True if taking the name as 0 makes it equal to a different word, or makes `true` false. */
 static bool is_misread(const struct reader *r, const struct promela_token *name) {
   const struct promela_token *other = compared_word(r, name, -1);
   if (other == NULL)
     other = compared_word(r, name, 1);
   if (other == NULL)
-    return promela_token_is(name, "true") || promela_token_is(name, "TRUE");
+    return (promela_token_is(name, "true") || promela_token_is(name, "True") ||
+            promela_token_is(name, "TRUE")) &&
+           !is_spelled_out(r, name);
   return other->length != name->length || memcmp(other->text, name->text, name->length) != 0;
 }
 
