@@ -246,7 +246,9 @@ def check_keys(checked, page, text):
             before = before.split(".")[0]
     checked.run += 2
     given = set()
-    for model in ("models/mutex-wrong.dve", "models/philosophers.pnml --queries models/philosophers.xml",
+    (checked.folder / "outside.pml").write_text("c_code { int n; }\ninit { c_code { n++; } }\n")
+    for model in ("outside.pml --allow-c",
+                  "models/mutex-wrong.dve", "models/philosophers.pnml --queries models/philosophers.xml",
                   "models/order.pnml --property sound --plan-after 1"):
         for key, value in json.loads(checked.shell(f"cairn check {model} --json -").stdout or "{}").items():
             inside = isinstance(value, dict) and key not in documented or key == "error" and value
