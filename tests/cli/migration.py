@@ -74,7 +74,7 @@ def check_nested_search_migrates_twice(t):
 @large
 def check_a_copy_that_does_not_fit_loses_nothing(t):
     t.file("m.dve", MIXED)
-    answer, in_tree = (t.check("m.dve", "--memory", t.room(15), "--disk", "0", "--store", store, status=3)
+    answer, in_tree = (t.check("m.dve", "--memory", t.room(14), "--disk", "0", "--store", store, status=3)
                        for store in ["auto", "tree"])
     assert stores(answer) == ["tree"] and "store automaton" in answer["reason"], answer
     assert answer["states"]["stored"] > 0.9 * in_tree["states"]["stored"], (answer, in_tree)
