@@ -218,7 +218,7 @@ def test(cairn, model, seed):
     program, (formula, p, q, fairness), notes = draw(model, seed)
     used = {name.name for proctype in program.proctypes for name in loads(proctype.body) + stores(proctype.body)}
     program.variables = {name: variable for name, variable in program.variables.items() if name in used}
-    options = ["--memory-model", model, *role_options(program), "--locked", "all", "--fairness", fairness,
+    options = ["--memory-model", model, *role_options(program, True), "--locked", "all", "--fairness", fairness,
                "--ltl", formula.format(p=spell(p), q=spell(q))]
     is_open = "cut" in notes and "verified" in notes
     for way in (list(WAYS)[seed % 2], list(WAYS)[2 + seed // 2 % 2]):
