@@ -220,21 +220,21 @@ static bool is_affordable(void *round, uint64_t stored, uint64_t depth) {
 }
 
 static struct driver_mode mode_of(struct round *r) {
-  return (struct driver_mode){.skips_cycles = !has_cycles(r),
-                              .omits_por = omits_por(r),
-                              .starts_with_por = spin_number(r->s, SPIN_ERRORS, 1) == 0,
-                              .ignores_assertions = spin_has(r->s, SPIN_NO_ASSERTIONS),
-                              .omits_assertions =
-                                  spin_has(r->s, SPIN_NO_ASSERTIONS) && r->search->has_trace,
-                              .siblings = r->siblings,
-                              .deep = {r->depth, r->allowance > 0 ? is_affordable : NULL, r},
-                              .trail_stem = trail_stem(r),
-                              .trail_suffix = trail_suffix(r->s),
-                              .keeps_trails = spin_has(r->s, SPIN_KEEP_TRAILS),
-                              .context = r->log,
-                              .search_begins = spin_log_reset,
-                              .error_found = counts_errors(r->s) ? spin_log_error : NULL,
-                              .trail_written = spin_log_trail};
+  return (struct driver_mode){
+      .skips_cycles = !has_cycles(r),
+      .omits_por = omits_por(r),
+      .starts_with_por = spin_number(r->s, SPIN_ERRORS, 1) == 0,
+      .ignores_assertions = spin_has(r->s, SPIN_NO_ASSERTIONS),
+      .omits_assertions = spin_has(r->s, SPIN_NO_ASSERTIONS) && r->search->has_trace,
+      .siblings = r->siblings,
+      .deep = {r->depth, r->allowance > 0 ? is_affordable : NULL, r, false},
+      .trail_stem = trail_stem(r),
+      .trail_suffix = trail_suffix(r->s),
+      .keeps_trails = spin_has(r->s, SPIN_KEEP_TRAILS),
+      .context = r->log,
+      .search_begins = spin_log_reset,
+      .error_found = counts_errors(r->s) ? spin_log_error : NULL,
+      .trail_written = spin_log_trail};
 }
 
 static struct spin_result run_driver(struct round *r) {
