@@ -4,8 +4,6 @@
 
 #include "base/clock.h"
 
-#include <assert.h>
-
 /* The check without weak memory may take this long, or as long as the one with it did. */
 static const double PLAIN_SECONDS = 10;
 
@@ -170,8 +168,7 @@ static struct driver *finish_check(const struct passes *p, struct driver *first)
   struct driver *d = finish_reading(p, first, pass);
   if (p->request.options->value[OPTION_READING].number == TS_READ_USUAL)
     d = test_guesses(p, d, (enum ts_reading)pass.reading);
-  assert(d != NULL);
-  if (d != p->resumed)
+  if (p->resumed != NULL && d != p->resumed)
     d->resumed = p->resumed;
   if (d->summary.shown == NULL || d->outcome->result == NULL)
     return d;
