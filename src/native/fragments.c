@@ -320,7 +320,7 @@ static bool initialise(struct ir_model *model, struct fragments *p,
 static void open_memory(struct fragments *p, struct imports imports) {
   const struct ir_embedded *c = p->model->embedded;
   if (!c->has_memory && !c->needs_cc && imports.external == NULL && !imports.has_libraries &&
-      imports.own_errno == NULL && imports.environment == NULL)
+      imports.own_errno == NULL && imports.environment == NULL && !imports.has_foreign_heap)
     return;
   if (imports.external != NULL)
     p->journal = journal_open(p->model->arena, imports.external);
@@ -328,6 +328,7 @@ static void open_memory(struct fragments *p, struct imports imports) {
       untracked_open(p->model, &p->code, &imports, p->table->regions, p->journal, p->budget);
   struct ts_memory *memory = untracked_interface(p->untracked);
   memory->external = imports.external;
+  memory->has_addresses = imports.has_foreign_heap;
   memory->has_libraries = imports.has_libraries;
   if (c->uses & IR_PUTRAIL)
     memory->requests = &p->table->pan->requests;

@@ -184,6 +184,7 @@ struct imports imports_examine(const struct ir_model *model, const struct users_
   const bool was_used =
       (f.outlasts_load || traits.has_libraries) && atomic_exchange(&is_process_used, true);
   struct imports imports = {.has_libraries = traits.has_libraries};
+  imports.has_foreign_heap = f.allocator != NULL;
   imports.own_errno = f.uses_errno ? ARENA_NEW(model->arena, int) : NULL;
   imports.environment = f.uses_environment ? open_environment(model->arena) : NULL;
   const bool is_dirty = f.uses_environment && imports.environment == NULL;
