@@ -96,6 +96,14 @@ def check_code_is_missed_in_a_new_scope(t):
     assert gate(t, TILL % ("inline f() { x = 1 }", "assert(!x)")) == []
 
 
+def check_code_is_missed_in_another_known_scope(t):
+    other = "#define OPT(s) skip\nbyte y; active proctype Q() { y++; assert(y); %s }"
+    write(t, TILL % (other % "skip", "x = 1; assert(x)"))
+    assert gate(t, TILL % (other % "OPT(x = 1)", "skip")) == [("m.pml", 3, "x = 1", ABSENT)]
+    write(t, TILL % (other % "OPT(x = 1)", "x = 1; assert(x)"))
+    assert gate(t, TILL % (other % "OPT(x = 1)", "skip")) == []
+
+
 def check_rewritten_code_with_a_copy_that_the_baseline_lacks(t):
     model = TILL % ("", "%s;\nassert(x);\n#ifdef BUG\nx--; x++;\n#endif")
     write(t, model % "x++")

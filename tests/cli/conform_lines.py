@@ -75,12 +75,35 @@ def check_a_file_or_a_record_that_the_options_lose(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--merge", "--only", "^[oc]"]
     assert "b.log:1 may have an event" in t.run(*words, t.file("b.log", "DEBUG socket closed\n")).stderr
     assert "an event" not in t.run(*words, t.file("b.log", "DEBUG opened a socket\n")).stderr
+    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ":
+        t.error(*words, t.file("b.log", f"DEBUG socket closed\n{prefix}opened\n"), says="b.log:2 has an event behind")
     words = ["conform", "m.pml", "a.log", "--fields", "{event} {error}", "--fields", "{event}"]
-    for other in {"errors": 0}, {"Event": "opened"}, {"log": records({"event": "opened"})}:
+    for key in "Event", "evnet":
+        t.file("a.log", records({"event": "opened"}, {key: "opened"}))
+        t.error(*words, says="a.log:2 would be the event 'opened'")
+    for other in {"errors": 0}, {"events": "opened"}, {"log": 'a "quoted" word'}:
         t.file("a.log", records({"event": "opened"}, other))
         assert "a.log:2: a record without" in t.run(*words).stderr
     t.file("a.log", records({"event": "opened"}) + 'WARN unknown column "event": ignored\n')
     assert "a.log:2 is dropped as text" in t.run(*words, "--only", "^[oc]").stderr
+
+
+def check_wrapped_records_count(t):
+    opened, closed = records({"event": "opened"}), records({"event": "closed"})
+    for key in "log", "MESSAGE":
+        logs = [opened + records({key: inner, "stream": "stdout"}) for inner in (closed, opened, f"\x1b[1m{opened}")]
+        assert verdicts(t, DOOR, logs, "--fields", "{event}") == ["conforms", "mismatch:2", "mismatch:2"]
+    log = opened + records({"event": "closed", "log": opened})
+    assert verdicts(t, DOOR, [log, log + closed], "--fields", "{event}") == ["conforms", "mismatch:3"]
+
+
+def check_text_that_quotes_an_escaped_object(t):
+    words = ["conform", t.file("m.pml", DOOR), "a.log", "--fields", "{event}", "--only", "^[oc]"]
+    log = records({"event": "opened"}) + r'DEBUG body="{\"event\":\"%s\"}"' + "\n"
+    t.file("a.log", log % "ping")
+    assert "a.log:2 is dropped as text" in t.run(*words).stderr
+    t.file("a.log", log % "opened")
+    t.error(*words, says="a.log:2 is no JSON record")
 
 
 def check_a_short_record_behind_a_prefix(t):

@@ -3,6 +3,7 @@
 
 #include "cli/runs/patterns.h"
 
+#include "base/diag.h"
 #include "base/exit_status.h"
 #include "base/text.h"
 
@@ -10,6 +11,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 struct piece {
   const char *literal;
@@ -31,7 +33,7 @@ struct fields {
     uint32_t n, capacity;
   } templates;
   struct template of_key; /* empty unless --split has one */
-  struct text closed, quoted, line, key;
+  struct text closed, quoted, line, key, unwrapped, respelt;
   json_error_t error;
   bool has_record;
   bool lacks_first; /* the latest line was built without its first field */
@@ -82,6 +84,8 @@ static void close_fields(void *fields) {
   text_free(&f->closed);
   text_free(&f->line);
   text_free(&f->key);
+  text_free(&f->unwrapped);
+  text_free(&f->respelt);
 }
 
 struct fields *fields_open(struct loaded *l) {
@@ -92,6 +96,8 @@ struct fields *fields_open(struct loaded *l) {
   text_init(&f->closed, l->budget, BUDGET_OTHER);
   text_init(&f->line, l->budget, BUDGET_OTHER);
   text_init(&f->key, l->budget, BUDGET_OTHER);
+  text_init(&f->unwrapped, l->budget, BUDGET_OTHER);
+  text_init(&f->respelt, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_fields, f);
   for (const char *text; (text = options_next(l->o, OPTION_FIELDS, &cursor)) != NULL;)
     if (!parse(l, OPTION_FIELDS, text, ARENA_PUSH(l->arena, &f->templates)))
@@ -358,6 +364,35 @@ static json_t *load(struct fields *f, const char *record, size_t flags) {
   return value;
 }
 
+/* A short word that differs in one letter is another word, and so is a longer form. */
+static bool is_misspelling(const char *key, const char *path) {
+  enum { SHORTEST = 5 };
+  const size_t n = strlen(path);
+  return strcasecmp(key, path) == 0 ||
+         (n >= SHORTEST && strncmp(key, path, n) != 0 && diag_distance(key, path) == 1);
+}
+
+static json_t *find_misspelt(json_t *record, const char *path) {
+  for (void *i = json_object_iter(record); i != NULL; i = json_object_iter_next(record, i))
+    if (is_misspelling(json_object_iter_key(i), path))
+      return json_object_iter_value(i);
+  return NULL;
+}
+
+/* Adds the misspelt fields to the record. */
+static void respell(struct fields *f, const struct template *t, json_t *record,
+                    struct fields_line *line) {
+  for (const struct piece *p = t->at; p->path != NULL; p++) {
+    json_t *value = look_up(record, p->path) == NULL ? find_misspelt(record, p->path) : NULL;
+    if (json_is_string(value) && json_object_set(record, p->path, value) == 0)
+      line->misspelt = p->path;
+  }
+  if (line->misspelt != NULL) {
+    fill(&f->respelt, t, record, false);
+    line->respelt = f->respelt.at;
+  }
+}
+
 /* The caller must check that the texts have not failed. */
 static enum fields_status build(struct fields *f, json_t *record, struct fields_line *line) {
   if (f->of_key.n > 0 && has_all_fields(&f->of_key, record) &&
@@ -365,9 +400,11 @@ static enum fields_status build(struct fields *f, json_t *record, struct fields_
     line->key = f->key.at;
   if (f->templates.n == 0)
     return FIELDS_FINE;
-  line->text = fill(&f->line, choose(f, record), record, false);
+  const struct template *t = choose(f, record);
+  line->text = fill(&f->line, t, record, false);
   if (line->text != NULL)
     return FIELDS_NESTED;
+  respell(f, t, record, line);
   for (char *c = f->line.at; !f->line.failed && (c = strpbrk(c, "\r\n")) != NULL;)
     *c = ' ';
   line->text = f->line.at;
@@ -392,9 +429,67 @@ enum fields_status fields_build(struct fields *f, struct record_place at, bool m
   else
     status = build(f, record, line);
   json_decref(record);
-  if (f->line.failed || f->key.failed)
+  if (f->line.failed || f->key.failed || f->respelt.failed)
     arena_fail(f->arena);
   return status;
+}
+
+/* ---- records within strings ---- */
+
+static const struct template *first_complete(const struct fields *f, json_t *record) {
+  for (uint32_t i = 0; i < f->templates.n; i++)
+    if (has_all_fields(&f->templates.at[i], record))
+      return &f->templates.at[i];
+  return NULL;
+}
+
+/* Copies a string that names a field to `unwrapped`, without its line end. */
+static bool keep_unwrapped(struct fields *f, const json_t *string) {
+  const char *text = json_string_value(string);
+  bool has_field = false;
+  for (uint32_t i = 0; i < f->templates.n && text != NULL; i++)
+    has_field |= mentions(&f->templates.at[i], text);
+  if (!has_field)
+    return false;
+  size_t n = strlen(text);
+  while (n > 0 && isspace((unsigned char)text[n - 1]))
+    n--;
+  f->unwrapped.length = 0;
+  text_add(&f->unwrapped, text, n);
+  text_add(&f->unwrapped, "", 1);
+  return true;
+}
+
+const char *fields_unwrap(struct fields *f, const char *line) {
+  const char *brace = strchr(line, '{');
+  if (brace == NULL || strstr(brace, "\\\"") == NULL)
+    return NULL;
+  json_t *record = load(f, brace, 0);
+  const bool is_wrapper = record != NULL && first_complete(f, record) == NULL &&
+                          (keep_unwrapped(f, json_object_get(record, "log")) ||
+                           keep_unwrapped(f, json_object_get(record, "MESSAGE")));
+  json_decref(record);
+  if (f->unwrapped.failed)
+    arena_fail(f->arena);
+  return is_wrapper ? f->unwrapped.at : NULL;
+}
+
+const char *fields_build_escaped(struct fields *f, const char *text) {
+  const char *quote = strstr(text, "\"{\\\"");
+  if (quote == NULL)
+    return NULL;
+  json_t *string = load(f, quote, JSON_DECODE_ANY | JSON_DISABLE_EOF_CHECK);
+  const bool has_field = keep_unwrapped(f, string);
+  json_decref(string);
+  if (f->unwrapped.failed)
+    arena_fail(f->arena);
+  json_t *record = has_field ? load(f, f->unwrapped.at, 0) : NULL;
+  const struct template *t = record == NULL ? NULL : first_complete(f, record);
+  const bool is_built = t != NULL && fill(&f->line, t, record, false) == NULL;
+  json_decref(record);
+  if (f->line.failed)
+    arena_fail(f->arena);
+  return is_built ? f->line.at : NULL;
 }
 
 /* ---- doubtful lines ---- */

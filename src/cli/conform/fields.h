@@ -20,6 +20,14 @@ struct record_place {
  * or names a field of the templates. */
 bool fields_find_record(const struct fields *, const char *line, struct record_place *);
 
+/* The line that Docker or journald has wrapped in this record, if that names a field of the
+ * templates; or NULL. It is valid until the next call. */
+const char *fields_unwrap(struct fields *, const char *line);
+
+/* The line that an object would give which the text has as a JSON string, with escaped quotes;
+ * or NULL. It is valid until the next call. */
+const char *fields_build_escaped(struct fields *, const char *text);
+
 /* True if the text is a closed object with too few fields to be taken for a record by them
  * alone. Sets `built` to the line that it would give, valid until the next call, or to "". */
 bool fields_may_be_quoted(struct fields *, const char *text, const char **built);
@@ -37,6 +45,8 @@ void fields_begin_file(struct fields *);
 struct fields_line {
   const char *text;
   const char *key; /* of --split, or NULL */
+  /* NULL, or a missing field for which the record has a similar key, and the line with that. */
+  const char *misspelt, *respelt;
 };
 
 enum fields_status {

@@ -10,6 +10,8 @@
 
 enum { LONGEST_PREFIX = 200 }; /* bytes before an event in a plain line */
 
+static const char TIMESTAMP_BYTES[] = " |0123456789-:.,/+TZ[]";
+
 struct reading {
   struct log_check *c;
   bool *has_bound; /* by expression of --bind: it has had a match */
@@ -21,8 +23,9 @@ struct reading {
   const char *quoted;    /* the object in that line */
   uint32_t naming_line;  /* the first that was dropped, and has fields outside any object */
   uint32_t lacking_line, n_lacking; /* records that were dropped, and lack the first field */
-  uint32_t hiding_line; /* the first that was dropped, but would count without its prefix */
-  int depth;            /* for fields_find_remains() */
+  uint32_t hiding_line;  /* the first that was dropped, but would count without its prefix */
+  uint32_t stamped_line; /* likewise, if that is only a timestamp or a container's name */
+  int depth;             /* for fields_find_remains() */
   /* Of the current line: */
   struct text plain, trial, key;
 };
@@ -56,14 +59,14 @@ static bool is_meant_as_text(struct reading *r, const char *line, struct record_
 
 /* True for the prefix of `docker compose`: a service, its number and a bar, as in web-1 |, and
  * perhaps a timestamp. */
-static bool follows_container(const char *line, struct record_place at) {
+static bool follows_container(const char *line, size_t offset) {
   const size_t end = strcspn(line, " |");
   size_t i = end;
   while (i > 0 && isdigit((unsigned char)line[i - 1]))
     i--;
   return line[end + strspn(line + end, " ")] == '|' && isalpha((unsigned char)*line) &&
          i < end && strchr("-_", line[i - 1]) != NULL &&
-         end + strspn(line + end, " |0123456789-:.+TZ") == at.offset;
+         end + strspn(line + end, TIMESTAMP_BYTES) >= offset;
 }
 
 /* True for a dropped message that quotes an object, such as DEBUG got {"id": 7}. Where most
@@ -72,8 +75,8 @@ static bool only_quotes(struct reading *r, const char *line, struct record_place
                         uint32_t number) {
   struct lines *lines = &r->c->runs->lines;
   const char *built;
-  if (at.offset == 0 || follows_container(line, at) || r->n_bare < r->n_records - r->n_bare ||
-      lines_select(lines, line, strlen(line)) != NULL ||
+  if (at.offset == 0 || follows_container(line, at.offset) ||
+      r->n_bare < r->n_records - r->n_bare || lines_select(lines, line, strlen(line)) != NULL ||
       !fields_may_be_quoted(r->c->format->fields, line + at.offset, &built) ||
       formats_may_print(r->c, built))
     return false;
@@ -91,7 +94,8 @@ static bool check_plain_line(struct reading *r, const char *line, uint32_t numbe
   if (lines_select(lines, line, strlen(line)) != NULL || *lines->latest.rest == '\0' ||
       !fields_find_remains(r->c->format->fields, line, &r->depth))
     return true;
-  if (!is_in_object) {
+  const char *escaped = fields_build_escaped(r->c->format->fields, line);
+  if (!is_in_object || (escaped != NULL && !formats_may_print(r->c, escaped))) {
     r->naming_line = r->naming_line == 0 ? number : r->naming_line;
     return true;
   }
@@ -182,12 +186,24 @@ static bool keep_line(struct reading *r, const struct input_line *input, const c
   return true;
 }
 
-/* True if a line of the model follows a prefix. */
-static bool hides_event(const struct log_check *c, const char *line) {
-  for (size_t i = 0; i < LONGEST_PREFIX && line[i] != '\0'; i++)
-    if (!isalnum((unsigned char)line[i]) && formats_may_print(c, line + i + 1))
-      return true;
-  return false;
+/* Looks for a line of the model behind a prefix. */
+static void note_hidden_event(struct reading *r, const char *line, uint32_t number) {
+  for (size_t i = 1; i < LONGEST_PREFIX && line[i - 1] != '\0' && r->stamped_line == 0; i++) {
+    if (isalnum((unsigned char)line[i - 1]))
+      continue;
+    const bool is_stamp = strspn(line, TIMESTAMP_BYTES) >= i || follows_container(line, i);
+    if ((is_stamp || r->hiding_line == 0) && formats_may_print(r->c, line + i))
+      *(is_stamp ? &r->stamped_line : &r->hiding_line) = number;
+  }
+}
+
+/* The line without colours and wrappers. */
+static const char *plain_text(struct reading *r, const struct input_line *input) {
+  struct lines *lines = &r->c->runs->lines;
+  struct fields *fields = r->c->format->fields;
+  const char *plain = lines_plain(lines, &r->plain, input->text, input->length);
+  const char *inner = fields == NULL ? NULL : fields_unwrap(fields, plain);
+  return inner == NULL ? plain : lines_plain(lines, &r->plain, inner, strlen(inner));
 }
 
 static bool take_line(void *reading, const struct input_line *input) {
@@ -198,10 +214,16 @@ static bool take_line(void *reading, const struct input_line *input) {
     return loaded_fail(&c->runs->loaded, EXIT_INVALID,
                        "%s:%u has a null byte, but a log must be plain text", r->file->name,
                        input->number);
-  const char *plain = lines_plain(lines, &r->plain, input->text, input->length);
+  const char *plain = plain_text(r, input);
   struct fields_line line = {.text = plain};
   if (!read_record(r, input, &line))
     return false;
+  if (line.misspelt != NULL && lines_select(lines, line.text, strlen(line.text)) == NULL &&
+      formats_may_print(c, line.respelt))
+    return loaded_fail(&c->runs->loaded, EXIT_INVALID,
+                       "%s:%u would be the event '%.100s', but its key for {%s} is spelt "
+                       "differently; add --fields with that spelling",
+                       r->file->name, input->number, line.respelt, line.misspelt);
   const size_t length = strlen(line.text == plain ? input->text : line.text);
   const char *text = lines_select(lines, line.text, strlen(line.text));
   if (text != NULL) {
@@ -218,8 +240,8 @@ static bool take_line(void *reading, const struct input_line *input) {
   if (only_wants_dropped(c))
     only_note_dropped(c, (struct log_place){(uint32_t)(r->file - c->file), input->number},
                       key_of(r, line, plain), lines->latest.rest);
-  if (c->n_files > 1 && r->file->n == 0 && r->hiding_line == 0 && hides_event(c, line.text))
-    r->hiding_line = input->number;
+  if (c->n_files > 1 && r->file->n == 0 && line.text == plain)
+    note_hidden_event(r, plain, input->number);
   return true;
 }
 
@@ -258,7 +280,7 @@ static bool read_file(struct reading *r, struct log_file *file, const char *path
   struct loaded *l = &c->runs->loaded;
   r->file = file;
   r->n_skipped = r->n_records = r->n_bare = r->quoting_line = r->hiding_line = 0;
-  r->naming_line = r->n_lacking = 0;
+  r->naming_line = r->stamped_line = r->n_lacking = 0;
   r->depth = 0;
   if (c->format->fields != NULL)
     fields_begin_file(c->format->fields);
@@ -281,6 +303,11 @@ static bool read_file(struct reading *r, struct log_file *file, const char *path
                        "%s:%u has only some fields of a record; if it is no event, let "
                        "--ignore remove the whole line",
                        file->name, r->quoting_line);
+  if (r->stamped_line > 0 && file->n == 0)
+    return loaded_fail(l, EXIT_INVALID,
+                       "%s:%u has an event behind a prefix, and no line of this file counts; "
+                       "let --ignore remove the prefix",
+                       file->name, r->stamped_line);
   warn_of_dropped(r);
   spool_finish(file->spool);
   return true;

@@ -219,15 +219,8 @@ static bool is_whole(const struct baseline_entry *e, const struct token *first,
   return begins_statement(first) && (e->is_cut || ends_statement(last));
 }
 
-static bool may_have_scope(const struct baseline *known, const char *scope) {
-  for (uint32_t i = 0; known != NULL && i < known->n; i++)
-    if (strcmp(known->at[i].scope, scope) == 0)
-      return true;
-  return known != NULL && !known->lists_copies;
-}
-
 uint32_t idle_code_next(const struct idle_code *all, const struct baseline_entry *e,
-                        const struct baseline *known, uint32_t *cursor) {
+                        bool in_own_scope, uint32_t *cursor) {
   const bool is_expression =
       e->kind == MUTATION_WEAKEN || e->kind == MUTATION_BOUNDARY || e->kind == MUTATION_DROP;
   const char *code = e->code + (e->kind == MUTATION_DROP ? strspn(e->code, "&|") : 0);
@@ -238,7 +231,7 @@ uint32_t idle_code_next(const struct idle_code *all, const struct baseline_entry
     const struct token *last =
         match(all, first, code, MUTATED | (is_expression ? OBSERVED : 0));
     if (last != NULL && is_whole(e, first, last) &&
-        (strcmp(first->scope, e->scope) == 0 || !may_have_scope(known, first->scope)))
+        (!in_own_scope || strcmp(first->scope, e->scope) == 0))
       return first->line;
   }
   return 0;

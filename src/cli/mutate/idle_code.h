@@ -8,8 +8,8 @@
 /* The tokens of a file, in the campaign's arena. */
 const struct idle_code *idle_code_open(const struct campaign *, const struct source *);
 /* The next line, from 1, on which the code begins as a whole statement or operand; or 0. The
- * other scopes of `known`, which may be NULL, are left out. The cursor starts at 0. */
+ * cursor starts at 0. */
 uint32_t idle_code_next(const struct idle_code *, const struct baseline_entry *,
-                        const struct baseline *known, uint32_t *cursor);
+                        bool in_own_scope, uint32_t *cursor);
 
 #endif

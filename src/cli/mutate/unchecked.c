@@ -33,8 +33,8 @@ struct finder {
     struct model_file *at;
     uint32_t n, capacity;
   } files;
-  struct pair_map claimed;      /* (line, hash of a change) */
-  const struct baseline *known; /* for idle_code_next() */
+  struct pair_map claimed; /* (line, hash of a change) */
+  bool in_own_scope;       /* code elsewhere may be a copy that the baseline does not list */
 };
 
 /* ---- idle lines ---- */
@@ -199,7 +199,8 @@ static const struct code_line *claim(struct finder *f, const struct baseline_ent
       if (fits(&file->at[k], e, context) && has_code(f, &file->at[k], e) &&
           claim_line(f, &file->at[k], e))
         return &file->at[k];
-    for (uint32_t cursor = 0, k; (k = idle_code_next(file->tokens, e, f->known, &cursor)) > 0;)
+    for (uint32_t cursor = 0, k;
+         (k = idle_code_next(file->tokens, e, f->in_own_scope, &cursor)) > 0;)
       if (fits(&file->at[k - 1], e, context) && claim_line(f, &file->at[k - 1], e))
         return &file->at[k - 1];
   }
@@ -249,7 +250,7 @@ static bool was_rewritten(const struct campaign *c, const struct baseline_entry 
 
 static void claim_all(struct finder *f, struct campaign *c, enum mutant_result result,
                       uint32_t context) {
-  f->known = result == MUTANT_NOTICED ? &c->baseline : NULL;
+  f->in_own_scope = result == MUTANT_NOTICED && !c->baseline.lists_copies;
   for (struct baseline_entry *e = c->baseline.at; e < c->baseline.at + c->baseline.n; e++) {
     const struct code_line *line =
         e->is_paired || e->result != result ? NULL : claim(f, e, context);
