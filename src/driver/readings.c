@@ -101,7 +101,7 @@ static const char *why_undecided(const struct driver *d, uint32_t task) {
   if (why != NULL)
     return why;
   if (d->job.has_overflowed || (a != NULL && a->outcome.is_bounded))
-    return "the buffers are too small";
+    return search_limit_text(SEARCH_SMALL_BUFFERS);
   return a != NULL && a->result.limit != SEARCH_NO_LIMIT ? search_limit_text(a->result.limit)
                                                          : "its search is incomplete";
 }

@@ -32,7 +32,7 @@ ir_sources = [
 
   'weak/buffers.c', 'weak/build.c', 'weak/claims.c', 'weak/fairness.c', 'weak/graph.c', 'weak/loads.c',
   'weak/dropped.c', 'weak/failing.c', 'weak/guesses.c', 'weak/init.c', 'weak/steps.c',
-  'weak/locks.c', 'weak/places.c', 'weak/roles.c', 'weak/views.c', 'weak/weak.c',
+  'weak/locks.c', 'weak/places.c', 'weak/roles.c', 'weak/views.c', 'weak/weak.c', 'weak/write_backs.c',
 ]
 # backward/, step/ and values/ run during the search, the other folders only before it.
 ir_hot_sources = []

@@ -96,6 +96,7 @@ const char *search_limit_text(enum search_limit limit) {
               : "the symbolic engine's limit of 65,535 variables, or values of one, was "
                 "reached",
       [SEARCH_FAILED_FAST] = "--fail-fast stopped the search",
+      [SEARCH_SMALL_BUFFERS] = "the buffers are too small",
   };
   assert(limit < sizeof text / sizeof *text && text[limit] != NULL);
   return text[limit];

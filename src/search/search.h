@@ -36,9 +36,10 @@ enum search_limit {
   SEARCH_CYCLE,     /* an event led back to the stack, where the reduction may lose states */
   SEARCH_ABANDONED, /* by the caller, in a pause */
   SEARCH_MAX_ERRORS,
-  SEARCH_STEP_LIMIT, /* an event cannot be computed within a limit: see limit_fault */
-  SEARCH_TOO_WIDE,   /* for a decision diagram */
-  SEARCH_FAILED_FAST /* another property is violated, and the caller wants no more */
+  SEARCH_STEP_LIMIT,   /* an event cannot be computed within a limit: see limit_fault */
+  SEARCH_TOO_WIDE,     /* for a decision diagram */
+  SEARCH_FAILED_FAST,  /* another property is violated, and the caller wants no more */
+  SEARCH_SMALL_BUFFERS /* under weak memory: another search has shown that */
 };
 
 enum search_error_kind {

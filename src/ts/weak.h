@@ -58,6 +58,7 @@ struct ts_locked_step {
     TS_LOCK_UPDATE,   /* x = f(x), where others store x too */
     TS_LOCK_FENCE,    /* a store that a fence follows within its atomic sequence */
     TS_LOCK_INIT,     /* a store of init while others may run */
+    TS_LOCK_FAILING,  /* only in a guess: a failing compare-and-swap reads the newest value */
     TS_LOCK_CHANNEL   /* only in a guess: a send or receive is a fence */
   } reason;
   bool is_guess;

@@ -351,6 +351,35 @@ def check_a_plain_access_beside_an_exchange_is_no_fence(t):
         t.check(t.file("m.pml", "byte l[2];\n" + text), *TSO, *BOTH_ZERO, "--delayed", "l", status=status)
 
 
+def check_a_conditional_expression_is_a_compare_and_swap(t):
+    for step in "l[i] = (l[i] == 9 -> 1 : l[i])", "r = l[i]; l[i] = (r != 9 -> r : 1)":
+        text = "byte l[2];\n" + re.sub("FIRST|SECOND", "byte i, r; d_step { " + step + " }", CROSSED)
+        t.check(t.file("m.pml", text), *RA, *BOTH_ZERO, "--delayed", "l", status=1)
+        t.check("m.pml", *TSO, *BOTH_ZERO, "--delayed", "l")
+    t.file("m.pml", "byte l[2]; active [2] proctype P() { byte i = 2; atomic { l[i] = (l[0] -> 1 : l[i]) } }")
+    t.check("m.pml", *RA, status=1)
+
+
+def check_an_update_in_a_sequence_is_an_exchange(t):
+    text = "byte n; active [2] proctype P() { bit a; atomic { (a || n < 9) -> n++ }; n == 2 }"
+    t.check(t.file("m.pml", text), *TSO)
+
+
+def check_any_store_of_a_sequence_can_be_blamed(t):
+    text = COUNTED.replace("tries++", "atomic { if :: tries > 8 -> tries = 0\n  :: else fi;\n  spare = 1 }")
+    text = "bit spare;\n" + text.replace("tries > 8", "spare > 8").replace("spare = 1", "tries = 1")
+    done = t.run("check", t.file("m.pml", text + "active proctype R() { spare = 1 }"), *TSO, status=3)
+    assert "unless 'tries = 1' (m.pml:7) is part of a locked instruction; --locked 5 " in done.stdout, done.stdout
+
+
+def check_elements_that_only_their_process_sees_are_not_delayed(t):
+    text = "bit own[2]; active [2] proctype P() { do :: own[_pid] = 1; own[READ]; own[_pid] = 0 od }"
+    words = [*TSO, "--reading", "plain", "--buffer", "1", "--no-deadlock"]
+    t.check(t.file("m.pml", text.replace("READ", "_pid")), *words)
+    t.check("m.pml", *words, "--invariant", "own[0] + own[1] < 3", status=3)
+    t.check(t.file("m.pml", text.replace("READ", "0")), *words, status=3)
+
+
 def check_a_payload_may_be_updated(t):
     t.check(t.file("m.pml", MESSAGE.replace("data = 7", "data = data + 7")), *PSO, status=1)
 

@@ -28,7 +28,9 @@ SPELLINGS = {
                  "BLOCK { old = CELL; CELL = NEW }; RESULT = old"],
     "add": ["BLOCK { RESULT = CELL; CELL = CELL + NEW }", "BLOCK { RESULT = CELL; CELL = RESULT + NEW }",
             "BLOCK { CELL = CELL + NEW; RESULT = CELL - NEW }", "BLOCK { old = CELL; CELL = old + NEW }; RESULT = old"],
-    "cas": ["BLOCK { RESULT = CELL; if :: RESULT == EXPECTED -> CELL = NEW :: else fi }",
+    "cas": ["BLOCK { RESULT = CELL; CELL = (CELL == EXPECTED -> NEW : CELL) }",
+            "BLOCK { old = CELL; RESULT = old; CELL = (old != EXPECTED -> old : NEW) }",
+            "BLOCK { RESULT = CELL; if :: RESULT == EXPECTED -> CELL = NEW :: else fi }",
             "BLOCK { RESULT = CELL; if :: CELL == EXPECTED -> CELL = NEW :: else -> skip fi }",
             "BLOCK { old = CELL; if :: old != EXPECTED :: else -> CELL = NEW fi; RESULT = old }",
             "BLOCK { if :: CELL == EXPECTED -> CELL = NEW; RESULT = EXPECTED :: else -> RESULT = CELL fi }"],
@@ -43,9 +45,8 @@ WITHOUT_RESULT = {
     "exchange": ["BLOCK { old = CELL; CELL = NEW }"],
     "add": ["BLOCK { CELL = CELL + NEW }", "BLOCK { old = CELL; CELL = old + NEW }"],
     "try": ["BLOCK { if :: CELL == EXPECTED -> CELL = NEW :: else fi }",
+            "BLOCK { CELL = (CELL == EXPECTED -> NEW : CELL) }",
             "if :: BLOCK { CELL == EXPECTED -> CELL = NEW } :: else fi"]}
-# These store even if they fail, which a compare-and-swap does not under ra.
-WRITING_BACK = {"cas": ["BLOCK { RESULT = CELL; CELL = (CELL == EXPECTED -> NEW : CELL) }"]}
 
 
 class Speller:
@@ -55,7 +56,7 @@ class Speller:
     def statement(self, instruction, prefix):
         rng, (kind, cell, result, operand, expected) = self.rng, instruction
         choices = (WITHOUT_RESULT if kind in UPDATES and not result else SPELLINGS)[kind]
-        text = rng.choice(choices + WRITING_BACK.get(kind, []) * (self.model != "ra"))
+        text = rng.choice(choices)
         text = text.replace("BLOCK", rng.choice(["atomic", "d_step"]))
         if operand == 1:
             text = text.replace("CELL = CELL + NEW", "CELL++")

@@ -105,7 +105,8 @@ static struct child_head head_of(const struct outcome *outcome) {
 static bool is_set_by_user(enum search_limit limit) {
   return limit == SEARCH_TIME || limit == SEARCH_MAX_STATES || limit == SEARCH_MAX_DEPTH ||
          limit == SEARCH_MAX_VISITS || limit == SEARCH_MAX_ERRORS ||
-         limit == SEARCH_FAILED_FAST || limit == SEARCH_INTERRUPTED;
+         limit == SEARCH_FAILED_FAST || limit == SEARCH_SMALL_BUFFERS ||
+         limit == SEARCH_INTERRUPTED;
 }
 
 /* A model may be rejected for its size. A replay that lacks memory leaves no limit behind. */

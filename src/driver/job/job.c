@@ -149,6 +149,8 @@ enum search_limit job_stop_reason(const struct job *job) {
     return SEARCH_INTERRUPTED;
   if (job->deadline > 0 && clock_now() >= job->deadline)
     return SEARCH_TIME;
+  if (job->has_overflowed && job->ends_at_overflow)
+    return SEARCH_SMALL_BUFFERS;
   return job->has_failed_fast ? SEARCH_FAILED_FAST : SEARCH_NO_LIMIT;
 }
 

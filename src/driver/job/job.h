@@ -216,8 +216,8 @@ struct job_run {
 void job_open(struct job *);
 void job_close(struct job *);
 
-/* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, SEARCH_FAILED_FAST, or else
- * SEARCH_NO_LIMIT. Safe in a signal handler. */
+/* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, SEARCH_SMALL_BUFFERS,
+ * SEARCH_FAILED_FAST, or else SEARCH_NO_LIMIT. Safe in a signal handler. */
 enum search_limit job_stop_reason(const struct job *);
 
 /* Renews the progress line. `engine` is the symbolic one that is at work, or NULL. */

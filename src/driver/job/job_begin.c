@@ -68,7 +68,8 @@ static void announce_error(void *context, const struct ts_shape *shape, uint32_t
   struct job *job = context;
   const struct options *o = job->plan->o;
   if (o->value[OPTION_QUIET].given || o->is_for_spin || job->plan->queries.n > 0 ||
-      job->active->is_announced)
+      job->active->is_announced || job->tests_guesses ||
+      o->value[OPTION_FULL_BUFFER].number == TS_FULL_MERGES)
     return;
   job->active->is_announced = true;
   progress_end(&job->progress);

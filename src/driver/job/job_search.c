@@ -337,7 +337,7 @@ static void note_overflow(struct job *job, const struct attempt *a) {
   job->has_overflowed = true;
   job->has_failed_fast |= job->ends_at_overflow;
   if (job->ends_at_overflow && job->ended_by == SEARCH_NO_LIMIT)
-    job->ended_by = SEARCH_FAILED_FAST;
+    job->ended_by = SEARCH_SMALL_BUFFERS;
 }
 
 /* Hands the last attempt of a search to the job, or suspends it. */

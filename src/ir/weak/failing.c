@@ -191,7 +191,7 @@ void weak_find_failing(struct weak *w, struct weak_process *p) {
     struct ir_expr *condition = stores_from(&a, e->edge.from);
     if (!a.is_unknown)
       e->stores_if = condition != NULL ? condition : weak_number(w, 0);
-    else if (!e->locks_all && !weak_follows_guess(w, &e->edge, TS_LOCK_SEQUENCE))
+    else if (!e->locks_all && !weak_follows_guess(w, &e->edge, TS_LOCK_FAILING))
       e->stores_if = weak_number(w, 0);
   }
 }

@@ -3,6 +3,7 @@
 
 #include "ir/weak/graph.h"
 
+#include <assert.h>
 #include <string.h>
 
 const char *weak_line_name(struct weak *w, struct ts_position at) {
@@ -38,6 +39,14 @@ void weak_list_locked(struct weak *w, const struct ir_edge *e, enum ts_lock_reas
   list_step(w, e, reason, false);
 }
 
+void weak_extend_guess(struct weak *w, const struct ir_edge *e) {
+  assert(w->notes->guesses.n > 0);
+  struct ts_guess guess = w->notes->guesses.at[w->notes->guesses.n - 1];
+  guess.position = ir_position(e->span);
+  guess.text = weak_statement(w, e);
+  *ARENA_PUSH(w->arena, &w->notes->guesses) = guess;
+}
+
 static void add_guess(struct weak *w, const struct ir_edge *e, enum ts_lock_reason reason) {
   const struct ts_position at = ir_position(e->span);
   *ARENA_PUSH(w->arena, &w->notes->guesses) =
@@ -56,7 +65,7 @@ bool weak_follows_guess(struct weak *w, const struct ir_edge *e, enum ts_lock_re
     return false;
   if (reason == TS_LOCK_CHANNEL)
     w->notes->has_channel_fences = true;
-  else if (weak_stores_in(w, e, TS_READ_PLAIN))
+  else if (reason != TS_LOCK_FAILING && weak_stores_in(w, e, TS_READ_PLAIN))
     list_step(w, e, reason, !is_stated);
   return true;
 }

@@ -12,5 +12,7 @@ void weak_list_locked(struct weak *, const struct ir_edge *, enum ts_lock_reason
 
 /* Notes a guess about a step. True if this reading follows it; the step is then listed too. */
 bool weak_follows_guess(struct weak *, const struct ir_edge *, enum ts_lock_reason);
+/* After that has returned false: the guess is also about this statement. */
+void weak_extend_guess(struct weak *, const struct ir_edge *);
 
 #endif

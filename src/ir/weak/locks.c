@@ -85,6 +85,20 @@ static bool begins_with_access(struct weak *w, const struct weak_step *s) {
   return loads.n > 0 && weak_role(w, loads.at[0].source) == TS_DELAYED;
 }
 
+/* An update within a sequence is an exchange by itself, whatever other accesses come first. */
+static void read_plainly(struct weak *w, const struct weak_step *s) {
+  for (uint32_t i = 0; i < s->edges.n; i++) {
+    struct weak_edge *e = weak_step_edge(s, i);
+    const struct ir_expr *updated = s->is_sequence ? weak_step_update(w, s, i) : NULL;
+    for (uint32_t k = 0; k < s->exchanged.n; k++)
+      *ARENA_PUSH(w->arena, &e->exchanged) = s->exchanged.at[k];
+    if (updated != NULL)
+      *ARENA_PUSH(w->arena, &e->exchanged) = updated;
+    if (looks_locked(s) && &e->edge != s->store && weak_stores_in(w, &e->edge, TS_READ_USUAL))
+      weak_extend_guess(w, &e->edge);
+  }
+}
+
 static void decide(struct weak *w, const struct weak_step *s) {
   const enum ts_lock_reason guessed = s->is_sequence ? TS_LOCK_SEQUENCE : TS_LOCK_UPDATE;
   for (uint32_t i = 0; i < s->edges.n; i++) {
@@ -106,7 +120,7 @@ static void decide(struct weak *w, const struct weak_step *s) {
   } else if (looks_locked(s) && weak_follows_guess(w, s->store, guessed)) {
     lock_whole(s);
   } else if (w->options->reading != TS_READ_USUAL) {
-    lock_exchanged(s);
+    read_plainly(w, s);
   }
 }
 

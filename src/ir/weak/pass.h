@@ -63,6 +63,7 @@ struct weak_global {
   bool is_shared;       /* several processes use it, and init counts */
   bool is_loaded;       /* by a process, and not only in its own update */
   bool shares_elements; /* some store has another index than _pid, or none */
+  bool is_per_process;  /* every access has the index _pid, and no property sees it */
 };
 
 struct weak_cell {
@@ -163,6 +164,8 @@ bool weak_mark_barriers(struct weak *);
 bool weak_assign_roles(struct weak *);
 /* init.c: sets `is_set_up`, once the writers of each global are counted. */
 void weak_mark_set_up(struct weak *, struct weak_process *init);
+/* write_backs.c: makes a branch of each store that may only write the value back. */
+void weak_split_write_backs(struct weak *, struct weak_process *);
 /* locks.c: marks and lists the locked steps. It needs the next function. */
 bool weak_find_locks(struct weak *);
 /* init.c: notes the guesses about init, and clears `is_direct` if this reading doubts them. */

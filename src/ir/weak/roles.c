@@ -25,6 +25,7 @@ struct usage {
   uint32_t n_storing; /* templates that store it other than by an update */
   bool is_loaded;     /* by the program, other than in its own update */
   bool is_asserted, is_updated;
+  bool has_other_index; /* than _pid, or none, in a load or in a store of init */
   bool is_set_by_init, is_read_by_init;
   bool is_stored_by_init; /* after its set-up */
   bool is_observed;       /* by an invariant or a claim */
@@ -58,6 +59,7 @@ static void note_loads(struct roles *r, const struct weak_process *p, struct wea
     u->is_asserted |= load->effect != NULL && load->effect->kind == IR_ASSERT;
     u->is_updated |= weak_is_update(load) && !p->is_init;
     u->is_loaded |= is_loaded;
+    u->has_other_index |= !weak_is_own_element(load->source);
   }
 }
 
@@ -77,7 +79,7 @@ static void note_edge(struct roles *r, struct weak_process *p, uint32_t i) {
     if (v == TS_NONE)
       continue;
     if (p->is_init) {
-      r->usage[v].is_set_by_init = true;
+      r->usage[v].is_set_by_init = r->usage[v].has_other_index = true;
       continue;
     }
     p->writes[v] = true;
@@ -263,6 +265,8 @@ bool weak_assign_roles(struct weak *w) {
     const enum ts_reading reading = w->options->reading;
     g->role[TS_READ_USUAL] = g->role[TS_READ_PLAIN] = g->role[TS_READ_WEAK] = TS_PRIVATE;
     g->is_shared = r.usage[i].n_users > 1 || r.usage[i].is_set_by_init;
+    g->is_per_process =
+        !g->shares_elements && !r.usage[i].has_other_index && !r.usage[i].is_observed;
     if (!takes_role(&r, i))
       continue;
     assign_roles(&r, i);
@@ -272,8 +276,24 @@ bool weak_assign_roles(struct weak *w) {
   return true;
 }
 
+/* A buffered store that only its own process can load need not be delayed, unless a claim
+ * counts its commit. An exchange must remain one. The usual reading keeps the states that
+ * stored trails and checkpoints have. */
+static void skip_unseen_delays(struct weak *w) {
+  if (w->reading == TS_READ_USUAL || w->options->model == TS_RA || w->counts_steps)
+    return;
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
+      for (uint32_t k = 0; k < e->exchanged.n; k++)
+        w->global[weak_global_of(e->exchanged.at[k])].is_per_process = false;
+  for (struct weak_global *g = w->global; g < w->global + w->n_globals; g++)
+    if (g->is_per_process && g->role[w->reading] == TS_DELAYED)
+      g->role[w->reading] = TS_PRIVATE;
+}
+
 bool weak_number_cells(struct weak *w) {
   w->reading = w->options->reading;
+  skip_unseen_delays(w);
   for (uint32_t i = 0; i < w->n_globals; i++)
     if (w->global[i].role[w->reading] == TS_DELAYED && !add_cells(w, w->model->global[i]))
       return false;

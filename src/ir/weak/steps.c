@@ -177,6 +177,15 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
   }
 }
 
+const struct ir_expr *weak_step_update(struct weak *w, const struct weak_step *s, uint32_t i) {
+  const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
+  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
+    if (weak_is_update(l) && l->condition == NULL && weak_role(w, l->source) == TS_DELAYED &&
+        is_contended(w, s->process, l->source))
+      return l->source;
+  return NULL;
+}
+
 /* ---- all steps ---- */
 
 static void keep_first(const struct ir_edge **first, const struct ir_edge *e) {

@@ -532,13 +532,13 @@ static void print_memory_model(const struct outcome *run, FILE *out) {
   const bool is_proof = run->verdict == OUTCOME_VERIFIED && !outcome_has_witness(run);
   fprintf(out, "%c under %s", run->verdict == OUTCOME_VIOLATED ? ',' : ';',
           ts_memory_model_name(weak->model));
+  if (is_proof && weak->model == TS_RA)
+    fputs(" for every access", out);
   if (weak->reading != TS_READ_USUAL && run->guess_option == NULL)
     fprintf(out, " in the %s reading", ts_reading_name(weak->reading));
   if (!is_proof)
     return;
-  fputs(weak->model == TS_RA ? " for every access, so no proof for C11 or Arm"
-                             : ", so no proof for Arm",
-        out);
+  fputs(weak->model == TS_RA ? ", so no proof for C11 or Arm" : ", so no proof for Arm", out);
   if (weak->model == TS_RA && weak->role[TS_STRONG].n > 0)
     fputs("; --strong orders more than seq_cst", out);
 }

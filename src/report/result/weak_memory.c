@@ -38,6 +38,7 @@ static const struct {
                        "is one instruction with the fence after it"},
     [TS_LOCK_INIT] = {"init", "init acts directly on memory",
                       "acts directly on memory, since init is no thread"},
+    [TS_LOCK_FAILING] = {"failing", "", "reads the newest value even if no store follows"},
     [TS_LOCK_CHANNEL] = {"channel", "", "is a fence"},
 };
 
