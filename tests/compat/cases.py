@@ -184,6 +184,17 @@ TRAILS["merged-stall"] = "held-up.pml --reduce merge --invariant !raised"
 TRAILS["merged-xr"] = "merged-xr.pml --reduce merge"
 CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"
 
+for memory in ["tso", "pso", "ra"]:
+    words = f"delayed.pml --memory-model {memory}"
+    TRAILS[f"delayed-{memory}"] = f"{words} -D CASE=0"
+    TRAILS[f"delayed-{memory}-ltl"] = f"{words} -D CASE=1 --ltl '<> (inside == 1)'"
+    TRAILS.update({f"delayed-{memory}-{n}": f"{words} -D CASE={n} --invariant 'inside == 0'" for n in (2, 3, 4)})
+    CHECKPOINTS[f"delayed-{memory}"] = f"{words} -D CASE=1"
+# The writer of format 30 takes these atomic instructions for fences.
+for memory, n in [("pso", 2), ("ra", 4)]:
+    CHECKPOINTS[f"overlooked-delayed-{memory}-{n}"] = f"delayed.pml --memory-model {memory} -D CASE={n}"
+CHECKPOINTS["delayed-tso-2"] = "delayed.pml --memory-model tso -D CASE=2"
+
 # The same as CHECKPOINTS, on two MPI ranks.
 SETS = {
     "ranks": "counters.dve",

@@ -79,7 +79,8 @@ def unpack(w, golden, name):
     version = int.from_bytes((w.folder / f"{name}.ckpt").read_bytes()[8:12], sys.byteorder)
     tables = [(17, RESTARTED), (23, RESTARTED_LATER), (25, RESTARTED_LAST),
               (27, {"its rules of Promela": ["overlooked-scope-*"]}),
-              (29, {"its rules of Promela": ["overlooked-accept"]})]
+              (29, {"its rules of Promela": ["overlooked-accept"]}),
+              (31, {"its rules of Promela": ["overlooked-delayed-*"]})]
     return [feature for last, table in tables for feature, names in table.items()
             if version <= last and any(fnmatch.fnmatch(name, n) for n in names)][:1]
 
