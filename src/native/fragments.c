@@ -328,7 +328,7 @@ static void open_memory(struct fragments *p, struct imports imports) {
       untracked_open(p->model, &p->code, &imports, p->table->regions, p->journal, p->budget);
   struct ts_memory *memory = untracked_interface(p->untracked);
   memory->external = imports.external;
-  memory->has_addresses = imports.has_foreign_heap;
+  memory->has_addresses = imports.has_foreign_heap && c->c_states.n > 0;
   memory->has_libraries = imports.has_libraries;
   if (c->uses & IR_PUTRAIL)
     memory->requests = &p->table->pan->requests;

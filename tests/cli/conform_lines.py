@@ -75,12 +75,13 @@ def check_a_file_or_a_record_that_the_options_lose(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--merge", "--only", "^[oc]"]
     assert "b.log:1 may have an event" in t.run(*words, t.file("b.log", "DEBUG socket closed\n")).stderr
     assert "an event" not in t.run(*words, t.file("b.log", "DEBUG opened a socket\n")).stderr
-    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ":
+    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ", "Jan  2 10:00:00 UTC\t":
         t.error(*words, t.file("b.log", f"DEBUG socket closed\n{prefix}opened\n"), says="b.log:2 has an event behind")
     words = ["conform", "m.pml", "a.log", "--fields", "{event} {error}", "--fields", "{event}"]
     for key in "Event", "evnet":
         t.file("a.log", records({"event": "opened"}, {key: "opened"}))
         t.error(*words, says="a.log:2 would be the event 'opened'")
+        t.error(*words, "--fields", "{msg}", says="a.log:2 would be the event 'opened'")
     for other in {"errors": 0}, {"events": "opened"}, {"log": 'a "quoted" word'}:
         t.file("a.log", records({"event": "opened"}, other))
         assert "a.log:2: a record without" in t.run(*words).stderr
@@ -88,13 +89,16 @@ def check_a_file_or_a_record_that_the_options_lose(t):
     assert "a.log:2 is dropped as text" in t.run(*words, "--only", "^[oc]").stderr
 
 
-def check_wrapped_records_count(t):
-    opened, closed = records({"event": "opened"}), records({"event": "closed"})
-    for key in "log", "MESSAGE":
-        logs = [opened + records({key: inner, "stream": "stdout"}) for inner in (closed, opened, f"\x1b[1m{opened}")]
-        assert verdicts(t, DOOR, logs, "--fields", "{event}") == ["conforms", "mismatch:2", "mismatch:2"]
-    log = opened + records({"event": "closed", "log": opened})
-    assert verdicts(t, DOOR, [log, log + closed], "--fields", "{event}") == ["conforms", "mismatch:3"]
+def check_a_wrapped_record_is_not_dropped(t):
+    opened = records({"event": "opened"})
+    words = ["conform", t.file("m.pml", DOOR), "a.log", "--fields", "{event}", "--ignore", "^DEBUG.*"]
+    docker = {"log": opened, "stream": "stdout"}
+    for wrapper in docker, {"MESSAGE": f"\x1b[1m{opened}", "__CURSOR": "s=1"}:
+        t.file("a.log", opened + records(wrapper))
+        t.error(*words, says="a.log:2 wraps a record")
+    others = records({**docker, "event": "closed"}, {"log": f"sent {opened}"})
+    t.file("a.log", f"{opened}{others}DEBUG {records(docker)}")
+    t.run(*words)
 
 
 def check_text_that_quotes_an_escaped_object(t):

@@ -360,6 +360,46 @@ def check_a_conditional_expression_is_a_compare_and_swap(t):
     t.check("m.pml", *RA, status=1)
 
 
+def check_a_failing_compare_and_swap_is_a_load_however_it_is_spelled(t):
+    text = """int x, y, n, m; byte a = 9, b = 9;
+inline cas(v, k) { STEP }
+active proctype P() { byte r, s; x = 1; cas(y, n); a = r }
+active proctype Q() { byte r, s; y = 1; cas(x, m); b = r }
+active proctype M() { a != 9 && b != 9; assert(a || b); n = m; m = n }
+"""
+    for step, words, status in (
+            ("atomic { r = v; s = (r == 1 -> 2 : r); v = s }", [], 1),
+            ("atomic { r = v; if :: r == 1 -> v = 2 :: else -> v = r fi }", [], 1),
+            ("d_step { r = v; v = (r == 1 -> 2 : (r == 3 -> 4 : v)) }", [], 1),
+            ("atomic { if :: v == 1 -> v = 2; r = 1 :: else -> k++ fi }", [], 3),
+            ("atomic { if :: s == 0 && v == 1 -> v = 2; r = 1 :: else fi }", ["--locked", "2"], 1),
+            ("v = (v == 1 -> 2 : v); r = v", ["--locked", "2"], 1),
+            ("atomic { r = v; v = 2 }", [], 0)):
+        t.check(t.file("m.pml", text.replace("STEP", step)), *RA, *words, status=status)
+
+
+def check_only_the_exchange_in_a_sequence_is_a_fence(t):
+    text = "byte z, e[2];\n" + CROSSED.replace("SECOND", "fence(); z = 0; e[1] = e[0]")
+    for step, status in (("z == 0 -> z = 1; x = 1; z = 0", 3), ("z++; x = 1; r = z", 3), ("x = 1; e[0]++", 3),
+                         ("x = 1; e[1]++; r = z", 0), ("x = 1; z++; r = z", 0)):
+        t.file("m.pml", text.replace("x = 1; FIRST", "byte r; atomic { " + step + " }"))
+        t.check("m.pml", *TSO, *BOTH_ZERO, status=status)
+
+
+def check_a_doubted_ghost_orders_nothing(t):
+    t.file("m.pml", """byte x, n;
+active proctype P() { x++; atomic { n++ } }
+active proctype Q() { atomic { n++; assert(n == 1 || x == 1) }; x++ }""")
+    for model in TSO, RA:
+        assert t.check("m.pml", *model, status=3)["memory_model"]["guess_option"] == "--ghost x"
+
+
+def check_a_process_is_joined_although_its_slot_was_used_again(t):
+    text = "bit x[2]; proctype P(bit i) { x[i] = 1 }\ninit { run P(0); run P(1); _nr_pr == 1; assert(x[0] && x[1]) }"
+    t.check(t.file("m.pml", text), *RA)
+    t.check(t.file("m.pml", text.replace("== 1", "<= 2")), *RA, status=1)
+
+
 def check_an_update_in_a_sequence_is_an_exchange(t):
     text = "byte n; active [2] proctype P() { bit a; atomic { (a || n < 9) -> n++ }; n == 2 }"
     t.check(t.file("m.pml", text), *TSO)

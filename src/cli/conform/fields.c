@@ -33,7 +33,7 @@ struct fields {
     uint32_t n, capacity;
   } templates;
   struct template of_key; /* empty unless --split has one */
-  struct text closed, quoted, line, key, unwrapped, respelt;
+  struct text closed, quoted, line, key, unescaped, respelt;
   json_error_t error;
   bool has_record;
   bool lacks_first; /* the latest line was built without its first field */
@@ -84,7 +84,7 @@ static void close_fields(void *fields) {
   text_free(&f->closed);
   text_free(&f->line);
   text_free(&f->key);
-  text_free(&f->unwrapped);
+  text_free(&f->unescaped);
   text_free(&f->respelt);
 }
 
@@ -96,7 +96,7 @@ struct fields *fields_open(struct loaded *l) {
   text_init(&f->closed, l->budget, BUDGET_OTHER);
   text_init(&f->line, l->budget, BUDGET_OTHER);
   text_init(&f->key, l->budget, BUDGET_OTHER);
-  text_init(&f->unwrapped, l->budget, BUDGET_OTHER);
+  text_init(&f->unescaped, l->budget, BUDGET_OTHER);
   text_init(&f->respelt, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_fields, f);
   for (const char *text; (text = options_next(l->o, OPTION_FIELDS, &cursor)) != NULL;)
@@ -379,18 +379,41 @@ static json_t *find_misspelt(json_t *record, const char *path) {
   return NULL;
 }
 
-/* Adds the misspelt fields to the record. */
-static void respell(struct fields *f, const struct template *t, json_t *record,
+static const struct template *first_complete(const struct fields *f, json_t *record) {
+  for (uint32_t i = 0; i < f->templates.n; i++)
+    if (has_all_fields(&f->templates.at[i], record))
+      return &f->templates.at[i];
+  return NULL;
+}
+
+/* Adds the misspelt fields to the record, for the templates up to the chosen one. */
+static void respell(struct fields *f, const struct template *chosen, json_t *record,
                     struct fields_line *line) {
-  for (const struct piece *p = t->at; p->path != NULL; p++) {
-    json_t *value = look_up(record, p->path) == NULL ? find_misspelt(record, p->path) : NULL;
-    if (json_is_string(value) && json_object_set(record, p->path, value) == 0)
-      line->misspelt = p->path;
-  }
-  if (line->misspelt != NULL) {
-    fill(&f->respelt, t, record, false);
-    line->respelt = f->respelt.at;
-  }
+  for (const struct template *t = f->templates.at; t <= chosen; t++)
+    for (const struct piece *p = t->at; p->path != NULL; p++) {
+      json_t *value = look_up(record, p->path) == NULL ? find_misspelt(record, p->path) : NULL;
+      if (json_is_string(value) && json_object_set(record, p->path, value) == 0)
+        line->misspelt = p->path;
+    }
+  if (line->misspelt == NULL)
+    return;
+  const struct template *t = first_complete(f, record);
+  line->respelt =
+      fill(&f->respelt, t != NULL ? t : chosen, record, false) == NULL ? f->respelt.at : "";
+}
+
+/* A shipper may have copied the inner fields to the wrapper, and then nothing is lost. */
+static const char *find_wrapper(const struct fields *f, json_t *record) {
+  const char *key = json_object_get(record, "__CURSOR") != NULL ? "MESSAGE"
+                    : json_object_get(record, "stream") != NULL ? "log"
+                                                                : NULL;
+  const char *inner = key == NULL ? NULL : json_string_value(json_object_get(record, key));
+  inner = inner == NULL ? NULL : strchr(inner, '{');
+  for (uint32_t i = 0; i < f->templates.n && inner != NULL; i++)
+    for (const struct piece *p = f->templates.at[i].at; p->path != NULL; p++)
+      if (has_key(inner, p->path) && look_up(record, p->path) == NULL)
+        return resembles_record(f, inner) ? key : NULL;
+  return NULL;
 }
 
 /* The caller must check that the texts have not failed. */
@@ -404,6 +427,7 @@ static enum fields_status build(struct fields *f, json_t *record, struct fields_
   line->text = fill(&f->line, t, record, false);
   if (line->text != NULL)
     return FIELDS_NESTED;
+  line->wrapper = find_wrapper(f, record);
   respell(f, t, record, line);
   for (char *c = f->line.at; !f->line.failed && (c = strpbrk(c, "\r\n")) != NULL;)
     *c = ' ';
@@ -434,56 +458,19 @@ enum fields_status fields_build(struct fields *f, struct record_place at, bool m
   return status;
 }
 
-/* ---- records within strings ---- */
-
-static const struct template *first_complete(const struct fields *f, json_t *record) {
-  for (uint32_t i = 0; i < f->templates.n; i++)
-    if (has_all_fields(&f->templates.at[i], record))
-      return &f->templates.at[i];
-  return NULL;
-}
-
-/* Copies a string that names a field to `unwrapped`, without its line end. */
-static bool keep_unwrapped(struct fields *f, const json_t *string) {
-  const char *text = json_string_value(string);
-  bool has_field = false;
-  for (uint32_t i = 0; i < f->templates.n && text != NULL; i++)
-    has_field |= mentions(&f->templates.at[i], text);
-  if (!has_field)
-    return false;
-  size_t n = strlen(text);
-  while (n > 0 && isspace((unsigned char)text[n - 1]))
-    n--;
-  f->unwrapped.length = 0;
-  text_add(&f->unwrapped, text, n);
-  text_add(&f->unwrapped, "", 1);
-  return true;
-}
-
-const char *fields_unwrap(struct fields *f, const char *line) {
-  const char *brace = strchr(line, '{');
-  if (brace == NULL || strstr(brace, "\\\"") == NULL)
-    return NULL;
-  json_t *record = load(f, brace, 0);
-  const bool is_wrapper = record != NULL && first_complete(f, record) == NULL &&
-                          (keep_unwrapped(f, json_object_get(record, "log")) ||
-                           keep_unwrapped(f, json_object_get(record, "MESSAGE")));
-  json_decref(record);
-  if (f->unwrapped.failed)
-    arena_fail(f->arena);
-  return is_wrapper ? f->unwrapped.at : NULL;
-}
+/* ---- doubtful lines ---- */
 
 const char *fields_build_escaped(struct fields *f, const char *text) {
   const char *quote = strstr(text, "\"{\\\"");
   if (quote == NULL)
     return NULL;
   json_t *string = load(f, quote, JSON_DECODE_ANY | JSON_DISABLE_EOF_CHECK);
-  const bool has_field = keep_unwrapped(f, string);
+  f->unescaped.length = 0;
+  text_puts(&f->unescaped, string == NULL ? "null" : json_string_value(string));
   json_decref(string);
-  if (f->unwrapped.failed)
+  if (f->unescaped.failed)
     arena_fail(f->arena);
-  json_t *record = has_field ? load(f, f->unwrapped.at, 0) : NULL;
+  json_t *record = load(f, f->unescaped.at, 0);
   const struct template *t = record == NULL ? NULL : first_complete(f, record);
   const bool is_built = t != NULL && fill(&f->line, t, record, false) == NULL;
   json_decref(record);
@@ -491,8 +478,6 @@ const char *fields_build_escaped(struct fields *f, const char *text) {
     arena_fail(f->arena);
   return is_built ? f->line.at : NULL;
 }
-
-/* ---- doubtful lines ---- */
 
 bool fields_may_be_quoted(struct fields *f, const char *text, const char **built) {
   if (f->templates.n == 0 || resembles_record(f, text) || close_record(&f->closed, text))

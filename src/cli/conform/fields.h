@@ -20,10 +20,6 @@ struct record_place {
  * or names a field of the templates. */
 bool fields_find_record(const struct fields *, const char *line, struct record_place *);
 
-/* The line that Docker or journald has wrapped in this record, if that names a field of the
- * templates; or NULL. It is valid until the next call. */
-const char *fields_unwrap(struct fields *, const char *line);
-
 /* The line that an object would give which the text has as a JSON string, with escaped quotes;
  * or NULL. It is valid until the next call. */
 const char *fields_build_escaped(struct fields *, const char *text);
@@ -47,6 +43,7 @@ struct fields_line {
   const char *key; /* of --split, or NULL */
   /* NULL, or a missing field for which the record has a similar key, and the line with that. */
   const char *misspelt, *respelt;
+  const char *wrapper; /* the key under which Docker or journald has put a record, or NULL */
 };
 
 enum fields_status {

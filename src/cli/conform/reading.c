@@ -10,7 +10,7 @@
 
 enum { LONGEST_PREFIX = 200 }; /* bytes before an event in a plain line */
 
-static const char TIMESTAMP_BYTES[] = " |0123456789-:.,/+TZ[]";
+static const char TIMESTAMP_BYTES[] = " \t|0123456789-:.,/+TZ[]";
 
 struct reading {
   struct log_check *c;
@@ -186,24 +186,47 @@ static bool keep_line(struct reading *r, const struct input_line *input, const c
   return true;
 }
 
+/* The length of the timestamp with which the line begins, with any further numbers; or 0. */
+static size_t stamp_length(const char *line) {
+  static const char *const words[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul",
+                                      "Aug", "Sep", "Oct", "Nov", "Dec", "UTC", "GMT"};
+  size_t n = 0;
+  for (size_t before = SIZE_MAX; before != n;) {
+    before = n;
+    n += strspn(line + n, TIMESTAMP_BYTES);
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+      n += strncmp(line + n, words[i], strlen(words[i])) == 0 ? strlen(words[i]) : 0;
+  }
+  return strcspn(line, ":.") < n ? n : 0;
+}
+
 /* Looks for a line of the model behind a prefix. */
 static void note_hidden_event(struct reading *r, const char *line, uint32_t number) {
+  const size_t stamp = stamp_length(line);
   for (size_t i = 1; i < LONGEST_PREFIX && line[i - 1] != '\0' && r->stamped_line == 0; i++) {
     if (isalnum((unsigned char)line[i - 1]))
       continue;
-    const bool is_stamp = strspn(line, TIMESTAMP_BYTES) >= i || follows_container(line, i);
+    const bool is_stamp = i <= stamp || follows_container(line, i);
     if ((is_stamp || r->hiding_line == 0) && formats_may_print(r->c, line + i))
       *(is_stamp ? &r->stamped_line : &r->hiding_line) = number;
   }
 }
 
-/* The line without colours and wrappers. */
-static const char *plain_text(struct reading *r, const struct input_line *input) {
-  struct lines *lines = &r->c->runs->lines;
-  struct fields *fields = r->c->format->fields;
-  const char *plain = lines_plain(lines, &r->plain, input->text, input->length);
-  const char *inner = fields == NULL ? NULL : fields_unwrap(fields, plain);
-  return inner == NULL ? plain : lines_plain(lines, &r->plain, inner, strlen(inner));
+/* False, after a message, if a record that holds an event would be dropped. */
+static bool check_built_line(struct reading *r, struct fields_line line, uint32_t number) {
+  struct runs *runs = r->c->runs;
+  if ((line.wrapper == NULL && line.misspelt == NULL) ||
+      lines_select(&runs->lines, line.text, strlen(line.text)) != NULL)
+    return true;
+  if (line.wrapper != NULL)
+    return loaded_fail(&runs->loaded, EXIT_INVALID,
+                       "%s:%u wraps a record in its field '%s'; unwrap the log with jq -r .%s",
+                       r->file->name, number, line.wrapper, line.wrapper);
+  return !formats_may_print(r->c, line.respelt) ||
+         loaded_fail(&runs->loaded, EXIT_INVALID,
+                     "%s:%u would be the event '%.100s', but its key for {%s} is spelt "
+                     "differently; add --fields with that spelling",
+                     r->file->name, number, line.respelt, line.misspelt);
 }
 
 static bool take_line(void *reading, const struct input_line *input) {
@@ -214,16 +237,10 @@ static bool take_line(void *reading, const struct input_line *input) {
     return loaded_fail(&c->runs->loaded, EXIT_INVALID,
                        "%s:%u has a null byte, but a log must be plain text", r->file->name,
                        input->number);
-  const char *plain = plain_text(r, input);
+  const char *plain = lines_plain(lines, &r->plain, input->text, input->length);
   struct fields_line line = {.text = plain};
-  if (!read_record(r, input, &line))
+  if (!read_record(r, input, &line) || !check_built_line(r, line, input->number))
     return false;
-  if (line.misspelt != NULL && lines_select(lines, line.text, strlen(line.text)) == NULL &&
-      formats_may_print(c, line.respelt))
-    return loaded_fail(&c->runs->loaded, EXIT_INVALID,
-                       "%s:%u would be the event '%.100s', but its key for {%s} is spelt "
-                       "differently; add --fields with that spelling",
-                       r->file->name, input->number, line.respelt, line.misspelt);
   const size_t length = strlen(line.text == plain ? input->text : line.text);
   const char *text = lines_select(lines, line.text, strlen(line.text));
   if (text != NULL) {

@@ -15,8 +15,6 @@
 
 #include <string.h>
 
-static const char no_memory[] = "the memory budget was reached";
-
 static bool is_added(const struct fence_search *s, uint32_t place) {
   return s->need[place] != FENCE_ABSENT && s->weak->places.at[place].kind != TS_WRITTEN_FENCE;
 }
@@ -219,11 +217,11 @@ static void reply_with_result(const struct fence_search *s) {
 }
 
 static void reply_with_failure(const struct fence_search *s, int status) {
-  const struct outcome failed = {.version = CAIRN_VERSION,
-                                 .model = s->loaded.path,
-                                 .verdict = status == EXIT_INVALID ? OUTCOME_REJECTED
-                                                                   : OUTCOME_INCONCLUSIVE,
-                                 .reason = s->loaded.why != NULL ? s->loaded.why : no_memory};
+  const struct outcome failed = {
+      .version = CAIRN_VERSION,
+      .model = s->loaded.path,
+      .verdict = status == EXIT_INVALID ? OUTCOME_REJECTED : OUTCOME_INCONCLUSIVE,
+      .reason = s->loaded.why != NULL ? s->loaded.why : search_limit_text(SEARCH_MEMORY)};
   s->asked->head = (struct child_head){.verdict = failed.verdict, .status = status};
   fputs(failed.reason, s->reply[CHILD_SENTENCE]);
   outcome_write_json(&failed, s->reply[CHILD_JSON]);
@@ -271,7 +269,7 @@ static int find_fences(struct fence_search *s) {
 static int find_guarded(struct fence_search *s) {
   jmp_buf on_exhausted;
   if (s->arena == NULL || setjmp(on_exhausted) != 0)
-    return fail_with(EXIT_INCONCLUSIVE, "%s", no_memory);
+    return fail_with(EXIT_INCONCLUSIVE, "%s", search_limit_text(SEARCH_MEMORY));
   arena_guard_fallback(s->loaded.arena, &on_exhausted);
   arena_guard(s->arena, &on_exhausted);
   const int status = find_fences(s);

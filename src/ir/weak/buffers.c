@@ -99,11 +99,6 @@ static void count_store(struct buffers *b, const struct ir_effect *store) {
   }
 }
 
-/* A variable that may be a ghost must not order the others. */
-static bool is_sure_memory(const struct weak *w, const struct ir_expr *reference) {
-  return weak_role_in(w, reference, TS_READ_PLAIN) == TS_DELAYED;
-}
-
 /* True if edge i is part of a locked instruction. An `else` is, beside an exchange. */
 static bool is_locked(const struct buffers *b, uint32_t i) {
   const struct weak_edge *e = &b->process->edges.at[i];
@@ -111,10 +106,10 @@ static bool is_locked(const struct buffers *b, uint32_t i) {
   bool locks = e->locks_all;
   for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
     locks |= l->is_locked && weak_is_program_load(l) && l->edge->exchanged.n > 0 &&
-             is_sure_memory(b->weak, l->source);
+             weak_is_sure_memory(b->weak, l->source);
   for (uint32_t k = 0; k < e->edge.n_effects; k++)
     locks |= weak_locks(b->weak, e, e->edge.effect[k].target) &&
-             is_sure_memory(b->weak, e->edge.effect[k].target);
+             weak_is_sure_memory(b->weak, e->edge.effect[k].target);
   return locks;
 }
 

@@ -15,6 +15,7 @@ enum { MAX_WORK = 1000 }; /* edges and nodes of one condition; a loop exceeds an
 struct ahead {
   struct weak *weak;
   const struct weak_process *process;
+  const struct ir_expr *reference; /* that is exchanged; NULL: all memory of a locked step */
   uint32_t sequence, work;
   bool is_unknown;
 };
@@ -23,12 +24,9 @@ static bool is_else(const struct ir_edge *e) {
   return e->guard != NULL && e->guard->kind == IR_ELSE;
 }
 
-static bool stores_locked(const struct weak *w, const struct weak_edge *e) {
-  for (uint32_t k = 0; k < e->edge.n_effects; k++)
-    if (weak_role(w, e->edge.effect[k].target) == TS_DELAYED &&
-        weak_is_among(e->exchanged, e->edge.effect[k].target))
-      return true;
-  return false;
+static bool stores_locked(const struct ahead *a, const struct weak_edge *e) {
+  return (e->locks_all || weak_is_among(e->exchanged, a->reference)) &&
+         weak_stores(a->weak, &e->edge, a->reference);
 }
 
 /* True if some path from the location leaves the sequence without a locked store, or takes an
@@ -39,7 +37,7 @@ static bool may_fail(const struct ahead *a, uint32_t location, bool *is_seen) {
     return false;
   is_seen[location] = true;
   for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
-    if (e->edge.from != location || stores_locked(a->weak, e))
+    if (e->edge.from != location || stores_locked(a, e))
       continue;
     if (e->edge.sequence != a->sequence
             ? is_else(&e->edge)
@@ -107,7 +105,7 @@ static struct ir_expr *stores_from(struct ahead *, uint32_t location);
 /* NULL if no path through the edge stores. */
 static struct ir_expr *stores_through(struct ahead *a, const struct weak_edge *e) {
   struct weak *w = a->weak;
-  if (stores_locked(w, e))
+  if (stores_locked(a, e))
     return weak_and(w, enabling(a, e), weak_number(w, 1));
   if (!weak_is_held(a->process, &e->edge))
     return NULL;
@@ -170,13 +168,22 @@ static struct ir_expr *stores_from(struct ahead *a, uint32_t location) {
 
 /* ---- the edges ---- */
 
-static bool loads_exchanged(struct weak *w, const struct weak_process *p, uint32_t i) {
-  const struct weak_loads loads = weak_edge_loads(w, p, i);
-  for (uint32_t k = 0; k < loads.n; k++)
-    if (!loads.at[k].is_inherited && weak_role(w, loads.at[k].source) == TS_DELAYED &&
-        weak_is_among(p->edges.at[i].exchanged, loads.at[k].source))
-      return true;
-  return false;
+/* Sets `reference`. False if edge i has no locked load that begins an exchange. */
+static bool find_exchange(struct ahead *a, uint32_t i) {
+  struct weak *w = a->weak;
+  const struct weak_edge *e = &a->process->edges.at[i];
+  const struct weak_loads loads = weak_edge_loads(w, a->process, i);
+  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++) {
+    if (l->is_inherited || !l->is_locked)
+      continue;
+    if (e->exchanged.n == 0)
+      return !weak_may_have_stored(w, a->process, e->edge.from, NULL);
+    if (!weak_is_among(e->exchanged, l->source))
+      continue;
+    a->is_unknown |= a->reference != NULL && !weak_is_same(a->reference, l->source);
+    a->reference = l->source;
+  }
+  return a->reference != NULL;
 }
 
 /* Without a condition, it is a guess that a failing exchange reads the newest value. */
@@ -184,7 +191,7 @@ void weak_find_failing(struct weak *w, struct weak_process *p) {
   for (uint32_t i = 0; i < p->edges.n; i++) {
     struct weak_edge *e = &p->edges.at[i];
     struct ahead a = {.weak = w, .process = p, .sequence = e->edge.sequence};
-    if (stores_locked(w, e) || !loads_exchanged(w, p, i) ||
+    if (e->stores_if != NULL || !find_exchange(&a, i) || stores_locked(&a, e) ||
         !may_fail(&a, e->edge.from, ARENA_ARRAY(w->arena, p->locations.n, bool)) ||
         !weak_revised(w))
       continue;

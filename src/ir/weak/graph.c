@@ -3,6 +3,7 @@
 
 #include "ir/model/visit.h"
 #include "ir/weak/build.h"
+#include "ir/weak/loads.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -169,6 +170,32 @@ const struct ts_call *weak_call_named(struct weak *w, const struct ir_edge *e,
 }
 
 /* ---- atomic sequences ---- */
+
+bool weak_stores(const struct weak *w, const struct ir_edge *e,
+                 const struct ir_expr *reference) {
+  return reference == NULL ? weak_stores_in(w, e, w->reading) : weak_assigns(e, reference);
+}
+
+static bool has_store_before(const struct weak *w, const struct weak_process *p,
+                             uint32_t location, const struct ir_expr *reference,
+                             bool *is_seen) {
+  if (is_seen[location])
+    return false;
+  is_seen[location] = true;
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    if (e->to == location && weak_is_held(p, e) &&
+        (weak_stores(w, e, reference) || has_store_before(w, p, e->from, reference, is_seen)))
+      return true;
+  }
+  return false;
+}
+
+bool weak_may_have_stored(struct weak *w, const struct weak_process *p, uint32_t location,
+                          const struct ir_expr *reference) {
+  return has_store_before(w, p, location, reference,
+                          ARENA_ARRAY(w->arena, p->locations.n, bool));
+}
 
 struct channel_choice {
   bool may_be_rendezvous, may_be_buffered;

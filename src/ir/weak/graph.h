@@ -23,6 +23,12 @@ static inline bool weak_is_held(const struct weak_process *p, const struct ir_ed
   return (e->flags & IR_KEEPS_CONTROL) || (p->locations.at[e->to].flags & IR_IN_DSTEP);
 }
 
+/* True if the edge stores the reference, or with NULL any memory. */
+bool weak_stores(const struct weak *, const struct ir_edge *, const struct ir_expr *reference);
+/* True if an event may have done so when it is at this location. */
+bool weak_may_have_stored(struct weak *, const struct weak_process *, uint32_t location,
+                          const struct ir_expr *reference);
+
 /* True if the process can only be removed at this location. */
 bool weak_is_end(const struct weak_process *, uint32_t location);
 

@@ -102,7 +102,8 @@ static struct ir_expr *read_expr(struct weak_reader *r, struct weak_load context
     return x;
   context.source = context.value = x;
   context.is_locked = context.edge != NULL && weak_locks(r->weak, context.edge, original);
-  if (context.is_locked && weak_is_among(context.edge->exchanged, original)) {
+  if (context.is_locked &&
+      (context.edge->exchanged.n == 0 || weak_is_among(context.edge->exchanged, original))) {
     const uint32_t n = r->loads.n; /* looking ahead is no load */
     context.locked_if = read_expr(r, (struct weak_load){0}, context.edge->stores_if);
     r->loads.n = n;
@@ -186,6 +187,13 @@ bool weak_is_same(const struct ir_expr *a, const struct ir_expr *b) {
 bool weak_is_among(struct weak_references all, const struct ir_expr *x) {
   for (uint32_t i = 0; i < all.n; i++)
     if (weak_is_same(all.at[i], x))
+      return true;
+  return false;
+}
+
+bool weak_assigns(const struct ir_edge *e, const struct ir_expr *reference) {
+  for (uint32_t k = 0; k < e->n_effects; k++)
+    if (weak_is_same(e->effect[k].target, reference))
       return true;
   return false;
 }

@@ -64,9 +64,12 @@ static void lock_whole(const struct weak_step *s) {
     weak_step_edge(s, i)->locks_all = true;
 }
 
-static void lock_exchanged(const struct weak_step *s) {
+/* Accesses after an exchange are plain. That shows only if the step has other memory. */
+static void lock_exchanged(struct weak *w, const struct weak_step *s) {
+  const bool is_whole =
+      s->is_stated || (w->options->reading == TS_READ_USUAL && !s->has_other_memory);
   for (uint32_t i = 0; i < s->edges.n; i++)
-    weak_step_edge(s, i)->exchanged = s->exchanged;
+    weak_step_edge(s, i)->exchanged = is_whole ? s->exchanged : weak_step_exchanges(w, s, i);
 }
 
 /* True if the first statement of the exchange accesses its reference, and nothing branches
@@ -85,15 +88,10 @@ static bool begins_with_access(struct weak *w, const struct weak_step *s) {
   return loads.n > 0 && weak_role(w, loads.at[0].source) == TS_DELAYED;
 }
 
-/* An update within a sequence is an exchange by itself, whatever other accesses come first. */
 static void read_plainly(struct weak *w, const struct weak_step *s) {
+  lock_exchanged(w, s);
   for (uint32_t i = 0; i < s->edges.n; i++) {
-    struct weak_edge *e = weak_step_edge(s, i);
-    const struct ir_expr *updated = s->is_sequence ? weak_step_update(w, s, i) : NULL;
-    for (uint32_t k = 0; k < s->exchanged.n; k++)
-      *ARENA_PUSH(w->arena, &e->exchanged) = s->exchanged.at[k];
-    if (updated != NULL)
-      *ARENA_PUSH(w->arena, &e->exchanged) = updated;
+    const struct weak_edge *e = weak_step_edge(s, i);
     if (looks_locked(s) && &e->edge != s->store && weak_stores_in(w, &e->edge, TS_READ_USUAL))
       weak_extend_guess(w, &e->edge);
   }
@@ -104,19 +102,20 @@ static void decide(struct weak *w, const struct weak_step *s) {
   for (uint32_t i = 0; i < s->edges.n; i++) {
     struct weak_edge *e = weak_step_edge(s, i);
     e->looks_locked = looks_locked(s);
-    e->is_surely_locked = s->is_stated || (e->edge.n_effects == 1 &&
-                                           weak_is_among(s->exchanged, e->edge.effect->target));
+    e->is_surely_locked =
+        s->is_stated || (e->edge.n_effects == 1 &&
+                         weak_is_among(weak_step_exchanges(w, s, i), e->edge.effect->target));
   }
   if (s->is_stated) {
     weak_list_locked(w, s->shown, TS_LOCK_STATED);
     lock_whole(s);
     if (s->is_exchange)
-      lock_exchanged(s);
+      lock_exchanged(w, s);
   } else if (s->is_exchange && !s->process->is_init &&
              ((looks_locked(s) && !s->has_other_memory && begins_with_access(w, s)) ||
               weak_revised(w))) {
     weak_list_locked(w, s->shown, TS_LOCK_EXCHANGE);
-    lock_exchanged(s);
+    lock_exchanged(w, s);
   } else if (looks_locked(s) && weak_follows_guess(w, s->store, guessed)) {
     lock_whole(s);
   } else if (w->options->reading != TS_READ_USUAL) {

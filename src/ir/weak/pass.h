@@ -24,7 +24,8 @@ struct weak_edge {
   struct ir_edge edge;
   bool locks_all;                   /* of its accesses to memory */
   struct weak_references exchanged; /* these are locked in any case */
-  /* Under TS_RA: its loads of those are locked only if this holds (failing.c); NULL: always. */
+  /* Under TS_RA: its loads of those, or without any all its loads, are locked only if this
+   * holds (failing.c); NULL: always. */
   struct ir_expr *stores_if;
   bool looks_locked;     /* by the usual guess, whatever this reading does */
   bool is_surely_locked; /* its stores, in every reading */
@@ -120,6 +121,11 @@ static inline enum ts_weak_role weak_role(const struct weak *w, const struct ir_
   return weak_role_in(w, x, w->reading);
 }
 
+/* A variable that may be a ghost must not order the others. */
+static inline bool weak_is_sure_memory(const struct weak *w, const struct ir_expr *x) {
+  return weak_role_in(w, x, TS_READ_PLAIN) == TS_DELAYED;
+}
+
 /* True if some reading delays it. */
 static inline bool weak_may_be_memory(const struct weak *w, const struct ir_expr *x) {
   return weak_role_in(w, x, TS_READ_WEAK) == TS_DELAYED;
@@ -164,8 +170,6 @@ bool weak_mark_barriers(struct weak *);
 bool weak_assign_roles(struct weak *);
 /* init.c: sets `is_set_up`, once the writers of each global are counted. */
 void weak_mark_set_up(struct weak *, struct weak_process *init);
-/* write_backs.c: makes a branch of each store that may only write the value back. */
-void weak_split_write_backs(struct weak *, struct weak_process *);
 /* locks.c: marks and lists the locked steps. It needs the next function. */
 bool weak_find_locks(struct weak *);
 /* init.c: notes the guesses about init, and clears `is_direct` if this reading doubts them. */
@@ -176,6 +180,8 @@ bool weak_place_fences(struct weak *);
 bool weak_number_cells(struct weak *);
 /* locks.c: sets `follows_store`, and reads the fences that have it. */
 void weak_read_late_fences(struct weak *, struct weak_process *);
+/* write_backs.c: makes a branch of each store that may only write the value back. */
+void weak_split_write_backs(struct weak *, struct weak_process *);
 /* failing.c: sets `stores_if`. */
 void weak_find_failing(struct weak *, struct weak_process *);
 /* buffers.c and views.c: rewrite the edges for TS_TSO or TS_PSO, and for TS_RA. */

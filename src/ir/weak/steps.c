@@ -26,18 +26,31 @@ static bool is_contended(const struct weak *w, const struct weak_process *p,
   return w->global[v].n_writers > (p->writes[v] ? 1u : 0u);
 }
 
+static bool varies(const struct ir_expr *x, const void *unused) {
+  (void)unused;
+  return x->kind != IR_CONST && x->kind != IR_CHECKED && !ir_is_operator(x->kind);
+}
+
+/* With a computed index, each process may have an element of its own. */
+static bool is_surely_contended(const struct weak *w, const struct weak_process *own,
+                                const struct ir_expr *reference) {
+  if (reference->kind != IR_ELEMENT)
+    return is_contended(w, own, reference);
+  if (ir_any_subexpr(reference->a, varies, NULL))
+    return false;
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (uint32_t i = 0; i < p->edges.n && !p->is_init; i++)
+      if (p->process->max_instances > (p == own ? 1u : 0u) &&
+          weak_assigns(&p->edges.at[i].edge, reference))
+        return true;
+  return false;
+}
+
 static bool is_own_load(const struct weak_load *load) {
   return !load->is_inherited && weak_is_program_load(load);
 }
 
 /* ---- exchanges ---- */
-
-static bool stores(const struct ir_edge *e, const struct ir_expr *reference) {
-  for (uint32_t k = 0; k < e->n_effects; k++)
-    if (weak_is_same(e->effect[k].target, reference))
-      return true;
-  return false;
-}
 
 static bool is_assigned_by(const struct ir_expr *x, const void *edge) {
   const struct ir_edge *e = edge;
@@ -54,7 +67,7 @@ static bool changes_index(const struct ir_edge *e, const struct ir_expr *referen
 /* True if the event may store the reference in this edge or later, with its index unchanged. */
 static bool may_go_on_to_store(const struct weak_step *s, const struct ir_edge *e,
                                const struct ir_expr *reference, bool *is_seen) {
-  if (stores(e, reference))
+  if (weak_assigns(e, reference))
     return true;
   if (!weak_is_held(s->process, e) || is_seen[e->to] || changes_index(e, reference))
     return false;
@@ -102,7 +115,7 @@ static bool has_plain_access_from(struct weak *w, const struct weak_step *s, uin
       loads = true;
       exchanges |= may_go_on_to_store(s, e, reference,
                                       ARENA_ARRAY(w->arena, s->process->locations.n, bool));
-    } else if (loading == LOADS_MAYBE || stores(e, reference) ||
+    } else if (loading == LOADS_MAYBE || weak_assigns(e, reference) ||
                has_plain_access_from(w, s, e->to, reference, is_seen)) {
       return true;
     }
@@ -141,13 +154,13 @@ static bool is_exchange_of(struct weak *w, struct weak_step *s,
   for (uint32_t i = 0; i < s->edges.n; i++) {
     const struct ir_edge *e = &weak_step_edge(s, i)->edge;
     if (weak_stores_in(w, e, TS_READ_PLAIN) && precedes_store(w, s, e, reference) &&
-        (stores(e, reference) || ++n_earlier > 1))
+        (weak_assigns(e, reference) || ++n_earlier > 1))
       return false;
     const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
     for (uint32_t k = 0; k < loads.n + e->n_effects; k++) {
       const bool is_load = k < loads.n;
       const struct ir_expr *x = is_load ? loads.at[k].source : e->effect[k - loads.n].target;
-      if (weak_role_in(w, x, TS_READ_PLAIN) != TS_DELAYED || weak_is_same(x, reference))
+      if (!weak_is_sure_memory(w, x) || weak_is_same(x, reference))
         continue;
       if (is_load ? is_own_load(&loads.at[k]) : w->global[x->variable->position].is_loaded)
         return false;
@@ -169,21 +182,49 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
       continue;
     if (has_plain_access(w, s, x))
       continue;
-    const bool is_memory = weak_role_in(w, x, TS_READ_PLAIN) == TS_DELAYED;
+    const bool is_memory = weak_is_sure_memory(w, x);
     const bool is_exchange = is_memory && is_exchange_of(w, s, x);
     s->is_exchange |= is_exchange;
-    if (is_exchange || is_contended(w, p, x))
+    if (is_exchange || (is_memory ? is_surely_contended(w, p, x) : is_contended(w, p, x)))
       *ARENA_PUSH(w->arena, &s->exchanged) = x;
   }
 }
 
-const struct ir_expr *weak_step_update(struct weak *w, const struct weak_step *s, uint32_t i) {
+/* The contended x if edge i of the step is x = f(x), and always loads x; or NULL. */
+static const struct ir_expr *update_of(struct weak *w, const struct weak_step *s, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
   for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
     if (weak_is_update(l) && l->condition == NULL && weak_role(w, l->source) == TS_DELAYED &&
-        is_contended(w, s->process, l->source))
+        is_surely_contended(w, s->process, l->source))
       return l->source;
   return NULL;
+}
+
+/* True from the load of an exchange to its store, or to the test at which it fails. */
+static bool is_within_exchange(struct weak *w, const struct weak_step *s, uint32_t location,
+                               const struct ir_expr *reference) {
+  bool *is_seen = ARENA_ARRAY(w->arena, s->process->locations.n, bool);
+  for (uint32_t i = 0; i < s->edges.n; i++) {
+    const struct ir_edge *e = &weak_step_edge(s, i)->edge;
+    if (e->from == location && may_go_on_to_store(s, e, reference, is_seen))
+      return !weak_may_have_stored(w, s->process, location, reference);
+  }
+  return false;
+}
+
+struct weak_references weak_step_exchanges(struct weak *w, const struct weak_step *s,
+                                           uint32_t i) {
+  struct weak_references own = {0};
+  const struct ir_expr *updated = s->is_sequence ? update_of(w, s, i) : NULL;
+  for (uint32_t k = 0; k < s->exchanged.n; k++) {
+    const struct ir_expr *x = s->exchanged.at[k];
+    if (!weak_is_sure_memory(w, x) ||
+        is_within_exchange(w, s, weak_step_edge(s, i)->edge.from, x))
+      *ARENA_PUSH(w->arena, &own) = x;
+  }
+  if (updated != NULL)
+    *ARENA_PUSH(w->arena, &own) = updated;
+  return own;
 }
 
 /* ---- all steps ---- */

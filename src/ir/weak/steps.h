@@ -37,8 +37,9 @@ struct weak_steps {
 /* Those of all templates that have instances. */
 struct weak_steps weak_list_steps(struct weak *);
 
-/* The contended x if edge i of the step is x = f(x), and always loads x; or NULL. */
-const struct ir_expr *weak_step_update(struct weak *, const struct weak_step *, uint32_t i);
+/* The references that edge i of the step accesses as a part of an exchange. Within a sequence,
+ * an update of contended memory is one by itself. */
+struct weak_references weak_step_exchanges(struct weak *, const struct weak_step *, uint32_t i);
 
 static inline struct weak_edge *weak_step_edge(const struct weak_step *s, uint32_t i) {
   return &s->process->edges.at[s->edges.at[i]];

@@ -7,7 +7,8 @@
  * the two. The fences share one more view.
  *
  * All views are rows of one table: first those of the processes, then that of the fences,
- * those of each cell's values by age, and those of the channels if some operation is no fence.
+ * those of each cell's values by age, those of the channels if some operation is no fence, and
+ * those of ended processes if their slots may be used again before they are joined.
  * At the end of an event, whatever no process can still load is erased, so that equivalent
  * states are equal. Scratch variables are 0 whenever no function here is using them.
  */
@@ -29,13 +30,14 @@ enum need {
 struct views {
   struct weak *weak;
   uint32_t bound, n_cells, n_processes, n_rows;
-  struct ir_variable *age;       /* by row and cell */
-  struct ir_variable *need;      /* by process and cell */
-  struct ir_variable *depth;     /* by cell: the old values that some process may still load */
-  struct ir_variable ***old;     /* by global, and then by age - 1 */
-  struct weak_dropped *dropped;  /* by global; NULL unless old values are merged */
-  uint32_t first_channel;        /* the row of channel 1; 0: channels have none */
-  struct ir_variable **previous; /* by global: scratch */
+  struct ir_variable *age;      /* by row and cell */
+  struct ir_variable *need;     /* by process and cell */
+  struct ir_variable *depth;    /* by cell: the old values that some process may still load */
+  struct ir_variable ***old;    /* by global, and then by age - 1 */
+  struct weak_dropped *dropped; /* by global; NULL unless old values are merged */
+  uint32_t first_channel;       /* the row of channel 1; 0: channels have none */
+  uint32_t first_ended; /* the row of the earlier processes in slot 0; 0: there are none */
+  struct ir_variable **previous;         /* by global: scratch */
   struct ir_variable *cell, *row, *kept; /* scratch */
   uint8_t **needs;                       /* by template: enum need, by location and cell */
   bool joins_ended;                      /* a process other than init reads _nr_pr */
@@ -301,9 +303,13 @@ static struct ir_expr *load_from_view(void *views, const struct weak_load *load)
 /* Waiting for other processes to end is joining them. Process i is gone if _nr_pr <= i. */
 static void acquire_ended(const struct views *v, struct weak_builder *e) {
   struct weak *w = v->weak;
-  for (uint32_t i = 0; i < v->n_processes; i++)
-    acquire(v, e, own_row(v), weak_number(w, i),
-            weak_with(w, IR_LE, weak_node(w, (struct ir_expr){.kind = IR_LIVE}), i));
+  for (uint32_t i = 0; i < v->n_processes; i++) {
+    struct ir_expr *is_gone =
+        weak_with(w, IR_LE, weak_node(w, (struct ir_expr){.kind = IR_LIVE}), i);
+    acquire(v, e, own_row(v), weak_number(w, i), is_gone);
+    if (v->first_ended != 0)
+      acquire(v, e, own_row(v), weak_number(w, v->first_ended + i), is_gone);
+  }
 }
 
 /* Strong variables, and channels without views, are written with a fence, so their readers
@@ -385,6 +391,14 @@ static void append_view(const struct views *v, struct weak_builder *e, struct ir
   copy_view(v, e, value_row(v, cell, 0), own_row(v));
 }
 
+/* Lets the view of the cell's newest value have nothing but that value. */
+static void release_nothing(const struct views *v, struct weak_builder *e,
+                            struct ir_expr *cell) {
+  for (uint32_t c = 0; c < v->n_cells; c++)
+    weak_set(e, age_at(v, value_row(v, cell, 0), c), v->bound);
+  weak_set(e, entry(v, v->age, value_row(v, cell, 0), cell), 0);
+}
+
 /* The author's assignment comes before all changes of the tables, which its loads read. */
 static void append_store(const struct views *v, struct weak_builder *e,
                          struct ir_effect store) {
@@ -414,6 +428,8 @@ static void append_store(const struct views *v, struct weak_builder *e,
     weak_dropped_add(e, &v->dropped[of->position], index, weak_at(w, old[v->bound - 1], index),
                      scratch(v, v->kept));
   append_view(v, e, cell);
+  if (!weak_is_sure_memory(w, store.target))
+    release_nothing(v, e, cell);
   if (v->watch.phase != NULL)
     weak_watch_progress(e, &v->watch, cell);
   weak_set(e, scratch(v, previous), 0);
@@ -516,6 +532,8 @@ static void prepare_child(const struct views *v, struct weak_builder *e,
                           const struct ir_process *child) {
   struct weak *w = v->weak;
   struct ir_expr *row = weak_node(w, (struct ir_expr){.kind = IR_LIVE});
+  if (v->first_ended != 0)
+    acquire(v, e, weak_with(w, IR_ADD, row, v->first_ended), row, NULL);
   copy_view(v, e, row, v->process->is_direct ? NULL : own_row(v));
   for (uint32_t c = 0; c < v->n_cells; c++)
     weak_set(e, entry(v, v->need, row, weak_number(w, c)),
@@ -685,6 +703,14 @@ static bool has_unfenced_channel(const struct weak *w) {
   return false;
 }
 
+static bool may_reuse_slots(const struct weak *w) {
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
+      if (e->edge.n_effects > 0 && e->edge.effect->kind == IR_RUN && !e->is_set_up)
+        return true;
+  return false;
+}
+
 /* A local channel exists once for each instance. */
 static uint32_t count_channels(const struct ir_model *m) {
   uint32_t n = 0;
@@ -709,6 +735,10 @@ bool weak_add_views(struct weak *w) {
         !weak_separate_sequences(w, &w->process[i]))
       return false;
   find_needs(&v);
+  if (v.joins_ended && may_reuse_slots(w) && weak_revised(w)) {
+    v.first_ended = v.n_rows;
+    v.n_rows += v.n_processes;
+  }
   add_variables(&v);
   for (uint32_t i = 0; i < n; i++)
     if (w->model->process[i]->max_instances > 0 && !rewrite_process(&v, &w->process[i]))

@@ -229,19 +229,17 @@ static bool rewrite(struct weak *w) {
     if (!check_remote_variables(w, &w->process[i]))
       return false;
   if (!check_features(w) || !check_claims(w) || !weak_mark_barriers(w) ||
-      !weak_assign_roles(w) || !check_priorities(w))
-    return false;
-  for (uint32_t i = 0; i < w->model->n_processes && w->options->model == TS_RA; i++)
-    weak_split_write_backs(w, &w->process[i]);
-  if (!weak_find_locks(w) || !weak_place_fences(w) || !weak_number_cells(w) ||
-      !check_exclusive_uses(w))
+      !weak_assign_roles(w) || !check_priorities(w) || !weak_find_locks(w) ||
+      !weak_place_fences(w) || !weak_number_cells(w) || !check_exclusive_uses(w))
     return false;
   for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++) {
     if (p->is_direct || p->process->max_instances == 0)
       continue;
     weak_read_late_fences(w, p);
-    if (w->options->model == TS_RA)
+    if (w->options->model == TS_RA) {
+      weak_split_write_backs(w, p);
       weak_find_failing(w, p);
+    }
   }
   drop_idle_guesses(w);
   if (w->cells.n == 0)

@@ -109,11 +109,12 @@ static const struct promela_token *compared_word(const struct reader *r,
   return other != NULL && other->kind == PROMELA_T_NAME ? other : NULL;
 }
 
-/* True if the condition itself spells out the word that a -D has put there. */
+/* True if the condition compares this value of a -D with a word elsewhere, as B || B == true
+ * does. */
 static bool is_spelled_out(const struct reader *r, const struct promela_token *name) {
   for (const struct promela_token *t = r->begin; t < r->end; t++)
-    if (t->position.spelled.source != name->position.spelled.source &&
-        t->length == name->length && memcmp(t->text, name->text, name->length) == 0)
+    if (t->position.spelled.source == name->position.spelled.source &&
+        (compared_word(r, t, -1) != NULL || compared_word(r, t, 1) != NULL))
       return true;
   return false;
 }
