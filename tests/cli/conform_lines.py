@@ -75,7 +75,7 @@ def check_a_file_or_a_record_that_the_options_lose(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--merge", "--only", "^[oc]"]
     assert "b.log:1 may have an event" in t.run(*words, t.file("b.log", "DEBUG socket closed\n")).stderr
     assert "an event" not in t.run(*words, t.file("b.log", "DEBUG opened a socket\n")).stderr
-    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ", "Jan  2 10:00:00 UTC\t":
+    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ", "1700000000 ", "Jan  2 10:00:00 UTC\t":
         t.error(*words, t.file("b.log", f"DEBUG socket closed\n{prefix}opened\n"), says="b.log:2 has an event behind")
     words = ["conform", "m.pml", "a.log", "--fields", "{event} {error}", "--fields", "{event}"]
     for key in "Event", "evnet":
@@ -99,6 +99,8 @@ def check_a_wrapped_record_is_not_dropped(t):
     others = records({**docker, "event": "closed"}, {"log": f"sent {opened}"})
     t.file("a.log", f"{opened}{others}DEBUG {records(docker)}")
     t.run(*words)
+    t.file("a.log", opened + records({**docker, "log": records({"event": "heartbeat"})}))
+    t.run(*words, "--only", "^[oc]")
 
 
 def check_text_that_quotes_an_escaped_object(t):

@@ -386,6 +386,19 @@ def check_only_the_exchange_in_a_sequence_is_a_fence(t):
         t.check("m.pml", *TSO, *BOTH_ZERO, status=status)
 
 
+def check_a_swap_of_equal_values_is_a_store(t):
+    text = "byte l;\n" + re.sub("FIRST|SECOND", "byte r, s; atomic { r = 0; s = l; l = r; r = s }", CROSSED)
+    t.check(t.file("m.pml", text), *RA, *BOTH_ZERO)
+
+
+def check_stores_before_an_exchange_arrive_one_by_one(t):
+    t.file("m.pml", """byte ready, data, n;
+active proctype P() { atomic { ready = 1; data = 1; n++ } }
+active proctype Q() { byte r; ready; assert(data); atomic { r = n; n-- } }""")
+    assert t.check("m.pml", *TSO, status=3)["memory_model"]["guess_option"] == "--locked 2"
+    t.check("m.pml", *TSO, "--locked", "2")
+
+
 def check_a_doubted_ghost_orders_nothing(t):
     t.file("m.pml", """byte x, n;
 active proctype P() { x++; atomic { n++ } }

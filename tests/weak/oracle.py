@@ -73,7 +73,7 @@ class Code:
             if position + 1 < len(body):
                 target = len(self.edges)
                 self.edges.append([])
-                if lock is not None:
+                if lock is not None and not self.is_interrupted(body, position + 1, lock):
                     self.inside.add(target)
             if kind in CHOICES:
                 for option in statement[1:]:
@@ -85,6 +85,12 @@ class Code:
                 else:
                     self.edges[place].append(Edge(statement, loop_end if kind == "break" else target, own))
             place = target
+
+    def is_interrupted(self, body, position, lock):
+        """The plain reading doubts that a fence is one instruction with the stores before it in its block."""
+        delayed = [name for name in stores(body[:position])
+                   if name.name in self.system.program.with_role("memory") and name.name not in lock.variables]
+        return not self.system.guesses and body[position][0] == "fence" and len(delayed) > (self.system.model == "tso")
 
     def plain_reads(self, place):
         """The cells that a step from this place may load without being locked."""

@@ -472,11 +472,11 @@ const char *fields_build_escaped(struct fields *f, const char *text) {
     arena_fail(f->arena);
   json_t *record = load(f, f->unescaped.at, 0);
   const struct template *t = record == NULL ? NULL : first_complete(f, record);
-  const bool is_built = t != NULL && fill(&f->line, t, record, false) == NULL;
+  const bool is_built = t != NULL && fill(&f->unescaped, t, record, false) == NULL;
   json_decref(record);
-  if (f->line.failed)
+  if (f->unescaped.failed)
     arena_fail(f->arena);
-  return is_built ? f->line.at : NULL;
+  return is_built ? f->unescaped.at : NULL;
 }
 
 bool fields_may_be_quoted(struct fields *f, const char *text, const char **built) {

@@ -99,20 +99,6 @@ static void count_store(struct buffers *b, const struct ir_effect *store) {
   }
 }
 
-/* True if edge i is part of a locked instruction. An `else` is, beside an exchange. */
-static bool is_locked(const struct buffers *b, uint32_t i) {
-  const struct weak_edge *e = &b->process->edges.at[i];
-  const struct weak_loads loads = weak_edge_loads(b->weak, b->process, i);
-  bool locks = e->locks_all;
-  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
-    locks |= l->is_locked && weak_is_program_load(l) && l->edge->exchanged.n > 0 &&
-             weak_is_sure_memory(b->weak, l->source);
-  for (uint32_t k = 0; k < e->edge.n_effects; k++)
-    locks |= weak_locks(b->weak, e, e->edge.effect[k].target) &&
-             weak_is_sure_memory(b->weak, e->edge.effect[k].target);
-  return locks;
-}
-
 /* By edge. Under PSO, a locked instruction commits only its own cells. */
 static const bool *find_emptying(const struct buffers *b) {
   struct weak *w = b->weak;
@@ -121,7 +107,7 @@ static const bool *find_emptying(const struct buffers *b) {
     const struct weak_edge *e = &b->process->edges.at[i];
     empties[i] = e->is_fence || e->is_channel_fence || weak_may_hand_over(w, &e->edge) ||
                  weak_has_fencing_effect(w, &e->edge) ||
-                 (is_locked(b, i) && (b->is_ordered || !weak_revised(w)));
+                 (weak_is_locked(w, b->process, i) && (b->is_ordered || !weak_revised(w)));
   }
   return empties;
 }

@@ -202,6 +202,19 @@ bool weak_locks(const struct weak *w, const struct weak_edge *e, const struct ir
   return weak_role(w, x) == TS_DELAYED && (e->locks_all || weak_is_among(e->exchanged, x));
 }
 
+bool weak_is_locked(struct weak *w, const struct weak_process *p, uint32_t i) {
+  const struct weak_edge *e = &p->edges.at[i];
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  bool locks = e->locks_all;
+  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
+    locks |= l->is_locked && weak_is_program_load(l) && l->edge->exchanged.n > 0 &&
+             weak_is_sure_memory(w, l->source);
+  for (uint32_t k = 0; k < e->edge.n_effects; k++)
+    locks |= weak_locks(w, e, e->edge.effect[k].target) &&
+             weak_is_sure_memory(w, e->edge.effect[k].target);
+  return locks;
+}
+
 bool weak_delays(const struct weak *w, const struct weak_edge *e, uint32_t k) {
   const struct ir_expr *target = e->edge.effect[k].target;
   return weak_role(w, target) == TS_DELAYED && !e->is_set_up && !weak_locks(w, e, target);

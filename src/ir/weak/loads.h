@@ -50,6 +50,8 @@ bool weak_is_among(struct weak_references, const struct ir_expr *);
 bool weak_assigns(const struct ir_edge *, const struct ir_expr *reference);
 /* True if the edge's accesses to this reference are locked. */
 bool weak_locks(const struct weak *, const struct weak_edge *, const struct ir_expr *);
+/* True if edge i is part of a locked instruction. An `else` is, beside an exchange. */
+bool weak_is_locked(struct weak *, const struct weak_process *, uint32_t i);
 /* True if effect k is a plain store to memory. */
 bool weak_delays(const struct weak *, const struct weak_edge *, uint32_t k);
 /* True of the x on the right of x = f(x). */

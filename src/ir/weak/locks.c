@@ -181,8 +181,11 @@ struct made {
   const struct ir_edge *last;
 };
 
-static bool is_any_fence(const struct weak *w, const struct weak_edge *e) {
-  return e->is_fence || e->is_channel_fence || weak_has_fencing_effect(w, &e->edge);
+static bool is_any_fence(struct weak *w, const struct weak_process *p,
+                         const struct weak_edge *e) {
+  return e->is_fence || e->is_channel_fence || weak_has_fencing_effect(w, &e->edge) ||
+         (w->options->model == TS_TSO && e->exchanged.n > 0 &&
+          weak_is_locked(w, p, (uint32_t)(e - p->edges.at)));
 }
 
 /* By location. */
@@ -192,7 +195,7 @@ static const struct made *find_made(struct weak *w, const struct weak_process *p
     again = false;
     for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
       struct made after = {0};
-      if (!is_any_fence(w, e))
+      if (!is_any_fence(w, p, e))
         after = at[e->edge.from];
       for (uint32_t k = 0; k < e->edge.n_effects; k++)
         if (weak_delays(w, e, k))
@@ -220,7 +223,7 @@ void weak_read_late_fences(struct weak *w, struct weak_process *p) {
   for (struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++) {
     const struct made before = made[e->edge.from];
     e->follows_store = before.n > 0;
-    if (is_any_fence(w, e) && before.n >= (w->options->model == TS_TSO ? SEVERAL : 1) &&
+    if (is_any_fence(w, p, e) && before.n >= (w->options->model == TS_TSO ? SEVERAL : 1) &&
         !weak_follows_guess(w, before.last, TS_LOCK_FENCE))
       end_events_at(p, e->edge.from);
   }

@@ -2,31 +2,50 @@
  * value back, such as x = (c -> new : x), into an edge that stores and one that does not. That
  * is a compare-and-swap, which must neither release nor read the newest value when it fails. */
 #include "ir/weak/build.h"
+#include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
 
-/* True if the value may be the target of the store, or a copy that its sequence has made.
- * `is_seen` is by edge. */
-static bool may_be_old(const struct weak_process *p, const struct ir_edge *store,
-                       const struct ir_expr *value, bool *is_seen) {
+#include "base/pair_map.h"
+
+/* A walk from a store back through its event. */
+struct origin {
+  struct weak *weak;
+  const struct weak_process *process;
+  const struct ir_expr *target;
+  struct pair_map seen; /* (location, value) */
+};
+
+/* What the edge assigns to the reference, or else the reference itself. */
+static const struct ir_expr *value_before(const struct ir_edge *e, const struct ir_expr *x) {
+  for (uint32_t k = e->n_effects; k-- > 0;)
+    if (e->effect[k].kind == IR_ASSIGN && weak_is_same(e->effect[k].target, x))
+      x = e->effect[k].value;
+  return x;
+}
+
+/* True if, at the location, the value may be the target or a copy of that. */
+static bool may_be_old(struct origin *o, uint32_t location, const struct ir_expr *value) {
   if (value->kind == IR_COND)
-    return may_be_old(p, store, value->b, is_seen) || may_be_old(p, store, value->c, is_seen);
-  if (weak_is_same(value, store->effect->target))
+    return may_be_old(o, location, value->b) || may_be_old(o, location, value->c);
+  if (weak_is_same(value, o->target))
     return true;
-  for (uint32_t i = 0; i < p->edges.n && store->sequence != 0; i++) {
-    const struct ir_edge *e = &p->edges.at[i].edge;
-    for (uint32_t k = 0; k < e->n_effects && e->sequence == store->sequence && !is_seen[i];
-         k++) {
-      is_seen[i] = e->effect[k].kind == IR_ASSIGN && weak_is_same(e->effect[k].target, value);
-      if (is_seen[i] && may_be_old(p, store, e->effect[k].value, is_seen))
-        return true;
-    }
+  if (!weak_is_reference(value) ||
+      pair_map_find(&o->seen, location, (uintptr_t)value) != PAIR_MAP_NONE)
+    return false;
+  pair_map_add(o->weak->arena, &o->seen, location, (uintptr_t)value, 0);
+  for (uint32_t i = 0; i < o->process->edges.n; i++) {
+    const struct ir_edge *e = &o->process->edges.at[i].edge;
+    if (e->to == location && weak_is_held(o->process, e) &&
+        may_be_old(o, e->from, value_before(e, value)))
+      return true;
   }
   return false;
 }
 
 static bool may_write_back(struct weak *w, const struct weak_process *p,
                            const struct ir_edge *store, const struct ir_expr *value) {
-  return may_be_old(p, store, value, ARENA_ARRAY(w->arena, p->edges.n, bool));
+  struct origin o = {.weak = w, .process = p, .target = store->effect->target};
+  return may_be_old(&o, store->from, value);
 }
 
 /* The condition under which storing the value is no write-back. */

@@ -109,12 +109,18 @@ static const struct promela_token *compared_word(const struct reader *r,
   return other != NULL && other->kind == PROMELA_T_NAME ? other : NULL;
 }
 
-/* True if the condition compares this value of a -D with a word elsewhere, as B || B == true
- * does. */
+static bool is_same_word(const struct promela_token *name, const struct promela_token *other) {
+  return other != NULL && other->length == name->length &&
+         memcmp(other->text, name->text, name->length) == 0;
+}
+
+/* True if the condition compares this value of a -D with the same word elsewhere, as
+ * B || B == true does. */
 static bool is_spelled_out(const struct reader *r, const struct promela_token *name) {
   for (const struct promela_token *t = r->begin; t < r->end; t++)
     if (t->position.spelled.source == name->position.spelled.source &&
-        (compared_word(r, t, -1) != NULL || compared_word(r, t, 1) != NULL))
+        (is_same_word(name, compared_word(r, t, -1)) ||
+         is_same_word(name, compared_word(r, t, 1))))
       return true;
   return false;
 }
@@ -128,7 +134,7 @@ static bool is_misread(const struct reader *r, const struct promela_token *name)
     return (promela_token_is(name, "true") || promela_token_is(name, "True") ||
             promela_token_is(name, "TRUE")) &&
            !is_spelled_out(r, name);
-  return other->length != name->length || memcmp(other->text, name->text, name->length) != 0;
+  return !is_same_word(name, other);
 }
 
 /* Reports a value of --vary, or of a test's -D, that a condition cannot tell from other words.
