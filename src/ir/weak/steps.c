@@ -26,17 +26,18 @@ static bool is_contended(const struct weak *w, const struct weak_process *p,
   return w->global[v].n_writers > (p->writes[v] ? 1u : 0u);
 }
 
-static bool varies(const struct ir_expr *x, const void *unused) {
+static bool depends_on_process(const struct ir_expr *x, const void *unused) {
   (void)unused;
-  return x->kind != IR_CONST && x->kind != IR_CHECKED && !ir_is_operator(x->kind);
+  return x->kind != IR_CONST && x->kind != IR_CHECKED && !ir_is_operator(x->kind) &&
+         weak_global_of(x) == TS_NONE;
 }
 
-/* With a computed index, each process may have an element of its own. */
+/* With a local in the index, each process may have an element of its own. */
 static bool is_surely_contended(const struct weak *w, const struct weak_process *own,
                                 const struct ir_expr *reference) {
   if (reference->kind != IR_ELEMENT)
     return is_contended(w, own, reference);
-  if (ir_any_subexpr(reference->a, varies, NULL))
+  if (ir_any_subexpr(reference->a, depends_on_process, NULL))
     return false;
   for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
     for (uint32_t i = 0; i < p->edges.n && !p->is_init; i++)
