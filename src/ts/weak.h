@@ -64,6 +64,9 @@ struct ts_locked_step {
   bool is_guess;
 };
 
+/* The text of the implicit step at which a doubted TS_LOCK_FENCE ends an event. */
+#define TS_FENCE_WAITS "the fence waits"
+
 struct ts_guess {
   enum ts_reading reading;    /* the first that doubts it */
   enum ts_lock_reason reason; /* unless it is about a variable */

@@ -93,7 +93,8 @@ def check_a_wrapped_record_is_not_dropped(t):
     opened = records({"event": "opened"})
     words = ["conform", t.file("m.pml", DOOR), "a.log", "--fields", "{event}", "--ignore", "^DEBUG.*"]
     docker = {"log": opened, "stream": "stdout"}
-    for wrapper in docker, {"MESSAGE": f"\x1b[1m{opened}", "__CURSOR": "s=1"}:
+    spaced = {"attributes": records({"event": "heartbeat"}), **docker, "log": 'INFO { "event": "opened" }'}
+    for wrapper in docker, spaced, {"MESSAGE": f"\x1b[1m{opened}", "__CURSOR": "s=1"}:
         t.file("a.log", opened + records(wrapper))
         t.error(*words, says="a.log:2 wraps a record")
     others = records({**docker, "event": "closed"}, {"log": f"sent {opened}"})

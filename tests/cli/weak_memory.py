@@ -399,6 +399,29 @@ active proctype Q() { byte r; ready; assert(data); atomic { r = n; n-- } }""")
     t.check("m.pml", *TSO, "--locked", "2")
 
 
+def check_a_later_fence_of_a_sequence_does_not_order_its_load(t):
+    text = "byte z;\n" + CROSSED.replace("SECOND", "fence(); z = 0; z < 9")
+    for step, status in (("atomic { x = 1; r = y; fence() }", 3), ("x = 1; d_step { r = y; fence() }", 3),
+                         ("x = 1; atomic { r = y; z++ }", 3), ("atomic { x = 1; fence(); r = y; fence() }", 0)):
+        t.file("m.pml", text.replace("x = 1; FIRST; a = y", f"bit r; {step}; a = r"))
+        t.check("m.pml", *TSO, *BOTH_ZERO, status=status)
+        t.check("m.pml", *TSO, *BOTH_ZERO, "--locked", "4")
+
+
+def check_an_exchange_skips_no_value_of_its_variable(t):
+    other = "\nactive proctype Q() { byte r; r = y; r = x; assert(r != 3); end: r == 9; x = 7 }"
+    for model in TSO, PSO:
+        t.check(t.file("m.pml", "byte x, y; active proctype P() { atomic { x = 3; x++ } }" + other), *model, status=3)
+        t.file("m.pml", "byte x, y; active proctype P() { x = 1; atomic { y = 1; x++ } }" + other)
+        t.check("m.pml", *model, "--ltl", "(x == 0) W (x == 1)")
+
+
+def check_an_interrupted_d_step_stays_deterministic(t):
+    t.file("m.pml", """byte x, y, l;
+active [2] proctype P() { d_step { x = 1; y = 1; if :: l < 5 -> l++ :: l < 9 -> l++; assert(false) fi }; x && y }""")
+    t.check("m.pml", *TSO)
+
+
 def check_a_doubted_ghost_orders_nothing(t):
     t.file("m.pml", """byte x, n;
 active proctype P() { x++; atomic { n++ } }

@@ -87,10 +87,11 @@ class Code:
             place = target
 
     def is_interrupted(self, body, position, lock):
-        """The plain reading doubts that a fence is one instruction with the stores before it in its block."""
-        delayed = [name for name in stores(body[:position])
-                   if name.name in self.system.program.with_role("memory") and name.name not in lock.variables]
-        return not self.system.guesses and body[position][0] == "fence" and len(delayed) > (self.system.model == "tso")
+        """The plain reading doubts that a fence is one instruction with the accesses before it in its block."""
+        stored, loaded = ([name for name in accesses(body[:position]) if name.name not in lock.variables
+                           and name.name in self.system.program.with_role("memory")] for accesses in (stores, loads))
+        matters = len(stored) > (self.system.model == "tso") or bool(stored and loaded)
+        return not self.system.guesses and body[position][0] == "fence" and matters
 
     def plain_reads(self, place):
         """The cells that a step from this place may load without being locked."""

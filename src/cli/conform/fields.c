@@ -33,7 +33,7 @@ struct fields {
     uint32_t n, capacity;
   } templates;
   struct template of_key; /* empty unless --split has one */
-  struct text closed, quoted, line, key, unescaped, respelt;
+  struct text closed, quoted, line, key, aside;
   json_error_t error;
   bool has_record;
   bool lacks_first; /* the latest line was built without its first field */
@@ -84,8 +84,7 @@ static void close_fields(void *fields) {
   text_free(&f->closed);
   text_free(&f->line);
   text_free(&f->key);
-  text_free(&f->unescaped);
-  text_free(&f->respelt);
+  text_free(&f->aside);
 }
 
 struct fields *fields_open(struct loaded *l) {
@@ -96,8 +95,7 @@ struct fields *fields_open(struct loaded *l) {
   text_init(&f->closed, l->budget, BUDGET_OTHER);
   text_init(&f->line, l->budget, BUDGET_OTHER);
   text_init(&f->key, l->budget, BUDGET_OTHER);
-  text_init(&f->unescaped, l->budget, BUDGET_OTHER);
-  text_init(&f->respelt, l->budget, BUDGET_OTHER);
+  text_init(&f->aside, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_fields, f);
   for (const char *text; (text = options_next(l->o, OPTION_FIELDS, &cursor)) != NULL;)
     if (!parse(l, OPTION_FIELDS, text, ARENA_PUSH(l->arena, &f->templates)))
@@ -379,11 +377,12 @@ static json_t *find_misspelt(json_t *record, const char *path) {
   return NULL;
 }
 
-static const struct template *first_complete(const struct fields *f, json_t *record) {
-  for (uint32_t i = 0; i < f->templates.n; i++)
-    if (has_all_fields(&f->templates.at[i], record))
-      return &f->templates.at[i];
-  return NULL;
+/* The line of a record that is not in the log as it is; "" if a field is nested. */
+static const char *build_aside(struct fields *f, json_t *record) {
+  uint32_t i = 0;
+  while (i + 1 < f->templates.n && !has_all_fields(&f->templates.at[i], record))
+    i++;
+  return fill(&f->aside, &f->templates.at[i], record, false) == NULL ? f->aside.at : "";
 }
 
 /* Adds the misspelt fields to the record, for the templates up to the chosen one. */
@@ -395,25 +394,23 @@ static void respell(struct fields *f, const struct template *chosen, json_t *rec
       if (json_is_string(value) && json_object_set(record, p->path, value) == 0)
         line->misspelt = p->path;
     }
-  if (line->misspelt == NULL)
-    return;
-  const struct template *t = first_complete(f, record);
-  line->respelt =
-      fill(&f->respelt, t != NULL ? t : chosen, record, false) == NULL ? f->respelt.at : "";
+  if (line->misspelt != NULL)
+    line->meant = build_aside(f, record);
 }
 
-/* A shipper may have copied the inner fields to the wrapper, and then nothing is lost. */
-static const char *find_wrapper(const struct fields *f, json_t *record) {
+/* Sets `wrapper` and `meant` if the record wraps another that has fields. */
+static void unwrap(struct fields *f, json_t *record, struct fields_line *line) {
   const char *key = json_object_get(record, "__CURSOR") != NULL ? "MESSAGE"
                     : json_object_get(record, "stream") != NULL ? "log"
                                                                 : NULL;
-  const char *inner = key == NULL ? NULL : json_string_value(json_object_get(record, key));
-  inner = inner == NULL ? NULL : strchr(inner, '{');
-  for (uint32_t i = 0; i < f->templates.n && inner != NULL; i++)
-    for (const struct piece *p = f->templates.at[i].at; p->path != NULL; p++)
-      if (has_key(inner, p->path) && look_up(record, p->path) == NULL)
-        return resembles_record(f, inner) ? key : NULL;
-  return NULL;
+  const char *text = key == NULL ? NULL : json_string_value(json_object_get(record, key));
+  text = text == NULL ? NULL : strchr(text, '{');
+  json_t *inner = text == NULL ? NULL : load(f, text, JSON_DISABLE_EOF_CHECK);
+  if (inner != NULL && !is_foreign(f, inner) && json_object_update(inner, record) == 0) {
+    line->wrapper = key;
+    line->meant = build_aside(f, inner);
+  }
+  json_decref(inner);
 }
 
 /* The caller must check that the texts have not failed. */
@@ -427,8 +424,9 @@ static enum fields_status build(struct fields *f, json_t *record, struct fields_
   line->text = fill(&f->line, t, record, false);
   if (line->text != NULL)
     return FIELDS_NESTED;
-  line->wrapper = find_wrapper(f, record);
-  respell(f, t, record, line);
+  unwrap(f, record, line);
+  if (line->wrapper == NULL)
+    respell(f, t, record, line);
   for (char *c = f->line.at; !f->line.failed && (c = strpbrk(c, "\r\n")) != NULL;)
     *c = ' ';
   line->text = f->line.at;
@@ -453,7 +451,7 @@ enum fields_status fields_build(struct fields *f, struct record_place at, bool m
   else
     status = build(f, record, line);
   json_decref(record);
-  if (f->line.failed || f->key.failed || f->respelt.failed)
+  if (f->line.failed || f->key.failed || f->aside.failed)
     arena_fail(f->arena);
   return status;
 }
@@ -465,18 +463,13 @@ const char *fields_build_escaped(struct fields *f, const char *text) {
   if (quote == NULL)
     return NULL;
   json_t *string = load(f, quote, JSON_DECODE_ANY | JSON_DISABLE_EOF_CHECK);
-  f->unescaped.length = 0;
-  text_puts(&f->unescaped, string == NULL ? "null" : json_string_value(string));
-  json_decref(string);
-  if (f->unescaped.failed)
-    arena_fail(f->arena);
-  json_t *record = load(f, f->unescaped.at, 0);
-  const struct template *t = record == NULL ? NULL : first_complete(f, record);
-  const bool is_built = t != NULL && fill(&f->unescaped, t, record, false) == NULL;
+  json_t *record = string == NULL ? NULL : load(f, json_string_value(string), 0);
+  const char *built = record == NULL || is_foreign(f, record) ? NULL : build_aside(f, record);
   json_decref(record);
-  if (f->unescaped.failed)
+  json_decref(string);
+  if (f->aside.failed)
     arena_fail(f->arena);
-  return is_built ? f->unescaped.at : NULL;
+  return built;
 }
 
 bool fields_may_be_quoted(struct fields *f, const char *text, const char **built) {

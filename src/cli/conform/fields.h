@@ -41,9 +41,10 @@ void fields_begin_file(struct fields *);
 struct fields_line {
   const char *text;
   const char *key; /* of --split, or NULL */
-  /* NULL, or a missing field for which the record has a similar key, and the line with that. */
-  const char *misspelt, *respelt;
-  const char *wrapper; /* the key under which Docker or journald has put a record, or NULL */
+  /* Each may be NULL: */
+  const char *misspelt; /* a missing field for which the record has a similar key */
+  const char *wrapper;  /* the key under which Docker or journald has put a record */
+  const char *meant;    /* the line that either of these would give */
 };
 
 enum fields_status {

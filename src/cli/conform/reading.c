@@ -197,7 +197,7 @@ static size_t stamp_length(const char *line) {
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
       n += strncmp(line + n, words[i], strlen(words[i])) == 0 ? strlen(words[i]) : 0;
   }
-  return strcspn(line, ":.") < n || n > strlen("YYYYMMDD") ? n : 0;
+  return strcspn(line, ":.") < n || strspn(line, "0123456789") >= strlen("YYYYMMDD") ? n : 0;
 }
 
 /* Looks for a line of the model behind a prefix. */
@@ -212,28 +212,21 @@ static void note_hidden_event(struct reading *r, const char *line, uint32_t numb
   }
 }
 
-static bool may_wrap_event(struct reading *r, const char *wrapper) {
-  const char *inner = fields_build_escaped(r->c->format->fields, wrapper);
-  return inner == NULL ? fields_lack_first(r->c->format->fields)
-                       : lines_select(&r->c->runs->lines, inner, strlen(inner)) != NULL;
-}
-
 /* False, after a message, if a record that holds an event would be dropped. */
-static bool check_built_line(struct reading *r, struct fields_line line, const char *plain,
-                             uint32_t number) {
+static bool check_built_line(struct reading *r, struct fields_line line, uint32_t number) {
   struct runs *runs = r->c->runs;
-  if ((line.wrapper == NULL && line.misspelt == NULL) ||
-      lines_select(&runs->lines, line.text, strlen(line.text)) != NULL)
+  if (line.meant == NULL || lines_select(&runs->lines, line.text, strlen(line.text)) != NULL)
     return true;
-  if (line.wrapper != NULL && may_wrap_event(r, plain))
+  if (line.wrapper != NULL &&
+      lines_select(&runs->lines, line.meant, strlen(line.meant)) != NULL)
     return loaded_fail(&runs->loaded, EXIT_INVALID,
                        "%s:%u wraps a record in its field '%s'; unwrap the log with jq -r .%s",
                        r->file->name, number, line.wrapper, line.wrapper);
-  return line.misspelt == NULL || !formats_may_print(r->c, line.respelt) ||
+  return line.misspelt == NULL || !formats_may_print(r->c, line.meant) ||
          loaded_fail(&runs->loaded, EXIT_INVALID,
                      "%s:%u would be the event '%.100s', but its key for {%s} is spelt "
                      "differently; add --fields with that spelling",
-                     r->file->name, number, line.respelt, line.misspelt);
+                     r->file->name, number, line.meant, line.misspelt);
 }
 
 static bool take_line(void *reading, const struct input_line *input) {
@@ -246,7 +239,7 @@ static bool take_line(void *reading, const struct input_line *input) {
                        input->number);
   const char *plain = lines_plain(lines, &r->plain, input->text, input->length);
   struct fields_line line = {.text = plain};
-  if (!read_record(r, input, &line) || !check_built_line(r, line, plain, input->number))
+  if (!read_record(r, input, &line) || !check_built_line(r, line, input->number))
     return false;
   const size_t length = strlen(line.text == plain ? input->text : line.text);
   const char *text = lines_select(lines, line.text, strlen(line.text));

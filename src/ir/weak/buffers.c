@@ -510,7 +510,8 @@ static void commit_locked(struct buffers *b, struct weak_builder *e,
       continue;
     struct ir_expr *is_meant = weak_and(
         w, condition, cells.n == 1 ? NULL : weak_with(w, IR_EQ, reference->a, c - cells.first));
-    if (!original->follows_store)
+    if (!original->follows_store ||
+        !weak_may_have_stored_variable(w, b->process, original->edge.from, reference->variable))
       note_forced(e, weak_and(w, is_meant, count_of(b, c)));
     commit_cell(b, e, c, is_meant);
     b->has_committed = true;
@@ -553,6 +554,8 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
     weak_finish(&e, &b->out);
     return b->now.total == 0 || check_rendezvous(b, &original->edge);
   }
+  if (original->needs_empty_buffer)
+    e.edge.guard = is_empty(b, &b->now);
   const bool begins_event = p->is_stored == NULL || p->is_stored[e.edge.from];
   b->has_committed = false;
   if (b->empties[i] && b->now.total > 0)

@@ -197,6 +197,18 @@ bool weak_may_have_stored(struct weak *w, const struct weak_process *p, uint32_t
                           ARENA_ARRAY(w->arena, p->locations.n, bool));
 }
 
+bool weak_may_have_stored_variable(struct weak *w, const struct weak_process *p,
+                                   uint32_t location, const struct ir_variable *v) {
+  for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
+    for (uint32_t k = 0; k < e->edge.n_effects && weak_is_held(p, &e->edge); k++) {
+      const struct ir_expr *target = e->edge.effect[k].target;
+      if (weak_is_reference(target) && target->variable == v &&
+          weak_may_have_stored(w, p, location, target))
+        return true;
+    }
+  return false;
+}
+
 struct channel_choice {
   bool may_be_rendezvous, may_be_buffered;
 };

@@ -28,6 +28,9 @@ bool weak_stores(const struct weak *, const struct ir_edge *, const struct ir_ex
 /* True if an event may have done so when it is at this location. */
 bool weak_may_have_stored(struct weak *, const struct weak_process *, uint32_t location,
                           const struct ir_expr *reference);
+/* Likewise for any element of a variable. */
+bool weak_may_have_stored_variable(struct weak *, const struct weak_process *,
+                                   uint32_t location, const struct ir_variable *);
 
 /* True if the process can only be removed at this location. */
 bool weak_is_end(const struct weak_process *, uint32_t location);

@@ -30,6 +30,7 @@ struct weak_edge {
   bool looks_locked;     /* by the usual guess, whatever this reading does */
   bool is_surely_locked; /* its stores, in every reading */
   bool is_fence, is_channel_fence;
+  bool needs_empty_buffer; /* in place of a guard */
   bool is_set_up;     /* of init, before another process can move: its stores are not delayed */
   bool follows_store; /* its event may have delayed one */
   uint32_t added_for; /* of an added fence: the `fence_place` of the edges before it; or 0 */
@@ -178,7 +179,7 @@ void weak_read_init(struct weak *, struct weak_process *init);
 bool weak_place_fences(struct weak *);
 /* roles.c: turns to the roles of this reading. */
 bool weak_number_cells(struct weak *);
-/* locks.c: sets `follows_store`, and reads the fences that have it. */
+/* late_fences.c: sets `follows_store`, and reads the fences within an event. */
 void weak_read_late_fences(struct weak *, struct weak_process *);
 /* write_backs.c: makes a branch of each store that may only write the value back. */
 void weak_split_write_backs(struct weak *, struct weak_process *);

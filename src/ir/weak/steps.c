@@ -151,11 +151,10 @@ static bool precedes_store(struct weak *w, const struct weak_step *s, const stru
  * most one of those comes first, since the exchange would commit several at once. */
 static bool is_exchange_of(struct weak *w, struct weak_step *s,
                            const struct ir_expr *reference) {
-  uint32_t n_earlier = 0;
   for (uint32_t i = 0; i < s->edges.n; i++) {
     const struct ir_edge *e = &weak_step_edge(s, i)->edge;
     if (weak_stores_in(w, e, TS_READ_PLAIN) && precedes_store(w, s, e, reference) &&
-        (weak_assigns(e, reference) || ++n_earlier > 1))
+        (weak_assigns(e, reference) || weak_may_have_stored(w, s->process, e->from, NULL)))
       return false;
     const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
     for (uint32_t k = 0; k < loads.n + e->n_effects; k++) {
@@ -240,7 +239,9 @@ static void note_accesses(struct weak *w, struct weak_step *s, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
   if (weak_stores_in(w, e, TS_READ_USUAL))
     keep_first(&s->store, e);
-  if (weak_stores_in(w, e, TS_READ_WEAK) || e->operation != NULL)
+  const bool is_fence = weak_step_edge(s, i)->is_fence || weak_has_fencing_effect(w, e);
+  if (weak_stores_in(w, e, TS_READ_WEAK) || e->operation != NULL ||
+      (s->is_sequence && is_fence))
     keep_first(&s->shown, e);
   s->uses_channel |= e->operation != NULL;
   for (uint32_t k = 0; k < loads.n; k++) {

@@ -17,7 +17,8 @@ struct weak_step {
   } edges;
   bool is_sequence;
   const struct ir_edge *store; /* the first that stores to memory, or NULL */
-  /* That one; else the first that uses a channel, or stores what some reading delays; or NULL.
+  /* That one; else the first that uses a channel, is a fence in a sequence, or stores what some
+   * reading delays; or NULL.
    */
   const struct ir_edge *shown;
   bool loads_contended, updates_contended, uses_channel;

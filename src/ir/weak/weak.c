@@ -235,11 +235,11 @@ static bool rewrite(struct weak *w) {
   for (struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++) {
     if (p->is_direct || p->process->max_instances == 0)
       continue;
-    weak_read_late_fences(w, p);
     if (w->options->model == TS_RA) {
       weak_split_write_backs(w, p);
       weak_find_failing(w, p);
     }
+    weak_read_late_fences(w, p);
   }
   drop_idle_guesses(w);
   if (w->cells.n == 0)

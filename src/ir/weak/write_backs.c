@@ -15,15 +15,19 @@ struct origin {
   struct pair_map seen; /* (location, value) */
 };
 
-/* What the edge assigns to the reference, or else the reference itself. */
-static const struct ir_expr *value_before(const struct ir_edge *e, const struct ir_expr *x) {
-  for (uint32_t k = e->n_effects; k-- > 0;)
-    if (e->effect[k].kind == IR_ASSIGN && weak_is_same(e->effect[k].target, x))
-      x = e->effect[k].value;
-  return x;
+/* True if, at the location, the value may be the target or a copy of that. */
+static bool may_be_old(struct origin *, uint32_t location, const struct ir_expr *value);
+
+/* The same after an edge. Two indices that are written differently may be equal. */
+static bool may_be_old_after(struct origin *o, const struct ir_edge *e,
+                             const struct ir_expr *reference) {
+  for (const struct ir_effect *f = e->effect; f != NULL && f < e->effect + e->n_effects; f++)
+    if (f->kind == IR_ASSIGN && weak_is_reference(f->target) &&
+        f->target->variable == reference->variable && may_be_old(o, e->from, f->value))
+      return true;
+  return !weak_assigns(e, reference) && may_be_old(o, e->from, reference);
 }
 
-/* True if, at the location, the value may be the target or a copy of that. */
 static bool may_be_old(struct origin *o, uint32_t location, const struct ir_expr *value) {
   if (value->kind == IR_COND)
     return may_be_old(o, location, value->b) || may_be_old(o, location, value->c);
@@ -35,8 +39,7 @@ static bool may_be_old(struct origin *o, uint32_t location, const struct ir_expr
   pair_map_add(o->weak->arena, &o->seen, location, (uintptr_t)value, 0);
   for (uint32_t i = 0; i < o->process->edges.n; i++) {
     const struct ir_edge *e = &o->process->edges.at[i].edge;
-    if (e->to == location && weak_is_held(o->process, e) &&
-        may_be_old(o, e->from, value_before(e, value)))
+    if (e->to == location && weak_is_held(o->process, e) && may_be_old_after(o, e, value))
       return true;
   }
   return false;

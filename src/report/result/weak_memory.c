@@ -35,7 +35,7 @@ static const struct {
                           "is part of a locked instruction"},
     [TS_LOCK_UPDATE] = {"update", "others store it too", "is a locked instruction"},
     [TS_LOCK_FENCE] = {"fence", "a fence follows it in its atomic sequence",
-                       "is one instruction with the fence after it"},
+                       "is one instruction with the fence or exchange after it"},
     [TS_LOCK_INIT] = {"init", "init acts directly on memory",
                       "acts directly on memory, since init is no thread"},
     [TS_LOCK_FAILING] = {"failing", "", "reads the newest value even if no store follows"},

@@ -49,6 +49,8 @@ struct follower {
     struct passage *at;
     uint32_t n, capacity;
   } passages, guessed;
+  bool waits; /* the process of the last of `guessed`, before a fence of that sequence */
+  const struct ts_guess *interrupted; /* another process has moved at such a point; or NULL */
 };
 
 static uint32_t pid_of(struct statement_run run) {
@@ -110,6 +112,18 @@ static void note_guesses(struct follower *f, struct statement_run run) {
   }
 }
 
+static void note_interruption(struct follower *f, struct statement_run run) {
+  if (f->guessed.n == 0 || run.mover->is_arrival)
+    return;
+  const struct passage *last = &f->guessed.at[f->guessed.n - 1];
+  if (f->waits && pid_of(run) != last->pid)
+    f->interrupted = &f->weak->guesses.at[last->place];
+  if (last->time < run.time)
+    f->waits = false;
+  else if (strcmp(run.mover->text, TS_FENCE_WAITS) == 0)
+    f->waits = true;
+}
+
 /* A statement that commits a store does not overtake it, so the marks come first. */
 static void note_event(struct follower *f, uint32_t time) {
   const struct details *d = f->details;
@@ -121,6 +135,7 @@ static void note_event(struct follower *f, uint32_t time) {
     const struct statement_run run = {action->mover, time};
     for (; mark < d->n_marks && d->mark[mark].step <= i; mark++)
       note_mark(f, &d->mark[mark], run);
+    note_interruption(f, run);
     if (!run.mover->is_arrival && run.mover->role != TS_IMPLICIT && *run.mover->text != '\0') {
       note_statement(f, run);
       note_guesses(f, run);
@@ -258,7 +273,7 @@ static void suspect(struct suspect *best, const struct ts_guess *guess, uint32_t
 
 /* A locked step would have committed the stores of its process, and above all its own. */
 static const struct ts_guess *blame_step(const struct follower *f) {
-  struct suspect best = {0};
+  struct suspect best = {f->interrupted, UINT32_MAX};
   for (uint32_t i = 0; i < f->guessed.n; i++) {
     const struct passage *p = &f->guessed.at[i];
     const struct ts_guess *guess = &f->weak->guesses.at[p->place];

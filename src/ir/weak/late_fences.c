@@ -1,0 +1,124 @@
+/* late_fences.c - the guess that a fence is one instruction with what precedes it in its event.
+ *
+ * Such a fence commits the event's stores at once, and no process can miss a store that an
+ * earlier load of the event has overtaken. The readings that doubt this let others move before
+ * the fence.
+ */
+#include "ir/weak/build.h"
+#include "ir/weak/graph.h"
+#include "ir/weak/guesses.h"
+#include "ir/weak/loads.h"
+
+enum { SEVERAL = 2 };
+
+/* The plain accesses that an event may have made since its last fence. */
+struct made {
+  uint32_t n_stores;                  /* up to SEVERAL */
+  const struct ir_edge *store, *load; /* one of each, or NULL */
+};
+
+static bool exchanges(struct weak *w, const struct weak_process *p, uint32_t i) {
+  return p->edges.at[i].exchanged.n > 0 && weak_is_locked(w, p, i);
+}
+
+static bool is_any_fence(struct weak *w, const struct weak_process *p, uint32_t i) {
+  const struct weak_edge *e = &p->edges.at[i];
+  return e->is_fence || e->is_channel_fence || weak_has_fencing_effect(w, &e->edge) ||
+         (w->options->model == TS_TSO && exchanges(w, p, i));
+}
+
+static struct made made_after(struct weak *w, const struct weak_process *p, uint32_t i,
+                              struct made before) {
+  const struct weak_edge *e = &p->edges.at[i];
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  struct made after = {0};
+  if (!is_any_fence(w, p, i))
+    after = before;
+  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
+    if (!l->is_locked && !e->is_set_up && !e->locks_all && weak_is_program_load(l) &&
+        weak_is_sure_memory(w, l->source) && weak_role(w, l->source) == TS_DELAYED)
+      after.load = &e->edge;
+  for (uint32_t k = 0; k < e->edge.n_effects; k++)
+    if (weak_delays(w, e, k)) {
+      after.n_stores += after.n_stores < SEVERAL ? 1 : 0;
+      after.store = &e->edge;
+    }
+  return after;
+}
+
+/* By location. */
+static const struct made *find_made(struct weak *w, const struct weak_process *p) {
+  struct made *at = ARENA_ARRAY(w->arena, p->locations.n, struct made);
+  for (bool again = true; again;) {
+    again = false;
+    for (uint32_t i = 0; i < p->edges.n; i++) {
+      const struct ir_edge *e = &p->edges.at[i].edge;
+      if (!weak_is_held(p, e))
+        continue;
+      const struct made after = made_after(w, p, i, at[e->from]);
+      struct made *next = &at[e->to];
+      again |= after.n_stores > next->n_stores || (after.load != NULL && next->load == NULL);
+      if (after.n_stores > next->n_stores)
+        *next = (struct made){after.n_stores, after.store, next->load};
+      next->load = next->load != NULL ? next->load : after.load;
+    }
+  }
+  return at;
+}
+
+/* True if edge i exchanges a variable that its event may have stored. */
+static bool overwrites(struct weak *w, const struct weak_process *p, uint32_t i) {
+  const struct weak_edge *e = &p->edges.at[i];
+  for (uint32_t k = 0; k < e->exchanged.n; k++)
+    if (weak_may_have_stored_variable(w, p, e->edge.from, e->exchanged.at[k]->variable))
+      return exchanges(w, p, i);
+  return false;
+}
+
+/* An earlier access for which it matters whether edge i is in the same event, or NULL. Under
+ * TSO, a lone store and a fence are the same as a store that is made and committed later. */
+static const struct ir_edge *joined_access(struct weak *w, const struct weak_process *p,
+                                           uint32_t i, struct made before) {
+  const bool has_buffers = w->options->model != TS_RA;
+  if (has_buffers && before.n_stores > 0 && overwrites(w, p, i))
+    return before.store;
+  if (!is_any_fence(w, p, i))
+    return NULL;
+  if (before.n_stores >= (w->options->model == TS_TSO ? SEVERAL : 1))
+    return before.store;
+  return has_buffers ? before.load : NULL;
+}
+
+/* Ends the events that come to the location, unless they have no store to commit. */
+static void interrupt_before(struct weak *w, struct weak_process *p, uint32_t location) {
+  const uint32_t test = weak_add_location(w, p, location, IR_IN_DSTEP);
+  const uint32_t waiting = weak_add_location(w, p, location, 0);
+  for (struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
+    if (e->edge.to == location && weak_is_held(p, &e->edge)) {
+      e->edge.to = test;
+      e->edge.flags |= IR_KEEPS_CONTROL;
+    }
+  struct ir_edge goes_on = weak_implicit_edge(test, location, "the sequence goes on");
+  goes_on.flags |= IR_KEEPS_CONTROL;
+  if (w->options->model != TS_RA)
+    *ARENA_PUSH(w->arena, &p->edges) =
+        (struct weak_edge){.edge = goes_on, .needs_empty_buffer = true};
+  ARENA_PUSH(w->arena, &p->edges)->edge = weak_implicit_edge(test, waiting, TS_FENCE_WAITS);
+  goes_on.from = waiting;
+  ARENA_PUSH(w->arena, &p->edges)->edge = goes_on;
+}
+
+void weak_read_late_fences(struct weak *w, struct weak_process *p) {
+  const struct made *made = find_made(w, p);
+  const uint32_t n = p->locations.n;
+  bool *is_interrupted = ARENA_ARRAY(w->arena, n, bool);
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const uint32_t from = p->edges.at[i].edge.from;
+    const struct ir_edge *joined = joined_access(w, p, i, made[from]);
+    p->edges.at[i].follows_store = made[from].n_stores > 0;
+    is_interrupted[from] |= joined != NULL && !weak_follows_guess(w, joined, TS_LOCK_FENCE);
+  }
+  for (uint32_t i = 0; i < n; i++)
+    if (is_interrupted[i])
+      interrupt_before(w, p, i);
+}
