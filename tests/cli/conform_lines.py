@@ -75,7 +75,7 @@ def check_a_file_or_a_record_that_the_options_lose(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--merge", "--only", "^[oc]"]
     assert "b.log:1 may have an event" in t.run(*words, t.file("b.log", "DEBUG socket closed\n")).stderr
     assert "an event" not in t.run(*words, t.file("b.log", "DEBUG opened a socket\n")).stderr
-    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ", "1700000000 ", "Jan  2 10:00:00 UTC\t":
+    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ", "[1700000000] ", "Jan  2 10:00:00 UTC\t":
         t.error(*words, t.file("b.log", f"DEBUG socket closed\n{prefix}opened\n"), says="b.log:2 has an event behind")
     words = ["conform", "m.pml", "a.log", "--fields", "{event} {error}", "--fields", "{event}"]
     for key in "Event", "evnet":
@@ -94,7 +94,8 @@ def check_a_wrapped_record_is_not_dropped(t):
     words = ["conform", t.file("m.pml", DOOR), "a.log", "--fields", "{event}", "--ignore", "^DEBUG.*"]
     docker = {"log": opened, "stream": "stdout"}
     spaced = {"attributes": records({"event": "heartbeat"}), **docker, "log": 'INFO { "event": "opened" }'}
-    for wrapper in docker, spaced, {"MESSAGE": f"\x1b[1m{opened}", "__CURSOR": "s=1"}:
+    cut = {**docker, "log": "[{main}] " + opened[:-2]}
+    for wrapper in docker, spaced, cut, {"MESSAGE": f"\x1b[1m{opened}", "__CURSOR": "s=1"}:
         t.file("a.log", opened + records(wrapper))
         t.error(*words, says="a.log:2 wraps a record")
     others = records({**docker, "event": "closed"}, {"log": f"sent {opened}"})

@@ -408,6 +408,17 @@ def check_a_later_fence_of_a_sequence_does_not_order_its_load(t):
         t.check("m.pml", *TSO, *BOTH_ZERO, "--locked", "4")
 
 
+def check_what_else_a_late_fence_could_hide(t):
+    text = "chan q = [1] of { bit };\n" + CROSSED.replace("SECOND", "q!1; fence()")
+    for step, models in ("r = len(q); fence()", (TSO, PSO, RA)), ("r = y; x = x | 1", (TSO, PSO)):
+        t.file("m.pml", text.replace("FIRST; a = y", "bit r; atomic { " + step + " }; a = r")
+               .replace("ended[1] = 1", "ended[1] = 1; x = 1"))
+        for model in models:
+            t.check("m.pml", *model, *BOTH_ZERO, status=3)
+    t.file("m.pml", FENCE + "bit y; active [2] proctype P() { !y; atomic { y = 1; fence(); y = 0; fence() } }")
+    t.check("m.pml", *TSO, "--invariant", "!y", status=3)
+
+
 def check_an_exchange_skips_no_value_of_its_variable(t):
     other = "\nactive proctype Q() { byte r; r = y; r = x; assert(r != 3); end: r == 9; x = 7 }"
     for model in TSO, PSO:

@@ -59,7 +59,7 @@ class Code:
 
     def __init__(self, system, me):
         self.system, self.me = system, me
-        self.edges, self.inside = [[], [], []], set()
+        self.edges, self.inside, self.block = [[], [], []], set(), None
         self.add(system.threads[me].body, START, END, None, None)
         for edges in self.edges:
             exchanges = [edge.lock for edge in edges if edge.lock.is_exchange]
@@ -81,17 +81,41 @@ class Code:
             else:
                 own = self.system.lock_of(self.me, statement) if lock is None else lock
                 if kind in BLOCKS:
+                    self.block = statement
                     self.add(statement[1], place, target, loop_end, own)
                 else:
+                    if lock == PLAIN and not self.system.guesses:
+                        own = self.exchange_in_block(statement)
                     self.edges[place].append(Edge(statement, loop_end if kind == "break" else target, own))
             place = target
 
+    def exchange_in_block(self, statement):
+        """In the plain reading, a first load and the store after it are locked if others store the cell too, and so is
+        an update."""
+        steps = [s for s in walk([self.block]) if s[0] not in BLOCKS + CHOICES]
+        for name in loads([statement]) + stores([statement]):
+            own = [s for s in steps if name in loads([s]) + stores([s])]
+            end = next((n + 1 for n, s in enumerate(own) if name in stores([s])), 0)
+            is_update = name in loads([statement]) and name in stores([statement])
+            is_part = name in loads(own[:1]) and any(s is statement for s in own[:end])
+            if (is_update or is_part) and self.system.is_contended(self.me, name):
+                return Lock((name.name,), True)
+        return PLAIN
+
     def is_interrupted(self, body, position, lock):
-        """The plain reading doubts that a fence is one instruction with the accesses before it in its block."""
-        stored, loaded = ([name for name in accesses(body[:position]) if name.name not in lock.variables
-                           and name.name in self.system.program.with_role("memory")] for accesses in (stores, loads))
-        matters = len(stored) > (self.system.model == "tso") or bool(stored and loaded)
-        return not self.system.guesses and body[position][0] == "fence" and matters
+        """The plain reading doubts that a fence or an exchange is one instruction with the accesses before it."""
+        if self.system.guesses or lock != PLAIN or body[position][0] in CHOICES:
+            return False
+        model, memory = self.system.model, self.system.program.with_role("memory")
+        before = list(itertools.takewhile(lambda s: s[0] != "fence", reversed(body[:position])))
+        stored, loaded = ([name.name for s in before for name in accesses([s])
+                           if name.name in memory and name.name not in self.exchange_in_block(s).variables]
+                          for accesses in (stores, loads))
+        exchanged = self.exchange_in_block(body[position]).variables
+        n_stores = sum(name.name in memory for name in stores(body[:position]))
+        is_fence = body[position][0] == "fence" or model == "tso" and exchanged
+        return bool(is_fence and (n_stores > (model == "tso") or stored and loaded)
+                    or model != "ra" and set(stored) & set(exchanged))
 
     def plain_reads(self, place):
         """The cells that a step from this place may load without being locked."""
@@ -289,7 +313,15 @@ class System:
         loaded = {name.name for p in self.threads for name in loads(p.body)} & set(self.program.with_role("memory"))
         touched = {name for name in loads(steps) + stores(steps) if name.name in loaded}
         updated = {name for n, s in enumerate(steps) for name in stores([s]) if name in loads(steps[:n + 1])}
-        return touched.pop().name if len(touched) == 1 and touched <= updated else None
+        if len(touched) != 1 or not touched <= updated:
+            return None
+        name = touched.pop()
+        return name.name if name in loads([next(s for s in steps if name in loads([s]) + stores([s]))]) else None
+
+    def is_contended(self, me, name):
+        return (self.program.variables[name.name].role == "memory"
+                and not any(isinstance(leaf, str) for leaf in leaves(name.index))
+                and any(name in stores(p.body) for other, p in enumerate(self.threads) if other != me))
 
     def lock_of(self, me, statement):
         if variable := self.exchanged(statement):

@@ -377,12 +377,12 @@ static json_t *find_misspelt(json_t *record, const char *path) {
   return NULL;
 }
 
-/* The line of a record that is not in the log as it is; "" if a field is nested. */
+/* The line of a record that is not in the log as it is; NULL if a field is nested. */
 static const char *build_aside(struct fields *f, json_t *record) {
   uint32_t i = 0;
   while (i + 1 < f->templates.n && !has_all_fields(&f->templates.at[i], record))
     i++;
-  return fill(&f->aside, &f->templates.at[i], record, false) == NULL ? f->aside.at : "";
+  return fill(&f->aside, &f->templates.at[i], record, false) == NULL ? f->aside.at : NULL;
 }
 
 /* Adds the misspelt fields to the record, for the templates up to the chosen one. */
@@ -404,12 +404,14 @@ static void unwrap(struct fields *f, json_t *record, struct fields_line *line) {
                     : json_object_get(record, "stream") != NULL ? "log"
                                                                 : NULL;
   const char *text = key == NULL ? NULL : json_string_value(json_object_get(record, key));
-  text = text == NULL ? NULL : strchr(text, '{');
-  json_t *inner = text == NULL ? NULL : load(f, text, JSON_DISABLE_EOF_CHECK);
-  if (inner != NULL && !is_foreign(f, inner) && json_object_update(inner, record) == 0) {
+  struct record_place at;
+  if (text == NULL || !fields_find_record(f, text, &at))
+    return;
+  json_t *inner = load(f, text + at.offset, JSON_DISABLE_EOF_CHECK);
+  if (inner == NULL ? resembles_record(f, text) : !is_foreign(f, inner))
     line->wrapper = key;
+  if (line->wrapper != NULL && json_object_update_missing(inner, record) == 0)
     line->meant = build_aside(f, inner);
-  }
   json_decref(inner);
 }
 
@@ -424,9 +426,9 @@ static enum fields_status build(struct fields *f, json_t *record, struct fields_
   line->text = fill(&f->line, t, record, false);
   if (line->text != NULL)
     return FIELDS_NESTED;
-  unwrap(f, record, line);
-  if (line->wrapper == NULL)
-    respell(f, t, record, line);
+  respell(f, t, record, line);
+  if (line->misspelt == NULL)
+    unwrap(f, record, line);
   for (char *c = f->line.at; !f->line.failed && (c = strpbrk(c, "\r\n")) != NULL;)
     *c = ' ';
   line->text = f->line.at;

@@ -197,7 +197,10 @@ static size_t stamp_length(const char *line) {
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
       n += strncmp(line + n, words[i], strlen(words[i])) == 0 ? strlen(words[i]) : 0;
   }
-  return strcspn(line, ":.") < n || strspn(line, "0123456789") >= strlen("YYYYMMDD") ? n : 0;
+  size_t n_digits = 0;
+  for (size_t i = 0; i < n; i++)
+    n_digits += isdigit((unsigned char)line[i]) ? 1 : 0;
+  return strcspn(line, ":.") < n || n_digits >= strlen("YYYYMMDD") ? n : 0;
 }
 
 /* Looks for a line of the model behind a prefix. */
@@ -215,10 +218,11 @@ static void note_hidden_event(struct reading *r, const char *line, uint32_t numb
 /* False, after a message, if a record that holds an event would be dropped. */
 static bool check_built_line(struct reading *r, struct fields_line line, uint32_t number) {
   struct runs *runs = r->c->runs;
-  if (line.meant == NULL || lines_select(&runs->lines, line.text, strlen(line.text)) != NULL)
+  if ((line.meant == NULL && line.wrapper == NULL) ||
+      lines_select(&runs->lines, line.text, strlen(line.text)) != NULL)
     return true;
-  if (line.wrapper != NULL &&
-      lines_select(&runs->lines, line.meant, strlen(line.meant)) != NULL)
+  if (line.wrapper != NULL && (line.meant == NULL || lines_select(&runs->lines, line.meant,
+                                                                  strlen(line.meant)) != NULL))
     return loaded_fail(&runs->loaded, EXIT_INVALID,
                        "%s:%u wraps a record in its field '%s'; unwrap the log with jq -r .%s",
                        r->file->name, number, line.wrapper, line.wrapper);

@@ -11,7 +11,7 @@
 
 enum { SEVERAL = 2 };
 
-/* The plain accesses that an event may have made since its last fence. */
+/* The accesses that an event may have made, unless it is one locked instruction. */
 struct made {
   uint32_t n_stores;                  /* up to SEVERAL */
   const struct ir_edge *store, *load; /* one of each, or NULL */
@@ -27,23 +27,39 @@ static bool is_any_fence(struct weak *w, const struct weak_process *p, uint32_t 
          (w->options->model == TS_TSO && exchanges(w, p, i));
 }
 
+/* True if it matters whether a fence comes before this load or right after it. Under TS_RA, a
+ * plain load of memory can get an old value anyway. */
+static bool may_overtake(const struct weak *w, const struct weak_load *load) {
+  if (!weak_is_program_load(load) || load->is_locked)
+    return false;
+  const uint32_t global = weak_global_of(load->source);
+  if (global == TS_NONE)
+    return weak_is_channel_load(load);
+  if (weak_role(w, load->source) == TS_DELAYED)
+    return w->options->model != TS_RA && weak_is_sure_memory(w, load->source);
+  return weak_role(w, load->source) != TS_PRIVATE && !weak_is_update(load);
+}
+
+/* Where an exchange is no fence, it counts as a store even if it fails. */
 static struct made made_after(struct weak *w, const struct weak_process *p, uint32_t i,
-                              struct made before) {
+                              struct made made) {
   const struct weak_edge *e = &p->edges.at[i];
   const struct weak_loads loads = weak_edge_loads(w, p, i);
-  struct made after = {0};
-  if (!is_any_fence(w, p, i))
-    after = before;
-  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
-    if (!l->is_locked && !e->is_set_up && !e->locks_all && weak_is_program_load(l) &&
-        weak_is_sure_memory(w, l->source) && weak_role(w, l->source) == TS_DELAYED)
-      after.load = &e->edge;
+  if (e->locks_all || e->is_set_up)
+    return made;
+  if (is_any_fence(w, p, i))
+    made.load = NULL;
+  for (uint32_t k = 0; k < loads.n; k++)
+    if (may_overtake(w, &loads.at[k]))
+      made.load = &e->edge;
+  if (w->options->model != TS_TSO && made.n_stores == 0 && exchanges(w, p, i))
+    made = (struct made){1, &e->edge, made.load};
   for (uint32_t k = 0; k < e->edge.n_effects; k++)
-    if (weak_delays(w, e, k)) {
-      after.n_stores += after.n_stores < SEVERAL ? 1 : 0;
-      after.store = &e->edge;
+    if (weak_role(w, e->edge.effect[k].target) == TS_DELAYED) {
+      made.n_stores += made.n_stores < SEVERAL ? 1 : 0;
+      made.store = &e->edge;
     }
-  return after;
+  return made;
 }
 
 /* By location. */
@@ -83,10 +99,10 @@ static const struct ir_edge *joined_access(struct weak *w, const struct weak_pro
   if (has_buffers && before.n_stores > 0 && overwrites(w, p, i))
     return before.store;
   if (!is_any_fence(w, p, i))
-    return NULL;
+    return has_buffers && exchanges(w, p, i) ? before.load : NULL;
   if (before.n_stores >= (w->options->model == TS_TSO ? SEVERAL : 1))
     return before.store;
-  return has_buffers ? before.load : NULL;
+  return before.load;
 }
 
 /* Ends the events that come to the location, unless they have no store to commit. */
