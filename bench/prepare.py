@@ -161,9 +161,7 @@ def all_models(paths, own, scratch):
     for language in ("dve", "promela"):
         yield from models_under(os.path.join(SHARED, "models", language),
                                 stored_defines() if language == "promela" else {})
-    case = os.path.join(SHARED, "cases", "three-levels-of-spawning.pml")
-    if os.path.exists(case):
-        yield case, [], "cases/three-levels-of-spawning.pml"
+    yield str(public.ROOT / "tests/cases/three-levels-of-spawning.pml"), [], "cases/three-levels-of-spawning.pml"
 
 
 def prepare(args, path, defines, scratch):

@@ -8,6 +8,7 @@
 The folder is $CAIRN_SHARED, or else the download in public-models/. Without either, ../shared serves if it has models.
 """
 import csv
+import functools
 import os
 import shutil
 import sys
@@ -19,9 +20,17 @@ DOWNLOAD = Path(CHOSEN).absolute() if CHOSEN else ROOT / "public-models"
 SHARED = next((f for f in (DOWNLOAD, ROOT.parent / "shared") if CHOSEN or (f / "models").is_dir()), DOWNLOAD)
 
 
+@functools.cache
+def unpublished() -> tuple[str, ...]:
+    """The beginnings of the paths that the head of tools/public-models.txt lists. No test needs these models."""
+    listing = ROOT / "tools/public-models.txt"
+    lines = listing.read_text(encoding="utf-8").splitlines() if listing.exists() else []
+    return tuple("models/" + line.split()[1] for line in lines if line.startswith(("#   pnml/", "#   promela/")))
+
+
 def lack(part: str = "models") -> str:
     """One line about this file or folder if it is absent, or else nothing."""
-    remedy = "`make public-models` downloads it" if Path(part).parts[0] == "models" else "it is not published"
+    remedy = "it is not published" if part.startswith(unpublished()) else "`make public-models` downloads it"
     return "" if (SHARED / part).exists() else f"there is no {SHARED / part}: {remedy}"
 
 
@@ -49,9 +58,12 @@ def table(name: str) -> list[dict[str, str]]:
     for path in ("models/" + line.split()[2] for line in lines if line.startswith("# models: ")):
         require(os.path.dirname(path.partition("{")[0]))
         absent = sorted(filter(lack, {path.format(**row) for row in rows}))
-        if absent:
-            print(f"SKIP {len(absent)} of the models in {name}, such as {absent[0]}: `make public-models` downloads "
-                  "all that are published", file=sys.stderr)
+        wanted = [part for part in absent if not part.startswith(unpublished())]
+        if wanted:
+            print(f"SKIP {len(wanted)} of the models in {name}, such as {wanted[0]}: `make public-models` downloads "
+                  "them", file=sys.stderr)
+        if len(wanted) < len(absent):
+            print(f"left out: {len(absent) - len(wanted)} models of {name} that are not published", file=sys.stderr)
         rows = [row for row in rows if path.format(**row) not in absent]
     return rows
 

@@ -19,10 +19,12 @@
 #   make bench-audit    what the audit adds to the time of the plain command
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
+#   make bench-split    time and memory of conform --split, up to a million lines
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
 .PHONY: figures bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
 .PHONY: bench-events bench-audit bench-hard bench-large bench-scaling bench-ranks bench-prepare bench-timing papers papers-full paper-tools
+.PHONY: bench-split
 
 figures: has-models all
 	@bench/figures.py --cairn build/cairn
@@ -98,3 +100,6 @@ bench-prepare: all
 
 bench-timing: all
 	@bench/timing.py --cairn build/cairn
+
+bench-split: all
+	@bench/split.py build/cairn

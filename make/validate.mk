@@ -28,8 +28,6 @@ test-programs: configure
 	@ninja -C build
 
 CORES = $$(nproc 2>/dev/null || sysctl -n hw.ncpu)
-# For a test that needs the unpublished cases.
-OR_SKIP = || test $$? -eq 77
 
 public-models:
 	@tools/download.py
@@ -64,7 +62,7 @@ spin-answers: setup test-programs
 promela: has-models test-programs
 	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc
 	@tests/promela/counts.py --cairn build/cairn --most 500000 --stores tree,collapse,automaton
-	@tests/promela/cases.py --cairn build/cairn $(OR_SKIP)
+	@tests/promela/cases.py --cairn build/cairn
 	@tests/promela/differences.py --cairn build/cairn
 	@tests/promela/automata.py --dump build/tests/promela/promela_dump
 	@tests/promela/random_spin.py --cairn build/cairn --count 10000
@@ -127,8 +125,8 @@ symbolic: all
 	@tests/pnml/special_nets.py --cairn build/cairn --symbolic --count 5000
 	@tests/pnml/examinations.py --cairn build/cairn --count 5000
 	@bench/public.py
-	@$(IN_FILES) own cases faults
-	@$(IN_FILES) own cases faults --stress collect,retrace
+	@$(IN_FILES) own cases
+	@$(IN_FILES) own cases --stress collect,retrace
 	@$(IN_FILES) reference --stress ranges --most 100000 --explicit 100000 --seconds 3
 	@$(IN_FILES) reference --stress sets --most 100000 --explicit 100000 --seconds 3
 	@$(IN_FILES) reference ltsmin --seconds 30 --explicit 1000000

@@ -5,6 +5,7 @@ The tables are in tests/tables, and bench/public.py finds the models. Without th
 import argparse
 import os
 import sys
+from pathlib import Path
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 # Only for this import: scripts in bench/ have the names of folders in tests/.
@@ -12,15 +13,16 @@ sys.path.insert(0, os.path.join(ROOT, "bench"))
 from public import SHARED, lack, table as read_table  # noqa: E402
 del sys.path[0]
 
+CASES = Path(ROOT, "tests/cases")
 TYPES = {"least": int, "most": int, "jobs": int, "timeout": float}
 STATE_SPACE = ["STATES", "TRANSITIONS", "MAX_TOKEN_IN_PLACE", "MAX_TOKEN_PER_MARKING"]
 
 
-def skips(part="models"):
-    """Whether this part of the models' folder is absent, which is then reported."""
-    if lack(part):
-        print("SKIP: " + lack(part), flush=True)
-    return bool(lack(part))
+def skips():
+    """Whether the public models are absent, which is then reported."""
+    if lack():
+        print("SKIP: " + lack(), flush=True)
+    return bool(lack())
 
 
 def read_verdicts(name):

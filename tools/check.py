@@ -78,7 +78,7 @@ def skips(test):
 
 
 def unlisted(test: dict, listed: list[str], has_shared: bool) -> list[str]:
-    """The skips of a test that neither a pattern of the list nor the absence of the models or cases excuses."""
+    """The skips of a test that neither a pattern of the list nor the absence of the public models excuses."""
     if not has_shared and "shared" in re.split("[:+]", test["name"].partition(" / ")[0]):
         return []
     return [line for line in skips(test) if not any(re.fullmatch(pattern, line) for pattern in listed)]
@@ -148,7 +148,7 @@ def main():
         return selftest()
     build = Path(sys.argv[1])
     listed = [line for line in (ROOT / "tests/skips.txt").read_text().splitlines() if not line.startswith("#")]
-    has_shared = not public.lack("models") and not public.lack("cases")
+    has_shared = not public.lack("models")
     log = build / "meson-logs" / "testlog.json"
     log.unlink(missing_ok=True)
     run = subprocess.run(["meson", "test", "-C", str(build), "--print-errorlogs"] + sys.argv[2:])

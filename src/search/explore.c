@@ -15,7 +15,7 @@
  *
  * This file and step.c are the hot path. Most of the time is spent waiting for the store's
  * cache misses, above all in depth-first search, where fewer lookups overlap. So only earlier
- * prefetching can gain much here. bench/search_bench.c measures this loop.
+ * prefetching can gain much here.
  */
 #include "search/engine.h"
 

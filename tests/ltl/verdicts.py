@@ -17,7 +17,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 import sample  # noqa: E402
-from reference import SHARED, skips  # noqa: E402
+from reference import CASES  # noqa: E402
 
 # (model, formula, verdict). Peterson: nobody has to want in, but who does gets in if the processes go on.
 OWN = [
@@ -39,11 +39,11 @@ def formula_of(text, name):
     return text[found.end():end - 1].strip().rstrip(";")
 
 
-def rows(shared):
-    with open(shared / "cases" / "expected.tsv") as file:
+def rows():
+    with open(CASES / "expected.tsv") as file:
         for row in csv.DictReader(file, delimiter="\t"):
             if row["mode"].startswith("ltl:"):
-                path = shared / "cases" / row["file"]
+                path = CASES / row["file"]
                 yield path, formula_of(path.read_text(), row["mode"][4:]), None if "fairness" in row["options"] else row["verdict"]
 
 
@@ -53,8 +53,7 @@ def main():
     parser.add_argument("--source", type=Path, required=True)
     options = parser.parse_args()
     cases = [(options.source / path, formula, verdict) for path, formula, verdict in OWN]
-    if not skips("cases"):
-        cases += rows(SHARED)
+    cases += rows()
     failed = left_out = 0
     for path, formula, verdict in cases:
         if verdict is None:

@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from reference import SHARED, read_table, skips  # noqa: E402
+from reference import CASES, SHARED, read_table, skips  # noqa: E402
 
 # Rejected by Spin 6.5.2 and accepted here, with the reason.
 ACCEPTED = {
@@ -82,15 +82,13 @@ def main():
         count.add(row["file"], sane and (message is not None) != (row["file"] in ACCEPTED), message)
     good &= count.close()
 
-    if skips("cases"):
-        return 0 if good else 1
     count = Count("cases as expected", verbose)
     seen = set()
-    for row in list(rows(SHARED / "cases/expected.tsv"))[1:]:
+    for row in list(rows(CASES / "expected.tsv"))[1:]:
         if row[0] in seen:
             continue
         seen.add(row[0])
-        message = read(reader, SHARED / "cases", row[0])
+        message = read(reader, CASES, row[0])
         sane = message is None or ": error:" in message
         count.add(row[0], sane and (message is not None) == (row[4] == "rejected"), message)
     good &= count.close()

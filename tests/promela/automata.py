@@ -19,7 +19,7 @@ import tempfile
 
 sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import sample  # noqa: E402
-from reference import SHARED, read_table, skips  # noqa: E402
+from reference import CASES, SHARED, read_table  # noqa: E402
 
 # Where Cairn is right to differ: docs/reference/promela.md says more.
 KNOWN = {"array-initialiser-after-a-statement.pml": "Spin sets element 0 only of an array declared after a statement"}
@@ -147,9 +147,9 @@ def compare(dump, path, defines):
 def all_models():
     for row in read_table("promela-unreduced.tsv"):
         yield os.path.join(SHARED, "models", "promela", row["file"]), row["defines"].split()
-    for file in [] if skips("cases") else sorted(os.listdir(os.path.join(SHARED, "cases"))):
+    for file in sorted(os.listdir(CASES)):
         if file.endswith(".pml"):
-            yield os.path.join(SHARED, "cases", file), []
+            yield os.path.join(CASES, file), []
 
 
 def main():

@@ -5,8 +5,7 @@
 
 For every row: the verdict, and where they are given, states and transitions (events + 1),
 with bfs and dfs, tcc and cc; of rows about runs (formulas, never claims, labels) with each engine
-of cycles; --cc-every: with cc only every N-th row. Embedded C is allowed. The cases are not published;
-without them everything is skipped, and says so.
+of cycles; --cc-every: with cc only every N-th row. Embedded C is allowed.
 """
 import argparse
 import concurrent.futures
@@ -21,7 +20,7 @@ import tempfile
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
-from reference import SHARED, skips  # noqa: E402
+from reference import CASES  # noqa: E402
 
 NEVER = re.compile(r"\bnever\s*(\w+\s*)?\{")
 OPTIONS = {"claim=none": ["--claim", "none"], "queues=empty": ["--end-queues", "empty"],
@@ -31,12 +30,12 @@ ENGINES = [["--cycles", "ndfs"], ["--cycles", "scc"], ["--cycles", "owcty"]]
 
 
 def read_cases():
-    with open(os.path.join(SHARED, "cases", "expected.tsv"), encoding="utf-8") as f:
+    with open(os.path.join(CASES, "expected.tsv"), encoding="utf-8") as f:
         return list(csv.DictReader(f, delimiter="\t"))
 
 
 def text_of(row):
-    with open(os.path.join(SHARED, "cases", row["file"]), encoding="utf-8") as f:
+    with open(os.path.join(CASES, row["file"]), encoding="utf-8") as f:
         return re.sub(r"/\*.*?\*/", "", f.read(), flags=re.S)
 
 
@@ -59,7 +58,7 @@ def ask(cairn, path, options):
 
 def complaints(cairn, row, options):
     """What differs, as sentences."""
-    path = os.path.join(SHARED, "cases", row["file"])
+    path = os.path.join(CASES, row["file"])
     p, answer = ask(cairn, path, options)
     if p.returncode not in (0, 1, 2, 3):
         yield "exit status %d %s" % (p.returncode, p.stderr[:300])
@@ -103,8 +102,6 @@ def main():
     parser.add_argument("--cc-every", type=int, default=1)
     parser.add_argument("cases", nargs="*")
     args = parser.parse_args()
-    if skips("cases"):
-        return 77
     rows = [r for r in read_cases() if not args.cases or any(c in r["file"] for c in args.cases)]
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(2) as pool:
         os.environ["XDG_CACHE_HOME"] = cache

@@ -17,7 +17,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from reference import SHARED, skips  # noqa: E402
+from reference import CASES, SHARED, skips  # noqa: E402
 
 # The operators that C and Promela have in common are one token; other punctuation is compared by character.
 TOKEN = re.compile(r""""(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\w+|\+\+|--|->|<<|>>|&&|\|\||\S""", re.ASCII)
@@ -86,7 +86,7 @@ def random_macros(seed):
 def inputs(options, folder):
     if options.inputs == "models":
         endings = ".pml", ".prom", ".promela", ".pm", ".pr", ".prm", ".spin"
-        yield from sorted(path for path in SHARED.rglob("*") if path.suffix in endings)
+        yield from sorted(path for path in [*SHARED.rglob("*"), *CASES.iterdir()] if path.suffix in endings)
         return
     (folder / "once.h").write_text("#pragma once\nbyte once;\n")
     for i, text in enumerate(EXAMPLES if options.inputs == "examples" else map(random_macros, range(options.count))):

@@ -22,6 +22,7 @@ sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import figures  # noqa: E402
 import models as reference  # noqa: E402
 import sample  # noqa: E402
+from reference import CASES  # noqa: E402
 
 WAYS = [["--order", "dfs"], ["--order", "bfs"], ["--order", "bfs", "--store", "tree"], ["--order", "random"],
         ["--order", "bbfs:7"]]
@@ -80,9 +81,7 @@ def chosen(args):
     if args.most is not None:
         args.dve = args.promela = args.most
         models += [words for _, words, _ in reference.models(args)]
-        cases = os.path.join(reference.SHARED, "cases")
-        if not reference.skips("cases"):
-            models += [[os.path.join(cases, f)] for f in sorted(os.listdir(cases)) if f.endswith(".pml")]
+        models += [[str(path)] for path in sorted(CASES.glob("*.pml"))]
     return models
 
 

@@ -17,7 +17,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from por import options_of  # noqa: E402
-from reference import SHARED, read_table, skips  # noqa: E402
+from reference import CASES, SHARED, read_table, skips  # noqa: E402
 import sample  # noqa: E402
 
 PROMELA = ["--property", "safety,acceptance,progress"]
@@ -37,8 +37,7 @@ def reference_models():
     for table, column in (("promela-spin.tsv", "defs"), ("promela-defines.tsv", "defines"), ("hard.tsv", "options")):
         for row in read_table(table):
             macros[root / "promela" / row["file"]] = [word for word in row[column].split() if word.startswith("-D")]
-    cases = [] if skips("cases") else files_in(Path(SHARED, "cases"))
-    files = set(files_in(root) + cases) | set(macros)
+    files = set(files_in(root) + files_in(CASES)) | set(macros)
     return [(file, macros.get(file, [])) for file in sorted(files)]
 
 

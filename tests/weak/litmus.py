@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares Cairn, oracle.py and axioms.py with the litmus tests of reference/litmus.tsv in the models' folder.
+"""Compares Cairn, oracle.py and axioms.py with the litmus tests of tests/tables/litmus.tsv.
 
     litmus.py [--cairn PROGRAM] [--every N] [--oracle-only] [NAME...]
 
@@ -14,10 +14,7 @@ import axioms
 from instructions import operational_outcomes, program_of
 from programs import promela
 from running import MODELS, Check, Failure, conclude
-from reference import SHARED, skips  # after `running`, which extends the path
-from public import rows_of
-
-TABLE = "reference/litmus.tsv"
+from reference import read_table  # after `running`, which extends the path
 
 
 def threads_of(row):
@@ -65,10 +62,8 @@ def main():
     parser.add_argument("--oracle-only", action="store_true")
     parser.add_argument("names", nargs="*")
     args = parser.parse_args()
-    if skips(TABLE):
-        return 77
     passed = failed = 0
-    for row in rows_of(SHARED / TABLE)[::args.every]:
+    for row in read_table("litmus.tsv")[::args.every]:
         for model in MODELS if row["name"] in args.names or not args.names else ():
             try:
                 test(args, row, model)

@@ -1,14 +1,13 @@
 // The WebAssembly build against the native program, and its limits.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 import { split } from "shlex";
 import { filesOf, NATIVE, ROOT, wasm } from "./cairn.mjs";
 
-const SHARED = execFileSync(join(ROOT, "bench/public.py"), ["--folder"], { encoding: "utf8" }).trimEnd();
 const ALL = process.env.CAIRN_WEB_ALL !== undefined;
 /** With these, both programs make the same decisions (docs/internals/testing.md). */
 const REPEATABLE = { CAIRN_CLOCK: "work", CAIRN_CPUS: "1", CAIRN_SYMBOLIC: "inline" };
@@ -66,13 +65,13 @@ test("the models, with each of their tests and on sets", async () => {
   assert(verdicts.length > 60 && verdicts.includes("verified") && verdicts.includes("violated"));
 });
 
-test("the unpublished cases", { skip: !existsSync(join(SHARED, "cases")) && "they are absent" }, async () => {
+test("the cases", async () => {
   const OPTIONS = { "claim=none": "--claim none", "queues=empty": "--end-queues empty", "sendfull=lose": "--send-full lose",
     "fairness=weak": "--fairness weak", acceptance: "--property acceptance", nonprogress: "--property progress" };
-  const rows = readFileSync(join(SHARED, "cases/expected.tsv"), "utf8").trim().split("\n").slice(1).map(row => row.split("\t"));
+  const rows = readFileSync(join(ROOT, "tests/cases/expected.tsv"), "utf8").trim().split("\n").slice(1).map(row => row.split("\t"));
   let compared = 0;
   for (const [file, , mode, options] of rows)
-    for (const path of withoutC([join(SHARED, "cases", file)])) {
+    for (const path of withoutC([join(ROOT, "tests/cases", file)])) {
       await compare(path, [mode, ...options.split(" ")].flatMap(word =>
         word.startsWith("ltl:") ? ["--claim", word.slice(4)] : split(OPTIONS[word] ?? "")));
       compared++;

@@ -5,8 +5,7 @@
                      [--most STATES] [--least STATES] [--explicit STATES] [--seconds N]
 
     own        models/, tests/models and tests/faults
-    cases      the unpublished cases/ in the models' folder
-    faults     what the unpublished faults/ there has beyond tests/faults
+    cases      tests/cases
     reference  the models with published counts from --least to --most states
     ltsmin     those that LTSmin has counted, whatever their size
 
@@ -28,7 +27,7 @@ from searches import Failure, Unusable, is_cut_short
 sys.path.insert(0, str(Path(__file__).resolve().parents[3]))
 from tests.pnml import counts as net_counts  # noqa: E402
 from tests.promela import cases, counts as promela_counts  # noqa: E402
-from tests.reference import ROOT, SHARED, read_table, skips  # noqa: E402
+from tests.reference import CASES, ROOT, SHARED, read_table, skips  # noqa: E402
 
 SUFFIXES = (".pml", ".dve", ".pnml")
 
@@ -161,19 +160,10 @@ def own_models(_):
     yield from fault_models(Path(ROOT, "tests/faults"))
 
 
-def shared_fault_models(_):
-    if skips("faults"):
-        return []
-    own = {(model.text, *model.options) for model in fault_models(Path(ROOT, "tests/faults"))}
-    return [model for model in fault_models(Path(SHARED, "faults")) if (model.text, *model.options) not in own]
-
-
 def case_models(_):
-    if skips("cases"):
-        return []
     asked = {(row["file"], tuple(word for name in row["options"].split() if name.startswith(("queues", "sendfull"))
                                  for word in cases.OPTIONS[name])) for row in cases.read_cases()}
-    return [File(Path(SHARED, "cases", name), options) for name, options in sorted(asked)]
+    return [File(CASES / name, options) for name, options in sorted(asked)]
 
 
 def published_counts():
@@ -205,8 +195,7 @@ def ltsmin_models(_):
             if row["ltsmin_states"]]
 
 
-GROUPS = {"own": own_models, "cases": case_models, "faults": shared_fault_models, "reference": reference_models,
-          "ltsmin": ltsmin_models}
+GROUPS = {"own": own_models, "cases": case_models, "reference": reference_models, "ltsmin": ltsmin_models}
 
 
 def test(args, model, kind):
@@ -246,7 +235,7 @@ def main(kind=FileEngines):
     parser.add_argument("--seconds", default="100")
     parser.add_argument("--verbose", action="store_true")
     args = parser.parse_args()
-    if all(group != "own" and skips(group if group in ("cases", "faults") else "models") for group in args.groups):
+    if all(group not in ("own", "cases") and skips() for group in args.groups):
         return 77
     models = [model for group in args.groups for model in GROUPS[group](args)
               if args.only in str(model) and not (is_coarse(args) and model.suffix == ".pnml")][::args.every]
