@@ -98,6 +98,8 @@ def check_a_wrapped_record_is_not_dropped(t):
     for wrapper in docker, spaced, cut, {"MESSAGE": f"\x1b[1m{opened}", "__CURSOR": "s=1"}:
         t.file("a.log", opened + records(wrapper))
         t.error(*words, says="a.log:2 wraps a record")
+    t.file("b.log", records({"message": "opened"}, {"MESSAGE": records({"message": "opened"}), "__CURSOR": "s=1"}))
+    t.error("conform", "m.pml", "b.log", "--fields", "{message}", says="b.log:2 wraps a record")
     others = records({**docker, "event": "closed"}, {"log": f"sent {opened}"})
     t.file("a.log", f"{opened}{others}DEBUG {records(docker)}")
     t.run(*words)

@@ -410,13 +410,22 @@ def check_a_later_fence_of_a_sequence_does_not_order_its_load(t):
 
 def check_what_else_a_late_fence_could_hide(t):
     text = "chan q = [1] of { bit };\n" + CROSSED.replace("SECOND", "q!1; fence()")
-    for step, models in ("r = len(q); fence()", (TSO, PSO, RA)), ("r = y; x = x | 1", (TSO, PSO)):
+    for step, models in (("r = len(q); fence()", (TSO, PSO, RA)), ("if :: q?r :: else fi; fence()", (TSO, PSO, RA)),
+                         ("r = y; x = x | 1", (TSO, PSO))):
         t.file("m.pml", text.replace("FIRST; a = y", "bit r; atomic { " + step + " }; a = r")
                .replace("ended[1] = 1", "ended[1] = 1; x = 1"))
         for model in models:
             t.check("m.pml", *model, *BOTH_ZERO, status=3)
     t.file("m.pml", FENCE + "bit y; active [2] proctype P() { !y; atomic { y = 1; fence(); y = 0; fence() } }")
     t.check("m.pml", *TSO, "--invariant", "!y", status=3)
+
+
+def check_a_late_fence_is_no_release(t):
+    for step, wait in ("q!1; fence()", "q?1"), ("y = 1; x++", "y"):
+        t.file("m.pml", FENCE + f"""byte x, y; chan q = [1] of {{ bit }};
+active proctype P() {{ x = 1; atomic {{ {step} }} }}
+active proctype Q() {{ byte r; {wait}; r = x; assert(r); x = 5 }}""")
+        assert t.check("m.pml", *PSO, status=3)["memory_model"]["guess_option"] == "--locked 3"
 
 
 def check_an_exchange_skips_no_value_of_its_variable(t):
@@ -431,6 +440,15 @@ def check_an_interrupted_d_step_stays_deterministic(t):
     t.file("m.pml", """byte x, y, l;
 active [2] proctype P() { d_step { x = 1; y = 1; if :: l < 5 -> l++ :: l < 9 -> l++; assert(false) fi }; x && y }""")
     t.check("m.pml", *TSO)
+
+
+def check_an_interrupted_sequence_goes_on_under_fairness(t):
+    t.file("m.pml", FENCE + """bit x, y, done;
+active proctype P() { atomic { x = 1; y = 1; fence() }; done = 1 }
+active proctype Q() { do :: x + y + done < 9 od }""")
+    for model in TSO, RA:
+        for engine in "explicit", "symbolic":
+            t.check("m.pml", *model, "--ltl", "<> done", "--fairness", "weak", "--engine", engine)
 
 
 def check_a_doubted_ghost_orders_nothing(t):

@@ -33,7 +33,7 @@ struct fields {
     uint32_t n, capacity;
   } templates;
   struct template of_key; /* empty unless --split has one */
-  struct text closed, quoted, line, key, aside;
+  struct text closed, quoted, line, key, inner, respelt;
   json_error_t error;
   bool has_record;
   bool lacks_first; /* the latest line was built without its first field */
@@ -84,7 +84,8 @@ static void close_fields(void *fields) {
   text_free(&f->closed);
   text_free(&f->line);
   text_free(&f->key);
-  text_free(&f->aside);
+  text_free(&f->inner);
+  text_free(&f->respelt);
 }
 
 struct fields *fields_open(struct loaded *l) {
@@ -95,7 +96,8 @@ struct fields *fields_open(struct loaded *l) {
   text_init(&f->closed, l->budget, BUDGET_OTHER);
   text_init(&f->line, l->budget, BUDGET_OTHER);
   text_init(&f->key, l->budget, BUDGET_OTHER);
-  text_init(&f->aside, l->budget, BUDGET_OTHER);
+  text_init(&f->inner, l->budget, BUDGET_OTHER);
+  text_init(&f->respelt, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_fields, f);
   for (const char *text; (text = options_next(l->o, OPTION_FIELDS, &cursor)) != NULL;)
     if (!parse(l, OPTION_FIELDS, text, ARENA_PUSH(l->arena, &f->templates)))
@@ -378,11 +380,11 @@ static json_t *find_misspelt(json_t *record, const char *path) {
 }
 
 /* The line of a record that is not in the log as it is; NULL if a field is nested. */
-static const char *build_aside(struct fields *f, json_t *record) {
+static const char *build_aside(const struct fields *f, struct text *to, json_t *record) {
   uint32_t i = 0;
   while (i + 1 < f->templates.n && !has_all_fields(&f->templates.at[i], record))
     i++;
-  return fill(&f->aside, &f->templates.at[i], record, false) == NULL ? f->aside.at : NULL;
+  return fill(to, &f->templates.at[i], record, false) == NULL ? to->at : NULL;
 }
 
 /* Adds the misspelt fields to the record, for the templates up to the chosen one. */
@@ -395,10 +397,10 @@ static void respell(struct fields *f, const struct template *chosen, json_t *rec
         line->misspelt = p->path;
     }
   if (line->misspelt != NULL)
-    line->meant = build_aside(f, record);
+    line->respelt = build_aside(f, &f->respelt, record);
 }
 
-/* Sets `wrapper` and `meant` if the record wraps another that has fields. */
+/* Sets `wrapper` and `wrapped` if the record wraps another that has fields. */
 static void unwrap(struct fields *f, json_t *record, struct fields_line *line) {
   const char *key = json_object_get(record, "__CURSOR") != NULL ? "MESSAGE"
                     : json_object_get(record, "stream") != NULL ? "log"
@@ -408,10 +410,12 @@ static void unwrap(struct fields *f, json_t *record, struct fields_line *line) {
   if (text == NULL || !fields_find_record(f, text, &at))
     return;
   json_t *inner = load(f, text + at.offset, JSON_DISABLE_EOF_CHECK);
-  if (inner == NULL ? resembles_record(f, text) : !is_foreign(f, inner))
+  const bool is_read = inner != NULL && !is_foreign(f, inner);
+  if (is_read || resembles_record(f, text) ||
+      (inner == NULL && has_key(text, f->templates.at->at->path)))
     line->wrapper = key;
-  if (line->wrapper != NULL && json_object_update_missing(inner, record) == 0)
-    line->meant = build_aside(f, inner);
+  if (is_read && json_object_update_missing(inner, record) == 0)
+    line->wrapped = build_aside(f, &f->inner, inner);
   json_decref(inner);
 }
 
@@ -426,9 +430,8 @@ static enum fields_status build(struct fields *f, json_t *record, struct fields_
   line->text = fill(&f->line, t, record, false);
   if (line->text != NULL)
     return FIELDS_NESTED;
+  unwrap(f, record, line);
   respell(f, t, record, line);
-  if (line->misspelt == NULL)
-    unwrap(f, record, line);
   for (char *c = f->line.at; !f->line.failed && (c = strpbrk(c, "\r\n")) != NULL;)
     *c = ' ';
   line->text = f->line.at;
@@ -453,7 +456,7 @@ enum fields_status fields_build(struct fields *f, struct record_place at, bool m
   else
     status = build(f, record, line);
   json_decref(record);
-  if (f->line.failed || f->key.failed || f->aside.failed)
+  if (f->line.failed || f->key.failed || f->inner.failed || f->respelt.failed)
     arena_fail(f->arena);
   return status;
 }
@@ -466,10 +469,11 @@ const char *fields_build_escaped(struct fields *f, const char *text) {
     return NULL;
   json_t *string = load(f, quote, JSON_DECODE_ANY | JSON_DISABLE_EOF_CHECK);
   json_t *record = string == NULL ? NULL : load(f, json_string_value(string), 0);
-  const char *built = record == NULL || is_foreign(f, record) ? NULL : build_aside(f, record);
+  const char *built =
+      record == NULL || is_foreign(f, record) ? NULL : build_aside(f, &f->inner, record);
   json_decref(record);
   json_decref(string);
-  if (f->aside.failed)
+  if (f->inner.failed)
     arena_fail(f->arena);
   return built;
 }

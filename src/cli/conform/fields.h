@@ -42,9 +42,9 @@ struct fields_line {
   const char *text;
   const char *key; /* of --split, or NULL */
   /* Each may be NULL: */
-  const char *misspelt; /* a missing field for which the record has a similar key */
-  const char *wrapper;  /* the key under which Docker or journald has put a record */
-  const char *meant;    /* the line that either of these would give */
+  const char *misspelt;          /* a missing field for which the record has a similar key */
+  const char *wrapper;           /* the key under which Docker or journald has put a record */
+  const char *respelt, *wrapped; /* the lines that these would give */
 };
 
 enum fields_status {

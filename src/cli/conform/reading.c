@@ -218,19 +218,20 @@ static void note_hidden_event(struct reading *r, const char *line, uint32_t numb
 /* False, after a message, if a record that holds an event would be dropped. */
 static bool check_built_line(struct reading *r, struct fields_line line, uint32_t number) {
   struct runs *runs = r->c->runs;
-  if ((line.meant == NULL && line.wrapper == NULL) ||
+  if ((line.respelt == NULL && line.wrapper == NULL) ||
       lines_select(&runs->lines, line.text, strlen(line.text)) != NULL)
     return true;
-  if (line.wrapper != NULL && (line.meant == NULL || lines_select(&runs->lines, line.meant,
-                                                                  strlen(line.meant)) != NULL))
+  if (line.wrapper != NULL &&
+      (line.wrapped == NULL ||
+       lines_select(&runs->lines, line.respelt, strlen(line.respelt)) != NULL))
     return loaded_fail(&runs->loaded, EXIT_INVALID,
                        "%s:%u wraps a record in its field '%s'; unwrap the log with jq -r .%s",
                        r->file->name, number, line.wrapper, line.wrapper);
-  return line.misspelt == NULL || !formats_may_print(r->c, line.meant) ||
+  return line.respelt == NULL || !formats_may_print(r->c, line.respelt) ||
          loaded_fail(&runs->loaded, EXIT_INVALID,
                      "%s:%u would be the event '%.100s', but its key for {%s} is spelt "
                      "differently; add --fields with that spelling",
-                     r->file->name, number, line.meant, line.misspelt);
+                     r->file->name, number, line.respelt, line.misspelt);
 }
 
 static bool take_line(void *reading, const struct input_line *input) {

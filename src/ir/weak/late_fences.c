@@ -13,8 +13,9 @@ enum { SEVERAL = 2 };
 
 /* The accesses that an event may have made, unless it is one locked instruction. */
 struct made {
-  uint32_t n_stores;                  /* up to SEVERAL */
-  const struct ir_edge *store, *load; /* one of each, or NULL */
+  uint32_t n_stores; /* up to SEVERAL */
+  const struct ir_edge *store,
+      *load; /* one of each, or NULL; the use of a channel counts as a load */
 };
 
 static bool exchanges(struct weak *w, const struct weak_process *p, uint32_t i) {
@@ -40,6 +41,16 @@ static bool may_overtake(const struct weak *w, const struct weak_load *load) {
   return weak_role(w, load->source) != TS_PRIVATE && !weak_is_update(load);
 }
 
+/* True if edge i sends or receives without a fence, or may be taken because another cannot. */
+static bool uses_channel(const struct weak_process *p, uint32_t i) {
+  const struct weak_edge *e = &p->edges.at[i];
+  for (const struct weak_edge *o = p->edges.at;
+       o < p->edges.at + p->edges.n && !e->is_channel_fence; o++)
+    if (o->edge.from == e->edge.from && o->edge.operation != NULL)
+      return true;
+  return false;
+}
+
 /* Where an exchange is no fence, it counts as a store even if it fails. */
 static struct made made_after(struct weak *w, const struct weak_process *p, uint32_t i,
                               struct made made) {
@@ -49,6 +60,8 @@ static struct made made_after(struct weak *w, const struct weak_process *p, uint
     return made;
   if (is_any_fence(w, p, i))
     made.load = NULL;
+  if (uses_channel(p, i))
+    made.load = &e->edge;
   for (uint32_t k = 0; k < loads.n; k++)
     if (may_overtake(w, &loads.at[k]))
       made.load = &e->edge;
@@ -91,6 +104,44 @@ static bool overwrites(struct weak *w, const struct weak_process *p, uint32_t i)
   return false;
 }
 
+/* The reference of the first locked load of edge i, or NULL. */
+static const struct ir_expr *locked_load(struct weak *w, const struct weak_process *p,
+                                         uint32_t i) {
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  for (uint32_t k = 0; k < loads.n; k++)
+    if (loads.at[k].is_locked && weak_is_program_load(&loads.at[k]))
+      return loads.at[k].source;
+  return NULL;
+}
+
+/* True if some way to the location has a store, and no locked load of the reference from there
+ * on. */
+static bool follows_other_store(struct weak *w, const struct weak_process *p, uint32_t location,
+                                const struct ir_expr *reference, bool *is_seen) {
+  if (is_seen[location])
+    return false;
+  is_seen[location] = true;
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    if (e->to == location && weak_is_held(p, e) &&
+        !weak_is_same(locked_load(w, p, i), reference) &&
+        (weak_stores(w, e, NULL) || follows_other_store(w, p, e->from, reference, is_seen)))
+      return true;
+  }
+  return false;
+}
+
+/* Under PSO, the load of an exchange commits the earlier stores to its cell. */
+static const struct ir_edge *joined_to_exchange(struct weak *w, const struct weak_process *p,
+                                                uint32_t i, struct made before) {
+  const struct ir_expr *reference = locked_load(w, p, i);
+  bool *is_seen = ARENA_ARRAY(w->arena, p->locations.n, bool);
+  return reference != NULL &&
+                 follows_other_store(w, p, p->edges.at[i].edge.from, reference, is_seen)
+             ? before.store
+             : before.load;
+}
+
 /* An earlier access for which it matters whether edge i is in the same event, or NULL. Under
  * TSO, a lone store and a fence are the same as a store that is made and committed later. */
 static const struct ir_edge *joined_access(struct weak *w, const struct weak_process *p,
@@ -99,7 +150,7 @@ static const struct ir_edge *joined_access(struct weak *w, const struct weak_pro
   if (has_buffers && before.n_stores > 0 && overwrites(w, p, i))
     return before.store;
   if (!is_any_fence(w, p, i))
-    return has_buffers && exchanges(w, p, i) ? before.load : NULL;
+    return has_buffers && exchanges(w, p, i) ? joined_to_exchange(w, p, i, before) : NULL;
   if (before.n_stores >= (w->options->model == TS_TSO ? SEVERAL : 1))
     return before.store;
   return before.load;
@@ -121,6 +172,7 @@ static void interrupt_before(struct weak *w, struct weak_process *p, uint32_t lo
         (struct weak_edge){.edge = goes_on, .needs_empty_buffer = true};
   ARENA_PUSH(w->arena, &p->edges)->edge = weak_implicit_edge(test, waiting, TS_FENCE_WAITS);
   goes_on.from = waiting;
+  goes_on.is_added = false; /* so fairness takes it for a move of the process */
   ARENA_PUSH(w->arena, &p->edges)->edge = goes_on;
 }
 

@@ -113,15 +113,16 @@ static void note_guesses(struct follower *f, struct statement_run run) {
 }
 
 static void note_interruption(struct follower *f, struct statement_run run) {
-  if (f->guessed.n == 0 || run.mover->is_arrival)
+  if (f->guessed.n == 0)
     return;
   const struct passage *last = &f->guessed.at[f->guessed.n - 1];
-  if (f->waits && pid_of(run) != last->pid)
-    f->interrupted = &f->weak->guesses.at[last->place];
-  if (last->time < run.time)
+  if (strcmp(run.mover->text, TS_FENCE_WAITS) == 0) {
+    f->waits = last->time == run.time;
+  } else if (f->waits && !run.mover->is_arrival) {
     f->waits = false;
-  else if (strcmp(run.mover->text, TS_FENCE_WAITS) == 0)
-    f->waits = true;
+    if (pid_of(run) != last->pid)
+      f->interrupted = &f->weak->guesses.at[last->place];
+  }
 }
 
 /* A statement that commits a store does not overtake it, so the marks come first. */
