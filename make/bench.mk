@@ -19,12 +19,14 @@
 #   make bench-audit    what the audit adds to the time of the plain command
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
+#   make bench-methods  the figures of docs/benchmarks/methods.md on reductions, caching and pseudo-root states
+#   make bench-reports  writes docs/benchmarks/reports.md; needs Spin and Rumur
 #   make bench-split    time and memory of conform --split, up to a million lines
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
 .PHONY: figures bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
 .PHONY: bench-events bench-audit bench-hard bench-large bench-scaling bench-ranks bench-prepare bench-timing papers papers-full paper-tools
-.PHONY: bench-split
+.PHONY: bench-methods bench-reports bench-split
 
 figures: has-models all
 	@bench/figures.py --cairn build/cairn
@@ -103,3 +105,14 @@ bench-timing: all
 
 bench-split: all
 	@bench/split.py build/cairn
+
+bench-methods: has-models all
+	@bench/spin_states.py
+	@bench/reduced.py --pan
+	@bench/reduced.py --suite beem
+	@bench/later.py --callgrind --from 100000 --times 2 loyd.2 frogs.3 telephony.3 rether.3
+	@bench/defaults.py
+	@bench/pseudo_root.py --least 10000 --most 400000
+
+bench-reports: all
+	@bench/explain.py --cairn build/cairn

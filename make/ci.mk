@@ -3,30 +3,38 @@
 #   make check-full     the other tests on the release build: larger samples, MPI and the reference models
 #   make style          clang-format, cppcheck, flake8 and mypy
 #   make lint           clang-tidy on the files affected by changes since the commit in .ci/tidy-base
-#   make lint-base      the same, then records HEAD there
+#   make lint-all       cppcheck and clang-tidy on every file
+#   make lint-base      `make lint`, then records HEAD there
 #   make sanitize       units, faults and other seeds under AddressSanitizer and UndefinedBehaviorSanitizer
 #   make race           the tests of threads under ThreadSanitizer
 #   make fuzz           every fuzz target for FUZZ_SECONDS over its corpus
 #   make check-cluster  --mpi on hosts in network namespaces, with Open MPI, MPICH and Slurm; needs root
-#   make check-all      what CI runs and what it leaves out: long tests, the linters on every file, more fuzzing, platforms
+#   make check-all      every test that has not passed with the current files; TIME=90m, SHARD=2/8 and ONLY=TEXT limit it
 
 FUZZ_SECONDS ?= 30
 # Line numbers are all the debug information that a sanitizer's report uses.
 LINE_NUMBERS = -Ddebug=false -Dc_args=-g1
 
-.PHONY: check-full style lint lint-base sanitize race fuzz check-cluster check-all configure-sanitize compile-sanitize
+.PHONY: check-full style lint lint-all lint-base sanitize race fuzz check-cluster check-all configure-sanitize compile-sanitize
 
 check-full: setup
 	@$(MAKE) --no-print-directory configure
-	@tools/check.py build --suite full
+	@tools/check.py build --suite full --no-suite deferred
 
-style: setup
+style:
+	@scripts/setup style
 	@$(MAKE) --no-print-directory configure
 	@tools/check.py build --no-rebuild --suite lint
 
+# The files that only the browser's build compiles need Emscripten's headers.
 lint: setup
 	@$(MAKE) --no-print-directory all
+	@git diff --quiet "$$(cat .ci/tidy-base)" -- src/base/system/wasm.c src/cli/browser.c; test $$? -ne 1 || scripts/web --lint
 	@tools/lint.py tidy
+
+lint-all: setup
+	@$(MAKE) --no-print-directory all
+	@tools/lint.py cppcheck-all; status=$$?; tools/lint.py tidy-all && exit $$status
 
 lint-base: lint
 	@tools/lint.py cppcheck
@@ -43,7 +51,7 @@ compile-sanitize: configure-sanitize
 	@ninja -C build-sanitize cairn
 
 sanitize: configure-sanitize
-	@tools/check.py build-sanitize --suite sanitize
+	@tools/check.py build-sanitize --suite sanitize --no-suite deferred
 
 # Its models are small, so optimising would take longer than it saves.
 race: setup
@@ -59,10 +67,9 @@ check-cluster:
 	  scripts/setup cluster && $(MAKE) --no-print-directory all && tests/cluster/run.py --cairn build/cairn --source .; \
 	else echo "SKIPPED: make check-cluster needs root, and network namespaces"; fi
 
+# GNU time takes its format from a variable TIME, so only that of the command line counts.
+given = $(if $(filter command line,$(origin $(1))),$(2) '$($(1))')
+unexport TIME
 check-all: setup
-	@$(MAKE) --no-print-directory -j1 check style check-full sanitize race fuzz check-web-all check-cluster
-	@tools/check.py build --suite long
-	@tools/check.py build-sanitize --suite unit --suite quick --no-suite sanitize --no-suite structure
-	@tools/lint.py cppcheck-all
-	@tools/lint.py tidy-all
-	@$(MAKE) --no-print-directory platforms
+	@MAKEFLAGS= tools/check_all.py $(call given,TIME,--time) $(call given,SHARD,--shard) $(call given,ONLY,--only) \
+	  race fuzz lint-all vscode check-vscode check-web-all check-cluster $(addprefix platform-,$(PLATFORMS))

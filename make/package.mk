@@ -25,6 +25,9 @@ walk:
 	@scripts/setup walk
 	@tests/cli/fresh_clone.py
 
+platform-%:
+	@$(MAKE) --no-print-directory platforms PLATFORMS=$*
+
 # A check that lacks a tool says so, and ends with status 77. The target then fails: leave it out of PLATFORMS.
 platforms:
 	@scripts/setup platforms

@@ -1,10 +1,11 @@
 # Cairn in the browser. Only these targets need Emscripten. See docs/guide/browser.md.
 #
 #   make web            the page, as static files in build-web/site
-#   make check-web      that, its linter and type checker, and its tests under Node.js and in Chromium
+#   make lint-web       its linter and type checker, which need only Node.js
+#   make check-web      both, and its tests under Node.js and in Chromium
 #   make check-web-all  the same with more models, every example, and all of the 32-bit memory
 
-.PHONY: web check-web check-web-all
+.PHONY: web lint-web check-web check-web-all
 
 web/node_modules: web/package-lock.json
 	@command -v npm >/dev/null || { echo "make web needs Node.js 20 and npm; please install them." >&2; exit 1; }
@@ -15,10 +16,14 @@ web: setup-build web/node_modules
 	@cd web && npm run -s build
 	@echo "serve it with: python3 -m http.server --bind localhost --directory build-web/site"
 
-check-web: setup web
+lint-web: web/node_modules
+	@cd web && npm run -s lint
+	@echo "1 passed, 0 failed"
+
+check-web: setup lint-web web
 	@$(MAKE) --no-print-directory all
 	@scripts/web --lint
-	@cd web && npm run -s lint && npm run -s test
+	@cd web && npm run -s test
 
 check-web-all:
 	@CAIRN_WEB_ALL=1 $(MAKE) --no-print-directory check-web

@@ -29,16 +29,19 @@ foreach line : fs.read('suite.txt').split('\n')
     continue
   endif
   row = line.split('|')
-  seed = 1
   foreach i : range(parts.length())
     part = parts[i]
-    size = row[1].split()[i]
+    cell = row[1].split()[i]
+    sample = cell.strip('()').split('@')
+    size = sample[0]
+    assert(size == '-' or cell.contains('@') == row[3].contains('%s'), 'suite.txt: %s and @SEED go together: ' + line)
+    suites = [part] + row[2].split() + (cell.startswith('(') ? ['deferred'] : [])
     is_wanted = size != '-' and (xml.found() or 'xml' not in row[2].split())
     # Meson has the C library fill what is allocated, which takes a quarter of the time of a tiny search.
     env = fixed + (part == 'quick' and size == 'x' ? [] : ['MALLOC_PERTURB_=0'])
     program = []
     args = []
-    foreach word : row[3].replace('%n', size).replace('%s', seed.to_string()).split()
+    foreach word : row[3].replace('%n', size).replace('%s', sample[-1]).split()
       is_wanted = is_wanted and (can_wrap or word not in wrapping)
       if program.length() == 0 and word.contains('=')
         env += word
@@ -59,9 +62,8 @@ foreach line : fs.read('suite.txt').split('\n')
     needs = part in marks or row[2].contains('structure') ? product : []
     needs += part == 'full' and has_library ? standalone : []
     if is_wanted
-      test(row[0].strip(), program[0], args: args, env: env, suite: [part] + row[2].split(),
+      test(row[0].strip(), program[0], args: args, env: env, suite: suites,
         timeout: part == 'long' ? long_hang_seconds : hang_seconds, depends: needs, priority: 1)
-      seed += size == 'x' ? 0 : size.to_int()
     endif
   endforeach
 endforeach
@@ -81,4 +83,4 @@ foreach name : ['cppcheck', 'format']
   test(name, python, args: [tools / 'lint.py', name, root, build], suite: 'lint', timeout: hang_seconds)
 endforeach
 test('python', python, args: [tools / 'lint_python.py', root], suite: 'lint', timeout: hang_seconds)
-test('linters', python, args: files('tools/linters.py'), suite: 'lint', timeout: hang_seconds)
+test('linters', python, args: files('tools/linters.py'), suite: ['full', 'structure'], timeout: hang_seconds)

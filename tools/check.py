@@ -70,7 +70,24 @@ def cases(test):
     return count
 
 
-def skips(test):
+def has_failed(test: dict) -> bool:
+    return cases(test)["failed"] > 0
+
+
+def has_only_skipped(output: str) -> bool:
+    """For a target of the Makefile, which cannot end with status 77."""
+    return any(last[:2] == ("0", "0") and last[2] not in ("", "0") for last in SUMMARY.findall(output)[-1:])
+
+
+def listed_skips() -> list[str]:
+    return [line for line in (ROOT / "tests/skips.txt").read_text().splitlines() if not line.startswith("#")]
+
+
+def public_models() -> Path:
+    return public.SHARED / "models"
+
+
+def skips(test: dict) -> list[str]:
     """What an entry of Meson's log says that it has skipped, and why."""
     said = SKIP.findall(output_of(test)) + sorted(set(SKIPPED_CASE.findall(output_of(test))))
     said += ["see the log"] * (cases(test)["skipped"] > len(said))
@@ -147,7 +164,7 @@ def main():
     if sys.argv[1:] == ["--selftest"]:
         return selftest()
     build = Path(sys.argv[1])
-    listed = [line for line in (ROOT / "tests/skips.txt").read_text().splitlines() if not line.startswith("#")]
+    listed = listed_skips()
     has_shared = not public.lack("models")
     log = build / "meson-logs" / "testlog.json"
     log.unlink(missing_ok=True)

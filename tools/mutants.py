@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """mutants.py - applies small wrong changes to the program, and reports those that no test catches.
 
-    mutants.py [--folder FOLDER] [--quick | --parts] [--trust] [--go-on] [--same] [--list] [--check]
+    mutants.py [--folder FOLDER] [--quick | --parts] [--ci] [--trust] [--go-on] [--same] [--list] [--check]
                [--sample N [--seed S]] [WORD…]
 
 tests/mutants/*.mutants hold the changes. Each names a function and the text of a line in
@@ -20,7 +20,7 @@ The tree is copied to FOLDER (build/mutants) and built there. Each mutant is bui
 tests named, then by those of its part (PARTS), the quickest first, then by all others; the first line
 that reports a failure ends it. A test is run without any mutant when it is first needed (its time is kept in
 FOLDER): one that fails is left out, and one that takes ten times as long as then has caught a
-mutant, too. The suite `long` is left out, since CI does not run it.
+mutant, too. The suite `long` is left out, and with --ci so are the deferred tests.
 
 --parts: not by all others, which is enough while tests are written. --quick: only by those named, if any.
 --trust: tests that passed without any mutant in FOLDER before are believed to do so still. --go-on: what
@@ -70,7 +70,7 @@ PARTS = {  # folders under src, the longest that fits counts: tests that are abo
 PARTS.update(options=PARTS["cli"], driver=PARTS["cli"] + ["schedule", "cli-claims", "cli-soundness"],
              library=["library"], bench=["bench", "cli-bench"])
 FAILURE = re.compile(r"\[  FAILED  \]|FAIL(ED)?\b|\d+ passed, [1-9]\d* failed")
-NEVER = {"lint", "structure", "fuzz", "long"}  # suites that look at text, or that CI does not run
+NEVER = {"lint", "structure", "fuzz", "long"}  # suites that look at text, or that take hours
 
 
 class Mutant:
@@ -310,6 +310,7 @@ def main():
     parser.add_argument("--folder", type=Path, default=ROOT / "build" / "mutants")
     parser.add_argument("--quick", action="store_true")
     parser.add_argument("--parts", action="store_true")
+    parser.add_argument("--ci", action="store_true")
     parser.add_argument("--trust", action="store_true")
     parser.add_argument("--go-on", action="store_true")
     parser.add_argument("--same", action="store_true")
@@ -339,9 +340,11 @@ def main():
         return 1 if wrong else 0
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # not before the tree is as it was
     tree = Tree(args.folder.resolve(), "quick" if args.quick else "parts" if args.parts else "all")
+    if args.ci:
+        tree.tests = [t for t in tree.tests if "cairn:deferred" not in t["suite"]]
     if args.trust:
         tree.trusted = dict.fromkeys(tree.seconds, True)
-    journal = args.folder / "judged.json"
+    journal = args.folder / ("judged-ci.json" if args.ci else "judged.json")
     judged = json.loads(journal.read_text()) if args.go_on and journal.exists() else {}
     count = {"caught": 0, "lives": 0, "error": 0, "same": 0}
     for m in mutants:

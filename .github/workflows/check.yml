@@ -1,4 +1,4 @@
-# The quick tests and the linters. See CONTRIBUTING.md.
+# The quick tests, with assertions, and the linters. See CONTRIBUTING.md.
 name: check
 on: [push, pull_request]
 permissions:
@@ -22,5 +22,6 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the linters compare with the commit in .ci/tidy-base
+      - run: scripts/setup check && scripts/configure build --werror -Db_ndebug=false
       - run: make check
       - run: make style
