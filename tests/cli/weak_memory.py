@@ -428,6 +428,23 @@ active proctype Q() {{ byte r; {wait}; r = x; assert(r); x = 5 }}""")
         assert t.check("m.pml", *PSO, status=3)["memory_model"]["guess_option"] == "--locked 3"
 
 
+def check_a_send_on_an_unknown_channel_is_no_sure_fence(t):
+    t.file("m.pml", """bit x; chan q = [1] of { bit }; chan z = [0] of { bit };
+proctype W(chan c) { x = 1; c!1 }
+active proctype R() { run W(q); q?1; assert(x) }""")
+    assert "--locked 2,3 would state" in t.run("check", "m.pml", *TSO, status=3).stdout
+    t.check("m.pml", *TSO, "--locked", "2")
+
+
+def check_the_exchange_of_a_doubted_ghost_is_coherent(t):
+    t.file("m.pml", """byte x; active proctype P() { x = 1; atomic { x++ }; assert(x >= 2) }
+active proctype Q() { atomic { x++ } }""")
+    t.check("m.pml", *TSO)
+    t.file("m.pml", """byte x, y; active proctype P() { x = 1; atomic { y = 1; x++ } }
+active proctype Q() { assert(!y || x); x = 5 }""")
+    t.check("m.pml", *PSO, status=3)
+
+
 def check_an_exchange_skips_no_value_of_its_variable(t):
     other = "\nactive proctype Q() { byte r; r = y; r = x; assert(r != 3); end: r == 9; x = 7 }"
     for model in TSO, PSO:

@@ -115,7 +115,7 @@ class Code:
         n_stores = sum(name.name in memory for name in stores(body[:position]))
         is_fence = body[position][0] == "fence" or model == "tso" and exchanged
         return bool(is_fence and (n_stores > (model == "tso") or stored and loaded)
-                    or model == "pso" and stored and exchanged or model != "ra" and set(stored) & set(exchanged))
+                    or model != "ra" and set(stored) & set(exchanged))
 
     def plain_reads(self, place):
         """The cells that a step from this place may load without being locked."""

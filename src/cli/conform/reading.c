@@ -223,7 +223,7 @@ static bool check_built_line(struct reading *r, struct fields_line line, uint32_
     return true;
   if (line.wrapper != NULL &&
       (line.wrapped == NULL ||
-       lines_select(&runs->lines, line.respelt, strlen(line.respelt)) != NULL))
+       lines_select(&runs->lines, line.wrapped, strlen(line.wrapped)) != NULL))
     return loaded_fail(&runs->loaded, EXIT_INVALID,
                        "%s:%u wraps a record in its field '%s'; unwrap the log with jq -r .%s",
                        r->file->name, number, line.wrapper, line.wrapper);

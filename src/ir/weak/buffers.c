@@ -273,6 +273,16 @@ static void commit_all(struct buffers *b, struct weak_builder *e, struct ir_expr
     clear_if(e, condition, weak_element(b->weak, b->order, i));
 }
 
+/* For a condition that the commits may falsify. The caller clears its copy in `is_full`. */
+static void commit_all_if(struct buffers *b, struct weak_builder *e,
+                          struct ir_expr *condition) {
+  struct weak *w = b->weak;
+  if (b->is_full == NULL)
+    b->is_full = weak_new_counter(w, b->process->process, "_is_full", 1, 0);
+  weak_assign(e, weak_element(w, b->is_full, 0), condition);
+  commit_all(b, e, weak_element(w, b->is_full, 0));
+}
+
 static void commit_oldest(struct buffers *b, struct weak_builder *e, uint32_t c) {
   struct weak *w = b->weak;
   const uint32_t depth = b->now.cell[c].n;
@@ -317,10 +327,7 @@ static void make_room(struct buffers *b, struct weak_builder *e, const struct ir
     return;
   }
   w->notes->lacks_runs = true;
-  if (b->is_full == NULL)
-    b->is_full = weak_new_counter(w, b->process->process, "_is_full", 1, 0);
-  weak_assign(e, weak_element(w, b->is_full, 0), weak_with(w, IR_GE, used, limit));
-  commit_all(b, e, weak_element(w, b->is_full, 0));
+  commit_all_if(b, e, weak_with(w, IR_GE, used, limit));
   if (w->was_full != NULL) {
     struct ir_expr *was_full = weak_element(w, w->was_full, 0);
     weak_update(e, was_full, weak_binary(w, IR_OR, was_full, weak_element(w, b->is_full, 0)));
@@ -398,18 +405,30 @@ static bool check_rendezvous(const struct buffers *b, const struct ir_edge *send
   return false;
 }
 
-static struct ir_expr *is_empty(const struct buffers *b, const struct pending *pending) {
+/* Waiting would make a fence of a buffered send, although this reading doubts that. */
+static bool check_doubted_send(struct weak *w, const struct weak_edge *send) {
+  if (send->is_channel_fence || w->reading == TS_READ_USUAL)
+    return true;
+  diag_error(w->diag, send->edge.span,
+             "this reading needs to know whether a send is a rendezvous");
+  diag_hint(w->diag, "name a global channel, or state with --locked that the send is a fence");
+  return false;
+}
+
+/* Of the stores to one variable, or with NULL of all. */
+static struct ir_expr *is_empty(const struct buffers *b, const struct pending *pending,
+                                const struct ir_variable *only) {
   struct weak *w = b->weak;
   struct ir_expr *all = NULL;
   for (uint32_t c = 0; c < w->cells.n; c++)
-    if (pending->cell[c].n > 0)
+    if (pending->cell[c].n > 0 && (only == NULL || w->cells.at[c].variable == only))
       all = weak_and(w, all, weak_with(w, IR_EQ, count_of(b, c), 0));
   return all;
 }
 
 /* `now` must allow a delayed store. */
 static struct ir_expr *has_stores(const struct buffers *b) {
-  return weak_with(b->weak, IR_EQ, is_empty(b, &b->now), 0);
+  return weak_with(b->weak, IR_EQ, is_empty(b, &b->now, NULL), 0);
 }
 
 /* True if the event may end with this edge, or with a rendezvous right after it. */
@@ -499,13 +518,15 @@ static void empty_buffer(struct buffers *b, struct weak_builder *e, bool begins_
   b->has_committed = true;
 }
 
-/* Commits the cell of a locked access, if the condition holds or is NULL. */
+/* Commits the cell of a locked access, if the condition holds or is NULL. Under TSO, that takes
+ * the whole buffer. */
 static void commit_locked(struct buffers *b, struct weak_builder *e,
                           const struct weak_edge *original, const struct ir_expr *reference,
                           struct ir_expr *condition) {
   struct weak *w = b->weak;
   const struct ts_range cells = weak_cells(w, reference);
-  for (uint32_t c = cells.first; c < cells.first + cells.n && !b->is_ordered; c++) {
+  const bool is_fence = b->is_ordered && weak_is_sure_memory(w, reference);
+  for (uint32_t c = cells.first; c < cells.first + cells.n && !is_fence; c++) {
     if (b->now.cell[c].n == 0)
       continue;
     struct ir_expr *is_meant = weak_and(
@@ -513,7 +534,12 @@ static void commit_locked(struct buffers *b, struct weak_builder *e,
     if (!original->follows_store ||
         !weak_may_have_stored_variable(w, b->process, original->edge.from, reference->variable))
       note_forced(e, weak_and(w, is_meant, count_of(b, c)));
-    commit_cell(b, e, c, is_meant);
+    if (b->is_ordered) {
+      commit_all_if(b, e, weak_and(w, is_meant, weak_with(w, IR_NE, count_of(b, c), 0)));
+      weak_set(e, weak_element(w, b->is_full, 0), 0);
+    } else {
+      commit_cell(b, e, c, is_meant);
+    }
     b->has_committed = true;
   }
 }
@@ -550,12 +576,13 @@ static bool rewrite_edge(struct buffers *b, uint32_t i) {
   struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
   if (weak_may_hand_over(w, &e.edge)) {
     mark_loads(&e, &reader.loads);
-    e.edge.guard = weak_and(w, is_empty(b, &b->now), e.edge.guard);
+    e.edge.guard = weak_and(w, is_empty(b, &b->now, NULL), e.edge.guard);
     weak_finish(&e, &b->out);
-    return b->now.total == 0 || check_rendezvous(b, &original->edge);
+    return b->now.total == 0 ||
+           (check_rendezvous(b, &original->edge) && check_doubted_send(w, original));
   }
   if (original->needs_empty_buffer)
-    e.edge.guard = is_empty(b, &b->now);
+    e.edge.guard = is_empty(b, &b->now, original->tested);
   const bool begins_event = p->is_stored == NULL || p->is_stored[e.edge.from];
   b->has_committed = false;
   if (b->empties[i] && b->now.total > 0)
@@ -620,7 +647,7 @@ static bool drain_before(struct buffers *b, uint32_t end) {
     }
   struct weak_builder ends = {.weak = w,
                               .edge = weak_implicit_edge(test, end, "all stores have arrived")};
-  ends.edge.guard = is_empty(b, &b->at[end]);
+  ends.edge.guard = is_empty(b, &b->at[end], NULL);
   weak_finish(&ends, &b->out);
   ARENA_PUSH(w->arena, &b->out)->edge = weak_implicit_edge(test, waiting, "a store is delayed");
   return add_arrivals(b, &b->at[end], waiting, test);

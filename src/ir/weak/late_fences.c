@@ -18,6 +18,27 @@ struct made {
       *load; /* one of each, or NULL; the use of a channel counts as a load */
 };
 
+/* The reference of the first locked load of edge i, or NULL. */
+static const struct ir_expr *locked_load(struct weak *w, const struct weak_process *p,
+                                         uint32_t i) {
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  for (uint32_t k = 0; k < loads.n; k++)
+    if (loads.at[k].is_locked && weak_is_program_load(&loads.at[k]))
+      return loads.at[k].source;
+  return NULL;
+}
+
+/* The reference that edge i loads or stores as a part of an exchange, or NULL. */
+static const struct ir_expr *exchanged_by(struct weak *w, const struct weak_process *p,
+                                          uint32_t i) {
+  const struct weak_edge *e = &p->edges.at[i];
+  for (uint32_t k = 0; k < e->edge.n_effects && !e->locks_all; k++)
+    if (weak_locks(w, e, e->edge.effect[k].target))
+      return e->edge.effect[k].target;
+  return e->exchanged.n == 0 ? NULL : locked_load(w, p, i);
+}
+
+/* Only the exchange of what is surely memory counts here. */
 static bool exchanges(struct weak *w, const struct weak_process *p, uint32_t i) {
   return p->edges.at[i].exchanged.n > 0 && weak_is_locked(w, p, i);
 }
@@ -95,29 +116,11 @@ static const struct made *find_made(struct weak *w, const struct weak_process *p
   return at;
 }
 
-/* True if edge i exchanges a variable that its event may have stored. */
-static bool overwrites(struct weak *w, const struct weak_process *p, uint32_t i) {
-  const struct weak_edge *e = &p->edges.at[i];
-  for (uint32_t k = 0; k < e->exchanged.n; k++)
-    if (weak_may_have_stored_variable(w, p, e->edge.from, e->exchanged.at[k]->variable))
-      return exchanges(w, p, i);
-  return false;
-}
-
-/* The reference of the first locked load of edge i, or NULL. */
-static const struct ir_expr *locked_load(struct weak *w, const struct weak_process *p,
-                                         uint32_t i) {
-  const struct weak_loads loads = weak_edge_loads(w, p, i);
-  for (uint32_t k = 0; k < loads.n; k++)
-    if (loads.at[k].is_locked && weak_is_program_load(&loads.at[k]))
-      return loads.at[k].source;
-  return NULL;
-}
-
-/* True if some way to the location has a store, and no locked load of the reference from there
- * on. */
-static bool follows_other_store(struct weak *w, const struct weak_process *p, uint32_t location,
-                                const struct ir_expr *reference, bool *is_seen) {
+/* True if some way to the location has a store or a locked load, and no locked load of the
+ * reference from there on. */
+static bool follows_other_access(struct weak *w, const struct weak_process *p,
+                                 uint32_t location, const struct ir_expr *reference,
+                                 bool *is_seen) {
   if (is_seen[location])
     return false;
   is_seen[location] = true;
@@ -125,39 +128,41 @@ static bool follows_other_store(struct weak *w, const struct weak_process *p, ui
     const struct ir_edge *e = &p->edges.at[i].edge;
     if (e->to == location && weak_is_held(p, e) &&
         !weak_is_same(locked_load(w, p, i), reference) &&
-        (weak_stores(w, e, NULL) || follows_other_store(w, p, e->from, reference, is_seen)))
+        (weak_stores(w, e, NULL) || locked_load(w, p, i) != NULL ||
+         follows_other_access(w, p, e->from, reference, is_seen)))
       return true;
   }
   return false;
 }
 
-/* Under PSO, the load of an exchange commits the earlier stores to its cell. */
-static const struct ir_edge *joined_to_exchange(struct weak *w, const struct weak_process *p,
-                                                uint32_t i, struct made before) {
-  const struct ir_expr *reference = locked_load(w, p, i);
-  bool *is_seen = ARENA_ARRAY(w->arena, p->locations.n, bool);
-  return reference != NULL &&
-                 follows_other_store(w, p, p->edges.at[i].edge.from, reference, is_seen)
+/* An earlier access for which it matters whether edge i is in the same event, or NULL. Under
+ * TSO, a lone store and a fence are the same as a store that is made and committed later. An
+ * exchange that is no fence still commits the stores to its variable. */
+static const struct ir_edge *joined_access(struct weak *w, const struct weak_process *p,
+                                           uint32_t i, struct made before) {
+  const struct ir_edge *e = &p->edges.at[i].edge;
+  const struct ir_expr *x = w->options->model == TS_RA ? NULL : exchanged_by(w, p, i);
+  if (x != NULL && weak_may_have_stored_variable(w, p, e->from, x->variable))
+    return before.store;
+  if (is_any_fence(w, p, i))
+    return before.n_stores >= (w->options->model == TS_TSO ? SEVERAL : 1) ? before.store
+                                                                          : before.load;
+  if (x == NULL)
+    return NULL;
+  return follows_other_access(w, p, e->from, x, ARENA_ARRAY(w->arena, p->locations.n, bool)) &&
+                 locked_load(w, p, i) != NULL
              ? before.store
              : before.load;
 }
 
-/* An earlier access for which it matters whether edge i is in the same event, or NULL. Under
- * TSO, a lone store and a fence are the same as a store that is made and committed later. */
-static const struct ir_edge *joined_access(struct weak *w, const struct weak_process *p,
-                                           uint32_t i, struct made before) {
-  const bool has_buffers = w->options->model != TS_RA;
-  if (has_buffers && before.n_stores > 0 && overwrites(w, p, i))
-    return before.store;
-  if (!is_any_fence(w, p, i))
-    return has_buffers && exchanges(w, p, i) ? joined_to_exchange(w, p, i, before) : NULL;
-  if (before.n_stores >= (w->options->model == TS_TSO ? SEVERAL : 1))
-    return before.store;
-  return before.load;
-}
+struct interruption {
+  bool is_wanted;
+  const struct ir_variable *only; /* the location commits only its stores; NULL: all */
+};
 
 /* Ends the events that come to the location, unless they have no store to commit. */
-static void interrupt_before(struct weak *w, struct weak_process *p, uint32_t location) {
+static void interrupt_before(struct weak *w, struct weak_process *p, uint32_t location,
+                             const struct ir_variable *only) {
   const uint32_t test = weak_add_location(w, p, location, IR_IN_DSTEP);
   const uint32_t waiting = weak_add_location(w, p, location, 0);
   for (struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
@@ -169,7 +174,7 @@ static void interrupt_before(struct weak *w, struct weak_process *p, uint32_t lo
   goes_on.flags |= IR_KEEPS_CONTROL;
   if (w->options->model != TS_RA)
     *ARENA_PUSH(w->arena, &p->edges) =
-        (struct weak_edge){.edge = goes_on, .needs_empty_buffer = true};
+        (struct weak_edge){.edge = goes_on, .needs_empty_buffer = true, .tested = only};
   ARENA_PUSH(w->arena, &p->edges)->edge = weak_implicit_edge(test, waiting, TS_FENCE_WAITS);
   goes_on.from = waiting;
   goes_on.is_added = false; /* so fairness takes it for a move of the process */
@@ -179,14 +184,18 @@ static void interrupt_before(struct weak *w, struct weak_process *p, uint32_t lo
 void weak_read_late_fences(struct weak *w, struct weak_process *p) {
   const struct made *made = find_made(w, p);
   const uint32_t n = p->locations.n;
-  bool *is_interrupted = ARENA_ARRAY(w->arena, n, bool);
+  struct interruption *at = ARENA_ARRAY(w->arena, n, struct interruption);
   for (uint32_t i = 0; i < p->edges.n; i++) {
     const uint32_t from = p->edges.at[i].edge.from;
     const struct ir_edge *joined = joined_access(w, p, i, made[from]);
     p->edges.at[i].follows_store = made[from].n_stores > 0;
-    is_interrupted[from] |= joined != NULL && !weak_follows_guess(w, joined, TS_LOCK_FENCE);
+    if (joined == NULL || weak_follows_guess(w, joined, TS_LOCK_FENCE))
+      continue;
+    const struct ir_expr *x = is_any_fence(w, p, i) ? NULL : exchanged_by(w, p, i);
+    const bool is_only = x != NULL && (!at[from].is_wanted || at[from].only == x->variable);
+    at[from] = (struct interruption){true, is_only ? x->variable : NULL};
   }
   for (uint32_t i = 0; i < n; i++)
-    if (is_interrupted[i])
-      interrupt_before(w, p, i);
+    if (at[i].is_wanted)
+      interrupt_before(w, p, i, at[i].only);
 }

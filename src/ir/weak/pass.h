@@ -30,7 +30,8 @@ struct weak_edge {
   bool looks_locked;     /* by the usual guess, whatever this reading does */
   bool is_surely_locked; /* its stores, in every reading */
   bool is_fence, is_channel_fence;
-  bool needs_empty_buffer; /* in place of a guard */
+  bool needs_empty_buffer;          /* in place of a guard */
+  const struct ir_variable *tested; /* only its stores count for that; NULL: all */
   bool is_set_up;     /* of init, before another process can move: its stores are not delayed */
   bool follows_store; /* its event may have delayed one */
   uint32_t added_for; /* of an added fence: the `fence_place` of the edges before it; or 0 */
