@@ -7,7 +7,7 @@ from pathlib import Path
 
 from harness import main
 
-GOLDEN = Path(__file__).resolve().parents[1] / "compat/golden/baseline1"  # written by release 1.0.0
+GOLDEN = Path(__file__).resolve().parents[1] / "compat/golden/a8b4bc94"  # written by release 1.0.0
 SHOP = (GOLDEN / "shop.pml").read_text()
 TILL = "byte x;\n%s\ninit {\n%s\n}\n"
 ABSENT = "no check includes this code"

@@ -94,7 +94,8 @@ def resume(w, name, arguments):
 def check_checkpoint(w, golden, name, case, options):
     features, given = unpack(w, golden, name), case["arguments"]
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
-    is_missed = golden.name != "24eb4b1c" and ("lost" in name or ("missed" in name and golden.name != "d2d5d3e0"))
+    is_missed = "lost" in name or ("missed" in name and golden.name != "d2d5d3e0")
+    is_missed &= golden.name not in ("24eb4b1c", "57332b51", "a8b4bc94")  # these find the errors themselves
     is_missed |= "overlooked" in name and bool(features)
     expected, reduce = case, REPEATED.get((golden.name, name))
     if reduce or (features and name != "planned" and not is_missed):  # there, a new command would share a search
