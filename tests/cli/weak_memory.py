@@ -445,6 +445,15 @@ active proctype Q() { assert(!y || x); x = 5 }""")
     t.check("m.pml", *PSO, status=3)
 
 
+def check_a_doubted_ghost_is_as_weak_as_memory(t):
+    locked = "atomic { !f -> f = 1 }; atomic { c++; assert(c == 1); c = 0 }; f = 0"
+    for declared, first, second in (("c", locked, locked), ("c = 9, a[2]", "c = 1; f = 1", "f; c = a[c]"),
+                                    ("c[2]", "atomic { c[0]++; f = 1 }", "c[1]++; f; assert(c[0] == 1)")):
+        t.file("m.pml", f"byte f, {declared}; active proctype P() {{ {first} }} active proctype Q() {{ {second} }}")
+        t.check("m.pml", *PSO, "--delayed", "c", "--reading", "plain", status=1)
+        assert t.check("m.pml", *PSO, status=3)["memory_model"]["guess_option"] == "--ghost c"
+
+
 def check_an_exchange_skips_no_value_of_its_variable(t):
     other = "\nactive proctype Q() { byte r; r = y; r = x; assert(r != 3); end: r == 9; x = 7 }"
     for model in TSO, PSO:

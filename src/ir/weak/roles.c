@@ -25,6 +25,7 @@ struct usage {
   uint32_t n_storing; /* templates that store it other than by an update */
   bool is_loaded;     /* by the program, other than in its own update */
   bool is_asserted, is_updated;
+  bool may_fault;       /* it is part of an index or a divisor */
   bool has_other_index; /* than _pid, or none, in a load or in a store of init */
   bool is_set_by_init, is_read_by_init;
   bool is_stored_by_init; /* after its set-up */
@@ -120,6 +121,20 @@ static void note_observed(void *roles, struct ir_expr *x) {
   const struct roles *r = roles;
   if (weak_global_of(x) != TS_NONE)
     r->usage[weak_global_of(x)].is_observed = true;
+}
+
+static bool note_operand(const struct ir_expr *x, const void *roles) {
+  const struct roles *r = roles;
+  if (weak_global_of(x) != TS_NONE)
+    r->usage[weak_global_of(x)].may_fault = true;
+  return false;
+}
+
+static void note_faults(void *roles, struct ir_expr *x) {
+  if (x->kind == IR_ELEMENT || x->kind == IR_CHECKED)
+    (void)ir_any_subexpr(x->a, note_operand, roles);
+  else if (x->kind == IR_DIV || x->kind == IR_MOD)
+    (void)ir_any_subexpr(x->b, note_operand, roles);
 }
 
 static enum ts_weak_role inferred_role(const struct usage *u, uint32_t n_writers) {
@@ -240,7 +255,8 @@ static void assign_roles(const struct roles *r, uint32_t i) {
   if (u.is_stored_by_init && !is_given && role != TS_DELAYED)
     role = inferred_role(&u, g->n_writers);
   g->role[TS_READ_PLAIN] = g->role[TS_READ_WEAK] = role;
-  if (is_given || role == TS_DELAYED || !(u.is_observed || (u.is_asserted && u.n_users > 1)))
+  if (is_given || role == TS_DELAYED ||
+      !(u.is_observed || ((u.is_asserted || u.may_fault) && u.n_users > 1)))
     return;
   g->role[TS_READ_WEAK] = TS_DELAYED;
   *ARENA_PUSH(w->arena, &w->notes->guesses) =
@@ -258,6 +274,7 @@ bool weak_assign_roles(struct weak *w) {
     if (w->process[i].is_init)
       note_late_stores(&r, &w->process[i]);
   ir_visit_observers(w->model, &(struct ir_visitor){note_observed, &r});
+  ir_visit_model(w->model, &(struct ir_visitor){note_faults, &r});
   if (!read_given_roles(&r))
     return false;
   for (uint32_t i = 0; i < w->n_globals; i++) {

@@ -185,7 +185,7 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
     const bool is_memory = weak_is_sure_memory(w, x);
     const bool is_exchange = is_memory && is_exchange_of(w, s, x);
     s->is_exchange |= is_exchange;
-    if (is_exchange || (is_memory ? is_surely_contended(w, p, x) : is_contended(w, p, x)))
+    if (is_exchange || is_surely_contended(w, p, x))
       *ARENA_PUSH(w->arena, &s->exchanged) = x;
   }
 }
@@ -194,7 +194,7 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
 static const struct ir_expr *update_of(struct weak *w, const struct weak_step *s, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, s->process, s->edges.at[i]);
   for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++)
-    if (weak_is_update(l) && l->condition == NULL && weak_role(w, l->source) == TS_DELAYED &&
+    if (weak_is_update(l) && l->condition == NULL && weak_may_be_memory(w, l->source) &&
         is_surely_contended(w, s->process, l->source))
       return l->source;
   return NULL;
@@ -218,8 +218,7 @@ struct weak_references weak_step_exchanges(struct weak *w, const struct weak_ste
   const struct ir_expr *updated = s->is_sequence ? update_of(w, s, i) : NULL;
   for (uint32_t k = 0; k < s->exchanged.n; k++) {
     const struct ir_expr *x = s->exchanged.at[k];
-    if (!weak_is_sure_memory(w, x) ||
-        is_within_exchange(w, s, weak_step_edge(s, i)->edge.from, x))
+    if (is_within_exchange(w, s, weak_step_edge(s, i)->edge.from, x))
       *ARENA_PUSH(w->arena, &own) = x;
   }
   if (updated != NULL)
