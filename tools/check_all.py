@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Any
 
 import check
-from fingerprints import Dependencies, Fingerprints, combine
+from fingerprints import Dependencies, change_times, combine, of_file, of_folder
 
 ROOT = Path(__file__).resolve().parents[1]
 FOLDER = ROOT / "build/check-all"
@@ -31,7 +31,7 @@ BUILDS = {"build": ("configure", ["quick", "lint", "full", "long"]),
           "build-sanitize": ("configure-sanitize", ["sanitize", "unit", "quick"])}
 STATES = PASSED, SKIPPED, TO_DO, FAILED = "passed", "skipped", "to do", "failed"
 TARGET_SECONDS = 3 * 3600  # only ends a target that hangs; Meson limits its own tests
-GRACE_SECONDS = 10  # between SIGTERM and SIGKILL
+GRACE_SECONDS = 10  # for each signal that ends a test
 
 
 @dataclasses.dataclass
@@ -74,10 +74,10 @@ class Record:
     """Each pass is a file with the fingerprint of the test, so even SIGKILL loses only the tests that are running."""
 
     def __init__(self) -> None:
-        self.fingerprints = Fingerprints(ROOT)
-        self.tree = self.fingerprints.of_tree()
+        self.times = change_times(ROOT)
+        self.tree = {name: of_file(ROOT / name) for name in self.times}
         self.dependencies = Dependencies(ROOT, self.tree)
-        self.models = self.fingerprints.of_folder(check.public_models())
+        self.models = of_folder(check.public_models())
         self.settings = [f"{name}={value}" for name, value in sorted(os.environ.items())
                          if name.startswith(("CAIRN_", "FUZZ_")) or name in ("CC", "CFLAGS")]
         self.builds = {build: combine(path.read_text() for part in ("buildoptions", "compilers", "dependencies")
@@ -87,7 +87,9 @@ class Record:
     def fingerprint(self, test: Test, tree: dict[str, str]) -> str:
         reads_all = not test.build or test.is_in("lint", "structure")
         names = list(tree) if reads_all else self.dependencies.of_command(test.definition["cmd"], tree)
-        return combine([json.dumps([test.definition.get("cmd"), test.definition.get("env")]), *self.settings,
+        # Some checks of platforms clone the last commit.
+        commit = subprocess.getoutput("git rev-parse HEAD^{tree}") if test.name.startswith("make platform-") else ""
+        return combine([json.dumps([test.definition.get("cmd"), test.definition.get("env")]), *self.settings, commit,
                         self.builds[test.build or "build"], self.models if reads_all or test.is_in("shared") else "",
                         *(f"{name} {tree[name]}" for name in names)])
 
@@ -97,7 +99,9 @@ class Record:
             test.state = PASSED
 
     def keep(self, test: Test) -> None:
-        if self.fingerprint(test, self.fingerprints.of_tree()) == test.fingerprint:
+        tree = {name: self.tree[name] if changed == self.times.get(name) else "changed"
+                for name, changed in change_times(ROOT).items()}
+        if self.fingerprint(test, tree) == test.fingerprint:
             test.file(".passed").write_text(test.fingerprint)
         else:
             test.state, test.remarks = TO_DO, ["its files have changed meanwhile"]
@@ -131,7 +135,8 @@ class Job:
                                             start_new_session=True)
 
     def end(self) -> None:
-        for number in signal.SIGTERM, signal.SIGKILL:
+        """SIGINT comes first, since it lets a script stop the servers that it has started."""
+        for number in signal.SIGINT, signal.SIGTERM, signal.SIGKILL:
             with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
                 os.killpg(self.process.pid, number)
                 self.process.wait(GRACE_SECONDS)
@@ -187,7 +192,7 @@ class Runner:
     def run(self, tests: list[Test]) -> None:
         """Those that were tried longest ago come first, so that none takes the time of every call."""
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
-            if signal.getsignal(number) != signal.SIG_IGN:
+            if number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
                 signal.signal(number, self.stop)
         try:
             for test in sorted(tests, key=lambda t: t.file(".log").stat().st_mtime if t.file(".log").exists() else 0):

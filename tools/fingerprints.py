@@ -20,30 +20,21 @@ def is_test_script(name: str) -> bool:
     return name.startswith("tests/") and name.endswith(".py") and "/inputs/" not in name
 
 
-class Fingerprints:
-    """Each call looks at the files as they are then."""
+def change_times(root: Path) -> dict[str, int]:
+    """Of all files that Git does not ignore. Unlike the contents, they also show an edit that was undone."""
+    listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
+                                     cwd=root, text=True)
+    paths = {name: os.path.join(root, name) for name in sorted(listed.split("\0"))}
+    return {name: os.stat(path).st_mtime_ns for name, path in paths.items() if os.path.isfile(path)}
 
-    def __init__(self, root: Path) -> None:
-        self.root = root
-        self.digests: dict[tuple[str, int, int], str] = {}
 
-    def digest(self, name: str) -> str:
-        path = os.path.join(self.root, name)
-        status = os.stat(path)
-        stamp = name, status.st_ctime_ns, status.st_size
-        if stamp not in self.digests:
-            self.digests[stamp] = f"{status.st_mode & 0o100} {hashlib.sha256(Path(path).read_bytes()).hexdigest()}"
-        return self.digests[stamp]
+def of_file(path: Path) -> str:
+    return f"{os.access(path, os.X_OK)} {hashlib.sha256(path.read_bytes()).hexdigest()}"
 
-    def of_tree(self) -> dict[str, str]:
-        listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
-                                         cwd=self.root, text=True)
-        return {name: self.digest(name) for name in sorted(listed.split("\0"))
-                if os.path.isfile(os.path.join(self.root, name))}
 
-    def of_folder(self, folder: Path) -> str:
-        return combine(f"{path.relative_to(folder)} {self.digest(str(path))}"
-                       for path in sorted(folder.rglob("*")) if path.is_file())
+def of_folder(folder: Path) -> str:
+    return combine(f"{path.relative_to(folder)} {of_file(path)}"
+                   for path in sorted(folder.rglob("*")) if path.is_file())
 
 
 class Dependencies:

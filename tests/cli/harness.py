@@ -108,7 +108,7 @@ class Skipped(Exception):
 
 
 def large(test):
-    """Moves a test to `make check-full`: it takes over half a second, or needs a tool that `make check` lacks."""
+    """Moves a test to the part `full`: it takes over half a second, or needs a tool that `make check` lacks."""
     test.part = "full"
     return test
 

@@ -41,7 +41,7 @@ def checkpoints(w, golden, table, more=""):
             continue
         for path in [] if (golden / f"{name}.ckpt.xz").exists() else w.folder.glob(f"{name}.ckpt*"):
             store(golden / f"{path.name}.xz", lzma.compress(path.read_bytes()))
-        engine = one_engine(arguments) if has_engines else ""
+        engine = one_engine(arguments + more) if has_engines else ""
         assert w.run(f"check {arguments}{more}{engine} --resume {name}.ckpt --json result.json").returncode != 2, name
         answer = json.loads((w.folder / "result.json").read_text())
         yield name, {"arguments": arguments + more, "result": summary(answer), "claims": claims(answer)}

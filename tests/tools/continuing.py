@@ -79,8 +79,8 @@ def check_a_change_repeats_the_tests_that_depend_on_it(t):
 
 
 def check_a_change_during_a_test_is_no_pass(t):
-    p = Project(t, a="open('../x.c', 'w')")
-    assert p.run(status=3) == p.run() == ["a"]
+    p = Project(t, a="open('../x.c', 'w').write('same')")
+    assert p.run(status=3) == p.run(status=3) == ["a"]
 
 
 def check_an_interrupted_run_is_continued(t):
