@@ -328,6 +328,14 @@ def check_merged_values_prove_but_find_no_error(t):
     t.error("check", "m.pml", *merged, "--fairness", "strong", "--ltl", "<> done", says="without strong fairness")
 
 
+def check_one_merged_value_does_not_serve_two_loads(t):
+    t.file("m.pml", FENCE + """byte x, z;
+active proctype P() { x = 1; fence(); x = 2; x = 3; z = 1 }
+active proctype Q() { byte r, s; z = 2; atomic { r = x; fence(); s = x }; timeout; assert(z != 2 || r || s != 1) }""")
+    t.check("m.pml", *RA, "--full-buffer", "merge", "--buffer", "1", status=3)
+    t.check("m.pml", *RA, status=1)
+
+
 def check_a_resumed_proof_tests_its_guesses(t):
     words = [t.file("m.pml", COUNTED + IDLERS), *TSO, "--plan", "none"]
     t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "100", status=3)

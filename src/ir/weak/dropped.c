@@ -1,6 +1,9 @@
 /* dropped.c - see dropped.h. */
 #include "ir/weak/dropped.h"
 
+#include "ir/weak/graph.h"
+#include "ir/weak/loads.h"
+
 /* Enough for the flags, process ids and small counters of locks. */
 enum { CAPACITY = 6 };
 
@@ -49,15 +52,67 @@ void weak_dropped_keep_if(struct weak_builder *e, const struct weak_dropped *d, 
   }
 }
 
-/* A set that has overflowed has two different members, so some such edge can be taken. */
+/* A set that is too large has two different members, so some such edge can be taken. */
 void weak_dropped_choose(struct weak_builder *e, const struct weak_dropped *d, uint32_t index,
-                         uint32_t k, const struct ir_expr *target) {
+                         uint32_t k, const struct ir_expr *target, uint32_t most) {
   struct weak *w = e->weak;
   struct ir_expr *count = weak_element(w, d->count, index);
   struct ir_expr *member = weak_element(w, d->value[k], index);
   e->edge.guard = weak_and(w, e->edge.guard,
                            weak_and(w, weak_with(w, IR_GT, count, k),
                                     weak_binary(w, IR_NE, member, weak_node(w, *target))));
-  weak_update(e, count, weak_below(w, count, d->capacity + 1, e->edge.span));
+  weak_update(e, count, weak_below(w, count, most + 1, e->edge.span));
   weak_update(e, target, member);
+}
+
+/* ---- events that load a cell twice ---- */
+
+enum progress { BEGUN, HAS_LOADED, HAS_ACQUIRED, HAS_RELOADED };
+
+/* A locked load of the cell itself acquires only with the newest value, which is never merged.
+ */
+static enum progress after_load(const struct weak *w, const struct weak_load *load,
+                                uint32_t cell, enum progress progress) {
+  const enum ts_weak_role role = weak_role(w, load->source);
+  bool acquires = role == TS_STRONG || !weak_is_reference(load->source);
+  if (role == TS_DELAYED) {
+    const struct ts_range cells = weak_cells(w, load->source);
+    const bool may_be_cell = cell - cells.first < cells.n;
+    if (may_be_cell && progress != HAS_LOADED)
+      return progress == BEGUN ? HAS_LOADED : HAS_RELOADED;
+    acquires = load->is_locked && (!may_be_cell || cells.n > 1);
+  }
+  return acquires && progress == HAS_LOADED ? HAS_ACQUIRED : progress;
+}
+
+/* `seen` has a bit for each progress, by location. A fence may come between any two loads of
+ * its edge. */
+static bool may_reload_from(struct weak *w, const struct weak_process *p, uint32_t location,
+                            uint32_t cell, enum progress before, unsigned *seen) {
+  if (seen[location] >> before & 1)
+    return false;
+  seen[location] |= 1u << before;
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const struct weak_edge *e = &p->edges.at[i];
+    if (e->edge.from != location)
+      continue;
+    const struct weak_loads loads = weak_edge_loads(w, p, i);
+    const bool acquires =
+        e->is_fence || e->edge.operation != NULL || weak_has_fencing_effect(w, &e->edge);
+    enum progress now = before;
+    for (uint32_t k = 0; k <= loads.n; k++) {
+      now = acquires && now == HAS_LOADED ? HAS_ACQUIRED : now;
+      now = k < loads.n ? after_load(w, &loads.at[k], cell, now) : now;
+    }
+    if (now == HAS_RELOADED ||
+        (weak_is_held(p, &e->edge) && may_reload_from(w, p, e->edge.to, cell, now, seen)))
+      return true;
+  }
+  return false;
+}
+
+bool weak_may_reload(struct weak *w, const struct weak_process *p, uint32_t location,
+                     uint32_t cell) {
+  return may_reload_from(w, p, location, cell, BEGUN,
+                         ARENA_ARRAY(w->arena, p->locations.n, unsigned));
 }

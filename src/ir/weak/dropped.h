@@ -24,8 +24,13 @@ void weak_dropped_keep_if(struct weak_builder *, const struct weak_dropped *, ui
                           struct ir_expr *condition);
 
 /* Makes the edge one that assigns member k of that set to the target, and raises the fault of a
- * full buffer if the set has overflowed. */
+ * full buffer if the set has more than `most` members. */
 void weak_dropped_choose(struct weak_builder *, const struct weak_dropped *, uint32_t index,
-                         uint32_t k, const struct ir_expr *target);
+                         uint32_t k, const struct ir_expr *target, uint32_t most);
+
+/* True if an event from the location may load the cell both before and after it acquires a
+ * view. One member of the set cannot stand for both loads. */
+bool weak_may_reload(struct weak *, const struct weak_process *, uint32_t location,
+                     uint32_t cell);
 
 #endif

@@ -25,7 +25,7 @@ struct usage {
   uint32_t n_storing; /* templates that store it other than by an update */
   bool is_loaded;     /* by the program, other than in its own update */
   bool is_asserted, is_updated;
-  bool may_fault;       /* it is part of an index or a divisor */
+  bool may_fault;       /* it is part of an index, a divisor, a channel or a condition */
   bool has_other_index; /* than _pid, or none, in a load or in a store of init */
   bool is_set_by_init, is_read_by_init;
   bool is_stored_by_init; /* after its set-up */
@@ -131,7 +131,8 @@ static bool note_operand(const struct ir_expr *x, const void *roles) {
 }
 
 static void note_faults(void *roles, struct ir_expr *x) {
-  if (x->kind == IR_ELEMENT || x->kind == IR_CHECKED)
+  if (x->kind == IR_ELEMENT || x->kind == IR_CHECKED || x->kind == IR_LENGTH ||
+      x->kind == IR_COND || x->kind == IR_AND || x->kind == IR_OR)
     (void)ir_any_subexpr(x->a, note_operand, roles);
   else if (x->kind == IR_DIV || x->kind == IR_MOD)
     (void)ir_any_subexpr(x->b, note_operand, roles);

@@ -614,6 +614,8 @@ static bool add_choices(struct views *v, uint32_t location, uint32_t c) {
   struct weak *w = v->weak;
   const struct weak_cell *cell = &w->cells.at[c];
   const uint32_t global = cell->variable->position;
+  const uint32_t most =
+      weak_may_reload(w, v->process, location, c) ? 1 : v->dropped[global].capacity;
   for (uint32_t k = 0; k < v->dropped[global].capacity; k++) {
     struct weak_builder e = {.weak = w};
     if (!weak_begin_arrival(w, v->process, location, &e.edge))
@@ -622,7 +624,7 @@ static bool add_choices(struct views *v, uint32_t location, uint32_t c) {
     e.edge.shown = arena_printf(w->arena, "see another old value of %s", weak_cell_name(w, c));
     e.edge.guard = weak_with(w, IR_EQ, age_at(v, own_row(v), c), v->bound);
     weak_dropped_choose(&e, &v->dropped[global], cell->index, k,
-                        weak_element(w, v->old[global][v->bound - 1], cell->index));
+                        weak_element(w, v->old[global][v->bound - 1], cell->index), most);
     weak_finish(&e, &v->out);
   }
   return true;
