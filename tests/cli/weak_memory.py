@@ -334,6 +334,11 @@ active proctype P() { x = 1; fence(); x = 2; x = 3; z = 1 }
 active proctype Q() { byte r, s; z = 2; atomic { r = x; fence(); s = x }; timeout; assert(z != 2 || r || s != 1) }""")
     t.check("m.pml", *RA, "--full-buffer", "merge", "--buffer", "1", status=3)
     t.check("m.pml", *RA, status=1)
+    t.file("m.pml", FENCE + """byte x, z, a;
+active proctype P() { x = 1; z = 1; z = 2; z = 3; a = 1 }
+active proctype Q() { a = 2; end: z == 1; fence() }
+active proctype R() { byte r, s; atomic { r = x; fence(); s = x }; timeout; assert(a != 2 || r || s != 1) }""")
+    t.check("m.pml", *RA, status=1)
 
 
 def check_a_resumed_proof_tests_its_guesses(t):

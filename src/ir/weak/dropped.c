@@ -4,6 +4,8 @@
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
 
+#include "base/pair_map.h"
+
 /* Enough for the flags, process ids and small counters of locks. */
 enum { CAPACITY = 6 };
 
@@ -52,67 +54,81 @@ void weak_dropped_keep_if(struct weak_builder *e, const struct weak_dropped *d, 
   }
 }
 
-/* A set that is too large has two different members, so some such edge can be taken. */
+/* A set that has overflowed has two different members, so some such edge can be taken. */
 void weak_dropped_choose(struct weak_builder *e, const struct weak_dropped *d, uint32_t index,
-                         uint32_t k, const struct ir_expr *target, uint32_t most) {
+                         uint32_t k, const struct ir_expr *target) {
   struct weak *w = e->weak;
   struct ir_expr *count = weak_element(w, d->count, index);
   struct ir_expr *member = weak_element(w, d->value[k], index);
   e->edge.guard = weak_and(w, e->edge.guard,
                            weak_and(w, weak_with(w, IR_GT, count, k),
                                     weak_binary(w, IR_NE, member, weak_node(w, *target))));
-  weak_update(e, count, weak_below(w, count, most + 1, e->edge.span));
+  weak_update(e, count, weak_below(w, count, d->capacity + 1, e->edge.span));
   weak_update(e, target, member);
 }
 
-/* ---- events that load a cell twice ---- */
+/* ---- events that acquire between two loads ---- */
 
-enum progress { BEGUN, HAS_LOADED, HAS_ACQUIRED, HAS_RELOADED };
+struct progress {
+  enum { BEGUN, IN_EXCHANGE, HAS_LOADED, HAS_ACQUIRED, HAS_LOADED_AGAIN } stage;
+  const struct ir_expr *exchanged; /* IN_EXCHANGE: all loads so far were locked ones of this */
+};
 
-/* A locked load of the cell itself acquires only with the newest value, which is never merged.
- */
-static enum progress after_load(const struct weak *w, const struct weak_load *load,
-                                uint32_t cell, enum progress progress) {
-  const enum ts_weak_role role = weak_role(w, load->source);
-  bool acquires = role == TS_STRONG || !weak_is_reference(load->source);
-  if (role == TS_DELAYED) {
-    const struct ts_range cells = weak_cells(w, load->source);
-    const bool may_be_cell = cell - cells.first < cells.n;
-    if (may_be_cell && progress != HAS_LOADED)
-      return progress == BEGUN ? HAS_LOADED : HAS_RELOADED;
-    acquires = load->is_locked && (!may_be_cell || cells.n > 1);
-  }
-  return acquires && progress == HAS_LOADED ? HAS_ACQUIRED : progress;
+static void note_acquire(struct progress *p) {
+  if (p->stage == IN_EXCHANGE || p->stage == HAS_LOADED)
+    p->stage = HAS_ACQUIRED;
 }
 
-/* `seen` has a bit for each progress, by location. A fence may come between any two loads of
+static void note_load(const struct weak *w, struct progress *p, const struct weak_load *load) {
+  const enum ts_weak_role role = weak_role(w, load->source);
+  if (role == TS_STRONG || !weak_is_reference(load->source))
+    note_acquire(p);
+  if (role != TS_DELAYED)
+    return;
+  if (p->stage >= HAS_ACQUIRED)
+    p->stage = HAS_LOADED_AGAIN;
+  else if (!load->is_locked)
+    p->stage = HAS_LOADED;
+  else if (p->stage == BEGUN &&
+           load->locked_if != NULL) /* otherwise it gets the newest value */
+    *p = (struct progress){IN_EXCHANGE, load->source};
+  else if (p->stage != IN_EXCHANGE || !weak_is_same(p->exchanged, load->source))
+    note_acquire(p);
+}
+
+/* `seen` has the pairs of a location and a progress. A fence may come between any two loads of
  * its edge. */
-static bool may_reload_from(struct weak *w, const struct weak_process *p, uint32_t location,
-                            uint32_t cell, enum progress before, unsigned *seen) {
-  if (seen[location] >> before & 1)
+static bool may_load_again(struct weak *w, const struct weak_process *p, uint32_t location,
+                           struct progress before, struct pair_map *seen) {
+  const uint64_t key = before.stage == IN_EXCHANGE ? (uintptr_t)before.exchanged : before.stage;
+  if (pair_map_find(seen, location, key) != PAIR_MAP_NONE)
     return false;
-  seen[location] |= 1u << before;
+  pair_map_add(w->arena, seen, location, key, 0);
   for (uint32_t i = 0; i < p->edges.n; i++) {
     const struct weak_edge *e = &p->edges.at[i];
     if (e->edge.from != location)
       continue;
     const struct weak_loads loads = weak_edge_loads(w, p, i);
-    const bool acquires =
-        e->is_fence || e->edge.operation != NULL || weak_has_fencing_effect(w, &e->edge);
-    enum progress now = before;
+    struct progress now = before;
     for (uint32_t k = 0; k <= loads.n; k++) {
-      now = acquires && now == HAS_LOADED ? HAS_ACQUIRED : now;
-      now = k < loads.n ? after_load(w, &loads.at[k], cell, now) : now;
+      if (e->is_fence || e->edge.operation != NULL || weak_has_fencing_effect(w, &e->edge))
+        note_acquire(&now);
+      if (k < loads.n)
+        note_load(w, &now, &loads.at[k]);
     }
-    if (now == HAS_RELOADED ||
-        (weak_is_held(p, &e->edge) && may_reload_from(w, p, e->edge.to, cell, now, seen)))
+    if (now.stage == HAS_LOADED_AGAIN ||
+        (weak_is_held(p, &e->edge) && may_load_again(w, p, e->edge.to, now, seen)))
       return true;
   }
   return false;
 }
 
-bool weak_may_reload(struct weak *w, const struct weak_process *p, uint32_t location,
-                     uint32_t cell) {
-  return may_reload_from(w, p, location, cell, BEGUN,
-                         ARENA_ARRAY(w->arena, p->locations.n, unsigned));
+bool weak_may_merge(struct weak *w) {
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++) {
+    struct pair_map seen = {0};
+    for (uint32_t i = 0; i < p->locations.n && !p->is_direct; i++)
+      if (may_load_again(w, p, i, (struct progress){BEGUN, NULL}, &seen))
+        return false;
+  }
+  return true;
 }

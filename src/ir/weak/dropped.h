@@ -13,6 +13,10 @@ struct weak_dropped {
   struct ir_variable **value; /* ascending, and then zeros */
 };
 
+/* False if some event may load, acquire a view, and load again. No arrival can make up for a
+ * dropped view between these loads. */
+bool weak_may_merge(struct weak *);
+
 struct weak_dropped weak_dropped_open(struct weak *, const struct ir_variable *of);
 
 /* Adds a value to the set at this index. `is_new` is a scratch flag. */
@@ -24,13 +28,8 @@ void weak_dropped_keep_if(struct weak_builder *, const struct weak_dropped *, ui
                           struct ir_expr *condition);
 
 /* Makes the edge one that assigns member k of that set to the target, and raises the fault of a
- * full buffer if the set has more than `most` members. */
+ * full buffer if the set has overflowed. */
 void weak_dropped_choose(struct weak_builder *, const struct weak_dropped *, uint32_t index,
-                         uint32_t k, const struct ir_expr *target, uint32_t most);
-
-/* True if an event from the location may load the cell both before and after it acquires a
- * view. One member of the set cannot stand for both loads. */
-bool weak_may_reload(struct weak *, const struct weak_process *, uint32_t location,
-                     uint32_t cell);
+                         uint32_t k, const struct ir_expr *target);
 
 #endif

@@ -210,7 +210,7 @@ static void add_variables(struct views *v) {
   v->row = weak_new_counter(w, NULL, "_row", v->n_rows, 0);
   v->kept = weak_new_counter(w, NULL, "_kept", v->bound, 0);
   v->old = ARENA_ARRAY(w->arena, w->n_globals, struct ir_variable **);
-  w->notes->adds_runs = w->options->when_full == TS_FULL_MERGES;
+  w->notes->adds_runs = w->options->when_full == TS_FULL_MERGES && weak_may_merge(w);
   if (w->notes->adds_runs)
     v->dropped = ARENA_ARRAY(w->arena, w->n_globals, struct weak_dropped);
   v->previous = ARENA_ARRAY(w->arena, w->n_globals, struct ir_variable *);
@@ -364,7 +364,7 @@ static void make_room(const struct views *v, struct weak_builder *e, struct ir_e
     struct ir_expr *may_load =
         weak_and(w, weak_with(w, IR_NE, own_row(v), i),
                  weak_with(w, IR_EQ, entry(v, v->need, row, cell), NEEDS_VIEW));
-    if (w->options->when_full == TS_FULL_STOPS)
+    if (w->options->when_full != TS_FULL_COMMITS)
       weak_update(e, age, weak_if(w, may_load, weak_below(w, age, v->bound, span), age));
     else
       acquire(v, e, row, value_row(v, cell, v->bound - 1),
@@ -614,8 +614,6 @@ static bool add_choices(struct views *v, uint32_t location, uint32_t c) {
   struct weak *w = v->weak;
   const struct weak_cell *cell = &w->cells.at[c];
   const uint32_t global = cell->variable->position;
-  const uint32_t most =
-      weak_may_reload(w, v->process, location, c) ? 1 : v->dropped[global].capacity;
   for (uint32_t k = 0; k < v->dropped[global].capacity; k++) {
     struct weak_builder e = {.weak = w};
     if (!weak_begin_arrival(w, v->process, location, &e.edge))
@@ -624,7 +622,7 @@ static bool add_choices(struct views *v, uint32_t location, uint32_t c) {
     e.edge.shown = arena_printf(w->arena, "see another old value of %s", weak_cell_name(w, c));
     e.edge.guard = weak_with(w, IR_EQ, age_at(v, own_row(v), c), v->bound);
     weak_dropped_choose(&e, &v->dropped[global], cell->index, k,
-                        weak_element(w, v->old[global][v->bound - 1], cell->index), most);
+                        weak_element(w, v->old[global][v->bound - 1], cell->index));
     weak_finish(&e, &v->out);
   }
   return true;
