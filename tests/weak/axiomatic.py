@@ -3,9 +3,10 @@
 
     axiomatic.py [--cairn PROGRAM] [--count N] [--first SEED] [--model NAME]
 
-The atomic instructions are spelled in many ways, and Cairn gets no options for roles, except that under tso a
-variable of one thread is stated to be memory. It must prove that a program ends in an allowed outcome, and reach each
-of these. Under ra, merging old values must not lose an outcome either.
+The atomic instructions are spelled in many ways. Cairn gets no options for roles, except for two kinds of memory that
+look like bookkeeping: a variable that is updated but never loaded into a result, and under tso one of a single thread.
+It must prove that a program ends in an allowed outcome, and reach each of these. Under ra, merging old values must not
+lose an outcome either.
 """
 import random
 import re
@@ -91,14 +92,21 @@ def condition(outcome):
     return " && ".join(f"{name} == {value}" for name, value in outcome)
 
 
+def unobvious_memory(threads, model):
+    def variables(instructions):
+        return {re.sub(r"\[\d]", "", i[1]) for i in instructions if i[1]}
+    users, every = Counter(name for thread in threads for name in variables(thread)), [i for t in threads for i in t]
+    counters = variables(i for i in every if i[0] in ("add", "try")) - variables(i for i in every if i.result)
+    return sorted(counters | {name for name in users if users[name] == 1 and model == "tso"})
+
+
 def test(cairn, model, seed):
     rng = random.Random(seed)
     layout = rng.choice(list(LAYOUTS))
     threads, allowed, notes = draw(model, seed, rng.sample(LAYOUTS[layout], 4))
     text, ends = Speller(rng, model).program(layout, threads), [condition(outcome) for outcome in sorted(allowed)]
     options = ["--memory-model", model, "--compiler", "none"]
-    users = Counter(name for thread in threads for name in {re.sub(r"\[\d]", "", i[1]) for i in thread if i[1]})
-    options += [f"--delayed={name}" for name in sorted(users) if users[name] == 1 and model == "tso"]
+    options += [f"--delayed={name}" for name in unobvious_memory(threads, model)]
     check = Check(cairn, text, [*options, "--invariant", " || ".join(["_nr_pr > 0", *ends]),
                                 *(word for end in ends for word in ("--reachable", f"_nr_pr == 0 && {end}"))])
     for claim in check.answer["claims"]:
