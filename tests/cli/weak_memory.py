@@ -341,6 +341,15 @@ active proctype R() { byte r, s; atomic { r = x; fence(); s = x }; timeout; asse
     t.check("m.pml", *RA, status=1)
 
 
+def check_merging_does_not_release_a_view_too_early(t):
+    t.file("m.pml", """byte x, f; chan c = [1] of { bit }; chan d = [1] of { bit };
+active proctype P() { x = 1; f = 1; f = 2; f = 3; f = 4; e: skip }
+active proctype Q() { byte r; end: P@e; r = f; if :: r == 1 -> c!1; e: skip :: else fi }
+active proctype R() { byte r; skip; end: Q@e; atomic { d!1; c?_; r = x }; end2: r == 1; e: skip }
+active proctype S() { end: R@e; d?_; assert(x == 1) }""")
+    t.check("m.pml", *RA, "--reading", "plain", status=1)
+
+
 def check_a_resumed_proof_tests_its_guesses(t):
     words = [t.file("m.pml", COUNTED + IDLERS), *TSO, "--plan", "none"]
     t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "100", status=3)

@@ -4,8 +4,6 @@
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
 
-#include "base/pair_map.h"
-
 /* Enough for the flags, process ids and small counters of locks. */
 enum { CAPACITY = 6 };
 
@@ -67,68 +65,67 @@ void weak_dropped_choose(struct weak_builder *e, const struct weak_dropped *d, u
   weak_update(e, target, member);
 }
 
-/* ---- events that acquire between two loads ---- */
+/* ---- events that acquire and then load ---- */
 
-struct progress {
-  enum { BEGUN, IN_EXCHANGE, HAS_LOADED, HAS_ACQUIRED, HAS_LOADED_AGAIN } stage;
-  const struct ir_expr *exchanged; /* IN_EXCHANGE: all loads so far were locked ones of this */
-};
-
-static void note_acquire(struct progress *p) {
-  if (p->stage == IN_EXCHANGE || p->stage == HAS_LOADED)
-    p->stage = HAS_ACQUIRED;
-}
-
-static void note_load(const struct weak *w, struct progress *p, const struct weak_load *load) {
-  const enum ts_weak_role role = weak_role(w, load->source);
-  if (role == TS_STRONG || !weak_is_reference(load->source))
-    note_acquire(p);
-  if (role != TS_DELAYED)
-    return;
-  if (p->stage >= HAS_ACQUIRED)
-    p->stage = HAS_LOADED_AGAIN;
-  else if (!load->is_locked)
-    p->stage = HAS_LOADED;
-  else if (p->stage == BEGUN &&
-           load->locked_if != NULL) /* otherwise it gets the newest value */
-    *p = (struct progress){IN_EXCHANGE, load->source};
-  else if (p->stage != IN_EXCHANGE || !weak_is_same(p->exchanged, load->source))
-    note_acquire(p);
-}
-
-/* `seen` has the pairs of a location and a progress. A fence may come between any two loads of
- * its edge. */
-static bool may_load_again(struct weak *w, const struct weak_process *p, uint32_t location,
-                           struct progress before, struct pair_map *seen) {
-  const uint64_t key = before.stage == IN_EXCHANGE ? (uintptr_t)before.exchanged : before.stage;
-  if (pair_map_find(seen, location, key) != PAIR_MAP_NONE)
-    return false;
-  pair_map_add(w->arena, seen, location, key, 0);
-  for (uint32_t i = 0; i < p->edges.n; i++) {
-    const struct weak_edge *e = &p->edges.at[i];
-    if (e->edge.from != location)
-      continue;
-    const struct weak_loads loads = weak_edge_loads(w, p, i);
-    struct progress now = before;
-    for (uint32_t k = 0; k <= loads.n; k++) {
-      if (e->is_fence || e->edge.operation != NULL || weak_has_fencing_effect(w, &e->edge))
-        note_acquire(&now);
-      if (k < loads.n)
-        note_load(w, &now, &loads.at[k]);
-    }
-    if (now.stage == HAS_LOADED_AGAIN ||
-        (weak_is_held(p, &e->edge) && may_load_again(w, p, e->edge.to, now, seen)))
+/* True if a load may depend on the view. After an exchange of a reference,
+ * either nothing was acquired or that has its newest value. */
+static bool reads_view(const struct weak *w, struct weak_loads loads,
+                       const struct ir_expr *exchanged) {
+  for (uint32_t k = 0; k < loads.n; k++) {
+    const struct weak_load *l = &loads.at[k];
+    if (weak_role(w, l->source) == TS_DELAYED && (!l->is_locked || l->locked_if != NULL) &&
+        !weak_is_same(l->source, exchanged))
       return true;
   }
   return false;
 }
 
-bool weak_may_merge(struct weak *w) {
-  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++) {
-    struct pair_map seen = {0};
-    for (uint32_t i = 0; i < p->locations.n && !p->is_direct; i++)
-      if (may_load_again(w, p, i, (struct progress){BEGUN, NULL}, &seen))
-        return false;
+/* Likewise for the rest of an event, from edge i on. `is_seen` is by location. */
+static bool goes_on_to_read(struct weak *w, const struct weak_process *p, uint32_t i,
+                            const struct ir_expr *exchanged, bool *is_seen) {
+  const struct ir_edge *e = &p->edges.at[i].edge;
+  if (reads_view(w, weak_edge_loads(w, p, i), exchanged))
+    return true;
+  if (!weak_is_held(p, e) || is_seen[e->to])
+    return false;
+  is_seen[e->to] = true;
+  for (uint32_t k = 0; k < p->edges.n; k++)
+    if (p->edges.at[k].edge.from == e->to && goes_on_to_read(w, p, k, exchanged, is_seen))
+      return true;
+  return false;
+}
+
+/* The reference, unless the sequence of the edge may change its index; or NULL. */
+static const struct ir_expr *if_fixed(const struct weak_process *p, const struct ir_edge *e,
+                                      const struct ir_expr *reference) {
+  for (const struct weak_edge *o = p->edges.at;
+       o < p->edges.at + p->edges.n && e->sequence != 0; o++)
+    if (o->edge.sequence == e->sequence && weak_changes_index(&o->edge, reference))
+      return NULL;
+  return reference;
+}
+
+/* All loads of the edge itself count as later ones. */
+static bool reads_after_acquiring(struct weak *w, const struct weak_process *p, uint32_t i) {
+  const struct weak_edge *e = &p->edges.at[i];
+  const struct weak_loads loads = weak_edge_loads(w, p, i);
+  const struct ir_expr *exchanged = NULL;
+  bool acquires_more =
+      e->is_fence || e->edge.operation != NULL || weak_has_fencing_effect(w, &e->edge);
+  for (const struct weak_load *l = loads.at; l != NULL && l < loads.at + loads.n; l++) {
+    acquires_more |= weak_role(w, l->source) == TS_STRONG || !weak_is_reference(l->source) ||
+                     (l->is_locked && exchanged != NULL && !weak_is_same(l->source, exchanged));
+    exchanged = l->is_locked ? l->source : exchanged;
   }
+  return (acquires_more || exchanged != NULL) &&
+         goes_on_to_read(w, p, i, acquires_more ? NULL : if_fixed(p, &e->edge, exchanged),
+                         ARENA_ARRAY(w->arena, p->locations.n, bool));
+}
+
+bool weak_may_merge(struct weak *w) {
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++)
+      if (reads_after_acquiring(w, p, i))
+        return false;
   return true;
 }

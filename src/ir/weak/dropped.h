@@ -13,8 +13,8 @@ struct weak_dropped {
   struct ir_variable **value; /* ascending, and then zeros */
 };
 
-/* False if some event may load, acquire a view, and load again. No arrival can make up for a
- * dropped view between these loads. */
+/* False if some event may load from a view that it has acquired itself. If merging has left
+ * that too old, no arrival can make up for it. */
 bool weak_may_merge(struct weak *);
 
 struct weak_dropped weak_dropped_open(struct weak *, const struct ir_variable *of);

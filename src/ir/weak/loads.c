@@ -198,6 +198,18 @@ bool weak_assigns(const struct ir_edge *e, const struct ir_expr *reference) {
   return false;
 }
 
+static bool is_assigned_by(const struct ir_expr *x, const void *edge) {
+  const struct ir_edge *e = edge;
+  for (uint32_t k = 0; k < e->n_effects && weak_is_reference(x); k++)
+    if (weak_is_reference(e->effect[k].target) && e->effect[k].target->variable == x->variable)
+      return true;
+  return false;
+}
+
+bool weak_changes_index(const struct ir_edge *e, const struct ir_expr *reference) {
+  return reference->kind == IR_ELEMENT && ir_any_subexpr(reference->a, is_assigned_by, e);
+}
+
 bool weak_locks(const struct weak *w, const struct weak_edge *e, const struct ir_expr *x) {
   return weak_role(w, x) == TS_DELAYED && (e->locks_all || weak_is_among(e->exchanged, x));
 }

@@ -48,6 +48,7 @@ struct weak_loads weak_start_loads(struct weak *, const struct ir_process *);
 bool weak_is_same(const struct ir_expr *, const struct ir_expr *);
 bool weak_is_among(struct weak_references, const struct ir_expr *);
 bool weak_assigns(const struct ir_edge *, const struct ir_expr *reference);
+bool weak_changes_index(const struct ir_edge *, const struct ir_expr *reference);
 /* True if the edge's accesses to this reference are locked. */
 bool weak_locks(const struct weak *, const struct weak_edge *, const struct ir_expr *);
 /* True if edge i is part of a locked instruction. An `else` is, beside an exchange. */

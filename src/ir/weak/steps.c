@@ -53,24 +53,12 @@ static bool is_own_load(const struct weak_load *load) {
 
 /* ---- exchanges ---- */
 
-static bool is_assigned_by(const struct ir_expr *x, const void *edge) {
-  const struct ir_edge *e = edge;
-  for (uint32_t k = 0; k < e->n_effects && weak_is_reference(x); k++)
-    if (weak_is_reference(e->effect[k].target) && e->effect[k].target->variable == x->variable)
-      return true;
-  return false;
-}
-
-static bool changes_index(const struct ir_edge *e, const struct ir_expr *reference) {
-  return reference->kind == IR_ELEMENT && ir_any_subexpr(reference->a, is_assigned_by, e);
-}
-
 /* True if the event may store the reference in this edge or later, with its index unchanged. */
 static bool may_go_on_to_store(const struct weak_step *s, const struct ir_edge *e,
                                const struct ir_expr *reference, bool *is_seen) {
   if (weak_assigns(e, reference))
     return true;
-  if (!weak_is_held(s->process, e) || is_seen[e->to] || changes_index(e, reference))
+  if (!weak_is_held(s->process, e) || is_seen[e->to] || weak_changes_index(e, reference))
     return false;
   is_seen[e->to] = true;
   for (uint32_t i = 0; i < s->edges.n; i++) {
@@ -132,7 +120,7 @@ static bool has_plain_access(struct weak *w, const struct weak_step *s,
   bool is_found = has_plain_access_from(w, s, p->process->initial, reference, is_seen);
   for (uint32_t i = 0; i < p->edges.n && !is_found; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
-    if (e->sequence != weak_step_edge(s, 0)->edge.sequence || changes_index(e, reference))
+    if (e->sequence != weak_step_edge(s, 0)->edge.sequence || weak_changes_index(e, reference))
       is_found = has_plain_access_from(w, s, e->to, reference, is_seen);
   }
   return is_found;
