@@ -499,6 +499,24 @@ active proctype Q() { do :: x + y + done < 9 od }""")
             t.check("m.pml", *model, "--ltl", "<> done", "--fairness", "weak", "--engine", engine)
 
 
+def check_a_test_acquires_only_from_its_own_channel_or_variable(t):
+    head = "chan c = [1] of { bit }; bit stop;\n"
+    for test, store in ("empty(c)", "c!1"), ("!stop", "stop = 1"):
+        t.file("m.pml", FENCE + head + f"""byte x, y;
+active proctype P() {{ x = 1; fence(); y = 1 }}
+active proctype Q() {{ byte r; y = 2; {test}; r = x; timeout; assert(r || y == 1); {store} }}""")
+        t.check("m.pml", *RA, "--strong", "c,stop", status=1)
+    for store, test in ("c!1", "nempty(c)"), ("stop = 1", "stop"):
+        t.file("m.pml", head + MESSAGE.replace("flag = 1", store).replace("{ flag;", "{ " + test + ";"))
+        t.check("m.pml", *RA, "--strong", "c,stop")
+
+
+def check_a_write_back_of_an_old_value_is_no_store(t):
+    t.file("m.pml", """byte x; active proctype P() { x = 1; assert(x == 1) }
+active proctype Q() { byte r; atomic { r = x; x = (r == 9 -> 2 : r) } }""")
+    t.check("m.pml", *RA)
+
+
 def check_a_doubted_ghost_orders_nothing(t):
     t.file("m.pml", """byte x, n;
 active proctype P() { x++; atomic { n++ } }

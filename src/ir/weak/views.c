@@ -6,11 +6,11 @@
  * process. An arrival lets a process *acquire* a newer value: its view becomes the minimum of
  * the two. The fences share one more view.
  *
- * All views are rows of one table: first those of the processes, then that of the fences,
- * those of each cell's values by age, those of the channels if some operation is no fence, and
- * those of ended processes if their slots may be used again before they are joined.
- * At the end of an event, whatever no process can still load is erased, so that equivalent
- * states are equal. Scratch variables are 0 whenever no function here is using them.
+ * All views are rows of one table: first those of the processes, then that of the fences, and
+ * those of each cell's values by age. Where they are needed, those of the channels, of the
+ * strong variables and of ended processes follow. At the end of an event, whatever no process
+ * can still load is erased, so that equivalent states are equal. Scratch variables are 0
+ * whenever no function here is using them.
  */
 #include "ir/weak/claims.h"
 #include "ir/weak/dropped.h"
@@ -36,6 +36,7 @@ struct views {
   struct ir_variable ***old;    /* by global, and then by age - 1 */
   struct weak_dropped *dropped; /* by global; NULL unless old values are merged */
   uint32_t first_channel;       /* the row of channel 1; 0: channels have none */
+  uint32_t *strong_row;         /* by global; under the old rules, that of the fences */
   uint32_t first_ended; /* the row of the earlier processes in slot 0; 0: there are none */
   struct ir_variable **previous;         /* by global: scratch */
   struct ir_variable *cell, *row, *kept; /* scratch */
@@ -271,15 +272,25 @@ static struct ir_expr *channel_row(const struct views *v, struct ir_expr *channe
   return weak_with(v->weak, IR_ADD, channel, v->first_channel - 1);
 }
 
-/* A send releases the view of its process, and a receive acquires those of all sends. */
-static void use_channel(const struct views *v, struct weak_builder *e) {
+/* A send releases the view of its process, and a receive acquires those of all sends. One that
+ * is a fence also releases, for those who test the channel. */
+static void use_channel(const struct views *v, struct weak_builder *e, bool is_fence) {
   struct ir_expr *row = channel_row(v, e->edge.operation->channel);
-  if (e->edge.operation->is_send && v->process->is_direct)
-    copy_view(v, e, row, NULL);
-  else if (e->edge.operation->is_send)
-    acquire(v, e, row, own_row(v), NULL);
-  else if (!v->process->is_direct)
+  if (!e->edge.operation->is_send && !v->process->is_direct)
     acquire(v, e, own_row(v), row, NULL);
+  if (!e->edge.operation->is_send && !is_fence)
+    return;
+  if (v->process->is_direct)
+    copy_view(v, e, row, NULL);
+  else
+    acquire(v, e, row, own_row(v), NULL);
+}
+
+static void follow_strong_store(const struct views *v, struct weak_builder *e,
+                                uint32_t global) {
+  fence(v, e);
+  if (v->strong_row[global] != v->n_processes)
+    copy_view(v, e, weak_number(v->weak, v->strong_row[global]), fence_row(v));
 }
 
 /* ---- loads ---- */
@@ -312,8 +323,7 @@ static void acquire_ended(const struct views *v, struct weak_builder *e) {
   }
 }
 
-/* Strong variables, and channels without views, are written with a fence, so their readers
- * acquire that. A timeout takes so long that every store arrives. */
+/* A timeout takes so long that every store arrives. */
 static void follow_load(const struct views *v, struct weak_builder *e,
                         const struct weak_load *load) {
   struct weak *w = v->weak;
@@ -335,7 +345,10 @@ static void follow_load(const struct views *v, struct weak_builder *e,
     const struct ir_expr *x = load->source;
     acquire(v, e, own_row(v), channel_row(v, x->kind == IR_POLL ? x->operation->channel : x->a),
             load->condition);
-  } else if (role == TS_STRONG || weak_is_channel_load(load)) {
+  } else if (role == TS_STRONG) {
+    acquire(v, e, own_row(v), weak_number(w, v->strong_row[weak_global_of(load->source)]),
+            load->condition);
+  } else if (weak_is_channel_load(load)) { /* under the old rules */
     acquire(v, e, own_row(v), fence_row(v), load->condition);
   } else if (load->source->kind == IR_LIVE) {
     acquire_ended(v, e);
@@ -565,7 +578,7 @@ static void rewrite_edge(struct views *v, uint32_t i) {
   if (original->is_fence || original->is_channel_fence)
     fence(v, &e);
   if (e.edge.operation != NULL && v->first_channel != 0)
-    use_channel(v, &e);
+    use_channel(v, &e, original->is_channel_fence);
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
     const struct ir_effect effect = weak_read_effect(&reader, original, k);
     follow_loads(v, &e, &reader.loads);
@@ -576,7 +589,7 @@ static void rewrite_edge(struct views *v, uint32_t i) {
     else
       weak_keep(&e, effect);
     if (weak_role(w, effect.target) == TS_STRONG)
-      fence(v, &e);
+      follow_strong_store(v, &e, weak_global_of(effect.target));
   }
   update_needs(v, &e);
   /* Only added effects change the tables. An edge inside a sequence answers for the earlier
@@ -703,6 +716,17 @@ static bool has_unfenced_channel(const struct weak *w) {
   return false;
 }
 
+static bool tests_channel(struct weak *w) {
+  for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
+    for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
+      const struct weak_loads loads = weak_edge_loads(w, p, i);
+      for (uint32_t k = 0; k < loads.n; k++)
+        if (weak_is_channel_load(&loads.at[k]))
+          return true;
+    }
+  return false;
+}
+
 static bool may_reuse_slots(const struct weak *w) {
   for (const struct weak_process *p = w->process; p < w->process + w->model->n_processes; p++)
     for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
@@ -726,7 +750,11 @@ bool weak_add_views(struct weak *w) {
                     .n_cells = w->cells.n,
                     .n_processes = w->model->max_slots};
   v.n_rows = v.n_processes + 1 + v.n_cells * v.bound;
-  if (has_unfenced_channel(w)) {
+  v.strong_row = ARENA_ARRAY(w->arena, w->n_globals, uint32_t);
+  for (uint32_t i = 0; i < w->n_globals; i++)
+    if (w->global[i].role[w->reading] == TS_STRONG)
+      v.strong_row[i] = weak_revised(w) ? v.n_rows++ : v.n_processes;
+  if (has_unfenced_channel(w) || (tests_channel(w) && weak_revised(w))) {
     v.first_channel = v.n_rows;
     v.n_rows += count_channels(w->model);
   }

@@ -70,12 +70,12 @@ void weak_split_write_backs(struct weak *w, struct weak_process *p) {
     if (e.edge.guard == NULL && e.edge.operation == NULL && e.edge.n_effects == 1 &&
         store->kind == IR_ASSIGN && weak_locks(w, &e, store->target) &&
         may_write_back(w, p, &e.edge, store->value) && weak_revised(w)) {
+      e.stores_if = is_new(w, p, &e.edge, store->value);
       struct weak_edge failing = e;
-      failing.stores_if = is_new(w, p, &e.edge, store->value);
-      failing.edge.guard = weak_with(w, IR_EQ, failing.stores_if, 0);
+      failing.edge.guard = weak_with(w, IR_EQ, e.stores_if, 0);
       failing.edge.n_effects = 0;
       *ARENA_PUSH(w->arena, &out) = failing;
-      e.edge.guard = weak_with(w, IR_NE, failing.stores_if, 0);
+      e.edge.guard = weak_with(w, IR_NE, e.stores_if, 0);
     }
     *ARENA_PUSH(w->arena, &out) = e;
   }
