@@ -511,6 +511,21 @@ active proctype Q() {{ byte r; y = 2; {test}; r = x; timeout; assert(r || y == 1
         t.check("m.pml", *RA, "--strong", "c,stop")
 
 
+def check_a_channel_is_selected_before_its_operation(t):
+    text = CROSSED.replace("FIRST", "byte r; q[0]!1; q[r]?r").replace("SECOND", "byte r = 1; q[1]!0; q[r]?r")
+    t.check(t.file("m.pml", "chan q[2] = [1] of { byte };\n" + text), *RA, *BOTH_ZERO, status=3)
+    t.check(t.file("m.pml", """byte i, d; chan c[2] = [1] of { bit };
+active proctype P() { d = 1; i = 1; c[0]!1 }
+active proctype Q() { end: nempty(c[i]); assert(d) }"""), *RA)
+
+
+def check_stores_within_an_exchange_stay_delayed(t):
+    text = """byte next, key[2], link[2];
+active [2] proctype P() { byte n; atomic { n = next; key[n] = 1; link[n] = 1; next++ }; next == 2; n = OK; assert(n) }"""
+    t.check(t.file("m.pml", text.replace("OK", "key[n] && link[n]")), *TSO)
+    t.check(t.file("m.pml", text.replace("OK", "key[1 - n] && link[n]")), *TSO, status=3)
+
+
 def check_a_write_back_of_an_old_value_is_no_store(t):
     t.file("m.pml", """byte x; active proctype P() { x = 1; assert(x == 1) }
 active proctype Q() { byte r; atomic { r = x; x = (r == 9 -> 2 : r) } }""")

@@ -55,7 +55,7 @@ ROWS = [
     Row("tcg", 10, "field/qemu/tcg-exclusive.promela", [*TSO, *TCG_GHOSTS], "192.1,196.1,208.2", "proof"),
     Row("gustedt", 10, "large/futex/gustedt_mutex2.pml", [*TSO, "--locked", "futex_wait,futex_wake", "-DNUM_THREADS=3"],
         "", "proof"),
-    Row("aio-ra", 30, AIO, [*RA, *LOCKED, "--strong", "event", "-DCHECK_REQ", *FAIR], "39,85.1", "bounded"),
+    Row("aio-ra", 30, AIO, [*RA, *LOCKED, "--strong", "event", "-DCHECK_REQ", *FAIR], "39,85.1", "proof"),
     Row("sddf-copy", 300, "large/sddf-copy.pml", TSO, "69,103,106,144,163", "proof"),
 ]
 

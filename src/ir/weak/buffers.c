@@ -525,7 +525,8 @@ static void commit_locked(struct buffers *b, struct weak_builder *e,
                           struct ir_expr *condition) {
   struct weak *w = b->weak;
   const struct ts_range cells = weak_cells(w, reference);
-  const bool is_fence = b->is_ordered && weak_is_sure_memory(w, reference);
+  const bool is_fence =
+      b->is_ordered && weak_is_sure_memory(w, reference) && !original->continues_exchange;
   for (uint32_t c = cells.first; c < cells.first + cells.n && !is_fence; c++) {
     if (b->now.cell[c].n == 0)
       continue;

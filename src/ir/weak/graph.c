@@ -29,13 +29,27 @@ static struct ir_expr *redirect(struct weak_builder *b, struct ir_process *p,
   return replacement;
 }
 
+static bool is_received(const struct ir_expr *x, const void *operation) {
+  const struct ir_operation *o = operation;
+  for (uint32_t i = 0; !o->is_send && i < o->n_values && weak_is_reference(x); i++)
+    if (weak_is_reference(o->value[i]) && o->value[i]->variable == x->variable)
+      return true;
+  return false;
+}
+
+/* Under TS_RA, the effects of q[i]?i need the old index to find the channel's view. */
+static bool changes_own_channel(struct weak *w, const struct ir_operation *o) {
+  return w->options->model == TS_RA && ir_any_subexpr(o->channel, is_received, o) &&
+         weak_revised(w);
+}
+
 /* All targets are redirected, since the index of one may read another. */
 static void redirect_receive(struct weak_builder *b, struct ir_process *p) {
   const struct ir_operation *o = b->edge.operation;
   bool has_global = false;
   for (uint32_t i = 0; o != NULL && !o->is_send && i < o->n_values; i++)
     has_global |= is_global(o->value[i]);
-  if (!has_global)
+  if (o == NULL || !(has_global || changes_own_channel(b->weak, o)))
     return;
   struct ir_operation *copy = ARENA_NEW(b->weak->arena, struct ir_operation);
   struct ir_expr **value = ARENA_ARRAY(b->weak->arena, o->n_values, struct ir_expr *);

@@ -181,7 +181,39 @@ static void interrupt_before(struct weak *w, struct weak_process *p, uint32_t lo
   ARENA_PUSH(w->arena, &p->edges)->edge = goes_on;
 }
 
+/* True if every way to the location is within an event that has a locked load of the reference,
+ * and no store to it since. */
+static bool has_loaded(struct weak *w, const struct weak_process *p, uint32_t location,
+                       const struct ir_expr *reference, bool *is_seen) {
+  if (is_seen[location])
+    return true;
+  is_seen[location] = true;
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    if (e->to == location && (!weak_is_held(p, e) || weak_assigns(e, reference) ||
+                              weak_changes_index(e, reference) ||
+                              !(weak_is_same(locked_load(w, p, i), reference) ||
+                                has_loaded(w, p, e->from, reference, is_seen))))
+      return false;
+  }
+  return location != p->process->initial;
+}
+
+/* Interrupting an exchange would break it. So it takes effect at its load instead, and the
+ * stores within it stay delayed, as in `n = next; node[n].key = 0; next++`. */
+static void mark_continuations(struct weak *w, struct weak_process *p) {
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    struct weak_edge *e = &p->edges.at[i];
+    const struct ir_expr *x = e->locks_all ? NULL : exchanged_by(w, p, i);
+    e->continues_exchange =
+        x != NULL &&
+        has_loaded(w, p, e->edge.from, x, ARENA_ARRAY(w->arena, p->locations.n, bool));
+  }
+}
+
 void weak_read_late_fences(struct weak *w, struct weak_process *p) {
+  if (w->options->model == TS_TSO && w->reading != TS_READ_USUAL)
+    mark_continuations(w, p);
   const struct made *made = find_made(w, p);
   const uint32_t n = p->locations.n;
   struct interruption *at = ARENA_ARRAY(w->arena, n, struct interruption);

@@ -224,7 +224,7 @@ bool weak_is_locked(struct weak *w, const struct weak_process *p, uint32_t i) {
   for (uint32_t k = 0; k < e->edge.n_effects; k++)
     locks |= weak_locks(w, e, e->edge.effect[k].target) &&
              weak_is_sure_memory(w, e->edge.effect[k].target);
-  return locks;
+  return locks && !e->continues_exchange;
 }
 
 bool weak_delays(const struct weak *w, const struct weak_edge *e, uint32_t k) {

@@ -27,8 +27,9 @@ struct weak_edge {
   /* Under TS_RA: its loads of those, or without any all its loads, are locked only if this
    * holds (failing.c); NULL: always. */
   struct ir_expr *stores_if;
-  bool looks_locked;     /* by the usual guess, whatever this reading does */
-  bool is_surely_locked; /* its stores, in every reading */
+  bool looks_locked;       /* by the usual guess, whatever this reading does */
+  bool is_surely_locked;   /* its stores, in every reading */
+  bool continues_exchange; /* which has been a fence at its load, and is none here */
   bool is_fence, is_channel_fence;
   bool needs_empty_buffer;          /* in place of a guard */
   const struct ir_variable *tested; /* only its stores count for that; NULL: all */

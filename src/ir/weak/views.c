@@ -46,6 +46,11 @@ struct views {
   /* for the template that is being rewritten: */
   struct weak_process *process;
   uint32_t *eraser; /* by location: the one that erases before it, or 0 */
+  struct {
+    struct ir_variable **at;
+    uint32_t n, capacity;
+  } saved;          /* scratch, for the rows of channels */
+  uint32_t n_saved; /* by the edge that is being built */
   struct weak_edges out;
 };
 
@@ -267,15 +272,42 @@ static void fence(const struct views *v, struct weak_builder *e) {
   copy_view(v, e, fence_row(v), v->process->is_direct ? NULL : own_row(v));
 }
 
-static struct ir_expr *channel_row(const struct views *v, struct ir_expr *channel) {
+static bool is_test_of_channel(const struct ir_expr *x, const void *unused) {
+  (void)unused;
+  return x->kind == IR_LENGTH || x->kind == IR_FREE_SPACE || x->kind == IR_POLL;
+}
+
+/* A computed row is saved, if the condition holds or is NULL, since acquiring may change the
+ * expression's value. */
+static struct ir_expr *channel_row(struct views *v, struct weak_builder *e,
+                                   struct ir_expr *channel, struct ir_expr *condition) {
+  struct weak *w = v->weak;
   channel = channel->kind == IR_EXCLUSIVE ? channel->a : channel;
-  return weak_with(v->weak, IR_ADD, channel, v->first_channel - 1);
+  struct ir_expr *row = weak_with(w, IR_ADD, channel, v->first_channel - 1);
+  if (row->kind == IR_CONST)
+    return row;
+  if (v->n_saved == v->saved.n)
+    *ARENA_PUSH(w->arena, &v->saved) = weak_new_counter(
+        w, NULL, arena_printf(w->arena, "_channel%u", v->n_saved), v->n_rows, 0);
+  weak_assign(e, scratch(v, v->saved.at[v->n_saved]),
+              weak_if(w, condition, row, weak_number(w, 0)));
+  return scratch(v, v->saved.at[v->n_saved++]);
+}
+
+/* NULL if the edge has no operation with a view. The effects cannot find the channel of
+ * c[len(c[0])]!1, so that orders nothing. */
+static struct ir_expr *operation_row(struct views *v, struct weak_builder *e) {
+  const struct ir_operation *o = e->edge.operation;
+  if (o == NULL || v->first_channel == 0 ||
+      ir_any_subexpr(o->channel, is_test_of_channel, NULL))
+    return NULL;
+  return channel_row(v, e, o->channel, NULL);
 }
 
 /* A send releases the view of its process, and a receive acquires those of all sends. One that
  * is a fence also releases, for those who test the channel. */
-static void use_channel(const struct views *v, struct weak_builder *e, bool is_fence) {
-  struct ir_expr *row = channel_row(v, e->edge.operation->channel);
+static void use_channel(const struct views *v, struct weak_builder *e, struct ir_expr *row,
+                        bool is_fence) {
   if (!e->edge.operation->is_send && !v->process->is_direct)
     acquire(v, e, own_row(v), row, NULL);
   if (!e->edge.operation->is_send && !is_fence)
@@ -325,7 +357,7 @@ static void acquire_ended(const struct views *v, struct weak_builder *e) {
 
 /* A timeout takes so long that every store arrives. */
 static void follow_load(const struct views *v, struct weak_builder *e,
-                        const struct weak_load *load) {
+                        const struct weak_load *load, struct ir_expr *row_of_channel) {
   struct weak *w = v->weak;
   const enum ts_weak_role role = weak_role(w, load->source);
   if (role == TS_DELAYED && load->value->is_load)
@@ -341,10 +373,8 @@ static void follow_load(const struct views *v, struct weak_builder *e,
     acquire(v, e, own_row(v), value_row(v, cell, 0),
             weak_and(w, weak_and(w, load->condition, entry(v, v->age, own_row(v), cell)),
                      load->locked_if));
-  } else if (weak_is_channel_load(load) && v->first_channel != 0) {
-    const struct ir_expr *x = load->source;
-    acquire(v, e, own_row(v), channel_row(v, x->kind == IR_POLL ? x->operation->channel : x->a),
-            load->condition);
+  } else if (row_of_channel != NULL) {
+    acquire(v, e, own_row(v), row_of_channel, load->condition);
   } else if (role == TS_STRONG) {
     acquire(v, e, own_row(v), weak_number(w, v->strong_row[weak_global_of(load->source)]),
             load->condition);
@@ -360,10 +390,20 @@ static void follow_load(const struct views *v, struct weak_builder *e,
   }
 }
 
-static void follow_loads(const struct views *v, struct weak_builder *e,
+static void follow_loads(struct views *v, struct weak_builder *e,
                          const struct weak_loads *loads) {
-  for (uint32_t i = 0; i < loads->n && !v->process->is_direct; i++)
-    follow_load(v, e, &loads->at[i]);
+  if (v->process->is_direct)
+    return;
+  struct ir_expr **row = ARENA_ARRAY(v->weak->arena, loads->n + 1, struct ir_expr *);
+  for (uint32_t i = 0; i < loads->n && v->first_channel != 0; i++) {
+    const struct weak_load *l = &loads->at[i];
+    if (weak_is_channel_load(l) && weak_is_program_load(l))
+      row[i] = channel_row(
+          v, e, l->source->kind == IR_POLL ? l->source->operation->channel : l->source->a,
+          l->condition);
+  }
+  for (uint32_t i = 0; i < loads->n; i++)
+    follow_load(v, e, &loads->at[i], row[i]);
 }
 
 /* ---- stores ---- */
@@ -574,11 +614,12 @@ static void rewrite_edge(struct views *v, uint32_t i) {
   const struct weak_edge *original = &p->edges.at[i];
   struct weak_reader reader = {.weak = w, .replace = load_from_view, .context = v};
   struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
+  struct ir_expr *row = operation_row(v, &e);
   follow_loads(v, &e, &reader.loads);
   if (original->is_fence || original->is_channel_fence)
     fence(v, &e);
-  if (e.edge.operation != NULL && v->first_channel != 0)
-    use_channel(v, &e, original->is_channel_fence);
+  if (row != NULL)
+    use_channel(v, &e, row, original->is_channel_fence);
   for (uint32_t k = 0; k < original->edge.n_effects; k++) {
     const struct ir_effect effect = weak_read_effect(&reader, original, k);
     follow_loads(v, &e, &reader.loads);
@@ -591,6 +632,8 @@ static void rewrite_edge(struct views *v, uint32_t i) {
     if (weak_role(w, effect.target) == TS_STRONG)
       follow_strong_store(v, &e, weak_global_of(effect.target));
   }
+  while (v->n_saved > 0)
+    weak_set(&e, scratch(v, v->saved.at[--v->n_saved]), 0);
   update_needs(v, &e);
   /* Only added effects change the tables. An edge inside a sequence answers for the earlier
    * ones of its event. */
