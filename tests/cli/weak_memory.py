@@ -526,6 +526,13 @@ active [2] proctype P() { byte n; atomic { n = next; key[n] = 1; link[n] = 1; ne
     t.check(t.file("m.pml", text.replace("OK", "key[1 - n] && link[n]")), *TSO, status=3)
 
 
+def check_a_sequence_that_waits_is_no_exchange(t):
+    text = CROSSED.replace("x = 1; FIRST", "atomic { !x; go; x = 1 }").replace("y = 1; SECOND", "go++; y = 1; fence()")
+    t.check(t.file("m.pml", "bit go;\n" + text.replace("b = x", "b = x; ended[0]; x = 0")), *TSO, *BOTH_ZERO, status=3)
+    t.file("m.pml", "bit h, a; active proctype P() { atomic { !h; a = 1; h = 1 } } init { h; assert(a) }")
+    t.check("m.pml", *TSO, "--reading", "plain")
+
+
 def check_a_write_back_of_an_old_value_is_no_store(t):
     t.file("m.pml", """byte x; active proctype P() { x = 1; assert(x == 1) }
 active proctype Q() { byte r; atomic { r = x; x = (r == 9 -> 2 : r) } }""")

@@ -279,7 +279,7 @@ static bool release_control(struct weak *w, struct weak_process *p) {
   return true;
 }
 
-static bool never_blocks(const struct ir_edge *e) {
+bool weak_never_blocks(const struct ir_edge *e) {
   return e->operation == NULL && (e->guard == NULL || e->guard->kind == IR_ELSE);
 }
 
@@ -322,7 +322,7 @@ bool weak_separate_sequences(struct weak *w, struct weak_process *p) {
   for (uint32_t i = 0; i < p->edges.n; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
     has_control[e->to] |= weak_is_held(p, e) && !(p->locations.at[e->to].flags & IR_IN_DSTEP);
-    can_go_on[e->from] |= never_blocks(e);
+    can_go_on[e->from] |= weak_never_blocks(e);
   }
   for (uint32_t i = 0; i < n; i++) {
     const bool may_be_stored = is_stored[i] || !can_go_on[i];

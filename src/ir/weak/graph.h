@@ -32,6 +32,8 @@ bool weak_may_have_stored(struct weak *, const struct weak_process *, uint32_t l
 bool weak_may_have_stored_variable(struct weak *, const struct weak_process *,
                                    uint32_t location, const struct ir_variable *);
 
+bool weak_never_blocks(const struct ir_edge *);
+
 /* True if the process can only be removed at this location. */
 bool weak_is_end(const struct weak_process *, uint32_t location);
 

@@ -200,13 +200,14 @@ static bool has_loaded(struct weak *w, const struct weak_process *p, uint32_t lo
 }
 
 /* Interrupting an exchange would break it. So it takes effect at its load instead, and the
- * stores within it stay delayed, as in `n = next; node[n].key = 0; next++`. */
+ * stores within it stay delayed, as in `n = next; key[n] = 0; link[n] = 0; next++`. */
 static void mark_continuations(struct weak *w, struct weak_process *p) {
+  const struct made *made = find_made(w, p);
   for (uint32_t i = 0; i < p->edges.n; i++) {
     struct weak_edge *e = &p->edges.at[i];
     const struct ir_expr *x = e->locks_all ? NULL : exchanged_by(w, p, i);
     e->continues_exchange =
-        x != NULL &&
+        x != NULL && joined_access(w, p, i, made[e->edge.from]) != NULL &&
         has_loaded(w, p, e->edge.from, x, ARENA_ARRAY(w->arena, p->locations.n, bool));
   }
 }

@@ -253,7 +253,9 @@ bool weak_may_wait(struct weak *w, const struct weak_process *p, uint32_t i) {
   const struct weak_loads loads = weak_edge_loads(w, p, i);
   for (uint32_t k = 0; k < loads.n; k++) {
     const uint32_t v = weak_global_of(loads.at[k].source);
-    if (loads.at[k].effect == NULL && (v == TS_NONE || w->global[v].n_writers > 0))
+    if (loads.at[k].effect == NULL &&
+        (v == TS_NONE || w->global[v].n_writers > (p->writes[v] ? 1u : 0u) ||
+         (!p->is_init && w->global[v].is_stored_by_init)))
       return true;
   }
   const struct ir_edge *e = &p->edges.at[i].edge;

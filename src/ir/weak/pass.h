@@ -64,10 +64,11 @@ struct weak_global {
   enum ts_weak_role given; /* by an option; or TS_ROLES */
   uint32_t first_cell;
   uint32_t n_writers;
-  bool is_shared;       /* several processes use it, and init counts */
-  bool is_loaded;       /* by a process, and not only in its own update */
-  bool shares_elements; /* some store has another index than _pid, or none */
-  bool is_per_process;  /* every access has the index _pid, and no property sees it */
+  bool is_shared;         /* several processes use it, and init counts */
+  bool is_loaded;         /* by a process, and not only in its own update */
+  bool shares_elements;   /* some store has another index than _pid, or none */
+  bool is_stored_by_init; /* after its set-up */
+  bool is_per_process;    /* every access has the index _pid, and no property sees it */
 };
 
 struct weak_cell {

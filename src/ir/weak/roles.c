@@ -28,8 +28,7 @@ struct usage {
   bool may_fault;       /* it is part of an index, a divisor, a channel or a condition */
   bool has_other_index; /* than _pid, or none, in a load or in a store of init */
   bool is_set_by_init, is_read_by_init;
-  bool is_stored_by_init; /* after its set-up */
-  bool is_observed;       /* by an invariant or a claim */
+  bool is_observed; /* by an invariant or a claim */
 };
 
 /* What one template does with a global. */
@@ -114,7 +113,7 @@ static void note_late_stores(struct roles *r, struct weak_process *init) {
   for (const struct weak_edge *e = init->edges.at; e < init->edges.at + init->edges.n; e++)
     for (uint32_t k = 0; k < e->edge.n_effects && !e->is_set_up; k++)
       if (weak_global_of(e->edge.effect[k].target) != TS_NONE)
-        r->usage[weak_global_of(e->edge.effect[k].target)].is_stored_by_init = true;
+        r->weak->global[weak_global_of(e->edge.effect[k].target)].is_stored_by_init = true;
 }
 
 static void note_observed(void *roles, struct ir_expr *x) {
@@ -167,7 +166,7 @@ static void refuse_name(struct weak *w, enum ts_weak_role role, const char *name
 /* A global that only the set-up writes needs no role. A hidden one holds no value between
  * steps. */
 static bool takes_role(const struct roles *r, uint32_t v) {
-  return (r->weak->global[v].n_writers > 0 || r->usage[v].is_stored_by_init) &&
+  return (r->weak->global[v].n_writers > 0 || r->weak->global[v].is_stored_by_init) &&
          !r->weak->model->global[v]->is_hidden;
 }
 
@@ -251,9 +250,9 @@ static void assign_roles(const struct roles *r, uint32_t i) {
   const bool is_given = g->given != TS_ROLES;
   enum ts_weak_role role = is_given ? g->given : inferred_role(&u, g->n_writers);
   g->role[TS_READ_USUAL] = g->n_writers > 0 ? role : TS_PRIVATE;
-  if (u.is_stored_by_init && !u.is_read_by_init)
+  if (g->is_stored_by_init && !u.is_read_by_init)
     u.n_users++;
-  if (u.is_stored_by_init && !is_given && role != TS_DELAYED)
+  if (g->is_stored_by_init && !is_given && role != TS_DELAYED)
     role = inferred_role(&u, g->n_writers);
   g->role[TS_READ_PLAIN] = g->role[TS_READ_WEAK] = role;
   if (is_given || role == TS_DELAYED ||

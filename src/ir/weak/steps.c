@@ -112,7 +112,22 @@ static bool has_plain_access_from(struct weak *w, const struct weak_step *s, uin
   return loads && !exchanges;
 }
 
-/* Likewise from wherever the sequence is entered, or the index changes. */
+/* True if the process may have to wait at the location until another has moved. */
+static bool may_block(struct weak *w, const struct weak_process *p, uint32_t location) {
+  bool waits = false;
+  for (uint32_t i = 0; i < p->edges.n && !(p->locations.at[location].flags & IR_IN_DSTEP);
+       i++) {
+    if (p->edges.at[i].edge.from != location)
+      continue;
+    if (weak_never_blocks(&p->edges.at[i].edge))
+      return false;
+    waits |= weak_may_wait(w, p, i);
+  }
+  return waits;
+}
+
+/* has_plain_access_from() for wherever the sequence is entered or resumed, or the index
+ * changes. */
 static bool has_plain_access(struct weak *w, const struct weak_step *s,
                              const struct ir_expr *reference) {
   const struct weak_process *p = s->process;
@@ -120,7 +135,8 @@ static bool has_plain_access(struct weak *w, const struct weak_step *s,
   bool is_found = has_plain_access_from(w, s, p->process->initial, reference, is_seen);
   for (uint32_t i = 0; i < p->edges.n && !is_found; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
-    if (e->sequence != weak_step_edge(s, 0)->edge.sequence || weak_changes_index(e, reference))
+    if (e->sequence != weak_step_edge(s, 0)->edge.sequence ||
+        weak_changes_index(e, reference) || may_block(w, p, e->to))
       is_found = has_plain_access_from(w, s, e->to, reference, is_seen);
   }
   return is_found;
