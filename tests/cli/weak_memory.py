@@ -533,6 +533,13 @@ def check_a_sequence_that_waits_is_no_exchange(t):
     t.check("m.pml", *TSO, "--reading", "plain")
 
 
+def check_only_a_wait_before_its_store_ends_an_exchange(t):
+    t.check(t.file("m.pml", """byte waiting, count, wake;
+active proctype P() { waiting = 1; atomic { if :: count == 0 -> wake :: else fi; count-- } }
+active proctype Q() { atomic { count++ }; if :: waiting -> wake = 1 :: else fi }"""), *TSO, status=3)
+    t.check(t.file("m.pml", "byte h; active [2] proctype P() { byte r; atomic { r = h; h = r + 1; h == 2 } }"), *TSO)
+
+
 def check_a_write_back_of_an_old_value_is_no_store(t):
     t.file("m.pml", """byte x; active proctype P() { x = 1; assert(x == 1) }
 active proctype Q() { byte r; atomic { r = x; x = (r == 9 -> 2 : r) } }""")

@@ -126,7 +126,7 @@ static bool may_block(struct weak *w, const struct weak_process *p, uint32_t loc
   return waits;
 }
 
-/* has_plain_access_from() for wherever the sequence is entered or resumed, or the index
+/* has_plain_access_from() for wherever the sequence is entered, or the index
  * changes. */
 static bool has_plain_access(struct weak *w, const struct weak_step *s,
                              const struct ir_expr *reference) {
@@ -135,8 +135,7 @@ static bool has_plain_access(struct weak *w, const struct weak_step *s,
   bool is_found = has_plain_access_from(w, s, p->process->initial, reference, is_seen);
   for (uint32_t i = 0; i < p->edges.n && !is_found; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
-    if (e->sequence != weak_step_edge(s, 0)->edge.sequence ||
-        weak_changes_index(e, reference) || may_block(w, p, e->to))
+    if (e->sequence != weak_step_edge(s, 0)->edge.sequence || weak_changes_index(e, reference))
       is_found = has_plain_access_from(w, s, e->to, reference, is_seen);
   }
   return is_found;
@@ -149,6 +148,35 @@ static bool precedes_store(struct weak *w, const struct weak_step *s, const stru
   passage.n_effects = 0;
   return may_go_on_to_store(s, &passage, reference,
                             ARENA_ARRAY(w->arena, s->process->locations.n, bool));
+}
+
+/* True if others may move after this edge, before the event's next store to the reference. */
+static bool may_wait_before_store(struct weak *w, const struct weak_step *s,
+                                  const struct ir_edge *e, const struct ir_expr *reference,
+                                  bool *is_seen) {
+  if (weak_assigns(e, reference) || !precedes_store(w, s, e, reference))
+    return false;
+  if (weak_may_hand_over(w, e) || may_block(w, s->process, e->to))
+    return true;
+  if (is_seen[e->to])
+    return false;
+  is_seen[e->to] = true;
+  for (uint32_t i = 0; i < s->edges.n; i++) {
+    const struct ir_edge *next = &weak_step_edge(s, i)->edge;
+    if (next->from == e->to && may_wait_before_store(w, s, next, reference, is_seen))
+      return true;
+  }
+  return false;
+}
+
+static bool may_be_interrupted(struct weak *w, const struct weak_step *s,
+                               const struct ir_expr *reference) {
+  bool *is_seen = ARENA_ARRAY(w->arena, s->process->locations.n, bool);
+  for (uint32_t i = 0; i < s->edges.n; i++)
+    if (loading_of(w, s, i, reference) != LOADS_NOT &&
+        may_wait_before_store(w, s, &weak_step_edge(s, i)->edge, reference, is_seen))
+      return true;
+  return false;
 }
 
 /* True if the step accesses no memory but this reference, which it stores once, and results. At
@@ -184,7 +212,7 @@ static void note_exchanges(struct weak *w, struct weak_step *s, uint32_t i) {
         !may_go_on_to_store(s, &weak_step_edge(s, i)->edge, x,
                             ARENA_ARRAY(w->arena, p->locations.n, bool)))
       continue;
-    if (has_plain_access(w, s, x))
+    if (has_plain_access(w, s, x) || may_be_interrupted(w, s, x))
       continue;
     const bool is_memory = weak_is_sure_memory(w, x);
     const bool is_exchange = is_memory && is_exchange_of(w, s, x);
