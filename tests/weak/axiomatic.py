@@ -17,6 +17,8 @@ import axioms
 from instructions import UPDATES, draw
 from running import Check, drive
 
+# Under ra, more results than these are stated to be ghosts: reading them weakly can take minutes.
+MOST_DOUBTED = 3
 LAYOUTS = {"byte x, y, z, w;": ["x", "y", "z", "w"], "int x, y, z, w;": ["x", "y", "z", "w"],
            "byte a[4];": ["a[0]", "a[1]", "a[2]", "a[3]"], "byte x, a[2], b[2];": ["x", "a[0]", "a[1]", "b[1]"],
            "typedef Node { byte key, next }; Node n[2];": ["n[0].key", "n[0].next", "n[1].key", "n[1].next"]}
@@ -105,8 +107,11 @@ def test(cairn, model, seed):
     layout = rng.choice(list(LAYOUTS))
     threads, allowed, notes = draw(model, seed, rng.sample(LAYOUTS[layout], 4))
     text, ends = Speller(rng, model).program(layout, threads), [condition(outcome) for outcome in sorted(allowed)]
-    options = ["--memory-model", model, "--compiler", "none"]
+    options = ["--memory-model", model] + ["--compiler", "none"] * (model != "ra")  # whichever is faster
     options += [f"--delayed={name}" for name in unobvious_memory(threads, model)]
+    results = [i.result for thread in threads for i in thread if i.result]
+    if model == "ra" and len(results) > MOST_DOUBTED:
+        options.append("--ghost=" + ",".join(results))
     check = Check(cairn, text, [*options, "--invariant", " || ".join(["_nr_pr > 0", *ends]),
                                 *(word for end in ends for word in ("--reachable", f"_nr_pr == 0 && {end}"))])
     for claim in check.answer["claims"]:
