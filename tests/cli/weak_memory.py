@@ -367,6 +367,7 @@ def check_buffers_grow_after_resuming(t):
 def check_a_plain_access_beside_an_exchange_is_no_fence(t):
     for step, status in (("l[0] == 0 -> l[0] = 1", 0), ("if :: l[0] :: else -> l[0] = 1 fi", 0),
                          ("if :: i && l[0] == 0 -> l[0] = 1 :: else fi", 1), ("(!i || l[0] == 0) -> l[0] = 1", 1),
+                         ("if :: r = l[0] :: l[0]++ fi", 1), ("r = l[0]; if :: !l[0] -> l[0] = 1 :: l[0] fi", 0),
                          ("if :: !i -> r = l[0] :: else -> l[0]++ fi", 1),
                          ("r = l[i]; if :: !i -> i++ :: else fi; l[i] = 1", 1)):
         text = CROSSED.replace("FIRST", "byte i, r; atomic { " + step + " }").replace("SECOND", "fence()")

@@ -120,14 +120,9 @@ static struct ir_expr *stores_through(struct ahead *a, const struct weak_edge *e
   return weak_and(w, enabling(a, e), after);
 }
 
-static bool negates(const struct ir_expr *x, const struct ir_expr *y) {
-  if (x->kind == IR_NOT)
-    return weak_is_same(x->a, y);
-  const bool is_opposite = (x->kind == IR_EQ && y->kind == IR_NE) ||
-                           (x->kind == IR_LT && y->kind == IR_GE) ||
-                           (x->kind == IR_LE && y->kind == IR_GT);
-  if (is_opposite)
-    return weak_is_same(x->a, y->a) && weak_is_same(x->b, y->b);
+static bool excludes(const struct ir_expr *x, const struct ir_expr *y) {
+  if (weak_negates(x, y))
+    return true;
   return x->kind == IR_EQ && y->kind == IR_EQ && weak_is_same(x->a, y->a) &&
          x->b->kind == IR_CONST && y->b->kind == IR_CONST && x->b->value != y->b->value;
 }
@@ -141,7 +136,7 @@ static bool may_overlap(const struct weak_process *p, const struct ir_edge *e) {
     if (o == e || o->from != e->from || o->sequence != e->sequence || is_else(o))
       continue;
     if (e->guard == NULL || o->guard == NULL ||
-        !(negates(e->guard, o->guard) || negates(o->guard, e->guard)))
+        !(excludes(e->guard, o->guard) || excludes(o->guard, e->guard)))
       return true;
   }
   return false;

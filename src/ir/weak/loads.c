@@ -184,6 +184,17 @@ bool weak_is_same(const struct ir_expr *a, const struct ir_expr *b) {
           weak_is_same(ir_third(a), ir_third(b)));
 }
 
+bool weak_negates(const struct ir_expr *x, const struct ir_expr *y) {
+  if (x == NULL || y == NULL)
+    return false;
+  if (x->kind == IR_NOT)
+    return weak_is_same(x->a, y);
+  const bool is_opposite = (x->kind == IR_EQ && y->kind == IR_NE) ||
+                           (x->kind == IR_LT && y->kind == IR_GE) ||
+                           (x->kind == IR_LE && y->kind == IR_GT);
+  return is_opposite && weak_is_same(x->a, y->a) && weak_is_same(x->b, y->b);
+}
+
 bool weak_is_among(struct weak_references all, const struct ir_expr *x) {
   for (uint32_t i = 0; i < all.n; i++)
     if (weak_is_same(all.at[i], x))

@@ -46,6 +46,8 @@ struct weak_loads weak_start_loads(struct weak *, const struct ir_process *);
 
 /* True if two references, or other expressions, are written alike. */
 bool weak_is_same(const struct ir_expr *, const struct ir_expr *);
+/* True of !c and c, of a == b and a != b, and of < and >=, or <= and >, in that order. */
+bool weak_negates(const struct ir_expr *, const struct ir_expr *);
 bool weak_is_among(struct weak_references, const struct ir_expr *);
 bool weak_assigns(const struct ir_edge *, const struct ir_expr *reference);
 bool weak_changes_index(const struct ir_edge *, const struct ir_expr *reference);

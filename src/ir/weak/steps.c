@@ -88,10 +88,11 @@ static enum loading loading_of(struct weak *w, const struct weak_step *s, uint32
 }
 
 /* True if, on some path from the location, the first access to the reference begins no
- * exchange: it is a store, a load that may be skipped, or a load that no store can follow. */
+ * exchange: it is a store, a load that may be skipped, or a load that no store can follow. The
+ * failing test of a compare-and-swap is no such load. */
 static bool has_plain_access_from(struct weak *w, const struct weak_step *s, uint32_t location,
                                   const struct ir_expr *reference, bool *is_seen) {
-  bool loads = false, exchanges = false;
+  bool only_loads = false, exchanges = false, is_free_choice = false;
   if (is_seen[location])
     return false;
   is_seen[location] = true;
@@ -101,15 +102,18 @@ static bool has_plain_access_from(struct weak *w, const struct weak_step *s, uin
       continue;
     const enum loading loading = loading_of(w, s, i, reference);
     if (loading == LOADS_SURELY) {
-      loads = true;
-      exchanges |= may_go_on_to_store(s, e, reference,
-                                      ARENA_ARRAY(w->arena, s->process->locations.n, bool));
+      const bool stores = may_go_on_to_store(
+          s, e, reference, ARENA_ARRAY(w->arena, s->process->locations.n, bool));
+      exchanges |= stores;
+      only_loads |= !stores;
+      is_free_choice |=
+          e->guard == NULL && !(s->process->locations.at[location].flags & IR_IN_DSTEP);
     } else if (loading == LOADS_MAYBE || weak_assigns(e, reference) ||
                has_plain_access_from(w, s, e->to, reference, is_seen)) {
       return true;
     }
   }
-  return loads && !exchanges;
+  return only_loads && (!exchanges || is_free_choice);
 }
 
 /* True if the process may have to wait at the location until another has moved. */
@@ -121,6 +125,9 @@ static bool may_block(struct weak *w, const struct weak_process *p, uint32_t loc
       continue;
     if (weak_never_blocks(&p->edges.at[i].edge))
       return false;
+    for (const struct weak_edge *o = p->edges.at; o < p->edges.at + p->edges.n; o++)
+      if (o->edge.from == location && weak_negates(p->edges.at[i].edge.guard, o->edge.guard))
+        return false;
     waits |= weak_may_wait(w, p, i);
   }
   return waits;
