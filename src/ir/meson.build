@@ -31,7 +31,7 @@ ir_sources = [
   'values/partial_state.c', 'values/result_cache.c', 'values/small_steps.c', 'values/value_set.c',
 
   'weak/buffers.c', 'weak/build.c', 'weak/claims.c', 'weak/fairness.c', 'weak/graph.c', 'weak/loads.c',
-  'weak/dropped.c', 'weak/failing.c', 'weak/guesses.c', 'weak/init.c', 'weak/late_fences.c', 'weak/steps.c',
+  'weak/dropped.c', 'weak/failing.c', 'weak/guesses.c', 'weak/init.c', 'weak/late_fences.c', 'weak/needs.c', 'weak/steps.c',
   'weak/locks.c', 'weak/places.c', 'weak/roles.c', 'weak/views.c', 'weak/weak.c', 'weak/write_backs.c',
 ]
 # backward/, step/ and values/ run during the search, the other folders only before it.

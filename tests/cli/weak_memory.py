@@ -522,7 +522,8 @@ active proctype Q() { end: nempty(c[i]); assert(d) }"""), *RA)
 
 def check_stores_within_an_exchange_stay_delayed(t):
     text = """byte next, key[2], link[2];
-active [2] proctype P() { byte n; atomic { n = next; key[n] = 1; link[n] = 1; next++ }; next == 2; n = OK; assert(n) }"""
+active [2] proctype P() {
+  byte n; atomic { n = next; key[n] = 1; link[n] = 1; next++ }; next == 2; n = OK; assert(n) }"""
     t.check(t.file("m.pml", text.replace("OK", "key[n] && link[n]")), *TSO)
     t.check(t.file("m.pml", text.replace("OK", "key[1 - n] && link[n]")), *TSO, status=3)
 

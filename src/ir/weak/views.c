@@ -17,15 +17,9 @@
 #include "ir/weak/fairness.h"
 #include "ir/weak/graph.h"
 #include "ir/weak/loads.h"
+#include "ir/weak/needs.h"
 
 #include <string.h>
-
-/* What a process, or one that it starts, may still do with a cell. */
-enum need {
-  NEEDS_NOTHING,
-  NEEDS_NEWEST, /* load it in a locked step, which acquires the newest value */
-  NEEDS_VIEW    /* load it from its view */
-};
 
 struct views {
   struct weak *weak;
@@ -40,9 +34,8 @@ struct views {
   uint32_t first_ended; /* the row of the earlier processes in slot 0; 0: there are none */
   struct ir_variable **previous;         /* by global: scratch */
   struct ir_variable *cell, *row, *kept; /* scratch */
-  uint8_t **needs;                       /* by template: enum need, by location and cell */
-  bool joins_ended;                      /* a process other than init reads _nr_pr */
-  struct weak_watch watch;               /* without a phase unless liveness is checked */
+  struct weak_needs needs;
+  struct weak_watch watch; /* without a phase unless liveness is checked */
   /* for the template that is being rewritten: */
   struct weak_process *process;
   uint32_t *eraser; /* by location: the one that erases before it, or 0 */
@@ -53,101 +46,6 @@ struct views {
   uint32_t n_saved; /* by the edge that is being built */
   struct weak_edges out;
 };
-
-/* ---- what the processes need ---- */
-
-static uint8_t *needs_at(const struct views *v, const struct ir_process *p, uint32_t location) {
-  return v->needs[p->index] + (size_t)location * v->n_cells;
-}
-
-/* True if that changes `to`. */
-static bool raise_needs(const struct views *v, uint8_t *to, const uint8_t *from) {
-  bool has_changed = false;
-  for (uint32_t c = 0; c < v->n_cells; c++)
-    if (from[c] > to[c]) {
-      to[c] = from[c];
-      has_changed = true;
-    }
-  return has_changed;
-}
-
-/* By location and cell: what the edges from there load. */
-static uint8_t *find_loads(struct views *v, const struct weak_process *p) {
-  struct weak *w = v->weak;
-  uint8_t *all = ARENA_ARRAY(w->arena, (size_t)p->locations.n * v->n_cells, uint8_t);
-  for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
-    const struct weak_loads loads = weak_edge_loads(w, p, i);
-    uint8_t *need = all + (size_t)p->edges.at[i].edge.from * v->n_cells;
-    for (uint32_t k = 0; k < loads.n; k++) {
-      if (weak_role(w, loads.at[k].source) != TS_DELAYED)
-        continue;
-      const struct ts_range cells = weak_cells(w, loads.at[k].source);
-      for (uint32_t c = cells.first; c < cells.first + cells.n; c++)
-        need[c] =
-            loads.at[k].is_locked && loads.at[k].locked_if == NULL && need[c] != NEEDS_VIEW
-                ? NEEDS_NEWEST
-                : NEEDS_VIEW;
-    }
-  }
-  return all;
-}
-
-/* A child begins with the view of its parent, so the parent needs what the child does. */
-static bool propagate_needs(struct views *v, const struct weak_process *p) {
-  bool has_changed = false;
-  for (uint32_t i = p->edges.n; i-- > 0 && !p->is_direct;) {
-    const struct ir_edge *e = &p->edges.at[i].edge;
-    uint8_t *need = needs_at(v, p->process, e->from);
-    has_changed |= raise_needs(v, need, needs_at(v, p->process, e->to));
-    for (uint32_t k = 0; k < e->n_effects; k++) {
-      const struct ir_process *child = e->effect[k].process;
-      if (e->effect[k].kind == IR_RUN)
-        has_changed |= raise_needs(v, need, needs_at(v, child, child->initial));
-    }
-  }
-  return has_changed;
-}
-
-static bool counts_processes(struct weak *w, const struct weak_process *p) {
-  for (uint32_t i = 0; i < p->edges.n && !p->is_direct; i++) {
-    const struct weak_loads loads = weak_edge_loads(w, p, i);
-    for (uint32_t k = 0; k < loads.n; k++)
-      if (loads.at[k].source->kind == IR_LIVE)
-        return true;
-  }
-  return false;
-}
-
-static void find_needs(struct views *v) {
-  struct weak *w = v->weak;
-  const uint32_t n = w->model->n_processes;
-  v->needs = ARENA_ARRAY(w->arena, n, uint8_t *);
-  for (uint32_t i = 0; i < n; i++) {
-    v->needs[i] = find_loads(v, &w->process[i]);
-    v->joins_ended |= counts_processes(w, &w->process[i]);
-  }
-  for (bool again = true; again;) {
-    again = false;
-    arena_poll(w->arena);
-    for (uint32_t i = 0; i < n; i++)
-      again |= propagate_needs(v, &w->process[i]);
-  }
-}
-
-/* By location and cell: what the events that begin there load. */
-static const uint8_t *find_next_loads(struct views *v, const struct weak_process *p) {
-  uint8_t *all = find_loads(v, p);
-  for (bool again = true; again;) {
-    again = false;
-    for (uint32_t i = p->edges.n; i-- > 0;) {
-      const struct ir_edge *e = &p->edges.at[i].edge;
-      if (weak_is_held(p, e))
-        again |= raise_needs(v, all + (size_t)e->from * v->n_cells,
-                             all + (size_t)e->to * v->n_cells);
-    }
-  }
-  return all;
-}
 
 /* ---- the tables ---- */
 
@@ -226,7 +124,8 @@ static void add_variables(struct views *v) {
   int32_t *initial = ARENA_ARRAY(w->arena, v->need->length, int32_t);
   for (uint32_t i = 0; i < m->n_active; i++)
     for (uint32_t c = 0; c < v->n_cells; c++)
-      initial[i * v->n_cells + c] = needs_at(v, m->active[i], m->active[i]->initial)[c];
+      initial[i * v->n_cells + c] =
+          weak_needs_at(&v->needs, m->active[i], m->active[i]->initial)[c];
   v->need->initial = initial;
   if (!w->checks_liveness)
     return;
@@ -590,16 +489,16 @@ static void prepare_child(const struct views *v, struct weak_builder *e,
   copy_view(v, e, row, v->process->is_direct ? NULL : own_row(v));
   for (uint32_t c = 0; c < v->n_cells; c++)
     weak_set(e, entry(v, v->need, row, weak_number(w, c)),
-             needs_at(v, child, child->initial)[c]);
+             weak_needs_at(&v->needs, child, child->initial)[c]);
 }
 
 /* The view of an ended process becomes the oldest, like those of unused process slots. */
 static void update_needs(const struct views *v, struct weak_builder *e) {
   struct weak *w = v->weak;
   const struct weak_process *p = v->process;
-  const uint8_t *before = needs_at(v, p->process, e->edge.from);
-  const uint8_t *after = needs_at(v, p->process, e->edge.to);
-  const bool forgets = weak_is_end(p, e->edge.to) && !v->joins_ended && !p->is_direct;
+  const uint8_t *before = weak_needs_at(&v->needs, p->process, e->edge.from);
+  const uint8_t *after = weak_needs_at(&v->needs, p->process, e->edge.to);
+  const bool forgets = weak_is_end(p, e->edge.to) && !v->needs.joins_ended && !p->is_direct;
   for (uint32_t c = 0; c < v->n_cells && !(e->edge.flags & IR_ENDS); c++) {
     if (after[c] != before[c])
       weak_set(e, entry(v, v->need, own_row(v), weak_number(w, c)), after[c]);
@@ -688,7 +587,7 @@ static bool add_choices(struct views *v, uint32_t location, uint32_t c) {
  * able to catch up on a cell that it might load later, but never does. */
 static bool add_arrivals(struct views *v, uint32_t location, const uint8_t *next) {
   struct weak *w = v->weak;
-  const uint8_t *later = needs_at(v, v->process->process, location);
+  const uint8_t *later = weak_needs_at(&v->needs, v->process->process, location);
   for (uint32_t c = 0; c < v->n_cells; c++) {
     for (uint32_t age = 0; next[c] == NEEDS_VIEW && age < v->bound; age++)
       if (!add_arrival(v, location, c, age, NULL))
@@ -705,7 +604,7 @@ static bool add_arrivals(struct views *v, uint32_t location, const uint8_t *next
 
 static bool rewrite_process(struct views *v, struct weak_process *p) {
   const uint32_t n = p->locations.n;
-  const uint8_t *next = find_next_loads(v, p);
+  const uint8_t *next = weak_next_loads(&v->needs, p);
   v->process = p;
   v->eraser = ARENA_ARRAY(v->weak->arena, n, uint32_t);
   v->out = (struct weak_edges){0};
@@ -805,8 +704,8 @@ bool weak_add_views(struct weak *w) {
     if (!check_children(w, &w->process[i]) || !check_sends(w, &w->process[i]) ||
         !weak_separate_sequences(w, &w->process[i]))
       return false;
-  find_needs(&v);
-  if (v.joins_ended && may_reuse_slots(w) && weak_revised(w)) {
+  v.needs = weak_find_needs(w);
+  if (v.needs.joins_ended && may_reuse_slots(w) && weak_revised(w)) {
     v.first_ended = v.n_rows;
     v.n_rows += v.n_processes;
   }
