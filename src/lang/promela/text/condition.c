@@ -115,9 +115,12 @@ static bool is_same_word(const struct promela_token *name, const struct promela_
 }
 
 /* True if the condition compares this value of a -D with the same word elsewhere, as
- * B || B == true does. */
+ * B || B == true does. Without an alternative, that cannot make up for the 0. */
 static bool is_spelled_out(const struct reader *r, const struct promela_token *name) {
+  bool has_alternative = false;
   for (const struct promela_token *t = r->begin; t < r->end; t++)
+    has_alternative |= t->kind == PROMELA_T_OR;
+  for (const struct promela_token *t = r->begin; t < r->end && has_alternative; t++)
     if (t->position.spelled.source == name->position.spelled.source &&
         (is_same_word(name, compared_word(r, t, -1)) ||
          is_same_word(name, compared_word(r, t, 1))))
