@@ -520,6 +520,15 @@ active proctype P() { d = 1; i = 1; c[0]!1 }
 active proctype Q() { end: nempty(c[i]); assert(d) }"""), *RA)
 
 
+def check_a_channel_that_a_test_selects_passes_on_the_view(t):
+    text = """byte d; chan c[2] = [2] of { byte };
+active proctype P() { FIRST; if :: c[len(c[0])]!1 :: else -> assert(false) fi; d = 1 }
+active proctype Q() { TEST; assert(d) }"""
+    for test in "nempty(c[0])", "c[1 - len(c[0])]?1":
+        for first, status in ("d = 1", 0), ("skip", 1):
+            t.check(t.file("m.pml", text.replace("TEST", test).replace("FIRST", first)), *RA, status=status)
+
+
 def check_stores_within_an_exchange_stay_delayed(t):
     text = """byte next, key[2], link[2];
 active [2] proctype P() {

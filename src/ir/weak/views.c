@@ -23,7 +23,7 @@
 
 struct views {
   struct weak *weak;
-  uint32_t bound, n_cells, n_processes, n_rows;
+  uint32_t bound, n_cells, n_processes, n_channels, n_rows;
   struct ir_variable *age;      /* by row and cell */
   struct ir_variable *need;     /* by process and cell */
   struct ir_variable *depth;    /* by cell: the old values that some process may still load */
@@ -193,14 +193,21 @@ static struct ir_expr *channel_row(struct views *v, struct weak_builder *e,
   return scratch(v, v->saved.at[v->n_saved++]);
 }
 
-/* NULL if the edge has no operation with a view. The effects cannot find the channel of
- * c[len(c[0])]!1, so that orders nothing. */
-static struct ir_expr *operation_row(struct views *v, struct weak_builder *e) {
+/* NULL if the edge has no operation with a view. Unless `channel` is TS_NONE, this restricts
+ * the edge to the channel with that number, or with 0 to invalid ones. */
+static struct ir_expr *operation_row(struct views *v, struct weak_builder *e,
+                                     uint32_t channel) {
+  struct weak *w = v->weak;
   const struct ir_operation *o = e->edge.operation;
-  if (o == NULL || v->first_channel == 0 ||
-      ir_any_subexpr(o->channel, is_test_of_channel, NULL))
+  if (o == NULL || v->first_channel == 0)
     return NULL;
-  return channel_row(v, e, o->channel, NULL);
+  if (channel == TS_NONE)
+    return channel_row(v, e, o->channel, NULL);
+  struct ir_expr *number = o->channel->kind == IR_EXCLUSIVE ? o->channel->a : o->channel;
+  struct ir_expr *valid_number =
+      weak_if(w, weak_with(w, IR_LE, number, v->n_channels), number, weak_number(w, 0));
+  e->edge.guard = weak_and(w, e->edge.guard, weak_with(w, IR_EQ, valid_number, channel));
+  return channel == 0 ? NULL : weak_number(w, v->first_channel + channel - 1);
 }
 
 /* A send releases the view of its process, and a receive acquires those of all sends. One that
@@ -507,13 +514,14 @@ static void update_needs(const struct views *v, struct weak_builder *e) {
   }
 }
 
-static void rewrite_edge(struct views *v, uint32_t i) {
+/* `channel` is as for operation_row(). */
+static void rewrite_for_channel(struct views *v, uint32_t i, uint32_t channel) {
   struct weak *w = v->weak;
   const struct weak_process *p = v->process;
   const struct weak_edge *original = &p->edges.at[i];
   struct weak_reader reader = {.weak = w, .replace = load_from_view, .context = v};
   struct weak_builder e = {.weak = w, .edge = weak_read_conditions(&reader, p, i)};
-  struct ir_expr *row = operation_row(v, &e);
+  struct ir_expr *row = operation_row(v, &e, channel);
   follow_loads(v, &e, &reader.loads);
   if (original->is_fence || original->is_channel_fence)
     fence(v, &e);
@@ -541,6 +549,18 @@ static void rewrite_edge(struct views *v, uint32_t i) {
     finish_with_erasing(v, &e);
   else
     weak_finish(&e, &v->out);
+}
+
+/* Effects run after the operation, when they can no longer find the channel of c[len(c[0])]!1.
+ * Such an edge gets a copy for each channel. */
+static void rewrite_edge(struct views *v, uint32_t i) {
+  const struct ir_operation *o = v->process->edges.at[i].edge.operation;
+  if (o == NULL || v->first_channel == 0 ||
+      !ir_any_subexpr(o->channel, is_test_of_channel, NULL))
+    rewrite_for_channel(v, i, TS_NONE);
+  else
+    for (uint32_t channel = 0; channel <= v->n_channels; channel++)
+      rewrite_for_channel(v, i, channel);
 }
 
 /* `condition` is a further guard, or NULL. */
@@ -698,7 +718,8 @@ bool weak_add_views(struct weak *w) {
       v.strong_row[i] = weak_revised(w) ? v.n_rows++ : v.n_processes;
   if (has_unfenced_channel(w) || (tests_channel(w) && weak_revised(w))) {
     v.first_channel = v.n_rows;
-    v.n_rows += count_channels(w->model);
+    v.n_channels = count_channels(w->model);
+    v.n_rows += v.n_channels;
   }
   for (uint32_t i = 0; i < n; i++)
     if (!check_children(w, &w->process[i]) || !check_sends(w, &w->process[i]) ||
