@@ -527,6 +527,8 @@ active proctype Q() { TEST; assert(d) }"""
     for test in "nempty(c[0])", "c[1 - len(c[0])]?1":
         for first, status in ("d = 1", 0), ("skip", 1):
             t.check(t.file("m.pml", text.replace("TEST", test).replace("FIRST", first)), *RA, status=status)
+    t.file("m.pml", text.replace("TEST", "nempty(c[0])").replace("FIRST", "chan u[2]; u[len(c[0])]!1"))
+    assert "not initialised" in t.run("check", "m.pml", *RA, status=1).stdout
 
 
 def check_stores_within_an_exchange_stay_delayed(t):

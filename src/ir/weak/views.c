@@ -203,7 +203,9 @@ static struct ir_expr *operation_row(struct views *v, struct weak_builder *e,
     return NULL;
   if (channel == TS_NONE)
     return channel_row(v, e, o->channel, NULL);
-  struct ir_expr *number = o->channel->kind == IR_EXCLUSIVE ? o->channel->a : o->channel;
+  /* A copy, since the node identifies the fault of an invalid channel. */
+  struct ir_expr *number =
+      weak_node(w, o->channel->kind == IR_EXCLUSIVE ? *o->channel->a : *o->channel);
   struct ir_expr *valid_number =
       weak_if(w, weak_with(w, IR_LE, number, v->n_channels), number, weak_number(w, 0));
   e->edge.guard = weak_and(w, e->edge.guard, weak_with(w, IR_EQ, valid_number, channel));
