@@ -32,6 +32,7 @@ none = dependency('', required: false)
 xxhash = is_browser ? none : dependency('libxxhash')
 gmp = is_browser ? none : dependency('gmp')
 jansson = is_browser ? none : dependency('jansson', version: '>=2.14')
+zstd = is_browser ? none : dependency('libzstd', version: '>=1.4')
 pcre2 = is_browser ? none : dependency('libpcre2-8') # for the commands; libcairn does not use it
 threads = is_browser ? none : dependency('threads')
 dl = is_browser ? none : cc.find_library('dl', required: false)
@@ -40,7 +41,7 @@ rt = is_browser ? none : cc.find_library('rt', required: false) # timers, before
 iconv = is_browser ? none : dependency('iconv')
 xml = is_browser ? none : dependency('libxml-2.0', required: false)
 c_library = [threads, dl, math, rt, iconv]
-external = [tcc, xxhash, gmp, jansson] + c_library
+external = [tcc, xxhash, gmp, jansson, zstd] + c_library
 
 include = include_directories('src', 'include')
 # Meson's own. The first python3 of PATH may be a script that looks for one, for half a second each time.
@@ -79,13 +80,13 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
 
 # The program of `make dist`: the same objects, with static libraries. Linking the layers would add the shared ones.
 static_libraries = []
-foreach name, shared : {'xxhash': xxhash, 'gmp': gmp, 'jansson': jansson, 'pcre2-8': pcre2}
+foreach name, shared : {'xxhash': xxhash, 'gmp': gmp, 'jansson': jansson, 'pcre2-8': pcre2, 'zstd': zstd}
   found = cc.find_library(name, static: true, required: false,
     dirs: '/' / shared.get_variable(pkgconfig: 'libdir', default_value: 'usr/lib'))
   static_libraries += found.found() ? [found] : []
 endforeach
 standalone = []
-if static_libraries.length() == 4
+if static_libraries.length() == 5
   objects = []
   foreach part : [cairn] + program_parts
     objects += part.extract_all_objects(recursive: true)

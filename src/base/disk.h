@@ -11,16 +11,24 @@
 
 struct disk {
   const char *folder;
-  uint64_t limit; /* bytes; 0 becomes half of the folder's free space */
+  uint64_t limit; /* bytes; 0 becomes half of the folder's free space, */
+  uint64_t parts; /* divided by this, unless it is 0, */
+  uint64_t cap;   /* and at most this, likewise */
   uint64_t used, peak;
-  int error;          /* the first errno, or DISK_AT_LIMIT; 0: none */
+  int error;          /* the first errno, or one of those below; 0: none */
   bool has_lost_data; /* a read has failed */
+  bool is_in_memory;  /* the folder is, and is therefore left out */
 };
 
-enum { DISK_AT_LIMIT = -1, DISK_PAGE = 4096 };
+enum { DISK_AT_LIMIT = -1, DISK_DAMAGED = -2, DISK_PAGE = 4096 };
 
 /* TMPDIR, or else /var/tmp, since /tmp is often in memory. */
 const char *disk_default_folder(void);
+
+/* 0 if files can be made in the folder, and otherwise an errno. */
+int disk_try_folder(const char *folder);
+/* Records that data were read which differ from those written. */
+void disk_note_damage(struct disk *);
 
 /* Starts as {disk}. */
 struct disk_file {
@@ -32,6 +40,9 @@ struct disk_file {
 
 /* False after an error, or at the limit. The size then stays. */
 bool disk_append(struct disk_file *, const void *, size_t bytes);
+/* The same in two steps: disk_extend() only counts more bytes as part of the file. */
+bool disk_extend(struct disk_file *, size_t bytes);
+bool disk_write(const struct disk_file *, uint64_t offset, const void *, size_t bytes);
 /* After an error, the bytes are zero. */
 void disk_read(const struct disk_file *, uint64_t offset, void *, size_t bytes);
 /* The bytes before this offset will not be read again. */

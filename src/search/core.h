@@ -17,6 +17,7 @@
 #include "search/search.h"
 #include "search/watch.h"
 
+#include "store/deferral.h"
 #include "ts/hash.h"
 
 /* The most rows that are put into the store in one range. */
@@ -43,6 +44,9 @@ struct search_migration_state {
   bool stopped_compiler;            /* the C compiler was stopped to free its memory */
   struct search_trend trend[2];     /* at two earlier checks, the older first */
   bool is_running;
+  bool declines_sorting;    /* the store `sorted` has been ruled out */
+  bool follows_others;      /* another partition has migrated to it */
+  uint64_t reserve;         /* bytes that are claimed for that migration */
   bool estimated;           /* the sizes of other stores were estimated, or that was tried */
   double earlier_omissions; /* expected false matches in earlier stores */
   uint64_t cursor;          /* position of the migration in the old store */
@@ -89,11 +93,13 @@ struct search {
   bool resumes_tree;                /* the checkpoint being loaded holds a built tree */
   bool resumes_samples;             /* and samples for the audit */
   struct search_migration_state migration;
+  struct rows resolved; /* for the states that a store with STORE_DEFERS has resolved */
 
   struct tree *tree; /* of open states (tree/tree.h); NULL if none is ever needed */
   struct path_source path_source; /* of counterexamples */
   struct parents parents;
-  struct disk disk;                   /* without a folder until search_spill() */
+  bool has_lost_links;                /* a store with STORE_DEFERS could not supply a path */
+  struct disk disk;                   /* without a folder until it is needed */
   struct search_found found;          /* locates result->error */
   struct ts_event *kept_trail;        /* of an error that an earlier one may still replace */
   struct ts_trail_requests *requests; /* for trails, by the model's code; or NULL */
@@ -141,6 +147,8 @@ struct worker_overrides {
   bool (*has_new_state)(struct worker *, const struct open *, uint32_t from);
   /* Adjusts the configuration before the search order is opened. */
   void (*configure_order)(struct frontier_config *);
+  /* Passes the parent links on, and frees them. NULL if none are kept. */
+  bool (*hand_over_links)(struct worker *, store_link_taker *, void *context);
   /* The queue proviso is checked later, and a state whose reduced set fails it is fired again
    * with reducer.refused. */
   bool defers_proviso;
@@ -157,7 +165,7 @@ struct worker {
   struct watches watches;
   struct worker_ahead ahead;
   struct search_stats stats;
-  uint64_t found;        /* states that were new */
+  uint64_t found;        /* states that were new, and revisits (store/deferral.h) */
   uint64_t next_sample;  /* the value of `found` at which the profile gets a state */
   uint64_t sampled;      /* the states that the profile has seen, as far as this worker knows */
   uint64_t lost;         /* events without a successor */
@@ -174,6 +182,20 @@ struct worker {
   struct ts_batch walk;                     /* a few rows for replaying trails */
   size_t walk_bytes;
 };
+
+static inline bool search_defers(const struct search *s) {
+  return store_defers(s->store_kind);
+}
+
+/* As store_deferral.pending(); 0 for other stores. */
+static inline uint64_t search_pending(const struct search *s) {
+  return search_defers(s) ? s->store_kind->deferral->pending(s->store) : 0;
+}
+
+/* Whether a breadth-first search without a tree keeps parent links. */
+static inline bool search_keeps_links(const struct search *s) {
+  return s->options->parents || s->worker->overrides.hand_over_links != NULL;
+}
 
 /* Records a limit in the result (`limit` and `ended_by`), and stops the search. The search
  * continues after the depth limit, and after SEARCH_CYCLE if the reduction is forced. */

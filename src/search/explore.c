@@ -143,6 +143,12 @@ static void housekeeping(struct worker *w) {
   worker_checkpoint(w);
 }
 
+/* True if a store with STORE_DEFERS has candidates, or states that await their level. */
+static bool awaits_level(const struct worker *w) {
+  return search_defers(w->search) &&
+         (search_pending(w->search) > 0 || w->stats.visited < w->found);
+}
+
 /* When no state is open, tree_resume() lets the sweep-line method supply its next class of
  * states. */
 void engine_explore_run(struct worker *w) {
@@ -155,6 +161,8 @@ void engine_explore_run(struct worker *w) {
       submit(w, &range);
     else if (w->order->next(w->frontier, &open))
       expand(w, &open);
+    else if (awaits_level(w))
+      step_resolve(w, s->options->limit.states > 0 ? s->options->limit.states : UINT64_MAX);
     else if (!tree_resume(w))
       break;
     if (w->clock.work >= w->clock.next || w->clock.work >= w->clock.due || w->attention)

@@ -24,8 +24,9 @@ struct open {
   /* the event that discovered it; its action is TS_NONE for an initial state; undefined for the
    * root */
   struct ts_event by;
-  bool by_reduced; /* `by` belongs to a reduced set: OPEN_REDUCED */
-  bool ahead;      /* already fired by step_ahead() */
+  bool by_reduced;   /* `by` belongs to a reduced set: OPEN_REDUCED */
+  bool ahead;        /* already fired by step_ahead() */
+  uint32_t revisits; /* as from store_deferral.take() */
   /* Receives the successors. */
   struct rows *into;
 };
@@ -46,6 +47,7 @@ static inline void open_clear(struct open *open, struct rows *into) {
   open->hashed = false;
   open->by_reduced = false;
   open->ahead = false;
+  open->revisits = 0;
   open->cursor = (struct ts_event){0, 0};
   open->noted = (struct ts_event){0, 0};
   open->by = (struct ts_event){0, 0};
@@ -68,6 +70,7 @@ static inline void open_copy(struct open *to, const struct open *from) {
   to->by.choice = from->by.choice;
   to->by_reduced = from->by_reduced;
   to->ahead = from->ahead;
+  to->revisits = from->revisits;
   to->into = from->into;
 }
 

@@ -38,6 +38,8 @@ struct search_store_options {
   bool encodes;       /* wide states, as a store that migrates always does (ts/codec.h) */
   bool migrates;      /* to a more compact exact store when memory is short */
   bool allow_lossy;   /* and then to stores that may miss states */
+  bool may_sort;      /* or else to `sorted`, if rules_may_sort() holds */
+  uint32_t scale;     /* for tests; as in struct store_config */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when
    * memory is short */
   uint64_t migrate_after;
@@ -135,7 +137,7 @@ struct search_pause_options {
   /* If not NULL, a sequential search that `call` abandons is suspended instead, and left here
    * with all its memory. The result is then a copy without the widths of the levels. A search
    * that finds one here continues it; the options must be at the same address, and only their
-   * time limit, pauses and checkpoints may have changed. */
+   * time limit, pauses, checkpoints, disk and store.may_sort may have changed. */
   struct search_suspended **suspended;
 };
 
@@ -261,12 +263,13 @@ struct search_options {
   bool parents;          /* bfs: keep what counterexamples need (1.3 bytes per state) */
   bool as_found;         /* no counterexample is shortened */
   bool shortens;         /* also shorten a counterexample without a cycle */
-  struct disk disk;      /* for a sequential search that is never saved; it may lack a folder */
+  struct disk disk;      /* it may lack a folder; its cap is only for the store `sorted` */
   uint64_t earlier_cost; /* of the searches before this one, which earns shortening more time */
   uint64_t seed;         /* of the hash function, and of SEARCH_SHUFFLED */
   struct curve *growth;  /* records the store's growth, for an estimate; or NULL */
   struct profile
       *profile; /* gets a sample of the new states (ts/describe/profile.h); or NULL */
+  const struct ts *profiled; /* the model that the profile may run during the search, or NULL */
   struct search_checkpoint_options checkpoint;
   struct search_pause_options pause;
   const struct search_observer *observer; /* or NULL */
@@ -276,6 +279,8 @@ struct search_options {
   bool (*progress)(void *context, const struct search_stats *);
   /* Called before an error's trail is shortened for a noticeable time; may be NULL. */
   void (*found)(void *context, const struct ts_shape *, uint32_t n_events);
+  /* Called once the states have migrated to the store `sorted`; may be NULL. */
+  void (*sorted)(void *context, const struct search_options *, uint64_t states);
   /* Stops the C compiler when the search needs its memory; may be NULL. */
   void (*stop_compiler)(void *context);
   void *context;

@@ -12,7 +12,7 @@ static bool reclaim(void *context) {
 }
 
 static bool spill(void *worker) {
-  return search_spill(((struct worker *)worker)->search, false);
+  return worker_relieve_queue(worker);
 }
 
 /* Whether the store profits from knowing the reference of each row's parent. With a tree, the

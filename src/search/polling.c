@@ -63,6 +63,9 @@ static void collect_stats(struct search *s, struct search_stats *stats) {
     stats->memory.open = own.open;
   if (own.parents > stats->memory.parents)
     stats->memory.parents = own.parents;
+  if (stats->memory.store.link_bytes > stats->memory.parents)
+    stats->memory.parents = stats->memory.store.link_bytes;
+  stats->memory.disk = s->disk.used;
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
     stats->por.stopped[g] =
         w->reducer.cost_model.strategy[g].stopped && !(s->options->reduce.disabled >> g & 1);

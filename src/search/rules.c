@@ -137,6 +137,20 @@ static bool chains_without_use(const struct rules_case *c) {
   return c->search->forget.chain && (kind == NULL || !rules_evicts(kind));
 }
 
+/* ---- conditions on delayed duplicate detection ---- */
+
+static bool defers_in_cycles(const struct rules_case *c) {
+  return store_defers(c->search->store.kind) && looks_for_cycles(c);
+}
+
+static bool defers_without_levels(const struct rules_case *c) {
+  return store_defers(c->search->store.kind) && !rules_has_levels(c->search->order.kind);
+}
+
+static bool defers_and_reduces(const struct rules_case *c) {
+  return store_defers(c->search->store.kind) && rules_by_discovery(&c->search->reduce) != NULL;
+}
+
 /* ---- conditions on symmetry reduction ---- */
 
 static bool renames(const struct rules_case *c) {
@@ -424,6 +438,20 @@ const struct rule rules[] = {
      "--store {store}: the table is larger than the memory budget",
      "use a smaller table or a larger --memory", "--store bitstate,64M --memory 64M",
      "--store bitstate,16M --memory 64M", false},
+    {"sorted, cycles", defers_in_cycles,
+     "a liveness check must look up single states, which --store {store} cannot do",
+     "use --store auto or --engine symbolic, or --property safety",
+     "--ltl []<>x==0 --store sorted", "--ltl []x<9 --store sorted", false},
+    {"sorted, order", defers_without_levels,
+     "--store {store} finds duplicates at the end of each level, and --order {order} has no "
+     "levels",
+     "use --order {orders with levels}", "--store sorted --order dfs",
+     "--store sorted --order bfs", false},
+    {"sorted, reduction", defers_and_reduces,
+     "--reduce {reduction} depends on how a state was reached, which --store {store} does not "
+     "tell",
+     "use --reduce por, or another store", "--store sorted --reduce edge-lean",
+     "--store sorted --reduce por", false},
 
     {"forgetting, lossy store", forgets_in_lossy,
      "--forget {forget} needs an exact store, and --store {store} could mistake a new state "

@@ -83,7 +83,13 @@ static inline bool rules_has_levels(const struct frontier_kind *order) {
  * keeping states individually. Such stores depend on what neighbouring states share. */
 static inline bool rules_splits(const struct store_kind *store) {
   return !(store->has & STORE_REBUILDS) &&
-         ((store->has & STORE_GETS) || !(store->has & STORE_EXACT));
+         ((store->has & (STORE_GETS | STORE_DEFERS)) || !(store->has & STORE_EXACT));
+}
+
+/* Whether the methods let the store `auto` migrate to `sorted`. */
+static inline bool rules_may_sort(const struct search_options *o) {
+  return o->engine == NULL && rules_has_levels(o->order.kind) && o->forget.kind == NULL &&
+         rules_by_discovery(&o->reduce) == NULL && !o->store.allow_lossy;
 }
 
 static inline bool rules_keeps_bits(const struct store_kind *store) {

@@ -322,8 +322,11 @@ static bool counts_visits(const struct worker *w) {
  * GROWTH_PART. */
 enum { SHORT_PART = 4, GROWTH_PART = 8 };
 
-/* A table of fixed size and a cache are meant to fill the budget. */
+/* A table of fixed size and a cache are meant to fill the budget. A disk may fail at any time.
+ */
 bool search_is_short_of_memory(const struct search *s) {
+  if (s->disk.used > 0)
+    return true;
   return !s->store_kind->sized && s->options->forget.kind == NULL &&
          budget_left_nominal(s->budget) < budget_limit(s->budget) / SHORT_PART;
 }
@@ -349,7 +352,7 @@ void worker_write_checkpoint(struct worker *w) {
   struct search *s = w->search;
   const struct search_checkpoint_options *options = &s->options->checkpoint;
   if (!options->write(options->context, s))
-    search_limit(s, SEARCH_INTERRUPTED);
+    search_limit(s, s->disk.error != 0 ? SEARCH_MEMORY : SEARCH_INTERRUPTED);
   if (w->clock.ending != SEARCH_NO_LIMIT)
     search_limit(s, w->clock.ending);
   w->clock.is_saved = true;

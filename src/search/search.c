@@ -63,6 +63,7 @@ static bool open_store(struct search *s) {
   config.ample = ample_bytes(s);
   config.codec = s->codec;
   config.shares_codec = s->is_partition;
+  s->worker->stats.memory.is_sorted = search_defers(s);
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);
 }
 
@@ -149,6 +150,7 @@ void search_close_parts(struct search *s) {
   close_engine(w);
   worker_close_walk(w);
   search_close_migration(s);
+  rows_close(&s->resolved, s->budget);
   path_source_close(s);
   parents_free(&s->parents);
   reducer_close(&w->reducer, s->budget);
@@ -168,7 +170,8 @@ static void check_sums(const struct search *s) {
   const char *broken = NULL;
   if (s->result->limit == SEARCH_NO_LIMIT && !search_is_decided(s)) {
     assert(w->found + f->matched == f->events - w->lost + s->shape->n_initial);
-    assert(w->found == f->stored + f->forgetting.states);
+    assert(w->found == f->stored + f->forgetting.states ||
+           (search_defers(s) && f->por.is_used));
     assert(f->visited == w->found - f->forgetting.dropped);
   }
   if (s->store != NULL)
@@ -196,15 +199,26 @@ static void judge(struct search *s) {
     result->verdict = SEARCH_INCONCLUSIVE;
 }
 
+/* An error whose path is lost cannot be replayed, and so is not reported. */
+static void note_disk(struct search *s) {
+  struct search_result *result = s->result;
+  result->disk = s->disk;
+  if (s->disk.has_lost_data || s->has_lost_links)
+    search_limit(s, SEARCH_MEMORY);
+  if (s->has_lost_links && !result->is_replayed) {
+    result->error.kind = SEARCH_NO_ERROR;
+    result->error.trail.initial = TS_NONE;
+    result->internal_error = NULL;
+  }
+}
+
 /* `kept_known` takes a complete search that never evicted states for lack of memory (`caches`).
  */
 void search_conclude(struct search *s) {
   struct search_result *result = s->result;
   struct worker *w = s->worker;
   search_report(s);
-  if (s->disk.has_lost_data)
-    search_limit(s, SEARCH_MEMORY);
-  result->disk = s->disk;
+  note_disk(s);
   result->stats.forgetting.kept_known &= result->limit == SEARCH_NO_LIMIT &&
                                          result->stats.open == 0 &&
                                          !result->stats.forgetting.caches;
@@ -231,6 +245,7 @@ void search_conclude(struct search *s) {
   }
   if (result->internal_error == NULL)
     search_confirm_trail(s);
+  note_disk(s); /* the trail was read from it */
   judge(s);
 }
 

@@ -125,9 +125,10 @@ struct search_result {
   bool is_tied;           /* abandoned because its states mean something only in one process */
   bool lacks_memory_here; /* of a search on ranks: this one has caused SEARCH_MEMORY */
   bool migration_failed;  /* the last migration lost states and ended the search */
+  bool seems_unbounded;   /* a growing variable has kept the states from migrating to disk */
   /* the store that there was too little memory to migrate to; or NULL */
   const struct store_kind *next_kind;
-  struct disk disk;        /* without a folder if nothing was spilled */
+  struct disk disk;        /* of all partitions; without a folder if none was needed */
   uint64_t *truncated;     /* as in a batch (ts/abi.h), or NULL */
   uint8_t *reached;        /* a byte per statement, set if it was executed */
   uint8_t *endless;        /* likewise, set if a non-terminating sequence of steps passed it */

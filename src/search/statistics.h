@@ -63,12 +63,16 @@ struct search_levels { /* breadth-first only */
   bool back_edges_known; /* the two back-edge counts need numbered states */
   uint64_t begun;        /* always current, while the other members are set by reports */
   uint64_t n, widest, back_edges, longest_back_edge;
+  uint64_t current,
+      previous;          /* the widths of the level being expanded, and of the one before */
   const uint64_t *width; /* n numbers, owned by the search_result; NULL in progress */
 };
 
 struct search_memory {
   struct store_usage store;
   uint64_t open, parents; /* bytes, peak */
+  uint64_t disk;          /* bytes in use */
+  bool is_sorted;         /* the store has STORE_DEFERS; always current */
   uint64_t resident;      /* peak of the process, bytes */
 };
 

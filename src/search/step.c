@@ -9,6 +9,7 @@
 #include "search/tree/tree.h"
 
 #include "base/bits.h"
+#include "base/clock.h"
 #include "ts/describe/profile.h"
 #include "ts/product/product.h"
 
@@ -176,14 +177,14 @@ static bool has_new_state(struct worker *w, const struct open *open, uint32_t fr
 }
 
 /* Whether rows [from, n) hold a new state or a fault. A parallel search overrides the lookup,
- * because other workers own some of the states. */
+ * because other workers own some of the states. With STORE_DEFERS, step_resolve() finds out. */
 static bool has_new_or_fault(struct worker *w, const struct open *open, uint32_t from) {
   if (worker_faults(&open->into->batch, from) != TS_FINE)
     return true;
   worker_hash(w, open, from);
   if (w->overrides.has_new_state != NULL)
     return w->overrides.has_new_state(w, open, from);
-  return has_new_state(w, open, from);
+  return !search_defers(w->search) && has_new_state(w, open, from);
 }
 
 /* Fires a state at the depth limit. Events that lead to known states count as usual, and the
@@ -334,23 +335,17 @@ static STEP_COLD void sample(struct worker *w, struct rows *rows, uint32_t from,
   }
 }
 
-/* Counts the answered rows [from, to), checks the new states and notifies the watches. Returns
- * the first row for which a watch ran out of memory, or `to`. The answers can be summed,
- * because STORE_OLD is 0 and STORE_NEW is 1. */
-static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from, uint32_t to) {
+/* Counts the new states among rows [from, to), of which there are `fresh`, checks them and
+ * notifies the watches. Returns the first row for which a watch ran out of memory, or `to`. */
+static inline uint32_t admit(struct worker *w, struct open_range *range, uint32_t from,
+                             uint32_t to, uint32_t fresh) {
   struct search *s = w->search;
   struct search_stats *stats = &w->stats;
   struct rows *rows = range->rows;
-  uint32_t n = to - from, fresh = 0;
-  for (uint32_t i = from; i < to; i++)
-    fresh += rows->answer[i];
-  bool root = n > 0 && rows->pred[from] == STORE_NONE;
   stats->stored += fresh;
   if (stats->stored > stats->peak.stored)
     stats->peak.stored = stats->stored;
   w->found += fresh;
-  stats->matched += n - fresh;
-  stats->events += root ? 0 : n;
   if (rows->encoded != NULL &&
       (s->shape->n_properties > 0 || s->watched != 0 || s->options->visit != NULL))
     for (uint32_t i = from; i < to; i++)
@@ -367,6 +362,19 @@ static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from
   return w->watches.events & WATCH_ANSWERED ? notify_watches(w, range, from, to) : to;
 }
 
+/* Counts the events of the answered rows [from, to), and goes on as admit(). The answers can be
+ * summed, because STORE_OLD is 0 and STORE_NEW is 1. */
+static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from, uint32_t to) {
+  const struct rows *rows = range->rows;
+  uint32_t n = to - from, fresh = 0;
+  for (uint32_t i = from; i < to; i++)
+    fresh += rows->answer[i];
+  const bool root = n > 0 && rows->pred[from] == STORE_NONE;
+  w->stats.matched += n - fresh;
+  w->stats.events += root ? 0 : n;
+  return admit(w, range, from, to, fresh);
+}
+
 /* How many more states may be stored, under the state limit and the size of the cache. A full
  * cache evicts a state if it can, to allow one more. */
 static uint64_t capacity_left(struct worker *w) {
@@ -374,7 +382,7 @@ static uint64_t capacity_left(struct worker *w) {
   uint64_t states = options->limit.states == 0 ? UINT64_MAX : options->limit.states;
   uint64_t stored = w->stats.stored;
   if (stored >= states)
-    return 0;
+    return search_defers(w->search) ? UINT64_MAX : 0; /* candidates are not stored yet */
   uint64_t capacity = tree_capacity_left(w->search);
   return capacity < states - stored ? capacity : states - stored;
 }
@@ -485,4 +493,67 @@ void step_submit(struct worker *w, struct open_range *range) {
     put_first(w, range);
   if (__builtin_expect(w->search->result->n_migrations != migrations, 0))
     search_refresh_refs(w->search, range->rows, range->from, range->to);
+}
+
+/* ---- delayed duplicate detection ---- */
+
+/* Cuts the resolved rows at the limits on depth and states. Returns how many are new. */
+static uint32_t cut_at_limits(struct search *s, struct open_range *range, uint64_t max_stored) {
+  uint32_t fresh = 0;
+  if (range->to > 0 && s->max_depth != 0 && range->depth > s->max_depth) {
+    search_limit(s, SEARCH_MAX_DEPTH);
+    range->to = 0;
+  }
+  for (uint32_t i = 0; i < range->to; i++) {
+    if (range->rows->answer[i] != STORE_NEW)
+      continue;
+    if (s->worker->stats.stored + fresh < max_stored) {
+      fresh++;
+    } else {
+      search_limit(s, SEARCH_MAX_STATES);
+      range->to = i;
+    }
+  }
+  return fresh;
+}
+
+/* Candidates were counted as matched. For the order, a revisit is a new state. */
+static uint64_t resolve_batch(struct worker *w, uint64_t max_stored) {
+  struct search *s = w->search;
+  struct rows *rows = &s->resolved;
+  uint64_t cost = 0;
+  rows->batch.n = 0;
+  if (search_pending(s) > 0 && !s->store_kind->deferral->resolve(s->store, rows, &cost)) {
+    search_limit(s, SEARCH_MEMORY);
+    return cost;
+  }
+  struct open_range range = {.rows = rows, .to = rows->batch.n, .depth = w->stats.level.begun};
+  const uint32_t fresh = cut_at_limits(s, &range, max_stored), n = range.to;
+  for (uint32_t i = 0; i < n && w->reducer.cost_model.n_notes > 0; i++)
+    rows->raw[i] = hash_raw(s->hash, rows_at(rows, i), rows->batch.edge[i].length);
+  w->stats.matched -= n;
+  const bool is_admitted = admit(w, &range, 0, n, fresh) == n;
+  w->found += n - fresh;
+  w->rows_settled += n;
+  memset(rows->answer, STORE_NEW, n);
+  if (!is_admitted || !w->order->settled(w->frontier, &range))
+    search_limit(s, SEARCH_MEMORY);
+  return cost;
+}
+
+/* The work stays as it is, since the cost of merging depends on the free memory. */
+void step_resolve(struct worker *w, uint64_t max_stored) {
+  enum { SLICE_COST = 20000000 };
+  struct search *s = w->search;
+  const uint32_t scale = s->options->store.scale;
+  uint64_t cost = 0;
+  do
+    cost += resolve_batch(w, max_stored);
+  while (cost * (scale > 0 ? scale : 1) < SLICE_COST && search_pending(s) > 0 && !s->stop &&
+         !search_is_decided(s));
+  clock_spend(cost);
+  if (search_pending(s) > 0) {
+    worker_check_limits(w);
+    w->attention = true;
+  }
 }

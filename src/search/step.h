@@ -32,4 +32,9 @@ void step_submit(struct worker *, struct open_range *);
  * range->to. The store must not change before step_submit() is called for the range. */
 uint32_t step_guess(struct worker *, struct open_range *);
 
+/* For a store with STORE_DEFERS, once a level is expanded: resolves candidates for a few
+ * hundredths of a second, checks the new states, and passes them to the order. One beyond
+ * `max_stored` ends the search. */
+void step_resolve(struct worker *, uint64_t max_stored);
+
 #endif

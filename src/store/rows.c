@@ -28,13 +28,17 @@ static void *carve(uint8_t **at, size_t bytes) {
   return piece;
 }
 
-bool rows_open(struct rows *rows, const struct ts_shape *shape, struct budget *budget,
-               uint32_t capacity) {
+size_t rows_bytes(const struct ts_shape *shape, uint32_t capacity) {
   /* WORDS of the ARRAYS carved below have 64-bit items. Each array may need padding. */
   enum { WORDS = 6, ARRAYS = 9 };
-  size_t stride = ts_stride(shape), n = capacity;
-  size_t per_row = stride + sizeof *rows->batch.edge + WORDS * sizeof(uint64_t) + 1;
-  size_t bytes = n * per_row + ARRAYS * (size_t)64;
+  const size_t per_row =
+      ts_stride(shape) + sizeof(struct ts_edge) + WORDS * sizeof(uint64_t) + 1;
+  return capacity * per_row + ARRAYS * (size_t)64;
+}
+
+bool rows_open(struct rows *rows, const struct ts_shape *shape, struct budget *budget,
+               uint32_t capacity) {
+  const size_t stride = ts_stride(shape), n = capacity, bytes = rows_bytes(shape, capacity);
   uint8_t *at = budget_map(budget, BUDGET_OPEN, bytes, false);
   if (at == NULL)
     return false;

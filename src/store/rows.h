@@ -52,6 +52,7 @@ struct rows {
   size_t bytes; /* size of the block that holds all arrays; 0 if they are borrowed */
 };
 
+size_t rows_bytes(const struct ts_shape *, uint32_t capacity);
 /* Allocates `capacity` rows from BUDGET_OPEN. False if the budget is exhausted. */
 bool rows_open(struct rows *, const struct ts_shape *, struct budget *, uint32_t capacity);
 void rows_close(struct rows *, struct budget *);

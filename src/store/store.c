@@ -36,6 +36,7 @@ static const struct interface_function functions[] = {
     INTERFACE(store_kind, list, STORE_LISTS),
     INTERFACE(store_kind, save, STORE_SAVES),
     INTERFACE(store_kind, load, STORE_SAVES),
+    INTERFACE(store_kind, deferral, STORE_DEFERS),
 };
 
 const char *store_broken(const struct store_kind *kind) {

@@ -16,6 +16,7 @@
 
 #include "base/budget.h"
 #include "base/sink.h"
+#include "base/system/system.h"
 
 #define STORE_NONE  UINT64_MAX
 #define STORE_DRAIN 64u
@@ -25,7 +26,7 @@ enum store_answer { STORE_OLD, STORE_NEW };
 /* The traits of a kind. A kind has an optional function if and only if it declares its
  * trait. */
 enum store_has {
-  STORE_EXACT = 1,          /* a new state is never reported as STORE_OLD */
+  STORE_EXACT = 1,          /* a new state is never taken for an old one */
   STORE_IDS = 2,            /* refs are dense, stable ids from 0, in order of insertion */
   STORE_HANDLES = 4,        /* refs identify states, but need not be dense */
   STORE_GETS = 8,           /* can return the state of a ref */
@@ -41,7 +42,8 @@ enum store_has {
   STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/nodes/rebuilt.h */
   STORE_PAIRS = 16384,      /* uses store_config.halves */
   STORE_ENCODES = 32768,    /* uses store_config.codec */
-  STORE_SPELLS = 65536      /* keeps states as words, whose letters STORE_BYTES chooses */
+  STORE_SPELLS = 65536,     /* keeps states as words, whose letters STORE_BYTES chooses */
+  STORE_DEFERS = 131072     /* finds the new states only at the end of a level: deferral.h */
 };
 
 /* Variants of the ComBack method (comback.c), and one of the automaton (automaton.c). */
@@ -109,13 +111,21 @@ struct store_config {
   /* The hash function of the rows. If NULL, STORE_ACTIONS is ignored. */
   const struct hash *hash;
   struct store_rebuild rebuild;
+  /* For STORE_DEFERS: its disk, which may lack a folder; whether it keeps parent links; and for
+   * tests, unless 0, a divisor of its blocks and tables. */
+  struct disk *disk;
+  bool keeps_links;
+  uint32_t scale;
 };
 
 struct store_usage {
   uint64_t states;
-  uint64_t bytes;    /* the used part of `reserved`; a hash table counts as a whole */
+  /* The used part of `reserved`; a hash table counts as a whole. With STORE_DEFERS, what the
+   * states take in memory and on disk. */
+  uint64_t bytes;
   uint64_t reserved; /* exactly what was taken from the budget, workers included */
   uint64_t index_bytes, vector_bytes;
+  uint64_t link_bytes; /* STORE_DEFERS: what the parent links take besides */
   const struct index
       *index;             /* its hash index, or NULL; index_bytes_for() predicts its growth */
   double omissions;       /* expected number of omitted states for a uniform hash; 0 if exact */
@@ -224,7 +234,14 @@ struct store_kind {
    * closed. */
   void (*save)(const struct store *, struct sink *);
   bool (*load)(struct store *, struct sink *);
+
+  const struct store_deferral *deferral; /* STORE_DEFERS */
 };
+
+/* The browser has no such store, and so needs no code for one. */
+static inline bool store_defers(const struct store_kind *kind) {
+  return !SYSTEM_IS_BROWSER && (kind->has & STORE_DEFERS) != 0;
+}
 
 /* All kinds, terminated by NULL; the first is the default. */
 extern const struct store_kind *const store_kinds[];

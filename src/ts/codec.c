@@ -19,7 +19,6 @@
 enum {
   MIN_BITS = 128,      /* of a shape's slots; narrower states are packed faster than encoded */
   MIN_STRIDE = 32,     /* one vector register */
-  MAX_STRIDE = 8192,   /* bounds the tables, which every search allocates */
   FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
   SPARE_FIELDS = 64,
   MAX_WHOLE = 48, /* fields and words together, up to which pext encodes all of a row */
@@ -69,13 +68,13 @@ static uint32_t declared_bits(const struct ts_shape *shape) {
 }
 
 bool codec_is_useful(const struct ts_shape *shape) {
-  return ts_stride(shape) >= MIN_STRIDE && ts_stride(shape) <= MAX_STRIDE &&
+  return ts_stride(shape) >= MIN_STRIDE && ts_stride(shape) <= CODEC_MAX_STRIDE &&
          declared_bits(shape) > MIN_BITS;
 }
 
 /* Allocates all tables in one block. An encoding is never longer than a row. */
 struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
-  assert(ts_stride(shape) <= MAX_STRIDE);
+  assert(ts_stride(shape) <= CODEC_MAX_STRIDE);
   enum { TABLES = 11 };
   const uint32_t declared = declared_bits(shape);
   const uint32_t bits = declared < 8 * CODEC_MAX_BYTES ? declared : 8 * CODEC_MAX_BYTES;

@@ -19,8 +19,9 @@
 #include "base/sink.h"
 
 enum {
-  CODEC_MAX_BYTES = 1024, /* of an encoded state */
-  CODEC_SAMPLE = 8192     /* states to learn from */
+  CODEC_MAX_BYTES = 1024,  /* of an encoded state */
+  CODEC_MAX_STRIDE = 8192, /* of a row; bounds the tables, which every search allocates */
+  CODEC_SAMPLE = 8192      /* states to learn from */
 };
 
 struct codec;

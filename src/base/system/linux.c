@@ -18,6 +18,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
@@ -115,7 +116,7 @@ bool system_await_input(int file, int ms) {
 
 int system_unnamed_file(const char *folder) {
   return access(system_descriptors, X_OK) == 0
-             ? open(folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0666)
+             ? open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0666)
              : -1;
 }
 
@@ -131,6 +132,13 @@ bool system_seal(int file) {
 bool system_punch_hole(int file, uint64_t offset, uint64_t bytes) {
   return fallocate(file, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, (off_t)offset,
                    (off_t)bytes) == 0;
+}
+
+bool system_is_in_memory(const char *folder) {
+  const uint32_t tmpfs = 0x01021994, ramfs = 0x858458F6; /* see statfs(2) */
+  struct statfs system;
+  return statfs(folder, &system) == 0 &&
+         ((uint32_t)system.f_type == tmpfs || (uint32_t)system.f_type == ramfs);
 }
 
 static bool read_link(const char *link, char path[PATH_MAX]) {

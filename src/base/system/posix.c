@@ -64,6 +64,11 @@ bool system_punch_hole(int file, uint64_t offset, uint64_t bytes) {
   return false;
 }
 
+bool system_is_in_memory(const char *folder) {
+  (void)folder;
+  return SYSTEM_IS_BROWSER;
+}
+
 bool system_path_of(int file, char path[PATH_MAX]) {
 #ifdef F_GETPATH
   return fcntl(file, F_GETPATH, path) != -1;

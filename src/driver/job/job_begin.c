@@ -2,6 +2,8 @@
  * first search, main search or probe. See job.h. */
 #include "driver/job/job.h"
 
+#include "driver/plan/scale.h"
+
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/system/system.h"
@@ -107,15 +109,38 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
   a->outcome.reduce = "auto";
 }
 
-/* In the browser, all files are in memory. */
-static struct disk disk_of(const struct options *o) {
+/* Files in a folder that is itself in memory would count against the budget, so the search
+ * keeps their contents instead. */
+static struct disk disk_of(const struct plan *plan) {
+  enum { DISK_BUDGETS = 10 }; /* that the store `sorted` may take without --disk */
+  const struct options *o = plan->o;
   const struct option_value *size = &o->value[OPTION_DISK],
                             *named = &o->value[OPTION_DISK_FOLDER];
-  if (SYSTEM_IS_BROWSER || o->is_for_spin || (size->given && size->number == 0) ||
-      o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given)
+  const char *folder = named->given ? named->text : disk_default_folder();
+  const uint64_t memory =
+      plan->cluster != NULL ? plan->cluster->memory : budget_limit(plan->loaded->budget);
+  if (o->is_for_spin || (size->given && size->number == 0))
     return (struct disk){0};
-  return (struct disk){.folder = named->given ? named->text : disk_default_folder(),
-                       .limit = size->given ? size->number : 0};
+  if (system_is_in_memory(folder))
+    return (struct disk){.is_in_memory = true};
+  return (struct disk){
+      .folder = folder, .limit = size->given ? size->number : 0, .cap = DISK_BUDGETS * memory};
+}
+
+static void announce_sorted(void *context, const struct search_options *search,
+                            uint64_t states) {
+  struct job *job = context;
+  const struct options *o = job->plan->o;
+  if (o->value[OPTION_QUIET].given)
+    return;
+  progress_end(&job->progress);
+  fprintf(o->messages,
+          "note: memory is full after %s states; the search goes on with the store sorted",
+          number_grouped(states).at);
+  if (search->disk.folder != NULL)
+    fprintf(o->messages, ", and files in %s", search->disk.folder);
+  fputc('\n', o->messages);
+  fflush(o->messages);
 }
 
 void job_connect(struct job *job, struct attempt *a) {
@@ -124,8 +149,12 @@ void job_connect(struct job *job, struct attempt *a) {
   search->found = announce_error;
   search->stop_compiler = stop_compiler;
   search->context = job;
-  if (a->role == ATTEMPT_LEADING && search->parallel.partitions == 0)
-    search->disk = disk_of(job->plan->o);
+  if (a->role == ATTEMPT_NESTED)
+    return;
+  search->disk = disk_of(job->plan);
+  search->store.may_sort = a->stage == PLAN_MAIN && !job->plan->o->is_for_spin &&
+                           !job->plan->search.store.allow_lossy;
+  search->sorted = announce_sorted;
 }
 
 /* The scheduler reads the profile of the probe that may follow a clock, so no other thread may
@@ -168,7 +197,10 @@ static void choose_methods(struct job *job, const struct job_request *request,
   *search = methods;
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
+  search->store.scale = scale_factor();
   search->profile = profile_of(job, request, a);
+  if (!loaded_runs_c(a->variant->loaded) && a->variant->loaded->ts->stateful == NULL)
+    search->profiled = a->variant->loaded->ts;
   search->ignores_assertions = plan->mode.ignores_assertions;
   if (a->stage != PLAN_PROBE)
     search->limit.deep = plan->mode.deep;

@@ -5,6 +5,7 @@
 #include "driver/nets/widen.h"
 
 #include "search/parallel/pace.h"
+#include "search/rules_traits.h"
 
 #include <assert.h>
 #include <string.h>
@@ -33,12 +34,18 @@ static const char *why_unmerged(const struct attempt *a) {
                        &a->result);
 }
 
+static bool suits_sorted(const struct attempt *a) {
+  const struct search_options *s = &a->search;
+  return s->store.migrates && s->store.may_sort && rules_may_sort(s);
+}
+
 /* The stores of several partitions need more memory than a single store, so one thread may get
- * further. A resumed search is not repeated, because that would overwrite its checkpoint. Nor
- * is a tentative one, which may be abandoned anyway. */
+ * further if the store `sorted` is ruled out, as for cycles. A resumed search is not repeated,
+ * because that would overwrite its checkpoint. Nor is a tentative one, which may be abandoned
+ * anyway. */
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
                                const struct attempt *a) {
-  return job_may_use_one_thread(job, request) && !request->is_tentative &&
+  return job_may_use_one_thread(job, request) && !request->is_tentative && !suits_sorted(a) &&
          a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY;
 }
 
@@ -54,8 +61,9 @@ bool restart_wants_threads(const struct job *job, const struct search_stats *sta
   assert(job->leader != NULL);
   const struct attempt *a = job->leader;
   const struct job_effort *effort = &job->task[a->task - job->plan->task].effort;
-  return effort->slow_threads > 0 && job->plan->threads.is_automatic &&
-         count_lanes(job->plan) > 1 && a->stage == PLAN_MAIN && a->search.engine == NULL &&
+  return effort->slow_threads > 0 && !stats->memory.is_sorted &&
+         job->plan->threads.is_automatic && count_lanes(job->plan) > 1 &&
+         a->stage == PLAN_MAIN && a->search.engine == NULL &&
          a->result.error.kind == SEARCH_NO_ERROR && work / 4 >= effort->patience &&
          pace_is_wide(count_lanes(job->plan), a->search.parallel.latency, stats->level.begun,
                       work);
@@ -67,7 +75,7 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
                                   const struct attempt *a) {
   const struct search_result *r = &a->result;
   if (a->role != ATTEMPT_LEADING || r->error.kind != SEARCH_NO_ERROR ||
-      !job_is_open(job, request->task))
+      !job_is_open(job, request->task) || r->stats.memory.is_sorted)
     return RESTART_NONE;
   if (r->is_slow)
     return RESTART_SLOW_THREADS;

@@ -347,14 +347,11 @@ static void register_files(struct loaded *l) {
 }
 
 static bool check_folder(struct loaded *l, const char *folder) {
-  struct disk disk = {.folder = folder};
-  struct disk_file file = {.disk = &disk};
-  (void)disk_append(&file, NULL, 0);
-  disk_close(&file);
-  return disk.error == 0 ||
+  const int error = disk_try_folder(folder);
+  return error == 0 ||
          loaded_fail(l, EXIT_INVALID,
                      "--disk-folder %s: %s; name a folder in which files can be made", folder,
-                     strerror(disk.error));
+                     strerror(error));
 }
 
 bool loaded_start(struct loaded *l, const struct options *o) {

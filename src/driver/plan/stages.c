@@ -172,6 +172,8 @@ void stages_make_probe(struct search_options *search, enum search_siblings sibli
   search->order.siblings = siblings;
   if (search->order.siblings == SEARCH_SHUFFLED)
     search->reduce.kind = NULL;
+  if (store_defers(search->store.kind))
+    search->store.kind = store_kinds[0];
   search->store.encodes = search->store.migrates;
   search->store.migrates = search->store.allow_lossy = false;
   search->store.migrate_after = 0;

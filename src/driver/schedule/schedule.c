@@ -168,7 +168,8 @@ static bool wants_more_ranks(const struct leader *l) {
   const struct plan *plan = job->plan;
   const struct attempt *a = job->leader;
   const bool has_ended = job->sets.state == SETS_GIVEN_UP || job->sets.state == SETS_ANSWERED;
-  if (a->division.lenders == 0 || !has_ended || !job_is_open(job, l->task) ||
+  if (a->division.lenders == 0 || !has_ended || l->stats->memory.is_sorted ||
+      !job_is_open(job, l->task) ||
       (a->search.engine != NULL && plan->ranks->n < THREADS_FOR_CYCLES))
     return false;
   const uint32_t needed =

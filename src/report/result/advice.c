@@ -71,6 +71,21 @@ static bool is_cycle_search(const struct outcome *run) {
   return run->shape->product_of != NULL && run->shape->product_of->has_cycles;
 }
 
+/* What would let the states go to disk, or more of them. */
+static void advise_on_disk(const struct outcome *run, struct advice *a) {
+  const struct search_result *r = run->result;
+  const struct disk *disk = &run->search->disk;
+  if (r->disk.error == DISK_AT_LIMIT)
+    add_option(a, true, "more --disk");
+  else if (r->disk.error != 0)
+    add_option(a, true, "another --disk-folder");
+  else if (r->seems_unbounded)
+    add_option(a, true, "--disk SIZE to go on regardless");
+  else if (r->stats.memory.is_sorted && disk->folder == NULL)
+    add_option(a, true,
+               disk->is_in_memory ? "a --disk-folder that is not in memory" : "more --disk");
+}
+
 /* Only what gets further is advised. State caching and lossy stores often do not, since they
  * keep the open states in memory. */
 static void advise_on_memory(const struct outcome *run, struct advice *a) {
@@ -85,6 +100,7 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
     fprintf(a->out, "--store %s%s", could_migrate ? "auto" : smaller->name,
             run->plan != NULL ? " --plan auto" : "");
   }
+  advise_on_disk(run, a);
   add_option(a, r->parallel.ranks > 0, "more hosts");
   add_option(a, true, "more --memory");
 }

@@ -111,11 +111,25 @@ static void add_running(struct line *line, const struct progress *p) {
   const struct search_stats *f = &p->stats;
   if (f->forgetting.states > 0 && f->forgetting.reached > 0)
     add(line, "%.1f visits per state", (double)f->visited / (double)f->forgetting.reached);
-  if (f->open > 0) /* none is during the passes of a search for cycles */
+  if (f->open > 0 &&
+      !f->memory.is_sorted) /* none is during the passes of a search for cycles */
     add(line, "%s open%s", number_grouped(f->open).at, p->trend);
   add_remaining(line, "states", p->limit.states, f->stored);
   add_remaining(line, "visits", p->limit.visits, f->visited);
   add_remaining(line, "levels", f->level.known ? p->limit.depth : 0, f->depth);
+}
+
+/* The open states of the store `sorted` fall to none in each level, so the levels' widths take
+ * their place. */
+static void add_disk(struct line *line, const struct search_stats *f) {
+  const struct search_levels *level = &f->level;
+  if (f->memory.disk > 0)
+    add(line, "disk %s", number_bytes(f->memory.disk).at);
+  if (f->memory.is_sorted)
+    add(line, "levels %s",
+        level->current > level->previous   ? "grow"
+        : level->current < level->previous ? "shrink"
+                                           : "steady");
 }
 
 static void add_memory(struct line *line, const struct progress *p) {
@@ -167,6 +181,7 @@ static void compose(struct line *line, const struct progress *p, double now) {
   if (f->stored == 0 && !p->sets.sets.is_used && p->job.states > 0 &&
       p->job.states < UINT64_MAX)
     add(line, "%s states so far", number_grouped(p->job.states).at);
+  add_disk(line, f);
   if (p->sets.sets.is_used)
     add(line, "sets: %s%s", outcome_states(&p->sets).at, f->stored > 0 ? "" : " states");
   const bool has_cores = add_cores(line, &p->job.cores);

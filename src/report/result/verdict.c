@@ -331,7 +331,9 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
             number_bytes(r->disk.limit).at);
   else if (r->disk.error != 0)
     fprintf(out, "; the files in %s have failed: %s (--disk-folder)", r->disk.folder,
-            strerror(r->disk.error));
+            r->disk.error == DISK_DAMAGED ? "a block is damaged" : strerror(r->disk.error));
+  else if (r->seems_unbounded && r->limit == SEARCH_MEMORY)
+    fputs("; a variable is still growing, so the states were not moved to disk", out);
   else if (r->migration_failed)
     fprintf(out, "; states were on their way to the store %s, and not all arrived",
             r->store->name);

@@ -133,11 +133,13 @@ void worker_check_state(struct worker *w, const struct rows *rows, uint32_t i, u
   }
 }
 
-/* Unless the state is a valid end state, it is counted, and is an error if the options say so.
+/* Unless the state is a valid end state or is revisited, it is counted, and is an error if the
+ * options say so.
  */
 void worker_note_deadlock(struct worker *w, const struct open *open) {
   struct search *s = w->search;
-  if (ts_is_valid_end(s->ts, open->row, open->length))
+  if ((search_defers(s) && open->revisits > 0) ||
+      ts_is_valid_end(s->ts, open->row, open->length))
     return;
   w->stats.deadlocks++;
   if (s->options->deadlock_is_error)

@@ -3,7 +3,8 @@
  *
  * A tree of open states, if there is one, installs itself as the source (tree/keep.c).
  * Otherwise a depth-first order supplies its stack. Breadth-first search keeps a parent link
- * for each state (parents.h), unless counterexamples are switched off.
+ * for each state (parents.h), unless counterexamples are switched off. A store with
+ * STORE_DEFERS keeps those itself.
  */
 #ifndef CAIRN_SEARCH_ERROR_PATH_SOURCE_H
 #define CAIRN_SEARCH_ERROR_PATH_SOURCE_H
@@ -14,7 +15,13 @@
 
 struct search;
 
-enum path_source_kind { PATH_NONE, PATH_FROM_STACK, PATH_FROM_TREE, PATH_FROM_PARENTS };
+enum path_source_kind {
+  PATH_NONE,
+  PATH_FROM_STACK,
+  PATH_FROM_TREE,
+  PATH_FROM_PARENTS,
+  PATH_FROM_STORE
+};
 
 #define PATH_BROKEN UINT64_MAX
 

@@ -11,6 +11,18 @@ static uint64_t stack_path(struct search *s, uint64_t number, struct ts_event *e
   return s->worker->order->path(s->worker->frontier, event);
 }
 
+/* Fires the first n events of a path, which so far hold only the successors' indices, to find
+ * what they are. False if the path is broken. */
+static bool name_events(struct search *s, struct ts_event *event, uint64_t n) {
+  uint32_t length = 0;
+  const uint8_t *row = worker_walk_initial(s->worker, event[0].choice, &length);
+  for (uint64_t i = 1; i < n; i++)
+    if (!worker_follow(s->worker, row, &length, event[i - 1].action, event[i].choice,
+                       &event[i]))
+      return false;
+  return true;
+}
+
 /* Follows the parent links back to an initial state, then fires the events forwards. The store
  * is not used, so it need not be able to return states. */
 uint64_t path_from_parents(struct search *s, uint64_t number, struct ts_event *event) {
@@ -26,13 +38,45 @@ uint64_t path_from_parents(struct search *s, uint64_t number, struct ts_event *e
     event[i] = (struct ts_event){TS_NONE, step.nth};
     id = step.parent;
   }
-  uint32_t length = 0;
-  const uint8_t *row = worker_walk_initial(s->worker, event[0].choice, &length);
-  for (uint64_t i = 1; i < n; i++)
-    if (!worker_follow(s->worker, row, &length, event[i - 1].action, event[i].choice,
-                       &event[i]))
-      return PATH_BROKEN;
-  return n;
+  return name_events(s, event, n) ? n : PATH_BROKEN;
+}
+
+struct store_link path_stored_link(struct search *s, uint64_t number) {
+  struct store_link link;
+  if (search_defers(s) && s->store_kind->deferral->link(s->store, number, &link))
+    return link;
+  s->has_lost_links = true;
+  search_limit(s, SEARCH_MEMORY);
+  return (struct store_link){.parent = STORE_NONE};
+}
+
+/* The links from before a migration come first, and have indices in place of events. */
+static uint64_t path_from_store(struct search *s, uint64_t number, struct ts_event *event) {
+  uint64_t n = 0, unnamed = 0;
+  if (event != NULL && s->has_lost_links)
+    return PATH_BROKEN;
+  for (; number != STORE_NONE; n++) {
+    const struct store_link link = path_stored_link(s, number);
+    if (event != NULL)
+      event[n] = link.event;
+    unnamed += link.event.action == TS_NONE ? 1 : 0;
+    number = link.parent;
+  }
+  if (event == NULL || n == 0)
+    return n;
+  path_reverse(event, n);
+  return !s->has_lost_links && name_events(s, event, unnamed) ? n : PATH_BROKEN;
+}
+
+static const struct path_source from_store = {
+    .kind = PATH_FROM_STORE, .is_durable = true, .path = path_from_store};
+
+void path_reverse(struct ts_event *event, uint64_t n) {
+  for (uint64_t i = 0; i < n / 2; i++) {
+    const struct ts_event later = event[i];
+    event[i] = event[n - 1 - i];
+    event[n - 1 - i] = later;
+  }
 }
 
 /* Adds the link of the new state in row i. With partial order reduction, the link also records
@@ -60,6 +104,8 @@ static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, ui
   uint64_t pred = source->pred;
   uint32_t *fresh = source->fresh, n = 0, nth = source->nth;
   assert(to - from <= SEARCH_MAX_ROWS && put);
+  if (source->kind == PATH_FROM_STORE)
+    return to;
   for (uint32_t i = from; i < to && put; i++) {
     uint32_t same = rows->pred[i] == pred; /* branches would be unpredictable */
     nth = (nth + 1) & (0 - same);
@@ -93,6 +139,20 @@ bool path_source_keep_parents(struct search *s) {
   return s->path_source.fresh != NULL;
 }
 
+/* The watch stays, since this may be called from the loop over the watches. */
+bool path_source_hand_over(struct search *s, store_link_taker *take, void *context) {
+  struct parents_walk walk = {0};
+  bool fine = true;
+  while (fine && walk.id < s->parents.n) {
+    const struct parents_step step = parents_next(&s->parents, &walk);
+    fine = take(context, (struct store_link){step.parent, {TS_NONE, step.nth}});
+  }
+  parents_free(&s->parents);
+  budget_free(s->budget, BUDGET_OPEN, s->path_source.fresh, FRESH_BYTES);
+  s->path_source = from_store;
+  return fine;
+}
+
 void path_source_close(struct search *s) {
   if (s->path_source.kind == PATH_FROM_PARENTS) {
     budget_free(s->budget, BUDGET_OPEN, s->path_source.fresh, FRESH_BYTES);
@@ -108,6 +168,8 @@ bool path_source_open(struct search *s) {
   s->path_source.is_durable = true;
   if (s->worker->order->traits & FRONTIER_PATH)
     s->path_source = (struct path_source){.kind = PATH_FROM_STACK, .path = stack_path};
+  else if (s->options->parents && search_defers(s))
+    s->path_source = from_store;
   else if (s->options->parents)
     return path_source_keep_parents(s);
   return true;

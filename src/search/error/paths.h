@@ -10,6 +10,13 @@ bool path_source_open(struct search *);
 /* Starts to record parent links. Call it before the first state is stored. False if the budget
  * is exhausted. */
 bool path_source_keep_parents(struct search *);
+/* Passes the parent links on, frees them, and makes the store the source. False if `take` was.
+ */
+bool path_source_hand_over(struct search *, store_link_taker *take, void *context);
+/* The link of a state in a store with STORE_DEFERS. One that is lost has no parent, sets
+ * `has_lost_links`, and ends the search. */
+struct store_link path_stored_link(struct search *, uint64_t number);
+void path_reverse(struct ts_event *, uint64_t n);
 /* Leaves the search without a source of paths. The parent links recorded so far stay until they
  * are freed. */
 void path_source_close(struct search *);

@@ -19,6 +19,7 @@
 #include "search/nodes/node_list.h"
 
 #include "base/array.h"
+#include "store/deferral.h"
 
 #define QUEUE_SLACK (UINT64_C(2) << 20) /* bytes that a queue's blocks may leave unused */
 
@@ -63,6 +64,15 @@ static bool knows_parent_refs(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING || f->queue.keeps == QUEUE_NODES;
 }
 
+static bool defers(const struct frontier *f) {
+  return store_defers(f->config.store_kind);
+}
+
+/* After memory has run out: true if an allocation is worth retrying. */
+static bool make_room(const struct frontier *f) {
+  return f->config.spill != NULL && f->config.spill(f->config.context);
+}
+
 /* True if the store rebuilds states and must be told which ones are closed: shed() declares
  * that all before a given ref are. */
 static bool sheds(const struct frontier *f) {
@@ -91,7 +101,7 @@ static struct frontier *bfs_open(const struct frontier_config *config) {
   bool fine =
       queue_open(&f->queue, config) && f->row != NULL && f->spare != NULL && f->pack != NULL &&
       frontier_rows_open(&f->rows, config, f->batch_size + rows_max_events(config->shape));
-  if (fine && config->needs_origins && f->queue.keeps != QUEUE_NODES)
+  if (fine && config->needs_origins && f->queue.keeps != QUEUE_NODES && !defers(f))
     fine = origins_open(&f->origins, config->shape, budget);
   if (!fine) {
     bfs_close(f);
@@ -144,12 +154,13 @@ static bool enter_level(struct frontier *f) {
     f->level_end = f->queue.tail;
     return true;
   }
-  if (f->levels + 1 >= f->capacity) { /* one extra, for the end of the last level */
+  while (f->levels + 1 >= f->capacity) { /* one extra, for the end of the last level */
     uint64_t *first =
         array_grow(f->config.budget, BUDGET_OPEN, f->first, &f->capacity, sizeof *first);
-    if (first == NULL)
+    if (first != NULL)
+      f->first = first;
+    else if (!make_room(f))
       return false;
-    f->first = first;
   }
   f->first[f->levels++] = f->expanded;
   f->level_end = f->queue.tail;
@@ -157,11 +168,13 @@ static bool enter_level(struct frontier *f) {
   return true;
 }
 
-/* Starts the next level if the current one is expanded and all rows are settled. A parallel
- * search (external_levels) starts levels itself, through next_level(). */
+/* Starts the next level if the current one is expanded and all rows are settled and resolved. A
+ * parallel search (external_levels) starts levels itself, through next_level(). */
 static bool advance(struct frontier *f) {
   if (f->rows.batch.n > 0 || f->partial || f->expanded != f->level_end ||
       f->queue.tail == f->expanded || f->config.external_levels)
+    return true;
+  if (defers(f) && f->config.store_kind->deferral->pending(f->config.store->store) > 0)
     return true;
   return enter_level(f);
 }
@@ -201,9 +214,13 @@ static bool bfs_add(struct frontier *f, uint32_t node) {
 }
 
 static bool add_row(struct frontier *f, const struct rows *rows, uint32_t i) {
-  while (!queue_add(&f->queue, rows->ref[i], rows_at(rows, i), rows->batch.edge[i].length))
-    if (f->config.spill == NULL || !f->config.spill(f->config.context))
+  while (!defers(f)) {
+    if (queue_add(&f->queue, rows->ref[i], rows_at(rows, i), rows->batch.edge[i].length))
+      return true;
+    if (!make_room(f))
       return false;
+  }
+  queue_extend(&f->queue, f->queue.tail + 1);
   return true;
 }
 
@@ -239,8 +256,9 @@ static bool close_done(struct frontier *f) {
 }
 
 static bool bfs_settled(struct frontier *f, const struct open_range *range) {
-  if (f->origins.at != NULL && !origins_add(&f->origins, range, f->expanded))
-    return false;
+  while (f->origins.at != NULL && !origins_add(&f->origins, range, f->expanded))
+    if (!make_room(f))
+      return false;
   if (f->queue.keeps == QUEUE_NOTHING)
     count_back_edges(f, range);
   bool fine = enqueue(f, range);
@@ -271,6 +289,12 @@ static bool bfs_next(struct frontier *f, struct open *open) {
   if (f->expanded == f->level_end || !queue_prepare(&f->queue))
     return false;
   open->depth = f->levels - 1; /* a node's own depth overrides this */
+  if (defers(f)) {
+    open->number = f->queue.head++;
+    open->row = f->row;
+    return f->config.store_kind->deferral->take(f->config.store->store, f->row, &open->length,
+                                                &open->revisits);
+  }
   queue_take(&f->queue, f->row, open);
   if (f->origins.at != NULL)
     origins_of(&f->origins, open->number, open);
@@ -307,7 +331,7 @@ static uint64_t bfs_first_open(const struct frontier *f) {
 
 /* True if the queue must switch from refs to packed states, because `to` has no usable refs. */
 static bool becomes_packed(const struct frontier *f, const struct store_kind *to) {
-  return f->queue.keeps == QUEUE_REFS && (to->has & STORE_HANDLES) == 0;
+  return f->queue.keeps == QUEUE_REFS && (to->has & (STORE_HANDLES | STORE_DEFERS)) == 0;
 }
 
 /* `slack` allows for partly filled blocks; these double in size, so a short queue may waste as
@@ -377,6 +401,33 @@ static bool bfs_end_migration(struct frontier *f, const struct store_kind *kind,
   return !f->failed;
 }
 
+static bool bfs_hand_over(struct frontier *f, const struct frontier_handover *to,
+                          uint64_t *next) {
+  const struct queue in_store = {.keeps = QUEUE_IN_STORE,
+                                 .head = f->queue.head,
+                                 .tail = f->queue.tail,
+                                 .budget = f->config.budget};
+  struct queue *from = to->partial != NULL ? &f->next : &f->queue;
+  struct open open;
+  bool fine = true;
+  assert(from->file.disk == NULL);
+  queue_set_store(&f->next, to->partial);
+  origins_free(&f->origins);
+  f->origins = (struct origins){.budget = f->config.budget};
+  while (fine && from->keeps != QUEUE_NOTHING && !queue_is_empty(from)) {
+    queue_take(from, f->spare, &open);
+    fine = to->take(to->context, f->spare, open.length);
+  }
+  *next = from->head;
+  queue_close(&f->queue);
+  queue_close(&f->next);
+  f->queue = in_store;
+  f->config.store_kind = to->kind;
+  f->config.store = to->store;
+  f->rows.has_parents = false;
+  return fine;
+}
+
 /* ---- checkpoints and statistics ---- */
 
 static bool bfs_can_save(const struct frontier *f) {
@@ -408,15 +459,17 @@ static bool bfs_serialize(struct frontier *f, struct sink *sink) {
     sink_pass(sink, number[i], sizeof *number[i]);
   sink_pass(sink, &f->any_back_edge, sizeof f->any_back_edge);
   f->root_done = true;
+  if (f->queue.keeps != QUEUE_NODES) /* older files lack this count */
+    f->config.stats->level.begun = f->levels;
   if (!queue_serialize(&f->queue, f->config.shape, sink) || !serialize_levels(f, sink))
     return false;
   f->rows.has_parents = f->config.uses_parents && knows_parent_refs(f);
   return f->origins.at == NULL || origins_serialize(&f->origins, f->expanded, sink);
 }
 
-/* The states discovered, including those that were deleted since. */
-static uint64_t found_so_far(const struct search_stats *stats) {
-  return stats->stored + stats->forgetting.states;
+/* The states discovered, including those that were deleted since, and revisits. */
+static uint64_t found_so_far(const struct frontier *f, const struct search_stats *stats) {
+  return defers(f) ? f->queue.tail : stats->stored + stats->forgetting.states;
 }
 
 static void bfs_report(const struct frontier *f, struct search_stats *stats) {
@@ -425,7 +478,7 @@ static void bfs_report(const struct frontier *f, struct search_stats *stats) {
   stats->level.back_edges_known = f->queue.keeps == QUEUE_NOTHING;
   if (!stats->level.known)
     return;
-  uint64_t found = found_so_far(stats);
+  uint64_t found = found_so_far(f, stats);
   stats->level.n = f->levels + (found > f->level_end ? 1 : 0);
   stats->depth = stats->level.n == 0 ? 0 : stats->level.n - 1;
   uint64_t widest = 0;
@@ -437,13 +490,17 @@ static void bfs_report(const struct frontier *f, struct search_stats *stats) {
     widest = end - begin > widest ? end - begin : widest;
   }
   stats->level.widest = widest;
+  if (f->levels >= 2) {
+    stats->level.current = f->level_end - f->first[f->levels - 1];
+    stats->level.previous = f->first[f->levels - 1] - f->first[f->levels - 2];
+  }
   stats->level.back_edges = f->back_edges;
   stats->level.longest_back_edge = f->longest;
 }
 
 /* Turns `first` into the widths of the levels, in place. */
 static uint64_t *bfs_widths(struct frontier *f, size_t *bytes) {
-  uint64_t *width = f->first, found = found_so_far(f->config.stats);
+  uint64_t *width = f->first, found = found_so_far(f, f->config.stats);
   if (width == NULL || f->queue.keeps == QUEUE_NODES)
     return NULL;
   *bytes = f->capacity * sizeof *width;
@@ -476,6 +533,7 @@ const struct frontier_kind frontier_bfs = {
     .migrated = bfs_state_migrated,
     .use = bfs_end_migration,
     .spill = bfs_spill,
+    .hand_over = bfs_hand_over,
     .can_save = bfs_can_save,
     .serialize = bfs_serialize,
     .report = bfs_report,

@@ -37,6 +37,7 @@ static const struct interface_function functions[] = {
     INTERFACE(frontier_kind, use, FRONTIER_MIGRATES),
     INTERFACE(frontier_kind, widths, FRONTIER_LEVELS),
     INTERFACE(frontier_kind, next_level, FRONTIER_LEVELS),
+    INTERFACE(frontier_kind, hand_over, FRONTIER_LEVELS),
 };
 
 const char *frontier_broken(const struct frontier_kind *kind) {

@@ -53,7 +53,8 @@ struct frontier_config {
    * that the allocation is worth retrying. It calls the order's migrate(), migrated() and
    * use(). */
   bool (*reclaim)(void *context);
-  /* Like reclaim(), but it only calls the order's spill(), and so may be called at any time. */
+  /* Like reclaim(), but it only calls the order's spill() or hand_over(), and so may be called
+   * at any time. */
   bool (*spill)(void *context);
   void *context;
   struct search_stats *stats; /* the worker's; the order maintains depth and peak.open */
@@ -69,6 +70,15 @@ struct frontier_config {
   uint64_t parameter[2];
   uint64_t seed;
   const struct frontier_listener *listener; /* for FRONTIER_PATH; or NULL */
+};
+
+/* A migration to a store with STORE_DEFERS, which takes the open states from the order. */
+struct frontier_handover {
+  const struct store_kind *kind;
+  struct store_work *store;
+  struct store_work *partial; /* the target of a migration that has stopped halfway, or NULL */
+  bool (*take)(void *context, const uint8_t *row, uint32_t length);
+  void *context;
 };
 
 enum frontier_traits {
@@ -166,6 +176,11 @@ struct frontier_kind {
 
   /* Optional: keeps the open states on this disk from now on. False if it cannot. */
   bool (*spill)(struct frontier *, struct disk *);
+
+  /* With FRONTIER_LEVELS: passes the queued states to take(), in order, and switches to the new
+   * store. It leaves out those that it knows only by their ids. *next is the number of the
+   * first state that it has not passed. False if take() was. */
+  bool (*hand_over)(struct frontier *, const struct frontier_handover *, uint64_t *next);
 
   /* True if the order can be saved now: no row is pending, and no state or root is partly
    * expanded. */

@@ -42,6 +42,8 @@ bool queue_open(struct queue *q, const struct frontier_config *config) {
   bool gets = (kind->has & STORE_GETS) != 0, ids = (kind->has & STORE_IDS) != 0;
   *q = (struct queue){
       .kind = kind, .store = config->store, .tree = config->tree, .budget = config->budget};
+  if (store_defers(kind))
+    return set_item_kind(q, QUEUE_IN_STORE, config->shape);
   return set_item_kind(q,
                        tdtree_is_kept(config->tree)          ? QUEUE_NODES
                        : gets && ids && !config->forgets     ? QUEUE_NOTHING
@@ -285,6 +287,8 @@ bool queue_serialize(struct queue *q, const struct ts_shape *shape, struct sink 
   sink_pass(sink, &keeps, sizeof keeps);
   sink_pass(sink, &q->head, sizeof q->head);
   sink_pass(sink, &q->tail, sizeof q->tail);
+  if (keeps == QUEUE_IN_STORE && q->keeps == QUEUE_IN_STORE)
+    return sink_is_ok(sink);
   if (!sink_is_reading(sink)) {
     if (keeps != QUEUE_NOTHING)
       save_items(q, sink);

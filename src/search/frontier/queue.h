@@ -2,9 +2,10 @@
  *
  * An item is as small as the search allows. If the store numbers its states consecutively, the
  * queue is just a range of numbers. If the store can return a state for a ref, an item is the
- * ref, and otherwise the packed state. With a tree of open states, it is the node. Items are
- * kept in a list of blocks, which are reused or freed once they have been read. A queue that
- * *spills* has two blocks at most, and keeps the items between them in a file.
+ * ref, and otherwise the packed state. With a tree of open states, it is the node. A store with
+ * STORE_DEFERS keeps the states itself. Items are kept in a list of blocks, which are reused or
+ * freed once they have been read. A queue that *spills* has two blocks at most, and keeps the
+ * items between them in a file.
  */
 #ifndef CAIRN_SEARCH_FRONTIER_QUEUE_H
 #define CAIRN_SEARCH_FRONTIER_QUEUE_H
@@ -14,7 +15,7 @@
 #include "base/disk.h"
 #include "ts/pack.h"
 
-enum queue_keeps { QUEUE_NOTHING, QUEUE_REFS, QUEUE_STATES, QUEUE_NODES };
+enum queue_keeps { QUEUE_NOTHING, QUEUE_REFS, QUEUE_STATES, QUEUE_NODES, QUEUE_IN_STORE };
 
 struct queue_block;
 

@@ -20,7 +20,7 @@ enum {
 
 /* In a store with STORE_LISTS, states with close refs are similar. */
 bool search_must_copy(const struct search *s, const struct store_kind *kind) {
-  return (s->store_kind->has & STORE_LISTS) && (kind->has & STORE_EXACT);
+  return (s->store_kind->has & STORE_LISTS) && (kind->has & STORE_EXACT) && !store_defers(kind);
 }
 
 void search_hash_migrating(struct search *s, uint32_t n) {

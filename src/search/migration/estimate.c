@@ -140,7 +140,7 @@ static void estimate(struct search *s, uint64_t max) {
     return;
   s->result->n_estimates = 0;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
-    if (!store_kinds[i]->sized && !(store_kinds[i]->has & STORE_REBUILDS) &&
+    if (!store_kinds[i]->sized && !(store_kinds[i]->has & (STORE_REBUILDS | STORE_DEFERS)) &&
         s->result->n_estimates < SEARCH_MAX_ESTIMATES && try_store(&e, store_kinds[i], &curve))
       search_add_estimate(s->result, store_kinds[i], &curve);
   rows_close(&e.rows, s->budget);

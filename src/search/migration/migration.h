@@ -18,13 +18,17 @@ bool search_spill(struct search *, bool is_for_migration);
 /* Called when the order or the engine runs out of memory. As search_migrate(), for the range
  * that is being settled, if any. */
 bool worker_reclaim(struct worker *);
+/* As worker_reclaim(), for a queue in any state: it migrates only to `sorted`, or spills. */
+bool worker_relieve_queue(struct worker *);
+/* Between two steps: migrates to `sorted` if it can, because another partition has. */
+void search_follow_to_sorted(struct search *);
 /* Rows [from, to) were answered by the old store. Replaces their references by those of the new
  * store, and keeps the answers. */
 void search_refresh_refs(struct search *, struct rows *, uint32_t from, uint32_t to);
 /* Sets migration.check_at, which depends only on the budget and the number of stored states. */
 void search_schedule_check(struct search *);
-/* Sets migration.next and migration.check_at. */
-void search_choose_next_store(struct search *);
+/* The store to migrate to, as things stand; or NULL. */
+const struct store_kind *search_next_store(const struct search *);
 
 /* trigger.c */
 
@@ -34,6 +38,28 @@ void search_migrate_if_due(struct search *);
 /* If at most `bytes` are left because the C compiler is running, waits briefly for it to
  * finish, and then stops it. */
 void search_await_memory(struct search *, uint64_t bytes);
+
+/* to_sorted.c */
+
+/* A store, and a position for its each(). */
+struct search_source {
+  const struct store_kind *kind;
+  struct store_work *work;
+  uint64_t cursor;
+};
+
+/* Whether the states may still migrate to the store `sorted`. */
+bool search_may_sort(const struct search *);
+/* If so, claims the memory for that, unless it has. */
+void search_hold_reserve(struct search *);
+void search_release_reserve(struct search *);
+/* Drains the store into a new one of that kind, which the caller must install. The range has
+ * the decoded rows that are answered but not settled. `partial`, unless NULL, has the states
+ * before migration.cursor, apart from some of migration.rows. NULL if it declines, which is
+ * final and leaves the states alone. If they are lost, it sets the limit and
+ * `migration_failed`. */
+struct store_work *search_sort_states(struct search *, const struct open_range *,
+                                      const struct search_source *partial);
 
 /* copy.c */
 

@@ -2,9 +2,11 @@
  * continue.
  *
  * The fastest store comes first: `full`, then `tree`, which is also exact and usually takes a
- * sixth of the memory. After that come the lossy stores if the user allows them, or else
- * `automaton`. If `tree` is estimated to save little, a smaller exact store replaces it
- * (estimate.h). The old store first frees what only lookups need (the index of `full`, which is
+ * sixth of the memory, and then `sorted` (to_sorted.c). A search that cannot use the last goes
+ * on to the lossy stores if the user allows them, or else to `automaton`; and if `tree` is
+ * estimated to save it little, a smaller exact store replaces that (estimate.h).
+ *
+ * The old store first frees what only lookups need (the index of `full`, which is
  * larger than all of `tree`), then frees its states as it hands them out, so a migration needs
  * no memory of its own. The exception is the migration from `tree` to an exact store (copy.c).
  * The rows for a migration are allocated when the search begins.
@@ -17,8 +19,8 @@
  * rows of the current batch are looked up again here.
  *
  * A migration starts when memory is nearly exhausted (trigger.c), or when an allocation for the
- * store, the stack or the parent links fails. If memory or a time limit cuts it short, states
- * are lost; the search then ends and reports that.
+ * store, the stack or the parent links fails. If a limit cuts it short, and `sorted` cannot
+ * take over, states are lost; the search then ends and reports that.
  */
 #include "search/migration/estimate.h"
 #include "search/migration/migration.h"
@@ -77,14 +79,31 @@ void search_schedule_check(struct search *s) {
   s->migration.check_at = next < s->migration.at ? next : s->migration.at;
 }
 
+/* `tree` hands out its states in a random order, in which they compress badly until their runs
+ * are merged. Without a disk of this many budgets, it is therefore left out. */
+static const struct store_kind *next_towards_sorted(const struct search *s) {
+  enum { DISK_BUDGETS = 4 };
+  const struct disk *disk = &s->options->disk;
+  const bool has_room =
+      disk->folder != NULL &&
+      (disk->limit == 0 || disk->limit / DISK_BUDGETS >= budget_limit(s->budget));
+  return store_by_name(has_room && s->store_kind == store_kinds[0] ? "tree" : "sorted");
+}
+
+const struct store_kind *search_next_store(const struct search *s) {
+  if (!(s->store_kind->has & STORE_DRAINS) || s->result->n_migrations == SEARCH_MAX_MIGRATIONS)
+    return NULL;
+  if (search_may_sort(s))
+    return next_towards_sorted(s);
+  if (!s->options->store.allow_lossy && s->result->n_migrations == 0)
+    return search_better_store(s, usual_next(s));
+  return usual_next(s);
+}
+
 /* Chooses the target of the next migration, and the number of states that forces it under
  * --move-after. */
-void search_choose_next_store(struct search *s) {
-  s->migration.next = usual_next(s);
-  if (!s->options->store.allow_lossy && s->result->n_migrations == 0)
-    s->migration.next = search_better_store(s, s->migration.next);
-  if (!(s->store_kind->has & STORE_DRAINS) || s->result->n_migrations == SEARCH_MAX_MIGRATIONS)
-    s->migration.next = NULL;
+static void choose_next_store(struct search *s) {
+  s->migration.next = search_next_store(s);
   s->migration.at = s->migration.next == NULL || s->options->store.migrate_after == 0
                         ? UINT64_MAX
                         : s->worker->stats.stored + s->options->store.migrate_after;
@@ -117,11 +136,12 @@ bool search_open_migration(struct search *s) {
   migration->old_ref = at + 2 * MIGRATION_ROWS;
   migration->bits = at + 3 * MIGRATION_ROWS;
   memset(edge, 0, MIGRATION_ROWS * sizeof *edge);
-  search_choose_next_store(s);
+  choose_next_store(s);
   return true;
 }
 
 void search_close_migration(struct search *s) {
+  search_release_reserve(s);
   if (s->migration.rows.hash != NULL)
     budget_unmap(s->budget, BUDGET_OTHER, s->migration.rows.hash, s->migration.bytes);
 }
@@ -166,7 +186,7 @@ static void convert_marks(struct search *s, uint32_t n) {
         queue_proviso_mark(&w->reducer.queue_proviso, s->migration.rows.ref[i], first_open);
 }
 
-/* Drains all states into the store `to`. False if a limit cut that short. */
+/* Drains all states into the store `to`. False if memory ran out or the search was stopped. */
 static bool transfer_states(struct search *s, const struct store_kind *kind,
                             struct store_work *to) {
   struct search_migration_state *migration = &s->migration;
@@ -180,10 +200,8 @@ static bool transfer_states(struct search *s, const struct store_kind *kind,
       search_hash_migrating(s, n);
     if (s->store_has_marks && (s->store_kind->has & STORE_IDS))
       convert_marks(s, n);
-    if (!put_drained(s, kind, to)) {
-      search_limit(s, SEARCH_MEMORY);
+    if (!put_drained(s, kind, to))
       return false;
-    }
     since_poll += n;
     if (since_poll >= MIGRATION_POLL) {
       since_poll = 0;
@@ -268,19 +286,43 @@ static bool prepare_migration(struct search *s, const struct store_kind *kind) {
   return false;
 }
 
-/* Drains the store into a new one. False if states were lost. */
-static bool drain(struct search *s, const struct store_kind *kind) {
+/* True if the states have migrated to the store `sorted`. */
+static bool move_to_sorted(struct search *s, const struct open_range *range,
+                           const struct search_source *partial) {
+  const struct search_options *o = s->options;
+  struct store_work *work = s->stop ? NULL : search_sort_states(s, range, partial);
+  if (work == NULL)
+    return false;
+  replace(s, store_by_name("sorted"), work->store, work);
+  s->worker->stats.memory.is_sorted = true;
+  if (o->sorted != NULL && !s->stop)
+    o->sorted(o->context, o, s->worker->stats.stored);
+  return !s->result->migration_failed;
+}
+
+/* Drains the store into a new one, or into `sorted` if that does not fit. False if states were
+ * lost. */
+static bool drain(struct search *s, const struct store_kind *kind,
+                  const struct open_range *range) {
   struct store *store;
   struct store_work *work;
-  bool opened = open_target(s, kind, &store, &work),
-       ok = opened && transfer_states(s, kind, work);
-  if (opened)
-    replace(s, kind, store, work);
-  else
+  const bool opened = open_target(s, kind, &store, &work);
+  const bool fits = opened && transfer_states(s, kind, work);
+  const bool fine =
+      fits || move_to_sorted(s, range, opened ? &(struct search_source){kind, work, 0} : NULL);
+  if (!search_defers(s)) {
+    if (opened)
+      replace(s, kind, store, work);
+    s->result->migration_failed = opened && !fits;
+    s->worker->order->use(s->worker->frontier, s->store_kind, s->worker->store);
+  } else if (opened) {
+    kind->end(work);
+    kind->close(store);
+    budget_trim();
+  }
+  if (!fine)
     search_limit(s, SEARCH_MEMORY);
-  s->result->migration_failed = opened && !ok;
-  s->worker->order->use(s->worker->frontier, s->store_kind, s->worker->store);
-  return ok;
+  return fine;
 }
 
 /* Whether the frontier, prepared for this kind, fits into the memory of the store's index and
@@ -322,37 +364,74 @@ static bool copy(struct search *s, const struct store_kind *kind) {
   return !s->result->migration_failed;
 }
 
-static bool migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
-  const struct store_kind *kind = s->migration.next;
-  if (kind == NULL || kind == s->migration.refused || s->migration.is_running || s->stop)
-    return false;
-  const bool copies = search_must_copy(s, kind);
-  if (copies && !frontier_fits(s, kind, budget_left_nominal(s->budget)))
+static bool move_to(struct search *s, const struct store_kind *kind,
+                    const struct open_range *range) {
+  if (store_defers(kind))
+    return move_to_sorted(s, range, NULL);
+  const bool fine = search_must_copy(s, kind) ? copy(s, kind) : drain(s, kind, range);
+  if (fine && !search_defers(s))
+    search_refresh_refs(s, range->rows, range->from, range->to);
+  return fine;
+}
+
+/* Whether the frontier and the engine are ready for this kind. */
+static bool prepare(struct search *s, const struct store_kind *kind) {
+  if (store_defers(kind))
+    return true;
+  if (!search_must_copy(s, kind))
+    return prepare_migration(s, kind);
+  if (!frontier_fits(s, kind, budget_left_nominal(s->budget)))
     (void)search_spill(s, true);
-  if (!(copies ? frontier_fits(s, kind, budget_left_nominal(s->budget))
-               : prepare_migration(s, kind)))
+  return frontier_fits(s, kind, budget_left_nominal(s->budget));
+}
+
+/* The range may be empty, and then needs no rows. */
+static bool migrate(struct search *s, const struct store_kind *kind, struct open_range range) {
+  if (kind == NULL || kind == s->migration.refused || s->migration.is_running || s->stop ||
+      !prepare(s, kind))
     return false;
-  for (uint32_t i = 0; rows != NULL && i < rows->batch.n; i++)
-    rows_decode(rows, i, s->codec); /* the next store needs them */
+  for (uint32_t i = 0; range.rows != NULL && i < range.rows->batch.n; i++)
+    rows_decode(range.rows, i, s->codec); /* the next store needs them */
   s->migration.is_running = true;
-  const bool ok = copies ? copy(s, kind) : drain(s, kind);
-  if (ok && rows != NULL)
-    search_refresh_refs(s, rows, from, to);
+  const bool fine = move_to(s, kind, &range);
   s->migration.is_running = false;
-  search_choose_next_store(s);
-  return ok;
+  choose_next_store(s);
+  return fine;
+}
+
+/* True if that has freed memory. To decline frees the reserve. */
+static bool try_sorted(struct search *s, struct open_range range) {
+  return search_may_sort(s) &&
+         (migrate(s, store_by_name("sorted"), range) || s->migration.declines_sorting);
 }
 
 bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
+  const struct open_range range = {.rows = rows, .from = from, .to = to};
+  const struct store_kind *next = s->migration.next;
   const bool had_spilled = s->disk.folder != NULL;
-  if (migrate(s, rows, from, to))
+  if ((next != NULL && !store_defers(next) && migrate(s, next, range)) || try_sorted(s, range))
     return true;
   (void)search_spill(s, false);
   return !had_spilled && s->disk.folder != NULL && s->disk.error == 0 && !s->stop;
 }
 
+static struct open_range unsettled(const struct worker *w) {
+  return w->settling != NULL ? *w->settling : (struct open_range){.rows = NULL};
+}
+
 bool worker_reclaim(struct worker *w) {
-  const struct open_range *asked = w->settling;
-  return asked == NULL ? search_migrate(w->search, NULL, 0, 0)
-                       : search_migrate(w->search, asked->rows, asked->from, asked->to);
+  const struct open_range range = unsettled(w);
+  return search_migrate(w->search, range.rows, range.from, range.to);
+}
+
+bool worker_relieve_queue(struct worker *w) {
+  return try_sorted(w->search, unsettled(w)) || search_spill(w->search, false);
+}
+
+void search_follow_to_sorted(struct search *s) {
+  if (s->migration.follows_others)
+    return;
+  s->migration.follows_others = true;
+  s->migration.declines_sorting = false;
+  (void)try_sorted(s, unsettled(s->worker));
 }

@@ -154,6 +154,23 @@ bool search_open_halves(struct search *s) {
   return s->halves != NULL;
 }
 
+/* Gives the search, and the configuration, what a store with STORE_DEFERS needs. */
+static bool prepare_deferral(struct search *s, struct store_config *config) {
+  s->disk = s->options->disk;
+  config->disk = &s->disk;
+  config->keeps_links = search_keeps_links(s);
+  config->scale = s->options->store.scale;
+  return rows_open(&s->resolved, s->shape, s->budget, STORE_DRAIN);
+}
+
+/* A store with STORE_DEFERS learns more from the states that migrate to it. */
+static bool needs_sample(const struct search *s, const struct store_kind *kind) {
+  if (store_defers(kind))
+    return s->store == NULL && s->options->checkpoint.resume == NULL;
+  return kind->samples > 0 &&
+         !((kind->has & STORE_PAIRS) && s->halves != NULL && s->halves->is_fixed);
+}
+
 bool search_open_store(struct worker *w, const struct store_kind *kind,
                        const struct store_config *requested, struct store **opened,
                        struct store_work **work) {
@@ -168,9 +185,10 @@ bool search_open_store(struct worker *w, const struct store_kind *kind,
   config.ts = s->ts;
   config.hash = s->hash;
   config.halves = s->halves;
-  const bool is_cut = (kind->has & STORE_PAIRS) && s->halves != NULL && s->halves->is_fixed;
-  bool sampled =
-      kind->samples > 0 && !is_cut && search_open_sample(s, kind->samples, &sample, &bytes);
+  if (store_defers(kind) && !prepare_deferral(s, &config))
+    return false;
+  const bool sampled =
+      needs_sample(s, kind) && search_open_sample(s, kind->samples, &sample, &bytes);
   if (sampled)
     config.sample = &sample;
   *opened = kind->open(&config);

@@ -53,11 +53,15 @@ static double trial_seconds(const struct search_options *options, double began) 
   return options->limit.seconds > 0 && left < TRIAL_SECONDS ? left : TRIAL_SECONDS;
 }
 
+static bool is_tried(const struct store_kind *kind) {
+  return !kind->sized && !store_defers(kind);
+}
+
 /* If the search, which is now closed, ran out of memory: fills result->estimate with what each
  * growing store would take for the states that it found. SEARCH_TREE means that the states
  * which --forget must keep did not fit; without a cache size, memory was the limit. Such a
  * search deletes states, so `reached` estimates how many distinct ones it found. A `sized`
- * store has a fixed size, and is not tried. */
+ * store has a fixed size, and is not tried; nor is any compared with one that uses the disk. */
 static void run_trials(const struct ts *ts, const struct search_options *options, double began,
                        struct search_result *result) {
   const struct search_stats *f = &result->stats;
@@ -66,17 +70,18 @@ static void run_trials(const struct ts *ts, const struct search_options *options
   const uint64_t states = f->forgetting.is_used ? f->forgetting.reached : f->stored;
   const double end = clock_now() + trial_seconds(options, began);
   uint32_t left = 0;
-  if (!out_of_memory || states < TRIAL_MIN_STATES || ts_external(ts) != NULL)
+  if (!out_of_memory || states < TRIAL_MIN_STATES || ts_external(ts) != NULL ||
+      f->memory.is_sorted)
     return;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
-    left += store_kinds[i]->sized ? 0 : 1;
+    left += is_tried(store_kinds[i]) ? 1 : 0;
   result->n_estimates = 0;
   for (uint32_t i = 0; store_kinds[i] != NULL && !guard_must_stop(); i++) {
     const double seconds = end - clock_now();
     struct curve curve;
     if (seconds <= 0) /* 0 would mean no limit */
       break;
-    if (store_kinds[i]->sized || result->n_estimates == SEARCH_MAX_ESTIMATES)
+    if (!is_tried(store_kinds[i]) || result->n_estimates == SEARCH_MAX_ESTIMATES)
       continue;
     curve_begin(&curve, store_kinds[i], states);
     run_trial(ts, options, store_kinds[i], &curve, seconds / left--, result->budget);

@@ -17,7 +17,7 @@
 
 enum {
   TRIGGER_NEAR = 16,     /* the margin is this fraction of the budget, */
-  TRIGGER_LAST = 64,     /* or this one before the first lossy store */
+  TRIGGER_LAST = 64,     /* or this one before `sorted` or the first lossy store */
   TRIGGER_MIN_STORE = 8, /* a store below this fraction of the budget does not migrate */
   TRIGGER_COPY = 4,      /* this fraction of the index is added to the margin for a copy */
   TRIGGER_TREND = 32,    /* the trend is sampled when the store has grown by this fraction */
@@ -61,7 +61,8 @@ static uint64_t memory_needed(const struct search *s, const struct store_usage *
 static bool is_memory_short(struct search *s) {
   const uint64_t limit = budget_limit(s->budget);
   const bool turns_lossy = (s->store_kind->has & ~s->migration.next->has & STORE_EXACT) != 0;
-  const uint64_t margin = limit / (turns_lossy ? TRIGGER_LAST : TRIGGER_NEAR);
+  const bool is_late = turns_lossy || store_defers(s->migration.next);
+  const uint64_t margin = limit / (is_late ? TRIGGER_LAST : TRIGGER_NEAR);
   struct store_usage usage;
   s->store_kind->usage(s->store, &usage);
   const uint64_t needed = memory_needed(s, &usage);
@@ -103,19 +104,22 @@ static bool ends_soon(const struct search *s) {
   return (double)now.open * per_open < (double)now.stored / TRIGGER_REST;
 }
 
-/* Does nothing until half of the memory is used. Then it estimates the stores' sizes, once, and
- * migrates when memory is short. The estimates may take half of the nominal free memory, so it
- * first waits for the compiler unless three quarters of that are really free. */
+/* Does nothing until half of the memory is used. Then it prepares for the store `sorted`, or
+ * else estimates the stores' sizes, once. It migrates when memory is short. The estimates may
+ * take half of the nominal free memory, so it first waits for the compiler unless three
+ * quarters of that are really free. */
 static void poll_memory(struct search *s) {
   note_trend(s);
   const uint64_t half = budget_limit(s->budget) / 2, nominal = budget_left_nominal(s->budget);
   if (nominal > half && budget_left(s->budget) > half)
     return;
-  if (nominal <= half && !s->migration.estimated && s->result->n_migrations == 0) {
+  search_hold_reserve(s);
+  if (nominal <= half && !s->migration.estimated && s->result->n_migrations == 0 &&
+      !search_may_sort(s)) {
     search_await_memory(s, nominal - nominal / 4);
-    if (search_estimate_stores(s))
-      search_choose_next_store(s);
+    (void)search_estimate_stores(s);
   }
+  s->migration.next = search_next_store(s);
   if (s->migration.next != NULL && is_memory_short(s) &&
       !(search_must_copy(s, s->migration.next) && ends_soon(s)))
     search_migrate(s, NULL, 0, 0);

@@ -3,7 +3,7 @@
  *
  * Each level is complete before the next begins, so depths and shortest counterexamples are
  * those of a sequential search. The round that stores the last rows of a level already expands
- * the next.
+ * the next, unless a store has STORE_DEFERS: that gets rounds to resolve its candidates first.
  */
 #include "search/parallel/parallel.h"
 #include "search/error/trail.h"
@@ -200,8 +200,10 @@ static struct round_orders orders_of(const struct team *t, bool begins_level) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
   const uint64_t max = options->limit.visits, size = options->forget.cache_size;
-  struct round_orders orders = {
-      .begins_level = begins_level, .visits = UINT64_MAX, .only = TS_NONE};
+  struct round_orders orders = {.begins_level = begins_level,
+                                .resolves = sum->left == 0 && sum->busy == 0,
+                                .visits = UINT64_MAX,
+                                .only = TS_NONE};
   orders.collects = (sum->flags & STATUS_TIGHT) || (size > 0 && sum->nodes > size / 2);
   orders.expands = !orders.collects || sum->unrefs <= sum->nodes / COLLECT_PART;
   if (size > 0)
@@ -217,9 +219,9 @@ static struct round_orders orders_of(const struct team *t, bool begins_level) {
 static void make_round(struct team *t, bool begins_level) {
   const uint64_t max = t->whole.options->limit.states;
   const struct status *sum = &t->sum;
-  const uint64_t work = sum->rows + sum->unrefs + sum->busy +
+  const uint64_t work = sum->rows + sum->unrefs + sum->busy + sum->pending +
                         (begins_level ? sum->rows + sum->found - sum->level_end : sum->left);
-  const bool takes_turns = max > 0 && sum->stored + sum->rows > max;
+  const bool takes_turns = max > 0 && sum->stored + sum->rows + sum->pending > max;
   t->orders = orders_of(t, begins_level);
   t->at.levels += begins_level ? 1 : 0;
   transport_exchange(&t->transport);
@@ -243,7 +245,8 @@ static void search(struct team *t) {
   const struct status *sum = &t->sum;
   team_each(t, NULL, 0);
   while (!t->stop && !team_is_decided(t)) {
-    const bool is_sent = sum->left == 0 && sum->busy == 0, is_quiet = is_sent && sum->rows == 0;
+    const bool is_sent = sum->left == 0 && sum->busy == 0;
+    const bool is_quiet = is_sent && sum->rows == 0 && sum->pending == 0;
     const bool checks_cycles =
         t->finds_cycles && !options->keep_going && sum->level_end >= t->at.next_cycle_check;
     if (is_quiet && sum->found == sum->level_end)
@@ -258,8 +261,10 @@ static void search(struct team *t) {
     } else if (options->limit.deep.allows != NULL &&
                search_check_deep(&t->whole, sum->stored, t->at.levels)) {
       t->stop = true;
-    } else if (!is_sent || checks_cycles || reserve_level(t)) {
-      make_round(t, is_sent && !checks_cycles);
+    } else if (!is_sent || checks_cycles || (sum->is_sorted && !is_quiet)) {
+      make_round(t, false);
+    } else if (reserve_level(t)) {
+      make_round(t, true);
     }
   }
 }
@@ -295,6 +300,7 @@ void parallel_run(const struct ts *ts, const struct search_options *options,
     search(&t);
     finish(&t);
   } else {
+    stats_gather_disks(&t);
     search_give_up(&t.whole);
   }
   search_report(&t.whole); /* while the memory is in use */

@@ -12,30 +12,13 @@
 
 #include "base/array.h"
 #include "base/record.h"
+#include "base/varint.h"
 #include "store/arrays/save.h"
 #include "store/store.h"
 
 /* BLOCK is the number of entries in a block. An entry has at most three varints of ten bytes.
  * CHUNK rows are filtered at once. */
 enum { BLOCK = 256, ESCAPE = 15, MAX_ENTRY_BYTES = 1 + 3 * 10, CHUNK = 256 };
-
-/* Writes a varint: seven bits per byte, lowest first, with the top bit set if more follow. */
-static uint8_t *put_number(uint8_t *at, uint64_t number) {
-  for (; number >= 0x80; number >>= 7)
-    *at++ = (uint8_t)(number | 0x80);
-  *at++ = (uint8_t)number;
-  return at;
-}
-
-static uint64_t take_number(const uint8_t **at) {
-  uint64_t number = 0;
-  for (uint32_t shift = 0;; shift += 7) {
-    const uint8_t byte = *(*at)++;
-    number |= (uint64_t)(byte & 0x7F) << shift % 64;
-    if (byte < 0x80)
-      return number;
-  }
-}
 
 /* Grows by only an eighth, because a larger step would fail near the end of the budget. */
 static bool reserve(struct parent_log *l, uint32_t states) {
@@ -66,10 +49,10 @@ static inline uint8_t *put_step(uint8_t *at, struct parent_link step, bool follo
   const bool is_near = follows && ahead < ESCAPE;
   *at++ = (uint8_t)((is_near ? ahead : ESCAPE) << 4 | (step.nth < ESCAPE ? step.nth : ESCAPE));
   if (!follows)
-    at = put_number(put_number(at, 2 * (uint64_t)step.partition + 1), step.parent + 1);
+    at = varint_put(varint_put(at, 2 * (uint64_t)step.partition + 1), step.parent + 1);
   else if (!is_near)
-    at = put_number(at, 2 * ahead);
-  return step.nth < ESCAPE ? at : put_number(at, step.nth);
+    at = varint_put(at, 2 * ahead);
+  return step.nth < ESCAPE ? at : varint_put(at, step.nth);
 }
 
 /* Logs the rows with the n indices in `row`. */
@@ -109,21 +92,37 @@ bool parent_log_add(struct parent_log *l, const struct rows *rows, uint32_t from
   return true;
 }
 
+/* Replaces a link by the next one. */
+static void take_step(const uint8_t **at, struct parent_link *step) {
+  const uint8_t byte = *(*at)++;
+  const uint64_t code = byte >> 4 == ESCAPE ? varint_take(at) : 2 * (uint64_t)(byte >> 4);
+  if (code % 2 == 1) {
+    step->partition = (uint32_t)(code / 2);
+    step->parent = varint_take(at) - 1;
+  } else {
+    step->parent += code / 2;
+  }
+  step->nth = (byte & ESCAPE) == ESCAPE ? (uint32_t)varint_take(at) : byte & (uint32_t)ESCAPE;
+}
+
 struct parent_link parent_log_get(const struct parent_log *l, uint64_t number) {
   const uint8_t *at = l->code + l->block[number / BLOCK];
   struct parent_link step = {0};
-  for (uint64_t left = number % BLOCK + 1; left > 0; left--) {
-    const uint8_t byte = *at++;
-    const uint64_t code = byte >> 4 == ESCAPE ? take_number(&at) : 2 * (uint64_t)(byte >> 4);
-    if (code % 2 == 1) {
-      step.partition = (uint32_t)(code / 2);
-      step.parent = take_number(&at) - 1;
-    } else {
-      step.parent += code / 2;
-    }
-    step.nth = (byte & ESCAPE) == ESCAPE ? (uint32_t)take_number(&at) : byte & (uint32_t)ESCAPE;
-  }
+  for (uint64_t left = number % BLOCK + 1; left > 0; left--)
+    take_step(&at, &step);
   return step;
+}
+
+bool parent_log_hand_over(struct parent_log *l, store_link_taker *take, void *context) {
+  const uint8_t *at = l->code;
+  struct parent_link step = {0};
+  bool fine = true;
+  for (uint64_t i = 0; i < l->n && fine; i++) {
+    take_step(&at, &step);
+    fine = take(context, (struct store_link){step.parent, {step.partition, step.nth}});
+  }
+  parent_log_free(l);
+  return fine;
 }
 
 #define FIELD(...) RECORD_FIELD(struct parent_link, __VA_ARGS__)

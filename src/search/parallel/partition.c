@@ -68,11 +68,18 @@ static void configure_order(struct frontier_config *config) {
 static uint32_t keep_parents(void *partition, struct rows *rows, uint32_t from, uint32_t to,
                              bool put) {
   struct partition *p = partition;
-  return !put || parent_log_add(&p->parent_log, rows, from, to) ? to : from;
+  if (!put || search_defers(&p->search))
+    return to;
+  return parent_log_add(&p->parent_log, rows, from, to) ? to : from;
 }
 
-/* The options of the whole, with the store's sizes divided among the partitions. What concerns
- * all states, such as their limits and the cache size, is left to the coordinator. */
+static bool hand_over_links(struct worker *w, store_link_taker *take, void *context) {
+  return parent_log_hand_over(&((struct partition *)(void *)w)->parent_log, take, context);
+}
+
+/* The options of the whole, with the store's sizes and the disk divided among the partitions.
+ * What concerns all states, such as their limits and the cache size, is left to the
+ * coordinator. */
 static struct search_options options_of(struct partition *p) {
   const struct search_options *whole = p->team->whole.options;
   struct search_options options = *whole;
@@ -80,6 +87,10 @@ static struct search_options options_of(struct partition *p) {
   assert(whole->visit == NULL || whole->summary != NULL);
   options.store.size = (whole->store.size + n - 1) / n;
   options.store.migrate_after = (whole->store.migrate_after + n - 1) / n;
+  options.disk.limit = whole->disk.limit > 0 ? larger(whole->disk.limit / n, 1) : 0;
+  options.disk.parts = n;
+  options.disk.cap = whole->disk.cap / p->team->transport.n_local;
+  options.sorted = NULL;
   options.forget.cache_size = 0;
   options.limit.states = 0;
   options.limit.visits = 0;
@@ -218,10 +229,12 @@ static bool open_parts(struct partition *p) {
   p->search.witness = p->witness;
   p->search.began = t->whole.began;
   w->clock.overdue_at = t->worker.clock.overdue_at;
-  w->overrides = (struct worker_overrides){.owns = owns,
-                                           .has_new_state = has_new_state,
-                                           .configure_order = configure_order,
-                                           .defers_proviso = true};
+  w->overrides =
+      (struct worker_overrides){.owns = owns,
+                                .has_new_state = has_new_state,
+                                .configure_order = configure_order,
+                                .hand_over_links = whole->parents ? hand_over_links : NULL,
+                                .defers_proviso = true};
   w->engine = t->finds_cycles ? &engine_partition : w->engine;
   if (t->whole.halves != NULL) {
     if (!search_open_halves(&p->search))

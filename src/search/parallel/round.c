@@ -95,13 +95,16 @@ static void take(struct partition *p) {
   const uint64_t depth = t->at.levels - (t->orders.begins_level ? 1 : 0);
   if (depth == 0)
     make_initial(&p->arrived);
-  if (p->refuses == SEARCH_NO_LIMIT)
+  const bool defers = search_defers(s);
+  if (defers && w->reducer.proviso_uses_store)
+    waiting_promise(p);
+  if (p->refuses == SEARCH_NO_LIMIT || defers)
     put(p, depth);
   else
     look_up(p, depth);
   if (s->stop)
     return;
-  if (w->reducer.proviso_uses_store)
+  if (!defers && w->reducer.proviso_uses_store)
     waiting_answer(p);
   if (t->finds_cycles && !note_targets(p))
     search_limit(s, SEARCH_MEMORY);
@@ -122,6 +125,23 @@ static void set_limits(struct partition *p) {
     p->refuses = SEARCH_MAX_DEPTH;
 }
 
+static bool may_continue(const struct partition *p) {
+  return !p->search.stop && !search_is_decided(&p->search);
+}
+
+/* Resolves candidates for a while. If the partition has migrated in the very round that begins
+ * a level, it must finish. */
+static void resolve(struct partition *p) {
+  const struct team *t = p->team;
+  const uint64_t max_stored =
+      t->whole.options->limit.states > 0 ? p->options.limit.states : UINT64_MAX;
+  while (search_pending(&p->search) > 0 && may_continue(p)) {
+    step_resolve(&p->worker, max_stored);
+    if (!t->orders.begins_level)
+      break;
+  }
+}
+
 /* The first half of a round: reads the boxes and stores their rows. */
 void round_store(struct partition *p) {
   const struct team *t = p->team;
@@ -130,8 +150,12 @@ void round_store(struct partition *p) {
   set_limits(p);
   if (t->keeps_nodes)
     caching_set_capacity(p);
+  if (t->sum.is_sorted)
+    search_follow_to_sorted(&p->search);
   wire_begin(p);
   wire_receive(p, receive_note, take);
+  if (t->orders.resolves)
+    resolve(p);
   if (t->orders.collects)
     caching_send_unrefs(p);
   wire_end_notes(p);
@@ -171,13 +195,22 @@ static inline void tag(struct partition *p, const struct open *open, uint32_t fr
     tag_accepting(p, open, from);
 }
 
+/* False if the store has lost it. */
+static bool next_open(struct partition *p, struct open *open) {
+  if (p->worker.order->next(p->worker.frontier, open))
+    return true;
+  search_limit(&p->search, SEARCH_MEMORY);
+  return false;
+}
+
 /* Fires the next open state, or continues it; only partition 0 fires the root. Under state
  * caching the order identifies states by their nodes, while errors and parent links need their
  * numbers, which p->at.taken counts. */
 static void fire_next(struct partition *p) {
   struct worker *w = &p->worker;
   struct open open;
-  w->order->next(w->frontier, &open);
+  if (!next_open(p, &open))
+    return;
   const bool is_root = open.number == STORE_NONE, begins = open_is_unfired(&open);
   const uint64_t own = open.number, node = p->team->keeps_nodes ? own : STORE_NONE;
   const uint64_t skipped = w->stats.por.skipped;
@@ -199,10 +232,6 @@ static void fire_next(struct partition *p) {
     search_limit(&p->search, SEARCH_MEMORY);
   p->at.is_partial = more;
   p->at.taken += !more && !is_root ? 1 : 0;
-}
-
-static bool may_continue(const struct partition *p) {
-  return !p->search.stop && !search_is_decided(&p->search);
 }
 
 /* True if a checkpoint must be written within a second. Cutting a round short changes the
@@ -273,7 +302,7 @@ static bool is_stalling(const struct partition *p, uint64_t before) {
 void round_expand(struct partition *p) {
   struct worker *w = &p->worker;
   const uint64_t taken = p->at.taken, steps = w->stats.inner.steps;
-  if (p->team->orders.begins_level && !p->search.stop)
+  if (p->team->orders.begins_level && !p->search.stop && search_pending(&p->search) == 0)
     begin_level(p);
   follow_judge(p);
   for (const uint64_t end = round_end(p); wire_send(p);) {
@@ -300,7 +329,8 @@ void round_finish_level(struct partition *p) {
   struct open open;
   for (; p->at.taken < p->at.level_end && !p->search.stop && w->stats.errors == errors;
        p->at.taken++) {
-    w->order->next(w->frontier, &open);
+    if (!next_open(p, &open))
+      return;
     const uint64_t own = open.number;
     open.into = &p->fired;
     open.number = p->at.taken;

@@ -11,7 +11,9 @@
  * it lacked the memory to migrate to. */
 struct report {
   struct search_stats stats;
+  struct disk disk; /* without its folder */
   uint64_t found, lost;
+  uint64_t seems_unbounded;
   uint32_t store, next; /* index + 1 of each kind; 0: the initial store, and none */
 };
 
@@ -24,6 +26,9 @@ static void fill(struct partition *p, struct report *report) {
   search_report(&p->search);
   report->stats = r->stats;
   report->stats.memory.store.index = NULL;
+  report->disk = p->search.disk;
+  report->disk.folder = NULL;
+  report->seems_unbounded = r->seems_unbounded;
   report->found = p->worker.found;
   report->lost = p->worker.lost;
   report->store = r->n_migrations == 0 ? 0 : 1 + store_position(p->search.store_kind);
@@ -39,6 +44,7 @@ static void add_usage(struct store_usage *sum, const struct store_usage *u, uint
   sum->reserved += u->reserved;
   sum->index_bytes += u->index_bytes;
   sum->vector_bytes += u->vector_bytes;
+  sum->link_bytes += u->link_bytes;
   sum->omissions += u->omissions;
   sum->omission_chance += u->omission_chance / n;
   sum->kept_bits = sum->kept_bits == 0 || (u->kept_bits != 0 && u->kept_bits < sum->kept_bits)
@@ -46,6 +52,24 @@ static void add_usage(struct store_usage *sum, const struct store_usage *u, uint
                        : sum->kept_bits;
   sum->set_bits = (uint32_t)larger(sum->set_bits, u->set_bits);
   sum->table_bits += u->table_bits;
+}
+
+/* The partitions have equal limits, which one without a file may not know yet. */
+static void add_disk(struct team *t, const struct disk *d) {
+  struct disk *sum = &t->whole.disk;
+  const char *folder = t->whole.options->disk.folder;
+  sum->folder = folder != NULL ? folder : "the folder of another rank";
+  sum->limit = larger(sum->limit, d->limit * t->transport.n);
+  sum->used += d->used;
+  sum->peak += d->peak;
+  sum->error = sum->error != 0 ? sum->error : d->error;
+  sum->has_lost_data |= d->has_lost_data;
+}
+
+void stats_gather_disks(struct team *t) {
+  for (uint32_t i = 0; t->status != NULL && i < t->transport.n_local; i++)
+    if (t->partition[i] != NULL)
+      add_disk(t, &t->partition[i]->search.disk);
 }
 
 static void add_por_stats(struct search_por_stats *sum, const struct search_por_stats *c) {
@@ -90,6 +114,10 @@ static void count_levels(const struct team *t, struct search_stats *f) {
   while (n > 0 && width_of(t, n - 1) == 0)
     n--;
   f->depth = n - (n > 0 ? 1 : 0);
+  if (t->n_ends >= 2) {
+    f->level.current = width_of(t, t->n_ends - 1);
+    f->level.previous = width_of(t, t->n_ends - 2);
+  }
   f->level.known = !t->keeps_nodes;
   f->level.n = f->level.known ? n : 0;
   for (uint64_t i = 0; i < f->level.n; i++)
@@ -101,7 +129,7 @@ static void count_levels(const struct team *t, struct search_stats *f) {
  * partition migrates to a more compact one on its own. */
 static void note_store(struct team *t, const struct report *report) {
   const struct store_kind *kind = report->store == 0 ? NULL : store_kinds[report->store - 1];
-  if (kind != NULL &&
+  if (kind != NULL && !search_defers(&t->whole) &&
       ((t->whole.store_kind->has & STORE_EXACT) || (!(kind->has & STORE_EXACT) && kind->sized)))
     t->whole.store_kind = kind;
   if (report->next != 0)
@@ -118,14 +146,16 @@ void stats_gather(struct team *t) {
   for (uint32_t i = 0; i < transport->n_local; i++)
     fill(t->partition[i], &report[transport->first + i]);
   transport_merge(transport, report, transport->n * sizeof *report);
-  struct search_stats sum = {
-      .errors = t->cycles,
-      .peak = {t->at.peak_stored, t->at.peak_open, 0, t->at.peak_nodes},
-      .forgetting.is_used = t->keeps_nodes,
-      .level.back_edges_known = true,
-      .memory = {.open = w->stats.memory.open, .parents = w->stats.memory.parents}};
+  struct search_stats sum = {.errors = t->cycles,
+                             .peak = {t->at.peak_stored, t->at.peak_open, 0, t->at.peak_nodes},
+                             .forgetting.is_used = t->keeps_nodes,
+                             .level.back_edges_known = true,
+                             .memory = {.open = w->stats.memory.open,
+                                        .parents = w->stats.memory.parents,
+                                        .is_sorted = t->sum.is_sorted}};
   w->found = 0;
   w->lost = 0;
+  t->whole.disk = (struct disk){0};
   t->at.stats.largest = 0;
   for (uint32_t i = 0; i < transport->n; i++) {
     add(&sum, &report[i].stats, transport->n);
@@ -133,6 +163,8 @@ void stats_gather(struct team *t) {
     w->lost += report[i].lost;
     t->at.stats.largest = larger(t->at.stats.largest, report[i].stats.stored);
     note_store(t, &report[i]);
+    add_disk(t, &report[i].disk);
+    t->whole.result->seems_unbounded |= report[i].seems_unbounded != 0;
   }
   /* equal hashes always meet in one partition: n states have about n^2 / 2 pairs, each with a
    * chance of 2^-64 */

@@ -92,6 +92,8 @@ static void describe(struct partition *p) {
   s->left = p->at.level_end - p->at.taken;
   s->busy = p->at.is_partial + (p->at.tail - p->at.head) + p->fired.batch.n;
   s->rows = p->at.rows;
+  s->pending = search_pending(&p->search);
+  s->is_sorted = search_defers(&p->search);
   s->error = p->result.error.kind == SEARCH_NO_ERROR ? 0 : 1 + p->search.found.length;
   s->refuted = p->team->whole.watched & ~p->search.watched;
   s->limit = (uint8_t)p->result.limit;
@@ -152,6 +154,7 @@ static void add(struct status *sum, const struct status *s) {
   sum->expanded += s->expanded;
   sum->nodes += s->nodes;
   sum->unrefs += s->unrefs;
+  sum->pending += s->pending;
   sum->count += s->count;
   if (s->error != 0 && (sum->error == 0 || s->error < sum->error))
     sum->error = s->error;
@@ -162,18 +165,42 @@ static void add(struct status *sum, const struct status *s) {
   sum->host_bytes += s->host_bytes;
   sum->is_short |= s->is_short;
   sum->is_tied |= s->is_tied;
-  if (s->n_migrations > sum->n_migrations) {
+  sum->is_sorted |= s->is_sorted;
+  if (s->n_migrations > sum->n_migrations && !s->is_sorted) {
     sum->n_migrations = s->n_migrations;
     sum->store = s->store;
   }
 }
 
-/* Updates the running statistics of the whole. It counts as migrated to another store as soon
- * as any partition has. `critical` is the load of the busiest partition in this round. */
+static void add_migration(struct team *t, const struct store_kind *to) {
+  struct search_result *result = t->whole.result;
+  result->migration[result->n_migrations++] =
+      (struct search_migration){to, t->sum.stored, clock_now() - t->whole.began};
+}
+
+/* The whole counts as migrated to another store as soon as any partition has. Some may come to
+ * `sorted` by fewer migrations than others. */
+static void note_migrations(struct team *t) {
+  const struct search_options *o = t->whole.options;
+  const struct search_result *result = t->whole.result;
+  const uint32_t n = result->n_migrations;
+  t->worker.stats.memory.is_sorted = t->sum.is_sorted;
+  if (store_defers(n > 0 ? result->migration[n - 1].to : o->store.kind))
+    return;
+  while (result->n_migrations < t->sum.n_migrations)
+    add_migration(t, store_kinds[t->sum.store]);
+  if (!t->sum.is_sorted)
+    return;
+  add_migration(t, store_by_name("sorted"));
+  if (o->sorted != NULL && !t->stop)
+    o->sorted(o->context, o, t->sum.stored);
+}
+
+/* Updates the running statistics of the whole. `critical` is the load of the busiest partition
+ * in this round. */
 static void update_stats(struct team *t, uint64_t critical) {
   const struct status *sum = &t->sum;
   struct search_stats *f = &t->worker.stats;
-  struct search_result *result = t->whole.result;
   t->at.stats.crossed += sum->crossed;
   t->at.stats.bytes += sum->bytes;
   t->at.stats.work += sum->load;
@@ -190,9 +217,7 @@ static void update_stats(struct team *t, uint64_t critical) {
   t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
   t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
   t->worker.clock.work = sum->work / search_lanes(&t->whole.options->parallel);
-  while (result->n_migrations < sum->n_migrations)
-    result->migration[result->n_migrations++] = (struct search_migration){
-        store_kinds[sum->store], sum->stored, clock_now() - t->whole.began};
+  note_migrations(t);
 }
 
 /* Completes the statuses of this rank, and zeroes the others, since transport_merge() is a
@@ -314,7 +339,8 @@ static void choose_halves_if_due(struct team *t) {
 static void housekeeping(struct team *t) {
   struct worker *w = &t->worker;
   struct status *own = &t->status[t->transport.first];
-  const bool is_time = w->clock.work >= w->clock.next || t->at.stats.rounds % 64 == 0;
+  const bool is_time =
+      w->clock.work >= w->clock.next || t->at.stats.rounds % 64 == 0 || t->sum.pending > 0;
   if (is_time) {
     /* A round may have expanded a whole level, whose successors have yet to arrive. */
     w->stats.open = larger(w->stats.open, t->sum.expanded);
@@ -371,8 +397,8 @@ static void check_pace(struct team *t) {
                             .rounds = t->at.stats.rounds,
                             .work = t->sum.work,
                             .explored = t->sum.visited + t->sum.events};
-  if (patience == 0 || t->stop || t->sum.error != 0 || t->sum.ending != SEARCH_NO_LIMIT ||
-      !pace_is_slow(&pace, patience))
+  if (patience == 0 || t->sum.is_sorted || t->stop || t->sum.error != 0 ||
+      t->sum.ending != SEARCH_NO_LIMIT || !pace_is_slow(&pace, patience))
     return;
   search_limit(&t->whole, SEARCH_ABANDONED);
   t->stop = true;

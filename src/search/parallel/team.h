@@ -39,6 +39,7 @@ struct status {
   uint64_t load;          /* expansions, and rows sent and received, in this round */
   uint64_t expanded;      /* states, in this round of the search */
   uint64_t nodes, unrefs; /* state caching: nodes in the tree; unrefs just sent or queued */
+  uint64_t pending;       /* search_pending() */
   uint64_t count;         /* what a phase of OWCTY counts */
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
   uint64_t refuted;       /* the observer's conditions for which it has a witness */
@@ -51,7 +52,8 @@ struct status {
   uint8_t n_migrations, store; /* migrations, and the index of its store's kind */
   uint8_t is_short;            /* of memory: search_is_short_of_memory() */
   uint8_t is_tied;             /* as in struct search_result */
-  uint8_t padding[11];         /* padding against false sharing */
+  uint8_t is_sorted;           /* its store has STORE_DEFERS */
+  uint8_t padding[2];          /* padding against false sharing */
 };
 
 enum status_flag {
@@ -68,6 +70,7 @@ enum status_flag {
 /* The coordinator's instructions for one round. */
 struct round_orders {
   bool begins_level; /* after storing what has arrived, the next level begins */
+  bool resolves;     /* with what has arrived, all candidates of the level are there */
   bool expands;      /* otherwise nothing is fired */
   bool collects;     /* unref messages are sent */
   uint64_t visits;   /* the most expansions by all partitions together */
@@ -319,6 +322,9 @@ unsigned waiting_add(struct partition *, const struct open *, uint32_t from, uin
                      uint64_t skipped);
 /* Answers the rows of `arrived` that have WIRE_ASKS. */
 void waiting_answer(struct partition *);
+/* In its place, before the rows are put into a store with STORE_DEFERS: confirms those that ask
+ * for a revisit, and passes that request on. */
+void waiting_promise(struct partition *);
 /* Handles WIRE_OPEN or WIRE_LEADS for a ticket. */
 void waiting_receive(struct partition *, enum wire_note, uint64_t ticket);
 /* Releases the waiters whose answers have all arrived, up to the first whose reduced set was
@@ -380,6 +386,8 @@ void trace_witnesses(struct team *);
 size_t stats_report_bytes(void);
 /* Collective: updates the statistics of the whole. */
 void stats_gather(struct team *);
+/* For a team that could not be opened: takes over the failure of a local disk. */
+void stats_gather_disks(struct team *);
 /* Collective, at the end: as stats_gather(), with the levels, statement coverage and
  * truncations. */
 void stats_finish(struct team *);

@@ -3,6 +3,7 @@
  * The parent links are followed backwards from partition to partition, which gives the index of
  * the successor taken in each step. Rank 0 then replays these from the initial state.
  */
+#include "search/error/paths.h"
 #include "search/error/trail.h"
 #include "search/parallel/team.h"
 #include "search/polling.h"
@@ -43,15 +44,24 @@ static bool reserve(struct team *t, struct team_route *path, uint64_t n) {
   return true;
 }
 
+/* A link that is lost ends the path. */
+static struct parent_link link_of(struct partition *p, uint64_t number) {
+  if (!search_defers(&p->search))
+    return parent_log_get(&p->parent_log, number);
+  const struct store_link link = path_stored_link(&p->search, number);
+  p->team->whole.has_lost_links |= p->search.has_lost_links;
+  return (struct parent_link){link.parent, link.event.action, link.event.choice};
+}
+
 /* Only a state's owner knows its parent link. */
 bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t more,
                 struct team_route *path) {
   *path = (struct team_route){0};
   bool lacks_memory = !reserve(t, path, more + 1);
   for (struct parent_link at = {number, partition, 0}; at.parent != STORE_NONE;) {
-    const struct partition *p = team_partition(t, at.partition);
+    struct partition *p = team_partition(t, at.partition);
     if (p != NULL)
-      at = parent_log_get(&p->parent_log, at.parent);
+      at = link_of(p, at.parent);
     else
       at = (struct parent_link){0};
     lacks_memory = lacks_memory || !reserve(t, path, path->n + 1 + more);
@@ -60,13 +70,10 @@ bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t mo
       return false;
     path->event[path->n++] = (struct ts_event){TS_NONE, at.nth};
   }
-  if (!transport_all(&t->transport, !lacks_memory))
+  t->whole.has_lost_links = !transport_all(&t->transport, !t->whole.has_lost_links);
+  if (!transport_all(&t->transport, !lacks_memory) || t->whole.has_lost_links)
     return false;
-  for (uint64_t i = 0; i < path->n / 2; i++) {
-    const struct ts_event later = path->event[i];
-    path->event[i] = path->event[path->n - 1 - i];
-    path->event[path->n - 1 - i] = later;
-  }
+  path_reverse(path->event, path->n);
   return true;
 }
 

@@ -25,6 +25,9 @@
 enum { HOLDS = 1, ASKS = 2, HAS_OPEN = 4, LEADS = 8, IS_IN_FULL = 16 };
 enum { MAX_TRIES = 4 }; /* reduced sets of one state: each takes two more rounds */
 
+/* A row carries this many bits of its ticket, and above them its store_asked_revisit(). */
+enum { TICKET_BITS = 28 };
+
 /* With a reduction, a slot has space for a copy of the state after the struct. */
 size_t waiting_bytes(const struct team *t) {
   return sizeof(struct waiter) +
@@ -32,6 +35,7 @@ size_t waiting_bytes(const struct team *t) {
 }
 
 bool waiting_open(struct partition *p) {
+  assert(p->team->at.window <= 1u << TICKET_BITS);
   const size_t bytes = p->team->at.window * waiting_bytes(p->team);
   p->waiting = bytes == 0 ? NULL : budget_map(p->budget, BUDGET_OPEN, bytes, false);
   return bytes == 0 || p->waiting != NULL;
@@ -70,7 +74,8 @@ static unsigned enter(struct partition *p, const struct open *open, uint32_t fro
     tdtree_hold(tree_nodes(&p->search), tdtree_node(waiter.ref));
   for (uint32_t i = from; i < rows->batch.n && (waiter.flags & ASKS); i++) {
     waiter.sent |= reducer_bit(rows->raw[i]);
-    rows->ref[i] = ticket;
+    rows->ref[i] = ticket % (1u << TICKET_BITS) | store_asked_revisit(&rows->batch.edge[i])
+                                                      << TICKET_BITS;
   }
   *at = waiter;
   if (waiter.flags & ASKS)
@@ -83,7 +88,8 @@ static uint8_t cut_to_byte(uint64_t n) {
 }
 
 /* If a set was chosen, `outcome` is POR_REDUCED plus its strategy. The waiter keeps that, in
- * four bits, and `skipped`, to correct the statistics if the set is refused. */
+ * four bits, and `skipped`, to correct the statistics if the set is refused. A revisit gets no
+ * second set, which would begin a new chain. */
 unsigned waiting_add(struct partition *p, const struct open *open, uint32_t from, uint64_t node,
                      uint64_t skipped) {
   const struct reducer *r = &p->worker.reducer;
@@ -95,7 +101,7 @@ unsigned waiting_add(struct partition *p, const struct open *open, uint32_t from
                (struct waiter){.ref = holds ? node : open->ref,
                                .skipped = cut_to_byte(skipped),
                                .outcome = r->outcome & 15,
-                               .tries = 1,
+                               .tries = open->revisits > 0 ? MAX_TRIES : 1,
                                .flags = (asks ? ASKS : 0) | (holds ? HOLDS : 0)});
 }
 
@@ -111,6 +117,16 @@ void waiting_answer(struct partition *p) {
     if (mark != PROVISO_UNMARKED)
       wire_note(p, edge->event.action, mark == PROVISO_OPEN ? WIRE_OPEN : WIRE_LEADS,
                 edge->source);
+  }
+}
+
+void waiting_promise(struct partition *p) {
+  for (uint32_t i = 0; i < p->arrived.batch.n; i++) {
+    struct ts_edge *edge = &p->arrived.batch.edge[i];
+    if ((edge->note & WIRE_ASKS) && edge->source >> TICKET_BITS > 0) {
+      store_ask_revisit(edge, edge->source >> TICKET_BITS);
+      wire_note(p, edge->event.action, WIRE_OPEN, edge->source);
+    }
   }
 }
 

@@ -115,13 +115,15 @@ static void sample_walk(struct worker *w, const struct open *open) {
  *     be open, or it is known to lead to a fully expanded state (queue_proviso.h).
  *
  * A partition cannot look successors up. It takes the first set, and returns for another if
- * their owners do not confirm it (parallel/waiting.c). A model whose only possible errors are
- * deadlocks needs no proviso. docs/internals/proofs-por.md has the proofs, which also cover
- * searches that delete states.
+ * their owners do not confirm it (parallel/waiting.c). Nor can a search whose store has
+ * STORE_DEFERS. It has one successor revisited if that proves old, and ends a chain of revisits
+ * with a full expansion. A model whose only possible errors are deadlocks needs no proviso.
+ * docs/internals/proofs-por.md has the proofs, which also cover searches that delete states.
  */
 
 static bool looks_up(const struct worker *w) {
-  return w->reducer.proviso_uses_store && !w->overrides.defers_proviso;
+  return w->reducer.proviso_uses_store && !w->overrides.defers_proviso &&
+         !search_defers(w->search);
 }
 
 /* Lets the cache misses of look_up_rows() overlap with the choice of a set. */
@@ -203,7 +205,9 @@ static bool meets_proviso(struct worker *w, const struct open *open, uint32_t fr
   w->reducer.meets_proviso = false;
   if (!w->reducer.needs_proviso)
     return true;
-  if (w->overrides.defers_proviso)
+  if (search_defers(w->search) && open->revisits == STORE_MAX_REVISITS)
+    return false;
+  if (w->overrides.defers_proviso || search_defers(w->search))
     return may_meet_proviso(w, rows, from, skipped);
   for (uint32_t i = from; i < rows->batch.n; i++) {
     if (is_skipped(rows, from, i, skipped))
@@ -222,6 +226,14 @@ static bool meets_proviso(struct worker *w, const struct open *open, uint32_t fr
     w->reducer.meets_proviso |= mark == PROVISO_MARKED;
   }
   return has_open || w->reducer.meets_proviso;
+}
+
+/* Makes sure that a successor in the accepted set is expanded later. The choice varies, so that
+ * a chain of revisits can leave a cycle. */
+static void ask_revisit(const struct open *open, uint32_t from) {
+  struct rows *rows = open->into;
+  const uint64_t which = hash_finish(rows->raw[from] + open->revisits) % (rows->batch.n - from);
+  store_ask_revisit(&rows->batch.edge[from + which], open->revisits + 1);
 }
 
 /* ---- expanding a state ---- */
@@ -477,6 +489,8 @@ bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_ev
   record_expansion(w, open, result != TRY_ACCEPTED);
   if (result == TRY_ACCEPTED)
     tag_rows(batch, from, note);
+  if (result == TRY_ACCEPTED && w->reducer.needs_proviso && search_defers(w->search))
+    ask_revisit(open, from);
   remove_commuting(w, open, from, result == TRY_ACCEPTED);
   return more;
 }

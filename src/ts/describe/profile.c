@@ -331,7 +331,10 @@ static void walk(struct profile *p, const struct ts *ts, struct list *next, uint
   uint32_t length = 0;
   batch->tick = tick;
   batch->context = &p->ticks;
-  for (; p->steps < most && (p->steps < MIN_WALK || p->steps < share); p->steps++) {
+  p->ticks = 0;
+  for (uint32_t i = 0; i < p->n_rows; i++)
+    p->tally[i].records = p->tally[i].last_record = 0;
+  for (p->steps = 0; p->steps < most && (p->steps < MIN_WALK || p->steps < share); p->steps++) {
     if (length == 0)
       length = ts_code(ts)->initial(ts, 0, memset(state, 0, batch->stride));
     struct ts_events events = ts_events_of(ts, state, length, batch);
@@ -377,6 +380,10 @@ static bool is_counter(const struct ts_shape *shape, uint32_t slot) {
         sets_contain(shape, &shape->reads, i, slot))
       return true;
   return false;
+}
+
+static bool has_only_names(const struct profile_row *row) {
+  return row->has_names && row->high < row->variable->n_values;
 }
 
 static bool fills_type(uint64_t span, uint32_t bits) {
@@ -464,7 +471,7 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
     row.values = row.values < most ? row.values : most;
     row.is_estimate = p->tally[i].n == SKETCH;
     row.trend = trend_of(p, i);
-    row.has_names &= row.high < row.variable->n_values;
+    row.has_names = has_only_names(&row);
     if (row.has_names && row.trend > PROFILE_SPREADING)
       row.trend = PROFILE_SPREADING;
     work += row.trend >= PROFILE_EXHAUSTED ? p->shape->n_actions : 0;
@@ -478,4 +485,15 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
       p->ranked[n++] = p->ranked[i];
   sort_items(p->ranked, n, sizeof *p->ranked, compare_rows);
   return (struct profile_table){p->ranked, n, p->samples, p->states};
+}
+
+bool profile_is_growing(struct profile *p, const struct ts *ts) {
+  bool is_growing = false;
+  pthread_mutex_lock(&p->lock);
+  settle_doubts(p, ts);
+  for (uint32_t i = 0; i < p->n_rows && !is_growing; i++)
+    is_growing = p->row[i].kind != PROFILE_CHANNEL && trend_of(p, i) == PROFILE_GROWING &&
+                 !has_only_names(&p->row[i]);
+  pthread_mutex_unlock(&p->lock);
+  return is_growing;
 }

@@ -60,5 +60,8 @@ void profile_add(struct profile *, const uint8_t *state, uint64_t weight);
 /* Ranks the rows. It may run the model for a moment, unless that is NULL. The table is valid
  * until the next call. */
 struct profile_table profile_rank(struct profile *, const struct ts *model);
+/* True if that table would show a variable or an array as growing. Other threads may be adding
+ * states. */
+bool profile_is_growing(struct profile *, const struct ts *model);
 
 #endif

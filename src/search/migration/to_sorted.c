@@ -1,0 +1,200 @@
+/* to_sorted.c - the last migration of a breadth-first search, to the store `sorted`.
+ *
+ * That store takes over the parent links, the queue and the states, and each of them frees its
+ * memory as it goes. It needs a fixed amount to begin with, which the search holds in reserve,
+ * and can put all else on disk.
+ *
+ * The migration may begin wherever an allocation fails. The latest new states may then still
+ * lack their links or their places in the queue, so these are taken from the current rows. Nor
+ * does it matter if another migration has stopped halfway.
+ */
+#include "search/error/paths.h"
+#include "search/migration/migration.h"
+#include "search/polling.h"
+#include "search/rules_traits.h"
+
+#include "base/system/system.h"
+#include "ts/describe/profile.h"
+
+enum {
+  OBSERVED_STATES = 1 << 18,
+  POLL_ITEMS = 1 << 10, /* links or states between two polls of the clock */
+  MIN_RESERVES = 2      /* with less memory than this, the store would gain nothing */
+};
+
+/* ---- whether to migrate ---- */
+
+static const struct store_kind *sorted_kind(void) {
+  return store_by_name("sorted");
+}
+
+bool search_may_sort(const struct search *s) {
+  const struct search_options *o = s->options;
+  return !SYSTEM_IS_BROWSER && o->store.may_sort && !s->migration.declines_sorting &&
+         s->migration.rows.hash != NULL && s->worker->engine == engines[0] &&
+         rules_may_sort(o) && (s->store_kind->has & STORE_DRAINS) &&
+         (s->store_kind->has & STORE_GETS) && s->result->n_migrations < SEARCH_MAX_MIGRATIONS;
+}
+
+void search_release_reserve(struct search *s) {
+  budget_return(s->budget, BUDGET_OTHER, s->migration.reserve);
+  s->migration.reserve = 0;
+}
+
+void search_hold_reserve(struct search *s) {
+  if (s->migration.reserve > 0 || !search_may_sort(s))
+    return;
+  const uint64_t bytes =
+      sorted_kind()->deferral->min_bytes(s->shape) + rows_bytes(s->shape, STORE_DRAIN);
+  if (budget_used(s->budget, BUDGET_STORE) + budget_left(s->budget) < MIN_RESERVES * bytes)
+    s->migration.declines_sorting = true;
+  else if (budget_claim(s->budget, BUDGET_OTHER, bytes))
+    s->migration.reserve = bytes;
+}
+
+/* Such a search would probably fill the disk, only to give the same advice. */
+static bool seems_unbounded(const struct search *s) {
+  const struct search_options *o = s->options;
+  return o->disk.folder != NULL && o->disk.limit == 0 && o->store.migrate_after == 0 &&
+         !s->migration.follows_others && o->profile != NULL &&
+         profile_is_growing(o->profile, o->profiled);
+}
+
+/* ---- the transfer ---- */
+
+struct transfer {
+  struct search *search;
+  const struct store_deferral *to;
+  struct store *store;
+  uint64_t n_links, next_open; /* the numbers of the states that are next for these purposes */
+  uint64_t items;
+};
+
+static bool goes_on(struct transfer *t) {
+  if (++t->items % POLL_ITEMS == 0)
+    worker_check_limits(t->search->worker);
+  return !t->search->stop;
+}
+
+static void observe(struct transfer *t, struct search_source source) {
+  struct search_migration_state *m = &t->search->migration;
+  struct rows *rows = &t->search->resolved;
+  for (uint32_t seen = 0, n = 1; n > 0 && seen < OBSERVED_STATES; seen += n) {
+    n = source.kind->each(source.work, &source.cursor, rows, m->bits);
+    for (uint32_t i = 0; i < n; i++)
+      t->to->observe(t->store, rows_at(rows, i), rows->batch.edge[i].length);
+  }
+}
+
+static bool take_link(void *transfer, struct store_link link) {
+  struct transfer *t = transfer;
+  t->n_links++;
+  return t->to->adopt_link(t->store, link) && goes_on(t);
+}
+
+static bool take_open(void *transfer, const uint8_t *row, uint32_t length) {
+  struct transfer *t = transfer;
+  return t->to->adopt_open(t->store, row, length) && goes_on(t);
+}
+
+/* The row of the state with this number, which is one of the last new ones in the range. */
+static uint32_t row_of(const struct search *s, const struct open_range *range,
+                       uint64_t number) {
+  uint32_t i = range->to;
+  for (uint64_t later = s->worker->found - number; later > 0; later -= range->rows->answer[i]) {
+    assert(i > range->from);
+    i--;
+  }
+  return i;
+}
+
+static bool transfer_links(struct transfer *t, const struct open_range *range) {
+  struct search *s = t->search;
+  struct worker *w = s->worker;
+  if (!search_keeps_links(s))
+    return true;
+  bool fine = s->is_partition ? w->overrides.hand_over_links(w, take_link, t)
+                              : path_source_hand_over(s, take_link, t);
+  while (fine && t->n_links < w->found) {
+    const uint32_t i = row_of(s, range, t->n_links);
+    fine = take_link(
+        t, (struct store_link){range->rows->pred[i], range->rows->batch.edge[i].event});
+  }
+  return fine;
+}
+
+/* With ids, which may be NULL, a store is also the rest of the queue. */
+static bool transfer_rows(struct transfer *t, const struct rows *rows, const uint64_t *id) {
+  for (uint32_t i = 0; i < rows->batch.n; i++) {
+    const uint32_t length = rows->batch.edge[i].length;
+    const bool is_open = id != NULL && id[i] == t->next_open;
+    t->next_open += is_open ? 1 : 0;
+    if ((is_open && !take_open(t, rows_at(rows, i), length)) ||
+        !t->to->adopt_stored(t->store, rows_at(rows, i), length) || !goes_on(t))
+      return false;
+  }
+  return true;
+}
+
+static bool transfer_store(struct transfer *t, struct search_source source) {
+  struct rows *rows = &t->search->resolved;
+  while (store_drain(source.kind, source.work, &source.cursor, rows,
+                     t->search->migration.bits) > 0)
+    if (!transfer_rows(t, rows, source.kind->has & STORE_IDS ? rows->ref : NULL))
+      return false;
+  return true;
+}
+
+static bool transfer_all(struct transfer *t, struct store_work *work,
+                         const struct open_range *range, const struct search_source *partial) {
+  struct search *s = t->search;
+  struct worker *w = s->worker;
+  const struct search_migration_state *m = &s->migration;
+  const struct search_source old = {s->store_kind, w->store, partial != NULL ? m->cursor : 0};
+  const struct frontier_handover queue = {sorted_kind(), work,
+                                          partial != NULL ? partial->work : NULL, take_open, t};
+  observe(t, old);
+  if (old.cursor == 0 && (old.kind->has & STORE_IDS))
+    old.kind->release(old.work, 0, 0);
+  if (!transfer_links(t, range) || !w->order->hand_over(w->frontier, &queue, &t->next_open) ||
+      (partial != NULL && !transfer_rows(t, &m->rows, m->old_ref)) || !transfer_store(t, old) ||
+      (partial != NULL && !transfer_store(t, *partial)))
+    return false;
+  for (; t->next_open < w->found; t->next_open++) {
+    const uint32_t i = row_of(s, range, t->next_open);
+    if (!take_open(t, rows_at(range->rows, i), range->rows->batch.edge[i].length))
+      return false;
+  }
+  return t->to->end_adoption(t->store);
+}
+
+static bool open_sorted(struct search *s, struct store **store, struct store_work **work) {
+  const struct store_config before = s->store_config;
+  const struct store_config config = {.states = s->worker->stats.stored};
+  if (search_open_store(s->worker, sorted_kind(), &config, store, work))
+    return true;
+  s->store_config = before;
+  s->disk = (struct disk){0};
+  rows_close(&s->resolved, s->budget);
+  return false;
+}
+
+struct store_work *search_sort_states(struct search *s, const struct open_range *range,
+                                      const struct search_source *partial) {
+  if (!search_may_sort(s))
+    return NULL;
+  struct transfer t = {.search = s, .to = sorted_kind()->deferral};
+  struct store_work *work = NULL;
+  search_release_reserve(s);
+  s->result->seems_unbounded = seems_unbounded(s);
+  s->migration.declines_sorting =
+      s->result->seems_unbounded ||
+      (s->options->disk.folder != NULL && disk_try_folder(s->options->disk.folder) != 0) ||
+      !open_sorted(s, &t.store, &work);
+  if (s->migration.declines_sorting)
+    return NULL;
+  s->result->migration_failed = !transfer_all(&t, work, range, partial);
+  if (s->result->migration_failed)
+    search_limit(s, SEARCH_MEMORY);
+  return work;
+}

@@ -1,0 +1,82 @@
+/* blocks.h - compressed blocks with checksums, in a stream.
+ *
+ * A block is a header, its last key, and its body. The first two tell a reader whether to skip
+ * the body. That holds the keys and then their data (entry.h), and is compressed with Zstandard
+ * unless it is tiny. Checkpoints hold blocks as they are.
+ */
+#ifndef CAIRN_STORE_RUNS_BLOCKS_H
+#define CAIRN_STORE_RUNS_BLOCKS_H
+
+#include "store/runs/keys.h"
+#include "store/runs/pages.h"
+
+/* A block ends with the entry that takes its body to this size. Smaller blocks compress worse,
+ * and fewer of the larger ones can be skipped. */
+enum { BLOCK_BYTES = 16 << 10 };
+
+struct block_header {
+  uint64_t checksum; /* of the rest of the header, the last key, and the block's place */
+  uint64_t body_checksum;
+  uint32_t n; /* entries */
+  uint32_t last_size;
+  uint32_t key_bytes, body_bytes;
+  uint64_t stored_bytes; /* of the body; body_bytes: it is not compressed */
+};
+
+/* Where a block is. The serial number tells streams apart, so that the former contents of a
+ * page do not pass for the present ones. */
+struct block_place {
+  const struct stream *stream;
+  uint64_t serial, offset;
+};
+
+/* What all runs of a store share. */
+struct blocks {
+  struct pages pages;
+  struct ZSTD_CCtx_s *compressor;
+  struct ZSTD_DCtx_s *decompressor;
+  uint8_t *stored;      /* one block, as in a stream */
+  uint32_t max_key;     /* keys_max_bytes() */
+  uint32_t body_target; /* BLOCK_BYTES, or less in tests */
+  uint64_t serial;      /* of the latest stream */
+  uint64_t sparseness;  /* entries of a run for each byte of its index */
+  uint64_t cost;        /* of the work so far */
+  bool has_failed;      /* memory or the disk has; no result is valid from then on */
+};
+
+/* The size of a buffer for any body, with slack. */
+size_t blocks_max_body(uint32_t max_key);
+/* The memory that blocks_open() takes. */
+size_t blocks_bytes(uint32_t max_key);
+/* `pages` and `max_key` must be set. False if the budget is exhausted; it must still be closed.
+ */
+bool blocks_open(struct blocks *);
+void blocks_close(struct blocks *);
+
+static inline bool blocks_fail(struct blocks *b) {
+  b->has_failed = true;
+  return false;
+}
+
+static inline size_t block_bytes(const struct block_header *h) {
+  return sizeof *h + h->last_size + h->stored_bytes;
+}
+
+/* Builds a block for this place in `stored`, and sets the checksums and `stored_bytes`. */
+bool block_build(struct blocks *, struct block_place, struct block_header *,
+                 const uint8_t *last, const uint8_t *body);
+/* Whether a block with this header fits the buffers. */
+bool block_is_plausible(const struct blocks *, const struct block_header *);
+
+/* These verify what they read. The first leaves the header and the last key in `stored`, the
+ * second adds the stored body, and the third decompresses that. */
+bool block_read_header(struct blocks *, struct block_place, struct block_header *);
+bool block_read_stored(struct blocks *, struct block_place, const struct block_header *);
+bool block_unpack(struct blocks *, const struct block_header *, uint8_t *body);
+
+/* Of the block in `stored`. */
+static inline struct key block_last_key(const struct blocks *b, const struct block_header *h) {
+  return (struct key){b->stored + sizeof *h, h->last_size};
+}
+
+#endif

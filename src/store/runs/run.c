@@ -1,0 +1,124 @@
+/* run.c - see run.h. */
+#include "store/runs/run.h"
+
+#include "base/array.h"
+
+struct run *run_open(struct blocks *b, unsigned data) {
+  struct run *run = budget_alloc(b->pages.budget, BUDGET_STORE, sizeof *run);
+  if (run == NULL)
+    blocks_fail(b);
+  else
+    *run = (struct run){.blocks = b, .serial = ++b->serial, .data = data};
+  return run;
+}
+
+void run_close_reader(struct run *run) {
+  budget_free(run->blocks->pages.budget, BUDGET_STORE, run->reader, run->reader_bytes);
+  run->reader = NULL;
+}
+
+void run_close(struct run **list) {
+  while (*list != NULL) {
+    struct run *run = *list;
+    struct budget *budget = run->blocks->pages.budget;
+    *list = run->next;
+    run_close_reader(run);
+    stream_free(&run->blocks->pages, &run->stream);
+    array_free(budget, BUDGET_STORE, run->mark, run->mark_capacity * sizeof *run->mark);
+    array_free(budget, BUDGET_STORE, run->mark_keys, run->key_capacity);
+    budget_free(budget, BUDGET_STORE, run, sizeof *run);
+  }
+}
+
+void run_insert(struct run **list, struct run **run) {
+  if (*run == NULL || (*run)->n == 0) {
+    run_close(run);
+    return;
+  }
+  assert((*run)->next == NULL);
+  while (*list != NULL && (*list)->n < (*run)->n)
+    list = &(*list)->next;
+  (*run)->next = *list;
+  *list = *run;
+  *run = NULL;
+}
+
+uint64_t run_bytes(const struct run *run) {
+  uint64_t bytes = 0;
+  for (; run != NULL; run = run->next)
+    bytes += run->stream.size;
+  return bytes;
+}
+
+static bool reserve_mark(struct run *run, struct key key) {
+  struct budget *budget = run->blocks->pages.budget;
+  if (run->n_marks == run->mark_capacity) {
+    struct run_mark *more =
+        array_grow(budget, BUDGET_STORE, run->mark, &run->mark_capacity, sizeof *more);
+    if (more == NULL)
+      return false;
+    run->mark = more;
+  }
+  while (run->key_bytes + key.size + KEY_SLACK > run->key_capacity) {
+    uint8_t *more = array_grow(budget, BUDGET_STORE, run->mark_keys, &run->key_capacity, 1);
+    if (more == NULL)
+      return false;
+    run->mark_keys = more;
+  }
+  return run->key_bytes <= UINT32_MAX;
+}
+
+/* The position of the n-th mark, counted from 1. */
+static struct run_position marked(const struct run *run, uint64_t n) {
+  return n == 0 ? (struct run_position){0, 0} : run->mark[n - 1].position;
+}
+
+/* Marks the end of the run, if that is due and there is memory. */
+static void add_mark(struct run *run, struct key last) {
+  const uint64_t unmarked = run->n - marked(run, run->n_marks).ordinal;
+  if (unmarked <= (sizeof *run->mark + last.size) * run->blocks->sparseness ||
+      !reserve_mark(run, last))
+    return;
+  run->mark[run->n_marks++] =
+      (struct run_mark){{run->stream.size, run->n}, (uint32_t)run->key_bytes, last.size};
+  key_copy(run->mark_keys + run->key_bytes, last);
+  run->key_bytes += last.size;
+}
+
+/* A reader's buffer may be too small for the new block. */
+bool run_append(struct run *run, const struct block_header *h) {
+  struct blocks *b = run->blocks;
+  run_close_reader(run);
+  if (b->has_failed || !stream_append(&b->pages, &run->stream, b->stored, block_bytes(h)))
+    return blocks_fail(b);
+  run->n += h->n;
+  if (h->body_bytes > run->largest_body)
+    run->largest_body = h->body_bytes;
+  add_mark(run, block_last_key(b, h));
+  return true;
+}
+
+struct run_position run_find_key(const struct run *run, struct key key) {
+  uint64_t low = 0, high = run->n_marks;
+  while (low < high) {
+    const uint64_t middle = low + (high - low) / 2;
+    const struct run_mark *mark = &run->mark[middle];
+    if (key_compare((struct key){run->mark_keys + mark->key_at, mark->key_size}, key) < 0)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  return marked(run, low);
+}
+
+struct run_position run_find_ordinal(const struct run *run, uint64_t ordinal) {
+  uint64_t low = 0, high = run->n_marks;
+  while (low < high) {
+    const uint64_t middle = low + (high - low) / 2;
+    if (run->mark[middle].position.ordinal <= ordinal)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  return marked(run, low);
+}

@@ -1,0 +1,14 @@
+/* sort.h - sorts keys in place, by radix. */
+#ifndef CAIRN_STORE_RUNS_SORT_H
+#define CAIRN_STORE_RUNS_SORT_H
+
+#include "store/runs/keys.h"
+
+struct sort_item {
+  uint64_t word;     /* scratch */
+  uint32_t at, size; /* of its key, from `base` on */
+};
+
+void sort_keys(struct sort_item *, size_t n, const uint8_t *base);
+
+#endif
