@@ -16,7 +16,7 @@
 /* A row may ask for a *revisit*: its state then joins the next level even if it is old. The
  * request is a count from 1 to STORE_MAX_REVISITS in the high byte of the edge's note, which
  * take() returns with that state. Of several requests, the highest holds. */
-enum { STORE_MAX_REVISITS = 15, STORE_REVISIT_SHIFT = 8 };
+enum { STORE_MAX_REVISITS = 7, STORE_REVISIT_SHIFT = 8 };
 
 static inline void store_ask_revisit(struct ts_edge *edge, uint32_t count) {
   assert(count >= 1 && count <= STORE_MAX_REVISITS);

@@ -12,6 +12,9 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+static const uint8_t slack[KEY_SLACK] = {0};
+const struct key key_empty = {slack, 0};
+
 uint64_t key_hash(struct key key) {
   return XXH3_64bits(key.at, key.size);
 }

@@ -19,6 +19,8 @@ struct key {
   uint32_t size;
 };
 
+extern const struct key key_empty; /* the least of all */
+
 /* Eight bytes as a number that has their order. */
 static inline uint64_t key_word(const uint8_t *at) {
   uint64_t word;

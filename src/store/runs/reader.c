@@ -17,6 +17,7 @@ struct reader {
     READER_IN_BLOCK, /* the current key is the first that is not below the last target */
     READER_AT_END    /* no key is */
   } lookup;
+  uint64_t rank;                  /* in a lookup: the ordinal of the current key */
   const uint8_t *keys, *data;     /* of the next entry */
   struct run_position begin, end; /* of the block in `body`; equal if there is none */
   uint32_t key_bytes;
@@ -147,6 +148,7 @@ static bool load_by_key(struct run *run, struct key target) {
   if (!load_block(run, at, &h))
     return false;
   r->lookup = READER_IN_BLOCK;
+  r->rank = r->begin.ordinal;
   r->keys = r->body;
   next_key(r);
   return true;
@@ -157,14 +159,16 @@ static bool load_by_key(struct run *run, struct key target) {
 static inline void skip_keys(struct reader *r, uint32_t bytes) {
   const uint32_t limit = bits_min32(bytes, 0x7F); /* their varints are single bytes */
   const uint8_t *at = r->keys;
-  while (*at - 1u < limit)
+  uint64_t rank = r->rank;
+  for (; *at - 1u < limit; rank++)
     at += *at;
+  r->rank = rank;
   r->keys = at;
 }
 
 /* The block's last key must not be below the target, which ends the loop. */
 static bool scan(struct reader *r, struct key target) {
-  for (;; next_key(r)) {
+  for (;; next_key(r), r->rank++) {
     const struct key key = r->entry.key;
     if (key.size > target.size)
       return false;
@@ -198,4 +202,8 @@ bool reader_contains(struct run *run, struct key target) {
 void reader_rewind(struct run *run) {
   if (run->reader != NULL)
     run->reader->lookup = READER_REWOUND;
+}
+
+uint64_t reader_rank(const struct run *run) {
+  return run->reader->lookup == READER_AT_END ? run->n : run->reader->rank;
 }

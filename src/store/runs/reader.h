@@ -18,5 +18,7 @@ const struct entry *reader_get(struct run *, uint64_t ordinal);
  * next, unless reader_rewind() is called in between. That must also follow reader_get(). */
 bool reader_contains(struct run *, struct key);
 void reader_rewind(struct run *);
+/* Directly after a lookup, unless memory or the disk has failed: the number of smaller keys. */
+uint64_t reader_rank(const struct run *);
 
 #endif

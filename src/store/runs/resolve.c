@@ -5,6 +5,7 @@
  * candidate up in the stored runs. It reads a block at most once, and only if a candidate may
  * be in it. Last, the filter is rebuilt if the states have outgrown it.
  */
+#include "store/runs/gaps.h"
 #include "store/runs/reader.h"
 #include "store/runs/runs.h"
 
@@ -17,6 +18,7 @@ enum {
   /* A stored run is merged with all shorter ones once they have this multiple of its entries.
    */
   MERGE_RATIO = 2,
+  NARROW_RATIO = 64, /* a run with this many entries for each candidate keeps its gaps */
   /* Bits for each state: in a new filter, when that is replaced, and when it is of no more use.
    */
   FILTER_NEW_BITS = 64,
@@ -138,10 +140,14 @@ static void merge_one(struct runs *s, struct run **list) {
   }
 }
 
+static bool is_narrow(const struct runs *s, const struct run *run) {
+  return s->n_candidates < GAPS_MAX && run->n > s->n_candidates * (NARROW_RATIO / s->scale + 1);
+}
+
 /* The shortest runs come first. They are the latest, where most duplicates are. */
 static bool is_stored(const struct runs *s, struct key key) {
   for (struct run *run = s->stored; run != NULL; run = run->next)
-    if (reader_contains(run, key))
+    if (is_narrow(s, run) ? gaps_look_up(run, key, s->quota.gaps) : reader_contains(run, key))
       return true;
   return false;
 }

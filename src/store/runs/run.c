@@ -25,7 +25,8 @@ void run_close(struct run **list) {
     run_close_reader(run);
     stream_free(&run->blocks->pages, &run->stream);
     array_free(budget, BUDGET_STORE, run->mark, run->mark_capacity * sizeof *run->mark);
-    array_free(budget, BUDGET_STORE, run->mark_keys, run->key_capacity);
+    key_list_free(&run->mark_keys, budget);
+    key_list_free(&run->gaps, budget);
     budget_free(budget, BUDGET_STORE, run, sizeof *run);
   }
 }
@@ -50,39 +51,27 @@ uint64_t run_bytes(const struct run *run) {
   return bytes;
 }
 
-static bool reserve_mark(struct run *run, struct key key) {
-  struct budget *budget = run->blocks->pages.budget;
-  if (run->n_marks == run->mark_capacity) {
-    struct run_mark *more =
-        array_grow(budget, BUDGET_STORE, run->mark, &run->mark_capacity, sizeof *more);
-    if (more == NULL)
-      return false;
-    run->mark = more;
-  }
-  while (run->key_bytes + key.size + KEY_SLACK > run->key_capacity) {
-    uint8_t *more = array_grow(budget, BUDGET_STORE, run->mark_keys, &run->key_capacity, 1);
-    if (more == NULL)
-      return false;
-    run->mark_keys = more;
-  }
-  return run->key_bytes <= UINT32_MAX;
-}
-
 /* The position of the n-th mark, counted from 1. */
 static struct run_position marked(const struct run *run, uint64_t n) {
-  return n == 0 ? (struct run_position){0, 0} : run->mark[n - 1].position;
+  return n == 0 ? (struct run_position){0, 0} : run->mark[n - 1];
 }
 
 /* Marks the end of the run, if that is due and there is memory. */
 static void add_mark(struct run *run, struct key last) {
-  const uint64_t unmarked = run->n - marked(run, run->n_marks).ordinal;
-  if (unmarked <= (sizeof *run->mark + last.size) * run->blocks->sparseness ||
-      !reserve_mark(run, last))
+  struct budget *budget = run->blocks->pages.budget;
+  const uint64_t n = run->mark_keys.n, unmarked = run->n - marked(run, n).ordinal;
+  const uint64_t bytes = sizeof *run->mark + sizeof *run->mark_keys.item + last.size;
+  if (unmarked <= bytes * run->blocks->sparseness)
     return;
-  run->mark[run->n_marks++] =
-      (struct run_mark){{run->stream.size, run->n}, (uint32_t)run->key_bytes, last.size};
-  key_copy(run->mark_keys + run->key_bytes, last);
-  run->key_bytes += last.size;
+  if (n == run->mark_capacity) {
+    struct run_position *more =
+        array_grow(budget, BUDGET_STORE, run->mark, &run->mark_capacity, sizeof *more);
+    if (more == NULL)
+      return;
+    run->mark = more;
+  }
+  if (key_list_insert(&run->mark_keys, budget, n, last))
+    run->mark[n] = (struct run_position){run->stream.size, run->n};
 }
 
 /* A reader's buffer may be too small for the new block. */
@@ -99,23 +88,14 @@ bool run_append(struct run *run, const struct block_header *h) {
 }
 
 struct run_position run_find_key(const struct run *run, struct key key) {
-  uint64_t low = 0, high = run->n_marks;
-  while (low < high) {
-    const uint64_t middle = low + (high - low) / 2;
-    const struct run_mark *mark = &run->mark[middle];
-    if (key_compare((struct key){run->mark_keys + mark->key_at, mark->key_size}, key) < 0)
-      low = middle + 1;
-    else
-      high = middle;
-  }
-  return marked(run, low);
+  return marked(run, key_list_rank(&run->mark_keys, key));
 }
 
 struct run_position run_find_ordinal(const struct run *run, uint64_t ordinal) {
-  uint64_t low = 0, high = run->n_marks;
+  uint64_t low = 0, high = run->mark_keys.n;
   while (low < high) {
     const uint64_t middle = low + (high - low) / 2;
-    if (run->mark[middle].position.ordinal <= ordinal)
+    if (run->mark[middle].ordinal <= ordinal)
       low = middle + 1;
     else
       high = middle;

@@ -9,16 +9,12 @@
 
 #include "store/runs/blocks.h"
 #include "store/runs/entry.h"
+#include "store/runs/key_list.h"
 
 /* The start of a block. */
 struct run_position {
   uint64_t offset;  /* in the stream */
   uint64_t ordinal; /* the number of earlier entries */
-};
-
-struct run_mark {
-  struct run_position position;
-  uint32_t key_at, key_size; /* the last key before it, in mark_keys */
 };
 
 struct run {
@@ -29,9 +25,11 @@ struct run {
   uint64_t n;     /* entries */
   uint64_t taken; /* those that a merge or the queue has consumed */
   uint32_t largest_body;
-  struct run_mark *mark;
-  uint8_t *mark_keys;
-  uint64_t n_marks, mark_capacity, key_bytes, key_capacity;
+  struct run_position *mark;
+  uint64_t mark_capacity;
+  struct key_list mark_keys; /* for each mark, the last key before it */
+  struct key_list gaps;      /* this and the next are for gaps.c */
+  uint64_t gap_hits;
   struct reader *reader; /* NULL until it is read */
   size_t reader_bytes;
   struct run *next; /* in a list, which has the shortest runs first */

@@ -14,14 +14,16 @@ enum {
   MIN_FAN_IN = 4
 };
 
-/* The fractions of the memory for the table, the filter, the readers of a merge and the
- * indexes. Pages leave SPARE_PART for the last two, and for the rest of the search. Without a
- * disk, pages may take all, and the table and the filter get less by a further factor. */
+/* The fractions of the memory for the table, the filter, the readers of a merge, the indexes
+ * and the gaps of a run. Pages leave SPARE_PART for the last three, and for the rest of the
+ * search. Without a disk, pages may take all, and what only saves time gets less by a further
+ * factor. */
 enum {
   TABLE_PART = 4,
   FILTER_PART = 4,
   READERS_PART = 16,
   INDEX_PART = 32,
+  GAPS_PART = 128,
   SPARE_PART = 3,
   DISKLESS_FACTOR = 4
 };
@@ -47,6 +49,7 @@ void runs_divide_memory(struct runs *s) {
   s->quota = (struct runs_quotas){
       .table = clamp(table / s->scale, collector_min_bytes(max_key), COLLECTOR_MAX_BYTES),
       .filter = base / FILTER_PART / s->scale,
+      .gaps = base / GAPS_PART / s->scale,
       .fan_in = (uint32_t)clamp(readers / s->scale, MIN_FAN_IN, MERGE_MAX_RUNS)};
   s->blocks.pages.quota =
       (all - bits_min(all, all / SPARE_PART + table + base / FILTER_PART)) / s->scale;
@@ -136,7 +139,6 @@ bool runs_add(struct runs *s, struct run **list, const struct entry *entry, uint
 }
 
 void runs_add_link(struct runs *s, struct store_link link) {
-  static const uint8_t empty[KEY_SLACK] = {0};
   if (s->links != NULL)
-    writer_add(&s->log_writer, s->links, &(struct entry){.key = {empty, 0}, .link = link});
+    writer_add(&s->log_writer, s->links, &(struct entry){.key = key_empty, .link = link});
 }

@@ -22,6 +22,7 @@ enum runs_phase {
 /* Shares of the memory, in bytes. */
 struct runs_quotas {
   uint64_t table, filter;
+  uint64_t gaps;   /* of each run */
   uint32_t fan_in; /* runs in one merge */
 };
 
