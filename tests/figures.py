@@ -130,6 +130,11 @@ def is_symbolic(a):
     return a.get("sets") is not None
 
 
+def revisits(a):
+    """Each counts as another state in the queue and the levels."""
+    return (a.get("reduced") or {}).get("revisits", 0)
+
+
 def state_complaints(a):
     s, complete = a["states"], is_complete(a)
     for key in COUNTS:
@@ -140,7 +145,7 @@ def state_complaints(a):
         if not (a["deadlocks"] or 0) <= s["stored"] <= s["peak_stored"]:
             yield "%s deadlocks in %d states, at most %d" % (a["deadlocks"], s["stored"], s["peak_stored"])
         return
-    stored_ever = s["stored"] + (s["forgotten"] or 0)  # each time
+    stored_ever = s["stored"] + (s["forgotten"] or 0) + revisits(a)  # each time
     dropped = s["dropped_open"] or 0  # those were not visited that time
     if s["peak_stored"] < s["stored"]:
         yield "%d stored, at most %d" % (s["stored"], s["peak_stored"])
@@ -163,7 +168,7 @@ def state_complaints(a):
         yield "depth %d, but %d states" % (a["depth"], stored_ever)
     chain = s["peak_tree"] or 0  # nodes whose states were let go are in the tree only
     once = (a["forget"] or "").startswith(ONCE)  # open states may be gone, which are on the stack
-    if s["peak_open"] > max(s["peak_stored"], chain) and not once:
+    if s["peak_open"] > max(s["peak_stored"], chain) + revisits(a) and not once:
         yield "%d open, %d stored" % (s["peak_open"], s["peak_stored"])
     if s["peak_tree"] is not None and s["peak_tree"] < s["peak_open"]:
         yield "a tree of %d with %d open states" % (s["peak_tree"], s["peak_open"])
@@ -213,7 +218,7 @@ def level_complaints(a):
         return
     if len(widths) != a["levels"] or max(widths) != a["widest_level"]:
         yield "%d levels, the widest %d, but %s" % (a["levels"], a["widest_level"], widths)
-    found = a["states"]["stored"] + (a["states"]["forgotten"] or 0)
+    found = a["states"]["stored"] + (a["states"]["forgotten"] or 0) + revisits(a)
     if is_complete(a) and sum(widths) != found:
         yield "the levels have %d states of %d" % (sum(widths), found)
     if a["depth"] != a["levels"] - 1:

@@ -79,7 +79,7 @@ HEADERS = set("""assert ctype dirent dlfcn errno fcntl float fnmatch ftw iconv i
     pthread regex setjmp signal stdarg stdatomic stdbool stddef stdint stdio stdlib string strings termios time unistd
     sys/file sys/ioctl sys/mman sys/resource sys/select sys/stat sys/statvfs sys/types sys/utsname sys/wait
     emmintrin immintrin cairn/cairn cairn/model jansson libtcc libxml/parser libxml/parserInternals mpi
-    pcre2 xxhash""".split())
+    pcre2 xxhash zstd""".split())
 PARTICULAR = re.compile(r"""(?<=")/(?:proc|sys)/|\b(?:__(?:linux|APPLE|MACH|GLIBC|EMSCRIPTEN)__|O_TMPFILE|O_PATH|
     MADV_\w+|MAP_NORESERVE|MAP_POPULATE|SI_TIMER|FNM_EXTMATCH)\b|\b(?:qsort(?:_r)?|mremap|memfd_create|pipe2|dup3|
     (?:posix_)?fallocate|gettid|syscall|fopencookie|funopen|memrchr|mempcpy|strchrnul|dlinfo|ppoll|sigtimedwait|

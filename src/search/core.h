@@ -31,10 +31,6 @@ struct search_found {
   uint64_t order;        /* breaks ties between errors of equal length */
 };
 
-struct search_trend {
-  uint64_t stored, open;
-};
-
 /* When and where the states migrate next, and the buffers for doing so. */
 struct search_migration_state {
   const struct store_kind *next;    /* the target, or NULL if there is none */
@@ -42,7 +38,6 @@ struct search_migration_state {
   uint64_t check_at;                /* at this many, search_migrate_if_due() is called */
   const struct store_kind *refused; /* an attempt to migrate to this one failed */
   bool stopped_compiler;            /* the C compiler was stopped to free its memory */
-  struct search_trend trend[2];     /* at two earlier checks, the older first */
   bool is_running;
   bool declines_sorting;    /* the store `sorted` has been ruled out */
   bool follows_others;      /* another partition has migrated to it */

@@ -55,6 +55,8 @@ static void collect_stats(struct search *s, struct search_stats *stats) {
   stats->seconds = s->before + (clock_now() - s->began);
   if (s->store != NULL) {
     s->store_kind->usage(s->store, &stats->memory.store);
+    if (search_defers(s)) /* it may have resolved some that a limit has left out */
+      stats->memory.store.states = stats->stored;
     stats->expected_omissions = s->migration.earlier_omissions + stats->memory.store.omissions;
   }
   tree_report(s, stats);

@@ -170,8 +170,7 @@ static void check_sums(const struct search *s) {
   const char *broken = NULL;
   if (s->result->limit == SEARCH_NO_LIMIT && !search_is_decided(s)) {
     assert(w->found + f->matched == f->events - w->lost + s->shape->n_initial);
-    assert(w->found == f->stored + f->forgetting.states ||
-           (search_defers(s) && f->por.is_used));
+    assert(w->found == f->stored + f->forgetting.states + f->por.revisits);
     assert(f->visited == w->found - f->forgetting.dropped);
   }
   if (s->store != NULL)
@@ -199,17 +198,16 @@ static void judge(struct search *s) {
     result->verdict = SEARCH_INCONCLUSIVE;
 }
 
-/* An error whose path is lost cannot be replayed, and so is not reported. */
+/* An error whose path is lost cannot be replayed, which leaves the verdict open. */
 static void note_disk(struct search *s) {
   struct search_result *result = s->result;
   result->disk = s->disk;
   if (s->disk.has_lost_data || s->has_lost_links)
     search_limit(s, SEARCH_MEMORY);
-  if (s->has_lost_links && !result->is_replayed) {
-    result->error.kind = SEARCH_NO_ERROR;
-    result->error.trail.initial = TS_NONE;
-    result->internal_error = NULL;
-  }
+  if (s->has_lost_links && result->error.kind != SEARCH_NO_ERROR && !result->is_replayed)
+    result->internal_error = s->disk.error != 0 || result->ended_by == SEARCH_MEMORY
+                                 ? search_path_lost
+                                 : search_replay_stopped;
 }
 
 /* `kept_known` takes a complete search that never evicted states for lack of memory (`caches`).
@@ -233,8 +231,9 @@ void search_conclude(struct search *s) {
   if (w->frontier != NULL && (w->order->traits & FRONTIER_LEVELS))
     result->stats.level.width = w->order->widths(w->frontier, &result->level_bytes);
   worker_close_order(w); /* the trail may need its memory */
-  const bool shortens =
-      s->options->shortens && result->error.trail.n_cycle == 0 && ts_external(s->ts) == NULL;
+  const bool may_have_loops = result->stats.por.revisits > 0;
+  const bool shortens = (s->options->shortens || may_have_loops) &&
+                        result->error.trail.n_cycle == 0 && ts_external(s->ts) == NULL;
   if (shortens)
     search_confirm_trail(s);
   if (result->error.trail.n_cycle > 0 ||

@@ -231,7 +231,7 @@ const char *search_limit_text(enum search_limit); /* "the memory budget was reac
 /* The cost that shortening a trail is worth, after searches of this cost. */
 uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events);
 
-/* Two values of search_result.internal_error. */
-extern const char search_no_replay[], search_replay_stopped[];
+/* Some values of search_result.internal_error. */
+extern const char search_no_replay[], search_replay_stopped[], search_path_lost[];
 
 #endif

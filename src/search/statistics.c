@@ -20,6 +20,8 @@ static const struct record_field sequential[] = {
     FIELD("depth", depth, 56),
     FIELD("nested", nested, 64),
     FIELD("hiding_errors", hiding_errors, RECORD_ADDED),
+    FIELD("counted_faults", counted_faults, RECORD_ADDED),
+    FIELD("por.revisits", por.revisits, RECORD_ADDED),
     FIELD("level.begun", level.begun, RECORD_ADDED),
     FIELD("inner.steps", inner.steps, RECORD_ADDED),
     FIELD("inner.iterations", inner.iterations, RECORD_ADDED),

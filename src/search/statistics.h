@@ -55,6 +55,7 @@ struct search_por_stats { /* partial order reduction; the counts are of states *
   uint64_t refused;                 /* fully expanded because the proviso refused every set */
   uint64_t untried;                 /* in which the cost model tried no strategy */
   uint64_t skipped;                 /* skipped events, counted only if they were computed */
+  uint64_t revisits;                /* that the proviso has queued (store/deferral.h) */
   bool stopped[POR_STRATEGIES];     /* the strategy cost more than it saved */
 };
 
@@ -103,6 +104,8 @@ struct search_sets {
   struct search_wide widest[SEARCH_WIDEST];
 };
 
+enum { SEARCH_COUNTED_FAULTS = 1024 };
+
 struct search_stats {
   uint64_t stored;        /* states in memory at the end */
   uint64_t open;          /* states seen and not fully expanded, at the end */
@@ -112,8 +115,10 @@ struct search_stats {
   uint64_t deadlocks;     /* states without events that are not valid end states */
   uint64_t errors;        /* erroneous events and states, each occurrence */
   uint64_t hiding_errors; /* those that may have hidden another in the same event */
-  uint64_t depth;         /* longest path from an initial state that was followed, in events */
-  uint64_t nested;        /* expansions by the nested search for cycles */
+  uint64_t
+      counted_faults[SEARCH_COUNTED_FAULTS / 64]; /* a bit for each that `errors` includes */
+  uint64_t depth;  /* longest path from an initial state that was followed, in events */
+  uint64_t nested; /* expansions by the nested search for cycles */
   double seconds;
   double expected_omissions;
   struct ts_effort inner; /* not summed over partitions */

@@ -534,6 +534,7 @@ static uint64_t resolve_batch(struct worker *w, uint64_t max_stored) {
   w->stats.matched -= n;
   const bool is_admitted = admit(w, &range, 0, n, fresh) == n;
   w->found += n - fresh;
+  w->stats.por.revisits += n - fresh;
   w->rows_settled += n;
   memset(rows->answer, STORE_NEW, n);
   if (!is_admitted || !w->order->settled(w->frontier, &range))

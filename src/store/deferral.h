@@ -6,7 +6,8 @@
  * next one. They are numbered in that order. The store is also their queue, and keeps their
  * parent links. find() knows only the states that have been resolved.
  *
- * A function returns false if memory or the disk has failed. All later calls then fail too.
+ * A function returns false if memory or the disk has failed. All later calls then fail too,
+ * except for link(), which works as long as the links can be read.
  */
 #ifndef CAIRN_STORE_DEFERRAL_H
 #define CAIRN_STORE_DEFERRAL_H

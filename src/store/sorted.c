@@ -16,7 +16,7 @@ enum { CACHED_LINKS = 256 };
 
 struct store {
   struct store_work work; /* of the only worker */
-  struct runs runs;
+  struct run_set runs;
   uint64_t first_cached, n_cached;
   struct store_link cached[CACHED_LINKS];
 };
@@ -57,7 +57,7 @@ static void sorted_end(struct store_work *work) {
 
 static uint32_t sorted_put(struct store_work *work, struct rows *rows, uint32_t from,
                            uint32_t to) {
-  struct runs *runs = &work->store->runs;
+  struct run_set *runs = &work->store->runs;
   for (uint32_t i = from; i < to; i++) {
     const struct ts_edge *edge = &rows->batch.edge[i];
     const struct entry entry = {.key = keys_encode(&runs->keys, rows_at(rows, i), edge->length),
@@ -85,7 +85,7 @@ static bool contains(struct run *list, struct key key) {
 /* This reads a block of every run, and so serves only samples. */
 static void sorted_find(struct store_work *work, struct rows *rows, uint32_t from,
                         uint32_t to) {
-  struct runs *runs = &work->store->runs;
+  struct run_set *runs = &work->store->runs;
   assert(runs->phase == RUNS_GATHERING);
   for (uint32_t i = from; i < to; i++) {
     const struct key key =
@@ -103,7 +103,7 @@ static void sorted_prefetch(const struct store_work *work, const uint64_t *hash,
 
 /* A failure counts as pending, so that the search cannot end without learning of it. */
 static uint64_t sorted_pending(const struct store *s) {
-  const struct runs *runs = &s->runs;
+  const struct run_set *runs = &s->runs;
   return runs->n_candidates + runs->table.n +
          (runs->phase != RUNS_GATHERING || runs->blocks.has_failed ? 1 : 0);
 }
@@ -116,7 +116,7 @@ static bool sorted_resolve(struct store *s, struct rows *rows, uint64_t *cost) {
 }
 
 static bool sorted_take(struct store *s, uint8_t *row, uint32_t *length, uint32_t *revisits) {
-  struct runs *runs = &s->runs;
+  struct run_set *runs = &s->runs;
   if (runs->adopted != NULL && runs->adopted->taken == runs->adopted->n)
     run_close(&runs->adopted);
   struct run *run = runs->adopted != NULL ? runs->adopted : runs->level;
@@ -128,17 +128,40 @@ static bool sorted_take(struct store *s, uint8_t *row, uint32_t *length, uint32_
   return !runs->blocks.has_failed;
 }
 
+/* Reads the links that end with this one. The latest are still in their writer. */
+static bool cache_links(struct store *s, uint64_t number) {
+  const struct writer *writer = &s->runs.log_writer;
+  struct run *links = s->runs.links;
+  const uint64_t start = number < links->n ? 0 : links->n;
+  const uint64_t first = number - bits_min(number - start, CACHED_LINKS - 1);
+  s->n_cached = 0;
+  if (number >= links->n) {
+    if (writer->run != links || number - start >= writer->n)
+      return false;
+    writer_read_links(writer, (uint32_t)(first - start), (uint32_t)(number - start) + 1,
+                      s->cached);
+  }
+  for (uint64_t i = first; i <= number && number < links->n; i++) {
+    const struct entry *entry = reader_get(links, i);
+    if (entry == NULL)
+      return false;
+    s->cached[i - first] = entry->link;
+  }
+  s->first_cached = first;
+  s->n_cached = number - first + 1;
+  return true;
+}
+
+/* If memory has run out, the search is over, and the table can make room for a reader. */
 static bool sorted_link(struct store *s, uint64_t number, struct store_link *link) {
-  struct runs *runs = &s->runs;
-  if (number - s->first_cached >= s->n_cached) {
-    writer_flush(&runs->log_writer);
-    s->first_cached = number - bits_min(number, CACHED_LINKS - 1);
-    for (s->n_cached = 0; s->first_cached + s->n_cached <= number; s->n_cached++) {
-      const struct entry *entry = reader_get(runs->links, s->first_cached + s->n_cached);
-      if (entry == NULL)
-        return blocks_fail(&runs->blocks);
-      s->cached[s->n_cached] = entry->link;
-    }
+  struct run_set *runs = &s->runs;
+  if (number - s->first_cached >= s->n_cached && !cache_links(s, number)) {
+    blocks_fail(&runs->blocks);
+    runs->table.n = 0;
+    (void)collector_reset(&runs->table, runs->budget,
+                          collector_min_bytes(runs->blocks.max_key));
+    if (!cache_links(s, number))
+      return false;
   }
   *link = s->cached[number - s->first_cached];
   return true;
@@ -156,7 +179,7 @@ static bool sorted_adopt_link(struct store *s, struct store_link link) {
 }
 
 static bool sorted_adopt_open(struct store *s, const uint8_t *row, uint32_t length) {
-  struct runs *runs = &s->runs;
+  struct run_set *runs = &s->runs;
   if (runs->adopted == NULL && (runs->adopted = run_open(&runs->blocks, 0)) == NULL)
     return false;
   writer_add(&runs->log_writer, runs->adopted,
@@ -172,13 +195,14 @@ static bool sorted_adopt_stored(struct store *s, const uint8_t *row, uint32_t le
 static bool sorted_end_adoption(struct store *s) {
   writer_flush(&s->runs.log_writer);
   runs_write_table(&s->runs, &s->runs.stored);
+  s->runs.is_adopting = false;
   return !s->runs.blocks.has_failed;
 }
 
 /* ---- statistics and checkpoints ---- */
 
 static void sorted_usage(const struct store *s, struct store_usage *usage) {
-  const struct runs *runs = &s->runs;
+  const struct run_set *runs = &s->runs;
   const uint64_t bytes = run_bytes(runs->stored) + run_bytes(runs->level) +
                          (runs->phase == RUNS_MERGING_STORED ? run_bytes(runs->sources) : 0) +
                          (runs->phase == RUNS_SUBTRACTING ? run_bytes(runs->output) : 0);

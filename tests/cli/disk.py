@@ -24,7 +24,7 @@ def check(t, most, mib, *words, status):
 
 @large
 def check_counts_are_exact(t):
-    for store, mib in ("auto", 4), ("automaton", 16):
+    for store, mib in ("tree", 4), ("automaton", 16):
         assert check(t, 99, mib, "--store", store, "--disk", "0", status=3)["memory"]["disk"] == 0
         answer = check(t, 99, mib, "--store", store, status=0)
         assert (answer["states"]["stored"], answer["events"]) == (7**N, N * 6 * 7**(N - 1)), store

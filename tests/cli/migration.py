@@ -26,15 +26,17 @@ def stores(answer):
 def check_reduction_is_as_strong_in_smaller_stores(t):
     for model, states in [("lossy.dve", 1684), ("lossy.pml", 217)]:
         search = [f"{t.source}/models/{model}", "--reduce", "por:always"]
-        for words in ["--store full", "--store tree", "--store collapse", "--move-after 1", "--move-after 100"]:
+        for words in ["--store full", "--store tree", "--store collapse", f"--move-after {states // 2 + 1}"]:
             assert t.check(*search, *words.split())["states"]["stored"] == states, (model, words)
+        for words in ["--store sorted", "--move-after 1", "--move-after 100"]:  # which has another proviso
+            assert t.check(*search, *words.split())["states"]["stored"] <= states, (model, words)
 
 
 def check_reduction_is_as_strong_after_resuming(t):
     model = f"{t.source}/models/lossy.dve"
-    for words in ["--store tree", "--move-after 100", "--move-after 1000"]:
+    for words, visits in [("--store tree", "600"), ("--move-after 850", "1000"), ("--move-after 1000", "600")]:
         t.check(model, "--reduce", "por:always", *words.split(), "--checkpoint", "saved,0.000001",
-                "--max-visits", "600", status=3)
+                "--max-visits", visits, status=3)
         assert t.check(model, "--resume", "saved")["states"]["stored"] == 1684, words
         (t.folder / "saved").unlink()
 
@@ -46,12 +48,12 @@ def check_tree_is_kept_while_it_fits(t):
 
 
 @large
-def check_automaton_follows_when_tree_runs_short(t):
+def check_a_smaller_store_follows_when_tree_runs_short(t):
     t.file("m.dve", GRID)
     t.check("m.dve", "--memory", t.room(4), "--store", "tree", status=3)
-    for order in ["bfs", "dfs"]:
+    for order, last in ("bfs", "sorted"), ("dfs", "automaton"):
         answer = t.check("m.dve", "--memory", t.room(4), "--order", order)
-        assert stores(answer) == ["tree", "automaton"], (order, answer)
+        assert stores(answer) == ["tree", last], (order, answer)
         assert (answer["states"]["stored"], answer["events"]) == (GRID_STATES, GRID_EVENTS), (order, answer)
 
 
@@ -59,7 +61,7 @@ def check_automaton_follows_when_tree_runs_short(t):
 def check_errors_are_found_after_two_migrations(t):
     t.file("m.dve", GRID)
     answer = t.check("m.dve", "--memory", t.room(4), "--plan", "none", "--property", "deadlock", status=1)
-    assert stores(answer) == ["tree", "automaton"] and len(answer["counterexample"]["steps"]) == 75, answer
+    assert stores(answer) == ["tree", "sorted"] and len(answer["counterexample"]["steps"]) == 75, answer
 
 
 @huge
@@ -74,8 +76,8 @@ def check_nested_search_migrates_twice(t):
 @large
 def check_a_copy_that_does_not_fit_loses_nothing(t):
     t.file("m.dve", MIXED)
-    answer, in_tree = (t.check("m.dve", "--memory", t.room(14), "--disk", "0", "--store", store, status=3)
-                       for store in ["auto", "tree"])
+    answer, in_tree = (t.check("m.dve", "--memory", t.room(14), "--disk", "0", "--reduce", "edge-lean",
+                               "--store", store, status=3) for store in ["auto", "tree"])
     assert stores(answer) == ["tree"] and "store automaton" in answer["reason"], answer
     assert answer["states"]["stored"] > 0.9 * in_tree["states"]["stored"], (answer, in_tree)
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from steps import WITH_COMPILER, WITHOUT_COMPILER, Steps
 
 LICENCES = {"xxhash": ["Redistributions in binary form"], "jansson": ["Permission is hereby granted"],
-            "pcre2": ["University of Cambridge"],
+            "pcre2": ["University of Cambridge"], "zstd": ["Meta Platforms"],
             "gmp": ["GNU LESSER GENERAL PUBLIC LICENSE", "GNU GENERAL PUBLIC LICENSE"]}
 
 

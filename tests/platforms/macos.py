@@ -18,7 +18,7 @@ TOOLS, STUBS = FOLDER / "tools", FOLDER / "stubs"
 ZIG = str(TOOLS / "bin/zig")
 CC = [ZIG, "cc", "-target", "aarch64-macos", "-fno-sanitize=undefined", "-g0"]
 LIBRARIES = {"libxxhash": "xxhash", "gmp": "gmp", "jansson": "jansson", "cmocka": "cmocka", "libxml-2.0": "xml2",
-             "iconv": "iconv", "libpcre2-8": "pcre2-8"}
+             "iconv": "iconv", "libpcre2-8": "pcre2-8", "libzstd": "zstd"}
 
 
 def make_stubs():
@@ -37,7 +37,7 @@ def main():
     steps = Steps(["sh", "-ec"], cwd=ROOT, env=dict(os.environ, PATH=f"{TOOLS}/bin:{os.environ['PATH']}"))
     if not (TOOLS / "bin/zig").exists():
         steps.require('micromamba create -y -p "$PWD/build-macos/tools" -c conda-forge '
-                      "zig meson xxhash gmp jansson pcre2 libxml2-devel libiconv 'cmocka>=2'")
+                      "zig meson xxhash gmp jansson pcre2 zstd libxml2-devel libiconv 'cmocka>=2'")
     make_stubs()
     configure(steps, FOLDER, "darwin", {"c": CC, "ar": [ZIG, "ar"], "exe_wrapper": "true"}, STUBS,
               [f"-isystem{TOOLS}/include", f"-isystem{TOOLS}/include/libxml2"])

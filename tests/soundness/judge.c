@@ -230,10 +230,10 @@ static bool judge_whole(struct judge *j, const struct table *t,
     j->counting->chose++;
     j->counting->fewer += f->stored < t->n_states;
     return (f->stored <= t->n_states || fail(j, "more states than there are")) &&
-           equal(j, "visited", f->visited, f->stored) &&
+           equal(j, "visited", f->visited, f->stored + f->por.revisits) &&
            equal(j, "deadlocks", f->deadlocks, t->deadlocks) &&
            (t->lost > 0 ||
-            equal(j, "matched", f->matched, f->events + t->system->n_initials - f->stored));
+            equal(j, "matched", f->matched, f->events + t->system->n_initials - f->visited));
   }
   if (options->reduce.kind != NULL)
     return equal(j, "stored", f->stored, t->n_states) &&

@@ -25,6 +25,7 @@ unit_tests = [
   ['curve', [search_lib, store_lib, ts_lib, base_lib]],
   ['move', [search_lib, store_lib, ts_lib, base_lib],
    ['../toy.c', 'search_graph.c', 'search_store.c']],
+  ['sorted', [search_lib, store_lib, ts_lib, base_lib], ['../toy.c', 'search_graph.c']],
   ['cycle_moves', [search_lib, store_lib, ts_lib, base_lib], ['search_graph.c']],
   ['forget', [search_lib, store_lib, ts_lib, base_lib],
    ['../toy.c', 'search_graph.c', 'search_store.c']],
@@ -59,7 +60,7 @@ unit_tests = [
   ['record', back_end],
 ]
 # Units run under the sanitizers. Those that would take a minute there do so only in `make check-all`.
-slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'move', 'search', 'store']
+slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'move', 'search', 'sorted', 'store']
 quick_units = ['library', 'inside', 'invariants', 'operators', 'schedule', 'step', 'symbolic']
 real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []

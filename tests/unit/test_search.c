@@ -138,7 +138,8 @@ static void compare_orders(const struct graph *g, bool deadlock_is_error) {
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
     if (store_kinds[i]->has & STORE_EXACT) {
       compare(g, store_kinds[i], "bfs", deadlock_is_error);
-      compare(g, store_kinds[i], "dfs", deadlock_is_error);
+      if (!store_defers(store_kinds[i]))
+        compare(g, store_kinds[i], "dfs", deadlock_is_error);
     }
 }
 

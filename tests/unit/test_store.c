@@ -1221,7 +1221,7 @@ static void finds_vacant_place_at_once(void **state) {
 int main(int n, char **word) {
   cmocka_set_test_filter(n > 1 ? word[1] : NULL);
   for (uint32_t i = 0; store_kinds[i] != NULL && n_kinds < KINDS_MOST; i++)
-    if (store_kinds[i]->has & STORE_EXACT)
+    if ((store_kinds[i]->has & STORE_EXACT) && !store_defers(store_kinds[i]))
       kinds[n_kinds++] = store_kinds[i]->name;
   kinds[n_kinds++] = "automaton:bytes";
   const struct CMUnitTest tests[] = {

@@ -71,7 +71,8 @@ struct job_task {
  *                ^  |         |
  *                |  +---------+--> ANSWERED, GIVEN_UP
  *                |  v
- *               YIELDED                 it starts again after the last leader
+ *               YIELDED                 it starts again when a leader frees its memory, or
+ * after the last
  *
  * If no session opens, it goes straight to YIELDED, or to GIVEN_UP if none is needed. */
 enum job_sets_state {
@@ -85,6 +86,7 @@ enum job_sets_state {
 
 struct job_sets { /* what the symbolic engine has done */
   enum job_sets_state state;
+  bool has_memory_again;      /* the leader has just migrated to the store `sorted` */
   bool ignores_units;         /* those that a net declares have proved false */
   bool needs_removals;        /* a cycle under REDUCE_STAY may have been unfair to one */
   bool distrusts_abstraction; /* that has failed an audit */

@@ -127,10 +127,10 @@ static struct disk disk_of(const struct plan *plan) {
       .folder = folder, .limit = size->given ? size->number : 0, .cap = DISK_BUDGETS * memory};
 }
 
-static void announce_sorted(void *context, const struct search_options *search,
-                            uint64_t states) {
+static void note_sorted(void *context, const struct search_options *search, uint64_t states) {
   struct job *job = context;
   const struct options *o = job->plan->o;
+  job->sets.has_memory_again = search->disk.folder != NULL;
   if (o->value[OPTION_QUIET].given)
     return;
   progress_end(&job->progress);
@@ -154,7 +154,7 @@ void job_connect(struct job *job, struct attempt *a) {
   search->disk = disk_of(job->plan);
   search->store.may_sort = a->stage == PLAN_MAIN && !job->plan->o->is_for_spin &&
                            !job->plan->search.store.allow_lossy;
-  search->sorted = announce_sorted;
+  search->sorted = note_sorted;
 }
 
 /* The scheduler reads the profile of the probe that may follow a clock, so no other thread may

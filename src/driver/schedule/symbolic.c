@@ -293,8 +293,20 @@ static void let_racers_catch_up(struct job *job) {
     nanosleep(&CATCH_UP_WAIT, NULL);
 }
 
+/* A search on disk may go on for hours. So if the engine was ahead when it yielded, it first
+ * gets the memory that the leader has freed. */
+static void use_freed_memory(struct job *job) {
+  job->sets.has_memory_again = false;
+  if (job->sets.state != SETS_YIELDED || !leads_by(job, &job->sets.stats.sets, 0))
+    return;
+  begin(job);
+  work_for(job, UINT64_MAX);
+}
+
 /* Each step may change the state for the next. */
 static void update(struct job *job) {
+  if (job->sets.has_memory_again)
+    use_freed_memory(job);
   if (job->sets.state == SETS_UNTRIED && starts_early(job)) {
     begin(job);
     if (!has_own_core(job))

@@ -84,6 +84,21 @@ static void advise_on_disk(const struct outcome *run, struct advice *a) {
   else if (r->stats.memory.is_sorted && disk->folder == NULL)
     add_option(a, true,
                disk->is_in_memory ? "a --disk-folder that is not in memory" : "more --disk");
+  else if (r->parallel.partitions > 1 && r->parallel.ranks == 0 &&
+           run->search->store.migrates && rules_may_sort(run->search))
+    add_option(a, r->stats.stored > 0,
+               "fewer --threads"); /* each needs memory for its own runs */
+}
+
+/* True if the search could go on with its states on disk, were it breadth-first in the store
+ * `sorted`. */
+static bool could_use_disk(const struct outcome *run) {
+  struct search_options other = *run->search;
+  other.order.kind = frontier_by_name("bfs");
+  return other.disk.folder != NULL && rules_may_sort(&other) &&
+         (other.store.kind->has & STORE_EXACT) && !run->result->stats.memory.is_sorted &&
+         !run->result->seems_unbounded && run->result->disk.error == 0 &&
+         run->result->stats.memory.store.bytes > run->memory_limit / MIGRATION_PART;
 }
 
 /* Only what gets further is advised. State caching and lossy stores often do not, since they
@@ -95,7 +110,12 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
   const bool could_migrate = !o->store.migrates && r->store == store_kinds[0] &&
                              o->forget.kind == NULL && rules_can_migrate(o->order.kind) &&
                              r->stats.memory.store.bytes > run->memory_limit / MIGRATION_PART;
-  if (could_migrate || smaller != NULL) {
+  const bool has_levels = rules_has_levels(o->order.kind);
+  if (could_use_disk(run) && !could_migrate && !(has_levels && o->store.migrates)) {
+    begin_option(a, false);
+    fprintf(a->out, "--store sorted%s%s", has_levels ? "" : " --order bfs",
+            run->plan != NULL ? " --plan auto" : "");
+  } else if (could_migrate || smaller != NULL) {
     begin_option(a, false);
     fprintf(a->out, "--store %s%s", could_migrate ? "auto" : smaller->name,
             run->plan != NULL ? " --plan auto" : "");
@@ -103,6 +123,12 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
   advise_on_disk(run, a);
   add_option(a, r->parallel.ranks > 0, "more hosts");
   add_option(a, true, "more --memory");
+  if (o->engine != NULL && is_cycle_search(run) && o->disk.folder != NULL) {
+    begin_option(a, true);
+    fputs("a smaller instance, or a formula [] p: a search for cycles cannot move its states "
+          "to disk",
+          a->out);
+  }
 }
 
 /* The suggestions are ordered by their effect in docs/benchmarks/methods.md. */

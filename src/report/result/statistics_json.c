@@ -218,6 +218,7 @@ static void write_choice(struct json *json, const struct search_stats *f) {
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
     json_put_unsigned(json, search_strategy_name((enum por_strategy)g), f->por.reduced[g]);
   json_put_unsigned(json, "refused", f->por.refused);
+  json_put_unsigned(json, "revisits", f->por.revisits);
   json_put_unsigned(json, "untried", f->por.untried);
   json_put_unsigned(json, "left_out", f->por.skipped);
   json_open_array(json, "stopped", true);

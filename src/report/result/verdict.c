@@ -394,6 +394,8 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
   if (run->reason != NULL) { /* there may have been no search */
     fputs(run->reason, out);
+    if (run->reason == search_path_lost)
+      print_failed_migration(r, out);
     return;
   }
   if (run->is_bounded) {

@@ -69,6 +69,16 @@ static void stop_at_limit(struct search *s, uint32_t fault) {
   search_limit(s, SEARCH_STEP_LIMIT);
 }
 
+/* True if this occurrence of a fault counts. A revisit may repeat an event, or be the first to
+ * fire it, so it counts only faults that are new. */
+static bool counts_fault(struct worker *w, const struct open *open, uint32_t fault) {
+  if (fault >= SEARCH_COUNTED_FAULTS)
+    return true;
+  const bool is_known = bits_test(w->stats.counted_faults, fault);
+  bits_set(w->stats.counted_faults, fault);
+  return !is_known || !search_defers(w->search) || open->revisits == 0;
+}
+
 /* Events before open->noted are not recorded again. The fault no_slot_fault - 1 means that the
  * state vector needs more process slots. */
 void worker_note_faults(struct worker *w, const struct open *open, uint32_t from) {
@@ -83,7 +93,7 @@ void worker_note_faults(struct worker *w, const struct open *open, uint32_t from
       search_limit(w->search, SEARCH_PROCESS_SLOTS);
     else if (lost && is_limit(w->search->shape, edge->fault))
       stop_at_limit(w->search, edge->fault);
-    else if (edge->kind != TS_FINE && !known)
+    else if (edge->kind != TS_FINE && !known && counts_fault(w, open, edge->fault))
       record_error(
           w, &(struct finding){.kind = search_fault_error(w->search->shape, edge),
                                .index = edge->fault,

@@ -21,6 +21,8 @@ const char search_no_replay[] = "the counterexample that was found does not repl
 const char search_replay_stopped[] =
     "an error was found, but the run was stopped before it was replayed";
 
+const char search_path_lost[] = "an error was found, but the path to it could not be read";
+
 const uint8_t *worker_walk_initial(struct worker *w, uint32_t which, uint32_t *length) {
   uint8_t *row = walk_row(&w->walk, WALK_PARENT);
   memset(row, 0, w->walk.stride);

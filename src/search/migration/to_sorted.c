@@ -19,7 +19,8 @@
 enum {
   OBSERVED_STATES = 1 << 18,
   POLL_ITEMS = 1 << 10, /* links or states between two polls of the clock */
-  MIN_RESERVES = 2      /* with less memory than this, the store would gain nothing */
+  SPARE_PART =
+      2 /* the store gains nothing unless it gets this fraction more than its reserve */
 };
 
 /* ---- whether to migrate ---- */
@@ -31,9 +32,9 @@ static const struct store_kind *sorted_kind(void) {
 bool search_may_sort(const struct search *s) {
   const struct search_options *o = s->options;
   return !SYSTEM_IS_BROWSER && o->store.may_sort && !s->migration.declines_sorting &&
-         s->migration.rows.hash != NULL && s->worker->engine == engines[0] &&
-         rules_may_sort(o) && (s->store_kind->has & STORE_DRAINS) &&
-         (s->store_kind->has & STORE_GETS) && s->result->n_migrations < SEARCH_MAX_MIGRATIONS;
+         s->migration.rows.hash != NULL && rules_may_sort(o) &&
+         (s->store_kind->has & STORE_DRAINS) && (s->store_kind->has & STORE_GETS) &&
+         s->result->n_migrations < SEARCH_MAX_MIGRATIONS;
 }
 
 void search_release_reserve(struct search *s) {
@@ -46,7 +47,9 @@ void search_hold_reserve(struct search *s) {
     return;
   const uint64_t bytes =
       sorted_kind()->deferral->min_bytes(s->shape) + rows_bytes(s->shape, STORE_DRAIN);
-  if (budget_used(s->budget, BUDGET_STORE) + budget_left(s->budget) < MIN_RESERVES * bytes)
+  const uint64_t all = budget_used(s->budget, BUDGET_STORE) +
+                       budget_used(s->budget, BUDGET_PARENTS) + budget_left(s->budget);
+  if (all < bytes + bytes / SPARE_PART)
     s->migration.declines_sorting = true;
   else if (budget_claim(s->budget, BUDGET_OTHER, bytes))
     s->migration.reserve = bytes;

@@ -20,8 +20,6 @@ enum {
   TRIGGER_LAST = 64,     /* or this one before `sorted` or the first lossy store */
   TRIGGER_MIN_STORE = 8, /* a store below this fraction of the budget does not migrate */
   TRIGGER_COPY = 4,      /* this fraction of the index is added to the margin for a copy */
-  TRIGGER_TREND = 32,    /* the trend is sampled when the store has grown by this fraction */
-  TRIGGER_REST = 6,      /* the store is assumed to hold this fraction more states */
   TRIGGER_WAITS = 200    /* waits before the compiler is stopped */
 };
 
@@ -78,38 +76,11 @@ static bool is_memory_short(struct search *s) {
           (real <= limit / 2 && real <= needed + margin / 2));
 }
 
-/* A point of the trend: the numbers of stored states and of those not yet expanded. */
-static struct search_trend trend_now(const struct search *s) {
-  const struct search_stats *f = &s->worker->stats;
-  return (struct search_trend){f->stored, f->stored > f->visited ? f->stored - f->visited : 0};
-}
-
-/* Keeps the last two points, so that trend[0] lies some way back. */
-static void note_trend(struct search *s) {
-  struct search_trend *trend = s->migration.trend;
-  const struct search_trend now = trend_now(s);
-  if (now.stored - trend[1].stored > now.stored / TRIGGER_TREND) {
-    trend[0] = trend[1];
-    trend[1] = now;
-  }
-}
-
-/* Whether the breadth-first queue shrinks fast enough for the search to end in this store.
- * per_open is the number of states that were stored for each one by which the queue shrank. */
-static bool ends_soon(const struct search *s) {
-  const struct search_trend then = s->migration.trend[0], now = trend_now(s);
-  if (!(s->worker->order->traits & FRONTIER_LEVELS) || now.open >= then.open)
-    return false;
-  const double per_open = (double)(now.stored - then.stored) / (double)(then.open - now.open);
-  return (double)now.open * per_open < (double)now.stored / TRIGGER_REST;
-}
-
 /* Does nothing until half of the memory is used. Then it prepares for the store `sorted`, or
  * else estimates the stores' sizes, once. It migrates when memory is short. The estimates may
  * take half of the nominal free memory, so it first waits for the compiler unless three
  * quarters of that are really free. */
 static void poll_memory(struct search *s) {
-  note_trend(s);
   const uint64_t half = budget_limit(s->budget) / 2, nominal = budget_left_nominal(s->budget);
   if (nominal > half && budget_left(s->budget) > half)
     return;
@@ -120,8 +91,7 @@ static void poll_memory(struct search *s) {
     (void)search_estimate_stores(s);
   }
   s->migration.next = search_next_store(s);
-  if (s->migration.next != NULL && is_memory_short(s) &&
-      !(search_must_copy(s, s->migration.next) && ends_soon(s)))
+  if (s->migration.next != NULL && is_memory_short(s))
     search_migrate(s, NULL, 0, 0);
 }
 

@@ -78,6 +78,7 @@ static void add_por_stats(struct search_por_stats *sum, const struct search_por_
     sum->reduced[g] += c->reduced[g];
   sum->refused += c->refused;
   sum->untried += c->untried;
+  sum->revisits += c->revisits;
   sum->skipped += c->skipped;
 }
 

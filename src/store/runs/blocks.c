@@ -14,7 +14,7 @@ enum {
   MIN_COMPRESSED = 1024, /* a shorter body is not worth the compressor's fixed cost */
   WINDOW_LOG = 15,       /* these two bound the compressor's memory, whatever the body's size */
   HASH_LOG = 12,
-  ZSTD_BYTES = 384 << 10, /* charged for what both contexts allocate */
+  ZSTD_BYTES = 272 << 10, /* charged for what both contexts allocate */
   HEADER_COST = 300,
   BYTE_COST = 2 /* to decompress and scan */
 };
@@ -101,8 +101,8 @@ static bool fail_as_damaged(struct blocks *b) {
 bool block_read_header(struct blocks *b, struct block_place place, struct block_header *h) {
   const uint64_t rest = place.stream->size - place.offset;
   b->cost += HEADER_COST;
-  if (b->has_failed || !stream_read(&b->pages, place.stream, place.offset, b->stored,
-                                    bits_min(rest, sizeof *h + b->max_key)))
+  if (!stream_read(&b->pages, place.stream, place.offset, b->stored,
+                   bits_min(rest, sizeof *h + b->max_key)))
     return blocks_fail(b);
   memcpy(h, b->stored, sizeof *h);
   if (!block_is_plausible(b, h) || h->checksum != header_checksum(b, place, h))

@@ -41,7 +41,8 @@ struct blocks {
   uint64_t serial;      /* of the latest stream */
   uint64_t sparseness;  /* entries of a run for each byte of its index */
   uint64_t cost;        /* of the work so far */
-  bool has_failed;      /* memory or the disk has; no result is valid from then on */
+  bool has_failed;      /* memory or the disk has; nothing more is written, and runs may be
+                           incomplete */
 };
 
 /* The size of a buffer for any body, with slack. */

@@ -24,9 +24,9 @@ uint32_t keys_max_bytes(const struct ts_shape *shape) {
   return ts_stride(shape) + ts_stride(shape) / 64 + 8 + KEY_SLACK;
 }
 
-bool keys_open(struct keys *k, const struct ts_shape *shape, struct budget *budget) {
+bool keys_open(struct key_codec *k, const struct ts_shape *shape, struct budget *budget) {
   const size_t each = keys_max_bytes(shape) + 8;
-  *k = (struct keys){.budget = budget, .bytes = 2 * each};
+  *k = (struct key_codec){.budget = budget, .bytes = 2 * each};
   k->key = budget_alloc(budget, BUDGET_STORE, k->bytes);
   k->pack = pack_open_sparse(shape, budget);
   if (k->key == NULL || k->pack == NULL)
@@ -38,19 +38,19 @@ bool keys_open(struct keys *k, const struct ts_shape *shape, struct budget *budg
   return k->codec != NULL;
 }
 
-void keys_close(struct keys *k) {
+void keys_close(struct key_codec *k) {
   budget_free(k->budget, BUDGET_STORE, k->key, k->bytes);
   pack_close(k->pack);
   codec_close(k->codec);
 }
 
-void keys_observe(struct keys *k, const uint8_t *row, uint32_t length) {
+void keys_observe(struct key_codec *k, const uint8_t *row, uint32_t length) {
   if (k->codec != NULL)
     codec_observe(k->codec, row, length);
 }
 
 /* Extends the codec if necessary. Returns the size, or 0 if the state can never be encoded. */
-static uint32_t encode(struct keys *k, const uint8_t *row, uint32_t length) {
+static uint32_t encode(struct key_codec *k, const uint8_t *row, uint32_t length) {
   const enum codec_phase phase = codec_phase(k->codec);
   const uint32_t size =
       phase == CODEC_LEARNING ? 0 : codec_encode(k->codec, row, length, k->encoded);
@@ -61,7 +61,7 @@ static uint32_t encode(struct keys *k, const uint8_t *row, uint32_t length) {
   return codec_encode(k->codec, row, length, k->encoded);
 }
 
-struct key keys_encode(struct keys *k, const uint8_t *row, uint32_t length) {
+struct key keys_encode(struct key_codec *k, const uint8_t *row, uint32_t length) {
   uint32_t size = k->codec == NULL ? 0 : encode(k, row, length);
   if (size == 0) {
     k->key[0] = 0;
@@ -77,7 +77,7 @@ struct key keys_encode(struct keys *k, const uint8_t *row, uint32_t length) {
   return (struct key){k->key + whole - size, size};
 }
 
-uint32_t keys_decode(struct keys *k, struct key key, uint8_t *row) {
+uint32_t keys_decode(struct key_codec *k, struct key key, uint8_t *row) {
   if (key.size > 0 && key.at[0] == 0)
     return pack_unrow(k->pack, key.at + 1, row);
   const uint32_t whole = (key.size + 7) / 8 * 8;
@@ -89,7 +89,7 @@ uint32_t keys_decode(struct keys *k, struct key key, uint8_t *row) {
                       row);
 }
 
-void keys_serialize(struct keys *k, struct sink *sink) {
+void keys_serialize(struct key_codec *k, struct sink *sink) {
   uint64_t is_trained = k->codec != NULL && codec_phase(k->codec) != CODEC_LEARNING;
   sink_pass_count(sink, &is_trained, k->codec != NULL ? 1 : 0);
   if (is_trained)

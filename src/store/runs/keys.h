@@ -57,7 +57,7 @@ static inline void key_copy(uint8_t *to, struct key key) {
 uint64_t key_hash(struct key);
 
 /* Converts between states and keys. */
-struct keys {
+struct key_codec {
   struct budget *budget;
   struct codec *codec; /* NULL if the states are too long for one */
   struct pack *pack;
@@ -68,15 +68,15 @@ struct keys {
 /* No key of this shape is longer, with its slack. */
 uint32_t keys_max_bytes(const struct ts_shape *);
 /* False if the budget is exhausted; keys_close() works even then. */
-bool keys_open(struct keys *, const struct ts_shape *, struct budget *);
-void keys_close(struct keys *);
+bool keys_open(struct key_codec *, const struct ts_shape *, struct budget *);
+void keys_close(struct key_codec *);
 
 /* Typical states, shown before the first key is made, lead to better keys. */
-void keys_observe(struct keys *, const uint8_t *row, uint32_t length);
+void keys_observe(struct key_codec *, const uint8_t *row, uint32_t length);
 /* The key is valid until the next call. */
-struct key keys_encode(struct keys *, const uint8_t *row, uint32_t length);
+struct key keys_encode(struct key_codec *, const uint8_t *row, uint32_t length);
 /* Restores a whole row, and returns the state's length. */
-uint32_t keys_decode(struct keys *, struct key, uint8_t *row);
-void keys_serialize(struct keys *, struct sink *);
+uint32_t keys_decode(struct key_codec *, struct key, uint8_t *row);
+void keys_serialize(struct key_codec *, struct sink *);
 
 #endif

@@ -49,7 +49,7 @@ static uint64_t count_due(const struct run *run) {
 }
 
 /* Begins to merge the first n runs of a list, or as many as memory allows. */
-static void begin_merge(struct runs *s, struct run **list, uint64_t n, unsigned data) {
+static void begin_merge(struct run_set *s, struct run **list, uint64_t n, unsigned data) {
   assert(s->sources == NULL && s->output == NULL);
   for (n = bits_min(n, s->quota.fan_in); n > 0; n--) {
     struct run *run = *list;
@@ -62,7 +62,7 @@ static void begin_merge(struct runs *s, struct run **list, uint64_t n, unsigned 
   merge_begin(&s->merge, s->sources);
 }
 
-static void begin_next_merge(struct runs *s) {
+static void begin_next_merge(struct run_set *s) {
   const uint64_t due = count_due(s->stored), n = count_runs(s->candidates);
   if (due > 0) {
     s->phase = RUNS_MERGING_STORED;
@@ -78,13 +78,13 @@ static void begin_next_merge(struct runs *s) {
   }
 }
 
-static void end_level(struct runs *s) {
+static void end_level(struct run_set *s) {
   run_insert(&s->stored, &s->level);
   runs_write_table(s, &s->candidates);
   begin_next_merge(s);
 }
 
-static void end_merge(struct runs *s, struct run **list) {
+static void end_merge(struct run_set *s, struct run **list) {
   writer_flush(&s->writer);
   run_close(&s->sources);
   run_insert(list, &s->output);
@@ -93,7 +93,7 @@ static void end_merge(struct runs *s, struct run **list) {
 /* ---- the filter ---- */
 
 /* A filter is replaced only by one of at least twice its size. */
-static void begin_filtering(struct runs *s) {
+static void begin_filtering(struct run_set *s) {
   const uint64_t wanted = s->n_states * FILTER_NEW_BITS / 64 + FILTER_MIN_WORDS;
   const uint64_t most = bits_min(s->quota.filter / sizeof *s->filter.word, UINT32_MAX);
   const uint64_t words = 2 * wanted > most ? most : wanted;
@@ -110,7 +110,7 @@ static void begin_filtering(struct runs *s) {
   }
 }
 
-static void filter_some(struct runs *s) {
+static void filter_some(struct run_set *s) {
   uint64_t hash[FILTER_BATCH];
   uint32_t n = 0;
   for (const struct entry *entry;
@@ -130,7 +130,7 @@ static void filter_some(struct runs *s) {
 
 /* ---- the merges ---- */
 
-static void merge_one(struct runs *s, struct run **list) {
+static void merge_one(struct run_set *s, struct run **list) {
   const struct entry *entry = merge_next(&s->merge);
   if (entry != NULL) {
     writer_add(&s->writer, s->output, entry);
@@ -140,19 +140,19 @@ static void merge_one(struct runs *s, struct run **list) {
   }
 }
 
-static bool is_narrow(const struct runs *s, const struct run *run) {
+static bool is_narrow(const struct run_set *s, const struct run *run) {
   return s->n_candidates < GAPS_MAX && run->n > s->n_candidates * (NARROW_RATIO / s->scale + 1);
 }
 
 /* The shortest runs come first. They are the latest, where most duplicates are. */
-static bool is_stored(const struct runs *s, struct key key) {
+static bool is_stored(const struct run_set *s, struct key key) {
   for (struct run *run = s->stored; run != NULL; run = run->next)
     if (is_narrow(s, run) ? gaps_look_up(run, key, s->quota.gaps) : reader_contains(run, key))
       return true;
   return false;
 }
 
-static void subtract_one(struct runs *s, struct rows *rows) {
+static void subtract_one(struct run_set *s, struct rows *rows) {
   const struct entry *entry = merge_next(&s->merge);
   if (entry == NULL) {
     end_merge(s, &s->level);
@@ -176,7 +176,7 @@ static void subtract_one(struct runs *s, struct rows *rows) {
   rows->answer[i] = is_new ? STORE_NEW : STORE_OLD;
 }
 
-bool runs_resolve(struct runs *s, struct rows *rows) {
+bool runs_resolve(struct run_set *s, struct rows *rows) {
   struct blocks *b = &s->blocks;
   rows->batch.n = 0;
   if (s->phase == RUNS_GATHERING && !b->has_failed)

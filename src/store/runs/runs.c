@@ -6,11 +6,11 @@
 #include "base/bits.h"
 
 enum {
-  FIRST_TABLE = 128 << 10, /* bytes; it doubles whenever it is full */
+  FIRST_TABLE = 64 << 10, /* bytes; it doubles whenever it is full */
   MIN_PAGE = 4 << 10,
   MAX_PAGE = 256 << 10,
   PAGES_PER_BUDGET = 1024,
-  LIST_BYTES = 64 << 10, /* for the lists of runs and of pages, early in a migration */
+  LIST_BYTES = 32 << 10, /* for the lists of runs and of pages, early in a migration */
   MIN_FAN_IN = 4
 };
 
@@ -35,11 +35,11 @@ static uint64_t clamp(uint64_t value, uint64_t low, uint64_t high) {
 /* A codec and the tables for packing take less than 64 rows. */
 uint64_t runs_min_bytes(const struct ts_shape *shape) {
   const uint32_t max_key = keys_max_bytes(shape);
-  return sizeof(struct runs) + blocks_bytes(max_key) + 2 * writer_bytes(max_key) + FIRST_TABLE +
-         collector_min_bytes(max_key) + LIST_BYTES + 64 * (uint64_t)max_key;
+  return sizeof(struct run_set) + blocks_bytes(max_key) + 2 * writer_bytes(max_key) +
+         FIRST_TABLE + collector_min_bytes(max_key) + LIST_BYTES + 64 * (uint64_t)max_key;
 }
 
-void runs_divide_memory(struct runs *s) {
+void runs_divide_memory(struct run_set *s) {
   const uint32_t max_key = s->blocks.max_key;
   const uint64_t fixed = blocks_bytes(max_key) + 2 * writer_bytes(max_key);
   const uint64_t all = budget_used_all(s->budget) - fixed + budget_left(s->whole);
@@ -53,15 +53,18 @@ void runs_divide_memory(struct runs *s) {
       .fan_in = (uint32_t)clamp(readers / s->scale, MIN_FAN_IN, MERGE_MAX_RUNS)};
   s->blocks.pages.quota =
       (all - bits_min(all, all / SPARE_PART + table + base / FILTER_PART)) / s->scale;
+  if (s->is_adopting) /* the memory that a migration frees may be wanted elsewhere */
+    s->blocks.pages.quota = 0;
   s->blocks.sparseness = (s->n_states + s->n_candidates) / (all / INDEX_PART / s->scale + 1);
 }
 
-bool runs_open(struct runs *s, const struct store_config *config) {
+bool runs_open(struct run_set *s, const struct store_config *config) {
   const uint32_t max_key = keys_max_bytes(config->shape);
   s->whole = config->budget;
   s->budget = budget_share(s->whole, UINT64_MAX);
   s->scale = config->scale > 0 ? config->scale : 1;
   s->n_states = config->states;
+  s->is_adopting = config->states > 0;
   const uint64_t page = budget_limit(s->whole) / PAGES_PER_BUDGET / s->scale;
   s->blocks = (struct blocks){
       .pages = {.budget = s->budget,
@@ -82,7 +85,7 @@ bool runs_open(struct runs *s, const struct store_config *config) {
                          clamp(FIRST_TABLE, collector_min_bytes(max_key), s->quota.table));
 }
 
-void runs_close(struct runs *s) {
+void runs_close(struct run_set *s) {
   struct run **const list[] = {&s->stored, &s->level,   &s->adopted, &s->candidates,
                                &s->links,  &s->sources, &s->output};
   if (s->budget == NULL)
@@ -100,7 +103,7 @@ void runs_close(struct runs *s) {
   budget_close(s->budget);
 }
 
-void runs_reset_filter(struct runs *s, uint64_t words) {
+void runs_reset_filter(struct run_set *s, uint64_t words) {
   struct key_filter *f = &s->filter;
   const size_t bytes = words * sizeof *f->word;
   budget_unmap(s->budget, BUDGET_STORE, f->word, f->n * sizeof *f->word);
@@ -109,11 +112,11 @@ void runs_reset_filter(struct runs *s, uint64_t words) {
   f->n = f->word == NULL ? 0 : words;
 }
 
-unsigned runs_candidate_data(const struct runs *s) {
+unsigned runs_candidate_data(const struct run_set *s) {
   return ENTRY_FLAGS | (s->links != NULL ? ENTRY_LINK : 0u);
 }
 
-void runs_write_table(struct runs *s, struct run **list) {
+void runs_write_table(struct run_set *s, struct run **list) {
   const bool are_candidates = list == &s->candidates;
   if (s->table.n == 0)
     return;
@@ -127,7 +130,7 @@ void runs_write_table(struct runs *s, struct run **list) {
   run_insert(list, &run);
 }
 
-bool runs_add(struct runs *s, struct run **list, const struct entry *entry, uint64_t hash) {
+bool runs_add(struct run_set *s, struct run **list, const struct entry *entry, uint64_t hash) {
   assert(s->phase == RUNS_GATHERING);
   s->has_revisits |= entry->revisits > 0;
   while (!s->blocks.has_failed && !collector_add(&s->table, entry, hash)) {
@@ -138,7 +141,7 @@ bool runs_add(struct runs *s, struct run **list, const struct entry *entry, uint
   return !s->blocks.has_failed;
 }
 
-void runs_add_link(struct runs *s, struct store_link link) {
+void runs_add_link(struct run_set *s, struct store_link link) {
   if (s->links != NULL)
     writer_add(&s->log_writer, s->links, &(struct entry){.key = key_empty, .link = link});
 }

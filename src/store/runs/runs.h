@@ -26,13 +26,13 @@ struct runs_quotas {
   uint32_t fan_in; /* runs in one merge */
 };
 
-struct runs {
+struct run_set {
   struct budget *whole,
       *budget;    /* the search's, and a share that counts what the store takes */
   uint32_t scale; /* as in struct store_config, but at least 1 */
   struct runs_quotas quota;
   struct blocks blocks;
-  struct keys keys;
+  struct key_codec keys;
   struct collector table;
   /* While candidates are written, it has all states of all runs, or does not exist. */
   struct key_filter filter;
@@ -45,7 +45,8 @@ struct runs {
   struct run *links;      /* by the number of a state, with empty keys; or NULL */
   uint64_t n_states;
   uint64_t n_candidates; /* in runs; duplicates count */
-  bool has_revisits;     /* some candidate has asked for one */
+  bool is_adopting;
+  bool has_revisits; /* some candidate has asked for one */
 
   enum runs_phase phase;
   struct run *sources, *output;
@@ -58,30 +59,30 @@ struct runs {
 
 uint64_t runs_min_bytes(const struct ts_shape *);
 /* The store must be zero. False if the budget is exhausted; it must still be closed. */
-bool runs_open(struct runs *, const struct store_config *);
-void runs_close(struct runs *);
+bool runs_open(struct run_set *, const struct store_config *);
+void runs_close(struct run_set *);
 /* Adapts the quotas to the memory that the search has left. */
-void runs_divide_memory(struct runs *);
+void runs_divide_memory(struct run_set *);
 /* Replaces the filter by an empty one of so many words. There is none for 0, or without memory.
  */
-void runs_reset_filter(struct runs *, uint64_t words);
+void runs_reset_filter(struct run_set *, uint64_t words);
 
 /* Adds an entry to the table. A full table is written to the list first, which is `candidates`,
  * or `stored` in a migration. */
-bool runs_add(struct runs *, struct run **list, const struct entry *, uint64_t hash);
-void runs_write_table(struct runs *, struct run **list);
-void runs_add_link(struct runs *, struct store_link);
+bool runs_add(struct run_set *, struct run **list, const struct entry *, uint64_t hash);
+void runs_write_table(struct run_set *, struct run **list);
+void runs_add_link(struct run_set *, struct store_link);
 /* The enum entry_data of candidates. */
-unsigned runs_candidate_data(const struct runs *);
+unsigned runs_candidate_data(const struct run_set *);
 
 /* resolve.c */
 
 /* As store_deferral.resolve(). */
-bool runs_resolve(struct runs *, struct rows *);
+bool runs_resolve(struct run_set *, struct rows *);
 
 /* saved.c */
 
-void runs_save(struct runs *, struct sink *);
-bool runs_load(struct runs *, struct sink *);
+void runs_save(struct run_set *, struct sink *);
+bool runs_load(struct run_set *, struct sink *);
 
 #endif

@@ -52,7 +52,7 @@ static void serialize_list(struct blocks *b, struct run **list, struct sink *sin
   }
 }
 
-static void serialize(struct runs *s, struct sink *sink) {
+static void serialize(struct run_set *s, struct sink *sink) {
   struct run **const list[] = {&s->level,  &s->adopted,    &s->sources, &s->output,
                                &s->stored, &s->candidates, &s->links};
   uint64_t phase = s->phase == RUNS_FILTERING ? RUNS_GATHERING : s->phase;
@@ -66,13 +66,14 @@ static void serialize(struct runs *s, struct sink *sink) {
   keys_serialize(&s->keys, sink);
   if (sink_is_reading(sink)) {
     s->phase = (enum runs_phase)phase;
+    s->is_adopting = false;
     runs_divide_memory(s);
   }
   for (size_t i = 0; i < sizeof list / sizeof *list; i++)
     serialize_list(&s->blocks, list[i], sink);
 }
 
-void runs_save(struct runs *s, struct sink *sink) {
+void runs_save(struct run_set *s, struct sink *sink) {
   runs_write_table(s, &s->candidates);
   writer_flush(&s->writer);
   writer_flush(&s->log_writer);
@@ -81,7 +82,7 @@ void runs_save(struct runs *s, struct sink *sink) {
     sink_refuse(sink, "was not written, because the stored states are no longer complete");
 }
 
-bool runs_load(struct runs *s, struct sink *sink) {
+bool runs_load(struct run_set *s, struct sink *sink) {
   serialize(s, sink);
   if (sink_is_ok(sink))
     merge_begin(&s->merge, s->sources);

@@ -6,6 +6,7 @@ size_t writer_bytes(uint32_t max_key) {
 }
 
 bool writer_open(struct writer *w, const struct blocks *b) {
+  w->blocks = b;
   w->keys = budget_alloc(b->pages.budget, BUDGET_STORE, writer_bytes(b->max_key));
   if (w->keys == NULL)
     return false;
@@ -20,15 +21,16 @@ void writer_close(struct writer *w, const struct blocks *b) {
 
 void writer_flush(struct writer *w) {
   struct run *run = w->run;
-  if (run == NULL)
+  if (run == NULL || w->blocks->has_failed)
     return;
   struct block_header header = {.n = w->n,
                                 .last_size = w->last_size,
                                 .key_bytes = w->key_bytes,
                                 .body_bytes = w->key_bytes + w->data_bytes};
   memcpy(w->keys + w->key_bytes, w->data, w->data_bytes);
-  if (block_build(run->blocks, run_place(run, run->stream.size), &header, w->last, w->keys))
-    (void)run_append(run, &header);
+  if (!block_build(run->blocks, run_place(run, run->stream.size), &header, w->last, w->keys) ||
+      !run_append(run, &header))
+    return;
   if (run->data & ENTRY_LINK)
     memset(&w->parents, 0, sizeof w->parents);
   w->run = NULL;
@@ -54,6 +56,8 @@ static void put_key(struct writer *w, struct key key) {
 void writer_add(struct writer *w, struct run *run, const struct entry *entry) {
   if (w->run != run)
     writer_flush(w);
+  if (w->blocks->has_failed)
+    return;
   w->run = run;
   put_key(w, entry->key);
   uint8_t *at = w->data + w->data_bytes;
@@ -65,4 +69,13 @@ void writer_add(struct writer *w, struct run *run, const struct entry *entry) {
   w->n++;
   if (w->key_bytes + w->data_bytes >= run->blocks->body_target)
     writer_flush(w);
+}
+
+void writer_read_links(const struct writer *w, uint32_t from, uint32_t to,
+                       struct store_link *link) {
+  struct entry_parents parents = {{0}};
+  const uint8_t *at = w->data;
+  assert(w->run->data == ENTRY_LINK && to <= w->n);
+  for (uint32_t i = 0; i < to; i++)
+    link[i < from ? 0 : i - from] = entry_take_link(&at, &parents);
 }

@@ -5,6 +5,7 @@
 #include "store/runs/run.h"
 
 struct writer {
+  const struct blocks *blocks;
   struct run *run;             /* for which entries are buffered, or NULL */
   uint8_t *keys, *data, *last; /* in one allocation; `last` is the latest key */
   uint32_t n, key_bytes, data_bytes, last_size;
@@ -16,8 +17,11 @@ size_t writer_bytes(uint32_t max_key);
 bool writer_open(struct writer *, const struct blocks *);
 void writer_close(struct writer *, const struct blocks *);
 
-/* An entry is part of its run once the writer is flushed, or is used for another run. */
+/* An entry is part of its run once the writer is flushed, or is used for another run. After a
+ * failure, the buffer stays as it is. */
 void writer_add(struct writer *, struct run *, const struct entry *);
 void writer_flush(struct writer *);
+/* For a run with only links: those of the buffered entries [from, to). */
+void writer_read_links(const struct writer *, uint32_t from, uint32_t to, struct store_link *);
 
 #endif
