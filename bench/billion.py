@@ -39,7 +39,7 @@ def search(command: list[str], interrupt_after: float | None = None) -> tuple[di
         try:
             output = process.communicate(timeout=interrupt_after)[0]
         except subprocess.TimeoutExpired:
-            process.send_signal(signal.SIGINT)
+            process.send_signal(signal.SIGTERM)
             output = process.communicate()[0]
     return json.loads(output), cpu_seconds() - before
 

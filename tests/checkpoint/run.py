@@ -38,6 +38,7 @@ WAYS = [
     (ROUND, "--order dfs --store automaton"),
     (ROUND, "--order bfs --store automaton:collapse"),
     (ROUND, "--order dfs --store automaton:bytes"),
+    (ROUND, "--order bfs --store sorted"),
     (ROUND, "--order bfs --store comback"),
     (ROUND, "--order dfs --store comback:shorten"),
     (RISING, "--order random --store comback"),

@@ -24,8 +24,8 @@ def check(t, most, mib, *words, status):
 
 @large
 def check_counts_are_exact(t):
-    for store, mib in ("tree", 4), ("automaton", 16):
-        assert check(t, 99, mib, "--store", store, "--disk", "0", status=3)["memory"]["disk"] == 0
+    assert check(t, 99, 16, "--store", "automaton", "--disk", "0", status=3)["memory"]["disk"] == 0
+    for store, mib in ("auto", 4), ("automaton", 16):
         answer = check(t, 99, mib, "--store", store, status=0)
         assert (answer["states"]["stored"], answer["events"]) == (7**N, N * 6 * 7**(N - 1)), store
         assert answer["memory"]["disk"] > 0 and answer["memory"]["peak_resident"] <= answer["memory"]["budget"]

@@ -206,7 +206,7 @@ def check_a_want_of_memory_comes_with_advice(t):
     t.file("m.dve", ENDLESS)
     for words in [["--store", "full"], ["--store", "tree", "--reduce", "edge-lean"], ["--store", "collapse"],
                   ["--store", "compact"], ["--forget", "cache"], ["--order", "dfs", "--store", "full"],
-                  ["--ltl", "[]<>P0.n<250", "--store", "full"], []]:
+                  ["--ltl", "[]<>P0.n<250", "--store", "full"], ["--store", "auto", "--reduce", "edge-lean"]]:
         done = t.run("check", "--memory", t.room(4), "--disk", "0", *words, "--json", "a.json", "m.dve", status=3)
         answer = json.loads((t.folder / "a.json").read_text())
         estimates = {e["store"]: e for e in answer["store_estimates"]}

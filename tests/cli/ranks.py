@@ -17,6 +17,7 @@ from harness import ENDLESS, MIXED, main
 from mpirun import answer_of, check, finish, signal_rank, start
 from readiness import wait_until
 from sharing import LARGE, MANY, VERDICTS, trails_replay, verdicts
+from sorted_store import expect_all, hanoi
 from threads import C_MODEL, FAILS, GRID, HOLDS, PLANNED, WORKERS, counts, nets
 from wide_states import GROWS, MARKER
 
@@ -188,6 +189,18 @@ def check_other_ranks_keep_the_time_limit(t):
         do :: d_step { do :: x < 2000000000 -> x++ :: else -> break od; x = 0; n++ } od }""")
     answer = check(t, 2, "m.pml", "--store", "tree", "--compiler", "tcc", "--time", "0.5", status=3)
     assert "time limit" in answer["limit"], answer
+
+
+def check_ranks_go_on_with_sorted_runs(t):
+    t.environment["CAIRN_SCALE"] = "100"
+    words = [t.file("m.dve", hanoi(7)), "--move-after", "500", "--memory", t.room(60), "--disk-folder", "."]
+    assert check(t, 3, *words, "--invariant", "d != 127", status=1)["error"]["length"] == 25
+    out, err = finish(start(t, [2, *words, "--checkpoint", "c", "--max-visits", "9000"]), 3)
+    assert err.count("note: memory is full") == 1 and "\ndisk  " in out, (out, err)
+    for answer in check(t, 3, "m.dve", "--resume", "c"), t.check("m.dve", "--resume", "c", "--threads", "2"):
+        expect_all(answer, 7)
+        assert answer["store_in_use"] == "sorted", answer
+    assert "(--disk)" in check(t, 2, *words, "--disk", "40K", status=3)["reason"]
 
 
 def check_memory(t):

@@ -11,8 +11,9 @@ import time
 from pathlib import Path
 
 from harness import HANG_SECONDS, huge, large, main, on_terminal
+from sharing import MANY, VERDICTS, trails_replay, verdicts
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "bench"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "bench"))
 import public  # noqa: E402
 from billion import hanoi  # noqa: E402
 
@@ -65,6 +66,26 @@ def check_limits_cut_it_at_the_same_states(t):
             assert ours["states"]["stored"] == full["states"]["stored"], (threads, limit)
 
 
+def check_formulas_share_its_search(t):
+    t.environment["CAIRN_WINNER"] = "main"
+    for threads in "1", "2":
+        for store in ["--store", "sorted"], ["--move-after", "5"]:
+            answer = t.check(t.file("m.pml", MANY), *store, "--plan", "auto", "--plan-after", "1", "--threads", threads,
+                             "--force", status=1)
+            assert verdicts(answer) == VERDICTS and any(claim["shared"] for claim in answer["claims"]), answer["claims"]
+            trails_replay(t, "m.pml", answer)
+
+
+def check_models_in_c_and_queries(t):
+    for threads in "1", "2":
+        words = [f"{t.source}/models/philosophers.pnml", "--queries", f"{t.source}/models/philosophers.xml", "--threads", threads]
+        full, ours = (t.check(*words, "--store", store) for store in ("full", "sorted"))
+        assert ours["queries"] and ours["queries"] == full["queries"], (ours, full)
+    words = [f"{t.source}/models/frogs.c", "--keep-going", "--no-parents", "--json", "-", "--store"]
+    full, ours = (json.loads(t.run("check", *words, store, status=None).stdout) for store in ("full", "sorted"))
+    assert ours["level_widths"] == full["level_widths"] and ours["events"] == full["events"] > 0, (ours, full)
+
+
 def check_a_local_cycle_hides_no_error(t):
     t.file("m.pml", """byte g; active proctype Idle() { byte i; do :: i = (i + 1) % 3 od }
 active proctype P() { g++; g++; assert(g != 2) } active proctype Q() { end: g == 9 }""")
@@ -114,7 +135,7 @@ def check_a_full_disk_leaves_a_checkpoint(t):
 
 def check_a_full_disk_keeps_an_earlier_error(t):
     for threads in "1", "2":
-        answer = t.check(*towers(t, 9), *tiny(t), "--threads", threads, "--disk", "160K", "--invariant", "d != 63",
+        answer = t.check(*towers(t, 9), *tiny(t), "--threads", threads, "--disk", "500K", "--invariant", "d != 63",
                          "--keep-going", "--force", status=1)
         assert "memory" in answer["limit"] and answer["error"]["length"] == 17, answer
 

@@ -94,6 +94,8 @@ for model in ["workers", "atomic", "spinning"]:
             CHECKPOINTS[name + "-ltl"] = f"{words} {HOLDS}"
             CHECKPOINTS[name + "-weak"] = f"{words} {HOLDS} --fairness weak"
 TRAILS["workers-auto-strong"] = f"workers.pml --reduce auto {FAILS} --fairness strong"
+CHECKPOINTS["store-sorted"] = "counters.dve --store sorted --invariant 'a + b + c < 17'"
+CHECKPOINTS["threads-sorted-por"] = "counters.dve --threads 2 --store sorted --reduce auto --invariant 'c < 8'"
 CHECKPOINTS["threads"] = "counters.dve --threads 3"
 CHECKPOINTS["threads-tree-por"] = "counters.dve --threads 2 --store tree --reduce auto --invariant 'c < 8'"
 CHECKPOINTS["threads-owcty"] = f"counters.dve --threads 2 {HOLDS}"

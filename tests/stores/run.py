@@ -27,8 +27,8 @@ import figures  # noqa: E402
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 PARAMETER = {"bitstate": ",1M", "bitline": ",1M"}
 ASKED = [["--property", "deadlock"], ["--keep-going"]]
-# Rows gather longer for `comback`, breadth-first, so it is looked less often how many states are open.
-SELDOM = ["comback"]
+# Rows gather longer for these, breadth-first, so it is looked less often how many states are open.
+SELDOM = ["comback", "sorted"]
 SAME = ["states", "events", "deadlocks", "errors", "error", "levels", "level_widths"]
 
 
@@ -56,6 +56,8 @@ def differences(cairn, model, names, order, asked):
         with open(model, encoding="utf-8", errors="replace") as f:
             return wrong + [model + " is rejected"] * ("// expect: rejected" not in f.read())
     for name in names:
+        if name == "sorted" and order != "bfs":
+            continue
         got, alone = answer(cairn, model, "--store", name + PARAMETER.get(name, ""), *words)
         wrong += alone
         exact = got["estimate"] is None
@@ -68,6 +70,8 @@ def differences(cairn, model, names, order, asked):
         for key in SAME:
             if key == "states" and name in SELDOM:
                 got[key]["peak_open"] = full[key]["peak_open"]
+            if key == "error" and name == "sorted" and got[key] and full[key]:  # a level has another order
+                got[key] = {**full[key], "length": got[key]["length"]}
             if got[key] != full[key] and full["guarantee"] == "exact":
                 wrong.append("%s: %s %s, not %s" % (where, key, got[key], full[key]))
     return wrong
