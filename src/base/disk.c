@@ -21,7 +21,7 @@ const char *disk_default_folder(void) {
 }
 
 static bool fail(struct disk *d, int error) {
-  d->error = d->error != 0 ? d->error : error;
+  d->error = d->error != 0 && d->error != DISK_AT_LIMIT ? d->error : error;
   return false;
 }
 
@@ -57,12 +57,11 @@ static bool open_file(struct disk_file *f) {
   return true;
 }
 
-int disk_try_folder(const char *folder) {
-  struct disk disk = {.folder = folder};
-  struct disk_file file = {.disk = &disk};
-  (void)open_file(&file);
+bool disk_probe(struct disk *disk) {
+  struct disk_file file = {.disk = disk};
+  const bool works = open_file(&file);
   disk_close(&file);
-  return disk.error;
+  return works;
 }
 
 /* macOS refuses to transfer more than INT_MAX bytes in one call. */

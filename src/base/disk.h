@@ -25,8 +25,8 @@ enum { DISK_AT_LIMIT = -1, DISK_DAMAGED = -2, DISK_PAGE = 4096 };
 /* TMPDIR, or else /var/tmp, since /tmp is often in memory. */
 const char *disk_default_folder(void);
 
-/* 0 if files can be made in the folder, and otherwise an errno. */
-int disk_try_folder(const char *folder);
+/* Makes a file for a moment, which sets the limit. False, with the error set, if that fails. */
+bool disk_probe(struct disk *);
 /* Records that data were read which differ from those written. */
 void disk_note_damage(struct disk *);
 

@@ -122,6 +122,17 @@ def check_without_a_disk_the_runs_stay_in_the_budget(t):
         assert advice in report and memory["disk"] == 0 and memory["peak_resident"] <= memory["budget"], report
 
 
+@large
+def check_a_poor_disk_is_no_worse_than_none(t):
+    words = [t.file("m.dve", hanoi(9)), "--memory", t.room(4), "--compiler", "tcc"]
+    for disk in "0", "50K":
+        expect_all(t.check(*words, "--disk", disk), 9)
+    t.environment["TMPDIR"] = str(t.folder / "nowhere")
+    expect_all(t.check(*words), 9)
+    t.file("m.dve", hanoi(12))
+    assert "nowhere have failed: No such file" in t.check(*words, status=3)["reason"]
+
+
 def check_a_full_disk_leaves_a_checkpoint(t):
     for threads in "1", "2":
         words = [*towers(t, 8), *tiny(t), "--threads", threads]

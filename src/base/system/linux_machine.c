@@ -11,6 +11,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <link.h>
 #include <sched.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -227,6 +228,17 @@ uint64_t machine_total_memory(const char *root) {
   return (memory + swap) * 1024;
 }
 
+/* Adds the size of libzstd's code. Most of that is for other levels of compression, and no
+ * search that fits in memory runs any. */
+static int add_compressor(struct dl_phdr_info *library, size_t size, void *bytes) {
+  (void)size;
+  for (size_t i = 0; i < library->dlpi_phnum && strstr(library->dlpi_name, "/libzstd.") != NULL;
+       i++)
+    if (library->dlpi_phdr[i].p_type == PT_LOAD && (library->dlpi_phdr[i].p_flags & PF_X))
+      *(uint64_t *)bytes += library->dlpi_phdr[i].p_memsz;
+  return 0;
+}
+
 /* Code, constants and variables are paged in on demand and then stay, so the pages not yet used
  * count too. */
 uint64_t machine_own_memory(void) {
@@ -235,7 +247,9 @@ uint64_t machine_own_memory(void) {
     return 0;
   uint64_t libraries = 0;
   read_number("/proc/self/status", "VmLib:", &libraries);
-  const uint64_t mapped = libraries * 1024 + machine_program_bytes();
+  uint64_t uncounted = 0;
+  dl_iterate_phdr(add_compressor, &uncounted);
+  const uint64_t mapped = left(libraries * 1024, uncounted) + machine_program_bytes();
   return left(pages.resident, pages.shared) + (mapped > pages.shared ? mapped : pages.shared) +
          STACK_BYTES;
 }

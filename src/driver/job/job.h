@@ -71,8 +71,7 @@ struct job_task {
  *                ^  |         |
  *                |  +---------+--> ANSWERED, GIVEN_UP
  *                |  v
- *               YIELDED                 it starts again when a leader frees its memory, or
- * after the last
+ *               YIELDED                 it starts again when a leader frees its memory
  *
  * If no session opens, it goes straight to YIELDED, or to GIVEN_UP if none is needed. */
 enum job_sets_state {

@@ -347,11 +347,11 @@ static void register_files(struct loaded *l) {
 }
 
 static bool check_folder(struct loaded *l, const char *folder) {
-  const int error = disk_try_folder(folder);
-  return error == 0 ||
+  struct disk disk = {.folder = folder};
+  return disk_probe(&disk) ||
          loaded_fail(l, EXIT_INVALID,
                      "--disk-folder %s: %s; name a folder in which files can be made", folder,
-                     strerror(error));
+                     strerror(disk.error));
 }
 
 bool loaded_start(struct loaded *l, const struct options *o) {

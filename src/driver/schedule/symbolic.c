@@ -293,14 +293,15 @@ static void let_racers_catch_up(struct job *job) {
     nanosleep(&CATCH_UP_WAIT, NULL);
 }
 
-/* A search on disk may go on for hours. So if the engine was ahead when it yielded, it first
- * gets the memory that the leader has freed. */
+/* A search on disk may go on for hours. So if the engine has yielded with more states than the
+ * leader has now, it first gets the memory that the leader has freed, and time to fill it. */
 static void use_freed_memory(struct job *job) {
   job->sets.has_memory_again = false;
   if (job->sets.state != SETS_YIELDED || !leads_by(job, &job->sets.stats.sets, 0))
     return;
+  const uint64_t earlier = job->sets.stats.sets.work;
   begin(job);
-  work_for(job, UINT64_MAX);
+  work_for(job, (1 + PATIENCE) * earlier);
 }
 
 /* Each step may change the state for the next. */

@@ -75,12 +75,14 @@ static bool is_cycle_search(const struct outcome *run) {
 static void advise_on_disk(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const struct disk *disk = &run->search->disk;
+  const bool is_mostly_levels =
+      r->stats.level.n > r->stats.stored / 4; /* they stay in memory */
   if (r->disk.error == DISK_AT_LIMIT)
     add_option(a, true, "more --disk");
   else if (r->disk.error != 0)
     add_option(a, true, "another --disk-folder");
   else if (r->seems_unbounded)
-    add_option(a, true, "--disk SIZE to go on regardless");
+    add_option(a, !is_mostly_levels, "--disk SIZE to go on regardless");
   else if (r->stats.memory.is_sorted && disk->folder == NULL)
     add_option(a, true,
                disk->is_in_memory ? "a --disk-folder that is not in memory" : "more --disk");
@@ -93,12 +95,14 @@ static void advise_on_disk(const struct outcome *run, struct advice *a) {
 /* True if the search could go on with its states on disk, were it breadth-first in the store
  * `sorted`. */
 static bool could_use_disk(const struct outcome *run) {
+  const struct search_memory *memory = &run->result->stats.memory;
   struct search_options other = *run->search;
   other.order.kind = frontier_by_name("bfs");
   return other.disk.folder != NULL && rules_may_sort(&other) &&
          (other.store.kind->has & STORE_EXACT) && !run->result->stats.memory.is_sorted &&
          !run->result->seems_unbounded && run->result->disk.error == 0 &&
-         run->result->stats.memory.store.bytes > run->memory_limit / MIGRATION_PART;
+         memory->store.bytes + memory->open + memory->parents >
+             run->memory_limit / MIGRATION_PART / 2;
 }
 
 /* Only what gets further is advised. State caching and lossy stores often do not, since they

@@ -111,8 +111,8 @@ static void add_running(struct line *line, const struct progress *p) {
   const struct search_stats *f = &p->stats;
   if (f->forgetting.states > 0 && f->forgetting.reached > 0)
     add(line, "%.1f visits per state", (double)f->visited / (double)f->forgetting.reached);
-  if (f->open > 0 &&
-      !f->memory.is_sorted) /* none is during the passes of a search for cycles */
+  /* None is open during the passes of a search for cycles. For `sorted`, see add_disk(). */
+  if (f->open > 0 && !f->memory.is_sorted)
     add(line, "%s open%s", number_grouped(f->open).at, p->trend);
   add_remaining(line, "states", p->limit.states, f->stored);
   add_remaining(line, "visits", p->limit.visits, f->visited);

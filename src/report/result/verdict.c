@@ -326,13 +326,19 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
 
 /* Says why the disk or another store did not save the search. */
 static void print_failed_migration(const struct search_result *r, FILE *out) {
+  const uint64_t level_bytes = r->stats.level.n * sizeof *r->stats.level.width;
+  if (r->limit != SEARCH_MEMORY && r->ended_by != SEARCH_MEMORY && !r->migration_failed)
+    return;
   if (r->disk.error == DISK_AT_LIMIT)
     fprintf(out, "; the files in %s would exceed %s (--disk)", r->disk.folder,
             number_bytes(r->disk.limit).at);
   else if (r->disk.error != 0)
     fprintf(out, "; the files in %s have failed: %s (--disk-folder)", r->disk.folder,
             r->disk.error == DISK_DAMAGED ? "a block is damaged" : strerror(r->disk.error));
-  else if (r->seems_unbounded && r->limit == SEARCH_MEMORY)
+  else if (r->stats.memory.is_sorted && 2 * level_bytes > r->stats.memory.store.reserved)
+    fprintf(out, "; the list of its %s levels stays in memory",
+            number_grouped(r->stats.level.n).at);
+  else if (r->seems_unbounded)
     fputs("; a variable is still growing, so the states were not moved to disk", out);
   else if (r->migration_failed)
     fprintf(out, "; states were on their way to the store %s, and not all arrived",

@@ -50,7 +50,9 @@ struct search_source {
 
 /* Whether the states may still migrate to the store `sorted`. */
 bool search_may_sort(const struct search *);
-/* If so, claims the memory for that, unless it has. */
+/* If so: that store, or the one to use before it. */
+const struct store_kind *search_next_towards_sorted(const struct search *);
+/* If they may, claims the memory for that and examines the disk, unless it has. */
 void search_hold_reserve(struct search *);
 void search_release_reserve(struct search *);
 /* Drains the store into a new one of that kind, which the caller must install. The range has

@@ -79,22 +79,11 @@ void search_schedule_check(struct search *s) {
   s->migration.check_at = next < s->migration.at ? next : s->migration.at;
 }
 
-/* `tree` hands out its states in a random order, in which they compress badly until their runs
- * are merged. Without a disk of this many budgets, it is therefore left out. */
-static const struct store_kind *next_towards_sorted(const struct search *s) {
-  enum { DISK_BUDGETS = 4 };
-  const struct disk *disk = &s->options->disk;
-  const bool has_room =
-      disk->folder != NULL &&
-      (disk->limit == 0 || disk->limit / DISK_BUDGETS >= budget_limit(s->budget));
-  return store_by_name(has_room && s->store_kind == store_kinds[0] ? "tree" : "sorted");
-}
-
 const struct store_kind *search_next_store(const struct search *s) {
   if (!(s->store_kind->has & STORE_DRAINS) || s->result->n_migrations == SEARCH_MAX_MIGRATIONS)
     return NULL;
   if (search_may_sort(s))
-    return next_towards_sorted(s);
+    return search_next_towards_sorted(s);
   if (!s->options->store.allow_lossy && s->result->n_migrations == 0)
     return search_better_store(s, usual_next(s));
   return usual_next(s);

@@ -37,6 +37,23 @@ bool search_may_sort(const struct search *s) {
          s->result->n_migrations < SEARCH_MAX_MIGRATIONS;
 }
 
+/* `tree` hands out its states in a random order, in which they compress badly until their runs
+ * are merged. Without a disk of this many budgets, that store is therefore left out. */
+static bool is_small(const struct search *s, const struct disk *disk) {
+  enum { DISK_BUDGETS = 4 };
+  return disk->limit > 0 && disk->limit / DISK_BUDGETS < budget_limit(s->budget);
+}
+
+static bool has_ample_disk(const struct search *s) {
+  const struct disk *disk = &s->options->disk;
+  return disk->folder != NULL && !is_small(s, disk) && !s->migration.has_poor_disk;
+}
+
+const struct store_kind *search_next_towards_sorted(const struct search *s) {
+  return has_ample_disk(s) && s->store_kind == store_kinds[0] ? store_by_name("tree")
+                                                              : sorted_kind();
+}
+
 void search_release_reserve(struct search *s) {
   budget_return(s->budget, BUDGET_OTHER, s->migration.reserve);
   s->migration.reserve = 0;
@@ -53,12 +70,15 @@ void search_hold_reserve(struct search *s) {
     s->migration.declines_sorting = true;
   else if (budget_claim(s->budget, BUDGET_OTHER, bytes))
     s->migration.reserve = bytes;
+  struct disk disk = s->options->disk;
+  s->migration.has_poor_disk =
+      disk.folder != NULL && (!disk_probe(&disk) || is_small(s, &disk));
 }
 
 /* Such a search would probably fill the disk, only to give the same advice. */
 static bool seems_unbounded(const struct search *s) {
   const struct search_options *o = s->options;
-  return o->disk.folder != NULL && o->disk.limit == 0 && o->store.migrate_after == 0 &&
+  return has_ample_disk(s) && o->disk.limit == 0 && o->store.migrate_after == 0 &&
          !s->migration.follows_others && o->profile != NULL &&
          profile_is_growing(o->profile, o->profiled);
 }
@@ -191,9 +211,7 @@ struct store_work *search_sort_states(struct search *s, const struct open_range 
   search_release_reserve(s);
   s->result->seems_unbounded = seems_unbounded(s);
   s->migration.declines_sorting =
-      s->result->seems_unbounded ||
-      (s->options->disk.folder != NULL && disk_try_folder(s->options->disk.folder) != 0) ||
-      !open_sorted(s, &t.store, &work);
+      s->result->seems_unbounded || !open_sorted(s, &t.store, &work);
   if (s->migration.declines_sorting)
     return NULL;
   s->result->migration_failed = !transfer_all(&t, work, range, partial);

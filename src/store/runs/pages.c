@@ -54,14 +54,16 @@ static bool take_from_file(struct pages *p, struct stream_page *page) {
   return disk_extend(&p->file, p->page_bytes);
 }
 
+static bool take_page(struct pages *p, bool is_first, struct stream_page *page) {
+  if (p->file.disk->folder == NULL)
+    return take_from_memory(p, page);
+  const uint64_t quota = p->quota + (is_first ? p->quota / FIRST_PAGES_PART : 0);
+  return (p->in_memory < quota && take_from_memory(p, page)) || take_from_file(p, page) ||
+         (p->in_memory < p->full_quota && take_from_memory(p, page));
+}
+
 static bool add_page(struct pages *p, struct stream *s) {
-  const bool has_disk = p->file.disk->folder != NULL;
-  const uint64_t quota = p->quota + (s->size == 0 ? p->quota / FIRST_PAGES_PART : 0);
-  if (!reserve(p, &s->pages))
-    return false;
-  struct stream_page *page = &s->pages.at[s->pages.n];
-  const bool is_in_memory = (!has_disk || p->in_memory < quota) && take_from_memory(p, page);
-  if (!is_in_memory && !(has_disk && take_from_file(p, page)))
+  if (!reserve(p, &s->pages) || !take_page(p, s->size == 0, &s->pages.at[s->pages.n]))
     return false;
   s->pages.n++;
   return true;

@@ -16,8 +16,8 @@ enum {
 
 /* The fractions of the memory for the table, the filter, the readers of a merge, the indexes
  * and the gaps of a run. Pages leave SPARE_PART for the last three, and for the rest of the
- * search. Without a disk, pages may take all, and what only saves time gets less by a further
- * factor. */
+ * search. Without room on a disk, pages may take all, and what only saves time gets less by a
+ * further factor. */
 enum {
   TABLE_PART = 4,
   FILTER_PART = 4,
@@ -43,7 +43,8 @@ void runs_divide_memory(struct run_set *s) {
   const uint32_t max_key = s->blocks.max_key;
   const uint64_t fixed = blocks_bytes(max_key) + 2 * writer_bytes(max_key);
   const uint64_t all = budget_used_all(s->budget) - fixed + budget_left(s->whole);
-  const uint64_t base = s->blocks.pages.file.disk->folder != NULL ? all : all / DISKLESS_FACTOR;
+  const struct disk *disk = s->blocks.pages.file.disk;
+  const uint64_t base = disk->folder != NULL && disk->error == 0 ? all : all / DISKLESS_FACTOR;
   const uint64_t table = clamp(base / TABLE_PART, FIRST_TABLE, COLLECTOR_MAX_BYTES);
   const uint64_t readers = all / READERS_PART / reader_max_bytes(max_key);
   s->quota = (struct runs_quotas){
@@ -53,6 +54,7 @@ void runs_divide_memory(struct run_set *s) {
       .fan_in = (uint32_t)clamp(readers / s->scale, MIN_FAN_IN, MERGE_MAX_RUNS)};
   s->blocks.pages.quota =
       (all - bits_min(all, all / SPARE_PART + table + base / FILTER_PART)) / s->scale;
+  s->blocks.pages.full_quota = all / s->scale;
   if (s->is_adopting) /* the memory that a migration frees may be wanted elsewhere */
     s->blocks.pages.quota = 0;
   s->blocks.sparseness = (s->n_states + s->n_candidates) / (all / INDEX_PART / s->scale + 1);
@@ -126,6 +128,8 @@ void runs_write_table(struct run_set *s, struct run **list) {
     return;
   s->n_candidates += are_candidates ? s->table.n : 0;
   runs_divide_memory(s);
+  if (s->filter.n * sizeof *s->filter.word > 2 * s->quota.filter)
+    runs_reset_filter(s, 0);
   collector_write(&s->table, &s->filter, &s->writer, run);
   run_insert(list, &run);
 }
