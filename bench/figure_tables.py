@@ -21,18 +21,19 @@ Row = dict[str, str]
 
 
 class Results:
-    """The files in a folder, which must all come from one run."""
+    """The files in a folder that one page shows. They must all come from the same run as `first`."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
-        self.head = self.head_of("hard")
+    def __init__(self, folder: Path, first: str = "hard") -> None:
+        self.folder, self.first = folder, first
+        self.head = self.head_of(first)
 
     def head_of(self, name: str) -> str:
         return (self.folder / f"{name}.tsv").read_text(encoding="utf-8").partition("\n")[0]
 
     def rows(self, name: str, **wanted: str) -> list[Row]:
         if not self.head.startswith(HEAD) or self.head_of(name) != self.head:
-            sys.exit(f"error: {name}.tsv and hard.tsv in {self.folder} are not from one run: run `make figures`")
+            sys.exit(f"error: {name}.tsv and {self.first}.tsv in {self.folder} are not from one run: "
+                     "run `make figures`")
         return [row for row in public.rows_of(self.folder / f"{name}.tsv") if wanted.items() <= row.items()]
 
 
@@ -188,6 +189,40 @@ def nets(results: Results) -> str:
                                               ["all answered", sum(questions.values())], ["left open", left_open]])
 
 
+def full_memory_ways(results: Results, way: str) -> dict[str, dict[str, Row]]:
+    """The rows of each model that was searched in this way, by their ways."""
+    return {row["model"]: {other["way"]: other for other in results.rows("full-memory", model=row["model"])}
+            for row in results.rows("full-memory", way=way)}
+
+
+def full_memory(results: Results) -> str:
+    def figures_of(ways: dict[str, Row]) -> list[float]:
+        if any(row["complete"] != "1" or row["states"] != ways["tree"]["states"] for row in ways.values()):
+            sys.exit(f"error: in full-memory.tsv, a search of {ways['tree']['model']} is incomplete or differs")
+        seconds, alone = {way: float(row["seconds"]) for way, row in ways.items()}, ways["sorted"]
+        return [seconds["sorted"] / seconds["tree"], seconds["sorted"] / seconds["threads"],
+                *(int(alone[part]) / int(alone["states"]) for part in ("store", "parents")),
+                seconds["small"] / seconds["tree"], int(ways["small"]["peak_resident"]) / 2**20]
+
+    models = full_memory_ways(results, "tree")
+    means = map(geometric_mean, zip(*map(figures_of, models.values())))
+    return table(["Model", "States", "`tree`, s", "`sorted`, relative time", "Speed-up on two threads",
+                  "Bytes per state", "and for its parent", "`--memory 16M`, relative time", "MiB resident"],
+                 [*([name, f"{int(ways['tree']['states']):,}", short(float(ways["tree"]["seconds"])),
+                     *map(short, figures_of(ways))] for name, ways in models.items()),
+                  ["mean", "", "", *map(short, means)]])
+
+
+def full_memory_spin(results: Results) -> str:
+    def cell(row: Row) -> str:
+        extent = "all" if row["complete"] == "1" else "stops at"
+        return f"{extent} {int(row['states']):,} in {short(float(row['seconds']))} s"
+
+    return table(["States in 16 MiB", "Cairn", "Spin, `-DCOLLAPSE`", "Spin, `-DMA`"],
+                 [[name, *(cell(ways[way]) for way in ("small", "collapse", "ma"))]
+                  for name, ways in full_memory_ways(results, "ma").items()])
+
+
 def headlines(results: Results) -> str:
     small, proofs = results.rows("time-to-verdict"), results.rows("plan", verdict="verified")
     read, refused = hard_checks(results, False), hard_checks(results, True)
@@ -205,7 +240,8 @@ TABLES: dict[str, Callable[[Results], str]] = {
     "conditions": conditions, "headlines": headlines, "time-to-verdict": time_to_verdict, "plan": plan,
     "hard-summary": hard_summary, "hard": lambda results: hard.table_of(hard_results(results)),
     "search-speed": search_speed, "event-rate": event_rate, "threads": threads, "ranks": ranks,
-    "more-cores": more_cores, "deep-errors": deep_errors, "fences": fences, "nets": nets}
+    "more-cores": more_cores, "deep-errors": deep_errors, "fences": fences, "nets": nets,
+    "full-memory": full_memory, "full-memory-spin": full_memory_spin}
 
 
 def fill(page: str, results: Results) -> str:

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Measures every figure of README.md and docs/benchmarks/results.md, and writes their tables.
+"""Measures the figures of README.md, and of results.md and full-memory.md in docs/benchmarks; writes their tables.
 
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
     bench/figures.py --tables | --check
 
-The benchmarks run in turn, for about 90 minutes, and need an idle machine with two cores or more. The checkout
+The benchmarks run in turn, for about 100 minutes, and need an idle machine with two cores or more. The checkout
 must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
 interrupted run continues. They replace those in bench/results only when all are there.
 
@@ -28,7 +28,9 @@ import figure_tables
 import public
 
 RESULTS = public.ROOT / "bench/results"
-PAGES = [public.ROOT / "README.md", public.ROOT / "docs/benchmarks/results.md"]
+# Each page, and the results whose run it names.
+PAGES = {public.ROOT / "README.md": "hard", public.ROOT / "docs/benchmarks/results.md": "hard",
+         public.ROOT / "docs/benchmarks/full-memory.md": "full-memory"}
 FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
 LEAST_PAN_SECONDS = 0.2  # pan reports its time in hundredths of a second
 # Checks that take several seconds on two cores, or longer than their time limit.
@@ -91,6 +93,7 @@ BENCHMARKS: dict[str, Callable[[Run], None]] = {
     "event rate": lambda run: run.script("bench/event_rate.py", "--mode", "plan", "--tsv", "event-rate.tsv"),
     "scaling": lambda run: run.script("bench/scaling.py", "--seconds", "15", "--memory", "16G", "--tsv", "scaling.tsv",
                                       "--cores", "2", "--cores", "4", "--cores", "16", *SCALING_CHECKS),
+    "full memory": lambda run: run.script("bench/full_memory.py", "--tsv", "full-memory.tsv"),
     "hard": lambda run: run.script("bench/hard.py", "--tsv", "hard.tsv"),
 }
 
@@ -140,8 +143,8 @@ def main() -> None:
     args = parser.parse_args()
     if not args.tables and not args.check:
         measure(args.cairn.resolve(), args.folder.resolve())
-    results = figure_tables.Results(RESULTS)
-    filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), results) for page in PAGES}
+    filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), figure_tables.Results(RESULTS, first))
+              for page, first in PAGES.items()}
     for page, text in filled.items():
         if not args.check:
             page.write_text(text, encoding="utf-8")

@@ -3,7 +3,7 @@
 
     bench/full_memory.py [--cairn PROGRAM] [--tsv FILE] [MODEL...]
 
-All searches are unreduced. It takes about ten minutes, and needs two idle cores.
+All searches are unreduced. It takes about seven minutes, and needs two idle cores.
 """
 import argparse
 import re
