@@ -20,8 +20,13 @@ const char *disk_default_folder(void) {
   return folder != NULL && *folder != '\0' ? folder : "/var/tmp";
 }
 
+void disk_note_error(struct disk *d, int error) {
+  if (error != 0 && (d->error == 0 || d->error == DISK_AT_LIMIT))
+    d->error = error;
+}
+
 static bool fail(struct disk *d, int error) {
-  d->error = d->error != 0 && d->error != DISK_AT_LIMIT ? d->error : error;
+  disk_note_error(d, error);
   return false;
 }
 
@@ -59,7 +64,7 @@ static bool open_file(struct disk_file *f) {
 
 bool disk_probe(struct disk *disk) {
   struct disk_file file = {.disk = disk};
-  const bool works = open_file(&file);
+  const bool works = disk->folder != NULL && open_file(&file);
   disk_close(&file);
   return works;
 }

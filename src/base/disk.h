@@ -25,8 +25,10 @@ enum { DISK_AT_LIMIT = -1, DISK_DAMAGED = -2, DISK_PAGE = 4096 };
 /* TMPDIR, or else /var/tmp, since /tmp is often in memory. */
 const char *disk_default_folder(void);
 
-/* Makes a file for a moment, which sets the limit. False, with the error set, if that fails. */
+/* Makes a file for a moment, which sets the limit or the error. False without a folder. */
 bool disk_probe(struct disk *);
+/* Keeps the first error, but any other replaces DISK_AT_LIMIT. Ignores 0. */
+void disk_note_error(struct disk *, int error);
 /* Records that data were read which differ from those written. */
 void disk_note_damage(struct disk *);
 

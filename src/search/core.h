@@ -40,7 +40,7 @@ struct search_migration_state {
   bool stopped_compiler;            /* the C compiler was stopped to free its memory */
   bool is_running;
   bool declines_sorting;    /* the store `sorted` has been ruled out */
-  bool has_poor_disk;       /* its folder takes no files, or has little space */
+  struct disk probed_disk;  /* its limit or its error, as found when the reserve was made */
   bool follows_others;      /* another partition has migrated to it */
   uint64_t reserve;         /* bytes that are claimed for that migration */
   bool estimated;           /* the sizes of other stores were estimated, or that was tried */

@@ -352,7 +352,7 @@ void worker_write_checkpoint(struct worker *w) {
   struct search *s = w->search;
   const struct search_checkpoint_options *options = &s->options->checkpoint;
   if (!options->write(options->context, s))
-    search_limit(s, s->disk.error != 0 ? SEARCH_MEMORY : SEARCH_INTERRUPTED);
+    search_limit(s, SEARCH_INTERRUPTED);
   if (w->clock.ending != SEARCH_NO_LIMIT)
     search_limit(s, w->clock.ending);
   w->clock.is_saved = true;

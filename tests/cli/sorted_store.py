@@ -130,7 +130,10 @@ def check_a_poor_disk_is_no_worse_than_none(t):
     t.environment["TMPDIR"] = str(t.folder / "nowhere")
     expect_all(t.check(*words), 9)
     t.file("m.dve", hanoi(12))
-    assert "nowhere have failed: No such file" in t.check(*words, status=3)["reason"]
+    done = t.run("check", *words, "--json", "-", status=3)
+    answer, diskless = json.loads(done.stdout), t.check(*words, "--disk", "0", status=3)
+    assert "nowhere have failed: No such file" in answer["reason"] and "and files in" not in done.stderr, done
+    assert answer["states"]["stored"] > 0.9 * diskless["states"]["stored"], (answer, diskless)
 
 
 def check_a_full_disk_leaves_a_checkpoint(t):

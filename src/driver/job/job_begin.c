@@ -130,15 +130,17 @@ static struct disk disk_of(const struct plan *plan) {
 static void note_sorted(void *context, const struct search_options *search, uint64_t states) {
   struct job *job = context;
   const struct options *o = job->plan->o;
-  job->sets.has_memory_again = search->disk.folder != NULL;
+  struct disk disk = search->disk;
+  const bool has_files = disk_probe(&disk);
+  job->sets.has_memory_again = has_files;
   if (o->value[OPTION_QUIET].given)
     return;
   progress_end(&job->progress);
   fprintf(o->messages,
           "note: memory is full after %s states; the search goes on with the store sorted",
           number_grouped(states).at);
-  if (search->disk.folder != NULL)
-    fprintf(o->messages, ", and files in %s", search->disk.folder);
+  if (has_files)
+    fprintf(o->messages, ", and files in %s", disk.folder);
   fputc('\n', o->messages);
   fflush(o->messages);
 }

@@ -302,6 +302,8 @@ static void use_freed_memory(struct job *job) {
   const uint64_t earlier = job->sets.stats.sets.work;
   begin(job);
   work_for(job, (1 + PATIENCE) * earlier);
+  if (is_under_way(job))
+    stop(job, SETS_YIELDED);
 }
 
 /* Each step may change the state for the next. */

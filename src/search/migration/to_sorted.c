@@ -37,16 +37,17 @@ bool search_may_sort(const struct search *s) {
          s->result->n_migrations < SEARCH_MAX_MIGRATIONS;
 }
 
-/* `tree` hands out its states in a random order, in which they compress badly until their runs
- * are merged. Without a disk of this many budgets, that store is therefore left out. */
-static bool is_small(const struct search *s, const struct disk *disk) {
-  enum { DISK_BUDGETS = 4 };
-  return disk->limit > 0 && disk->limit / DISK_BUDGETS < budget_limit(s->budget);
+static bool has_disk(const struct search *s) {
+  return s->options->disk.folder != NULL && s->migration.probed_disk.error == 0;
 }
 
+/* `tree` hands out its states in a random order, in which they compress badly until their runs
+ * are merged. Without a disk of this many budgets, that store is therefore left out. */
 static bool has_ample_disk(const struct search *s) {
-  const struct disk *disk = &s->options->disk;
-  return disk->folder != NULL && !is_small(s, disk) && !s->migration.has_poor_disk;
+  enum { DISK_BUDGETS = 4 };
+  const uint64_t given = s->options->disk.limit;
+  const uint64_t limit = given > 0 ? given : s->migration.probed_disk.limit;
+  return has_disk(s) && (limit == 0 || limit / DISK_BUDGETS >= budget_limit(s->budget));
 }
 
 const struct store_kind *search_next_towards_sorted(const struct search *s) {
@@ -70,15 +71,14 @@ void search_hold_reserve(struct search *s) {
     s->migration.declines_sorting = true;
   else if (budget_claim(s->budget, BUDGET_OTHER, bytes))
     s->migration.reserve = bytes;
-  struct disk disk = s->options->disk;
-  s->migration.has_poor_disk =
-      disk.folder != NULL && (!disk_probe(&disk) || is_small(s, &disk));
+  s->migration.probed_disk = s->options->disk;
+  (void)disk_probe(&s->migration.probed_disk);
 }
 
 /* Such a search would probably fill the disk, only to give the same advice. */
 static bool seems_unbounded(const struct search *s) {
   const struct search_options *o = s->options;
-  return has_ample_disk(s) && o->disk.limit == 0 && o->store.migrate_after == 0 &&
+  return has_disk(s) && o->disk.limit == 0 && o->store.migrate_after == 0 &&
          !s->migration.follows_others && o->profile != NULL &&
          profile_is_growing(o->profile, o->profiled);
 }

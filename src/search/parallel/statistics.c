@@ -62,7 +62,7 @@ static void add_disk(struct team *t, const struct disk *d) {
   sum->limit = larger(sum->limit, d->limit * t->transport.n);
   sum->used += d->used;
   sum->peak += d->peak;
-  sum->error = sum->error != 0 ? sum->error : d->error;
+  disk_note_error(sum, d->error);
   sum->has_lost_data |= d->has_lost_data;
 }
 

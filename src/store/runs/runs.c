@@ -54,7 +54,7 @@ void runs_divide_memory(struct run_set *s) {
       .fan_in = (uint32_t)clamp(readers / s->scale, MIN_FAN_IN, MERGE_MAX_RUNS)};
   s->blocks.pages.quota =
       (all - bits_min(all, all / SPARE_PART + table + base / FILTER_PART)) / s->scale;
-  s->blocks.pages.full_quota = all / s->scale;
+  s->blocks.pages.full_quota = s->scale > 1 ? all / s->scale : UINT64_MAX;
   if (s->is_adopting) /* the memory that a migration frees may be wanted elsewhere */
     s->blocks.pages.quota = 0;
   s->blocks.sparseness = (s->n_states + s->n_candidates) / (all / INDEX_PART / s->scale + 1);
