@@ -157,6 +157,7 @@ static bool arm(void *context, const struct search_stats *stats, uint64_t work, 
 static uint32_t fail_each_allocation(const struct graph *g, uint32_t partitions) {
   struct toy_result toy;
   assert_true(toy_check(&g->ts, false, &toy));
+  assert_true(toy.errors > 0);
   uint32_t sorted = 0, lost = 0;
   for (uint64_t request = 1, is_past_all = false; !is_past_all; request++) {
     struct saboteur s = {budget_open(UINT64_C(1) << 30), request, false};
@@ -202,7 +203,7 @@ static void test_the_search_survives_any_failed_allocation(void **state) {
     struct graph g;
     graph_make(&g, KIND_RANDOM, i < 2 ? FORM_SHORT : FORM_VARYING, 3, 4000, 6);
     g.shape.n_initial = 3;
-    g.bad = 5;
+    g.bad = 50;
     assert_true(fail_each_allocation(&g, i % 2 * 3) >= 10);
   }
 }

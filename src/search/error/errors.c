@@ -144,8 +144,7 @@ void worker_check_state(struct worker *w, const struct rows *rows, uint32_t i, u
 }
 
 /* Unless the state is a valid end state or is revisited, it is counted, and is an error if the
- * options say so.
- */
+ * options say so. */
 void worker_note_deadlock(struct worker *w, const struct open *open) {
   struct search *s = w->search;
   if ((search_defers(s) && open->revisits > 0) ||
