@@ -60,7 +60,8 @@ def check_counterexamples_are_shortest(t):
 
 def check_limits_cut_it_at_the_same_states(t):
     for threads in "1", "3":
-        for limit, status in ("--max-states 999", 3), ("--max-states 1024", 0), ("--max-depth 9", 3), ("--max-depth 13", 0):
+        for limit, status in [("--max-states 999", 3), ("--max-states 1024", 0),
+                              ("--max-depth 9", 3), ("--max-depth 13", 0)]:
             full, ours = (t.check(*towers(t, 5), *limit.split(), "--store", store, "--threads", threads, status=status)
                           for store in ("full", "sorted"))
             assert ours["states"]["stored"] == full["states"]["stored"], (threads, limit)
@@ -78,7 +79,8 @@ def check_formulas_share_its_search(t):
 
 def check_models_in_c_and_queries(t):
     for threads in "1", "2":
-        words = [f"{t.source}/models/philosophers.pnml", "--queries", f"{t.source}/models/philosophers.xml", "--threads", threads]
+        words = [f"{t.source}/models/philosophers.pnml", "--queries", f"{t.source}/models/philosophers.xml",
+                 "--threads", threads]
         full, ours = (t.check(*words, "--store", store) for store in ("full", "sorted"))
         assert ours["queries"] and ours["queries"] == full["queries"], (ours, full)
     words = [f"{t.source}/models/frogs.c", "--keep-going", "--no-parents", "--json", "-", "--store"]
@@ -117,7 +119,8 @@ def check_without_a_disk_the_runs_stay_in_the_budget(t):
     if sys.platform == "linux" and os.environ.get("CAIRN_LAYER") != "posix" and os.access("/dev/shm", os.W_OK):
         ways.append((["--disk-folder", "/dev/shm"], "a --disk-folder that is not in memory"))
     for words, advice in ways:
-        report = t.run("check", t.file("m.dve", hanoi(12)), "--memory", t.room(3), *words, "--json", "j", status=3).stdout
+        report = t.run("check", t.file("m.dve", hanoi(12)), "--memory", t.room(3), *words, "--json", "j",
+                       status=3).stdout
         memory = json.loads((t.folder / "j").read_text())["memory"]
         assert advice in report and memory["disk"] == 0 and memory["peak_resident"] <= memory["budget"], report
 
@@ -143,7 +146,8 @@ def check_a_full_disk_leaves_a_checkpoint(t):
         assert "the files in files would exceed 160.0 KiB (--disk)" in report and "more --disk" in report, report
         expect_all(t.check(*words, "--resume", "saved"), 8)
         (t.folder / "saved").unlink()
-    done = t.run("check", *words, status=3, preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (30000, 30000)))
+    done = t.run("check", *words, status=3,
+                 preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (30000, 30000)))
     assert "the files in files have failed: File too large" in done.stdout, done.stdout
 
 
@@ -181,7 +185,8 @@ def scramble(file):
 @large
 def check_lost_data_leave_a_checkpoint(t):
     # A write beyond the end of an emptied file leaves zeros before it.
-    faults = [(scramble, "a block is damaged"), (lambda file: os.truncate(file, 0), "(Input/output error|a block is damaged)")]
+    faults = [(scramble, "a block is damaged"),
+              (lambda file: os.truncate(file, 0), "(Input/output error|a block is damaged)")]
     for threads in "1", "2":
         for spoil, cause in faults:
             words = [*towers(t, 9), *tiny(t), "--threads", threads]
@@ -189,7 +194,8 @@ def check_lost_data_leave_a_checkpoint(t):
             spoil(file)
             process.send_signal(signal.SIGCONT)
             report, messages = process.communicate(timeout=HANG_SECONDS)
-            assert process.returncode == 3 and re.search(f"^inconclusive: .*have failed: {cause}", report), (report, messages)
+            assert process.returncode == 3, (report, messages)
+            assert re.search(f"^inconclusive: .*have failed: {cause}", report), (report, messages)
             expect_all(t.check(*words, "--resume", "saved"), 9)
             (t.folder / "saved").unlink()
 

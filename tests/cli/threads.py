@@ -74,7 +74,8 @@ def partitions(answer):
 
 @large
 def check_counts_in_each_language_and_store(t):
-    stores = [["--store", s] for s in ["full", "tree", "collapse", "sorted", "compact", "bitstate:8,4M", "bitline:8,4M"]]
+    stores = [["--store", s] for s in ["full", "tree", "collapse", "sorted", "compact",
+                                       "bitstate:8,4M", "bitline:8,4M"]]
     for model in models(t):
         for store in [*stores, ["--move-after", "50"]]:
             answers = [t.check(model, "--keep-going", "--threads", n, *store, status=None) for n in THREADS]

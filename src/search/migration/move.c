@@ -358,7 +358,7 @@ static bool move_to(struct search *s, const struct store_kind *kind,
   if (store_defers(kind))
     return move_to_sorted(s, range, NULL);
   const bool fine = search_must_copy(s, kind) ? copy(s, kind) : drain(s, kind, range);
-  if (fine && !search_defers(s))
+  if (fine && !search_defers(s) && range->rows != NULL)
     search_refresh_refs(s, range->rows, range->from, range->to);
   return fine;
 }

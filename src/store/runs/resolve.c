@@ -51,7 +51,7 @@ static uint64_t count_due(const struct run *run) {
 /* Begins to merge the first n runs of a list, or as many as memory allows. */
 static void begin_merge(struct run_set *s, struct run **list, uint64_t n, unsigned data) {
   assert(s->sources == NULL && s->output == NULL);
-  for (n = bits_min(n, s->quota.fan_in); n > 0; n--) {
+  for (n = bits_min(n, s->quota.fan_in); n > 0 && *list != NULL; n--) {
     struct run *run = *list;
     *list = run->next;
     run->next = s->sources;
