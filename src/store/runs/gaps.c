@@ -23,8 +23,8 @@ static bool has_room(struct run *run, uint64_t max_bytes) {
  * empty key. */
 static void learn(struct run *run, uint64_t position, uint64_t ordinal) {
   struct budget *budget = run->blocks->pages.budget;
-  const struct entry *low =
-      ordinal == 0 ? &(struct entry){.key = key_empty} : reader_get(run, ordinal - 1);
+  const struct entry none = {.key = key_empty};
+  const struct entry *low = ordinal == 0 ? &none : reader_get(run, ordinal - 1);
   if (low == NULL || !key_list_insert(&run->gaps, budget, position, low->key))
     return;
   const struct entry *high = reader_get(run, ordinal);
