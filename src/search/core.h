@@ -81,12 +81,14 @@ struct search {
 
   const struct store_kind *store_kind;
   struct store *store;
-  uint32_t store_bits;  /* opaque bits per state */
-  bool store_has_marks; /* those bits are the queue proviso's enum queue_proviso_mark */
+  uint32_t store_bits;   /* opaque bits per state */
+  bool store_has_marks;  /* those bits are the queue proviso's enum queue_proviso_mark */
+  bool marks_candidates; /* the highest of them are those of forget/marks.h */
   struct store_config store_config; /* the part of the store's configuration that is saved */
   struct store_halves *halves;      /* NULL: no store of this search keeps pairs */
   struct codec *codec;              /* NULL: the states are only packed */
   bool resumes_tree;                /* the checkpoint being loaded holds a built tree */
+  bool resumes_pruned;              /* which has been pruned, */
   bool resumes_samples;             /* and samples for the audit */
   struct search_migration_state migration;
   struct rows resolved; /* for the states that a store with STORE_DEFERS has resolved */
@@ -94,8 +96,9 @@ struct search {
   struct tree *tree; /* of open states (tree/tree.h); NULL if none is ever needed */
   struct path_source path_source; /* of counterexamples */
   struct parents parents;
-  bool has_lost_links;                /* a store with STORE_DEFERS could not supply a path */
+  bool has_lost_links;                /* a path could not be read back */
   struct disk disk;                   /* without a folder until it is needed */
+  bool has_spilled;                   /* search_spill() has acted, or tried to */
   struct search_found found;          /* locates result->error */
   struct ts_event *kept_trail;        /* of an error that an earlier one may still replace */
   struct ts_trail_requests *requests; /* for trails, by the model's code; or NULL */

@@ -135,7 +135,7 @@ static void housekeeping(struct worker *w) {
   }
   if (w->attention) {
     w->attention = false;
-    tree_build_if_due(w);
+    tree_attend(w);
     if (w->engine->attend != NULL)
       w->engine->attend(w);
   }

@@ -54,6 +54,8 @@ bool worker_open_order(struct worker *w, bool skips_root) {
   if (w->overrides.configure_order != NULL)
     w->overrides.configure_order(&config);
   w->frontier = w->order->open(&config);
+  if (w->frontier != NULL && s->has_spilled)
+    (void)w->order->spill(w->frontier, &s->disk);
   return w->frontier != NULL;
 }
 

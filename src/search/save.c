@@ -73,7 +73,15 @@ static void serialize_halves(struct search *s, struct sink *sink) {
 }
 
 /* Optional parts of a saved search. Format 14 has only the first. */
-enum { SAVED_TREE = 1, SAVED_MARKS = 2, SAVED_HALVES = 4, SAVED_CODEC = 8, SAVED_SAMPLES = 16 };
+enum {
+  SAVED_TREE = 1,
+  SAVED_MARKS = 2,
+  SAVED_HALVES = 4,
+  SAVED_CODEC = 8,
+  SAVED_SAMPLES = 16,
+  SAVED_PRUNED = 32,
+  SAVED_CANDIDATE_MARKS = 64
+};
 
 bool search_serialize_head(struct search *s, struct sink *sink) {
   struct store_config *config = &s->store_config;
@@ -84,6 +92,10 @@ bool search_serialize_head(struct search *s, struct sink *sink) {
     parts |= SAVED_CODEC;
   if (s->worker->samples != NULL)
     parts |= SAVED_SAMPLES;
+  if (s->tree != NULL && s->tree->is_pruned)
+    parts |= SAVED_PRUNED;
+  if (s->marks_candidates)
+    parts |= SAVED_CANDIDATE_MARKS;
   if (sink_is_reading(sink))
     sink_stop_by(sink, worker_tick_overdue, s->worker);
   sink_section(sink, "search");
@@ -98,6 +110,8 @@ bool search_serialize_head(struct search *s, struct sink *sink) {
   sink_pass(sink, &parts, sizeof parts);
   s->resumes_tree = (parts & SAVED_TREE) && sink_is_reading(sink);
   s->resumes_samples = (parts & SAVED_SAMPLES) && sink_is_reading(sink);
+  s->resumes_pruned = (parts & SAVED_PRUNED) && sink_is_reading(sink);
+  s->marks_candidates = (parts & SAVED_CANDIDATE_MARKS) != 0;
   s->store_has_marks = (parts & SAVED_MARKS) != 0;
   if (parts & SAVED_HALVES)
     serialize_halves(s, sink);

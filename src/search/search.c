@@ -6,7 +6,7 @@
 #include "search/error/errors.h"
 #include "search/error/paths.h"
 #include "search/error/trail.h"
-#include "search/forget/forget.h"
+#include "search/forget/marks.h"
 #include "search/lifecycle.h"
 #include "search/migration/estimate.h"
 #include "search/migration/migration.h"
@@ -56,7 +56,10 @@ static bool open_store(struct search *s) {
   if (s->store_has_marks)
     s->store_bits = PROVISO_MARK_BITS;
   if (options->forget.kind != NULL) {
-    s->store_bits = options->forget.kind->bits(s->shape, options);
+    if (options->checkpoint.resume == NULL)
+      s->marks_candidates = marks_are_useful(options, s->store_kind);
+    s->store_bits =
+        options->forget.kind->bits(s->shape, options) + (s->marks_candidates ? MARKS_BITS : 0u);
     config.recycles = true;
     s->store_kind = tree_store_kind(s->store_kind);
   }

@@ -222,10 +222,11 @@ struct store_kind {
    * from this cursor, release(), usage() and close() may be called. */
   void (*release)(struct store_work *, uint64_t cursor, uint32_t n);
 
-  /* STORE_LISTS: iterates over the refs, in an order unrelated to their values. *cursor starts
-   * at 0. Returns the count, at most STORE_DRAIN, or 0 at the end. release() accepts these
-   * cursors too, and get() still works after it unless a state was ever removed. */
-  uint32_t (*list)(const struct store_work *, uint64_t *cursor, uint64_t *ref);
+  /* STORE_LISTS: iterates over the refs and, unless `bits` is NULL, their bits, in an order
+   * unrelated to their values. *cursor starts at 0. Returns the count, at most STORE_DRAIN, or
+   * 0 at the end. release() accepts these cursors too, and get() still works after it unless a
+   * state was ever removed. */
+  uint32_t (*list)(const struct store_work *, uint64_t *cursor, uint64_t *ref, uint64_t *bits);
 
   /* STORE_SAVES: save() writes the whole store, while no worker is using it. load() reads it
    * into a store that was just opened with the same config, which then has the same refs, bits,

@@ -358,11 +358,14 @@ static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows
 
 /* A migration to another exact store (search/migration/copy.c) uses the handles to copy similar
  * states together. */
-static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint64_t *ref) {
+static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint64_t *ref,
+                          uint64_t *bits) {
   struct cleary_entry entry[CLEARY_LISTED];
   const uint32_t n = cleary_list(&work->store->root, cursor, entry);
   for (uint32_t i = 0; i < n; i++)
     ref[i] = ref_of(work->store, entry[i].key);
+  for (uint32_t i = 0; i < n && bits != NULL; i++)
+    bits[i] = entry[i].extra;
   return n;
 }
 

@@ -455,6 +455,9 @@ static const char *read_all(struct methods *m, const struct options *o, struct l
     why = read_store(l, o, search);
   if (why == NULL)
     why = read_forget(m, l, v[OPTION_FORGET].text, search);
+  /* Such a search cannot migrate, and its limit is in bytes. */
+  if (search->store.migrates && search->forget.kind != NULL && search->forget.cache_size == 0)
+    search->store.kind = store_by_name("tree");
   if (why == NULL && v[OPTION_PROGRESS].given)
     why = read_progress(m, l, v[OPTION_PROGRESS].text, search);
   if (why == NULL)

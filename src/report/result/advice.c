@@ -135,13 +135,59 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
   }
 }
 
-/* The suggestions are ordered by their effect in docs/benchmarks/methods.md. */
+/* ---- searches that delete states ---- */
+
+/* The peaks of the three parts that grow. */
+static void print_what_filled_memory(const struct search_stats *f, FILE *out) {
+  fprintf(out, "filled by   %s of stored states, %s of open states%s, %s of parent links\n",
+          number_bytes(f->memory.store.reserved).at, number_bytes(f->memory.open).at,
+          f->peak.tree > 0 ? " and their tree" : "", number_bytes(f->memory.parents).at);
+}
+
+/* The plain command goes on in the store `sorted`, which takes less memory than any method that
+ * deletes states (docs/benchmarks/least-memory.md). But it needs a size for the files if a
+ * variable is growing, and it keeps a number for each level in memory. */
+static void advise_plain_command(const struct outcome *run, struct advice *a) {
+  const struct profile_table *profile = &run->profile.table;
+  const bool is_growing = profile->n > 0 && profile->row->trend == PROFILE_GROWING;
+  const bool is_too_deep =
+      rules_has_levels(run->search->order.kind) &&
+      run->result->stats.depth > run->memory_limit / MIGRATION_PART / sizeof(uint64_t);
+  if (!run->search->store.may_sort || is_too_deep)
+    return;
+  begin_option(a, true);
+  fputs("the plain command, without --forget and the other options that choose a method",
+        a->out);
+  if (is_growing && run->search->disk.folder != NULL && run->search->disk.limit == 0)
+    fputs(", but with --disk SIZE", a->out);
+}
+
+static void advise_on_forgetting(const struct outcome *run, struct advice *a) {
+  const struct search_result *r = run->result;
+  const struct search_options *o = run->search;
+  const struct search_memory *m = &r->stats.memory;
+  const uint64_t much = (m->store.reserved + m->open + m->parents) / MIGRATION_PART;
+  if (r->disk.error == 0)
+    advise_plain_command(run, a);
+  add_option(a, r->store == store_kinds[0] && m->store.reserved > 2 * much, "--store tree");
+  /* the trees of partitions are not pruned */
+  add_option(a,
+             r->parallel.partitions > 1 && r->parallel.ranks == 0 && o->forget.cache_size == 0,
+             "--threads 1");
+  add_option(a, o->disk.folder == NULL && m->parents > much,
+             o->disk.is_in_memory ? "a --disk-folder that is not in memory" : "more --disk");
+}
+
 static void advise_on_revisits(const struct outcome *run, struct advice *a) {
+  if (run->search->forget.cache_size == 0)
+    advise_plain_command(run, a);
   add_option(a, run->reduce == NULL, "--reduce edge-lean");
   add_option(a, true,
              "a cache a quarter larger, or --forget cache:share/16+in-degree+random;\n"
              "            --max-visits 0 goes on as before");
 }
+
+/* ---- all searches ---- */
 
 static void advise_on_time(const struct outcome *run, struct advice *a) {
   const bool has_checkpoint = run->search->checkpoint.write != NULL;
@@ -163,6 +209,9 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   const bool has_options = limit != SEARCH_NO_LIMIT && limit != SEARCH_INTERRUPTED &&
                            limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT &&
                            (run->verdict == OUTCOME_INCONCLUSIVE || run->counted_all);
+  const bool forgets = run->result->stats.forgetting.is_used && run->result->stats.visited > 0;
+  if (has_options && needs_memory && forgets)
+    print_what_filled_memory(&run->result->stats, out);
   struct advice a = {out, profile_print_advice(run, out) ? AFTER_PROFILE : NOTHING};
   if (!has_options)
     return;
@@ -177,6 +226,8 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
     begin_option(&a, true);
     fputs("--reduce auto", out);
   }
+  if (needs_memory && forgets)
+    advise_on_forgetting(run, &a);
   if (needs_memory)
     advise_on_memory(run, &a);
   else if (limit == SEARCH_REVISITS)

@@ -35,14 +35,33 @@ static uint32_t ref_bytes(const struct forget_config *config) {
 
 bool cache_begin(struct cache *c, const struct forget_config *config) {
   c->config = *config;
-  c->candidates = candidates_open(config->budget, ref_bytes(config), config->seed);
+  c->marks = (struct marks){.random = config->seed};
+  c->candidates = config->marks_candidates
+                      ? NULL
+                      : candidates_open(config->budget, ref_bytes(config), config->seed);
   c->row = budget_alloc(config->budget, BUDGET_STORE, ts_stride(config->shape));
-  return c->candidates != NULL && c->row != NULL;
+  return (config->marks_candidates || c->candidates != NULL) && c->row != NULL;
 }
 
 void cache_end(struct cache *c) {
   candidates_close(c->candidates);
   budget_free(c->config.budget, BUDGET_STORE, c->row, ts_stride(c->config.shape));
+}
+
+bool cache_add_state(struct cache *c, uint64_t ref, uint32_t rank) {
+  if (!c->config.marks_candidates)
+    return candidates_add(c->candidates, rank, ref);
+  marks_add(&c->marks, &c->config, ref, rank);
+  return true;
+}
+
+bool cache_serialize(struct cache *c, struct sink *sink) {
+  if (!c->config.marks_candidates)
+    return candidates_serialize(c->candidates, sink);
+  for (uint32_t rank = 0; rank < MARKS_RANKS; rank++)
+    sink_pass_number(sink, &c->marks.n[rank]);
+  sink_pass_number(sink, &c->marks.random);
+  return sink_is_ok(sink);
 }
 
 static uint32_t count_of(const struct cache *c, uint64_t ref) {
@@ -57,8 +76,8 @@ static uint32_t count_of(const struct cache *c, uint64_t ref) {
  * of the children that have left; tdtree_count() adds, saturating at 255. */
 static uint32_t share_of(const struct cache *c, const struct tdtree_node *at, bool kept) {
   uint32_t share = at->child_shares + (uint32_t)kept;
-  if (share < c->config.strategy->share && at->pred != TDTREE_NONE)
-    tdtree_count(&tdtree_at(c->config.tree, at->pred)->child_shares, share);
+  if (share < c->config.strategy->share && tdtree_parent(at) != TDTREE_NONE)
+    tdtree_count(&tdtree_at(c->config.tree, tdtree_parent(at))->child_shares, share);
   return share;
 }
 
@@ -94,8 +113,7 @@ bool cache_add_candidate(struct cache *c, uint32_t node) {
                                  .count = count_of(c, ref),
                                  .share = share};
   const uint32_t rank = strategy_rank(config->strategy, &facts);
-  return config->tree->rebuilds ? add_full_state(c, node, rank)
-                                : candidates_add(c->candidates, rank, ref);
+  return config->tree->rebuilds ? add_full_state(c, node, rank) : cache_add_state(c, ref, rank);
 }
 
 void cache_count(struct cache *c, uint64_t ref) {
@@ -113,11 +131,17 @@ bool cache_forget(struct cache *c, uint64_t ref) {
   return true;
 }
 
+static bool forget_marked(void *cache, uint64_t ref) {
+  return cache_forget(cache, ref);
+}
+
 /* A candidate whose rank has risen is queued again instead. */
 uint64_t cache_evict(struct cache *c, uint64_t n) {
   const struct strategy *strategy = c->config.strategy;
   uint64_t dropped = 0, ref;
   uint32_t rank;
+  if (c->config.marks_candidates)
+    return marks_evict(&c->marks, &c->config, n, forget_marked, c);
   while (dropped < n && candidates_take(c->candidates, strategy->pick, &rank, &ref)) {
     uint32_t now =
         strategy->counter_bits > 0 ? strategy_recount(strategy, rank, count_of(c, ref)) : rank;
@@ -166,11 +190,11 @@ static bool adopt(struct forget *f, uint64_t ref, uint64_t depth, uint32_t entry
   struct strategy_facts facts = {
       .depth = depth, .entry = entry, .count = count_of(&f->cache, ref), .share = share};
   uint32_t rank = strategy_rank(f->cache.config.strategy, &facts);
-  return candidates_add(f->cache.candidates, rank, ref);
+  return cache_add_state(&f->cache, ref, rank);
 }
 
 static bool serialize(struct forget *f, struct sink *sink) {
-  return candidates_serialize(f->cache.candidates, sink);
+  return cache_serialize(&f->cache, sink);
 }
 
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {

@@ -39,6 +39,8 @@ struct forget_config {
   struct counters *counters;       /* for FORGET_COUNTS: from the first search */
   uint32_t parameter;              /* for FORGET_ONCE; 0 for the default */
   uint64_t seed;
+  bool marks_candidates; /* in the store (marks.h), instead of listing them, */
+  uint32_t mark_shift;   /* above the method's own bits */
   /* for FORGET_ONCE; *frontier is set once the order is open */
   const struct frontier_kind *order;
   struct frontier *const *frontier;
@@ -85,7 +87,8 @@ struct forget_kind {
   /* With FORGET_ADOPTS: takes as a candidate a closed state that is not part of a tree built in
    * mid-search. False if memory ran out. */
   bool (*adopt)(struct forget *, uint64_t ref, uint64_t depth, uint32_t entry, uint32_t share);
-  /* With FORGET_EVICTS: evicts up to n states and returns how many. */
+  /* With FORGET_EVICTS: evicts n states if it can, and returns how many it has. With
+   * marks_candidates, that may be more. */
   uint64_t (*drop)(struct forget *, uint64_t n);
   /* With FORGET_CLASSES, when no state is open: passes the nodes of the next class to `add` and
    * returns FORGET_MORE, or FORGET_DONE if none are left. */

@@ -122,7 +122,7 @@ static bool waits_for_one(const struct gain *g, uint64_t bits) {
 
 /* True if an open state was discovered by the state that was just closed. */
 static bool is_new(const struct gain *g, uint64_t bits) {
-  return tdtree_at(g->once->config.tree, node_of(g, bits))->pred == g->node;
+  return tdtree_parent(tdtree_at(g->once->config.tree, node_of(g, bits))) == g->node;
 }
 
 /* Adds `more` to the gain of the open state with these bits. */

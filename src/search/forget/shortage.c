@@ -131,12 +131,13 @@ static bool may_drop(struct shortage *s, const struct tdtree_node *at) {
 
 /* Drops up to n open states that are certain to be reached again, and returns how many. Their
  * nodes stay, marked so that they are not expanded. Under a reduction nothing is certain, since
- * it may skip the predecessor's event. */
+ * it may skip the predecessor's event. In a store that marks its candidates, a state is smaller
+ * than the second node that its return would take. */
 static uint64_t drop_open(struct shortage *s, uint64_t n) {
   const struct forget_config *config = &s->once->config;
   struct tdtree *tree = config->tree;
   uint64_t dropped = 0;
-  if (ts_code(config->ts)->predecessors == NULL || config->reduces)
+  if (ts_code(config->ts)->predecessors == NULL || config->reduces || config->marks_candidates)
     return 0;
   for (uint32_t tries = 0; tries < MAX_TRIES && dropped < n; tries++) {
     uint32_t node = tdtree_next_open(tree, &s->cursor);
@@ -190,8 +191,7 @@ static bool gather_candidates(struct shortage *s) {
        budget_used_all(config->budget) <= most &&
        (n = config->store_kind->each(config->work, &cursor, &s->rows, s->bits)) > 0;)
     for (uint32_t i = 0; i < n; i++)
-      if ((s->bits[i] & SHORTAGE_CLOSED) &&
-          !candidates_add(s->cache.candidates, rank, s->rows.ref[i]))
+      if ((s->bits[i] & SHORTAGE_CLOSED) && !cache_add_state(&s->cache, s->rows.ref[i], rank))
         return true;
   return true;
 }
@@ -218,5 +218,5 @@ bool shortage_serialize(struct shortage *s, struct sink *sink) {
     return sink_is_ok(sink);
   if (!is_used(s) || (!s->is_caching && !start_caching(s)))
     return false;
-  return candidates_serialize(s->cache.candidates, sink);
+  return cache_serialize(&s->cache, sink);
 }

@@ -20,7 +20,7 @@
  * persistent and explored in its round.
  *
  * Unless the cache is full, states that have left the tree stay until their class ends. The
- * nodes of deleted states stay while they have open descendants, for counterexamples.
+ * nodes of deleted states serve only counterexamples, and are pruned (tree/prune.c).
  */
 #include "search/forget/cache.h"
 
@@ -192,7 +192,7 @@ static bool serialize(struct forget *f, struct sink *sink) {
   for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   sink_pass(sink, &f->began, sizeof f->began);
-  if (!candidates_serialize(f->cache.candidates, sink) || !heap_serialize(&f->later, sink) ||
+  if (!cache_serialize(&f->cache, sink) || !heap_serialize(&f->later, sink) ||
       !node_list_serialize(&f->roots, sink) || !node_list_serialize(&f->closed, sink))
     return false;
   for (uint64_t i = 0; i < f->closed.n && sink_is_reading(sink); i++) {

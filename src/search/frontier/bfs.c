@@ -203,8 +203,9 @@ static void count_back_edges(struct frontier *f, const struct open_range *range)
 static bool bfs_add(struct frontier *f, uint32_t node) {
   struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
-  if (!queue_add(&f->queue, node, NULL, 0))
-    return false;
+  while (!queue_add(&f->queue, node, NULL, 0))
+    if (!make_room(f))
+      return false;
   uint64_t open = f->queue.tail - f->expanded + f->done.n;
   if (depth > stats->depth)
     stats->depth = depth;
@@ -225,7 +226,7 @@ static bool add_row(struct frontier *f, const struct rows *rows, uint32_t i) {
 }
 
 static bool bfs_spill(struct frontier *f, struct disk *disk) {
-  return f->queue.keeps != QUEUE_NODES && queue_spill(&f->queue, disk);
+  return queue_spill(&f->queue, disk);
 }
 
 /* Adds the new states among the rows. The store's answer is 1 for a new state and 0 for an old

@@ -187,7 +187,7 @@ static bool leave(struct frontier *f) {
   stack_pop(&f->stack);
   if (node == TDTREE_NONE)
     return true;
-  f->node = f->stack.frames == 0 ? TDTREE_NONE : tdtree_at(f->config.tree, node)->pred;
+  f->node = f->stack.frames == 0 ? TDTREE_NONE : tdtree_parent(tdtree_at(f->config.tree, node));
   return tdtree_close_nodes(f->config.tree, &node, 1);
 }
 

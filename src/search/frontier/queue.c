@@ -10,8 +10,9 @@
 #include <assert.h>
 #include <string.h>
 
-#define QUEUE_MIN_BLOCK ((size_t)16 << 10)
-#define QUEUE_MAX_BLOCK ((size_t)1 << 20)
+#define QUEUE_MIN_BLOCK  ((size_t)16 << 10)
+#define QUEUE_MAX_BLOCK  ((size_t)1 << 20)
+#define QUEUE_BLOCK_PART 128 /* of the budget, at most; up to three blocks are idle */
 
 struct queue_block {
   struct queue_block *next;
@@ -82,7 +83,9 @@ void queue_close(struct queue *q) {
 static struct queue_block *new_block(struct queue *q) {
   struct queue_block *block = q->spare;
   size_t bytes = q->last ? 2 * q->last->bytes : QUEUE_MIN_BLOCK;
-  bytes = bytes > QUEUE_MAX_BLOCK ? QUEUE_MAX_BLOCK : bytes;
+  while (bytes > QUEUE_MAX_BLOCK ||
+         (bytes >= 2 * QUEUE_MIN_BLOCK && bytes > budget_limit(q->budget) / QUEUE_BLOCK_PART))
+    bytes /= 2;
   if (bytes < sizeof *block + q->item_bytes)
     bytes = sizeof *block + q->item_bytes;
   q->spare = NULL;

@@ -41,7 +41,7 @@ static void choose_ranges(const struct search *s, uint64_t last[COPY_PASSES]) {
   uint64_t sample[COPY_SAMPLE + STORE_DRAIN] = {0}, cursor = 0;
   uint32_t n = 0;
   for (uint32_t listed = 1; listed > 0 && n < COPY_SAMPLE; n += listed)
-    listed = s->store_kind->list(s->worker->store, &cursor, sample + n);
+    listed = s->store_kind->list(s->worker->store, &cursor, sample + n, NULL);
   sort_items(sample, n, sizeof *sample, compare_refs);
   for (uint32_t i = 0; i + 1 < COPY_PASSES; i++)
     last[i] = sample[(i + 1) * n / COPY_PASSES];
@@ -82,7 +82,7 @@ static bool copy_range(struct search *s, const struct target *to, uint64_t first
   uint64_t ref[STORE_DRAIN], cursor = 0;
   rows->batch.n = 0;
   for (uint32_t n = 1, lists = 1; n > 0 && !s->stop; lists++) {
-    n = s->store_kind->list(s->worker->store, &cursor, ref);
+    n = s->store_kind->list(s->worker->store, &cursor, ref, NULL);
     for (uint32_t i = 0; i < n; i++) {
       /* Outside the range; a ref below `first` wraps around. */
       if (ref[i] - first > last - first)
@@ -125,7 +125,7 @@ bool search_finish_copy(struct search *s) {
   uint64_t ref[STORE_DRAIN], cursor = 0;
   if (s->worker->engine->state_migrated != NULL && !copy_all(s, &(struct target){NULL, NULL}))
     return false;
-  for (uint32_t n; (n = s->store_kind->list(s->worker->store, &cursor, ref)) > 0;)
+  for (uint32_t n; (n = s->store_kind->list(s->worker->store, &cursor, ref, NULL)) > 0;)
     s->store_kind->release(s->worker->store, cursor, n);
   return true;
 }

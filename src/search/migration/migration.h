@@ -13,8 +13,6 @@ void search_close_migration(struct search *);
  * yet passed to the order. Returns false if no migration is possible, which changes nothing, or
  * if states were lost, which sets the limit. It spills if that is all that can free memory. */
 bool search_migrate(struct search *, struct rows *, uint32_t from, uint32_t to);
-/* True if the queue has moved to disk now (spill.c). */
-bool search_spill(struct search *, bool is_for_migration);
 /* Called when the order or the engine runs out of memory. As search_migrate(), for the range
  * that is being settled, if any. */
 bool worker_reclaim(struct worker *);

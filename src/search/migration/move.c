@@ -26,6 +26,7 @@
 #include "search/migration/migration.h"
 #include "search/polling.h"
 #include "search/reduce/apply.h"
+#include "search/spill.h"
 #include "search/tree/tree.h"
 
 #include "base/clock.h"
@@ -363,6 +364,11 @@ static bool move_to(struct search *s, const struct store_kind *kind,
   return fine;
 }
 
+/* The store `sorted` makes better use of the disk. */
+static bool spill(struct search *s, bool is_for_migration) {
+  return !search_may_sort(s) && search_spill(s, is_for_migration);
+}
+
 /* Whether the frontier and the engine are ready for this kind. */
 static bool prepare(struct search *s, const struct store_kind *kind) {
   if (store_defers(kind))
@@ -370,7 +376,7 @@ static bool prepare(struct search *s, const struct store_kind *kind) {
   if (!search_must_copy(s, kind))
     return prepare_migration(s, kind);
   if (!frontier_fits(s, kind, budget_left_nominal(s->budget)))
-    (void)search_spill(s, true);
+    (void)spill(s, true);
   return frontier_fits(s, kind, budget_left_nominal(s->budget));
 }
 
@@ -397,11 +403,11 @@ static bool try_sorted(struct search *s, struct open_range range) {
 bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
   const struct open_range range = {.rows = rows, .from = from, .to = to};
   const struct store_kind *next = s->migration.next;
-  const bool had_spilled = s->disk.folder != NULL;
+  const bool had_spilled = s->has_spilled;
   if ((next != NULL && !store_defers(next) && migrate(s, next, range)) || try_sorted(s, range))
     return true;
-  (void)search_spill(s, false);
-  return !had_spilled && s->disk.folder != NULL && s->disk.error == 0 && !s->stop;
+  (void)spill(s, false);
+  return !had_spilled && s->has_spilled && s->disk.error == 0 && !s->stop;
 }
 
 static struct open_range unsettled(const struct worker *w) {
@@ -414,7 +420,7 @@ bool worker_reclaim(struct worker *w) {
 }
 
 bool worker_relieve_queue(struct worker *w) {
-  return try_sorted(w->search, unsettled(w)) || search_spill(w->search, false);
+  return try_sorted(w->search, unsettled(w)) || spill(w->search, false);
 }
 
 void search_follow_to_sorted(struct search *s) {

@@ -1,1 +1,1 @@
-search_sources += files('buckets.c', 'heap.c', 'rebuilt.c', 'tdtree.c')
+search_sources += files('buckets.c', 'heap.c', 'path_log.c', 'rebuilt.c', 'tdtree.c')

@@ -4,6 +4,7 @@
 #define CAIRN_SEARCH_NODES_SEARCH_TREE_H
 
 #include "search/core.h"
+#include "search/nodes/path_log.h"
 #include "search/nodes/tdtree.h"
 
 struct tree {
@@ -19,6 +20,10 @@ struct tree {
   uint8_t *distinct;     /* the sketch of distinct.h, if states are deleted */
   uint64_t reserve;      /* bytes held back for the tree and the open states */
   uint64_t max_stored;   /* states at a time; UINT64_MAX for no limit */
+
+  bool is_pruned;     /* tree/prune.c has been at work */
+  uint64_t pruned_to; /* the fewest nodes since it last was */
+  struct path_log log;
 
   struct unfired *unfired;       /* see unfired.h; or NULL */
   int32_t (*tick)(void *worker); /* for forgetting methods that fire events */

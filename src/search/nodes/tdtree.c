@@ -198,8 +198,8 @@ static inline bool unref(const struct tdtree *tree, uint32_t node) {
   at->refs--;
   if (at->refs > 0)
     return false;
-  if (at->pred != TDTREE_NONE)
-    prefetch_write(tdtree_at(tree, at->pred));
+  if (tdtree_parent(at) != TDTREE_NONE)
+    prefetch_write(tdtree_at(tree, tdtree_parent(at)));
   return true;
 }
 
@@ -211,7 +211,7 @@ static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
     n = 0;
     for (uint32_t i = 0; i < left; i++) {
       struct tdtree_node *at = tdtree_at(tree, node[i]);
-      uint32_t pred = at->pred;
+      uint32_t pred = tdtree_parent(at);
       if (tree->hooks.leaves != NULL)
         fine = tree->hooks.leaves(tree->hooks.context, node[i]) && fine;
       if (tree->partition != NULL && pred == TDTREE_NONE && at->event.action != TS_NONE)
@@ -263,16 +263,6 @@ uint64_t tdtree_unpin(struct tdtree *tree, uint32_t node) {
   return ref;
 }
 
-uint64_t tdtree_path(const struct tdtree *tree, uint32_t node, struct ts_event *event) {
-  uint64_t n = (uint64_t)tdtree_at(tree, node)->depth + 1;
-  for (uint64_t left = event == NULL ? 0 : n; left > 0;) {
-    const struct tdtree_node *at = tdtree_at(tree, node);
-    event[--left] = at->event;
-    node = at->pred;
-  }
-  return n;
-}
-
 /* Groups are saved verbatim, with their nodes; their addresses are recomputed on loading. */
 bool tdtree_serialize(struct tdtree *tree, struct sink *sink) {
   uint32_t made = tree->n_allocated, has_group = tree->group != NULL;
@@ -319,6 +309,17 @@ static bool is_free(const struct tdtree *tree, uint32_t node) {
   return offset == 0 || (group_at(tree, node - offset)->free >> offset & 1);
 }
 
+uint32_t tdtree_first_from(const struct tdtree *tree, uint32_t from) {
+  while (from < tree->n_allocated) {
+    const uint32_t offset = from % TDTREE_GROUP;
+    const uint64_t used = ~(group_at(tree, from - offset)->free | 1) >> offset;
+    if (used != 0)
+      return from + (uint32_t)__builtin_ctzll(used);
+    from += TDTREE_GROUP - offset;
+  }
+  return TDTREE_NONE;
+}
+
 uint32_t tdtree_next_open(const struct tdtree *tree, uint32_t *cursor) {
   for (uint32_t looked = 0; looked < tree->n_allocated; looked++) {
     uint32_t node = *cursor < tree->n_allocated ? *cursor : 0;
@@ -342,10 +343,10 @@ const char *tdtree_check(const struct tdtree *tree) {
       continue;
     const struct tdtree_node *at = tdtree_at(tree, i);
     refs[i] += !(at->flags & TDTREE_CLOSED) ? 1 : 0;
-    if (at->pred != TDTREE_NONE && is_free(tree, at->pred))
+    if (tdtree_parent(at) != TDTREE_NONE && is_free(tree, tdtree_parent(at)))
       broken = "tree: a node comes from one that is free";
-    else if (at->pred != TDTREE_NONE)
-      refs[at->pred]++;
+    else if (tdtree_parent(at) != TDTREE_NONE)
+      refs[tdtree_parent(at)]++;
   }
   for (uint32_t i = 0; i < tree->n_allocated && broken == NULL; i++)
     if (!is_free(tree, i) &&

@@ -30,13 +30,13 @@ enum tdtree_flags {
   TDTREE_PERSISTENT = 4, /* its state is never deleted */
   TDTREE_LISTED = 8,     /* for use by the forgetting method */
   TDTREE_DROPPED = 16,   /* open, but its state was deleted and will be reached again */
-  TDTREE_GRAFTED = 32,   /* a root from graft.c: event.choice is its number in parents.h */
+  TDTREE_GRAFTED = 32,   /* a root whose path is kept elsewhere; see tdtree_is_logged() */
   TDTREE_REDUCED = 64,   /* the parent's expansion was reduced */
   TDTREE_UNPINNED = 128  /* stands for ref == STORE_NONE in nodes without `ref` */
 };
 
 struct tdtree_node {
-  uint32_t pred;         /* TDTREE_NONE: an initial state */
+  uint32_t pred;         /* read it with tdtree_parent() */
   uint32_t refs;         /* children in the tree, plus one while it is open */
   struct ts_event event; /* from pred to here; { TS_NONE, i } for initial state i */
   uint32_t depth;        /* events from an initial state along the tree */
@@ -48,6 +48,27 @@ struct tdtree_node {
    * store, nodes end before this member; use tdtree_ref(). */
   uint64_t ref;
 };
+
+/* TDTREE_NONE for a root. */
+static inline uint32_t tdtree_parent(const struct tdtree_node *at) {
+  return at->flags & TDTREE_GRAFTED ? TDTREE_NONE : at->pred;
+}
+
+/* A root that pruning has left keeps its position in the path log in `pred` and event.choice.
+ * One from graft.c has no `pred`, and event.choice is its number in the parent links. */
+static inline bool tdtree_is_logged(const struct tdtree_node *at) {
+  return (at->flags & TDTREE_GRAFTED) && at->pred != TDTREE_NONE;
+}
+
+static inline uint64_t tdtree_position(const struct tdtree_node *at) {
+  return (uint64_t)at->pred << 32 | at->event.choice;
+}
+
+static inline void tdtree_set_position(struct tdtree_node *at, uint64_t position) {
+  at->flags |= TDTREE_GRAFTED;
+  at->pred = (uint32_t)(position >> 32);
+  at->event.choice = (uint32_t)position;
+}
 
 /* Adds to one of a node's counters, saturating at 255. */
 static inline void tdtree_count(uint8_t *counter, uint32_t n) {
@@ -148,6 +169,9 @@ uint32_t tdtree_add(struct tdtree *, uint32_t pred, struct ts_event event, uint6
  * was deleted. */
 uint32_t tdtree_state(const struct tdtree *, uint32_t node, uint8_t *row);
 
+/* The lowest node of the tree that is at least `from`, or TDTREE_NONE. */
+uint32_t tdtree_first_from(const struct tdtree *, uint32_t from);
+
 /* The next open node from *cursor on, wrapping around, or TDTREE_NONE if there is none. */
 uint32_t tdtree_next_open(const struct tdtree *, uint32_t *cursor);
 
@@ -165,10 +189,6 @@ bool tdtree_release(struct tdtree *, uint32_t node);
 /* Detaches a node from its state, which may then be deleted. Returns the former ref, or
  * STORE_NONE. */
 uint64_t tdtree_unpin(struct tdtree *, uint32_t node);
-
-/* Returns the number of events that lead to a node, and writes them unless `event` is NULL. The
- * first one names the initial state. */
-uint64_t tdtree_path(const struct tdtree *, uint32_t node, struct ts_event *event);
 
 /* Saves the tree, or loads it into one that was just opened; the hooks stay. False if memory
  * ran out or the file was refused. */

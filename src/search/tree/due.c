@@ -23,7 +23,19 @@ bool due_may_graft(const struct worker *w) {
           forget->cache_size / 2 > SEARCH_MAX_ROWS);
 }
 
+/* The tree gets a quarter of the budget, or half of what the program and the model leave. */
+static uint64_t most_before_graft(const struct worker *w) {
+  const struct budget *budget = w->search->budget;
+  const uint64_t limit = budget_limit(budget);
+  const uint64_t usable = budget_used(budget, BUDGET_STORE) + budget_used(budget, BUDGET_OPEN) +
+                          budget_used(budget, BUDGET_PARENTS) + budget_left(budget);
+  return limit - (limit / 4 < usable / 2 ? limit / 4 : usable / 2);
+}
+
+bool due_is_memory_low(const struct worker *w) {
+  return budget_used_all(w->search->budget) > most_before_graft(w);
+}
+
 bool due_for_graft(const struct worker *w) {
-  const uint64_t limit = budget_limit(w->search->budget);
-  return due_at(w, limit - limit / 8);
+  return due_at(w, most_before_graft(w));
 }

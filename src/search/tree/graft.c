@@ -1,5 +1,4 @@
-/* graft.c - builds the tree of a breadth-first pseudo-root search when 7/8 of the memory is
- * used.
+/* graft.c - builds the tree of a breadth-first pseudo-root search when memory runs low.
  *
  * Until then the search needs no tree (once.c), and parent links of 1.3 bytes per state give
  * the counterexamples (parents.h). When memory runs low, it starts to evict states that may be
@@ -14,6 +13,7 @@
 #include "search/error/trail.h"
 #include "search/lifecycle.h"
 #include "search/nodes/node_list.h"
+#include "search/spill.h"
 
 /* True if there is memory for n nodes and for the lists that hold them. */
 static bool has_memory(const struct worker *w, uint64_t n) {
@@ -80,6 +80,8 @@ void graft_build(struct tree *tree) {
   struct node_list list = {.budget = s->budget};
   uint64_t first;
   if (!tree->grafts || !due_for_graft(w))
+    return;
+  if (due_is_memory_low(w) && search_spill(s, true) && !due_for_graft(w))
     return;
   if (!w->order->idle(w->frontier, &first)) {
     w->attention = true;

@@ -30,10 +30,12 @@ bool late_begin(struct tree *);
 void late_build(struct tree *);
 
 /* due.c: whether a deferred tree is due, because more than `most` bytes are in use or by the
- * options; whether a FORGET_ONCE search can graft a tree later; and whether that is due. */
+ * options; whether a FORGET_ONCE search can graft a tree later; whether that is due; and
+ * whether memory is the reason. */
 bool due_at(const struct worker *, uint64_t most);
 bool due_may_graft(const struct worker *);
 bool due_for_graft(const struct worker *);
+bool due_is_memory_low(const struct worker *);
 
 /* keep.c: evicts states until at most max_stored are left, or else ends the search. */
 void tree_shrink(struct tree *);
@@ -41,6 +43,17 @@ void tree_shrink(struct tree *);
 /* keep.c: registers the tree's watches and makes it the source of counterexample paths. False
  * if the budget is exhausted. */
 bool tree_listen(struct tree *);
+
+/* prune.c: whether the tree is large enough to be pruned; and pruning it, between two
+ * expansions or when the sweep-line has ended a class. These end the search if memory runs out.
+ */
+bool prune_is_due(const struct tree *);
+void prune_if_due(struct tree *);
+void prune_after_class(struct tree *);
+bool prune_serialize(struct tree *, struct sink *);
+
+/* path.c: the tree's path_source.path(). */
+uint64_t tree_path(struct search *, uint64_t number, struct ts_event *event);
 
 /* graft.c: builds the tree of a FORGET_ONCE search if that is due. While the order has pending
  * rows, it only asks to be called again. */

@@ -7,12 +7,24 @@
  */
 #include "search/error/paths.h"
 #include "search/nodes/rebuilt.h"
+#include "search/spill.h"
 #include "search/tree/distinct.h"
 #include "search/tree/inside.h"
 #include "search/tree/unfired.h"
 
 /* 1/RESERVE of the budget is held back for the tree, because a store never returns memory. */
 enum { RESERVE = 8 };
+/* Without a cache size, the limit on the stored states moves in steps of this fraction. */
+enum { STEP_PART = 32 };
+
+/* True if the tree or the order might soon fail to grow without the reserve. */
+static bool needs_reserve(const struct tree *tree) {
+  enum { MARGIN_PART = 32, GROWTH_PART = 4 };
+  const struct budget *budget = tree->worker->search->budget;
+  return tree->reserve > 0 &&
+         budget_left(budget) < budget_limit(budget) / MARGIN_PART +
+                                   budget_used(budget, BUDGET_OPEN) / GROWTH_PART;
+}
 
 /* ---- chain reduction ---- */
 
@@ -28,7 +40,7 @@ enum { RESERVE = 8 };
 /* Makes the states of the chain that ends at `node` candidates for eviction. They are unpinned,
  * so that they are not listed again. */
 static bool release(struct tdtree *nodes, uint32_t node) {
-  for (; node != TDTREE_NONE; node = tdtree_at(nodes, node)->pred) {
+  for (; node != TDTREE_NONE; node = tdtree_parent(tdtree_at(nodes, node))) {
     const struct tdtree_node *at = tdtree_at(nodes, node);
     if (!(at->flags & TDTREE_SINGLE) || tdtree_ref(nodes, node) == STORE_NONE)
       return true;
@@ -47,7 +59,7 @@ static bool chain_fired(struct tree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(&tree->nodes, node);
   if (at->degree == 1)
     at->flags |= TDTREE_SINGLE;
-  return (at->flags & TDTREE_SINGLE) || release(&tree->nodes, at->pred);
+  return (at->flags & TDTREE_SINGLE) || release(&tree->nodes, tdtree_parent(at));
 }
 
 /* ---- the watch ---- */
@@ -111,6 +123,9 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_NEW && !add_node(tree, rows, i, entry))
       return without_nodes(rows, i, to);
+  if (tree->nodes.n < tree->pruned_to)
+    tree->pruned_to = tree->nodes.n;
+  tree->worker->attention |= prune_is_due(tree) || needs_reserve(tree);
   return to;
 }
 
@@ -126,28 +141,6 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
     from++;
   tdtree_count(&tdtree_at(&tree->nodes, node)->degree, batch->n - from);
   return more || !tree->chains || chain_fired(tree, node);
-}
-
-/* The path to a node of a grafted tree. The parent links supply the part before its root. */
-static uint64_t path_by_parents(struct search *s, uint32_t node, struct ts_event *event) {
-  const struct tdtree *nodes = &s->tree->nodes;
-  uint64_t n = (uint64_t)tdtree_at(nodes, node)->depth + 1, left = n;
-  while (!(tdtree_at(nodes, node)->flags & TDTREE_GRAFTED)) {
-    const struct tdtree_node *at = tdtree_at(nodes, node);
-    if (event != NULL)
-      event[left - 1] = at->event;
-    left--;
-    node = at->pred;
-  }
-  uint64_t before = path_from_parents(s, tdtree_at(nodes, node)->event.choice, event);
-  return before == left ? n : PATH_BROKEN;
-}
-
-static uint64_t path(struct search *s, uint64_t number, struct ts_event *event) {
-  if (number == STORE_NONE)
-    return 0;
-  return s->tree->grafted ? path_by_parents(s, tdtree_node(number), event)
-                          : tdtree_path(&s->tree->nodes, tdtree_node(number), event);
 }
 
 /* ---- opening ---- */
@@ -168,6 +161,8 @@ bool tree_begin_forgetting(struct tree *tree) {
                                  .counters = options->forget.counters,
                                  .parameter = options->forget.parameter,
                                  .seed = options->seed,
+                                 .marks_candidates = s->marks_candidates,
+                                 .mark_shift = tree->forget_kind->bits(s->shape, options),
                                  .order = tree->worker->order,
                                  .frontier = &tree->worker->frontier,
                                  .stats = &tree->worker->stats,
@@ -218,7 +213,7 @@ bool tree_listen(struct tree *tree) {
                              .context = tree,
                              .fired = fired,
                              .answered = answered});
-  s->path_source = (struct path_source){.kind = PATH_FROM_TREE, .path = path};
+  s->path_source = (struct path_source){.kind = PATH_FROM_TREE, .path = tree_path};
   /* its watch needs the nodes, so it is last */
   return !tree_forgets_once(w) || once_listen(tree);
 }
@@ -231,6 +226,7 @@ void tree_close(struct search *s) {
     tree->forget_kind->close(tree->forget);
   budget_free(s->budget, BUDGET_OTHER, tree->distinct, DISTINCT_REGISTERS);
   unfired_close(tree);
+  path_log_close(&tree->log);
   if (tree->reserve > 0)
     budget_return(s->budget, BUDGET_OTHER, tree->reserve);
   if (tree->has_nodes)
@@ -250,11 +246,15 @@ static void return_reserve(struct tree *tree) {
 }
 
 /* Stops the growth of the store and releases the reserve for the tree and the order. */
-static void freeze_store_size(struct tree *tree) {
-  struct worker *w = tree->worker;
+static void freeze_store_size(struct tree *tree, uint64_t states) {
   return_reserve(tree);
-  if (w->stats.stored < tree->max_stored)
-    tree->max_stored = w->stats.stored;
+  if (states < tree->max_stored)
+    tree->max_stored = states;
+}
+
+/* Without a cache size, a store from which nothing can be evicted may use up the memory. */
+static bool may_exceed_capacity(const struct tree *tree) {
+  return tree->worker->search->options->forget.cache_size == 0;
 }
 
 static uint64_t drop(struct tree *tree, uint64_t n) {
@@ -275,7 +275,7 @@ void tree_set_capacity(struct search *s, uint64_t states) {
 
 void tree_shrink(struct tree *tree) {
   uint64_t stored = tree->worker->stats.stored, most = tree->max_stored;
-  if (stored > most && drop(tree, stored - most) < stored - most)
+  if (stored > most && drop(tree, stored - most) < stored - most && !may_exceed_capacity(tree))
     search_limit(tree->worker->search, SEARCH_TREE);
 }
 
@@ -287,32 +287,33 @@ uint64_t tree_ensure_capacity(struct tree *tree) {
     return UINT64_MAX; /* the tree will be built before the limit is reached */
   if (stored < tree->max_stored)
     return tree->max_stored - stored;
-  return tree->forget == NULL || drop(tree, 1) > 0 ? 1 : 0;
+  if (tree->forget == NULL || drop(tree, 1) > 0)
+    return 1;
+  if (!may_exceed_capacity(tree))
+    return 0;
+  tree->max_stored = stored + stored / STEP_PART + 1;
+  return 1;
 }
 
-/* Evicts about 1/32 of the states. */
 bool tree_free_memory(struct search *s) {
   struct tree *tree = s->tree;
-  uint64_t stored = s->worker->stats.stored, part = stored / 32 + 1;
+  uint64_t stored = s->worker->stats.stored, part = stored / STEP_PART + 1;
   if (tree == NULL || tree->forget == NULL)
     return false;
   if (tree->nodes.rebuilds)
     return evict_all(tree);
-  if (tree_forgets_once(s->worker))
-    return_reserve(tree); /* listing the candidates takes memory */
-  if (drop(tree, part) == 0)
-    return false;
-  freeze_store_size(tree);
-  return true;
+  const bool had_reserve = tree->reserve > 0;
+  return_reserve(tree); /* listing the candidates may take memory */
+  const uint64_t evicted = drop(tree, part);
+  freeze_store_size(tree, stored - (evicted < part ? evicted : part));
+  return evicted > 0 || had_reserve;
 }
 
-/* Freezes the store's size once 11/12 of the budget, the reserve included, is in use. */
+/* The store has had space for its peak, even if the sweep-line has emptied it since. */
 void tree_poll(struct worker *w) {
   struct tree *tree = w->search->tree;
-  uint64_t most = budget_limit(w->search->budget);
-  if (tree != NULL && tree->reserve > 0 &&
-      budget_used_all(w->search->budget) > most - most / 12)
-    freeze_store_size(tree);
+  if (tree != NULL && needs_reserve(tree) && !search_spill(w->search, true))
+    freeze_store_size(tree, w->stats.peak.stored);
 }
 
 /* ---- resuming, statistics and checkpoints ---- */
@@ -329,6 +330,8 @@ bool tree_resume(struct worker *w) {
   enum forget_resumed resumed = tree->forget_kind->resume(tree->forget, add_to_order, w);
   if (resumed == FORGET_NO_MEMORY)
     search_limit(w->search, SEARCH_MEMORY);
+  if (resumed == FORGET_MORE)
+    prune_after_class(tree);
   return resumed == FORGET_MORE;
 }
 
@@ -397,7 +400,7 @@ bool tree_serialize(struct search *s, struct sink *sink) {
   if (tree->forget == NULL)
     return true;
   sink_pass(sink, tree->distinct, DISTINCT_REGISTERS);
-  return tree->forget_kind->serialize(tree->forget, sink);
+  return tree->forget_kind->serialize(tree->forget, sink) && prune_serialize(tree, sink);
 }
 
 const char *tree_check(const struct search *s) {

@@ -7,8 +7,8 @@
  * when there is a tree; the functions here also do the right thing without one.
  *
  * keep.c maintains the tree and releases chains of states; late.c and graft.c build it in
- * mid-search. Methods that delete only states that cannot be reached again (FORGET_ONCE) need
- * no tree; once.c drives them.
+ * mid-search, and prune.c keeps it small. Methods that delete only states that cannot be
+ * reached again (FORGET_ONCE) need no tree; once.c drives them.
  */
 #ifndef CAIRN_SEARCH_TREE_TREE_H
 #define CAIRN_SEARCH_TREE_TREE_H
@@ -42,8 +42,9 @@ void tree_set_capacity(struct search *, uint64_t states);
 bool tree_free_memory(struct search *);
 /* Called periodically: stops the growth of the store if little memory is left. */
 void tree_poll(struct worker *);
-/* Builds a deferred tree if that is due. Called between two expansions, on request. */
-void tree_build_if_due(struct worker *);
+/* Also builds a deferred tree, or prunes it, if that is due. Called between two expansions, on
+ * request. */
+void tree_attend(struct worker *);
 /* Called when no state is open: gives the order the sweep-line's next class. False if there is
  * none. */
 bool tree_resume(struct worker *);

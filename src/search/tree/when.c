@@ -48,6 +48,7 @@ bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
     return false;
   tree->worker = w;
   tree->tick = tick;
+  tree->log = (struct path_log){.budget = s->budget, .file.disk = &s->disk};
   tree->forget_kind = options->forget.kind;
   tree->max_stored = options->forget.cache_size > 0 ? options->forget.cache_size : UINT64_MAX;
   if (tree_forgets_once(w) && !needs_nodes(w))
@@ -56,11 +57,14 @@ bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
   return waits ? late_begin(tree) : tree_begin(tree);
 }
 
-void tree_build_if_due(struct worker *w) {
+void tree_attend(struct worker *w) {
   struct tree *tree = w->search->tree;
-  if (tree == NULL || tree->has_nodes)
+  if (tree == NULL)
     return;
-  if (tree_forgets_once(w))
+  tree_poll(w);
+  if (tree->has_nodes)
+    prune_if_due(tree);
+  else if (tree_forgets_once(w))
     graft_build(tree);
   else
     late_build(tree);

@@ -1,0 +1,131 @@
+/* prune.c - removes the closed ancestors of the open states from the tree.
+ *
+ * A node takes several times the memory of a compressed state, and in most orders most nodes
+ * are closed. Pruning writes their events to the path log and frees them. The open states
+ * become roots, which know their entries in the log.
+ *
+ * The sweep-line prunes between two classes, when it has deleted the states of the closed nodes
+ * anyway. A search without a cache size also prunes when its tree is large. The states of the
+ * pruned nodes may then be evicted, except for those at every KEPT_PERIOD-th depth, which stay
+ * for good. docs/internals/proofs-memory.md shows that the search still terminates.
+ */
+#include "search/error/paths.h"
+#include "search/tree/inside.h"
+
+enum {
+  KEPT_PERIOD = 8,
+  BUDGET_PART = 16, /* a tree is large from this fraction of the budget on */
+  GROWTH_PART = 4,  /* it grows by this fraction between two prunings, */
+  MIN_GROWTH = 2048 /* and by this many nodes */
+};
+
+/* Other partitions refer to nodes, and a rebuilding store needs whole paths. */
+static bool may_prune(const struct tree *tree) {
+  return tree->forget != NULL && tree->has_nodes && !tree->nodes.rebuilds &&
+         !tree->worker->search->is_partition;
+}
+
+static uint64_t scaled(const struct tree *tree, uint64_t nodes) {
+  const uint32_t scale = tree->worker->search->options->store.scale;
+  return scale > 1 ? nodes / scale : nodes;
+}
+
+/* Pruning looks at each open node and at each group, so the new nodes must pay for that. */
+static bool has_grown(const struct tree *tree) {
+  const uint64_t least = tree->pruned_to / GROWTH_PART + scaled(tree, MIN_GROWTH) +
+                         tree->nodes.n_allocated / TDTREE_GROUP;
+  return tree->nodes.n > tree->pruned_to + least;
+}
+
+/* In depth-first order, a state is closed only after its descendants. */
+bool prune_is_due(const struct tree *tree) {
+  const struct search *s = tree->worker->search;
+  return may_prune(tree) && s->options->forget.cache_size == 0 &&
+         !(tree->worker->order->traits & FRONTIER_PATH) && has_grown(tree) &&
+         tree->nodes.n * tree->nodes.nodes.item >
+             scaled(tree, budget_limit(s->budget) / BUDGET_PART);
+}
+
+static bool keeps_log(const struct tree *tree) {
+  return tree->worker->search->options->parents;
+}
+
+static void begin_pruning(struct tree *tree) {
+  struct search *s = tree->worker->search;
+  tree->is_pruned = true;
+  if (s->disk.folder == NULL)
+    s->disk = s->options->disk;
+  if (!keeps_log(tree))
+    path_source_close(s);
+}
+
+/* Makes a node a root, but leaves its reference to its parent with the caller. The parent must
+ * be logged next, unless it has been. */
+static bool log_node(struct tree *tree, struct tdtree_node *at) {
+  const uint64_t position = path_log_end(&tree->log);
+  struct path_log_entry entry = {PATH_LOG_ROOT, at->event};
+  if (tdtree_parent(at) != TDTREE_NONE) {
+    const struct tdtree_node *parent = tdtree_at(&tree->nodes, tdtree_parent(at));
+    entry.parent = tdtree_is_logged(parent) ? tdtree_position(parent) : PATH_LOG_NEXT;
+  }
+  tdtree_set_position(at, position);
+  return !keeps_log(tree) || path_log_add(&tree->log, entry);
+}
+
+/* Chain reduction may have released the states at the depths that are kept, so all others must
+ * stay then. */
+static bool must_stay(const struct tree *tree, const struct tdtree_node *at) {
+  return at->ref != STORE_NONE && (tree->chains || at->depth % KEPT_PERIOD == 0);
+}
+
+/* Logs a node and its ancestors, and cuts the links between them. False if memory ran out. */
+static bool prune_above(struct tree *tree, struct tdtree_node *open) {
+  uint32_t node = tdtree_parent(open);
+  bool fine = log_node(tree, open);
+  while (fine && node != TDTREE_NONE) {
+    struct tdtree_node *at = tdtree_at(&tree->nodes, node);
+    const uint32_t parent = tdtree_parent(at);
+    if (must_stay(tree, at))
+      at->flags |= TDTREE_PERSISTENT;
+    fine = (tdtree_is_logged(at) || log_node(tree, at)) && tdtree_release(&tree->nodes, node);
+    node = parent;
+  }
+  return fine;
+}
+
+static bool is_closed(const struct tdtree *nodes, uint32_t node) {
+  return node != TDTREE_NONE && (tdtree_at(nodes, node)->flags & TDTREE_CLOSED);
+}
+
+static void prune(struct tree *tree) {
+  struct tdtree *nodes = &tree->nodes;
+  struct search *s = tree->worker->search;
+  begin_pruning(tree);
+  for (uint32_t node = tdtree_first_from(nodes, 0); node != TDTREE_NONE && !s->stop;
+       node = tdtree_first_from(nodes, node + 1)) {
+    struct tdtree_node *at = tdtree_at(nodes, node);
+    if (!is_closed(nodes, node) && is_closed(nodes, tdtree_parent(at)) &&
+        !prune_above(tree, at))
+      search_limit(s, SEARCH_MEMORY);
+  }
+  tree->pruned_to = nodes->n;
+}
+
+void prune_if_due(struct tree *tree) {
+  if (prune_is_due(tree))
+    prune(tree);
+}
+
+void prune_after_class(struct tree *tree) {
+  if (may_prune(tree) && has_grown(tree))
+    prune(tree);
+}
+
+bool prune_serialize(struct tree *tree, struct sink *sink) {
+  if (sink_is_reading(sink) ? !tree->worker->search->resumes_pruned : !tree->is_pruned)
+    return true;
+  begin_pruning(tree);
+  sink_pass_number(sink, &tree->pruned_to);
+  sink_expect(sink, keeps_log(tree), "was written with another choice of --no-parents");
+  return path_log_serialize(&tree->log, sink);
+}
