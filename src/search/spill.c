@@ -19,8 +19,8 @@ bool search_spill(struct search *s, bool is_any_gain_useful) {
   struct worker *w = s->worker;
   const uint64_t bytes =
       budget_used(s->budget, BUDGET_OPEN) + budget_used(s->budget, BUDGET_PARENTS);
-  if (!may_spill(s) || s->has_spilled || w->frontier == NULL || w->order->spill == NULL ||
-      s->migration.is_running || s->stop ||
+  if (!may_spill(s) || s->has_spilled || s->disk.error != 0 || w->frontier == NULL ||
+      w->order->spill == NULL || s->migration.is_running || s->stop ||
       (!is_any_gain_useful && bytes < budget_limit(s->budget) / SPILL_PART))
     return false;
   s->has_spilled = true;

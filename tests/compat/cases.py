@@ -96,6 +96,9 @@ for model in ["workers", "atomic", "spinning"]:
 TRAILS["workers-auto-strong"] = f"workers.pml --reduce auto {FAILS} --fairness strong"
 CHECKPOINTS["store-sorted"] = "counters.dve --store sorted --invariant 'a + b + c < 17'"
 CHECKPOINTS["threads-sorted-por"] = "counters.dve --threads 2 --store sorted --reduce auto --invariant 'c < 8'"
+# These two are written under CAIRN_SCALE=1000000, so that their trees are pruned.
+CHECKPOINTS["pruned-cache"] = "counters.dve --forget cache --memory 1G --invariant 'a + b + c < 17'"
+CHECKPOINTS["pruned-sweep"] = "counters.dve --forget sweep-line --progress c,a --invariant 'a + b + c < 17'"
 CHECKPOINTS["threads"] = "counters.dve --threads 3"
 CHECKPOINTS["threads-tree-por"] = "counters.dve --threads 2 --store tree --reduce auto --invariant 'c < 8'"
 CHECKPOINTS["threads-owcty"] = f"counters.dve --threads 2 {HOLDS}"

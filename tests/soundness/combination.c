@@ -299,6 +299,12 @@ struct search_options combination_options(struct combination *one, const struct 
       options.store.migrate_after = 1 + bits_next_random(&random) % n_states;
     if (options.forget.progress != NULL && bits_next_random(&random) % 2 == 0)
       options.forget.cache_size = 0;
+    /* The tree is pruned all the time, and memory seems short after migrate_after states. */
+    if (bits_next_random(&random) % 4 == 0 && !(one->kind->has & STORE_REBUILDS)) {
+      options.store.scale = UINT32_MAX;
+      if (options.store.migrate_after > 0)
+        options.forget.cache_size = 0;
+    }
   }
   return options;
 }

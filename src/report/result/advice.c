@@ -137,6 +137,13 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
 
 /* ---- searches that delete states ---- */
 
+/* False if the memory has limited the cache, and not size=. A partition has only a share of
+ * that. */
+static bool has_reached_size(const struct outcome *run) {
+  const uint64_t size = run->search->forget.cache_size, n = run->result->parallel.partitions;
+  return size > 0 && run->result->stats.peak.stored >= size / (n > 0 ? n : 1);
+}
+
 /* The peaks of the three parts that grow. */
 static void print_what_filled_memory(const struct search_stats *f, FILE *out) {
   fprintf(out, "filled by   %s of stored states, %s of open states%s, %s of parent links\n",
@@ -167,9 +174,10 @@ static void advise_on_forgetting(const struct outcome *run, struct advice *a) {
   const struct search_options *o = run->search;
   const struct search_memory *m = &r->stats.memory;
   const uint64_t much = (m->store.reserved + m->open + m->parents) / MIGRATION_PART;
-  if (r->disk.error == 0)
-    advise_plain_command(run, a);
-  add_option(a, r->store == store_kinds[0] && m->store.reserved > 2 * much, "--store tree");
+  advise_plain_command(run, a);
+  add_option(a, r->store == store_kinds[0] && m->store.reserved > 2 * much,
+             o->store.migrates && o->forget.cache_size > 0 ? "--forget without size="
+                                                           : "--store tree");
   /* the trees of partitions are not pruned */
   add_option(a,
              r->parallel.partitions > 1 && r->parallel.ranks == 0 && o->forget.cache_size == 0,
@@ -204,7 +212,7 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
  * magnitude. It needs memory itself and may save none, as may the other engine. */
 void outcome_print_advice(const struct outcome *run, FILE *out) {
   const enum search_limit limit = run->result->limit;
-  const bool sized = run->forget != NULL && run->search->forget.cache_size > 0;
+  const bool sized = run->forget != NULL && has_reached_size(run);
   const bool needs_memory = limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
   const bool has_options = limit != SEARCH_NO_LIMIT && limit != SEARCH_INTERRUPTED &&
                            limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT &&

@@ -119,8 +119,8 @@ static uint64_t word_at(const struct parents *p, uint64_t i) {
 
 /* Makes space for the bit at position `end`, and for one more byte of `nth`. */
 bool parents_extend(struct parents *p, uint64_t end) {
-  if (p->spilled != NULL && !flush_both(p))
-    return false;
+  if (p->spilled != NULL)
+    (void)flush_both(p); /* what the disk does not take stays in memory */
   if (end - p->first_bit >= p->capacity) {
     uint64_t size = next_size(p->capacity / 8, (end - p->first_bit) / 8 + 1);
     uint64_t *bit = resize(p->budget, p->bit, p->capacity / 8, size);

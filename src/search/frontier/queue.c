@@ -142,6 +142,27 @@ static bool flush_last(struct queue *q) {
   return true;
 }
 
+/* After the disk has failed: drops what was read from the last block, and enlarges it unless
+ * that has freed a quarter. False if the budget is exhausted. */
+static bool make_space_in_last(struct queue *q) {
+  const size_t used = (size_t)(q->write - items_of(q->last)) - q->last_read;
+  const size_t bytes = sizeof *q->last + used + used / 3 + q->item_bytes;
+  if (bytes > q->last->bytes) {
+    struct queue_block *larger =
+        budget_remap(q->budget, BUDGET_OPEN, q->last, q->last->bytes, bytes, false);
+    if (larger == NULL)
+      return false;
+    larger->bytes = bytes;
+    q->first->next = larger;
+    q->last = larger;
+  }
+  memmove(items_of(q->last), items_of(q->last) + q->last_read, used);
+  q->last_read = 0;
+  q->write = items_of(q->last) + used;
+  q->end = (uint8_t *)q->last + q->last->bytes;
+  return true;
+}
+
 static size_t at_most(uint64_t bytes, size_t room) {
   return bytes < room ? (size_t)bytes : room;
 }
@@ -175,7 +196,7 @@ bool queue_refill(struct queue *q) {
 
 static bool extend(struct queue *q) {
   if (has_file(q))
-    return flush_last(q);
+    return flush_last(q) || make_space_in_last(q);
   struct queue_block *block = new_block(q);
   if (!block)
     return false;

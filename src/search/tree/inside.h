@@ -51,6 +51,9 @@ bool prune_is_due(const struct tree *);
 void prune_if_due(struct tree *);
 void prune_after_class(struct tree *);
 bool prune_serialize(struct tree *, struct sink *);
+/* True if an ancestor of open states at this depth must stay stored, because the tree is
+ * pruned. */
+bool prune_keeps_depth(const struct tree *, uint32_t depth);
 
 /* path.c: the tree's path_source.path(). */
 uint64_t tree_path(struct search *, uint64_t number, struct ts_event *event);

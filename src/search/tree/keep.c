@@ -17,10 +17,14 @@ enum { RESERVE = 8 };
 /* Without a cache size, the limit on the stored states moves in steps of this fraction. */
 enum { STEP_PART = 32 };
 
-/* True if the tree or the order might soon fail to grow without the reserve. */
+/* True if the tree or the order might soon fail to grow without the reserve. Tests that set a
+ * scale make that so after migrate_after states. */
 static bool needs_reserve(const struct tree *tree) {
   enum { MARGIN_PART = 32, GROWTH_PART = 4 };
   const struct budget *budget = tree->worker->search->budget;
+  const struct search_store_options *store = &tree->worker->search->options->store;
+  if (store->scale > 1 && store->migrate_after > 0)
+    return tree->reserve > 0 && tree->worker->stats.stored > store->migrate_after;
   return tree->reserve > 0 &&
          budget_left(budget) < budget_limit(budget) / MARGIN_PART +
                                    budget_used(budget, BUDGET_OPEN) / GROWTH_PART;
@@ -39,12 +43,13 @@ static bool needs_reserve(const struct tree *tree) {
 
 /* Makes the states of the chain that ends at `node` candidates for eviction. They are unpinned,
  * so that they are not listed again. */
-static bool release(struct tdtree *nodes, uint32_t node) {
+static bool release(struct tree *tree, uint32_t node) {
+  struct tdtree *nodes = &tree->nodes;
   for (; node != TDTREE_NONE; node = tdtree_parent(tdtree_at(nodes, node))) {
     const struct tdtree_node *at = tdtree_at(nodes, node);
     if (!(at->flags & TDTREE_SINGLE) || tdtree_ref(nodes, node) == STORE_NONE)
       return true;
-    if (at->flags & TDTREE_PERSISTENT)
+    if ((at->flags & TDTREE_PERSISTENT) || prune_keeps_depth(tree, at->depth))
       continue;
     if (!nodes->hooks.leaves(nodes->hooks.context, node))
       return false;
@@ -59,7 +64,7 @@ static bool chain_fired(struct tree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(&tree->nodes, node);
   if (at->degree == 1)
     at->flags |= TDTREE_SINGLE;
-  return (at->flags & TDTREE_SINGLE) || release(&tree->nodes, tdtree_parent(at));
+  return (at->flags & TDTREE_SINGLE) || release(tree, tdtree_parent(at));
 }
 
 /* ---- the watch ---- */

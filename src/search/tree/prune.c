@@ -6,23 +6,37 @@
  *
  * The sweep-line prunes between two classes, when it has deleted the states of the closed nodes
  * anyway. A search without a cache size also prunes when its tree is large. The states of the
- * pruned nodes may then be evicted, except for those at every KEPT_PERIOD-th depth, which stay
- * for good. docs/internals/proofs-memory.md shows that the search still terminates.
+ * pruned nodes may then be evicted, except for those at a few depths, which stay for good.
+ * docs/internals/proofs-memory.md shows that the search still terminates.
  */
 #include "search/error/paths.h"
 #include "search/tree/inside.h"
 
 enum {
-  KEPT_PERIOD = 8,
-  BUDGET_PART = 16, /* a tree is large from this fraction of the budget on */
-  GROWTH_PART = 4,  /* it grows by this fraction between two prunings, */
-  MIN_GROWTH = 2048 /* and by this many nodes */
+  STRATUM_PERIOD = 8, /* the states at multiples of this depth are evicted last */
+  BUDGET_PART = 16,   /* a tree or a log is large from this fraction of the budget on */
+  GROWTH_PART = 4,    /* a tree grows by this fraction between two prunings, */
+  MIN_GROWTH = 2048   /* and by this many nodes */
 };
+
+static uint64_t bytes_of(const struct tdtree *nodes) {
+  return nodes->n * nodes->nodes.item;
+}
+
+/* Unlike the tree, the log keeps branches that end later. So if the disk does not take it, a
+ * large log grows only when the tree has used up about two thirds of the memory that it could
+ * get. */
+static bool has_space_for_log(const struct tree *tree) {
+  const struct budget *budget = tree->log.budget;
+  return tree->log.capacity < budget_limit(budget) / BUDGET_PART ||
+         bytes_of(&tree->nodes) >=
+             tree->nodes.nodes.reserved / 2 + budget_left(budget) + tree->reserve;
+}
 
 /* Other partitions refer to nodes, and a rebuilding store needs whole paths. */
 static bool may_prune(const struct tree *tree) {
   return tree->forget != NULL && tree->has_nodes && !tree->nodes.rebuilds &&
-         !tree->worker->search->is_partition;
+         !tree->worker->search->is_partition && has_space_for_log(tree);
 }
 
 static uint64_t scaled(const struct tree *tree, uint64_t nodes) {
@@ -42,8 +56,7 @@ bool prune_is_due(const struct tree *tree) {
   const struct search *s = tree->worker->search;
   return may_prune(tree) && s->options->forget.cache_size == 0 &&
          !(tree->worker->order->traits & FRONTIER_PATH) && has_grown(tree) &&
-         tree->nodes.n * tree->nodes.nodes.item >
-             scaled(tree, budget_limit(s->budget) / BUDGET_PART);
+         bytes_of(&tree->nodes) > scaled(tree, budget_limit(s->budget) / BUDGET_PART);
 }
 
 static bool keeps_log(const struct tree *tree) {
@@ -72,10 +85,18 @@ static bool log_node(struct tree *tree, struct tdtree_node *at) {
   return !keeps_log(tree) || path_log_add(&tree->log, entry);
 }
 
-/* Chain reduction may have released the states at the depths that are kept, so all others must
- * stay then. */
-static bool must_stay(const struct tree *tree, const struct tdtree_node *at) {
-  return at->ref != STORE_NONE && (tree->chains || at->depth % KEPT_PERIOD == 0);
+/* These are 8, 16, 24, 32, 48, 64, 96 and so on: two in each doubling. */
+bool prune_keeps_depth(const struct tree *tree, uint32_t depth) {
+  return tree->is_pruned && tree->worker->search->options->forget.cache_size == 0 &&
+         depth > 0 && depth % STRATUM_PERIOD == 0 && depth >> __builtin_ctz(depth) <= 3;
+}
+
+/* The children of a pruned node no longer add to its share, so its depth decides instead. */
+static void set_lifetime(const struct tree *tree, struct tdtree_node *at) {
+  if (at->depth % STRATUM_PERIOD == 0)
+    at->child_shares = UINT8_MAX;
+  if (prune_keeps_depth(tree, at->depth))
+    at->flags |= TDTREE_PERSISTENT;
 }
 
 /* Logs a node and its ancestors, and cuts the links between them. False if memory ran out. */
@@ -85,8 +106,7 @@ static bool prune_above(struct tree *tree, struct tdtree_node *open) {
   while (fine && node != TDTREE_NONE) {
     struct tdtree_node *at = tdtree_at(&tree->nodes, node);
     const uint32_t parent = tdtree_parent(at);
-    if (must_stay(tree, at))
-      at->flags |= TDTREE_PERSISTENT;
+    set_lifetime(tree, at);
     fine = (tdtree_is_logged(at) || log_node(tree, at)) && tdtree_release(&tree->nodes, node);
     node = parent;
   }
