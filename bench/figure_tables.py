@@ -11,6 +11,7 @@ from statistics import geometric_mean, median
 import hard
 import public
 import scaling
+from least_memory import METHODS, MODELS
 
 HEAD = "# make figures: "  # begins the first line of a file of results, before the date and the conditions
 BLOCK = re.compile(r"^(<!-- figures:([\w-]+) -->\n).*?^(<!-- end -->)$", re.MULTILINE | re.DOTALL)
@@ -223,6 +224,23 @@ def full_memory_spin(results: Results) -> str:
                   for name, ways in full_memory_ways(results, "ma").items()])
 
 
+def least_memory(results: Results) -> str:
+    def cell(row: Row) -> str:
+        if row["end"] != "finished":
+            return "too slow" if row["end"] == "time" else f"over {row['mib']}"
+        choice = "†" * METHODS[row["method"]].index(row["options"])
+        return f"**{row['mib']}**{choice} / {int(row['disk']) / 2**20:.0f} / {float(row['cpu_seconds']):.0f}"
+
+    return table(["Method", *MODELS],
+                 [["million states", *(short(model.states / 1e6) for model in MODELS.values())],
+                  *([name, *map(cell, results.rows("least-memory", method=name))] for name in METHODS)])
+
+
+def least_memory_options(_: Results) -> str:
+    return "\n".join(f"- {name}: " + "; † ".join(f"`{options}`" for options in choices)
+                     for name, choices in METHODS.items())
+
+
 def headlines(results: Results) -> str:
     small, proofs = results.rows("time-to-verdict"), results.rows("plan", verdict="verified")
     read, refused = hard_checks(results, False), hard_checks(results, True)
@@ -241,7 +259,8 @@ TABLES: dict[str, Callable[[Results], str]] = {
     "hard-summary": hard_summary, "hard": lambda results: hard.table_of(hard_results(results)),
     "search-speed": search_speed, "event-rate": event_rate, "threads": threads, "ranks": ranks,
     "more-cores": more_cores, "deep-errors": deep_errors, "fences": fences, "nets": nets,
-    "full-memory": full_memory, "full-memory-spin": full_memory_spin}
+    "full-memory": full_memory, "full-memory-spin": full_memory_spin, "least-memory": least_memory,
+    "least-memory-options": least_memory_options}
 
 
 def fill(page: str, results: Results) -> str:

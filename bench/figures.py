@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Measures the figures of README.md, and of results.md and full-memory.md in docs/benchmarks; writes their tables.
+"""Measures the figures of README.md, and of three pages in docs/benchmarks, and writes their tables.
 
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
     bench/figures.py --tables | --check
 
-The benchmarks run in turn, for about 100 minutes, and need an idle machine with two cores or more. The checkout
+The benchmarks run in turn, for about three hours, and need an idle machine with two cores or more. The checkout
 must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
 interrupted run continues. They replace those in bench/results only when all are there.
 
@@ -30,7 +30,8 @@ import public
 RESULTS = public.ROOT / "bench/results"
 # Each page, and the results whose run it names.
 PAGES = {public.ROOT / "README.md": "hard", public.ROOT / "docs/benchmarks/results.md": "hard",
-         public.ROOT / "docs/benchmarks/full-memory.md": "full-memory"}
+         public.ROOT / "docs/benchmarks/full-memory.md": "full-memory",
+         public.ROOT / "docs/benchmarks/least-memory.md": "least-memory"}
 FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
 LEAST_PAN_SECONDS = 0.2  # pan reports its time in hundredths of a second
 # Checks that take several seconds on two cores, or longer than their time limit.
@@ -94,6 +95,8 @@ BENCHMARKS: dict[str, Callable[[Run], None]] = {
     "scaling": lambda run: run.script("bench/scaling.py", "--seconds", "15", "--memory", "16G", "--tsv", "scaling.tsv",
                                       "--cores", "2", "--cores", "4", "--cores", "16", *SCALING_CHECKS),
     "full memory": lambda run: run.script("bench/full_memory.py", "--tsv", "full-memory.tsv"),
+    "least memory": lambda run: run.script("bench/least_memory.py", "--tsv", "least-memory.tsv", "--folder",
+                                           "../../least-memory-runs"),
     "hard": lambda run: run.script("bench/hard.py", "--tsv", "hard.tsv"),
 }
 

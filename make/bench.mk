@@ -1,6 +1,6 @@
 # Benchmarks. See docs/benchmarks/results.md.
 #
-#   make figures        measures all figures of the README, that page and full-memory.md, and writes the tables (100 minutes, idle)
+#   make figures        measures all figures of the README, that page and the two on memory, and writes the tables (3 hours, idle)
 #   make papers-full    `make papers` with larger sizes and the tables on public models; continues if interrupted
 #   make bench          speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them

@@ -64,8 +64,8 @@ struct search_levels { /* breadth-first only */
   bool back_edges_known; /* the two back-edge counts need numbered states */
   uint64_t begun;        /* always current, while the other members are set by reports */
   uint64_t n, widest, back_edges, longest_back_edge;
-  uint64_t current,
-      previous;          /* the widths of the level being expanded, and of the one before */
+  uint64_t current;      /* the width of the level being expanded, */
+  uint64_t previous;     /* and of the one before */
   const uint64_t *width; /* n numbers, owned by the search_result; NULL in progress */
 };
 
@@ -115,8 +115,8 @@ struct search_stats {
   uint64_t deadlocks;     /* states without events that are not valid end states */
   uint64_t errors;        /* erroneous events and states, each occurrence */
   uint64_t hiding_errors; /* those that may have hidden another in the same event */
-  uint64_t
-      counted_faults[SEARCH_COUNTED_FAULTS / 64]; /* a bit for each that `errors` includes */
+  /* a bit for each fault that `errors` includes */
+  uint64_t counted_faults[SEARCH_COUNTED_FAULTS / 64];
   uint64_t depth;  /* longest path from an initial state that was followed, in events */
   uint64_t nested; /* expansions by the nested search for cycles */
   double seconds;

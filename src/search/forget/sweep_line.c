@@ -20,7 +20,8 @@
  * persistent and explored in its round.
  *
  * Unless the cache is full, states that have left the tree stay until their class ends. The
- * nodes of deleted states serve only counterexamples, and are pruned (tree/prune.c).
+ * nodes of deleted states serve only counterexamples, and are pruned. So is the tree of a very
+ * large class; tree/prune.c then ensures termination within it.
  */
 #include "search/forget/cache.h"
 

@@ -91,7 +91,8 @@ static struct search_options options_of(struct partition *p) {
   options.disk.parts = n;
   options.disk.cap = whole->disk.cap / p->team->transport.n_local;
   options.sorted = NULL;
-  options.forget.cache_size = 0;
+  if (options.forget.cache_size > 0)
+    options.forget.cache_size = UINT64_MAX; /* caching.c sets its share */
   options.limit.states = 0;
   options.limit.visits = 0;
   options.limit.deep.allows = NULL;

@@ -42,8 +42,8 @@ void tree_set_capacity(struct search *, uint64_t states);
 bool tree_free_memory(struct search *);
 /* Called periodically: stops the growth of the store if little memory is left. */
 void tree_poll(struct worker *);
-/* Also builds a deferred tree, or prunes it, if that is due. Called between two expansions, on
- * request. */
+/* Builds a deferred tree or prunes it, if that is due, and then polls. Called between two
+ * expansions, on request. */
 void tree_attend(struct worker *);
 /* Called when no state is open: gives the order the sweep-line's next class. False if there is
  * none. */

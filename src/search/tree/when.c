@@ -61,11 +61,12 @@ void tree_attend(struct worker *w) {
   struct tree *tree = w->search->tree;
   if (tree == NULL)
     return;
-  tree_poll(w);
-  if (tree->has_nodes)
-    prune_if_due(tree);
-  else if (tree_forgets_once(w))
+  if (!tree->has_nodes && tree_forgets_once(w))
     graft_build(tree);
-  else
+  else if (!tree->has_nodes)
     late_build(tree);
+  if (w->search->stop)
+    return;
+  prune_if_due(tree);
+  tree_poll(w);
 }
