@@ -50,7 +50,7 @@ METHODS = {
     "reductions": ["--store tree --reduce por,merge"],
     "collapse": ["--store collapse"],
     "automaton": ["--store automaton", "--store automaton --order dfs"],
-    "hash compaction": ["--store compact:32 --no-parents"],
+    "hash compaction": ["--store compact:32 --no-parents", "--store compact:36 --no-parents"],
     "bitstate": ["--store bitstate --no-parents"],
     "ComBack": ["--store comback", "--store comback --forget cache"],
     "caching": ["--forget cache --reduce edge-lean", "--forget cache --order dfs --reduce edge-lean,chain"],
@@ -92,6 +92,8 @@ def run_once(cairn: Path, model: Model, options: str, mib: int) -> Run:
                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
             usage = os.wait4(process.pid, 0)[2]
         answer = json.loads(Path(folder, "answer.json").read_text(encoding="utf-8"))
+    if answer["verdict"] == "rejected" and "not enough memory" in answer["reason"]:
+        return Run(options, mib, "memory", 0, 0, 0, 0, 0, 0)
     states, memory, guarantee = answer["states"], answer["memory"], answer["guarantee"]
     reached = states["reached"] or 0
     is_short = guarantee == "exact" and "por" not in options and states["visited"] < model.states
