@@ -229,15 +229,16 @@ def least_memory(results: Results) -> str:
         if row["end"] != "finished":
             return "too slow" if row["end"] == "time" else f"over {row['mib']}"
         choice = "†" * METHODS[row["method"]].index(row["options"])
-        return f"**{row['mib']}**{choice} / {int(row['disk']) / 2**20:.0f} / {float(row['cpu_seconds']):.0f}"
+        return f"**{row['mib']}**{choice} / {int(row['disk']) / 2**20:.0f} / {short(float(row['cpu_seconds']))}"
 
     return table(["Method", *MODELS],
                  [["million states", *(short(model.states / 1e6) for model in MODELS.values())],
-                  *([name, *map(cell, results.rows("least-memory", method=name))] for name in METHODS)])
+                  *([name, *(cell(*results.rows("least-memory", method=name, model=model)) for model in MODELS)]
+                    for name in METHODS)])
 
 
 def least_memory_options(_: Results) -> str:
-    return "\n".join(f"- {name}: " + "; † ".join(f"`{options}`" for options in choices)
+    return "\n".join(f"- {name}: " + "; ".join(f"`{options}`{'†' * i}" for i, options in enumerate(choices))
                      for name, choices in METHODS.items())
 
 

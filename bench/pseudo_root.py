@@ -25,7 +25,7 @@ import models as reference  # noqa: E402
 import public  # noqa: E402
 from reference import ROOT, SHARED  # noqa: E402
 
-PLAIN = ["--property", "safety", "--compiler", "tcc"]
+PLAIN = ["--property", "safety", "--compiler", "tcc", "--store", "full"]
 CACHES = [("bfs", "in-degree+age"), ("dfs", "share/24+in-degree+random")]
 
 

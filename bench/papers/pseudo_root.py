@@ -4,7 +4,7 @@ from .runs import Bench, figures
 
 # Each family has a size beyond the paper's that is timed, and a larger one for the full size.
 FAMILIES = {"forks": ("philosophers", 8, 10), "schedulers": ("schedulers", 15, 19)}
-FORGET = "--forget pseudo-root"
+FORGET = "--forget pseudo-root --store full"
 
 
 def family(section: Section, bench: Bench, name: str, table: str) -> list[tuple[float, float]]:

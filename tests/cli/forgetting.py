@@ -83,6 +83,7 @@ def check_a_queue_outlives_its_disk(t):
     assert reach(t, *words, "--disk", "400K")[1] >= reach(t, *words, "--disk", "0")[1]
 
 
+@large
 def check_a_pruned_search_ends_on_a_cycle(t):
     """The only cycle is longer than the cache."""
     if t.is_sanitized():

@@ -110,7 +110,7 @@ def check_forgetting_for_memory(t):
     t.file("m.dve", ENDLESS.replace("250", "50"))
     for size, order in itertools.product(["32M", "40M"], ["bfs", "bbfs:1000000"]):
         answer = t.check("--order", order, "--forget", "cache:random", "--store", "full", "--memory", size,
-                         "--max-visits", "1000000", "m.dve", status=3)
+                         "--max-visits", "2000000", "m.dve", status=3)
         assert answer["guarantee"] == "partial" and (answer["states"]["forgotten"] > 0 or order == "bfs"), answer
         # Breadth-first the tree is made late, and nearly all states are of it: memory may run out just then.
         ends = ["visits", "tree of open states no longer fits"] + (["memory budget"] if order == "bfs" else [])

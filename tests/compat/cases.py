@@ -96,7 +96,8 @@ for model in ["workers", "atomic", "spinning"]:
 TRAILS["workers-auto-strong"] = f"workers.pml --reduce auto {FAILS} --fairness strong"
 CHECKPOINTS["store-sorted"] = "counters.dve --store sorted --invariant 'a + b + c < 17'"
 CHECKPOINTS["threads-sorted-por"] = "counters.dve --threads 2 --store sorted --reduce auto --invariant 'c < 8'"
-# These two are written under CAIRN_SCALE=1000000, so that their trees are pruned.
+# Small trees are pruned only under a scale, and the number of stored states depends on it.
+VARIABLES = dict.fromkeys(["pruned-cache", "pruned-sweep"], {"CAIRN_SCALE": "1000000"})
 CHECKPOINTS["pruned-cache"] = "counters.dve --forget cache --memory 1G --invariant 'a + b + c < 17'"
 CHECKPOINTS["pruned-sweep"] = "counters.dve --forget sweep-line --progress c,a --invariant 'a + b + c < 17'"
 CHECKPOINTS["threads"] = "counters.dve --threads 3"

@@ -22,10 +22,11 @@ from mpirun import MPIRUN  # noqa: E402
 class Workspace:
     def __init__(self, cairn, folder):
         self.cairn, self.folder = Path(cairn).resolve(), folder
+        self.variables = {}
 
     def execute(self, *command):
         environment = dict(os.environ, XDG_CACHE_HOME=str(self.folder / "cache"), CAIRN_CPUS="1")
-        environment.update(confined(self.folder / "cache"))
+        environment.update(confined(self.folder / "cache"), **self.variables)
         return subprocess.run(command, cwd=self.folder, env=environment, stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, timeout=120)
 

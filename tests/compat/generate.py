@@ -34,7 +34,7 @@ def checkpoints(w, golden, table, more=""):
     has_engines = w.run("check counters.dve --engine explicit").returncode != 2
     for name, arguments in table.items():
         # The search saves itself as often as it can, and stops at the limit without saving again.
-        visits = cases.VISITS.get(name, 150)
+        visits, w.variables = cases.VISITS.get(name, 150), cases.VARIABLES.get(name, {})
         if w.run(f"check {arguments}{more} --checkpoint {name}.ckpt,0.000001 --max-visits {visits}").returncode == 2:
             continue
         if not (w.folder / f"{name}.ckpt").exists():  # a reduced search may end before its first checkpoint
@@ -45,6 +45,7 @@ def checkpoints(w, golden, table, more=""):
         assert w.run(f"check {arguments}{more}{engine} --resume {name}.ckpt --json result.json").returncode != 2, name
         answer = json.loads((w.folder / "result.json").read_text())
         yield name, {"arguments": arguments + more, "result": summary(answer), "claims": claims(answer)}
+    w.variables = {}
 
 
 def json_keys(w):

@@ -12,6 +12,7 @@ import zlib
 from pathlib import Path
 
 from cases import DECIDED
+from cases import VARIABLES
 from common import all_cases, claims, keys, one_engine, stored, summary, workspace
 
 # Results of a release that were not justified. These searches merged statements unsoundly, so they are resumed
@@ -93,6 +94,7 @@ def resume(w, name, arguments):
 
 def check_checkpoint(w, golden, name, case, options):
     features, given = unpack(w, golden, name), case["arguments"]
+    w.variables = VARIABLES.get(name, {})
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
     is_missed = "lost" in name or ("missed" in name and golden.name != "d2d5d3e0")
     is_missed &= golden.name not in ("24eb4b1c", "57332b51", "a8b4bc94")  # these find the errors themselves

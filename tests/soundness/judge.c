@@ -298,6 +298,8 @@ static bool run_whole(struct judge *j, struct table *t, struct search_options *o
         t->n_states + (options->parallel.partitions > 0 ? 2 * t->n_edges + SYSTEM_INITIALS : 0);
     if (*size > all)
       return fail(j, "gave up with room for all states");
+    if (*size == 0) /* memory must not seem short before the cache is full */
+      options->store.scale = 0;
     *size += *size <= t->n_states ? (t->n_states + 2 - *size) / 2 : *size / 4 + 1;
   }
 }

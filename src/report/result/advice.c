@@ -137,6 +137,9 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
 
 /* ---- searches that delete states ---- */
 
+/* An item is worth advice if it takes this part of the memory. */
+enum { LARGE_PART = 4 };
+
 /* False if the memory has limited the cache, and not size=. A partition has only a share of
  * that. */
 static bool has_reached_size(const struct outcome *run) {
@@ -151,15 +154,15 @@ static void print_what_filled_memory(const struct search_stats *f, FILE *out) {
           f->peak.tree > 0 ? " and their tree" : "", number_bytes(f->memory.parents).at);
 }
 
-/* The plain command goes on in the store `sorted`, which takes less memory than any method that
- * deletes states (docs/benchmarks/least-memory.md). But it needs a size for the files if a
+/* The plain command goes on in the store `sorted`, which takes no more memory than any method
+ * that deletes states (docs/benchmarks/least-memory.md). But it needs a size for the files if a
  * variable is growing, and it keeps a number for each level in memory. */
 static void advise_plain_command(const struct outcome *run, struct advice *a) {
   const struct profile_table *profile = &run->profile.table;
   const bool is_growing = profile->n > 0 && profile->row->trend == PROFILE_GROWING;
   const bool is_too_deep =
       rules_has_levels(run->search->order.kind) &&
-      run->result->stats.depth > run->memory_limit / MIGRATION_PART / sizeof(uint64_t);
+      run->result->stats.depth > run->memory_limit / LARGE_PART / sizeof(uint64_t);
   if (!run->search->store.may_sort || is_too_deep)
     return;
   begin_option(a, true);
@@ -173,7 +176,7 @@ static void advise_on_forgetting(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const struct search_options *o = run->search;
   const struct search_memory *m = &r->stats.memory;
-  const uint64_t much = (m->store.reserved + m->open + m->parents) / MIGRATION_PART;
+  const uint64_t much = (m->store.reserved + m->open + m->parents) / LARGE_PART;
   advise_plain_command(run, a);
   add_option(a, r->store == store_kinds[0] && m->store.reserved > 2 * much,
              o->store.migrates && o->forget.cache_size > 0 ? "--forget without size="
