@@ -26,7 +26,12 @@ struct search_order_options {
   uint64_t parameter[2];
   const struct measure *measure; /* for orders that rank states */
   /* Depth-first, without parents: the order in which the successors of a state are taken. */
-  enum search_siblings { SEARCH_AS_FIRED, SEARCH_REVERSED, SEARCH_SHUFFLED } siblings;
+  enum search_siblings {
+    SEARCH_AS_FIRED,
+    SEARCH_REVERSED,
+    SEARCH_SHUFFLED, /* anew in each state */
+    SEARCH_RANKED    /* by random priorities of the events, which hold in all states */
+  } siblings;
 };
 
 struct search_store_options {
@@ -265,7 +270,7 @@ struct search_options {
   bool shortens;         /* also shorten a counterexample without a cycle */
   struct disk disk;      /* it may lack a folder; its cap is only for the store `sorted` */
   uint64_t earlier_cost; /* of the searches before this one, which earns shortening more time */
-  uint64_t seed;         /* of the hash function, and of SEARCH_SHUFFLED */
+  uint64_t seed;         /* of the hash function, and of the order of siblings */
   struct curve *growth;  /* records the store's growth, for an estimate; or NULL */
   struct profile
       *profile; /* gets a sample of the new states (ts/describe/profile.h); or NULL */

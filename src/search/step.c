@@ -221,11 +221,33 @@ static inline void set_parents(struct rows *rows, uint32_t from, uint64_t number
   }
 }
 
+static uint64_t priority_of(const struct worker *w, const struct ts_edge *edge) {
+  uint64_t random = w->search->options->seed;
+  random =
+      bits_next_random(&random) ^ ((uint64_t)edge->event.action << 32 | edge->event.choice);
+  return bits_next_random(&random);
+}
+
+/* Depth-first search seldom gets beyond the first few siblings, so only these are sorted. */
+static void rank_siblings(struct worker *w, struct rows *rows, uint32_t from) {
+  enum { SORTED = 4 };
+  const struct ts_edge *edge = rows->batch.edge;
+  for (uint32_t at = from; at + 1 < rows->batch.n && at < from + SORTED; at++) {
+    uint32_t best = at;
+    for (uint32_t i = at + 1; i < rows->batch.n; i++)
+      if (priority_of(w, &edge[i]) > priority_of(w, &edge[best]))
+        best = i;
+    rows_swap(rows, at, best, w->walk.rows);
+  }
+}
+
 static STEP_COLD void permute_siblings(struct worker *w, struct rows *rows, uint32_t from) {
   const struct search_options *options = w->search->options;
   const uint32_t n = rows->batch.n;
   uint64_t random = options->seed * UINT64_C(0x9E3779B97F4A7C15) + w->clock.work;
-  if (options->order.siblings == SEARCH_REVERSED)
+  if (options->order.siblings == SEARCH_RANKED)
+    rank_siblings(w, rows, from);
+  else if (options->order.siblings == SEARCH_REVERSED)
     for (uint32_t i = from, k = n; i + 1 < k; i++, k--)
       rows_swap(rows, i, k - 1, w->walk.rows);
   else

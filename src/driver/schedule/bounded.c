@@ -97,6 +97,13 @@ static bool has_time_left(const struct bounded *b, uint64_t opening) {
   return b->restarts.end > 0 ? clock_now() < b->restarts.end : cost_left(b, opening) > 0;
 }
 
+/* Among many independent components, a random run hardly ever returns to a state. With fixed
+ * priorities it repeats a few events, and soon closes a cycle. */
+static enum search_siblings siblings_of_restart(const struct bounded *b) {
+  const bool seeks_cycle = b->run.attempt->search.engine != NULL;
+  return seeks_cycle && b->restarts.next % 2 == 1 ? SEARCH_RANKED : SEARCH_SHUFFLED;
+}
+
 static void run_restarts(struct bounded *b) {
   struct attempt *a = b->run.attempt;
   const uint64_t opening = bounded_opening_cost(a->plan->loaded->ts->shape);
@@ -107,6 +114,7 @@ static void run_restarts(struct bounded *b) {
     if (b->restarts.cuts_last)
       b->bounds.cost = bits_min(b->bounds.cost, cost_left(b, opening) + 1);
     a->search.pause.ticks = bounded_ticks(b->bounds.cost);
+    a->search.order.siblings = siblings_of_restart(b);
     a->search.seed = seed + b->restarts.next++ * SEED_STEP;
     attempt_clear_result(a);
     job_run_search(&b->run);

@@ -60,6 +60,7 @@ struct leader {
   uint32_t task;
   uint32_t waiting;   /* the other tasks, when it began */
   double overtime;    /* when it begins; 0: never, or it has been */
+  double resumed_at;  /* after its last pause; 0 before the first */
   bool has_rounds;    /* one has been held */
   bool lacks_memory;  /* a pause ran out of memory, so none follow */
   bool wants_threads; /* the search ends, to begin again in parallel */
@@ -221,7 +222,10 @@ static bool pause_leader(void *leader, const struct search_stats *stats, uint64_
   l->stats = stats;
   l->work = work;
   l->due = *due;
+  if (l->resumed_at > 0)
+    job->sets.timing.leader_seconds += clock_now() - l->resumed_at;
   guarded(l, work_in_pause);
+  l->resumed_at = clock_now();
   *due = l->due;
   return !job->has_failed_fast && waiting_needs_leader(job) && !l->wants_threads &&
          !job->leader->wants_more_ranks && !job_distrusts(job, job->leader);

@@ -202,6 +202,10 @@ static void advise_on_revisits(const struct outcome *run, struct advice *a) {
 
 static void advise_on_time(const struct outcome *run, struct advice *a) {
   const bool has_checkpoint = run->search->checkpoint.write != NULL;
+  if (run->plan != NULL && run->plan->favours_sets) {
+    begin_option(a, true);
+    fputs("--engine symbolic, which was far ahead and would get all the time", a->out);
+  }
   add_option(a, true, has_checkpoint ? "--resume" : "more --time");
   add_option(a, !has_checkpoint && run->n_answers == 0 && run->n_runs < 2,
              "--checkpoint FILE to go on later");

@@ -521,6 +521,13 @@ static void write_paths(FILE *out, const struct ts_paths *paths) {
   }
 }
 
+/* fprintf() would take as long as a replay of the events. */
+static void write_number(FILE *out, uint32_t number) {
+  if (number >= 10)
+    write_number(out, number / 10);
+  putc_unlocked('0' + (int)(number % 10), out);
+}
+
 static void write_events(FILE *out, const struct trailfile *trail) {
   const struct search_trail *run = &trail->error.trail;
   const struct statements *s = &trail->statements;
@@ -530,10 +537,14 @@ static void write_events(FILE *out, const struct trailfile *trail) {
   }
   fprintf(out, "initial %u\nevents %u\n", run->initial, run->n_events);
   for (uint32_t i = 0; i < run->n_events; i++) {
-    fprintf(out, "%u %u", run->event[i].action, run->event[i].choice);
-    for (uint32_t k = 1; s->first != NULL && s->first[i] + k < s->first[i + 1]; k++)
-      fprintf(out, " %u", s->step[s->first[i] + k]);
-    fputc('\n', out);
+    write_number(out, run->event[i].action);
+    putc_unlocked(' ', out);
+    write_number(out, run->event[i].choice);
+    for (uint32_t k = 1; s->first != NULL && s->first[i] + k < s->first[i + 1]; k++) {
+      putc_unlocked(' ', out);
+      write_number(out, s->step[s->first[i] + k]);
+    }
+    putc_unlocked('\n', out);
   }
 }
 

@@ -248,6 +248,12 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
 
 /* ---- rounds ---- */
 
+/* A round replays the trail several times, which may take longer than the search did. */
+static bool affords_replay(const struct shorten *d) {
+  return event_cost(d) * REPLAY_FACTOR * d->trail->n_events <=
+         search_shortening_cost(d->searched, d->trail->n_events);
+}
+
 static void slice(struct shorten *d) {
   const uint64_t unit = event_cost(d);
   spend(d, unit * search_slice_trail(d->search, d->event, d->cost_left / 2 / unit));
@@ -305,13 +311,15 @@ void search_shorten_trail(struct search *s) {
   const uint64_t searched =
       s->options->earlier_cost + search_cost(s->shape, stats, stats->events + stats->visited);
   const uint64_t cost = search_shortening_cost(searched, trail->n_events);
-  if (cost >= NOTICED_COST && searched >= MIN_COST && s->options->found != NULL)
-    s->options->found(s->options->context, s->shape, trail->n_events);
   struct shorten d = {.search = s,
                       .searched = searched,
                       .cost_left = cost,
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
+  if (trail->n_cycle == 0 && !affords_replay(&d))
+    return;
+  if (cost >= NOTICED_COST && searched >= MIN_COST && s->options->found != NULL)
+    s->options->found(s->options->context, s->shape, trail->n_events);
   const size_t events = trail->n_events * sizeof *d.event;
   const struct guard_stop outer =
       guard_stop_by((struct guard_stop){.must_stop = always_stop, .spares_replays = true});
