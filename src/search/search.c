@@ -349,6 +349,14 @@ bool search_result_copy(struct search_result *to, const struct search_result *fr
   return fine;
 }
 
+bool search_needs_full_store(const struct search_result *r, const struct ts_shape *shape) {
+  return (r->limit == SEARCH_MEMORY || r->limit == SEARCH_TREE ||
+          r->limit == SEARCH_REVISITS) &&
+         r->stats.forgetting.is_used && (r->store->has & STORE_PAIRS) &&
+         r->stats.memory.store.vector_bytes > r->stats.memory.open &&
+         r->stats.memory.store.vector_bytes > r->stats.stored * shape->max_bytes;
+}
+
 void search_result_trim(struct search_result *result) {
   samples_close(result->samples, result->budget);
   result->samples = NULL;

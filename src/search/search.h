@@ -174,6 +174,9 @@ bool search_result_copy(struct search_result *to, const struct search_result *fr
 /* Frees the samples, and the widths of the levels, which can be as large as the store was. */
 void search_result_trim(struct search_result *);
 void search_result_free(struct search_result *);
+/* A compressing store keeps the shared parts of the states that are deleted. True if these have
+ * filled the memory, and the remaining states would take less as plain vectors. */
+bool search_needs_full_store(const struct search_result *, const struct ts_shape *);
 
 /* An iterator over the states of a trail, which fires its events one by one:
  *

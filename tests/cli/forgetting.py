@@ -21,6 +21,10 @@ od }
 WIDE = """byte a[7];
 active [7] proctype P() { int pad[3] = 123456789 + _pid; end: do :: d_step { a[_pid] = (a[_pid] + 1) % 7 } od }
 """
+# Each of its states has parts that no other state has.
+UNSHARED = """int n, a, b, c, d, e;
+active proctype P() { end: do :: d_step { n < 300000 -> n++; a = 3 * n; b = 5 * n; c = 7 * n; d = 9 * n; e = -n } od }
+"""
 CACHE, PSEUDO_ROOT = ["--forget", "cache"], ["--forget", "pseudo-root"]
 SIZED = ["--forget", "cache,size=900000"]
 SWEEP = ["--forget", "sweep-line", "--progress", "r"]
@@ -115,6 +119,17 @@ def reach(t, *words):
 
 
 @large
+def check_auto_leaves_a_store_that_deleted_states_fill(t):
+    if t.is_sanitized():
+        t.skip("the parts of the budget are too large")
+    words = [t.file("m.pml", UNSHARED), "--compiler", "tcc", "--disk-folder", ".", "--memory", t.room(3)]
+    for method in CACHE, [*CACHE, "--order", "bbfs:100"]:
+        assert "--store full" in reach(t, *words, *method, "--store", "tree")[0].partition("\nadvice")[2]
+        answer = t.check(*words, *method)
+        assert (answer["store_in_use"], answer["states"]["visited"]) == ("full", 300001), answer
+
+
+@large
 def check_the_advice_gets_further(t):
     if t.is_sanitized():
         t.skip("the parts of the budget are too large")
@@ -126,6 +141,7 @@ def check_the_advice_gets_further(t):
             ([*wide, "--forget", "sweep-line", "--progress", "0"], plain, wide),
             ([*wide, *PSEUDO_ROOT, "--store", "full"], "--store tree", [*wide, *PSEUDO_ROOT, "--store", "tree"]),
             ([*wide, *SIZED], plain, wide),
+            ([*wide, *SIZED], "--forget without size=", [*wide, *CACHE]),
             ([*wide, *CACHE, "--threads", "2"], "--threads 1", [*wide, *CACHE, "--threads", "1"]),
             ([*long, "--disk", "0"], "more --disk", [*long, "--disk", "100M"])):
         report, states = reach(t, *words)

@@ -44,13 +44,13 @@ struct cluster_command {
   struct division division;
   uint64_t patience; /* as in struct search_parallel_options */
   struct variant_key key;
-  uint64_t riders, watched;     /* as for sharing_attach() */
-  double seconds;               /* time left; 0: there is no limit */
-  uint32_t distrusted;          /* as in job.h, */
-  bool is_unreduced, has_cycle; /* like these */
-  bool allows_lossy;            /* as in struct search_store_options */
-  bool resumes;                 /* the search is the one in the checkpoint */
-  bool retires_first;           /* no main search needs the first variant any more */
+  uint64_t riders, watched;                       /* as for sharing_attach() */
+  double seconds;                                 /* time left; 0: there is no limit */
+  uint32_t distrusted;                            /* as in job.h, */
+  bool is_unreduced, has_cycle, needs_full_store; /* like these */
+  bool allows_lossy;                              /* as in struct search_store_options */
+  bool resumes;                                   /* the search is the one in the checkpoint */
+  bool retires_first; /* no main search needs the first variant any more */
 };
 
 struct cluster_failure {

@@ -62,6 +62,7 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
                                       .lenders = command->division.lenders};
   job->deadline = command->seconds > 0 ? clock_now() + command->seconds + FOLLOW_DELAY : 0;
   job->is_unreduced = command->is_unreduced;
+  job->needs_full_store = command->needs_full_store;
   job->distrusted = command->distrusted;
   job->checkpoint->is_resumed = !command->resumes;
   task->effort.has_cycle = command->has_cycle;

@@ -167,11 +167,12 @@ struct job {
   bool client_stops;
   /* A property is violated under --fail-fast, or `ends_at_overflow` has taken effect. */
   bool has_failed_fast;
-  bool has_overflowed; /* a search has met a full buffer, or an error with merged values */
-  bool has_news;       /* a violation may not have been announced */
-  bool has_suspended;  /* some search has been suspended */
-  bool is_tied;        /* as in struct search_result */
-  bool suspends_none;  /* a search has run out of memory beside suspended ones */
+  bool has_overflowed;   /* a search has met a full buffer, or an error with merged values */
+  bool has_news;         /* a violation may not have been announced */
+  bool has_suspended;    /* some search has been suspended */
+  bool is_tied;          /* as in struct search_result */
+  bool suspends_none;    /* a search has run out of memory beside suspended ones */
+  bool needs_full_store; /* see search_needs_full_store() */
 };
 
 struct job_request {

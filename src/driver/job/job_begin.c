@@ -197,6 +197,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
   struct search_options *search = &a->search;
   const struct search_options methods = plan_methods(plan, a->task, request->partitions);
   *search = methods;
+  if (job->needs_full_store)
+    search->store.kind = store_by_name("full");
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
   search->store.scale = scale_factor();

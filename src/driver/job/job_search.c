@@ -87,6 +87,7 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
                                     .watched = sharing_remaining(job, request->task, riders),
                                     .distrusted = job->distrusted,
                                     .is_unreduced = job->is_unreduced,
+                                    .needs_full_store = job->needs_full_store,
                                     .has_cycle = job->task[request->task].effort.has_cycle != 0,
                                     .resumes = checkpoint_is_pending(job->checkpoint),
                                     .retires_first = job->variants.first.is_retired};

@@ -49,6 +49,12 @@ static bool may_fit_one_thread(const struct job *job, const struct job_request *
          a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY;
 }
 
+static bool may_fit_full_store(const struct job *job, const struct attempt *a) {
+  return a->search.store.migrates && a->search.checkpoint.resume == NULL &&
+         ts_external(job->plan->loaded->ts) == NULL &&
+         search_needs_full_store(&a->result, a->system.base->shape);
+}
+
 static uint32_t count_lanes(const struct plan *plan) {
   return plan->ranks != NULL ? plan->ranks->n : plan->threads.n;
 }
@@ -89,6 +95,8 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   if (r->limit == SEARCH_MEMORY && job_suspended_bytes(job) > 0 &&
       a->search.checkpoint.resume == NULL)
     return RESTART_MORE_MEMORY;
+  if (may_fit_full_store(job, a))
+    return RESTART_FULL_STORE;
   return may_fit_one_thread(job, request, a) ? RESTART_ONE_THREAD : RESTART_NONE;
 }
 
@@ -154,16 +162,27 @@ static void use_all_ranks(struct job *job, struct job_task *task, const struct a
   checkpoint_note_exhausted(job->checkpoint, &a->search);
 }
 
-/* The attempt is reported if one thread gets less far. */
+/* The attempt has run out of memory, and is reported if the next one gets less far. */
+static void keep_exhausted(struct job *job, struct attempt *a) {
+  checkpoint_note_exhausted(job->checkpoint, &a->search);
+  job_keep(job, a, false);
+  budget_trim();
+}
+
+static void use_full_store(struct job *job, struct attempt *a) {
+  assert(!job->needs_full_store);
+  job->needs_full_store = true;
+  note_restart(job, "with --store full: parts of deleted states filled the store tree");
+  keep_exhausted(job, a);
+}
+
 static void use_one_thread(struct job *job, struct job_task *task, struct attempt *a) {
   char how[80];
   snprintf(how, sizeof how, "on one thread: memory ran out with %u",
            a->search.parallel.partitions);
   task->partitions = 0;
   note_restart(job, how);
-  checkpoint_note_exhausted(job->checkpoint, &a->search);
-  job_keep(job, a, false);
-  budget_trim();
+  keep_exhausted(job, a);
 }
 
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
@@ -213,6 +232,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_ONE_THREAD:
     use_one_thread(job, task, a);
+    return;
+  case RESTART_FULL_STORE:
+    use_full_store(job, a);
     return;
   }
   /* No later search uses a variant that assumes a pilot's invariants or has too few process

@@ -18,6 +18,7 @@ enum restart {
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
   RESTART_MORE_MEMORY,    /* memory ran out while suspended searches held some */
+  RESTART_FULL_STORE,     /* the shared parts of deleted states filled the store `auto` */
   RESTART_ONE_THREAD,     /* automatic threads ran out of memory */
   RESTART_ALL_RANKS,      /* some of the ranks ran out of memory */
   RESTART_MORE_RANKS,     /* the symbolic engine has ended, and needs no more lenders */

@@ -178,9 +178,13 @@ static void advise_on_forgetting(const struct outcome *run, struct advice *a) {
   const struct search_memory *m = &r->stats.memory;
   const uint64_t much = (m->store.reserved + m->open + m->parents) / LARGE_PART;
   advise_plain_command(run, a);
-  add_option(a, r->store == store_kinds[0] && m->store.reserved > 2 * much,
-             o->store.migrates && o->forget.cache_size > 0 ? "--forget without size="
-                                                           : "--store tree");
+  /* Without size=, `auto` has tried both stores. */
+  if (!o->store.migrates || o->forget.cache_size > 0 || o->checkpoint.resume != NULL) {
+    add_option(a, r->store == store_kinds[0] && m->store.reserved > 2 * much,
+               o->store.migrates && o->forget.cache_size > 0 ? "--forget without size="
+                                                             : "--store tree");
+    add_option(a, search_needs_full_store(r, run->shape), "--store full");
+  }
   /* the trees of partitions are not pruned */
   add_option(a,
              r->parallel.partitions > 1 && r->parallel.ranks == 0 && o->forget.cache_size == 0,
