@@ -374,6 +374,10 @@ void native_retire(struct native *native) {
   build_cancel(native->build);
 }
 
+void native_expect_use(struct native *native, double seconds) {
+  build_expect_use(native->build, seconds);
+}
+
 void native_close(struct native *native) {
   if (native == NULL)
     return;

@@ -59,6 +59,9 @@ struct native *native_open(struct ir_model *, const struct native_options *, str
                            struct native_failure *failure);
 /* Cancels background compilation, once no long search will use the model any more. */
 void native_retire(struct native *);
+/* Declares that libtcc's code would now be used for about this long. If that pays for the
+ * system compiler, it starts at once in the background, even after native_retire(). */
+void native_expect_use(struct native *, double seconds);
 /* Frees the code, and stops a compilation that is under way. */
 void native_close(struct native *);
 

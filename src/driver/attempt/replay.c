@@ -356,25 +356,31 @@ static bool find_choices(struct pass *p, bool keeps_paths) {
   return true;
 }
 
-/* Opens the system in the variant without reductions, other than merging and, if the trail
- * keeps its paths, joining. False if memory ran out. */
-static bool open_full(struct replay *r, const struct claim *searched, bool keeps_paths) {
+/* The variant without reductions, other than merging and, if the trail keeps its paths,
+ * joining. NULL if memory ran out. */
+static struct variant *take_full(struct replay *r, bool keeps_paths) {
   struct variant **full = &r->full[keeps_paths ? 1 : 0];
-  if (*full == NULL) {
-    struct variant_key key = r->searched->key;
-    key.reductions = (key.reductions & ~(uint32_t)UNDONE) | (keeps_paths ? REDUCE_JOIN : 0u);
-    key.reductions &= r->unmerges ? ~(uint32_t)REDUCE_MERGE : UINT32_MAX;
-    key.control = 0;
-    const bool ignored = r->variants->ignores_deadline;
-    r->variants->ignores_deadline = true;
-    *full = variants_take(r->variants, key, NULL);
-    r->variants->ignores_deadline = ignored;
-    if (*full == NULL)
-      return false;
-    if (*full != &r->variants->first && *full != r->searched)
-      variants_retire(r->variants, *full);
-  }
-  r->variant = *full;
+  if (*full != NULL)
+    return *full;
+  struct variant_key key = r->searched->key;
+  key.reductions = (key.reductions & ~(uint32_t)UNDONE) | (keeps_paths ? REDUCE_JOIN : 0u);
+  key.reductions &= r->unmerges ? ~(uint32_t)REDUCE_MERGE : UINT32_MAX;
+  key.control = 0;
+  const bool ignored = r->variants->ignores_deadline;
+  r->variants->ignores_deadline = true;
+  *full = variants_take(r->variants, key, NULL);
+  r->variants->ignores_deadline = ignored;
+  if (*full != NULL && *full != &r->variants->first && *full != r->searched)
+    variants_retire(r->variants, *full);
+  return *full;
+}
+
+/* Opens the system in that variant. False if memory ran out. */
+static bool open_full(struct replay *r, const struct claim *searched, bool keeps_paths) {
+  struct variant *full = take_full(r, keeps_paths);
+  if (full == NULL)
+    return false;
+  r->variant = full;
   const struct loaded *l = r->variant->loaded;
   system_close(&r->system);
   if (searched != NULL) {
@@ -445,6 +451,19 @@ static enum replay_status translate_run(struct replay *r, const struct ts *ts,
                                         const struct search_trail *found) {
   const enum replay_status status = translate(r, ts, found, false);
   return status == REPLAY_BROKEN && found->n_cycle > 0 ? translate(r, ts, found, true) : status;
+}
+
+/* The translation, the trail file and the report pass over a trail about ten times, in code
+ * that no search may have used for long. */
+void replay_prepare(struct replay *r, uint32_t n_events) {
+  enum { EVENTS_PER_SECOND = 300000 }; /* in all passes together */
+  if (n_events < EVENTS_PER_SECOND)
+    return;
+  const struct variant *used[] = {r->searched,
+                                  replay_is_needed(r) ? take_full(r, false) : NULL};
+  for (uint32_t i = 0; i < 2; i++)
+    if (used[i] != NULL && used[i]->loaded->native != NULL)
+      native_expect_use(used[i]->loaded->native, (double)n_events / EVENTS_PER_SECOND);
 }
 
 /* Under symmetry reduction, the trail first becomes a run of the searched variant. */

@@ -41,6 +41,8 @@ enum replay_status { REPLAY_FINE, REPLAY_NO_MEMORY, REPLAY_BROKEN };
 
 /* True if the searched variant's events or values may differ from those of the full model. */
 bool replay_is_needed(const struct replay *);
+/* Starts the system compiler if a trail of this length would take long to replay. */
+void replay_prepare(struct replay *, uint32_t n_events);
 /* Translates a trail of `ts`, the searched variant or its product with the claim. */
 enum replay_status replay_translate(struct replay *, const struct ts *ts,
                                     const struct search_trail *);

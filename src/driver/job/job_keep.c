@@ -79,6 +79,8 @@ static bool confirm(struct job *job, struct attempt *a) {
   if (judge_overruns_claim(a->variant->loaded, a->system.base->shape->product_of,
                            &a->result.error))
     return false;
+  if (a->result.verdict == SEARCH_VIOLATED && !a->is_unreduced)
+    replay_prepare(&a->replay, a->result.error.trail.n_events);
   job_shorten_found(job, a);
   const double began = clock_now();
   if (job->deadline > 0)

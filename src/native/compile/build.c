@@ -52,6 +52,8 @@ struct build {
   struct ts_code first;
   struct build_code with_first, with_cc;
   atomic_bool is_used;           /* the first code was called since the thread last looked */
+  atomic_bool is_urgent;         /* the thread is not to wait for that */
+  bool may_swap;                 /* the first code may be replaced in the background */
   struct reason note, late_note; /* texts for stats.remark: from opening, and from the thread */
   bool has_thread;
   pthread_t thread;
@@ -184,15 +186,16 @@ static bool has_spare_memory(const struct build *build) {
  * thus never compiled. False if the wait was cancelled. */
 static bool await_use(struct build *build) {
   const double cost = cc_seconds_for(build->source.length) / machine_cpus("");
-  for (double used = 0;
-       build->options.cc_delay > 0 && used < build->options.cc_delay + cost / 2;) {
+  for (double used = 0; build->options.cc_delay > 0 &&
+                        used < build->options.cc_delay + cost / 2 &&
+                        !atomic_load(&build->is_urgent);) {
     if (wait_or_cancel(build, USE_POLL_SECONDS))
       return false;
     if (atomic_exchange_explicit(&build->is_used, false, memory_order_relaxed))
       used += USE_POLL_SECONDS * (build->stats.is_interpreted ? STEPPER_SLOWDOWN : 1);
   }
   while (!build->stats.is_interpreted && build->options.holds_cc != NULL &&
-         atomic_load(build->options.holds_cc))
+         atomic_load(build->options.holds_cc) && !atomic_load(&build->is_urgent))
     if (wait_or_cancel(build, USE_POLL_SECONDS))
       return false;
   return !wait_or_cancel(build, 0);
@@ -303,7 +306,8 @@ static bool open_auto(struct build *build, const struct build_parts *parts,
                                      ? "; the model was interpreted, which is much slower"
                                      : "; long searches run somewhat slower without one");
   publish_remark(build, &build->note.text);
-  if (is_open && has_compiler && !build->stats.swapped && !is_final)
+  build->may_swap = is_open && has_compiler && !build->stats.swapped && !is_final;
+  if (build->may_swap)
     start_thread(build);
   return is_open;
 }
@@ -365,6 +369,17 @@ void build_cancel(struct build *build) {
   pthread_join(build->thread, NULL);
   budget_return(build->budget, BUDGET_CODE, BUILD_STACK);
   build->has_thread = false;
+}
+
+/* A cancelled thread is started again, unless it has left code or a complaint. */
+void build_expect_use(struct build *build, double seconds) {
+  if (!build->may_swap || seconds < 2 * cc_seconds_for(build->source.length))
+    return;
+  atomic_store(&build->is_urgent, true);
+  if (!build->has_thread && !build->stats.swapped && build->late_note.text.length == 0) {
+    build->cancel = false;
+    start_thread(build);
+  }
 }
 
 void build_close(struct build *build) {

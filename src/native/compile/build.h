@@ -21,6 +21,8 @@ struct build *build_open(struct ts *, struct text *source, const struct native_o
 /* Cancels a pending or running background compilation, and waits for its thread. The current
  * code stays in use. */
 void build_cancel(struct build *);
+/* See native_expect_use(). */
+void build_expect_use(struct build *, double seconds);
 /* Cancels any background compilation, and unmaps the code. */
 void build_close(struct build *);
 
