@@ -99,7 +99,7 @@ struct job_sets { /* what the symbolic engine has done */
     double path;             /* its place on the critical path then (schedule/cpu.h) */
     uint64_t returned_at;    /* its work when it last returned the leader's cores */
     uint64_t lent;           /* its work on those so far */
-    double leader_seconds, own_seconds; /* that each has had on a shared core */
+    uint64_t leaders_cost;   /* the likely cost of the large leaders on its core */
   } timing;
 };
 

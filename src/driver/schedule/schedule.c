@@ -30,7 +30,8 @@ enum {
    * late its answer comes, or for the cost if that is more. */
   SPARE_PART = 8,
   SPARE_COST = 20000000,
-  FREED_PART = 4 /* of all ranks, for which a leader begins again */
+  LARGE_WORK = 1 << 20, /* from which a leader's states outgrow the processor's caches */
+  FREED_PART = 4        /* of all ranks, for which a leader begins again */
 };
 
 void schedule_open(struct job *job) {
@@ -58,12 +59,12 @@ void schedule_abandon(struct job *job) {
 struct leader {
   struct job *job;
   uint32_t task;
-  uint32_t waiting;   /* the other tasks, when it began */
-  double overtime;    /* when it begins; 0: never, or it has been */
-  double resumed_at;  /* after its last pause; 0 before the first */
-  bool has_rounds;    /* one has been held */
-  bool lacks_memory;  /* a pause ran out of memory, so none follow */
-  bool wants_threads; /* the search ends, to begin again in parallel */
+  uint32_t waiting;     /* the other tasks, when it began */
+  double overtime;      /* when it begins; 0: never, or it has been */
+  uint64_t shared_cost; /* its likely cost when it last shared its core */
+  bool has_rounds;      /* one has been held */
+  bool lacks_memory;    /* a pause ran out of memory, so none follow */
+  bool wants_threads;   /* the search ends, to begin again in parallel */
   /* Of the current pause. */
   const struct search_stats *stats;
   uint64_t work;
@@ -129,6 +130,30 @@ static uint64_t fill_spare(const struct leader *l) {
   return at.latest;
 }
 
+/* The cost is a lower bound. A large search also waits for memory, and chooses reduced sets.
+ * With these figures, both engines take about as long for a unit on the large models. */
+static uint64_t likely_cost(const struct leader *l) {
+  enum { MAX_FACTOR = 3, EXTRA_PER_WORK = 130 };
+  const uint64_t cost = cost_so_far(l);
+  return bits_min(MAX_FACTOR * cost, cost + EXTRA_PER_WORK * l->work);
+}
+
+/* Rounds are too far apart to divide a core evenly with the symbolic engine. Credits that with
+ * the leader's cost, and returns the work at which to do so again. */
+static uint64_t share_core(struct leader *l) {
+  struct job_sets *sets = &l->job->sets;
+  if (l->job->plan->threads.n > 1)
+    return UINT64_MAX;
+  if (l->work < LARGE_WORK)
+    return LARGE_WORK;
+  const uint64_t cost = likely_cost(l);
+  /* The first pause of a resumed leader comes after the work of earlier jobs. */
+  if (cost > l->shared_cost && (l->shared_cost > 0 || l->work < 2 * LARGE_WORK))
+    sets->timing.leaders_cost += cost - l->shared_cost;
+  l->shared_cost = cost;
+  return l->work + l->work / SPARE_PART;
+}
+
 /* Once memory is short, all slices are collected, so that theirs can be freed. */
 static void plan_ahead(struct leader *l) {
   struct job *job = l->job;
@@ -138,7 +163,7 @@ static void plan_ahead(struct leader *l) {
   if (is_round)
     hold_round(l);
   const uint64_t watch = l->work + job_watch_memory(job);
-  const uint64_t spare = fill_spare(l);
+  const uint64_t spare = bits_min(fill_spare(l), share_core(l));
   l->due = bits_min(bits_min(effort_of(l)->next_round, watch),
                     bits_min(spare, slices_next_due(job)));
 }
@@ -222,10 +247,7 @@ static bool pause_leader(void *leader, const struct search_stats *stats, uint64_
   l->stats = stats;
   l->work = work;
   l->due = *due;
-  if (l->resumed_at > 0)
-    job->sets.timing.leader_seconds += clock_now() - l->resumed_at;
   guarded(l, work_in_pause);
-  l->resumed_at = clock_now();
   *due = l->due;
   return !job->has_failed_fast && waiting_needs_leader(job) && !l->wants_threads &&
          !job->leader->wants_more_ranks && !job_distrusts(job, job->leader);

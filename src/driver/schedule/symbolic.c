@@ -43,9 +43,6 @@ enum {
   EARLY_WORK = 1 << 21,
   LEADING_WORK = 1 << 25
 };
-/* A shared core is divided by cost, so that short runs repeat. Costs can be wrong by a factor
- * of three, so the clock takes over once the leader has had this time. */
-static const double TIMED_SECONDS = 0.5;
 static const struct timespec CATCH_UP_WAIT = {.tv_nsec = 2000000};
 
 static bool has_own_core(const struct job *job) {
@@ -142,10 +139,8 @@ static void work_for(struct job *job, uint64_t work) {
     note_cpu(job);
     job->sets.timing.path = cpu_path(job);
     symbolic_set_cores(job->symbolic, cores);
-    const double began = clock_now();
     symbolic_start(job->symbolic, work, true);
     session_wait(job, job->symbolic, 0);
-    job->sets.timing.own_seconds += clock_now() - began;
     cpu_await(job, note_cpu(job));
     take_answers(job);
     if (job->cost >= end)
@@ -198,10 +193,6 @@ static uint32_t shares(const struct activity_slice *s) {
   return is_named || stages_may_use_sets(s->job->plan) ? activity_all_shares(s->job) : 0;
 }
 
-static bool shares_core_by_clock(const struct job *job) {
-  return !has_own_core(job) && job->sets.timing.leader_seconds >= TIMED_SECONDS;
-}
-
 /* With cores of its own, a slice only starts the engine. */
 static uint64_t run(const struct activity_slice *s) {
   struct job *job = s->job;
@@ -219,8 +210,6 @@ static uint64_t run(const struct activity_slice *s) {
     begin(job);
   if (job->sets.state != SETS_PAUSED)
     return 0;
-  if (shares_core_by_clock(job))
-    return s->cost;
   if (has_own_core(job))
     go_on_beside(job);
   else
@@ -278,17 +267,13 @@ static void borrow_cores(struct job *job) {
   }
 }
 
-/* Lets the engine work until it has had the leader's time, and a little more, since each change
- * of engines empties the caches. */
 static void catch_up_with_leader(struct job *job) {
-  enum { AHEAD_PART = 16 };
-  const struct job_sets_timing *timing = &job->sets.timing;
-  while (is_under_way(job) && timing->own_seconds < timing->leader_seconds &&
-         job_stop_reason(job) == SEARCH_NO_LIMIT) {
-    const double before = timing->own_seconds;
-    work_for(job, (uint64_t)(1e9 * timing->leader_seconds / AHEAD_PART / SYMBOLIC_WORK_COST));
-    if (timing->own_seconds <= before)
+  while (is_under_way(job) && job_stop_reason(job) == SEARCH_NO_LIMIT) {
+    const uint64_t due = job->sets.timing.leaders_cost / SYMBOLIC_WORK_COST;
+    const uint64_t done = symbolic_progress(job->symbolic).sets.work;
+    if (done + MIN_SLICE > due)
       return;
+    work_for(job, due - done);
   }
 }
 
@@ -300,7 +285,7 @@ static void share_with_leader(struct job *job) {
     yield_memory(job);
   else if (job->sets.state == SETS_BESIDE)
     borrow_cores(job);
-  else if (shares_core_by_clock(job))
+  else
     catch_up_with_leader(job);
 }
 
