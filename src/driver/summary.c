@@ -159,13 +159,14 @@ static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
 /* What the symbolic engine has covered matters only if no engine has decided. */
 static void report_engine(struct plan_report *report, const struct job *job,
                           const struct attempt *a) {
-  enum { FAR_FACTOR = 16 };
+  enum { FAR_FACTOR = 4 };
   report->is_symbolic = a->result.stats.sets.is_used;
   if (options_are_symbolic(job->plan->o) || job->sets.stats.stored <= 1 ||
       job->sets.state == SETS_ANSWERED || a->outcome.verdict != OUTCOME_INCONCLUSIVE)
     return;
   report->covered =
       arena_printf(job->plan->loaded->arena, "%s", outcome_states(&job->sets.stats).at);
+  report->n_covered = job->sets.stats.stored;
   report->favours_sets = job->sets.stats.stored / FAR_FACTOR > a->result.stats.stored;
 }
 

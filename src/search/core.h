@@ -153,6 +153,8 @@ struct worker_overrides {
   bool defers_proviso;
 };
 
+enum { WORKER_COUNTED_ACTIONS = 1024 };
+
 struct worker {
   struct search *search;
   struct store_work *store;
@@ -180,6 +182,8 @@ struct worker {
   const struct frontier_listener *listener; /* set by the engine, or NULL */
   struct ts_batch walk;                     /* a few rows for replaying trails */
   size_t walk_bytes;
+  /* For SEARCH_RAREST. Actions may share a counter, and it may wrap. */
+  uint16_t times_enabled[WORKER_COUNTED_ACTIONS];
 };
 
 static inline bool search_defers(const struct search *s) {

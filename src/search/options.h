@@ -29,8 +29,8 @@ struct search_order_options {
   enum search_siblings {
     SEARCH_AS_FIRED,
     SEARCH_REVERSED,
-    SEARCH_SHUFFLED, /* anew in each state */
-    SEARCH_RANKED    /* by random priorities of the events, which hold in all states */
+    SEARCH_SHUFFLED,
+    SEARCH_RAREST /* shuffled, but first the actions that have been enabled least often */
   } siblings;
 };
 

@@ -221,39 +221,39 @@ static inline void set_parents(struct rows *rows, uint32_t from, uint64_t number
   }
 }
 
-static uint64_t priority_of(const struct worker *w, const struct ts_edge *edge) {
-  uint64_t random = w->search->options->seed;
-  random =
-      bits_next_random(&random) ^ ((uint64_t)edge->event.action << 32 | edge->event.choice);
-  return bits_next_random(&random);
+static uint16_t *times_enabled(struct worker *w, const struct ts_edge *edge) {
+  return &w->times_enabled[edge->event.action % WORKER_COUNTED_ACTIONS];
 }
 
 /* Depth-first search seldom gets beyond the first few siblings, so only these are sorted. */
-static void rank_siblings(struct worker *w, struct rows *rows, uint32_t from) {
-  enum { SORTED = 4 };
+static void put_rarest_first(struct worker *w, struct rows *rows, uint32_t from) {
+  enum { SORTED = 8 };
   const struct ts_edge *edge = rows->batch.edge;
-  for (uint32_t at = from; at + 1 < rows->batch.n && at < from + SORTED; at++) {
+  const uint32_t n = rows->batch.n;
+  for (uint32_t at = from; at + 1 < n && at < from + SORTED; at++) {
     uint32_t best = at;
-    for (uint32_t i = at + 1; i < rows->batch.n; i++)
-      if (priority_of(w, &edge[i]) > priority_of(w, &edge[best]))
+    for (uint32_t i = at + 1; i < n; i++)
+      if (*times_enabled(w, &edge[i]) < *times_enabled(w, &edge[best]))
         best = i;
     rows_swap(rows, at, best, w->walk.rows);
   }
+  for (uint32_t i = from; i < n; i++)
+    ++*times_enabled(w, &edge[i]);
 }
 
 static STEP_COLD void permute_siblings(struct worker *w, struct rows *rows, uint32_t from) {
   const struct search_options *options = w->search->options;
   const uint32_t n = rows->batch.n;
   uint64_t random = options->seed * UINT64_C(0x9E3779B97F4A7C15) + w->clock.work;
-  if (options->order.siblings == SEARCH_RANKED)
-    rank_siblings(w, rows, from);
-  else if (options->order.siblings == SEARCH_REVERSED)
+  if (options->order.siblings == SEARCH_REVERSED)
     for (uint32_t i = from, k = n; i + 1 < k; i++, k--)
       rows_swap(rows, i, k - 1, w->walk.rows);
   else
     for (uint32_t left = n - from; left > 1; left--)
       rows_swap(rows, n - left, n - left + (uint32_t)(bits_next_random(&random) % left),
                 w->walk.rows);
+  if (options->order.siblings == SEARCH_RAREST)
+    put_rarest_first(w, rows, from);
 }
 
 bool step_fire(struct worker *w, struct open *open) {

@@ -337,5 +337,16 @@ def check_short_probes_revise_early_choices(t):
         assert answer["plan"]["stage"] == "probe" and answer["totals"]["states"] < 1000000, answer["totals"]
 
 
+@large
+def check_short_probes_close_a_cycle_among_many_components(t):
+    """Each of 40 counters goes round by itself, so a random run never returns to a state."""
+    steps = "".join(f":: d_step {{ at[{i}] == {k} -> at[{i}] = {(k + 1) % 5} }}\n" for i in range(40) for k in range(5))
+    t.file("m.pml", f"byte at[40]; active proctype P() {{ do {steps} od }}\nltl p {{ <>[] (at[7] != 3) }}")
+    for seed in "1234":
+        answer = t.check("m.pml", *EXPLICIT, "--claim", "p", "--seed", seed, status=1)
+        assert answer["plan"]["stage"] == "probe" and answer["totals"]["states"] < 200000, answer["totals"]
+        assert answer["error"]["length"] < 30, answer["error"]
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -471,6 +471,21 @@ static void test_swap_during_calls(void **state) {
   finish(&trial);
 }
 
+static void test_expected_use_starts_cc(void **state) {
+  if (!has_cc())
+    skip();
+  for (int is_cancelled = 0; is_cancelled < 2; is_cancelled++) {
+    struct trial trial;
+    start(*state, &trial, good_end, NATIVE_AUTO, 1000, "");
+    assert_non_null(trial.build);
+    if (is_cancelled)
+      build_cancel(trial.build);
+    build_expect_use(trial.build, 60);
+    assert_true(settled(&trial).swapped);
+    finish(&trial);
+  }
+}
+
 static void test_no_compiler(void **state) {
   struct world *world = *state;
   setenv("PATH", "", 1);
@@ -915,6 +930,7 @@ int main(void) {
       TEST(test_no_anonymous_files),
       TEST(test_cc_two_models),
       TEST(test_swap_during_calls),
+      TEST(test_expected_use_starts_cc),
       TEST(test_no_compiler),
       TEST(test_compiler_fails),
       TEST(test_compiler_bounded),

@@ -97,11 +97,20 @@ static bool has_time_left(const struct bounded *b, uint64_t opening) {
   return b->restarts.end > 0 ? clock_now() < b->restarts.end : cost_left(b, opening) > 0;
 }
 
-/* Among many independent components, a random run hardly ever returns to a state. With fixed
- * priorities it repeats a few events, and soon closes a cycle. */
-static enum search_siblings siblings_of_restart(const struct bounded *b) {
-  const bool seeks_cycle = b->run.attempt->search.engine != NULL;
-  return seeks_cycle && b->restarts.next % 2 == 1 ? SEARCH_RANKED : SEARCH_SHUFFLED;
+/* Sets the order of the next restart, and returns its number of states.
+ *
+ * Among many independent components, a random run hardly ever returns to a state. One that
+ * prefers newly enabled actions stays with a few components, and soon closes a cycle. So most
+ * restarts of a search for cycles are of that kind. They get more states, since each wrong
+ * guess of the claim takes one for every enabled event. */
+static uint64_t choose_restart(const struct bounded *b, struct search_options *search) {
+  enum { GROUP = 4, RAREST_FACTOR = 2 };
+  const uint64_t group = search->engine != NULL ? GROUP : 1;
+  const uint64_t n = b->restarts.next - 1;
+  const bool is_shuffled = n % group == group - 1;
+  search->order.siblings = is_shuffled ? SEARCH_SHUFFLED : SEARCH_RAREST;
+  return scale_threshold(SHORT_STATES) * luby(1 + n / group) *
+         (is_shuffled ? 1 : RAREST_FACTOR);
 }
 
 static void run_restarts(struct bounded *b) {
@@ -109,12 +118,11 @@ static void run_restarts(struct bounded *b) {
   const uint64_t opening = bounded_opening_cost(a->plan->loaded->ts->shape);
   const uint64_t seed = a->search.seed;
   do {
-    const uint64_t states = scale_threshold(SHORT_STATES) * luby(b->restarts.next);
+    const uint64_t states = choose_restart(b, &a->search);
     b->bounds = (struct attempt_bounds){.states = states, .cost = states * STATE_COST};
     if (b->restarts.cuts_last)
       b->bounds.cost = bits_min(b->bounds.cost, cost_left(b, opening) + 1);
     a->search.pause.ticks = bounded_ticks(b->bounds.cost);
-    a->search.order.siblings = siblings_of_restart(b);
     a->search.seed = seed + b->restarts.next++ * SEED_STEP;
     attempt_clear_result(a);
     job_run_search(&b->run);

@@ -87,6 +87,8 @@ void plan_report_write(const struct plan_report *p, struct json *json) {
   write_reductions(json, p->reductions);
   json_put_unsigned(json, "probes", p->probes);
   json_put_unsigned(json, "threads_given_up", p->slow_threads);
+  if (p->covered != NULL)
+    json_put_unsigned(json, "symbolic_states", p->n_covered);
   if (p->has_trail)
     json_put_bool(json, "shortest", p->is_shortest);
   else

@@ -33,6 +33,7 @@ struct plan_report {
   bool is_symbolic;
   /* The states that the symbolic engine had found when it ended without an answer; or NULL. */
   const char *covered;
+  uint64_t n_covered;
   bool favours_sets; /* they were far more than the explicit search has reached */
   bool has_trail, is_shortest;
   const struct plan_obstacle *obstacle;
