@@ -24,7 +24,7 @@ enum {
   EVENT = 110,           /* examined steps that take as long as an event */
   OFTEN = 32,            /* success in fewer than one of this many tries is rare */
   STATES = 10,           /* states saved for each skipped state that stays unreached */
-  STATES_STUBBORN = 4,   /* the same for stubborn sets */
+  STATES_STUBBORN = 2,   /* the same for stubborn sets, as complete searches show */
   MIN_LOST = 3,          /* unreached ends of walks that may_pay() assumes at least */
   RARE_FACTOR = 10,      /* factor on the states saved if success is rare */
   CHEAP = EVENT / 2,     /* examined steps per state that are tolerated if success is rare */
