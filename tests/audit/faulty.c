@@ -10,6 +10,7 @@
 #include "ir/opt/dead.h"
 #include "ir/opt/opt.h"
 #include "search/error/walk.h"
+#include "search/symbolic/changes.h"
 #include "search/symbolic/symbolic.h"
 #include "ts/control.h"
 #include "ts/stepper.h"
@@ -132,6 +133,17 @@ WRAP(bool, search_result_serialize, struct search_result *r, const struct ts_sha
 WRAP(bool, runs_fire_all, struct runs_view *v, uint8_t *reached) {
   const bool is_blind = has_fault("statements") && v->ts->shape->control != NULL;
   return __real_runs_fire_all(v, is_blind ? NULL : reached);
+}
+
+/* No change is found, so all seem to be one-way. */
+WRAP(void, changes_find, struct changes *c, dd set, dd relation) {
+  __real_changes_find(c, set, has_fault("changes") ? DD_FULL : relation);
+  c->has_one_way |= has_fault("changes") || has_fault("dropping");
+}
+
+/* The changes are right, but all steps are dropped. */
+WRAP(dd, changes_drop_one_way, const struct changes *c, dd relation) {
+  return has_fault("dropping") ? DD_EMPTY : __real_changes_drop_one_way(c, relation);
 }
 
 /* ---- wrong steppers ---- */

@@ -56,6 +56,15 @@ def check_each_wrong_stepper_proves_without_the_audit_and_is_caught_by_it(t):
         t.run("trail", "m.pml", answer["trail"])
 
 
+def check_the_audit_catches_wrongly_dropped_steps(t):
+    t.file("m.pml", "byte g;\n" + SET + CLOCK + "ltl set { <> (g == 77) }")
+    for fault, complaint in ("changes", "found to be one-way"), ("dropping", "was dropped"):
+        t.environment.update(CAIRN_FAULT=fault, CAIRN_SYMBOLIC="eager")
+        check(t, "m.pml", *SETS, "--no-audit", status=0)
+        answer, said = check(t, "m.pml", *SETS, status=1)
+        assert is_caught(answer, said) and complaint in said, (fault, said)
+
+
 def check_the_audit_catches_a_wrong_coarse_run(t):
     t.environment["CAIRN_SYMBOLIC"] = "ranges"
     counter = "byte n;\nactive proctype Count() { do :: n < 9 -> n++ :: n = 0 od }\n"
@@ -130,6 +139,7 @@ def check_failing_allocations_while_collecting_and_retracing(t):
 
 
 def check_failing_allocations_in_fair_cycles(t):
+    t.environment["CAIRN_SYMBOLIC"] = "eager"
     t.file("m.pml", "byte g;\n" + SET + IDLE + "ltl set { <> (g == 77) }\nltl unset { [] <> (g == 0) }\n")
     refuse_each_allocation(t, "m.pml", *SETS, "--fairness", "strong", status=1)
 

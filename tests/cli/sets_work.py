@@ -52,6 +52,22 @@ def check_a_sum_in_a_step(t):
         assert t.check("m.pml", *SETS, "-D", f"MOST={most}", status=status)["sets"]["paths"] < 1000
 
 
+def check_counters_that_only_rise_need_little_trimming(t):
+    t.file("m.pml", "byte done;\nactive [6] proctype P() { byte n; do :: n < 100 -> n++ :: else -> break od; done++ }\n"
+                    "ltl ends { <> (done == 6) }")
+    assert t.check("m.pml", *SETS, "--plan", "none")["sets"]["work"] < 1e6
+
+
+def check_a_single_way_back_keeps_its_cycle(t):
+    t.environment["CAIRN_SYMBOLIC"] = "eager"
+    for back in ("x++", "atomic { timeout -> x = 8 }", "d_step { x % 4 == 1 -> x-- }",
+                 "atomic { x == 99; do :: i < 12 -> i++ :: i == 12 -> break :: i < 11 -> i = i + 2 od; i = 0; x = 8 }"):
+        t.file("m.pml", f"byte x, i;\nactive proctype P() {{ end: do :: d_step {{ x < 99 -> x++ }} :: {back} od }}\n"
+                        "ltl passes { <> [] (x != 96) }")
+        answer = t.check("m.pml", *SETS, "--plan", "none", "--no-audit", status=1)
+        assert answer["engine"] == "symbolic" and answer["error"]["kind"] == "acceptance-cycle", back
+
+
 def random_sum(rng):
     shapes = ["a[I]", "a[I]", "(a[I] == 1)", "(a[I] > 1 -> 3 : 0)", "2 * a[I]", "!a[I]", "a[I] * a[0]", "a[a[I] & 3]",
               "len(c)", "P[I]@top", "100 * a[I]", "2147483647"]

@@ -78,6 +78,7 @@ def main():
         for turn in range(args.seed, args.seed + args.count):
             rng = random.Random(turn)
             os.environ["CAIRN_SYMBOLIC"] = ("", "collect", "reorder", "collect,retrace,reorder")[turn % 4] + FORCED
+            os.environ["CAIRN_SYMBOLIC"] += ",eager" * (turn % 3 > 0)
             try:
                 name = ("live", "reversible")[turn % 2]  # random nets seldom are
                 net, graph = (draw(rng, Net, lambda n, g: holds(n, g, name)) if turn % 5 == 0 else

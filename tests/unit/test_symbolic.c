@@ -1,10 +1,12 @@
 /* test_symbolic.c - the symbolic engine against plain sets, on random systems.
  *
  * A state has three cells with values from -1 to 2, so a plain set is one word. Each process
- * has a few rules, which are cubes. Odd seeds collect garbage at every chance.
+ * has a few rules, which are cubes. Odd seeds collect garbage at every chance, and two
+ * in three are eager.
  */
 #include "search/symbolic/branching.h"
 #include "search/symbolic/cycles.h"
+#include "search/symbolic/one_way.h"
 #include "search/symbolic/space.h"
 
 #include "base/bits.h"
@@ -18,7 +20,7 @@ enum { CELLS = 3, STATES = 64, PROCESSES = 3, RULES = 3, ALL = PROCESSES, ATOMS 
 
 static struct dd_arc rule[PROCESSES][RULES][CELLS]; /* `child` is the cell, or TS_NONE */
 static uint64_t next[ALL + 1][STATES], atom[ATOMS], reached, dead, seed;
-static uint32_t start, verdicts[2];
+static uint32_t start, verdicts[2], beyond_trimming;
 static struct space space;
 static struct diagrams *const d = &space.d;
 static atomic_bool never;
@@ -152,6 +154,14 @@ static void operations(void *unused) {
   assert_set(set_step(d, FORWARD, a, b, all), step(FORWARD, ALL, x) & y);
   assert_set(set_step(d, BACKWARD, b, a, all), step(BACKWARD, ALL, y) & x);
   assert_set(set_unrelated(d, a, b, all), x & ~step(BACKWARD, ALL, y));
+  assert_true(x == 0 || set_meets(d, 0, a, p) == ((x & accepted) != 0));
+  for (uint64_t work = 0; work < 1000; work = 4 * work + 1) {
+    dd gap;
+    if (relation_minus(d, all, p, work, &gap))
+      assert_set(set_accepted(d, a, gap), x & ~dead & ~accepted);
+    else
+      assert_true(work < 300);
+  }
   int32_t from[CELLS];
   const uint64_t sources = x & step(BACKWARD, ALL, BIT(start));
   assert_int_equal(set_find_predecessor(d, 0, a, all, space.learner.initial, from, ++d->stamp),
@@ -250,6 +260,26 @@ static void cycles(void *graph) {
   }
 }
 
+static void make_set(void *set) {
+  space.failing = diagram(*(const uint64_t *)set, 0);
+}
+
+/* Every single state on a cycle must remain, and none that plain trimming removes. */
+static void one_way(void *graph) {
+  for (uint32_t i = 0; i < 8; i++) {
+    uint64_t set = reached & (i == 0 ? UINT64_MAX : random_set()), trimmed = set;
+    dd_call(d, make_set, &set);
+    const uint64_t left = plain(one_way_trim(graph, space.failing));
+    for (uint32_t s = 0; s < STATES; s++) {
+      const uint64_t again = dead | reach(FORWARD, next[ALL][s] & set, set);
+      assert_int_equal(BIT(s) & set & again & ~left, 0);
+      trimmed &= step(BACKWARD, ALL, trimmed);
+    }
+    assert_int_equal(left & ~trimmed & ~(set & dead), 0);
+    beyond_trimming += (trimmed & ~left) != 0;
+  }
+}
+
 /* ---- tests ---- */
 
 /* Saturation pauses often, and must never lose a state or have one too many. */
@@ -290,12 +320,13 @@ static void random_systems(void **state) {
     reached = reach(FORWARD, BIT(start), UINT64_MAX);
     dead = ~step(BACKWARD, ALL, UINT64_MAX);
     const int32_t initial[] = {value_of(start, 0), value_of(start, 1), value_of(start, 2), 0};
-    space = (struct space){&ts, &options,
-                           .d = {budget, CELLS, DD_MAX, &never, .collects_always = n % 2},
-                           .learner = {.stepper = &stepper,
-                                       .initial = initial,
-                                       .cell = (uint32_t[]){0, 1, 2},
-                                       .usage = (struct cell_usage[CELLS + 1]){{0}}}};
+    space = (struct space){
+        &ts, &options,
+        .d = {budget, CELLS, DD_MAX, &never, .collects_always = n % 2, .is_eager = n % 3 > 0},
+        .learner = {.stepper = &stepper,
+                    .initial = initial,
+                    .cell = (uint32_t[]){0, 1, 2},
+                    .usage = (struct cell_usage[CELLS + 1]){{0}}}};
     assert_int_equal(space_open(&space), DD_FINE);
     space.graph.arena = d->arena;
     assert_int_equal(dd_run(d, operations, NULL), DD_FINE);
@@ -303,12 +334,14 @@ static void random_systems(void **state) {
     saturate();
     assert_int_equal(dd_run(d, branching, &space.graph), DD_FINE);
     assert_int_equal(dd_run(d, cycles, &space.graph), DD_FINE);
+    assert_int_equal(dd_run(d, one_way, &space.graph), DD_FINE);
     space_close(&space);
     space = (struct space){0};
     assert_int_equal(budget_used(budget, BUDGET_STORE), 0);
   }
   budget_close(budget);
   assert_true(verdicts[false] > 400 && verdicts[true] > 400);
+  assert_true(beyond_trimming > 100);
 }
 
 /* 10^n_levels states, and as many nodes of garbage as of the set. */
@@ -348,8 +381,37 @@ static void large_set(void **state) {
   budget_close(d->budget);
 }
 
+static void fill_memory(void *set) {
+  for (dd *node = set; d->made < DD_MAX; d->has_advanced = true)
+    *node = dd_set(d, DD_MAX - 1 - (uint32_t)d->made, &(struct dd_edge){1, *node}, 1);
+}
+
+static uint64_t count_fitting(uint64_t bytes, bool has_signatures) {
+  static const bool is_key[DD_MAX];
+  struct budget *whole = budget_open(0);
+  space = (struct space){
+      .d = {budget_share(whole, bytes), DD_MAX, DD_MAX, &never, .roots = keep, &space.reached},
+      .reached = DD_FULL};
+  assert_true(dd_open(d));
+  if (has_signatures)
+    dd_use_signatures(d, is_key);
+  assert_int_equal(d->is_key != NULL, has_signatures);
+  assert_int_equal(dd_run(d, fill_memory, &space.reached), DD_NO_MEMORY);
+  dd_close(d);
+  budget_close(d->budget);
+  budget_close(whole);
+  return d->made;
+}
+
+static void signatures_yield_their_memory(void **state) {
+  (void)state;
+  for (uint64_t bytes = 400000; bytes < 1600000; bytes += 50000)
+    assert_int_equal(count_fitting(bytes, true), count_fitting(bytes, false));
+}
+
 int main(void) {
   const struct CMUnitTest tests[] = {cmocka_unit_test(random_systems),
-                                     cmocka_unit_test(large_set)};
+                                     cmocka_unit_test(large_set),
+                                     cmocka_unit_test(signatures_yield_their_memory)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

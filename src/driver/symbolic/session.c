@@ -337,6 +337,7 @@ struct symbolic_options session_options(const struct job *job, const struct load
   const uint64_t left = budget_left(job->plan->loaded->budget);
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),
                                    .reorders_always = session_is_forced("reorder"),
+                                   .is_eager = session_is_forced("eager"),
                                    .guides_always = session_is_forced("guide"),
                                    .forces_ranges = session_is_forced("ranges"),
                                    .forces_sets = session_is_forced("sets"),

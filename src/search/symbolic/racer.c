@@ -112,6 +112,7 @@ static enum dd_status open_space(struct racer *x, struct layers *start) {
                              .max_edges = r->options->is_tentative ? TENTATIVE_EDGES : DD_MAX,
                              .stop = &x->stop,
                              .collects_always = r->options->collects_always,
+                             .is_eager = r->options->is_eager,
                              .poll = racer_poll,
                              .poller = x,
                              .work = s->d.work,

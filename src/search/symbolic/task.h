@@ -40,6 +40,7 @@ struct symbolic_options {
   bool is_breadth_first; /* it only looks for a short path that violates the last question */
   bool collects_always;  /* for tests: garbage is collected at every chance */
   bool reorders_always;  /* for tests: so is the variable order changed */
+  bool is_eager;         /* for tests: what pays only on large diagrams is done on all */
   bool skips_rings;      /* for tests: paths are always retraced (route.h) */
   bool guides_always;    /* for tests: a state of two events has too many to list (guide.h) */
   bool is_crowded;       /* for tests: all racers start at once, with short laps and steps */

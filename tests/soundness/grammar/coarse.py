@@ -16,7 +16,7 @@ from model import Model
 from searches import Failure, Unusable
 
 KINDS = [coarse_models.Counters, coarse_models.Buffers, coarse_models.Processes, None, None]
-STRESS = ["", "", "collect", "", "reorder", "", "inline"]
+STRESS = ["", "eager", "collect,eager", "", "reorder", "eager", "inline"]
 MIN_SHARES = {"proved with counters": 0.06, "proved with buffers": 0.1, "stay": 0.06}
 
 

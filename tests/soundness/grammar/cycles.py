@@ -79,8 +79,8 @@ def derived(seed):
 
 
 class Cycles(engines.Engines):
-    def compare_cycles(self, plan, fairness):
-        common = ["--fairness", fairness]
+    def compare_cycles(self, plan, *fairness):
+        common = ["--fairness", *fairness]
         expected = self.plain(*common)["claims"]
         found = self.symbolic(["--plan", plan, *common], False)["claims"]
         self.compare_claims(["--plan", plan, *common], found, expected)
@@ -93,7 +93,8 @@ class Cycles(engines.Engines):
 
 def test(args, seed):
     notes, verdicts = set(), []
-    kind = type("Stressed", (Cycles,), {"stress": "collect," * (seed // 8 % 2) + "reorder,guide" * (seed % 3 == 0)})
+    stress = "collect," * (seed // 8 % 2) + "reorder,guide" * (seed % 3 == 0) + engines.eager(seed)
+    kind = type("Stressed", (Cycles,), {"stress": stress})
     model = loops(seed) if seed % 2 else derived(seed)
     with tempfile.TemporaryDirectory() as folder:
         searches = kind(args.cairn, folder, model, notes)

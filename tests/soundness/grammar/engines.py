@@ -27,6 +27,11 @@ MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02
 SCALES = [100000, 100000, 40000, 10000]
 
 
+def eager(seed):
+    """Four seeds in seven use the methods for large diagrams."""
+    return ",eager" * (seed % 7 < 4)
+
+
 class Engines(Searches):
     stress, plan = "", {}
 
@@ -114,7 +119,7 @@ def trials(seed, model):
 
 def test(args, seed):
     notes, searches = set(), {}
-    kind = type("Stressed", (Engines,), {"stress": STRESS[seed % len(STRESS)]})
+    kind = type("Stressed", (Engines,), {"stress": STRESS[seed % len(STRESS)] + eager(seed)})
     whole = run.FAMILIES[FAMILIES[seed % len(FAMILIES)]](seed, None)
     if "system sync" in whole.text:
         return {"unusable"}
