@@ -10,6 +10,28 @@
 #include <stdio.h>
 #include <string.h>
 
+struct record_blob record_blob_make(struct budget *budget, uint64_t bytes) {
+  void *at =
+      bytes == 0 || bytes > UINT32_MAX ? NULL : budget_alloc(budget, BUDGET_STORE, bytes);
+  return (struct record_blob){at, at == NULL ? 0 : (uint32_t)bytes, budget};
+}
+
+void record_blob_free(struct record_blob *blob) {
+  if (blob->at != NULL)
+    budget_free(blob->budget, BUDGET_STORE, blob->at, blob->bytes);
+  *blob = (struct record_blob){.budget = blob->budget};
+}
+
+static void put_value(const void *value, uint32_t bytes, struct sink *sink) {
+  sink_put(sink, &bytes, sizeof bytes);
+  if (bytes > 0)
+    sink_put(sink, value, bytes);
+}
+
+static void put_blob(const struct record_blob *blob, struct sink *sink) {
+  put_value(blob->at, blob->bytes, sink);
+}
+
 static void put_fields(const struct record *record, const uint8_t *object, struct sink *sink) {
   sink_put(sink, &record->n, sizeof record->n);
   for (uint32_t i = 0; i < record->n; i++) {
@@ -17,8 +39,10 @@ static void put_fields(const struct record *record, const uint8_t *object, struc
     const uint8_t length = (uint8_t)strlen(field->name);
     sink_put(sink, &length, sizeof length);
     sink_put(sink, field->name, length);
-    sink_put(sink, &field->bytes, sizeof field->bytes);
-    sink_put(sink, object + field->offset, field->bytes);
+    if (field->bytes == 0)
+      put_blob((const struct record_blob *)(object + field->offset), sink);
+    else
+      put_value(object + field->offset, field->bytes, sink);
   }
 }
 
@@ -29,6 +53,15 @@ static void skip(struct sink *sink, uint32_t bytes) {
     sink_take(sink, ignored, some);
     bytes -= some;
   }
+}
+
+static void take_blob(struct record_blob *blob, uint32_t bytes, struct sink *sink) {
+  record_blob_free(blob);
+  *blob = record_blob_make(blob->budget, bytes);
+  if (blob->at != NULL)
+    sink_take(sink, blob->at, bytes);
+  else
+    skip(sink, bytes);
 }
 
 static void refuse(struct sink *sink, const char *problem, const struct record_field *field) {
@@ -50,6 +83,8 @@ static uint32_t take_field(const struct record *record, uint8_t *object, struct 
     i++;
   if (i == record->n)
     skip(sink, bytes);
+  else if (record->field[i].bytes == 0)
+    take_blob((struct record_blob *)(object + record->field[i].offset), bytes, sink);
   else if (bytes == record->field[i].bytes)
     sink_take(sink, object + record->field[i].offset, bytes);
   else

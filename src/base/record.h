@@ -20,14 +20,30 @@
 enum { RECORD_MOST_FIELDS = 1024 };
 
 struct record_field {
-  const char *name; /* at most 255 characters */
-  uint32_t offset, bytes;
-  uint32_t old_offset; /* in files without names; ascending within a table */
+  const char *name;       /* at most 255 characters */
+  uint32_t offset, bytes; /* the latter is 0 for a struct record_blob */
+  uint32_t old_offset;    /* in files without names; ascending within a table */
 };
 
 /* The member must be a number, or an array of numbers. Its size is part of the format. */
 #define RECORD_FIELD(type, name, member, old_offset)                                           \
   { name, offsetof(type, member), sizeof(((type *)0)->member), old_offset }
+
+/* A member of any length. All zero: empty. A reader
+ * that lacks the memory for it leaves it empty, so it suits only what can be computed again. */
+struct record_blob {
+  void *at;
+  uint32_t bytes;
+  struct budget *budget; /* of `at`, as BUDGET_STORE; set it before reading */
+};
+
+#define RECORD_BLOB(type, name, member)                                                        \
+  { name, offsetof(type, member), 0, RECORD_ADDED }
+
+/* Zeroed bytes; empty if memory ran out, or they are too many. */
+struct record_blob record_blob_make(struct budget *, uint64_t bytes);
+/* Leaves it empty. */
+void record_blob_free(struct record_blob *);
 
 struct record {
   const struct record_field *field;

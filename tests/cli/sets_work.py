@@ -55,7 +55,7 @@ def check_a_sum_in_a_step(t):
 def check_counters_that_only_rise_need_little_trimming(t):
     t.file("m.pml", "byte done;\nactive [6] proctype P() { byte n; do :: n < 100 -> n++ :: else -> break od; done++ }\n"
                     "ltl ends { <> (done == 6) }")
-    assert t.check("m.pml", *SETS, "--plan", "none")["sets"]["work"] < 1e6
+    assert t.check("m.pml", *SETS, "--plan", "none", "--claim", "ends")["sets"]["work"] < 1e6
 
 
 def check_a_single_way_back_keeps_its_cycle(t):

@@ -252,7 +252,8 @@ static void cycles(void *graph) {
                               .has_cycles = true};
   graph_open(graph);
   for (enum search_fairness f = SEARCH_UNFAIR; f <= SEARCH_STRONG; f++) {
-    struct pair_sets pairs = {graph, &claim, .fairness = f};
+    struct pair_sets pairs = {graph, &claim, f,
+                              .progress = products_take(&space.products, graph, &claim, f)};
     const bool expected = has_cycle(reached & atom[0], f);
     pairs_explore(&pairs);
     assert_int_equal(cycles_find(&pairs) != NULL, expected);
@@ -269,7 +270,8 @@ static void one_way(void *graph) {
   for (uint32_t i = 0; i < 8; i++) {
     uint64_t set = reached & (i == 0 ? UINT64_MAX : random_set()), trimmed = set;
     dd_call(d, make_set, &set);
-    const uint64_t left = plain(one_way_trim(graph, space.failing));
+    const uint64_t left =
+        plain(one_way_trim(graph, space.failing, space.products.first->one_way));
     for (uint32_t s = 0; s < STATES; s++) {
       const uint64_t again = dead | reach(FORWARD, next[ALL][s] & set, set);
       assert_int_equal(BIT(s) & set & again & ~left, 0);
@@ -297,6 +299,29 @@ static void saturate(void) {
   assert_int_equal(d->collections > 0, d->collects_always);
 }
 
+/* At any poll, a copy of the space must go on to the same set. A truncated one is malformed. */
+static void finish_copy(void *unopened) {
+  d->next_poll = d->work + 1 + (uint64_t)below(100);
+  struct archive stored = {d, space_archive, .context = &space};
+  struct record_blob blob = archive_store(&stored, 0, d->budget), read = blob;
+  struct space copy = *(const struct space *)unopened;
+  struct archive loaded = {&copy.d, space_archive, .context = &copy};
+  const bool is_whole = below(8) > 0;
+  read.bytes = is_whole ? blob.bytes : (uint32_t)below((int32_t)blob.bytes);
+  copy.d.collects_always = false;
+  assert_int_equal(space_open(&copy), DD_FINE);
+  assert_int_equal(archive_load(&loaded, 0, &read), is_whole ? DD_FINE : DD_CANCELLED);
+  if (is_whole) {
+    assert_int_equal(space_continue(&copy, UINT32_MAX), DD_FINE);
+    assert_int_equal(space_count(&copy), DD_FINE);
+    assert_int_equal(space_conclude(&copy), DD_FINE);
+    assert_int_equal(copy.count.states, bits_count(reached));
+    assert_int_equal(copy.n_deadlocks, bits_count(reached & dead));
+  }
+  space_close(&copy);
+  record_blob_free(&blob);
+}
+
 static void random_systems(void **state) {
   (void)state;
   const struct ts_mover mover[] = {{.component = 0}, {.component = 1}, {.component = 2}};
@@ -309,7 +334,7 @@ static void random_systems(void **state) {
   const struct symbolic_question question = {.kind = SYMBOLIC_CLAIM};
   const struct symbolic_options options = {&question, 1, .fairness = SEARCH_WEAK};
   struct budget *budget = budget_open(0);
-  for (uint32_t n = 0; n < 600; n++) {
+  for (uint32_t n = 0; n < 700; n++) {
     seed = n;
     memset(next, 0, sizeof next);
     for (uint32_t i = 0; i < PROCESSES * RULES; i++)
@@ -327,11 +352,18 @@ static void random_systems(void **state) {
                     .initial = initial,
                     .cell = (uint32_t[]){0, 1, 2},
                     .usage = (struct cell_usage[CELLS + 1]){{0}}}};
+    struct space unopened = space;
     assert_int_equal(space_open(&space), DD_FINE);
     space.graph.arena = d->arena;
-    assert_int_equal(dd_run(d, operations, NULL), DD_FINE);
+    const bool is_copied =
+        n >= 600 && n % 2 == 0; /* operations() adds relations that no stage has */
+    assert_true(is_copied || dd_run(d, operations, NULL) == DD_FINE);
     assert_int_equal(dd_run(d, swap_levels, &(struct layers){0}), DD_FINE);
+    d->poll = is_copied ? finish_copy : NULL;
+    d->poller = &unopened;
+    d->next_poll = 0;
     saturate();
+    d->poll = NULL;
     assert_int_equal(dd_run(d, branching, &space.graph), DD_FINE);
     assert_int_equal(dd_run(d, cycles, &space.graph), DD_FINE);
     assert_int_equal(dd_run(d, one_way, &space.graph), DD_FINE);

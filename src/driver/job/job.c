@@ -108,9 +108,22 @@ void job_discard(struct job *job, uint32_t task) {
     job_discard_stage(job, task, stage);
 }
 
+bool job_has_snapshots(const struct job *job) {
+  for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
+    if (job->sets.snapshot[i].at != NULL)
+      return true;
+  return false;
+}
+
+void job_drop_snapshots(struct job *job) {
+  for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
+    record_blob_free(&job->sets.snapshot[i]);
+}
+
 void job_close(struct job *job) {
   assert(job->beside == NULL);
   symbolic_close(job->symbolic);
+  job_drop_snapshots(job);
   job_unwind(job, NULL);
   for (uint32_t i = 0; job->task != NULL && i < job->plan->n_tasks; i++) {
     job_drop(job, job->task[i].attempt);

@@ -92,6 +92,9 @@ struct job_sets { /* what the symbolic engine has done */
   /* The abstraction that has proved all of safety but the absence of deadlocks; or NULL. */
   const struct search_abstracted *faultless;
   uint32_t layout_size; /* that it needs, as in struct job */
+  /* Its work, for checkpoints and its next session; and the reductions of that variant. */
+  struct record_blob snapshot[SYMBOLIC_SNAPSHOTS];
+  uint32_t reductions;
   struct search_stats stats;
   const char *digits;        /* of its states, or NULL */
   struct job_sets_timing {   /* of its session */
@@ -218,6 +221,10 @@ struct job_run {
 
 void job_open(struct job *);
 void job_close(struct job *);
+
+/* True if the symbolic engine has saved work. Call these two while it has no session. */
+bool job_has_snapshots(const struct job *);
+void job_drop_snapshots(struct job *);
 
 /* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, SEARCH_SMALL_BUFFERS,
  * SEARCH_FAILED_FAST, or else SEARCH_NO_LIMIT. Safe in a signal handler. */

@@ -1,10 +1,10 @@
 /* job_file.c - the job's section of a checkpoint. See job_file.h.
  *
- * It holds the effort spent on each task, and the results of the complete searches in the order
- * in which they ended. A task that ended at a limit is searched again, since the limits may
- * have changed, and so is one that an earlier version may have verified wrongly. A search is
- * identified by its task, stage and number of partitions, from which the plan derives its
- * methods and engine.
+ * It holds the effort spent on each task, the snapshots of the symbolic engine, and the results
+ * of the complete searches in the order in which they ended. A task that ended at a limit is
+ * searched again, since the limits may have changed, and so is one that an earlier version may
+ * have verified wrongly. A search is identified by its task, stage and number of partitions,
+ * from which the plan derives its methods and engine.
  */
 #include "driver/job/job_file.h"
 
@@ -75,6 +75,16 @@ static const struct record_field job_fields[] = {
     FIELD("missed", audit.missed),
     FIELD("disputes", audit.has_disagreement),
     FIELD("interpreted", audit.lacks_compiled),
+    FIELD("sets.reductions", sets.reductions),
+    FIELD("sets.layout_size", sets.layout_size),
+    FIELD("sets.ignores_units", sets.ignores_units),
+    FIELD("sets.needs_removals", sets.needs_removals),
+    FIELD("sets.distrusts_abstraction", sets.distrusts_abstraction),
+    RECORD_BLOB(struct job, "sets.snapshot0", sets.snapshot[0]),
+    RECORD_BLOB(struct job, "sets.snapshot1", sets.snapshot[1]),
+    RECORD_BLOB(struct job, "sets.snapshot2", sets.snapshot[2]),
+    RECORD_BLOB(struct job, "sets.snapshot3", sets.snapshot[3]),
+    RECORD_BLOB(struct job, "sets.snapshot4", sets.snapshot[4]),
 };
 #undef FIELD
 
@@ -107,6 +117,30 @@ static void serialize_effort(struct job *job, struct sink *sink) {
   effort.n -= sink_is_reading(sink) ? 0 : 2;
   for (uint32_t i = 0; i < job->plan->n_saved; i++)
     record_serialize(&effort, &job->task[i].effort, sink);
+}
+
+struct effort_writing {
+  struct job *job;
+  struct sink *sink;
+};
+
+static void write_effort(void *writing) {
+  const struct effort_writing *w = writing;
+  serialize_effort(w->job, w->sink);
+}
+
+/* The symbolic engine waits while its snapshots are written. */
+static void put_effort(struct job *job, struct sink *sink) {
+  if (job->symbolic != NULL)
+    symbolic_save(job->symbolic, write_effort, &(struct effort_writing){job, sink});
+  else
+    serialize_effort(job, sink);
+}
+
+static void take_effort(struct job *job, struct sink *sink) {
+  for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
+    job->sets.snapshot[i].budget = job->plan->loaded->budget;
+  serialize_effort(job, sink);
 }
 
 static void serialize_digits(struct attempt *a, struct sink *sink) {
@@ -191,7 +225,7 @@ void job_file_put(void *context, struct sink *sink) {
   job->distrusted &= ~job_assumptions(job->leader);
   for (uint32_t i = 0; i < job->plan->n_saved; i++)
     job->task[i].effort.paths = job->task[i].is_done ? job->task[i].attempt->paths.n : 0;
-  serialize_effort(job, sink);
+  put_effort(job, sink);
   job->totals.seconds = before;
   job->distrusted = distrusted;
   job->is_unmerged = is_unmerged;
@@ -310,7 +344,7 @@ bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
   struct job_request request = {.stage = PLAN_MAIN};
   bool fine = true;
   if (job->checkpoint->has_job) {
-    serialize_effort(job, sink);
+    take_effort(job, sink);
     if (job->distrusted != 0)
       job_note_failure(job, "a fact failed before the checkpoint was written",
                        ts_reductions_text(job->distrusted, " and ").at);

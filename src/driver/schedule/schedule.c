@@ -114,6 +114,10 @@ static void hold_round(struct leader *l) {
     job->level_width = stats->stored / levels;
     l->has_rounds = true;
     rounds_hold(job, (struct round){.phase = ACTIVITY_ROUND, .cost = added, .at = &at});
+    /* A resumed job first gives the symbolic engine the rest of a slice that was cut short. */
+    if (job_stop_reason(job) != SEARCH_NO_LIMIT && job->symbolic == NULL &&
+        job_has_snapshots(job))
+      effort->next_round = l->work;
   }
   l->wants_threads = job_is_open(job, l->task) && restart_wants_threads(job, stats, l->work);
 }

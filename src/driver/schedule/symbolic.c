@@ -22,6 +22,7 @@ enum {
   START_COST = 60000000,
   SPARE_START_COST = 9000000,
   MIN_SLICE = 1 << 16,   /* of work, which is worth a change of threads */
+  FORCED_SLICE = 200,    /* the first, when a test restores snapshots */
   EARLY_SLICE = 1 << 18, /* before the leader is prepared, if they share a core */
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
    * if the sets have LEAD_BITS more bits than it has states, for at most PATIENCE times their
@@ -150,8 +151,22 @@ static void work_for(struct job *job, uint64_t work) {
     stop(job, SETS_GIVEN_UP);
 }
 
+/* For tests: stops the engine ever more rarely, and begins again from its snapshots. */
+static void work_in_sessions(struct job *job) {
+  for (uint64_t work = FORCED_SLICE; is_under_way(job); work += work / 4) {
+    work_for(job, work);
+    if (!is_under_way(job))
+      return;
+    stop(job, SETS_YIELDED);
+    if (job->sets.state == SETS_YIELDED && job_stop_reason(job) == SEARCH_NO_LIMIT)
+      begin(job);
+  }
+}
+
 static void work_to_end(struct job *job) {
   const double began = clock_now();
+  if (session_is_forced("restore"))
+    work_in_sessions(job);
   work_for(job, UINT64_MAX);
   job->totals.search_seconds += clock_now() - began;
   progress_end(&job->progress);

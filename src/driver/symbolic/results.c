@@ -439,6 +439,8 @@ enum job_sets_state results_take(struct job *job) {
   const uint64_t states = report->stats.stored, left = UINT64_MAX - job->totals.states;
   job->totals.states += states < left ? states : left;
   session_close(job);
+  if (end != SYMBOLIC_STOPPED && end != SYMBOLIC_NO_MEMORY)
+    job_drop_snapshots(job);
   return goes_on                     ? SETS_UNTRIED
          : end == SYMBOLIC_NO_MEMORY ? SETS_YIELDED
          : end == SYMBOLIC_ANSWERED  ? SETS_ANSWERED

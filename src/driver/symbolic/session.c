@@ -10,6 +10,7 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "base/hash_chain.h"
 #include "net/conditions.h"
 #include "net/decide/ctl.h"
 #include "ts/product/invariant.h"
@@ -306,6 +307,8 @@ static struct variant_key key_of(const struct job *job) {
   if (may_abstract(job->plan) && job->plan->loaded->model->runs_anywhere &&
       !job->sets.needs_removals)
     key.reductions |= REDUCE_STAY & ~job->distrusted;
+  if (job_has_snapshots(job) && (job->sets.reductions & ~key.reductions) == 0)
+    key.reductions = job->sets.reductions; /* although the remaining tasks may allow more */
   if (job->sets.layout_size > key.layout_size)
     key.layout_size = job->sets.layout_size;
   key.is_brief = loaded_is_compiled(job->plan->loaded);
@@ -404,6 +407,21 @@ static void add_questions(struct job *job, struct session *s) {
   }
 }
 
+/* Another version may reduce the model in other ways, so it has another identity. */
+static void offer_snapshots(struct job *job, struct session *s) {
+  const struct variant_key *key = &s->variant->key;
+  const struct ir_model *model = s->variant->loaded->model;
+  s->options.saves = job->checkpoint->write != NULL || session_is_forced("restore");
+  if (!s->options.saves && !job_has_snapshots(job))
+    return;
+  s->options.snapshots = job->sets.snapshot;
+  s->options.identity = hash_chain(key->reductions, model == NULL ? 0 : model->applied);
+  for (const char *c = CAIRN_VERSION; *c != '\0'; c++)
+    s->options.identity = hash_chain(s->options.identity, (uint8_t)*c);
+  job->sets.reductions = key->reductions;
+  job->sets.layout_size = key->layout_size;
+}
+
 bool session_open(struct job *job) {
   const struct plan *plan = job->plan;
   const bool is_tentative = !options_are_symbolic(plan->o);
@@ -430,6 +448,7 @@ bool session_open(struct job *job) {
   s->options.profile =
       !is_tentative || plan->o->value[OPTION_PROFILE].given ? v->profile : NULL;
   add_questions(job, s);
+  offer_snapshots(job, s);
   job->symbolic =
       l->ts->stepper->obstacle == NULL ? symbolic_open(l->ts, &s->options, l->budget) : NULL;
   if (job->symbolic == NULL) {

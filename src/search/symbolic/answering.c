@@ -59,13 +59,16 @@ static bool lacks_running_racer(const struct race *r, uint32_t question) {
 struct late {
   struct space *space;
   const struct symbolic_question *question;
-  struct symbolic_answer answer; /* with its arrays in the graph's arena */
+  struct symbolic_answer answer;          /* with its arrays in the graph's arena */
+  const struct product_progress *product; /* of a claim; or NULL */
 };
 
 static void check_claim(struct late *l) {
   struct pair_sets p = {.graph = &l->space->graph,
                         .claim = l->question->claim,
                         .fairness = l->space->options->fairness};
+  p.progress = products_take(&l->space->products, p.graph, p.claim, p.fairness);
+  l->product = p.progress;
   pairs_explore(&p);
   const bool has_error = !pairs_are_empty(&p, p.failing);
   dd *goal = has_error ? p.failing : p.claim->has_cycles ? cycles_find(&p) : NULL;
@@ -138,10 +141,12 @@ static void *copy_to_arena(struct arena *arena, const void *from, size_t bytes) 
  * complaint. */
 static enum dd_status late_answer(struct space *s, const struct symbolic_question *question,
                                   struct arena *arena, struct symbolic_answer *a) {
-  struct late l = {s, question, {.verdict = SYMBOLIC_DECLINED}};
+  struct late l = {s, question, {.verdict = SYMBOLIC_DECLINED}, NULL};
   s->failing = DD_EMPTY;
   const enum dd_status status = dd_run(&s->d, answer, &l);
   s->graph.kept = NULL;
+  if (l.product != NULL && (status != DD_POSTPONED || s->options->snapshots == NULL))
+    products_remove(&s->products, l.product);
   if (status == DD_FINE) {
     *a = l.answer;
     a->path.event =

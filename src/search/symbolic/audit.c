@@ -109,6 +109,9 @@ static void run(void *audit) {
   a->next = arena_alloc(s->d.arena, ts_stride(s->ts->shape) + 8u);
   a->cells_left = BASE_CELLS + s->d.work / WORK_PART;
   a->n_tried = 0;
+  set_draw(&s->d, s->route.initial, &a->random, s->state);
+  if (!set_contains(&s->d, s->reached, s->state))
+    r->complaint = "the initial state is missing from the set of states";
   while (spend(a) && r->complaint == NULL && a->n_tried / 8 <= s->count.states) {
     set_draw(&s->d, a->is_from_start ? s->route.initial : s->reached, &a->random, s->state);
     if (!oracle_load(o, s->state))

@@ -129,15 +129,16 @@ void pairs_explore(struct pair_sets *p) {
   p->enabling = graph_keep(g, claim->first[p->n]);
   p->enabled = graph_keep(g, p->n_movers);
   p->failing = pairs_copy(p, NULL);
-  p->reached = pairs_copy(p, NULL);
+  p->reached = p->progress->reached;
   p->looping = pairs_copy(p, NULL);
   p->merged = pairs_copy(p, NULL);
   dd *all = pairs_copy(p, NULL);
   read_edges(p);
   for (uint32_t q = 0; q < p->n; q++)
     all[q] = g->stored;
-  p->reached[claim->initial] =
-      p->looping[claim->initial] == g->stored ? g->stored : *g->initial;
+  p->reached[claim->initial] = p->looping[claim->initial] == g->stored
+                                   ? g->stored
+                                   : graph_union(g, p->reached[claim->initial], *g->initial);
   pairs_reach(p, FORWARD, p->reached, all);
   for (uint32_t q = 0; q < p->n; q++)
     p->failing[q] = claim->is_error != NULL && claim->is_error[q]

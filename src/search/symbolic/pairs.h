@@ -8,12 +8,14 @@
 
 #include "search/options.h"
 #include "search/symbolic/graph.h"
+#include "search/symbolic/products.h"
 
 struct pair_sets {
   /* Set by the caller. */
   struct graph *graph;
   const struct claim *claim;
   enum search_fairness fairness;
+  struct product_progress *progress;
   /* Set by pairs_explore(). All sets are kept. */
   uint32_t n;           /* states of the claim */
   dd *enabling;         /* by edge of the claim: the states that enable it */

@@ -6,6 +6,7 @@
 #include "search/symbolic/coarse.h"
 #include "search/symbolic/racer.h"
 #include "search/symbolic/ranking.h"
+#include "search/symbolic/saving.h"
 
 #include "base/array.h"
 #include "ts/samples.h"
@@ -64,6 +65,7 @@ static enum dd_status prepare(struct racer *x) {
   r->usage = ARENA_ARRAY(x->arena, stepper_cells(ts->stepper), struct cell_usage);
   r->racer[RACER_COARSE].state = r->options->abstracts ? RACER_NEW : RACER_OUT;
   begin_laps(r);
+  saving_adopt(r, x->arena);
   return DD_FINE;
 }
 
@@ -76,8 +78,24 @@ static bool repeats_order(const struct racer *x) {
   return false;
 }
 
+static enum dd_status resume(struct racer *x) {
+  saving_restore_order(x);
+  enum dd_status status = racer_open(x, NULL);
+  if (status != DD_FINE)
+    return status;
+  racer_unlock(x);
+  status = racer_lock(x, saving_restore_sets(x));
+  if (status != DD_FINE)
+    return status;
+  saving_restore_standing(x);
+  x->state = RACER_SEARCHING;
+  return racer_count(x);
+}
+
 static enum dd_status enter(struct racer *x) {
   racer_take_supports(x);
+  if (x->resumes)
+    return resume(x);
   enum dd_status status = racer_make_order(x, (enum order_kind)racer_index(x));
   if (status != DD_FINE)
     return status;
@@ -142,6 +160,8 @@ static void restart(struct racer *x) {
   supports_mark_written(&r->supports, x->arena);
   for (uint32_t i = 0; i < stepper_cells(r->ts->stepper); i++)
     r->supports.is_variable[i] |= x->supports.is_variable[i];
+  for (struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
+    y->resumes = false;
   begin_laps(r);
 }
 

@@ -2,6 +2,7 @@
 #include "search/symbolic/racer.h"
 
 #include "search/symbolic/audit.h"
+#include "search/symbolic/saving.h"
 #include "search/symbolic/sift.h"
 
 #include <string.h>
@@ -69,7 +70,7 @@ void racer_poll(void *racer) {
   racer_unlock(x);
   if (is_dismissed)
     dd_leave(&x->space->d, DD_STOPPED);
-  if (x->race->options->is_crowded)
+  if (x->race->options->is_crowded || x->race->options->is_eager)
     x->space->d.next_poll = x->space->d.work + CROWDED_POLL_WORK;
 }
 
@@ -127,6 +128,7 @@ static enum dd_status open_space(struct racer *x, struct layers *start) {
                   .cell = x->cell,
                   .is_variable = x->supports.is_variable,
                   .usage = r->usage,
+                  .n_labels = x->n_labels,
                   .abstraction = racer_is_coarse(x) ? r->coarse.abstraction : NULL},
       .start = start};
   return space_open(s);
@@ -193,6 +195,7 @@ static bool is_sifting_due(const struct racer *x) {
 /* `cell` gets the order of the layers. */
 static enum dd_status move_to_new_space(struct racer *x, struct layers *set, uint32_t *cell) {
   struct race *r = x->race;
+  saving_save(x); /* it has no sets until the new space is open */
   for (uint32_t i = 0; i < set->n; i++)
     cell[i] = set->at[i].cell;
   x->cell = cell;
@@ -217,9 +220,12 @@ static enum dd_status reorder(struct racer *x) {
                         .set = s->reached,
                         .work = share + s->d.n_levels * (uint64_t)2,
                         .shuffles = is_forced};
+  const uint64_t failures = x->run.sifted.failures;
+  x->run.sifted.failures =
+      2 * failures + 1; /* if it is saved meanwhile, it gets half the share */
   racer_unlock(x);
   enum dd_status status = racer_lock(x, sift_set(&job));
-  x->run.sifted.failures++;
+  x->run.sifted.failures = failures + 1;
   if (status == DD_FINE && job.gain > (is_forced ? 0 : MIN_GAIN))
     status = move_to_new_space(x, &job.layers, cell);
   layers_free(&job.layers, x->race->budget);

@@ -88,6 +88,8 @@ static bool is_poor(const struct racer *x) {
 
 /* The favourite's work at which another racer should have completed its lap. */
 static double due_of(const struct racer *x, const struct racer *favourite) {
+  if (x->state == RACER_NEW && x->resumes) /* its standing is not known yet */
+    return 0;
   if (x->laps.n == 0 && work_per_state(favourite) > STALLED_WORK)
     return 0;
   return (double)ranking_lap(x) *

@@ -49,6 +49,8 @@ void saturation_begin(struct saturation *, uint32_t level, dd start);
 /* Where the log of the frame on this level begins. */
 uint64_t saturation_log_start(const struct saturation *, uint32_t level);
 void saturation_roots(struct saturation *);
+/* For a set of level 0, without a goal. */
+void saturation_archive(struct saturation *, struct archive *);
 void saturation_close(struct saturation *);
 
 #endif

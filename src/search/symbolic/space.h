@@ -6,6 +6,7 @@
 #include "search/symbolic/count.h"
 #include "search/symbolic/graph.h"
 #include "search/symbolic/layers.h"
+#include "search/symbolic/products.h"
 #include "search/symbolic/route.h"
 #include "search/symbolic/task.h"
 
@@ -21,10 +22,11 @@ struct space {
   struct questions questions;
   struct route route;
   struct oracle oracle;
-  struct graph graph;    /* for the late questions */
-  dd failing;            /* the states that violate one of these */
-  dd reached, deadlocks; /* as of the last space_count() and space_conclude() */
-  struct count count;    /* of `reached` */
+  struct graph graph;       /* for the late questions */
+  struct products products; /* of the claims that are in work */
+  dd failing;               /* the states that violate one of these */
+  dd reached, deadlocks;    /* as of the last space_count() and space_conclude() */
+  struct count count;       /* of `reached` */
   uint64_t n_deadlocks, until;
   bool is_audited; /* its complete set has passed the audit, or needs none */
   int32_t *state;  /* scratch */
@@ -43,6 +45,11 @@ static inline bool space_is_complete(const struct space *s) {
 enum dd_status space_count(struct space *);
 /* After that, for a complete space: finds and counts its deadlocks. */
 enum dd_status space_conclude(struct space *);
+/* The callback of an archive. Loading needs a space that has just been opened, with the same
+ * order and labels. */
+void space_archive(void *space, struct archive *);
+/* The labels (learn.h) that these questions need. */
+uint32_t space_count_labels(const struct ts_stepper *, const struct symbolic_options *);
 void space_describe(const struct space *, struct search_stats *);
 
 #endif

@@ -67,6 +67,7 @@ struct racer {
   enum racer_state state, next_state; /* the latter follows RACER_LEAVING */
   enum racer_step step;
   struct rank rank;
+  bool resumes;      /* it goes on from its snapshot (saving.h) */
   bool is_spare;     /* its step began with that rank */
   uint32_t question; /* the late one that it is working on; or TS_NONE */
   uint64_t work;     /* in all its spaces */
@@ -84,6 +85,7 @@ struct racer {
   struct supports supports; /* with its own `is_variable`, which its paths correct */
   const uint32_t *cell;     /* by level, in its latest space */
   uint32_t n_levels;
+  uint32_t n_labels; /* of its snapshot, whose questions may have needed more; or 0 */
   bool is_unlocked;
   uint64_t postponed_at; /* the work at which it gives up its late question */
   struct {

@@ -11,6 +11,7 @@
 #include "search/symbolic/race.h"
 #include "search/symbolic/racer.h"
 #include "search/symbolic/ranking.h"
+#include "search/symbolic/saving.h"
 #include "search/symbolic/sets.h"
 #include "search/symbolic/thread_pool.h"
 
@@ -63,7 +64,18 @@ static bool has_news(const struct symbolic *s) {
   return count_news(s) > s->n_seen;
 }
 
+/* On the caller's thread, which an inline race shares. Any other is held afterwards. */
+static void save_racers(struct symbolic *s) {
+  if (!s->race.options->is_inline)
+    thread_pool_hold(&s->pool);
+  saving_save_all(&s->race);
+}
+
+/* While the supports are sought, there is nothing to save, and no poll to wait for. */
 static void stop_racers(struct symbolic *s) {
+  const struct race *r = &s->race;
+  if (r->report.end == SYMBOLIC_RUNNING && r->options->saves && r->report.work > 0)
+    save_racers(s);
   if (s->race.report.end == SYMBOLIC_RUNNING)
     racers_end(&s->race, SYMBOLIC_STOPPED);
 }
@@ -181,6 +193,17 @@ void symbolic_stop(struct symbolic *s) {
     s->clocked = clock_now();
   stop_racers(s);
   thread_pool_close(&s->pool);
+  unlock(s);
+}
+
+void symbolic_save(struct symbolic *s, void (*use)(void *context), void *context) {
+  assert(s->race.options->saves);
+  lock(s);
+  const bool was_running = !s->pool.is_held;
+  save_racers(s);
+  use(context);
+  if (was_running && s->pool.is_held && s->race.report.end == SYMBOLIC_RUNNING)
+    thread_pool_resume(&s->pool);
   unlock(s);
 }
 

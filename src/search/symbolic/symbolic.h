@@ -40,6 +40,8 @@ void symbolic_withdraw(struct symbolic *, uint32_t question);
 void symbolic_compete(struct symbolic *, uint64_t work);
 /* Ends it for good, and waits for that. */
 void symbolic_stop(struct symbolic *);
+/* If it `saves`: renews the snapshots of its options, and calls `use` before it goes on. */
+void symbolic_save(struct symbolic *, void (*use)(void *context), void *context);
 /* Its latest statistics, also while it runs. */
 struct search_stats symbolic_progress(struct symbolic *);
 

@@ -4,6 +4,7 @@
 
 #include "search/search.h"
 
+#include "base/record.h"
 #include "ts/claim.h"
 #include "ts/paths.h"
 #include "ts/stepper.h"
@@ -25,6 +26,8 @@ struct symbolic_question {
   bool omits_path;
   bool lists_all; /* the conditions that fail, and not only the first */
 };
+
+enum { SYMBOLIC_SNAPSHOTS = 5 }; /* one for each variable order */
 
 struct symbolic_options {
   const struct symbolic_question *question;
@@ -50,6 +53,11 @@ struct symbolic_options {
   uint32_t winner;         /* for tests: 1 + the only racer to answer while it can; or 0 */
   size_t stack_bytes;      /* that the model's code needs */
   struct profile *profile; /* gets random states at the end; or NULL */
+  /* NULL, or SYMBOLIC_SNAPSHOTS of an earlier run, which may be empty. It goes on from those
+   * with the same model and `identity`. The caller may read them only while it does not run. */
+  struct record_blob *snapshots;
+  uint64_t identity;
+  bool saves; /* it renews them in symbolic_save(), and when it is stopped */
 };
 
 /* An inline engine can yield to the explicit search only between the steps of its race, so

@@ -155,6 +155,13 @@ bool thread_pool_open(struct thread_pool *c) {
   return claim_stack(c);
 }
 
+void thread_pool_hold(struct thread_pool *c) {
+  assert(!is_inline(c));
+  c->is_held = true;
+  while (!thread_pool_is_paused(c))
+    pthread_cond_wait(&c->has_paused, &c->race->lock);
+}
+
 bool thread_pool_resume(struct thread_pool *c) {
   assert(thread_pool_is_paused(c) && c->race->report.end == SYMBOLIC_RUNNING);
   if (c->n_workers == 0 && add_worker(c) == NULL)

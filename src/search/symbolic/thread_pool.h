@@ -44,6 +44,8 @@ bool thread_pool_open(struct thread_pool *);
  * called again. */
 void thread_pool_close(struct thread_pool *);
 
+/* Holds a race that is not inline, and waits until it has paused. */
+void thread_pool_hold(struct thread_pool *);
 /* Lets the held race go on. False if the system refuses the first thread. */
 bool thread_pool_resume(struct thread_pool *);
 /* Call after the race's cores have changed. */

@@ -28,8 +28,8 @@ SCALES = [100000, 100000, 40000, 10000]
 
 
 def eager(seed):
-    """Four seeds in seven use the methods for large diagrams."""
-    return ",eager" * (seed % 7 < 4)
+    """Four seeds in seven use the methods for large diagrams. One of these keeps restoring snapshots."""
+    return ",eager" * (seed % 7 < 4) + ",restore" * (seed % 7 == 3)
 
 
 class Engines(Searches):

@@ -47,7 +47,8 @@ def counters(seed: int) -> Model:
 
 def test(args: argparse.Namespace, seed: int) -> set[str]:
     notes: set[str] = set()
-    kind = type("Stressed", (cycles.Cycles,), {"stress": ("eager", "", "eager,collect", "eager,reorder")[seed % 4]})
+    stress = ("eager", "", "eager,collect", "eager,reorder")[seed % 4] + ",restore" * (seed % 3 == 0)
+    kind = type("Stressed", (cycles.Cycles,), {"stress": stress})
     model, verdicts = counters(seed), []
     exempt = ["--unfair", f"P{seed % 3}"] * (seed % 5 < 2)
     with tempfile.TemporaryDirectory() as folder:

@@ -1,0 +1,29 @@
+/* products.h - the progress on the product with each claim that is in work. It is valid at
+ * every poll, so a check of the claim can go on from a snapshot (saving.h). */
+#ifndef CAIRN_SEARCH_SYMBOLIC_PRODUCTS_H
+#define CAIRN_SEARCH_SYMBOLIC_PRODUCTS_H
+
+#include "search/options.h"
+#include "search/symbolic/one_way.h"
+
+struct product_progress {
+  struct product_progress *next;
+  uint64_t key;   /* a hash of the claim, the fairness, and whether results are audited */
+  uint32_t n;     /* states of the claim, by which the arrays are */
+  dd *reached;    /* some reachable pairs */
+  dd *candidates; /* have all fair accepting cycles */
+  struct one_way *one_way; /* that of a component of the claim is at its first state */
+};
+
+struct products { /* all zero: empty */
+  struct product_progress *first;
+};
+
+/* Within a step, once the graph is open: the claim's entry, which may be new. */
+struct product_progress *products_take(struct products *, const struct graph *,
+                                       const struct claim *, enum search_fairness);
+void products_remove(struct products *, const struct product_progress *);
+void products_roots(const struct products *, struct diagrams *);
+void products_archive(struct products *, struct archive *);
+
+#endif

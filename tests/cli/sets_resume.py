@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+"""Checkpoints hold the work of the symbolic engine. With CAIRN_SYMBOLIC=restore, random models test that too."""
+
+import sys
+from typing import Any
+
+from harness import large, main
+
+# The dials are beyond an explicit search, and the mixers give the sets some work.
+DIALS = "byte d[21];\n" + "".join(
+    f"active proctype D{i}() {{ do :: d_step {{ d[{i + 1}] < 4 -> d[{i}] = (d[{i}] + 1) % 5 }} od }}\n"
+    for i in range(20))
+MIXERS = DIALS + """byte a[4];
+active [4] proctype P() {
+  do :: d_step { a[_pid % 4] = (a[_pid % 4] * 5 + a[(_pid + 1) % 4] * 3 + a[(_pid + 3) % 4] + 1) % 13;
+                 assert(a[_pid % 4] < 13) }
+     :: a[0] == 99 -> a[0] = 0
+  od
+}
+"""
+# Both wheels wrap, so no step is one-way, and trimming takes most of the work.
+WHEELS = """byte a, b;
+active proctype P() { end: do :: d_step { a + b < 126 -> a = (a + 1) % 61; b = (b + 1) % 67 } od }
+ltl ends { <> (a + b == 126) }
+"""
+Answer = dict[str, Any]
+
+
+def same_proof(found: Answer, expected: Answer) -> None:
+    assert found["engine"] == "symbolic" and found["audit"]["passed"] and found["audit"]["sampled"] > 0, found["audit"]
+    assert found["states"]["digits"] == expected["states"]["digits"] and found["unreached"] == expected["unreached"]
+
+
+def save(t: Any, *words: str) -> Answer:
+    """The file is the last that was written before the answer."""
+    t.environment.update(CAIRN_CPUS="1", CAIRN_SCALE="1000")
+    return t.check(t.file("m.pml", MIXERS), "--checkpoint", "c,0.01", *words)
+
+
+def check_a_proof_goes_on(t: Any) -> None:
+    whole = save(t, "--no-audit")
+    for cores, words in ("1", ""), ("1", "inline"), ("2", "first"):
+        t.environment.update(CAIRN_CPUS=cores, CAIRN_SYMBOLIC=words)
+        rest = t.check("m.pml", "--resume", "c")
+        same_proof(rest, whole)
+        assert cores == "2" or rest["sets"]["work"] < 0.7 * whole["sets"]["work"], (rest["sets"], whole["sets"])
+
+
+def check_damaged_sets_are_refused(t: Any) -> None:
+    save(t)
+    good = (t.folder / "c").read_bytes()
+    first, last = good.index(b"sets.snapshot0"), good.index(b"sets.snapshot1")
+    assert last - first > 1000
+    for at in range(first, last, (last - first) // 3):
+        for bad in good[:at], good[:at] + bytes([good[at] ^ 1]) + good[at + 1:]:
+            (t.folder / "c").write_bytes(bad)
+            t.error("check", "m.pml", "--resume", "c")
+
+
+def restored(t: Any, *words: str, status: int = 0) -> tuple[Answer, Answer]:
+    """The answer of the last of many sessions, which must have had a small part of the work; and that of one."""
+    answers = []
+    for switch in "restore", "":
+        t.environment["CAIRN_SYMBOLIC"] = switch
+        answers.append(t.check(*words, "--engine", "symbolic", "--plan", "none", "--force", status=status))
+    last, whole = answers
+    assert status == 1 or last["sets"]["work"] < whole["sets"]["work"] / 2, (last["sets"], whole["sets"])
+    return last, whole
+
+
+def check_a_stopped_engine_goes_on(t: Any) -> None:
+    same_proof(*restored(t, t.file("m.pml", MIXERS)))
+
+
+def check_a_product_goes_on(t: Any) -> None:
+    same_proof(*restored(t, t.file("m.pml", WHEELS), "--claim", "ends"))
+    t.file("m.pml", WHEELS + "active proctype Idle() { end: do :: a == 1 && b == 1 od }")
+    restored(t, "m.pml", "--claim", "ends", status=1)
+
+
+@large
+def check_a_running_engine_is_saved(t: Any) -> None:
+    whole = save(t)
+    t.environment.update(CAIRN_CPUS="4", CAIRN_SYMBOLIC="crowd")
+    same_proof(t.check("m.pml", "--checkpoint", "beside,0.01"), whole)
+    same_proof(t.check("m.pml", "--resume", "beside"), whole)
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
