@@ -136,13 +136,13 @@ WRAP(bool, runs_fire_all, struct runs_view *v, uint8_t *reached) {
 }
 
 /* No change is found, so all seem to be one-way. */
-WRAP(void, changes_find, struct changes *c, dd set, dd relation) {
+WRAP(void, changes_find, struct change_graph *c, dd set, dd relation) {
   __real_changes_find(c, set, has_fault("changes") ? DD_FULL : relation);
   c->has_one_way |= has_fault("changes") || has_fault("dropping");
 }
 
 /* The changes are right, but all steps are dropped. */
-WRAP(dd, changes_drop_one_way, const struct changes *c, dd relation) {
+WRAP(dd, changes_drop_one_way, const struct change_graph *c, dd relation) {
   return has_fault("dropping") ? DD_EMPTY : __real_changes_drop_one_way(c, relation);
 }
 

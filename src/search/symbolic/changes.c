@@ -21,23 +21,23 @@ static bool writes(const struct dd_arc *arc) {
   return arc->sets || arc->by != 0;
 }
 
-static bool is_one_way(const struct changes *c, const struct change *x) {
+static bool is_one_way(const struct change_graph *c, const struct change *x) {
   return c->component[x->source] != c->component[x->target];
 }
 
 /* ---- the edges ---- */
 
-static uint32_t find_vertex(const struct changes *c, uint32_t level, int32_t value) {
+static uint32_t find_vertex(const struct change_graph *c, uint32_t level, int32_t value) {
   return pair_map_find(&c->vertices, level, (uint32_t)value);
 }
 
-static uint32_t make_vertex(struct changes *c, uint32_t level, int32_t value) {
+static uint32_t make_vertex(struct change_graph *c, uint32_t level, int32_t value) {
   if (find_vertex(c, level, value) == PAIR_MAP_NONE)
     pair_map_add(c->arena, &c->vertices, level, (uint32_t)value, c->vertices.n);
   return find_vertex(c, level, value);
 }
 
-static void note_change(struct changes *c, uint32_t level, int32_t from, int32_t to) {
+static void note_change(struct change_graph *c, uint32_t level, int32_t from, int32_t to) {
   const uint64_t values = (uint64_t)(uint32_t)from << 32 | (uint32_t)to;
   if (pair_map_find(&c->known, level, values) != PAIR_MAP_NONE)
     return;
@@ -47,10 +47,10 @@ static void note_change(struct changes *c, uint32_t level, int32_t from, int32_t
   dd_spend(c->d, 1);
 }
 
-static bool note_steps(struct changes *, dd from, dd to, dd relation);
+static bool note_steps(struct change_graph *, dd from, dd to, dd relation);
 
 /* The identity changes nothing, so one step of it is enough. */
-static bool note_level(struct changes *c, uint32_t level, dd from, dd to, dd relation) {
+static bool note_level(struct change_graph *c, uint32_t level, dd from, dd to, dd relation) {
   struct edges e, targets;
   struct arcs arcs;
   const uint32_t n = edges_open(&targets, c->d, to, level);
@@ -73,7 +73,7 @@ static bool note_level(struct changes *c, uint32_t level, dd from, dd to, dd rel
 
 /* Notes the changes of the steps from one set to the other. False if there is no step. The
  * cache has 0 for that, and otherwise the stamp of the graph that has got the changes. */
-static bool note_steps(struct changes *c, dd from, dd to, dd relation) {
+static bool note_steps(struct change_graph *c, dd from, dd to, dd relation) {
   struct diagrams *d = c->d;
   uint32_t stamp;
   if (relation == DD_FULL && from == to)
@@ -94,7 +94,7 @@ static bool note_steps(struct changes *c, dd from, dd to, dd relation) {
 
 /* ---- the components ---- */
 
-static void find_components(struct changes *c) {
+static void find_components(struct change_graph *c) {
   const uint32_t n = c->vertices.n;
   uint32_t *first = ARENA_ARRAY(c->arena, n + 2u, uint32_t);
   uint32_t *to = ARENA_ARRAY(c->arena, c->n, uint32_t);
@@ -113,7 +113,7 @@ static int by_old_value(const void *left, const void *right) {
                               : (a->from > b->from) - (a->from < b->from);
 }
 
-void changes_find(struct changes *c, dd set, dd relation) {
+void changes_find(struct change_graph *c, dd set, dd relation) {
   assert(set != DD_EMPTY && relation != DD_EMPTY && c->n == 0);
   c->stamp = dd_stamp(c->d, 1);
   note_steps(c, set, set, relation);
@@ -125,7 +125,7 @@ void changes_find(struct changes *c, dd set, dd relation) {
     c->has_one_way |= is_one_way(c, &c->at[i]);
 }
 
-enum changes_course changes_course(const struct changes *c, const int32_t *from,
+enum changes_course changes_course(const struct change_graph *c, const int32_t *from,
                                    const int32_t *to) {
   enum changes_course course = CHANGES_STAY;
   for (uint32_t level = 0; level < c->d->n_levels; level++) {
@@ -145,7 +145,7 @@ enum changes_course changes_course(const struct changes *c, const int32_t *from,
 /* ---- dropping steps ---- */
 
 /* The position of the first change that does not come before this level and old value. */
-static uint32_t first_change(const struct changes *c, uint32_t level, int32_t from) {
+static uint32_t first_change(const struct change_graph *c, uint32_t level, int32_t from) {
   const struct change key = {.level = level, .from = from};
   uint32_t i = 0;
   for (uint32_t end = c->n; i < end;) {
@@ -159,7 +159,7 @@ static uint32_t first_change(const struct changes *c, uint32_t level, int32_t fr
 }
 
 /* Splits an arc that writes into a piece for each run of its changes that are not one-way. */
-static dd split_arc(const struct changes *c, uint32_t level, struct dd_arc arc) {
+static dd split_arc(const struct change_graph *c, uint32_t level, struct dd_arc arc) {
   struct dd_arc piece[MAX_PIECES];
   const uint32_t first = first_change(c, level, arc.low);
   uint32_t i = first, n = 0;
@@ -183,7 +183,7 @@ static dd split_arc(const struct changes *c, uint32_t level, struct dd_arc arc) 
 }
 
 /* Halving keeps a wide node from being copied for each arc. */
-static dd drop_from_arcs(const struct changes *c, uint32_t level, const struct dd_arc *at,
+static dd drop_from_arcs(const struct change_graph *c, uint32_t level, const struct dd_arc *at,
                          uint32_t n) {
   if (n > 1) {
     const dd first = drop_from_arcs(c, level, at, n / 2);
@@ -196,7 +196,7 @@ static dd drop_from_arcs(const struct changes *c, uint32_t level, const struct d
   return writes(&arc) ? split_arc(c, level, arc) : dd_node(c->d, DD_RELATION, level, &arc, 1);
 }
 
-dd changes_drop_one_way(const struct changes *c, dd relation) {
+dd changes_drop_one_way(const struct change_graph *c, dd relation) {
   dd result = relation;
   if (relation <= DD_FULL || dd_recall(c->d, relation, 0, DD_TAG | c->stamp, &result))
     return result;

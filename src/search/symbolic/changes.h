@@ -12,7 +12,7 @@
 
 #include "base/pair_map.h"
 
-struct changes {
+struct change_graph {
   /* Set by the caller. */
   struct diagrams *d;
   struct arena *arena;
@@ -35,11 +35,11 @@ enum changes_course {
 };
 
 /* Within a step, but it makes no nodes. Neither diagram may be empty. */
-void changes_find(struct changes *, dd set, dd relation);
+void changes_find(struct change_graph *, dd set, dd relation);
 /* Within a step: a part of that relation with all steps within the set that have no one-way
  * change, and seldom one that has. */
-dd changes_drop_one_way(const struct changes *, dd relation);
-enum changes_course changes_course(const struct changes *, const int32_t *from,
+dd changes_drop_one_way(const struct change_graph *, dd relation);
+enum changes_course changes_course(const struct change_graph *, const int32_t *from,
                                    const int32_t *to);
 
 #endif
