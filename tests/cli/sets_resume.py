@@ -68,6 +68,7 @@ def restored(t: Any, *words: str, status: int = 0) -> tuple[Answer, Answer]:
     return last, whole
 
 
+@large
 def check_a_stopped_engine_goes_on(t: Any) -> None:
     same_proof(*restored(t, t.file("m.pml", MIXERS)))
 
