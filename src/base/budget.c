@@ -147,6 +147,14 @@ uint64_t budget_left_nominal(const struct budget *budget) {
   return used < budget->limit ? budget->limit - used : 0;
 }
 
+bool budget_has_plenty(const struct budget *budget, uint64_t bytes) {
+  for (const struct budget *at = budget; at != NULL; at = at->whole)
+    if (budget_left_nominal(at) <= bytes + budget_limit(at) / 2 ||
+        budget_left(at) <= bytes + budget_limit(at) / 3)
+      return false;
+  return true;
+}
+
 const char *budget_purpose_name(enum budget_purpose purpose) {
   static const char *const name[BUDGET_PURPOSES] = {
       [BUDGET_MODEL] = "model", [BUDGET_CODE] = "code",       [BUDGET_STORE] = "store",

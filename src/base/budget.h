@@ -68,6 +68,9 @@ uint64_t budget_left(const struct budget *);
 /* Like budget_left(), but with a fixed allowance for what varies between identical runs: the
  * initial size of the process, and BUDGET_CODE. For decisions that must be reproducible. */
 uint64_t budget_left_nominal(const struct budget *);
+/* True if these bytes can be spent on speed alone: the budget and all that it is a part of
+ * would still have half of their limits left nominally, and a third in fact. */
+bool budget_has_plenty(const struct budget *, uint64_t bytes);
 const char *budget_purpose_name(enum budget_purpose);
 
 /* Returns to the system the freed memory that the C library retains. Call it after freeing a

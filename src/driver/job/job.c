@@ -108,13 +108,6 @@ void job_discard(struct job *job, uint32_t task) {
     job_discard_stage(job, task, stage);
 }
 
-bool job_has_snapshots(const struct job *job) {
-  for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
-    if (job->sets.snapshot[i].at != NULL)
-      return true;
-  return false;
-}
-
 void job_drop_snapshots(struct job *job) {
   for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
     record_blob_free(&job->sets.snapshot[i]);

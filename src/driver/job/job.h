@@ -223,7 +223,12 @@ void job_open(struct job *);
 void job_close(struct job *);
 
 /* True if the symbolic engine has saved work. Call these two while it has no session. */
-bool job_has_snapshots(const struct job *);
+static inline bool job_has_snapshots(const struct job *job) {
+  for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
+    if (job->sets.snapshot[i].at != NULL)
+      return true;
+  return false;
+}
 void job_drop_snapshots(struct job *);
 
 /* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, SEARCH_SMALL_BUFFERS,

@@ -75,6 +75,7 @@ static const struct record_field job_fields[] = {
     FIELD("missed", audit.missed),
     FIELD("disputes", audit.has_disagreement),
     FIELD("interpreted", audit.lacks_compiled),
+    FIELD("state_cost", state_cost),
     FIELD("sets.reductions", sets.reductions),
     FIELD("sets.layout_size", sets.layout_size),
     FIELD("sets.ignores_units", sets.ignores_units),
@@ -131,6 +132,8 @@ static void write_effort(void *writing) {
 
 /* The symbolic engine waits while its snapshots are written. */
 static void put_effort(struct job *job, struct sink *sink) {
+  if (job->symbolic != NULL && job_stop_reason(job) != SEARCH_NO_LIMIT)
+    symbolic_interrupt(job->symbolic);
   if (job->symbolic != NULL)
     symbolic_save(job->symbolic, write_effort, &(struct effort_writing){job, sink});
   else

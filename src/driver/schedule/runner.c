@@ -9,6 +9,7 @@
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/plain.h"
 #include "driver/schedule/schedule.h"
+#include "driver/symbolic/session.h"
 
 #include "base/clock.h"
 #include "ts/memory.h"
@@ -97,6 +98,8 @@ static void resume(struct job *job) {
   } else if (job_file_take(job, &task, &stage)) {
     const char *why = why_undivided(job, task);
     why = why != NULL ? why : resume_compare(job->checkpoint, job->plan);
+    if (!stages_may_use_sets(job->plan) || !session_is_needed(job))
+      job_drop_snapshots(job);
     if (stage == PLAN_MAIN)
       job->task[task].partitions = job->checkpoint->partitions;
     if (why != NULL)

@@ -294,6 +294,7 @@ static void catch_up_with_leader(struct job *job) {
 
 /* What the engine and a leader owe each other. */
 static void share_with_leader(struct job *job) {
+  symbolic_economize(job->symbolic);
   if (!session_is_needed(job))
     stop(job, SETS_GIVEN_UP);
   else if (is_short_of_memory(job))

@@ -439,7 +439,7 @@ enum job_sets_state results_take(struct job *job) {
   const uint64_t states = report->stats.stored, left = UINT64_MAX - job->totals.states;
   job->totals.states += states < left ? states : left;
   session_close(job);
-  if (end != SYMBOLIC_STOPPED && end != SYMBOLIC_NO_MEMORY)
+  if (end != SYMBOLIC_STOPPED || (limit == SEARCH_NO_LIMIT && !s->options.saves_always))
     job_drop_snapshots(job);
   return goes_on                     ? SETS_UNTRIED
          : end == SYMBOLIC_NO_MEMORY ? SETS_YIELDED

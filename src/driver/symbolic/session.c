@@ -411,7 +411,8 @@ static void add_questions(struct job *job, struct session *s) {
 static void offer_snapshots(struct job *job, struct session *s) {
   const struct variant_key *key = &s->variant->key;
   const struct ir_model *model = s->variant->loaded->model;
-  s->options.saves = job->checkpoint->write != NULL || session_is_forced("restore");
+  s->options.saves_always = session_is_forced("restore");
+  s->options.saves = job->checkpoint->write != NULL || s->options.saves_always;
   if (!s->options.saves && !job_has_snapshots(job))
     return;
   s->options.snapshots = job->sets.snapshot;
@@ -422,7 +423,7 @@ static void offer_snapshots(struct job *job, struct session *s) {
   job->sets.layout_size = key->layout_size;
 }
 
-bool session_open(struct job *job) {
+static bool open_engine(struct job *job) {
   const struct plan *plan = job->plan;
   const bool is_tentative = !options_are_symbolic(plan->o);
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
@@ -460,6 +461,13 @@ bool session_open(struct job *job) {
   job->session = s;
   job->totals.searches++;
   return true;
+}
+
+bool session_open(struct job *job) {
+  const bool is_open = open_engine(job);
+  if (!is_open && job_stop_reason(job) == SEARCH_NO_LIMIT)
+    job_drop_snapshots(job);
+  return is_open;
 }
 
 void session_close(struct job *job) {

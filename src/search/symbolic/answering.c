@@ -6,6 +6,7 @@
 #include "search/symbolic/agenda.h"
 #include "search/symbolic/branching.h"
 #include "search/symbolic/cycles.h"
+#include "search/symbolic/economy.h"
 #include "search/symbolic/guide.h"
 #include "search/symbolic/lasso.h"
 #include "search/symbolic/racer.h"
@@ -145,7 +146,8 @@ static enum dd_status late_answer(struct space *s, const struct symbolic_questio
   s->failing = DD_EMPTY;
   const enum dd_status status = dd_run(&s->d, answer, &l);
   s->graph.kept = NULL;
-  if (l.product != NULL && (status != DD_POSTPONED || s->options->snapshots == NULL))
+  const bool may_go_on = status == DD_POSTPONED || status == DD_STOPPED;
+  if (l.product != NULL && (!may_go_on || s->options->snapshots == NULL))
     products_remove(&s->products, l.product);
   if (status == DD_FINE) {
     *a = l.answer;
@@ -187,6 +189,7 @@ static enum dd_status try_question(struct racer *x, uint64_t work) {
   struct race *r = x->race;
   struct space *s = x->space;
   struct symbolic_answer a = {.verdict = SYMBOLIC_DECLINED};
+  products_prune(&s->products, r->options, r->is_withdrawn);
   if (atomic_load(&r->is_withdrawn[x->question]))
     return DD_CANCELLED;
   x->postponed_at = s->d.work + work;
@@ -322,7 +325,8 @@ static uint32_t pass_turn(struct race *r) {
   return r->late.turn;
 }
 
-/* Before it declines a question for lack of memory, it takes back that of the helpers. */
+/* Before it declines a question for lack of memory, it takes back that of the extras and the
+ * helpers. */
 static void take_turn(struct racer *x) {
   struct race *r = x->race;
   if (r->late.stage == COPY_MADE && !has_helpers(r)) {
@@ -336,6 +340,8 @@ static void take_turn(struct racer *x) {
   const bool is_last_try = !takes_turns || r->late.work_limit >= most_work(x);
   const enum dd_status status =
       try_question(x, is_last_try ? most_work(x) : r->late.work_limit);
+  if (status == DD_NO_MEMORY && economy_relieve(x))
+    return;
   if (status == DD_NO_MEMORY && r->late.stage == COPY_MADE)
     dismiss_others(x);
   else if (status != DD_STOPPED && (status != DD_POSTPONED || is_last_try))

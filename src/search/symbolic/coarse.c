@@ -3,6 +3,7 @@
 
 #include "search/symbolic/agenda.h"
 #include "search/symbolic/audit.h"
+#include "search/symbolic/economy.h"
 #include "search/symbolic/racer.h"
 
 #include "search/gate.h"
@@ -242,6 +243,8 @@ void coarse_step(struct racer *x) {
   if (status == DD_CANCELLED) { /* a cell needs a level */
     supports_mark_written(&x->supports, x->arena);
     x->cell = NULL;
+    begin_again(x);
+  } else if (status == DD_NO_MEMORY && economy_relieve(x)) {
     begin_again(x);
   } else if (status == DD_NO_MEMORY && x->race->exact_end == SYMBOLIC_RUNNING) {
     racer_dismiss(x, RACER_YIELDED);

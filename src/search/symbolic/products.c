@@ -56,6 +56,22 @@ void products_remove(struct products *all, const struct product_progress *p) {
   *link = p->next;
 }
 
+static bool is_wanted(const struct product_progress *p, const struct symbolic_options *o,
+                      const atomic_bool *is_withdrawn) {
+  for (uint32_t i = 0; i < o->n_questions; i++)
+    if (o->question[i].kind == SYMBOLIC_CLAIM && !atomic_load(&is_withdrawn[i]) &&
+        p->key == key_of(o->question[i].claim, o->fairness, o->is_audited))
+      return true;
+  return false;
+}
+
+void products_prune(struct products *all, const struct symbolic_options *o,
+                    const atomic_bool *is_withdrawn) {
+  for (const struct product_progress *p = all->first; p != NULL; p = p->next)
+    if (!is_wanted(p, o, is_withdrawn))
+      products_remove(all, p);
+}
+
 void products_roots(const struct products *all, struct diagrams *d) {
   for (struct product_progress *p = all->first; p != NULL; p = p->next)
     for (uint32_t q = 0; q < p->n; q++) {

@@ -5,6 +5,7 @@
 
 #include "search/options.h"
 #include "search/symbolic/one_way.h"
+#include "search/symbolic/task.h"
 
 struct product_progress {
   struct product_progress *next;
@@ -23,6 +24,9 @@ struct products { /* all zero: empty */
 struct product_progress *products_take(struct products *, const struct graph *,
                                        const struct claim *, enum search_fairness);
 void products_remove(struct products *, const struct product_progress *);
+/* Keeps only those of the questions that are not withdrawn, as answered ones are. */
+void products_prune(struct products *, const struct symbolic_options *,
+                    const atomic_bool *is_withdrawn);
 void products_roots(const struct products *, struct diagrams *);
 void products_archive(struct products *, struct archive *);
 

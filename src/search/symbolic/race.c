@@ -4,6 +4,7 @@
 #include "search/symbolic/agenda.h"
 #include "search/symbolic/answering.h"
 #include "search/symbolic/coarse.h"
+#include "search/symbolic/economy.h"
 #include "search/symbolic/racer.h"
 #include "search/symbolic/ranking.h"
 #include "search/symbolic/saving.h"
@@ -14,6 +15,8 @@
 #include <math.h>
 #include <string.h>
 
+enum { SHRINKING_PART = 4 }; /* of the race's memory must be freed by shrinking */
+
 /* The exact racers that are in the race, or will be after a restart. */
 static uint32_t count_live(const struct race *r) {
   uint32_t n = 0;
@@ -22,9 +25,21 @@ static uint32_t count_live(const struct race *r) {
   return n;
 }
 
-static bool has_state(const struct race *r, uint32_t n_racers, enum racer_state state) {
-  for (const struct racer *x = r->racer; x < r->racer + n_racers; x++)
-    if (x->state == state)
+static bool is_any_leaving(const struct race *r) {
+  for (const struct racer *x = r->racer; x < r->racer + RACERS; x++)
+    if (x->state == RACER_LEAVING)
+      return true;
+  return false;
+}
+
+/* True if it presents its set, or that is complete. */
+static bool may_win_soon(const struct racer *x) {
+  return x->state == RACER_PRESENTING || (x->state == RACER_SEARCHING && x->run.is_complete);
+}
+
+static bool has_finalist(const struct race *r) {
+  for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
+    if (may_win_soon(x))
       return true;
   return false;
 }
@@ -121,13 +136,11 @@ static enum dd_status widen(struct racer *x) {
   return status;
 }
 
-/* A racer that presents its set may be about to win, so the race is not given up meanwhile. */
 static enum dd_status search(struct racer *x) {
   struct race *r = x->race;
   const struct space *s = x->space;
   const uint64_t lap = ranking_lap(x);
-  if (r->options->is_tentative && ranking_should_give_up(x) &&
-      !has_state(r, ORDER_KINDS, RACER_PRESENTING)) {
+  if (r->options->is_tentative && ranking_should_give_up(x) && !has_finalist(r)) {
     racers_end(r, SYMBOLIC_POOR);
     return DD_FINE;
   }
@@ -166,33 +179,49 @@ static void restart(struct racer *x) {
 }
 
 /* A wide counter is wide in most orders. But a racer that only had a spare core does not decide
- * for the others, and none does for one that presents its set. */
+ * for the others, and none does for one that may win soon. */
 static void take_too_wide(struct racer *x) {
   struct race *r = x->race;
   if (x->space != NULL && racer_count(x) == DD_STOPPED)
     return;
-  const bool is_alone = x->is_spare || (x->state != RACER_PRESENTING &&
-                                        has_state(r, ORDER_KINDS, RACER_PRESENTING));
+  const bool is_alone = x->is_spare || (!may_win_soon(x) && has_finalist(r));
   if (is_alone && count_live(r) > 1)
     racer_dismiss(x, RACER_OUT);
   else
     racers_end(r, SYMBOLIC_TOO_WIDE);
 }
 
-/* The coarse racer goes first, and then the worst. The step is tried again once that has freed
- * its memory, or at once if another has done so since the step began. A space that has not been
- * counted may be half open, and cannot go on. */
+/* Garbage may have grown one array so far that another cannot grow. False unless it has found
+ * states since the last time, and frees enough. */
+static bool shrink(struct racer *x) {
+  const struct budget *budget = x->race->budget;
+  const uint64_t before = budget_used_all(budget);
+  if (x->space->count.log2 <= x->run.shrunk_log2)
+    return false;
+  x->run.shrunk_log2 = x->space->count.log2;
+  racer_unlock(x);
+  return racer_lock(x, dd_shrink(&x->space->d)) == DD_FINE &&
+         budget_used_all(budget) < before - before / SHRINKING_PART;
+}
+
+/* The extras (economy.h) go first, then the coarse racer, and then the worst; the last one
+ * shrinks its diagrams. The step is tried again once that has freed memory, or at once if
+ * another racer has done so since the step began. A space that has not been counted may be half
+ * open, and cannot go on. */
 static void take_no_memory(struct racer *x, uint64_t n_closed) {
   struct race *r = x->race;
   struct racer *coarse = &r->racer[RACER_COARSE], *worst = ranking_worst(r);
+  const bool is_relieved = economy_relieve(x);
   if (x->run.counted == 0)
-    racer_dismiss(x, RACER_OUT);
-  else if (r->n_closed > n_closed || has_state(r, RACERS, RACER_LEAVING))
+    racer_dismiss(x, is_relieved ? RACER_NEW : RACER_OUT);
+  else if (is_relieved || r->n_closed > n_closed || is_any_leaving(r))
     return;
   else if (coarse->space != NULL)
     racer_dismiss(coarse, RACER_YIELDED);
-  else
-    racer_dismiss(worst != NULL ? worst : x, RACER_OUT);
+  else if (worst != NULL && worst != x)
+    racer_dismiss(worst, RACER_OUT);
+  else if ((x != ranking_favourite(r) || !shrink(x)) && x->state != RACER_LEAVING)
+    racer_dismiss(x, RACER_OUT);
 }
 
 static void compete(struct racer *x) {
@@ -253,8 +282,8 @@ static void work(struct racer *x) {
 static void end_if_idle(struct race *r) {
   struct racer *coarse = &r->racer[RACER_COARSE];
   if (r->report.end == SYMBOLIC_RUNNING && r->exact_end != SYMBOLIC_RUNNING &&
-      !has_state(r, RACERS, RACER_LEAVING) && coarse->step == STEP_NONE &&
-      coarse->state != RACER_PRESENTING && !coarse_is_due(r)) {
+      !is_any_leaving(r) && coarse->step == STEP_NONE && coarse->state != RACER_PRESENTING &&
+      !coarse_is_due(r)) {
     r->report.end = r->exact_end;
     racer_dismiss(coarse, RACER_OUT);
   }
@@ -294,6 +323,8 @@ void race_open(struct race *r) {
   for (struct racer *x = r->racer; x < r->racer + RACERS; x++) {
     x->race = r;
     x->question = TS_NONE;
+    x->resumes =
+        r->options->snapshots != NULL && !racer_is_coarse(x); /* until saving_adopt() */
   }
   r->racer->state = RACER_PREPARING;
   r->cores = 1;

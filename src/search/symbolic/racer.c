@@ -2,6 +2,7 @@
 #include "search/symbolic/racer.h"
 
 #include "search/symbolic/audit.h"
+#include "search/symbolic/economy.h"
 #include "search/symbolic/saving.h"
 #include "search/symbolic/sift.h"
 
@@ -59,12 +60,14 @@ enum dd_status racer_lock(struct racer *x, enum dd_status status) {
   assert(x->step == STEP_RUNNING && x->is_unlocked);
   x->is_unlocked = false;
   charge(x);
+  x->saves &= status == DD_FINE || status == DD_STOPPED || status == DD_POSTPONED;
   return x->state == RACER_LEAVING ? DD_STOPPED : status;
 }
 
 void racer_poll(void *racer) {
   struct racer *x = racer;
   racer_lock(x, DD_FINE);
+  economy_update(x->race, x);
   x->race->poll(x->race->context, x);
   const bool is_dismissed = x->state == RACER_LEAVING;
   racer_unlock(x);
@@ -116,6 +119,7 @@ static enum dd_status open_space(struct racer *x, struct layers *start) {
                              .is_eager = r->options->is_eager,
                              .poll = racer_poll,
                              .poller = x,
+                             .stays_readable = r->options->saves && !racer_is_coarse(x),
                              .work = s->d.work,
                              .made = s->d.made,
                              .collections = s->d.collections};
@@ -130,7 +134,8 @@ static enum dd_status open_space(struct racer *x, struct layers *start) {
                   .usage = r->usage,
                   .n_labels = x->n_labels,
                   .abstraction = racer_is_coarse(x) ? r->coarse.abstraction : NULL},
-      .start = start};
+      .start = start,
+      .omits_signatures = atomic_load(&r->is_frugal)};
   return space_open(s);
 }
 
@@ -175,6 +180,7 @@ enum dd_status racer_count(struct racer *x) {
   const enum dd_status status = racer_lock(x, space_count(x->space));
   if (status == DD_FINE) {
     x->run.counted = x->space->d.work;
+    x->run.is_complete = space_is_complete(x->space);
     racer_report(x);
   }
   return status;
@@ -195,7 +201,8 @@ static bool is_sifting_due(const struct racer *x) {
 /* `cell` gets the order of the layers. */
 static enum dd_status move_to_new_space(struct racer *x, struct layers *set, uint32_t *cell) {
   struct race *r = x->race;
-  saving_save(x); /* it has no sets until the new space is open */
+  if (!atomic_load(&r->is_frugal))
+    saving_save(x); /* it has no sets until the new space is open */
   for (uint32_t i = 0; i < set->n; i++)
     cell[i] = set->at[i].cell;
   x->cell = cell;
@@ -225,7 +232,7 @@ static enum dd_status reorder(struct racer *x) {
       2 * failures + 1; /* if it is saved meanwhile, it gets half the share */
   racer_unlock(x);
   enum dd_status status = racer_lock(x, sift_set(&job));
-  x->run.sifted.failures = failures + 1;
+  x->run.sifted.failures = status == DD_STOPPED ? x->run.sifted.failures : failures + 1;
   if (status == DD_FINE && job.gain > (is_forced ? 0 : MIN_GAIN))
     status = move_to_new_space(x, &job.layers, cell);
   layers_free(&job.layers, x->race->budget);
@@ -261,6 +268,9 @@ static void enter_next_state(struct racer *x) {
   memset(&x->laps, 0, sizeof x->laps);
   memset(&x->run, 0, sizeof x->run);
   x->state = x->next_state;
+  x->saves = false;
+  if (x->state == RACER_OUT || !x->resumes)
+    saving_discard(x);
   atomic_store(&x->stop, false);
 }
 
@@ -301,6 +311,8 @@ void racer_leave(struct racer *x) {
   const bool samples = is_readable && gives_sample(x);
   const bool keeps = is_readable && x == r->winner;
   assert(keeps || x != r->winner || r->report.end == SYMBOLIC_STOPPED);
+  if (x->saves)
+    saving_save(x);
   charge(x);
   r->best = r->best == x ? NULL : r->best;
   if (x == r->winner && !keeps) {

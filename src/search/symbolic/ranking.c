@@ -59,7 +59,8 @@ const struct racer *ranking_favourite(const struct race *r) {
 struct racer *ranking_worst(struct race *r) {
   struct racer *found = NULL;
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    if (x->state == RACER_SEARCHING && (found == NULL || score_of(x) <= score_of(found)))
+    if (x->state == RACER_SEARCHING && !x->run.is_complete &&
+        (found == NULL || score_of(x) <= score_of(found)))
       found = x;
   return found;
 }

@@ -25,7 +25,8 @@ enum { RANKING_FIRST_LAP = 1 << 18 };
 uint64_t ranking_lap(const struct racer *);
 /* NULL if no exact racer is searching. */
 const struct racer *ranking_favourite(const struct race *);
-/* The exact racer in RACER_SEARCHING that has the lowest score; or NULL. */
+/* The exact racer in RACER_SEARCHING that has the lowest score and an incomplete set; or NULL.
+ */
 struct racer *ranking_worst(struct race *);
 /* True if it is the favourite, makes poor progress, and all others have had their chance. */
 bool ranking_should_give_up(const struct racer *);

@@ -53,18 +53,35 @@ static uint64_t identity_of(const struct race *r) {
 
 /* ---- saving ---- */
 
-/* One that had won before it was resumed has nothing new until it has won again. */
-static bool has_news(const struct racer *x) {
+static bool has_sets(const struct racer *x) {
   const struct space *s = x->space;
-  if (s == NULL || s->d.is_moving || (space_is_complete(s) && s->saturation.result == DD_EMPTY))
+  return s != NULL && !s->d.is_moving && s->graph.complaint == NULL &&
+         (!space_is_complete(s) || s->saturation.result != DD_EMPTY);
+}
+
+static bool is_worth_saving(const struct racer *x) {
+  const struct race *r = x->race;
+  return r->options->saves && !racer_is_coarse(x) && r->report.end != SYMBOLIC_STOPPED &&
+         (r->winner != NULL ? x == r->winner : racer_is_searching(x));
+}
+
+bool saving_can_renew(const struct racer *x) {
+  return (x->saves || is_worth_saving(x)) && has_sets(x);
+}
+
+bool saving_discard(struct racer *x) {
+  const struct race *r = x->race;
+  x->resumes = false;
+  if (r->options->snapshots == NULL || racer_is_coarse(x) || blob_of(x)->at == NULL ||
+      r->report.end == SYMBOLIC_STOPPED)
     return false;
-  return x == x->race->winner ||
-         (racer_is_searching(x) && !(x->resumes && head_of(x)->has_won));
+  record_blob_free(blob_of(x));
+  return true;
 }
 
 void saving_save(const struct racer *x) {
   const struct race *r = x->race;
-  if (!r->options->saves || racer_is_coarse(x) || !has_news(x))
+  if (!saving_can_renew(x))
     return;
   struct archive a = {.d = &x->space->d, .pass = space_archive, .context = x->space};
   const struct record_blob blob =
@@ -82,8 +99,8 @@ void saving_save(const struct racer *x) {
   head->sifted_log2 = x->run.sifted.log2;
   head->sifting_failures = (uint32_t)x->run.sifted.failures;
   head->n_reorderings = x->run.n_reorderings;
-  head->has_won = x == r->winner;
-  head->may_have_error = x->state == RACER_PRESENTING || r->error_lap != 0;
+  head->has_won = x == r->winner || x->run.had_won;
+  head->may_have_error = x->state == RACER_PRESENTING || x->was_presenting || r->error_lap != 0;
   head->n_laps = bits_min32(x->laps.n, MAX_LAPS);
   memcpy(head->score, x->laps.score, sizeof head->score);
   record_blob_free(blob_of(x));
@@ -92,10 +109,14 @@ void saving_save(const struct racer *x) {
 
 void saving_save_all(const struct race *r) {
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
-    if (r->winner == NULL || r->winner == x)
-      saving_save(x);
-    else
-      record_blob_free(blob_of(x));
+    saving_save(x);
+}
+
+void saving_request_all(struct race *r) {
+  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++) {
+    x->saves = is_worth_saving(x);
+    x->was_presenting = x->state == RACER_PRESENTING;
+  }
 }
 
 /* ---- resuming ---- */
@@ -150,8 +171,10 @@ void saving_adopt(struct race *r, struct arena *arena) {
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
     winner = x->resumes && head_of(x)->has_won ? x : winner;
   for (struct racer *x = r->racer; x < r->racer + RACERS && winner != NULL; x++)
-    if (x != winner)
+    if (x != winner) {
       *(x->state == RACER_LEAVING ? &x->next_state : &x->state) = RACER_OUT;
+      saving_discard(x);
+    }
 }
 
 void saving_restore_order(struct racer *x) {
@@ -180,4 +203,8 @@ void saving_restore_standing(struct racer *x) {
   x->space->learner.has_new_fault |= head->may_have_error != 0; /* so it is examined at once */
   x->laps.n = head->n_laps;
   memcpy(x->laps.score, head->score, sizeof head->score);
+  x->run.had_won = head->has_won != 0;
+  x->resumes = false;
+  if (!x->race->options->saves)
+    saving_discard(x);
 }

@@ -15,8 +15,15 @@
 /* For its owner, or while it does not run. If it has no sets just now, or memory is short, its
  * earlier snapshot remains. */
 void saving_save(const struct racer *);
-/* Likewise for all, while none runs. Beside the winner's snapshot, no other is kept. */
+/* Under the same condition: true if that would only need memory. */
+bool saving_can_renew(const struct racer *);
+/* Saves all, or only the winner, while none runs. */
 void saving_save_all(const struct race *);
+/* Just before the race is stopped: sets `saves` for these racers, which may be running. */
+void saving_request_all(struct race *);
+/* Frees its snapshot, unless the race was stopped; false if nothing was freed. No other thread
+ * may be loading it. */
+bool saving_discard(struct racer *);
 
 /* Once the race has its supports, and its racers are new: sets `resumes` for each whose
  * snapshot fits the model, and discards the others. The arena is for scratch. */
@@ -25,7 +32,7 @@ void saving_adopt(struct race *, struct arena *);
 void saving_restore_order(struct racer *);
 /* Without the lock, once its space is open. DD_CANCELLED: the snapshot is malformed. */
 enum dd_status saving_restore_sets(const struct racer *);
-/* After that, with the lock again. */
+/* After that, with the lock again. Only a race that saves keeps the snapshot. */
 void saving_restore_standing(struct racer *);
 
 #endif

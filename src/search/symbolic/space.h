@@ -17,6 +17,7 @@ struct space {
   struct diagrams d;
   struct learner learner;
   struct layers *start; /* reachable states, with the initial one, to begin with; or NULL */
+  bool omits_signatures;
   /* Set by space_open() and later calls. */
   struct saturation saturation;
   struct questions questions;

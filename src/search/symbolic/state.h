@@ -67,12 +67,14 @@ struct racer {
   enum racer_state state, next_state; /* the latter follows RACER_LEAVING */
   enum racer_step step;
   struct rank rank;
-  bool resumes;      /* it goes on from its snapshot (saving.h) */
-  bool is_spare;     /* its step began with that rank */
-  uint32_t question; /* the late one that it is working on; or TS_NONE */
-  uint64_t work;     /* in all its spaces */
-  uint64_t time;     /* the work of the longest chain of steps that leads to its own */
-  double cpu;        /* seconds */
+  bool resumes;        /* it has yet to load its snapshot (saving.h) */
+  bool saves;          /* it is leaving, and first renews that */
+  bool was_presenting; /* when it was asked to */
+  bool is_spare;       /* its step began with that rank */
+  uint32_t question;   /* the late one that it is working on; or TS_NONE */
+  uint64_t work;       /* in all its spaces */
+  uint64_t time;       /* the work of the longest chain of steps that leads to its own */
+  double cpu;          /* seconds */
   struct {
     const uint32_t *first_order;
     uint32_t n;
@@ -89,8 +91,11 @@ struct racer {
   bool is_unlocked;
   uint64_t postponed_at; /* the work at which it gives up its late question */
   struct {
-    uint64_t charged; /* the work that `work` includes */
-    uint64_t counted; /* the work at the last count; or 0 */
+    uint64_t charged;   /* the work that `work` includes */
+    uint64_t counted;   /* the work at the last count; or 0 */
+    bool is_complete;   /* at that count; changed only under the lock */
+    bool had_won;       /* before it was resumed */
+    double shrunk_log2; /* of its states, when its diagrams last shrank */
     uint32_t n_reorderings;
     struct {
       uint64_t work, nodes, failures;
@@ -124,6 +129,7 @@ struct race {
   /* Atomic. */
   atomic_bool *is_withdrawn;   /* by question: work on it is wasted */
   _Atomic uint64_t rival_work; /* as in symbolic_compete() */
+  atomic_bool is_frugal;       /* memory has been short (economy.h) */
   struct cell_usage *usage;    /* by cell, in all racers */
   /* The rest is under the lock. */
   pthread_mutex_t lock;

@@ -8,6 +8,7 @@
  */
 #include "search/symbolic/symbolic.h"
 
+#include "search/symbolic/economy.h"
 #include "search/symbolic/race.h"
 #include "search/symbolic/racer.h"
 #include "search/symbolic/ranking.h"
@@ -33,6 +34,7 @@ struct symbolic {
   struct thread_pool pool;
   /* The caller's. */
   size_t bytes;
+  bool has_economized;
   int32_t *cells; /* for symbolic_contains(), which must not disturb a parked step */
   struct waiter {
     bool (*goes_on)(void *);
@@ -64,20 +66,12 @@ static bool has_news(const struct symbolic *s) {
   return count_news(s) > s->n_seen;
 }
 
-/* On the caller's thread, which an inline race shares. Any other is held afterwards. */
-static void save_racers(struct symbolic *s) {
-  if (!s->race.options->is_inline)
-    thread_pool_hold(&s->pool);
-  saving_save_all(&s->race);
-}
-
-/* While the supports are sought, there is nothing to save, and no poll to wait for. */
-static void stop_racers(struct symbolic *s) {
-  const struct race *r = &s->race;
-  if (r->report.end == SYMBOLIC_RUNNING && r->options->saves && r->report.work > 0)
-    save_racers(s);
-  if (s->race.report.end == SYMBOLIC_RUNNING)
-    racers_end(&s->race, SYMBOLIC_STOPPED);
+static void stop_racers(struct symbolic *s, bool saves) {
+  if (s->race.report.end != SYMBOLIC_RUNNING)
+    return;
+  if (saves)
+    saving_request_all(&s->race);
+  racers_end(&s->race, SYMBOLIC_STOPPED);
 }
 
 /* ---- on the racers' threads ---- */
@@ -90,7 +84,7 @@ static void call_waiter(struct symbolic *s) {
   const bool goes_on = w->goes_on(w->context);
   lock(s);
   if (!goes_on)
-    stop_racers(s);
+    stop_racers(s, true);
   w->called = clock_real();
   s->clocked = clock_now();
 }
@@ -165,7 +159,7 @@ void symbolic_wait(struct symbolic *s, double seconds, bool (*may_go_on)(void *)
     work_inline(s, (struct waiter){may_go_on, context, seconds, s->waiter.called});
   while (!wait_for(s, seconds))
     if (!may_go_on(context))
-      symbolic_stop(s);
+      symbolic_interrupt(s);
 }
 
 bool symbolic_has_paused(struct symbolic *s) {
@@ -187,23 +181,55 @@ void symbolic_compete(struct symbolic *s, uint64_t work) {
   atomic_store(&s->race.rival_work, work);
 }
 
-void symbolic_stop(struct symbolic *s) {
+static void stop(struct symbolic *s, bool saves) {
   lock(s);
   if (thread_pool_is_paused(&s->pool))
     s->clocked = clock_now();
-  stop_racers(s);
+  stop_racers(s, saves);
   thread_pool_close(&s->pool);
   unlock(s);
+}
+
+void symbolic_stop(struct symbolic *s) {
+  stop(s, s->race.options->saves_always);
+}
+
+void symbolic_interrupt(struct symbolic *s) {
+  stop(s, true);
+}
+
+/* Afterwards no step runs: an inline race shares this thread. Returns what release() needs. */
+static bool hold(struct symbolic *s) {
+  const bool was_running = !s->pool.is_held;
+  if (!s->race.options->is_inline)
+    thread_pool_hold(&s->pool);
+  return was_running;
+}
+
+static void release(struct symbolic *s, bool was_running) {
+  economy_update(&s->race, NULL);
+  if (was_running && s->pool.is_held && s->race.report.end == SYMBOLIC_RUNNING)
+    thread_pool_resume(&s->pool);
 }
 
 void symbolic_save(struct symbolic *s, void (*use)(void *context), void *context) {
   assert(s->race.options->saves);
   lock(s);
-  const bool was_running = !s->pool.is_held;
-  save_racers(s);
+  const bool was_running = hold(s);
+  saving_save_all(&s->race);
   use(context);
-  if (was_running && s->pool.is_held && s->race.report.end == SYMBOLIC_RUNNING)
-    thread_pool_resume(&s->pool);
+  release(s, was_running);
+  unlock(s);
+}
+
+void symbolic_economize(struct symbolic *s) {
+  if (s->has_economized || budget_has_plenty(s->race.budget, 0))
+    return;
+  s->has_economized = true;
+  atomic_store(&s->race.is_frugal, true);
+  lock(s);
+  if (s->race.report.work > 0) /* before that it has no extras, and does not poll */
+    release(s, hold(s));
   unlock(s);
 }
 

@@ -28,7 +28,8 @@ void symbolic_close(struct symbolic *);
  * until it has a new answer. It stays paused until one of the next two has reported its
  * answers. */
 void symbolic_start(struct symbolic *, uint64_t work, bool is_awaited);
-/* Waits until it is not running. `goes_on` is called at this interval, and false stops it. */
+/* Waits until it is not running. `goes_on` is called at this interval, and false interrupts it.
+ */
 void symbolic_wait(struct symbolic *, double seconds, bool (*goes_on)(void *), void *context);
 /* True if it is not running. If it has a new answer, it is awaited from now on. */
 bool symbolic_has_paused(struct symbolic *);
@@ -40,6 +41,10 @@ void symbolic_withdraw(struct symbolic *, uint32_t question);
 void symbolic_compete(struct symbolic *, uint64_t work);
 /* Ends it for good, and waits for that. */
 void symbolic_stop(struct symbolic *);
+/* Likewise, but if it `saves`, the racers renew their snapshots as they leave. */
+void symbolic_interrupt(struct symbolic *);
+/* If memory is no longer plentiful, frees all that only saves time. */
+void symbolic_economize(struct symbolic *);
 /* If it `saves`: renews the snapshots of its options, and calls `use` before it goes on. */
 void symbolic_save(struct symbolic *, void (*use)(void *context), void *context);
 /* Its latest statistics, also while it runs. */

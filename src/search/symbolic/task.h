@@ -54,10 +54,12 @@ struct symbolic_options {
   size_t stack_bytes;      /* that the model's code needs */
   struct profile *profile; /* gets random states at the end; or NULL */
   /* NULL, or SYMBOLIC_SNAPSHOTS of an earlier run, which may be empty. It goes on from those
-   * with the same model and `identity`. The caller may read them only while it does not run. */
+   * with the same model and `identity`. It frees those that it no longer needs, or cannot
+   * afford. The caller may read them only while it does not run. */
   struct record_blob *snapshots;
   uint64_t identity;
-  bool saves; /* it renews them in symbolic_save(), and when it is stopped */
+  bool saves;        /* it renews them in symbolic_save(), and when it is interrupted */
+  bool saves_always; /* for tests: also in symbolic_stop() */
 };
 
 /* An inline engine can yield to the explicit search only between the steps of its race, so
