@@ -2,6 +2,7 @@
  *
  * The linker puts these functions in place of the real ones. CAIRN_FAULT names the fault.
  */
+#include "base/clock.h"
 #include "cli/runs/runs.h"
 #include "driver/checkpoint/checkpoint.h"
 #include "driver/load/variants.h"
@@ -11,6 +12,8 @@
 #include "ir/opt/opt.h"
 #include "search/error/walk.h"
 #include "search/symbolic/changes.h"
+#include "search/symbolic/cycles.h"
+#include "search/symbolic/ranking.h"
 #include "search/symbolic/symbolic.h"
 #include "ts/control.h"
 #include "ts/stepper.h"
@@ -220,6 +223,28 @@ WRAP(void, symbolic_close, struct symbolic *s) {
   __real_symbolic_close(s);
   if (refusing != NULL && budget_fail_once(refusing, 0))
     fputs("a refusal was pending\n", stderr);
+}
+
+WRAP(bool, ranking_should_give_up, const struct racer *x) {
+  return has_fault("despairs") || __real_ranking_should_give_up(x);
+}
+
+/* "hangs": the search for cycles uses up the time, and never polls. */
+WRAP(dd *, cycles_find, struct pair_sets *p) {
+  if (!has_fault("hangs"))
+    return __real_cycles_find(p);
+  while (!atomic_load(p->graph->d->stop))
+    clock_spend(1000000);
+  dd_leave(p->graph->d, DD_STOPPED);
+}
+
+/* CAIRN_SNAPSHOTS has those reported that exist during a saturation. */
+WRAP(enum dd_status, space_continue, struct space *s, uint64_t work) {
+  const struct record_blob *all = getenv("CAIRN_SNAPSHOTS") ? s->options->snapshots : NULL;
+  for (uint32_t i = 0; all != NULL && i < SYMBOLIC_SNAPSHOTS; i++)
+    if (all[i].at != NULL)
+      fputs("a snapshot is held\n", stderr);
+  return __real_space_continue(s, work);
 }
 
 /* CAIRN_REPLAYS has each replay reported. */

@@ -156,6 +156,36 @@ def check_failing_allocations_beside_a_coarse_run(t):
     refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
 
 
+def save_a_winner(t, dials=2):
+    """A stop reaches a racer that does not poll, and saves it. Twelve dials are beyond an explicit search."""
+    t.file("m.pml", "byte d[13];\nltl turns { [] <> (d[0] < 9) }\n" + "".join(
+        f"active proctype D{i}() {{ do :: d_step {{ d[{i + 1}] < 4 -> d[{i}] = (d[{i}] + 1) % 5 }} od }}\n"
+        for i in range(dials)))
+    t.environment.update(CAIRN_FAULT="hangs", CAIRN_CLOCK="work", CAIRN_CPUS="1")
+    done = t.run("check", "m.pml", "--engine", "symbolic", "--claim", "turns", "--checkpoint", "c,1e9", "--time", "99",
+                 status=3)
+    assert "--resume c" in done.stderr, done.stderr
+    t.environment["CAIRN_FAULT"] = ""
+    return "m.pml", "--resume", "c"
+
+
+def check_a_resumed_winner_is_not_given_up(t):
+    words = save_a_winner(t, 12)
+    t.environment.update(CAIRN_FAULT="despairs", CAIRN_SCALE="1000")
+    assert t.check(*words, "--time", "5")["engine"] == "symbolic"
+
+
+def check_a_loaded_snapshot_is_kept_only_for_checkpoints(t):
+    words = ["check", *save_a_winner(t), "--engine", "symbolic"]
+    t.environment["CAIRN_SNAPSHOTS"] = "1"
+    assert "a snapshot is held" not in t.run(*words).stderr
+    assert "a snapshot is held" in t.run(*words, "--checkpoint", "next").stderr
+
+
+def check_failing_allocations_after_resuming(t):
+    refuse_each_allocation(t, *save_a_winner(t), "--engine", "symbolic", "--checkpoint", "next", status=0)
+
+
 def check_failing_allocations_in_a_net(t):
     refuse_each_allocation(t, f"{t.source}/models/order.pnml", *SETS, "--property", "sound", status=None)
 

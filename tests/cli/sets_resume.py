@@ -57,6 +57,31 @@ def check_damaged_sets_are_refused(t: Any) -> None:
             t.error("check", "m.pml", "--resume", "c")
 
 
+def check_the_engine_alone_is_saved(t: Any) -> None:
+    """An inline engine is first saved at its first poll."""
+    words = [t.file("m.pml", WHEELS), "--engine", "symbolic"]
+    t.environment["CAIRN_SYMBOLIC"] = "inline"
+    whole = t.check(*words, "--checkpoint", "c,0.000001")
+    same_proof(t.check(*words, "--resume", "c"), whole)
+    t.check("m.pml", "--resume", "c", "--engine", "explicit")
+    t.error("check", t.file("other.pml", MIXERS), "--resume", "c", "--engine", "symbolic")
+    t.error("check", *words, "--resume", "c", "--no-deadlock")
+    (t.folder / "cut").write_bytes((t.folder / "c").read_bytes()[:-1])
+    t.error("check", *words, "--resume", "cut")
+
+
+@large
+def check_the_choice_of_engine_may_change(t: Any) -> None:
+    whole = save(t)
+    before = (t.folder / "c").read_bytes()
+    t.environment["CAIRN_SYMBOLIC"] = "inline"
+    for words in ["--engine", "symbolic", "--checkpoint", "c,0.000001"], []:
+        rest = t.check("m.pml", "--resume", "c", *words)
+        same_proof(rest, whole)
+        assert rest["sets"]["work"] < 0.7 * whole["sets"]["work"], (rest["sets"], whole["sets"])
+    assert (t.folder / "c.1").read_bytes() == before != (t.folder / "c").read_bytes()
+
+
 def restored(t: Any, *words: str, status: int = 0) -> tuple[Answer, Answer]:
     """The answer of the last of many sessions, which must have had a small part of the work; and that of one."""
     answers = []

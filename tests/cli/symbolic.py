@@ -215,7 +215,7 @@ def check_explicit_methods_are_refused(t):
     t.file("m.pml", CYCLE)
     for words in (["--order", "dfs"], ["--store", "tree"], ["--forget", "cache"], ["--reduce", "por"],
                   ["--reduce", "symmetry"], ["--keep-going"], ["--max-errors", "2"], ["--max-states", "9"],
-                  ["--max-depth", "9"], ["--self-check"], ["--checkpoint", "c"]):
+                  ["--max-depth", "9"], ["--self-check"]):
         said = t.error("check", "m.pml", *SETS, *words, says="--engine symbolic").stderr
         assert words[0] in said, said
     assert t.files() == ["m.pml"]

@@ -140,6 +140,13 @@ def check_answer(w, golden, name, case, _):
         same(w.run(f"trail {case['model']}").returncode, 0)
 
 
+def check_snapshot(w, golden, name, case, _):
+    """A checkpoint with work of the symbolic engine. A version that cannot use that starts the engine afresh."""
+    unpack(w, golden, name)
+    answer, _ = resume(w, name, case["arguments"])
+    same([answer["verdict"], answer["states"]["digits"]], case["result"])
+
+
 def is_blank(key, found):
     """True if the key, or an object or array around it, is present and has no contents."""
     paths = [key[:end.start()] for end in re.finditer(r"[.:[]|$", key) if end.start() > 0]
@@ -180,7 +187,7 @@ def check_model(w, golden, name, expected, _):
 
 CHECKS = {"trail": check_trail, "checkpoint": check_checkpoint, "set": check_checkpoint, "json": check_json,
           "command": check_command, "bench": check_bench, "client": check_client, "model": check_model,
-          "answer": check_answer}
+          "answer": check_answer, "snapshot": check_snapshot}
 
 
 def main():

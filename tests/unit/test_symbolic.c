@@ -6,6 +6,7 @@
  */
 #include "search/symbolic/branching.h"
 #include "search/symbolic/cycles.h"
+#include "search/symbolic/economy.h"
 #include "search/symbolic/one_way.h"
 #include "search/symbolic/space.h"
 
@@ -259,6 +260,14 @@ static void cycles(void *graph) {
     assert_int_equal(cycles_find(&pairs) != NULL, expected);
     verdicts[expected]++;
   }
+  const struct symbolic_question question = {SYMBOLIC_CLAIM, .claim = &claim};
+  const struct symbolic_options asked = {&question, 1, .fairness = SEARCH_STRONG};
+  static atomic_bool is_withdrawn = true;
+  products_prune(&space.products, &asked, &never);
+  assert_true(space.products.first != NULL && space.products.first->next == NULL);
+  struct products rest = space.products;
+  products_prune(&rest, &asked, &is_withdrawn);
+  assert_null(rest.first);
 }
 
 static void make_set(void *set) {
@@ -441,9 +450,59 @@ static void signatures_yield_their_memory(void **state) {
     assert_int_equal(count_fitting(bytes, true), count_fitting(bytes, false));
 }
 
+static void garbage_yields_its_memory(void **state) {
+  (void)state;
+  space = (struct space){
+      .d = {budget_open(0), DD_MAX, DD_MAX, &never, .roots = keep, &space.reached},
+      .reached = DD_FULL};
+  assert_true(dd_open(d));
+  assert_int_equal(dd_run(d, fill_memory, &space.reached), DD_FINE);
+  const uint64_t before = budget_used(d->budget, BUDGET_STORE);
+  while (dd_level(d, DD_SET, space.reached) < DD_MAX - 100)
+    space.reached = dd_edges(d, space.reached)->child;
+  assert_int_equal(dd_shrink(d), DD_FINE);
+  assert_true(budget_used(d->budget, BUDGET_STORE) < before / 10);
+  assert_int_equal(d->heap[DD_SET].n_nodes, 100);
+  assert_null(dd_check(d));
+  dd_close(d);
+  assert_int_equal(budget_used(d->budget, BUDGET_STORE), 0);
+  budget_close(d->budget);
+}
+
+/* Racer 0 is idle, and racer 1 has yet to load its snapshot. */
+static void extras_yield_to_another_search(void **state) {
+  (void)state;
+  static const bool is_key[1];
+  struct budget *whole = budget_open(1 << 30);
+  struct record_blob blob[SYMBOLIC_SNAPSHOTS] = {record_blob_make(whole, 9),
+                                                 record_blob_make(whole, 9)};
+  const struct symbolic_options options = {.snapshots = blob, .saves = true};
+  struct race r = {.options = &options, .budget = budget_share(whole, 1 << 29)};
+  for (struct racer *x = r.racer; x < r.racer + RACERS; x++)
+    x->race = &r;
+  space = (struct space){.d = {r.budget, 1, DD_MAX, .stop = &never}, .saturation.depth = 1};
+  r.racer->space = &space;
+  r.racer->state = RACER_SEARCHING;
+  assert_true(dd_open(d));
+  dd_use_signatures(d, is_key);
+  economy_update(&r, NULL);
+  assert_true(d->is_key != NULL && blob[0].at != NULL);
+  assert_true(budget_claim(whole, BUDGET_OPEN, 1 << 29));
+  economy_update(&r, NULL);
+  assert_true(d->is_key == NULL && blob[0].at == NULL && blob[1].at != NULL);
+  assert_true(economy_relieve(r.racer));
+  assert_null(blob[1].at);
+  assert_false(economy_relieve(r.racer));
+  dd_close(d);
+  budget_close(r.budget);
+  budget_close(whole);
+}
+
 int main(void) {
   const struct CMUnitTest tests[] = {cmocka_unit_test(random_systems),
                                      cmocka_unit_test(large_set),
+                                     cmocka_unit_test(garbage_yields_its_memory),
+                                     cmocka_unit_test(extras_yield_to_another_search),
                                      cmocka_unit_test(signatures_yield_their_memory)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -21,6 +21,7 @@
 #include "search/reduce/reduce.h"
 #include "ts/symmetry.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <limits.h>
 #include <stdbool.h>
@@ -126,6 +127,8 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
   c->put_job(c->job, sink);
+  if (c->searched == NULL)
+    return;
   sink_put_number(sink, c->shape->model_hash);
   sink_put_number(sink, c->headers);
   sink_put_number(sink, ts_stride(c->shape));
@@ -231,7 +234,8 @@ static void report_failure(struct checkpoint *c, const char *why) {
 static bool write_whole(struct checkpoint *c, struct search *search) {
   if (sink_create(c->sink, c->write, FORMAT)) {
     put_head(c, c->sink);
-    search_save(search, c->sink);
+    if (search != NULL)
+      search_save(search, c->sink);
   }
   const bool fine = sink_commit(c->sink);
   if (fine) {
@@ -304,8 +308,9 @@ static bool write_set(struct checkpoint *c, struct search *search) {
 static bool write_file(void *context, struct search *search) {
   struct checkpoint *c = context;
   double began = clock_now();
-  c->stage.c_memory =
-      c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
+  if (search != NULL)
+    c->stage.c_memory =
+        c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
   if (c->has_exhausted &&
       keep_checkpoint(c->write, "a search that ran out of memory", c->typed->messages))
     c->own.id = 0;
@@ -317,6 +322,13 @@ static bool write_file(void *context, struct search *search) {
   c->last = clock_now();
   c->seconds += c->last - began;
   return true;
+}
+
+void checkpoint_write_job(struct checkpoint *c, const struct ts_shape *shape) {
+  assert(c->write != NULL && c->ranks == NULL && !checkpoint_is_pending(c));
+  c->shape = shape;
+  c->searched = NULL;
+  write_file(c, NULL);
 }
 
 const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena) {
@@ -533,6 +545,19 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
     return sink_why(c->sink);
   report_distrust(c);
   return NULL;
+}
+
+void checkpoint_skip_search(struct checkpoint *c, bool has_search) {
+  const bool is_replaced = c->write != NULL && source_same_file(c->write, c->resume);
+  c->is_resumed = true;
+  if (has_search)
+    sink_drop(c->sink);
+  else
+    sink_commit(c->sink);
+  if (has_search && is_replaced &&
+      keep_checkpoint(c->write, "an explicit search", c->typed->messages))
+    c->own.id = 0;
+  report_distrust(c);
 }
 
 void checkpoint_close(struct checkpoint *c) {

@@ -3,7 +3,7 @@
  *
  * A file has a header, followed by the output of search_save(). The header identifies what must
  * not change on resumption: the model, its state layout and the options that affect the search.
- * It also holds the caller's own data.
+ * It also holds the caller's own data. If no explicit search is running, the file ends there.
  */
 #ifndef CAIRN_DRIVER_CHECKPOINT_CHECKPOINT_H
 #define CAIRN_DRIVER_CHECKPOINT_CHECKPOINT_H
@@ -55,7 +55,7 @@ struct checkpoint {
   const struct options *typed;  /* the command line */
   const struct options *merged; /* `typed`, completed from the file; NULL: nothing to compare */
   const struct ts_shape *shape;
-  const struct ts *searched; /* the model of the current search, without its claim */
+  const struct ts *searched; /* the model of the current search, without its claim; or NULL */
   uint64_t headers;          /* headers_hash() of the model; in files with partitions */
   uint64_t *extra[2];        /* the caller's numbers to save and restore, or NULL */
   struct sink *sink;
@@ -109,6 +109,11 @@ bool checkpoint_drop_outdated(struct checkpoint *, const struct loaded *);
  * it cannot be resumed, or NULL. */
 const char *checkpoint_begin(struct checkpoint *, const struct loaded *,
                              const struct ts_shape *, struct search_options *);
+/* Writes a file without a search. Not for ranks. */
+void checkpoint_write_job(struct checkpoint *, const struct ts_shape *);
+/* Closes the resumed file after the caller's data. One that has a search will not be
+ * overwritten, but gets a second name. The sink may fail. */
+void checkpoint_skip_search(struct checkpoint *, bool has_search);
 void checkpoint_close(struct checkpoint *);
 /* Identifies the group of a search, which may be NULL, and whether ended processes stay in its
  * model for the sake of one. */

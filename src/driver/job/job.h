@@ -86,6 +86,7 @@ enum job_sets_state {
 struct job_sets { /* what the symbolic engine has done */
   enum job_sets_state state;
   bool has_memory_again;      /* the leader has just migrated to the store `sorted` */
+  bool came_first;            /* in a checkpoint: it was written under --engine symbolic */
   bool ignores_units;         /* those that a net declares have proved false */
   bool needs_removals;        /* a cycle under REDUCE_STAY may have been unfair to one */
   bool distrusts_abstraction; /* that has failed an audit */

@@ -76,6 +76,7 @@ static const struct record_field job_fields[] = {
     FIELD("disputes", audit.has_disagreement),
     FIELD("interpreted", audit.lacks_compiled),
     FIELD("state_cost", state_cost),
+    FIELD("sets.came_first", sets.came_first),
     FIELD("sets.reductions", sets.reductions),
     FIELD("sets.layout_size", sets.layout_size),
     FIELD("sets.ignores_units", sets.ignores_units),
@@ -125,14 +126,17 @@ struct effort_writing {
   struct sink *sink;
 };
 
+/* A file without a leader is of no use without the sets, so the previous one then remains. */
 static void write_effort(void *writing) {
   const struct effort_writing *w = writing;
+  if (w->job->leader == NULL && symbolic_report(w->job->symbolic)->lacks_snapshot)
+    sink_refuse(w->sink, "needs a copy of the sets, for which the memory budget has no room");
   serialize_effort(w->job, w->sink);
 }
 
 /* The symbolic engine waits while its snapshots are written. */
 static void put_effort(struct job *job, struct sink *sink) {
-  if (job->symbolic != NULL && job_stop_reason(job) != SEARCH_NO_LIMIT)
+  if (job->symbolic != NULL && job->leader != NULL && job_stop_reason(job) != SEARCH_NO_LIMIT)
     symbolic_interrupt(job->symbolic);
   if (job->symbolic != NULL)
     symbolic_save(job->symbolic, write_effort, &(struct effort_writing){job, sink});
@@ -215,17 +219,23 @@ static bool is_saved(const struct job_task *task) {
           attempt_has_witness(a));
 }
 
-/* Writes the effort, each complete search preceded by 1, then 0 and the leader. */
+/* What follows in the file. Version 1.0.0 refuses the last. */
+enum entry { ENTRY_LEADER, ENTRY_RESULT, ENTRY_END };
+
+/* Writes the effort, each complete search, and the leader if there is one. */
 void job_file_put(void *context, struct sink *sink) {
   struct job *job = context;
-  assert(job->leader != NULL && job->leader->task < job->plan->task + job->plan->n_saved);
+  assert(job->leader == NULL || job->leader->task < job->plan->task + job->plan->n_saved);
   const double before = job->totals.seconds;
   /* may have been set after the saved search began */
   const bool is_unmerged = job->is_unmerged;
   const uint32_t distrusted = job->distrusted;
   job->totals.seconds += clock_now() - job->began;
-  job->is_unmerged &= !(job->leader->variant->key.reductions & REDUCE_MERGE);
-  job->distrusted &= ~job_assumptions(job->leader);
+  if (job->leader != NULL) {
+    job->is_unmerged &= !(job->leader->variant->key.reductions & REDUCE_MERGE);
+    job->distrusted &= ~job_assumptions(job->leader);
+  }
+  job->sets.came_first = options_are_symbolic(job->plan->o);
   for (uint32_t i = 0; i < job->plan->n_saved; i++)
     job->task[i].effort.paths = job->task[i].is_done ? job->task[i].attempt->paths.n : 0;
   put_effort(job, sink);
@@ -237,15 +247,16 @@ void job_file_put(void *context, struct sink *sink) {
       struct attempt *a = job->task[i].attempt;
       if (!is_saved(&job->task[i]) || job->task[i].rank != rank)
         continue;
-      sink_put_number(sink, true);
+      sink_put_number(sink, ENTRY_RESULT);
       put_search(job, a, sink);
       serialize_key(&a->variant->key, sink);
       sink_put_number(sink, group_of(a));
       serialize_result(a, sink);
       serialize_paths(&a->paths, a->paths.n, NULL, sink);
     }
-  sink_put_number(sink, false);
-  put_search(job, job->leader, sink);
+  sink_put_number(sink, job->leader != NULL ? ENTRY_LEADER : ENTRY_END);
+  if (job->leader != NULL)
+    put_search(job, job->leader, sink);
 }
 
 static struct job_request take_search(const struct job *job, struct sink *sink) {
@@ -352,9 +363,12 @@ bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
       job_note_failure(job, "a fact failed before the checkpoint was written",
                        ts_reductions_text(job->distrusted, " and ").at);
     const bool has_audits = job->audit.audits > 0;
-    while (fine && sink_take_count(sink, true) != 0)
+    uint64_t entry = ENTRY_RESULT;
+    while (fine && (entry = sink_take_count(sink, ENTRY_END)) == ENTRY_RESULT)
       fine = take_result(job, sink, has_audits);
-    if (fine)
+    if (entry == ENTRY_END)
+      request.task = TS_NONE;
+    else if (fine)
       request = take_search(job, sink);
   }
   *task = request.task;

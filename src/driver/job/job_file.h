@@ -7,7 +7,7 @@
 /* The `put_job` callback of struct checkpoint. The leader is saved after this section. */
 void job_file_put(void *job, struct sink *);
 /* Restores the job from the resumed checkpoint, and returns the task and stage of the saved
- * search. False after a refusal, or if memory ran out. */
+ * search; the task is TS_NONE if there is none. False after a refusal, or if memory ran out. */
 bool job_file_take(struct job *, uint32_t *task, enum plan_stage *stage);
 /* True if checkpoints are written, but without the last task. */
 bool job_file_omits_last(const struct job *);

@@ -429,15 +429,18 @@ static unsigned request_flags(const struct options *o) {
 /* The name of a given option that the symbolic engine cannot honour, or NULL. */
 static const char *explicit_option(const struct options *o, const struct loaded *l,
                                    const struct search_options *search) {
-  static const enum option own[] = {
-      OPTION_ORDER,       OPTION_STORE,      OPTION_FORGET,     OPTION_ACTION_ORDER,
-      OPTION_PROGRESS,    OPTION_NO_PARENTS, OPTION_MOVE_AFTER, OPTION_RUNS,
-      OPTION_ALLOW_LOSSY, OPTION_KEEP_GOING, OPTION_MAX_STATES, OPTION_MAX_DEPTH,
-      OPTION_MAX_VISITS,  OPTION_MAX_ERRORS, OPTION_ALL_TRAILS, OPTION_CHECK,
-      OPTION_SELF_CHECK,  OPTION_CHECKPOINT, OPTION_RESUME};
+  static const enum option own[] = {OPTION_ORDER,        OPTION_STORE,      OPTION_FORGET,
+                                    OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
+                                    OPTION_MOVE_AFTER,   OPTION_RUNS,       OPTION_ALLOW_LOSSY,
+                                    OPTION_KEEP_GOING,   OPTION_MAX_STATES, OPTION_MAX_DEPTH,
+                                    OPTION_MAX_VISITS,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
+                                    OPTION_CHECK,        OPTION_SELF_CHECK};
   for (uint32_t i = 0; i < sizeof own / sizeof *own; i++)
     if (o->value[own[i]].given)
       return options_entry(own[i])->name;
+  if (o->value[OPTION_MPI].given &&
+      (o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given))
+    return "mpi with --checkpoint or --resume";
   if ((search->reduce.kind != NULL && !search->reduce.automatic) ||
       (l->reductions & (REDUCE_CALLS | REDUCE_SYMMETRY)))
     return "reduce, other than merge, dead, slice and join";

@@ -85,6 +85,34 @@ static const char *why_undivided(const struct job *job, uint32_t task) {
   return "the checkpoint holds a parallel search, which this model does not allow";
 }
 
+static void resume_search(struct job *job, uint32_t task, enum plan_stage stage) {
+  const char *why = why_undivided(job, task);
+  why = why != NULL ? why : resume_compare(job->checkpoint, job->plan);
+  if (stage == PLAN_MAIN)
+    job->task[task].partitions = job->checkpoint->partitions;
+  if (why != NULL)
+    job_refuse(job, why);
+  else if (stage == PLAN_FIRST)
+    plain_search_first(job, task, NULL);
+  else
+    search_main(job, task, 0);
+}
+
+/* A search that was saved under --engine symbolic is one that this engine has left over. */
+static bool is_left_to_sets(const struct job *job, uint32_t task) {
+  return options_are_symbolic(job->plan->o) && !job->sets.came_first &&
+         session_may_answer(job, task);
+}
+
+static void resume_without_search(struct job *job, bool has_search) {
+  const struct sink *sink = job->checkpoint->sink;
+  const char *why = resume_compare(job->checkpoint, job->plan);
+  if (why == NULL)
+    checkpoint_skip_search(job->checkpoint, has_search);
+  if (why != NULL || !sink_is_ok(sink))
+    job_refuse(job, why != NULL ? why : sink_why(sink));
+}
+
 /* The search in the checkpoint comes before all others: if it cannot begin, the job ends. */
 static void resume(struct job *job) {
   uint32_t task;
@@ -96,18 +124,13 @@ static void resume(struct job *job) {
     if (why != NULL)
       job_refuse(job, why);
   } else if (job_file_take(job, &task, &stage)) {
-    const char *why = why_undivided(job, task);
-    why = why != NULL ? why : resume_compare(job->checkpoint, job->plan);
-    if (!stages_may_use_sets(job->plan) || !session_is_needed(job))
+    const bool uses_sets = options_are_symbolic(job->plan->o) || stages_may_use_sets(job->plan);
+    if (!uses_sets || !session_is_needed(job))
       job_drop_snapshots(job);
-    if (stage == PLAN_MAIN)
-      job->task[task].partitions = job->checkpoint->partitions;
-    if (why != NULL)
-      job_refuse(job, why);
-    else if (stage == PLAN_FIRST)
-      plain_search_first(job, task, NULL);
+    if (task == TS_NONE || is_left_to_sets(job, task))
+      resume_without_search(job, task != TS_NONE);
     else
-      search_main(job, task, 0);
+      resume_search(job, task, stage);
   }
   if (checkpoint_is_pending(job->checkpoint))
     job->ended_by =

@@ -428,6 +428,11 @@ enum job_sets_state results_take(struct job *job) {
   bool goes_on = !take_news(job) || !take_complete(job);
   if (report->end == SYMBOLIC_RUNNING && !goes_on && report->complaint == NULL)
     return SETS_PAUSED;
+  if ((limit == SEARCH_TIME || limit == SEARCH_INTERRUPTED) && report->complaint == NULL &&
+      s->writes_checkpoints) {
+    session_checkpoint(job);
+    job->ended_by = limit;
+  }
   if (limit != SEARCH_NO_LIMIT && !s->options.is_tentative)
     take_limit(job, limit);
   if (report->complaint != NULL)

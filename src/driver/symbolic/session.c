@@ -413,6 +413,9 @@ static void offer_snapshots(struct job *job, struct session *s) {
   const struct ir_model *model = s->variant->loaded->model;
   s->options.saves_always = session_is_forced("restore");
   s->options.saves = job->checkpoint->write != NULL || s->options.saves_always;
+  s->writes_checkpoints = job->checkpoint->write != NULL && !s->options.is_tentative &&
+                          !checkpoint_is_pending(job->checkpoint) &&
+                          job_stop_reason(job) == SEARCH_NO_LIMIT;
   if (!s->options.saves && !job_has_snapshots(job))
     return;
   s->options.snapshots = job->sets.snapshot;
@@ -482,6 +485,16 @@ void session_close(struct job *job) {
   budget_trim();
 }
 
+void session_checkpoint(struct job *job) {
+  assert(job->session->writes_checkpoints);
+  checkpoint_write_job(job->checkpoint, job->plan->loaded->ts->shape);
+}
+
+static bool is_checkpoint_due(const struct job *job) {
+  return job->session->writes_checkpoints && job_stop_reason(job) == SEARCH_NO_LIMIT &&
+         clock_now() >= job->checkpoint->last + job->plan->search.checkpoint.seconds;
+}
+
 struct waiting {
   struct job *job;
   struct symbolic *symbolic;
@@ -495,6 +508,8 @@ static bool goes_on(void *waiting) {
   if (job->leader == NULL && w->symbolic == job->symbolic)
     job->shown = symbolic_progress(w->symbolic);
   job_report_now(job, w->symbolic);
+  if (w->symbolic == job->symbolic && is_checkpoint_due(job))
+    session_checkpoint(job);
   return job_stop_reason(job) == SEARCH_NO_LIMIT &&
          (w->deadline == 0 || clock_now() <= w->deadline);
 }

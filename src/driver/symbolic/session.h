@@ -26,6 +26,8 @@ struct attempt *session_begin(struct job *, uint32_t task);
 bool session_open(struct job *);
 /* Stops the engine, and frees its memory. */
 void session_close(struct job *);
+/* Under --engine symbolic with --checkpoint, writes that file. */
+void session_checkpoint(struct job *);
 /* The options that all runs of the engine share. */
 struct symbolic_options session_options(const struct job *, const struct loaded *);
 /* Waits until the engine pauses, shows its progress, and stops it when the job must stop,

@@ -19,6 +19,7 @@ struct session {
   struct symbolic_options options;
   struct symbolic_question *question;
   struct session_purpose *purpose;
+  bool writes_checkpoints;     /* since no leader does */
   uint32_t n_taken;            /* from the queue of answers */
   uint32_t n_proofs;           /* that have been taken from coarse runs */
   uint64_t work;               /* that has been added to the job's cost */

@@ -80,13 +80,14 @@ bool saving_discard(struct racer *x) {
 }
 
 void saving_save(const struct racer *x) {
-  const struct race *r = x->race;
+  struct race *r = x->race;
   if (!saving_can_renew(x))
     return;
   struct archive a = {.d = &x->space->d, .pass = space_archive, .context = x->space};
   const struct record_blob blob =
       archive_store(&a, words_before_archive(x->n_levels), r->whole);
   struct snapshot_head *head = blob.at;
+  r->report.lacks_snapshot |= head == NULL;
   if (head == NULL)
     return;
   head->identity = identity_of(r);
@@ -107,12 +108,14 @@ void saving_save(const struct racer *x) {
   *blob_of(x) = blob;
 }
 
-void saving_save_all(const struct race *r) {
+void saving_save_all(struct race *r) {
+  r->report.lacks_snapshot &= r->report.end == SYMBOLIC_STOPPED;
   for (const struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++)
     saving_save(x);
 }
 
 void saving_request_all(struct race *r) {
+  r->report.lacks_snapshot = false;
   for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS; x++) {
     x->saves = is_worth_saving(x);
     x->was_presenting = x->state == RACER_PRESENTING;

@@ -18,7 +18,7 @@ void saving_save(const struct racer *);
 /* Under the same condition: true if that would only need memory. */
 bool saving_can_renew(const struct racer *);
 /* Saves all, or only the winner, while none runs. */
-void saving_save_all(const struct race *);
+void saving_save_all(struct race *);
 /* Just before the race is stopped: sets `saves` for these racers, which may be running. */
 void saving_request_all(struct race *);
 /* Frees its snapshot, unless the race was stopped; false if nothing was freed. No other thread
