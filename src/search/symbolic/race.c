@@ -144,7 +144,9 @@ static enum dd_status search(struct racer *x) {
     racers_end(r, SYMBOLIC_POOR);
     return DD_FINE;
   }
-  const enum dd_status status = racer_advance(x, lap);
+  enum dd_status status = racer_advance(x, lap);
+  if (status == DD_FINE && x->run.counted >= lap && count_live(r) > 1)
+    status = racer_make_room(x);
   if (status != DD_FINE)
     return status;
   while (x->run.counted >= ranking_lap(x))
@@ -199,8 +201,7 @@ static bool shrink(struct racer *x) {
   if (x->space->count.log2 <= x->run.shrunk_log2)
     return false;
   x->run.shrunk_log2 = x->space->count.log2;
-  racer_unlock(x);
-  return racer_lock(x, dd_shrink(&x->space->d)) == DD_FINE &&
+  return racer_shrink(x) == DD_FINE &&
          budget_used_all(budget) < before - before / SHRINKING_PART;
 }
 

@@ -23,6 +23,7 @@ enum {
   /* Sifting gets this part of the work since the last time, divided by 1 plus the times in a
      row that it has failed. */
   SIFTING_PART = 3,
+  SHORT_PART = 2, /* with less than this part of the race's memory left, racers make room */
   CROWDED_POLL_WORK = 128
 };
 /* A new space has to learn the paths and close the set again. */
@@ -186,6 +187,19 @@ enum dd_status racer_count(struct racer *x) {
   return status;
 }
 
+/* ---- shrinking ---- */
+
+enum dd_status racer_shrink(struct racer *x) {
+  racer_unlock(x);
+  return racer_lock(x, dd_shrink(&x->space->d));
+}
+
+enum dd_status racer_make_room(struct racer *x) {
+  const struct budget *budget = x->race->budget;
+  const bool is_short = budget_left(budget) < budget_limit(budget) / SHORT_PART;
+  return is_short || x->race->options->collects_always ? racer_shrink(x) : DD_FINE;
+}
+
 /* ---- reordering ---- */
 
 static bool is_sifting_due(const struct racer *x) {
@@ -216,6 +230,8 @@ static enum dd_status move_to_new_space(struct racer *x, struct layers *set, uin
 }
 
 static enum dd_status reorder(struct racer *x) {
+  if (racer_make_room(x) == DD_STOPPED)
+    return DD_STOPPED;
   struct space *s = x->space;
   const bool is_forced = x->race->options->reorders_always;
   uint32_t *cell = ARENA_ARRAY(x->arena, s->d.n_levels, uint32_t);

@@ -37,6 +37,10 @@ enum dd_status racer_advance(struct racer *, uint64_t limit);
 enum dd_status racer_count(struct racer *);
 /* Puts its last count into the report, if that is exact and the largest so far. */
 void racer_report(struct racer *);
+/* Calls dd_shrink(). */
+enum dd_status racer_shrink(struct racer *);
+/* Likewise if memory is short, before sifting or another racer needs it. */
+enum dd_status racer_make_room(struct racer *);
 
 /* ---- leaving ---- */
 
