@@ -105,6 +105,16 @@ def check_a_product_goes_on(t: Any) -> None:
 
 
 @large
+def check_the_search_of_a_product_goes_on(t: Any) -> None:
+    """Nearly all the work is one saturation, within the state of the claim that waits for c."""
+    model = t.file("m.pml", """byte a, b, c;
+        active proctype P() { do :: d_step { a = (a + 1) % 61; b = (b + 1) % 67 }
+                                 :: d_step { c = 1 - c } :: d_step { c -> a = (a + 1) % 61 } od }
+        ltl p { [] (a == 0 && b == 0 && !c -> (a < 99 W c)) }""")
+    same_proof(*restored(t, model, "--claim", "p", "--threads", "1"))
+
+
+@large
 def check_a_running_engine_is_saved(t: Any) -> None:
     whole = save(t)
     t.environment.update(CAIRN_CPUS="4", CAIRN_SYMBOLIC="crowd")

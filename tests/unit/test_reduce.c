@@ -287,8 +287,23 @@ static uint32_t times_to_stop(uint32_t good, uint64_t often, uint32_t lost) {
   return times;
 }
 
+/* Stubborn sets that skip one of five events in each state, and a state with every fourth. */
+static bool stops_stubborn_sets(uint64_t work) {
+  struct cost_model w;
+  cost_model_open(&w, &judged_soon);
+  for (uint64_t i = 0; i < 4096; i++) {
+    if (cost_model_won(&w, POR_STUBBORN, 1))
+      cost_model_note(&w, POR_STUBBORN, i, i % 4 != 0);
+    cost_model_tried(&w, POR_STUBBORN, work);
+    cost_model_count(&w, true, 5);
+  }
+  return w.strategy[POR_STUBBORN].stopped;
+}
+
 static void test_worth(void **state) {
   (void)state;
+  assert_true(stops_stubborn_sets(600));
+  assert_false(stops_stubborn_sets(300));
   assert_int_equal(times_to_stop(0, 1, 16), 1);
   const uint64_t times = times_to_stop(1, 1, 16);
   assert_true(times >= 3 && times <= 10); /* notes of before count, but not for ever */

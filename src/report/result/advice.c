@@ -235,7 +235,10 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   if (!has_options)
     return;
   if (run->result->stats.sets.is_used) {
-    add_option(&a, limit != SEARCH_TOO_WIDE, needs_memory ? "more --memory" : "more --time");
+    if (limit == SEARCH_TIME && run->search->parallel.ranks == NULL)
+      advise_on_time(run, &a);
+    else
+      add_option(&a, limit != SEARCH_TOO_WIDE, needs_memory ? "more --memory" : "more --time");
     add_option(&a, !needs_memory, "--engine explicit");
     fputc('\n', out);
     return;

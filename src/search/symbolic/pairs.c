@@ -86,7 +86,7 @@ void pairs_reach(struct pair_sets *p, enum direction direction, dd *set, const d
         const dd start =
             direction == FORWARD ? graph_intersection(g, set[q], p->looping[q]) : set[q];
         const dd loop = graph_intersection(g, within[q], p->looping[q]);
-        set[q] = graph_union(g, set[q], graph_reach(g, direction, start, loop));
+        graph_reach_into(g, direction, start, loop, &set[q]);
         grown[q] = set[q];
       }
       open[q] = set[q] == within[q] ? DD_EMPTY : within[q];
@@ -120,6 +120,19 @@ static void read_edges(struct pair_sets *p) {
   }
 }
 
+static void reach_all(struct pair_sets *p) {
+  struct graph *g = p->graph;
+  const uint32_t initial = p->claim->initial;
+  dd *all = pairs_copy(p, NULL);
+  for (uint32_t q = 0; q < p->n; q++)
+    all[q] = g->stored;
+  p->reached[initial] = p->looping[initial] == g->stored
+                            ? g->stored
+                            : graph_union(g, p->reached[initial], *g->initial);
+  pairs_reach(p, FORWARD, p->reached, all);
+  p->progress->has_reached_all = true;
+}
+
 void pairs_explore(struct pair_sets *p) {
   struct graph *g = p->graph;
   const struct claim *claim = p->claim;
@@ -132,14 +145,9 @@ void pairs_explore(struct pair_sets *p) {
   p->reached = p->progress->reached;
   p->looping = pairs_copy(p, NULL);
   p->merged = pairs_copy(p, NULL);
-  dd *all = pairs_copy(p, NULL);
   read_edges(p);
-  for (uint32_t q = 0; q < p->n; q++)
-    all[q] = g->stored;
-  p->reached[claim->initial] = p->looping[claim->initial] == g->stored
-                                   ? g->stored
-                                   : graph_union(g, p->reached[claim->initial], *g->initial);
-  pairs_reach(p, FORWARD, p->reached, all);
+  if (!p->progress->has_reached_all)
+    reach_all(p);
   for (uint32_t q = 0; q < p->n; q++)
     p->failing[q] = claim->is_error != NULL && claim->is_error[q]
                         ? p->reached[q]

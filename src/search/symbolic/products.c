@@ -84,6 +84,7 @@ void products_roots(const struct products *all, struct diagrams *d) {
 
 static void archive_product(struct product_progress *p, struct archive *a) {
   archive_bytes(a, &p->key, sizeof p->key);
+  p->has_reached_all = archive_number(a, p->has_reached_all, true);
   for (uint32_t q = 0; q < p->n; q++) {
     archive_diagram(a, DD_SET, 0, &p->reached[q]);
     archive_diagram(a, DD_SET, 0, &p->candidates[q]);
