@@ -304,6 +304,12 @@ void sink_skip_to(struct sink *sink, uint64_t position) {
     sink->at = (uint32_t)(position - sink->before);
 }
 
+void sink_skip_rest(struct sink *sink) {
+  while (read_block(sink))
+    continue;
+  drop(sink);
+}
+
 uint64_t sink_checksum(const struct sink *sink) {
   return sink->check;
 }

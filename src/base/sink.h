@@ -57,6 +57,8 @@ bool sink_is_reading(const struct sink *);
 /* While reading: the bytes that have been taken. sink_skip_to() goes on to such a position. */
 uint64_t sink_position(const struct sink *);
 void sink_skip_to(struct sink *, uint64_t position);
+/* Verifies the remaining blocks, and ends the file. */
+void sink_skip_rest(struct sink *);
 /* The checksum of the block that is being read, which tells files apart. */
 uint64_t sink_checksum(const struct sink *);
 

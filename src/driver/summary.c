@@ -167,7 +167,8 @@ static void report_engine(struct plan_report *report, const struct job *job,
   report->covered =
       arena_printf(job->plan->loaded->arena, "%s", outcome_states(&job->sets.stats).at);
   report->n_covered = job->sets.stats.stored;
-  report->favours_sets = job->sets.stats.stored / FAR_FACTOR > a->result.stats.stored;
+  report->favours_sets = job->sets.lacked_time && job->plan->ranks == NULL &&
+                         job->sets.stats.stored / FAR_FACTOR > a->result.stats.stored;
 }
 
 /* The report describes the search whose statistics are shown, or for queries the largest. Tasks

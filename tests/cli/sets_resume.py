@@ -82,6 +82,20 @@ def check_the_choice_of_engine_may_change(t: Any) -> None:
     assert (t.folder / "c.1").read_bytes() == before != (t.folder / "c").read_bytes()
 
 
+@large
+def check_dropped_sets_keep_their_file(t: Any) -> None:
+    save(t)
+    good = (t.folder / "c").read_bytes()
+    assert not (t.folder / "c.1").exists()
+    for name, words in ("a", ["--engine", "explicit"]), ("b", ["--max-states", "100000000"]):
+        (t.folder / name).write_bytes(good)
+        done = t.run("check", "m.pml", "--resume", name, "--checkpoint", f"{name},0.2", "--time", "1", *words, status=3)
+        assert done.stderr.count("holds the checkpoint of the symbolic engine") == 1, done.stderr
+        assert (t.folder / f"{name}.1").read_bytes() == good != (t.folder / name).read_bytes()
+    (t.folder / "cut").write_bytes(good[:-20])
+    t.error("check", "m.pml", "--resume", "cut", "--engine", "symbolic", says="truncated")
+
+
 def restored(t: Any, *words: str, status: int = 0) -> tuple[Answer, Answer]:
     """The answer of the last of many sessions, which must have had a small part of the work; and that of one."""
     answers = []
@@ -110,8 +124,10 @@ def check_the_search_of_a_product_goes_on(t: Any) -> None:
     model = t.file("m.pml", """byte a, b, c;
         active proctype P() { do :: d_step { a = (a + 1) % 61; b = (b + 1) % 67 }
                                  :: d_step { c = 1 - c } :: d_step { c -> a = (a + 1) % 61 } od }
-        ltl p { [] (a == 0 && b == 0 && !c -> (a < 99 W c)) }""")
+        ltl p { [] (a == 0 && b == 0 && !c -> (a < 99 W c)) }
+        ltl q { [] (a == 0 && b == 0 && !c -> ((a < 60 || b < 66) W c)) }""")
     same_proof(*restored(t, model, "--claim", "p", "--threads", "1"))
+    restored(t, model, "--claim", "q", "--threads", "1", status=1)
 
 
 @large

@@ -104,12 +104,16 @@ static bool open_pass(struct pass *p, struct replay *r, const struct ts *ts) {
   return true;
 }
 
+static void move_to(struct pass *p, const struct ts_edge *edge, const uint8_t *row) {
+  memcpy(p->state, row, p->list.batch.stride);
+  p->length = edge->length;
+}
+
 static bool advance(struct pass *p, struct ts_event event) {
   struct ts_batch *batch = &p->list.batch;
   if (!ts_fire_traced(p->ts, p->state, p->length, event, batch->edge, batch->rows, NULL))
     return false;
-  memcpy(p->state, batch->rows, batch->stride);
-  p->length = batch->edge->length;
+  move_to(p, batch->edge, batch->rows);
   return true;
 }
 
@@ -142,10 +146,10 @@ static bool add_path(struct replay *r, const struct inside *in) {
 /* If the event has several steps, or is not the model's first choice, records its path and
  * makes the event refer to it. False if a capacity is exceeded: the 32 bits of a choice, or the
  * memory for the path. A later choice whose steps cannot be read counts as that too. */
-static bool refer_to_path(struct pass *p, struct inside *in, struct ts_event *event) {
+static bool refer_to_path(struct pass *p, const struct inside *in, bool is_read,
+                          struct ts_event *event) {
   const uint64_t reference = with_model_choice(*event, paths_choice(p->r->paths.n), p->scale);
   const bool is_first_choice = event->choice < p->scale;
-  const bool is_read = inside_read(in, p->ts, p->state, p->length, *event);
   if (reference > UINT32_MAX)
     return false;
   if (!is_read)
@@ -167,11 +171,15 @@ static enum replay_status read_paths(struct pass *p, struct inside *in,
     struct ts_event *event = &r->trail.event[i];
     *event = found->event[i < found->n_events ? i : i - found->n_cycle];
     const struct ts_event searched = *event;
-    if (event->action < p->model->shape->n_actions && !refer_to_path(p, in, event))
+    const bool is_of_model = searched.action < p->model->shape->n_actions;
+    const bool is_read = is_of_model && inside_read(in, p->ts, p->state, p->length, searched);
+    if (is_of_model && !refer_to_path(p, in, is_read, event))
       return REPLAY_NO_MEMORY;
-    if (guard_ends_replay(i) || !advance(p, searched))
+    if (guard_ends_replay(i) || (!is_read && !advance(p, searched)))
       return REPLAY_BROKEN;
-    r->last = *p->list.batch.edge;
+    if (is_read)
+      move_to(p, &in->edge, in->row);
+    r->last = is_read ? in->edge : *p->list.batch.edge;
     if (r->normalise != NULL && r->last.kind != TS_MODEL_ERROR)
       r->normalise(r->context, p->state);
   }

@@ -95,6 +95,13 @@ static bool keep_checkpoint(const char *file, const char *what, FILE *messages) 
   return kept;
 }
 
+void checkpoint_preserve(struct checkpoint *c, const char *what) {
+  const bool is_own = c->written > 0 || (c->write != NULL && c->resume != NULL &&
+                                         source_same_file(c->write, c->resume));
+  if (is_own && keep_checkpoint(c->write, what, c->typed->messages))
+    c->own.id = 0;
+}
+
 /* ---- the identity of a search ---- */
 
 uint64_t checkpoint_group(const struct ts_shape *shape, const struct ts_group *group) {
@@ -311,9 +318,8 @@ static bool write_file(void *context, struct search *search) {
   if (search != NULL)
     c->stage.c_memory =
         c_memory_update((enum c_memory)c->stage.c_memory, c->searched, c->typed->messages);
-  if (c->has_exhausted &&
-      keep_checkpoint(c->write, "a search that ran out of memory", c->typed->messages))
-    c->own.id = 0;
+  if (c->has_exhausted)
+    checkpoint_preserve(c, "a search that ran out of memory");
   c->has_exhausted = false;
   if (c->ranks == NULL ? write_whole(c, search) : write_set(c, search)) {
     c->written++;
@@ -548,15 +554,13 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
 }
 
 void checkpoint_skip_search(struct checkpoint *c, bool has_search) {
-  const bool is_replaced = c->write != NULL && source_same_file(c->write, c->resume);
   c->is_resumed = true;
   if (has_search)
-    sink_drop(c->sink);
+    sink_skip_rest(c->sink);
   else
     sink_commit(c->sink);
-  if (has_search && is_replaced &&
-      keep_checkpoint(c->write, "an explicit search", c->typed->messages))
-    c->own.id = 0;
+  if (has_search && sink_is_ok(c->sink))
+    checkpoint_preserve(c, "an explicit search");
   report_distrust(c);
 }
 

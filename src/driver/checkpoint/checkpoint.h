@@ -83,6 +83,9 @@ const char *checkpoint_mismatch(const struct checkpoint *, struct arena *, const
 /* If this search would overwrite the checkpoint of another, gives that file a second name and
  * warns. Returns an error message, or NULL. */
 const char *checkpoint_keep_old(const struct checkpoint *, struct arena *);
+/* Likewise if the next write would replace a file that this job has written or resumed, which
+ * holds `what`. */
+void checkpoint_preserve(struct checkpoint *, const char *what);
 /* The current search has run out of memory. Its checkpoint will not be overwritten, but get a
  * second name. */
 static inline void checkpoint_note_exhausted(struct checkpoint *c,

@@ -87,6 +87,8 @@ struct job_sets { /* what the symbolic engine has done */
   enum job_sets_state state;
   bool has_memory_again;      /* the leader has just migrated to the store `sorted` */
   bool came_first;            /* in a checkpoint: it was written under --engine symbolic */
+  bool is_in_file;            /* the latest checkpoint has snapshots */
+  bool lacked_time;           /* its last session was ended by --time */
   bool ignores_units;         /* those that a net declares have proved false */
   bool needs_removals;        /* a cycle under REDUCE_STAY may have been unfair to one */
   bool distrusts_abstraction; /* that has failed an audit */

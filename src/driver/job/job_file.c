@@ -77,6 +77,7 @@ static const struct record_field job_fields[] = {
     FIELD("interpreted", audit.lacks_compiled),
     FIELD("state_cost", state_cost),
     FIELD("sets.came_first", sets.came_first),
+    FIELD("sets.is_in_file", sets.is_in_file),
     FIELD("sets.reductions", sets.reductions),
     FIELD("sets.layout_size", sets.layout_size),
     FIELD("sets.ignores_units", sets.ignores_units),
@@ -126,11 +127,23 @@ struct effort_writing {
   struct sink *sink;
 };
 
+/* Snapshots are dropped under some options, and for lack of memory. A later job may have a use
+ * for them, unless the engine has ended by itself. */
+static void preserve_snapshots(struct job *job) {
+  struct job_sets *sets = &job->sets;
+  if (sets->is_in_file && !job_has_snapshots(job) && sets->state != SETS_ANSWERED &&
+      sets->state != SETS_GIVEN_UP)
+    checkpoint_preserve(job->checkpoint, "the symbolic engine");
+  sets->is_in_file = job_has_snapshots(job);
+}
+
 /* A file without a leader is of no use without the sets, so the previous one then remains. */
 static void write_effort(void *writing) {
   const struct effort_writing *w = writing;
   if (w->job->leader == NULL && symbolic_report(w->job->symbolic)->lacks_snapshot)
     sink_refuse(w->sink, "needs a copy of the sets, for which the memory budget has no room");
+  else
+    preserve_snapshots(w->job);
   serialize_effort(w->job, w->sink);
 }
 
@@ -138,10 +151,11 @@ static void write_effort(void *writing) {
 static void put_effort(struct job *job, struct sink *sink) {
   if (job->symbolic != NULL && job->leader != NULL && job_stop_reason(job) != SEARCH_NO_LIMIT)
     symbolic_interrupt(job->symbolic);
+  struct effort_writing writing = {job, sink};
   if (job->symbolic != NULL)
-    symbolic_save(job->symbolic, write_effort, &(struct effort_writing){job, sink});
+    symbolic_save(job->symbolic, write_effort, &writing);
   else
-    serialize_effort(job, sink);
+    write_effort(&writing);
 }
 
 static void take_effort(struct job *job, struct sink *sink) {

@@ -25,6 +25,7 @@ enum {
   /* The explicit search may have this cost for each event of the trail, up to the same limit.
    * So only a trail that is too long to read makes the user wait. */
   LEVELS_COST = 20000,
+  TIME_PART = 8,   /* of what --time leaves, at most; the replays need the rest */
   LONG_TRAIL = 100 /* events; a shorter one does not pay for opening that search */
 };
 
@@ -139,8 +140,8 @@ static void search_levels(struct job *job, struct attempt *a) {
   search->pause = (struct search_pause_options){.call = may_go_on, .context = &allowance};
   search->limit.deep = (struct search_deep_limit){0};
   search->limit.seconds = seconds_for(SETS_FACTOR * allowance.cost);
-  if (job->deadline > 0 && a->search.limit.seconds / 2 < search->limit.seconds)
-    search->limit.seconds = a->search.limit.seconds / 2; /* the rest is for the replays */
+  if (job->deadline > 0 && a->search.limit.seconds / TIME_PART < search->limit.seconds)
+    search->limit.seconds = a->search.limit.seconds / TIME_PART;
   search->profile = NULL;
   search->found = NULL;
   search->reduce.is_audited = false;

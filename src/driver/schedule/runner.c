@@ -88,8 +88,12 @@ static const char *why_undivided(const struct job *job, uint32_t task) {
 static void resume_search(struct job *job, uint32_t task, enum plan_stage stage) {
   const char *why = why_undivided(job, task);
   why = why != NULL ? why : resume_compare(job->checkpoint, job->plan);
+  const struct options *o = job->plan->o;
   if (stage == PLAN_MAIN)
     job->task[task].partitions = job->checkpoint->partitions;
+  if (why == NULL && options_are_symbolic(o) && !o->value[OPTION_QUIET].given)
+    fputs("note: resuming the explicit search of a property that was not decided on sets\n",
+          o->messages);
   if (why != NULL)
     job_refuse(job, why);
   else if (stage == PLAN_FIRST)

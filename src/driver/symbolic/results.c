@@ -443,6 +443,7 @@ enum job_sets_state results_take(struct job *job) {
   goes_on |= report->end == SYMBOLIC_EXCEEDS_CELLS && drop_units(job);
   const uint64_t states = report->stats.stored, left = UINT64_MAX - job->totals.states;
   job->totals.states += states < left ? states : left;
+  job->sets.lacked_time = limit == SEARCH_TIME && report->complaint == NULL;
   session_close(job);
   if (end != SYMBOLIC_STOPPED || (limit == SEARCH_NO_LIMIT && !s->options.saves_always))
     job_drop_snapshots(job);

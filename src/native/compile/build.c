@@ -306,9 +306,9 @@ static bool open_auto(struct build *build, const struct build_parts *parts,
                                      ? "; the model was interpreted, which is much slower"
                                      : "; long searches run somewhat slower without one");
   publish_remark(build, &build->note.text);
-  build->may_swap = is_open && has_compiler && !build->stats.swapped && !is_final;
-  if (build->may_swap)
+  if (is_open && has_compiler && !build->stats.swapped && !is_final)
     start_thread(build);
+  build->may_swap = build->has_thread;
   return is_open;
 }
 

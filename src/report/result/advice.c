@@ -210,7 +210,7 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
     begin_option(a, true);
     fputs("--engine symbolic, which was far ahead and would get all the time", a->out);
   }
-  add_option(a, true, has_checkpoint ? "--resume" : "more --time");
+  add_option(a, true, run->checkpoints.written > 0 ? "--resume" : "more --time");
   add_option(a, !has_checkpoint && run->n_answers == 0 && run->n_runs < 2,
              "--checkpoint FILE to go on later");
   add_option(a,
