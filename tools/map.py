@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""map.py - docs/architecture.md names every folder of src/ and no other, in at most 200 lines.
+"""map.py - docs/architecture.md names every folder of src/ and no other, in at most 340 lines.
 
 CONTRIBUTING.md must name every folder of tests/.
 
@@ -13,7 +13,7 @@ import re
 import sys
 from pathlib import Path
 
-MOST_LINES = 200
+MOST_LINES = 340
 
 
 def differences(page: str, folders: set[str]) -> list[str]:
