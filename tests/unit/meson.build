@@ -23,6 +23,7 @@ unit_tests = [
   ['schedule', [driver_lib, transport_lib, base_lib]],
   ['invariants', [driver_lib, search_lib, ts_lib, base_lib]],
   ['curve', [search_lib, store_lib, ts_lib, base_lib]],
+  ['queue', [search_lib, store_lib, ts_lib, base_lib]],
   ['move', [search_lib, store_lib, ts_lib, base_lib],
    ['../toy.c', 'search_graph.c', 'search_store.c']],
   ['sorted', [search_lib, store_lib, ts_lib, base_lib], ['../toy.c', 'search_graph.c']],

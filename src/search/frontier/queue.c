@@ -133,33 +133,13 @@ static bool has_file(const struct queue *q) {
   return q->file.disk != NULL && q->first != q->last;
 }
 
+/* False if the disk has failed, now or for an earlier block that is still in the list. */
 static bool flush_last(struct queue *q) {
-  const uint8_t *from = items_of(q->last) + q->last_read;
-  if (!disk_append(&q->file, from, (size_t)(q->write - from)))
+  const uint8_t *from = items_of(q->last) + q->second_read;
+  if (q->first->next != q->last || !disk_append(&q->file, from, (size_t)(q->write - from)))
     return false;
   q->write = items_of(q->last);
-  q->last_read = 0;
-  return true;
-}
-
-/* After the disk has failed: drops what was read from the last block, and enlarges it unless
- * that has freed a quarter. False if the budget is exhausted. */
-static bool make_space_in_last(struct queue *q) {
-  const size_t used = (size_t)(q->write - items_of(q->last)) - q->last_read;
-  const size_t bytes = sizeof *q->last + used + used / 3 + q->item_bytes;
-  if (bytes > q->last->bytes) {
-    struct queue_block *larger =
-        budget_remap(q->budget, BUDGET_OPEN, q->last, q->last->bytes, bytes, false);
-    if (larger == NULL)
-      return false;
-    larger->bytes = bytes;
-    q->first->next = larger;
-    q->last = larger;
-  }
-  memmove(items_of(q->last), items_of(q->last) + q->last_read, used);
-  q->last_read = 0;
-  q->write = items_of(q->last) + used;
-  q->end = (uint8_t *)q->last + q->last->bytes;
+  q->second_read = 0;
   return true;
 }
 
@@ -167,8 +147,25 @@ static size_t at_most(uint64_t bytes, size_t room) {
   return bytes < room ? (size_t)bytes : room;
 }
 
-/* Fills the first block from the file, and then from the last block. It may end within an item.
- */
+/* Moves items from the blocks after the first to `to`, up to `limit`. Returns their end. */
+static uint8_t *take_from_later_blocks(struct queue *q, uint8_t *to, const uint8_t *limit) {
+  for (;;) {
+    struct queue_block *second = q->first->next;
+    const uint8_t *from = items_of(second) + q->second_read;
+    const uint8_t *end = second == q->last ? q->write : second->end;
+    const size_t n = at_most((uint64_t)(end - from), (size_t)(limit - to));
+    memcpy(to, from, n);
+    to += n;
+    q->second_read += n;
+    if (second == q->last || from + n < end)
+      return to;
+    q->first->next = second->next;
+    q->second_read = 0;
+    drop(q, second);
+  }
+}
+
+/* Fills the first block from the file, and then from the others. It may end within an item. */
 static void refill(struct queue *q) {
   const uint8_t *limit = (uint8_t *)q->first + q->first->bytes;
   uint8_t *to = items_of(q->first);
@@ -178,12 +175,7 @@ static void refill(struct queue *q) {
   n = at_most(q->file.size - q->file_read, (size_t)(limit - to));
   disk_read(&q->file, q->file_read, to, n);
   disk_discard(&q->file, q->file_read += n);
-  to += n;
-  const uint8_t *from = items_of(q->last) + q->last_read;
-  n = at_most((uint64_t)(q->write - from), (size_t)(limit - to));
-  memcpy(to, from, n);
-  q->last_read += n;
-  q->first->end = to + n;
+  q->first->end = take_from_later_blocks(q, to + n, limit);
 }
 
 bool queue_refill(struct queue *q) {
@@ -195,8 +187,8 @@ bool queue_refill(struct queue *q) {
 /* ---- items ---- */
 
 static bool extend(struct queue *q) {
-  if (has_file(q))
-    return flush_last(q) || make_space_in_last(q);
+  if (has_file(q) && flush_last(q))
+    return true;
   struct queue_block *block = new_block(q);
   if (!block)
     return false;

@@ -4,8 +4,8 @@
  * queue is just a range of numbers. If the store can return a state for a ref, an item is the
  * ref, and otherwise the packed state. With a tree of open states, it is the node. A store with
  * STORE_DEFERS keeps the states itself. Items are kept in a list of blocks, which are reused or
- * freed once they have been read. A queue that *spills* has two blocks at most, and keeps the
- * items between them in a file.
+ * freed once they have been read. A queue that *spills* keeps the items between its first
+ * and its second block in a file, and gets further blocks only if the disk fails.
  */
 #ifndef CAIRN_SEARCH_FRONTIER_QUEUE_H
 #define CAIRN_SEARCH_FRONTIER_QUEUE_H
@@ -33,7 +33,7 @@ struct queue {
   uint8_t *write, *end;  /* in the last */
   struct disk_file file; /* it has a disk if the queue spills */
   uint64_t file_read;    /* bytes that have gone on to the first block, */
-  size_t last_read;      /* and those of the last block that have */
+  size_t second_read;    /* and those of the second block that have */
 };
 
 /* False if the budget is exhausted; queue_close() works even then. */
