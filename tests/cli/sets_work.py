@@ -90,12 +90,12 @@ def check_random_sums(t):
 
 @large
 def check_learning_leaves_time_to_the_explicit_search(t):
-    """--time is on the work clock."""
+    """On one core, the symbolic engine gets at most half of the time. --time is on the work clock."""
     t.environment["CAIRN_SCALE"] = "10"
     assert t.check(str(INPUTS / "dice-starve-explicit.pml"), "--threads", "1", "--time", "5")["sets"]["work"] < 1e6
-    answer = t.check(str(INPUTS / "three-dials.pml"), "-D", "N=90", "--time", "6",
-                     "--invariant", "dial[0] + 2*dial[1] + 3*dial[2] < 5000")
-    assert answer["engine"] == "explicit"
+    dials = [str(INPUTS / "three-dials.pml"), "-D", "N=90", "--invariant", "dial[0] + 2*dial[1] + 3*dial[2] < 5000"]
+    alone = t.check(*dials, "--engine", "explicit")["seconds"]["search"]
+    assert t.check(*dials, "--time", f"{2 * alone:.2f}")["engine"] == "explicit", alone
 
 
 def check_a_wide_node_counts_by_its_edges(t):
