@@ -65,10 +65,12 @@ UNORDERED_MODULES = {"search"}
 # Each implementation of an interface defines these tags for itself.
 OPAQUE_TAGS = {"store"}
 TAG = re.compile(r"^(?:struct|union|enum) (\w+) \{", re.MULTILINE)
-# Folders that only these files may use from outside.
+# Folders and headers that only these files and folders may use from outside.
 PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/plan/external.c",
                              "driver/attempt/judge.c",
-                             "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"}}
+                             "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"},
+           "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c",
+                                  "driver/cluster/follow.c", "driver/schedule/runner.c", "driver/vacuity/conditions.c"}}
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.
 STARTER = "base/process.c"
@@ -122,7 +124,7 @@ def group(source: Path, path: Path, folder: str) -> str | None:
 
 def out_of_order(source: Path, file: Path, target: Path, how: str) -> list[str]:
     found = [f"src/{file} {how}: {folder} is private" for folder, users in PRIVATE.items()
-             if target.is_relative_to(folder) and not file.is_relative_to(folder) and str(file) not in users]
+             if target.is_relative_to(folder) and not any(map(file.is_relative_to, [folder, *users]))]
     for folder, order in ORDER.items():
         own, other = group(source, file, folder), group(source, target, folder)
         if own in order and other in order and order.index(own) < order.index(other):

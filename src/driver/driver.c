@@ -39,7 +39,7 @@ enum { LARGE_STATES = 100000 };
 static bool note_missing_plan(void *context, const struct search_stats *stats) {
   struct driver *d = context;
   if (d->displaces_plan != OPTIONS && stats->stored >= LARGE_STATES) {
-    progress_end(&d->job.progress);
+    progress_end(&d->job.reporter.line);
     fprintf(d->plan.o->messages,
             "note: --%s%s turns off the automatic plan and its reductions; %s\n",
             options_entry(d->displaces_plan)->name,
@@ -59,9 +59,9 @@ static void watch_missing_plan(struct driver *d) {
   if (d->displaces_plan == OPTIONS || o->is_for_spin || o->value[OPTION_QUIET].given ||
       d->checkpoint.resume != NULL || o->value[OPTION_ENGINE].number == OPTIONS_SYMBOLIC)
     return;
-  d->client = d->job.client;
-  d->job.client.progress = note_missing_plan;
-  d->job.client.context = d;
+  d->client = d->job.reporter.client;
+  d->job.reporter.client.progress = note_missing_plan;
+  d->job.reporter.client.context = d;
 }
 
 /* Why --mpi cannot be used, or NULL. */
@@ -157,7 +157,7 @@ static bool load(struct driver *d) {
                              ? d->checkpoint.stage.plan != CHECKPOINT_NO_PLAN
                              : stages_apply(d->plan.o, l);
   checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
-  d->job.tests_guesses = (d->checkpoint.stage.chosen & BUFFERS_CHOSE_READING) != 0;
+  d->plan.tests_guesses = (d->checkpoint.stage.chosen & BUFFERS_CHOSE_READING) != 0;
   threads_choose(&d->plan);
   d->plan.sets_are_inline = SYSTEM_IS_BROWSER || session_is_forced("inline");
   watch_missing_plan(d);
@@ -214,8 +214,8 @@ static void record_costs(struct driver *d) {
   outcome->parse_seconds = d->job.variants.parse_seconds;
   outcome->compile_seconds = d->job.variants.compile_seconds;
   outcome->audit = d->job.audit;
-  outcome->totals = d->job.totals;
-  outcome->totals.seconds += clock_now() - d->job.began;
+  outcome->totals = d->job.costs.totals;
+  outcome->totals.seconds += clock_now() - d->job.stop.began;
   if (outcome->totals.seconds < outcome->totals.search_seconds) /* resumed */
     outcome->totals.seconds =
         outcome->totals.search_seconds + outcome->parse_seconds + outcome->compile_seconds;
@@ -244,7 +244,7 @@ void driver_print_messages(struct driver *d) {
 /* Returns the attempt to report, or NULL if there is none. */
 static struct attempt *summarise(struct driver *d) {
   d->summary = (struct summary){0};
-  summary_make(&d->summary, &d->job);
+  summary_make(&d->summary, &d->job, &d->sets);
   if (d->summary.shown == NULL)
     return NULL;
   d->result.outcome = d->outcome = &d->summary.shown->outcome;
@@ -258,13 +258,13 @@ static struct attempt *summarise(struct driver *d) {
 /* A failed audit in these tests withdraws proofs, and with them the findings about them. */
 static void test_vacuity(struct driver *d) {
   const uint32_t failures = d->job.n_failures;
-  schedule_close(&d->job);
+  schedule_close(&d->scheduler);
   if (d->job.n_failures != failures) {
-    d->job.vacuity.n = 0;
+    d->vacuity.n = 0;
     summarise(d);
     record_costs(d);
   }
-  d->outcome->vacuity = d->job.vacuity;
+  d->outcome->vacuity = d->vacuity;
 }
 
 /* After the searches: warnings, the counterexample, the costs and vacuity. Of several passes,
@@ -279,7 +279,7 @@ static void finish(struct driver *d) {
   if (!options_have_weak_memory(d->plan.o))
     driver_print_messages(d);
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
-    struct attempt *a = d->job.task[i].attempt;
+    struct attempt *a = d->job.tasks.at[i].attempt;
     if (a == NULL)
       continue;
     numbered_report(&a->numbered);
@@ -296,7 +296,7 @@ static void finish(struct driver *d) {
   }
   record_costs(d);
   test_vacuity(d);
-  cpu_report(&d->job, &d->cpu);
+  cpu_report(&d->scheduler.cpu, d->plan.threads.n, &d->cpu);
   d->outcome->cpu = &d->cpu;
   expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
 }
@@ -305,8 +305,7 @@ static void finish(struct driver *d) {
  * search. */
 static bool is_time_up(void *driver) {
   const struct driver *d = driver;
-  const enum search_limit reason = job_stop_reason(&d->job);
-  return reason == SEARCH_TIME || reason == SEARCH_INTERRUPTED;
+  return stop_is_cut_off(&d->job.stop);
 }
 
 static void record_out_of_memory(struct driver *d) {
@@ -340,16 +339,16 @@ void driver_revise(struct driver *d, void (*change)(struct driver *, const struc
 /* The progress line must not overwrite a model that is being typed. */
 static void run(struct driver *d) {
   const bool is_typed = strcmp(d->outcome->model, "-") == 0 && terminal_is(stdin);
-  progress_open(&d->job.progress, is_typed ? NULL : d->job.client.terminal, d->job.began,
-                d->job.deadline);
+  progress_open(&d->job.reporter.line, is_typed ? NULL : d->job.reporter.client.terminal,
+                d->job.stop.began, d->job.stop.deadline);
   if (setjmp(d->out_of_memory) != 0) {
-    schedule_abandon(&d->job);
+    schedule_abandon(&d->scheduler);
     record_out_of_memory(d);
   } else if ((d->pass_options != NULL ? load_again(d) : load(d)) && compare_ranks(d) &&
-             runner_run(&d->job)) {
+             runner_run(&d->scheduler)) {
     finish(d);
   }
-  progress_close(&d->job.progress);
+  progress_close(&d->job.reporter.line);
   if (d->loaded.arena != NULL)
     arena_guard_fallback(d->loaded.arena, NULL);
   d->outcome->diag = d->loaded.diag;
@@ -362,7 +361,7 @@ static bool open_to_follow(struct driver *d) {
     record_out_of_memory(d);
     return false;
   }
-  d->job.deadline += d->job.deadline > 0 ? FOLLOW_DELAY : 0;
+  d->job.stop.deadline += d->job.stop.deadline > 0 ? FOLLOW_DELAY : 0;
   if (d->plan.o->problem[0] != '\0') {
     d->outcome->reason = d->plan.o->problem;
     return false;
@@ -381,6 +380,44 @@ static void follow(struct driver *d) {
   d->next_pass = follow_run(&d->job, is_open ? &d->identity : NULL);
 }
 
+/* Gives each owner the parts of the job that it uses. */
+static void connect_parts(struct driver *d) {
+  struct job *job = &d->job;
+  job_init(job, &d->plan, &d->checkpoint);
+  job->rerun = &d->rerun;
+  job->threads = &d->scheduler.cpu.threads;
+  d->nets = (struct job_nets){.job = job,
+                              .plan = &d->plan,
+                              .variants = &job->variants,
+                              .tasks = &job->tasks,
+                              .stop = &job->stop,
+                              .reporter = &job->reporter,
+                              .audit = &job->audit,
+                              .rerun = &d->rerun,
+                              .sched = &d->scheduler};
+  d->sets = (struct job_sets){.job = job,
+                              .plan = &d->plan,
+                              .checkpoint = &d->checkpoint,
+                              .variants = &job->variants,
+                              .tasks = &job->tasks,
+                              .stop = &job->stop,
+                              .settings = &job->settings,
+                              .costs = &job->costs,
+                              .reporter = &job->reporter,
+                              .audit = &job->audit,
+                              .nets = &d->nets};
+  d->scheduler = (struct scheduler){.job = job,
+                                    .plan = &d->plan,
+                                    .checkpoint = &d->checkpoint,
+                                    .tasks = &job->tasks,
+                                    .stop = &job->stop,
+                                    .costs = &job->costs,
+                                    .reporter = &job->reporter,
+                                    .sets = &d->sets,
+                                    .nets = &d->nets,
+                                    .vacuity = &d->vacuity};
+}
+
 struct driver *driver_open(const struct driver_request *request, double began) {
   const double seconds = request->options->value[OPTION_TIME].seconds;
   struct driver *d = calloc(1, sizeof *d);
@@ -392,14 +429,12 @@ struct driver *driver_open(const struct driver_request *request, double began) {
   d->plan.ranks = d->checkpoint.ranks =
       request->cluster == NULL ? NULL : request->cluster->ranks;
   d->no_ranks = request->no_ranks;
-  d->job = (struct job){.plan = &d->plan,
-                        .checkpoint = &d->checkpoint,
-                        .rerun = &d->rerun,
-                        .client = request->client,
-                        .writes_trail = request->writes_trail,
-                        .answers = request->answers,
-                        .began = began,
-                        .deadline = seconds > 0 ? began + seconds : 0};
+  connect_parts(d);
+  d->job.writes_trail = request->writes_trail;
+  d->job.reporter.client = request->client;
+  d->job.stop.began = began;
+  d->job.stop.deadline = seconds > 0 ? began + seconds : 0;
+  d->nets.answers = request->answers;
   d->result.outcome = d->outcome = &d->job.blank;
   set_options(d, request->options);
   return d;
@@ -482,16 +517,17 @@ bool driver_write_reports(struct driver *d) {
 }
 
 /* A search that has run out of memory does not count if another has decided its task. */
-static bool has_lacked_memory(const struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (job->task[i].attempt != NULL && job->task[i].attempt->result.ended_by == SEARCH_MEMORY)
+static bool has_lacked_memory(const struct job_tasks *tasks) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
+    if (tasks->at[i].attempt != NULL && tasks->at[i].attempt->result.ended_by == SEARCH_MEMORY)
       return true;
   return false;
 }
 
 void driver_print_resume(const struct driver *d) {
-  enum search_limit limit = d->job.ended_by;
-  if (limit == SEARCH_NO_LIMIT && d->checkpoint.has_exhausted && has_lacked_memory(&d->job))
+  enum search_limit limit = d->job.stop.ended_by;
+  if (limit == SEARCH_NO_LIMIT && d->checkpoint.has_exhausted &&
+      has_lacked_memory(&d->job.tasks))
     limit = SEARCH_MEMORY;
   rerun_print_resume(&d->rerun, &d->checkpoint, limit);
 }
@@ -499,6 +535,8 @@ void driver_print_resume(const struct driver *d) {
 void driver_close(struct driver *d) {
   if (d == NULL)
     return;
+  session_close(&d->sets);
+  session_drop_snapshots(&d->sets);
   job_close(&d->job);
   pilot_close(&d->plan.methods.pilot);
   checkpoint_close(&d->checkpoint);

@@ -2,6 +2,7 @@
 #include "driver/exploration.h"
 
 #include "driver/job/restart.h"
+#include "driver/job/state.h"
 #include "driver/methods/reductions.h"
 
 #include "base/clock.h"
@@ -14,6 +15,7 @@
 #include "ts/product/invariant.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* One search, and what its options point to. */
@@ -137,7 +139,7 @@ static void record(const struct asking *k, const struct ts *ts, const struct sea
   if (k->lacks_memory || limit == SEARCH_REVISITS || limit == SEARCH_TREE)
     limit = SEARCH_MEMORY;
   if (limit == SEARCH_NO_LIMIT) /* a stop may have cut the client's own work short */
-    limit = job_stop_reason(&k->x->job);
+    limit = stop_reason(&k->x->job->stop);
   result->visited += r->stats.visited;
   result->has_failed_event |= r->has_failed_event;
   result->lacks_slots = limit == SEARCH_PROCESS_SLOTS;
@@ -165,7 +167,7 @@ static void judge(const struct asking *k, const struct search_result *r, unsigne
   unsigned evidence = (lacks_runs ? 0u : GATE_COMPLETE) | audited;
   if (r->guarantee == SEARCH_EXACT)
     evidence |= GATE_EXACT;
-  if (k->x->job.audit.has_disagreement)
+  if (k->x->job->audit.has_disagreement)
     evidence |= GATE_DOUBTED;
   if (gate_verdict(evidence) == SEARCH_VERIFIED)
     k->result->outcome = EXPLORATION_COMPLETE;
@@ -181,7 +183,7 @@ static void judge(const struct asking *k, const struct search_result *r, unsigne
 static enum restart vouch(const struct asking *k, const struct job_request *request,
                           struct attempt *a) {
   struct exploration *x = k->x;
-  const enum restart reason = restart_reason(&x->job, request, a, true);
+  const enum restart reason = restart_reason(x->job, request, a, true);
   if (reason != RESTART_NONE)
     return reason;
   a->is_restricted = k->query->reached == NULL || a->result.has_failed_event;
@@ -189,7 +191,7 @@ static enum restart vouch(const struct asking *k, const struct job_request *requ
     memcpy(a->result.reached, k->query->reached, a->result.n_statements);
   a->result.verdict = SEARCH_VERIFIED; /* errors of the model are not what was asked */
   x->is_auditing = true;
-  const bool stands = job_vouch(&x->job, a);
+  const bool stands = job_vouch(x->job, a);
   x->is_auditing = false;
   return stands ? RESTART_NONE : RESTART_AUDIT;
 }
@@ -224,15 +226,16 @@ static bool search_model(struct asking *k) {
   const struct exploration_query *q = k->query;
   const struct job_request request = {
       .stage = PLAN_FIRST, .role = ATTEMPT_LEADING, .is_tentative = true};
-  struct variant_key key = job_variant_key(&x->job, request.task, request.stage);
+  struct variant_key key = job_variant_key(x->job, request.task, request.stage);
   key.reductions &= x->reductions;
   key.layout_size = x->layout_size;
-  if (x->job.distrusted & REDUCE_POR)
+  if (x->job->settings.distrusted & REDUCE_POR)
     key.control = 0;
-  struct attempt *a = job_begin(&x->job, &request, &key);
+  struct attempt *a = job_begin(x->job, &request, &key);
   if (a == NULL) {
     k->result->outcome = EXPLORATION_STOPPED;
-    k->result->limit = job_is_refused(&x->job) ? x->job.blank.reason : x->job.task->failure;
+    k->result->limit =
+        x->job->stop.is_refused ? x->job->blank.reason : x->job->tasks.at->failure;
     return true;
   }
   q->begins(q->context, a->variant);
@@ -248,12 +251,12 @@ static bool search_model(struct asking *k) {
   const enum restart reason =
       q->is_proof && has_seen_all(k) ? vouch(k, &request, a) : RESTART_NONE;
   if (reason != RESTART_NONE) {
-    restart_prepare(&x->job, reason, a);
+    restart_prepare(x->job, reason, a);
     return false;
   }
   if (has_seen_all(k))
     judge(k, &a->result, q->is_proof ? a->outcome.evidence : GATE_AUDITED);
-  job_drop(&x->job, a);
+  tasks_drop(&x->job->tasks, a);
   return true;
 }
 
@@ -279,22 +282,25 @@ static bool open_job(struct exploration *x) {
     return false;
   if (l->ts->shape->control != NULL)
     x->plan.search.reduce.kind = reductions_automatic();
-  x->job.plan = &x->plan;
-  x->job.checkpoint = &x->checkpoint;
-  job_open(&x->job);
+  job_init(x->job, &x->plan, &x->checkpoint);
+  job_open(x->job);
   return true;
 }
 
 struct exploration_result exploration_search(struct exploration *x,
                                              const struct exploration_query *q) {
   struct exploration_result result = {.outcome = EXPLORATION_STOPPED};
-  x->job.deadline = x->deadline;
+  if (x->job == NULL && (x->job = calloc(1, sizeof *x->job)) == NULL) {
+    result.limit = LOADED_NO_MEMORY;
+    return result;
+  }
+  x->job->stop.deadline = x->deadline;
   x->is_auditing = false;
-  job_unwind(&x->job, NULL); /* after a jump to the guard */
+  tasks_unwind(&x->job->tasks, NULL); /* after a jump to the guard */
   struct arena *arena = arena_open_nested(x->original->arena);
   if (q->system != NULL)
     search_system(&(struct asking){.x = x, .query = q, .result = &result, .arena = arena});
-  else if (x->job.executed == NULL && !open_job(x))
+  else if (x->job->executed == NULL && !open_job(x))
     result.limit = x->loaded.why;
   else
     while (
@@ -304,8 +310,14 @@ struct exploration_result exploration_search(struct exploration *x,
   return result;
 }
 
+const struct audit_summary *exploration_audit(const struct exploration *x) {
+  static const struct audit_summary none = {0};
+  return x->job != NULL ? &x->job->audit : &none;
+}
+
 void exploration_close(struct exploration *x) {
-  if (x->job.plan != NULL)
-    job_close(&x->job);
+  if (x->job != NULL && x->job->plan != NULL)
+    job_close(x->job);
+  free(x->job);
   loaded_close_copy(&x->loaded);
 }

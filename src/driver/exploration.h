@@ -8,6 +8,7 @@
 #ifndef CAIRN_DRIVER_EXPLORATION_H
 #define CAIRN_DRIVER_EXPLORATION_H
 
+#include "driver/checkpoint/checkpoint.h"
 #include "driver/job/job.h"
 
 #include "ts/restricted.h"
@@ -21,11 +22,11 @@ struct exploration {
   double deadline;      /* or 0 */
   unsigned reductions;  /* enum ts_reduction; between searches, some may be removed */
   uint32_t layout_size; /* process slots; between searches, it may be raised */
-  /* The caller may read these, and job.audit. */
+  /* The caller may read these. */
   bool is_auditing;  /* the monitor may be reading what no run prints */
   uint32_t restarts; /* searches that were repeated, with other reductions */
-  struct job job;
   /* Private. */
+  struct job *job; /* NULL before the first search */
   struct options options;
   struct loaded loaded;
   struct plan plan;
@@ -78,6 +79,8 @@ struct exploration_result {
 
 struct exploration_result exploration_search(struct exploration *,
                                              const struct exploration_query *);
+/* Of all searches so far. */
+const struct audit_summary *exploration_audit(const struct exploration *);
 /* Call it before the original is closed. */
 void exploration_close(struct exploration *);
 

@@ -19,14 +19,15 @@ static struct driver *open_pass(struct driver_request request, struct buffers_pa
   const unsigned chosen = buffers_chosen(request.options, pass);
   request.options = buffers_options_get(options);
   request.writes_trail &= pass.omits_trails == 0;
-  struct driver *d = driver_open(&request, earlier == NULL ? clock_now() : earlier->job.began);
+  struct driver *d =
+      driver_open(&request, earlier == NULL ? clock_now() : earlier->job.stop.began);
   if (d == NULL) {
     buffers_options_close(options);
     return NULL;
   }
   d->pass_options = options;
   d->checkpoint.stage.chosen = chosen;
-  d->job.ends_at_overflow =
+  d->job.stop.ends_at_overflow =
       has_next ||
       (earlier != NULL && earlier->plan.o->value[OPTION_READING].number == pass.reading);
   if (earlier != NULL)
@@ -42,17 +43,16 @@ static enum pass_rank rank_of_pass(const struct driver *d) {
     return PASS_DECISIVE;
   if (d->result.passes_within_bound)
     return PASS_WITHIN_BOUND;
-  if (d->outcome->result == NULL || d->job.has_overflowed)
+  if (d->outcome->result == NULL || d->job.stop.has_overflowed)
     return PASS_WITHOUT_RESULT;
   return PASS_CUT_SHORT;
 }
 
 static struct buffers_pass choose_next_pass(const struct options *o, const struct driver *d,
                                             struct buffers_pass pass) {
-  const bool is_over = d->job.client_stops || clock_stop_requested() ||
-                       (d->job.deadline > 0 && clock_now() >= d->job.deadline);
+  const bool is_over = stop_is_cut_off(&d->job.stop);
   if (is_over || d->outcome->verdict == OUTCOME_VERIFIED ||
-      !(d->job.has_overflowed || d->result.passes_within_bound ||
+      !(d->job.stop.has_overflowed || d->result.passes_within_bound ||
         pass.when_full == TS_FULL_MERGES))
     return (struct buffers_pass){0};
   return buffers_next(o, pass, d->outcome->verdict == OUTCOME_VIOLATED);
@@ -99,7 +99,7 @@ static struct driver *finish_reading(const struct passes *p, struct driver *best
     discard(p, is_better ? best : d);
     best = is_better ? d : best;
   }
-  if (best->job.tests_guesses && readings_has_run(best))
+  if (best->plan.tests_guesses && readings_has_run(best))
     readings_blame_guesses(best);
   return best;
 }
@@ -138,8 +138,8 @@ static struct driver *check_aside(const struct options *o, const struct driver *
     driver_close(d);
     return NULL;
   }
-  if (d->job.deadline == 0 || (deadline > 0 && deadline < d->job.deadline))
-    d->job.deadline = deadline;
+  if (d->job.stop.deadline == 0 || (deadline > 0 && deadline < d->job.stop.deadline))
+    d->job.stop.deadline = deadline;
   buffers_options_get(d->pass_options)->messages = d->discarded.file;
   d->keeps_formula_numbers = (earlier->loaded.how.legacy.unrevised & IR_REVISION_1) != 0;
   return driver_drive(d);
@@ -147,7 +147,7 @@ static struct driver *check_aside(const struct options *o, const struct driver *
 
 /* Finds out whether the model fails without weak memory too. */
 static void check_plainly(const struct driver_request *request, struct driver *weak) {
-  const double now = clock_now(), spent = now - weak->job.began;
+  const double now = clock_now(), spent = now - weak->job.stop.began;
   struct driver *d = check_aside(request->options, weak,
                                  now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS));
   size_t size = 0;
@@ -174,7 +174,7 @@ static struct driver *finish_check(const struct passes *p, struct driver *first)
     return d;
   driver_print_messages(d);
   if (d != p->resumed)
-    d->outcome->totals.seconds = clock_now() - d->job.began;
+    d->outcome->totals.seconds = clock_now() - d->job.stop.began;
   if (d->outcome->verdict == OUTCOME_VIOLATED && !p->request.mode.skips_plain_check &&
       p->resumed == NULL)
     check_plainly(&p->request, d);
@@ -184,9 +184,9 @@ static struct driver *finish_check(const struct passes *p, struct driver *first)
 static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) {
   (void)unused;
   for (uint32_t i = 0; i < d->plan.n_tasks; i++)
-    job_withdraw_proof(&d->job, i,
-                       "no error was found under the rules of the version that began the "
-                       "search, but today's do not confirm that: leave out --resume");
+    tasks_withdraw_proof(&d->job.tasks, i,
+                         "no error was found under the rules of the version that began the "
+                         "search, but today's do not confirm that: leave out --resume");
 }
 
 /* A search from the oldest checkpoints goes on under rules that have been corrected since. Its
@@ -194,7 +194,7 @@ static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) 
 static void confirm_old_rules(struct driver *d) {
   const struct ir_model *model = d->loaded.model;
   if (model == NULL || !(model->revised & model->legacy.unrevised) ||
-      d->summary.shown == NULL || d->job.n_done == 0)
+      d->summary.shown == NULL || d->job.tasks.n_done == 0)
     return;
   struct driver *fresh = check_aside(d->plan.o, d, 0);
   if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)

@@ -13,7 +13,7 @@ static bool has_searched(const struct driver *d) {
 
 /* NULL unless the task has an attempt that was judged. */
 static struct attempt *attempt_of(const struct driver *d, uint32_t task) {
-  struct attempt *a = has_searched(d) ? d->job.task[task].attempt : NULL;
+  struct attempt *a = has_searched(d) ? d->job.tasks.at[task].attempt : NULL;
   return a != NULL && a->outcome.result != NULL ? a : NULL;
 }
 
@@ -34,7 +34,8 @@ static uint32_t strength_of(const struct driver *d, uint32_t task) {
 
 /* The safety task that is added to a formula is left out if the formula's search covers it. */
 static bool is_needless(const struct driver *d, uint32_t task) {
-  return has_searched(d) && !d->job.task[task].is_done && !job_is_open(&d->job, task);
+  return has_searched(d) && !d->job.tasks.at[task].is_done &&
+         !tasks_is_open(&d->job.tasks, task);
 }
 
 static bool claims_more(const struct driver *d, const struct driver *other, uint32_t task) {
@@ -100,7 +101,7 @@ static const char *why_undecided(const struct driver *d, uint32_t task) {
     why = a != NULL ? a->outcome.reason : d->outcome->reason;
   if (why != NULL)
     return why;
-  if (d->job.has_overflowed || (a != NULL && a->outcome.is_bounded))
+  if (d->job.stop.has_overflowed || (a != NULL && a->outcome.is_bounded))
     return search_limit_text(SEARCH_SMALL_BUFFERS);
   return a != NULL && a->result.limit != SEARCH_NO_LIMIT ? search_limit_text(a->result.limit)
                                                          : "its search is incomplete";

@@ -6,7 +6,9 @@
 #include "driver/buffers.h"
 #include "driver/cluster/cluster.h"
 #include "driver/driver.h"
-#include "driver/schedule/cpu.h"
+#include "driver/job/state.h"
+#include "driver/nets/job_nets.h"
+#include "driver/schedule/scheduler.h"
 #include "driver/summary.h"
 
 #include "report/trail/why.h"
@@ -16,6 +18,10 @@ struct driver {
   struct checkpoint checkpoint;
   struct plan plan;
   struct job job;
+  struct job_sets sets;
+  struct job_nets nets;
+  struct scheduler scheduler;
+  struct outcome_vacuity vacuity;
   /* picks the search to report (`shown`), and has an answer per property */
   struct summary summary;
   struct outcome *outcome; /* the job's blank outcome, or that of the reported search */

@@ -2,6 +2,7 @@
 #include "driver/summary.h"
 
 #include "driver/attempt/judge.h"
+#include "driver/job/state.h"
 #include "driver/nets/queries.h"
 #include "driver/plan/scale.h"
 
@@ -12,31 +13,32 @@
 
 /* The safety task that is added to a formula or an invariant may prove needless. It is then
  * neither done nor open, and is left out. */
-static bool is_reported(const struct job *job, uint32_t task) {
-  return job->task[task].is_done || job_is_open(job, task) ||
-         (job->plan->queries.n > 0 && job->task[task].attempt != NULL);
+static bool is_reported(const struct job_tasks *tasks, uint32_t task) {
+  return tasks->at[task].is_done || tasks_is_open(tasks, task) ||
+         (tasks->plan->queries.n > 0 && tasks->at[task].attempt != NULL);
 }
 
 /* The limit that left an open task undecided. */
-static enum search_limit limit_of(const struct job *job, const struct job_task *task) {
-  if (job->ended_by != SEARCH_NO_LIMIT)
-    return job->ended_by;
+static enum search_limit limit_of(const struct job_stop *stop, const struct job_task *task) {
+  if (stop->ended_by != SEARCH_NO_LIMIT)
+    return stop->ended_by;
   return task->failure != NULL ? SEARCH_MEMORY : SEARCH_TIME;
 }
 
 /* A parallel search may find its error in the round in which it is abandoned. */
 static enum search_limit why_abandoned(const struct job *job, const struct job_task *task) {
-  if (job_count_open(job) == 0 && job->plan->queries.n > 0)
+  if (tasks_count_open(&job->tasks) == 0 && job->plan->queries.n > 0)
     return SEARCH_ANSWERED;
   const bool has_ended = task->is_done && task->attempt->result.error.kind != SEARCH_NO_ERROR &&
                          !options_keep_going(job->plan->o);
-  return has_ended ? SEARCH_NO_LIMIT : limit_of(job, task);
+  return has_ended ? SEARCH_NO_LIMIT : limit_of(&job->stop, task);
 }
 
 static const char *why_unsearched(const struct job *job, const struct job_task *task) {
-  if (job->tests_guesses && job->violation != NULL && job->ended_by == SEARCH_NO_LIMIT)
+  if (job->plan->tests_guesses && job->tasks.violation != NULL &&
+      job->stop.ended_by == SEARCH_NO_LIMIT)
     return "another property rests on a guess";
-  return task->failure != NULL ? task->failure : search_limit_text(limit_of(job, task));
+  return task->failure != NULL ? task->failure : search_limit_text(limit_of(&job->stop, task));
 }
 
 /* The reductions that took effect. */
@@ -48,18 +50,18 @@ static unsigned reductions_of(const struct attempt *a) {
 }
 
 /* A shared task was answered by the search of another. */
-static void answer_all(struct summary *s, struct job *job) {
+static void answer_all(struct summary *s, struct job *job, const struct job_sets *sets) {
   const struct plan *plan = job->plan;
   s->answer = ARENA_ARRAY(plan->loaded->arena, plan->n_tasks, struct outcome_claim);
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
-    struct job_task *task = &job->task[i];
+    struct job_task *task = &job->tasks.at[i];
     struct attempt *a = task->attempt;
-    if (!is_reported(job, i))
+    if (!is_reported(&job->tasks, i))
       continue;
     struct outcome_claim *answer = &s->answer[s->n_answers++];
     if (a == NULL) {
       *answer = judge_unsearched(plan->loaded, &plan->task[i], why_unsearched(job, task));
-      answer->limit = task->failure != NULL ? SEARCH_MEMORY : limit_of(job, task);
+      answer->limit = task->failure != NULL ? SEARCH_MEMORY : limit_of(&job->stop, task);
       continue;
     }
     if (a->result.limit == SEARCH_ABANDONED)
@@ -74,7 +76,7 @@ static void answer_all(struct summary *s, struct job *job) {
     }
     if (a->task->claim == TS_NONE && a->outcome.verdict == OUTCOME_INCONCLUSIVE &&
         job->audit.failure == NULL)
-      a->outcome.faultless = job->sets.faultless;
+      a->outcome.faultless = sets->faultless;
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
     if (attempt_has_witness(a) && a->outcome.trail_file != NULL)
       answer->witness_command = a->rerun.trail_command;
@@ -92,13 +94,13 @@ static int severity(const struct attempt *a) {
 
 /* Chooses the first counterexample found, else the first goal that is not reachable, else the
  * first inconclusive attempt, else the first task's. */
-static struct attempt *choose_shown(const struct job *job) {
-  struct attempt *shown = job->violation;
-  if (shown == NULL && plan_is_for_queries(job->plan, job->plan->task) &&
-      job->task[0].attempt != NULL)
-    return job->task[0].attempt;
-  for (uint32_t i = 0; i < job->plan->n_tasks && job->violation == NULL; i++) {
-    struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
+static struct attempt *choose_shown(const struct job_tasks *tasks) {
+  struct attempt *shown = tasks->violation;
+  if (shown == NULL && plan_is_for_queries(tasks->plan, tasks->plan->task) &&
+      tasks->at[0].attempt != NULL)
+    return tasks->at[0].attempt;
+  for (uint32_t i = 0; i < tasks->plan->n_tasks && tasks->violation == NULL; i++) {
+    struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
     if (a != NULL && (shown == NULL || severity(a) > severity(shown)))
       shown = a;
   }
@@ -112,10 +114,10 @@ static bool is_cut(const struct attempt *a) {
 }
 
 /* The largest search, or the largest that ended at a limit; or NULL. */
-static struct attempt *choose_largest(const struct job *job) {
+static struct attempt *choose_largest(const struct job_tasks *tasks) {
   struct attempt *best = NULL;
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
+    struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
     if (a != NULL && a->variant->profile != NULL &&
         (best == NULL ||
          (is_cut(a) != is_cut(best) ? is_cut(a) : a->result.work > best->result.work)))
@@ -124,9 +126,9 @@ static struct attempt *choose_largest(const struct job *job) {
   return best;
 }
 
-static struct outcome_profile choose_profile(const struct job *job) {
-  struct outcome_profile p = {.is_requested = job->plan->o->value[OPTION_PROFILE].given};
-  const struct attempt *best = choose_largest(job);
+static struct outcome_profile choose_profile(const struct job_tasks *tasks) {
+  struct outcome_profile p = {.is_requested = tasks->plan->o->value[OPTION_PROFILE].given};
+  const struct attempt *best = choose_largest(tasks);
   p.is_cut = best != NULL && is_cut(best);
   if (best == NULL || !(p.is_cut || p.is_requested))
     return p;
@@ -138,10 +140,10 @@ static struct outcome_profile choose_profile(const struct job *job) {
 /* A property that was not searched for leaves the job inconclusive. */
 static void record_unsearched(const struct job *job, struct outcome *outcome) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (is_reported(job, i) && job->task[i].attempt == NULL &&
+    if (is_reported(&job->tasks, i) && job->tasks.at[i].attempt == NULL &&
         (outcome->result == NULL || outcome->verdict == OUTCOME_VERIFIED)) {
       outcome->verdict = OUTCOME_INCONCLUSIVE;
-      outcome->reason = why_unsearched(job, &job->task[i]);
+      outcome->reason = why_unsearched(job, &job->tasks.at[i]);
       return;
     }
 }
@@ -157,24 +159,23 @@ static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
 }
 
 /* What the symbolic engine has covered matters only if no engine has decided. */
-static void report_engine(struct plan_report *report, const struct job *job,
-                          const struct attempt *a) {
+static void report_engine(struct plan_report *report, const struct plan *plan,
+                          const struct job_sets *sets, const struct attempt *a) {
   enum { FAR_FACTOR = 4 };
   report->is_symbolic = a->result.stats.sets.is_used;
-  if (options_are_symbolic(job->plan->o) || job->sets.stats.stored <= 1 ||
-      job->sets.state == SETS_ANSWERED || a->outcome.verdict != OUTCOME_INCONCLUSIVE)
+  if (options_are_symbolic(plan->o) || sets->stats.stored <= 1 ||
+      sets->state == SETS_ANSWERED || a->outcome.verdict != OUTCOME_INCONCLUSIVE)
     return;
-  report->covered =
-      arena_printf(job->plan->loaded->arena, "%s", outcome_states(&job->sets.stats).at);
-  report->n_covered = job->sets.stats.stored;
-  report->favours_sets = job->sets.lacked_time && job->plan->ranks == NULL &&
-                         job->sets.stats.stored / FAR_FACTOR > a->result.stats.stored;
+  report->covered = arena_printf(plan->loaded->arena, "%s", outcome_states(&sets->stats).at);
+  report->n_covered = sets->stats.stored;
+  report->favours_sets = sets->lacked_time && plan->ranks == NULL &&
+                         sets->stats.stored / FAR_FACTOR > a->result.stats.stored;
 }
 
 /* The report describes the search whose statistics are shown, or for queries the largest. Tasks
  * that fit into a first search contribute no obstacles. If the key asks for `control` and the
  * shape has no such facts, their analysis gave up. */
-static void report_plan(struct summary *s, const struct job *job) {
+static void report_plan(struct summary *s, const struct job *job, const struct job_sets *sets) {
   static const struct plan_obstacle no_memory = {REDUCE_ALL, "the memory budget", NULL, {0}};
   const struct ts_exclusion *sequences = &ts_exclusions[FEATURE_LONG_SEQUENCES];
   const struct plan_obstacle too_large = {sequences->excluded, sequences->cause, NULL, {0}};
@@ -185,14 +186,15 @@ static void report_plan(struct summary *s, const struct job *job) {
   struct plan_report *report = &s->plan;
   const struct attempt *a = s->shown;
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
-    const struct job_task *task = &job->task[i];
+    const struct job_task *task = &job->tasks.at[i];
     const struct attempt *b = task->attempt;
     if (task->effort.is_shared != 0)
       report->n_shared++;
     if (b == NULL ||
         (task->effort.first == 0 && b->stage != PLAN_PROBE && b->result.stats.stored <= small))
       continue;
-    if (plan->queries.n > 0 && job->violation == NULL && b->result.work > a->result.work &&
+    if (plan->queries.n > 0 && job->tasks.violation == NULL &&
+        b->result.work > a->result.work &&
         b->result.stats.sets.is_used == a->result.stats.sets.is_used)
       a = b;
     if (b->result.stats.sets.is_used)
@@ -202,15 +204,15 @@ static void report_plan(struct summary *s, const struct job *job) {
     else if (b->variant->key.control && b->variant->loaded->ts->shape->control == NULL)
       add_obstacle(report, list, &too_large);
   }
-  if (job->is_unreduced)
+  if (job->settings.is_unreduced)
     add_obstacle(report, list, &no_memory);
-  if (job->distrusted != 0)
-    add_obstacle(
-        report, list,
-        &(struct plan_obstacle){.reductions = job->distrusted, .cause = "a failed audit"});
-  const struct job_effort *effort = &job->task[a->task - plan->task].effort;
+  if (job->settings.distrusted != 0)
+    add_obstacle(report, list,
+                 &(struct plan_obstacle){.reductions = job->settings.distrusted,
+                                         .cause = "a failed audit"});
+  const struct job_effort *effort = &tasks_of(&job->tasks, a)->effort;
   const bool had_first = a->stage != PLAN_FIRST && effort->first > 0;
-  report_engine(report, job, a);
+  report_engine(report, job->plan, sets, a);
   report->obstacle = list;
   report->probes = effort->probes;
   report->slow_threads = (uint32_t)effort->slow_threads;
@@ -218,19 +220,20 @@ static void report_plan(struct summary *s, const struct job *job) {
   report->reductions = reductions_of(a);
   report->symmetry = a->outcome.symmetry;
   report->order = a->search.order.kind->name;
-  report->first_states = had_first ? job_first_states(job, effort) : 0;
+  report->first_states = had_first ? tasks_first_states(&job->tasks, effort) : 0;
   report->has_trail = attempt_has_trail(s->shown);
   report->is_shortest = job_has_shortest(s->shown);
 }
 
-static const struct outcome *find_unfinished(const struct job *job) {
-  struct attempt *a = choose_largest(job);
-  if (a == NULL || !is_cut(a) || job->violation == NULL || job->has_failed_fast ||
+static const struct outcome *find_unfinished(const struct job *job,
+                                             const struct job_sets *sets) {
+  struct attempt *a = choose_largest(&job->tasks);
+  if (a == NULL || !is_cut(a) || job->tasks.violation == NULL || job->stop.has_failed_fast ||
       job->plan->queries.n > 0)
     return NULL;
   struct summary *s = ARENA_NEW(job->plan->loaded->arena, struct summary);
   s->shown = a;
-  report_plan(s, job);
+  report_plan(s, job, sets);
   a->outcome.plan = &s->plan;
   return &a->outcome;
 }
@@ -243,11 +246,11 @@ static bool could_reduce(struct job *job, const struct attempt *a) {
   return r.kind != NULL || (r.of_model & REDUCE_MERGE);
 }
 
-void summary_make(struct summary *s, struct job *job) {
+void summary_make(struct summary *s, struct job *job, const struct job_sets *sets) {
   struct plan *plan = job->plan;
   const struct checkpoint *c = job->checkpoint;
-  answer_all(s, job);
-  s->shown = choose_shown(job);
+  answer_all(s, job, sets);
+  s->shown = choose_shown(&job->tasks);
   struct outcome *outcome = s->shown == NULL ? &job->blank : &s->shown->outcome;
   if (s->shown == NULL || plan->queries.n == 0)
     record_unsearched(job, outcome);
@@ -256,21 +259,22 @@ void summary_make(struct summary *s, struct job *job) {
   if (s->shown == NULL)
     return;
   outcome->checkpoints = (struct outcome_checkpoints){c->written, c->bytes, c->seconds};
-  outcome->profile = choose_profile(job);
+  outcome->profile = choose_profile(&job->tasks);
   outcome->could_reduce = could_reduce(job, s->shown);
   if (s->shown->variant->loaded->native != NULL) {
     native_stats(s->shown->variant->loaded->native, &s->native);
     outcome->compiler = s->native.swapped ? "cc" : s->native.is_interpreted ? "none" : "tcc";
   }
   if (plan->is_automatic) {
-    report_plan(s, job);
+    report_plan(s, job, sets);
     outcome->plan = &s->plan;
-    outcome->unfinished = find_unfinished(job);
+    outcome->unfinished = find_unfinished(job, sets);
   }
   if (plan->queries.n > 0) {
     outcome->n_claims = plan->beside_queries != NULL; /* the first task or the second */
     outcome->claim =
-        s->answer + (plan->beside_queries == plan->task + 1 && is_reported(job, 0) ? 1 : 0);
+        s->answer +
+        (plan->beside_queries == plan->task + 1 && is_reported(&job->tasks, 0) ? 1 : 0);
     queries_report(plan, &job->audit, outcome);
     outcome_judge(outcome);
   } else if (s->n_answers > 1 || plan->task[0].claim != TS_NONE) {

@@ -3,7 +3,7 @@
 #ifndef CAIRN_DRIVER_SUMMARY_H
 #define CAIRN_DRIVER_SUMMARY_H
 
-#include "driver/job/job.h"
+#include "driver/symbolic/state.h"
 
 struct summary {
   struct attempt *shown; /* its outcome is the job's; NULL: no search ran */
@@ -14,6 +14,6 @@ struct summary {
 };
 
 /* Call it after runner_run(). */
-void summary_make(struct summary *, struct job *);
+void summary_make(struct summary *, struct job *, const struct job_sets *);
 
 #endif

@@ -1,5 +1,5 @@
 /* test_invariants.c - the checks of layouts, diagrams and jobs notice corrupted structures. */
-#include "driver/job/job.h"
+#include "driver/symbolic/state.h"
 #include "search/symbolic/diagram.h"
 #include "ts/check/layout.h"
 
@@ -90,22 +90,23 @@ static void jobs(void **state) {
   struct attempt leader = {.task = &planned[1], .role = ATTEMPT_LEADING};
   struct attempt probe = {.task = &planned[1], .suspended = (void *)state};
   struct job_task task[] = {{.attempt = &kept, .is_done = true}, {.suspended = {&probe}}};
-  struct job job = {.plan = &plan,
-                    .task = task,
-                    .n_done = 1,
-                    .active = &leader,
-                    .leader = &leader,
-                    .has_suspended = true};
-  assert_noticed(job_check(&job), job.active, NULL, "not on the stack");
-  assert_noticed(job_check(&job), job.leader, NULL, "role");
-  assert_noticed(job_check(&job), task[1].is_done, true, "no attempt");
-  assert_noticed(job_check(&job), task[0].rank, 1, "no rank");
-  assert_noticed(job_check(&job), task[1].attempt, &kept, "kept attempt");
-  assert_noticed(job_check(&job), task[1].attempt, &leader, "kept attempt");
-  assert_noticed(job_check(&job), task[1].attempt, &probe, "suspended attempt");
-  assert_noticed(job_check(&job), probe.suspended, NULL, "its search is not");
-  assert_noticed(job_check(&job), job.n_witnesses, 1, "witnesses");
-  assert_noticed(job_check(&job), job.sets.state, SETS_PAUSED, "session");
+  struct job_sets sets = {0};
+  struct job_tasks tasks = {.plan = &plan,
+                            .at = task,
+                            .n_done = 1,
+                            .active = &leader,
+                            .leader = &leader,
+                            .has_suspended = true};
+  assert_noticed(tasks_check(&tasks), tasks.active, NULL, "not on the stack");
+  assert_noticed(tasks_check(&tasks), tasks.leader, NULL, "role");
+  assert_noticed(tasks_check(&tasks), task[1].is_done, true, "no attempt");
+  assert_noticed(tasks_check(&tasks), task[0].rank, 1, "no rank");
+  assert_noticed(tasks_check(&tasks), task[1].attempt, &kept, "kept attempt");
+  assert_noticed(tasks_check(&tasks), task[1].attempt, &leader, "kept attempt");
+  assert_noticed(tasks_check(&tasks), task[1].attempt, &probe, "suspended attempt");
+  assert_noticed(tasks_check(&tasks), probe.suspended, NULL, "its search is not");
+  assert_noticed(tasks_check(&tasks), tasks.n_witnesses, 1, "witnesses");
+  assert_noticed(session_check(&sets), sets.state, SETS_PAUSED, "session");
 }
 
 int main(void) {

@@ -25,7 +25,7 @@ static struct scene {
   uint64_t first, first_cost, plan_after, stop_at;
   double deadline;
   char slices[ROWS][80]; /* by row: their costs, with a "j" for each join */
-  struct job *job;
+  struct scheduler *sched;
 } scene;
 
 static uint32_t shares(const struct activity_slice *s) {
@@ -62,32 +62,32 @@ const struct activity_row activities[] = {
 STUB(uint64_t search_cost(const struct ts_shape *s, const struct search_stats *t,
                           uint64_t work),
      10 * work)
-STUB(enum search_limit job_stop_reason(const struct job *j), j->ended_by)
-STUB(uint32_t job_count_open(const struct job *j), scene.tasks)
-STUB(bool job_is_open(const struct job *j, uint32_t task), true)
-STUB(bool job_allows_nesting(const struct job *j), true)
-STUB(bool job_distrusts(const struct job *j, const struct attempt *a), false)
-STUB(uint32_t job_helped_shares(const struct job *j, uint32_t task), 0)
-STUB(uint64_t job_watch_memory(struct job *j), 10)
-STUB(bool waiting_needs_leader(const struct job *j), true)
+STUB(enum search_limit stop_reason(const struct job_stop *j), j->ended_by)
+STUB(uint32_t tasks_count_open(const struct job_tasks *j), scene.tasks)
+STUB(bool tasks_is_open(const struct job_tasks *j, uint32_t task), true)
+STUB(bool plan_allows_nesting(const struct plan *j), true)
+STUB(uint32_t tasks_helped_shares(const struct job_tasks *j, uint32_t task), 0)
+STUB(uint64_t tasks_watch_memory(struct job_tasks *j), 10)
+STUB(bool waiting_needs_leader(const struct job_tasks *j), true)
 STUB(bool shared_results_confirm(struct job *j), false)
-STUB(uint64_t sharing_choose(const struct job *j, uint32_t task, enum plan_stage s), 0)
-STUB(bool restart_wants_threads(const struct job *j, const struct search_stats *s, uint64_t w),
+STUB(uint64_t sharing_choose(const struct job_tasks *j, uint32_t task, enum plan_stage s), 0)
+STUB(bool restart_wants_threads(const struct job_tasks *j, const struct search_stats *s,
+                                uint64_t w),
      false)
-STUB(void job_announce(struct job *j), )
-STUB(void job_discard_all(struct job *j), )
-STUB(void job_unwind(struct job *j, const struct attempt *a), )
-STUB(void job_report_progress(struct job *j), )
-STUB(void job_activate(struct job *j, struct attempt *a), )
-STUB(void job_deactivate(struct job *j, struct attempt *a), )
-STUB(void job_drop(struct job *j, struct attempt *a), )
+STUB(void reporter_announce(struct reporter *j), )
+STUB(void tasks_discard_all(struct job_tasks *j), )
+STUB(void tasks_unwind(struct job_tasks *j, const struct attempt *a), )
+STUB(void reporter_update(struct reporter *j), )
+STUB(void tasks_activate(struct job_tasks *j, struct attempt *a), )
+STUB(void tasks_deactivate(struct job_tasks *j, struct attempt *a), )
+STUB(void tasks_drop(struct job_tasks *j, struct attempt *a), )
 STUB(void job_connect(struct job *j, struct attempt *a), )
-STUB(bool job_may_suspend(const struct job *j), true)
-STUB(bool session_has_answers(const struct job *j), false)
-STUB(bool session_is_needed(const struct job *j), false)
-STUB(bool waiting_includes(const struct job *j, uint32_t task), task > 0)
-STUB(uint32_t waiting_count(const struct job *j, uint32_t first), 1)
-STUB(uint64_t sharing_remaining(const struct job *j, uint32_t task, uint64_t riders), 0)
+STUB(bool tasks_may_suspend(const struct job_tasks *j), true)
+STUB(bool session_has_answers(const struct job_sets *j), false)
+STUB(bool session_is_needed(const struct job_tasks *j), false)
+STUB(bool waiting_includes(const struct job_tasks *j, uint32_t task), task > 0)
+STUB(uint32_t waiting_count(const struct job_tasks *j, uint32_t first), 1)
+STUB(uint64_t sharing_remaining(const struct job_tasks *j, uint32_t task, uint64_t riders), 0)
 STUB(bool stages_may_probe(const struct plan *p, const struct plan_task *t), false)
 STUB(bool stages_may_use_sets(const struct plan *p), false)
 STUB(bool plan_needs_components(const struct plan *p, const struct plan_task *t), false)
@@ -96,26 +96,27 @@ STUB(void attempt_clear_result(struct attempt *a), )
 
 bool job_run_begin(struct job *job, struct job_run *run) {
   static struct ts ts;
-  static struct attempt leader = {.system.ts = &ts, .role = ATTEMPT_LEADING};
-  leader.task = &job->plan->task[run->request.task];
-  job->active = job->leader = run->attempt = &leader;
-  scene.job = job;
+  static struct variant variant;
+  static struct attempt leader = {
+      .system.ts = &ts, .variant = &variant, .role = ATTEMPT_LEADING};
+  leader.task = &scene.sched->plan->task[run->request.task];
+  scene.sched->tasks->active = scene.sched->tasks->leader = run->attempt = &leader;
   return true;
 }
 
 void job_run_search(struct job_run *run) {
   const struct search_pause_options *pause = &run->request.pause;
-  for (uint64_t work = 0, due = 0; work < 100; work++, scene.job->cost += 10) {
+  for (uint64_t work = 0, due = 0; work < 100; work++, scene.sched->costs->cost += 10) {
     if (work >= due)
       assert_true(
           pause->call(pause->context, &(struct search_stats){.stored = work / 2}, work, &due));
     if (work + 1 == scene.stop_at)
-      scene.job->ended_by = SEARCH_INTERRUPTED;
+      scene.sched->stop->ended_by = SEARCH_INTERRUPTED;
   }
 }
 
 bool job_run_end(struct job *job, struct job_run *run) {
-  job->active = job->leader = NULL;
+  scene.sched->tasks->active = scene.sched->tasks->leader = NULL;
   return true;
 }
 
@@ -132,12 +133,25 @@ static void play(struct scene s) {
                       .is_automatic = true};
   struct job_task task[5] = {{.effort = {.first = s.first, .first_cost = s.first_cost}}};
   static struct checkpoint none;
-  struct job job = {&plan, &none, .deadline = s.deadline, .task = task};
+  static const struct job_settings settings;
+  struct job_stop stop = {.deadline = s.deadline};
+  struct job_tasks tasks = {&plan, &stop, &settings, .at = task};
+  struct job_costs costs = {0};
+  struct reporter reporter = {0};
+  struct job_sets sets = {0};
+  struct scheduler sched = {.plan = &plan,
+                            .checkpoint = &none,
+                            .tasks = &tasks,
+                            .stop = &stop,
+                            .costs = &costs,
+                            .reporter = &reporter,
+                            .sets = &sets};
   scene = s;
-  schedule_open(&job);
-  schedule_lead(&job, 0, 0);
-  schedule_finish(&job);
-  schedule_close(&job);
+  scene.sched = &sched;
+  schedule_open(&sched);
+  schedule_lead(&sched, 0, 0);
+  schedule_finish(&sched);
+  schedule_close(&sched);
   arena_close(loaded.arena);
   budget_close(budget);
 }

@@ -81,7 +81,7 @@ static void write_json(void *context, FILE *out) {
   for (uint32_t i = 0; i < all->runs->invariants.unchecked.n; i++)
     json_put_string(&json, NULL, all->runs->invariants.unchecked.at[i]);
   json_close_array(&json);
-  audit_summary_write(&all->runs->exploration.job.audit, &json);
+  audit_summary_write(exploration_audit(&all->runs->exploration), &json);
   json_close_object(&json);
   json_end(&json);
 }

@@ -242,7 +242,7 @@ static void list_next_lines(const struct log_check *c, const int32_t *next,
 static void conclude(struct log_check *c, enum conform_verdict verdict, struct log_cut cut,
                      const char *message) {
   struct conformance *result = c->result;
-  const struct audit_summary *audit = &c->runs->exploration.job.audit;
+  const struct audit_summary *audit = exploration_audit(&c->runs->exploration);
   const bool is_negative = verdict != CONFORM_YES && verdict != CONFORM_INCONCLUSIVE;
   struct arena *arena = verdict >= c->least_shown ? c->runs->loaded.arena : c->arena;
   result->message =

@@ -49,7 +49,7 @@ static void print_summary(const struct cover *c) {
          c->runs->has_met_fault && count(c, COVER_UNREACHABLE) > 0
              ? "; but the model has an error, and runs end there"
              : "",
-         audit_summary_caveat(&c->runs->exploration.job.audit));
+         audit_summary_caveat(exploration_audit(&c->runs->exploration)));
   if (c->limit != NULL)
     printf("%s: %s\n", c->by_lines ? "there may be further lines" : "incomplete", c->limit);
   if (c->runs->o->value[OPTION_QUIET].given)
@@ -94,7 +94,7 @@ static void write_json(void *cover, FILE *out) {
   write_goals(c, COVER_COVERED, "covered", &json);
   write_goals(c, COVER_UNREACHABLE, "unreachable", &json);
   write_goals(c, COVER_OPEN, "undecided", &json);
-  audit_summary_write(&c->runs->exploration.job.audit, &json);
+  audit_summary_write(exploration_audit(&c->runs->exploration), &json);
   json_close_object(&json);
   json_end(&json);
 }

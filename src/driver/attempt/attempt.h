@@ -36,7 +36,7 @@ struct attempt {
   const struct plan_task *task;
   enum plan_stage stage;
   enum attempt_role role;
-  struct attempt *beneath; /* the attempt that was active before it (job.h), or NULL */
+  struct attempt *beneath; /* the attempt that was active before it (job/tasks.h), or NULL */
   struct variant *variant; /* the compiled model that is searched */
   struct search_options search;
   /* NULL, or the view of the budget (base/budget.h) through which the search takes its memory.
@@ -98,6 +98,11 @@ void attempt_search_on_ranks(struct ranks *, struct division, struct attempt *,
  * model without reductions, and is inconclusive if that does not replay there. False if memory
  * ran out; the attempt then has no counterexample. */
 bool attempt_judge(struct attempt *);
+/* The reductions on whose facts the attempt relies (enum ts_reduction). REDUCE_POR stands for
+ * any that skips events. */
+static inline unsigned attempt_assumptions(const struct attempt *a) {
+  return (a->search.reduce.kind != NULL ? REDUCE_POR : 0u) | a->variant->key.reductions;
+}
 /* The model in which the counterexample is shown. */
 struct loaded *attempt_shown(const struct attempt *);
 /* True if the outcome is a violation, other than a goal that is not reachable. */

@@ -9,7 +9,7 @@
 
 #include "search/search.h"
 
-struct job;
+struct job_tasks;
 struct sharing_witness;
 
 struct riders {
@@ -23,7 +23,7 @@ struct riders {
   /* What the search has found, until sharing_collect() hands it to the tasks. */
   uint64_t refuted;
   struct sharing_witness *witness[SEARCH_MAX_OBSERVED]; /* or NULL */
-  struct job *job; /* that collects it at once, unless the search is nested */
+  struct job_tasks *tasks; /* that collect it at once, unless the search is nested */
 };
 
 #endif

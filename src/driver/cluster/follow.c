@@ -6,8 +6,8 @@
 #include "driver/cluster/follow.h"
 
 #include "driver/attempt/swarm.h"
-#include "driver/job/job_file.h"
 #include "driver/job/sharing.h"
+#include "driver/job/state.h"
 
 #include "base/clock.h"
 #include "base/exit_status.h"
@@ -54,16 +54,16 @@ static void compare(const struct job *job, const struct cluster_identity *own,
 /* Copies the settings of rank 0 from the command, and opens the same attempt as it does. */
 static void open_attempt(struct job *job, const struct cluster_command *command,
                          struct cluster_failure *failure) {
-  struct job_task *task = &job->task[command->task];
+  struct job_task *task = &job->tasks.at[command->task];
   const struct job_request request = {.task = command->task,
                                       .stage = (enum plan_stage)command->stage,
                                       .role = ATTEMPT_FOLLOWING,
                                       .partitions = command->division.partitions,
                                       .lenders = command->division.lenders};
-  job->deadline = command->seconds > 0 ? clock_now() + command->seconds + FOLLOW_DELAY : 0;
-  job->is_unreduced = command->is_unreduced;
-  job->needs_full_store = command->needs_full_store;
-  job->distrusted = command->distrusted;
+  job->stop.deadline = command->seconds > 0 ? clock_now() + command->seconds + FOLLOW_DELAY : 0;
+  job->settings.is_unreduced = command->is_unreduced;
+  job->settings.needs_full_store = command->needs_full_store;
+  job->settings.distrusted = command->distrusted;
   job->checkpoint->is_resumed = !command->resumes;
   task->effort.has_cycle = command->has_cycle;
   task->failure = NULL;
@@ -74,12 +74,12 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
     cluster_fail(failure, EXIT_INCONCLUSIVE, task->failure);
   } else if (a == NULL) {
     fail_as_blank(job, failure);
-  } else if (!sharing_attach(job, a, command->riders, command->watched)) {
+  } else if (!sharing_attach(&job->tasks, a, command->riders, command->watched)) {
     cluster_fail(failure, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   } else {
     a->search.parallel.patience = command->patience;
     a->search.store.allow_lossy = command->allows_lossy;
-    const char *why = job_file_begin(job, a);
+    const char *why = job_begin_checkpoints(job, a);
     if (why != NULL)
       cluster_fail(failure, EXIT_INVALID, why);
   }
@@ -91,7 +91,7 @@ static void prepare(struct job *job, const struct cluster_command *command,
   struct arena *arena = job->plan->loaded->arena;
   jmp_buf spent;
   jmp_buf *const before = arena_guard_fallback(arena, &spent);
-  job_unwind(job, NULL);
+  tasks_unwind(&job->tasks, NULL);
   failure->status = 0;
   if (setjmp(spent) != 0)
     cluster_fail(failure, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
@@ -104,29 +104,29 @@ static void prepare(struct job *job, const struct cluster_command *command,
 /* Executes CLUSTER_SEARCH. A variant with too few process slots is retired, since no further
  * search will use it. */
 static void search(struct job *job, struct division division, struct cluster_failure *failure) {
-  struct attempt *a = job->active;
-  if (a != NULL && job->deadline > 0)
-    a->search.limit.seconds = search_seconds_until(job->deadline);
+  struct attempt *a = job->tasks.active;
+  if (a != NULL && job->stop.deadline > 0)
+    a->search.limit.seconds = search_seconds_until(job->stop.deadline);
   struct search_result result = {.budget = job->plan->loaded->budget};
   attempt_search_on_ranks(job->plan->ranks, division, a, failure, &result);
   if (a != NULL && result.limit == SEARCH_PROCESS_SLOTS &&
       loaded_is_compiled(a->variant->loaded))
     variants_retire(&job->variants, a->variant);
   search_result_free(&result);
-  job_unwind(job, NULL);
+  tasks_unwind(&job->tasks, NULL);
   budget_trim();
 }
 
 /* Executes CLUSTER_WAVE. The attempt stays open for the next. */
-static void make_run(struct job *job, const struct cluster_wave *command,
+static void make_run(struct job_tasks *tasks, const struct cluster_wave *command,
                      struct cluster_failure *failure) {
-  struct attempt *a = job->active;
-  if (!cluster_agree(job->plan->ranks, failure))
+  struct attempt *a = tasks->active;
+  if (!cluster_agree(tasks->plan->ranks, failure))
     return;
   a->search.store.parameter = command->store_parameter;
   a->search.limit.seconds = command->seconds;
   const struct swarm_wave wave = {a->system.ts,   &a->search, a->variant->loaded->budget,
-                                  command->first, command->n, job->plan->ranks};
+                                  command->first, command->n, tasks->plan->ranks};
   struct swarm_run *run = budget_alloc(wave.budget, BUDGET_OTHER, wave.n * sizeof *run);
   swarm_search(&wave, run);
   budget_free(wave.budget, BUDGET_OTHER, run, wave.n * sizeof *run);
@@ -146,7 +146,7 @@ struct buffers_pass follow_run(struct job *job, const struct cluster_identity *o
     } else if (command.verb == CLUSTER_SEARCH) {
       search(job, division, &failure);
     } else if (command.verb == CLUSTER_WAVE) {
-      make_run(job, &command.wave, &failure);
+      make_run(&job->tasks, &command.wave, &failure);
     }
   } while (command.verb != CLUSTER_DISMISS && command.verb != CLUSTER_PASS);
   return command.pass;

@@ -8,12 +8,13 @@
  * Any proof of a compiled model is also compared with the interpreter. If the two disagree, it
  * is unknown which is right, and no task is verified.
  */
-#include "driver/job/job.h"
+#include "driver/job/state.h"
 
 #include "search/reduce/reduce.h"
 #include "ts/check/audit.h"
 #include "ts/facts.h"
 #include "ts/quotient.h"
+#include "ts/stepper.h"
 
 enum {
   /* In nanoseconds of search_cost(). All tasks share the base, which a user does not notice. */
@@ -43,19 +44,10 @@ static const unsigned relying[] = {
     [CHECK_RESULT] = REDUCE_ALL | REDUCE_STAY,
 };
 
-unsigned job_assumptions(const struct attempt *a) {
-  return (a->search.reduce.kind != NULL ? REDUCE_POR : 0u) | a->variant->key.reductions;
-}
-
-bool job_distrusts(const struct job *job, const struct attempt *a) {
-  return (job_assumptions(a) & job->distrusted) != 0 ||
-         (job->sets.distrusts_abstraction && a->outcome.abstracted != NULL);
-}
-
-static bool is_interpreted(const struct job *job, const struct attempt *a) {
+static bool is_interpreted(const struct plan *plan, const struct attempt *a) {
   const struct loaded *l = a->variant->loaded;
-  return !job->plan->o->value[OPTION_NO_AUDIT].given && l->model != NULL &&
-         l->ts->stepper != NULL && l->ts->stepper->obstacle == NULL;
+  return !plan->o->value[OPTION_NO_AUDIT].given && l->model != NULL && l->ts->stepper != NULL &&
+         l->ts->stepper->obstacle == NULL;
 }
 
 /* Sampling would slow a long unreduced search, so only a first one does it. */
@@ -66,20 +58,22 @@ bool job_audits(const struct job *job, const struct attempt *a) {
     return false;
   if (v[OPTION_CHECK].given || v[OPTION_SELF_CHECK].given)
     return l->checked != 0 && a->task->claim == TS_NONE;
-  return job_assumptions(a) != 0 ||
-         (a->stage == PLAN_FIRST && a->role == ATTEMPT_LEADING && is_interpreted(job, a));
+  return attempt_assumptions(a) != 0 ||
+         (a->stage == PLAN_FIRST && a->role == ATTEMPT_LEADING && is_interpreted(job->plan, a));
 }
 
 /* ---- after a failure ---- */
 
 /* The answers to queries are not reopened: the slice of each has facts of its own. */
-void job_reopen_distrusted(struct job *job) {
+static void reopen_distrusted(struct job *job) {
   job->n_failures++;
   const uint32_t n = job->plan->queries.n > 0 ? 0 : job->plan->n_tasks;
   for (uint32_t i = 0; i < n; i++)
-    if (job->task[i].is_done && job->task[i].attempt->result.error.kind == SEARCH_NO_ERROR &&
-        (job->audit.has_disagreement || job_distrusts(job, job->task[i].attempt)))
-      job_reopen(job, i);
+    if (job->tasks.at[i].is_done &&
+        job->tasks.at[i].attempt->result.error.kind == SEARCH_NO_ERROR &&
+        (job->audit.has_disagreement ||
+         settings_distrust(&job->settings, job->tasks.at[i].attempt)))
+      tasks_reopen(&job->tasks, i);
 }
 
 static void record_failure(struct job *job, const char *complaint, const char *methods) {
@@ -91,7 +85,7 @@ static void record_failure(struct job *job, const char *complaint, const char *m
                                        is_first ? "" : ", ", methods);
   if (audit->failure == NULL)
     audit->failure = arena_printf(arena, "%s", complaint);
-  progress_end(&job->progress);
+  progress_end(&job->reporter.line);
 }
 
 void job_note_failure(struct job *job, const char *complaint, const char *methods) {
@@ -101,12 +95,19 @@ void job_note_failure(struct job *job, const char *complaint, const char *method
 
 void job_distrust(struct job *job, const struct attempt *a, enum check_fact fact,
                   const char *complaint) {
-  const unsigned blamed = job_blame(job_assumptions(a), fact);
+  const unsigned blamed = job_blame(attempt_assumptions(a), fact);
   const bool disagrees = fact == CHECK_MEANING;
   job->audit.has_disagreement |= disagrees;
-  job->distrusted |= disagrees ? 0 : blamed;
+  job->settings.distrusted |= disagrees ? 0 : blamed;
   job_note_failure(job, complaint, disagrees ? NULL : ts_reductions_text(blamed, " and ").at);
-  job_reopen_distrusted(job);
+  reopen_distrusted(job);
+}
+
+void job_distrust_abstraction(struct job *job, const char *complaint) {
+  if (!job->settings.distrusts_abstraction)
+    job_note_failure(job, complaint, "abstraction");
+  job->settings.distrusts_abstraction = true;
+  reopen_distrusted(job);
 }
 
 unsigned job_blame(unsigned used, enum check_fact fact) {
@@ -119,19 +120,11 @@ void job_withdraw(struct job *job, const char *complaint, const char *methods) {
   record_failure(job, complaint, methods);
   audit_summary_warn(complaint, NULL, job->plan->o->messages);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (job->task[i].is_done && job_distrusts(job, job->task[i].attempt))
-      job_withdraw_proof(
-          job, i,
+    if (job->tasks.at[i].is_done && settings_distrust(&job->settings, job->tasks.at[i].attempt))
+      tasks_withdraw_proof(
+          &job->tasks, i,
           "no error was found, but a reduction of this search has failed a later "
           "audit: check again with --plan none and without --reduce");
-}
-
-void job_withdraw_proof(struct job *job, uint32_t task, const char *why) {
-  struct attempt *a = job->task[task].attempt;
-  if (!job->task[task].is_done || a->result.verdict != SEARCH_VERIFIED)
-    return;
-  a->outcome.reason = why;
-  outcome_judge(&a->outcome);
 }
 
 /* ---- statements ---- */
@@ -158,9 +151,9 @@ static void compare_executed(struct job *job, const struct attempt *a) {
       job->executed[i] |= a->result.reached[i];
     }
   for (uint32_t i = 0; i <= (has_grown ? job->plan->n_tasks : 0); i++) {
-    const struct attempt *b = i == 0 ? a : job->task[i - 1].attempt;
-    if (b != NULL && b->search.reduce.is_audited && job_assumptions(b) != 0 &&
-        !job_distrusts(job, b) && all_reached(b) != NULL &&
+    const struct attempt *b = i == 0 ? a : job->tasks.at[i - 1].attempt;
+    if (b != NULL && b->search.reduce.is_audited && attempt_assumptions(b) != 0 &&
+        !settings_distrust(&job->settings, b) && all_reached(b) != NULL &&
         check_find_unreached(notes, job->executed, b->result.reached, complaint))
       job_distrust(job, b, CHECK_RESULT, complaint);
   }
@@ -176,19 +169,15 @@ uint64_t job_audit_credit(const struct ts_shape *searched, const struct ts_shape
          (WORK_COST + ts_stride(searched) / BYTES_PER_COST + FACT_COST * facts);
 }
 
-static uint64_t credit_of(const struct job *job, const struct attempt *a, uint64_t base) {
+static uint64_t credit_of(const struct plan *plan, const struct attempt *a, uint64_t base) {
   const struct ts_shape *shape = a->system.base->shape;
   const uint32_t threads =
       a->search.parallel.partitions > 0 ? a->search.parallel.partitions : 1;
   const uint64_t tasks = 1 + (uint64_t)__builtin_popcountll(a->riders.all);
   const uint64_t cost =
-      base * tasks / job->plan->n_tasks +
+      base * tasks / plan->n_tasks +
       search_cost(shape, &a->result.stats, a->result.work) / SEARCH_PART / threads;
   return job_audit_credit(shape, a->variant->loaded->ts->shape, cost);
-}
-
-static bool must_stop(void *job) {
-  return job_stop_reason(job) != SEARCH_NO_LIMIT;
 }
 
 static struct audit_task task_of(struct job *job, const struct attempt *a) {
@@ -198,7 +187,7 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
   const bool chooses = reduce->kind != NULL && (reduce->kind->traits & REDUCTION_CHOOSES);
   /* The symbolic engine samples the model, and no product. */
   const struct claim *claim = r->stats.sets.is_used ? NULL : a->system.base->shape->product_of;
-  const uint64_t planned = job->plan->is_automatic ? job->cost : 0;
+  const uint64_t planned = job->plan->is_automatic ? job->costs.cost : 0;
   return (struct audit_task){
       .subject = {l->ts, claim, a->riders.claim,
                   a->riders.view != NULL ? SEARCH_MAX_OBSERVED : 0},
@@ -217,10 +206,12 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
       .reached = all_reached(a),
       .is_deadlock_free = r->guarantee == SEARCH_EXACT && !a->is_restricted &&
                           (a->search.deadlock_is_error || r->stats.deadlocks == 0),
-      .credit = credit_of(job, a, BASE_COST + (planned < PLAN_COST ? planned : PLAN_COST)),
-      .stepper_credit = is_interpreted(job, a) ? credit_of(job, a, STEPPER_COST) : 0,
-      .must_stop = must_stop,
-      .context = job};
+      .credit =
+          credit_of(job->plan, a, BASE_COST + (planned < PLAN_COST ? planned : PLAN_COST)),
+      .stepper_credit =
+          is_interpreted(job->plan, a) ? credit_of(job->plan, a, STEPPER_COST) : 0,
+      .must_stop = stop_callback,
+      .context = &job->stop};
 }
 
 static bool changes_model(const struct loaded *l) {
@@ -252,9 +243,9 @@ static void audit_checked(struct job *job, struct attempt *a) {
     audit_run(&(struct audit_task){.subject.system = reduced->loaded->ts,
                                    .unreduced = full->loaded->ts,
                                    .samples = a->result.samples,
-                                   .credit = credit_of(job, a, BASE_COST),
-                                   .must_stop = must_stop,
-                                   .context = job},
+                                   .credit = credit_of(job->plan, a, BASE_COST),
+                                   .must_stop = stop_callback,
+                                   .context = &job->stop},
               l->budget, &result);
   variants_release(&job->variants, full);
   variants_release(&job->variants, reduced);
@@ -315,7 +306,8 @@ bool job_audit(struct job *job, struct attempt *a) {
                                loaded_is_interpreted(a->variant->loaded);
   if (job->plan->loaded->checked != 0 && a->result.samples != NULL)
     audit_checked(job, a);
-  else if (needs_audit(a) && !job_distrusts(job, a) && !job->audit.has_disagreement)
+  else if (needs_audit(a) && !settings_distrust(&job->settings, a) &&
+           !job->audit.has_disagreement)
     audit_search(job, a);
   if (job->audit.has_disagreement && a->result.verdict == SEARCH_VERIFIED)
     a->result.internal_error = "the interpreter and the compiled model disagree";
@@ -323,6 +315,7 @@ bool job_audit(struct job *job, struct attempt *a) {
   a->result.samples = NULL;
   if (job->plan->loaded->checked == 0)
     compare_executed(job, a);
-  return !job_distrusts(job, a) ||
-         (!needs_audit(a) && (a->result.error.kind != SEARCH_NO_ERROR || must_stop(job)));
+  return !settings_distrust(&job->settings, a) ||
+         (!needs_audit(a) &&
+          (a->result.error.kind != SEARCH_NO_ERROR || stop_is_due(&job->stop)));
 }

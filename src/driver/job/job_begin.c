@@ -1,6 +1,6 @@
 /* job_begin.c - opens an attempt: chooses the variant of the model and the methods for a task's
  * first search, main search or probe. See job.h. */
-#include "driver/job/job.h"
+#include "driver/job/state.h"
 
 #include "driver/plan/scale.h"
 
@@ -22,9 +22,10 @@ static bool is_exact(const struct job_task *task, enum plan_stage stage) {
 }
 
 /* The partial order reduction of the task's first search, or NULL. */
-static const struct reduction_kind *first_reduction(const struct job *job, uint32_t task) {
-  return job->plan->mode.starts_with_por && job_reduces(job, task)
-             ? job->task[task].reductions.exact_kind
+static const struct reduction_kind *first_reduction(const struct job_tasks *tasks,
+                                                    uint32_t task) {
+  return tasks->plan->mode.starts_with_por && tasks_reduces(tasks, task)
+             ? tasks->at[task].reductions.exact_kind
              : NULL;
 }
 
@@ -33,48 +34,49 @@ static const struct reduction_kind *first_reduction(const struct job *job, uint3
 struct variant_key job_variant_key(const struct job *job, uint32_t task,
                                    enum plan_stage stage) {
   struct variant_key key = job->variants.first.key;
-  const unsigned of_model = job->task[task].reductions.of_model;
+  const unsigned of_model = job->tasks.at[task].reductions.of_model;
   const struct net_query *query = job->plan->task[task].query;
-  key.layout_size = job->layout_size;
+  key.layout_size = job->settings.layout_size;
   key.slice = query == NULL ? 0 : 1 + (uint32_t)(query - job->plan->queries.query);
-  if (stage != PLAN_FIRST && job_reduces(job, task)) {
-    const struct job_task *own = &job->task[task];
+  if (stage != PLAN_FIRST && tasks_reduces(&job->tasks, task)) {
+    const struct job_task *own = &job->tasks.at[task];
     key.reductions |= is_exact(own, stage) ? own->reductions.exact_of_model : of_model;
     for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-      key.control |=
-          job->task[i].reductions.of_model == of_model && job->task[i].reductions.kind != NULL;
+      key.control |= job->tasks.at[i].reductions.of_model == of_model &&
+                     job->tasks.at[i].reductions.kind != NULL;
   }
-  key.control |= first_reduction(job, task) != NULL;
-  if (job->is_unmerged)
+  key.control |= first_reduction(&job->tasks, task) != NULL;
+  if (job->settings.is_unmerged)
     key.reductions &= ~(uint32_t)REDUCE_MERGE;
-  key.reductions &= ~job->distrusted;
+  key.reductions &= ~job->settings.distrusted;
   return key;
 }
 
 /* The line shows the leader and the turns of other tasks, but no probes. */
 static bool show_progress(void *context, const struct search_stats *stats) {
   struct job *job = context;
-  const struct attempt *a = job->active;
+  const struct attempt *a = job->tasks.active;
   if (a != NULL && a->role == ATTEMPT_LEADING)
-    job->shown = *stats;
+    job->reporter.shown = *stats;
   if (a != NULL && (a->role == ATTEMPT_LEADING || a->stage == PLAN_MAIN)) {
     const struct claim *claim = plan_claim(job->plan, a->task);
-    progress_search(&job->progress, claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description,
-                    stats, &a->search.limit);
+    progress_search(&job->reporter.line,
+                    claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description, stats,
+                    &a->search.limit);
   }
-  job_report_now(job, job->symbolic); /* a search calls this seldom enough */
-  return !job->client_stops && !clock_stop_requested();
+  reporter_update_now(&job->reporter); /* a search calls this seldom enough */
+  return !job->stop.client_stops && !clock_stop_requested();
 }
 
 static void announce_error(void *context, const struct ts_shape *shape, uint32_t n_events) {
   struct job *job = context;
   const struct options *o = job->plan->o;
   if (o->value[OPTION_QUIET].given || o->is_for_spin || job->plan->queries.n > 0 ||
-      job->active->is_announced || job->tests_guesses ||
+      job->tasks.active->is_announced || job->plan->tests_guesses ||
       o->value[OPTION_FULL_BUFFER].number == TS_FULL_MERGES)
     return;
-  job->active->is_announced = true;
-  progress_end(&job->progress);
+  job->tasks.active->is_announced = true;
+  progress_end(&job->reporter.line);
   const struct claim *claim = shape->product_of;
   if (claim != NULL && claim->goal != NULL)
     fprintf(o->messages, "note: %s is reachable; shortening a run of %s steps\n", claim->goal,
@@ -132,10 +134,10 @@ static void note_sorted(void *context, const struct search_options *search, uint
   const struct options *o = job->plan->o;
   struct disk disk = search->disk;
   const bool has_files = disk_probe(&disk);
-  job->sets.has_memory_again = has_files;
+  job->tasks.has_freed_memory = has_files;
   if (o->value[OPTION_QUIET].given)
     return;
-  progress_end(&job->progress);
+  progress_end(&job->reporter.line);
   fprintf(o->messages,
           "note: memory is full after %s states; the search goes on with the store sorted",
           number_grouped(states).at);
@@ -161,9 +163,8 @@ void job_connect(struct job *job, struct attempt *a) {
 
 /* The scheduler reads the profile of the probe that may follow a clock, so no other thread may
  * add to that. */
-static struct profile *profile_of(const struct job *job, const struct job_request *request,
+static struct profile *profile_of(const struct plan *plan, const struct job_request *request,
                                   struct attempt *a) {
-  const struct plan *plan = job->plan;
   const bool has_own = plan->threads.n > 1 && a->role == ATTEMPT_NESTED &&
                        a->stage == PLAN_PROBE && request->siblings == SEARCH_AS_FIRED;
   struct profile **profile = has_own ? &a->descent.profile : &a->variant->profile;
@@ -183,7 +184,7 @@ bool job_allows_lossy(const struct job *job, const struct job_request *request) 
 }
 
 uint64_t job_patience(const struct job *job, const struct job_request *request) {
-  const struct job_task *task = &job->task[request->task];
+  const struct job_task *task = &job->tasks.at[request->task];
   const bool may_give_up = request->partitions > 0 && job->plan->threads.is_automatic &&
                            request->role == ATTEMPT_LEADING && !task->needs_all_ranks;
   return may_give_up ? task->effort.patience : 0;
@@ -193,16 +194,16 @@ uint64_t job_patience(const struct job *job, const struct job_request *request) 
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
   struct plan *plan = job->plan;
-  const struct job_task *task = &job->task[request->task];
+  const struct job_task *task = &job->tasks.at[request->task];
   struct search_options *search = &a->search;
   const struct search_options methods = plan_methods(plan, a->task, request->partitions);
   *search = methods;
-  if (job->needs_full_store)
+  if (job->settings.needs_full_store)
     search->store.kind = store_by_name("full");
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
   search->store.scale = scale_factor();
-  search->profile = profile_of(job, request, a);
+  search->profile = profile_of(plan, request, a);
   if (!loaded_runs_c(a->variant->loaded) && a->variant->loaded->ts->stateful == NULL)
     search->profiled = a->variant->loaded->ts;
   search->ignores_assertions = plan->mode.ignores_assertions;
@@ -212,24 +213,24 @@ static void choose_methods(struct job *job, const struct job_request *request,
   if (rules_is_path(methods.order.kind))
     search->order.siblings = plan->mode.siblings;
   job_connect(job, a);
-  search->earlier_cost = job->cost;
-  search->parallel.control = &job->threads;
+  search->earlier_cost = job->costs.cost;
+  search->parallel.control = job->threads;
   search->store.allow_lossy = job_allows_lossy(job, request);
   search->parallel.patience = job_patience(job, request);
   if (search->parallel.ranks != NULL && a->variant->loaded->ts->memory != NULL)
     a->variant->loaded->ts->memory->seeks_addresses = true;
   if (request->partitions > 0)
-    search->parallel.lent_bytes = job_suspended_bytes(job);
-  if (a->stage != PLAN_FIRST && job_reduces(job, request->task))
+    search->parallel.lent_bytes = tasks_suspended_bytes(&job->tasks);
+  if (a->stage != PLAN_FIRST && tasks_reduces(&job->tasks, request->task))
     choose_reductions(task, a);
-  else if (first_reduction(job, request->task) != NULL &&
+  else if (first_reduction(&job->tasks, request->task) != NULL &&
            a->variant->loaded->ts->shape->control != NULL)
-    search->reduce.kind = first_reduction(job, request->task);
+    search->reduce.kind = first_reduction(&job->tasks, request->task);
   else if (search->reduce.kind != NULL && stages_may_use_closure(plan, a->task))
     a->uses_closure =
         !is_exact(task, a->stage) &&
         (search->reduce.automatic || claim_counts_only_errors(plan_claim(plan, a->task)));
-  if ((job->distrusted & REDUCE_POR) || request->is_symbolic)
+  if ((job->settings.distrusted & REDUCE_POR) || request->is_symbolic)
     search->reduce.kind = search->reduce.secondary = NULL;
   if (request->is_symbolic) {
     a->uses_closure = a->drops_fairness = false;
@@ -274,16 +275,24 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
       (struct replay){.variants = &job->variants, .searched = variant, .claim = a->task->claim};
   choose_methods(job, request, a);
   if (attempt_open(a, &refusal)) {
-    job_activate(job, a);
+    tasks_activate(&job->tasks, a);
     return a;
   }
-  if (job_stop_reason(job) != SEARCH_NO_LIMIT)
-    fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(job_stop_reason(job)));
+  if (stop_is_due(&job->stop))
+    fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(stop_reason(&job->stop)));
   else
     fail(job, request,
          refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? EXIT_INCONCLUSIVE
                                                                : EXIT_INVALID,
          refusal == NULL ? LOADED_NO_MEMORY : refusal);
-  job_drop(job, a);
+  tasks_drop(&job->tasks, a);
+  return NULL;
+}
+
+const char *job_begin_checkpoints(struct job *job, struct attempt *a) {
+  if (a->role != ATTEMPT_NESTED && a->task < job->plan->task + job->plan->n_saved)
+    return checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape,
+                            &a->search);
+  a->search.checkpoint = (struct search_checkpoint_options){0};
   return NULL;
 }

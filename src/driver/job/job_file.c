@@ -9,6 +9,7 @@
 #include "driver/job/job_file.h"
 
 #include "driver/attempt/continuation.h"
+#include "driver/job/state.h"
 
 #include "base/clock.h"
 #include "base/record.h"
@@ -64,30 +65,37 @@ static const struct record_field key_fields[] = {
 };
 #undef FIELD
 
-#define FIELD(...) RECORD_FIELD(struct job, __VA_ARGS__, RECORD_ADDED)
+struct saved { /* copies of the parts whose members are one record */
+  struct job_settings settings;
+  struct audit_summary audit;
+  struct job_costs costs;
+  struct sets_saved sets;
+};
+
+#define FIELD(...) RECORD_FIELD(struct saved, __VA_ARGS__, RECORD_ADDED)
 static const struct record_field job_fields[] = {
-    FIELD("distrusted", distrusted),
+    FIELD("distrusted", settings.distrusted),
     FIELD("audits", audit.audits),
     FIELD("partial", audit.partial),
     FIELD("sampled", audit.sampled),
     FIELD("walked", audit.walked),
-    FIELD("cost", cost),
+    FIELD("cost", costs.cost),
     FIELD("missed", audit.missed),
     FIELD("disputes", audit.has_disagreement),
     FIELD("interpreted", audit.lacks_compiled),
-    FIELD("state_cost", state_cost),
+    FIELD("state_cost", sets.state_cost),
     FIELD("sets.came_first", sets.came_first),
     FIELD("sets.is_in_file", sets.is_in_file),
     FIELD("sets.reductions", sets.reductions),
     FIELD("sets.layout_size", sets.layout_size),
     FIELD("sets.ignores_units", sets.ignores_units),
     FIELD("sets.needs_removals", sets.needs_removals),
-    FIELD("sets.distrusts_abstraction", sets.distrusts_abstraction),
-    RECORD_BLOB(struct job, "sets.snapshot0", sets.snapshot[0]),
-    RECORD_BLOB(struct job, "sets.snapshot1", sets.snapshot[1]),
-    RECORD_BLOB(struct job, "sets.snapshot2", sets.snapshot[2]),
-    RECORD_BLOB(struct job, "sets.snapshot3", sets.snapshot[3]),
-    RECORD_BLOB(struct job, "sets.snapshot4", sets.snapshot[4]),
+    FIELD("sets.distrusts_abstraction", settings.distrusts_abstraction),
+    RECORD_BLOB(struct saved, "sets.snapshot0", sets.snapshot[0]),
+    RECORD_BLOB(struct saved, "sets.snapshot1", sets.snapshot[1]),
+    RECORD_BLOB(struct saved, "sets.snapshot2", sets.snapshot[2]),
+    RECORD_BLOB(struct saved, "sets.snapshot3", sets.snapshot[3]),
+    RECORD_BLOB(struct saved, "sets.snapshot4", sets.snapshot[4]),
 };
 #undef FIELD
 
@@ -99,69 +107,80 @@ bool job_file_omits_last(const struct job *job) {
   return job->checkpoint->write != NULL && job->plan->n_saved < job->plan->n_tasks;
 }
 
-const char *job_file_begin(struct job *job, struct attempt *a) {
-  if (a->role != ATTEMPT_NESTED && a->task < job->plan->task + job->plan->n_saved)
-    return checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape,
-                            &a->search);
-  a->search.checkpoint = (struct search_checkpoint_options){0};
-  return NULL;
+static struct saved saved_of(const struct job *job, const struct job_sets *sets) {
+  return (struct saved){job->settings, job->audit, job->costs, sets->saved};
 }
 
-static void serialize_effort(struct job *job, struct sink *sink) {
+static void serialize_effort(struct job *job, struct saved *saved, struct sink *sink) {
+  struct job_settings *settings = &saved->settings;
   sink_section(sink, "job");
   sink_expect(sink, loaded_hash(job->plan->loaded), other_model);
   sink_expect(sink, job->plan->n_saved, other_model);
-  record_serialize(RECORD(totals_fields, 40), &job->totals, sink);
-  sink_pass(sink, &job->is_unmerged, sizeof job->is_unmerged);
-  sink_pass(sink, &job->is_unreduced, sizeof job->is_unreduced);
+  record_serialize(RECORD(totals_fields, 40), &saved->costs.totals, sink);
+  sink_pass(sink, &settings->is_unmerged, sizeof settings->is_unmerged);
+  sink_pass(sink, &settings->is_unreduced, sizeof settings->is_unreduced);
   if (!sink_is_reading(sink) || job->checkpoint->has_audit)
-    record_serialize(RECORD(job_fields, 0), job, sink);
+    record_serialize(RECORD(job_fields, 0), saved, sink);
   struct record effort = *RECORD(effort_fields, 48);
   effort.n -= sink_is_reading(sink) ? 0 : 2;
   for (uint32_t i = 0; i < job->plan->n_saved; i++)
-    record_serialize(&effort, &job->task[i].effort, sink);
+    record_serialize(&effort, &job->tasks.at[i].effort, sink);
 }
 
 struct effort_writing {
-  struct job *job;
+  struct job_sets *sets;
   struct sink *sink;
 };
 
 /* Snapshots are dropped under some options, and for lack of memory. A later job may have a use
  * for them, unless the engine has ended by itself. */
-static void preserve_snapshots(struct job *job) {
-  struct job_sets *sets = &job->sets;
-  if (sets->is_in_file && !job_has_snapshots(job) && sets->state != SETS_ANSWERED &&
+static void preserve_snapshots(struct job_sets *sets) {
+  if (sets->saved.is_in_file && !session_has_snapshots(sets) && sets->state != SETS_ANSWERED &&
       sets->state != SETS_GIVEN_UP)
-    checkpoint_preserve(job->checkpoint, "the symbolic engine");
-  sets->is_in_file = job_has_snapshots(job);
+    checkpoint_preserve(sets->checkpoint, "the symbolic engine");
+  sets->saved.is_in_file = session_has_snapshots(sets);
 }
 
-/* A file without a leader is of no use without the sets, so the previous one then remains. */
+/* A file without a leader is of no use without the sets, so the previous one then remains. A
+ * setting that was changed after the leader began would keep it from resuming. */
 static void write_effort(void *writing) {
   const struct effort_writing *w = writing;
-  if (w->job->leader == NULL && symbolic_report(w->job->symbolic)->lacks_snapshot)
+  struct job *job = w->sets->job;
+  const struct attempt *leader = job->tasks.leader;
+  if (leader == NULL && symbolic_report(w->sets->engine)->lacks_snapshot)
     sink_refuse(w->sink, "needs a copy of the sets, for which the memory budget has no room");
   else
-    preserve_snapshots(w->job);
-  serialize_effort(w->job, w->sink);
+    preserve_snapshots(w->sets);
+  struct saved saved = saved_of(job, w->sets);
+  saved.costs.totals.seconds += clock_now() - job->stop.began;
+  saved.sets.came_first = options_are_symbolic(job->plan->o);
+  if (leader != NULL) {
+    saved.settings.is_unmerged &= !(leader->variant->key.reductions & REDUCE_MERGE);
+    saved.settings.distrusted &= ~attempt_assumptions(leader);
+  }
+  serialize_effort(job, &saved, w->sink);
 }
 
 /* The symbolic engine waits while its snapshots are written. */
-static void put_effort(struct job *job, struct sink *sink) {
-  if (job->symbolic != NULL && job->leader != NULL && job_stop_reason(job) != SEARCH_NO_LIMIT)
-    symbolic_interrupt(job->symbolic);
-  struct effort_writing writing = {job, sink};
-  if (job->symbolic != NULL)
-    symbolic_save(job->symbolic, write_effort, &writing);
+static void put_effort(struct job_sets *sets, struct sink *sink) {
+  if (sets->engine != NULL && sets->tasks->leader != NULL && stop_is_due(sets->stop))
+    symbolic_interrupt(sets->engine);
+  struct effort_writing writing = {sets, sink};
+  if (sets->engine != NULL)
+    symbolic_save(sets->engine, write_effort, &writing);
   else
     write_effort(&writing);
 }
 
-static void take_effort(struct job *job, struct sink *sink) {
+static void take_effort(struct job *job, struct job_sets *sets, struct sink *sink) {
+  struct saved saved = saved_of(job, sets);
   for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
-    job->sets.snapshot[i].budget = job->plan->loaded->budget;
-  serialize_effort(job, sink);
+    saved.sets.snapshot[i].budget = job->plan->loaded->budget;
+  serialize_effort(job, &saved, sink);
+  job->settings = saved.settings;
+  job->audit = saved.audit;
+  job->costs = saved.costs;
+  sets->saved = saved.sets;
 }
 
 static void serialize_digits(struct attempt *a, struct sink *sink) {
@@ -217,8 +236,8 @@ static uint64_t group_of(const struct attempt *a) {
 }
 
 /* Writes what identifies a search; take_search() reads it. */
-static void put_search(const struct job *job, const struct attempt *a, struct sink *sink) {
-  sink_put_number(sink, (uint64_t)(a->task - job->plan->task));
+static void put_search(const struct plan *plan, const struct attempt *a, struct sink *sink) {
+  sink_put_number(sink, (uint64_t)(a->task - plan->task));
   sink_put_number(sink, a->stage);
   sink_put_number(sink, a->search.parallel.partitions);
 }
@@ -238,39 +257,29 @@ enum entry { ENTRY_LEADER, ENTRY_RESULT, ENTRY_END };
 
 /* Writes the effort, each complete search, and the leader if there is one. */
 void job_file_put(void *context, struct sink *sink) {
-  struct job *job = context;
-  assert(job->leader == NULL || job->leader->task < job->plan->task + job->plan->n_saved);
-  const double before = job->totals.seconds;
-  /* may have been set after the saved search began */
-  const bool is_unmerged = job->is_unmerged;
-  const uint32_t distrusted = job->distrusted;
-  job->totals.seconds += clock_now() - job->began;
-  if (job->leader != NULL) {
-    job->is_unmerged &= !(job->leader->variant->key.reductions & REDUCE_MERGE);
-    job->distrusted &= ~job_assumptions(job->leader);
-  }
-  job->sets.came_first = options_are_symbolic(job->plan->o);
+  struct job_sets *sets = context;
+  struct job *job = sets->job;
+  assert(job->tasks.leader == NULL ||
+         job->tasks.leader->task < job->plan->task + job->plan->n_saved);
   for (uint32_t i = 0; i < job->plan->n_saved; i++)
-    job->task[i].effort.paths = job->task[i].is_done ? job->task[i].attempt->paths.n : 0;
-  put_effort(job, sink);
-  job->totals.seconds = before;
-  job->distrusted = distrusted;
-  job->is_unmerged = is_unmerged;
-  for (uint32_t rank = 0; rank < job->n_done; rank++)
+    job->tasks.at[i].effort.paths =
+        job->tasks.at[i].is_done ? job->tasks.at[i].attempt->paths.n : 0;
+  put_effort(sets, sink);
+  for (uint32_t rank = 0; rank < job->tasks.n_done; rank++)
     for (uint32_t i = 0; i < job->plan->n_saved; i++) {
-      struct attempt *a = job->task[i].attempt;
-      if (!is_saved(&job->task[i]) || job->task[i].rank != rank)
+      struct attempt *a = job->tasks.at[i].attempt;
+      if (!is_saved(&job->tasks.at[i]) || job->tasks.at[i].rank != rank)
         continue;
       sink_put_number(sink, ENTRY_RESULT);
-      put_search(job, a, sink);
+      put_search(job->plan, a, sink);
       serialize_key(&a->variant->key, sink);
       sink_put_number(sink, group_of(a));
       serialize_result(a, sink);
       serialize_paths(&a->paths, a->paths.n, NULL, sink);
     }
-  sink_put_number(sink, job->leader != NULL ? ENTRY_LEADER : ENTRY_END);
-  if (job->leader != NULL)
-    put_search(job, job->leader, sink);
+  sink_put_number(sink, job->tasks.leader != NULL ? ENTRY_LEADER : ENTRY_END);
+  if (job->tasks.leader != NULL)
+    put_search(job->plan, job->tasks.leader, sink);
 }
 
 static struct job_request take_search(const struct job *job, struct sink *sink) {
@@ -295,7 +304,7 @@ static struct attempt *begin_restored(struct job *job, const struct job_request 
 static struct attempt *move_to_sets(struct job *job, struct job_request request,
                                     struct attempt *a) {
   request.is_symbolic = true;
-  job_deactivate(job, a);
+  tasks_deactivate(&job->tasks, a);
   struct attempt *b = begin_restored(job, &request, &a->variant->key);
   if (b != NULL) {
     b->result = a->result;
@@ -303,23 +312,22 @@ static struct attempt *move_to_sets(struct job *job, struct job_request request,
     b->outcome.digits = a->outcome.digits;
     a->has_result = false;
   }
-  job_drop(job, a);
+  tasks_drop(&job->tasks, a);
   return b;
 }
 
 /* False if the version that wrote the result could have got it wrong, or if its trail leads
  * through other representatives, or for an unaudited proof with a group that is no longer
  * found. */
-static bool is_trusted(struct job *job, const struct attempt *a, uint64_t group) {
+static bool is_trusted(struct checkpoint *checkpoint, const struct attempt *a, uint64_t group) {
   const struct search_result *r = &a->result;
   const struct ir_model *model = a->variant->loaded->model;
   const bool is_proof = r->error.kind == SEARCH_NO_ERROR;
   if ((is_proof || (model != NULL && model->may_stall)) &&
-      checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
+      checkpoint_distrusts(checkpoint, a->variant->loaded, a->system.ts->shape,
                            r->stats.por.is_used))
     return false;
-  return !job->checkpoint->has_groups || group == group_of(a) ||
-         (is_proof && job->checkpoint->has_audit);
+  return !checkpoint->has_groups || group == group_of(a) || (is_proof && checkpoint->has_audit);
 }
 
 /* A trail must lead to its error; that of a claim may have been trimmed. A proof is audited
@@ -332,16 +340,16 @@ static bool is_confirmed(struct job *job, struct attempt *a, bool has_audits) {
         error.kind == SEARCH_CLAIM && claim_end_blame(a->system.base, &error, false, r->budget);
     return r->is_replayed || (continuation_adopt(a, r, false) && r->is_replayed);
   }
-  if (!has_audits || job->task[a->task - job->plan->task].effort.is_unaudited)
+  if (!has_audits || tasks_of(&job->tasks, a)->effort.is_unaudited)
     return job_vouch(job, a);
   a->outcome.evidence = GATE_AUDITED;
-  return !job_distrusts(job, a);
+  return !settings_distrust(&job->settings, a);
 }
 
 /* Restores one complete search as the answer to its task, or leaves that to a new search. */
 static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
   const struct job_request request = take_search(job, sink);
-  struct job_effort *effort = &job->task[request.task].effort;
+  struct job_effort *effort = &job->tasks.at[request.task].effort;
   struct variant_key key = {0};
   struct ts_paths paths = {0};
   serialize_key(&key, sink);
@@ -356,26 +364,27 @@ static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
   if (!sink_is_ok(sink) ||
       (a->result.stats.sets.is_used && (a = move_to_sets(job, request, a)) == NULL))
     return false;
-  if (is_trusted(job, a, group) && attempt_follow_paths(a, paths) &&
+  if (is_trusted(job->checkpoint, a, group) && attempt_follow_paths(a, paths) &&
       is_confirmed(job, a, has_audits)) {
     job_keep(job, a, true);
   } else {
-    job_drop(job, a);
+    tasks_drop(&job->tasks, a);
     effort->next_round = 0;
   }
   return true;
 }
 
 /* The oldest files lack the section, and hold the main search of task 0. */
-bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
+bool job_file_take(struct job *job, struct job_sets *sets, uint32_t *task,
+                   enum plan_stage *stage) {
   struct sink *sink = job->checkpoint->sink;
   struct job_request request = {.stage = PLAN_MAIN};
   bool fine = true;
   if (job->checkpoint->has_job) {
-    take_effort(job, sink);
-    if (job->distrusted != 0)
+    take_effort(job, sets, sink);
+    if (job->settings.distrusted != 0)
       job_note_failure(job, "a fact failed before the checkpoint was written",
-                       ts_reductions_text(job->distrusted, " and ").at);
+                       ts_reductions_text(job->settings.distrusted, " and ").at);
     const bool has_audits = job->audit.audits > 0;
     uint64_t entry = ENTRY_RESULT;
     while (fine && (entry = sink_take_count(sink, ENTRY_END)) == ENTRY_RESULT)

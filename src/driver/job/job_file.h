@@ -2,16 +2,14 @@
 #ifndef CAIRN_DRIVER_JOB_JOB_FILE_H
 #define CAIRN_DRIVER_JOB_JOB_FILE_H
 
-#include "driver/job/job.h"
+#include "driver/symbolic/state.h"
 
 /* The `put_job` callback of struct checkpoint. The leader is saved after this section. */
-void job_file_put(void *job, struct sink *);
+void job_file_put(void *job_sets, struct sink *);
 /* Restores the job from the resumed checkpoint, and returns the task and stage of the saved
  * search; the task is TS_NONE if there is none. False after a refusal, or if memory ran out. */
-bool job_file_take(struct job *, uint32_t *task, enum plan_stage *stage);
+bool job_file_take(struct job *, struct job_sets *, uint32_t *task, enum plan_stage *stage);
 /* True if checkpoints are written, but without the last task. */
 bool job_file_omits_last(const struct job *);
-/* As checkpoint_begin(), or switches checkpoints off for an attempt that is not saved. */
-const char *job_file_begin(struct job *, struct attempt *);
 
 #endif

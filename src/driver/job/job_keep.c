@@ -1,6 +1,6 @@
 /* job_keep.c - keeps the attempt that answers a task, and publishes its counterexample. See
  * job.h. */
-#include "driver/job/job.h"
+#include "driver/job/state.h"
 
 #include "driver/attempt/judge.h"
 #include "driver/output/outputs.h"
@@ -16,9 +16,8 @@ static const double COMPARING_PART = 0.25;
 
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
-  job->task[a->task - job->plan->task].effort.is_unaudited =
-      job->plan->o->value[OPTION_NO_AUDIT].given;
-  a->outcome.evidence = stands && !job_distrusts(job, a) ? GATE_AUDITED : 0u;
+  tasks_of(&job->tasks, a)->effort.is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
+  a->outcome.evidence = stands && !settings_distrust(&job->settings, a) ? GATE_AUDITED : 0u;
   return stands;
 }
 
@@ -28,11 +27,12 @@ void job_dispute(struct job *job, const char *complaint) {
 }
 
 /* A completed attempt that found the same error in the system (not in a claim), or NULL. */
-static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {
+static const struct attempt *same_violation(const struct job_tasks *tasks,
+                                            const struct attempt *a) {
   const struct search_error *error = &a->result.error;
-  for (uint32_t i = 0; i < job->plan->n_tasks && judge_is_of_system(a->outcome.system, error);
+  for (uint32_t i = 0; i < tasks->plan->n_tasks && judge_is_of_system(a->outcome.system, error);
        i++) {
-    const struct attempt *b = job->task[i].is_done ? job->task[i].attempt : NULL;
+    const struct attempt *b = tasks->at[i].is_done ? tasks->at[i].attempt : NULL;
     if (b != NULL && attempt_has_trail(b) && b->result.error.kind == error->kind &&
         b->result.error.index == error->index &&
         b->result.error.in_last_event == error->in_last_event)
@@ -53,19 +53,19 @@ static void publish(struct job *job, struct attempt *a) {
     claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
   else
     claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
-  const struct attempt *same = same_violation(job, a);
+  const struct attempt *same = same_violation(&job->tasks, a);
   if (same != NULL)
     a->outcome.trail_file = same->outcome.trail_file;
-  if (same != NULL || (job->violation != NULL && !writes))
+  if (same != NULL || (job->tasks.violation != NULL && !writes))
     return;
   a->rerun = *job->rerun;
   const struct claim *claim = a->outcome.shape->product_of;
   if (suffix != NULL)
     rerun_suffix(&a->rerun,
-                 job->violation == NULL
+                 job->tasks.violation == NULL
                      ? suffix
                      : arena_printf(plan->loaded->arena, "%s.property-%u", suffix, number));
-  else if (job->violation != NULL &&
+  else if (job->tasks.violation != NULL &&
            !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name, number))
     return;
   if (writes)
@@ -75,7 +75,7 @@ static void publish(struct job *job, struct attempt *a) {
 /* Judges the attempt. False if the task needs another search. A replay keeps the merged steps,
  * so it cannot confirm an error in one that the claim might not follow. */
 static bool confirm(struct job *job, struct attempt *a) {
-  const bool is_retried = a->search.reduce.is_audited && job_assumptions(a) != 0;
+  const bool is_retried = a->search.reduce.is_audited && attempt_assumptions(a) != 0;
   if (judge_overruns_claim(a->variant->loaded, a->system.base->shape->product_of,
                            &a->result.error))
     return false;
@@ -83,8 +83,8 @@ static bool confirm(struct job *job, struct attempt *a) {
     replay_prepare(&a->replay, a->result.error.trail.n_events);
   job_shorten_found(job, a);
   const double began = clock_now();
-  if (job->deadline > 0)
-    a->replay.samples_from = began + COMPARING_PART * (job->deadline - began);
+  if (job->stop.deadline > 0)
+    a->replay.samples_from = began + COMPARING_PART * (job->stop.deadline - began);
   if (!attempt_judge(a) && (a->role == ATTEMPT_NESTED || a->role == ATTEMPT_ANSWER))
     return false;
   if (a->is_spurious && is_retried) {
@@ -110,51 +110,49 @@ static bool supersedes(const struct attempt *a, const struct attempt *kept) {
 }
 
 void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
-  assert(a == job->active);
+  assert(a == job->tasks.active);
   assert(a->suspended == NULL);
-  struct job_task *task = &job->task[a->task - job->plan->task];
+  struct job_task *task = tasks_of(&job->tasks, a);
   is_decisive &= !task->is_done;
   if (is_decisive) {
-    job_discard(job, (uint32_t)(task - job->task));
+    tasks_discard(&job->tasks, (uint32_t)(task - job->tasks.at));
     is_decisive = confirm(job, a);
   }
-  job_deactivate(job, a);
+  tasks_deactivate(&job->tasks, a);
   const bool is_further = a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR &&
                           (task->attempt == NULL || supersedes(a, task->attempt));
   if (!is_decisive && (task->is_done || !is_further)) {
-    job_drop(job, a);
+    tasks_drop(&job->tasks, a);
     return;
   }
-  job_drop(job, task->attempt);
+  tasks_drop(&job->tasks, task->attempt);
   task->attempt = a;
   task->is_done = is_decisive;
-  task->rank = job->n_done;
+  task->rank = job->tasks.n_done;
   if (is_decisive)
-    job->n_done++;
-  job->has_news |= is_decisive && a->outcome.verdict == OUTCOME_VIOLATED;
-  if (is_decisive && job->violation == NULL && attempt_has_error(a))
-    job->violation = a;
+    job->tasks.n_done++;
+  job->tasks.has_news |= is_decisive && a->outcome.verdict == OUTCOME_VIOLATED;
+  if (is_decisive && job->tasks.violation == NULL && attempt_has_error(a))
+    job->tasks.violation = a;
   if (is_decisive && a->outcome.verdict == OUTCOME_VIOLATED &&
-      job->plan->o->value[OPTION_FAIL_FAST].given) {
-    job->has_failed_fast = true;
-    job->ended_by = job->ended_by == SEARCH_NO_LIMIT ? SEARCH_FAILED_FAST : job->ended_by;
-  }
-  if (job->violation != NULL && job->violation != a)
+      job->plan->o->value[OPTION_FAIL_FAST].given)
+    stop_fail_fast(&job->stop);
+  if (job->tasks.violation != NULL && job->tasks.violation != a)
     search_result_trim(&a->result);
-  job_show_progress(job, job->symbolic);
+  reporter_show(&job->reporter);
 }
 
 /* The first witness takes the name that --trail gives, unless a counterexample has. */
 void job_write_witnesses(struct job *job) {
   const struct plan *plan = job->plan;
   const bool is_named = plan->o->value[OPTION_TRAIL].given;
-  bool takes_name = is_named && job->violation == NULL;
+  bool takes_name = is_named && job->tasks.violation == NULL;
   for (uint32_t i = 0, number = 0; i < plan->n_tasks; i++) {
-    struct attempt *a = job->task[i].attempt;
+    struct attempt *a = job->tasks.at[i].attempt;
     const uint32_t claim = plan->task[i].claim;
     if (claim != TS_NONE && plan->loaded->ts->shape->claim[claim].goal != NULL)
       number++;
-    if (!job->task[i].is_done || !attempt_has_witness(a))
+    if (!job->tasks.at[i].is_done || !attempt_has_witness(a))
       continue;
     a->rerun = *job->rerun;
     if (!(job->writes_trail || is_named) ||
@@ -163,28 +161,5 @@ void job_write_witnesses(struct job *job) {
       continue;
     takes_name = false;
     outputs_write_trail(plan, attempt_shown(a), a->system.base, &a->rerun, &a->outcome);
-  }
-}
-
-void job_announce(struct job *job) {
-  FILE *out = job->plan->o->messages;
-  const uint32_t left =
-      job->has_failed_fast || job->tests_guesses || !job->has_news ? 0 : job_count_open(job);
-  job->has_news &= left == 0;
-  for (uint32_t i = 0; i < job->plan->n_tasks && left > 0; i++) {
-    struct job_task *task = &job->task[i];
-    if (!task->is_done || task->is_announced ||
-        task->attempt->outcome.verdict != OUTCOME_VIOLATED)
-      continue;
-    task->is_announced = true;
-    progress_end(&job->progress);
-    fputs("note: ", out);
-    outcome_print_verdict(&task->attempt->outcome, out, false);
-    fputs("note: ", out);
-    if (task->attempt->outcome.trail_file != NULL)
-      fprintf(out, "written to %s; ", task->attempt->outcome.trail_file);
-    fprintf(out, "the search goes on for %u more %s\n", left,
-            left == 1 ? "property" : "properties");
-    fflush(out);
   }
 }

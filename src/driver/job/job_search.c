@@ -1,7 +1,6 @@
 /* job_search.c - the three steps of a search for a task. See job.h. */
-#include "driver/job/job.h"
+#include "driver/job/state.h"
 
-#include "driver/job/job_file.h"
 #include "driver/job/restart.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
@@ -25,7 +24,7 @@
 static void divide_ranks(const struct job *job, struct job_request *request) {
   const struct plan *plan = job->plan;
   const bool is_saved = job->checkpoint->write != NULL;
-  if (!job->task[request->task].needs_all_ranks)
+  if (!job->tasks.at[request->task].needs_all_ranks)
     request->lenders = division_lenders(plan->ranks, plan->threads.n, request->spare_cores);
   const uint32_t members = plan->ranks->n - request->lenders;
   const bool finds_cycles = plan_methods(plan, &plan->task[request->task], 2).engine != NULL;
@@ -41,7 +40,7 @@ static void divide_ranks(const struct job *job, struct job_request *request) {
 static void divide(const struct job *job, struct job_request *request) {
   const struct plan *plan = job->plan;
   const bool leads = request->role == ATTEMPT_LEADING;
-  const uint32_t partitions = job->task[request->task].partitions;
+  const uint32_t partitions = job->tasks.at[request->task].partitions;
   request->partitions = request->lenders = 0;
   if (leads && checkpoint_is_pending(job->checkpoint)) {
     request->partitions = job->checkpoint->partitions;
@@ -50,7 +49,7 @@ static void divide(const struct job *job, struct job_request *request) {
   if (partitions == 0 || (plan->is_automatic && !(leads && request->stage == PLAN_MAIN)))
     return;
   if (plan->ranks != NULL) {
-    if (leads && !job->is_tied)
+    if (leads && !job->settings.is_tied)
       divide_ranks(job, request);
   } else if (request->spare_cores == 0) {
     request->partitions = partitions;
@@ -63,35 +62,37 @@ static void divide(const struct job *job, struct job_request *request) {
 /* A resumed search keeps the riders with which it began, since they decide what it reduces. The
  * probes and the plain search of the leader's task share those that remain. */
 static uint64_t riders_of(struct job *job, const struct job_request *request) {
-  struct job_effort *effort = &job->task[request->task].effort;
+  struct job_effort *effort = &job->tasks.at[request->task].effort;
   if (request->role == ATTEMPT_LEADING && !checkpoint_is_pending(job->checkpoint))
-    effort->riders = sharing_choose(job, request->task, request->stage);
+    effort->riders = sharing_choose(&job->tasks, request->task, request->stage);
   if (request->role == ATTEMPT_LEADING)
     return effort->riders;
-  return request->stage != PLAN_MAIN && job->leader->task == &job->plan->task[request->task]
-             ? sharing_remaining(job, request->task, effort->riders)
+  return request->stage != PLAN_MAIN &&
+                 job->tasks.leader->task == &job->plan->task[request->task]
+             ? sharing_remaining(&job->tasks, request->task, effort->riders)
              : 0;
 }
 
 /* Lets the other ranks compile their variant while this rank compiles its own. */
 static void prepare_ranks(struct job *job, const struct job_request *request,
                           const struct variant_key *key, uint64_t riders) {
-  struct cluster_command command = {.verb = CLUSTER_PREPARE,
-                                    .task = request->task,
-                                    .stage = request->stage,
-                                    .division = {request->partitions, request->lenders},
-                                    .patience = job_patience(job, request),
-                                    .allows_lossy = job_allows_lossy(job, request),
-                                    .key = *key,
-                                    .riders = riders,
-                                    .watched = sharing_remaining(job, request->task, riders),
-                                    .distrusted = job->distrusted,
-                                    .is_unreduced = job->is_unreduced,
-                                    .needs_full_store = job->needs_full_store,
-                                    .has_cycle = job->task[request->task].effort.has_cycle != 0,
-                                    .resumes = checkpoint_is_pending(job->checkpoint),
-                                    .retires_first = job->variants.first.is_retired};
-  command.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
+  struct cluster_command command = {
+      .verb = CLUSTER_PREPARE,
+      .task = request->task,
+      .stage = request->stage,
+      .division = {request->partitions, request->lenders},
+      .patience = job_patience(job, request),
+      .allows_lossy = job_allows_lossy(job, request),
+      .key = *key,
+      .riders = riders,
+      .watched = sharing_remaining(&job->tasks, request->task, riders),
+      .distrusted = job->settings.distrusted,
+      .is_unreduced = job->settings.is_unreduced,
+      .needs_full_store = job->settings.needs_full_store,
+      .has_cycle = job->tasks.at[request->task].effort.has_cycle != 0,
+      .resumes = checkpoint_is_pending(job->checkpoint),
+      .retires_first = job->variants.first.is_retired};
+  command.seconds = stop_seconds_left(&job->stop);
   const bool is_swarm = job->plan->threads.is_swarm && request->role == ATTEMPT_LEADING;
   if (job->plan->ranks != NULL && (request->partitions > 0 || is_swarm))
     cluster_broadcast(job->plan->ranks, &command);
@@ -110,9 +111,10 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
   if (needs_view)
     a->view = budget_view(job->plan->loaded->budget);
   if ((a->view != NULL || !needs_view) &&
-      sharing_attach(job, a, riders, sharing_remaining(job, request->task, riders)))
+      sharing_attach(&job->tasks, a, riders,
+                     sharing_remaining(&job->tasks, request->task, riders)))
     return a;
-  job_drop(job, a);
+  tasks_drop(&job->tasks, a);
   return job_fail(job, request->task, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
 }
 
@@ -124,7 +126,7 @@ static struct attempt **slot_to_continue(struct job *job, const struct job_reque
   const bool continues_turns = request->stage == PLAN_MAIN && request->partitions == 0 &&
                                job->checkpoint->write == NULL &&
                                !checkpoint_is_pending(job->checkpoint);
-  return continues_turns ? &job->task[request->task].suspended[JOB_TURNS] : NULL;
+  return continues_turns ? &job->tasks.at[request->task].suspended[JOB_TURNS] : NULL;
 }
 
 /* A suspended search is useless once its task needs another variant, or has riders that it does
@@ -144,18 +146,18 @@ static struct attempt *take_suspended(struct job *job, const struct job_request 
   if (a != NULL)
     *slot = NULL;
   if (request->role == ATTEMPT_LEADING)
-    job_discard_stage(job, request->task, request->stage);
+    tasks_discard_stage(&job->tasks, request->task, request->stage);
   if (a == NULL)
     return NULL;
   assert(a->suspended != NULL);
   assert(a->task == &job->plan->task[request->task] && a->stage == request->stage);
   if (!is_useful(job, request, key, a)) {
-    job_drop(job, a);
+    tasks_drop(&job->tasks, a);
     return NULL;
   }
   a->role = request->role;
   job_connect(job, a);
-  job_activate(job, a);
+  tasks_activate(&job->tasks, a);
   return a;
 }
 
@@ -164,7 +166,7 @@ static void retire_first(struct job *job) {
   const struct variant_key first = job->variants.first.key;
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     const struct variant_key key = job_variant_key(job, i, PLAN_MAIN);
-    if (job_is_open(job, i) && key.reductions == first.reductions &&
+    if (tasks_is_open(&job->tasks, i) && key.reductions == first.reductions &&
         key.control == first.control && key.layout_size == first.layout_size &&
         job->plan->methods.pilot.observed == NULL)
       return;
@@ -181,24 +183,24 @@ static bool set_pauses(struct job *job, const struct job_request *request, struc
   search->pause.suspended =
       request->slot != NULL || a->suspended != NULL ? &a->suspended : NULL;
   if (a->role == ATTEMPT_NESTED)
-    return job_file_begin(job, a) == NULL;
+    return job_begin_checkpoints(job, a) == NULL;
   const bool was_pending = checkpoint_is_pending(job->checkpoint);
   job->checkpoint->extra[0] =
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_marking;
   job->checkpoint->extra[1] =
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_place;
-  const char *why = job_file_begin(job, a);
+  const char *why = job_begin_checkpoints(job, a);
   if (was_pending && search->checkpoint.resume == NULL)
-    job->task[request->task].effort.next_round = 0;
+    job->tasks.at[request->task].effort.next_round = 0;
   return why == NULL || job_refuse(job, why);
 }
 
 /* Lets automatic threads give up if they are slow. A resumed search keeps the setting with
  * which it began, since its threads may have been asked for. */
 static void grant_patience(struct job *job, uint32_t task) {
-  struct job_effort *effort = &job->task[task].effort;
-  if (effort->patience == 0 && job->plan->threads.is_automatic && job_allows_restart(job) &&
-      !checkpoint_is_pending(job->checkpoint))
+  struct job_effort *effort = &job->tasks.at[task].effort;
+  if (effort->patience == 0 && job->plan->threads.is_automatic &&
+      plan_allows_restart(job->plan) && !checkpoint_is_pending(job->checkpoint))
     effort->patience = scale_threshold(PACE_PATIENCE);
 }
 
@@ -207,11 +209,11 @@ bool job_run_begin(struct job *job, struct job_run *run) {
   const bool leads = request->role == ATTEMPT_LEADING;
   assert(leads || request->role == ATTEMPT_NESTED);
   assert(!request->is_symbolic);
-  *run = (struct job_run){.request = *request, .deadline = job->deadline};
+  *run = (struct job_run){.request = *request, .deadline = job->stop.deadline};
   if (leads) {
-    progress_search(&job->progress, request->stage == PLAN_MAIN ? "the main search" : NULL,
+    progress_search(&job->reporter.line, request->stage == PLAN_MAIN ? "the main search" : NULL,
                     &(struct search_stats){0}, &job->plan->search.limit);
-    job_show_progress(job, job->symbolic);
+    reporter_show(&job->reporter);
   }
   const struct variant_key key = job_variant_key(job, request->task, request->stage);
   divide(job, request);
@@ -222,14 +224,14 @@ bool job_run_begin(struct job *job, struct job_run *run) {
     return false;
   if (request->stage == PLAN_MAIN && leads)
     retire_first(job);
-  run->end = request->seconds > 0 ? clock_now() + request->seconds : job->deadline;
+  run->end = request->seconds > 0 ? clock_now() + request->seconds : job->stop.deadline;
   if (!set_pauses(job, request, a)) {
-    job_drop(job, a);
+    tasks_drop(&job->tasks, a);
     return false;
   }
   run->attempt = a;
   /* The short probes of a task count as one search. */
-  const bool has_short_probes = job->task[request->task].effort.short_probes > 0;
+  const bool has_short_probes = job->tasks.at[request->task].effort.short_probes > 0;
   run->totals.searches =
       a->suspended == NULL && !(request->is_short && has_short_probes) ? 1 : 0;
   return true;
@@ -268,7 +270,7 @@ void job_run_search(struct job_run *run) {
 /* True if the attempt completes its task. A search that was stopped leaves the task open, so
  * that the one that got furthest is reported. So does a tentative search that ends at most
  * other limits. */
-static bool is_decisive(const struct job *job, const struct job_request *request,
+static bool is_decisive(const struct job_tasks *tasks, const struct job_request *request,
                         const struct attempt *a) {
   const struct search_result *r = &a->result;
   /* With unmatched bytes, the main search may reach states that a complete probe has not. */
@@ -281,8 +283,8 @@ static bool is_decisive(const struct job *job, const struct job_request *request
   /* Joining and slicing can shorten the atomic sequences that have exceeded a limit. */
   if (r->limit == SEARCH_STEP_LIMIT && request->stage == PLAN_FIRST &&
       a->role == ATTEMPT_LEADING)
-    return r->error.kind != SEARCH_NO_ERROR || !job_reduces(job, request->task) ||
-           !(job->task[request->task].reductions.of_model & (REDUCE_JOIN | REDUCE_SLICE));
+    return r->error.kind != SEARCH_NO_ERROR || !tasks_reduces(tasks, request->task) ||
+           !(tasks->at[request->task].reductions.of_model & (REDUCE_JOIN | REDUCE_SLICE));
   if (r->limit == SEARCH_MAX_STATES && r->stats.stored > a->search.limit.states)
     return true; /* resumed with a smaller limit */
   if (r->error.kind != SEARCH_NO_ERROR)
@@ -295,8 +297,8 @@ static bool is_decisive(const struct job *job, const struct job_request *request
 
 /* Returns the attempt to report: the parallel one, if the sequential retry ran out of memory
  * even sooner. */
-static struct attempt *furthest(struct job *job, struct attempt *a) {
-  struct job_task *task = &job->task[a->task - job->plan->task];
+static struct attempt *furthest(struct job_tasks *tasks, struct attempt *a) {
+  struct job_task *task = tasks_of(tasks, a);
   struct attempt *before = task->attempt;
   if (before == NULL || task->is_done || before->search.parallel.partitions == 0 ||
       before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
@@ -304,8 +306,8 @@ static struct attempt *furthest(struct job *job, struct attempt *a) {
       a->result.stats.stored >= before->result.stats.stored)
     return a;
   task->attempt = NULL;
-  job_drop(job, a);
-  job_activate(job, before);
+  tasks_drop(tasks, a);
+  tasks_activate(tasks, before);
   return before;
 }
 
@@ -318,14 +320,14 @@ static bool ends_job(const struct job_request *request, enum search_limit limit)
  * With a checkpoint, only a search can end the job. */
 static void end_if_overdue(struct job *job) {
   enum { FEW_TASKS = 64 }; /* that take no noticeable time */
-  if (job->plan->n_tasks > FEW_TASKS && job->ended_by == SEARCH_NO_LIMIT &&
-      job->checkpoint->write == NULL && job_stop_reason(job) != SEARCH_NO_LIMIT &&
-      job_count_open(job) > FEW_TASKS)
-    job->ended_by = job_stop_reason(job);
+  if (job->plan->n_tasks > FEW_TASKS && job->stop.ended_by == SEARCH_NO_LIMIT &&
+      job->checkpoint->write == NULL && stop_is_due(&job->stop) &&
+      tasks_count_open(&job->tasks) > FEW_TASKS)
+    job->stop.ended_by = stop_reason(&job->stop);
 }
 
 /* One search that meets a full buffer shows that the whole job cannot end in a proof. */
-static void note_overflow(struct job *job, const struct attempt *a) {
+static void note_overflow(struct job_stop *stop, const struct attempt *a) {
   const struct ts_shape *shape = a->system.ts->shape;
   const struct search_result *r = &a->result;
   const struct ts_weak *weak = ts_notes(shape)->weak;
@@ -333,52 +335,48 @@ static void note_overflow(struct job *job, const struct attempt *a) {
                        shape->fault[r->limit_fault].is_overflow;
   const bool may_be_spurious =
       weak != NULL && weak->adds_runs && r->error.kind != SEARCH_NO_ERROR;
-  if (!is_full && !may_be_spurious)
-    return;
-  job->has_overflowed = true;
-  job->has_failed_fast |= job->ends_at_overflow;
-  if (job->ends_at_overflow && job->ended_by == SEARCH_NO_LIMIT)
-    job->ended_by = SEARCH_SMALL_BUFFERS;
+  if (is_full || may_be_spurious)
+    stop_note_overflow(stop);
 }
 
 /* Hands the last attempt of a search to the job, or suspends it. */
 static void conclude(struct job *job, const struct job_request *request, struct attempt *a) {
   if (a->role == ATTEMPT_LEADING && ends_job(request, a->result.ended_by))
-    job->ended_by = a->result.ended_by;
-  note_overflow(job, a);
-  bool decides = is_decisive(job, request, a);
+    job->stop.ended_by = a->result.ended_by;
+  note_overflow(&job->stop, a);
+  bool decides = is_decisive(&job->tasks, request, a);
   if (a->role == ATTEMPT_LEADING && a->result.ended_by == SEARCH_MEMORY)
     checkpoint_note_exhausted(job->checkpoint, &a->search);
   if (decides && a->riders.view != NULL && a->result.limit != SEARCH_NO_LIMIT &&
       a->result.error.kind == SEARCH_NO_ERROR) {
     /* Each task may be reduced enough on its own to stay within the limit. */
-    sharing_dissolve(job, request->task, a->riders.all);
+    sharing_dissolve(&job->tasks, request->task, a->riders.all);
     decides = false;
   }
   shared_results_copy(job, a, decides);
   if (a->suspended == NULL) {
-    job_keep(job, decides ? furthest(job, a) : a, decides);
+    job_keep(job, decides ? furthest(&job->tasks, a) : a, decides);
   } else {
-    job_deactivate(job, a);
+    tasks_deactivate(&job->tasks, a);
     assert(request->slot != NULL && *request->slot == NULL);
     assert(a->result.error.kind == SEARCH_NO_ERROR);
     *request->slot = a;
-    job->has_suspended = true;
-    if (!job_may_suspend(job))
-      job_discard_all(job);
+    job->tasks.has_suspended = true;
+    if (!tasks_may_suspend(&job->tasks))
+      tasks_discard_all(&job->tasks);
   }
   shared_results_confirm(job);
   if (request->role == ATTEMPT_LEADING)
     end_if_overdue(job);
 }
 
-static void add_totals(struct job *job, const struct job_run *run) {
-  job->totals.searches += run->totals.searches;
-  if (job->totals.states < UINT64_MAX)
-    job->totals.states += run->totals.states;
-  job->totals.events += run->totals.events;
-  job->totals.search_seconds += run->totals.search_seconds;
-  job->cost += run->spent.cost;
+static void add_totals(struct job_costs *costs, const struct job_run *run) {
+  costs->totals.searches += run->totals.searches;
+  if (costs->totals.states < UINT64_MAX)
+    costs->totals.states += run->totals.states;
+  costs->totals.events += run->totals.events;
+  costs->totals.search_seconds += run->totals.search_seconds;
+  costs->cost += run->spent.cost;
 }
 
 /* Drops an attempt that failed in some rank, or could not read its checkpoint. */
@@ -386,21 +384,21 @@ static bool has_failed(struct job *job, const struct job_run *run) {
   struct attempt *a = run->attempt;
   if (a->failure.status == 0 && a->result.limit != SEARCH_UNREADABLE)
     return false;
-  job_deactivate(job, a);
+  tasks_deactivate(&job->tasks, a);
   if (a->failure.status != 0)
     job_fail(job, run->request.task, (int)a->failure.status, a->failure.why);
   else
     job_refuse(job, sink_why(job->checkpoint->sink));
-  job_drop(job, a);
+  tasks_drop(&job->tasks, a);
   return true;
 }
 
 bool job_run_end(struct job *job, struct job_run *run) {
   struct attempt *a = run->attempt;
-  assert(a == job->active);
+  assert(a == job->tasks.active);
   attempt_close_view(a);
-  add_totals(job, run);
-  sharing_collect(job, a);
+  add_totals(&job->costs, run);
+  sharing_collect(&job->tasks, a);
   if (has_failed(job, run)) {
     run->spent = (struct job_spent){0};
     return true;

@@ -6,7 +6,7 @@
  * symmetry it can rarely drop a step, since the later ones would then belong to other
  * processes, so it is repeated here on the real run.
  */
-#include "driver/job/job.h"
+#include "driver/job/state.h"
 
 #include "driver/attempt/continuation.h"
 #include "driver/attempt/judge.h"
@@ -86,15 +86,15 @@ static double seconds_for(uint64_t cost) {
 }
 
 /* Gives the attempt the time that is left. False if there is none. */
-static bool has_time(const struct job *job, struct attempt *a) {
-  a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  return job_stop_reason(job) == SEARCH_NO_LIMIT;
+static bool has_time(const struct job_stop *stop, struct attempt *a) {
+  a->search.limit.seconds = stop_seconds_left(stop);
+  return !stop_is_due(stop);
 }
 
 /* ---- the explicit search ---- */
 
-static bool suits_levels(const struct job *job, const struct attempt *a) {
-  const struct claim *claim = plan_claim(job->plan, a->task);
+static bool suits_levels(const struct plan *plan, const struct attempt *a) {
+  const struct claim *claim = plan_claim(plan, a->task);
   const struct search_trail *trail = &a->result.error.trail;
   const bool was_by_levels = a->role == ATTEMPT_ANSWER
                                  ? a->result.stats.sets.is_shortest
@@ -102,7 +102,7 @@ static bool suits_levels(const struct job *job, const struct attempt *a) {
   return a->result.verdict == SEARCH_VIOLATED && trail->initial != TS_NONE &&
          trail->n_events > LONG_TRAIL && !was_by_levels && !a->is_unreduced &&
          a->paths.n == 0 && !a->search.keep_going && (claim == NULL || !claim->has_cycles) &&
-         loaded_is_compiled(job->plan->loaded) && !loaded_runs_c(job->plan->loaded);
+         loaded_is_compiled(plan->loaded) && !loaded_runs_c(plan->loaded);
 }
 
 struct allowance {
@@ -132,7 +132,8 @@ static void search_levels(struct job *job, struct attempt *a) {
   struct attempt *b = job_begin(job, &request, &a->variant->key);
   if (b == NULL)
     return;
-  const uint64_t most = SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR, n_events);
+  const uint64_t most =
+      SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, n_events);
   const uint64_t earned = (uint64_t)LEVELS_COST * n_events;
   struct allowance allowance = {b->system.ts->shape, earned < most ? earned : most};
   struct search_options *search = &b->search;
@@ -140,7 +141,7 @@ static void search_levels(struct job *job, struct attempt *a) {
   search->pause = (struct search_pause_options){.call = may_go_on, .context = &allowance};
   search->limit.deep = (struct search_deep_limit){0};
   search->limit.seconds = seconds_for(SETS_FACTOR * allowance.cost);
-  if (job->deadline > 0 && a->search.limit.seconds / TIME_PART < search->limit.seconds)
+  if (job->stop.deadline > 0 && a->search.limit.seconds / TIME_PART < search->limit.seconds)
     search->limit.seconds = a->search.limit.seconds / TIME_PART;
   search->profile = NULL;
   search->found = NULL;
@@ -153,15 +154,15 @@ static void search_levels(struct job *job, struct attempt *a) {
       !judge_overruns_claim(b->variant->loaded, b->system.base->shape->product_of,
                             &b->result.error) &&
       copy_error(&r, &b->result) && attempt_judge(b) && attempt_has_run(b);
-  job_drop(job, b);
+  tasks_drop(&job->tasks, b);
   if (has_shorter)
-    take_error(a, &r, has_time(job, a));
+    take_error(a, &r, has_time(&job->stop, a));
   budget_free(r.budget, BUDGET_OTHER, r.error.trail.event, r.trail_bytes);
 }
 
 void job_shorten_found(struct job *job, struct attempt *a) {
-  if (job->plan->is_automatic && !a->search.as_found && suits_levels(job, a) &&
-      has_time(job, a))
+  if (job->plan->is_automatic && !a->search.as_found && suits_levels(job->plan, a) &&
+      has_time(&job->stop, a))
     search_levels(job, a);
 }
 
@@ -174,7 +175,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
       {.kind = SYMBOLIC_SAFETY},
       {.kind = SYMBOLIC_INVARIANT,
        .claim = has_claim ? &l->ts->shape->claim[a->task->claim] : NULL}};
-  struct symbolic_options options = session_options(job, l);
+  struct symbolic_options options = session_options(job->plan, l);
   options.question = question;
   options.n_questions = has_claim ? 2 : 1;
   options.is_for_claims = has_claim;
@@ -184,11 +185,11 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   if (s == NULL)
     return;
   const uint64_t cost =
-      SETS_FACTOR * search_shortening_cost(job->cost / SETS_FACTOR, NEAR_TRAIL);
+      SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, NEAR_TRAIL);
   const double end = clock_now() + seconds_for(cost);
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
-  session_wait(job, s, end);
+  session_wait_for_other(&job->reporter, s, end);
   const struct symbolic_answer *answer = &symbolic_report(s)->answer[options.n_questions - 1];
   if (answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0 &&
       answer->path.n_events < a->result.error.trail.n_events)
@@ -196,12 +197,12 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   symbolic_close(s);
 }
 
-static bool suits_sets(const struct job *job, const struct attempt *a) {
-  const struct claim *claim = plan_claim(job->plan, a->task);
+static bool suits_sets(const struct plan *plan, const struct attempt *a) {
+  const struct claim *claim = plan_claim(plan, a->task);
   const struct search_result *r = &a->result;
   return r->error.trail.n_events > SHORT_TRAIL && r->error.trail.n_cycle == 0 &&
-         !r->stats.sets.is_used && a->search.shortens && stages_may_use_sets(job->plan) &&
-         loaded_is_compiled(job->plan->loaded) &&
+         !r->stats.sets.is_used && a->search.shortens && stages_may_use_sets(plan) &&
+         loaded_is_compiled(plan->loaded) &&
          (claim == NULL || session_is_invariant(a->outcome.system, claim));
 }
 
@@ -209,10 +210,10 @@ static bool suits_sets(const struct job *job, const struct attempt *a) {
 
 static void try_each(struct job *job, struct attempt *a) {
   if (a->replay.lift.group != NULL &&
-      (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(job, a))
+      (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(&job->stop, a))
     shorten_again(a);
   struct variant *v =
-      !suits_sets(job, a) || !has_time(job, a)
+      !suits_sets(job->plan, a) || !has_time(&job->stop, a)
           ? NULL
           : variants_take_brief(&job->variants, a->variant->key.reductions & SESSION_REDUCTIONS,
                                 a->variant->key.layout_size);
@@ -227,10 +228,10 @@ void job_shorten(struct job *job, struct attempt *a, double replay_seconds) {
   assert(attempt_has_run(a));
   if (!job->plan->is_automatic || a->search.as_found || a->outcome.paths.n > 0)
     return;
-  const double deadline = job->deadline, earlier = deadline - 2 * replay_seconds;
+  const double deadline = job->stop.deadline, earlier = deadline - 2 * replay_seconds;
   if (deadline > 0 && earlier <= clock_now())
     return;
-  job->deadline = deadline > 0 ? earlier : 0;
+  job->stop.deadline = deadline > 0 ? earlier : 0;
   try_each(job, a);
-  job->deadline = deadline;
+  job->stop.deadline = deadline;
 }

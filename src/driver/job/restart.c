@@ -2,6 +2,7 @@
 #include "driver/job/restart.h"
 
 #include "driver/attempt/judge.h"
+#include "driver/job/state.h"
 #include "driver/nets/widen.h"
 
 #include "search/parallel/pace.h"
@@ -49,9 +50,9 @@ static bool may_fit_one_thread(const struct job *job, const struct job_request *
          a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY;
 }
 
-static bool may_fit_full_store(const struct job *job, const struct attempt *a) {
+static bool may_fit_full_store(const struct plan *plan, const struct attempt *a) {
   return a->search.store.migrates && a->search.checkpoint.resume == NULL &&
-         ts_external(job->plan->loaded->ts) == NULL &&
+         ts_external(plan->loaded->ts) == NULL &&
          search_needs_full_store(&a->result, a->system.base->shape);
 }
 
@@ -62,16 +63,16 @@ static uint32_t count_lanes(const struct plan *plan) {
 /* Narrow levels may be only the beginning of a large model. The work becomes the patience of
  * the new threads, so that they get past that part, and each return needs four times as much.
  */
-bool restart_wants_threads(const struct job *job, const struct search_stats *stats,
+bool restart_wants_threads(const struct job_tasks *tasks, const struct search_stats *stats,
                            uint64_t work) {
-  assert(job->leader != NULL);
-  const struct attempt *a = job->leader;
-  const struct job_effort *effort = &job->task[a->task - job->plan->task].effort;
+  assert(tasks->leader != NULL);
+  const struct attempt *a = tasks->leader;
+  const struct job_effort *effort = &tasks_of(tasks, a)->effort;
   return effort->slow_threads > 0 && !stats->memory.is_sorted &&
-         job->plan->threads.is_automatic && count_lanes(job->plan) > 1 &&
+         tasks->plan->threads.is_automatic && count_lanes(tasks->plan) > 1 &&
          a->stage == PLAN_MAIN && a->search.engine == NULL &&
          a->result.error.kind == SEARCH_NO_ERROR && work / 4 >= effort->patience &&
-         pace_is_wide(count_lanes(job->plan), a->search.parallel.latency, stats->level.begun,
+         pace_is_wide(count_lanes(tasks->plan), a->search.parallel.latency, stats->level.begun,
                       work);
 }
 
@@ -81,21 +82,21 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
                                   const struct attempt *a) {
   const struct search_result *r = &a->result;
   if (a->role != ATTEMPT_LEADING || r->error.kind != SEARCH_NO_ERROR ||
-      !job_is_open(job, request->task) || r->stats.memory.is_sorted)
+      !tasks_is_open(&job->tasks, request->task) || r->stats.memory.is_sorted)
     return RESTART_NONE;
   if (r->is_slow)
     return RESTART_SLOW_THREADS;
-  if (r->ended_by == SEARCH_ABANDONED && !job->has_failed_fast && a->wants_more_ranks)
+  if (r->ended_by == SEARCH_ABANDONED && !job->stop.has_failed_fast && a->wants_more_ranks)
     return RESTART_MORE_RANKS;
   if (r->limit == SEARCH_MEMORY && !request->is_tentative && job_has_more_ranks(job, request))
     return RESTART_ALL_RANKS;
-  if (r->ended_by == SEARCH_ABANDONED && !job->has_failed_fast &&
-      restart_wants_threads(job, &r->stats, r->work))
+  if (r->ended_by == SEARCH_ABANDONED && !job->stop.has_failed_fast &&
+      restart_wants_threads(&job->tasks, &r->stats, r->work))
     return RESTART_THREADS_AGAIN;
-  if (r->limit == SEARCH_MEMORY && job_suspended_bytes(job) > 0 &&
+  if (r->limit == SEARCH_MEMORY && tasks_suspended_bytes(&job->tasks) > 0 &&
       a->search.checkpoint.resume == NULL)
     return RESTART_MORE_MEMORY;
-  if (may_fit_full_store(job, a))
+  if (may_fit_full_store(job->plan, a))
     return RESTART_FULL_STORE;
   return may_fit_one_thread(job, request, a) ? RESTART_ONE_THREAD : RESTART_NONE;
 }
@@ -112,14 +113,14 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
     return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
   if (why_unmerged(a) != NULL)
     return RESTART_UNMERGED;
-  if (widen_is_needed(a, job->deadline))
+  if (widen_is_needed(a, job->stop.deadline))
     return RESTART_WIDER_COUNTERS;
   return leader_reason(job, request, a);
 }
 
-static void raise_layout_size(struct job *job, uint32_t slots) {
-  if (slots > job->layout_size)
-    job->layout_size = slots;
+static void raise_layout_size(struct job_settings *settings, uint32_t slots) {
+  if (slots > settings->layout_size)
+    settings->layout_size = slots;
 }
 
 /* The invariants that the pilot search observed refer to the old layout of the state, so it has
@@ -134,7 +135,7 @@ static void repeat_pilot(struct pilot *pilot) {
 /* Switches a task between automatic threads and one. The plan's line says so; without a plan, a
  * note does. */
 static void change_threads(struct job *job, struct job_task *task, const struct attempt *a) {
-  assert(a == job->leader);
+  assert(a == job->tasks.leader);
   const struct options *o = job->plan->o;
   const struct search_parallel *parallel = &a->result.parallel;
   const uint32_t slow = parallel->ranks > 0 ? parallel->ranks : parallel->partitions;
@@ -143,13 +144,13 @@ static void change_threads(struct job *job, struct job_task *task, const struct 
   if (slow == 0)
     task->effort.patience = a->result.work;
   else if (!job->plan->is_automatic && !o->value[OPTION_QUIET].given) {
-    progress_end(&job->progress);
+    progress_end(&job->reporter.line);
     fprintf(o->messages, "note: searching again on one thread: %u made poor progress\n", slow);
   }
 }
 
 static void note_restart(struct job *job, const char *how) {
-  progress_end(&job->progress);
+  progress_end(&job->reporter.line);
   if (!job->plan->o->value[OPTION_QUIET].given)
     fprintf(job->plan->o->messages, "note: searching again %s\n", how);
 }
@@ -170,8 +171,8 @@ static void keep_exhausted(struct job *job, struct attempt *a) {
 }
 
 static void use_full_store(struct job *job, struct attempt *a) {
-  assert(!job->needs_full_store);
-  job->needs_full_store = true;
+  assert(!job->settings.needs_full_store);
+  job->settings.needs_full_store = true;
   note_restart(job, "with --store full: parts of deleted states filled the store tree");
   keep_exhausted(job, a);
 }
@@ -187,10 +188,10 @@ static void use_one_thread(struct job *job, struct job_task *task, struct attemp
 
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   assert(reason != RESTART_NONE);
-  assert(a == job->active);
+  assert(a == job->tasks.active);
   const struct options *o = job->plan->o;
   const struct loaded *l = a->variant->loaded;
-  struct job_task *task = &job->task[a->task - job->plan->task];
+  struct job_task *task = tasks_of(&job->tasks, a);
   switch (reason) {
   case RESTART_NONE:
   case RESTART_PILOT:      /* pilot_search() has advanced its stage */
@@ -201,7 +202,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     use_all_ranks(job, task, a);
     break;
   case RESTART_ONE_RANK:
-    job->is_tied = true;
+    job->settings.is_tied = true;
     note_restart(job,
                  "on one rank: embedded C keeps pointers in the state, or data outside it");
     break;
@@ -210,21 +211,21 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     task->effort.has_cycle = true;
     break;
   case RESTART_PROCESS_SLOTS:
-    raise_layout_size(job, native_more_slots(l->model));
+    raise_layout_size(&job->settings, native_more_slots(l->model));
     break;
   case RESTART_UNMERGED:
-    job->is_unmerged = true;
+    job->settings.is_unmerged = true;
     if (!o->value[OPTION_QUIET].given)
       fprintf(o->messages, "note: searching again without statement merging: %s\n",
               why_unmerged(a));
     break;
   case RESTART_WIDER_COUNTERS:
-    raise_layout_size(job, widen_next_bits(a));
+    raise_layout_size(&job->settings, widen_next_bits(a));
     repeat_pilot(&job->plan->methods.pilot);
     break;
   case RESTART_MORE_MEMORY:
-    job->suspends_none = true;
-    job_discard_all(job);
+    job->settings.suspends_none = true;
+    tasks_discard_all(&job->tasks);
     break;
   case RESTART_SLOW_THREADS:
   case RESTART_THREADS_AGAIN:
@@ -242,5 +243,5 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   if (loaded_is_compiled(l) &&
       (a->variant->assumed != NULL || a->result.limit == SEARCH_PROCESS_SLOTS))
     variants_retire(&job->variants, a->variant);
-  job_drop(job, a);
+  tasks_drop(&job->tasks, a);
 }

@@ -29,7 +29,8 @@ enum restart {
 
 /* True if the leader, with these statistics, is to give way to the threads that its task gave
  * up. */
-bool restart_wants_threads(const struct job *, const struct search_stats *, uint64_t work);
+bool restart_wants_threads(const struct job_tasks *, const struct search_stats *,
+                           uint64_t work);
 
 /* Why the finished attempt must be repeated. `is_valid` is the result of widen_search(), which
  * passes on that of attempt_search(). Changes no setting. */

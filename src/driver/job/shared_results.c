@@ -12,6 +12,7 @@
 
 #include "driver/attempt/continuation.h"
 #include "driver/job/sharing.h"
+#include "driver/job/state.h"
 
 #include "report/trail/cycle.h"
 
@@ -29,7 +30,7 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   original.budget = a->result.budget; /* the copy may outlive the carrier's view */
   a->has_result = true;
   if (!search_result_copy(&a->result, &original)) {
-    job_drop(job, a);
+    tasks_drop(&job->tasks, a);
     return;
   }
   if (a->system.product != NULL)
@@ -41,8 +42,8 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   a->search.limit = carrier->search.limit;
   a->outcome.evidence = carrier->outcome.evidence;
   a->outcome.order = carrier->outcome.order;
-  job->task[task].effort.is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
-  job->task[task].effort.is_shared = is_decisive && a->result.limit == SEARCH_NO_LIMIT;
+  job->tasks.at[task].effort.is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
+  job->tasks.at[task].effort.is_shared = is_decisive && a->result.limit == SEARCH_NO_LIMIT;
   job_keep(job, a, is_decisive);
 }
 
@@ -50,7 +51,7 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
  * If it is suspended, the carrier gets a copy too, to report if the job ends. */
 void shared_results_copy(struct job *job, const struct attempt *a, bool is_decisive) {
   const uint32_t carrier = (uint32_t)(a->task - job->plan->task);
-  const uint64_t riders = sharing_remaining(job, carrier, a->riders.observer.watched);
+  const uint64_t riders = sharing_remaining(&job->tasks, carrier, a->riders.observer.watched);
   if (a->result.error.kind != SEARCH_NO_ERROR || a->result.internal_error != NULL ||
       (a->stage == PLAN_FIRST && is_decisive == (a->role == ATTEMPT_LEADING)) ||
       (a->stage == PLAN_PROBE && !is_decisive))
@@ -59,7 +60,7 @@ void shared_results_copy(struct job *job, const struct attempt *a, bool is_decis
     copy_to(job, carrier, a, false);
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if (riders >> i & 1)
-      copy_to(job, sharing_task(job, carrier, i), a, is_decisive);
+      copy_to(job, sharing_task(&job->tasks, carrier, i), a, is_decisive);
 }
 
 /* ---- refuted riders ---- */
@@ -124,29 +125,29 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
 }
 
 static void confirm(struct job *job, uint32_t task) {
-  struct sharing_witness *w = job->task[task].witness;
+  struct sharing_witness *w = job->tasks.at[task].witness;
   const struct job_request request = {
       .task = task, .stage = w->stage, .is_symbolic = w->stats.sets.is_used};
   struct attempt *a = job_begin(job, &request, &w->key);
   if (a == NULL)
     return;
-  a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
+  a->search.limit.seconds = stop_seconds_left(&job->stop);
   if (!attempt_follow_paths(a, w->paths) ||
       !(w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w))) {
-    job_drop(job, a);
+    tasks_drop(&job->tasks, a);
     return;
   }
-  a->outcome.digits = request.is_symbolic ? job->sets.digits : NULL;
+  a->outcome.digits = w->digits;
   job_keep(job, a, true);
-  job->task[task].effort.is_shared = job->task[task].is_done && !request.is_symbolic;
+  job->tasks.at[task].effort.is_shared = job->tasks.at[task].is_done && !request.is_symbolic;
 }
 
 bool shared_results_confirm(struct job *job) {
-  const bool any = job->n_witnesses > 0;
-  for (uint32_t i = 0; i < job->plan->n_tasks && job->n_witnesses > 0; i++) {
-    if (job->task[i].witness != NULL && !job->task[i].is_done)
+  const bool any = job->tasks.n_witnesses > 0;
+  for (uint32_t i = 0; i < job->plan->n_tasks && job->tasks.n_witnesses > 0; i++) {
+    if (job->tasks.at[i].witness != NULL && !job->tasks.at[i].is_done)
       confirm(job, i);
-    job_drop_witness(job, i);
+    tasks_drop_witness(&job->tasks, i);
   }
   return any;
 }

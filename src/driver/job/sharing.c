@@ -25,27 +25,26 @@
 
 /* ---- who rides ---- */
 
-static const struct claim *claim_of(const struct job *job, uint32_t task,
+static const struct claim *claim_of(const struct plan *plan, uint32_t task,
                                     const struct loaded *l) {
-  const uint32_t claim = job->plan->task[task].claim;
+  const uint32_t claim = plan->task[task].claim;
   return claim == TS_NONE ? NULL : &l->ts->shape->claim[claim];
 }
 
 /* Sharing is one of the automatic reductions. A witness needs the search's paths, and a small
  * search in one of its pauses. */
-static bool is_allowed(const struct job *job) {
-  const struct plan *p = job->plan;
+static bool is_allowed(const struct plan *p) {
   const bool is_wanted =
       p->o->value[OPTION_REDUCE].given ? p->search.reduce.automatic : p->is_automatic;
   return is_wanted && p->n_tasks > 1 && loaded_is_compiled(p->loaded) &&
          !p->loaded->how.legacy.is_basic && !options_keep_going(p->o) &&
-         !p->o->value[OPTION_NO_PARENTS].given && job_allows_nesting(job) &&
-         job->plan->loaded->ts->memory == NULL;
+         !p->o->value[OPTION_NO_PARENTS].given && plan_allows_nesting(p) &&
+         p->loaded->ts->memory == NULL;
 }
 
-static bool is_candidate(const struct job *job, uint32_t task) {
-  const struct loaded *l = job->plan->loaded;
-  const struct claim *claim = claim_of(job, task, l);
+static bool is_candidate(const struct plan *plan, uint32_t task) {
+  const struct loaded *l = plan->loaded;
+  const struct claim *claim = claim_of(plan, task, l);
   return claim != NULL && invariant_is(l->ts->shape, claim);
 }
 
@@ -53,42 +52,43 @@ static bool is_candidate(const struct job *job, uint32_t task) {
  * have cycles, so that fairness plays no part and all get the same reductions. A first search
  * that reduces (wants_control) has no riders, because they would change the counts of a small
  * model. */
-uint64_t sharing_choose(const struct job *job, uint32_t carrier, enum plan_stage stage) {
-  const struct plan *plan = job->plan;
-  const struct claim *own = claim_of(job, carrier, plan->loaded);
+uint64_t sharing_choose(const struct job_tasks *tasks, uint32_t carrier,
+                        enum plan_stage stage) {
+  const struct plan *plan = tasks->plan;
+  const struct claim *own = claim_of(plan, carrier, plan->loaded);
   uint64_t riders = 0;
-  if (!is_allowed(job) || job->task[carrier].effort.is_alone ||
+  if (!is_allowed(plan) || tasks->at[carrier].effort.is_alone ||
       (stage == PLAN_FIRST && plan->loaded->wants_control) ||
       (own != NULL &&
-       (!is_candidate(job, carrier) || own->has_cycles || !invariant_is_complete(own))))
+       (!is_candidate(plan, carrier) || own->has_cycles || !invariant_is_complete(own))))
     return 0;
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED && i + 1 < plan->n_tasks; i++) {
-    const uint32_t task = sharing_task(job, carrier, i);
-    if (is_candidate(job, task) &&
-        (own == NULL || !claim_of(job, task, plan->loaded)->has_cycles) &&
-        (stage != PLAN_FIRST || job->task[task].effort.first == 0))
+    const uint32_t task = sharing_task(tasks, carrier, i);
+    if (is_candidate(plan, task) &&
+        (own == NULL || !claim_of(plan, task, plan->loaded)->has_cycles) &&
+        (stage != PLAN_FIRST || tasks->at[task].effort.first == 0))
       riders |= UINT64_C(1) << i;
   }
-  return sharing_remaining(job, carrier, riders);
+  return sharing_remaining(tasks, carrier, riders);
 }
 
-uint64_t sharing_remaining(const struct job *job, uint32_t carrier, uint64_t riders) {
+uint64_t sharing_remaining(const struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++) {
-    const uint32_t task = sharing_task(job, carrier, i);
-    if ((riders >> i & 1) && (!job_is_open(job, task) || job->task[task].effort.is_alone))
+    const uint32_t task = sharing_task(tasks, carrier, i);
+    if ((riders >> i & 1) && (!tasks_is_open(tasks, task) || tasks->at[task].effort.is_alone))
       riders &= ~(UINT64_C(1) << i);
   }
   return riders;
 }
 
-static void set_alone(struct job *job, uint32_t carrier, uint64_t riders) {
+static void set_alone(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    job->task[sharing_task(job, carrier, i)].effort.is_alone |= riders >> i & 1;
+    tasks->at[sharing_task(tasks, carrier, i)].effort.is_alone |= riders >> i & 1;
 }
 
-void sharing_dissolve(struct job *job, uint32_t carrier, uint64_t riders) {
-  job->task[carrier].effort.is_alone = true;
-  set_alone(job, carrier, riders);
+void sharing_dissolve(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
+  tasks->at[carrier].effort.is_alone = true;
+  set_alone(tasks, carrier, riders);
 }
 
 /* ---- during the search ---- */
@@ -128,17 +128,17 @@ static struct sharing_witness *new_witness(struct budget *budget,
 }
 
 /* Accepts NULL. */
-static void give_witness(struct job *job, uint32_t task, struct sharing_witness *w) {
-  assert(job->task[task].witness == NULL);
-  job->task[task].witness = w;
+static void give_witness(struct job_tasks *tasks, uint32_t task, struct sharing_witness *w) {
+  assert(tasks->at[task].witness == NULL);
+  tasks->at[task].witness = w;
   if (w != NULL)
-    job->n_witnesses++;
+    tasks->n_witnesses++;
 }
 
-struct sharing_witness *sharing_add_witness(struct job *job, uint32_t task,
+struct sharing_witness *sharing_add_witness(struct job_tasks *tasks, uint32_t task,
                                             const struct search_trail *trail) {
-  give_witness(job, task, new_witness(job->plan->loaded->budget, trail));
-  return job->task[task].witness;
+  give_witness(tasks, task, new_witness(tasks->plan->loaded->budget, trail));
+  return tasks->at[task].witness;
 }
 
 /* A witness is a trail of the model alone: dividing a choice by `scale` removes the part that
@@ -160,16 +160,16 @@ static struct sharing_witness *witness_of(const struct attempt *a,
   return w;
 }
 
-void sharing_collect(struct job *job, struct attempt *a) {
+void sharing_collect(struct job_tasks *tasks, struct attempt *a) {
   struct riders *r = &a->riders;
   for (; r->refuted != 0; r->refuted &= r->refuted - 1) {
     const uint32_t i = (uint32_t)__builtin_ctzll(r->refuted);
-    const uint32_t task = sharing_task(job, (uint32_t)(a->task - a->plan->task), i);
-    job->task[task].effort.is_alone = true;
-    if (!job->task[task].is_done && job->task[task].witness == NULL)
-      give_witness(job, task, r->witness[i]);
+    const uint32_t task = sharing_task(tasks, (uint32_t)(a->task - a->plan->task), i);
+    tasks->at[task].effort.is_alone = true;
+    if (!tasks->at[task].is_done && tasks->at[task].witness == NULL)
+      give_witness(tasks, task, r->witness[i]);
     else
-      witness_free(job->plan->loaded->budget, r->witness[i]);
+      witness_free(tasks->plan->loaded->budget, r->witness[i]);
     r->witness[i] = NULL;
   }
 }
@@ -185,7 +185,7 @@ static void note_refuted(void *attempt, uint32_t i, const struct search_trail *t
       r->witness[i] == NULL && exchanged_claims(a) == NULL)
     r->witness[i] = witness_of(a, trail, stats);
   if (a->role != ATTEMPT_NESTED) /* a checkpoint must know of it */
-    sharing_collect(r->job, a);
+    sharing_collect(r->tasks, a);
 }
 
 /* Sets r->exchanged, and returns the riders that the attempt's group does not preserve. */
@@ -208,24 +208,25 @@ static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
 
 /* Under partial order reduction, the attempt searches a view of the system in which the atoms
  * of `all` riders are visible. */
-bool sharing_attach(struct job *job, struct attempt *a, uint64_t all, uint64_t watched) {
+bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
+                    uint64_t watched) {
   const struct loaded *l = a->variant->loaded;
-  const uint32_t carrier = (uint32_t)(a->task - job->plan->task);
+  const uint32_t carrier = (uint32_t)(a->task - tasks->plan->task);
   const struct claim *visible[SEARCH_MAX_OBSERVED];
   struct riders *r = &a->riders;
   uint32_t n = 0;
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    if ((all >> i & 1) && is_candidate(job, sharing_task(job, carrier, i))) {
-      visible[n++] = r->claim[i] = claim_of(job, sharing_task(job, carrier, i), l);
+    if ((all >> i & 1) && is_candidate(tasks->plan, sharing_task(tasks, carrier, i))) {
+      visible[n++] = r->claim[i] = claim_of(tasks->plan, sharing_task(tasks, carrier, i), l);
       r->all |= UINT64_C(1) << i;
     }
   if (n == 0)
     return true;
   r->model = l->ts;
   r->is_of_product = a->system.product != NULL;
-  r->job = job;
+  r->tasks = tasks;
   const uint64_t lost = find_exchanged(a, r);
-  set_alone(job, carrier, lost);
+  set_alone(tasks, carrier, lost);
   r->observer = (struct search_observer){.watched = watched & r->all & ~lost,
                                          .test = find_refuted,
                                          .report = note_refuted,

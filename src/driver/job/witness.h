@@ -12,6 +12,7 @@ struct sharing_witness {
   bool shortens;
   bool is_of_product;        /* the trail is, and may be a lasso */
   struct search_stats stats; /* of the search until then */
+  const char *digits;        /* as in struct outcome */
   struct search_trail trail; /* of the model, without the carrier's claim */
   struct ts_paths paths;     /* that its events name; they outlive the job */
   struct ts_event event[];

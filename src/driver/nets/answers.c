@@ -10,23 +10,22 @@
 #include "driver/output/outputs.h"
 #include "driver/schedule/activity.h"
 
-#include "base/clock.h"
 #include "net/decide/ctl.h"
 #include "net/fire.h"
 
 #include <string.h>
 
 /* With wide counters, a marking may be too long. */
-struct variant *answers_wide_net(struct job *job) {
-  const struct loaded *l = job->plan->loaded;
-  struct variant_key key = job->variants.first.key;
+struct variant *answers_wide_net(struct job_nets *nets) {
+  const struct loaded *l = nets->plan->loaded;
+  struct variant_key key = nets->variants->first.key;
   const bool may_widen = l->ts->shape->n_faults > 0 && !l->o->value[OPTION_TOKEN_BITS].given;
-  for (key.layout_size = 32; may_widen && job->wide_net == NULL && key.layout_size > 8;
+  for (key.layout_size = 32; may_widen && nets->wide_net == NULL && key.layout_size > 8;
        key.layout_size /= 2)
-    job->wide_net = variants_take(&job->variants, key, NULL);
-  if (job->wide_net == NULL)
-    job->wide_net = &job->variants.first;
-  return job->wide_net;
+    nets->wide_net = variants_take(nets->variants, key, NULL);
+  if (nets->wide_net == NULL)
+    nets->wide_net = &nets->variants->first;
+  return nets->wide_net;
 }
 
 /* Writes the events of the run, and leaves its last marking in the first of two rows. False if
@@ -49,57 +48,57 @@ static bool replay(const struct net_model *m, struct net_run run, struct ts_even
 /* ---- queries ---- */
 
 /* True if no other trail can need the name that --trail gives. */
-static bool is_only_trail(const struct job *job) {
-  const struct plan *plan = job->plan;
-  return plan->queries.n == 1 && job->violation == NULL &&
-         (plan->beside_queries == NULL || job->task[plan->beside_queries - plan->task].is_done);
+static bool is_only_trail(const struct job_tasks *tasks) {
+  const struct plan *plan = tasks->plan;
+  return plan->queries.n == 1 && tasks->violation == NULL &&
+         (plan->beside_queries == NULL || tasks->at[plan->beside_queries - plan->task].is_done);
 }
 
 /* Unless it is the only one, the file is named after the position of the query. */
-static void write_trail(struct job *job, const struct loaded *l, struct net_query *query,
+static void write_trail(struct job_nets *nets, const struct loaded *l, struct net_query *query,
                         struct search_trail trail) {
-  const struct plan *plan = job->plan;
+  const struct plan *plan = nets->plan;
   struct search_result result = {.error = {.index = TS_NONE, .trail = trail}};
   struct outcome outcome = {.shape = l->ts->shape, .result = &result};
-  struct rerun rerun = *job->rerun;
+  struct rerun rerun = *nets->rerun;
   query->has_witness = true;
-  if (is_only_trail(job) ||
+  if (is_only_trail(nets->tasks) ||
       rerun_suffix(&rerun, arena_printf(plan->loaded->arena, ".formula-%u",
                                         1 + (uint32_t)(query - plan->queries.query))))
     outputs_write_trail(plan, l, l->ts, &rerun, &outcome);
   query->trail_file = outcome.trail_file;
 }
 
-void answers_witness(struct job *job, struct net_run run) {
-  const struct variant *variant = answers_wide_net(job);
+void answers_witness(struct job_nets *nets, struct net_run run) {
+  const struct variant *variant = answers_wide_net(nets);
   const struct net_model *m = loaded_net(variant->loaded);
-  struct arena *scratch = arena_open_nested(job->plan->loaded->arena);
+  struct arena *scratch = arena_open_nested(nets->plan->loaded->arena);
   struct ts_event *event = ARENA_ARRAY(scratch, run.n, struct ts_event);
   uint8_t *row = arena_array(scratch, 2, m->layout->bytes + (size_t)8);
-  struct net_queries q = job->plan->queries; /* shares the findings */
+  struct net_queries q = nets->plan->queries; /* shares the findings */
   const bool replays = replay(m, run, event, row);
   net_queries_use(&q, m);
   if (replays)
     net_queries_visit(&q, row);
   for (struct net_query *query = q.query; query < q.query + q.n && replays; query++)
-    if (queries_lacks_witness(job->plan, query) &&
+    if (queries_lacks_witness(nets->plan, query) &&
         (net_evaluate(m->fire, query->term, row) != 0) == (query->kind == NET_POSSIBLE))
-      write_trail(job, variant->loaded, query, (struct search_trail){0, run.n, 0, event});
+      write_trail(nets, variant->loaded, query, (struct search_trail){0, run.n, 0, event});
   arena_close(scratch);
 }
 
 /* The error of a slice's search is an answer, so it is removed from the result. */
-static void take_witness(struct job *job, struct attempt *a) {
+static void take_witness(struct job_nets *nets, struct attempt *a) {
   struct search_error *error = &a->result.error;
   if ((error->kind != SEARCH_INVARIANT && error->kind != SEARCH_DEADLOCK) ||
       error->trail.initial == TS_NONE)
     return;
   const struct net_model *slice = loaded_net(a->variant->loaded);
-  struct arena *scratch = arena_open_nested(job->plan->loaded->arena);
+  struct arena *scratch = arena_open_nested(nets->plan->loaded->arena);
   uint32_t *transition = ARENA_ARRAY(scratch, error->trail.n_events, uint32_t);
   for (uint32_t i = 0; i < error->trail.n_events; i++)
     transition[i] = slice->net->original[slice->fire->transition[error->trail.event[i].action]];
-  answers_witness(job, (struct net_run){transition, error->trail.n_events});
+  answers_witness(nets, (struct net_run){transition, error->trail.n_events});
   arena_close(scratch);
   error->kind = SEARCH_NO_ERROR;
   error->trail.initial = TS_NONE;
@@ -118,45 +117,47 @@ static void close_product(struct attempt *a) {
 }
 
 /* A query that its own search has left open goes back to the shared one. */
-static void take_results(struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    struct net_query *query = job->plan->task[i].query;
-    if (i > 0 && job->task[i].is_done && job->task[i].attempt->system.product != NULL)
-      close_product(job->task[i].attempt);
+static void take_results(struct job_nets *nets) {
+  for (uint32_t i = 0; i < nets->plan->n_tasks; i++) {
+    struct net_query *query = nets->plan->task[i].query;
+    if (i > 0 && nets->tasks->at[i].is_done &&
+        nets->tasks->at[i].attempt->system.product != NULL)
+      close_product(nets->tasks->at[i].attempt);
     if (query != NULL && query->has_own_search)
-      audits_slice(job, i);
-    if (query != NULL && job->task[i].is_done)
-      take_witness(job, job->task[i].attempt);
-    if (query != NULL && (job->task[i].is_done || job->task[i].failure != NULL))
+      audits_slice(nets, i);
+    if (query != NULL && nets->tasks->at[i].is_done)
+      take_witness(nets, nets->tasks->at[i].attempt);
+    if (query != NULL && (nets->tasks->at[i].is_done || nets->tasks->at[i].failure != NULL))
       query->has_own_search = false;
   }
-  audits_reopen(job);
+  audits_reopen(nets);
 }
 
-void answers_announce(struct job *job) {
-  struct net_queries *q = &job->plan->queries;
+void answers_announce(struct job_nets *nets) {
+  struct net_queries *q = &nets->plan->queries;
   if (q->n == 0)
     return;
-  take_results(job);
-  job_show_progress(job, job->symbolic);
-  if (job->answers == NULL || clock_now() - job->began < JOB_WAIT_SECONDS)
+  take_results(nets);
+  reporter_show(nets->reporter);
+  if (nets->answers == NULL || !stop_has_kept_waiting(nets->stop))
     return;
   for (uint32_t i = 0; i < q->n; i++)
     if (q->query[i].answer != NET_UNKNOWN && !q->query[i].is_printed) {
-      const struct outcome_answer answer = queries_answer(job->plan, &job->audit, &q->query[i]);
-      progress_end(&job->progress);
-      outcome_print_answer(&answer, job->answers);
-      fflush(job->answers);
+      const struct outcome_answer answer =
+          queries_answer(nets->plan, nets->audit, &q->query[i]);
+      progress_end(&nets->reporter->line);
+      outcome_print_answer(&answer, nets->answers);
+      fflush(nets->answers);
       q->query[i].is_printed = true;
     }
 }
 
 /* ---- tasks ---- */
 
-struct attempt *answers_begin(struct job *job, uint32_t task, const char *technique) {
+struct attempt *answers_begin(struct job_nets *nets, uint32_t task, const char *technique) {
   const struct job_request request = {.task = task, .stage = PLAN_FIRST};
-  const struct variant_key key = job_variant_key(job, task, PLAN_FIRST);
-  struct attempt *a = job_begin(job, &request, &key);
+  const struct variant_key key = job_variant_key(nets->job, task, PLAN_FIRST);
+  struct attempt *a = job_begin(nets->job, &request, &key);
   if (a == NULL)
     return NULL;
   a->has_result = true;
@@ -168,19 +169,19 @@ struct attempt *answers_begin(struct job *job, uint32_t task, const char *techni
   return a;
 }
 
-void answers_prove(struct job *job, struct attempt *a, bool is_audited) {
+void answers_prove(struct job_nets *nets, struct attempt *a, bool is_audited) {
   a->result.verdict = SEARCH_VERIFIED;
   a->result.guarantee = SEARCH_EXACT;
   a->outcome.evidence = is_audited ? GATE_AUDITED : 0u;
-  job_keep(job, a, true);
+  job_keep(nets->job, a, true);
 }
 
-bool answers_refute(struct job *job, struct attempt *a, struct search_error error,
+bool answers_refute(struct job_nets *nets, struct attempt *a, struct search_error error,
                     struct net_run run) {
   const struct net_model *m = loaded_net(a->variant->loaded);
   struct search_result *r = &a->result;
   struct search_options options = a->search;
-  struct arena *scratch = arena_open_nested(job->plan->loaded->arena);
+  struct arena *scratch = arena_open_nested(nets->plan->loaded->arena);
   uint8_t *row = arena_array(scratch, 2, m->layout->bytes + (size_t)8);
   const size_t bytes = (run.n + (size_t)1) * sizeof *error.trail.event;
   error.trail =
@@ -193,54 +194,56 @@ bool answers_refute(struct job *job, struct attempt *a, struct search_error erro
   options.engine = NULL;
   options.deadlock_is_error |= error.kind == SEARCH_DEADLOCK;
   options.shortens = true;
-  options.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
+  options.limit.seconds = stop_seconds_left(nets->stop);
   const bool is_valid =
       error.trail.event != NULL && replay(m, run, error.trail.event, row) &&
       (error.kind >= SEARCH_UNBOUNDED || search_adopt_trail(a->system.ts, &options, r));
   arena_close(scratch);
   if (!is_valid)
-    job_drop(job, a);
+    tasks_drop(nets->tasks, a);
   return is_valid;
 }
 
 /* ---- the activity ---- */
 
 /* CTL formulas are evaluated once a search has ended with all markings. */
-static void update(struct job *job) {
-  if (job->plan->queries.n == 0)
+static void update(struct scheduler *sched) {
+  struct job_nets *nets = sched->nets;
+  if (nets->plan->queries.n == 0)
     return;
-  take_results(job);
-  if (job->leader == NULL)
-    ctl_answer(&job->plan->queries, job->deadline);
-  if (job->leader != NULL || job_count_open(job) > 0)
-    answers_announce(job);
+  take_results(nets);
+  if (nets->tasks->leader == NULL)
+    ctl_answer(&nets->plan->queries, nets->stop->deadline);
+  if (nets->tasks->leader != NULL || tasks_count_open(nets->tasks) > 0)
+    answers_announce(nets);
 }
 
 /* If no explicit search has had a part in the answers, the report shows none. */
-static void finish(struct job *job) {
-  const struct net_queries *q = &job->plan->queries;
+static void finish(struct scheduler *sched) {
+  struct job_nets *nets = sched->nets;
+  const struct net_queries *q = &nets->plan->queries;
   const char *technique = NULL;
-  update(job);
+  update(sched);
   for (uint32_t i = 0; i < q->n; i++) {
     const char *own = queries_technique(q->query[i].technique);
     if (q->query[i].technique != NET_BY_SEARCH)
       technique = technique == NULL || technique == own ? own : "several";
-    else if (job->totals.events > 0)
+    else if (sched->costs->totals.events > 0)
       return;
   }
-  if (technique == NULL && q->n > 0 && job->sets.stats.sets.is_used)
+  if (technique == NULL && q->n > 0 && sched->sets->stats.sets.is_used)
     technique = queries_technique(NET_BY_SETS);
   if (technique == NULL)
     return;
-  const uint32_t first = job->plan->beside_queries == job->plan->task ? 1 : 0;
-  job->task[first].is_done = false;
-  struct attempt *a = answers_begin(job, first, technique);
+  const uint32_t first = nets->plan->beside_queries == nets->plan->task ? 1 : 0;
+  nets->tasks->at[first].is_done = false;
+  struct attempt *a = answers_begin(nets, first, technique);
   if (a == NULL)
     return;
   for (uint32_t i = 0; i < q->n; i++)
     if (q->query[i].answer == NET_UNKNOWN)
-      a->result.limit = a->result.ended_by = job->ended_by;
-  answers_prove(job, a, true); /* each answer passes the gate in queries_answer() */
+      a->result.limit = a->result.ended_by = nets->stop->ended_by;
+  answers_prove(nets, a, true); /* each answer passes the gate in queries_answer() */
 }
 
 const struct activity activity_answers = {.update = update, .finish = finish};

@@ -3,6 +3,7 @@
 #ifndef CAIRN_DRIVER_NETS_ANSWERS_H
 #define CAIRN_DRIVER_NETS_ANSWERS_H
 
+#include "driver/nets/job_nets.h"
 #include "driver/schedule/activity.h"
 
 struct net_run { /* from the initial marking */
@@ -12,27 +13,27 @@ struct net_run { /* from the initial marking */
 
 /* The whole net, with counters that are as wide as the options and the memory allow.
  */
-struct variant *answers_wide_net(struct job *);
+struct variant *answers_wide_net(struct job_nets *);
 
 /* Evaluates the open queries at the end of a run, and writes its trail for those that it
  * decides, if --trail asks for that. */
-void answers_witness(struct job *, struct net_run);
+void answers_witness(struct job_nets *, struct net_run);
 /* Prints the new answers to queries, once the user has had to wait. */
-void answers_announce(struct job *);
+void answers_announce(struct job_nets *);
 
 /* Likewise, but first takes the symbolic engine's answers, which nothing else collects during
  * walks and proofs. */
-static inline void answers_collect(struct job *job) {
-  activity_symbolic.update(job);
-  answers_announce(job);
+static inline void answers_collect(struct job_nets *nets) {
+  activity_symbolic.update(nets->sched);
+  answers_announce(nets);
 }
 
 /* An attempt with an inconclusive result that has no states. NULL if memory ran out. */
-struct attempt *answers_begin(struct job *, uint32_t task, const char *technique);
+struct attempt *answers_begin(struct job_nets *, uint32_t task, const char *technique);
 /* Hands it to job_keep() as a proof for all markings. It counts if audits.c has accepted it. */
-void answers_prove(struct job *, struct attempt *, bool is_audited);
+void answers_prove(struct job_nets *, struct attempt *, bool is_audited);
 /* Makes a run the attempt's counterexample, for an invariant, a deadlock or a flaw. That is
  * shortened unless it is a flaw. False, and the attempt is dropped, if it does not replay. */
-bool answers_refute(struct job *, struct attempt *, struct search_error, struct net_run);
+bool answers_refute(struct job_nets *, struct attempt *, struct search_error, struct net_run);
 
 #endif

@@ -14,57 +14,57 @@ enum {
 static const unsigned PROOFS = OPTIONS_INVARIANTS | OPTIONS_EQUATION;
 
 void audits_begin(struct shortcuts *s) {
-  if (s->job->plan->samples != NULL)
+  if (s->nets->plan->samples != NULL)
     s->audit = net_audit_open(&s->facts, s->queries.model, s->arena);
 }
 
 /* Adds the audit's work to the report. Returns its cost. */
 static uint64_t account(struct shortcuts *s) {
   const struct net_audit_counts counts = net_audit_take_counts(s->audit);
-  s->job->audit.sampled += counts.sampled;
-  s->job->audit.walked += counts.walked;
+  s->nets->audit->sampled += counts.sampled;
+  s->nets->audit->walked += counts.walked;
   return counts.cost;
 }
 
 static void account_for_answer(struct shortcuts *s) {
-  s->job->audit.audits++;
-  s->job->audit.partial++;
+  s->nets->audit->audits++;
+  s->nets->audit->partial++;
   account(s);
 }
 
 /* ---- after a failure ---- */
 
-static void report(struct job *job, const char *complaint, const char *methods) {
-  job->audit.partial++;
-  job_note_failure(job, complaint, methods);
+static void report(struct job_nets *nets, const char *complaint, const char *methods) {
+  nets->audit->partial++;
+  job_note_failure(nets->job, complaint, methods);
 }
 
-static void take_back(struct job *job, struct net_queries *queries, uint32_t query) {
+static void take_back(const struct plan *plan, struct net_queries *queries, uint32_t query) {
   struct net_query *q = &queries->query[query];
   if (q->is_printed)
-    fprintf(job->plan->o->messages, "note: the answer to %s is withdrawn\n", q->id);
+    fprintf(plan->o->messages, "note: the answer to %s is withdrawn\n", q->id);
   q->is_printed = false;
   net_queries_withdraw(queries, query);
 }
 
 static void withdraw(struct shortcuts *s, uint32_t query) {
   s->progress[query].is_seen = false;
-  take_back(s->job, &s->queries, query);
+  take_back(s->nets->plan, &s->queries, query);
 }
 
 /* Whichever engine has answered a CTL query has done so for the simplified formula. The search
  * for an LTL query has the original claim. */
-static void withdraw_formulas(struct job *job) {
-  struct net_queries *q = &job->plan->queries;
+static void withdraw_formulas(struct plan *plan) {
+  struct net_queries *q = &plan->queries;
   for (uint32_t i = 0; i < q->n; i++)
     if (net_technique_is_proof(q->query[i].proof) &&
         (q->query[i].kind == NET_CTL || q->query[i].answer == NET_UNKNOWN ||
          net_technique_is_proof(q->query[i].technique)))
-      take_back(job, q, i);
+      take_back(plan, q, i);
 }
 
 static void withdraw_proofs(struct shortcuts *s) {
-  struct job_task *task = &s->job->task[s->task];
+  struct job_task *task = &s->nets->tasks->at[s->task];
   s->allowed &= ~PROOFS;
   for (uint32_t i = 0; i < s->queries.n; i++)
     if (net_technique_is_proof(s->queries.query[i].technique))
@@ -75,7 +75,7 @@ static void withdraw_proofs(struct shortcuts *s) {
   if (s->simplifier != NULL)
     simplify_all(s->simplifier);
   if (s->is_proved) {
-    job_drop(s->job, task->attempt);
+    tasks_drop(s->nets->tasks, task->attempt);
     task->attempt = NULL;
     task->is_done = s->is_proved = false;
   }
@@ -83,24 +83,25 @@ static void withdraw_proofs(struct shortcuts *s) {
 
 /* The equation includes the invariants, so both go. True if there is no complaint. */
 static bool judge_proofs(struct shortcuts *s, const char *complaint) {
-  if (complaint == NULL || s->job->plan->distrusts_proofs)
+  if (complaint == NULL || s->nets->plan->distrusts_proofs)
     return complaint == NULL;
-  s->job->plan->distrusts_proofs = true;
-  report(s->job, complaint, "place invariants and the state equation");
-  withdraw_formulas(s->job);
-  for (struct shortcuts *each = s->job->shortcuts; each != NULL; each = each->next)
+  s->nets->plan->distrusts_proofs = true;
+  report(s->nets, complaint, "place invariants and the state equation");
+  withdraw_formulas(s->nets->plan);
+  for (struct shortcuts *each = s->nets->shortcuts; each != NULL; each = each->next)
     withdraw_proofs(each);
-  audits_reopen(s->job);
+  audits_reopen(s->nets);
   return false;
 }
 
 /* A search for all queries that is under way has passed markings by. It ends first
  * (queries_need()), and whatever it has seen is not complete. */
-void audits_reopen(struct job *job) {
-  struct job_task *shared = &job->task[0];
-  if (job->plan->queries.n == 0 ||
-      (job->leader != NULL && plan_is_for_queries(job->plan, job->leader->task)) ||
-      !net_queries_reopen(&job->plan->queries))
+void audits_reopen(struct job_nets *nets) {
+  struct job_task *shared = &nets->tasks->at[0];
+  if (nets->plan->queries.n == 0 ||
+      (nets->tasks->leader != NULL &&
+       plan_is_for_queries(nets->plan, nets->tasks->leader->task)) ||
+      !net_queries_reopen(&nets->plan->queries))
     return;
   shared->is_done = false;
   if (shared->attempt != NULL)
@@ -110,7 +111,7 @@ void audits_reopen(struct job *job) {
 /* ---- proofs ---- */
 
 void audits_walk(struct shortcuts *s, struct net_walk walk) {
-  if (s->audit == NULL || s->job->plan->distrusts_proofs)
+  if (s->audit == NULL || s->nets->plan->distrusts_proofs)
     return;
   const uint64_t all = RUNS_COST + s->cost / RUNS_PART;
   const char *complaint =
@@ -120,7 +121,7 @@ void audits_walk(struct shortcuts *s, struct net_walk walk) {
 }
 
 static bool test_facts(struct shortcuts *s) {
-  const char *complaint = net_audit_samples(s->audit, s->job->plan->samples, SAMPLES_COST);
+  const char *complaint = net_audit_samples(s->audit, s->nets->plan->samples, SAMPLES_COST);
   if (complaint == NULL && !s->has_sought_transitions)
     complaint = net_audit_transitions(s->audit, TRANSITIONS_COST);
   s->has_sought_transitions = true;
@@ -131,7 +132,7 @@ static bool test_facts(struct shortcuts *s) {
 bool audits_accept(struct shortcuts *s, const struct goal *goal) {
   if (s->audit == NULL)
     return true;
-  if (s->job->plan->distrusts_proofs || !test_facts(s))
+  if (s->nets->plan->distrusts_proofs || !test_facts(s))
     return false;
   const char *complaint = NULL;
   if (goal != NULL && goals_is_reached(&s->goals, goal))
@@ -156,31 +157,32 @@ void audits_traps(struct shortcuts *s) {
 /* ---- slices and reduction rules ---- */
 
 /* True if the task has answered its query by finding no marking that decides it. */
-static bool has_exhausted_slice(const struct job *job, uint32_t task) {
-  const struct net_query *query = job->plan->task[task].query;
-  return query != NULL && job->task[task].is_done && query->technique == NET_BY_SEARCH &&
+static bool has_exhausted_slice(const struct job_tasks *tasks, uint32_t task) {
+  const struct net_query *query = tasks->plan->task[task].query;
+  return query != NULL && tasks->at[task].is_done && query->technique == NET_BY_SEARCH &&
          query->answer == (query->kind == NET_BOUND      ? NET_NUMBER
                            : query->kind == NET_POSSIBLE ? NET_FALSE
                                                          : NET_TRUE);
 }
 
-void audits_slice(struct job *job, uint32_t task) {
-  struct shortcuts *s = job->shortcuts;
+void audits_slice(struct job_nets *nets, uint32_t task) {
+  struct shortcuts *s = nets->shortcuts;
   while (s != NULL && !shortcuts_have_queries(s))
     s = s->next;
-  if (s == NULL || s->audit == NULL || !has_exhausted_slice(job, task))
+  if (s == NULL || s->audit == NULL || !has_exhausted_slice(nets->tasks, task))
     return;
-  const char *complaint = net_audit_slice(s->audit, job->plan->task[task].query,
-                                          loaded_net(job->task[task].attempt->variant->loaded),
-                                          ANSWERS_COST / s->queries.n + 1);
+  const char *complaint =
+      net_audit_slice(s->audit, nets->plan->task[task].query,
+                      loaded_net(nets->tasks->at[task].attempt->variant->loaded),
+                      ANSWERS_COST / s->queries.n + 1);
   account_for_answer(s);
   if (complaint == NULL)
     return;
-  job->plan->distrusts_slices = true;
-  report(job, complaint, "slices");
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (has_exhausted_slice(job, i))
-      withdraw(s, (uint32_t)(job->plan->task[i].query - s->queries.query));
+  nets->plan->distrusts_slices = true;
+  report(nets, complaint, "slices");
+  for (uint32_t i = 0; i < nets->plan->n_tasks; i++)
+    if (has_exhausted_slice(nets->tasks, i))
+      withdraw(s, (uint32_t)(nets->plan->task[i].query - s->queries.query));
 }
 
 bool audits_rules(struct shortcuts *s, const struct workflow *workflow,
@@ -199,7 +201,7 @@ bool audits_rules(struct shortcuts *s, const struct workflow *workflow,
   account_for_answer(s);
   if (complaint != NULL) {
     s->allowed &= ~(unsigned)OPTIONS_RULES;
-    report(s->job, complaint, "reduction rules");
+    report(s->nets, complaint, "reduction rules");
   }
   return complaint == NULL;
 }

@@ -4,7 +4,7 @@
 #define CAIRN_DRIVER_NETS_OBSERVERS_H
 
 #include "driver/nets/flaws.h"
-#include "driver/nets/tasks.h"
+#include "driver/nets/net_plan.h"
 #include "driver/nets/visitor.h"
 
 /* All zero for a model that is no net. */

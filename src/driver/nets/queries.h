@@ -14,7 +14,7 @@
 #ifndef CAIRN_DRIVER_NETS_QUERIES_H
 #define CAIRN_DRIVER_NETS_QUERIES_H
 
-#include "driver/nets/tasks.h"
+#include "driver/nets/net_plan.h"
 
 #include "net/query.h"
 #include "report/outcome.h"

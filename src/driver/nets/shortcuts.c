@@ -7,9 +7,9 @@
  * in a process of its own.
  */
 #include "driver/nets/answers.h"
+#include "driver/nets/net_plan.h"
 #include "driver/nets/queries.h"
 #include "driver/nets/state.h"
-#include "driver/nets/tasks.h"
 #include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
 
@@ -88,15 +88,15 @@ static bool proofs_start(struct shortcuts *s, uint64_t cost, double deadline) {
 
 /* A job gets one such note. */
 static void note_failure(struct shortcuts *s, const struct solver *solver) {
-  const struct options *o = s->job->plan->o;
+  const struct options *o = s->nets->plan->o;
   bool is_silent = o->value[OPTION_QUIET].given;
-  for (const struct shortcuts *each = s->job->shortcuts; each != NULL; each = each->next)
+  for (const struct shortcuts *each = s->nets->shortcuts; each != NULL; each = each->next)
     is_silent |= each->has_solver_failed;
   s->has_solver_failed = true;
   s->lacks_solver = solver->is_missing;
   if (is_silent)
     return;
-  progress_end(&s->job->progress);
+  progress_end(&s->nets->reporter->line);
   fprintf(o->messages,
           solver->is_missing
               ? "note: the state equation is not used, because Z3 could not be loaded: %s\n"
@@ -150,7 +150,7 @@ enum {
 
 /* The formulas that these shortcuts have yet to decide. */
 static uint32_t temporal_count_open(const struct shortcuts *s) {
-  const struct net_queries *q = &s->job->plan->queries;
+  const struct net_queries *q = &s->nets->plan->queries;
   uint32_t n = 0;
   for (uint32_t i = 0; i < q->n && s->simplifier != NULL; i++)
     if (net_query_is_open_formula(&q->query[i]))
@@ -172,7 +172,7 @@ static void search_ctl(struct shortcuts *s, struct net_query *query, struct near
 /* An accepted run rests on no proof, but need not be fair. */
 static void search_ltl(struct shortcuts *s, struct net_query *query, struct near *near,
                        uint64_t work) {
-  struct plan *plan = s->job->plan;
+  struct plan *plan = s->nets->plan;
   const enum near_truth truth =
       local_ltl(near, query, simplify_useful(s->simplifier, query), work);
   if (truth == NEAR_NO)
@@ -183,7 +183,7 @@ static void search_ltl(struct shortcuts *s, struct net_query *query, struct near
 
 /* Makes a local search for one of them. Returns its cost. */
 static uint64_t temporal_search(struct shortcuts *s) {
-  struct net_queries *q = &s->job->plan->queries;
+  struct net_queries *q = &s->nets->plan->queries;
   while (!net_query_is_open_formula(&q->query[s->n_searches % q->n]))
     s->n_searches++;
   struct net_query *query = &q->query[s->n_searches % q->n];
@@ -199,7 +199,7 @@ static uint64_t temporal_search(struct shortcuts *s) {
   (query->kind == NET_CTL ? search_ctl : search_ltl)(s, query, near, work < fits ? work : fits);
   work = near_work(near);
   arena_close(scratch);
-  answers_collect(s->job);
+  answers_collect(s->nets);
   const uint64_t cost = WALKER_NANOSECONDS * (work + MIN_WORK / 16);
   clock_spend(cost);
   return cost;
@@ -214,26 +214,26 @@ static uint32_t count_open(const struct shortcuts *s) {
   for (uint32_t i = 0; i < s->queries.n; i++)
     if (goals_count(&s->goals, i) > 0)
       n++;
-  return shortcuts_have_queries(s) || job_is_open(s->job, s->task)
+  return shortcuts_have_queries(s) || tasks_is_open(s->nets->tasks, s->task)
              ? n + (n == 0 && s->needs_bound ? 1 : 0)
              : 0;
 }
 
 static bool may_go_on(const struct shortcuts *s, double end) {
-  return count_open(s) > 0 && job_stop_reason(s->job) == SEARCH_NO_LIMIT &&
-         (end == 0 || clock_now() < end);
+  return count_open(s) > 0 && !stop_is_due(s->nets->stop) && (end == 0 || clock_now() < end);
 }
 
 /* ---- results ---- */
 
 /* A net is neither sound, nor live, nor reversible if a run gets stuck. */
 static void refute_task(struct shortcuts *s, uint32_t query, struct net_walk walk) {
-  const uint64_t property = s->job->plan->o->value[OPTION_PROPERTY].number;
+  const uint64_t property = s->nets->plan->o->value[OPTION_PROPERTY].number;
   const bool is_stuck = s->queries.query[query].kind == NET_POSSIBLE;
   const struct search_error error = {.kind = is_stuck ? SEARCH_DEADLOCK : SEARCH_INVARIANT,
                                      .index = is_stuck ? TS_NONE : query};
-  struct attempt *a = answers_begin(s->job, s->task, queries_technique(NET_BY_WALK));
-  if (a == NULL || !answers_refute(s->job, a, error, (struct net_run){walk.transition, walk.n}))
+  struct attempt *a = answers_begin(s->nets, s->task, queries_technique(NET_BY_WALK));
+  if (a == NULL ||
+      !answers_refute(s->nets, a, error, (struct net_run){walk.transition, walk.n}))
     return;
   if (is_stuck && !(property & OPTIONS_DEADLOCK)) {
     a->result.error.index = property & OPTIONS_SOUND  ? TS_NO_COMPLETION
@@ -241,7 +241,7 @@ static void refute_task(struct shortcuts *s, uint32_t query, struct net_walk wal
                                                       : TS_NOT_REVERSIBLE;
     a->result.error.kind = search_flaw_error(a->result.error.index);
   }
-  job_keep(s->job, a, true);
+  job_keep(s->nets->job, a, true);
 }
 
 /* Marks the queries that have answers. Returns a newly marked one, or TS_NONE. */
@@ -260,26 +260,26 @@ static uint32_t mark_answered(struct shortcuts *s, bool by_walk) {
 /* A task is verified if none of its errors is reachable, and no place is unbounded. */
 static void conclude_proofs(struct shortcuts *s) {
   const struct net_queries *q = &s->queries;
-  const uint64_t property = s->job->plan->o->value[OPTION_PROPERTY].number;
-  enum net_technique technique = loaded_net(s->job->plan->loaded)->shape->n_faults > 0
+  const uint64_t property = s->nets->plan->o->value[OPTION_PROPERTY].number;
+  enum net_technique technique = loaded_net(s->nets->plan->loaded)->shape->n_faults > 0
                                      ? NET_BY_EQUATION
                                      : NET_BY_INVARIANTS;
   mark_answered(s, false);
   if (s->simplifier != NULL)
     simplify_all(s->simplifier);
-  answers_collect(s->job);
+  answers_collect(s->nets);
   if (!shortcuts_have_verdict(s) || s->needs_bound || (property & OPTIONS_TERMINAL) ||
-      !job_is_open(s->job, s->task))
+      !tasks_is_open(s->nets->tasks, s->task))
     return;
   for (uint32_t i = 0; i < q->n; i++) {
     if (q->query[i].technique < NET_BY_INVARIANTS)
       return;
     technique = q->query[i].technique > technique ? q->query[i].technique : technique;
   }
-  struct attempt *a = answers_begin(s->job, s->task, queries_technique(technique));
+  struct attempt *a = answers_begin(s->nets, s->task, queries_technique(technique));
   s->is_proved = a != NULL;
   if (a != NULL)
-    answers_prove(s->job, a, !s->job->plan->distrusts_proofs);
+    answers_prove(s->nets, a, !s->nets->plan->distrusts_proofs);
 }
 
 /* ---- walks ---- */
@@ -292,8 +292,8 @@ static uint64_t walk_once(struct shortcuts *s, const struct goal *goal,
   if (answered != TS_NONE && shortcuts_have_verdict(s))
     refute_task(s, answered, walk);
   else if (answered != TS_NONE && shortcuts_have_queries(s))
-    answers_witness(s->job, (struct net_run){walk.transition, walk.n});
-  answers_collect(s->job);
+    answers_witness(s->nets, (struct net_run){walk.transition, walk.n});
+  answers_collect(s->nets);
   clock_spend(WALKER_NANOSECONDS * walk.work);
   return WALKER_NANOSECONDS * walk.work;
 }
@@ -344,14 +344,15 @@ static void walk_solutions(struct shortcuts *s) {
  * Under --time, at least half is left for the search. */
 static double end_of_round(const struct shortcuts *s, uint64_t cost) {
   const double now = clock_now(), patience = 10 + 20e-9 * (double)cost;
-  const double share = (s->job->deadline - now) * (shortcuts_have_queries(s) ? 0.5 : 0.25);
-  return now + (s->job->deadline > 0 && share < patience ? share : patience);
+  const double share =
+      (s->nets->stop->deadline - now) * (shortcuts_have_queries(s) ? 0.5 : 0.25);
+  return now + (s->nets->stop->deadline > 0 && share < patience ? share : patience);
 }
 
 /* The solver's process cannot follow the work clock. It then has only its count, and that clock
  * stands still while it is awaited. */
 static void start_solver(struct shortcuts *s, uint64_t cost) {
-  const bool is_timed = s->job->deadline > 0 && !clock_counts_work();
+  const bool is_timed = s->nets->stop->deadline > 0 && !clock_counts_work();
   s->solver_cost = cost;
   s->solver_end = end_of_round(s, cost);
   s->is_solving = may_go_on(s, 0) && proofs_start(s, cost, is_timed ? s->solver_end : 0);
@@ -360,14 +361,14 @@ static void start_solver(struct shortcuts *s, uint64_t cost) {
 static void walk(struct shortcuts *s, uint64_t cost) {
   s->cost += cost;
   mark_answered(s, false);
-  walk_for(s, cost, s->job->deadline > 0 ? end_of_round(s, SOLVER_FACTOR * cost) : 0);
+  walk_for(s, cost, s->nets->stop->deadline > 0 ? end_of_round(s, SOLVER_FACTOR * cost) : 0);
   proofs_by_invariants(s);
   conclude_proofs(s);
 }
 
 /* Under a time limit, walks for queries go on until the solver is done. */
 static void join_solver(struct shortcuts *s, uint64_t cost) {
-  const bool walks_on = s->job->deadline > 0 && !shortcuts_have_verdict(s);
+  const bool walks_on = s->nets->stop->deadline > 0 && !shortcuts_have_verdict(s);
   if (!s->is_solving)
     return;
   mark_answered(s, false);
@@ -376,7 +377,7 @@ static void join_solver(struct shortcuts *s, uint64_t cost) {
       break;
   while (may_go_on(s, s->solver_end) &&
          !solver_is_done(&s->equation.solver, !(walks_on && walk_for(s, cost, s->solver_end))))
-    answers_collect(s->job);
+    answers_collect(s->nets);
   s->is_solving = false;
   proofs_collect(s);
   conclude_proofs(s);
@@ -389,14 +390,14 @@ static void join_solver(struct shortcuts *s, uint64_t cost) {
 /* ---- the start ---- */
 
 static void restate_task(struct shortcuts *s) {
-  const struct plan *p = s->job->plan;
+  const struct plan *p = s->nets->plan;
   const struct net_model *m = loaded_net(p->loaded);
   const uint64_t property = p->o->value[OPTION_PROPERTY].number;
   struct net_query *query = ARENA_ARRAY(s->arena, m->n_properties + 1, struct net_query);
   uint32_t n = 0;
   for (; n < m->n_properties; n++)
     query[n] = (struct net_query){.kind = NET_ALWAYS, .term = m->property[n].holds};
-  if (property & TASKS_GOALS)
+  if (property & NET_PLAN_GOALS)
     query[n++] =
         (struct net_query){.kind = NET_POSSIBLE, .term = goals_stuck(m->net, s->arena)};
   net_queries_begin(&s->queries, m, query, n);
@@ -410,12 +411,12 @@ static void close_solver(void *shortcuts) {
 }
 
 static void begin(struct shortcuts *s, uint64_t cost) {
-  struct plan *p = s->job->plan;
+  struct plan *p = s->nets->plan;
   s->queries = p->queries;
   if (shortcuts_have_verdict(s))
     restate_task(s);
   else
-    net_queries_use(&s->queries, loaded_net(answers_wide_net(s->job)->loaded));
+    net_queries_use(&s->queries, loaded_net(answers_wide_net(s->nets)->loaded));
   if (s->subject == SHORTCUTS_OF_FORMULAS) {
     s->simplifier = simplify_open(&p->queries, &s->queries, s->queries.model, s->arena);
     simplify_all(s->simplifier);
@@ -446,16 +447,16 @@ static void begin(struct shortcuts *s, uint64_t cost) {
 /* If memory runs out, the shortcuts end and the searches go on. */
 static void guarded(struct shortcuts *s, void (*work)(struct shortcuts *, uint64_t),
                     uint64_t cost) {
-  struct job *job = s->job;
-  struct arena *arena = job->plan->loaded->arena;
-  const struct attempt *const active = job->active;
+  struct job_nets *nets = s->nets;
+  struct arena *arena = nets->plan->loaded->arena;
+  const struct attempt *const active = nets->tasks->active;
   jmp_buf out_of_memory;
   jmp_buf *const before = arena_guard_fallback(arena, &out_of_memory);
   if (setjmp(out_of_memory) == 0) {
     work(s, cost);
   } else {
-    job_unwind(job, active);
-    struct shortcuts **link = &job->shortcuts;
+    tasks_unwind(nets->tasks, active);
+    struct shortcuts **link = &nets->shortcuts;
     while (*link != s)
       link = &(*link)->next;
     *link = s->next;
@@ -465,26 +466,27 @@ static void guarded(struct shortcuts *s, void (*work)(struct shortcuts *, uint64
 }
 
 /* Small limits of the first search, as in tests, shorten the first walks too. */
-static void open_shortcuts(struct job *job, uint32_t task, enum shortcuts_subject subject) {
-  const struct option_value *v = job->plan->o->value;
-  struct arena *arena = arena_open_nested(job->plan->loaded->arena);
+static void open_shortcuts(struct job_nets *nets, uint32_t task,
+                           enum shortcuts_subject subject) {
+  const struct option_value *v = nets->plan->o->value;
+  struct arena *arena = arena_open_nested(nets->plan->loaded->arena);
   struct shortcuts *s = ARENA_NEW(arena, struct shortcuts);
-  s->next = job->shortcuts;
-  job->shortcuts = s;
-  s->job = job;
+  s->next = nets->shortcuts;
+  nets->shortcuts = s;
+  s->nets = nets;
   s->subject = subject;
   s->task = task;
   s->arena = arena;
   s->allowed = v[OPTION_SHORTCUTS].given ? (unsigned)v[OPTION_SHORTCUTS].number : ~0u;
-  s->allowed &= job->plan->distrusts_proofs ? OPTIONS_WALKS | OPTIONS_RULES : ~0u;
+  s->allowed &= nets->plan->distrusts_proofs ? OPTIONS_WALKS | OPTIONS_RULES : ~0u;
   s->random = v[OPTION_SEED].number;
   arena_at_close(arena, close_solver, s);
-  guarded(s, begin, scale_first_states(job->plan->o) < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
+  guarded(s, begin, scale_first_states(nets->plan->o) < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
 }
 
 /* NULL unless they have begun. */
 static struct shortcuts *of_subject(const struct activity_slice *slice) {
-  struct shortcuts *s = slice->job->shortcuts;
+  struct shortcuts *s = slice->sched->nets->shortcuts;
   while (s != NULL && (int)s->subject != slice->argument)
     s = s->next;
   return s;
@@ -497,24 +499,25 @@ static struct shortcuts *shortcuts_of(const struct activity_slice *slice) {
 
 /* They open a task that its first search has left open. All formulas share theirs. */
 static uint32_t shares(const struct activity_slice *slice) {
-  const struct job *job = slice->job;
-  const struct option_value *allowed = &job->plan->o->value[OPTION_SHORTCUTS];
+  const struct job_nets *nets = slice->sched->nets;
+  const struct option_value *allowed = &nets->plan->o->value[OPTION_SHORTCUTS];
   const struct shortcuts *s = shortcuts_of(slice);
   if (slice->phase != ACTIVITY_OPENING)
-    return s != NULL && may_go_on(s, 0) ? activity_all_shares(job) : 0;
-  if (!(tasks_shortcuts(job->plan, &job->plan->task[slice->task]) & (unsigned)slice->argument))
+    return s != NULL && may_go_on(s, 0) ? activity_all_shares(nets->tasks) : 0;
+  if (!(net_plan_shortcuts(nets->plan, &nets->plan->task[slice->task]) &
+        (unsigned)slice->argument))
     return 0;
   if (slice->argument == SHORTCUTS_OF_FORMULAS)
     return of_subject(slice) == NULL &&
            (!allowed->given ||
             (allowed->number & (OPTIONS_WALKS | OPTIONS_INVARIANTS | OPTIONS_EQUATION)));
-  return slice->argument == SHORTCUTS_OF_QUERIES ? job->plan->queries.known->n_open > 0
-                                                 : !job->task[slice->task].is_done;
+  return slice->argument == SHORTCUTS_OF_QUERIES ? nets->plan->queries.known->n_open > 0
+                                                 : !nets->tasks->at[slice->task].is_done;
 }
 
 static uint64_t run_walks(const struct activity_slice *slice) {
   if (slice->phase == ACTIVITY_OPENING) {
-    open_shortcuts(slice->job, slice->task, (enum shortcuts_subject)slice->argument);
+    open_shortcuts(slice->sched->nets, slice->task, (enum shortcuts_subject)slice->argument);
     return 0;
   }
   guarded(shortcuts_of(slice), walk, slice->cost);

@@ -16,7 +16,7 @@ static const char technique[] = "reduction-rules";
 
 struct reduced {
   struct shortcuts *shortcuts;
-  struct job *job;
+  struct job_nets *nets;
   uint32_t task;
   struct arena *arena;
   const struct workflow *workflow;
@@ -26,10 +26,11 @@ struct reduced {
 };
 
 static bool goes_on(void *context, const struct search_stats *stats) {
-  struct job *job = context;
-  progress_search(&job->progress, "the reduced net", stats, &(struct search_limit_options){0});
-  job_show_progress(job, job->symbolic);
-  return job_stop_reason(job) == SEARCH_NO_LIMIT;
+  struct job_nets *nets = context;
+  progress_search(&nets->reporter->line, "the reduced net", stats,
+                  &(struct search_limit_options){0});
+  reporter_show(nets->reporter);
+  return !stop_is_due(nets->stop);
 }
 
 static void free_result(void *result) {
@@ -38,7 +39,7 @@ static void free_result(void *result) {
 
 /* An unbounded net is left to the ordinary search, which reports the place. */
 static bool search(struct reduced *r, uint64_t max_states) {
-  struct loaded l = *r->job->plan->loaded;
+  struct loaded l = *r->nets->plan->loaded;
   struct pump pump;
   struct search_options options = {.engine = &engine_terminal,
                                    .order.kind = frontier_by_name("bfs"),
@@ -46,9 +47,9 @@ static bool search(struct reduced *r, uint64_t max_states) {
                                    .limit.states = max_states,
                                    .parents = true,
                                    .progress = goes_on,
-                                   .context = r->job};
+                                   .context = r->nets};
   if (r->model->shape->n_faults > 0 &&
-      pump_find(r->model, PUMP_WORK, r->job->deadline, &pump)) {
+      pump_find(r->model, PUMP_WORK, r->nets->stop->deadline, &pump)) {
     budget_free(l.budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
     return false;
   }
@@ -62,7 +63,7 @@ static bool search(struct reduced *r, uint64_t max_states) {
 
 /* The declared transitions of the original net that never fire. */
 static struct terminal_unseen find_dead(const struct reduced *r) {
-  const struct net *net = loaded_net(r->job->plan->loaded)->net;
+  const struct net *net = loaded_net(r->nets->plan->loaded)->net;
   const struct terminal_unseen *unseen = &r->flaws.terminal.anywhere;
   const uint32_t n = r->model->net->n_transitions;
   bool *is_enabled = ARENA_ARRAY(r->arena, n, bool);
@@ -85,22 +86,22 @@ static void conclude_by_dead(const struct reduced *r) {
   const struct terminal_unseen dead = find_dead(r);
   if (!audits_rules(r->shortcuts, r->workflow, r->model, &dead))
     return;
-  struct attempt *a = answers_begin(r->job, r->task, technique);
+  struct attempt *a = answers_begin(r->nets, r->task, technique);
   if (a == NULL)
     return;
   a->result.stats.stored = r->result.stats.stored;
   a->result.stats.events = r->result.stats.events;
   if (dead.n == 0) {
-    answers_prove(r->job, a, r->result.verdict == SEARCH_VERIFIED);
+    answers_prove(r->nets, a, r->result.verdict == SEARCH_VERIFIED);
     return;
   }
   const struct search_error error = {.kind = SEARCH_UNSOUND,
                                      .index = TS_FLAWS * dead.group[0] + TS_NEVER_FIRES};
-  if (!answers_refute(r->job, a, error, (struct net_run){0}))
+  if (!answers_refute(r->nets, a, error, (struct net_run){0}))
     return;
   a->outcome.result = &a->result;
   flaws_name_dead(&dead, a->variant->loaded, &a->outcome);
-  job_keep(r->job, a, true);
+  job_keep(r->nets->job, a, true);
 }
 
 static void conclude_by_run(const struct reduced *r) {
@@ -115,15 +116,15 @@ static void conclude_by_run(const struct reduced *r) {
   uint32_t *run = ARENA_ARRAY(r->arena, n, uint32_t), length = 0;
   for (uint32_t i = 0; i < trail->n_events; i++)
     length += workflow_expand(r->workflow, transition[trail->event[i].action], run + length);
-  struct attempt *a = answers_begin(r->job, r->task, technique);
-  if (a != NULL && answers_refute(r->job, a, r->result.error, (struct net_run){run, length}))
-    job_keep(r->job, a, true);
+  struct attempt *a = answers_begin(r->nets, r->task, technique);
+  if (a != NULL && answers_refute(r->nets, a, r->result.error, (struct net_run){run, length}))
+    job_keep(r->nets->job, a, true);
 }
 
 /* The rules preserve proper completion, but no other invariant. */
 bool soundness_by_rules(struct shortcuts *s, uint64_t max_states) {
-  const struct net_model *whole = loaded_net(s->job->plan->loaded);
-  const struct option_value *v = s->job->plan->o->value;
+  const struct net_model *whole = loaded_net(s->nets->plan->loaded);
+  const struct option_value *v = s->nets->plan->o->value;
   const char *why = NULL;
   if (!(s->allowed & OPTIONS_RULES) || whole->n_properties != 1 || v[OPTION_TOKEN_BITS].given ||
       (v[OPTION_PROPERTY].number & ~(uint64_t)OPTIONS_SAFETY) != OPTIONS_SOUND)
@@ -131,7 +132,7 @@ bool soundness_by_rules(struct shortcuts *s, uint64_t max_states) {
   struct arena *arena = arena_open_nested(s->arena);
   struct reduced *r = ARENA_NEW(arena, struct reduced);
   *r = (struct reduced){.shortcuts = s,
-                        .job = s->job,
+                        .nets = s->nets,
                         .task = s->task,
                         .arena = arena,
                         .workflow = workflow_reduce(whole->net, arena)};

@@ -2,8 +2,8 @@
 #ifndef CAIRN_DRIVER_NETS_STATE_H
 #define CAIRN_DRIVER_NETS_STATE_H
 
-#include "driver/nets/tasks.h"
-#include "driver/schedule/activity.h"
+#include "driver/nets/job_nets.h"
+#include "driver/nets/net_plan.h"
 
 #include "net/decide/audit.h"
 #include "net/decide/equation.h"
@@ -22,7 +22,7 @@ struct query_progress {
 
 struct shortcuts {
   struct shortcuts *next; /* those of another subject, or NULL */
-  struct job *job;
+  struct job_nets *nets;
   enum shortcuts_subject subject;
   uint32_t task;    /* in whose rounds they work */
   unsigned allowed; /* enum options_shortcut */
@@ -72,12 +72,12 @@ void audits_traps(struct shortcuts *);
 /* True if a proof that the goal is unreachable, or for NULL that the net is bounded, counts. */
 bool audits_accept(struct shortcuts *, const struct goal *);
 /* Tests the slice of a task that has just been done, if the answer rests on it. */
-void audits_slice(struct job *, uint32_t task);
+void audits_slice(struct job_nets *, uint32_t task);
 /* True if the result for a reduced net counts. `dead` is NULL if that is a counterexample. */
 bool audits_rules(struct shortcuts *, const struct workflow *, const struct net_model *reduced,
                   const struct terminal_unseen *dead);
 /* Gives the withdrawn queries back to the shared search, unless that is under way. */
-void audits_reopen(struct job *);
+void audits_reopen(struct job_nets *);
 
 /* soundness.c */
 

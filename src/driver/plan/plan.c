@@ -347,10 +347,10 @@ static const char *choose_tasks(struct plan *p) {
   p->expects_safety = false;
   if (states)
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE};
-  tasks_add_queries(p);
+  net_plan_add_queries(p);
   for (uint32_t i = 0; i < shape->n_claims; i++)
     if (is_chosen(p->o, &shape->claim[i]))
-      task[p->n_tasks++] = (struct plan_task){.claim = i, .formula = tasks_formula(p, i)};
+      task[p->n_tasks++] = (struct plan_task){.claim = i, .formula = net_plan_formula(p, i)};
   if (n == 0 && shape->n_unchecked == 0)
     p->methods.combination.asked |= RULES_SAFETY_ONLY;
   if (!states && p->beside_queries == NULL)
@@ -419,4 +419,21 @@ const char *plan_omission(const struct plan *p) {
   return p->omits_claims
              ? "no safety error, but these methods cannot check the claims of the model"
              : NULL;
+}
+
+bool plan_allows_restart(const struct plan *plan) {
+  const struct option_value *v = plan->o->value;
+  return v[OPTION_RUNS].number == 1 && plan->methods.pilot.stage == PILOT_NONE &&
+         !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given &&
+         ts_external(plan->loaded->ts) == NULL;
+}
+
+/* Nesting is impossible with methods that take all available memory or share state between
+ * searches, and if the model keeps a table of its own (`stateful`) or writes trails itself. */
+bool plan_allows_nesting(const struct plan *plan) {
+  const struct search_options *search = &plan->search;
+  const struct ts *ts = plan->loaded->ts;
+  return plan_allows_restart(plan) && search->forget.kind == NULL &&
+         !search->store.kind->sized && search->order.measure == NULL &&
+         ts_trail_requests(ts) == NULL && ts->stateful == NULL;
 }

@@ -2,7 +2,7 @@
 #ifndef CAIRN_DRIVER_PLAN_PLAN_H
 #define CAIRN_DRIVER_PLAN_PLAN_H
 
-#include "driver/nets/tasks.h"
+#include "driver/nets/net_plan.h"
 #include "driver/plan/request.h"
 
 /* Lists the tasks for the compiled model, falling back to safety if that makes the request
@@ -30,5 +30,9 @@ const struct claim *plan_claim_for(const struct plan *, const struct plan_task *
 bool plan_covers(const struct claim *, const struct search_options *);
 /* Why the tasks cannot verify all that was asked, or NULL. */
 const char *plan_omission(const struct plan *);
+/* True if the options and the model let a search be abandoned and begun again. */
+bool plan_allows_restart(const struct plan *);
+/* True if they also let searches run in the pauses of another. */
+bool plan_allows_nesting(const struct plan *);
 
 #endif

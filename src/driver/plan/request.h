@@ -36,6 +36,7 @@ struct plan {
   struct outcome_answer *answer; /* by query; reserved for a report after memory has run out */
   bool is_automatic;             /* tasks go through the stages of stages.h */
   bool sets_are_inline;          /* the symbolic engine gets no thread */
+  bool tests_guesses;            /* of weak memory, so an error will not count as a violation */
   struct plan_threads threads;
   const struct cluster *cluster; /* of --mpi, or NULL */
   struct ranks *ranks;           /* its ranks, or NULL */

@@ -5,7 +5,8 @@
  * in activities.c, an account in job/accounts.def, and its file a place in driver/meson.build.
  * choose_long() in probes.c is an example, and CAIRN_WINNER=account gives it all the time.
  *
- * The job's thread calls all functions of an activity, so they may use the whole job.
+ * The job's thread calls all functions of an activity, so they may use all that the
+ * scheduler points to.
  */
 #ifndef CAIRN_DRIVER_SCHEDULE_ACTIVITY_H
 #define CAIRN_DRIVER_SCHEDULE_ACTIVITY_H
@@ -21,7 +22,8 @@ enum activity_phase {
 };
 
 struct activity_slice {
-  struct job *job;
+  struct scheduler *sched;
+  struct job_tasks *tasks; /* the scheduler's */
   uint32_t task;
   enum activity_phase phase;
   int argument;          /* of its row */
@@ -55,10 +57,11 @@ struct activity {
   void (*join)(const struct activity_slice *);
 
   /* The rest is for an activity that works for all tasks between its slices. */
-  uint32_t (*wants_cores)(const struct job *);     /* 0 while it does not */
-  void (*use_cores)(struct job *, uint32_t cores); /* those that it gets, until the next call */
-  void (*update)(struct job *); /* after each leading search, and in each of its pauses */
-  void (*finish)(struct job *); /* after the last leader */
+  uint32_t (*wants_cores)(const struct scheduler *); /* 0 while it does not */
+  void (*use_cores)(struct scheduler *,
+                    uint32_t cores);  /* those that it gets, until the next call */
+  void (*update)(struct scheduler *); /* after each leading search, and in each of its pauses */
+  void (*finish)(struct scheduler *); /* after the last leader */
 };
 
 /* A head start lets a row spend `pace` times what it has earned from leaders, in addition. It
@@ -88,7 +91,7 @@ extern const struct activity activity_symbolic, activity_answers, activity_solve
     activity_walks;
 
 /* True if the task's probe cannot be nested, and runs between its first and its main search. */
-bool probes_come_first(const struct job *, uint32_t task);
+bool probes_come_first(const struct plan *, uint32_t task);
 
 /* The account() of a search that would get no further if it began again. */
 static inline uint64_t activity_until_ended(const struct activity_slice *slice,
@@ -98,8 +101,8 @@ static inline uint64_t activity_until_ended(const struct activity_slice *slice,
 }
 
 /* The shares of an activity that serves all open tasks; at least 1. */
-static inline uint32_t activity_all_shares(const struct job *job) {
-  const uint32_t open = job_count_open(job);
+static inline uint32_t activity_all_shares(const struct job_tasks *tasks) {
+  const uint32_t open = tasks_count_open(tasks);
   return open > 0 ? open : 1;
 }
 

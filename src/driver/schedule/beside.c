@@ -3,7 +3,7 @@
  * Each search has a view of the budget that is set apart while the entry exists. So neither its
  * decisions nor the leader's depend on how far the other has got. Memory is governed so:
  *
- * - No entry is added once a quarter of the budget is in use (job_may_suspend()). The next
+ * - No entry is added once a quarter of the budget is in use (tasks_may_suspend()). The next
  *   planned pause then collects all, and frees the suspended searches.
  * - An entry has the part that hand_over() gives it. If that runs out, the slice is repeated in
  *   the pause, where the later ones of its row and task run too (slices.c).
@@ -25,15 +25,15 @@ enum {
 
 /* The plan chooses only methods whose state belongs to one search. Embedded C has its memory
  * only once, and the rest would write to files or to the answers about a net. */
-bool beside_suits(const struct job *job, uint32_t number, enum job_account account) {
-  const struct plan *plan = job->plan;
+bool beside_suits(const struct scheduler *sched, uint32_t number, enum job_account account) {
+  const struct plan *plan = sched->plan;
   const struct plan_task *task = &plan->task[number];
   const struct ts *ts = plan->loaded->ts;
   return plan->threads.n > 1 && plan->is_automatic && stages_may_probe(plan, task) &&
          !ts->is_serial && ts->memory == NULL && !plan_needs_components(plan, task) &&
-         plan->mode.error_found == NULL && job_may_suspend(job) &&
-         !job->task[number].outgrows_part[account] &&
-         beside_count(job) < ENTRIES_PER_CORE * plan->threads.n;
+         plan->mode.error_found == NULL && tasks_may_suspend(sched->tasks) &&
+         !sched->tasks->at[number].outgrows_part[account] &&
+         beside_count(sched->beside) < ENTRIES_PER_CORE * plan->threads.n;
 }
 
 /* ---- the search's own thread ---- */
@@ -62,46 +62,46 @@ static void *search_on_thread(void *entry) {
 /* ---- handing the attempt over, and back ---- */
 
 /* Cuts every link from the attempt's search to the job. */
-static void hand_over(struct job *job, struct beside *b) {
+static void hand_over(struct job_tasks *tasks, struct beside *b) {
   struct attempt *a = b->search.run.attempt;
-  const uint64_t part = budget_limit(job->plan->loaded->budget) / MEMORY_PART;
+  const uint64_t part = budget_limit(tasks->plan->loaded->budget) / MEMORY_PART;
   assert(a->search.parallel.partitions == 0 && !a->search.trails.of_errors);
-  job_deactivate(job, a);
-  b->search.job = NULL;
+  tasks_deactivate(tasks, a);
+  b->search.sched = NULL;
   a->search.progress = goes_on;
   a->search.found = NULL;
   a->search.stop_compiler = NULL;
   a->search.context = NULL;
   b->samples = a->observers.visitor.samples;
   a->observers.visitor.samples = NULL;
-  budget_set_apart(a->view, 2 * a->bytes + part / job->plan->threads.n);
+  budget_set_apart(a->view, 2 * a->bytes + part / tasks->plan->threads.n);
 }
 
-static void take_back(struct job *job, struct beside *b) {
+static void take_back(struct scheduler *sched, struct beside *b) {
   struct attempt *a = b->search.run.attempt;
   budget_rejoin(a->view);
-  job_connect(job, a);
+  job_connect(sched->job, a);
   a->observers.visitor.samples = b->samples;
-  b->search.job = job;
-  job_activate(job, a);
+  b->search.sched = sched;
+  tasks_activate(sched->tasks, a);
 }
 
 /* ---- the list ---- */
 
-bool beside_add(struct job *job, const struct beside *entry) {
-  struct budget *budget = job->plan->loaded->budget;
+bool beside_add(struct scheduler *sched, const struct beside *entry) {
+  struct budget *budget = sched->plan->loaded->budget;
   struct beside *b = budget_alloc(budget, BUDGET_OTHER, sizeof *b);
   if (b == NULL)
     return false;
   *b = *entry;
   b->has_returned = (struct thread_latch)THREAD_LATCH;
-  if (!bounded_begin(job, &b->search)) {
+  if (!bounded_begin(sched, &b->search)) {
     budget_free(budget, BUDGET_OTHER, b, sizeof *b);
     return false;
   }
-  hand_over(job, b);
+  hand_over(sched->tasks, b);
   b->state = BESIDE_QUEUED;
-  struct beside **end = &job->beside;
+  struct beside **end = &sched->beside;
   while (*end != NULL)
     end = &(*end)->next;
   *end = b;
@@ -109,11 +109,11 @@ bool beside_add(struct job *job, const struct beside *entry) {
 }
 
 /* Without the memory for a stack, or if the system refuses a thread, it searches here. */
-static void start(struct job *job, struct beside *b) {
+static void start(struct scheduler *sched, struct beside *b) {
   assert(b->state == BESIDE_QUEUED);
   const struct attempt *a = b->search.run.attempt;
   const size_t stack = threads_stack_bytes(a->variant->loaded);
-  b->started = cpu_path(job);
+  b->started = cpu_path(&sched->cpu);
   b->stack_bytes = budget_claim(a->view, BUDGET_CODE, stack) ? stack : 0;
   b->state = BESIDE_RUNNING;
   if (b->stack_bytes > 0 &&
@@ -131,60 +131,60 @@ bool beside_wait(struct beside *b, double seconds) {
   return b->state == BESIDE_FINISHED;
 }
 
-uint32_t beside_start(struct job *job, uint32_t cores) {
+uint32_t beside_start(struct scheduler *sched, uint32_t cores) {
   uint32_t running = 0;
-  for (struct beside *b = job->beside; b != NULL; b = b->next) {
+  for (struct beside *b = sched->beside; b != NULL; b = b->next) {
     if (b->state == BESIDE_QUEUED && running < cores)
-      start(job, b);
+      start(sched, b);
     if (!beside_wait(b, 0) && b->state == BESIDE_RUNNING)
       running++;
   }
   return running;
 }
 
-void beside_stop_all(struct job *job) {
-  for (struct beside *b = job->beside; b != NULL; b = b->next)
+void beside_stop_all(struct beside *list) {
+  for (struct beside *b = list; b != NULL; b = b->next)
     atomic_store(&b->must_stop, true);
 }
 
-static void remove_entry(struct job *job, struct beside *b) {
-  struct beside **link = &job->beside;
+static void remove_entry(struct scheduler *sched, struct beside *b) {
+  struct beside **link = &sched->beside;
   while (*link != b)
     link = &(*link)->next;
   *link = b->next;
-  job->cpu.account[b->row->account] += b->seconds;
+  sched->cpu.account[b->row->account] += b->seconds;
   budget_return(b->search.run.attempt->view, BUDGET_CODE, b->stack_bytes);
   thread_latch_free(&b->has_returned);
-  take_back(job, b);
+  take_back(sched, b);
 }
 
-void beside_take(struct job *job, struct beside *b, struct beside *taken) {
+void beside_take(struct scheduler *sched, struct beside *b, struct beside *taken) {
   assert(b->state == BESIDE_FINISHED);
-  remove_entry(job, b);
-  cpu_await(job, b->started + b->seconds);
+  remove_entry(sched, b);
+  cpu_await(&sched->cpu, b->started + b->seconds);
   b->search.run.totals.search_seconds = 0; /* that time has been the leader's */
   *taken = *b;
-  budget_free(job->plan->loaded->budget, BUDGET_OTHER, b, sizeof *b);
+  budget_free(sched->plan->loaded->budget, BUDGET_OTHER, b, sizeof *b);
 }
 
-void beside_cancel(struct job *job, struct beside *b) {
+void beside_cancel(struct scheduler *sched, struct beside *b) {
   atomic_store(&b->must_stop, true);
   if (b->state == BESIDE_RUNNING)
     pthread_join(b->thread, NULL);
-  remove_entry(job, b);
-  job_drop(job, b->search.run.attempt);
-  budget_free(job->plan->loaded->budget, BUDGET_OTHER, b, sizeof *b);
+  remove_entry(sched, b);
+  tasks_drop(sched->tasks, b->search.run.attempt);
+  budget_free(sched->plan->loaded->budget, BUDGET_OTHER, b, sizeof *b);
 }
 
-uint32_t beside_count(const struct job *job) {
+uint32_t beside_count(const struct beside *list) {
   uint32_t n = 0;
-  for (const struct beside *b = job->beside; b != NULL; b = b->next)
+  for (const struct beside *b = list; b != NULL; b = b->next)
     n++;
   return n;
 }
 
-bool beside_uses_slot(const struct job *job, struct attempt *const *slot) {
-  for (const struct beside *b = job->beside; b != NULL && slot != NULL; b = b->next)
+bool beside_uses_slot(const struct beside *list, struct attempt *const *slot) {
+  for (const struct beside *b = list; b != NULL && slot != NULL; b = b->next)
     if (b->search.run.request.slot == slot)
       return true;
   return false;

@@ -14,7 +14,7 @@
 
 #include "base/thread.h"
 
-struct beside { /* an entry of the list job->beside, which has the oldest first */
+struct beside { /* an entry of the list in struct scheduler, which has the oldest first */
   /* Set by the caller. */
   const struct activity_row *row;
   struct activity_slice slice;
@@ -34,24 +34,24 @@ struct beside { /* an entry of the list job->beside, which has the oldest first 
 
 /* True if the task's searches can do without the job, and there is memory for one more of this
  * account. */
-bool beside_suits(const struct job *, uint32_t task, enum job_account);
+bool beside_suits(const struct scheduler *, uint32_t task, enum job_account);
 
 /* Opens the search of a copy of the entry, and queues it. False if it cannot begin. */
-bool beside_add(struct job *, const struct beside *);
+bool beside_add(struct scheduler *, const struct beside *);
 /* Starts queued searches until this many are running. Returns how many are. */
-uint32_t beside_start(struct job *, uint32_t cores);
+uint32_t beside_start(struct scheduler *, uint32_t cores);
 /* True if the entry has finished, or does so within these seconds. */
 bool beside_wait(struct beside *, double seconds);
 /* Asks each search to end soon, with the result that it has. */
-void beside_stop_all(struct job *);
+void beside_stop_all(struct beside *list);
 /* Removes a finished entry from the list and frees it, after copying it to `taken`. Its attempt
  * becomes the active one, for bounded_end(). */
-void beside_take(struct job *, struct beside *, struct beside *taken);
+void beside_take(struct scheduler *, struct beside *, struct beside *taken);
 /* Stops the search, and removes the entry with all that it has found. */
-void beside_cancel(struct job *, struct beside *);
+void beside_cancel(struct scheduler *, struct beside *);
 
-uint32_t beside_count(const struct job *);
+uint32_t beside_count(const struct beside *list);
 /* True if a search has been taken from this slot, or will be suspended there. */
-bool beside_uses_slot(const struct job *, struct attempt *const *slot);
+bool beside_uses_slot(const struct beside *list, struct attempt *const *slot);
 
 #endif

@@ -26,12 +26,12 @@ enum {
 /* A search in a pause holds up the job, so it yields to a lack of memory and to answers. One on
  * another thread has a stop flag instead. */
 static bool must_yield(const struct bounded *b) {
-  if (b->job == NULL)
+  if (b->sched == NULL)
     return clock_stop_requested();
-  if (b->bounds.spares_memory && !job_may_suspend(b->job))
+  if (b->bounds.spares_memory && !tasks_may_suspend(b->sched->tasks))
     return true;
   return b->run.request.role == ATTEMPT_NESTED && b->bounds.cost > 0 &&
-         session_has_answers(b->job);
+         session_has_answers(b->sched->sets);
 }
 
 /* The pause callback. While a search runs, its attempt has the result from which it continued.
@@ -45,7 +45,7 @@ static bool is_within(void *bounded, const struct search_stats *stats, uint64_t 
   const struct attempt *a = b->run.attempt;
   const struct ts_shape *shape = a->system.ts->shape;
   if (*due == 0 || work >= b->watch)
-    b->watch = b->job != NULL ? work + job_watch_memory(b->job) : UINT64_MAX;
+    b->watch = b->sched != NULL ? work + tasks_watch_memory(b->sched->tasks) : UINT64_MAX;
   if (*due == 0 || work >= b->count)
     b->count =
         most->states > 0 ? work + bounded_work_to_exceed(most->states, stats) : UINT64_MAX;
@@ -132,14 +132,14 @@ static void run_restarts(struct bounded *b) {
 
 /* ---- the steps ---- */
 
-bool bounded_begin(struct job *job, struct bounded *b) {
+bool bounded_begin(struct scheduler *sched, struct bounded *b) {
   struct job_request *request = &b->run.request;
   assert(b->restarts.next == 0 || request->slot == NULL);
-  b->job = job;
+  b->sched = sched;
   request->is_tentative = true;
   request->pause =
       (struct search_pause_options){.call = is_within, .context = b, .ticks = b->bounds.ticks};
-  return job_run_begin(job, &b->run);
+  return job_run_begin(sched->job, &b->run);
 }
 
 void bounded_run(struct bounded *b) {
@@ -149,39 +149,39 @@ void bounded_run(struct bounded *b) {
     job_run_search(&b->run);
 }
 
-void bounded_end(struct job *job, struct bounded *b) {
-  assert(b->job == job && b->run.attempt == job->active);
-  while (!job_run_end(job, &b->run)) {
+void bounded_end(struct scheduler *sched, struct bounded *b) {
+  assert(b->sched == sched && b->run.attempt == sched->tasks->active);
+  while (!job_run_end(sched->job, &b->run)) {
     if (b->restarts.next > 0)
       b->restarts.next--; /* the last seed has led to something */
-    if (!bounded_begin(job, b))
+    if (!bounded_begin(sched, b))
       return;
     bounded_run(b);
   }
 }
 
-static void run_whole(struct job *job, struct bounded *b) {
-  if (!bounded_begin(job, b))
+static void run_whole(struct scheduler *sched, struct bounded *b) {
+  if (!bounded_begin(sched, b))
     return;
   bounded_run(b);
-  bounded_end(job, b);
+  bounded_end(sched, b);
 }
 
-struct job_spent bounded_search(struct job *job, struct job_request request,
+struct job_spent bounded_search(struct scheduler *sched, struct job_request request,
                                 struct attempt_bounds bounds) {
-  assert(job->leader == NULL);
+  assert(sched->tasks->leader == NULL);
   struct bounded b = {.bounds = bounds, .run.request = request};
-  run_whole(job, &b);
+  run_whole(sched, &b);
   return b.run.spent;
 }
 
-void bounded_nest(struct job *job, struct bounded *b) {
-  assert(job->leader != NULL && b->run.request.role == ATTEMPT_NESTED);
-  const struct ts *paused = job->leader->system.ts;
+void bounded_nest(struct scheduler *sched, struct bounded *b) {
+  assert(sched->tasks->leader != NULL && b->run.request.role == ATTEMPT_NESTED);
+  const struct ts *paused = sched->tasks->leader->system.ts;
   ts_memory_request(paused, TS_MEMORY_SET_ASIDE);
   if (paused->memory != NULL && !paused->memory->is_aside)
     return;
-  run_whole(job, b);
-  assert(job->leader->system.ts == paused);
+  run_whole(sched, b);
+  assert(sched->tasks->leader->system.ts == paused);
   ts_memory_request(paused, TS_MEMORY_TAKE_BACK);
 }

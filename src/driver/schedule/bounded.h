@@ -3,8 +3,7 @@
 #ifndef CAIRN_DRIVER_SCHEDULE_BOUNDED_H
 #define CAIRN_DRIVER_SCHEDULE_BOUNDED_H
 
-#include "driver/job/job.h"
-#include "driver/plan/scale.h"
+#include "driver/schedule/scheduler.h"
 
 /* A search ends at the first of these that it reaches; 0: no bound. The cost (search_cost()) of
  * a search that is continued counts from where it was suspended. */
@@ -32,13 +31,9 @@ struct bounded {
   struct attempt_bounds bounds;
   struct bounded_restarts restarts;
   struct job_run run;
-  struct job *job;       /* NULL while the search is on another thread */
-  uint64_t watch, count; /* the work at which memory and states are examined next */
+  struct scheduler *sched; /* NULL while the search is on another thread */
+  uint64_t watch, count;   /* the work at which memory and states are examined next */
 };
-
-static inline uint64_t bounded_first_states(const struct job *job) {
-  return scale_first_states(job->plan->o);
-}
 
 /* A lower bound on the work needed to exceed `states` states; 0 if the search already has. */
 static inline uint64_t bounded_work_to_exceed(uint64_t states,
@@ -59,13 +54,13 @@ uint64_t bounded_opening_cost(const struct ts_shape *);
 
 /* The steps of job_run_begin(), job_run_search() and job_run_end(). The last also repeats the
  * search if that is needed. */
-bool bounded_begin(struct job *, struct bounded *);
+bool bounded_begin(struct scheduler *, struct bounded *);
 void bounded_run(struct bounded *);
-void bounded_end(struct job *, struct bounded *);
+void bounded_end(struct scheduler *, struct bounded *);
 
 /* All three, while no task leads. */
-struct job_spent bounded_search(struct job *, struct job_request, struct attempt_bounds);
+struct job_spent bounded_search(struct scheduler *, struct job_request, struct attempt_bounds);
 /* All three, in a pause of the leader. */
-void bounded_nest(struct job *, struct bounded *);
+void bounded_nest(struct scheduler *, struct bounded *);
 
 #endif

@@ -12,10 +12,10 @@
 #ifndef CAIRN_DRIVER_SCHEDULE_CORES_H
 #define CAIRN_DRIVER_SCHEDULE_CORES_H
 
-#include "driver/job/job.h"
+#include "driver/schedule/scheduler.h"
 
 /* The cores that the task's main search is to leave spare, if it is parallel. */
-uint32_t cores_to_spare(const struct job *, uint32_t waiting_tasks);
+uint32_t cores_to_spare(const struct scheduler *, uint32_t waiting_tasks);
 
 /* `partitions` are the leader's, or 0. `racers` are those that want a core. */
 struct job_cores cores_divide(uint32_t all, uint32_t partitions, uint32_t racers);
@@ -30,15 +30,15 @@ static inline uint32_t cores_for_slices(struct job_cores cores, bool leader_wait
 }
 
 /* The cores that the activities could use which work between their slices. */
-uint32_t cores_wanted(const struct job *);
-/* Sets job->cores, and tells those activities. */
-void cores_assign(struct job *);
+uint32_t cores_wanted(const struct scheduler *);
+/* Sets `cores`, and tells those activities. */
+void cores_assign(struct scheduler *);
 /* Does so after their update(). */
-void cores_update(struct job *);
+void cores_update(struct scheduler *);
 /* Calls their finish(). */
-void cores_finish(struct job *);
+void cores_finish(struct scheduler *);
 /* Starts queued slices on the cores that are free, and takes those that they borrow from the
  * leader's threads. */
-void cores_start_slices(struct job *, bool leader_waits);
+void cores_start_slices(struct scheduler *, bool leader_waits);
 
 #endif

@@ -20,47 +20,47 @@ const char *cpu_name(unsigned account) {
   return names[account];
 }
 
-void cpu_open(struct job *job) {
-  job->cpu = (struct job_cpu){.began = clock_thread_cpu(), .current = JOB_OTHER};
-  job->cpu.changed = job->cpu.began;
-  job->threads.measures_path = getenv("CAIRN_PATH") != NULL;
+void cpu_open(struct cpu *cpu) {
+  *cpu = (struct cpu){.began = clock_thread_cpu(), .current = JOB_OTHER};
+  cpu->changed = cpu->began;
+  cpu->threads.measures_path = getenv("CAIRN_PATH") != NULL;
 }
 
-static void update_account(struct job_cpu *cpu) {
+static void update_account(struct cpu *cpu) {
   const double now = clock_thread_cpu();
   cpu->account[cpu->current] += now - cpu->changed;
   cpu->changed = now;
 }
 
 /* Reading the clock is a system call, so it is read only if the account changes. */
-unsigned cpu_charge(struct job *job, unsigned account) {
+unsigned cpu_charge(struct cpu *cpu, unsigned account) {
   assert(account <= JOB_OTHER);
-  const unsigned previous = job->cpu.current;
+  const unsigned previous = cpu->current;
   if (account != previous)
-    update_account(&job->cpu);
-  job->cpu.current = account;
+    update_account(cpu);
+  cpu->current = account;
   return previous;
 }
 
-double cpu_path(const struct job *job) {
-  return clock_thread_cpu() - job->cpu.began + job->cpu.waited + job->threads.waited;
+double cpu_path(const struct cpu *cpu) {
+  return clock_thread_cpu() - cpu->began + cpu->waited + cpu->threads.waited;
 }
 
-void cpu_await(struct job *job, double ready) {
-  if (ready > cpu_path(job))
-    cpu_overtake(job, ready);
+void cpu_await(struct cpu *cpu, double ready) {
+  if (ready > cpu_path(cpu))
+    cpu_overtake(cpu, ready);
 }
 
-void cpu_overtake(struct job *job, double ready) {
-  job->cpu.waited += ready - cpu_path(job);
+void cpu_overtake(struct cpu *cpu, double ready) {
+  cpu->waited += ready - cpu_path(cpu);
 }
 
-void cpu_report(struct job *job, struct outcome_cpu *out) {
-  update_account(&job->cpu);
-  *out = (struct outcome_cpu){.cores = job->plan->threads.n,
-                              .path = job->threads.measures_path ? cpu_path(job) : 0};
+void cpu_report(struct cpu *cpu, uint32_t cores, struct outcome_cpu *out) {
+  update_account(cpu);
+  *out = (struct outcome_cpu){.cores = cores,
+                              .path = cpu->threads.measures_path ? cpu_path(cpu) : 0};
   for (unsigned i = 0; i <= JOB_OTHER; i++) {
-    const double seconds = job->cpu.account[i] + (i == JOB_LEADERS ? job->threads.seconds : 0);
+    const double seconds = cpu->account[i] + (i == JOB_LEADERS ? cpu->threads.seconds : 0);
     if (seconds > 0)
       out->activity[out->n++] = (struct outcome_activity){names[i], seconds};
   }

@@ -7,23 +7,32 @@
 #ifndef CAIRN_DRIVER_SCHEDULE_CPU_H
 #define CAIRN_DRIVER_SCHEDULE_CPU_H
 
-#include "driver/job/job.h"
+#include "driver/job/tasks.h"
 
 #include "report/result/activities.h"
+#include "transport/pool.h"
 
-void cpu_open(struct job *);
+struct cpu { /* in seconds */
+  double account[JOB_OTHER + 1];
+  unsigned current;      /* the account of the job's thread */
+  double began, changed; /* that thread's CPU time at the start, and when `current` changed */
+  double waited;         /* on the critical path, for slices and the symbolic engine */
+  struct pool_control threads; /* of the leader's partitions */
+};
+
+void cpu_open(struct cpu *);
 /* The name of an account, as in reports. */
 const char *cpu_name(unsigned account);
 /* From now on, the time of the job's thread goes to this account, to JOB_LEADERS or to
  * JOB_OTHER. Returns the previous one. */
-unsigned cpu_charge(struct job *, unsigned account);
+unsigned cpu_charge(struct cpu *, unsigned account);
 /* The length of the critical path so far, in seconds. */
-double cpu_path(const struct job *);
+double cpu_path(const struct cpu *);
 /* Notes that the job needs a result that is ready at this point of the path. */
-void cpu_await(struct job *, double ready);
+void cpu_await(struct cpu *, double ready);
 /* Notes that nothing else that the job has done in the meantime was needed. */
-void cpu_overtake(struct job *, double ready);
+void cpu_overtake(struct cpu *, double ready);
 /* The figures so far. The names are constant. */
-void cpu_report(struct job *, struct outcome_cpu *);
+void cpu_report(struct cpu *, uint32_t cores, struct outcome_cpu *);
 
 #endif

@@ -2,10 +2,10 @@
 #ifndef CAIRN_DRIVER_SCHEDULE_PLAIN_H
 #define CAIRN_DRIVER_SCHEDULE_PLAIN_H
 
-#include "driver/job/job.h"
+#include "driver/schedule/scheduler.h"
 
 /* Runs it as the leader, and suspends it in *slot if that is not NULL and it is worth
  * continuing. False if it cannot continue. */
-bool plain_search_first(struct job *, uint32_t task, struct attempt **slot);
+bool plain_search_first(struct scheduler *, uint32_t task, struct attempt **slot);
 
 #endif

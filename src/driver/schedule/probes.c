@@ -20,38 +20,40 @@ static const double CLOCK_GROWTH = 1.25; /* of its depth and range, as its cost 
 
 /* A model with unmatched bytes has one table of them, which each search clears. So a nested
  * probe would destroy the leader's. */
-bool probes_come_first(const struct job *job, uint32_t task) {
-  const struct search_options *search = &job->plan->search;
-  return job->plan->loaded->ts->stateful != NULL && job_allows_restart(job) &&
+bool probes_come_first(const struct plan *plan, uint32_t task) {
+  const struct search_options *search = &plan->search;
+  return plan->loaded->ts->stateful != NULL && plan_allows_restart(plan) &&
          search->forget.kind == NULL && !search->store.kind->sized &&
-         stages_may_probe(job->plan, &job->plan->task[task]);
+         stages_may_probe(plan, &plan->task[task]);
 }
 
 /* A leader that looks for cycles on one thread is depth-first in the usual order already. */
 static uint32_t shares(const struct activity_slice *s) {
-  const struct job *job = s->job;
-  const struct plan_task *task = &job->plan->task[s->task];
+  const struct scheduler *sched = s->sched;
+  const struct plan_task *task = &sched->plan->task[s->task];
   if (s->phase == ACTIVITY_OPENING)
-    return probes_come_first(job, s->task) && job_is_pending(job, s->task);
-  const struct search_options *leader = &job->leader->search;
-  const bool repeats_leader = s->argument == SEARCH_AS_FIRED && job->leader->task == task &&
-                              leader->engine != NULL && leader->parallel.partitions == 0;
-  if (job->leader->task == task && !waiting_needs_leader(job))
+    return probes_come_first(sched->plan, s->task) && tasks_is_pending(sched->tasks, s->task);
+  const struct search_options *leader = &sched->tasks->leader->search;
+  const bool repeats_leader = s->argument == SEARCH_AS_FIRED &&
+                              sched->tasks->leader->task == task && leader->engine != NULL &&
+                              leader->parallel.partitions == 0;
+  if (sched->tasks->leader->task == task && !waiting_needs_leader(sched->tasks))
     return 0; /* it would find the same error again */
-  return stages_may_probe(job->plan, task) && !repeats_leader ? waiting_shares(job, s->task)
-                                                              : 0;
+  return stages_may_probe(sched->plan, task) && !repeats_leader
+             ? waiting_shares(sched->tasks, s->task)
+             : 0;
 }
 
 /* It may cost as much as the first search. */
 static uint64_t run_first(const struct activity_slice *s) {
-  assert(probes_come_first(s->job, s->task));
-  struct job_effort *effort = &s->job->task[s->task].effort;
+  assert(probes_come_first(s->sched->plan, s->task));
+  struct job_effort *effort = &s->tasks->at[s->task].effort;
   const struct job_request request = {.task = s->task,
                                       .stage = PLAN_PROBE,
                                       .role = ATTEMPT_LEADING,
                                       .siblings = (enum search_siblings)s->argument,
                                       .seed = effort->probes};
-  bounded_search(s->job, request, (struct attempt_bounds){.cost = effort->first_cost + 1});
+  bounded_search(s->sched, request, (struct attempt_bounds){.cost = effort->first_cost + 1});
   effort->probes++;
   return ACTIVITY_ENDED;
 }
@@ -60,7 +62,7 @@ static bool choose_long(const struct activity_slice *s, struct bounded *search) 
   struct job_request *request = &search->run.request;
   request->stage = PLAN_PROBE;
   request->siblings = (enum search_siblings)s->argument;
-  request->seed = s->job->task[s->task].effort.probes++;
+  request->seed = s->tasks->at[s->task].effort.probes++;
   request->slot = s->slot;
   search->bounds.cost = s->cost;
   return true;
@@ -75,17 +77,17 @@ static bool choose_restarts(const struct activity_slice *s, struct bounded *sear
   request->is_short = true;
   search->restarts.cost = s->cost;
   return s->phase == ACTIVITY_OVERTIME ||
-         s->cost > bounded_opening_cost(s->job->plan->loaded->ts->shape);
+         s->cost > bounded_opening_cost(s->sched->plan->loaded->ts->shape);
 }
 
 /* A long probe never revises its first choices, so these start again and again. The slices of a
  * task continue one sequence, and the last probe of each may overdraw the account. */
 static bool choose_short(const struct activity_slice *s, struct bounded *search) {
-  const struct job *job = s->job;
-  search->restarts.next = job->task[s->task].effort.short_probes + 1;
+  const struct scheduler *sched = s->sched;
+  search->restarts.next = sched->tasks->at[s->task].effort.short_probes + 1;
   if (s->phase == ACTIVITY_OVERTIME)
-    search->restarts.end =
-        clock_now() + (job->deadline - clock_now()) / activity_all_shares(job) / OVERTIME_PART;
+    search->restarts.end = clock_now() + (sched->stop->deadline - clock_now()) /
+                                             activity_all_shares(sched->tasks) / OVERTIME_PART;
   return choose_restarts(s, search);
 }
 
@@ -97,13 +99,13 @@ static uint64_t account_restarts(const struct activity_slice *s, const struct bo
 }
 
 static uint64_t account_short(const struct activity_slice *s, const struct bounded *search) {
-  s->job->task[s->task].effort.short_probes = search->restarts.next - 1;
+  s->tasks->at[s->task].effort.short_probes = search->restarts.next - 1;
   return account_restarts(s, search);
 }
 
 /* Several of these run at once for a task, so each is a sequence with seeds of its own. */
 static bool choose_spare(const struct activity_slice *s, struct bounded *search) {
-  search->run.request.seed = ++s->job->task[s->task].effort.probes << SPARE_SEEDS;
+  search->run.request.seed = ++s->tasks->at[s->task].effort.probes << SPARE_SEEDS;
   search->restarts.next = 1;
   search->restarts.cuts_last = true;
   return choose_restarts(s, search);
@@ -139,9 +141,9 @@ static void judge_descent(struct attempt *a, uint64_t cost) {
 
 /* Continues the search that JOB_PROBE has suspended, while that follows a clock. */
 static bool choose_clock(const struct activity_slice *s, struct bounded *search) {
-  struct attempt **slot = &s->job->task[s->task].suspended[JOB_PROBE];
+  struct attempt **slot = &s->tasks->at[s->task].suspended[JOB_PROBE];
   struct attempt *a = *slot;
-  if (a == NULL || s->job->level_width < NARROW_LEVEL)
+  if (a == NULL || s->sched->level_width < NARROW_LEVEL)
     return false;
   const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
   if (cost >= 2 * a->descent.cost)

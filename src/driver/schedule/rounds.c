@@ -24,39 +24,40 @@ static double smaller(double a, double b) {
 }
 
 /* Answers of the symbolic engine end a round. The remaining slices are offered again. */
-static bool may_serve(const struct job *job, enum activity_phase phase) {
-  if (job_is_refused(job) || (phase == ACTIVITY_ROUND && session_has_answers(job)))
+static bool may_serve(const struct scheduler *sched, enum activity_phase phase) {
+  if (sched->stop->is_refused || (phase == ACTIVITY_ROUND && session_has_answers(sched->sets)))
     return false;
-  if (job->leader != NULL)
-    return job_stop_reason(job) == SEARCH_NO_LIMIT;
-  return phase == ACTIVITY_CLOSING || job->ended_by == SEARCH_NO_LIMIT;
+  if (sched->tasks->leader != NULL)
+    return !stop_is_due(sched->stop);
+  return phase == ACTIVITY_CLOSING || sched->stop->ended_by == SEARCH_NO_LIMIT;
 }
 
-static struct activity_slice slice_of(struct job *job, uint32_t task,
+static struct activity_slice slice_of(struct scheduler *sched, uint32_t task,
                                       const struct activity_row *row,
                                       enum activity_phase phase) {
   assert(row->account < JOB_ACCOUNTS);
-  return (struct activity_slice){.job = job,
+  return (struct activity_slice){.sched = sched,
+                                 .tasks = sched->tasks,
                                  .task = task,
                                  .phase = phase,
                                  .argument = row->argument,
-                                 .slot = &job->task[task].suspended[row->account]};
+                                 .slot = &sched->tasks->at[task].suspended[row->account]};
 }
 
 static uint64_t spent_by(const struct activity_row *row, const struct activity_slice *s) {
-  return s->job->task[s->task].effort.spent[row->account];
+  return s->tasks->at[s->task].effort.spent[row->account];
 }
 
 static uint32_t shares_of(const struct activity_row *row, const struct activity_slice *s) {
   assert(row->activity->run != NULL ||
-         (row->activity->choose != NULL && s->job->leader != NULL));
+         (row->activity->choose != NULL && s->tasks->leader != NULL));
   return spent_by(row, s) == ACTIVITY_ENDED ? 0 : row->activity->shares(s);
 }
 
 /* What the row has spent on the slice's task, or has been offered for it. */
 static uint64_t given_to(const struct activity_row *row, const struct activity_slice *s) {
   uint64_t cost = spent_by(row, s);
-  for (const struct beside *b = s->job->beside; b != NULL; b = b->next)
+  for (const struct beside *b = s->sched->beside; b != NULL; b = b->next)
     cost += b->row == row && b->slice.task == s->task ? b->slice.cost : 0;
   return cost;
 }
@@ -87,11 +88,11 @@ static uint64_t forced_cost(const struct activity_row *row, const struct activit
 
 /* ---- rounds ---- */
 
-static double head_start(const struct job *job, const struct activity_head *head, double earned,
-                         const struct round *r) {
+static double head_start(const struct plan *plan, const struct activity_head *head,
+                         double earned, const struct round *r) {
   if (r->phase != ACTIVITY_ROUND)
     return 0;
-  const double by_work = head->work * (double)bounded_first_states(job) * r->at->rate;
+  const double by_work = head->work * (double)scale_first_states(plan->o) * r->at->rate;
   return smaller(head->pace * earned,
                  smaller((double)scale_threshold((uint64_t)head->cost), by_work));
 }
@@ -99,76 +100,79 @@ static double head_start(const struct job *job, const struct activity_head *head
 /* Credits the row's account with `earned`, and returns what it may spend. */
 static uint64_t credit(const struct activity_row *row, const struct activity_slice *s,
                        uint64_t earned, const struct round *r) {
-  struct job_effort *effort = &s->job->task[s->task].effort;
+  struct job_effort *effort = &s->tasks->at[s->task].effort;
   assert(effort->spent[row->account] != ACTIVITY_ENDED);
   effort->earned[row->account] += earned;
   const double all = (double)effort->earned[row->account];
   const double left = row->weight * ((double)effort->first_cost + all) +
-                      head_start(s->job, &row->head, all, r) -
+                      head_start(s->sched->plan, &row->head, all, r) -
                       (double)effort->spent[row->account];
   return left > 0 ? (uint64_t)smaller(left, 0x1p62) : 0;
 }
 
-static void serve_row(struct job *job, uint32_t task, const struct activity_row *row,
+static void serve_row(struct scheduler *sched, uint32_t task, const struct activity_row *row,
                       const struct round *r) {
-  struct activity_slice slice = slice_of(job, task, row, r->phase);
+  struct activity_slice slice = slice_of(sched, task, row, r->phase);
   const uint32_t shares = shares_of(row, &slice);
   if (shares == 0)
     return;
-  const uint64_t earned = r->cost == 0 ? 0 : r->cost / activity_all_shares(job) * shares;
+  const uint64_t earned =
+      r->cost == 0 ? 0 : r->cost / activity_all_shares(sched->tasks) * shares;
   slice.cost = forced_cost(row, &slice, credit(row, &slice, earned, r));
   if (r->phase == ACTIVITY_ROUND && slice.cost <= spent_by(row, &slice) / SLICE_PART)
     return;
   slices_run(row, &slice, r->at);
   if (r->phase == ACTIVITY_OPENING)
-    cores_update(job);
+    cores_update(sched);
   else if (row->activity->wants_cores != NULL)
-    cores_assign(job);
+    cores_assign(sched);
 }
 
-static void join_row(struct job *job, uint32_t task, const struct activity_row *row,
+static void join_row(struct scheduler *sched, uint32_t task, const struct activity_row *row,
                      enum activity_phase phase) {
-  const struct activity_slice slice = slice_of(job, task, row, phase);
-  const unsigned outer = cpu_charge(job, spent_by(row, &slice) > 0 ? row->account : JOB_OTHER);
+  const struct activity_slice slice = slice_of(sched, task, row, phase);
+  const unsigned outer =
+      cpu_charge(&sched->cpu, spent_by(row, &slice) > 0 ? row->account : JOB_OTHER);
   row->activity->join(&slice);
-  cpu_charge(job, outer);
+  cpu_charge(&sched->cpu, outer);
 }
 
-void rounds_hold(struct job *job, struct round r) {
-  assert((job->leader != NULL) == (r.phase == ACTIVITY_ROUND || r.phase == ACTIVITY_OVERTIME));
-  for (uint32_t task = 0; task < job->plan->n_tasks; task++) {
+void rounds_hold(struct scheduler *sched, struct round r) {
+  assert((sched->tasks->leader != NULL) ==
+         (r.phase == ACTIVITY_ROUND || r.phase == ACTIVITY_OVERTIME));
+  for (uint32_t task = 0; task < sched->plan->n_tasks; task++) {
     for (const struct activity_row *row = activities; row->activity != NULL; row++)
-      if ((row->phases & r.phase) && may_serve(job, r.phase))
-        serve_row(job, task, row, &r);
+      if ((row->phases & r.phase) && may_serve(sched, r.phase))
+        serve_row(sched, task, row, &r);
     for (const struct activity_row *row = activities; row->activity != NULL; row++)
       if ((row->phases & r.phase) && row->activity->join != NULL)
-        join_row(job, task, row, r.phase);
+        join_row(sched, task, row, r.phase);
   }
-  assert(job_check(job) == NULL);
+  assert(tasks_check(sched->tasks) == NULL && session_check(sched->sets) == NULL);
 }
 
 /* ---- spare cores ---- */
 
 /* Serves the task that has had the least from this row. False if there is none. */
-static bool serve_spare(struct job *job, const struct activity_row *row, uint64_t cost,
+static bool serve_spare(struct scheduler *sched, const struct activity_row *row, uint64_t cost,
                         const struct leader_position *at) {
   struct activity_slice best = {0};
-  for (uint32_t task = 0; task < job->plan->n_tasks; task++) {
-    const struct activity_slice slice = slice_of(job, task, row, ACTIVITY_SPARE);
+  for (uint32_t task = 0; task < sched->plan->n_tasks; task++) {
+    const struct activity_slice slice = slice_of(sched, task, row, ACTIVITY_SPARE);
     if (shares_of(row, &slice) > 0 &&
-        (best.job == NULL || given_to(row, &slice) < given_to(row, &best)))
+        (best.sched == NULL || given_to(row, &slice) < given_to(row, &best)))
       best = slice;
   }
-  if (best.job == NULL)
+  if (best.sched == NULL)
     return false;
   best.cost = forced_cost(row, &best, cost);
   return best.cost >= scale_threshold(MIN_SPARE_COST) && slices_run(row, &best, at);
 }
 
-void rounds_fill_spare(struct job *job, const struct leader_position *at) {
+void rounds_fill_spare(struct scheduler *sched, const struct leader_position *at) {
   const uint64_t cost = (uint64_t)(SPARE_LOAD * (double)(at->latest - at->work) * at->rate);
   for (const struct activity_row *row = activities; row->activity != NULL; row++)
-    while ((row->phases & ACTIVITY_SPARE) && beside_count(job) < job->cores.spare &&
-           may_serve(job, ACTIVITY_SPARE) && serve_spare(job, row, cost, at))
+    while ((row->phases & ACTIVITY_SPARE) && beside_count(sched->beside) < sched->cores.spare &&
+           may_serve(sched, ACTIVITY_SPARE) && serve_spare(sched, row, cost, at))
       continue;
 }

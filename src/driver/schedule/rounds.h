@@ -14,8 +14,8 @@ struct round {
 };
 
 /* Credits each row of the phase, for each task, and lets it spend what it has. */
-void rounds_hold(struct job *, struct round);
+void rounds_hold(struct scheduler *, struct round);
 /* Gives each idle spare core a slice that lasts until at->latest. */
-void rounds_fill_spare(struct job *, const struct leader_position *at);
+void rounds_fill_spare(struct scheduler *, const struct leader_position *at);
 
 #endif

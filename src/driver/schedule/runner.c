@@ -5,6 +5,7 @@
 #include "driver/checkpoint/resume.h"
 #include "driver/job/job_file.h"
 #include "driver/job/sharing.h"
+#include "driver/job/state.h"
 #include "driver/plan/threads.h"
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/plain.h"
@@ -17,39 +18,40 @@
 /* If the reduced model does not compile within the memory budget, even with the memory of the
  * suspended searches, the plain one is searched. If time ran out instead, the first search is
  * repeated to write the checkpoint. */
-static void search_main(struct job *job, uint32_t task, double seconds) {
-  const bool is_resumed = checkpoint_is_pending(job->checkpoint);
-  job_announce(job);
-  schedule_lead(job, task, seconds);
-  if (job->task[task].failure != NULL && !is_resumed && job_suspended_bytes(job) > 0 &&
-      job_stop_reason(job) == SEARCH_NO_LIMIT) {
-    job->task[task].failure = NULL;
-    job_discard_all(job);
-    schedule_lead(job, task, seconds);
+static void search_main(struct scheduler *sched, uint32_t task, double seconds) {
+  const bool is_resumed = checkpoint_is_pending(sched->checkpoint);
+  reporter_announce(sched->reporter);
+  schedule_lead(sched, task, seconds);
+  if (sched->tasks->at[task].failure != NULL && !is_resumed &&
+      tasks_suspended_bytes(sched->tasks) > 0 && !stop_is_due(sched->stop)) {
+    sched->tasks->at[task].failure = NULL;
+    tasks_discard_all(sched->tasks);
+    schedule_lead(sched, task, seconds);
   }
-  if (job->task[task].failure == NULL || !job_reduces(job, task) || is_resumed)
+  if (sched->tasks->at[task].failure == NULL || !tasks_reduces(sched->tasks, task) ||
+      is_resumed)
     return;
-  job->task[task].failure = NULL;
-  job->ended_by = job_stop_reason(job);
-  if (!job_is_refused(job) && job->ended_by == SEARCH_NO_LIMIT) {
-    job->is_unreduced = true;
-    schedule_lead(job, task, seconds);
-  } else if (job->checkpoint->write != NULL) {
-    job->task[task].effort.first = 0;
-    plain_search_first(job, task, NULL);
+  sched->tasks->at[task].failure = NULL;
+  sched->stop->ended_by = stop_reason(sched->stop);
+  if (!sched->stop->is_refused && sched->stop->ended_by == SEARCH_NO_LIMIT) {
+    sched->job->settings.is_unreduced = true;
+    schedule_lead(sched, task, seconds);
+  } else if (sched->checkpoint->write != NULL) {
+    sched->tasks->at[task].effort.first = 0;
+    plain_search_first(sched, task, NULL);
   }
 }
 
 /* The task's share of the remaining time, in seconds; 0: all of it. */
-static double share_of(const struct job *job, uint32_t task) {
+static double share_of(const struct scheduler *sched, uint32_t task) {
   uint32_t waiting = 0;
-  for (uint32_t i = task; i < job->plan->n_tasks; i++)
-    if (job_is_pending(job, i))
+  for (uint32_t i = task; i < sched->plan->n_tasks; i++)
+    if (tasks_is_pending(sched->tasks, i))
       waiting++;
-  if (job->deadline == 0 || waiting < 2 || job_allows_nesting(job) ||
-      job->checkpoint->write != NULL || ts_external(job->plan->loaded->ts) != NULL)
+  if (sched->stop->deadline == 0 || waiting < 2 || plan_allows_nesting(sched->plan) ||
+      sched->checkpoint->write != NULL || ts_external(sched->plan->loaded->ts) != NULL)
     return 0;
-  const double left = job->deadline - clock_now();
+  const double left = sched->stop->deadline - clock_now();
   return left > 0 ? left / waiting : 0;
 }
 
@@ -57,108 +59,110 @@ static double share_of(const struct job *job, uint32_t task) {
  * search can also check formulas of the form `[] p`, the set that sharing_choose() returns, or
  * fills the journal of embedded C for the others. A task that used up its share is restarted if
  * more time than that is left. */
-static void search_all_main(struct job *job) {
-  const uint32_t last = job->plan->n_tasks - 1;
-  if (job->plan->task[last].is_implied && job_is_pending(job, last) &&
-      !job_file_omits_last(job) &&
-      (sharing_choose(job, last, PLAN_MAIN) != 0 || ts_external(job->plan->loaded->ts) != NULL))
-    search_main(job, last, 0);
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (job_is_pending(job, i))
-      search_main(job, i, share_of(job, i));
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    const struct attempt *a = job->task[i].attempt;
-    if (job_is_pending(job, i) && (job->deadline == 0 || a == NULL ||
-                                   job->deadline - clock_now() > a->result.stats.seconds))
-      search_main(job, i, 0);
+static void search_all_main(struct scheduler *sched) {
+  const uint32_t last = sched->plan->n_tasks - 1;
+  if (sched->plan->task[last].is_implied && tasks_is_pending(sched->tasks, last) &&
+      !job_file_omits_last(sched->job) &&
+      (sharing_choose(sched->tasks, last, PLAN_MAIN) != 0 ||
+       ts_external(sched->plan->loaded->ts) != NULL))
+    search_main(sched, last, 0);
+  for (uint32_t i = 0; i < sched->plan->n_tasks; i++)
+    if (tasks_is_pending(sched->tasks, i))
+      search_main(sched, i, share_of(sched, i));
+  for (uint32_t i = 0; i < sched->plan->n_tasks; i++) {
+    const struct attempt *a = sched->tasks->at[i].attempt;
+    if (tasks_is_pending(sched->tasks, i) &&
+        (sched->stop->deadline == 0 || a == NULL ||
+         sched->stop->deadline - clock_now() > a->result.stats.seconds))
+      search_main(sched, i, 0);
   }
 }
 
 /* Why this command cannot run the partitions of the saved search, or NULL. */
-static const char *why_undivided(const struct job *job, uint32_t task) {
-  const struct plan *plan = job->plan;
-  if (job->checkpoint->partitions == 0 || threads_are_allowed(plan, &plan->task[task]))
+static const char *why_undivided(const struct scheduler *sched, uint32_t task) {
+  const struct plan *plan = sched->plan;
+  if (sched->checkpoint->partitions == 0 || threads_are_allowed(plan, &plan->task[task]))
     return NULL;
-  if (plan->ranks == NULL && job->checkpoint->resumed.id != 0)
+  if (plan->ranks == NULL && sched->checkpoint->resumed.id != 0)
     return "the checkpoint holds a search of ranks, and threads cannot share this model: "
            "resume it with --mpi";
   return "the checkpoint holds a parallel search, which this model does not allow";
 }
 
-static void resume_search(struct job *job, uint32_t task, enum plan_stage stage) {
-  const char *why = why_undivided(job, task);
-  why = why != NULL ? why : resume_compare(job->checkpoint, job->plan);
-  const struct options *o = job->plan->o;
+static void resume_search(struct scheduler *sched, uint32_t task, enum plan_stage stage) {
+  const char *why = why_undivided(sched, task);
+  why = why != NULL ? why : resume_compare(sched->checkpoint, sched->plan);
+  const struct options *o = sched->plan->o;
   if (stage == PLAN_MAIN)
-    job->task[task].partitions = job->checkpoint->partitions;
+    sched->tasks->at[task].partitions = sched->checkpoint->partitions;
   if (why == NULL && options_are_symbolic(o) && !o->value[OPTION_QUIET].given)
     fputs("note: resuming the explicit search of a property that was not decided on sets\n",
           o->messages);
   if (why != NULL)
-    job_refuse(job, why);
+    job_refuse(sched->job, why);
   else if (stage == PLAN_FIRST)
-    plain_search_first(job, task, NULL);
+    plain_search_first(sched, task, NULL);
   else
-    search_main(job, task, 0);
+    search_main(sched, task, 0);
 }
 
 /* A search that was saved under --engine symbolic is one that this engine has left over. */
-static bool is_left_to_sets(const struct job *job, uint32_t task) {
-  return options_are_symbolic(job->plan->o) && !job->sets.came_first &&
-         session_may_answer(job, task);
+static bool is_left_to_sets(const struct scheduler *sched, uint32_t task) {
+  return options_are_symbolic(sched->plan->o) && !sched->sets->saved.came_first &&
+         session_may_answer(sched->tasks, task);
 }
 
-static void resume_without_search(struct job *job, bool has_search) {
-  const struct sink *sink = job->checkpoint->sink;
-  const char *why = resume_compare(job->checkpoint, job->plan);
+static void resume_without_search(struct scheduler *sched, bool has_search) {
+  const struct sink *sink = sched->checkpoint->sink;
+  const char *why = resume_compare(sched->checkpoint, sched->plan);
   if (why == NULL)
-    checkpoint_skip_search(job->checkpoint, has_search);
+    checkpoint_skip_search(sched->checkpoint, has_search);
   if (why != NULL || !sink_is_ok(sink))
-    job_refuse(job, why != NULL ? why : sink_why(sink));
+    job_refuse(sched->job, why != NULL ? why : sink_why(sink));
 }
 
 /* The search in the checkpoint comes before all others: if it cannot begin, the job ends. */
-static void resume(struct job *job) {
+static void resume(struct scheduler *sched) {
   uint32_t task;
   enum plan_stage stage;
-  if (checkpoint_drop_outdated(job->checkpoint, job->plan->loaded)) {
-    const struct sink *sink = job->checkpoint->sink;
+  if (checkpoint_drop_outdated(sched->checkpoint, sched->plan->loaded)) {
+    const struct sink *sink = sched->checkpoint->sink;
     const char *why =
-        sink_is_ok(sink) ? resume_compare(job->checkpoint, job->plan) : sink_why(sink);
+        sink_is_ok(sink) ? resume_compare(sched->checkpoint, sched->plan) : sink_why(sink);
     if (why != NULL)
-      job_refuse(job, why);
-  } else if (job_file_take(job, &task, &stage)) {
-    const bool uses_sets = options_are_symbolic(job->plan->o) || stages_may_use_sets(job->plan);
-    if (!uses_sets || !session_is_needed(job))
-      job_drop_snapshots(job);
-    if (task == TS_NONE || is_left_to_sets(job, task))
-      resume_without_search(job, task != TS_NONE);
+      job_refuse(sched->job, why);
+  } else if (job_file_take(sched->job, sched->sets, &task, &stage)) {
+    const bool uses_sets =
+        options_are_symbolic(sched->plan->o) || stages_may_use_sets(sched->plan);
+    if (!uses_sets || !session_is_needed(sched->tasks))
+      session_drop_snapshots(sched->sets);
+    if (task == TS_NONE || is_left_to_sets(sched, task))
+      resume_without_search(sched, task != TS_NONE);
     else
-      resume_search(job, task, stage);
+      resume_search(sched, task, stage);
   }
-  if (checkpoint_is_pending(job->checkpoint))
-    job->ended_by =
-        job_stop_reason(job) != SEARCH_NO_LIMIT ? job_stop_reason(job) : SEARCH_MEMORY;
+  if (checkpoint_is_pending(sched->checkpoint))
+    sched->stop->ended_by = stop_is_due(sched->stop) ? stop_reason(sched->stop) : SEARCH_MEMORY;
 }
 
-bool runner_run(struct job *job) {
-  job_open(job);
-  cpu_open(job);
-  job->checkpoint->put_job = job_file_put;
-  job->checkpoint->job = job;
-  if (job->checkpoint->resume != NULL)
-    resume(job);
-  if (job_file_omits_last(job) && !job->plan->o->value[OPTION_QUIET].given)
+bool runner_run(struct scheduler *sched) {
+  job_open(sched->job);
+  cpu_open(&sched->cpu);
+  sched->checkpoint->put_job = job_file_put;
+  sched->checkpoint->job = sched->sets;
+  if (sched->checkpoint->resume != NULL)
+    resume(sched);
+  if (job_file_omits_last(sched->job) && !sched->plan->o->value[OPTION_QUIET].given)
     fputs("note: --expect adds a search for assertions, which is not checkpointed; "
           "--property safety makes it one that is\n",
-          job->plan->o->messages);
-  schedule_open(job);
-  for (uint32_t failures = UINT32_MAX; failures != job->n_failures;) {
-    failures = job->n_failures; /* a failed audit may reopen tasks */
-    search_all_main(job);
+          sched->plan->o->messages);
+  schedule_open(sched);
+  for (uint32_t failures = UINT32_MAX; failures != sched->job->n_failures;) {
+    failures = sched->job->n_failures; /* a failed audit may reopen tasks */
+    search_all_main(sched);
   }
-  schedule_finish(job);
-  progress_end(&job->progress);
-  job_write_witnesses(job);
-  return !job_is_refused(job);
+  schedule_finish(sched);
+  progress_end(&sched->reporter->line);
+  job_write_witnesses(sched->job);
+  return !sched->stop->is_refused;
 }

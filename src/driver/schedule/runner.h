@@ -2,10 +2,10 @@
 #ifndef CAIRN_DRIVER_SCHEDULE_RUNNER_H
 #define CAIRN_DRIVER_SCHEDULE_RUNNER_H
 
-#include "driver/job/job.h"
+#include "driver/schedule/scheduler.h"
 
 /* Searches until all tasks are done, or the time limit or an interrupt ends the job. False if
  * the request was refused. */
-bool runner_run(struct job *);
+bool runner_run(struct scheduler *);
 
 #endif

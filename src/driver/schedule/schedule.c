@@ -34,30 +34,31 @@ enum {
   FREED_PART = 4        /* of all ranks, for which a leader begins again */
 };
 
-void schedule_open(struct job *job) {
-  rounds_hold(job, (struct round){.phase = ACTIVITY_OPENING});
+void schedule_open(struct scheduler *sched) {
+  rounds_hold(sched, (struct round){.phase = ACTIVITY_OPENING});
 }
 
-void schedule_finish(struct job *job) {
-  assert(job->active == NULL && job->beside == NULL);
-  job_discard_all(job);
-  cores_finish(job);
-  assert(job->symbolic == NULL);
-  assert(job_check(job) == NULL);
+void schedule_finish(struct scheduler *sched) {
+  assert(sched->tasks->active == NULL && sched->beside == NULL);
+  tasks_discard_all(sched->tasks);
+  cores_finish(sched);
+  assert(sched->sets->engine == NULL);
+  assert(tasks_check(sched->tasks) == NULL && session_check(sched->sets) == NULL);
 }
 
-void schedule_close(struct job *job) {
-  rounds_hold(job, (struct round){.phase = ACTIVITY_CLOSING, .cost = job->cost});
+void schedule_close(struct scheduler *sched) {
+  rounds_hold(sched, (struct round){.phase = ACTIVITY_CLOSING, .cost = sched->costs->cost});
 }
 
-void schedule_abandon(struct job *job) {
-  slices_cancel(job, TS_NONE);
+void schedule_abandon(struct scheduler *sched) {
+  slices_cancel(sched, TS_NONE);
 }
 
 /* ---- one pause ---- */
 
 struct leader {
-  struct job *job;
+  struct scheduler *sched;
+  struct job_tasks *tasks; /* the scheduler's */
   uint32_t task;
   uint32_t waiting;     /* the other tasks, when it began */
   double overtime;      /* when it begins; 0: never, or it has been */
@@ -72,13 +73,13 @@ struct leader {
 };
 
 static struct job_effort *effort_of(const struct leader *l) {
-  return &l->job->task[l->task].effort;
+  return &l->tasks->at[l->task].effort;
 }
 
 /* Along its critical path. Its work is that of one partition or rank, but its statistics are
  * sums. */
 static uint64_t cost_so_far(const struct leader *l) {
-  const struct attempt *a = l->job->leader;
+  const struct attempt *a = l->tasks->leader;
   const uint32_t lanes = search_lanes(&a->search.parallel);
   struct search_stats stats = *l->stats;
   if (lanes > 0) {
@@ -96,41 +97,42 @@ static struct leader_position position_of(const struct leader *l) {
 
 /* A leader that had no first search is left alone until it has outgrown one. */
 static void hold_round(struct leader *l) {
-  struct job *job = l->job;
+  struct scheduler *sched = l->sched;
   const struct search_stats *stats = l->stats;
   struct job_effort *effort = effort_of(l);
   const uint64_t wait =
-      effort->first > 0 ? 0 : bounded_work_to_exceed(bounded_first_states(job), stats);
+      effort->first > 0 ? 0 : bounded_work_to_exceed(scale_first_states(sched->plan->o), stats);
   effort->next_round = l->work + (wait > 0 ? wait : l->work + effort->first / ROUND_PART + 1);
   if (wait == 0) {
     const uint64_t cost = cost_so_far(l);
     const uint64_t added = cost > effort->credited ? cost - effort->credited : 0;
     const struct leader_position at = position_of(l);
     effort->credited = cost;
-    job->state_cost =
-        (effort->first_cost + cost) / (job_first_states(job, effort) + stats->stored + 1);
+    sched->sets->saved.state_cost = (effort->first_cost + cost) /
+                                    (tasks_first_states(l->tasks, effort) + stats->stored + 1);
     /* A sequential breadth-first search updates its depth only for reports. */
     const uint64_t levels = stats->level.begun > 0 ? stats->level.begun : stats->depth + 1;
-    job->level_width = stats->stored / levels;
+    sched->level_width = stats->stored / levels;
     l->has_rounds = true;
-    rounds_hold(job, (struct round){.phase = ACTIVITY_ROUND, .cost = added, .at = &at});
+    rounds_hold(sched, (struct round){.phase = ACTIVITY_ROUND, .cost = added, .at = &at});
     /* A resumed job first gives the symbolic engine the rest of a slice that was cut short. */
-    if (job_stop_reason(job) != SEARCH_NO_LIMIT && job->symbolic == NULL &&
-        job_has_snapshots(job))
+    if (stop_is_due(sched->stop) && sched->sets->engine == NULL &&
+        session_has_snapshots(sched->sets))
       effort->next_round = l->work;
   }
-  l->wants_threads = job_is_open(job, l->task) && restart_wants_threads(job, stats, l->work);
+  l->wants_threads =
+      tasks_is_open(l->tasks, l->task) && restart_wants_threads(l->tasks, stats, l->work);
 }
 
 /* Returns the work at which the spare cores need slices again. */
 static uint64_t fill_spare(const struct leader *l) {
-  if (l->job->plan->threads.n == 1 || !l->has_rounds || l->work == 0)
+  if (l->sched->plan->threads.n == 1 || !l->has_rounds || l->work == 0)
     return UINT64_MAX;
   struct leader_position at = position_of(l);
   const uint64_t least = (uint64_t)((double)scale_threshold(SPARE_COST) / at.rate) + 1;
   const uint64_t part = l->work / SPARE_PART;
   at.latest = bits_min(at.latest, l->work + (part > least ? part : least));
-  rounds_fill_spare(l->job, &at);
+  rounds_fill_spare(l->sched, &at);
   return at.latest;
 }
 
@@ -145,116 +147,118 @@ static uint64_t likely_cost(const struct leader *l) {
 /* Rounds are too far apart to divide a core evenly with the symbolic engine. Credits that with
  * the leader's cost, and returns the work at which to do so again. */
 static uint64_t share_core(struct leader *l) {
-  struct job_sets *sets = &l->job->sets;
-  if (l->job->plan->threads.n > 1)
+  if (l->sched->plan->threads.n > 1)
     return UINT64_MAX;
   if (l->work < LARGE_WORK)
     return LARGE_WORK;
   const uint64_t cost = likely_cost(l);
   /* The first pause of a resumed leader comes after the work of earlier jobs. */
   if (cost > l->shared_cost && (l->shared_cost > 0 || l->work < 2 * LARGE_WORK))
-    sets->timing.leaders_cost += cost - l->shared_cost;
+    l->sched->timing.leaders_cost += cost - l->shared_cost;
   l->shared_cost = cost;
   return l->work + l->work / SPARE_PART;
 }
 
 /* Once memory is short, all slices are collected, so that theirs can be freed. */
 static void plan_ahead(struct leader *l) {
-  struct job *job = l->job;
+  struct scheduler *sched = l->sched;
   const bool is_round = l->work >= effort_of(l)->next_round;
-  cores_assign(job);
-  slices_collect(job, is_round || !job_may_suspend(job) ? UINT64_MAX : l->work);
+  cores_assign(sched);
+  slices_collect(sched, is_round || !tasks_may_suspend(l->tasks) ? UINT64_MAX : l->work);
   if (is_round)
     hold_round(l);
-  const uint64_t watch = l->work + job_watch_memory(job);
+  const uint64_t watch = l->work + tasks_watch_memory(l->tasks);
   const uint64_t spare = bits_min(fill_spare(l), share_core(l));
   l->due = bits_min(bits_min(effort_of(l)->next_round, watch),
-                    bits_min(spare, slices_next_due(job)));
+                    bits_min(spare, slices_next_due(sched)));
 }
 
 /* There is none while each waiting task has a spare core. An activity that works between its
  * slices may not be updated in overtime, so it keeps half of that time. */
 static bool is_overtime(const struct leader *l) {
-  const struct job *job = l->job;
+  const struct scheduler *sched = l->sched;
   if (l->overtime == 0 || clock_now() < l->overtime)
     return false;
-  if (l->has_rounds && slices_serve_all_waiting(job))
+  if (l->has_rounds && slices_serve_all_waiting(sched))
     return false;
-  return cores_wanted(job) == 0 || clock_now() >= (l->overtime + job->deadline) / 2;
+  return cores_wanted(sched) == 0 || clock_now() >= (l->overtime + sched->stop->deadline) / 2;
 }
 
 static void hold_overtime(struct leader *l) {
   const struct leader_position at = position_of(l);
   l->overtime = 0;
-  slices_collect(l->job, UINT64_MAX);
-  rounds_hold(l->job, (struct round){.phase = ACTIVITY_OVERTIME, .at = &at});
-  slices_collect(l->job, UINT64_MAX);
+  slices_collect(l->sched, UINT64_MAX);
+  rounds_hold(l->sched, (struct round){.phase = ACTIVITY_OVERTIME, .at = &at});
+  slices_collect(l->sched, UINT64_MAX);
 }
 
 /* True if the symbolic engine has ended by itself, and so many lenders are free that it pays to
  * begin again with them. */
 static bool wants_more_ranks(const struct leader *l) {
-  const struct job *job = l->job;
-  const struct plan *plan = job->plan;
-  const struct attempt *a = job->leader;
-  const bool has_ended = job->sets.state == SETS_GIVEN_UP || job->sets.state == SETS_ANSWERED;
+  const struct scheduler *sched = l->sched;
+  const struct plan *plan = sched->plan;
+  const struct attempt *a = l->tasks->leader;
+  const bool has_ended =
+      sched->sets->state == SETS_GIVEN_UP || sched->sets->state == SETS_ANSWERED;
   if (a->division.lenders == 0 || !has_ended || l->stats->memory.is_sorted ||
-      !job_is_open(job, l->task) ||
+      !tasks_is_open(l->tasks, l->task) ||
       (a->search.engine != NULL && plan->ranks->n < THREADS_FOR_CYCLES))
     return false;
   const uint32_t needed =
-      division_lenders(plan->ranks, plan->threads.n, cores_to_spare(job, l->waiting));
+      division_lenders(plan->ranks, plan->threads.n, cores_to_spare(sched, l->waiting));
   return a->division.lenders > needed &&
          (a->division.lenders - needed) * FREED_PART >= plan->ranks->n;
 }
 
 static void work_in_pause(struct leader *l) {
-  struct job *job = l->job;
-  if (shared_results_confirm(job))
-    job_announce(job);
+  struct scheduler *sched = l->sched;
+  if (shared_results_confirm(sched->job))
+    reporter_announce(sched->reporter);
   if (l->work >= l->due)
     plan_ahead(l);
-  cores_update(job);
-  job->leader->wants_more_ranks = wants_more_ranks(l);
+  cores_update(sched);
+  l->tasks->leader->wants_more_ranks = wants_more_ranks(l);
   if (is_overtime(l))
     hold_overtime(l);
-  cores_start_slices(job, false);
+  cores_start_slices(sched, false);
 }
 
 /* Catches an arena that runs out of memory, so that the leader is not lost. */
 static void guarded(struct leader *l, void (*work)(struct leader *)) {
-  struct job *job = l->job;
-  struct arena *arena = job->plan->loaded->arena;
+  struct scheduler *sched = l->sched;
+  struct arena *arena = sched->plan->loaded->arena;
   jmp_buf out_of_memory;
   jmp_buf *const before = arena_guard_fallback(arena, &out_of_memory);
-  assert(job->active == job->leader && job->leader->task == &job->plan->task[l->task]);
-  cpu_charge(job, JOB_OTHER);
+  assert(l->tasks->active == l->tasks->leader &&
+         l->tasks->leader->task == &sched->plan->task[l->task]);
+  cpu_charge(&sched->cpu, JOB_OTHER);
   if (setjmp(out_of_memory) != 0)
     l->lacks_memory = true;
   if (!l->lacks_memory)
     work(l);
   arena_guard_fallback(arena, before);
-  job_unwind(job, job->leader);
+  tasks_unwind(l->tasks, l->tasks->leader);
   if (l->lacks_memory) {
-    slices_cancel(job, TS_NONE);
-    job_discard_all(job);
+    slices_cancel(sched, TS_NONE);
+    tasks_discard_all(l->tasks);
     l->due = UINT64_MAX;
   }
-  cpu_charge(job, JOB_LEADERS);
+  cpu_charge(&sched->cpu, JOB_LEADERS);
 }
 
 static bool pause_leader(void *leader, const struct search_stats *stats, uint64_t work,
                          uint64_t *due) {
   struct leader *l = leader;
-  struct job *job = l->job;
+  struct scheduler *sched = l->sched;
   l->wants_threads = false;
   l->stats = stats;
   l->work = work;
   l->due = *due;
   guarded(l, work_in_pause);
   *due = l->due;
-  return !job->has_failed_fast && waiting_needs_leader(job) && !l->wants_threads &&
-         !job->leader->wants_more_ranks && !job_distrusts(job, job->leader);
+  return !sched->stop->has_failed_fast && waiting_needs_leader(l->tasks) && !l->wants_threads &&
+         !l->tasks->leader->wants_more_ranks &&
+         !settings_distrust(l->tasks->settings, l->tasks->leader);
 }
 
 /* The pause callback of a leader beside which nothing can run. */
@@ -264,7 +268,7 @@ static bool watch_width(void *leader, const struct search_stats *stats, uint64_t
   if (work < *due)
     return true;
   *due = 2 * work + scale_threshold(PACE_PATIENCE);
-  return !restart_wants_threads(l->job, stats, work);
+  return !restart_wants_threads(l->tasks, stats, work);
 }
 
 /* ---- one leader ---- */
@@ -272,58 +276,61 @@ static bool watch_width(void *leader, const struct search_stats *stats, uint64_t
 /* When its search has returned. If that was cut short, its own probes may yet have an error. An
  * error that they already have overrides a proof, which a reduction has then falsified. */
 static void collect_all(struct leader *l) {
-  const struct search_result *r = &l->job->leader->result;
+  const struct search_result *r = &l->tasks->leader->result;
   if (r->error.kind != SEARCH_NO_ERROR)
-    slices_cancel(l->job, l->task);
+    slices_cancel(l->sched, l->task);
   else if (r->limit == SEARCH_NO_LIMIT)
-    slices_stop(l->job, l->task);
-  slices_collect(l->job, UINT64_MAX);
+    slices_stop(l->sched, l->task);
+  slices_collect(l->sched, UINT64_MAX);
 }
 
 /* When the leader has used its share of --time; 0 if it keeps all. With a checkpoint it does,
  * since nothing else is saved. */
-static double overtime_of(const struct job *job, uint32_t task, uint32_t waiting) {
-  if (job->deadline == 0 || waiting == 0 || job->checkpoint->write != NULL)
+static double overtime_of(const struct scheduler *sched, uint32_t task, uint32_t waiting) {
+  if (sched->stop->deadline == 0 || waiting == 0 || sched->checkpoint->write != NULL)
     return 0;
   const double now = clock_now();
-  const double shares = job_count_open(job) - waiting + job_helped_shares(job, task);
-  return now + (job->deadline - now) * shares / (shares + waiting);
+  const double shares =
+      tasks_count_open(sched->tasks) - waiting + tasks_helped_shares(sched->tasks, task);
+  return now + (sched->stop->deadline - now) * shares / (shares + waiting);
 }
 
-static uint32_t count_waiting(const struct job *job, uint32_t task) {
-  const uint32_t open = job_count_open(job);
-  const uint32_t served = 1 + bits_count(sharing_choose(job, task, PLAN_MAIN));
+static uint32_t count_waiting(const struct job_tasks *tasks, uint32_t task) {
+  const uint32_t open = tasks_count_open(tasks);
+  const uint32_t served = 1 + bits_count(sharing_choose(tasks, task, PLAN_MAIN));
   return open > served ? open - served : 0;
 }
 
-void schedule_lead(struct job *job, uint32_t task, double seconds) {
-  assert(job->active == NULL && job->beside == NULL);
-  assert(seconds == 0 || job->deadline > 0);
-  const uint32_t waiting = count_waiting(job, task);
-  struct leader l = {.job = job,
+void schedule_lead(struct scheduler *sched, uint32_t task, double seconds) {
+  assert(sched->tasks->active == NULL && sched->beside == NULL);
+  assert(seconds == 0 || sched->stop->deadline > 0);
+  const uint32_t waiting = count_waiting(sched->tasks, task);
+  struct leader l = {.sched = sched,
+                     .tasks = sched->tasks,
                      .task = task,
                      .waiting = waiting,
-                     .overtime = overtime_of(job, task, waiting)};
+                     .overtime = overtime_of(sched, task, waiting)};
   struct job_run run = {
       .request = {
           .task = task, .stage = PLAN_MAIN, .role = ATTEMPT_LEADING, .seconds = seconds}};
-  if (job_allows_nesting(job) && (job_count_open(job) > 1 || plan_chooses_methods(job->plan))) {
+  if (plan_allows_nesting(sched->plan) &&
+      (tasks_count_open(sched->tasks) > 1 || plan_chooses_methods(sched->plan))) {
     run.request.pause = (struct search_pause_options){.call = pause_leader, .context = &l};
-    run.request.spare_cores = cores_to_spare(job, waiting);
-  } else if (job->plan->threads.is_automatic && job->task[task].partitions > 0) {
+    run.request.spare_cores = cores_to_spare(sched, waiting);
+  } else if (sched->plan->threads.is_automatic && sched->tasks->at[task].partitions > 0) {
     run.request.pause = (struct search_pause_options){.call = watch_width, .context = &l};
   }
-  while (job_run_begin(job, &run)) {
-    cores_assign(job);
-    cores_start_slices(job, false);
-    cpu_charge(job, JOB_LEADERS);
+  while (job_run_begin(sched->job, &run)) {
+    cores_assign(sched);
+    cores_start_slices(sched, false);
+    cpu_charge(&sched->cpu, JOB_LEADERS);
     job_run_search(&run);
     guarded(&l, collect_all);
-    cpu_charge(job, JOB_OTHER);
-    if (job_run_end(job, &run))
+    cpu_charge(&sched->cpu, JOB_OTHER);
+    if (job_run_end(sched->job, &run))
       break;
-    if (job->plan->ranks != NULL && run.request.spare_cores > 0)
-      run.request.spare_cores = cores_to_spare(job, waiting);
+    if (sched->plan->ranks != NULL && run.request.spare_cores > 0)
+      run.request.spare_cores = cores_to_spare(sched, waiting);
   }
-  cores_update(job);
+  cores_update(sched);
 }

@@ -3,18 +3,18 @@
 #ifndef CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 #define CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 
-#include "driver/job/job.h"
+#include "driver/schedule/scheduler.h"
 
 /* Serves the activities that come before the main searches. */
-void schedule_open(struct job *);
+void schedule_open(struct scheduler *);
 /* Runs the task's main search as the leader; `seconds` as in struct job_request. No slice
  * outlasts it. */
-void schedule_lead(struct job *, uint32_t task, double seconds);
+void schedule_lead(struct scheduler *, uint32_t task, double seconds);
 /* Ends the activities after the last main search. */
-void schedule_finish(struct job *);
+void schedule_finish(struct scheduler *);
 /* Serves those that need the verdict. */
-void schedule_close(struct job *);
+void schedule_close(struct scheduler *);
 /* Cancels the slices that are left if an arena has run out of memory in schedule_lead(). */
-void schedule_abandon(struct job *);
+void schedule_abandon(struct scheduler *);
 
 #endif

@@ -19,7 +19,7 @@ static const double WAIT_SECONDS = 0.002; /* between two looks at the rest of th
 /* ---- accounts ---- */
 
 static uint64_t *account_of(const struct activity_row *row, const struct activity_slice *s) {
-  return &s->job->task[s->task].effort.spent[row->account];
+  return &s->tasks->at[s->task].effort.spent[row->account];
 }
 
 static void charge(const struct activity_row *row, const struct activity_slice *s,
@@ -33,76 +33,76 @@ static void conclude(const struct activity_row *row, const struct activity_slice
   const struct activity *activity = row->activity;
   charge(row, s,
          activity->account != NULL ? activity->account(s, search) : search->run.spent.cost);
-  job_announce(s->job);
+  reporter_announce(s->sched->reporter);
   budget_trim();
 }
 
 /* ---- collecting ---- */
 
-uint64_t slices_next_due(const struct job *job) {
+uint64_t slices_next_due(const struct scheduler *sched) {
   uint64_t due = UINT64_MAX;
-  for (const struct beside *b = job->beside; b != NULL; b = b->next)
+  for (const struct beside *b = sched->beside; b != NULL; b = b->next)
     due = b->due < due ? b->due : due;
   return due;
 }
 
-static bool is_needed(const struct job *job, const struct beside *b) {
+static bool is_needed(const struct scheduler *sched, const struct beside *b) {
   const uint64_t riders = b->search.run.attempt->riders.observer.watched;
-  return !job->has_failed_fast && !job_is_refused(job) &&
-         (job_is_open(job, b->slice.task) ||
-          sharing_remaining(job, b->slice.task, riders) != 0);
+  return !sched->stop->has_failed_fast && !sched->stop->is_refused &&
+         (tasks_is_open(sched->tasks, b->slice.task) ||
+          sharing_remaining(sched->tasks, b->slice.task, riders) != 0);
 }
 
-static void cancel_needless(struct job *job) {
-  for (struct beside *b = job->beside, *next; b != NULL; b = next) {
+static void cancel_needless(struct scheduler *sched) {
+  for (struct beside *b = sched->beside, *next; b != NULL; b = next) {
     next = b->next;
-    if (!is_needed(job, b))
-      beside_cancel(job, b);
+    if (!is_needed(sched, b))
+      beside_cancel(sched, b);
   }
 }
 
-void slices_cancel(struct job *job, uint32_t task) {
-  for (struct beside *b = job->beside, *next; b != NULL; b = next) {
+void slices_cancel(struct scheduler *sched, uint32_t task) {
+  for (struct beside *b = sched->beside, *next; b != NULL; b = next) {
     next = b->next;
     if (task == TS_NONE || b->slice.task == task)
-      beside_cancel(job, b);
+      beside_cancel(sched, b);
   }
 }
 
-static struct beside *first_due(const struct job *job, uint64_t work) {
-  struct beside *b = job->beside;
+static struct beside *first_due(const struct scheduler *sched, uint64_t work) {
+  struct beside *b = sched->beside;
   while (b != NULL && b->due > work)
     b = b->next;
   return b;
 }
 
 /* A spare core has cost the leader nothing, so what it could not do is not repeated. */
-static void repeat_in_pause(struct job *job, struct beside *taken) {
-  job->task[taken->slice.task].outgrows_part[taken->row->account] = true;
-  job_drop(job, taken->search.run.attempt);
-  if (taken->slice.phase != ACTIVITY_SPARE && job_stop_reason(job) == SEARCH_NO_LIMIT)
-    bounded_nest(job, &taken->search);
+static void repeat_in_pause(struct scheduler *sched, struct beside *taken) {
+  sched->tasks->at[taken->slice.task].outgrows_part[taken->row->account] = true;
+  tasks_drop(sched->tasks, taken->search.run.attempt);
+  if (taken->slice.phase != ACTIVITY_SPARE && !stop_is_due(sched->stop))
+    bounded_nest(sched, &taken->search);
 }
 
-static void take(struct job *job, struct beside *b) {
+static void take(struct scheduler *sched, struct beside *b) {
   struct beside taken;
-  beside_take(job, b, &taken);
-  const unsigned outer = cpu_charge(job, taken.row->account);
+  beside_take(sched, b, &taken);
+  const unsigned outer = cpu_charge(&sched->cpu, taken.row->account);
   const struct search_result *r = &taken.search.run.attempt->result;
   if (r->limit == SEARCH_MEMORY && r->error.kind == SEARCH_NO_ERROR)
-    repeat_in_pause(job, &taken);
+    repeat_in_pause(sched, &taken);
   else
-    bounded_end(job, &taken.search);
+    bounded_end(sched, &taken.search);
   conclude(taken.row, &taken.slice, &taken.search);
-  assert(job->active == job->leader);
-  cpu_charge(job, outer);
+  assert(sched->tasks->active == sched->tasks->leader);
+  cpu_charge(&sched->cpu, outer);
 }
 
-void slices_stop(struct job *job, uint32_t task) {
-  for (struct beside *b = job->beside; b != NULL; b = b->next)
+void slices_stop(struct scheduler *sched, uint32_t task) {
+  for (struct beside *b = sched->beside; b != NULL; b = b->next)
     if (b->slice.task == task)
       atomic_store(&b->must_stop, true);
-  for (struct beside *b = job->beside, *next; b != NULL; b = next) {
+  for (struct beside *b = sched->beside, *next; b != NULL; b = next) {
     next = b->next;
     if (b->slice.task != task)
       continue;
@@ -110,54 +110,54 @@ void slices_stop(struct job *job, uint32_t task) {
       continue;
     if (b->state == BESIDE_QUEUED ||
         b->search.run.attempt->result.error.kind == SEARCH_NO_ERROR)
-      beside_cancel(job, b);
+      beside_cancel(sched, b);
   }
 }
 
-bool slices_serve_all_waiting(const struct job *job) {
-  for (uint32_t task = 0; task < job->plan->n_tasks; task++)
-    if (waiting_includes(job, task) && !beside_suits(job, task, JOB_SPARE_TURNS))
+bool slices_serve_all_waiting(const struct scheduler *sched) {
+  for (uint32_t task = 0; task < sched->plan->n_tasks; task++)
+    if (waiting_includes(sched->tasks, task) && !beside_suits(sched, task, JOB_SPARE_TURNS))
       return false;
-  return job->cores.spare >= waiting_count(job, 0);
+  return sched->cores.spare >= waiting_count(sched->tasks, 0);
 }
 
 /* While it waits, the symbolic engine may answer, and the client may stop the job. */
-static void wait_for(struct job *job, struct beside *b) {
+static void wait_for(struct scheduler *sched, struct beside *b) {
   const double began = clock_now();
-  cores_start_slices(job, true);
+  cores_start_slices(sched, true);
   const bool has_finished = beside_wait(b, WAIT_SECONDS);
-  job->totals.search_seconds += clock_now() - began;
+  sched->costs->totals.search_seconds += clock_now() - began;
   if (has_finished)
     return;
-  cores_update(job);
-  job_report_progress(job);
-  if (job_stop_reason(job) != SEARCH_NO_LIMIT)
-    beside_stop_all(job);
+  cores_update(sched);
+  reporter_update(sched->reporter);
+  if (stop_is_due(sched->stop))
+    beside_stop_all(sched->beside);
 }
 
-void slices_collect(struct job *job, uint64_t work) {
+void slices_collect(struct scheduler *sched, uint64_t work) {
   for (;;) {
-    cancel_needless(job);
-    struct beside *b = first_due(job, work);
+    cancel_needless(sched);
+    struct beside *b = first_due(sched, work);
     if (b == NULL)
       return;
     if (beside_wait(b, 0))
-      take(job, b);
+      take(sched, b);
     else
-      wait_for(job, b);
+      wait_for(sched, b);
   }
 }
 
 /* Takes the slices as they finish, until at most this many are left. */
-static void collect_until(struct job *job, uint32_t most) {
-  for (cancel_needless(job); beside_count(job) > most; cancel_needless(job)) {
-    struct beside *b = job->beside;
+static void collect_until(struct scheduler *sched, uint32_t most) {
+  for (cancel_needless(sched); beside_count(sched->beside) > most; cancel_needless(sched)) {
+    struct beside *b = sched->beside;
     while (b != NULL && !beside_wait(b, 0))
       b = b->next;
     if (b != NULL)
-      take(job, b);
+      take(sched, b);
     else
-      wait_for(job, job->beside);
+      wait_for(sched, sched->beside);
   }
 }
 
@@ -167,56 +167,56 @@ static uint64_t due_of(const struct activity_slice *s, const struct leader_posit
   if (s->phase != ACTIVITY_ROUND)
     return at->latest;
   double queued = 0;
-  for (const struct beside *b = s->job->beside; b != NULL; b = b->next)
+  for (const struct beside *b = s->sched->beside; b != NULL; b = b->next)
     queued += (double)b->slice.cost;
-  const double cost = (double)s->cost + queued / cores_for_slices(s->job->cores, false);
+  const double cost = (double)s->cost + queued / cores_for_slices(s->sched->cores, false);
   const double due = (double)at->work + SLACK * cost / at->rate;
   return due < (double)at->latest ? (uint64_t)due + 1 : at->latest;
 }
 
 /* Overtime is taken from the leader, and its slices begin only once they have a core. */
 static bool make_room_in_overtime(const struct activity_row *row, struct activity_slice *s) {
-  struct job *job = s->job;
-  const uint32_t cores = cores_for_slices(job->cores, true);
-  const bool is_beside = cores > 1 && beside_suits(job, s->task, row->account);
+  struct scheduler *sched = s->sched;
+  const uint32_t cores = cores_for_slices(sched->cores, true);
+  const bool is_beside = cores > 1 && beside_suits(sched, s->task, row->account);
   s->at_once = is_beside ? cores : 1;
-  collect_until(job, s->at_once - 1);
+  collect_until(sched, s->at_once - 1);
   return is_beside;
 }
 
 static bool run_search(const struct activity_row *row, struct activity_slice s,
                        const struct leader_position *at) {
-  struct job *job = s.job;
+  struct scheduler *sched = s.sched;
   const bool is_overtime = s.phase == ACTIVITY_OVERTIME;
   const bool is_beside = is_overtime ? make_room_in_overtime(row, &s)
-                                     : cores_for_slices(job->cores, false) > 0 &&
-                                           beside_suits(job, s.task, row->account);
+                                     : cores_for_slices(sched->cores, false) > 0 &&
+                                           beside_suits(sched, s.task, row->account);
   struct bounded search = {.run.request = {.task = s.task, .role = ATTEMPT_NESTED}};
   if ((s.phase == ACTIVITY_SPARE && !is_beside) || !row->activity->choose(&s, &search) ||
-      beside_uses_slot(job, search.run.request.slot))
+      beside_uses_slot(sched->beside, search.run.request.slot))
     return false;
   if (!is_beside) {
-    bounded_nest(job, &search);
+    bounded_nest(sched, &search);
     conclude(row, &s, &search);
     return true;
   }
   const struct beside entry = {.row = row, .slice = s, .search = search, .due = due_of(&s, at)};
-  const bool is_added = beside_add(job, &entry);
-  cores_start_slices(job, is_overtime);
+  const bool is_added = beside_add(sched, &entry);
+  cores_start_slices(sched, is_overtime);
   return is_added;
 }
 
 bool slices_run(const struct activity_row *row, const struct activity_slice *s,
                 const struct leader_position *at) {
-  struct job *job = s->job;
-  assert((at != NULL) == (job->leader != NULL));
-  const unsigned outer = cpu_charge(job, row->account);
+  struct scheduler *sched = s->sched;
+  assert((at != NULL) == (sched->tasks->leader != NULL));
+  const unsigned outer = cpu_charge(&sched->cpu, row->account);
   bool has_run = true;
   if (at != NULL && row->activity->choose != NULL)
     has_run = run_search(row, *s, at);
   else
     charge(row, s, row->activity->run(s));
-  assert(job->active == job->leader);
-  cpu_charge(job, outer);
+  assert(sched->tasks->active == sched->tasks->leader);
+  cpu_charge(&sched->cpu, outer);
   return has_run;
 }

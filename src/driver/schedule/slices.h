@@ -23,14 +23,14 @@ bool slices_run(const struct activity_row *, const struct activity_slice *,
                 const struct leader_position *at);
 
 /* The leader's work at which the next slice is due; UINT64_MAX if there is none. */
-uint64_t slices_next_due(const struct job *);
+uint64_t slices_next_due(const struct scheduler *);
 /* Hands the results of those that are due at this work to the job. */
-void slices_collect(struct job *, uint64_t work);
+void slices_collect(struct scheduler *, uint64_t work);
 /* Cancels those of a task, which may be TS_NONE for all. */
-void slices_cancel(struct job *, uint32_t task);
+void slices_cancel(struct scheduler *, uint32_t task);
 /* Likewise, but leaves those that have found an error to be collected. */
-void slices_stop(struct job *, uint32_t task);
+void slices_stop(struct scheduler *, uint32_t task);
 /* True if the turns of each waiting task can have a spare core, and the memory for it. */
-bool slices_serve_all_waiting(const struct job *);
+bool slices_serve_all_waiting(const struct scheduler *);
 
 #endif

@@ -14,51 +14,51 @@
 
 #include <assert.h>
 
-static uint32_t leading_task(const struct job *job) {
-  assert(job->leader != NULL);
-  return (uint32_t)(job->leader->task - job->plan->task);
+static uint32_t leading_task(const struct job_tasks *tasks) {
+  assert(tasks->leader != NULL);
+  return (uint32_t)(tasks->leader->task - tasks->plan->task);
 }
 
-static uint64_t riders_left(const struct job *job) {
-  const uint32_t task = leading_task(job);
-  return sharing_remaining(job, task, job->task[task].effort.riders);
+static uint64_t riders_left(const struct job_tasks *tasks) {
+  const uint32_t task = leading_task(tasks);
+  return sharing_remaining(tasks, task, tasks->at[task].effort.riders);
 }
 
 /* The riders that rely on the leader alone. */
-static uint64_t passive_riders(const struct job *job) {
+static uint64_t passive_riders(const struct job_tasks *tasks) {
   const bool are_released =
-      job->leader->riders.view != NULL && !job_is_open(job, leading_task(job));
-  return are_released ? 0 : riders_left(job);
+      tasks->leader->riders.view != NULL && !tasks_is_open(tasks, leading_task(tasks));
+  return are_released ? 0 : riders_left(tasks);
 }
 
 /* The leader goes on for its riders, unless it is bound to end at its own task's error. */
-bool waiting_needs_leader(const struct job *job) {
-  const struct job_task *own = &job->task[leading_task(job)];
-  return job_is_open(job, leading_task(job)) ||
-         (riders_left(job) != 0 &&
+bool waiting_needs_leader(const struct job_tasks *tasks) {
+  const struct job_task *own = &tasks->at[leading_task(tasks)];
+  return tasks_is_open(tasks, leading_task(tasks)) ||
+         (riders_left(tasks) != 0 &&
           (!own->is_done || own->attempt->result.error.kind == SEARCH_NO_ERROR));
 }
 
-bool waiting_includes(const struct job *job, uint32_t task) {
-  const uint32_t n = job->plan->n_tasks, bit = (task + n - leading_task(job) - 1) % n;
-  return task != leading_task(job) && job_is_open(job, task) &&
-         (bit >= SEARCH_MAX_OBSERVED || !(passive_riders(job) >> bit & 1));
+bool waiting_includes(const struct job_tasks *tasks, uint32_t task) {
+  const uint32_t n = tasks->plan->n_tasks, bit = (task + n - leading_task(tasks) - 1) % n;
+  return task != leading_task(tasks) && tasks_is_open(tasks, task) &&
+         (bit >= SEARCH_MAX_OBSERVED || !(passive_riders(tasks) >> bit & 1));
 }
 
-uint32_t waiting_count(const struct job *job, uint32_t first) {
+uint32_t waiting_count(const struct job_tasks *tasks, uint32_t first) {
   uint32_t n = 0;
-  for (uint32_t task = first; task < job->plan->n_tasks; task++)
-    n += waiting_includes(job, task) ? 1 : 0;
+  for (uint32_t task = first; task < tasks->plan->n_tasks; task++)
+    n += waiting_includes(tasks, task) ? 1 : 0;
   return n;
 }
 
-uint32_t waiting_shares(const struct job *job, uint32_t task) {
-  return task != leading_task(job)
-             ? waiting_includes(job, task)
-             : (job_is_open(job, task) ? 1 : 0) + bits_count(passive_riders(job));
+uint32_t waiting_shares(const struct job_tasks *tasks, uint32_t task) {
+  return task != leading_task(tasks)
+             ? waiting_includes(tasks, task)
+             : (tasks_is_open(tasks, task) ? 1 : 0) + bits_count(passive_riders(tasks));
 }
 
-bool waiting_is_enlarged(const struct job *job, uint32_t task) {
-  return task == leading_task(job) && job->leader->riders.view != NULL &&
-         job_is_open(job, task);
+bool waiting_is_enlarged(const struct job_tasks *tasks, uint32_t task) {
+  return task == leading_task(tasks) && tasks->leader->riders.view != NULL &&
+         tasks_is_open(tasks, task);
 }

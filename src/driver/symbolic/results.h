@@ -7,6 +7,6 @@
 /* Completes the tasks that the paused engine has answered, and closes the session if it has
  * ended. Under --engine symbolic, a limit then makes its other tasks inconclusive. Returns the
  * engine's next state, which is SETS_UNTRIED if a new session should follow. */
-enum job_sets_state results_take(struct job *);
+enum job_sets_state results_take(struct job_sets *);
 
 #endif

@@ -21,8 +21,7 @@
 #include <string.h>
 
 static const double PROGRESS_SECONDS = 0.05, JUGGLING_SECONDS = 0.0002;
-enum { RESERVE_PART = 16 };   /* of the budget, for confirming and auditing the answers */
-enum { SAFETY_QUESTION = 0 }; /* the engine requires that it comes first */
+enum { RESERVE_PART = 16 }; /* of the budget, for confirming and auditing the answers */
 
 /* ---- questions about a net ---- */
 
@@ -51,10 +50,10 @@ static const struct {
 
 /* True if the query is open, and has no claim, whose task would stand for it. An error, such
  * as an unbounded place, would end this engine too. */
-static bool nets_may_answer(const struct job *job, const struct net_query *query) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (plan_is_for_queries(job->plan, &job->plan->task[i]) && job->task[i].is_done &&
-        job->task[i].attempt->result.error.kind != SEARCH_NO_ERROR)
+static bool nets_may_answer(const struct job_tasks *tasks, const struct net_query *query) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
+    if (plan_is_for_queries(tasks->plan, &tasks->plan->task[i]) && tasks->at[i].is_done &&
+        tasks->at[i].attempt->result.error.kind != SEARCH_NO_ERROR)
       return false;
   return query_traits[query->kind].is_answerable && query->answer == NET_UNKNOWN &&
          !query->is_withdrawn;
@@ -157,17 +156,17 @@ static enum symbolic_kind kind_of(const struct net_query *query) {
   return query->statistic == NET_FIRINGS ? SYMBOLIC_EVENTS : SYMBOLIC_MAXIMUM;
 }
 
-static void nets_add_queries(struct job *job, struct session *s) {
-  struct net_queries *q = &job->plan->queries;
+static void nets_add_queries(struct job_tasks *tasks, struct session *s) {
+  struct net_queries *q = &tasks->plan->queries;
   for (uint32_t i = 0; i < q->n; i++) {
     struct net_query *query = &q->query[i];
-    if (!nets_may_answer(job, query))
+    if (!nets_may_answer(tasks, query))
       continue;
     const struct symbolic_question question = {.kind = kind_of(query),
                                                .condition = of_query(conditions_of(s), q, i),
                                                .omits_path =
                                                    !query_traits[query->kind].has_path ||
-                                                   !job->plan->o->value[OPTION_TRAIL].given};
+                                                   !tasks->plan->o->value[OPTION_TRAIL].given};
     if (question.condition != NULL || query->kind != NET_BOUND)
       session_add(
           s, question,
@@ -190,8 +189,8 @@ static void nets_restate(struct session *s, uint32_t question) {
 
 /* Asks what the task demands beside safety: soundness, liveness or reversibility. The first
  * question has the flaws that need a path. */
-static void nets_add_flaws(struct job *job, struct session *s, uint32_t task) {
-  const uint64_t property = job->plan->o->value[OPTION_PROPERTY].number;
+static void nets_add_flaws(const struct plan *plan, struct session *s, uint32_t task) {
+  const uint64_t property = plan->o->value[OPTION_PROPERTY].number;
   const struct net_conditions c = conditions_of(s);
   struct ts_condition *list = property & OPTIONS_REVERSIBLE
                                   ? possibly(c, stepper_join(c.arena, TS_INITIAL, NULL))
@@ -239,53 +238,54 @@ static bool lacked_memory(const struct job_task *t) {
          !t->attempt->result.stats.sets.is_used;
 }
 
-bool session_may_answer(const struct job *job, uint32_t task) {
-  const struct plan *plan = job->plan;
+bool session_may_answer(const struct job_tasks *tasks, uint32_t task) {
+  const struct plan *plan = tasks->plan;
   const struct ts *ts = plan->loaded->ts;
   const struct plan_task *t = &plan->task[task];
   const struct claim *claim = plan_claim(plan, t);
-  const bool needs_answer = job_is_open(job, task) || lacked_memory(&job->task[task]);
+  const bool needs_answer = tasks_is_open(tasks, task) || lacked_memory(&tasks->at[task]);
   const bool serves_queries = t == plan->beside_queries || t->query != NULL;
   return needs_answer && !serves_queries && ts->stepper != NULL &&
          (claim == NULL || can_check(ts->shape, claim));
 }
 
-bool session_is_needed(const struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (session_may_answer(job, i) && !plan_is_for_queries(job->plan, &job->plan->task[i]))
+bool session_is_needed(const struct job_tasks *tasks) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
+    if (session_may_answer(tasks, i) &&
+        !plan_is_for_queries(tasks->plan, &tasks->plan->task[i]))
       return true;
-  for (uint32_t i = 0; i < job->plan->queries.n; i++)
-    if (nets_may_answer(job, &job->plan->queries.query[i]))
+  for (uint32_t i = 0; i < tasks->plan->queries.n; i++)
+    if (nets_may_answer(tasks, &tasks->plan->queries.query[i]))
       return true;
   return false;
 }
 
-bool session_reopens(struct job *job, uint32_t task) {
-  if (task == TS_NONE || (job->task[task].is_done && !session_may_answer(job, task)))
+bool session_reopens(struct job_tasks *tasks, uint32_t task) {
+  if (task == TS_NONE || (tasks->at[task].is_done && !session_may_answer(tasks, task)))
     return false;
-  if (job->task[task].is_done)
-    job_reopen(job, task);
+  if (tasks->at[task].is_done)
+    tasks_reopen(tasks, task);
   return true;
 }
 
-struct attempt *session_begin(struct job *job, uint32_t task) {
+struct attempt *session_begin(struct job_sets *sets, uint32_t task) {
   const struct job_request request = {.task = task, .stage = PLAN_MAIN, .is_symbolic = true};
-  struct attempt *a = job_begin(job, &request, &job->session->variant->key);
+  struct attempt *a = job_begin(sets->job, &request, &sets->session->variant->key);
   if (a == NULL)
     return NULL;
   a->has_result = true;
-  a->outcome.digits = job->sets.digits;
+  a->outcome.digits = sets->digits;
   return a;
 }
 
-void session_inform(struct job *job) {
-  struct session *s = job->session;
-  symbolic_compete(job->symbolic, job->state_cost / SYMBOLIC_WORK_COST);
-  for (uint32_t i = SAFETY_QUESTION + 1; i < s->options.n_questions; i++) {
+void session_inform(struct job_sets *sets) {
+  struct session *s = sets->session;
+  symbolic_compete(sets->engine, sets->saved.state_cost / SYMBOLIC_WORK_COST);
+  for (uint32_t i = SESSION_SAFETY + 1; i < s->options.n_questions; i++) {
     const struct session_purpose *p = &s->purpose[i];
     if (p->query != NULL ? p->query->answer != NET_UNKNOWN
-                         : p->task == TS_NONE || !session_may_answer(job, p->task))
-      symbolic_withdraw(job->symbolic, i);
+                         : p->task == TS_NONE || !session_may_answer(sets->tasks, p->task))
+      symbolic_withdraw(sets->engine, i);
     else if (p->query != NULL && p->query->ctl != p->ctl)
       nets_restate(s, i);
   }
@@ -298,20 +298,21 @@ static bool may_abstract(const struct plan *plan) {
 }
 
 /* The variant has the reductions that all its tasks allow without admitting more runs. */
-static struct variant_key key_of(const struct job *job) {
-  const struct variant_key first = job->variants.first.key;
-  struct variant_key key = {.reductions = SESSION_REDUCTIONS, .layout_size = job->layout_size};
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (session_may_answer(job, i))
-      key.reductions &= job_variant_key(job, i, PLAN_PROBE).reductions;
-  if (may_abstract(job->plan) && job->plan->loaded->model->runs_anywhere &&
-      !job->sets.needs_removals)
-    key.reductions |= REDUCE_STAY & ~job->distrusted;
-  if (job_has_snapshots(job) && (job->sets.reductions & ~key.reductions) == 0)
-    key.reductions = job->sets.reductions; /* although the remaining tasks may allow more */
-  if (job->sets.layout_size > key.layout_size)
-    key.layout_size = job->sets.layout_size;
-  key.is_brief = loaded_is_compiled(job->plan->loaded);
+static struct variant_key key_of(const struct job_sets *sets) {
+  const struct variant_key first = sets->variants->first.key;
+  struct variant_key key = {.reductions = SESSION_REDUCTIONS,
+                            .layout_size = sets->settings->layout_size};
+  for (uint32_t i = 0; i < sets->plan->n_tasks; i++)
+    if (session_may_answer(sets->tasks, i))
+      key.reductions &= job_variant_key(sets->job, i, PLAN_PROBE).reductions;
+  if (may_abstract(sets->plan) && sets->plan->loaded->model->runs_anywhere &&
+      !sets->saved.needs_removals)
+    key.reductions |= REDUCE_STAY & ~sets->settings->distrusted;
+  if (session_has_snapshots(sets) && (sets->saved.reductions & ~key.reductions) == 0)
+    key.reductions = sets->saved.reductions; /* although the remaining tasks may allow more */
+  if (sets->saved.layout_size > key.layout_size)
+    key.layout_size = sets->saved.layout_size;
+  key.is_brief = loaded_is_compiled(sets->plan->loaded);
   return key.reductions == first.reductions && key.layout_size == first.layout_size ? first
                                                                                     : key;
 }
@@ -321,8 +322,8 @@ bool session_is_forced(const char *word) {
   return words != NULL && strstr(words, word) != NULL;
 }
 
-bool session_has_answers(const struct job *job) {
-  return job->sets.state == SETS_BESIDE && symbolic_has_answers(job->symbolic) &&
+bool session_has_answers(const struct job_sets *sets) {
+  return sets->state == SETS_BESIDE && symbolic_has_answers(sets->engine) &&
          !session_is_forced("last");
 }
 
@@ -336,8 +337,8 @@ static uint32_t forced_winner(void) {
   return 0;
 }
 
-struct symbolic_options session_options(const struct job *job, const struct loaded *l) {
-  const uint64_t left = budget_left(job->plan->loaded->budget);
+struct symbolic_options session_options(const struct plan *plan, const struct loaded *l) {
+  const uint64_t left = budget_left(plan->loaded->budget);
   return (struct symbolic_options){.collects_always = session_is_forced("collect"),
                                    .reorders_always = session_is_forced("reorder"),
                                    .is_eager = session_is_forced("eager"),
@@ -347,14 +348,13 @@ struct symbolic_options session_options(const struct job *job, const struct load
                                    .skips_rings = session_is_forced("retrace"),
                                    .is_crowded = session_is_forced("crowd"),
                                    .winner = forced_winner(),
-                                   .is_inline = job->plan->sets_are_inline,
+                                   .is_inline = plan->sets_are_inline,
                                    .max_bytes = left - left / RESERVE_PART,
                                    .stack_bytes = threads_stack_bytes(l)};
 }
 
 /* The automaton is that of the attempt that will get the lasso. */
-static void add_claim(struct job *job, struct session *s, uint32_t task) {
-  const struct plan *plan = job->plan;
+static void add_claim(const struct plan *plan, struct session *s, uint32_t task) {
   const struct loaded *l = s->variant->loaded;
   const struct plan_task *t = &plan->task[task];
   struct net_query *query = t->formula;
@@ -374,21 +374,21 @@ static void add_claim(struct job *job, struct session *s, uint32_t task) {
 /* Gives the safety question to a task without a claim, if that is not done or can be reopened.
  * A task that is not needed yet still takes a violation, but the run remains `is_for_claims`:
  * it need not decide safety. */
-static void add_safety(struct job *job, struct session *s, uint32_t task) {
-  const struct plan *plan = job->plan;
+static void add_safety(struct job_tasks *tasks, struct session *s, uint32_t task) {
+  const struct plan *plan = tasks->plan;
   const struct plan_task *t = &plan->task[task];
-  const bool is_wanted = session_may_answer(job, task);
-  if (!is_wanted && job->task[task].is_done)
+  const bool is_wanted = session_may_answer(tasks, task);
+  if (!is_wanted && tasks->at[task].is_done)
     return;
-  s->purpose[SAFETY_QUESTION].task = task;
+  s->purpose[SESSION_SAFETY].task = task;
   s->options.is_for_claims = !is_wanted;
   s->options.deadlock_is_error = plan_counts_deadlocks(plan, t, s->variant->loaded->ts->shape);
   if (plan_needs_components(plan, t))
-    nets_add_flaws(job, s, task);
+    nets_add_flaws(plan, s, task);
 }
 
-static void add_questions(struct job *job, struct session *s) {
-  const struct plan *plan = job->plan;
+static void add_questions(struct job_sets *sets, struct session *s) {
+  const struct plan *plan = sets->plan;
   const size_t n = (size_t)plan->n_tasks + plan->queries.n + NETS_FLAW_QUESTIONS + 1;
   s->options.question = s->question =
       ARENA_ARRAY(plan->loaded->arena, n, struct symbolic_question);
@@ -397,139 +397,159 @@ static void add_questions(struct job *job, struct session *s) {
   s->options.ignores_properties = plan->queries.n > 0;
   session_add(s, (struct symbolic_question){.kind = SYMBOLIC_SAFETY},
               (struct session_purpose){.task = TS_NONE});
-  nets_add_queries(job, s);
+  nets_add_queries(sets->tasks, s);
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
     const bool has_claim = plan->task[i].claim != TS_NONE;
-    if (has_claim && session_may_answer(job, i))
-      add_claim(job, s, i);
+    if (has_claim && session_may_answer(sets->tasks, i))
+      add_claim(plan, s, i);
     else if (!has_claim && plan->queries.n == 0)
-      add_safety(job, s, i);
+      add_safety(sets->tasks, s, i);
   }
 }
 
 /* Another version may reduce the model in other ways, so it has another identity. */
-static void offer_snapshots(struct job *job, struct session *s) {
+static void offer_snapshots(struct job_sets *sets, struct session *s) {
   const struct variant_key *key = &s->variant->key;
   const struct ir_model *model = s->variant->loaded->model;
   s->options.saves_always = session_is_forced("restore");
-  s->options.saves = job->checkpoint->write != NULL || s->options.saves_always;
-  s->writes_checkpoints = job->checkpoint->write != NULL && !s->options.is_tentative &&
-                          !checkpoint_is_pending(job->checkpoint) &&
-                          job_stop_reason(job) == SEARCH_NO_LIMIT;
-  if (!s->options.saves && !job_has_snapshots(job))
+  s->options.saves = sets->checkpoint->write != NULL || s->options.saves_always;
+  s->writes_checkpoints = sets->checkpoint->write != NULL && !s->options.is_tentative &&
+                          !checkpoint_is_pending(sets->checkpoint) && !stop_is_due(sets->stop);
+  if (!s->options.saves && !session_has_snapshots(sets))
     return;
-  s->options.snapshots = job->sets.snapshot;
+  s->options.snapshots = sets->saved.snapshot;
   s->options.identity = hash_chain(key->reductions, model == NULL ? 0 : model->applied);
   for (const char *c = CAIRN_VERSION; *c != '\0'; c++)
     s->options.identity = hash_chain(s->options.identity, (uint8_t)*c);
-  job->sets.reductions = key->reductions;
-  job->sets.layout_size = key->layout_size;
+  sets->saved.reductions = key->reductions;
+  sets->saved.layout_size = key->layout_size;
 }
 
-static bool open_engine(struct job *job) {
-  const struct plan *plan = job->plan;
+static bool open_engine(struct job_sets *sets) {
+  const struct plan *plan = sets->plan;
   const bool is_tentative = !options_are_symbolic(plan->o);
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
-  struct variant *v = variants_take(&job->variants, key_of(job), NULL);
+  struct variant *v = variants_take(sets->variants, key_of(sets), NULL);
   if (v == NULL)
     return false;
   s->variant = v;
   const struct loaded *l = v->loaded;
   if (v->profile == NULL)
     v->profile = profile_open(l->ts->shape, l->budget, plan->o->value[OPTION_PROFILE].given);
-  if (job->sets.ignores_units)
+  if (sets->saved.ignores_units)
     l->ts->stepper = net_stepper(loaded_net(l), false);
-  s->options = session_options(job, l);
+  s->options = session_options(plan, l);
   s->options.errors_are_limits = loaded_net(l) != NULL &&
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&
                                  loaded_net(l)->counter_bits < WIDEN_MAX_BITS;
   s->options.is_tentative = is_tentative;
   /* An abstraction may hide a vacuous pass. */
   s->options.abstracts = may_abstract(plan) && !plan->o->value[OPTION_FAIL_VACUOUS].given &&
-                         !job->sets.distrusts_abstraction;
+                         !sets->settings->distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
   s->options.is_audited = !plan->o->value[OPTION_NO_AUDIT].given;
   s->options.profile =
       !is_tentative || plan->o->value[OPTION_PROFILE].given ? v->profile : NULL;
-  add_questions(job, s);
-  offer_snapshots(job, s);
-  job->symbolic =
+  add_questions(sets, s);
+  offer_snapshots(sets, s);
+  sets->engine =
       l->ts->stepper->obstacle == NULL ? symbolic_open(l->ts, &s->options, l->budget) : NULL;
-  if (job->symbolic == NULL) {
-    variants_release(&job->variants, v);
+  if (sets->engine == NULL) {
+    variants_release(sets->variants, v);
     return false;
   }
   if (!is_tentative || s->options.is_crowded)
-    symbolic_set_cores(job->symbolic, plan->threads.n);
-  job->session = s;
-  job->totals.searches++;
+    symbolic_set_cores(sets->engine, plan->threads.n);
+  sets->session = s;
+  sets->reporter->engine = sets->engine;
+  sets->costs->totals.searches++;
   return true;
 }
 
-bool session_open(struct job *job) {
-  const bool is_open = open_engine(job);
-  if (!is_open && job_stop_reason(job) == SEARCH_NO_LIMIT)
-    job_drop_snapshots(job);
+void session_drop_snapshots(struct job_sets *sets) {
+  for (uint32_t i = 0; i < SYMBOLIC_SNAPSHOTS; i++)
+    record_blob_free(&sets->saved.snapshot[i]);
+}
+
+bool session_open(struct job_sets *sets) {
+  const bool is_open = open_engine(sets);
+  if (!is_open && !stop_is_due(sets->stop))
+    session_drop_snapshots(sets);
   return is_open;
 }
 
-void session_close(struct job *job) {
-  if (job->symbolic == NULL)
+void session_close(struct job_sets *sets) {
+  if (sets->engine == NULL)
     return;
-  symbolic_close(job->symbolic);
-  if (job->session->result.budget != NULL)
-    search_result_free(&job->session->result);
-  variants_release(&job->variants, job->session->variant);
-  job->symbolic = NULL;
-  job->session = NULL;
+  symbolic_close(sets->engine);
+  if (sets->session->has_result)
+    search_result_free(&sets->session->result);
+  variants_release(sets->variants, sets->session->variant);
+  sets->engine = sets->reporter->engine = NULL;
+  sets->session = NULL;
   budget_trim();
 }
 
-void session_checkpoint(struct job *job) {
-  assert(job->session->writes_checkpoints);
-  checkpoint_write_job(job->checkpoint, job->plan->loaded->ts->shape);
+void session_checkpoint(struct job_sets *sets) {
+  assert(sets->session->writes_checkpoints);
+  checkpoint_write_job(sets->checkpoint, sets->plan->loaded->ts->shape);
 }
 
-static bool is_checkpoint_due(const struct job *job) {
-  return job->session->writes_checkpoints && job_stop_reason(job) == SEARCH_NO_LIMIT &&
-         clock_now() >= job->checkpoint->last + job->plan->search.checkpoint.seconds;
+static bool is_checkpoint_due(const struct job_sets *sets) {
+  return sets->session->writes_checkpoints && !stop_is_due(sets->stop) &&
+         clock_now() >= sets->checkpoint->last + sets->plan->search.checkpoint.seconds;
 }
+
+/* ---- waiting for an engine ---- */
 
 struct waiting {
-  struct job *job;
-  struct symbolic *symbolic;
-  double deadline;
-  uint64_t random; /* for juggle() */
+  struct reporter *reporter; /* which shows the engine */
+  struct job_sets *sets;     /* NULL unless it is that of the session */
+  double deadline;           /* or 0 */
+  uint64_t random;           /* for juggle() */
 };
 
 static bool goes_on(void *waiting) {
   const struct waiting *w = waiting;
-  struct job *job = w->job;
-  if (job->leader == NULL && w->symbolic == job->symbolic)
-    job->shown = symbolic_progress(w->symbolic);
-  job_report_now(job, w->symbolic);
-  if (w->symbolic == job->symbolic && is_checkpoint_due(job))
-    session_checkpoint(job);
-  return job_stop_reason(job) == SEARCH_NO_LIMIT &&
-         (w->deadline == 0 || clock_now() <= w->deadline);
+  struct reporter *reporter = w->reporter;
+  if (w->sets != NULL && w->sets->tasks->leader == NULL)
+    reporter->shown = symbolic_progress(reporter->engine);
+  reporter_update_now(reporter);
+  if (w->sets != NULL && is_checkpoint_due(w->sets))
+    session_checkpoint(w->sets);
+  return !stop_is_due(reporter->stop) && (w->deadline == 0 || clock_now() <= w->deadline);
 }
 
 /* For tests: gives the engine any number of the cores that it could use. */
 static bool juggle(void *waiting) {
   struct waiting *w = waiting;
-  const uint32_t wanted = symbolic_wanted_cores(w->symbolic), n = w->job->plan->threads.n;
+  struct symbolic *engine = w->reporter->engine;
+  const uint32_t wanted = symbolic_wanted_cores(engine),
+                 n = w->reporter->tasks->plan->threads.n;
   const uint64_t others = bits_next_random(&w->random) % (wanted < n ? wanted : n);
-  const struct symbolic_cpu cpu = symbolic_cpu(w->symbolic);
+  const struct symbolic_cpu cpu = symbolic_cpu(engine);
   assert(cpu.busiest >= 0 && cpu.busiest <= cpu.all);
   (void)cpu;
-  symbolic_set_cores(w->symbolic, 1 + (uint32_t)others);
+  symbolic_set_cores(engine, 1 + (uint32_t)others);
   return goes_on(w);
 }
 
-void session_wait(struct job *job, struct symbolic *s, double deadline) {
-  struct waiting w = {.job = job, .symbolic = s, .deadline = deadline, .random = job->cost};
+static void wait_for(struct symbolic *engine, struct waiting w) {
+  struct symbolic *const outer = w.reporter->engine;
+  w.reporter->engine = engine;
+  w.random = w.reporter->costs->cost;
   if (session_is_forced("juggle"))
-    symbolic_wait(s, JUGGLING_SECONDS, juggle, &w);
+    symbolic_wait(engine, JUGGLING_SECONDS, juggle, &w);
   else
-    symbolic_wait(s, PROGRESS_SECONDS, goes_on, &w);
+    symbolic_wait(engine, PROGRESS_SECONDS, goes_on, &w);
+  w.reporter->engine = outer;
+}
+
+void session_wait(struct job_sets *sets) {
+  wait_for(sets->engine, (struct waiting){.reporter = sets->reporter, .sets = sets});
+}
+
+void session_wait_for_other(struct reporter *reporter, struct symbolic *engine,
+                            double deadline) {
+  wait_for(engine, (struct waiting){.reporter = reporter, .deadline = deadline});
 }

@@ -10,29 +10,32 @@ enum { SESSION_REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_J
 /* True if the claim is asked as SYMBOLIC_INVARIANT. */
 bool session_is_invariant(const struct ts_shape *, const struct claim *);
 /* True if the engine can answer the task, and that is open or has run out of memory. */
-bool session_may_answer(const struct job *, uint32_t task);
+bool session_may_answer(const struct job_tasks *, uint32_t task);
 /* True if it can answer some task, or some query that the searches have left open. */
-bool session_is_needed(const struct job *);
+bool session_is_needed(const struct job_tasks *);
 /* Tells the engine which questions have been answered in other ways, or have become simpler,
  * and what a state costs the leader. */
-void session_inform(struct job *);
+void session_inform(struct job_sets *);
 /* True if the engine runs beside the job, and has answers that wait for it. */
-bool session_has_answers(const struct job *);
+bool session_has_answers(const struct job_sets *);
 /* True if the task can take an answer. One that has run out of memory is opened again. */
-bool session_reopens(struct job *, uint32_t task);
+bool session_reopens(struct job_tasks *, uint32_t task);
 /* As job_begin(), for an attempt with an empty result. */
-struct attempt *session_begin(struct job *, uint32_t task);
-/* Sets job->session and job->symbolic, which has yet to be started. False after a failure. */
-bool session_open(struct job *);
+struct attempt *session_begin(struct job_sets *, uint32_t task);
+/* Sets `session` and `engine`, which has yet to be started. False after a failure. */
+bool session_open(struct job_sets *);
 /* Stops the engine, and frees its memory. */
-void session_close(struct job *);
+void session_close(struct job_sets *);
+/* Frees the saved work. Call it between two sessions. */
+void session_drop_snapshots(struct job_sets *);
 /* Under --engine symbolic with --checkpoint, writes that file. */
-void session_checkpoint(struct job *);
+void session_checkpoint(struct job_sets *);
 /* The options that all runs of the engine share. */
-struct symbolic_options session_options(const struct job *, const struct loaded *);
-/* Waits until the engine pauses, shows its progress, and stops it when the job must stop,
- * or at the deadline unless that is 0. */
-void session_wait(struct job *, struct symbolic *, double deadline);
+struct symbolic_options session_options(const struct plan *, const struct loaded *);
+/* Waits until the engine pauses, shows its progress, and stops it when the job must stop. */
+void session_wait(struct job_sets *);
+/* Likewise for a run outside the session, which also stops at the deadline unless that is 0. */
+void session_wait_for_other(struct reporter *, struct symbolic *, double deadline);
 
 /* True if CAIRN_SYMBOLIC has this word, by which a test forces a path that otherwise depends on
  * the model's size or on timing. docs/internals/testing.md lists the words. */

@@ -12,6 +12,7 @@
  */
 #include "driver/vacuity/conditions.h"
 
+#include "driver/job/state.h"
 #include "driver/methods/reductions.h"
 #include "driver/plan/scale.h"
 #include "driver/plan/threads.h"
@@ -38,6 +39,8 @@ enum {
 
 struct tests {
   struct job *job;
+  const struct job_sets *sets;
+  struct outcome_vacuity *out;
   struct loaded model, unreduced; /* the second only during an audit */
   struct system system;
   struct ts *view;
@@ -102,18 +105,17 @@ static bool merge_block(void *tests, const void *block) {
 
 static bool may_continue(void *tests, const struct search_stats *stats) {
   struct job *job = ((struct tests *)tests)->job;
-  progress_search(&job->progress, "vacuity", stats, &(struct search_limit_options){0});
-  job_show_progress(job, NULL);
-  if (job->client.progress != NULL && !job->client_stops)
-    job->client_stops = !job->client.progress(job->client.context, &job->shown);
-  return job_stop_reason(job) == SEARCH_NO_LIMIT;
+  progress_search(&job->reporter.line, "vacuity", stats, &(struct search_limit_options){0});
+  reporter_update_now(&job->reporter);
+  return !stop_is_due(&job->stop);
 }
 
 /* ---- the audit ---- */
 
 /* Loads the model with the conditions as its claims. */
-static bool load_copy(const struct job *job, struct loaded *copy, unsigned reductions,
+static bool load_copy(const struct tests *t, struct loaded *copy, unsigned reductions,
                       bool wants_control) {
+  const struct job *job = t->job;
   const struct plan *plan = job->plan;
   struct loaded original = *plan->loaded;
   original.how.lists_conditions = original.shares_searches = true;
@@ -124,15 +126,16 @@ static bool load_copy(const struct job *job, struct loaded *copy, unsigned reduc
   original.checked = 0;
   original.reductions = reductions;
   original.wants_control = wants_control;
-  const uint32_t of_sets = job->sets.layout_size;
-  const uint32_t layout_size = of_sets > job->layout_size ? of_sets : job->layout_size;
+  const uint32_t of_sets = t->sets->saved.layout_size;
+  const uint32_t layout_size =
+      of_sets > job->settings.layout_size ? of_sets : job->settings.layout_size;
   if (layout_size != job->variants.first.key.layout_size)
     original.process_slots = layout_size;
   return loaded_copy(copy, &original, false) && loaded_compile(copy, original.o, false);
 }
 
-static void close_copy(const struct job *job, struct loaded *copy) {
-  if (copy->arena != NULL && copy->arena != job->plan->loaded->arena)
+static void close_copy(const struct plan *plan, struct loaded *copy) {
+  if (copy->arena != NULL && copy->arena != plan->loaded->arena)
     loaded_close_copy(copy);
   copy->arena = NULL;
 }
@@ -141,17 +144,13 @@ static bool is_audited(const struct tests *t) {
   return !t->job->plan->o->value[OPTION_NO_AUDIT].given;
 }
 
-static bool must_stop(void *job) {
-  return job_stop_reason(job) != SEARCH_NO_LIMIT;
-}
-
 /* Tests the reductions of a complete search in its samples, and returns its evidence. */
 static unsigned audit(struct tests *t, const struct samples *samples, bool has_sets) {
   const struct ts_shape *shape = t->model.ts->shape;
   const bool is_changed = t->model.reductions != 0;
   if (!is_audited(t) || !(is_changed || has_sets) || memchr(t->is_met, 0, t->n) == NULL)
     return GATE_AUDITED;
-  if (is_changed && !load_copy(t->job, &t->unreduced, 0, false))
+  if (is_changed && !load_copy(t, &t->unreduced, 0, false))
     return 0;
   const struct claim **open =
       ARENA_ARRAY(t->job->plan->loaded->arena, t->n, const struct claim *);
@@ -166,15 +165,15 @@ static unsigned audit(struct tests *t, const struct samples *samples, bool has_s
                                  .is_complete = true,
                                  .errors_are_limits = loaded_net(&t->model) != NULL,
                                  .credit = job_audit_credit(shape, shape, AUDIT_COST),
-                                 .must_stop = must_stop,
-                                 .context = t->job},
+                                 .must_stop = stop_callback,
+                                 .context = &t->job->stop},
             t->model.budget, &result);
-  close_copy(t->job, &t->unreduced);
+  close_copy(t->job->plan, &t->unreduced);
   if (result.failed == CHECK_NOTHING)
     return GATE_AUDITED;
   const unsigned blamed =
       job_blame(t->model.reductions | (has_sets ? REDUCE_POR : 0u), result.failed);
-  t->job->distrusted |= blamed;
+  t->job->settings.distrusted |= blamed;
   job_withdraw(t->job, result.complaint, ts_reductions_text(blamed, " and ").at);
   t->cost_left = 0;
   return 0;
@@ -190,7 +189,7 @@ static bool audit_sets(struct tests *t, const struct symbolic_report *r,
     t->job->audit.has_disagreement = true;
     job_withdraw(t->job, r->complaint, NULL);
   } else if (of_abstraction != NULL) {
-    t->job->sets.distrusts_abstraction = true;
+    t->job->settings.distrusts_abstraction = true;
     job_withdraw(t->job, of_abstraction, "abstraction");
   } else {
     return true;
@@ -202,7 +201,7 @@ static bool audit_sets(struct tests *t, const struct symbolic_report *r,
 /* ---- searches ---- */
 
 static bool has_time(const struct tests *t) {
-  return job_stop_reason(t->job) == SEARCH_NO_LIMIT && t->cost_left > 0;
+  return !stop_is_due(&t->job->stop) && t->cost_left > 0;
 }
 
 static bool is_affordable(void *tests, const struct search_stats *stats, uint64_t work,
@@ -222,7 +221,7 @@ static bool search(struct tests *t, struct search_options options) {
   if (!has_open(t) || !has_time(t))
     return !has_open(t);
   options.store = (struct search_store_options){.kind = store_kinds[0], .migrates = true};
-  options.limit.seconds = t->job->deadline > 0 ? search_seconds_until(t->job->deadline) : 0;
+  options.limit.seconds = stop_seconds_left(&t->job->stop);
   options.pause = (struct search_pause_options){
       .call = is_affordable, .context = t, .ticks = bounded_ticks(t->cost_left)};
   options.as_found = true;
@@ -239,23 +238,23 @@ static bool search(struct tests *t, struct search_options options) {
       result.verdict != SEARCH_VERIFIED
           ? 0
           : GATE_COMPLETE | GATE_EXACT | audit(t, result.samples, result.stats.por.is_used);
-  t->job->vacuity.lacks_memory |= result.limit == SEARCH_MEMORY;
+  t->out->lacks_memory |= result.limit == SEARCH_MEMORY;
   search_result_free(&result);
   return gate_verdict(evidence) == SEARCH_VERIFIED || !has_open(t);
 }
 
 static bool load(struct tests *t, unsigned reductions, bool wants_control) {
-  const bool is_loaded = load_copy(t->job, &t->model, reductions, wants_control) &&
+  const bool is_loaded = load_copy(t, &t->model, reductions, wants_control) &&
                          system_open(&t->system, &t->model, NULL) == NULL;
-  t->job->vacuity.lacks_memory |= !is_loaded && job_stop_reason(t->job) == SEARCH_NO_LIMIT;
+  t->out->lacks_memory |= !is_loaded && !stop_is_due(&t->job->stop);
   return is_loaded;
 }
 
 static void unload(struct tests *t) {
   invariant_view_close(t->view);
   system_close(&t->system);
-  close_copy(t->job, &t->model);
-  close_copy(t->job, &t->unreduced);
+  close_copy(t->job->plan, &t->model);
+  close_copy(t->job->plan, &t->unreduced);
   t->view = NULL;
 }
 
@@ -292,17 +291,18 @@ static bool search_reduced(struct tests *t) {
   struct job *job = t->job;
   struct plan *plan = job->plan;
   struct stages_reductions r = stages_reductions(plan, &(struct plan_task){.claim = TS_NONE});
-  struct search_options options = {
-      .order.kind = frontier_by_name("bfs"),
-      .limit.states =
-          STATES_FACTOR * (job->totals.states < INT32_MAX ? job->totals.states : INT32_MAX) +
-          MIN_STATES};
+  struct search_options options = {.order.kind = frontier_by_name("bfs"),
+                                   .limit.states =
+                                       STATES_FACTOR * (job->costs.totals.states < INT32_MAX
+                                                            ? job->costs.totals.states
+                                                            : INT32_MAX) +
+                                       MIN_STATES};
   if (plan->o->value[OPTION_REDUCE].given) {
     r.of_model = plan->loaded->reductions;
     r.kind = plan->loaded->wants_control ? reductions_automatic() : NULL;
   }
-  r.of_model &= ~job->distrusted;
-  r.kind = job->distrusted & REDUCE_POR ? NULL : r.kind;
+  r.of_model &= ~job->settings.distrusted;
+  r.kind = job->settings.distrusted & REDUCE_POR ? NULL : r.kind;
   unload(t);
   if (!has_time(t) || !load(t, r.of_model, r.kind != NULL))
     return false;
@@ -314,7 +314,8 @@ static bool search_reduced(struct tests *t) {
   const bool has_threads =
       plan->ranks == NULL || (plan->threads.n > 1 && !t->model.ts->is_serial);
   for (uint32_t i = 0; i < plan->n_tasks && has_threads; i++)
-    if (job->task[i].attempt != NULL && job->task[i].attempt->result.parallel.partitions > 0)
+    if (job->tasks.at[i].attempt != NULL &&
+        job->tasks.at[i].attempt->result.parallel.partitions > 0)
       options.parallel =
           (struct search_parallel_options){.partitions = plan->threads.n,
                                            .threads = plan->threads.n,
@@ -323,10 +324,10 @@ static bool search_reduced(struct tests *t) {
 }
 
 /* An attempt with which the symbolic engine has answered a task; or NULL. */
-static const struct attempt *attempt_of_sets(const struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (job->task[i].is_done && job->task[i].attempt->result.stats.sets.is_used)
-      return job->task[i].attempt;
+static const struct attempt *attempt_of_sets(const struct job_tasks *tasks) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
+    if (tasks->at[i].is_done && tasks->at[i].attempt->result.stats.sets.is_used)
+      return tasks->at[i].attempt;
   return NULL;
 }
 
@@ -340,14 +341,14 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
   struct symbolic_question *open =
       ARENA_ARRAY(job->plan->loaded->arena, t->n + 1u, struct symbolic_question);
   unload(t);
-  if (!load(t, a->variant->key.reductions & ~job->distrusted, false))
+  if (!load(t, a->variant->key.reductions & ~job->settings.distrusted, false))
     return false;
-  struct symbolic_options options = session_options(job, &t->model);
+  struct symbolic_options options = session_options(job->plan, &t->model);
   options.question = open;
   options.is_audited = is_audited(t);
   options.abstracts = a->outcome.abstracted != NULL;
   options.is_for_claims = open[options.n_questions++].omits_path = true;
-  options.order = job->sets.stats.sets.is_used ? job->sets.stats.sets.order + 1 : 0;
+  options.order = t->sets->stats.sets.is_used ? t->sets->stats.sets.order + 1 : 0;
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])
       open[options.n_questions++] =
@@ -361,7 +362,7 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
   const uint64_t work = t->cost_left / SYMBOLIC_WORK_COST * SETS_FACTOR;
   while (r->end == SYMBOLIC_RUNNING && r->work < work) {
     symbolic_start(s, work - r->work, true);
-    session_wait(job, s, 0);
+    session_wait_for_other(&job->reporter, s, 0);
   }
   bool is_complete = r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
   const struct symbolic_report *proof = r;
@@ -374,7 +375,7 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
                 gate_verdict(GATE_COMPLETE | GATE_EXACT | audit(t, proof->samples, false)) ==
                     SEARCH_VERIFIED;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
-  job->vacuity.lacks_memory |= r->end == SYMBOLIC_NO_MEMORY;
+  t->out->lacks_memory |= r->end == SYMBOLIC_NO_MEMORY;
   symbolic_close(s);
   return is_complete;
 }
@@ -387,7 +388,7 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
   const struct ts_shape *shape = t->model.ts->shape;
   t->n = shape->n_claims;
   t->is_met = ARENA_ARRAY(t->job->plan->loaded->arena, t->n + 1, uint8_t);
-  const struct attempt *sets = attempt_of_sets(t->job);
+  const struct attempt *sets = attempt_of_sets(&t->job->tasks);
   bool are_known = true;
   for (uint32_t i = 0; i < t->n; i++) {
     const struct claim_condition *c = shape->claim[i].condition;
@@ -406,22 +407,24 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
 }
 
 /* The author's C code is not run more often than the verdict needs. */
-bool conditions_test(struct job *job, uint64_t cost, const struct conditions_client *client) {
+bool conditions_test(struct job *job, const struct job_sets *sets, struct outcome_vacuity *out,
+                     uint64_t cost, const struct conditions_client *client) {
   const struct loaded *l = job->plan->loaded;
-  if (loaded_runs_c(l) || ts_notes(l->ts->shape)->claim_start != 0 ||
-      job_stop_reason(job) != SEARCH_NO_LIMIT || job->audit.has_disagreement)
+  if (loaded_runs_c(l) || ts_notes(l->ts->shape)->claim_start != 0 || stop_is_due(&job->stop) ||
+      job->audit.has_disagreement)
     return false;
   struct tests *t = ARENA_NEW(l->arena, struct tests);
   volatile bool is_complete = false;
   jmp_buf out_of_memory;
-  *t = (struct tests){.job = job, .cost_left = cost > MIN_COST ? cost : MIN_COST};
+  *t = (struct tests){
+      .job = job, .sets = sets, .out = out, .cost_left = cost > MIN_COST ? cost : MIN_COST};
   if (l->o->value[OPTION_FAIL_VACUOUS].given)
     t->cost_left = UINT64_MAX;
   jmp_buf *const outer = arena_guard(l->arena, &out_of_memory);
   if (setjmp(out_of_memory) == 0)
     is_complete = test_all(t, client);
   else
-    job->vacuity.lacks_memory = true;
+    out->lacks_memory = true;
   unload(t);
   arena_guard(l->arena, outer);
   return is_complete;

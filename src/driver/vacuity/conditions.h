@@ -3,7 +3,7 @@
 #ifndef CAIRN_DRIVER_VACUITY_CONDITIONS_H
 #define CAIRN_DRIVER_VACUITY_CONDITIONS_H
 
-#include "driver/job/job.h"
+#include "driver/symbolic/state.h"
 
 struct conditions_client {
   void *context;
@@ -12,8 +12,9 @@ struct conditions_client {
   void (*report)(void *context, const struct claim *);
 };
 
-/* False if some conditions are left open, as when `cost` is spent. The arena of the job's model
- * must be guarded. */
-bool conditions_test(struct job *, uint64_t cost, const struct conditions_client *);
+/* False if some conditions are left open, as when `cost` is spent. It may set `lacks_memory`.
+ * The arena of the job's model must be guarded. */
+bool conditions_test(struct job *, const struct job_sets *, struct outcome_vacuity *,
+                     uint64_t cost, const struct conditions_client *);
 
 #endif

@@ -16,7 +16,8 @@
 #include <string.h>
 
 struct findings {
-  struct job *job;
+  const struct scheduler *sched;
+  const struct job_tasks *tasks;
   struct loaded *l;
   struct outcome_vacuity *out;
   struct {
@@ -44,7 +45,7 @@ static void find_labels(struct findings *f, uint32_t task) {
   const struct ir_model *m = f->l->model;
   for (uint32_t i = 0; m != NULL && i < m->dead_labels.n; i++) {
     const struct ir_dead_label *label = &m->dead_labels.at[i];
-    if (label->claim == f->job->plan->task[task].claim)
+    if (label->claim == f->tasks->plan->task[task].claim)
       add(f, (struct outcome_finding){
                  OUTCOME_LABEL, task,
                  arena_printf(f->l->arena, "no process can be at the label %s", label->name),
@@ -107,7 +108,7 @@ static int by_position(const void *a, const void *b) {
 /* An assertion in an inline counts as executed if it is in any call. Symmetry reduction may
  * mark too many statements as executed, but never too few. */
 static void find_assertions(struct findings *f, uint32_t task) {
-  const struct attempt *a = f->job->task[task].attempt;
+  const struct attempt *a = f->tasks->at[task].attempt;
   const struct ts_notes *notes = ts_notes(a->outcome.shape);
   uint32_t n = 0;
   if (a->result.reached == NULL)
@@ -141,7 +142,7 @@ static void find_assertions(struct findings *f, uint32_t task) {
 /* ---- conditions ---- */
 
 static bool safety_has_conditions(const struct findings *f) {
-  const struct plan *plan = f->job->plan;
+  const struct plan *plan = f->tasks->plan;
   const struct ts_shape *shape = f->l->ts->shape;
   for (uint32_t i = 0; i < shape->n_properties && f->l->model != NULL; i++)
     if (shape->property[i].kind == TS_PROPERTY_ASSERTION)
@@ -156,8 +157,8 @@ static bool safety_has_conditions(const struct findings *f) {
 static uint32_t task_of(const struct findings *f, const struct claim_condition *c) {
   if (c->subject == TS_NONE)
     return f->asks_safety ? f->safety : TS_NONE;
-  for (uint32_t i = 0; i < f->job->plan->n_tasks; i++)
-    if (f->asks[i] && f->job->plan->task[i].claim == c->subject)
+  for (uint32_t i = 0; i < f->tasks->plan->n_tasks; i++)
+    if (f->asks[i] && f->tasks->plan->task[i].claim == c->subject)
       return i;
   return TS_NONE;
 }
@@ -180,18 +181,18 @@ static void add_condition(void *findings, const struct claim *claim) {
 
 /* ---- all properties ---- */
 
-static bool is_verified(const struct job *job, uint32_t task) {
-  return job->task[task].is_done &&
-         job->task[task].attempt->outcome.verdict == OUTCOME_VERIFIED;
+static bool is_verified(const struct job_tasks *tasks, uint32_t task) {
+  return tasks->at[task].is_done &&
+         tasks->at[task].attempt->outcome.verdict == OUTCOME_VERIFIED;
 }
 
 /* Without a search for safety, one for a claim that follows all runs takes its place. */
-static uint32_t safety_task(const struct job *job) {
+static uint32_t safety_task(const struct job_tasks *tasks) {
   uint32_t found = TS_NONE;
-  for (uint32_t i = job->plan->n_tasks; i-- > 0;) {
-    if (job->plan->task[i].claim == TS_NONE && job->task[i].is_done)
-      return is_verified(job, i) ? i : TS_NONE;
-    if (is_verified(job, i) && !job->task[i].attempt->outcome.is_partial)
+  for (uint32_t i = tasks->plan->n_tasks; i-- > 0;) {
+    if (tasks->plan->task[i].claim == TS_NONE && tasks->at[i].is_done)
+      return is_verified(tasks, i) ? i : TS_NONE;
+    if (is_verified(tasks, i) && !tasks->at[i].attempt->outcome.is_partial)
       found = i;
   }
   return found;
@@ -199,9 +200,9 @@ static uint32_t safety_task(const struct job *job) {
 
 /* Finds the reasons that need no search. True if the task's claim has conditions to test. */
 static bool examine(struct findings *f, uint32_t task) {
-  const uint32_t number = f->job->plan->task[task].claim, before = f->list.n;
+  const uint32_t number = f->tasks->plan->task[task].claim, before = f->list.n;
   const struct claim *claim = number == TS_NONE ? NULL : &f->l->ts->shape->claim[number];
-  if (!is_verified(f->job, task) ||
+  if (!is_verified(f->tasks, task) ||
       (claim != NULL && (claim->goal != NULL || claim_is_label(claim))))
     return false;
   find_labels(f, task);
@@ -211,14 +212,14 @@ static bool examine(struct findings *f, uint32_t task) {
 }
 
 static void find_all(struct findings *f) {
-  f->safety = safety_task(f->job);
+  f->safety = safety_task(f->tasks);
   if (f->safety != TS_NONE)
     find_assertions(f, f->safety);
   bool asks = f->asks_safety = f->safety != TS_NONE && safety_has_conditions(f);
-  f->asks = ARENA_ARRAY(f->l->arena, f->job->plan->n_tasks, bool);
-  for (uint32_t i = 0; i < f->job->plan->n_tasks; i++)
+  f->asks = ARENA_ARRAY(f->l->arena, f->tasks->plan->n_tasks, bool);
+  for (uint32_t i = 0; i < f->tasks->plan->n_tasks; i++)
     asks |= f->asks[i] = examine(f, i);
-  if (asks && !conditions_test(f->job, f->cost,
+  if (asks && !conditions_test(f->sched->job, f->sched->sets, f->out, f->cost,
                                &(struct conditions_client){f, is_wanted, add_condition}))
     f->out->is_complete = false;
 }
@@ -226,26 +227,27 @@ static void find_all(struct findings *f) {
 /* Changes no verdict unless an audit fails, and leaves out what it lacks time or memory for.
  * The findings are in the model's arena, and name their property by its task. */
 static uint64_t run(const struct activity_slice *s) {
-  struct job *job = s->job;
-  const struct options *o = job->plan->o;
-  struct outcome_vacuity *out = &job->vacuity;
-  struct findings f = {.job = job, .l = job->plan->loaded, .out = out, .cost = s->cost};
+  const struct job_tasks *tasks = s->tasks;
+  const struct options *o = tasks->plan->o;
+  struct outcome_vacuity *out = s->sched->vacuity;
+  struct findings f = {
+      .sched = s->sched, .tasks = tasks, .l = tasks->plan->loaded, .out = out, .cost = s->cost};
   jmp_buf out_of_memory;
   *out = (struct outcome_vacuity){.fails = o->value[OPTION_FAIL_VACUOUS].given};
-  if (o->is_for_spin || job->plan->queries.n > 0 ||
+  if (o->is_for_spin || tasks->plan->queries.n > 0 ||
       (o->value[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY))
     return ACTIVITY_ENDED;
   out->is_complete = true;
   if (setjmp(out_of_memory) == 0) {
-    arena_guard(job->plan->loaded->arena, &out_of_memory);
+    arena_guard(tasks->plan->loaded->arena, &out_of_memory);
     find_all(&f);
   } else {
     out->is_complete = false;
     out->lacks_memory = true;
   }
-  arena_guard(job->plan->loaded->arena, NULL);
-  out->is_cut = out->fails && !out->is_complete &&
-                (out->lacks_memory || job_stop_reason(job) != SEARCH_NO_LIMIT);
+  arena_guard(tasks->plan->loaded->arena, NULL);
+  out->is_cut =
+      out->fails && !out->is_complete && (out->lacks_memory || stop_is_due(tasks->stop));
   if (out->is_cut)
     fputs("note: " OUTCOME_VACUITY_CUT "\n", o->messages);
   else if (out->fails && !out->is_complete)
@@ -254,7 +256,7 @@ static uint64_t run(const struct activity_slice *s) {
 }
 
 static uint32_t shares(const struct activity_slice *s) {
-  return s->task == 0 ? activity_all_shares(s->job) : 0;
+  return s->task == 0 ? activity_all_shares(s->tasks) : 0;
 }
 
 const struct activity activity_vacuity = {.shares = shares, .run = run};

@@ -1,11 +1,11 @@
-/* job_suspend.c - frees suspended searches when memory is short. See job.h.
+/* tasks_suspend.c - frees suspended searches when memory is short. See tasks.h.
  *
  * A search that runs in the pauses of another (schedule/schedule.h) keeps its memory between
  * them, so that it can continue. That memory is only borrowed. It is returned once a quarter of
  * the budget is in use, well before a search begins to economise, which it does at half. The
  * budget is examined at fixed amounts of work, so equal runs return it at the same point.
  */
-#include "driver/job/job.h"
+#include "driver/job/tasks.h"
 
 #include <assert.h>
 
@@ -15,40 +15,41 @@ enum {
   STATE_EXTRA = 64  /* bytes that a state takes beside its vector, at most */
 };
 
-bool job_may_suspend(const struct job *job) {
-  const struct budget *budget = job->plan->loaded->budget;
+bool tasks_may_suspend(const struct job_tasks *tasks) {
+  const struct budget *budget = tasks->plan->loaded->budget;
   const uint64_t limit = budget_limit(budget);
-  return !job->suspends_none && budget_left_nominal(budget) >= limit - limit / SUSPEND_PART;
+  return !tasks->settings->suspends_none &&
+         budget_left_nominal(budget) >= limit - limit / SUSPEND_PART;
 }
 
-uint64_t job_suspended_bytes(const struct job *job) {
+uint64_t tasks_suspended_bytes(const struct job_tasks *tasks) {
   uint64_t bytes = 0;
-  for (uint32_t i = 0; i < job->plan->n_tasks && job->has_suspended; i++)
+  for (uint32_t i = 0; i < tasks->plan->n_tasks && tasks->has_suspended; i++)
     for (uint32_t k = 0; k < JOB_ACCOUNTS; k++)
-      if (job->task[i].suspended[k] != NULL)
-        bytes += sizeof(struct attempt) + job->task[i].suspended[k]->bytes;
+      if (tasks->at[i].suspended[k] != NULL)
+        bytes += sizeof(struct attempt) + tasks->at[i].suspended[k]->bytes;
   return bytes;
 }
 
-void job_discard_all(struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    job_discard(job, i);
+void tasks_discard_all(struct job_tasks *tasks) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
+    tasks_discard(tasks, i);
     /* Short turns on a spare core get nowhere if they have to begin afresh. */
-    job->task[i].outgrows_part[JOB_SPARE_TURNS] = true;
+    tasks->at[i].outgrows_part[JOB_SPARE_TURNS] = true;
   }
-  assert(job_suspended_bytes(job) == 0);
+  assert(tasks_suspended_bytes(tasks) == 0);
 }
 
 /* The work of a parallel search is counted for each partition. */
-uint64_t job_watch_memory(struct job *job) {
-  assert(job->active != NULL);
-  const struct attempt *a = job->active;
+uint64_t tasks_watch_memory(struct job_tasks *tasks) {
+  assert(tasks->active != NULL);
+  const struct attempt *a = tasks->active;
   const uint64_t partitions = a->search.parallel.partitions;
   const uint64_t bytes = ts_stride(a->system.ts->shape) + STATE_EXTRA;
-  if (!job_may_suspend(job) && job_suspended_bytes(job) > 0) {
-    job_discard_all(job);
+  if (!tasks_may_suspend(tasks) && tasks_suspended_bytes(tasks) > 0) {
+    tasks_discard_all(tasks);
     budget_trim();
   }
-  return 1 + budget_limit(job->plan->loaded->budget) / WATCH_PART / bytes /
+  return 1 + budget_limit(tasks->plan->loaded->budget) / WATCH_PART / bytes /
                  (partitions > 0 ? partitions : 1);
 }

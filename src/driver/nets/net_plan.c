@@ -1,5 +1,5 @@
-/* tasks.c - the tasks that a net adds to the plan. See tasks.h. */
-#include "driver/nets/tasks.h"
+/* net_plan.c - the tasks that a net adds to the plan. See net_plan.h. */
+#include "driver/nets/net_plan.h"
 
 #include "net/decide/distance.h"
 #include "net/decide/slice.h"
@@ -29,7 +29,7 @@ bool plan_may_reduce_net(const struct plan *p) {
 }
 
 /* The shared search keeps no paths, so a witness needs a search of its own. */
-void tasks_add_queries(struct plan *p) {
+void net_plan_add_queries(struct plan *p) {
   if (p->queries.n == 0)
     return;
   if (p->n_invariants > 0 || (p->o->value[OPTION_PROPERTY].number & OPTIONS_DEADLOCK)) {
@@ -57,14 +57,14 @@ void tasks_add_queries(struct plan *p) {
   arena_close(scratch);
 }
 
-struct net_query *tasks_formula(const struct plan *p, uint32_t claim) {
+struct net_query *net_plan_formula(const struct plan *p, uint32_t claim) {
   for (uint32_t i = 0; i < p->queries.n; i++)
     if (p->queries.query[i].kind == NET_LTL && p->queries.query[i].claim_number == claim)
       return &p->queries.query[i];
   return NULL;
 }
 
-unsigned tasks_shortcuts(const struct plan *p, const struct plan_task *task) {
+unsigned net_plan_shortcuts(const struct plan *p, const struct plan_task *task) {
   unsigned subjects = 0;
   if (!plan_may_reduce_net(p) || task->query != NULL)
     return 0;
@@ -72,7 +72,7 @@ unsigned tasks_shortcuts(const struct plan *p, const struct plan_task *task) {
     return task->formula != NULL && task->formula->answer == NET_UNKNOWN ? SHORTCUTS_OF_FORMULAS
                                                                          : 0;
   if (!plan_is_for_queries(p, task))
-    return p->n_invariants > 0 || (p->o->value[OPTION_PROPERTY].number & TASKS_GOALS) != 0
+    return p->n_invariants > 0 || (p->o->value[OPTION_PROPERTY].number & NET_PLAN_GOALS) != 0
                ? SHORTCUTS_OF_VERDICT
                : 0;
   for (const struct net_query *q = p->queries.query; q < p->queries.query + p->queries.n; q++)
@@ -82,8 +82,8 @@ unsigned tasks_shortcuts(const struct plan *p, const struct plan_task *task) {
   return subjects;
 }
 
-uint64_t tasks_first_states(const struct plan *p, const struct plan_task *task,
-                            uint64_t states) {
+uint64_t net_plan_first_states(const struct plan *p, const struct plan_task *task,
+                               uint64_t states) {
   const uint64_t items = plan_is_for_queries(p, task) ? distance_cost_of_open(&p->queries) : 0;
   return items > QUERY_ITEMS ? 1 + (uint64_t)((double)states * QUERY_ITEMS / (double)items)
                              : states;

@@ -1,0 +1,75 @@
+/* job_open.c - opens and closes a job, and records its failures. See job.h and state.h. */
+#include "driver/job/state.h"
+
+#include "driver/plan/external.h"
+#include "driver/plan/threads.h"
+
+#include "base/exit_status.h"
+
+#include <assert.h>
+
+void job_init(struct job *job, struct plan *plan, struct checkpoint *checkpoint) {
+  job->plan = plan;
+  job->checkpoint = checkpoint;
+  job->tasks = (struct job_tasks){
+      .plan = plan, .stop = &job->stop, .settings = &job->settings, .variants = &job->variants};
+  job->reporter =
+      (struct reporter){.tasks = &job->tasks, .stop = &job->stop, .costs = &job->costs};
+}
+
+void job_open(struct job *job) {
+  struct plan *plan = job->plan;
+  struct loaded *l = plan->loaded;
+  external_prepare(plan);
+  variants_open(&job->variants, l);
+  job->variants.query = plan->queries.query;
+  job->settings.layout_size = job->variants.first.key.layout_size;
+  /* What a pilot observes is compiled into the model, or else added by a wrapper. */
+  plan->methods.pilot.wraps = !loaded_is_compiled(l);
+  tasks_init(&job->tasks);
+  job->executed = ARENA_ARRAY(l->arena, ts_notes(l->ts->shape)->n_statements + 1, uint8_t);
+}
+
+void job_close(struct job *job) {
+  tasks_free(&job->tasks);
+  variants_close(&job->variants);
+}
+
+bool job_refuse(struct job *job, const char *why) {
+  assert(why != NULL);
+  progress_end(&job->reporter.line);
+  fprintf(job->plan->o->messages, "error: %s\n", why);
+  job->stop.is_refused = true;
+  job->blank.reason = why;
+  job->blank.verdict = OUTCOME_REJECTED;
+  return false;
+}
+
+struct attempt *job_fail(struct job *job, uint32_t task, int status, const char *why) {
+  if (job->tasks.leader != NULL)
+    return NULL;
+  why = arena_printf(job->plan->loaded->arena, "%s", why);
+  if (status == EXIT_INCONCLUSIVE)
+    job->tasks.at[task].failure = why;
+  else
+    job_refuse(job, why);
+  return NULL;
+}
+
+bool job_has_more_ranks(const struct job *job, const struct job_request *request) {
+  const struct plan *plan = job->plan;
+  const struct division division = {request->partitions, request->lenders};
+  return !threads_have_all_memory(plan) && request->role == ATTEMPT_LEADING &&
+         request->stage == PLAN_MAIN && !job->settings.is_tied &&
+         plan_required_partitions(plan, &plan->task[request->task]) > 0 &&
+         division_members(plan->ranks, division) < plan->ranks->n;
+}
+
+/* Ranks that are saved do not give way: the search that replaced theirs in the checkpoint could
+ * not resume on more hosts. */
+bool job_may_use_one_thread(const struct job *job, const struct job_request *request) {
+  const struct plan *plan = job->plan;
+  return request->partitions > 0 && plan->threads.is_automatic &&
+         threads_have_all_memory(plan) &&
+         (plan->ranks == NULL || job->checkpoint->write == NULL);
+}

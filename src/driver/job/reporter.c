@@ -1,0 +1,82 @@
+/* reporter.c - see reporter.h. */
+#include "driver/job/reporter.h"
+
+#include "base/clock.h"
+#include "search/symbolic/symbolic.h"
+
+static const double UPDATE_SECONDS = 0.1;
+
+static void count_properties(const struct job_tasks *tasks, struct progress_job *all) {
+  const struct plan *plan = tasks->plan;
+  all->properties = plan->queries.n;
+  for (uint32_t i = 0; i < plan->queries.n; i++)
+    if (plan->queries.query[i].answer != NET_UNKNOWN)
+      all->decided++;
+  for (uint32_t i = 0; i < plan->n_tasks && plan->queries.n == 0; i++) {
+    const struct job_task *task = &tasks->at[i];
+    if (task->is_done || tasks_is_open(tasks, i))
+      all->properties++;
+    if (task->is_done && task->attempt->outcome.verdict != OUTCOME_INCONCLUSIVE)
+      all->decided++;
+  }
+}
+
+void reporter_show(struct reporter *r) {
+  const struct plan *plan = r->tasks->plan;
+  if (r->client.terminal == NULL)
+    return;
+  struct progress_job all = {.memory = budget_limit(plan->loaded->budget),
+                             .states = r->costs->totals.states};
+  if (plan->threads.n > 1 && (plan->is_automatic || r->engine != NULL))
+    all.cores = r->busy;
+  count_properties(r->tasks, &all);
+  if (r->engine == NULL) {
+    progress_show(&r->line, all, NULL);
+    return;
+  }
+  const struct search_stats sets = symbolic_progress(r->engine);
+  progress_show(&r->line, all, &sets);
+}
+
+void reporter_update_now(struct reporter *r) {
+  r->next_update = clock_real() + UPDATE_SECONDS;
+  reporter_show(r);
+  if (r->client.progress != NULL && !r->stop->client_stops)
+    r->stop->client_stops = !r->client.progress(r->client.context, &r->shown);
+}
+
+void reporter_update(struct reporter *r) {
+  if (clock_real() >= r->next_update)
+    reporter_update_now(r);
+}
+
+static void print_violation(const struct outcome *outcome, uint32_t left, FILE *out) {
+  fputs("note: ", out);
+  outcome_print_verdict(outcome, out, false);
+  fputs("note: ", out);
+  if (outcome->trail_file != NULL)
+    fprintf(out, "written to %s; ", outcome->trail_file);
+  fprintf(out, "the search goes on for %u more %s\n", left,
+          left == 1 ? "property" : "properties");
+  fflush(out);
+}
+
+void reporter_announce(struct reporter *r) {
+  struct job_tasks *tasks = r->tasks;
+  const struct plan *plan = tasks->plan;
+  if (r->stop->has_failed_fast || plan->tests_guesses || !tasks->has_news)
+    return;
+  const uint32_t left = tasks_count_open(tasks);
+  if (left == 0)
+    return;
+  tasks->has_news = false;
+  for (uint32_t i = 0; i < plan->n_tasks; i++) {
+    struct job_task *task = &tasks->at[i];
+    if (!task->is_done || task->is_announced ||
+        task->attempt->outcome.verdict != OUTCOME_VIOLATED)
+      continue;
+    task->is_announced = true;
+    progress_end(&r->line);
+    print_violation(&task->attempt->outcome, left, plan->o->messages);
+  }
+}

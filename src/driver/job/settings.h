@@ -1,0 +1,25 @@
+/* settings.h - what restarts (restart.h) and failed audits change for all later searches. */
+#ifndef CAIRN_DRIVER_JOB_SETTINGS_H
+#define CAIRN_DRIVER_JOB_SETTINGS_H
+
+#include "driver/attempt/attempt.h"
+
+struct job_settings {
+  uint32_t layout_size;       /* process slots; for a net, bits per counter */
+  bool is_unmerged;           /* merging is ruled out */
+  bool is_unreduced;          /* the reduced model did not compile */
+  bool is_tied;               /* as in struct search_result */
+  bool needs_full_store;      /* see search_needs_full_store() */
+  bool suspends_none;         /* a search has run out of memory beside suspended ones */
+  uint32_t distrusted;        /* enum ts_reduction: those that have failed an audit */
+  bool distrusts_abstraction; /* that has failed one */
+};
+
+/* True if a reduction on which the attempt relies, or its abstraction, has failed an audit. */
+static inline bool settings_distrust(const struct job_settings *settings,
+                                     const struct attempt *a) {
+  return (attempt_assumptions(a) & settings->distrusted) != 0 ||
+         (settings->distrusts_abstraction && a->outcome.abstracted != NULL);
+}
+
+#endif

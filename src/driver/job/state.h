@@ -1,0 +1,96 @@
+/* state.h - the inside of a job, for the files of this folder and for those that set a job up
+ * or read its results. All others get the parts that they need. */
+#ifndef CAIRN_DRIVER_JOB_STATE_H
+#define CAIRN_DRIVER_JOB_STATE_H
+
+#include "driver/checkpoint/checkpoint.h"
+#include "driver/job/job.h"
+#include "driver/job/reporter.h"
+
+#include "transport/pool.h"
+#include "ts/check/checker.h"
+
+struct job {
+  /* Set by job_init(). */
+  struct plan *plan;
+  struct checkpoint *checkpoint;
+  /* Set by the caller. */
+  const struct rerun *rerun;
+  bool writes_trail;
+  struct pool_control *threads; /* of a leader's partitions; or NULL */
+  struct outcome blank; /* the outcome without a search, and the template for all others */
+  /* Its parts. */
+  struct job_stop stop;
+  struct job_settings settings;
+  struct job_tasks tasks;
+  struct job_costs costs;
+  struct reporter reporter;
+  struct variants variants;
+  /* Of job_audit.c. */
+  struct audit_summary audit;
+  uint32_t n_failures;
+  uint8_t *executed; /* by statement: some search has executed it */
+};
+
+/* job_open.c */
+
+/* Connects the parts of a job that is all zero. It must not move afterwards. */
+void job_init(struct job *, struct plan *, struct checkpoint *);
+/* Call it once the model is compiled and the plan is chosen. */
+void job_open(struct job *);
+void job_close(struct job *);
+
+/* True if the request is for a main search that would have more memory on all ranks. */
+bool job_has_more_ranks(const struct job *, const struct job_request *);
+/* True if it is for a parallel search that one thread may repeat when memory runs out. */
+bool job_may_use_one_thread(const struct job *, const struct job_request *);
+
+/* Records that a search could not begin, and returns NULL. Status 3 leaves the task undecided;
+ * any other refuses the job. A failure during a pause is ignored, because the task's main
+ * search is still to come. */
+struct attempt *job_fail(struct job *, uint32_t task, int status, const char *why);
+
+/* job_begin.c */
+
+/* Two options of the request's search (search/options.h). */
+bool job_allows_lossy(const struct job *, const struct job_request *);
+uint64_t job_patience(const struct job *, const struct job_request *);
+/* Lets the attempt's search write and resume checkpoints, if it is one that is saved. Returns
+ * why it cannot be resumed, or NULL. */
+const char *job_begin_checkpoints(struct job *, struct attempt *);
+
+/* job_audit.c */
+
+/* True if the attempt is to keep samples for an audit. */
+bool job_audits(const struct job *, const struct attempt *);
+/* The work that an audit can do at this cost, for a search of the model or of its product. */
+uint64_t job_audit_credit(const struct ts_shape *searched, const struct ts_shape *model,
+                          uint64_t cost);
+/* Audits an attempt that has just searched. False if it must be repeated. */
+bool job_audit(struct job *, struct attempt *);
+/* Reports that a fact of the attempt has failed, rules out the reductions that rely on it, and
+ * reopens the tasks that they have proved. */
+void job_distrust(struct job *, const struct attempt *, enum check_fact, const char *complaint);
+/* Those of the used reductions that a failure of this fact rules out. */
+unsigned job_blame(unsigned used, enum check_fact);
+/* For an audit that fails after the last search: reports it, and makes the proofs that are no
+ * longer trusted inconclusive. `methods` is NULL if the job has a disagreement. */
+void job_withdraw(struct job *, const char *complaint, const char *methods);
+
+/* job_keep.c */
+
+/* After the searches: writes the trails to the goals of --reachable. */
+void job_write_witnesses(struct job *);
+
+/* job_shorten.c */
+
+/* Under the automatic plan, searches breadth-first for a trail to replace a long one. Call it
+ * before judging, which takes time for each event. */
+void job_shorten_found(struct job *, struct attempt *);
+/* Tries to shorten the trail of a judged attempt, under the automatic plan. It leaves time for
+ * the output, in proportion to the time that the trail took to replay. */
+void job_shorten(struct job *, struct attempt *, double replay_seconds);
+/* True if the attempt has a trail, and no shorter one leads to its error. */
+bool job_has_shortest(const struct attempt *);
+
+#endif

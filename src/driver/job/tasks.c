@@ -1,0 +1,173 @@
+/* tasks.c - the attempts that the tasks own, and which tasks still need a search. See tasks.h.
+ */
+#include "driver/job/tasks.h"
+
+#include "driver/job/witness.h"
+#include "driver/nets/queries.h"
+#include "driver/plan/threads.h"
+
+#include <assert.h>
+
+void tasks_init(struct job_tasks *tasks) {
+  const struct plan *plan = tasks->plan;
+  const struct loaded *l = plan->loaded;
+  tasks->at = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
+  for (uint32_t i = 0; i < plan->n_tasks; i++)
+    tasks->at[i].partitions = threads_partitions(plan, &plan->task[i]);
+  for (uint32_t i = 0; i < plan->n_tasks && plan->is_automatic; i++) {
+    struct job_task *task = &tasks->at[i];
+    task->reductions = stages_reductions(plan, &plan->task[i]);
+    const struct search_options search = plan_methods(plan, &plan->task[i], 0);
+    task->will_cover =
+        task->reductions.kind == NULL &&
+        plan_covers(plan_claim_for(plan, &plan->task[i], l, search.engine), &search);
+  }
+}
+
+void tasks_activate(struct job_tasks *tasks, struct attempt *a) {
+  assert(a != tasks->active);
+  assert(a->role != ATTEMPT_LEADING || tasks->leader == NULL);
+  a->beneath = tasks->active;
+  tasks->active = a;
+  if (a->role == ATTEMPT_LEADING)
+    tasks->leader = a;
+}
+
+void tasks_deactivate(struct job_tasks *tasks, struct attempt *a) {
+  if (tasks->active == a)
+    tasks->active = a->beneath;
+  if (tasks->leader == a)
+    tasks->leader = NULL;
+}
+
+void tasks_drop(struct job_tasks *tasks, struct attempt *a) {
+  if (a == NULL)
+    return;
+  tasks_deactivate(tasks, a);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    witness_free(tasks->plan->loaded->budget, a->riders.witness[i]);
+  attempt_close(a, tasks->variants);
+  budget_free(tasks->plan->loaded->budget, BUDGET_OTHER, a, sizeof *a);
+}
+
+void tasks_unwind(struct job_tasks *tasks, const struct attempt *a) {
+  while (tasks->active != a && tasks->active != NULL)
+    tasks_drop(tasks, tasks->active);
+  assert(tasks->active == a);
+}
+
+void tasks_reopen(struct job_tasks *tasks, uint32_t task) {
+  struct job_task *t = &tasks->at[task];
+  assert(t->is_done && t->rank < tasks->n_done);
+  assert(t->attempt != tasks->violation);
+  tasks_drop(tasks, t->attempt);
+  t->attempt = NULL;
+  t->is_done = false;
+  t->effort.is_shared = 0;
+  tasks->n_done--;
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
+    if (tasks->at[i].rank > t->rank)
+      tasks->at[i].rank--;
+}
+
+void tasks_drop_witness(struct job_tasks *tasks, uint32_t task) {
+  struct job_task *t = &tasks->at[task];
+  assert(t->witness == NULL || tasks->n_witnesses > 0);
+  witness_free(tasks->plan->loaded->budget, t->witness);
+  if (t->witness != NULL)
+    tasks->n_witnesses--;
+  t->witness = NULL;
+}
+
+void tasks_discard_stage(struct job_tasks *tasks, uint32_t task, enum plan_stage stage) {
+  struct attempt **slot = tasks->at[task].suspended;
+  for (uint32_t k = 0; k < JOB_ACCOUNTS; k++)
+    if (slot[k] != NULL && slot[k]->stage == stage) {
+      tasks_drop(tasks, slot[k]);
+      slot[k] = NULL;
+    }
+}
+
+void tasks_discard(struct job_tasks *tasks, uint32_t task) {
+  for (enum plan_stage stage = PLAN_FIRST; stage <= PLAN_PROBE; stage++)
+    tasks_discard_stage(tasks, task, stage);
+}
+
+void tasks_withdraw_proof(struct job_tasks *tasks, uint32_t task, const char *why) {
+  struct attempt *a = tasks->at[task].attempt;
+  if (!tasks->at[task].is_done || a->result.verdict != SEARCH_VERIFIED)
+    return;
+  a->outcome.reason = why;
+  outcome_judge(&a->outcome);
+}
+
+void tasks_free(struct job_tasks *tasks) {
+  tasks_unwind(tasks, NULL);
+  for (uint32_t i = 0; tasks->at != NULL && i < tasks->plan->n_tasks; i++) {
+    tasks_drop(tasks, tasks->at[i].attempt);
+    tasks_drop_witness(tasks, i);
+    tasks_discard(tasks, i);
+  }
+  assert(tasks->leader == NULL);
+  assert(tasks->n_witnesses == 0);
+}
+
+/* ---- open tasks ---- */
+
+/* True if the implied safety search is unnecessary. It cannot change a violation or an
+ * inconclusive result, and adds nothing to a search that finds every safety error. It always
+ * runs if there are invariants, facts to test with --check, or expectations that include it. */
+static bool is_redundant(const struct job_tasks *tasks, uint32_t implied) {
+  assert(implied == tasks->plan->n_tasks - 1);
+  const struct plan *plan = tasks->plan;
+  if (plan->n_invariants > 0 || plan->loaded->checked != 0 || plan->expects_safety)
+    return false;
+  for (uint32_t i = 0; i < implied; i++) {
+    const struct job_task *task = &tasks->at[i];
+    const struct attempt *a = task->attempt;
+    if (plan->loaded->ts->shape->claim[plan->task[i].claim].goal != NULL)
+      continue;
+    if (task->is_done ? a->result.limit != SEARCH_NO_LIMIT || !a->outcome.is_partial ||
+                            (a->outcome.verdict == OUTCOME_VIOLATED && !a->search.keep_going)
+                      : task->will_cover || tasks->stop->ended_by != SEARCH_NO_LIMIT)
+      return true;
+  }
+  return false;
+}
+
+bool tasks_is_open(const struct job_tasks *tasks, uint32_t task) {
+  assert(task < tasks->plan->n_tasks);
+  if (plan_answers_queries(tasks->plan, &tasks->plan->task[task]))
+    return !tasks->at[task].is_done && queries_need(tasks->plan, &tasks->plan->task[task],
+                                                    tasks->at[task].effort.first > 0);
+  return !tasks->at[task].is_done &&
+         !(tasks->plan->task[task].is_implied && is_redundant(tasks, task));
+}
+
+bool tasks_is_pending(const struct job_tasks *tasks, uint32_t task) {
+  return stop_lets_go_on(tasks->stop) && tasks_is_open(tasks, task) &&
+         tasks->at[task].failure == NULL;
+}
+
+/* The search for all queries, with the walks and proofs in its pauses, works for the tasks of
+ * single queries too, and keeps three quarters of their time. */
+uint32_t tasks_helped_shares(const struct job_tasks *tasks, uint32_t task) {
+  const struct plan *plan = tasks->plan;
+  uint32_t shares = 0;
+  for (uint32_t i = 0; i < plan->n_tasks && plan_is_for_queries(plan, &plan->task[task]); i++)
+    shares += plan->task[i].query != NULL && tasks_is_open(tasks, i) ? 3 : 0;
+  return shares;
+}
+
+uint32_t tasks_count_open(const struct job_tasks *tasks) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
+    if (tasks_is_open(tasks, i))
+      n++;
+  return n;
+}
+
+bool tasks_reduces(const struct job_tasks *tasks, uint32_t task) {
+  const struct stages_reductions *r = &tasks->at[task].reductions;
+  return !tasks->settings->is_unreduced && (r->of_model != 0 || r->kind != NULL);
+}

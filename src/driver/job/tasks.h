@@ -1,0 +1,142 @@
+/* tasks.h - the tasks of a job, and the attempts that they own.
+ *
+ * An attempt has one owner: the stack of those that are being worked on, or one member of its
+ * task. job.h creates attempts and hands them to their tasks.
+ */
+#ifndef CAIRN_DRIVER_JOB_TASKS_H
+#define CAIRN_DRIVER_JOB_TASKS_H
+
+#include "driver/job/settings.h"
+#include "driver/job/stop.h"
+#include "driver/plan/scale.h"
+#include "driver/plan/stages.h"
+
+enum job_account {
+#define ACCOUNT(constant, name) JOB_##constant,
+#include "driver/job/accounts.def"
+#undef ACCOUNT
+  JOB_ACCOUNTS,
+  /* Only for CPU time: the main searches; and compiling, audits, replays and all the rest. */
+  JOB_LEADERS = JOB_ACCOUNTS,
+  JOB_OTHER
+};
+
+/* The effort spent on a task so far. Saved in checkpoints (job_file.c). */
+struct job_effort {
+  uint64_t first;        /* work of its first search, if that was cut short; else 0 */
+  uint64_t first_cost;   /* of that search */
+  uint64_t first_states; /* of that search, if it ended below its limit; else 0 */
+  uint64_t probes;       /* slices that its probes have had */
+  uint64_t short_probes; /* that have begun */
+  uint64_t next_round;   /* the work of its main search then */
+  uint64_t credited;     /* the cost of that search at the last round */
+  uint64_t earned[JOB_ACCOUNTS], spent[JOB_ACCOUNTS]; /* costs, by account */
+  uint64_t patience;     /* of its parallel search (search/options.h); 0: it never gives up */
+  uint64_t slow_threads; /* the threads that it has given up as too slow; else 0 */
+  uint64_t has_cycle;    /* 1: a search that admits more runs has found an error (restart.c) */
+  uint64_t riders;       /* of its latest leading search (riders.h) */
+  uint64_t is_alone;     /* 1: it is no longer a rider or a carrier */
+  uint64_t is_shared;    /* 1: it was answered as a rider */
+  uint64_t is_unaudited; /* 1: it was answered under --no-audit */
+  uint64_t paths;        /* only in a checkpoint: those that follow its result */
+};
+
+struct job_task {
+  struct attempt *attempt; /* the decisive one, else the one that got furthest, or NULL */
+  bool is_done, is_announced;
+  uint32_t rank; /* position in the order of completion, once it is done */
+  struct job_effort effort;
+  struct stages_reductions reductions; /* of its later stages */
+  bool will_cover;                     /* its main search finds every safety error */
+  uint32_t partitions;                 /* of its main search; 0: sequential */
+  bool needs_all_ranks;                /* that search has run out of memory on fewer */
+  struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
+  const char *failure;                 /* why a search could not begin, or NULL */
+  struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
+  bool outgrows_part[JOB_ACCOUNTS]; /* its slices need more memory than they get beside the
+                                       leader */
+};
+
+struct job_tasks {
+  /* Set by the caller. */
+  struct plan *plan;
+  const struct job_stop *stop;
+  const struct job_settings *settings;
+  struct variants *variants; /* that the attempts search */
+  /* Set by tasks_init() and later calls. */
+  struct job_task *at; /* one for each task of the plan */
+  uint32_t n_done, n_witnesses;
+  /* The top of the stack, which lets attempts be freed if an arena runs out of memory; and the
+   * leading one among them. Either may be NULL. */
+  struct attempt *active, *leader;
+  struct attempt *violation; /* the first that was found, or NULL */
+  bool has_news;             /* a violation may not have been announced */
+  bool has_suspended;        /* some search has been suspended */
+  bool has_freed_memory;     /* the leader has just migrated to the store `sorted` */
+};
+
+/* The task of an attempt. */
+static inline struct job_task *tasks_of(const struct job_tasks *tasks,
+                                        const struct attempt *a) {
+  return &tasks->at[a->task - tasks->plan->task];
+}
+
+/* The states of a task's first search; 0 if there was none. */
+static inline uint64_t tasks_first_states(const struct job_tasks *tasks,
+                                          const struct job_effort *e) {
+  return e->first_states > 0 || e->first == 0 ? e->first_states
+                                              : scale_first_states(tasks->plan->o);
+}
+
+/* tasks.c */
+
+/* Chooses each task's partitions and, under the automatic plan, its reductions. */
+void tasks_init(struct job_tasks *);
+/* Drops all attempts. It may be called without tasks_init(). */
+void tasks_free(struct job_tasks *);
+
+/* True if a search for the task is still needed. */
+bool tasks_is_open(const struct job_tasks *, uint32_t task);
+/* True if it is open, the job goes on, and no search for it has failed to begin. */
+bool tasks_is_pending(const struct job_tasks *, uint32_t task);
+uint32_t tasks_count_open(const struct job_tasks *);
+/* The shares of the time that the task's main search gets for helping other open tasks. */
+uint32_t tasks_helped_shares(const struct job_tasks *, uint32_t task);
+/* True if the task's later stages have reductions that its first one lacks. */
+bool tasks_reduces(const struct job_tasks *, uint32_t task);
+
+/* Makes the attempt the active one. */
+void tasks_activate(struct job_tasks *, struct attempt *);
+/* Undoes that, if the attempt is the active one. The caller then owns it. */
+void tasks_deactivate(struct job_tasks *, struct attempt *);
+/* Closes and frees an attempt, which may be NULL. */
+void tasks_drop(struct job_tasks *, struct attempt *);
+/* Drops the attempts that became active after this one, or all for NULL. */
+void tasks_unwind(struct job_tasks *, const struct attempt *);
+/* Drops the attempt that has completed a task. */
+void tasks_reopen(struct job_tasks *, uint32_t task);
+void tasks_drop_witness(struct job_tasks *, uint32_t task);
+/* Frees the suspended searches of a task. */
+void tasks_discard(struct job_tasks *, uint32_t task);
+/* Only those of this stage. */
+void tasks_discard_stage(struct job_tasks *, uint32_t task, enum plan_stage);
+/* Makes the task inconclusive if a complete search has decided it. */
+void tasks_withdraw_proof(struct job_tasks *, uint32_t task, const char *why);
+
+/* tasks_check.c */
+
+/* Between two slices: a description of the first broken invariant, or NULL. */
+const char *tasks_check(const struct job_tasks *);
+
+/* tasks_suspend.c */
+
+/* True if there is enough memory to keep suspended searches. */
+bool tasks_may_suspend(const struct job_tasks *);
+/* The memory of all suspended searches; 0 if there are none. */
+uint64_t tasks_suspended_bytes(const struct job_tasks *);
+void tasks_discard_all(struct job_tasks *);
+/* Called in the pauses of the running search: frees the suspended searches if memory is short.
+ * Returns the work after which it must be called again. */
+uint64_t tasks_watch_memory(struct job_tasks *);
+
+#endif

@@ -1,0 +1,25 @@
+/* job_nets.h - a net's part in a job: its shortcuts, and what they and answers.h work with. */
+#ifndef CAIRN_DRIVER_NETS_JOB_NETS_H
+#define CAIRN_DRIVER_NETS_JOB_NETS_H
+
+#include "driver/job/job.h"
+#include "driver/job/reporter.h"
+
+struct job_nets {
+  /* Set by the caller: the job, and the parts of it that answers and shortcuts use. */
+  struct job *job;
+  struct plan *plan;
+  struct variants *variants;
+  struct job_tasks *tasks;
+  const struct job_stop *stop;
+  struct reporter *reporter;
+  struct audit_summary *audit;
+  const struct rerun *rerun;
+  struct scheduler *sched; /* only for answers_collect() */
+  FILE *answers;           /* where queries are answered during the searches; or NULL */
+  /* All others begin as zero. */
+  struct shortcuts *shortcuts; /* the list of those that have begun (state.h) */
+  struct variant *wide_net;    /* see answers_wide_net() */
+};
+
+#endif
