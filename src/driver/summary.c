@@ -168,8 +168,9 @@ static void report_engine(struct plan_report *report, const struct plan *plan,
     return;
   report->covered = arena_printf(plan->loaded->arena, "%s", outcome_states(&sets->stats).at);
   report->n_covered = sets->stats.stored;
-  report->favours_sets = sets->lacked_time && plan->ranks == NULL &&
-                         sets->stats.stored / FAR_FACTOR > a->result.stats.stored;
+  report->favours_sets =
+      sets->lacked_time && plan->ranks == NULL &&
+      (sets->is_complete || sets->stats.stored / FAR_FACTOR > a->result.stats.stored);
 }
 
 /* The report describes the search whose statistics are shown, or for queries the largest. Tasks

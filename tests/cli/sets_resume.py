@@ -96,6 +96,21 @@ def check_dropped_sets_keep_their_file(t: Any) -> None:
     t.error("check", "m.pml", "--resume", "cut", "--engine", "symbolic", says="truncated")
 
 
+@large
+def check_each_job_of_the_plan_serves_both_engines(t: Any) -> None:
+    """The later jobs are too short for a round of the leader. Neither engine is near its end."""
+    t.environment.update(CAIRN_CPUS="1", CAIRN_SCALE="1")
+    model = t.file("m.pml", """short a, b; bit d[14];
+        active proctype P() { end: do :: d_step { a + b < 506 -> a = (a + 1) % 251; b = (b + 1) % 257 } od }
+        active proctype D() { end: do :: d_step { a < 250 && !d[a % 14] -> d[a % 14] = 1 } od }""")
+    words = [model, "--plan-after", "1000", "--checkpoint", "c"]
+    covered = t.check(*words, "--time", "5", status=3)["plan"]["symbolic_states"]
+    for _ in range(2):
+        before, plan = covered, t.check(*words, "--resume", "c", "--time", "1", status=3)["plan"]
+        covered = plan.get("symbolic_states", 0)
+        assert covered > before, (before, plan)
+
+
 def restored(t: Any, *words: str, status: int = 0) -> tuple[Answer, Answer]:
     """The answer of the last of many sessions, which must have had a small part of the work; and that of one."""
     answers = []

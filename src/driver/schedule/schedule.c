@@ -115,10 +115,6 @@ static void hold_round(struct leader *l) {
     sched->level_width = stats->stored / levels;
     l->has_rounds = true;
     rounds_hold(sched, (struct round){.phase = ACTIVITY_ROUND, .cost = added, .at = &at});
-    /* A resumed job first gives the symbolic engine the rest of a slice that was cut short. */
-    if (stop_is_due(sched->stop) && sched->sets->engine == NULL &&
-        session_has_snapshots(sched->sets))
-      effort->next_round = l->work;
   }
   l->wants_threads =
       tasks_is_open(l->tasks, l->task) && restart_wants_threads(l->tasks, stats, l->work);
@@ -156,7 +152,7 @@ static uint64_t share_core(struct leader *l) {
   if (cost > l->shared_cost && (l->shared_cost > 0 || l->work < 2 * LARGE_WORK))
     l->sched->timing.leaders_cost += cost - l->shared_cost;
   l->shared_cost = cost;
-  return l->work + l->work / SPARE_PART;
+  return l->work + bits_min(l->work / SPARE_PART, LARGE_WORK);
 }
 
 /* Once memory is short, all slices are collected, so that theirs can be freed. */

@@ -237,6 +237,13 @@ static uint64_t run(const struct activity_slice *s) {
 
 /* ---- between the slices ---- */
 
+/* True if it ran beside the leader in the job that wrote the checkpoint. The next round may
+ * come after the end of this one. */
+static bool is_resumed(const struct job_sets *sets) {
+  return sets->tasks->leader != NULL && !options_are_symbolic(sets->plan->o) &&
+         session_has_snapshots(sets);
+}
+
 /* It need not wait until the leader is prepared. For a net's queries, one first search is
  * enough, since walks and the solver take seconds. But on one core, these come first. */
 static bool starts_early(const struct job_tasks *tasks) {
@@ -285,14 +292,19 @@ static void borrow_cores(struct scheduler *sched) {
   }
 }
 
+/* The work counts against the engine's account, so that the rounds do not grant it again. */
 static void catch_up_with_leader(struct scheduler *sched) {
+  const uint64_t before = sched->costs->cost;
   while (is_under_way(sched->sets) && !stop_is_due(sched->stop)) {
     const uint64_t due = sched->timing.leaders_cost / SYMBOLIC_WORK_COST;
     const uint64_t done = symbolic_progress(sched->sets->engine).sets.work;
     if (done + MIN_SLICE > due)
-      return;
+      break;
     work_for(sched, due - done);
   }
+  uint64_t *spent = &sched->tasks->at[0].effort.spent[JOB_SYMBOLIC];
+  if (*spent != ACTIVITY_ENDED)
+    *spent += sched->costs->cost - before;
 }
 
 /* What the engine and a leader owe each other. */
@@ -342,7 +354,8 @@ static void use_freed_memory(struct scheduler *sched) {
 static void update(struct scheduler *sched) {
   if (sched->tasks->has_freed_memory)
     use_freed_memory(sched);
-  if (sched->sets->state == SETS_UNTRIED && starts_early(sched->tasks)) {
+  if (sched->sets->state == SETS_UNTRIED &&
+      (is_resumed(sched->sets) || starts_early(sched->tasks))) {
     begin(sched);
     if (!has_own_core(sched->plan))
       work_for(sched, scale_threshold(EARLY_SLICE));

@@ -166,20 +166,21 @@ static bool take_answers(struct job_sets *sets) {
 
 /* ---- the end of a session ---- */
 
-/* Saves the sets if the limit ends the job, and under --engine symbolic makes the open tasks
- * inconclusive. */
-static void take_limit(struct job_sets *sets, enum search_limit limit) {
-  const struct session *s = sets->session;
-  struct symbolic_report *report = symbolic_report(sets->engine);
-  if ((limit == SEARCH_TIME || limit == SEARCH_INTERRUPTED) && report->complaint == NULL &&
-      s->writes_checkpoints) {
-    session_checkpoint(sets);
-    sets->stop->ended_by = limit;
-  }
-  if (s->options.is_tentative)
+/* Saves what it has done if the job ends now. It may have ended by itself a moment before. */
+static void save_if_cut_off(struct job_sets *sets, enum search_limit limit) {
+  const bool is_unfinished =
+      limit == SEARCH_TIME || limit == SEARCH_INTERRUPTED || tasks_count_open(sets->tasks) > 0;
+  if (!sets->session->writes_checkpoints || !is_unfinished || !stop_is_cut_off(sets->stop) ||
+      symbolic_report(sets->engine)->complaint != NULL)
     return;
+  session_checkpoint(sets);
+  sets->stop->ended_by = stop_reason(sets->stop);
+}
+
+/* Makes the open tasks inconclusive. */
+static void take_limit(struct job_sets *sets, enum search_limit limit) {
   struct search_result result;
-  finding_make_result(sets, report, limit, &result);
+  finding_make_result(sets, symbolic_report(sets->engine), limit, &result);
   give_to_tasks(sets, SYMBOLIC_OPEN, &result);
   search_result_free(&result);
 }
@@ -219,11 +220,14 @@ static bool prepare_next_session(struct job_sets *sets) {
 static enum job_sets_state end_session(struct job_sets *sets, enum search_limit limit,
                                        bool has_failed_audit) {
   const struct symbolic_report *report = symbolic_report(sets->engine);
-  if (limit != SEARCH_NO_LIMIT)
+  save_if_cut_off(sets, limit);
+  if (limit != SEARCH_NO_LIMIT && !sets->session->options.is_tentative)
     take_limit(sets, limit);
   if (report->complaint != NULL)
     job_dispute(sets->job, report->complaint);
   const enum symbolic_end end = report->complaint != NULL ? SYMBOLIC_DISAGREES : report->end;
+  const bool lacked_memory =
+      end == SYMBOLIC_NO_MEMORY || (end == SYMBOLIC_ANSWERED && report->lacked_memory);
   const bool has_next = prepare_next_session(sets);
   const bool keeps_snapshots = end == SYMBOLIC_STOPPED && (limit != SEARCH_NO_LIMIT ||
                                                            sets->session->options.saves_always);
@@ -235,7 +239,7 @@ static enum job_sets_state end_session(struct job_sets *sets, enum search_limit 
     session_drop_snapshots(sets);
   if (has_next || has_failed_audit)
     return SETS_UNTRIED;
-  if (end == SYMBOLIC_NO_MEMORY)
+  if (lacked_memory)
     return SETS_YIELDED;
   return end == SYMBOLIC_ANSWERED ? SETS_ANSWERED : SETS_GIVEN_UP;
 }
@@ -245,6 +249,7 @@ static void add_costs(struct job_sets *sets, const struct symbolic_report *repor
   sets->costs->cost += (report->work - s->work) * SYMBOLIC_WORK_COST;
   s->work = report->work;
   sets->stats = report->stats;
+  sets->is_complete = report->reached != NULL;
   sets->digits = copy_digits(sets->plan, report);
 }
 

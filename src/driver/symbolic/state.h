@@ -83,6 +83,7 @@ struct job_sets {
   /* Of the latest session. */
   struct search_stats stats;
   const char *digits; /* of its states, or NULL */
+  bool is_complete;   /* it has found all states */
   bool lacked_time;   /* --time has ended it */
   /* The abstraction that has proved all of safety but the absence of deadlocks; or NULL. */
   const struct search_abstracted *faultless;

@@ -342,10 +342,12 @@ static void take_turn(struct racer *x) {
       try_question(x, is_last_try ? most_work(x) : r->late.work_limit);
   if (status == DD_NO_MEMORY && economy_relieve(x))
     return;
-  if (status == DD_NO_MEMORY && r->late.stage == COPY_MADE)
+  if (status == DD_NO_MEMORY && r->late.stage == COPY_MADE) {
     dismiss_others(x);
-  else if (status != DD_STOPPED && (status != DD_POSTPONED || is_last_try))
+  } else if (status != DD_STOPPED && (status != DD_POSTPONED || is_last_try)) {
+    r->report.lacked_memory |= status == DD_NO_MEMORY;
     agenda_answer(r, x->question, (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
+  }
 }
 
 void answering_step(struct racer *x) {

@@ -164,7 +164,7 @@ static bool try_walk(struct walk *w, const dd *goal, dd *within) {
   struct kept *const before = p->graph->kept;
   dd *reaching = pairs_copy(p, goal);
   if (!is_in(w, goal))
-    pairs_reach(p, BACKWARD, reaching, within);
+    pairs_reach_back(p, reaching, within);
   const bool reaches = is_in(w, reaching);
   if (reaches)
     walk_to(w, goal, reaching);

@@ -76,23 +76,20 @@ void pairs_step(struct pair_sets *p, enum direction direction, const dd *set, co
 }
 
 /* While the claim loops in one state, saturation takes all steps at once. */
-void pairs_reach(struct pair_sets *p, enum direction direction, dd *set, const dd *within) {
+void pairs_reach_back(struct pair_sets *p, dd *set, const dd *within) {
   struct graph *g = p->graph;
   struct kept *const before = g->kept;
   dd *grown = pairs_copy(p, set), *open = pairs_copy(p, NULL), *added = pairs_copy(p, NULL);
   while (!pairs_are_empty(p, grown)) {
     for (uint32_t q = 0; q < p->n; q++) {
       if (grown[q] != DD_EMPTY && set[q] != within[q]) {
-        const dd start =
-            direction == FORWARD ? graph_intersection(g, set[q], p->looping[q]) : set[q];
-        const dd loop = graph_intersection(g, within[q], p->looping[q]);
-        graph_reach_into(g, direction, start, loop, &set[q]);
+        graph_reach_into(g, BACKWARD, set[q], graph_intersection(g, within[q], p->looping[q]),
+                         &set[q]);
         grown[q] = set[q];
       }
       open[q] = set[q] == within[q] ? DD_EMPTY : within[q];
     }
-    pairs_step(p, direction, grown, open, (struct demand){0, TS_NONE, direction == BACKWARD},
-               added);
+    pairs_step(p, BACKWARD, grown, open, (struct demand){0, TS_NONE, true}, added);
     for (uint32_t q = 0; q < p->n; q++) {
       const dd united = graph_union(g, set[q], added[q]);
       grown[q] = united == set[q] ? DD_EMPTY : united;
@@ -120,17 +117,44 @@ static void read_edges(struct pair_sets *p) {
   }
 }
 
+/* Adds the successors of the reached pairs with this state of the claim, and first all that
+ * follow while the claim stays there. `from` is empty before and after; the others are scratch.
+ */
+static void expand(struct pair_sets *p, uint32_t q, dd *from, dd *open, dd *added) {
+  struct graph *g = p->graph;
+  if (p->reached[q] != g->stored)
+    graph_reach_into(g, FORWARD, graph_intersection(g, p->reached[q], p->looping[q]),
+                     p->looping[q], &p->reached[q]);
+  from[q] = p->reached[q];
+  for (uint32_t k = 0; k < p->n; k++)
+    open[k] = p->reached[k] == g->stored ? DD_EMPTY : g->stored;
+  pairs_step(p, FORWARD, from, open, ANY_STEP, added);
+  for (uint32_t k = 0; k < p->n; k++)
+    if (added[k] != DD_EMPTY)
+      p->reached[k] = graph_union(g, p->reached[k], added[k]);
+  p->progress->expanded[q] = from[q];
+  from[q] = DD_EMPTY;
+}
+
+/* One state of the claim at a time, so that a snapshot loses little. */
 static void reach_all(struct pair_sets *p) {
   struct graph *g = p->graph;
   const uint32_t initial = p->claim->initial;
-  dd *all = pairs_copy(p, NULL);
-  for (uint32_t q = 0; q < p->n; q++)
-    all[q] = g->stored;
+  struct kept *const before = g->kept;
+  dd *from = pairs_copy(p, NULL), *open = pairs_copy(p, NULL), *added = pairs_copy(p, NULL);
   p->reached[initial] = p->looping[initial] == g->stored
                             ? g->stored
                             : graph_union(g, p->reached[initial], *g->initial);
-  pairs_reach(p, FORWARD, p->reached, all);
-  p->progress->has_reached_all = true;
+  for (bool has_expanded = true; has_expanded;) {
+    has_expanded = false;
+    for (uint32_t q = 0; q < p->n; q++)
+      if (p->reached[q] != p->progress->expanded[q]) {
+        expand(p, q, from, open, added);
+        dd_tidy(g->d);
+        has_expanded = true;
+      }
+  }
+  g->kept = before;
 }
 
 void pairs_explore(struct pair_sets *p) {
@@ -146,8 +170,7 @@ void pairs_explore(struct pair_sets *p) {
   p->looping = pairs_copy(p, NULL);
   p->merged = pairs_copy(p, NULL);
   read_edges(p);
-  if (!p->progress->has_reached_all)
-    reach_all(p);
+  reach_all(p);
   for (uint32_t q = 0; q < p->n; q++)
     p->failing[q] = claim->is_error != NULL && claim->is_error[q]
                         ? p->reached[q]

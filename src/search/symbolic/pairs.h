@@ -48,7 +48,7 @@ void pairs_add_disabled(struct pair_sets *, dd *set, const dd *within, uint32_t 
 /* The pairs of `within` that one step connects with the set. `result` must be neither. */
 void pairs_step(struct pair_sets *, enum direction, const dd *set, const dd *within,
                 struct demand, dd *result);
-/* Extends a part of `within` by all that paths there connect with it. It collects garbage. */
-void pairs_reach(struct pair_sets *, enum direction, dd *set, const dd *within);
+/* Extends a part of `within` by all pairs that lead to it there. It collects garbage. */
+void pairs_reach_back(struct pair_sets *, dd *set, const dd *within);
 
 #endif

@@ -26,6 +26,7 @@ static uint64_t key_of(const struct claim *c, enum search_fairness fairness, boo
 static struct product_progress *add(struct products *all, struct arena *arena, uint32_t n) {
   struct product_progress *p = ARENA_NEW(arena, struct product_progress);
   p->reached = ARENA_ARRAY(arena, n, dd);
+  p->expanded = ARENA_ARRAY(arena, n, dd);
   p->candidates = ARENA_ARRAY(arena, n, dd);
   p->one_way = ARENA_ARRAY(arena, n, struct one_way);
   p->n = n;
@@ -76,6 +77,7 @@ void products_roots(const struct products *all, struct diagrams *d) {
   for (struct product_progress *p = all->first; p != NULL; p = p->next)
     for (uint32_t q = 0; q < p->n; q++) {
       dd_root(d, DD_SET, &p->reached[q]);
+      dd_root(d, DD_SET, &p->expanded[q]);
       dd_root(d, DD_SET, &p->candidates[q]);
       dd_root(d, DD_SET, &p->one_way[q].states);
       dd_root(d, DD_RELATION, &p->one_way[q].steps);
@@ -84,9 +86,9 @@ void products_roots(const struct products *all, struct diagrams *d) {
 
 static void archive_product(struct product_progress *p, struct archive *a) {
   archive_bytes(a, &p->key, sizeof p->key);
-  p->has_reached_all = archive_number(a, p->has_reached_all, true);
   for (uint32_t q = 0; q < p->n; q++) {
     archive_diagram(a, DD_SET, 0, &p->reached[q]);
+    archive_diagram(a, DD_SET, 0, &p->expanded[q]);
     archive_diagram(a, DD_SET, 0, &p->candidates[q]);
     archive_diagram(a, DD_SET, 0, &p->one_way[q].states);
     archive_diagram(a, DD_RELATION, 0, &p->one_way[q].steps);

@@ -9,11 +9,11 @@
 
 struct product_progress {
   struct product_progress *next;
-  uint64_t key; /* a hash of the claim, the fairness, and whether results are audited */
-  uint32_t n;   /* states of the claim, by which the arrays are */
-  dd *reached;  /* some reachable pairs */
-  bool has_reached_all;
-  dd *candidates;          /* have all fair accepting cycles */
+  uint64_t key;   /* a hash of the claim, the fairness, and whether results are audited */
+  uint32_t n;     /* states of the claim, by which the arrays are */
+  dd *reached;    /* some reachable pairs */
+  dd *expanded;   /* some of these, all of whose successors are among them */
+  dd *candidates; /* have all fair accepting cycles */
   struct one_way *one_way; /* that of a component of the claim is at its first state */
 };
 

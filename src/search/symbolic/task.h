@@ -123,6 +123,7 @@ struct symbolic_report {
   uint32_t n_proofs;
   /* The first of these that has proved safety, except that it may have deadlocks; or NULL. */
   struct symbolic_report *faultless;
+  bool lacked_memory;           /* it has declined a question for that reason */
   bool lacks_snapshot;          /* memory was too short for one when all were last renewed */
   const char *coarse_complaint; /* why one has failed its audit; or NULL */
 };
