@@ -101,6 +101,7 @@ struct search {
   bool has_spilled;                   /* search_spill() has acted, or tried to */
   struct search_found found;          /* locates result->error */
   struct ts_event *kept_trail;        /* of an error that an earlier one may still replace */
+  bool holds_error_node;              /* in the tree, until there is memory for the trail */
   struct ts_trail_requests *requests; /* for trails, by the model's code; or NULL */
   uint64_t watched; /* the observer's conditions that have not been false yet */
   /* In a partition: by condition, the first state in which it was false. Otherwise NULL. */

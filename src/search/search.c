@@ -178,7 +178,7 @@ static void check_sums(const struct search *s) {
   }
   if (s->store != NULL)
     broken = s->store_kind->check(w->store);
-  if (broken == NULL && s->result->limit == SEARCH_NO_LIMIT)
+  if (broken == NULL && s->result->limit == SEARCH_NO_LIMIT && !s->holds_error_node)
     broken = tree_check(s);
   assert(broken == NULL);
 }
@@ -213,6 +213,18 @@ static void note_disk(struct search *s) {
                                  : search_replay_stopped;
 }
 
+/* A cache fills the memory, and its paths may be very long. Only one source of paths needs the
+ * store. */
+static void confirm_trail(struct search *s) {
+  search_confirm_trail(s);
+  if (!s->result->lacks_trail_memory || s->path_source.kind == PATH_FROM_STORE)
+    return;
+  close_engine(s->worker);
+  close_store(s);
+  budget_trim();
+  search_confirm_trail(s);
+}
+
 /* `kept_known` takes a complete search that never evicted states for lack of memory (`caches`).
  */
 void search_conclude(struct search *s) {
@@ -238,7 +250,7 @@ void search_conclude(struct search *s) {
   const bool shortens = (s->options->shortens || may_have_loops) &&
                         result->error.trail.n_cycle == 0 && ts_external(s->ts) == NULL;
   if (shortens)
-    search_confirm_trail(s);
+    confirm_trail(s);
   if (result->error.trail.n_cycle > 0 ||
       (shortens && result->error.trail.initial != TS_NONE && result->internal_error == NULL)) {
     close_engine(w);
@@ -246,7 +258,7 @@ void search_conclude(struct search *s) {
     search_shorten_trail(s);
   }
   if (result->internal_error == NULL)
-    search_confirm_trail(s);
+    confirm_trail(s);
   note_disk(s); /* the trail was read from it */
   judge(s);
 }

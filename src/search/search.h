@@ -117,15 +117,16 @@ struct search_result {
   /* smallest first; made for a migration, or after memory ran out */
   struct search_estimate estimate[SEARCH_MAX_ESTIMATES];
   uint32_t n_estimates;
-  long next_trail;        /* number of the next trail for trails.write */
-  uint32_t limit_fault;   /* with SEARCH_STEP_LIMIT: the fault that names it */
-  bool has_failed_event;  /* some event was an error without a successor */
-  bool is_replayed;       /* the trail was replayed, and shows the error */
-  bool is_slow;           /* abandoned because of search_parallel_options.patience */
-  bool is_tied;           /* abandoned because its states mean something only in one process */
-  bool lacks_memory_here; /* of a search on ranks: this one has caused SEARCH_MEMORY */
-  bool migration_failed;  /* the last migration lost states and ended the search */
-  bool seems_unbounded;   /* a growing variable has kept the states from migrating to disk */
+  long next_trail;         /* number of the next trail for trails.write */
+  uint32_t limit_fault;    /* with SEARCH_STEP_LIMIT: the fault that names it */
+  bool has_failed_event;   /* some event was an error without a successor */
+  bool lacks_trail_memory; /* the error has no trail for that reason */
+  bool is_replayed;        /* the trail was replayed, and shows the error */
+  bool is_slow;            /* abandoned because of search_parallel_options.patience */
+  bool is_tied;            /* abandoned because its states mean something only in one process */
+  bool lacks_memory_here;  /* of a search on ranks: this one has caused SEARCH_MEMORY */
+  bool migration_failed;   /* the last migration lost states and ended the search */
+  bool seems_unbounded;    /* a growing variable has kept the states from migrating to disk */
   /* the store that there was too little memory to migrate to; or NULL */
   const struct store_kind *next_kind;
   struct disk disk;        /* of all partitions; without a folder if none was needed */

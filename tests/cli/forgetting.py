@@ -25,6 +25,10 @@ active [7] proctype P() { int pad[3] = 123456789 + _pid; end: do :: d_step { a[_
 UNSHARED = """int n, a, b, c, d, e;
 active proctype P() { end: do :: d_step { n < 300000 -> n++; a = 3 * n; b = 5 * n; c = 7 * n; d = 9 * n; e = -n } od }
 """
+# Its levels are narrow and many.
+DEEP = """int n; byte x;
+active proctype P() { end: do :: d_step { n < N -> n++; x = 0 } :: d_step { x < 1 -> x++; assert(n < ERROR) } od }
+"""
 CACHE, PSEUDO_ROOT = ["--forget", "cache"], ["--forget", "pseudo-root"]
 SIZED = ["--forget", "cache,size=900000"]
 SWEEP = ["--forget", "sweep-line", "--progress", "r"]
@@ -110,6 +114,21 @@ def check_a_pruned_search_resumes(t):
         (t.folder / "c").unlink()
 
 
+def deep(t, n, error):
+    return [t.file("deep.pml", DEEP), "-D", f"N={n}", "-D", f"ERROR={error}", "--compiler", "tcc", "--disk-folder", ".",
+            "--memory", t.room(4)]
+
+
+@large
+def check_a_long_trail_gets_the_memory_of_the_store(t):
+    if t.is_sanitized():
+        t.skip("the parts of the budget are too large")
+    answer = t.check(*deep(t, 400000, 350000), *CACHE, status=1)
+    assert answer["states"]["forgotten"] > 0 and answer["error"]["length"] == 350001, answer["error"]
+    done = t.run("check", *deep(t, 600000, 600000), *CACHE, status=1)
+    assert "(no counterexample: it needs more --memory)" in done.stdout, done.stdout
+
+
 def reach(t, *words):
     """The report and the number of states, which is infinite for a complete search."""
     done = t.run("check", *words, status=None)
@@ -127,6 +146,8 @@ def check_auto_leaves_a_store_that_deleted_states_fill(t):
         assert "--store full" in reach(t, *words, *method, "--store", "tree")[0].partition("\nadvice")[2]
         answer = t.check(*words, *method)
         assert (answer["store_in_use"], answer["states"]["visited"]) == ("full", 300001), answer
+    t.run("check", *words, *CACHE, "--checkpoint", "c,0.001", "--max-visits", "5000", status=3)
+    assert "--store full in a new search" in reach(t, *words, "--resume", "c")[0]
 
 
 @large
@@ -147,6 +168,23 @@ def check_the_advice_gets_further(t):
         report, states = reach(t, *words)
         assert re.search(r"^filled by .* of stored states, .* of open states", report, re.MULTILINE), report
         assert advice in report.partition("\nadvice")[2], report
+        assert reach(t, *followed)[1] > 1.25 * states, (advice, states)
+
+
+@large
+def check_the_advice_for_many_levels(t):
+    """The plain command would keep a number for each."""
+    if t.is_sanitized():
+        t.skip("the parts of the budget are too large")
+    model = deep(t, 900000, 1000000)
+    sweep = [*model, "--forget", "sweep-line", "--progress", "n", "--disk", "0"]
+    for words, advice, followed in (
+            ([*model, *PSEUDO_ROOT, "--no-parents"], "leaving out --no-parents", [*model, *PSEUDO_ROOT]),
+            (sweep, "--no-parents", [*sweep, "--no-parents"]),
+            ([*sweep, "--order", "dfs"], "more --disk", [*sweep[:-1], "100M", "--order", "dfs"])):
+        report, states = reach(t, *words)
+        assert advice in report.partition("\nadvice")[2] and "plain command" not in report, report
+        assert ("levels" in report.partition("\nfilled by")[2].splitlines()[0]) == ("pseudo-root" in words), report
         assert reach(t, *followed)[1] > 1.25 * states, (advice, states)
 
 

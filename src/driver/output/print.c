@@ -194,6 +194,8 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given &&
              outcome->result->error.kind != SEARCH_NO_ERROR) {
     fputs("(no counterexample: --no-parents)\n", out);
+  } else if (outcome->verdict == OUTCOME_VIOLATED && outcome->result->lacks_trail_memory) {
+    fputs("(no counterexample: it needs more --memory)\n", out);
   } else if (outcome->verdict == OUTCOME_VIOLATED && outcome->external != NULL &&
              outcome->result->error.kind != SEARCH_NO_ERROR) {
     fprintf(out,

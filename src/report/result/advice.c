@@ -147,11 +147,31 @@ static bool has_reached_size(const struct outcome *run) {
   return size > 0 && run->result->stats.peak.stored >= size / (n > 0 ? n : 1);
 }
 
-/* The peaks of the three parts that grow. */
+/* The peaks of the three parts that grow, together. */
+static uint64_t growing_bytes(const struct search_memory *m) {
+  return m->store.reserved + m->open + m->parents;
+}
+
+/* A search without a tree keeps a number for each level, among its open states. */
 static void print_what_filled_memory(const struct search_stats *f, FILE *out) {
-  fprintf(out, "filled by   %s of stored states, %s of open states%s, %s of parent links\n",
-          number_bytes(f->memory.store.reserved).at, number_bytes(f->memory.open).at,
-          f->peak.tree > 0 ? " and their tree" : "", number_bytes(f->memory.parents).at);
+  fprintf(out, "filled by   %s of stored states, %s of open states",
+          number_bytes(f->memory.store.reserved).at, number_bytes(f->memory.open).at);
+  if (f->peak.tree > 0)
+    fputs(" and their tree", out);
+  else if (f->level.n * sizeof(uint64_t) > f->memory.open / LARGE_PART)
+    fprintf(out, " and the list of %s levels", number_grouped(f->level.n).at);
+  fprintf(out, ", %s of parent links\n", number_bytes(f->memory.parents).at);
+}
+
+/* True if the list of a breadth-first search's levels would be a large item. The depth of
+ * another order says little about their number, unless the sweep-line has passed most of that
+ * depth. */
+static bool is_too_deep(const struct outcome *run) {
+  const struct search_options *o = run->search;
+  const struct search_stats *f = &run->result->stats;
+  const bool follows_levels =
+      rules_has_levels(o->order.kind) || (o->forget.kind->traits & FORGET_CLASSES);
+  return follows_levels && f->depth * sizeof(uint64_t) > growing_bytes(&f->memory) / LARGE_PART;
 }
 
 /* The plain command goes on in the store `sorted`, which takes no more memory than any method
@@ -160,10 +180,7 @@ static void print_what_filled_memory(const struct search_stats *f, FILE *out) {
 static void advise_plain_command(const struct outcome *run, struct advice *a) {
   const struct profile_table *profile = &run->profile.table;
   const bool is_growing = profile->n > 0 && profile->row->trend == PROFILE_GROWING;
-  const bool is_too_deep =
-      rules_has_levels(run->search->order.kind) &&
-      run->result->stats.depth > run->memory_limit / LARGE_PART / sizeof(uint64_t);
-  if (!run->search->store.may_sort || is_too_deep)
+  if (!run->search->store.may_sort || is_too_deep(run))
     return;
   begin_option(a, true);
   fputs("the plain command, without --forget and the other options that choose a method",
@@ -172,29 +189,56 @@ static void advise_plain_command(const struct outcome *run, struct advice *a) {
     fputs(", but with --disk SIZE", a->out);
 }
 
+/* Without size=, `auto` has tried both stores, unless it was resumed. */
+static void advise_other_store(const struct outcome *run, struct advice *a) {
+  const struct search_result *r = run->result;
+  const struct search_options *o = run->search;
+  const bool is_resumed = o->checkpoint.resume != NULL;
+  const char *option = NULL;
+  if (o->store.migrates && o->forget.cache_size == 0 && !is_resumed)
+    return;
+  if (search_needs_full_store(r, run->shape))
+    option = "--store full";
+  else if (r->store == store_kinds[0] &&
+           r->stats.memory.store.reserved > growing_bytes(&r->stats.memory) / 2)
+    option = o->store.migrates && o->forget.cache_size > 0 ? "--forget without size="
+                                                           : "--store tree";
+  add_option(a, option != NULL, option);
+  if (option != NULL && is_resumed)
+    fputs(" in a new search", a->out);
+}
+
+/* Pseudo-root states need their parent links to fall back to caching. The other methods keep a
+ * log only for counterexamples. */
+static void advise_on_parents(const struct outcome *run, struct advice *a) {
+  const struct search_options *o = run->search;
+  const struct search_memory *m = &run->result->stats.memory;
+  const unsigned traits = o->forget.kind->traits;
+  const bool are_large = o->disk.folder == NULL && m->parents > growing_bytes(m) / LARGE_PART;
+  add_option(a, are_large,
+             o->disk.is_in_memory ? "a --disk-folder that is not in memory" : "more --disk");
+  if (o->checkpoint.resume != NULL || !rules_has_levels(o->order.kind))
+    return;
+  if (traits & FORGET_ONCE)
+    add_option(a, !o->parents && (traits & FORGET_EVICTS), "leaving out --no-parents");
+  else
+    add_option(a, are_large, "--no-parents");
+}
+
 static void advise_on_forgetting(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const struct search_options *o = run->search;
-  const struct search_memory *m = &r->stats.memory;
-  const uint64_t much = (m->store.reserved + m->open + m->parents) / LARGE_PART;
   advise_plain_command(run, a);
-  /* Without size=, `auto` has tried both stores. */
-  if (!o->store.migrates || o->forget.cache_size > 0 || o->checkpoint.resume != NULL) {
-    add_option(a, r->store == store_kinds[0] && m->store.reserved > 2 * much,
-               o->store.migrates && o->forget.cache_size > 0 ? "--forget without size="
-                                                             : "--store tree");
-    add_option(a, search_needs_full_store(r, run->shape), "--store full");
-  }
+  advise_other_store(run, a);
   /* the trees of partitions are not pruned */
   add_option(a,
              r->parallel.partitions > 1 && r->parallel.ranks == 0 && o->forget.cache_size == 0,
              "--threads 1");
-  add_option(a, o->disk.folder == NULL && m->parents > much,
-             o->disk.is_in_memory ? "a --disk-folder that is not in memory" : "more --disk");
+  advise_on_parents(run, a);
 }
 
 static void advise_on_revisits(const struct outcome *run, struct advice *a) {
-  if (run->search->forget.cache_size == 0)
+  if (run->search->forget.kind != NULL && run->search->forget.cache_size == 0)
     advise_plain_command(run, a);
   add_option(a, run->reduce == NULL, "--reduce edge-lean");
   add_option(a, true,

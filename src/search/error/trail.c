@@ -6,6 +6,7 @@
  */
 #include "search/error/trail.h"
 #include "search/error/walk.h"
+#include "search/nodes/search_tree.h"
 #include "search/reduce/apply.h"
 #include "search/reduce/choose.h"
 
@@ -72,6 +73,7 @@ static bool allocate_trail(struct search *s, uint64_t n) {
   s->result->trail_bytes = (n + 1) * sizeof *error->trail.event;
   error->trail.event = budget_alloc(s->budget, BUDGET_OTHER, s->result->trail_bytes);
   error->trail.n_events = error->trail.event == NULL ? 0 : (uint32_t)n;
+  s->result->lacks_trail_memory = error->trail.event == NULL;
   return error->trail.event != NULL;
 }
 
@@ -106,6 +108,12 @@ void search_replace_trail(struct search *s) {
   s->kept_trail = NULL;
   if (make_trail(s))
     s->kept_trail = s->result->error.trail.event;
+  const bool must_hold = s->result->lacks_trail_memory &&
+                         s->path_source.kind == PATH_FROM_TREE && !s->is_partition &&
+                         s->found.number != STORE_NONE;
+  s->holds_error_node |= must_hold;
+  if (must_hold)
+    tdtree_hold(&s->tree->nodes, tdtree_node(s->found.number));
 }
 
 void search_keep_trail(struct search *s) {
@@ -197,7 +205,7 @@ void search_confirm_trail(struct search *s) {
   s->worker->walk.tick = guard_tick_overdue;
   ts_memory_request(s->ts, TS_MEMORY_RESET);
   if (result->error.trail.initial == TS_NONE && s->path_source.kind != PATH_NONE &&
-      s->path_source.is_durable)
+      (s->path_source.is_durable || s->holds_error_node))
     found = make_trail(s);
   if (found && result->error.trail.initial == TS_NONE)
     return;
